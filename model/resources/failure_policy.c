@@ -9,6 +9,7 @@
 #include "model/resources/dependency.h"
 #include "model/resources/maintenance_mode.h"
 #include "model/resources/resource.h"
+#include "model/resources/shared_volume.h"
 
 static void set_wait(struct cluster *cluster, uint32_t index, enum resource_wait wait,
                      struct effects *effects) {
@@ -143,8 +144,12 @@ void failure_policy_begin_anew(struct cluster *cluster, uint32_t index, struct e
 
 void failure_policy_new_owner(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
-  for (uint32_t i = 0; i < group->resource_count; i++)
+  for (uint32_t i = 0; i < group->resource_count; i++) {
+    if (cluster_resource(cluster, group->resources[i])->wait ==
+        WAIT_RESTART) /* it was only paused */
+      shared_volume_look_again(cluster, group->resources[i], effects);
     failure_policy_begin_anew(cluster, group->resources[i], effects);
+  }
 }
 
 bool failure_policy_restart_period_over(struct cluster *cluster, const struct event *event,
