@@ -66,6 +66,8 @@ uint32_t enumeration_visit(struct scenario *scenario, HCLUSTER cluster,
       break;
   }
   free(room.more);
+  if (status == WIN32_NOT_ENOUGH_MEMORY && scenario->world != NULL) /* ours, not a cluster's */
+    scenario->output.failed = true;
   return status == WIN32_NO_MORE_ITEMS
              ? (uint32_t)WIN32_SUCCESS
              : unread_status(scenario, status, enumeration->kind, enumeration->of);
