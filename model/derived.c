@@ -52,3 +52,15 @@ void cluster_derive(struct cluster *cluster) {
   }
   stored_property_derive(cluster);
 }
+
+bool cluster_derive_members(struct cluster *cluster) {
+  for (uint32_t i = 0; i < cluster->count[OBJECT_RESOURCE]; i++) {
+    struct group *group = cluster_group(cluster, cluster_resource(cluster, i)->group);
+    if (cluster_resource(cluster, i)->deleted)
+      continue;
+    if (group->resource_count == RESOURCES_PER_GROUP_MAX)
+      return false;
+    group->resources[group->resource_count++] = (uint16_t)i;
+  }
+  return true;
+}

@@ -51,6 +51,9 @@
 #include "model/resources/storage.h"
 #include "model/resources/witness.h"
 #include "model/resources/witness_access.h"
+#include "model/views/configuration.h"
+#include "model/views/reservation.h"
+#include "model/views/view.h"
 
 typedef bool handler(struct cluster *cluster, const struct event *event, struct effects *effects);
 

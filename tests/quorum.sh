@@ -41,6 +41,32 @@ after 'advance 1min' 'SELECT message FROM v_event WHERE id = 5398' '.*: 2, avail
 expect 0 '' typed 'Start-ClusterNode C -ForceQuorum'
 after 'advance 1min' "$quorum" 'LAB,Forced,File Share Witness,3,2,1'
 
+# A and B come back where they do not reach C: the views show their side, which has quorum.
+sides='SELECT (SELECT count(*) FROM other_view), count(*) FROM configuration_copy'
+after 'Add-ClusterGroup Forced' "$sides" '0,1'
+expect 0 '' typed 'fault partition A,B C,D' 'fault host A return' 'fault host B return'
+after 'advance 1min' "SELECT name FROM v_node WHERE StateName = 'Up'" 'A;B'
+expect 0 '' typed 'Stop-ClusterNode D' 'Add-ClusterGroup Later -Cluster C'
+after 'Add-ClusterGroup Majority' "SELECT name FROM v_group WHERE GroupType > 2" 'Majority'
+expect 0 '^1,1;$' rows "$sides"
+# damaged SQL SENTENCE
+damaged() {
+  rm -f damaged.db*
+  sqlite3 lab.db '.backup damaged.db'
+  sqlite3 damaged.db '.dbconfig enable_trigger off' "$1" >/dev/null
+  expect 2 "$2" sh -c "echo 'show time' | '$wsfcsim' shell --db damaged.db"
+}
+damaged 'UPDATE other_view SET snapshot = substr(snapshot, 1, 99)' 'a view is damaged'
+damaged 'DELETE FROM other_view; DELETE FROM other_timer' 'a host belongs to one view'
+damaged 'INSERT INTO other_timer VALUES(1, 5, 0, 0, 0, 0, 0, 0)' 'a timer is invalid'
+damaged "UPDATE configuration_copy SET snapshot = x''" 'of a stopped node is damaged'
+damaged 'UPDATE configuration_copy SET last_of_view = 1' 'checksum'
+damaged 'DELETE FROM configuration_copy' 'that a node left with'
+expect 0 '' typed 'fault partition A,B C,D mended' 'Start-ClusterNode D'
+after 'advance 3min' "SELECT name FROM v_group WHERE GroupType > 2" 'Forced;Later'
+expect 0 '^0,0;$' rows "$sides"
+expect 0 '^A;B;$' rows 'SELECT nodes FROM v_event WHERE id = 5396'
+
 rm lab.db*
 cp "$root/tests/vectors/format-1/finished.db" lab.db
 chmod u+w lab.db

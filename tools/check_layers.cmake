@@ -12,7 +12,7 @@ set(quorum "${properties},model/quorum")
 set(rules "${quorum},model/nodes,model/groups,model/resources,model/machines,model/placement")
 set(control "${rules},model/control")
 set(reports "${control},model/reports")
-set(model "${reports},model")
+set(model "${reports},model,model/views")
 
 set(below_scenario "${model},sim/requests,sim/backends")
 set(language "sim/scenario/language")

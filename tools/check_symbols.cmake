@@ -13,7 +13,7 @@ set(floors
   "model/nodes,model/groups,model/resources,model/machines,model/placement@${everyone}"
   "model/control@${everyone}"
   "model/reports@${everyone}"
-  "model@${everyone}"
+  "model,model/views@${everyone}"
   "sim/engine@${everyone}|malloc|calloc|realloc|free")
 set(checked "")
 set(problems "")

@@ -57,19 +57,26 @@ static void set_critical(struct vm *vm, uint32_t index, bool critical, struct ef
 }
 
 /* The one function that changes VmState. */
-static void set_state(struct cluster *cluster, uint32_t index, enum vm_state state,
-                      struct effects *effects) {
+void virtual_machine_put(struct cluster *cluster, uint32_t index, enum vm_state state,
+                         uint32_t host) {
   struct vm *vm = cluster_vm(cluster, index);
-  assert(vm->state != state);
-  host_usage_machine_is(cluster, index, state, vm->host);
-  effects_change(effects, PROPERTY_VM_STATE, index, vm->state, state);
+  host_usage_machine_is(cluster, index, state, host);
   if (!virtual_machine_has_partition(state))
     vm->executing = 0;
   else if (!virtual_machine_has_partition(vm->state))
-    vm->executing = (uint64_t)1 << vm->host;
+    vm->executing = (uint64_t)1 << host;
+  vm->state = state;
+  vm->host = host;
+}
+
+static void set_state(struct cluster *cluster, uint32_t index, enum vm_state state,
+                      struct effects *effects) {
+  struct vm *vm = cluster_vm(cluster, index);
+  assert(vm->state != state && !vm->reserved);
+  effects_change(effects, PROPERTY_VM_STATE, index, vm->state, state);
   bool begins = !virtual_machine_has_partition(vm->state) && virtual_machine_has_partition(state);
   bool ends = virtual_machine_has_partition(vm->state) && !virtual_machine_has_partition(state);
-  vm->state = state;
+  virtual_machine_put(cluster, index, state, vm->host);
   if (state != VM_PAUSED)
     set_critical(vm, index, false, effects);
   guest_heartbeat_follow(cluster, index, effects);

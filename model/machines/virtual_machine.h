@@ -45,6 +45,10 @@ void virtual_machine_register_on(struct cluster *cluster, uint32_t vm, uint32_t 
 void virtual_machine_vanish(struct cluster *cluster, uint32_t vm, enum event_kind why,
                             struct effects *effects);
 
+/* State and host as another view has them.  Nothing happens to the guest, so no change tells of it.
+ */
+void virtual_machine_put(struct cluster *cluster, uint32_t vm, enum vm_state state, uint32_t host);
+
 /* Event handlers, see event.def. */
 bool virtual_machine_define(struct cluster *cluster, const struct event *event,
                             struct effects *effects);

@@ -20,14 +20,20 @@ static bool can_leave(const struct cluster *cluster, const struct vm *vm, struct
          effects_refuse(effects, WIN32_INVALID_STATE);
 }
 
+uint32_t vm_settings_name_refusal(const struct cluster *cluster, uint32_t vm, const char *name) {
+  if (object_name_check(name, GROUP_NAME_UNITS_MAX) != NULL)
+    return WIN32_INVALID_PARAMETER;
+  uint32_t other = cluster_find(cluster, OBJECT_VM, name);
+  return other == CLUSTER_NONE || other == vm ? (uint32_t)WIN32_SUCCESS
+                                              : (uint32_t)WIN32_OBJECT_ALREADY_EXISTS;
+}
+
 bool vm_settings_rename(struct cluster *cluster, const struct event *event,
                         struct effects *effects) {
   assert(event->name != NULL);
-  if (object_name_check(event->name, GROUP_NAME_UNITS_MAX) != NULL)
-    return effects_refuse(effects, WIN32_INVALID_PARAMETER);
-  uint32_t other = cluster_find(cluster, OBJECT_VM, event->name);
-  if (other != CLUSTER_NONE && other != event->subject)
-    return effects_refuse(effects, WIN32_OBJECT_ALREADY_EXISTS);
+  uint32_t status = vm_settings_name_refusal(cluster, event->subject, event->name);
+  if (status != WIN32_SUCCESS)
+    return effects_refuse(effects, status);
   if (!can_change(cluster, cluster_vm(cluster, event->subject), effects))
     return false;
   effects_change(effects, PROPERTY_VM_NAME, event->subject,

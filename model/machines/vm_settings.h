@@ -7,6 +7,9 @@
  * Event handlers, see event.def. */
 #include "model/state/effects.h"
 
+/* 0 where the machine can have this name. */
+uint32_t vm_settings_name_refusal(const struct cluster *cluster, uint32_t vm, const char *name);
+
 /* Its group and its resources keep their names. */
 bool vm_settings_rename(struct cluster *cluster, const struct event *event,
                         struct effects *effects);

@@ -1,4 +1,6 @@
 #include "model/nodes/cold_start.h"
+#include "model/groups/group.h"
+#include "model/machines/virtual_machine.h"
 #include "model/nodes/node.h"
 #include "model/placement/placement.h"
 #include "model/properties/property_number.h"
@@ -44,12 +46,19 @@ bool cold_start_lose_group(struct cluster *cluster, uint32_t index, struct effec
   return waits || !cold;
 }
 
+/* Its host has brought it from another side. */
+static bool machine_runs(const struct cluster *cluster, uint32_t group) {
+  uint32_t vm = group_machine(cluster, group);
+  return vm != CLUSTER_NONE && virtual_machine_has_partition(cluster_vm(cluster, vm)->state);
+}
+
 /* GRP-004.  "Its preferred node" is the first of its preferred owners. */
 bool cold_start_waits(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
   uint32_t preferred = placement_preferred(group, 0);
   if (!group->cold || group->unmonitored || preferred == CLUSTER_NONE ||
-      node_takes_part(cluster, preferred) || cluster->preferred_wait == PREFERRED_WAIT_OVER ||
+      machine_runs(cluster, index) || node_takes_part(cluster, preferred) ||
+      cluster->preferred_wait == PREFERRED_WAIT_OVER ||
       property_in_force(cluster, SCHEMA_CLUSTER_CLUSTER_GROUP_WAIT_DELAY) == 0)
     return false;
   if (cluster->preferred_wait == PREFERRED_WAIT_NONE) {

@@ -121,6 +121,7 @@ bool eviction_end(struct cluster *cluster, const struct event *event, struct eff
   set_evicted(cluster, event->subject, false, effects);
   quarantine_forget(cluster, event->subject, effects);
   quorum_loss_evict(cluster, event->subject, effects);
+  node_keep_copy(cluster, event->subject, 0, effects);
   node->stays_paused = false;
   effects_change(effects, PROPERTY_NODE_FAULT_DOMAIN, event->subject, node->fault_domain,
                  CLUSTER_NONE);

@@ -194,6 +194,7 @@ bool membership_start_service(struct cluster *cluster, const struct event *event
     return effects_refuse(effects, WIN32_INVALID_STATE);
   if (!node->quarantined && is_cut_off(cluster, event->subject)) {
     effects_log(effects, LOG_ID_NOBODY_TO_JOIN, event->subject, CLUSTER_NONE, CLUSTER_NONE);
+    node->start_options = (uint32_t)event->value & START_PREVENTS_QUORUM;
     quorum_loss_wait(cluster, event->subject, effects);
     return true;
   }
@@ -226,13 +227,14 @@ bool membership_join(struct cluster *cluster, const struct event *event, struct 
     effects_log(effects, LOG_ID_NOBODY_TO_JOIN, event->subject, CLUSTER_NONE, CLUSTER_NONE);
     membership_set_service(cluster, event->subject, false, effects);
     effects_order(effects, ORDER_MISS_NODE, event->subject);
-    node->start_options = 0;
+    node->start_options &= START_PREVENTS_QUORUM;
     quorum_loss_wait(cluster, event->subject, effects);
     return true;
   }
   if (!quorum_loss_form(cluster, event->subject, effects))
     return true; /* it waits */
   quorum_loss_set_known(cluster, event->subject, &(struct votes){0});
+  node_keep_copy(cluster, event->subject, 0, effects);
   cold_start_begin(cluster, (node->start_options & START_IGNORES_STATE) != 0, effects);
   node->start_options = 0;
   if (!node_move(cluster, event, effects))
@@ -342,7 +344,7 @@ bool membership_sweep_groups(struct cluster *cluster, const struct event *event,
 static bool find_off(struct cluster *cluster, const struct event *event, uint32_t vm,
                      struct effects *effects) {
   const struct vm *machine = cluster_vm(cluster, vm);
-  if (machine->host != event->subject || machine->state != VM_UNKNOWN)
+  if (machine->host != event->subject || machine->state != VM_UNKNOWN || machine->reserved)
     return false;
   virtual_machine_vanish(cluster, vm, EVENT_HOST_RETURNED, effects);
   return true;

@@ -4,6 +4,7 @@
 #include "model/nodes/partition.h"
 #include "model/nodes/protected_network.h"
 #include "model/placement/host_usage.h"
+#include "model/state/node_set.h"
 
 static const struct {
   enum node_state from;
@@ -25,6 +26,13 @@ bool node_move(struct cluster *cluster, const struct event *event, struct effect
       return true;
     }
   return false;
+}
+
+void node_keep_copy(struct cluster *cluster, uint32_t index, uint32_t copy,
+                    struct effects *effects) {
+  struct node *node = cluster_node(cluster, index);
+  effects_change(effects, PROPERTY_NODE_COPY, index, node->copy, copy);
+  node->copy = copy;
 }
 
 uint64_t nodes_taking_part(const struct cluster *cluster) {
@@ -94,7 +102,10 @@ bool node_form_cluster(struct cluster *cluster, const struct event *event,
 bool node_join(struct cluster *cluster, const struct event *event, struct effects *effects) {
   if (!cluster->created)
     return effects_refuse(effects, WIN32_CLUSTER_NOT_INSTALLED);
+  if (cluster->stops) /* the others would wait for it to leave */
+    return effects_refuse(effects, WIN32_CLUSTER_NODE_SHUTTING_DOWN);
   if (!cluster_host(cluster, event->subject)->powered ||
+      node_set_has(cluster->elsewhere, event->subject) ||
       !partition_reaches(cluster, event->subject))
     return effects_refuse(effects, WIN32_NODE_NOT_AVAILABLE);
   if (!node_move(cluster, event, effects))
@@ -102,6 +113,7 @@ bool node_join(struct cluster *cluster, const struct event *event, struct effect
   struct host *host = cluster_host(cluster, event->subject);
   effects_change(effects, PROPERTY_NODE_SERVICE, event->subject, !host->service_stopped, true);
   host->service_stopped = false;
+  node_keep_copy(cluster, event->subject, 0, effects);
   if (cluster->count[OBJECT_GROUP] > 0)
     effects_follow_up(effects, EVENT_SWEEP_JOINED, event->subject, 0);
   return true;

@@ -25,6 +25,9 @@ uint64_t nodes_taking_part(const struct cluster *cluster);
 /* The one function that changes a node's state; false where the move is not in the table. */
 bool node_move(struct cluster *cluster, const struct event *event, struct effects *effects);
 
+/* Which configuration it has on its own disk (model/views/configuration.h); 0: the present one. */
+void node_keep_copy(struct cluster *cluster, uint32_t node, uint32_t copy, struct effects *effects);
+
 /* Event handlers, see event.def. */
 bool node_define(struct cluster *cluster, const struct event *event, struct effects *effects);
 bool node_form_cluster(struct cluster *cluster, const struct event *event, struct effects *effects);

@@ -239,11 +239,21 @@ static void send_offline(struct cluster *cluster, uint32_t index, struct effects
     group_move_begin(cluster, index, best, 0, effects);
 }
 
+/* Machines are saved to it until the last node leaves. */
+static bool is_last_volume(const struct cluster *cluster, uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  return group->resource_count > 0 &&
+         cluster_resource(cluster, group->resources[0])->shared_volume != 0 &&
+         placement_choose(cluster, index, PLACEMENT_MOVE) == CLUSTER_NONE;
+}
+
 static bool tell(struct cluster *cluster, const struct event *event, uint32_t group,
                  struct effects *effects) {
   const struct node *node = cluster_node(cluster, event->subject);
   if (cluster_group(cluster, group)->owner != event->subject ||
       cluster_group(cluster, group)->draining || group_tier(cluster, group) != event->value)
+    return false;
+  if (node->stops && is_last_volume(cluster, group))
     return false;
   set_draining(cluster, group, event->subject, true, effects);
   if (node->drain_offline)

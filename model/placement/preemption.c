@@ -58,7 +58,7 @@ static bool gives_way(const struct cluster *cluster, uint32_t index, uint32_t to
                  cluster, SCHEMA_CLUSTER_MINIMUM_NEVER_PREEMPT_PRIORITY) && /* PLC-017 */
          vm->state == VM_ENABLED &&
          !group->preempted && !group->destroyed && !group->draining && !group->unmonitored &&
-         group->moving_to == CLUSTER_NONE && group->move_order == 0 &&
+         !group->cold && group->moving_to == CLUSTER_NONE && group->move_order == 0 &&
          !group_migrates(cluster, index) && !group_work_goes_on(cluster, index) &&
          !locked_mode_of_group(cluster, index) &&
          virtual_machine_can_go_offline(cluster, group_machine(cluster, index), 0);
@@ -117,7 +117,8 @@ static void preempt(struct cluster *cluster, uint32_t index, uint32_t preemptor,
 bool preemption_waits(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct vm *vm = machine_of(cluster, index);
   assert(vm != NULL);
-  if (!node_answers(cluster, vm->host) || vm->memory <= host_usage_free_memory(cluster, vm->host)) {
+  if (!node_answers(cluster, vm->host) || vm->reserved ||
+      vm->memory <= host_usage_free_memory(cluster, vm->host)) {
     set_waits(cluster, index, false, effects);
     return false;
   }

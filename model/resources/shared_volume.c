@@ -13,6 +13,8 @@
 
 /* It is online, or will be in a while. */
 static bool is_held(const struct cluster *cluster, const struct resource *disk) {
+  if (disk->reservation == RESERVATION_HELD) /* whatever this side tries is in vain */
+    return false;
   return disk->state == RESOURCE_ONLINE || disk->state == RESOURCE_ONLINE_PENDING ||
          disk->state == RESOURCE_OFFLINE_PENDING || disk->goal == GOAL_ONLINE ||
          (disk->state == RESOURCE_FAILED && disk->wait == WAIT_RESTART) ||

@@ -4,6 +4,7 @@
 #include "model/nodes/node.h"
 #include "model/resources/maintenance_mode.h"
 #include "model/resources/shared_volume.h"
+#include "model/state/node_set.h"
 #include "model/state/sweep.h"
 
 bool storage_reached(const struct cluster *cluster, uint32_t node) {
@@ -12,6 +13,8 @@ bool storage_reached(const struct cluster *cluster, uint32_t node) {
 
 /* What runs outlives a pause of its volume; what stands still waits for its end. */
 bool storage_reached_by(const struct cluster *cluster, const struct vm *vm, uint32_t node) {
+  if (cluster->elsewhere != 0 && (vm->reserved || node_set_has(cluster->elsewhere, node)))
+    return false;
   if (vm->volume == CLUSTER_NONE)
     return storage_reached(cluster, node);
   enum shared_volume_state state = shared_volume_state(cluster, vm->volume, node);

@@ -10,6 +10,8 @@ bool witness_access_of(const struct cluster *cluster, uint32_t resource, uint32_
   enum resource_type type = cluster_resource(cluster, resource)->type;
   if (!witness_is_capable(type))
     return true;
+  if (cluster_resource(cluster, resource)->reservation == RESERVATION_HELD)
+    return false;
   if (type == TYPE_PHYSICAL_DISK)
     return storage_reached(cluster, node);
   uint32_t server = quorum_server_of(cluster, resource);

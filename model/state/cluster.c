@@ -308,6 +308,17 @@ bool cluster_index_grow(struct cluster *cluster, enum object_kind kind) {
   return true;
 }
 
+bool cluster_name_fits(enum object_kind kind, const char *name) {
+  static const size_t units[OBJECT_KIND_COUNT] = {
+      [OBJECT_CLUSTER] = CLUSTER_NAME_UNITS_MAX,     [OBJECT_NODE] = NODE_NAME_UNITS_MAX,
+      [OBJECT_NETWORK] = GROUP_NAME_UNITS_MAX,       [OBJECT_GROUP] = GROUP_NAME_UNITS_MAX,
+      [OBJECT_RESOURCE] = RESOURCE_NAME_UNITS_MAX,   [OBJECT_VM] = GROUP_NAME_UNITS_MAX,
+      [OBJECT_PROPERTY] = RESOURCE_NAME_UNITS_MAX,   [OBJECT_GROUP_SET] = GROUP_NAME_UNITS_MAX,
+      [OBJECT_AFFINITY_RULE] = GROUP_NAME_UNITS_MAX, [OBJECT_FAULT_DOMAIN] = GROUP_NAME_UNITS_MAX,
+  };
+  return object_name_check(name, units[kind]) == NULL;
+}
+
 uint32_t cluster_add_stored(struct cluster *cluster, enum object_kind kind, const char *name) {
   uint32_t index = cluster->count[kind];
   if (index == cluster_limit(&cluster->limits, kind))

@@ -126,6 +126,10 @@ enum restart_action {
 /* What a resource that failed waits for. */
 enum resource_wait { WAIT_NONE, WAIT_RESTART, WAIT_RETRY };
 
+/* A disk or a witness serves one side at a time (model/views/reservation.h).  ENDED lasts no time.
+ */
+enum reservation { RESERVATION_NONE, RESERVATION_HELD, RESERVATION_ENDED };
+
 /* Periods and delays that are "never". */
 #define FOREVER UINT32_MAX
 
@@ -350,6 +354,9 @@ uint32_t cluster_add(struct cluster *cluster, enum object_kind kind, const char 
 
 /* The same from a database, where what was deleted may have the name of another object. */
 uint32_t cluster_add_stored(struct cluster *cluster, enum object_kind kind, const char *name);
+
+/* Whether objects of the kind can have this name. */
+bool cluster_name_fits(enum object_kind kind, const char *name);
 
 /* Adds an object at the place of a deleted one.  Whatever the cluster still has of that one must be
  * gone. */

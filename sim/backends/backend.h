@@ -14,6 +14,7 @@ struct backend {
   const struct clusapi_table *api;
   struct world *world; /* NULL on a real cluster */
   const WCHAR *name;   /* the cluster to open, or one of its nodes; NULL: the one of this machine */
+  HCLUSTER (*inspect)(LPCWSTR name); /* with a world: opens it, whether it has quorum or not */
   /* A loaded simulator takes the scenario whose cluster it is to be (UTF-8); NULL on a real
    * cluster, and where the environment says which cluster the simulator has. */
   DWORD(WINAPI *start)(const char *scenario);

@@ -75,27 +75,50 @@ static uint32_t uses_now(enum handle_kind kind, uint32_t object) {
 
 static DWORD bad_handle = WIN32_INVALID_HANDLE;
 
-bool clusapi_target(const void *handle, enum handle_kind kind, uint32_t *object) {
-  struct handle_target target;
-  bad_handle = WIN32_INVALID_HANDLE;
-  if (!cluster_handle_resolve(handle, kind, &target))
-    return false;
-  *object = target.object;
-  if (target.uses == uses_now(kind, target.object))
+static bool is_there(const struct handle_target *target, enum handle_kind kind, uint32_t *object) {
+  *object = target->object;
+  if (target->uses == uses_now(kind, target->object))
     return true;
   bad_handle = deletion_gone(deletable(kind));
   return false;
+}
+
+bool clusapi_target(const void *handle, enum handle_kind kind, uint32_t *object) {
+  struct handle_target target;
+  bad_handle = WIN32_INVALID_HANDLE;
+  return cluster_handle_resolve(handle, kind, &target) && is_there(&target, kind, object);
 }
 
 DWORD clusapi_bad_handle(void) {
   return clusapi_fail(bad_handle);
 }
 
+/* Lists, batches and ports are in the client's memory. */
+static bool needs_a_server(enum handle_kind kind) {
+  return kind == HANDLE_CLUSTER || kind == HANDLE_NODE || kind == HANDLE_GROUP ||
+         kind == HANDLE_RESOURCE || kind == HANDLE_NETWORK || kind == HANDLE_NETINTERFACE ||
+         kind == HANDLE_GROUP_SET || kind == HANDLE_KEY;
+}
+
+void clusapi_begin_session(bool all_access) {
+  clusapi_session = (struct session){
+      .world = clusapi_session.world, .node = CLUSTER_NONE, .all_access = all_access};
+  world_look_from(clusapi_session.world, CLUSTER_NONE);
+}
+
 bool clusapi_resolve(const void *handle, enum handle_kind kind, uint32_t *object) {
-  if (!clusapi_target(handle, kind, object))
+  struct handle_target target;
+  bad_handle = WIN32_INVALID_HANDLE;
+  if (!cluster_handle_resolve(handle, kind, &target))
     return false;
+  clusapi_session.node = target.node;
+  clusapi_session.inspects = target.inspects;
   clusapi_session.all_access = !cluster_handle_read_only(handle, kind);
-  return true;
+  uint32_t status = request_resume(&clusapi_session);
+  if (status == WIN32_SUCCESS || !needs_a_server(kind))
+    return is_there(&target, kind, object);
+  bad_handle = status;
+  return false;
 }
 
 DWORD clusapi_resolve_existing(const void *handle, enum handle_kind kind, uint32_t *object) {
@@ -108,8 +131,11 @@ DWORD clusapi_resolve_existing(const void *handle, enum handle_kind kind, uint32
 }
 
 void *clusapi_open_handle(enum handle_kind kind, uint32_t object) {
-  void *handle = cluster_handle_open(kind, (struct handle_target){object, uses_now(kind, object)},
-                                     !clusapi_session.all_access);
+  void *handle =
+      cluster_handle_open(kind,
+                          (struct handle_target){object, uses_now(kind, object),
+                                                 clusapi_session.node, clusapi_session.inspects},
+                          !clusapi_session.all_access);
   if (handle == NULL)
     clusapi_fail(WIN32_NOT_ENOUGH_MEMORY);
   return handle;
@@ -129,7 +155,7 @@ void *clusapi_open_object(HCLUSTER cluster, enum object_kind kind, enum handle_k
   uint32_t index = 0;
   char name[NAME_BYTES_MAX];
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &index)) {
-    clusapi_fail(WIN32_INVALID_HANDLE);
+    clusapi_bad_handle();
     return NULL;
   }
   if (!clusapi_utf8(wide, name)) {

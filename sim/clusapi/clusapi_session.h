@@ -13,6 +13,9 @@ enum { CLUSAPI_TEXT_UNITS_MAX = 16384 };
 extern struct session clusapi_session;
 extern _Thread_local DWORD clusapi_last_error;
 
+/* For a call without a handle: it names no node. */
+void clusapi_begin_session(bool all_access);
+
 /* The cluster behind the session. */
 const struct cluster *clusapi_cluster(void);
 
@@ -32,11 +35,12 @@ DWORD clusapi_utf16(const char *name, LPWSTR out, LPDWORD units);
  * is another one's now. */
 bool clusapi_target(const void *handle, enum handle_kind kind, uint32_t *object);
 
-/* The same for the handle a call is about, which decides what the call may do. */
+/* The same for the handle a call is about, which decides what the call may do and which side
+ * answers. False, too, where nobody does. */
 bool clusapi_resolve(const void *handle, enum handle_kind kind, uint32_t *object);
 
-/* Fails with the reason for which a handle was not taken: 6, or 5006 or 5012 for a deleted object.
- */
+/* Fails with the reason for which a handle was not taken: 6, 5006 or 5012 for a deleted object,
+ * 1722 or 1753 where nobody answers. */
 DWORD clusapi_bad_handle(void);
 
 /* As clusapi_resolve(), of an object that is read: 0, 6, or 5006 or 5012 when it has been deleted.

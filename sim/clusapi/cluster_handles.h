@@ -37,6 +37,8 @@ enum handle_kind {
 /* What a handle is for.  A deleted object's place is used again: `uses` says whose it was. */
 struct handle_target {
   uint32_t object, uses;
+  uint32_t node; /* of the session that opened it, like `inspects` (sim/requests/requests.h) */
+  bool inspects;
 };
 
 /* NULL when memory or the 20 bits are used up.  What is opened through a read-only handle is

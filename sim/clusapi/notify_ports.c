@@ -1,4 +1,6 @@
 #include "sim/clusapi/notify_ports.h"
+#include "model/nodes/node.h"
+#include "model/quorum/quorum.h"
 #include <stdlib.h>
 
 /* --- what a filter wants --- */
@@ -133,9 +135,12 @@ static bool tell_of_closing(struct notify_port *port, struct notify_indication *
 }
 
 /* Asks on about the notification that the port has reached. */
-static bool tell_notification(struct notify_port *port, const struct world *world,
+static bool tell_notification(struct notify_port *port, const struct world *world, uint32_t server,
                               struct notify_indication *indication) {
-  struct notification told = world_notice(world, port->next).notification;
+  struct world_notice notice = world_notice(world, port->next);
+  struct notification told = notice.notification;
+  if (!world_notice_reaches(&notice, server))
+    return false;
   for (; port->next_question < 2 * port->filter_count; port->next_question++) {
     struct notify_filter *filter = &port->filters[port->next_question / 2];
     bool of_key = port->next_question % 2 != 0;
@@ -148,10 +153,25 @@ static bool tell_notification(struct notify_port *port, const struct world *worl
   return false;
 }
 
+/* Its clients hear of what the cluster does meanwhile when it is back. */
+static bool is_cut_off(const struct cluster *side, uint32_t server) {
+  return server != CLUSTER_NONE && quorum_is_enforced(side) && !node_takes_part(side, server) &&
+         nodes_taking_part(side) != 0;
+}
+
 bool notify_port_next(struct notify_port *port, const struct world *world,
                       struct notify_indication *indication) {
   uint64_t begin = 0, end = 0;
   world_notice_range(world, &begin, &end);
+  uint32_t server = request_server_of(world, port->node);
+  const struct cluster *side = world_view_of_host(world, server);
+  if (is_cut_off(side, server))
+    return false;
+  if (port->epoch != side->epoch &&
+      port->next_question == 0) { /* anything may be otherwise there */
+    port->lost = true;
+    port->epoch = side->epoch;
+  }
   if (port->next < begin) {
     port->lost = true;
     port->next = begin;
@@ -162,7 +182,7 @@ bool notify_port_next(struct notify_port *port, const struct world *world,
   for (; port->next < end; port->next++, port->next_question = 0) {
     if (port->next_question == 0 && tell_of_closing(port, indication))
       return true;
-    if (tell_notification(port, world, indication))
+    if (tell_notification(port, world, server, indication))
       return true;
   }
   return tell_of_closing(port, indication);
@@ -216,15 +236,19 @@ void notify_port_close(struct notify_port *port) {
   *port = (struct notify_port){.open = false};
 }
 
-bool notify_port_add(struct notify_port *port, const struct world *world,
+bool notify_port_add(struct notify_port *port, const struct session *session,
                      const struct notify_filter *filter) {
+  const struct world *world = session->world;
   uint64_t begin = 0, end = 0;
   world_notice_range(world, &begin, &end);
   assert(port->open && begin <= end);
   if (!make_room(port))
     return false;
-  if (port->filter_count == 0)
+  if (port->filter_count == 0) {
     port->next = end;
+    port->node = session->node;
+    port->epoch = world_cluster(world)->epoch;
+  }
   struct notify_filter *added = &port->filters[port->filter_count++];
   *added = *filter;
   added->since = end;

@@ -4,6 +4,7 @@
  * them (MS-CMRP 3.1.1.8).  What no filter wants is passed over, what two want comes twice (NTF-001,
  * NTF-003). */
 #include "sim/clusapi/registry_notifications.h"
+#include "sim/requests/requests.h"
 #include "sim/requests/world.h"
 
 struct notify_filter {
@@ -23,6 +24,7 @@ struct notify_filter {
  * what happens to an object may happen to a key of the registry as well. */
 struct notify_port {
   bool open, second_interface, lost;
+  uint32_t node, epoch; /* of the session of its first filter, and of the side that told it last */
   uint64_t next;
   uint32_t next_question, filter_count, filter_room;
   HANDLE event;                  /* NULL: nobody asked for one */
@@ -39,7 +41,7 @@ struct notify_indication {
 };
 
 /* From now on; false when memory is short.  The filter's name is the port's then. */
-bool notify_port_add(struct notify_port *port, const struct world *world,
+bool notify_port_add(struct notify_port *port, const struct session *session,
                      const struct notify_filter *filter);
 
 /* Keeps the first filters only. */

@@ -5,7 +5,7 @@
 static DWORD named(HCLUSTER cluster, LPCWSTR wide, char name[NAME_BYTES_MAX]) {
   uint32_t session = 0;
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
-    return WIN32_INVALID_HANDLE;
+    return clusapi_bad_handle();
   return clusapi_utf8(wide, name) ? (DWORD)WIN32_SUCCESS : (DWORD)WIN32_INVALID_PARAMETER;
 }
 

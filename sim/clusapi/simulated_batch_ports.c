@@ -15,6 +15,7 @@ enum { PORTS_MAX = 64 };
 
 static struct port {
   bool is_open;
+  uint32_t node; /* of its session */
   char key[NAME_BYTES_MAX];
   struct heard *pending; /* of the batch that is under way, or NULL */
   bool has_current;      /* the key that was named last in it is `current` */
@@ -95,7 +96,9 @@ static const char *path_at(const struct port *port, const struct batch_told *tol
 /* Values belong to the key that was named last. */
 static bool hear(struct port *port, const struct batch_told *told) {
   const char *path = path_at(port, told);
-  if (path == NULL)
+  const struct world *world = clusapi_session.world;
+  if (path == NULL ||
+      world_view_of_host(world, request_server_of(world, port->node)) != clusapi_cluster())
     return true;
   if (told->kind == CLUSREG_CREATE_KEY || told->kind == CLUSREG_DELETE_KEY)
     return add_key(port, told->kind, path);
@@ -194,6 +197,7 @@ LONG WINAPI simulated_ClusterRegCreateBatchNotifyPort(HKEY handle, HREGBATCHPORT
     return (LONG)clusapi_fail(ERROR_OUTOFMEMORY);
   struct port *port = &ports[place];
   port->is_open = true;
+  port->node = clusapi_session.node;
   memcpy(port->key, key.path, sizeof port->key);
   begin_batch(port);
   return (LONG)clusapi_fail(WIN32_SUCCESS);

@@ -48,7 +48,7 @@ HCLUSTER WINAPI simulated_CreateCluster(PCREATE_CLUSTER_CONFIG config,
   struct request_address addresses[RESOURCES_PER_GROUP_MAX];
   uint32_t address_count = 0;
   char name[NAME_BYTES_MAX];
-  clusapi_session.all_access = true;
+  clusapi_begin_session(true);
   (void)callback; /* nothing takes long enough to report */
   (void)context;
   if (config == NULL || !clusapi_utf8(config->lpszClusterName, name) ||
@@ -80,31 +80,43 @@ static bool is_this_machine(LPCWSTR wide) {
           (object_name_equal(name, ".") || object_name_equal(name, "localhost")));
 }
 
+/* Whether it is a member is for its own side to say. */
+static uint32_t find_server(const char *name, uint32_t *node) {
+  *node = CLUSTER_NONE;
+  if (cluster_find(clusapi_cluster(), OBJECT_CLUSTER, name) != CLUSTER_NONE)
+    return WIN32_SUCCESS;
+  world_look_from(clusapi_session.world, cluster_find(clusapi_cluster(), OBJECT_NODE, name));
+  return request_open(&clusapi_session, OBJECT_NODE, name, node) == WIN32_SUCCESS
+             ? (uint32_t)WIN32_SUCCESS
+             : (uint32_t)WIN32_RPC_S_SERVER_UNAVAILABLE; /* a name that no computer answers to */
+}
+
 /* By the name of the cluster (or NULL), or of one node: the session is then connected to it, which
- * decides who owns a group it creates.  The handle keeps the node as its object. */
-static HCLUSTER open_session(LPCWSTR wide, bool all_access) {
+ * decides which side answers, and who owns a group it creates. */
+static HCLUSTER open_session(LPCWSTR wide, bool all_access, bool inspects) {
   char name[NAME_BYTES_MAX];
+  clusapi_begin_session(all_access);
   uint32_t node = CLUSTER_NONE, status = request_connect(&clusapi_session);
-  clusapi_session.all_access = all_access;
-  if (status == WIN32_SUCCESS && wide != NULL && !is_this_machine(wide)) {
-    if (!clusapi_utf8(wide, name))
-      status = WIN32_INVALID_PARAMETER;
-    else if (cluster_find(clusapi_cluster(), OBJECT_CLUSTER, name) == CLUSTER_NONE)
-      status = request_open(&clusapi_session, OBJECT_NODE, name, &node);
-    if (status == WIN32_CLUSTER_NODE_NOT_FOUND) /* a name that no computer answers to */
-      status = WIN32_RPC_S_SERVER_UNAVAILABLE;
-  }
-  if (status == WIN32_SUCCESS)
+  if (status == WIN32_SUCCESS && wide != NULL && !is_this_machine(wide))
+    status =
+        clusapi_utf8(wide, name) ? find_server(name, &node) : (uint32_t)WIN32_INVALID_PARAMETER;
+  if (status == WIN32_SUCCESS && !inspects)
     status = request_reach(&clusapi_session, node);
   if (status != WIN32_SUCCESS) {
     clusapi_fail(status);
     return NULL;
   }
+  clusapi_session.node = node;
+  clusapi_session.inspects = inspects;
   return clusapi_open_handle(HANDLE_CLUSTER, node);
 }
 
+HCLUSTER simulated_clusapi_inspect(LPCWSTR name) {
+  return open_session(name, true, true);
+}
+
 HCLUSTER WINAPI simulated_OpenCluster(LPCWSTR name) {
-  return open_session(name, true);
+  return open_session(name, true, false);
 }
 
 /* sdk-api openclusterex: generic read, all, or as much as there is; whoever asks here may have all.
@@ -114,7 +126,7 @@ HCLUSTER WINAPI simulated_OpenClusterEx(LPCWSTR name, DWORD desired, LPDWORD gra
     clusapi_fail(WIN32_INVALID_PARAMETER);
     return NULL;
   }
-  HCLUSTER cluster = open_session(name, desired != GENERIC_READ);
+  HCLUSTER cluster = open_session(name, desired != GENERIC_READ, false);
   if (cluster != NULL && granted != NULL)
     *granted = desired == GENERIC_READ ? GENERIC_READ : GENERIC_ALL;
   return cluster;
@@ -125,6 +137,12 @@ BOOL WINAPI simulated_CloseCluster(HCLUSTER cluster) {
 }
 
 /* --- nodes --- */
+
+DWORD simulated_clusapi_computer_name(LPWSTR name, DWORD units) {
+  return clusapi_cluster()->count[OBJECT_NODE] == 0
+             ? (DWORD)WIN32_CLUSTER_NODE_NOT_FOUND
+             : clusapi_utf16(cluster_name(clusapi_cluster(), OBJECT_NODE, 0), name, &units);
+}
 
 HNODE WINAPI simulated_OpenClusterNode(HCLUSTER cluster, LPCWSTR name) {
   return clusapi_open_object(cluster, OBJECT_NODE, HANDLE_NODE, name, WIN32_CLUSTER_NODE_NOT_FOUND);
@@ -137,7 +155,7 @@ BOOL WINAPI simulated_CloseClusterNode(HNODE node) {
 CLUSTER_NODE_STATE WINAPI simulated_GetClusterNodeState(HNODE node) {
   uint32_t index = 0;
   if (!clusapi_resolve(node, HANDLE_NODE, &index)) {
-    clusapi_fail(WIN32_INVALID_HANDLE);
+    clusapi_bad_handle();
     return ClusterNodeStateUnknown;
   }
   enum node_state state = cluster_node(clusapi_cluster(), index)->state;
@@ -156,7 +174,7 @@ DWORD WINAPI simulated_PauseClusterNodeEx(HNODE node, BOOL drain, DWORD flags, H
   uint32_t index = 0, target_index = CLUSTER_NONE;
   if (!clusapi_resolve(node, HANDLE_NODE, &index) ||
       (target != NULL && !clusapi_resolve(target, HANDLE_NODE, &target_index)))
-    return clusapi_fail(WIN32_INVALID_HANDLE);
+    return clusapi_bad_handle();
   return clusapi_fail(drain ? request_drain_node(&clusapi_session, index, flags, target_index)
                             : request_pause_node(&clusapi_session, index));
 }
@@ -165,7 +183,7 @@ DWORD WINAPI simulated_ResumeClusterNodeEx(HNODE node, CLUSTER_NODE_RESUME_FAILB
                                            DWORD flags) {
   uint32_t index = 0;
   if (!clusapi_resolve(node, HANDLE_NODE, &index))
-    return clusapi_fail(WIN32_INVALID_HANDLE);
+    return clusapi_bad_handle();
   return clusapi_fail(flags != 0
                           ? (uint32_t)WIN32_INVALID_PARAMETER
                           : request_resume_node(&clusapi_session, index, (uint32_t)failback));
@@ -180,7 +198,7 @@ DWORD WINAPI simulated_ClusterNodeControl(HNODE node, HNODE host, DWORD code, LP
                                           LPDWORD returned) {
   struct property_holder object = {.object = CONTROL_OBJECT_NODE};
   if (!clusapi_resolve(node, HANDLE_NODE, &object.index))
-    return clusapi_fail(WIN32_INVALID_HANDLE);
+    return clusapi_bad_handle();
   return clusapi_control(object, host, code,
                          &(struct clusapi_buffers){in, in_size, out, out_size, returned});
 }
@@ -203,6 +221,7 @@ void simulated_clusapi_set_last_error(DWORD status) {
 /* --- calls that are taken back --- */
 
 void simulated_clusapi_begin_call(void) {
+  clusapi_begin_session(clusapi_session.all_access);
   cluster_handles_begin();
   clusapi_begin_call_on_ports();
   clusapi_begin_call_on_batch_ports();
@@ -236,7 +255,7 @@ void simulated_clusapi_take_back(void) {
 }
 
 const struct clusapi_table *simulated_clusapi_attach(struct world *world) {
-  clusapi_session.world = world;
+  clusapi_session = (struct session){.world = world, .node = CLUSTER_NONE, .all_access = true};
   clusapi_last_error = WIN32_SUCCESS;
   cluster_handle_close_all();
   clusapi_close_notify_ports();

@@ -36,4 +36,11 @@ bool simulated_clusapi_tell_events(void);
 /* Of the calling thread. */
 void simulated_clusapi_set_last_error(DWORD status);
 
+/* As OpenCluster, for the simulator's own checks: the handle, and those opened through it, read a
+ * cluster that answers no client. */
+HCLUSTER simulated_clusapi_inspect(LPCWSTR name);
+
+/* Of the host that a program counts as running on: the first one. */
+DWORD simulated_clusapi_computer_name(LPWSTR name, DWORD units);
+
 #endif

@@ -85,7 +85,7 @@ HNODE WINAPI simulated_AddClusterNode(HCLUSTER cluster, LPCWSTR wide,
   (void)callback; /* nothing takes long enough to report */
   (void)context;
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
-    status = WIN32_INVALID_HANDLE;
+    status = clusapi_bad_handle();
   else if (clusapi_utf8(wide, name))
     status = request_add_node(&clusapi_session, name, &node);
   if (status == WIN32_SUCCESS)
@@ -163,7 +163,7 @@ DWORD WINAPI simulated_ClusterUpgradeFunctionalLevel(HCLUSTER cluster, BOOL perf
   uint32_t session = 0;
   (void)perform, (void)callback, (void)argument;
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
-    return clusapi_fail(WIN32_INVALID_HANDLE);
+    return clusapi_bad_handle();
   if (state->level < LEVEL_WS2016)
     return clusapi_fail(WIN32_CALL_NOT_IMPLEMENTED);
   for (uint32_t i = 0; i < state->count[OBJECT_NODE]; i++) {

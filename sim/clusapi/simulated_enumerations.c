@@ -368,7 +368,7 @@ HRESTYPEENUM WINAPI simulated_ClusterResourceTypeOpenEnum(HCLUSTER cluster, LPCW
   char name[NAME_BYTES_MAX];
   uint32_t session = 0;
   DWORD status = clusapi_resolve(cluster, HANDLE_CLUSTER, &session) ? (DWORD)WIN32_SUCCESS
-                                                                    : (DWORD)WIN32_INVALID_HANDLE;
+                                                                    : clusapi_bad_handle();
   uint32_t type =
       clusapi_utf8(wide, name) ? cluster_type_named(clusapi_cluster(), name) : CLUSTER_NONE;
   if (status == WIN32_SUCCESS && type == CLUSTER_NONE)

@@ -5,7 +5,7 @@ HGROUPSET WINAPI simulated_CreateClusterGroupSet(HCLUSTER cluster, LPCWSTR wide)
   uint32_t session = 0, set = 0, status = WIN32_INVALID_PARAMETER;
   char name[NAME_BYTES_MAX];
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
-    status = WIN32_INVALID_HANDLE;
+    status = clusapi_bad_handle();
   else if (clusapi_utf8(wide, name))
     status = request_create_group_set(&clusapi_session, name, &set);
   if (status == WIN32_SUCCESS)

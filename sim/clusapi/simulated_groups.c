@@ -6,12 +6,13 @@ HGROUP WINAPI simulated_CreateClusterGroupEx(HCLUSTER cluster, LPCWSTR wide,
                                              PCLUSTER_CREATE_GROUP_INFO info) {
   uint32_t index = 0;
   char name[NAME_BYTES_MAX];
-  struct session connected = clusapi_session;
-  if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &connected.node)) {
+  uint32_t node = 0;
+  if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &node)) {
     clusapi_bad_handle();
     return NULL;
   }
-  connected.all_access = clusapi_session.all_access;
+  struct session connected = clusapi_session;
+  connected.node = request_server_of(connected.world, node);
   uint32_t status = clusapi_utf8(wide, name)
                         ? request_create_group(&connected, name,
                                                info == NULL ? (uint32_t)ClusGroupTypeUnknown

@@ -24,7 +24,7 @@ DWORD WINAPI simulated_GetClusterInformation(HCLUSTER cluster, LPWSTR name, LPDW
                                              LPCLUSTERVERSIONINFO info) {
   uint32_t session = 0;
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
-    return clusapi_fail(WIN32_INVALID_HANDLE);
+    return clusapi_bad_handle();
   if (units == NULL || (info != NULL && info->dwVersionInfoSize != sizeof *info))
     return clusapi_fail(WIN32_INVALID_PARAMETER);
   if (info != NULL) {
@@ -56,9 +56,10 @@ DWORD WINAPI simulated_GetNodeClusterState(LPCWSTR wide, LPDWORD state) {
     node = cluster_find(clusapi_cluster(), OBJECT_NODE, name);
   if (node == CLUSTER_NONE)
     return clusapi_fail(WIN32_CLUSTER_NODE_NOT_FOUND);
-  if (cluster_node(clusapi_cluster(), node)->state == NODE_NONE)
+  enum node_state own = cluster_node(world_view_of_host(clusapi_session.world, node), node)->state;
+  if (own == NODE_NONE)
     *state = ClusterStateNotConfigured;
-  else if (cluster_node(clusapi_cluster(), node)->state == NODE_DOWN)
+  else if (own == NODE_DOWN)
     *state = ClusterStateNotRunning;
   return WIN32_SUCCESS;
 }
@@ -66,9 +67,9 @@ DWORD WINAPI simulated_GetNodeClusterState(LPCWSTR wide, LPDWORD state) {
 /* A handle of NULL stands for this machine. */
 DWORD WINAPI simulated_GetClusterNodeId(HNODE node, LPWSTR id, LPDWORD units) {
   char text[12];
-  uint32_t index = clusapi_session.node == CLUSTER_NONE ? 0 : clusapi_session.node;
+  uint32_t index = 0;
   if (node != NULL && !clusapi_resolve(node, HANDLE_NODE, &index))
-    return clusapi_fail(WIN32_INVALID_HANDLE);
+    return clusapi_bad_handle();
   (void)snprintf(text, sizeof text, "%u", (unsigned)index + 1);
   return clusapi_fail(clusapi_utf16(text, id, units));
 }
@@ -77,7 +78,7 @@ DWORD WINAPI simulated_GetClusterNetworkId(HNETWORK network, LPWSTR id, LPDWORD 
   char text[GUID_TEXT];
   uint32_t index = 0;
   if (!clusapi_resolve(network, HANDLE_NETWORK, &index))
-    return clusapi_fail(WIN32_INVALID_HANDLE);
+    return clusapi_bad_handle();
   cluster_guid(clusapi_cluster(), OBJECT_NETWORK, index, text);
   return clusapi_fail(clusapi_utf16(text, id, units));
 }
@@ -88,7 +89,7 @@ DWORD WINAPI simulated_GetClusterNetInterface(HCLUSTER cluster, LPCWSTR wide_nod
   char text[NAME_BYTES_MAX], room[NAME_BYTES_MAX];
   uint32_t session = 0, node = CLUSTER_NONE, network = CLUSTER_NONE;
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
-    return clusapi_fail(WIN32_INVALID_HANDLE);
+    return clusapi_bad_handle();
   if (clusapi_utf8(wide_node, text))
     node = cluster_find(clusapi_cluster(), OBJECT_NODE, text);
   if (clusapi_utf8(wide_network, text))
@@ -104,7 +105,7 @@ DWORD WINAPI simulated_GetClusterNetInterface(HCLUSTER cluster, LPCWSTR wide_nod
 CLUSTER_NETINTERFACE_STATE WINAPI simulated_GetClusterNetInterfaceState(HNETINTERFACE interface) {
   uint32_t index = 0;
   if (!clusapi_resolve(interface, HANDLE_NETINTERFACE, &index)) {
-    clusapi_fail(WIN32_INVALID_HANDLE);
+    clusapi_bad_handle();
     return ClusterNetInterfaceStateUnknown;
   }
   return (CLUSTER_NETINTERFACE_STATE)network_state_of_interface(
@@ -167,7 +168,7 @@ BOOL WINAPI simulated_GetClusterResourceNetworkName(HRESOURCE handle, LPWSTR nam
     uint32_t index = 0;                                                                            \
     if (clusapi_resolve(handle, kind, &index))                                                     \
       return clusapi_open_handle(HANDLE_CLUSTER, CLUSTER_NONE);                                    \
-    clusapi_fail(WIN32_INVALID_HANDLE);                                                            \
+    clusapi_bad_handle();                                                                          \
     return NULL;                                                                                   \
   }
 CLUSTER_FROM(Node, HNODE, HANDLE_NODE)

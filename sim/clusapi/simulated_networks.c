@@ -17,7 +17,7 @@ BOOL WINAPI simulated_CloseClusterNetwork(HNETWORK network) {
 CLUSTER_NETWORK_STATE WINAPI simulated_GetClusterNetworkState(HNETWORK network) {
   uint32_t index = 0;
   if (!clusapi_resolve(network, HANDLE_NETWORK, &index)) {
-    clusapi_fail(WIN32_INVALID_HANDLE);
+    clusapi_bad_handle();
     return ClusterNetworkStateUnknown;
   }
   return (CLUSTER_NETWORK_STATE)network_state(clusapi_cluster(), index);
@@ -28,7 +28,7 @@ DWORD WINAPI simulated_ClusterNetworkControl(HNETWORK network, HNODE node, DWORD
                                              LPDWORD returned) {
   struct property_holder object = {.object = CONTROL_OBJECT_NETWORK};
   if (!clusapi_resolve(network, HANDLE_NETWORK, &object.index))
-    return clusapi_fail(WIN32_INVALID_HANDLE);
+    return clusapi_bad_handle();
   return clusapi_control(object, node, code,
                          &(struct clusapi_buffers){in, in_size, out, out_size, returned});
 }
@@ -37,7 +37,7 @@ HNETINTERFACE WINAPI simulated_OpenClusterNetInterface(HCLUSTER cluster, LPCWSTR
   uint32_t session = 0, index = 0, status = WIN32_CLUSTER_NETINTERFACE_NOT_FOUND;
   char name[NAME_BYTES_MAX];
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
-    status = WIN32_INVALID_HANDLE;
+    status = clusapi_bad_handle();
   else if (clusapi_utf8(wide, name))
     status = request_open_interface(&clusapi_session, name, &index);
   if (status == WIN32_SUCCESS)
@@ -55,7 +55,7 @@ DWORD WINAPI simulated_ClusterNetInterfaceControl(HNETINTERFACE interface, HNODE
                                                   DWORD out_size, LPDWORD returned) {
   struct property_holder object = {.object = CONTROL_OBJECT_NETINTERFACE};
   if (!clusapi_resolve(interface, HANDLE_NETINTERFACE, &object.index))
-    return clusapi_fail(WIN32_INVALID_HANDLE);
+    return clusapi_bad_handle();
   return clusapi_control(object, node, code,
                          &(struct clusapi_buffers){in, in_size, out, out_size, returned});
 }
@@ -64,7 +64,7 @@ DWORD WINAPI simulated_ClusterControl(HCLUSTER cluster, HNODE node, DWORD code, 
                                       DWORD in_size, LPVOID out, DWORD out_size, LPDWORD returned) {
   uint32_t session = 0;
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
-    return clusapi_fail(WIN32_INVALID_HANDLE);
+    return clusapi_bad_handle();
   return clusapi_control((struct property_holder){.object = CONTROL_OBJECT_CLUSTER}, node, code,
                          &(struct clusapi_buffers){in, in_size, out, out_size, returned});
 }
@@ -75,7 +75,7 @@ DWORD WINAPI simulated_ClusterResourceTypeControl(HCLUSTER cluster, LPCWSTR wide
   uint32_t session = 0;
   char name[NAME_BYTES_MAX];
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
-    return clusapi_fail(WIN32_INVALID_HANDLE);
+    return clusapi_bad_handle();
   uint32_t type =
       clusapi_utf8(wide, name) ? cluster_type_named(clusapi_cluster(), name) : CLUSTER_NONE;
   if (type == CLUSTER_NONE)

@@ -30,6 +30,7 @@ static DWORD wait_for(struct notify_port *port, DWORD milliseconds,
                           ? WORLD_TIME_MAX
                           : now + UINT64_C(1000) * milliseconds;
   (void)world_run(clusapi_session.world, deadline, waited_enough, &waiting);
+  world_look_from(clusapi_session.world, request_server_of(clusapi_session.world, port->node));
   return notify_port_next(port, clusapi_session.world, indication) ? (DWORD)WIN32_SUCCESS
                                                                    : (DWORD)WAIT_TIMEOUT;
 }

@@ -63,7 +63,7 @@ static bool add_to(struct notify_port *port, const struct notify_filter *filter)
     call.filter_count = port->filter_count;
     call.told = false;
   }
-  return notify_port_add(port, clusapi_session.world, filter);
+  return notify_port_add(port, &clusapi_session, filter);
 }
 
 void clusapi_tell(struct notify_port *port, const struct notify_indication *indication) {
@@ -111,7 +111,8 @@ static HCHANGE open_port(bool second_interface) {
   }
   HCHANGE change = clusapi_open_handle(HANDLE_CHANGE, i);
   if (change != NULL)
-    ports[i] = (struct notify_port){.open = true, .second_interface = second_interface};
+    ports[i] = (struct notify_port){
+        .open = true, .node = CLUSTER_NONE, .second_interface = second_interface};
   return change;
 }
 
@@ -152,7 +153,7 @@ static HCHANGE create_port(HCHANGE change, HCLUSTER cluster, bool second_interfa
   struct notify_port *port = is_new ? NULL : clusapi_notify_port(change, second_interface);
   if ((!is_new && port == NULL) ||
       (!of_no_cluster && !clusapi_resolve(cluster, HANDLE_CLUSTER, &node))) {
-    clusapi_fail(WIN32_INVALID_HANDLE);
+    clusapi_bad_handle();
     return NULL;
   }
   if (of_no_cluster && !is_new) {
@@ -223,7 +224,9 @@ static bool registered_object(HANDLE handle, struct notify_filter *filter, uint6
       {HANDLE_KEY, OBJECT_CLUSTER, REGISTRY_CHANGES, CLUSTER_OBJECT_TYPE_REGISTRY},
   };
   for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
-    if (clusapi_resolve(handle, kinds[i].handle, &filter->object)) {
+    if (clusapi_resolve(handle, kinds[i].handle, &filter->object) ||
+        clusapi_target(handle, kinds[i].handle,
+                       &filter->object)) { /* for when it has reconnected */
       filter->kind = kinds[i].kind;
       filter->uses = kinds[i].kind == OBJECT_CLUSTER
                          ? 0
@@ -304,7 +307,7 @@ DWORD WINAPI simulated_RegisterClusterResourceTypeNotifyV2(HCHANGE change, HCLUS
   char name[NAME_BYTES_MAX];
   uint32_t session = 0;
   if (port == NULL || !clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
-    return clusapi_fail(WIN32_INVALID_HANDLE);
+    return clusapi_bad_handle();
   if (!clusapi_utf8(wide, name) || cluster_type_named(clusapi_cluster(), name) == CLUSTER_NONE)
     return clusapi_fail(WIN32_CLUSTER_RESOURCE_TYPE_NOT_FOUND);
   return add_filter(port, &filter, name);

@@ -35,7 +35,7 @@ static DWORD open_key(const struct registry_key *key, DWORD access, HKEY *handle
 DWORD clusapi_key(HKEY handle, struct registry_key *key) {
   uint32_t index = 0;
   if (!clusapi_resolve(handle, HANDLE_KEY, &index))
-    return WIN32_INVALID_HANDLE;
+    return clusapi_bad_handle();
   assert(index < OPEN_KEYS_MAX && is_open[index]);
   *key = open_keys[index];
   return registry_reopen(key);
@@ -79,7 +79,7 @@ HKEY WINAPI simulated_GetClusterResourceTypeKey(HCLUSTER cluster, LPCWSTR wide, 
   HKEY opened = NULL;
   DWORD status = WIN32_CLUSTER_RESOURCE_TYPE_NOT_FOUND;
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session)) {
-    status = WIN32_INVALID_HANDLE;
+    status = clusapi_bad_handle();
   } else if (clusapi_utf8(wide, name)) {
     (void)snprintf(path, sizeof path, "ResourceTypes\\%.300s", name);
     if (registry_open(&root, path, &key) == WIN32_SUCCESS && key.place == REGISTRY_OBJECT)
@@ -91,7 +91,7 @@ HKEY WINAPI simulated_GetClusterResourceTypeKey(HCLUSTER cluster, LPCWSTR wide, 
 
 LONG WINAPI simulated_ClusterRegCloseKey(HKEY handle) {
   uint32_t index = 0;
-  if (!clusapi_resolve(handle, HANDLE_KEY, &index))
+  if (!clusapi_target(handle, HANDLE_KEY, &index))
     return (LONG)clusapi_fail(WIN32_INVALID_HANDLE);
   is_open[index] = false;
   (void)clusapi_close_handle(handle, HANDLE_KEY);

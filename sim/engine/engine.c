@@ -4,6 +4,7 @@
 #include "model/placement/balancer.h"
 #include "model/state/digest.h"
 #include "model/state/fixed_point.h"
+#include "sim/engine/event_routing.h"
 #include "sim/engine/free_place.h"
 #include "sim/engine/group_timers.h"
 #include "sim/engine/guest_timers.h"
@@ -13,6 +14,8 @@
 #include "sim/engine/node_timers.h"
 #include "sim/engine/provider_calls.h"
 #include "sim/engine/resource_timers.h"
+#include "sim/engine/sides.h"
+#include "sim/engine/view_blocks.h"
 
 void engine_observe(struct engine *engine, const struct observer *observer) {
   assert(engine->observer_count < OBSERVERS_MAX);
@@ -47,8 +50,8 @@ static void write_log(struct engine *engine, const struct event *event,
     logged_times_add(engine, &entries[i]);
     uint64_t number = engine->logged++;
     uint32_t place = (uint32_t)(number % ENGINE_LOG_MAX);
-    engine->log[place] =
-        (struct world_log_line){.at = engine->now, .number = number, .logged = entries[i]};
+    engine->log[place] = (struct world_log_line){
+        .at = engine->now, .number = number, .logged = entries[i], .view = engine->view};
     touch_list_add(&engine->touched_log, place);
   }
 }
@@ -66,8 +69,11 @@ static void notify(struct engine *engine, const struct event *event,
   for (uint32_t i = 0; i < count; i++) {
     uint64_t number = engine->notified++;
     uint32_t place = (uint32_t)(number % ENGINE_NOTIFICATIONS_MAX);
-    engine->notices[place] =
-        (struct world_notice){.at = engine->now, .number = number, .notification = made[i]};
+    engine->notices[place] = (struct world_notice){.at = engine->now,
+                                                   .number = number,
+                                                   .notification = made[i],
+                                                   .view = engine->view,
+                                                   .elsewhere = engine->cluster->elsewhere};
     touch_list_add(&engine->touched_notices, place);
   }
 }
@@ -81,6 +87,7 @@ static void report(struct engine *engine, const struct event *event, const struc
                           .at = engine->now,
                           .legal = legal,
                           .follow_up = follow_up,
+                          .view = engine->view,
                           .event = event,
                           .effects = effects};
   for (uint32_t i = 0; i < engine->observer_count; i++)
@@ -208,8 +215,7 @@ static void watch_balance(struct engine *engine) {
     event_queue_cancel(&engine->queue, timer);
 }
 
-/* An event with all its follow-ups. */
-static bool happen(struct engine *engine, const struct event *event, struct effects *effects) {
+bool engine_happen(struct engine *engine, const struct event *event, struct effects *effects) {
   struct effects later;
   assert(engine->follow_up_head == engine->follow_up_tail);
   report_progress_before(engine, event);
@@ -219,6 +225,10 @@ static bool happen(struct engine *engine, const struct event *event, struct effe
     (void)step(engine, &next, true, &later);
     changed = changed || later.change_count > 0;
   }
+  if (engine->view_count > 1)
+    sides_share_world(engine);
+  else if (engine->copies.count > 0 && engine->touched_objects[OBJECT_NODE].count > 0)
+    engine->unsettled = true;
   check_instant(engine);
   if (event->kind != EVENT_BALANCE_NODES || changed)
     watch_balance(engine);
@@ -227,6 +237,8 @@ static bool happen(struct engine *engine, const struct event *event, struct effe
 
 /* From here on observers may keep the state: every timer of the instant is armed. */
 static void end_instant(struct engine *engine) {
+  if (engine->unsettled || engine->view_count > 1)
+    sides_settle(engine);
   engine->instants++;
   for (uint32_t i = 0; i < engine->observer_count; i++)
     if (engine->observers[i].on_instant != NULL)
@@ -235,7 +247,7 @@ static void end_instant(struct engine *engine) {
 
 bool engine_apply(struct engine *engine, const struct event *event, struct effects *effects) {
   struct event placed = free_place_for(engine, event);
-  bool legal = happen(engine, &placed, effects);
+  bool legal = event_routing_bring(engine, &placed, effects);
   if (legal && effects->created_kind == OBJECT_GROUP)
     engine->moved_at[effects->created] = 0;
   if (legal && effects->created_kind == OBJECT_VM)
@@ -245,15 +257,19 @@ bool engine_apply(struct engine *engine, const struct event *event, struct effec
 }
 
 bool engine_next_time(const struct engine *engine, uint64_t *at) {
-  uint32_t timer = event_queue_first(&engine->queue);
+  const struct event_queue *queue =
+      engine->view_count > 1 ? view_blocks_queue(engine, view_blocks_next(engine)) : &engine->queue;
+  uint32_t timer = event_queue_first(queue);
   assert(at != NULL);
   if (timer == CLUSTER_NONE)
     return false;
-  *at = engine->queue.timers[timer].at;
+  *at = queue->timers[timer].at;
   return true;
 }
 
 void engine_run_next(struct engine *engine) {
+  if (engine->view_count > 1)
+    view_blocks_enter(engine, view_blocks_next(engine));
   uint32_t timer = event_queue_first(&engine->queue);
   assert(timer != CLUSTER_NONE);
   struct event event = engine->queue.timers[timer].event;
@@ -265,9 +281,10 @@ void engine_run_next(struct engine *engine) {
     end_instant(engine);
     return;
   }
-  bool legal = happen(engine, &event, &effects);
-  /* What the world answers to an order is always legal; only a fault may come at a bad time. */
   uint32_t fault = engine_fault_of_timer(engine, timer);
+  bool legal = fault == CLUSTER_NONE ? engine_happen(engine, &event, &effects)
+                                     : event_routing_bring(engine, &event, &effects);
+  /* What the world answers to an order is always legal; only a fault may come at a bad time. */
   assert(legal || timer >= engine_fault_timer(engine, 0));
   (void)legal;
   if (fault != CLUSTER_NONE)
@@ -292,28 +309,45 @@ uint32_t engine_migration_progress(const struct engine *engine, uint32_t vm) {
   return progress > migration->progress ? progress : migration->progress;
 }
 
+static void apply_bandwidth(struct engine *engine, uint32_t network) {
+  for (uint32_t view = 0; view < engine->view_count; view++) {
+    view_blocks_enter(engine, view);
+    migration_bandwidth_apply(engine, network);
+  }
+  engine_look_from(engine, engine->standpoint);
+}
+
 void engine_set_bandwidth(struct engine *engine, uint32_t network, uint64_t bits_per_second) {
   assert(network < engine->cluster->limits.networks);
   uint64_t bytes = fixed_point_multiply_divide(bits_per_second, 94, 800);
   engine->bandwidth[network] = bytes;
-  migration_bandwidth_apply(engine, network);
+  apply_bandwidth(engine, network);
 }
 
 void engine_set_performance(struct engine *engine, enum world_performance performance) {
   engine->over_smb = performance == WORLD_SMB;
   engine->compresses = performance == WORLD_COMPRESSION;
   for (uint32_t network = 0; network < engine->cluster->count[OBJECT_NETWORK]; network++)
-    migration_bandwidth_apply(engine, network);
+    apply_bandwidth(engine, network);
 }
 
-void engine_check(struct engine *engine) {
+static void check_view(struct engine *engine) {
   invariant_check_all(engine->cluster, engine->scratch);
   for (uint32_t vm = 0; vm < engine->cluster->count[OBJECT_VM]; vm++) {
     enum vm_migration_phase phase = cluster_vm(engine->cluster, vm)->migration.phase;
-    bool flows = engine->sharing.flows[vm].running;
+    bool flows = engine->sharing.flows[vm].running && !cluster_vm(engine->cluster, vm)->reserved;
     assert(!flows || phase == MIGRATION_DATA_TRANSFER || phase == MIGRATION_STOPPED);
     assert(vm_migration_active(phase) ||
            !event_queue_armed(&engine->queue, engine_migration_timer(vm)));
     (void)flows;
   }
+}
+
+void engine_check(struct engine *engine) {
+  for (uint32_t view = 0; view < engine->view_count; view++) {
+    view_blocks_enter(engine, view);
+    check_view(engine);
+  }
+  engine_look_from(engine, engine->standpoint);
+  assert(view_blocks_find_violation(engine) == NULL);
 }

@@ -8,6 +8,7 @@
  * all its follow-ups; observers see whole instants only. */
 #include "model/reports/event_log.h"
 #include "model/reports/notification.h"
+#include "sim/engine/configuration_copies.h"
 #include "sim/engine/event_queue.h"
 #include "sim/engine/guest_uptime.h"
 #include "sim/engine/link_sharing.h"
@@ -42,6 +43,7 @@ struct record {
   uint64_t number, at;
   bool legal; /* false: refused, effects.status says why */
   bool follow_up;
+  uint32_t view; /* it is entered while observers hear of the record */
   const struct event *event;
   const struct effects *effects;
 };
@@ -52,8 +54,18 @@ struct observer {
   void (*on_instant)(void *context); /* may be NULL */
 };
 
-struct engine {
+/* What each side of a cluster has of its own (sim/engine/view_blocks.h). */
+struct view {
   struct cluster *cluster;
+  struct event_queue queue;
+  bool sweeps; /* within an instant: it needs EVENT_SWEEP_RESERVATIONS */
+};
+
+/* Each has a host, but for one that is being made. */
+enum { VIEWS_MAX = NODES_MAX + 1 };
+
+struct engine {
+  struct cluster *cluster; /* of the view that is entered, like the queue */
   struct cluster *scratch; /* for checks of the whole state */
   uint64_t now, sequence, records, instants;
   uint64_t digest; /* of every record so far */
@@ -85,6 +97,14 @@ struct engine {
   bool unreported;          /* keeps no event log and no notifications */
   struct event *follow_ups; /* ring of ENGINE_FOLLOW_UPS */
   uint32_t follow_up_head, follow_up_tail;
+  uint32_t view, view_count; /* the one that is entered, and how many there are */
+  uint32_t standpoint;       /* see engine_look_from() */
+  uint32_t epochs;           /* forced starts so far */
+  bool unsettled;            /* within an instant: it needs sides_settle() */
+  bool starved;              /* a view begins or ends later than it should, for want of memory */
+  bool rewritten;            /* view 0 has changed in ways that no record told */
+  struct configuration_copies copies;
+  struct view views[VIEWS_MAX];
   struct fault faults[FAULTS_MAX]; /* last: the columns of databases are near the beginning */
 };
 
@@ -93,8 +113,9 @@ struct engine *engine_create(const struct cluster_settings *settings);
 void engine_destroy(struct engine *engine);
 
 /* Makes `to` what `from` is, clock and timers included; both were made with the same limits.
- * Observers stay those of `to`, and hear nothing of it. */
-void engine_copy(struct engine *to, const struct engine *from);
+ * Observers stay those of `to`, and hear nothing of it.  False when memory is short, which takes
+ * several views or copies of the configuration; `to` is then as it was. */
+bool engine_copy(struct engine *to, const struct engine *from);
 
 void engine_observe(struct engine *engine, const struct observer *observer);
 
@@ -105,6 +126,13 @@ void engine_leave_unreported(struct engine *engine);
 /* An event from outside, now, with all its follow-ups.  False where the model refused it; effects
  * are those of the event itself. */
 bool engine_apply(struct engine *engine, const struct event *event, struct effects *effects);
+
+/* From now on `cluster` is the view of this host, whichever that is at the time, and requests go
+ * there.  CLUSTER_NONE: view 0, which is the side with quorum where there is one. */
+void engine_look_from(struct engine *engine, uint32_t node);
+
+/* Of the whole state, with every view and every copy of the configuration. */
+uint64_t engine_state_digest(const struct engine *engine);
 
 /* The time of the next timer; false when nothing is queued. */
 bool engine_next_time(const struct engine *engine, uint64_t *at);
@@ -181,6 +209,9 @@ uint64_t timing_default(enum timing timing);
 void engine_check(struct engine *engine);
 
 /* --- for the engine's own files and the store --- */
+
+/* An event in the view that is entered, with all its follow-ups; the instant goes on. */
+bool engine_happen(struct engine *engine, const struct event *event, struct effects *effects);
 
 /* Numbers of the timers: one per machine and family, two per node, one per fault, two per resource,
  * three per group, one per group set. */

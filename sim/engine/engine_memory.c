@@ -1,6 +1,7 @@
 /* An engine's memory: allocated in one go, copied, freed. */
 #include "model/state/digest.h"
 #include "sim/engine/engine.h"
+#include "sim/engine/view_blocks.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -123,6 +124,9 @@ struct engine *engine_create(const struct cluster_settings *settings) {
   for (unsigned i = 0; i < TIMING_COUNT; i++)
     engine->timings[i] = timings[i].microseconds;
   engine->digest = DIGEST_START;
+  engine->views[0].cluster = engine->cluster;
+  engine->view_count = 1;
+  engine->standpoint = CLUSTER_NONE;
   return engine;
 }
 
@@ -139,11 +143,26 @@ static void copy_transfers(struct engine *to, const struct engine *from) {
     transfer_copy(&to->transfers[vm], vm < used ? &from->transfers[vm] : NULL);
 }
 
-void engine_copy(struct engine *to, const struct engine *from) {
+static void copy_views(struct engine *to, const struct engine *from) {
+  engine_look_from(to, CLUSTER_NONE);
+  to->view_count = from->view_count;
+  to->epochs = from->epochs;
+  to->starved = false;
+  for (uint32_t i = 0; i < from->view_count; i++) {
+    cluster_copy(to->views[i].cluster, from->views[i].cluster);
+    event_queue_copy(view_blocks_queue(to, i), view_blocks_queue(from, i));
+    to->views[i].sweeps = false;
+  }
+}
+
+bool engine_copy(struct engine *to, const struct engine *from) {
   const struct cluster_limits *limits = &from->cluster->limits;
   assert(memcmp(&to->cluster->limits, limits, sizeof *limits) == 0);
   assert(from->follow_up_head == from->follow_up_tail);
   assert(to->follow_up_head == to->follow_up_tail);
+  if (!view_blocks_reserve(to, from->view_count) ||
+      !configuration_copies_copy(&to->copies, &from->copies))
+    return false;
 #define ARRAY(field, elements, used)                                                               \
   {                                                                                                \
     const struct engine *e = to;                                                                   \
@@ -154,8 +173,7 @@ void engine_copy(struct engine *to, const struct engine *from) {
   ENGINE_ARRAYS(ARRAY)
 #undef ARRAY
   copy_transfers(to, from);
-  cluster_copy(to->cluster, from->cluster);
-  event_queue_copy(&to->queue, &from->queue);
+  copy_views(to, from);
   to->now = from->now;
   to->sequence = from->sequence;
   to->records = from->records;
@@ -178,6 +196,7 @@ void engine_copy(struct engine *to, const struct engine *from) {
   touch_list_clear(&to->touched_notices);
   for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
     touch_list_clear(&to->touched_objects[kind]);
+  return true;
 }
 
 void engine_destroy(struct engine *engine) {
@@ -189,5 +208,7 @@ void engine_destroy(struct engine *engine) {
   touch_list_free(&engine->touched_notices);
   for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
     touch_list_free(&engine->touched_objects[kind]);
+  view_blocks_free(engine);
+  configuration_copies_free(&engine->copies);
   free(engine);
 }

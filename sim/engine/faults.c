@@ -2,17 +2,19 @@
 #include "model/state/digest.h"
 #include "sim/engine/engine.h"
 #include "sim/engine/random_stream.h"
+#include "sim/engine/view_blocks.h"
 
 /* A thousand years in microseconds. */
 #define REPAIR_MAX (UINT64_C(1000) * 366 * 24 * 3600 * 1000000)
 
 static void arm(struct engine *engine, uint32_t fault, uint64_t at, const struct event *event) {
-  event_queue_arm(&engine->queue, engine_fault_timer(engine, fault), at, engine->sequence++, event);
+  event_queue_arm(view_blocks_queue(engine, 0), engine_fault_timer(engine, fault), at,
+                  engine->sequence++, event);
 }
 
 static bool is_free(const struct engine *engine, uint32_t fault) {
   return !engine->faults[fault].waiting &&
-         !event_queue_armed(&engine->queue, engine_fault_timer(engine, fault));
+         !event_queue_armed(view_blocks_queue(engine, 0), engine_fault_timer(engine, fault));
 }
 
 static uint32_t free_fault(const struct engine *engine) {
@@ -199,8 +201,8 @@ void engine_end_recurrence(struct engine *engine) {
     if (fault->again.every == 0 && fault->again.mean == 0)
       continue;
     fault->again.every = fault->again.mean = 0;
-    if (event_queue_armed(&engine->queue, timer) &&
-        is_event(&engine->queue.timers[timer].event, &fault->event))
-      event_queue_cancel(&engine->queue, timer);
+    if (event_queue_armed(view_blocks_queue(engine, 0), timer) &&
+        is_event(&view_blocks_queue(engine, 0)->timers[timer].event, &fault->event))
+      event_queue_cancel(view_blocks_queue(engine, 0), timer);
   }
 }

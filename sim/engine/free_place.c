@@ -1,5 +1,6 @@
 #include "sim/engine/free_place.h"
 #include "model/groups/deletion.h"
+#include "sim/engine/view_blocks.h"
 
 enum { PLACES_MAX = 2 * VMS_MAX + 64 + DELETED_MAX, BITS = 64 };
 
@@ -43,7 +44,7 @@ static void read_notices(const struct engine *engine, struct mentioned *mentione
 static void read_faults(const struct engine *engine, struct mentioned *mentioned) {
   for (uint32_t i = 0; i < engine->fault_count; i++)
     if (engine->faults[i].waiting ||
-        event_queue_armed(&engine->queue, engine_fault_timer(engine, i)))
+        event_queue_armed(view_blocks_queue(engine, 0), engine_fault_timer(engine, i)))
       mention(mentioned, event_subject(engine->faults[i].event.kind),
               engine->faults[i].event.subject);
 }

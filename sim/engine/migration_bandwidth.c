@@ -1,6 +1,7 @@
 #include "sim/engine/migration_bandwidth.h"
 #include "model/properties/property_number.h"
 #include "model/state/fixed_point.h"
+#include "model/state/node_set.h"
 #include "sim/engine/migration_transfer.h"
 
 /* Bytes/s. */
@@ -18,6 +19,8 @@ static uint64_t bandwidth_of(const struct engine *engine, uint32_t network) {
 void migration_bandwidth_set(struct engine *engine, uint32_t network) {
   uint64_t bytes = bandwidth_of(engine, network);
   for (uint32_t node = 0; node < engine->sharing.nodes; node++) {
+    if (node_set_has(engine->cluster->elsewhere, node)) /* its side has properties of its own */
+      continue;
     engine->sharing.links[link_sharing_outgoing(&engine->sharing, network, node)].capacity = bytes;
     engine->sharing.links[link_sharing_incoming(&engine->sharing, network, node)].capacity = bytes;
   }
@@ -26,8 +29,9 @@ void migration_bandwidth_set(struct engine *engine, uint32_t network) {
 void migration_bandwidth_apply(struct engine *engine, uint32_t network) {
   migration_bandwidth_set(engine, network);
   for (uint32_t node = 0; node < engine->sharing.nodes; node++)
-    migration_transfer_share(engine, link_sharing_outgoing(&engine->sharing, network, node),
-                             link_sharing_incoming(&engine->sharing, network, node));
+    if (!node_set_has(engine->cluster->elsewhere, node))
+      migration_transfer_share(engine, link_sharing_outgoing(&engine->sharing, network, node),
+                               link_sharing_incoming(&engine->sharing, network, node));
 }
 
 /* Compressed memory takes half of the network, and all that leaves a host together needs its idle

@@ -39,10 +39,13 @@ struct world_provider {
 struct world_log_line {
   uint64_t at, number; /* from 0 */
   struct logged logged;
+  uint32_t view; /* the number it had then */
 };
 struct world_notice {
   uint64_t at, number; /* from 0 */
   struct notification notification;
+  uint32_t view;
+  uint64_t elsewhere; /* hosts of the other views: their clients are not told */
 };
 
 #endif

@@ -43,6 +43,13 @@ struct cluster *explored_scenario_cluster(const char *path, const struct scenari
   struct scenario *scenario = carry_out(path, file, error, room);
   if (scenario == NULL)
     return NULL;
+  if (world_view_count(scenario->world) > 1) {
+    snprintf(error, room,
+             "%s: expected a scenario that ends with one side; a forced start has left %u", path,
+             (unsigned)world_view_count(scenario->world));
+    scenario_free(scenario);
+    return NULL;
+  }
   struct cluster *small = state_identity_small(world_cluster(scenario->world));
   if (small == NULL)
     snprintf(error, room, "out of memory");
@@ -79,7 +86,8 @@ static void hear(void *context, const struct record *record) {
   struct play *play = context;
   const struct event *events = play->events->events;
   uint32_t event = 0, place = 0;
-  if (record->follow_up || !record->legal)
+  if (record->follow_up || !record->legal ||
+      record->event->kind == EVENT_CONFIGURATION_CHANGED) /* no explored event reads a copy */
     return;
   while (event < play->events->count && !is_event(record->event, &events[event]))
     event++;

@@ -101,6 +101,17 @@ DWORD WINAPI WsfcsimStart(const char *scenario) {
   return scenario == NULL ? (DWORD)WIN32_INVALID_PARAMETER : library_start(scenario);
 }
 
+/* For GetComputerName of sim/win32. */
+DWORD WINAPI WsfcsimComputerName(LPWSTR name, DWORD units);
+DWORD WINAPI WsfcsimComputerName(LPWSTR name, DWORD units) {
+  uint32_t status = library_enter();
+  if (status != WIN32_SUCCESS)
+    return status;
+  status = simulated_clusapi_computer_name(name, units);
+  (void)library_leave();
+  return status;
+}
+
 #ifndef _WIN32
 DWORD WINAPI GetLastError(void) {
   return library_table()->GetLastError();

@@ -10,6 +10,7 @@
 #include "model/quorum/quorum.h"
 #include "model/resources/locked_mode.h"
 #include "model/resources/resource.h"
+#include "model/state/node_set.h"
 #include "sim/requests/request_events.h"
 #include "sim/requests/world_state.h"
 
@@ -48,13 +49,30 @@ uint32_t request_connect(const struct session *session) {
 }
 
 uint32_t request_reach(const struct session *session, uint32_t node) {
-  const struct cluster *cluster = world_cluster(session->world);
-  if (!quorum_is_enforced(cluster) || session->world->inspected)
+  const struct cluster *cluster = node == CLUSTER_NONE ? world_cluster(session->world)
+                                                       : world_view_of_host(session->world, node);
+  if (!quorum_is_enforced(cluster))
     return WIN32_SUCCESS;
   if (node != CLUSTER_NONE && !cluster_host(cluster, node)->powered)
     return WIN32_RPC_S_SERVER_UNAVAILABLE;
   bool answers = node == CLUSTER_NONE ? !cluster->quorum_lost : node_takes_part(cluster, node);
   return answers ? (uint32_t)WIN32_SUCCESS : (uint32_t)WIN32_EPT_S_NOT_REGISTERED;
+}
+
+uint32_t request_server_of(const struct world *world, uint32_t node) {
+  if (node == CLUSTER_NONE || node_takes_part(world_view_of_host(world, node), node))
+    return node;
+  const struct cluster *reached = world_view_reached_by(world, node);
+  return reached == NULL ? node : node_set_first(nodes_taking_part(reached));
+}
+
+uint32_t request_resume(const struct session *session) {
+  struct engine *engine = session->world->engine;
+  uint32_t node = request_server_of(session->world, session->node);
+  if (node != engine->standpoint)
+    engine_look_from(engine, node);
+  bool answers = session->inspects || (node == CLUSTER_NONE && !engine->cluster->quorum_lost);
+  return answers ? (uint32_t)WIN32_SUCCESS : request_reach(session, node);
 }
 
 static bool is_member(const struct cluster *cluster, enum object_kind kind, uint32_t index) {

@@ -11,6 +11,7 @@ struct session {
   struct world *world;
   uint32_t node;   /* the node the caller is connected to; CLUSTER_NONE: by the cluster's name */
   bool all_access; /* MS-CMRP 3.1.1.3: All, else Read */
+  bool inspects;   /* the simulator's own checks: they read where no client gets an answer */
 };
 
 /* 0, or 5932 before the cluster exists. */
@@ -18,9 +19,16 @@ uint32_t request_connect(const struct session *session);
 
 /* Whether somebody answers a client that names this node, or with CLUSTER_NONE the cluster: 1722
  * for a host without power, 1753 for a node that is no active member, and for a cluster without
- * quorum.  A cluster that needs no quorum always answers, and so does each to whoever inspects it.
- */
+ * quorum.  A cluster that needs no quorum always answers. */
 uint32_t request_reach(const struct session *session, uint32_t node);
+
+/* Before each call of a session that is open: the world is looked at from its node.  Where that is
+ * no active member any more it reconnects to one that the node reaches (MS-CMRP 3.2.4.6); where
+ * there is none, the status is that of request_reach(). */
+uint32_t request_resume(const struct session *session);
+
+/* The node whose side answers the session then; CLUSTER_NONE: the side with quorum. */
+uint32_t request_server_of(const struct world *world, uint32_t node);
 
 /* --- objects --- */
 

@@ -2,6 +2,7 @@
 #include "model/machines/vm_migration.h"
 #include "model/resources/resource.h"
 #include "model/state/digest.h"
+#include "sim/engine/view_blocks.h"
 #include "sim/requests/world_state.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -52,7 +53,7 @@ uint64_t world_now(const struct world *world) {
 }
 
 uint64_t world_digest(const struct world *world) {
-  uint64_t digest = digest_number(world->engine->digest, digest_cluster(world->engine->cluster));
+  uint64_t digest = digest_number(world->engine->digest, engine_state_digest(world->engine));
   return digest_number(digest, world->engine->now);
 }
 
@@ -60,8 +61,40 @@ void world_check(struct world *world) {
   engine_check(world->engine);
 }
 
-void world_inspect(struct world *world, bool inspected) {
-  world->inspected = inspected;
+/* --- sides --- */
+
+void world_look_from(struct world *world, uint32_t node) {
+  engine_look_from(world->engine, node);
+}
+
+uint32_t world_standpoint(const struct world *world) {
+  return world->engine->standpoint;
+}
+
+uint32_t world_view_count(const struct world *world) {
+  return world->engine->view_count;
+}
+
+const struct cluster *world_view(const struct world *world, uint32_t view) {
+  assert(view < world->engine->view_count);
+  return world->engine->views[view].cluster;
+}
+
+const struct cluster *world_view_of_host(const struct world *world, uint32_t node) {
+  return world_view(world, view_blocks_of_host(world->engine, node));
+}
+
+const struct cluster *world_view_of_machine(const struct world *world, uint32_t vm) {
+  return world_view(world, view_blocks_of_machine(world->engine, vm));
+}
+
+const struct cluster *world_view_reached_by(const struct world *world, uint32_t node) {
+  uint32_t view = view_blocks_reached_by(world->engine, node);
+  return view == CLUSTER_NONE ? NULL : world_view(world, view);
+}
+
+bool world_notice_reaches(const struct world_notice *notice, uint32_t node) {
+  return node == CLUSTER_NONE ? notice->view == 0 : ((notice->elsewhere >> node) & 1) == 0;
 }
 
 /* --- layout --- */
@@ -454,12 +487,14 @@ void world_at_once(struct world *world, bool at_once) {
     pace_restart(world->pace, world->engine->now);
 }
 
-void world_restore(struct world *world, const struct world *from) {
+bool world_restore(struct world *world, const struct world *from) {
   assert(world != from);
-  engine_copy(world->engine, from->engine);
+  if (!engine_copy(world->engine, from->engine))
+    return false;
   store_restored(world->store);
   if (world->pace != NULL)
     pace_restart(world->pace, world->engine->now);
+  return true;
 }
 
 void world_leave_unreported(struct world *world) {
@@ -471,9 +506,10 @@ struct world *world_copy(const struct world *world) {
   const struct cluster *cluster = world_cluster(world);
   struct world *copy =
       world_create(&(struct world_settings){.level = cluster->level, .limits = cluster->limits});
-  if (copy != NULL)
-    world_restore(copy, world);
-  return copy;
+  if (copy != NULL && world_restore(copy, world))
+    return copy;
+  world_destroy(copy);
+  return NULL;
 }
 
 uint32_t world_pace(struct world *world, uint64_t speed_percent, bool hurry) {
@@ -538,7 +574,7 @@ void world_report_migration(const struct world *world, uint32_t vm,
 uint64_t world_uptime(const struct world *world, uint32_t vm) {
   const struct engine *engine = world->engine;
   return guest_uptime_now(&engine->uptimes[vm], engine->now,
-                          cluster_vm(engine->cluster, vm)->state);
+                          cluster_vm(world_view_of_machine(world, vm), vm)->state);
 }
 
 /* --- the database --- */

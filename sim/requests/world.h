@@ -40,8 +40,25 @@ uint64_t world_digest(const struct world *world);
 /* Every invariant of the whole state; a violation stops the program. */
 void world_check(struct world *world);
 
-/* While this is on, a cluster without quorum can be opened: checks see what no client does. */
-void world_inspect(struct world *world, bool inspected);
+/* --- sides: there are several after a node was forced to start (model/views/view.h) --- */
+
+/* From now on world_cluster() is what this host's side believes, and requests go there.
+ * CLUSTER_NONE, as at first: view 0, the side with quorum.  A watcher sees the side that the record
+ * is of. */
+void world_look_from(struct world *world, uint32_t node);
+uint32_t world_standpoint(const struct world *world);
+
+/* These hold until something happens. */
+uint32_t world_view_count(const struct world *world);
+const struct cluster *world_view(const struct world *world, uint32_t view);
+const struct cluster *world_view_of_host(const struct world *world, uint32_t node);
+const struct cluster *world_view_of_machine(const struct world *world, uint32_t vm);
+
+/* The running side that a host would join; NULL where it reaches none. */
+const struct cluster *world_view_reached_by(const struct world *world, uint32_t node);
+
+/* Whether the clients of a node, or with CLUSTER_NONE those of the cluster's name, are told. */
+bool world_notice_reaches(const struct world_notice *notice, uint32_t node);
 
 /* --- layout --- */
 
@@ -184,8 +201,9 @@ bool world_terminated(const struct world *world);
 void world_at_once(struct world *world, bool at_once);
 
 /* Makes this world what `from` is, clock and timers included; both have the same limits.  The
- * database follows with the next commit, in one piece.  Watchers hear nothing of it. */
-void world_restore(struct world *world, const struct world *from);
+ * database follows with the next commit, in one piece.  Watchers hear nothing of it.  False when
+ * memory is short, and nothing has changed. */
+bool world_restore(struct world *world, const struct world *from);
 
 /* Another world in memory that is what this one is now; NULL when memory is short. */
 struct world *world_copy(const struct world *world);

@@ -18,7 +18,6 @@ struct world {
   bool hurry;          /* an interruption ends the waiting, not the run */
   bool hurries;        /* it did, in the last run */
   bool together;       /* what happens is committed as one */
-  bool inspected;      /* see world_inspect() */
   struct world_watcher watchers[WATCHERS_MAX];
   uint32_t watcher_count;
 };

@@ -167,14 +167,15 @@ static bool go_back(struct session *session) {
   if (world == NULL)
     return true;
   struct world *nothing = session->base == NULL ? scenario_new_world(scenario) : NULL;
-  if (session->base == NULL && nothing == NULL)
+  const struct world *beginning = session->base != NULL ? session->base : nothing;
+  bool restored = beginning != NULL && world_restore(world, beginning);
+  world_destroy(nothing);
+  if (!restored)
     return scenario_bad(scenario, 0, "out of memory");
-  world_restore(world, session->base != NULL ? session->base : nothing);
   scenario->world = session->base != NULL ? world : NULL;
   scenario->blank = session->base != NULL ? NULL : world;
   if (scenario->blank != NULL)
     world_set_bookmark(world, "started", NEVER);
-  world_destroy(nothing);
   return true;
 }
 

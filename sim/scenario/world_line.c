@@ -29,8 +29,9 @@ static void run(struct scenario *scenario, const struct world *before, const cha
     answer->ok = false;
     refuse(answer, short_of_memory ? 0 : scenario->error_column,
            short_of_memory ? "out of memory" : scenario->error);
-    if (before != NULL)
-      world_restore(world, before); /* it may have begun before it went wrong */
+    if (before != NULL &&
+        !world_restore(world, before)) /* it may have begun before it went wrong */
+      refuse(answer, 0, "out of memory; what the command had begun was not taken back");
     return;
   }
   answer->refused = scenario->refused;

@@ -3,6 +3,7 @@
 #include "model/reports/describe.h"
 #include "model/state/digest.h"
 #include "model/state/status.h"
+#include "sim/engine/view_blocks.h"
 #include "sim/store/store_schema.h"
 #include "sim/store/store_state.h"
 #include <stdio.h>
@@ -84,7 +85,7 @@ uint64_t store_hash_settings(const struct store *store) {
 
 /* After a failure SQLite may have rolled the transaction back by itself: another statement would be
  * kept on its own. */
-static void run(struct store *store, sqlite3_stmt *statement) {
+void store_run(struct store *store, sqlite3_stmt *statement) {
   if (store->failed)
     return;
   int result = sqlite3_step(statement);
@@ -120,7 +121,7 @@ void store_begin(struct store *store) {
 void store_write_setting(struct store *store, const char *name, int64_t value) {
   (void)sqlite3_bind_text(store->set, 1, name, -1, SQLITE_TRANSIENT);
   (void)sqlite3_bind_int64(store->set, 2, value);
-  run(store, store->set);
+  store_run(store, store->set);
 }
 
 static void write_points(struct store *store, uint32_t vm) {
@@ -128,7 +129,7 @@ static void write_points(struct store *store, uint32_t vm) {
   for (uint32_t i = 0; i < guest->point_count; i++) {
     bind(store->point,
          (int64_t[]){vm, i, (int64_t)guest->points[i].window, (int64_t)guest->points[i].bytes}, 4);
-    run(store, store->point);
+    store_run(store, store->point);
   }
 }
 
@@ -137,21 +138,21 @@ static void write_value(struct store *store, uint32_t id) {
   store_bind_shown(store->value, stored);
   (void)sqlite3_bind_int64(store->value, 1, id);
   (void)sqlite3_bind_blob(store->value, 2, stored->value, (int)stored->size, SQLITE_STATIC);
-  run(store, store->value);
+  store_run(store, store->value);
 }
 
 static void write_rounds(struct store *store, uint32_t vm) {
   const struct transfer *transfer = &store->engine->transfers[vm];
   int64_t key = store_row_key(store->engine, TABLE_migration, vm);
   bind(store->forget_rounds, &key, 1);
-  run(store, store->forget_rounds);
+  store_run(store, store->forget_rounds);
   for (uint32_t i = 0; transfer_has_begun(transfer) && i <= transfer->round_count; i++) {
     const struct transfer_round *round = &transfer->rounds[i];
     bind(store->round,
          (int64_t[]){key, i, (int64_t)round->started_at, (int64_t)round->ended_at,
                      (int64_t)round->bytes},
          5);
-    run(store, store->round);
+    store_run(store, store->round);
   }
 }
 
@@ -166,7 +167,7 @@ static void write_row(struct store *store, enum store_table table, uint32_t id) 
   if (!store_row_exists(engine, table, id)) {
     assert(table == TABLE_timer);
     bind(store->forget_timer, (int64_t[]){id}, 1);
-    run(store, store->forget_timer);
+    store_run(store, store->forget_timer);
     return;
   }
   int64_t values[STORE_COLUMNS_MAX], *value = values;
@@ -182,7 +183,7 @@ static void write_row(struct store *store, enum store_table table, uint32_t id) 
   }
   while (at <= sqlite3_bind_parameter_count(statement))
     (void)sqlite3_bind_int64(statement, at++, *value++);
-  run(store, statement);
+  store_run(store, statement);
   if (table == TABLE_vm)
     write_points(store, id);
   if (table == TABLE_property)
@@ -198,6 +199,12 @@ static void take_touched(struct touch_list *from, struct touch_list *to) {
 }
 
 static void write_touched(struct store *store) {
+  uint32_t entered = store->engine->view;
+  store_write_sides(store);
+  view_blocks_enter(store->engine, 0);
+  if (store->engine->rewritten)
+    store_touch_all(store);
+  store->engine->rewritten = false;
   take_touched(&store->engine->touched_timers, &store->touched[TABLE_timer]);
   take_touched(&store->engine->touched_log, &store->touched[TABLE_log_line]);
   take_touched(&store->engine->touched_notices, &store->touched[TABLE_notice]);
@@ -223,6 +230,7 @@ static void write_touched(struct store *store) {
   if (store->checksum != store->kept_checksum)
     store_write_setting(store, "checksum", (int64_t)store->checksum);
   store->kept_checksum = store->checksum;
+  view_blocks_enter(store->engine, entered);
 }
 
 /* The room that the old content took; whether it can be given back is nobody's business. */
@@ -268,12 +276,20 @@ bool store_takes_commits(struct store *store) {
   return ok;
 }
 
-const char *store_find_stale(struct store *store, uint32_t *row) {
+static const char *find_stale(struct store *store, uint32_t *row) {
   for (unsigned table = 0; table < STORE_TABLE_COUNT; table++)
     for (*row = 0; *row < store_row_limit(store->engine, (enum store_table)table); ++*row)
       if (store_hash_row(store, (enum store_table)table, *row) != store->row_hash[table][*row])
         return store_table_shape((enum store_table)table)->name;
   return NULL;
+}
+
+const char *store_find_stale(struct store *store, uint32_t *row) {
+  uint32_t entered = store->engine->view;
+  view_blocks_enter(store->engine, 0);
+  const char *table = find_stale(store, row);
+  view_blocks_enter(store->engine, entered);
+  return table;
 }
 
 /* --- watching the engine --- */
@@ -350,7 +366,7 @@ static void log_change(struct store *store, const struct record *record,
                             SQLITE_STATIC);
   else
     (void)sqlite3_bind_null(store->event, 12);
-  run(store, store->event);
+  store_run(store, store->event);
 }
 
 static void on_record(void *context, const struct record *record) {
@@ -367,7 +383,8 @@ static void on_record(void *context, const struct record *record) {
   for (uint32_t i = 0; i < effects->change_count; i++) {
     enum object_kind kind = property_owner(effects->changes[i].property);
     store_mark(store, kind, kind == OBJECT_CLUSTER ? 0 : effects->changes[i].subject);
-    if (effects->changes[i].property != PROPERTY_RESOURCE_GOAL && /* nobody's but the model's */
+    if (record->view == 0 &&
+        effects->changes[i].property != PROPERTY_RESOURCE_GOAL && /* nobody's but the model's */
         effects->changes[i].property != PROPERTY_STORED_VALUE)    /* told as its holder's */
       log_change(store, record, &effects->changes[i]);
   }

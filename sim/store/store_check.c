@@ -161,8 +161,7 @@ static bool depends_soundly(const struct cluster *c, uint32_t index) {
   return true;
 }
 
-const char *store_dependencies_check(const struct engine *engine) {
-  const struct cluster *c = engine->cluster;
+const char *store_dependencies_check(const struct cluster *c) {
   for (uint32_t i = 0; i < c->count[OBJECT_RESOURCE]; i++)
     if (!cluster_resource(c, i)->deleted && !depends_soundly(c, i))
       return "a resource depends on something outside its group";
@@ -190,7 +189,8 @@ static bool volume_is_sound(const struct resource *resource) {
 
 static bool resource_is_sound(const struct cluster *c, const struct resource *resource) {
   return policy_is_sound(resource) && volume_is_sound(resource) &&
-         resource_type_is_number(resource->type) && resource->group < c->count[OBJECT_GROUP] &&
+         resource->reservation <= RESERVATION_HELD && resource_type_is_number(resource->type) &&
+         resource->group < c->count[OBJECT_GROUP] &&
          index_or_none(resource->vm, c->count[OBJECT_VM]) &&
          (!resource->deleted || (resource->vm == CLUSTER_NONE && resource->goal == GOAL_NONE &&
                                  resource->wait == WAIT_NONE && resource->depends[0] == 0)) &&
@@ -362,16 +362,13 @@ static bool witness_is_sound(const struct cluster *c) {
                                         witness_is_capable(cluster_resource(c, c->witness)->type));
 }
 
-const char *store_rows_check(const struct engine *engine) {
-  const struct cluster *c = engine->cluster;
+const char *store_cluster_check(const struct cluster *c) {
   if (!names_are_unique(c))
     return "two objects have the same name";
   if (!core_groups_are_sound(c))
     return "a core group or resource is missing";
   if (!witness_is_sound(c))
     return "the witness is no disk, no file share and no storage account";
-  if (!engine_is_sound(engine))
-    return "the clock, a duration or a network's speed is out of range";
   for (uint32_t i = 0; i < c->count[OBJECT_NODE]; i++)
     if (!node_is_sound(c, i))
       return "a node is invalid";
@@ -379,7 +376,7 @@ const char *store_rows_check(const struct engine *engine) {
     if (!group_is_sound(c, cluster_group(c, i)) || !group_waits_soundly(c, cluster_group(c, i)))
       return "the owner or destination of a group is not a node";
   for (uint32_t i = 0; i < c->count[OBJECT_RESOURCE]; i++)
-    if (!resource_is_sound(c, cluster_resource(c, i)) || !provider_is_sound(&engine->providers[i]))
+    if (!resource_is_sound(c, cluster_resource(c, i)))
       return "a resource is invalid";
   if (!fields_are_sound(c, OBJECT_GROUP, CONTROL_OBJECT_GROUP) ||
       !fields_are_sound(c, OBJECT_RESOURCE, CONTROL_OBJECT_RESOURCE) ||
@@ -392,8 +389,23 @@ const char *store_rows_check(const struct engine *engine) {
   if (!affinity_rules_are_sound(c))
     return "an affinity rule is invalid";
   for (uint32_t i = 0; i < c->count[OBJECT_VM]; i++)
-    if (!vm_is_sound(c, cluster_vm(c, i), i) || !guest_is_sound(&engine->guests[i]) ||
-        !uptime_is_sound(&engine->uptimes[i], engine->now))
+    if (!vm_is_sound(c, cluster_vm(c, i), i))
+      return "a virtual machine is invalid";
+  return NULL;
+}
+
+const char *store_rows_check(const struct engine *engine) {
+  const struct cluster *c = engine->cluster;
+  if (!engine_is_sound(engine))
+    return "the clock, a duration or a network's speed is out of range";
+  const char *problem = store_cluster_check(c);
+  if (problem != NULL)
+    return problem;
+  for (uint32_t i = 0; i < c->count[OBJECT_RESOURCE]; i++)
+    if (!provider_is_sound(&engine->providers[i]))
+      return "a resource is invalid";
+  for (uint32_t i = 0; i < c->count[OBJECT_VM]; i++)
+    if (!guest_is_sound(&engine->guests[i]) || !uptime_is_sound(&engine->uptimes[i], engine->now))
       return "a virtual machine is invalid";
   if (engine->logged >= AMOUNT_MAX)
     return "the event log is invalid";
@@ -406,7 +418,7 @@ const char *store_rows_check(const struct engine *engine) {
     if (!notice_is_sound(engine, engine->notified - 1 - i))
       return "a notification is invalid";
   for (uint32_t i = 0; i < c->count[OBJECT_VM]; i++)
-    if (!transfer_is_sound(engine, i))
+    if (!cluster_vm(c, i)->reserved && !transfer_is_sound(engine, i))
       return "a migration is invalid";
   return store_timers_check(engine);
 }

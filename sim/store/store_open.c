@@ -2,6 +2,7 @@
 #include "model/derived.h"
 #include "model/invariant.h"
 #include "sim/engine/migration_bandwidth.h"
+#include "sim/engine/view_blocks.h"
 #include "sim/store/store_format.h"
 #include "sim/store/store_schema.h"
 #include "sim/store/store_state.h"
@@ -69,18 +70,11 @@ static bool create_engine(struct loader *loader) {
 static bool load_name(struct loader *loader, const struct store_table_shape *shape, uint32_t id,
                       const char *name) {
   struct cluster *cluster = loader->engine->cluster;
-  static const size_t units[OBJECT_KIND_COUNT] = {
-      [OBJECT_CLUSTER] = CLUSTER_NAME_UNITS_MAX,     [OBJECT_NODE] = NODE_NAME_UNITS_MAX,
-      [OBJECT_NETWORK] = GROUP_NAME_UNITS_MAX,       [OBJECT_GROUP] = GROUP_NAME_UNITS_MAX,
-      [OBJECT_RESOURCE] = RESOURCE_NAME_UNITS_MAX,   [OBJECT_VM] = GROUP_NAME_UNITS_MAX,
-      [OBJECT_PROPERTY] = RESOURCE_NAME_UNITS_MAX,   [OBJECT_GROUP_SET] = GROUP_NAME_UNITS_MAX,
-      [OBJECT_AFFINITY_RULE] = GROUP_NAME_UNITS_MAX, [OBJECT_FAULT_DOMAIN] = GROUP_NAME_UNITS_MAX,
-  };
   if (name == NULL)
     return wrong(loader, "an object has no name");
   if (shape->kind == OBJECT_CLUSTER && name[0] == '\0')
     return true; /* hosts only, no cluster yet */
-  if (object_name_check(name, units[shape->kind]) != NULL || cluster->count[shape->kind] != id ||
+  if (!cluster_name_fits(shape->kind, name) || cluster->count[shape->kind] != id ||
       cluster_add_stored(cluster, shape->kind, name) != id)
     return wrong(loader, "the name or number of an object is invalid");
   return true;
@@ -223,7 +217,7 @@ static bool check_sum(struct loader *loader) {
       store->checksum += store->row_hash[table][id];
     }
   store->settings_hash = store_hash_settings(store);
-  store->checksum += store->settings_hash;
+  store->checksum += store->settings_hash + store->views_hash + store->copies_hash;
   if (!loader->checked && (!setting(loader, "checksum", &sum) || (uint64_t)sum != store->checksum))
     return wrong(loader, "the content was changed by another program (checksum)");
   store->kept_checksum = (uint64_t)sum;
@@ -246,25 +240,37 @@ static void release_machines(struct store *store) {
   }
 }
 
+static const char *check_view(struct store *store) {
+  return store_rows_check(store->engine);
+}
+
 /* What is not stored follows from what is. */
-static bool rebuild(struct loader *loader) {
-  struct engine *engine = loader->engine;
-  struct cluster *cluster = engine->cluster;
-  for (uint32_t i = 0; i < cluster->count[OBJECT_RESOURCE]; i++) {
-    struct group *group = cluster_group(cluster, cluster_resource(cluster, i)->group);
-    if (cluster_resource(cluster, i)->deleted)
-      continue;
-    if (group->resource_count == RESOURCES_PER_GROUP_MAX)
-      return wrong(loader, "a group has too many resources");
-    group->resources[group->resource_count++] = (uint16_t)i;
-  }
-  const char *problem = store_dependencies_check(engine);
+static const char *rebuild_view(struct store *store) {
+  struct cluster *cluster = store->engine->cluster;
+  if (!cluster_derive_members(cluster))
+    return "a group has too many resources";
+  const char *problem = store_dependencies_check(cluster);
   if (problem != NULL)
-    return wrong(loader, problem);
-  release_machines(loader->store);
+    return problem;
+  release_machines(store);
   cluster_derive(cluster);
   for (uint32_t network = 0; network < cluster->limits.networks; network++)
-    migration_bandwidth_set(engine, network);
+    migration_bandwidth_set(store->engine, network);
+  return invariant_find_violation(cluster);
+}
+
+static bool in_each_view(struct loader *loader, const char *(*work)(struct store *store)) {
+  const char *problem = NULL;
+  for (uint32_t view = 0; view < loader->engine->view_count && problem == NULL; view++) {
+    view_blocks_enter(loader->engine, view);
+    problem = work(loader->store);
+  }
+  view_blocks_enter(loader->engine, 0);
+  return problem == NULL || wrong(loader, problem);
+}
+
+static void rebuild_flows(struct engine *engine) {
+  const struct cluster *cluster = engine->cluster;
   for (uint32_t vm = 0; vm < cluster->count[OBJECT_VM]; vm++) {
     const struct transfer *transfer = &engine->transfers[vm];
     bool flows = engine->sharing.flows[vm].running;
@@ -280,7 +286,6 @@ static bool rebuild(struct loader *loader) {
   touch_list_clear(&engine->touched_log);
   touch_list_clear(&engine->touched_notices);
   touch_list_clear(&engine->touched_transfers);
-  return true;
 }
 
 /* Everything the engine is made of, believed only when it is sound. */
@@ -293,14 +298,17 @@ static bool load_content(struct loader *loader) {
     return false;
   if (loader->engine->fault_count > FAULTS_MAX)
     return wrong(loader, "there are too many faults");
-  const char *problem = store_rows_check(loader->engine);
+  const char *problem = store_read_sides(loader->store);
   if (problem != NULL)
     return wrong(loader, problem);
-  if (!check_sum(loader) || !rebuild(loader))
+  if (!in_each_view(loader, check_view))
     return false;
-  problem = invariant_find_violation(loader->engine->cluster);
+  problem = view_blocks_find_violation(loader->engine);
   if (problem != NULL)
     return wrong(loader, problem);
+  if (!check_sum(loader) || !in_each_view(loader, rebuild_view))
+    return false;
+  rebuild_flows(loader->engine);
   (void)query_number(loader, "SELECT coalesce(max(id) + 1, 0) FROM change_log", &events);
   store_read_votes(loader->store);
   loader->store->event_rows = (uint64_t)events;
@@ -413,8 +421,7 @@ bool store_go_back(struct store *store, char *error, size_t room) {
     ok = load_content(&loader);
     store->engine = engine;
   }
-  if (ok)
-    engine_copy(engine, loader.engine);
+  ok = ok && (engine_copy(engine, loader.engine) || wrong(&loader, "out of memory"));
   engine_destroy(loader.engine);
   store->failed = !ok;
   return ok;

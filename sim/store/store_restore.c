@@ -20,6 +20,8 @@ void store_touch_all(struct store *store) {
 }
 
 void store_forget_rows(struct store *store) {
+  store->checksum -= store->views_hash + store->copies_hash;
+  store->views_hash = store->copies_hash = store->views_seen = store->copies_written = 0;
   for (unsigned table = 0; table < STORE_TABLE_COUNT; table++) {
     touch_list_clear(&store->touched[table]);
     for (uint32_t i = 0; i < store_row_limit(store->engine, (enum store_table)table); i++)
@@ -61,6 +63,7 @@ static void take_out(struct store *store) {
   take_out_attempts(store);
   run(store, "DELETE FROM dirty_point");
   run(store, "DELETE FROM property_value");
+  run(store, "DELETE FROM other_view; DELETE FROM other_timer; DELETE FROM configuration_copy");
   for (unsigned table = 0; table < STORE_TABLE_COUNT; table++) {
     if (table == TABLE_migration)
       continue;

@@ -63,7 +63,10 @@ int64_t store_row_key(const struct engine *engine, enum store_table table, uint3
 /* NULL when everything that was loaded refers to what is there; else what is wrong. */
 const char *store_rows_check(const struct engine *engine);
 
+/* The part of that which needs no engine. */
+const char *store_cluster_check(const struct cluster *cluster);
+
 /* The same for dependencies, when every group knows its members. */
-const char *store_dependencies_check(const struct engine *engine);
+const char *store_dependencies_check(const struct cluster *cluster);
 
 #endif

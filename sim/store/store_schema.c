@@ -26,6 +26,17 @@ static const char other_tables[] =
     " property TEXT NOT NULL, before INTEGER, after INTEGER, before_name TEXT, after_name TEXT,"
     " rule TEXT) STRICT;";
 
+/* Databases of before get them when they are renewed. */
+static const char later_tables[] =
+    "CREATE TABLE IF NOT EXISTS other_view(view INTEGER PRIMARY KEY, snapshot BLOB NOT NULL) "
+    "STRICT;"
+    "CREATE TABLE IF NOT EXISTS other_timer(view INTEGER NOT NULL, id INTEGER NOT NULL,"
+    " at INTEGER NOT NULL, sequence INTEGER NOT NULL, event INTEGER NOT NULL,"
+    " subject INTEGER NOT NULL, argument INTEGER NOT NULL, value INTEGER NOT NULL,"
+    " PRIMARY KEY(view, id)) STRICT, WITHOUT ROWID;"
+    "CREATE TABLE IF NOT EXISTS configuration_copy(number INTEGER PRIMARY KEY,"
+    " last_of_view INTEGER NOT NULL, snapshot BLOB NOT NULL) STRICT;";
+
 static const struct {
   const char *name, *select;
 } views[] = {
@@ -189,10 +200,11 @@ char *store_schema_column(enum store_table table, const struct state_field *colu
 }
 
 char *store_schema_views(void) {
-  static const char *const others[] = {"setting",         "dirty_point", "property_value",
-                                       "migration_round", "change_log",  "log_kind",
-                                       "notice_kind"};
+  static const char *const others[] = {
+      "setting",  "dirty_point", "property_value", "migration_round", "change_log",
+      "log_kind", "notice_kind", "other_view",     "other_timer",     "configuration_copy"};
   struct script script = new_script();
+  append_text(&script, later_tables);
   for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
     drop_triggers(&script, others[i]);
   for (unsigned i = 0; i < STORE_TABLE_COUNT; i++)

@@ -12,7 +12,7 @@
 char *store_schema_tables(void);
 
 /* Views, triggers and the names of kinds: they hold nothing of the cluster, and are made anew when
- * they are not what this program has. */
+ * they are not what this program has.  Tables that a database lacks come with them. */
 char *store_schema_views(void);
 
 /* "ALTER TABLE node ADD COLUMN ..." with the initial value. */

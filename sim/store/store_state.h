@@ -26,6 +26,9 @@ struct store {
   uint64_t settings_hash, checksum;                          /* the sum of all of them */
   uint64_t kept_checksum;                                    /* the one in the database */
   int64_t kept_votes[STORE_VOTE_SETTINGS];                   /* as the database has them */
+  uint64_t views_hash, copies_hash;                          /* of what store_sides.c has written */
+  uint64_t views_seen;                                       /* how far the engine was then */
+  uint32_t copies_written;                                   /* the highest number */
   struct bookmark bookmarks[STORE_BOOKMARKS_MAX];
   uint32_t bookmark_count;
   uint64_t event_rows;
@@ -94,6 +97,14 @@ void store_write_setting(struct store *store, const char *name, int64_t value);
  * views, where they differ from those that were read or written last.  No checksum covers them. */
 void store_write_votes(struct store *store);
 void store_read_votes(struct store *store);
+
+/* Views beside the first, and copies of the configuration.  Reading gives NULL or what is wrong;
+ * the views are to be checked like the first one. */
+void store_write_sides(struct store *store);
+const char *store_read_sides(struct store *store);
+
+/* Runs a statement that gives no rows, unless the store has failed. */
+void store_run(struct store *store, sqlite3_stmt *statement);
 
 /* Nothing more is written, for this reason. */
 void store_refuse(struct store *store, uint32_t status, const char *why);

@@ -190,12 +190,15 @@ static void pass_time(struct arm_world *arm, uint64_t horizon) {
 
 /* --- a trial --- */
 
-static void begin(struct arm_world *arm, uint64_t seed) {
+/* False when memory is short. */
+static bool begin(struct arm_world *arm, uint64_t seed) {
   struct scenario *scenario = arm->scenario;
   scenario->backend = sim_backend_open(scenario->world); /* ClusAPI serves one world at a time */
-  world_restore(scenario->world, arm->ready);
+  if (!world_restore(scenario->world, arm->ready))
+    return false;
   world_set_fate(scenario->world, seed);
   outage_watch_begin(&arm->watch);
+  return true;
 }
 
 static void finish(struct arm_world *arm, uint64_t seed, struct outcome *outcome) {
@@ -208,7 +211,10 @@ bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome
                    size_t room) {
   struct scenario *scenario = arm->scenario;
   uint64_t refused = 0;
-  begin(arm, seed);
+  if (!begin(arm, seed)) {
+    snprintf(error, room, "out of memory");
+    return false;
+  }
   uint64_t horizon = world_now(scenario->world) + arm->study->horizon;
   if (!carry_out(scenario, arm->study, &arm->arm->trial, arm->arm->guess, &refused, error, room))
     return false;
@@ -219,10 +225,12 @@ bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome
   return true;
 }
 
-void arm_world_lose(struct arm_world *arm, uint32_t node, struct outcome *outcome) {
+bool arm_world_lose(struct arm_world *arm, uint32_t node, struct outcome *outcome) {
   struct world *world = arm->scenario->world;
-  begin(arm, 1);
+  if (!begin(arm, 1))
+    return false;
   (void)world_happens(world, &(struct event){.kind = EVENT_HOST_CRASHED, .subject = node});
   (void)world_run(world, world_now(world) + UINT64_C(7200000000), NULL, NULL);
   finish(arm, 1, outcome);
+  return true;
 }

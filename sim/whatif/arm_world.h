@@ -20,8 +20,9 @@ void arm_world_close(struct arm_world *arm);
 bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome, char *error,
                    size_t room);
 
-/* What happens in two hours when this host crashes and does not return. */
-void arm_world_lose(struct arm_world *arm, uint32_t node, struct outcome *outcome);
+/* What happens in two hours when this host crashes and does not return.  False when memory is
+ * short. */
+bool arm_world_lose(struct arm_world *arm, uint32_t node, struct outcome *outcome);
 
 /* As the last trial left it, with what it saw of the machines. */
 const struct outage_watch *arm_world_watch(const struct arm_world *arm);

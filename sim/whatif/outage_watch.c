@@ -57,6 +57,8 @@ static bool is_planned(const struct event *event) {
 static void look_at_machine(struct outage_watch *watch, uint32_t vm, const struct record *record) {
   const struct cluster *cluster = world_cluster(watch->world);
   struct watched_machine *machine = &watch->machines[vm];
+  if (cluster_vm(cluster, vm)->reserved) /* the side that executes it tells */
+    return;
   bool down = !runs(cluster, vm);
   if (!machine->counts || down == machine->down) {
     /* A migration that ends in a failure goes on as an outage of another kind. */
@@ -203,7 +205,8 @@ void outage_watch_begin(struct outage_watch *watch) {
   for (uint32_t i = 0; i < cluster->limits.nodes; i++)
     watch->drains[i] = watch->hosts[i].since = NEVER;
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
-    watch->machines[i] = (struct watched_machine){.counts = runs(cluster, i)};
+    watch->machines[i] =
+        (struct watched_machine){.counts = runs(world_view_of_machine(watch->world, i), i)};
     watch->outcome.machines += watch->machines[i].counts;
   }
 }

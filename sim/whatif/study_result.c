@@ -77,7 +77,8 @@ static void lose_hosts(struct run *run, size_t arm) {
     if (cluster_node(cluster, i)->state != NODE_UP)
       continue;
     run->seen_count = 0;
-    arm_world_lose(world, i, &outcome);
+    if (!arm_world_lose(world, i, &outcome))
+      run->result->outages.failed = true;
     list_seen(run, (struct study_place){arm, 0}, cluster_name(cluster, OBJECT_NODE, i),
               &run->result->losses);
   }

@@ -6,34 +6,14 @@
 
 /* --- the computer's name --- */
 
-/* The node of the cluster whose id is that of this machine. */
-static bool find_name(WCHAR name[MAX_PATH]) {
-  WCHAR here[16], id[16];
-  DWORD type, units = ARRAYSIZE(here);
-  bool found = false;
-  HCLUSTER cluster = OpenCluster(NULL);
-  HCLUSENUM nodes = cluster != NULL ? ClusterOpenEnum(cluster, CLUSTER_ENUM_NODE) : NULL;
-  if (nodes == NULL || GetClusterNodeId(NULL, here, &units) != ERROR_SUCCESS)
-    here[0] = 0;
-  for (DWORD i = 0; here[0] != 0 && !found; i++) {
-    units = MAX_PATH;
-    if (ClusterEnum(nodes, i, &type, name, &units) != ERROR_SUCCESS)
-      break;
-    HNODE node = OpenClusterNode(cluster, name);
-    units = ARRAYSIZE(id);
-    found = GetClusterNodeId(node, id, &units) == ERROR_SUCCESS && wcscmp(id, here) == 0;
-    CloseClusterNode(node);
-  }
-  if (nodes != NULL)
-    ClusterCloseEnum(nodes);
-  if (cluster != NULL)
-    CloseCluster(cluster);
-  return found;
-}
+/* libclusapi.so knows it, whether a cluster answers or not. */
+DWORD WINAPI WsfcsimComputerName(LPWSTR name, DWORD units);
 
 static BOOL give_name(bool is_domain, LPWSTR buffer, LPDWORD units, DWORD too_small) {
   WCHAR name[MAX_PATH] = L""; /* there is no domain */
-  DWORD status = is_domain || find_name(name) ? ERROR_SUCCESS : ERROR_INVALID_NAME;
+  DWORD status = is_domain || WsfcsimComputerName(name, MAX_PATH) == ERROR_SUCCESS
+                     ? ERROR_SUCCESS
+                     : ERROR_INVALID_NAME;
   DWORD length = (DWORD)wcslen(name), room = *units;
   if (status == ERROR_SUCCESS && room <= length)
     status = too_small;

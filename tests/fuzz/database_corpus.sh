@@ -11,6 +11,9 @@ printf 'New-Cluster -Name L -Node A,B\nAdd-ClusterVirtualMachineRole -VMName V\n
 printf 'Move-ClusterVirtualMachineRole -Name V -Node B -Wait 5\n' >>t
 "$wsfcsim" run t --db whole >/dev/null || [ $? = 1 ]
 "$wsfcsim" run "$root/scenarios/start-here/live-migration.scn" --db migrated >/dev/null
+printf 'host C memory=8GiB\nAdd-ClusterNode C\nStop-ClusterNode C\nAdd-ClusterGroup G\n' >>t
+printf 'fault link A B\nadvance 1min\nStart-ClusterNode B -ForceQuorum\nadvance 1min\n' >>t
+"$wsfcsim" run t --db sides >/dev/null || [ $? = 1 ]
 rm -f t ./*-owner
 size=$(wc -c <whole)
 for part in 1 16 100 512 4096 $((size / 3)) $((size / 2)) $((size - 1)); do

@@ -70,6 +70,7 @@ BeforeDiscovery {
         , ('Update-ClusterFunctionalLevel', '(Update-ClusterFunctionalLevel -Force).Name', 'LAB', 'Update-ClusterFunctionalLevel -Cluster X', 'does not answer')
         , ('Get-ClusterQuorum', '(Get-ClusterQuorum).QuorumType', 'Majority', 'Get-ClusterQuorum X', 'does not answer')
         , ('Get-ClusterLog', '(Get-ClusterLog NODE2 -Destination $TestDrive).Name', 'NODE2_cluster.log', 'Get-ClusterLog X -Destination $TestDrive', "'X'")
+        , ('Test-Cluster', '(Test-Cluster -List)[3].Category; $null = Invoke-Wsfcsim fault storage NODE2 lost; (Get-Content -Raw (Test-Cluster NODE1,NODE2 -Include Storage -ReportName $TestDrive/r 3>$null)) -match "NODE2 does not reach"', 'Storage True', 'Test-Cluster X', "'X'")
         , ('Get-ClusterAvailableDisk', '$disk = Get-ClusterAvailableDisk; $disk.Number; $disk.Partitions.FileSystem', '7 NTFS', 'Get-ClusterAvailableDisk X', 'does not answer')
         , ('Add-ClusterDisk', 'Get-ClusterAvailableDisk | Add-ClusterDisk | ForEach-Object OwnerGroup', 'Available Storage', 'Add-ClusterDisk X', 'is expected')
         , ('Get-ClusterSharedVolumeState', '(Get-ClusterSharedVolumeState -Node NODE1).StateInfo', 'Direct', 'Get-ClusterSharedVolumeState X', 'could not be read')

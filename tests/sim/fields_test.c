@@ -6,6 +6,8 @@
 #include "model/properties/property_list.h"
 #include "model/properties/stored_property.h"
 #include "model/state/digest.h"
+#include "sim/engine/sides.h"
+#include "sim/engine/view_blocks.h"
 #include "sim/store/store.h"
 #include "sim/store/store_rows.h"
 #include "tests/support/test.h"
@@ -123,6 +125,20 @@ static struct engine *in_situation(const struct happening *happenings) {
   return e;
 }
 
+/* The host of a machine has a view of its own; there are an epoch and a copy to spare. */
+static struct engine *with_two_sides(void) {
+  struct engine *e = everything();
+  uint32_t host = cluster_vm(e->cluster, 1)->host;
+  must(e, EVENT_GUEST_START, 1, 0, 0, NULL);
+  must(e, EVENT_SERVICE_STOPPED, host, 0, 0, NULL);
+  pass(e, 60);
+  e->epochs = 1;
+  cr_assert(sides_force(e, host));
+  engine_look_from(e, CLUSTER_NONE);
+  cr_assert_eq(configuration_copies_make(&e->copies, e->cluster, e->scratch, false), 1);
+  return e;
+}
+
 static uint64_t number_of(const struct engine *e, enum object_kind kind, uint32_t index,
                           const struct state_field *field) {
   return state_field_read(state_object(e->cluster, kind, index, field), field);
@@ -132,19 +148,16 @@ static uint64_t number_of(const struct engine *e, enum object_kind kind, uint32_
 static void rebuild(struct cluster *c) {
   for (uint32_t i = 0; i < c->count[OBJECT_GROUP]; i++)
     cluster_group(c, i)->resource_count = 0;
-  for (uint32_t i = 0; i < c->count[OBJECT_RESOURCE]; i++) {
-    struct group *group = cluster_group(c, cluster_resource(c, i)->group);
-    if (!cluster_resource(c, i)->deleted)
-      group->resources[group->resource_count++] = (uint16_t)i;
-  }
+  cr_assert(cluster_derive_members(c));
   cluster_derive(c);
 }
 
 static bool is_sound(struct engine *e) {
-  if (store_rows_check(e) != NULL)
+  if (store_rows_check(e) != NULL || view_blocks_find_violation(e) != NULL)
     return false;
   rebuild(e->cluster);
-  return store_dependencies_check(e) == NULL && invariant_find_violation(e->cluster) == NULL;
+  return store_dependencies_check(e->cluster) == NULL &&
+         invariant_find_violation(e->cluster) == NULL;
 }
 
 /* A field that only changes together with another one. */
@@ -220,7 +233,7 @@ static void compare_with_opened(struct engine *kept) {
                      field->column);
       }
   }
-  cr_expect_eq(digest_cluster(opened->cluster), digest_cluster(kept->cluster));
+  cr_expect_eq(engine_state_digest(opened), engine_state_digest(kept));
   store_close(store);
   engine_destroy(opened);
 }
@@ -254,8 +267,9 @@ static void change_some(struct engine *e, bool done[OBJECT_KIND_COUNT][FIELDS_MA
 
 Test(fields, come_back_from_the_database, .timeout = 300) {
   bool done[OBJECT_KIND_COUNT][FIELDS_MAX] = {{false}};
-  for (size_t i = 0; i < sizeof situations / sizeof situations[0]; i++) {
-    struct engine *e = in_situation(situations[i]);
+  const size_t count = sizeof situations / sizeof situations[0];
+  for (size_t i = 0; i <= count; i++) {
+    struct engine *e = i < count ? in_situation(situations[i]) : with_two_sides();
     cr_assert(is_sound(e));
     change_some(e, done);
     keep(e);

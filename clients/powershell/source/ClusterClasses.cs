@@ -41,7 +41,7 @@ namespace Microsoft.FailoverClusters.PowerShell
         internal override object WithoutCluster(string property) =>
             property == "Type" ? NodeType.Node
             : property == "State" ? Enum.Parse(typeof(ClusterNodeState),
-                Regex.Match(Library.Run("show node " + Lines.Quote(ObjectName)).Output, @"^State +: (\w+)", RegexOptions.Multiline).Groups[1].Value)
+                Regex.Match(Library.Run($"show node {Lines.Quote(ObjectName)} as {Lines.Quote(ObjectName)}").Output, @"^State +: (\w+)", RegexOptions.Multiline).Groups[1].Value)
             : base.WithoutCluster(property);
 
         internal override bool Computed(ClusterHandle handle, string property, out object value)

@@ -101,8 +101,8 @@ namespace Wsfcsim
                 : items.Cast<object>().Where(item => item != null).Select(item => item.ToString()).ToList();
         }
 
-        /// <summary>The cluster that -Cluster names; null: the one of this session.</summary>
-        internal string ClusterName => Value<string>("Cluster");
+        /// <summary>The cluster that -Cluster names, or the node that a block runs on; null: the cluster of this session.</summary>
+        internal string ClusterName => Value<string>("Cluster") ?? Library.Visited;
 
         /// <summary>What came through the pipeline, or as -InputObject; null: nothing.</summary>
         internal object Input => Value<PSObject>("InputObject")?.BaseObject;

@@ -56,7 +56,9 @@ namespace Wsfcsim
             }
         }
 
-        /// <summary>Fails where a new connection would: one that stays open outlives a cluster that has stopped.</summary>
+        private const int ServerUnavailable = 1722, EndpointNotRegistered = 1753;
+
+        /// <summary>Fails where a new connection would: one that stays open reconnects when its node has stopped.</summary>
         internal static void Greet(string name)
         {
             Library.Begin();
@@ -78,9 +80,12 @@ namespace Wsfcsim
                 case Kind.Network: value = ClusApi.OpenClusterNetwork(cluster, name); break;
                 case Kind.NetworkInterface: value = ClusApi.OpenClusterNetInterface(cluster, name); break;
             }
-            if (value == IntPtr.Zero)
-                throw new ClusterCmdletException(null, ClusApi.GetLastError());
-            return new ClusterHandle(kind, name, cluster, value);
+            if (value != IntPtr.Zero)
+                return new ClusterHandle(kind, name, cluster, value);
+            int status = ClusApi.GetLastError();
+            throw status == ServerUnavailable || status == EndpointNotRegistered
+                ? ClusterCmdletException.NoConnection(clusterName, status)
+                : new ClusterCmdletException(null, status);
         }
 
         public void Dispose()

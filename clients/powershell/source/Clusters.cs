@@ -49,7 +49,7 @@ namespace Wsfcsim
 
         internal static void SetQuorum(ClusterCmdlet cmdlet)
         {
-            Lines.Send(cmdlet, "Set-ClusterQuorum" + Lines.Arguments(cmdlet));
+            Lines.Send(cmdlet, "Set-ClusterQuorum" + Lines.Arguments(cmdlet) + Lines.Side(cmdlet));
             GetQuorum(cmdlet);
         }
 

@@ -112,6 +112,16 @@ namespace Wsfcsim
             }
         }
 
+        /// <summary>The node that this runspace runs a block on; null: none.</summary>
+        internal static string Visited
+        {
+            get
+            {
+                lock (Lock)
+                    return Visits.Find(one => one.Key == Runspace.DefaultRunspace).Value;
+            }
+        }
+
         // The environment is the process's: it names the node of the block that began last, and then the session's again.
         private static readonly List<KeyValuePair<Runspace, string>> Visits = new List<KeyValuePair<Runspace, string>>();
         private static string _home;

@@ -57,6 +57,14 @@ namespace Wsfcsim
             .Where(pair => !Ignored.Contains(pair.Key) && !Cmdlet.CommonParameters.Contains(pair.Key) && !(pair.Value is SwitchParameter off && !off))
             .Select(pair => pair.Value is SwitchParameter ? $" -{pair.Key}" : $" -{pair.Key} {Word(pair.Value)}"));
 
+        /// <summary>-Cluster for a line, so that the side of the node that was named gets it.</summary>
+        internal static string Side(ClusterCmdlet cmdlet)
+        {
+            string name = (cmdlet.Input as ClusterObject)?.ClusterName ?? SessionsAttribute.Computers(cmdlet)?.FirstOrDefault() ?? cmdlet.ClusterName;
+            bool takesOne = !cmdlet.CmdletName.EndsWith("FaultDomain", StringComparison.Ordinal);
+            return name != null && takesOne ? " -Cluster " + Quote(name) : "";
+        }
+
         /// <summary>Runs it for each name that came through the pipeline, or once.</summary>
         internal static void Run(ClusterCmdlet cmdlet)
         {
@@ -69,7 +77,7 @@ namespace Wsfcsim
                     return;
                 bool removes = cmdlet.CmdletName == "Remove-" + NounOf(cmdlet);
                 List<object> removed = removes ? Passed(cmdlet, name) : null;
-                Answer answer = Library.Run(cmdlet.CmdletName + (name == null ? "" : " -Name " + Quote(name)) + Arguments(cmdlet));
+                Answer answer = Library.Run(cmdlet.CmdletName + (name == null ? "" : " -Name " + Quote(name)) + Arguments(cmdlet) + Side(cmdlet));
                 List<IReadOnlyDictionary<string, string>> found = answer.Objects.Concat(Lists(answer)).ToList();
                 found.ForEach(row => cmdlet.WriteObject(Instance(cmdlet, row)));
                 cmdlet.Each(Refusals(answer), refusal => throw refusal);
@@ -92,7 +100,7 @@ namespace Wsfcsim
         /// <summary>What a line prints, as objects of the cmdlet's output type.</summary>
         internal static IEnumerable<object> Instances(ClusterCmdlet cmdlet, string line)
         {
-            Answer answer = Send(cmdlet, line);
+            Answer answer = Send(cmdlet, line + Side(cmdlet));
             return answer.Objects.Concat(Lists(answer)).Select(row => Instance(cmdlet, row));
         }
 

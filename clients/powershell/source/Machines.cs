@@ -124,7 +124,7 @@ namespace Wsfcsim
                 throw new ClusterCmdletException("Add-ClusterVirtualMachineRole needs a virtual machine: -VMName.", ClusApi.InvalidParameter);
             cmdlet.Each(names, name =>
             {
-                Lines.Send(cmdlet, "Add-ClusterVirtualMachineRole", "-VMName", name);
+                Lines.Send(cmdlet, "Add-ClusterVirtualMachineRole" + Lines.Side(cmdlet), "-VMName", name);
                 var group = new ClusterGroup(name, cmdlet.ClusterName);
                 if (cmdlet.Has("Name"))
                     group.Name = cmdlet.Value<string>("Name");

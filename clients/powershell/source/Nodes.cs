@@ -63,7 +63,7 @@ namespace Wsfcsim
                     line += " -" + flag;
                 foreach (ClusterCmdletException refusal in Lines.Refusals(Library.Run(line)))
                     throw refusal;
-                cmdlet.WriteObject(node);
+                cmdlet.WriteObject(cmdlet.IsOn("ForceQuorum") ? Make(node.ObjectName, node.ObjectName) : node); // others may believe it Down
             });
 
         internal static void Start(ClusterCmdlet cmdlet) => ControlService(cmdlet);

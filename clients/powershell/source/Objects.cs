@@ -11,8 +11,9 @@ namespace Wsfcsim
     {
         internal static void GetCluster(ClusterCmdlet cmdlet)
         {
-            ClusterHandle.Greet(cmdlet.Value<string>("Name"));
-            cmdlet.WriteObject(new Cluster(cmdlet.Value<string>("Name")));
+            string name = cmdlet.Value<string>("Name") ?? Library.Visited;
+            ClusterHandle.Greet(name);
+            cmdlet.WriteObject(new Cluster(name));
         }
 
         /// <summary>Names as they are given: an unknown one is an error, a pattern that fits nothing is none.

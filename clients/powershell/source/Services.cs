@@ -16,7 +16,7 @@ namespace Wsfcsim
         internal static void Stop(ClusterCmdlet cmdlet)
         {
             if (!cmdlet.Asks || cmdlet.ShouldProcess(cmdlet.ClusterName ?? "the cluster"))
-                Lines.Send(cmdlet, "Stop-Cluster" + Wait(cmdlet));
+                Lines.Send(cmdlet, "Stop-Cluster" + Wait(cmdlet) + Lines.Side(cmdlet));
         }
     }
 }

@@ -1,23 +1,31 @@
 #include "sim/scenario/cmdlets/cmdlet.h"
-#include "sim/scenario/reading/cluster_reader.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
-/* "." is the cluster that the scenario speaks to, as if there were no -Cluster. */
+/* A cmdlet that was let in tells how it ended, even if quorum is lost while it waits. */
+static uint32_t connect_to(struct cmdlet *cmdlet, const WCHAR *name) {
+  const struct backend *backend = &cmdlet->scenario->backend;
+  cmdlet->cluster = cmdlet->api->OpenCluster(name);
+  if (backend->inspect != NULL && (cmdlet->cluster != NULL || cmdlet->scenario->issued)) {
+    (void)cmdlet->api->CloseCluster(cmdlet->cluster);
+    cmdlet->cluster = backend->inspect(name);
+    if (cmdlet->cluster == NULL && cmdlet->scenario->issued) /* the line has evicted that node */
+      cmdlet->cluster = backend->inspect(backend->name);
+  }
+  return cmdlet->cluster == NULL ? cmdlet->api->GetLastError() : (uint32_t)WIN32_SUCCESS;
+}
+
+/* "." is the cluster that the scenario speaks to, as if there were no -Cluster; objects of a
+ * pipeline bring theirs. */
 static bool open_cluster(struct cmdlet *cmdlet, const char *name, bool beside) {
-  const struct clusapi_table *api = cmdlet->api;
-  WCHAR wide[SCENARIO_NAME_UNITS];
+  WCHAR *wide = cmdlet->scenario->pipeline.cluster;
   bool named = name != NULL && !object_name_is(name, ".");
   uint32_t status = WIN32_RPC_S_SERVER_UNAVAILABLE;
-  if (!named || scenario_wide(name, wide)) {
-    cmdlet->cluster = api->OpenCluster(named ? wide : cmdlet->scenario->backend.name);
-    status = cmdlet->cluster == NULL ? api->GetLastError() : (uint32_t)WIN32_SUCCESS;
-  }
+  if (!named || scenario_wide(name, wide))
+    status = connect_to(cmdlet, wide[0] != 0 ? wide : cmdlet->scenario->backend.name);
   if (status == WIN32_EPT_S_NOT_REGISTERED && beside)
     return true;
-  if (status != WIN32_SUCCESS && cmdlet->scenario->issued) /* it was open when the line began */
-    cmdlet->cluster = reader_open(cmdlet->scenario, &status);
   if (status == WIN32_RPC_S_SERVER_UNAVAILABLE && named)
     cmdlet_error(cmdlet, status, "Check the spelling of the cluster name '%s'.", name);
   else if (status != WIN32_SUCCESS)

@@ -193,10 +193,11 @@ static const char *positional(const char *cmdlet, size_t position) {
                 {"Add-ClusterResourceType", 1, "Dll"},
                 {"Add-ClusterResourceType", 2, "DisplayName"}};
   if (position == 0 && find(cmdlet, "Name") == PARAMETER_COUNT)
-    return object_name_is(cmdlet, "Get-WinEvent")     ? "LogName"
-           : object_name_is(cmdlet, "Start-Sleep")    ? "Seconds"
-           : object_name_is(cmdlet, "Get-ClusterLog") ? "Node"
-                                                      : "Resource";
+    return object_name_is(cmdlet, "Get-WinEvent")  ? "LogName"
+           : object_name_is(cmdlet, "Start-Sleep") ? "Seconds"
+           : object_name_is(cmdlet, "Get-ClusterLog") || object_name_is(cmdlet, "Test-Cluster")
+               ? "Node"
+               : "Resource";
   if (position == 0)
     return object_name_is(cmdlet, "Add-ClusterVirtualMachineRole") ? "VMName" : "Name";
   for (size_t i = 0; i < sizeof behind / sizeof behind[0]; i++)

@@ -1,6 +1,7 @@
 /* Hyper-V's own cmdlets: they speak to hosts, beside the cluster. */
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
+#include "model/machines/vm_settings.h"
 #include "model/reports/describe.h"
 #include "model/resources/shared_volume.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
@@ -35,7 +36,7 @@ static void happen(struct cmdlet *cmdlet, enum event_kind kind, uint32_t argumen
   if (event.subject == CLUSTER_NONE)
     return;
   uint32_t status = world_happens(world, &event);
-  const struct vm *vm = cluster_vm(world_cluster(world), event.subject);
+  const struct vm *vm = cluster_vm(world_view_of_machine(world, event.subject), event.subject);
   bool held = (kind == EVENT_MOVE_VM || kind == EVENT_DELETE_VM) && vm->group != CLUSTER_NONE;
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The operation on '%s' failed: it is %s.",
@@ -98,6 +99,11 @@ static bool parse_bytes(const char *text, uint64_t *bytes) {
   return false;
 }
 
+static void not_renamed(struct cmdlet *cmdlet, uint32_t status) {
+  cmdlet_error(cmdlet, status, "'%s' could not be renamed to '%s'.", cmdlet_value(cmdlet, "Name"),
+               cmdlet_value(cmdlet, "NewVMName"));
+}
+
 void cmdlet_set_vm(struct cmdlet *cmdlet) {
   struct world *world = cmdlet->scenario->world;
   const struct cmdlet_parameter *memory = cmdlet_argument(cmdlet, "MemoryStartupBytes");
@@ -111,8 +117,13 @@ void cmdlet_set_vm(struct cmdlet *cmdlet) {
   uint32_t vm = named_vm(cmdlet);
   if (vm == CLUSTER_NONE)
     return;
-  uint32_t status =
-      memory == NULL ? (uint32_t)WIN32_SUCCESS : world_set_vm_memory(world, vm, bytes);
+  uint32_t status = new_name == NULL ? (uint32_t)WIN32_SUCCESS
+                                     : vm_settings_name_refusal(world_cluster(world), vm, new_name);
+  if (status != WIN32_SUCCESS) { /* before the memory is set */
+    not_renamed(cmdlet, status);
+    return;
+  }
+  status = memory == NULL ? (uint32_t)WIN32_SUCCESS : world_set_vm_memory(world, vm, bytes);
   if (status != WIN32_SUCCESS) {
     cmdlet_error(cmdlet, status, "The memory of '%s' could not be set: expected %s.", name,
                  status == WIN32_INVALID_PARAMETER ? "more than 0 and at most 240TB"
@@ -121,7 +132,7 @@ void cmdlet_set_vm(struct cmdlet *cmdlet) {
   }
   status = new_name == NULL ? (uint32_t)WIN32_SUCCESS : world_rename_vm(world, vm, new_name);
   if (status != WIN32_SUCCESS)
-    cmdlet_error(cmdlet, status, "'%s' could not be renamed to '%s'.", name, new_name);
+    not_renamed(cmdlet, status);
 }
 
 void cmdlet_set_vm_host(struct cmdlet *cmdlet) {
@@ -203,7 +214,7 @@ static const char *configuration_version(enum functional_level level) {
 
 /* Nobody measures the processors of a simulated host: they are idle. */
 static void add_row(struct table *table, const struct world *world, uint32_t index) {
-  const struct cluster *cluster = world_cluster(world);
+  const struct cluster *cluster = world_view_of_machine(world, index);
   const struct vm *vm = cluster_vm(cluster, index);
   char memory[24], uptime[48], id[GUID_TEXT], startup[24], room[SHARED_VOLUME_NAME_MAX];
   const char *path =
@@ -288,7 +299,7 @@ void cmdlet_get_vm(struct cmdlet *cmdlet) {
   bool found[CMDLET_VALUES_MAX] = {false};
   miss_computers(cmdlet, hosts);
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
-    const struct vm *vm = cluster_vm(cluster, i);
+    const struct vm *vm = cluster_vm(world_view_of_machine(scenario->world, i), i);
     const char *name = cluster_name(cluster, OBJECT_VM, i);
     if (vm->deleted || !cluster_host(cluster, vm->host)->powered ||
         !cmdlet_names(hosts, cluster_name(cluster, OBJECT_NODE, vm->host)) ||

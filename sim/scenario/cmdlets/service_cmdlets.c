@@ -1,7 +1,6 @@
 /* Stop- and Start-ClusterNode, Stop- and Start-Cluster: they stop and start cluster services,
  * beside ClusAPI. */
 #include "model/nodes/node.h"
-#include "model/nodes/partition.h"
 #include "model/nodes/quorum_loss.h"
 #include "model/reports/describe.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
@@ -11,11 +10,13 @@ static const struct cluster *cluster_of(const struct cmdlet *cmdlet) {
   return world_cluster(cmdlet->scenario->world);
 }
 
+/* A Cluster service is asked on its own host, whatever other sides believe of it. */
+static const struct cluster *side_of(const struct cmdlet *cmdlet, uint32_t node) {
+  return world_view_of_host(cmdlet->scenario->world, node);
+}
+
 static bool is_running(const struct cluster *cluster) {
-  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
-    if (node_takes_part(cluster, i))
-      return true;
-  return false;
+  return nodes_taking_part(cluster) != 0;
 }
 
 /* --- how services start --- */
@@ -36,18 +37,18 @@ static uint32_t start_options(const struct cmdlet *cmdlet) {
 
 /* --- one node --- */
 
+static enum node_state awaited_state(const struct world *world,
+                                     const struct cmdlet_waiting *waiting) {
+  uint32_t node = cluster_find(world_cluster(world), OBJECT_NODE, waiting->name);
+  return cluster_node(world_view_of_host(world, node), node)->state;
+}
+
 static bool node_is_down(const struct world *world, void *context) {
-  const struct cmdlet_waiting *waiting = context;
-  const struct cluster *cluster = world_cluster(world);
-  return cluster_node(cluster, cluster_find(cluster, OBJECT_NODE, waiting->name))->state ==
-         NODE_DOWN;
+  return awaited_state(world, context) == NODE_DOWN;
 }
 
 static bool node_has_joined(const struct world *world, void *context) {
-  const struct cmdlet_waiting *waiting = context;
-  const struct cluster *cluster = world_cluster(world);
-  return cluster_node(cluster, cluster_find(cluster, OBJECT_NODE, waiting->name))->state !=
-         NODE_JOINING;
+  return awaited_state(world, context) != NODE_JOINING;
 }
 
 typedef uint32_t service_request(const struct cmdlet *cmdlet, uint32_t node);
@@ -57,29 +58,35 @@ static uint32_t stop_service(const struct cmdlet *cmdlet, uint32_t node) {
                        &(struct event){.kind = EVENT_STOP_NODE, .subject = node});
 }
 
+static bool is_quarantined(const struct cmdlet *cmdlet, uint32_t node) {
+  return cluster_node(side_of(cmdlet, node), node)->quarantined;
+}
+
 static uint32_t start_service(const struct cmdlet *cmdlet, uint32_t index) {
   struct world *world = cmdlet->scenario->world;
-  const struct node *node = cluster_node(cluster_of(cmdlet), index);
   uint32_t status = WIN32_SUCCESS, options = start_options(cmdlet);
-  if (options != 0 && node->awaits_quorum) /* it starts anew with them */
+  const struct node *node = cluster_node(side_of(cmdlet, index), index);
+  bool joins = node->state == NODE_JOINING && node_answers(side_of(cmdlet, index), index);
+  if (options != 0 && (node->awaits_quorum || joins)) /* it starts anew with them */
     status = stop_service(cmdlet, index);
-  bool clears = node->quarantined && cmdlet_argument(cmdlet, "ClearQuarantine") != NULL;
-  bool runs = node_answers(cluster_of(cmdlet), index);
+  bool clears = is_quarantined(cmdlet, index) && cmdlet_argument(cmdlet, "ClearQuarantine") != NULL;
+  bool runs = node_answers(side_of(cmdlet, index), index);
   if (clears)
     status =
         world_happens(world, &(struct event){.kind = EVENT_CLEAR_QUARANTINE, .subject = index});
   if (status != WIN32_SUCCESS || (clears && runs))
     return status;
-  if (!runs || !node->quarantined)
+  if (!runs || !is_quarantined(cmdlet, index))
     status = world_happens(
         world, &(struct event){.kind = EVENT_SERVICE_STARTED, .subject = index, .value = options});
-  return status == WIN32_SUCCESS && node->quarantined ? (uint32_t)WIN32_CLUSTER_NODE_QUARANTINED
-                                                      : status;
+  return status == WIN32_SUCCESS && is_quarantined(cmdlet, index)
+             ? (uint32_t)WIN32_CLUSTER_NODE_QUARANTINED
+             : status;
 }
 
 /* The row comes from the world: a cluster whose last node stops answers nobody. */
 static void print_node(const struct cmdlet *cmdlet, uint32_t node) {
-  const struct cluster *cluster = cluster_of(cmdlet);
+  const struct cluster *cluster = side_of(cmdlet, node);
   struct table table = {.column_count = 3,
                         .columns = {{"Name", false}, {"State", false}, {"Type", false}}};
   table_add_row(&table, (const char *const[]){
@@ -114,9 +121,9 @@ void cmdlet_stop_node(struct cmdlet *cmdlet) {
   control_service(cmdlet, stop_service, node_is_down, true);
 }
 
-static bool is_cut_off(const struct cmdlet *cmdlet) {
+static bool reaches_cluster(const struct cmdlet *cmdlet) {
   uint32_t node = cluster_find(cluster_of(cmdlet), OBJECT_NODE, cmdlet_value(cmdlet, "Name"));
-  return node != CLUSTER_NONE && !partition_reaches(cluster_of(cmdlet), node);
+  return node != CLUSTER_NONE && world_view_reached_by(cmdlet->scenario->world, node) != NULL;
 }
 
 /* It returns while the node still joins.  The service of a quarantined node runs and asks in vain,
@@ -127,12 +134,9 @@ void cmdlet_start_node(struct cmdlet *cmdlet) {
   if (forces && (options & START_PREVENTS_QUORUM) != 0)
     (void)scenario_bad(cmdlet->scenario, cmdlet->column,
                        "expected one of -ForceQuorum and -PreventQuorum");
-  else if (forces && !cmdlet->scenario->issued && is_running(cluster_of(cmdlet)))
+  else if (forces && !cmdlet->scenario->issued && reaches_cluster(cmdlet))
     cmdlet_error(cmdlet, WIN32_SUCCESS,
-                 is_cut_off(cmdlet)
-                     ? "The cluster is running where '%s' does not reach it. A second side that "
-                       "runs is not modelled yet."
-                     : "The cluster is running, so that '%s' can join it without -ForceQuorum.",
+                 "The cluster is running, so that '%s' can join it without -ForceQuorum.",
                  cmdlet_value(cmdlet, "Name"));
   else
     control_service(cmdlet, start_service, node_has_joined, false);
@@ -154,9 +158,9 @@ static bool cluster_has_stopped(const struct world *world, void *context) {
 /* Hosts that are off start nothing; nodes that wait for a majority, or joined, are started. */
 static uint32_t start_services(const struct cmdlet *cmdlet) {
   struct world *world = cmdlet->scenario->world;
-  const struct cluster *cluster = cluster_of(cmdlet);
   bool started = false;
-  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
+  for (uint32_t i = 0; i < cluster_of(cmdlet)->count[OBJECT_NODE]; i++) {
+    const struct cluster *cluster = side_of(cmdlet, i);
     if (cluster_node(cluster, i)->state == NODE_DOWN && cluster_host(cluster, i)->powered &&
         !node_answers(cluster, i)) {
       uint32_t status = world_happens(world, &(struct event){.kind = EVENT_SERVICE_STARTED,
@@ -165,7 +169,7 @@ static uint32_t start_services(const struct cmdlet *cmdlet) {
       if (status != WIN32_SUCCESS)
         return status;
     }
-    started = started || node_answers(cluster, i);
+    started = started || node_answers(side_of(cmdlet, i), i);
   }
   return started ? (uint32_t)WIN32_SUCCESS : (uint32_t)WIN32_RPC_S_SERVER_UNAVAILABLE;
 }
@@ -183,7 +187,7 @@ void cmdlet_start_cluster(struct cmdlet *cmdlet) {
   }
   if (cmdlet_waits(cmdlet) && !cmdlet_wait(cmdlet, cluster_has_formed, name))
     return;
-  if (cmdlet_waits(cmdlet) && !is_running(cluster)) {
+  if (cmdlet_waits(cmdlet) && !is_running(cluster_of(cmdlet))) {
     cmdlet_error(cmdlet, WIN32_CLUSTER_NO_QUORUM, "The cluster could not be started.");
     return;
   }

@@ -22,7 +22,7 @@ static void look_for_value(void *context, struct scenario *past) {
   struct course_sight *sight = context;
   struct property_reading now = sight->value.reading;
   now.scenario = past;
-  now.index = cluster_find(world_cluster(past->world), now.kind, now.name);
+  now.index = cluster_find(world_view(past->world, 0), now.kind, now.name);
   bool has = now.index != CLUSTER_NONE && property_reading_has_value(past->world, &now);
   if (has && !sight->value.had && sight->value.begun && !sight->value.happened) {
     sight->value.happened = true;
@@ -66,14 +66,14 @@ static void end_never(const struct course_sight *sight, uint64_t now, uint64_t l
  * no host runs it. */
 static void look_at_guest(void *context, struct scenario *past) {
   struct course_sight *sight = context;
-  const struct cluster *c = world_cluster(past->world);
-  uint32_t i = cluster_find(c, OBJECT_VM, sight->guest.vm);
+  uint32_t i = cluster_find(world_view(past->world, 0), OBJECT_VM, sight->guest.vm);
+  const struct vm *vm =
+      i == CLUSTER_NONE ? NULL : cluster_vm(world_view_of_machine(past->world, i), i);
   uint64_t now = world_now(past->world);
   if (sight->guest.down)
     sight->guest.total += now - sight->guest.since;
   sight->guest.since = now;
-  sight->guest.down = i == CLUSTER_NONE || cluster_vm(c, i)->executing == 0 ||
-                      cluster_vm(c, i)->state != VM_ENABLED;
+  sight->guest.down = vm == NULL || vm->executing == 0 || vm->state != VM_ENABLED;
 }
 
 static bool begin_downtime(struct scenario *scenario, const struct words *words,

@@ -11,13 +11,13 @@ struct host_wait {
 
 static bool has_stopped(const struct world *world, void *context) {
   const struct host_wait *wait = context;
-  const struct cluster *cluster = world_cluster(world);
+  const struct cluster *cluster = world_view_of_host(world, wait->node);
   return cluster_node(cluster, wait->node)->state == NODE_DOWN;
 }
 
 static bool has_returned(const struct world *world, void *context) {
   const struct host_wait *wait = context;
-  const struct cluster *cluster = world_cluster(world);
+  const struct cluster *cluster = world_view_of_host(world, wait->node);
   enum node_state state = cluster_node(cluster, wait->node)->state;
   return cluster_host(cluster, wait->node)->powered && state != NODE_DOWN && state != NODE_JOINING;
 }
@@ -49,7 +49,7 @@ bool command_reboot(struct scenario *scenario, const struct words *words) {
     return false;
   if (!taken || lasts == 0)
     return scenario_expected(scenario, words, 2, "for=DURATION, above 0");
-  const struct cluster *cluster = world_cluster(scenario->world);
+  const struct cluster *cluster = world_view_of_host(scenario->world, wait.node);
   const struct host *host = cluster_host(cluster, wait.node);
   if (!scenario->issued && !host->powered)
     return scenario_bad(scenario, words->word[1].column, "the host '%s' is off",

@@ -251,7 +251,10 @@ static bool run_pipeline(struct scenario *scenario, const char *line) {
 bool scenario_execute(struct scenario *scenario, const char *line) {
   scenario->error[0] = '\0';
   scenario->refused = scenario->stopped = false;
+  scenario->pipeline.cluster[0] = 0;
   bool ok = run_pipeline(scenario, line);
+  if (scenario->world != NULL)
+    world_look_from(scenario->world, CLUSTER_NONE);
   if (!scenario->stopped)
     scenario_keep_together(scenario, false);
   unread_print(scenario, "not read: ", &scenario->output);

@@ -32,6 +32,10 @@ static void show_vm(struct scenario *scenario, uint32_t index) {
                 node_name(cluster, cluster_group(cluster, vm->group)->owner));
   text_format(text, "%-22s : %u (%s%s)\n", "VmState", (unsigned)vm->state,
               describe_vm_state(vm->state), vm->critical ? ", critical" : "");
+  if (vm->reserved)
+    text_format(
+        text, "%-22s : %s, on another side\n", "ReservedBy",
+        node_name(cluster, cluster_vm(world_view_of_machine(scenario->world, index), index)->host));
   if (vm->heartbeat_lost)
     text_format(text, "%-22s : Lost\n", "Heartbeat");
   if (vm->resource != CLUSTER_NONE)
@@ -104,7 +108,8 @@ static void show_queue(struct scenario *scenario) {
 
 static void show_node(struct scenario *scenario, uint32_t index) {
   const struct cluster *cluster = world_cluster(scenario->world);
-  const struct host *host = cluster_host(cluster, index);
+  const struct cluster *own = world_view_of_host(scenario->world, index);
+  const struct host *host = cluster_host(own, index);
   const struct node *node = cluster_node(cluster, index);
   uint32_t status = membership_status_information(cluster, index);
   struct text *text = &scenario->output;
@@ -115,9 +120,10 @@ static void show_node(struct scenario *scenario, uint32_t index) {
   text_format(text, "%-22s : %s\n", "DrainStatus", describe_drain_status(node->drain));
   text_format(text, "%-22s : %s\n", "Power", host->powered ? "on" : "off");
   text_format(text, "%-22s : %s\n", "ClusterService",
-              host->hung                     ? "hangs"
-              : node_answers(cluster, index) ? "runs"
-                                             : "stopped");
+              host->hung                  ? "hangs"
+              : !node_answers(own, index) ? "stopped"
+              : own == cluster            ? "runs"
+                                          : "runs, on another side");
   text_format(text, "%-22s : %s\n", "Storage",
               host->storage_lost       ? "lost"
               : host->storage_slow > 1 ? "slow"
@@ -205,6 +211,8 @@ static void put_notification(struct scenario *scenario, const struct world_notic
 static bool is_named(const struct scenario *scenario, const struct world_notice *notice,
                      const char *name) {
   char room[NAME_BYTES_MAX];
+  if (!world_notice_reaches(notice, world_standpoint(scenario->world)))
+    return false;
   return name == NULL || object_name_equal(notification_object_name(world_cluster(scenario->world),
                                                                     &notice->notification, room),
                                            name);
@@ -282,18 +290,22 @@ static bool show(struct scenario *scenario, const struct words *words) {
   return scenario_bad(scenario, words->word[1].column, "'%s': expected %s", what, expected);
 }
 
-/* "... as NODE": all members believe the same, and of the cluster others know only the votes. */
+/* "... as NODE": the members of a side believe the same; others know only the votes and themselves.
+ */
 bool command_show(struct scenario *scenario, const struct words *words) {
   uint32_t node = 0;
   if (words->count < 4 || !words_is(words, words->count - 2, "as"))
     return show(scenario, words);
   if (!scenario_find(scenario, &words->word[words->count - 1], OBJECT_NODE, &node))
     return false;
+  world_look_from(scenario->world, node);
   const struct cluster *cluster = world_cluster(scenario->world);
   const char *name = cluster_name(cluster, OBJECT_NODE, node);
   struct words what = *words;
   what.count -= 2;
-  if (node_takes_part(cluster, node))
+  bool of_itself =
+      what.count == 3 && words_is(words, 1, "node") && object_name_is(words->word[2].text, name);
+  if (node_takes_part(cluster, node) || of_itself)
     return show(scenario, &what);
   if (!cluster_host(cluster, node)->powered)
     text_format(&scenario->output, "%s has no power.\n", name);

@@ -23,6 +23,24 @@ static void put_witness(struct text *text, const struct cluster *cluster, bool v
               QUORUM_WITNESS);
 }
 
+/* No node knows it, and whoever works on either side should. */
+static void warn_of_other_sides(struct scenario *scenario) {
+  const struct cluster *cluster = world_cluster(scenario->world);
+  for (uint32_t view = 0; view < world_view_count(scenario->world); view++) {
+    const struct cluster *other = world_view(scenario->world, view);
+    uint64_t nodes = nodes_taking_part(other);
+    if (other == cluster || nodes == 0)
+      continue;
+    text_add(&scenario->output, "WARNING: another side runs on");
+    for (; nodes != 0; nodes &= nodes - 1)
+      text_format(&scenario->output, " %s%s",
+                  cluster_name(other, OBJECT_NODE, node_set_first(nodes)),
+                  node_set_count(nodes) > 1 ? "," : ".");
+    text_format(&scenario->output, " Changes made %s are lost when they join.\n",
+                other->epoch > cluster->epoch ? "here" : "there");
+  }
+}
+
 void show_quorum(struct scenario *scenario) {
   const struct cluster *cluster = world_cluster(scenario->world);
   struct text *text = &scenario->output;
@@ -53,6 +71,7 @@ void show_quorum(struct scenario *scenario) {
     at_risk = at_risk || (is_member && !quorum_outlives(cluster, i));
   }
   put_witness(text, cluster, votes.witness);
+  warn_of_other_sides(scenario);
   if (!at_risk || cluster->forced || cluster->quorum_lost || !quorum_is_enforced(cluster))
     return;
   text_add(text, "WARNING: the failure of one node can stop the cluster.\n");
@@ -69,6 +88,9 @@ void show_quorum_outside(struct scenario *scenario, uint32_t index) {
     votes = quorum_votes(cluster);
   text_format(text, "%-22s : none; %s is no active member\n", "Quorum",
               cluster_name(cluster, OBJECT_NODE, index));
+  if (node->copy != 0)
+    text_format(text, "%-22s : copy %u; a forced start loses the changes since\n", "Configuration",
+                (unsigned)node->copy);
   if (votes_total(&votes) > 0)
     text_format(text, "%-22s : %u when it left, %u needed\n", "Votes",
                 (unsigned)votes_total(&votes), (unsigned)votes_needed(&votes));

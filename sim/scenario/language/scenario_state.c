@@ -100,7 +100,7 @@ bool scenario_need_world(struct scenario *scenario) {
     scenario->world = scenario->blank;
     scenario->blank = NULL;
     scenario->backend = sim_backend_open(scenario->world);
-    world_restore(scenario->world, world);
+    (void)world_restore(scenario->world, world); /* an empty one needs no memory */
     scenario_mark(scenario, scenario->current, 0);
     world_destroy(world);
     return true;

@@ -33,6 +33,7 @@ struct pipeline {
   bool fed;   /* a command stands before this one, and may have handed on nothing */
   size_t now; /* which list is the command's own; the other one it was given */
   struct pipeline_objects lists[2];
+  WCHAR cluster[SCENARIO_NAME_UNITS]; /* the last -Cluster of the line; empty: none */
 };
 
 /* The commands so far, and what they began with, for checks of the whole course. */

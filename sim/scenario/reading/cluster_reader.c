@@ -14,11 +14,9 @@ HCLUSTER reader_open(struct scenario *scenario, uint32_t *status) {
   const struct clusapi_table *api = scenario->backend.api;
   DWORD granted = 0;
   assert(api != NULL && status != NULL);
-  if (scenario->world != NULL)
-    world_inspect(scenario->world, true);
-  HCLUSTER cluster = api->OpenClusterEx(scenario->backend.name, MAXIMUM_ALLOWED, &granted);
-  if (scenario->world != NULL)
-    world_inspect(scenario->world, false);
+  HCLUSTER cluster = scenario->backend.inspect != NULL
+                         ? scenario->backend.inspect(scenario->backend.name)
+                         : api->OpenClusterEx(scenario->backend.name, MAXIMUM_ALLOWED, &granted);
   if (cluster == NULL && api->GetLastError() == WIN32_CALL_NOT_IMPLEMENTED)
     cluster = api->OpenCluster(scenario->backend.name); /* before Windows Server 2012 */
   *status = cluster == NULL ? api->GetLastError() : (uint32_t)WIN32_SUCCESS;

@@ -33,7 +33,10 @@ static bool read_common(const struct cluster *cluster, const struct property_rea
 /* A property's number and word; false where the object has no such property. */
 static bool read_in_world(const struct property_reading *reading, uint64_t *number,
                           const char **word) {
-  const struct cluster *c = world_cluster(reading->scenario->world);
+  const struct world *world = reading->scenario->world;
+  const struct cluster *c = reading->kind == OBJECT_VM
+                                ? world_view_of_machine(world, reading->index)
+                                : world_view(world, 0);
   const char *property = reading->property;
   uint32_t i = reading->index;
   if (reading->kind == OBJECT_NODE && strcmp(property, "State") == 0) {

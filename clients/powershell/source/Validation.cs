@@ -1,0 +1,54 @@
+// Test-Cluster: the scenario language runs the tests, and the report is written here.
+using System;
+using System.Collections.Generic;
+using System.IO;
+using System.Linq;
+using System.Net;
+using Microsoft.FailoverClusters.PowerShell;
+
+namespace Wsfcsim
+{
+    internal static class Validation
+    {
+        private const string Warning = "WARNING: ";
+
+        internal static void Test(ClusterCmdlet cmdlet)
+        {
+            if (cmdlet.IsOn("List"))
+            {
+                foreach (IReadOnlyDictionary<string, string> row in Lines.Send(cmdlet, "Test-Cluster -List").Objects)
+                    cmdlet.WriteObject(new ClusterTestInfo { Category = row["Category"], DisplayName = row["DisplayName"], Description = row["Description"] });
+                return;
+            }
+            if (!cmdlet.ShouldProcess(cmdlet.ClusterName ?? "the cluster"))
+                return;
+            string lists = string.Concat(new[] { "Node", "Include", "Ignore" }.Where(cmdlet.Has)
+                .Select(name => $" -{name} {string.Join(",", cmdlet.Texts(name).Select(Lines.Quote))}"));
+            string[] lines = Lines.Send(cmdlet, "Test-Cluster" + lists + (cmdlet.Has("Node") ? "" : Lines.Side(cmdlet))).Output.Trim().Split('\n');
+            List<string> findings = lines.Where(line => line.StartsWith(Warning, StringComparison.Ordinal)).Select(line => line.Substring(Warning.Length)).ToList();
+            FileInfo report = WriteReport(cmdlet, findings, lines.Last());
+            findings.ForEach(cmdlet.WriteWarning);
+            if (findings.Count > 0)
+                cmdlet.WriteWarning($"\nTest Result:\n{lines.Last()}\nTest report file path: {report.FullName}");
+            cmdlet.WriteObject(report);
+        }
+
+        private static FileInfo WriteReport(ClusterCmdlet cmdlet, List<string> findings, string result)
+        {
+            string path = cmdlet.Has("ReportName")
+                ? cmdlet.GetUnresolvedProviderPathFromPSPath(cmdlet.Value<string>("ReportName"))
+                : Path.Combine(Path.GetTempPath(), "Validation Report " + Guid.NewGuid());
+            path += path.EndsWith(".htm", StringComparison.OrdinalIgnoreCase) ? "" : ".htm";
+            try
+            {
+                File.WriteAllText(path, "<!DOCTYPE html>\n<meta charset=\"utf-8\">\n<title>Validation Report</title>\n<h1>Validation Report</h1>\n" +
+                    $"<p>Test Result: {result}</p>\n<ul>\n{string.Concat(findings.Select(finding => $"<li>{WebUtility.HtmlEncode(finding)}</li>\n"))}</ul>\n");
+            }
+            catch (Exception e) when (e is IOException || e is UnauthorizedAccessException)
+            {
+                throw new ClusterCmdletException($"The file '{path}' could not be written: {e.Message}");
+            }
+            return new FileInfo(path);
+        }
+    }
+}

@@ -1,0 +1,144 @@
+#include "model/state/snapshot.h"
+#include "model/state/state_field.h"
+#include <string.h>
+
+enum { DIGIT_BITS = 7, MORE_DIGITS = 1 << DIGIT_BITS };
+
+static bool is_kept(const struct state_field *field) {
+  return field->column != NULL && !field->derived;
+}
+
+/* --- writing --- */
+
+struct writer {
+  uint8_t *bytes;
+  size_t room, at;
+};
+
+static void put_bytes(struct writer *writer, const void *bytes, size_t size) {
+  if (writer->at + size <= writer->room)
+    memcpy(writer->bytes + writer->at, bytes, size);
+  writer->at += size;
+}
+
+static void put_number(struct writer *writer, uint64_t number) {
+  for (; number >= MORE_DIGITS; number >>= DIGIT_BITS)
+    put_bytes(writer, &(uint8_t){(uint8_t)(number | MORE_DIGITS)}, 1);
+  put_bytes(writer, &(uint8_t){(uint8_t)number}, 1);
+}
+
+static void put_fields(struct writer *writer, const struct cluster *cluster, enum object_kind kind,
+                       uint32_t index) {
+  const struct state_fields *table = state_fields(kind);
+  for (uint32_t i = 0; i < table->count; i++) {
+    const struct state_field *field = &table->fields[i];
+    uint64_t value = state_field_read(state_object(cluster, kind, index, field), field);
+    if (value == field->initial || !is_kept(field))
+      continue;
+    put_number(writer, i + 1);
+    put_number(writer, value);
+  }
+  put_number(writer, 0);
+}
+
+static void put_object(struct writer *writer, const struct cluster *cluster, enum object_kind kind,
+                       uint32_t index) {
+  const char *name = cluster_name(cluster, kind, index);
+  put_bytes(writer, name, strlen(name) + 1);
+  if (kind != OBJECT_CLUSTER)
+    put_fields(writer, cluster, kind, index);
+  if (kind == OBJECT_PROPERTY)
+    put_bytes(writer, cluster_property(cluster, index)->value,
+              cluster_property(cluster, index)->size);
+}
+
+size_t snapshot_write(const struct cluster *cluster, uint8_t *bytes, size_t room) {
+  struct writer writer = {.bytes = bytes, .room = room};
+  put_number(&writer, SWITCH_COUNT);
+  for (unsigned i = 0; i < SWITCH_COUNT; i++)
+    put_number(&writer, cluster->switches[i]);
+  put_fields(&writer, cluster, OBJECT_CLUSTER, 0);
+  for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++) {
+    put_number(&writer, cluster->count[kind]);
+    for (uint32_t i = 0; i < cluster->count[kind]; i++)
+      put_object(&writer, cluster, (enum object_kind)kind, i);
+  }
+  return writer.at;
+}
+
+/* --- reading --- */
+
+struct reader {
+  const uint8_t *bytes;
+  size_t size, at;
+  bool failed;
+};
+
+/* 0 once the reader has failed. */
+static uint64_t take_number(struct reader *reader, uint64_t most) {
+  uint64_t number = 0;
+  bool more = true;
+  for (unsigned shift = 0; more && shift < 64 && reader->at < reader->size; shift += DIGIT_BITS) {
+    uint8_t digit = reader->bytes[reader->at++];
+    number |= (uint64_t)(digit % MORE_DIGITS) << shift;
+    more = digit >= MORE_DIGITS;
+  }
+  reader->failed = reader->failed || more || number > most;
+  return reader->failed ? 0 : number;
+}
+
+static void take_fields(struct reader *reader, struct cluster *cluster, enum object_kind kind,
+                        uint32_t index) {
+  const struct state_fields *table = state_fields(kind);
+  for (uint64_t number; (number = take_number(reader, table->count)) != 0;) {
+    const struct state_field *field = &table->fields[number - 1];
+    reader->failed = !is_kept(field);
+    state_field_write(state_object(cluster, kind, index, field), field,
+                      take_number(reader, field->most));
+  }
+}
+
+static bool take_value(struct reader *reader, struct stored_property *stored) {
+  if (stored->size > PROPERTY_VALUE_MAX || stored->size > reader->size - reader->at)
+    return false;
+  memcpy(stored->value, reader->bytes + reader->at, stored->size);
+  reader->at += stored->size;
+  return true;
+}
+
+static bool take_object(struct reader *reader, struct cluster *cluster, enum object_kind kind) {
+  const char *name = (const char *)reader->bytes + reader->at;
+  if (memchr(name, 0, reader->size - reader->at) == NULL || !cluster_name_fits(kind, name))
+    return false;
+  reader->at += strlen(name) + 1;
+  uint32_t index = cluster_add_stored(cluster, kind, name);
+  if (kind != OBJECT_CLUSTER)
+    take_fields(reader, cluster, kind, index);
+  return !reader->failed &&
+         (kind != OBJECT_PROPERTY || take_value(reader, cluster_property(cluster, index)));
+}
+
+/* Without the defaults of a level: the snapshot says them. */
+static void empty(struct cluster *cluster) {
+  const struct state_fields *table = state_fields(OBJECT_CLUSTER);
+  (void)model_init_sparse(cluster, cluster->size,
+                          &(struct cluster_settings){.limits = cluster->limits});
+  for (uint32_t i = 0; i < table->count; i++)
+    state_field_write(cluster, &table->fields[i], table->fields[i].initial);
+}
+
+bool snapshot_read(struct cluster *cluster, const uint8_t *bytes, size_t size) {
+  struct reader reader = {.bytes = bytes, .size = size};
+  empty(cluster);
+  uint64_t switches = take_number(&reader, SWITCH_COUNT);
+  for (uint64_t i = 0; i < switches; i++)
+    cluster->switches[i] = (uint8_t)take_number(&reader, 1);
+  take_fields(&reader, cluster, OBJECT_CLUSTER, 0);
+  for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++) {
+    uint64_t count = take_number(&reader, cluster_limit(&cluster->limits, (enum object_kind)kind));
+    for (uint64_t i = 0; i < count; i++)
+      if (!take_object(&reader, cluster, (enum object_kind)kind))
+        return false;
+  }
+  return !reader.failed && reader.at == size && (unsigned)cluster->level < LEVEL_COUNT;
+}

@@ -1,0 +1,20 @@
+#ifndef MODEL_STATE_SNAPSHOT_H
+#define MODEL_STATE_SNAPSHOT_H
+/* A cluster as few bytes, the same on every machine.  Databases hold them, so the form stays:
+ *
+ *   the number of switches, and each; the fields of the cluster;
+ *   for each kind of object how many there are, and of each its name, with a NUL, and its fields;
+ *   behind the fields of a stored property its value.
+ *
+ * Fields are pairs of 1 + the number in fields.def and the value, ended by 0; those that are
+ * initial are left out, so a field that comes later changes nothing.  Numbers are LEB128. */
+#include "model/state/cluster.h"
+
+/* Returns how many bytes it takes; they are written as far as there is room. */
+size_t snapshot_write(const struct cluster *cluster, uint8_t *bytes, size_t room);
+
+/* Replaces what a block holds; its limits stay.  False where the bytes are no snapshot, or do not
+ * fit.  References are not checked, and nothing is derived (model/derived.h). */
+bool snapshot_read(struct cluster *cluster, const uint8_t *bytes, size_t size);
+
+#endif
