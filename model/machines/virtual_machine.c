@@ -120,6 +120,7 @@ bool virtual_machine_define(struct cluster *cluster, const struct event *event,
     vm->executing = (uint64_t)1 << event->subject;
   }
   host_usage_count(cluster, index);
+  storage_look_again(cluster, event->subject, index, effects);
   effects->created_kind = OBJECT_VM;
   effects->created = index;
   return true;

@@ -59,8 +59,11 @@ static void give_away(struct cluster *cluster, uint32_t index, struct effects *e
          cluster_node(cluster, node)->state == NODE_NONE)
     node++;
   group_set_owner(cluster, index, node, effects);
-  if (machine != CLUSTER_NONE)
-    virtual_machine_register_on(cluster, machine, node, effects);
+  if (machine == CLUSTER_NONE)
+    return;
+  virtual_machine_register_on(cluster, machine, node, effects);
+  if (cluster_node(cluster, node)->isolated)
+    group_lose_monitor(cluster, index, effects);
 }
 
 static bool forget_in_group(struct cluster *cluster, const struct event *event, uint32_t index,
