@@ -25,11 +25,17 @@ void link_sharing_start(struct link_sharing *sharing, uint32_t index, uint32_t n
                         .most = most};
   for (int side = 0; side < 2; side++) {
     struct link *link = &sharing->links[flow->links[side]];
-    flow->previous[side] = CLUSTER_NONE;
-    flow->next[side] = first_flow(link);
-    if (flow->next[side] != CLUSTER_NONE)
-      sharing->flows[flow->next[side]].previous[side] = index;
-    link->first = index;
+    uint32_t previous = CLUSTER_NONE, next = first_flow(link);
+    for (; next < index; next = sharing->flows[next].next[side])
+      previous = next;
+    flow->previous[side] = previous;
+    flow->next[side] = next;
+    if (previous != CLUSTER_NONE)
+      sharing->flows[previous].next[side] = index;
+    else
+      link->first = index;
+    if (next != CLUSTER_NONE)
+      sharing->flows[next].previous[side] = index;
     link->flows++;
   }
 }
@@ -57,92 +63,144 @@ static int side_of(uint32_t link) {
   return (int)(link & 1);
 }
 
-/* Nobody asks what a link without open flows allows. */
-static void leave(struct link *link, uint64_t left, uint32_t open) {
-  link->left = left;
-  link->open = open;
-  link->allows = left / (open + (open == 0));
+/* One call of link_sharing_share(). */
+struct division {
+  struct link_sharing *sharing;
+  uint32_t head, tail, waiting; /* of found_links, which is a ring */
+  uint32_t found;               /* flows */
+};
+
+static uint32_t behind(const struct link_sharing *sharing, uint32_t place) {
+  return place + 1 < sharing->link_count ? place + 1 : 0;
 }
 
-static void find_link(struct link_sharing *sharing, uint32_t link, uint32_t *count) {
-  struct link *found = &sharing->links[link];
-  if (found->round == sharing->round)
+static inline void divide_later(struct division *division, uint32_t link) {
+  struct link_sharing *sharing = division->sharing;
+  if (sharing->links[link].waits)
     return;
-  found->round = sharing->round;
-  leave(found, found->capacity, found->flows);
-  sharing->found_links[(*count)++] = link;
+  sharing->links[link].waits = true;
+  sharing->found_links[division->tail] = link;
+  division->tail = behind(sharing, division->tail);
+  division->waiting++;
 }
 
-static void sort(uint32_t *values, uint32_t count) {
-  for (uint32_t i = 1; i < count; i++) {
-    uint32_t value = values[i], k = i;
-    for (; k > 0 && values[k - 1] > value; k--)
-      values[k] = values[k - 1];
-    values[k] = value;
-  }
-}
-
-/* Lists what hangs together with the links found so far; returns the number of flows. */
-static uint32_t find_component(struct link_sharing *sharing, uint32_t *link_count) {
-  uint32_t flow_count = 0;
-  for (uint32_t i = 0; i < *link_count; i++) {
-    uint32_t link = sharing->found_links[i];
-    int side = side_of(link);
-    for (uint32_t f = first_flow(&sharing->links[link]); f != CLUSTER_NONE;
-         f = sharing->flows[f].next[side]) {
-      if (side == 0)
-        sharing->found_flows[flow_count++] = f;
-      find_link(sharing, sharing->flows[f].links[1 - side], link_count);
-    }
-  }
-  assert(flow_count <= sharing->flow_count);
-  return flow_count;
+/* False where it is listed already. */
+static inline bool list_flow(struct division *division, uint32_t index) {
+  struct link_sharing *sharing = division->sharing;
+  if (sharing->flows[index].round == sharing->round)
+    return false;
+  sharing->flows[index].round = sharing->round;
+  uint32_t place = division->found++;
+  for (; place > 0 && sharing->found_flows[place - 1] > index; place--)
+    sharing->found_flows[place] = sharing->found_flows[place - 1];
+  sharing->found_flows[place] = index;
+  return true;
 }
 
 static uint64_t smaller(uint64_t a, uint64_t b) {
   return a < b ? a : b;
 }
 
-/* The equal share that both links of an open flow, and its own limit, allow now. */
-static uint64_t allowed(const struct link *links, const struct flow *flow) {
-  uint64_t share = smaller(links[flow->links[0]].allows, links[flow->links[1]].allows);
-  return flow->most != 0 ? smaller(share, flow->most) : share;
+/* The most that a flow takes of the link at this side.  Without a branch, which would be a guess.
+ */
+static inline uint64_t wanted(const struct flow *flow, int side) {
+  uint64_t own = flow->most - (flow->most == 0);
+  return smaller(own, flow->rate | ((uint64_t)flow->held[1 - side] - 1));
 }
 
-/* One pass of progressive filling: the open flows that are allowed the least get it, in ascending
- * order, so that the remainder of a division goes to the last ones.  Returns how many stay open. */
-static uint32_t fill(struct link_sharing *sharing, const uint32_t *open, uint32_t count) {
-  struct link *links = sharing->links;
-  uint64_t share = UINT64_MAX;
-  uint32_t kept = 0;
-  for (uint32_t i = 0; i < count; i++)
-    share = smaller(share, allowed(links, &sharing->flows[open[i]]));
-  for (uint32_t i = 0; i < count; i++) {
-    struct flow *flow = &sharing->flows[open[i]];
-    if (allowed(links, flow) != share) {
-      sharing->open_flows[kept++] = open[i];
+static inline void give(struct division *division, uint32_t index, int side, uint64_t rate) {
+  struct flow *flow = &division->sharing->flows[index];
+  if (flow->rate == rate && flow->held[0] != flow->held[1])
+    return;
+  flow->rate = rate;
+  flow->held[side] = true;
+  flow->held[1 - side] = false;
+  (void)list_flow(division, index);
+  divide_later(division, flow->links[1 - side]);
+}
+
+/* Progressive filling of one link: who wants less than an equal share of what is left gets what it
+ * wants; where nobody does, the first one gets that share. */
+static inline void divide_among_many(struct division *division, struct link *link, int side) {
+  const struct flow *flows = division->sharing->flows;
+  uint32_t *open = division->sharing->open_flows, count = link->flows;
+  uint64_t left = link->capacity, least = UINT64_MAX; /* no open flow wants less */
+  for (uint32_t i = 0, f = link->first; i < count; i++, f = flows[f].next[side]) {
+    open[i] = f;
+    least = smaller(least, wanted(&flows[f], side));
+  }
+  while (count > 0) {
+    uint64_t share = left / count;
+    if (share <= least) {
+      give(division, *open++, side, share);
+      left -= share;
+      count--;
       continue;
     }
-    flow->rate = share;
-    for (int side = 0; side < 2; side++) {
-      struct link *link = &links[flow->links[side]];
-      leave(link, link->left - share, link->open - 1);
+    uint32_t kept = 0;
+    least = UINT64_MAX;
+    for (uint32_t i = 0; i < count; i++) {
+      uint64_t wants = wanted(&flows[open[i]], side);
+      if (wants < share) {
+        give(division, open[i], side, wants);
+        left -= wants;
+      } else {
+        least = smaller(least, wants);
+        open[kept++] = open[i];
+      }
     }
+    count = kept;
   }
-  assert(kept < count);
-  return kept;
+  link->left = left;
 }
 
-uint32_t link_sharing_share(struct link_sharing *sharing, uint32_t link_a, uint32_t link_b) {
+/* Most links have one flow or two, which needs no loop. */
+static inline void divide(struct division *division, struct link *link, int side) {
+  const struct flow *flows = division->sharing->flows;
+  uint64_t all = link->capacity;
+  if (link->flows == 1) {
+    uint64_t rate = smaller(all, wanted(&flows[link->first], side));
+    give(division, link->first, side, rate);
+    link->left = all - rate;
+  } else if (link->flows == 2) {
+    uint32_t first = link->first, second = flows[first].next[side];
+    uint64_t other = wanted(&flows[second], side);
+    uint64_t rate = smaller(wanted(&flows[first], side), other < all / 2 ? all - other : all / 2);
+    other = smaller(other, all - rate);
+    give(division, first, side, rate);
+    give(division, second, side, other);
+    link->left = all - rate - other;
+  } else {
+    divide_among_many(division, link, side);
+  }
+}
+
+static inline void list_flows_of(struct division *division, const struct link *link, int side,
+                                 bool spreads) {
+  const struct flow *flows = division->sharing->flows;
+  for (uint32_t f = first_flow(link); f != CLUSTER_NONE; f = flows[f].next[side])
+    if (list_flow(division, f) && spreads)
+      divide_later(division, flows[f].links[1 - side]);
+}
+
+uint32_t link_sharing_share(struct link_sharing *sharing, uint32_t link_a, uint32_t link_b,
+                            enum link_report report) {
   assert(link_a < sharing->link_count && link_b < sharing->link_count);
-  uint32_t link_count = 0;
+  struct division division = {.sharing = sharing};
+  /* The busier one first: what it gives a new flow is likely to stand. */
+  uint32_t first = sharing->links[link_a].flows >= sharing->links[link_b].flows ? link_a : link_b;
   sharing->round++;
-  find_link(sharing, link_a, &link_count);
-  find_link(sharing, link_b, &link_count);
-  uint32_t flow_count = find_component(sharing, &link_count);
-  sort(sharing->found_flows, flow_count);
-  const uint32_t *open = sharing->found_flows;
-  for (uint32_t count = flow_count; count > 0; open = sharing->open_flows)
-    count = fill(sharing, open, count);
-  return flow_count;
+  divide_later(&division, first);
+  divide_later(&division, link_a + link_b - first);
+  for (; division.waiting > 0; division.waiting--) {
+    uint32_t index = sharing->found_links[division.head];
+    struct link *link = &sharing->links[index];
+    division.head = behind(sharing, division.head);
+    link->waits = false;
+    divide(&division, link, side_of(index));
+    if (report == LINK_REPORT_CONNECTED || (report == LINK_REPORT_SENDERS && side_of(index) == 0))
+      list_flows_of(&division, link, side_of(index), report == LINK_REPORT_CONNECTED);
+  }
+  assert(division.found <= sharing->flow_count);
+  return division.found;
 }

@@ -24,8 +24,8 @@ static void arm_arrival(struct engine *engine, uint32_t vm) {
     engine_arm(engine, timer, at, EVENT_STATE_SENT, vm); /* migration_transfer_memory_sent() */
 }
 
-void migration_transfer_share(struct engine *engine, uint32_t link_a, uint32_t link_b) {
-  uint32_t count = link_sharing_share(&engine->sharing, link_a, link_b);
+/* The flows that link_sharing_share() has listed go on at their new rates. */
+static void follow_shares(struct engine *engine, uint32_t count) {
   for (uint32_t i = 0; i < count; i++) {
     uint32_t vm = engine->sharing.found_flows[i];
     struct transfer *transfer = &engine->transfers[vm];
@@ -40,13 +40,24 @@ void migration_transfer_share(struct engine *engine, uint32_t link_a, uint32_t l
   }
 }
 
+void migration_transfer_share(struct engine *engine, uint32_t link_a, uint32_t link_b) {
+  follow_shares(engine,
+                link_sharing_share(&engine->sharing, link_a, link_b, LINK_REPORT_CONNECTED));
+}
+
+/* After a change of one flow.  What compression gains depends on all that a host sends. */
+static void share_around(struct engine *engine, const struct flow *flow) {
+  enum link_report report = engine->compresses ? LINK_REPORT_SENDERS : LINK_REPORT_CHANGED;
+  follow_shares(engine,
+                link_sharing_share(&engine->sharing, flow->links[0], flow->links[1], report));
+}
+
 static void stop_flow(struct engine *engine, uint32_t vm) {
   const struct flow *flow = &engine->sharing.flows[vm];
   if (!flow->running)
     return;
-  uint32_t link_a = flow->links[0], link_b = flow->links[1];
   link_sharing_stop(&engine->sharing, vm);
-  migration_transfer_share(engine, link_a, link_b);
+  share_around(engine, flow);
 }
 
 /* The timer of the rest comes twice: when the memory has arrived, and when the state has. */
@@ -86,7 +97,7 @@ static void start_copy(struct engine *engine, uint32_t vm) {
   link_sharing_start(&engine->sharing, vm, transfer->network, transfer->source,
                      transfer->destination, transfer->most);
   const struct flow *flow = &engine->sharing.flows[vm];
-  migration_transfer_share(engine, flow->links[0], flow->links[1]);
+  share_around(engine, flow);
 }
 
 /* The sender's own limit does not hold for the rest. */
@@ -97,7 +108,7 @@ static void send_rest(struct engine *engine, uint32_t vm) {
   transfer_send_rest(transfer, engine->now);
   if (flow->most != 0) {
     flow->most = 0;
-    migration_transfer_share(engine, flow->links[0], flow->links[1]);
+    share_around(engine, flow);
   }
   arm_arrival(engine, vm);
 }

@@ -36,7 +36,7 @@ static void release(struct link_sharing *s) {
 static void start(struct link_sharing *s, uint32_t flow, uint32_t from, uint32_t to,
                   uint64_t most) {
   link_sharing_start(s, flow, 0, from, to, most);
-  link_sharing_share(s, s->flows[flow].links[0], s->flows[flow].links[1]);
+  link_sharing_share(s, s->flows[flow].links[0], s->flows[flow].links[1], LINK_REPORT_CONNECTED);
 }
 
 Test(link_sharing, known_shares) {
@@ -52,7 +52,7 @@ Test(link_sharing, known_shares) {
   cr_assert_eq(s.flows[2].rate, 550, "what the others leave");
   uint32_t a = s.flows[1].links[0], b = s.flows[1].links[1];
   link_sharing_stop(&s, 1);
-  link_sharing_share(&s, a, b);
+  link_sharing_share(&s, a, b, LINK_REPORT_CONNECTED);
   cr_assert(s.flows[0].rate == 900 && s.flows[2].rate == 1000);
   release(&s);
 }
@@ -62,7 +62,8 @@ Test(link_sharing, only_the_component) {
   struct link_sharing s = make();
   start(&s, 0, 0, 1, 0);
   link_sharing_start(&s, 1, 0, 2, 3, 0);
-  cr_assert_eq(link_sharing_share(&s, s.flows[1].links[0], s.flows[1].links[1]), 1);
+  cr_assert_eq(
+      link_sharing_share(&s, s.flows[1].links[0], s.flows[1].links[1], LINK_REPORT_CONNECTED), 1);
   cr_assert_eq(s.found_flows[0], 1);
   release(&s);
 }
@@ -102,7 +103,7 @@ Test(link_sharing, fair_in_every_order) {
     if (s.flows[flow].running) {
       uint32_t a = s.flows[flow].links[0], b = s.flows[flow].links[1];
       link_sharing_stop(&s, flow);
-      link_sharing_share(&s, a, b);
+      link_sharing_share(&s, a, b, LINK_REPORT_CONNECTED);
     } else if (from != to) {
       start(&s, flow, from, to, (r >> 24) % 4 == 0 ? 1 + (r >> 32) % 700 : 0);
     }
@@ -111,5 +112,96 @@ Test(link_sharing, fair_in_every_order) {
     for (uint32_t f = 0; f < FLOWS; f++)
       check_row(n, !s.flows[f].running || fair(&s, f));
   }
+  release(&s);
+}
+
+/* Progressive filling of all links, a flow at a time. */
+static void plain_shares(const struct link_sharing *s, uint64_t rates[FLOWS]) {
+  uint64_t left[2 * NODES], open[2 * NODES];
+  bool served[FLOWS] = {false};
+  for (uint32_t link = 0; link < 2 * NODES; link++) {
+    left[link] = s->links[link].capacity;
+    open[link] = s->links[link].flows;
+  }
+  for (;;) {
+    uint32_t next = CLUSTER_NONE;
+    for (uint32_t f = 0; f < FLOWS; f++) {
+      const struct flow *flow = &s->flows[f];
+      if (!flow->running || served[f])
+        continue;
+      rates[f] = flow->most != 0 ? flow->most : UINT64_MAX;
+      for (int side = 0; side < 2; side++) {
+        uint64_t share = left[flow->links[side]] / open[flow->links[side]];
+        rates[f] = share < rates[f] ? share : rates[f];
+      }
+      if (next == CLUSTER_NONE || rates[f] < rates[next])
+        next = f;
+    }
+    if (next == CLUSTER_NONE)
+      return;
+    served[next] = true;
+    for (int side = 0; side < 2; side++) {
+      left[s->flows[next].links[side]] -= rates[next];
+      open[s->flows[next].links[side]]--;
+    }
+  }
+}
+
+/* A flow starts, ends or loses its limit, or one of its links has another capacity.  Small numbers
+ * make ties and remainders. */
+static const struct flow *change_one(struct link_sharing *s, uint64_t r, uint64_t scale) {
+  uint32_t index = (uint32_t)(r % FLOWS), from = (uint32_t)((r >> 8) % NODES);
+  uint32_t to = (from + 1 + (uint32_t)((r >> 16) % (NODES - 1))) % NODES, what = (r >> 24) % 8;
+  struct flow *flow = &s->flows[index];
+  if (!flow->running)
+    link_sharing_start(s, index, 0, from, to, what < 2 ? (r >> 32) % scale : 0);
+  else if (what < 2)
+    s->links[flow->links[what]].capacity = (r >> 32) % scale;
+  else if (what < 5)
+    flow->most = 0;
+  else
+    link_sharing_stop(s, index);
+  return flow;
+}
+
+Test(link_sharing, agrees_with_progressive_filling) {
+  static const uint64_t scales[] = {4, 12, 40, 1175000000};
+  struct link_sharing s = make();
+  for (uint64_t n = 0; n < 40000; n++) {
+    uint64_t before[FLOWS], load[2 * NODES], plain[FLOWS] = {0};
+    enum link_report report = (enum link_report)(n % 3);
+    for (uint32_t f = 0; f < FLOWS; f++)
+      before[f] = s.flows[f].rate;
+    for (uint32_t link = 0; link < 2 * NODES; link++)
+      load[link] = used_of(&s, link);
+    const struct flow *changed =
+        change_one(&s, random_stream_draw(5, RANDOM_DIRTY_MEMORY, 0, n), scales[n / 2000 % 4]);
+    uint32_t count = link_sharing_share(&s, changed->links[0], changed->links[1], report), seen = 0;
+    plain_shares(&s, plain);
+    for (uint32_t f = 0; f < FLOWS; f++) {
+      if (!s.flows[f].running)
+        continue;
+      uint32_t out = s.flows[f].links[0];
+      bool listed = seen < count && s.found_flows[seen] == f;
+      seen += listed;
+      check_row(n, s.flows[f].rate == plain[f] && (listed || before[f] == plain[f]));
+      check_row(n, s.links[out].capacity - s.links[out].left == used_of(&s, out));
+      check_row(n, listed || report == LINK_REPORT_CHANGED || load[out] == used_of(&s, out));
+    }
+    check_row(n, seen == count);
+  }
+  release(&s);
+}
+
+/* A database has the rates of compressed memory, and not which link gave them. */
+Test(link_sharing, rates_from_elsewhere_are_not_believed) {
+  struct link_sharing s = make();
+  for (uint32_t f = 0; f < 6; f++) { /* a chain: 0 to 1, 2 to 1, 2 to 3 ... */
+    link_sharing_start(&s, f, 0, (f + 1) / 2 * 2 % NODES, f / 2 * 2 + 1, 0);
+    s.flows[f].rate = f == 3 ? 900 : 500;
+  }
+  cr_assert_eq(
+      link_sharing_share(&s, s.flows[0].links[0], s.flows[0].links[1], LINK_REPORT_CHANGED), 6);
+  cr_assert_eq(s.flows[3].rate, 500);
   release(&s);
 }
