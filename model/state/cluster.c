@@ -240,6 +240,11 @@ static void set_name(struct cluster *cluster, enum object_kind kind, uint32_t in
          length + 1);
 }
 
+void cluster_index_is_beyond(void) {
+  for (;;) /* Windows' assert may return */
+    assert(false && "index < cluster->count[kind]");
+}
+
 void *cluster_object(const struct cluster *cluster, enum object_kind kind, uint32_t index) {
   assert(kind != OBJECT_CLUSTER && (unsigned)kind < OBJECT_KIND_COUNT);
   return cluster_slot(cluster, kind, index, slot_bytes[kind]);

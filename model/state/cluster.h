@@ -11,6 +11,7 @@
  *
  * The structs' members stand in fields.def, with what they mean; those marked DERIVED there follow
  * from the rest and are rebuilt by cluster_derive(). */
+#include "model/state/inlining.h"
 #include "model/state/object_name.h"
 #include <assert.h>
 #include <stdbool.h>
@@ -391,9 +392,14 @@ uint32_t *cluster_index(const struct cluster *cluster, enum object_kind kind);
  * every object has to be put into its bucket. */
 bool cluster_index_grow(struct cluster *cluster, enum object_kind kind);
 
+/* The assertion of every accessor, in one place: a copy in each of thousands would keep the
+ * compiler from inlining their callers. */
+_Noreturn COLD void cluster_index_is_beyond(void);
+
 static inline void *cluster_slot(const struct cluster *cluster, enum object_kind kind,
                                  uint32_t index, size_t size) {
-  assert(index < cluster->count[kind]);
+  if (index >= cluster->count[kind])
+    cluster_index_is_beyond();
   return (unsigned char *)(uintptr_t)cluster + cluster->offset[kind] + (size_t)index * size;
 }
 
@@ -406,7 +412,8 @@ static inline struct node *cluster_node(const struct cluster *cluster, uint32_t 
 }
 
 static inline struct host *cluster_host(const struct cluster *cluster, uint32_t node) {
-  assert(node < cluster->count[OBJECT_NODE]);
+  if (node >= cluster->count[OBJECT_NODE])
+    cluster_index_is_beyond();
   return (struct host *)(void *)((unsigned char *)(uintptr_t)cluster + cluster->host_offset) + node;
 }
 

@@ -48,12 +48,6 @@ void effects_log(struct effects *effects, enum log_id id, uint32_t subject, uint
       .id = id, .subject = subject, .from = from, .to = to, .after_changes = effects->change_count};
 }
 
-void effects_order(struct effects *effects, enum order_kind kind, uint32_t subject) {
-  assert(effects->order_count < ORDERS_MAX);
-  assert((unsigned)kind < ORDER_KIND_COUNT);
-  effects->orders[effects->order_count++] = (struct order){.kind = kind, .subject = subject};
-}
-
 void effects_follow_up(struct effects *effects, enum event_kind kind, uint32_t subject,
                        uint32_t argument) {
   effects_follow_up_with(effects, kind, subject, argument, 0);

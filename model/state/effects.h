@@ -140,7 +140,11 @@ static inline void effects_change(struct effects *effects, enum property propert
 }
 void effects_log(struct effects *effects, enum log_id id, uint32_t subject, uint32_t from,
                  uint32_t to);
-void effects_order(struct effects *effects, enum order_kind kind, uint32_t subject);
+static inline void effects_order(struct effects *effects, enum order_kind kind, uint32_t subject) {
+  assert(effects->order_count < ORDERS_MAX);
+  assert((unsigned)kind < ORDER_KIND_COUNT);
+  effects->orders[effects->order_count++] = (struct order){.kind = kind, .subject = subject};
+}
 void effects_follow_up(struct effects *effects, enum event_kind kind, uint32_t subject,
                        uint32_t argument);
 void effects_follow_up_with(struct effects *effects, enum event_kind kind, uint32_t subject,

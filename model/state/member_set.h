@@ -1,6 +1,7 @@
 #ifndef MODEL_STATE_MEMBER_SET_H
 #define MODEL_STATE_MEMBER_SET_H
-/* Members of a group, a bit per place in it.  Sets are values: these functions change none. */
+/* Members of a group, a bit per place in it.  Sets are values: these functions change none.
+ * No word is picked by a computed index, which would take the set out of its registers. */
 #include "model/state/cluster.h"
 
 enum { MEMBER_BITS = 64 };
@@ -12,7 +13,8 @@ struct member_set {
 static inline struct member_set member_set_of(uint32_t place) {
   struct member_set set = {{0}};
   assert(place < RESOURCES_PER_GROUP_MAX);
-  set.words[place / MEMBER_BITS] = UINT64_C(1) << place % MEMBER_BITS;
+  for (uint32_t i = 0; i < MEMBER_WORDS; i++)
+    set.words[i] = (uint64_t)(i == place / MEMBER_BITS) << place % MEMBER_BITS;
   return set;
 }
 
@@ -31,7 +33,10 @@ static inline struct member_set member_set_all(void) {
 
 static inline bool member_set_has(struct member_set set, uint32_t place) {
   assert(place < RESOURCES_PER_GROUP_MAX);
-  return ((set.words[place / MEMBER_BITS] >> place % MEMBER_BITS) & 1) != 0;
+  uint64_t word = set.words[0];
+  for (uint32_t i = 1; i < MEMBER_WORDS; i++)
+    word = place >= i * MEMBER_BITS ? set.words[i] : word;
+  return ((word >> place % MEMBER_BITS) & 1) != 0;
 }
 
 static inline struct member_set member_set_union(struct member_set a, struct member_set b) {
