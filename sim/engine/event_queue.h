@@ -23,6 +23,9 @@ struct event_queue {
   struct timer *timers;
   struct queued *heap;
   uint32_t capacity, count;
+  /* The last entry of `heap` is earlier than all others, and is not sorted in.  Most steps of a
+   * migration are due next when they are armed: they would rise to the top only to be taken off. */
+  bool last_leads;
   struct touch_list *touched; /* timers armed or cancelled since it was last emptied */
 };
 
@@ -49,7 +52,10 @@ static inline void event_queue_arm(struct event_queue *queue, uint32_t timer, ui
 }
 
 void event_queue_cancel(struct event_queue *queue, uint32_t timer);
-bool event_queue_armed(const struct event_queue *queue, uint32_t timer);
+static inline bool event_queue_armed(const struct event_queue *queue, uint32_t timer) {
+  assert(timer < queue->capacity);
+  return queue->timers[timer].place != 0;
+}
 
 /* Arms what `from` has armed, and nothing else; both have the same capacity.  `touched` is not
  * told.
@@ -57,6 +63,10 @@ bool event_queue_armed(const struct event_queue *queue, uint32_t timer);
 void event_queue_copy(struct event_queue *to, const struct event_queue *from);
 
 /* The first timer, or CLUSTER_NONE. */
-uint32_t event_queue_first(const struct event_queue *queue);
+static inline uint32_t event_queue_first(const struct event_queue *queue) {
+  assert(queue->count <= queue->capacity);
+  return queue->count > 0 ? queue->heap[queue->last_leads ? queue->count - 1 : 0].timer
+                          : CLUSTER_NONE;
+}
 
 #endif

@@ -31,6 +31,8 @@ Test(event_queue, agrees_with_its_twin) {
   for (uint64_t n = 0; n < STEPS; n++) {
     uint32_t timer = (uint32_t)(draw(3 * n) % TIMERS);
     uint64_t at = draw(3 * n + 1) % 50; /* many ties */
+    if (n % 4 == 0 && queue.count > 0)  /* as in the loop; then many a new timer is the first */
+      timer = event_queue_first(&queue);
     if (draw(3 * n + 2) % 3 == 0) {
       event_queue_cancel(&queue, timer);
       twins[timer].place = CLUSTER_NONE;
