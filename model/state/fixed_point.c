@@ -6,17 +6,7 @@ struct wide {
 };
 
 static struct wide multiply(uint64_t a, uint64_t b) {
-#ifdef __SIZEOF_INT128__
-  __extension__ typedef unsigned __int128 product; /* one instruction does it */
-  product whole = (product)a * b;
-  return (struct wide){.high = (uint64_t)(whole >> 64), .low = (uint64_t)whole};
-#else
-  uint64_t a1 = a >> 32, a0 = a & UINT32_MAX, b1 = b >> 32, b0 = b & UINT32_MAX;
-  uint64_t low = a0 * b0, middle = a1 * b0 + (low >> 32);
-  uint64_t cross = a0 * b1 + (middle & UINT32_MAX);
-  return (struct wide){.high = a1 * b1 + (middle >> 32) + (cross >> 32),
-                       .low = (cross << 32) | (low & UINT32_MAX)};
-#endif
+  return (struct wide){.high = fixed_point_upper_product(a, b), .low = a * b};
 }
 
 static unsigned leading_zeros(uint64_t x) {

@@ -38,6 +38,32 @@ static inline uint64_t fixed_point_multiply_divide_up(uint64_t a, uint64_t b, ui
                                                   : fixed_point_multiply_divide_up_wide(a, b, c);
 }
 
+/* a * b / 2^64, rounded down. */
+static inline uint64_t fixed_point_upper_product(uint64_t a, uint64_t b) {
+#ifdef __SIZEOF_INT128__
+  __extension__ typedef unsigned __int128 product; /* one instruction does it */
+  return (uint64_t)((product)a * b >> 64);
+#else
+  uint64_t a1 = a >> 32, a0 = a & UINT32_MAX, b1 = b >> 32, b0 = b & UINT32_MAX;
+  uint64_t middle = a1 * b0 + (a0 * b0 >> 32);
+  uint64_t cross = a0 * b1 + (middle & UINT32_MAX);
+  return a1 * b1 + (middle >> 32) + (cross >> 32);
+#endif
+}
+
+/* The place of the lowest bit that is set. */
+static inline unsigned fixed_point_lowest_bit(uint32_t x) {
+  assert(x != 0);
+#ifdef __GNUC__
+  return (unsigned)__builtin_ctz(x);
+#else
+  unsigned place = 0;
+  while ((x >> place & 1) == 0)
+    place++;
+  return place;
+#endif
+}
+
 /* floor(sqrt(x)) */
 uint64_t fixed_point_square_root(uint64_t x);
 

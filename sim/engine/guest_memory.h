@@ -33,4 +33,11 @@ uint64_t guest_memory_first_pass(const struct guest_memory *guest);
  * without. */
 uint64_t guest_memory_dirtied(const struct guest_memory *guest, uint64_t window, uint64_t factor);
 
+/* Of a guest with a constant rate, no noise and no headers, that is a straight line up to a
+ * ceiling.  The rate is 0 for all others. */
+struct dirty_line {
+  uint64_t rate, most; /* bytes/s, bytes */
+};
+struct dirty_line guest_memory_line(const struct guest_memory *guest);
+
 #endif

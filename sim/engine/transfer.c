@@ -1,6 +1,7 @@
 #include "sim/engine/transfer.h"
 #include "model/machines/vm_migration.h"
 #include "model/state/fixed_point.h"
+#include "model/state/inlining.h"
 #include "sim/engine/random_stream.h"
 #include <assert.h>
 #include <string.h>
@@ -70,7 +71,7 @@ void transfer_begin(struct transfer *transfer, const struct guest_memory *guest,
 
 /* Plans from the segment on: when its round ends, what the guest dirtied meanwhile, and so forth
  * until a round leaves little enough or the cap is reached. */
-static void plan_rounds(struct transfer *transfer, const struct guest_memory *guest) {
+static OUT_OF_LINE void plan_rounds(struct transfer *transfer, const struct guest_memory *guest) {
   uint32_t k = transfer->segment_round;
   uint64_t at = transfer->segment_at, left = transfer->rounds[k].bytes - transfer->segment_done;
   uint64_t enough = most_left(transfer), planned = 0;
@@ -93,6 +94,44 @@ static void plan_rounds(struct transfer *transfer, const struct guest_memory *gu
     planned += left;
   }
   transfer->planned = planned;
+}
+
+/* plan_rounds() for a guest that dirties along a line.  Each round waits for the one before, so its
+ * two divisions are multiplications here, by fractions of 2^64.  False, with nothing done,
+ * where the numbers are too large or too small for that. */
+static bool plan_rounds_on_line(struct transfer *transfer, struct dirty_line line) {
+  struct transfer_round *round = &transfer->rounds[transfer->segment_round];
+  const struct transfer_round *cap = &transfer->rounds[transfer->round_cap];
+  const uint64_t rate = transfer->rate, enough = most_left(transfer);
+  uint64_t at = transfer->segment_at, lasted = at - round->started_at, planned = 0;
+  uint64_t left = round->bytes - transfer->segment_done;
+  if (line.rate == 0 || rate <= SECOND || at >= TRANSFER_LONGEST ||
+      (left | line.most | lasted | rate | line.rate) >= UINT64_C(1) << 40)
+    return false;
+  const uint64_t time_per_byte = UINT64_MAX / rate * SECOND; /* a little too small */
+  /* Too large by at most 2^-64: over less than 2^41 us that stays below a millionth of a byte. */
+  const uint64_t whole = line.rate / SECOND, rest = line.rate % SECOND;
+  const uint64_t part = UINT64_MAX / SECOND * rest + (UINT64_MAX % SECOND + 1) * rest / SECOND + 1;
+  for (const struct transfer_round *before = transfer->rounds; before <= round; before++)
+    planned += before->bytes;
+  for (;; lasted = 0) {
+    uint64_t takes = fixed_point_upper_product(left, time_per_byte) + 1;
+    if (takes * rate - left * SECOND >= rate) /* seldom: it is not the quotient rounded up */
+      takes = (left * SECOND + rate - 1) / rate;
+    round->ended_at = at += takes;
+    left = (lasted + takes) * whole + fixed_point_upper_product(lasted + takes, part);
+    left = left < line.most ? left : line.most;
+    round++;
+    round->bytes = left;
+    if (round >= cap || left <= enough)
+      break;
+    round->started_at = at;
+    planned += left;
+  }
+  round->started_at = round->ended_at = TRANSFER_NEVER;
+  transfer->round_count = (uint32_t)(round - transfer->rounds);
+  transfer->planned = planned;
+  return true;
 }
 
 /* All memory can be sent with the guest stopped: no round comes before. */
@@ -126,7 +165,7 @@ void transfer_set_rate(struct transfer *transfer, const struct guest_memory *gue
   else if (round == 0 && now == transfer->rounds[0].started_at &&
            transfer->rounds[0].bytes <= most_left(transfer))
     plan_none(transfer);
-  else
+  else if (!plan_rounds_on_line(transfer, guest_memory_line(guest)))
     plan_rounds(transfer, guest);
 }
 
@@ -138,14 +177,6 @@ void transfer_send_rest(struct transfer *transfer, uint64_t now) {
   transfer->segment_at = now;
   transfer->segment_done = 0;
   plan_rest(transfer);
-}
-
-uint64_t transfer_arrives_at(const struct transfer *transfer) {
-  assert(transfer->stage != TRANSFER_IDLE);
-  if (transfer->stage == TRANSFER_ENDS)
-    return transfer->rounds[transfer->round_count].ended_at;
-  return transfer->round_count == 0 ? transfer->segment_at
-                                    : transfer->rounds[transfer->round_count - 1].ended_at;
 }
 
 uint32_t transfer_round_at(const struct transfer *transfer, uint64_t now, uint64_t *done) {

@@ -4,6 +4,7 @@
  * when the guest stops.  The schedule is worked out when the transfer starts and again when its
  * rate changes; a round is never an event.  Times in microseconds, rates in bytes a second. */
 #include "sim/engine/guest_memory.h"
+#include <assert.h>
 #include <stddef.h>
 
 enum { TRANSFER_ROUNDS_MAX = 255 };
@@ -68,7 +69,13 @@ bool transfer_has_begun(const struct transfer *transfer);
 void transfer_send_rest(struct transfer *transfer, uint64_t now);
 
 /* When what flows now has arrived: the last round, or the rest. */
-uint64_t transfer_arrives_at(const struct transfer *transfer);
+static inline uint64_t transfer_arrives_at(const struct transfer *transfer) {
+  assert(transfer->stage != TRANSFER_IDLE);
+  if (transfer->stage == TRANSFER_ENDS)
+    return transfer->rounds[transfer->round_count].ended_at;
+  return transfer->round_count == 0 ? transfer->segment_at
+                                    : transfer->rounds[transfer->round_count - 1].ended_at;
+}
 
 /* The round under way at `now` and how many of its bytes have been sent. */
 uint32_t transfer_round_at(const struct transfer *transfer, uint64_t now, uint64_t *done);

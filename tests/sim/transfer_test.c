@@ -235,3 +235,37 @@ Test(transfer, published_predictions) {
   fclose(file);
   cr_assert_eq(cells, 48);
 }
+
+/* Of any size up to 2^44, and often a round one: then divisions leave no remainder. */
+static uint64_t any_amount(uint64_t n, uint64_t which) {
+  uint64_t r = random_stream_draw(7, RANDOM_DIRTY_MEMORY, which, n), amount = r >> (20 + r % 27);
+  return (r & 256) != 0 ? amount : amount / 500000 * 500000;
+}
+
+/* The same line, written as a curve, is planned with plain divisions. */
+Test(transfer, a_constant_rate_is_planned_like_its_curve) {
+  static struct transfer plans[2];
+  for (uint64_t n = 0; n < 10000; n++) {
+    struct guest_memory guests[2] = {{.used = any_amount(n, 0), .working_set = any_amount(n, 1)}};
+    guest_memory_constant_rate(&guests[0], any_amount(n, 2) / 256);
+    guests[1] = guests[0];
+    guests[1].points[0].window *= 2;
+    guests[1].points[0].bytes *= 2;
+    for (int i = 0; i < 2; i++) {
+      plans[i] = (struct transfer){.round_cap = 1 + (uint32_t)(n % TRANSFER_ROUNDS_MAX),
+                                   .blackout_goal = n % 3 * 30000};
+      transfer_begin(&plans[i], &guests[i], n);
+    }
+    for (uint64_t change = 0, now = n; change < 4; change++) {
+      uint64_t rate = any_amount(n, 3 + change);
+      rate = rate < 500000 ? 0 : rate; /* no round lasts until 2^64 bytes are dirtied */
+      for (int i = 0; i < 2; i++)
+        transfer_set_rate(&plans[i], &guests[i], now, rate);
+      check_row(n, plans[0].round_count == plans[1].round_count &&
+                       plans[0].planned == plans[1].planned);
+      check_row(n, memcmp(plans[0].rounds, plans[1].rounds,
+                          (plans[0].round_count + 1) * sizeof plans[0].rounds[0]) == 0);
+      now += any_amount(n, 7 + change) % ((transfer_arrives_at(&plans[0]) - now) | 1);
+    }
+  }
+}
