@@ -18,9 +18,20 @@ static struct member_set with_providers(const struct cluster *cluster, uint32_t 
              : dependency_and(cluster, resource, dependency_all_providers(cluster, resource));
 }
 
+/* The usual role: the two resources of a machine, and nothing else. */
+static bool is_machine_alone(const struct cluster *cluster, uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  if (group->resource_count != MACHINE_TYPES)
+    return false;
+  uint32_t vm = cluster_resource(cluster, group->resources[0])->vm;
+  return vm != CLUSTER_NONE && vm == cluster_resource(cluster, group->resources[1])->vm;
+}
+
 /* The machine's own resources, what they depend on, and all that is behind it. */
 static struct member_set needed(const struct cluster *cluster, uint32_t group) {
   const struct member_set none = {{0}};
+  if (is_machine_alone(cluster, group))
+    return member_set_below(MACHINE_TYPES);
   uint32_t machine = group_machine(cluster, group);
   if (machine == CLUSTER_NONE)
     return none;
@@ -46,8 +57,11 @@ static struct member_set beside(const struct cluster *cluster, uint32_t group) {
 /* --- before and after --- */
 
 bool companions_are_down(const struct cluster *cluster, uint32_t group) {
-  struct member_set up = member_set_without(simulated(cluster, group),
-                                            dependency_in_state(cluster, group, resource_is_down));
+  struct member_set members = simulated(cluster, group);
+  if (member_set_is_empty(members))
+    return true;
+  struct member_set up =
+      member_set_without(members, dependency_in_state(cluster, group, resource_is_down));
   return member_set_is_empty(up) ||
          member_set_is_empty(member_set_without(up, needed(cluster, group)));
 }
@@ -161,8 +175,7 @@ void companions_arrive(struct cluster *cluster, uint32_t index, struct effects *
     for (uint32_t i = 0; i < group->resource_count; i++) {
       uint32_t member = group->resources[i];
       if (!member_set_has(members, i) || !comes_along(cluster, member) ||
-          !dependency_holds(cluster, member,
-                            dependency_in_state(cluster, index, resource_is_online)))
+          !dependency_is_met(cluster, member))
         continue;
       resource_online_now(cluster, member, effects);
       goes_on = true;
@@ -173,8 +186,9 @@ void companions_arrive(struct cluster *cluster, uint32_t index, struct effects *
 struct member_set companions_under_way(const struct cluster *cluster, uint32_t index) {
   const struct group *group = cluster_group(cluster, index);
   struct member_set members = simulated(cluster, index);
-  if (!member_set_is_empty(members))
-    members = member_set_common(members, needed(cluster, index));
+  if (member_set_is_empty(members))
+    return members;
+  members = member_set_common(members, needed(cluster, index));
   for (uint32_t i = 0; i < group->resource_count; i++)
     if (!comes_along(cluster, group->resources[i]))
       members = member_set_without(members, member_set_of(i));

@@ -15,18 +15,8 @@
 #include "model/resources/failure_policy.h"
 #include "model/resources/locked_mode.h"
 #include "model/resources/resource.h"
+#include "model/state/inlining.h"
 #include "model/state/object_guid.h"
-
-uint32_t group_machine(const struct cluster *cluster, uint32_t index) {
-  const struct group *group = cluster_group(cluster, index);
-  assert(group->resource_count <= RESOURCES_PER_GROUP_MAX);
-  for (uint32_t i = 0; i < group->resource_count; i++) {
-    uint32_t vm = cluster_resource(cluster, group->resources[i])->vm;
-    if (vm != CLUSTER_NONE)
-      return vm;
-  }
-  return CLUSTER_NONE;
-}
 
 bool group_migrates(const struct cluster *cluster, uint32_t index) {
   uint32_t machine = group_machine(cluster, index);
@@ -108,21 +98,26 @@ enum group_state group_state_of_members(const struct cluster *cluster, uint32_t 
   return (enum group_state)states[seen];
 }
 
-void group_derive_state(struct cluster *cluster, uint32_t index, struct effects *effects) {
+static OUT_OF_LINE void change_state(struct cluster *cluster, uint32_t index,
+                                     enum group_state state, struct effects *effects) {
   struct group *group = cluster_group(cluster, index);
-  enum group_state state = group_state_of_members(cluster, index);
   assert(state <= GROUP_PENDING);
   effects_change(effects, PROPERTY_GROUP_STATE, index, group->state, state);
-  bool changes = group->state != state;
-  if (changes && state == GROUP_ONLINE) /* the move went well */
+  if (state == GROUP_ONLINE) /* the move went well */
     group_move_return_to(cluster, index, CLUSTER_NONE, effects);
   group->state = state;
-  if (changes && group->set != CLUSTER_NONE)
+  if (group->set != CLUSTER_NONE)
     group_set_review(cluster, group->set, effects);
-  if (changes)
-    anti_affinity_changed(cluster, effects);
-  if (changes && group->move_order != 0) /* its machine may have stopped */
+  anti_affinity_changed(cluster, effects);
+  if (group->move_order != 0) /* its machine may have stopped */
     move_queue_wake(cluster, effects);
+}
+
+void FLATTENED group_derive_state(struct cluster *cluster, uint32_t index,
+                                  struct effects *effects) {
+  enum group_state state = group_state_of_members(cluster, index);
+  if (state != cluster_group(cluster, index)->state)
+    change_state(cluster, index, state, effects);
 }
 
 void group_set_owner(struct cluster *cluster, uint32_t index, uint32_t node,

@@ -7,7 +7,16 @@
 enum group_state group_state_of_members(const struct cluster *cluster, uint32_t group);
 
 /* The virtual machine of a group, or CLUSTER_NONE. */
-uint32_t group_machine(const struct cluster *cluster, uint32_t group);
+static inline uint32_t group_machine(const struct cluster *cluster, uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  assert(group->resource_count <= RESOURCES_PER_GROUP_MAX);
+  for (uint32_t i = 0; i < group->resource_count; i++) {
+    uint32_t vm = cluster_resource(cluster, group->resources[i])->vm;
+    if (vm != CLUSTER_NONE)
+      return vm;
+  }
+  return CLUSTER_NONE;
+}
 
 /* PersistentState of a group: it has a resource that comes online when the cluster starts. */
 bool group_is_persistent(const struct cluster *cluster, uint32_t group);

@@ -124,14 +124,6 @@ void group_work_forget(struct cluster *cluster, uint32_t index, struct effects *
   }
 }
 
-bool group_work_goes_on(const struct cluster *cluster, uint32_t index) {
-  const struct group *group = cluster_group(cluster, index);
-  for (uint32_t i = 0; i < group->resource_count; i++)
-    if (cluster_resource(cluster, group->resources[i])->goal != GOAL_NONE)
-      return true;
-  return false;
-}
-
 /* Its state is one that passes by itself. */
 static bool machine_is_busy(const struct cluster *cluster, uint32_t index) {
   if (index == CLUSTER_NONE)

@@ -28,7 +28,13 @@ void group_work_forget(struct cluster *cluster, uint32_t group, struct effects *
 void group_work_wake(const struct cluster *cluster, uint32_t group, struct effects *effects);
 
 /* Some member has a goal. */
-bool group_work_goes_on(const struct cluster *cluster, uint32_t group);
+static inline bool group_work_goes_on(const struct cluster *cluster, uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  for (uint32_t i = 0; i < group->resource_count; i++)
+    if (cluster_resource(cluster, group->resources[i])->goal != GOAL_NONE)
+      return true;
+  return false;
+}
 
 /* Some member that has a goal is on its way, or waits for one that is: not stuck. */
 bool group_work_is_not_stuck(const struct cluster *cluster, uint32_t group);

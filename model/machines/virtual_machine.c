@@ -34,10 +34,6 @@ static size_t find_move(enum vm_state from, enum event_kind event) {
   return i;
 }
 
-bool virtual_machine_has_partition(enum vm_state state) {
-  return state != VM_UNKNOWN && state != VM_DISABLED && state != VM_SUSPENDED;
-}
-
 bool virtual_machine_has_guest(enum vm_state state) {
   return virtual_machine_has_partition(state) || state == VM_SUSPENDED;
 }

@@ -4,7 +4,9 @@
 #include "model/state/effects.h"
 
 /* True while a partition exists: it holds its memory and may execute. */
-bool virtual_machine_has_partition(enum vm_state state);
+static inline bool virtual_machine_has_partition(enum vm_state state) {
+  return state != VM_UNKNOWN && state != VM_DISABLED && state != VM_SUSPENDED;
+}
 
 /* The same, or it is saved: its guest goes on where it was. */
 bool virtual_machine_has_guest(enum vm_state state);

@@ -12,8 +12,6 @@
 #include "model/resources/resource.h"
 #include "model/resources/storage.h"
 
-typedef bool guard(const struct cluster *cluster, const struct vm *vm,
-                   const struct migration_request *request);
 typedef void action(struct cluster *cluster, uint32_t vm, struct effects *effects);
 
 /* --- guards --- */
@@ -293,35 +291,32 @@ static void action_CLEAR(struct cluster *cluster, uint32_t index, struct effects
 /* --- the table --- */
 
 static const struct row {
-  guard *guard;
   enum vm_migration_phase to;
   action *action;
   const char *rule, *text;
 } rows[] = {
 #define MIGRATION(rule, from, trigger, guard, to, action)                                          \
-  {guard_##guard, MIGRATION_##to, action_##action, #rule,                                          \
-   #rule ": " #from " " #trigger " " #guard " -> " #to},
+  {MIGRATION_##to, action_##action, #rule, #rule ": " #from " " #trigger " " #guard " -> " #to},
 #include "model/machines/vm_migration.def"
 #undef MIGRATION
 };
 
 enum { ROW_COUNT = sizeof rows / sizeof rows[0] };
 
-/* What every step searches stands side by side: phase and trigger of each row. */
-#define KEY(from, trigger) ((uint16_t)((unsigned)(from) << 8 | (unsigned)(trigger)))
-static const uint16_t keys[ROW_COUNT] = {
-#define MIGRATION(rule, from, trigger, guard, to, action) KEY(MIGRATION_##from, TRIGGER_##trigger),
-#include "model/machines/vm_migration.def"
-#undef MIGRATION
-};
+#define KEY(from, trigger) ((unsigned)(from) << 8 | (unsigned)(trigger))
 
+/* The rows as a chain of conditions, so that the guards are inlined. */
 static const struct row *find_row(const struct cluster *cluster, const struct vm *vm,
                                   enum migration_trigger trigger,
                                   const struct migration_request *request) {
-  uint16_t key = KEY(vm->migration.phase, trigger);
-  for (size_t i = 0; i < ROW_COUNT; i++)
-    if (keys[i] == key && rows[i].guard(cluster, vm, request))
-      return &rows[i];
+  unsigned key = KEY(vm->migration.phase, trigger);
+  const struct row *row = rows;
+#define MIGRATION(rule, from, on, guard, to, action)                                               \
+  if (key == KEY(MIGRATION_##from, TRIGGER_##on) && guard_##guard(cluster, vm, request))           \
+    return row;                                                                                    \
+  row++;
+#include "model/machines/vm_migration.def"
+#undef MIGRATION
   return NULL;
 }
 

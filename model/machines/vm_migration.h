@@ -29,11 +29,12 @@ enum {
 
 /* MigrationState 0..5 for a phase. */
 static inline uint32_t vm_migration_state(enum vm_migration_phase phase) {
+  static const uint8_t states[MIGRATION_PHASE_COUNT] = {
+      [MIGRATION_NONE] = 0,    [MIGRATION_SETUP] = 1,    [MIGRATION_DATA_TRANSFER] = 2,
+      [MIGRATION_STOPPED] = 3, [MIGRATION_SENT] = 3,     [MIGRATION_RESUMED] = 3,
+      [MIGRATION_OWNED] = 3,   [MIGRATION_CANCELED] = 4, [MIGRATION_FAILURE] = 5};
   assert((unsigned)phase < MIGRATION_PHASE_COUNT);
-  return phase <= MIGRATION_DATA_TRANSFER ? (uint32_t)phase
-         : phase <= MIGRATION_OWNED       ? 3
-         : phase == MIGRATION_CANCELED    ? 4
-                                          : 5;
+  return states[phase];
 }
 const char *vm_migration_phase_name(enum vm_migration_phase phase);
 

@@ -16,7 +16,7 @@ void host_usage_take(struct cluster *cluster, uint32_t node, uint64_t bytes) {
   cluster->hosts_laden += host_usage_laden(host);
 }
 
-static void count_machine(struct cluster *cluster, uint32_t node, uint64_t bytes, bool add) {
+static inline void count_machine(struct cluster *cluster, uint32_t node, uint64_t bytes, bool add) {
   struct host *host = cluster_host(cluster, node);
   assert(add || (host->memory_used >= bytes && host->machines > 0));
   uint64_t was_laden = host_usage_laden(host);
@@ -25,8 +25,8 @@ static void count_machine(struct cluster *cluster, uint32_t node, uint64_t bytes
   cluster->hosts_laden += host_usage_laden(host) - was_laden;
 }
 
-static void count_migration(struct cluster *cluster, const struct vm_migration *migration,
-                            bool add) {
+static inline void count_migration(struct cluster *cluster, const struct vm_migration *migration,
+                                   bool add) {
   uint32_t *leaving = &cluster_host(cluster, migration->source)->migrations;
   uint32_t *coming = &cluster_host(cluster, migration->destination)->migrations;
   uint32_t *arriving = &cluster_node(cluster, migration->destination)->arriving;

@@ -10,8 +10,9 @@ uint64_t host_usage_free_memory(const struct cluster *cluster, uint32_t node);
  * 70 or 60 % of the host's memory is used or taken (PLC-021). */
 static inline uint64_t host_usage_laden(const struct host *host) {
   uint64_t bytes = host->memory_used + host->memory_taken, tenth = host->memory / 10;
-  return (uint64_t)(bytes > 8 * tenth) | (uint64_t)(bytes > 7 * tenth) << 16 |
-         (uint64_t)(bytes > 6 * tenth) << 32;
+  if (bytes <= 6 * tenth)
+    return 0;
+  return (uint64_t)(bytes > 8 * tenth) | (uint64_t)(bytes > 7 * tenth) << 16 | UINT64_C(1) << 32;
 }
 
 /* How many hosts have more than this level allows; a few too many where the bytes are even. */

@@ -63,6 +63,13 @@ bool dependency_holds(const struct cluster *cluster, uint32_t index, struct memb
       member_set_without(dependency_set_at(resource, DEPENDENCY_TERMS_MAX), online));
 }
 
+bool dependency_is_met(const struct cluster *cluster, uint32_t index) {
+  const struct resource *resource = cluster_resource(cluster, index);
+  return member_set_is_empty(dependency_set_at(resource, 0)) ||
+         dependency_holds(cluster, index,
+                          dependency_in_state(cluster, resource->group, resource_is_online));
+}
+
 struct member_set dependency_dependents(const struct cluster *cluster, uint32_t index) {
   const struct group *group = cluster_group(cluster, cluster_resource(cluster, index)->group);
   uint32_t place = dependency_place(cluster, index);

@@ -35,13 +35,15 @@ static inline struct member_set dependency_in_state(const struct cluster *cluste
   const struct group *group = cluster_group(cluster, index);
   struct member_set members = {{0}};
   for (uint32_t i = 0; i < group->resource_count; i++)
-    members.words[i / MEMBER_BITS] |=
-        (uint64_t)is(cluster_resource(cluster, group->resources[i])->state) << i % MEMBER_BITS;
+    if (is(cluster_resource(cluster, group->resources[i])->state))
+      members = member_set_with(members, i);
   return members;
 }
 
 /* Whether every term has a member of this set. */
 bool dependency_holds(const struct cluster *cluster, uint32_t resource, struct member_set online);
+/* The same for the members that are Online now. */
+bool dependency_is_met(const struct cluster *cluster, uint32_t resource);
 
 /* The sets of an expression one by one, for whoever gives the members new places or checks them. */
 enum { DEPENDENCY_SETS = DEPENDENCY_TERMS_MAX + 1 };

@@ -66,6 +66,8 @@ void failure_policy_release(struct cluster *cluster, uint32_t index, struct effe
   struct member_set in_need = dependency_in_need(cluster, index);
   if (cluster_resource(cluster, index)->state == RESOURCE_ONLINE)
     release(cluster, index, effects);
+  if (member_set_is_empty(in_need))
+    return;
   for (uint32_t i = 0; i < group->resource_count; i++)
     if (member_set_has(in_need, i))
       release(cluster, group->resources[i], effects);

@@ -24,25 +24,18 @@
 #include "model/resources/storage.h"
 #include <string.h>
 
-static const struct {
-  enum resource_state from;
-  enum resource_trigger trigger;
-  enum resource_state to;
-} moves[] = {
+/* Where a trigger leads from a state; 0, which is no state: nowhere. */
+static const uint8_t moves[RESOURCE_OFFLINE_PENDING + 1][RESOURCE_TRIGGER_COUNT] = {
 #define RESOURCE(id, from, trigger, to)                                                            \
-  {RESOURCE_##from, RESOURCE_TRIGGER_##trigger, RESOURCE_##to},
+  [RESOURCE_##from][RESOURCE_TRIGGER_##trigger] = RESOURCE_##to,
 #include "model/resources/resource_state.def"
 #undef RESOURCE
 };
 
-enum { MOVE_COUNT = sizeof moves / sizeof moves[0] };
-
 static const struct {
   const char *name, *display_name;
-  enum resource_provider provider;
 } types[TYPE_COUNT] = {
-#define RESOURCE_TYPE(row, id, name, display, provider)                                            \
-  [row] = {name, display, PROVIDER_##provider},
+#define RESOURCE_TYPE(row, id, name, display, provider) [row] = {name, display},
 #include "model/state/resource_type.def"
 #undef RESOURCE_TYPE
 };
@@ -70,13 +63,6 @@ const char *resource_type_dll(enum resource_type type) {
   return resource_provider_of(type) == PROVIDER_SIMULATED ? "clusres.dll" : "vmclusres.dll";
 }
 
-enum resource_provider resource_provider_of(enum resource_type type) {
-  if ((unsigned)type >= TYPE_REGISTERED)
-    return PROVIDER_SIMULATED;
-  assert((unsigned)type < TYPE_COUNT);
-  return types[type].provider;
-}
-
 uint64_t resource_status_information(const struct cluster *cluster, uint32_t index) {
   const struct resource *resource = cluster_resource(cluster, index);
   bool machine = resource->type == TYPE_VIRTUAL_MACHINE && resource->vm != CLUSTER_NONE;
@@ -95,15 +81,13 @@ void resource_change_status(struct cluster *cluster, uint32_t index, bool *flag,
                  resource_status_information(cluster, index));
 }
 
-static size_t find_move(enum resource_state from, enum resource_trigger trigger) {
-  size_t i = 0;
-  while (i < MOVE_COUNT && (moves[i].trigger != trigger || moves[i].from != from))
-    i++;
-  return i;
+static uint8_t find_move(enum resource_state from, enum resource_trigger trigger) {
+  assert((unsigned)from <= RESOURCE_OFFLINE_PENDING && (unsigned)trigger < RESOURCE_TRIGGER_COUNT);
+  return moves[from][trigger];
 }
 
 bool resource_can(const struct cluster *cluster, uint32_t resource, enum resource_trigger trigger) {
-  return find_move(cluster_resource(cluster, resource)->state, trigger) < MOVE_COUNT;
+  return find_move(cluster_resource(cluster, resource)->state, trigger) != 0;
 }
 
 /* A guest does as it likes: it is found running without what its resource needs, or it shuts down
@@ -112,8 +96,7 @@ static bool is_out_of_order(const struct cluster *cluster, uint32_t index,
                             enum resource_state before) {
   const struct resource *resource = cluster_resource(cluster, index);
   if (resource->state == RESOURCE_ONLINE)
-    return !dependency_holds(cluster, index,
-                             dependency_in_state(cluster, resource->group, resource_is_online));
+    return !dependency_is_met(cluster, index);
   return before == RESOURCE_ONLINE && resource->state != RESOURCE_FAILED &&
          node_takes_part(cluster, cluster_group(cluster, resource->group)->owner);
 }
@@ -139,10 +122,11 @@ static void follow(struct cluster *cluster, uint32_t index, enum resource_state 
     group_work_set_goal(cluster, index, GOAL_NONE, effects);
     if (!leaves) /* MIG-035: a move counts no failure */
       failure_policy_react(cluster, index, effects);
-  } else {
+  } else if (resource->goal != GOAL_NONE) {
     group_work_set_goal(cluster, index, resource->goal, effects); /* it may have it now */
   }
-  resource_restart_follow(cluster, index, effects);
+  if (resource->restarts)
+    resource_restart_follow(cluster, index, effects);
   if (resource_provider_of(resource->type) == PROVIDER_SIMULATED)
     companions_follow(cluster, resource->group, effects);
   group_work_wake(cluster, resource->group, effects);
@@ -152,15 +136,16 @@ void resource_move_to(struct cluster *cluster, uint32_t index, enum resource_tri
                       struct effects *effects) {
   struct resource *resource = cluster_resource(cluster, index);
   enum resource_state before = resource->state;
-  size_t move = find_move(before, trigger);
-  assert(move < MOVE_COUNT);
-  effects_change(effects, PROPERTY_RESOURCE_STATE, index, before, moves[move].to);
-  resource->state = moves[move].to;
+  uint8_t after = find_move(before, trigger);
+  assert(after != 0);
+  effects_change(effects, PROPERTY_RESOURCE_STATE, index, before, after);
+  resource->state = (enum resource_state)after;
   if (before == RESOURCE_ONLINE)
     maintenance_mode_end(cluster, index, effects);
   group_derive_state(cluster, resource->group, effects);
   follow(cluster, index, before, effects);
-  storage_disk_changed(cluster, index, effects);
+  if (resource->type == TYPE_PHYSICAL_DISK)
+    storage_disk_changed(cluster, index, effects);
   if (index == cluster->witness)
     quorum_loss_follow_witness(cluster, before, effects);
   if (resource_provider_of(resource->type) == PROVIDER_MACHINE && resource->vm != CLUSTER_NONE)

@@ -13,6 +13,7 @@ enum resource_trigger {
   RESOURCE_TRIGGER_TERMINATED,
   RESOURCE_TRIGGER_MOVE_ABANDONED,
   RESOURCE_TRIGGER_OWNER_LOST,
+  RESOURCE_TRIGGER_COUNT
 };
 
 /* Who carries out Online and Offline (resource_type.def). */
@@ -23,7 +24,17 @@ const char *resource_type_name(enum resource_type type);
 /* What people read: "File Share Quorum Witness" of a "File Share Witness". */
 const char *resource_type_display_name(enum resource_type type);
 enum resource_type resource_type_by_name(const char *name); /* TYPE_COUNT where unknown */
-enum resource_provider resource_provider_of(enum resource_type type);
+static inline enum resource_provider resource_provider_of(enum resource_type type) {
+  static const uint8_t providers[TYPE_COUNT] = {
+#define RESOURCE_TYPE(row, id, name, display, provider) [row] = PROVIDER_##provider,
+#include "model/state/resource_type.def"
+#undef RESOURCE_TYPE
+  };
+  if ((unsigned)type < TYPE_COUNT)
+    return (enum resource_provider)providers[type];
+  assert((unsigned)type >= TYPE_REGISTERED);
+  return PROVIDER_SIMULATED;
+}
 const char *resource_type_dll(enum resource_type type); /* the resource DLL, "clusres.dll" */
 
 /* Offline or Failed: it keeps nobody from changing the owner. */
@@ -38,6 +49,8 @@ static inline bool resource_is_down(enum resource_state state) {
 /* What clients see: one that waits for others before its own Online or Offline is pending already
  * (docs/fidelity.md "waiting-is-pending"). */
 static inline enum resource_state resource_state_shown(const struct resource *resource) {
+  if (resource->goal == GOAL_NONE)
+    return resource->state;
   if (resource->goal == GOAL_ONLINE && resource_is_down(resource->state))
     return RESOURCE_ONLINE_PENDING;
   if (resource->goal == GOAL_OFFLINE && resource->state == RESOURCE_ONLINE)
