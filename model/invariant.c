@@ -14,6 +14,7 @@
 #include "model/resources/maintenance_mode.h"
 #include "model/resources/resource.h"
 #include "model/resources/storage.h"
+#include "model/state/inlining.h"
 
 static bool stands_still(const struct vm *vm) {
   return vm_migration_stands_still(vm->migration.phase);
@@ -143,12 +144,11 @@ static bool work_is_not_stuck(const struct cluster *cluster, uint32_t index) {
 
 static bool providers_first(const struct cluster *cluster, uint32_t index) {
   const struct resource *resource = cluster_resource(cluster, index);
+  if (resource->state != RESOURCE_ONLINE || dependency_is_met(cluster, index))
+    return true;
   const struct group *group = cluster_group(cluster, resource->group);
-  bool left_alone = group->unmonitored || !node_takes_part(cluster, group->owner) ||
-                    resource->goal == GOAL_OFFLINE;
-  return left_alone || resource->state != RESOURCE_ONLINE ||
-         dependency_holds(cluster, index,
-                          dependency_in_state(cluster, resource->group, resource_is_online));
+  return group->unmonitored || !node_takes_part(cluster, group->owner) ||
+         resource->goal == GOAL_OFFLINE;
 }
 
 static bool waits_when_failed(const struct cluster *cluster, uint32_t index) {
@@ -263,34 +263,50 @@ static inline void all_of(const struct cluster *cluster, enum object_kind kind, 
 #undef INVARIANT
 }
 
-/* The kinds that have rows, each a constant to the compiler: so it leaves out the rows of others.
- */
-#define BY_KIND(check)                                                                             \
-  assert(index < cluster->count[kind]);                                                            \
-  switch (kind) {                                                                                  \
-  case OBJECT_NODE:                                                                                \
-    check(cluster, OBJECT_NODE, index);                                                            \
-    return;                                                                                        \
-  case OBJECT_GROUP:                                                                               \
-    check(cluster, OBJECT_GROUP, index);                                                           \
-    return;                                                                                        \
-  case OBJECT_RESOURCE:                                                                            \
-    check(cluster, OBJECT_RESOURCE, index);                                                        \
-    return;                                                                                        \
-  case OBJECT_VM:                                                                                  \
-    check(cluster, OBJECT_VM, index);                                                              \
-    return;                                                                                        \
-  default:                                                                                         \
-    check(cluster, kind, index);                                                                   \
-  }
-
-static inline void check_always(const struct cluster *cluster, enum object_kind kind,
-                                uint32_t index) {
-  BY_KIND(always_of)
+/* The kinds that most steps change, each a constant to the compiler: so it leaves out the rows of
+ * others. */
+static FLATTENED OUT_OF_LINE void all_of_group(const struct cluster *cluster, uint32_t index) {
+  all_of(cluster, OBJECT_GROUP, index);
 }
 
-static void check_all(const struct cluster *cluster, enum object_kind kind, uint32_t index) {
-  BY_KIND(all_of)
+static FLATTENED OUT_OF_LINE void all_of_resource(const struct cluster *cluster, uint32_t index) {
+  all_of(cluster, OBJECT_RESOURCE, index);
+}
+
+static FLATTENED OUT_OF_LINE void all_of_vm(const struct cluster *cluster, uint32_t index) {
+  all_of(cluster, OBJECT_VM, index);
+}
+
+static OUT_OF_LINE void all_of_any(const struct cluster *cluster, enum object_kind kind,
+                                   uint32_t index) {
+  assert(kind < OBJECT_KIND_COUNT && index < cluster->count[kind]);
+  all_of(cluster, kind, index);
+}
+
+static OUT_OF_LINE void always_of_any(const struct cluster *cluster, enum object_kind kind,
+                                      uint32_t index) {
+  assert(index < cluster->count[kind]);
+  always_of(cluster, kind, index);
+}
+
+static void always_of_hosts(const struct cluster *cluster, uint32_t vm) {
+  const struct vm_migration *migration = &cluster_vm(cluster, vm)->migration;
+  if (migration->source == CLUSTER_NONE)
+    return;
+  always_of(cluster, OBJECT_NODE, migration->source);
+  always_of(cluster, OBJECT_NODE, migration->destination);
+}
+
+static FLATTENED OUT_OF_LINE void always_of_changed(const struct cluster *cluster,
+                                                    enum object_kind kind, uint32_t index) {
+  if (kind == OBJECT_VM)
+    always_of(cluster, OBJECT_VM, index);
+  else if (kind == OBJECT_RESOURCE)
+    always_of(cluster, OBJECT_RESOURCE, index);
+  else if (kind == OBJECT_GROUP)
+    always_of(cluster, OBJECT_GROUP, index);
+  else
+    always_of_any(cluster, kind, index);
 }
 
 const char *invariant_find_violation(const struct cluster *cluster) {
@@ -306,6 +322,18 @@ const char *invariant_find_violation(const struct cluster *cluster) {
   return NULL;
 }
 
+void FLATTENED invariant_check_changed(const struct cluster *cluster, enum object_kind kind,
+                                       uint32_t index, bool ends_instant) {
+  if (kind == OBJECT_CLUSTER)
+    return;
+  if (kind == OBJECT_VM)
+    always_of_hosts(cluster, index);
+  if (ends_instant)
+    invariant_check_object(cluster, kind, index);
+  else
+    always_of_changed(cluster, kind, index);
+}
+
 /* A step often changes several properties of one object: it is looked at once. */
 void invariant_check_step(const struct cluster *cluster, const struct effects *effects) {
   uint32_t checked[OBJECT_KIND_COUNT];
@@ -313,33 +341,32 @@ void invariant_check_step(const struct cluster *cluster, const struct effects *e
   for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
     checked[kind] = CLUSTER_NONE;
   if (effects->created_kind != OBJECT_KIND_COUNT)
-    check_always(cluster, effects->created_kind, effects->created);
-  for (uint32_t i = 0; i < effects->change_count; i++) {
-    enum object_kind kind = property_owner(effects->changes[i].property);
-    if (kind == OBJECT_CLUSTER || checked[kind] == effects->changes[i].subject)
+    always_of_any(cluster, effects->created_kind, effects->created);
+  const struct change *end = effects->changes + effects->change_count;
+  for (const struct change *change = effects->changes; change < end; change++) {
+    enum object_kind kind = property_owner(change->property);
+    if (checked[kind] == change->subject)
       continue;
-    checked[kind] = effects->changes[i].subject;
-    check_always(cluster, kind, effects->changes[i].subject);
-    if (kind == OBJECT_VM) {
-      const struct vm_migration *migration =
-          &cluster_vm(cluster, effects->changes[i].subject)->migration;
-      if (migration->source != CLUSTER_NONE) {
-        check_always(cluster, OBJECT_NODE, migration->source);
-        check_always(cluster, OBJECT_NODE, migration->destination);
-      }
-    }
+    checked[kind] = change->subject;
+    invariant_check_changed(cluster, kind, change->subject, false);
   }
 }
 
 void invariant_check_object(const struct cluster *cluster, enum object_kind kind, uint32_t index) {
-  assert(kind < OBJECT_KIND_COUNT);
-  check_all(cluster, kind, index);
+  if (kind == OBJECT_VM)
+    all_of_vm(cluster, index);
+  else if (kind == OBJECT_RESOURCE)
+    all_of_resource(cluster, index);
+  else if (kind == OBJECT_GROUP)
+    all_of_group(cluster, index);
+  else
+    all_of_any(cluster, kind, index);
 }
 
 void invariant_check_all(const struct cluster *cluster, struct cluster *scratch) {
   for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
     for (uint32_t i = 0; i < cluster->count[kind]; i++)
-      check_all(cluster, (enum object_kind)kind, i);
+      invariant_check_object(cluster, (enum object_kind)kind, i);
   cluster_copy(scratch, cluster);
   cluster_derive(scratch);
   assert(cluster_equal(scratch, cluster));

@@ -7,6 +7,10 @@
 /* STEP invariants of the objects these effects touched. */
 void invariant_check_step(const struct cluster *cluster, const struct effects *effects);
 
+/* The same for one of these objects; after the last step of an instant, all its invariants. */
+void invariant_check_changed(const struct cluster *cluster, enum object_kind kind, uint32_t index,
+                             bool ends_instant);
+
 /* STEP and INSTANT invariants of one object. */
 void invariant_check_object(const struct cluster *cluster, enum object_kind kind, uint32_t index);
 

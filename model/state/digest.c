@@ -82,16 +82,7 @@ uint64_t digest_cluster(const struct cluster *cluster) {
   return digest;
 }
 
-uint64_t digest_event(uint64_t digest, const struct event *event, const struct effects *effects) {
-  assert(event != NULL && effects != NULL);
-  digest = digest_mix(digest, event->kind);
-  digest = digest_mix(digest, event->subject);
-  digest = digest_mix(digest, event->argument);
-  digest = digest_mix(digest, event->value);
-  digest = digest_mix(digest, effects->status);
-  digest = digest_mix(digest, effects->created);
-  digest = digest_mix(digest, effects->migration_row);
-  digest = digest_mix(digest, effects->change_count);
+uint64_t digest_borrowed(uint64_t digest, const struct event *event) {
   if (event->name != NULL)
     digest = digest_text(digest, event->name);
   for (size_t i = 0; event->list != NULL && i < event->list_size; i++)

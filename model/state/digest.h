@@ -21,9 +21,32 @@ uint64_t digest_text(uint64_t digest, const char *text);
 /* The whole state: what the cluster is and what its objects are called; nothing derived. */
 uint64_t digest_cluster(const struct cluster *cluster);
 
-/* One step: the event and its answer, then each of its changes.  A change is a chain of operations
- * that wait for each other; inline, whatever the caller does for it fits in between. */
-uint64_t digest_event(uint64_t digest, const struct event *event, const struct effects *effects);
+/* The name and the list of an event. */
+uint64_t digest_borrowed(uint64_t digest, const struct event *event);
+
+/* One step: the event, its answer, then each of its changes.  Each is a chain of operations that
+ * wait for each other; inline and apart, whatever else the caller does fits in between. */
+static inline uint64_t digest_question(uint64_t digest, const struct event *event) {
+  digest = digest_mix(digest, event->kind);
+  digest = digest_mix(digest, event->subject);
+  digest = digest_mix(digest, event->argument);
+  return digest_mix(digest, event->value);
+}
+
+static inline uint64_t digest_answer(uint64_t digest, const struct event *event,
+                                     const struct effects *effects) {
+  digest = digest_mix(digest, effects->status);
+  digest = digest_mix(digest, effects->created);
+  digest = digest_mix(digest, effects->migration_row);
+  digest = digest_mix(digest, effects->change_count);
+  return event->name != NULL || event->list != NULL ? digest_borrowed(digest, event) : digest;
+}
+
+static inline uint64_t digest_event(uint64_t digest, const struct event *event,
+                                    const struct effects *effects) {
+  return digest_answer(digest_question(digest, event), event, effects);
+}
+
 static inline uint64_t digest_change(uint64_t digest, const struct change *change) {
   digest = digest_mix(digest, change->property);
   digest = digest_mix(digest, change->subject);

@@ -20,6 +20,14 @@ static inline void touch_list_add(struct touch_list *list, uint32_t row) {
   list->rows[list->count++] = row;
 }
 
+/* Takes the last row off a list that has one. */
+static inline uint32_t touch_list_take(struct touch_list *list) {
+  assert(list->count > 0);
+  uint32_t row = list->rows[--list->count];
+  list->touched[row] = false;
+  return row;
+}
+
 static inline void touch_list_clear(struct touch_list *list) {
   for (uint32_t i = 0; i < list->count; i++)
     list->touched[list->rows[i]] = false;

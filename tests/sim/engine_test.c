@@ -6,6 +6,7 @@
 #include "sim/engine/random_stream.h"
 #include "tests/support/test.h"
 #include "tests/support/ticking_twin.h"
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -196,6 +197,25 @@ Test(engine, digests) {
   }
   cr_assert_eq(digest[0], digest[1]);
   cr_assert_neq(digest[0], digest[2]);
+}
+
+/* A machine without an adapter has lost it, which only a look at the whole instant finds. */
+static void break_invariant_in(enum vm_migration_phase phase) {
+  struct engine *e = world_of(2, 1, LEVEL_WS2022);
+  apply(e, EVENT_START_MIGRATION, 0, 1, 0, NULL);
+  while (cluster_vm(e->cluster, 0)->migration.phase != phase)
+    engine_run_next(e);
+  cluster_vm(e->cluster, 0)->adapter_lost = true;
+  engine_run_next(e);
+  engine_destroy(e);
+}
+
+Test(engine, checks_an_instant_of_one_step, .signal = SIGABRT) {
+  break_invariant_in(MIGRATION_SETUP);
+}
+
+Test(engine, checks_an_instant_of_two_steps, .signal = SIGABRT) {
+  break_invariant_in(MIGRATION_DATA_TRANSFER);
 }
 
 /* Two migrations from one host share its link: twice as long as one alone, and the sum of their
