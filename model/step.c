@@ -78,7 +78,8 @@ static const struct {
 #undef EVENT
 };
 
-bool model_step(struct cluster *cluster, const struct event *event, struct effects *effects) {
+bool model_step_unchecked(struct cluster *cluster, const struct event *event,
+                          struct effects *effects) {
   assert(cluster != NULL && event != NULL && effects != NULL);
   assert((unsigned)event->kind < EVENT_KIND_COUNT);
   effects->status = WIN32_SUCCESS;
@@ -98,11 +99,16 @@ bool model_step(struct cluster *cluster, const struct event *event, struct effec
     network_state_follow_links(cluster, effects);
   if (legal && cluster->heartbeats_missed)
     partition_follow_members(cluster, effects);
-  if (legal)
-    invariant_check_step(cluster, effects);
-  else
+  if (!legal)
     assert(effects->change_count == 0 && effects->order_count == 0 &&
            effects->follow_up_count == 0);
+  return legal;
+}
+
+bool model_step(struct cluster *cluster, const struct event *event, struct effects *effects) {
+  bool legal = model_step_unchecked(cluster, event, effects);
+  if (legal)
+    invariant_check_step(cluster, effects);
   return legal;
 }
 

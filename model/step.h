@@ -8,6 +8,11 @@
 
 bool model_step(struct cluster *cluster, const struct event *event, struct effects *effects);
 
+/* The same for a caller that walks the changes anyway, and calls invariant_check_changed() for what
+ * was made or changed. */
+bool model_step_unchecked(struct cluster *cluster, const struct event *event,
+                          struct effects *effects);
+
 const char *event_name(enum event_kind kind);
 enum object_kind event_subject(enum event_kind kind);
 

@@ -4,6 +4,7 @@
 #include "model/placement/balancer.h"
 #include "model/state/digest.h"
 #include "model/state/fixed_point.h"
+#include "model/state/inlining.h"
 #include "sim/engine/event_routing.h"
 #include "sim/engine/free_place.h"
 #include "sim/engine/group_timers.h"
@@ -42,8 +43,8 @@ const struct world_log_line *engine_log_line(const struct engine *engine, uint64
   return &engine->log[number % ENGINE_LOG_MAX];
 }
 
-static void write_log(struct engine *engine, const struct event *event,
-                      const struct effects *effects) {
+static OUT_OF_LINE void write_log(struct engine *engine, const struct event *event,
+                                  const struct effects *effects) {
   struct logged entries[LOG_ENTRIES_MAX];
   uint32_t count = event_log_of_step(engine->cluster, event, effects, entries, LOG_ENTRIES_MAX);
   for (uint32_t i = 0; i < count; i++) {
@@ -61,8 +62,8 @@ const struct world_notice *engine_notice(const struct engine *engine, uint64_t n
   return &engine->notices[number % ENGINE_NOTIFICATIONS_MAX];
 }
 
-static void notify(struct engine *engine, const struct event *event,
-                   const struct effects *effects) {
+static OUT_OF_LINE void notify(struct engine *engine, const struct event *event,
+                               const struct effects *effects) {
   struct notification made[NOTIFICATIONS_OF_STEP_MAX];
   uint32_t count =
       notification_of_step(engine->cluster, event, effects, made, NOTIFICATIONS_OF_STEP_MAX);
@@ -117,9 +118,37 @@ static void follow(struct engine *engine, const struct change *change) {
   }
 }
 
+/* The digest of a change is a long chain that leaves the processor idle: the invariants are checked
+ * beside it.  What the last step of an instant is the first to change needs no second look. */
+static void take_changes(struct engine *engine, const struct effects *effects, bool last_step) {
+  uint32_t checked[OBJECT_KIND_COUNT];
+  for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
+    checked[kind] = CLUSTER_NONE;
+  uint64_t digest = engine->digest;
+  const struct change *end = effects->changes + effects->change_count;
+  for (const struct change *change = effects->changes; change < end; change++) {
+    enum object_kind kind = property_owner(change->property);
+    digest = digest_change(digest, change);
+    follow(engine, change);
+    if (checked[kind] == change->subject || kind == OBJECT_CLUSTER)
+      continue;
+    checked[kind] = change->subject;
+    bool done = last_step && (engine->touched_kinds >> kind & 1) == 0;
+    invariant_check_changed(engine->cluster, kind, change->subject, done);
+    if (done)
+      continue;
+    engine->touched_kinds |= 1u << kind;
+    touch_list_add(&engine->touched_objects[kind], change->subject);
+  }
+  engine->digest = digest;
+}
+
 static bool step(struct engine *engine, const struct event *event, bool follow_up,
                  struct effects *effects) {
-  bool legal = model_step(engine->cluster, event, effects);
+  /* The digest in pieces: the processor works on each while it goes on with what follows. */
+  engine->digest = digest_question(digest_mix(engine->digest, engine->now), event);
+  bool legal = model_step_unchecked(engine->cluster, event, effects);
+  engine->digest = digest_answer(engine->digest, event, effects);
   for (uint32_t i = 0; i < effects->order_count; i++)
     carriers[effects->orders[i].kind](engine, &effects->orders[i]);
   if (legal && (event->kind == EVENT_HOST_CRASHED || event->kind == EVENT_SERVICE_STOPPED ||
@@ -127,16 +156,13 @@ static bool step(struct engine *engine, const struct event *event, bool follow_u
     migration_transfer_freeze(engine, event->subject);
   if (legal && event->kind == EVENT_PROVIDER_FAILED)
     provider_calls_count_failure(engine, event->subject);
-  uint64_t digest = digest_event(digest_number(engine->digest, engine->now), event, effects);
-  for (uint32_t i = 0; i < effects->change_count; i++) {
-    const struct change *change = &effects->changes[i];
-    enum object_kind kind = property_owner(change->property);
-    digest = digest_change(digest, change);
-    if (kind != OBJECT_CLUSTER)
-      touch_list_add(&engine->touched_objects[kind], change->subject);
-    follow(engine, change);
-  }
-  engine->digest = digest;
+  if (legal && effects->created_kind != OBJECT_KIND_COUNT)
+    invariant_check_changed(engine->cluster, effects->created_kind, effects->created, false);
+  /* A report of progress comes before the event of its instant; sides read what was touched. */
+  take_changes(engine, effects,
+               event->kind != EVENT_REPORT_PROGRESS && engine->view_count == 1 &&
+                   engine->copies.count == 0 && effects->follow_up_count == 0 &&
+                   engine->follow_up_head == engine->follow_up_tail);
   for (uint32_t i = 0; i < effects->follow_up_count; i++) {
     assert(engine->follow_up_tail - engine->follow_up_head < ENGINE_FOLLOW_UPS);
     engine->follow_ups[engine->follow_up_tail++ % ENGINE_FOLLOW_UPS] = effects->follow_ups[i];
@@ -166,8 +192,11 @@ static void report_progress(struct engine *engine, uint32_t vm) {
 static void report_progress_before(struct engine *engine, const struct event *event) {
   const struct cluster *cluster = engine->cluster;
   enum object_kind kind = event_subject(event->kind);
-  if (kind == OBJECT_VM)
-    report_progress(engine, event->subject);
+  if (kind == OBJECT_VM) {
+    if (cluster_vm(cluster, event->subject)->migration.phase == MIGRATION_DATA_TRANSFER)
+      report_progress(engine, event->subject);
+    return;
+  }
   if (kind == OBJECT_RESOURCE && cluster_resource(cluster, event->subject)->vm != CLUSTER_NONE)
     report_progress(engine, cluster_resource(cluster, event->subject)->vm);
   if (event->kind != EVENT_HOST_CRASHED && event->kind != EVENT_SERVICE_STOPPED &&
@@ -189,15 +218,13 @@ static void report_progress_before(struct engine *engine, const struct event *ev
 
 /* Whole instants only: what is touched may look odd between a step and its follow-ups. */
 static void check_instant(struct engine *engine) {
-  for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++) {
+  for (uint32_t kinds = engine->touched_kinds; kinds != 0; kinds &= kinds - 1) {
+    enum object_kind kind = (enum object_kind)fixed_point_lowest_bit(kinds);
     struct touch_list *touched = &engine->touched_objects[kind];
-    uint32_t count = touched->count;
-    if (count == 0)
-      continue;
-    for (uint32_t i = 0; i < count; i++)
-      invariant_check_object(engine->cluster, (enum object_kind)kind, touched->rows[i]);
-    touch_list_clear(touched);
+    while (touched->count > 0)
+      invariant_check_object(engine->cluster, kind, touch_list_take(touched));
   }
+  engine->touched_kinds = 0;
 }
 
 /* The balancer looks at the nodes at every whole multiple of its time; only a look that could find
@@ -277,7 +304,7 @@ void engine_run_next(struct engine *engine) {
   assert(engine->queue.timers[timer].at >= engine->now);
   engine->now = engine->queue.timers[timer].at;
   event_queue_cancel(&engine->queue, timer);
-  if (migration_transfer_memory_sent(engine, &event)) {
+  if (event.kind == EVENT_STATE_SENT && migration_transfer_memory_sent(engine, &event)) {
     end_instant(engine);
     return;
   }

@@ -74,6 +74,7 @@ struct engine {
   struct transfer *transfers; /* one a virtual machine */
   struct touch_list touched_transfers, touched_timers;
   struct touch_list touched_objects[OBJECT_KIND_COUNT]; /* within this instant */
+  uint32_t touched_kinds;                               /* of these, a bit each */
   struct guest_memory *guests;                          /* one a virtual machine */
   struct guest_uptime *uptimes;                         /* one a virtual machine */
   struct world_log_line *log;                           /* ring of ENGINE_LOG_MAX */
