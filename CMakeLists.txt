@@ -3,6 +3,7 @@ project(wsfcsim VERSION 0.1.0 LANGUAGES C DESCRIPTION "Simulator and reference m
 
 option(WSFCSIM_TESTS "Build the tests (needs Criterion)" OFF)
 option(WSFCSIM_FUZZ "Build the fuzz entries for libFuzzer (needs clang)" OFF)
+option(WSFCSIM_LTO "Optimise the program's model and engine as a whole (gcc on Linux)" OFF)
 
 set(CMAKE_C_STANDARD 11)
 set(CMAKE_C_STANDARD_REQUIRED ON)
@@ -141,6 +142,16 @@ if(JANSSON_FOUND)
   target_compile_definitions(estate PRIVATE WSFCSIM_JANSSON)
 endif()
 target_link_libraries(wsfcsim PRIVATE estate)
+
+# A step runs through dozens of small files, so the program has its own model and engine, optimised as
+# a whole.  The libraries stay plain objects: any compiler links them, and tests replace single ones.
+if(WSFCSIM_LTO AND CMAKE_C_COMPILER_ID STREQUAL GNU AND LINUX)
+  add_library(simulation OBJECT $<TARGET_PROPERTY:model,SOURCES> $<TARGET_PROPERTY:engine,SOURCES>)
+  # Its loops are short: vectors cost more than they save.
+  target_compile_options(simulation PRIVATE -O3 -flto -fno-tree-vectorize)
+  target_link_libraries(wsfcsim PRIVATE simulation)
+  target_link_options(wsfcsim PRIVATE -flto -flto-partition=one)
+endif()
 
 if(NOT PROJECT_IS_TOP_LEVEL)
   return() # another project's add_subdirectory or FetchContent: it installs and tests its own
