@@ -3,7 +3,7 @@ project(wsfcsim VERSION 0.1.0 LANGUAGES C DESCRIPTION "Simulator and reference m
 
 option(WSFCSIM_TESTS "Build the tests (needs Criterion)" OFF)
 option(WSFCSIM_FUZZ "Build the fuzz entries for libFuzzer (needs clang)" OFF)
-option(WSFCSIM_LTO "Optimise the program's model and engine as a whole (gcc on Linux)" OFF)
+option(WSFCSIM_PGO "Optimise the program's model and engine as a whole, by a profile (gcc on Linux)" OFF)
 
 set(CMAKE_C_STANDARD 11)
 set(CMAKE_C_STANDARD_REQUIRED ON)
@@ -143,14 +143,15 @@ if(JANSSON_FOUND)
 endif()
 target_link_libraries(wsfcsim PRIVATE estate)
 
-# A step runs through dozens of small files, so the program has its own model and engine, optimised as
-# a whole.  The libraries stay plain objects: any compiler links them, and tests replace single ones.
-if(WSFCSIM_LTO AND CMAKE_C_COMPILER_ID STREQUAL GNU AND LINUX)
-  add_library(simulation OBJECT $<TARGET_PROPERTY:model,SOURCES> $<TARGET_PROPERTY:engine,SOURCES>)
-  # Its loops are short: vectors cost more than they save.
-  target_compile_options(simulation PRIVATE -O3 -flto -fno-tree-vectorize)
-  target_link_libraries(wsfcsim PRIVATE simulation)
-  target_link_options(wsfcsim PRIVATE -flto -flto-partition=one)
+# The program gets its own model and engine.  The libraries stay plain objects: any compiler links them,
+# and tests replace single ones.
+if(WSFCSIM_PGO AND CMAKE_C_COMPILER_ID STREQUAL GNU AND LINUX AND NOT CMAKE_CROSSCOMPILING)
+  set(profiled ${PROJECT_BINARY_DIR}/profiled)
+  separate_arguments(given_flags UNIX_COMMAND "${CMAKE_C_FLAGS}")
+  add_custom_command(OUTPUT ${profiled}/simulation.o
+    COMMAND sh ${PROJECT_SOURCE_DIR}/tools/profiled_simulation.sh ${PROJECT_SOURCE_DIR} ${profiled} ${CMAKE_C_COMPILER} ${given_flags}
+    DEPENDS model engine tools/profiled_simulation.sh tools/profile_training.c VERBATIM)
+  target_sources(wsfcsim PRIVATE ${profiled}/simulation.o)
 endif()
 
 if(NOT PROJECT_IS_TOP_LEVEL)

@@ -154,6 +154,8 @@ build() {
       if ! grep -q "^CMAKE_HOME_DIRECTORY:INTERNAL=$root\$" "$folder/CMakeCache.txt" 2>/dev/null ||
         [ ! -e "$folder/build.ninja" ]; then
         cmake --fresh --preset "$preset"
+      elif [ -n "$(find CMakePresets.json -newer "$folder/CMakeFiles/cmake.check_cache")" ]; then
+        cmake --preset "$preset" # Ninja does not know the presets
       fi &&
         cmake --build --preset "$preset" ${2:+--target "$2"}
     } >"$log" 2>&1 </dev/null || ok=$?

@@ -1,0 +1,110 @@
+/* What the compiler watches before it optimises model and engine (profiled_simulation.sh): the
+ * daily life of a cluster.  Machines migrate, nodes are drained, hosts crash and return.  No clock
+ * is read, so every build gets the same profile. */
+#include "model/state/digest.h"
+#include "sim/engine/engine.h"
+#include <stdio.h>
+
+enum {
+  HOSTS = 16,
+  SLOTS = 4,
+  MACHINES = 8 * HOSTS,
+  DAYS = 48,
+  MOVES_A_DAY = 1000,
+  SECOND = 1000000
+};
+
+/* A refusal is part of that life. */
+static uint32_t apply(struct engine *engine, struct event event) {
+  struct effects effects;
+  (void)engine_apply(engine, &event, &effects);
+  return effects.created;
+}
+
+static void pass(struct engine *engine, uint64_t microseconds) {
+  uint64_t until = engine->now + microseconds, next = 0;
+  while (engine_next_time(engine, &next) && next <= until)
+    engine_run_next(engine);
+  engine_advance_clock(engine, until);
+}
+
+static void add_hosts(struct engine *engine) {
+  char name[16];
+  for (uint32_t host = 0; host < HOSTS; host++) {
+    snprintf(name, sizeof name, "NODE%u", (unsigned)host);
+    apply(engine, (struct event){.kind = EVENT_DEFINE_HOST,
+                                 .argument = SLOTS,
+                                 .value = UINT64_C(512) << 30,
+                                 .name = name});
+    apply(engine, (struct event){.kind = host == 0 ? EVENT_CREATE_CLUSTER : EVENT_ADD_NODE,
+                                 .subject = host,
+                                 .name = "LAB"});
+    engine->idle_cores[host] = WORLD_IDLE_CORES;
+  }
+  apply(engine, (struct event){.kind = EVENT_DEFINE_NETWORK, .name = "LAN"});
+  engine_set_bandwidth(engine, 0, UINT64_C(10000000000));
+}
+
+static void add_machine(struct engine *engine, uint32_t vm) {
+  uint64_t memory = (uint64_t)(2 + vm % 7) << 30;
+  char name[32];
+  snprintf(name, sizeof name, "VM%u", (unsigned)vm);
+  apply(engine, (struct event){.kind = EVENT_DEFINE_VM,
+                               .subject = vm % HOSTS,
+                               .argument = 1,
+                               .value = memory,
+                               .name = name});
+  engine->guests[vm] =
+      (struct guest_memory){.used = memory, .noise = vm % 8 == 0 ? FIXED_ONE / 10 : 0};
+  guest_memory_constant_rate(&engine->guests[vm], (uint64_t)(1 + vm % 5) * 40000000);
+  uint32_t group = apply(engine, (struct event){.kind = EVENT_CREATE_GROUP,
+                                                .subject = vm % HOSTS,
+                                                .argument = GROUP_TYPE_VIRTUAL_MACHINE,
+                                                .name = name});
+  for (uint32_t type = 0; type < MACHINE_TYPES; type++) {
+    snprintf(name, sizeof name, "VM%u %u", (unsigned)vm, (unsigned)type);
+    uint32_t resource =
+        apply(engine,
+              (struct event){
+                  .kind = EVENT_CREATE_RESOURCE, .subject = group, .argument = type, .name = name});
+    apply(engine, (struct event){.kind = EVENT_SET_VM_ID, .subject = resource, .argument = vm});
+  }
+  apply(engine, (struct event){.kind = EVENT_ONLINE_GROUP, .subject = group});
+}
+
+static void live_a_day(struct engine *engine, uint32_t day) {
+  static const enum event_kind of_hosts[] = {EVENT_DRAIN_NODE, EVENT_RESUME_NODE,
+                                             EVENT_HOST_CRASHED, EVENT_HOST_RETURNED};
+  engine_set_performance(engine, day % 4 == 0 ? WORLD_COMPRESSION : WORLD_TCP);
+  for (uint32_t move = 0; move < MOVES_A_DAY; move++) {
+    uint64_t drawn = digest_number(day, move);
+    apply(engine,
+          (struct event){.kind = move % 4 == 0 ? EVENT_MOVE_GROUP_LIVE : EVENT_START_MIGRATION,
+                         .subject = (uint32_t)(drawn % MACHINES),
+                         .argument = (uint32_t)(drawn / MACHINES % HOSTS)});
+    pass(engine, SECOND / 2);
+  }
+  for (uint32_t i = 0; i < 16; i++) {
+    apply(engine, (struct event){.kind = of_hosts[i % 4],
+                                 .subject = (day + i / 2) % HOSTS,
+                                 .argument = CLUSTER_NONE});
+    pass(engine, UINT64_C(3600) * SECOND);
+  }
+}
+
+int main(void) {
+  struct engine *engine = engine_create(&(struct cluster_settings){
+      .limits = cluster_limits_windows(), .level = LEVEL_WS2019, .seed = 1});
+  if (engine == NULL)
+    return 1;
+  add_hosts(engine);
+  for (uint32_t vm = 0; vm < MACHINES; vm++)
+    add_machine(engine, vm);
+  for (uint32_t day = 0; day < DAYS; day++) {
+    if (day == DAYS / 3) /* as scenarios run, then as the trials of a study do */
+      engine_leave_unreported(engine);
+    live_a_day(engine, day);
+  }
+  engine_destroy(engine);
+  return 0;
+}

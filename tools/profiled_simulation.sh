@@ -1,0 +1,22 @@
+#!/bin/sh
+# Model and engine as one object, WORK/simulation.o.  A step runs through dozens of small files and past
+# as many rare cases: gcc optimises them as a whole, after it has counted what profile_training.c runs.
+# Usage: profiled_simulation.sh ROOT WORK GCC [FLAG...]
+set -eu
+root=$1 work=$2
+shift 2
+# Their loops are short: vectors cost more than they save.
+set -- "$@" -std=c11 -I"$root" -O3 -fno-tree-loop-vectorize -fno-tree-slp-vectorize -fPIC -fno-semantic-interposition
+rm -rf "$work/parts"
+mkdir -p "$work/parts"
+cd "$work/parts"
+
+compile() { find "$root/model" "$root/sim/engine" -name '*.c' -print0 | xargs -0 -n 8 -P "$(nproc)" "$@" -c; }
+
+compile "$@" -fprofile-generate
+"$@" -fprofile-generate -o training "$root/tools/profile_training.c" ./*.o
+env -u GCOV_PREFIX -u GCOV_PREFIX_STRIP ./training
+# What did not run there is optimised as usual.
+set -- "$@" -flto -fprofile-use -fprofile-partial-training -Wno-missing-profile
+compile "$@"
+"$@" -r -flto-partition=one -flinker-output=nolto-rel -o ../simulation.o ./*.o
