@@ -20,7 +20,8 @@ void cluster_derive(struct cluster *cluster) {
   cluster->shared_volumes = cluster->groups_waiting = cluster->groups_preempted =
       cluster->groups_short = cluster->machines_short = 0;
   cluster->deleted[OBJECT_GROUP] = cluster->deleted[OBJECT_RESOURCE] = 0;
-  cluster->queue_swept = cluster->queue_woken = false;
+  cluster->queue_swept = cluster->queue_woken = cluster->preempted_woken = false;
+  cluster->preempted_sweeps = 0;
   cluster->adapters = 0;
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
     host_usage_count(cluster, i);

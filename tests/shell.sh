@@ -211,5 +211,17 @@ else
   echo 'no script(1): the terminal is not tried'
 fi
 
+# A thousand machines start at once while another one lacks memory.
+awk 'BEGIN {
+  for (i = 0; i < 8; i++) print "host N" i " memory=2TiB"
+  print "New-Cluster LAB -Node N0,N1,N2,N3,N4,N5,N6,N7"
+  for (i = 0; i < 6000; i++) {
+    print "vm V" i " on N" (i < 1000 ? 7 : i % 7) " memory=" (i < 5999 ? "1GiB" : "8TiB off") " used=1GiB"
+    print "Add-ClusterVirtualMachineRole V" i
+  }
+  print "Start-ClusterGroup V5999\nadvance 1min\nfault host N7 crash\nadvance 10min\nGet-VM V999"
+}' >thousands.txt
+expect 0 '^V999  *Running' sh -c "'$wsfcsim' shell <thousands.txt | tail -n 1"
+
 [ "$bad" = 0 ] && echo 'the shell does what it should'
 [ "$bad" = 0 ]

@@ -207,10 +207,35 @@ static bool come_back(struct cluster *cluster, const struct event *event, uint32
   return true;
 }
 
+/* Each machine that starts wants a sweep, and among thousands a sweep takes hundreds of steps.
+ * Beyond so many at once, one more serves all who wanted one. */
+enum { SWEEPS_AT_ONCE = 64 };
+
+static bool begin_sweep(struct cluster *cluster) {
+  bool begins = cluster->preempted_sweeps < SWEEPS_AT_ONCE;
+  cluster->preempted_woken = !begins;
+  if (begins)
+    cluster->preempted_sweeps++;
+  return begins;
+}
+
+static void end_sweep(struct cluster *cluster, struct effects *effects) {
+  if (cluster->preempted_sweeps > 0)
+    cluster->preempted_sweeps--;
+  if (cluster->preempted_woken)
+    preemption_wake(cluster, effects);
+  cluster->preempted_woken = false;
+}
+
 bool preemption_sweep(struct cluster *cluster, const struct event *event, struct effects *effects) {
   if (event->value >= PRIORITY_TIERS)
     return effects_refuse(effects, WIN32_INVALID_STATE);
-  if (sweep(cluster, OBJECT_GROUP, event, come_back, effects) && event->value + 1 < PRIORITY_TIERS)
+  if ((event->value == 0 && event->argument == 0 && !begin_sweep(cluster)) ||
+      !sweep(cluster, OBJECT_GROUP, event, come_back, effects))
+    return true;
+  if (event->value + 1 < PRIORITY_TIERS)
     effects_follow_up_with(effects, event->kind, event->subject, 0, event->value + 1);
+  else
+    end_sweep(cluster, effects);
   return true;
 }
