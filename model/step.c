@@ -78,6 +78,25 @@ static const struct {
 #undef EVENT
 };
 
+bool event_concerns_a_role(const struct cluster *cluster, const struct event *event) {
+  enum object_kind subject = events[event->kind].subject;
+  return subject == OBJECT_VM || subject == OBJECT_GROUP ||
+         (subject == OBJECT_RESOURCE && event->subject != cluster->witness &&
+          event->kind != EVENT_SET_WITNESS);
+}
+
+static COLD void follow_members(struct cluster *cluster, const struct event *event,
+                                struct effects *effects) {
+  if (event_concerns_a_role(cluster, event))
+    return;
+  if (cluster->forced) /* whatever it was may have been what was missing */
+    quorum_loss_end_force(cluster, effects);
+  if (cluster->links_cut)
+    network_state_follow_links(cluster, effects);
+  if (cluster->heartbeats_missed)
+    partition_follow_members(cluster, effects);
+}
+
 bool model_step_unchecked(struct cluster *cluster, const struct event *event,
                           struct effects *effects) {
   assert(cluster != NULL && event != NULL && effects != NULL);
@@ -93,12 +112,8 @@ bool model_step_unchecked(struct cluster *cluster, const struct event *event,
   uint32_t gone = deletion_refusal(cluster, subject, event->subject);
   bool legal = gone == WIN32_SUCCESS ? events[event->kind].handler(cluster, event, effects)
                                      : effects_refuse(effects, gone);
-  if (legal && cluster->forced) /* whatever it was may have been what was missing */
-    quorum_loss_end_force(cluster, effects);
-  if (legal && cluster->links_cut)
-    network_state_follow_links(cluster, effects);
-  if (legal && cluster->heartbeats_missed)
-    partition_follow_members(cluster, effects);
+  if (legal && (cluster->forced || cluster->links_cut || cluster->heartbeats_missed))
+    follow_members(cluster, event, effects);
   if (!legal)
     assert(effects->change_count == 0 && effects->order_count == 0 &&
            effects->follow_up_count == 0);

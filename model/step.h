@@ -16,4 +16,7 @@ bool model_step_unchecked(struct cluster *cluster, const struct event *event,
 const char *event_name(enum event_kind kind);
 enum object_kind event_subject(enum event_kind kind);
 
+/* Whether its step changes no member, link or vote: thousands of such may follow one that does. */
+bool event_concerns_a_role(const struct cluster *cluster, const struct event *event);
+
 #endif

@@ -252,10 +252,8 @@ bool engine_happen(struct engine *engine, const struct event *event, struct effe
     (void)step(engine, &next, true, &later);
     changed = changed || later.change_count > 0;
   }
-  if (engine->view_count > 1)
-    sides_share_world(engine);
-  else if (engine->copies.count > 0 && engine->touched_objects[OBJECT_NODE].count > 0)
-    engine->unsettled = true;
+  if (engine->view_count > 1 || engine->copies.count > 0)
+    sides_follow(engine, event);
   check_instant(engine);
   if (event->kind != EVENT_BALANCE_NODES || changed)
     watch_balance(engine);
@@ -264,8 +262,10 @@ bool engine_happen(struct engine *engine, const struct event *event, struct effe
 
 /* From here on observers may keep the state: every timer of the instant is armed. */
 static void end_instant(struct engine *engine) {
-  if (engine->unsettled || engine->view_count > 1)
+  if (engine->unsettled)
     sides_settle(engine);
+  if (engine->view_count > 1)
+    engine_look_from(engine, engine->standpoint);
   engine->instants++;
   for (uint32_t i = 0; i < engine->observer_count; i++)
     if (engine->observers[i].on_instant != NULL)

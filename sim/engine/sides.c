@@ -34,7 +34,10 @@ static void happen_in(struct engine *engine, uint32_t view, struct event event) 
 static const enum object_kind kinds_of_world[] = {OBJECT_NODE, OBJECT_RESOURCE, OBJECT_VM};
 enum { KINDS_OF_WORLD = sizeof kinds_of_world / sizeof kinds_of_world[0] };
 
-void sides_share_world(struct engine *engine) {
+void sides_follow(struct engine *engine, const struct event *event) {
+  if (!event_concerns_a_role(engine->cluster, event) || engine->cluster->quorum_lost ||
+      engine->touched_objects[OBJECT_NODE].count > 0)
+    engine->unsettled = true;
   engine->rewritten = engine->rewritten || engine->view != 0;
   for (uint32_t i = 0; i < engine->view_count; i++) {
     struct view *other = &engine->views[i];
@@ -47,6 +50,7 @@ void sides_share_world(struct engine *engine) {
         other->sweeps |= shared_world_follow(other->cluster, engine->cluster, kinds_of_world[k],
                                              touched->rows[row]);
     }
+    engine->unsettled |= other->sweeps;
   }
 }
 
@@ -307,6 +311,5 @@ void sides_settle(struct engine *engine) {
   while (engine->epochs > 0 && settle_one(engine))
     ;
   view_blocks_prune_copies(engine);
-  engine_look_from(engine, engine->standpoint);
   engine->unsettled = false;
 }

@@ -394,13 +394,21 @@ static void on_record(void *context, const struct record *record) {
       write_row(store, TABLE_migration, effects->orders[i].subject);
 }
 
+/* A commit of several views takes time for every object, changed or not. */
+static int64_t shared_for(const struct store *store) {
+  enum { GROUPS_A_MILLISECOND = 32 };
+  const struct engine *engine = store->engine;
+  return store->share_ms +
+         (engine->view_count > 1 ? engine->cluster->count[OBJECT_GROUP] / GROUPS_A_MILLISECOND : 0);
+}
+
 static void on_instant(void *context) {
   struct store *store = context;
   char error[STORE_ERROR_ROOM];
   if (!store->between_commands || store->share_ms == STORE_WAITS)
     return;
   int64_t waited = store->open_transaction ? milliseconds_now() - store->opened : 0;
-  if (waited >= store->share_ms || waited < 0) /* the clock was set back */
+  if (waited >= shared_for(store) || waited < 0) /* the clock was set back */
     (void)store_commit(store, error, sizeof error);
 }
 
