@@ -54,11 +54,16 @@ static void put_object(struct writer *writer, const struct cluster *cluster, enu
 
 size_t snapshot_write(const struct cluster *cluster, uint8_t *bytes, size_t room) {
   struct writer writer = {.bytes = bytes, .room = room};
-  put_number(&writer, SWITCH_COUNT);
   for (unsigned i = 0; i < SWITCH_COUNT; i++)
-    put_number(&writer, cluster->switches[i]);
+    if (cluster->switches[i] != 0)
+      put_number(&writer, i + 1);
+  put_number(&writer, 0);
   put_fields(&writer, cluster, OBJECT_CLUSTER, 0);
-  for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++) {
+  unsigned kinds = OBJECT_KIND_COUNT;
+  while (kinds > 0 && cluster->count[kinds - 1] == 0)
+    kinds--;
+  put_number(&writer, kinds);
+  for (unsigned kind = 0; kind < kinds; kind++) {
     put_number(&writer, cluster->count[kind]);
     for (uint32_t i = 0; i < cluster->count[kind]; i++)
       put_object(&writer, cluster, (enum object_kind)kind, i);
@@ -123,6 +128,7 @@ static void empty(struct cluster *cluster) {
   const struct state_fields *table = state_fields(OBJECT_CLUSTER);
   (void)model_init_sparse(cluster, cluster->size,
                           &(struct cluster_settings){.limits = cluster->limits});
+  memset(cluster->switches, 0, sizeof cluster->switches);
   for (uint32_t i = 0; i < table->count; i++)
     state_field_write(cluster, &table->fields[i], table->fields[i].initial);
 }
@@ -130,11 +136,10 @@ static void empty(struct cluster *cluster) {
 bool snapshot_read(struct cluster *cluster, const uint8_t *bytes, size_t size) {
   struct reader reader = {.bytes = bytes, .size = size};
   empty(cluster);
-  uint64_t switches = take_number(&reader, SWITCH_COUNT);
-  for (uint64_t i = 0; i < switches; i++)
-    cluster->switches[i] = (uint8_t)take_number(&reader, 1);
+  for (uint64_t number; (number = take_number(&reader, SWITCH_COUNT)) != 0;)
+    cluster->switches[number - 1] = 1;
   take_fields(&reader, cluster, OBJECT_CLUSTER, 0);
-  for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++) {
+  for (uint64_t kind = 0, kinds = take_number(&reader, OBJECT_KIND_COUNT); kind < kinds; kind++) {
     uint64_t count = take_number(&reader, cluster_limit(&cluster->limits, (enum object_kind)kind));
     for (uint64_t i = 0; i < count; i++)
       if (!take_object(&reader, cluster, (enum object_kind)kind))

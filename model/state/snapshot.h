@@ -2,12 +2,14 @@
 #define MODEL_STATE_SNAPSHOT_H
 /* A cluster as few bytes, the same on every machine.  Databases hold them, so the form stays:
  *
- *   the number of switches, and each; the fields of the cluster;
- *   for each kind of object how many there are, and of each its name, with a NUL, and its fields;
+ *   1 + the number of each switch that is not the default, and 0; the fields of the cluster;
+ *   the number of kinds of objects, up to the last of which there are any;
+ *   for each kind how many there are, and of each its name, with a NUL, and its fields;
  *   behind the fields of a stored property its value.
  *
  * Fields are pairs of 1 + the number in fields.def and the value, ended by 0; those that are
- * initial are left out, so a field that comes later changes nothing.  Numbers are LEB128. */
+ * initial are left out.  So a field, switch or kind that comes later changes nothing.  Numbers are
+ * LEB128. */
 #include "model/state/cluster.h"
 
 /* Returns how many bytes it takes; they are written as far as there is room. */
