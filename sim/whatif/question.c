@@ -120,21 +120,11 @@ static bool write_arms(const struct question *question, const struct cluster *cl
   return true;
 }
 
-/* What Windows does unless somebody chose otherwise; a scenario that chose plain TCP/IP cannot be
- * told from one that says nothing. */
-static void assume_compression(const struct world *world, struct text *study) {
-  if (world_performance(world) == WORLD_TCP && world_cluster(world)->level >= LEVEL_WS2012R2)
-    text_add(study, "migration performance=compression\n"
-                    "assume \"performance option of live migrations\" \"compression\" "
-                    "\"default since 2012 R2\"\n");
-}
-
 static bool write_patching(const struct question *question, const struct world *world,
                            struct text *study, char *error, size_t room) {
   const struct cluster *cluster = world_cluster(world);
   const char *reboot = question->reboot != NULL ? question->reboot : "10min";
   char word[WORDS_QUOTED_ROOM];
-  assume_compression(world, study);
   if ((question->network != NULL || question->parallel != NULL) &&
       !write_arms(question, cluster, study, error, room))
     return false;
@@ -193,9 +183,21 @@ static bool write_year(const struct question *question, const struct world *worl
   return true;
 }
 
+/* --- every question --- */
+
+/* What Windows does unless somebody chose otherwise; a scenario that chose plain TCP/IP cannot be
+ * told from one that says nothing. */
+static void assume_compression(const struct world *world, struct text *study) {
+  if (world_performance(world) == WORLD_TCP && world_cluster(world)->level >= LEVEL_WS2012R2)
+    text_add(study, "migration performance=compression\n"
+                    "assume \"performance option of live migrations\" \"compression\" "
+                    "\"default since 2012 R2\"\n");
+}
+
 bool question_write(const struct question *question, const struct world *world, struct text *study,
                     char *error, size_t room) {
   text_add(study, "advance 10min\n");
+  assume_compression(world, study);
   return question->lose != NULL ? write_losses(question, world, study, error, room)
          : question->patch      ? write_patching(question, world, study, error, room)
                                 : write_year(question, world, study, error, room);

@@ -196,11 +196,18 @@ void cmdlet_start_cluster(struct cmdlet *cmdlet) {
   scenario_print_table(cmdlet->scenario, &table);
 }
 
+/* A node that is outside a running cluster cannot pass the request on. */
+static uint32_t stop_cluster(const struct cmdlet *cmdlet) {
+  struct world *world = cmdlet->scenario->world;
+  const struct cluster *cluster = cluster_of(cmdlet);
+  uint32_t asked = world_standpoint(world);
+  if (asked != CLUSTER_NONE && is_running(cluster) && !node_takes_part(cluster, asked))
+    return WIN32_EPT_S_NOT_REGISTERED;
+  return world_happens(world, &(struct event){.kind = EVENT_STOP_CLUSTER});
+}
+
 void cmdlet_stop_cluster(struct cmdlet *cmdlet) {
-  uint32_t status =
-      cmdlet->scenario->issued
-          ? (uint32_t)WIN32_SUCCESS
-          : world_happens(cmdlet->scenario->world, &(struct event){.kind = EVENT_STOP_CLUSTER});
+  uint32_t status = cmdlet->scenario->issued ? (uint32_t)WIN32_SUCCESS : stop_cluster(cmdlet);
   if (status == WIN32_INVALID_STATE)
     cmdlet_error(cmdlet, WIN32_SUCCESS, "The Cluster service is not running.");
   else if (status != WIN32_SUCCESS)
