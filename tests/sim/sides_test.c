@@ -150,6 +150,7 @@ Test(sides, every_property_with_a_field_is_configuration, .init = open_lab,
 }
 
 Test(sides, a_snapshot_is_read_whole_or_not_at_all, .init = open_lab, .fini = clusapi_lab_close) {
+  cr_assert_eq(world_set_switch(world, (enum model_switch)0, 1), 0);
   struct cluster *block = world->engine->scratch;
   size_t size = snapshot_write(world_cluster(world), NULL, 0);
   uint8_t *bytes = malloc(size);
