@@ -352,9 +352,7 @@ static uint64_t digest_of(uint32_t syntax, const uint8_t *data, uint32_t size) {
   if (is_number(syntax))
     return number_of(data, size);
   uint64_t digest = digest_number(DIGEST_START, size);
-  for (uint32_t i = 0; i < size; i++)
-    digest = digest_number(digest, data[i]);
-  return digest;
+  return digest_bytes(digest, data, size);
 }
 
 static void apply_stored(struct cluster *cluster, const struct target *target,

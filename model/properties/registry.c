@@ -48,9 +48,7 @@ uint32_t registry_at(const struct cluster *cluster, bool is_key, const char *pat
 static uint64_t digest_of(const struct cluster *cluster, uint32_t slot) {
   const struct stored_property *stored = cluster_property(cluster, slot);
   uint64_t digest = digest_number(DIGEST_START, stored->syntax);
-  for (uint32_t i = 0; i < stored->size; i++)
-    digest = digest_number(digest, stored->value[i]);
-  return digest;
+  return digest_bytes(digest, stored->value, stored->size);
 }
 
 static bool keep(struct cluster *cluster, const struct event *event, bool is_key,

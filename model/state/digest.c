@@ -5,6 +5,12 @@ uint64_t digest_number(uint64_t digest, uint64_t number) {
   return digest_mix(digest, number);
 }
 
+uint64_t digest_bytes(uint64_t digest, const uint8_t *bytes, size_t size) {
+  for (size_t i = 0; i < size; i++)
+    digest = digest_mix(digest, bytes[i]);
+  return digest;
+}
+
 /* Each line undoes one of digest_mix(); the factors are the inverses of its own, modulo 2^64. */
 uint64_t digest_number_between(uint64_t before, uint64_t after) {
   after ^= after >> 32;
@@ -55,8 +61,8 @@ static uint64_t digest_object(uint64_t digest, const struct cluster *cluster, en
     for (uint32_t i = 0; i < cluster_group(cluster, index)->resource_count; i++)
       digest = digest_number(digest, cluster_group(cluster, index)->resources[i]);
   if (kind == OBJECT_PROPERTY)
-    for (uint32_t i = 0; i < cluster_property(cluster, index)->size; i++)
-      digest = digest_number(digest, cluster_property(cluster, index)->value[i]);
+    digest = digest_bytes(digest, cluster_property(cluster, index)->value,
+                          cluster_property(cluster, index)->size);
   return digest_later_fields(digest, cluster, kind, index);
 }
 

@@ -17,6 +17,7 @@ uint64_t digest_number(uint64_t digest, uint64_t number); /* the same, not inlin
 /* The number that led from one digest to the next one: digest_number() loses nothing. */
 uint64_t digest_number_between(uint64_t before, uint64_t after);
 uint64_t digest_text(uint64_t digest, const char *text);
+uint64_t digest_bytes(uint64_t digest, const uint8_t *bytes, size_t size);
 
 /* The whole state: what the cluster is and what its objects are called; nothing derived. */
 uint64_t digest_cluster(const struct cluster *cluster);
@@ -40,11 +41,6 @@ static inline uint64_t digest_answer(uint64_t digest, const struct event *event,
   digest = digest_mix(digest, effects->migration_row);
   digest = digest_mix(digest, effects->change_count);
   return event->name != NULL || event->list != NULL ? digest_borrowed(digest, event) : digest;
-}
-
-static inline uint64_t digest_event(uint64_t digest, const struct event *event,
-                                    const struct effects *effects) {
-  return digest_answer(digest_question(digest, event), event, effects);
 }
 
 static inline uint64_t digest_change(uint64_t digest, const struct change *change) {

@@ -52,10 +52,10 @@ static inline uint64_t fixed_point_upper_product(uint64_t a, uint64_t b) {
 }
 
 /* The place of the lowest bit that is set. */
-static inline unsigned fixed_point_lowest_bit(uint32_t x) {
+static inline unsigned fixed_point_lowest_bit(uint64_t x) {
   assert(x != 0);
 #ifdef __GNUC__
-  return (unsigned)__builtin_ctz(x);
+  return (unsigned)__builtin_ctzll(x);
 #else
   unsigned place = 0;
   while ((x >> place & 1) == 0)

@@ -2,6 +2,7 @@
 #define MODEL_STATE_NODE_SET_H
 /* Sets of nodes, or of their hosts: a bit each. */
 #include "model/state/cluster.h"
+#include "model/state/fixed_point.h"
 
 static inline uint64_t node_set_of(uint32_t node) {
   assert(node < NODES_MAX);
@@ -13,10 +14,7 @@ static inline bool node_set_has(uint64_t nodes, uint32_t node) {
 }
 
 static inline uint32_t node_set_first(uint64_t nodes) {
-  uint32_t node = 0;
-  while (!node_set_has(nodes, node))
-    node++;
-  return node;
+  return fixed_point_lowest_bit(nodes);
 }
 
 static inline uint32_t node_set_count(uint64_t nodes) {

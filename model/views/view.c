@@ -142,8 +142,8 @@ bool view_gain_host(struct cluster *cluster, const struct event *event, struct e
   effects_change(effects, PROPERTY_NODE_ELSEWHERE, node, true, false);
   cluster->elsewhere &= ~node_set_of(node);
   node_keep_copy(cluster, node, event->argument, effects);
-  effects_follow_up(effects, EVENT_SWEEP_STORAGE, node,
-                    0); /* its machines need this side's volumes */
+  /* Its machines need this side's volumes. */
+  effects_follow_up(effects, EVENT_SWEEP_STORAGE, node, 0);
   return true;
 }
 

@@ -16,9 +16,8 @@ static struct configuration_copy *append(struct configuration_copies *copies,
 }
 
 static void seal(struct configuration_copy *copy) {
-  copy->digest = digest_number(digest_number(DIGEST_START, copy->number), copy->last);
-  for (size_t i = 0; i < copy->size; i++)
-    copy->digest = digest_mix(copy->digest, copy->bytes[i]);
+  uint64_t heading = digest_number(digest_number(DIGEST_START, copy->number), copy->last);
+  copy->digest = digest_bytes(heading, copy->bytes, copy->size);
 }
 
 uint32_t configuration_copies_make(struct configuration_copies *copies,

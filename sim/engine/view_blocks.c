@@ -38,8 +38,8 @@ uint32_t view_blocks_of_machine(const struct engine *engine, uint32_t index) {
     if (!vm->reserved && !node_set_has(cluster->elsewhere, vm->host))
       return i;
   }
-  for (uint32_t i = 0;;
-       i++) /* its host is on its way from one view to another, or nobody's choice */
+  /* Its host is on its way from one view to another, or nobody's choice. */
+  for (uint32_t i = 0;; i++)
     if (i + 1 == engine->view_count || !cluster_vm(engine->views[i].cluster, index)->reserved)
       return i;
 }

@@ -2,6 +2,7 @@
 #include "model/machines/vm_migration.h"
 #include "model/resources/resource.h"
 #include "model/state/digest.h"
+#include "model/state/node_set.h"
 #include "sim/engine/view_blocks.h"
 #include "sim/requests/world_state.h"
 #include <stdio.h>
@@ -94,7 +95,7 @@ const struct cluster *world_view_reached_by(const struct world *world, uint32_t 
 }
 
 bool world_notice_reaches(const struct world_notice *notice, uint32_t node) {
-  return node == CLUSTER_NONE ? notice->view == 0 : ((notice->elsewhere >> node) & 1) == 0;
+  return node == CLUSTER_NONE ? notice->view == 0 : !node_set_has(notice->elsewhere, node);
 }
 
 /* --- layout --- */

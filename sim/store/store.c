@@ -34,8 +34,7 @@ uint64_t store_hash_row(struct store *store, enum store_table table, uint32_t id
                            engine->guests[id].points[i].bytes);
   if (table == TABLE_property) {
     const struct stored_property *stored = cluster_property(engine->cluster, id);
-    for (uint32_t i = 0; i < stored->size; i++)
-      hash = digest_number(hash, stored->value[i]);
+    hash = digest_bytes(hash, stored->value, stored->size);
   }
   if (table == TABLE_migration)
     for (uint32_t i = 0; i <= engine->transfers[id].round_count; i++) {

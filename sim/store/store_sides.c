@@ -17,10 +17,7 @@ static const char no_memory[] = "out of memory";
 /* --- hashes: 0 where there is nothing --- */
 
 static uint64_t hash_of_bytes(uint32_t view, const uint8_t *bytes, size_t size) {
-  uint64_t hash = digest_number(DIGEST_START, view);
-  for (size_t i = 0; i < size; i++)
-    hash = digest_mix(hash, bytes[i]);
-  return hash;
+  return digest_bytes(digest_number(DIGEST_START, view), bytes, size);
 }
 
 static uint64_t hash_of_timer(struct store *store, uint32_t id) {

@@ -62,7 +62,7 @@ Test(digest, derived_fields_do_not_count) {
 
 static uint64_t step_digest(uint64_t digest, const struct event *event,
                             const struct effects *effects) {
-  digest = digest_event(digest, event, effects);
+  digest = digest_answer(digest_question(digest, event), event, effects);
   for (uint32_t i = 0; i < effects->change_count; i++)
     digest = digest_change(digest, &effects->changes[i]);
   return digest;
