@@ -123,13 +123,11 @@ Describe 'A simulated node' {
         { Invoke-Command -ComputerName NODE2 { Start-Process reboot } -ErrorAction Stop } | Should -Throw '*runs no programs*'
     }
 
-    It 'is no machine that another runspace could restart' {
-        # PowerShell's own cmdlets look for shutdown in PATH; the module's program comes before the stand-in.
-        $env:PATH = "$PSScriptRoot/../../clients/powershell/programs:$env:PATH"
-        foreach ($cmdlet in 'Restart-Computer', 'Stop-Computer') {
-            $refused = $cmdlet | ForEach-Object -Parallel { & $_ } 2>&1
-            "$refused" | Should -BeLike '*this machine goes on*'
-        }
+    It 'has a shutdown program that refuses' {
+        # Never call PowerShell's own Restart-Computer here: some versions run /sbin/shutdown whatever PATH says.
+        $refused = & "$PSScriptRoot/../../clients/powershell/programs/shutdown" 2>&1
+        $LASTEXITCODE | Should -Be 1
+        "$refused" | Should -BeLike '*are simulated*'
     }
 
     It 'leaves other blocks to PowerShell' {
