@@ -69,6 +69,9 @@ wsfcsim_library(backends sim/backends clusapi)
 target_link_libraries(backends PRIVATE PkgConfig::LIBUV)
 target_compile_definitions(backends PRIVATE _GNU_SOURCE) # uv.h wants POSIX types
 wsfcsim_library(scenario sim/scenario backends)
+# Released programs link these functions from libwsfcsim-scenario.a, so sim/text is a part of it.
+file(GLOB text_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/text/*.c)
+target_sources(scenario PRIVATE ${text_sources})
 
 # Tables need libcsv; without it the program says so when it is asked to read one.
 wsfcsim_library(tables sim/tables scenario)
@@ -98,7 +101,7 @@ endif()
 
 include(packaging/clusapi_library.cmake)
 
-file(GLOB command_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/command/*.c)
+file(GLOB_RECURSE command_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/command/*.c)
 if(WIN32)
   list(FILTER command_sources EXCLUDE REGEX "/line_editor\\.c$")
   list(APPEND command_sources ${wsfcsim_manifest}) # arguments and names of files are UTF-8
@@ -125,7 +128,7 @@ if(WSFCSIM_VEGA)
 elseif(vega)
   cmake_path(GET vega PARENT_PATH vega)
 endif()
-file(GLOB page_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/command/study_page/*)
+file(GLOB page_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/command/whatif/study_page/*)
 add_custom_command(OUTPUT ${generated}/tools/command/study_page.c
   COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DVEGA=${vega} -DOUT=${generated}/tools/command/study_page.c -P ${PROJECT_SOURCE_DIR}/tools/study_page.cmake
   DEPENDS tools/study_page.cmake ${page_files} VERBATIM)

@@ -79,7 +79,7 @@ if(NOT WIN32 AND NOT APPLE)
 endif()
 
 # What their users include: <clusapi.h>, <resapi.h>, <wsfcsim.h>.
-foreach(header clusapi:sim/clusapi/clusapi.h resapi:sim/resutils/resapi.h wsfcsim:sim/library/wsfcsim.h)
+foreach(header clusapi:sim/clusapi/sdk/clusapi.h resapi:sim/resutils/resapi.h wsfcsim:sim/library/wsfcsim.h)
   string(REGEX MATCH "([a-z]+):(.*)" parts ${header})
   file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/include/${CMAKE_MATCH_1}.h CONTENT
     "/* ClusAPI on a simulated cluster: wsfcsim ${PROJECT_VERSION}. */\n#include \"${CMAKE_MATCH_2}\"\n" @ONLY)
@@ -101,7 +101,7 @@ if(NOT WIN32 AND NOT APPLE)
       winbase.h:win32/windows.h winnt.h:win32/windows.h windef.h:win32/windef.h stringapiset.h:win32/stringapiset.h winreg.h:win32/windows.h sal.h:win32/sal.h
       conio.h:win32/conio.h io.h:win32/conio.h process.h:win32/windows.h synchapi.h:win32/synchapi.h
       sysinfoapi.h:win32/sysinfoapi.h libloaderapi.h:win32/libloaderapi.h
-      strsafe.h:win32/strsafe.h StrSafe.h:win32/strsafe.h ClusApi.h:clusapi/clusapi.h ClusAPI.h:clusapi/clusapi.h
+      strsafe.h:win32/strsafe.h StrSafe.h:win32/strsafe.h ClusApi.h:clusapi/sdk/clusapi.h ClusAPI.h:clusapi/sdk/clusapi.h
       ResApi.h:resutils/resapi.h)
     string(REGEX MATCH "(.*):(.*)" parts ${header})
     file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/include/win32/${CMAKE_MATCH_1} CONTENT

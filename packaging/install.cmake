@@ -28,11 +28,11 @@ endforeach()
 install(TARGETS ${libraries} EXPORT wsfcsim ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT wsfcsim-dev)
 install(DIRECTORY model DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim COMPONENT wsfcsim-dev
   FILES_MATCHING PATTERN "*.h" PATTERN "*.def")
-file(GLOB clusapi_headers RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS sim/clusapi/clusapi.h sim/clusapi/clusapi_functions.h
-  sim/clusapi/clusapi_pointers.h sim/clusapi/clusapi_table.h sim/clusapi/win32_*.h sim/clusapi/cluster_*.h sim/resutils/resapi*.h sim/resutils/resource_*.h sim/win32/*.h)
-list(REMOVE_ITEM clusapi_headers sim/clusapi/cluster_handles.h sim/win32/wide_text.h)
+file(GLOB clusapi_headers RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS sim/clusapi/sdk/*.h
+  sim/clusapi/clusapi_table.h sim/resutils/resapi*.h sim/resutils/resource_*.h sim/win32/*.h)
+list(REMOVE_ITEM clusapi_headers sim/win32/wide_text.h)
 set(public ${clusapi_headers} sim/requests/world.h sim/engine/world_data.h sim/engine/random_stream.h sim/requests/requests.h
-  sim/backends/backend.h sim/scenario/scenario.h sim/scenario/language/scenario_file.h sim/scenario/language/text.h
+  sim/backends/backend.h sim/scenario/scenario.h sim/scenario/language/scenario_file.h sim/text/text.h
   sim/scenario/language/scenario_options.h sim/scenario/commands/command_table.h sim/scenario/cmdlets/parameter_table.h
   sim/scenario/session.h sim/scenario/completion.h sim/library/wsfcsim.h)
 install(FILES sim/clusapi/clusapi_functions.def DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim/sim/clusapi

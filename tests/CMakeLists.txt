@@ -61,7 +61,7 @@ add_test(NAME calibration_report
   COMMAND ${CMAKE_COMMAND} -E env WSFCSIM=$<TARGET_FILE:wsfcsim> sh ${PROJECT_SOURCE_DIR}/tools/calibration_report)
 set_tests_properties(calibration_report PROPERTIES LABELS "program")
 add_test(NAME digests_must_fail
-  COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/digests_must_fail.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/digests)
+  COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/checks/digests_must_fail.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/digests)
 set_tests_properties(digests_must_fail PROPERTIES LABELS "program")
 
 # --- every scenario beside its twins: rounds played one by one, heartbeats that tick ---
@@ -80,12 +80,12 @@ endif()
 list(APPEND command_tests published_predictions)
 foreach(name IN LISTS command_tests)
   add_test(NAME ${name}
-    COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/${name}.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/${name})
+    COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/command/${name}.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/${name})
   set_tests_properties(${name} PROPERTIES LABELS "program" TIMEOUT 300)
 endforeach()
 
 add_test(NAME kill_and_continue
-  COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/kill_and_continue.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR} 20)
+  COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/command/kill_and_continue.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR} 20)
 set_tests_properties(kill_and_continue PROPERTIES LABELS "program" TIMEOUT 300)
 
 # --- planners' files, in a build that reads them ---
@@ -102,7 +102,7 @@ endif()
 
 # --- what is installed, and a project that uses it ---
 add_test(NAME install
-  COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/install.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/installed)
+  COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/package/install.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/installed)
 set_tests_properties(install PROPERTIES LABELS "program" TIMEOUT 300)
 
 # --- sweeps: what fails, fails at every place; here with a stride, without one in tools/test --full ---
@@ -181,18 +181,18 @@ only_for(unit headers_alone)
 set(work ${CMAKE_CURRENT_BINARY_DIR}/checks)
 file(MAKE_DIRECTORY ${work})
 add_test(NAME layers COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -P ${PROJECT_SOURCE_DIR}/tools/check_layers.cmake)
-add_test(NAME layers_must_fail COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DWORK=${work} -P ${CMAKE_CURRENT_SOURCE_DIR}/layers_must_fail.cmake)
+add_test(NAME layers_must_fail COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DWORK=${work} -P ${CMAKE_CURRENT_SOURCE_DIR}/checks/layers_must_fail.cmake)
 if(CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_C_COMPILER_ID STREQUAL "GNU")
   set(built -DBUILT=${PROJECT_BINARY_DIR})
 endif()
 add_test(NAME symbols COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DWORK=${work} ${built} -P ${PROJECT_SOURCE_DIR}/tools/check_symbols.cmake)
-add_test(NAME symbols_must_fail COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DWORK=${work} -P ${CMAKE_CURRENT_SOURCE_DIR}/symbols_must_fail.cmake)
+add_test(NAME symbols_must_fail COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DWORK=${work} -P ${CMAKE_CURRENT_SOURCE_DIR}/checks/symbols_must_fail.cmake)
 add_test(NAME style COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -P ${PROJECT_SOURCE_DIR}/tools/check_style.cmake)
 add_test(NAME format COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -P ${PROJECT_SOURCE_DIR}/tools/check_format.cmake)
 add_test(NAME lint COMMAND ${CMAKE_COMMAND} -E env WSFCSIM_BUILD=${PROJECT_BINARY_DIR} sh ${PROJECT_SOURCE_DIR}/tools/lint)
-add_test(NAME lint_must_fail COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/lint_must_fail.sh ${PROJECT_SOURCE_DIR} ${work}/lint)
+add_test(NAME lint_must_fail COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/checks/lint_must_fail.sh ${PROJECT_SOURCE_DIR} ${work}/lint)
 add_test(NAME requirements COMMAND sh ${PROJECT_SOURCE_DIR}/tools/requirements)
-add_test(NAME requirements_must_fail COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/requirements.sh ${PROJECT_SOURCE_DIR} ${work}/requirements)
+add_test(NAME requirements_must_fail COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/checks/requirements.sh ${PROJECT_SOURCE_DIR} ${work}/requirements)
 set_tests_properties(layers layers_must_fail symbols symbols_must_fail style format lint lint_must_fail requirements requirements_must_fail PROPERTIES LABELS "optimised")
 
 # --- libclusapi.so: programs that know nothing of this project ---
@@ -272,3 +272,9 @@ set_tests_properties(powershell_tables PROPERTIES LABELS "optimised")
 add_test(NAME functions_table COMMAND sh -c
   "${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUT=functions.md -P ${PROJECT_SOURCE_DIR}/tools/functions_table.cmake && cmp functions.md ${PROJECT_SOURCE_DIR}/docs/generated/clusapi-functions.md")
 set_tests_properties(functions_table PROPERTIES LABELS "optimised")
+
+# --- subjects that register their own tests ---
+file(GLOB registrations CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*/*.tests.cmake)
+foreach(registration IN LISTS registrations)
+  include(${registration})
+endforeach()

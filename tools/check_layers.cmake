@@ -14,13 +14,15 @@ set(control "${rules},model/control")
 set(reports "${control},model/reports")
 set(model "${reports},model,model/views")
 
+set(clusapi "sim/clusapi/sdk,sim/clusapi")
 set(below_scenario "${model},sim/requests,sim/backends")
-set(language "sim/scenario/language")
+set(language "sim/text,sim/scenario/language")
 set(reading "${language},sim/scenario/reading")
 set(cmdlets "${reading},sim/scenario/cmdlets")
 set(commands "${cmdlets},sim/scenario/commands")
 set(real_cluster "${commands},sim/scenario/real_cluster")
 set(scenario "${real_cluster},sim/scenario")
+set(program "tools/command/common,tools/command/bench,tools/command/run,tools/command/shell,tools/command/whatif,tools/command")
 
 # folder @ project folders it may include @ headers of the outside, as regular expressions; a row
 # holds for the folders below it that have none of their own
@@ -38,12 +40,13 @@ set(rows
   "model/control@${control}@${freestanding}"
   "model/reports@${reports}@${freestanding}"
   "model@${model}@${freestanding}"
+  "sim/text@sim/text@${libc}"
   "sim/engine@${model},sim/engine@${freestanding}@stdlib\\.h"
   "sim/store@${model},sim/engine,sim/store@${libc}@sqlite3\\.h@(dirent|sys/stat)\\.h"
   "sim/pace@${model},sim/engine,sim/pace@${libc}@uv\\.h"
   "sim/requests@${model},sim/engine,sim/store,sim/pace,sim/requests@${libc}"
-  "sim/clusapi@${model},sim/requests,sim/clusapi@${libc}@(windef|winbase|winreg|winsvc)\\.h"
-  "sim/backends@${model},sim/clusapi,sim/requests,sim/backends@${libc}@uv\\.h"
+  "sim/clusapi@${model},sim/requests,${clusapi}@${libc}@(windef|winbase|winreg|winsvc)\\.h"
+  "sim/backends@${model},${clusapi},sim/requests,sim/backends@${libc}@uv\\.h"
   "sim/scenario/language@${below_scenario},${language}@${libc}"
   "sim/scenario/reading@${below_scenario},${reading}@${libc}"
   "sim/scenario/cmdlets@${below_scenario},${cmdlets}@${libc}"
@@ -55,30 +58,30 @@ set(rows
   "sim/estate@${below_scenario},${scenario},sim/tables,sim/estate@${libc}@jansson\\.h"
   "sim/explore@${model},sim/engine,sim/requests,${scenario},sim/explore@${libc}@setjmp\\.h"
   "sim/whatif@${model},sim/engine,sim/requests,sim/backends,${scenario},sim/whatif@${libc}@(math|sqlite3)\\.h"
-  "sim/library@${model},sim/requests,sim/clusapi,${scenario},sim/library@${libc}@uv\\.h@(unistd|pthread|sys/eventfd|sys/event)\\.h"
-  "sim/resutils@${model},sim/clusapi,sim/resutils@${libc}"
-  "sim/win32@sim/clusapi,sim/win32@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
-  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,sim/clusapi,sim/backends,${scenario},sim/calibrate,sim/estate,sim/explore,sim/whatif,tools/command@${libc}@uv\\.h@(histedit|locale|poll|unistd|wchar|fcntl|io|share|sqlite3|sys/stat)\\.h"
-  "tests@${model},sim/engine,sim/store,sim/pace,sim/requests,sim/clusapi,sim/backends,${scenario},sim/tables,sim/calibrate,sim/estate,sim/explore,sim/whatif,sim/resutils,sim/win32,tools/command,tests@.*")
+  "sim/library@${model},sim/requests,${clusapi},${scenario},sim/library@${libc}@uv\\.h@(unistd|pthread|sys/eventfd|sys/event)\\.h"
+  "sim/resutils@${model},${clusapi},sim/resutils@${libc}"
+  "sim/win32@${clusapi},sim/win32@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
+  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/calibrate,sim/estate,sim/explore,sim/whatif,${program}@${libc}@uv\\.h@(histedit|locale|poll|unistd|wchar|fcntl|io|share|sqlite3|sys/stat)\\.h"
+  "tests@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/tables,sim/calibrate,sim/estate,sim/explore,sim/whatif,sim/resutils,sim/win32,${program},tests@.*")
 
 # A header of the outside that only these files may include.
-set(door_winbase.h "sim/clusapi/win32_types\\.h")
-set(door_io.h "tools/command/session_journal\\.c")
-set(door_share.h "tools/command/session_journal\\.c")
-set(door_windef.h "sim/clusapi/win32_types\\.h")
-set(door_winreg.h "sim/clusapi/win32_types\\.h")
-set(door_winsvc.h "sim/clusapi/win32_types\\.h")
-set(door_histedit.h "tools/command/line_editor\\.c")
+set(door_winbase.h "sim/clusapi/sdk/win32_types\\.h")
+set(door_io.h "tools/command/shell/session_journal\\.c")
+set(door_share.h "tools/command/shell/session_journal\\.c")
+set(door_windef.h "sim/clusapi/sdk/win32_types\\.h")
+set(door_winreg.h "sim/clusapi/sdk/win32_types\\.h")
+set(door_winsvc.h "sim/clusapi/sdk/win32_types\\.h")
+set(door_histedit.h "tools/command/shell/line_editor\\.c")
 set(door_jansson.h "sim/estate/planner_json\\.c")
-set(door_poll.h "(tools/command/line_editor|sim/win32/system_(threads|console))\\.c")
-set(door_unistd.h "(tools/command/line_editor|sim/library/notify_events|sim/win32/system_(threads|console))\\.c")
+set(door_poll.h "(tools/command/shell/line_editor|sim/win32/system_(threads|console))\\.c")
+set(door_unistd.h "(tools/command/shell/line_editor|sim/library/notify_events|sim/win32/system_(threads|console))\\.c")
 set(door_sys/eventfd.h "(sim/library/notify_events|sim/win32/system_(threads|console))\\.c")
 set(door_sys/event.h "sim/library/notify_events\\.c")
 set(door_pthread.h "(sim/library/process_forks\\.c|sim/win32/(system_threads\\.c|synchapi\\.h))")
 set(door_csv.h "sim/tables/sheet\\.c")
 set(door_dirent.h "sim/store/store_names\\.c")
-set(door_fcntl.h "tools/command/session_journal\\.c")
-set(door_sqlite3.h "(sim/store/store_state\\.h|sim/whatif/results_database\\.c|tools/command/bench_store\\.c)")
+set(door_fcntl.h "tools/command/shell/session_journal\\.c")
+set(door_sqlite3.h "(sim/store/store_state\\.h|sim/whatif/results_database\\.c|tools/command/bench/bench_store\\.c)")
 
 set(folders ${rows})
 list(TRANSFORM folders REPLACE "@.*" "")

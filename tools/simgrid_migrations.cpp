@@ -1,4 +1,4 @@
-// Live migrations in SimGrid, for tools/bench_peer: the load of tools/command/bench_peer_load.c.
+// Live migrations in SimGrid, for tools/bench_peer: the load of tools/command/bench/bench_peer_load.c.
 //
 // usage: simgrid_migrations HOSTS MIGRATIONS IDLE
 //

@@ -3,7 +3,7 @@
 #   VEGA: Debian's /usr/share/javascript/vega, or the folder with vega.min.js of npm's package vega;
 #   empty: the page has tables only
 cmake_minimum_required(VERSION 3.25)
-set(source ${ROOT}/tools/command/study_page)
+set(source ${ROOT}/tools/command/whatif/study_page)
 
 # What the pictures use, in the order in which one needs the other.
 set(parts util time format loader statistics expression event-selector canvas scale dataflow
@@ -25,7 +25,7 @@ function(write_array name hex)
   file(APPEND ${OUT} "const unsigned char ${name}[] = {\n${hex}};\nconst size_t ${name}_size = sizeof ${name};\n")
 endfunction()
 
-file(WRITE ${OUT} "#include \"tools/command/study_page.h\"\n")
+file(WRITE ${OUT} "#include \"tools/command/whatif/study_page.h\"\n")
 
 set(page "")
 add_file(${source}/page.html)

@@ -1,4 +1,4 @@
-# Makes the assembly of the modules from data/MODULE/*.csv and source/*.cs.
+# Makes the assembly of the modules from data/MODULE/*.csv and source/*/*.cs.
 #   compile.ps1 -Output FILE.dll             for this PowerShell, with its own compiler
 #   compile.ps1 -Generated FILE.cs           the generated source alone, for other compilers
 param([string]$Output, [string]$Generated)
@@ -9,7 +9,7 @@ function Text([string]$value) { '"' + $value.Replace('\', '\\').Replace('"', '\"
 function Texts([string[]]$values) { ($values | ForEach-Object { Text $_ }) -join ', ' }
 
 # Classes whose properties are read from the cluster: those with a part in source/.
-$live = Select-String -Path (Join-Path $PSScriptRoot source/*.cs) -Pattern 'partial class (\w+) : ' | ForEach-Object { $_.Matches[0].Groups[1].Value }
+$live = Select-String -Path (Join-Path $PSScriptRoot source/*/*.cs) -Pattern 'partial class (\w+) : ' | ForEach-Object { $_.Matches[0].Groups[1].Value }
 
 # --- types: the tables have PowerShell's names ---
 
@@ -177,7 +177,7 @@ if ($Generated) {
     Set-Content -Path $Generated -Value $code.ToString()
     return
 }
-$sources = Get-ChildItem (Join-Path $PSScriptRoot source) -Filter *.cs | ForEach-Object FullName
+$sources = Get-ChildItem (Join-Path $PSScriptRoot source) -Recurse -Filter *.cs | ForEach-Object FullName
 $references = @(Get-ChildItem "$PSHOME/ref/*.dll" | ForEach-Object FullName) + [psobject].Assembly.Location + [Microsoft.Management.Infrastructure.CimInstance].Assembly.Location
 $work = Join-Path ([System.IO.Path]::GetDirectoryName($Output)) "$([guid]::NewGuid()).cs"
 try {

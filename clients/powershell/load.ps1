@@ -3,7 +3,7 @@
 $loaded = 'Wsfcsim.Library' -as [type] # by another of the modules
 $ready = $loaded ? $loaded.Assembly.Location : (Join-Path $PSScriptRoot Wsfcsim.PowerShell.dll)
 if (-not (Test-Path $ready)) {
-    $made_of = Get-Item "$PSScriptRoot/compile.ps1", "$PSScriptRoot/data/*/*.csv", "$PSScriptRoot/source/*.cs", "$PSScriptRoot/data/*.def", "$PSScriptRoot/../../model/state/status.def" -ErrorAction Ignore
+    $made_of = Get-Item "$PSScriptRoot/compile.ps1", "$PSScriptRoot/data/*/*.csv", "$PSScriptRoot/source/*/*.cs", "$PSScriptRoot/data/*.def", "$PSScriptRoot/../../model/state/status.def" -ErrorAction Ignore
     $hash = [System.Security.Cryptography.IncrementalHash]::CreateHash('SHA256')
     foreach ($file in $made_of) { $hash.AppendData([System.IO.File]::ReadAllBytes($file.FullName)) }
     $hash.AppendData([System.Text.Encoding]::UTF8.GetBytes($PSVersionTable.PSVersion))

@@ -1,7 +1,7 @@
 #ifndef SIM_CALIBRATE_MEASUREMENT_H
 #define SIM_CALIBRATE_MEASUREMENT_H
 /* Live migrations as somebody measured them, from whatever file.  Seconds and bytes. */
-#include "sim/scenario/language/text.h"
+#include "sim/text/text.h"
 
 enum { MEASURED_NAME_ROOM = 256, MEASURED_WINDOWS_MAX = 32 };
 

@@ -1,7 +1,7 @@
 #ifndef SIM_CLUSAPI_CLUSAPI_TABLE_H
 #define SIM_CLUSAPI_CLUSAPI_TABLE_H
 /* ClusAPI as a table, so that one program can hold the simulated cluster and a real one. */
-#include "sim/clusapi/clusapi.h"
+#include "sim/clusapi/sdk/clusapi.h"
 
 struct clusapi_table {
   DWORD(WINAPI *GetLastError)(void);

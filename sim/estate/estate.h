@@ -4,7 +4,7 @@
 #include "model/state/cluster.h"
 #include "model/state/object_name.h"
 #include "sim/estate/name_index.h"
-#include "sim/scenario/language/text.h"
+#include "sim/text/text.h"
 
 enum machine_power { MACHINE_RUNNING, MACHINE_PAUSED, MACHINE_OFF };
 

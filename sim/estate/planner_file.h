@@ -1,7 +1,7 @@
 #ifndef SIM_ESTATE_PLANNER_FILE_H
 #define SIM_ESTATE_PLANNER_FILE_H
 /* A file that planners have, as rows of named values: CSV, or the JSON of PowerShell. */
-#include "sim/scenario/language/text.h"
+#include "sim/text/text.h"
 #include <stdbool.h>
 #include <stddef.h>
 

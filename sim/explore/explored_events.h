@@ -3,7 +3,7 @@
 /* The events of an exploration: those that explored_event.def has words for, of every object of the
  * cluster, and the timers of explored_timer.def. */
 #include "model/state/effects.h"
-#include "sim/scenario/language/text.h"
+#include "sim/text/text.h"
 
 /* What is to happen: a bit per word, in the order of the table. */
 typedef uint32_t happenings;

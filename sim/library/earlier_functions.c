@@ -1,7 +1,7 @@
 /* Functions as programs call them that were linked before one of their structures grew.  Such a
  * program gets the first version of a name, a newer one the last (packaging/clusapi_library.cmake).
  */
-#include "sim/clusapi/clusapi.h"
+#include "sim/clusapi/sdk/clusapi.h"
 #include <stddef.h>
 #include <string.h>
 

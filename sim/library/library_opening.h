@@ -2,7 +2,7 @@
 #define SIM_LIBRARY_LIBRARY_OPENING_H
 /* The cluster of a process: what a database holds, what a scenario makes, or else a small lab
  * (docs/clusapi.md). */
-#include "sim/scenario/language/text.h"
+#include "sim/text/text.h"
 #include <stdbool.h>
 #include <stdint.h>
 

@@ -2,7 +2,7 @@
  * reads; that is sound where the caller clears them away, as on every 64-bit system.  So clusapi.h,
  * which has their prototypes, is not included. */
 #include "model/state/status.h"
-#include "sim/clusapi/win32_types.h"
+#include "sim/clusapi/sdk/win32_types.h"
 
 #ifndef _WIN32
 void WINAPI SetLastError(DWORD status);

@@ -2,8 +2,8 @@
 #include "model/state/status.h"
 #include "sim/library/library_cluster.h"
 #include "sim/library/wsfcsim.h"
-#include "sim/scenario/language/quoted.h"
 #include "sim/scenario/language/words.h"
+#include "sim/text/quoted.h"
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>

@@ -10,7 +10,7 @@
  * rows of the tables in it.  `refused`: the cluster did not do what was asked for, and the output
  * says why.  `status`: why there is no cluster, as a Win32 code.  `warnings`, where there are any,
  * are sentences that the library prints on stderr for programs that call ClusAPI alone. */
-#include "sim/clusapi/win32_types.h"
+#include "sim/clusapi/sdk/win32_types.h"
 
 #ifdef __cplusplus
 extern "C" {

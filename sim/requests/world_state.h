@@ -22,6 +22,12 @@ struct world {
   uint32_t watcher_count;
 };
 
+/* Returns a world that owns `engine`. Returns NULL, and destroys the engine, if memory runs out. */
+struct world *world_around(struct engine *engine);
+
+/* Applies one event and returns its status. `created` receives the index of a new object. */
+uint32_t world_apply(struct world *world, const struct event *event, uint32_t *created);
+
 /* Remembers what was full; gives the limit's status. */
 uint32_t world_refuse_beyond(struct world *world, enum limit limit);
 

@@ -3,7 +3,7 @@
 /* What the resource utilities have in common: memory that LocalFree() takes, names, and the last
  * error. */
 #include "model/state/object_name.h"
-#include "sim/clusapi/win32_types.h"
+#include "sim/clusapi/sdk/win32_types.h"
 #include <stdbool.h>
 #include <stddef.h>
 

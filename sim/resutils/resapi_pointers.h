@@ -1,7 +1,7 @@
 #ifndef SIM_RESUTILS_RESAPI_POINTERS_H
 #define SIM_RESUTILS_RESAPI_POINTERS_H
 /* Types of pointers to the resource utilities, for programs that look them up themselves. */
-#include "sim/clusapi/clusapi_pointers.h"
+#include "sim/clusapi/sdk/clusapi_pointers.h"
 #include "sim/resutils/resource_utilities.h"
 
 CLUSAPI_POINTER(PCLOSE_CLUSTER_CRYPT_PROVIDER, CloseClusterCryptProvider);

@@ -2,7 +2,7 @@
 #define SIM_RESUTILS_RESOURCE_DLL_H
 /* What a resource DLL and the resource monitor tell each other.  The simulator loads no resource
  * DLLs; their sources compile. */
-#include "sim/clusapi/clusapi.h"
+#include "sim/clusapi/sdk/clusapi.h"
 
 typedef PVOID RESID;
 typedef HANDLE RESOURCE_HANDLE;

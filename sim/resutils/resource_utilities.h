@@ -9,7 +9,7 @@
  * The answers: 0; 2 where the list has no such property (case does not matter); 13 where it is no
  * property list, or the property has another format; 8 when memory is short; 87 for a NULL that may
  * not be one.  An output that may be NULL is not wanted. */
-#include "sim/clusapi/clusapi.h"
+#include "sim/clusapi/sdk/clusapi.h"
 #include "sim/resutils/resource_dll.h"
 
 #ifdef __cplusplus

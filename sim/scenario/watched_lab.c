@@ -1,7 +1,7 @@
 #include "sim/scenario/watched_lab.h"
 #include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/lab_file.h"
-#include "sim/scenario/language/quoted.h"
+#include "sim/text/quoted.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

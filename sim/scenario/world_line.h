@@ -2,7 +2,7 @@
 #define SIM_SCENARIO_WORLD_LINE_H
 /* A line of the language for a world that programs change as well, through ClusAPI.  No transcript
  * tells how it came to be what it is: what is run here cannot be undone or saved. */
-#include "sim/scenario/language/text.h"
+#include "sim/text/text.h"
 
 struct world;
 

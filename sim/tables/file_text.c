@@ -1,6 +1,6 @@
 #include "sim/tables/file_text.h"
-#include "sim/scenario/language/utf16_file.h"
-#include "sim/scenario/language/whole_file.h"
+#include "sim/text/utf16_file.h"
+#include "sim/text/whole_file.h"
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>

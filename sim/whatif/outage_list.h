@@ -2,7 +2,7 @@
 #define SIM_WHATIF_OUTAGE_LIST_H
 /* Outages by name, as a person wants to read them: of trials that are worth a look, and of what is
  * lost with each host. */
-#include "sim/scenario/language/text.h"
+#include "sim/text/text.h"
 #include "sim/whatif/outage.h"
 #include "sim/whatif/study.h"
 

@@ -2,7 +2,7 @@
 #define SIM_WHATIF_QUESTION_H
 /* Short questions: the study that each of them stands for. */
 #include "sim/requests/world.h"
-#include "sim/scenario/language/text.h"
+#include "sim/text/text.h"
 
 struct question {
   const char *lose;    /* hosts, with commas between them, or "each"; NULL: another question */

@@ -1,5 +1,5 @@
 #include "sim/whatif/shard.h"
-#include "sim/scenario/language/whole_file.h"
+#include "sim/text/whole_file.h"
 #include "sim/whatif/table_reader.h"
 #include <assert.h>
 #include <inttypes.h>

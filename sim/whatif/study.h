@@ -14,7 +14,7 @@
  * What stands before the first arm holds for all of them.  "trial" is what each trial does in the
  * arms above it that have no trial yet. */
 #include "sim/scenario/language/scenario_file.h"
-#include "sim/scenario/language/text.h"
+#include "sim/text/text.h"
 #include "sim/whatif/guess.h"
 #include "sim/whatif/measure.h"
 

@@ -1,7 +1,7 @@
 #ifndef SIM_WHATIF_STUDY_RESULT_H
 #define SIM_WHATIF_STUDY_RESULT_H
 /* All trials of a study. */
-#include "sim/scenario/language/text.h"
+#include "sim/text/text.h"
 #include "sim/whatif/outage_list.h"
 #include "sim/whatif/outcome.h"
 #include "sim/whatif/study.h"

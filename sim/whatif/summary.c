@@ -1,5 +1,5 @@
 #include "sim/whatif/summary.h"
-#include "sim/scenario/language/quoted.h"
+#include "sim/text/quoted.h"
 #include "sim/whatif/answer.h"
 #include "sim/whatif/guess_answer.h"
 #include <inttypes.h>

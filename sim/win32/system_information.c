@@ -1,5 +1,5 @@
 /* The computer's name, and dates.  FILETIME counts 100 ns from 1601 on. */
-#include "sim/clusapi/clusapi.h"
+#include "sim/clusapi/sdk/clusapi.h"
 #include "sim/win32/windows.h"
 #include <stdbool.h>
 #include <time.h>

@@ -1,7 +1,7 @@
 #ifndef SIM_WIN32_WINDEF_H
 #define SIM_WIN32_WINDEF_H
 /* What the headers of Windows share: types, words of declarations, and the headers of C. */
-#include "sim/clusapi/win32_types.h"
+#include "sim/clusapi/sdk/win32_types.h"
 #include "sim/win32/winerror.h"
 #include <stdarg.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 #ifndef SIM_WIN32_WINERROR_H
 #define SIM_WIN32_WINERROR_H
 /* <winerror.h>: the numbers that <clusapi.h> does not need itself. */
-#include "sim/clusapi/win32_errors.h"
+#include "sim/clusapi/sdk/win32_errors.h"
 
 #define ERROR_TOO_MANY_OPEN_FILES                    4
 #define ERROR_ARENA_TRASHED                          7

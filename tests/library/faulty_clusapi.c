@@ -6,7 +6,7 @@
  * resource.  NODE_RELEASE=12 makes the nodes 2025's, LATE_MOVES=N shows a move after N looks. */
 #include "model/control/control_codes.h"
 #include "model/properties/property_list.h"
-#include "sim/clusapi/clusapi.h"
+#include "sim/clusapi/sdk/clusapi.h"
 #include <dlfcn.h>
 #include <stdio.h>
 #include <stdlib.h>

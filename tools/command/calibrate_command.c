@@ -1,8 +1,8 @@
 /* wsfcsim calibrate: settings that reproduce the live migrations somebody measured. */
 #include "sim/calibrate/measured_file.h"
 #include "sim/calibrate/prediction.h"
+#include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
-#include "tools/command/terminal_text.h"
 #include <stdio.h>
 #include <string.h>
 

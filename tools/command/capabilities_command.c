@@ -2,8 +2,8 @@
 #include "model/control/control.h"
 #include "model/control/control_codes.h"
 #include "sim/engine/engine.h"
-#include "sim/scenario/language/quoted.h"
 #include "sim/scenario/scenario.h"
+#include "sim/text/quoted.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <stdlib.h>

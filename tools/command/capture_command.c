@@ -1,7 +1,7 @@
 /* wsfcsim capture: a running cluster as a scenario that builds it. */
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/real_cluster/capture.h"
-#include "tools/command/backend_option.h"
+#include "tools/command/common/backend_option.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <string.h>

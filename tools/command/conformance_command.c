@@ -1,6 +1,6 @@
 /* wsfcsim conformance: every control code, what becomes of it, and which scenario shows that. */
 #include "model/control/control.h"
-#include "sim/scenario/language/quoted.h"
+#include "sim/text/quoted.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <stdlib.h>

@@ -2,9 +2,9 @@
 #include "sim/explore/explored_scenario.h"
 #include "sim/explore/state_walk.h"
 #include "sim/scenario/language/quantity.h"
-#include "tools/command/study_progress.h"
+#include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
-#include "tools/command/terminal_text.h"
+#include "tools/command/whatif/study_progress.h"
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* wsfcsim import: files that planners have as a scenario. */
-#include "tools/command/estate_option.h"
+#include "tools/command/common/estate_option.h"
+#include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
-#include "tools/command/terminal_text.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -15,7 +15,7 @@ static const struct {
   const char *usage, *help;
 } shell_words[] = {
 #define SHELL_WORD(word, handler, usage, help) {usage, help},
-#include "tools/command/shell_words.def"
+#include "tools/command/shell/shell_words.def"
 #undef SHELL_WORD
 };
 

@@ -1,6 +1,6 @@
 /* wsfcsim: the command. */
 #include "sim/scenario/scenario.h"
-#include "tools/command/help_text.h"
+#include "tools/command/common/help_text.h"
 #include "tools/command/manual.h"
 #include "tools/command/subcommands.h"
 #include <signal.h>

@@ -3,10 +3,10 @@
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/cmdlets/hash_table.h"
 #include "sim/scenario/language/powershell_table.h"
-#include "sim/scenario/language/text.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/object_access.h"
 #include "sim/scenario/reading/property_value.h"
+#include "sim/text/text.h"
 #include <string.h>
 
 static bool has_objects(const struct cmdlet *cmdlet) {

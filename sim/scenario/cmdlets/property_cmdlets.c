@@ -4,10 +4,10 @@
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/cmdlets/shared_volume_info.h"
-#include "sim/scenario/language/text.h"
 #include "sim/scenario/reading/class_enum.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/property_value.h"
+#include "sim/text/text.h"
 #include <stdio.h>
 #include <string.h>
 

@@ -1,5 +1,5 @@
 #include "sim/scenario/language/powershell_table.h"
-#include "sim/scenario/language/quoted.h"
+#include "sim/text/quoted.h"
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>

@@ -3,7 +3,7 @@
 /* Tables as Windows PowerShell 5.1 lays them out, at 120 columns, without the blanks at the ends of
  * lines and without the empty lines around (Microsoft.PowerShell.Commands.Internal.Format: widths
  * from content, one blank between columns, the last visible column shrinks). */
-#include "sim/scenario/language/text.h"
+#include "sim/text/text.h"
 
 enum { TABLE_COLUMNS_MAX = 13, TABLE_WIDTH = 119 }; /* a line never touches the last column */
 

@@ -1,8 +1,8 @@
 #include "sim/scenario/language/scenario_file.h"
 #include "model/state/digest.h"
-#include "sim/scenario/language/utf16_file.h"
-#include "sim/scenario/language/whole_file.h"
 #include "sim/scenario/language/words.h"
+#include "sim/text/utf16_file.h"
+#include "sim/text/whole_file.h"
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>

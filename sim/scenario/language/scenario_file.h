@@ -12,7 +12,7 @@
  *
  * A command without ---- prints nothing.  The parts are kept with their places in the file, so that
  * a rewrite changes expected output and nothing else. */
-#include "sim/scenario/language/text.h"
+#include "sim/text/text.h"
 #include <stdint.h>
 
 /* The language's version: a file that says a newer one is refused. */

@@ -10,8 +10,8 @@
 #include "sim/requests/world.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/language/scenario_options.h"
-#include "sim/scenario/language/text.h"
 #include "sim/scenario/language/words.h"
+#include "sim/text/text.h"
 
 enum { SCENARIO_NAME_UNITS = 160, PIPELINE_MAX = 1024, SCENARIO_WAIT_MAX_HOURS = 24 };
 

@@ -2,7 +2,7 @@
 #define SIM_SCENARIO_READING_CLASS_ENUM_H
 /* Words for the numbers of properties that are enumerations in PowerShell's classes. */
 #include "model/control/control_codes.h"
-#include "sim/scenario/language/text.h"
+#include "sim/text/text.h"
 
 /* The property of ClusAPI's lists that has the number; NULL where the property is no enumeration.
  */

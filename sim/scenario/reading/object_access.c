@@ -1,7 +1,7 @@
 #include "sim/scenario/reading/object_access.h"
-#include "sim/scenario/language/text.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/unread.h"
+#include "sim/text/text.h"
 #include <stdlib.h>
 #include <string.h>
 

@@ -6,7 +6,7 @@
  * what is expected, what it refuses becomes a comment, and a property is written where the twin has
  * another value: so that defaults are left out, whatever they are. */
 #include "sim/backends/backend.h"
-#include "sim/scenario/language/text.h"
+#include "sim/text/text.h"
 #include <stdbool.h>
 
 /* What ClusAPI does not tell, as the scenario language writes it: "1TiB", "10Gbit". */

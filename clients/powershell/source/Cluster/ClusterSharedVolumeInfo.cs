@@ -1,0 +1,89 @@
+// The volumes of a shared disk: CLUS_CSV_VOLUME_INFO and CLUS_PARTITION_INFO_EX
+// (sim/clusapi/sdk/cluster_storage.h), each a value of a value list.
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using System.Text;
+using Wsfcsim;
+
+namespace Microsoft.FailoverClusters.PowerShell
+{
+    [Flags]
+    public enum SharedVolumeFaultState { NoFaults = 0, NoDirectIO = 1, NoAccess = 2, InMaintenance = 4 }
+
+    public sealed class ClusterSharedVolumeInfo
+    {
+        public SharedVolumeFaultState FaultState { get; private set; }
+        public string FriendlyVolumeName { get; private set; }
+        public bool MaintenanceMode => (FaultState & SharedVolumeFaultState.InMaintenance) != 0;
+        public ClusterDiskPartitionInfo Partition { get; private set; }
+        public uint PartitionNumber { get; private set; }
+        public bool RedirectedAccess => (FaultState & SharedVolumeFaultState.NoDirectIO) != 0;
+        public ulong VolumeOffset { get; private set; }
+
+        public override string ToString() => FriendlyVolumeName;
+
+        internal static List<ClusterSharedVolumeInfo> Read(ClusterHandle disk)
+        {
+            byte[] list = disk.Ask(ClusterHandle.SharedVolumeInfo);
+            List<ClusterDiskPartitionInfo> partitions = ClusterDiskPartitionInfo.Read(disk);
+            return ValueList.Places(list).Select(at => new ClusterSharedVolumeInfo
+            {
+                VolumeOffset = BitConverter.ToUInt64(list, at.Value),
+                PartitionNumber = BitConverter.ToUInt32(list, at.Value + 8),
+                FaultState = (SharedVolumeFaultState)BitConverter.ToUInt32(list, at.Value + 12),
+                FriendlyVolumeName = ValueList.Text(list, at.Value + 20, 260),
+                Partition = partitions.Find(partition => partition.PartitionNumber == BitConverter.ToUInt32(list, at.Value + 8))
+                    ?.Named(ValueList.Text(list, at.Value + 20 + 520, 50))
+            }).ToList();
+        }
+    }
+
+    public sealed class ClusterDiskPartitionInfo
+    {
+        private const uint PartitionInfoEx = 0xD0001;
+
+        public string FileSystem { get; private set; }
+        public ulong FreeSpace { get; private set; }
+        public string Name { get; private set; }
+        public uint PartitionNumber { get; private set; }
+        public float PercentFree => Size == 0 ? 0 : 100f * FreeSpace / Size;
+        public ulong Size { get; private set; }
+        public ulong UsedSpace => Size - FreeSpace;
+
+        public override string ToString() => Name;
+
+        internal ClusterDiskPartitionInfo Named(string name)
+        {
+            Name = name;
+            return this;
+        }
+
+        internal static List<ClusterDiskPartitionInfo> Read(ClusterHandle disk)
+        {
+            byte[] list = disk.Ask(ClusterHandle.DiskInfo);
+            return ValueList.Places(list).Where(value => value.Key == PartitionInfoEx).Select(value => At(list, value.Value)).ToList();
+        }
+
+        internal static ClusterDiskPartitionInfo At(byte[] list, int at) => new ClusterDiskPartitionInfo
+        {
+            Name = ValueList.Text(list, at + 4, 260),
+            FileSystem = ValueList.Text(list, at + 1056, 32),
+            Size = BitConverter.ToUInt64(list, at + 1120),
+            FreeSpace = BitConverter.ToUInt64(list, at + 1128),
+            PartitionNumber = BitConverter.ToUInt32(list, at + 1140)
+        };
+    }
+
+    internal static class ValueList
+    {
+        /// <summary>Syntax and place of each value, up to the end mark.</summary>
+        internal static IEnumerable<KeyValuePair<uint, int>> Places(byte[] list)
+        {
+            for (int at = 0; at + 8 <= list.Length && BitConverter.ToUInt32(list, at) != 0; at += 8 + (BitConverter.ToInt32(list, at + 4) + 3) / 4 * 4)
+                yield return new KeyValuePair<uint, int>(BitConverter.ToUInt32(list, at), at + 8);
+        }
+
+        internal static string Text(byte[] list, int at, int units) => Encoding.Unicode.GetString(list, at, 2 * units).Split('\0')[0];
+    }
+}

@@ -1,0 +1,113 @@
+// Cmdlets that make, start, stop, move and remove groups.
+using System;
+using System.Collections.Generic;
+using Microsoft.FailoverClusters.PowerShell;
+
+namespace Wsfcsim
+{
+    internal static class Groups
+    {
+        // CLUSAPI_GROUP_ONLINE_*, CLUSAPI_GROUP_OFFLINE_* and CLUSAPI_GROUP_MOVE_* (sim/clusapi/sdk/cluster_objects.h)
+        private const uint IgnoreLocked = 1, BestNode = 4, OnlineIgnoresRules = 8, MoveIgnoresRules = 0x20;
+        private const ulong InMoveQueue = 4;
+
+        internal static ClusterGroup Make(string name, string cluster) => new ClusterGroup(name, cluster);
+
+        /// <summary>Neither pending nor in the move queue; a group that has gone is settled.</summary>
+        internal static bool Settled(ClusterGroup group)
+        {
+            try
+            {
+                return group.State != ClusterGroupState.Pending && ((ulong)(group.StatusInformation ?? 0) & InMoveQueue) == 0;
+            }
+            catch (ClusterCmdletException)
+            {
+                return true;
+            }
+        }
+
+        /// <summary>A request, the wait for its end, and the group.</summary>
+        internal static void Act(ClusterCmdlet cmdlet, ClusterGroup group, string sentence, Func<ClusterHandle, int> request)
+        {
+            ClusterCmdlet.Ask(group, sentence, request);
+            if (cmdlet.Seconds != 0)
+                cmdlet.WaitFor(() => Settled(group), cmdlet.Seconds);
+            cmdlet.WriteObject(group);
+        }
+
+        private static uint Flags(ClusterCmdlet cmdlet, uint ofRules) =>
+            (cmdlet.IsOn("IgnoreLocked") ? IgnoreLocked : 0) | (cmdlet.IsOn("IgnoreAffinityRule") ? ofRules : 0);
+
+        internal static void Start(ClusterCmdlet cmdlet) =>
+            cmdlet.Each(cmdlet.Targets(Make), group => Act(cmdlet, group, $"The request for '{group}' was refused.",
+                handle => ClusApi.OnlineClusterGroupEx(handle.Value, IntPtr.Zero,
+                    Flags(cmdlet, OnlineIgnoresRules) | (cmdlet.IsOn("ChooseBestNode") ? BestNode : 0), null, 0)));
+
+        internal static void Stop(ClusterCmdlet cmdlet) =>
+            cmdlet.Each(cmdlet.Targets(Make), group => Act(cmdlet, group, $"The request for '{group}' was refused.",
+                handle => ClusApi.OfflineClusterGroupEx(handle.Value, Flags(cmdlet, 0), null, 0)));
+
+        /// <summary>To a node, or to the best one for null.</summary>
+        internal static int MoveTo(ClusterHandle group, string node, string cluster, uint flags, byte[] context)
+        {
+            if (node == null)
+                return ClusApi.MoveClusterGroupEx(group.Value, IntPtr.Zero, flags, context, (uint)(context?.Length ?? 0));
+            using (ClusterHandle to = ClusterHandle.Open(Kind.Node, node, cluster))
+                return ClusApi.MoveClusterGroupEx(group.Value, to.Value, flags, context, (uint)(context?.Length ?? 0));
+        }
+
+        internal static uint MoveFlags(ClusterCmdlet cmdlet) => Flags(cmdlet, MoveIgnoresRules);
+
+        internal static void Move(ClusterCmdlet cmdlet)
+        {
+            string node = cmdlet.Value<string>("Node");
+            string to = node == null ? "" : $" to '{node}'";
+            cmdlet.Each(cmdlet.Targets(Make), group => Act(cmdlet, group, $"The role '{group}' could not be moved{to}.",
+                handle => MoveTo(handle, node, group.ClusterName, MoveFlags(cmdlet), null)));
+        }
+
+        internal static void Add(ClusterCmdlet cmdlet)
+        {
+            var info = new ClusApi.CreateGroupInfo { Version = 1, GroupType = (uint)cmdlet.Value("GroupType", GroupType.Unknown) };
+            cmdlet.Each(cmdlet.Texts("Name") ?? new List<string> { "New Group" }, name =>
+            {
+                IntPtr group = ClusApi.CreateClusterGroupEx(ClusterHandle.Connect(cmdlet.ClusterName), name, ref info);
+                if (group == IntPtr.Zero)
+                    throw new ClusterCmdletException($"The group '{name}' could not be created.", ClusApi.GetLastError());
+                ClusApi.CloseClusterGroup(group);
+                cmdlet.WriteObject(Make(name, cmdlet.ClusterName));
+            });
+        }
+
+        /// <summary>Removes the resources first, where that is asked for: those that others need come last.</summary>
+        internal static void Remove(ClusterCmdlet cmdlet) =>
+            cmdlet.Each(Machines.Roles(cmdlet), group =>
+            {
+                string sentence = $"The group '{group}' could not be removed.";
+                if (cmdlet.IsOn("RemoveResources"))
+                {
+                    ClusterCmdlet.Ask(group, sentence, handle => ClusApi.OfflineClusterGroupEx(handle.Value, 0, null, 0));
+                    cmdlet.WaitFor(() => Settled(group), null);
+                    RemoveResources(group, sentence);
+                }
+                ClusterCmdlet.Ask(group, sentence, handle => ClusApi.DeleteClusterGroup(handle.Value));
+            });
+
+        private static void RemoveResources(ClusterGroup group, string sentence)
+        {
+            for (List<string> left = group.ResourceNames(); left.Count > 0;)
+            {
+                int status = ClusApi.Success, before = left.Count;
+                foreach (string name in left)
+                    using (ClusterHandle resource = ClusterHandle.Open(Kind.Resource, name, group.ClusterName))
+                    {
+                        int its = ClusApi.DeleteClusterResource(resource.Value);
+                        status = its == ClusApi.Success ? status : its;
+                    }
+                left = group.ResourceNames();
+                if (left.Count == before)
+                    throw new ClusterCmdletException(sentence, status);
+            }
+        }
+    }
+}

@@ -1,0 +1,51 @@
+/* Injects events into a world: at once, later, repeatedly, or in a phase of a migration. */
+#include "sim/requests/world_state.h"
+
+uint32_t world_happens(struct world *world, const struct event *event) {
+  uint32_t created = 0;
+  assert(event->name == NULL);
+  return world_apply(world, event, &created);
+}
+
+uint32_t world_happens_after(struct world *world, uint64_t delay, const struct event *event) {
+  return engine_queue_fault_at(world->engine, world->engine->now + delay, event)
+             ? (uint32_t)WIN32_SUCCESS
+             : world_refuse_beyond(world, LIMIT_FAULTS);
+}
+
+uint32_t world_room_for_faults(const struct world *world) {
+  return engine_room_for_faults(world->engine);
+}
+
+uint32_t world_happens_again(struct world *world, const struct event *event,
+                             const struct world_recurrence *again) {
+  if (world_room_for_faults(world) == 0)
+    return world_refuse_beyond(world, LIMIT_FAULTS);
+  if (again->delay == 0 && again->mean == 0) {
+    uint32_t status = world_happens(world, event);
+    if (status != WIN32_SUCCESS)
+      return status;
+  }
+  store_mark(world->store, OBJECT_CLUSTER, 0);
+  bool queued = engine_queue_fault_again(world->engine, event, again);
+  assert(queued);
+  (void)queued;
+  return WIN32_SUCCESS;
+}
+
+bool world_repair_of(const struct event *fault, struct event *repair) {
+  return engine_repair_of(fault, repair);
+}
+
+void world_end_recurrence(struct world *world) {
+  store_mark(world->store, OBJECT_CLUSTER, 0);
+  engine_end_recurrence(world->engine);
+}
+
+uint32_t world_happens_in_phase(struct world *world, uint32_t vm, enum vm_migration_phase phase,
+                                uint64_t delay, const struct event *event) {
+  store_mark(world->store, OBJECT_CLUSTER, 0);
+  return engine_queue_fault_in_phase(world->engine, vm, phase, delay, event)
+             ? (uint32_t)WIN32_SUCCESS
+             : world_refuse_beyond(world, LIMIT_FAULTS);
+}

@@ -1,0 +1,14 @@
+#ifndef SIM_TEXT_UTF16_FILE_H
+#define SIM_TEXT_UTF16_FILE_H
+/* Files as Windows editors and PowerShell's redirection save them: UTF-16 with a byte order mark.
+ */
+#include <stdbool.h>
+#include <stddef.h>
+
+bool utf16_file_is(const char *bytes, size_t size);
+
+/* The text behind the mark as UTF-8, to be freed; NULL when memory is short.  Half a character
+ * becomes U+FFFD. */
+char *utf16_file_text(const char *bytes, size_t size, size_t *length);
+
+#endif

@@ -1,0 +1,44 @@
+#include "sim/text/whole_file.h"
+#include <assert.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* Twice the room; NULL, and the bytes are gone, where that is too much. */
+static char *grow(char *bytes, size_t *room, size_t most) {
+  char *grown = *room < most ? realloc(bytes, *room * 2) : NULL;
+  *room *= 2;
+  if (grown == NULL)
+    free(bytes);
+  return grown;
+}
+
+char *whole_file_read(const char *path, size_t most, size_t *size,
+                      char problem[WHOLE_FILE_PROBLEM_ROOM]) {
+  assert(path != NULL && size != NULL);
+  *size = 0;
+  FILE *stream = fopen(path, "rb");
+  if (stream == NULL) {
+    (void)snprintf(problem, WHOLE_FILE_PROBLEM_ROOM, "%s", strerror(errno));
+    return NULL;
+  }
+  size_t room = 1 << 16, got = 1;
+  char *bytes = malloc(room);
+  while (bytes != NULL && got > 0) {
+    got = fread(bytes + *size, 1, room - *size, stream);
+    *size += got;
+    if (*size == room)
+      bytes = grow(bytes, &room, most);
+  }
+  if (bytes == NULL) {
+    (void)snprintf(problem, WHOLE_FILE_PROBLEM_ROOM,
+                   "the file is larger than %zu MiB, or out of memory", most >> 20);
+  } else if (ferror(stream)) {
+    (void)snprintf(problem, WHOLE_FILE_PROBLEM_ROOM, "%s", strerror(errno));
+    free(bytes);
+    bytes = NULL;
+  }
+  (void)fclose(stream);
+  return bytes;
+}

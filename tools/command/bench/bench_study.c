@@ -1,0 +1,180 @@
+/* How fast trials are: years of a cluster with random crashes. */
+#include "sim/whatif/arm_world.h"
+#include "sim/whatif/findings.h"
+#include "sim/whatif/results_database.h"
+#include "sim/whatif/summary.h"
+#include "tools/command/bench/bench.h"
+#include "tools/command/common/write_file.h"
+#include "tools/command/subcommands.h"
+#include "tools/command/whatif/study_folder.h"
+#include "tools/command/whatif/study_jobs.h"
+#include <stdio.h>
+#include <stdlib.h>
+
+enum { HOSTS = 16, MACHINES = 400, ERROR_ROOM = 1024 };
+
+/* Machines of 4 to 64 GiB on hosts that they fill to so many percent. */
+static void write_study(unsigned percent, struct text *text) {
+  static const unsigned sizes[] = {4, 4, 8, 8, 8, 8, 8, 16, 16, 32}; /* GiB */
+  unsigned long all = 0, taken[HOSTS] = {0};
+  for (unsigned i = 0; i < MACHINES; i++)
+    all += sizes[i % 10];
+  text_add(text, "network LM bandwidth=10Gbit\n");
+  for (unsigned i = 0; i < HOSTS; i++)
+    text_format(text, "host HV%u memory=%luGiB\n", i, all * 100 / percent / HOSTS);
+  for (unsigned i = 0; i < MACHINES; i++) {
+    unsigned least = 0;
+    for (unsigned host = 1; host < HOSTS; host++)
+      least = taken[host] < taken[least] ? host : least;
+    taken[least] += sizes[i % 10];
+    text_format(text, "vm VM%u on HV%u memory=%uGiB load=light\n", i, least, sizes[i % 10]);
+  }
+  text_add(text, "New-Cluster -Name LAB -Node HV0");
+  for (unsigned i = 1; i < HOSTS; i++)
+    text_format(text, ",HV%u", i);
+  for (unsigned i = 0; i < MACHINES; i++)
+    text_format(text, "\nAdd-ClusterVirtualMachineRole -VMName VM%u", i);
+  text_add(text, "\ntrial\nfault host * crash mean=365d for=4h spread=1.0\noperator after=1h\n"
+                 "horizon 365d\n");
+}
+
+static bool make_study(unsigned percent, struct study *study) {
+  char error[ERROR_ROOM] = "out of memory";
+  struct text text = {0};
+  write_study(percent, &text);
+  bool ok = !text.failed && study_take("a measured study", &text, study, error, sizeof error);
+  text_free(&text);
+  if (!ok)
+    (void)complain("bench: %s", error);
+  return ok;
+}
+
+/* Trials a second of processor time; 0 with a sentence on standard error. */
+static double try_years(const struct study *study, double *copies) {
+  char error[ERROR_ROOM];
+  struct outcome outcome;
+  struct world *common = NULL;
+  struct arm_world *arm = NULL;
+  bool ok = arm_world_common(study, &common, error, sizeof error) &&
+            (arm = arm_world_open(study, common, 0, error, sizeof error)) != NULL;
+  unsigned trials = 0, copied = 0;
+  double began = bench_processor_time(), took = 0;
+  while (ok && (took < bench_duration() || trials < 4)) {
+    ok = arm_world_try(arm, ++trials, &outcome, error, sizeof error);
+    took = bench_processor_time() - began;
+  }
+  struct world *copy = ok && copies != NULL ? world_copy(common) : NULL;
+  began = bench_processor_time();
+  for (double past = 0; copy != NULL && past < bench_duration() / 4;
+       past = bench_processor_time() - began) {
+    world_restore(copy, common);
+    *copies = ++copied / (bench_processor_time() - began + 1e-9);
+  }
+  world_destroy(copy);
+  arm_world_close(arm);
+  world_destroy(common);
+  if (!ok)
+    (void)complain("bench: %s", error);
+  return ok ? trials / took : 0;
+}
+
+bool bench_years(uint32_t percent, uint32_t other, struct bench_sample *sample) {
+  struct study full = {0}, rest = {0};
+  if (make_study(percent, &full) && make_study(other, &rest)) {
+    sample->value = try_years(&full, NULL);
+    sample->yardstick = try_years(&rest, NULL);
+  }
+  study_free(&full);
+  study_free(&rest);
+  return sample->value > 0 && sample->yardstick > 0;
+}
+
+bool bench_world_copies(uint32_t percent, uint32_t unused, struct bench_sample *sample) {
+  struct study study = {0};
+  (void)unused;
+  if (make_study(percent, &study))
+    sample->yardstick = try_years(&study, &sample->value);
+  study_free(&study);
+  return sample->value > 0 && sample->yardstick > 0;
+}
+
+/* --quick: too few to judge by. */
+static uint32_t trials_for(uint32_t trials) {
+  return bench_duration() < 0.1 ? trials / 20 : trials;
+}
+
+/* --- results --- */
+
+static bool write_results(const struct findings *findings) {
+  char error[ERROR_ROOM];
+  struct text text = {0};
+  size_t size = 0;
+  unsigned char *database =
+      results_database_make(findings, WSFCSIM_VERSION, &size, error, sizeof error);
+  study_result_csv(&findings->asked, &text);
+  bool ok = database != NULL && summary_write(findings, WSFCSIM_VERSION, &text) &&
+            summary_write_for_report(findings, WSFCSIM_VERSION, &text);
+  free(database);
+  text_free(&text);
+  return ok;
+}
+
+/* Trials whose results are written in a second, and that run in one. */
+bool bench_results(uint32_t percent, uint32_t trials, struct bench_sample *sample) {
+  struct study study = {0};
+  struct findings findings;
+  char error[ERROR_ROOM] = "out of memory";
+  trials = trials_for(trials);
+  if (!make_study(percent, &study))
+    return false;
+  double began = bench_processor_time();
+  bool ok =
+      findings_open(&findings, &study, 1, false) &&
+      findings_run(&findings, &(struct study_trials){trials, 1, 0, 1}, NULL, error, sizeof error);
+  double ran = bench_processor_time();
+  ok = ok && write_results(&findings);
+  sample->yardstick = trials / (ran - began);
+  sample->value = trials / (bench_processor_time() - ran + 1e-9);
+  findings_free(&findings);
+  study_free(&study);
+  return ok || complain("bench: %s", error) == EXIT_AS_EXPECTED;
+}
+
+/* --- processes --- */
+
+/* Trials a second of the wall clock. */
+static double run_jobs(const char *folder, char *study, size_t jobs, size_t trials) {
+  double began = bench_clock();
+  int end = study_jobs_run(&(struct study_jobs){.arguments = &study,
+                                                .argument_count = 1,
+                                                .trials = trials,
+                                                .seed = 1,
+                                                .no_guesses = true,
+                                                .jobs = jobs,
+                                                .folder = folder});
+  double took = bench_clock() - began;
+  for (size_t i = 1; i <= jobs; i++) {
+    char part[STUDY_PATH_ROOM + 32];
+    snprintf(part, sizeof part, "%s/%zu", folder, i);
+    study_folder_remove_part(part);
+  }
+  return end == EXIT_AS_EXPECTED ? (double)trials / took : 0;
+}
+
+bool bench_jobs(uint32_t jobs, uint32_t trials, struct bench_sample *sample) {
+  char folder[STUDY_PATH_ROOM], path[STUDY_PATH_ROOM + 32];
+  struct text text = {0};
+  trials = trials_for(trials);
+  if (study_folder_make_temporary(folder) != EXIT_AS_EXPECTED)
+    return false;
+  snprintf(path, sizeof path, "%s/measured.scn", folder);
+  write_study(90, &text);
+  if (write_file(path, text_get(&text), text.used)) {
+    sample->yardstick = run_jobs(folder, path, 1, trials);
+    sample->value = run_jobs(folder, path, jobs, trials);
+  }
+  text_free(&text);
+  (void)remove(path);
+  study_folder_remove(folder);
+  return sample->value > 0 && sample->yardstick > 0;
+}

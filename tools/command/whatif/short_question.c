@@ -1,0 +1,177 @@
+#include "tools/command/whatif/short_question.h"
+#include "sim/estate/estate.h"
+#include "sim/scenario/language/quantity.h"
+#include "sim/whatif/arm_world.h"
+#include "tools/command/common/terminal_text.h"
+#include "tools/command/subcommands.h"
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { ERROR_ROOM = 1024 };
+
+int short_question_take(struct short_question *question, const char *option, const char *value,
+                        int *used) {
+  struct question *asked = &question->question;
+  uint64_t duration = 0;
+  *used = 1;
+  if (strcmp(option, "--patch") == 0) {
+    asked->patch = true;
+    return EXIT_AS_EXPECTED;
+  }
+  if (strcmp(option, "--year") == 0) {
+    asked->year = true;
+    return EXIT_AS_EXPECTED;
+  }
+  if (strcmp(option, "--study") == 0) {
+    question->print = true;
+    return EXIT_AS_EXPECTED;
+  }
+  const struct {
+    const char *option, *expected;
+    const char **value;
+  } rows[] = {{"--lose", "each, or names of hosts", &asked->lose},
+              {"--reboot", "a duration such as 10min", &asked->reboot},
+              {"--network", "a speed such as 10Gbit, or several", &asked->network},
+              {"--parallel", "live migrations at the same time, as in 1,2,4", &asked->parallel},
+              {"--hosts", "how many more, as in +0,+1", &asked->hosts}};
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+    if (strcmp(option, rows[i].option) != 0)
+      continue;
+    *used = 2;
+    *rows[i].value = value;
+    bool ok = value != NULL && value[0] != '\0' &&
+              (rows[i].value != &asked->reboot ||
+               (quantity_parse(value, QUANTITY_DURATION, &duration) && duration > 0));
+    return ok ? EXIT_AS_EXPECTED : complain("whatif: %s: expected %s", option, rows[i].expected);
+  }
+  return estate_option_take("whatif", &question->estate, option, value, used);
+}
+
+bool short_question_is_asked(const struct short_question *question) {
+  const struct question *asked = &question->question;
+  return asked->lose != NULL || asked->patch || asked->year;
+}
+
+static int check(const struct short_question *question) {
+  const struct question *asked = &question->question;
+  if ((asked->lose != NULL) + asked->patch + asked->year != 1)
+    return complain("whatif: expected one of --lose, --patch and --year");
+  if (!asked->patch && (asked->reboot != NULL || asked->network != NULL || asked->parallel != NULL))
+    return complain("whatif: --reboot, --network and --parallel belong to --patch");
+  if (!asked->year && asked->hosts != NULL)
+    return complain("whatif: --hosts belongs to --year");
+  return EXIT_AS_EXPECTED;
+}
+
+/* --- what it is about --- */
+
+static bool is_scenario(const char *path) {
+  size_t length = strlen(path);
+  return length > 4 && strcmp(path + length - 4, ".scn") == 0;
+}
+
+/* SQLite's files say so. */
+static bool is_database(const char *path) {
+  static const char magic[16] = "SQLite format 3";
+  char begins[sizeof magic] = "";
+  FILE *file = fopen(path, "rb");
+  size_t size = file == NULL ? 0 : fread(begins, 1, sizeof begins, file);
+  if (file != NULL)
+    (void)fclose(file);
+  return size == sizeof magic && memcmp(begins, magic, sizeof magic) == 0;
+}
+
+static int import(const struct short_question *question, struct text *study) {
+  struct estate *estate = calloc(1, sizeof *estate);
+  if (estate == NULL)
+    return complain("whatif: out of memory");
+  bool ok = estate_read(estate, question->files, question->file_count, &question->estate);
+  if (!question->quiet)
+    print_text(stderr, text_get(&estate->notes));
+  ok = ok && estate_write_scenario(estate, study);
+  int result = ok ? EXIT_AS_EXPECTED
+                  : complain("whatif: %s",
+                             estate->error.used > 0 ? text_get(&estate->error) : "out of memory");
+  text_add(study, "\nassume \"witness\" \"a file share that never fails\" \"default of import\"\n");
+  if (question->question.network == NULL) /* else each arm has its own */
+    text_format(study,
+                "assume \"network for live migrations\" \"%s\" \"--bandwidth, or its default\"\n",
+                question->estate.bandwidth);
+  text_add(study, "assume \"memory that machines dirty\" \"like a lightly used database server\""
+                  " \"default of import\"\n");
+  estate_free(estate);
+  free(estate);
+  return result;
+}
+
+/* The layout, as the beginning of the study. */
+static int write_layout(const struct short_question *question, struct text *study) {
+  const char *path = question->files[0];
+  bool scenario = is_scenario(path);
+  if (!scenario && !is_database(path))
+    return import(question, study);
+  if (question->file_count > 1)
+    return complain("whatif: expected one %s, not '%s' too", scenario ? "scenario" : "database",
+                    question->files[1]);
+  text_format(study, "%s \"%s\"\n", scenario ? "include" : "database", path);
+  return EXIT_AS_EXPECTED;
+}
+
+/* Only a study says what happens in its trials. */
+static bool is_study(const struct text *text) {
+  struct study study;
+  char error[ERROR_ROOM];
+  bool is = study_take("the question", text, &study, error, sizeof error);
+  study_free(&study);
+  return is;
+}
+
+/* Lays the cluster out once to see its hosts, and writes the rest. */
+static int write_rest(const struct question *question, struct text *text) {
+  struct study layout;
+  struct world *world = NULL;
+  struct text probe = {0};
+  char error[ERROR_ROOM];
+  text_add(&probe, text_get(text));
+  text_add(&probe, "\nhorizon 1h\n");
+  bool ok = study_take("the question", &probe, &layout, error, sizeof error) &&
+            arm_world_common(&layout, &world, error, sizeof error);
+  if (ok && world == NULL) {
+    snprintf(error, sizeof error, "there is no host");
+    ok = false;
+  }
+  if (ok && world_cluster(world)->count[OBJECT_VM] == 0) {
+    (void)snprintf(error, sizeof error,
+                   "there is no virtual machine that could have an outage: expected a file of "
+                   "machines, or a cluster with some");
+    ok = false;
+  }
+  text_add(text, "\n");
+  ok = ok && question_write(question, world, text, error, sizeof error);
+  world_destroy(world);
+  study_free(&layout);
+  text_free(&probe);
+  return ok ? EXIT_AS_EXPECTED : complain("whatif: %s", error);
+}
+
+int short_question_study(const struct short_question *question, struct study *study) {
+  struct text text = {0};
+  char error[ERROR_ROOM];
+  *study = (struct study){0};
+  int result = check(question);
+  if (result == EXIT_AS_EXPECTED)
+    result = write_layout(question, &text);
+  if (result == EXIT_AS_EXPECTED && is_study(&text))
+    result = complain("whatif: %s is a study already: run it without a question, or ask about the"
+                      " cluster that it includes",
+                      question->files[0]);
+  if (result == EXIT_AS_EXPECTED)
+    result = write_rest(&question->question, &text);
+  if (result == EXIT_AS_EXPECTED && question->print)
+    fputs(text_get(&text), stdout);
+  if (result == EXIT_AS_EXPECTED && !study_take("the question", &text, study, error, sizeof error))
+    result = complain("whatif: %s", error);
+  text_free(&text);
+  return result;
+}

@@ -1,0 +1,10 @@
+#ifndef TOOLS_COMMAND_WHATIF_STUDY_PAGE_H
+#define TOOLS_COMMAND_WHATIF_STUDY_PAGE_H
+/* report.html: what stands before the study's numbers, and behind them.  tools/study_page.cmake
+ * makes both from tools/command/whatif/study_page. */
+#include <stddef.h>
+
+extern const unsigned char study_page_head[], study_page_tail[];
+extern const size_t study_page_head_size, study_page_tail_size;
+
+#endif

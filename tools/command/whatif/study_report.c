@@ -1,0 +1,105 @@
+#include "tools/command/whatif/study_report.h"
+#include "sim/whatif/answer.h"
+#include "tools/command/common/terminal_text.h"
+#include "tools/command/subcommands.h"
+#include "tools/command/whatif/study_folder.h"
+#include "tools/command/whatif/study_precision.h"
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+/* --- the command for a replay --- */
+
+static void add_argument(struct text *text, const char *argument) {
+  static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+                              "_-+=.,:/%@";
+  text_add(text, " ");
+  if (argument[0] != '\0' && argument[strspn(argument, plain)] == '\0') {
+    text_add(text, argument);
+    return;
+  }
+  text_add(text, "'");
+  for (; *argument != '\0'; argument++)
+    text_add_n(text, *argument == '\'' ? "'\\''" : argument, *argument == '\'' ? 4 : 1);
+  text_add(text, "'");
+}
+
+void study_report_replay(const struct study_order *order, uint64_t seed, const char *trial,
+                         struct text *text) {
+  text_add(text, "wsfcsim whatif");
+  for (int i = 0; i < order->passed_on_count; i++)
+    add_argument(text, order->passed_on[i]);
+  if (seed != 1)
+    text_format(text, " --seed %" PRIu64, seed);
+  text_format(text, " --replay %s", trial);
+}
+
+static void say_place(const struct findings *findings, const char *what, struct study_place place,
+                      struct text *text) {
+  text_format(text, "%s trial: %zu of \"%s\" (seed %" PRIu64 ")", what, place.trial,
+              findings->study->arms[place.arm].name,
+              study_outcome(&findings->asked, place.arm, place.trial)->seed);
+}
+
+/* The worst trial, and the slowest: where a simulation takes long, something odd happens. */
+static void say_replay(const struct study_order *order, const struct findings *findings,
+                       struct text *text) {
+  char trial[24];
+  struct study_place worst = study_result_worst(&findings->asked);
+  if (study_outcome(&findings->asked, worst.arm, worst.trial)->down == 0)
+    return;
+  say_place(findings, "worst", worst, text);
+  say_place(findings, "; slowest", study_result_slowest(&findings->asked), text);
+  snprintf(trial, sizeof trial, "%zu", worst.trial);
+  text_add(text, "\nto see one again: ");
+  study_report_replay(order, findings->seed, trial, text);
+  text_add(text, "\n");
+}
+
+/* --- results --- */
+
+/* What took an hour is not lost because a disk is full. */
+static int keep_elsewhere(const struct study_order *order, const struct findings *findings) {
+  const struct study_trials trials = {
+      .count = findings->asked.trials, .seed = findings->seed, .shards = 1};
+  char folder[STUDY_PATH_ROOM];
+  if (findings->asked.trials == 0 || study_folder_make_temporary(folder) != EXIT_AS_EXPECTED ||
+      study_folder_write_part(folder, findings, &trials) != EXIT_AS_EXPECTED)
+    return EXIT_UNUSABLE;
+  return complain(
+      "whatif: the trials are kept in %s: when there is room, 'wsfcsim whatif --merge %s"
+      " --out %s' writes the results",
+      folder, folder, order->out);
+}
+
+static void say_precision(const struct study_order *order, const struct findings *findings,
+                          struct text *text) {
+  double reached = study_precision_of(findings), ratio = reached / order->precision;
+  text_format(text, "precision: %.2f points after %zu trials", reached, findings->asked.trials);
+  if (ratio > 1)
+    text_format(text, "; %.2g would take about %.2g", order->precision,
+                (double)findings->asked.trials * ratio * ratio);
+  text_add(text, "\n");
+}
+
+int study_report(const struct study_order *order, struct findings *findings) {
+  struct text answer = {0};
+  size_t wanted = findings->asked.trials;
+  findings_cut(findings);
+  bool many = findings->asked.trials > 0 && (findings->study->random || findings->asked.trials > 1);
+  bool ok = answer_print(findings, &answer);
+  if (many && order->precision > 0)
+    say_precision(order, findings, &answer);
+  if (many && order->passed_on_count > 0)
+    say_replay(order, findings, &answer);
+  if (findings->asked.trials < wanted)
+    text_format(&answer, "stopped after %zu of %zu trials\n", findings->asked.trials, wanted);
+  int end = ok && !answer.failed ? EXIT_AS_EXPECTED : complain("whatif: out of memory");
+  if (end == EXIT_AS_EXPECTED)
+    print_text(stdout, text_get(&answer));
+  text_free(&answer);
+  if (order->out != NULL && end == EXIT_AS_EXPECTED &&
+      study_folder_write(order->out, findings) != EXIT_AS_EXPECTED)
+    end = keep_elsewhere(order, findings);
+  return end == EXIT_AS_EXPECTED && findings->asked.trials < wanted ? EXIT_STOPPED : end;
+}

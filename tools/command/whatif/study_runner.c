@@ -1,0 +1,196 @@
+#include "tools/command/whatif/study_runner.h"
+#include "sim/whatif/shard.h"
+#include "tools/command/subcommands.h"
+#include "tools/command/whatif/study_folder.h"
+#include "tools/command/whatif/study_jobs.h"
+#include "tools/command/whatif/study_precision.h"
+#include "tools/command/whatif/study_progress.h"
+#include "tools/command/whatif/study_report.h"
+#include <stdio.h>
+#include <stdlib.h>
+#include <uv.h>
+
+enum {
+  TRIALS_OF_A_RANDOM_STUDY = 200,
+  TRIALS_OF_A_JOB = 50, /* at least: each lays out the cluster */
+  ERROR_ROOM = 1024
+};
+
+/* Findings, and the study where it was read back from parts. */
+struct run {
+  struct study merged;
+  struct findings findings;
+};
+
+static void free_run(struct run *run) {
+  findings_free(&run->findings);
+  study_free(&run->merged);
+}
+
+/* --- in this process --- */
+
+static int run_here(const struct study_order *order, const struct study *study,
+                    const struct study_trials *trials, struct study_progress_line *line,
+                    struct run *run) {
+  const struct study_progress progress = {study_progress_begin_trial, study_progress_tell,
+                                          study_progress_is_stopped, line};
+  char error[ERROR_ROOM];
+  *run = (struct run){0};
+  if (!findings_open(&run->findings, study, trials->seed, !order->no_guesses))
+    return complain("whatif: out of memory");
+  study_progress_name_crashes(order, trials->seed);
+  bool ok = findings_run(&run->findings, trials, &progress, error, sizeof error);
+  study_progress_name_crashes(NULL, 0);
+  return ok ? EXIT_AS_EXPECTED : complain("%s", error);
+}
+
+/* --- side by side --- */
+
+static int merge(const char *const *folders, size_t count, struct run *run) {
+  char error[ERROR_ROOM];
+  return shard_merge(folders, count, study_progress_is_stopped(NULL), &run->merged, &run->findings,
+                     error, sizeof error)
+             ? EXIT_AS_EXPECTED
+             : complain("whatif: %s", error);
+}
+
+/* Each part in a folder of its own below `below`. */
+static int run_parts(const struct study_order *order, const struct study_trials *trials,
+                     const char *below, size_t jobs, struct study_progress_line *line,
+                     struct run *run) {
+  char(*names)[STUDY_PATH_ROOM + 32] = calloc(jobs, sizeof *names);
+  const char **folders = calloc(jobs, sizeof *folders);
+  if (names == NULL || folders == NULL) {
+    free(names);
+    free(folders);
+    return complain("out of memory");
+  }
+  for (size_t i = 0; i < jobs; i++) {
+    snprintf(names[i], sizeof names[i], "%s/%zu", below, i + 1);
+    folders[i] = names[i];
+  }
+  int end = study_jobs_run(&(struct study_jobs){.arguments = order->passed_on,
+                                                .argument_count = order->passed_on_count,
+                                                .trials = trials->count,
+                                                .seed = trials->seed,
+                                                .no_guesses = order->no_guesses,
+                                                .jobs = jobs,
+                                                .folder = below,
+                                                .tell = study_progress_tell,
+                                                .context = line});
+  if (end == EXIT_STOPPED)
+    study_progress_stop();
+  if (end == EXIT_AS_EXPECTED || end == EXIT_STOPPED)
+    end = merge(folders, jobs, run);
+  for (size_t i = 0; i < jobs; i++)
+    study_folder_remove_part(folders[i]);
+  free(names);
+  free(folders);
+  return end;
+}
+
+/* Each process reads a database by itself, and its owner may go on in between. */
+static size_t jobs_worth(const struct study_order *order, const struct study *study,
+                         size_t trials) {
+  size_t jobs = (size_t)order->jobs;
+  size_t worth = study->database != NULL ? 1 : trials / TRIALS_OF_A_JOB;
+  if (jobs == 0) {
+    jobs = uv_available_parallelism();
+    jobs = jobs < worth ? jobs : worth;
+  }
+  return jobs < trials ? jobs : trials;
+}
+
+static int run_trials(const struct study_order *order, const struct study *study,
+                      const struct study_trials *trials, struct study_progress_line *line,
+                      struct run *run) {
+  size_t jobs = jobs_worth(order, study, trials->count);
+  char folder[STUDY_PATH_ROOM];
+  *run = (struct run){0};
+  if (jobs <= 1 || study_progress_is_stopped(NULL))
+    return run_here(order, study, trials, line, run);
+  int end = study_folder_make_temporary(folder);
+  if (end != EXIT_AS_EXPECTED)
+    return end;
+  end = run_parts(order, trials, folder, jobs, line, run);
+  study_folder_remove(folder);
+  return end;
+}
+
+/* --- until the headline is known well enough --- */
+
+static int run_more(const struct study_order *order, const struct study *study,
+                    struct study_progress_line *line, struct run *run) {
+  struct study_order again = *order;
+  struct run more;
+  size_t before = run->findings.asked.trials;
+  const struct study_trials trials = {
+      .count = study_precision_next(before) - before, .seed = order->seed + before, .shards = 1};
+  again.no_guesses = true;
+  int end = run_trials(&again, study, &trials, line, &more);
+  if (end == EXIT_AS_EXPECTED) {
+    findings_cut(&more.findings);
+    if (!findings_append(&run->findings, &more.findings))
+      end = complain("whatif: out of memory");
+  }
+  free_run(&more);
+  return end;
+}
+
+static int run_until_precise(const struct study_order *order, const struct study *study,
+                             struct study_progress_line *line, struct run *run) {
+  const struct study_trials first = {
+      .count = study_precision_next(0), .seed = order->seed, .shards = 1};
+  int end = run_trials(order, study, &first, line, run);
+  while (end == EXIT_AS_EXPECTED && !study_progress_is_stopped(NULL) &&
+         !study_precision_is_reached(&run->findings, order->precision) &&
+         study_precision_next(run->findings.asked.trials) > run->findings.asked.trials)
+    end = run_more(order, study, line, run);
+  return end;
+}
+
+/* --- what was asked for --- */
+
+static int run_shard(const struct study_order *order, const struct study *study,
+                     struct study_trials *trials, struct study_progress_line *line) {
+  struct run run;
+  if (order->shards > trials->count)
+    return complain("whatif: --shard: there are only %zu trials", trials->count);
+  trials->shard = (size_t)order->shard - 1;
+  trials->shards = (size_t)order->shards;
+  int end = run_here(order, study, trials, line, &run);
+  /* A part keeps all it has; whoever puts the parts together looks for what is missing. */
+  if (end == EXIT_AS_EXPECTED)
+    end = study_folder_write_part(order->out, &run.findings, trials);
+  free_run(&run);
+  return end == EXIT_AS_EXPECTED && study_progress_is_stopped(NULL) ? EXIT_STOPPED : end;
+}
+
+int study_runner_run(const struct study_order *order, const struct study *study) {
+  struct study_trials trials = {.seed = order->seed, .shards = 1};
+  struct study_progress_line line;
+  struct run run;
+  trials.count = order->trials > 0 ? (size_t)order->trials
+                 : study->random   ? TRIALS_OF_A_RANDOM_STUDY
+                                   : 1;
+  study_progress_begin(&line, order->shards > 0);
+  if (order->shards > 0)
+    return run_shard(order, study, &trials, &line);
+  if (order->precision > 0 && !study_precision_is_possible(study))
+    return EXIT_UNUSABLE;
+  int end = order->precision > 0 ? run_until_precise(order, study, &line, &run)
+                                 : run_trials(order, study, &trials, &line, &run);
+  if (end == EXIT_AS_EXPECTED)
+    end = study_report(order, &run.findings);
+  free_run(&run);
+  return end;
+}
+
+int study_runner_merge(const struct study_order *order, const char *const *folders, size_t count) {
+  struct run run = {0};
+  int end = merge(folders, count, &run);
+  if (end == EXIT_AS_EXPECTED)
+    end = study_report(order, &run.findings);
+  free_run(&run);
+  return end;
+}
