@@ -30,11 +30,11 @@ expect 0 '^345$' grep -c '<tr>' table.html
 expect 0 '' cmp control-codes.md "$root/docs/generated/control-codes.md"
 [ "$bad" = 0 ] || echo 'docs/generated/control-codes.md is made by: wsfcsim conformance --markdown'
 
-# The conflicts that are counted are those that docs/fidelity.md lists.
+# The conflicts that are counted are those that docs/generated/control-code-conflicts.md lists.
 sed -n 's/^CONFLICT("\([^"]*\)", "\([^"]*\)".*/| \1 | \2 |/p' "$root/tools/command/control_conflict.def" >conflicts
 [ "$(wc -l <conflicts)" = 110 ] || { bad=$((bad + 1)); echo 'there are not 110 conflicts'; }
 while IFS= read -r conflict; do
-  grep -qF "$conflict" "$root/docs/fidelity.md" || { bad=$((bad + 1)); echo "docs/fidelity.md has not $conflict"; }
+  grep -qF "$conflict" "$root/docs/generated/control-code-conflicts.md" || { bad=$((bad + 1)); echo "docs/fidelity.md has not $conflict"; }
 done <conflicts
 
 expect 2 "expected --csv, --markdown or --html FILE" "$wsfcsim" conformance --xml
