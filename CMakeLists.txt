@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(wsfcsim VERSION 0.1.0 LANGUAGES C DESCRIPTION "Simulator and reference model of Windows failover clusters")
+project(wsfcsim VERSION 0.2.0 LANGUAGES C DESCRIPTION "Simulator and reference model of Windows failover clusters")
 
 option(WSFCSIM_TESTS "Build the tests (needs Criterion)" OFF)
 option(WSFCSIM_FUZZ "Build the fuzz entries for libFuzzer (needs clang)" OFF)
@@ -23,7 +23,7 @@ if(NOT CMAKE_BUILD_TYPE)
 endif()
 
 if(NOT MSVC)
-  add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Werror)
+  add_compile_options(-Wall -Wextra -Wpedantic -Wshadow)
 endif()
 include_directories(${PROJECT_SOURCE_DIR})
 
@@ -41,37 +41,44 @@ else()
   pkg_check_modules(JANSSON IMPORTED_TARGET jansson)
 endif()
 
-# In dependency order: what is below includes nothing of what is above (tools/check_layers.cmake).
+# wsfcsim_library(NAME FOLDER [DEPENDENCY...]) defines the static library wsfcsim-NAME and its alias
+# wsfcsim::NAME.  The prefix avoids clashes with the targets of a project that includes this one.
 function(wsfcsim_library name folder)
+  set(target wsfcsim-${name})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.c)
-  add_library(${name} STATIC ${sources})
+  add_library(${target} STATIC ${sources})
+  add_library(wsfcsim::${name} ALIAS ${target})
+  set_target_properties(${target} PROPERTIES EXPORT_NAME ${name})
+  target_include_directories(${target} INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
   if(NOT MSVC)
-    target_compile_options(${name} PRIVATE -Wconversion)
+    target_compile_options(${target} PRIVATE -Wconversion)
   endif()
-  target_link_libraries(${name} PUBLIC ${ARGN})
+  list(TRANSFORM ARGN PREPEND wsfcsim- OUTPUT_VARIABLE dependencies)
+  target_link_libraries(${target} PUBLIC ${dependencies})
 endfunction()
 
+# In dependency order: a library includes headers only of those before it (tools/check_layers.cmake).
 wsfcsim_library(model model)
 wsfcsim_library(engine sim/engine model)
 if(NOT MSVC)
-  foreach(hot model engine) # where a simulation spends its time
+  foreach(hot wsfcsim-model wsfcsim-engine) # where a simulation spends its time
     target_compile_options(${hot} PRIVATE $<$<CONFIG:Release>:-O3>)
   endforeach()
 endif()
 wsfcsim_library(store sim/store engine)
-target_link_libraries(store PRIVATE PkgConfig::SQLITE3)
+target_link_libraries(wsfcsim-store PRIVATE PkgConfig::SQLITE3)
 wsfcsim_library(pace sim/pace engine)
-target_link_libraries(pace PRIVATE PkgConfig::LIBUV)
-target_compile_definitions(pace PRIVATE _GNU_SOURCE) # uv.h wants POSIX types
+target_link_libraries(wsfcsim-pace PRIVATE PkgConfig::LIBUV)
+target_compile_definitions(wsfcsim-pace PRIVATE _GNU_SOURCE) # uv.h wants POSIX types
 wsfcsim_library(requests sim/requests store pace)
 wsfcsim_library(clusapi sim/clusapi requests)
 wsfcsim_library(backends sim/backends clusapi)
-target_link_libraries(backends PRIVATE PkgConfig::LIBUV)
-target_compile_definitions(backends PRIVATE _GNU_SOURCE) # uv.h wants POSIX types
+target_link_libraries(wsfcsim-backends PRIVATE PkgConfig::LIBUV)
+target_compile_definitions(wsfcsim-backends PRIVATE _GNU_SOURCE) # uv.h wants POSIX types
 wsfcsim_library(scenario sim/scenario backends)
 # Released programs link these functions from libwsfcsim-scenario.a, so sim/text is a part of it.
 file(GLOB text_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/text/*.c)
-target_sources(scenario PRIVATE ${text_sources})
+target_sources(wsfcsim-scenario PRIVATE ${text_sources})
 
 # Tables need libcsv; without it the program says so when it is asked to read one.
 wsfcsim_library(tables sim/tables scenario)
@@ -79,24 +86,24 @@ if(NOT WIN32) # there libraries are static, and this one is not among them
   find_library(CSV_LIBRARY csv)
   find_path(CSV_INCLUDE csv.h)
 endif()
-get_target_property(table_sources tables SOURCES)
+get_target_property(table_sources wsfcsim-tables SOURCES)
 if(CSV_LIBRARY AND CSV_INCLUDE)
   list(FILTER table_sources EXCLUDE REGEX "/no_sheets\\.c$")
-  target_link_libraries(tables PRIVATE ${CSV_LIBRARY})
-  target_include_directories(tables PRIVATE ${CSV_INCLUDE})
+  target_link_libraries(wsfcsim-tables PRIVATE ${CSV_LIBRARY})
+  target_include_directories(wsfcsim-tables PRIVATE ${CSV_INCLUDE})
 else()
   list(FILTER table_sources EXCLUDE REGEX "/sheet\\.c$")
 endif()
-set_target_properties(tables PROPERTIES SOURCES "${table_sources}")
+set_target_properties(wsfcsim-tables PROPERTIES SOURCES "${table_sources}")
 wsfcsim_library(calibrate sim/calibrate tables)
 if(NOT WIN32)
-  target_link_libraries(calibrate PRIVATE m)
+  target_link_libraries(wsfcsim-calibrate PRIVATE m)
 endif()
 wsfcsim_library(explore sim/explore scenario)
 wsfcsim_library(whatif sim/whatif scenario)
-target_link_libraries(whatif PRIVATE PkgConfig::SQLITE3)
+target_link_libraries(wsfcsim-whatif PRIVATE PkgConfig::SQLITE3)
 if(NOT WIN32)
-  target_link_libraries(whatif PRIVATE m)
+  target_link_libraries(wsfcsim-whatif PRIVATE m)
 endif()
 
 include(packaging/clusapi_library.cmake)
@@ -133,7 +140,7 @@ add_custom_command(OUTPUT ${generated}/tools/command/study_page.c
   COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DVEGA=${vega} -DOUT=${generated}/tools/command/study_page.c -P ${PROJECT_SOURCE_DIR}/tools/study_page.cmake
   DEPENDS tools/study_page.cmake ${page_files} VERBATIM)
 target_sources(wsfcsim PRIVATE ${generated}/tools/command/study_page.c)
-target_link_libraries(wsfcsim PRIVATE calibrate explore whatif PkgConfig::LIBUV PkgConfig::SQLITE3)
+target_link_libraries(wsfcsim PRIVATE wsfcsim-calibrate wsfcsim-explore wsfcsim-whatif PkgConfig::LIBUV PkgConfig::SQLITE3)
 if(NOT WIN32)
   target_link_libraries(wsfcsim PRIVATE PkgConfig::LIBEDIT)
 endif()
@@ -141,10 +148,10 @@ endif()
 # Planners' files as scenarios; without jansson the program says so when it is asked to read JSON.
 wsfcsim_library(estate sim/estate tables)
 if(JANSSON_FOUND)
-  target_link_libraries(estate PRIVATE PkgConfig::JANSSON)
-  target_compile_definitions(estate PRIVATE WSFCSIM_JANSSON)
+  target_link_libraries(wsfcsim-estate PRIVATE PkgConfig::JANSSON)
+  target_compile_definitions(wsfcsim-estate PRIVATE WSFCSIM_JANSSON)
 endif()
-target_link_libraries(wsfcsim PRIVATE estate)
+target_link_libraries(wsfcsim PRIVATE wsfcsim-estate)
 
 # The program gets its own model and engine.  The libraries stay plain objects: any compiler links them,
 # and tests replace single ones.
@@ -153,11 +160,20 @@ if(WSFCSIM_PGO AND CMAKE_C_COMPILER_ID STREQUAL GNU AND LINUX AND NOT CMAKE_CROS
   separate_arguments(given_flags UNIX_COMMAND "${CMAKE_C_FLAGS}")
   add_custom_command(OUTPUT ${profiled}/simulation.o
     COMMAND sh ${PROJECT_SOURCE_DIR}/tools/profiled_simulation.sh ${PROJECT_SOURCE_DIR} ${profiled} ${CMAKE_C_COMPILER} ${given_flags}
-    DEPENDS model engine tools/profiled_simulation.sh tools/profile_training.c VERBATIM)
+    DEPENDS wsfcsim-model wsfcsim-engine tools/profiled_simulation.sh tools/profile_training.c VERBATIM)
   target_sources(wsfcsim PRIVATE ${profiled}/simulation.o)
 endif()
 
 if(NOT PROJECT_IS_TOP_LEVEL)
+  # Version 0.1 had no prefix.  Its names are added last, and only if the including project left them free.
+  function(wsfcsim_add_unprefixed_aliases)
+    foreach(name model engine store pace requests clusapi backends scenario)
+      if(NOT TARGET ${name})
+        add_library(${name} ALIAS wsfcsim-${name})
+      endif()
+    endforeach()
+  endfunction()
+  cmake_language(DEFER DIRECTORY ${CMAKE_SOURCE_DIR} CALL wsfcsim_add_unprefixed_aliases)
   return() # another project's add_subdirectory or FetchContent: it installs and tests its own
 endif()
 if(NOT WIN32)

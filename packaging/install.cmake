@@ -21,8 +21,8 @@ install(DIRECTORY scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/wsfcsim COMPONE
 
 # --- libraries and headers, for programs that use the model or the simulated cluster ---
 set(libraries model engine store pace requests clusapi backends scenario)
+list(TRANSFORM libraries PREPEND wsfcsim-)
 foreach(library IN LISTS libraries)
-  set_target_properties(${library} PROPERTIES OUTPUT_NAME wsfcsim-${library})
   target_include_directories(${library} INTERFACE $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim>)
 endforeach()
 install(TARGETS ${libraries} EXPORT wsfcsim ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT wsfcsim-dev)
@@ -57,7 +57,7 @@ set(package ${CMAKE_INSTALL_LIBDIR}/cmake/wsfcsim)
 install(EXPORT wsfcsim NAMESPACE wsfcsim:: FILE wsfcsim-targets.cmake DESTINATION ${package} COMPONENT wsfcsim-dev)
 configure_package_config_file(packaging/wsfcsim-config.cmake.in ${PROJECT_BINARY_DIR}/wsfcsim-config.cmake
   INSTALL_DESTINATION ${package})
-write_basic_package_version_file(${PROJECT_BINARY_DIR}/wsfcsim-config-version.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(${PROJECT_BINARY_DIR}/wsfcsim-config-version.cmake COMPATIBILITY SameMajorVersion)
 install(FILES ${PROJECT_BINARY_DIR}/wsfcsim-config.cmake ${PROJECT_BINARY_DIR}/wsfcsim-config-version.cmake
   DESTINATION ${package} COMPONENT wsfcsim-dev)
 file(RELATIVE_PATH prefix_from_pc /prefix/${CMAKE_INSTALL_LIBDIR}/pkgconfig /prefix) # may be moved
@@ -90,7 +90,7 @@ if(TARGET clusapi-win32)
 endif()
 install(EXPORT clusapi NAMESPACE clusapi:: FILE clusapi-config.cmake
   DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/clusapi COMPONENT wsfcsim-dev)
-write_basic_package_version_file(${PROJECT_BINARY_DIR}/clusapi-config-version.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(${PROJECT_BINARY_DIR}/clusapi-config-version.cmake COMPATIBILITY SameMajorVersion)
 install(FILES ${PROJECT_BINARY_DIR}/clusapi-config-version.cmake
   DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/clusapi COMPONENT wsfcsim-dev)
 configure_file(packaging/clusapi.pc.in ${PROJECT_BINARY_DIR}/clusapi.pc @ONLY)

@@ -19,7 +19,7 @@ endfunction()
 
 add_library(test_support STATIC support/explore.c support/explore_events.c
                                 support/explore_world.c)
-target_link_libraries(test_support PUBLIC explore)
+target_link_libraries(test_support PUBLIC wsfcsim-explore)
 
 # --- Criterion, a file per subject ---
 file(GLOB test_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/model/*_test.c ${CMAKE_CURRENT_SOURCE_DIR}/sim/*_test.c)
@@ -37,7 +37,7 @@ foreach(source IN LISTS test_sources)
   endif()
   add_executable(${name} ${source})
   target_compile_definitions(${name} PRIVATE WSFCSIM_SOURCE="${PROJECT_SOURCE_DIR}" WSFCSIM_WORK="${CMAKE_CURRENT_BINARY_DIR}")
-  target_link_libraries(${name} PRIVATE test_support calibrate whatif PkgConfig::CRITERION m)
+  target_link_libraries(${name} PRIVATE test_support wsfcsim-calibrate wsfcsim-whatif PkgConfig::CRITERION m)
   add_test(NAME ${name} COMMAND ${name})
   set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 600)
   if(label STREQUAL "optimised")
@@ -66,7 +66,7 @@ set_tests_properties(digests_must_fail PROPERTIES LABELS "program")
 
 # --- every scenario beside its twins: rounds played one by one, heartbeats that tick ---
 add_executable(scenario_twins twins/scenario_twins.c)
-target_link_libraries(scenario_twins PRIVATE test_support scenario)
+target_link_libraries(scenario_twins PRIVATE test_support wsfcsim-scenario)
 file(GLOB_RECURSE twin_scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*.scn)
 add_test(NAME scenario_twins COMMAND scenario_twins ${twin_scenarios})
 set_tests_properties(scenario_twins PROPERTIES LABELS "program")
@@ -91,7 +91,7 @@ set_tests_properties(kill_and_continue PROPERTIES LABELS "program" TIMEOUT 300)
 # --- planners' files, in a build that reads them ---
 if(JANSSON_FOUND AND CSV_LIBRARY)
   add_executable(estate_test estate/estate_test.c)
-  target_link_libraries(estate_test PRIVATE estate PkgConfig::CRITERION)
+  target_link_libraries(estate_test PRIVATE wsfcsim-estate PkgConfig::CRITERION)
   add_test(NAME estate_test COMMAND estate_test)
   set_tests_properties(estate_test PROPERTIES LABELS "quick")
   only_for(unit estate_test)
@@ -107,7 +107,7 @@ set_tests_properties(install PROPERTIES LABELS "program" TIMEOUT 300)
 
 # --- sweeps: what fails, fails at every place; here with a stride, without one in tools/test --full ---
 add_library(sweep_run STATIC sweeps/sweep_run.c)
-target_link_libraries(sweep_run PUBLIC scenario PkgConfig::SQLITE3)
+target_link_libraries(sweep_run PUBLIC wsfcsim-scenario PkgConfig::SQLITE3)
 add_executable(allocation_sweep sweeps/allocation_sweep.c)
 target_link_libraries(allocation_sweep PRIVATE sweep_run)
 target_link_options(allocation_sweep PRIVATE -Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc)
@@ -143,7 +143,7 @@ endif()
 # --- fuzz corpus, replayed without libFuzzer ---
 foreach(name scenario_fuzz control_buffer_fuzz dispatcher_fuzz database_fuzz)
   add_executable(${name}_replay fuzz/${name}.c fuzz/replay.c)
-  target_link_libraries(${name}_replay PRIVATE scenario)
+  target_link_libraries(${name}_replay PRIVATE wsfcsim-scenario)
   file(GLOB corpus CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus/${name}/*)
   if(name STREQUAL "database_fuzz")
     set(made ${PROJECT_BINARY_DIR}/database_corpus)
@@ -209,7 +209,7 @@ foreach(name wrong_calls documented_refusals find_properties property_tables par
 endforeach()
 # A program of before, linked with the library of before and run with today's.
 add_library(earlier_library SHARED library/earlier_library.c)
-set_target_properties(earlier_library PROPERTIES OUTPUT_NAME clusapi SOVERSION 0
+set_target_properties(earlier_library PROPERTIES OUTPUT_NAME wsfcsim-clusapi SOVERSION 0
   LIBRARY_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/earlier)
 add_executable(earlier_program library/earlier_program.c)
 target_link_libraries(earlier_program PRIVATE earlier_library)
@@ -228,7 +228,7 @@ endforeach()
 
 # ClusAPI that fails now and then, for capture.
 add_library(faulty_clusapi MODULE library/faulty_clusapi.c)
-target_link_libraries(faulty_clusapi PRIVATE libclusapi model)
+target_link_libraries(faulty_clusapi PRIVATE libclusapi wsfcsim-model)
 only_for(program faulty_clusapi)
 
 # Sources as they are written for Windows.
