@@ -12,7 +12,12 @@ add_custom_command(OUTPUT ${PROJECT_BINARY_DIR}/wsfcsim.1.gz
 add_custom_command(OUTPUT ${PROJECT_BINARY_DIR}/changelog.gz
   COMMAND ${GZIP} -9nc ${PROJECT_SOURCE_DIR}/packaging/changelog > changelog.gz
   WORKING_DIRECTORY ${PROJECT_BINARY_DIR} DEPENDS packaging/changelog VERBATIM)
-add_custom_target(manual ALL DEPENDS ${PROJECT_BINARY_DIR}/wsfcsim.1.gz ${PROJECT_BINARY_DIR}/changelog.gz)
+add_custom_command(OUTPUT ${PROJECT_BINARY_DIR}/completion.bash
+  COMMAND wsfcsim help completion > completion.bash
+  WORKING_DIRECTORY ${PROJECT_BINARY_DIR} DEPENDS wsfcsim VERBATIM)
+install(FILES ${PROJECT_BINARY_DIR}/completion.bash RENAME wsfcsim
+  DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions COMPONENT wsfcsim)
+add_custom_target(manual ALL DEPENDS ${PROJECT_BINARY_DIR}/completion.bash ${PROJECT_BINARY_DIR}/wsfcsim.1.gz ${PROJECT_BINARY_DIR}/changelog.gz)
 install(FILES ${PROJECT_BINARY_DIR}/wsfcsim.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT wsfcsim)
 install(FILES README.md docs/fidelity.md docs/database.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT wsfcsim)
 install(FILES packaging/copyright ${PROJECT_BINARY_DIR}/changelog.gz DESTINATION ${CMAKE_INSTALL_DOCDIR}

@@ -5,6 +5,8 @@ add_library(PkgConfig::LIBUV INTERFACE IMPORTED GLOBAL)
 set_target_properties(PkgConfig::LIBUV PROPERTIES INTERFACE_LINK_LIBRARIES libuv::uv_a)
 add_library(PkgConfig::SQLITE3 INTERFACE IMPORTED GLOBAL)
 set_target_properties(PkgConfig::SQLITE3 PROPERTIES INTERFACE_LINK_LIBRARIES unofficial::sqlite3::sqlite3)
+find_library(GETOPT_LIBRARY getopt REQUIRED) # getopt_long(), which mingw-w64 has itself
+link_libraries(${GETOPT_LIBRARY})
 add_compile_definitions(_WIN32_WINNT=0x0A00 _CRT_SECURE_NO_WARNINGS)
 # UTF-8 sources, C11's _Static_assert, and no attributes of another compiler.
 add_compile_options(/utf-8 /std:c11 /FI${PROJECT_SOURCE_DIR}/packaging/msvc.h)

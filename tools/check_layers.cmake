@@ -22,7 +22,7 @@ set(cmdlets "${reading},sim/scenario/cmdlets")
 set(commands "${cmdlets},sim/scenario/commands")
 set(real_cluster "${commands},sim/scenario/real_cluster")
 set(scenario "${real_cluster},sim/scenario")
-set(program "tools/command/common,tools/command/bench,tools/command/run,tools/command/shell,tools/command/whatif,tools/command")
+set(program "tools/command/common,tools/command/bench,tools/command/help,tools/command/run,tools/command/shell,tools/command/whatif,tools/command")
 
 # folder @ project folders it may include @ headers of the outside, as regular expressions; a row
 # holds for the folders below it that have none of their own
@@ -61,7 +61,7 @@ set(rows
   "sim/library@${model},sim/requests,${clusapi},${scenario},sim/library@${libc}@uv\\.h@(unistd|pthread|sys/eventfd|sys/event)\\.h"
   "sim/resutils@${model},${clusapi},sim/resutils@${libc}"
   "sim/win32@${clusapi},sim/win32@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
-  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/calibrate,sim/estate,sim/explore,sim/whatif,${program}@${libc}@uv\\.h@(histedit|locale|poll|unistd|wchar|fcntl|io|share|sqlite3|sys/stat)\\.h"
+  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/calibrate,sim/estate,sim/explore,sim/whatif,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|poll|unistd|wchar|fcntl|io|share|sqlite3|sys/stat)\\.h"
   "tests@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/tables,sim/calibrate,sim/estate,sim/explore,sim/whatif,sim/resutils,sim/win32,${program},tests@.*")
 
 # A header of the outside that only these files may include.

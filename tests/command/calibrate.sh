@@ -101,7 +101,7 @@ expect 0 'edited.csv:1: another time zone' "$wsfcsim" calibrate "$counters" edit
 
 # --- bad input ---
 expect 2 'calibrate: expected files' "$wsfcsim" calibrate
-expect 2 "unknown argument '--fast'" "$wsfcsim" calibrate --fast
+expect 2 "unknown option '--fast'" "$wsfcsim" calibrate --fast
 expect 2 '^wsfcsim: missing.csv: No such file' "$wsfcsim" calibrate missing.csv
 expect 2 'no migration is left' "$wsfcsim" calibrate machines.csv
 printf 'machine,seconds,blackout\nV,5,6\n' >bad.csv

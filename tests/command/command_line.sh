@@ -29,9 +29,9 @@ expect 0 'CLUSCTL_USER_CODE' "$wsfcsim" code 0x01800004
 expect 0 'has no number' "$wsfcsim" code CLUSCTL_RESOURCE_SET_SHARED_PR_KEY
 expect 2 'neither a known name nor' "$wsfcsim" code 0x1_6
 expect 2 'neither a known name nor' "$wsfcsim" code 0x101600004
-expect 2 'access is 0 any|is not a field' "$wsfcsim" code --object RESOURCE --access 3
+expect 2 'expected any, read or write' "$wsfcsim" code --object RESOURCE --access 3
 expect 2 '18 bits' "$wsfcsim" code --object RESOURCE --function 262144
-expect 2 "'DISK': expected RESOURCE" "$wsfcsim" code --object DISK
+expect 2 "expected RESOURCE, .* not 'DISK'" "$wsfcsim" code --object DISK
 expect 2 'expected a number' "$wsfcsim" code
 [ "$("$wsfcsim" codes --csv | wc -l)" = 341 ] || { bad=$((bad + 1)); echo 'codes --csv: not 341 lines'; }
 "$wsfcsim" codes --csv | cmp -s - "$root/tests/vectors/control-codes.csv" || {
@@ -40,7 +40,7 @@ expect 2 'expected a number' "$wsfcsim" code
     bad=$((bad + 1))
 }
 expect 0 '^0x04000029  CLUSCTL_NODE_GET_NAME$' "$wsfcsim" codes --object NODE
-expect 2 'expected --csv' "$wsfcsim" codes --objekt NODE
+expect 2 "did you mean '--object'" "$wsfcsim" codes --objekt NODE
 
 # --- the command itself ---
 expect 0 '^wsfcsim [0-9]+\.[0-9]+' "$wsfcsim" --version

@@ -37,7 +37,7 @@ while IFS= read -r conflict; do
   grep -qF "$conflict" "$root/docs/generated/control-code-conflicts.md" || { bad=$((bad + 1)); echo "docs/fidelity.md has not $conflict"; }
 done <conflicts
 
-expect 2 "expected --csv, --markdown or --html FILE" "$wsfcsim" conformance --xml
+expect 2 "only one of --csv, --markdown and --html FILE" "$wsfcsim" conformance --csv --markdown
 expect 2 'cannot be written' "$wsfcsim" conformance --html missing/table.html
 [ "$bad" = 0 ] && echo 'every control code has a fate'
 [ "$bad" = 0 ]

@@ -67,7 +67,7 @@ expect 0 '^1$' query "select json_valid(readfile('capabilities.json'))"
 expect 0 '^340$' query "select json_extract(readfile('capabilities.json'), '\$.control_codes_numbered')"
 expect 0 '^1$' query "select count(*) from json_each(readfile('capabilities.json'), '\$.control_codes')
   where json_extract(value, '\$.name') = 'CLUSCTL_RESOURCE_VM_START_MIGRATION'"
-expect 2 'expected --json' "$wsfcsim" capabilities --xml
+expect 2 'unknown option' "$wsfcsim" capabilities --xml
 printf 'show time\nadvance 1s\nhots "\\\n' | "$wsfcsim" shell --json >shell.json
 expect 0 '^3$' query "select count(*) from (select value from json_each('[' || replace(trim(
   readfile('shell.json'), char(10)), '}' || char(10), '},') || ']'))"
@@ -78,7 +78,7 @@ expect 0 '^1$' query "select json_valid(readfile('bench.json'))"
 expect 0 '^[2-9][0-9]$' query "select json_array_length(readfile('bench.json'), '\$.rows')"
 expect 0 '^0$' query "select json_extract(value, '\$.median') from json_each(readfile('bench.json'), '\$.rows')
   where json_extract(value, '\$.name') like 'a healthy year%'"
-expect 2 'expected --json or --quick, or --only' "$wsfcsim" bench --fast
+expect 2 'unknown option' "$wsfcsim" bench --fast
 
 # --- the cluster log: a file a node, as parsers of real ones read it ---
 cat >log.scn <<'END'

@@ -95,16 +95,14 @@ static int calibrate(const struct measurements *measurements) {
   return result;
 }
 
-int calibrate_command(int count, char **arguments) {
+static int calibrate_command(const struct command_line *line) {
   struct measurements measurements = {0};
   char error[ERROR_ROOM];
   int result = EXIT_AS_EXPECTED;
-  if (count == 0)
+  if (line->operand_count == 0)
     return complain("calibrate: expected files with measured migrations");
-  for (int i = 0; i < count && result == EXIT_AS_EXPECTED; i++)
-    if (arguments[i][0] == '-')
-      result = complain("calibrate: unknown argument '%s'", arguments[i]);
-    else if (!measured_file_read(arguments[i], &measurements, error, sizeof error))
+  for (size_t i = 0; i < line->operand_count && result == EXIT_AS_EXPECTED; i++)
+    if (!measured_file_read(line->operands[i], &measurements, error, sizeof error))
       result = complain("%s", error);
   if (result == EXIT_AS_EXPECTED) {
     print_notes(&measurements.notes);
@@ -113,3 +111,19 @@ int calibrate_command(int count, char **arguments) {
   measurements_free(&measurements);
   return result;
 }
+
+const struct subcommand calibrate_subcommand = {
+    .name = "calibrate",
+    .summary = "Fit migration times to your own measurements",
+    .usages = {"FILE..."},
+    .description =
+        "Prints a scenario that reproduces measured live migrations. It reads CSV files: Hyper-V "
+        "events (Get-WinEvent | Export-Csv; 22507 to 22509, 20415, 20417), the performance "
+        "counters \"Hyper-V VM Live Migration\" (PerfMon, typeperf, Get-Counter), or a table with "
+        "the columns machine, memory, started, seconds and blackout.",
+    .examples = {{"calibrate migrations.csv >measured.scn",
+                  "Fits the settings to a table of migrations."},
+                 {"calibrate events.csv counters.csv >measured.scn",
+                  "Combines events and performance counters."}},
+    .operands = OPERANDS_FILES,
+    .run = calibrate_command};

@@ -4,6 +4,7 @@
 #include "sim/engine/engine.h"
 #include "sim/scenario/scenario.h"
 #include "sim/text/quoted.h"
+#include "tools/command/common/options.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -155,11 +156,12 @@ static void list_not_modelled(struct text *out, bool json) {
   end(&section);
 }
 
-int capabilities_command(int count, char **arguments) {
-  bool json = count == 1 && strcmp(arguments[0], "--json") == 0;
+static int capabilities_command(const struct command_line *line) {
+  bool json = false;
   struct text out = {0};
-  if (count > 0 && !json)
-    return complain("capabilities: '%s': expected --json or nothing", arguments[0]);
+  int result = command_line_store(line, &json);
+  if (result != EXIT_AS_EXPECTED)
+    return result;
   if (json)
     text_format(&out, "{\n  \"version\": \"%s\",\n  \"language\": %d", WSFCSIM_VERSION,
                 SCENARIO_LANGUAGE);
@@ -179,3 +181,18 @@ int capabilities_command(int count, char **arguments) {
   text_free(&out);
   return ok ? EXIT_AS_EXPECTED : complain("capabilities: out of memory");
 }
+
+static const struct command_option option_table[] = {
+    {"--json", .read = option_flag, .help = "Prints JSON."}, {0}};
+
+const struct subcommand capabilities_subcommand = {
+    .name = "capabilities",
+    .summary = "List what is modelled and what is not",
+    .usages = {"[--json]"},
+    .description = "Lists the functional levels, commands, cmdlets, control codes and switches of "
+                   "this version, and what it does not model.",
+    .groups = {{"Options", option_table, 0}},
+    .examples = {{"capabilities", "Prints the lists."},
+                 {"capabilities --json", "Lets a test suite find out which of its tests can run."}},
+    .operands = OPERANDS_NONE,
+    .run = capabilities_command};

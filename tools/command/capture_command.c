@@ -2,35 +2,23 @@
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/real_cluster/capture.h"
 #include "tools/command/common/backend_option.h"
+#include "tools/command/common/options.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
-#include <string.h>
 
-struct assumption {
-  const char *option;
-  enum quantity quantity;
-  const char **value;
+struct capture_settings {
+  struct backend_option backend;
+  struct capture_assumptions assumed;
 };
 
-/* One option; *used counts the arguments it took. */
-static int take_option(struct backend_option *backend, const struct assumption *assumptions,
-                       size_t count, int left, char **arguments, int *used) {
-  const char *value = left > 1 ? arguments[1] : NULL;
-  uint64_t number = 0;
-  int result = backend_option_take(backend, "capture", arguments[0], value, used);
-  if (*used > 0 || result != EXIT_AS_EXPECTED)
-    return result;
-  for (size_t i = 0; i < count; i++)
-    if (strcmp(arguments[0], assumptions[i].option) == 0) {
-      *used = 2;
-      *assumptions[i].value = value;
-      return value != NULL && quantity_parse(value, assumptions[i].quantity, &number) && number > 0
-                 ? EXIT_AS_EXPECTED
-                 : complain("capture: %s: expected %s", assumptions[i].option,
-                            quantity_expected(assumptions[i].quantity));
-    }
-  return complain("capture: unknown argument '%s'", arguments[0]);
-}
+static const struct command_option option_table[] = {
+    {"--host-memory", OPTION_QUANTITY_TEXT("SIZE", struct capture_settings, assumed.host_memory),
+     .quantity = QUANTITY_BYTES, .least = 1, .help = "Memory of each host (default 1TiB)."},
+    {"--vm-memory", OPTION_QUANTITY_TEXT("SIZE", struct capture_settings, assumed.machine_memory),
+     .quantity = QUANTITY_BYTES, .least = 1, .help = "Memory of each VM (default 4GiB)."},
+    {"--bandwidth", OPTION_QUANTITY_TEXT("SPEED", struct capture_settings, assumed.bandwidth),
+     .quantity = QUANTITY_BIT_RATE, .least = 1, .help = "Speed of each network (default 10Gbit)."},
+    {0}};
 
 static int capture(const struct backend *backend, const struct capture_assumptions *assumed,
                    struct text *text) {
@@ -47,23 +35,32 @@ static int capture(const struct backend *backend, const struct capture_assumptio
   return EXIT_PARTIAL;
 }
 
-int capture_command(int count, char **arguments) {
-  struct backend_option backend = {.kind = "win32"};
-  struct capture_assumptions assumed = {"1TiB", "4GiB", "10Gbit"};
-  const struct assumption assumptions[] = {{"--host-memory", QUANTITY_BYTES, &assumed.host_memory},
-                                           {"--vm-memory", QUANTITY_BYTES, &assumed.machine_memory},
-                                           {"--bandwidth", QUANTITY_BIT_RATE, &assumed.bandwidth}};
+static int capture_command(const struct command_line *line) {
+  struct capture_settings settings = {.backend.kind = "win32",
+                                      .assumed = {"1TiB", "4GiB", "10Gbit"}};
   struct text text = {0};
-  int result = EXIT_AS_EXPECTED;
-  for (int i = 0, used = 0; i < count && result == EXIT_AS_EXPECTED; i += used)
-    result = take_option(&backend, assumptions, sizeof assumptions / sizeof assumptions[0],
-                         count - i, arguments + i, &used);
-  if (result == EXIT_AS_EXPECTED && !backend_option_is_win32(&backend))
+  int result = command_line_store(line, &settings);
+  if (result == EXIT_AS_EXPECTED && !backend_option_is_win32(&settings.backend))
     result = complain("capture: --backend: a simulated cluster cannot be captured");
   if (result == EXIT_AS_EXPECTED)
-    result = backend_option_open(&backend, "capture");
+    result = backend_option_open(&settings.backend, "capture");
   if (result == EXIT_AS_EXPECTED)
-    result = capture(&backend.backend, &assumed, &text);
+    result = capture(&settings.backend.backend, &settings.assumed, &text);
   text_free(&text);
   return result;
 }
+
+const struct subcommand capture_subcommand = {
+    .name = "capture",
+    .summary = "Write a real cluster as a scenario",
+    .usages = {"[OPTIONS]"},
+    .description =
+        "Reads a running cluster through ClusAPI and prints a scenario that builds a simulated "
+        "copy. It changes nothing. The exit code is 3 if only a part could be read.",
+    .groups = {{"Real cluster", backend_option_table, offsetof(struct capture_settings, backend)},
+               {"Values that ClusAPI does not report", option_table, 0}},
+    .examples = {{"capture >cluster.scn", "Captures this computer's cluster."},
+                 {"capture --cluster HVC01 --host-memory 512GiB >hvc01.scn",
+                  "Captures another cluster, whose hosts have 512 GiB each."}},
+    .operands = OPERANDS_NONE,
+    .run = capture_command};

@@ -1,6 +1,7 @@
 /* wsfcsim code and codes: the control-code registry. */
 #include "model/control/control_codes.h"
 #include "sim/scenario/language/quantity.h"
+#include "tools/command/common/options.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <string.h>
@@ -57,71 +58,51 @@ static int explain(uint32_t code) {
   return EXIT_AS_EXPECTED;
 }
 
-/* One field of a code from its option; false where it is none or its value is wrong. */
-static bool take_field(const char *option, const char *value, struct control_code_fields *fields,
-                       bool *used_value) {
+#define OBJECT_NAMES                                                                               \
+  "RESOURCE, RESOURCE_TYPE, GROUP, NODE, NETWORK, NETINTERFACE, CLUSTER, GROUPSET, AFFINITYRULE, " \
+  "USER or a number up to 255"
+
+static bool read_object(const struct command_option *option, const char *text, void *field) {
   uint64_t number = 0;
-  *used_value = false;
-  if (strcmp(option, "--global") == 0)
-    return fields->global = true;
-  if (strcmp(option, "--modify") == 0)
-    return fields->modify = true;
-  if (strcmp(option, "--user") == 0)
-    return fields->user = true;
-  if (strcmp(option, "--internal") == 0)
-    return fields->internal = true;
-  *used_value = true;
-  if (value == NULL)
-    return false;
-  if (strcmp(option, "--access") == 0)
-    return control_access_by_name(value, &fields->access);
-  if (strcmp(option, "--object") == 0) {
-    if (control_object_by_name(value, &fields->object))
-      return true;
-    bool is_number = quantity_parse(value, QUANTITY_COUNT, &number) && number <= 255;
-    fields->object = (uint8_t)number;
-    return is_number;
-  }
-  if (strcmp(option, "--function") == 0 && quantity_parse(value, QUANTITY_COUNT, &number) &&
-      number <= UINT32_MAX) {
-    fields->function = (uint32_t)number;
+  if (control_object_by_name(text, field))
     return true;
-  }
-  return false;
+  bool valid = option_quantity(option, text, &number) && number <= UINT8_MAX;
+  *(uint8_t *)field = (uint8_t)number;
+  return valid;
 }
 
-static int make(int count, char **arguments) {
+static bool read_function(const struct command_option *option, const char *text, void *field) {
+  uint64_t number = 0;
+  bool valid = option_quantity(option, text, &number) && number <= UINT32_MAX;
+  *(uint32_t *)field = (uint32_t)number;
+  return valid;
+}
+
+static bool read_access(const struct command_option *option, const char *text, void *field) {
+  (void)option;
+  return control_access_by_name(text, field);
+}
+
+static int make(const struct command_line *line) {
   struct control_code_fields fields = {0};
-  for (int i = 0; i < count; i++) {
-    bool used_value = false;
-    const char *value = i + 1 < count ? arguments[i + 1] : NULL;
-    if (!take_field(arguments[i], value, &fields, &used_value) && used_value && value != NULL &&
-        strcmp(arguments[i], "--object") == 0)
-      return complain("code: --object '%s': expected RESOURCE, RESOURCE_TYPE, GROUP, NODE, NETWORK,"
-                      " NETINTERFACE, CLUSTER, GROUPSET, AFFINITYRULE, USER or a number up to 255",
-                      value);
-    if (!take_field(arguments[i], value, &fields, &used_value))
-      return complain(
-          "code: '%s%s%s' is not a field of a control code; expected --object NAME|N, --function "
-          "N, --global, --modify, --user, --internal, --access any|read|write",
-          arguments[i], value != NULL && used_value ? " " : "",
-          value != NULL && used_value ? value : "");
-    i += used_value;
-  }
+  int result = command_line_store(line, &fields);
+  if (result != EXIT_AS_EXPECTED)
+    return result;
   const char *wrong = control_code_validate(&fields);
   return wrong != NULL ? complain("code: %s", wrong) : explain(control_code_encode(&fields));
 }
 
-int code_command(int count, char **arguments) {
+static int code_command(const struct command_line *line) {
   uint64_t number = 0;
-  if (count == 0)
+  const char *text = line->operands[0];
+  if (text == NULL && line->option_count == 0)
     return complain("code: expected a number, a name, or fields such as --object RESOURCE"
                     " --function 1");
-  if (strncmp(arguments[0], "--", 2) == 0)
-    return make(count, arguments);
-  if (count > 1)
-    return complain("code: '%s': expected one number or name", arguments[1]);
-  const struct control_code *named = control_code_by_name(arguments[0]);
+  if (text == NULL)
+    return make(line);
+  if (line->operand_count + line->option_count > 1)
+    return complain("code: expected one number or name, or fields alone");
+  const struct control_code *named = control_code_by_name(text);
   if (named != NULL && named->object[0] == '\0') {
     bool page = strncmp(named->status, "page: ", 6) == 0;
     printf("%s\n  has no number: its page says '%s'\n", named->name,
@@ -130,35 +111,30 @@ int code_command(int count, char **arguments) {
   }
   if (named != NULL)
     return explain(named->value);
-  if (!quantity_parse(arguments[0], QUANTITY_COUNT, &number) || number > UINT32_MAX)
+  if (!quantity_parse(text, QUANTITY_COUNT, &number) || number > UINT32_MAX)
     return complain("code: '%s' is neither a known name nor a 32-bit number such as 0x01600004",
-                    arguments[0]);
+                    text);
   return explain((uint32_t)number);
 }
 
-int codes_command(int count, char **arguments) {
-  bool csv = false;
-  uint8_t object = 0;
-  for (int i = 0; i < count; i++) {
-    if (strcmp(arguments[i], "--csv") == 0) {
-      csv = true;
-    } else if (strcmp(arguments[i], "--object") == 0 && i + 1 < count &&
-               control_object_by_name(arguments[i + 1], &object)) {
-      i++;
-    } else {
-      return complain("codes: '%s': expected --csv or --object RESOURCE, RESOURCE_TYPE, GROUP,"
-                      " NODE, NETWORK, NETINTERFACE, CLUSTER, GROUPSET or AFFINITYRULE",
-                      arguments[i]);
-    }
-  }
-  if (csv)
+struct listing {
+  bool csv;
+  uint8_t object; /* 0: all */
+};
+
+static int codes_command(const struct command_line *line) {
+  struct listing listing = {0};
+  int result = command_line_store(line, &listing);
+  if (result != EXIT_AS_EXPECTED)
+    return result;
+  if (listing.csv)
     puts("name,value,object,global,modify,user,type,function,access,min_server,status");
   for (size_t i = 0; i < control_code_count(); i++) {
     const struct control_code *code = control_code_at(i);
     struct control_code_fields f = control_code_decode(code->value);
-    if (object != 0 && f.object != object)
+    if (listing.object != 0 && f.object != listing.object)
       continue;
-    if (csv)
+    if (listing.csv)
       printf("%s,0x%08X,%s,%d,%d,%d,%s,%u,%s,%s,%s\n", code->name, code->value, code->object,
              f.global, f.modify, f.user, code->type, f.function, code->access, code->min_server,
              code->status);
@@ -167,3 +143,51 @@ int codes_command(int count, char **arguments) {
   }
   return EXIT_AS_EXPECTED;
 }
+
+static const struct command_option field_option_table[] = {
+    {"--object", "OBJECT", read_object, OPTION_FIELD(struct control_code_fields, object, uint8_t),
+     .expected = OBJECT_NAMES, .help = "Bits 24-31: " OBJECT_NAMES "."},
+    {"--global", OPTION_FLAG(struct control_code_fields, global),
+     .help = "Bit 23: the code is executed on every node."},
+    {"--modify", OPTION_FLAG(struct control_code_fields, modify),
+     .help = "Bit 22: the code requires All access."},
+    {"--user", OPTION_FLAG(struct control_code_fields, user),
+     .help = "Bit 21: a resource type defines the function number."},
+    {"--internal", OPTION_FLAG(struct control_code_fields, internal),
+     .help = "Bit 20: only the Cluster service sends the code."},
+    {"--function", "N", read_function, OPTION_FIELD(struct control_code_fields, function, uint32_t),
+     .help = "Bits 2-19: the function number."},
+    {"--access", "any|read|write", read_access, offsetof(struct control_code_fields, access),
+     .expected = "any, read or write", .help = "Bits 0-1: the access code."},
+    {0}};
+
+const struct subcommand code_subcommand = {
+    .name = "code",
+    .summary = "Explain a control code bit by bit",
+    .usages = {"NUMBER | NAME", "--object OBJECT --function N [FIELDS]"},
+    .description = "Explains a control code, or composes one from its fields.",
+    .groups = {{"Fields", field_option_table, 0}},
+    .examples = {{"code 0x01600004", "Explains the code that starts a live migration."},
+                 {"code --object RESOURCE --function 1 --modify --user",
+                  "Composes the same code."}},
+    .operands = OPERANDS_WORDS,
+    .run = code_command};
+
+static const struct command_option listing_option_table[] = {
+    {"--csv", OPTION_FLAG(struct listing, csv),
+     .help = "Prints CSV, with a column for each field."},
+    {"--object", "OBJECT", read_object, OPTION_FIELD(struct listing, object, uint8_t),
+     .expected = OBJECT_NAMES,
+     .help = "Lists only the codes for one kind of object, such as RESOURCE or NODE."},
+    {0}};
+
+const struct subcommand codes_subcommand = {
+    .name = "codes",
+    .summary = "List the control codes",
+    .usages = {"[OPTIONS]"},
+    .description = "Lists the control codes of ClusAPI with their numbers.",
+    .groups = {{"Options", listing_option_table, 0}},
+    .examples = {{"codes --object NODE", "Lists the codes for nodes."},
+                 {"codes --csv >codes.csv", "Writes all codes with their fields."}},
+    .operands = OPERANDS_NONE,
+    .run = codes_command};

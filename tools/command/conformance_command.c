@@ -1,6 +1,7 @@
 /* wsfcsim conformance: every control code, what becomes of it, and which scenario shows that. */
 #include "model/control/control.h"
 #include "sim/text/quoted.h"
+#include "tools/command/common/options.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -200,21 +201,25 @@ static bool write_file(const char *path, const struct text *text) {
   return fclose(file) == 0 && ok;
 }
 
-int conformance_command(int argument_count, char **arguments) {
-  enum form form = FORM_TEXT;
-  const char *path = NULL;
+struct formats {
+  bool csv, markdown;
+  const char *html; /* a file, or NULL */
+};
+
+static int conformance_command(const struct command_line *line) {
+  struct formats wanted = {0};
   struct counts counts = {0};
   struct text out = {0};
-  if (argument_count == 1 && strcmp(arguments[0], "--csv") == 0)
-    form = FORM_CSV;
-  else if (argument_count == 1 && strcmp(arguments[0], "--markdown") == 0)
-    form = FORM_MARKDOWN;
-  else if (argument_count == 2 && strcmp(arguments[0], "--html") == 0)
-    form = FORM_HTML;
-  else if (argument_count > 0)
-    return complain("conformance: '%s': expected --csv, --markdown or --html FILE", arguments[0]);
-  if (form == FORM_HTML)
-    path = arguments[1];
+  int result = command_line_store(line, &wanted);
+  if (result != EXIT_AS_EXPECTED)
+    return result;
+  if (line->option_count > 1)
+    return complain("conformance: expected only one of --csv, --markdown and --html FILE");
+  const char *path = wanted.html;
+  enum form form = wanted.csv        ? FORM_CSV
+                   : wanted.markdown ? FORM_MARKDOWN
+                   : path != NULL    ? FORM_HTML
+                                     : FORM_TEXT;
   make(&out, form, &counts);
   bool ok = !out.failed;
   if (ok && path == NULL)
@@ -227,3 +232,22 @@ int conformance_command(int argument_count, char **arguments) {
     return complain("conformance: '%s' cannot be written", path);
   return counts.without_fate + counts.without_scenario > 0 ? EXIT_DIFFERENCE : EXIT_AS_EXPECTED;
 }
+
+static const struct command_option option_table[] = {
+    {"--csv", OPTION_FLAG(struct formats, csv), .help = "Prints CSV."},
+    {"--markdown", OPTION_FLAG(struct formats, markdown), .help = "Prints Markdown."},
+    {"--html", OPTION_TEXT("FILE", struct formats, html), .expected = "a file",
+     .help = "Writes a web page."},
+    {0}};
+
+const struct subcommand conformance_subcommand = {
+    .name = "conformance",
+    .summary = "Show which control codes are modelled and tested",
+    .usages = {"[--csv | --markdown | --html FILE]"},
+    .description = "Lists every control code with the scenario that tests it, or with the reason "
+                   "why it is not modelled.",
+    .groups = {{"Options", option_table, 0}},
+    .examples = {{"conformance", "Prints the list."},
+                 {"conformance --html codes.html", "Writes it as a web page."}},
+    .operands = OPERANDS_NONE,
+    .run = conformance_command};

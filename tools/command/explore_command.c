@@ -2,12 +2,12 @@
 #include "sim/explore/explored_scenario.h"
 #include "sim/explore/state_walk.h"
 #include "sim/scenario/language/quantity.h"
+#include "tools/command/common/options.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/study_progress.h"
 #include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 #include <uv.h>
 
 enum { ERROR_ROOM = 1024, STATES_USUAL = 50000000, STATES_MOST = 2000000000 };
@@ -29,39 +29,20 @@ struct exploration {
 
 /* --- options --- */
 
-static int take_number(const char *option, const char *value, uint64_t most, uint64_t *number) {
-  return value != NULL && quantity_parse(value, QUANTITY_COUNT, number) && *number >= 1 &&
-                 *number <= most
-             ? EXIT_AS_EXPECTED
-             : complain("explore: %s: expected a whole number from 1 to %" PRIu64, option, most);
-}
-
-static int take_argument(struct exploration *explored, const char *argument, const char *value,
-                         int *used) {
-  *used = 2;
-  if (strcmp(argument, "--depth") == 0)
-    return take_number(argument, value, UINT32_MAX, &explored->depth);
-  if (strcmp(argument, "--states") == 0)
-    return take_number(argument, value, STATES_MOST, &explored->states);
-  if (strcmp(argument, "--events") == 0) {
-    explored->words = value;
-    return value != NULL ? EXIT_AS_EXPECTED
-                         : complain("explore: --events: expected words such as host,witness");
-  }
-  if (strcmp(argument, "--replay") == 0) {
-    explored->replay = value;
-    return value != NULL
-               ? EXIT_AS_EXPECTED
-               : complain("explore: --replay: expected events as an exploration prints them");
-  }
-  *used = 1;
-  if (strncmp(argument, "--", 2) == 0)
-    return complain("explore: unknown option '%s'", argument);
-  if (explored->path != NULL)
-    return complain("explore: expected one scenario, not '%s' too", argument);
-  explored->path = argument;
-  return EXIT_AS_EXPECTED;
-}
+static const struct command_option option_table[] = {
+    {"--events", OPTION_TEXT("KIND,...", struct exploration, words),
+     .expected = "words such as host,witness",
+     .help = "The kinds of events to try: host, service, stop, pause, drain, witness, migration, "
+             "vm, storage, network, link. By default hosts crash and return, the witness fails and "
+             "is started, and VMs are live-migrated."},
+    {"--depth", OPTION_QUANTITY("N", struct exploration, depth), .least = 1, .most = UINT32_MAX,
+     .help = "Tries sequences of at most N events."},
+    {"--states", OPTION_QUANTITY("N", struct exploration, states), .least = 1, .most = STATES_MOST,
+     .help = "Stops after visiting N states (default 50000000), with exit code 3."},
+    {"--replay", OPTION_TEXT("EVENTS", struct exploration, replay),
+     .expected = "events as an exploration prints them",
+     .help = "Follows one sequence of events, as an earlier exploration printed it."},
+    {0}};
 
 /* --- where it begins --- */
 
@@ -237,11 +218,12 @@ static int replay(struct exploration *explored) {
   return end;
 }
 
-int explore_command(int count, char **arguments) {
-  struct exploration explored = {.depth = UINT32_MAX, .states = STATES_USUAL};
-  int end = EXIT_AS_EXPECTED;
-  for (int i = 0, used = 0; i < count && end == EXIT_AS_EXPECTED; i += used)
-    end = take_argument(&explored, arguments[i], i + 1 < count ? arguments[i + 1] : NULL, &used);
+static int explore_command(const struct command_line *line) {
+  struct exploration explored = {
+      .path = line->operands[0], .depth = UINT32_MAX, .states = STATES_USUAL};
+  if (line->operand_count > 1)
+    return complain("explore: expected one scenario, not '%s' too", line->operands[1]);
+  int end = command_line_store(line, &explored);
   if (end == EXIT_AS_EXPECTED)
     end = find_beginning(&explored);
   if (end == EXIT_AS_EXPECTED)
@@ -251,3 +233,18 @@ int explore_command(int count, char **arguments) {
   scenario_file_free(&explored.file);
   return end;
 }
+
+const struct subcommand explore_subcommand = {
+    .name = "explore",
+    .summary = "Try every order of failures and check the model",
+    .usages = {"FILE [OPTIONS]"},
+    .description = "Starts where the scenario FILE ends, tries every order of events, and checks "
+                   "the model's invariants in each state. It ends when no new state is left. If an "
+                   "invariant fails, it prints the events that lead there and exits with 1.",
+    .groups = {{"Options", option_table, 0}},
+    .examples = {{"explore scenarios/quorum/three-nodes-to-explore.scn --depth 5",
+                  "Tries every sequence of up to five events."},
+                 {"explore scenarios/quorum/three-nodes-to-explore.scn --depth 5 --events link",
+                  "Tries only network links that fail and are repaired."}},
+    .operands = OPERANDS_FILES,
+    .run = explore_command};

@@ -1,10 +1,10 @@
 /* wsfcsim import: files that planners have as a scenario. */
 #include "tools/command/common/estate_option.h"
+#include "tools/command/common/options.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 static int import(const char *const *paths, size_t count, const struct estate_options *options) {
   struct estate *estate = calloc(1, sizeof *estate);
@@ -26,28 +26,27 @@ static int import(const char *const *paths, size_t count, const struct estate_op
   return result;
 }
 
-int import_command(int count, char **arguments) {
+static int import_command(const struct command_line *line) {
   struct estate_options options = ESTATE_OPTIONS_USUAL;
-  const char **paths = calloc((size_t)count + 1, sizeof *paths);
-  size_t files = 0;
-  int result = EXIT_AS_EXPECTED;
-  if (paths == NULL)
-    return complain("import: out of memory");
-  for (int i = 0, used = 0; i < count && result == EXIT_AS_EXPECTED; i += used) {
-    result = estate_option_take("import", &options, arguments[i],
-                                i + 1 < count ? arguments[i + 1] : NULL, &used);
-    if (used > 0)
-      continue;
-    used = 1;
-    if (strncmp(arguments[i], "--", 2) == 0)
-      result = complain("import: unknown option '%s'", arguments[i]);
-    else
-      paths[files++] = arguments[i];
-  }
-  if (result == EXIT_AS_EXPECTED && files == 0)
-    result = complain("import: expected files, such as vms.csv hosts.csv");
-  if (result == EXIT_AS_EXPECTED)
-    result = import(paths, files, &options);
-  free(paths);
-  return result;
+  int result = command_line_store(line, &options);
+  if (result != EXIT_AS_EXPECTED)
+    return result;
+  if (line->operand_count == 0)
+    return complain("import: expected files, such as vms.csv hosts.csv");
+  return import(line->operands, line->operand_count, &options);
 }
+
+const struct subcommand import_subcommand = {
+    .name = "import",
+    .summary = "Turn an inventory of hosts and VMs into a scenario",
+    .usages = {"FILE... [OPTIONS]"},
+    .description = "Reads hosts and VMs from CSV and JSON files and prints a scenario that builds "
+                   "them. It understands exports of Get-VM, Get-VMHost, Get-ClusterGroup, SCVMM, "
+                   "RVTools and Azure Migrate.",
+    .groups = {{"Options", estate_option_table, 0}},
+    .examples = {{"import vms.csv hosts.csv >cluster.scn",
+                  "Imports the exports of Get-VM and Get-VMHost."},
+                 {"import vms.csv --host-memory 512GiB >cluster.scn",
+                  "Imports a list of VMs without a list of hosts."}},
+    .operands = OPERANDS_FILES,
+    .run = import_command};

@@ -94,13 +94,14 @@ static int run_session(void) {
                      : complain("powershell: pwsh cannot be started: %s", uv_strerror(result));
 }
 
-int powershell_command(int count, char **arguments) {
+static int powershell_command(const struct command_line *line) {
   char modules[MODULES_ROOM], error[512];
   struct scenario_file file;
-  if (count > 1 || (count == 1 && arguments[0][0] == '-'))
+  const char *path = line->operands[0];
+  if (line->operand_count > 1)
     return complain("powershell: expected the file of a scenario, or nothing");
-  if (count == 1) {
-    bool reads = scenario_file_read(arguments[0], &file, error, sizeof error);
+  if (path != NULL) {
+    bool reads = scenario_file_read(path, &file, error, sizeof error);
     scenario_file_free(&file);
     if (!reads)
       return complain("%s", error);
@@ -108,7 +109,19 @@ int powershell_command(int count, char **arguments) {
   if (!find_modules(modules))
     return complain("powershell: the modules are missing; install the package wsfcsim-powershell");
   int result = set_module_path(modules);
-  if (result == 0 && count == 1)
-    result = set_scenario(arguments[0]);
+  if (result == 0 && path != NULL)
+    result = set_scenario(path);
   return result == 0 ? run_session() : complain("powershell: %s", uv_strerror(result));
 }
+
+const struct subcommand powershell_subcommand = {
+    .name = "powershell",
+    .summary = "Start PowerShell on a simulated cluster",
+    .usages = {"[FILE]"},
+    .description = "Starts PowerShell 7.4 or later (pwsh) with the modules FailoverClusters, "
+                   "Hyper-V and Wsfcsim, on the cluster that the scenario FILE builds.",
+    .examples = {{"powershell", "Starts a session on the default cluster."},
+                 {"powershell studies/sixteen-hosts.scn",
+                  "Starts a session on a cluster of 16 hosts."}},
+    .operands = OPERANDS_FILES,
+    .run = powershell_command};

@@ -1,6 +1,7 @@
 /* wsfcsim bench: takes every measurement several times and says what came out. */
 #include "sim/text/quoted.h"
 #include "tools/command/bench/bench.h"
+#include "tools/command/common/options.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -146,20 +147,21 @@ static size_t next_row(size_t i, const char *text) {
   return i;
 }
 
-int bench_command(int count, char **arguments) {
-  bool json = false;
+struct bench_settings {
+  bool json, quick;
+  const char *only;
+};
+
+static int bench_command(const struct command_line *line) {
+  struct bench_settings settings = {.only = ""};
+  int end = command_line_store(line, &settings);
+  if (end != EXIT_AS_EXPECTED)
+    return end;
+  bool json = settings.json;
+  const char *only = settings.only;
   size_t missed = 0;
-  const char *only = "";
-  for (int i = 0; i < count; i++) {
-    if (strcmp(arguments[i], "--json") == 0)
-      json = true;
-    else if (strcmp(arguments[i], "--quick") == 0)
-      duration = 0.01;
-    else if (strcmp(arguments[i], "--only") == 0 && i + 1 < count)
-      only = arguments[++i];
-    else
-      return complain("bench: '%s': expected --json or --quick, or --only TEXT", arguments[i]);
-  }
+  if (settings.quick)
+    duration = 0.01;
   if (next_row(0, only) == ROW_COUNT)
     return complain("bench: no measurement has '%s' in its name", only);
   if (json)
@@ -182,3 +184,24 @@ int bench_command(int count, char **arguments) {
            missed, missed == 1 ? "" : "s");
   return EXIT_AS_EXPECTED;
 }
+
+static const struct command_option option_table[] = {
+    {"--json", OPTION_FLAG(struct bench_settings, json), .help = "Prints JSON."},
+    {"--quick", OPTION_FLAG(struct bench_settings, quick),
+     .help = "Takes less time and is less precise."},
+    {"--only", OPTION_TEXT("TEXT", struct bench_settings, only),
+     .expected = "a part of a measurement's name",
+     .help = "Runs only the measurements with this text in their name."},
+    {0}};
+
+const struct subcommand bench_subcommand = {
+    .name = "bench",
+    .summary = "Measure the speed of this build",
+    .usages = {"[OPTIONS]"},
+    .description = "Measures the speed of this build on this computer, and compares the results "
+                   "with their targets.",
+    .groups = {{"Options", option_table, 0}},
+    .examples = {{"bench --quick", "Gives a rough result of every measurement."},
+                 {"bench --only migrations --json", "Measures live migrations only."}},
+    .operands = OPERANDS_NONE,
+    .run = bench_command};

@@ -2,26 +2,21 @@
 #include "tools/command/subcommands.h"
 #include <string.h>
 
-int backend_option_take(struct backend_option *option, const char *who, const char *name,
-                        const char *value, int *used) {
-  const struct {
-    const char *name, *expected;
-    const char **taken;
-  } rows[] = {{"--backend", "sim or win32", &option->kind},
-              {"--cluster", "a cluster, or one of its nodes", &option->cluster},
-              {"--library", "a file", &option->library}};
-  *used = 0;
-  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
-    if (strcmp(name, rows[i].name) == 0) {
-      bool known = value != NULL && (rows[i].taken != &option->kind || strcmp(value, "sim") == 0 ||
-                                     strcmp(value, "win32") == 0);
-      *used = 2;
-      *rows[i].taken = value;
-      return known ? EXIT_AS_EXPECTED
-                   : complain("%s: %s: expected %s", who, name, rows[i].expected);
-    }
-  return EXIT_AS_EXPECTED;
+static bool read_kind(const struct command_option *option, const char *text, void *field) {
+  return (strcmp(text, "sim") == 0 || strcmp(text, "win32") == 0) &&
+         option_text(option, text, field);
 }
+
+const struct command_option backend_option_table[] = {
+    {"--backend", "sim|win32", read_kind, OPTION_FIELD(struct backend_option, kind, const char *),
+     .expected = "sim or win32",
+     .help = "win32 uses a real cluster, through a ClusAPI library; sim uses the simulator."},
+    {"--cluster", OPTION_TEXT("NAME", struct backend_option, cluster),
+     .expected = "a cluster, or one of its nodes",
+     .help = "The cluster or node to connect to (default: this computer's cluster)."},
+    {"--library", OPTION_TEXT("FILE", struct backend_option, library), .expected = "a file",
+     .help = "The ClusAPI library to load instead of the system's."},
+    {0}};
 
 bool backend_option_is_win32(const struct backend_option *option) {
   return option->kind != NULL && strcmp(option->kind, "win32") == 0;

@@ -3,6 +3,7 @@
 /* --backend win32, and what goes with it: which library, which cluster. */
 #include "model/state/object_name.h"
 #include "sim/backends/backend.h"
+#include "tools/command/common/options.h"
 
 struct backend_option {
   const char *kind, *cluster, *library; /* NULL where the option was not given */
@@ -10,10 +11,8 @@ struct backend_option {
   WCHAR cluster_name[GROUP_NAME_UNITS_MAX + 1];
 };
 
-/* Takes --backend, --cluster or --library; *used counts the arguments it took, 0: none of them.  An
- * exit code; `who` begins what it complains about. */
-int backend_option_take(struct backend_option *option, const char *who, const char *name,
-                        const char *value, int *used);
+/* --backend, --cluster and --library. They fill a struct backend_option. */
+extern const struct command_option backend_option_table[];
 
 /* Whether the kind is win32; "sim", too, where nothing was said. */
 bool backend_option_is_win32(const struct backend_option *option);

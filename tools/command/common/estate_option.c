@@ -1,29 +1,14 @@
 #include "tools/command/common/estate_option.h"
-#include "sim/scenario/language/quantity.h"
-#include "tools/command/subcommands.h"
-#include <string.h>
 
-int estate_option_take(const char *command, struct estate_options *options, const char *option,
-                       const char *value, int *used) {
-  uint64_t number = 0;
-  *used = 1;
-  if (strcmp(option, "--place") == 0) {
-    options->place = true;
-  } else if (strcmp(option, "--anyway") == 0) {
-    options->anyway = true;
-  } else if (strcmp(option, "--host-memory") == 0) {
-    *used = 2;
-    if (value == NULL || !quantity_parse(value, QUANTITY_BYTES, &options->host_memory) ||
-        options->host_memory == 0)
-      return complain("%s: --host-memory: expected %s", command, quantity_expected(QUANTITY_BYTES));
-  } else if (strcmp(option, "--bandwidth") == 0) {
-    *used = 2;
-    if (value == NULL || !quantity_parse(value, QUANTITY_BIT_RATE, &number) || number == 0)
-      return complain("%s: --bandwidth: expected %s", command,
-                      quantity_expected(QUANTITY_BIT_RATE));
-    options->bandwidth = value;
-  } else {
-    *used = 0;
-  }
-  return EXIT_AS_EXPECTED;
-}
+const struct command_option estate_option_table[] = {
+    {"--host-memory", OPTION_QUANTITY("SIZE", struct estate_options, host_memory),
+     .quantity = QUANTITY_BYTES, .least = 1,
+     .help = "Memory of the hosts for which the files state none, such as 512GiB."},
+    {"--bandwidth", OPTION_QUANTITY_TEXT("SPEED", struct estate_options, bandwidth),
+     .quantity = QUANTITY_BIT_RATE, .least = 1,
+     .help = "Speed of the live migration network (default 10Gbit)."},
+    {"--place", OPTION_FLAG(struct estate_options, place),
+     .help = "Places the VMs on the hosts with the most free memory."},
+    {"--anyway", OPTION_FLAG(struct estate_options, anyway),
+     .help = "Turns off the VMs that do not fit their host, instead of failing."},
+    {0}};

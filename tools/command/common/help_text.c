@@ -1,24 +1,21 @@
 #include "tools/command/common/help_text.h"
 #include <string.h>
 
-enum { WIDTH = 96 };
+enum { WIDTH = 80 };
 
-/* Breaks at blanks. */
-static void add_lines(struct text *out, const char *text, size_t first_indent, size_t indent) {
-  size_t column = 0; /* 0: nothing stands on the line yet */
-  size_t before = first_indent;
+void help_text_wrap(struct text *out, const char *text, size_t column, size_t indent) {
+  size_t before = 0; /* spaces before the next word */
   while (*text != '\0') {
     size_t word = strcspn(text, " ");
-    if (column > 0 && column + 1 + word > WIDTH) {
+    if (before > 0 && column + 1 + word > WIDTH) {
       text_add(out, "\n");
       column = 0;
       before = indent;
     }
-    if (column > 0)
-      before = 1;
     text_pad(out, ' ', before);
     text_add_n(out, text, word);
     column += before + word;
+    before = 1;
     text += word;
     text += strspn(text, " ");
   }
@@ -26,8 +23,10 @@ static void add_lines(struct text *out, const char *text, size_t first_indent, s
 }
 
 void help_text_add(struct text *out, const char *usage, const char *help) {
-  add_lines(out, usage, 2, 10);
-  add_lines(out, help, 6, 6);
+  text_pad(out, ' ', 2);
+  help_text_wrap(out, usage, 2, 10);
+  text_pad(out, ' ', 6);
+  help_text_wrap(out, help, 6, 6);
 }
 
 int help_text_summary(const char *help) {

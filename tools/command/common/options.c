@@ -1,11 +1,44 @@
 #include "tools/command/common/options.h"
 #include "sim/requests/world.h"
+#include "sim/scenario/language/scenario_options.h"
+#include "tools/command/subcommands.h"
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
-bool option_pace(const char *text, uint64_t *percent) {
+bool option_flag(const struct command_option *option, const char *text, void *field) {
+  (void)option;
+  (void)text;
+  *(bool *)field = true;
+  return true;
+}
+
+bool option_text(const struct command_option *option, const char *text, void *field) {
+  (void)option;
+  *(const char **)field = text;
+  return true;
+}
+
+bool option_nonempty_text(const struct command_option *option, const char *text, void *field) {
+  return text[0] != '\0' && option_text(option, text, field);
+}
+
+bool option_quantity(const struct command_option *option, const char *text, void *field) {
+  uint64_t *number = field;
+  return quantity_parse(text, option->quantity, number) && *number >= option->least &&
+         (option->most == 0 || *number <= option->most);
+}
+
+bool option_quantity_text(const struct command_option *option, const char *text, void *field) {
+  uint64_t number = 0;
+  return option_quantity(option, text, &number) && option_text(option, text, field);
+}
+
+/* "real" or "10x", as percent of the wall clock. */
+static bool read_pace(const struct command_option *option, const char *text, void *field) {
+  uint64_t *percent = field;
   char *end = NULL;
+  (void)option;
   if (strcmp(text, "real") == 0) {
     *percent = 100;
     return true;
@@ -16,6 +49,18 @@ bool option_pace(const char *text, uint64_t *percent) {
   return errno == 0 && end != text && strcmp(end, "x") == 0 && speed >= 1 && speed <= 1000000;
 }
 
-const char *option_database_problem(const char *text) {
-  return text == NULL ? "expected a file" : world_name_problem(text);
+const struct command_option simulation_option_table[] = {
+    {"--db", OPTION_TEXT("FILE", struct scenario_options, database), .expected = "a file",
+     .help = "Keeps the cluster in this SQLite database."},
+    {"--durable", OPTION_FLAG(struct scenario_options, durable),
+     .help = "With --db: flushes every commit to disk, so that it survives a power failure."},
+    {"--pace", "real|Nx", read_pace, OPTION_FIELD(struct scenario_options, speed_percent, uint64_t),
+     .expected = "real, or a whole number of at least 1 and x, such as 10x",
+     .help = "Lets simulated time pass like the wall clock, or N times as fast. By default nothing "
+             "waits."},
+    {0}};
+
+int option_check_database(const char *command, const char *path) {
+  const char *problem = path == NULL ? NULL : world_name_problem(path);
+  return problem == NULL ? EXIT_AS_EXPECTED : complain("%s: --db: %s", command, problem);
 }

@@ -103,65 +103,38 @@ static int collect(struct paths *paths, const char *path) {
 
 /* --- options --- */
 
-static int take_option_elsewhere(struct run *run, const char *option, const char *value,
-                                 int *used) {
-  int result = backend_option_take(&run->backend, "run", option, value, used);
-  if (*used > 0 || result != EXIT_AS_EXPECTED)
-    return result;
-  *used = strncmp(option, "--", 2) == 0;
-  if (strcmp(option, "--allow-changes") == 0) {
-    run->options.allow_changes = true;
-  } else if (strcmp(option, "--known-differences") == 0) {
-    *used = 2;
-    run->known_file = value;
-    return value != NULL ? EXIT_AS_EXPECTED : complain("run: --known-differences: expected a file");
-  } else if (*used > 0) {
-    return complain("run: unknown option '%s'", option);
-  }
-  return EXIT_AS_EXPECTED;
+static bool read_seed(const struct command_option *option, const char *text, void *field) {
+  struct scenario_options *options = field;
+  options->seed_given = true;
+  return option_quantity(option, text, &options->seed);
 }
 
-/* Takes one option; *used counts the arguments it took, 0: it is no option. */
-static int take_option(struct run *run, int left, char **arguments, int *used) {
-  const char *option = arguments[0], *value = left > 1 ? arguments[1] : NULL;
-  *used = 1;
-  if (strcmp(option, "--show") == 0) {
-    run->show = true;
-  } else if (strcmp(option, "--rewrite") == 0) {
-    run->rewrite = true;
-  } else if (strcmp(option, "--tap") == 0) {
-    run->tap = true;
-  } else if (strcmp(option, "--junit") == 0) {
-    *used = 2;
-    run->junit = value;
-    return value != NULL ? EXIT_AS_EXPECTED : complain("run: --junit: expected a file");
-  } else if (strcmp(option, "--replace") == 0) {
-    run->options.replace = true;
-  } else if (strcmp(option, "--continue") == 0) {
-    run->options.resume = true;
-  } else if (strcmp(option, "--durable") == 0) {
-    run->options.durable = true;
-  } else if (strcmp(option, "--db") == 0) {
-    *used = 2;
-    run->options.database = value;
-    const char *problem = option_database_problem(value);
-    return problem == NULL ? EXIT_AS_EXPECTED : complain("run: --db: %s", problem);
-  } else if (strcmp(option, "--seed") == 0) {
-    *used = 2;
-    run->options.seed_given = true;
-    return value != NULL && quantity_parse(value, QUANTITY_COUNT, &run->options.seed)
-               ? EXIT_AS_EXPECTED
-               : complain("run: --seed: expected a whole number");
-  } else if (strcmp(option, "--pace") == 0) {
-    *used = 2;
-    return value != NULL && option_pace(value, &run->options.speed_percent)
-               ? EXIT_AS_EXPECTED
-               : complain("run: --pace: " OPTION_PACE_EXPECTED);
-  } else {
-    return take_option_elsewhere(run, option, value, used);
-  }
-  return EXIT_AS_EXPECTED;
-}
+static const struct command_option option_table[] = {
+    {"--show", OPTION_FLAG(struct run, show),
+     .help = "Prints each command, its output, and a timeline of what the cluster does."},
+    {"--rewrite", OPTION_FLAG(struct run, rewrite),
+     .help = "Replaces the expected output in the files with the actual output."},
+    {"--seed", "N", read_seed, OPTION_FIELD(struct run, options, struct scenario_options),
+     .help = "Uses this seed for random values instead of the scenario's."},
+    {"--junit", OPTION_TEXT("FILE", struct run, junit), .expected = "a file",
+     .help = "Writes a JUnit XML report."},
+    {"--tap", OPTION_FLAG(struct run, tap),
+     .help = "Prints the results in the Test Anything Protocol."},
+    {"--known-differences", OPTION_TEXT("FILE", struct run, known_file), .expected = "a file",
+     .help = "Reads a list of scenarios that are expected to differ."},
+    {0}};
+
+static const struct command_option database_option_table[] = {
+    {"--continue", OPTION_FLAG(struct run, options.resume),
+     .help = "With --db: continues a run that was stopped or killed."},
+    {"--replace", OPTION_FLAG(struct run, options.replace),
+     .help = "With --db: discards the cluster in an existing database."},
+    {0}};
+
+static const struct command_option permission_option_table[] = {
+    {"--allow-changes", OPTION_FLAG(struct run, options.allow_changes),
+     .help = "Lets scenarios change the real cluster. Without it they can only read."},
+    {0}};
 
 static int check_backend(const struct run *run) {
   const struct scenario_options *options = &run->options;
@@ -354,18 +327,13 @@ static int run_all(struct run *run) {
   return end;
 }
 
-int run_command(int count, char **arguments) {
+static int run_command(const struct command_line *line) {
   struct run run = {0};
-  int result = EXIT_AS_EXPECTED;
-  for (int i = 0; i < count && result == EXIT_AS_EXPECTED;) {
-    int used = 0;
-    result = take_option(&run, count - i, arguments + i, &used);
-    if (used == 0 && result == EXIT_AS_EXPECTED) {
-      result = collect(&run.paths, arguments[i]);
-      used = 1;
-    }
-    i += used;
-  }
+  int result = command_line_store(line, &run);
+  if (result == EXIT_AS_EXPECTED)
+    result = option_check_database("run", run.options.database);
+  for (size_t i = 0; i < line->operand_count && result == EXIT_AS_EXPECTED; i++)
+    result = collect(&run.paths, line->operands[i]);
   if (result == EXIT_AS_EXPECTED)
     result = check_options(&run);
   if (result == EXIT_AS_EXPECTED)
@@ -379,3 +347,23 @@ int run_command(int count, char **arguments) {
   known_differences_free(&run.known);
   return result;
 }
+
+const struct subcommand run_subcommand = {
+    .name = "run",
+    .summary = "Run scenarios and compare their output",
+    .usages = {"FILE|FOLDER... [OPTIONS]"},
+    .description =
+        "Runs scenarios and compares their output with the expected output. A folder stands for "
+        "every *.scn file below it. The exit code is 1 if any output differs, and 2 if an input "
+        "cannot be used. 'wsfcsim help language' lists the commands of a scenario.",
+    .groups = {{"Options", option_table, 0},
+               {"Database and time", simulation_option_table, offsetof(struct run, options)},
+               {NULL, database_option_table, 0},
+               {"Real cluster", backend_option_table, offsetof(struct run, backend)},
+               {NULL, permission_option_table, 0}},
+    .examples = {{"run scenarios/start-here/live-migration.scn --show --db lab.db",
+                  "Shows a live migration step by step, and keeps the cluster in lab.db."},
+                 {"run scenarios/start-here --junit results.xml",
+                  "Runs a folder of scenarios and writes a report for a CI system."}},
+    .operands = OPERANDS_FILES,
+    .run = run_command};

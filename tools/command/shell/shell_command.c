@@ -22,34 +22,21 @@ struct shell_options {
 
 /* --- options --- */
 
-static int take_options(int count, char **arguments, struct shell_options *options) {
-  for (int i = 0; i < count; i++) {
-    const char *option = arguments[i], *value = i + 1 < count ? arguments[i + 1] : NULL;
-    if (strcmp(option, "--json") == 0) {
-      options->json = true;
-    } else if (strcmp(option, "--durable") == 0) {
-      options->scenario.durable = true;
-    } else if (strcmp(option, "--db") == 0) {
-      const char *problem = option_database_problem(value);
-      if (problem != NULL)
-        return complain("shell: --db: %s", problem);
-      options->scenario.database = value;
-      i++;
-    } else if (strcmp(option, "--pace") == 0) {
-      if (value == NULL || !option_pace(value, &options->scenario.speed_percent))
-        return complain("shell: --pace: " OPTION_PACE_EXPECTED);
-      i++;
-    } else if (strncmp(option, "--", 2) == 0) {
-      return complain("shell: unknown option '%s'", option);
-    } else if (options->file != NULL) {
-      return complain("shell: '%s': expected at most one scenario", option);
-    } else {
-      options->file = option;
-    }
-  }
+static const struct command_option option_table[] = {
+    {"--json", OPTION_FLAG(struct shell_options, json),
+     .help = "Answers each line with one JSON object, for use by programs."},
+    {0}};
+
+static int take_options(const struct command_line *line, struct shell_options *options) {
+  int result = command_line_store(line, options);
+  if (result != EXIT_AS_EXPECTED)
+    return result;
+  if (line->operand_count > 1)
+    return complain("shell: '%s': expected at most one scenario", line->operands[1]);
+  options->file = line->operands[0];
   if (options->scenario.durable && options->scenario.database == NULL)
     return complain("shell: --durable requires --db FILE");
-  return EXIT_AS_EXPECTED;
+  return option_check_database("shell", options->scenario.database);
 }
 
 /* --- what the line editor asks --- */
@@ -179,10 +166,10 @@ static int run_session(struct shell *shell, const struct shell_options *options)
   return end;
 }
 
-int shell_command(int count, char **arguments) {
+static int shell_command(const struct command_line *line) {
   struct shell_options options = {.scenario.hurry = true};
   char error[ERROR_ROOM];
-  int result = take_options(count, arguments, &options);
+  int result = take_options(line, &options);
   if (result != EXIT_AS_EXPECTED)
     return result;
   options.scenario.resume =
@@ -198,3 +185,20 @@ int shell_command(int count, char **arguments) {
   session_close(shell.session);
   return result;
 }
+
+const struct subcommand shell_subcommand = {
+    .name = "shell",
+    .summary = "Type cmdlets at a simulated cluster, or solve a lab",
+    .usages = {"[FILE] [OPTIONS]"},
+    .description =
+        "Runs the scenario FILE, then reads commands from the terminal or a pipe. The shell has "
+        "completion, undo, snapshots and labs, and can save the session as a scenario. Input from "
+        "a pipe stops at its first error. An existing database is continued.",
+    .groups = {{"Options", option_table, 0},
+               {NULL, simulation_option_table, offsetof(struct shell_options, scenario)}},
+    .examples = {{"shell scenarios/start-here/live-migration.scn",
+                  "Continues where the scenario ends."},
+                 {"shell --db lab.db --pace real",
+                  "Opens a stored cluster, with time passing like the wall clock."}},
+    .operands = OPERANDS_FILES,
+    .run = shell_command};

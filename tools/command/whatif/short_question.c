@@ -10,43 +10,29 @@
 
 enum { ERROR_ROOM = 1024 };
 
-int short_question_take(struct short_question *question, const char *option, const char *value,
-                        int *used) {
-  struct question *asked = &question->question;
-  uint64_t duration = 0;
-  *used = 1;
-  if (strcmp(option, "--patch") == 0) {
-    asked->patch = true;
-    return EXIT_AS_EXPECTED;
-  }
-  if (strcmp(option, "--year") == 0) {
-    asked->year = true;
-    return EXIT_AS_EXPECTED;
-  }
-  if (strcmp(option, "--study") == 0) {
-    question->print = true;
-    return EXIT_AS_EXPECTED;
-  }
-  const struct {
-    const char *option, *expected;
-    const char **value;
-  } rows[] = {{"--lose", "each, or names of hosts", &asked->lose},
-              {"--reboot", "a duration such as 10min", &asked->reboot},
-              {"--network", "a speed such as 10Gbit, or several", &asked->network},
-              {"--parallel", "live migrations at the same time, as in 1,2,4", &asked->parallel},
-              {"--hosts", "how many more, as in +0,+1", &asked->hosts}};
-  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-    if (strcmp(option, rows[i].option) != 0)
-      continue;
-    *used = 2;
-    *rows[i].value = value;
-    bool ok = value != NULL && value[0] != '\0' &&
-              (rows[i].value != &asked->reboot ||
-               (quantity_parse(value, QUANTITY_DURATION, &duration) && duration > 0));
-    return ok ? EXIT_AS_EXPECTED : complain("whatif: %s: expected %s", option, rows[i].expected);
-  }
-  return estate_option_take("whatif", &question->estate, option, value, used);
-}
+const struct command_option question_option_table[] = {
+    {"--lose", OPTION_NONEMPTY_TEXT("each|HOST,...", struct short_question, question.lose),
+     .expected = "each, or names of hosts",
+     .help = "What happens if a host fails? Tries each host, or the named ones, one at a time."},
+    {"--patch", OPTION_FLAG(struct short_question, question.patch),
+     .help = "What happens if the hosts are drained and restarted one after another?"},
+    {"--reboot", OPTION_QUANTITY_TEXT("DURATION", struct short_question, question.reboot),
+     .quantity = QUANTITY_DURATION, .least = 1,
+     .help = "With --patch: how long each host is off (default 10min)."},
+    {"--network", OPTION_NONEMPTY_TEXT("SPEED,...", struct short_question, question.network),
+     .expected = "a speed such as 10Gbit, or several",
+     .help = "With --patch: compares these speeds of the live migration network."},
+    {"--parallel", OPTION_NONEMPTY_TEXT("N,...", struct short_question, question.parallel),
+     .expected = "numbers of simultaneous live migrations, such as 1,2,4",
+     .help = "With --patch: compares these numbers of simultaneous live migrations."},
+    {"--year", OPTION_FLAG(struct short_question, question.year),
+     .help = "How much downtime does a year of random host failures cause?"},
+    {"--hosts", OPTION_NONEMPTY_TEXT("+N,...", struct short_question, question.hosts),
+     .expected = "numbers of additional hosts, such as +0,+1",
+     .help = "With --year: compares these numbers of additional hosts."},
+    {"--study", OPTION_FLAG(struct short_question, print),
+     .help = "Prints the question as a study file, instead of answering it."},
+    {0}};
 
 bool short_question_is_asked(const struct short_question *question) {
   const struct question *asked = &question->question;

@@ -15,9 +15,8 @@ struct short_question {
   bool quiet; /* what was understood of the files has been said */
 };
 
-/* Takes one of its options; *used counts the arguments it took, 0: it is another one. */
-int short_question_take(struct short_question *question, const char *option, const char *value,
-                        int *used);
+/* The options that fill a struct short_question. */
+extern const struct command_option question_option_table[];
 
 bool short_question_is_asked(const struct short_question *question);
 

@@ -1,5 +1,6 @@
 /* wsfcsim whatif: studies. */
 #include "sim/scenario/language/quantity.h"
+#include "tools/command/common/options.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/short_question.h"
 #include "tools/command/whatif/study_folder.h"
@@ -23,87 +24,83 @@ struct whatif {
 /* --- options --- */
 
 /* "2/4" */
-static int take_shard(struct study_order *order, const char *value) {
-  const char *slash = value == NULL ? NULL : strchr(value, '/');
-  char part[32] = "";
-  if (slash != NULL)
-    snprintf(part, sizeof part, "%.*s", (int)(slash - value), value);
-  return slash != NULL && quantity_parse(part, QUANTITY_COUNT, &order->shard) &&
-                 quantity_parse(slash + 1, QUANTITY_COUNT, &order->shards) && order->shard > 0 &&
-                 order->shard <= order->shards && order->shards <= TRIALS_MAX
-             ? EXIT_AS_EXPECTED
-             : complain("whatif: --shard: expected which part of how many, such as 2/4");
+static bool read_shard(const struct command_option *option, const char *text, void *field) {
+  struct study_order *order = field;
+  const char *slash = strchr(text, '/');
+  char part[32];
+  if (slash == NULL)
+    return false;
+  snprintf(part, sizeof part, "%.*s", (int)(slash - text), text);
+  return option_quantity(option, part, &order->shard) &&
+         option_quantity(option, slash + 1, &order->shards) && order->shard <= order->shards;
 }
 
-static int take_precision(struct study_order *order, const char *value) {
+static bool read_precision(const struct command_option *option, const char *text, void *field) {
+  double *precision = field;
   uint64_t points = 0; /* Q32.32 */
-  bool ok = value != NULL && quantity_parse(value, QUANTITY_FACTOR, &points);
-  order->precision = (double)points / 4294967296.0;
-  return ok && order->precision >= 0.01 && order->precision < 50
-             ? EXIT_AS_EXPECTED
-             : complain("whatif: --precision: expected percentage points from 0.01 on, such as 1");
+  bool valid = option_quantity(option, text, &points);
+  *precision = (double)points / 4294967296.0;
+  return valid && *precision >= 0.01 && *precision < 50;
 }
 
-static int take_out(struct study_order *order, const char *value) {
-  order->out = value;
-  return value != NULL ? EXIT_AS_EXPECTED : complain("whatif: --out: expected a folder");
+static bool read_replay(const struct command_option *option, const char *text, void *field) {
+  struct study_order *order = field;
+  order->replays = true;
+  return option_quantity(option, text, &order->replayed);
 }
 
-static int take_whole_number(const char *option, const char *value, uint64_t least, uint64_t most,
-                             uint64_t *number) {
-  if (value != NULL && quantity_parse(value, QUANTITY_COUNT, number) && *number >= least &&
-      *number <= most)
-    return EXIT_AS_EXPECTED;
-  return most == UINT64_MAX
-             ? complain("whatif: %s: expected a whole number from %d on", option, (int)least)
-             : complain("whatif: %s: expected a whole number from %d to %d", option, (int)least,
-                        (int)most);
+static const struct command_option trial_option_table[] = {
+    {"--out", OPTION_TEXT("FOLDER", struct whatif, order.out), .expected = "a folder",
+     .help = "Writes an HTML report, CSV tables and a database into this folder."},
+    {"--trials", OPTION_QUANTITY("N", struct whatif, order.trials), .least = 1, .most = TRIALS_MAX,
+     .help = "Number of trials (default 200 for a study with random faults)."},
+    {"--precision", "POINTS", read_precision, OPTION_FIELD(struct whatif, order.precision, double),
+     .quantity = QUANTITY_FACTOR, .expected = "percentage points from 0.01 to below 50, such as 1",
+     .help = "Adds trials until the first measure is known to within so many percentage points."},
+    {"--seed", OPTION_QUANTITY("N", struct whatif, order.seed), .least = 1,
+     .help = "Seed of the random faults (default 1)."},
+    {"--jobs", OPTION_QUANTITY("N", struct whatif, order.jobs), .least = 1, .most = JOBS_MAX,
+     .help =
+         "Number of processes (default: up to one per processor). It does not change the results."},
+    {"--no-guesses", OPTION_FLAG(struct whatif, order.no_guesses),
+     .help = "Skips the sensitivity check, which repeats the study with half and double of each "
+             "assumed value."},
+    {"--replay", "TRIAL", read_replay, OPTION_FIELD(struct whatif, order, struct study_order),
+     .help = "Shows what happened in one trial."},
+    {"--shard", "I/N", read_shard, OPTION_FIELD(struct whatif, order, struct study_order),
+     .least = 1, .most = TRIALS_MAX, .expected = "which part of how many, such as 2/4",
+     .help = "Runs part I of N, to spread a study over several computers. Requires --out."},
+    {"--merge", OPTION_FLAG(struct whatif, merge),
+     .help = "Combines the folders that --shard wrote."},
+    {0}};
+
+static bool pass_on(struct study_order *order, const char *first, const char *second) {
+  struct text argument = {0};
+  text_format(&argument, "%s%s", first, second);
+  char *copy = text_copy(&argument);
+  text_free(&argument);
+  order->passed_on[order->passed_on_count++] = copy;
+  return copy != NULL;
 }
 
-/* How the study is run: none of it says what the study is. */
-static int take_order(struct whatif *whatif, const char *option, const char *value, int *used) {
+/* Collects the arguments that define the study, for child processes and the replay command. Returns
+ * false if memory runs out. */
+static bool pass_study_on(struct whatif *whatif, const struct command_line *line) {
   struct study_order *order = &whatif->order;
-  *used = 2;
-  if (strcmp(option, "--trials") == 0)
-    return take_whole_number(option, value, 1, TRIALS_MAX, &order->trials);
-  if (strcmp(option, "--seed") == 0)
-    return take_whole_number(option, value, 1, UINT64_MAX, &order->seed);
-  if (strcmp(option, "--jobs") == 0)
-    return take_whole_number(option, value, 1, JOBS_MAX, &order->jobs);
-  if (strcmp(option, "--replay") == 0) {
-    order->replays = true;
-    return take_whole_number(option, value, 0, UINT64_MAX, &order->replayed);
+  order->passed_on =
+      calloc(line->operand_count + 2 * line->option_count + 1, sizeof *order->passed_on);
+  bool ok = order->passed_on != NULL;
+  if (ok && whatif->merge) /* each shard contains a copy of the study */
+    return pass_on(order, whatif->files[0], "/study.scn");
+  for (size_t i = 0; ok && i < line->operand_count; i++)
+    ok = pass_on(order, line->operands[i][0] == '-' ? "./" : "", line->operands[i]);
+  for (size_t i = 0; ok && i < line->option_count; i++) {
+    const struct given_option *given = &line->options[i];
+    if (given->group->options != trial_option_table)
+      ok = pass_on(order, given->option->name, "") &&
+           (given->value == NULL || pass_on(order, given->value, ""));
   }
-  if (strcmp(option, "--shard") == 0)
-    return take_shard(order, value);
-  if (strcmp(option, "--precision") == 0)
-    return take_precision(order, value);
-  if (strcmp(option, "--out") == 0)
-    return take_out(order, value);
-  *used = 1;
-  if (strcmp(option, "--merge") == 0)
-    whatif->merge = true;
-  else if (strcmp(option, "--no-guesses") == 0)
-    order->no_guesses = true;
-  else
-    return complain("whatif: unknown option '%s'", option);
-  return EXIT_AS_EXPECTED;
-}
-
-static int take_argument(struct whatif *whatif, char **arguments, int left, int *used) {
-  const char *value = left > 1 ? arguments[1] : NULL;
-  int end = short_question_take(&whatif->asked, arguments[0], value, used);
-  if (end != EXIT_AS_EXPECTED)
-    return end;
-  if (*used == 0 && strncmp(arguments[0], "--", 2) == 0)
-    return take_order(whatif, arguments[0], value, used);
-  if (*used == 0) {
-    *used = 1;
-    whatif->files[whatif->file_count++] = arguments[0];
-  }
-  for (int i = 0; i < *used; i++)
-    whatif->order.passed_on[whatif->order.passed_on_count++] = arguments[i];
-  return EXIT_AS_EXPECTED;
+  return ok;
 }
 
 static int check(const struct whatif *whatif) {
@@ -151,32 +148,43 @@ static int run(struct whatif *whatif) {
   return end;
 }
 
-/* Each part has the study in it, for a replay. */
-static int merge(struct whatif *whatif) {
-  char study[STUDY_PATH_ROOM];
-  snprintf(study, sizeof study, "%s/study.scn", whatif->files[0]);
-  whatif->order.passed_on[0] = study;
-  whatif->order.passed_on_count = 1;
-  return study_runner_merge(&whatif->order, whatif->files, whatif->file_count);
-}
-
-int whatif_command(int count, char **arguments) {
-  struct whatif whatif = {.order.seed = 1, .asked.estate = ESTATE_OPTIONS_USUAL};
+static int whatif_command(const struct command_line *line) {
+  struct whatif whatif = {.order.seed = 1,
+                          .asked.estate = ESTATE_OPTIONS_USUAL,
+                          .files = line->operands,
+                          .file_count = line->operand_count};
   study_progress_catch_interrupts();
-  whatif.files = calloc((size_t)count + 1, sizeof *whatif.files);
-  whatif.order.passed_on = calloc((size_t)count + 1, sizeof *whatif.order.passed_on);
-  int end = whatif.files != NULL && whatif.order.passed_on != NULL
-                ? EXIT_AS_EXPECTED
-                : complain("whatif: out of memory");
-  for (int i = 0, used = 0; i < count && end == EXIT_AS_EXPECTED; i += used)
-    end = take_argument(&whatif, arguments + i, count - i, &used);
+  int end = command_line_store(line, &whatif);
   if (end == EXIT_AS_EXPECTED)
     end = check(&whatif);
+  if (end == EXIT_AS_EXPECTED && !pass_study_on(&whatif, line))
+    end = complain("whatif: out of memory");
   if (end == EXIT_AS_EXPECTED && whatif.order.out != NULL)
     end = study_folder_make(whatif.order.out);
   if (end == EXIT_AS_EXPECTED)
-    end = whatif.merge ? merge(&whatif) : run(&whatif);
+    end = whatif.merge ? study_runner_merge(&whatif.order, whatif.files, whatif.file_count)
+                       : run(&whatif);
+  for (int i = 0; i < whatif.order.passed_on_count; i++)
+    free(whatif.order.passed_on[i]);
   free(whatif.order.passed_on);
-  free(whatif.files);
   return end;
 }
+
+const struct subcommand whatif_subcommand = {
+    .name = "whatif",
+    .summary = "Find out what an outage or a patch night would do",
+    .usages = {"FILE... --lose each|HOST,... | --patch | --year [OPTIONS]", "STUDY [OPTIONS]",
+               "--merge FOLDER... [--out FOLDER]"},
+    .description =
+        "Answers a question about a cluster by simulating it. The cluster is a scenario, a cluster "
+        "database, or inventory files that 'wsfcsim import' reads. For other questions write a "
+        "study: a scenario with alternatives (arms) that are compared over many trials.",
+    .groups = {{"Questions", question_option_table, offsetof(struct whatif, asked)},
+               {"Inventory files", estate_option_table, offsetof(struct whatif, asked.estate)},
+               {"Trials and results", trial_option_table, 0}},
+    .examples = {{"whatif studies/sixteen-hosts.scn --lose each",
+                  "Checks whether the VMs keep running after the loss of any one host."},
+                 {"whatif studies/one-more-host.scn --out results",
+                  "Compares two hosts with three, and writes results/report.html."}},
+    .operands = OPERANDS_FILES,
+    .run = whatif_command};

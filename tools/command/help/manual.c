@@ -1,15 +1,8 @@
-#include "tools/command/manual.h"
+#include "tools/command/help/manual.h"
 #include "sim/scenario/scenario.h"
+#include "tools/command/common/help_text.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
-
-static const struct {
-  const char *usage, *help;
-} subcommands[] = {
-#define SUBCOMMAND(name, function, usage, help) {usage, help},
-#include "tools/command/subcommands.def"
-#undef SUBCOMMAND
-};
 
 static const struct {
   const char *usage, *help;
@@ -42,24 +35,42 @@ static void put_entry(const char *before, const char *usage, const char *help) {
   putchar('\n');
 }
 
+static void put_subcommand(const struct subcommand *command) {
+  const struct command_option *option = NULL;
+  printf(".SS %s\n", command->name);
+  put(command->description);
+  putchar('\n');
+  for (size_t i = 0; (option = subcommand_option(command, i).option) != NULL; i++) {
+    char value[64] = "";
+    if (option->value != NULL)
+      snprintf(value, sizeof value, " %s", option->value);
+    put_entry(option->name, value, option->help);
+  }
+  puts(".PP\nExamples:");
+  for (size_t i = 0; i < EXAMPLE_COUNT; i++)
+    put_entry("wsfcsim ", command->examples[i].arguments, command->examples[i].effect);
+}
+
 void manual_print(void) {
   puts(".TH WSFCSIM 1 \"\" \"wsfcsim " WSFCSIM_VERSION "\" \"wsfcsim\"\n"
        ".SH NAME\nwsfcsim \\- simulates Windows failover clusters and the live migration of their "
        "virtual machines\n"
        ".SH SYNOPSIS");
-  for (size_t i = 0; i < sizeof subcommands / sizeof subcommands[0]; i++) {
-    fputs(i > 0 ? ".br\n.B wsfcsim\n" : ".B wsfcsim\n", stdout);
-    put(subcommands[i].usage);
-    putchar('\n');
-  }
+  for (size_t i = 0; subcommands[i] != NULL; i++)
+    for (const char *const *usage = subcommands[i]->usages; *usage != NULL; usage++) {
+      printf(".B wsfcsim %s\n", subcommands[i]->name);
+      put(*usage);
+      puts("\n.br");
+    }
   puts(".SH DESCRIPTION\n"
        "A simulator and reference model of Windows failover clusters. A scenario is a text file\n"
        "of commands. Each command is followed by a line of four hyphens and its expected output,\n"
        "up to an empty line; a command without them is expected to print nothing.\n"
        "Cmdlets take the parameters they have in Windows PowerShell.\n"
        ".SH COMMANDS");
-  for (size_t i = 0; i < sizeof subcommands / sizeof subcommands[0]; i++)
-    put_entry("wsfcsim ", subcommands[i].usage, subcommands[i].help);
+  put(HELP_TEXT_OPTIONS "\n");
+  for (size_t i = 0; subcommands[i] != NULL; i++)
+    put_subcommand(subcommands[i]);
   puts(".SH THE SCENARIO LANGUAGE");
   for (size_t i = 0; i < scenario_word_count(); i++)
     put_entry("", scenario_word_at(i).usage, scenario_word_at(i).help);

@@ -1,5 +1,5 @@
-#ifndef TOOLS_COMMAND_MANUAL_H
-#define TOOLS_COMMAND_MANUAL_H
+#ifndef TOOLS_COMMAND_HELP_MANUAL_H
+#define TOOLS_COMMAND_HELP_MANUAL_H
 /* The manual page, made from the tables of commands. */
 
 /* Prints wsfcsim(1) in the man macros. */

@@ -1,0 +1,79 @@
+#ifndef TOOLS_COMMAND_COMMON_COMMAND_LINE_H
+#define TOOLS_COMMAND_COMMON_COMMAND_LINE_H
+/* The tables that describe a subcommand, and the parser that reads arguments by them. The help, the
+ * manual page and bash completion are generated from the same tables. */
+#include "sim/scenario/language/quantity.h"
+#include <stddef.h>
+
+struct command_option;
+struct command_line;
+
+/* Converts `text` and stores it in `field`. Returns false if the text is not a valid value. */
+typedef bool option_reader(const struct command_option *option, const char *text, void *field);
+
+struct command_option {
+  const char *name; /* with its two hyphens */
+  /* How the help shows the value; NULL for a flag. Completion offers paths for FILE and FOLDER, and
+   * the lower-case words of a list such as "sim|win32". */
+  const char *value;
+  option_reader *read; /* options.h has the common ones */
+  size_t field;        /* offset in the structure of the group */
+  const char *help;
+  const char *expected; /* for the error message; NULL derives it from the members below */
+  enum quantity quantity;
+  uint64_t least, most; /* most = 0: no upper limit */
+};
+
+/* Options that fill one structure. Subcommands can share a list. */
+struct option_group {
+  const char *title;                    /* NULL continues the previous group in the help */
+  const struct command_option *options; /* ends with an empty row */
+  size_t base;                          /* offset of the structure in the subcommand's settings */
+};
+
+enum { USAGES_MAX = 3, OPTION_GROUPS_MAX = 5, EXAMPLE_COUNT = 2 };
+
+struct subcommand {
+  const char *name;
+  const char *summary;                /* one line for the list of subcommands */
+  const char *usages[USAGES_MAX + 1]; /* what follows the name; ends with NULL */
+  const char *description;
+  struct option_group groups[OPTION_GROUPS_MAX + 1]; /* ends with an empty group */
+  struct {
+    const char *arguments, *effect;
+  } examples[EXAMPLE_COUNT];
+  enum { OPERANDS_NONE, OPERANDS_FILES, OPERANDS_WORDS } operands;
+  int (*run)(const struct command_line *line); /* returns the exit code */
+};
+
+struct given_option {
+  const struct option_group *group;
+  const struct command_option *option;
+  const char *value; /* NULL for a flag */
+};
+
+struct command_line {
+  const struct subcommand *command;
+  struct given_option *options; /* in the order they were typed */
+  size_t option_count;
+  const char **operands; /* ends with NULL */
+  size_t operand_count;
+  bool wants_help;
+};
+
+/* Splits the arguments into options and operands; arguments[0] is the subcommand's name. Prints an
+ * error and returns its exit code on failure. Call it once in a process, because getopt_long()
+ * keeps its position in global variables, and call command_line_free() in either case. */
+int command_line_parse(const struct subcommand *command, int count, char **arguments,
+                       struct command_line *line);
+
+/* Stores the given options in the subcommand's settings. Returns an exit code, as above. */
+int command_line_store(const struct command_line *line, void *settings);
+
+void command_line_free(struct command_line *line);
+
+/* Returns the option with this index, counted through all groups. `option` is NULL after the last.
+ */
+struct given_option subcommand_option(const struct subcommand *command, size_t index);
+
+#endif
