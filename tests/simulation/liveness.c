@@ -1,0 +1,117 @@
+#include "tests/simulation/liveness.h"
+#include "model/groups/group.h"
+#include "model/groups/group_work.h"
+#include "model/resources/resource.h"
+#include "sim/requests/world_state.h"
+#include "tests/simulation/template.h"
+
+static const uint64_t hour = UINT64_C(3600) * 1000000;
+
+struct finding {
+  const char *problem; /* NULL: none */
+  enum object_kind kind;
+  uint32_t index;
+};
+
+static const struct cluster *cluster_of(const struct run *run) {
+  return world_cluster(run->scenario->world);
+}
+
+static void heal(struct run *run) {
+  static const struct {
+    enum object_kind kind;
+    const char *pattern;
+  } rows[] = {
+#define HEAL(kind, pattern) {OBJECT_##kind, pattern},
+#include "tests/simulation/healing.def"
+#undef HEAL
+  };
+  for (size_t row = 0; row < sizeof rows / sizeof rows[0]; row++)
+    for (uint32_t i = 0; i < cluster_of(run)->count[rows[row].kind]; i++)
+      if (!cluster_is_deleted(cluster_of(run), rows[row].kind, i))
+        template_run_for(run, rows[row].pattern, rows[row].kind, i);
+}
+
+static const char *problem_of_node(struct run *run, uint32_t index) {
+  enum node_state state = cluster_node(cluster_of(run), index)->state;
+  return state == NODE_UP || state == NODE_NONE ? NULL : "a node is not up";
+}
+
+static bool is_settled(const struct world *world, uint32_t index) {
+  const struct cluster *cluster = world_cluster(world);
+  const struct group *group = cluster_group(cluster, index);
+  for (uint32_t i = 0; i < group->resource_count; i++) {
+    enum resource_state state = cluster_resource(cluster, group->resources[i])->state;
+    if (!resource_is_online(state) && !resource_is_down(state))
+      return false;
+  }
+  return !group_work_goes_on(cluster, index) && !group_migrates(cluster, index) &&
+         group->move_order == 0 && group->moving_to == CLUSTER_NONE && !group->unmonitored &&
+         !group->draining && !group->destroyed;
+}
+
+/* The balancer or a periodic retry may be working on the group right now, so it gets some time. */
+static const char *problem_of_group(struct run *run, uint32_t index) {
+  const struct world *world = run->scenario->world;
+  uint64_t deadline = world_now(world) + 2 * hour;
+  while (!is_settled(world, index) && world_now(world) < deadline)
+    (void)run_line(run, "advance 7min");
+  return is_settled(world, index) ? NULL : "a group stays pending or queued";
+}
+
+static const char *problem_of_start(struct run *run, uint32_t index) {
+  const struct group *group = cluster_group(cluster_of(run), index);
+  if (group->state == GROUP_ONLINE || group->resource_count == 0)
+    return NULL;
+  template_run_for(run, "Start-ClusterGroup -Name <each>", OBJECT_GROUP, index);
+  group = cluster_group(cluster_of(run), index);
+  if (!run->scenario->refused && group->state != GROUP_ONLINE && group->state != GROUP_FAILED &&
+      !group->kept_apart && !group->preempted)
+    return "a role neither starts nor reports why";
+  return problem_of_group(run, index);
+}
+
+static struct finding find_problem(struct run *run) {
+  static const struct {
+    enum object_kind kind;
+    const char *(*problem_of)(struct run *run, uint32_t index);
+  } checks[] = {{OBJECT_NODE, problem_of_node},
+                {OBJECT_GROUP, problem_of_group},
+                {OBJECT_GROUP, problem_of_start}};
+  for (size_t check = 0; check < sizeof checks / sizeof checks[0]; check++) {
+    enum object_kind kind = checks[check].kind;
+    for (uint32_t i = 0; i < cluster_of(run)->count[kind]; i++) {
+      if (cluster_is_deleted(cluster_of(run), kind, i))
+        continue;
+      const char *problem = checks[check].problem_of(run, i);
+      if (problem != NULL)
+        return (struct finding){problem, kind, i};
+    }
+  }
+  return (struct finding){.problem = NULL};
+}
+
+static uint32_t faults_waiting_for_a_migration(const struct run *run) {
+  const struct engine *engine = run->scenario->world->engine;
+  uint32_t count = 0;
+  for (uint32_t i = 0; i < engine->fault_count; i++)
+    count += engine->faults[i].waiting;
+  return count;
+}
+
+void liveness_check(struct run *run) {
+  if (run->scenario->world == NULL || !cluster_of(run)->created)
+    return; /* the shrinker has removed New-Cluster */
+  (void)run_line(run, LIVENESS_MARKER);
+  /* No command cancels a fault that waits for a migration. If one happens, heal again. */
+  for (;;) {
+    uint32_t waiting = faults_waiting_for_a_migration(run);
+    heal(run);
+    struct finding finding = find_problem(run);
+    if (finding.problem == NULL)
+      return;
+    if (waiting == faults_waiting_for_a_migration(run))
+      run_fail("liveness: %s\n%s", finding.problem,
+               cluster_name(cluster_of(run), finding.kind, finding.index));
+  }
+}
