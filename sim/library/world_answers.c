@@ -3,41 +3,46 @@
 #include "sim/library/library_cluster.h"
 #include "sim/library/wsfcsim.h"
 #include "sim/scenario/language/words.h"
-#include "sim/text/quoted.h"
+#include "sim/text/json_writer.h"
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
 static void add_time(struct text *json, uint64_t time) {
-  text_format(json, "{\"ok\":true,\"time\":%llu.%06u", (unsigned long long)(time / 1000000),
-              (unsigned)(time % 1000000));
+  json_begin_object(json, NULL);
+  json_put_bool(json, "ok", true);
+  json_put_seconds(json, "time", time);
 }
 
 static void add_warnings(struct text *json, struct text *sentences) {
-  text_add(json, sentences->used > 0 ? ",\"warnings\":[" : "");
-  for (char *line = sentences->bytes; line != NULL && *line != '\0';) {
+  if (sentences->used == 0 || sentences->failed)
+    return;
+  json_begin_array(json, "warnings");
+  for (char *line = sentences->bytes; *line != '\0';) {
     char *end = strchr(line, '\n');
     assert(end != NULL);
     *end = '\0';
-    quoted_json(json, line);
+    json_put_string(json, NULL, line);
     line = end + 1;
-    text_add(json, *line == '\0' ? "]" : ",");
   }
+  json_end_array(json);
 }
 
 static void add_error(struct text *json, const char *error, size_t column, uint32_t status) {
-  text_add(json, "{\"ok\":false,\"error\":");
-  quoted_json(json, error);
-  text_format(json, ",\"column\":%u,\"status\":%u", (unsigned)column, status);
+  json_begin_object(json, NULL);
+  json_put_bool(json, "ok", false);
+  json_put_string(json, "error", error);
+  json_put_number(json, "column", column);
+  json_put_number(json, "status", status);
 }
 
 static void add_answer(struct text *json, const struct world_line *line) {
-  text_add(json, line->refused ? ",\"refused\":true" : ",\"refused\":false");
-  text_add(json, ",\"output\":");
-  quoted_json(json, text_get(&line->output));
-  text_add(json, ",\"objects\":[");
-  text_add(json, text_get(&line->objects));
-  text_add(json, "]");
+  json_put_sequence(json, "values", &line->typed.values);
+  json_put_sequence(json, "errors", &line->typed.errors);
+  json_put_sequence(json, "notices", &line->typed.notices);
+  json_put_bool(json, "refused", line->refused);
+  json_put_string(json, "output", text_get(&line->output));
+  json_put_sequence(json, "objects", &line->typed.objects);
 }
 
 /* Why there is no cluster, or none that keeps what was done. */
@@ -50,7 +55,7 @@ static char *end(struct text *json, uint32_t status) {
   } else {
     add_warnings(json, &sentences);
   }
-  text_add(json, "}");
+  json_end_object(json);
   char *answer = sentences.failed || last.failed ? NULL : text_copy(json);
   text_free(&sentences);
   text_free(&last);

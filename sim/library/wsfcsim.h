@@ -3,13 +3,22 @@
 /* What libclusapi.so exports beside ClusAPI: the simulated world behind the cluster.  Texts are
  * UTF-8.  The answers are JSON objects, for WsfcsimFree(); NULL: out of memory.
  *
- *   {"ok":true,"time":12.288176,"refused":false,"output":"...","objects":[{"Name":"SQL01"}]}
+ *   {"ok":true,"time":12.288176,"values":[{"Name":"SQL01","IsClustered":true}],"errors":[],
+ *    "notices":[],"refused":false,"output":"...","objects":[{"Name":"SQL01","IsClustered":"True"}]}
  *   {"ok":false,"error":"there is no host 'NODE9'","column":12,"status":0}
  *
- * `time` is the cluster's clock in seconds.  `output` is what the command prints; `objects` are the
- * rows of the tables in it.  `refused`: the cluster did not do what was asked for, and the output
- * says why.  `status`: why there is no cluster, as a Win32 code.  `warnings`, where there are any,
- * are sentences that the library prints on stderr for programs that call ClusAPI alone. */
+ * time      The cluster's clock in seconds.
+ * values    The objects that the command returns.  A member is a string, a number, a boolean, an
+ *           array of strings or null.  Sizes are in bytes and times in seconds.
+ * errors    An object for each request that the cluster refused: `message`; the Win32 `status`
+ *           and its `reason`, or 0 and null; PowerShell's error `id` and `category`, or null.
+ * notices   The warnings that the command prints.
+ * refused   True if there are errors.
+ * output    What the command prints.  Its wording can change between versions.
+ * objects   The rows of the tables in the output, with every cell as a string.
+ * status    Why there is no cluster, as a Win32 code.
+ * warnings  Present if there are any: messages that the library prints on stderr for programs that
+ *           only call ClusAPI. */
 #include "sim/clusapi/sdk/win32_types.h"
 
 #ifdef __cplusplus
@@ -20,7 +29,7 @@ extern "C" {
  * changes nothing.
  *
  * "lab FILE" replaces the cluster by that of an exercise and prints its task, "hint" prints the
- * next hint, and "grade" what the checks say; its objects have Check, Met and Found.  A comment
+ * next hint, and "grade" what the checks say; its values have Check, Met and Found.  A comment
  * tells the lab what the program did by other means: "# Move-ClusterGroup SQL01". */
 char *WINAPI WsfcsimCommand(const char *line);
 

@@ -1,7 +1,6 @@
 #include "sim/scenario/watched_lab.h"
 #include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/lab_file.h"
-#include "sim/text/quoted.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -133,11 +132,14 @@ static void grade(struct watched_lab *lab, struct world *world, struct world_lin
     lab_file_reason(text_get(&found), reason, sizeof reason);
     if (found.used > 0)
       text_format(&answer->output, "not met: %s (%s)\n", command->text, reason);
-    text_add(&answer->objects, checks > 1 ? ",{\"Check\":" : "{\"Check\":");
-    quoted_json(&answer->objects, command->text);
-    text_format(&answer->objects, ",\"Met\":\"%s\",\"Found\":", found.used == 0 ? "True" : "False");
-    quoted_json(&answer->objects, reason);
-    text_add(&answer->objects, "}");
+    members_to_json(
+        MEMBERS(member_text("Check", command->text + words.word[words.count > 1].column - 1),
+                member_bool("Met", found.used == 0), member_text("Found", reason)),
+        &answer->typed.values);
+    members_to_json(MEMBERS(member_text("Check", command->text),
+                            member_text("Met", found.used == 0 ? "True" : "False"),
+                            member_text("Found", reason)),
+                    &answer->typed.objects);
     answer->output.failed = answer->output.failed || found.failed;
     text_free(&found);
   }
@@ -204,7 +206,7 @@ void watched_lab_line(struct watched_lab *lab, struct world *world, const char *
              : i == 0    ? "%s: expected a scenario file"
                          : "%s: expected nothing after it",
              own[i].word);
-  if (answer->output.failed || answer->objects.failed) {
+  if (answer->output.failed || typed_answer_failed(&answer->typed)) {
     answer->ok = false;
     snprintf(answer->error, sizeof answer->error, "out of memory");
   }

@@ -22,9 +22,9 @@ static void run(struct scenario *scenario, const struct world *before, const cha
   struct world *world = scenario->world;
   scenario->level = world_cluster(world)->level;
   scenario->started_at = world_now(world);
-  scenario->objects = &answer->objects;
+  scenario->answer = &answer->typed;
   answer->ok = scenario_execute(scenario, line);
-  bool short_of_memory = scenario->output.failed || answer->objects.failed;
+  bool short_of_memory = scenario->output.failed || typed_answer_failed(&answer->typed);
   if (!answer->ok || short_of_memory) {
     answer->ok = false;
     refuse(answer, short_of_memory ? 0 : scenario->error_column,
@@ -67,5 +67,5 @@ void world_line_run(struct world *world, const char *line, struct world_line *an
 
 void world_line_free(struct world_line *answer) {
   text_free(&answer->output);
-  text_free(&answer->objects);
+  typed_answer_free(&answer->typed);
 }

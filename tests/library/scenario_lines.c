@@ -34,6 +34,26 @@ static const char *file(const char *name, const char *content) {
   return name;
 }
 
+static void typed_answers(void) {
+  run("Get-VM SQL01", "\"IsClustered\":true,\"MemoryStartup\":4294967296,");
+  run("Get-VM SQL01", "\"IsClustered\":\"True\",\"MemoryStartup\":\"4294967296\",");
+  run("Get-VM SQL01", "\"Path\":null");
+  run("Get-VM X", "\"id\":\"InvalidParameter\",\"category\":\"InvalidArgument\"}]");
+  run("Get-VM X -ErrorAction Ignore", "\"errors\":[]");
+  run("Get-ClusterNode X,NODE1",
+      "\"values\":[{\"Name\":\"NODE1\",\"State\":\"Up\",\"Type\":\"Node\"}],\"errors\":[{"
+      "\"message\":\"The node 'X' could not be read.\",\"status\":5042,");
+  run("Add-ClusterGroup 'Web, \"east\" {'", "\"refused\":false");
+  run("New-ClusterGroupSet 01 -Group 'Web, \"east\" {',SQL01",
+      "{\"Name\":\"01\",\"GroupNames\":[\"SQL01\",\"Web, \\\"east\\\" {\"],\"ProviderNames\":[],");
+  run("Get-ClusterGroupSet", "\"IsGlobal\":false,\"StartupDelay\":20}");
+  run("Test-Cluster -Include Network", "\"notices\":[\"Network - ");
+  run("Suspend-ClusterNode NODE1,NODE2",
+      "\"values\":[{\"Name\":\"NODE1\",\"State\":\"Paused\",\"Type\":\"Node\"},{\"Name\":\"NODE2\","
+      "\"State\":\"Paused\",\"Type\":\"Node\"}],");
+  look("a fresh cluster", WsfcsimOpen(NULL, NULL, NULL), "\"ok\":true");
+}
+
 /* What a line does, ClusAPI sees, and the other way round. */
 static void lines_and_calls(void) {
   HCLUSTER cluster = OpenCluster(NULL);
@@ -127,6 +147,7 @@ int main(void) {
   char said[4];
   FILE *errors = freopen("scenario_lines.stderr", "w+", stderr);
   assert(errors != NULL);
+  typed_answers();
   lines_and_calls();
   other_clusters();
   exercises();

@@ -20,7 +20,7 @@ static void add_row(const char *name, void *context) {
   struct rule_rows *rows = context;
   const struct object_name object = {CONTROL_OBJECT_AFFINITYRULE, name};
   uint64_t type = 0, enabled = 0;
-  struct text groups = {0};
+  struct string_list groups = {0};
   if (cmdlet_names(rows->names, name) && rows->scenario->pipeline.open) {
     (void)cmdlet_hand_on(rows->scenario, CONTROL_OBJECT_AFFINITYRULE, name);
     rows->found = true;
@@ -34,15 +34,14 @@ static void add_row(const char *name, void *context) {
   struct property_item names;
   if (object_texts(rows->scenario, rows->cluster, &object, CLUSCTL_AFFINITYRULE_GET_GROUPNAMES,
                    &list, &names) == WIN32_SUCCESS)
-    object_value_text(&names, &groups);
-  const char *cells[] = {name,
-                         affinity_rule_type_name(type < AFFINITY_RULE_TYPE_COUNT
-                                                     ? (enum affinity_rule_type)type
-                                                     : AFFINITY_RULE_NONE),
-                         text_get(&groups), enabled != 0 ? "1" : "0"};
-  table_add_row(&rows->table, cells);
+    object_list_texts(&names, &groups);
+  const char *type_name = affinity_rule_type_name(
+      type < AFFINITY_RULE_TYPE_COUNT ? (enum affinity_rule_type)type : AFFINITY_RULE_NONE);
+  scenario_add_row(rows->scenario, &rows->table,
+                   MEMBERS(member_text("Name", name), member_text("RuleType", type_name),
+                           member_list("Groups", &groups), member_number("Enabled", enabled != 0)));
   rows->found = true;
-  text_free(&groups);
+  string_list_free(&groups);
 }
 
 static uint32_t print_rules(struct scenario *scenario, HCLUSTER cluster,

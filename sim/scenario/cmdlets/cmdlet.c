@@ -70,20 +70,39 @@ static bool is_silent(const struct cmdlet *cmdlet) {
   return false;
 }
 
-void cmdlet_error(struct cmdlet *cmdlet, uint32_t status, const char *format, ...) {
+__attribute__((format(printf, 5, 0))) static void report(struct cmdlet *cmdlet, uint32_t status,
+                                                         const char *id, const char *category,
+                                                         const char *format, va_list arguments) {
   struct scenario *scenario = cmdlet->scenario;
   char sentence[512];
-  va_list arguments;
-  va_start(arguments, format);
   vsnprintf(sentence, sizeof sentence, format, arguments);
-  va_end(arguments);
   if (cmdlet->turns > 1) /* whoever goes on behind this object could not say it again */
     scenario_keep_together(scenario, true);
   if (is_silent(cmdlet))
     return;
   scenario->refused = true;
   text_format(&scenario->output, "%s : %s\n", cmdlet->name, sentence);
-  if (status != WIN32_SUCCESS)
-    text_format(&scenario->output, "    %s (%s, %u)\n", scenario_reason(scenario, status),
-                win32_status_name(status), status);
+  const char *reason = status == WIN32_SUCCESS ? NULL : scenario_reason(scenario, status);
+  if (reason != NULL)
+    text_format(&scenario->output, "    %s (%s, %u)\n", reason, win32_status_name(status), status);
+  if (scenario->answer != NULL)
+    members_to_json(MEMBERS(member_text("message", sentence), member_number("status", status),
+                            member_text("reason", reason), member_text("id", id),
+                            member_text("category", category)),
+                    &scenario->answer->errors);
+}
+
+void cmdlet_error(struct cmdlet *cmdlet, uint32_t status, const char *format, ...) {
+  va_list arguments;
+  va_start(arguments, format);
+  report(cmdlet, status, NULL, NULL, format, arguments);
+  va_end(arguments);
+}
+
+void cmdlet_error_as(struct cmdlet *cmdlet, const char *id, const char *category,
+                     const char *format, ...) {
+  va_list arguments;
+  va_start(arguments, format);
+  report(cmdlet, WIN32_SUCCESS, id, category, format, arguments);
+  va_end(arguments);
 }

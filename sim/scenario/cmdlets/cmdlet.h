@@ -82,4 +82,9 @@ bool cmdlet_hand_on(struct scenario *scenario, enum control_object object, const
 void cmdlet_error(struct cmdlet *cmdlet, uint32_t status, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
+/* The same for an error without a Win32 status that scripts recognise by its error ID.  `category`
+ * is a name of PowerShell's ErrorCategory, such as "ObjectNotFound". */
+void cmdlet_error_as(struct cmdlet *cmdlet, const char *id, const char *category,
+                     const char *format, ...) __attribute__((format(printf, 4, 5)));
+
 #endif

@@ -139,19 +139,20 @@ static void print_line(struct scenario *scenario, const struct world_log_line *l
 }
 
 /* The whole of it; the time in seconds of the cluster's clock. */
-static void add_object(struct table *table, const struct cluster *cluster, uint32_t node,
+static void add_object(struct scenario *scenario, struct table *table, uint32_t node,
                        const struct world_log_line *line) {
+  const struct cluster *cluster = world_cluster(scenario->world);
   enum log_id id = line->logged.id;
-  char time[32], number[16], message[TEXT_ROOM];
-  snprintf(time, sizeof time, "%llu.%06u", (unsigned long long)(line->at / 1000000),
-           (unsigned)(line->at % 1000000));
-  snprintf(number, sizeof number, "%u", event_log_number(id));
+  char message[TEXT_ROOM];
   (void)event_log_text(cluster, &line->logged, message, sizeof message);
-  table_add_row(table,
-                (const char *const[]){time, number, event_log_level_name(event_log_level(id)),
-                                      message, event_log_provider_name(event_log_channel(id)),
-                                      event_log_channel_name(event_log_channel(id)),
-                                      cluster_name(cluster, OBJECT_NODE, node)});
+  scenario_add_row(
+      scenario, table,
+      MEMBERS(member_seconds("Time", line->at), member_number("Id", event_log_number(id)),
+              member_text("LevelDisplayName", event_log_level_name(event_log_level(id))),
+              member_text("Message", message),
+              member_text("ProviderName", event_log_provider_name(event_log_channel(id))),
+              member_text("LogName", event_log_channel_name(event_log_channel(id))),
+              member_text("MachineName", cluster_name(cluster, OBJECT_NODE, node))));
 }
 
 static void print_log(struct cmdlet *cmdlet, const struct event_filter *filter) {
@@ -174,14 +175,14 @@ static void print_log(struct cmdlet *cmdlet, const struct event_filter *filter) 
     if (!takes(filter, &line.logged))
       continue;
     print_line(scenario, &line, &provider);
-    if (scenario->objects != NULL)
-      add_object(&objects, world_cluster(scenario->world), filter->node, &line);
+    if (scenario->answer != NULL)
+      add_object(scenario, &objects, filter->node, &line);
     printed++;
   }
   scenario_print_table(scenario, &objects);
   if (printed == 0)
-    cmdlet_error(cmdlet, WIN32_SUCCESS,
-                 "No events were found that match the specified selection criteria.");
+    cmdlet_error_as(cmdlet, "NoMatchingEventsFound", "ObjectNotFound",
+                    "No events were found that match the specified selection criteria.");
 }
 
 void cmdlet_get_event(struct cmdlet *cmdlet) {

@@ -21,32 +21,30 @@ static bool find(const struct cluster *cluster, const char *name, struct place *
 
 /* --- rows: Name, Type, ParentName, ChildrenNames --- */
 
-static void add_child(struct text *children, const char *name) {
-  text_format(children, "%s%s", children->used > 0 ? ", " : "{", name);
-}
-
-static void add_row(const struct cluster *cluster, struct table *table, struct place place) {
+static void add_row(struct scenario *scenario, struct table *table, struct place place) {
+  const struct cluster *cluster = world_cluster(scenario->world);
   enum object_kind kind = place.is_node ? OBJECT_NODE : OBJECT_FAULT_DOMAIN;
   uint32_t parent = place.is_node ? cluster_node(cluster, place.index)->fault_domain
                                   : cluster_fault_domain(cluster, place.index)->parent;
   enum fault_domain_type type =
       place.is_node ? FAULT_DOMAIN_NODE
                     : (enum fault_domain_type)cluster_fault_domain(cluster, place.index)->type;
-  struct text children = {0};
+  struct string_list children = {0};
   for (uint32_t i = 0; !place.is_node && i < cluster->count[OBJECT_FAULT_DOMAIN]; i++)
     if (!cluster_fault_domain(cluster, i)->deleted &&
         cluster_fault_domain(cluster, i)->parent == place.index)
-      add_child(&children, cluster_name(cluster, OBJECT_FAULT_DOMAIN, i));
+      string_list_add(&children, cluster_name(cluster, OBJECT_FAULT_DOMAIN, i));
   for (uint32_t i = 0; !place.is_node && i < cluster->count[OBJECT_NODE]; i++)
     if (cluster_node(cluster, i)->fault_domain == place.index)
-      add_child(&children, cluster_name(cluster, OBJECT_NODE, i));
-  text_add(&children, children.used > 0 ? "}" : "{}");
-  const char *cells[] = {
-      cluster_name(cluster, kind, place.index), fault_domain_type_name(type),
-      parent == CLUSTER_NONE ? NULL : cluster_name(cluster, OBJECT_FAULT_DOMAIN, parent),
-      text_get(&children)};
-  table_add_row(table, cells);
-  text_free(&children);
+      string_list_add(&children, cluster_name(cluster, OBJECT_NODE, i));
+  const char *parent_name =
+      parent == CLUSTER_NONE ? "" : cluster_name(cluster, OBJECT_FAULT_DOMAIN, parent);
+  scenario_add_row(scenario, table,
+                   MEMBERS(member_text("Name", cluster_name(cluster, kind, place.index)),
+                           member_text("Type", fault_domain_type_name(type)),
+                           member_text("ParentName", parent_name),
+                           member_list("ChildrenNames", &children)));
+  string_list_free(&children);
 }
 
 static bool is_asked_for(const struct cmdlet *cmdlet, const char *name,
@@ -63,7 +61,7 @@ static void add(struct cmdlet *cmdlet, struct table *table, struct place place) 
     (void)cmdlet_hand_on(cmdlet->scenario, PIPELINE_FAULT_DOMAINS,
                          cluster_name(cluster, kind, place.index));
   else
-    add_row(cluster, table, place);
+    add_row(cmdlet->scenario, table, place);
 }
 
 /* The outermost first, the nodes at last. */

@@ -136,7 +136,8 @@ static bool add_network(struct scenario *scenario, HCLUSTER cluster, const char 
     status = reader_state_status(api, state);
     (void)api->CloseClusterNetwork(network);
   }
-  if (status == WIN32_SUCCESS && listing->table.column_count > 2)
+  bool has_metric = listing->table.column_count > 2;
+  if (status == WIN32_SUCCESS && has_metric)
     status = object_number(scenario, cluster, &object, false, "Metric", &metric);
   if (status == WIN32_SUCCESS)
     status = object_number(scenario, cluster, &object, false, "Role", &role);
@@ -146,10 +147,11 @@ static bool add_network(struct scenario *scenario, HCLUSTER cluster, const char 
   }
   if (scenario->pipeline.open)
     return cmdlet_hand_on(scenario, CONTROL_OBJECT_NETWORK, name);
-  char number[24];
-  snprintf(number, sizeof number, "%llu", (unsigned long long)metric);
-  table_add_row(&listing->table, (const char *const[]){name, describe_network_state(state), number,
-                                                       role_name(role)});
+  scenario_add_row(
+      scenario, &listing->table,
+      MEMBERS(member_text("Name", name), member_text("State", describe_network_state(state)),
+              has_metric ? member_number("Metric", metric) : member_text("Metric", NULL),
+              member_text("Role", role_name(role))));
   return true;
 }
 

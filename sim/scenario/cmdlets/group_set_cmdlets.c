@@ -69,14 +69,14 @@ static uint32_t change_provider(struct scenario *scenario, HCLUSTER cluster, HGR
 static const char *const setting_names[] = {"Unknown", "Delay", "Online", "OsHeartbeat",
                                             "ApplicationReady"};
 
-static void put_names(struct scenario *scenario, HCLUSTER cluster, const struct object_name *object,
-                      const char *label, uint32_t code) {
+static struct string_list read_names(struct scenario *scenario, HCLUSTER cluster,
+                                     const struct object_name *object, uint32_t code) {
   static struct object_answer list;
-  struct property_item names;
-  (void)object_texts(scenario, cluster, object, code, &list, &names);
-  text_format(&scenario->output, "%-19s : ", label);
-  object_value_text(&names, &scenario->output);
-  text_add(&scenario->output, "\n");
+  struct property_item item;
+  struct string_list names = {0};
+  (void)object_texts(scenario, cluster, object, code, &list, &item);
+  object_list_texts(&item, &names);
+  return names;
 }
 
 static bool print_set(struct scenario *scenario, HCLUSTER cluster, const char *name) {
@@ -89,13 +89,18 @@ static bool print_set(struct scenario *scenario, HCLUSTER cluster, const char *n
       object_number(scenario, cluster, &object, false, "IsGlobal", &global) != 0 ||
       object_number(scenario, cluster, &object, false, "StartupDelay", &delay) != 0)
     return false;
-  text_format(&scenario->output, "%-19s : %s\n", "Name", name);
-  put_names(scenario, cluster, &object, "GroupNames", CLUSCTL_GROUPSET_GET_GROUPS);
-  put_names(scenario, cluster, &object, "ProviderNames", CLUSCTL_GROUPSET_GET_PROVIDER_GROUPSETS);
-  text_format(&scenario->output, "%-19s : %s\n%-19s : %llu\n%-19s : %s\n%-19s : %llu\n",
-              "StartupDelayTrigger", setting_names[setting <= 4 ? setting : 0], "StartupCount",
-              (unsigned long long)count, "IsGlobal", global != 0 ? "True" : "False", "StartupDelay",
-              (unsigned long long)delay);
+  struct string_list groups = read_names(scenario, cluster, &object, CLUSCTL_GROUPSET_GET_GROUPS);
+  struct string_list providers =
+      read_names(scenario, cluster, &object, CLUSCTL_GROUPSET_GET_PROVIDER_GROUPSETS);
+  scenario_print_list(
+      scenario,
+      MEMBERS(member_text("Name", name), member_list("GroupNames", &groups),
+              member_list("ProviderNames", &providers),
+              member_text("StartupDelayTrigger", setting_names[setting <= 4 ? setting : 0]),
+              member_number("StartupCount", count), member_bool("IsGlobal", global != 0),
+              member_number("StartupDelay", delay)));
+  string_list_free(&groups);
+  string_list_free(&providers);
   return true;
 }
 

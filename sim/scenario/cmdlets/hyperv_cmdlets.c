@@ -12,7 +12,8 @@
 #include <string.h>
 
 static void no_machine(struct cmdlet *cmdlet, const char *name) {
-  cmdlet_error(cmdlet, WIN32_SUCCESS, "Hyper-V found no virtual machine with the name '%s'.", name);
+  cmdlet_error_as(cmdlet, "InvalidParameter", "InvalidArgument",
+                  "Hyper-V found no virtual machine with the name '%s'.", name);
 }
 
 static void no_host(struct cmdlet *cmdlet, const char *name) {
@@ -181,7 +182,7 @@ static const char *status_words(const struct vm *vm) {
 /* VMHeartbeatStatus; one without a partition has none. */
 static const char *heartbeat_word(const struct vm *vm) {
   if (!virtual_machine_has_partition(vm->state))
-    return "";
+    return NULL;
   if (vm->state == VM_PAUSED || vm->state == VM_STARTING)
     return vm->state == VM_PAUSED ? "Paused" : "NoContact";
   if (vm->heartbeat_lost)
@@ -213,23 +214,31 @@ static const char *configuration_version(enum functional_level level) {
 }
 
 /* Nobody measures the processors of a simulated host: they are idle. */
-static void add_row(struct table *table, const struct world *world, uint32_t index) {
-  const struct cluster *cluster = world_view_of_machine(world, index);
+static void add_row(struct scenario *scenario, struct table *table, uint32_t index) {
+  const struct cluster *cluster = world_view_of_machine(scenario->world, index);
   const struct vm *vm = cluster_vm(cluster, index);
-  char memory[24], uptime[48], id[GUID_TEXT], startup[24], room[SHARED_VOLUME_NAME_MAX];
+  uint64_t assigned = virtual_machine_has_partition(vm->state) ? vm->memory : 0;
+  uint64_t up = world_uptime(scenario->world, index) / 1000 * 1000;
+  char memory[24], uptime[48], id[GUID_TEXT], room[SHARED_VOLUME_NAME_MAX];
   const char *path =
-      vm->volume == CLUSTER_NONE ? "" : shared_volume_path(cluster, vm->volume, 0, room);
-  snprintf(startup, sizeof startup, "%llu", (unsigned long long)vm->memory);
-  snprintf(memory, sizeof memory, "%llu",
-           virtual_machine_has_partition(vm->state) ? (unsigned long long)(vm->memory >> 20) : 0);
-  put_uptime(uptime, world_uptime(world, index));
+      vm->volume == CLUSTER_NONE ? NULL : shared_volume_path(cluster, vm->volume, 0, room);
+  snprintf(memory, sizeof memory, "%llu", (unsigned long long)(assigned >> 20));
+  put_uptime(uptime, up);
   cluster_guid(cluster, OBJECT_VM, index, id);
-  table_add_row(table, (const char *const[]){cluster_name(cluster, OBJECT_VM, index),
-                                             state_word(vm), "0", memory, uptime, status_words(vm),
-                                             configuration_version(cluster->level),
-                                             cluster_name(cluster, OBJECT_NODE, vm->host), id,
-                                             vm->group == CLUSTER_NONE ? "False" : "True", startup,
-                                             heartbeat_word(vm), path});
+  scenario_add_row(
+      scenario, table,
+      MEMBERS(
+          member_text("Name", cluster_name(cluster, OBJECT_VM, index)),
+          member_text("State", state_word(vm)),
+          member_shown_as(member_number("CPUUsage", 0), "CPUUsage(%)", "0"),
+          member_shown_as(member_number("MemoryAssigned", assigned), "MemoryAssigned(M)", memory),
+          member_shown_as(member_seconds("Uptime", up), "Uptime", uptime),
+          member_text("Status", status_words(vm)),
+          member_text("Version", configuration_version(cluster->level)),
+          member_text("ComputerName", cluster_name(cluster, OBJECT_NODE, vm->host)),
+          member_text("Id", id), member_bool("IsClustered", vm->group != CLUSTER_NONE),
+          member_number("MemoryStartup", vm->memory), member_bool("DynamicMemoryEnabled", false),
+          member_text("Heartbeat", heartbeat_word(vm)), member_text("Path", path)));
 }
 
 /* Without a computer, or with "." or "localhost", every host that answers: a scenario is typed on
@@ -309,7 +318,7 @@ void cmdlet_get_vm(struct cmdlet *cmdlet) {
     for (size_t value = 0; names != NULL && value < names->value_count; value++)
       found[value] = found[value] || name_pattern_matches(names->values[value], name);
     if (!scenario->pipeline.open)
-      add_row(&table, scenario->world, i);
+      add_row(scenario, &table, i);
     else if (!cmdlet_hand_on(scenario, PIPELINE_MACHINES, name))
       return;
   }
@@ -336,15 +345,18 @@ void cmdlet_get_vm_host(struct cmdlet *cmdlet) {
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
     const struct host *host = cluster_host(cluster, i);
     const char *name = cluster_name(cluster, OBJECT_NODE, i);
-    char memory[24], slots[16];
     if (!host->powered || !cmdlet_names(hosts, name))
       continue;
-    snprintf(memory, sizeof memory, "%llu", (unsigned long long)host->memory);
-    snprintf(slots, sizeof slots, "%u",
-             cluster_node(cluster, i)->state == NODE_NONE ? host->migration_slots
-                                                          : vm_migration_slots(cluster, i));
-    table_add_row(&table,
-                  (const char *const[]){name, memory, slots, options[world_performance(world)]});
+    uint32_t slots = cluster_node(cluster, i)->state == NODE_NONE ? host->migration_slots
+                                                                  : vm_migration_slots(cluster, i);
+    scenario_add_row(cmdlet->scenario, &table,
+                     MEMBERS(member_text("Name", name), member_text("ComputerName", name),
+                             member_text("FullyQualifiedDomainName", name),
+                             member_number("MemoryCapacity", host->memory),
+                             member_bool("VirtualMachineMigrationEnabled", true),
+                             member_number("MaximumVirtualMachineMigrations", slots),
+                             member_text("VirtualMachineMigrationPerformanceOption",
+                                         options[world_performance(world)])));
   }
   scenario_print_table(cmdlet->scenario, &table);
 }

@@ -98,9 +98,9 @@ static void judge_move(struct cmdlet *cmdlet, const char *name, const char *node
     (void)machine_number(scenario, cmdlet->cluster, resource, "MigrationFailureReason", &reason);
   }
   cmdlet_error(cmdlet, WIN32_SUCCESS,
-               "The live migration of role '%s' to node '%s' did not complete.", name, node);
-  text_format(&scenario->output, "    MigrationState %u (%s), MigrationFailureReason 0x%08X\n",
-              (uint32_t)state, describe_migration_state(state), (uint32_t)reason);
+               "The live migration of role '%s' to node '%s' did not complete.\n"
+               "    MigrationState %u (%s), MigrationFailureReason 0x%08X",
+               name, node, (uint32_t)state, describe_migration_state(state), (uint32_t)reason);
 }
 
 static void move_live(struct cmdlet *cmdlet, const char *name, const char *node) {

@@ -6,8 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { OWNERS_ROOM = 4096 };
-
 struct owned {
   const char *name;
   bool group; /* else a resource */
@@ -27,40 +25,36 @@ static bool which(struct cmdlet *cmdlet, struct owned *owned) {
 
 static bool add_owner(struct scenario *scenario, HCLUSTER cluster, const char *name,
                       void *context) {
-  char *text = context;
-  size_t used = strlen(text);
   (void)scenario;
   (void)cluster;
-  snprintf(text + used, OWNERS_ROOM - used, "%s%s", used > 1 ? ", " : "", name);
+  string_list_add(context, name);
   return true;
-}
-
-static uint32_t list_owners(struct scenario *scenario, HCLUSTER cluster, const struct owned *owned,
-                            char text[OWNERS_ROOM]) {
-  strcpy(text, "{");
-  uint32_t status = owned->group
-                        ? reader_preferred_owners(scenario, cluster, owned->name, add_owner, text)
-                        : reader_possible_owners(scenario, cluster, owned->name, add_owner, text);
-  strncat(text, "}", OWNERS_ROOM - strlen(text) - 1);
-  return status;
 }
 
 void cmdlet_get_owner_node(struct cmdlet *cmdlet) {
   struct scenario *scenario = cmdlet->scenario;
   struct owned owned;
-  char owners[OWNERS_ROOM], stored[NAME_BYTES_MAX];
+  struct string_list owners = {0};
+  char stored[NAME_BYTES_MAX];
   if (!which(cmdlet, &owned))
     return;
   struct table table = {.column_count = 2,
                         .columns = {{"ClusterObject", false}, {"OwnerNodes", false}}};
-  uint32_t status = list_owners(scenario, cmdlet->cluster, &owned, owners);
+  uint32_t status =
+      owned.group
+          ? reader_preferred_owners(scenario, cmdlet->cluster, owned.name, add_owner, &owners)
+          : reader_possible_owners(scenario, cmdlet->cluster, owned.name, add_owner, &owners);
   if (status != WIN32_SUCCESS) {
     cmdlet_error(cmdlet, status, "The owners of '%s' could not be read.", owned.name);
+    string_list_free(&owners);
     return;
   }
   reader_stored_name(scenario, cmdlet->cluster,
                      owned.group ? CLUSTER_ENUM_GROUP : CLUSTER_ENUM_RESOURCE, owned.name, stored);
-  table_add_row(&table, (const char *const[]){stored, owners});
+  scenario_add_row(
+      scenario, &table,
+      MEMBERS(member_text("ClusterObject", stored), member_list("OwnerNodes", &owners)));
+  string_list_free(&owners);
   scenario_print_table(scenario, &table);
 }
 

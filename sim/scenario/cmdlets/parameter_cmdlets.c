@@ -18,6 +18,7 @@ static bool has_objects(const struct cmdlet *cmdlet) {
 }
 
 struct parameter_listing {
+  struct scenario *scenario;
   const char *object;
   const struct cmdlet_parameter *names;
   struct table *table;
@@ -29,8 +30,22 @@ static void add_parameter(const struct property_item *item, void *context) {
   if (!cmdlet_names(listing->names, item->name))
     return;
   object_value_text(item, &value);
-  table_add_row(listing->table, (const char *const[]){listing->object, item->name, text_get(&value),
-                                                      object_value_type(item)});
+  struct member member = member_text("Value", text_get(&value));
+  struct string_list strings = {0};
+  uint32_t number = 0;
+  uint64_t large = 0;
+  if (property_item_dword(item, &number)) {
+    member = member_number("Value", number);
+  } else if (property_item_ularge_integer(item, &large)) {
+    member = member_number("Value", large);
+  } else if (item->syntax == PROPERTY_SYNTAX_MULTI_SZ) {
+    object_list_texts(item, &strings);
+    member = member_list("Value", &strings);
+  }
+  scenario_add_row(listing->scenario, listing->table,
+                   MEMBERS(member_text("Object", listing->object), member_text("Name", item->name),
+                           member, member_text("Type", object_value_type(item))));
+  string_list_free(&strings);
   text_free(&value);
 }
 
@@ -40,7 +55,8 @@ void cmdlet_get_parameter(struct cmdlet *cmdlet) {
   struct table table = {
       .column_count = 4,
       .columns = {{"Object", false}, {"Name", false}, {"Value", false}, {"Type", false}}};
-  struct parameter_listing listing = {.names = cmdlet_argument(cmdlet, "Name"), .table = &table};
+  struct parameter_listing listing = {
+      .scenario = scenario, .names = cmdlet_argument(cmdlet, "Name"), .table = &table};
   if (!has_objects(cmdlet))
     return;
   for (size_t i = 0; i < given->count; i++) {
@@ -142,10 +158,10 @@ void cmdlet_set_parameter(struct cmdlet *cmdlet) {
     struct object_name object = {given->object, given->names[i]};
     uint32_t status = change_one(scenario, cmdlet->cluster, &object, &change);
     if (status == WIN32_RESOURCE_PROPERTIES_STORED)
-      text_format(&scenario->output,
-                  "WARNING: The properties of '%s' were stored. Some take effect when it next "
-                  "comes online.\n",
-                  object.name);
+      scenario_warn(scenario,
+                    "The properties of '%s' were stored. Some take effect when it next "
+                    "comes online.",
+                    object.name);
     else if (status != WIN32_SUCCESS && change.count > 1)
       cmdlet_error(cmdlet, status, "The properties of '%s' could not be set.", object.name);
     else if (status != WIN32_SUCCESS)

@@ -7,6 +7,7 @@
 #include "model/state/node_set.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/language/powershell_table.h"
+#include <stdio.h>
 
 enum verdict { VERDICT_SUCCESS, VERDICT_WARNING, VERDICT_FAILURE };
 
@@ -153,8 +154,8 @@ static enum verdict run_test(struct cmdlet *cmdlet, const struct test *test, uin
   struct text finding = {.bytes = NULL}, *output = &cmdlet->scenario->output;
   enum verdict verdict = test->validate(world_cluster(cmdlet->scenario->world), hosts, &finding);
   if (verdict != VERDICT_SUCCESS)
-    text_format(output, "WARNING: %s - %s: The test reported %s. %s\n", test->category, test->name,
-                verdict == VERDICT_FAILURE ? "failure" : "some warnings", text_get(&finding));
+    scenario_warn(cmdlet->scenario, "%s - %s: The test reported %s. %s", test->category, test->name,
+                  verdict == VERDICT_FAILURE ? "failure" : "some warnings", text_get(&finding));
   output->failed = output->failed || finding.failed;
   text_free(&finding);
   return verdict;
@@ -177,12 +178,16 @@ static void run_tests(struct cmdlet *cmdlet, uint64_t hosts) {
     enum verdict verdict = run_test(cmdlet, test, hosts);
     worst = verdict > worst ? verdict : worst;
   }
-  if (run == 0)
+  if (run == 0) {
     cmdlet_error(cmdlet, WIN32_SUCCESS,
                  "No test is selected that is modelled and applies; -List names the tests.");
-  else
-    text_format(&cmdlet->scenario->output, "Test Result:\n%s%s\n",
-                run < applicable ? "HadUnselectedTests, " : "", results[worst]);
+    return;
+  }
+  char result[64];
+  snprintf(result, sizeof result, "%s%s", run < applicable ? "HadUnselectedTests, " : "",
+           results[worst]);
+  text_format(&cmdlet->scenario->output, "Test Result:\n%s\n", result);
+  scenario_return(cmdlet->scenario, MEMBERS(member_text("Result", result)));
 }
 
 void cmdlet_test_cluster(struct cmdlet *cmdlet) {

@@ -129,6 +129,16 @@ static void show_node(struct scenario *scenario, uint32_t index) {
               : host->storage_slow > 1 ? "slow"
                                        : "reached");
   text_format(text, "%-22s : %u\n", "Groups", node->groups);
+  scenario_return(
+      scenario,
+      MEMBERS(
+          member_text("Name", cluster_name(cluster, OBJECT_NODE, index)),
+          member_text("State", node->state == NODE_NONE ? NULL : describe_node_state(node->state)),
+          member_number("StatusInformation", status),
+          member_text("DrainStatus", describe_drain_status(node->drain)),
+          member_bool("Powered", host->powered),
+          member_bool("ClusterServiceRunning", host->hung || node_answers(own, index)),
+          member_bool("StorageLost", host->storage_lost), member_number("Groups", node->groups)));
 }
 
 static void show_group(struct scenario *scenario, uint32_t index) {
@@ -154,6 +164,8 @@ static void show_cluster(struct scenario *scenario) {
   cluster_guid(cluster, OBJECT_CLUSTER, 0, id);
   text_format(&scenario->output, "%-22s : %s\n", "Name", cluster_name(cluster, OBJECT_CLUSTER, 0));
   text_format(&scenario->output, "%-22s : %s\n", "Id", id);
+  scenario_return(scenario, MEMBERS(member_text("Name", cluster_name(cluster, OBJECT_CLUSTER, 0)),
+                                    member_text("Id", id)));
 }
 
 static void show_time(struct scenario *scenario) {

@@ -1,5 +1,5 @@
 #include "sim/scenario/language/powershell_table.h"
-#include "sim/text/quoted.h"
+#include "sim/text/json_writer.h"
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
@@ -28,6 +28,26 @@ void table_add_row(struct table *table, const char *const *cells) {
     table->rows[table->row_count][i] = cell;
   }
   table->row_count++;
+}
+
+void table_add_members(struct table *table, const struct member *members) {
+  struct text printed = {0};
+  size_t offsets[TABLE_COLUMNS_MAX] = {0};
+  const char *cells[TABLE_COLUMNS_MAX] = {NULL};
+  for (size_t i = 0; i < table->column_count; i++) {
+    const struct member *member = members;
+    while (member->name != NULL && strcmp(member->label, table->columns[i].label) != 0)
+      member++;
+    assert(member->name != NULL);
+    offsets[i] = printed.used;
+    member_print(member, &printed);
+    text_add_n(&printed, "", 1);
+  }
+  for (size_t i = 0; i < table->column_count && !printed.failed; i++)
+    cells[i] = printed.bytes + offsets[i];
+  table_add_row(table, cells);
+  table->failed = table->failed || printed.failed;
+  text_free(&printed);
 }
 
 /* Characters, not bytes: continuation bytes of UTF-8 take no room. */
@@ -137,19 +157,16 @@ void table_append(struct table *table, struct table *from) {
   assert(from->column_count == table->column_count);
   for (size_t row = 0; row < from->row_count; row++)
     table_add_row(table, (const char *const *)from->rows[row]);
+  table->failed = table->failed || from->failed;
   free_rows(from);
 }
 
 void table_add_objects(const struct table *table, struct text *text) {
   for (size_t row = 0; row < table->row_count && !table->failed; row++) {
-    text_add(text, text->used == 0 ? "{" : ",{");
-    for (size_t i = 0; i < table->column_count; i++) {
-      text_add(text, i == 0 ? "" : ",");
-      quoted_json(text, table->columns[i].label);
-      text_add(text, ":");
-      quoted_json(text, table->rows[row][i]);
-    }
-    text_add(text, "}");
+    json_begin_object(text, NULL);
+    for (size_t i = 0; i < table->column_count; i++)
+      json_put_string(text, table->columns[i].label, table->rows[row][i]);
+    json_end_object(text);
   }
 }
 

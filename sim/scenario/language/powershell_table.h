@@ -3,7 +3,7 @@
 /* Tables as Windows PowerShell 5.1 lays them out, at 120 columns, without the blanks at the ends of
  * lines and without the empty lines around (Microsoft.PowerShell.Commands.Internal.Format: widths
  * from content, one blank between columns, the last visible column shrinks). */
-#include "sim/text/text.h"
+#include "sim/scenario/language/member.h"
 
 enum { TABLE_COLUMNS_MAX = 13, TABLE_WIDTH = 119 }; /* a line never touches the last column */
 
@@ -17,11 +17,15 @@ struct table {
   size_t unprinted; /* how many of the last columns are only members of objects */
   struct table_column columns[TABLE_COLUMNS_MAX];
   char *(*rows)[TABLE_COLUMNS_MAX];
+  bool returned; /* the rows are already among the values of the typed answer */
   bool failed;
 };
 
 /* Copies the cells; NULL prints as nothing. */
 void table_add_row(struct table *table, const char *const *cells);
+
+/* Adds a row.  Every column needs a member with its label; other members are ignored. */
+void table_add_members(struct table *table, const struct member *members);
 
 /* Moves the rows behind those of another table of the same columns, or of none. */
 void table_append(struct table *table, struct table *from);

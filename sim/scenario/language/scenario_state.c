@@ -1,6 +1,5 @@
 /* What the handlers of commands use. */
 #include "sim/scenario/language/scenario_state.h"
-#include "sim/scenario/language/powershell_table.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -157,6 +156,7 @@ bool scenario_refused(struct scenario *scenario, const struct word *word, uint32
 }
 
 void scenario_print_status(struct scenario *scenario, uint32_t status) {
+  scenario_return(scenario, MEMBERS(member_number("Status", status)));
   if (status == WIN32_SUCCESS)
     text_add(&scenario->output, "ERROR_SUCCESS (0)\n");
   else
@@ -189,16 +189,6 @@ const char *scenario_value(const struct word *word, const char *key) {
   size_t length = strlen(key);
   bool is = strncmp(word->text, key, length) == 0 && word->text[length] == '=';
   return is ? word->text + length + 1 : NULL;
-}
-
-void scenario_print_table(struct scenario *scenario, struct table *table) {
-  if (scenario->rows != NULL) {
-    table_append(scenario->rows, table);
-    return;
-  }
-  if (scenario->objects != NULL)
-    table_add_objects(table, scenario->objects);
-  table_print(table, &scenario->output);
 }
 
 struct pipeline_objects *scenario_given(struct scenario *scenario) {

@@ -8,8 +8,10 @@
 #include "model/control/control_codes.h"
 #include "sim/backends/backend.h"
 #include "sim/requests/world.h"
+#include "sim/scenario/language/member.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/language/scenario_options.h"
+#include "sim/scenario/language/typed_answer.h"
 #include "sim/scenario/language/words.h"
 #include "sim/text/text.h"
 
@@ -57,10 +59,10 @@ struct scenario {
   enum functional_level level;
   uint64_t seed;
   struct text output;
-  struct text unread;   /* what a cluster did not tell (reading/unread.h), a line each */
-  bool reads_listed;    /* only objects that the cluster listed are read: they must be there */
-  struct table *rows;   /* of a cmdlet that works on several objects, one by one; else NULL */
-  struct text *objects; /* the rows of printed tables, as JSON; NULL: nobody wants them */
+  struct text unread; /* what a cluster did not tell (reading/unread.h), a line each */
+  bool reads_listed;  /* only objects that the cluster listed are read: they must be there */
+  struct table *rows; /* of a cmdlet that works on several objects, one by one; else NULL */
+  struct typed_answer *answer; /* NULL unless a program runs the command */
   struct pipeline pipeline;
   char error[512];
   size_t error_column;
@@ -141,7 +143,21 @@ void scenario_take_turn(struct scenario *scenario, size_t turn);
 /* The value of key=value when the word starts with it; NULL otherwise. */
 const char *scenario_value(const struct word *word, const char *key);
 
-/* Prints a table; of a cmdlet that works on several objects one table in the end. */
+/* Returns an object to the program that runs the command, without printing it. */
+void scenario_return(struct scenario *scenario, const struct member *members);
+
+/* Returns an object, and prints it like Format-List. */
+void scenario_print_list(struct scenario *scenario, const struct member *members);
+
+/* Returns an object, and adds the members that have a column to the table as a row. */
+void scenario_add_row(struct scenario *scenario, struct table *table, const struct member *members);
+
+/* Prints "WARNING: message", and returns the message as a notice. */
+void scenario_warn(struct scenario *scenario, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Prints a table; of a cmdlet that works on several objects one table in the end.  Rows from
+ * table_add_row() are returned as objects whose members are strings. */
 void scenario_print_table(struct scenario *scenario, struct table *table);
 
 /* What the command before has handed on, and where this one puts what it hands on. */

@@ -211,6 +211,14 @@ uint32_t object_texts(struct scenario *scenario, HCLUSTER cluster, const struct 
   return status;
 }
 
+static void add_to_list(const char *value, void *list) {
+  string_list_add(list, value);
+}
+
+void object_list_texts(const struct property_item *item, struct string_list *list) {
+  object_each_text(item, add_to_list, list);
+}
+
 struct joined {
   struct text *text;
   const char *separator;

@@ -68,6 +68,9 @@ uint32_t object_set(struct scenario *scenario, HCLUSTER cluster, const struct ob
 /* A value as PowerShell shows it: 5, text, {a, b}. */
 void object_value_text(const struct property_item *item, struct text *text);
 
+/* Adds the strings of a MULTI_SZ to a list. */
+void object_list_texts(const struct property_item *item, struct string_list *list);
+
 /* The texts that a code answers, as a MULTI_SZ whose bytes are those of `list`; none where the
  * status is not 0. */
 uint32_t object_texts(struct scenario *scenario, HCLUSTER cluster, const struct object_name *object,

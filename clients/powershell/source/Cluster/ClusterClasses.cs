@@ -2,7 +2,6 @@
 using System;
 using System.Collections.Generic;
 using System.Linq;
-using System.Text.RegularExpressions;
 using Wsfcsim;
 
 namespace Microsoft.FailoverClusters.PowerShell
@@ -24,7 +23,7 @@ namespace Microsoft.FailoverClusters.PowerShell
 
         internal override bool Computed(ClusterHandle handle, string property, out object value)
         {
-            value = property == "Id" ? Lines.Shown("cluster", "Id").FirstOrDefault() : ObjectName;
+            value = property == "Id" ? Library.Run("show cluster").Values.FirstOrDefault()?["Id"] : ObjectName;
             return property == "Name" || property == "Id";
         }
     }
@@ -40,8 +39,8 @@ namespace Microsoft.FailoverClusters.PowerShell
         // Start-ClusterNode returns a node before there is a cluster.
         internal override object WithoutCluster(string property) =>
             property == "Type" ? NodeType.Node
-            : property == "State" ? Enum.Parse(typeof(ClusterNodeState),
-                Regex.Match(Library.Run($"show node {Lines.Quote(ObjectName)} as {Lines.Quote(ObjectName)}").Output, @"^State +: (\w+)", RegexOptions.Multiline).Groups[1].Value)
+            : property == "State" ? Library.Run($"show node {Lines.Quote(ObjectName)} as {Lines.Quote(ObjectName)}")
+                .Values[0].Get<ClusterNodeState?>("State")
             : base.WithoutCluster(property);
 
         internal override bool Computed(ClusterHandle handle, string property, out object value)

@@ -34,6 +34,18 @@ namespace Microsoft.FailoverClusters.PowerShell
         /// <summary>A sentence that says it all; there was a status, too.</summary>
         internal static ClusterCmdletException Said(string sentence, int status) => new ClusterCmdletException(status, sentence);
 
+        /// <summary>An error of the library's answer.</summary>
+        internal static ClusterCmdletException From(Wsfcsim.Record error)
+        {
+            int status = unchecked((int)error.Get<uint>("status"));
+            string reason = status == 0 ? "" : "\n    " + Wsfcsim.Win32Status.Describe(status, error.Text("reason"));
+            return new ClusterCmdletException(status, error.Text("message") + reason)
+            {
+                Id = error.Get<string>("id"),
+                Category = error.Get<ErrorCategory?>("category") ?? ErrorCategory.NotSpecified
+            };
+        }
+
         private static string Sentence(string sentence, int status)
         {
             string reason = status == 0 ? null : Wsfcsim.Win32Status.Describe(status);

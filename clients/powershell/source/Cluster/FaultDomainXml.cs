@@ -12,12 +12,12 @@ namespace Wsfcsim
         /// <summary>Each may contain those behind it.</summary>
         private static readonly List<string> Types = new List<string> { "Topology", "Site", "Rack", "Chassis", "Node" };
 
-        private static IEnumerable<XElement> Below(IReadOnlyList<IReadOnlyDictionary<string, string>> all, string parent) =>
-            all.Where(row => row["ParentName"] == parent).Select(row =>
-                new XElement(row["Type"], new XAttribute("Name", row["Name"]), row["Type"] == "Node" ? null : Below(all, row["Name"])));
+        private static IEnumerable<XElement> Below(IReadOnlyList<Record> all, string parent) =>
+            all.Where(row => row.Text("ParentName") == parent).Select(row =>
+                new XElement(row.Text("Type"), new XAttribute("Name", row.Text("Name")), row.Text("Type") == "Node" ? null : Below(all, row.Text("Name"))));
 
         internal static void Get(ClusterCmdlet cmdlet) =>
-            cmdlet.WriteObject(new XElement(Types[0], Below(Lines.Send(cmdlet, "Get-ClusterFaultDomain").Objects, "")).ToString());
+            cmdlet.WriteObject(new XElement(Types[0], Below(Lines.Send(cmdlet, "Get-ClusterFaultDomain").Values, "")).ToString());
 
         private static int Rank(XElement element) => Types.FindIndex(type => ClusterObject.Same(type, element.Name.LocalName));
         private static bool IsName(XAttribute attribute) => ClusterObject.Same(attribute.Name.LocalName, "Name");
@@ -43,8 +43,8 @@ namespace Wsfcsim
         internal static void Set(ClusterCmdlet cmdlet)
         {
             List<XElement> wanted = Parse(cmdlet.Value<string>("XML")).Descendants().ToList();
-            IReadOnlyList<IReadOnlyDictionary<string, string>> there = Lines.Send(cmdlet, "Get-ClusterFaultDomain").Objects;
-            string TypeNow(XElement element) => there.FirstOrDefault(row => ClusterObject.Same(row["Name"], NameOf(element)))?["Type"];
+            IReadOnlyList<Record> there = Lines.Send(cmdlet, "Get-ClusterFaultDomain").Values;
+            string TypeNow(XElement element) => there.FirstOrDefault(row => ClusterObject.Same(row.Text("Name"), NameOf(element)))?.Text("Type");
             foreach (XElement element in wanted)
             {
                 if (Rank(element) <= Rank(element.Parent))

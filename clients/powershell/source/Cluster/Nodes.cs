@@ -61,8 +61,7 @@ namespace Wsfcsim
                     line += " -Wait " + cmdlet.Seconds;
                 foreach (string flag in new[] { "ClearQuarantine", "ForceQuorum", "PreventQuorum", "IgnorePersistentState" }.Where(cmdlet.IsOn))
                     line += " -" + flag;
-                foreach (ClusterCmdletException refusal in Lines.Refusals(Library.Run(line)))
-                    throw refusal;
+                Lines.Send(cmdlet, line);
                 cmdlet.WriteObject(cmdlet.IsOn("ForceQuorum") ? Make(node.ObjectName, node.ObjectName) : node); // others may believe it Down
             });
 

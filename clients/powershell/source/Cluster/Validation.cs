@@ -10,26 +10,25 @@ namespace Wsfcsim
 {
     internal static class Validation
     {
-        private const string Warning = "WARNING: ";
-
         internal static void Test(ClusterCmdlet cmdlet)
         {
             if (cmdlet.IsOn("List"))
             {
-                foreach (IReadOnlyDictionary<string, string> row in Lines.Send(cmdlet, "Test-Cluster -List").Objects)
-                    cmdlet.WriteObject(new ClusterTestInfo { Category = row["Category"], DisplayName = row["DisplayName"], Description = row["Description"] });
+                foreach (Record test in Lines.Send(cmdlet, "Test-Cluster -List").Values)
+                    cmdlet.WriteObject(test.ToInstance<ClusterTestInfo>());
                 return;
             }
             if (!cmdlet.ShouldProcess(cmdlet.ClusterName ?? "the cluster"))
                 return;
             string lists = string.Concat(new[] { "Node", "Include", "Ignore" }.Where(cmdlet.Has)
                 .Select(name => $" -{name} {string.Join(",", cmdlet.Texts(name).Select(Lines.Quote))}"));
-            string[] lines = Lines.Send(cmdlet, "Test-Cluster" + lists + (cmdlet.Has("Node") ? "" : Lines.Side(cmdlet))).Output.Trim().Split('\n');
-            List<string> findings = lines.Where(line => line.StartsWith(Warning, StringComparison.Ordinal)).Select(line => line.Substring(Warning.Length)).ToList();
-            FileInfo report = WriteReport(cmdlet, findings, lines.Last());
+            Answer answer = Lines.Send(cmdlet, "Test-Cluster" + lists + (cmdlet.Has("Node") ? "" : Lines.Side(cmdlet)));
+            List<string> findings = answer.Notices.ToList();
+            string result = answer.Values[0].Text("Result");
+            FileInfo report = WriteReport(cmdlet, findings, result);
             findings.ForEach(cmdlet.WriteWarning);
             if (findings.Count > 0)
-                cmdlet.WriteWarning($"\nTest Result:\n{lines.Last()}\nTest report file path: {report.FullName}");
+                cmdlet.WriteWarning($"\nTest Result:\n{result}\nTest report file path: {report.FullName}");
             cmdlet.WriteObject(report);
         }
 

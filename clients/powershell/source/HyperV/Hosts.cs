@@ -1,7 +1,5 @@
 // Hyper-V's cmdlets about hosts.
-using System;
 using System.Collections.Generic;
-using System.Globalization;
 using System.Linq;
 using Microsoft.FailoverClusters.PowerShell;
 using Microsoft.HyperV.PowerShell;
@@ -11,20 +9,15 @@ namespace Wsfcsim
     internal static class Hosts
     {
         /// <summary>Those that have power.</summary>
-        internal static IEnumerable<VMHost> All => Library.Run("Get-VMHost").Objects.Select(row => new VMHost
-        {
-            Name = row["Name"], ComputerName = row["Name"], FullyQualifiedDomainName = row["Name"], VirtualMachineMigrationEnabled = true,
-            MemoryCapacity = long.Parse(row["MemoryCapacity"], CultureInfo.InvariantCulture),
-            MaximumVirtualMachineMigrations = uint.Parse(row["MaximumVirtualMachineMigrations"], CultureInfo.InvariantCulture),
-            VirtualMachineMigrationPerformanceOption = (VMMigrationPerformance)Enum.Parse(typeof(VMMigrationPerformance), row["VirtualMachineMigrationPerformanceOption"])
-        });
+        internal static IEnumerable<VMHost> All => Library.Run("Get-VMHost").Values.Select(row => row.ToInstance<VMHost>());
 
         internal static VMHost Find(string name) => All.FirstOrDefault(host => ClusterObject.Same(host.Name, name));
 
         /// <summary>-ComputerName, -CimSession, or the node that this session stands for; an error for each that does not answer.</summary>
         internal static List<string> Named(ClusterCmdlet cmdlet)
         {
-            List<string> all = All.Select(host => host.Name).ToList(), found = new List<string>();
+            List<string> all = Library.Run("Get-VMHost").Values.Select(row => row.Text("Name")).ToList();
+            var found = new List<string>();
             IEnumerable<string> names = cmdlet.Texts("ComputerName") ?? SessionsAttribute.Computers(cmdlet) ?? new List<string> { "." };
             cmdlet.Each(names.Select(name => name == "." || ClusterObject.Same(name, "localhost") ? Library.Computer : name), name =>
                 found.Add(all.Find(host => ClusterObject.Same(host, name)) ?? throw new ClusterCmdletException($"The Hyper-V host '{name}' does not answer.")));

@@ -2,7 +2,6 @@
 using System;
 using System.Collections.Generic;
 using System.Diagnostics;
-using System.Globalization;
 using System.Linq;
 using System.Management.Automation;
 using Microsoft.FailoverClusters.PowerShell;
@@ -15,13 +14,13 @@ namespace Microsoft.HyperV.PowerShell
     public sealed partial class VirtualMachine : IEquatable<string>
     {
         private MachineReading _reading;
-        private IReadOnlyDictionary<string, string> _row;
+        private Record _row;
         private bool _found = true;
 
         /// <summary>As it was read last.</summary>
-        internal string MachineName => _row["Name"];
+        internal string MachineName => _row.Text("Name");
 
-        internal VirtualMachine(MachineReading reading, IReadOnlyDictionary<string, string> row)
+        internal VirtualMachine(MachineReading reading, Record row)
         {
             _reading = reading;
             _row = row;
@@ -41,7 +40,7 @@ namespace Microsoft.HyperV.PowerShell
         private bool IsAmong(string arguments)
         {
             _reading = new MachineReading(arguments);
-            IReadOnlyDictionary<string, string> its = _reading.Rows.FirstOrDefault(row => row["Id"] == _row["Id"]);
+            Record its = _reading.Rows.FirstOrDefault(row => row.Text("Id") == _row.Text("Id"));
             _row = its ?? _row;
             return its != null;
         }
@@ -52,18 +51,9 @@ namespace Microsoft.HyperV.PowerShell
         private T Get<T>(string property)
         {
             bool found = Refresh();
-            IReadOnlyDictionary<string, string> row = _row;
             if (property == "IsDeleted")
-                return (T)(object)(!found && Hosts.Find(row["ComputerName"]) != null);
-            if ((!found && property != "Name" && property != "Id") || (row.TryGetValue(property, out string text) && text == ""))
-                return default;
-            Type type = Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T);
-            object value = property == "MemoryAssigned" ? long.Parse(row["MemoryAssigned(M)"], CultureInfo.InvariantCulture) << 20
-                : property == "CPUUsage" ? row["CPUUsage(%)"]
-                : property == "DynamicMemoryEnabled" ? false // the world's machines have static memory
-                : type == typeof(bool) ? row[property] == "True"
-                : (object)row[property];
-            return (T)LanguagePrimitives.ConvertTo(value, type, CultureInfo.InvariantCulture);
+                return (T)(object)(!found && Hosts.Find(_row.Text("ComputerName")) != null);
+            return found || property == "Name" || property == "Id" ? _row.Get<T>(property) : default;
         }
     }
 
@@ -84,7 +74,7 @@ namespace Wsfcsim
         private readonly Stopwatch _age;
         private readonly long _lasts; // milliseconds: the longer it takes to read, the longer it is good
 
-        internal IReadOnlyList<IReadOnlyDictionary<string, string>> Rows { get; }
+        internal IReadOnlyList<Record> Rows { get; }
         internal List<ClusterCmdletException> Refusals { get; }
 
         /// <summary>The arguments of Get-VM choose the machines.</summary>
@@ -92,8 +82,8 @@ namespace Wsfcsim
         {
             Stopwatch reading = Stopwatch.StartNew();
             Answer answer = Library.Run("Get-VM" + arguments);
-            Rows = answer.Objects;
-            Refusals = Lines.Refusals(answer).ToList();
+            Rows = answer.Values;
+            Refusals = answer.Errors.ToList();
             _calls = Library.Calls;
             _lasts = Math.Max(1000, 20 * reading.ElapsedMilliseconds);
             _age = Stopwatch.StartNew();
@@ -121,7 +111,7 @@ namespace Wsfcsim
                 var fits = new WildcardPattern(name, WildcardOptions.IgnoreCase);
                 var reading = new MachineReading(here + (pattern ? "" : " -Name " + Lines.Quote(name)));
                 int before = found.Count;
-                found.AddRange(reading.Rows.Where(row => wanted.Contains(row["ComputerName"]) && fits.IsMatch(row["Name"]))
+                found.AddRange(reading.Rows.Where(row => wanted.Contains(row.Text("ComputerName")) && fits.IsMatch(row.Text("Name")))
                     .Select(row => new VirtualMachine(reading, row)));
                 if (pattern)
                     reading.Refusals.ForEach(refusal => cmdlet.Refuse(refusal, hosts.FirstOrDefault()));

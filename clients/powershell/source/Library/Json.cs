@@ -7,9 +7,10 @@ using System.Text;
 
 namespace Wsfcsim
 {
-    /// <summary>An object is a dictionary, an array a list; all else is its text.</summary>
+    /// <summary>An object becomes a Record, an array an object[], and a number a uint, ulong or decimal.</summary>
     internal sealed class Json
     {
+        private static readonly char[] Special = { '"', '\\' };
         private readonly string _text;
         private int _at;
 
@@ -18,7 +19,7 @@ namespace Wsfcsim
             _text = text;
         }
 
-        internal static Dictionary<string, object> Read(string text) => (Dictionary<string, object>)new Json(text).Value();
+        internal static Record Read(string text) => (Record)new Json(text).Value();
 
         private char Next()
         {
@@ -35,7 +36,7 @@ namespace Wsfcsim
                 case '[':
                     var list = new List<object>();
                     Items(']', () => list.Add(Value()));
-                    return list;
+                    return list.ToArray();
                 case '{':
                     var members = new Dictionary<string, object>();
                     Items('}', () =>
@@ -46,13 +47,26 @@ namespace Wsfcsim
                         _at++; // the colon
                         members[name] = Value();
                     });
-                    return members;
+                    return new Record(members);
                 default:
                     int start = _at;
                     while (",]} \n".IndexOf(_text[_at]) < 0)
                         _at++;
-                    return _text.Substring(start, _at - start);
+                    return Literal(_text.Substring(start, _at - start));
             }
+        }
+
+        private static object Literal(string text)
+        {
+            switch (text)
+            {
+                case "null": return null;
+                case "true": return true;
+                case "false": return false;
+            }
+            if (!ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out ulong number))
+                return decimal.Parse(text, CultureInfo.InvariantCulture);
+            return number <= uint.MaxValue ? (object)(uint)number : number;
         }
 
         private void Items(char end, Action item)
@@ -68,7 +82,7 @@ namespace Wsfcsim
 
         private string String()
         {
-            int start = ++_at, end = _text.IndexOfAny(new[] { '"', '\\' }, start);
+            int start = ++_at, end = _text.IndexOfAny(Special, start);
             if (_text[end] == '"')
             {
                 _at = end + 1;

@@ -55,9 +55,7 @@ namespace Wsfcsim
     [OutputType(typeof(LabCheck))]
     public sealed class TestSimulatedLabCommand : WorldCmdlet
     {
-        protected override void Run() => WriteObject(Library.RunOfLab("grade").Objects.Select(row => new LabCheck
-        {
-            Check = row["Check"].Substring("check ".Length), Met = row["Met"] == "True", Found = row["Found"]
-        }), true);
+        protected override void Run() =>
+            WriteObject(Library.RunOfLab("grade").Values.Select(row => row.ToInstance<LabCheck>()), true);
     }
 }

@@ -12,18 +12,6 @@ using Microsoft.FailoverClusters.PowerShell;
 
 namespace Wsfcsim
 {
-    /// <summary>The answer of the library to a line of the scenario language.</summary>
-    public sealed class Answer
-    {
-        public bool Refused { get; internal set; }
-        public string Output { get; internal set; }
-        /// <summary>The rows of the tables in the output.</summary>
-        public IReadOnlyList<IReadOnlyDictionary<string, string>> Objects { get; internal set; }
-        public IReadOnlyList<string> Warnings { get; internal set; }
-        /// <summary>The cluster's clock.</summary>
-        public TimeSpan Time { get; internal set; }
-    }
-
     public static class Library
     {
         internal static readonly object Lock = new object();
@@ -306,26 +294,6 @@ namespace Wsfcsim
             return Encoding.UTF8.GetString(bytes);
         }
 
-        private static Answer Read(IntPtr answer)
-        {
-            Dictionary<string, object> json = Json.Read(TakeText(answer));
-            if ((string)json["ok"] != "true")
-                throw ClusterCmdletException.Said((string)json["error"], int.Parse((string)json["status"], CultureInfo.InvariantCulture));
-            return new Answer
-            {
-                Refused = Text(json, "refused") == "true",
-                Output = Text(json, "output") ?? "",
-                Time = TimeSpan.FromTicks((long)(decimal.Parse((string)json["time"], CultureInfo.InvariantCulture) * TimeSpan.TicksPerSecond)),
-                Warnings = Items(json, "warnings").Cast<string>().ToList(),
-                Objects = Items(json, "objects").Cast<Dictionary<string, object>>()
-                    .Select(item => (IReadOnlyDictionary<string, string>)item.ToDictionary(member => member.Key, member => (string)member.Value)).ToList()
-            };
-        }
-
-        private static string Text(Dictionary<string, object> json, string name) =>
-            json.TryGetValue(name, out object value) ? (string)value : null;
-
-        private static IEnumerable<object> Items(Dictionary<string, object> json, string name) =>
-            json.TryGetValue(name, out object value) ? (List<object>)value : Enumerable.Empty<object>();
+        private static Answer Read(IntPtr answer) => new Answer(Json.Read(TakeText(answer)));
     }
 }

@@ -4,16 +4,12 @@ using System.Collections;
 using System.Collections.Generic;
 using System.Linq;
 using System.Management.Automation;
-using System.Text.RegularExpressions;
 using Microsoft.FailoverClusters.PowerShell;
 
 namespace Wsfcsim
 {
     internal static class Lines
     {
-        // "CMDLET : sentence", and the status in the line below
-        private static readonly Regex Refusal = new Regex(@"^[A-Za-z]+-[A-Za-z]+ : (?<sentence>.*)(\n    (?<more>.*?(, (?<status>\d+)\))?))?$", RegexOptions.Multiline);
-
         /// <summary>A word of the language; a quote in it is doubled.</summary>
         internal static string Quote(string text) => "'" + text.Replace("'", "''") + "'";
 
@@ -21,19 +17,13 @@ namespace Wsfcsim
         internal static Answer Send(ClusterCmdlet cmdlet, string name, params string[] arguments)
         {
             string line = name + string.Concat(arguments.Select((text, i) => " " + (i % 2 == 0 ? text : Quote(text))));
-            Answer answer = Library.Run(line);
-            foreach (ClusterCmdletException refusal in Refusals(answer))
-                throw refusal;
+            Answer answer = Library.Run(line).OrThrow();
             foreach (string warning in answer.Warnings)
                 cmdlet.WriteWarning(warning);
             return answer;
         }
 
-        internal static IEnumerable<ClusterCmdletException> Refusals(Answer answer) =>
-            !answer.Refused ? Enumerable.Empty<ClusterCmdletException>()
-            : Refusal.Matches(answer.Output).Cast<Match>().Select(match => match.Groups["status"].Success
-                ? new ClusterCmdletException(match.Groups["sentence"].Value, int.Parse(match.Groups["status"].Value))
-                : new ClusterCmdletException(match.Groups["sentence"].Value + (match.Groups["more"].Success ? "\n    " + match.Groups["more"].Value : "")));
+        internal static IEnumerable<ClusterCmdletException> Refusals(Answer answer) => answer.Errors;
 
         // What only sessions to other machines need, or PowerShell itself.
         private static readonly HashSet<string> Ignored = new HashSet<string>(StringComparer.OrdinalIgnoreCase)
@@ -78,14 +68,13 @@ namespace Wsfcsim
                 bool removes = cmdlet.CmdletName == "Remove-" + NounOf(cmdlet);
                 List<object> removed = removes ? Passed(cmdlet, name) : null;
                 Answer answer = Library.Run(cmdlet.CmdletName + (name == null ? "" : " -Name " + Quote(name)) + Arguments(cmdlet) + Side(cmdlet));
-                List<IReadOnlyDictionary<string, string>> found = answer.Objects.Concat(Lists(answer)).ToList();
-                found.ForEach(row => cmdlet.WriteObject(Instance(cmdlet, row)));
-                cmdlet.Each(Refusals(answer), refusal => throw refusal);
+                cmdlet.WriteObject(answer.Values.Select(row => Instance(cmdlet, row)), true);
+                cmdlet.Each(answer.Errors, error => throw error);
                 if (!answer.Refused)
                     cmdlet.WriteObject(removed ?? Passed(cmdlet, name), true);
                 if (cmdlet.CmdletName.StartsWith("Get-", StringComparison.Ordinal) && !answer.Refused)
                     cmdlet.Each((cmdlet.Texts("Name") ?? new List<string>()).Where(one => !WildcardPattern.ContainsWildcardCharacters(one) &&
-                        !found.Any(row => ClusterObject.Same(row["Name"], one))), one => throw ClusterCmdletException.NoInstance(one));
+                        !answer.Values.Any(row => ClusterObject.Same(row.Text("Name"), one))), one => throw ClusterCmdletException.NoInstance(one));
             });
         }
 
@@ -101,41 +90,10 @@ namespace Wsfcsim
         internal static IEnumerable<object> Instances(ClusterCmdlet cmdlet, string line)
         {
             Answer answer = Send(cmdlet, line + Side(cmdlet));
-            return answer.Objects.Concat(Lists(answer)).Select(row => Instance(cmdlet, row));
+            return answer.Values.Select(row => Instance(cmdlet, row));
         }
 
-        /// <summary>The values that the command "show" prints behind a label.</summary>
-        internal static IEnumerable<string> Shown(string what, string label) => Library.Run("show " + what).Output.Split('\n')
-            .Select(line => Member.Match(line)).Where(match => match.Groups["name"].Value == label).Select(match => match.Groups["value"].Value);
-
-        // "Name : Tier1", as Format-List prints objects; each begins with its name
-        private static readonly Regex Member = new Regex(@"^(?<name>\w+) *: ?(?<value>.*)$");
-
-        private static IEnumerable<IReadOnlyDictionary<string, string>> Lists(Answer answer) =>
-            answer.Refused || answer.Objects.Count > 0
-                ? Enumerable.Empty<IReadOnlyDictionary<string, string>>()
-                : Regex.Split(answer.Output, @"^(?=Name +:)", RegexOptions.Multiline)
-                    .Select(item => item.Split('\n').Select(line => Member.Match(line)).Where(match => match.Success)
-                        .ToDictionary(match => match.Groups["name"].Value, match => match.Groups["value"].Value))
-                    .Where(members => members.ContainsKey("Name"));
-
-        /// <summary>These are CIM instances in the real module; here an object with the type's name.</summary>
-        private static object Instance(ClusterCmdlet cmdlet, IReadOnlyDictionary<string, string> row)
-        {
-            if (cmdlet.OutputName == nameof(ClusterGroup))
-                return new ClusterGroup(row["Name"], cmdlet.ClusterName);
-            var instance = new PSObject();
-            foreach (KeyValuePair<string, string> member in row)
-                instance.Properties.Add(new PSNoteProperty(member.Key, Typed(member.Value)));
-            if (cmdlet.OutputName != null)
-                instance.TypeNames.Insert(0, cmdlet.OutputName);
-            return instance;
-        }
-
-        // {A, B} is a list, and what reads as a number is one.
-        private static object Typed(string text) =>
-            text.StartsWith("{", StringComparison.Ordinal) && text.EndsWith("}", StringComparison.Ordinal)
-                ? text.Trim('{', '}').Split(new[] { ", " }, StringSplitOptions.RemoveEmptyEntries)
-                : uint.TryParse(text, out uint number) ? number : (object)text;
+        private static object Instance(ClusterCmdlet cmdlet, Record row) => cmdlet.OutputName == nameof(ClusterGroup)
+            ? new ClusterGroup(row.Text("Name"), cmdlet.ClusterName) : (object)row.ToCustomObject(cmdlet.OutputName);
     }
 }

@@ -81,10 +81,9 @@ namespace Wsfcsim
         {
             Answer answer = Library.Run(string.Join(" ", Command));
             Warn(answer);
-            List<ClusterCmdletException> refusals = Lines.Refusals(answer).ToList();
-            foreach (ClusterCmdletException refusal in refusals)
+            foreach (ClusterCmdletException refusal in answer.Errors)
                 WriteError(new ErrorRecord(refusal, "Refused", ErrorCategory.NotSpecified, null));
-            if (answer.Output.Length > 0 && refusals.Count == 0)
+            if (answer.Output.Length > 0 && !answer.Refused)
                 WriteObject(answer.Output.TrimEnd('\n').Split('\n'), true);
         }
     }

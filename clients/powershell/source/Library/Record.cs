@@ -1,0 +1,66 @@
+// An object of the library's answer, and its conversion to the types that scripts see.
+#nullable enable
+using System;
+using System.Collections.Generic;
+using System.Globalization;
+using System.Linq;
+using System.Management.Automation;
+
+namespace Wsfcsim
+{
+    public sealed class Record
+    {
+        private readonly Dictionary<string, object?> _members;
+
+        internal Record(Dictionary<string, object?> members)
+        {
+            _members = members;
+        }
+
+        public IEnumerable<string> Names => _members.Keys;
+
+        /// <summary>The member as Json has read it; null if there is none.</summary>
+        public object? this[string name] => _members.TryGetValue(name, out object? value) ? value : null;
+
+        internal string Text(string name) => (string?)this[name] ?? "";
+
+        internal T Get<T>(string name) => (T)Convert(this[name], typeof(T))!;
+
+        private static object? Convert(object? value, Type type)
+        {
+            type = Nullable.GetUnderlyingType(type) ?? type;
+            if (value == null || value.GetType() == type)
+                return value;
+            if (type == typeof(TimeSpan))
+                return TimeSpan.FromTicks((long)((decimal)value * TimeSpan.TicksPerSecond));
+            if (type == typeof(object))
+                return value is object[] items ? items.Cast<string>().ToArray() : value;
+            return LanguagePrimitives.ConvertTo(value, type, CultureInfo.InvariantCulture);
+        }
+
+        /// <summary>Creates an instance of a class of classes.csv.  Every member needs a property there.</summary>
+        internal object ToInstance(Type type)
+        {
+            object instance = Activator.CreateInstance(type)!;
+            foreach (string name in Names)
+            {
+                var property = type.GetProperty(name) ?? throw new MissingMemberException(type.Name, name);
+                property.SetValue(instance, Convert(this[name], property.PropertyType));
+            }
+            return instance;
+        }
+
+        internal T ToInstance<T>() => (T)ToInstance(typeof(T));
+
+        /// <summary>Creates a custom object, for an output type that has no class.</summary>
+        internal PSObject ToCustomObject(string? typeName)
+        {
+            var instance = new PSObject();
+            foreach (string name in Names)
+                instance.Properties.Add(new PSNoteProperty(name, Get<object>(name)));
+            if (typeName != null)
+                instance.TypeNames.Insert(0, typeName);
+            return instance;
+        }
+    }
+}

@@ -1,0 +1,60 @@
+#include "sim/text/json_writer.h"
+#include "sim/text/quoted.h"
+
+/* No value ends in an opening bracket, so the last byte tells whether a value came before. */
+static void begin_value(struct text *json, const char *key) {
+  if (json->used > 0 && json->bytes[json->used - 1] != '{' && json->bytes[json->used - 1] != '[')
+    text_add(json, ",");
+  if (key != NULL) {
+    quoted_json(json, key);
+    text_add(json, ":");
+  }
+}
+
+void json_begin_object(struct text *json, const char *key) {
+  begin_value(json, key);
+  text_add(json, "{");
+}
+
+void json_end_object(struct text *json) {
+  text_add(json, "}");
+}
+
+void json_begin_array(struct text *json, const char *key) {
+  begin_value(json, key);
+  text_add(json, "[");
+}
+
+void json_end_array(struct text *json) {
+  text_add(json, "]");
+}
+
+void json_put_string(struct text *json, const char *key, const char *value) {
+  begin_value(json, key);
+  if (value == NULL)
+    text_add(json, "null");
+  else
+    quoted_json(json, value);
+}
+
+void json_put_number(struct text *json, const char *key, uint64_t value) {
+  begin_value(json, key);
+  text_format(json, "%llu", (unsigned long long)value);
+}
+
+void json_put_bool(struct text *json, const char *key, bool value) {
+  begin_value(json, key);
+  text_add(json, value ? "true" : "false");
+}
+
+void json_put_seconds(struct text *json, const char *key, uint64_t microseconds) {
+  json_put_number(json, key, microseconds / 1000000);
+  text_format(json, ".%06u", (unsigned)(microseconds % 1000000));
+}
+
+void json_put_sequence(struct text *json, const char *key, const struct text *sequence) {
+  json_begin_array(json, key);
+  text_add(json, text_get(sequence));
+  json_end_array(json);
+  json->failed = json->failed || sequence->failed;
+}

@@ -1,0 +1,23 @@
+#include "sim/text/string_list.h"
+#include <string.h>
+
+void string_list_add(struct string_list *list, const char *item) {
+  text_add_n(&list->items, item, strlen(item) + 1);
+}
+
+const char *string_list_next(const struct string_list *list, const char *item) {
+  size_t offset = item == NULL ? 0 : (size_t)(item - list->items.bytes) + strlen(item) + 1;
+  return offset < list->items.used ? list->items.bytes + offset : NULL;
+}
+
+void string_list_join(const struct string_list *list, struct text *out) {
+  for (const char *item = NULL; (item = string_list_next(list, item)) != NULL;) {
+    text_add(out, item == list->items.bytes ? "" : ", ");
+    text_add(out, item);
+  }
+  out->failed = out->failed || list->items.failed;
+}
+
+void string_list_free(struct string_list *list) {
+  text_free(&list->items);
+}

@@ -1,0 +1,19 @@
+#ifndef SIM_TEXT_STRING_LIST_H
+#define SIM_TEXT_STRING_LIST_H
+/* A growing list of strings.  A failed allocation sets `items.failed`. */
+#include "sim/text/text.h"
+
+struct string_list {
+  struct text items; /* each string with its NUL */
+};
+
+void string_list_add(struct string_list *list, const char *item);
+
+/* Returns the string after `item`, the first one if `item` is NULL, and NULL after the last. */
+const char *string_list_next(const struct string_list *list, const char *item);
+
+/* Appends the strings to `out`, separated by ", ". */
+void string_list_join(const struct string_list *list, struct text *out);
+void string_list_free(struct string_list *list);
+
+#endif
