@@ -14,6 +14,7 @@ skip() {
 }
 
 pwsh=$(sh "$root/tools/pwsh" "$work") || skip "$pwsh"
+export WSFCSIM_TEST_PWSH="$pwsh" # for tests that start another PowerShell
 
 # Runners have Pester; elsewhere its NuGet package has the module.
 modules=$work/modules

@@ -1,0 +1,47 @@
+#!/bin/sh
+# Follows pages of the manual as a reader would, each in an empty folder (see transcript.awk).
+# Usage: examples.sh FOLDER_OF_THE_PROGRAM EXAMPLES WORK PAGE...
+set -u
+PATH=$1:$PATH examples=$2 work=$3
+export examples
+shift 3
+here=$(cd "$(dirname "$0")" && pwd)
+bad=0 commands=0
+
+# Prints the first expected line that the output lacks. "..." stands for any text.
+first_missing() {
+  awk 'function fits(text, pattern, parts, count, i, at) {
+      count = split(pattern, parts, /\.\.\./)
+      if (count < 2) return text == pattern
+      for (i = 1; i <= count; i++) {
+        at = parts[i] == "" ? 1 : index(text, parts[i])
+        if (at == 0 || (i == 1 && at > 1)) return 0
+        text = substr(text, at + length(parts[i]))
+      }
+      return 1
+    }
+    { while ((getline text < ".output") > 0) if (fits(text, $0)) next; print "the line \"" $0 "\""; exit }' .expected
+}
+
+# shellcheck disable=SC2317 # called by the generated script
+follow() {
+  commands=$((commands + 1))
+  if sh .command <.typed >.output 2>&1; then missing=$(first_missing); else missing='exit code 0'; fi
+  [ -n "$missing" ] || return 0
+  bad=$((bad + 1))
+  printf '%s: expected %s from: %s\n' "$1" "$missing" "$(cat .command)"
+  tail -n 40 .output | sed 's/^/  | /'
+}
+
+for page in "$@"; do
+  cd / && rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
+  if [ "${page##*/}" = README.md ]; then # it is read in a checkout
+    mkdir tools && ln -s "$(command -v wsfcsim)" tools/ && ln -s "$examples/scenarios" "$examples/studies" .
+  fi
+  awk -f "$here/transcript.awk" "$page" >.script
+  grep -q '^follow ' .script || { echo "$page: expected a console block" && exit 1; }
+  # shellcheck source=/dev/null
+  . ./.script
+done
+echo "$commands commands of the manual, $bad failed"
+[ "$bad" = 0 ]

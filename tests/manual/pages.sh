@@ -1,0 +1,41 @@
+#!/bin/sh
+# Checks the pages of the manual: relative links and their anchors, the length of hand-written pages,
+# and that every page is linked from another one.  Usage: pages.sh ROOT
+set -u
+cd "$1" || exit 2
+find README.md docs -name '*.md' -exec awk '
+  function resolve(folder, path) {
+    path = folder path
+    while (sub(/[^\/.]+\/\.\.\//, "", path)) continue
+    return path
+  }
+  function fail(message) { print message; bad++ }
+  FNR == 1 { code = 0; pages[FILENAME]; folder = FILENAME; sub(/[^\/]*$/, "", folder) }
+  FNR == 521 && FILENAME !~ /generated/ { fail(FILENAME ": longer than about 500 lines; split it") }
+  /^ *```/ { code = !code }
+  code { next }
+  /^#+ / {
+    anchor = tolower($0); sub(/^#+ /, "", anchor); gsub(/[^a-z0-9 _-]/, "", anchor); gsub(/ /, "-", anchor)
+    anchors[FILENAME "#" anchor]
+  }
+  {
+    gsub(/`[^`]*`/, "")
+    for (rest = $0; match(rest, /\]\([^) ]+\)/); rest = substr(rest, RSTART + RLENGTH)) {
+      target = substr(rest, RSTART + 2, RLENGTH - 3)
+      if (target !~ /^[a-z]+:/) links[target ~ /^#/ ? FILENAME target : resolve(folder, target)] = FILENAME ":" FNR
+    }
+  }
+  END {
+    for (link in links) {
+      count++
+      file = link; sub(/#.*/, "", file); linked[file]
+      if (!(file in pages) && system("test -e \"" file "\"") != 0) fail(links[link] ": there is no " file)
+      else if (file != link && !(link in anchors)) fail(links[link] ": there is no heading " link)
+    }
+    for (page in pages) {
+      folder = page; sub(/[^\/]*$/, "", folder)
+      if (folder != "" && !(page in linked) && !(folder in linked)) fail(page ": no page links to it")
+    }
+    print count " links, " bad + 0 " problems"
+    exit bad > 0
+  }' {} +
