@@ -107,6 +107,7 @@ if(NOT WIN32)
 endif()
 
 include(packaging/clusapi_library.cmake)
+include(packaging/moved_headers.cmake)
 
 file(GLOB_RECURSE command_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/command/*.c)
 if(WIN32)
@@ -165,6 +166,7 @@ if(WSFCSIM_PGO AND CMAKE_C_COMPILER_ID STREQUAL GNU AND LINUX AND NOT CMAKE_CROS
 endif()
 
 if(NOT PROJECT_IS_TOP_LEVEL)
+  target_include_directories(wsfcsim-model INTERFACE $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include>) # moved headers
   # Version 0.1 had no prefix.  Its names are added last, and only if the including project left them free.
   function(wsfcsim_add_unprefixed_aliases)
     foreach(name model engine store pace requests clusapi backends scenario)

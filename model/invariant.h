@@ -2,7 +2,7 @@
 #define MODEL_INVARIANT_H
 /* The invariants of invariant.def.  A violation is a bug of the model: it prints the sentence
  * through assert and stops. */
-#include "model/state/effects.h"
+#include "model/step.h"
 
 /* STEP invariants of the objects these effects touched. */
 void invariant_check_step(const struct cluster *cluster, const struct effects *effects);

@@ -4,6 +4,7 @@
  *
  * The same state and event always give the same state and effects.  An event that is not legal
  * gives false and changes nothing; effects.status then says why. */
+#include "model/derived.h"
 #include "model/state/effects.h"
 
 bool model_step(struct cluster *cluster, const struct event *event, struct effects *effects);

@@ -19,10 +19,19 @@ install(FILES ${PROJECT_BINARY_DIR}/completion.bash RENAME wsfcsim
   DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions COMPONENT wsfcsim)
 add_custom_target(manual ALL DEPENDS ${PROJECT_BINARY_DIR}/completion.bash ${PROJECT_BINARY_DIR}/wsfcsim.1.gz ${PROJECT_BINARY_DIR}/changelog.gz)
 install(FILES ${PROJECT_BINARY_DIR}/wsfcsim.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT wsfcsim)
-install(FILES README.md docs/fidelity.md docs/database.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT wsfcsim)
+install(FILES README.md LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT wsfcsim)
+install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT wsfcsim)
 install(FILES packaging/copyright ${PROJECT_BINARY_DIR}/changelog.gz DESTINATION ${CMAKE_INSTALL_DOCDIR}
   COMPONENT wsfcsim)
-install(DIRECTORY scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/wsfcsim COMPONENT wsfcsim)
+install(DIRECTORY scenarios studies DESTINATION ${CMAKE_INSTALL_DATADIR}/wsfcsim COMPONENT wsfcsim)
+# Symbolic links beside the README: the folders that the manual links to, and two pages where 0.1 had them.
+file(RELATIVE_PATH data_from_docs ${CMAKE_INSTALL_FULL_DOCDIR} ${CMAKE_INSTALL_FULL_DATADIR}/wsfcsim)
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/doc_links)
+foreach(target ${data_from_docs}/scenarios ${data_from_docs}/studies docs/fidelity.md docs/database.md)
+  cmake_path(GET target FILENAME name)
+  file(CREATE_LINK ${target} ${PROJECT_BINARY_DIR}/doc_links/${name} SYMBOLIC)
+endforeach()
+install(DIRECTORY ${PROJECT_BINARY_DIR}/doc_links/ DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT wsfcsim)
 
 # --- libraries and headers, for programs that use the model or the simulated cluster ---
 set(libraries model engine store pace requests clusapi backends scenario)
@@ -31,33 +40,12 @@ foreach(library IN LISTS libraries)
   target_include_directories(${library} INTERFACE $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim>)
 endforeach()
 install(TARGETS ${libraries} EXPORT wsfcsim ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT wsfcsim-dev)
-install(DIRECTORY model DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim COMPONENT wsfcsim-dev
-  FILES_MATCHING PATTERN "*.h" PATTERN "*.def")
-file(GLOB clusapi_headers RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS sim/clusapi/sdk/*.h
-  sim/clusapi/clusapi_table.h sim/resutils/resapi*.h sim/resutils/resource_*.h sim/win32/*.h)
-list(REMOVE_ITEM clusapi_headers sim/win32/wide_text.h)
-set(public ${clusapi_headers} sim/requests/world.h sim/engine/world_data.h sim/engine/random_stream.h sim/requests/requests.h
-  sim/backends/backend.h sim/scenario/scenario.h sim/scenario/language/scenario_file.h sim/text/text.h
-  sim/scenario/language/scenario_options.h sim/scenario/commands/command_table.h sim/scenario/cmdlets/parameter_table.h
-  sim/scenario/session.h sim/scenario/completion.h sim/library/wsfcsim.h)
-install(FILES sim/clusapi/clusapi_functions.def DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim/sim/clusapi
+install(CODE "
+  include(\"${PROJECT_SOURCE_DIR}/packaging/install_headers.cmake\")
+  wsfcsim_install_headers(\"${PROJECT_SOURCE_DIR}\" \"${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim\" \"${forwarded_headers}\")"
   COMPONENT wsfcsim-dev)
-foreach(header IN LISTS public)
-  cmake_path(GET header PARENT_PATH folder)
-  install(FILES ${header} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim/${folder} COMPONENT wsfcsim-dev)
-endforeach()
-# What has moved is found where it was, too.
-set(moved ${PROJECT_SOURCE_DIR}/packaging/moved_headers.txt)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${moved})
-file(STRINGS ${moved} rows REGEX "^[a-z]")
-foreach(row IN LISTS rows)
-  string(REPLACE " " ";" headers "${row}")
-  list(POP_FRONT headers was)
-  list(TRANSFORM headers REPLACE ".+" "#include \"\\0\"\n")
-  list(JOIN headers "" content)
-  file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/earlier/${was} CONTENT "${content}" @ONLY)
-endforeach()
-install(DIRECTORY ${PROJECT_BINARY_DIR}/earlier/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim COMPONENT wsfcsim-dev)
+install(DIRECTORY ${PROJECT_BINARY_DIR}/include/model ${PROJECT_BINARY_DIR}/include/sim # moved_headers.cmake
+  DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim COMPONENT wsfcsim-dev)
 set(package ${CMAKE_INSTALL_LIBDIR}/cmake/wsfcsim)
 install(EXPORT wsfcsim NAMESPACE wsfcsim:: FILE wsfcsim-targets.cmake DESTINATION ${package} COMPONENT wsfcsim-dev)
 configure_package_config_file(packaging/wsfcsim-config.cmake.in ${PROJECT_BINARY_DIR}/wsfcsim-config.cmake

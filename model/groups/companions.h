@@ -36,4 +36,6 @@ bool companions_wait(const struct cluster *cluster, uint32_t resource);
 bool companions_fail_there(struct cluster *cluster, const struct event *event,
                            struct effects *effects);
 
+#else /* a source that includes this header itself does not get companions_calls.h's masks */
+#undef companions_under_way
 #endif

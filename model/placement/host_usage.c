@@ -45,15 +45,19 @@ static uint32_t second_host(const struct vm_migration *migration, enum vm_migrat
                                                                      : CLUSTER_NONE;
 }
 
-void host_usage_count(struct cluster *cluster, uint32_t index) {
+void host_usage_adjust(struct cluster *cluster, uint32_t index, bool add) {
   const struct vm *vm = cluster_vm(cluster, index);
   uint32_t second = second_host(&vm->migration, vm->migration.phase);
   if (virtual_machine_has_partition(vm->state))
-    count_machine(cluster, vm->host, vm->memory, true);
+    count_machine(cluster, vm->host, vm->memory, add);
   if (vm_migration_active(vm->migration.phase))
-    count_migration(cluster, &vm->migration, true);
+    count_migration(cluster, &vm->migration, add);
   if (second != CLUSTER_NONE)
-    count_machine(cluster, second, vm->memory, true);
+    count_machine(cluster, second, vm->memory, add);
+}
+
+void host_usage_count(struct cluster *cluster, uint32_t index) {
+  host_usage_adjust(cluster, index, true);
 }
 
 void host_usage_machine_is(struct cluster *cluster, uint32_t index, enum vm_state state,

@@ -25,6 +25,8 @@ void host_usage_take(struct cluster *cluster, uint32_t node, uint64_t bytes);
 
 /* Adds what a machine uses on its host and on its migration's two hosts. */
 void host_usage_count(struct cluster *cluster, uint32_t vm);
+/* The same, but subtracts it if `add` is false. */
+void host_usage_adjust(struct cluster *cluster, uint32_t vm, bool add);
 
 /* What that becomes when the machine gets another state or host, and its migration another phase:
  * to be called before. */

@@ -13,6 +13,12 @@ enum log_channel {
   LOG_CHANNEL_COUNT
 };
 
+/* <resapi.h> has enumerators with these three names and other values.  The macros let a source
+ * include both headers in either order; the names then mean the levels below. */
+#define LOG_ERROR       EVENT_LOG_LEVEL_ERROR
+#define LOG_WARNING     EVENT_LOG_LEVEL_WARNING
+#define LOG_INFORMATION EVENT_LOG_LEVEL_INFORMATION
+
 /* Levels of Windows' event log. */
 enum log_level { LOG_CRITICAL = 1, LOG_ERROR = 2, LOG_WARNING = 3, LOG_INFORMATION = 4 };
 

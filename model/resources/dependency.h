@@ -63,4 +63,12 @@ bool dependency_add(struct cluster *cluster, const struct event *event, struct e
 bool dependency_remove(struct cluster *cluster, const struct event *event, struct effects *effects);
 bool dependency_set(struct cluster *cluster, const struct event *event, struct effects *effects);
 
+#else /* a source that includes this header itself does not get dependency_calls.h's masks */
+#undef dependency_providers
+#undef dependency_all_providers
+#undef dependency_dependents
+#undef dependency_all_dependents
+#undef dependency_in_need
+#undef dependency_in_state
+#undef dependency_holds
 #endif

@@ -26,4 +26,6 @@ bool locked_mode_holds(const struct cluster *cluster, uint32_t group);
 /* LOCKED_MODE of StatusInformation. */
 bool locked_mode_of_group(const struct cluster *cluster, uint32_t group);
 
+#else /* a source that includes this header itself does not get locked_mode_calls.h's masks */
+#undef locked_mode_refuses
 #endif

@@ -30,7 +30,7 @@ static void put(struct text *out, const char *key, double value, const struct un
 }
 
 unsigned calibration_idle_cores(const struct calibration *calibration) {
-  double cores = fmax(ceil(calibration->rate / CORE_COMPRESSES), WORLD_IDLE_CORES);
+  double cores = fmax(ceil(calibration->rate / (double)CORE_COMPRESSES), WORLD_IDLE_CORES);
   return calibration->compressed ? (unsigned)fmin(cores, WORLD_IDLE_CORES_MAX) : 0;
 }
 

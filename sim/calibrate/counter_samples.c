@@ -5,10 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { PAGE = 4096 };
+static const double PAGE = 4096;
 
 /* Seconds between two samples that are taken for a change of the clock. */
-enum { CLOCK_JUMP = 600 };
+static const double CLOCK_JUMP = 600;
 
 /* --- which counter it is --- */
 
@@ -163,7 +163,7 @@ static struct passes passes_of(const struct counter_sample *samples, size_t coun
   double before = 0, end = 0; /* of this pass, in bytes sent since the beginning */
   for (size_t i = 0; i < count && !blacked_out(&samples[i]); i++) {
     double number = samples[i].value[COUNTER_PASS];
-    unsigned pass = number >= 1 && number <= MEASURED_WINDOWS_MAX ? (unsigned)number : 1;
+    unsigned pass = number >= 1 && number <= (double)MEASURED_WINDOWS_MAX ? (unsigned)number : 1;
     double left = known(samples[i].value[COUNTER_DIRTY]) * PAGE;
     if (pass > passes.live)
       before = end;

@@ -193,7 +193,7 @@ static void take_in(struct measurement *one, const struct told *told) {
     one->passes = told->number > 0 ? (unsigned)told->number : 0;
   } else if (told->kind == BLACKOUT) {
     one->blackout = told->seconds;
-    one->rest = told->number < 0 ? UNKNOWN : told->number * PAGE;
+    one->rest = told->number < 0 ? UNKNOWN : told->number * (double)PAGE;
   } else if (one->blackout < 0) {
     one->blackout = told->seconds;
   }

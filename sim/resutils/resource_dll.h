@@ -66,6 +66,13 @@ typedef enum CLUSTER_RESOURCE_APPLICATION_STATE {
   ClusterResourceApplicationReady
 } CLUSTER_RESOURCE_APPLICATION_STATE;
 
+/* model/reports/event_log.h and <syslog.h> have macros with some of these names. */
+#pragma push_macro("LOG_INFORMATION")
+#pragma push_macro("LOG_WARNING")
+#pragma push_macro("LOG_ERROR")
+#undef LOG_INFORMATION
+#undef LOG_WARNING
+#undef LOG_ERROR
 typedef enum LOG_LEVEL {
   LOG_INFORMATION,
   LOG_WARNING,
@@ -73,6 +80,9 @@ typedef enum LOG_LEVEL {
   LOG_SEVERE
 } LOG_LEVEL,
     *PLOG_LEVEL;
+#pragma pop_macro("LOG_INFORMATION")
+#pragma pop_macro("LOG_WARNING")
+#pragma pop_macro("LOG_ERROR")
 
 /* --- why it is called --- */
 

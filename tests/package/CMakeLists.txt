@@ -2,7 +2,12 @@
 cmake_minimum_required(VERSION 3.25)
 project(wsfcsim_user LANGUAGES C CXX)
 if(WSFCSIM_SOURCE) # built with this project instead of installed
+  # Its own targets, defined before or after, may be named like the libraries of wsfcsim.
+  add_executable(model model_user.c)
   add_subdirectory(${WSFCSIM_SOURCE} wsfcsim EXCLUDE_FROM_ALL)
+  add_executable(engine cluster_user.c)
+  target_link_libraries(model PRIVATE wsfcsim::model)
+  target_link_libraries(engine PRIVATE backends) # the name in version 0.1
   add_executable(clusapi_user clusapi_user.cpp)
   target_link_libraries(clusapi_user PRIVATE clusapi::clusapi)
   return()

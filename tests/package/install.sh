@@ -10,8 +10,12 @@ cmake --install "$build" --prefix "$prefix" >"$work/log"
 for file in bin/wsfcsim share/man/man1/wsfcsim.1.gz share/doc/wsfcsim/copyright \
   share/wsfcsim/powershell/Wsfcsim/Wsfcsim.psd1 share/wsfcsim/powershell/data/status.def \
   share/wsfcsim/scenarios/start-here/live-migration.scn include/wsfcsim/model/step.h \
-  include/wsfcsim/sim/clusapi/clusapi.h; do
+  share/doc/wsfcsim/fidelity.md share/doc/wsfcsim/database.md include/wsfcsim/sim/clusapi/clusapi.h; do
   [ -e "$prefix/$file" ] || { echo "$file is missing"; exit 1; }
+done
+# The README's relative links need these beside it, as in a checkout.
+for name in README.md LICENSE docs scenarios studies; do
+  diff -r "$root/$name" "$prefix/share/doc/wsfcsim/$name"
 done
 "$prefix/bin/wsfcsim" run "$prefix/share/wsfcsim/scenarios/start-here/live-migration.scn"
 # The headers that were installed compile with what was installed.
@@ -26,13 +30,6 @@ config() { PKG_CONFIG_PATH=${pc%/*}:${PKG_CONFIG_PATH-} pkg-config "$@" wsfcsim;
 # shellcheck disable=SC2046,SC2086 # lists of words
 cc $flags $(config --cflags) "$root/tests/package/cluster_user.c" -o "$work/by_pkg_config" $(config --libs)
 "$work/by_pkg_config"
-# Headers that have moved are found where they were, too.
-mkdir "$work/earlier"
-sed -n 's/^\([^# ]*\)\.h .*/\1/p' "$root/packaging/moved_headers.txt" | while read -r header; do
-  printf '#include "%s.h"\n' "$header" >"$work/earlier/$(basename "$header").c"
-done
-# shellcheck disable=SC2046,SC2086
-cc $flags $(config --cflags) -fsyntax-only "$work"/earlier/*.c
 # A program that knows ClusAPI alone, found in the two usual ways.
 pc=$(find "$prefix" -name clusapi.pc)
 libraries=$(find "$prefix" -name 'libclusapi.so.0')
@@ -47,5 +44,10 @@ LD_LIBRARY_PATH=${libraries%/*} "$work/windows_program" >>"$work/log"
 "$work/user/clusapi_user"
 # With add_subdirectory, as FetchContent does it: the target is there, and its headers are found.
 cmake -S "$root/tests/package" -B "$work/subproject" -G Ninja -DWSFCSIM_SOURCE="$root" >>"$work/log"
-ninja -C "$work/subproject" CMakeFiles/clusapi_user.dir/clusapi_user.cpp.o >>"$work/log"
+ninja -C "$work/subproject" CMakeFiles/clusapi_user.dir/clusapi_user.cpp.o \
+  CMakeFiles/model.dir/model_user.c.o CMakeFiles/engine.dir/cluster_user.c.o
+if grep -e -Werror "$work/subproject/build.ninja"; then
+  echo 'warnings are errors outside the test presets'
+  exit 1
+fi
 echo 'the installed files work'

@@ -1,6 +1,7 @@
 #ifndef SIM_SCENARIO_LANGUAGE_SCENARIO_OPTIONS_H
 #define SIM_SCENARIO_LANGUAGE_SCENARIO_OPTIONS_H
 /* How a scenario is run, and who is told of it. */
+#include "model/derived.h" /* released programs get cluster_derive() from here */
 #include "model/state/cluster.h"
 
 struct backend;

@@ -1,0 +1,26 @@
+# Runs during `cmake --install`, so that it sees the current #include lines.
+cmake_policy(VERSION 3.25)
+
+# wsfcsim_install_headers(ROOT DESTINATION [HEADER...]) installs the given headers, those of
+# installed_headers.txt, and every file that one of them includes.
+function(wsfcsim_install_headers root destination)
+  if(NOT IS_ABSOLUTE "${destination}")
+    set(destination "${CMAKE_INSTALL_PREFIX}/${destination}")
+  endif()
+  file(STRINGS "${root}/packaging/installed_headers.txt" pending REGEX "^[a-z]")
+  list(APPEND pending ${ARGN})
+  while(pending)
+    list(POP_FRONT pending header)
+    if(installed_${header})
+      continue()
+    endif()
+    set(installed_${header} TRUE)
+    cmake_path(GET header PARENT_PATH folder)
+    file(INSTALL "${root}/${header}" DESTINATION "${destination}/${folder}")
+    file(READ "${root}/${header}" text)
+    string(REGEX MATCHALL "#include \"[^\"]+" included "${text}")
+    list(TRANSFORM included REPLACE "#include \"" "")
+    list(APPEND pending ${included})
+  endwhile()
+  return(PROPAGATE CMAKE_INSTALL_MANIFEST_FILES)
+endfunction()
