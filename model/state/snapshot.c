@@ -52,13 +52,26 @@ static void put_object(struct writer *writer, const struct cluster *cluster, enu
               cluster_property(cluster, index)->size);
 }
 
-size_t snapshot_write(const struct cluster *cluster, uint8_t *bytes, size_t room) {
-  struct writer writer = {.bytes = bytes, .room = room};
+static void put_header(struct writer *writer, const struct cluster *cluster) {
   for (unsigned i = 0; i < SWITCH_COUNT; i++)
     if (cluster->switches[i] != 0)
-      put_number(&writer, i + 1);
-  put_number(&writer, 0);
-  put_fields(&writer, cluster, OBJECT_CLUSTER, 0);
+      put_number(writer, i + 1);
+  put_number(writer, 0);
+  put_fields(writer, cluster, OBJECT_CLUSTER, 0);
+}
+
+size_t snapshot_write_object(const struct cluster *cluster, enum object_kind kind, uint32_t index,
+                             uint8_t *bytes, size_t capacity) {
+  struct writer writer = {.bytes = bytes, .room = capacity};
+  if (kind == OBJECT_CLUSTER)
+    put_header(&writer, cluster);
+  put_object(&writer, cluster, kind, index);
+  return writer.at;
+}
+
+size_t snapshot_write(const struct cluster *cluster, uint8_t *bytes, size_t room) {
+  struct writer writer = {.bytes = bytes, .room = room};
+  put_header(&writer, cluster);
   unsigned kinds = OBJECT_KIND_COUNT;
   while (kinds > 0 && cluster->count[kinds - 1] == 0)
     kinds--;
@@ -111,12 +124,36 @@ static bool take_value(struct reader *reader, struct stored_property *stored) {
   return true;
 }
 
-static bool take_object(struct reader *reader, struct cluster *cluster, enum object_kind kind) {
+static void reset_fields(struct cluster *cluster, enum object_kind kind, uint32_t index) {
+  const struct state_fields *table = state_fields(kind);
+  for (uint32_t i = 0; i < table->count; i++) {
+    const struct state_field *field = &table->fields[i];
+    state_field_write(state_object(cluster, kind, index, field), field, field->initial);
+  }
+}
+
+static void reset_object(struct cluster *cluster, enum object_kind kind, uint32_t index,
+                         const char *name) {
+  if (kind == OBJECT_PROPERTY) {
+    cluster_rename_property(cluster, index, name);
+    cluster_make_new(cluster, kind, index);
+    return;
+  }
+  cluster_rename(cluster, kind, index, name);
+  if (kind != OBJECT_CLUSTER)
+    reset_fields(cluster, kind, index);
+}
+
+static bool take_object(struct reader *reader, struct cluster *cluster, enum object_kind kind,
+                        uint32_t index) {
   const char *name = (const char *)reader->bytes + reader->at;
   if (memchr(name, 0, reader->size - reader->at) == NULL || !cluster_name_fits(kind, name))
     return false;
   reader->at += strlen(name) + 1;
-  uint32_t index = cluster_add_stored(cluster, kind, name);
+  if (index < cluster->count[kind])
+    reset_object(cluster, kind, index, name);
+  else
+    (void)cluster_add_stored(cluster, kind, name);
   if (kind != OBJECT_CLUSTER)
     take_fields(reader, cluster, kind, index);
   return !reader->failed &&
@@ -124,26 +161,35 @@ static bool take_object(struct reader *reader, struct cluster *cluster, enum obj
 }
 
 /* Without the defaults of a level: the snapshot says them. */
-static void empty(struct cluster *cluster) {
-  const struct state_fields *table = state_fields(OBJECT_CLUSTER);
-  (void)model_init_sparse(cluster, cluster->size,
-                          &(struct cluster_settings){.limits = cluster->limits});
+static void take_header(struct reader *reader, struct cluster *cluster) {
   memset(cluster->switches, 0, sizeof cluster->switches);
-  for (uint32_t i = 0; i < table->count; i++)
-    state_field_write(cluster, &table->fields[i], table->fields[i].initial);
+  reset_fields(cluster, OBJECT_CLUSTER, 0);
+  for (uint64_t number; (number = take_number(reader, SWITCH_COUNT)) != 0;)
+    cluster->switches[number - 1] = 1;
+  take_fields(reader, cluster, OBJECT_CLUSTER, 0);
+  reader->failed = reader->failed || (unsigned)cluster->level >= LEVEL_COUNT;
+}
+
+bool snapshot_read_object(struct cluster *cluster, enum object_kind kind, uint32_t index,
+                          const uint8_t *bytes, size_t size) {
+  struct reader reader = {.bytes = bytes, .size = size};
+  if (index > cluster->count[kind] || index >= cluster_limit(&cluster->limits, kind))
+    return false;
+  if (kind == OBJECT_CLUSTER)
+    take_header(&reader, cluster);
+  return take_object(&reader, cluster, kind, index) && reader.at == size;
 }
 
 bool snapshot_read(struct cluster *cluster, const uint8_t *bytes, size_t size) {
   struct reader reader = {.bytes = bytes, .size = size};
-  empty(cluster);
-  for (uint64_t number; (number = take_number(&reader, SWITCH_COUNT)) != 0;)
-    cluster->switches[number - 1] = 1;
-  take_fields(&reader, cluster, OBJECT_CLUSTER, 0);
+  (void)model_init_sparse(cluster, cluster->size,
+                          &(struct cluster_settings){.limits = cluster->limits});
+  take_header(&reader, cluster);
   for (uint64_t kind = 0, kinds = take_number(&reader, OBJECT_KIND_COUNT); kind < kinds; kind++) {
     uint64_t count = take_number(&reader, cluster_limit(&cluster->limits, (enum object_kind)kind));
-    for (uint64_t i = 0; i < count; i++)
-      if (!take_object(&reader, cluster, (enum object_kind)kind))
+    for (uint32_t i = 0; i < count; i++)
+      if (!take_object(&reader, cluster, (enum object_kind)kind, i))
         return false;
   }
-  return !reader.failed && reader.at == size && (unsigned)cluster->level < LEVEL_COUNT;
+  return !reader.failed && reader.at == size;
 }

@@ -19,4 +19,11 @@ size_t snapshot_write(const struct cluster *cluster, uint8_t *bytes, size_t room
  * fit.  References are not checked, and nothing is derived (model/derived.h). */
 bool snapshot_read(struct cluster *cluster, const uint8_t *bytes, size_t size);
 
+/* The same for one object: its name and fields, and for the cluster also its switches. Reading
+ * replaces the object, or adds it if `index` is the next free one. */
+size_t snapshot_write_object(const struct cluster *cluster, enum object_kind kind, uint32_t index,
+                             uint8_t *bytes, size_t capacity);
+bool snapshot_read_object(struct cluster *cluster, enum object_kind kind, uint32_t index,
+                          const uint8_t *bytes, size_t size);
+
 #endif

@@ -103,7 +103,7 @@ struct engine {
   uint32_t epochs;           /* forced starts so far */
   bool unsettled;            /* within an instant: it needs sides_settle() */
   bool starved;              /* a view begins or ends later than it should, for want of memory */
-  bool rewritten;            /* view 0 has changed in ways that no record told */
+  bool rewritten;            /* views were added, removed or exchanged: store them whole */
   struct configuration_copies copies;
   struct view views[VIEWS_MAX];
   struct fault faults[FAULTS_MAX]; /* last: the columns of databases are near the beginning */

@@ -38,7 +38,6 @@ void sides_follow(struct engine *engine, const struct event *event) {
   if (!event_concerns_a_role(engine->cluster, event) || engine->cluster->quorum_lost ||
       engine->touched_objects[OBJECT_NODE].count > 0)
     engine->unsettled = true;
-  engine->rewritten = engine->rewritten || engine->view != 0;
   for (uint32_t i = 0; i < engine->view_count; i++) {
     struct view *other = &engine->views[i];
     if (i == engine->view)

@@ -121,6 +121,7 @@ uint32_t view_blocks_add(struct engine *engine) {
   while (event_queue_first(&view->queue) != CLUSTER_NONE)
     event_queue_cancel(&view->queue, event_queue_first(&view->queue));
   view->sweeps = false;
+  engine->rewritten = true;
   return engine->view_count++;
 }
 
@@ -130,6 +131,7 @@ void view_blocks_remove(struct engine *engine, uint32_t view) {
   struct view ended = engine->views[view];
   engine->views[view] = engine->views[--engine->view_count];
   engine->views[engine->view_count] = ended;
+  engine->rewritten = true;
 }
 
 /* --- another view 0 --- */
@@ -158,7 +160,7 @@ static void list_timers(const struct engine *engine, uint32_t view, struct touch
 }
 
 void view_blocks_exchange_with_first(struct engine *engine, uint32_t view) {
-  struct touch_list *timers = engine->views[view].queue.touched; /* nobody else reads it */
+  struct touch_list *timers = engine->views[view].queue.touched; /* free: see `rewritten` */
   assert(view > 0 && !engine->views[view].sweeps && !engine->views[0].sweeps);
   view_blocks_enter(engine, 0);
   touch_list_clear(timers);

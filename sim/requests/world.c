@@ -26,6 +26,7 @@ struct world *world_create(const struct world_settings *settings) {
 void world_destroy(struct world *world) {
   if (world == NULL)
     return;
+  store_complete_last_commit(world->store);
   store_close(world->store);
   pace_destroy(world->pace);
   engine_destroy(world->engine);

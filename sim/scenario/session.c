@@ -18,6 +18,15 @@ struct snapshot {
   struct snapshot *next;
 };
 
+/* The world after the first `count` lines of the transcript. A replay leaves one this many lines
+ * before its end, so that the next replays need not start at the beginning. */
+enum { REPLAY_POINT_DISTANCE = 32 };
+
+struct replay_point {
+  struct world *world;
+  size_t count; /* 0: there is none */
+};
+
 struct session {
   struct scenario_options options;
   struct scenario *scenario;
@@ -30,6 +39,7 @@ struct session {
   bool kept;                        /* the database has something of this session */
   bool failed;                      /* it cannot go on: only saving is left */
   struct snapshot *snapshots;
+  struct replay_point point;
   uint64_t at; /* time at the end of the last command: what passed since has no line yet */
   char error[640];
 };
@@ -116,6 +126,7 @@ void session_close(struct session *session) {
     return;
   scenario_free(session->scenario);
   world_destroy(session->base);
+  world_destroy(session->point.world);
   transcript_free(&session->transcript);
   transcript_free(&session->before_restore);
   while (session->snapshots != NULL) {
@@ -222,21 +233,50 @@ static bool commit(struct session *session) {
   return false;
 }
 
-/* Runs a transcript again from the beginning, at once; the database follows in one transaction. */
+/* Without memory for the copy, later replays only take longer. */
+static void set_replay_point(struct session *session, size_t count) {
+  struct replay_point *point = &session->point;
+  const struct world *world = session->scenario->world;
+  if (world == NULL || count == point->count)
+    return;
+  if (point->world == NULL)
+    point->world = world_copy(world);
+  else if (!world_restore(point->world, world))
+    return;
+  point->count = point->world != NULL ? count : 0;
+}
+
+/* Returns to the replay point if `transcript` leads through it, or else to the beginning. */
+static bool go_back_for(struct session *session, const struct transcript *transcript) {
+  struct replay_point *point = &session->point;
+  bool usable = point->count > 0 && point->count <= transcript->count;
+  for (size_t i = 0; usable && i < point->count; i++)
+    usable = strcmp(transcript->lines[i].command, session->transcript.lines[i].command) == 0;
+  if (usable && world_restore(session->scenario->world, point->world))
+    return true;
+  point->count = 0;
+  return go_back(session);
+}
+
+/* Runs a transcript again, at once; the database follows in one transaction. */
 static bool replay(struct session *session, const struct transcript *transcript) {
   struct scenario *scenario = session->scenario;
   uint64_t at = session->at;
   struct world *world = scenario->world != NULL ? scenario->world : scenario->blank;
   if (world != NULL)
     world_at_once(world, true);
-  bool ok = go_back(session);
-  for (size_t i = 0; ok && i < transcript->count; i++) {
+  bool ok = go_back_for(session, transcript);
+  for (size_t i = session->point.count; ok && i < transcript->count; i++) {
     const struct transcript_line *line = &transcript->lines[i];
+    if (i + REPLAY_POINT_DISTANCE == transcript->count)
+      set_replay_point(session, i);
     follow(session, transcript, i);
     ok = execute(scenario, line->command);
     /* The same commands from the same beginning print the same. */
     assert(!ok || strcmp(text_get(&scenario->output), line->output) == 0);
   }
+  if (scenario->world != NULL && transcript->count > 0)
+    scenario_mark(scenario, 0, 0); /* as after a typed line */
   if (world != NULL)
     world_at_once(world, false);
   session->at = world == NULL ? 0 : world_now(world);
@@ -247,16 +287,21 @@ static bool replay(struct session *session, const struct transcript *transcript)
   if (ok && commit(session))
     return true;
   session->at = at;
+  session->point.count = 0; /* it may belong to the transcript that was refused */
   return false;
 }
 
-static struct session_answer go_to(struct session *session, struct transcript *transcript) {
+/* Takes `transcript`. On success the former one replaces `former`, unless that is NULL. */
+static struct session_answer go_to(struct session *session, struct transcript *transcript,
+                                   struct transcript *former) {
   text_clear(&session->scenario->output);
   if (!replay(session, transcript)) {
     transcript_free(transcript);
     return broken(session);
   }
-  transcript_free(&session->transcript);
+  transcript_free(former != NULL ? former : &session->transcript);
+  if (former != NULL)
+    *former = session->transcript;
   session->transcript = *transcript;
   return accept(session);
 }
@@ -269,14 +314,14 @@ struct session_answer session_undo(struct session *session) {
     shorter = session->before_restore;
     session->before_restore = (struct transcript){0};
     session->just_restored = session->restored = false;
-    return go_to(session, &shorter);
+    return go_to(session, &shorter, NULL);
   }
   size_t count = transcript_without_last(&session->transcript);
   if (count == session->transcript.count)
     return refuse(session, 0, "nothing to undo: this is the start of the session");
   if (!transcript_copy(&shorter, &session->transcript, count))
     return refuse(session, 0, "out of memory: nothing was undone");
-  struct session_answer answer = go_to(session, &shorter);
+  struct session_answer answer = go_to(session, &shorter, NULL);
   session->just_restored = session->restored && answer.ok;
   return answer;
 }
@@ -427,11 +472,7 @@ struct session_answer session_restore(struct session *session, const char *name)
   if (!note_passed_time(session) ||
       !transcript_copy(&copy, &snapshot->transcript, snapshot->transcript.count))
     return refuse(session, 0, "out of memory: nothing was restored");
-  transcript_free(&session->before_restore);
-  struct transcript before = session->transcript;
-  session->transcript = (struct transcript){0};
-  struct session_answer answer = go_to(session, &copy);
-  session->before_restore = before;
+  struct session_answer answer = go_to(session, &copy, &session->before_restore);
   session->just_restored = session->restored = answer.ok;
   return answer;
 }

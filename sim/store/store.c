@@ -155,7 +155,7 @@ static void write_rounds(struct store *store, uint32_t vm) {
   }
 }
 
-static void write_row(struct store *store, enum store_table table, uint32_t id) {
+void store_write_row(struct store *store, enum store_table table, uint32_t id) {
   struct engine *engine = store->engine;
   const struct store_table_shape *shape = store_table_shape(table);
   uint64_t hash = store_hash_row(store, table, id);
@@ -199,11 +199,9 @@ static void take_touched(struct touch_list *from, struct touch_list *to) {
 
 static void write_touched(struct store *store) {
   uint32_t entered = store->engine->view;
-  store_write_sides(store);
   view_blocks_enter(store->engine, 0);
   if (store->engine->rewritten)
     store_touch_all(store);
-  store->engine->rewritten = false;
   take_touched(&store->engine->touched_timers, &store->touched[TABLE_timer]);
   take_touched(&store->engine->touched_log, &store->touched[TABLE_log_line]);
   take_touched(&store->engine->touched_notices, &store->touched[TABLE_notice]);
@@ -211,12 +209,15 @@ static void write_touched(struct store *store) {
   touch_list_add(&store->touched[TABLE_cluster], 0);
   for (uint32_t i = 0; i < store->engine->fault_count; i++)
     touch_list_add(&store->touched[TABLE_fault], i);
+  store_find_changes(store);
+  store_write_sides(store);
+  store->engine->rewritten = false;
   for (unsigned table = 0; table < STORE_TABLE_COUNT; table++) {
     struct touch_list *touched = &store->touched[table];
     for (uint32_t i = 0; i < touched->count; i++)
       if (table != TABLE_migration ||
           store_row_exists(store->engine, TABLE_migration, touched->rows[i]))
-        write_row(store, (enum store_table)table, touched->rows[i]);
+        store_write_row(store, (enum store_table)table, touched->rows[i]);
     touch_list_clear(touched);
   }
   store_write_votes(store);
@@ -252,7 +253,7 @@ bool store_commit(struct store *store, char *error, size_t room) {
     store_fail(store, "an instant could not be stored");
   if (store->failed && store->open_transaction)
     (void)sqlite3_exec(store->db, "ROLLBACK", NULL, NULL, NULL);
-  store->open_transaction = false;
+  store->open_transaction = store->restores = false;
   if (store->failed) {
     snprintf(error, room, "%s: %s", store->path, store->error);
     return false;
@@ -374,6 +375,9 @@ static void on_record(void *context, const struct record *record) {
   if (!record->legal || store->failed)
     return;
   store_begin(store);
+  if (!record->follow_up && effects->created_kind == OBJECT_KIND_COUNT &&
+      !event_concerns_a_role(store->engine->cluster, record->event))
+    store->beyond_roles = true;
   store_mark(store, event_subject(record->event->kind), record->event->subject);
   if (effects->created_kind != OBJECT_KIND_COUNT)
     store_mark(store, effects->created_kind, effects->created);
@@ -390,24 +394,16 @@ static void on_record(void *context, const struct record *record) {
   /* An attempt that ends is written at once: the next one may begin before the next commit. */
   for (uint32_t i = 0; i < effects->order_count; i++)
     if (effects->orders[i].kind == ORDER_END_MIGRATION)
-      write_row(store, TABLE_migration, effects->orders[i].subject);
-}
-
-/* A commit of several views takes time for every object, changed or not. */
-static int64_t shared_for(const struct store *store) {
-  enum { GROUPS_A_MILLISECOND = 32 };
-  const struct engine *engine = store->engine;
-  return store->share_ms +
-         (engine->view_count > 1 ? engine->cluster->count[OBJECT_GROUP] / GROUPS_A_MILLISECOND : 0);
+      store_write_row(store, TABLE_migration, effects->orders[i].subject);
 }
 
 static void on_instant(void *context) {
   struct store *store = context;
   char error[STORE_ERROR_ROOM];
-  if (!store->between_commands || store->share_ms == STORE_WAITS)
+  if (!store->between_commands || store->restores || store->share_ms == STORE_WAITS)
     return;
   int64_t waited = store->open_transaction ? milliseconds_now() - store->opened : 0;
-  if (waited >= shared_for(store) || waited < 0) /* the clock was set back */
+  if (waited >= store->share_ms || waited < 0) /* the clock was set back */
     (void)store_commit(store, error, sizeof error);
 }
 
@@ -422,6 +418,7 @@ static void name_columns(struct store *store) {
 
 bool store_attach(struct store *store, struct engine *engine) {
   store->engine = engine;
+  store->rows_per_commit = STORE_ROWS_PER_COMMIT;
   name_columns(store);
   for (unsigned i = 0; i < STORE_TABLE_COUNT; i++) {
     uint32_t limit = store_row_limit(engine, (enum store_table)i);
@@ -468,9 +465,16 @@ void store_close(struct store *store) {
     (void)sqlite3_finalize(store->upsert[i]);
     touch_list_free(&store->touched[i]);
     free(store->row_hash[i]);
+    for (uint32_t view = 0; view < VIEWS_MAX; view++) {
+      free(store->shadows[view][i].bytes);
+      free(store->other_hash[view][i]);
+    }
   }
-  sqlite3_stmt *others[] = {store->forget_timer,  store->set,   store->point, store->round,
-                            store->forget_rounds, store->event, store->value};
+  sqlite3_stmt *others[] = {store->forget_timer,  store->set,
+                            store->point,         store->round,
+                            store->forget_rounds, store->event,
+                            store->value,         store->other_object,
+                            store->other_timer,   store->forget_other_timer};
   for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
     (void)sqlite3_finalize(others[i]);
   store_close_file(store);

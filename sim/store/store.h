@@ -66,6 +66,10 @@ enum { STORE_SHARE_MS = 50 }; /* unless it is said */
 #define STORE_WAITS INT64_MAX
 void store_share(struct store *store, int64_t milliseconds);
 
+/* Before closing: compares the rows of a large cluster that the last commit did not compare, and
+ * commits any difference. Does nothing if there is uncommitted work. NULL is allowed. */
+void store_complete_last_commit(struct store *store);
+
 /* Releases the database; what was not committed is not kept.  NULL is allowed. */
 void store_close(struct store *store);
 

@@ -109,6 +109,12 @@ bool store_prepare(struct store *store) {
                  &store->point) &&
          prepare(store, "INSERT OR REPLACE INTO property_value VALUES(?1, ?2, ?3)",
                  &store->value) &&
+         prepare(store, "INSERT OR REPLACE INTO other_object VALUES(?1, ?2, ?3, ?4)",
+                 &store->other_object) &&
+         prepare(store, "INSERT OR REPLACE INTO other_timer VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)",
+                 &store->other_timer) &&
+         prepare(store, "DELETE FROM other_timer WHERE view = ?1 AND id = ?2",
+                 &store->forget_other_timer) &&
          prepare(store, "INSERT INTO migration_round VALUES(?1, ?2, ?3, ?4, ?5)", &store->round) &&
          prepare(store, "DELETE FROM migration_round WHERE migration = ?1",
                  &store->forget_rounds) &&

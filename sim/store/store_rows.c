@@ -189,6 +189,44 @@ static void *part_of(struct engine *engine, enum store_table table, unsigned par
   }
 }
 
+/* Returns the size of a struct up to the end of its last field. */
+static size_t extent_of(const struct state_field *fields, uint32_t count, bool of_host) {
+  size_t extent = 0;
+  for (uint32_t i = 0; i < count; i++) {
+    size_t end = (size_t)fields[i].offset + fields[i].size;
+    if (fields[i].of_host == of_host && end > extent)
+      extent = end;
+  }
+  return extent;
+}
+
+static void add_span(struct store_layout *layout, const void *first, const void *second,
+                     size_t size) {
+  size_t stride = (size_t)((const uint8_t *)second - (const uint8_t *)first);
+  layout->spans[layout->count++] = (struct store_span){first, stride, size};
+  layout->row_size += size;
+}
+
+struct store_layout store_table_layout(struct engine *engine, enum store_table table) {
+  const struct store_table_shape *shape = store_table_shape(table);
+  const struct state_fields *state = state_fields(shape->kind);
+  const struct cluster *cluster = engine->cluster;
+  uint32_t second = cluster->count[shape->kind] > 1 ? 1 : 0; /* a single row needs no stride */
+  struct store_layout layout = {.count = 0};
+  if (shape->named)
+    add_span(&layout, cluster_object(cluster, shape->kind, 0),
+             cluster_object(cluster, shape->kind, second),
+             table == TABLE_property ? sizeof(struct stored_property) /* with its value */
+                                     : extent_of(state->fields, state->count, false));
+  if (table == TABLE_node)
+    add_span(&layout, cluster_host(cluster, 0), cluster_host(cluster, second),
+             extent_of(state->fields, state->count, true));
+  for (unsigned part = 0; part < STORE_PARTS_MAX && shape->parts[part].count > 0; part++)
+    add_span(&layout, part_of(engine, table, part, 0), part_of(engine, table, part, second),
+             extent_of(shape->parts[part].fields, shape->parts[part].count, false));
+  return layout;
+}
+
 void store_row_read(struct engine *engine, enum store_table table, uint32_t id, int64_t *values) {
   const struct store_table_shape *shape = store_table_shape(table);
   assert(store_row_exists(engine, table, id));

@@ -57,6 +57,22 @@ void store_row_read(struct engine *engine, enum store_table table, uint32_t id, 
 bool store_row_write(struct engine *engine, enum store_table table, uint32_t id,
                      const int64_t *values);
 
+/* The bytes of one struct that hold columns: those of row N begin at first + N * stride. */
+struct store_span {
+  const uint8_t *first;
+  size_t stride, size;
+};
+
+struct store_layout {
+  struct store_span spans[2 + STORE_PARTS_MAX]; /* the object, a node's host, the engine's parts */
+  uint32_t count;
+  size_t row_size; /* the sum of the spans' sizes */
+};
+
+/* Returns where the entered view has the rows of a table. The table must have a row for each object
+ * of its kind, and at least one. The result is valid until an object is added. */
+struct store_layout store_table_layout(struct engine *engine, enum store_table table);
+
 /* The primary key: the id, and for a migration its machine and attempt. */
 int64_t store_row_key(const struct engine *engine, enum store_table table, uint32_t id);
 

@@ -30,6 +30,9 @@ static const char other_tables[] =
 static const char later_tables[] =
     "CREATE TABLE IF NOT EXISTS other_view(view INTEGER PRIMARY KEY, snapshot BLOB NOT NULL) "
     "STRICT;"
+    "CREATE TABLE IF NOT EXISTS other_object(view INTEGER NOT NULL, kind INTEGER NOT NULL,"
+    " id INTEGER NOT NULL, snapshot BLOB NOT NULL, PRIMARY KEY(view, kind, id)) STRICT,"
+    " WITHOUT ROWID;"
     "CREATE TABLE IF NOT EXISTS other_timer(view INTEGER NOT NULL, id INTEGER NOT NULL,"
     " at INTEGER NOT NULL, sequence INTEGER NOT NULL, event INTEGER NOT NULL,"
     " subject INTEGER NOT NULL, argument INTEGER NOT NULL, value INTEGER NOT NULL,"
@@ -201,8 +204,9 @@ char *store_schema_column(enum store_table table, const struct state_field *colu
 
 char *store_schema_views(void) {
   static const char *const others[] = {
-      "setting",  "dirty_point", "property_value", "migration_round", "change_log",
-      "log_kind", "notice_kind", "other_view",     "other_timer",     "configuration_copy"};
+      "setting",     "dirty_point",        "property_value", "migration_round",
+      "change_log",  "log_kind",           "notice_kind",    "other_view",
+      "other_timer", "configuration_copy", "other_object"};
   struct script script = new_script();
   append_text(&script, later_tables);
   for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
@@ -259,8 +263,10 @@ char *store_schema_select(enum store_table table) {
 }
 
 int64_t store_schema_size(void) {
-  int64_t size = EVENT_KIND_COUNT + PROPERTY_COUNT + LOG_ID_COUNT + NOTIFICATION_COUNT +
-                 TYPE_COUNT + SCHEMA_COUNT + SWITCH_COUNT + TIMING_COUNT + LEVEL_COUNT;
+  enum { ADDED_TABLES = 1 }; /* other_object: versions without it must refuse the database */
+  int64_t size = (int64_t)ADDED_TABLES + EVENT_KIND_COUNT + PROPERTY_COUNT + LOG_ID_COUNT +
+                 NOTIFICATION_COUNT + TYPE_COUNT + SCHEMA_COUNT + SWITCH_COUNT + TIMING_COUNT +
+                 LEVEL_COUNT;
   const struct state_field *columns[STORE_COLUMNS_MAX];
   for (unsigned i = 0; i < STORE_TABLE_COUNT; i++)
     size += store_table_columns((enum store_table)i, columns);

@@ -1,6 +1,7 @@
 /* What a database holds beside view 0: the other views with their timers, and the configurations of
  * stopped nodes.  Few clusters have any and no documented view reads them, so each is one snapshot
- * (model/state/snapshot.h), written whole. */
+ * (model/state/snapshot.h), written whole when views begin, end or are exchanged. An object
+ * that changes in between gets a row in other_object, which overrides its part of the snapshot. */
 #include "model/derived.h"
 #include "model/invariant.h"
 #include "model/state/digest.h"
@@ -10,7 +11,11 @@
 #include "sim/store/store_state.h"
 #include <stdlib.h>
 
-enum { TIMER_COLUMNS = 6 };
+enum {
+  TIMER_COLUMNS = 6,
+  FIELD_BYTES_MAX = 12, /* its number and its value in a snapshot */
+  OBJECT_BYTES_MAX = NAME_BYTES_MAX + STORE_COLUMNS_MAX * FIELD_BYTES_MAX + PROPERTY_VALUE_MAX,
+};
 
 static const char no_memory[] = "out of memory";
 
@@ -18,6 +23,11 @@ static const char no_memory[] = "out of memory";
 
 static uint64_t hash_of_bytes(uint32_t view, const uint8_t *bytes, size_t size) {
   return digest_bytes(digest_number(DIGEST_START, view), bytes, size);
+}
+
+static uint64_t hash_of_object(uint32_t view, enum object_kind kind, uint32_t id,
+                               const uint8_t *bytes, size_t size) {
+  return digest_number(digest_number(hash_of_bytes(view, bytes, size), kind), id);
 }
 
 static uint64_t hash_of_timer(struct store *store, uint32_t id) {
@@ -38,6 +48,15 @@ static uint64_t progress_of(const struct engine *engine) {
 
 /* --- writing --- */
 
+static void run_with(struct store *store, sqlite3_stmt *statement, const int64_t *numbers,
+                     int count, const uint8_t *bytes, size_t size) {
+  for (int i = 0; i < count; i++)
+    (void)sqlite3_bind_int64(statement, i + 1, numbers[i]);
+  if (bytes != NULL)
+    (void)sqlite3_bind_blob64(statement, count + 1, bytes, size, SQLITE_STATIC);
+  store_run(store, statement);
+}
+
 static void write_row(struct store *store, const char *sql, const int64_t *numbers, int count,
                       const uint8_t *bytes, size_t size) {
   sqlite3_stmt *statement = NULL;
@@ -45,50 +64,96 @@ static void write_row(struct store *store, const char *sql, const int64_t *numbe
     store_fail(store, "the database refused a change");
   if (store->failed)
     return;
-  for (int i = 0; i < count; i++)
-    (void)sqlite3_bind_int64(statement, i + 1, numbers[i]);
-  if (bytes != NULL)
-    (void)sqlite3_bind_blob64(statement, count + 1, bytes, size, SQLITE_STATIC);
-  store_run(store, statement);
+  run_with(store, statement, numbers, count, bytes, size);
   (void)sqlite3_finalize(statement);
 }
 
-/* The one that is entered; returns its hash. */
-static uint64_t write_view(struct store *store) {
+/* Records the hash of a row of the entered view. Returns true if the row has to be written. */
+static bool replace_hash(struct store *store, enum store_table table, uint32_t id, uint64_t hash) {
+  uint64_t **hashes = &store->other_hash[store->engine->view][table];
+  if (*hashes == NULL)
+    *hashes = calloc(store_row_limit(store->engine, table), sizeof **hashes);
+  if (*hashes == NULL) {
+    store_refuse(store, WIN32_NOT_ENOUGH_MEMORY, no_memory);
+    return false;
+  }
+  uint64_t before = (*hashes)[id];
+  (*hashes)[id] = hash;
+  store->views_hash += hash - before;
+  return hash != before;
+}
+
+static void write_timer(struct store *store, uint32_t id) {
+  int64_t numbers[2 + STORE_COLUMNS_MAX] = {store->engine->view, id};
+  if (!store_row_exists(store->engine, TABLE_timer, id)) {
+    if (replace_hash(store, TABLE_timer, id, 0))
+      run_with(store, store->forget_other_timer, numbers, 2, NULL, 0);
+  } else if (replace_hash(store, TABLE_timer, id, hash_of_timer(store, id))) {
+    store_row_read(store->engine, TABLE_timer, id, numbers + 2);
+    run_with(store, store->other_timer, numbers, 2 + TIMER_COLUMNS, NULL, 0);
+  }
+}
+
+static void write_object(struct store *store, enum store_table table, uint32_t id) {
+  uint32_t view = store->engine->view;
+  enum object_kind kind = store_table_shape(table)->kind;
+  uint8_t bytes[OBJECT_BYTES_MAX];
+  size_t size = snapshot_write_object(store->engine->cluster, kind, id, bytes, sizeof bytes);
+  assert(size <= sizeof bytes);
+  if (replace_hash(store, table, id, hash_of_object(view, kind, id, bytes, size)))
+    run_with(store, store->other_object, (int64_t[]){view, kind, id}, 3, bytes, size);
+}
+
+/* Both of these write the entered view. */
+static void write_changes_of_view(struct store *store) {
+  for (enum store_table table = 0; table < STORE_TABLE_COUNT; table++)
+    for (uint32_t i = 0; store_table_shape(table)->named && i < store->touched[table].count; i++)
+      write_object(store, table, store->touched[table].rows[i]);
+  while (store->engine->queue.touched->count > 0)
+    write_timer(store, touch_list_take(store->engine->queue.touched));
+}
+
+static void write_whole_view(struct store *store) {
   struct engine *engine = store->engine;
-  int64_t numbers[2 + STORE_COLUMNS_MAX] = {engine->view};
   size_t size = snapshot_write(engine->cluster, NULL, 0);
   uint8_t *bytes = malloc(size);
   if (bytes == NULL) {
     store_refuse(store, WIN32_NOT_ENOUGH_MEMORY, no_memory);
-    return 0;
+    return;
   }
   (void)snapshot_write(engine->cluster, bytes, size);
-  write_row(store, "INSERT INTO other_view VALUES(?1, ?2)", numbers, 1, bytes, size);
-  uint64_t hash = hash_of_bytes(engine->view, bytes, size);
+  write_row(store, "INSERT INTO other_view VALUES(?1, ?2)", (int64_t[]){engine->view}, 1, bytes,
+            size);
+  store->views_hash += hash_of_bytes(engine->view, bytes, size);
   free(bytes);
-  for (uint32_t place = 0, id = 0; store_row_at(engine, TABLE_timer, place, &id); place++) {
-    numbers[1] = id;
-    store_row_read(engine, TABLE_timer, id, numbers + 2);
-    write_row(store, "INSERT INTO other_timer VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)", numbers,
-              2 + TIMER_COLUMNS, NULL, 0);
-    hash += hash_of_timer(store, id);
+  for (enum store_table table = 0; table < STORE_TABLE_COUNT; table++) {
+    free(store->other_hash[engine->view][table]);
+    store->other_hash[engine->view][table] = NULL;
   }
-  return hash;
+  for (uint32_t place = 0, id = 0; store_row_at(engine, TABLE_timer, place, &id); place++)
+    write_timer(store, id);
 }
 
 static void write_views(struct store *store) {
   struct engine *engine = store->engine;
-  uint64_t hash = 0;
-  write_row(store, "DELETE FROM other_view", NULL, 0, NULL, 0);
-  write_row(store, "DELETE FROM other_timer", NULL, 0, NULL, 0);
+  bool whole = engine->rewritten || !store->other_hashes_known;
+  store->checksum -= store->views_hash;
+  if (whole) {
+    write_row(store, "DELETE FROM other_view", NULL, 0, NULL, 0);
+    write_row(store, "DELETE FROM other_object", NULL, 0, NULL, 0);
+    write_row(store, "DELETE FROM other_timer", NULL, 0, NULL, 0);
+    store->views_hash = 0;
+  }
   for (uint32_t view = 1; view < engine->view_count; view++) {
     view_blocks_enter(engine, view);
-    hash += write_view(store);
+    if (whole)
+      write_whole_view(store);
+    else
+      write_changes_of_view(store);
   }
-  store->checksum += hash - store->views_hash;
-  store->views_hash = hash;
-  store->views_seen = progress_of(engine);
+  view_blocks_enter(engine, 0);
+  store->checksum += store->views_hash;
+  store->other_hashes_known = true;
 }
 
 /* A copy never changes: those between the ones that are left go, and new ones come. */
@@ -116,7 +181,7 @@ void store_write_sides(struct store *store) {
   if (engine->starved) /* a run that goes on from here would have another history */
     store_refuse(store, WIN32_NOT_ENOUGH_MEMORY, no_memory);
   if ((engine->view_count > 1 || store->views_hash != 0) &&
-      progress_of(engine) != store->views_seen)
+      progress_of(engine) != store->loaded_progress)
     write_views(store);
   if (hash_of_copies(&engine->copies) != store->copies_hash)
     write_copies(store);
@@ -137,6 +202,21 @@ static const char *read_view(struct store *store, sqlite3_stmt *row) {
   if (bytes == NULL || !snapshot_read(engine->views[view].cluster, bytes, size))
     return "a view is damaged";
   store->views_hash += hash_of_bytes(view, bytes, size);
+  return NULL;
+}
+
+static const char *read_object(struct store *store, sqlite3_stmt *row) {
+  int64_t view = sqlite3_column_int64(row, 0), kind = sqlite3_column_int64(row, 1),
+          id = sqlite3_column_int64(row, 2);
+  const uint8_t *bytes = sqlite3_column_blob(row, 3);
+  size_t size = (size_t)sqlite3_column_bytes(row, 3);
+  if (view < 1 || view >= store->engine->view_count || kind < 0 || kind >= OBJECT_KIND_COUNT ||
+      id < 0 || id > UINT32_MAX || bytes == NULL ||
+      !snapshot_read_object(store->engine->views[view].cluster, (enum object_kind)kind,
+                            (uint32_t)id, bytes, size))
+    return "an object of a view is damaged";
+  store->views_hash +=
+      hash_of_object((uint32_t)view, (enum object_kind)kind, (uint32_t)id, bytes, size);
   return NULL;
 }
 
@@ -197,6 +277,7 @@ const char *store_read_sides(struct store *store) {
     const char *(*read)(struct store *store, sqlite3_stmt *row);
   } tables[] = {
       {"SELECT view, snapshot FROM other_view ORDER BY view", read_view},
+      {"SELECT view, kind, id, snapshot FROM other_object ORDER BY view, kind, id", read_object},
       {"SELECT view, id, at, sequence, event, subject, argument, value FROM other_timer",
        read_timer},
       {"SELECT number, last_of_view, snapshot FROM configuration_copy ORDER BY number", read_copy}};
@@ -211,7 +292,7 @@ const char *store_read_sides(struct store *store) {
     if (problem == NULL && result != SQLITE_DONE)
       problem = sqlite3_errmsg(store->db);
   }
-  store->views_seen = progress_of(store->engine);
+  store->loaded_progress = progress_of(store->engine);
   store->copies_hash = hash_of_copies(&store->engine->copies);
   store->copies_written = store->engine->copies.made;
   return problem;

@@ -12,6 +12,15 @@ struct bookmark {
 
 enum { STORE_VOTE_SETTINGS = 4 };
 
+/* The fields of a table's first `count` rows as of the last commit (store_changes.c). */
+struct store_shadow {
+  uint8_t *bytes;
+  uint32_t count;
+};
+
+/* The number of rows that a commit compares on average: those of about 200 VMs. */
+enum { STORE_ROWS_PER_COMMIT = 1024 };
+
 struct store {
   char *path; /* as it was given */
   struct engine *engine;
@@ -19,7 +28,7 @@ struct store {
   sqlite3 *owner, *owner_as_given; /* locked files beside the database, as long as it is open */
   bool has_log;                    /* WAL */
   sqlite3_stmt *upsert[STORE_TABLE_COUNT], *forget_timer, *set, *point, *round, *forget_rounds,
-      *event, *value;
+      *event, *value, *other_object, *other_timer, *forget_other_timer;
   struct touch_list touched[STORE_TABLE_COUNT]; /* rows to write */
   uint64_t *row_hash[STORE_TABLE_COUNT];        /* of each row as written; 0: not there */
   uint64_t column_key[STORE_TABLE_COUNT][STORE_COLUMNS_MAX]; /* what a column is in hashes */
@@ -27,13 +36,21 @@ struct store {
   uint64_t kept_checksum;                                    /* the one in the database */
   int64_t kept_votes[STORE_VOTE_SETTINGS];                   /* as the database has them */
   uint64_t views_hash, copies_hash;                          /* of what store_sides.c has written */
-  uint64_t views_seen;                                       /* how far the engine was then */
   uint32_t copies_written;                                   /* the highest number */
+  /* Like row_hash, for the rows of other_object and other_timer. */
+  uint64_t *other_hash[VIEWS_MAX][STORE_TABLE_COUNT];
+  bool other_hashes_known;  /* false: the other views have to be written whole */
+  uint64_t loaded_progress; /* the engine's progress when they were read; 0: they were not */
+  struct store_shadow shadows[VIEWS_MAX][STORE_TABLE_COUNT];
+  uint32_t rows_per_commit;   /* added to the credit by every commit */
+  uint32_t comparison_credit; /* all rows are compared when this reaches their number */
+  bool beyond_roles;          /* an uncommitted instant may have changed any object */
   struct bookmark bookmarks[STORE_BOOKMARKS_MAX];
   uint32_t bookmark_count;
   uint64_t event_rows;
   bool open_transaction, failed, between_commands;
   bool holds_state;             /* something was committed, now or before */
+  bool restores;                /* the open transaction goes back: only store_commit() ends it */
   bool replaces;                /* the open transaction takes another cluster out */
   int64_t opened;               /* the transaction, in milliseconds of the wall clock */
   int64_t share_ms;             /* instants share one for so long */
@@ -86,6 +103,15 @@ void store_begin(struct store *store);
 
 /* The rows that exist now are written by the next commit. */
 void store_touch_all(struct store *store);
+
+/* Adds the rows that have changed in any view to `touched`. */
+void store_find_changes(struct store *store);
+
+/* Makes the next store_find_changes() treat all objects as new. */
+void store_forget_shadows(struct store *store);
+
+/* Writes a row of view 0 now, unless the database has it already. */
+void store_write_row(struct store *store, enum store_table table, uint32_t id);
 
 /* Nothing is known of any row, and none is to be written. */
 void store_forget_rows(struct store *store);

@@ -217,6 +217,7 @@ Test(store, a_machine_that_lost_its_resources_untold) {
   cr_assert(world_commit(world, error, sizeof error), "%s", error);
   cr_assert_eq(request_delete_resource(&session, 0), 0);
   cr_assert_eq(request_delete_resource(&session, 1), 0);
+  store_find_changes(world->store);
   touch_list_clear(&world->store->touched[TABLE_vm]);
   cr_assert(world_commit(world, error, sizeof error), "%s", error);
   uint32_t row = 0;

@@ -1,6 +1,7 @@
 /* Whatever an instant changed is in the database when it is committed, whoever changed it.
  * Usage: kept_rows DATABASE SCENARIO... */
 #include "sim/requests/world_state.h"
+#include "sim/store/store_state.h"
 #include "tests/sweeps/sweep_run.h"
 #include <stdio.h>
 
@@ -15,12 +16,23 @@ static void on_record(void *context, const struct record *record) {
   (void)record;
 }
 
+/* The other views are not in the tables that store_find_stale() checks. */
+static bool has_all_views(const struct world *world) {
+  char error[512];
+  struct world *stored = world_read(world->store->path, error, sizeof error);
+  bool same = stored != NULL && world_digest(stored) == world_digest(world);
+  world_destroy(stored);
+  return same;
+}
+
 static void on_instant(void *context) {
   struct look *look = context;
   char error[512];
   uint32_t row = 0;
   bool committed = world_commit(look->world, error, sizeof error);
   const char *table = committed ? store_find_stale(look->world->store, &row) : error;
+  if (table == NULL && world_view_count(look->world) > 1 && !has_all_views(look->world))
+    table = "another view";
   look->instants++;
   if (table == NULL)
     return;
@@ -31,6 +43,7 @@ static void on_instant(void *context) {
 static void on_world(void *context, struct world *world) {
   struct look *look = context;
   look->world = world;
+  world->store->rows_per_commit = 0; /* compare as few rows as in the largest cluster */
   engine_observe(
       world->engine,
       &(struct observer){.context = look, .on_record = on_record, .on_instant = on_instant});

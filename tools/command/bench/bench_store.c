@@ -4,6 +4,7 @@
  * the same content and no triggers or views, and runs the same statements with the same values. */
 #include "sim/requests/requests.h"
 #include "tools/command/bench/bench.h"
+#include "tools/command/bench/bench_database.h"
 #include "tools/command/bench/bench_world.h"
 #include "tools/command/subcommands.h"
 #include <sqlite3.h>
@@ -12,7 +13,7 @@
 #include <string.h>
 #include <uv.h>
 
-enum { COMMANDS = 300, MACHINES = 16, ERROR_ROOM = 512, STATEMENTS_MAX = 64, PATH_ROOM = 1024 };
+enum { COMMANDS = 300, MACHINES = 16, ERROR_ROOM = 512, STATEMENTS_MAX = 64 };
 
 /* --- what a run wrote --- */
 
@@ -230,15 +231,6 @@ static double bare(const char *path, const char *from, bool full) {
 
 /* --- commands --- */
 
-static void remove_database(const char *path) {
-  static const char *const endings[] = {"", "-wal", "-shm", "-owner", "-journal"};
-  for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
-    char name[PATH_ROOM + 16];
-    snprintf(name, sizeof name, "%s%s", path, endings[i]);
-    (void)remove(name);
-  }
-}
-
 /* Commands as somebody gives them: a migration is started, the next one cancels it.  Each is kept
  * before the next one begins. */
 static bool give_commands(struct world *world, double *took) {
@@ -262,7 +254,7 @@ static bool give_commands(struct world *world, double *took) {
 static bool run(const char *path, bool full, bool traced, const char *copy, double *took) {
   char error[ERROR_ROOM];
   struct world *world = bench_world(2, MACHINES);
-  remove_database(path);
+  bench_remove_database(path);
   bool ok = world != NULL;
   if (ok && (!world_save_in(world, path, false, full, error, sizeof error) ||
              !world_commit(world, error, sizeof error)))
@@ -283,26 +275,12 @@ static bool run(const char *path, bool full, bool traced, const char *copy, doub
   return ok;
 }
 
-/* A folder that goes away again, beside the working folder: the temporary one may be in memory. */
-static bool make_folder(char folder[PATH_ROOM]) {
-  uv_fs_t request;
-  int result = uv_fs_mkdtemp(NULL, &request, "wsfcsim-bench-XXXXXX", NULL);
-  snprintf(folder, PATH_ROOM, "%s", result == 0 ? request.path : "");
-  uv_fs_req_cleanup(&request);
-  return result == 0 || complain("bench: no folder can be made here: %s", uv_strerror(result)) == 0;
-}
-
-static void remove_folder(const char *folder) {
-  uv_fs_t request;
-  (void)uv_fs_rmdir(NULL, &request, folder, NULL);
-  uv_fs_req_cleanup(&request);
-}
-
 bool bench_durable_commands(uint32_t full, uint32_t unused, struct bench_sample *sample) {
-  char folder[PATH_ROOM], ours[PATH_ROOM + 16], copy[PATH_ROOM + 16], theirs[PATH_ROOM + 16];
+  char folder[BENCH_PATH_SIZE], ours[BENCH_PATH_SIZE + 16], copy[BENCH_PATH_SIZE + 16],
+      theirs[BENCH_PATH_SIZE + 16];
   double traced_took = 0, took = 0, bare_took = -1;
   (void)unused;
-  if (!make_folder(folder))
+  if (!bench_make_folder(folder))
     return false;
   snprintf(ours, sizeof ours, "%s/ours", folder);
   snprintf(copy, sizeof copy, "%s/copy", folder);
@@ -316,17 +294,17 @@ bool bench_durable_commands(uint32_t full, uint32_t unused, struct bench_sample 
   sample->value = COMMANDS / took;
   sample->yardstick = COMMANDS / bare_took;
   forget_trace();
-  remove_database(ours);
-  remove_database(copy);
-  remove_database(theirs);
-  remove_folder(folder);
+  bench_remove_database(ours);
+  bench_remove_database(copy);
+  bench_remove_database(theirs);
+  bench_remove_folder(folder);
   return ok && bare_took > 0;
 }
 
 bool bench_open(uint32_t hosts, uint32_t vms, struct bench_sample *sample) {
-  char folder[PATH_ROOM], path[PATH_ROOM + 16], error[ERROR_ROOM] = "";
+  char folder[BENCH_PATH_SIZE], path[BENCH_PATH_SIZE + 16], error[ERROR_ROOM] = "";
   struct world *world = bench_world(hosts, vms);
-  if (world == NULL || !make_folder(folder)) {
+  if (world == NULL || !bench_make_folder(folder)) {
     world_destroy(world);
     return false;
   }
@@ -340,7 +318,7 @@ bool bench_open(uint32_t hosts, uint32_t vms, struct bench_sample *sample) {
   if (world == NULL)
     (void)complain("bench: %s", error);
   world_destroy(world);
-  remove_database(path);
-  remove_folder(folder);
+  bench_remove_database(path);
+  bench_remove_folder(folder);
   return world != NULL;
 }

@@ -1,0 +1,123 @@
+/* Measurements of shell sessions with a database, in processor time. */
+#include "sim/requests/world.h"
+#include "sim/scenario/session.h"
+#include "tools/command/bench/bench.h"
+#include "tools/command/bench/bench_database.h"
+#include "tools/command/subcommands.h"
+#include <stdarg.h>
+#include <stdio.h>
+
+enum { HOSTS = 5, HOSTS_WITH_VMS = 4, UNDOS = 10, ERROR_SIZE = 512 };
+
+struct lab {
+  struct session *session;
+  uint32_t vms;
+  bool failed; /* the error was printed, and further commands are skipped */
+  char folder[BENCH_PATH_SIZE], path[BENCH_PATH_SIZE + 16];
+};
+
+static void fail(struct lab *lab, const char *error) {
+  if (!lab->failed)
+    (void)complain("bench: %s", error);
+  lab->failed = true;
+}
+
+static void check(struct lab *lab, struct session_answer answer) {
+  if (!answer.ok || answer.refused)
+    fail(lab, answer.ok ? answer.output : answer.error);
+}
+
+static void run(struct lab *lab, const char *format, ...) __attribute__((format(printf, 2, 3)));
+
+static void run(struct lab *lab, const char *format, ...) {
+  char line[128];
+  va_list arguments;
+  va_start(arguments, format);
+  vsnprintf(line, sizeof line, format, arguments);
+  va_end(arguments);
+  if (!lab->failed)
+    check(lab, session_run(lab->session, line, false));
+}
+
+static void open_lab(struct lab *lab, uint32_t vms) {
+  char error[ERROR_SIZE];
+  *lab = (struct lab){.vms = vms};
+  lab->failed = !bench_make_folder(lab->folder);
+  if (lab->failed)
+    return;
+  snprintf(lab->path, sizeof lab->path, "%s/lab", lab->folder);
+  lab->session =
+      session_open(&(struct scenario_options){.database = lab->path}, error, sizeof error);
+  if (lab->session == NULL) {
+    fail(lab, error);
+    return;
+  }
+  session_hold(lab->session);
+  for (unsigned host = 0; host < HOSTS; host++)
+    run(lab, "host N%u memory=2048GiB", host);
+  run(lab, "network LAN bandwidth=10Gbit");
+  run(lab, "New-Cluster -Name LAB -Node N0,N1,N2,N3,N4");
+  for (unsigned vm = 0; vm < vms; vm++) {
+    run(lab, "vm V%u on N%u memory=1GiB", vm, vm % HOSTS_WITH_VMS);
+    run(lab, "Add-ClusterVirtualMachineRole -VMName V%u", vm);
+  }
+  if (!session_keep(lab->session, error, sizeof error))
+    fail(lab, error);
+}
+
+static bool close_lab(struct lab *lab) {
+  session_close(lab->session);
+  if (lab->path[0] != '\0') {
+    bench_remove_database(lab->path);
+    bench_remove_folder(lab->folder);
+  }
+  return !lab->failed;
+}
+
+/* Live-migrates one VM after the other to the next host. Returns the seconds it took. */
+static double move_vms(struct lab *lab, uint32_t moves) {
+  double began = bench_processor_time();
+  for (uint32_t i = 0; i < moves && !lab->failed; i++) {
+    unsigned vm = i % lab->vms;
+    unsigned host = cluster_vm(world_cluster(session_world(lab->session)), vm)->host;
+    run(lab, "Move-ClusterVirtualMachineRole V%u -Node N%u", vm, (host + 1) % HOSTS_WITH_VMS);
+  }
+  return bench_processor_time() - began;
+}
+
+/* Returns moves per second. */
+static double rate_of_moves(struct lab *lab) {
+  enum { BATCH = 50 };
+  double seconds = 0, moves = 0;
+  do {
+    seconds += move_vms(lab, BATCH);
+    moves += BATCH;
+  } while (seconds < bench_duration() && !lab->failed);
+  return moves / seconds;
+}
+
+bool bench_forced_side(uint32_t vms, uint32_t unused, struct bench_sample *sample) {
+  struct lab lab;
+  (void)unused;
+  open_lab(&lab, vms);
+  sample->yardstick = rate_of_moves(&lab);
+  run(&lab, "fault partition N0,N1,N2,N3 N4");
+  run(&lab, "advance 10min");
+  run(&lab, "Start-ClusterNode N4 -ForceQuorum -Wait 60");
+  run(&lab, "advance 1min");
+  sample->value = rate_of_moves(&lab);
+  if (!lab.failed && world_view_count(session_world(lab.session)) != 2)
+    fail(&lab, "the forced side is not running");
+  return close_lab(&lab);
+}
+
+bool bench_undo(uint32_t vms, uint32_t moves, struct bench_sample *sample) {
+  struct lab lab;
+  open_lab(&lab, vms);
+  double seconds = move_vms(&lab, moves), began = bench_processor_time();
+  for (unsigned i = 0; i < UNDOS && !lab.failed; i++)
+    check(&lab, session_undo(lab.session));
+  sample->yardstick = moves / seconds;
+  sample->value = moves / (seconds + bench_processor_time() - began);
+  return close_lab(&lab);
+}
