@@ -51,22 +51,12 @@
 #include "model/resources/storage.h"
 #include "model/resources/witness.h"
 #include "model/resources/witness_access.h"
+#include "model/switch.h"
 #include "model/views/configuration.h"
 #include "model/views/reservation.h"
 #include "model/views/view.h"
 
 typedef bool handler(struct cluster *cluster, const struct event *event, struct effects *effects);
-
-static bool cluster_choose(struct cluster *cluster, const struct event *event,
-                           struct effects *effects) {
-  assert(event->kind == EVENT_SET_SWITCH);
-  if (event->argument >= SWITCH_COUNT || event->value > 1)
-    return effects_refuse(effects, WIN32_INVALID_PARAMETER);
-  uint8_t before = cluster->switches[event->argument];
-  cluster->switches[event->argument] = (uint8_t)event->value;
-  effects_change(effects, PROPERTY_CLUSTER_SWITCH, event->argument, before, event->value);
-  return true;
-}
 
 static const struct {
   const char *name;

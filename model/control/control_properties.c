@@ -137,7 +137,7 @@ static struct control_answer formats_of_set(const struct cluster *cluster,
   for (uint32_t n = property_set_first(set); n < (uint32_t)property_set_end(set); n++) {
     const struct property_schema *row = property_schema_at((enum property_row)n);
     if (row->scope == scope && row->format != FORMAT_UNKNOWN &&
-        property_schema_exists(row, cluster->level))
+        property_schema_exists_in(cluster, row))
       put_format(&writer, row->name, property_schema_syntax(row));
   }
   return control_list(request, &writer);

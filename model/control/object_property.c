@@ -317,7 +317,7 @@ static bool is_listed(const struct property_walk *walk, const struct property_sc
   if (row->scope != (walk->is_private ? SCOPE_PRIVATE : SCOPE_COMMON) ||
       (row->access == ACCESS_READ_ONLY && !property_field_exists(property_schema_row(row))) !=
           walk->read_only ||
-      !property_schema_exists(row, cluster->level))
+      !property_schema_exists_in(cluster, row))
     return false;
   return (row->format != FORMAT_UNKNOWN && row->availability != AVAILABILITY_NOT_LISTED) ||
          stored_slot(&walk->reader, row) != CLUSTER_NONE;
@@ -348,8 +348,8 @@ bool property_walk_next(struct property_walk *walk, struct property_value *value
     enum property_set set = property_set_of(cluster, walk->reader.holder, walk->is_private);
     if (cluster_property(cluster, slot)->checkpoint != CHECKPOINT_NONE ||
         cluster_property(cluster, slot)->is_private != walk->is_private ||
-        property_schema_find(set, walk->is_private ? SCOPE_PRIVATE : SCOPE_COMMON, name,
-                             cluster->level) != NULL)
+        property_schema_find_in(cluster, set, walk->is_private ? SCOPE_PRIVATE : SCOPE_COMMON,
+                                name) != NULL)
       continue;
     value->name = name;
     value->row = NULL;

@@ -206,9 +206,8 @@ static uint32_t check_item(const struct cluster *cluster, struct property_holder
     return WIN32_INVALID_DATA;
   setting->way = WAY_STORED;
   setting->number = is_number(item->syntax) ? number_of(item->data, item->size) : 0;
-  setting->row =
-      property_schema_find(property_set_of(cluster, holder, is_private),
-                           is_private ? SCOPE_PRIVATE : SCOPE_COMMON, item->name, cluster->level);
+  setting->row = property_schema_find_in(cluster, property_set_of(cluster, holder, is_private),
+                                         is_private ? SCOPE_PRIVATE : SCOPE_COMMON, item->name);
   if (setting->row == NULL && !is_private)
     return WIN32_INVALID_PARAMETER;
   uint32_t status =

@@ -12,6 +12,7 @@
 #include "model/placement/anti_affinity.h"
 #include "model/placement/placement.h"
 #include "model/placement/preemption.h"
+#include "model/resources/dependency.h"
 #include "model/resources/failure_policy.h"
 #include "model/resources/locked_mode.h"
 #include "model/resources/resource.h"
@@ -69,6 +70,38 @@ uint32_t group_unattended(const struct cluster *cluster, uint32_t index) {
                                                 : (uint32_t)WIN32_HOST_NODE_NOT_AVAILABLE;
 }
 
+/* True only within a step: a provider has just come back, and the dependents that its failure took
+ * offline are about to start.  The role is not reported Offline for that moment. */
+static bool is_recovering(const struct cluster *cluster, const struct group *group) {
+  bool started = false, released = false;
+  for (uint32_t i = 0; i < group->resource_count; i++) {
+    const struct resource *resource = cluster_resource(cluster, group->resources[i]);
+    started = started || resource->goal == GOAL_ONLINE;
+    released = released || resource->released;
+  }
+  return started && released;
+}
+
+/* The state of a group with online and offline members.  Only top-level resources count: those on
+ * which no other one depends (STA-005, STA-006). */
+static OUT_OF_LINE enum group_state state_of_top_level(const struct cluster *cluster,
+                                                       uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  struct member_set top = member_set_below(group->resource_count);
+  for (uint32_t i = 0; i < group->resource_count; i++)
+    top = member_set_without(top, dependency_providers(cluster, group->resources[i]));
+  struct member_set online =
+      member_set_common(top, dependency_in_state(cluster, index, resource_is_online));
+  if (member_set_is_empty(online))
+    return is_recovering(cluster, group) ? GROUP_PARTIAL_ONLINE : GROUP_OFFLINE;
+  /* Within a step, such as the loss of the owner, a provider can go offline before its dependent.
+   */
+  for (uint32_t i = 0; i < group->resource_count; i++)
+    if (member_set_has(online, i) && !dependency_is_met(cluster, group->resources[i]))
+      return GROUP_PARTIAL_ONLINE;
+  return member_set_equal(online, top) ? GROUP_ONLINE : GROUP_PARTIAL_ONLINE;
+}
+
 /* Which state it is cannot be guessed: it is counted, and looked up. */
 enum group_state group_state_of_members(const struct cluster *cluster, uint32_t index) {
   enum { ONLINE = 1, OTHER = 2, PENDING = 4, FAILED = 8 };
@@ -95,6 +128,9 @@ enum group_state group_state_of_members(const struct cluster *cluster, uint32_t 
   /* A group that moves is Pending although its members are Offline (MIG-038, MIG-047). */
   if ((seen & PENDING) != 0 || (machine != CLUSTER_NONE && vm_migration_in_move(cluster, machine)))
     return GROUP_PENDING;
+  if (seen == (ONLINE | OTHER) &&
+      (machine != CLUSTER_NONE || cluster->switches[SWITCH_GROUP_STATE] == 0))
+    return state_of_top_level(cluster, index);
   return (enum group_state)states[seen];
 }
 

@@ -4,6 +4,7 @@
 #include "model/groups/group.h"
 #include "model/groups/group_move.h"
 #include "model/groups/group_set.h"
+#include "model/groups/move_return.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/node.h"
@@ -151,6 +152,7 @@ bool group_work_is_not_stuck(const struct cluster *cluster, uint32_t index) {
 void group_work_wake(const struct cluster *cluster, uint32_t group, struct effects *effects) {
   if (!group_work_goes_on(cluster, group) && !group_move_waits(cluster, group) &&
       !cluster_group(cluster, group)->destroyed &&
+      cluster_group(cluster, group)->return_to == CLUSTER_NONE &&
       cluster_group(cluster, group)->preemptor == CLUSTER_NONE)
     return;
   for (uint32_t i = 0; i < effects->follow_up_count; i++)
@@ -300,5 +302,7 @@ bool group_work_step(struct cluster *cluster, const struct event *event, struct 
     preemption_made_room(cluster, event->subject, effects);
   else if (group->destroyed && group_move_runs_nothing(cluster, event->subject))
     deletion_go_on(cluster, event->subject, effects);
+  else if (group->return_to != CLUSTER_NONE)
+    move_return_review(cluster, event->subject, effects);
   return true;
 }

@@ -55,7 +55,7 @@ uint64_t property_configured_of_cluster(const struct cluster *cluster, enum prop
 }
 
 uint64_t property_in_force(const struct cluster *cluster, enum property_row row) {
-  return property_schema_exists(property_schema_at(row), cluster->level)
+  return property_schema_exists_in(cluster, property_schema_at(row))
              ? property_configured_of_cluster(cluster, row)
              : 0;
 }

@@ -162,6 +162,27 @@ const struct property_schema *property_schema_find(enum property_set set, enum p
   return NULL;
 }
 
+/* The property that the update of September 2022 adds (MIG-061), or NULL without that update. */
+static const struct property_schema *added_by_update(const struct cluster *cluster) {
+  return cluster->level == LEVEL_WS2022 && cluster->switches[SWITCH_PARALLEL_MIGRATIONS_2022] != 0
+             ? &schema[SCHEMA_CLUSTER_MAXIMUM_PARALLEL_MIGRATIONS]
+             : NULL;
+}
+
+bool property_schema_exists_in(const struct cluster *cluster, const struct property_schema *row) {
+  return property_schema_exists(row, cluster->level) || row == added_by_update(cluster);
+}
+
+const struct property_schema *property_schema_find_in(const struct cluster *cluster,
+                                                      enum property_set set,
+                                                      enum property_scope scope, const char *name) {
+  const struct property_schema *added = added_by_update(cluster);
+  if (added != NULL && added->set == set && added->scope == scope &&
+      object_name_is(name, added->name))
+    return added;
+  return property_schema_find(set, scope, name, cluster->level);
+}
+
 uint32_t property_schema_syntax(const struct property_schema *row) {
   static const uint32_t syntaxes[] = {
       [FORMAT_UNKNOWN] = 0,

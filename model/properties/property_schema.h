@@ -89,6 +89,12 @@ bool property_schema_exists(const struct property_schema *row, enum functional_l
 const struct property_schema *property_schema_find(enum property_set set, enum property_scope scope,
                                                    const char *name, enum functional_level level);
 
+/* The same two for a given cluster, where a switch can select an update that adds a property. */
+bool property_schema_exists_in(const struct cluster *cluster, const struct property_schema *row);
+const struct property_schema *property_schema_find_in(const struct cluster *cluster,
+                                                      enum property_set set,
+                                                      enum property_scope scope, const char *name);
+
 /* The syntax word of the property's values in a property list; 0 where the format is unknown. */
 uint32_t property_schema_syntax(const struct property_schema *row);
 

@@ -269,6 +269,7 @@ static bool replace(struct cluster *cluster, uint32_t index, const struct resour
                                                        : effects_refuse(effects, status);
   }
   tell(index, providers, dependency_providers(cluster, index), effects);
+  group_derive_state(cluster, resource->group, effects);
   companions_look_again(cluster, resource->group, effects);
   return true;
 }
@@ -289,6 +290,7 @@ void dependency_begin_with(struct cluster *cluster, uint32_t index, uint32_t pro
                      member_set_union(dependency_set_at(resource, DEPENDENCY_TERMS_MAX),
                                       dependency_set_at(&others, DEPENDENCY_TERMS_MAX)));
   tell(index, before, dependency_providers(cluster, index), effects);
+  group_derive_state(cluster, resource->group, effects);
 }
 
 /* Another member of the group. */

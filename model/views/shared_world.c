@@ -5,6 +5,7 @@
 #include "model/resources/disk.h"
 #include "model/resources/shared_volume.h"
 #include "model/state/node_set.h"
+#include "model/switch.h"
 #include "model/views/reservation.h"
 #include <string.h>
 
@@ -141,7 +142,8 @@ static bool take_values(struct cluster *to, const struct cluster *from) {
 }
 
 bool shared_world_enter(struct cluster *to, const struct cluster *from) {
-  memcpy(to->switches, from->switches, sizeof to->switches);
+  for (unsigned i = 0; i < SWITCH_COUNT; i++)
+    switch_store(to, (enum model_switch)i, from->switches[i]);
   to->links_cut = from->links_cut;
   for (uint32_t i = 0; i < to->count[OBJECT_NODE]; i++)
     add_host(to, from, i);

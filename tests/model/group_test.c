@@ -3,7 +3,7 @@
 #include "tests/support/small_lab.h"
 #include "tests/support/test.h"
 
-/* The precedence of MS-CMRP, for every pair of member states. */
+/* The precedence of MS-CMRP, for every pair of states of two independent members. */
 Test(group, state_of_members) {
   static const struct {
     enum resource_state a, b;
@@ -17,6 +17,8 @@ Test(group, state_of_members) {
               {RESOURCE_OFFLINE, RESOURCE_OFFLINE, GROUP_OFFLINE},
               {RESOURCE_INITIALIZING, RESOURCE_OFFLINE, GROUP_OFFLINE}};
   struct cluster *c = lab();
+  lab_do(c, EVENT_REMOVE_DEPENDENCY, cluster_vm(c, 0)->resource, cluster_vm(c, 0)->configuration,
+         0);
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
     for (unsigned order = 0; order < 2; order++) {
       cluster_resource(c, order)->state = rows[i].a;

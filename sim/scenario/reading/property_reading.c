@@ -20,8 +20,8 @@ static bool read_common(const struct cluster *cluster, const struct property_rea
   struct property_holder holder = {objects[reading->kind], reading->index};
   if (holder.object == CONTROL_OBJECT_INVALID)
     return false;
-  const struct property_schema *row = property_schema_find(
-      property_set_of(cluster, holder, false), SCOPE_COMMON, reading->property, cluster->level);
+  const struct property_schema *row = property_schema_find_in(
+      cluster, property_set_of(cluster, holder, false), SCOPE_COMMON, reading->property);
   if (row == NULL || (row->format != FORMAT_DWORD && row->format != FORMAT_ULARGE_INTEGER))
     return false;
   *number = property_number(cluster, holder, property_schema_row(row));

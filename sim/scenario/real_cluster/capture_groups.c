@@ -139,6 +139,9 @@ static bool put_state_of_resource(struct scenario *scenario, HCLUSTER cluster, c
     return true;
   if (real.state == RESOURCE_OFFLINE || real.state == RESOURCE_OFFLINE_PENDING)
     capture_line(capture, "Stop-ClusterResource -Name %s", words_quoted(name, quoted));
+  else if (real.state == RESOURCE_ONLINE &&
+           twin.state == RESOURCE_OFFLINE) /* in an Offline group */
+    capture_line(capture, "Start-ClusterResource -Name %s", words_quoted(name, quoted));
   else
     text_format(capture->text, "# left out: %s is %s\n", name, describe_resource_state(real.state));
   return !capture->failed;
