@@ -24,12 +24,14 @@ static const char *default_library(void) {
 #endif
 
 typedef const char *WINAPI version_function(void);
+typedef void WINAPI set_error_function(DWORD status);
 typedef DWORD WINAPI start_function(const char *scenario);
 
 static struct {
   uv_lib_t library;
   bool open;
   struct clusapi_table table;
+  set_error_function *set_last_error; /* sets what table.GetLastError returns; may be NULL */
   const char *version;
 } loaded;
 
@@ -39,6 +41,8 @@ static DWORD last_error_of_missing = WIN32_SUCCESS;
 
 static DWORD fail(void) {
   last_error_of_missing = WIN32_CALL_NOT_IMPLEMENTED;
+  if (loaded.set_last_error != NULL)
+    loaded.set_last_error(WIN32_CALL_NOT_IMPLEMENTED);
   return WIN32_CALL_NOT_IMPLEMENTED;
 }
 
@@ -83,7 +87,9 @@ static void fill_table(void) {
   loaded.table.GetLastError = missing_last_error;
 #ifdef _WIN32
   loaded.table.GetLastError = GetLastError; /* kernel32's */
+  loaded.set_last_error = SetLastError;
 #endif
+  take("SetLastError", &loaded.set_last_error, sizeof loaded.set_last_error);
   take("GetLastError", &loaded.table.GetLastError, sizeof loaded.table.GetLastError);
 #define FUNCTION(failure, result, name, parameters, arguments)                                     \
   loaded.table.name = missing_##name;                                                              \

@@ -5,6 +5,7 @@
 #include <errno.h>
 
 struct session clusapi_session = {.node = CLUSTER_NONE, .all_access = true};
+struct clusapi_transport clusapi_transport;
 _Thread_local DWORD clusapi_last_error;
 
 const struct cluster *clusapi_cluster(void) {
@@ -75,8 +76,19 @@ static uint32_t uses_now(enum handle_kind kind, uint32_t object) {
 
 static DWORD bad_handle = WIN32_INVALID_HANDLE;
 
+/* Lists, batches and ports are in the client's memory. */
+static bool needs_a_server(enum handle_kind kind) {
+  return kind == HANDLE_CLUSTER || kind == HANDLE_NODE || kind == HANDLE_GROUP ||
+         kind == HANDLE_RESOURCE || kind == HANDLE_NETWORK || kind == HANDLE_NETINTERFACE ||
+         kind == HANDLE_GROUP_SET || kind == HANDLE_KEY;
+}
+
 static bool is_there(const struct handle_target *target, enum handle_kind kind, uint32_t *object) {
   *object = target->object;
+  if (needs_a_server(kind)) {
+    clusapi_transport.got_local |= target->local;
+    clusapi_transport.got_remote |= !target->local;
+  }
   if (target->uses == uses_now(kind, target->object))
     return true;
   bad_handle = deletion_gone(deletable(kind));
@@ -93,16 +105,10 @@ DWORD clusapi_bad_handle(void) {
   return clusapi_fail(bad_handle);
 }
 
-/* Lists, batches and ports are in the client's memory. */
-static bool needs_a_server(enum handle_kind kind) {
-  return kind == HANDLE_CLUSTER || kind == HANDLE_NODE || kind == HANDLE_GROUP ||
-         kind == HANDLE_RESOURCE || kind == HANDLE_NETWORK || kind == HANDLE_NETINTERFACE ||
-         kind == HANDLE_GROUP_SET || kind == HANDLE_KEY;
-}
-
 void clusapi_begin_session(bool all_access) {
   clusapi_session = (struct session){
       .world = clusapi_session.world, .node = CLUSTER_NONE, .all_access = all_access};
+  clusapi_transport = (struct clusapi_transport){.local = false};
   world_look_from(clusapi_session.world, CLUSTER_NONE);
 }
 
@@ -113,6 +119,7 @@ bool clusapi_resolve(const void *handle, enum handle_kind kind, uint32_t *object
     return false;
   clusapi_session.node = target.node;
   clusapi_session.inspects = target.inspects;
+  clusapi_transport.local = target.local;
   clusapi_session.all_access = !cluster_handle_read_only(handle, kind);
   uint32_t status = request_resume(&clusapi_session);
   if (status == WIN32_SUCCESS || !needs_a_server(kind))
@@ -131,11 +138,11 @@ DWORD clusapi_resolve_existing(const void *handle, enum handle_kind kind, uint32
 }
 
 void *clusapi_open_handle(enum handle_kind kind, uint32_t object) {
-  void *handle =
-      cluster_handle_open(kind,
-                          (struct handle_target){object, uses_now(kind, object),
-                                                 clusapi_session.node, clusapi_session.inspects},
-                          !clusapi_session.all_access);
+  void *handle = cluster_handle_open(
+      kind,
+      (struct handle_target){object, uses_now(kind, object), clusapi_session.node,
+                             clusapi_session.inspects, clusapi_transport.local},
+      !clusapi_session.all_access);
   if (handle == NULL)
     clusapi_fail(WIN32_NOT_ENOUGH_MEMORY);
   return handle;

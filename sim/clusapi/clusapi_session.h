@@ -13,6 +13,13 @@ enum { CLUSAPI_TEXT_UNITS_MAX = 16384 };
 extern struct session clusapi_session;
 extern _Thread_local DWORD clusapi_last_error;
 
+/* OpenCluster(NULL) returns a local (LPC) handle, and OpenCluster(name) a remote (RPC) one. */
+struct clusapi_transport {
+  bool local;                 /* the kind of the handles that this call opens */
+  bool got_local, got_remote; /* the kinds that it was given */
+};
+extern struct clusapi_transport clusapi_transport;
+
 /* For a call without a handle: it names no node. */
 void clusapi_begin_session(bool all_access);
 
@@ -88,6 +95,9 @@ DWORD clusapi_member_count(const void *handle, enum handle_kind kind);
 DWORD clusapi_enumerate(const void *handle, enum handle_kind kind, DWORD index, LPDWORD type,
                         LPWSTR name, LPDWORD units);
 DWORD clusapi_close_enum(const void *handle, enum handle_kind kind);
+
+/* Opens an enumeration of the kinds of CLUSTER_ENUM, for ClusterOpenEnum and ClusterOpenEnumEx. */
+void *clusapi_open_cluster_members(HCLUSTER cluster, enum handle_kind enumeration, DWORD types);
 
 /* The functions themselves: simulated_OpenCluster and so on, each in the file of its kind. */
 #define FUNCTION(failure, result, name, parameters, arguments)                                     \

@@ -39,6 +39,7 @@ struct handle_target {
   uint32_t object, uses;
   uint32_t node; /* of the session that opened it, like `inspects` (sim/requests/requests.h) */
   bool inspects;
+  bool local; /* it comes from OpenCluster(NULL) */
 };
 
 /* NULL when memory or the 20 bits are used up.  What is opened through a read-only handle is

@@ -1,6 +1,7 @@
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/clusapi/clusapi_session.h"
 #include "sim/clusapi/registry_batches.h"
+#include "sim/clusapi/server_names.h"
 #include <string.h>
 
 static DWORD WINAPI get_last_error(void) {
@@ -72,21 +73,24 @@ HCLUSTER WINAPI simulated_CreateCluster(PCREATE_CLUSTER_CONFIG config,
   return clusapi_open_handle(HANDLE_CLUSTER, CLUSTER_NONE);
 }
 
-/* What stands for the cluster of this machine: "", ".", "localhost". */
+/* What stands for the cluster of this machine: "", ".", "localhost", "127.0.0.1". */
 static bool is_this_machine(LPCWSTR wide) {
   char name[NAME_BYTES_MAX];
   return wide[0] == 0 ||
          (clusapi_utf8(wide, name) && object_name_check(name, NODE_NAME_UNITS_MAX) == NULL &&
-          (object_name_equal(name, ".") || object_name_equal(name, "localhost")));
+          (object_name_equal(name, ".") || object_name_equal(name, "localhost") ||
+           object_name_equal(name, "127.0.0.1")));
 }
 
 /* Whether it is a member is for its own side to say. */
 static uint32_t find_server(const char *name, uint32_t *node) {
   *node = CLUSTER_NONE;
-  if (cluster_find(clusapi_cluster(), OBJECT_CLUSTER, name) != CLUSTER_NONE)
+  if (server_names_find(clusapi_cluster(), OBJECT_CLUSTER, name) != CLUSTER_NONE ||
+      server_names_is_cluster_address(clusapi_cluster(), name))
     return WIN32_SUCCESS;
-  world_look_from(clusapi_session.world, cluster_find(clusapi_cluster(), OBJECT_NODE, name));
-  return request_open(&clusapi_session, OBJECT_NODE, name, node) == WIN32_SUCCESS
+  *node = server_names_find(clusapi_cluster(), OBJECT_NODE, name);
+  world_look_from(clusapi_session.world, *node);
+  return *node != CLUSTER_NONE && cluster_node(clusapi_cluster(), *node)->state != NODE_NONE
              ? (uint32_t)WIN32_SUCCESS
              : (uint32_t)WIN32_RPC_S_SERVER_UNAVAILABLE; /* a name that no computer answers to */
 }
@@ -108,6 +112,7 @@ static HCLUSTER open_session(LPCWSTR wide, bool all_access, bool inspects) {
   }
   clusapi_session.node = node;
   clusapi_session.inspects = inspects;
+  clusapi_transport.local = wide == NULL;
   return clusapi_open_handle(HANDLE_CLUSTER, node);
 }
 
@@ -225,6 +230,10 @@ void simulated_clusapi_begin_call(void) {
   cluster_handles_begin();
   clusapi_begin_call_on_ports();
   clusapi_begin_call_on_batch_ports();
+}
+
+bool simulated_clusapi_mixed_handles(void) {
+  return clusapi_transport.got_local && clusapi_transport.got_remote;
 }
 
 void simulated_clusapi_take_back(void) {

@@ -17,6 +17,9 @@ const struct clusapi_table *simulated_clusapi_table(void);
  */
 void simulated_clusapi_begin_call(void);
 
+/* Whether that call was given both a local (LPC) handle and a remote (RPC) one. */
+bool simulated_clusapi_mixed_handles(void);
+
 /* The world is again what it was before the call (world_go_back()), and so are handles and
  * notification ports; a handle that the call closed stays closed. */
 void simulated_clusapi_take_back(void);

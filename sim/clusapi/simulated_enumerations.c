@@ -10,10 +10,6 @@
 #include "model/resources/shared_volume.h"
 #include "sim/clusapi/clusapi_session.h"
 
-/* A cluster's shared volumes and internal networks have bits far behind the others, and here the
- * next ones; its group sets have an enumeration of their own. */
-enum { VOLUMES = 64, INTERNAL_NETWORKS = 128, KINDS_END = 256 };
-
 /* The list that is made. */
 struct finding {
   struct kept_members *members;
@@ -111,6 +107,13 @@ static void volumes(struct finding *finding) {
       add(finding, CONTROL_OBJECT_RESOURCE, i);
 }
 
+static void groups_of_volumes(struct finding *finding) {
+  const struct cluster *cluster = clusapi_cluster();
+  for (uint32_t i = 0; i < cluster->count[OBJECT_GROUP]; i++)
+    if (is_member(OBJECT_GROUP, i) && cluster_group(cluster, i)->type == GROUP_TYPE_SHARED_VOLUME)
+      add(finding, CONTROL_OBJECT_GROUP, i);
+}
+
 /* Their order of priority is that of their making: SetClusterNetworkPriorityOrder is not modelled.
  */
 static void internal_networks(struct finding *finding) {
@@ -147,10 +150,13 @@ static void of_cluster(uint32_t object, DWORD type, struct finding *finding) {
   case CLUSTER_ENUM_NETWORK:
     objects(finding, CONTROL_OBJECT_NETWORK, OBJECT_NETWORK);
     break;
-  case VOLUMES:
+  case CLUSTER_ENUM_SHARED_VOLUME_GROUP:
+    groups_of_volumes(finding);
+    break;
+  case CLUSTER_ENUM_SHARED_VOLUME_RESOURCE:
     volumes(finding);
     break;
-  case INTERNAL_NETWORKS:
+  case (DWORD)CLUSTER_ENUM_INTERNAL_NETWORK:
     internal_networks(finding);
     break;
   default: /* the interfaces of the first network, then those of the next one */
@@ -250,11 +256,9 @@ static void *open_members(uint32_t object, enum handle_kind kind, DWORD types) {
                                      kind == HANDLE_GROUP_ENUM_EX ||
                                      kind == HANDLE_RESOURCE_ENUM_EX};
   finding.incomplete = finding.members == NULL;
-  for (DWORD bit = 1; bit < KINDS_END; bit <<= 1)
+  for (DWORD bit = 1; bit != 0; bit <<= 1)
     if ((types & bit) != 0) {
-      finding.type = bit == VOLUMES             ? (DWORD)CLUSTER_ENUM_SHARED_VOLUME_RESOURCE
-                     : bit == INTERNAL_NETWORKS ? (DWORD)CLUSTER_ENUM_INTERNAL_NETWORK
-                                                : bit;
+      finding.type = bit;
       members_of[kind](object, bit, &finding);
     }
   void *handle = finding.incomplete ? NULL : clusapi_open_handle(kind, object);
@@ -330,16 +334,16 @@ ENUMERATION(ClusterResourceType, HRESTYPEENUM, HANDLE_TYPE_ENUM)
 ENUMERATION(ClusterNetwork, HNETWORKENUM, HANDLE_NETWORK_ENUM)
 #undef ENUMERATION
 
+void *clusapi_open_cluster_members(HCLUSTER cluster, enum handle_kind enumeration, DWORD types) {
+  const DWORD combinable =
+      CLUSTER_ENUM_ALL | CLUSTER_ENUM_SHARED_VOLUME_GROUP | CLUSTER_ENUM_SHARED_VOLUME_RESOURCE;
+  bool internal = types == (DWORD)CLUSTER_ENUM_INTERNAL_NETWORK; /* it is used alone */
+  return clusapi_open_members(cluster, HANDLE_CLUSTER, enumeration, types,
+                              internal ? types : combinable);
+}
+
 HCLUSENUM WINAPI simulated_ClusterOpenEnum(HCLUSTER cluster, DWORD types) {
-  if (types == CLUSTER_ENUM_INTERNAL_NETWORK) /* it is used alone */
-    return clusapi_open_members(cluster, HANDLE_CLUSTER, HANDLE_ENUM, INTERNAL_NETWORKS,
-                                INTERNAL_NETWORKS);
-  const DWORD volumes = CLUSTER_ENUM_SHARED_VOLUME_RESOURCE;
-  const DWORD known = CLUSTER_ENUM_ALL | volumes;
-  bool some = (types & volumes) != 0 && (types & ~known) == 0;
-  return clusapi_open_members(cluster, HANDLE_CLUSTER, HANDLE_ENUM,
-                              some ? (types & ~volumes) | VOLUMES : types,
-                              CLUSTER_ENUM_ALL | (some ? (DWORD)VOLUMES : 0));
+  return clusapi_open_cluster_members(cluster, HANDLE_ENUM, types);
 }
 
 HNODEENUM WINAPI simulated_ClusterNodeOpenEnum(HNODE node, DWORD types) {
@@ -373,11 +377,8 @@ HRESTYPEENUM WINAPI simulated_ClusterResourceTypeOpenEnum(HCLUSTER cluster, LPCW
       clusapi_utf8(wide, name) ? cluster_type_named(clusapi_cluster(), name) : CLUSTER_NONE;
   if (status == WIN32_SUCCESS && type == CLUSTER_NONE)
     status = WIN32_CLUSTER_RESOURCE_TYPE_NOT_FOUND;
-  if (status == WIN32_SUCCESS &&
-      (types == 0 || (types & ~(DWORD)CLUSTER_RESOURCE_TYPE_ENUM_ALL) != 0))
-    status = WIN32_INVALID_PARAMETER;
-  if (status == WIN32_SUCCESS)
-    return open_members(type, HANDLE_TYPE_ENUM, types);
+  if (status == WIN32_SUCCESS) /* Windows ignores other bits (fidelity: enum-kinds) */
+    return open_members(type, HANDLE_TYPE_ENUM, types & CLUSTER_RESOURCE_TYPE_ENUM_ALL);
   clusapi_fail(status);
   return NULL;
 }

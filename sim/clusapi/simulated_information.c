@@ -6,6 +6,7 @@
 #include "model/resources/resource.h"
 #include "model/state/object_guid.h"
 #include "sim/clusapi/clusapi_session.h"
+#include "sim/clusapi/server_names.h"
 #include "sim/clusapi/simulated_clusapi.h"
 #include <stdio.h>
 
@@ -53,7 +54,7 @@ DWORD WINAPI simulated_GetNodeClusterState(LPCWSTR wide, LPDWORD state) {
   if (wide == NULL)
     return WIN32_SUCCESS;
   if (clusapi_utf8(wide, name))
-    node = cluster_find(clusapi_cluster(), OBJECT_NODE, name);
+    node = server_names_find(clusapi_cluster(), OBJECT_NODE, name);
   if (node == CLUSTER_NONE)
     return clusapi_fail(WIN32_CLUSTER_NODE_NOT_FOUND);
   enum node_state own = cluster_node(world_view_of_host(clusapi_session.world, node), node)->state;

@@ -71,7 +71,7 @@ static DWORD give_item(const void *handle, enum handle_kind kind, DWORD index,
 /* The options are reserved. */
 HCLUSENUMEX WINAPI simulated_ClusterOpenEnumEx(HCLUSTER cluster, DWORD types, LPVOID options) {
   (void)options;
-  return clusapi_open_members(cluster, HANDLE_CLUSTER, HANDLE_ENUM_EX, types, CLUSTER_ENUM_ALL);
+  return clusapi_open_cluster_members(cluster, HANDLE_ENUM_EX, types);
 }
 
 DWORD WINAPI simulated_ClusterEnumEx(HCLUSENUMEX handle, DWORD index, CLUSTER_ENUM_ITEM *item,

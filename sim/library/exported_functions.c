@@ -2,6 +2,7 @@
 #include "model/state/status.h"
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/library/library_cluster.h"
+#include "sim/library/library_opening.h"
 #include <errno.h>
 
 /* The lock is not held where there is no cluster. */
@@ -23,6 +24,8 @@ static DWORD fail(DWORD status) {
     if (status != WIN32_SUCCESS)                                                                   \
       return FAILED_##failure(result, status);                                                     \
     result answer = library_table()->name arguments;                                               \
+    if (simulated_clusapi_mixed_handles())                                                         \
+      library_warn_of_mixed_handles(#name);                                                        \
     status = library_leave();                                                                      \
     return status == WIN32_SUCCESS ? answer : FAILED_##failure(result, status);                    \
   }

@@ -5,6 +5,7 @@
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/session.h"
 #include "sim/scenario/watched_lab.h"
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,7 +23,7 @@ static const char built_in_lab[] = "host NODE1 memory=64GiB\n"
 
 static struct {
   char last[SENTENCE_ROOM];
-  bool silent;
+  bool silent, mixed_handles;
   struct text kept;
 } said;
 
@@ -32,6 +33,18 @@ void library_say(const char *sentence) {
   else if (!said.silent && strcmp(said.last, sentence) != 0)
     fprintf(stderr, "wsfcsim: %s\n", sentence);
   snprintf(said.last, sizeof said.last, "%s", sentence);
+}
+
+void library_warn_of_mixed_handles(const char *function) {
+  if (said.silent || said.mixed_handles)
+    return;
+  int status = errno; /* the call's, for runtimes that read that */
+  said.mixed_handles = true;
+  fprintf(stderr,
+          "wsfcsim: warning: %s was given handles from both OpenCluster(NULL) and "
+          "OpenCluster(name); on Windows this can raise an RPC exception\n",
+          function);
+  errno = status;
 }
 
 void library_say_nothing(void) {

@@ -39,6 +39,9 @@ void library_close(struct library_opened *opened);
 /* A line on stderr, unless it was the last one: a program may try again and again. */
 void library_say(const char *sentence);
 
+/* Prints a warning on stderr, once per process, unless the library was told to be silent. */
+void library_warn_of_mixed_handles(const char *function);
+
 /* From now on what is said is kept for library_said() instead. */
 void library_say_nothing(void);
 

@@ -32,6 +32,7 @@ struct result {
 };
 
 static double duration = 0.2;
+static int repeats = REPEATS;
 
 double bench_clock(void) {
   return (double)uv_hrtime() / 1e9;
@@ -54,8 +55,8 @@ static int by_value(const void *a, const void *b) {
 }
 
 static double median(double *values) {
-  qsort(values, REPEATS, sizeof *values, by_value);
-  return values[REPEATS / 2];
+  qsort(values, (size_t)repeats, sizeof *values, by_value);
+  return values[repeats / 2];
 }
 
 /* "2x" is a bound on the ratio, "< 1", ">= 3000000" and "= 0" are bounds on the value. */
@@ -75,7 +76,7 @@ static void judge(const struct row *row, struct result *result) {
 static bool measure(const struct row *row, struct result *result) {
   double values[REPEATS], yardsticks[REPEATS], slower[REPEATS];
   *result = (struct result){0};
-  for (int i = 0; i < REPEATS; i++) {
+  for (int i = 0; i < repeats; i++) {
     struct bench_sample sample = {0};
     if (!row->function(row->first, row->second, &sample))
       return false;
@@ -85,7 +86,7 @@ static bool measure(const struct row *row, struct result *result) {
   }
   result->median = median(values);
   result->least = values[0];
-  result->most = values[REPEATS - 1];
+  result->most = values[repeats - 1];
   result->yardstick = median(yardsticks);
   result->slower = median(slower);
   judge(row, result);
@@ -160,13 +161,15 @@ static int bench_command(const struct command_line *line) {
   bool json = settings.json;
   const char *only = settings.only;
   size_t missed = 0;
-  if (settings.quick)
+  if (settings.quick) {
     duration = 0.01;
+    repeats = 1;
+  }
   if (next_row(0, only) == ROW_COUNT)
     return complain("bench: no measurement has '%s' in its name", only);
   if (json)
     printf("{\n  \"version\": \"%s\",\n  \"repeats\": %d,\n  \"rows\": [\n", WSFCSIM_VERSION,
-           REPEATS);
+           repeats);
   for (size_t i = next_row(0, only); i < ROW_COUNT; i = next_row(i + 1, only)) {
     struct result result;
     if (!measure(&rows[i], &result))
@@ -180,7 +183,7 @@ static int bench_command(const struct command_line *line) {
   if (json)
     printf("  ],\n  \"targets_missed\": %zu\n}\n", missed);
   else
-    printf("medians of %d, and the least and the most of them; %zu target%s missed\n", REPEATS,
+    printf("medians of %d, and the least and the most of them; %zu target%s missed\n", repeats,
            missed, missed == 1 ? "" : "s");
   return EXIT_AS_EXPECTED;
 }

@@ -1,0 +1,14 @@
+#ifndef SIM_CLUSAPI_SERVER_NAMES_H
+#define SIM_CLUSAPI_SERVER_NAMES_H
+/* The names and addresses that a client can connect to (sdk-api nf-clusapi-opencluster;
+ * docs/fidelity/interfaces.md, server-names). */
+#include "model/state/cluster.h"
+
+/* Returns the cluster (OBJECT_CLUSTER) or host (OBJECT_NODE) with this NetBIOS name or DNS name, or
+ * CLUSTER_NONE. */
+uint32_t server_names_find(const struct cluster *cluster, enum object_kind kind, const char *name);
+
+/* Returns true if an IP Address resource of the core group is online with this address. */
+bool server_names_is_cluster_address(const struct cluster *cluster, const char *address);
+
+#endif
