@@ -37,6 +37,22 @@ for line in '(Get-ClusterGroup SQL01).Priority = 3000' '(Get-ClusterGroup SQL01)
     env WSFCSIM_SCENARIO=theirs.scn "$wsfcsim" run --backend win32 --library "$library" assigns.scn
 done
 
+# Codes that change the cluster although their "modify" bit is clear, and unknown codes, are not sent.
+send() {
+  echo "control LAB $1 object=cluster" >code.scn
+  shift
+  WSFCSIM_SCENARIO=theirs.scn "$wsfcsim" run --backend win32 --library "$library" code.scn "$@"
+}
+for control in CLUSCTL_CLUSTER_SHUTDOWN 0x0700004D CLUSCTL_RESOURCE_NETNAME_DELETE_CO \
+  CLUSCTL_RESOURCE_NETNAME_RESET_VCO CLUSCTL_RESOURCE_STORAGE_RENAME_SHARED_VOLUME \
+  CLUSCTL_NODE_INJECT_GEM_FAULT CLUSCTL_CLUSTER_SET_COMMON_PROPERTIES 0x01200029 0x0700FFF1; do
+  expect 0 '^NOT RUN .*--allow-changes permits it$' send $control
+done
+for control in CLUSCTL_CLUSTER_GET_FQDN 0x07000059 CLUSCTL_RESOURCE_TYPE_GET_FLAGS CLUSCTL_GROUPSET_GET_GROUPS; do
+  expect 1 ' 0 not run; 1 commands compared' send $control
+done
+expect 1 ' 0 not run; 1 commands compared' send CLUSCTL_CLUSTER_SHUTDOWN --allow-changes
+
 # --- a wrong expectation is a difference; one that is known is none, until it has gone ---
 cat >wrong.scn <<'END'
 host NODE1 memory=64GiB

@@ -4,6 +4,7 @@
 #include "sim/scenario/commands/command_table.h"
 #include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/language/powershell_table.h"
+#include "sim/scenario/reading/read_only_codes.h"
 #include "sim/scenario/reading/unread.h"
 #include <stdio.h>
 #include <string.h>
@@ -264,7 +265,6 @@ bool scenario_execute(struct scenario *scenario, const char *line) {
 
 /* --- on a cluster that is not simulated here --- */
 
-/* Bit 22 of a control code says that it changes something (bit layout, "modify"). */
 static bool code_changes(const char *text) {
   uint64_t number = 0;
   const struct control_code *code = control_code_by_name(text);
@@ -272,7 +272,7 @@ static bool code_changes(const char *text) {
     number = code->value;
   else if (!quantity_parse(text, QUANTITY_COUNT, &number))
     return false; /* no code: a mistake that is found when it is run */
-  return (number >> 22 & 1) != 0;
+  return !control_code_is_read_only((uint32_t)number);
 }
 
 /* An = anywhere behind ").", with blanks around it or not; one before that is part of a name. */
