@@ -41,20 +41,26 @@ static void put_real(double number, char room[PLANNER_VALUE_ROOM]) {
   room[length - (room[length - 1] == '.')] = '\0';
 }
 
+/* A NUL inside a value must not silently cut it off, so it becomes the control character SUB. */
+static const char *string_text(const json_t *value, char room[PLANNER_VALUE_ROOM]) {
+  const char *text = json_string_value(value);
+  if (strlen(text) == json_string_length(value))
+    return text;
+  (void)snprintf(room, PLANNER_VALUE_ROOM, "%.*s\x1A", PLANNER_VALUE_ROOM - 2, text);
+  return room;
+}
+
 static const char *value_text(const struct planner_file *file, size_t row, size_t column,
                               char room[PLANNER_VALUE_ROOM]) {
   const struct content *content = file->content;
   const json_t *value = simple(json_object_get(element(content, row), column_name(file, column)));
   if (json_is_string(value))
-    return json_string_value(value);
+    return string_text(value, room);
   if (json_is_boolean(value))
     return json_is_true(value) ? "True" : "False";
-  if (json_is_integer(value))
-    (void)snprintf(room, PLANNER_VALUE_ROOM, "%" JSON_INTEGER_FORMAT, json_integer_value(value));
-  else if (json_is_real(value))
-    put_real(json_real_value(value), room);
-  else
+  if (!json_is_real(value))
     return "";
+  put_real(json_real_value(value), room);
   return room;
 }
 
@@ -113,7 +119,8 @@ bool planner_json_parse(const char *path, const char *bytes, size_t size, struct
     return false;
   }
   content->places = json_object();
-  content->root = json_loadb(bytes, size, 0, &wrong);
+  /* Exports contain NUL characters and UInt64 values in properties that are not used here. */
+  content->root = json_loadb(bytes, size, JSON_ALLOW_NUL | JSON_DECODE_INT_AS_REAL, &wrong);
   if (content->root == NULL || content->places == NULL) {
     text_format(error, "%s:%d: expected JSON, as ConvertTo-Json writes it: %s", path, wrong.line,
                 wrong.text);

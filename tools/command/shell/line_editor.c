@@ -2,6 +2,7 @@
 #include <histedit.h>
 #include <locale.h>
 #include <poll.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -29,6 +30,14 @@ static char *prompt(EditLine *edit) {
   return (char *)(uintptr_t)editor->options.prompt(editor->options.context);
 }
 
+/* EL_SIGNAL would follow the window too, but it takes SIGTERM and SIGHUP away from the shell. */
+static volatile sig_atomic_t resized;
+
+static void note_resize(int number) {
+  (void)number;
+  resized = 1;
+}
+
 /* One byte of the terminal; what has to be done while nobody types is done meanwhile. */
 static int read_byte(struct line_editor *editor, char *byte) {
   struct pollfd terminal = {.fd = STDIN_FILENO, .events = POLLIN};
@@ -37,6 +46,10 @@ static int read_byte(struct line_editor *editor, char *byte) {
       editor->lost = true;
       return -1;
     }
+  if (resized) {
+    resized = 0;
+    el_resize(editor->edit);
+  }
   ssize_t got = read(STDIN_FILENO, byte, 1);
   /* Ctrl-D comes as a character: an end of its own means that nobody is there any more. */
   editor->lost = got <= 0;
@@ -165,6 +178,7 @@ struct line_editor *line_editor_open(const struct line_editor_options *options) 
     return NULL;
   }
   set_up(editor);
+  (void)signal(SIGWINCH, note_resize);
   return editor;
 }
 
