@@ -79,6 +79,8 @@ wsfcsim_library(scenario sim/scenario backends)
 # Released programs link these functions from libwsfcsim-scenario.a, so sim/text is a part of it.
 file(GLOB text_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/text/*.c)
 target_sources(wsfcsim-scenario PRIVATE ${text_sources})
+set_source_files_properties(${text_sources} PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE) # for uv.h
+target_link_libraries(wsfcsim-scenario PRIVATE PkgConfig::LIBUV)
 
 # Tables need libcsv; without it the program says so when it is asked to read one.
 wsfcsim_library(tables sim/tables scenario)

@@ -40,7 +40,7 @@ set(rows
   "model/control@${control}@${freestanding}"
   "model/reports@${reports}@${freestanding}"
   "model@${model}@${freestanding}"
-  "sim/text@sim/text@${libc}"
+  "sim/text@sim/text@${libc}@uv\\.h"
   "sim/engine@${model},sim/engine@${freestanding}@stdlib\\.h"
   "sim/store@${model},sim/engine,sim/store@${libc}@sqlite3\\.h@(dirent|sys/stat)\\.h"
   "sim/pace@${model},sim/engine,sim/pace@${libc}@uv\\.h"
@@ -61,7 +61,7 @@ set(rows
   "sim/library@${model},sim/requests,${clusapi},${scenario},sim/library@${libc}@uv\\.h@(unistd|pthread|sys/eventfd|sys/event)\\.h"
   "sim/resutils@${model},${clusapi},sim/resutils@${libc}"
   "sim/win32@${clusapi},sim/win32@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
-  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/calibrate,sim/estate,sim/explore,sim/whatif,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|poll|unistd|wchar|fcntl|io|share|sqlite3|sys/stat)\\.h"
+  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/calibrate,sim/estate,sim/explore,sim/whatif,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|sys/stat)\\.h"
   "tests@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/tables,sim/calibrate,sim/estate,sim/explore,sim/whatif,sim/resutils,sim/win32,${program},tests@.*")
 
 # A header of the outside that only these files may include.

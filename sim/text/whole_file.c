@@ -1,4 +1,5 @@
 #include "sim/text/whole_file.h"
+#include "sim/text/used_files.h"
 #include <assert.h>
 #include <errno.h>
 #include <stdio.h>
@@ -16,6 +17,15 @@ static char *grow(char *bytes, size_t *room, size_t most) {
 
 char *whole_file_read(const char *path, size_t most, size_t *size,
                       char problem[WHOLE_FILE_PROBLEM_ROOM]) {
+  if (used_files_add(path, FILE_USED_AS_INPUT))
+    return whole_file_inspect(path, most, size, problem);
+  *size = 0;
+  (void)snprintf(problem, WHOLE_FILE_PROBLEM_ROOM, "out of memory");
+  return NULL;
+}
+
+char *whole_file_inspect(const char *path, size_t most, size_t *size,
+                         char problem[WHOLE_FILE_PROBLEM_ROOM]) {
   assert(path != NULL && size != NULL);
   *size = 0;
   FILE *stream = fopen(path, "rb");

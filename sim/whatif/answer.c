@@ -41,9 +41,9 @@ static void print_share(const struct study *study, enum measure measure,
   text_format(text, "%.1f %% (%.1f to %.1f) of the trials ", 100 * estimate->value,
               100 * estimate->low, 100 * estimate->high);
   if (measure == MEASURE_UNPLACED)
-    text_add(text, "end with machines that do not run");
+    text_add(text, "end with VMs down");
   else
-    say_duration(text, "have an outage above ", study->above);
+    say_duration(text, "have a VM outage longer than ", study->above);
 }
 
 static void print_longest(const struct estimate *estimate, struct text *text) {
@@ -54,7 +54,7 @@ static void print_longest(const struct estimate *estimate, struct text *text) {
     say_duration(text, " to ", (uint64_t)(estimate->high * HOUR));
     text_add(text, ")");
   } else {
-    text_add(text, "; it needs more trials to say how sure that is");
+    text_add(text, " (too few trials for a confidence interval)");
   }
 }
 
@@ -63,17 +63,19 @@ static bool print_measure(const struct study_result *result, enum measure measur
   struct estimate estimate;
   if (!measure_arm(result, arm, measure, &estimate))
     return false;
-  text_format(text, "%s: ", result->study->arms[arm].name);
+  if (estimate.samples == 0)
+    return true;
+  text_format(text, "%s: ", study_arm_label(result->study, arm));
   if (measure_form(measure) == MEASURE_SHARE) {
     print_share(result->study, measure, &estimate, text);
   } else if (measure_form(measure) == MEASURE_DURATION) {
     print_longest(&estimate, text);
   } else {
-    text_format(text, "machines are down for %.1f h in all in a trial", estimate.value);
+    text_format(text, "total VM downtime averages %.1f h per trial", estimate.value);
     if (estimate.sure)
       text_format(text, " (%.1f to %.1f)", estimate.low, estimate.high);
     else
-      text_add(text, "; too few long outages to say how sure that is");
+      text_add(text, " (too few long outages for a confidence interval)");
   }
   text_add(text, "\n");
   return true;
@@ -87,21 +89,26 @@ static bool print_difference(const struct study_result *result, size_t arm, stru
   if (!measure_difference((struct measured_arm){result, 0}, (struct measured_arm){result, arm},
                           result->trials, headline, &less))
     return false;
+  if (less.samples == 0)
+    return true;
   double unit = share ? 100 : 1, sign = less.value < 0 ? -1 : 1;
-  text_format(text, "%s has %.1f %s %s than %s", result->study->arms[arm].name,
-              sign * unit * less.value, share ? "points" : "h", less.value < 0 ? "more" : "fewer",
-              result->study->arms[0].name);
+  text_format(text, "Difference: \"%s\" is %.1f %s %s than \"%s\"", result->study->arms[arm].name,
+              sign * unit * less.value, share ? "percentage points" : "h",
+              less.value < 0 ? "higher" : "lower", result->study->arms[0].name);
   if (less.sure)
     text_format(text, " (%.1f to %.1f)%s", sign * unit * (less.value < 0 ? less.high : less.low),
                 sign * unit * (less.value < 0 ? less.low : less.high),
-                less.low <= 0 && less.high >= 0 ? ": that may be chance" : "");
+                less.low <= 0 && less.high >= 0 ? ", which is not statistically significant" : "");
   text_add(text, "\n");
   return true;
 }
 
 static bool print_measures(const struct study_result *result, struct text *text) {
   const struct study *study = result->study;
-  double all = (double)(result->trials * study->arm_count);
+  double all = (double)study_result_completed(result);
+  const struct outcome *first = result->outcomes;
+  while (first->seed == 0)
+    first++;
   bool ok = true;
   for (size_t i = 0; i < study->measure_count; i++) {
     for (size_t arm = 0; ok && arm < study->arm_count; arm++)
@@ -109,9 +116,12 @@ static bool print_measures(const struct study_result *result, struct text *text)
     for (size_t arm = 1; ok && i == 0 && arm < study->arm_count; arm++)
       ok = print_difference(result, arm, text);
   }
-  text_format(text, "%zu trials of each arm", result->trials);
-  say_duration(text, ", each of ", study_outcome(result, 0, 0)->lasted);
-  text_format(text, " with %.1f crashes of hosts\n", (double)sum_of_crashes(result) / all);
+  text_format(text, "%zu trials per arm", result->trials);
+  say_duration(text, ", each simulating ", first->lasted);
+  text_format(text,
+              " with %.1f host crashes on average.\nRanges in parentheses are 95 %% confidence "
+              "intervals.\n",
+              (double)sum_of_crashes(result) / all);
   return ok;
 }
 
@@ -158,32 +168,39 @@ static void name_machines(const struct study_result *result, size_t arm, bool la
 
 static void print_arm(const struct study_result *result, size_t arm, struct text *text) {
   const struct outcome *outcome = study_outcome(result, arm, 0);
-  text_format(text, "%s: ", result->study->arms[arm].name);
+  text_format(text, "%s: ", study_arm_label(result->study, arm));
+  if (!study_trial_completed(result, arm, 0)) {
+    text_add(text, "no result, because the trial failed.\n");
+    return;
+  }
   struct ended_outages ended = ended_outages(result, arm);
   if (ended.count > 0) {
-    text_format(text, "%" PRIu64 " outage%s", ended.count, ended.count == 1 ? "" : "s");
-    say_duration(text, ", the longest ", ended.longest);
+    text_format(text, "%" PRIu64 " VM outage%s", ended.count, ended.count == 1 ? "" : "s");
+    say_duration(text, ended.count == 1 ? " of " : " of up to ", ended.longest);
     text_add(text, " (");
     name_machines(result, arm, false, text);
     text_add(text, ")");
   } else {
-    text_add(text, outcome->unplaced > 0  ? "no machine runs again"
-                   : outcome->outages > 0 ? "only blackouts"
-                                          : "no outage");
+    text_add(text, outcome->unplaced > 0  ? "no VM recovers"
+                   : outcome->outages > 0 ? "no VM outage except live migration blackouts"
+                                          : "no VM outage");
   }
   if (outcome->migrations + outcome->migrations_failed > 0) {
-    text_format(text, "; %" PRIu64 " live migration%s, %" PRIu64 " failed", outcome->migrations,
-                outcome->migrations == 1 ? "" : "s", outcome->migrations_failed);
-    say_duration(text, ", blackouts up to ", outcome->worst_blackout);
+    text_format(text, ". Live migrations: %" PRIu64 " succeeded, %" PRIu64 " failed",
+                outcome->migrations, outcome->migrations_failed);
+    if (outcome->worst_blackout > 0)
+      say_duration(text, ", longest blackout ", outcome->worst_blackout);
   }
   if (outcome->drains > 0)
-    say_duration(text, "; a drain takes ", outcome->drained / outcome->drains);
+    say_duration(text, ". Average drain time: ", outcome->drained / outcome->drains);
   if (outcome->unplaced > 0) {
-    text_format(text, "; %" PRIu64 " not running at the end: ", outcome->unplaced);
+    text_format(text, ". %" PRIu64 " %s still down when the trial ends: ", outcome->unplaced,
+                outcome->unplaced == 1 ? "VM is" : "VMs are");
     name_machines(result, arm, true, text);
   }
-  say_duration(text, "; ", outcome->lasted);
-  text_add(text, result->study->horizon > 0 ? " simulated\n" : " in all\n");
+  say_duration(text, result->study->horizon > 0 ? ". Simulated time: " : ". Total duration: ",
+               outcome->lasted);
+  text_add(text, ".\n");
 }
 
 /* Of many arms the range, and those that stand out. */
@@ -194,6 +211,8 @@ static void print_range(const struct study_result *result, struct text *text) {
     const struct outcome *outcome = study_outcome(result, arm, 0);
     struct ended_outages ended = ended_outages(result, arm);
     uint64_t down = ended.count + outcome->unplaced;
+    if (!study_trial_completed(result, arm, 0))
+      continue;
     least = down < least ? down : least;
     most = down > most ? down : most;
     if (outcome->unplaced == 0) {
@@ -201,10 +220,12 @@ static void print_range(const struct study_result *result, struct text *text) {
       all_placed++;
     }
   }
-  text_format(text, "%zu arms: %" PRIu64 " to %" PRIu64 " outages", arms, least, most);
+  text_format(text, "%zu arms: %" PRIu64 " to %" PRIu64 " VM outages each",
+              study_result_completed(result), least, most);
+  text_format(text, ". All VMs recover in %" PRIu64 " of the arms", all_placed);
   if (all_placed > 0)
-    say_duration(text, ", the longest ", longest);
-  text_format(text, "; in %" PRIu64 " of them every machine runs again\n", all_placed);
+    say_duration(text, ", within ", longest);
+  text_add(text, ".\n");
   for (size_t arm = 0; arm < arms; arm++)
     if (arms <= ARMS_LISTED || study_outcome(result, arm, 0)->unplaced > 0)
       print_arm(result, arm, text);
@@ -214,20 +235,34 @@ static void print_range(const struct study_result *result, struct text *text) {
 
 static void print_assumptions(const struct study *study, struct text *text) {
   for (size_t i = 0; i < study->assumption_count; i++)
-    text_format(text, "%s%s %s%s", i == 0 ? "assumed: " : "; ", study->assumptions[i].what,
-                study->assumptions[i].value, i + 1 == study->assumption_count ? "\n" : "");
+    text_format(text, "%s  %s: %s\n", i == 0 ? "Assumptions:\n" : "", study->assumptions[i].what,
+                study->assumptions[i].value);
+}
+
+static void print_incomplete(const struct findings *findings, struct text *text) {
+  size_t failed = findings_failure_count(findings),
+         completed = study_result_completed(&findings->asked);
+  size_t planned = findings->asked.trials * findings->study->arm_count;
+  if (failed > 0)
+    text_format(text, "Warning: %zu trial%s failed.\n", failed, failed == 1 ? "" : "s");
+  if (completed > 0 && completed < planned)
+    text_format(text, "The results cover only %zu of the %zu trials of all arms.\n", completed,
+                planned);
 }
 
 bool answer_print(const struct findings *findings, struct text *text) {
   const struct study_result *result = &findings->asked;
   size_t arms = findings->study->arm_count;
-  if (result->trials == 0) {
-    text_add(text, "no trial is complete\n");
+  print_incomplete(findings, text);
+  if (study_result_completed(result) == 0) {
+    text_add(text, "No trial was completed.\n");
     return !text->failed;
   }
   bool ok = true, random = findings->study->random || result->trials > 1;
   if (findings->study->random && sum_of_crashes(result) == 0)
-    text_add(text, "No host crashed in any trial: this says nothing about failures.\n");
+    text_add(
+        text,
+        "No host crashed in any trial, so the results do not show the effect of host failures.\n");
   if (random)
     ok = print_measures(result, text);
   else if (arms > 12)

@@ -27,11 +27,6 @@ static bool stop(void *context) {
   return runs->progress->stop(runs->progress->context);
 }
 
-static void begin(void *context, const char *arm, size_t trial) {
-  const struct two_runs *runs = context;
-  runs->progress->begin(runs->progress->context, arm, trial);
-}
-
 static size_t trials_of_shard(const struct study_trials *trials) {
   return trials->shard < trials->count
              ? (trials->count - trials->shard + trials->shards - 1) / trials->shards
@@ -44,7 +39,7 @@ bool findings_run(struct findings *findings, const struct study_trials *trials,
   struct two_runs runs = {.progress = progress};
   struct study_progress both = {.context = &runs};
   if (progress != NULL) {
-    both.begin = progress->begin != NULL ? begin : NULL;
+    both.protect = progress->protect;
     both.tell = progress->tell != NULL ? tell : NULL;
     both.stop = progress->stop != NULL ? stop : NULL;
   }
@@ -68,6 +63,13 @@ bool findings_append(struct findings *findings, struct findings *more) {
   to->outcomes = grown;
   for (size_t i = 0; i < from->outages.count; i++)
     from->outages.rows[i].trial += to->trials;
+  for (size_t i = 0; i < from->failures.count; i++) {
+    const struct failed_trial *row = &from->failures.rows[i];
+    if (row->lost_host[0] == '\0' &&
+        !failed_trials_add(&to->failures, row->arm, to->trials + row->trial, "", row->reason))
+      return false;
+  }
+  findings->has_gaps = findings->has_gaps || more->has_gaps;
   struct study_place worst = study_result_worst(to);
   uint64_t down = study_outcome(to, worst.arm, worst.trial)->down;
   to->trials += from->trials;
@@ -81,10 +83,27 @@ bool findings_append(struct findings *findings, struct findings *more) {
 }
 
 void findings_cut(struct findings *findings) {
+  if (findings->has_gaps)
+    return;
   study_result_cut(&findings->asked);
   study_result_cut(&findings->guessed);
   if (findings->guessed.trials > findings->asked.trials)
     findings->guessed.trials = findings->asked.trials;
+}
+
+size_t findings_failure_count(const struct findings *findings) {
+  return findings->asked.failures.count + findings->guessed.failures.count;
+}
+
+const struct failed_trial *findings_failure(const struct findings *findings, size_t index,
+                                            const struct study **study) {
+  const struct study_result *result = &findings->asked;
+  if (index >= result->failures.count) {
+    index -= result->failures.count;
+    result = &findings->guessed;
+  }
+  *study = result->study;
+  return &result->failures.rows[index];
 }
 
 void findings_free(struct findings *findings) {

@@ -1,32 +1,42 @@
 #ifndef SIM_WHATIF_FINDINGS_H
 #define SIM_WHATIF_FINDINGS_H
-/* All that is known after a study: its trials, and those with other guesses. */
+/* The complete results of a study: its own trials and the sensitivity trials (guess.h). */
 #include "sim/whatif/study_result.h"
 
-enum { GUESS_TRIALS_MAX = 50 }; /* of each arm with another guess: enough to see it matter */
+enum { GUESS_TRIALS_MAX = 50 }; /* sensitivity trials per arm: enough to show a large effect */
 
 struct findings {
   const struct study *study;
   uint64_t seed;                      /* of the first trial */
-  struct study guesses;               /* no arm: none are asked about */
-  struct study_result asked, guessed; /* guessed: has the first trials of `asked` */
+  struct study guesses;               /* the sensitivity study; without arms if it is turned off */
+  struct study_result asked, guessed; /* `guessed` repeats the first seeds of `asked` */
+  char version[64];                   /* of the program that ran merged shards; otherwise empty */
+  bool has_gaps;                      /* a job died, so trials may be missing anywhere */
 };
 
-/* Nothing has been run yet.  Findings stay where they are: parts of them point to others.  False
- * when memory is short; to be freed either way. */
+/* Initializes empty findings.  They contain pointers to themselves and must not be moved.  Returns
+ * false if memory runs out; free them in both cases. */
 bool findings_open(struct findings *findings, const struct study *study, uint64_t seed,
                    bool with_guesses);
 
-/* Runs the trials.  False with a sentence. */
+/* Runs the study, then the sensitivity study.  See study_run(). */
 bool findings_run(struct findings *findings, const struct study_trials *trials,
                   const struct study_progress *progress, char *error, size_t room);
 
-/* More trials of the same study, whose seeds follow: they are taken away from `more`.  False when
- * memory is short. */
+/* Moves trials of the same study, with the next seeds, from `more` to `findings`.  Returns false if
+ * memory runs out. */
 bool findings_append(struct findings *findings, struct findings *more);
 
-/* Keeps the trials that every arm has. */
+/* After an interruption, keeps only the trials that every arm has run. */
 void findings_cut(struct findings *findings);
+
+/* Counts the failed trials of all arms, including sensitivity trials. */
+size_t findings_failure_count(const struct findings *findings);
+
+/* Returns one of them, and sets `study` to the study that its arm belongs to. */
+const struct failed_trial *findings_failure(const struct findings *findings, size_t index,
+                                            const struct study **study);
+
 void findings_free(struct findings *findings);
 
 #endif

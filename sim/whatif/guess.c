@@ -14,7 +14,14 @@ const char *guess_name(enum guess_kind kind) {
   return names[kind];
 }
 
-/* --- a repair is what "for=" of a fault says --- */
+const char *guess_label(enum guess_kind kind) {
+  static const char *const labels[GUESS_KINDS] = {[GUESS_DIRTY_MEMORY] = "VM memory write rate",
+                                                  [GUESS_REPAIR] = "host repair time",
+                                                  [GUESS_BOOT] = "VM boot time"};
+  return labels[kind];
+}
+
+/* --- the repair time is the for= option of a fault --- */
 
 static const char *find_repair(const char *line) {
   struct words words;

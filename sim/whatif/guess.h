@@ -17,8 +17,11 @@ struct guess {
 
 enum { GUESS_HALF = 50, GUESS_DOUBLE = 200 };
 
-/* "time to repair a host" */
+/* The identifier in result files and shards.  It must not change between versions. */
 const char *guess_name(enum guess_kind kind);
+
+/* The wording in printed text and in the report: "host repair time". */
+const char *guess_label(enum guess_kind kind);
 
 /* The study with two arms a guess for each of its own, which is to be freed like any other, and
  * before this one.  Where it guesses nothing there is no arm.  False when memory is short. */

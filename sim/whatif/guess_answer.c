@@ -33,7 +33,8 @@ static bool compare_headline(const struct findings *findings, size_t guessed, si
     return false;
   /* With several arms the answer is which one is better; with one it is the number. */
   bool compared = first && findings->study->arm_count > 1;
-  effect->changes = !compared && verdict(&effect->more) != verdict(&before);
+  effect->changes =
+      !compared && effect->more.samples > 0 && verdict(&effect->more) != verdict(&before);
   return true;
 }
 
@@ -46,6 +47,7 @@ static bool is_near(uint64_t a, uint64_t b) {
 
 static void compare_outcomes(const struct outcome *asked, const struct outcome *guessed,
                              struct guess_effect *effect) {
+  effect->value.samples = effect->more.samples = 1;
   effect->value.value = (double)guessed->longest / HOUR;
   effect->more.value = effect->value.value - (double)asked->longest / HOUR;
   effect->changes =
@@ -57,7 +59,9 @@ bool guess_answer_find(const struct findings *findings, struct guess guess, size
                        struct guess_effect *effect) {
   size_t guessed = guess_find_arm(&findings->guesses, guess, arm);
   *effect = (struct guess_effect){0};
-  *tried = guessed < findings->guesses.arm_count && findings->guessed.trials > 0;
+  *tried = guessed < findings->guesses.arm_count &&
+           study_arm_completed(&findings->guessed, guessed) > 0 &&
+           study_arm_completed(&findings->asked, arm) > 0;
   if (!*tried)
     return true;
   if (findings->study->random || findings->asked.trials > 1)
@@ -76,18 +80,16 @@ static void print_value(const struct findings *findings, size_t arm,
   const struct estimate *said = arm == 0 ? &effect->value : &effect->more;
   double unit = share ? 100 : 1;
   if (!study->random && findings->asked.trials == 1) {
-    text_format(text, "the longest outage of \"%s\" is ", study->arms[arm].name);
+    text_format(text, "the longest outage of \"%s\" is ", study_arm_label(study, arm));
     answer_duration(text, (uint64_t)(effect->value.value * HOUR + 0.5));
     return;
   }
-  if (study->arm_count > 1)
-    text_format(text, "%s has ", study->arms[arm].name);
-  text_format(text, "%.1f %s", unit * said->value,
-              arm > 0 ? share ? "points more" : "h more"
-              : share ? "%"
-                      : "h");
-  if (arm > 0)
-    text_format(text, " than %s", study->arms[0].name);
+  if (arm == 0)
+    text_format(text, "the %s is %.1f %s", measure_label(study->measures[0]), unit * said->value,
+                share ? "%" : "h");
+  else
+    text_format(text, "\"%s\" differs from \"%s\" by %+.1f %s", study->arms[arm].name,
+                study->arms[0].name, unit * said->value, share ? "percentage points" : "h");
   if (said->sure)
     text_format(text, " (%.1f to %.1f)", unit * said->low, unit * said->high);
 }
@@ -97,14 +99,16 @@ static bool print_change(const struct findings *findings, struct guess guess, bo
                          bool *changes, struct text *text) {
   for (size_t arm = 0; arm < findings->study->arm_count; arm++) {
     struct guess_effect effect;
-    if (!guess_answer_find(findings, guess, arm, tried, &effect))
+    bool arm_tried = false;
+    if (!guess_answer_find(findings, guess, arm, &arm_tried, &effect))
       return false;
-    if (!*tried || !effect.changes)
+    *tried = *tried || arm_tried;
+    if (!effect.changes)
       continue;
-    text_format(text, "another answer with %s the %s: ", factor_word(guess.percent),
-                guess_name(guess.kind));
+    text_format(text, "Sensitivity: the result depends on the %s. At %s the assumed value, ",
+                guess_label(guess.kind), factor_word(guess.percent));
     print_value(findings, arm, &effect, text);
-    text_add(text, "\n");
+    text_add(text, ".\n");
     *changes = true;
     return true;
   }
@@ -120,10 +124,11 @@ bool guess_answer_print(const struct findings *findings, struct text *text) {
       ok = print_change(findings, (struct guess){(enum guess_kind)kind, percents[i]}, &tried,
                         &changes, text);
     if (tried && !changes)
-      text_format(&same, "%s%s", same.used > 0 ? ", " : "", guess_name((enum guess_kind)kind));
+      text_format(&same, "%s%s", same.used > 0 ? ", " : "", guess_label((enum guess_kind)kind));
   }
   if (same.used > 0)
-    text_format(text, "the same answer with half and double the %s\n", text_get(&same));
+    text_format(text, "Sensitivity: the result holds at half and double the assumed %s.\n",
+                text_get(&same));
   ok = ok && !same.failed;
   text_free(&same);
   return ok;

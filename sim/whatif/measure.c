@@ -9,15 +9,19 @@
 enum { OUTAGES_FOR_A_MEAN = 20 };
 
 static const struct {
-  const char *word;
+  const char *word, *label;
   enum measure_form form;
 } measures[MEASURE_COUNT] = {
-#define MEASURE(id, word, form) {word, MEASURE_##form},
+#define MEASURE(id, word, form, label) {word, label, MEASURE_##form},
 #include "sim/whatif/measure.def"
 };
 
 const char *measure_word(enum measure measure) {
   return measures[measure].word;
+}
+
+const char *measure_label(enum measure measure) {
+  return measures[measure].label;
 }
 
 enum measure_form measure_form(enum measure measure) {
@@ -72,47 +76,61 @@ static bool take_mean(const double *values, size_t count, bool enough, struct es
 
 bool measure_arm(const struct study_result *result, size_t arm, enum measure measure,
                  struct estimate *estimate) {
-  size_t trials = result->trials;
-  *estimate = (struct estimate){0};
-  assert(trials > 0);
+  size_t trials = result->trials, samples = study_arm_completed(result, arm);
+  *estimate = (struct estimate){.samples = samples};
+  if (samples == 0)
+    return true;
   if (measure_form(measure) == MEASURE_SHARE) {
     size_t hits = count_hits(result, arm, trials, measure);
-    struct interval interval = confidence_share(hits, trials);
-    *estimate = (struct estimate){(double)hits / (double)trials, interval.low, interval.high, true};
+    struct interval interval = confidence_share(hits, samples);
+    *estimate = (struct estimate){(double)hits / (double)samples, interval.low, interval.high, true,
+                                  samples};
     return true;
   }
   double *values = malloc(trials * sizeof *values);
   bool ok = values != NULL;
-  for (size_t i = 0; ok && i < trials; i++)
-    values[i] = hours(study_outcome(result, arm, i), measure);
+  for (size_t i = 0, used = 0; ok && i < trials; i++)
+    if (study_trial_completed(result, arm, i))
+      values[used++] = hours(study_outcome(result, arm, i), measure);
   if (ok && measure == MEASURE_LONGEST)
-    take_quantile(values, trials, estimate);
+    take_quantile(values, samples, estimate);
   else if (ok)
     ok =
-        take_mean(values, trials,
+        take_mean(values, samples,
                   count_hits(result, arm, trials, MEASURE_OUTAGES) >= OUTAGES_FOR_A_MEAN, estimate);
   free(values);
   return ok;
 }
 
+static bool both_completed(struct measured_arm a, struct measured_arm b, size_t trial) {
+  return study_trial_completed(a.result, a.arm, trial) &&
+         study_trial_completed(b.result, b.arm, trial);
+}
+
 static void compare_shares(struct measured_arm more, struct measured_arm than, size_t trials,
                            enum measure measure, struct estimate *estimate) {
-  size_t first = 0, second = 0;
+  size_t first = 0, second = 0, pairs = estimate->samples;
   for (size_t i = 0; i < trials; i++) {
+    if (!both_completed(more, than, i))
+      continue;
     bool a = is_hit(study_outcome(more.result, more.arm, i), measure);
     bool b = is_hit(study_outcome(than.result, than.arm, i), measure);
     first += a && !b;
     second += b && !a;
   }
-  struct interval interval = confidence_share_difference(first, second, trials);
-  *estimate = (struct estimate){((double)first - (double)second) / (double)trials, interval.low,
-                                interval.high, true};
+  struct interval interval = confidence_share_difference(first, second, pairs);
+  *estimate = (struct estimate){((double)first - (double)second) / (double)pairs, interval.low,
+                                interval.high, true, pairs};
 }
 
 bool measure_difference(struct measured_arm more, struct measured_arm than, size_t trials,
                         enum measure measure, struct estimate *estimate) {
   *estimate = (struct estimate){0};
   assert(trials > 0 && trials <= more.result->trials && trials <= than.result->trials);
+  for (size_t i = 0; i < trials; i++)
+    estimate->samples += both_completed(more, than, i);
+  if (estimate->samples == 0)
+    return true;
   if (measure_form(measure) == MEASURE_SHARE) {
     compare_shares(more, than, trials, measure, estimate);
     return true;
@@ -129,12 +147,13 @@ bool measure_difference(struct measured_arm more, struct measured_arm than, size
   double *values = malloc(trials * sizeof *values);
   if (values == NULL)
     return false;
-  for (size_t i = 0; i < trials; i++)
-    values[i] = hours(study_outcome(more.result, more.arm, i), measure) -
-                hours(study_outcome(than.result, than.arm, i), measure);
+  for (size_t i = 0, used = 0; i < trials; i++)
+    if (both_completed(more, than, i))
+      values[used++] = hours(study_outcome(more.result, more.arm, i), measure) -
+                       hours(study_outcome(than.result, than.arm, i), measure);
   bool enough = count_hits(more.result, more.arm, trials, MEASURE_OUTAGES) >= OUTAGES_FOR_A_MEAN ||
                 count_hits(than.result, than.arm, trials, MEASURE_OUTAGES) >= OUTAGES_FOR_A_MEAN;
-  bool ok = take_mean(values, trials, enough, estimate);
+  bool ok = take_mean(values, estimate->samples, enough, estimate);
   free(values);
   return ok;
 }

@@ -6,7 +6,7 @@
 #include <stddef.h>
 
 enum measure {
-#define MEASURE(id, word, form) MEASURE_##id,
+#define MEASURE(id, word, form, label) MEASURE_##id,
 #include "sim/whatif/measure.def"
   MEASURE_COUNT
 };
@@ -16,12 +16,14 @@ enum measure_form { MEASURE_SHARE, MEASURE_HOURS, MEASURE_DURATION };
 
 struct estimate {
   double value, low, high;
-  bool sure; /* low and high are there: enough trials had something to measure */
+  bool sure;      /* there were enough samples for the confidence interval, `low` to `high` */
+  size_t samples; /* completed trials; if 0, `value` is meaningless */
 };
 
 struct study_result;
 
 const char *measure_word(enum measure measure);
+const char *measure_label(enum measure measure);
 enum measure_form measure_form(enum measure measure);
 
 /* False when memory is short. */

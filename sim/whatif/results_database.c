@@ -21,7 +21,9 @@ static const char schema[] =
     "arm,"
     " value REAL, low REAL, high REAL);"
     "CREATE TABLE outage(arm INTEGER REFERENCES arm, trial INTEGER, lost_host TEXT, name TEXT,"
-    " is_host INTEGER, cause TEXT, since INTEGER, until INTEGER, lasting INTEGER);";
+    " is_host INTEGER, cause TEXT, since INTEGER, until INTEGER, lasting INTEGER);"
+    "CREATE TABLE failed_trial(arm INTEGER REFERENCES arm, trial INTEGER, seed INTEGER,"
+    " lost_host TEXT, reason TEXT);";
 
 struct maker {
   const struct findings *findings;
@@ -117,6 +119,8 @@ static void put_trials(struct maker *maker, const struct study_result *result, s
   for (size_t arm = 0; arm < result->study->arm_count; arm++)
     for (size_t trial = 0; maker->ok && trial < result->trials; trial++) {
       const struct outcome *outcome = study_outcome(result, arm, trial);
+      if (!study_trial_completed(result, arm, trial))
+        continue;
       put_whole(maker, first + arm);
       put_whole(maker, trial);
 #define OUTCOME(name, meaning) put_outcome(maker, #name, outcome->name);
@@ -132,6 +136,8 @@ static void put_measure(struct maker *maker, size_t arm, enum measure measure, b
                                                             (struct measured_arm){result, 0},
                                                             result->trials, measure, &estimate)
                                        : measure_arm(result, arm, measure, &estimate));
+  if (estimate.samples == 0)
+    return;
   put_whole(maker, arm);
   put_text(maker, measure_word(measure));
   if (difference)
@@ -176,6 +182,19 @@ static void put_outages(struct maker *maker, const struct outage_list *list) {
   }
 }
 
+static void put_failures(struct maker *maker, const struct failed_trials *list, size_t first) {
+  into(maker, "INSERT INTO failed_trial VALUES(?, ?, ?, nullif(?, ''), ?)");
+  for (size_t i = 0; i < list->count; i++) {
+    const struct failed_trial *row = &list->rows[i];
+    put_whole(maker, first + row->arm);
+    put_whole(maker, row->trial);
+    put_whole(maker, maker->findings->seed + row->trial);
+    put_text(maker, row->lost_host);
+    put_text(maker, row->reason);
+    end_row(maker);
+  }
+}
+
 static void put_all(struct maker *maker, const char *version) {
   const struct findings *findings = maker->findings;
   size_t arms = findings->study->arm_count;
@@ -186,6 +205,8 @@ static void put_all(struct maker *maker, const char *version) {
   put_arms(maker, &findings->guesses, arms);
   put_trials(maker, &findings->asked, 0);
   put_trials(maker, &findings->guessed, arms);
+  put_failures(maker, &findings->asked.failures, 0);
+  put_failures(maker, &findings->guessed.failures, arms);
   if (findings->asked.trials > 0)
     put_measures(maker);
   put_outages(maker, &findings->asked.losses);

@@ -1,4 +1,5 @@
 #include "sim/whatif/shard.h"
+#include "sim/text/file_identity.h"
 #include "sim/text/whole_file.h"
 #include "sim/whatif/table_reader.h"
 #include <assert.h>
@@ -10,48 +11,81 @@
 
 enum { PATH_ROOM = 4096, SHARDS_MAX = 100000, BYTES_MAX = 1 << 30, TRIALS_MAX = 100000000 };
 
-/* What the pages of all parts of a study have in common, word by word; then which part it is. */
+/* What the manifests of all parts of a study have in common, word by word; then which part it is.
+ */
 #define COMMON                                                                                     \
   "wsfcsim %s\nstudy %016" PRIx64 "\ncluster %016" PRIx64 "\nseed %" PRIu64                        \
   "\ntrials %zu\nguesses %d\n"
 
-enum { STUDY, TRIALS, GUESSES, OUTAGES, PAGE };
+/* Marks a shard that is known to lack trials and may be merged nevertheless. */
+#define HAS_GAPS "has gaps\n"
 
-const char *const shard_files[] = {
-    [STUDY] = "study.scn",     [TRIALS] = "trials.csv", [GUESSES] = "guesses.csv",
-    [OUTAGES] = "outages.csv", [PAGE] = "shard.txt",    [PAGE + 1] = NULL};
+const char *const shard_files[SHARD_FILE_COUNT] = {[SHARD_STUDY] = "study.scn",
+                                                   [SHARD_TRIALS] = "trials.csv",
+                                                   [SHARD_GUESSES] = "guesses.csv",
+                                                   [SHARD_OUTAGES] = "outages.csv",
+                                                   [SHARD_FAILURES] = "failed-trials.csv",
+                                                   [SHARD_MANIFEST] = "shard.txt"};
 
-void shard_write(size_t i, const struct findings *findings, const struct study_trials *trials,
-                 const char *version, struct text *text) {
-  switch (i) {
-  case STUDY:
+void shard_write(enum shard_file file, const struct findings *findings,
+                 const struct study_trials *trials, const char *version, struct text *text) {
+  switch (file) {
+  case SHARD_STUDY:
     study_write(findings->study, text);
     break;
-  case TRIALS:
+  case SHARD_TRIALS:
     study_result_csv(&findings->asked, text);
     break;
-  case GUESSES:
+  case SHARD_GUESSES:
     study_result_csv(&findings->guessed, text);
     break;
-  case OUTAGES:
+  case SHARD_OUTAGES:
     outage_list_csv_header(text);
     outage_list_csv(&findings->asked.losses, findings->study, text);
     outage_list_csv(&findings->asked.outages, findings->study, text);
+    break;
+  case SHARD_FAILURES:
+    if (findings_failure_count(findings) > 0)
+      text_add(text, FAILED_TRIALS_HEADER "\n");
+    failed_trials_csv(&findings->asked.failures, findings->study, findings->seed, text);
+    failed_trials_csv(&findings->guessed.failures, &findings->guesses, findings->seed, text);
     break;
   default:
     text_format(text, COMMON, version, findings->study->file.digest, findings->asked.cluster,
                 trials->seed, trials->count, findings->guesses.arm_count > 0);
     text_format(text, "part %zu of %zu\n", trials->shard + 1, trials->shards);
+    text_add(text, findings->has_gaps ? HAS_GAPS : "");
   }
+}
+
+/* Finds the line "part 2 of 4".  Returns NULL if it is missing or invalid. */
+static char *find_part(char *manifest, size_t *shard, size_t *shards) {
+  char *part = strstr(manifest, "\npart ");
+  bool valid = part != NULL && sscanf(part, "\npart %zu of %zu", shard, shards) == 2 &&
+               *shard > 0 && *shard <= *shards && *shards <= SHARDS_MAX;
+  return valid ? part : NULL;
+}
+
+/* Does not use whole_file_read(), which would protect the manifest as an input. */
+size_t shard_number_in(const char *folder) {
+  char path[PATH_ROOM], manifest[512];
+  size_t shard = 0, shards = 0;
+  snprintf(path, sizeof path, "%s/%s", folder, shard_files[SHARD_MANIFEST]);
+  FILE *stream = file_identify(path).type == FILE_IS_REGULAR ? fopen(path, "rb") : NULL;
+  if (stream == NULL)
+    return 0;
+  manifest[fread(manifest, 1, sizeof manifest - 1, stream)] = '\0';
+  (void)fclose(stream);
+  return find_part(manifest, &shard, &shards) != NULL ? shard : 0;
 }
 
 struct merge {
   struct study *study;
   struct findings *findings;
   const char *folder;         /* at hand */
-  char *common;               /* of the first page */
+  char *common;               /* of the first manifest */
   bool *seen;                 /* parts */
-  bool found;                 /* the folder at hand has a page */
+  bool found;                 /* the folder at hand has a manifest */
   struct outage_list outages; /* of the worst trial of each part */
   size_t shard, shards;
   char *error;
@@ -72,7 +106,7 @@ static bool bad(struct merge *merge, const char *format, ...) {
 
 /* A file of the folder at hand, as a text; NULL with an error. */
 static char *read_file(struct merge *merge, const char *name) {
-  char path[PATH_ROOM], problem[WHOLE_FILE_PROBLEM_ROOM];
+  char path[PATH_ROOM], problem[WHOLE_FILE_PROBLEM_ROOM] = "the path is too long";
   size_t size = 0;
   int length = snprintf(path, sizeof path, "%s/%s", merge->folder, name);
   char *bytes = length < 0 || (size_t)length >= sizeof path
@@ -88,10 +122,10 @@ static char *read_file(struct merge *merge, const char *name) {
   return text;
 }
 
-/* --- the page --- */
+/* --- the manifest --- */
 
 static bool is_damaged(struct merge *merge) {
-  return bad(merge, "shard.txt is damaged, or no page of a study's part");
+  return bad(merge, "shard.txt is damaged or was not written by --shard");
 }
 
 /* The first folder says what the study is. */
@@ -106,11 +140,11 @@ static bool begin(struct merge *merge, const char *common) {
              version, &digest, &cluster, &seed, &trials, &guesses) != 6 ||
       trials == 0 || trials > TRIALS_MAX || seed == 0)
     return is_damaged(merge);
-  snprintf(path, sizeof path, "%s/%s", merge->folder, shard_files[STUDY]);
+  snprintf(path, sizeof path, "%s/%s", merge->folder, shard_files[SHARD_STUDY]);
   if (!study_read(path, merge->study, problem, sizeof problem))
     return bad(merge, "%s", problem);
   if (merge->study->file.digest != digest)
-    return bad(merge, "%s is not the study of shard.txt", shard_files[STUDY]);
+    return bad(merge, "%s was changed after the shard was written", shard_files[SHARD_STUDY]);
   struct findings *findings = merge->findings;
   size_t guessed = trials < GUESS_TRIALS_MAX ? trials : GUESS_TRIALS_MAX;
   merge->common = malloc(strlen(common) + 1);
@@ -121,29 +155,30 @@ static bool begin(struct merge *merge, const char *common) {
       !study_result_open(&findings->guessed, &findings->guesses, guessed))
     return bad(merge, "out of memory");
   findings->asked.cluster = cluster;
+  snprintf(findings->version, sizeof findings->version, "%s", version);
   memcpy(merge->common, common, strlen(common) + 1);
   return true;
 }
 
-static bool read_page(struct merge *merge, char *page) {
+static bool read_manifest(struct merge *merge, char *manifest) {
   size_t shard = 0, shards = 0;
-  char *part = strstr(page, "\npart ");
-  if (part == NULL || sscanf(part, "\npart %zu of %zu", &shard, &shards) != 2 || shard == 0 ||
-      shard > shards || shards > SHARDS_MAX)
+  char *part = find_part(manifest, &shard, &shards);
+  if (part == NULL)
     return is_damaged(merge);
   *part = '\0';
   if (merge->common == NULL) {
     merge->shards = shards;
-    if (!begin(merge, page))
+    if (!begin(merge, manifest))
       return false;
   }
-  if (strcmp(page, merge->common) != 0 || shards != merge->shards)
+  if (strcmp(manifest, merge->common) != 0 || shards != merge->shards)
     return bad(merge,
-               "this part belongs to another study, cluster, version, seed or number of trials");
+               "this shard belongs to another study, cluster, version, seed or number of trials");
   if (merge->seen[shard - 1])
-    return bad(merge, "part %zu of %zu is there twice", shard, shards);
+    return bad(merge, "shard %zu of %zu is given twice", shard, shards);
   merge->seen[shard - 1] = true;
   merge->shard = shard - 1;
+  merge->findings->has_gaps = shards == 1 && strstr(part + 1, HAS_GAPS) != NULL;
   return true;
 }
 
@@ -204,6 +239,26 @@ static bool read_outage(struct merge *merge, char *line) {
   return true;
 }
 
+static bool read_failure(struct merge *merge, char *line) {
+  struct findings *findings = merge->findings;
+  uint64_t trial = 0, seed = 0;
+  size_t arm = 0;
+  const char *name = table_take_name(&line);
+  struct study_result *result =
+      find_arm(merge->study, name, &arm) ? &findings->asked : &findings->guessed;
+  bool ok = find_arm(result->study, name, &arm) && table_take_number(&line, &trial) &&
+            table_take_number(&line, &seed);
+  const char *lost_host = ok ? table_take_name(&line) : NULL;
+  const char *reason = lost_host != NULL ? table_take_name(&line) : NULL;
+  if (reason == NULL || *line != '\0' || seed != findings->seed + trial ||
+      trial % merge->shards != merge->shard)
+    return false;
+  if (trial >= result->trials) /* it failed after the point at which an interrupted run was cut */
+    return findings->has_gaps;
+  return (lost_host[0] != '\0' || !study_trial_completed(result, arm, (size_t)trial)) &&
+         failed_trials_add(&result->failures, arm, (size_t)trial, lost_host, reason);
+}
+
 static bool read_table(struct merge *merge, size_t file, const char *header,
                        bool (*read)(struct merge *merge, char *line)) {
   const char *name = shard_files[file];
@@ -211,16 +266,23 @@ static bool read_table(struct merge *merge, size_t file, const char *header,
   char *line = text == NULL ? NULL : table_next_line(&rest);
   bool ok = line != NULL && strcmp(line, header) == 0;
   if (text != NULL && !ok)
-    (void)bad(merge, "%s has other columns than this version writes", name);
+    (void)bad(merge, "%s does not have the expected columns", name);
   size_t number = 2;
   for (line = ok ? table_next_line(&rest) : NULL; ok && line != NULL;
        line = table_next_line(&rest), number++)
     ok = read(merge, line) ||
-         bad(merge, "%s:%zu: nothing of this part, or something that is there twice", name, number);
+         bad(merge, "%s:%zu: the row is damaged, duplicated or from another shard", name, number);
   if (ok && rest[0] != '\0')
     ok = bad(merge, "%s: the last line is not complete", name);
   free(text);
   return ok;
+}
+
+static bool read_failures(struct merge *merge) {
+  char path[PATH_ROOM];
+  snprintf(path, sizeof path, "%s/%s", merge->folder, shard_files[SHARD_FAILURES]);
+  return file_identify(path).type == FILE_IS_MISSING ||
+         read_table(merge, SHARD_FAILURES, FAILED_TRIALS_HEADER, read_failure);
 }
 
 static bool read_tables(struct merge *merge) {
@@ -233,39 +295,36 @@ static bool read_tables(struct merge *merge) {
   bool ok = !outages.failed;
   if (ok)
     outages.bytes[outages.used - 1] = '\0';
-  ok = ok && read_table(merge, TRIALS, trials, read_asked) &&
-       read_table(merge, GUESSES, trials, read_guessed) &&
-       read_table(merge, OUTAGES, outages.bytes, read_outage);
+  ok = ok && read_table(merge, SHARD_TRIALS, trials, read_asked) &&
+       read_table(merge, SHARD_GUESSES, trials, read_guessed) &&
+       read_table(merge, SHARD_OUTAGES, outages.bytes, read_outage) && read_failures(merge);
   text_free(&outages);
   return ok;
 }
 
 static bool read_folder(struct merge *merge) {
-  char *page = read_file(merge, shard_files[PAGE]);
-  merge->found = page != NULL; /* a part that was stopped early may have left nothing */
-  bool ok = merge->found && read_page(merge, page) && read_tables(merge);
-  free(page);
+  char *manifest = read_file(merge, shard_files[SHARD_MANIFEST]);
+  merge->found = manifest != NULL; /* a part that was stopped early may have left nothing */
+  bool ok = merge->found && read_manifest(merge, manifest) && read_tables(merge);
+  free(manifest);
   return ok;
 }
 
 /* --- all of them --- */
 
 static bool has_all(struct merge *merge, const struct study_result *result) {
-  size_t arms = result->study->arm_count;
-  for (size_t i = 0; i < result->trials * arms; i++)
-    if (result->outcomes[i].seed == 0) {
-      snprintf(merge->error, merge->room, "trial %zu of part %zu is missing", i / arms,
-               i / arms % merge->shards + 1);
-      return false;
-    }
-  return true;
+  size_t trial = study_result_first_missing(result);
+  if (trial < result->trials)
+    snprintf(merge->error, merge->room, "trial %zu is missing from shard %zu; run that shard again",
+             trial, trial % merge->shards + 1);
+  return trial == result->trials;
 }
 
 static bool is_whole(struct merge *merge) {
   assert(merge->shards > 0);
   for (size_t i = 0; i < merge->shards; i++)
     if (!merge->seen[i]) {
-      snprintf(merge->error, merge->room, "part %zu of %zu is missing", i + 1, merge->shards);
+      snprintf(merge->error, merge->room, "shard %zu of %zu is missing", i + 1, merge->shards);
       return false;
     }
   return has_all(merge, &merge->findings->asked) && has_all(merge, &merge->findings->guessed);
@@ -293,10 +352,12 @@ bool shard_merge(const char *const *folders, size_t count, bool partial, struct 
     ok = read_folder(&merge) || (partial && !merge.found);
   }
   if (ok && merge.common == NULL) {
-    snprintf(error, room, "no part has a trial");
+    snprintf(error, room, "no job completed a trial");
     ok = false;
   }
-  ok = ok && (partial || is_whole(&merge));
+  failed_trials_sort(&findings->asked.failures);
+  failed_trials_sort(&findings->guessed.failures);
+  ok = ok && (partial || findings->has_gaps || is_whole(&merge));
   if (ok)
     keep_worst(&merge);
   outage_list_free(&merge.outages);

@@ -1,19 +1,33 @@
 #ifndef SIM_WHATIF_SHARD_H
 #define SIM_WHATIF_SHARD_H
-/* Parts of a study that ran elsewhere: a folder each, with the study, its trials, and a page that
- * says which ones they are.  Put together they are what one run gives. */
+/* Shards: parts of a study that run in separate processes.  Each is a folder with the study, its
+ * trials and a manifest (shard.txt).  Merging all shards gives the same results as a single run. */
 #include "sim/whatif/findings.h"
 
-/* The files of a part, NULL behind the last; the page comes last: without it there is no part. */
-extern const char *const shard_files[];
+/* The manifest comes last, because it marks the folder as a complete shard. */
+enum shard_file {
+  SHARD_STUDY,
+  SHARD_TRIALS,
+  SHARD_GUESSES,
+  SHARD_OUTAGES,
+  SHARD_FAILURES,
+  SHARD_MANIFEST,
+  SHARD_FILE_COUNT
+};
 
-/* What stands in file i. */
-void shard_write(size_t i, const struct findings *findings, const struct study_trials *trials,
-                 const char *version, struct text *text);
+extern const char *const shard_files[SHARD_FILE_COUNT];
 
-/* Reads the folders into one.  Each part must be there once, of the same version, study and seeds,
- * and whole: else false with a sentence that names the folder.  With `partial`, trials may be
- * missing. Both are to be freed either way, `findings` first. */
+/* Appends the content of a file.  Only the manifest uses `trials` and `version`.  SHARD_FAILURES
+ * has no content, and is not written, unless a trial failed. */
+void shard_write(enum shard_file file, const struct findings *findings,
+                 const struct study_trials *trials, const char *version, struct text *text);
+
+/* The number, from 1, of the shard in a folder; 0 if the folder holds none. */
+size_t shard_number_in(const char *folder);
+
+/* Merges the folders.  Every shard must be present once, complete, and from the same version, study
+ * and seed; with `partial`, trials may be missing.  Otherwise returns false and sets `error`.  In
+ * both cases free `findings`, then `study`. */
 bool shard_merge(const char *const *folders, size_t count, bool partial, struct study *study,
                  struct findings *findings, char *error, size_t room);
 

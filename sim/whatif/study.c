@@ -9,6 +9,9 @@
 
 #define TEN_MINUTES UINT64_C(600000000)
 
+/* Result files and shards identify the arm by this name, so it must not change. */
+#define DEFAULT_ARM "as it is"
+
 struct reader {
   struct study *study;
   const struct scenario_command *command; /* at hand */
@@ -76,7 +79,7 @@ static bool begin_trial(struct reader *reader, const struct words *words) {
   size_t i = 0;
   if (words->count != 1)
     return bad(reader, "expected nothing behind trial");
-  if (study->arm_count == 0 && !add_arm(reader, "as it is"))
+  if (study->arm_count == 0 && !add_arm(reader, DEFAULT_ARM))
     return false;
   while (i < study->arm_count && study->arms[i].has_trial)
     i++;
@@ -228,7 +231,7 @@ static bool read_command(struct reader *reader, size_t index) {
 static bool share_trials(struct reader *reader) {
   struct study *study = reader->study;
   reader->command = NULL;
-  if (study->arm_count == 0 && !add_arm(reader, "as it is"))
+  if (study->arm_count == 0 && !add_arm(reader, DEFAULT_ARM))
     return false;
   if (study->measure_count == 0) {
     study->measures[study->measure_count++] = MEASURE_OUTAGES;
@@ -275,6 +278,11 @@ bool study_take(const char *path, const struct text *text, struct study *study, 
   return begin(path, study, error, room) &&
          scenario_file_take(path, text_get(text), text->used, &study->file, error, room) &&
          read_commands(study, error, room);
+}
+
+const char *study_arm_label(const struct study *study, size_t arm) {
+  const char *name = study->arms[arm].name;
+  return study->arm_count == 1 && strcmp(name, DEFAULT_ARM) == 0 ? "baseline" : name;
 }
 
 void study_write(const struct study *study, struct text *text) {

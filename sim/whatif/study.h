@@ -61,6 +61,9 @@ bool study_take(const char *path, const struct text *text, struct study *study, 
                 size_t room);
 void study_free(struct study *study);
 
+/* The name of an arm in printed text: "baseline" if the study declares no arms. */
+const char *study_arm_label(const struct study *study, size_t arm);
+
 /* The study as one file: what it includes stands in it. */
 void study_write(const struct study *study, struct text *text);
 

@@ -8,12 +8,17 @@
 /* Clusters that are compared; where there are more arms, each is about a host or a setting. */
 enum { ARMS_WITH_LOSSES = 4 };
 
+/* A command that is invalid with this many seeds in a row is an error in the study. */
+enum { SEEDS_TO_VALIDATE = 20 };
+
 struct run {
   const struct study *study;
   struct study_result *result;
   struct world *common;
   struct arm_world **arms; /* laid out when they are needed first */
   const struct study_trials *trials;
+  const struct study_progress *progress;
+  bool *valid;         /* per arm: its commands are known to work with some seed */
   struct outage *seen; /* in the trial at hand */
   size_t seen_count, seen_room;
   uint64_t worst_down; /* of the trials so far */
@@ -68,56 +73,129 @@ static void look_at_trial(struct run *run, struct study_place place, uint64_t do
     list_seen(run, place, NULL, &run->result->outages);
 }
 
-static void lose_hosts(struct run *run, size_t arm) {
-  struct arm_world *world = run->arms[arm];
-  const struct cluster *cluster = world_cluster(arm_world_watch(world)->world);
-  uint32_t hosts = cluster->count[OBJECT_NODE];
-  struct outcome outcome;
-  for (uint32_t i = 0; i < hosts; i++) {
-    if (cluster_node(cluster, i)->state != NODE_UP)
-      continue;
-    run->seen_count = 0;
-    if (!arm_world_lose(world, i, &outcome))
-      run->result->outages.failed = true;
-    list_seen(run, (struct study_place){arm, 0}, cluster_name(cluster, OBJECT_NODE, i),
-              &run->result->losses);
-  }
-}
-
 /* --- trials --- */
 
+struct attempt {
+  struct run *run;
+  struct study_place place;
+  uint32_t lost_host; /* for simulate_loss() */
+  struct outcome outcome;
+  bool completed;
+  const char *crash; /* the reason, if the simulator crashed */
+};
+
+static void simulate_trial(void *context) {
+  struct attempt *attempt = context;
+  struct run *run = attempt->run;
+  attempt->completed =
+      arm_world_try(run->arms[attempt->place.arm], run->trials->seed + attempt->place.trial,
+                    &attempt->outcome, run->error, run->room);
+}
+
+static void simulate_loss(void *context) {
+  struct attempt *attempt = context;
+  attempt->completed =
+      arm_world_lose(attempt->run->arms[attempt->place.arm], attempt->lost_host, &attempt->outcome);
+}
+
 static bool open_arm(struct run *run, size_t arm) {
-  const struct study *study = run->study;
-  run->arms[arm] = arm_world_open(study, run->common, arm, run->error, run->room);
-  if (run->arms[arm] == NULL)
-    return false;
-  if (study->of != NULL) /* only its numbers are wanted */
+  run->arms[arm] = arm_world_open(run->study, run->common, arm, run->error, run->room);
+  if (run->arms[arm] != NULL && run->study->of == NULL) /* sensitivity trials list no outages */
+    arm_world_tell(run->arms[arm], see, run);
+  return run->arms[arm] != NULL;
+}
+
+/* A failure can leave the arm's world in the middle of a step, so the world is then rebuilt.
+ * Returns false only if that is impossible. */
+static bool run_attempt(struct attempt *attempt, void (*simulate)(void *context)) {
+  struct run *run = attempt->run;
+  run->seen_count = 0;
+  if (run->progress != NULL && run->progress->protect != NULL)
+    attempt->crash = run->progress->protect(simulate, attempt);
+  else
+    simulate(attempt);
+  attempt->completed = attempt->completed && attempt->crash == NULL;
+  if (attempt->completed)
     return true;
-  arm_world_tell(run->arms[arm], see, run);
-  if (run->trials->shard == 0 &&
-      (arm == 0 || (study->arm_count <= ARMS_WITH_LOSSES && study->arms[arm].layout.count > 0)))
-    lose_hosts(run, arm);
+  arm_world_close(run->arms[attempt->place.arm]);
+  return open_arm(run, attempt->place.arm);
+}
+
+static bool out_of_memory(struct run *run) {
+  snprintf(run->error, run->room, "out of memory");
+  return false;
+}
+
+static const struct cluster *cluster_of(const struct run *run, size_t arm) {
+  return world_cluster(arm_world_watch(run->arms[arm])->world);
+}
+
+static bool reports_losses(const struct study *study, size_t arm) {
+  return study->of == NULL &&
+         (arm == 0 || (study->arm_count <= ARMS_WITH_LOSSES && study->arms[arm].layout.count > 0));
+}
+
+static bool lose_hosts(struct run *run, size_t arm) {
+  for (uint32_t i = 0; i < cluster_of(run, arm)->count[OBJECT_NODE]; i++) {
+    struct attempt attempt = {.run = run, .place.arm = arm, .lost_host = i};
+    if (cluster_node(cluster_of(run, arm), i)->state != NODE_UP)
+      continue;
+    if (!run_attempt(&attempt, simulate_loss))
+      return false;
+    const char *host = cluster_name(cluster_of(run, arm), OBJECT_NODE, i);
+    if (attempt.completed)
+      list_seen(run, attempt.place, host, &run->result->losses);
+    else if (attempt.crash == NULL ||
+             !failed_trials_add(&run->result->failures, arm, 0, host, attempt.crash))
+      return out_of_memory(run);
+  }
   return true;
+}
+
+/* Tells a mistake in the study from a command that fails only after certain random faults.  Every
+ * shard tries the same seeds and therefore reaches the same verdict. */
+static bool validate_arm(struct run *run, size_t arm) {
+  for (size_t trial = 0; !run->valid[arm] && trial < SEEDS_TO_VALIDATE; trial++) {
+    struct attempt attempt = {.run = run, .place = {arm, trial}};
+    if (!run_attempt(&attempt, simulate_trial))
+      return false;
+    run->valid[arm] = attempt.completed;
+  }
+  return run->valid[arm];
+}
+
+static bool record_failure(struct run *run, const struct attempt *attempt) {
+  struct study_place place = attempt->place;
+  if (!failed_trials_add(&run->result->failures, place.arm, place.trial, "",
+                         attempt->crash != NULL ? attempt->crash : run->error))
+    return out_of_memory(run);
+  return attempt->crash != NULL || run->study->of != NULL || validate_arm(run, place.arm);
 }
 
 static bool try_arm(struct run *run, size_t arm, size_t trial, bool last) {
   const struct study *study = run->study;
-  struct outcome *outcome = &run->result->outcomes[trial * study->arm_count + arm];
+  struct attempt attempt = {.run = run, .place = {arm, trial}};
   if (run->arms[arm] == NULL && !open_arm(run, arm))
     return false;
-  run->seen_count = 0;
-  if (!arm_world_try(run->arms[arm], run->trials->seed + trial, outcome, run->error, run->room))
+  if (trial == 0 && reports_losses(study, arm) && !lose_hosts(run, arm))
     return false;
-  if (study->of == NULL)
-    look_at_trial(run, (struct study_place){arm, trial}, outcome->down);
-  if (last) { /* many arms of one trial each do not fill the memory */
+  if (!run_attempt(&attempt, simulate_trial))
+    return false;
+  if (attempt.completed) {
+    run->result->outcomes[trial * study->arm_count + arm] = attempt.outcome;
+    look_at_trial(run, attempt.place, attempt.outcome.down);
+  } else if (!record_failure(run, &attempt)) {
+    return false;
+  }
+  if (last) { /* bounds the memory of a study with many arms and a single trial */
     arm_world_close(run->arms[arm]);
     run->arms[arm] = NULL;
   }
   return true;
 }
 
-static bool run_trials(struct run *run, const struct study_progress *progress) {
+static bool run_trials(struct run *run) {
+  const struct study_progress *progress = run->progress;
   const struct study_trials *trials = run->trials;
   size_t arms = run->study->arm_count, done = 0;
   size_t all = (trials->count - trials->shard + trials->shards - 1) / trials->shards * arms;
@@ -125,8 +203,7 @@ static bool run_trials(struct run *run, const struct study_progress *progress) {
     for (size_t arm = 0; arm < arms; arm++) {
       if (progress != NULL && progress->stop != NULL && progress->stop(progress->context))
         return true;
-      if (progress != NULL && progress->begin != NULL)
-        progress->begin(progress->context, run->study->arms[arm].name, trial);
+
       if (!try_arm(run, arm, trial, trial + trials->shards >= trials->count))
         return false;
       if (progress != NULL && progress->tell != NULL)
@@ -144,40 +221,64 @@ bool study_result_open(struct study_result *result, const struct study *study, s
 bool study_run(const struct study *study, const struct study_trials *trials,
                const struct study_progress *progress, struct study_result *result, char *error,
                size_t room) {
-  struct run run = {
-      .study = study, .result = result, .trials = trials, .error = error, .room = room};
+  struct run run = {.study = study,
+                    .result = result,
+                    .trials = trials,
+                    .progress = progress,
+                    .error = error,
+                    .room = room};
   assert(trials->seed > 0 && trials->shard < trials->shards);
   bool ok = study_result_open(result, study, trials->count);
   run.arms = calloc(study->arm_count + 1, sizeof(void *));
-  if (!ok || run.arms == NULL) {
-    snprintf(error, room, "out of memory");
-    ok = false;
-  }
+  run.valid = calloc(study->arm_count + 1, sizeof *run.valid);
+  if (!ok || run.arms == NULL || run.valid == NULL)
+    ok = out_of_memory(&run);
   if (ok && trials->shard < trials->count && study->arm_count > 0) {
     ok = arm_world_common(study, &run.common, error, room);
     result->cluster = ok && run.common != NULL ? world_digest(run.common) : 0;
-    ok = ok && run_trials(&run, progress);
+    ok = ok && run_trials(&run);
   }
-  if (ok && (result->outages.failed || result->losses.failed)) {
-    snprintf(error, room, "out of memory");
-    ok = false;
-  }
+  if (ok && (result->outages.failed || result->losses.failed))
+    ok = out_of_memory(&run);
+  failed_trials_sort(&result->failures);
   for (size_t i = 0; run.arms != NULL && i < study->arm_count; i++)
     arm_world_close(run.arms[i]);
   free(run.arms);
+  free(run.valid);
   free(run.seen);
   world_destroy(run.common);
   return ok;
 }
 
+size_t study_result_first_missing(const struct study_result *result) {
+  for (size_t trial = 0; trial < result->trials; trial++)
+    for (size_t arm = 0; arm < result->study->arm_count; arm++)
+      if (!study_trial_completed(result, arm, trial) &&
+          !failed_trials_contain(&result->failures, arm, trial))
+        return trial;
+  return result->trials;
+}
+
 void study_result_cut(struct study_result *result) {
-  size_t arms = result->study->arm_count, i = 0;
-  while (i < result->trials * arms && result->outcomes[i].seed != 0)
-    i++;
-  result->trials = arms > 0 ? i / arms : 0;
+  result->trials = result->study->arm_count > 0 ? study_result_first_missing(result) : 0;
+}
+
+size_t study_arm_completed(const struct study_result *result, size_t arm) {
+  size_t count = 0;
+  for (size_t trial = 0; trial < result->trials; trial++)
+    count += study_trial_completed(result, arm, trial);
+  return count;
+}
+
+size_t study_result_completed(const struct study_result *result) {
+  size_t count = 0;
+  for (size_t arm = 0; arm < result->study->arm_count; arm++)
+    count += study_arm_completed(result, arm);
+  return count;
 }
 
 void study_result_free(struct study_result *result) {
+  failed_trials_free(&result->failures);
   outage_list_free(&result->outages);
   outage_list_free(&result->losses);
   free(result->outcomes);
@@ -199,8 +300,9 @@ static struct study_place find_most(const struct study_result *result,
   struct study_place most = {0};
   for (size_t trial = 0; trial < result->trials; trial++)
     for (size_t arm = 0; arm < result->study->arm_count; arm++)
-      if (number(study_outcome(result, arm, trial)) >
-          number(study_outcome(result, most.arm, most.trial)))
+      if (!study_trial_completed(result, most.arm, most.trial) ||
+          number(study_outcome(result, arm, trial)) >
+              number(study_outcome(result, most.arm, most.trial)))
         most = (struct study_place){arm, trial};
   return most;
 }
@@ -221,7 +323,7 @@ void study_result_csv(const struct study_result *result, struct text *text) {
   for (size_t arm = 0; arm < result->study->arm_count; arm++)
     for (size_t trial = 0; trial < result->trials; trial++) {
       const struct outcome *outcome = study_outcome(result, arm, trial);
-      if (outcome->seed == 0)
+      if (!study_trial_completed(result, arm, trial))
         continue;
       outage_list_quote(text, result->study->arms[arm].name);
       text_format(text, ",%zu", trial);

@@ -1,47 +1,53 @@
 #ifndef SIM_WHATIF_STUDY_RESULT_H
 #define SIM_WHATIF_STUDY_RESULT_H
-/* All trials of a study. */
+/* Runs the trials of a study and holds their outcomes. */
 #include "sim/text/text.h"
+#include "sim/whatif/failed_trials.h"
 #include "sim/whatif/outage_list.h"
 #include "sim/whatif/outcome.h"
 #include "sim/whatif/study.h"
 
 struct study_result {
   const struct study *study;
-  uint64_t cluster;           /* digest of what all arms begin with; 0: nothing */
-  size_t trials;              /* of each arm */
-  struct outcome *outcomes;   /* the first trial of every arm, then the second, ...; its seed is 0
-                               * where a trial was not run */
-  struct outage_list outages; /* of the worst trial; where each arm has one trial, of all */
-  struct outage_list losses;  /* when each host crashes, where few arms are compared */
+  uint64_t cluster;         /* digest of the cluster that all arms start from; 0 if there is none */
+  size_t trials;            /* per arm, including failed trials */
+  struct outcome *outcomes; /* see study_outcome(); all zero if a trial failed or was not run */
+  struct outage_list outages; /* of the worst trial, or of all arms if each has a single trial */
+  struct outage_list losses;  /* caused by a crash of each host, simulated for the report */
+  struct failed_trials failures;
 };
 
-/* Which trials: of each arm `count`, with the seeds `seed`, `seed` + 1, ...  Of these a shard runs
- * those whose number, from 0, leaves `shard` when it is divided by `shards`. */
+/* Selects `count` trials per arm, with the seeds `seed`, `seed` + 1, ...  A shard runs the trials
+ * whose number modulo `shards` is `shard`. */
 struct study_trials {
   size_t count;
   uint64_t seed;
   size_t shard, shards;
 };
 
-/* Trials are told as they come, and may be ended early.  What is NULL is not called. */
+/* Optional callbacks of a run. */
 struct study_progress {
-  void (*begin)(void *context, const char *arm, size_t trial);
-  void (*tell)(void *context, size_t done, size_t all);
-  bool (*stop)(void *context);
+  /* Calls `simulate`.  Returns NULL, or the reason if it crashed. */
+  const char *(*protect)(void (*simulate)(void *trial), void *trial);
+  void (*tell)(void *context, size_t done, size_t all); /* called after each trial */
+  bool (*stop)(void *context);                          /* true ends the run early */
   void *context;
 };
 
-/* Room for the trials, none of which has been run; false when memory is short. */
+/* Allocates empty outcomes.  Returns false if memory runs out. */
 bool study_result_open(struct study_result *result, const struct study *study, size_t trials);
 
-/* Runs the trials.  All arms have one before the next begins, so that a run that is stopped has
- * something to compare.  False with a sentence; the result is to be freed either way. */
+/* Runs each trial in all arms before the next one, so that an interrupted run can compare the arms.
+ * Failed trials are recorded in the result.  Returns false and sets `error` if the study itself is
+ * invalid.  Free the result in both cases. */
 bool study_run(const struct study *study, const struct study_trials *trials,
                const struct study_progress *progress, struct study_result *result, char *error,
                size_t room);
 
-/* Keeps the trials before the first that is missing in any arm. */
+/* The number of the first trial that some arm has not run; `trials` if none is missing. */
+size_t study_result_first_missing(const struct study_result *result);
+
+/* Discards the trials from the first missing one on. */
 void study_result_cut(struct study_result *result);
 void study_result_free(struct study_result *result);
 
@@ -50,14 +56,24 @@ static inline const struct outcome *study_outcome(const struct study_result *res
   return &result->outcomes[trial * result->study->arm_count + arm];
 }
 
-/* The trial with the longest downtime, and the one with most events; the first of several. */
+static inline bool study_trial_completed(const struct study_result *result, size_t arm,
+                                         size_t trial) {
+  return study_outcome(result, arm, trial)->seed != 0;
+}
+
+/* The number of completed trials of one arm, and of all arms together. */
+size_t study_arm_completed(const struct study_result *result, size_t arm);
+size_t study_result_completed(const struct study_result *result);
+
 struct study_place {
   size_t arm, trial;
 };
+
+/* The completed trial with the most downtime, or the most events.  The earliest one wins a tie. */
 struct study_place study_result_worst(const struct study_result *result);
 struct study_place study_result_slowest(const struct study_result *result);
 
-/* trials.csv: a line for each trial that was run. */
+/* Appends trials.csv, which has a row for each completed trial. */
 void study_result_csv(const struct study_result *result, struct text *text);
 
 #endif

@@ -2,6 +2,7 @@
 #include "sim/text/quoted.h"
 #include "sim/whatif/answer.h"
 #include "sim/whatif/guess_answer.h"
+#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -35,7 +36,10 @@ static void put_whole(struct text *text, const char *before, const char *name, u
 static void put_estimate(struct text *text, const char *before, const char *name,
                          const struct estimate *estimate) {
   key(text, before, name);
-  put_number(text, "{", "value", estimate->value);
+  if (estimate->samples > 0)
+    put_number(text, "{", "value", estimate->value);
+  else
+    text_add(text, "{\"value\": null");
   if (estimate->sure) {
     put_number(text, ", ", "low", estimate->low);
     put_number(text, ", ", "high", estimate->high);
@@ -98,12 +102,15 @@ static bool put_curve(const struct study_result *result, size_t arm, struct text
   uint64_t *down = malloc(result->trials * sizeof *down);
   if (down == NULL)
     return false;
+  size_t count = 0;
   for (size_t i = 0; i < result->trials; i++)
-    down[i] = study_outcome(result, arm, i)->down;
-  qsort(down, result->trials, sizeof *down, by_size);
+    if (study_trial_completed(result, arm, i))
+      down[count++] = study_outcome(result, arm, i)->down;
+  assert(count > 0);
+  qsort(down, count, sizeof *down, by_size);
   key(text, ",\n     ", "downtime_percentiles");
   for (size_t i = 0; i <= CURVE_POINTS; i++) {
-    size_t place = i * (result->trials - 1) / CURVE_POINTS;
+    size_t place = i * (count - 1) / CURVE_POINTS;
     text_format(text, "%s%.6g", i == 0 ? "[" : ", ", (double)down[place] / HOUR);
   }
   text_add(text, "]");
@@ -135,7 +142,7 @@ static void put_outcomes(const struct study_result *result, size_t arm, struct t
     sum.migrations_failed += outcome->migrations_failed;
     sum.down_no_room += outcome->down_no_room;
   }
-  double trials = (double)result->trials;
+  double trials = (double)study_arm_completed(result, arm);
   put_number(text, ",\n     ", "crashes", (double)sum.crashes / trials);
   put_number(text, ", ", "outages", (double)sum.outages / trials);
   put_number(text, ", ", "hours_without_room", (double)sum.down_no_room / HOUR / trials);
@@ -152,7 +159,9 @@ static void put_outcomes(const struct study_result *result, size_t arm, struct t
 static bool put_arm(const struct findings *findings, size_t arm, struct text *text) {
   const struct study_result *result = &findings->asked;
   struct estimate estimate;
-  put_text(text, arm == 0 ? "[\n    {" : ",\n    {", "name", findings->study->arms[arm].name);
+  put_text(text, "\n    {", "name", findings->study->arms[arm].name);
+  put_text(text, ", ", "label", study_arm_label(findings->study, arm));
+  put_whole(text, ", ", "completed_trials", study_arm_completed(result, arm));
   key(text, ",\n     ", "measures");
   for (int i = 0; i < MEASURE_COUNT; i++) {
     if (!measure_arm(result, arm, (enum measure)i, &estimate))
@@ -177,6 +186,7 @@ static bool put_guess(const struct findings *findings, struct guess guess, size_
   if (!tried)
     return true;
   put_text(text, (*count)++ == 0 ? "[\n    {" : ",\n    {", "guess", guess_name(guess.kind));
+  put_text(text, ", ", "label", guess_label(guess.kind));
   put_number(text, ", ", "times", guess.percent / 100.0);
   put_text(text, ", ", "arm", findings->study->arms[arm].name);
   put_estimate(text, ", ", "headline", &effect.value);
@@ -213,15 +223,37 @@ static void put_place(const struct findings *findings, const char *name, struct 
   text_add(text, "}");
 }
 
+static void put_failures(const struct findings *findings, struct text *text) {
+  size_t count = findings_failure_count(findings);
+  key(text, ",\n  ", "failed_trials");
+  for (size_t i = 0; i < count; i++) {
+    const struct study *study = NULL;
+    const struct failed_trial *row = findings_failure(findings, i, &study);
+    put_text(text, i == 0 ? "[\n    {" : ",\n    {", "arm", study->arms[row->arm].name);
+    put_whole(text, ", ", "trial", row->trial);
+    put_whole(text, ", ", "seed", findings->seed + row->trial);
+    if (row->lost_host[0] != '\0')
+      put_text(text, ", ", "lost_host", row->lost_host);
+    put_text(text, ", ", "reason", row->reason);
+    text_add(text, "}");
+  }
+  text_add(text, count == 0 ? "[]" : "\n  ]");
+}
+
 static bool put_all(const struct findings *findings, const char *version, struct text *text) {
   bool ok = true;
   put_study(findings, version, text);
   ok = put_answer(findings, text);
-  if (findings->asked.trials == 0)
+  put_failures(findings, text);
+  if (study_result_completed(&findings->asked) == 0)
     return ok;
   key(text, ",\n  ", "arms");
-  for (size_t arm = 0; ok && arm < findings->study->arm_count; arm++)
+  for (size_t arm = 0, written = 0; ok && arm < findings->study->arm_count; arm++) {
+    if (study_arm_completed(&findings->asked, arm) == 0)
+      continue;
+    text_add(text, written++ == 0 ? "[" : ",");
     ok = put_arm(findings, arm, text);
+  }
   text_add(text, "\n  ]");
   ok = ok && put_guesses(findings, text);
   put_place(findings, "worst_trial", study_result_worst(&findings->asked), text);

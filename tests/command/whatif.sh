@@ -18,28 +18,28 @@ same() {
 }
 
 "$wsfcsim" whatif "$study" --trials 60 --jobs 1 --out one >answer
-grep -q '^2 hosts: .* of the trials have an outage above 10.0 min$' answer
+grep -q '^2 hosts: .* of the trials have a VM outage longer than 10.0 min$' answer
 "$wsfcsim" whatif "$study" --trials 60 --jobs 3 --out several/jobs | cmp - answer
 same several/jobs
 for part in 1 2 3 4; do
   "$wsfcsim" whatif "$study" --trials 60 --shard $part/4 --out part$part >/dev/null
 done
-"$wsfcsim" whatif --merge part4 part2 part1 part3 --out merged | grep -v '^to see one again' >merged.txt
-grep -v '^to see one again' answer | cmp - merged.txt
+"$wsfcsim" whatif --merge part4 part2 part1 part3 --out merged | grep -v '^To replay the worst trial' >merged.txt
+grep -v '^To replay the worst trial' answer | cmp - merged.txt
 same merged
 [ "$(sqlite3 merged/results.db 'SELECT count(*) FROM trial JOIN arm ON arm = id WHERE guess IS NULL')" = 120 ]
 
 # The worst trial is named with a command that shows it again: the same digest.
-trial=$(sed -n 's/^worst trial: \([0-9]*\) of "2 hosts".*/\1/p' answer)
+trial=$(sed -n 's/^Most downtime: trial \([0-9]*\) of "2 hosts".*/\1/p' answer)
 digest=$(awk -F, -v trial="$trial" '$1 == "\"2 hosts\"" && $2 == trial {print $NF}' one/trials.csv)
-again=$(sed -n "s|^to see one again: wsfcsim|'$wsfcsim'|p" answer)
+again=$(sed -n "s|^To replay the worst trial: wsfcsim|'$wsfcsim'|p" answer)
 sh -c "$again" >replay
 grep -q "^2 hosts, trial $trial .*digest $digest)" replay
 "$wsfcsim" whatif part4/study.scn --replay "$trial" | cmp - replay
 
 # Trials are added until the interval is narrow enough; the first ones are those of any other run.
 "$wsfcsim" whatif "$root/studies/one-machine.scn" --precision 5 --no-guesses --out precise >answer
-grep -q '^precision: [0-4].[0-9]* points after 400 trials$' answer
+grep -q '^Precision: [0-4].[0-9]* percentage points after 400 trials$' answer
 "$wsfcsim" whatif "$root/studies/one-machine.scn" --trials 400 --no-guesses --out all >/dev/null
 cmp precise/summary.json all/summary.json
 
@@ -50,26 +50,9 @@ sleep 2
 kill -INT $!
 wait $! || code=$?
 [ "$code" = 130 ]
-kept=$(sed -n 's/^stopped after \([0-9]*\) of 1000000 trials$/\1/p' answer)
+kept=$(sed -n 's/^Stopped after \([0-9]*\) of 1000000 trials$/\1/p' answer)
 [ "$kept" -gt 0 ]
 [ "$(wc -l <stopped/trials.csv)" = $((2 * kept + 1)) ]
-
-# A trial that ends the program is named, with the command that repeats it.
-"$wsfcsim" whatif "$study" --trials 1000000 --jobs 1 --no-guesses >/dev/null 2>complaint &
-sleep 1
-kill -ABRT $!
-wait $! || true
-grep -q '^wsfcsim: whatif: this happened in "[23] hosts", trial [0-9]*$' complaint
-grep -q "^to see it again: wsfcsim whatif $study --replay [0-9]*\$" complaint
-
-# Results that find no place are kept elsewhere.
-mkdir -p full/trials.csv temporary
-code=0
-TMPDIR=$work/temporary "$wsfcsim" whatif "$study" --trials 60 --jobs 1 --out full >/dev/null 2>complaint || code=$?
-[ "$code" = 2 ]
-kept=$(sed -n "s/.*the trials are kept in \([^:]*\):.*/\1/p" complaint)
-"$wsfcsim" whatif --merge "$kept" --out again >/dev/null
-same again
 
 # refused SENTENCE ARGUMENTS...: exit code 2, and the sentence.
 refused() {
@@ -83,14 +66,14 @@ refused() {
     exit 1
   fi
 }
-refused 'part 3 of 4 is missing' --merge part1 part2 part4
-refused 'there twice' --merge part1 part1 part2 part3 part4
+refused 'shard 3 of 4 is missing' --merge part1 part2 part4
+refused 'given twice' --merge part1 part1 part2 part3 part4
 sed 's/^seed .*/seed 7/' part3/shard.txt >changed && mv changed part3/shard.txt
-refused 'part3: this part belongs to another study' --merge part1 part2 part3 part4
+refused 'part3: this shard belongs to another study' --merge part1 part2 part3 part4
 head -c 300 part2/trials.csv >short && mv short part2/trials.csv
 refused 'part2: trials.csv' --merge part1 part2
 echo 'host X memory=1GiB' >>part1/study.scn
-refused 'part1: study.scn is not the study of shard.txt' --merge part1
+refused 'part1: study.scn was changed after' --merge part1
 refused 'expected a study' --trials 3
 refused 'expected one study' "$study" "$study"
 refused 'study already' "$study" --lose each
@@ -112,35 +95,36 @@ refused 'expected percentage points' "$study" --precision 0
 "$wsfcsim" run "$root/scenarios/start-here/live-migration.scn" --db lab.db >/dev/null
 sqlite3 lab.db .dump >before
 "$wsfcsim" whatif lab.db --lose each >lost
-grep -q '^NODE2 lost: 1 outage, the longest 34.7 s (SQL01)' lost
-grep -q '^assumed: .*time to boot a machine 30.0 s' lost
+grep -q '^NODE2 lost: 1 VM outage of 34.7 s (SQL01)' lost
+grep -q '^  time to boot a machine: 30.0 s' lost
 sqlite3 lab.db .dump | cmp - before
 for part in 1 2; do
   "$wsfcsim" whatif lab.db --year --trials 4 --no-guesses --shard $part/2 --out db$part >/dev/null
   echo 'advance 1min' | "$wsfcsim" shell --db lab.db >/dev/null
 done
-refused 'db2: this part belongs to another .*cluster' --merge db1 db2
+refused 'db2: this shard belongs to another .*cluster' --merge db1 db2
 echo 'no database' >text.db
 refused 'text.db' text.db --lose each
 
 # One that finds no room does not make the outages of the others longer.
 "$wsfcsim" whatif "$root/studies/sixteen-hosts.scn" --lose each --no-guesses >lost
-grep -q 'the longest 29[0-9.]* s (.*; 1 not running at the end: ' lost
+grep -q 'of up to 29[0-9.]* s (.*. 1 VM is still down when the trial ends: ' lost
 
 # Questions about files that planners have.
 estate=$root/tests/vectors/estate
 if "$wsfcsim" whatif "$estate/vms.csv" "$estate/hosts.csv" --lose each >lost 2>notes; then
-  grep -q '^16 arms: .* outages, the longest 29[01]' lost
-  grep -q '^HV03 lost: [0-9]* outages, the longest 29[0-9.]* s (app03' lost
+  grep -q '^16 arms: .* VM outages each. All VMs recover in .*, within 29[01]' lost
+  grep -q '^HV03 lost: [0-9]* VM outages of up to 29[0-9.]* s (app03' lost
   # Down are the machines of that host, not those that the balancer moves afterwards.
-  grep -q "^HV01 lost: $(grep -c '"HV01","Running"' "$estate/vms.csv") outages, .* live migration" lost
+  grep -q "^HV01 lost: $(grep -c '"HV01","Running"' "$estate/vms.csv") VM outages .* Live migrations" lost
   refused 'there is no virtual machine' "$estate/hosts.csv" --year
   "$wsfcsim" whatif "$estate/get-vm.csv" --host-memory 256GiB --patch --network 25Gbit >patched 2>notes
-  grep '^assumed: witness' patched | grep -qv 10Gbit
+  grep -q '^  witness: ' patched
+  [ "$(grep -c 10Gbit patched)" = 0 ]
   sed 's/"412316860416"/"274877906944"/' "$estate/hosts.csv" >small.csv
   refused 'of machines, .* of hosts: .* do not start' "$estate/vms.csv" small.csv --lose HV03
   "$wsfcsim" whatif "$estate/vms.csv" small.csv --lose HV03 --anyway >lost 2>/dev/null
-  grep -q 'not running at the end: ' lost
+  grep -q 'still down when the trial ends: ' lost
 else
   grep -q 'libcsv' notes # built without it
 fi

@@ -158,11 +158,12 @@ static void write_part(const struct study *study, size_t part, const char *versi
   cr_assert(findings_open(&findings, study, 1, true));
   cr_assert(findings_run(&findings, &trials, NULL, error, sizeof error), "%s", error);
   (void)mkdir(folder, 0777);
-  for (size_t i = 0; shard_files[i] != NULL; i++) {
+  for (size_t i = 0; i < SHARD_FILE_COUNT; i++) {
     struct text text = {0};
-    shard_write(i, &findings, &trials, version, &text);
+    shard_write((enum shard_file)i, &findings, &trials, version, &text);
     snprintf(path, sizeof path, "%s/%s", folder, shard_files[i]);
-    write_text(path, text_get(&text));
+    if (text.used > 0)
+      write_text(path, text_get(&text));
     text_free(&text);
   }
   findings_free(&findings);
@@ -182,8 +183,8 @@ static char *results_of(const struct findings *findings) {
 /* Parts that are put together give what one run gives, whatever their order; and what does not
  * belong together is named. */
 Test(study, parts) {
-  static const char *const wrong[][2] = {{"0 1", "part 3 of 3 is missing"},
-                                         {"0 1 1", "there twice"},
+  static const char *const wrong[][2] = {{"0 1", "shard 3 of 3 is missing"},
+                                         {"0 1 1", "given twice"},
                                          {"0 1 3", "another study"},
                                          {"0 1 9", "shard.txt"}};
   static const char text[] = TWO_HOSTS "arm \"two \"\"hosts\"\"\"\narm B\ntrial\n"

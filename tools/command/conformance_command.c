@@ -1,5 +1,6 @@
 /* wsfcsim conformance: every control code, what becomes of it, and which scenario shows that. */
 #include "model/control/control.h"
+#include "sim/text/output_file.h"
 #include "sim/text/quoted.h"
 #include "tools/command/common/options.h"
 #include "tools/command/subcommands.h"
@@ -193,13 +194,9 @@ static void make(struct text *out, enum form form, struct counts *counts) {
   text_free(&table);
 }
 
-static bool write_file(const char *path, const struct text *text) {
-  FILE *file = fopen(path, "w");
-  if (file == NULL)
-    return false;
-  bool ok = fputs(text_get(text), file) >= 0;
-  return fclose(file) == 0 && ok;
-}
+static const struct output_kind html_output = {.name = "a conformance report",
+                                               .prefix = "<!DOCTYPE html>",
+                                               .marker = "<title>Control codes</title>"};
 
 struct formats {
   bool csv, markdown;
@@ -224,12 +221,13 @@ static int conformance_command(const struct command_line *line) {
   bool ok = !out.failed;
   if (ok && path == NULL)
     fputs(text_get(&out), stdout);
-  bool written = ok && (path == NULL || write_file(path, &out));
+  char error[OUTPUT_ERROR_SIZE];
+  bool written = ok && (path == NULL || output_write(path, &html_output, &out, error));
   text_free(&out);
   if (!ok)
     return complain("conformance: out of memory");
   if (!written)
-    return complain("conformance: '%s' cannot be written", path);
+    return complain("conformance: %s", error);
   return counts.without_fate + counts.without_scenario > 0 ? EXIT_DIFFERENCE : EXIT_AS_EXPECTED;
 }
 

@@ -1,4 +1,5 @@
 /* wsfcsim: the command. */
+#include "sim/text/used_files.h"
 #include "tools/command/common/suggestion.h"
 #include "tools/command/help/terminal_help.h"
 #include "tools/command/subcommands.h"
@@ -24,6 +25,7 @@ static int run(const struct subcommand *command, int count, char **arguments) {
 }
 
 int main(int count, char **arguments) {
+  used_files_track();
 #ifdef SIGXFSZ
   (void)signal(SIGXFSZ, SIG_IGN); /* a file that may not grow is an error with a sentence */
 #endif

@@ -3,27 +3,23 @@
 #include "model/reports/event_log.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/language/calendar.h"
-#include <errno.h>
+#include "sim/text/output_file.h"
 #include <stdio.h>
 #include <string.h>
 
 enum { LINE_ROOM = 768, PATH_ROOM = 4096 };
 
-struct log_file {
-  FILE *stream;
-  uint64_t size;
-  bool failed;
-};
+static const struct output_kind log_output = {.name = "a cluster log of wsfcsim",
+                                              .prefix = "\xFF\xFE[=== Cluster Logs ===]\n"};
 
 /* UTF-16, the low byte first, as the cmdlet writes it. */
-static void put(struct log_file *file, const char *text) {
+static void put(struct text *file, const char *text) {
   WCHAR wide[LINE_ROOM];
   if (!scenario_wide_text(text, wide, LINE_ROOM))
     file->failed = true;
   for (size_t i = 0; !file->failed && wide[i] != 0; i++) {
     const unsigned char bytes[] = {(unsigned char)(wide[i] & 0xFF), (unsigned char)(wide[i] >> 8)};
-    file->failed = fwrite(bytes, 1, sizeof bytes, file->stream) != sizeof bytes;
-    file->size += sizeof bytes;
+    text_add_n(file, (const char *)bytes, sizeof bytes);
   }
 }
 
@@ -36,7 +32,7 @@ static const char *level_word(enum log_level level) {
   return level == LOG_INFORMATION ? "INFO" : level == LOG_WARNING ? "WARN" : "ERR ";
 }
 
-static void put_line(struct log_file *file, const struct cluster *cluster,
+static void put_line(struct text *file, const struct cluster *cluster,
                      const struct world_log_line *line) {
   char message[LINE_ROOM / 2], text[LINE_ROOM];
   struct calendar_time time = calendar_time(line->at);
@@ -54,8 +50,7 @@ static bool is_of_cluster(enum log_id id) {
   return event_log_channel(id) == LOG_SYSTEM || event_log_channel(id) == LOG_OPERATIONAL;
 }
 
-static void put_log(struct log_file *file, const struct world *world, uint32_t node,
-                    uint64_t since) {
+static void put_log(struct text *file, const struct world *world, uint32_t node, uint64_t since) {
   uint64_t begin = 0, end = 0;
   put(file, "\xEF\xBB\xBF[=== Cluster Logs ===]\r\n");
   world_log_range(world, &begin, &end);
@@ -82,6 +77,12 @@ static void print_file(struct scenario *scenario, const char *name, uint64_t siz
   text_format(out, "%-7s %25s %14llu %s\n", "-a----", written, (unsigned long long)size, name);
 }
 
+static void print_write_error(struct cmdlet *cmdlet, const char *path, const char *reason) {
+  int initial = reason[0] >= 'a' && reason[0] <= 'z' ? reason[0] - 'a' + 'A' : reason[0];
+  cmdlet_error(cmdlet, WIN32_SUCCESS, "The file '%s' could not be written: %c%s.", path, initial,
+               reason + 1);
+}
+
 static void write_file(struct cmdlet *cmdlet, uint32_t node, uint64_t since) {
   const struct world *world = cmdlet->scenario->world;
   const char *folder = cmdlet_value(cmdlet, "Destination");
@@ -94,19 +95,17 @@ static void write_file(struct cmdlet *cmdlet, uint32_t node, uint64_t since) {
   }
   snprintf(file_name, sizeof file_name, "%s_cluster.log", name);
   int length = snprintf(path, sizeof path, "%s/%s", folder, file_name);
-  struct log_file file = {0};
-  errno = ENAMETOOLONG;
-  if (length < (int)sizeof path && strpbrk(name, "/\\") == NULL)
-    file.stream = fopen(path, "wb");
-  if (file.stream != NULL) {
-    put_log(&file, world, node, since);
-    file.failed = fclose(file.stream) != 0 || file.failed;
-  }
-  if (file.stream == NULL || file.failed)
-    cmdlet_error(cmdlet, WIN32_SUCCESS, "The file '%s' could not be written: %s.", path,
-                 strerror(errno));
+  struct text file = {0};
+  char error[OUTPUT_ERROR_SIZE];
+  put_log(&file, world, node, since);
+  bool written = length < (int)sizeof path && strpbrk(name, "/\\") == NULL
+                     ? output_write(path, &log_output, &file, error)
+                     : output_fail(path, "invalid file name", error);
+  if (written)
+    print_file(cmdlet->scenario, file_name, file.used);
   else
-    print_file(cmdlet->scenario, file_name, file.size);
+    print_write_error(cmdlet, path, output_error_reason(error));
+  text_free(&file);
 }
 
 void cmdlet_get_cluster_log(struct cmdlet *cmdlet) {

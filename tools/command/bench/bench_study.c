@@ -4,7 +4,7 @@
 #include "sim/whatif/results_database.h"
 #include "sim/whatif/summary.h"
 #include "tools/command/bench/bench.h"
-#include "tools/command/common/write_file.h"
+#include "tools/command/common/saved_scenario.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/study_folder.h"
 #include "tools/command/whatif/study_jobs.h"
@@ -145,20 +145,20 @@ bool bench_results(uint32_t percent, uint32_t trials, struct bench_sample *sampl
 /* Trials a second of the wall clock. */
 static double run_jobs(const char *folder, char *study, size_t jobs, size_t trials) {
   double began = bench_clock();
-  int end = study_jobs_run(&(struct study_jobs){.arguments = &study,
-                                                .argument_count = 1,
-                                                .trials = trials,
-                                                .seed = 1,
-                                                .no_guesses = true,
-                                                .jobs = jobs,
-                                                .folder = folder});
+  struct study_jobs_end end = study_jobs_run(&(struct study_jobs){.arguments = &study,
+                                                                  .argument_count = 1,
+                                                                  .trials = trials,
+                                                                  .seed = 1,
+                                                                  .no_guesses = true,
+                                                                  .jobs = jobs,
+                                                                  .folder = folder});
   double took = bench_clock() - began;
   for (size_t i = 1; i <= jobs; i++) {
     char part[STUDY_PATH_ROOM + 32];
     snprintf(part, sizeof part, "%s/%zu", folder, i);
     study_folder_remove_part(part);
   }
-  return end == EXIT_AS_EXPECTED ? (double)trials / took : 0;
+  return end.stopped || end.died || end.refused ? 0 : (double)trials / took;
 }
 
 bool bench_jobs(uint32_t jobs, uint32_t trials, struct bench_sample *sample) {
@@ -169,7 +169,8 @@ bool bench_jobs(uint32_t jobs, uint32_t trials, struct bench_sample *sample) {
     return false;
   snprintf(path, sizeof path, "%s/measured.scn", folder);
   write_study(90, &text);
-  if (write_file(path, text_get(&text), text.used)) {
+  char error[OUTPUT_ERROR_SIZE];
+  if (output_write(path, &scenario_output, &text, error)) {
     sample->yardstick = run_jobs(folder, path, 1, trials);
     sample->value = run_jobs(folder, path, jobs, trials);
   }

@@ -1,6 +1,7 @@
 #include "tools/command/common/options.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/language/scenario_options.h"
+#include "sim/text/output_guard.h"
 #include "tools/command/subcommands.h"
 #include <errno.h>
 #include <stdlib.h>
@@ -62,5 +63,8 @@ const struct command_option simulation_option_table[] = {
 
 int option_check_database(const char *command, const char *path) {
   const char *problem = path == NULL ? NULL : world_name_problem(path);
+  char error[OUTPUT_ERROR_SIZE];
+  if (path != NULL && problem == NULL && !output_reserve_database(path, error))
+    problem = error;
   return problem == NULL ? EXIT_AS_EXPECTED : complain("%s: --db: %s", command, problem);
 }

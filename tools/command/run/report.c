@@ -1,7 +1,5 @@
 #include "tools/command/run/report.h"
 #include "sim/text/quoted.h"
-#include "tools/command/common/write_file.h"
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -139,7 +137,12 @@ static void put_suite(struct text *out, const struct report *report, size_t firs
   free(folder);
 }
 
-bool report_write_junit(const struct report *report, const char *path) {
+const struct output_kind report_junit_output = {.name = "a JUnit report of wsfcsim",
+                                                .prefix = "<?xml ",
+                                                .marker = "<testsuites name=\"wsfcsim\""};
+
+bool report_write_junit(const struct report *report, const char *path,
+                        char error[OUTPUT_ERROR_SIZE]) {
   struct text out = {0};
   struct counts counts = count(report, 0, report->count);
   text_add(&out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"wsfcsim\"");
@@ -151,8 +154,7 @@ bool report_write_junit(const struct report *report, const char *path) {
     put_suite(&out, report, first, end);
   }
   text_add(&out, "</testsuites>\n");
-  errno = out.failed ? ENOMEM : 0;
-  bool ok = !out.failed && write_file(path, text_get(&out), out.used);
+  bool ok = output_write(path, &report_junit_output, &out, error);
   text_free(&out);
   return ok;
 }

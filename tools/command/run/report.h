@@ -2,6 +2,7 @@
 #define TOOLS_COMMAND_RUN_REPORT_H
 /* What came of each scenario, for CI systems: JUnit's XML and the Test Anything Protocol. */
 #include "sim/scenario/scenario.h"
+#include "sim/text/output_file.h"
 
 struct report_case {
   char *path, *text; /* text: differences or why it is unusable; "" when as expected */
@@ -20,8 +21,10 @@ bool report_add(struct report *report, const char *path, enum scenario_end end, 
                 size_t commands, double seconds);
 
 /* A testsuite per folder, a testcase per scenario: a difference is a failure, an unusable file an
- * error.  False with errno set when it cannot be written. */
-bool report_write_junit(const struct report *report, const char *path);
+ * error.  Returns false and sets `error` if it cannot be written. */
+bool report_write_junit(const struct report *report, const char *path,
+                        char error[OUTPUT_ERROR_SIZE]);
+extern const struct output_kind report_junit_output;
 
 /* One line of the Test Anything Protocol, and its diagnostics. */
 void report_print_tap(size_t number, const struct report_case *result);

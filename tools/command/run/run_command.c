@@ -1,15 +1,15 @@
 /* wsfcsim run: scenarios, one after another. */
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/scenario.h"
+#include "sim/text/used_files.h"
 #include "tools/command/common/backend_option.h"
 #include "tools/command/common/options.h"
+#include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/terminal_text.h"
-#include "tools/command/common/write_file.h"
 #include "tools/command/run/known_differences.h"
 #include "tools/command/run/report.h"
 #include "tools/command/run/timeline.h"
 #include "tools/command/subcommands.h"
-#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -170,10 +170,12 @@ static int check_options(const struct run *run) {
 static int rewrite(const char *path, const struct scenario_file *file,
                    const struct scenario_result *result) {
   struct text text = {0};
+  char error[OUTPUT_ERROR_SIZE] = "out of memory";
   scenario_file_rewrite(file, (const char *const *)result->outputs, &text);
-  bool ok = !text.failed && write_file(path, text_get(&text), text.used);
+  bool ok = used_files_add(path, FILE_USED_AS_MAIN_SCENARIO) &&
+            output_write(path, &scenario_output, &text, error);
   text_free(&text);
-  return ok ? EXIT_AS_EXPECTED : complain("%s: cannot be rewritten: %s", path, strerror(errno));
+  return ok ? EXIT_AS_EXPECTED : complain("%s", error);
 }
 
 /* What is known to differ and does is no news; what no longer does is an error of the list. */
@@ -312,6 +314,11 @@ static int open_backend(struct run *run) {
 }
 
 static int run_all(struct run *run) {
+  char error[OUTPUT_ERROR_SIZE];
+  if (run->known_file != NULL && !used_files_add(run->known_file, FILE_USED_AS_INPUT))
+    return complain("out of memory");
+  if (run->junit != NULL && !output_check(run->junit, &report_junit_output, NULL, error))
+    return complain("run: --junit: %s", error);
   run->began_ns = uv_hrtime();
   if (run->tap)
     printf("TAP version 13\n1..%zu\n", run->paths.count);
@@ -322,8 +329,8 @@ static int run_all(struct run *run) {
     printf("%s%zu scenarios, %zu commands, %zu difference%s%s, %.1f s\n", run->tap ? "# " : "",
            run->files, run->commands, run->differences, run->differences == 1 ? "" : "s",
            run->unusable > 0 ? ", some unusable" : "", seconds_since(run->began_ns));
-  if (run->junit != NULL && !report_write_junit(&run->report, run->junit))
-    return complain("%s: cannot be written: %s", run->junit, strerror(errno));
+  if (run->junit != NULL && !report_write_junit(&run->report, run->junit, error))
+    return complain("run: --junit: %s", error);
   return end;
 }
 

@@ -2,10 +2,10 @@
 #include "tools/command/shell/shell.h"
 #include "sim/requests/world.h"
 #include "sim/text/quoted.h"
+#include "sim/text/used_files.h"
 #include "tools/command/common/help_text.h"
+#include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/terminal_text.h"
-#include "tools/command/common/write_file.h"
-#include <errno.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -92,8 +92,9 @@ bool shell_say(struct shell *shell, bool ok, const char *command, const char *fo
 
 static void keep(struct shell *shell) {
   struct text text = {0};
+  char error[OUTPUT_ERROR_SIZE];
   if (shell->journal != NULL && session_save(shell->session, &text).ok)
-    (void)write_file(shell->journal, text_get(&text), text.used);
+    (void)output_write(shell->journal, &scenario_output, &text, error);
   text_free(&text);
 }
 
@@ -143,11 +144,12 @@ bool shell_save(struct shell *shell, const struct words *words) {
   if (path == NULL)
     return false;
   struct session_answer answer = session_save(shell->session, &text);
-  bool ok = answer.ok && write_file(path, text_get(&text), text.used);
+  char error[OUTPUT_ERROR_SIZE];
+  bool ok = answer.ok && output_write(path, &scenario_output, &text, error);
   if (!answer.ok)
     shell_print(shell, "save", &answer);
   else if (!ok)
-    (void)shell_say(shell, false, "save", "%s cannot be written: %s", path, strerror(errno));
+    (void)shell_say(shell, false, "save", "%s", error);
   else if (shell->terminal || shell->json)
     (void)shell_say(shell, true, "save", "session saved as %s; run it with: wsfcsim run %s", path,
                     path);
@@ -284,6 +286,7 @@ bool shell_run_file(struct shell *shell, const char *path) {
     ok = run_commands(shell, &file, path, &differences);
   shell->differences += differences;
   if (ok) {
+    (void)used_files_add(path, FILE_USED_AS_MAIN_SCENARIO); /* else it stays protected */
     keep(shell);
     if (shell->terminal)
       printf("%s: %zu commands, %zu difference%s\n", path, file.count, differences,

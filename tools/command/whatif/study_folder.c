@@ -1,11 +1,10 @@
 #include "tools/command/whatif/study_folder.h"
+#include "sim/text/output_file.h"
 #include "sim/whatif/results_database.h"
 #include "sim/whatif/shard.h"
 #include "sim/whatif/summary.h"
-#include "tools/command/common/write_file.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/study_page.h"
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,25 +12,7 @@
 
 enum { ERROR_ROOM = 600 };
 
-static int write_bytes(const char *folder, const char *name, const void *bytes, size_t size) {
-  char path[STUDY_PATH_ROOM];
-  int length = snprintf(path, sizeof path, "%s/%s", folder, name);
-  if (length < 0 || (size_t)length >= sizeof path)
-    return complain("whatif: %s/%s: the name is too long", folder, name);
-  return write_file(path, bytes, size)
-             ? EXIT_AS_EXPECTED
-             : complain("whatif: %s: cannot be written: %s", path, strerror(errno));
-}
-
-/* Frees the text. */
-static int write_text(const char *folder, const char *name, struct text *text) {
-  int end = text->failed ? complain("whatif: %s: out of memory", name)
-                         : write_bytes(folder, name, text_get(text), text->used);
-  text_free(text);
-  return end;
-}
-
-/* 0, or why there is no folder of this name. */
+/* Returns 0 or a libuv error code. */
 static int make_folder(const char *path) {
   uv_fs_t request;
   int result = uv_fs_mkdir(NULL, &request, path, 0777, NULL);
@@ -45,7 +26,6 @@ static int make_folder(const char *path) {
   return result;
 }
 
-/* With the folders that it is in. */
 int study_folder_make(const char *path) {
   char above[STUDY_PATH_ROOM];
   for (const char *slash = strchr(path, '/'); slash != NULL; slash = strchr(slash + 1, '/'))
@@ -58,33 +38,146 @@ int study_folder_make(const char *path) {
                      : complain("whatif: %s: cannot be created: %s", path, uv_strerror(result));
 }
 
-/* --- results --- */
+/* --- the files of a folder --- */
 
-static int write_tables(const char *folder, const struct findings *findings) {
-  struct text trials = {0}, outages = {0};
-  study_result_csv(&findings->asked, &trials);
-  outage_list_csv_header(&outages);
-  outage_list_csv(&findings->asked.losses, findings->study, &outages);
-  outage_list_csv(&findings->asked.outages, findings->study, &outages);
-  int end = write_text(folder, "trials.csv", &trials), other = EXIT_AS_EXPECTED;
-  if (end == EXIT_AS_EXPECTED)
-    other = write_text(folder, "outages.csv", &outages);
-  text_free(&outages);
-  return end != EXIT_AS_EXPECTED ? end : other;
+enum {
+  RESULT_TRIALS,
+  RESULT_OUTAGES,
+  RESULT_FAILURES,
+  RESULT_DATABASE,
+  RESULT_REPORT,
+  RESULT_SUMMARY,
+  RESULT_FILE_COUNT
+};
+enum { FILES_MAX = 6 };
+_Static_assert(FILES_MAX >= (int)RESULT_FILE_COUNT && FILES_MAX >= (int)SHARD_FILE_COUNT,
+               "a set holds the files of either kind of folder");
+
+struct file_set {
+  size_t count;
+  struct output_file files[FILES_MAX];
+  char paths[FILES_MAX][STUDY_PATH_ROOM + 32];
+  struct text contents[FILES_MAX];
+};
+
+static bool has_file(const char *folder, const char *name) {
+  char path[STUDY_PATH_ROOM + 32];
+  snprintf(path, sizeof path, "%s/%s", folder, name);
+  return file_identify(path).type != FILE_IS_MISSING;
 }
 
-static int write_database(const char *folder, const struct findings *findings) {
-  char error[ERROR_ROOM];
-  size_t size = 0;
-  unsigned char *bytes =
-      results_database_make(findings, WSFCSIM_VERSION, &size, error, sizeof error);
-  int end = bytes != NULL ? write_bytes(folder, "results.db", bytes, size)
-                          : complain("whatif: results.db: %s", error);
-  free(bytes);
+/* A shard's copy of the study looks like any other study; only the manifest beside it tells. */
+static bool is_study_of_shard(const char *path) {
+  char folder[STUDY_PATH_ROOM];
+  size_t length = strlen(path), name = strlen(shard_files[SHARD_STUDY]);
+  if (length <= name || strcmp(path + length - name, shard_files[SHARD_STUDY]) != 0)
+    return false;
+  snprintf(folder, sizeof folder, "%.*s", (int)(length - name), path);
+  return has_file(folder, shard_files[SHARD_MANIFEST]);
+}
+
+static const struct output_kind trials_kind = {.name = "a table of what-if trials",
+                                               .prefix = "arm,trial,seed,lasted,"};
+static const struct output_kind outages_kind = {.name = "a table of what-if outages",
+                                                .prefix = "arm,trial,lost_host,"};
+static const struct output_kind failures_kind = {.name = "a table of failed trials",
+                                                 .prefix = FAILED_TRIALS_HEADER};
+static const struct output_kind database_kind = {.name = "a database of what-if results",
+                                                 .prefix = "SQLite format 3",
+                                                 .marker = "CREATE TABLE assumption(what TEXT,"};
+static const struct output_kind report_kind = {.name = "a what-if report",
+                                               .prefix = "<!DOCTYPE html>",
+                                               .marker = "<title>What-if study</title>"};
+static const struct output_kind summary_kind = {.name = "a what-if summary",
+                                                .prefix = "{\n  \"wsfcsim\": "};
+static const struct output_kind study_kind = {.name = "a shard's copy of a study",
+                                              .recognize = is_study_of_shard};
+static const struct output_kind manifest_kind = {
+    .name = "the manifest of a shard", .prefix = "wsfcsim ", .marker = "\nstudy "};
+
+static const char *const result_files[RESULT_FILE_COUNT] = {
+    [RESULT_TRIALS] = "trials.csv",          [RESULT_OUTAGES] = "outages.csv",
+    [RESULT_FAILURES] = "failed-trials.csv", [RESULT_DATABASE] = "results.db",
+    [RESULT_REPORT] = "report.html",         [RESULT_SUMMARY] = "summary.json"};
+static const struct output_kind *const result_kinds[RESULT_FILE_COUNT] = {
+    [RESULT_TRIALS] = &trials_kind,     [RESULT_OUTAGES] = &outages_kind,
+    [RESULT_FAILURES] = &failures_kind, [RESULT_DATABASE] = &database_kind,
+    [RESULT_REPORT] = &report_kind,     [RESULT_SUMMARY] = &summary_kind};
+static const struct output_kind *const shard_kinds[SHARD_FILE_COUNT] = {
+    [SHARD_STUDY] = &study_kind,       [SHARD_TRIALS] = &trials_kind,
+    [SHARD_GUESSES] = &trials_kind,    [SHARD_OUTAGES] = &outages_kind,
+    [SHARD_FAILURES] = &failures_kind, [SHARD_MANIFEST] = &manifest_kind};
+
+static void name_files(struct file_set *set, const char *folder, const char *const *names,
+                       const struct output_kind *const *kinds, size_t count) {
+  *set = (struct file_set){.count = count};
+  for (size_t i = 0; i < count; i++) {
+    snprintf(set->paths[i], sizeof set->paths[i], "%s/%s", folder, names[i]);
+    set->files[i] = (struct output_file){.path = set->paths[i], .kind = kinds[i]};
+  }
+}
+
+/* Results and shards have tables of the same names and kinds, so the folder as a whole decides.
+ * Version 0.1.0 could write both into one folder; such a folder accepts either again. */
+static int open_set(struct file_set *set, const char *folder, size_t shard) {
+  size_t held = shard_number_in(folder);
+  bool has_results = has_file(folder, result_files[RESULT_SUMMARY]) &&
+                     has_file(folder, result_files[RESULT_TRIALS]);
+  if (shard == 0)
+    name_files(set, folder, result_files, result_kinds, RESULT_FILE_COUNT);
+  else
+    name_files(set, folder, shard_files, shard_kinds, SHARD_FILE_COUNT);
+  if (held != 0 && held != shard && (shard != 0 || !has_results))
+    return complain("whatif: %s holds shard %zu of a study; choose another folder for --out",
+                    folder, held);
+  if (held == 0 && shard != 0 && has_results)
+    return complain("whatif: %s holds the results of a study; choose another folder for the shard",
+                    folder);
+  return EXIT_AS_EXPECTED;
+}
+
+/* Frees the contents.  A file without content is left out of the new set. */
+static int write_set(struct file_set *set) {
+  char error[OUTPUT_ERROR_SIZE];
+  for (size_t i = 0; i < set->count; i++)
+    if (set->contents[i].used > 0 || set->contents[i].failed)
+      set->files[i].content = &set->contents[i];
+  bool ok = output_write_set(set->files, set->count, error);
+  for (size_t i = 0; i < set->count; i++)
+    text_free(&set->contents[i]);
+  return ok ? EXIT_AS_EXPECTED : complain("whatif: %s", error);
+}
+
+int study_folder_check(const char *folder, size_t shard) {
+  struct file_set set;
+  char error[OUTPUT_ERROR_SIZE];
+  int end = open_set(&set, folder, shard);
+  for (size_t i = 0; end == EXIT_AS_EXPECTED && i < set.count; i++)
+    if (!output_check(set.files[i].path, set.files[i].kind, NULL, error))
+      end = complain("whatif: %s", error);
   return end;
 }
 
-/* The numbers stand in a script of the page: nothing in them may end it. */
+/* --- results --- */
+
+/* Results name the version that ran the trials, because a replay needs that version. */
+static const char *version_of(const struct findings *findings) {
+  return findings->version[0] != '\0' ? findings->version : WSFCSIM_VERSION;
+}
+
+static int make_database(const struct findings *findings, struct text *content) {
+  char error[ERROR_ROOM];
+  size_t size = 0;
+  unsigned char *bytes =
+      results_database_make(findings, version_of(findings), &size, error, sizeof error);
+  if (bytes == NULL)
+    return complain("whatif: results.db: %s", error);
+  text_add_n(content, (const char *)bytes, size);
+  free(bytes);
+  return EXIT_AS_EXPECTED;
+}
+
+/* Escapes "<", so that a name in the JSON cannot close the page's script element. */
 static void add_data(struct text *page, const char *json) {
   for (size_t plain = strcspn(json, "<"); *json != '\0'; plain = strcspn(json, "<")) {
     text_add_n(page, json, plain);
@@ -95,42 +188,41 @@ static void add_data(struct text *page, const char *json) {
   }
 }
 
-static int write_report(const char *folder, const struct findings *findings) {
-  struct text data = {0}, page = {0};
-  if (!summary_write_for_report(findings, WSFCSIM_VERSION, &data))
-    page.failed = true;
-  text_add_n(&page, (const char *)study_page_head, study_page_head_size);
-  add_data(&page, text_get(&data));
-  text_add_n(&page, (const char *)study_page_tail, study_page_tail_size);
+static void make_report(const struct findings *findings, struct text *page) {
+  struct text data = {0};
+  if (!summary_write_for_report(findings, version_of(findings), &data))
+    page->failed = true;
+  text_add_n(page, (const char *)study_page_head, study_page_head_size);
+  add_data(page, text_get(&data));
+  text_add_n(page, (const char *)study_page_tail, study_page_tail_size);
   text_free(&data);
-  return write_text(folder, "report.html", &page);
 }
 
 int study_folder_write(const char *folder, const struct findings *findings) {
-  struct text summary = {0};
-  int end = write_tables(folder, findings);
-  if (!summary_write(findings, WSFCSIM_VERSION, &summary))
-    summary.failed = true;
-  if (end == EXIT_AS_EXPECTED)
-    end = write_text(folder, "summary.json", &summary);
-  text_free(&summary);
-  if (end == EXIT_AS_EXPECTED)
-    end = write_database(folder, findings);
-  return end == EXIT_AS_EXPECTED && findings->asked.trials > 0 ? write_report(folder, findings)
-                                                               : end;
+  struct file_set set;
+  if (open_set(&set, folder, 0) != EXIT_AS_EXPECTED ||
+      make_database(findings, &set.contents[RESULT_DATABASE]) != EXIT_AS_EXPECTED)
+    return EXIT_UNUSABLE;
+  shard_write(SHARD_TRIALS, findings, NULL, NULL, &set.contents[RESULT_TRIALS]);
+  shard_write(SHARD_OUTAGES, findings, NULL, NULL, &set.contents[RESULT_OUTAGES]);
+  shard_write(SHARD_FAILURES, findings, NULL, NULL, &set.contents[RESULT_FAILURES]);
+  if (!summary_write(findings, version_of(findings), &set.contents[RESULT_SUMMARY]))
+    set.contents[RESULT_SUMMARY].failed = true;
+  if (study_result_completed(&findings->asked) > 0)
+    make_report(findings, &set.contents[RESULT_REPORT]);
+  return write_set(&set);
 }
 
-/* --- parts --- */
+/* --- shards --- */
 
 int study_folder_write_part(const char *folder, const struct findings *findings,
                             const struct study_trials *trials) {
-  int end = EXIT_AS_EXPECTED;
-  for (size_t i = 0; shard_files[i] != NULL && end == EXIT_AS_EXPECTED; i++) {
-    struct text text = {0};
-    shard_write(i, findings, trials, WSFCSIM_VERSION, &text);
-    end = write_text(folder, shard_files[i], &text);
-  }
-  return end;
+  struct file_set set;
+  if (open_set(&set, folder, trials->shard + 1) != EXIT_AS_EXPECTED)
+    return EXIT_UNUSABLE;
+  for (int i = 0; i < SHARD_FILE_COUNT; i++)
+    shard_write((enum shard_file)i, findings, trials, version_of(findings), &set.contents[i]);
+  return write_set(&set);
 }
 
 int study_folder_make_temporary(char *path) {
@@ -156,7 +248,7 @@ void study_folder_remove(const char *folder) {
 void study_folder_remove_part(const char *folder) {
   char path[STUDY_PATH_ROOM + 64];
   uv_fs_t request;
-  for (size_t i = 0; shard_files[i] != NULL; i++) {
+  for (size_t i = 0; i < SHARD_FILE_COUNT; i++) {
     snprintf(path, sizeof path, "%s/%s", folder, shard_files[i]);
     (void)uv_fs_unlink(NULL, &request, path, NULL);
     uv_fs_req_cleanup(&request);

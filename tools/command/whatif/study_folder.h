@@ -1,22 +1,24 @@
 #ifndef TOOLS_COMMAND_WHATIF_STUDY_FOLDER_H
 #define TOOLS_COMMAND_WHATIF_STUDY_FOLDER_H
-/* The folders that a study writes: its results, and parts of them.  Functions give an exit code,
- * and have said why where it is not EXIT_AS_EXPECTED. */
+/* Writes the result folder or a shard folder of a study.  Functions that return int print their
+ * own error message and return an exit code. */
 #include "sim/whatif/findings.h"
 
 enum { STUDY_PATH_ROOM = 4096 };
 
+/* Creates the folder and its parents. */
 int study_folder_make(const char *path);
 
-/* trials.csv, outages.csv, summary.json, results.db and report.html. */
-int study_folder_write(const char *folder, const struct findings *findings);
+/* Checks, before the trials run, that writing would destroy nothing.  `shard` is the number of the
+ * shard to be written, or 0 for results. */
+int study_folder_check(const char *folder, size_t shard);
 
-/* What --merge needs of a part. */
+/* Both replace all files of the folder's set or none. */
+int study_folder_write(const char *folder, const struct findings *findings);
 int study_folder_write_part(const char *folder, const struct findings *findings,
                             const struct study_trials *trials);
 
-/* A folder of its own for what is not kept, or found no other place, in a room of STUDY_PATH_ROOM.
- */
+/* Creates a temporary folder.  `path` is a buffer of STUDY_PATH_ROOM bytes. */
 int study_folder_make_temporary(char *path);
 void study_folder_remove_part(const char *folder);
 void study_folder_remove(const char *folder);

@@ -18,7 +18,7 @@ struct job {
   uv_pipe_t output, errors;
   char line[LINE_ROOM]; /* so far */
   size_t used, done, all;
-  int end;
+  struct study_jobs_end *end; /* shared by all jobs */
 };
 
 static void take_line(struct job *job) {
@@ -72,10 +72,43 @@ static void read_errors(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffe
   text_free(&piece);
 }
 
+static void stop_all(struct job *first) {
+  first->end->stopped = true;
+  for (size_t i = 0; i < first->of->jobs; i++)
+    if (uv_is_active((const uv_handle_t *)&first[i].process))
+      (void)uv_process_kill(&first[i].process, SIGINT);
+}
+
+static const char *signal_name(int number) {
+  static const struct {
+    int number;
+    const char *name;
+  } names[] = {{SIGKILL, " (SIGKILL)"}, {SIGABRT, " (SIGABRT)"}, {SIGSEGV, " (SIGSEGV)"},
+               {SIGFPE, " (SIGFPE)"},   {SIGILL, " (SIGILL)"},   {SIGHUP, " (SIGHUP)"}};
+  for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+    if (names[i].number == number)
+      return names[i].name;
+  return "";
+}
+
 static void end_job(uv_process_t *process, int64_t status, int signal) {
   struct job *job = process->data;
-  job->end = signal == SIGINT ? EXIT_STOPPED : signal != 0 ? EXIT_UNUSABLE : (int)status;
+  size_t number = (size_t)(job - job->first) + 1;
   uv_close((uv_handle_t *)process, NULL);
+  if (signal == SIGINT || signal == SIGTERM || status == EXIT_STOPPED) {
+    if (!job->end->stopped)
+      stop_all(job->first);
+  } else if (signal != 0) {
+    job->end->died = true;
+    (void)complain("whatif: job %zu of %zu was killed by signal %d%s; its trials are missing",
+                   number, job->of->jobs, signal, signal_name(signal));
+  } else if (status == EXIT_UNUSABLE) {
+    job->end->refused = true;
+  } else if (status != EXIT_AS_EXPECTED && status != EXIT_PARTIAL) {
+    job->end->died = true;
+    (void)complain("whatif: job %zu of %zu ended with exit code %" PRId64, number, job->of->jobs,
+                   status);
+  }
 }
 
 static int start(uv_loop_t *loop, struct job *job, const char *program, size_t number) {
@@ -117,41 +150,49 @@ static int start(uv_loop_t *loop, struct job *job, const char *program, size_t n
   return result;
 }
 
-/* The jobs are told as well: they may not be in the terminal's foreground. */
+/* The jobs do not receive a signal that was sent to this process alone. */
 static void interrupt_all(uv_signal_t *signal, int number) {
-  struct job *first = signal->data;
-  for (size_t i = 0; first->of != NULL && i < first->of->jobs; i++)
-    if (first[i].of != NULL && uv_is_active((const uv_handle_t *)&first[i].process))
-      (void)uv_process_kill(&first[i].process, number);
+  (void)number;
+  stop_all(signal->data);
 }
 
-int study_jobs_run(const struct study_jobs *jobs) {
+static void watch_signal(uv_loop_t *loop, uv_signal_t *watcher, int number, struct job *all) {
+  (void)uv_signal_init(loop, watcher);
+  watcher->data = all;
+  (void)uv_signal_start(watcher, interrupt_all, number);
+  uv_unref((uv_handle_t *)watcher);
+}
+
+struct study_jobs_end study_jobs_run(const struct study_jobs *jobs) {
   char program[PATH_ROOM];
   size_t size = sizeof program;
   uv_loop_t loop;
-  int end = EXIT_AS_EXPECTED, result = uv_exepath(program, &size);
+  uv_signal_t interruption, termination;
+  struct study_jobs_end end = {0};
   struct job *all = calloc(jobs->jobs, sizeof *all);
-  if (all == NULL || result != 0 || uv_loop_init(&loop) != 0) {
-    free(all);
-    return complain("whatif: no processes can be started here");
+  int result = all == NULL ? UV_ENOMEM : uv_exepath(program, &size);
+  if (result == 0)
+    result = uv_loop_init(&loop);
+  if (result == 0) {
+    watch_signal(&loop, &interruption, SIGINT, all);
+    watch_signal(&loop, &termination, SIGTERM, all);
+    for (size_t i = 0; i < jobs->jobs && result == 0; i++) {
+      all[i] = (struct job){.of = jobs, .first = all, .end = &end};
+      result = start(&loop, &all[i], program, i);
+    }
+    if (result != 0 || study_progress_is_stopped(NULL))
+      stop_all(all);
+    (void)uv_run(&loop, UV_RUN_DEFAULT);
+    uv_close((uv_handle_t *)&interruption, NULL);
+    uv_close((uv_handle_t *)&termination, NULL);
+    (void)uv_run(&loop, UV_RUN_DEFAULT);
+    (void)uv_loop_close(&loop);
   }
-  uv_signal_t interruption;
-  (void)uv_signal_init(&loop, &interruption);
-  interruption.data = all;
-  (void)uv_signal_start(&interruption, interrupt_all, SIGINT);
-  uv_unref((uv_handle_t *)&interruption);
-  for (size_t i = 0; i < jobs->jobs && result == 0; i++) {
-    all[i] = (struct job){.of = jobs, .first = all};
-    result = start(&loop, &all[i], program, i);
-  }
-  (void)uv_run(&loop, UV_RUN_DEFAULT);
-  uv_close((uv_handle_t *)&interruption, NULL);
-  (void)uv_run(&loop, UV_RUN_DEFAULT);
-  (void)uv_loop_close(&loop);
-  for (size_t i = 0; i < jobs->jobs; i++)
-    end = all[i].end > end ? all[i].end : end;
   free(all);
   text_free(&said);
-  return result == 0 ? end
-                     : complain("whatif: a process cannot be started: %s", uv_strerror(result));
+  if (result != 0) {
+    end.refused = true;
+    (void)complain("whatif: cannot start a job: %s", uv_strerror(result));
+  }
+  return end;
 }

@@ -17,8 +17,13 @@ struct study_jobs {
   void *context;
 };
 
-/* Waits for all of them.  An interruption reaches them too: they keep what they have.  Gives the
- * highest of their exit codes. */
-int study_jobs_run(const struct study_jobs *jobs);
+struct study_jobs_end {
+  bool stopped; /* by SIGINT or SIGTERM, which is passed on to all jobs */
+  bool died;    /* a job was killed or crashed, and has been named on standard error */
+  bool refused; /* a job could not start or reported an error, which has been printed */
+};
+
+/* Starts the jobs and waits for all of them. */
+struct study_jobs_end study_jobs_run(const struct study_jobs *jobs);
 
 #endif

@@ -14,7 +14,6 @@ struct study_progress_line {
 void study_progress_begin(struct study_progress_line *line, bool part);
 
 /* For the handlers of struct study_progress; `context` is the line. */
-void study_progress_begin_trial(void *context, const char *arm, size_t trial);
 void study_progress_tell(void *context, size_t done, size_t all);
 bool study_progress_is_stopped(void *context);
 
@@ -23,11 +22,6 @@ void study_progress_catch_interrupts(void);
 
 /* Others have been interrupted. */
 void study_progress_stop(void);
-
-/* A trial that ends the program, as a broken invariant does, is named with the command that repeats
- * it. NULL: no longer. */
-struct study_order;
-void study_progress_name_crashes(const struct study_order *order, uint64_t seed);
 
 /* What a part says, and anybody else can read: "12 of 250 trials". */
 #define STUDY_PROGRESS_OF_PART "%zu of %zu trials\n"

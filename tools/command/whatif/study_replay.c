@@ -2,6 +2,8 @@
 #include "sim/whatif/answer.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
+#include "tools/command/whatif/study_report.h"
+#include "tools/command/whatif/trial_guard.h"
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -25,10 +27,12 @@ static void put_time(uint64_t at, struct text *text) {
 static void put_outage(const struct listed_outage *row, struct text *text) {
   const struct outage *outage = &row->outage;
   put_time(outage->since, text);
-  text_format(text, "%s %s ", row->name, outage->of_host ? "has no power for" : "does not run for");
+  text_format(text, "%s %s ", row->name, outage->of_host ? "has no power for" : "is down for");
   answer_duration(text, outage->until - outage->since);
-  text_format(text, ": %s%s\n", outage_cause_word(outage->cause),
-              outage->lasting ? ", not over at the end" : "");
+  text_format(text, ": %s%s\n",
+              outage->cause == OUTAGE_NO_ROOM ? "not enough memory"
+                                              : outage_cause_word(outage->cause),
+              outage->lasting ? ", still down when the trial ends" : "");
 }
 
 /* Hosts, and the outages of machines that the study counts. */
@@ -37,10 +41,11 @@ static void put_arm(const struct study_result *result, size_t arm, uint64_t tria
   const struct outcome *outcome = study_outcome(result, arm, 0);
   uint64_t shorter = 0;
   text_format(
-      text, "%s, trial %" PRIu64 " (seed %" PRIu64 ", digest %" PRIu64 "): %" PRIu64 " outages, ",
-      result->study->arms[arm].name, trial, outcome->seed, outcome->digest, outcome->outages);
+      text,
+      "%s, trial %" PRIu64 " (seed %" PRIu64 ", digest %" PRIu64 "): %" PRIu64 " VM outages, ",
+      study_arm_label(result->study, arm), trial, outcome->seed, outcome->digest, outcome->outages);
   answer_duration(text, outcome->down);
-  text_add(text, " in all\n");
+  text_add(text, " of total downtime\n");
   for (size_t i = 0; i < result->outages.count; i++) {
     const struct listed_outage *row = &result->outages.rows[i];
     if (row->arm != arm)
@@ -59,20 +64,28 @@ static void put_arm(const struct study_result *result, size_t arm, uint64_t tria
 
 int study_replay(const struct study_order *order, const struct study *study) {
   const struct study_trials only = {.count = 1, .seed = order->seed + order->replayed, .shards = 1};
-  struct study_result result;
+  const struct study_progress guarded = {.protect = trial_guard_run};
+  struct findings findings;
+  const struct study_result *result = &findings.asked;
   struct text text = {0};
-  char error[ERROR_ROOM];
-  bool ok = study_run(study, &only, NULL, &result, error, sizeof error);
-  if (ok && result.outages.count > 0)
-    qsort(result.outages.rows, result.outages.count, sizeof *result.outages.rows, by_beginning);
+  char error[ERROR_ROOM] = "whatif: out of memory";
+  /* The sensitivity trials with this number run too, so that their failures can be reproduced. */
+  bool with_guesses = !order->no_guesses && order->replayed < GUESS_TRIALS_MAX;
+  bool ok = findings_open(&findings, study, only.seed, with_guesses) &&
+            findings_run(&findings, &only, &guarded, error, sizeof error);
+  if (ok && result->outages.count > 0)
+    qsort(result->outages.rows, result->outages.count, sizeof *result->outages.rows, by_beginning);
   for (size_t arm = 0; ok && arm < study->arm_count; arm++)
-    put_arm(&result, arm, order->replayed, &text);
+    if (study_trial_completed(result, arm, 0))
+      put_arm(result, arm, order->replayed, &text);
   int end = !ok           ? complain("%s", error)
             : text.failed ? complain("whatif: out of memory")
                           : EXIT_AS_EXPECTED;
-  if (end == EXIT_AS_EXPECTED)
+  if (end == EXIT_AS_EXPECTED) {
     print_text(stdout, text_get(&text));
+    end = study_report_failures(order, &findings, (size_t)order->replayed);
+  }
   text_free(&text);
-  study_result_free(&result);
+  findings_free(&findings);
   return end;
 }

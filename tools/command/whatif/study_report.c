@@ -4,9 +4,12 @@
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/study_folder.h"
 #include "tools/command/whatif/study_precision.h"
+#include "tools/command/whatif/study_progress.h"
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+
+enum { FAILURES_PRINTED = 20 };
 
 /* --- the command for a replay --- */
 
@@ -24,60 +27,84 @@ static void add_argument(struct text *text, const char *argument) {
   text_add(text, "'");
 }
 
-void study_report_replay(const struct study_order *order, uint64_t seed, const char *trial,
-                         struct text *text) {
+static void add_replay_command(const struct study_order *order, uint64_t seed, size_t trial,
+                               struct text *text) {
   text_add(text, "wsfcsim whatif");
   for (int i = 0; i < order->passed_on_count; i++)
     add_argument(text, order->passed_on[i]);
   if (seed != 1)
     text_format(text, " --seed %" PRIu64, seed);
-  text_format(text, " --replay %s", trial);
+  text_format(text, " --replay %zu\n", trial);
 }
 
 static void say_place(const struct findings *findings, const char *what, struct study_place place,
                       struct text *text) {
-  text_format(text, "%s trial: %zu of \"%s\" (seed %" PRIu64 ")", what, place.trial,
-              findings->study->arms[place.arm].name,
+  text_format(text, "%s: trial %zu of \"%s\" (seed %" PRIu64 ")", what, place.trial,
+              study_arm_label(findings->study, place.arm),
               study_outcome(&findings->asked, place.arm, place.trial)->seed);
 }
 
 /* The worst trial, and the slowest: where a simulation takes long, something odd happens. */
 static void say_replay(const struct study_order *order, const struct findings *findings,
                        struct text *text) {
-  char trial[24];
   struct study_place worst = study_result_worst(&findings->asked);
   if (study_outcome(&findings->asked, worst.arm, worst.trial)->down == 0)
     return;
-  say_place(findings, "worst", worst, text);
-  say_place(findings, "; slowest", study_result_slowest(&findings->asked), text);
-  snprintf(trial, sizeof trial, "%zu", worst.trial);
-  text_add(text, "\nto see one again: ");
-  study_report_replay(order, findings->seed, trial, text);
-  text_add(text, "\n");
+  say_place(findings, "Most downtime", worst, text);
+  say_place(findings, ". Most simulation events", study_result_slowest(&findings->asked), text);
+  text_add(text, ".\nTo replay the worst trial: ");
+  add_replay_command(order, findings->seed, worst.trial, text);
+}
+
+int study_report_failures(const struct study_order *order, const struct findings *findings,
+                          size_t first_trial) {
+  struct text text = {0};
+  size_t count = findings_failure_count(findings);
+  for (size_t i = 0; i < count && i < FAILURES_PRINTED; i++) {
+    const struct study *study = NULL;
+    struct failed_trial row = *findings_failure(findings, i, &study);
+    row.trial += first_trial;
+    failed_trial_describe(&row, study, &text);
+    if (!order->replays) {
+      text_add(&text, "  To replay it: ");
+      add_replay_command(order, findings->seed, row.trial, &text);
+    }
+  }
+  if (count > FAILURES_PRINTED)
+    text_format(&text,
+                "Failed trials not shown: %zu. With --out, failed-trials.csv lists all of them.\n",
+                count - FAILURES_PRINTED);
+  print_text(stdout, text_get(&text));
+  text_free(&text);
+  return count > 0 ? EXIT_PARTIAL : EXIT_AS_EXPECTED;
 }
 
 /* --- results --- */
 
 /* What took an hour is not lost because a disk is full. */
-static int keep_elsewhere(const struct study_order *order, const struct findings *findings) {
+static int keep_elsewhere(const struct study_order *order, struct findings *findings) {
   const struct study_trials trials = {
       .count = findings->asked.trials, .seed = findings->seed, .shards = 1};
   char folder[STUDY_PATH_ROOM];
-  if (findings->asked.trials == 0 || study_folder_make_temporary(folder) != EXIT_AS_EXPECTED ||
-      study_folder_write_part(folder, findings, &trials) != EXIT_AS_EXPECTED)
+  if (findings->asked.trials == 0 || study_folder_make_temporary(folder) != EXIT_AS_EXPECTED)
     return EXIT_UNUSABLE;
-  return complain(
-      "whatif: the trials are kept in %s: when there is room, 'wsfcsim whatif --merge %s"
-      " --out %s' writes the results",
-      folder, folder, order->out);
+  findings->has_gaps = findings->has_gaps || study_progress_is_stopped(NULL);
+  if (study_folder_write_part(folder, findings, &trials) != EXIT_AS_EXPECTED) {
+    study_folder_remove(folder);
+    return EXIT_UNUSABLE;
+  }
+  return complain("whatif: the trials are kept in %s: fix the problem, then run 'wsfcsim whatif "
+                  "--merge %s --out %s'",
+                  folder, folder, order->out);
 }
 
 static void say_precision(const struct study_order *order, const struct findings *findings,
                           struct text *text) {
   double reached = study_precision_of(findings), ratio = reached / order->precision;
-  text_format(text, "precision: %.2f points after %zu trials", reached, findings->asked.trials);
+  text_format(text, "Precision: %.2f percentage points after %zu trials", reached,
+              findings->asked.trials);
   if (ratio > 1)
-    text_format(text, "; %.2g would take about %.2g", order->precision,
+    text_format(text, "; reaching %.2g would take about %.0f trials", order->precision,
                 (double)findings->asked.trials * ratio * ratio);
   text_add(text, "\n");
 }
@@ -93,13 +120,18 @@ int study_report(const struct study_order *order, struct findings *findings) {
   if (many && order->passed_on_count > 0)
     say_replay(order, findings, &answer);
   if (findings->asked.trials < wanted)
-    text_format(&answer, "stopped after %zu of %zu trials\n", findings->asked.trials, wanted);
+    text_format(&answer, "Stopped after %zu of %zu trials\n", findings->asked.trials, wanted);
+  else if (study_progress_is_stopped(NULL))
+    text_add(&answer, "Stopped early; sensitivity trials may be missing.\n");
   int end = ok && !answer.failed ? EXIT_AS_EXPECTED : complain("whatif: out of memory");
   if (end == EXIT_AS_EXPECTED)
     print_text(stdout, text_get(&answer));
   text_free(&answer);
+  bool partial = study_report_failures(order, findings, 0) == EXIT_PARTIAL || findings->has_gaps;
   if (order->out != NULL && end == EXIT_AS_EXPECTED &&
       study_folder_write(order->out, findings) != EXIT_AS_EXPECTED)
     end = keep_elsewhere(order, findings);
-  return end == EXIT_AS_EXPECTED && findings->asked.trials < wanted ? EXIT_STOPPED : end;
+  if (end != EXIT_AS_EXPECTED)
+    return end;
+  return study_progress_is_stopped(NULL) ? EXIT_STOPPED : partial ? EXIT_PARTIAL : end;
 }

@@ -1,14 +1,15 @@
 #ifndef TOOLS_COMMAND_WHATIF_STUDY_REPORT_H
 #define TOOLS_COMMAND_WHATIF_STUDY_REPORT_H
-/* What is said and written when the trials of a study are over. */
+/* Prints and writes the results of a finished study.  Both functions return an exit code. */
 #include "sim/whatif/findings.h"
 #include "tools/command/whatif/study_runner.h"
 
-/* Keeps the trials that every arm has.  Gives an exit code. */
+/* After an interruption, reports only the trials that every arm has run. */
 int study_report(const struct study_order *order, struct findings *findings);
 
-/* The command that shows a trial again, as a shell takes it. */
-void study_report_replay(const struct study_order *order, uint64_t seed, const char *trial,
-                         struct text *text);
+/* Prints the failed trials with their replay commands, and returns EXIT_PARTIAL if there are any.
+ * `first_trial` is the number that the first trial of `findings` has in the whole study. */
+int study_report_failures(const struct study_order *order, const struct findings *findings,
+                          size_t first_trial);
 
 #endif

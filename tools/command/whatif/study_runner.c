@@ -6,6 +6,7 @@
 #include "tools/command/whatif/study_precision.h"
 #include "tools/command/whatif/study_progress.h"
 #include "tools/command/whatif/study_report.h"
+#include "tools/command/whatif/trial_guard.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <uv.h>
@@ -32,24 +33,21 @@ static void free_run(struct run *run) {
 static int run_here(const struct study_order *order, const struct study *study,
                     const struct study_trials *trials, struct study_progress_line *line,
                     struct run *run) {
-  const struct study_progress progress = {study_progress_begin_trial, study_progress_tell,
+  const struct study_progress progress = {trial_guard_run, study_progress_tell,
                                           study_progress_is_stopped, line};
   char error[ERROR_ROOM];
   *run = (struct run){0};
   if (!findings_open(&run->findings, study, trials->seed, !order->no_guesses))
     return complain("whatif: out of memory");
-  study_progress_name_crashes(order, trials->seed);
   bool ok = findings_run(&run->findings, trials, &progress, error, sizeof error);
-  study_progress_name_crashes(NULL, 0);
   return ok ? EXIT_AS_EXPECTED : complain("%s", error);
 }
 
 /* --- side by side --- */
 
-static int merge(const char *const *folders, size_t count, struct run *run) {
+static int merge(const char *const *folders, size_t count, bool partial, struct run *run) {
   char error[ERROR_ROOM];
-  return shard_merge(folders, count, study_progress_is_stopped(NULL), &run->merged, &run->findings,
-                     error, sizeof error)
+  return shard_merge(folders, count, partial, &run->merged, &run->findings, error, sizeof error)
              ? EXIT_AS_EXPECTED
              : complain("whatif: %s", error);
 }
@@ -69,19 +67,21 @@ static int run_parts(const struct study_order *order, const struct study_trials 
     snprintf(names[i], sizeof names[i], "%s/%zu", below, i + 1);
     folders[i] = names[i];
   }
-  int end = study_jobs_run(&(struct study_jobs){.arguments = order->passed_on,
-                                                .argument_count = order->passed_on_count,
-                                                .trials = trials->count,
-                                                .seed = trials->seed,
-                                                .no_guesses = order->no_guesses,
-                                                .jobs = jobs,
-                                                .folder = below,
-                                                .tell = study_progress_tell,
-                                                .context = line});
-  if (end == EXIT_STOPPED)
+  struct study_jobs_end ended =
+      study_jobs_run(&(struct study_jobs){.arguments = order->passed_on,
+                                          .argument_count = order->passed_on_count,
+                                          .trials = trials->count,
+                                          .seed = trials->seed,
+                                          .no_guesses = order->no_guesses,
+                                          .jobs = jobs,
+                                          .folder = below,
+                                          .tell = study_progress_tell,
+                                          .context = line});
+  study_progress_catch_interrupts(); /* libuv has restored the default actions */
+  if (ended.stopped)
     study_progress_stop();
-  if (end == EXIT_AS_EXPECTED || end == EXIT_STOPPED)
-    end = merge(folders, jobs, run);
+  int end = ended.refused ? EXIT_UNUSABLE : merge(folders, jobs, ended.stopped || ended.died, run);
+  run->findings.has_gaps = ended.died;
   for (size_t i = 0; i < jobs; i++)
     study_folder_remove_part(folders[i]);
   free(names);
@@ -162,8 +162,10 @@ static int run_shard(const struct study_order *order, const struct study *study,
   /* A part keeps all it has; whoever puts the parts together looks for what is missing. */
   if (end == EXIT_AS_EXPECTED)
     end = study_folder_write_part(order->out, &run.findings, trials);
+  if (end == EXIT_AS_EXPECTED)
+    end = study_report_failures(order, &run.findings, 0);
   free_run(&run);
-  return end == EXIT_AS_EXPECTED && study_progress_is_stopped(NULL) ? EXIT_STOPPED : end;
+  return end != EXIT_UNUSABLE && study_progress_is_stopped(NULL) ? EXIT_STOPPED : end;
 }
 
 int study_runner_run(const struct study_order *order, const struct study *study) {
@@ -173,6 +175,9 @@ int study_runner_run(const struct study_order *order, const struct study *study)
   trials.count = order->trials > 0 ? (size_t)order->trials
                  : study->random   ? TRIALS_OF_A_RANDOM_STUDY
                                    : 1;
+  if (order->out != NULL &&
+      study_folder_check(order->out, (size_t)order->shard) != EXIT_AS_EXPECTED)
+    return EXIT_UNUSABLE;
   study_progress_begin(&line, order->shards > 0);
   if (order->shards > 0)
     return run_shard(order, study, &trials, &line);
@@ -188,7 +193,9 @@ int study_runner_run(const struct study_order *order, const struct study *study)
 
 int study_runner_merge(const struct study_order *order, const char *const *folders, size_t count) {
   struct run run = {0};
-  int end = merge(folders, count, &run);
+  int end = merge(folders, count, false, &run);
+  if (end == EXIT_AS_EXPECTED && order->out != NULL)
+    end = study_folder_check(order->out, 0);
   if (end == EXIT_AS_EXPECTED)
     end = study_report(order, &run.findings);
   free_run(&run);

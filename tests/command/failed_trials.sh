@@ -1,0 +1,82 @@
+#!/bin/sh
+# A failed trial, a killed job or a signal does not lose a study.
+# Usage: failed_trials.sh FAILING_WSFCSIM ROOT WORK (see injected_failures.c)
+set -u
+wsfcsim=$1 root=$2 work=$3
+rm -rf "$work"
+mkdir -p "$work/temporary"
+cd "$work" || exit 2
+export TMPDIR="$work/temporary"
+# shellcheck source=tests/support/expect.sh
+. "$root/tests/support/expect.sh"
+cp "$root/studies/one-more-host.scn" study.scn
+cp "$root/studies/one-machine.inc" .
+study() { "$wsfcsim" whatif study.scn "$@"; }
+
+expect 0 '' study --trials 12 --out healthy
+export FAIL_TRIALS='a3 a4 s5 s6 e8' FAIL_HOSTS=3
+expect 3 '^Warning: 5 trials failed' study --trials 12 --no-guesses
+mv out answer
+expect 0 '^The results cover only 19 of the 24 trials' cat answer
+expect 0 '^Trial 4 of "3 hosts" failed: .*SIGSEGV' cat answer
+replay=$(sed -n "s|^  To replay it: wsfcsim|'$wsfcsim'|p" answer | tail -n 1)
+expect 3 '^Trial 7 of "3 hosts" failed: an "invalid" command' sh -c "$replay"
+expect 3 '^Trial 7 of "3 hosts, half .* failed' sh -c "$replay"
+
+# The other trials are unchanged, and the statistics use only them.
+expect 3 '' study --trials 12 --jobs 1 --out one
+grep -v '^"3 hosts",[23457],' healthy/trials.csv >others.csv
+expect 0 '' cmp others.csv one/trials.csv
+expect 0 '^1\|1\|1\|5$' sqlite3 one/results.db "SELECT
+  (SELECT abs(value - (SELECT avg(down) / 3.6e9 FROM trial WHERE arm = 1)) < 1e-9
+   FROM measure WHERE arm = 1 AND measure = 'downtime' AND more_than IS NULL),
+  abs(avg(b.down - a.down) / 3.6e9 - (SELECT value FROM measure WHERE measure = 'downtime' AND more_than = 0)) < 1e-9,
+  abs(avg((b.outages_above > 0) - (a.outages_above > 0)) - (SELECT value FROM measure WHERE measure = 'outages' AND more_than = 0)) < 1e-9,
+  (SELECT count(*) FROM failed_trial WHERE arm = 1)
+  FROM trial a JOIN trial b USING (trial) WHERE a.arm = 0 AND b.arm = 1"
+
+# Jobs and shards give the same files.
+expect 3 '' study --trials 12 --jobs 3 --out jobs
+expect 0 '' diff -r one jobs
+for shard in 1 2; do
+  expect 3 'To replay it' study --trials 12 --shard $shard/2 --out part$shard
+done
+expect 3 'To replay it: wsfcsim whatif part2/study.scn --replay 2$' "$wsfcsim" whatif --merge part2 part1 --out merged
+expect 0 '' diff -r one merged
+echo '"3 hosts",0,1,"","it completed"' >>part1/failed-trials.csv
+expect 2 'failed-trials.csv:[0-9]+: the row is damaged' "$wsfcsim" whatif --merge part1 part2
+rm part1/failed-trials.csv
+expect 2 'trial 2 is missing from shard 1' "$wsfcsim" whatif --merge part1 part2
+
+FAIL_TRIALS=a250
+expect 3 '^Trial 249 of "3 hosts" failed' study --precision 6 --no-guesses --jobs 1
+
+# An arm without any result, and a study without any.
+FAIL_TRIALS=a1 FAIL_HOSTS=2
+expect 3 "extra trial with a crash of HV01" study --trials 1 --out one
+expect 0 '^3 hosts\|1$' sqlite3 :memory: "SELECT value ->> 'name', count(*)
+  FROM json_each(CAST(readfile('one/summary.json') AS TEXT), '\$.arms')"
+FAIL_HOSTS=0
+expect 3 '^No trial was completed' study --trials 1 --out one
+expect 1 '' test -e one/report.html
+
+FAIL_TRIALS=k2
+expect 3 'job 2 of 3 was killed by signal 9 \(SIGKILL\)' study --trials 12 --jobs 3 --out killed
+grep -vE '^"[23] hosts",(1|4|7|10),' healthy/trials.csv >others.csv
+expect 0 '' cmp others.csv killed/trials.csv
+
+# A healthy run leaves no list of earlier failures.
+unset FAIL_TRIALS
+expect 0 '' study --trials 12 --out one
+expect 0 '' diff -r healthy one
+
+for jobs in 1 2; do
+  "$wsfcsim" whatif study.scn --trials 1000000 --jobs $jobs --out stopped$jobs >answer &
+  sleep 2
+  kill -TERM $!
+  expect 130 '' wait $!
+  expect 0 '^Stopped after [1-9][0-9]* of 1000000 trials' cat answer
+  expect 0 '^"3 hosts",0,' cat stopped$jobs/trials.csv
+done
+expect 0 '' rmdir temporary
+[ "$bad" = 0 ]

@@ -1,0 +1,67 @@
+/* Linked into a copy of the program with --wrap, to cause failures that no input should cause.
+ *
+ *   FAIL_TRIALS="a8 s9 e10 k11"  the trial with that seed aborts, gets SIGSEGV, has an invalid
+ *                                command, or kills its process
+ *   FAIL_HOSTS=3                 only in arms with that many hosts
+ *   FAIL_RENAME=4                the fourth rename of a file fails */
+#include "sim/whatif/arm_world.h"
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <uv.h>
+
+typedef bool try_function(struct arm_world *arm, uint64_t seed, struct outcome *outcome,
+                          char *error, size_t size);
+typedef bool lose_function(struct arm_world *arm, uint32_t node, struct outcome *outcome);
+typedef int rename_function(uv_loop_t *loop, uv_fs_t *request, const char *from, const char *to,
+                            uv_fs_cb done);
+
+try_function real_try __asm__("__real_arm_world_try");
+try_function failing_try __asm__("__wrap_arm_world_try");
+lose_function real_lose __asm__("__real_arm_world_lose");
+lose_function failing_lose __asm__("__wrap_arm_world_lose");
+rename_function real_rename __asm__("__real_uv_fs_rename");
+rename_function failing_rename __asm__("__wrap_uv_fs_rename");
+
+static unsigned long setting(const char *name) {
+  const char *value = getenv(name);
+  return value == NULL ? 0 : strtoul(value, NULL, 10);
+}
+
+static char failure_of(const struct arm_world *arm, uint64_t seed) {
+  unsigned long hosts = setting("FAIL_HOSTS");
+  if (hosts != 0 && hosts != world_cluster(arm_world_watch(arm)->world)->count[OBJECT_NODE])
+    return '\0';
+  for (char *rest = getenv("FAIL_TRIALS"); rest != NULL && *rest != '\0'; rest += *rest == ' ') {
+    char kind = *rest;
+    if (strtoull(rest + 1, &rest, 10) == seed)
+      return kind;
+  }
+  return '\0';
+}
+
+bool failing_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome, char *error,
+                 size_t size) {
+  bool ok = real_try(arm, seed, outcome, error, size);
+  char kind = failure_of(arm, seed);
+  if (kind == 'a')
+    abort();
+  if (kind == 's' || kind == 'k')
+    (void)raise(kind == 's' ? SIGSEGV : SIGKILL);
+  if (kind == 'e')
+    (void)snprintf(error, size, "an \"invalid\" command, injected");
+  return ok && kind != 'e';
+}
+
+/* The report's simulations of host crashes use the seed 1. */
+bool failing_lose(struct arm_world *arm, uint32_t node, struct outcome *outcome) {
+  if (node == 0 && failure_of(arm, 1) == 'a')
+    abort();
+  return real_lose(arm, node, outcome);
+}
+
+int failing_rename(uv_loop_t *loop, uv_fs_t *request, const char *from, const char *to,
+                   uv_fs_cb done) {
+  static unsigned long count;
+  return real_rename(loop, request, ++count == setting("FAIL_RENAME") ? "" : from, to, done);
+}

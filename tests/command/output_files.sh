@@ -1,0 +1,132 @@
+#!/bin/sh
+# No output destroys a file that it should not replace (docs/output-files.md).
+# Usage: output_files.sh FAILING_WSFCSIM ROOT WORK (see injected_failures.c)
+set -u
+wsfcsim=$1 root=$2 work=$3
+rm -rf "$work"
+mkdir -p "$work/temporary"
+cd "$work" || exit 2
+export TMPDIR="$work/temporary"
+# shellcheck source=tests/support/expect.sh
+. "$root/tests/support/expect.sh"
+cp "$root/studies/one-more-host.scn" study.scn
+cp "$root/studies/one-machine.inc" .
+cp one-machine.inc included.scn
+expect 0 rewritten "$wsfcsim" run included.scn --rewrite
+echo 'include included.scn' >main.scn
+study() { "$wsfcsim" whatif study.scn --no-guesses --trials 4 "$@"; }
+shell() {
+  line=$1
+  shift
+  echo "$line" | "$wsfcsim" shell main.scn "$@"
+}
+save() { shell "save $1"; }
+junit() { "$wsfcsim" run main.scn --junit "$1"; }
+html() { "$wsfcsim" conformance --html "$1"; }
+
+# kept PATH PATTERN COMMAND...: the command fails with this message and leaves PATH unchanged.
+kept() {
+  path=$1
+  shift
+  rm -rf before
+  cp -RL "$path" before
+  expect 2 "$@"
+  expect 0 '' diff -r before "$path"
+}
+
+# --- single files ---
+echo 'date,ticket' >notes.txt
+expect 0 '' "$wsfcsim" run main.scn --db closed.db
+for writer in save junit; do
+  kept notes.txt 'exists and is not' $writer notes.txt
+  kept closed.db 'cannot be written' $writer closed.db
+  expect 2 'log or lock file' $writer closed.db-wal
+  : >$writer.own
+  ln -s $writer.target $writer.link
+  for allowed in $writer.own $writer.own $writer.link /dev/null; do
+    expect 0 '' $writer "$allowed"
+  done
+  expect 0 '' test -s $writer.target
+  expect 0 '^(language 1|<)' $writer /dev/stdout
+done
+expect 0 '' html codes.html
+expect 0 '' html codes.html
+kept junit.own 'is not a conformance report' html junit.own
+kept main.scn 'is not a JUnit report' junit main.scn
+
+ln -s included.scn symbolic.scn
+ln included.scn hard.scn
+ln -s . here
+for name in included.scn ./included.scn temporary/../included.scn here/included.scn symbolic.scn hard.scn; do
+  kept included.scn 'is an input' save $name
+done
+: >known.txt
+kept known.txt 'is an input' "$wsfcsim" run main.scn --known-differences known.txt --junit known.txt
+
+for suffix in '' -wal -shm -journal -owner; do
+  rm -f lab.db*
+  expect 2 'database' "$wsfcsim" run main.scn --db lab.db --junit "here/lab.db$suffix"
+  expect 2 'database' shell "save here/lab.db$suffix" --db lab.db
+  expect 0 HV02 sh -c "echo Get-ClusterNode | '$wsfcsim' shell --db lab.db"
+done
+expect 2 'of another database' "$wsfcsim" run main.scn --db lab.db-wal
+
+cp notes.txt HV01_cluster.log
+expect 0 'HV01_cluster.log.* is not a cluster log' shell 'Get-ClusterLog -Destination .'
+expect 0 '^-a----.* HV02_cluster.log' shell 'Get-ClusterLog -Destination .'
+expect 0 '' cmp notes.txt HV01_cluster.log
+
+expect 0 '' save main.scn
+expect 0 '^language 1' cat main.scn
+
+# --- result folders and shards ---
+for name in trials.csv outages.csv failed-trials.csv summary.json results.db report.html; do
+  mkdir "with-$name"
+  cp notes.txt "with-$name/$name"
+  kept "with-$name" "$name cannot be written" study --out "with-$name"
+done
+cp closed.db with-results.db/results.db
+kept with-results.db 'is not a database of what-if results' study --out with-results.db
+kept study.scn 'is an input' study --shard 1/2 --out .
+mkdir other
+cp study.scn other
+kept other "is not a shard's copy" study --shard 1/2 --out other
+for shard in 1 1 2; do
+  expect 0 '' study --shard $shard/2 --out part$shard
+done
+kept part1 'holds shard 1' study --shard 2/2 --out part1
+kept part1 'holds shard 1' "$wsfcsim" whatif --merge part1 part2 --out here/part1
+expect 0 '' study --out results
+kept results 'holds the results' study --shard 1/2 --out results
+
+# Five old files are moved aside and five new ones installed; any of these renames can fail.
+for FAIL_RENAME in 1 2 3 4 5 6 7 8 9 10; do
+  export FAIL_RENAME
+  kept results 'the trials are kept in' study --seed 9 --out results
+done
+unset FAIL_RENAME
+on_full_disk() (ulimit -f 16 && "$@")
+expect 2 'the trials are kept in' on_full_disk study --seed 9 --out results
+rescued=$(sed -n 's/.*the trials are kept in \([^:]*\):.*/\1/p' out)
+expect 0 '' diff -r before results
+expect 0 '' "$wsfcsim" whatif --merge "$rescued" --out results
+expect 0 '' study --seed 9 --out direct
+expect 0 '' diff -r direct results
+
+# --- files of version 0.1.0 merge as they did, and can be replaced ---
+old=$root/tests/vectors/whatif-0.1.0
+cp -R "$old" old
+expect 0 '^Sensitivity' "$wsfcsim" whatif --merge old/part1 old/part2 --out old/results
+for name in trials.csv outages.csv; do
+  expect 0 '' cmp "$old/results/$name" old/results/$name
+done
+for table in study arm trial outage; do
+  expect 0 '^0$' sqlite3 old/results/results.db "ATTACH '$old/results/results.db' AS old;
+    SELECT count(*) FROM (SELECT * FROM old.$table EXCEPT SELECT * FROM main.$table)"
+done
+expect 0 '^0$' sqlite3 :memory: "SELECT count(*) FROM (
+  SELECT fullkey, atom FROM json_tree(CAST(readfile('$old/results/summary.json') AS TEXT)) WHERE path <> '\$.answer'
+  EXCEPT SELECT fullkey, atom FROM json_tree(CAST(readfile('old/results/summary.json') AS TEXT)))"
+expect 0 '' "$wsfcsim" whatif old/part1/study.scn --trials 2 --shard 2/2 --out old/part2
+expect 2 'belongs to another .*version' "$wsfcsim" whatif --merge old/part1 old/part2
+[ "$bad" = 0 ]

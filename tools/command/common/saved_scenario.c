@@ -1,0 +1,39 @@
+#include "tools/command/common/saved_scenario.h"
+#include "sim/scenario/commands/command_table.h"
+#include "sim/scenario/language/scenario_file.h"
+#include "sim/scenario/language/words.h"
+#include "sim/text/whole_file.h"
+#include <stdlib.h>
+#include <string.h>
+
+static bool is_command(const char *line) {
+  struct words words;
+  size_t column = 0;
+  return words_split(line, &words, &column) == NULL && words.count > 0 &&
+         (words.word[0].text[0] == '(' || scenario_word_find(words.word[0].text) != NULL);
+}
+
+static bool is_scenario(const char *path) {
+  static const char saved[] = "language 1\n";
+  char problem[WHOLE_FILE_PROBLEM_ROOM];
+  struct scenario_file file = {0};
+  size_t size = 0;
+  const char *extension = strrchr(path, '.');
+  char *bytes = whole_file_inspect(path, SCENARIO_BYTES_MAX, &size, problem);
+  if (bytes == NULL)
+    return false;
+  bool is =
+      (extension != NULL && strcmp(extension, ".scn") == 0 && memchr(bytes, 0, size) == NULL) ||
+      (size >= strlen(saved) && memcmp(bytes, saved, strlen(saved)) == 0);
+  if (!is && scenario_file_parse(path, bytes, size, &file, problem, sizeof problem)) {
+    is = true;
+    for (size_t i = 0; is && i < file.count; i++)
+      is = is_command(file.commands[i].text);
+  }
+  scenario_file_free(&file);
+  free(bytes);
+  return is;
+}
+
+const struct output_kind scenario_output = {
+    .name = "a scenario", .recognize = is_scenario, .replaces_main_scenario = true};
