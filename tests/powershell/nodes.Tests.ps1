@@ -1,10 +1,10 @@
-# Commands about a node itself reach the simulated host, and never this machine: programs that could end
-# it are stand-ins here, first in PATH, and nothing runs unless the commands are the module's.
+# Commands about a node itself reach the simulated host, and never this machine. Tests name the module when they
+# restart or stop a computer: if the module lost its function, they fail instead of running PowerShell's cmdlet.
 BeforeAll {
     $scenario = Join-Path $PSScriptRoot cluster.scn
     $called = Join-Path $TestDrive called
     $before = $env:PATH
-    foreach ($program in 'shutdown', 'reboot', 'poweroff', 'halt', 'systemctl') {
+    foreach ($program in 'shutdown', 'reboot', 'poweroff', 'halt', 'systemctl', 'wsfcsim-probe') {
         $file = Join-Path $TestDrive $program
         Set-Content $file "#!/bin/sh`necho $program >>'$called'"
         chmod +x $file
@@ -23,20 +23,20 @@ Describe 'A simulated node' {
 
     It 'is restarted by its name, and as this computer' {
         $env:COMPUTERNAME | Should -Be NODE1
-        Restart-Computer -ComputerName NODE2 -Force
-        Restart-Computer
+        Wsfcsim\Restart-Computer -ComputerName NODE2 -Force
+        Wsfcsim\Restart-Computer
         (Get-ClusterNode | Where-Object State -eq Up).Count | Should -Be 3
         [Wsfcsim.Library]::Time.TotalMinutes | Should -BeGreaterThan 4
     }
 
     It 'is shut down' {
-        Stop-Computer NODE3 -Force
+        Wsfcsim\Stop-Computer NODE3 -Force
         (Get-ClusterNode NODE3).State | Should -Be Down
         { Invoke-Command -ComputerName NODE3 { 1 } -ErrorAction Stop } | Should -Throw "The host 'NODE3' does not answer."
     }
 
     It 'is not another computer' {
-        { Restart-Computer nowhere -ErrorAction Stop } | Should -Throw "There is no simulated host 'nowhere'."
+        { Wsfcsim\Restart-Computer nowhere -ErrorAction Stop } | Should -Throw "There is no simulated host 'nowhere'."
     }
 
     It 'has the Cluster service' {
@@ -113,14 +113,14 @@ Describe 'A simulated node' {
     }
 
     It 'is restarted from a block' {
-        Invoke-Command -ComputerName NODE2 { Restart-Computer -Force }
+        Invoke-Command -ComputerName NODE2 { & ${function:Restart-Computer} -Force }
         [Wsfcsim.Library]::Time.TotalMinutes | Should -BeGreaterThan 2
     }
 
     It 'has none of the programs of this machine' {
-        { Invoke-Command -ComputerName NODE2 { shutdown -r now } -ErrorAction Stop } | Should -Throw '*not recognized*'
-        { Invoke-Command -ComputerName NODE2 { & "$using:TestDrive/reboot" } -ErrorAction Stop } | Should -Throw '*not recognized*'
-        { Invoke-Command -ComputerName NODE2 { Start-Process reboot } -ErrorAction Stop } | Should -Throw '*runs no programs*'
+        { Invoke-Command -ComputerName NODE2 { wsfcsim-probe } -ErrorAction Stop } | Should -Throw '*not recognized*'
+        { Invoke-Command -ComputerName NODE2 { & "$using:TestDrive/wsfcsim-probe" } -ErrorAction Stop } | Should -Throw '*not recognized*'
+        { Invoke-Command -ComputerName NODE2 { Start-Process wsfcsim-probe } -ErrorAction Stop } | Should -Throw '*runs no programs*'
     }
 
     It 'has a shutdown program that refuses' {
@@ -132,5 +132,16 @@ Describe 'A simulated node' {
 
     It 'leaves other blocks to PowerShell' {
         Invoke-Command { $args[0] + 1 } -ArgumentList 2 | Should -Be 3
+    }
+}
+
+Describe 'The tests' {
+    It 'never restart or stop a computer without naming the module' {
+        $commands = foreach ($file in Get-ChildItem $PSScriptRoot/.. -Recurse -Filter *.ps1) {
+            [System.Management.Automation.Language.Parser]::ParseFile($file, [ref]$null, [ref]$null).
+                FindAll({ $args[0] -is [System.Management.Automation.Language.CommandAst] }, $true)
+        }
+        $commands.GetCommandName() -match '(Restart|Stop)-Computer$' | Sort-Object -Unique |
+            Should -Be 'Wsfcsim\Restart-Computer', 'Wsfcsim\Stop-Computer'
     }
 }

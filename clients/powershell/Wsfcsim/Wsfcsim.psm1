@@ -1,5 +1,7 @@
 . (Join-Path $PSScriptRoot ../load.ps1)
 . (Join-Path $PSScriptRoot Nodes.ps1)
+. (Join-Path $PSScriptRoot Proxies.ps1)
+if (-not $IsWindows) { . (Join-Path $PSScriptRoot WindowsNames.ps1) }
 # Restart-Computer of another runspace, or of a job, is PowerShell's own, and runs the program shutdown:
 # it finds this one, which does nothing to the machine.
 $programs = Join-Path (Split-Path $PSScriptRoot) programs

@@ -2,6 +2,7 @@
 #include "model/nodes/node.h"
 #include "model/reports/event_log.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
+#include "sim/scenario/cmdlets/event_fields.h"
 #include "sim/scenario/cmdlets/hash_table.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/calendar.h"
@@ -75,14 +76,15 @@ static bool parse(const struct cmdlet *cmdlet, struct event_filter *filter, char
   const struct cluster *cluster = world_cluster(scenario->world);
   const struct cmdlet_parameter *name = cmdlet_argument(cmdlet, "LogName");
   const struct cmdlet_parameter *table = cmdlet_argument(cmdlet, "FilterHashtable");
+  const struct cmdlet_parameter *list = cmdlet_argument(cmdlet, "ListLog");
   const struct cmdlet_parameter *most = cmdlet_argument(cmdlet, "MaxEvents");
   const struct cmdlet_parameter *computer = cmdlet_argument(cmdlet, "ComputerName");
   log[0] = '\0';
-  if ((name == NULL) == (table == NULL))
+  if ((name != NULL) + (table != NULL) + (list != NULL) != 1)
     return scenario_bad(scenario, cmdlet->column,
-                        "Get-WinEvent: expected -LogName or -FilterHashtable");
-  if (name != NULL)
-    snprintf(log, TEXT_ROOM, "%s", name->values[0]);
+                        "Get-WinEvent: expected -LogName or -FilterHashtable, or -ListLog");
+  if (table == NULL)
+    snprintf(log, TEXT_ROOM, "%s", (name != NULL ? name : list)->values[0]);
   else if (!parse_table(scenario, table, filter, log))
     return false;
   filter->channels = channels_of(log);
@@ -140,19 +142,27 @@ static void print_line(struct scenario *scenario, const struct world_log_line *l
 
 /* The whole of it; the time in seconds of the cluster's clock. */
 static void add_object(struct scenario *scenario, struct table *table, uint32_t node,
-                       const struct world_log_line *line) {
+                       uint64_t number, const struct world_log_line *line) {
   const struct cluster *cluster = world_cluster(scenario->world);
   enum log_id id = line->logged.id;
+  enum log_channel channel = event_log_channel(id);
+  struct string_list names = {0}, values = {0};
   char message[TEXT_ROOM];
+  event_fields(cluster, &line->logged, node, &names, &values);
   (void)event_log_text(cluster, &line->logged, message, sizeof message);
   scenario_add_row(
       scenario, table,
       MEMBERS(member_seconds("Time", line->at), member_number("Id", event_log_number(id)),
               member_text("LevelDisplayName", event_log_level_name(event_log_level(id))),
               member_text("Message", message),
-              member_text("ProviderName", event_log_provider_name(event_log_channel(id))),
-              member_text("LogName", event_log_channel_name(event_log_channel(id))),
-              member_text("MachineName", cluster_name(cluster, OBJECT_NODE, node))));
+              member_text("ProviderName", event_log_provider_name(channel)),
+              member_text("LogName", event_log_channel_name(channel)),
+              member_text("MachineName", cluster_name(cluster, OBJECT_NODE, node)),
+              member_number("Level", event_log_level(id)), member_number("RecordId", number + 1),
+              member_list("PropertyNames", &names), member_list("Properties", &values),
+              member_bool("HasUserData", channel == LOG_VMMS || channel == LOG_WORKER)));
+  string_list_free(&names);
+  string_list_free(&values);
 }
 
 static void print_log(struct cmdlet *cmdlet, const struct event_filter *filter) {
@@ -170,19 +180,52 @@ static void print_log(struct cmdlet *cmdlet, const struct event_filter *filter) 
   uint64_t begin = 0, end = 0, printed = 0;
   world_log_range(scenario->world, &begin, &end);
   for (uint64_t i = 0; i < end - begin && printed < filter->most; i++) {
-    struct world_log_line line =
-        world_log_line(scenario->world, filter->oldest_first ? begin + i : end - 1 - i);
+    uint64_t number = filter->oldest_first ? begin + i : end - 1 - i;
+    struct world_log_line line = world_log_line(scenario->world, number);
     if (!takes(filter, &line.logged))
       continue;
     print_line(scenario, &line, &provider);
     if (scenario->answer != NULL)
-      add_object(scenario, &objects, filter->node, &line);
+      add_object(scenario, &objects, filter->node, number, &line);
     printed++;
   }
   scenario_print_table(scenario, &objects);
   if (printed == 0)
     cmdlet_error_as(cmdlet, "NoMatchingEventsFound", "ObjectNotFound",
                     "No events were found that match the specified selection criteria.");
+}
+
+static uint64_t count_records(const struct world *world, const struct event_filter *filter) {
+  uint64_t begin = 0, end = 0, count = 0;
+  world_log_range(world, &begin, &end);
+  for (uint64_t i = begin; i < end; i++) {
+    struct world_log_line line = world_log_line(world, i);
+    count += takes(filter, &line.logged);
+  }
+  return count;
+}
+
+/* Channels of the same name are one log with several providers. */
+static void list_logs(struct scenario *scenario, const struct event_filter *filter) {
+  struct table table = {.column_count = 2, .columns = {{"RecordCount", true}, {"LogName", false}}};
+  uint64_t unlisted = filter->channels;
+  for (unsigned i = 0; i < LOG_CHANNEL_COUNT; i++) {
+    if (((unlisted >> i) & 1) == 0)
+      continue;
+    const char *name = event_log_channel_name((enum log_channel)i);
+    struct event_filter log = {.channels = channels_of(name), .node = filter->node};
+    struct string_list providers = {0};
+    for (unsigned k = i; k < LOG_CHANNEL_COUNT; k++)
+      if (((log.channels >> k) & 1) != 0)
+        string_list_add(&providers, event_log_provider_name((enum log_channel)k));
+    scenario_add_row(scenario, &table,
+                     MEMBERS(member_number("RecordCount", count_records(scenario->world, &log)),
+                             member_text("LogName", name),
+                             member_list("ProviderNames", &providers)));
+    string_list_free(&providers);
+    unlisted &= ~log.channels;
+  }
+  scenario_print_table(scenario, &table);
 }
 
 void cmdlet_get_event(struct cmdlet *cmdlet) {
@@ -195,6 +238,8 @@ void cmdlet_get_event(struct cmdlet *cmdlet) {
     cmdlet_error(cmdlet, WIN32_SUCCESS, "The RPC server is unavailable.");
   else if (filter.channels == 0)
     cmdlet_error(cmdlet, WIN32_SUCCESS, "There is not an event log that matches \"%s\".", log);
+  else if (cmdlet_argument(cmdlet, "ListLog") != NULL)
+    list_logs(cmdlet->scenario, &filter);
   else
     print_log(cmdlet, &filter);
 }

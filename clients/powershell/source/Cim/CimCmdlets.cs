@@ -7,6 +7,7 @@ using System.Management.Automation;
 using System.Management.Automation.Runspaces;
 using System.Runtime.CompilerServices;
 using Microsoft.FailoverClusters.PowerShell;
+using NativeErrorCode = Microsoft.Management.Infrastructure.NativeErrorCode;
 
 namespace Wsfcsim
 {
@@ -70,15 +71,23 @@ namespace Wsfcsim
             }
         }
 
-        private static ErrorRecord Record(Exception e, string id, ErrorCategory category, object subject) =>
-            new ErrorRecord(new Microsoft.Management.Infrastructure.CimException(e.Message, e), id, category, subject);
+        private static ErrorRecord Record(Exception e, string id, NativeErrorCode status, ErrorCategory category, object subject)
+        {
+            var exception = new Microsoft.Management.Infrastructure.CimException(e.Message, e);
+            // CimException takes these from the native CIM library only, so they are members that PowerShell adds.
+            PSMemberInfoCollection<PSPropertyInfo> members = PSObject.AsPSObject(exception).Properties;
+            members.Add(new PSNoteProperty("NativeErrorCode", status));
+            members.Add(new PSNoteProperty("StatusCode", (uint)status));
+            members.Add(new PSNoteProperty("MessageId", status == NativeErrorCode.Ok ? null : id));
+            return new ErrorRecord(exception, id, category, subject);
+        }
 
         internal virtual ErrorRecord Record(CimError e) =>
-            Record(e, e.Code == 0 ? "MiClientApiError_Ok" : $"HRESULT 0x{e.Code:x8}", e.Category, e.Subject);
+            Record(e, e.Code == 0 ? "MiClientApiError_Ok" : $"HRESULT 0x{e.Code:x8}", e.Status, e.Category, e.Subject);
 
         /// <summary>A Win32 status is an HRESULT of the facility Win32.</summary>
         internal virtual ErrorRecord Record(ClusterCmdletException e) =>
-            Record(e, $"HRESULT 0x{(e.ErrorCode == 0 ? CimError.Failed : 0x80070000 | (uint)e.ErrorCode):x8}", e.Category, null);
+            Record(e, $"HRESULT 0x{(e.ErrorCode == 0 ? CimError.Failed : 0x80070000 | (uint)e.ErrorCode):x8}", NativeErrorCode.Failed, e.Category, null);
 
         /// <summary>At each computer that is named, at those of the sessions, or at this one.</summary>
         internal void At(string[] computers, CimSession[] sessions, Action<CimPlace> action)

@@ -9,7 +9,7 @@ namespace Wsfcsim
 {
     internal sealed class EventRow : CimRow
     {
-        private readonly Dictionary<string, object> _values = new Dictionary<string, object> { ["TIME_CREATED"] = DateTime.UtcNow.ToFileTimeUtc() };
+        private readonly Dictionary<string, object> _values = new Dictionary<string, object> { ["TIME_CREATED"] = HostClock.Now().ToFileTimeUtc() };
 
         internal EventRow(CimPlace place, string space, string type) : base(place, CimSchema.Find(space, type)) { }
         internal object this[string property] { set => _values[property] = value; }

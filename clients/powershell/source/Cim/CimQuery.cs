@@ -87,6 +87,8 @@ namespace Wsfcsim
 
         private static readonly Regex Relation = new Regex(@"^\s*(?<what>ASSOCIATORS|REFERENCES)\s+OF\s*\{(?<path>.+)\}(?:\s*WHERE\s+(?<options>.+))?\s*$", RegexOptions.IgnoreCase | RegexOptions.Singleline);
         private static readonly Regex Options = new Regex(@"^(?:\s*(?<name>AssocClass|ResultClass|ResultRole|Role)\s*=\s*(?<value>\w+)\s*)+$", RegexOptions.IgnoreCase);
+        private static readonly Regex UnmodelledOption =
+            new Regex(@"\b(ClassDefsOnly|SchemaOnly|KeysOnly|Required(Assoc)?Qualifier)\b", RegexOptions.IgnoreCase);
 
         internal static CimQuery Parse(string space, string text)
         {
@@ -96,6 +98,9 @@ namespace Wsfcsim
             var query = new CimQuery("") { Path = relation.Groups["path"].Value.Trim(), References = CimSchema.Same(relation.Groups["what"].Value, "REFERENCES") };
             if (relation.Groups["options"].Success)
             {
+                Match unmodelled = UnmodelledOption.Match(relation.Groups["options"].Value);
+                if (unmodelled.Success)
+                    throw CimError.NotModelled(unmodelled.Value);
                 Match options = Options.Match(relation.Groups["options"].Value);
                 if (!options.Success)
                     throw CimError.Query();
@@ -129,7 +134,9 @@ namespace Wsfcsim
         /// <summary>The same from the parameters -Filter and -Property.</summary>
         internal static CimQuery Of(CimClass type, string filter, IEnumerable<string> properties)
         {
-            var query = new CimQuery(filter ?? "") { Class = type, Columns = properties?.ToList() };
+            // Windows pastes -Property into a SELECT statement, so "*" and "Name, State" are valid.
+            List<string> columns = properties?.SelectMany(list => list.Split(',')).Select(name => name.Trim()).ToList();
+            var query = new CimQuery(filter ?? "") { Class = type, Columns = columns?.Contains("*") == true ? null : columns };
             query.Check();
             if (query.Next.Kind != Kind.End)
                 query._condition = query.Or();
@@ -332,8 +339,22 @@ namespace Wsfcsim
                 return CimSchema.Same(constant.Text, "TRUE") || (decimal.TryParse(constant.Text, NumberStyles.Number, CultureInfo.InvariantCulture, out decimal truth) ? truth != 0
                     : CimSchema.Same(constant.Text, "FALSE") ? false : throw CimError.Query());
             if (type == CimType.DateTime)
-                return LanguagePrimitives.TryConvertTo(constant.Text, CultureInfo.InvariantCulture, out DateTime time) ? time : throw CimError.Query();
+                return Time(constant.Text);
             return decimal.TryParse(constant.Text, NumberStyles.Number, CultureInfo.InvariantCulture, out decimal number) ? number : throw CimError.Query();
+        }
+
+        /// <summary>A CIM_DATETIME, which ends with its offset from UTC in minutes, or a date as PowerShell reads it.</summary>
+        private static DateTime Time(string text)
+        {
+            Match cim = Regex.Match(text, @"^([0-9]{14}\.[0-9]{6})([+-][0-9]{3})$");
+            if (cim.Success)
+            {
+                int minutes = int.Parse(cim.Groups[2].Value, CultureInfo.InvariantCulture);
+                string zoned = $"{cim.Groups[1]}{cim.Groups[2].Value[0]}{TimeSpan.FromMinutes(minutes):hh':'mm}";
+                return DateTime.TryParseExact(zoned, "yyyyMMddHHmmss.ffffffzzz", CultureInfo.InvariantCulture,
+                    DateTimeStyles.None, out DateTime local) ? local : throw CimError.Query();
+            }
+            return LanguagePrimitives.TryConvertTo(text, CultureInfo.InvariantCulture, out DateTime time) ? time : throw CimError.Query();
         }
 
         /// <summary>% is any text, _ a character, [a-f] one of these, [^a-f] none of them.</summary>

@@ -131,7 +131,7 @@ namespace Wsfcsim
         private bool Has(uint characteristic) => (Word(ClusterHandle.GetCharacteristics) & characteristic) != 0;
 
         // CLUSCTL functions and CLUS_CHARACTERISTICS that only WMI shows
-        private const uint GetClassInfo = 0xD, GetRequiredDependencies = 0x11, CanBeQuorum = 1, DeletedWithAllNodes = 2, CanBeLocalQuorum = 4;
+        private const uint GetClassInfo = 0xD, GetRequiredDependencies = 0x11, IsSharedVolume = 0x2A5, CanBeQuorum = 1, DeletedWithAllNodes = 2, CanBeLocalQuorum = 4;
 
         /// <summary>The words in the column "source" that are no property of the object.</summary>
         private static readonly Dictionary<string, Func<ClusterRow, object>> Sources = new Dictionary<string, Func<ClusterRow, object>>
@@ -144,7 +144,7 @@ namespace Wsfcsim
             ["local quorum capable"] = row => row.Has(CanBeLocalQuorum),
             ["deleted with all nodes"] = row => row.Has(DeletedWithAllNodes),
             ["required types"] = row => Required(row.Handle.Ask(GetRequiredDependencies)),
-            ["shared volume"] = row => ClusterHandle.NamesOf(row.Place.Cluster, ClusApi.EnumSharedVolume).Any(row._object.Equals),
+            ["shared volume"] = row => row.Handle.Change(IsSharedVolume, null) == ClusApi.Success,
             ["private properties"] = row => row.PrivateProperties,
             ["quorum type"] = row => "Majority",
             ["quorum number"] = row => row.Witness == null ? NodeMajority : row.Witness.ResourceType.Equals("File Share Witness") ? ShareMajority : DiskMajority,

@@ -5,6 +5,7 @@ using System.Linq;
 using System.Management.Automation;
 using CimFlags = Microsoft.Management.Infrastructure.CimFlags;
 using CimType = Microsoft.Management.Infrastructure.CimType;
+using NativeErrorCode = Microsoft.Management.Infrastructure.NativeErrorCode;
 
 namespace Wsfcsim
 {
@@ -18,6 +19,18 @@ namespace Wsfcsim
         internal ErrorCategory Category { get; }
         /// <summary>What it is about; null where errors do not say.</summary>
         internal string Subject { get; }
+
+        /// <summary>The CIM status that corresponds to the WMI code.</summary>
+        internal NativeErrorCode Status => Code switch
+        {
+            OfClient => NativeErrorCode.Ok,
+            NotFound => NativeErrorCode.NotFound,
+            InvalidNamespace => NativeErrorCode.InvalidNamespace,
+            InvalidClass => NativeErrorCode.InvalidClass,
+            InvalidQuery => NativeErrorCode.InvalidQuery,
+            NotSupported => NativeErrorCode.NotSupported,
+            _ => NativeErrorCode.Failed
+        };
 
         private CimError(string sentence, uint code, ErrorCategory category, string subject) : base(sentence)
         {
@@ -38,6 +51,8 @@ namespace Wsfcsim
             new CimError($"Unable to add property '{property}' to input object '{instance}'. The class schema does not contain the property.", OfClient, ErrorCategory.NotSpecified, null);
         internal static CimError NotModelled(string method, string type) =>
             new CimError($"The method {method} of {type} is not modelled.", NotSupported, ErrorCategory.NotImplemented, type);
+        internal static CimError NotModelled(string keyword) =>
+            new CimError($"The WQL keyword {keyword} is not modelled.", NotSupported, ErrorCategory.NotImplemented, keyword);
         internal static CimError NoSession(string what, string value) =>
             new CimError($"Could not find CimSession with the given {what} = {value}", OfClient, ErrorCategory.ObjectNotFound, value);
         internal static CimError Wrong(string sentence) => new CimError(sentence, Failed, ErrorCategory.InvalidArgument, null);

@@ -232,6 +232,7 @@ namespace Wsfcsim
                 _open = true;
                 _inLab = false;
                 _early = null;
+                HostClock.Reset(read.Time);
                 BeOnFirstNode();
                 return read;
             }
@@ -253,6 +254,7 @@ namespace Wsfcsim
                 Answer read = Read(answer);
                 _open = _inLab = true;
                 _early = null;
+                HostClock.Reset(read.Time);
                 BeOnFirstNode();
                 return read;
             }
@@ -277,6 +279,19 @@ namespace Wsfcsim
         }
 
         public static TimeSpan Time => Run("").Time;
+
+        /// <summary>The cluster's time, or null. Unlike Time, it neither opens a cluster nor counts as its first use.</summary>
+        internal static TimeSpan? PeekTime()
+        {
+            try
+            {
+                return _open ? Read(ClusApi.WsfcsimCommand(new byte[1])).Time : (TimeSpan?)null;
+            }
+            catch (ClusterCmdletException)
+            {
+                return null;
+            }
+        }
 
         // $null is "" for a method's text.
         private static byte[] Utf8(string text) => string.IsNullOrEmpty(text) ? null : Encoding.UTF8.GetBytes(text + "\0");

@@ -1,6 +1,5 @@
 // Get-SimulatedTimeline: what happened, as all nodes have logged it.
 using System;
-using System.Globalization;
 using System.Linq;
 using System.Management.Automation;
 
@@ -28,15 +27,12 @@ namespace Wsfcsim
 
         protected override void Run()
         {
-            Answer answer = Library.Run("show events");
-            DateTime began = DateTime.Now - answer.Time;
-            WriteObject(answer.Objects.Select(row => new TimelineEvent
+            WriteObject(Library.Run("show events").Values.Select(row => new TimelineEvent
             {
-                Time = began + TimeSpan.FromTicks((long)(decimal.Parse(row["Time"], CultureInfo.InvariantCulture) * TimeSpan.TicksPerSecond)),
-                Nodes = row["Nodes"].Split(new[] { ", " }, StringSplitOptions.RemoveEmptyEntries),
-                Id = int.Parse(row["Id"], CultureInfo.InvariantCulture), Level = row["Level"], Message = row["Message"],
-                LogName = row["LogName"], ProviderName = row["ProviderName"]
-            }).Where(entry => entry.Time >= After), true);
+                Time = HostClock.At(row.Get<TimeSpan>("Time")), Nodes = row.Get<string[]>("Nodes"),
+                Id = row.Get<int>("Id"), Level = row.Text("Level"), Message = row.Text("Message"),
+                LogName = row.Text("LogName"), ProviderName = row.Text("ProviderName")
+            }).Where(entry => entry.Time.ToUniversalTime() >= After.ToUniversalTime()), true);
         }
     }
 }

@@ -1,0 +1,80 @@
+// The date and time on simulated hosts, for Get-Date and for the times of events.
+#nullable enable
+using System;
+using System.Collections.Generic;
+
+namespace Wsfcsim
+{
+    /// <summary>
+    /// Starts at the real time. Between two readings it advances by the simulated time or by the real time,
+    /// whichever is longer, so that it follows Step-SimulatedTime and does not stop while the cluster is idle.
+    /// </summary>
+    public static class HostClock
+    {
+        // A simulated time t with Ends[i - 1] < t <= Ends[i] is t + Offsets[i] in UTC. All values are ticks.
+        private static readonly List<long> Ends = new List<long>(), Offsets = new List<long>();
+        private static long _date, _real; // at the last reading
+
+        /// <summary>Sets the clock to the real time, for a cluster that was just opened.</summary>
+        internal static void Reset(TimeSpan simulated)
+        {
+            lock (Library.Lock)
+            {
+                Ends.Clear();
+                Offsets.Clear();
+                _date = _real = DateTime.UtcNow.Ticks;
+                Ends.Add(simulated.Ticks);
+                Offsets.Add(_date - simulated.Ticks);
+            }
+        }
+
+        /// <summary>Reads the clock, which fixes the date of everything that has happened so far.</summary>
+        public static DateTime Now()
+        {
+            lock (Library.Lock)
+                return Library.PeekTime() is TimeSpan simulated ? Advance(simulated.Ticks) : DateTime.Now;
+        }
+
+        private static DateTime Advance(long simulated)
+        {
+            long real = DateTime.UtcNow.Ticks;
+            int last = Ends.Count - 1;
+            _date += Math.Max(0, Math.Max(simulated - Ends[last], real - _real));
+            _real = real;
+            if (simulated > Ends[last] && _date - simulated != Offsets[last])
+            {
+                Ends.Add(simulated);
+                Offsets.Add(_date - simulated);
+            }
+            else
+            {
+                // Simulated time goes back when commands are undone.
+                int kept = Period(simulated);
+                Ends.RemoveRange(kept + 1, last - kept);
+                Offsets.RemoveRange(kept + 1, last - kept);
+                Ends[kept] = simulated;
+            }
+            return Local(_date);
+        }
+
+        /// <summary>The date of a simulated time that has passed. It never changes.</summary>
+        internal static DateTime At(TimeSpan simulated)
+        {
+            lock (Library.Lock)
+            {
+                if (simulated.Ticks > Ends[Ends.Count - 1])
+                    Now();
+                return Local(simulated.Ticks + Offsets[Period(simulated.Ticks)]);
+            }
+        }
+
+        private static int Period(long simulated)
+        {
+            int index = Ends.BinarySearch(simulated);
+            return Math.Min(index < 0 ? ~index : index, Ends.Count - 1);
+        }
+
+        private static DateTime Local(long ticks) =>
+            new DateTime(Math.Max(0, Math.Min(ticks, DateTime.MaxValue.Ticks)), DateTimeKind.Utc).ToLocalTime();
+    }
+}

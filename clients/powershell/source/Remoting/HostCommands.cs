@@ -1,0 +1,111 @@
+// What the functions of the module Wsfcsim call. They have no private functions, because sessions on simulated
+// hosts get them without their module.
+#nullable enable
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using System.Management.Automation;
+using Microsoft.FailoverClusters.PowerShell;
+
+namespace Wsfcsim
+{
+    public static class HostCommands
+    {
+        /// <summary>Whether this runspace runs a block on a simulated host.</summary>
+        public static bool IsRemote => Library.Visited != null;
+
+        /// <summary>Replaces the names for "this computer" by the host that the session stands for.</summary>
+        internal static string Resolve(string? name) =>
+            name is null or "" or "." || ClusterObject.Same(name, "localhost") ? Library.Computer : name;
+
+        public static bool IsAnySimulated(string[]? names) =>
+            names != null && names.Any(name => Library.IsHost(Resolve(name)));
+
+        private static Record Show(string host) => Library.Run("show node " + Lines.Quote(host)).Values[0];
+
+        /// <summary>The named hosts, or this one. Writes an error for each that is unknown or off.</summary>
+        public static IReadOnlyList<string> Targets(PSCmdlet caller, string[]? names)
+        {
+            var hosts = new List<string>();
+            foreach (string name in (names?.Length > 0 ? names : new[] { "." }).Select(Resolve))
+            {
+                Record? host = Library.IsHost(name) ? Show(name) : null;
+                if (host == null)
+                    WriteMissing(caller, $"There is no simulated host '{name}'.", "NoSimulatedHost", name);
+                else if (host.Get<bool>("Powered"))
+                    hosts.Add(host.Text("Name"));
+                else
+                    caller.WriteError(new ErrorRecord(new TimeoutException($"The host '{name}' does not answer."),
+                        "HostIsOff", ErrorCategory.ConnectionError, name));
+            }
+            return hosts;
+        }
+
+        internal static void WriteMissing(Cmdlet caller, string message, string id, string? name) => caller.WriteError(
+            new ErrorRecord(new ItemNotFoundException(message), id, ErrorCategory.ObjectNotFound, name));
+
+        /// <summary>Runs a scenario line in which {0} is the host, and returns the lines that it prints.</summary>
+        public static string[] Send(PSCmdlet caller, string line, string host)
+        {
+            IEnumerable<ClusterCmdletException> errors;
+            try
+            {
+                Answer answer = Library.Run(line.Replace("{0}", Lines.Quote(host)));
+                CimSubscription.Deliver();
+                foreach (string warning in answer.Warnings)
+                    caller.WriteWarning(warning);
+                errors = answer.Errors;
+                if (!errors.Any())
+                    return answer.Output.Split('\n').Where(printed => printed.Length > 0).ToArray();
+            }
+            catch (ClusterCmdletException e)
+            {
+                errors = new[] { e };
+            }
+            foreach (ClusterCmdletException error in errors)
+                caller.WriteError(new ErrorRecord(error, "Refused", error.Category, host));
+            return Array.Empty<string>();
+        }
+
+        /// <summary>The services that match the patterns. A simulated host has only the Cluster service.</summary>
+        public static IReadOnlyList<PSObject> Services(PSCmdlet caller, string[]? hosts, string[]? patterns)
+        {
+            var services = new List<PSObject>();
+            foreach (string name in patterns ?? Array.Empty<string>())
+            {
+                var pattern = new WildcardPattern(name, WildcardOptions.IgnoreCase);
+                if (pattern.IsMatch("ClusSvc") || pattern.IsMatch("Cluster Service"))
+                    services.AddRange(Targets(caller, hosts).Select(ClusterService));
+                else
+                    WriteMissing(
+                        caller, $"A simulated host has no service '{name}'.", "NoServiceFoundForGivenName", name);
+            }
+            return services;
+        }
+
+        // The host is asked, because the service also runs while the cluster has no quorum.
+        private static PSObject ClusterService(string host)
+        {
+            var service = new PSObject();
+            service.TypeNames.Insert(0, "Wsfcsim.Service");
+            service.Properties.Add(
+                new PSNoteProperty("Status", Show(host).Get<bool>("ClusterServiceRunning") ? "Running" : "Stopped"));
+            service.Properties.Add(new PSNoteProperty("Name", "ClusSvc"));
+            service.Properties.Add(new PSNoteProperty("DisplayName", "Cluster Service"));
+            service.Properties.Add(new PSNoteProperty("MachineName", host));
+            return service;
+        }
+
+        /// <summary>Runs a block on each host, in a session that ends with the block.</summary>
+        public static void Invoke(
+            PSCmdlet caller, string[] hosts, ScriptBlock block, object?[]? arguments, object?[] input, bool hide)
+        {
+            var script = new RemoteScript(block, caller);
+            foreach (string host in Targets(caller, hosts))
+            {
+                using var session = new HostSession(host, caller.MyInvocation.MyCommand.Module);
+                session.Invoke(caller, script, arguments ?? Array.Empty<object?>(), input, hide);
+            }
+        }
+    }
+}

@@ -1,0 +1,129 @@
+// A PowerShell session on a simulated host: a new runspace, which keeps its state until it is disposed.
+#nullable enable
+using System;
+using System.Collections.Concurrent;
+using System.Collections.Generic;
+using System.IO;
+using System.Linq;
+using System.Management.Automation;
+using System.Management.Automation.Runspaces;
+using System.Reflection;
+using System.Threading;
+
+namespace Wsfcsim
+{
+    internal sealed class HostSession : IDisposable
+    {
+        private const int StopCheckMilliseconds = 200;
+        private static readonly string[] Modules = { "Wsfcsim", "FailoverClusters", "Hyper-V" };
+        private static readonly Lazy<string> Drive = new Lazy<string>(Library.MakeDrive);
+        private static InitialSessionState? _template;
+
+        private readonly string _host;
+        private readonly Runspace _runspace;
+
+        /// <summary>Opens a session that has the functions and aliases of the module Wsfcsim.</summary>
+        internal HostSession(string host, PSModuleInfo module)
+        {
+            _host = host;
+            _runspace = RunspaceFactory.CreateRunspace(
+                LazyInitializer.EnsureInitialized(ref _template, () => MakeTemplate(module)));
+            _runspace.Open();
+            SessionStateProxy state = _runspace.SessionStateProxy;
+            state.Applications.Clear(); // a Windows host has none of this machine's programs
+            state.SetVariable(RemoteScript.HostVariable, host);
+            // Runspaces would share the template's dictionary.
+            state.SetVariable("PSDefaultParameterValues", new DefaultParameterDictionary());
+            if (!state.Drive.GetAll().Any(drive => drive.Name == "C"))
+                state.Drive.New(
+                    new PSDriveInfo("C", state.Provider.GetOne("FileSystem"), Drive.Value, "", null), "global");
+        }
+
+        public void Dispose() => _runspace.Dispose();
+
+        private static string FileOf(string module, string suffix) =>
+            Path.Combine(Library.Modules, module, module + suffix);
+
+        // Importing modules costs ten times as much as opening a runspace, so the template lists their commands.
+        private static InitialSessionState MakeTemplate(PSModuleInfo module)
+        {
+            InitialSessionState template = InitialSessionState.CreateDefault();
+            template.Commands.Remove("Restart-Computer", null);
+            template.Commands.Remove("Stop-Computer", null);
+            foreach (Type type in typeof(HostSession).Assembly.GetExportedTypes())
+                if (type.GetCustomAttribute<CmdletAttribute>() is CmdletAttribute cmdlet)
+                {
+                    string name = cmdlet.VerbName + "-" + cmdlet.NounName;
+                    template.Commands.Add(new SessionStateCmdletEntry(name, type, null));
+                    foreach (string alias in type.GetCustomAttributes<AliasAttribute>().SelectMany(a => a.AliasNames))
+                        template.Commands.Add(new SessionStateAliasEntry(alias, name));
+                }
+            foreach (FunctionInfo function in module.ExportedFunctions.Values)
+                template.Commands.Add(new SessionStateFunctionEntry(function.Name, function.Definition));
+            foreach (AliasInfo alias in module.ExportedAliases.Values)
+                template.Commands.Add(new SessionStateAliasEntry(alias.Name, alias.Definition));
+            foreach (string name in Modules)
+                template.Formats.Add(new SessionStateFormatEntry(FileOf(name, ".Format.ps1xml")));
+            return template;
+        }
+
+        private PowerShell NewShell()
+        {
+            var shell = PowerShell.Create();
+            shell.Runspace = _runspace;
+            return shell;
+        }
+
+        private void ImportModules()
+        {
+            using PowerShell shell = NewShell();
+            shell.AddCommand("Import-Module").AddArgument(Modules.Select(name => FileOf(name, ".psd1")).ToArray())
+                .AddParameter("ErrorAction", ActionPreference.Stop).Invoke();
+        }
+
+        /// <summary>Runs a block, then writes its output and messages to the caller in their order.</summary>
+        internal void Invoke(
+            PSCmdlet caller, RemoteScript script, IEnumerable<object?> arguments, IEnumerable<object?> input, bool hide)
+        {
+            if (script.NeedsModules)
+                ImportModules();
+            var values = new RemoteValues();
+            foreach (KeyValuePair<string, object?> variable in script.Variables)
+                _runspace.SessionStateProxy.SetVariable(variable.Key, values.Send(variable.Value));
+            using PowerShell shell = NewShell().AddScript(script.Text);
+            foreach (object? argument in arguments)
+                shell.AddArgument(values.Send(argument));
+            using var sent = new PSDataCollection<object?>(input.Select(values.Send));
+            using var output = new PSDataCollection<PSObject>();
+
+            // The caller's pipeline must not run while the block's environment is in place.
+            var writes = new ConcurrentQueue<Action>();
+            void Forward<T>(PSDataCollection<T> stream, Action<T> write) =>
+                stream.DataAdded += (sender, added) => writes.Enqueue(() => write(stream[added.Index]));
+            output.DataAdded += (sender, added) =>
+            {
+                PSObject? copy = RemoteValues.Receive(output[added.Index], hide ? null : _host);
+                writes.Enqueue(() => caller.WriteObject(copy));
+            };
+            Forward(shell.Streams.Error, caller.WriteError);
+            Forward(shell.Streams.Warning, record => caller.WriteWarning(record.Message));
+            Forward(shell.Streams.Verbose, record => caller.WriteVerbose(record.Message));
+            Forward(shell.Streams.Information, caller.WriteInformation);
+            try
+            {
+                using var environment = new EnvironmentScope(_runspace, _host);
+                IAsyncResult running = shell.BeginInvoke(sent, output);
+                while (!running.AsyncWaitHandle.WaitOne(StopCheckMilliseconds))
+                    if (caller.Stopping)
+                        shell.Stop();
+                shell.EndInvoke(running);
+            }
+            catch (RuntimeException e)
+            {
+                writes.Enqueue(() => caller.WriteError(e.ErrorRecord));
+            }
+            foreach (Action write in writes)
+                write();
+        }
+    }
+}
