@@ -176,6 +176,12 @@ static bool hung_is_a_member(const struct cluster *cluster, uint32_t index) {
                          (node->state == NODE_UP || node->state == NODE_PAUSED));
 }
 
+static bool arbitrated_is_silent(const struct cluster *cluster, uint32_t index) {
+  const struct node *node = cluster_node(cluster, index);
+  return !node->awaits_arbitration ||
+         ((node->state == NODE_UP || node->state == NODE_PAUSED) && !node_answers(cluster, index));
+}
+
 static bool isolated_is_down(const struct cluster *cluster, uint32_t index) {
   const struct node *node = cluster_node(cluster, index);
   return !node->isolated || (node->state == NODE_DOWN && !node_answers(cluster, index));
@@ -237,7 +243,10 @@ static bool is_ready_when_enough(const struct cluster *cluster, uint32_t index) 
 
 static bool quarantined_is_down(const struct cluster *cluster, uint32_t index) {
   const struct node *node = cluster_node(cluster, index);
-  return !node->quarantined || (node->state == NODE_DOWN && !node->isolated && node->exits == 0);
+  if (node->quarantine_drain)
+    return node->stops;
+  return !node->quarantined ||
+         ((node->state == NODE_DOWN || node->state == NODE_JOINING) && node->exits == 0);
 }
 
 /* One assert per row, so that a violation prints its sentence. */

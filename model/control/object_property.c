@@ -3,6 +3,7 @@
 #include "model/groups/group_set.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/membership.h"
+#include "model/nodes/node_drain.h"
 #include "model/properties/property_field.h"
 #include "model/quorum/quorum.h"
 #include "model/resources/disk.h"

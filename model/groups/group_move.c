@@ -147,13 +147,13 @@ void group_move_away(struct cluster *cluster, uint32_t index, uint32_t node,
     return; /* nobody sends it; or it is sent */
   affinity_rule_ignore(cluster, index, false, effects);
   if (locked_mode_holds(cluster, index)) {
-    node_drain_group_stays(cluster, index, effects);
+    node_drain_move_failed(cluster, index, WIN32_CLUSTER_RESOURCE_LOCKED_STATUS, effects);
     return;
   }
   if (group_move_runs_nothing(cluster, index)) {
     move_queue_leave(cluster, index, effects);
     if (target == CLUSTER_NONE) {
-      node_drain_group_stays(cluster, index, effects);
+      node_drain_move_failed(cluster, index, WIN32_HOST_NODE_NOT_AVAILABLE, effects);
       return;
     }
     effects_log(effects, LOG_ID_GROUP_MOVES, index, group->owner, target);
@@ -169,7 +169,9 @@ void group_move_away(struct cluster *cluster, uint32_t index, uint32_t node,
     effects_log(effects, LOG_ID_GROUP_MOVES, index, group->owner, target);
     group_move_begin(cluster, index, target, type.asked, effects);
   } else {
-    node_drain_group_stays(cluster, index, effects);
+    node_drain_move_failed(
+        cluster, index,
+        target == CLUSTER_NONE ? WIN32_HOST_NODE_NOT_AVAILABLE : WIN32_INVALID_STATE, effects);
   }
 }
 
@@ -250,7 +252,7 @@ bool group_move_finish(struct cluster *cluster, const struct event *event,
   if (node_usable(cluster, node) == WIN32_SUCCESS)
     group_move_hand_over(cluster, event->subject, node, effects);
   else
-    node_drain_group_stays(cluster, event->subject, effects);
+    node_drain_move_failed(cluster, event->subject, node_usable(cluster, node), effects);
   group_work_restore(cluster, event->subject, effects);
   return true;
 }

@@ -15,6 +15,7 @@
 #include "model/resources/failure_policy.h"
 #include "model/resources/resource.h"
 #include "model/resources/resource_restart.h"
+#include "model/resources/witness.h"
 
 static bool is_up(enum resource_state state) {
   return state == RESOURCE_ONLINE || state == RESOURCE_ONLINE_PENDING ||
@@ -109,8 +110,10 @@ void group_work_restore(struct cluster *cluster, uint32_t index, struct effects 
     return;
   }
   if (group_owner_refusal(cluster, index) != WIN32_SUCCESS || /* PLC-012 */
-      !placement_possible(cluster, index, group->owner))      /* PLC-004 */
+      !placement_possible(cluster, index, group->owner)) {    /* PLC-004 */
+    witness_restore(cluster, index, effects);
     return;
+  }
   for (uint32_t i = 0; i < group->resource_count; i++)
     if (cluster_resource(cluster, group->resources[i])->persistent_online)
       members = member_set_with(members, i);

@@ -99,7 +99,7 @@ static void let_go(struct cluster *cluster, uint32_t index, struct effects *effe
   }
   companions_restore(cluster, index, effects);
   log_given_up(cluster, index, status, effects);
-  node_drain_group_stays(cluster, index, effects);
+  node_drain_move_failed(cluster, index, status, effects);
 }
 
 bool move_queue_sweep(struct cluster *cluster, const struct event *event, struct effects *effects) {
@@ -138,7 +138,7 @@ bool move_queue_cancel(struct cluster *cluster, const struct event *event,
   if (cluster_group(cluster, event->subject)->move_order != 0) {
     move_queue_leave(cluster, event->subject, effects);
     log_given_up(cluster, event->subject, WIN32_INVALID_STATE, effects);
-    node_drain_group_stays(cluster, event->subject, effects);
+    node_drain_move_failed(cluster, event->subject, WIN32_CANCELLED, effects);
     return true;
   }
   return (machine != CLUSTER_NONE && vm_migration_cancel_move(cluster, machine, effects)) ||

@@ -130,7 +130,9 @@ static void enter(struct cluster *cluster, uint32_t index, enum vm_migration_pha
   if (vm_migration_active(before) && !vm_migration_active(phase)) {
     move_queue_wake(cluster, effects); /* two slots are free again */
     node_drain_migration_over(cluster, vm->migration.source, false, effects);
-    node_drain_group_stays(cluster, vm->group, effects);
+    node_drain_move_failed(
+        cluster, vm->group,
+        phase == MIGRATION_CANCELED ? (uint32_t)WIN32_CANCELLED : MIGRATION_REASON_FAIL, effects);
     node_drain_migration_over(cluster, vm->migration.destination, true, effects);
     if (vm->group != CLUSTER_NONE)
       companions_restore(cluster, vm->group, effects);

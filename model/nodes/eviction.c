@@ -3,6 +3,7 @@
 #include "model/groups/group_failover.h"
 #include "model/groups/owner_list.h"
 #include "model/machines/virtual_machine.h"
+#include "model/nodes/membership.h"
 #include "model/nodes/node.h"
 #include "model/nodes/node_drain.h"
 #include "model/nodes/quarantine.h"
@@ -123,6 +124,10 @@ bool eviction_end(struct cluster *cluster, const struct event *event, struct eff
     return effects_refuse(effects, WIN32_INVALID_STATE);
   set_evicted(cluster, event->subject, false, effects);
   quarantine_forget(cluster, event->subject, effects);
+  if (node->volumes_lost) {
+    membership_set_volumes_lost(cluster, event->subject, false, effects);
+    effects_follow_up(effects, EVENT_SWEEP_STORAGE, event->subject, 0);
+  }
   quorum_loss_evict(cluster, event->subject, effects);
   node_keep_copy(cluster, event->subject, 0, effects);
   node->stays_paused = false;

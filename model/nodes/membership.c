@@ -16,6 +16,7 @@
 #include "model/nodes/service_hang.h"
 #include "model/placement/anti_affinity.h"
 #include "model/placement/balancer.h"
+#include "model/resources/storage.h"
 #include "model/resources/witness_access.h"
 #include "model/state/sweep.h"
 
@@ -26,7 +27,7 @@ uint32_t membership_status_information(const struct cluster *cluster, uint32_t i
                                     [DRAIN_FAILED] = 16};
   const struct node *node = cluster_node(cluster, index);
   assert((unsigned)node->drain <= DRAIN_FAILED);
-  return (node->isolated ? 1 : 0) | (node->quarantined ? 2 : 0) | drains[node->drain];
+  return node->quarantined ? 2 : (node->isolated ? 1 : 0) | drains[node->drain];
 }
 
 static void set_isolated(struct cluster *cluster, uint32_t index, bool isolated,
@@ -48,6 +49,13 @@ void membership_set_service(struct cluster *cluster, uint32_t index, bool runs,
   struct host *host = cluster_host(cluster, index);
   effects_change(effects, PROPERTY_NODE_SERVICE, index, !host->service_stopped, runs);
   host->service_stopped = !runs;
+}
+
+void membership_set_volumes_lost(struct cluster *cluster, uint32_t index, bool lost,
+                                 struct effects *effects) {
+  struct node *node = cluster_node(cluster, index);
+  effects_change(effects, PROPERTY_NODE_VOLUMES_LOST, index, node->volumes_lost, lost);
+  node->volumes_lost = lost;
 }
 
 /* --- a node goes --- */
@@ -86,23 +94,27 @@ bool membership_stop_service(struct cluster *cluster, const struct event *event,
 
 bool membership_lose(struct cluster *cluster, const struct event *event, struct effects *effects) {
   struct votes votes = quorum_loss_votes(cluster);
-  if (node_answers(cluster, event->subject) || cluster_host(cluster, event->subject)->hung ||
-      !node_move(cluster, event, effects))
+  if (node_answers(cluster, event->subject) || cluster_host(cluster, event->subject)->hung)
+    return effects_refuse(effects, WIN32_INVALID_STATE);
+  if (partition_delay_removal(cluster, event->subject, effects))
+    return true;
+  if (!node_move(cluster, event, effects))
     return effects_refuse(effects, WIN32_INVALID_STATE);
   node_drain_forget(cluster, event->subject, effects);
   quorum_loss_look(cluster, &votes, effects);
   quorum_loss_release_votes(cluster, effects);
   bool ends_vms = cluster->quorum_lost && cluster->switches[SWITCH_VMS_WITHOUT_QUORUM] != 0;
-  /* Nobody is left to count it. */
-  bool quarantined =
-      !cluster->quorum_lost && quarantine_count_exit(cluster, event->subject, effects);
+  /* A quarantined node that fails during its drain is not waited for again. */
+  bool quarantined = cluster_node(cluster, event->subject)->quarantined;
   bool isolated = functional_level(cluster->level)->resilient && event->value == 0 && /* RSL-004 */
                   !quarantined && !ends_vms && !cluster_node(cluster, event->subject)->evicted;
-  if (!isolated)
-    effects_log(effects, LOG_ID_NODE_DOWN, event->subject, CLUSTER_NONE, CLUSTER_NONE);
   effects_follow_up_with(effects, EVENT_SWEEP_MIGRATIONS, event->subject, 0, isolated);
-  if (!cluster->quorum_lost)
-    partition_let_join(cluster, effects);
+  if (cluster->quorum_lost) /* model/reports/missed_nodes.h logs 1135 then */
+    return true;
+  effects_log(effects, LOG_ID_NODE_DOWN, event->subject, CLUSTER_NONE, CLUSTER_NONE);
+  if (!quarantined)
+    (void)quarantine_count_exit(cluster, event->subject, effects);
+  partition_let_join(cluster, effects);
   return true;
 }
 
@@ -114,7 +126,11 @@ bool membership_leave(struct cluster *cluster, const struct event *event, struct
     return effects_refuse(effects, WIN32_INVALID_STATE);
   membership_set_service(cluster, event->subject, false, effects);
   quorum_loss_look(cluster, &votes, effects);
+  const struct node *node = cluster_node(cluster, event->subject);
+  bool restarts = node->quarantine_drain && !node->evicted; /* nobody asked it to stop */
   node_drain_forget(cluster, event->subject, effects);
+  if (restarts)
+    effects_order(effects, ORDER_AWAIT_SERVICE_RESTART, event->subject);
   effects_follow_up(effects, EVENT_SWEEP_MIGRATIONS, event->subject, 0);
   return true;
 }
@@ -136,7 +152,6 @@ bool membership_end_isolation(struct cluster *cluster, const struct event *event
   if (!cluster_node(cluster, event->subject)->isolated)
     return effects_refuse(effects, WIN32_INVALID_STATE);
   set_isolated(cluster, event->subject, false, effects);
-  effects_log(effects, LOG_ID_NODE_DOWN, event->subject, CLUSTER_NONE, CLUSTER_NONE);
   effects_follow_up(effects, EVENT_SWEEP_GROUPS, event->subject, 0);
   return true;
 }
@@ -154,14 +169,44 @@ static bool is_cut_off(const struct cluster *cluster, uint32_t node) {
   return cluster_node(cluster, node)->state == NODE_DOWN && !partition_reaches(cluster, node);
 }
 
+/* A node that returns while the others arbitrate for the witness has to be removed first. */
+static bool defer_return(const struct cluster *cluster, const struct event *event,
+                         struct effects *effects) {
+  if (event->value != 0 || cluster_node(cluster, event->subject)->stops)
+    return effects_refuse(effects, WIN32_INVALID_STATE);
+  effects_order(effects, ORDER_DEFER_RETURN, event->subject);
+  return true;
+}
+
+/* The Cluster service of a quarantined node starts, and the node cannot be drained: the VMs that it
+ * still owns fail over now. */
+static bool turn_away(struct cluster *cluster, const struct event *event, struct effects *effects) {
+  const struct node *node = cluster_node(cluster, event->subject);
+  if (node->state != NODE_DOWN) /* it is not missed yet */
+    return effects_refuse(effects, WIN32_INVALID_STATE);
+  if (event->kind == EVENT_HOST_RETURNED)
+    effects_follow_up(effects, EVENT_SWEEP_RETURNED, event->subject, 0);
+  set_power(cluster, event->subject, true, effects);
+  membership_set_service(cluster, event->subject, true, effects);
+  quarantine_refuse_join(event->subject, effects);
+  if (!node->isolated)
+    return true;
+  effects_order(effects, ORDER_FORGET_JOIN, event->subject); /* the same timer ends an isolation */
+  return membership_end_isolation(cluster, event, effects);
+}
+
 /* A crashed host that is back.  Before it has been missed it cannot join: its cluster believes that
  * it never went (docs/fidelity.md "host-return"). */
 bool membership_return(struct cluster *cluster, const struct event *event,
                        struct effects *effects) {
   struct node *node = cluster_node(cluster, event->subject);
-  bool joins = node->state != NODE_NONE && !node->quarantined;
+  bool joins = node->state != NODE_NONE;
   if (cluster_host(cluster, event->subject)->powered)
     return effects_refuse(effects, WIN32_INVALID_STATE);
+  if (node->awaits_arbitration)
+    return defer_return(cluster, event, effects);
+  if (node->quarantined)
+    return turn_away(cluster, event, effects);
   if (joins && is_cut_off(cluster, event->subject)) {
     effects_log(effects, LOG_ID_NOBODY_TO_JOIN, event->subject, CLUSTER_NONE, CLUSTER_NONE);
     set_power(cluster, event->subject, true, effects);
@@ -178,8 +223,6 @@ bool membership_return(struct cluster *cluster, const struct event *event,
   set_isolated(cluster, event->subject, false, effects);
   if (joins)
     effects_order(effects, ORDER_JOIN_NODE, event->subject);
-  else if (node->quarantined)
-    quarantine_refuse_join(event->subject, effects);
   effects_follow_up(effects, EVENT_SWEEP_RETURNED, event->subject, 0);
   return true;
 }
@@ -192,7 +235,11 @@ bool membership_start_service(struct cluster *cluster, const struct event *event
     return effects_refuse(effects, WIN32_INVALID_PARAMETER);
   if (!host->powered || !host->service_stopped)
     return effects_refuse(effects, WIN32_INVALID_STATE);
-  if (!node->quarantined && is_cut_off(cluster, event->subject)) {
+  if (node->awaits_arbitration)
+    return defer_return(cluster, event, effects);
+  if (node->quarantined && (!node->isolated || cluster->quorum_lost))
+    return turn_away(cluster, event, effects);
+  if (is_cut_off(cluster, event->subject)) {
     effects_log(effects, LOG_ID_NOBODY_TO_JOIN, event->subject, CLUSTER_NONE, CLUSTER_NONE);
     node->start_options = (uint32_t)event->value & START_PREVENTS_QUORUM;
     quorum_loss_wait(cluster, event->subject, effects);
@@ -200,13 +247,9 @@ bool membership_start_service(struct cluster *cluster, const struct event *event
   }
   if (quorum_loss_keep_isolated(cluster, event->subject, (uint32_t)event->value, effects))
     return true;
-  if (!node->quarantined && !node_move(cluster, event, effects))
+  if (!node_move(cluster, event, effects))
     return effects_refuse(effects, WIN32_INVALID_STATE);
   membership_set_service(cluster, event->subject, true, effects);
-  if (node->quarantined) {
-    quarantine_refuse_join(event->subject, effects);
-    return true;
-  }
   quorum_loss_forget_node(cluster, event->subject, effects); /* it looks again */
   node->start_options = (uint32_t)event->value;
   log_end_of_isolation(cluster, event->subject, effects);
@@ -231,6 +274,12 @@ bool membership_join(struct cluster *cluster, const struct event *event, struct 
     quorum_loss_wait(cluster, event->subject, effects);
     return true;
   }
+  if (node->quarantined && cluster->quorum_lost) { /* no node is left to take its VMs */
+    membership_set_service(cluster, event->subject, false, effects);
+    effects_order(effects, ORDER_MISS_NODE, event->subject);
+    effects_order(effects, ORDER_AWAIT_SERVICE_RESTART, event->subject);
+    return true;
+  }
   if (!quorum_loss_form(cluster, event->subject, effects))
     return true; /* it waits */
   quorum_loss_set_known(cluster, event->subject, &(struct votes){0});
@@ -242,7 +291,12 @@ bool membership_join(struct cluster *cluster, const struct event *event, struct 
   struct event pause = {.kind = EVENT_PAUSE_NODE, .subject = event->subject};
   if (node->stays_paused && !node_move(cluster, &pause, effects))
     assert(false && "a node that is Up can be paused");
-  effects_follow_up(effects, EVENT_SWEEP_JOINED, event->subject, 0);
+  if (node->quarantined)
+    node_drain_for_quarantine(cluster, event->subject, effects);
+  quorum_loss_keep_absent(cluster, cluster->absent_voters, effects);
+  effects_follow_up(effects, node->volumes_lost ? EVENT_SWEEP_RESUMED : EVENT_SWEEP_JOINED,
+                    event->subject, 0);
+  membership_set_volumes_lost(cluster, event->subject, false, effects);
   return true;
 }
 
@@ -334,8 +388,10 @@ bool membership_sweep_groups(struct cluster *cluster, const struct event *event,
     effects_follow_up_with(effects, event->kind, event->subject, 0, event->value + 2);
     return true;
   }
-  if (event->value % 2 == 1 && !cluster_node(cluster, event->subject)->isolated)
-    effects_log(effects, LOG_ID_NODE_DOWN, event->subject, CLUSTER_NONE, CLUSTER_NONE);
+  if (cluster_node(cluster, event->subject)->isolated && cluster->shared_volumes > 0) {
+    membership_set_volumes_lost(cluster, event->subject, true, effects);
+    effects_follow_up(effects, EVENT_SWEEP_STORAGE, event->subject, 0);
+  }
   move_queue_wake(cluster, effects); /* who waited to move to it */
   eviction_go_on(cluster, event->subject, effects);
   return true;
@@ -356,6 +412,24 @@ bool membership_sweep_returned(struct cluster *cluster, const struct event *even
   if (!cluster_host(cluster, event->subject)->powered)
     return effects_refuse(effects, WIN32_INVALID_STATE);
   (void)sweep(cluster, OBJECT_VM, event, find_off, effects);
+  return true;
+}
+
+static bool resume(struct cluster *cluster, const struct event *event, uint32_t vm,
+                   struct effects *effects) {
+  const struct vm *machine = cluster_vm(cluster, vm);
+  return machine->host == event->subject && storage_reached_by(cluster, machine, machine->host) &&
+         virtual_machine_regain_storage(cluster, vm, effects);
+}
+
+/* The VMs of a node that has its volumes back resume before the cluster looks at their groups: a
+ * paused VM could not be live-migrated. */
+bool membership_sweep_resumed(struct cluster *cluster, const struct event *event,
+                              struct effects *effects) {
+  if (!node_takes_part(cluster, event->subject))
+    return effects_refuse(effects, WIN32_INVALID_STATE);
+  if (sweep(cluster, OBJECT_VM, event, resume, effects))
+    effects_follow_up(effects, EVENT_SWEEP_JOINED, event->subject, 0);
   return true;
 }
 
@@ -396,6 +470,8 @@ bool membership_sweep_joined(struct cluster *cluster, const struct event *event,
     return true;
   if (event->value + 1 < PRIORITY_TIERS)
     effects_follow_up_with(effects, event->kind, event->subject, 0, event->value + 1);
+  else if (cluster_node(cluster, event->subject)->quarantine_drain)
+    effects_follow_up(effects, EVENT_SWEEP_DRAIN, event->subject, 0);
   else {
     move_queue_wake(cluster, effects);
     balancer_node_joined(cluster, effects);

@@ -9,12 +9,16 @@
 #include "model/state/effects.h"
 
 /* NodeStatusInformation (clusapi CLUSTER_NODE_STATUS): isolated 1, quarantined 2, drains 4, 8
- * and 16. */
+ * and 16.  A quarantined node shows nothing else. */
 uint32_t membership_status_information(const struct cluster *cluster, uint32_t node);
 
 /* The one function that says whether a cluster service runs. */
 void membership_set_service(struct cluster *cluster, uint32_t node, bool runs,
                             struct effects *effects);
+
+/* Sets whether the node is cut off from the Cluster Shared Volumes (RSL-014). */
+void membership_set_volumes_lost(struct cluster *cluster, uint32_t node, bool lost,
+                                 struct effects *effects);
 
 /* Event handlers, see event.def. */
 bool membership_crash(struct cluster *cluster, const struct event *event, struct effects *effects);
@@ -40,6 +44,8 @@ bool membership_sweep_groups(struct cluster *cluster, const struct event *event,
                              struct effects *effects);
 bool membership_sweep_returned(struct cluster *cluster, const struct event *event,
                                struct effects *effects);
+bool membership_sweep_resumed(struct cluster *cluster, const struct event *event,
+                              struct effects *effects);
 bool membership_sweep_joined(struct cluster *cluster, const struct event *event,
                              struct effects *effects);
 bool membership_sweep_waited(struct cluster *cluster, const struct event *event,

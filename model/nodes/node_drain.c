@@ -12,11 +12,27 @@
 #include "model/properties/property_number.h"
 #include "model/state/sweep.h"
 
+static void set_error(struct cluster *cluster, uint32_t index, uint32_t status,
+                      struct effects *effects) {
+  struct node *node = cluster_node(cluster, index);
+  effects_change(effects, PROPERTY_NODE_DRAIN_ERROR, index, node->drain_error, status);
+  node->drain_error = status;
+}
+
+static void set_quarantine_drain(struct cluster *cluster, uint32_t index, bool drains,
+                                 struct effects *effects) {
+  struct node *node = cluster_node(cluster, index);
+  effects_change(effects, PROPERTY_NODE_QUARANTINE_DRAIN, index, node->quarantine_drain, drains);
+  node->quarantine_drain = drains;
+}
+
 static void set_status(struct cluster *cluster, uint32_t index, enum drain_status status,
                        struct effects *effects) {
   struct node *node = cluster_node(cluster, index);
   effects_change(effects, PROPERTY_NODE_DRAIN_STATUS, index, node->drain, status);
   node->drain = status;
+  if (status != DRAIN_FAILED)
+    set_error(cluster, index, WIN32_SUCCESS, effects);
 }
 
 static void set_draining(struct cluster *cluster, uint32_t index, uint32_t owner, bool draining,
@@ -86,6 +102,25 @@ void node_drain_group_stays(struct cluster *cluster, uint32_t index, struct effe
   settle(cluster, group->owner, effects);
 }
 
+void node_drain_move_failed(struct cluster *cluster, uint32_t index, uint32_t status,
+                            struct effects *effects) {
+  const struct group *group = cluster_group(cluster, index);
+  const struct node *node = cluster_node(cluster, group->owner);
+  /* Core groups do not make a drain fail, and the drain of a node that stops never fails. */
+  if (group->draining && node->drain == DRAIN_IN_PROGRESS && !node->stops &&
+      !cluster_is_core(cluster, OBJECT_GROUP, index))
+    set_error(cluster, group->owner, status, effects);
+  node_drain_group_stays(cluster, index, effects);
+}
+
+uint32_t node_drain_error_code(const struct cluster *cluster, uint32_t index) {
+  const struct node *node = cluster_node(cluster, index);
+  if (node->drain != DRAIN_FAILED)
+    return WIN32_SUCCESS;
+  /* No reason is recorded if a role arrived during the drain, or in a database of version 0.1. */
+  return node->drain_error != WIN32_SUCCESS ? node->drain_error : (uint32_t)WIN32_INVALID_STATE;
+}
+
 void node_drain_migration_over(struct cluster *cluster, uint32_t index, bool arrived,
                                struct effects *effects) {
   struct node *node = cluster_node(cluster, index);
@@ -102,6 +137,7 @@ void node_drain_forget(struct cluster *cluster, uint32_t index, struct effects *
   set_status(cluster, index, DRAIN_NOT_INITIATED, effects);
   if (node->stops)
     effects_order(effects, ORDER_FORGET_SHUTDOWN, index);
+  set_quarantine_drain(cluster, index, false, effects);
   node->stops = node->drain_forced = node->drain_offline = false;
   node->drain_target = CLUSTER_NONE;
   node->drain_told = false;
@@ -174,6 +210,12 @@ void node_drain_stop_in_place(struct cluster *cluster, uint32_t index, struct ef
   set_status(cluster, index, DRAIN_IN_PROGRESS, effects);
 }
 
+void node_drain_for_quarantine(struct cluster *cluster, uint32_t index, struct effects *effects) {
+  node_drain_stop_in_place(cluster, index, effects);
+  cluster_node(cluster, index)->drain_offline = false; /* live first, whatever DrainOnShutdown is */
+  set_quarantine_drain(cluster, index, true, effects);
+}
+
 /* A cluster service that has not joined yet, or waits for a majority, concerns no other node. */
 static bool stop_joining(struct cluster *cluster, const struct event *event,
                          struct effects *effects) {
@@ -234,7 +276,8 @@ static void send_offline(struct cluster *cluster, uint32_t index, struct effects
       vm != NULL && virtual_machine_has_partition(vm->state) &&
       (vm->resource == CLUSTER_NONE || !virtual_machine_can_go_offline(cluster, machine, 0));
   if (in_vain || stuck)
-    node_drain_group_stays(cluster, index, effects);
+    node_drain_move_failed(cluster, index,
+                           in_vain ? WIN32_HOST_NODE_NOT_AVAILABLE : WIN32_INVALID_STATE, effects);
   else
     group_move_begin(cluster, index, best, 0, effects);
 }

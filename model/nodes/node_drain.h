@@ -15,7 +15,7 @@ enum {
 };
 
 /* Value of STOP_NODE.  Stop-ClusterNode is refused where it would cost the other nodes their quorum
- * (QRM-034); a host that is shut down asks nobody. */
+ * (QRM-035); a host that is shut down asks nobody. */
 enum { STOP_AT_ANY_COST = 1 };
 
 /* CLUSTER_NODE_RESUME_FAILBACK_TYPE */
@@ -27,6 +27,16 @@ void node_drain_group_left(struct cluster *cluster, uint32_t group, uint32_t own
 
 /* A group's move away ended where it began. */
 void node_drain_group_stays(struct cluster *cluster, uint32_t group, struct effects *effects);
+
+/* The same, with the reason: a Win32 status, or the HRESULT of a live migration. */
+void node_drain_move_failed(struct cluster *cluster, uint32_t group, uint32_t status,
+                            struct effects *effects);
+
+/* DrainErrorCode: why the last move of a failed drain failed; 0 in any other state. */
+uint32_t node_drain_error_code(const struct cluster *cluster, uint32_t node);
+
+/* Prepares the drain of a quarantined node that has just joined; SWEEP_DRAIN starts the moves. */
+void node_drain_for_quarantine(struct cluster *cluster, uint32_t node, struct effects *effects);
 
 /* A live migration to the node (`arrived`) or away from it is over: one that is about to leave, or
  * that takes offline what is left, looks again at what it owns. */

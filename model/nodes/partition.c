@@ -56,9 +56,9 @@ uint64_t partition_arbitration_delay(const struct cluster *cluster) {
 }
 
 /* QRM-026: an arbitration that takes too long fails. */
-static bool can_win_witness(const struct cluster *cluster, uint64_t side) {
+bool partition_can_win_witness(const struct cluster *cluster, uint64_t side) {
   return quorum_has_witness(cluster) && witness_access_of_side(cluster, side) &&
-         ((side & holder_of_witness(cluster)) != 0 ||
+         ((holder_of_witness(cluster) & ~side) == 0 ||
           partition_arbitration_delay(cluster) <=
               property_configured_of_cluster(cluster, SCHEMA_CLUSTER_QUORUM_ARBITRATION_TIME_MAX));
 }
@@ -74,7 +74,7 @@ static uint64_t side_with_quorum(const struct cluster *cluster, uint64_t members
     side = side_among(cluster, left);
     if (votes_are_majority(votes, side, false))
       return side;
-    if (can_win_witness(cluster, side) && votes_are_majority(votes, side, true) &&
+    if (partition_can_win_witness(cluster, side) && votes_are_majority(votes, side, true) &&
         (with_witness == 0 || (side & holder) != 0))
       with_witness = side;
   }
@@ -143,6 +143,28 @@ static bool waits_for_witness(const struct cluster *cluster, uint64_t side,
   return side != 0 && votes->witness && !cluster->forced &&
          !votes_are_majority(votes, side, false) && (side & holder_of_witness(cluster)) == 0 &&
          partition_arbitration_delay(cluster) > 0;
+}
+
+/* A holder whose side lost a partition has been through the arbitration already. */
+static bool has_to_challenge(const struct cluster *cluster) {
+  uint64_t holder = holder_of_witness(cluster), side = nodes_taking_part(cluster);
+  if (cluster->quorum_lost || (holder & ~side) == 0 ||
+      cluster_node(cluster, node_set_first(holder))->awaits_quorum)
+    return false;
+  struct votes votes = quorum_loss_votes(cluster);
+  return waits_for_witness(cluster, side, &votes) && votes_are_majority(&votes, side, true) &&
+         partition_can_win_witness(cluster, side);
+}
+
+bool partition_delay_removal(struct cluster *cluster, uint32_t index, struct effects *effects) {
+  struct node *node = cluster_node(cluster, index);
+  bool waits = !node->awaits_arbitration && !node->awaits_quorum &&
+               (node->state == NODE_UP || node->state == NODE_PAUSED) && has_to_challenge(cluster);
+  effects_change(effects, PROPERTY_NODE_AWAITS_ARBITRATION, index, node->awaits_arbitration, waits);
+  node->awaits_arbitration = waits;
+  if (waits)
+    effects_order(effects, ORDER_AWAIT_WITNESS, index);
+  return waits;
 }
 
 /* Sides that would have had the majority with the share: its first node tells. */

@@ -17,6 +17,14 @@ void partition_forget(struct cluster *cluster, struct effects *effects);
 /* Seconds that a side waits before it tries for a witness that another one holds (QRM-025). */
 uint64_t partition_arbitration_delay(const struct cluster *cluster);
 
+/* Whether these nodes hold the witness, or can get it. */
+bool partition_can_win_witness(const struct cluster *cluster, uint64_t side);
+
+/* Called when a node is missed.  Returns true if its removal has to wait for ArbitrationDelay,
+ * because the other nodes need a file share witness that a silent node holds.  They cannot tell a
+ * crash from a cut link. */
+bool partition_delay_removal(struct cluster *cluster, uint32_t node, struct effects *effects);
+
 /* After a member was lost: whoever could not reach it may join now. */
 void partition_let_join(struct cluster *cluster, struct effects *effects);
 

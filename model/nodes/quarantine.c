@@ -29,7 +29,7 @@ static bool one_more_may_be_quarantined(const struct cluster *cluster) {
 bool quarantine_count_exit(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct node *node = cluster_node(cluster, index);
   uint32_t threshold = cluster->quarantine_threshold;
-  assert(!node->quarantined && node->exits <= threshold);
+  assert(!node->quarantined);
   if (threshold == 0 || !functional_level(cluster->level)->resilient)
     return false;
   if (node->exits == 0)
@@ -69,9 +69,10 @@ bool quarantine_forget_exits(struct cluster *cluster, const struct event *event,
   return true;
 }
 
-/* A node whose cluster service runs joins now. */
+/* A node whose cluster service runs joins now.  One that is being drained leaves first. */
 bool quarantine_end(struct cluster *cluster, const struct event *event, struct effects *effects) {
-  bool joins = node_answers(cluster, event->subject);
+  bool joins = node_answers(cluster, event->subject) &&
+               cluster_node(cluster, event->subject)->state == NODE_DOWN;
   if (!cluster_node(cluster, event->subject)->quarantined ||
       (joins && !node_move(cluster, event, effects)))
     return effects_refuse(effects, WIN32_INVALID_STATE);

@@ -1,8 +1,8 @@
 #ifndef MODEL_NODES_QUARANTINE_H
 #define MODEL_NODES_QUARANTINE_H
-/* A node that leaves unexpectedly too often within an hour is quarantined: its groups fail over at
- * once, and it may not join before QuarantineDuration is over or an administrator clears it (from
- * 2016 on; RSL-008..010, quorum.md Q-R6..8). */
+/* A node that leaves unexpectedly too often within an hour is quarantined: it may not be a member
+ * before QuarantineDuration is over or an administrator clears it (from 2016 on; RSL-008..010).  If
+ * its Cluster service returns while it is still isolated, it joins only to be drained (RSL-015). */
 #include "model/state/effects.h"
 
 /* A node was missed: true when that was once too often. */

@@ -3,6 +3,7 @@
 #include "model/nodes/membership.h"
 #include "model/nodes/node.h"
 #include "model/nodes/partition.h"
+#include "model/resources/resource.h"
 #include "model/resources/witness_access.h"
 #include "model/state/node_set.h"
 
@@ -78,10 +79,20 @@ void quorum_loss_release_votes(struct cluster *cluster, struct effects *effects)
   keep_votes(cluster, &(struct votes){0}, effects);
 }
 
+void quorum_loss_keep_absent(struct cluster *cluster, uint64_t voters, struct effects *effects) {
+  uint64_t absent = quorum_absent_voters(cluster, voters);
+  effects_change(effects, PROPERTY_CLUSTER_ABSENT_VOTERS, 0, cluster->absent_voters, absent);
+  cluster->absent_voters = absent;
+}
+
 void quorum_loss_follow_witness(struct cluster *cluster, enum resource_state before,
                                 struct effects *effects) {
-  if (before == RESOURCE_ONLINE &&
-      cluster_resource(cluster, cluster->witness)->state == RESOURCE_FAILED) {
+  const struct resource *witness = cluster_resource(cluster, cluster->witness);
+  if (witness->state == RESOURCE_ONLINE)
+    quorum_loss_keep_absent(cluster, cluster->absent_voters, effects);
+  if (witness->state == RESOURCE_OFFLINE && !witness->persistent_online)
+    effects_follow_up(effects, EVENT_WITNESS_GIVEN_UP, 0, 0);
+  if (before == RESOURCE_ONLINE && witness->state == RESOURCE_FAILED) {
     struct votes votes = quorum_votes_with_witness(cluster);
     if (votes.witness)
       quorum_loss_hold_votes(cluster, &votes, effects);
@@ -111,8 +122,8 @@ static bool was_down(const struct cluster *cluster, uint32_t index, const struct
   return state == NODE_DOWN || state == NODE_JOINING;
 }
 
-/* The last of two nodes has the only vote, and leaves the configuration on the disk: either node
- * can start from there (QRM-029; docs/fidelity.md row "witness"). */
+/* With vote-floor=none the last of two nodes has the only vote, and leaves the configuration on the
+ * disk: either node can start from there (QRM-029; docs/fidelity.md row "witness"). */
 static struct votes votes_to_form(const struct cluster *cluster, const struct votes *last) {
   if (cluster->witness == CLUSTER_NONE || last->witness || votes_total(last) != 1)
     return *last;
@@ -159,12 +170,11 @@ void quorum_loss_look(struct cluster *cluster, const struct votes *before,
       staying |= cluster_node(cluster, i)->stops ? 0 : UINT64_C(1) << i;
     }
   /* The last ones stop in order, too. */
-  if (left != 0 &&
-      (staying == 0 || cluster->forced ||
-       votes_are_majority(before, left,
-                          quorum_has_witness(cluster) && witness_access_of_side(cluster, left))))
-    return;
-  quorum_loss_end(cluster, before, left, effects);
+  if (left != 0 && (staying == 0 || cluster->forced ||
+                    votes_are_majority(before, left, partition_can_win_witness(cluster, left))))
+    quorum_loss_keep_absent(cluster, before->nodes, effects);
+  else
+    quorum_loss_end(cluster, before, left, effects);
 }
 
 bool quorum_loss_of_witness(struct cluster *cluster, const struct event *event,
@@ -181,12 +191,14 @@ bool quorum_loss_of_witness(struct cluster *cluster, const struct event *event,
 
 bool quorum_loss_permits(const struct cluster *cluster, uint32_t node, bool for_good) {
   bool others = false;
-  if (!quorum_is_enforced(cluster) || cluster->quorum_lost || cluster->forced)
+  if (!quorum_is_enforced(cluster) || cluster->quorum_lost)
     return true;
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
     others =
         others || (i != node && node_takes_part(cluster, i) && !cluster_node(cluster, i)->stops);
-  return !others || quorum_allows(cluster, node, for_good);
+  if (!others) /* no other node would learn of its eviction */
+    return !for_good || !node_takes_part(cluster, node);
+  return cluster->forced || quorum_allows(cluster, node, for_good);
 }
 
 /* Its machines run on, and nobody looks after them: as after any end of the cluster service. */
@@ -203,7 +215,8 @@ bool quorum_loss_end_node(struct cluster *cluster, const struct event *event,
 /* --- it forms again --- */
 
 static bool forms_with_others(const struct node *node) {
-  return node->awaits_quorum && (node->start_options & START_PREVENTS_QUORUM) == 0;
+  return node->awaits_quorum && !node->quarantined &&
+         (node->start_options & START_PREVENTS_QUORUM) == 0;
 }
 
 /* Whether one of them has the latest configuration, or finds it on the witness: a disk has a copy,
@@ -272,6 +285,9 @@ bool quorum_loss_form(struct cluster *cluster, uint32_t node, struct effects *ef
     for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
       set_outdated(cluster, i, false, effects); /* those that join get the latest one */
     set_forced(cluster, !majority, effects);
+    quorum_loss_keep_absent(cluster, votes.nodes, effects);
+    if (majority && votes.witness && !votes_are_majority(&votes, present, false))
+      resource_set_persistent(cluster, cluster->witness, true, effects); /* it needs that vote */
     if (majority)
       keep_votes(cluster, &(struct votes){0}, effects);
     go_on(cluster, EVENT_QUORUM_FORMED, 0, effects);

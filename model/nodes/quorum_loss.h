@@ -28,12 +28,15 @@ void quorum_loss_hold_votes(struct cluster *cluster, const struct votes *votes,
                             struct effects *effects);
 void quorum_loss_release_votes(struct cluster *cluster, struct effects *effects);
 
+/* Records which of these voters keep their vote while they are away (QRM-034). */
+void quorum_loss_keep_absent(struct cluster *cluster, uint64_t voters, struct effects *effects);
+
 /* The witness has left a state. */
 void quorum_loss_follow_witness(struct cluster *cluster, enum resource_state before,
                                 struct effects *effects);
 
 /* Whether the nodes that stay have quorum when this one is stopped or, for good, evicted.  The last
- * node may always stop. */
+ * running node may always stop, but it cannot be evicted. */
 bool quorum_loss_permits(const struct cluster *cluster, uint32_t node, bool for_good);
 
 /* None of these nodes, the members that are left, has it: their Cluster service ends. */

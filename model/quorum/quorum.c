@@ -59,8 +59,7 @@ bool quorum_has_witness(const struct cluster *cluster) {
     return false;
   const struct resource *witness = cluster_resource(cluster, cluster->witness);
   return witness->state == RESOURCE_ONLINE ||
-         (witness->persistent_online && witness->state != RESOURCE_FAILED &&
-          witness->state != RESOURCE_OFFLINE);
+         (witness->persistent_online && witness->state != RESOURCE_FAILED);
 }
 
 /* Those that were not enough; one that was taken away since is not missed. */
@@ -77,11 +76,34 @@ bool quorum_is_regained(const struct cluster *cluster) {
          votes_are_majority(&votes, members_of(cluster), witness_is_online(cluster));
 }
 
+static bool is_at_floor(const struct cluster *cluster, const struct vote_rules *rules,
+                        uint64_t members, bool witness_online) {
+  return cluster->switches[SWITCH_VOTE_FLOOR] == 0 &&
+         votes_are_at_floor(rules, members, witness_online);
+}
+
+static struct votes assign(const struct cluster *cluster, const struct vote_rules *rules,
+                           uint64_t members, bool witness_online) {
+  if (!is_at_floor(cluster, rules, members, witness_online))
+    return votes_assign(rules, members, witness_online);
+  /* The last but one voter is not recorded as absent until it is Down. */
+  uint64_t leaving = node_set_count(members & rules->weighted) < 2 ? node_set_members(cluster) : 0;
+  return votes_at_floor(rules, members, cluster->absent_voters | leaving);
+}
+
 static struct votes votes_of(const struct cluster *cluster, bool witness_online) {
   if (cluster->quorum_lost || cluster->forced || cluster->votes_held)
     return last_votes(cluster);
   struct vote_rules rules = rules_of(cluster);
-  return votes_assign(&rules, members_of(cluster), witness_online);
+  return assign(cluster, &rules, members_of(cluster), witness_online);
+}
+
+uint64_t quorum_absent_voters(const struct cluster *cluster, uint64_t voters) {
+  if (voters == 0 || cluster->witness == CLUSTER_NONE)
+    return 0;
+  struct vote_rules rules = rules_of(cluster);
+  uint64_t members = members_of(cluster);
+  return is_at_floor(cluster, &rules, members, quorum_has_witness(cluster)) ? voters & ~members : 0;
 }
 
 struct votes quorum_votes(const struct cluster *cluster) {
@@ -127,7 +149,7 @@ bool quorum_outlives(const struct cluster *cluster, uint32_t node) {
   struct votes votes = quorum_votes(cluster);
   uint64_t lost = node == QUORUM_WITNESS ? 0 : node_set_of(node);
   return votes_are_majority(&votes, members_of(cluster) & ~lost,
-                            node != QUORUM_WITNESS && witness_is_online(cluster) &&
+                            node != QUORUM_WITNESS && quorum_has_witness(cluster) &&
                                 node != quorum_server_of(cluster, cluster->witness));
 }
 
@@ -135,12 +157,12 @@ bool quorum_allows(const struct cluster *cluster, uint32_t node, bool for_good) 
   struct vote_rules rules = rules_of(cluster);
   uint64_t gone = node == QUORUM_WITNESS ? 0 : node_set_of(node),
            left = members_of(cluster) & ~gone;
-  bool witness = node != QUORUM_WITNESS && witness_is_online(cluster);
+  bool witness = node != QUORUM_WITNESS && quorum_has_witness(cluster);
   if (for_good) {
     rules.weighted &= ~gone;
     rules.witness = rules.witness && node != QUORUM_WITNESS;
     rules.witness_alone = rules.witness_alone && rules.witness;
   }
-  struct votes votes = votes_assign(&rules, left, witness);
+  struct votes votes = assign(cluster, &rules, left, witness);
   return votes_are_majority(&votes, left, witness);
 }

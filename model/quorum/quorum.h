@@ -10,6 +10,9 @@ struct votes quorum_votes(const struct cluster *cluster);
 /* The same as they were while the witness was online. */
 struct votes quorum_votes_with_witness(const struct cluster *cluster);
 
+/* Those of these voters that are no longer members, and keep their vote (QRM-034). */
+uint64_t quorum_absent_voters(const struct cluster *cluster, uint64_t voters);
+
 /* Whether votes decide: the switch "quorum" says so, and the cluster has a place for a witness,
  * which one of an earlier database has not. */
 static inline bool quorum_is_enforced(const struct cluster *cluster) {
@@ -32,7 +35,8 @@ bool quorum_is_regained(const struct cluster *cluster);
   " \\\\SERVER\\SHARE adds one"
 bool quorum_lacks_witness(const struct cluster *cluster);
 
-/* Whether the witness can be held: it has not failed, and nobody took it offline. */
+/* Whether the witness can be held: it has not failed, and nobody took it offline.  That includes
+ * a witness on its way to another node. */
 bool quorum_has_witness(const struct cluster *cluster);
 
 /* DynamicWeight */

@@ -14,6 +14,26 @@ static uint64_t node_that_gives_way(const struct vote_rules *rules, uint64_t vot
                                           : highest(elsewhere != 0 ? elsewhere : voters);
 }
 
+bool votes_are_at_floor(const struct vote_rules *rules, uint64_t members, bool witness_online) {
+  return rules->witness && !rules->witness_alone && rules->dynamic_nodes &&
+         rules->dynamic_witness && node_set_count(rules->weighted) > 1 &&
+         node_set_count(rules->weighted & members) + witness_online < 3;
+}
+
+/* The voter that left last keeps its vote.  After a change of the configuration there may be no
+ * such node; the absent node with the highest Id then takes its place. */
+struct votes votes_at_floor(const struct vote_rules *rules, uint64_t members, uint64_t absent) {
+  uint64_t nodes = members & rules->weighted;
+  absent &= rules->weighted & ~nodes;
+  if (node_set_count(nodes) == 2 && absent != 0) /* the witness had failed before */
+    return (struct votes){.nodes = nodes | highest(absent)};
+  while (node_set_count(nodes) < 2) {
+    nodes |= highest(absent != 0 ? absent : rules->weighted & ~nodes);
+    absent &= ~nodes;
+  }
+  return (struct votes){.nodes = nodes, .witness = true};
+}
+
 struct votes votes_assign(const struct vote_rules *rules, uint64_t members, bool witness_online) {
   struct votes votes = {.nodes = rules->weighted, .witness = rules->witness};
   if (rules->witness_alone)

@@ -24,6 +24,13 @@ struct votes {
  * out before it goes, and so hands its vote over (QRM-015). */
 struct votes votes_assign(const struct vote_rules *rules, uint64_t members, bool witness_online);
 
+/* Whether fewer than three voters are present in a cluster that keeps three votes: one with a
+ * dynamic witness and more than one weighted node (QRM-034). */
+bool votes_are_at_floor(const struct vote_rules *rules, uint64_t members, bool witness_online);
+
+/* The votes of such a cluster, in place of votes_assign().  `absent` had a vote when they left. */
+struct votes votes_at_floor(const struct vote_rules *rules, uint64_t members, uint64_t absent);
+
 uint32_t votes_total(const struct votes *votes);
 uint32_t votes_needed(const struct votes *votes);
 uint32_t votes_held_by(const struct votes *votes, uint64_t side, bool holds_witness);

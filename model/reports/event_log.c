@@ -3,6 +3,7 @@
 #include "model/nodes/network_state.h"
 #include "model/nodes/node.h"
 #include "model/reports/describe.h"
+#include "model/reports/missed_nodes.h"
 #include "model/resources/resource.h"
 #include "model/resources/resource_types.h"
 #include "model/resources/witness_access.h"
@@ -280,6 +281,17 @@ static void add_change(struct collector *collector, const struct change *change,
   }
 }
 
+static void add_missed_nodes(struct collector *collector, const struct event *event) {
+  uint64_t losers = missed_nodes_losers(collector->effects);
+  for (uint32_t i = 0; losers != 0 && i < collector->cluster->count[OBJECT_NODE]; i++) {
+    uint64_t writers = missed_nodes_writers(collector->cluster, event, losers, i);
+    if (writers == 0 || collector->count == collector->most)
+      continue;
+    add(collector, LOG_ID_NODE_DOWN, i, CLUSTER_NONE, CLUSTER_NONE, 0);
+    collector->entries[collector->count - 1].writers = writers;
+  }
+}
+
 static void add_event(struct collector *collector, const struct event *event) {
   const struct effects *effects = collector->effects;
   switch (event->kind) {
@@ -290,6 +302,10 @@ static void add_event(struct collector *collector, const struct event *event) {
   case EVENT_NODE_JOINED:
     if (node_takes_part(collector->cluster, event->subject)) /* else it waits */
       add(collector, LOG_ID_JOINED, event->subject, CLUSTER_NONE, CLUSTER_NONE, 0);
+    return;
+  case EVENT_NODE_LOST:
+  case EVENT_HEARTBEATS_MISSED:
+    add_missed_nodes(collector, event);
     return;
   case EVENT_NODE_LEFT:
     add(collector, LOG_ID_STOPPED, event->subject, CLUSTER_NONE, CLUSTER_NONE, 0);

@@ -223,6 +223,9 @@ static void tell_change(struct collector *collector, const struct change *change
     tell_node_state(collector, change);
     return;
   case PROPERTY_NODE_ISOLATED:
+    if (!cluster_node(collector->cluster, change->subject)->quarantined) /* else it does not show */
+      tell_node_status(collector, change);
+    return;
   case PROPERTY_NODE_QUARANTINED:
     tell_node_status(collector, change);
     return;

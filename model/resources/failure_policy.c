@@ -80,12 +80,18 @@ static bool is_share_witness(const struct cluster *cluster, uint32_t index) {
          cluster_resource(cluster, index)->type == TYPE_FILE_SHARE_WITNESS;
 }
 
+/* No restart follows soon: a cluster that needs the vote of this resource loses quorum. */
+static void give_up_witness(const struct cluster *cluster, uint32_t index,
+                            struct effects *effects) {
+  if (index == cluster->witness)
+    effects_follow_up(effects, EVENT_WITNESS_GIVEN_UP, 0, 0);
+}
+
 /* FOV-016.  Whether there is one retry or another series of restarts: switch retry-on-failure. */
 static void await_retry(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct resource *resource = cluster_resource(cluster, index);
   bool once = cluster->switches[SWITCH_RETRY_ON_FAILURE] == 0;
-  if (index == cluster->witness)
-    effects_follow_up(effects, EVENT_WITNESS_GIVEN_UP, 0, 0);
+  give_up_witness(cluster, index, effects);
   if (resource->retry_period == FOREVER || (once && resource->retried))
     return;
   set_wait(cluster, index, WAIT_RETRY, effects);
@@ -97,8 +103,10 @@ void failure_policy_react(struct cluster *cluster, uint32_t index, struct effect
   assert(resource->state == RESOURCE_FAILED);
   failure_policy_release(cluster, index, effects);
   if (resource->restart_action == RESTART_ACTION_DONT_RESTART || /* FOV-010 */
-      !resource->persistent_online || resource->retried)
+      !resource->persistent_online || resource->retried) {
+    give_up_witness(cluster, index, effects);
     return;
+  }
   if (resource->failures == 0)
     effects_order(effects, ORDER_BEGIN_RESTART_PERIOD, index);
   if (resource->failures <= resource->restart_threshold && resource->failures < UINT32_MAX)

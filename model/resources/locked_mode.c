@@ -21,7 +21,7 @@ bool locked_mode_set(struct cluster *cluster, const struct event *event, struct 
   /* M-Q7: it leaves the move queue. */
   if (resource->locked && cluster_group(cluster, resource->group)->move_order != 0) {
     move_queue_leave(cluster, resource->group, effects);
-    node_drain_group_stays(cluster, resource->group, effects);
+    node_drain_move_failed(cluster, resource->group, WIN32_CLUSTER_RESOURCE_LOCKED_STATUS, effects);
   }
   return true;
 }

@@ -22,6 +22,7 @@
 #include "model/resources/resource_restart.h"
 #include "model/resources/resource_types.h"
 #include "model/resources/storage.h"
+#include "model/resources/witness.h"
 #include <string.h>
 
 /* Where a trigger leads from a state; 0, which is no state: nowhere. */
@@ -303,7 +304,7 @@ bool resource_bring_online(struct cluster *cluster, const struct event *event,
   const struct group *group = cluster_group(cluster, resource->group);
   if (!resource_can_be_online(cluster, event->subject))
     return effects_refuse(effects, WIN32_INVALID_STATE);
-  uint32_t status = group_owner_refusal(cluster, resource->group);
+  uint32_t status = witness_owner_refusal(cluster, event->subject);
   if (status == WIN32_SUCCESS && !placement_possible(cluster, resource->group, group->owner))
     status = WIN32_HOST_NODE_NOT_AVAILABLE; /* PLC-004, STA-016 */
   if (status != WIN32_SUCCESS)

@@ -6,6 +6,7 @@
 #include "model/resources/dependency.h"
 #include "model/resources/locked_mode.h"
 #include "model/resources/resource.h"
+#include "model/resources/witness.h"
 
 static void set_restarts(struct cluster *cluster, uint32_t index, bool restarts,
                          struct effects *effects) {
@@ -17,7 +18,7 @@ static void set_restarts(struct cluster *cluster, uint32_t index, bool restarts,
 static uint32_t refusal(const struct cluster *cluster, uint32_t index, struct member_set members) {
   const struct resource *resource = cluster_resource(cluster, index);
   const struct group *group = cluster_group(cluster, resource->group);
-  uint32_t status = group_owner_refusal(cluster, resource->group);
+  uint32_t status = witness_owner_refusal(cluster, index);
   if (status != WIN32_SUCCESS)
     return status;
   if (resource_state_shown(resource) != RESOURCE_ONLINE || group->moving_to != CLUSTER_NONE ||

@@ -41,6 +41,8 @@ enum shared_volume_state shared_volume_state(const struct cluster *cluster, uint
   const struct resource *disk = cluster_resource(cluster, resource);
   uint32_t coordinator = cluster_group(cluster, disk->group)->owner;
   assert(disk->shared_volume != 0 && node < cluster->count[OBJECT_NODE]);
+  if (cluster_node(cluster, node)->volumes_lost) /* RSL-014 */
+    return SHARED_VOLUME_UNAVAILABLE;
   enum shared_volume_state all_see = state_of_disk(cluster, disk);
   if (all_see != SHARED_VOLUME_ACTIVE)
     return all_see;

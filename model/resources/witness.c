@@ -1,4 +1,7 @@
 #include "model/resources/witness.h"
+#include "model/groups/group.h"
+#include "model/groups/group_work.h"
+#include "model/placement/placement.h"
 #include "model/resources/dependency.h"
 #include "model/resources/maintenance_mode.h"
 #include "model/resources/shared_volume.h"
@@ -18,6 +21,24 @@ const char *witness_path(const struct cluster *cluster, char room[WITNESS_PATH_B
   if (room[0] != '\0')
     memcpy(room + strlen(room), folder, sizeof folder);
   return room;
+}
+
+uint32_t witness_owner_refusal(const struct cluster *cluster, uint32_t resource) {
+  uint32_t group = cluster_resource(cluster, resource)->group;
+  uint32_t status = group_owner_refusal(cluster, group);
+  bool exempt = status == WIN32_SHARING_PAUSED && resource == cluster->witness &&
+                !cluster_node(cluster, cluster_group(cluster, group)->owner)->stops;
+  return exempt ? (uint32_t)WIN32_SUCCESS : status;
+}
+
+void witness_restore(struct cluster *cluster, uint32_t group, struct effects *effects) {
+  if (cluster->witness == CLUSTER_NONE)
+    return;
+  const struct resource *witness = cluster_resource(cluster, cluster->witness);
+  if (witness->group == group && witness->persistent_online &&
+      witness_owner_refusal(cluster, cluster->witness) == WIN32_SUCCESS &&
+      placement_possible(cluster, group, cluster_group(cluster, group)->owner))
+    group_work_online(cluster, cluster->witness, effects);
 }
 
 /* MS-CMRP ApiSetQuorumResource has the conditions; which number stands for which is the names' of

@@ -16,6 +16,13 @@ static inline bool witness_is_capable(enum resource_type type) {
 enum { WITNESS_PATH_BYTES = VOLUME_PATH_BYTES + 8 };
 const char *witness_path(const struct cluster *cluster, char room[WITNESS_PATH_BYTES]);
 
+/* Like group_owner_refusal(), for one resource: a paused node brings the witness online and
+ * nothing else (MS-CMRP 3.1.4.1.70). */
+uint32_t witness_owner_refusal(const struct cluster *cluster, uint32_t resource);
+
+/* Starts the witness if it is in this group, is meant to be online, and its owner allows that. */
+void witness_restore(struct cluster *cluster, uint32_t group, struct effects *effects);
+
 /* Values of SET_WITNESS. */
 enum witness_role { WITNESS_NONE, WITNESS_VOTES, WITNESS_DECIDES_ALONE };
 

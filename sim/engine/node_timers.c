@@ -3,12 +3,16 @@
 #include "model/nodes/partition.h"
 #include "sim/engine/heartbeats.h"
 
-/* A node that is not missed yet could not join. */
-static uint64_t restarted_at(const struct engine *engine, uint32_t node) {
+static uint64_t missed_at(const struct engine *engine, uint32_t node) {
   uint32_t watch = engine_watch_timer(engine, node);
   const struct timer *timer = &engine->queue.timers[watch];
   bool watched = event_queue_armed(&engine->queue, watch) && timer->event.kind == EVENT_NODE_LOST;
-  uint64_t missed = watched ? timer->at : heartbeats_node_missed_at(engine, node);
+  return watched ? timer->at : heartbeats_node_missed_at(engine, node);
+}
+
+/* A node that is not missed yet could not join. */
+static uint64_t restarted_at(const struct engine *engine, uint32_t node) {
+  uint64_t missed = missed_at(engine, node);
   uint64_t at = engine->now + engine->timings[TIMING_SERVICE_RESTART];
   return at > missed ? at : missed + 1;
 }
@@ -48,6 +52,10 @@ static void miss_node(struct engine *engine, uint32_t node, uint64_t at) {
       &(struct event){.kind = EVENT_NODE_LOST, .subject = node, .value = !isolates(engine)});
 }
 
+static uint64_t arbitration_ends_at(const struct engine *engine) {
+  return engine->now + 1000000 * partition_arbitration_delay(engine->cluster);
+}
+
 void node_timers_carry_out(struct engine *engine, const struct order *order) {
   uint32_t node = order->subject;
   switch (order->kind) {
@@ -62,9 +70,17 @@ void node_timers_carry_out(struct engine *engine, const struct order *order) {
                EVENT_HEARTBEATS_MISSED, 0);
     return;
   case ORDER_AWAIT_ARBITRATION:
-    engine_arm(engine, engine_links_timer(engine),
-               engine->now + 1000000 * partition_arbitration_delay(engine->cluster),
+    engine_arm(engine, engine_links_timer(engine), arbitration_ends_at(engine),
                EVENT_HEARTBEATS_MISSED, 0);
+    return;
+  case ORDER_AWAIT_WITNESS:
+    miss_node(engine, node, arbitration_ends_at(engine));
+    return;
+  case ORDER_DEFER_RETURN:
+    engine_arm(engine, engine_shutdown_timer(engine, node), missed_at(engine, node) + 1,
+               cluster_host(engine->cluster, node)->powered ? EVENT_SERVICE_STARTED
+                                                            : EVENT_HOST_RETURNED,
+               node);
     return;
   case ORDER_FORGET_LINKS:
     event_queue_cancel(&engine->queue, engine_links_timer(engine));

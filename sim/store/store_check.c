@@ -40,8 +40,7 @@ static bool node_is_sound(const struct cluster *c, uint32_t index) {
   return IS_ONE_OF(node->state, NODE_UP, NODE_DOWN, NODE_PAUSED, NODE_JOINING, NODE_NONE) &&
          host->memory < AMOUNT_MAX && host->memory_taken <= host->memory &&
          host->storage_slow <= STORAGE_SLOW_MAX && (unsigned)node->drain <= DRAIN_FAILED &&
-         node->exits <= c->quarantine_threshold && node->start_options <= START_OPTIONS &&
-         (!node->quarantined || (node->exits == 0 && !node->isolated && node->state == NODE_DOWN));
+         node->start_options <= START_OPTIONS && (!node->quarantined || node->exits == 0);
 }
 
 static bool group_waits_soundly(const struct cluster *c, const struct group *group) {

@@ -280,7 +280,7 @@ Test(property_cases, every_row) {
   for (unsigned i = 0; i < FATE_COUNT; i++)
     with_fate += fates[i];
   cr_assert_eq(rows, with_fate);
-  cr_assert_eq(rows, 467);
+  cr_assert_eq(rows, 468);
   for (unsigned i = 0; i < FATE_COUNT; i++)
     printf("%4u %s\n", fates[i], fate_names[i]);
   for (unsigned i = 0; i < CASE_COUNT; i++) {

@@ -133,3 +133,33 @@ Test(votes, who_has_one) {
   struct votes handed_over = votes_assign(&two, 2, false);
   cr_assert(votes_are_majority(&handed_over, 2, false), "QRM-015: the voter stopped in order");
 }
+
+/* QRM-010, QRM-011, QRM-034 */
+Test(votes, floor_of_three) {
+  static const struct {
+    uint64_t weighted, members, absent;
+    bool witness_online, at_floor;
+    struct votes votes;
+  } rows[] = {
+      {15, 15, 0, false, false, {7, false}}, /* four nodes do without the witness */
+      {15, 7, 0, false, false, {7, false}},
+      {15, 3, 0, true, false, {3, true}},
+      {15, 3, 0, false, true, {3, true}},  /* the witness failed last */
+      {15, 3, 4, false, true, {7, false}}, /* a node did */
+      {15, 1, 2, true, true, {3, true}},
+      {15, 1, 0, true, true, {9, true}}, /* no node left with a vote */
+      {5, 3, 2, true, true, {5, true}},  /* a node without weight gets none */
+      {1, 3, 0, true, false, {1, false}},
+  };
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+    struct vote_rules rules = {.weighted = rows[i].weighted,
+                               .dynamic_nodes = true,
+                               .dynamic_witness = true,
+                               .witness = true};
+    bool at_floor = votes_are_at_floor(&rules, rows[i].members, rows[i].witness_online);
+    struct votes votes = at_floor ? votes_at_floor(&rules, rows[i].members, rows[i].absent)
+                                  : votes_assign(&rules, rows[i].members, rows[i].witness_online);
+    check_row(i, at_floor == rows[i].at_floor);
+    check_row(i, votes.nodes == rows[i].votes.nodes && votes.witness == rows[i].votes.witness);
+  }
+}

@@ -124,6 +124,14 @@ static uint32_t regroup(const struct cmdlet *cmdlet, const char *resource, const
   return status;
 }
 
+/* Disks that were just added are still coming online, and until then neither they nor their group
+ * can move.  Returns false if the run was stopped. */
+static bool await_disks(struct cmdlet *cmdlet) {
+  char storage[NAME_BYTES_MAX];
+  return !find_group(cmdlet, GROUP_TYPE_AVAILABLE_STORAGE, storage) ||
+         cmdlet_wait(cmdlet, cmdlet_group_settled, storage);
+}
+
 /* Brings Available Storage to the node of Cluster Group: disks change between the two.  False where
  * the run was stopped. */
 static bool bring_together(struct cmdlet *cmdlet) {
@@ -378,7 +386,7 @@ void cmdlet_set_quorum(struct cmdlet *cmdlet) {
     return;
   uint32_t status = read_witness(cmdlet, before, &type_before);
   bool has_disk = disk_of(cmdlet) != NULL || (before[0] != '\0' && !is_elsewhere(cmdlet, before));
-  if (status == WIN32_SUCCESS && has_disk && !bring_together(cmdlet))
+  if (status == WIN32_SUCCESS && has_disk && (!await_disks(cmdlet) || !bring_together(cmdlet)))
     return;
   if (status == WIN32_SUCCESS)
     status = find_witness(cmdlet, witness);
