@@ -20,7 +20,6 @@
 namespace s4u = simgrid::s4u;
 
 constexpr double link_speed = 1.175e9; // bytes/s: 94 % of 10 Gbit/s
-constexpr double latency = 10e-6;      // every message is an event more by it
 constexpr int half_link_mib = 560;     // half of it in MiB/s, as the plugin wants it
 constexpr int dirty_percent = 30;
 
@@ -61,15 +60,17 @@ int main(int count, char **arguments)
   }
   const long hosts = std::atol(arguments[1]), idle = std::atol(arguments[3]);
   wanted = std::atol(arguments[2]);
+  // The network model closest to wsfcsim's: flows share a link's bandwidth, with no latency and no
+  // acknowledgements.  SimGrid's default simulates more, which would flatter wsfcsim.
+  s4u::Engine::set_config("network/model:CM02");
+  s4u::Engine::set_config("network/crosstraffic:0");
   sg_vm_live_migration_plugin_init();
 
   auto *zone = s4u::create_star_zone("cluster");
   std::vector<s4u::Host *> nodes;
   for (long i = 0; i < hosts; i++) {
     auto *host = zone->create_host("node" + std::to_string(i), 1e9)->set_core_count(256)->seal();
-    auto *link = zone->create_split_duplex_link("link" + std::to_string(i), link_speed)
-                     ->set_latency(latency)
-                     ->seal();
+    auto *link = zone->create_split_duplex_link("link" + std::to_string(i), link_speed)->seal();
     zone->add_route(host->get_netpoint(), nullptr, nullptr, nullptr,
                     {{link, s4u::LinkInRoute::Direction::UP}}, true);
     nodes.push_back(host);
