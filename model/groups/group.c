@@ -176,6 +176,13 @@ void group_set_owner(struct cluster *cluster, uint32_t index, uint32_t node,
   affinity_rule_call_along(cluster, index, effects);
 }
 
+void group_found_running(struct cluster *cluster, uint32_t index, struct effects *effects) {
+  anti_affinity_forget(cluster, index, effects);
+  preemption_forget(cluster, index, effects);
+  preemption_end_wait(cluster, index, effects);
+  group_set_end_wait(cluster, index, effects);
+}
+
 bool group_create(struct cluster *cluster, const struct event *event, struct effects *effects) {
   assert(event->name != NULL);
   if (!cluster->created)
@@ -216,6 +223,13 @@ static uint32_t rule_refusal(const struct cluster *cluster, const struct event *
              : (uint32_t)WIN32_SUCCESS;
 }
 
+/* A VM resource whose VM does not exist cannot come online, and no restart would help. */
+static void fail_without_vm(struct cluster *cluster, uint32_t resource, struct effects *effects) {
+  resource_set_persistent(cluster, resource, false, effects);
+  resource_move_to(cluster, resource, RESOURCE_TRIGGER_ONLINE_CALLED, effects);
+  resource_move_to(cluster, resource, RESOURCE_TRIGGER_FAULTED, effects);
+}
+
 static void begin_online(struct cluster *cluster, const struct event *event,
                          struct effects *effects) {
   uint32_t index = event->subject;
@@ -223,8 +237,10 @@ static void begin_online(struct cluster *cluster, const struct event *event,
   affinity_rule_ignore(cluster, index, (event->value & GROUP_ONLINE_IGNORE_AFFINITY_RULE) != 0,
                        effects);
   for (uint32_t i = 0; i < group->resource_count; i++) {
-    if (!resource_can_be_online(cluster, group->resources[i]))
+    if (!resource_can_be_online(cluster, group->resources[i])) {
+      fail_without_vm(cluster, group->resources[i], effects);
       continue;
+    }
     resource_set_persistent(cluster, group->resources[i], true, effects);
     failure_policy_begin_anew(cluster, group->resources[i], effects);
     if (resource_takes_time(cluster, group->resources[i], true))
@@ -313,8 +329,6 @@ bool group_take_offline(struct cluster *cluster, const struct event *event,
   affinity_rule_ignore(cluster, event->subject, false, effects);
   preemption_forget(cluster, event->subject, effects);
   for (uint32_t i = 0; i < group->resource_count; i++) {
-    if (!resource_can_be_online(cluster, group->resources[i]))
-      continue;
     resource_set_persistent(cluster, group->resources[i], false, effects);
     if (resource_takes_time(cluster, group->resources[i], false))
       effects->status = WIN32_IO_PENDING;

@@ -43,6 +43,10 @@ bool group_changes_hosts(const struct cluster *cluster, uint32_t group);
 /* Stores the derived state and reports a change. */
 void group_derive_state(struct cluster *cluster, uint32_t group, struct effects *effects);
 
+/* Something runs in the group that the cluster did not start there, for example after Start-VM. The
+ * group no longer counts as kept offline or preempted. */
+void group_found_running(struct cluster *cluster, uint32_t group, struct effects *effects);
+
 /* The one function that changes an owner. */
 void group_set_owner(struct cluster *cluster, uint32_t group, uint32_t node,
                      struct effects *effects);

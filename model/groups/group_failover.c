@@ -14,6 +14,7 @@
 #include "model/placement/placement.h"
 #include "model/resources/failure_policy.h"
 #include "model/resources/resource.h"
+#include "model/resources/storage.h"
 
 /* Whether its machine was online, or on its way there, when nobody said otherwise. */
 static bool is_meant_to_be_online(const struct cluster *cluster, uint32_t index) {
@@ -48,6 +49,28 @@ static void hand_to_preferred(struct cluster *cluster, uint32_t index, struct ef
     group_move_hand_over(cluster, index, node, effects);
 }
 
+/* While the Cluster service was away, nobody received the results of Online and Offline calls,
+ * restarted failed resources or polled disks. */
+static void resume_resources(const struct cluster *cluster, uint32_t index,
+                             struct effects *effects) {
+  const struct group *group = cluster_group(cluster, index);
+  for (uint32_t i = 0; i < group->resource_count; i++) {
+    uint32_t member = group->resources[i];
+    const struct resource *resource = cluster_resource(cluster, member);
+    bool simulated = resource_provider_of(resource->type) == PROVIDER_SIMULATED;
+    if (resource->wait != WAIT_NONE)
+      effects_order(effects,
+                    resource->wait == WAIT_RESTART ? ORDER_AWAIT_RESTART : ORDER_AWAIT_RETRY,
+                    member);
+    else if (simulated && resource->state == RESOURCE_ONLINE_PENDING)
+      effects_order(effects, ORDER_CALL_ONLINE, member);
+    else if (simulated && resource->state == RESOURCE_OFFLINE_PENDING)
+      effects_order(effects, ORDER_CALL_OFFLINE, member);
+    else
+      storage_disk_changed(cluster, member, effects);
+  }
+}
+
 void group_regain_monitor(struct cluster *cluster, uint32_t index, struct effects *effects) {
   uint32_t machine = group_machine(cluster, index);
   bool cold = cluster_group(cluster, index)->cold;
@@ -64,6 +87,7 @@ void group_regain_monitor(struct cluster *cluster, uint32_t index, struct effect
       group_work_restore(cluster, index, effects);
     return;
   }
+  resume_resources(cluster, index, effects);
   virtual_machine_find_again(cluster, machine, effects);
   guest_heartbeat_look_again(cluster, machine, effects);
   protected_network_look_soon(cluster, machine, effects);
@@ -73,8 +97,12 @@ void group_regain_monitor(struct cluster *cluster, uint32_t index, struct effect
   /* A paused node brings nothing online: another one does, where there is one. */
   uint32_t best = placement_choose(cluster, index, PLACEMENT_MOVE);
   if (cluster_node(cluster, cluster_group(cluster, index)->owner)->state == NODE_PAUSED &&
-      best != CLUSTER_NONE && is_meant_to_be_online(cluster, index))
-    group_move_hand_over(cluster, index, best, effects);
+      best != CLUSTER_NONE && is_meant_to_be_online(cluster, index)) {
+    if (group_move_runs_nothing(cluster, index))
+      group_move_hand_over(cluster, index, best, effects);
+    else /* other resources, such as its disk, go offline first */
+      group_move_begin(cluster, index, best, 0, effects);
+  }
   group_work_restore(cluster, index, effects);
 }
 

@@ -45,8 +45,11 @@ void group_move_hand_over(struct cluster *cluster, uint32_t index, uint32_t node
   if (machine != CLUSTER_NONE)
     virtual_machine_register_on(cluster, machine, node, effects);
   group_set_owner(cluster, index, node, effects);
+  /* The new owner has forgotten the restarts that waiting members relied on: it starts their
+   * providers itself. */
   for (uint32_t i = 0; i < group->resource_count; i++)
-    if (member_set_has(configurations, i))
+    if (member_set_has(configurations, i) ||
+        cluster_resource(cluster, group->resources[i])->goal == GOAL_ONLINE)
       group_work_online(cluster, group->resources[i], effects);
   if (group->kept_apart) /* PLC-009: a move is another try */
     group_work_restore(cluster, index, effects);
@@ -88,6 +91,7 @@ void group_move_return_to(struct cluster *cluster, uint32_t index, uint32_t node
 void group_move_begin(struct cluster *cluster, uint32_t index, uint32_t node, uint32_t asked,
                       struct effects *effects) {
   assert(asked <= 1 + OFFLINE_SHUT_DOWN_FORCED);
+  move_queue_leave(cluster, index, effects); /* this move replaces a queued live migration */
   group_move_send(cluster, index, node, effects);
   cluster_group(cluster, index)->offline_asked = asked;
   group_work_offline_all(cluster, index, effects);

@@ -58,7 +58,9 @@ void group_work_set_goal(struct cluster *cluster, uint32_t index, enum resource_
   struct resource *resource = cluster_resource(cluster, index);
   if (goal != GOAL_NONE)
     failure_policy_forget_wait(cluster, index, effects);
-  if (goal == GOAL_ONLINE && has_to_stop(resource))
+  /* A group that goes offline to move starts nothing before it has arrived. */
+  if (goal == GOAL_ONLINE &&
+      (has_to_stop(resource) || cluster_group(cluster, resource->group)->moving_to != CLUSTER_NONE))
     return;
   if (has_it(resource->state, goal))
     goal = GOAL_NONE;

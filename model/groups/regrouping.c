@@ -10,8 +10,16 @@
 static bool is_busy(const struct cluster *cluster, uint32_t index) {
   const struct group *group = cluster_group(cluster, index);
   return group->moving_to != CLUSTER_NONE || group->move_order != 0 || group->draining ||
-         group->destroyed || group->waits_for_set || group->kept_apart ||
-         group_migrates(cluster, index);
+         group->destroyed || group->waits_for_set || group->kept_apart || group->preempted ||
+         group->waits_for_memory || group->wait_over || group_migrates(cluster, index);
+}
+
+/* A Cluster Shared Volume has a group of its own (docs/fidelity/storage.md, shared-volume-group).
+ */
+static bool is_group_of_a_volume(const struct cluster *cluster, uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  return !cluster_is_core(cluster, OBJECT_GROUP, index) && group->resource_count > 0 &&
+         cluster_resource(cluster, group->resources[0])->shared_volume != 0;
 }
 
 /* Its dependency tree: what it needs, what needs it, and so on. */
@@ -46,6 +54,8 @@ static uint32_t refusal(const struct cluster *cluster, const struct event *event
     return WIN32_HOST_NODE_NOT_GROUP_OWNER;
   if (is_busy(cluster, from) || is_busy(cluster, to))
     return WIN32_CLUSTER_GROUP_BUSY;
+  if (is_group_of_a_volume(cluster, to))
+    return WIN32_INVALID_STATE;
   uint32_t count = 0;
   bool machine = false;
   for (uint32_t i = 0; i < old->resource_count; i++)
@@ -53,6 +63,8 @@ static uint32_t refusal(const struct cluster *cluster, const struct event *event
       status = core_group_refusal(cluster, OBJECT_RESOURCE, old->resources[i]);
       if (status != WIN32_SUCCESS)
         return status;
+      if (cluster_resource(cluster, old->resources[i])->shared_volume != 0)
+        return WIN32_INVALID_STATE;
       count++;
       machine = machine || cluster_resource(cluster, old->resources[i])->vm != CLUSTER_NONE;
     }

@@ -1,4 +1,5 @@
 #include "model/machines/virtual_machine.h"
+#include "model/groups/group.h"
 #include "model/groups/group_move.h"
 #include "model/groups/group_work.h"
 #include "model/groups/move_queue.h"
@@ -301,6 +302,13 @@ static bool fails_by_shutdown(const struct cluster *cluster, const struct vm *vm
          resource_can(cluster, vm->resource, RESOURCE_TRIGGER_FAULTED);
 }
 
+/* The cluster waits for resources of the role to go offline: a VM that started now would be in the
+ * way. */
+static bool group_is_stopping(const struct cluster *cluster, uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  return group_move_waits(cluster, index) || group->destroyed || group->preemptor != CLUSTER_NONE;
+}
+
 static bool start_is_possible(const struct cluster *cluster, const struct vm *vm,
                               struct effects *effects) {
   if (!cluster_host(cluster, vm->host)->powered)
@@ -312,6 +320,8 @@ static bool start_is_possible(const struct cluster *cluster, const struct vm *vm
       !dependency_holds(cluster, vm->resource,
                         dependency_in_state(cluster, vm->group, resource_is_online)))
     return effects_refuse(effects, WIN32_INVALID_STATE); /* nor are its disks there */
+  if (vm->group != CLUSTER_NONE && group_is_stopping(cluster, vm->group))
+    return effects_refuse(effects, WIN32_INVALID_STATE);
   if (vm->memory > host_usage_free_memory(cluster, vm->host))
     return effects_refuse(effects, WIN32_NOT_ENOUGH_MEMORY);
   return true;
@@ -339,6 +349,8 @@ bool virtual_machine_act(struct cluster *cluster, const struct event *event,
     return false;
   if (needs_storage(event->kind) && !storage_reached_by(cluster, vm, vm->host))
     return effects_refuse(effects, WIN32_INVALID_STATE);
+  if (event->kind == EVENT_GUEST_START && vm->group != CLUSTER_NONE)
+    group_found_running(cluster, vm->group, effects);
   if (event->kind == EVENT_GUEST_PAUSE)
     vm_migration_lose_to_pause(cluster, event->subject, effects);
   if (leaves_online(event->kind))

@@ -114,8 +114,9 @@ bool anti_affinity_try_again(struct cluster *cluster, uint32_t index, uint32_t n
                              struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
   assert(node < cluster->count[OBJECT_NODE]);
-  if (!group->kept_apart || group->owner == node || cluster_node(cluster, node)->state != NODE_UP ||
-      !placement_possible(cluster, index, node) || !group_move_runs_nothing(cluster, index) ||
+  if (!group->kept_apart || group->unmonitored || group->owner == node ||
+      cluster_node(cluster, node)->state != NODE_UP || !placement_possible(cluster, index, node) ||
+      !group_move_runs_nothing(cluster, index) ||
       ((anti_affinity_nodes(cluster, index) >> node) & 1) != 0 ||
       ((affinity_rule_forbidden(cluster, index) >> node) & 1) != 0)
     return false;

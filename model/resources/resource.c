@@ -106,7 +106,8 @@ static bool is_out_of_order(const struct cluster *cluster, uint32_t index,
 static void follow(struct cluster *cluster, uint32_t index, enum resource_state before,
                    struct effects *effects) {
   struct resource *resource = cluster_resource(cluster, index);
-  bool leaves = resource->goal == GOAL_OFFLINE || group_move_waits(cluster, resource->group);
+  bool stops = resource->goal == GOAL_OFFLINE;
+  bool leaves = stops || group_move_waits(cluster, resource->group);
   if (before == RESOURCE_FAILED) {
     failure_policy_forget_wait(cluster, index, effects);
     memory_shortage_set(cluster, index, false, effects);
@@ -123,6 +124,8 @@ static void follow(struct cluster *cluster, uint32_t index, enum resource_state 
     group_work_set_goal(cluster, index, GOAL_NONE, effects);
     if (!leaves) /* MIG-035: a move counts no failure */
       failure_policy_react(cluster, index, effects);
+    else if (!stops) /* its dependents were not told to stop, because the group moves live */
+      failure_policy_release(cluster, index, effects);
   } else if (resource->goal != GOAL_NONE) {
     group_work_set_goal(cluster, index, resource->goal, effects); /* it may have it now */
   }
@@ -258,6 +261,8 @@ bool resource_attach_vm(struct cluster *cluster, const struct event *event,
   *place = event->subject;
   vm->group = resource->group;
   effects->tied_vm = event->argument;
+  if (virtual_machine_has_partition(vm->state))
+    group_found_running(cluster, resource->group, effects);
   /* A machine that runs already is found running: its resource mirrors it (M-VS mapping). */
   if (resource->type == TYPE_VIRTUAL_MACHINE)
     virtual_machine_reflect(cluster, event->argument, effects);

@@ -91,7 +91,7 @@ enum {
   CHANGES_MAX = 8 * RESOURCES_PER_GROUP_MAX, /* a request may concern every member of a group */
   ORDERS_MAX = 3 * RESOURCES_PER_GROUP_MAX,
   FOLLOW_UPS_MAX = 8,
-  LOGS_MAX = 4,
+  LOGS_MAX = RESOURCES_PER_GROUP_MAX + 8, /* an entry for each member, and some for the group */
 };
 
 struct effects {
@@ -103,9 +103,9 @@ struct effects {
   uint32_t tied_vm; /* it got a resource or lost one, which no change tells of; or CLUSTER_NONE */
   uint32_t migration_row; /* 1 + the row of vm_migration.def that was taken; 0: none */
   uint32_t change_count, order_count, follow_up_count, log_count;
-  struct logged logs[LOGS_MAX];            /* decisions that no change tells of */
   struct event follow_ups[FOLLOW_UPS_MAX]; /* to run at the same instant, before anything else */
   struct order orders[ORDERS_MAX];
+  struct logged logs[LOGS_MAX];       /* decisions that no change tells of */
   struct change changes[CHANGES_MAX]; /* the largest comes last: little of it is used */
 };
 

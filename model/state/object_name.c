@@ -98,6 +98,11 @@ bool object_name_equal(const char *a, const char *b) {
 }
 
 bool object_name_is(const char *typed, const char *name) {
+  /* Searches of tables call this for every row.  Most rows differ in an early ASCII character,
+   * which needs no decoding. */
+  for (size_t i = 0; typed[i] != '\0' && ((typed[i] | name[i]) & 0x80) == 0; i++)
+    if (name[i] == '\0' || (typed[i] | 0x20) != (name[i] | 0x20))
+      return false;
   return object_name_check(typed, RESOURCE_NAME_UNITS_MAX) == NULL &&
          object_name_equal(typed, name);
 }
