@@ -73,7 +73,7 @@ struct control_answer control_shared_volume_states(const struct cluster *cluster
         continue;
       value_list_text(&list, shared_volume_path(cluster, index, place, path), VALUE_PATH_UNITS);
       value_list_text(&list, cluster_name(cluster, OBJECT_NODE, node), VALUE_PATH_UNITS);
-      value_list_number(&list, shared_volume_state(cluster, index, node), 4);
+      value_list_number(&list, shared_volume_state_at(cluster, index, place, node), 4);
     }
   return value_list_answer(&list);
 }

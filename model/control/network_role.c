@@ -1,7 +1,6 @@
 #include "model/control/network_role.h"
 #include "model/properties/property_number.h"
-#include "model/state/object_guid.h"
-#include "model/state/object_name.h"
+#include "model/resources/ip_address.h"
 #include "model/state/status.h"
 
 static uint64_t role_of(const struct cluster *cluster, uint32_t network) {
@@ -9,24 +8,9 @@ static uint64_t role_of(const struct cluster *cluster, uint32_t network) {
   return property_configured(cluster, holder, SCHEMA_NETWORK_ROLE);
 }
 
-/* Its private property Network keeps the id. */
-static bool is_address_on(const struct cluster *cluster, uint32_t resource, uint32_t network) {
-  struct property_holder holder = {CONTROL_OBJECT_RESOURCE, resource};
-  char id[NAME_BYTES_MAX];
-  if (cluster_resource(cluster, resource)->deleted ||
-      cluster_resource(cluster, resource)->type != TYPE_IP_ADDRESS)
-    return false;
-  uint32_t slot = stored_property_find(cluster, holder, true, "Network");
-  if (slot == CLUSTER_NONE)
-    return false;
-  const struct stored_property *stored = cluster_property(cluster, slot);
-  return object_name_from_utf16le(stored->value, stored->size, id, sizeof id) &&
-         cluster_of_guid(cluster, OBJECT_NETWORK, id) == network;
-}
-
 static bool has_address(const struct cluster *cluster, uint32_t network) {
   for (uint32_t i = 0; i < cluster->count[OBJECT_RESOURCE]; i++)
-    if (is_address_on(cluster, i, network))
+    if (ip_address_network(cluster, i) == network)
       return true;
   return false;
 }

@@ -1,10 +1,7 @@
 #ifndef MODEL_CONTROL_NETWORK_ROLE_H
 #define MODEL_CONTROL_NETWORK_ROLE_H
 /* Which roles a network may not be given (mscs/networks-role). */
-#include "model/state/cluster.h"
-
-/* CLUSTER_NETWORK_ROLE: one bit for the cluster's own traffic, one for clients. */
-enum { NETWORK_ROLE_INTERNAL = 1, NETWORK_ROLE_CLIENTS = 2 };
+#include "model/nodes/network.h"
 
 /* 5067 where an IP address needs the network for clients, 5066 where no other one is left for the
  * cluster's own traffic; 0 else. */

@@ -2,6 +2,7 @@
 #include "model/groups/companions.h"
 #include "model/groups/group.h"
 #include "model/groups/move_queue.h"
+#include "model/machines/migration_cause.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration_table.h"
 #include "model/nodes/network.h"
@@ -48,12 +49,8 @@ static bool guard_BOTH_ANSWER(const struct cluster *cluster, const struct vm *vm
 
 static bool guard_PREFLIGHT_PASSED(const struct cluster *cluster, const struct vm *vm,
                                    const struct migration_request *request) {
-  const struct vm_migration *migration = &vm->migration;
   return guard_SOURCE_ANSWERS(cluster, vm, request) &&
-         node_takes_part(cluster, migration->destination) && migration->network != CLUSTER_NONE &&
-         network_connects(cluster, migration->network, migration->source, migration->destination) &&
-         storage_reached_by(cluster, vm, migration->destination) &&
-         vm->memory <= host_usage_free_memory(cluster, migration->destination);
+         migration_cause_in_setup(cluster, vm) == MIGRATION_CAUSE_NONE;
 }
 
 static bool guard_OTHER_NETWORK(const struct cluster *cluster, const struct vm *vm,
@@ -104,6 +101,8 @@ static void set_reason(struct vm *vm, uint32_t index, uint32_t reason, struct ef
   effects_change(effects, PROPERTY_MIGRATION_FAILURE_REASON, index, vm->migration.failure_reason,
                  reason);
   vm->migration.failure_reason = reason;
+  if (reason != MIGRATION_REASON_FAIL)
+    vm->migration.cause = MIGRATION_CAUSE_NONE;
 }
 
 static void set_network(struct cluster *cluster, uint32_t index, struct effects *effects) {
@@ -112,6 +111,14 @@ static void set_network(struct cluster *cluster, uint32_t index, struct effects 
       network_for_migration(cluster, vm->migration.source, vm->migration.destination);
   effects_change(effects, PROPERTY_MIGRATION_NETWORK, index, vm->migration.network, network);
   vm->migration.network = network;
+}
+
+/* Of an attempt that has ended without moving the VM. */
+static uint32_t error_code(const struct vm *vm) {
+  if (vm->migration.phase == MIGRATION_FAILURE)
+    return migration_cause_code(vm->migration.cause);
+  return vm->migration.phase == MIGRATION_CANCELED ? (uint32_t)WIN32_CANCELLED
+                                                   : MIGRATION_REASON_FAIL;
 }
 
 static void enter(struct cluster *cluster, uint32_t index, enum vm_migration_phase phase,
@@ -130,9 +137,7 @@ static void enter(struct cluster *cluster, uint32_t index, enum vm_migration_pha
   if (vm_migration_active(before) && !vm_migration_active(phase)) {
     move_queue_wake(cluster, effects); /* two slots are free again */
     node_drain_migration_over(cluster, vm->migration.source, false, effects);
-    node_drain_move_failed(
-        cluster, vm->group,
-        phase == MIGRATION_CANCELED ? (uint32_t)WIN32_CANCELLED : MIGRATION_REASON_FAIL, effects);
+    node_drain_move_failed(cluster, vm->group, error_code(vm), effects);
     node_drain_migration_over(cluster, vm->migration.destination, true, effects);
     if (vm->group != CLUSTER_NONE)
       companions_restore(cluster, vm->group, effects);
@@ -331,6 +336,8 @@ bool vm_migration_fire(struct cluster *cluster, uint32_t index, enum migration_t
   if (row == NULL)
     return false;
   effects->migration_row = 1 + (uint32_t)(row - rows);
+  if (row->to == MIGRATION_FAILURE)
+    cluster_vm(cluster, index)->migration.cause = migration_cause_of(cluster, vm, trigger);
   bool moved = vm_migration_in_move(cluster, index);
   enter(cluster, index, row->to, effects);
   row->action(cluster, index, effects);

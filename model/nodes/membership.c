@@ -16,6 +16,7 @@
 #include "model/nodes/service_hang.h"
 #include "model/placement/anti_affinity.h"
 #include "model/placement/balancer.h"
+#include "model/placement/volume_balancer.h"
 #include "model/resources/storage.h"
 #include "model/resources/witness_access.h"
 #include "model/state/sweep.h"
@@ -475,6 +476,7 @@ bool membership_sweep_joined(struct cluster *cluster, const struct event *event,
   else {
     move_queue_wake(cluster, effects);
     balancer_node_joined(cluster, effects);
+    volume_balancer_node_joined(cluster, effects);
     protected_network_look_at_all(cluster, effects);
   }
   return true;

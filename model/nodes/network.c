@@ -6,6 +6,7 @@
 #include "model/nodes/protected_network.h"
 #include "model/properties/property_list.h"
 #include "model/properties/stored_property.h"
+#include "model/resources/ip_address.h"
 #include "model/resources/shared_volume.h"
 #include "model/state/object_guid.h"
 #include "model/state/sweep.h"
@@ -97,6 +98,7 @@ static bool set_interface(struct cluster *cluster, const struct event *event, bo
   uint64_t bit = (uint64_t)1 << event->argument;
   uint64_t after = works ? network->interfaces | bit : network->interfaces & ~bit;
   effects_change(effects, PROPERTY_NETWORK_INTERFACES, event->subject, network->interfaces, after);
+  ip_address_follow_network(cluster, event->subject, network->interfaces ^ after, effects);
   network->interfaces = after;
   if (!works)
     effects_follow_up(effects, EVENT_SWEEP_NETWORK, event->subject, 0);
@@ -110,6 +112,8 @@ static bool set_up(struct cluster *cluster, const struct event *event, bool up,
                    struct effects *effects) {
   struct network *network = cluster_network(cluster, event->subject);
   effects_change(effects, PROPERTY_NETWORK_STATE, event->subject, network->up, up);
+  if (network->up != up)
+    ip_address_follow_network(cluster, event->subject, network->interfaces, effects);
   network->up = up;
   if (!up)
     effects_follow_up(effects, EVENT_SWEEP_NETWORK, event->subject, 0);

@@ -3,6 +3,9 @@
 /* Cluster networks: which hosts they connect, and which one carries a live migration. */
 #include "model/state/effects.h"
 
+/* CLUSTER_NETWORK_ROLE: one bit for the cluster's own traffic, one for clients. */
+enum { NETWORK_ROLE_INTERNAL = 1, NETWORK_ROLE_CLIENTS = 2 };
+
 /* True when the network is up, both nodes' interfaces work, and no link between them is cut. */
 bool network_connects(const struct cluster *cluster, uint32_t network, uint32_t a, uint32_t b);
 

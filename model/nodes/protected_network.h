@@ -8,6 +8,13 @@
 /* Whether its guest finds its network on this host. */
 bool protected_network_reached(const struct cluster *cluster, const struct vm *vm, uint32_t node);
 
+/* Whether a live migration to this host fails because the switch is disconnected there. */
+static inline bool protected_network_forbids(const struct cluster *cluster, const struct vm *vm,
+                                             uint32_t node) {
+  return vm->adapter != CLUSTER_NONE && cluster->level >= LEVEL_WS2012R2 &&
+         !protected_network_reached(cluster, vm, node);
+}
+
 /* This machine is looked at when everything else of this instant is done; all machines are. */
 void protected_network_look_soon(const struct cluster *cluster, uint32_t vm,
                                  struct effects *effects);

@@ -3,6 +3,7 @@
 #include "model/groups/group_move.h"
 #include "model/groups/move_queue.h"
 #include "model/machines/vm_migration.h"
+#include "model/nodes/protected_network.h"
 #include "model/placement/anti_affinity.h"
 #include "model/placement/host_usage.h"
 #include "model/placement/placement.h"
@@ -138,7 +139,9 @@ static bool may_leave(const struct cluster *cluster, uint32_t index, uint32_t so
 static bool takes(const struct cluster *cluster, uint32_t index, uint32_t node) {
   uint64_t avoided = anti_affinity_nodes(cluster, index) | anti_affinity_forbidden(cluster, index);
   uint32_t status = vm_migration_move_refusal(cluster, index, node, false);
-  return ((avoided >> node) & 1) == 0 && (status == WIN32_SUCCESS || move_queue_waits_for(status));
+  const struct vm *vm = cluster_vm(cluster, group_machine(cluster, index));
+  return ((avoided >> node) & 1) == 0 && !protected_network_forbids(cluster, vm, node) &&
+         (status == WIN32_SUCCESS || move_queue_waits_for(status));
 }
 
 /* The node that has the least then, and may have it: possible owners, rules and anti-affinity are

@@ -7,6 +7,7 @@
 #include "model/placement/anti_affinity.h"
 #include "model/placement/fault_domain.h"
 #include "model/placement/host_usage.h"
+#include "model/placement/volume_balancer.h"
 #include "model/resources/resource.h"
 
 uint32_t placement_preferred(const struct group *group, uint32_t n) {
@@ -99,6 +100,7 @@ struct wish {
   enum placement_cause cause;
   uint64_t memory;             /* bytes */
   uint64_t avoided, forbidden; /* bit per node */
+  const uint32_t *volumes; /* per node, for a Cluster Shared Volume that is balanced; else NULL */
 };
 
 static bool is_move(enum placement_cause cause) {
@@ -108,7 +110,7 @@ static bool is_move(enum placement_cause cause) {
 static bool has_network(const struct cluster *cluster, uint32_t group, uint32_t node) {
   uint32_t machine = group_machine(cluster, group);
   return machine == CLUSTER_NONE ||
-         protected_network_reached(cluster, cluster_vm(cluster, machine), node);
+         !protected_network_forbids(cluster, cluster_vm(cluster, machine), node);
 }
 
 static uint32_t class_of(const struct cluster *cluster, const struct wish *wish, uint32_t node) {
@@ -125,9 +127,10 @@ static uint32_t class_of(const struct cluster *cluster, const struct wish *wish,
     return PAUSED;
   if (((wish->forbidden >> node) & 1) != 0)
     return after_failure ? FORBIDDEN : NOWHERE;
-  uint32_t class = host_usage_free_memory(cluster, node) < wish->memory ? TOO_SMALL
-                   : avoided                                            ? TOGETHER
-                                                                        : APART;
+  bool fails = host_usage_free_memory(cluster, node) < wish->memory ||
+               (cluster->adapters > 0 && wish->cause == PLACEMENT_MOVE &&
+                !has_network(cluster, wish->group, node));
+  uint32_t class = fails ? TOO_SMALL : avoided ? TOGETHER : APART;
   return class + (is_move(wish->cause) && vm_migration_slot_free(cluster, node) ? 1u : 0u);
 }
 
@@ -141,6 +144,8 @@ static struct rating rate(const struct cluster *cluster, const struct wish *wish
     rating.order = NODES_MAX - placement_rank(group, node);
     rating.near = fault_domain_nearness(cluster, wish->group, node);
     rating.load = candidate->groups + (is_move(wish->cause) ? candidate->arriving : 0);
+    if (wish->volumes != NULL) /* the fewest volumes, then the fewest groups */
+      rating.load += wish->volumes[node] * cluster->count[OBJECT_GROUP];
   }
   return rating;
 }
@@ -163,6 +168,11 @@ uint32_t placement_choose(const struct cluster *cluster, uint32_t index,
                       .memory = machine == CLUSTER_NONE ? 0 : cluster_vm(cluster, machine)->memory,
                       .avoided = anti_affinity_nodes(cluster, index),
                       .forbidden = anti_affinity_forbidden(cluster, index)};
+  uint32_t volumes[NODES_MAX];
+  if (machine == CLUSTER_NONE && volume_balancer_manages(cluster, index)) {
+    volume_balancer_count(cluster, volumes);
+    wish.volumes = volumes;
+  }
   struct rating best_rating = {0};
   for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++) {
     if (node == owner && cause != PLACEMENT_NODE_FAILURE)

@@ -1,9 +1,11 @@
 #include "model/reports/event_log.h"
+#include "model/machines/migration_cause.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/network_state.h"
 #include "model/nodes/node.h"
 #include "model/reports/describe.h"
 #include "model/reports/missed_nodes.h"
+#include "model/resources/ip_address.h"
 #include "model/resources/resource.h"
 #include "model/resources/resource_types.h"
 #include "model/resources/witness_access.h"
@@ -60,6 +62,7 @@ const char *event_log_template(enum log_id id) {
 const char *event_log_channel_name(enum log_channel channel) {
   static const char *const names[] = {
       [LOG_SYSTEM] = "System",
+      [LOG_SYSTEM_HYPER_V] = "System",
       [LOG_OPERATIONAL] = "Microsoft-Windows-FailoverClustering/Operational",
       [LOG_HIGH_AVAILABILITY] = "Microsoft-Windows-Hyper-V-High-Availability-Admin",
       [LOG_VMMS] = "Microsoft-Windows-Hyper-V-VMMS-Admin",
@@ -69,12 +72,13 @@ const char *event_log_channel_name(enum log_channel channel) {
 }
 
 const char *event_log_provider_name(enum log_channel channel) {
-  static const char *const names[] = {[LOG_SYSTEM] = "Microsoft-Windows-FailoverClustering",
-                                      [LOG_OPERATIONAL] = "Microsoft-Windows-FailoverClustering",
-                                      [LOG_HIGH_AVAILABILITY] =
-                                          "Microsoft-Windows-Hyper-V-High-Availability",
-                                      [LOG_VMMS] = "Microsoft-Windows-Hyper-V-VMMS",
-                                      [LOG_WORKER] = "Microsoft-Windows-Hyper-V-Worker"};
+  static const char *const names[] = {
+      [LOG_SYSTEM] = "Microsoft-Windows-FailoverClustering",
+      [LOG_OPERATIONAL] = "Microsoft-Windows-FailoverClustering",
+      [LOG_HIGH_AVAILABILITY] = "Microsoft-Windows-Hyper-V-High-Availability",
+      [LOG_SYSTEM_HYPER_V] = "Microsoft-Windows-Hyper-V-High-Availability",
+      [LOG_VMMS] = "Microsoft-Windows-Hyper-V-VMMS",
+      [LOG_WORKER] = "Microsoft-Windows-Hyper-V-Worker"};
   assert((unsigned)channel < LOG_CHANNEL_COUNT);
   return names[channel];
 }
@@ -194,6 +198,19 @@ static void add_link_state(struct collector *collector, const struct change *cha
         change->subject, CLUSTER_NONE, CLUSTER_NONE, at);
 }
 
+struct logged event_log_migration_failure(const struct cluster *cluster, uint32_t vm) {
+  const struct vm_migration *migration = &cluster_vm(cluster, vm)->migration;
+  struct logged entry = {.id = LOG_ID_MIGRATION_FAILED,
+                         .subject = vm,
+                         .from = migration->source,
+                         .to = migration->destination};
+  if (migration->failure_reason == MIGRATION_REASON_BUSY)
+    entry.id = LOG_ID_MIGRATION_LIMIT;
+  else if (migration_cause_code(migration->cause) != 0)
+    entry.id = (enum log_id)migration->cause;
+  return entry;
+}
+
 static void add_migration(struct collector *collector, const struct change *change, uint32_t at) {
   const struct vm_migration *migration =
       &cluster_vm(collector->cluster, change->subject)->migration;
@@ -202,10 +219,7 @@ static void add_migration(struct collector *collector, const struct change *chan
                                               LOG_ID_MIGRATION_DONE};
   bool limited = migration->failure_reason == MIGRATION_REASON_BUSY;
   if (change->after == MIGRATION_FAILURE)
-    add(collector,
-        limited                              ? LOG_ID_MIGRATION_LIMIT
-        : migration->network == CLUSTER_NONE ? LOG_ID_MIGRATION_NO_NETWORK /* MIG-070 */
-                                             : LOG_ID_MIGRATION_FAILED,
+    add(collector, event_log_migration_failure(collector->cluster, change->subject).id,
         change->subject, migration->source, migration->destination, at);
   if (change->after == MIGRATION_FAILURE && !limited)
     add(collector, LOG_ID_MIGRATION_FAILED_HERE, change->subject, migration->source,
@@ -241,6 +255,9 @@ static void add_change(struct collector *collector, const struct change *change,
         (uint32_t)change->after, at);
     if (change->after != RESOURCE_FAILED)
       return;
+    if (change->before == RESOURCE_ONLINE &&
+        ip_address_is_lost(collector->cluster, change->subject))
+      add(collector, LOG_ID_ADDRESS_FAILED, change->subject, CLUSTER_NONE, CLUSTER_NONE, at);
     add(collector, LOG_ID_RESOURCE_FAILED, change->subject, CLUSTER_NONE, CLUSTER_NONE, at);
     if (change->subject == collector->cluster->witness)
       add_witness_failure(collector, change, at);
@@ -343,7 +360,9 @@ uint32_t event_log_of_step(const struct cluster *cluster, const struct event *ev
   for (uint32_t i = 0; i <= effects->change_count; i++) {
     for (; said < effects->log_count && effects->logs[said].after_changes <= i; said++) {
       const struct logged *log = &effects->logs[said];
-      add(&collector, log->id, log->subject, log->from, log->to, i);
+      bool drains = log->id == LOG_ID_GROUP_MOVES &&
+                    cluster_node(cluster, log->from)->drain == DRAIN_IN_PROGRESS;
+      add(&collector, drains ? LOG_ID_GROUP_DRAINS : log->id, log->subject, log->from, log->to, i);
     }
     if (i < effects->change_count)
       add_change(&collector, &effects->changes[i], i);

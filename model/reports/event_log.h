@@ -10,6 +10,7 @@ enum log_channel {
   LOG_HIGH_AVAILABILITY, /* Hyper-V's resource DLL */
   LOG_VMMS,              /* its management service */
   LOG_WORKER,            /* the worker process of a machine */
+  LOG_SYSTEM_HYPER_V,    /* System, written by that DLL; also listed in LOG_HIGH_AVAILABILITY */
   LOG_CHANNEL_COUNT
 };
 
@@ -42,6 +43,9 @@ bool event_log_tells_duration(enum log_id id);
 const char *event_log_channel_name(enum log_channel channel);
 const char *event_log_provider_name(enum log_channel channel);
 const char *event_log_level_name(enum log_level level);
+
+/* The entry that says why the last live migration of a VM failed.  Its MigrationState must be 5. */
+struct logged event_log_migration_failure(const struct cluster *cluster, uint32_t vm);
 
 /* The text with its placeholders. */
 const char *event_log_template(enum log_id id);

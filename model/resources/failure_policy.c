@@ -7,6 +7,7 @@
 #include "model/machines/virtual_machine.h"
 #include "model/nodes/node.h"
 #include "model/placement/placement.h"
+#include "model/placement/volume_balancer.h"
 #include "model/resources/dependency.h"
 #include "model/resources/maintenance_mode.h"
 #include "model/resources/resource.h"
@@ -253,5 +254,6 @@ bool failure_policy_fail_over(struct cluster *cluster, const struct event *event
   effects_log(effects, LOG_ID_FAILOVER, event->subject, group->owner, node); /* EVT-008 */
   move_queue_leave(cluster, event->subject, effects);
   group_move_begin(cluster, event->subject, node, 0, effects);
+  volume_balancer_failed_over(cluster, event->subject, effects);
   return true;
 }

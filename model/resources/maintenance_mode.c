@@ -1,4 +1,7 @@
 #include "model/resources/maintenance_mode.h"
+#include "model/groups/group.h"
+#include "model/groups/group_work.h"
+#include "model/resources/dependency.h"
 #include "model/resources/resource.h"
 #include "model/resources/storage.h"
 
@@ -34,4 +37,19 @@ void maintenance_mode_end(struct cluster *cluster, uint32_t resource, struct eff
   assert(cluster_resource(cluster, resource)->state != RESOURCE_ONLINE);
   if (cluster_resource(cluster, resource)->maintenance != MAINTENANCE_NONE)
     change_to(cluster, resource, MAINTENANCE_NONE, effects);
+}
+
+bool maintenance_mode_stop_vm(struct cluster *cluster, const struct vm *vm,
+                              struct effects *effects) {
+  if (!maintenance_mode_covers(cluster, vm) || vm->resource == CLUSTER_NONE ||
+      group_changes_hosts(cluster, vm->group))
+    return false;
+  const struct group *group = cluster_group(cluster, vm->group);
+  struct member_set members =
+      dependency_and(cluster, vm->resource, dependency_all_dependents(cluster, vm->resource));
+  for (uint32_t i = 0; i < group->resource_count; i++)
+    if (member_set_has(members, i))
+      resource_set_persistent(cluster, group->resources[i], false, effects);
+  group_work_offline(cluster, vm->resource, effects);
+  return true;
 }

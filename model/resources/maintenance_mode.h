@@ -15,6 +15,17 @@ enum maintenance_mode {
 /* The types that have it: those of storage. */
 bool maintenance_mode_exists(enum resource_type type);
 
+/* Whether the files of a VM are on a Cluster Shared Volume that is in maintenance. */
+static inline bool maintenance_mode_covers(const struct cluster *cluster, const struct vm *vm) {
+  return vm->volume != CLUSTER_NONE &&
+         cluster_resource(cluster, vm->volume)->maintenance != MAINTENANCE_NONE;
+}
+
+/* Takes such a VM offline until somebody starts it again (STA-027).  Returns false if there was
+ * nothing to do. */
+bool maintenance_mode_stop_vm(struct cluster *cluster, const struct vm *vm,
+                              struct effects *effects);
+
 /* SET_MAINTENANCE_MODE: subject = resource, argument = mode. */
 bool maintenance_mode_set(struct cluster *cluster, const struct event *event,
                           struct effects *effects);

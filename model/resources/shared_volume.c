@@ -5,6 +5,7 @@
 #include "model/nodes/node.h"
 #include "model/resources/dependency.h"
 #include "model/resources/disk.h"
+#include "model/resources/maintenance_mode.h"
 #include "model/resources/resource.h"
 #include "model/resources/storage.h"
 #include "model/state/sweep.h"
@@ -54,6 +55,29 @@ enum shared_volume_state shared_volume_state(const struct cluster *cluster, uint
                                                    : SHARED_VOLUME_UNAVAILABLE;
 }
 
+uint32_t shared_volume_redirect_reasons(const struct cluster *cluster, uint32_t resource,
+                                        uint32_t place) {
+  struct disk disk;
+  uint32_t reasons = cluster_resource(cluster, resource)->redirected ? REDIRECTED_BY_USER : 0,
+           seen = 0;
+  disk_of_resource(cluster, resource, &disk);
+  for (uint32_t i = 0; i < disk.partition_count; i++) {
+    if (seen == place && disk.partitions[i].file_system == FILE_SYSTEM_REFS)
+      reasons |= REDIRECTED_FOR_REFS;
+    seen += disk_partition_can_be_shared(&disk.partitions[i]);
+  }
+  return reasons;
+}
+
+enum shared_volume_state shared_volume_state_at(const struct cluster *cluster, uint32_t resource,
+                                                uint32_t place, uint32_t node) {
+  enum shared_volume_state state = shared_volume_state(cluster, resource, node);
+  return state == SHARED_VOLUME_ACTIVE &&
+                 shared_volume_redirect_reasons(cluster, resource, place) != 0
+             ? SHARED_VOLUME_FILE_SYSTEM_REDIRECTED
+             : state;
+}
+
 const char *shared_volume_path(const struct cluster *cluster, uint32_t resource, uint32_t place,
                                char room[SHARED_VOLUME_NAME_MAX]) {
   static const char prefix[] = "C:\\ClusterStorage\\Volume";
@@ -97,11 +121,8 @@ bool shared_volume_sweep_all(struct cluster *cluster, const struct event *event,
   return true;
 }
 
-static bool follow(struct cluster *cluster, const struct event *event, uint32_t index,
-                   struct effects *effects) {
+static bool follow_access(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct vm *vm = cluster_vm(cluster, index);
-  if (vm->volume != event->subject)
-    return false;
   bool reached = storage_reached_by(cluster, vm, vm->host);
   if (reached ? virtual_machine_regain_storage(cluster, index, effects)
               : virtual_machine_lose_storage(cluster, index, effects))
@@ -112,6 +133,26 @@ static bool follow(struct cluster *cluster, const struct event *event, uint32_t 
          vm_migration_lose_storage(cluster, index, destination, effects);
 }
 
+static bool follow(struct cluster *cluster, const struct event *event, uint32_t index,
+                   struct effects *effects) {
+  const struct vm *vm = cluster_vm(cluster, index);
+  if (vm->volume != event->subject)
+    return false;
+  bool changed = follow_access(cluster, index, effects);
+  return maintenance_mode_stop_vm(cluster, vm, effects) || changed;
+}
+
+/* Events 5120 and 5142 report errors.  A disk that is moved, stopped or started on request has
+ * none. */
+static bool is_planned(const struct cluster *cluster, const struct resource *disk,
+                       enum shared_volume_state now) {
+  if (now == SHARED_VOLUME_PAUSED)
+    return disk->state == RESOURCE_OFFLINE_PENDING ||
+           disk->volume_state == SHARED_VOLUME_UNAVAILABLE;
+  return now == SHARED_VOLUME_UNAVAILABLE && disk->state == RESOURCE_OFFLINE &&
+         (cluster->stops || !disk->persistent_online);
+}
+
 /* What is known of the disk, and what is written down when it changes. */
 static void set_state(struct cluster *cluster, uint32_t index, struct effects *effects) {
   struct resource *disk = cluster_resource(cluster, index);
@@ -119,7 +160,10 @@ static void set_state(struct cluster *cluster, uint32_t index, struct effects *e
   if (now == disk->volume_state)
     return;
   effects_change(effects, PROPERTY_RESOURCE_VOLUME_STATE, index, disk->volume_state, now);
+  bool planned = is_planned(cluster, disk, now);
   disk->volume_state = (uint8_t)now;
+  if (planned)
+    return;
   effects_log(effects,
               now == SHARED_VOLUME_ACTIVE   ? LOG_ID_VOLUME_RESUMED
               : now == SHARED_VOLUME_PAUSED ? LOG_ID_VOLUME_PAUSED
@@ -239,7 +283,7 @@ bool shared_volume_hold(struct cluster *cluster, const struct event *event,
       (disk >= cluster->count[OBJECT_RESOURCE] || !shared_volume_exists(cluster, disk)))
     return effects_refuse(effects, WIN32_CLUSTER_NOT_SHARED_VOLUME);
   if (vm_migration_active(vm->migration.phase) || vm->critical ||
-      !storage_reached_by(cluster, &there, vm->host))
+      maintenance_mode_covers(cluster, &there) || !storage_reached_by(cluster, &there, vm->host))
     return effects_refuse(effects, WIN32_INVALID_STATE);
   effects_change(effects, PROPERTY_VM_VOLUME, event->subject, vm->volume, disk);
   vm->volume = disk;

@@ -12,7 +12,7 @@ enum shared_volume_state {
   SHARED_VOLUME_UNAVAILABLE = 0,
   SHARED_VOLUME_PAUSED = 1, /* reads and writes wait */
   SHARED_VOLUME_ACTIVE = 2,
-  SHARED_VOLUME_FILE_SYSTEM_REDIRECTED = 3, /* an administrator asked for it */
+  SHARED_VOLUME_FILE_SYSTEM_REDIRECTED = 3, /* on request, or because of ReFS */
   SHARED_VOLUME_BLOCK_REDIRECTED = 4,       /* the node has no path of its own */
 };
 
@@ -25,6 +25,16 @@ static inline bool shared_volume_exists(const struct cluster *cluster, uint32_t 
 
 enum shared_volume_state shared_volume_state(const struct cluster *cluster, uint32_t resource,
                                              uint32_t node);
+
+/* The same for one volume of the disk, counted from 0.  A ReFS volume has no direct I/O
+ * (windowsserver "refs-overview"). */
+enum shared_volume_state shared_volume_state_at(const struct cluster *cluster, uint32_t resource,
+                                                uint32_t place, uint32_t node);
+
+/* FileSystemRedirectedIOReason of that volume: a combination of these flags. */
+enum { REDIRECTED_BY_USER = 1, REDIRECTED_FOR_REFS = 32 };
+uint32_t shared_volume_redirect_reasons(const struct cluster *cluster, uint32_t resource,
+                                        uint32_t place);
 
 /* "C:\ClusterStorage\Volume1", of the first volume of the disk, or the ones behind it. */
 const char *shared_volume_path(const struct cluster *cluster, uint32_t resource, uint32_t place,

@@ -17,6 +17,8 @@ bool storage_reached_by(const struct cluster *cluster, const struct vm *vm, uint
     return false;
   if (vm->volume == CLUSTER_NONE)
     return storage_reached(cluster, node);
+  if (maintenance_mode_covers(cluster, vm) && !virtual_machine_has_partition(vm->state))
+    return false; /* a VM can still save or shut down, but not start */
   enum shared_volume_state state = shared_volume_state(cluster, vm->volume, node);
   return state != SHARED_VOLUME_UNAVAILABLE && (state != SHARED_VOLUME_PAUSED || !vm->critical);
 }

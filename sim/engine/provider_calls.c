@@ -2,6 +2,7 @@
 #include "model/control/object_property.h"
 #include "model/groups/companions.h"
 #include "model/resources/dependency.h"
+#include "model/resources/ip_address.h"
 #include "model/resources/storage.h"
 #include "model/resources/witness_access.h"
 
@@ -50,7 +51,8 @@ static struct answer call(const struct engine *engine, uint32_t resource, bool o
     return (struct answer){EVENT_RESOURCE_DEADLOCKED,
                            provider_calls_deadlock_timeout(engine, resource)};
   bool fails =
-      online && (provider->failures > 0 || !witness_access_of(engine->cluster, resource, node));
+      online && (provider->failures > 0 || ip_address_is_lost_on(engine->cluster, resource, node) ||
+                 !witness_access_of(engine->cluster, resource, node));
   return (struct answer){fails    ? EVENT_RESOURCE_FAILED
                          : online ? EVENT_RESOURCE_STARTED
                                   : EVENT_RESOURCE_STOPPED,

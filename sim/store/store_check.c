@@ -1,6 +1,7 @@
 /* What a database says before it is believed: a file may be damaged or edited, and nothing of it
  * may make the simulator stumble later. */
 #include "sim/store/store_check.h"
+#include "model/machines/migration_cause.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/cold_start.h"
 #include "model/nodes/link.h"
@@ -279,6 +280,8 @@ static bool transfer_is_sound(const struct engine *engine, uint32_t vm) {
   const struct transfer *t = &engine->transfers[vm];
   const struct cluster *c = engine->cluster;
   const struct vm_migration *migration = &cluster_vm(c, vm)->migration;
+  if (migration->cause != MIGRATION_CAUSE_NONE && migration_cause_code(migration->cause) == 0)
+    return false;
   if (t->attempt == 0)
     return !vm_migration_active(migration->phase) && !engine->sharing.flows[vm].running;
   if (t->source >= c->count[OBJECT_NODE] || t->destination >= c->count[OBJECT_NODE] ||

@@ -18,7 +18,7 @@ mkdir tree
 add() {
   file=tree/$1 after=$2 row=$3
   macro=${row%%(*}
-  count=$(grep -c "^$macro(" "$file")
+  count=$(grep -c -e "^$macro(" -e "^${macro}_CAUSE(" "$file")
   grep -q -e "$after" "$file" || expect 0 "a row $after in $file" false
   awk -v after="$after" -v row="$(printf '%s' "$row" | sed "s/@/$count/")" \
     '{ print } !done && $0 ~ after { print row; done = 1 }' "$file" >new && cp new "$file"

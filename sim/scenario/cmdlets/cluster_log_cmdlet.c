@@ -1,66 +1,16 @@
 /* Get-ClusterLog: a file a node, with what the node's Cluster service logged. */
 #include "model/nodes/node.h"
-#include "model/reports/event_log.h"
+#include "sim/scenario/cmdlets/cluster_log_lines.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/language/calendar.h"
 #include "sim/text/output_file.h"
 #include <stdio.h>
 #include <string.h>
 
-enum { LINE_ROOM = 768, PATH_ROOM = 4096 };
+enum { PATH_ROOM = 4096 };
 
 static const struct output_kind log_output = {.name = "a cluster log of wsfcsim",
                                               .prefix = "\xFF\xFE[=== Cluster Logs ===]\n"};
-
-/* UTF-16, the low byte first, as the cmdlet writes it. */
-static void put(struct text *file, const char *text) {
-  WCHAR wide[LINE_ROOM];
-  if (!scenario_wide_text(text, wide, LINE_ROOM))
-    file->failed = true;
-  for (size_t i = 0; !file->failed && wide[i] != 0; i++) {
-    const unsigned char bytes[] = {(unsigned char)(wide[i] & 0xFF), (unsigned char)(wide[i] >> 8)};
-    text_add_n(file, (const char *)bytes, sizeof bytes);
-  }
-}
-
-/* The part of the Cluster service that speaks of such an object. */
-static const char *component(enum object_kind kind) {
-  return kind == OBJECT_NODE ? "NODE" : kind == OBJECT_NETWORK ? "NM" : "RCM";
-}
-
-static const char *level_word(enum log_level level) {
-  return level == LOG_INFORMATION ? "INFO" : level == LOG_WARNING ? "WARN" : "ERR ";
-}
-
-static void put_line(struct text *file, const struct cluster *cluster,
-                     const struct world_log_line *line) {
-  char message[LINE_ROOM / 2], text[LINE_ROOM];
-  struct calendar_time time = calendar_time(line->at);
-  enum log_id id = line->logged.id;
-  (void)event_log_text(cluster, &line->logged, message, sizeof message);
-  snprintf(text, sizeof text,
-           "00001000.00001004::%04u/%02u/%02u-%02u:%02u:%02u.%03u %s  [%s] %s\r\n", time.year,
-           time.month, time.day, time.hour, time.minute, time.second, time.millisecond,
-           level_word(event_log_level(id)), component(event_log_subject(id)), message);
-  put(file, text);
-}
-
-/* What Hyper-V logs stands in its own logs. */
-static bool is_of_cluster(enum log_id id) {
-  return event_log_channel(id) == LOG_SYSTEM || event_log_channel(id) == LOG_OPERATIONAL;
-}
-
-static void put_log(struct text *file, const struct world *world, uint32_t node, uint64_t since) {
-  uint64_t begin = 0, end = 0;
-  put(file, "\xEF\xBB\xBF[=== Cluster Logs ===]\r\n");
-  world_log_range(world, &begin, &end);
-  for (uint64_t i = begin; i < end; i++) {
-    struct world_log_line line = world_log_line(world, i);
-    if (line.at >= since && ((line.logged.writers >> node) & 1) != 0 &&
-        is_of_cluster(line.logged.id))
-      put_line(file, world_cluster(world), &line);
-  }
-}
 
 /* As PowerShell lists files. */
 static void print_file(struct scenario *scenario, const char *name, uint64_t size) {
@@ -97,7 +47,7 @@ static void write_file(struct cmdlet *cmdlet, uint32_t node, uint64_t since) {
   int length = snprintf(path, sizeof path, "%s/%s", folder, file_name);
   struct text file = {0};
   char error[OUTPUT_ERROR_SIZE];
-  put_log(&file, world, node, since);
+  cluster_log_lines(&file, world, node, since);
   bool written = length < (int)sizeof path && strpbrk(name, "/\\") == NULL
                      ? output_write(path, &log_output, &file, error)
                      : output_fail(path, "invalid file name", error);

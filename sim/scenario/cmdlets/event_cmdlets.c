@@ -95,11 +95,19 @@ static bool parse(const struct cmdlet *cmdlet, struct event_filter *filter, char
   return true;
 }
 
+/* Event 21502 is in System, and also in the log of its provider. */
+static enum log_channel channel_for(const struct event_filter *filter, enum log_id id) {
+  enum log_channel channel = event_log_channel(id);
+  return channel == LOG_SYSTEM_HYPER_V && ((filter->channels >> channel) & 1) == 0
+             ? LOG_HIGH_AVAILABILITY
+             : channel;
+}
+
 static bool takes(const struct event_filter *filter, const struct logged *logged) {
   bool wanted = filter->id_count == 0;
   for (uint32_t i = 0; i < filter->id_count; i++)
     wanted = wanted || filter->ids[i] == event_log_number(logged->id);
-  return wanted && ((filter->channels >> event_log_channel(logged->id)) & 1) != 0 &&
+  return wanted && ((filter->channels >> channel_for(filter, logged->id)) & 1) != 0 &&
          ((logged->writers >> filter->node) & 1) != 0;
 }
 
@@ -141,11 +149,13 @@ static void print_line(struct scenario *scenario, const struct world_log_line *l
 }
 
 /* The whole of it; the time in seconds of the cluster's clock. */
-static void add_object(struct scenario *scenario, struct table *table, uint32_t node,
-                       uint64_t number, const struct world_log_line *line) {
+static void add_object(struct scenario *scenario, struct table *table,
+                       const struct event_filter *filter, uint64_t number,
+                       const struct world_log_line *line) {
   const struct cluster *cluster = world_cluster(scenario->world);
   enum log_id id = line->logged.id;
-  enum log_channel channel = event_log_channel(id);
+  enum log_channel channel = channel_for(filter, id);
+  uint32_t node = filter->node;
   struct string_list names = {0}, values = {0};
   char message[TEXT_ROOM];
   event_fields(cluster, &line->logged, node, &names, &values);
@@ -186,7 +196,7 @@ static void print_log(struct cmdlet *cmdlet, const struct event_filter *filter) 
       continue;
     print_line(scenario, &line, &provider);
     if (scenario->answer != NULL)
-      add_object(scenario, &objects, filter->node, number, &line);
+      add_object(scenario, &objects, filter, number, &line);
     printed++;
   }
   scenario_print_table(scenario, &objects);

@@ -1,0 +1,98 @@
+#include "model/resources/ip_address.h"
+#include "model/nodes/network.h"
+#include "model/nodes/node.h"
+#include "model/properties/property_number.h"
+#include "model/state/node_set.h"
+#include "model/state/object_guid.h"
+#include "model/state/sweep.h"
+
+/* Reads a private property of an address.  Returns false if it is not set. */
+static bool read_text(const struct cluster *cluster, uint32_t index, const char *name,
+                      char text[NAME_BYTES_MAX]) {
+  const struct resource *resource = cluster_resource(cluster, index);
+  if (resource->type != TYPE_IP_ADDRESS || resource->deleted)
+    return false;
+  struct property_holder holder = {CONTROL_OBJECT_RESOURCE, index};
+  uint32_t slot = stored_property_find(cluster, holder, true, name);
+  if (slot == CLUSTER_NONE)
+    return false;
+  const struct stored_property *stored = cluster_property(cluster, slot);
+  return object_name_from_utf16le(stored->value, stored->size, text, NAME_BYTES_MAX) &&
+         text[0] != '\0';
+}
+
+uint32_t ip_address_network(const struct cluster *cluster, uint32_t resource) {
+  char id[NAME_BYTES_MAX];
+  return read_text(cluster, resource, "Network", id) ? cluster_of_guid(cluster, OBJECT_NETWORK, id)
+                                                     : CLUSTER_NONE;
+}
+
+/* A static address that names no network is on the first one that is open to clients. */
+static uint32_t network_in_use(const struct cluster *cluster, uint32_t resource) {
+  char address[NAME_BYTES_MAX];
+  uint32_t named = ip_address_network(cluster, resource);
+  if (named != CLUSTER_NONE || !read_text(cluster, resource, "Address", address) ||
+      object_name_is(address, "0.0.0.0"))
+    return named;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++) {
+    struct property_holder holder = {CONTROL_OBJECT_NETWORK, i};
+    if ((property_configured(cluster, holder, SCHEMA_NETWORK_ROLE) & NETWORK_ROLE_CLIENTS) != 0)
+      return i;
+  }
+  return CLUSTER_NONE;
+}
+
+static uint32_t owner_of(const struct cluster *cluster, uint32_t resource) {
+  return cluster_group(cluster, cluster_resource(cluster, resource)->group)->owner;
+}
+
+bool ip_address_is_lost_on(const struct cluster *cluster, uint32_t resource, uint32_t node) {
+  uint32_t network = network_in_use(cluster, resource);
+  return network != CLUSTER_NONE && !network_connects(cluster, network, node, node);
+}
+
+bool ip_address_is_lost(const struct cluster *cluster, uint32_t resource) {
+  return ip_address_is_lost_on(cluster, resource, owner_of(cluster, resource));
+}
+
+static bool is_polled(const struct cluster *cluster, uint32_t index) {
+  const struct resource *resource = cluster_resource(cluster, index);
+  return resource->type == TYPE_IP_ADDRESS && resource->state == RESOURCE_ONLINE &&
+         node_takes_part(cluster, owner_of(cluster, index));
+}
+
+void ip_address_changed(const struct cluster *cluster, uint32_t resource, struct effects *effects) {
+  if (is_polled(cluster, resource) && ip_address_is_lost(cluster, resource))
+    effects_order(effects, ORDER_AWAIT_POLL, resource);
+}
+
+static bool is_concerned(const struct cluster *cluster, uint32_t resource, uint32_t network,
+                         uint64_t nodes) {
+  return is_polled(cluster, resource) && node_set_has(nodes, owner_of(cluster, resource)) &&
+         network_in_use(cluster, resource) == network;
+}
+
+void ip_address_follow_network(const struct cluster *cluster, uint32_t network, uint64_t nodes,
+                               struct effects *effects) {
+  for (uint32_t i = 0; i < cluster->count[OBJECT_RESOURCE]; i++)
+    if (is_concerned(cluster, i, network, nodes)) {
+      effects_follow_up_with(effects, EVENT_SWEEP_ADDRESSES, network, i, nodes);
+      return;
+    }
+}
+
+/* An outage that ends before the next poll goes unnoticed. */
+static bool update_poll(struct cluster *cluster, const struct event *event, uint32_t resource,
+                        struct effects *effects) {
+  if (!is_concerned(cluster, resource, event->subject, event->value))
+    return false;
+  effects_order(effects,
+                ip_address_is_lost(cluster, resource) ? ORDER_AWAIT_POLL : ORDER_FORGET_RESOURCE,
+                resource);
+  return true;
+}
+
+bool ip_address_sweep(struct cluster *cluster, const struct event *event, struct effects *effects) {
+  (void)sweep(cluster, OBJECT_RESOURCE, event, update_poll, effects);
+  return true;
+}

@@ -1,0 +1,24 @@
+#ifndef MODEL_RESOURCES_IP_ADDRESS_H
+#define MODEL_RESOURCES_IP_ADDRESS_H
+/* IP Address resources, which need a working interface on their network (docs/fidelity/storage.md
+ * "ip-address").  The functions accept resources of every type. */
+#include "model/state/effects.h"
+
+/* The network that its private property Network names, or CLUSTER_NONE. */
+uint32_t ip_address_network(const struct cluster *cluster, uint32_t resource);
+
+/* Whether it is an address that cannot be online on this node; the same for its owner. */
+bool ip_address_is_lost_on(const struct cluster *cluster, uint32_t resource, uint32_t node);
+bool ip_address_is_lost(const struct cluster *cluster, uint32_t resource);
+
+/* Its state has changed.  If it is online without an interface, the next poll fails it. */
+void ip_address_changed(const struct cluster *cluster, uint32_t resource, struct effects *effects);
+
+/* The interfaces of these nodes, a bit each, have gone down or come back. */
+void ip_address_follow_network(const struct cluster *cluster, uint32_t network, uint64_t nodes,
+                               struct effects *effects);
+
+/* Event handler, see event.def. */
+bool ip_address_sweep(struct cluster *cluster, const struct event *event, struct effects *effects);
+
+#endif

@@ -1,0 +1,14 @@
+#ifndef SIM_SCENARIO_READING_MIGRATION_FAILURE_H
+#define SIM_SCENARIO_READING_MIGRATION_FAILURE_H
+/* Why the last live migration of a role failed.  ClusAPI does not tell, so the simulation is asked.
+ */
+#include "sim/scenario/language/scenario_state.h"
+
+enum { MIGRATION_FAILURE_SIZE = 3 * NAME_BYTES_MAX + 256 };
+
+/* Returns the text of the event.  It is empty if the migration did not fail, and on a real cluster.
+ */
+const char *migration_failure_text(const struct scenario *scenario, const char *role,
+                                   char text[MIGRATION_FAILURE_SIZE]);
+
+#endif
