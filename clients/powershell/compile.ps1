@@ -106,7 +106,9 @@ function Add-Enum($enum) {
 }
 
 function Add-Class($class) {
-    Add "public sealed partial class $($class.Name) {"
+    $isComponent = $class.Group.Where({ $_.property -cin 'VMId', 'VMName', 'Id' }).Count -eq 3
+    Add "public sealed partial class $($class.Name)$($isComponent ? ' : Wsfcsim.IVMComponent' : '') {"
+    if ($isComponent) { Add 'object Wsfcsim.IVMComponent.Id => Id;' }
     foreach ($property in $class.Group) {
         $type = PropertyType $property.type
         $quoted = Text $property.property

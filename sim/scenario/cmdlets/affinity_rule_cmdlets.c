@@ -13,7 +13,7 @@ struct rule_rows {
   HCLUSTER cluster;
   const struct cmdlet_parameter *names; /* NULL: all */
   struct table table;
-  bool found;
+  uint64_t matched;
 };
 
 static void add_row(const char *name, void *context) {
@@ -21,13 +21,13 @@ static void add_row(const char *name, void *context) {
   const struct object_name object = {CONTROL_OBJECT_AFFINITYRULE, name};
   uint64_t type = 0, enabled = 0;
   struct string_list groups = {0};
-  if (cmdlet_names(rows->names, name) && rows->scenario->pipeline.open) {
+  if (!cmdlet_match(rows->names, name, &rows->matched))
+    return;
+  if (rows->scenario->pipeline.open) {
     (void)cmdlet_hand_on(rows->scenario, CONTROL_OBJECT_AFFINITYRULE, name);
-    rows->found = true;
     return;
   }
-  if (!cmdlet_names(rows->names, name) ||
-      object_number(rows->scenario, rows->cluster, &object, false, "RuleType", &type) != 0 ||
+  if (object_number(rows->scenario, rows->cluster, &object, false, "RuleType", &type) != 0 ||
       object_number(rows->scenario, rows->cluster, &object, false, "Enabled", &enabled) != 0)
     return;
   static struct object_answer list;
@@ -40,7 +40,6 @@ static void add_row(const char *name, void *context) {
   scenario_add_row(rows->scenario, &rows->table,
                    MEMBERS(member_text("Name", name), member_text("RuleType", type_name),
                            member_list("Groups", &groups), member_number("Enabled", enabled != 0)));
-  rows->found = true;
   string_list_free(&groups);
 }
 
@@ -62,7 +61,8 @@ static uint32_t print_rules(struct scenario *scenario, HCLUSTER cluster,
     return status;
   object_each_text(&rules, add_row, &rows);
   scenario_print_table(scenario, &rows.table);
-  return rows.found || names == NULL ? (uint32_t)WIN32_SUCCESS : (uint32_t)WIN32_NOT_FOUND;
+  return cmdlet_unmatched(names, &rows.matched) == NULL ? (uint32_t)WIN32_SUCCESS
+                                                        : (uint32_t)WIN32_NOT_FOUND;
 }
 
 void cmdlet_get_affinity_rule(struct cmdlet *cmdlet) {

@@ -73,6 +73,12 @@ const struct cmdlet_parameter *cmdlet_cluster_argument(const struct cmdlet *cmdl
  * given, names all. */
 bool cmdlet_names(const struct cmdlet_parameter *names, const char *name);
 
+/* Like cmdlet_names(); also sets a bit in `matched` for each of the names that matches. */
+bool cmdlet_match(const struct cmdlet_parameter *names, const char *name, uint64_t *matched);
+
+/* Returns the next name without wildcards that has matched nothing, or NULL. */
+const char *cmdlet_unmatched(const struct cmdlet_parameter *names, uint64_t *matched);
+
 /* Gives an object to the next cmdlet of the pipeline instead of printing it; false with an error
  * where there are too many. */
 bool cmdlet_hand_on(struct scenario *scenario, enum control_object object, const char *name);

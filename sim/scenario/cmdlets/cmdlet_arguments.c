@@ -185,6 +185,8 @@ static const char *positional(const char *cmdlet, size_t position) {
     size_t position;
     const char *name;
   } behind[] = {{"Move-ClusterVirtualMachineRole", 1, "Node"},
+                {"Move-ClusterGroup", 1, "Node"},
+                {"Move-ClusterSharedVolume", 1, "Node"},
                 {"Set-ClusterParameter", 1, "Value"},
                 {"Add-ClusterResource", 1, "ResourceType"},
                 {"Add-ClusterResourceDependency", 1, "Provider"},
@@ -192,6 +194,8 @@ static const char *positional(const char *cmdlet, size_t position) {
                 {"Set-ClusterResourceDependency", 1, "Dependency"},
                 {"Add-ClusterResourceType", 1, "Dll"},
                 {"Add-ClusterResourceType", 2, "DisplayName"}};
+  if (position == 0 && find(cmdlet, "VMName") != PARAMETER_COUNT)
+    return "VMName";
   if (position == 0 && find(cmdlet, "Name") == PARAMETER_COUNT)
     return object_name_is(cmdlet, "Get-WinEvent")  ? "LogName"
            : object_name_is(cmdlet, "Start-Sleep") ? "Seconds"
@@ -199,7 +203,7 @@ static const char *positional(const char *cmdlet, size_t position) {
                ? "Node"
                : "Resource";
   if (position == 0)
-    return object_name_is(cmdlet, "Add-ClusterVirtualMachineRole") ? "VMName" : "Name";
+    return "Name";
   for (size_t i = 0; i < sizeof behind / sizeof behind[0]; i++)
     if (position == behind[i].position && object_name_is(cmdlet, behind[i].cmdlet))
       return behind[i].name;
@@ -397,4 +401,22 @@ bool cmdlet_names(const struct cmdlet_parameter *names, const char *name) {
     if (name_pattern_matches(names->values[i], name))
       return true;
   return names == NULL;
+}
+
+bool cmdlet_match(const struct cmdlet_parameter *names, const char *name, uint64_t *matched) {
+  _Static_assert(CMDLET_VALUES_MAX <= 64, "a bit for each value");
+  uint64_t bits = 0;
+  for (size_t i = 0; names != NULL && i < names->value_count; i++)
+    bits |= (uint64_t)name_pattern_matches(names->values[i], name) << i;
+  *matched |= bits;
+  return names == NULL || bits != 0;
+}
+
+const char *cmdlet_unmatched(const struct cmdlet_parameter *names, uint64_t *matched) {
+  for (size_t i = 0; names != NULL && i < names->value_count; i++)
+    if ((*matched >> i & 1) == 0 && !name_pattern_is(names->values[i])) {
+      *matched |= UINT64_C(1) << i;
+      return names->values[i];
+    }
+  return NULL;
 }

@@ -22,20 +22,24 @@ static void next_name(const struct cmdlet *cmdlet, unsigned *number, char name[N
 
 static void print_disk(const struct cmdlet *cmdlet, const struct disk_reading *disk,
                        const char *name) {
-  struct text *output = &cmdlet->scenario->output;
+  struct string_list partitions = {0};
   WCHAR wide[SCENARIO_NAME_UNITS];
   char cluster[NAME_BYTES_MAX] = "";
   DWORD units = SCENARIO_NAME_UNITS;
   if (cmdlet->api->GetClusterInformation(cmdlet->cluster, wide, &units, NULL) == WIN32_SUCCESS)
     scenario_narrow(wide, cluster);
-  text_format(output,
-              "Cluster    : %s\nId         : %s\nName       : %s\nNumber     : %u\n"
-              "Size       : %llu\nPartitions : {",
-              cluster, disk->id, name, (unsigned)disk->number, (unsigned long long)disk->size);
-  for (size_t i = 0; i < disk->partition_count; i++)
-    text_format(output, "%s\\\\?\\GLOBALROOT\\Device\\Harddisk%u\\Partition%u\\", i > 0 ? ", " : "",
-                (unsigned)disk->number, (unsigned)disk->partitions[i].PartitionNumber);
-  text_add(output, "}\n");
+  for (size_t i = 0; i < disk->partition_count; i++) {
+    char path[80];
+    snprintf(path, sizeof path, "\\\\?\\GLOBALROOT\\Device\\Harddisk%u\\Partition%u\\",
+             (unsigned)disk->number, (unsigned)disk->partitions[i].PartitionNumber);
+    string_list_add(&partitions, path);
+  }
+  scenario_print_list(cmdlet->scenario,
+                      MEMBERS(member_text("Cluster", cluster), member_text("Id", disk->id),
+                              member_text("Name", name), member_number("Number", disk->number),
+                              member_number("Size", disk->size),
+                              member_list("Partitions", &partitions)));
+  string_list_free(&partitions);
 }
 
 void cmdlet_get_available_disk(struct cmdlet *cmdlet) {

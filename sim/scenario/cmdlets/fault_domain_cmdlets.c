@@ -47,11 +47,11 @@ static void add_row(struct scenario *scenario, struct table *table, struct place
   string_list_free(&children);
 }
 
-static bool is_asked_for(const struct cmdlet *cmdlet, const char *name,
-                         enum fault_domain_type type) {
+static bool is_asked_for(const struct cmdlet *cmdlet, const char *name, enum fault_domain_type type,
+                         uint64_t *matched) {
   const struct cmdlet_parameter *asked = cmdlet_argument(cmdlet, "Type");
-  return cmdlet_names(cmdlet_argument(cmdlet, "Name"), name) &&
-         (asked == NULL || object_name_is(asked->values[0], fault_domain_type_name(type)));
+  return cmdlet_names(asked, fault_domain_type_name(type)) &&
+         cmdlet_match(cmdlet_argument(cmdlet, "Name"), name, matched);
 }
 
 static void add(struct cmdlet *cmdlet, struct table *table, struct place place) {
@@ -71,17 +71,22 @@ static void print(struct cmdlet *cmdlet) {
       .column_count = 4,
       .columns = {
           {"Name", false}, {"Type", false}, {"ParentName", false}, {"ChildrenNames", false}}};
+  uint64_t matched = 0;
   for (unsigned type = FAULT_DOMAIN_SITE; type > FAULT_DOMAIN_NODE; type--)
     for (uint32_t i = 0; i < cluster->count[OBJECT_FAULT_DOMAIN]; i++)
       if (!cluster_fault_domain(cluster, i)->deleted &&
           cluster_fault_domain(cluster, i)->type == type &&
           is_asked_for(cmdlet, cluster_name(cluster, OBJECT_FAULT_DOMAIN, i),
-                       (enum fault_domain_type)type))
+                       (enum fault_domain_type)type, &matched))
         add(cmdlet, &table, (struct place){false, i});
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
     if (cluster_node(cluster, i)->state != NODE_NONE &&
-        is_asked_for(cmdlet, cluster_name(cluster, OBJECT_NODE, i), FAULT_DOMAIN_NODE))
+        is_asked_for(cmdlet, cluster_name(cluster, OBJECT_NODE, i), FAULT_DOMAIN_NODE, &matched))
       add(cmdlet, &table, (struct place){true, i});
+  for (const char *name;
+       (name = cmdlet_unmatched(cmdlet_argument(cmdlet, "Name"), &matched)) != NULL;)
+    cmdlet_error_as(cmdlet, "CmdletizationQuery_NotFound_Name", "ObjectNotFound",
+                    "No instance with the name '%s' was found.", name);
   scenario_print_table(cmdlet->scenario, &table);
 }
 

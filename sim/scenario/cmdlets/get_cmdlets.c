@@ -2,11 +2,11 @@
  * of a pipeline. */
 #include "model/reports/describe.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
+#include "sim/scenario/cmdlets/listed_objects.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/object_access.h"
-#include <stdio.h>
 #include <string.h>
 
 /* Get-ClusterNode NODE1 | Get-ClusterGroup lists what is on the node: whether an object's owner is
@@ -186,20 +186,6 @@ static bool add_interface(struct scenario *scenario, HCLUSTER cluster, const cha
   return true;
 }
 
-/* A name with wildcards: every object that it fits. */
-struct matching {
-  const char *pattern;
-  reader_visit *add;
-  struct listing *listing;
-};
-
-static bool add_matching(struct scenario *scenario, HCLUSTER cluster, const char *name,
-                         void *context) {
-  struct matching *matching = context;
-  return !name_pattern_matches(matching->pattern, name) ||
-         matching->add(scenario, cluster, name, matching->listing);
-}
-
 /* Get-Cluster*: the named objects, or all of them. */
 static void print_objects(struct cmdlet *cmdlet, DWORD kind, reader_visit *add,
                           struct listing *listing) {
@@ -209,12 +195,11 @@ static void print_objects(struct cmdlet *cmdlet, DWORD kind, reader_visit *add,
   listing->nodes = cmdlet_argument(cmdlet, "Node");
   listing->networks = cmdlet_argument(cmdlet, "Network");
   if (names == NULL)
-    reader_each(scenario, cmdlet->cluster, kind, add, listing);
+    listed_objects_each(scenario, cmdlet->cluster, kind, "*", add, listing);
   for (size_t i = 0; names != NULL && i < names->value_count; i++) {
     char stored[NAME_BYTES_MAX];
-    struct matching matching = {names->values[i], add, listing};
     if (name_pattern_is(names->values[i])) {
-      reader_each(scenario, cmdlet->cluster, kind, add_matching, &matching);
+      listed_objects_each(scenario, cmdlet->cluster, kind, names->values[i], add, listing);
       continue;
     }
     reader_stored_name(scenario, cmdlet->cluster, kind, names->values[i], stored);

@@ -178,18 +178,23 @@ void cmdlet_new_group_set(struct cmdlet *cmdlet) {
   (void)cmdlet->api->CloseClusterGroupSet(set);
 }
 
+struct set_listing {
+  const struct cmdlet_parameter *names;
+  uint64_t matched;
+};
+
 static bool print_one(struct scenario *scenario, HCLUSTER cluster, const char *name,
                       void *context) {
-  (void)context;
-  (void)print_set(scenario, cluster, name);
+  struct set_listing *listing = context;
+  if (cmdlet_match(listing->names, name, &listing->matched))
+    (void)print_set(scenario, cluster, name);
   return true;
 }
 
 void cmdlet_get_group_set(struct cmdlet *cmdlet) {
-  const char *name = cmdlet_value(cmdlet, "Name");
-  if (name == NULL)
-    reader_group_sets(cmdlet->scenario, cmdlet->cluster, print_one, NULL);
-  else if (!print_set(cmdlet->scenario, cmdlet->cluster, name))
+  struct set_listing listing = {.names = cmdlet_argument(cmdlet, "Name")};
+  reader_group_sets(cmdlet->scenario, cmdlet->cluster, print_one, &listing);
+  for (const char *name; (name = cmdlet_unmatched(listing.names, &listing.matched)) != NULL;)
     cmdlet_error(cmdlet, WIN32_GROUPSET_NOT_FOUND, "The group set '%s' could not be read.", name);
 }
 

@@ -24,7 +24,8 @@ static void no_host(struct cmdlet *cmdlet, const char *name) {
 
 /* CLUSTER_NONE with an error. */
 static uint32_t named_vm(struct cmdlet *cmdlet) {
-  const char *name = cmdlet_value(cmdlet, "Name");
+  const char *name =
+      cmdlet_value(cmdlet, cmdlet_argument(cmdlet, "VMName") != NULL ? "VMName" : "Name");
   uint32_t vm = cluster_find(world_cluster(cmdlet->scenario->world), OBJECT_VM, name);
   if (vm == CLUSTER_NONE)
     no_machine(cmdlet, name);
@@ -100,6 +101,22 @@ static bool parse_bytes(const char *text, uint64_t *bytes) {
   return false;
 }
 
+/* Returns false, with an error, if the parameter is given and is not a size. */
+static bool read_size(struct cmdlet *cmdlet, const struct cmdlet_parameter *size, uint64_t *bytes) {
+  return size == NULL || parse_bytes(size->values[0], bytes) ||
+         scenario_bad(cmdlet->scenario, size->column, "-%s '%s': expected a size such as 4GB",
+                      size->name, size->values[0]);
+}
+
+static bool set_memory(struct cmdlet *cmdlet, const char *name, uint32_t vm, uint64_t bytes) {
+  uint32_t status = world_set_vm_memory(cmdlet->scenario->world, vm, bytes);
+  if (status != WIN32_SUCCESS)
+    cmdlet_error(cmdlet, status, "The memory of '%s' could not be set: expected %s.", name,
+                 status == WIN32_INVALID_PARAMETER ? "more than 0 and at most 240TB"
+                                                   : "a virtual machine that is off");
+  return status == WIN32_SUCCESS;
+}
+
 static void not_renamed(struct cmdlet *cmdlet, uint32_t status) {
   cmdlet_error(cmdlet, status, "'%s' could not be renamed to '%s'.", cmdlet_value(cmdlet, "Name"),
                cmdlet_value(cmdlet, "NewVMName"));
@@ -110,11 +127,8 @@ void cmdlet_set_vm(struct cmdlet *cmdlet) {
   const struct cmdlet_parameter *memory = cmdlet_argument(cmdlet, "MemoryStartupBytes");
   const char *name = cmdlet_value(cmdlet, "Name"), *new_name = cmdlet_value(cmdlet, "NewVMName");
   uint64_t bytes = 0;
-  if (memory != NULL && !parse_bytes(memory->values[0], &bytes)) {
-    (void)scenario_bad(cmdlet->scenario, memory->column,
-                       "-MemoryStartupBytes '%s': expected a size such as 4GB", memory->values[0]);
+  if (!read_size(cmdlet, memory, &bytes))
     return;
-  }
   uint32_t vm = named_vm(cmdlet);
   if (vm == CLUSTER_NONE)
     return;
@@ -124,13 +138,8 @@ void cmdlet_set_vm(struct cmdlet *cmdlet) {
     not_renamed(cmdlet, status);
     return;
   }
-  status = memory == NULL ? (uint32_t)WIN32_SUCCESS : world_set_vm_memory(world, vm, bytes);
-  if (status != WIN32_SUCCESS) {
-    cmdlet_error(cmdlet, status, "The memory of '%s' could not be set: expected %s.", name,
-                 status == WIN32_INVALID_PARAMETER ? "more than 0 and at most 240TB"
-                                                   : "a virtual machine that is off");
+  if (memory != NULL && !set_memory(cmdlet, name, vm, bytes))
     return;
-  }
   status = new_name == NULL ? (uint32_t)WIN32_SUCCESS : world_rename_vm(world, vm, new_name);
   if (status != WIN32_SUCCESS)
     not_renamed(cmdlet, status);
@@ -153,6 +162,51 @@ void cmdlet_set_vm_host(struct cmdlet *cmdlet) {
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "-MaximumVirtualMachineMigrations: expected 1 to %d.",
                  VMS_PER_NODE_MAX);
+}
+
+/* --- Get-VMMemory and Set-VMMemory --- */
+
+void cmdlet_get_vm_memory(struct cmdlet *cmdlet) {
+  struct table table = {
+      .column_count = 3,
+      .columns = {{"VMName", false}, {"DynamicMemoryEnabled", false}, {"Startup(M)", false}}};
+  char id[GUID_TEXT], megabytes[24];
+  uint32_t index = named_vm(cmdlet);
+  if (index == CLUSTER_NONE)
+    return;
+  const struct cluster *cluster = world_view_of_machine(cmdlet->scenario->world, index);
+  const struct vm *vm = cluster_vm(cluster, index);
+  const char *host = cluster_name(cluster, OBJECT_NODE, vm->host);
+  if (!cluster_host(cluster, vm->host)->powered) {
+    no_host(cmdlet, host);
+    return;
+  }
+  cluster_guid(cluster, OBJECT_VM, index, id);
+  snprintf(megabytes, sizeof megabytes, "%llu", (unsigned long long)(vm->memory >> 20));
+  scenario_add_row(
+      cmdlet->scenario, &table,
+      MEMBERS(member_text("Name", "Memory"),
+              member_text("VMName", cluster_name(cluster, OBJECT_VM, index)),
+              member_text("VMId", id), member_text("ComputerName", host),
+              member_bool("DynamicMemoryEnabled", false),
+              member_shown_as(member_number("Startup", vm->memory), "Startup(M)", megabytes)));
+  scenario_print_table(cmdlet->scenario, &table);
+}
+
+void cmdlet_set_vm_memory(struct cmdlet *cmdlet) {
+  const struct cmdlet_parameter *startup = cmdlet_argument(cmdlet, "StartupBytes");
+  const struct cmdlet_parameter *dynamic = cmdlet_argument(cmdlet, "DynamicMemoryEnabled");
+  uint64_t bytes = 0;
+  if (dynamic != NULL && dynamic->number != 0) {
+    (void)scenario_bad(cmdlet->scenario, dynamic->column, "dynamic memory is not modelled yet");
+    return;
+  }
+  uint32_t vm = read_size(cmdlet, startup, &bytes) ? named_vm(cmdlet) : CLUSTER_NONE;
+  if (vm == CLUSTER_NONE ||
+      (startup != NULL && !set_memory(cmdlet, cmdlet_value(cmdlet, "VMName"), vm, bytes)))
+    return;
+  if (cmdlet_argument(cmdlet, "Passthru") != NULL)
+    cmdlet_get_vm_memory(cmdlet);
 }
 
 /* --- Get-VM --- */
@@ -305,26 +359,23 @@ void cmdlet_get_vm(struct cmdlet *cmdlet) {
                                     {"MemoryStartup", false},
                                     {"Heartbeat", false},
                                     {"Path", false}}};
-  bool found[CMDLET_VALUES_MAX] = {false};
+  uint64_t matched = 0;
   miss_computers(cmdlet, hosts);
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
     const struct vm *vm = cluster_vm(world_view_of_machine(scenario->world, i), i);
     const char *name = cluster_name(cluster, OBJECT_VM, i);
     if (vm->deleted || !cluster_host(cluster, vm->host)->powered ||
         !cmdlet_names(hosts, cluster_name(cluster, OBJECT_NODE, vm->host)) ||
-        !cmdlet_names(names, name) || !is_of_objects(cluster, vm, objects) ||
-        !is_of_given(scenario, vm))
+        !is_of_objects(cluster, vm, objects) || !is_of_given(scenario, vm) ||
+        !cmdlet_match(names, name, &matched))
       continue;
-    for (size_t value = 0; names != NULL && value < names->value_count; value++)
-      found[value] = found[value] || name_pattern_matches(names->values[value], name);
     if (!scenario->pipeline.open)
       add_row(scenario, &table, i);
     else if (!cmdlet_hand_on(scenario, PIPELINE_MACHINES, name))
       return;
   }
-  for (size_t value = 0; names != NULL && value < names->value_count; value++)
-    if (!found[value] && !name_pattern_is(names->values[value]))
-      no_machine(cmdlet, names->values[value]);
+  for (const char *name; (name = cmdlet_unmatched(names, &matched)) != NULL;)
+    no_machine(cmdlet, name);
   scenario_print_table(scenario, &table);
 }
 

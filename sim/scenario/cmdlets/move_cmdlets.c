@@ -6,6 +6,7 @@
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/cmdlets/group_moving.h"
 #include "sim/scenario/reading/object_access.h"
+#include <stdio.h>
 
 /* A number of a machine's resource; false where it cannot be read. */
 static bool machine_number(struct scenario *scenario, HCLUSTER cluster, const char *resource,
@@ -25,6 +26,22 @@ static bool migration_settled(const struct world *world, void *context) {
   return (state < 1 || state > 3) && cmdlet_group_settled(world, context);
 }
 
+struct destination {
+  const char *owner;
+  char name[NAME_BYTES_MAX];
+};
+
+static bool try_destination(struct scenario *scenario, HCLUSTER cluster, const char *name,
+                            void *context) {
+  struct destination *destination = context;
+  int64_t state = 0;
+  if (object_name_equal(name, destination->owner) ||
+      reader_node_state(scenario, cluster, name, &state) != WIN32_SUCCESS || state != NODE_UP)
+    return true;
+  snprintf(destination->name, sizeof destination->name, "%s", name);
+  return false;
+}
+
 /* 2008 R2: the control code on the machine's resource, with the destination's name (M-CC7). */
 static uint32_t start_by_control_code(struct scenario *scenario, HCLUSTER cluster, const char *name,
                                       const char *node) {
@@ -32,19 +49,31 @@ static uint32_t start_by_control_code(struct scenario *scenario, HCLUSTER cluste
   char resource_name[NAME_BYTES_MAX];
   uint8_t buffer[2 * SCENARIO_NAME_UNITS];
   WCHAR wide[SCENARIO_NAME_UNITS];
+  struct role role;
+  struct destination destination = {.owner = role.owner};
+  uint32_t status = reader_group(scenario, cluster, name, &role);
+  if (status != WIN32_SUCCESS)
+    return status;
   if (!reader_vm_resource(scenario, cluster, name, resource_name) ||
       !scenario_wide(resource_name, wide))
     return WIN32_RESOURCE_NOT_FOUND;
+  if (node == NULL) { /* docs/fidelity/cmdlets.md, "move-vm-role" */
+    status =
+        reader_possible_owners(scenario, cluster, resource_name, try_destination, &destination);
+    if (destination.name[0] == '\0')
+      return status != WIN32_SUCCESS ? status : (uint32_t)WIN32_HOST_NODE_NOT_AVAILABLE;
+    node = destination.name;
+  }
   HRESOURCE resource = api->OpenClusterResource(cluster, wide);
   if (resource == NULL)
     return api->GetLastError();
   size_t size = object_name_check(node, NODE_NAME_UNITS_MAX) == NULL
                     ? object_name_to_utf16le(node, buffer, sizeof buffer)
                     : 0;
-  uint32_t status =
-      size == 0 ? (uint32_t)WIN32_CLUSTER_NODE_NOT_FOUND
-                : api->ClusterResourceControl(resource, NULL, CLUSCTL_RESOURCE_VM_START_MIGRATION,
-                                              buffer, (DWORD)size, NULL, 0, NULL);
+  status = size == 0
+               ? (uint32_t)WIN32_CLUSTER_NODE_NOT_FOUND
+               : api->ClusterResourceControl(resource, NULL, CLUSCTL_RESOURCE_VM_START_MIGRATION,
+                                             buffer, (DWORD)size, NULL, 0, NULL);
   (void)api->CloseClusterResource(resource);
   return status;
 }
@@ -81,16 +110,18 @@ static uint32_t start_by_group_move(struct scenario *scenario, HCLUSTER cluster,
 }
 
 /* Success is the group Online on the destination (os-win's completion test, MIG-039); PartialOnline
- * where another member was offline before. */
-static void judge_move(struct cmdlet *cmdlet, const char *name, const char *node) {
+ * where another member was offline before.  Without a node, any owner but `from` is the
+ * destination. */
+static void judge_move(struct cmdlet *cmdlet, const char *name, const char *node,
+                       const char *from) {
   struct scenario *scenario = cmdlet->scenario;
   char resource[NAME_BYTES_MAX];
   struct role role = {.state = -1};
   uint64_t state = 0, reason = 0;
   (void)reader_group(scenario, cmdlet->cluster, name, &role);
-  bool there = object_name_check(node, NODE_NAME_UNITS_MAX) == NULL &&
-               (role.state == GROUP_ONLINE || role.state == GROUP_PARTIAL_ONLINE) &&
-               object_name_equal(role.owner, node);
+  bool there =
+      (role.state == GROUP_ONLINE || role.state == GROUP_PARTIAL_ONLINE) &&
+      (node == NULL ? !object_name_is(from, role.owner) : object_name_is(node, role.owner));
   if (there)
     return;
   if (reader_vm_resource(scenario, cmdlet->cluster, name, resource)) {
@@ -98,31 +129,45 @@ static void judge_move(struct cmdlet *cmdlet, const char *name, const char *node
     (void)machine_number(scenario, cmdlet->cluster, resource, "MigrationFailureReason", &reason);
   }
   cmdlet_error(cmdlet, WIN32_SUCCESS,
-               "The live migration of role '%s' to node '%s' did not complete.\n"
+               "The live migration of role '%s'%s%s%s did not complete.\n"
                "    MigrationState %u (%s), MigrationFailureReason 0x%08X",
-               name, node, (uint32_t)state, describe_migration_state(state), (uint32_t)reason);
+               name, node != NULL ? " to node '" : "", node != NULL ? node : "",
+               node != NULL ? "'" : "", (uint32_t)state, describe_migration_state(state),
+               (uint32_t)reason);
+}
+
+static void not_moved(struct cmdlet *cmdlet, uint32_t status, const char *name, const char *node) {
+  if (node == NULL)
+    cmdlet_error(cmdlet, status, "The role '%s' could not be moved.", name);
+  else
+    cmdlet_error(cmdlet, status, "The role '%s' could not be moved to '%s'.", name, node);
 }
 
 static void move_live(struct cmdlet *cmdlet, const char *name, const char *node) {
   struct scenario *scenario = cmdlet->scenario;
   uint32_t status = WIN32_SUCCESS;
-  char from[NAME_BYTES_MAX];
-  cmdlet_owner(cmdlet, name, from);
+  struct role before = {.owner = ""};
+  if (node == NULL) {
+    scenario_keep_together(scenario, true); /* a continued run would not know the first owner */
+    (void)reader_group(scenario, cmdlet->cluster, name, &before);
+  } else {
+    cmdlet_owner(cmdlet, name, before.owner);
+  }
   if (!scenario->issued)
     status = functional_level(scenario->level)->moves_with_context
                  ? start_by_group_move(scenario, cmdlet->cluster, name, node, ignored(cmdlet))
                  : start_by_control_code(scenario, cmdlet->cluster, name, node);
   if (status != WIN32_SUCCESS) {
-    cmdlet_error(cmdlet, status, "The role '%s' could not be moved to '%s'.", name, node);
+    not_moved(cmdlet, status, name, node);
     return;
   }
   if (cmdlet_waits(cmdlet)) {
-    if (!cmdlet_wait_for_move(cmdlet, migration_settled, name, from))
+    if (!cmdlet_wait_for_move(cmdlet, migration_settled, name, before.owner))
       return;
     if (migration_settled(scenario->world, &(struct cmdlet_waiting){.scenario = scenario,
                                                                     .cluster = cmdlet->cluster,
                                                                     .name = name}))
-      judge_move(cmdlet, name, node);
+      judge_move(cmdlet, name, node, before.owner);
   }
   reader_print_group(scenario, cmdlet->cluster, name);
 }
@@ -160,8 +205,7 @@ static void move_offline(struct cmdlet *cmdlet, const char *name, const char *no
   if (!scenario->issued)
     status = group_moving_ask(scenario, cmdlet->cluster, name, node, ignored(cmdlet), context);
   if (status != WIN32_SUCCESS && status != WIN32_IO_PENDING)
-    cmdlet_error(cmdlet, status, "The role '%s' could not be moved%s%s%s.", name,
-                 node != NULL ? " to '" : "", node != NULL ? node : "", node != NULL ? "'" : "");
+    not_moved(cmdlet, status, name, node);
   else if (!cmdlet_waits(cmdlet) || cmdlet_wait_for_move(cmdlet, cmdlet_group_settled, name, from))
     reader_print_group(scenario, cmdlet->cluster, name);
 }
@@ -207,9 +251,7 @@ void cmdlet_move_vm_role(struct cmdlet *cmdlet) {
     cancel_live(cmdlet, name);
     return;
   }
-  const char *node = cmdlet_required(cmdlet, "Node");
-  if (node == NULL)
-    return;
+  const char *node = cmdlet_value(cmdlet, "Node");
   if (type != NULL && !context_of(type, &context)) {
     (void)scenario_bad(scenario, type->column,
                        "-MigrationType: expected TurnOff, Quick, Shutdown, ShutdownForce or Live");

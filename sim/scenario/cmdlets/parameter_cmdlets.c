@@ -21,13 +21,14 @@ struct parameter_listing {
   struct scenario *scenario;
   const char *object;
   const struct cmdlet_parameter *names;
+  uint64_t matched;
   struct table *table;
 };
 
 static void add_parameter(const struct property_item *item, void *context) {
-  const struct parameter_listing *listing = context;
+  struct parameter_listing *listing = context;
   struct text value = {0};
-  if (!cmdlet_names(listing->names, item->name))
+  if (!cmdlet_match(listing->names, item->name, &listing->matched))
     return;
   object_value_text(item, &value);
   struct member member = member_text("Value", text_get(&value));
@@ -66,6 +67,10 @@ void cmdlet_get_parameter(struct cmdlet *cmdlet) {
                                         add_parameter, &listing);
     if (status != WIN32_SUCCESS)
       cmdlet_error(cmdlet, status, "The properties of '%s' could not be read.", listing.object);
+    else if (i + 1 == given->count) /* a property that one of the objects has is not missing */
+      for (const char *name; (name = cmdlet_unmatched(listing.names, &listing.matched)) != NULL;)
+        cmdlet_error(cmdlet, WIN32_INVALID_PARAMETER, "'%s' has no property '%s'.", listing.object,
+                     name);
   }
   scenario_print_table(scenario, &table);
 }

@@ -2,6 +2,7 @@
  * common properties. */
 #include "model/reports/describe.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
+#include "sim/scenario/cmdlets/listed_objects.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/cmdlets/shared_volume_info.h"
 #include "sim/scenario/reading/class_enum.h"
@@ -315,7 +316,6 @@ static uint32_t carry_out(struct scenario *scenario, HCLUSTER cluster,
 struct reading_of {
   struct cmdlet *cmdlet;
   struct expression *expression;
-  const char *pattern; /* NULL: all of them */
 };
 
 /* One object's property; the cluster has no name here. */
@@ -323,8 +323,6 @@ static bool carry_out_on(struct scenario *scenario, HCLUSTER cluster, const char
                          void *context) {
   const struct reading_of *reading = context;
   struct expression *expression = reading->expression;
-  if (reading->pattern != NULL && !name_pattern_matches(reading->pattern, name))
-    return true;
   expression->object.name = name;
   uint32_t status = carry_out(scenario, cluster, expression);
   if (status != WIN32_SUCCESS)
@@ -350,12 +348,11 @@ static void carry_out_on_all(struct reading_of *reading, const struct words *wor
     return;
   }
   if (names == NULL)
-    reader_each(scenario, cmdlet->cluster, expression->objects, carry_out_on, reading);
+    listed_objects_each(scenario, cmdlet->cluster, expression->objects, "*", carry_out_on, reading);
   for (size_t i = 0; names != NULL && i < names->value_count; i++) {
-    bool pattern = name_pattern_is(names->values[i]);
-    reading->pattern = pattern ? names->values[i] : NULL;
-    if (pattern)
-      reader_each(scenario, cmdlet->cluster, expression->objects, carry_out_on, reading);
+    if (name_pattern_is(names->values[i]))
+      listed_objects_each(scenario, cmdlet->cluster, expression->objects, names->values[i],
+                          carry_out_on, reading);
     else
       (void)carry_out_on(scenario, cmdlet->cluster, names->values[i], reading);
   }
@@ -367,6 +364,6 @@ bool cmdlet_property(struct scenario *scenario, const struct words *words) {
   if (!parse(scenario, words, &expression))
     return false;
   if (cmdlet_begin(&cmdlet, scenario, &expression.command, false))
-    carry_out_on_all(&(struct reading_of){&cmdlet, &expression, NULL}, words);
+    carry_out_on_all(&(struct reading_of){&cmdlet, &expression}, words);
   return cmdlet_end(&cmdlet);
 }

@@ -14,16 +14,15 @@
 struct volume_rows {
   const struct cmdlet_parameter *names; /* NULL: all */
   struct table table;
-  bool found;
+  uint64_t matched;
 };
 
 static bool add_row(struct scenario *scenario, HCLUSTER cluster, const char *name, void *context) {
   struct volume_rows *rows = context;
   struct resource_reading reading;
-  if (!cmdlet_names(rows->names, name) ||
+  if (!cmdlet_match(rows->names, name, &rows->matched) ||
       reader_resource(scenario, cluster, name, &reading) != WIN32_SUCCESS)
     return true;
-  rows->found = true;
   if (scenario->pipeline.open)
     return cmdlet_hand_on(scenario, CONTROL_OBJECT_RESOURCE, name);
   const char *cells[] = {name, reader_resource_state(scenario, cluster, name, &reading),
@@ -32,7 +31,7 @@ static bool add_row(struct scenario *scenario, HCLUSTER cluster, const char *nam
   return true;
 }
 
-/* True when there was one. */
+/* Returns false if a name is not that of a volume. */
 static bool print_rows(struct scenario *scenario, HCLUSTER cluster,
                        const struct cmdlet_parameter *names) {
   struct volume_rows rows = {
@@ -41,7 +40,7 @@ static bool print_rows(struct scenario *scenario, HCLUSTER cluster,
                 .columns = {{"Name", false}, {"State", false}, {"Node", false}}}};
   reader_each(scenario, cluster, CLUSTER_ENUM_SHARED_VOLUME_RESOURCE, add_row, &rows);
   scenario_print_table(scenario, &rows.table);
-  return rows.found;
+  return cmdlet_unmatched(names, &rows.matched) == NULL;
 }
 
 /* --- cmdlets about one volume --- */
@@ -87,7 +86,7 @@ void cmdlet_remove_shared_volume(struct cmdlet *cmdlet) {
 
 void cmdlet_get_shared_volume(struct cmdlet *cmdlet) {
   const struct cmdlet_parameter *names = cmdlet_argument(cmdlet, "Name");
-  if (!print_rows(cmdlet->scenario, cmdlet->cluster, names) && names != NULL)
+  if (!print_rows(cmdlet->scenario, cmdlet->cluster, names))
     cmdlet_error(cmdlet, WIN32_CLUSTER_NOT_SHARED_VOLUME,
                  "The Cluster Shared Volumes could not be read.");
 }
@@ -148,7 +147,7 @@ static const char *const state_names[] = {"Unavailable", "Paused", "Direct", "Fi
 
 struct state_list {
   const struct cmdlet_parameter *names, *nodes;
-  bool found;
+  uint64_t matched;
 };
 
 static void put_state(struct scenario *scenario, const char *name, const uint8_t *info,
@@ -160,17 +159,19 @@ static void put_state(struct scenario *scenario, const char *name, const uint8_t
       !cmdlet_names(list->nodes, node))
     return;
   const char *last = strrchr(volume, '\\');
-  text_format(&scenario->output,
-              "%-28s : %s\n%-28s : %s\n%-28s : %s\n%-28s : %s\n%-28s : %s\n%-28s : %s\n"
-              "%-28s : %s\n",
-              "BlockRedirectedIOReason",
-              state == SHARED_VOLUME_BLOCK_REDIRECTED ? "NoDiskConnectivity" : "NotBlockRedirected",
-              "FileSystemRedirectedIOReason",
-              state == SHARED_VOLUME_FILE_SYSTEM_REDIRECTED ? "UserRequest"
-                                                            : "NotFileSystemRedirected",
-              "Name", name, "Node", node, "StateInfo",
-              state < sizeof state_names / sizeof state_names[0] ? state_names[state] : "Unknown",
-              "VolumeFriendlyName", last == NULL ? volume : last + 1, "VolumeName", volume);
+  const char *block_reason =
+      state == SHARED_VOLUME_BLOCK_REDIRECTED ? "NoDiskConnectivity" : "NotBlockRedirected";
+  const char *file_reason =
+      state == SHARED_VOLUME_FILE_SYSTEM_REDIRECTED ? "UserRequest" : "NotFileSystemRedirected";
+  const char *state_name =
+      state < sizeof state_names / sizeof state_names[0] ? state_names[state] : "Unknown";
+  scenario_print_list(scenario,
+                      MEMBERS(member_text("BlockRedirectedIOReason", block_reason),
+                              member_text("FileSystemRedirectedIOReason", file_reason),
+                              member_text("Name", name), member_text("Node", node),
+                              member_text("StateInfo", state_name),
+                              member_text("VolumeFriendlyName", last == NULL ? volume : last + 1),
+                              member_text("VolumeName", volume)));
 }
 
 static bool put_states(struct scenario *scenario, HCLUSTER cluster, const char *name,
@@ -179,9 +180,8 @@ static bool put_states(struct scenario *scenario, HCLUSTER cluster, const char *
   struct state_list *list = context;
   const struct object_name object = {CONTROL_OBJECT_RESOURCE, name};
   struct object_buffers buffers = {.out = bytes, .out_room = sizeof bytes};
-  if (!cmdlet_names(list->names, name))
+  if (!cmdlet_match(list->names, name, &list->matched))
     return true;
-  list->found = true;
   if (object_control(scenario, cluster, &object, NULL,
                      CLUSCTL_RESOURCE_STORAGE_GET_SHARED_VOLUME_STATES, &buffers) != WIN32_SUCCESS)
     return true;
@@ -195,7 +195,7 @@ void cmdlet_get_shared_volume_state(struct cmdlet *cmdlet) {
                             .nodes = cmdlet_argument(cmdlet, "Node")};
   reader_each(cmdlet->scenario, cmdlet->cluster, CLUSTER_ENUM_SHARED_VOLUME_RESOURCE, put_states,
               &list);
-  if (!list.found && list.names != NULL)
+  if (cmdlet_unmatched(list.names, &list.matched) != NULL)
     cmdlet_error(cmdlet, WIN32_CLUSTER_NOT_SHARED_VOLUME,
                  "The Cluster Shared Volumes could not be read.");
 }

@@ -237,11 +237,10 @@ bool command_vm(struct scenario *scenario, const struct words *words) {
   if (status != WIN32_SUCCESS)
     return scenario_refused(scenario, &words->word[1], status);
   if (loaded && vm.used == 0)
-    text_format(
-        &scenario->output,
-        "WARNING: '%s' has no used=, so its whole memory is copied. Nothing else changes the "
-        "time of a live migration as much.\n",
-        vm.name);
+    scenario_warn(scenario,
+                  "'%s' has no used=, so its whole memory is copied. Nothing else changes the "
+                  "time of a live migration as much.",
+                  vm.name);
   return true;
 }
 

@@ -18,24 +18,46 @@ namespace Wsfcsim
         internal abstract string OutputName { get; }
         /// <summary>Parameters that the real cmdlet has and this one refuses.</summary>
         internal virtual string[] Unmodelled => new string[0];
+        internal bool ReturnsVMs => OutputName == nameof(Microsoft.HyperV.PowerShell.VirtualMachine);
         protected abstract void Run();
 
         protected override void BeginProcessing()
         {
-            foreach (string parameter in Unmodelled.Where(Has))
+            foreach (string parameter in Unmodelled.Where(name => Has(name) && !(Value<object>(name) is SwitchParameter on && !on)))
                 ThrowTerminatingError(new ErrorRecord(new ClusterCmdletException($"The parameter -{parameter} of {CmdletName} is not modelled."),
                     "NotModelled", ErrorCategory.NotImplemented, null));
             Library.Tell(CmdletName + string.Concat(MyInvocation.BoundParameters.Select(pair =>
                 pair.Value is SwitchParameter ? " -" + pair.Key : $" -{pair.Key} {LanguagePrimitives.ConvertTo<string>(pair.Value)}")));
         }
 
-        protected override void ProcessRecord()
+        protected override void ProcessRecord() => Guarded(() =>
+        {
+            if (GetType().Namespace == typeof(Cluster).Namespace) // Hyper-V's sessions lead to hosts
+                SessionsAttribute.Computers(this)?.ForEach(name => ClusterHandle.Connect(name == "." || ClusterObject.Same(name, "localhost") ? null : name));
+            Run();
+        });
+
+        private readonly List<object> _collected = new List<object>();
+        private Action _finish;
+
+        /// <summary>Keeps an input object.  When the pipeline ends, `finish` runs once with all of them.</summary>
+        internal void Collect<T>(T item, Action<IEnumerable<T>> finish)
+        {
+            _collected.Add(item);
+            _finish = () => finish(_collected.Cast<T>());
+        }
+
+        protected override void EndProcessing()
+        {
+            if (_finish != null)
+                Guarded(_finish);
+        }
+
+        private void Guarded(Action work)
         {
             try
             {
-                if (GetType().Namespace == typeof(Cluster).Namespace) // Hyper-V's sessions lead to hosts
-                    SessionsAttribute.Computers(this)?.ForEach(name => ClusterHandle.Connect(name == "." || ClusterObject.Same(name, "localhost") ? null : name));
-                Run();
+                work();
             }
             catch (ClusterCmdletException e)
             {

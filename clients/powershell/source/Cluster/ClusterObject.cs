@@ -5,6 +5,7 @@ using System.Collections.Specialized;
 using System.Globalization;
 using System.Linq;
 using System.Management.Automation;
+using System.Reflection;
 using Wsfcsim;
 
 namespace Microsoft.FailoverClusters.PowerShell
@@ -23,6 +24,9 @@ namespace Microsoft.FailoverClusters.PowerShell
             _name = name;
             ClusterName = clusterName;
         }
+
+        internal static object Create(Type type, string name, string clusterName) => type == typeof(Cluster) ? new Cluster(clusterName)
+            : Activator.CreateInstance(type, BindingFlags.Instance | BindingFlags.NonPublic, null, new object[] { name, clusterName }, null);
 
         /// <summary>It stands wherever its name can: in texts, arguments and comparisons, in any case.</summary>
         public override string ToString() => _name;

@@ -70,8 +70,9 @@ namespace Wsfcsim
             List<string> nodes = cmdlet.Input is ClusterNode node ? new List<string> { node.ObjectName } : cmdlet.Texts("Node") ?? ClusterHandle.NamesOf(cmdlet.ClusterName, ClusApi.EnumNode);
             cmdlet.Each(nodes, name =>
             {
-                Lines.Send(cmdlet, "Get-ClusterLog" + (cmdlet.Has("TimeSpan") ? " -TimeSpan " + cmdlet.Value<uint>("TimeSpan") : ""), "-Node", name, "-Destination", folder);
-                cmdlet.WriteObject(new FileInfo(Path.Combine(folder, name + "_cluster.log")));
+                Lines.Send(cmdlet, "Get-ClusterLog" + (cmdlet.Has("Cluster") ? Lines.Side(cmdlet) : "") +
+                    (cmdlet.Has("TimeSpan") ? " -TimeSpan " + cmdlet.Value<uint>("TimeSpan") : ""), "-Node", name, "-Destination", folder);
+                cmdlet.WriteObject(new FileInfo(Path.Combine(folder, Hosts.Find(name).Name + "_cluster.log")));
             });
         }
     }

@@ -1,4 +1,4 @@
-// Disks that the cluster does not own yet, and how nodes reach its shared volumes.
+// Disks that the cluster does not own yet.
 using System;
 using System.Collections.Generic;
 using System.Globalization;
@@ -12,7 +12,7 @@ namespace Wsfcsim
     {
         // CLUSPROP_SYNTAX_*
         private const uint Signature = 0x50002, Guid = 0xB0003, Number = 0x70002, Size = 0xC0006, Partition = 0xD0001;
-        private const uint AvailableDisks = 0x1F5, SharedVolumeStates = 0x4002A2;
+        private const uint AvailableDisks = 0x1F5;
         private const string DiskType = "Physical Disk", Storage = "Available Storage";
 
         // A name for each that no resource has.
@@ -97,45 +97,6 @@ namespace Wsfcsim
                 ClusApi.CloseClusterGroup(group);
             }
             return Groups.Make(Storage, cluster);
-        }
-
-        // CLUSTER_SHARED_VOLUME_STATE_INFO: a volume, a node, a state
-        private const int VolumeBytes = 520, NodeBytes = 520, StateBytes = VolumeBytes + NodeBytes + 4;
-
-        internal static void GetStates(ClusterCmdlet cmdlet)
-        {
-            List<string> nodes = cmdlet.Texts("Node");
-            IEnumerable<ClusterSharedVolume> volumes = cmdlet.Has("Name") || cmdlet.Has("InputObject")
-                ? cmdlet.Targets(Volumes.Make)
-                : ClusterHandle.NamesOf(cmdlet.ClusterName, ClusApi.EnumSharedVolume).Select(name => Volumes.Make(name, cmdlet.ClusterName));
-            cmdlet.Each(volumes, volume =>
-            {
-                byte[] states;
-                try
-                {
-                    using (ClusterHandle handle = volume.Open())
-                        states = handle.Ask(SharedVolumeStates);
-                }
-                catch (ClusterCmdletException e)
-                {
-                    throw e.About($"The states of the volume '{volume}' could not be read.");
-                }
-                for (int at = 0; at + StateBytes <= states.Length; at += StateBytes)
-                {
-                    string path = ValueList.Text(states, at, VolumeBytes / 2), node = ValueList.Text(states, at + VolumeBytes, NodeBytes / 2);
-                    var state = (ClusterSharedVolumeState)BitConverter.ToInt32(states, at + VolumeBytes + NodeBytes);
-                    if (nodes == null || nodes.Any(name => ClusterObject.Same(name, node)))
-                        cmdlet.WriteObject(new ClusterSharedVolumeStateInfo
-                        {
-                            Name = volume.ObjectName, Node = node, StateInfo = state,
-                            VolumeName = path, VolumeFriendlyName = path.Substring(path.LastIndexOf('\\') + 1),
-                            BlockRedirectedIOReason = state == ClusterSharedVolumeState.BlockRedirected
-                                ? ClusterSharedVolumeBlockRedirectedIOReason.NoDiskConnectivity : ClusterSharedVolumeBlockRedirectedIOReason.NotBlockRedirected,
-                            FileSystemRedirectedIOReason = state == ClusterSharedVolumeState.FileSystemRedirected
-                                ? ClusterSharedVolumeFileSystemRedirectedIOReasons.UserRequest : ClusterSharedVolumeFileSystemRedirectedIOReasons.NotFileSystemRedirected
-                        });
-                }
-            });
         }
     }
 }

@@ -14,7 +14,7 @@ namespace Wsfcsim
         /// <summary>Every parameter that is given narrows the choice.</summary>
         internal static void GetByDependency(ClusterCmdlet cmdlet)
         {
-            List<PSObject> all = Lines.Instances(cmdlet, "Get-ClusterGroupSet").Cast<PSObject>().ToList();
+            List<PSObject> all = Forward.Read(cmdlet, "Get-ClusterGroupSet").Cast<PSObject>().ToList();
             string name = cmdlet.Value<string>("Name"), provider = cmdlet.Value<string>("Provider");
             string member = cmdlet.Value<string>("ContainedGroup"), needed = cmdlet.Value<string>("DependentGroup");
             foreach (string missing in new[] { name, provider }.Where(one => one != null && !all.Any(set => Names(set, "Name", one))))

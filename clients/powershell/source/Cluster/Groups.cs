@@ -8,8 +8,9 @@ namespace Wsfcsim
     internal static class Groups
     {
         // CLUSAPI_GROUP_ONLINE_*, CLUSAPI_GROUP_OFFLINE_* and CLUSAPI_GROUP_MOVE_* (sim/clusapi/sdk/cluster_objects.h)
-        private const uint IgnoreLocked = 1, BestNode = 4, OnlineIgnoresRules = 8, MoveIgnoresRules = 0x20;
+        private const uint IgnoreLocked = 1, OnlineIgnoresRules = 8, MoveIgnoresRules = 0x20;
         private const ulong InMoveQueue = 4;
+        private const int CoreResource = 5026; // ERROR_CORE_RESOURCE
 
         internal static ClusterGroup Make(string name, string cluster) => new ClusterGroup(name, cluster);
 
@@ -40,8 +41,7 @@ namespace Wsfcsim
 
         internal static void Start(ClusterCmdlet cmdlet) =>
             cmdlet.Each(cmdlet.Targets(Make), group => Act(cmdlet, group, $"The request for '{group}' was refused.",
-                handle => ClusApi.OnlineClusterGroupEx(handle.Value, IntPtr.Zero,
-                    Flags(cmdlet, OnlineIgnoresRules) | (cmdlet.IsOn("ChooseBestNode") ? BestNode : 0), null, 0)));
+                handle => ClusApi.OnlineClusterGroupEx(handle.Value, IntPtr.Zero, Flags(cmdlet, OnlineIgnoresRules), null, 0)));
 
         internal static void Stop(ClusterCmdlet cmdlet) =>
             cmdlet.Each(cmdlet.Targets(Make), group => Act(cmdlet, group, $"The request for '{group}' was refused.",
@@ -86,7 +86,8 @@ namespace Wsfcsim
                 string sentence = $"The group '{group}' could not be removed.";
                 if (cmdlet.IsOn("RemoveResources"))
                 {
-                    ClusterCmdlet.Ask(group, sentence, handle => ClusApi.OfflineClusterGroupEx(handle.Value, 0, null, 0));
+                    ClusterCmdlet.Ask(group, sentence, handle =>
+                        group.IsCoreGroup == true ? CoreResource : ClusApi.OfflineClusterGroupEx(handle.Value, 0, null, 0));
                     cmdlet.WaitFor(() => Settled(group), null);
                     RemoveResources(group, sentence);
                 }

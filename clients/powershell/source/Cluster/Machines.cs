@@ -11,10 +11,11 @@ namespace Wsfcsim
     {
         // CLUSAPI_GROUP_MOVE_*: back to the source on an error, queued, first in the queue
         private const uint LiveFlags = 2 | 4 | 8;
-        private const string MachineType = "Virtual Machine", ConfigurationType = "Virtual Machine Configuration";
+        private const int NotImplemented = 120; // ERROR_CALL_NOT_IMPLEMENTED
+        internal const string MachineType = "Virtual Machine", ConfigurationType = "Virtual Machine Configuration";
 
-        // MigrationState: 1, 2 and 3 are on the way; VmState: 3 off, 6 saved
-        private const uint MigrationBegins = 1, MigrationEnds = 3, Off = 3, Saved = 6;
+        // MigrationState: 1, 2 and 3 are on the way; VmState: 3 off, 32769 saved
+        private const uint MigrationBegins = 1, MigrationEnds = 3, Off = 3, Saved = 32769;
 
         private static uint? Number(ClusterResource machine, string property)
         {
@@ -77,18 +78,32 @@ namespace Wsfcsim
             {
                 throw e.About(sentence);
             }
-            uint state = machine == null ? Off : Number(machine, "VmState") ?? 0;
+            uint? state = machine == null ? null : Number(machine, "VmState");
             bool chosen = cmdlet.Has("MigrationType"), runs = state != Off && state != Saved;
             VmMigrationType type = cmdlet.Value("MigrationType", VmMigrationType.Live);
             bool live = type == VmMigrationType.Live && (chosen || runs);
             byte[] context = chosen || live ? Context(type) : null;
-            ClusterCmdlet.Ask(group, sentence, handle => Groups.MoveTo(handle, node, group.ClusterName, Groups.MoveFlags(cmdlet) | (live ? LiveFlags : 0), context));
+            ClusterNode source = group.OwnerNode;
+            try
+            {
+                ClusterCmdlet.Ask(group, sentence, handle => Groups.MoveTo(handle, node, group.ClusterName, Groups.MoveFlags(cmdlet) | (live ? LiveFlags : 0), context));
+            }
+            catch (ClusterCmdletException e) when (e.ErrorCode == NotImplemented)
+            {
+                // Level 2008 R2 has no moves with a context.  The scenario language knows the control code that it uses instead.
+                Lines.Send(cmdlet, "Move-ClusterVirtualMachineRole -Wait 0" + (node == null ? "" : " -Node " + Lines.Quote(node)),
+                    "-Name", group.ObjectName, "-MigrationType", type.ToString(), "-Cluster", group.ClusterName ?? ".");
+            }
             bool over = cmdlet.Seconds != 0 && cmdlet.WaitFor(() => Arrived(group, machine), cmdlet.Seconds, () => Progress(group, machine));
-            if (over && live && node != null && !group.OwnerNode.Equals(node))
-                throw new ClusterCmdletException($"The live migration of role '{group}' to node '{node}' did not complete: " +
+            if (over && live && !Succeeded(group, source, node))
+                throw new ClusterCmdletException($"The live migration of role '{group}'{(node == null ? "" : $" to node '{node}'")} did not complete: " +
                     $"MigrationState {Number(machine, "MigrationState")}, MigrationFailureReason 0x{Number(machine, "MigrationFailureReason"):X8}.");
             return group;
         }
+
+        private static bool Succeeded(ClusterGroup group, ClusterNode source, string node) =>
+            (group.State == ClusterGroupState.Online || group.State == ClusterGroupState.PartialOnline) &&
+            (node == null ? !group.OwnerNode.Equals(source) : group.OwnerNode.Equals(node));
 
         private static bool Arrived(ClusterGroup group, ClusterResource machine)
         {

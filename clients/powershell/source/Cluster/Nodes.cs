@@ -8,8 +8,7 @@ namespace Wsfcsim
 {
     internal static class Nodes
     {
-        // CLUSAPI_NODE_PAUSE_*: what cannot move stays, avoid the node, try again
-        private const uint StaysOnError = 1, AvoidPlacement = 2, RetryOnFailure = 4;
+        private const uint StaysOnError = 1; // CLUSAPI_NODE_PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR
 
         private static ClusterNode Make(string name, string cluster) => new ClusterNode(name, cluster);
 
@@ -24,8 +23,7 @@ namespace Wsfcsim
         {
             string target = cmdlet.Value<string>("TargetNode");
             bool forced = cmdlet.IsOn("ForceDrain"), drains = forced || cmdlet.IsOn("Drain") || target != null;
-            uint flags = (drains && !forced ? StaysOnError : 0) | (cmdlet.IsOn("AvoidPlacement") ? AvoidPlacement : 0) |
-                         (cmdlet.IsOn("RetryDrainOnFailure") ? RetryOnFailure : 0);
+            uint flags = drains && !forced ? StaysOnError : 0;
             cmdlet.Each(NamedOrThis(cmdlet), node =>
             {
                 ClusterCmdlet.Ask(node, $"The request for '{node}' was refused.", handle =>
@@ -61,7 +59,7 @@ namespace Wsfcsim
                     line += " -Wait " + cmdlet.Seconds;
                 foreach (string flag in new[] { "ClearQuarantine", "ForceQuorum", "PreventQuorum", "IgnorePersistentState" }.Where(cmdlet.IsOn))
                     line += " -" + flag;
-                Lines.Send(cmdlet, line);
+                Lines.Send(cmdlet, line + (cmdlet.Has("Cluster") ? Lines.Side(cmdlet) : ""));
                 cmdlet.WriteObject(cmdlet.IsOn("ForceQuorum") ? Make(node.ObjectName, node.ObjectName) : node); // others may believe it Down
             });
 

@@ -30,7 +30,7 @@ namespace Wsfcsim
             cmdlet.Each(asked ?? new List<string> { "*" }, name =>
             {
                 bool pattern = WildcardPattern.ContainsWildcardCharacters(name);
-                List<string> found = pattern ? Matching(among ?? ClusterHandle.NamesOf(cluster, kind), name) : new List<string> { Stored(cluster, kind, noun, name) };
+                List<string> found = pattern ? Matching(among ?? Listed(cluster, kind, name), name) : new List<string> { Stored(cluster, kind, noun, name) };
                 foreach (string one in found)
                 {
                     T item = make(one, cluster);
@@ -38,6 +38,16 @@ namespace Wsfcsim
                         cmdlet.WriteObject(item);
                 }
             });
+        }
+
+        // docs/fidelity/cmdlets.md, "listed-volumes"
+        private static List<string> Listed(string cluster, uint kind, string pattern)
+        {
+            List<string> names = ClusterHandle.NamesOf(cluster, kind);
+            if (pattern != "*" || (kind != ClusApi.EnumResource && kind != ClusApi.EnumGroup))
+                return names;
+            return names.Except(ClusterHandle.NamesOf(cluster, ClusApi.EnumSharedVolume)
+                .Select(volume => kind == ClusApi.EnumGroup ? Resources.Make(volume, cluster).OwnerGroup.ObjectName : volume)).ToList();
         }
 
         private static List<string> Matching(List<string> names, string pattern)
@@ -93,7 +103,7 @@ namespace Wsfcsim
             string group = (input as ClusterResource)?.OwnerGroup.ObjectName, machine = Machines.GroupOf(cmdlet);
             Write(cmdlet, ClusApi.EnumGroup, "group", (name, cluster) => new ClusterGroup(name, cluster),
                 item => (group == null || item.Equals(group)) && (machine == null || item.Equals(machine)) &&
-                        (!(input is ClusterNode node) || item.OwnerNode.Equals(node)));
+                        (!(input is ClusterNode node) || item.OwnerNode.Equals(node)), group == null ? null : new List<string> { group });
         }
 
         internal static void GetResources(ClusterCmdlet cmdlet)

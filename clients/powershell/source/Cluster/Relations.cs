@@ -47,10 +47,29 @@ namespace Wsfcsim
 
         internal static void Set(ClusterCmdlet cmdlet)
         {
+            if (!cmdlet.Has("Name") && !cmdlet.Has("Value") && !cmdlet.Has("Multiple"))
+            {
+                List<object> inputs = Lines.Items(cmdlet.Input).ToList();
+                if (inputs.Count > 0 && inputs.All(input => input is ClusterParameter { ClusterObject: { } }))
+                {
+                    inputs.ForEach(input => cmdlet.Collect((ClusterParameter)input, all => SetTogether(cmdlet, all)));
+                    return;
+                }
+            }
             ClusterObject target = cmdlet.Input is ClusterParameter given ? given.ClusterObject : Target(cmdlet);
             IEnumerable<KeyValuePair<string, object>> wanted = cmdlet.Has("Multiple")
                 ? cmdlet.Value<Hashtable>("Multiple").Cast<DictionaryEntry>().Select(pair => new KeyValuePair<string, object>(pair.Key.ToString(), pair.Value))
                 : new[] { new KeyValuePair<string, object>(cmdlet.Value<string>("Name") ?? (cmdlet.Input as ClusterParameter)?.Name, cmdlet.Value<object>("Value")) };
+            Set(cmdlet, target, wanted);
+        }
+
+        // One request for each object: values such as an address and its mask are only valid together.
+        private static void SetTogether(ClusterCmdlet cmdlet, IEnumerable<ClusterParameter> parameters) =>
+            cmdlet.Each(parameters.GroupBy(one => one.ClusterObject), group =>
+                Set(cmdlet, group.Key, group.Select(one => new KeyValuePair<string, object>(one.Name, one.Value))));
+
+        private static void Set(ClusterCmdlet cmdlet, ClusterObject target, IEnumerable<KeyValuePair<string, object>> wanted)
+        {
             string sentence = $"The properties of '{target}' could not be set.";
             int status;
             try

@@ -11,7 +11,7 @@ namespace Wsfcsim
 
         internal static ClusterResource Make(string name, string cluster) => new ClusterResource(name, cluster);
 
-        private static bool Settled(ClusterResource resource)
+        internal static bool Settled(ClusterResource resource)
         {
             try
             {

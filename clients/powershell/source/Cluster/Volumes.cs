@@ -13,6 +13,7 @@ namespace Wsfcsim
         internal static void Add(ClusterCmdlet cmdlet) =>
             cmdlet.Each(cmdlet.Targets(Resources.Make), disk =>
             {
+                cmdlet.WaitFor(() => Resources.Settled(disk), null); // a disk from Add-ClusterDisk is still coming online
                 ClusterCmdlet.Ask(disk, $"The request for the volume '{disk}' was refused.", handle => ClusApi.AddResourceToClusterSharedVolumes(handle.Value));
                 cmdlet.WriteObject(Make(disk.ObjectName, disk.ClusterName));
             });

@@ -24,8 +24,6 @@ namespace Wsfcsim
             return found;
         }
 
-        internal static void Get(ClusterCmdlet cmdlet) => cmdlet.Each(Named(cmdlet), host => cmdlet.WriteObject(Find(host)));
-
         /// <summary>Enable-VMMigration is the same without a setting: every simulated host takes part in migrations.</summary>
         internal static void Set(ClusterCmdlet cmdlet) => cmdlet.Each(Named(cmdlet).Where(cmdlet.ShouldProcess), host =>
         {

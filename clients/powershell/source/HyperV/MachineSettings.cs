@@ -34,39 +34,10 @@ namespace Wsfcsim
             });
         }
 
-        internal static void Remove(ClusterCmdlet cmdlet) =>
-            VirtualMachines.Each(cmdlet, machine => Lines.Send(cmdlet, "Remove-VM", "-Name", machine.MachineName));
-
-        private static void Change(ClusterCmdlet cmdlet, VirtualMachine machine, string parameter, string setting)
-        {
-            if (cmdlet.Has(parameter))
-                Lines.Send(cmdlet, "Set-VM", "-Name", machine.MachineName, setting, cmdlet.Value(parameter, ""));
-        }
-
-        internal static void Rename(ClusterCmdlet cmdlet) => VirtualMachines.Each(cmdlet, machine => Change(cmdlet, machine, "NewName", "-NewVMName"));
-
-        internal static void Set(ClusterCmdlet cmdlet) => VirtualMachines.Each(cmdlet, machine =>
-        {
-            Change(cmdlet, machine, "MemoryStartupBytes", "-MemoryStartupBytes");
-            Change(cmdlet, machine, "NewVMName", "-NewVMName");
-        });
+        internal static void Rename(ClusterCmdlet cmdlet) => VirtualMachines.Each(cmdlet, machine =>
+            Lines.Send(cmdlet, "Set-VM", "-Name", machine.MachineName, "-NewVMName", cmdlet.Value("NewName", "")));
 
         // --- parts of a machine ---
-
-        private static VMMemory MemoryOf(VirtualMachine machine) => new VMMemory
-        {
-            Machine = machine, Name = "Memory", Startup = machine.MemoryStartup, DynamicMemoryEnabled = machine.DynamicMemoryEnabled,
-            VMId = machine.Id, VMName = machine.Name, ComputerName = machine.ComputerName
-        };
-
-        internal static void GetMemory(ClusterCmdlet cmdlet) => VirtualMachines.Each(cmdlet, machine => cmdlet.WriteObject(MemoryOf(machine)));
-
-        internal static void SetMemory(ClusterCmdlet cmdlet)
-        {
-            if (cmdlet.Value<bool>("DynamicMemoryEnabled"))
-                throw ClusterCmdletException.NotModelled("Set-VMMemory with dynamic memory");
-            VirtualMachines.Each(cmdlet, machine => Change(cmdlet, machine, "StartupBytes", "-MemoryStartupBytes"), MemoryOf);
-        }
 
         /// <summary>A simulated guest has one: its heartbeat.</summary>
         internal static void GetIntegrationServices(ClusterCmdlet cmdlet) => VirtualMachines.Each(cmdlet, machine =>
@@ -119,13 +90,5 @@ namespace Wsfcsim
                 throw ClusterCmdletException.NotModelled("Move-VM for a running virtual machine that is not clustered");
             Store(machine.MachineName, volume);
         });
-    }
-}
-
-namespace Microsoft.HyperV.PowerShell
-{
-    public sealed partial class VMMemory
-    {
-        internal VirtualMachine Machine { get; set; }
     }
 }

@@ -46,7 +46,7 @@ namespace Microsoft.HyperV.PowerShell
         }
 
         /// <summary>False where it was removed or its host does not answer.  One that was renamed is found by its id.</summary>
-        internal bool Refresh() => _found = _reading.IsNew ? _found : IsAmong(" -Name " + Lines.Quote(MachineName)) || IsAmong("");
+        internal bool Refresh() => _found = _reading?.IsNew == true ? _found : IsAmong(" -Name " + Lines.Quote(MachineName)) || IsAmong("");
 
         private T Get<T>(string property)
         {
@@ -121,13 +121,34 @@ namespace Wsfcsim
             return found;
         }
 
+        private static IEnumerable<VirtualMachine> Read(string parameter, string name) =>
+            new MachineReading($" -{parameter} {Lines.Quote(name)}").Machines;
+
+        // The component's name for its VM is out of date if the VM was renamed.
+        internal static VirtualMachine OwnerOf(IVMComponent component) =>
+            new[] { component.VMName, "*" }.SelectMany(name => Read("Name", name)).FirstOrDefault(vm => vm.Id == component.VMId) ??
+            throw Missing(component.VMName);
+
+        /// <summary>The VMs of one element of -ClusterObject, which PowerShell binds to input of any type.</summary>
+        private static IEnumerable<VirtualMachine> Of(ClusterCmdlet cmdlet, object item) => item switch
+        {
+            ClusterGroup group => Read("ClusterObject", group.Name),
+            ClusterResource resource when resource.ResourceType.Equals(Machines.ConfigurationType) => Of(cmdlet, resource.OwnerGroup),
+            ClusterResource resource => Read("ClusterObject", resource.Name),
+            ClusterNode node => Read("ComputerName", node.Name),
+            Cluster _ => Read("ClusterObject", "*"),
+            VirtualMachine machine => new[] { machine },
+            string name when cmdlet.MyInvocation.ExpectingInput => Find(cmdlet, new[] { name }),
+            string name => Of(cmdlet, Groups.Make(name, cmdlet.ClusterName)),
+            _ => throw new ClusterCmdletException($"-ClusterObject: a cluster group or resource is expected, not a {item.GetType().Name}.", ClusApi.InvalidParameter)
+        };
+
         internal static void Get(ClusterCmdlet cmdlet)
         {
-            object input = cmdlet.Value<PSObject>("ClusterObject")?.BaseObject;
-            if (input is ClusterObject)
+            List<object> items = Lines.Items(cmdlet.Value<object>("ClusterObject")).ToList();
+            if (items.Any(item => item is ClusterObject) || (cmdlet.Has("ClusterObject") && !cmdlet.Has("Id") && !cmdlet.Has("Name")))
             {
-                ClusterGroup group = input as ClusterGroup ?? (input as ClusterResource)?.OwnerGroup;
-                cmdlet.WriteObject(new MachineReading(group == null ? "" : " -ClusterObject " + Lines.Quote(group.ObjectName)).Machines, true);
+                cmdlet.Each(items, item => cmdlet.WriteObject(Of(cmdlet, item), true));
                 return;
             }
             if (cmdlet.Has("Id"))
@@ -140,10 +161,9 @@ namespace Wsfcsim
         }
 
         /// <summary>The machines that are named or given, and those again with -Passthru.</summary>
-        internal static void Each(ClusterCmdlet cmdlet, Action<VirtualMachine> action, Func<VirtualMachine, object> passed = null)
+        internal static void Each(ClusterCmdlet cmdlet, Action<VirtualMachine> action, IEnumerable<VirtualMachine> machines = null)
         {
-            IEnumerable<VirtualMachine> machines = cmdlet.Value<VirtualMachine[]>("VM") ?? cmdlet.Value<VMMemory[]>("VMMemory")?.Select(memory => memory.Machine) ??
-                Find(cmdlet, cmdlet.Texts("VMName") ?? cmdlet.Texts("Name"));
+            machines ??= (IEnumerable<VirtualMachine>)cmdlet.Value<VirtualMachine[]>("VM") ?? Find(cmdlet, cmdlet.Texts("VMName") ?? cmdlet.Texts("Name"));
             cmdlet.Each(machines, machine =>
             {
                 if (!machine.Refresh())
@@ -151,10 +171,10 @@ namespace Wsfcsim
                 if (cmdlet.Asks && !cmdlet.ShouldProcess(machine.MachineName))
                     return;
                 action(machine);
-                if (!cmdlet.IsOn("Passthru"))
+                if (!cmdlet.IsOn("Passthru") || !cmdlet.ReturnsVMs)
                     return;
                 machine.Refresh();
-                cmdlet.WriteObject(passed == null ? machine : passed(machine));
+                cmdlet.WriteObject(machine);
             });
         }
 

@@ -9,7 +9,7 @@ namespace Wsfcsim
 
         internal static void Start(ClusterCmdlet cmdlet)
         {
-            Lines.Send(cmdlet, "Start-Cluster" + (cmdlet.IsOn("IgnorePersistentState") ? " -IgnorePersistentState" : "") + Wait(cmdlet));
+            Lines.Send(cmdlet, "Start-Cluster" + Lines.Arguments(cmdlet));
             cmdlet.WriteObject(new Cluster(cmdlet.Value<string>("Name")));
         }
 

@@ -1,0 +1,105 @@
+// Handlers for cmdlets that are written once, in C.  They send the bound parameters to the library as a line of the
+// scenario language and return its values as objects of the cmdlet's output type (docs/extending.md).
+#nullable enable
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using Microsoft.FailoverClusters.PowerShell;
+using Microsoft.HyperV.PowerShell;
+
+namespace Wsfcsim
+{
+    internal static class Forward
+    {
+        /// <summary>Runs the cmdlet once for each -InputObject, or once if there is none.</summary>
+        internal static void ToCluster(ClusterCmdlet cmdlet)
+        {
+            IEnumerable<string?> names = cmdlet.HasTarget
+                ? cmdlet.Value("InputObject", Array.Empty<object>()).Select(Lines.NameOf)
+                : new string?[] { null };
+            cmdlet.Each(names, name =>
+            {
+                if (cmdlet.Asks && !cmdlet.ShouldProcess(name ?? cmdlet.Value<string>("Name") ?? "the cluster"))
+                    return;
+                bool removes = cmdlet.IsOn("PassThru") && cmdlet.CmdletName == "Remove-" + OutputNoun(cmdlet);
+                List<object>? removed = removes ? ReadBack(cmdlet, name) : null;
+                string target = name == null ? "" : " -Name " + Lines.Quote(name);
+                Run(cmdlet, target + Lines.Arguments(cmdlet, "PassThru") + Lines.Side(cmdlet));
+                if (cmdlet.IsOn("PassThru"))
+                    cmdlet.WriteObject(removed ?? ReadBack(cmdlet, name), true);
+            });
+        }
+
+        /// <summary>Runs the cmdlet once for each host, with -ComputerName.</summary>
+        internal static void ToHosts(ClusterCmdlet cmdlet) => cmdlet.Each(Hosts.Named(cmdlet), host =>
+        {
+            if (!cmdlet.Asks || cmdlet.ShouldProcess(host))
+                Run(cmdlet, " -ComputerName " + Lines.Quote(host) + Lines.Arguments(cmdlet));
+        });
+
+        /// <summary>Runs the cmdlet once for each VM that is named or given, or whose component is given.</summary>
+        internal static void ToVMs(ClusterCmdlet cmdlet)
+        {
+            string key = cmdlet.GetType().GetProperty("VMName") != null ? "VMName" : "Name";
+            var (parameter, components) = cmdlet.MyInvocation.BoundParameters
+                .Select(pair => (pair.Key, Components: Lines.Items(pair.Value).OfType<IVMComponent>().ToList()))
+                .FirstOrDefault(pair => pair.Components.Count > 0);
+            // For -Passthru, VirtualMachines.Each returns the VM itself.
+            string arguments = Lines.Arguments(cmdlet, key, "VM", parameter, cmdlet.ReturnsVMs ? "Passthru" : null);
+            void RunOn(VirtualMachine vm, string? id) => Run(cmdlet, $" -{key} {Lines.Quote(vm.MachineName)}" +
+                (id == null ? "" : $" -{parameter} {Lines.Quote(id)}") + arguments);
+
+            if (components == null)
+                VirtualMachines.Each(cmdlet, vm => RunOn(vm, null));
+            else
+                cmdlet.Each(components, component => VirtualMachines.Each(cmdlet,
+                    vm => RunOn(vm, component.Id?.ToString()), new[] { VirtualMachines.OwnerOf(component) }));
+        }
+
+        /// <summary>Writes warnings, objects and errors.  The last error is thrown, which skips -Passthru.</summary>
+        internal static void Run(ClusterCmdlet cmdlet, string arguments)
+        {
+            Answer answer = Library.Run(cmdlet.CmdletName + arguments);
+            foreach (string warning in answer.Warnings.Concat(answer.Notices))
+                cmdlet.WriteWarning(warning);
+            cmdlet.WriteObject(Objects(cmdlet, answer), true);
+            foreach (ClusterCmdletException error in answer.Errors.Take(answer.Errors.Count - 1))
+                cmdlet.Refuse(error, null);
+            if (answer.Refused)
+                throw answer.Errors[answer.Errors.Count - 1];
+        }
+
+        /// <summary>Runs another cluster cmdlet that has the same output type.</summary>
+        internal static List<object> Read(ClusterCmdlet cmdlet, string line) =>
+            Objects(cmdlet, Lines.Send(cmdlet, line + Lines.Side(cmdlet)));
+
+        private static List<object> Objects(ClusterCmdlet cmdlet, Answer answer)
+        {
+            Type? type = Type.GetType($"{typeof(Cluster).Namespace}.{cmdlet.OutputName}") ??
+                Type.GetType($"{typeof(VirtualMachine).Namespace}.{cmdlet.OutputName}");
+            return answer.Values.Select(value =>
+                type == null ? value.ToCustomObject(cmdlet.OutputName)
+                : type == typeof(VirtualMachine) ? new VirtualMachine(null, value)
+                : type.IsSubclassOf(typeof(ClusterObject))
+                    ? ClusterObject.Create(type, value.Text("Name"), cmdlet.ClusterName)
+                : value.ToInstance(type)).ToList();
+        }
+
+        // ClusterGroupSet for ...#root/MSCLUSTER/MSCluster_GroupSet
+        private static string OutputNoun(ClusterCmdlet cmdlet) => "Cluster" + cmdlet.OutputName.Split('_').Last();
+
+        private static List<object> ReadBack(ClusterCmdlet cmdlet, string? name) =>
+            (cmdlet.Texts("Name") ?? new List<string> { name ?? "*" })
+                .SelectMany(one => Read(cmdlet, $"Get-{OutputNoun(cmdlet)} -Name {Lines.Quote(one)}")).ToList();
+    }
+
+    /// <summary>A part of a VM, such as its memory.  compile.ps1 adds it to classes with a VMId.</summary>
+    internal interface IVMComponent
+    {
+        Guid? VMId { get; }
+        string VMName { get; }
+
+        /// <summary>Identifies the component if a VM can have several of its kind; otherwise null.</summary>
+        object? Id { get; }
+    }
+}
