@@ -44,7 +44,8 @@ function(windows_named_library target name folder)
   endif()
 endfunction()
 
-set(clusapi_names WsfcsimVersion WsfcsimStart WsfcsimComputerName WsfcsimCommand WsfcsimOpen WsfcsimFree)
+set(clusapi_names WsfcsimVersion WsfcsimStart WsfcsimComputerName WsfcsimCommand WsfcsimOpen WsfcsimFree
+  WsfcsimWriteValidationReport)
 set(resutils_names "")
 if(NOT WIN32)
   list(APPEND clusapi_names GetLastError SetLastError) # kernel32's on Windows

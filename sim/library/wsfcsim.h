@@ -42,6 +42,11 @@ char *WINAPI WsfcsimOpen(const char *scenario, const char *database, const char 
 
 void WINAPI WsfcsimFree(char *answer);
 
+/* For Test-Cluster: writes an HTML report with this body, unless the path holds a file of another
+ * kind.  On failure, returns FALSE and copies the reason into the buffer. */
+BOOL WINAPI WsfcsimWriteValidationReport(const char *path, const char *body, char *reason,
+                                         DWORD reason_size);
+
 #ifdef __cplusplus
 }
 #endif

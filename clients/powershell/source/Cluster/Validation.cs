@@ -4,6 +4,7 @@ using System.Collections.Generic;
 using System.IO;
 using System.Linq;
 using System.Net;
+using System.Text;
 using Microsoft.FailoverClusters.PowerShell;
 
 namespace Wsfcsim
@@ -38,14 +39,14 @@ namespace Wsfcsim
                 ? cmdlet.GetUnresolvedProviderPathFromPSPath(cmdlet.Value<string>("ReportName"))
                 : Path.Combine(Path.GetTempPath(), "Validation Report " + Guid.NewGuid());
             path += path.EndsWith(".htm", StringComparison.OrdinalIgnoreCase) ? "" : ".htm";
-            try
+            string items = string.Concat(findings.Select(finding => $"<li>{WebUtility.HtmlEncode(finding)}</li>\n"));
+            string body = $"<h1>Validation Report</h1>\n<p>Test Result: {result}</p>\n<ul>\n{items}</ul>\n";
+            var reason = new byte[512];
+            if (!ClusApi.WsfcsimWriteValidationReport(
+                Encoding.UTF8.GetBytes(path + "\0"), Encoding.UTF8.GetBytes(body + "\0"), reason, reason.Length))
             {
-                File.WriteAllText(path, "<!DOCTYPE html>\n<meta charset=\"utf-8\">\n<title>Validation Report</title>\n<h1>Validation Report</h1>\n" +
-                    $"<p>Test Result: {result}</p>\n<ul>\n{string.Concat(findings.Select(finding => $"<li>{WebUtility.HtmlEncode(finding)}</li>\n"))}</ul>\n");
-            }
-            catch (Exception e) when (e is IOException || e is UnauthorizedAccessException)
-            {
-                throw new ClusterCmdletException($"The file '{path}' could not be written: {e.Message}");
+                throw new ClusterCmdletException(
+                    $"The file '{path}' could not be written: {Encoding.UTF8.GetString(reason).TrimEnd('\0')}.");
             }
             return new FileInfo(path);
         }

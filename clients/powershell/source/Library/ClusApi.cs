@@ -105,6 +105,10 @@ namespace Wsfcsim
         [DllImport(Library)] internal static extern IntPtr WsfcsimOpen(byte[] scenario, byte[] database, byte[] clock);
         [DllImport(Library)] internal static extern void WsfcsimFree(IntPtr answer);
 
+        [DllImport(Library)]
+        internal static extern bool WsfcsimWriteValidationReport(
+            byte[] path, byte[] body, [Out] byte[] reason, int reasonSize);
+
         // NOTIFY_FILTER_AND_TYPE
         [StructLayout(LayoutKind.Sequential)]
         internal struct NotifyFilter
