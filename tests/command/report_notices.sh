@@ -1,0 +1,12 @@
+#!/bin/sh
+# A report with Vega has the notices of Vega and D3, even if the installed Vega has no licence file.
+# Usage: report_notices.sh CMAKE ROOT WORK
+set -eu
+cmake=$1 root=$2 work=$3
+mkdir -p "$work/vega"
+echo '// placeholder' >"$work/vega/vega.min.js"
+"$cmake" -DROOT="$root" -DVEGA="$work/vega" -DOUT="$work/page.c" -P "$root/tools/study_page.cmake"
+sed 's/0x//g' "$work/page.c" | tr -d ',\n' >"$work/page.hex"
+for text in 'Interactive Data Lab' 'Mike Bostock' 'Redistribution and use' 'Permission to use'; do
+  grep -q "$(printf %s "$text" | od -An -tx1 | tr -d ' \n')" "$work/page.hex"
+done
