@@ -10,7 +10,7 @@
 
 enum { PASSES_MOST = 5 }; /* of Hyper-V from 2012 R2 on */
 
-/* What the simulator takes when nobody says otherwise. */
+/* The simulator's default timings. */
 static const double timings[TIMING_COUNT] = {
 #define TIMING(id, name, microseconds) [TIMING_##id] = (microseconds) / 1e6,
 #include "sim/engine/timing.def"
@@ -20,10 +20,10 @@ static const double timings[TIMING_COUNT] = {
 /* 94 % of 10 Gbit/s */
 #define ASSUMED_RATE 1.175e9
 
-/* A migration while its machine's settings are looked for. */
+/* Working data of one migration during the fit. */
 struct explained {
   const struct measurement *measured;
-  double alone; /* the copy, as if the network had been its own; seconds */
+  double alone; /* seconds that the copy would take with the whole bandwidth */
   double rest;  /* seconds of sending */
   struct copied_memory memory;
 };
@@ -32,7 +32,7 @@ struct making {
   struct calibration *calibration;
   struct explained *items;
   size_t count;
-  double *values; /* room for one of each, twice */
+  double *values; /* scratch space: two values per migration */
   struct point *points;
 };
 
@@ -40,9 +40,9 @@ static double median_of(struct making *making, size_t count) {
   return statistics_median(making->values, count);
 }
 
-/* --- what is the same for all machines --- */
+/* --- what is the same for all VMs --- */
 
-/* Only counters tell of compression; most of them decide. */
+/* Only performance counters show compression.  The majority of the migrations decides. */
 static void find_transport(struct making *making) {
   struct calibration *calibration = making->calibration;
   size_t counted = 0, compressed = 0;
@@ -57,7 +57,8 @@ static void find_transport(struct making *making) {
   calibration->passes = passes < TRANSFER_ROUNDS_MAX ? passes : TRANSFER_ROUNDS_MAX;
 }
 
-/* A total without its parts: the part that does not grow with the memory is the set-up. */
+/* Estimates the setup time from total durations, as the part that does not grow with memory
+ * size. */
 static void find_setup_by_memory(struct making *making) {
   struct calibration *calibration = making->calibration;
   size_t count = 0;
@@ -110,7 +111,7 @@ static double resolution(const struct point *points, size_t count) {
   return 0.1;
 }
 
-/* A blackout lasts so long for every page sent in it. */
+/* Estimates the bandwidth.  A blackout grows linearly with the number of pages sent during it. */
 static void find_rate(struct making *making) {
   struct calibration *calibration = making->calibration;
   size_t counted = 0, count = 0;
@@ -138,7 +139,7 @@ static void find_rate(struct making *making) {
   }
 }
 
-/* The blackout without what was sent in it. */
+/* Estimates the fixed part of the blackout, without the time to send pages. */
 static void find_device_state(struct making *making) {
   struct calibration *calibration = making->calibration;
   double usual = calibration->device_state + calibration->storage_handover, least = INFINITY;
@@ -174,7 +175,8 @@ static void explain(const struct calibration *calibration, struct explained *one
                         calibration->blackout_goal * measured->share, calibration->passes);
 }
 
-/* A copy that ended with more than the simulator would leave had another goal. */
+/* Raises the blackout goal if measured copies ended with more dirty memory than the default
+ * allows. */
 static void find_blackout_goal(struct making *making) {
   struct calibration *calibration = making->calibration;
   for (size_t i = 0; i < making->count; i++) {
@@ -184,7 +186,7 @@ static void find_blackout_goal(struct making *making) {
   }
 }
 
-/* --- each machine --- */
+/* --- each VM --- */
 
 static bool same_name(const char *a, const char *b) {
   while (*a != '\0' && tolower((unsigned char)*a) == tolower((unsigned char)*b)) {
@@ -202,7 +204,7 @@ const struct calibrated_machine *calibration_machine(const struct calibration *c
   return NULL;
 }
 
-/* Of counters: what was dirtied in several times lies on factor * t^power. */
+/* Fits factor * t^power to the dirty memory that the counters show for different intervals. */
 static void find_dirtying(struct making *making, struct calibrated_machine *machine) {
   size_t count = 0, most = making->count;
   for (size_t i = 0; i < making->count; i++) {
@@ -240,7 +242,7 @@ static void find_machine(struct making *making, struct calibrated_machine *machi
   find_dirtying(making, machine);
 }
 
-/* The names, and the memory that any line of any file tells. */
+/* Lists the VMs, with their memory sizes from any of the files. */
 static bool list_machines(const struct measurements *measurements, struct making *making) {
   struct calibration *calibration = making->calibration;
   calibration->machines = calloc(making->count + 1, sizeof *calibration->machines);
@@ -258,8 +260,7 @@ static bool list_machines(const struct measurements *measurements, struct making
   return calibration->machines != NULL;
 }
 
-/* No machine uses more than its memory: where the speed of the network is not known well, the one
- * that would be fullest is full. */
+/* Caps an uncertain bandwidth estimate, so that no VM appears to use more memory than it has. */
 static void limit_rate(struct making *making) {
   struct calibration *calibration = making->calibration;
   double most = INFINITY;

@@ -1,4 +1,4 @@
-/* Settings as the scenario language says them. */
+/* Writes calibrated settings as scenario commands. */
 #include "sim/calibrate/calibration.h"
 #include "sim/engine/migration_bandwidth.h"
 #include "sim/requests/world.h"
@@ -16,7 +16,7 @@ static const struct unit rates[] = {
     {"GiB/s", 1 << 30}, {"MiB/s", 1 << 20}, {"KiB/s", 1 << 10}, {0}};
 static const struct unit speeds[] = {{"Gbit", 1e9}, {"Mbit", 1e6}, {"kbit", 1e3}, {0}};
 
-/* In the largest unit of which there is one, with four digits at least. */
+/* Writes the value in the largest unit that does not exceed it, with at least four digits. */
 static void put(struct text *out, const char *key, double value, const struct unit *units) {
   while (units->value > value && units[1].name != NULL)
     units++;

@@ -10,8 +10,8 @@ static double sum_of_powers(double x, unsigned n) {
   return sum;
 }
 
-/* The passes are used * x^k.  What is left for the blackout, as a part of all the copy before it,
- * grows with x: halving finds it. */
+/* Pass k sends used * x^k.  The ratio of the remainder to the whole copy grows with x, so
+ * bisection finds x. */
 static struct copied_memory of_passes(double copy, double rest, unsigned passes) {
   double low = 0, high = 1;
   while (pow(high, passes) / sum_of_powers(high, passes) < rest / copy)
@@ -26,7 +26,7 @@ static struct copied_memory of_passes(double copy, double rest, unsigned passes)
   return (struct copied_memory){copy / sum_of_powers(low, passes), low, passes};
 }
 
-/* Whether a copy with these passes would not have ended earlier. */
+/* Whether the copy really needs this many passes to reach the goal. */
 static bool goes_on_so_long(const struct copied_memory *memory, double goal) {
   return memory->passes == 1 || memory->used * pow(memory->dirtying, memory->passes - 1) > goal;
 }
@@ -36,6 +36,6 @@ struct copied_memory copy_time_explain(double copy, double rest, unsigned passes
   if (passes > 0 || rest <= 0 || copy <= 0)
     return of_passes(copy > 0 ? copy : 1e-3, rest > 0 ? rest : 0, passes > 0 ? passes : 1);
   struct copied_memory memory = of_passes(copy, rest, most);
-  /* Only after the last pass that is allowed more than that may be left. */
+  /* The remainder can exceed the goal only when the pass limit is reached. */
   return rest > goal && goes_on_so_long(&memory, goal) ? memory : of_passes(copy, rest, 1);
 }

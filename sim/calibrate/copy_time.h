@@ -1,19 +1,18 @@
 #ifndef SIM_CALIBRATE_COPY_TIME_H
 #define SIM_CALIBRATE_COPY_TIME_H
-/* The passes of pre-copy read backwards: from how long they took to the memory in use and the pages
- * dirtied.  Everything is in seconds that the network needs for it, so that its speed does not
- * matter. */
+/* Inverts the pre-copy model: derives used memory and dirty rate from measured durations.
+ * Amounts of memory are expressed in seconds of transfer time, so the bandwidth need not be
+ * known. */
 
 struct copied_memory {
   double used;     /* the first pass */
-  double dirtying; /* dirtied in a second, as seconds of sending; each pass is so much of the one
-                      before */
+  double dirtying; /* dirty rate / bandwidth: the ratio of a pass to the previous one */
   unsigned passes;
 };
 
-/* `copy`: all passes while the guest ran; `rest`: what was left for the blackout; `passes` 0: as
- * few as end with such a rest where a copy goes on until the rest is below `goal`, or `most`
- * passes. */
+/* `copy` is the duration of all passes while the guest ran, and `rest` the remainder sent in the
+ * blackout.  If `passes` is 0, uses the fewest passes that fit a copy that ends once the
+ * remainder is below `goal`, or after `most` passes. */
 struct copied_memory copy_time_explain(double copy, double rest, unsigned passes, double goal,
                                        unsigned most);
 

@@ -7,7 +7,7 @@
 
 static const double PAGE = 4096;
 
-/* Seconds between two samples that are taken for a change of the clock. */
+/* A gap of this many seconds between samples is treated as a clock change. */
 static const double CLOCK_JUMP = 600;
 
 /* --- which counter it is --- */
@@ -22,7 +22,7 @@ static const char *const names[COUNTER_KINDS] = {
     [COUNTER_PACKED_RATE] = "memory walker: bytes sent for compression/sec",
 };
 
-/* The length of the word where the text begins with it, in whatever case; else 0. */
+/* Returns the length of the word if the text starts with it, ignoring case; otherwise 0. */
 static size_t begins_with(const char *text, const char *word) {
   size_t length = 0;
   while (word[length] != '\0' && tolower((unsigned char)text[length]) == word[length])
@@ -77,7 +77,7 @@ struct counter counter_samples_find(struct counter_samples *samples, const char 
 
 void counter_samples_add(struct counter_samples *samples, struct counter counter, double at,
                          size_t row, double value) {
-  if (value < 0) /* it migrates not */
+  if (value < 0) /* the VM is not migrating */
     return;
   struct counter_series *series = &samples->series[counter.series];
   if (series->count == 0 || series->items[series->count - 1].at != at) {
@@ -115,7 +115,7 @@ static bool blacked_out(const struct counter_sample *sample) {
   return sample->value[COUNTER_BLACKOUT] > 0;
 }
 
-/* Of the memory, sent so far.  Where only the rate was recorded it is added up into PLAIN. */
+/* The bytes sent so far.  If only rates were recorded, their integral is in COUNTER_PLAIN. */
 static double sent(const struct counter_sample *sample) {
   return known(sample->value[COUNTER_PLAIN]) + known(sample->value[COUNTER_PACKED]);
 }
@@ -140,7 +140,7 @@ struct passes {
   unsigned live;
 };
 
-/* Whether the pages to be sent become fewer within a pass; else each pass shows all of its own. */
+/* Whether the dirty page count falls during a pass, instead of showing the total of the pass. */
 static bool counts_down(const struct counter_sample *samples, size_t count) {
   for (size_t i = 1; i < count; i++)
     if (samples[i].value[COUNTER_PASS] == samples[i - 1].value[COUNTER_PASS] &&
@@ -149,7 +149,7 @@ static bool counts_down(const struct counter_sample *samples, size_t count) {
   return false;
 }
 
-/* What was sent when the first pass ended: between two samples. */
+/* Interpolates the bytes sent at the end of the first pass. */
 static double first_pass(const struct counter_sample *samples, size_t count) {
   size_t i = 1;
   while (i < count && samples[i].value[COUNTER_PASS] <= 1)
@@ -214,7 +214,7 @@ static void measure(struct measurement *one, const struct counter_sample *sample
         (struct dirty_window){passes.bytes[passes.live] / one->rate, one->rest};
 }
 
-/* Where the next migration begins: what was sent, or the number of the pass, is smaller again. */
+/* Finds the start of the next migration, where the bytes sent or the pass number drop. */
 static size_t end_of_run(const struct counter_series *series, size_t from) {
   size_t i = from + 1;
   while (i < series->count &&
@@ -224,26 +224,27 @@ static size_t end_of_run(const struct counter_series *series, size_t from) {
   return i;
 }
 
-/* NULL, or why the samples tell nothing of their migration; *at is the sample that shows it. */
+/* Returns NULL, or why the samples are unusable; `at` then receives the offending sample. */
 static const char *problem_of(const struct counter_sample *samples, size_t count, size_t *at) {
   for (size_t i = 1; i < count; i++) {
     *at = i;
     if (samples[i].at < samples[i - 1].at)
-      return "the time goes back here; was the clock set, or does summer time end?";
+      return "the time goes backwards here (a clock change, or the end of daylight saving time)";
     if (samples[i].at - samples[i - 1].at > CLOCK_JUMP)
-      return "the time jumps here; was the clock or the time zone set, or does summer time begin?";
+      return "the time jumps here (a change of clock or time zone, or the start of daylight saving "
+             "time)";
     if (samples[i].at - samples[i - 1].at > 10 &&
         samples[i].value[COUNTER_PASS] > samples[i - 1].value[COUNTER_PASS] + 1)
-      return "values are missing before this line, and passes with them";
+      return "values are missing before this line, including whole passes";
   }
   *at = 0;
   if (samples[0].value[COUNTER_PASS] < 0)
     return "\"Transfer Pass: Number\" was not recorded";
   if (count < 2 || sent(&samples[count - 1]) <= sent(&samples[0]))
-    return "too few values to see how fast its memory is sent; record one a second, with \"Memory "
-           "Walker: Uncompressed Bytes Sent\" and \"... Bytes Sent for Compression\"";
+    return "too few samples to determine the transfer rate; record \"Memory Walker: Uncompressed "
+           "Bytes Sent\" and \"... Bytes Sent for Compression\" once per second";
   if (samples[0].value[COUNTER_PASS] > 1)
-    return "its first pass was not recorded, which tells the memory in use";
+    return "its first pass was not recorded, so the memory in use is unknown";
   return NULL;
 }
 
@@ -270,7 +271,7 @@ static void drop_incomplete(struct counter_series *series, struct measured_file 
   series->count = kept;
 }
 
-/* What is missing of a migration that can be used all the same. */
+/* Notes the gaps in a migration that is still usable. */
 static void note_gaps(struct measured_file *file, const struct counter_series *series,
                       const struct counter_sample *run, size_t count) {
   double usual = INFINITY;
@@ -279,7 +280,7 @@ static void note_gaps(struct measured_file *file, const struct counter_series *s
   for (size_t i = 1; i < count; i++)
     if (run[i].at - run[i - 1].at > 2.5 * usual)
       note(file, series, &run[i], "values are missing before this line",
-           "the copy is taken to have gone on evenly");
+           "a constant transfer rate is assumed");
   if (run[count - 1].row + 1 == file->sheet.row_count &&
       run[count - 1].value[COUNTER_BLACKOUT] == 0)
     note(file, series, &run[count - 1], "the file ends before the blackout",
@@ -306,7 +307,7 @@ void counter_samples_measure(struct counter_samples *samples, struct measured_fi
       const char *problem = problem_of(run, to - from, &at);
       size_t line = file->sheet.rows[run[at].row].line;
       if (problem != NULL) {
-        note(file, series, &run[at], problem, "left out");
+        note(file, series, &run[at], problem, "skipped");
         continue;
       }
       struct measurement *one =

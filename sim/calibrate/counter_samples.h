@@ -6,9 +6,9 @@
 enum counter_kind {
   COUNTER_OTHER,
   COUNTER_PASS,     /* the number of the pass over the memory */
-  COUNTER_DIRTY,    /* pages it has to send */
-  COUNTER_BLACKOUT, /* 1: the guest stands still */
-  COUNTER_PLAIN,    /* bytes sent as they are, so far */
+  COUNTER_DIRTY,    /* pages to send in this pass */
+  COUNTER_BLACKOUT, /* 1 while the guest is stopped */
+  COUNTER_PLAIN,    /* uncompressed bytes sent so far */
   COUNTER_PACKED,   /* bytes handed to the compressor, so far */
   COUNTER_PLAIN_RATE,
   COUNTER_PACKED_RATE,
@@ -21,7 +21,7 @@ struct counter_sample {
   double value[COUNTER_KINDS]; /* UNKNOWN where it was not recorded */
 };
 
-/* What was recorded of one machine, in the order of the file. */
+/* The samples of one VM, in file order. */
 struct counter_series {
   char machine[MEASURED_NAME_ROOM], host[MEASURED_NAME_ROOM];
   struct counter_sample *items;
@@ -31,7 +31,7 @@ struct counter_series {
 struct counter_samples {
   struct counter_series *series;
   size_t count, room;
-  bool failed; /* memory was short */
+  bool failed; /* memory ran out */
 };
 
 struct counter {
@@ -39,13 +39,13 @@ struct counter {
   size_t series;
 };
 
-/* Which counter \\HOST\Hyper-V VM Live Migration(MACHINE:...)\COUNTER is. */
+/* Identifies a counter by its path, \\HOST\Hyper-V VM Live Migration(VM:...)\COUNTER. */
 struct counter counter_samples_find(struct counter_samples *samples, const char *path);
 
 void counter_samples_add(struct counter_samples *samples, struct counter counter, double at,
                          size_t row, double value);
 
-/* Adds the migrations they show to the measurements of the file. */
+/* Adds the migrations found in the samples to the file's measurements. */
 void counter_samples_measure(struct counter_samples *samples, struct measured_file *file);
 void counter_samples_free(struct counter_samples *samples);
 

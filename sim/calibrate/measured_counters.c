@@ -1,11 +1,11 @@
-/* The performance counters of "Hyper-V VM Live Migration": as PerfMon, typeperf and Export-Counter
- * write them, a column a counter, or as the samples of Get-Counter, a row a value. */
+/* Reads the performance counters "Hyper-V VM Live Migration": one column per counter (PerfMon,
+ * typeperf, Export-Counter), or one row per value (Get-Counter). */
 #include "sim/calibrate/counter_samples.h"
 #include "sim/calibrate/measured_file.h"
 #include <stdlib.h>
 #include <string.h>
 
-/* Cells behind the last column are what a decimal comma leaves in a file with commas. */
+/* Extra cells indicate unquoted decimal commas in a comma-separated file. */
 static bool read_time_of_row(struct measured_file *file, size_t row, size_t column, double *at) {
   const struct sheet *sheet = &file->sheet;
   size_t columns = sheet->rows[sheet->head].count;
@@ -32,7 +32,7 @@ static bool is_wide(const struct sheet *sheet) {
   return times_of(sheet) != SHEET_NO_COLUMN;
 }
 
-/* Whether typeperf speaks here ("Exiting, please wait..."). */
+/* Whether the row is a status message of typeperf ("Exiting, please wait..."). */
 static bool is_remark(const struct sheet *sheet, size_t row) {
   return sheet->rows[row].count == 1 && sheet->rows[sheet->head].count > 1;
 }
@@ -67,7 +67,7 @@ static void compare_zone(struct measured_file *file) {
   } else if (zone != all->zone) {
     text_format(
         &all->notes,
-        "%s:%zu: another time zone than that of %s; times are compared within each file only\n",
+        "%s:%zu: the time zone differs from that of %s; times are compared only within each file\n",
         file->path, sheet->rows[sheet->head].line, all->zone_file);
   }
 }
@@ -119,10 +119,9 @@ bool measured_counters_read(struct measured_file *file) {
   struct counter_samples samples = {0};
   bool good = is_wide(&file->sheet) ? read_wide(file, &samples) : read_long(file, &samples);
   if (good && samples.count == 0)
-    good =
-        measured_file_bad(file, file->sheet.head,
-                          "no counter of \"Hyper-V VM Live Migration\"; the names are those of an "
-                          "English Windows");
+    good = measured_file_bad(file, file->sheet.head,
+                             "no counter of \"Hyper-V VM Live Migration\" was found; the counter "
+                             "names must be in English");
   if (good)
     counter_samples_measure(&samples, file);
   if (good && samples.failed)

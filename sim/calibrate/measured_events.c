@@ -1,9 +1,8 @@
-/* Hyper-V's events about a live migration, as Get-WinEvent | Export-Csv, Event Viewer or a query of
- * our own database saves them: 22508 tells the brownout, 22509 the blackout and its dirty pages,
- * 22507 the whole; 20415 and 20417 the blackout again, 20418 that it is over.
+/* Reads Hyper-V's live migration events, exported by Get-WinEvent, Event Viewer or a query of a
+ * cluster database.  Event 22508 has the brownout, 22509 the blackout and its dirty pages, and
+ * 22507 the total time.  20415 and 20417 repeat the blackout, and 20418 marks completion.
  *
- * The texts are read by what every language has in common: the machine's name in quotation marks,
- * numbers, and the word for seconds. */
+ * Messages are localized, so only the quoted VM name, numbers and the word for seconds are used. */
 #include "sim/calibrate/measured_file.h"
 #include <ctype.h>
 #include <stdio.h>
@@ -19,7 +18,7 @@
 
 enum { PAGE = 4096, NUMBER_ROOM = 40, TEXT_ROOM = 1024 };
 
-/* What an event tells; those of one migration have different kinds. */
+/* A migration has at most one event of each kind. */
 enum kind { BROWNOUT, BLACKOUT, SUMMARY, MANAGEMENT, DONE, KIND_COUNT };
 
 static const struct {
@@ -33,14 +32,12 @@ struct told {
   size_t row;
   double at;
   char machine[MEASURED_NAME_ROOM];
-  double seconds, number; /* UNKNOWN where it tells none */
+  double seconds, number; /* UNKNOWN if absent */
 };
 
 /* --- a text --- */
 
-/* The beginning of a message, with plain blanks: before a unit there may be one that does not
- * break.
- */
+/* Copies the start of a message, and replaces no-break spaces with plain ones. */
 static void copy_text(const char *message, char text[TEXT_ROOM]) {
   static const char *const blanks[] = {"\u00A0", "\u202F"};
   size_t used = 0;
@@ -57,7 +54,7 @@ static void copy_text(const char *message, char text[TEXT_ROOM]) {
   text[used] = '\0';
 }
 
-/* What stands between the first quotation marks. */
+/* Extracts the first quoted string. */
 static const char *take_name(const char *text, char name[MEASURED_NAME_ROOM]) {
   static const char *const marks[][2] = {
       {"'", "'"}, {"\"", "\""}, {"\u201C", "\u201D"}, {"\u201E", "\u201C"}, {"\u00AB", "\u00BB"}};
@@ -84,7 +81,7 @@ static bool begins_with(const char *text, const char *word) {
   return *word == '\0';
 }
 
-/* How many seconds the unit behind a number stands for; 0: it is none of time. */
+/* Returns the length of the unit in seconds, or 0 if it is not a unit of time. */
 static double unit_of(const char *text) {
   text += strspn(text, " ");
   if (begins_with(text, "ms") || begins_with(text, "milli"))
@@ -93,8 +90,8 @@ static double unit_of(const char *text) {
   return begins_with(text, "sec") || begins_with(text, "sek") || begins_with(text, "seg") ? 1 : 0;
 }
 
-/* Digits with points and commas: in seconds the last mark stands before the decimals, in a count
- * all are between thousands. */
+/* In a duration the last point or comma is the decimal separator; in a count all separate
+ * thousands. */
 static double value_of(const char *digits, size_t length, bool is_count) {
   char plain[NUMBER_ROOM];
   size_t used = 0, last = length;
@@ -109,8 +106,8 @@ static double value_of(const char *digits, size_t length, bool is_count) {
   return strtod(plain, NULL);
 }
 
-/* The first duration and the first other number behind the name; an ID such as 0E0D-9432 is none.
- */
+/* Extracts the first duration and the first other number after the name.  Skips IDs such as
+ * 0E0D-9432. */
 static void take_numbers(const char *text, struct told *told) {
   told->seconds = told->number = UNKNOWN;
   for (text += strspn(text, BETWEEN_WORDS); *text != '\0'; text += strspn(text, BETWEEN_WORDS)) {
@@ -164,13 +161,12 @@ static bool take_event(struct measured_file *file, size_t row, struct told *told
   told->row = row;
   take_numbers(take_name(text, told->machine), told);
   if (told->kind == DONE)
-    *is_one = false; /* it tells nothing that the others do not */
+    *is_one = false; /* redundant with the other events */
   else if (!measured_is_name(told->machine) || told->seconds < 0)
-    return measured_file_bad(
-        file, row,
-        "event %.0f: expected a text with the machine in quotation marks and a "
-        "number of seconds, found '%.80s'",
-        number, text);
+    return measured_file_bad(file, row,
+                             "event %.0f: expected a text with the VM name in quotation marks and "
+                             "a number of seconds, found '%.80s'",
+                             number, text);
   return take_when(file, row, &told->at);
 }
 
@@ -199,7 +195,7 @@ static void take_in(struct measurement *one, const struct told *told) {
   }
 }
 
-/* The events of a machine follow each other; a kind that comes again belongs to the next
+/* The events of a VM follow each other; a kind that comes again belongs to the next
  * migration. */
 static bool add_migrations(struct measured_file *file, const struct told *told, size_t count) {
   const struct sheet *sheet = &file->sheet;
@@ -233,9 +229,10 @@ bool measured_events_read(struct measured_file *file) {
     count += is_one;
   }
   if (good && count == 0)
-    good = measured_file_bad(file, file->sheet.head,
-                             "no event of a live migration: 22507 to 22509 of the log "
-                             "Microsoft-Windows-Hyper-V-Worker-Admin, 20415 of ...-VMMS-Admin");
+    good = measured_file_bad(
+        file, file->sheet.head,
+        "no live migration events were found; expected 22507 to 22509 from the log "
+        "Microsoft-Windows-Hyper-V-Worker-Admin, or 20415 from ...-VMMS-Admin");
   if (good) {
     qsort(told, count, sizeof *told, by_machine_and_time);
     good = add_migrations(file, told, count);

@@ -43,8 +43,8 @@ static bool take_value(struct measured_file *file, size_t row, size_t column,
   const char *name = sheet_cell(&file->sheet, file->sheet.head, column);
   if (value == SHEET_AMBIGUOUS)
     return measured_file_bad(file, row,
-                             "%s '%s' has one thousand or three decimals, and no other number of "
-                             "the file shows which; write it without the mark, or as %s0",
+                             "%s '%s' is ambiguous: the point or comma could be a decimal or a "
+                             "thousands separator; write the number without it, or as %s0",
                              name, text, text);
   return value != SHEET_OTHER ||
          measured_file_bad(file, row, "%s '%s': expected %s", name, text, expected);

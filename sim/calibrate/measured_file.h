@@ -1,24 +1,24 @@
 #ifndef SIM_CALIBRATE_MEASURED_FILE_H
 #define SIM_CALIBRATE_MEASURED_FILE_H
-/* Files that tell of live migrations: Hyper-V's events, its performance counters, or a list. */
+/* Reads measured live migrations from Hyper-V events, performance counters or a plain table. */
 #include "sim/calibrate/measurement.h"
 #include "sim/tables/sheet.h"
 
-/* False with a sentence ("FILE:3: ...") where the file is none of them or cannot be read.  The
- * measurements keep `path`. */
+/* Returns false and sets `error` if the file is unreadable or in none of these formats.  `path`
+ * must outlive the measurements. */
 bool measured_file_read(const char *path, struct measurements *measurements, char *error,
                         size_t room);
 
-/* A file while it is read. */
+/* The state of reading one file. */
 struct measured_file {
   const char *path;
   struct sheet sheet;
   struct measurements *measurements;
-  char *error; /* a sentence, where reading ends */
+  char *error; /* buffer for the error message */
   size_t room;
 };
 
-/* Each kind says whether the table's head is one of its own, and reads it. */
+/* For each format, one function recognizes its header and one reads it. */
 bool measured_events_are(const struct sheet *sheet);
 bool measured_events_read(struct measured_file *file);
 bool measured_counters_are(const struct sheet *sheet);
@@ -29,15 +29,15 @@ bool measured_list_read(struct measured_file *file);
 /* The first column that has one of these names, separated by "|". */
 size_t measured_column(const struct sheet *sheet, const char *names);
 
-/* Whether a machine can have this name: one line of text. */
+/* Whether the text is a valid VM name: a single line. */
 bool measured_is_name(const char *text);
 
-/* Says what is wrong with a row; gives false. */
+/* Sets an error for the row and returns false. */
 bool measured_file_bad(struct measured_file *file, size_t row, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* A cell's number, or time since 1970 in seconds: UNKNOWN where it is empty, false with a sentence
- * where it is something else. */
+/* Parse a cell as a number, or as seconds since 1970.  An empty cell gives UNKNOWN.  Return
+ * false and set the error if it is invalid. */
 bool measured_number(struct measured_file *file, size_t row, size_t column, double *number);
 bool measured_time(struct measured_file *file, size_t row, size_t column, double *seconds);
 

@@ -1,5 +1,5 @@
-/* A list somebody kept: machine, memory, started, seconds, blackout.  Without durations it tells
- * the machines' memory alone, as `Get-VM | Export-Csv` does. */
+/* Reads a table with the columns machine, memory, started, seconds and blackout.  A table
+ * without durations, such as an export of Get-VM, supplies only memory sizes. */
 #include "sim/calibrate/measured_file.h"
 #include "sim/tables/sheet_value.h"
 #include <math.h>
@@ -47,15 +47,16 @@ static bool take_memory(struct measured_file *file, size_t row, size_t column, d
                            text);
 }
 
-/* 14.119 alone in a file could be a thousand times as much; nobody counts thousands of seconds. */
+/* Reads an ambiguous duration such as 14.119 as a decimal: thousands of seconds are implausible. */
 static void take_as_decimals(struct measured_file *file, size_t row, size_t column,
                              double *seconds) {
   struct sheet *sheet = &file->sheet;
   const char *text = sheet_cell(sheet, row, column);
   sheet->decimal_comma = strchr(text, ',') != NULL;
   sheet->decimal_point = !sheet->decimal_comma;
-  text_format(&file->measurements->notes, "%s:%zu: %s '%s' is taken to have three decimals\n",
-              file->path, sheet->rows[row].line, sheet_cell(sheet, sheet->head, column), text);
+  text_format(&file->measurements->notes,
+              "%s:%zu: %s '%s' is read as a number with three decimals\n", file->path,
+              sheet->rows[row].line, sheet_cell(sheet, sheet->head, column), text);
   (void)sheet_number(sheet, text, seconds);
 }
 
@@ -94,7 +95,7 @@ static bool take_row(struct measured_file *file, size_t row) {
   const char *name = sheet_cell(sheet, row, measured_column(sheet, MACHINE_COLUMN));
   double started = UNKNOWN;
   if (!measured_is_name(name))
-    return measured_file_bad(file, row, "expected the name of a machine");
+    return measured_file_bad(file, row, "expected the name of a VM");
   struct measurement *one =
       measurements_add(file->measurements, file->path, sheet->rows[row].line, name);
   if (one == NULL)
@@ -105,13 +106,13 @@ static bool take_row(struct measured_file *file, size_t row) {
       !take_duration(file, row, measured_column(sheet, BLACKOUT_COLUMN), &one->blackout))
     return false;
   if (one->total == 0)
-    return measured_file_bad(file, row, "%s: a migration of 0 s", name);
+    return measured_file_bad(file, row, "%s: the duration must be above 0 s", name);
   if (started >= 0 && one->total > 0)
     one->ended_at = started + one->total;
   return true;
 }
 
-/* Spreadsheets add columns up: the last row is then no migration. */
+/* Skips a spreadsheet's final row of totals. */
 static void leave_out_sum(struct measurements *measurements, size_t from) {
   double sum = 0;
   if (measurements->count < from + 3)
@@ -121,7 +122,7 @@ static void leave_out_sum(struct measurements *measurements, size_t from) {
     sum += fmax(measurements->items[i].total, 0);
   if (last->total < 0 || fabs(last->total - sum) > 0.05)
     return;
-  text_format(&measurements->notes, "%s:%zu: %s: the sum of the lines above it; left out\n",
+  text_format(&measurements->notes, "%s:%zu: %s: this is the sum of the lines above it; skipped\n",
               last->file, last->line, last->machine);
   measurements->count--;
 }

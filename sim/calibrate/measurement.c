@@ -48,24 +48,24 @@ static bool is_usable(struct measurements *measurements, struct measurement *one
   struct text *notes = &measurements->notes;
   double parts = fmax(one->copy, 0) + fmax(one->blackout, 0);
   if (one->total >= 0 && one->blackout >= one->total) {
-    text_format(notes, "%s:%zu: %s: a blackout of %g s is %s the migration%s; left out\n",
-                one->file, one->line, one->machine, one->blackout,
+    text_format(notes, "%s:%zu: %s: a blackout of %g s is %s the migration%s; skipped\n", one->file,
+                one->line, one->machine, one->blackout,
                 one->blackout > one->total ? "longer than" : "as long as",
                 one->blackout > one->total ? "" : ", so nothing was copied while the guest ran");
     return false;
   }
   if (one->total >= 0 && one->copy >= 0 && parts > one->total + 2 * ROUNDING) {
     text_format(notes,
-                "%s:%zu: %s: brownout and blackout take %g s, the whole migration %g s; only the "
-                "parts are used\n",
+                "%s:%zu: %s: brownout and blackout take %g s, but the whole migration only %g s; "
+                "the total is ignored\n",
                 one->file, one->line, one->machine, parts, one->total);
     one->total = UNKNOWN;
   }
   if (one->total >= 0 || one->copy >= 0 || one->memory > 0)
     return true;
   text_format(notes,
-              "%s:%zu: %s: only its blackout is known; left out. Events 22507 to 22509 of the log "
-              "Microsoft-Windows-Hyper-V-Worker-Admin tell the rest\n",
+              "%s:%zu: %s: only its blackout is known; skipped. Also export events 22507 to 22509 "
+              "from the log Microsoft-Windows-Hyper-V-Worker-Admin\n",
               one->file, one->line, one->machine);
   return false;
 }
@@ -96,16 +96,15 @@ struct span {
   double from, to;
 };
 
-/* When it needed the network, as far as its parts tell: the set-up needs none, and the
- * last pages are taken to need half of the blackout. */
+/* The interval in which a migration used the network: from the end of its setup to the middle of
+ * its blackout. */
 static struct span sending(const struct measurement *one) {
   double to = one->ended_at - fmax(one->blackout, 0) / 2;
   return one->copy >= 0 ? (struct span){one->ended_at - fmax(one->blackout, 0) - one->copy, to}
                         : (struct span){measurement_began_at(one), one->ended_at};
 }
 
-/* Everybody gets the same part of a link: 1/(n + 1) while there are n others.  The mean of that,
- * from each beginning or end to the next one. */
+/* The time-weighted mean share of the link, which is 1/(n + 1) while n other migrations run. */
 static double share_of(const struct measurement *one, struct span own,
                        const struct measurement *items, size_t count) {
   double at = own.from, alone = 0;
@@ -124,7 +123,7 @@ static double share_of(const struct measurement *one, struct span own,
   return alone > 0 ? alone / (own.to - own.from) : 1;
 }
 
-/* One sentence a file: a drain would have one for every machine. */
+/* Adds one note per file, because a drain would otherwise produce one per VM. */
 static void find_shares(struct measurement *items, size_t count, struct text *notes) {
   const struct measurement *first = NULL;
   size_t sharing = 0;
@@ -138,12 +137,12 @@ static void find_shares(struct measurement *items, size_t count, struct text *no
   }
   if (first != NULL)
     text_format(notes,
-                "%s:%zu: %s: the first of %zu migrations that ran beside another one; they are "
-                "taken to have shared the network equally\n",
+                "%s:%zu: %s: the first of %zu migrations that overlap in time; they are assumed to "
+                "have shared the network equally\n",
                 first->file, first->line, first->machine, sharing);
 }
 
-/* A machine migrates once at a time; a little too much may be rounding. */
+/* Migrations of the same VM cannot overlap, except by a rounding error. */
 static bool is_alone(struct measurements *measurements, size_t from, size_t until,
                      const struct measurement *one) {
   for (size_t i = from; i < until; i++) {
@@ -152,7 +151,7 @@ static bool is_alone(struct measurements *measurements, size_t from, size_t unti
         overlap(one, other) < (one->ended_at - measurement_began_at(one)) / 2)
       continue;
     text_format(&measurements->notes,
-                "%s:%zu: %s: at this time it was already being migrated, by line %zu; left out\n",
+                "%s:%zu: %s: overlaps the migration of the same VM in line %zu; skipped\n",
                 one->file, one->line, one->machine, other->line);
     return false;
   }

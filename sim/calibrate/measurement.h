@@ -1,18 +1,18 @@
 #ifndef SIM_CALIBRATE_MEASUREMENT_H
 #define SIM_CALIBRATE_MEASUREMENT_H
-/* Live migrations as somebody measured them, from whatever file.  Seconds and bytes. */
+/* Measured live migrations, independent of the file format.  Units are seconds and bytes. */
 #include "sim/text/text.h"
 
 enum { MEASURED_NAME_ROOM = 256, MEASURED_WINDOWS_MAX = 32 };
 
-/* Of a duration, a size or a rate. */
+/* A duration, size or rate that was not measured. */
 #define UNKNOWN (-1.0)
 
 struct measurement {
   char machine[MEASURED_NAME_ROOM];
-  char host[MEASURED_NAME_ROOM]; /* it left; "" where the file does not say */
+  char host[MEASURED_NAME_ROOM]; /* the source host; "" if unknown */
   const char *file;
-  size_t line; /* that tells of it first */
+  size_t line; /* the first line about this migration */
   double memory;
   double ended_at; /* since 1970, by the clock of its file */
   double total;    /* from the request to the end */
@@ -20,32 +20,32 @@ struct measurement {
   double blackout;
   double rest;     /* bytes that were sent in the blackout */
   unsigned passes; /* over the memory while the guest ran; 0: unknown */
-  /* From performance counters: what was sent a second, the memory in use, and how much of it the
-   * guest dirtied in how long. */
+  /* From performance counters: bytes sent per second, used memory, and (in `windows`) the memory
+   * dirtied per interval. */
   double rate, used;
   bool compressed; /* most of its memory went through the compressor */
   unsigned window_count;
   struct dirty_window {
     double seconds, bytes;
   } windows[MEASURED_WINDOWS_MAX];
-  double share;      /* of its host's network: 0.5 while another one was migrated all the time */
+  double share;      /* of the host's bandwidth: 0.5 if one other migration ran throughout */
   double rest_share; /* the same in its blackout */
 };
 
 struct measurements {
   struct measurement *items;
   size_t count, room;
-  struct text notes;     /* what was left out or assumed: a sentence a line */
-  const char *zone_file; /* the first one that names its time zone; NULL: none */
-  long zone;             /* minutes from its clock to UTC */
+  struct text notes;     /* skipped rows and assumptions, one per line */
+  const char *zone_file; /* the first file that names its time zone, or NULL */
+  long zone;             /* that file's offset to UTC, in minutes */
 };
 
-/* A new one of which nothing else is known; NULL when memory is short. */
+/* Adds a measurement whose values are UNKNOWN.  Returns NULL if memory runs out. */
 struct measurement *measurements_add(struct measurements *measurements, const char *file,
                                      size_t line, const char *machine);
 
-/* Takes out what contradicts itself or says too little, with a sentence, and finds out how the
- * network was shared.  Call it when a file has been read: only its times are comparable. */
+/* Removes inconsistent or incomplete measurements with a note, and computes the bandwidth
+ * shares.  Call it after each file, because times are comparable only within a file. */
 void measurements_check(struct measurements *measurements, size_t from);
 
 void measurements_free(struct measurements *measurements);

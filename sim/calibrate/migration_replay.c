@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { ROOM_FOR_OWN_GROUPS = 16 }; /* a cluster has some of its own */
+enum { ROOM_FOR_OWN_GROUPS = 16 }; /* the cluster's core groups */
 
 /* Runs every line of a text. */
 static bool run_lines(struct session *session, struct text *lines) {
@@ -32,7 +32,7 @@ static void lay_out(const struct calibration *calibration, struct calibrated_mac
                   "Move-ClusterVirtualMachineRole -Name V -Node B -Wait 0\n");
 }
 
-/* Whether the migration has ended; takes down how long it took. */
+/* Returns whether the migration has ended, and records its duration. */
 static bool take_result(const struct session *session, struct replayed *one) {
   struct migration_report report;
   world_report_migration(session_world(session), 0, &report);

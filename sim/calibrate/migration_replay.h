@@ -1,14 +1,14 @@
 #ifndef SIM_CALIBRATE_MIGRATION_REPLAY_H
 #define SIM_CALIBRATE_MIGRATION_REPLAY_H
-/* A live migration simulated with calibrated settings, as the scenario language says them. */
+/* Simulates one live migration with calibrated settings. */
 #include "sim/calibrate/calibration.h"
 
 struct replayed {
   struct calibrated_machine machine;
-  double total, blackout; /* seconds that it took */
+  double total, blackout; /* durations in seconds */
 };
 
-/* False when memory is short, or the migration does not end. */
+/* Returns false if memory runs out or the migration does not end. */
 bool replay(const struct calibration *calibration, struct replayed *one);
 
 #endif

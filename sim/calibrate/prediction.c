@@ -15,7 +15,7 @@ static bool stays(const void *context, size_t index) {
   return index % turn->turns != turn->out;
 }
 
-/* What took how long: the whole, or the parts that were measured. */
+/* The total duration, or else the sum of the measured phases. */
 static double measured_time(const struct measurement *one) {
   return one->total >= 0 ? one->total : one->copy + fmax(one->blackout, 0);
 }
@@ -30,8 +30,8 @@ static double replayed_time(const struct calibration *calibration, const struct 
   return time;
 }
 
-/* The settings of its machine; of one that nobody measured, those of the others for its memory.
- * False where that is not known either. */
+/* Finds the settings of the VM.  For an unmeasured VM, scales those of the others to its memory
+ * size.  Returns false if that size is unknown. */
 static bool machine_for(const struct calibration *calibration, const struct measurement *one,
                         struct calibrated_machine *machine) {
   const struct calibrated_machine *known = calibration_machine(calibration, one->machine);
@@ -44,9 +44,8 @@ static bool machine_for(const struct calibration *calibration, const struct meas
   return known != NULL || one->memory > 0;
 }
 
-/* How far off the prediction is, as a part of the time; UNKNOWN where there is none.  It gets the
- * share of the network that it had: were its neighbours played too, each would need its own ones,
- * and an error would be handed on through a whole drain. */
+/* The relative error of a prediction, or UNKNOWN.  The migration is simulated alone with its
+ * measured share of the bandwidth, so that errors do not accumulate through a drain. */
 static double miss_of(const struct calibration *calibration, const struct measurement *one) {
   struct calibration shared = *calibration;
   struct replayed again;

@@ -1,16 +1,16 @@
 #ifndef SIM_CALIBRATE_PREDICTION_H
 #define SIM_CALIBRATE_PREDICTION_H
-/* How well migrations are predicted that the settings were not made from. */
+/* Cross-validation: how well the settings predict migrations that were not used to fit them. */
 #include "sim/calibrate/calibration.h"
 
 struct prediction_error {
   size_t count;        /* migrations that were predicted */
-  double median, most; /* of the time each took, as a part of it */
+  double median, most; /* median and maximum relative error */
   const struct measurement *worst;
 };
 
-/* Leaves out every tenth migration, or every single one of few, and predicts it by the others,
- * until each had its turn.  False when memory is short. */
+/* Runs a 10-fold cross-validation, or leave-one-out if there are few migrations.  Returns false
+ * if memory runs out. */
 bool prediction_try(const struct measurements *measurements, struct prediction_error *error);
 
 #endif

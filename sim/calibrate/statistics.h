@@ -1,6 +1,6 @@
 #ifndef SIM_CALIBRATE_STATISTICS_H
 #define SIM_CALIBRATE_STATISTICS_H
-/* Values that a few wrong measurements do not move: medians. */
+/* Median-based statistics, which are robust against outliers. */
 #include <stddef.h>
 
 /* Sorts the values; 0 where there are none. */
@@ -15,8 +15,8 @@ struct line {
   double misses; /* median distance of a point from the line, along y */
 };
 
-/* The median of the slopes between all points (Theil and Sen), of the first 300 of them; slope 0
- * where all have the same x, or memory is short. */
+/* Fits a Theil-Sen line to the first 300 points.  The slope is 0 if all have the same x, or if
+ * memory runs out. */
 struct line statistics_line(const struct point *points, size_t count);
 
 #endif

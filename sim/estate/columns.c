@@ -84,7 +84,7 @@ enum size_unit size_unit_at_end(const char *text, size_t *before) {
 
 /* --- names --- */
 
-/* "*Server name" and "Server_Name" are servername. */
+/* Normalizes a header: "*Server name" and "Server_Name" both become "servername". */
 static void plain_name(const char *header, size_t length, char out[HEADER_ROOM]) {
   size_t used = 0;
   for (size_t i = 0; i < length && used + 1 < HEADER_ROOM; i++) {
@@ -107,7 +107,7 @@ static void read_header(const char *text, struct header *header) {
   plain_name(text, before, header->before_unit);
 }
 
-/* Takes a header for the fields it has, in each kind of rows; `rank` says which name was taken. */
+/* Assigns the header to the fields that it matches.  `rank` keeps the preferred name per field. */
 static void take_header(const struct header *header, size_t column,
                         struct estate_columns all[ROWS_COUNT],
                         size_t rank[ROWS_COUNT][FIELD_COUNT]) {
@@ -126,8 +126,8 @@ static bool has(const struct estate_columns *columns, enum estate_field field) {
   return columns->field[field].column != COLUMN_NONE;
 }
 
-/* What a row is; ROWS_COUNT where nothing tells.  A name with memory may be a machine or a host: a
- * machine is on one, and has a state. */
+/* Decides whether the rows are VMs, hosts or groups; ROWS_COUNT if unknown.  VMs and hosts both
+ * have a name and memory, but only a VM has a host or a state. */
 static enum estate_rows find_rows(const struct estate_columns all[ROWS_COUNT]) {
   const struct estate_columns *machines = &all[ROWS_MACHINES], *hosts = &all[ROWS_HOSTS],
                               *groups = &all[ROWS_GROUPS];
@@ -164,8 +164,8 @@ bool estate_columns_find(const struct planner_file *file, struct estate_columns 
   enum estate_rows rows = find_rows(all);
   if (rows == ROWS_COUNT) {
     text_format(error,
-                "%s: expected a column of names, VM or Host, and one of their memory; or Name and"
-                " OwnerNode of groups",
+                "%s: expected a name column (VM or Host) and a memory column, or the Name and "
+                "OwnerNode columns of Get-ClusterGroup",
                 file->path);
     return false;
   }

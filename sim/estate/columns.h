@@ -1,6 +1,6 @@
 #ifndef SIM_ESTATE_COLUMNS_H
 #define SIM_ESTATE_COLUMNS_H
-/* Which column of a planner's file has which field; columns.def lists their names. */
+/* Maps the columns of an inventory file to fields, by the names in columns.def. */
 #include "sim/estate/planner_file.h"
 
 enum estate_rows { ROWS_MACHINES, ROWS_HOSTS, ROWS_GROUPS, ROWS_COUNT };
@@ -9,7 +9,7 @@ enum estate_field {
   FIELD_NAME,
   FIELD_HOST,
   FIELD_STATE,
-  FIELD_ASSIGNED, /* memory now; nothing while a machine is off */
+  FIELD_ASSIGNED, /* currently assigned memory; empty or 0 while a VM is off */
   FIELD_MEMORY,
   FIELD_DEMAND,
   FIELD_DEMAND_PERCENT,
@@ -31,22 +31,22 @@ enum size_unit { UNIT_BYTES, UNIT_KIB, UNIT_MIB, UNIT_GIB, UNIT_TIB, UNIT_NONE }
 #define COLUMN_NONE SIZE_MAX
 
 struct estate_columns {
-  enum estate_rows rows; /* what a row of the file is */
+  enum estate_rows rows; /* the kind of object in each row */
   struct estate_column {
     size_t column;       /* COLUMN_NONE: the file has none */
-    enum size_unit said; /* by the header, "MemoryGB"; NONE: it says nothing */
-    enum size_unit tool; /* in which the tool writes it that made the file; NONE: unknown */
+    enum size_unit said; /* the unit in the header ("MemoryGB"), or UNIT_NONE */
+    enum size_unit tool; /* the unit of the exporting tool, or UNIT_NONE */
   } field[FIELD_COUNT];
 };
 
-/* Finds the fields; false with a sentence where the file is about nothing that is known. */
+/* Returns false and sets `error` if the file lists neither VMs, hosts nor groups. */
 bool estate_columns_find(const struct planner_file *file, struct estate_columns *columns,
                          struct text *error);
 
 /* Whether a field is read from this column. */
 bool estate_columns_use(const struct estate_columns *columns, size_t column);
 
-/* The unit at the end of a text, "GB" or "(in MB)", and how many bytes are before it. */
+/* Parses a trailing unit such as "GB" or "(in MB)".  `before` receives the length without it. */
 enum size_unit size_unit_at_end(const char *text, size_t *before);
 
 /* "bytes", "MiB" */

@@ -4,17 +4,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* What the memory of a machine and of a host can be, where only its size tells the unit. */
+/* Plausible memory sizes of a VM and a host, used to infer a missing unit. */
 static const struct {
   uint64_t least, most;
 } sizes[ROWS_COUNT] = {
-    [ROWS_MACHINES] = {UINT64_C(32) << 20, UINT64_C(2) << 40}, /* Hyper-V's least is 32 MB */
+    [ROWS_MACHINES] = {UINT64_C(32) << 20, UINT64_C(2) << 40}, /* Hyper-V's minimum is 32 MB */
     [ROWS_HOSTS] = {UINT64_C(4) << 30, UINT64_C(24) << 40},
 };
 
-static const char *const rows_are[] = {"machine", "host", "group"};
+static const char *const rows_are[] = {"VM", "host", "group"};
 
-/* --- what was understood --- */
+/* --- import notes --- */
 
 static void note_sizes(struct estate *estate, const struct estate_source *source,
                        enum estate_field field) {
@@ -31,7 +31,7 @@ static void note_sizes(struct estate *estate, const struct estate_source *source
 static void note_columns(struct estate *estate, const struct estate_source *source) {
   const struct planner_file *file = source->file;
   for (int used = 1; used >= 0; used--) {
-    const char *before = used ? " from " : ": not used: ";
+    const char *before = used ? " from " : ": ignored columns: ";
     for (size_t column = 0; column < file->column_count; column++) {
       const char *name = file->format->column(file, column);
       if (estate_columns_use(&source->columns, column) != (used == 1) || name[0] == '\0')
@@ -62,7 +62,7 @@ static bool understand(struct estate *estate, struct estate_source *source) {
     const struct estate_column *column = &source->columns.field[fields[i]];
     if (column->column == COLUMN_NONE)
       continue;
-    /* Demand can be next to nothing. */
+    /* Memory demand can be far below the minimum size of a VM. */
     uint64_t least = fields[i] == FIELD_DEMAND ? UINT64_C(1) << 20 : sizes[rows].least;
     if (!size_reading_find(source->file, column, least, sizes[rows].most, &source->sizes[fields[i]],
                            &estate->error))
@@ -82,7 +82,7 @@ static bool take_rows(struct estate *estate, const struct estate_source *sources
   return true;
 }
 
-/* Where there is a list of roles, a machine that is not in it is not clustered. */
+/* Where there is a list of roles, a VM that is not in it is not clustered. */
 static void forget_roles(struct estate *estate, const struct estate_source *sources) {
   bool listed = false;
   for (size_t i = 0; i < estate->file_count; i++)
@@ -111,8 +111,8 @@ static bool take_all(struct estate *estate, struct estate_source *sources) {
   if (!take_rows(estate, sources, ROWS_HOSTS) || !take_rows(estate, sources, ROWS_MACHINES))
     return false;
   if (estate->host_count == 0)
-    return nothing(estate,
-                   "no file has a host: add one with Name and MemoryCapacity of Get-VMHost");
+    return nothing(
+        estate, "the files list no host: add an export of Get-VMHost with Name and MemoryCapacity");
   forget_roles(estate, sources);
   if (!take_rows(estate, sources, ROWS_GROUPS) || !estate_fit(estate))
     return false;
@@ -120,7 +120,7 @@ static bool take_all(struct estate *estate, struct estate_source *sources) {
   for (size_t i = 0; i < estate->machine_count; i++)
     alone += !estate->machines[i].clustered;
   if (alone > 0)
-    text_format(&estate->notes, "machines that are not clustered: %zu\n", alone);
+    text_format(&estate->notes, "VMs that are not clustered: %zu\n", alone);
   return true;
 }
 

@@ -1,6 +1,6 @@
 #ifndef SIM_ESTATE_ESTATE_H
 #define SIM_ESTATE_ESTATE_H
-/* The hosts and virtual machines of a planner's files, and the scenario that builds them. */
+/* An estate: the hosts and VMs read from inventory files, and the scenario that builds them. */
 #include "model/state/cluster.h"
 #include "model/state/object_name.h"
 #include "sim/estate/name_index.h"
@@ -8,30 +8,30 @@
 
 enum machine_power { MACHINE_RUNNING, MACHINE_PAUSED, MACHINE_OFF };
 
-#define ESTATE_UNSAID UINT64_MAX /* a number that no file tells */
+#define ESTATE_UNSAID UINT64_MAX /* the value is in none of the files */
 
 struct estate_host {
   char name[NAME_BYTES_MAX];
-  uint64_t memory, taken; /* by the machines that run */
+  uint64_t memory, taken; /* taken: used by running VMs */
   uint64_t processors, slots;
 };
 
 struct estate_machine {
   char name[NAME_BYTES_MAX];
-  size_t host; /* NAME_INDEX_NONE: no file tells */
+  size_t host; /* NAME_INDEX_NONE if unknown */
   uint64_t memory, demand;
   uint64_t processors;
   enum machine_power power;
   bool power_said, clustered;
   uint64_t priority, failback, threshold, period; /* of the role */
-  size_t file, row;                               /* that it comes from */
+  size_t file, row;                               /* where the VM was read */
 };
 
 struct estate_options {
-  uint64_t host_memory;  /* of hosts whose memory no file tells; 0: such hosts are an error */
+  uint64_t host_memory;  /* default for hosts without a size; 0 makes them an error */
   const char *bandwidth; /* as the scenario language writes it */
-  bool place;            /* machines go where there is room, whatever the files say */
-  bool anyway;           /* machines without room are turned off */
+  bool place;            /* ignore the hosts in the files, and place VMs by free memory */
+  bool anyway;           /* import VMs that do not fit as turned off */
 };
 
 struct planner_file;
@@ -45,20 +45,22 @@ struct estate {
   char cluster[NAME_BYTES_MAX];
   struct planner_file *files;
   size_t file_count;
-  struct text notes; /* what was understood, a line each */
-  struct text error; /* a sentence */
+  struct text notes; /* how the files were interpreted, one note per line */
+  struct text error; /* the error message */
 };
 
-/* Reads the files, in any order; false with an error.  To be freed either way. */
+/* Reads the files, in any order.  Returns false and sets estate->error on failure.  Free the
+ * estate in both cases. */
 bool estate_read(struct estate *estate, const char *const *paths, size_t count,
                  const struct estate_options *options);
 
-/* The same from files that are open; they are closed with the estate. */
+/* Like estate_read(), for open files.  The estate takes ownership of them. */
 bool estate_take(struct estate *estate, struct planner_file *files, size_t count,
                  const struct estate_options *options);
 void estate_free(struct estate *estate);
 
-/* A scenario that builds the estate, with what its commands print; false with an error. */
+/* Appends a scenario that builds the estate, with its expected output.  Returns false and sets
+ * estate->error on failure. */
 bool estate_write_scenario(struct estate *estate, struct text *scenario);
 
 #endif

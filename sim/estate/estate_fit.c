@@ -1,4 +1,4 @@
-/* Whether the machines fit into the memory of their hosts, and hosts for those that have none. */
+/* Places VMs that have no host, and checks that all VMs fit into the memory of their hosts. */
 #include "sim/estate/estate_rows.h"
 
 static size_t emptiest_host(const struct estate *estate) {
@@ -12,7 +12,7 @@ static size_t emptiest_host(const struct estate *estate) {
   return best;
 }
 
-/* Machines that run take their place before those that are put anywhere. */
+/* Reserves host memory for running VMs.  Those with a known host go first. */
 static void take_places(struct estate *estate, bool hosted, size_t *without, size_t *first) {
   for (size_t i = 0; i < estate->machine_count; i++) {
     struct estate_machine *machine = &estate->machines[i];
@@ -46,7 +46,7 @@ bool estate_fit(struct estate *estate) {
   take_places(estate, true, &without, &first);
   take_places(estate, false, &without, &first);
   if (hostless > 0)
-    text_format(&estate->notes, "%zu machines were put on the hosts with most free memory\n",
+    text_format(&estate->notes, "%zu VMs were placed on the hosts with the most free memory\n",
                 hostless);
   if (without == 0)
     return true;
@@ -54,9 +54,9 @@ bool estate_fit(struct estate *estate) {
   const struct estate_machine *machine = &estate->machines[first];
   planner_file_place(&estate->files[machine->file], machine->row, out);
   text_format(out, ": %s does not fit on %s", machine->name, estate->hosts[machine->host].name);
-  text_format(out, "; %llu GiB of machines, %llu GiB of hosts: %zu do%s not start",
+  text_format(out, "; the VMs need %llu GiB and the hosts have %llu GiB: %zu VM%s cannot start",
               (unsigned long long)(needed >> 30), (unsigned long long)(memory >> 30), without,
-              without == 1 ? "es" : "");
+              without == 1 ? "" : "s");
   text_add(out, estate->options->anyway ? "\n" : " (--anyway imports them turned off)");
   return estate->options->anyway;
 }

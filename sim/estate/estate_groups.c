@@ -1,8 +1,8 @@
-/* Roles of Get-ClusterGroup, and the machines that are theirs. */
+/* Matches the roles exported by Get-ClusterGroup to VMs. */
 #include "sim/estate/estate_rows.h"
 #include <string.h>
 
-/* What a file of groups has that is not used, for the notes. */
+/* Counts the ignored rows of a group file, for the notes. */
 struct left_out {
   size_t others, without_machine, elsewhere;
   char first_without[PLANNER_VALUE_ROOM];
@@ -34,7 +34,7 @@ static bool take_owner(struct estate *estate, const struct estate_source *source
   if (machine->host == NAME_INDEX_NONE) {
     machine->host = host;
     return host != NAME_INDEX_NONE ||
-           estate_wrong(estate, source, row, FIELD_HOST, "no file of hosts has this one");
+           estate_wrong(estate, source, row, FIELD_HOST, "this host is not in the host files");
   }
   if (host != machine->host && left_out->elsewhere++ == 0)
     left_out->first_elsewhere = machine->name;
@@ -66,7 +66,7 @@ static bool take_group(struct estate *estate, const struct estate_source *source
          estate_count(estate, source, row, FIELD_PERIOD, &machine->period);
 }
 
-/* "groups.csv: 3 machines ...: web1, ..." */
+/* "groups.csv: 3 VMs ...: web1, ..." */
 static void note(struct estate *estate, const char *path, size_t count, const char *what,
                  const char *first) {
   if (count > 0)
@@ -80,10 +80,11 @@ bool estate_take_groups(struct estate *estate, const struct estate_source *sourc
   for (size_t row = 0; row < source->file->row_count; row++)
     if (!take_group(estate, source, row, &left_out))
       return false;
-  note(estate, path, left_out.others, "left out, groups without a virtual machine", "");
-  note(estate, path, left_out.without_machine, "left out, machines whose memory no file tells",
+  note(estate, path, left_out.others, "skipped groups without a VM", "");
+  note(estate, path, left_out.without_machine, "skipped VMs whose memory size is unknown",
        left_out.first_without);
   note(estate, path, left_out.elsewhere,
-       "another owner than in the file of machines, which is followed", left_out.first_elsewhere);
+       "roles whose owner differs from the host in the VM file (that host is used)",
+       left_out.first_elsewhere);
   return true;
 }

@@ -39,7 +39,7 @@ bool estate_count(struct estate *estate, const struct estate_source *source, siz
 
 void estate_short_name(char name[PLANNER_VALUE_ROOM]) {
   size_t digits = strspn(name, "0123456789.");
-  if (name[digits] != '\0') /* an address keeps its points */
+  if (name[digits] != '\0') /* an IP address keeps its dots */
     name[strcspn(name, ".")] = '\0';
 }
 
@@ -82,7 +82,7 @@ bool estate_power(struct estate *estate, const struct estate_source *source, siz
 
 /* --- hosts --- */
 
-/* One that object_name_check() had nothing to say against. */
+/* Copies a name that object_name_check() has accepted. */
 static void keep_name(char out[NAME_BYTES_MAX], const char *name) {
   assert(strlen(name) < NAME_BYTES_MAX);
   memcpy(out, name, strlen(name) + 1);
@@ -93,9 +93,9 @@ bool estate_add_host(struct estate *estate, const struct estate_source *source, 
   enum estate_field field = source->columns.rows == ROWS_HOSTS ? FIELD_NAME : FIELD_HOST;
   const char *problem = object_name_check(name, NODE_NAME_UNITS_MAX);
   if (problem != NULL)
-    return estate_wrong(estate, source, row, field, "no name of a node: %s", problem);
+    return estate_wrong(estate, source, row, field, "invalid node name: %s", problem);
   if (name_index_find(&estate->host_names, name) != NAME_INDEX_NONE)
-    return estate_wrong(estate, source, row, field, "a second host of this name");
+    return estate_wrong(estate, source, row, field, "duplicate host name");
   if (estate->host_count == NODES_MAX)
     return estate_wrong(estate, source, row, field, "a cluster has at most %d nodes", NODES_MAX);
   struct estate_host *host = &estate->hosts[estate->host_count];
@@ -114,10 +114,11 @@ bool estate_take_cluster(struct estate *estate, const struct estate_source *sour
     return true;
   const char *problem = object_name_check(value, CLUSTER_NAME_UNITS_MAX);
   if (problem != NULL)
-    return estate_wrong(estate, source, row, FIELD_CLUSTER, "no name of a cluster: %s", problem);
+    return estate_wrong(estate, source, row, FIELD_CLUSTER, "invalid cluster name: %s", problem);
   if (estate->cluster[0] != '\0' && !object_name_equal(estate->cluster, value))
     return estate_wrong(estate, source, row, FIELD_CLUSTER,
-                        "the rows before are of %s: keep the rows of one cluster", estate->cluster);
+                        "the previous rows belong to cluster %s; import one cluster at a time",
+                        estate->cluster);
   keep_name(estate->cluster, value);
   return true;
 }
@@ -142,9 +143,9 @@ bool estate_take_hosts(struct estate *estate, const struct estate_source *source
   return true;
 }
 
-/* --- machines --- */
+/* --- VMs --- */
 
-/* Assigned memory while it runs, else what it starts with. */
+/* Reads the assigned memory of a running VM, or else its startup memory. */
 static bool take_memory(struct estate *estate, const struct estate_source *source, size_t row,
                         struct estate_machine *machine) {
   char value[PLANNER_VALUE_ROOM];
@@ -155,10 +156,10 @@ static bool take_memory(struct estate *estate, const struct estate_source *sourc
   if (machine->memory == 0)
     machine->memory = size_read(value, &source->sizes[FIELD_MEMORY]);
   if (machine->memory == 0)
-    return estate_wrong(
-        estate, source, row,
-        source->columns.field[FIELD_MEMORY].column != COLUMN_NONE ? FIELD_MEMORY : FIELD_ASSIGNED,
-        "expected the machine's memory; that of one that is off is in MemoryStartup");
+    return estate_wrong(estate, source, row,
+                        source->columns.field[FIELD_MEMORY].column != COLUMN_NONE ? FIELD_MEMORY
+                                                                                  : FIELD_ASSIGNED,
+                        "expected the VM's memory; for VMs that are off, export MemoryStartup too");
   estate_field(source, row, FIELD_DEMAND, value);
   machine->demand = size_read(value, &source->sizes[FIELD_DEMAND]);
   estate_field(source, row, FIELD_DEMAND_PERCENT, value);
@@ -172,7 +173,7 @@ static bool take_memory(struct estate *estate, const struct estate_source *sourc
   return true;
 }
 
-/* The host that a row names; one that no file of hosts has is added where its memory was given. */
+/* Finds the host of a row.  An unlisted host is added if --host-memory is given. */
 static bool take_host(struct estate *estate, const struct estate_source *source, size_t row,
                       struct estate_machine *machine) {
   char name[PLANNER_VALUE_ROOM];
@@ -183,16 +184,17 @@ static bool take_host(struct estate *estate, const struct estate_source *source,
     return true;
   if (name[0] == '\0') /* a line of totals, for example */
     return estate_wrong(estate, source, row, FIELD_HOST,
-                        "expected the machine's host; --place puts machines where there is room");
+                        "expected the VM's host; use --place to place VMs by free memory");
   machine->host = name_index_find(&estate->host_names, name);
   if (machine->host != NAME_INDEX_NONE)
     return true;
   if (estate->options->host_memory == 0)
-    return estate_wrong(estate, source, row, FIELD_HOST,
-                        estate->host_count == 0
-                            ? "no file tells the memory of hosts: add one with Name and"
-                              " MemoryCapacity of Get-VMHost, or give --host-memory"
-                            : "no file of hosts has it; --place puts machines where there is room");
+    return estate_wrong(
+        estate, source, row, FIELD_HOST,
+        estate->host_count == 0
+            ? "the memory of the hosts is unknown: add an export of Get-VMHost with Name and "
+              "MemoryCapacity, or use --host-memory"
+            : "this host is not in the host files; use --place to place VMs by free memory");
   machine->host = estate->host_count;
   return estate_add_host(estate, source, row, name, estate->options->host_memory);
 }
@@ -220,12 +222,11 @@ static bool take_machine(struct estate *estate, const struct estate_source *sour
   estate_field(source, row, FIELD_NAME, value);
   const char *problem = object_name_check(value, GROUP_NAME_UNITS_MAX);
   if (problem != NULL)
-    return estate_wrong(estate, source, row, FIELD_NAME, "no name of a machine: %s", problem);
+    return estate_wrong(estate, source, row, FIELD_NAME, "invalid VM name: %s", problem);
   if (name_index_find(&estate->machine_names, value) != NAME_INDEX_NONE)
-    return estate_wrong(estate, source, row, FIELD_NAME, "a second machine of this name");
+    return estate_wrong(estate, source, row, FIELD_NAME, "duplicate VM name");
   if (estate->machine_count == VMS_MAX)
-    return estate_wrong(estate, source, row, FIELD_NAME, "a cluster has at most %d machines",
-                        VMS_MAX);
+    return estate_wrong(estate, source, row, FIELD_NAME, "a cluster has at most %d VMs", VMS_MAX);
   keep_name(machine->name, value);
   if (!name_index_add(&estate->machine_names, machine->name, estate->machine_count))
     return estate_wrong(estate, source, row, FIELD_NAME, "out of memory");

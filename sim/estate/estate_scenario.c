@@ -1,12 +1,12 @@
-/* An estate as a scenario: the lines that build it, and what they print. */
+/* Writes an estate as a scenario, with the expected output of its commands. */
 #include "sim/estate/estate.h"
 #include "sim/estate/sizes.h"
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/scenario.h"
 #include <string.h>
 
-/* No file tells how fast machines write to their memory.  This is a database that is used lightly:
- * distinct memory written within a time t, which grows with t to the power of 0.65. */
+/* Inventories do not contain memory write rates, so a light database load is assumed.  The
+ * amount of distinct memory written within a time t grows with t to the power of 0.65. */
 #define LIGHT_DIRTY_CURVE "100ms:11MiB,1s:48MiB,10s:213MiB,100s:951MiB"
 
 static void put_processors(uint64_t processors, struct text *out) {
@@ -50,7 +50,7 @@ static void put_cluster(const struct estate *estate, struct text *out) {
   text_add(out, "\nSet-ClusterQuorum -FileShareWitness \\\\witness\\quorum\n");
 }
 
-/* A role with what differs from the values that Windows gives it. */
+/* Writes a role, with the properties that differ from the Windows defaults. */
 static void put_role(const struct estate_machine *machine, struct text *out) {
   char quoted[WORDS_QUOTED_ROOM];
   const struct {
@@ -70,7 +70,7 @@ static void put_role(const struct estate_machine *machine, struct text *out) {
                   (unsigned long long)properties[i].value);
 }
 
-/* Without its folders. */
+/* Returns the last component of a path. */
 static const char *file_name(const char *path) {
   const char *name = path;
   for (; *path != '\0'; path++)
@@ -84,11 +84,12 @@ static void put_all(const struct estate *estate, struct text *out) {
   text_add(out, "# Imported from");
   for (size_t i = 0; i < estate->file_count; i++)
     text_format(out, "%s %s", i > 0 ? "," : "", file_name(estate->files[i].path));
-  text_format(
-      out,
-      ".\n# Assumed, because no file tells it: a witness, a network of %s for live migrations,\n"
-      "# and how fast machines write to their memory (dirty-curve).\nlevel 2022\n",
-      estate->options->bandwidth);
+  text_format(out,
+              ".\n"
+              "# Not in the files, and therefore assumed: a witness, a %s live migration network,\n"
+              "# and the memory write rate of the VMs (dirty-curve).\n"
+              "level 2022\n",
+              estate->options->bandwidth);
   for (size_t i = 0; i < estate->host_count; i++)
     put_host(&estate->hosts[i], out);
   text_format(out, "network \"Live Migration\" bandwidth=%s\n", estate->options->bandwidth);
@@ -103,7 +104,7 @@ static void put_all(const struct estate *estate, struct text *out) {
       text_format(out, "Suspend-VM -Name %s\n", words_quoted(estate->machines[i].name, quoted));
 }
 
-/* The scenario is run once, so that each command has below it what it prints. */
+/* Runs the scenario once to record the expected output. */
 bool estate_write_scenario(struct estate *estate, struct text *scenario) {
   const struct scenario_options options = {0};
   struct text lines = {0};
@@ -117,7 +118,7 @@ bool estate_write_scenario(struct estate *estate, struct text *scenario) {
     ok = result.end == SCENARIO_DIFFERS;
     if (ok) {
       scenario_file_rewrite(&file, (const char *const *)result.outputs, scenario);
-      text_add(scenario, "\n"); /* so that commands can be added behind the last output */
+      text_add(scenario, "\n"); /* so that commands can be added after the last output */
     } else {
       text_add(&estate->error, text_get(&result.report));
     }

@@ -4,7 +4,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-/* Where a name stands, or would. */
+/* Returns the slot that holds the name, or the free slot where it belongs. */
 static struct named_object *place_of(const struct name_index *index, const char *name) {
   size_t place = object_name_hash(name) % index->room;
   while (index->places[place].name != NULL && !object_name_equal(index->places[place].name, name))

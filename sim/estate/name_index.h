@@ -1,24 +1,24 @@
 #ifndef SIM_ESTATE_NAME_INDEX_H
 #define SIM_ESTATE_NAME_INDEX_H
-/* Finds objects by their names, whatever the case. */
+/* A case-insensitive index from names to object numbers. */
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 struct name_index {
   struct named_object {
-    const char *name; /* NULL: the place is free */
+    const char *name; /* NULL in a free slot */
     size_t object;
-  } * places; /* a hash table with a free place always */
+  } * places; /* a hash table that is never full */
   size_t count, room;
 };
 
 #define NAME_INDEX_NONE SIZE_MAX
 
-/* The name must stay where it is.  False when memory is short. */
+/* The name is not copied and must outlive the index.  Returns false if memory runs out. */
 bool name_index_add(struct name_index *index, const char *name, size_t object);
 
-/* NAME_INDEX_NONE where nothing has the name. */
+/* Returns NAME_INDEX_NONE if the name is unknown. */
 size_t name_index_find(const struct name_index *index, const char *name);
 void name_index_free(struct name_index *index);
 

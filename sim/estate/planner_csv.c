@@ -63,7 +63,7 @@ bool planner_csv_open(const char *path, struct planner_file *file, struct text *
     return false;
   }
   *file = (struct planner_file){.path = path, .format = &format, .content = sheet};
-  /* Where a comma parts the columns, it is not the decimal sign of the country. */
+  /* A comma-separated file uses a decimal point. */
   file->decimal_point = sheet->separator == ',';
   find_header(file);
   return true;

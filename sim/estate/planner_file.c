@@ -28,7 +28,7 @@ static const char *advice(const char *text, size_t size) {
   return NULL;
 }
 
-/* What is no text is told by its first bytes. */
+/* Recognizes unsupported formats by their first bytes. */
 static const char *advice_on_file(const char *path) {
   char begin[8];
   FILE *file = fopen(path, "rb");
@@ -69,7 +69,7 @@ void planner_file_close(struct planner_file *file) {
   *file = (struct planner_file){0};
 }
 
-/* Bytes of the blank at `text`, a no-break space too; 0 where there is none. */
+/* The length in bytes of the space or no-break space at `text`; 0 if there is none. */
 static size_t blank(const char *text) {
   if (*text == ' ' || *text == '\t')
     return 1;

@@ -1,21 +1,21 @@
 #ifndef SIM_ESTATE_PLANNER_FILE_H
 #define SIM_ESTATE_PLANNER_FILE_H
-/* A file that planners have, as rows of named values: CSV, or the JSON of PowerShell. */
+/* An inventory file (CSV, or PowerShell's JSON) as rows of named values. */
 #include "sim/text/text.h"
 #include <stdbool.h>
 #include <stddef.h>
 
-enum { PLANNER_VALUE_ROOM = 400 }; /* more than any name or number has */
+enum { PLANNER_VALUE_ROOM = 400 }; /* buffer size for any name or number */
 
 struct planner_file;
 
-/* What a format answers.  Texts are valid as long as the file is open. */
+/* The operations of a file format.  Returned strings are valid until the file is closed. */
 struct planner_format {
   const char *(*column)(const struct planner_file *file, size_t column);
-  /* "" for nothing; what is no text in the file is written into `room`. */
+  /* Returns "" for a missing value.  Numbers are formatted into the buffer `room`. */
   const char *(*value)(const struct planner_file *file, size_t row, size_t column,
                        char room[PLANNER_VALUE_ROOM]);
-  size_t (*line)(const struct planner_file *file, size_t row); /* NULL: its rows are elements */
+  size_t (*line)(const struct planner_file *file, size_t row); /* NULL for JSON */
   void (*close)(struct planner_file *file);
 };
 
@@ -24,20 +24,20 @@ struct planner_file {
   const struct planner_format *format;
   void *content;
   size_t column_count, row_count;
-  bool decimal_point;  /* a comma in a number can only part thousands */
-  const char *element; /* what an element is: "machine"; NULL while nobody knows */
+  bool decimal_point;  /* a comma in a number is a thousands separator */
+  const char *element; /* what messages call a row, such as "VM"; NULL until known */
 };
 
-/* False with a sentence that names the file, and the line where there is one. */
+/* On failure, returns false and sets `error`, with the file name and the line if known. */
 bool planner_file_open(const char *path, struct planner_file *file, struct text *error);
 
 void planner_file_close(struct planner_file *file);
 
-/* A value without the blanks around it; "" for nothing.  What is longer is cut. */
+/* Copies a trimmed value, truncated to the buffer size; "" if it is missing. */
 void planner_file_value(const struct planner_file *file, size_t row, size_t column,
                         char value[PLANNER_VALUE_ROOM]);
 
-/* "vms.csv:18" or "vms.json, machine 17". */
+/* Appends the location of a row: "vms.csv:18" or "vms.json, VM 17". */
 void planner_file_place(const struct planner_file *file, size_t row, struct text *text);
 
 #endif

@@ -9,8 +9,8 @@
 
 struct content {
   json_t *root;
-  json_t *elements; /* of the root; NULL: the root is the only one */
-  json_t *places;   /* each column's place by its name */
+  json_t *elements; /* the array of rows; NULL if the root is the only row */
+  json_t *places;   /* the set of column names */
   const char **columns;
 };
 
@@ -23,7 +23,7 @@ static const char *column_name(const struct planner_file *file, size_t column) {
   return content->columns[column];
 }
 
-/* An object of PowerShell is its name, a node for example; an enumeration with its text is that. */
+/* Reduces a nested object to its name, and an enumeration to its value. */
 static const json_t *simple(const json_t *value) {
   static const char *const members[] = {"Name", "Value", "value"};
   for (size_t i = 0; json_is_object(value) && i < sizeof members / sizeof members[0]; i++)
@@ -32,7 +32,7 @@ static const json_t *simple(const json_t *value) {
   return value;
 }
 
-/* 2.0 is 2: a state may be written so. */
+/* Omits trailing zeros, so that 2.0 matches the state number 2. */
 static void put_real(double number, char room[PLANNER_VALUE_ROOM]) {
   (void)snprintf(room, PLANNER_VALUE_ROOM, "%.9f", number);
   size_t length = strlen(room);
@@ -127,7 +127,7 @@ bool planner_json_parse(const char *path, const char *bytes, size_t size, struct
     planner_file_close(file);
     return false;
   }
-  /* Windows PowerShell puts a list that it was given whole into an object. */
+  /* Windows PowerShell wraps an array that is piped as one object in {"value": [...]}. */
   json_t *wrapped = json_object_get(content->root, "value");
   content->elements = json_is_array(content->root) ? content->root
                       : json_is_array(wrapped)     ? wrapped
@@ -147,7 +147,10 @@ bool planner_json_parse(const char *path, const char *bytes, size_t size, struct
   (void)size;
   assert(path != NULL);
   *file = (struct planner_file){0};
-  text_format(error, "%s: this build reads no JSON: install libjansson-dev and build again", path);
+  text_format(
+      error,
+      "%s: this wsfcsim was built without JSON support; install libjansson-dev and build again",
+      path);
   return false;
 }
 

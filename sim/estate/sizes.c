@@ -6,12 +6,12 @@
 
 enum { FRACTION = 1000000000, MIB_SHIFT = 20 };
 
-/* More than any host or machine has, whatever the header says. */
+/* More than any host or VM has, whatever the header says. */
 #define SIZE_MOST (UINT64_C(256) << 40)
 
 struct number {
   uint64_t whole, fraction; /* billionths */
-  enum size_unit unit;      /* said by the value itself */
+  enum size_unit unit;      /* the unit written in the value */
 };
 
 /* --- one number --- */
@@ -20,9 +20,8 @@ static bool is_digit(char c) {
   return c >= '0' && c <= '9';
 }
 
-/* Bytes of what parts thousands at `p`: a comma or a point, whichever is not the decimal one,
- * blanks (no-break and narrow ones too) and the apostrophe of Switzerland.  Three digits follow it.
- */
+/* The length in bytes of the thousands separator at `p`: the comma or point that is not the
+ * decimal separator, any kind of space, or the Swiss apostrophe.  Three digits must follow. */
 static size_t thousands(const char *p, char decimal) {
   static const char *const signs[] = {",",           ".", " ", "'", "\xC2\xA0", "\xE2\x80\xAF",
                                       "\xE2\x80\x99"};
@@ -35,8 +34,8 @@ static size_t thousands(const char *p, char decimal) {
   return 0;
 }
 
-/* 8.589934592E+09, as spreadsheets write it.  Where they have left out digits, 8.59E+09, it is no
- * number any more. */
+/* Parses the exponent of 8.589934592E+09.  Rejects 8.59E+09, where a spreadsheet has dropped
+ * digits. */
 static bool take_exponent(const char **p, size_t decimals, struct number *number) {
   size_t exponent = 0;
   *p += 1 + ((*p)[1] == '+');
@@ -105,7 +104,7 @@ bool percent_read(const char *value, uint64_t *percent) {
   return ok;
 }
 
-/* UINT64_MAX where it does not fit. */
+/* Returns UINT64_MAX on overflow. */
 static uint64_t bytes_of(const struct number *number, enum size_unit unit) {
   uint64_t factor =
       UINT64_C(1) << (10 * (unsigned)(number->unit == UNIT_NONE ? unit : number->unit));
@@ -127,7 +126,7 @@ uint64_t size_read(const char *value, const struct size_reading *reading) {
 struct column_sizes {
   const struct planner_file *file;
   const struct estate_column *column;
-  uint64_t least, most; /* bytes that such memory can have */
+  uint64_t least, most; /* the plausible range, in bytes */
   struct text *error;
 };
 
@@ -153,7 +152,7 @@ static bool is_less(const struct number *a, const struct number *b) {
   return a->whole < b->whole || (a->whole == b->whole && a->fraction < b->fraction);
 }
 
-/* The smallest and the largest number without a unit of its own, but 0. */
+/* Finds the smallest and largest nonzero values that have no unit of their own. */
 static bool find_ends(const struct column_sizes *sizes, char decimal, struct number ends[2]) {
   char value[PLANNER_VALUE_ROOM];
   bool found = false;
@@ -177,7 +176,7 @@ static bool can_be(const struct number ends[2], enum size_unit unit, uint64_t le
   return bytes_of(&ends[0], unit) >= least && bytes_of(&ends[1], unit) <= most;
 }
 
-/* Whether the sizes can be such memory with this decimal sign.  Only a known unit tells. */
+/* Whether this decimal separator gives plausible sizes.  That requires a known unit. */
 static bool is_likely(const struct column_sizes *sizes, char decimal) {
   const struct estate_column *column = sizes->column;
   enum size_unit unit = column->said != UNIT_NONE ? column->said : column->tool;
@@ -186,8 +185,8 @@ static bool is_likely(const struct column_sizes *sizes, char decimal) {
          can_be(ends, unit, sizes->least, sizes->most);
 }
 
-/* Whether the decimal sign is a point or a comma.  A file that parts its columns by semicolons may
- * have either, and "1.234" is then a question. */
+/* Finds the decimal separator.  A semicolon-separated file can use either, so "1.234" is
+ * ambiguous. */
 static bool find_decimal(const struct column_sizes *sizes, char *decimal) {
   char value[PLANNER_VALUE_ROOM];
   size_t in_question = SIZE_MAX;
@@ -211,15 +210,15 @@ static bool find_decimal(const struct column_sizes *sizes, char *decimal) {
     planner_file_value(sizes->file, in_question, sizes->column->column, value);
     if (points == commas)
       return bad(sizes, in_question, value,
-                 "its point or comma may be the decimal one or part thousands: write the number"
-                 " without it");
+                 "the point or comma could be a decimal or a thousands separator: write the number "
+                 "without it");
   }
   *decimal = points ? '.' : ',';
   return true;
 }
 
-/* What the header says; else what the tool writes, if the values can be that; else the only unit in
- * which they can be such memory. */
+/* Chooses the unit of the header; else that of the exporting tool, if it gives plausible sizes;
+ * else the only unit that does. */
 static bool find_unit(const struct column_sizes *sizes, char decimal, enum size_unit *unit) {
   struct number ends[2];
   enum size_unit found = UNIT_NONE;
@@ -234,19 +233,18 @@ static bool find_unit(const struct column_sizes *sizes, char decimal, enum size_
     if (!can_be(ends, (enum size_unit)i, sizes->least, sizes->most))
       continue;
     if (found != UNIT_NONE) {
-      (void)snprintf(question, sizeof question,
-                     "the sizes may be in %s or in %s: write the unit into the header, as in"
-                     " Memory (MB)",
-                     size_unit_name(found), size_unit_name((enum size_unit)i));
+      (void)snprintf(
+          question, sizeof question,
+          "the sizes may be in %s or in %s: add the unit to the header, as in Memory (MB)",
+          size_unit_name(found), size_unit_name((enum size_unit)i));
       return bad(sizes, SIZE_MAX, NULL, question);
     }
     found = (enum size_unit)i;
   }
   *unit = found;
-  return found != UNIT_NONE ||
-         bad(sizes, SIZE_MAX, NULL,
-             "no unit makes all the values sizes of such memory: write the unit into the header, as"
-             " in Memory (MB)");
+  return found != UNIT_NONE || bad(sizes, SIZE_MAX, NULL,
+                                   "the values are not plausible memory sizes in any unit: add the "
+                                   "unit to the header, as in Memory (MB)");
 }
 
 bool size_reading_find(const struct planner_file *file, const struct estate_column *column,
@@ -263,7 +261,7 @@ bool size_reading_find(const struct planner_file *file, const struct estate_colu
     planner_file_value(file, row, column->column, value);
     uint64_t bytes = size_read(value, reading);
     if (bytes > SIZE_MOST)
-      return bad(&sizes, row, value, "more memory than there is in a computer");
+      return bad(&sizes, row, value, "the memory size is too large");
     if (bytes > 0 && (reading->least == 0 || bytes < reading->least))
       reading->least = bytes;
     reading->most = bytes > reading->most ? bytes : reading->most;

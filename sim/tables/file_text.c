@@ -8,7 +8,7 @@
 
 static const size_t most = (size_t)1 << 30;
 
-/* UTF-16 has a zero in every second byte of what is ASCII; an ASCII header is what we read. */
+/* Detects UTF-16 without a byte order mark by the zero bytes in its ASCII header. */
 static bool lacks_mark(const char *text, size_t size) {
   return size >= 4 && size % 2 == 0 && text[0] != '\0' && text[1] == '\0' && text[3] == '\0';
 }
@@ -36,7 +36,7 @@ static size_t line_of(const char *text, size_t at) {
   return line;
 }
 
-/* The text with the byte order mark that it lacks; NULL when memory is short. */
+/* The text with the byte order mark that it lacks; NULL if memory runs out. */
 static char *with_mark(char *text, size_t *length) {
   char *marked = malloc(*length + 3);
   if (marked != NULL) {
@@ -49,7 +49,7 @@ static char *with_mark(char *text, size_t *length) {
   return marked;
 }
 
-/* The text in UTF-8, without a mark; NULL when memory is short. */
+/* The text in UTF-8, without a mark; NULL if memory runs out. */
 static char *as_utf8(char *text, size_t *length) {
   if (lacks_mark(text, *length))
     text = with_mark(text, length);

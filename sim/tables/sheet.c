@@ -11,18 +11,18 @@ enum { LINES_LOOKED_AT = 40 };
 struct reading {
   struct sheet *sheet;
   size_t text_used, text_room, cell_count, cell_room, row_room;
-  size_t line, row_line; /* what is being read, and where its row began */
+  size_t line, row_line; /* the current line, and the first line of the current row */
   struct sheet_row row;
-  bool open, in_row, filled; /* the row is not at its end; it has a cell; it has a value */
-  bool failed;               /* memory was short */
+  bool open, in_row, filled; /* the row is unfinished; has a cell; has a non-empty cell */
+  bool failed;               /* memory ran out */
 };
 
-/* How many elements there should be room for: those that are needed, and as many again. */
+/* The new capacity of an array: twice what is needed, if it has to grow. */
 static size_t enough(size_t room, size_t needed) {
   return needed <= room ? room : 2 * needed + 64;
 }
 
-/* Each array grows by itself; false when memory is short. */
+/* Each array grows by itself; false if memory runs out. */
 static bool make_room(struct reading *reading, size_t text, size_t cells, size_t rows) {
   struct sheet *sheet = reading->sheet;
   size_t text_room = enough(reading->text_room, reading->text_used + text);
@@ -57,7 +57,7 @@ static bool is_blank(const char *text, size_t length) {
   return i == length;
 }
 
-/* Without the blanks around it: PerfMon writes " " where it has no value. */
+/* Stores a trimmed cell.  PerfMon writes " " for a missing value. */
 static void take_cell(void *bytes, size_t length, void *context) {
   struct reading *reading = context;
   struct sheet *sheet = reading->sheet;
@@ -102,8 +102,8 @@ static size_t line_length(const char *text, size_t length) {
   return i < length ? i + 1 : length;
 }
 
-/* What stands in most of the first lines.  Of several it is the one that prose and numbers have
- * not: a title above the header and decimal commas do not decide it. */
+/* Chooses the separator that occurs in most of the first lines.  In a tie the comma loses,
+ * because titles and decimal numbers contain commas too. */
 static char separator_of(const char *text, size_t length) {
   static const char separators[] = {',', ';', '\t'};
   size_t lines[3] = {0}, line = 0, best = 0;
@@ -127,7 +127,7 @@ static char separator_of(const char *text, size_t length) {
   return separators[best];
 }
 
-/* Lines above the table that say what it is: how many bytes they have. */
+/* Returns the length in bytes of the metadata lines (#TYPE, sep=) above the table. */
 static size_t look_at_beginning(const char *text, size_t length, struct reading *reading) {
   size_t skipped = 0;
   for (;;) {
@@ -165,11 +165,10 @@ static bool parse(const char *path, const char *text, size_t length, struct read
   if (reading->failed || csv_error(&parser) == CSV_ENOMEM)
     snprintf(error, room, "%s: out of memory", path);
   else if (!whole && parsed != line)
-    snprintf(
-        error, room,
-        "%s:%zu: expected a separator at character %zu; a quotation mark within a value is written "
-        "twice, and the value between quotation marks",
-        path, reading->line - 1, parsed + 1);
+    snprintf(error, room,
+             "%s:%zu: expected a separator at character %zu; a value that contains quotation marks "
+             "must be quoted, and those marks doubled",
+             path, reading->line - 1, parsed + 1);
   else if (!whole)
     snprintf(error, room, "%s:%zu: a quotation mark that is never closed", path, reading->row_line);
   csv_free(&parser);

@@ -1,4 +1,4 @@
-/* What is asked of a table that was read. */
+/* Access to the columns and cells of a parsed table. */
 #include "sim/tables/sheet.h"
 #include <assert.h>
 #include <stdlib.h>

@@ -12,15 +12,15 @@ static bool is_digit(char c) {
 
 /* How a number is written: its digits, and where its last point or comma stands. */
 struct written {
-  char mark;            /* the last one; '\0': there is none */
-  size_t marks;         /* of this kind */
+  char mark;            /* the last point or comma; '\0' if there is none */
+  size_t marks;         /* how often that mark occurs */
   bool both;            /* the other kind comes before it */
-  bool groups;          /* three digits behind every mark */
-  size_t before, after; /* digits before the first, and behind the last mark */
+  bool groups;          /* three digits after every mark */
+  size_t before, after; /* digits before the first, and after the last mark */
   bool leading_zero;
 };
 
-/* False where the text is no number. */
+/* Returns false if the text is not a number. */
 static bool look_at(const char *text, struct written *written) {
   const char *p = text + (*text == '-' || *text == '+');
   size_t digits = 0;
@@ -49,8 +49,7 @@ static bool look_at(const char *text, struct written *written) {
   return *p == '\0';
 }
 
-/* The character before the decimals, as far as this number alone shows it: '\0' where it does not,
- * since 1,234 can be either. */
+/* Returns the decimal separator, or '\0' if this number alone is ambiguous, like 1,234. */
 static char decimal_mark(const struct written *written) {
   if (written->mark == '\0' || (!written->both && written->marks > 1 && written->mark == ','))
     return '.';
@@ -89,7 +88,7 @@ enum sheet_value sheet_number(const struct sheet *sheet, const char *text, doubl
 
 /* --- times --- */
 
-/* Up to `most` digits as a number; how many there were. */
+/* Parses up to `most` digits and returns their count. */
 static size_t take_digits(const char **text, size_t most, int *number) {
   size_t count = 0;
   for (*number = 0; count < most && is_digit(**text); count++, (*text)++)
@@ -106,7 +105,7 @@ static bool take_one_of(const char **text, const char *characters) {
 
 struct date {
   int year, month, day;
-  bool day_first; /* nothing else is possible */
+  bool day_first; /* the date is only valid with the day first */
 };
 
 static bool take_date(const char **text, bool day_first, struct date *date) {
@@ -141,7 +140,7 @@ static int64_t days_of(const struct date *date) {
          719468;
 }
 
-/* Before PM there is a blank, or one that keeps the two together: PowerShell 7 writes U+202F. */
+/* Skips spaces, including the narrow no-break space (U+202F) that PowerShell 7 writes before PM. */
 static void skip_blanks(const char **text) {
   static const char *const blanks[] = {" ", "\u00A0", "\u202F"};
   for (size_t i = 0; i < sizeof blanks / sizeof blanks[0]; i++)
@@ -178,7 +177,7 @@ static bool take_clock(const char **text, int64_t *microseconds) {
   return hour < 24 && minute < 60 && second <= 60;
 }
 
-/* Nothing, Z, or how far the clock is ahead of UTC. */
+/* Parses an optional time zone: Z or an offset from UTC. */
 static bool take_zone(const char **text, int64_t *microseconds) {
   int hours = 0, minutes = 0;
   char sign = **text;

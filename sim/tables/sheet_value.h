@@ -1,13 +1,13 @@
 #ifndef SIM_TABLES_SHEET_VALUE_H
 #define SIM_TABLES_SHEET_VALUE_H
-/* Numbers and times in the cells of a table, as different countries write them. */
+/* Parses numbers and times in table cells, in the formats of different locales. */
 #include "sim/tables/sheet.h"
 
 enum sheet_value {
   SHEET_VALUE,
   SHEET_EMPTY,
-  SHEET_OTHER,     /* a text that is none */
-  SHEET_AMBIGUOUS, /* 1,234 where nothing in the table says which one it is */
+  SHEET_OTHER,     /* not a valid number or time */
+  SHEET_AMBIGUOUS, /* 1,234 in a table whose decimal separator is unknown */
 };
 
 enum sheet_value sheet_number(const struct sheet *sheet, const char *text, double *number);
@@ -16,7 +16,7 @@ enum sheet_value sheet_number(const struct sheet *sheet, const char *text, doubl
  * February unless another date of the table has its day first. */
 enum sheet_value sheet_time(const struct sheet *sheet, const char *text, int64_t *microseconds);
 
-/* Looks what a cell shows of how the table writes numbers and dates. */
+/* Infers the table's number and date formats from one cell. */
 void sheet_learn(struct sheet *sheet, const char *text);
 
 #endif

@@ -26,7 +26,7 @@ static void say_duration(struct text *text, const char *before, uint64_t microse
   answer_duration(text, microseconds);
 }
 
-/* --- trials that differ: numbers with an interval --- */
+/* --- many trials: estimates with intervals --- */
 
 static uint64_t sum_of_crashes(const struct study_result *result) {
   uint64_t crashes = 0;
@@ -81,7 +81,7 @@ static bool print_measure(const struct study_result *result, enum measure measur
   return true;
 }
 
-/* Two arms in the same trials: the first against one of the others. */
+/* Prints the paired difference between an arm and the first arm. */
 static bool print_difference(const struct study_result *result, size_t arm, struct text *text) {
   enum measure headline = result->study->measures[0];
   bool share = measure_form(headline) == MEASURE_SHARE;
@@ -127,8 +127,8 @@ static bool print_measures(const struct study_result *result, struct text *text)
 
 /* --- one trial of each arm: what happened --- */
 
-/* The blackout of a live migration does not count as a machine that is down: after a crash the
- * balancer moves machines of hosts that never failed. */
+/* The blackout of a live migration does not count as a VM that is down: after a crash the
+ * balancer moves VMs of hosts that never failed. */
 static bool is_down(const struct listed_outage *row, size_t arm, bool lasting) {
   return row->arm == arm && !row->outage.of_host && row->outage.lasting == lasting &&
          (lasting || row->outage.cause != OUTAGE_BLACKOUT);
@@ -151,7 +151,7 @@ static struct ended_outages ended_outages(const struct study_result *result, siz
   return ended;
 }
 
-/* "VM310, VM311 and 3 more": machines that were down and ran again, or did not. */
+/* Lists the VMs that recovered, or with `lasting` those still down: "VM310, VM311 and 3 more". */
 static void name_machines(const struct study_result *result, size_t arm, bool lasting,
                           struct text *text) {
   size_t named = 0, all = 0;
@@ -203,7 +203,7 @@ static void print_arm(const struct study_result *result, size_t arm, struct text
   text_add(text, ".\n");
 }
 
-/* Of many arms the range, and those that stand out. */
+/* Summarizes many arms.  Beyond ARMS_LISTED, lists only those that end with VMs down. */
 static void print_range(const struct study_result *result, struct text *text) {
   size_t arms = result->study->arm_count;
   uint64_t least = UINT64_MAX, most = 0, longest = 0, all_placed = 0;
@@ -231,7 +231,7 @@ static void print_range(const struct study_result *result, struct text *text) {
       print_arm(result, arm, text);
 }
 
-/* --- what it rests on --- */
+/* --- assumptions and warnings --- */
 
 static void print_assumptions(const struct study *study, struct text *text) {
   for (size_t i = 0; i < study->assumption_count; i++)
@@ -244,7 +244,10 @@ static void print_incomplete(const struct findings *findings, struct text *text)
          completed = study_result_completed(&findings->asked);
   size_t planned = findings->asked.trials * findings->study->arm_count;
   if (failed > 0)
-    text_format(text, "Warning: %zu trial%s failed.\n", failed, failed == 1 ? "" : "s");
+    text_format(text, "Warning: %zu trial%s failed", failed, failed == 1 ? "" : "s");
+  if (findings->guessed.failures.count > 0)
+    text_format(text, ", %zu of them in the sensitivity check", findings->guessed.failures.count);
+  text_add(text, failed > 0 ? ".\n" : "");
   if (completed > 0 && completed < planned)
     text_format(text, "The results cover only %zu of the %zu trials of all arms.\n", completed,
                 planned);

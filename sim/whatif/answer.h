@@ -1,12 +1,12 @@
 #ifndef SIM_WHATIF_ANSWER_H
 #define SIM_WHATIF_ANSWER_H
-/* What the trials of a study say, in a few lines. */
+/* Formats the results of a study as text. */
 #include "sim/whatif/findings.h"
 
-/* False when memory is short. */
+/* Returns false if memory runs out. */
 bool answer_print(const struct findings *findings, struct text *text);
 
-/* "290 s", "12.5 min", "4.0 h": as people say how long something takes. */
+/* Appends a duration in a suitable unit: "290.0 s", "12.5 min", "4.0 h". */
 void answer_duration(struct text *text, uint64_t microseconds);
 
 #endif

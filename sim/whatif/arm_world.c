@@ -41,8 +41,8 @@ static bool execute(struct scenario *scenario, const char *line, struct guess gu
   return ok;
 }
 
-/* Carries out a part of the study's file.  `refused` counts what the cluster did not do; where it
- * is NULL, that is an error. */
+/* Runs a range of the study's commands.  `refused` counts those that the cluster refuses; if it
+ * is NULL, a refusal is an error. */
 static bool carry_out(struct scenario *scenario, const struct study *study,
                       const struct study_part *part, struct guess guess, uint64_t *refused,
                       char *error, size_t room) {
@@ -150,7 +150,7 @@ const struct outage_watch *arm_world_watch(const struct arm_world *arm) {
   return &arm->watch;
 }
 
-/* --- somebody who looks after what has failed --- */
+/* --- the simulated operator --- */
 
 static bool is_down(const struct world *world, void *context) {
   const struct outage_watch *watch = context;
@@ -158,7 +158,7 @@ static bool is_down(const struct world *world, void *context) {
   return watch->down > 0;
 }
 
-/* Starts every role that stays down, where a host has room for it. */
+/* Starts every role that is still down, if a host has enough free memory. */
 static void start_what_fits(struct arm_world *arm) {
   struct world *world = arm->scenario->world;
   const struct cluster *cluster = world_cluster(world);
@@ -190,7 +190,7 @@ static void pass_time(struct arm_world *arm, uint64_t horizon) {
 
 /* --- a trial --- */
 
-/* False when memory is short. */
+/* Returns false if memory runs out. */
 static bool begin(struct arm_world *arm, uint64_t seed) {
   struct scenario *scenario = arm->scenario;
   scenario->backend = sim_backend_open(scenario->world); /* ClusAPI serves one world at a time */

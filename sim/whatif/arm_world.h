@@ -1,33 +1,33 @@
 #ifndef SIM_WHATIF_ARM_WORLD_H
 #define SIM_WHATIF_ARM_WORLD_H
-/* The world of an arm: laid out once, and each trial begins with a copy of it. */
+/* The simulated world of an arm.  It is built once, and each trial starts from a copy. */
 #include "sim/whatif/outage_watch.h"
 #include "sim/whatif/study.h"
 
 struct arm_world;
 
-/* What all arms of a study have in common; *world stays NULL where that is nothing.  False with a
- * sentence where a command is wrong, or the cluster refuses one. */
+/* Builds the world that all arms share; *world is NULL if they share nothing.  Returns false and
+ * sets `error` if a command is invalid or refused. */
 bool arm_world_common(const struct study *study, struct world **world, char *error, size_t room);
 
-/* The world of one arm: `common` and the arm's own commands.  NULL with a sentence, as above. */
+/* Applies the arm's commands to a copy of `common`.  On failure, returns NULL and sets `error`. */
 struct arm_world *arm_world_open(const struct study *study, const struct world *common, size_t arm,
                                  char *error, size_t room);
 void arm_world_close(struct arm_world *arm);
 
-/* Runs one trial.  What is random in it follows from the seed and from names, so that the same
- * happens to what arms have in common.  False with a sentence where a command is wrong. */
+/* Runs one trial.  Random values depend on the seed and on object names, so objects that arms
+ * share get the same faults.  Returns false and sets `error` if a command is invalid. */
 bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome, char *error,
                    size_t room);
 
-/* What happens in two hours when this host crashes and does not return.  False when memory is
- * short. */
+/* Simulates the two hours after a permanent crash of this host.  Returns false if memory runs
+ * out. */
 bool arm_world_lose(struct arm_world *arm, uint32_t node, struct outcome *outcome);
 
-/* As the last trial left it, with what it saw of the machines. */
+/* The outage tracker, as the last trial left it. */
 const struct outage_watch *arm_world_watch(const struct arm_world *arm);
 
-/* Told of each outage of the trials that follow; see outage_watch.h. */
+/* Sets a callback for every outage of later trials. */
 void arm_world_tell(struct arm_world *arm, outage_handler *on_outage, void *context);
 
 #endif

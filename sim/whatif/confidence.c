@@ -49,7 +49,7 @@ bool confidence_mean(const double *values, size_t count, struct interval *interv
 
 /* Value k (from 0) is above the quantile where at most k of the values lie below it. */
 bool confidence_quantile(size_t count, double quantile, size_t *low, size_t *high) {
-  double n = (double)count, likely = 0; /* that at most k of them do */
+  double n = (double)count, likely = 0; /* the probability that at most k values lie below it */
   bool has_low = false, has_high = false;
   assert(quantile > 0 && quantile < 1);
   for (size_t i = 0; i < count && !has_high; i++) {

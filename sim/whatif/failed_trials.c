@@ -68,7 +68,12 @@ void failed_trial_describe(const struct failed_trial *row, const struct study *s
     text_format(text, "The report's extra trial with a crash of %s in", row->lost_host);
   else
     text_format(text, "Trial %zu of", row->trial);
-  text_format(text, " \"%s\" failed: %s\n", study_arm_label(study, row->arm), row->reason);
+  const struct study *original = study->of != NULL ? study->of : study;
+  struct guess guess = study->arms[row->arm].guess;
+  text_format(text, " \"%s\"", study_arm_label(original, row->arm % original->arm_count));
+  if (guess.kind != GUESS_NONE)
+    text_format(text, " at %u %% of the assumed %s", guess.percent, guess_label(guess.kind));
+  text_format(text, " failed: %s\n", row->reason);
 }
 
 void failed_trials_free(struct failed_trials *list) {

@@ -11,10 +11,10 @@ bool findings_open(struct findings *findings, const struct study *study, uint64_
   return !with_guesses || guess_make_study(study, &findings->guesses);
 }
 
-/* Both runs as one for whoever is told. */
+/* Reports the progress of the study and its sensitivity study as one run. */
 struct two_runs {
   const struct study_progress *progress;
-  size_t done, more; /* trials before and after the run at hand */
+  size_t done, more; /* trials before and after the current run */
 };
 
 static void tell(void *context, size_t done, size_t all) {

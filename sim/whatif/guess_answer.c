@@ -10,9 +10,9 @@ static const char *factor_word(unsigned percent) {
   return percent < 100 ? "half" : "double";
 }
 
-/* --- trials that differ: the headline --- */
+/* --- many trials: the headline measure --- */
 
-/* 1, -1, or 0: it may be chance. */
+/* The sign of a difference, or 0 if it is not statistically significant. */
 static int verdict(const struct estimate *more) {
   return !more->sure ? 0 : (more->low > 0) - (more->high < 0);
 }
@@ -94,7 +94,7 @@ static void print_value(const struct findings *findings, size_t arm,
     text_format(text, " (%.1f to %.1f)", unit * said->low, unit * said->high);
 }
 
-/* The first arm whose answer changes stands for the others. */
+/* Reports only the first arm whose result changes. */
 static bool print_change(const struct findings *findings, struct guess guess, bool *tried,
                          bool *changes, struct text *text) {
   for (size_t arm = 0; arm < findings->study->arm_count; arm++) {

@@ -1,16 +1,17 @@
 #ifndef SIM_WHATIF_GUESS_ANSWER_H
 #define SIM_WHATIF_GUESS_ANSWER_H
-/* Whether the answer of a study is another one with half or double of what was guessed. */
+/* Decides whether the result of a study changes at half or double an assumed value. */
 #include "sim/whatif/findings.h"
 
-/* Of an arm with a guess, in the trials that were run with it: its headline; and how much more it
- * has than the first arm with the same guess, or for the first one than without the guess. */
+/* `value` is the headline measure of an arm under the changed assumption.  `more` is its
+ * difference from the first arm under the same change; for the first arm, from its original
+ * result. */
 struct guess_effect {
   struct estimate value, more;
-  bool changes; /* the answer */
+  bool changes; /* the study's conclusion is different */
 };
 
-/* False when memory is short.  Where the guess was not tried, *tried is false. */
+/* Sets *tried to false if this variant has no trials.  Returns false if memory runs out. */
 bool guess_answer_find(const struct findings *findings, struct guess guess, size_t arm, bool *tried,
                        struct guess_effect *effect);
 

@@ -49,7 +49,7 @@ static int by_size(const void *a, const void *b) {
   return (*x > *y) - (*x < *y);
 }
 
-/* The value that 95 % of the trials do not exceed. */
+/* Estimates the 95th percentile. */
 static void take_quantile(double *values, size_t count, struct estimate *estimate) {
   size_t low = 0, high = 0, place = (count * 95 + 99) / 100;
   qsort(values, count, sizeof *values, by_size);
@@ -61,7 +61,7 @@ static void take_quantile(double *values, size_t count, struct estimate *estimat
   }
 }
 
-/* A few outages are no mean. */
+/* Gives an interval only if there were `enough` long outages for a reliable bootstrap. */
 static bool take_mean(const double *values, size_t count, bool enough, struct estimate *estimate) {
   struct interval interval = {0};
   for (size_t i = 0; i < count; i++)
@@ -135,7 +135,7 @@ bool measure_difference(struct measured_arm more, struct measured_arm than, size
     compare_shares(more, than, trials, measure, estimate);
     return true;
   }
-  if (measure == MEASURE_LONGEST) { /* two quantiles: their own intervals have to do */
+  if (measure == MEASURE_LONGEST) { /* a difference of percentiles has no interval */
     struct estimate a, b;
     struct study_result first = *more.result, second = *than.result;
     first.trials = second.trials = trials;

@@ -1,7 +1,7 @@
 #ifndef SIM_WHATIF_MEASURE_H
 #define SIM_WHATIF_MEASURE_H
-/* What trials say about an arm, and about the difference between two: a number, and how sure it is.
- */
+/* Estimates with confidence intervals, for one arm and for the difference between two.  Only
+ * completed trials count. */
 #include <stdbool.h>
 #include <stddef.h>
 
@@ -11,7 +11,7 @@ enum measure {
   MEASURE_COUNT
 };
 
-/* Shares are parts of 1, durations hours. */
+/* Shares range from 0 to 1; durations are in hours. */
 enum measure_form { MEASURE_SHARE, MEASURE_HOURS, MEASURE_DURATION };
 
 struct estimate {
@@ -26,12 +26,12 @@ const char *measure_word(enum measure measure);
 const char *measure_label(enum measure measure);
 enum measure_form measure_form(enum measure measure);
 
-/* False when memory is short. */
+/* Returns false if memory runs out. */
 bool measure_arm(const struct study_result *result, size_t arm, enum measure measure,
                  struct estimate *estimate);
 
-/* How much more an arm has than another one, of the same or of another result, in the first
- * `trials` trials of both: these share their fate. */
+/* measure_difference() estimates `more` minus `than` over their first `trials` trials, paired by
+ * seed.  The arms may belong to different results. */
 struct measured_arm {
   const struct study_result *result;
   size_t arm;

@@ -10,7 +10,7 @@ static bool runs(const struct cluster *cluster, uint32_t vm) {
   return cluster_vm(cluster, vm)->executing != 0 && cluster_vm(cluster, vm)->state == VM_ENABLED;
 }
 
-/* over: the trial is, and the outage is not. */
+/* `over` means that the trial ended during the outage. */
 static void end_outage(struct outage_watch *watch, uint32_t vm, uint64_t now, bool over) {
   struct watched_machine *machine = &watch->machines[vm];
   struct outcome *outcome = &watch->outcome;
@@ -48,7 +48,7 @@ static void end_outage(struct outage_watch *watch, uint32_t vm, uint64_t now, bo
                                                       .lasting = over});
 }
 
-/* Somebody asked for it: a guest is saved, shut down, turned off or paused. */
+/* Whether an administrator saved, shut down, turned off or paused the guest. */
 static bool is_planned(const struct event *event) {
   return event->kind == EVENT_GUEST_SAVE || event->kind == EVENT_GUEST_SHUT_DOWN ||
          event->kind == EVENT_GUEST_TURN_OFF || event->kind == EVENT_GUEST_PAUSE;
@@ -57,7 +57,7 @@ static bool is_planned(const struct event *event) {
 static void look_at_machine(struct outage_watch *watch, uint32_t vm, const struct record *record) {
   const struct cluster *cluster = world_cluster(watch->world);
   struct watched_machine *machine = &watch->machines[vm];
-  if (cluster_vm(cluster, vm)->reserved) /* the side that executes it tells */
+  if (cluster_vm(cluster, vm)->reserved) /* reported by the side that runs the VM */
     return;
   bool down = !runs(cluster, vm);
   if (!machine->counts || down == machine->down) {
@@ -79,7 +79,8 @@ static void look_at_machine(struct outage_watch *watch, uint32_t vm, const struc
   watch->down++;
 }
 
-/* The group has failed, or waits for memory: its machine found no room. */
+/* Detects that no host has enough memory for a VM: its group has failed or is waiting for
+ * memory. */
 static void look_at_group(struct outage_watch *watch, uint32_t group) {
   uint32_t vm = group_machine(world_cluster(watch->world), group);
   if (vm != CLUSTER_NONE && watch->machines[vm].down &&
@@ -87,8 +88,7 @@ static void look_at_group(struct outage_watch *watch, uint32_t group) {
     watch->machines[vm].cause = OUTAGE_NO_ROOM;
 }
 
-/* A node that has nothing left to move is drained at once, as when it is paused and then stops:
- * that is no drain to speak of. */
+/* A drain with nothing to move ends immediately and is not counted. */
 static void end_drain(struct outage_watch *watch, uint32_t node, uint64_t now) {
   uint64_t since = watch->drains[node];
   watch->drains[node] = NEVER;

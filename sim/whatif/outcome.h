@@ -1,6 +1,6 @@
 #ifndef SIM_WHATIF_OUTCOME_H
 #define SIM_WHATIF_OUTCOME_H
-/* What came of one trial, in whole numbers: the same on every machine. */
+/* The outcome of one trial.  It uses only integers, so it is identical on every platform. */
 #include <stdint.h>
 
 struct outcome {

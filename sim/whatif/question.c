@@ -8,7 +8,7 @@
 
 enum { PIECE_ROOM = 200 };
 
-/* Takes what stands before the next comma; false behind the last. */
+/* Takes the next item of a comma-separated list.  Returns false at the end. */
 static bool next_piece(const char **list, char piece[PIECE_ROOM]) {
   size_t length = strcspn(*list, ",");
   if (**list == '\0')
@@ -22,10 +22,10 @@ static bool is_member(const struct cluster *cluster, uint32_t node) {
   return cluster_node(cluster, node)->state != NODE_NONE;
 }
 
-/* The one of the world, which its scenario may have set. */
+/* Records the world's boot time as an assumption. */
 static void assume_boot(const struct world *world, struct text *study) {
   uint64_t boot = world_timing(world, "boot");
-  text_add(study, "assume \"time to boot a machine\" \"");
+  text_add(study, "assume \"VM boot time\" \"");
   answer_duration(study, boot);
   text_format(study, "\" \"%s\"\n", boot == UINT64_C(30000000) ? "default" : "the scenario");
 }
@@ -55,7 +55,7 @@ static bool write_losses(const struct question *question, const struct world *wo
       return false;
     }
     if ((lost >> node & 1) != 0) {
-      snprintf(error, room, "--lose: '%s' is there twice", name);
+      snprintf(error, room, "--lose: '%s' is given twice", name);
       return false;
     }
     lost |= UINT64_C(1) << node;
@@ -83,7 +83,7 @@ static void set_slots(const struct cluster *cluster, const char *slots, struct t
                   words_quoted(cluster_name(cluster, OBJECT_NODE, i), word), slots);
 }
 
-/* An arm for each speed and number of live migrations; either may be as it is. */
+/* Writes an arm for each combination of network speed and simultaneous live migrations. */
 static bool write_arms(const struct question *question, const struct cluster *cluster,
                        struct text *study, char *error, size_t room) {
   const char *speeds = question->network != NULL ? question->network : " ";
@@ -137,14 +137,14 @@ static bool write_patching(const struct question *question, const struct world *
                   "Resume-ClusterNode -Name %s -Failback Immediate\nawait quiet within 12h\n",
                   name, name, reboot, name);
   }
-  text_format(study, "assume \"time that a host is off\" \"%s\" \"%s\"\n", reboot,
+  text_format(study, "assume \"host restart time\" \"%s\" \"%s\"\n", reboot,
               question->reboot != NULL ? "--reboot" : "default");
   return true;
 }
 
 /* --- a year of failures --- */
 
-/* More hosts like the largest that there is. */
+/* Adds hosts of the same size as the largest one. */
 static void add_hosts(const struct cluster *cluster, struct text *study, unsigned long count) {
   uint64_t memory = 0;
   uint32_t slots = 1;
@@ -174,19 +174,21 @@ static bool write_year(const struct question *question, const struct world *worl
     text_format(study, "arm \"%lu hosts\"\n", cluster->count[OBJECT_NODE] + more);
     add_hosts(cluster, study, more);
   }
-  text_add(study, "trial\nfault host * crash mean=365d for=4h spread=1.0\noperator after=1h\n"
+  text_add(study, "trial\n"
+                  "fault host * crash mean=365d for=4h spread=1.0\n"
+                  "operator after=1h\n"
                   "horizon 365d\n"
                   "assume \"time between crashes of a host\" \"365 d (mean)\" \"default\"\n"
-                  "assume \"time to repair a host\" \"4 h (median)\" \"default\"\n"
-                  "assume \"time until somebody starts what has failed\" \"1 h\" \"default\"\n");
+                  "assume \"host repair time\" \"4 h (median)\" \"default\"\n"
+                  "assume \"time until an operator starts failed roles\" \"1 h\" \"default\"\n");
   assume_boot(world, study);
   return true;
 }
 
 /* --- every question --- */
 
-/* What Windows does unless somebody chose otherwise; a scenario that chose plain TCP/IP cannot be
- * told from one that says nothing. */
+/* Compression is the Windows default.  A scenario that selects TCP/IP cannot be distinguished
+ * from one that selects nothing. */
 static void assume_compression(const struct world *world, struct text *study) {
   if (world_performance(world) == WORLD_TCP && world_cluster(world)->level >= LEVEL_WS2012R2)
     text_add(study, "migration performance=compression\n"

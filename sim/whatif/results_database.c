@@ -85,7 +85,7 @@ static void put_study(struct maker *maker, const char *version) {
   }
 }
 
-/* The arms of guesses follow the study's own. */
+/* Sensitivity arms are numbered after the study's own. */
 static void put_arms(struct maker *maker, const struct study *study, size_t first) {
   into(maker, "INSERT INTO arm VALUES(?, ?, ?, ?, ?)");
   for (size_t i = 0; i < study->arm_count; i++) {

@@ -1,9 +1,10 @@
 #ifndef SIM_WHATIF_RESULTS_DATABASE_H
 #define SIM_WHATIF_RESULTS_DATABASE_H
-/* results.db: the same as a SQLite database, for queries. */
+/* Builds results.db, the results of a study as a SQLite database. */
 #include "sim/whatif/findings.h"
 
-/* The bytes of the file, for free(); NULL with a sentence. */
+/* Returns the content of the file, which the caller frees.  On failure, returns NULL and sets
+ * `error`. */
 unsigned char *results_database_make(const struct findings *findings, const char *version,
                                      size_t *size, char *error, size_t room);
 

@@ -11,8 +11,7 @@
 
 enum { PATH_ROOM = 4096, SHARDS_MAX = 100000, BYTES_MAX = 1 << 30, TRIALS_MAX = 100000000 };
 
-/* What the manifests of all parts of a study have in common, word by word; then which part it is.
- */
+/* The lines of the manifest that must be identical in all shards of a study. */
 #define COMMON                                                                                     \
   "wsfcsim %s\nstudy %016" PRIx64 "\ncluster %016" PRIx64 "\nseed %" PRIu64                        \
   "\ntrials %zu\nguesses %d\n"
@@ -82,10 +81,10 @@ size_t shard_number_in(const char *folder) {
 struct merge {
   struct study *study;
   struct findings *findings;
-  const char *folder;         /* at hand */
-  char *common;               /* of the first manifest */
-  bool *seen;                 /* parts */
-  bool found;                 /* the folder at hand has a manifest */
+  const char *folder;         /* being read */
+  char *common;               /* the COMMON lines of the first manifest */
+  bool *seen;                 /* per shard */
+  bool found;                 /* the current folder has a manifest */
   struct outage_list outages; /* of the worst trial of each part */
   size_t shard, shards;
   char *error;
@@ -104,7 +103,7 @@ static bool bad(struct merge *merge, const char *format, ...) {
   return false;
 }
 
-/* A file of the folder at hand, as a text; NULL with an error. */
+/* Reads a file of the current folder as a string.  On failure, returns NULL and sets the error. */
 static char *read_file(struct merge *merge, const char *name) {
   char path[PATH_ROOM], problem[WHOLE_FILE_PROBLEM_ROOM] = "the path is too long";
   size_t size = 0;
@@ -128,7 +127,7 @@ static bool is_damaged(struct merge *merge) {
   return bad(merge, "shard.txt is damaged or was not written by --shard");
 }
 
-/* The first folder says what the study is. */
+/* Loads the study from the first shard. */
 static bool begin(struct merge *merge, const char *common) {
   char version[64], path[PATH_ROOM], problem[600];
   uint64_t digest = 0, cluster = 0, seed = 0;
@@ -310,7 +309,7 @@ static bool read_folder(struct merge *merge) {
   return ok;
 }
 
-/* --- all of them --- */
+/* --- merging --- */
 
 static bool has_all(struct merge *merge, const struct study_result *result) {
   size_t trial = study_result_first_missing(result);
@@ -330,7 +329,7 @@ static bool is_whole(struct merge *merge) {
   return has_all(merge, &merge->findings->asked) && has_all(merge, &merge->findings->guessed);
 }
 
-/* Each part has kept its worst trial; of all of them one is the worst. */
+/* Each shard has the outages of its worst trial.  Keeps those of the worst overall. */
 static void keep_worst(struct merge *merge) {
   struct study_result *asked = &merge->findings->asked;
   struct study_place worst = study_result_worst(asked);

@@ -14,10 +14,10 @@
 
 struct reader {
   struct study *study;
-  const struct scenario_command *command; /* at hand */
-  struct study_part *part;                /* what it may belong to */
+  const struct scenario_command *command; /* being read */
+  struct study_part *part;                /* the range that the command is added to */
   bool in_trial;
-  bool horizon, above, measure, operator; /* were said */
+  bool horizon, above, measure, operator; /* settings already seen */
   char *error;
   size_t room;
 };
@@ -55,7 +55,7 @@ static bool add_arm(struct reader *reader, const char *name) {
   struct study *study = reader->study;
   for (size_t i = 0; i < study->arm_count; i++)
     if (strcmp(study->arms[i].name, name) == 0)
-      return bad(reader, "there is an arm \"%s\" already", name);
+      return bad(reader, "an arm named \"%s\" already exists", name);
   struct study_arm *grown = realloc(study->arms, (study->arm_count + 1) * sizeof *grown);
   if (grown == NULL)
     return bad(reader, "out of memory");
@@ -73,12 +73,13 @@ static bool begin_arm(struct reader *reader, const struct words *words) {
   return add_arm(reader, words->word[1].text);
 }
 
-/* The part is that of the first arm without a trial; the others get the same in the end. */
+/* Collects the commands for the first arm without a trial.  share_trials() copies them to the
+ * others. */
 static bool begin_trial(struct reader *reader, const struct words *words) {
   struct study *study = reader->study;
   size_t i = 0;
   if (words->count != 1)
-    return bad(reader, "expected nothing behind trial");
+    return bad(reader, "trial takes no arguments");
   if (study->arm_count == 0 && !add_arm(reader, DEFAULT_ARM))
     return false;
   while (i < study->arm_count && study->arms[i].has_trial)
@@ -96,7 +97,7 @@ static bool begin_trial(struct reader *reader, const struct words *words) {
 
 static bool set_duration(struct reader *reader, const char *text, uint64_t *value, bool *said) {
   if (*said)
-    return bad(reader, "this was said before");
+    return bad(reader, "this setting is given twice");
   *said = true;
   if (quantity_parse(text, QUANTITY_DURATION, value) && *value > 0)
     return true;
@@ -125,7 +126,7 @@ static bool add_measure(struct reader *reader, const char *word) {
                word);
   for (size_t i = 0; i < study->measure_count; i++)
     if (study->measures[i] == (enum measure)measure)
-      return bad(reader, "'%s' is there twice", word);
+      return bad(reader, "'%s' is given twice", word);
   study->measures[study->measure_count++] = (enum measure)measure;
   return true;
 }
@@ -134,7 +135,7 @@ static bool set_measure(struct reader *reader, const struct words *words) {
   if (words->count < 2)
     return bad(reader, "expected measure outages|downtime|longest|unplaced ... [above=DURATION]");
   if (reader->measure)
-    return bad(reader, "this was said before");
+    return bad(reader, "this setting is given twice");
   reader->measure = true;
   for (size_t i = 1; i < words->count; i++) {
     const char *above = value_of(words, i, "above=");
@@ -161,14 +162,15 @@ static bool add_assumption(struct reader *reader, const struct words *words) {
          bad(reader, "out of memory");
 }
 
-/* Its name is relative to the folder of the file that this line stands in. */
+/* The path is relative to the file that contains the command. */
 static bool set_database(struct reader *reader, const struct words *words) {
   struct study *study = reader->study;
   const char *path = reader->command->path != NULL ? reader->command->path : study->path;
   if (words->count != 2 || words->word[1].text[0] == '\0')
     return bad(reader, "expected database FILE");
   if (study->database != NULL || study->common.count > 0 || study->arm_count > 0)
-    return bad(reader, "the database comes once, and before everything that changes its cluster");
+    return bad(reader,
+               "database may be given only once, before everything that changes the cluster");
   study->database = scenario_file_beside(path, words->word[1].text);
   return study->database != NULL || bad(reader, "out of memory");
 }
@@ -208,8 +210,7 @@ bool study_is_setting(const char *line) {
 
 /* --- reading --- */
 
-/* Adds the command at hand to its part; settings stand between the others and are passed over when
- * these are carried out. */
+/* Extends the current range to this command.  Settings within a range are skipped when it runs. */
 static void extend(struct reader *reader, size_t index) {
   if (reader->part->count == 0)
     reader->part->first = index;
@@ -243,13 +244,13 @@ static bool share_trials(struct reader *reader) {
   for (size_t i = 0; i < study->arm_count; i++)
     if (study->arms[i].trial.count == 0 && study->horizon == 0)
       return bad(reader,
-                 "nothing happens in the trials of \"%s\": expected trial, with commands behind "
-                 "it, or horizon DURATION",
+                 "nothing happens in the trials of \"%s\": expected trial followed by commands, or "
+                 "horizon DURATION",
                  study->arms[i].name);
   return true;
 }
 
-/* The file has been read. */
+/* Divides the parsed file into settings, arms and trials. */
 static bool read_commands(struct study *study, char *error, size_t room) {
   struct reader reader = {.study = study, .part = &study->common, .error = error, .room = room};
   for (size_t i = 0; i < study->file.count; i++) {

@@ -11,14 +11,14 @@
  *   fault host * crash mean=365d for=4h
  *   horizon 365d
  *
- * What stands before the first arm holds for all of them.  "trial" is what each trial does in the
+ * Commands before the first arm apply to all of them.  "trial" is what each trial does in the
  * arms above it that have no trial yet. */
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/text/text.h"
 #include "sim/whatif/guess.h"
 #include "sim/whatif/measure.h"
 
-/* Commands of the study's file: from `first` on, `count` of them. */
+/* A range of commands in the study's file. */
 struct study_part {
   size_t first, count;
 };
@@ -27,10 +27,10 @@ struct study_arm {
   char *name;
   struct study_part layout, trial;
   bool has_trial;
-  struct guess guess; /* of an arm that only asks what another guess would change */
+  struct guess guess; /* the changed assumption, in a sensitivity arm */
 };
 
-/* What nobody told: "time to boot a machine", "30 s", "default". */
+/* An assumption to show with the results: "VM boot time", "30 s", "default". */
 struct study_assumption {
   char *what, *value, *source;
 };
@@ -38,8 +38,8 @@ struct study_assumption {
 struct study {
   char *path;
   struct scenario_file file;
-  const struct study *of;   /* whose file, path and assumptions these are; NULL: its own */
-  char *database;           /* with the cluster that all arms begin with; NULL: none */
+  const struct study *of;   /* in a sensitivity study, the original that owns the data; else NULL */
+  char *database;           /* path of the cluster database to start from, or NULL */
   struct study_part common; /* the layout of all arms */
   struct study_arm *arms;
   size_t arm_count;
@@ -49,14 +49,14 @@ struct study {
   size_t measure_count;
   struct study_assumption *assumptions;
   size_t assumption_count;
-  uint64_t operator_after; /* 0: nobody starts what has failed */
-  bool random;             /* trials differ */
+  uint64_t operator_after; /* interval at which failed roles are restarted; 0: never */
+  bool random;             /* the trials contain random faults */
 };
 
-/* False with a sentence ("FILE:3: ...") where the file cannot be read or is no study. */
+/* Returns false and sets `error` ("FILE:3: ...") if the file is unreadable or not a valid study. */
 bool study_read(const char *path, struct study *study, char *error, size_t room);
 
-/* The same from a text, as if it stood in a file of this name. */
+/* Like study_read(), from memory.  `path` is used for messages and includes. */
 bool study_take(const char *path, const struct text *text, struct study *study, char *error,
                 size_t room);
 void study_free(struct study *study);
@@ -64,10 +64,10 @@ void study_free(struct study *study);
 /* The name of an arm in printed text: "baseline" if the study declares no arms. */
 const char *study_arm_label(const struct study *study, size_t arm);
 
-/* The study as one file: what it includes stands in it. */
+/* Appends the study's commands, with includes expanded. */
 void study_write(const struct study *study, struct text *text);
 
-/* Words that hold for the study, and that no trial carries out: horizon, measure, ... */
+/* Whether the line is a setting such as `horizon` or `measure`, which trials do not execute. */
 bool study_is_setting(const char *line);
 
 #endif

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Clusters that are compared; where there are more arms, each is about a host or a setting. */
+/* With more arms than this, the report simulates the crash of each host only for the first. */
 enum { ARMS_WITH_LOSSES = 4 };
 
 /* A command that is invalid with this many seeds in a row is an error in the study. */
@@ -15,18 +15,18 @@ struct run {
   const struct study *study;
   struct study_result *result;
   struct world *common;
-  struct arm_world **arms; /* laid out when they are needed first */
+  struct arm_world **arms; /* built on first use */
   const struct study_trials *trials;
   const struct study_progress *progress;
   bool *valid;         /* per arm: its commands are known to work with some seed */
-  struct outage *seen; /* in the trial at hand */
+  struct outage *seen; /* outages of the current trial */
   size_t seen_count, seen_room;
   uint64_t worst_down; /* of the trials so far */
   char *error;
   size_t room;
 };
 
-/* --- what is worth a look --- */
+/* --- collecting outages --- */
 
 static void see(void *context, const struct outage *outage) {
   struct run *run = context;
@@ -62,7 +62,7 @@ static void list_seen(struct run *run, struct study_place place, const char *los
   }
 }
 
-/* Of a single trial everything is told, of many the worst. */
+/* Keeps the outages of the worst trial so far, or of every arm if there is only one trial. */
 static void look_at_trial(struct run *run, struct study_place place, uint64_t down) {
   bool only = run->trials->count == 1, worse = down > run->worst_down;
   if (worse && !only)
@@ -285,7 +285,7 @@ void study_result_free(struct study_result *result) {
   *result = (struct study_result){0};
 }
 
-/* --- what stands out --- */
+/* --- worst and slowest trials --- */
 
 static uint64_t downtime(const struct outcome *outcome) {
   return outcome->down;

@@ -73,7 +73,7 @@ static void put_study(const struct findings *findings, const char *version, stru
   text_add(text, study->assumption_count == 0 ? "[]" : "\n  ]");
 }
 
-/* The answer as the terminal has it, a line each. */
+/* Writes the printed answer as an array of lines. */
 static bool put_answer(const struct findings *findings, struct text *text) {
   struct text answer = {0};
   bool ok = answer_print(findings, &answer);
@@ -97,7 +97,7 @@ static int by_size(const void *a, const void *b) {
   return (*x > *y) - (*x < *y);
 }
 
-/* The downtime that so many hundredths of the trials do not exceed. */
+/* Writes the percentiles 0 to 100 of the downtime per trial. */
 static bool put_curve(const struct study_result *result, size_t arm, struct text *text) {
   uint64_t *down = malloc(result->trials * sizeof *down);
   if (down == NULL)
@@ -131,7 +131,7 @@ static bool put_differences(const struct study_result *result, size_t arm, struc
   return true;
 }
 
-/* What came of all trials together, and of a single one in detail. */
+/* Writes the means over all trials, and details if there is only one. */
 static void put_outcomes(const struct study_result *result, size_t arm, struct text *text) {
   struct outcome sum = {0};
   for (size_t i = 0; i < result->trials; i++) {

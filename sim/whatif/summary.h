@@ -1,10 +1,10 @@
 #ifndef SIM_WHATIF_SUMMARY_H
 #define SIM_WHATIF_SUMMARY_H
-/* summary.json: what the trials say, for programs and for the report.  Durations are in hours,
- * shares parts of 1; a number that too few trials tell has null for its interval. */
+/* Writes summary.json.  Durations are in hours, and shares range from 0 to 1.  The bounds of an
+ * interval are null if there are too few trials. */
 #include "sim/whatif/findings.h"
 
-/* False when memory is short. */
+/* Returns false if memory runs out. */
 bool summary_write(const struct findings *findings, const char *version, struct text *text);
 
 /* The same with the outages that report.html draws. */

@@ -91,28 +91,28 @@ expect 0 ' 0\.[0-9] % at most' "$wsfcsim" calibrate edited.csv edited.csv
 edited 's/" "/"0"/g' 0 "$same" 'idle-cores=0$'
 edited '8,20d' 0 "$same" 'edited.csv:8: SQL01: values are missing before this line'
 edited '10s/"0","[0-9]*"/"0"," "/' 0 "$same" 'edited.csv:10: SQL01: a counter has no value'
-edited '12,99s/ 21:/ 22:/' 0 'edited.csv:12: SQL01: the time jumps here.*left out' 'bandwidth=10.0'
+edited '12,99s/ 21:/ 22:/' 0 'edited.csv:12: SQL01: the time jumps here.*skipped' 'bandwidth=10.0'
 edited '2,23d' 0 'edited.csv:2: SQL01: its first pass was not recorded'
 edited '15q' 0 'edited.csv:15: SQL01: the file ends before the blackout'
 edited '10s/^"[^"]*"/""/' 2 'edited.csv:10: expected the time'
 edited '10s/"\([0-9]*\)"/\1,0/g' 2 'edited.csv:10: 13 cells: expected 9.*decimal comma'
 edited '1s/(-60)/(480)/' 0 "$same"
-expect 0 'edited.csv:1: another time zone' "$wsfcsim" calibrate "$counters" edited.csv
+expect 0 'edited.csv:1: the time zone differs' "$wsfcsim" calibrate "$counters" edited.csv
 
 # --- bad input ---
 expect 2 'calibrate: expected files' "$wsfcsim" calibrate
 expect 2 "unknown option '--fast'" "$wsfcsim" calibrate --fast
 expect 2 '^wsfcsim: missing.csv: No such file' "$wsfcsim" calibrate missing.csv
-expect 2 'no migration is left' "$wsfcsim" calibrate machines.csv
+expect 2 'no usable migration' "$wsfcsim" calibrate machines.csv
 printf 'machine,seconds,blackout\nV,5,6\n' >bad.csv
 expect 2 '^wsfcsim: bad.csv:2: V: a blackout of 6 s' "$wsfcsim" calibrate bad.csv
 printf 'machine,started,seconds\nV,2026-01-05 10:00:00,20\nV,2026-01-05 10:00:05,25\n' >twice.csv
-expect 0 '^wsfcsim: twice.csv:3: V: at this time it was already being migrated, by line 2' \
+expect 0 '^wsfcsim: twice.csv:3: V: overlaps the migration of the same VM in line 2' \
   "$wsfcsim" calibrate twice.csv
 printf 'machine,seconds\nV,20.5\nW,30.25\nTotal,50.75\n' >total.csv
-expect 0 '^wsfcsim: total.csv:4: Total: the sum of the lines above it' "$wsfcsim" calibrate total.csv
+expect 0 '^wsfcsim: total.csv:4: Total: this is the sum of the lines above it' "$wsfcsim" calibrate total.csv
 printf 'machine,seconds\nV,14.5\n' >one.csv
-expect 0 '^# One migration tells' "$wsfcsim" calibrate one.csv
+expect 0 '^# A single migration calibrates' "$wsfcsim" calibrate one.csv
 
 [ "$bad" = 0 ] && echo 'measured migrations are reproduced'
 [ "$bad" = 0 ]

@@ -21,7 +21,7 @@ expect 0 '^The results cover only 19 of the 24 trials' cat answer
 expect 0 '^Trial 4 of "3 hosts" failed: .*SIGSEGV' cat answer
 replay=$(sed -n "s|^  To replay it: wsfcsim|'$wsfcsim'|p" answer | tail -n 1)
 expect 3 '^Trial 7 of "3 hosts" failed: an "invalid" command' sh -c "$replay"
-expect 3 '^Trial 7 of "3 hosts, half .* failed' sh -c "$replay"
+expect 3 '^Trial 7 of "3 hosts" at 50 % of the assumed VM boot time failed' sh -c "$replay"
 
 # The other trials are unchanged, and the statistics use only them.
 expect 3 '' study --trials 12 --jobs 1 --out one

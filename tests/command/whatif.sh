@@ -82,7 +82,7 @@ refused "there is no host 'HV9'" "$root/scenarios/start-here/live-migration.scn"
 refused 'which part of how many' "$study" --shard 5/4 --out x
 refused '--shard requires --out' "$study" --shard 1/4
 refused '--reboot, --network and --parallel belong to --patch' "$study" --lose each --reboot 5min
-refused "'NODE1' is there twice" "$root/scenarios/start-here/live-migration.scn" --lose NODE1,NODE1
+refused "'NODE1' is given twice" "$root/scenarios/start-here/live-migration.scn" --lose NODE1,NODE1
 sed 's/mean=30d/mean=0d/;s|include |include '"$root"'/studies/|' "$study" >mean.scn
 refused "mean.scn:10: 'mean=0d': expected .* a duration above 0" mean.scn --jobs 2
 [ "$(grep -c 'mean=0d' output)" = 1 ]
@@ -96,7 +96,7 @@ refused 'expected percentage points' "$study" --precision 0
 sqlite3 lab.db .dump >before
 "$wsfcsim" whatif lab.db --lose each >lost
 grep -q '^NODE2 lost: 1 VM outage of 34.7 s (SQL01)' lost
-grep -q '^  time to boot a machine: 30.0 s' lost
+grep -q '^  VM boot time: 30.0 s' lost
 sqlite3 lab.db .dump | cmp - before
 for part in 1 2; do
   "$wsfcsim" whatif lab.db --year --trials 4 --no-guesses --shard $part/2 --out db$part >/dev/null
@@ -122,7 +122,7 @@ if "$wsfcsim" whatif "$estate/vms.csv" "$estate/hosts.csv" --lose each >lost 2>n
   grep -q '^  witness: ' patched
   [ "$(grep -c 10Gbit patched)" = 0 ]
   sed 's/"412316860416"/"274877906944"/' "$estate/hosts.csv" >small.csv
-  refused 'of machines, .* of hosts: .* do not start' "$estate/vms.csv" small.csv --lose HV03
+  refused 'the VMs need .* the hosts have .* VMs cannot start' "$estate/vms.csv" small.csv --lose HV03
   "$wsfcsim" whatif "$estate/vms.csv" small.csv --lose HV03 --anyway >lost 2>/dev/null
   grep -q 'still down when the trial ends: ' lost
 else

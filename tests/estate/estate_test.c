@@ -63,10 +63,10 @@ Test(estate, sizes_of_one_machine) {
               {"MemoryAssigned", "\"8.589934592E+09\"", 8192, NULL},
               {"MemoryAssigned", "\"8.59E+09\"", 0, "expected a size"}, /* digits are lost */
               {"Memory", "512", 0, "may be in MiB or in GiB"},
-              {"MemoryGB", "8589934592", 0, "more memory than there is in a computer"},
+              {"MemoryGB", "8589934592", 0, "the memory size is too large"},
               {"Memory", "\"much\"", 0, "expected a size"},
               {"Memory", "\"1,23,456\"", 0, "expected a size"},
-              {"Memory", "null", 0, "expected the machine's memory"}};
+              {"Memory", "null", 0, "expected the VM's memory"}};
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
     char json[200];
     struct estate estate;
@@ -114,22 +114,22 @@ Test(estate, what_is_wrong_is_named) {
   } rows[] = {
       {"[{\"VM\": \"a\", \"Host\": \"HV01\", \"MemoryGB\": 1},"
        " {\"VM\": \"A\", \"Host\": \"HV01\", \"MemoryGB\": 1}]",
-       "vms.json, machine 2, VM 'A': a second machine of this name"},
+       "vms.json, VM 2, VM 'A': duplicate VM name"},
       {"[{\"VM\": \"a\", \"Host\": \"HV02\", \"MemoryGB\": 1}]",
-       "vms.json, machine 1, Host 'HV02': no file of hosts has it"},
+       "vms.json, VM 1, Host 'HV02': this host is not in the host files"},
       {"[{\"VM\": \"a\", \"Host\": \"HV01\", \"MemoryGB\": 1, \"State\": \"Busy\"}]",
-       "vms.json, machine 1, State 'Busy': expected a state"},
+       "vms.json, VM 1, State 'Busy': expected a state"},
       {"[{\"VM\": \"a\", \"Host\": \"HV01\", \"MemoryGB\": 300},"
        " {\"VM\": \"b\", \"Host\": \"HV01\", \"MemoryGB\": 300}]",
-       "vms.json, machine 2: b does not fit on HV01; 600 GiB of machines, 512 GiB of hosts: 1 does"
-       " not start"},
+       "vms.json, VM 2: b does not fit on HV01; the VMs need 600 GiB and the hosts have 512 GiB: 1 "
+       "VM cannot start"},
       {"[{\"VM\": \"a\", \"Host\": \"HV01\", \"MemoryGB\": 1}, {\"VM\": \"Total\", \"MemoryGB\": "
        "1}]",
-       "vms.json, machine 2, Host '': expected the machine's host"},
-      {"[{\"Name\": \"a\", \"MemoryGB\": 1}]", "vms.json: expected a column of names, VM or Host"},
+       "vms.json, VM 2, Host '': expected the VM's host"},
+      {"[{\"Name\": \"a\", \"MemoryGB\": 1}]", "vms.json: expected a name column (VM or Host)"},
       {"[{\"VM\": \"a\", \"Host\": \"HV01\", \"MemoryGB\": 1, \"Cluster\": \"A\"},"
        " {\"VM\": \"b\", \"Host\": \"HV01\", \"MemoryGB\": 1, \"Cluster\": \"B\"}]",
-       "vms.json, machine 2, Cluster 'B': the rows before are of A"},
+       "vms.json, VM 2, Cluster 'B': the previous rows belong to cluster A"},
   };
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
     struct estate estate;

@@ -38,22 +38,22 @@ expect 0 '^New-Cluster -Name PROD -Node HV01,HV02$' cat roles.scn
 expect 0 '^\(Get-ClusterGroup "SQL Server 1"\)\.Priority = 3000$' cat roles.scn
 expect 1 '' grep 'VMName "O' roles.scn
 expect 0 'get-vm.json: MemoryAssigned read as bytes: 8 to 64 GiB' cat roles.txt
-expect 0 'get-vm.json: not used: Uptime' cat roles.txt
+expect 0 'get-vm.json: ignored columns: Uptime' cat roles.txt
 same semicolons get-vm.csv get-vmhost.json
 same scvmm scvmm.csv get-vmhost.json
 same rvtools rvtools-vinfo.csv rvtools-vhost.csv
 expect 0 '^New-Cluster -Name PROD ' cat rvtools.scn
 expect 0 'rvtools-vinfo.csv: Memory read as MiB: 4 to 64 GiB' cat rvtools.txt
-expect 0 'rvtools-vinfo.csv: not used: Provisioned MiB, Datacenter' cat rvtools.txt
+expect 0 'rvtools-vinfo.csv: ignored columns: Provisioned MiB, Datacenter' cat rvtools.txt
 same csv-roles get-clustergroup.csv scvmm.csv rvtools-vhost.csv
 expect 0 '^\(Get-ClusterGroup web2\)\.Priority = 1000$' cat csv-roles.scn
 
 # Azure Migrate knows no hosts and no states.
 expect 0 '^vm web1 on HV0[12] memory=8GiB used=6GiB ' "$wsfcsim" import azure-migrate.csv rvtools-vhost.csv
-expect 0 '^4 machines were put on the hosts with most free memory' "$wsfcsim" import azure-migrate.csv rvtools-vhost.csv
+expect 0 '^4 VMs were placed on the hosts with the most free memory' "$wsfcsim" import azure-migrate.csv rvtools-vhost.csv
 
 # 16 hosts with 400 machines, 70 % full
-expect 0 '^vms.csv: 400 machines from Name, ComputerName, State' "$wsfcsim" import vms.csv hosts.csv
+expect 0 '^vms.csv: 400 VMs from Name, ComputerName, State' "$wsfcsim" import vms.csv hosts.csv
 "$wsfcsim" import vms.csv hosts.csv >large.scn 2>/dev/null
 expect 0 ' 0 differences' "$wsfcsim" run large.scn
 expect 0 '^vm [a-z0-9]* on HV01' grep 'on HV01' large.scn
@@ -64,11 +64,18 @@ same utf16 utf16.json get-vmhost.json
 { printf 'Machines of Berlin\n\n' && cat get-vm.csv; } >title.csv
 same title title.csv get-vmhost.json
 
+# Any valid JSON value may be in an unused property; a NUL does not cut off a name.
+printf '%s' '{"Name": "web1", "ComputerName": "HV01", "State": 2, "MemoryStartup": 8589934592,
+  "Notes": "a\u0000b", "Limit": 18446744073709551615}' >unusual.json
+expect 0 '^vm web1 on HV01 memory=8GiB' "$wsfcsim" import unusual.json get-vmhost.json
+sed 's/web1/web\\u00001/' unusual.json >nul.json
+expect 2 'invalid VM name' "$wsfcsim" import nul.json get-vmhost.json
+
 # --- bad input ---
 expect 2 'expected files' "$wsfcsim" import
 expect 2 "unknown option '--hosts'" "$wsfcsim" import --hosts 4
 expect 2 'missing.json: No such file' "$wsfcsim" import missing.json
-expect 2 'no file tells the memory of hosts' "$wsfcsim" import get-vm.json
+expect 2 'the memory of the hosts is unknown' "$wsfcsim" import get-vm.json
 expect 0 '^host HV02 memory=128GiB' "$wsfcsim" import get-vm.json --host-memory 128GiB
 expect 0 'bandwidth=25Gbit' "$wsfcsim" import get-vm.json --host-memory 128GiB --bandwidth 25Gbit
 expect 2 'host-memory: expected a size' "$wsfcsim" import get-vm.json --host-memory 128GB
@@ -79,16 +86,16 @@ expect 2 'cut.json:2: expected JSON' "$wsfcsim" import cut.json
 sed 's/"8"/"8.192"/; s/"4"$/"4.096"/; s/"64"/"65.536"/; s/MemoryGB/Memory (MB)/' get-vm.csv >thousands.csv
 same thousands thousands.csv get-vmhost.json
 printf 'VM;Host;MemoryGB\nweb1;HV01;1.024\n' >question.csv
-expect 2 "question.csv:2: MemoryGB '1.024': its point or comma may be" "$wsfcsim" import question.csv get-vmhost.json
+expect 2 "question.csv:2: MemoryGB '1.024': the point or comma could be" "$wsfcsim" import question.csv get-vmhost.json
 printf 'VM,Host,Memory\nweb1,HV01,512\n' >units.csv
 expect 2 'units.csv: Memory: the sizes may be in MiB or in GiB' "$wsfcsim" import units.csv get-vmhost.json
 printf 'VM,Host,MemoryGB\nweb1,HV01,8\n\nWEB1,HV02,8\n' >twice.csv
-expect 2 "twice.csv:4: VM 'WEB1': a second machine of this name" "$wsfcsim" import twice.csv get-vmhost.json
+expect 2 "twice.csv:4: VM 'WEB1': duplicate VM name" "$wsfcsim" import twice.csv get-vmhost.json
 printf 'VM,Host,MemoryGB\nweb1,HV03,8\n' >elsewhere.csv
-expect 2 "elsewhere.csv:2: Host 'HV03': no file of hosts has it" "$wsfcsim" import elsewhere.csv get-vmhost.json
+expect 2 "elsewhere.csv:2: Host 'HV03': this host is not in the host files" "$wsfcsim" import elsewhere.csv get-vmhost.json
 expect 0 '^vm web1 on HV01 ' "$wsfcsim" import elsewhere.csv get-vmhost.json --place
 printf 'VM,Host,MemoryGB\nweb1,HV01,200\nweb2,HV01,100\n' >full.csv
-expect 2 'full.csv:3: web2 does not fit on HV01; 300 GiB of machines, 512 GiB of hosts: 1 does not start' \
+expect 2 'full.csv:3: web2 does not fit on HV01; the VMs need 300 GiB and the hosts have 512 GiB: 1 VM cannot start' \
   "$wsfcsim" import full.csv get-vmhost.json
 expect 0 '^vm web2 .* off$' "$wsfcsim" import full.csv get-vmhost.json --anyway
 printf '<Objs Version="1.1.0.1"></Objs>' >vms.xml

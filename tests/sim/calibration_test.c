@@ -103,28 +103,29 @@ Test(calibration, bad_input) {
   } rows[] = {
       {"machine,seconds\nV,soon\n", SIZE_MAX, ":2: seconds 'soon': expected a number"},
       {"name,size\nV,1\n", SIZE_MAX, ":1: expected a header: "},
-      {"machine,seconds\n,5\n", SIZE_MAX, ":2: expected the name of a machine"},
-      {"machine,seconds\n\"V\nW\",5\n", SIZE_MAX, ":2: expected the name of a machine"},
+      {"machine,seconds\n,5\n", SIZE_MAX, ":2: expected the name of a VM"},
+      {"machine,seconds\n\"V\nW\",5\n", SIZE_MAX, ":2: expected the name of a VM"},
       {"machine,seconds,memory\nV,5,8\n", SIZE_MAX, ":2: memory '8': expected a size"},
       {"machine,seconds\nV,-5\n", SIZE_MAX, ":2: seconds '-5': expected a duration"},
       {"machine,seconds\nV,1:2\n", SIZE_MAX, ":2: seconds '1:2': expected seconds, or "},
       {"machine,seconds,blackout\nV,5,6\nW,5,1\n", 1,
-       ":2: V: a blackout of 6 s is longer than the migration; left out"},
+       ":2: V: a blackout of 6 s is longer than the migration; skipped"},
       {"machine,seconds,blackout\nV,5,5\nW,5,1\n", 1, ":2: V: a blackout of 5 s is as long as "},
-      {"machine,seconds\nV,14.119\n", 1, ":2: seconds '14.119' is taken to have three decimals"},
+      {"machine,seconds\nV,14.119\n", 1,
+       ":2: seconds '14.119' is read as a number with three decimals"},
       {"Id,TimeCreated,Message\n20415,2025-01-31 16:57:53,'V': 1 second\n", 0,
-       ":2: V: only its blackout is known; left out"},
+       ":2: V: only its blackout is known; skipped"},
       {"Id,TimeCreated,Message\n4624,2025-01-31 16:57:53,An account\n", SIZE_MAX,
-       ":1: no event of a live migration"},
+       ":1: no live migration events"},
       {"(PDH-CSV 4.0),\\\\H\\Hyper-V VM Live Migration(V)\\Transfer Pass: Number,"
        "\\\\H\\Hyper-V VM Live Migration(V)\\Memory Walker: Uncompressed Bytes Sent\n"
        "01/31/2025 21:00:01,1,1000000\n01/31/2025 21:00:02,1,2000000\n01/31/2025 "
        "21:00:50,4,3000000\n",
-       0, ":4: V: values are missing before this line, and passes with them; left out"},
+       0, ":4: V: values are missing before this line, including whole passes; skipped"},
       {"(PDH-CSV 4.0),\\\\H\\Hyper-V VM Live Migration(V)\\Transfer Pass: Number,"
        "\\\\H\\Hyper-V VM Live Migration(V)\\Memory Walker: Uncompressed Bytes Sent\n"
        "01/31/2025 21:00:01,1,1000000\n01/31/2025 20:00:02,1,2000000\n",
-       0, ":3: V: the time goes back here"},
+       0, ":3: V: the time goes backwards here"},
   };
   static const char path[] = WSFCSIM_WORK "/measured_badly.csv";
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {

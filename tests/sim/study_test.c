@@ -119,7 +119,7 @@ Test(study, what_is_no_study) {
       {"arm A\narm A\nhorizon 1h\n", ":2: ", "already"},
       {"horizon\n", ":1: ", "horizon DURATION"},
       {"horizon 0s\n", ":1: ", "above 0"},
-      {"horizon 1h\nhorizon 2h\n", ":2: ", "before"},
+      {"horizon 1h\nhorizon 2h\n", ":2: ", "twice"},
       {"measure\nhorizon 1h\n", ":1: ", "above=DURATION"},
       {"measure bicycles\nhorizon 1h\n", ":1: ", "'bicycles': expected outages"},
       {"measure outages outages\nhorizon 1h\n", ":1: ", "twice"},

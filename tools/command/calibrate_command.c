@@ -16,53 +16,53 @@ static void print_notes(const struct text *notes) {
   }
 }
 
-/* Whoever wants to run out of memory has to know it. */
+/* An assumed memory size matters if the scenario is later used for capacity questions. */
 static void explain_memory(const struct calibration *calibration, struct text *out) {
   size_t unknown = 0;
   for (size_t i = 0; i < calibration->machine_count; i++)
     unknown += calibration->machines[i].memory < 0;
   if (unknown > 0)
     text_format(out,
-                "# The memory of %zu machine%s is not in the files; it is assumed to be little "
-                "more than what is used.\n",
+                "# The memory size of %zu VM%s is not in the files; it is assumed to be slightly "
+                "above the memory in use.\n",
                 unknown, unknown == 1 ? "" : "s");
 }
 
-/* How the values came about, as comments of the scenario. */
+/* Explains the origin of the values in scenario comments. */
 static void explain(const struct calibration *calibration, const struct prediction_error *error,
                     struct text *out) {
   static const char *const sources[] = {
-      [RATE_FROM_COUNTERS] = "the bytes that the counters show",
-      [RATE_FROM_BLACKOUTS] = "the pages sent in the blackouts",
-      [RATE_FROM_MEMORY] = "the machines' memory; the fullest one is taken to be full",
-      [RATE_ASSUMED] =
-          "nothing: it is assumed. A table with the columns machine and memory tells it"};
-  text_format(out, "# From %zu live migration%s of %zu machine%s.\n", calibration->migrations,
+      [RATE_FROM_COUNTERS] = "estimated from the bytes sent, according to the performance counters",
+      [RATE_FROM_BLACKOUTS] = "estimated from the pages sent during the blackouts",
+      [RATE_FROM_MEMORY] =
+          "estimated from the VMs' memory, assuming that the fullest VM uses all of it",
+      [RATE_ASSUMED] = "assumed. To estimate it, add a table with the columns machine and memory"};
+  text_format(out, "# Fitted to %zu live migration%s of %zu VM%s.\n", calibration->migrations,
               calibration->migrations == 1 ? "" : "s", calibration->machine_count,
               calibration->machine_count == 1 ? "" : "s");
-  text_format(out, "# The bandwidth comes from %s.\n", sources[calibration->rate_source]);
+  text_format(out, "# The bandwidth is %s.\n", sources[calibration->rate_source]);
   text_add(out, calibration->compressed
-                    ? "# Memory was compressed; it is taken to have shrunk to a half.\n"
-                    : "# It includes what compression gained, if any; idle-cores=0 keeps that from "
-                      "counting twice.\n");
+                    ? "# Memory was compressed; a compression ratio of 2:1 is assumed.\n"
+                    : "# It includes any gain from compression; idle-cores=0 prevents counting "
+                      "that gain twice.\n");
   if (!calibration->setup_known)
-    text_add(out, "# The set-up is assumed: only the time of whole migrations is known, and not of "
-                  "enough sizes.\n");
+    text_add(out, "# The setup time is assumed: the files have only total durations, for too few "
+                  "different memory sizes.\n");
   if (calibration->migrations == 1)
-    text_add(out, "# One migration tells how long this machine takes, and nothing of others: its "
-                  "time may be set-up,\n# memory or dirty pages.\n");
+    text_add(out, "# A single migration calibrates only this VM: it cannot separate setup time, "
+                  "memory in use\n"
+                  "# and memory write rate.\n");
   else if (error->count > 0)
-    text_format(
-        out,
-        "# Left out and predicted by the others, a migration takes %.1f %% more or less than "
-        "measured in the\n# median, %.1f %% at most (%s, %s:%zu).\n",
-        error->median * 100, error->most * 100, error->worst->machine, error->worst->file,
-        error->worst->line);
+    text_format(out,
+                "# Prediction error for migrations that were excluded from the fit:\n"
+                "# median %.1f %%, %.1f %% at most (%s, %s:%zu).\n",
+                error->median * 100, error->most * 100, error->worst->machine, error->worst->file,
+                error->worst->line);
   explain_memory(calibration, out);
 }
 
 static void print_scenario(const struct calibration *calibration, struct text *out) {
-  double needed = 0; /* each of the hosts can have all of them */
+  double needed = 0; /* either host must be able to run all VMs */
   for (size_t i = 0; i < calibration->machine_count; i++)
     needed += calibration->machines[i].memory > 0 ? calibration->machines[i].memory
                                                   : calibration->machines[i].used + (1 << 30);
@@ -82,7 +82,7 @@ static int calibrate(const struct measurements *measurements) {
   int result = EXIT_AS_EXPECTED;
   bool good = calibration_make(measurements, NULL, NULL, &calibration);
   if (good && calibration.migrations == 0)
-    result = complain("calibrate: no migration is left to calibrate with");
+    result = complain("calibrate: the files contain no usable migration");
   else if (!good || !prediction_try(measurements, &error))
     result = complain("calibrate: out of memory");
   if (result == EXIT_AS_EXPECTED) {

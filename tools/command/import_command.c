@@ -1,4 +1,4 @@
-/* wsfcsim import: files that planners have as a scenario. */
+/* wsfcsim import: converts inventory files to a scenario. */
 #include "tools/command/common/estate_option.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/terminal_text.h"

@@ -50,14 +50,14 @@ static int check(const struct short_question *question) {
   return EXIT_AS_EXPECTED;
 }
 
-/* --- what it is about --- */
+/* --- the cluster --- */
 
 static bool is_scenario(const char *path) {
   size_t length = strlen(path);
   return length > 4 && strcmp(path + length - 4, ".scn") == 0;
 }
 
-/* SQLite's files say so. */
+/* Recognizes a SQLite file by its header. */
 static bool is_database(const char *path) {
   static const char magic[16] = "SQLite format 3";
   char begins[sizeof magic] = "";
@@ -84,14 +84,14 @@ static int import(const struct short_question *question, struct text *study) {
     text_format(study,
                 "assume \"network for live migrations\" \"%s\" \"--bandwidth, or its default\"\n",
                 question->estate.bandwidth);
-  text_add(study, "assume \"memory that machines dirty\" \"like a lightly used database server\""
-                  " \"default of import\"\n");
+  text_add(study, "assume \"VM memory write rate\" \"48 MiB changed in 1 s, 213 MiB in 10 s\" "
+                  "\"default of import\"\n");
   estate_free(estate);
   free(estate);
   return result;
 }
 
-/* The layout, as the beginning of the study. */
+/* Starts the study with the commands that build the cluster. */
 static int write_layout(const struct short_question *question, struct text *study) {
   const char *path = question->files[0];
   bool scenario = is_scenario(path);
@@ -104,7 +104,7 @@ static int write_layout(const struct short_question *question, struct text *stud
   return EXIT_AS_EXPECTED;
 }
 
-/* Only a study says what happens in its trials. */
+/* Whether the text already defines trials. */
 static bool is_study(const struct text *text) {
   struct study study;
   char error[ERROR_ROOM];
@@ -113,7 +113,7 @@ static bool is_study(const struct text *text) {
   return is;
 }
 
-/* Lays the cluster out once to see its hosts, and writes the rest. */
+/* Builds the cluster once to find its hosts, then appends the arms and trials. */
 static int write_rest(const struct question *question, struct text *text) {
   struct study layout;
   struct world *world = NULL;
@@ -128,9 +128,9 @@ static int write_rest(const struct question *question, struct text *text) {
     ok = false;
   }
   if (ok && world_cluster(world)->count[OBJECT_VM] == 0) {
-    (void)snprintf(error, sizeof error,
-                   "there is no virtual machine that could have an outage: expected a file of "
-                   "machines, or a cluster with some");
+    (void)snprintf(
+        error, sizeof error,
+        "there is no virtual machine to study: expected a list of VMs, or a cluster that has VMs");
     ok = false;
   }
   text_add(text, "\n");
@@ -149,8 +149,8 @@ int short_question_study(const struct short_question *question, struct study *st
   if (result == EXIT_AS_EXPECTED)
     result = write_layout(question, &text);
   if (result == EXIT_AS_EXPECTED && is_study(&text))
-    result = complain("whatif: %s is a study already: run it without a question, or ask about the"
-                      " cluster that it includes",
+    result = complain("whatif: %s is a study already: run it without --lose, --patch and --year, "
+                      "or use them on the scenario that it includes",
                       question->files[0]);
   if (result == EXIT_AS_EXPECTED)
     result = write_rest(&question->question, &text);

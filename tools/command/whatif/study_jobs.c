@@ -13,10 +13,10 @@ enum { PATH_ROOM = 4096, LINE_ROOM = 256 };
 
 struct job {
   const struct study_jobs *of;
-  struct job *first; /* of all */
+  struct job *first; /* the array of all jobs */
   uv_process_t process;
   uv_pipe_t output, errors;
-  char line[LINE_ROOM]; /* so far */
+  char line[LINE_ROOM]; /* incomplete line of output */
   size_t used, done, all;
   struct study_jobs_end *end; /* shared by all jobs */
 };
@@ -55,7 +55,7 @@ static void read_output(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffe
   }
 }
 
-/* What goes wrong with the study goes wrong in every part: that is said once. */
+/* Error output printed so far.  All jobs report the same mistake in a study; it is shown once. */
 static struct text said;
 
 static void read_errors(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffer) {

@@ -1,18 +1,18 @@
 #ifndef TOOLS_COMMAND_WHATIF_STUDY_JOBS_H
 #define TOOLS_COMMAND_WHATIF_STUDY_JOBS_H
-/* The parts of a study as processes of this same program, side by side. */
+/* Runs the shards of a study in parallel child processes. */
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 struct study_jobs {
-  char **arguments; /* of `wsfcsim whatif`, without those about parts and folders */
+  char **arguments; /* the arguments of `wsfcsim whatif` that define the study */
   int argument_count;
   size_t trials;
   uint64_t seed;
   bool no_guesses;
   size_t jobs;
-  const char *folder; /* where each gets a folder: 1, 2, ... */
+  const char *folder; /* parent of the shard folders 1, 2, ... */
   void (*tell)(void *context, size_t done, size_t all);
   void *context;
 };

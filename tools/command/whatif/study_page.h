@@ -1,7 +1,7 @@
 #ifndef TOOLS_COMMAND_WHATIF_STUDY_PAGE_H
 #define TOOLS_COMMAND_WHATIF_STUDY_PAGE_H
-/* report.html: what stands before the study's numbers, and behind them.  tools/study_page.cmake
- * makes both from tools/command/whatif/study_page. */
+/* The parts of report.html before and after the study's JSON data.  tools/study_page.cmake
+ * generates them from tools/command/whatif/study_page. */
 #include <stddef.h>
 
 extern const unsigned char study_page_head[], study_page_tail[];

@@ -1,11 +1,11 @@
 #ifndef TOOLS_COMMAND_WHATIF_STUDY_PRECISION_H
 #define TOOLS_COMMAND_WHATIF_STUDY_PRECISION_H
-/* --precision: trials are added until the headline is known well enough.  They are looked at after
- * 200, 400, 800, ... of them, and the looks ask how wide the interval is, never whether a
- * difference is significant: so its 95 % stay true. */
+/* --precision adds trials until the interval of the headline measure is narrow enough.  It is
+ * checked after 200, 400, 800, ... trials.  Stopping on width, never on significance, preserves
+ * the 95 % confidence level. */
 #include "sim/whatif/findings.h"
 
-/* How many trials there are at the next look; the same number where this was the last one. */
+/* The number of trials at the next check; `trials` itself if the limit is reached. */
 size_t study_precision_next(size_t trials);
 
 /* Half the width of the widest interval between arms, or of the only arm's, in percentage points.
@@ -13,7 +13,8 @@ size_t study_precision_next(size_t trials);
 double study_precision_of(const struct findings *findings);
 bool study_precision_is_reached(const struct findings *findings, double points);
 
-/* False, with a sentence, for a study whose headline has no such interval. */
+/* Prints an error and returns false unless the study is random and its headline measure is a
+ * share. */
 bool study_precision_is_possible(const struct study *study);
 
 #endif

@@ -35,7 +35,7 @@ static void put_outage(const struct listed_outage *row, struct text *text) {
               outage->lasting ? ", still down when the trial ends" : "");
 }
 
-/* Hosts, and the outages of machines that the study counts. */
+/* Hosts, and the outages of VMs that the study counts. */
 static void put_arm(const struct study_result *result, size_t arm, uint64_t trial,
                     struct text *text) {
   const struct outcome *outcome = study_outcome(result, arm, 0);

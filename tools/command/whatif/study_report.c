@@ -44,7 +44,7 @@ static void say_place(const struct findings *findings, const char *what, struct 
               study_outcome(&findings->asked, place.arm, place.trial)->seed);
 }
 
-/* The worst trial, and the slowest: where a simulation takes long, something odd happens. */
+/* Names the worst trial, and the one with the most events, which often shows unusual behaviour. */
 static void say_replay(const struct study_order *order, const struct findings *findings,
                        struct text *text) {
   struct study_place worst = study_result_worst(&findings->asked);
@@ -81,7 +81,7 @@ int study_report_failures(const struct study_order *order, const struct findings
 
 /* --- results --- */
 
-/* What took an hour is not lost because a disk is full. */
+/* Saves the trials as a temporary shard if the results cannot be written. */
 static int keep_elsewhere(const struct study_order *order, struct findings *findings) {
   const struct study_trials trials = {
       .count = findings->asked.trials, .seed = findings->seed, .shards = 1};

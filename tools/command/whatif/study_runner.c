@@ -13,11 +13,11 @@
 
 enum {
   TRIALS_OF_A_RANDOM_STUDY = 200,
-  TRIALS_OF_A_JOB = 50, /* at least: each lays out the cluster */
+  TRIALS_OF_A_JOB = 50, /* minimum, because each job has to build the cluster first */
   ERROR_ROOM = 1024
 };
 
-/* Findings, and the study where it was read back from parts. */
+/* `merged` owns the study if it was read from shards. */
 struct run {
   struct study merged;
   struct findings findings;
@@ -43,7 +43,7 @@ static int run_here(const struct study_order *order, const struct study *study,
   return ok ? EXIT_AS_EXPECTED : complain("%s", error);
 }
 
-/* --- side by side --- */
+/* --- parallel jobs --- */
 
 static int merge(const char *const *folders, size_t count, bool partial, struct run *run) {
   char error[ERROR_ROOM];
@@ -52,7 +52,7 @@ static int merge(const char *const *folders, size_t count, bool partial, struct 
              : complain("whatif: %s", error);
 }
 
-/* Each part in a folder of its own below `below`. */
+/* Runs one job per shard, each with a subfolder of `below`, and merges them. */
 static int run_parts(const struct study_order *order, const struct study_trials *trials,
                      const char *below, size_t jobs, struct study_progress_line *line,
                      struct run *run) {
@@ -89,7 +89,7 @@ static int run_parts(const struct study_order *order, const struct study_trials 
   return end;
 }
 
-/* Each process reads a database by itself, and its owner may go on in between. */
+/* A database gets one job by default, because it could change between the reads of several jobs. */
 static size_t jobs_worth(const struct study_order *order, const struct study *study,
                          size_t trials) {
   size_t jobs = (size_t)order->jobs;
@@ -117,7 +117,7 @@ static int run_trials(const struct study_order *order, const struct study *study
   return end;
 }
 
-/* --- until the headline is known well enough --- */
+/* --- --precision --- */
 
 static int run_more(const struct study_order *order, const struct study *study,
                     struct study_progress_line *line, struct run *run) {
@@ -149,7 +149,7 @@ static int run_until_precise(const struct study_order *order, const struct study
   return end;
 }
 
-/* --- what was asked for --- */
+/* --- entry points --- */
 
 static int run_shard(const struct study_order *order, const struct study *study,
                      struct study_trials *trials, struct study_progress_line *line) {
@@ -159,7 +159,7 @@ static int run_shard(const struct study_order *order, const struct study *study,
   trials->shard = (size_t)order->shard - 1;
   trials->shards = (size_t)order->shards;
   int end = run_here(order, study, trials, line, &run);
-  /* A part keeps all it has; whoever puts the parts together looks for what is missing. */
+  /* An interrupted shard is written too; the merge detects the missing trials. */
   if (end == EXIT_AS_EXPECTED)
     end = study_folder_write_part(order->out, &run.findings, trials);
   if (end == EXIT_AS_EXPECTED)

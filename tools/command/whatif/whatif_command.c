@@ -18,7 +18,7 @@ struct whatif {
   struct short_question asked;
   const char **files;
   size_t file_count;
-  bool merge; /* the files are folders of parts */
+  bool merge; /* the operands are shard folders */
 };
 
 /* --- options --- */
@@ -114,7 +114,7 @@ static int check(const struct whatif *whatif) {
   if (order->replays && (order->out != NULL || whatif->merge))
     return complain("whatif: --replay prints one trial: it excludes --out, --shard and --merge");
   if (whatif->merge && whatif->file_count == 0)
-    return complain("whatif: --merge: expected the folders of the parts");
+    return complain("whatif: --merge: expected the folders of the shards");
   return EXIT_AS_EXPECTED;
 }
 

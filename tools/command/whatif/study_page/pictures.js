@@ -3,11 +3,22 @@ const study = JSON.parse(document.getElementById('study').textContent);
 const byId = (id) => document.getElementById(id);
 // Okabe and Ito's colours are told apart by the colour-blind; dashes and shapes help on paper.
 const colours = ['#0072B2', '#D55E00', '#009E73', '#CC79A7', '#E69F00', '#56B4E9', '#000000'];
-const causes = { failure: '#0072B2', 'no room': '#D55E00', blackout: '#56B4E9', planned: '#999999' };
+const causes = { failure: '#0072B2', 'not enough memory': '#D55E00', blackout: '#56B4E9', planned: '#999999' };
+
+// The data has stable identifiers; the page shows labels instead.
+const armLabels = new Map(study.arms.map((arm) => [arm.name, arm.label]));
+for (const arm of study.arms) arm.name = arm.label;
+for (const row of [...study.outages, ...study.losses, ...study.guesses, ...study.failed_trials, study.worst_trial]) {
+  row.arm = armLabels.get(row.arm) ?? row.arm;
+}
+for (const outage of study.outages) {
+  if (outage.cause === 'no room') outage.cause = 'not enough memory';
+}
+
 const armNames = study.arms.map((arm) => arm.name);
 const WIDTH = 560;
 
-// --- durations as people say them ---
+// --- formatting durations ---
 
 const units = [['d', 24, 72], ['h', 1, 3], ['min', 1 / 60, 1 / 6], ['s', 1 / 3600, 1 / 3600], ['ms', 1 / 3600000, 0]];
 
@@ -48,7 +59,7 @@ function draw(id, title, note, spec) {
   return view.runAsync();
 }
 
-// A dot a row, with its interval.
+// A dot plot with confidence intervals.
 function dots(rows, labels, title, format, more = {}) {
   const names = [...new Set(rows.map((row) => row.arm))];
   return {
@@ -135,15 +146,15 @@ function drawArms() {
     const rows = study.arms.map((arm) => ({
       arm: arm.name, label: arm.name, offset: 0, ...interval(arm.measures.outages, 100),
     }));
-    return draw('arms', `Trials with an outage above ${above}`, 'With 95 % intervals.',
+    return draw('arms', `Trials with a VM outage longer than ${above}`, 'Lines show 95 % confidence intervals.',
       dots(rows, armNames, '% of the trials', '.3~g'));
   }
   const rows = count(machines.map(({ arm, cause }) => ({ label: arm, cause })), (row) => row.label + row.cause);
-  return draw('arms', 'Outages', 'How often a virtual machine did not run, and why.',
+  return draw('arms', 'VM outages', 'Number of outages by cause.',
     bars(rows, armNames, 'outages', 'cause', causes));
 }
 
-// A panel for each arm that loses something else than the first one.
+// A panel for each arm whose losses differ from those of the first arm.
 function drawLosses() {
   const down = study.losses.filter((outage) => outage.kind === 'machine' && outage.cause !== 'blackout');
   const of = (arm) => down.filter((outage) => outage.arm === arm);
@@ -151,7 +162,7 @@ function drawLosses() {
   const arms = armNames.filter((arm, i) => i === 0 || (of(arm).length > 0 && seen(arm) !== seen(armNames[0])));
   const hosts = [...new Set(study.losses.map((outage) => outage.lost))];
   if (down.length === 0) return undefined;
-  const ends = { 'run again elsewhere': '#0072B2', 'do not fit': '#D55E00' };
+  const ends = { 'fail over': '#0072B2', 'stay down': '#D55E00' };
   const most = Math.max(...arms.flatMap((arm) => hosts.map((host) => of(arm).filter((row) => row.lost === host).length)));
   const width = (WIDTH - 30 * (arms.length - 1)) / arms.length;
   const panel = (arm, i) => {
@@ -165,12 +176,12 @@ function drawLosses() {
       encode: { enter: { width: { value: width }, height: { value: hosts.length * 16 } } },
       data: [{
         name: 'rows', values: count(of(arm).map((outage) => ({
-          label: outage.lost, end: outage.lasting ? 'do not fit' : 'run again elsewhere',
+          label: outage.lost, end: outage.lasting ? 'stay down' : 'fail over',
         })), (row) => row.label + row.end),
         transform: [{ type: 'stack', groupby: ['label'], field: 'count', sort: { field: 'end', order: 'descending' } }],
       }, { name: 'left', values: left }],
       axes: [
-        axis('x', 'bottom', 'machines that are down', { tickMinStep: 1, tickCount: 5, format: 'd', grid: true, gridOpacity: 0.5 }),
+        axis('x', 'bottom', 'affected VMs', { tickMinStep: 1, tickCount: 5, format: 'd', grid: true, gridOpacity: 0.5 }),
         axis('y', 'left', null, { labels: i === 0, ticks: i === 0 }),
       ],
       marks: [{
@@ -189,9 +200,9 @@ function drawLosses() {
     };
   };
   const back = down.filter((outage) => !outage.lasting).map((outage) => outage.until - outage.since);
-  return draw('losses', 'What is lost when a host crashes',
+  return draw('losses', 'VMs affected by a crash of each host',
     (study.random && arms.length < armNames.length ? `With ${arms.join(' and ')}. ` : '')
-    + (back.length > 0 ? `Those that run again are down for up to ${duration(Math.max(...back))}.` : ''), {
+    + (back.length > 0 ? `VMs that fail over are down for up to ${duration(Math.max(...back))}.` : ''), {
       scales: [
         band('y', hosts, 16), { name: 'x', domain: [0, most * 1.15], range: [0, width] },
         ordinal('colour', Object.keys(ends), Object.values(ends)),
@@ -217,8 +228,8 @@ function drawCurves() {
   const { name, size } = unitFor(longest);
   const values = points.map((point) => ({ ...point, x: Math.max(point.hours, longest / 10000) / size }));
   const dashes = [[], [7, 3], [2, 2], [7, 3, 2, 3], [12, 3], [1, 3], [4, 1]];
-  return draw('curves', study.random ? 'Downtime of a trial' : 'How long the outages are',
-    study.random ? 'All virtual machines together. A curve further to the left is better.'
+  return draw('curves', study.random ? 'Total VM downtime per trial' : 'Outage durations',
+    study.random ? 'Cumulative distribution. A curve further to the left is better.'
       : 'A curve further to the left is better.', {
       height: 190,
       data: [{ name: 'points', values }],
@@ -265,9 +276,9 @@ function drawWorst() {
     what: row.kind === 'host' ? 'host without power' : row.cause,
   }));
   const shown = Object.fromEntries(Object.entries(kinds).filter(([kind]) => values.some((row) => row.what === kind)));
-  return draw('worst', study.random ? 'The worst trial' : 'The trial with most downtime',
-    `Trial ${worst.trial} of ${worst.arm}: ${duration(worst.downtime)} of downtime in all. The virtual machines`
-    + ` that were down longest are below the hosts. wsfcsim whatif STUDY ${study.seed === 1 ? '' : `--seed ${study.seed} `}--replay ${worst.trial} shows it again.`, {
+  return draw('worst', study.random ? 'The worst trial' : 'The trial with the most downtime',
+    `Trial ${worst.trial} of ${worst.arm}: ${duration(worst.downtime)} of total downtime. The VMs`
+    + ` that were down longest are shown below the hosts. To replay it: wsfcsim whatif STUDY ${study.seed === 1 ? '' : `--seed ${study.seed} `}--replay ${worst.trial}`, {
       height: (hosts.length + longest.length) * 15,
       data: [{ name: 'rows', values }],
       scales: [
@@ -298,7 +309,7 @@ function drawGuesses() {
     headline: study.random ? arm.measures[study.headline] : { value: arm.longest_hours },
   }));
   const all = [...asked, ...study.guesses.map((row) => ({
-    ...row, guess: `${row.times < 1 ? 'half' : 'double'} the ${row.guess}`,
+    ...row, guess: `${row.times < 1 ? 'half' : 'double'} the ${row.label}`,
   }))];
   const { name, size } = unitFor(Math.max(...all.map((row) => row.headline.high ?? row.headline.value)));
   const apart = Math.min(6, 18 / armNames.length);
@@ -307,12 +318,12 @@ function drawGuesses() {
     arm: named ? row.arm : '', label: row.guess, offset: apart * (armNames.indexOf(row.arm) - (armNames.length - 1) / 2),
     ...interval(row.headline, share ? 100 : 1 / size),
   }));
-  const title = { outages: `trials with an outage above ${above}`, unplaced: 'trials that end with machines down',
-    downtime: 'downtime of a trial', longest: 'longest outage in 95 % of the trials' }[study.headline];
+  const title = { outages: `trials with a VM outage longer than ${above}`, unplaced: 'trials that end with VMs down',
+    downtime: 'mean downtime per trial', longest: 'longest outage, 95th percentile' }[study.headline];
   const changes = study.guesses.filter((row) => row.another_answer);
-  return draw('guesses', 'Would another guess change it?',
-    changes.length === 0 ? 'No: the answer is the same with half and with double of each.'
-      : `Yes: ${[...new Set(changes.map((row) => row.guess))].join(', ')}.`,
+  return draw('guesses', 'Sensitivity to the assumptions',
+    changes.length === 0 ? 'The result holds at half and double each assumed value.'
+      : `The result depends on: ${[...new Set(changes.map((row) => row.label))].join(', ')}.`,
     dots(rows, [...new Set(rows.map((row) => row.label))],
       `${study.random ? title : 'longest outage'} (${share ? '%' : name})`, '.3~g',
       named && armNames.length > 1 ? { legends: [{ fill: 'colour', shape: 'shape', columns: 4, ...legendTitle }] } : {}));
@@ -328,23 +339,23 @@ function range(values) {
   return least === most ? least : `${least} to ${most}`;
 }
 
-// Each arm had one trial: what happened in them.
+// The headline of a study with one trial per arm.
 function sentenceOfOne() {
   const sum = (key) => Math.max(...study.arms.map((arm) => arm[key]));
   const longest = range(study.arms.map((arm) => arm.longest_hours));
-  if (sum('crashes') === 0) return `It takes ${range(study.arms.map((arm) => arm.lasted_hours))}; the longest outage is ${longest}.`;
+  if (sum('crashes') === 0) return `The procedure takes ${range(study.arms.map((arm) => arm.lasted_hours))}; the longest VM outage is ${longest}.`;
   const down = Math.max(...armNames.map((arm) => new Set(machines
     .filter((outage) => outage.arm === arm && outage.cause !== 'blackout').map((outage) => outage.name)).size));
   return sum('unplaced') === 0
-    ? `Up to ${down} virtual machines are down, and all of them run again after at most ${duration(sum('longest_hours'))}.`
-    : `Up to ${down} virtual machines are down, and up to ${sum('unplaced')} of them do not run again.`;
+    ? `Up to ${down} ${down === 1 ? 'VM goes' : 'VMs go'} down. All VMs recover within ${duration(sum('longest_hours'))}.`
+    : `Up to ${down} ${down === 1 ? 'VM goes' : 'VMs go'} down, and up to ${sum('unplaced')} cannot be restarted.`;
 }
 
 function sentence() {
   if (!study.random) return sentenceOfOne();
   const [first, ...others] = study.arms.slice(0, 4);
   const share = (arm) => percent(arm.measures.outages.value);
-  const start = `${share(first)} of the trials have an outage above ${above}`;
+  const start = `${share(first)} of the trials have a VM outage longer than ${above}`;
   return others.length === 0 ? `${start}.`
     : `${start} with ${first.name}, ${others.map((arm) => `${share(arm)} with ${arm.name}`).join(', ')}.`;
 }
@@ -371,7 +382,7 @@ function estimate(measure, format) {
 function fillNumbers() {
   if (study.random) {
     fillTable('numbers', [
-      ['', `outage above ${above}`, 'downtime of a trial', 'longest outage, 95 %', 'ends with machines down', 'crashes of hosts'],
+      ['', `outage above ${above}`, 'mean downtime per trial', 'longest outage, 95th percentile', 'ends with VMs down', 'host crashes'],
       ...study.arms.map((arm) => [arm.name, estimate(arm.measures.outages, percent),
         estimate(arm.measures.downtime, duration), estimate(arm.measures.longest, duration),
         estimate(arm.measures.unplaced, percent), arm.crashes.toFixed(1)]),
@@ -379,21 +390,34 @@ function fillNumbers() {
     return;
   }
   fillTable('numbers', [
-    ['', 'outages', 'longest', 'do not run at the end', 'live migrations', 'failed', 'duration'],
+    ['', 'VM outages', 'longest outage', 'VMs down at the end', 'live migrations', 'failed migrations', 'duration'],
     ...study.arms.map((arm) => [arm.name, arm.outages, duration(arm.longest_hours), arm.unplaced,
       arm.migrations, arm.migrations_failed, duration(arm.lasted_hours)]),
   ]);
 }
 
+function showIncomplete() {
+  const failed = study.failed_trials;
+  if (failed.length === 0 && study.arms.every((arm) => arm.completed_trials === study.trials)) return;
+  byId('incomplete').hidden = false;
+  byId('incomplete').textContent = 'The study is incomplete: the results cover only the completed trials.'
+    + (failed.length > 0 ? ` Failed trials: ${failed.length}, all listed in failed-trials.csv.` : '');
+  if (failed.length === 0) return;
+  fillTable('failed', [['arm', 'reason', 'options to replay it'], ...failed.slice(0, 20).map((row) => [
+    row.lost_host ? `${row.arm}, crash of ${row.lost_host}` : row.arm, row.reason,
+    `--seed ${study.seed} --replay ${row.trial}`])]);
+}
+
 byId('sentence').textContent = sentence();
-byId('trials').textContent = `${study.trials} trial${study.trials === 1 ? '' : 's'} of each arm, seed ${study.seed}, `
-  + `study ${study.study}, wsfcsim ${study.wsfcsim}. Intervals are two-sided, at 95 %.`;
+byId('trials').textContent = `${study.trials} trial${study.trials === 1 ? '' : 's'} per arm, seed ${study.seed}, `
+  + `study ${study.study}, wsfcsim ${study.wsfcsim}. Ranges are two-sided 95 % confidence intervals.`;
 if (study.random && study.arms.every((arm) => arm.crashes === 0)) {
-  byId('trials').textContent += ' No host crashed in any trial: this says nothing about failures.';
+  byId('trials').textContent += ' No host crashed in any trial, so the results do not show the effect of host failures.';
 }
 fillNumbers();
+showIncomplete();
 if (study.assumptions.length > 0) {
-  fillTable('assumptions', [['what', 'value', 'from'],
+  fillTable('assumptions', [['assumption', 'value', 'source'],
     ...study.assumptions.map((row) => [row.what, row.value, row.source])]);
 }
 byId('answer').querySelector('p').innerText = study.answer.join('\n');
