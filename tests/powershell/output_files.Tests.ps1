@@ -1,6 +1,6 @@
 # Test-Cluster follows the rules for output files (docs/output-files.md).
 Describe 'The validation report' {
-    BeforeAll { $null = Start-Wsfcsim }
+    BeforeAll { $null = Start-SimulatedCluster (Join-Path $PSScriptRoot cluster.scn) -Clock virtual }
 
     It 'replaces an earlier report' {
         $report = Test-Cluster -ReportName $TestDrive/own 3>$null
