@@ -36,9 +36,9 @@ function unitFor(longest) {
 // --- what the specifications have in common ---
 
 const axis = (scale, orient, title, more) => ({
-  scale, orient, title, titleFontWeight: 'normal', labelLimit: 260, ...more,
+  scale, orient, title, titleFontWeight: 'normal', labelLimit: 320, ...more,
 });
-const legendTitle = { titleFontWeight: 'normal', orient: 'top', direction: 'horizontal', title: null };
+const legendTitle = { titleFontWeight: 'normal', orient: 'top', direction: 'horizontal', title: null, labelLimit: 260 };
 const band = (name, values, height) => ({
   name, type: 'band', domain: values, range: [0, values.length * height], padding: 0.25,
 });
