@@ -34,8 +34,14 @@ Describe 'Invoke-Command' {
         1, 2 | Invoke-Command NODE2 ${function:Add-All} -ArgumentList 10 | Should -Be 13
     }
 
+    It "sends a function of the caller" {
+        function Get-Place { $global:visited = $true; hostname }
+        Invoke-Command NODE2 { ${function:Get-Place} = ${using:function:Get-Place}; Get-Place } | Should -Be NODE2
+        Test-Path variable:visited | Should -BeFalse
+    }
+
     It 'keeps the order of messages, and the output before an exception' {
-        $all = Invoke-Command NODE2, NODE3 { 1; Write-Warning w; 2; throw 'x' } -ErrorAction Continue *>&1
+        $all = Invoke-Command NODE2, NODE3 { 1; Write-Warning w; Write-Verbose 2 -Verbose; throw 'x' } -ErrorAction Continue *>&1
         "$all" | Should -Be '1 w 2 x 1 w 2 x'
         Invoke-Command NODE2 { 1; 2 } | Select-Object -First 1 | Should -Be 1
     }
@@ -103,6 +109,17 @@ Describe 'A function in front of a cmdlet' {
         Mock Start-Process {}
         Start-Process true -Wait
         Should -Invoke Start-Process -ParameterFilter { $FilePath -eq 'true' -and $Wait }
+    }
+
+    It "obeys the caller's preferences" {
+        $ErrorActionPreference = 'Stop'
+        { Invoke-Command NODE2 { Write-Error failed } } | Should -Throw failed
+        { Get-Service none } | Should -Throw '*no service*'
+        { mkdir $TestDrive } | Should -Throw '*already exists*'
+        Get-Service none -ErrorAction Ignore
+        $WhatIfPreference = $true
+        Stop-Service ClusSvc
+        (Get-Service ClusSvc).Status | Should -Be Running
     }
 
     It 'passes arguments, input and errors on' {

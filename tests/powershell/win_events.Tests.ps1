@@ -94,3 +94,15 @@ Describe 'Get-WinEvent' {
         { Get-WinEvent @Query -ErrorAction Stop } | Should -Throw "$Message*" -ErrorId "$Id*"
     }
 }
+
+Describe 'Event <Id>' -ForEach @(
+    @{ Id = 1135; Fault = 'host NODE3 crash'; Fields = 'NODE3' }
+    @{ Id = 1681; Fault = 'host NODE2 crash'; Fields = 'NODE2|WEB01' }
+) {
+    It 'has the fields <Fields>' {
+        $null = Start-SimulatedCluster (Join-Path $PSScriptRoot cluster.scn) -Clock virtual
+        Invoke-Wsfcsim fault $Fault
+        Step-SimulatedTime 5min
+        (Get-WinEvent @{ LogName = 'System'; Id = $Id } -MaxEvents 1).Properties.Value -join '|' | Should -Be $Fields
+    }
+}

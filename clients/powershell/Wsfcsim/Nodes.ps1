@@ -11,6 +11,7 @@ function Restart-Computer {
         [Parameter(Position = 1)][pscredential]$Credential,
         [switch]$Force, [switch]$Wait, [int]$Timeout, [string]$For, [int]$Delay, [string]$WsmanAuthentication
     )
+    begin { [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext) }
     process {
         [Wsfcsim.HostCommands]::Targets($PSCmdlet, $ComputerName) | Where-Object { $PSCmdlet.ShouldProcess($_) } |
             ForEach-Object { [Wsfcsim.HostCommands]::Send($PSCmdlet, 'reboot {0} for=2min', $_) }
@@ -28,6 +29,7 @@ function Stop-Computer {
         [Parameter(Position = 1)][pscredential]$Credential,
         [switch]$Force, [string]$WsmanAuthentication
     )
+    begin { [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext) }
     process {
         foreach ($name in [Wsfcsim.HostCommands]::Targets($PSCmdlet, $ComputerName) | Where-Object { $PSCmdlet.ShouldProcess($_) }) {
             $null = [Wsfcsim.HostCommands]::Send($PSCmdlet, 'Stop-ClusterNode {0}', $name)
@@ -45,6 +47,7 @@ The Cluster service of simulated hosts.
 function Get-Service {
     [CmdletBinding()]
     param([Parameter(Position = 0, ValueFromPipelineByPropertyName)][string[]]$Name = '*', [Alias('MachineName')][string[]]$ComputerName)
+    begin { [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext) }
     process { [Wsfcsim.HostCommands]::Services($PSCmdlet, $ComputerName, $Name) }
 }
 
@@ -57,6 +60,7 @@ foreach ($verb in 'Start', 'Stop', 'Restart') {
             [Parameter(Position = 0, ValueFromPipelineByPropertyName)][string[]]`$Name,
             [Parameter(ValueFromPipelineByPropertyName)][Alias('MachineName')][string[]]`$ComputerName, [switch]`$Force, [switch]`$PassThru
         )
+        begin { [Wsfcsim.HostCommands]::InheritPreferences(`$PSCmdlet, `$ExecutionContext) }
         process {
             foreach (`$service in [Wsfcsim.HostCommands]::Services(`$PSCmdlet, `$ComputerName, `$Name) | Where-Object { `$PSCmdlet.ShouldProcess(`$_.MachineName) }) {
                 foreach (`$step in '$($steps -join "', '")') { `$null = [Wsfcsim.HostCommands]::Send(`$PSCmdlet, "`$step-ClusterNode {0} -Wait 600", `$service.MachineName) }

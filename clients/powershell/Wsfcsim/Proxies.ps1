@@ -15,6 +15,7 @@ function Get-ProxyFunction([string]$module, [string]$name, [scriptblock]$before)
             # .ForwardHelpTargetName $module\$name
             # .ForwardHelpCategory Cmdlet
             $(Get-ProxyHead (Get-Command "$module\$name").ImplementingType)
+            begin { [Wsfcsim.HostCommands]::InheritPreferences(`$PSCmdlet, `$ExecutionContext) }
             process {
                 `$arguments = @{} + `$PSBoundParameters
                 foreach (`$common in [System.Management.Automation.Cmdlet]::CommonParameters) {
@@ -47,7 +48,10 @@ function Get-ProxyFunction([string]$module, [string]$name, [scriptblock]$before)
 $invokeHead = (Get-ProxyHead ([Microsoft.PowerShell.Commands.InvokeCommandCommand])).
     Replace('${ComputerName}', '[Wsfcsim.ComputerNames()]${ComputerName}')
 $invokeBody = {
-    begin { $given = [System.Collections.Generic.List[object]]::new() }
+    begin {
+        [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext)
+        $given = [System.Collections.Generic.List[object]]::new()
+    }
     process { if ($PSBoundParameters.ContainsKey('InputObject')) { $given.Add($InputObject) } }
     end {
         $null = $PSBoundParameters.Remove('InputObject')
@@ -55,6 +59,7 @@ $invokeBody = {
             if ($FilePath) {
                 $ScriptBlock = [scriptblock]::Create((Get-Content -Raw -LiteralPath $FilePath -ErrorAction Stop))
             }
+            $VerbosePreference = 'Continue' # the block's own preference has already selected its messages
             [Wsfcsim.HostCommands]::Invoke(
                 $PSCmdlet, $ComputerName, $ScriptBlock, $ArgumentList, $given.ToArray(), $HideComputerName)
         }

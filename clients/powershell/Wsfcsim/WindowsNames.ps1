@@ -48,6 +48,7 @@ function mkdir {
         [switch]$Force
     )
     begin {
+        [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext)
         $target = { New-Item -ItemType Directory @PSBoundParameters }.GetSteppablePipeline()
         $target.Begin($PSCmdlet)
     }

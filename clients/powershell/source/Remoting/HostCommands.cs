@@ -14,6 +14,20 @@ namespace Wsfcsim
         /// <summary>Whether this runspace runs a block on a simulated host.</summary>
         public static bool IsRemote => Library.Visited != null;
 
+        private static readonly (string Parameter, string Variable)[] Preferences =
+        {
+            ("ErrorAction", "ErrorActionPreference"), ("WarningAction", "WarningPreference"),
+            ("InformationAction", "InformationPreference"), ("WhatIf", "WhatIfPreference")
+        };
+
+        /// <summary>Gives a function its caller's preferences. A module sees only the global ones.</summary>
+        public static void InheritPreferences(PSCmdlet caller, EngineIntrinsics function)
+        {
+            foreach ((string parameter, string variable) in Preferences)
+                if (!caller.MyInvocation.BoundParameters.ContainsKey(parameter))
+                    function.SessionState.PSVariable.Set(variable, caller.SessionState.PSVariable.GetValue(variable));
+        }
+
         /// <summary>Replaces the names for "this computer" by the host that the session stands for.</summary>
         internal static string Resolve(string? name) =>
             name is null or "" or "." || ClusterObject.Same(name, "localhost") ? Library.Computer : name;

@@ -70,8 +70,12 @@ namespace Wsfcsim
 
         private string Capture(string path, PSCmdlet caller)
         {
-            object? value = caller.SessionState.PSVariable.GetValue(path);
-            if (value == null && new VariablePath(path).IsVariable && caller.SessionState.PSVariable.Get(path) == null)
+            bool isVariable = new VariablePath(path).IsVariable;
+            // A drive such as function: shows the caller's items only to code that runs in the caller's scope.
+            object? value = isVariable ? caller.SessionState.PSVariable.GetValue(path)
+                : caller.InvokeCommand.InvokeScript(caller.SessionState,
+                    ScriptBlock.Create(",${" + CodeGeneration.EscapeVariableName(path) + "}")).FirstOrDefault();
+            if (value == null && isVariable && caller.SessionState.PSVariable.Get(path) == null)
                 caller.ThrowTerminatingError(new ErrorRecord(
                     new RuntimeException($"The variable '$using:{path}' is not set in the local session."),
                     "UsingVariableIsUndefined", ErrorCategory.InvalidOperation, path));

@@ -18,6 +18,8 @@ namespace Wsfcsim
         internal object? Send(object? value)
         {
             object? bare = value is PSObject wrapped ? wrapped.BaseObject : value;
+            if (bare is ScriptBlock block)
+                return ScriptBlock.Create(block.ToString()); // the original would run in the caller's session
             if (bare is PSCustomObject)
                 return CopyOf(PSObject.AsPSObject(value));
             if (!(bare is IList || bare is IDictionary))
