@@ -20,6 +20,7 @@ enum field_source {
   FIELD_TYPE,
   FIELD_DLL,
   FIELD_SHARE,
+  FIELD_ADDRESS,
   FIELD_VOLUME,
   FIELD_INTERFACE,
   FIELD_FROM_NODE,
@@ -48,9 +49,10 @@ static const char *node_name(const struct cluster *cluster, uint32_t node) {
   return node < cluster->count[OBJECT_NODE] ? cluster_name(cluster, OBJECT_NODE, node) : NULL;
 }
 
-static const char *share_path(const struct cluster *cluster, uint32_t resource, char *buffer) {
+static const char *private_text(const struct cluster *cluster, uint32_t resource, const char *name,
+                                char *buffer) {
   uint32_t slot = stored_property_find(
-      cluster, (struct property_holder){CONTROL_OBJECT_RESOURCE, resource}, true, "SharePath");
+      cluster, (struct property_holder){CONTROL_OBJECT_RESOURCE, resource}, true, name);
   if (slot == CLUSTER_NONE)
     return NULL;
   const struct stored_property *stored = cluster_property(cluster, slot);
@@ -100,7 +102,9 @@ static const char *value_of(const struct cluster *cluster, const struct logged *
   case FIELD_DLL:
     return cluster_type_dll(cluster, cluster_resource(cluster, subject)->type, buffer);
   case FIELD_SHARE:
-    return share_path(cluster, subject, buffer);
+    return private_text(cluster, subject, "SharePath", buffer);
+  case FIELD_ADDRESS:
+    return private_text(cluster, subject, "Address", buffer);
   case FIELD_VOLUME:
     return volume_name(cluster, subject, buffer);
   case FIELD_INTERFACE:
