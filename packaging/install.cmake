@@ -107,6 +107,7 @@ install(CODE "
   endif()" COMPONENT wsfcsim-powershell)
 install(FILES model/state/status.def DESTINATION ${modules}/data COMPONENT wsfcsim-powershell)
 install(FILES packaging/copyright ${PROJECT_BINARY_DIR}/changelog.gz docs/powershell.md
+  docs/powershell-hosts.md
   DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/wsfcsim-powershell COMPONENT wsfcsim-powershell)
 
 # --- Debian packages ---
