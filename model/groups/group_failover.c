@@ -12,6 +12,7 @@
 #include "model/nodes/protected_network.h"
 #include "model/placement/affinity_rule.h"
 #include "model/placement/placement.h"
+#include "model/placement/volume_balancer.h"
 #include "model/resources/failure_policy.h"
 #include "model/resources/resource.h"
 #include "model/resources/storage.h"
@@ -133,6 +134,7 @@ void group_fail_over(struct cluster *cluster, uint32_t index, struct effects *ef
   effects_log(effects, LOG_ID_NODE_FAILOVER, index, from, target); /* EVT-008 */
   bool starts = cold_start_take_group(cluster, index, effects);
   group_set_owner(cluster, index, target, effects);
+  volume_balancer_failed_over(cluster, index, effects);
   if (unmonitored)
     effects_log(effects, LOG_ID_MONITORED_ELSEWHERE, index, from, target); /* EVT-021 */
   move_queue_leave(cluster, index, effects); /* the move was the lost owner's */

@@ -17,10 +17,12 @@
 #include "model/placement/preemption.h"
 #include "model/resources/dependency.h"
 #include "model/resources/failure_policy.h"
+#include "model/resources/ip_address.h"
 #include "model/resources/locked_mode.h"
 #include "model/resources/maintenance_mode.h"
 #include "model/resources/resource_restart.h"
 #include "model/resources/resource_types.h"
+#include "model/resources/shared_volume.h"
 #include "model/resources/storage.h"
 #include "model/resources/witness.h"
 #include <string.h>
@@ -150,10 +152,17 @@ void resource_move_to(struct cluster *cluster, uint32_t index, enum resource_tri
   follow(cluster, index, before, effects);
   if (resource->type == TYPE_PHYSICAL_DISK)
     storage_disk_changed(cluster, index, effects);
+  if (resource->type == TYPE_IP_ADDRESS)
+    ip_address_changed(cluster, index, effects);
   if (index == cluster->witness)
     quorum_loss_follow_witness(cluster, before, effects);
-  if (resource_provider_of(resource->type) == PROVIDER_MACHINE && resource->vm != CLUSTER_NONE)
+  if (resource_provider_of(resource->type) == PROVIDER_MACHINE && resource->vm != CLUSTER_NONE) {
+    const struct vm *vm = cluster_vm(cluster, resource->vm);
     guest_heartbeat_look_again(cluster, resource->vm, effects);
+    if (after == RESOURCE_ONLINE &&
+        maintenance_mode_covers(cluster, vm)) /* it was between hosts, or not monitored */
+      shared_volume_look_again(cluster, vm->volume, effects);
+  }
 }
 
 void resource_set_persistent(struct cluster *cluster, uint32_t index, bool online,

@@ -86,7 +86,7 @@ static void use_up_restarts(struct cluster *c, uint32_t resource) {
     lab_do(c, EVENT_RESTART_RESOURCE, resource, 0, 0);
 }
 
-/* STA-026.  No host has memory for a machine: it starts when one has, whether the retry has been
+/* STA-028.  No host has memory for a machine: it starts when one has, whether the retry has been
  * made or not; not where nobody wants retries, and not before 2012, where nothing says what it
  * lacks. */
 Test(failure_policy, machine_without_memory) {

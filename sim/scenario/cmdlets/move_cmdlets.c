@@ -5,6 +5,7 @@
 #include "model/reports/describe.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/cmdlets/group_moving.h"
+#include "sim/scenario/reading/migration_failure.h"
 #include "sim/scenario/reading/object_access.h"
 #include <stdio.h>
 
@@ -128,12 +129,14 @@ static void judge_move(struct cmdlet *cmdlet, const char *name, const char *node
     (void)machine_number(scenario, cmdlet->cluster, resource, "MigrationState", &state);
     (void)machine_number(scenario, cmdlet->cluster, resource, "MigrationFailureReason", &reason);
   }
+  char buffer[MIGRATION_FAILURE_SIZE];
+  const char *cause = migration_failure_text(scenario, name, buffer);
   cmdlet_error(cmdlet, WIN32_SUCCESS,
                "The live migration of role '%s'%s%s%s did not complete.\n"
-               "    MigrationState %u (%s), MigrationFailureReason 0x%08X",
+               "    MigrationState %u (%s), MigrationFailureReason 0x%08X%s%s",
                name, node != NULL ? " to node '" : "", node != NULL ? node : "",
                node != NULL ? "'" : "", (uint32_t)state, describe_migration_state(state),
-               (uint32_t)reason);
+               (uint32_t)reason, cause[0] != '\0' ? "\n    " : "", cause);
 }
 
 static void not_moved(struct cmdlet *cmdlet, uint32_t status, const char *name, const char *node) {

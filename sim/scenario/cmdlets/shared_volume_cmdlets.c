@@ -1,6 +1,7 @@
 /* Cluster Shared Volumes: Add-, Remove-, Get- and Move-ClusterSharedVolume, their states, and
  * redirected access. */
 #include "model/reports/describe.h"
+#include "model/resources/disk.h"
 #include "model/resources/shared_volume.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/cmdlets/group_moving.h"
@@ -150,6 +151,27 @@ struct state_list {
   uint64_t matched;
 };
 
+/* CLUSTER_SHARED_VOLUME_STATE_INFO has no reasons, so the simulation is asked where there is one.
+ */
+static uint32_t redirect_reasons(const struct scenario *scenario, const char *name,
+                                 const char *volume, uint32_t state) {
+  const struct cluster *cluster = scenario->world == NULL ? NULL : world_cluster(scenario->world);
+  uint32_t disk = cluster == NULL ? CLUSTER_NONE : cluster_find(cluster, OBJECT_RESOURCE, name);
+  char path[SHARED_VOLUME_NAME_MAX];
+  if (state != SHARED_VOLUME_FILE_SYSTEM_REDIRECTED)
+    return 0;
+  for (uint32_t place = 0; disk != CLUSTER_NONE && place < disk_volumes(cluster, disk); place++)
+    if (strcmp(shared_volume_path(cluster, disk, place, path), volume) == 0)
+      return shared_volume_redirect_reasons(cluster, disk, place);
+  return REDIRECTED_BY_USER;
+}
+
+static const char *reason_names(uint32_t reasons) {
+  if ((reasons & REDIRECTED_FOR_REFS) != 0)
+    return (reasons & REDIRECTED_BY_USER) != 0 ? "UserRequest, FileSystemReFs" : "FileSystemReFs";
+  return reasons != 0 ? "UserRequest" : "NotFileSystemRedirected";
+}
+
 static void put_state(struct scenario *scenario, const char *name, const uint8_t *info,
                       const struct state_list *list) {
   char volume[NAME_BYTES_MAX], node[NAME_BYTES_MAX];
@@ -161,8 +183,7 @@ static void put_state(struct scenario *scenario, const char *name, const uint8_t
   const char *last = strrchr(volume, '\\');
   const char *block_reason =
       state == SHARED_VOLUME_BLOCK_REDIRECTED ? "NoDiskConnectivity" : "NotBlockRedirected";
-  const char *file_reason =
-      state == SHARED_VOLUME_FILE_SYSTEM_REDIRECTED ? "UserRequest" : "NotFileSystemRedirected";
+  const char *file_reason = reason_names(redirect_reasons(scenario, name, volume, state));
   const char *state_name =
       state < sizeof state_names / sizeof state_names[0] ? state_names[state] : "Unknown";
   scenario_print_list(scenario,

@@ -97,13 +97,21 @@ namespace Wsfcsim
             bool over = cmdlet.Seconds != 0 && cmdlet.WaitFor(() => Arrived(group, machine), cmdlet.Seconds, () => Progress(group, machine));
             if (over && live && !Succeeded(group, source, node))
                 throw new ClusterCmdletException($"The live migration of role '{group}'{(node == null ? "" : $" to node '{node}'")} did not complete: " +
-                    $"MigrationState {Number(machine, "MigrationState")}, MigrationFailureReason 0x{Number(machine, "MigrationFailureReason"):X8}.");
+                    $"MigrationState {Number(machine, "MigrationState")}, MigrationFailureReason 0x{Number(machine, "MigrationFailureReason"):X8}." +
+                    FailureCause(group));
             return group;
         }
 
         private static bool Succeeded(ClusterGroup group, ClusterNode source, string node) =>
             (group.State == ClusterGroupState.Online || group.State == ClusterGroupState.PartialOnline) &&
             (node == null ? !group.OwnerNode.Equals(source) : group.OwnerNode.Equals(node));
+
+        /// <summary>The text of event 21502 after a space, or nothing.  ClusAPI does not report the cause.</summary>
+        private static string FailureCause(ClusterGroup group)
+        {
+            string line = $"show group {Lines.Quote(group.ObjectName)} as {Lines.Quote(group.OwnerNode.ObjectName)}";
+            return (" " + Library.Run(line).Values.FirstOrDefault()?.Text("MigrationFailure")).TrimEnd();
+        }
 
         private static bool Arrived(ClusterGroup group, ClusterResource machine)
         {
