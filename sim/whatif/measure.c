@@ -87,7 +87,7 @@ bool measure_arm(const struct study_result *result, size_t arm, enum measure mea
                                   samples};
     return true;
   }
-  double *values = malloc(trials * sizeof *values);
+  double *values = calloc(trials, sizeof *values);
   bool ok = values != NULL;
   for (size_t i = 0, used = 0; ok && i < trials; i++)
     if (study_trial_completed(result, arm, i))
@@ -144,7 +144,7 @@ bool measure_difference(struct measured_arm more, struct measured_arm than, size
     estimate->value = ok ? a.value - b.value : 0;
     return ok;
   }
-  double *values = malloc(trials * sizeof *values);
+  double *values = calloc(trials, sizeof *values);
   if (values == NULL)
     return false;
   for (size_t i = 0, used = 0; i < trials; i++)
