@@ -15,6 +15,7 @@
 #include "model/resources/failure_policy.h"
 #include "model/resources/resource.h"
 #include "model/resources/resource_restart.h"
+#include "model/resources/shared_volume.h"
 #include "model/resources/witness.h"
 
 static bool is_up(enum resource_state state) {
@@ -67,7 +68,10 @@ void group_work_set_goal(struct cluster *cluster, uint32_t index, enum resource_
   if (goal == resource->goal)
     return;
   effects_change(effects, PROPERTY_RESOURCE_GOAL, index, resource->goal, goal);
+  bool was_starting = resource->goal == GOAL_ONLINE;
   resource->goal = goal;
+  if (was_starting)
+    shared_volume_look_if_given_up(cluster, index, effects);
   if (goal != GOAL_ONLINE && !comes_up(cluster, resource->group)) {
     group_set_end_wait(cluster, resource->group, effects);
     preemption_end_wait(cluster, resource->group, effects);
@@ -292,6 +296,8 @@ bool group_work_step(struct cluster *cluster, const struct event *event, struct 
   bool held = comes_up(cluster, event->subject) && group_set_holds(cluster, event->subject);
   if (held)
     group_set_begin_wait(cluster, event->subject, effects);
+  else if (group->waits_for_set) /* for example, a live migration has brought its VM online */
+    group_set_end_wait(cluster, event->subject, effects);
   for (uint32_t i = 0; i < group->resource_count; i++) {
     enum resource_goal goal = cluster_resource(cluster, group->resources[i])->goal;
     if ((goal == GOAL_ONLINE && !held && !companions_wait(cluster, group->resources[i]) &&

@@ -22,6 +22,17 @@ static bool is_group_of_a_volume(const struct cluster *cluster, uint32_t index) 
          cluster_resource(cluster, group->resources[0])->shared_volume != 0;
 }
 
+/* The two resources of a VM stay together even if the dependency between them was removed. */
+static struct member_set of_same_vm(const struct cluster *cluster, uint32_t index) {
+  const struct resource *resource = cluster_resource(cluster, index);
+  const struct group *group = cluster_group(cluster, resource->group);
+  struct member_set members = {{0}};
+  for (uint32_t i = 0; resource->vm != CLUSTER_NONE && i < group->resource_count; i++)
+    if (cluster_resource(cluster, group->resources[i])->vm == resource->vm)
+      members = member_set_with(members, i);
+  return members;
+}
+
 /* Its dependency tree: what it needs, what needs it, and so on. */
 static struct member_set tree_of(const struct cluster *cluster, uint32_t index) {
   const struct group *group = cluster_group(cluster, cluster_resource(cluster, index)->group);
@@ -29,10 +40,11 @@ static struct member_set tree_of(const struct cluster *cluster, uint32_t index) 
   while (!member_set_equal(tree, before)) {
     before = tree;
     for (uint32_t i = 0; i < group->resource_count; i++)
-      if (member_set_has(before, i))
-        tree = member_set_union(
-            tree, member_set_union(dependency_providers(cluster, group->resources[i]),
-                                   dependency_dependents(cluster, group->resources[i])));
+      if (member_set_has(before, i)) {
+        tree = member_set_union(tree, dependency_providers(cluster, group->resources[i]));
+        tree = member_set_union(tree, dependency_dependents(cluster, group->resources[i]));
+        tree = member_set_union(tree, of_same_vm(cluster, group->resources[i]));
+      }
   }
   return tree;
 }

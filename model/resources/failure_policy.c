@@ -144,6 +144,7 @@ void failure_policy_forget_wait(struct cluster *cluster, uint32_t index, struct 
     return;
   set_wait(cluster, index, WAIT_NONE, effects);
   effects_order(effects, ORDER_FORGET_RESOURCE, index);
+  shared_volume_look_if_given_up(cluster, index, effects);
 }
 
 void failure_policy_begin_anew(struct cluster *cluster, uint32_t index, struct effects *effects) {
@@ -156,12 +157,8 @@ void failure_policy_begin_anew(struct cluster *cluster, uint32_t index, struct e
 
 void failure_policy_new_owner(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
-  for (uint32_t i = 0; i < group->resource_count; i++) {
-    if (cluster_resource(cluster, group->resources[i])->wait ==
-        WAIT_RESTART) /* it was only paused */
-      shared_volume_look_again(cluster, group->resources[i], effects);
+  for (uint32_t i = 0; i < group->resource_count; i++)
     failure_policy_begin_anew(cluster, group->resources[i], effects);
-  }
 }
 
 bool failure_policy_restart_period_over(struct cluster *cluster, const struct event *event,

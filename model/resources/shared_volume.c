@@ -99,8 +99,20 @@ const char *shared_volume_path(const struct cluster *cluster, uint32_t resource,
 /* In two steps: what the first change brings about, a failover, comes before the look. */
 void shared_volume_look_again(const struct cluster *cluster, uint32_t resource,
                               struct effects *effects) {
-  if (shared_volume_exists(cluster, resource))
-    effects_follow_up_with(effects, EVENT_SWEEP_VOLUME, resource, 0, 1);
+  if (!shared_volume_exists(cluster, resource))
+    return;
+  for (uint32_t i = 0; i < effects->follow_up_count; i++)
+    if (effects->follow_ups[i].kind == EVENT_SWEEP_VOLUME &&
+        effects->follow_ups[i].subject == resource && effects->follow_ups[i].value != 0)
+      return;
+  effects_follow_up_with(effects, EVENT_SWEEP_VOLUME, resource, 0, 1);
+}
+
+void shared_volume_look_if_given_up(const struct cluster *cluster, uint32_t resource,
+                                    struct effects *effects) {
+  const struct resource *disk = cluster_resource(cluster, resource);
+  if (disk->shared_volume != 0 && !is_held(cluster, disk))
+    shared_volume_look_again(cluster, resource, effects);
 }
 
 void shared_volume_look_at_all(const struct cluster *cluster, struct effects *effects) {

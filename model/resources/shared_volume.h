@@ -48,6 +48,11 @@ void shared_volume_look_again(const struct cluster *cluster, uint32_t resource,
                               struct effects *effects);
 void shared_volume_look_at_all(const struct cluster *cluster, struct effects *effects);
 
+/* For a resource whose start or restart was cancelled.  A paused volume then becomes unavailable,
+ * although the state of its disk does not change. */
+void shared_volume_look_if_given_up(const struct cluster *cluster, uint32_t resource,
+                                    struct effects *effects);
+
 /* Event handlers, see event.def. */
 bool shared_volume_add(struct cluster *cluster, const struct event *event, struct effects *effects);
 bool shared_volume_remove(struct cluster *cluster, const struct event *event,

@@ -43,34 +43,36 @@ static uint32_t between(struct run *run, uint32_t minimum, uint32_t maximum) {
   return minimum + run_random(run, maximum - minimum + 1);
 }
 
-static void build_cluster(struct run *run, const bool enabled[FEATURE_COUNT]) {
+static void build_cluster(struct run *run, const uint32_t emphasis[FEATURE_COUNT]) {
   for (size_t i = 0; i < sizeof setup / sizeof setup[0]; i++)
-    if (enabled[setup[i].feature])
+    if (emphasis[setup[i].feature] > 0)
       for (uint32_t left = between(run, setup[i].minimum, setup[i].maximum); left > 0; left--)
         template_run(run, setup[i].pattern);
 }
 
-static const char *choose_action(struct run *run, const bool enabled[FEATURE_COUNT]) {
-  const char *chosen = NULL;
+static const char *choose_action(struct run *run, const uint32_t emphasis[FEATURE_COUNT]) {
+  /* A cluster without quorum refuses nearly everything, so sessions do not stay there for long. */
+  if (world_cluster(run->scenario->world)->quorum_lost && run_random(run, 4) == 0)
+    return "<recovery>";
   uint32_t total = 0;
-  for (size_t i = 0; i < sizeof actions / sizeof actions[0]; i++) {
-    if (!enabled[actions[i].feature])
-      continue;
-    total += actions[i].weight;
-    if (run_random(run, total) < actions[i].weight)
-      chosen = actions[i].pattern;
-  }
-  return chosen;
+  for (size_t i = 0; i < sizeof actions / sizeof actions[0]; i++)
+    total += emphasis[actions[i].feature] * actions[i].weight;
+  size_t row = 0;
+  for (uint32_t left = run_random(run, total);
+       left >= emphasis[actions[row].feature] * actions[row].weight; row++)
+    left -= emphasis[actions[row].feature] * actions[row].weight;
+  return actions[row].pattern;
 }
 
 void generator_run(struct run *run) {
-  bool enabled[FEATURE_COUNT];
+  uint32_t emphasis[FEATURE_COUNT] = {0}; /* multiplies the weights of a feature; 0: not used */
   for (size_t i = 0; i < FEATURE_COUNT; i++)
-    enabled[i] = run_random(run, 100) < percentages[i];
-  build_cluster(run, enabled);
+    if (run_random(run, 100) < percentages[i])
+      emphasis[i] = run_random(run, 3) == 0 ? 5 : 1;
+  build_cluster(run, emphasis);
   uint32_t steps = between(run, STEPS_MIN, STEPS_MAX);
   for (uint32_t step = 1; step <= steps; step++) {
-    template_run(run, choose_action(run, enabled));
+    template_run(run, choose_action(run, emphasis));
     if (step == steps / 2 || step == steps)
       reopening_check(run);
   }

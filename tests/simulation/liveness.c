@@ -1,6 +1,7 @@
 #include "tests/simulation/liveness.h"
 #include "model/groups/group.h"
 #include "model/groups/group_work.h"
+#include "model/nodes/quorum_loss.h"
 #include "model/resources/resource.h"
 #include "sim/requests/world_state.h"
 #include "tests/simulation/template.h"
@@ -17,18 +18,34 @@ static const struct cluster *cluster_of(const struct run *run) {
   return world_cluster(run->scenario->world);
 }
 
+static bool always(const struct run *run, uint32_t index) {
+  (void)run;
+  (void)index;
+  return true;
+}
+
+/* By design, only an administrator ends these: a hang that HangRecoveryAction does not recover, a
+ * start with -PreventQuorum, and a second side before 2012 R2 (QRM-021). */
+static bool needs_a_restart(const struct run *run, uint32_t node) {
+  const struct cluster *side = world_view_of_host(run->scenario->world, node);
+  return cluster_host(side, node)->hung ||
+         (cluster_node(side, node)->start_options & START_PREVENTS_QUORUM) != 0 ||
+         (side != cluster_of(run) && side->level < LEVEL_WS2012R2);
+}
+
 static void heal(struct run *run) {
   static const struct {
     enum object_kind kind;
+    bool (*applies)(const struct run *run, uint32_t index);
     const char *pattern;
   } rows[] = {
-#define HEAL(kind, pattern) {OBJECT_##kind, pattern},
+#define HEAL(kind, applies, pattern) {OBJECT_##kind, applies, pattern},
 #include "tests/simulation/healing.def"
 #undef HEAL
   };
   for (size_t row = 0; row < sizeof rows / sizeof rows[0]; row++)
     for (uint32_t i = 0; i < cluster_of(run)->count[rows[row].kind]; i++)
-      if (!cluster_is_deleted(cluster_of(run), rows[row].kind, i))
+      if (!cluster_is_deleted(cluster_of(run), rows[row].kind, i) && rows[row].applies(run, i))
         template_run_for(run, rows[row].pattern, rows[row].kind, i);
 }
 

@@ -20,6 +20,7 @@ struct run {
   struct scenario *scenario;
   struct script *script;
   uint64_t seed, draws;
+  uint32_t focus;                        /* the group that a template named last */
   unsigned last_number;                  /* of <new> in templates */
   void (*on_accepted)(const char *line); /* called for lines that succeed; may be NULL */
 };

@@ -86,18 +86,50 @@ static bool is_bound(const struct expansion *expansion, enum object_kind kind, u
   return false;
 }
 
+/* Returns CLUSTER_NONE for an object that belongs to no group. */
+static uint32_t group_of(const struct cluster *cluster, enum object_kind kind, uint32_t index) {
+  if (kind == OBJECT_RESOURCE)
+    return cluster_resource(cluster, index)->group;
+  if (kind == OBJECT_VM)
+    return cluster_vm(cluster, index)->group;
+  return kind == OBJECT_GROUP ? index : CLUSTER_NONE;
+}
+
+static bool is_in_focus(const struct expansion *expansion, enum object_kind kind, uint32_t index) {
+  const struct cluster *cluster = cluster_of(expansion);
+  uint32_t focus = expansion->run->focus;
+  if (kind != OBJECT_NODE)
+    return group_of(cluster, kind, index) == focus;
+  /* A node after another name is a destination, for which the owner would be a poor choice. */
+  return expansion->binding_count == 0 && focus < cluster->count[OBJECT_GROUP] &&
+         cluster_group(cluster, focus)->owner == index;
+}
+
 /* Returns a random matching object that the template has not named yet, or CLUSTER_NONE. */
-static uint32_t select_object(struct expansion *expansion, const struct selector *selector) {
+static uint32_t select_among(struct expansion *expansion, const struct selector *selector,
+                             bool focused) {
   const struct cluster *cluster = cluster_of(expansion);
   uint32_t chosen = CLUSTER_NONE, candidates = 0;
   for (uint32_t i = 0; i < cluster->count[selector->kind]; i++) {
     if (cluster_is_deleted(cluster, selector->kind, i) || is_bound(expansion, selector->kind, i) ||
+        (focused && !is_in_focus(expansion, selector->kind, i)) ||
         (selector->matches != NULL && !selector->matches(expansion, i)))
       continue;
     if (run_random(expansion->run, ++candidates) == 0)
       chosen = i;
   }
   return chosen;
+}
+
+static uint32_t select_object(struct expansion *expansion, const struct selector *selector) {
+  uint32_t index = select_among(expansion, selector, run_random(expansion->run, 2) == 0);
+  if (index == CLUSTER_NONE)
+    index = select_among(expansion, selector, false);
+  uint32_t group =
+      index == CLUSTER_NONE ? index : group_of(cluster_of(expansion), selector->kind, index);
+  if (group != CLUSTER_NONE)
+    expansion->run->focus = group;
+  return index;
 }
 
 /* --- placeholders --- */

@@ -12,7 +12,10 @@
  *
  * Within a template, a selector or <new> keeps its value; with a digit, as in <node2>, it has a
  * different one. Each line runs before the next is expanded, so it can create objects for the next.
- * The template ends early if a selector finds no object. */
+ * The template ends early if a selector finds no object.
+ *
+ * Half of the selections prefer the group that was named last, its resources, its VM and its owner,
+ * so that operations often collide. */
 #include "tests/simulation/run.h"
 
 void template_run(struct run *run, const char *pattern);

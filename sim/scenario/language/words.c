@@ -31,6 +31,8 @@ static const struct {
 /* What stands at `p`, and how many bytes it has. */
 static enum character look(const char *p, size_t *size) {
   for (size_t i = 0; i < sizeof characters / sizeof characters[0]; i++) {
+    if (*p != characters[i].bytes[0])
+      continue;
     *size = strlen(characters[i].bytes);
     if (strncmp(p, characters[i].bytes, *size) == 0)
       return characters[i].is;

@@ -1,0 +1,176 @@
+/* Tests of the session generator itself: it covers the language, and its checks can fail. */
+#include "sim/requests/world_state.h"
+#include "tests/simulation/generator.h"
+#include "tests/simulation/liveness.h"
+#include "tests/simulation/reopening.h"
+#include "tests/simulation/shrink.h"
+#include "tests/simulation/template.h"
+#include <criterion/criterion.h>
+#include <string.h>
+
+enum { COVERAGE_SESSIONS_MAX = 2000 };
+
+static struct script script;
+
+/* --- completeness --- */
+
+static struct requirement {
+  const char *name;
+  const char *prefix, *word; /* of a fault; NULL for a command */
+  bool covered;
+} requirements[] = {
+#define COMMAND(word, handler, reach, usage, help) {.name = word},
+#define CMDLET                                     COMMAND
+#include "sim/scenario/language/commands.def"
+#undef CMDLET
+#undef COMMAND
+#define OR(kind, word, quantity, event, argument, repair)                                          \
+  {"fault " kind " " word, "fault " kind " ", word, false},
+#include "model/state/fault.def"
+#undef FAULT
+#undef OR
+};
+
+enum { REQUIREMENT_COUNT = sizeof requirements / sizeof requirements[0] };
+
+/* A word with a value, such as slow=N, matches any value. */
+static bool starts_with_word(const char *text, const char *word) {
+  size_t length = strcspn(word, "=");
+  return strncmp(text, word, length) == 0 && strchr(" =", text[length]) != NULL;
+}
+
+static bool covers(const char *line, const struct requirement *requirement) {
+  if (requirement->prefix == NULL) {
+    const char *pipe = strstr(line, "| ");
+    return starts_with_word(line, requirement->name) ||
+           (pipe != NULL && covers(pipe + 2, requirement));
+  }
+  if (strncmp(line, requirement->prefix, strlen(requirement->prefix)) != 0)
+    return false;
+  for (const char *blank = strchr(line, ' '); blank != NULL; blank = strchr(blank + 1, ' '))
+    if (starts_with_word(blank + 1, requirement->word))
+      return true;
+  return false;
+}
+
+static void note_coverage(const char *line) {
+  for (size_t i = 0; i < REQUIREMENT_COUNT; i++)
+    requirements[i].covered = requirements[i].covered || covers(line, &requirements[i]);
+}
+
+static bool all_are_covered(void) {
+  for (size_t i = 0; i < REQUIREMENT_COUNT; i++)
+    if (!requirements[i].covered)
+      return false;
+  return true;
+}
+
+static void exclude(const char *name, const char *reason) {
+  size_t i = 0;
+  while (i < REQUIREMENT_COUNT && strcmp(requirements[i].name, name) != 0)
+    i++;
+  cr_assert_lt(i, REQUIREMENT_COUNT, "excluded.def: there is no command or fault '%s'", name);
+  cr_assert_str_not_empty(reason, "excluded.def: '%s' needs a reason", name);
+  requirements[i].covered = true;
+}
+
+/* Only lines that succeed count, so a template with a typing error covers nothing. */
+Test(generator, every_command_and_fault_is_generated_or_excluded) {
+#define EXCLUDED(name, reason) exclude(name, reason);
+#include "tests/simulation/excluded.def"
+#undef EXCLUDED
+  for (uint64_t seed = 1; seed <= COVERAGE_SESSIONS_MAX && !all_are_covered(); seed++) {
+    struct run run;
+    run_begin(&run, seed, &script, NULL);
+    run.on_accepted = note_coverage;
+    generator_run(&run);
+    run_end(&run);
+  }
+  for (size_t i = 0; i < REQUIREMENT_COUNT; i++)
+    cr_expect(requirements[i].covered,
+              "'%s' never succeeded: add it to tests/simulation/actions.def or excluded.def",
+              requirements[i].name);
+}
+
+/* --- reproducibility --- */
+
+Test(generator, a_recorded_script_repeats_its_session) {
+  static struct script repeated;
+  for (uint64_t seed = 1; seed <= 10; seed++) {
+    struct run run;
+    run_begin(&run, seed, &script, NULL);
+    generator_run(&run);
+    liveness_check(&run);
+    uint64_t digest = world_digest(run.scenario->world);
+    run_end(&run);
+    run_begin(&run, seed, &repeated, NULL);
+    generator_replay(&run, &script);
+    cr_expect_eq(world_digest(run.scenario->world), digest);
+    run_end(&run);
+  }
+}
+
+/* --- planted defects --- */
+
+static struct cluster *begin_lab(struct isolation *isolation, struct run *run, bool with_database) {
+  isolation_begin_run(isolation, run, with_database);
+  template_run(run, "host N1 memory=8GiB\nNew-Cluster -Name C -Node N1\n"
+                    "Stop-ClusterResource \"Cluster Name\"\n"
+                    "Start-ClusterResource \"Cluster Name\" -Wait 0");
+  return run->scenario->world->engine->cluster;
+}
+
+static void change_a_field_without_a_commit(struct isolation *isolation, const void *context) {
+  struct run run;
+  (void)context;
+  cluster_resource(begin_lab(isolation, &run, true), 0)->retried = true;
+  reopening_check(&run);
+}
+
+static void lose_a_timer(struct isolation *isolation, const void *context) {
+  struct run run;
+  (void)context;
+  uint32_t name = cluster_find(begin_lab(isolation, &run, false), OBJECT_RESOURCE, "Cluster Name");
+  struct engine *engine = run.scenario->world->engine;
+  event_queue_cancel(&engine->queue, engine_resource_timer(engine, name));
+  liveness_check(&run);
+}
+
+static void break_an_invariant(struct isolation *isolation, const void *context) {
+  struct run run;
+  (void)context;
+  cluster_node(begin_lab(isolation, &run, false), 0)->isolated = true;
+  (void)run_line(&run, "show time");
+}
+
+Test(generator, each_check_reports_a_planted_defect) {
+  static const struct {
+    isolated_work *work;
+    const char *message;
+  } defects[] = {{change_a_field_without_a_commit, "database: retried differs"},
+                 {lose_a_timer, "liveness: a group stays pending or queued"},
+                 {break_an_invariant, "RSL-001"}};
+  struct isolation *isolation = isolation_create();
+  for (size_t i = 0; i < sizeof defects / sizeof defects[0]; i++) {
+    cr_expect_not(isolation_run(isolation, defects[i].work, NULL));
+    cr_expect_not_null(strstr(isolation->message, defects[i].message), "%s", isolation->message);
+  }
+  isolation_destroy(isolation);
+}
+
+/* A host that needs ten days to join is a failure of liveness that needs no defect in the model. */
+Test(generator, shrinking_keeps_only_the_lines_that_a_failure_needs) {
+  static const char *const needed[] = {"timing join=10d", "host N1 memory=8GiB",
+                                       "New-Cluster -Name C -Node N1", "fault host N1 crash",
+                                       LIVENESS_MARKER};
+  enum { NEEDED = sizeof needed / sizeof needed[0], SPACING = 9 };
+  for (script.count = 0; script.count < (size_t)NEEDED * SPACING; script.count++)
+    snprintf(script.lines[script.count], SCRIPT_LINE_SIZE, "%s",
+             script.count % SPACING == 1 ? needed[script.count / SPACING] : "advance 1s");
+  struct isolation *isolation = isolation_create();
+  cr_assert_not(isolation_replay(isolation, &script));
+  shrink_failure(isolation);
+  for (size_t i = 0; i < NEEDED; i++)
+    cr_expect_str_eq(isolation->script.lines[i], needed[i]);
+  isolation_destroy(isolation);
+}
