@@ -55,7 +55,10 @@ Describe 'Objects' {
             Command = '(Get-CimInstance -Namespace root/MSCluster MSCluster_Resource).Name -like "Cluster Disk*"'
             Expected = 'Cluster Disk 1'
         }
-        @{ Command = '(Get-ClusterAvailableDisk | Add-ClusterDisk | Add-ClusterSharedVolume).State'; Expected = 'Online' }
+        @{
+            Command = '(Get-ClusterAvailableDisk | Add-ClusterDisk | Add-ClusterSharedVolume).State'
+            Expected = 'Online'
+        }
         @{ Command = '(Get-Cluster).ClusterLogLevel'; Expected = '3' }
     ) {
         "$(& ([scriptblock]::Create($Command)))" | Should -Be $Expected

@@ -25,6 +25,7 @@ static void print_file(struct scenario *scenario, const char *name, uint64_t siz
            now.hour < 12 ? "AM" : "PM");
   snprintf(written, sizeof written, "%10s  %8s", date, time);
   text_format(out, "%-7s %25s %14llu %s\n", "-a----", written, (unsigned long long)size, name);
+  scenario_return(scenario, MEMBERS(member_text("Name", name), member_number("Length", size)));
 }
 
 static void print_write_error(struct cmdlet *cmdlet, const char *path, const char *reason) {

@@ -1,7 +1,7 @@
 /* The lines a shell takes, and how it answers. */
 #include "tools/command/shell/shell.h"
 #include "sim/requests/world.h"
-#include "sim/text/quoted.h"
+#include "sim/text/json_writer.h"
 #include "sim/text/used_files.h"
 #include "tools/command/common/help_text.h"
 #include "tools/command/common/saved_scenario.h"
@@ -37,21 +37,20 @@ static void print_json(const struct shell *shell, const char *command,
                        const struct session_answer *answer) {
   const struct world *world = session_world(shell->session);
   struct text line = {0};
-  text_format(&line, "{\"line\":%zu,\"command\":", shell->line);
-  quoted_json(&line, command);
-  text_format(&line, ",\"ok\":%s,\"time_us\":%llu,\"output\":", answer->ok ? "true" : "false",
-              (unsigned long long)(world == NULL ? 0 : world_now(world)));
-  quoted_json(&line, answer->output);
-  if (shell->expected != NULL) {
-    text_add(&line, ",\"expected\":");
-    quoted_json(&line, shell->expected);
-  }
+  json_begin_object(&line, NULL);
+  json_put_number(&line, "line", shell->line);
+  json_put_string(&line, "command", command);
+  json_put_bool(&line, "ok", answer->ok);
+  json_put_number(&line, "time_us", world == NULL ? 0 : world_now(world));
+  json_put_string(&line, "output", answer->output);
+  if (shell->expected != NULL)
+    json_put_string(&line, "expected", shell->expected);
   if (!answer->ok) {
-    text_add(&line, ",\"error\":");
-    quoted_json(&line, answer->error);
-    text_format(&line, ",\"column\":%zu", answer->column);
+    json_put_string(&line, "error", answer->error);
+    json_put_number(&line, "column", answer->column);
   }
-  text_add(&line, "}\n");
+  json_end_object(&line);
+  text_add(&line, "\n");
   fputs(line.failed ? "{\"ok\":false,\"error\":\"out of memory\"}\n" : text_get(&line), stdout);
   text_free(&line);
 }

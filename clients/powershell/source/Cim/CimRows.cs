@@ -3,7 +3,6 @@ using System;
 using System.Collections.Generic;
 using System.Linq;
 using System.Text;
-using System.Text.RegularExpressions;
 using Microsoft.FailoverClusters.PowerShell;
 using Microsoft.HyperV.PowerShell;
 
@@ -20,7 +19,7 @@ namespace Wsfcsim
 
         internal static CimPlace Here => new CimPlace { Host = Library.Computer };
 
-        private static bool IsRunning(string host) => Regex.IsMatch(Library.Run("show node " + Lines.Quote(host)).Output, "^Power +: on", RegexOptions.Multiline);
+        private static bool IsRunning(string host) => Library.Run("show node " + Lines.Quote(host)).Values[0].Get<bool>("Powered");
 
         /// <summary>A host, or the name of a cluster: that is the host that owns its core group.</summary>
         internal static CimPlace Of(string name)
