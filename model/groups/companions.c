@@ -80,7 +80,8 @@ void companions_stop(struct cluster *cluster, uint32_t index, struct effects *ef
 /* On a paused node too: a drain that left it behind does not leave it offline. */
 void companions_restore(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
-  bool attended = group_unattended(cluster, index) == WIN32_SUCCESS && !group->destroyed;
+  bool attended =
+      group_unattended(cluster, index) == WIN32_SUCCESS && !group->destroyed && !group->preempted;
   for (uint32_t i = 0; i < group->resource_count; i++)
     if (attended && is_simulated(cluster, group->resources[i]) &&
         cluster_resource(cluster, group->resources[i])->persistent_online)

@@ -250,6 +250,7 @@ bool group_move_finish(struct cluster *cluster, const struct event *event,
     return effects_refuse(effects, WIN32_INVALID_STATE);
   if (in_place) { /* it stays, offline, on a node that leaves */
     node_drain_group_stays(cluster, event->subject, effects);
+    group_work_wake(cluster, event->subject, effects); /* a preemption or deletion waited too */
     return true;
   }
   group_move_send(cluster, event->subject, CLUSTER_NONE, effects);

@@ -151,8 +151,9 @@ static bool step(struct engine *engine, const struct event *event, bool follow_u
   engine->digest = digest_answer(engine->digest, event, effects);
   for (uint32_t i = 0; i < effects->order_count; i++)
     carriers[effects->orders[i].kind](engine, &effects->orders[i]);
+  /* The sweep also follows when a Cluster service ends for lack of quorum. */
   if (legal && (event->kind == EVENT_HOST_CRASHED || event->kind == EVENT_SERVICE_STOPPED ||
-                event->kind == EVENT_SERVICE_HANGS))
+                event->kind == EVENT_SWEEP_SERVICE || event->kind == EVENT_SERVICE_HANGS))
     migration_transfer_freeze(engine, event->subject);
   if (legal && event->kind == EVENT_PROVIDER_FAILED)
     provider_calls_count_failure(engine, event->subject);
