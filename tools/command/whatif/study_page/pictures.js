@@ -1,6 +1,16 @@
 // Draws a study: `study` is summary.json with its outages.
-const study = JSON.parse(document.getElementById('study').textContent);
-const byId = (id) => document.getElementById(id);
+
+/** @type {(selector: string, parent?: ParentNode) => HTMLElement} */
+function element(selector, parent = document) {
+  const found = parent.querySelector(selector);
+  if (!(found instanceof HTMLElement)) throw new Error(`page.html has no ${selector}`);
+  return found;
+}
+
+/** @param {string} id */
+const byId = (id) => element(`#${id}`);
+/** @type {Study} */
+const study = JSON.parse(byId('study').textContent);
 // Okabe and Ito's colours are told apart by the colour-blind; dashes and shapes help on paper.
 const colours = ['#0072B2', '#D55E00', '#009E73', '#CC79A7', '#E69F00', '#56B4E9', '#000000'];
 const causes = { failure: '#0072B2', 'not enough memory': '#D55E00', blackout: '#56B4E9', planned: '#999999' };
@@ -20,46 +30,54 @@ const WIDTH = 560;
 
 // --- formatting durations ---
 
+/** @type {[name: string, hours: number, usedFromHours: number][]} */
 const units = [['d', 24, 72], ['h', 1, 3], ['min', 1 / 60, 1 / 6], ['s', 1 / 3600, 1 / 3600], ['ms', 1 / 3600000, 0]];
 
+/** @param {number} hours */
 function duration(hours) {
-  const [name, size] = units.find(([, , from]) => hours >= from);
+  const { name, size } = unitFor(hours);
   return `${+(hours / size).toPrecision(3)} ${name}`;
 }
 
 // The unit in which the longest of them reads well.
+/** @param {number} longest */
 function unitFor(longest) {
-  const [name, size] = units.find(([, , from]) => longest >= from);
+  const [name, size] = units.find(([, , from]) => longest >= from) ?? units[units.length - 1];
   return { name, size };
 }
 
 // --- what the specifications have in common ---
 
+/** @type {(scale: string, orient: string, title?: string | null, more?: object) => object} */
 const axis = (scale, orient, title, more) => ({
   scale, orient, title, titleFontWeight: 'normal', labelLimit: 320, ...more,
 });
 const legendTitle = { titleFontWeight: 'normal', orient: 'top', direction: 'horizontal', title: null, labelLimit: 260 };
+/** @type {(name: string, values: string[], height: number) => object} */
 const band = (name, values, height) => ({
   name, type: 'band', domain: values, range: [0, values.length * height], padding: 0.25,
 });
+/** @type {(name: string, domain: string[], range: unknown[]) => object} */
 const ordinal = (name, domain, range) => ({ name, type: 'ordinal', domain, range });
 
+/** @type {(id: string, title: string, note: string, spec: object) => Promise<unknown>} */
 function draw(id, title, note, spec) {
   const section = byId(id);
   section.hidden = false;
-  section.querySelector('h2').textContent = title;
-  section.querySelector('.note').textContent = note;
+  element('h2', section).textContent = title;
+  element('.note', section).textContent = note;
   const view = new vega.View(vega.parse({
     $schema: 'https://vega.github.io/schema/vega/v5.json',
     width: WIDTH, padding: 4, autosize: 'pad',
     config: { axis: { grid: false }, style: { 'guide-label': { fontSize: 12 }, 'guide-title': { fontSize: 12 } } },
     ...spec,
-  }), { renderer: 'svg', container: section.querySelector('.picture') });
+  }), { renderer: 'svg', container: element('.picture', section) });
   view.description(title);
   return view.runAsync();
 }
 
 // A dot plot with confidence intervals.
+/** @type {(rows: {arm: string}[], labels: string[], title: string, format: string, more?: object) => object} */
 function dots(rows, labels, title, format, more = {}) {
   const names = [...new Set(rows.map((row) => row.arm))];
   return {
@@ -94,6 +112,7 @@ function dots(rows, labels, title, format, more = {}) {
   };
 }
 
+/** @type {(estimate: Estimate, unit: number) => {value: number, low: number, high: number}} */
 const interval = (estimate, unit) => ({
   value: estimate.value * unit,
   low: (estimate.low ?? estimate.value) * unit,
@@ -101,6 +120,8 @@ const interval = (estimate, unit) => ({
 });
 
 // Bars of counted outages, a row each, with colours by `by`.
+/** @type {(rows: object[], labels: string[], title: string, by: string, range: Record<string, string>,
+ *   more?: {marks?: object[]}) => object} */
 function bars(rows, labels, title, by, range, more = {}) {
   return {
     height: labels.length * 18,
@@ -126,6 +147,7 @@ function bars(rows, labels, title, by, range, more = {}) {
   };
 }
 
+/** @type {<Row>(rows: Row[], key: (row: Row) => string) => (Row & {count: number})[]} */
 function count(rows, key) {
   const sums = new Map();
   for (const row of rows) {
@@ -157,7 +179,9 @@ function drawArms() {
 // A panel for each arm whose losses differ from those of the first arm.
 function drawLosses() {
   const down = study.losses.filter((outage) => outage.kind === 'machine' && outage.cause !== 'blackout');
+  /** @param {string} arm */
   const of = (arm) => down.filter((outage) => outage.arm === arm);
+  /** @param {string} arm */
   const seen = (arm) => JSON.stringify(of(arm).map(({ lost, name, lasting }) => [lost, name, lasting]).sort());
   const arms = armNames.filter((arm, i) => i === 0 || (of(arm).length > 0 && seen(arm) !== seen(armNames[0])));
   const hosts = [...new Set(study.losses.map((outage) => outage.lost))];
@@ -165,6 +189,7 @@ function drawLosses() {
   const ends = { 'fail over': '#0072B2', 'stay down': '#D55E00' };
   const most = Math.max(...arms.flatMap((arm) => hosts.map((host) => of(arm).filter((row) => row.lost === host).length)));
   const width = (WIDTH - 30 * (arms.length - 1)) / arms.length;
+  /** @type {(arm: string, i: number) => object} */
   const panel = (arm, i) => {
     const left = hosts.map((host) => of(arm).filter((row) => row.lost === host)).map((rows) => ({
       label: rows[0]?.lost, count: rows.length, names: rows.filter((row) => row.lasting).map((row) => row.name),
@@ -213,6 +238,7 @@ function drawLosses() {
     });
 }
 
+/** @param {number[]} values */
 const percentiles = (values) => {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted.length === 0 ? [] : Array.from({ length: 101 }, (_, i) => sorted[Math.floor(i * (sorted.length - 1) / 100)]);
@@ -306,7 +332,7 @@ function drawGuesses() {
   const share = study.random && ['outages', 'unplaced'].includes(study.headline);
   const asked = study.arms.map((arm) => ({
     guess: 'as assumed', arm: arm.name,
-    headline: study.random ? arm.measures[study.headline] : { value: arm.longest_hours },
+    headline: study.random ? arm.measures[study.headline] : { value: arm.longest_hours, low: null, high: null },
   }));
   const all = [...asked, ...study.guesses.map((row) => ({
     ...row, guess: `${row.times < 1 ? 'half' : 'double'} the ${row.label}`,
@@ -331,9 +357,11 @@ function drawGuesses() {
 
 // --- words and tables ---
 
+/** @param {number} value */
 const percent = (value) => `${+(100 * value).toFixed(1)} %`;
 
 // "291 s", "3.3 to 4.9 h"
+/** @param {number[]} values */
 function range(values) {
   const [least, most] = [duration(Math.min(...values)), duration(Math.max(...values))];
   return least === most ? least : `${least} to ${most}`;
@@ -341,6 +369,7 @@ function range(values) {
 
 // The headline of a study with one trial per arm.
 function sentenceOfOne() {
+  /** @param {'crashes' | 'unplaced' | 'longest_hours'} key */
   const sum = (key) => Math.max(...study.arms.map((arm) => arm[key]));
   const longest = range(study.arms.map((arm) => arm.longest_hours));
   if (sum('crashes') === 0) return `The procedure takes ${range(study.arms.map((arm) => arm.lasted_hours))}; the longest VM outage is ${longest}.`;
@@ -354,26 +383,29 @@ function sentenceOfOne() {
 function sentence() {
   if (!study.random) return sentenceOfOne();
   const [first, ...others] = study.arms.slice(0, 4);
+  /** @param {Arm} arm */
   const share = (arm) => percent(arm.measures.outages.value);
   const start = `${share(first)} of the trials have a VM outage longer than ${above}`;
   return others.length === 0 ? `${start}.`
     : `${start} with ${first.name}, ${others.map((arm) => `${share(arm)} with ${arm.name}`).join(', ')}.`;
 }
 
+/** @type {(id: string, rows: (string | number)[][]) => void} */
 function fillTable(id, rows) {
   const section = byId(id);
   section.hidden = false;
   for (const [i, row] of rows.entries()) {
-    const line = section.querySelector('table').insertRow();
+    const line = /** @type {HTMLTableElement} */ (element('table', section)).insertRow();
     for (const cell of row) {
       const made = document.createElement(i === 0 ? 'th' : 'td');
-      made.textContent = cell;
+      made.textContent = String(cell);
       if (i > 0) made.className = 'number';
       line.append(made);
     }
   }
 }
 
+/** @type {(measure: Estimate, format: (value: number) => string) => string} */
 function estimate(measure, format) {
   const range = measure.low === null ? '' : ` (${format(measure.low)} to ${format(measure.high)})`;
   return format(measure.value) + range;
@@ -420,7 +452,7 @@ if (study.assumptions.length > 0) {
   fillTable('assumptions', [['assumption', 'value', 'source'],
     ...study.assumptions.map((row) => [row.what, row.value, row.source])]);
 }
-byId('answer').querySelector('p').innerText = study.answer.join('\n');
+element('p', byId('answer')).innerText = study.answer.join('\n');
 
 if (vegaModules === null) {
   byId('without-pictures').hidden = false;

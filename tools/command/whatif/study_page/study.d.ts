@@ -1,0 +1,56 @@
+// The part of sim/whatif/summary.c's output that the page reads.  Times are in hours.
+
+/** The names of the embedded Vega files, or null without Vega.  Written by tools/study_page.cmake. */
+declare const vegaModules: string[] | null;
+
+type Measure = 'outages' | 'downtime' | 'longest' | 'unplaced';
+
+/** The confidence interval is null if there were too few trials. */
+type Estimate = { value: number } & ({ low: number; high: number } | { low: null; high: null });
+
+interface Arm {
+  name: string;
+  label: string;
+  completed_trials: number;
+  crashes: number;
+  outages: number;
+  migrations: number;
+  migrations_failed: number;
+  // Only in a random study:
+  measures: Record<Measure, Estimate>;
+  downtime_percentiles: number[];
+  // Only in other studies:
+  longest_hours: number;
+  lasted_hours: number;
+  unplaced: number;
+}
+
+interface Outage {
+  arm: string;
+  name: string;
+  kind: 'machine' | 'host';
+  cause: string;
+  since: number;
+  until: number;
+  /** It had not ended when the trial did. */
+  lasting?: boolean;
+}
+
+interface Study {
+  wsfcsim: string;
+  study: string;
+  seed: number;
+  trials: number;
+  random: boolean;
+  outages_above_hours: number;
+  headline: Measure;
+  answer: string[];
+  assumptions: { what: string; value: string; source: string }[];
+  arms: Arm[];
+  guesses: { guess: string; label: string; times: number; arm: string; headline: Estimate; another_answer: boolean }[];
+  worst_trial: { arm: string; trial: number; downtime: number; lasted_hours: number };
+  failed_trials: { arm: string; trial: number; reason: string; lost_host?: string }[];
+  outages: Outage[];
+  /** The outages after a crash of the host `lost`. */
+  losses: (Outage & { lost: string })[];
+}
