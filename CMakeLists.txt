@@ -37,7 +37,7 @@ else()
   pkg_check_modules(LIBUV REQUIRED IMPORTED_TARGET libuv)
   pkg_check_modules(LIBEDIT REQUIRED IMPORTED_TARGET libedit)
   # What the program can do without is looked for again when it has been installed.
-  file(GLOB optional_headers CONFIGURE_DEPENDS /usr/include/jansson.h)
+  file(GLOB optional_headers CONFIGURE_DEPENDS /usr/include/jansson.h /usr/include/csv.h)
   pkg_check_modules(JANSSON IMPORTED_TARGET jansson)
 endif()
 

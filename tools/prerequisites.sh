@@ -4,6 +4,11 @@
 
 say() { printf '%s\n' "$*" >&2; }
 
+# Whether packages can be installed without asking for a password.
+can_install() {
+  command -v apt-get >/dev/null 2>&1 && { [ "$(id -u)" = 0 ] || sudo -n true 2>/dev/null; }
+}
+
 # missing RING: the Debian packages of what is not there yet.
 missing() {
   command -v cc >/dev/null 2>&1 || printf 'gcc libc6-dev '
@@ -43,7 +48,11 @@ missing() {
   command -v shellcheck >/dev/null 2>&1 || printf 'shellcheck '
   command -v clang >/dev/null 2>&1 || printf 'clang '
   command -v xmllint >/dev/null 2>&1 || printf 'libxml2-utils '
+  # Only a faster linker: not worth asking for where it cannot be installed.
+  command -v mold >/dev/null 2>&1 || ! can_install || printf 'mold '
   [ "$1" = test ] && return
+  # Without it the checks of JavaScript and for macOS are skipped.
+  command -v npm >/dev/null 2>&1 || ! can_install || printf 'npm '
   command -v gcc >/dev/null 2>&1 || printf 'gcc '
   command -v dpkg-shlibdeps >/dev/null 2>&1 || printf 'dpkg-dev '
   command -v file >/dev/null 2>&1 || printf 'file '
@@ -76,14 +85,17 @@ apt_install() {
   $apt update && $apt install -y --no-install-recommends "$@"
 }
 
-# Before the first build, where nobody has to be asked.
+# Before the first build: installs the optional packages, or names them.
 install_optional() {
   packages=$(optional)
-  [ -n "$packages" ] && [ ! -e "$root/build" ] && [ "$(id -u)" = 0 ] || return 0
-  command -v apt-get >/dev/null 2>&1 || return 0
-  say "installing $packages..."
-  # shellcheck disable=SC2086 # a list of words
-  apt_install $packages >/dev/null 2>&1 </dev/null || say "going on without $packages"
+  [ -n "$packages" ] && [ ! -e "$root/build" ] || return 0
+  if can_install; then
+    [ "$(id -u)" = 0 ] || as_root=sudo
+    say "installing $packages..."
+    # shellcheck disable=SC2086 # a list of words
+    apt_install $packages >/dev/null 2>&1 </dev/null && return 0
+  fi
+  say "Optional packages for CSV, JSON or charts are missing. On Debian or Ubuntu: sudo apt-get install ${packages% }"
 }
 
 need() {
@@ -130,6 +142,27 @@ check_cmake() {
   return 2
 }
 
+# show_progress PRESET LOG: runs until it gets SIGTERM, or its launcher ends.  On a terminal it keeps one
+# line up to date; elsewhere it prints one line after five seconds.
+show_progress() {
+  exec 9>&- >/dev/null # holds neither the build lock nor the caller's pipe
+  seconds=0 erase='' nap=''
+  trap 'kill "$nap" 2>/dev/null; printf "%b" "$erase" >&2; exit' TERM
+  while kill -0 $$ 2>/dev/null; do
+    if [ "$seconds" -gt 0 ] && [ -t 2 ] && [ "${TERM-dumb}" != dumb ]; then
+      erase='\r\033[K'
+      step=$(sed -n 's|^\[\([0-9]*\)/\([0-9]*\)\].*|step \1 of \2|p' "$2" | tail -n 1)
+      printf '%bbuilding (%s): %s, %s s' "$erase" "$1" "${step:-configuring}" "$seconds" >&2
+    elif [ "$seconds" = 5 ]; then
+      say "building ($1)..."
+    fi
+    sleep 1 2>/dev/null &
+    nap=$!
+    wait "$nap"
+    seconds=$((seconds + 1))
+  done
+}
+
 # build PRESET [TARGET]: configures and builds, quietly unless it fails or takes long.  One at a
 # time: launchers may be started side by side.
 build() {
@@ -138,14 +171,7 @@ build() {
   log=$folder/build.log
   (
     flock 9
-    # The notice holds neither the lock nor anybody's pipe, and its sleep ends with it.
-    (
-      exec 9>&- >/dev/null
-      sleep 5 2>/dev/null &
-      nap=$!
-      trap 'kill "$nap" 2>/dev/null; exit' TERM
-      wait "$nap" && say "building ($preset)..."
-    ) &
+    show_progress "$preset" "$log" &
     notice=$!
     ok=0
     cd "$root" || exit 2
@@ -157,7 +183,7 @@ build() {
       elif [ -n "$(find CMakePresets.json -newer "$folder/CMakeFiles/cmake.check_cache")" ]; then
         cmake --preset "$preset" # Ninja does not know the presets
       fi &&
-        cmake --build --preset "$preset" ${2:+--target "$2"}
+        NINJA_STATUS='[%f/%t] ' cmake --build --preset "$preset" ${2:+--target "$2"}
     } >"$log" 2>&1 </dev/null || ok=$?
     kill "$notice" 2>/dev/null
     wait "$notice" 2>/dev/null

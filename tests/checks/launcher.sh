@@ -1,0 +1,34 @@
+#!/bin/sh
+# What tools/prerequisites.sh does and prints during a first build.  Shell functions stand in for sudo,
+# apt-get and CMake, so nothing is installed or built.  Usage: launcher.sh ROOT WORK
+set -u
+root=$1 work=$2
+rm -rf "$work"
+mkdir -p "$work"
+cd "$work" || exit 1
+# shellcheck source=tests/support/expect.sh
+. "$root/tests/support/expect.sh"
+
+cp "$root/tools/prerequisites.sh" launcher
+cat >>launcher <<'END'
+root=$PWD
+id() { echo 1000; }
+optional() { printf 'libcsv-dev '; }
+apt-get() { return 1; }
+sudo() { [ "$SUDO" = works ] && echo "$*" >>sudo_calls; }
+# The build lasts until its progress has been shown.
+cmake() {
+  echo '[7/9] Building'
+  timeout 60 sh -c 'until grep -q "step 7" terminal; do sleep 0.1; done'
+}
+"$@"
+END
+
+expect 0 'sudo apt-get install libcsv-dev$' env SUDO=asks bash launcher install_optional
+expect 0 '^installing libcsv-dev' env SUDO=works bash launcher install_optional
+expect 0 'apt-get .* install .* libcsv-dev$' cat sudo_calls
+
+expect 0 'building \(release\): step 7 of 9, [0-9]+ s' env TERM=xterm script -qefc 'bash launcher build release' terminal </dev/null
+expect 1 '' sh -c 'bash launcher build release 2>&1 | grep step'
+# shellcheck disable=SC2154 # set by expect.sh
+[ "$bad" = 0 ]
