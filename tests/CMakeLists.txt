@@ -1,6 +1,13 @@
 enable_language(CXX) # public headers must compile as C++ too
 pkg_check_modules(CRITERION REQUIRED IMPORTED_TARGET criterion)
 
+# The default linker takes about as long to link the test programs as the compiler takes to compile them.
+include(CheckLinkerFlag)
+check_linker_flag(C -fuse-ld=mold WSFCSIM_HAS_MOLD)
+if(WSFCSIM_HAS_MOLD)
+  string(APPEND CMAKE_EXE_LINKER_FLAGS " -fuse-ld=mold")
+endif()
+
 # Each test runs in the build that suits it, by its label:
 #   quick      preset dev, with the sanitizers
 #   program    starts programs over and over: preset release-tests; with the sanitizers in --full
@@ -153,6 +160,7 @@ foreach(name scenario_fuzz control_buffer_fuzz dispatcher_fuzz database_fuzz)
     add_test(NAME ${name}_replay COMMAND ${name}_replay ${corpus})
   endif()
   set_tests_properties(${name}_replay PROPERTIES LABELS "quick")
+  only_for(unit ${name}_replay)
 endforeach()
 
 # --- headers alone: everything as C11, the public ones as C++17 ---
@@ -206,6 +214,7 @@ endforeach()
 foreach(name wrong_calls documented_refusals find_properties property_tables parameter_blocks database_values notify_event batch_notifications eight_threads scenario_lines)
   add_test(NAME library_${name} COMMAND ${name})
   set_tests_properties(library_${name} PROPERTIES LABELS "quick" TIMEOUT 120)
+  only_for(unit ${name})
 endforeach()
 # A program of before, linked with the library of before and run with today's.
 add_library(earlier_library SHARED library/earlier_library.c)
@@ -215,6 +224,7 @@ add_executable(earlier_program library/earlier_program.c)
 target_link_libraries(earlier_program PRIVATE earlier_library)
 set_target_properties(earlier_program PROPERTIES SKIP_BUILD_RPATH ON)
 add_dependencies(earlier_program libclusapi)
+only_for(program earlier_library earlier_program move_vm full_disk forked never_sleeps)
 
 # Programs that read the cluster of the scenario beside them.
 foreach(name disks paths_on_volumes)
@@ -224,6 +234,7 @@ foreach(name disks paths_on_volumes)
   add_test(NAME library_${name} COMMAND ${name})
   set_tests_properties(library_${name} PROPERTIES LABELS "quick" TIMEOUT 120
     ENVIRONMENT WSFCSIM_SCENARIO=${CMAKE_CURRENT_SOURCE_DIR}/library/${name}.scn)
+  only_for(unit ${name})
 endforeach()
 
 # ClusAPI that fails now and then, for capture.
@@ -246,6 +257,7 @@ if(TARGET clusapi-win32)
   foreach(language c cpp)
     add_test(NAME windows_program_${language} COMMAND windows_program_${language})
     set_tests_properties(windows_program_${language} PROPERTIES LABELS "quick" TIMEOUT 120)
+    only_for(unit windows_program_${language})
   endforeach()
 endif()
 
@@ -259,6 +271,7 @@ target_include_directories(sdk_declarations PRIVATE ${PROJECT_BINARY_DIR}/includ
 target_link_libraries(sdk_declarations PRIVATE libclusapi libresutils)
 add_test(NAME sdk_declarations COMMAND sdk_declarations)
 set_tests_properties(sdk_declarations PROPERTIES LABELS "quick")
+only_for(unit sdk_declarations)
 
 add_test(NAME library
   COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/library/library.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/library)
@@ -272,6 +285,9 @@ set_tests_properties(powershell_tables PROPERTIES LABELS "optimised")
 add_test(NAME functions_table COMMAND sh -c
   "${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUT=functions.md -P ${PROJECT_SOURCE_DIR}/tools/functions_table.cmake && cmp functions.md ${PROJECT_SOURCE_DIR}/docs/generated/clusapi-functions.md")
 set_tests_properties(functions_table PROPERTIES LABELS "optimised")
+
+# Long tests start first, so that none of them runs alone at the end.
+set_tests_properties(lint symbols reports whatif PROPERTIES COST 100)
 
 # --- subjects that register their own tests ---
 file(GLOB registrations CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*/*.tests.cmake)

@@ -16,6 +16,8 @@ static const struct {
 #undef SCENARIO_OF
 };
 
+enum { SHOWN_COUNT = sizeof shown / sizeof shown[0] };
+
 static const struct {
   const char *name;
 } conflicts[] = {
@@ -45,8 +47,8 @@ struct finding {
 };
 
 /* Names that share a number share their scenarios, unless the type of the resource decides. */
-static bool is_meant(const struct control_code *code, const char *written) {
-  const struct control_code *named = control_code_by_name(written);
+static bool is_meant(const struct control_code *code, const char *written,
+                     const struct control_code *named) {
   if (named != NULL)
     return named == code ||
            (named->value == code->value && code->value != 0 && code->for_type == CONTROL_TYPE_ANY);
@@ -55,7 +57,8 @@ static bool is_meant(const struct control_code *code, const char *written) {
   return end != written && *end == '\0' && value == code->value;
 }
 
-static struct finding find(const struct control_code *code) {
+static struct finding find(const struct control_code *code,
+                           const struct control_code *const named[SHOWN_COUNT]) {
   struct finding finding = {.code = code, .answer = "", .reason = ""};
   finding.fate = code->object[0] == '\0' ? NUMBERLESS : (unsigned)control_fate(code);
   if (finding.fate == NUMBERLESS) {
@@ -64,8 +67,8 @@ static struct finding find(const struct control_code *code) {
     finding.answer = finding.fate == CONTROL_NOT_MODELLED ? "120" : "1";
     finding.reason = control_reason(code);
   }
-  for (size_t i = 0; i < sizeof shown / sizeof shown[0]; i++)
-    if (is_meant(code, shown[i].code) && finding.scenarios++ == 0)
+  for (size_t i = 0; i < SHOWN_COUNT; i++)
+    if (is_meant(code, shown[i].code, named[i]) && finding.scenarios++ == 0)
       finding.scenario = shown[i].scenario;
   for (size_t i = 0; i < sizeof conflicts / sizeof conflicts[0]; i++)
     finding.conflicts += strcmp(conflicts[i].name, code->name) == 0;
@@ -174,8 +177,11 @@ static const char *const heads[][2] = {
 
 static void make(struct text *out, enum form form, struct counts *counts) {
   struct text table = {0};
+  const struct control_code *named[SHOWN_COUNT]; /* looked up once: the search is linear */
+  for (size_t i = 0; i < SHOWN_COUNT; i++)
+    named[i] = control_code_by_name(shown[i].code);
   for (size_t i = 0; i < control_code_count() + control_code_numberless_count(); i++) {
-    struct finding finding = find(control_code_at(i));
+    struct finding finding = find(control_code_at(i), named);
     count(counts, &finding);
     add_row(&table, form, &finding);
   }
