@@ -91,7 +91,7 @@ static double rate_of_moves(struct lab *lab) {
   double seconds = 0, moves = 0;
   do {
     seconds += move_vms(lab, BATCH);
-    moves += BATCH;
+    moves += (double)BATCH;
   } while (seconds < bench_duration() && !lab->failed);
   return moves / seconds;
 }

@@ -291,8 +291,8 @@ bool bench_durable_commands(uint32_t full, uint32_t unused, struct bench_sample 
   ok = ok && run(ours, full != 0, false, NULL, &took);
   if (ok)
     bare_took = bare(theirs, copy, full != 0);
-  sample->value = COMMANDS / took;
-  sample->yardstick = COMMANDS / bare_took;
+  sample->value = (double)COMMANDS / took;
+  sample->yardstick = (double)COMMANDS / bare_took;
   forget_trace();
   bench_remove_database(ours);
   bench_remove_database(copy);
