@@ -1,5 +1,6 @@
 #include "model/derived.h"
 #include "model/groups/group.h"
+#include "model/hardware/hardware_rows.h"
 #include "model/placement/host_usage.h"
 #include "model/properties/stored_property.h"
 
@@ -52,6 +53,7 @@ void cluster_derive(struct cluster *cluster) {
     cluster->machines_short += cluster_resource(cluster, i)->short_of_memory;
   }
   stored_property_derive(cluster);
+  hardware_rows_derive(cluster);
 }
 
 bool cluster_derive_members(struct cluster *cluster) {

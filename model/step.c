@@ -12,6 +12,7 @@
 #include "model/groups/owner_list.h"
 #include "model/groups/regrouping.h"
 #include "model/groups/renaming.h"
+#include "model/hardware/hardware_edit.h"
 #include "model/invariant.h"
 #include "model/machines/application_monitoring.h"
 #include "model/machines/guest_heartbeat.h"

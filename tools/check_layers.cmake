@@ -9,7 +9,7 @@ cmake_minimum_required(VERSION 3.25)
 set(state "model/state")
 set(properties "${state},model/properties")
 set(quorum "${properties},model/quorum")
-set(rules "${quorum},model/nodes,model/groups,model/resources,model/machines,model/placement")
+set(rules "${quorum},model/nodes,model/groups,model/resources,model/machines,model/hardware,model/placement")
 set(control "${rules},model/control")
 set(reports "${control},model/reports")
 set(model "${reports},model,model/views")
@@ -36,6 +36,7 @@ set(rows
   "model/groups@${rules}@${freestanding}"
   "model/resources@${rules}@${freestanding}"
   "model/machines@${rules}@${freestanding}"
+  "model/hardware@${rules}@${freestanding}"
   "model/placement@${rules}@${freestanding}"
   "model/control@${control}@${freestanding}"
   "model/reports@${reports}@${freestanding}"

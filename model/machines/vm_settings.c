@@ -1,4 +1,5 @@
 #include "model/machines/vm_settings.h"
+#include "model/hardware/hardware.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/state/digest.h"
@@ -81,6 +82,7 @@ bool vm_settings_delete(struct cluster *cluster, const struct event *event,
     return false;
   cluster->adapters -= vm->adapter != CLUSTER_NONE;
   vm->adapter = vm->volume = CLUSTER_NONE;
+  hardware_remove(cluster, hardware_of_vm(event->subject), effects);
   vm->deleted = true;
   effects_change(effects, PROPERTY_VM_DELETED, event->subject, 0, 1);
   return true;

@@ -33,6 +33,8 @@ static const size_t slot_bytes[OBJECT_KIND_COUNT] = {
     [OBJECT_GROUP_SET] = sizeof(struct group_set),
     [OBJECT_AFFINITY_RULE] = sizeof(struct affinity_rule),
     [OBJECT_FAULT_DOMAIN] = sizeof(struct fault_domain),
+    [OBJECT_HARDWARE] = sizeof(struct hardware_row),
+    [OBJECT_TEXT] = sizeof(struct shared_text),
 };
 
 static const size_t name_bytes[OBJECT_KIND_COUNT] = {
@@ -46,6 +48,8 @@ static const size_t name_bytes[OBJECT_KIND_COUNT] = {
     [OBJECT_GROUP_SET] = 3 * GROUP_NAME_UNITS_MAX + 1,
     [OBJECT_AFFINITY_RULE] = 3 * GROUP_NAME_UNITS_MAX + 1,
     [OBJECT_FAULT_DOMAIN] = 3 * GROUP_NAME_UNITS_MAX + 1,
+    [OBJECT_HARDWARE] = 4,
+    [OBJECT_TEXT] = HARDWARE_TEXT_SIZE,
 };
 
 uint32_t cluster_limit(const struct cluster_limits *limits, enum object_kind kind) {
@@ -70,6 +74,11 @@ uint32_t cluster_limit(const struct cluster_limits *limits, enum object_kind kin
     return limits->affinity_rules;
   case OBJECT_FAULT_DOMAIN:
     return 2 * limits->nodes;
+  case OBJECT_HARDWARE:
+  case OBJECT_TEXT:
+    if (limits->properties < HARDWARE_PROPERTIES_MIN)
+      return 0;
+    return limits->properties * (kind == OBJECT_TEXT ? TEXTS_PER_PROPERTY : HARDWARE_PER_PROPERTY);
   case OBJECT_KIND_COUNT:
     break;
   }
@@ -179,9 +188,19 @@ static void find_used(const struct cluster *cluster, int kind, struct used used[
   used[0] = (struct used){cluster->offset[kind], count * slot_bytes[kind]};
   used[1] = (struct used){heads, cluster->buckets[kind] * sizeof(uint32_t)};
   used[2] = (struct used){heads + limit * sizeof(uint32_t), count * sizeof(uint32_t)};
+  if (kind == OBJECT_HARDWARE) /* it has a second array of buckets there */
+    used[2].size = used[1].size;
   used[3] =
       (struct used){cluster->host_offset, kind == OBJECT_NODE ? count * sizeof(struct host) : 0};
   used[4] = (struct used){cluster->name_offset[kind], count * name_bytes[kind]};
+}
+
+static void copy_used(struct cluster *to, const struct cluster *from, int kind) {
+  struct used used[USED_ARRAYS];
+  find_used(from, kind, used);
+  for (int i = 0; i < USED_ARRAYS; i++)
+    memcpy((unsigned char *)to + used[i].at, (const unsigned char *)from + used[i].at,
+           used[i].size);
 }
 
 void cluster_copy(struct cluster *to, const struct cluster *from) {
@@ -191,12 +210,17 @@ void cluster_copy(struct cluster *to, const struct cluster *from) {
     return;
   }
   memcpy(to, from, sizeof *from);
-  for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++) {
-    struct used used[USED_ARRAYS];
-    find_used(from, kind, used);
-    for (int i = 0; i < USED_ARRAYS; i++)
-      memcpy((unsigned char *)to + used[i].at, (const unsigned char *)from + used[i].at,
-             used[i].size);
+  for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
+    if (from->count[kind] > 0)
+      copy_used(to, from, kind);
+}
+
+void cluster_copy_hardware(struct cluster *to, const struct cluster *from) {
+  for (int kind = OBJECT_HARDWARE; kind <= OBJECT_TEXT; kind++) {
+    to->count[kind] = from->count[kind];
+    to->deleted[kind] = from->deleted[kind];
+    to->buckets[kind] = from->buckets[kind];
+    copy_used(to, from, kind);
   }
 }
 
@@ -323,6 +347,8 @@ bool cluster_name_fits(enum object_kind kind, const char *name) {
       [OBJECT_PROPERTY] = RESOURCE_NAME_UNITS_MAX,   [OBJECT_GROUP_SET] = GROUP_NAME_UNITS_MAX,
       [OBJECT_AFFINITY_RULE] = GROUP_NAME_UNITS_MAX, [OBJECT_FAULT_DOMAIN] = GROUP_NAME_UNITS_MAX,
   };
+  if (kind >= OBJECT_HARDWARE)
+    return strlen(name) < name_bytes[kind] && object_text_is_utf8(name);
   return object_name_check(name, units[kind]) == NULL;
 }
 
@@ -334,7 +360,7 @@ uint32_t cluster_add_stored(struct cluster *cluster, enum object_kind kind, cons
   if (kind != OBJECT_CLUSTER)
     initialize(cluster, kind, index);
   set_name(cluster, kind, index, name);
-  if (kind == OBJECT_PROPERTY) /* its index is by holder: model/properties/stored_property.c */
+  if (kind == OBJECT_PROPERTY || kind == OBJECT_HARDWARE) /* they are indexed by owner */
     return index;
   bool anew = cluster_index_grow(cluster, kind);
   for (uint32_t i = anew ? 0 : index; i <= index; i++)

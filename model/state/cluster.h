@@ -37,6 +37,7 @@ enum {
   FAULTS_MAX = 1024,          /* ours: faults that are queued or come again */
   GROUP_SETS_MAX = 64,        /* ours; a set's providers are a bit each */
   AFFINITY_RULES_MAX = 64,    /* ours; a group's rules are a bit each */
+  HARDWARE_TEXT_SIZE = 1024,  /* ours: bytes of a path, a name or notes, with the NUL */
 };
 
 enum functional_level {
@@ -260,6 +261,20 @@ struct fault_domain {
 #include "model/state/fields.def"
 };
 
+/* A device, or a setting that was changed (model/hardware/hardware_rows.h).  It has no name. */
+struct hardware_row {
+#define HARDWARE_FIELD(number, type, name, column, initial) type name;
+#include "model/state/fields.def"
+  uint32_t next[2], previous[2]; /* derived: its neighbours in the two indexes */
+};
+
+/* A text that hardware settings share.  The text is the object's name. */
+struct shared_text {
+#define TEXT_FIELD(number, type, name, column, initial) type name;
+#include "model/state/fields.def"
+  uint32_t references, hash; /* derived */
+};
+
 enum object_kind {
   OBJECT_CLUSTER,
   OBJECT_NODE,
@@ -271,6 +286,8 @@ enum object_kind {
   OBJECT_GROUP_SET,
   OBJECT_AFFINITY_RULE,
   OBJECT_FAULT_DOMAIN, /* as many as twice the nodes */
+  OBJECT_HARDWARE,     /* the limits of these two follow from that of properties */
+  OBJECT_TEXT,
   OBJECT_KIND_COUNT
 };
 
@@ -288,6 +305,10 @@ enum control_object {
   CONTROL_OBJECT_AFFINITYRULE = 0x09,
   CONTROL_OBJECT_USER = 0x80,
 };
+
+/* Hardware rows and texts for each of limits.properties.  Below HARDWARE_PROPERTIES_MIN there are
+ * none, which keeps the states of exhaustive searches small. */
+enum { HARDWARE_PER_PROPERTY = 32, TEXTS_PER_PROPERTY = 4, HARDWARE_PROPERTIES_MIN = 16 };
 
 struct cluster_limits {
   uint32_t nodes, networks, groups, resources, vms;
@@ -336,6 +357,9 @@ struct cluster *model_init_sparse(void *memory, size_t size,
 
 /* Copies a cluster into a block of the same size. */
 void cluster_copy(struct cluster *to, const struct cluster *from);
+
+/* Replaces the hardware of a cluster with that of another one of the same limits. */
+void cluster_copy_hardware(struct cluster *to, const struct cluster *from);
 
 /* Fills an empty cluster, whose limits may be other ones, with everything of another.  What is
  * derived is to be derived again (model/derived.h). */
@@ -451,6 +475,14 @@ static inline struct affinity_rule *cluster_affinity_rule(const struct cluster *
 static inline struct fault_domain *cluster_fault_domain(const struct cluster *cluster,
                                                         uint32_t index) {
   return cluster_slot(cluster, OBJECT_FAULT_DOMAIN, index, sizeof(struct fault_domain));
+}
+
+static inline struct hardware_row *cluster_hardware(const struct cluster *cluster, uint32_t index) {
+  return cluster_slot(cluster, OBJECT_HARDWARE, index, sizeof(struct hardware_row));
+}
+
+static inline struct shared_text *cluster_text(const struct cluster *cluster, uint32_t index) {
+  return cluster_slot(cluster, OBJECT_TEXT, index, sizeof(struct shared_text));
 }
 
 /* The groups and resources that a cluster is made with (model/groups/core_group.h) have the first

@@ -79,6 +79,8 @@ uint64_t digest_cluster(const struct cluster *cluster) {
       digest = digest_number(digest_number(digest, i), cluster->switches[i]);
   digest = digest_later_fields(digest, cluster, OBJECT_CLUSTER, 0);
   for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++) {
+    if (kind >= OBJECT_HARDWARE && cluster->count[kind] == 0) /* these kinds came later */
+      continue;
     digest = digest_number(digest, cluster->count[kind]);
     for (uint32_t i = 0; i < cluster->count[kind]; i++) {
       digest = digest_text(digest, cluster_name(cluster, (enum object_kind)kind, i));

@@ -139,7 +139,8 @@ static void reset_object(struct cluster *cluster, enum object_kind kind, uint32_
     cluster_make_new(cluster, kind, index);
     return;
   }
-  cluster_rename(cluster, kind, index, name);
+  if (kind != OBJECT_HARDWARE)
+    cluster_rename(cluster, kind, index, name);
   if (kind != OBJECT_CLUSTER)
     reset_fields(cluster, kind, index);
 }

@@ -72,6 +72,18 @@ static const struct state_field fault_domain_fields[] = {
 #include "model/state/fields.def"
 };
 
+static const struct state_field hardware_fields[] = {
+#define HARDWARE_FIELD(number, type, name, column, initial)                                        \
+  [number] = {STATE_FIELD(struct hardware_row, name, #column, initial)},
+#include "model/state/fields.def"
+};
+
+static const struct state_field text_fields[] = {
+#define TEXT_FIELD(number, type, name, column, initial)                                            \
+  [number] = {STATE_FIELD(struct shared_text, name, #column, initial)},
+#include "model/state/fields.def"
+};
+
 /* How many there were when digests got their first form. */
 static const struct state_fields tables[OBJECT_KIND_COUNT] = {
     [OBJECT_CLUSTER] = {cluster_fields, sizeof cluster_fields / sizeof cluster_fields[0], 8},
@@ -87,6 +99,8 @@ static const struct state_fields tables[OBJECT_KIND_COUNT] = {
                               sizeof affinity_rule_fields / sizeof affinity_rule_fields[0], 3},
     [OBJECT_FAULT_DOMAIN] = {fault_domain_fields,
                              sizeof fault_domain_fields / sizeof fault_domain_fields[0], 3},
+    [OBJECT_HARDWARE] = {hardware_fields, sizeof hardware_fields / sizeof hardware_fields[0], 3},
+    [OBJECT_TEXT] = {text_fields, sizeof text_fields / sizeof text_fields[0], 1},
 };
 
 const struct state_fields *state_fields(enum object_kind kind) {
@@ -151,6 +165,9 @@ static const struct fault_domain new_fault_domain = {
 #include "model/state/fields.def"
 };
 
+static const struct hardware_row new_hardware = {0};
+static const struct shared_text new_text = {0};
+
 const void *state_initial(enum object_kind kind) {
   static const void *const objects[OBJECT_KIND_COUNT] = {
       [OBJECT_NODE] = &new_node,
@@ -162,6 +179,8 @@ const void *state_initial(enum object_kind kind) {
       [OBJECT_GROUP_SET] = &new_group_set,
       [OBJECT_AFFINITY_RULE] = &new_affinity_rule,
       [OBJECT_FAULT_DOMAIN] = &new_fault_domain,
+      [OBJECT_HARDWARE] = &new_hardware,
+      [OBJECT_TEXT] = &new_text,
   };
   assert(kind != OBJECT_CLUSTER && (unsigned)kind < OBJECT_KIND_COUNT);
   return objects[kind];

@@ -57,6 +57,8 @@ void configuration_alone(struct cluster *cluster) {
     if (vm->group != CLUSTER_NONE)
       vm->host = cluster_group(cluster, vm->group)->owner;
   }
+  for (int kind = OBJECT_HARDWARE; kind <= OBJECT_TEXT; kind++) /* part of the world */
+    cluster->count[kind] = cluster->buckets[kind] = 0;
   cluster_derive(cluster);
   for (uint32_t i = 0; i < cluster->count[OBJECT_GROUP_SET]; i++) {
     struct group_set *set = cluster_group_set(cluster, i);

@@ -119,9 +119,9 @@ static void add_object(struct cluster *to, const struct cluster *from, enum obje
 }
 
 void shared_world_follow_numbers(struct cluster *to, const struct cluster *from) {
-  if (memcmp(to->count, from->count, sizeof to->count) == 0)
+  if (memcmp(to->count, from->count, OBJECT_HARDWARE * sizeof to->count[0]) == 0)
     return;
-  for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
+  for (int kind = 0; kind < OBJECT_HARDWARE; kind++)
     while (to->count[kind] < from->count[kind])
       add_object(to, from, (enum object_kind)kind);
   cluster_derive(to);
@@ -148,6 +148,7 @@ bool shared_world_enter(struct cluster *to, const struct cluster *from) {
   for (uint32_t i = 0; i < to->count[OBJECT_NODE]; i++)
     add_host(to, from, i);
   shared_world_follow_numbers(to, from);
+  cluster_copy_hardware(to, from);
   for (uint32_t i = 0; i < to->count[OBJECT_NETWORK]; i++) {
     cluster_rename(to, OBJECT_NETWORK, i, cluster_name(from, OBJECT_NETWORK, i));
     cluster_network(to, i)->up = cluster_network(from, i)->up;

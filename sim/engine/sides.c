@@ -43,6 +43,8 @@ void sides_follow(struct engine *engine, const struct event *event) {
     if (i == engine->view)
       continue;
     shared_world_follow_numbers(other->cluster, engine->cluster);
+    if (engine->touched_objects[OBJECT_HARDWARE].count > 0)
+      cluster_copy_hardware(other->cluster, engine->cluster);
     for (size_t k = 0; k < KINDS_OF_WORLD; k++) {
       const struct touch_list *touched = &engine->touched_objects[kinds_of_world[k]];
       for (uint32_t row = 0; row < touched->count; row++)

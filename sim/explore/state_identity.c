@@ -7,6 +7,16 @@ static uint32_t at_least_one(uint32_t count) {
   return count > 0 ? count : 1;
 }
 
+/* The limits of hardware follow from it.  Rules may add as many rows as there are already. */
+static uint32_t property_limit(const uint32_t *count) {
+  if (count[OBJECT_HARDWARE] == 0)
+    return count[OBJECT_PROPERTY];
+  uint32_t limit = count[OBJECT_PROPERTY] + HARDWARE_PROPERTIES_MIN +
+                   2 * count[OBJECT_HARDWARE] / HARDWARE_PER_PROPERTY +
+                   count[OBJECT_TEXT] / TEXTS_PER_PROPERTY;
+  return limit < PROPERTIES_MAX ? limit : PROPERTIES_MAX;
+}
+
 struct cluster *state_identity_small(const struct cluster *cluster) {
   const uint32_t *count = cluster->count;
   struct cluster_settings settings = {.limits = {.nodes = at_least_one(count[OBJECT_NODE]),
@@ -14,7 +24,7 @@ struct cluster *state_identity_small(const struct cluster *cluster) {
                                                  .groups = at_least_one(count[OBJECT_GROUP]),
                                                  .resources = at_least_one(count[OBJECT_RESOURCE]),
                                                  .vms = at_least_one(count[OBJECT_VM]),
-                                                 .properties = count[OBJECT_PROPERTY],
+                                                 .properties = property_limit(count),
                                                  .group_sets = count[OBJECT_GROUP_SET],
                                                  .affinity_rules = count[OBJECT_AFFINITY_RULE]},
                                       .level = cluster->level,

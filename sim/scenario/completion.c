@@ -178,7 +178,7 @@ void completion_find(const char *line, const struct cluster *cluster, const char
     add_for_cmdlet(completion, &typed, cluster);
   } else if (word != NULL) {
     add_usage(completion, &typed, word->usage);
-    for (int kind = OBJECT_NODE; kind < OBJECT_KIND_COUNT; kind++)
+    for (int kind = OBJECT_NODE; kind < OBJECT_HARDWARE; kind++)
       add_names(completion, &typed, cluster, (enum object_kind)kind);
   }
   sort(completion);

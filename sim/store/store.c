@@ -1,4 +1,5 @@
 #include "sim/store/store.h"
+#include "model/hardware/hardware_rows.h"
 #include "model/machines/vm_migration.h"
 #include "model/reports/describe.h"
 #include "model/state/digest.h"
@@ -305,6 +306,8 @@ static const enum store_table table_of[OBJECT_KIND_COUNT] = {
     [OBJECT_GROUP_SET] = TABLE_group_set,
     [OBJECT_AFFINITY_RULE] = TABLE_affinity_rule,
     [OBJECT_FAULT_DOMAIN] = TABLE_fault_domain,
+    [OBJECT_HARDWARE] = TABLE_hardware,
+    [OBJECT_TEXT] = TABLE_hardware_text,
 };
 
 void store_let_pass(struct store *store, bool passing) {
@@ -376,7 +379,10 @@ static void on_record(void *context, const struct record *record) {
     return;
   store_begin(store);
   if (!record->follow_up && effects->created_kind == OBJECT_KIND_COUNT &&
+      record->event->kind != EVENT_EDIT_HARDWARE &&
       !event_concerns_a_role(store->engine->cluster, record->event))
+    store->beyond_roles = true;
+  if (effects->change_count >= HARDWARE_CHANGES_MAX) /* some rows may be unreported */
     store->beyond_roles = true;
   store_mark(store, event_subject(record->event->kind), record->event->subject);
   if (effects->created_kind != OBJECT_KIND_COUNT)
@@ -386,7 +392,7 @@ static void on_record(void *context, const struct record *record) {
   for (uint32_t i = 0; i < effects->change_count; i++) {
     enum object_kind kind = property_owner(effects->changes[i].property);
     store_mark(store, kind, kind == OBJECT_CLUSTER ? 0 : effects->changes[i].subject);
-    if (record->view == 0 &&
+    if (record->view == 0 && kind < OBJECT_HARDWARE &&
         effects->changes[i].property != PROPERTY_RESOURCE_GOAL && /* nobody's but the model's */
         effects->changes[i].property != PROPERTY_STORED_VALUE)    /* told as its holder's */
       log_change(store, record, &effects->changes[i]);

@@ -22,7 +22,7 @@ static bool is_compared(enum store_table table) {
 static bool is_large(enum store_table table) {
   enum object_kind kind = store_table_shape(table)->kind;
   return kind == OBJECT_GROUP || kind == OBJECT_RESOURCE || kind == OBJECT_VM ||
-         kind == OBJECT_PROPERTY;
+         kind == OBJECT_PROPERTY || kind >= OBJECT_HARDWARE;
 }
 
 static uint32_t row_count(const struct store *store, enum store_table table) {

@@ -1,6 +1,7 @@
 /* What a database says before it is believed: a file may be damaged or edited, and nothing of it
  * may make the simulator stumble later. */
 #include "sim/store/store_check.h"
+#include "model/hardware/hardware_rows.h"
 #include "model/machines/migration_cause.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/cold_start.h"
@@ -336,7 +337,7 @@ static bool engine_is_sound(const struct engine *engine) {
 
 /* What was deleted may have the name of another object. */
 static bool names_are_unique(const struct cluster *c) {
-  for (int kind = OBJECT_NODE; kind < OBJECT_KIND_COUNT; kind++)
+  for (int kind = OBJECT_NODE; kind < OBJECT_HARDWARE; kind++)
     for (uint32_t i = 0; i < c->count[kind] && kind != OBJECT_PROPERTY; i++)
       if (!cluster_is_deleted(c, (enum object_kind)kind, i) &&
           cluster_find(c, (enum object_kind)kind, cluster_name(c, (enum object_kind)kind, i)) != i)
@@ -367,6 +368,8 @@ static bool witness_is_sound(const struct cluster *c) {
 const char *store_cluster_check(const struct cluster *c) {
   if (!names_are_unique(c))
     return "two objects have the same name";
+  if (!hardware_rows_are_valid(c))
+    return "a device or hardware setting is invalid";
   if (!core_groups_are_sound(c))
     return "a core group or resource is missing";
   if (!witness_is_sound(c))

@@ -125,7 +125,8 @@ bool store_format_renew(struct store *store, bool *checked, char *problem, size_
       return wrong(problem, room, difference);
     *checked = true;
   }
-  if (!add_columns(store) || !run(store, store_schema_views()) || !set_version(store)) {
+  if (!run(store, store_schema_later_tables()) || !add_columns(store) ||
+      !run(store, store_schema_views()) || !set_version(store)) {
     snprintf(problem, room, "%s: %s", STORE_NOT_RENEWED, sqlite3_errmsg(store->db));
     return false;
   }

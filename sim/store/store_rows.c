@@ -74,6 +74,8 @@ static const struct store_table_shape shapes[STORE_TABLE_COUNT] = {
     [TABLE_fault] = {"fault", false, OBJECT_CLUSTER, {{FIELDS(fault)}}},
     [TABLE_log_line] = {"log_line", false, OBJECT_CLUSTER, {{FIELDS(log_line)}}},
     [TABLE_notice] = {"notice", false, OBJECT_CLUSTER, {{FIELDS(notice)}}},
+    [TABLE_hardware] = {"hardware", true, OBJECT_HARDWARE, {{0}}},
+    [TABLE_hardware_text] = {"hardware_text", true, OBJECT_TEXT, {{0}}},
 };
 
 const struct store_table_shape *store_table_shape(enum store_table table) {

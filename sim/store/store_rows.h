@@ -21,6 +21,8 @@ enum store_table {
   TABLE_fault,
   TABLE_log_line,
   TABLE_notice,
+  TABLE_hardware, /* checksums contain these numbers, so new tables go last */
+  TABLE_hardware_text,
   STORE_TABLE_COUNT
 };
 

@@ -1,4 +1,5 @@
 #include "sim/store/store_schema.h"
+#include "model/hardware/item.h"
 #include "model/properties/property_schema.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -145,6 +146,8 @@ const char *store_kind_name(enum object_kind kind) {
       [OBJECT_GROUP_SET] = "group_set",
       [OBJECT_AFFINITY_RULE] = "affinity_rule",
       [OBJECT_FAULT_DOMAIN] = "fault_domain",
+      [OBJECT_HARDWARE] = "hardware",
+      [OBJECT_TEXT] = "hardware_text",
   };
   assert((unsigned)kind < OBJECT_KIND_COUNT);
   return names[kind];
@@ -178,19 +181,28 @@ static void append_log_kinds(struct script *script) {
   }
 }
 
-char *store_schema_tables(void) {
+static struct script tables_from(enum store_table first) {
   struct script script = new_script();
-  for (unsigned i = 0; i < STORE_TABLE_COUNT; i++) {
+  for (unsigned i = first; i < STORE_TABLE_COUNT; i++) {
     const struct store_table_shape *shape = store_table_shape((enum store_table)i);
     const struct state_field *columns[STORE_COLUMNS_MAX];
     uint32_t count = store_table_columns((enum store_table)i, columns);
-    append(&script, "CREATE TABLE %s(id INTEGER PRIMARY KEY%s", shape->name,
+    append(&script, "CREATE TABLE IF NOT EXISTS %s(id INTEGER PRIMARY KEY%s", shape->name,
            shape->named ? ", name TEXT NOT NULL" : "");
     for (uint32_t k = 0; k < count; k++)
       append(&script, ", %s INTEGER NOT NULL%s", columns[k]->column,
              reference_of(shape->name, columns[k]->column));
     append(&script, ") STRICT;");
   }
+  return script;
+}
+
+char *store_schema_later_tables(void) {
+  return tables_from(TABLE_hardware).text;
+}
+
+char *store_schema_tables(void) {
+  struct script script = tables_from(TABLE_cluster);
   append_text(&script, other_tables);
   return script.text;
 }
@@ -266,7 +278,7 @@ int64_t store_schema_size(void) {
   enum { ADDED_TABLES = 1 }; /* other_object: versions without it must refuse the database */
   int64_t size = (int64_t)ADDED_TABLES + EVENT_KIND_COUNT + PROPERTY_COUNT + LOG_ID_COUNT +
                  NOTIFICATION_COUNT + TYPE_COUNT + SCHEMA_COUNT + SWITCH_COUNT + TIMING_COUNT +
-                 LEVEL_COUNT;
+                 LEVEL_COUNT + item_count();
   const struct state_field *columns[STORE_COLUMNS_MAX];
   for (unsigned i = 0; i < STORE_TABLE_COUNT; i++)
     size += store_table_columns((enum store_table)i, columns);

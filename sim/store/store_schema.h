@@ -11,6 +11,9 @@
  * short. */
 char *store_schema_tables(void);
 
+/* Creates the tables of objects that a database of an earlier version lacks. */
+char *store_schema_later_tables(void);
+
 /* Views, triggers and the names of kinds: they hold nothing of the cluster, and are made anew when
  * they are not what this program has.  Tables that a database lacks come with them. */
 char *store_schema_views(void);

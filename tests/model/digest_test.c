@@ -16,7 +16,7 @@ static void change(void *object, const struct state_field *field) {
 }
 
 Test(digest, every_field_counts) {
-  static const struct cluster_settings settings = {.limits = {2, 2, 2, 2, 2, 2, 2, 2}};
+  static const struct cluster_settings settings = {.limits = {2, 2, 2, 2, 2, 16, 2, 2}};
   size_t size = model_size(&settings.limits);
   struct cluster *changed = malloc(size), *c = malloc(size);
   model_init(c, size, &settings);

@@ -2,6 +2,7 @@
  * its object can have, by the name of its column. */
 #define _POSIX_C_SOURCE 200809L /* unlink */
 #include "model/derived.h"
+#include "model/hardware/hardware.h"
 #include "model/invariant.h"
 #include "model/properties/property_list.h"
 #include "model/properties/stored_property.h"
@@ -68,6 +69,9 @@ static struct engine *everything(void) {
   must(e, EVENT_CREATE_AFFINITY_RULE, 0, 1, 0, "Rule");
   must(e, EVENT_CREATE_FAULT_DOMAIN, 0, 2, 0, "Rack");
   must(e, EVENT_CREATE_FAULT_DOMAIN, 0, 3, 0, "Site");
+  struct effects effects = {0};
+  cr_assert(hardware_put(e->cluster, hardware_of_host(0), HW_HOST_PROCESSORS, 8, &effects));
+  cr_assert(hardware_put_text(e->cluster, hardware_of_host(0), HW_HOST_VM_PATH, "D:", &effects));
   struct property_holder group = {.object = CONTROL_OBJECT_GROUP, .index = 1};
   cr_assert_neq(stored_property_keep(e->cluster, group, true, "Made up", PROPERTY_SYNTAX_DWORD,
                                      (const uint8_t[]){1, 2, 3, 4}, 4),

@@ -32,6 +32,13 @@ static const struct {
 #define PARAMETER(cmdlet, name, kind, names, use)                                                  \
   {cmdlet, name, kind, (enum object_kind)NAMES_##names, USE_##use},
 #include "sim/scenario/cmdlets/parameters.def"
+#define DEVICE(number, id)
+#define SETTING(number, id, owner, values, when, names) names
+#define HIDDEN
+#define SHOWN(class_name, property)
+#define OPTION(command, name)
+#define SET_BY(cmdlet, name) PARAMETER(cmdlet, name, TEXT, NOTHING, OPTIONAL)
+#include "model/hardware/items.def"
 #undef PARAMETER
 };
 

@@ -4,21 +4,12 @@
 #include "model/machines/vm_settings.h"
 #include "model/reports/describe.h"
 #include "model/resources/shared_volume.h"
-#include "sim/scenario/cmdlets/cmdlet.h"
+#include "sim/scenario/cmdlets/hardware_cmdlet.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/language/quantity.h"
 #include <stdio.h>
 #include <string.h>
-
-static void no_machine(struct cmdlet *cmdlet, const char *name) {
-  cmdlet_error_as(cmdlet, "InvalidParameter", "InvalidArgument",
-                  "Hyper-V found no virtual machine with the name '%s'.", name);
-}
-
-static void no_host(struct cmdlet *cmdlet, const char *name) {
-  cmdlet_error(cmdlet, WIN32_SUCCESS, "The Hyper-V host '%s' does not answer.", name);
-}
 
 /* --- what changes a machine prints nothing --- */
 
@@ -28,7 +19,7 @@ static uint32_t named_vm(struct cmdlet *cmdlet) {
       cmdlet_value(cmdlet, cmdlet_argument(cmdlet, "VMName") != NULL ? "VMName" : "Name");
   uint32_t vm = cluster_find(world_cluster(cmdlet->scenario->world), OBJECT_VM, name);
   if (vm == CLUSTER_NONE)
-    no_machine(cmdlet, name);
+    cmdlet_no_vm(cmdlet, name);
   return vm;
 }
 
@@ -80,32 +71,9 @@ void cmdlet_move_vm(struct cmdlet *cmdlet) {
   const char *name = cmdlet_value(cmdlet, "DestinationHost");
   uint32_t node = cluster_find(cluster, OBJECT_NODE, name);
   if (node == CLUSTER_NONE || !cluster_host(cluster, node)->powered)
-    no_host(cmdlet, name);
+    cmdlet_no_host(cmdlet, name);
   else
     happen(cmdlet, EVENT_MOVE_VM, node);
-}
-
-/* A number of PowerShell: its 4GB are 4GiB. */
-static bool parse_bytes(const char *text, uint64_t *bytes) {
-  static const char *const units[][2] = {
-      {"KB", "KiB"}, {"MB", "MiB"}, {"GB", "GiB"}, {"TB", "TiB"}};
-  char size[32];
-  size_t digits = strspn(text, "0123456789.");
-  if (text[digits] == '\0')
-    return quantity_parse(text, QUANTITY_COUNT, bytes);
-  for (size_t i = 0; i < sizeof units / sizeof units[0] && digits < sizeof size - 4; i++)
-    if (object_name_is(text + digits, units[i][0])) {
-      snprintf(size, sizeof size, "%.*s%s", (int)digits, text, units[i][1]);
-      return quantity_parse(size, QUANTITY_BYTES, bytes);
-    }
-  return false;
-}
-
-/* Returns false, with an error, if the parameter is given and is not a size. */
-static bool read_size(struct cmdlet *cmdlet, const struct cmdlet_parameter *size, uint64_t *bytes) {
-  return size == NULL || parse_bytes(size->values[0], bytes) ||
-         scenario_bad(cmdlet->scenario, size->column, "-%s '%s': expected a size such as 4GB",
-                      size->name, size->values[0]);
 }
 
 static bool set_memory(struct cmdlet *cmdlet, const char *name, uint32_t vm, uint64_t bytes) {
@@ -127,7 +95,7 @@ void cmdlet_set_vm(struct cmdlet *cmdlet) {
   const struct cmdlet_parameter *memory = cmdlet_argument(cmdlet, "MemoryStartupBytes");
   const char *name = cmdlet_value(cmdlet, "Name"), *new_name = cmdlet_value(cmdlet, "NewVMName");
   uint64_t bytes = 0;
-  if (!read_size(cmdlet, memory, &bytes))
+  if (!cmdlet_size(cmdlet, "MemoryStartupBytes", &bytes))
     return;
   uint32_t vm = named_vm(cmdlet);
   if (vm == CLUSTER_NONE)
@@ -152,7 +120,7 @@ void cmdlet_set_vm_host(struct cmdlet *cmdlet) {
   uint64_t slots = cmdlet_argument(cmdlet, "MaximumVirtualMachineMigrations")->number;
   uint32_t node = cluster_find(cluster, OBJECT_NODE, name);
   if (node == CLUSTER_NONE || !cluster_host(cluster, node)->powered) {
-    no_host(cmdlet, name);
+    cmdlet_no_host(cmdlet, name);
     return;
   }
   uint32_t status = world_happens(
@@ -178,7 +146,7 @@ void cmdlet_get_vm_memory(struct cmdlet *cmdlet) {
   const struct vm *vm = cluster_vm(cluster, index);
   const char *host = cluster_name(cluster, OBJECT_NODE, vm->host);
   if (!cluster_host(cluster, vm->host)->powered) {
-    no_host(cmdlet, host);
+    cmdlet_no_host(cmdlet, host);
     return;
   }
   cluster_guid(cluster, OBJECT_VM, index, id);
@@ -201,7 +169,7 @@ void cmdlet_set_vm_memory(struct cmdlet *cmdlet) {
     (void)scenario_bad(cmdlet->scenario, dynamic->column, "dynamic memory is not modelled yet");
     return;
   }
-  uint32_t vm = read_size(cmdlet, startup, &bytes) ? named_vm(cmdlet) : CLUSTER_NONE;
+  uint32_t vm = cmdlet_size(cmdlet, "StartupBytes", &bytes) ? named_vm(cmdlet) : CLUSTER_NONE;
   if (vm == CLUSTER_NONE ||
       (startup != NULL && !set_memory(cmdlet, cmdlet_value(cmdlet, "VMName"), vm, bytes)))
     return;
@@ -311,7 +279,7 @@ static void miss_computers(struct cmdlet *cmdlet, const struct cmdlet_parameter 
     uint32_t node = cluster_find(cluster, OBJECT_NODE, names->values[i]);
     if (!name_pattern_is(names->values[i]) &&
         (node == CLUSTER_NONE || !cluster_host(cluster, node)->powered))
-      no_host(cmdlet, names->values[i]);
+      cmdlet_no_host(cmdlet, names->values[i]);
   }
 }
 
@@ -375,7 +343,7 @@ void cmdlet_get_vm(struct cmdlet *cmdlet) {
       return;
   }
   for (const char *name; (name = cmdlet_unmatched(names, &matched)) != NULL;)
-    no_machine(cmdlet, name);
+    cmdlet_no_vm(cmdlet, name);
   scenario_print_table(scenario, &table);
 }
 

@@ -1,0 +1,82 @@
+#ifndef MODEL_HARDWARE_HARDWARE_H
+#define MODEL_HARDWARE_HARDWARE_H
+/* Reads and writes devices and settings (items.def).  A device is a row of the state, and so is a
+ * setting that was changed.  Hardware is the same in every view.  Look-ups take constant time.
+ *
+ * An owner is a device, HARDWARE_CLUSTER, or the result of one of the three functions below. */
+#include "model/hardware/hardware_rows.h"
+#include "model/hardware/item.h"
+
+#define HARDWARE_CLUSTER ((uint32_t)HW_CLUSTER << HARDWARE_INDEX_BITS)
+
+static inline uint32_t hardware_of_host(uint32_t node) {
+  return (uint32_t)HW_HOST << HARDWARE_INDEX_BITS | node;
+}
+
+static inline uint32_t hardware_of_network(uint32_t network) {
+  return (uint32_t)HW_NETWORK << HARDWARE_INDEX_BITS | network;
+}
+
+static inline uint32_t hardware_of_vm(uint32_t vm) {
+  return (uint32_t)HW_VM << HARDWARE_INDEX_BITS | vm;
+}
+
+/* The number of the host, network or VM that an owner stands for. */
+static inline uint32_t hardware_index(uint32_t owner) {
+  return owner & ((UINT32_C(1) << HARDWARE_INDEX_BITS) - 1);
+}
+
+/* HW_VM, HW_HOST and so on, or the kind of a device; HW_NOTHING if there is no such owner. */
+enum hardware_item hardware_kind(const struct cluster *cluster, uint32_t owner);
+
+uint32_t hardware_owner(const struct cluster *cluster, uint32_t device);
+
+/* --- settings: the owner CLUSTER_NONE has all defaults --- */
+
+/* Any setting but a text.  A reference is a device or CLUSTER_NONE. */
+uint64_t hardware_number(const struct cluster *cluster, uint32_t owner, enum hardware_item setting);
+
+/* Never NULL.  Valid until hardware is next changed. */
+const char *hardware_text(const struct cluster *cluster, uint32_t owner,
+                          enum hardware_item setting);
+
+/* Whether the value differs from the default. */
+bool hardware_is_set(const struct cluster *cluster, uint32_t owner, enum hardware_item setting);
+
+/* --- searching: pass CLUSTER_NONE as `after` to begin; the result CLUSTER_NONE ends --- */
+
+/* The devices of one kind that an owner has, oldest first. */
+uint32_t hardware_next(const struct cluster *cluster, uint32_t owner, enum hardware_item kind,
+                       uint32_t after);
+
+/* The devices of one kind, whoever owns them. */
+uint32_t hardware_next_of_kind(const struct cluster *cluster, enum hardware_item kind,
+                               uint32_t after);
+
+/* The owners whose setting is this text, ignoring case.  Does not find the default. */
+uint32_t hardware_next_with_text(const struct cluster *cluster, enum hardware_item setting,
+                                 const char *text, uint32_t after);
+
+/* The owners whose setting refers to a device. */
+uint32_t hardware_next_referring(const struct cluster *cluster, enum hardware_item setting,
+                                 uint32_t device, uint32_t after);
+
+/* --- writing, for rules within a step.  Requests use hardware_edit.h, which checks them. --- */
+
+bool hardware_has_space(const struct cluster *cluster, uint32_t rows, uint32_t texts);
+
+/* These two return false, and change nothing, if the rows or texts are used up. */
+bool hardware_put(struct cluster *cluster, uint32_t owner, enum hardware_item setting,
+                  uint64_t value, struct effects *effects);
+bool hardware_put_text(struct cluster *cluster, uint32_t owner, enum hardware_item setting,
+                       const char *text, struct effects *effects);
+
+/* Returns the new device, or CLUSTER_NONE if the rows are used up. */
+uint32_t hardware_add(struct cluster *cluster, uint32_t owner, enum hardware_item kind,
+                      struct effects *effects);
+
+/* Removes the settings and devices of an owner.  If it is a device, also removes the device itself
+ * and the references to it. */
+void hardware_remove(struct cluster *cluster, uint32_t owner, struct effects *effects);
+
+#endif

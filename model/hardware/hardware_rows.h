@@ -1,0 +1,42 @@
+#ifndef MODEL_HARDWARE_HARDWARE_ROWS_H
+#define MODEL_HARDWARE_HARDWARE_ROWS_H
+/* How hardware is stored: rows, shared texts, and two hash indexes.  Rules use hardware.h. */
+#include "model/state/effects.h"
+
+enum {
+  HARDWARE_INDEX_BITS = 24, /* of an owner; the bits above say what it is */
+  HARDWARE_DEPTH_MAX = 4,   /* devices within devices */
+  /* A step with this many changes no longer reports every row that it writes. */
+  HARDWARE_CHANGES_MAX = CHANGES_MAX / 2,
+};
+
+/* False while every VM and host has the default hardware. */
+static inline bool hardware_is_used(const struct cluster *cluster) {
+  return cluster->count[OBJECT_HARDWARE] != 0;
+}
+
+/* Rebuilds the indexes and the reference counts of texts. */
+void hardware_rows_derive(struct cluster *cluster);
+
+/* Whether rows from a database are valid.  It reads nothing that is derived. */
+bool hardware_rows_are_valid(const struct cluster *cluster);
+
+/* --- for the files of this folder --- */
+
+/* BY_VALUE has devices (key 0), references (the device) and texts (object_name_hash()). */
+enum hardware_index { HARDWARE_BY_OWNER, HARDWARE_BY_VALUE };
+
+/* Returns the next row with this item and key, in ascending order. */
+uint32_t hardware_rows_next(const struct cluster *cluster, enum hardware_index index, uint32_t item,
+                            uint32_t key, uint32_t after);
+
+/* These two require free space.  The value of a text setting is the number of its text. */
+uint32_t hardware_rows_allocate(struct cluster *cluster);
+uint32_t hardware_rows_store_text(struct cluster *cluster, const char *text,
+                                  struct effects *effects);
+
+/* The item 0 frees the row. */
+void hardware_rows_write(struct cluster *cluster, uint32_t index, uint32_t item, uint32_t owner,
+                         uint64_t value, struct effects *effects);
+
+#endif

@@ -1,0 +1,33 @@
+/* Source: "Upgrade virtual machine version in Hyper-V on Windows or Windows Server". */
+#include "model/hardware/vm_version.h"
+#include "model/hardware/hardware.h"
+
+static const struct {
+  uint8_t oldest, newest;
+} supported[LEVEL_COUNT] = {[LEVEL_WS2012R2] = {50, 50},
+                            [LEVEL_WS2016] = {50, 80},
+                            [LEVEL_WS2019] = {50, 90},
+                            [LEVEL_WS2022] = {80, 100},
+                            [LEVEL_WS2025] = {80, 120}};
+
+enum functional_level host_os(const struct cluster *cluster, uint32_t node) {
+  uint64_t own = hardware_number(cluster, hardware_of_host(node), HW_HOST_OS);
+  return own == 0 ? cluster->level : (enum functional_level)(own - 1);
+}
+
+uint32_t vm_version_of_level(enum functional_level level) {
+  assert((unsigned)level < LEVEL_COUNT);
+  return supported[level].newest;
+}
+
+uint32_t vm_version(const struct cluster *cluster, uint32_t vm) {
+  uint32_t own = (uint32_t)hardware_number(cluster, hardware_of_vm(vm), HW_VM_VERSION);
+  return own == 0 ? vm_version_of_level(cluster->level) : own;
+}
+
+bool vm_version_is_supported(const struct cluster *cluster, uint32_t node, uint32_t version) {
+  enum functional_level os = host_os(cluster, node);
+  if (version == 0) /* a VM of Windows Server 2012 or earlier */
+    return os <= LEVEL_WS2012R2;
+  return version >= supported[os].oldest && version <= supported[os].newest;
+}

@@ -1,0 +1,17 @@
+#ifndef SIM_SCENARIO_CMDLETS_SETTING_VALUE_H
+#define SIM_SCENARIO_CMDLETS_SETTING_VALUE_H
+/* The values of hardware settings as users write them. */
+#include "model/hardware/item.h"
+
+enum { SETTING_EXPECTED_SIZE = 200 };
+
+/* Parses a size of PowerShell, whose 4GB are 4GiB. */
+bool setting_parse_size(const char *text, uint64_t *bytes);
+
+/* Parses a number, size, boolean or choice.  Returns false if it is malformed or out of range. */
+bool setting_parse(enum hardware_item item, const char *text, uint64_t *value);
+
+/* Describes the valid values for an error message: "1 to 2048". */
+const char *setting_expected(enum hardware_item item, char text[SETTING_EXPECTED_SIZE]);
+
+#endif
