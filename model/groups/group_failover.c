@@ -14,6 +14,7 @@
 #include "model/placement/placement.h"
 #include "model/placement/volume_balancer.h"
 #include "model/resources/failure_policy.h"
+#include "model/resources/ip_address.h"
 #include "model/resources/resource.h"
 #include "model/resources/storage.h"
 
@@ -50,26 +51,30 @@ static void hand_to_preferred(struct cluster *cluster, uint32_t index, struct ef
     group_move_hand_over(cluster, index, node, effects);
 }
 
+void group_resume_resource(const struct cluster *cluster, uint32_t member,
+                           struct effects *effects) {
+  const struct resource *resource = cluster_resource(cluster, member);
+  bool simulated = resource_provider_of(resource->type) == PROVIDER_SIMULATED;
+  if (resource->wait != WAIT_NONE)
+    effects_order(effects, resource->wait == WAIT_RESTART ? ORDER_AWAIT_RESTART : ORDER_AWAIT_RETRY,
+                  member);
+  else if (simulated && resource->state == RESOURCE_ONLINE_PENDING)
+    effects_order(effects, ORDER_CALL_ONLINE, member);
+  else if (simulated && resource->state == RESOURCE_OFFLINE_PENDING)
+    effects_order(effects, ORDER_CALL_OFFLINE, member);
+  else if (resource->type == TYPE_IP_ADDRESS)
+    ip_address_changed(cluster, member, effects);
+  else
+    storage_disk_changed(cluster, member, effects);
+}
+
 /* While the Cluster service was away, nobody received the results of Online and Offline calls,
- * restarted failed resources or polled disks. */
+ * restarted failed resources or polled disks and addresses. */
 static void resume_resources(const struct cluster *cluster, uint32_t index,
                              struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
-  for (uint32_t i = 0; i < group->resource_count; i++) {
-    uint32_t member = group->resources[i];
-    const struct resource *resource = cluster_resource(cluster, member);
-    bool simulated = resource_provider_of(resource->type) == PROVIDER_SIMULATED;
-    if (resource->wait != WAIT_NONE)
-      effects_order(effects,
-                    resource->wait == WAIT_RESTART ? ORDER_AWAIT_RESTART : ORDER_AWAIT_RETRY,
-                    member);
-    else if (simulated && resource->state == RESOURCE_ONLINE_PENDING)
-      effects_order(effects, ORDER_CALL_ONLINE, member);
-    else if (simulated && resource->state == RESOURCE_OFFLINE_PENDING)
-      effects_order(effects, ORDER_CALL_OFFLINE, member);
-    else
-      storage_disk_changed(cluster, member, effects);
-  }
+  for (uint32_t i = 0; i < group->resource_count; i++)
+    group_resume_resource(cluster, group->resources[i], effects);
 }
 
 void group_regain_monitor(struct cluster *cluster, uint32_t index, struct effects *effects) {

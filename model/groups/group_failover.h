@@ -15,4 +15,7 @@ void group_lose_monitor(struct cluster *cluster, uint32_t group, struct effects 
  * online and is not comes online. */
 void group_regain_monitor(struct cluster *cluster, uint32_t group, struct effects *effects);
 
+/* Orders the call, restart or poll that a resource waits for, if any. */
+void group_resume_resource(const struct cluster *cluster, uint32_t member, struct effects *effects);
+
 #endif

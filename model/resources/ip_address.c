@@ -5,6 +5,7 @@
 #include "model/state/node_set.h"
 #include "model/state/object_guid.h"
 #include "model/state/sweep.h"
+#include <string.h>
 
 /* Reads a private property of an address.  Returns false if it is not set. */
 static bool read_text(const struct cluster *cluster, uint32_t index, const char *name,
@@ -25,6 +26,11 @@ uint32_t ip_address_network(const struct cluster *cluster, uint32_t resource) {
   char id[NAME_BYTES_MAX];
   return read_text(cluster, resource, "Network", id) ? cluster_of_guid(cluster, OBJECT_NETWORK, id)
                                                      : CLUSTER_NONE;
+}
+
+bool ip_address_is(const struct cluster *cluster, uint32_t resource, const char *address) {
+  char own[NAME_BYTES_MAX];
+  return read_text(cluster, resource, "Address", own) && strcmp(own, address) == 0;
 }
 
 /* A static address that names no network is on the first one that is open to clients. */

@@ -7,6 +7,9 @@
 /* The network that its private property Network names, or CLUSTER_NONE. */
 uint32_t ip_address_network(const struct cluster *cluster, uint32_t resource);
 
+/* Whether its private property Address has this value. */
+bool ip_address_is(const struct cluster *cluster, uint32_t resource, const char *address);
+
 /* Whether it is an address that cannot be online on this node; the same for its owner. */
 bool ip_address_is_lost_on(const struct cluster *cluster, uint32_t resource, uint32_t node);
 bool ip_address_is_lost(const struct cluster *cluster, uint32_t resource);

@@ -1,5 +1,5 @@
 #include "sim/clusapi/server_names.h"
-#include "model/properties/stored_property.h"
+#include "model/resources/ip_address.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -19,24 +19,13 @@ uint32_t server_names_find(const struct cluster *cluster, enum object_kind kind,
   return cluster_find(cluster, kind, label);
 }
 
-static bool has_address(const struct cluster *cluster, uint32_t resource, const char *address) {
-  struct property_holder holder = {CONTROL_OBJECT_RESOURCE, resource};
-  uint32_t slot = stored_property_find(cluster, holder, true, "Address");
-  if (slot == CLUSTER_NONE)
-    return false;
-  const struct stored_property *stored = cluster_property(cluster, slot);
-  char text[NAME_BYTES_MAX];
-  return object_name_from_utf16le(stored->value, stored->size, text, sizeof text) &&
-         strcmp(text, address) == 0;
-}
-
 bool server_names_is_cluster_address(const struct cluster *cluster, const char *address) {
   for (uint32_t i = 0; i < cluster_core_count(cluster, OBJECT_GROUP); i++) {
     const struct group *group = cluster_group(cluster, i);
     for (uint32_t k = 0; group->type == GROUP_TYPE_CORE_CLUSTER && k < group->resource_count; k++) {
       const struct resource *resource = cluster_resource(cluster, group->resources[k]);
-      if (resource->type == TYPE_IP_ADDRESS && resource->state == RESOURCE_ONLINE &&
-          has_address(cluster, group->resources[k], address))
+      if (resource->state == RESOURCE_ONLINE &&
+          ip_address_is(cluster, group->resources[k], address))
         return true;
     }
   }

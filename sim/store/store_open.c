@@ -4,6 +4,7 @@
 #include "sim/engine/migration_bandwidth.h"
 #include "sim/engine/view_blocks.h"
 #include "sim/store/store_format.h"
+#include "sim/store/store_repair.h"
 #include "sim/store/store_schema.h"
 #include "sim/store/store_state.h"
 #include <stdio.h>
@@ -224,22 +225,6 @@ static bool check_sum(struct loader *loader) {
   return true;
 }
 
-/* Databases of format 1 were not told when a machine lost its resources. */
-static void release_machines(struct store *store) {
-  struct cluster *cluster = store->engine->cluster;
-  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
-    struct vm *vm = cluster_vm(cluster, i);
-    uint32_t *resources[] = {&vm->resource, &vm->configuration};
-    for (size_t k = 0; k < sizeof resources / sizeof resources[0]; k++)
-      if (*resources[k] != CLUSTER_NONE && cluster_resource(cluster, *resources[k])->deleted) {
-        *resources[k] = CLUSTER_NONE;
-        store_mark(store, OBJECT_VM, i);
-      }
-    if (vm->resource == CLUSTER_NONE && vm->configuration == CLUSTER_NONE)
-      vm->group = CLUSTER_NONE;
-  }
-}
-
 static const char *check_view(struct store *store) {
   return store_rows_check(store->engine);
 }
@@ -252,7 +237,7 @@ static const char *rebuild_view(struct store *store) {
   const char *problem = store_dependencies_check(cluster);
   if (problem != NULL)
     return problem;
-  release_machines(store);
+  store_repair_objects(cluster);
   cluster_derive(cluster);
   for (uint32_t network = 0; network < cluster->limits.networks; network++)
     migration_bandwidth_set(store->engine, network);
@@ -309,6 +294,8 @@ static bool load_content(struct loader *loader) {
   if (!check_sum(loader) || !in_each_view(loader, rebuild_view))
     return false;
   rebuild_flows(loader->engine);
+  if (loader->store->open_transaction) /* it is being renewed: an earlier version wrote it */
+    store_repair_timers(loader->engine);
   (void)query_number(loader, "SELECT coalesce(max(id) + 1, 0) FROM change_log", &events);
   store_read_votes(loader->store);
   loader->store->event_rows = (uint64_t)events;
