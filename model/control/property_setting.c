@@ -514,7 +514,7 @@ bool property_setting_apply(struct cluster *cluster, const struct event *event,
       return false;
     }
   if (target.holder.object == CONTROL_OBJECT_GROUPSET)
-    group_set_review(cluster, target.holder.index, effects);
+    group_set_follow_properties(cluster, target.holder.index, effects);
   if (target.holder.object == CONTROL_OBJECT_AFFINITYRULE)
     anti_affinity_changed(cluster, effects);
   if (target.holder.object == CONTROL_OBJECT_NETWORK) /* its Role */

@@ -14,6 +14,7 @@
 #include "model/resources/dependency.h"
 #include "model/resources/locked_mode.h"
 #include "model/resources/resource.h"
+#include "model/resources/shared_volume.h"
 
 uint32_t deletion_not_found(enum object_kind kind) {
   switch (kind) {
@@ -205,6 +206,8 @@ bool deletion_destroy_group(struct cluster *cluster, const struct event *event,
   if (status == WIN32_SUCCESS &&
       (group->moving_to != CLUSTER_NONE || group_migrates(cluster, event->subject)))
     status = WIN32_CLUSTER_GROUP_BUSY;
+  if (status == WIN32_SUCCESS && shared_volume_occupies(cluster, event->subject))
+    status = WIN32_INVALID_STATE;
   if (status != WIN32_SUCCESS)
     return effects_refuse(effects, status);
   if (locked_mode_refuses(cluster, event->subject, member_set_all(), LOCKED_OFFLINE, event->value,

@@ -96,6 +96,11 @@ void group_set_review(struct cluster *cluster, uint32_t index, struct effects *e
   }
 }
 
+void group_set_follow_properties(struct cluster *cluster, uint32_t set, struct effects *effects) {
+  group_set_review(cluster, set, effects);
+  sweep_soon(effects);
+}
+
 bool group_set_delay_over(struct cluster *cluster, const struct event *event,
                           struct effects *effects) {
   if (!cluster_group_set(cluster, event->subject)->counting)

@@ -35,6 +35,9 @@ void group_set_end_wait(struct cluster *cluster, uint32_t group, struct effects 
  * more. */
 void group_set_review(struct cluster *cluster, uint32_t set, struct effects *effects);
 
+/* Reviews a set whose properties were set.  IsGlobal also changes which groups have to wait. */
+void group_set_follow_properties(struct cluster *cluster, uint32_t set, struct effects *effects);
+
 /* A group leaves its set, if it is in one: it is deleted. */
 void group_set_lose(struct cluster *cluster, uint32_t group, struct effects *effects);
 

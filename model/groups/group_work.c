@@ -118,6 +118,7 @@ void group_work_restore(struct cluster *cluster, uint32_t index, struct effects 
   if (group_owner_refusal(cluster, index) != WIN32_SUCCESS || /* PLC-012 */
       !placement_possible(cluster, index, group->owner)) {    /* PLC-004 */
     witness_restore(cluster, index, effects);
+    group_work_wake(cluster, index, effects); /* members stop waiting for what does not start */
     return;
   }
   for (uint32_t i = 0; i < group->resource_count; i++)
@@ -275,6 +276,23 @@ static bool runs_while_it_moves(const struct cluster *cluster, const struct reso
          cluster_vm(cluster, resource->vm)->state == VM_ENABLED;
 }
 
+/* A dependent can be online without having been told to stop, for example a VM that is found
+ * running after an isolation.  Returns whether there was one. */
+static bool release_late_dependent(struct cluster *cluster, uint32_t index,
+                                   struct effects *effects) {
+  const struct group *group = cluster_group(cluster, cluster_resource(cluster, index)->group);
+  struct member_set in_need = dependency_in_need(cluster, index);
+  for (uint32_t i = 0; i < group->resource_count; i++) {
+    const struct resource *dependent = cluster_resource(cluster, group->resources[i]);
+    if (member_set_has(in_need, i) && dependent->state == RESOURCE_ONLINE &&
+        dependent->goal != GOAL_OFFLINE) {
+      failure_policy_release(cluster, group->resources[i], effects);
+      return dependent->goal == GOAL_OFFLINE;
+    }
+  }
+  return false;
+}
+
 static bool go_down(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct resource *resource = cluster_resource(cluster, index);
   bool simulated = resource_provider_of(resource->type) == PROVIDER_SIMULATED;
@@ -282,8 +300,10 @@ static bool go_down(struct cluster *cluster, uint32_t index, struct effects *eff
     resource_move_to(cluster, index, RESOURCE_TRIGGER_TERMINATED, effects);
     return true;
   }
-  return (resource->state == RESOURCE_ONLINE || runs_while_it_moves(cluster, resource)) &&
-         !is_needed(cluster, index) && call_offline(cluster, index, effects);
+  if (resource->state != RESOURCE_ONLINE && !runs_while_it_moves(cluster, resource))
+    return false;
+  return is_needed(cluster, index) ? release_late_dependent(cluster, index, effects)
+                                   : call_offline(cluster, index, effects);
 }
 
 /* --- one step --- */

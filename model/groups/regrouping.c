@@ -5,6 +5,7 @@
 #include "model/groups/group_work.h"
 #include "model/resources/dependency.h"
 #include "model/resources/resource.h"
+#include "model/resources/shared_volume.h"
 
 /* A group under another operation keeps its members. */
 static bool is_busy(const struct cluster *cluster, uint32_t index) {
@@ -12,14 +13,6 @@ static bool is_busy(const struct cluster *cluster, uint32_t index) {
   return group->moving_to != CLUSTER_NONE || group->move_order != 0 || group->draining ||
          group->destroyed || group->waits_for_set || group->kept_apart || group->preempted ||
          group->waits_for_memory || group->wait_over || group_migrates(cluster, index);
-}
-
-/* A Cluster Shared Volume has a group of its own (docs/fidelity/storage.md, shared-volume-group).
- */
-static bool is_group_of_a_volume(const struct cluster *cluster, uint32_t index) {
-  const struct group *group = cluster_group(cluster, index);
-  return !cluster_is_core(cluster, OBJECT_GROUP, index) && group->resource_count > 0 &&
-         cluster_resource(cluster, group->resources[0])->shared_volume != 0;
 }
 
 /* The two resources of a VM stay together even if the dependency between them was removed. */
@@ -66,7 +59,7 @@ static uint32_t refusal(const struct cluster *cluster, const struct event *event
     return WIN32_HOST_NODE_NOT_GROUP_OWNER;
   if (is_busy(cluster, from) || is_busy(cluster, to))
     return WIN32_CLUSTER_GROUP_BUSY;
-  if (is_group_of_a_volume(cluster, to))
+  if (shared_volume_occupies(cluster, to))
     return WIN32_INVALID_STATE;
   uint32_t count = 0;
   bool machine = false;

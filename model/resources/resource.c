@@ -218,6 +218,8 @@ bool resource_create(struct cluster *cluster, const struct event *event, struct 
     return effects_refuse(effects, WIN32_INVALID_PARAMETER);
   if (cluster_find(cluster, OBJECT_RESOURCE, event->name) != CLUSTER_NONE)
     return effects_refuse(effects, WIN32_OBJECT_ALREADY_EXISTS);
+  if (shared_volume_occupies(cluster, event->subject))
+    return effects_refuse(effects, WIN32_INVALID_STATE);
   if (group->resource_count == RESOURCES_PER_GROUP_MAX)
     return effects_refuse_beyond(effects, LIMIT_MEMBERS);
   uint32_t index = deletion_add(cluster, OBJECT_RESOURCE, event);

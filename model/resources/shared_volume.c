@@ -199,6 +199,12 @@ bool shared_volume_sweep(struct cluster *cluster, const struct event *event,
 
 /* --- making volumes --- */
 
+bool shared_volume_occupies(const struct cluster *cluster, uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  return !cluster_is_core(cluster, OBJECT_GROUP, index) && group->resource_count == 1 &&
+         shared_volume_exists(cluster, group->resources[0]);
+}
+
 /* The first volume of some disk from this number on; CLUSTER_NONE where none has so many. */
 static uint32_t next_disk(const struct cluster *cluster, uint32_t number) {
   uint32_t next = CLUSTER_NONE;

@@ -18,6 +18,10 @@ enum shared_volume_state {
 
 enum { SHARED_VOLUME_NAME_MAX = 32 }; /* bytes of "C:\ClusterStorage\Volume16064" */
 
+/* Whether the group is that of a Cluster Shared Volume.  It then takes no other resource and cannot
+ * be destroyed (docs/fidelity/storage.md, shared-volume-group). */
+bool shared_volume_occupies(const struct cluster *cluster, uint32_t group);
+
 /* The disk is one. */
 static inline bool shared_volume_exists(const struct cluster *cluster, uint32_t resource) {
   return cluster_resource(cluster, resource)->shared_volume != 0;

@@ -6,4 +6,10 @@ target_link_libraries(session_generator PUBLIC wsfcsim-scenario)
 
 add_executable(random_sessions simulation/random_sessions.c)
 target_link_libraries(random_sessions PRIVATE session_generator)
-only_for(program session_generator random_sessions)
+add_executable(generator_test simulation/generator_test.c)
+target_link_libraries(generator_test PRIVATE session_generator PkgConfig::CRITERION)
+only_for(program session_generator random_sessions generator_test)
+
+add_test(NAME random_sessions COMMAND random_sessions --seed 1 --sessions 2500)
+add_test(NAME generator_test COMMAND generator_test)
+set_tests_properties(random_sessions generator_test PROPERTIES LABELS "program" TIMEOUT 600)

@@ -22,6 +22,29 @@ static uint32_t delete_one_resource(const struct clusapi_table *api, HCLUSTER cl
   return status == WIN32_SUCCESS || status == WIN32_NO_MORE_ITEMS ? deleted : status;
 }
 
+/* Whether the group is that of a Cluster Shared Volume, which is its only resource. */
+static bool holds_shared_volume(const struct clusapi_table *api, HCLUSTER cluster,
+                                const WCHAR *name) {
+  WCHAR first[SCENARIO_NAME_UNITS];
+  DWORD type = 0, units = SCENARIO_NAME_UNITS;
+  HGROUP group = api->OpenClusterGroup(cluster, name);
+  if (group == NULL)
+    return false;
+  HGROUPENUM members = api->ClusterGroupOpenEnum(group, CLUSTER_GROUP_ENUM_CONTAINS);
+  bool found =
+      members != NULL && api->ClusterGroupEnum(members, 0, &type, first, &units) == WIN32_SUCCESS;
+  if (members != NULL)
+    (void)api->ClusterGroupCloseEnum(members);
+  (void)api->CloseClusterGroup(group);
+  HRESOURCE resource = found ? api->OpenClusterResource(cluster, first) : NULL;
+  if (resource == NULL)
+    return false;
+  uint32_t status = api->ClusterResourceControl(
+      resource, NULL, CLUSCTL_RESOURCE_STORAGE_IS_SHARED_VOLUME, NULL, 0, NULL, 0, NULL);
+  (void)api->CloseClusterResource(resource);
+  return status == WIN32_SUCCESS;
+}
+
 static uint32_t delete_group(const struct clusapi_table *api, HCLUSTER cluster, const WCHAR *name,
                              bool with_resources) {
   HGROUP group = api->OpenClusterGroup(cluster, name);
@@ -58,6 +81,8 @@ void cmdlet_remove_group(struct cmdlet *cmdlet) {
       scenario_wide(name, wide) ? (uint32_t)WIN32_SUCCESS : (uint32_t)WIN32_GROUP_NOT_FOUND;
   if (status == WIN32_SUCCESS && reader_is_core_group(api, cmdlet->cluster, wide))
     status = WIN32_CORE_RESOURCE; /* and stays online */
+  if (status == WIN32_SUCCESS && with_resources && holds_shared_volume(api, cmdlet->cluster, wide))
+    status = WIN32_INVALID_STATE; /* refused before its VMs lose their storage */
   if (status == WIN32_SUCCESS && with_resources) {
     if (!cmdlet->scenario->issued)
       status = reader_ask_group(api, cmdlet->cluster, wide, api->OfflineClusterGroup);
