@@ -77,6 +77,17 @@ static void resume_resources(const struct cluster *cluster, uint32_t index,
     group_resume_resource(cluster, group->resources[i], effects);
 }
 
+/* Whether resources still go offline for a move that ended when their node was isolated. */
+static bool has_abandoned_move(const struct cluster *cluster, uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  for (uint32_t i = 0; i < group->resource_count && !group->preempted; i++) {
+    const struct resource *resource = cluster_resource(cluster, group->resources[i]);
+    if (resource->goal == GOAL_OFFLINE && resource->persistent_online && !resource->released)
+      return true;
+  }
+  return false;
+}
+
 void group_regain_monitor(struct cluster *cluster, uint32_t index, struct effects *effects) {
   uint32_t machine = group_machine(cluster, index);
   bool cold = cluster_group(cluster, index)->cold;
@@ -98,8 +109,13 @@ void group_regain_monitor(struct cluster *cluster, uint32_t index, struct effect
   guest_heartbeat_look_again(cluster, machine, effects);
   protected_network_look_soon(cluster, machine, effects);
   group_work_wake(cluster, index, effects); /* what waited for a migration that is over */
-  if (!starts || virtual_machine_has_partition(cluster_vm(cluster, machine)->state))
+  if (!starts)
     return;
+  if (virtual_machine_has_partition(cluster_vm(cluster, machine)->state)) {
+    if (has_abandoned_move(cluster, index))
+      group_work_restore(cluster, index, effects);
+    return;
+  }
   /* A paused node brings nothing online: another one does, where there is one. */
   uint32_t best = placement_choose(cluster, index, PLACEMENT_MOVE);
   if (cluster_node(cluster, cluster_group(cluster, index)->owner)->state == NODE_PAUSED &&

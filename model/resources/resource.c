@@ -108,8 +108,7 @@ static bool is_out_of_order(const struct cluster *cluster, uint32_t index,
 static void follow(struct cluster *cluster, uint32_t index, enum resource_state before,
                    struct effects *effects) {
   struct resource *resource = cluster_resource(cluster, index);
-  bool stops = resource->goal == GOAL_OFFLINE;
-  bool leaves = stops || group_move_waits(cluster, resource->group);
+  bool leaves = resource->goal == GOAL_OFFLINE || group_move_waits(cluster, resource->group);
   if (before == RESOURCE_FAILED) {
     failure_policy_forget_wait(cluster, index, effects);
     memory_shortage_set(cluster, index, false, effects);
@@ -126,7 +125,7 @@ static void follow(struct cluster *cluster, uint32_t index, enum resource_state 
     group_work_set_goal(cluster, index, GOAL_NONE, effects);
     if (!leaves) /* MIG-035: a move counts no failure */
       failure_policy_react(cluster, index, effects);
-    else if (!stops) /* its dependents were not told to stop, because the group moves live */
+    else /* its dependents have to stop, whatever is requested next */
       failure_policy_release(cluster, index, effects);
   } else if (resource->goal != GOAL_NONE) {
     group_work_set_goal(cluster, index, resource->goal, effects); /* it may have it now */
