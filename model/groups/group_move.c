@@ -11,6 +11,7 @@
 #include "model/properties/property_number.h"
 #include "model/resources/locked_mode.h"
 #include "model/resources/resource.h"
+#include "model/resources/shared_volume.h"
 
 /* A machine's configuration takes no time and keeps nobody from changing the owner.  A machine of a
  * host without power may still look Online: nobody is there to hand it over. */
@@ -71,10 +72,22 @@ bool group_move_is_free(const struct cluster *cluster, uint32_t index) {
          !locked_mode_holds(cluster, index);
 }
 
+/* Only databases of version 0.1.0 have a volume that shares its group with other resources. */
+static bool has_volume_among_others(const struct cluster *cluster, const struct group *group) {
+  for (uint32_t i = 0; group->resource_count > 1 && i < group->resource_count; i++)
+    if (shared_volume_exists(cluster, group->resources[i]))
+      return true;
+  return false;
+}
+
 void group_move_send(struct cluster *cluster, uint32_t index, uint32_t node,
                      struct effects *effects) {
   struct group *group = cluster_group(cluster, index);
   effects_change(effects, PROPERTY_GROUP_MOVING_TO, index, group->moving_to, node);
+  /* During the move an offline volume counted as paused, so VMs may have started on it. */
+  if (node == CLUSTER_NONE && group->moving_to != CLUSTER_NONE &&
+      has_volume_among_others(cluster, group))
+    shared_volume_look_at_all(cluster, effects);
   group->moving_to = node;
   if (node == CLUSTER_NONE)
     group->offline_asked = 0;

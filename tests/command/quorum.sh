@@ -57,7 +57,8 @@ damaged() {
   expect 2 "$2" sh -c "echo 'show time' | '$wsfcsim' shell --db damaged.db"
 }
 damaged 'UPDATE other_view SET snapshot = substr(snapshot, 1, 99)' 'a view is damaged'
-damaged 'DELETE FROM other_view; DELETE FROM other_timer' 'a host belongs to one view'
+damaged 'DELETE FROM other_view; DELETE FROM other_object; DELETE FROM other_timer' 'a host belongs to one view'
+damaged "INSERT INTO other_object VALUES(1, 3, 99, x'4700')" 'an object of a view is damaged'
 damaged 'INSERT INTO other_timer VALUES(1, 5, 0, 0, 0, 0, 0, 0)' 'a timer is invalid'
 damaged "UPDATE configuration_copy SET snapshot = x''" 'of a stopped node is damaged'
 damaged 'UPDATE configuration_copy SET last_of_view = 1' 'checksum'
