@@ -90,6 +90,8 @@ void quorum_loss_follow_witness(struct cluster *cluster, enum resource_state bef
   const struct resource *witness = cluster_resource(cluster, cluster->witness);
   if (witness->state == RESOURCE_ONLINE)
     quorum_loss_keep_absent(cluster, cluster->absent_voters, effects);
+  else if (before == RESOURCE_ONLINE && quorum_is_enforced(cluster) && !cluster->quorum_lost)
+    quorum_loss_keep_absent(cluster, quorum_votes_with_witness(cluster).nodes, effects);
   if (witness->state == RESOURCE_OFFLINE && !witness->persistent_online)
     effects_follow_up(effects, EVENT_WITNESS_GIVEN_UP, 0, 0);
   if (before == RESOURCE_ONLINE && witness->state == RESOURCE_FAILED) {

@@ -95,6 +95,10 @@ static struct votes votes_of(const struct cluster *cluster, bool witness_online)
   if (cluster->quorum_lost || cluster->forced || cluster->votes_held)
     return last_votes(cluster);
   struct vote_rules rules = rules_of(cluster);
+  /* The floor keeps votes; it does not add any that would leave a lone voter in the minority. */
+  if (!witness_online && cluster->witness != CLUSTER_NONE &&
+      node_set_count((node_set_members(cluster) | cluster->absent_voters) & rules.weighted) == 1)
+    return votes_assign(&rules, members_of(cluster), false);
   return assign(cluster, &rules, members_of(cluster), witness_online);
 }
 

@@ -40,6 +40,16 @@ for format in "$root"/tests/vectors/format-*; do
 done
 [ "$found" -ge 3 ] || expect 0 '' false
 
+# A cluster in a state that only earlier rules produce keeps running, and then follows today's rules.
+answers() {
+  printf '%s\n' "$@" | "$wsfcsim" shell --db t.db
+}
+copy "$root/tests/vectors/earlier-rules/last-node.db"
+expect 0 '^Votes *: 1, 1 needed' answers 'advance 1d' 'show quorum'
+expect 0 '^WEB *NODE1 *Online' answers 'Get-ClusterGroup WEB'
+expect 0 '^Votes *: 3, 2 needed' answers 'fault witness * return' 'advance 1h' 'show quorum'
+expect 0 '^Quorum *: lost' answers 'fault witness * lost' 'advance 1h' 'show quorum'
+
 # A failure in the middle of renewing leaves the old database, which opens when there is room.
 first=$root/tests/vectors/format-1
 old_digest=$(grep -A 2 '^show digest$' "$first/world.scn" | tail -n 1)
