@@ -345,6 +345,27 @@ Test(small_world, shared_volumes) {
          469752);
 }
 
+/* A node with a VM is isolated, quarantined and drained, and loses its shared volume meanwhile. */
+Test(small_world, isolation_and_quarantine) {
+  closes((struct world_shape){.nodes = 2,
+                              .vms = 1,
+                              .networks = 1,
+                              .migrations_only = true,
+                              .returns = true,
+                              .services = true,
+                              .flaps = true},
+         1);
+  closes((struct world_shape){.nodes = 2,
+                              .vms = 1,
+                              .networks = 1,
+                              .resources = 1,
+                              .migrations_only = true,
+                              .returns = true,
+                              .services = true,
+                              .volumes = true},
+         2);
+}
+
 /* Loads that are looked at whatever goes on, with one machine too many on the first node: it moves
  * as an administrator could move it, so that no state is new. */
 Test(small_world, balancer) {
