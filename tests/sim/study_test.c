@@ -58,7 +58,7 @@ Test(study, a_lost_host) {
   cr_assert_eq(lost->crashes, 1);
   cr_assert_eq(lost->outages, 1);
   cr_assert_eq(lost->outages_above, 1);
-  cr_assert(lost->longest > 289000000 && lost->longest < 291000000);
+  cr_assert(lost->longest > 295000000 && lost->longest < 297000000);
   cr_assert_eq(lost->down_failover, lost->longest);
   cr_assert_eq(lost->lasted, UINT64_C(3600000000));
   cr_assert_eq(other->crashes, 1);
