@@ -62,6 +62,9 @@ static void number_places_anew(struct cluster *cluster) {
 
 void state_identity_forget_past(struct cluster *cluster) {
   number_places_anew(cluster);
+  /* The reasons for failed drains and migrations are only reported. */
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    cluster_node(cluster, i)->drain_error = 0;
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
     struct vm_migration *migration = &cluster_vm(cluster, i)->migration;
     migration->attempt = 0;
@@ -70,6 +73,7 @@ void state_identity_forget_past(struct cluster *cluster) {
     migration->source = migration->destination = migration->network = CLUSTER_NONE;
     migration->by_group_move = false;
     migration->progress = 0;
+    migration->cause = 0;
   }
 }
 

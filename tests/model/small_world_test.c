@@ -354,7 +354,7 @@ Test(small_world, isolation_and_quarantine) {
                               .returns = true,
                               .services = true,
                               .flaps = true},
-         1);
+         482472);
   closes((struct world_shape){.nodes = 2,
                               .vms = 1,
                               .networks = 1,
@@ -363,7 +363,7 @@ Test(small_world, isolation_and_quarantine) {
                               .returns = true,
                               .services = true,
                               .volumes = true},
-         2);
+         187936);
 }
 
 /* Loads that are looked at whatever goes on, with one machine too many on the first node: it moves

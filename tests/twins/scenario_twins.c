@@ -149,6 +149,10 @@ static void follow_nodes(struct twins *twins, const struct record *record) {
   case EVENT_NODE_LOST:
     if (!twins->stopped[node] || twins->lost_at[node] != record->at)
       problem(twins, "the loss", cluster_name(cluster, OBJECT_NODE, node));
+    if (cluster_node(cluster, node)->awaits_arbitration) {
+      twins->lost_at[node] += SECOND * partition_arbitration_delay(cluster);
+      return;
+    }
     twins->stopped[node] = false;
     twins->losses++;
     return;
