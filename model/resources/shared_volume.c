@@ -55,25 +55,22 @@ enum shared_volume_state shared_volume_state(const struct cluster *cluster, uint
                                                    : SHARED_VOLUME_UNAVAILABLE;
 }
 
-uint32_t shared_volume_redirect_reasons(const struct cluster *cluster, uint32_t resource,
-                                        uint32_t place) {
+static bool is_refs(const struct cluster *cluster, uint32_t resource, uint32_t place) {
   struct disk disk;
-  uint32_t reasons = cluster_resource(cluster, resource)->redirected ? REDIRECTED_BY_USER : 0,
-           seen = 0;
+  uint32_t seen = 0;
   disk_of_resource(cluster, resource, &disk);
   for (uint32_t i = 0; i < disk.partition_count; i++) {
     if (seen == place && disk.partitions[i].file_system == FILE_SYSTEM_REFS)
-      reasons |= REDIRECTED_FOR_REFS;
+      return true;
     seen += disk_partition_can_be_shared(&disk.partitions[i]);
   }
-  return reasons;
+  return false;
 }
 
 enum shared_volume_state shared_volume_state_at(const struct cluster *cluster, uint32_t resource,
                                                 uint32_t place, uint32_t node) {
   enum shared_volume_state state = shared_volume_state(cluster, resource, node);
-  return state == SHARED_VOLUME_ACTIVE &&
-                 shared_volume_redirect_reasons(cluster, resource, place) != 0
+  return state == SHARED_VOLUME_ACTIVE && is_refs(cluster, resource, place)
              ? SHARED_VOLUME_FILE_SYSTEM_REDIRECTED
              : state;
 }

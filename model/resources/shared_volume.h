@@ -35,11 +35,6 @@ enum shared_volume_state shared_volume_state(const struct cluster *cluster, uint
 enum shared_volume_state shared_volume_state_at(const struct cluster *cluster, uint32_t resource,
                                                 uint32_t place, uint32_t node);
 
-/* FileSystemRedirectedIOReason of that volume: a combination of these flags. */
-enum { REDIRECTED_BY_USER = 1, REDIRECTED_FOR_REFS = 32 };
-uint32_t shared_volume_redirect_reasons(const struct cluster *cluster, uint32_t resource,
-                                        uint32_t place);
-
 /* "C:\ClusterStorage\Volume1", of the first volume of the disk, or the ones behind it. */
 const char *shared_volume_path(const struct cluster *cluster, uint32_t resource, uint32_t place,
                                char room[SHARED_VOLUME_NAME_MAX]);

@@ -1,7 +1,6 @@
 /* Cluster Shared Volumes: Add-, Remove-, Get- and Move-ClusterSharedVolume, their states, and
  * redirected access. */
 #include "model/reports/describe.h"
-#include "model/resources/disk.h"
 #include "model/resources/shared_volume.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/cmdlets/group_moving.h"
@@ -151,29 +150,31 @@ struct state_list {
   uint64_t matched;
 };
 
-/* CLUSTER_SHARED_VOLUME_STATE_INFO has no reasons, so the simulation is asked where there is one.
- */
-static uint32_t redirect_reasons(const struct scenario *scenario, const char *name,
-                                 const char *volume, uint32_t state) {
-  const struct cluster *cluster = scenario->world == NULL ? NULL : world_cluster(scenario->world);
-  uint32_t disk = cluster == NULL ? CLUSTER_NONE : cluster_find(cluster, OBJECT_RESOURCE, name);
-  char path[SHARED_VOLUME_NAME_MAX];
-  if (state != SHARED_VOLUME_FILE_SYSTEM_REDIRECTED)
-    return 0;
-  for (uint32_t place = 0; disk != CLUSTER_NONE && place < disk_volumes(cluster, disk); place++)
-    if (strcmp(shared_volume_path(cluster, disk, place, path), volume) == 0)
-      return shared_volume_redirect_reasons(cluster, disk, place);
-  return REDIRECTED_BY_USER;
+/* CLUS_CSV_VOLUME_INFO behind the head of the value list: what it says, and the path. */
+enum { FAULTS_AT = 4 + 4 + 8 + 4, PATH_AT = FAULTS_AT + 4 + 4, PATH_BYTES = 520 };
+enum { INFO_ROOM = VOLUMES_MAX * 656 };
+enum { NO_DIRECT_IO = 1 }; /* VolumeStateNoDirectIO */
+
+static uint32_t read_info(struct scenario *scenario, HCLUSTER cluster, const char *name,
+                          uint8_t info[INFO_ROOM]) {
+  const struct object_name object = {CONTROL_OBJECT_RESOURCE, name};
+  struct object_buffers buffers = {.out = info, .out_room = INFO_ROOM};
+  uint32_t status = object_control(scenario, cluster, &object, NULL,
+                                   CLUSCTL_RESOURCE_STORAGE_GET_SHARED_VOLUME_INFO, &buffers);
+  return status == WIN32_SUCCESS && buffers.returned < PATH_AT + PATH_BYTES
+             ? (uint32_t)WIN32_INVALID_DATA
+             : status;
 }
 
-static const char *reason_names(uint32_t reasons) {
-  if ((reasons & REDIRECTED_FOR_REFS) != 0)
-    return (reasons & REDIRECTED_BY_USER) != 0 ? "UserRequest, FileSystemReFs" : "FileSystemReFs";
-  return reasons != 0 ? "UserRequest" : "NotFileSystemRedirected";
+static bool is_redirected_on_request(struct scenario *scenario, HCLUSTER cluster,
+                                     const char *name) {
+  uint8_t info[INFO_ROOM];
+  return read_info(scenario, cluster, name, info) == WIN32_SUCCESS &&
+         (info[FAULTS_AT] & NO_DIRECT_IO) != 0;
 }
 
 static void put_state(struct scenario *scenario, const char *name, const uint8_t *info,
-                      const struct state_list *list) {
+                      const struct state_list *list, const char *reason) {
   char volume[NAME_BYTES_MAX], node[NAME_BYTES_MAX];
   uint32_t state = info[STATE_INFO_BYTES - 4];
   if (!object_name_from_utf16le(info, 520, volume, sizeof volume) ||
@@ -183,7 +184,8 @@ static void put_state(struct scenario *scenario, const char *name, const uint8_t
   const char *last = strrchr(volume, '\\');
   const char *block_reason =
       state == SHARED_VOLUME_BLOCK_REDIRECTED ? "NoDiskConnectivity" : "NotBlockRedirected";
-  const char *file_reason = reason_names(redirect_reasons(scenario, name, volume, state));
+  const char *file_reason =
+      state == SHARED_VOLUME_FILE_SYSTEM_REDIRECTED ? reason : "NotFileSystemRedirected";
   const char *state_name =
       state < sizeof state_names / sizeof state_names[0] ? state_names[state] : "Unknown";
   scenario_print_list(scenario,
@@ -206,8 +208,11 @@ static bool put_states(struct scenario *scenario, HCLUSTER cluster, const char *
   if (object_control(scenario, cluster, &object, NULL,
                      CLUSCTL_RESOURCE_STORAGE_GET_SHARED_VOLUME_STATES, &buffers) != WIN32_SUCCESS)
     return true;
+  /* The states have no reasons.  Without a request, the only one modelled is ReFS. */
+  const char *reason =
+      is_redirected_on_request(scenario, cluster, name) ? "UserRequest" : "FileSystemReFs";
   for (size_t at = 0; at + STATE_INFO_BYTES <= buffers.returned; at += STATE_INFO_BYTES)
-    put_state(scenario, name, bytes + at, list);
+    put_state(scenario, name, bytes + at, list, reason);
   return true;
 }
 
@@ -223,27 +228,8 @@ void cmdlet_get_shared_volume_state(struct cmdlet *cmdlet) {
 
 /* --- redirected access: Suspend- and Resume-ClusterResource with -RedirectedAccess --- */
 
-/* CLUS_CSV_VOLUME_INFO behind the head of the value list: what it says, and the path. */
-enum { FAULTS_AT = 4 + 4 + 8 + 4, PATH_AT = FAULTS_AT + 4 + 4, PATH_BYTES = 520 };
-enum { INFO_ROOM = VOLUMES_MAX * 656 };
-enum { NO_DIRECT_IO = 1 }; /* VolumeStateNoDirectIO */
-
-static uint32_t read_info(struct scenario *scenario, HCLUSTER cluster, const char *name,
-                          uint8_t info[INFO_ROOM]) {
-  const struct object_name object = {CONTROL_OBJECT_RESOURCE, name};
-  struct object_buffers buffers = {.out = info, .out_room = INFO_ROOM};
-  uint32_t status = object_control(scenario, cluster, &object, NULL,
-                                   CLUSCTL_RESOURCE_STORAGE_GET_SHARED_VOLUME_INFO, &buffers);
-  return status == WIN32_SUCCESS && buffers.returned < PATH_AT + PATH_BYTES
-             ? (uint32_t)WIN32_INVALID_DATA
-             : status;
-}
-
 bool redirected_access_is_on(const struct cmdlet *cmdlet) {
-  uint8_t info[INFO_ROOM];
-  uint32_t status =
-      read_info(cmdlet->scenario, cmdlet->cluster, cmdlet_value(cmdlet, "Name"), info);
-  return status == WIN32_SUCCESS && (info[FAULTS_AT] & NO_DIRECT_IO) != 0;
+  return is_redirected_on_request(cmdlet->scenario, cmdlet->cluster, cmdlet_value(cmdlet, "Name"));
 }
 
 static uint32_t redirect(struct scenario *scenario, HCLUSTER cluster, const char *name,

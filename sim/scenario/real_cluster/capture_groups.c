@@ -128,6 +128,13 @@ static bool put_state_of_group(struct scenario *scenario, HCLUSTER cluster, cons
   return !capture->failed;
 }
 
+/* Such a group is not started, but resources below its top-level ones can be online. */
+static bool is_offline_group(struct scenario *scenario, HCLUSTER cluster, const char *name) {
+  struct role role;
+  return reader_group(scenario, cluster, name, &role) == WIN32_SUCCESS &&
+         role.state == GROUP_OFFLINE;
+}
+
 static bool put_state_of_resource(struct scenario *scenario, HCLUSTER cluster, const char *name,
                                   void *context) {
   struct capture *capture = context;
@@ -139,8 +146,8 @@ static bool put_state_of_resource(struct scenario *scenario, HCLUSTER cluster, c
     return true;
   if (real.state == RESOURCE_OFFLINE || real.state == RESOURCE_OFFLINE_PENDING)
     capture_line(capture, "Stop-ClusterResource -Name %s", words_quoted(name, quoted));
-  else if (real.state == RESOURCE_ONLINE &&
-           twin.state == RESOURCE_OFFLINE) /* in an Offline group */
+  else if (real.state == RESOURCE_ONLINE && twin.state == RESOURCE_OFFLINE &&
+           is_offline_group(scenario, cluster, real.group))
     capture_line(capture, "Start-ClusterResource -Name %s", words_quoted(name, quoted));
   else
     text_format(capture->text, "# left out: %s is %s\n", name, describe_resource_state(real.state));
