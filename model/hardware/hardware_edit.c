@@ -2,6 +2,9 @@
  * text with its NUL.  The item says what to do: set it, add such a device, or, if it is HW_NOTHING,
  * remove the owner. */
 #include "model/hardware/hardware_edit.h"
+#include "model/hardware/vm_memory.h"
+#include "model/hardware/vm_rules.h"
+#include "model/machines/guest_heartbeat.h"
 #include "model/machines/vm_migration.h"
 #include <string.h>
 
@@ -229,7 +232,8 @@ struct hardware_refusal hardware_edit_check(const struct cluster *cluster,
   if (!hardware_has_space(cluster, check.rows, check.texts))
     return (struct hardware_refusal){WIN32_NOT_ENOUGH_MEMORY, HW_NOTHING,
                                      "the simulator's limit of devices and settings is reached"};
-  return accepted;
+  return event->kind == EVENT_EDIT_VM_HARDWARE ? vm_rules_check(cluster, event, check.vm)
+                                               : accepted;
 }
 
 /* --- applying --- */
@@ -268,6 +272,10 @@ bool hardware_edit_apply(struct cluster *cluster, const struct event *event,
   for (size_t at = 0; next_entry(event, &at, &entry);)
     if (entry.item == HW_NOTHING)
       hardware_remove(cluster, resolve(&added, entry.owner), effects);
+  if (event->kind == EVENT_EDIT_VM_HARDWARE) {
+    vm_memory_follow(cluster, event->subject, effects);
+    guest_heartbeat_look_again(cluster, event->subject, effects);
+  }
   if (added.count > 0)
     effects->created = added.rows[0];
   return true;

@@ -53,7 +53,8 @@ enum hardware_item item_at(uint32_t position) {
 
 const char *item_name_in(enum hardware_item item, const char *scope) {
   for (const struct item_name *it = definitions[item].names; it != NULL && it->scope != NULL; it++)
-    if (object_name_equal(it->scope, scope))
+    if ((it->scope[0] | 0x20) == (scope[0] | 0x20) && /* most differ in the first letter */
+        object_name_equal(it->scope, scope))
       return it->name;
   return NULL;
 }

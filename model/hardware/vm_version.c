@@ -25,6 +25,27 @@ uint32_t vm_version(const struct cluster *cluster, uint32_t vm) {
   return own == 0 ? vm_version_of_level(cluster->level) : own;
 }
 
+const char *vm_version_name(uint32_t version) {
+  static const char *const names[] = {
+      [50] = "Microsoft Windows 8.1/Server 2012 R2",
+      [62] = "Microsoft Windows 10 1507/Server 2016 Technical Preview 3",
+      [70] = "Microsoft Windows 10 1511/Server 2016 Technical Preview 4",
+      [71] = "Microsoft Windows Server 2016 Technical Preview 5",
+      [80] = "Microsoft Windows 10 Anniversary Update/Server 2016",
+      [81] = "Microsoft Windows 10 Creators Update",
+      [82] = "Microsoft Windows 10 Fall Creators Update/Server 1709",
+      [83] = "Microsoft Windows 10 April 2018 Update/Server 1803",
+      [90] = "Microsoft Windows 10 October 2018 Update/Server 2019",
+      [91] = "Microsoft Windows 10 May 2019 Update/Server 1903",
+      [92] = "Microsoft Windows 10 May 2020 Update/Server 2004",
+      [93] = "Microsoft Windows 10 (Manganese)",
+      [100] = "Microsoft Windows Server 2022",
+      [110] = "Microsoft Windows 11 22H2",
+      [120] = "Microsoft Windows Server 2025",
+  };
+  return version < sizeof names / sizeof names[0] ? names[version] : NULL;
+}
+
 bool vm_version_is_supported(const struct cluster *cluster, uint32_t node, uint32_t version) {
   enum functional_level os = host_os(cluster, node);
   if (version == 0) /* a VM of Windows Server 2012 or earlier */

@@ -11,6 +11,9 @@ uint32_t vm_version_of_level(enum functional_level level);
 
 uint32_t vm_version(const struct cluster *cluster, uint32_t vm);
 
+/* The release that introduced a version; NULL if there is no such version. */
+const char *vm_version_name(uint32_t version);
+
 bool vm_version_is_supported(const struct cluster *cluster, uint32_t node, uint32_t version);
 
 #endif

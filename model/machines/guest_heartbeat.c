@@ -1,13 +1,16 @@
 #include "model/machines/guest_heartbeat.h"
 #include "model/groups/group_set.h"
+#include "model/hardware/hardware.h"
 #include "model/machines/virtual_machine.h"
 #include "model/nodes/node.h"
 #include "model/properties/property_number.h"
 
 /* Somebody listens, and minds: a machine that stands still sends none. */
-static bool is_missed(const struct cluster *cluster, const struct vm *vm) {
+static bool is_missed(const struct cluster *cluster, uint32_t index) {
+  const struct vm *vm = cluster_vm(cluster, index);
   struct property_holder holder = {CONTROL_OBJECT_RESOURCE, vm->resource};
   return vm->heartbeat_lost && vm->state == VM_ENABLED && node_takes_part(cluster, vm->host) &&
+         hardware_number(cluster, hardware_of_vm(index), HW_VM_HEARTBEAT_SERVICE) != 0 &&
          property_configured(cluster, holder, SCHEMA_VIRTUAL_MACHINE_CHECK_HEARTBEAT) != 0;
 }
 
@@ -16,7 +19,7 @@ static void await_or_forget(const struct cluster *cluster, uint32_t index,
   const struct vm *vm = cluster_vm(cluster, index);
   if (vm->resource != CLUSTER_NONE &&
       cluster_resource(cluster, vm->resource)->state == RESOURCE_ONLINE)
-    effects_order(effects, is_missed(cluster, vm) ? ORDER_AWAIT_POLL : ORDER_FORGET_RESOURCE,
+    effects_order(effects, is_missed(cluster, index) ? ORDER_AWAIT_POLL : ORDER_FORGET_RESOURCE,
                   vm->resource);
 }
 

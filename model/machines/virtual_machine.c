@@ -3,6 +3,8 @@
 #include "model/groups/group_move.h"
 #include "model/groups/group_work.h"
 #include "model/groups/move_queue.h"
+#include "model/hardware/hardware.h"
+#include "model/hardware/vm_memory.h"
 #include "model/machines/application_monitoring.h"
 #include "model/machines/guest_heartbeat.h"
 #include "model/machines/vm_migration.h"
@@ -74,6 +76,8 @@ static void set_state(struct cluster *cluster, uint32_t index, enum vm_state sta
   bool begins = !virtual_machine_has_partition(vm->state) && virtual_machine_has_partition(state);
   bool ends = virtual_machine_has_partition(vm->state) && !virtual_machine_has_partition(state);
   virtual_machine_put(cluster, index, state, vm->host);
+  if (hardware_is_used(cluster))
+    vm_memory_follow(cluster, index, effects);
   if (state != VM_PAUSED)
     set_critical(vm, index, false, effects);
   guest_heartbeat_follow(cluster, index, effects);
@@ -375,6 +379,7 @@ bool virtual_machine_lose_storage(struct cluster *cluster, uint32_t index,
   if (!does_io)
     return false;
   if (!functional_level(cluster->level)->resilient ||
+      hardware_is_set(cluster, hardware_of_vm(index), HW_VM_CRITICAL_ACTION) ||
       find_move(vm->state, EVENT_STORAGE_LOST) == MOVE_COUNT) {
     effects_follow_up(effects, EVENT_GUEST_CRASHED, index, 0);
     return true;

@@ -44,8 +44,7 @@ bool vm_settings_rename(struct cluster *cluster, const struct event *event,
   return true;
 }
 
-/* Others may have been stopped for as much as it has now. */
-static bool is_expected(const struct cluster *cluster, const struct vm *vm) {
+bool vm_settings_is_about_to_start(const struct cluster *cluster, const struct vm *vm) {
   return vm->resource != CLUSTER_NONE &&
          cluster_resource(cluster, vm->resource)->goal == GOAL_ONLINE;
 }
@@ -57,8 +56,11 @@ bool vm_settings_set_memory(struct cluster *cluster, const struct event *event,
     return effects_refuse(effects, WIN32_INVALID_PARAMETER);
   if (!can_change(cluster, vm, effects))
     return false;
-  if (vm->state != VM_DISABLED || is_expected(cluster, vm))
+  if (vm->state != VM_DISABLED || vm_settings_is_about_to_start(cluster, vm))
     return effects_refuse(effects, WIN32_INVALID_STATE);
+  uint32_t owner = hardware_of_vm(event->subject);
+  if (hardware_is_set(cluster, owner, HW_VM_MEMORY_STARTUP))
+    (void)hardware_put(cluster, owner, HW_VM_MEMORY_STARTUP, event->value, effects);
   effects_change(effects, PROPERTY_VM_MEMORY, event->subject, vm->memory, event->value);
   vm->memory = event->value;
   return true;

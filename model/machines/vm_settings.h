@@ -23,4 +23,7 @@ bool vm_settings_move(struct cluster *cluster, const struct event *event, struct
 bool vm_settings_delete(struct cluster *cluster, const struct event *event,
                         struct effects *effects);
 
+/* Its memory must not change then: other VMs may have been stopped to free that much. */
+bool vm_settings_is_about_to_start(const struct cluster *cluster, const struct vm *vm);
+
 #endif

@@ -3,6 +3,7 @@
 #include "model/groups/group.h"
 #include "model/groups/group_failover.h"
 #include "model/groups/move_queue.h"
+#include "model/hardware/automatic_action.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/cold_start.h"
@@ -306,8 +307,11 @@ bool membership_join(struct cluster *cluster, const struct event *event, struct 
 static bool vanish(struct cluster *cluster, const struct event *event, uint32_t vm,
                    struct effects *effects) {
   const struct vm *machine = cluster_vm(cluster, vm);
-  if (machine->host != event->subject || !virtual_machine_has_partition(machine->state))
+  if (machine->host != event->subject)
     return false;
+  bool marked = automatic_action_host_stopped(cluster, vm, effects);
+  if (!virtual_machine_has_partition(machine->state))
+    return marked;
   virtual_machine_vanish(cluster, vm, EVENT_HOST_CRASHED, effects);
   return true;
 }
@@ -401,10 +405,12 @@ bool membership_sweep_groups(struct cluster *cluster, const struct event *event,
 static bool find_off(struct cluster *cluster, const struct event *event, uint32_t vm,
                      struct effects *effects) {
   const struct vm *machine = cluster_vm(cluster, vm);
-  if (machine->host != event->subject || machine->state != VM_UNKNOWN || machine->reserved)
+  if (machine->host != event->subject || machine->reserved)
     return false;
-  virtual_machine_vanish(cluster, vm, EVENT_HOST_RETURNED, effects);
-  return true;
+  bool lost = machine->state == VM_UNKNOWN;
+  if (lost)
+    virtual_machine_vanish(cluster, vm, EVENT_HOST_RETURNED, effects);
+  return automatic_action_host_started(cluster, vm, effects) || lost;
 }
 
 /* What the host ran when it lost power, and nobody took over. */

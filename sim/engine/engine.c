@@ -279,7 +279,8 @@ bool engine_apply(struct engine *engine, const struct event *event, struct effec
   if (legal && effects->created_kind == OBJECT_GROUP)
     engine->moved_at[effects->created] = 0;
   if (legal && effects->created_kind == OBJECT_VM)
-    engine->uptimes[effects->created] = (struct guest_uptime){.since = engine->now};
+    engine->uptimes[effects->created] =
+        (struct guest_uptime){.since = engine->now, .created = engine->now};
   end_instant(engine);
   return legal;
 }
@@ -310,10 +311,12 @@ void engine_run_next(struct engine *engine) {
     return;
   }
   uint32_t fault = engine_fault_of_timer(engine, timer);
-  bool legal = fault == CLUSTER_NONE ? engine_happen(engine, &event, &effects)
-                                     : event_routing_bring(engine, &event, &effects);
-  /* What the world answers to an order is always legal; only a fault may come at a bad time. */
-  assert(legal || timer >= engine_fault_timer(engine, 0));
+  bool answers_order = fault == CLUSTER_NONE && event.kind != EVENT_GUEST_START;
+  bool legal = answers_order ? engine_happen(engine, &event, &effects)
+                             : event_routing_bring(engine, &event, &effects);
+  /* What the world answers to an order is always legal; a fault or an automatic start may not be.
+   */
+  assert(legal || !answers_order || timer >= engine_fault_timer(engine, 0));
   (void)legal;
   if (fault != CLUSTER_NONE)
     engine_fault_again(engine, fault, &event);

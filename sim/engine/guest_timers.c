@@ -1,4 +1,5 @@
 #include "sim/engine/guest_timers.h"
+#include "model/hardware/hardware.h"
 #include "model/resources/storage.h"
 
 static const struct {
@@ -17,6 +18,9 @@ static const struct {
 };
 
 static uint64_t guest_time(const struct engine *engine, size_t row, uint32_t vm) {
+  if (guest_orders[row].order == ORDER_AWAIT_STORAGE &&
+      hardware_is_set(engine->cluster, hardware_of_vm(vm), HW_VM_CRITICAL_TIMEOUT))
+    return hardware_number(engine->cluster, hardware_of_vm(vm), HW_VM_CRITICAL_TIMEOUT) * 60000000;
   uint64_t time = engine->timings[guest_orders[row].timing];
   return guest_orders[row].by_storage
              ? time * storage_slowness(engine->cluster, cluster_vm(engine->cluster, vm)->host)
@@ -28,6 +32,12 @@ void guest_timers_carry_out(struct engine *engine, const struct order *order) {
   size_t row = 0;
   if (order->kind == ORDER_FORGET_GUEST) {
     event_queue_cancel(&engine->queue, timer);
+    return;
+  }
+  if (order->kind == ORDER_AWAIT_AUTOMATIC_START) {
+    uint64_t seconds =
+        hardware_number(engine->cluster, hardware_of_vm(order->subject), HW_VM_START_DELAY);
+    engine_arm(engine, timer, engine->now + seconds * 1000000, EVENT_GUEST_START, order->subject);
     return;
   }
   while (guest_orders[row].order != order->kind) {

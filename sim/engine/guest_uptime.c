@@ -9,7 +9,7 @@ void guest_uptime_follow(struct guest_uptime *uptime, uint64_t now, const struct
   enum vm_state before = (enum vm_state)change->before, after = (enum vm_state)change->after;
   assert(change->property == PROPERTY_VM_STATE);
   if (!virtual_machine_has_partition(before))
-    *uptime = (struct guest_uptime){.since = now};
+    *uptime = (struct guest_uptime){.since = now, .created = uptime->created};
   else if (runs(before) && !runs(after))
     uptime->before += now - uptime->since;
   else if (!runs(before) && runs(after))

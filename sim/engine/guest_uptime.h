@@ -5,8 +5,9 @@
 #include "model/state/effects.h"
 
 struct guest_uptime {
-  uint64_t since;  /* when it began to run, or went on after a pause */
-  uint64_t before; /* how long it had run until then */
+  uint64_t since;   /* when it began to run, or went on after a pause */
+  uint64_t before;  /* how long it had run until then */
+  uint64_t created; /* when the VM was defined */
 };
 
 /* Its VmState changes. */

@@ -1,4 +1,5 @@
 #include "sim/engine/migration_transfer.h"
+#include "model/hardware/hardware.h"
 #include "model/machines/vm_migration.h"
 #include "model/resources/storage.h"
 #include "sim/engine/migration_bandwidth.h"
@@ -73,7 +74,20 @@ bool migration_transfer_memory_sent(struct engine *engine, const struct event *e
   return true;
 }
 
+/* A migration copies the guest's demand, as far as memory is assigned to it. */
+static void resize_guest(struct engine *engine, uint32_t vm) {
+  struct guest_memory *guest = &engine->guests[vm];
+  uint64_t assigned = cluster_vm(engine->cluster, vm)->memory;
+  uint64_t used = hardware_number(engine->cluster, hardware_of_vm(vm), HW_VM_MEMORY_DEMAND);
+  if (used == 0)
+    used = guest->zero == 0 ? assigned : guest->used;
+  guest->used = used < assigned ? used : assigned;
+  guest->zero = assigned - guest->used;
+}
+
 static void set_up(struct engine *engine, uint32_t vm) {
+  if (hardware_is_used(engine->cluster))
+    resize_guest(engine, vm);
   const struct vm_migration *migration = &cluster_vm(engine->cluster, vm)->migration;
   struct transfer *transfer = transfer_of(engine, vm);
   memset(transfer, 0, offsetof(struct transfer, rounds) + sizeof transfer->rounds[0]);

@@ -1,4 +1,6 @@
 #include "sim/requests/world_hardware.h"
+#include "model/hardware/automatic_action.h"
+#include "model/machines/virtual_machine.h"
 #include "sim/requests/world_state.h"
 
 struct hardware_refusal world_check_hardware(const struct world *world,
@@ -19,4 +21,58 @@ uint32_t world_edit_hardware(struct world *world, const struct hardware_edit *ed
   if (added != NULL)
     *added = created;
   return status;
+}
+
+uint64_t world_vm_created_at(const struct world *world, uint32_t vm) {
+  return world->engine->uptimes[vm].created;
+}
+
+uint64_t world_memory_demand(const struct world *world, uint32_t vm) {
+  const struct cluster *cluster = world_view_of_machine(world, vm);
+  const struct guest_memory *guest = &world->engine->guests[vm];
+  uint32_t owner = hardware_of_vm(vm);
+  if (!virtual_machine_has_partition(cluster_vm(cluster, vm)->state))
+    return 0;
+  if (hardware_is_set(cluster, owner, HW_VM_MEMORY_DEMAND))
+    return hardware_number(cluster, owner, HW_VM_MEMORY_DEMAND);
+  if (guest->zero != 0) /* used= */
+    return guest->used;
+  uint64_t megabytes = cluster_vm(cluster, vm)->memory >> 20;
+  return megabytes * 100 / (100 + hardware_number(cluster, owner, HW_VM_MEMORY_BUFFER)) << 20;
+}
+
+/* --- automatic stop actions --- */
+
+static bool stops_with(const struct cluster *cluster, uint32_t vm, uint32_t node) {
+  return cluster_vm(cluster, vm)->host == node && automatic_actions_apply(cluster, vm) &&
+         automatic_stop_action(cluster, vm) != AUTOMATIC_TURN_OFF;
+}
+
+void world_begin_stop_actions(struct world *world, uint32_t node) {
+  for (uint32_t vm = 0; vm < world_cluster(world)->count[OBJECT_VM]; vm++) {
+    const struct cluster *cluster = world_view_of_host(world, node);
+    if (!stops_with(cluster, vm, node) || cluster_vm(cluster, vm)->state != VM_ENABLED)
+      continue;
+    bool saves = automatic_stop_action(cluster, vm) == AUTOMATIC_SAVE;
+    struct hardware_edit edit;
+    hardware_edit_begin(&edit, vm);
+    edit.defines = true;
+    hardware_edit_set(&edit, hardware_of_vm(vm), HW_VM_STARTS_WITH_HOST,
+                      automatic_start_is_due(cluster, vm));
+    (void)world_edit_hardware(world, &edit, NULL);
+    /* A VM that refuses is turned off with its host. */
+    (void)world_happens(
+        world,
+        &(struct event){.kind = saves ? EVENT_GUEST_SAVE : EVENT_GUEST_SHUT_DOWN, .subject = vm});
+  }
+}
+
+bool world_stop_actions_run(const struct world *world, uint32_t node) {
+  const struct cluster *cluster = world_view_of_host(world, node);
+  for (uint32_t vm = 0; hardware_is_used(cluster) && vm < cluster->count[OBJECT_VM]; vm++) {
+    enum vm_state state = cluster_vm(cluster, vm)->state;
+    if ((state == VM_SAVING || state == VM_STOPPING) && stops_with(cluster, vm, node))
+      return true;
+  }
+  return false;
 }

@@ -13,4 +13,13 @@ struct hardware_refusal world_check_hardware(const struct world *world,
 uint32_t world_edit_hardware(struct world *world, const struct hardware_edit *edit,
                              uint32_t *added);
 
+uint64_t world_vm_created_at(const struct world *world, uint32_t vm);
+
+/* The memory that the guest needs; 0 unless it runs. */
+uint64_t world_memory_demand(const struct world *world, uint32_t vm);
+
+/* Saves or shuts down the VMs of a host that is about to shut down (AutomaticStopAction). */
+void world_begin_stop_actions(struct world *world, uint32_t node);
+bool world_stop_actions_run(const struct world *world, uint32_t node);
+
 #endif

@@ -52,6 +52,8 @@ static bool guest_timer_is_sound(const struct engine *engine, uint32_t vm,
   } answers[] = {{VM_STARTING, EVENT_GUEST_STARTED},     {VM_SAVING, EVENT_GUEST_SAVED},
                  {VM_STOPPING, EVENT_GUEST_STOPPED},     {VM_PAUSING, EVENT_GUEST_PAUSED},
                  {VM_RESUMING, EVENT_GUEST_RESUMED_RUN}, {VM_PAUSED, EVENT_GUEST_GIVEN_UP}};
+  if (event->kind == EVENT_GUEST_START) /* an automatic start may be refused */
+    return event->subject == vm;
   for (size_t i = 0; i < sizeof answers / sizeof answers[0]; i++)
     if (answers[i].state == cluster_vm(engine->cluster, vm)->state)
       return event->subject == vm && event->kind == answers[i].event;

@@ -96,7 +96,7 @@ BeforeDiscovery {
         , ('Rename-VM', '$machine = Get-VM SQL01; Rename-VM SQL01 DB; $machine.Name; Get-ClusterGroup SQL01 | Get-VM', 'DB DB', 'Rename-VM SQL01 WEB01', '5010')
         , ('Set-VM', '(New-VM APP | Set-VM -MemoryStartupBytes 8GB -Passthru | Start-VM -Passthru).MemoryAssigned / 1GB', '8', 'Set-VM SQL01 -MemoryStartupBytes 8GB', 'that is off')
         , ('Get-VMMemory', '(Get-VM | Get-VMMemory).Startup / 1GB', '4', 'Get-VMMemory X', 'unable to find')
-        , ('Set-VMMemory', '(New-VM APP | Get-VMMemory | Set-VMMemory -StartupBytes 3GB -Passthru).Startup / 1GB', '3', 'Set-VMMemory SQL01 -DynamicMemoryEnabled $true', 'not modelled')
+        , ('Set-VMMemory', '(New-VM APP | Get-VMMemory | Set-VMMemory -StartupBytes 3GB -Passthru).Startup / 1GB', '3', 'Set-VMMemory SQL01 -DynamicMemoryEnabled $true', 'must be off')
         , ('Get-VMIntegrationService', '(Get-VMIntegrationService SQL01 Heartbeat).PrimaryStatusDescription; Invoke-Wsfcsim fault heartbeat SQL01 lost; (Get-VM | Get-VMIntegrationService).PrimaryStatusDescription', 'OK Lost Communication', 'Get-VMIntegrationService X', 'unable to find')
         , ('Move-VM', '(Move-VM SQL01 NODE3 -IncludeStorage -DestinationStoragePath C:\ClusterStorage\Volume1 -Passthru).Path; (Get-ClusterGroup SQL01).OwnerNode', 'C:\ClusterStorage\Volume1 NODE3', 'Move-VM SQL01 SPARE', '5042')
         , ('Move-VM', '(New-VM APP | Move-VM -DestinationHost SPARE -Passthru).ComputerName', 'SPARE', 'Move-VM NEW01 -ComputerName NODE2 -DestinationHost NODE1', 'not modelled')

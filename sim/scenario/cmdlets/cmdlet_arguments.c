@@ -192,6 +192,9 @@ static const char *positional(const char *cmdlet, size_t position) {
     size_t position;
     const char *name;
   } behind[] = {{"Move-ClusterVirtualMachineRole", 1, "Node"},
+                {"New-VM", 1, "MemoryStartupBytes"},
+                {"New-VM", 2, "Generation"},
+                {"Get-VMIntegrationService", 1, "Name"},
                 {"Move-ClusterGroup", 1, "Node"},
                 {"Move-ClusterSharedVolume", 1, "Node"},
                 {"Set-ClusterParameter", 1, "Value"},

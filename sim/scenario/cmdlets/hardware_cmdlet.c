@@ -1,7 +1,10 @@
 #include "sim/scenario/cmdlets/hardware_cmdlet.h"
 #include "model/state/object_guid.h"
 #include "sim/requests/world_hardware.h"
+#include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/cmdlets/setting_value.h"
+#include <stdio.h>
+#include <string.h>
 
 void cmdlet_no_vm(struct cmdlet *cmdlet, const char *name) {
   cmdlet_error_as(cmdlet, "InvalidParameter", "InvalidArgument",
@@ -43,6 +46,21 @@ uint32_t cmdlet_host(struct cmdlet *cmdlet) {
   return CLUSTER_NONE;
 }
 
+const struct cmdlet_parameter *cmdlet_computers(struct cmdlet *cmdlet) {
+  const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
+  const struct cmdlet_parameter *names = cmdlet_argument(cmdlet, "ComputerName");
+  for (size_t i = 0; names != NULL && i < names->value_count; i++)
+    if (object_name_is(names->values[i], ".") || object_name_is(names->values[i], "localhost"))
+      return NULL;
+  for (size_t i = 0; names != NULL && i < names->value_count; i++) {
+    uint32_t node = cluster_find(cluster, OBJECT_NODE, names->values[i]);
+    if (!name_pattern_is(names->values[i]) &&
+        (node == CLUSTER_NONE || !cluster_host(cluster, node)->powered))
+      cmdlet_no_host(cmdlet, names->values[i]);
+  }
+  return names;
+}
+
 bool cmdlet_size(struct cmdlet *cmdlet, const char *parameter, uint64_t *bytes) {
   const struct cmdlet_parameter *size = cmdlet_argument(cmdlet, parameter);
   return size == NULL || setting_parse_size(size->values[0], bytes) ||
@@ -73,6 +91,20 @@ bool cmdlet_read_settings(struct cmdlet *cmdlet, struct hardware_edit *edit,
       return false;
     }
   }
+  return true;
+}
+
+bool cmdlet_read_flags(struct cmdlet *cmdlet, struct hardware_edit *edit,
+                       enum hardware_item setting, const char *on, const char *off) {
+  bool sets = cmdlet_argument(cmdlet, on) != NULL, clears = cmdlet_argument(cmdlet, off) != NULL;
+  uint32_t owner = hardware_of_vm(edit->vm);
+  if (sets && clears) {
+    cmdlet_error_as(cmdlet, "InvalidParameter", "InvalidArgument",
+                    "-%s and -%s exclude each other.", on, off);
+    return false;
+  }
+  if (hardware_number(world_cluster(cmdlet->scenario->world), owner, setting) != 0 ? clears : sets)
+    hardware_edit_set(edit, owner, setting, sets);
   return true;
 }
 
@@ -113,6 +145,22 @@ void hardware_object_add(struct hardware_object *object, const struct member *me
 static char *next_word(struct hardware_object *object) {
   assert(object->count < HARDWARE_MEMBERS_MAX);
   return object->words[object->count];
+}
+
+void hardware_object_add_choice(struct hardware_object *object, const char *name,
+                                enum hardware_item setting, uint64_t value) {
+  hardware_object_add(object,
+                      MEMBERS(member_text(name, item_choice(setting, value, next_word(object)))));
+}
+
+void hardware_object_show_megabytes(struct hardware_object *object, const char *name,
+                                    const char *label) {
+  for (size_t i = 0; i < object->count; i++)
+    if (strcmp(object->members[i].name, name) == 0) {
+      snprintf(object->words[i], sizeof object->words[i], "%llu",
+               (unsigned long long)(object->members[i].number >> 20));
+      object->members[i] = member_shown_as(object->members[i], label, object->words[i]);
+    }
 }
 
 void hardware_object_add_vm(struct hardware_object *object, const struct world *world,

@@ -14,12 +14,21 @@ uint32_t cmdlet_vm(struct cmdlet *cmdlet);
 /* The host of -ComputerName, or else the first host.  CLUSTER_NONE if it is unknown or down. */
 uint32_t cmdlet_host(struct cmdlet *cmdlet);
 
+/* The list of -ComputerName for cmdlet_names(), after an error for each host that is unknown or
+ * down. Without it, or with "." or "localhost", returns NULL for all hosts: a scenario runs on none
+ * of them. */
+const struct cmdlet_parameter *cmdlet_computers(struct cmdlet *cmdlet);
+
 /* Reads a size such as 4GB.  Leaves *bytes unchanged if the parameter is not given. */
 bool cmdlet_size(struct cmdlet *cmdlet, const char *parameter, uint64_t *bytes);
 
 /* Adds the given SET_BY parameters for settings of `kind` to the edit. */
 bool cmdlet_read_settings(struct cmdlet *cmdlet, struct hardware_edit *edit,
                           enum hardware_item kind, uint32_t owner);
+
+/* Sets a boolean of the edit's VM from two flags that exclude each other. */
+bool cmdlet_read_flags(struct cmdlet *cmdlet, struct hardware_edit *edit,
+                       enum hardware_item setting, const char *on, const char *off);
 
 /* Checks the edit without applying it. */
 bool cmdlet_check_edit(struct cmdlet *cmdlet, const struct hardware_edit *edit);
@@ -37,6 +46,13 @@ struct hardware_object {
 };
 
 void hardware_object_add(struct hardware_object *object, const struct member *members);
+
+void hardware_object_add_choice(struct hardware_object *object, const char *name,
+                                enum hardware_item setting, uint64_t value);
+
+/* Prints a size that was added in megabytes, under another label. */
+void hardware_object_show_megabytes(struct hardware_object *object, const char *name,
+                                    const char *label);
 
 /* Adds VMName, VMId and ComputerName. */
 void hardware_object_add_vm(struct hardware_object *object, const struct world *world, uint32_t vm);

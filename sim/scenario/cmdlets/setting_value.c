@@ -1,4 +1,5 @@
 #include "sim/scenario/cmdlets/setting_value.h"
+#include "model/hardware/vm_version.h"
 #include "sim/scenario/language/quantity.h"
 #include <stdio.h>
 #include <string.h>
@@ -66,4 +67,21 @@ const char *setting_expected(enum hardware_item item, char text[SETTING_EXPECTED
   else
     snprintf(text, SETTING_EXPECTED_SIZE, "%llu%s to %llu%s", low, low_unit, high, high_unit);
   return text;
+}
+
+const char *setting_version_text(uint32_t version, char text[SETTING_VERSION_SIZE]) {
+  snprintf(text, SETTING_VERSION_SIZE, "%u.%u", version / 10, version % 10);
+  return version == 0 ? NULL : text;
+}
+
+bool setting_add_version(const struct cluster *cluster, struct hardware_edit *edit, uint32_t host,
+                         const char *text) {
+  uint32_t version = vm_version_of_level(host_os(cluster, host));
+  char known[SETTING_VERSION_SIZE];
+  if (text == NULL && version == vm_version_of_level(cluster->level))
+    return true;
+  while (text != NULL && version > 0 && strcmp(text, setting_version_text(version, known)) != 0)
+    version--;
+  hardware_edit_set(edit, hardware_of_vm(edit->vm), HW_VM_VERSION, version);
+  return vm_version_name(version) != NULL && vm_version_is_supported(cluster, host, version);
 }

@@ -1,15 +1,19 @@
 /* Commands in which something happens: guest, advance, await. */
 #include "model/groups/group.h"
+#include "sim/scenario/commands/hardware_options.h"
 #include "sim/scenario/reading/property_reading.h"
 #include "sim/scenario/reading/scenario_wait.h"
 #include <string.h>
 
 bool command_guest(struct scenario *scenario, const struct words *words) {
   uint32_t vm = 0;
-  if (words->count != 3 || !words_is(words, 2, "shutdown"))
-    return scenario_expected(scenario, words, 2, "guest NAME shutdown");
+  if (words->count != 3 ||
+      (!words_is(words, 2, "shutdown") && !hardware_option_is("guest", &words->word[2])))
+    return scenario_expected(scenario, words, 2, "guest NAME shutdown, or guest NAME demand=SIZE");
   if (!scenario_find(scenario, &words->word[1], OBJECT_VM, &vm))
     return false;
+  if (!words_is(words, 2, "shutdown"))
+    return hardware_options_set_guest(scenario, words, vm);
   uint32_t status =
       world_happens(scenario->world, &(struct event){.kind = EVENT_GUEST_SHUT_DOWN, .subject = vm});
   if (status != WIN32_SUCCESS)

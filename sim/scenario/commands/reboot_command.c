@@ -1,6 +1,7 @@
 /* The command "reboot": a host restarts, in order. */
 #include "model/nodes/node_drain.h"
 #include "model/step.h"
+#include "sim/requests/world_hardware.h"
 #include "sim/scenario/reading/scenario_wait.h"
 
 #define STEP_MAX (SCENARIO_WAIT_MAX_HOURS * UINT64_C(3600000000))
@@ -13,6 +14,11 @@ static bool has_stopped(const struct world *world, void *context) {
   const struct host_wait *wait = context;
   const struct cluster *cluster = world_view_of_host(world, wait->node);
   return cluster_node(cluster, wait->node)->state == NODE_DOWN;
+}
+
+static bool vms_have_stopped(const struct world *world, void *context) {
+  const struct host_wait *wait = context;
+  return !world_stop_actions_run(world, wait->node);
 }
 
 static bool has_returned(const struct world *world, void *context) {
@@ -66,6 +72,11 @@ bool command_reboot(struct scenario *scenario, const struct words *words) {
       return false;
     if (!has_stopped(scenario->world, &wait))
       return true;
+    world_begin_stop_actions(scenario->world, wait.node);
+    if (!vms_have_stopped(scenario->world, &wait) &&
+        !wait_for(scenario, &words->word[1], vms_have_stopped, &wait, STEP_MAX,
+                  "did not stop its VMs"))
+      return false;
     uint32_t status = world_happens_again(
         scenario->world, &(struct event){.kind = EVENT_HOST_CRASHED, .subject = wait.node},
         &(struct world_recurrence){.lasts = lasts});

@@ -1,5 +1,6 @@
 /* Commands that lay out the world: level, seed, host, network, vm, switch, timing, migration. */
 #include "sim/scenario/commands/guest_load.h"
+#include "sim/scenario/commands/hardware_options.h"
 #include "sim/scenario/language/scenario_state.h"
 #include <string.h>
 
@@ -66,10 +67,13 @@ static bool host_option(struct scenario *scenario, const struct word *word, stru
   for (size_t i = 0; !taken && i < sizeof keys / sizeof keys[0]; i++)
     if (!scenario_quantity(scenario, word, keys[i].key, keys[i].quantity, keys[i].value, &taken))
       return false;
+  if (!taken && hardware_option_is("host", word))
+    return true;
   if (!taken || slots == 0 || slots > VMS_PER_NODE_MAX || *idle_cores > WORLD_IDLE_CORES_MAX ||
       *subnet > UINT32_MAX)
     return unknown(scenario, word,
-                   "memory=SIZE, reserve=SIZE, subnet=N, slots=1..1024 or idle-cores=0..4096");
+                   "memory=SIZE, reserve=SIZE, processors=N, vendor=, features=N, os=, subnet=N, "
+                   "slots=1..1024 or idle-cores=0..4096");
   if (scenario_value(word, "slots") != NULL)
     host->migration_slots = (uint32_t)slots;
   return true;
@@ -89,12 +93,14 @@ bool command_host(struct scenario *scenario, const struct words *words) {
   if (reserve >= host.memory)
     return too_few(scenario, words, "a reserve= that is smaller than memory=");
   host.memory -= reserve;
-  if (!scenario_need_world(scenario))
+  struct hardware_edit edit;
+  if (!scenario_need_world(scenario) || !hardware_options_of_host(scenario, words, &edit))
     return false;
   uint32_t status = world_define_host(scenario->world, &host), index = 0;
   if (status != WIN32_SUCCESS)
     return scenario_refused(scenario, &words->word[1], status);
-  if (!scenario_find(scenario, &words->word[1], OBJECT_NODE, &index))
+  if (!scenario_find(scenario, &words->word[1], OBJECT_NODE, &index) ||
+      !hardware_options_apply(scenario, words, &edit))
     return false;
   struct event place = {
       .kind = EVENT_SET_HOST_SUBNET, .subject = index, .argument = (uint32_t)subnet};
@@ -188,10 +194,12 @@ static bool vm_option(struct scenario *scenario, const struct word *word, struct
   for (size_t i = 0; !taken && i < sizeof keys / sizeof keys[0]; i++)
     if (!scenario_quantity(scenario, word, keys[i].key, keys[i].quantity, keys[i].value, &taken))
       return false;
+  if (!taken && hardware_option_is("vm", word))
+    return true;
   if (!taken || noise > UINT64_C(1) << 32)
-    return unknown(
-        scenario, word,
-        "memory=, used=, load=, dirty-rate=, dirty-curve=, working-set=, noise=0..100% or off");
+    return unknown(scenario, word,
+                   "memory=, used=, load=, dirty-rate=, dirty-curve=, working-set=, noise=0..100% "
+                   "or off, or a hardware option that 'help vm' lists");
   if (scenario_value(word, "dirty-rate") != NULL) {
     vm->point_count = 1;
     vm->points[0].window = 1000000;
@@ -233,6 +241,9 @@ bool command_vm(struct scenario *scenario, const struct words *words) {
     return false;
   if (vm.memory == 0)
     return too_few(scenario, words, "memory=SIZE");
+  struct hardware_edit edit;
+  if (!hardware_options_of_vm(scenario, words, &vm, &edit))
+    return false;
   uint32_t status = world_define_vm(scenario->world, &vm);
   if (status != WIN32_SUCCESS)
     return scenario_refused(scenario, &words->word[1], status);
@@ -241,7 +252,7 @@ bool command_vm(struct scenario *scenario, const struct words *words) {
                   "'%s' has no used=, so its whole memory is copied. Nothing else changes the "
                   "time of a live migration as much.",
                   vm.name);
-  return true;
+  return hardware_options_apply(scenario, words, &edit);
 }
 
 bool command_switch(struct scenario *scenario, const struct words *words) {

@@ -33,6 +33,8 @@ namespace Wsfcsim
                 return value;
             if (type == typeof(TimeSpan))
                 return TimeSpan.FromTicks((long)((decimal)value * TimeSpan.TicksPerSecond));
+            if (type == typeof(DateTime) && value is decimal)
+                return HostClock.At((TimeSpan)Convert(value, typeof(TimeSpan))!);
             if (type == typeof(object))
                 return value is object[] items ? items.Cast<string>().ToArray() : value;
             return LanguagePrimitives.ConvertTo(value, type, CultureInfo.InvariantCulture);

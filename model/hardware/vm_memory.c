@@ -1,0 +1,52 @@
+/* Source: "Hyper-V Dynamic Memory Overview"; docs/fidelity/hardware.md "dynamic-memory". */
+#include "model/hardware/vm_memory.h"
+#include "model/groups/move_queue.h"
+#include "model/hardware/hardware.h"
+#include "model/machines/virtual_machine.h"
+#include "model/machines/vm_migration.h"
+#include "model/nodes/node.h"
+#include "model/placement/host_usage.h"
+
+enum { GRANULE = 2 << 20 };
+
+uint64_t vm_memory_startup(const struct cluster *cluster, uint32_t vm) {
+  uint64_t startup = hardware_number(cluster, hardware_of_vm(vm), HW_VM_MEMORY_STARTUP);
+  return startup != 0 ? startup : cluster_vm(cluster, vm)->memory;
+}
+
+uint64_t vm_memory_wanted(const struct cluster *cluster, uint32_t vm) {
+  uint32_t owner = hardware_of_vm(vm);
+  uint64_t demand = hardware_number(cluster, owner, HW_VM_MEMORY_DEMAND);
+  if (demand == 0 || hardware_number(cluster, owner, HW_VM_DYNAMIC_MEMORY) == 0)
+    return vm_memory_startup(cluster, vm);
+  uint64_t minimum = hardware_number(cluster, owner, HW_VM_MEMORY_MINIMUM);
+  uint64_t maximum = hardware_number(cluster, owner, HW_VM_MEMORY_MAXIMUM);
+  uint64_t wanted = demand + demand * hardware_number(cluster, owner, HW_VM_MEMORY_BUFFER) / 100;
+  wanted = (wanted + GRANULE - 1) / GRANULE * GRANULE;
+  return wanted < minimum ? minimum : wanted > maximum ? maximum : wanted;
+}
+
+static uint64_t memory_due(const struct cluster *cluster, uint32_t index) {
+  const struct vm *vm = cluster_vm(cluster, index);
+  if (!virtual_machine_has_guest(vm->state))
+    return vm_memory_startup(cluster, index);
+  if (vm->state != VM_ENABLED || vm_migration_active(vm->migration.phase))
+    return vm->memory;
+  uint64_t wanted = vm_memory_wanted(cluster, index);
+  uint64_t possible = vm->memory + host_usage_free_memory(cluster, vm->host) / GRANULE * GRANULE;
+  return wanted < possible ? wanted : possible;
+}
+
+void vm_memory_follow(struct cluster *cluster, uint32_t index, struct effects *effects) {
+  struct vm *vm = cluster_vm(cluster, index);
+  uint64_t bytes = memory_due(cluster, index), startup = vm_memory_startup(cluster, index);
+  if (bytes == vm->memory || !item_accepts(HW_VM_MEMORY_STARTUP, startup) ||
+      !hardware_put(cluster, hardware_of_vm(index), HW_VM_MEMORY_STARTUP, startup, effects))
+    return;
+  effects_change(effects, PROPERTY_VM_MEMORY, index, vm->memory, bytes);
+  host_usage_adjust(cluster, index, false);
+  vm->memory = bytes;
+  host_usage_adjust(cluster, index, true);
+  if (node_takes_part(cluster, vm->host))
+    move_queue_wake(cluster, effects);
+}

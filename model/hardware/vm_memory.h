@@ -1,0 +1,16 @@
+#ifndef MODEL_HARDWARE_VM_MEMORY_H
+#define MODEL_HARDWARE_VM_MEMORY_H
+/* Dynamic memory.  vm->memory is what a VM needs on a host now: its assigned memory while it runs
+ * or is saved, and otherwise its startup memory.  Placement and migration read nothing else. */
+#include "model/state/effects.h"
+
+uint64_t vm_memory_startup(const struct cluster *cluster, uint32_t vm);
+
+/* The guest's demand plus the buffer, between minimum and maximum.  For static memory, and if the
+ * demand is unknown, it is the startup memory. */
+uint64_t vm_memory_wanted(const struct cluster *cluster, uint32_t vm);
+
+/* Updates vm->memory after the VM's state or settings have changed. */
+void vm_memory_follow(struct cluster *cluster, uint32_t vm, struct effects *effects);
+
+#endif

@@ -1,0 +1,172 @@
+/* Get-VMHost, Set-VMHost and Get-VMHostSupportedVersion. */
+#include "model/hardware/address_pool.h"
+#include "model/hardware/vm_version.h"
+#include "model/machines/vm_migration.h"
+#include "sim/scenario/cmdlets/hardware_cmdlet.h"
+#include "sim/scenario/cmdlets/setting_value.h"
+#include "sim/scenario/language/powershell_table.h"
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static const struct {
+  const char *name;
+  enum hardware_item setting;
+  int digits;
+} addresses[] = {{"MacAddressMinimum", HW_HOST_MAC_MINIMUM, 12},
+                 {"MacAddressMaximum", HW_HOST_MAC_MAXIMUM, 12},
+                 {"FibreChannelWwpnMinimum", HW_HOST_WWPN_MINIMUM, 16},
+                 {"FibreChannelWwpnMaximum", HW_HOST_WWPN_MAXIMUM, 16},
+                 {"FibreChannelWwnn", HW_HOST_WWNN, 16}};
+
+enum { ADDRESS_COUNT = sizeof addresses / sizeof addresses[0] };
+
+static void add_host(struct scenario *scenario, struct table *table, uint32_t node) {
+  static const uint8_t choices[] = {[WORLD_TCP] = 0, [WORLD_COMPRESSION] = 1, [WORLD_SMB] = 2};
+  const struct cluster *cluster = world_cluster(scenario->world);
+  const struct host *host = cluster_host(cluster, node);
+  const char *name = cluster_name(cluster, OBJECT_NODE, node);
+  uint32_t owner = hardware_of_host(node);
+  uint32_t slots = cluster_node(cluster, node)->state == NODE_NONE
+                       ? host->migration_slots
+                       : vm_migration_slots(cluster, node);
+  uint64_t memory = host->memory + hardware_number(cluster, owner, HW_HOST_MEMORY_RESERVE);
+  uint64_t hours = hardware_number(cluster, owner, HW_HOST_METERING_HOURS);
+  struct hardware_object object = {0};
+  char digits[ADDRESS_COUNT][24];
+  hardware_object_add(&object,
+                      MEMBERS(member_text("Name", name), member_text("ComputerName", name),
+                              member_text("FullyQualifiedDomainName", name),
+                              member_number("MemoryCapacity", memory),
+                              member_number("MaximumVirtualMachineMigrations", slots),
+                              member_seconds("ResourceMeteringSaveInterval", hours * 3600000000),
+                              member_bool("IovSupport", false), member_bool("IsDeleted", false)));
+  hardware_object_add_choice(&object, "VirtualMachineMigrationPerformanceOption",
+                             HW_HOST_PERFORMANCE,
+                             hardware_is_set(cluster, owner, HW_HOST_PERFORMANCE)
+                                 ? hardware_number(cluster, owner, HW_HOST_PERFORMANCE)
+                                 : choices[world_performance(scenario->world)]);
+  hardware_object_add_settings(&object, cluster, owner, "VMHost");
+  for (size_t i = 0; i < ADDRESS_COUNT; i++) {
+    snprintf(digits[i], sizeof digits[i], "%0*llX", addresses[i].digits,
+             (unsigned long long)host_pool_address(cluster, node, addresses[i].setting));
+    hardware_object_add(&object, MEMBERS(member_text(addresses[i].name, digits[i])));
+  }
+  scenario_add_row(scenario, table, object.members);
+}
+
+void cmdlet_get_vm_host(struct cmdlet *cmdlet) {
+  const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
+  const struct cmdlet_parameter *hosts = cmdlet_computers(cmdlet);
+  struct table table = {.column_count = 4,
+                        .columns = {{"Name", false},
+                                    {"MemoryCapacity", true},
+                                    {"MaximumVirtualMachineMigrations", true},
+                                    {"VirtualMachineMigrationPerformanceOption", true}}};
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    if (cluster_host(cluster, i)->powered &&
+        cmdlet_names(hosts, cluster_name(cluster, OBJECT_NODE, i)))
+      add_host(cmdlet->scenario, &table, i);
+  scenario_print_table(cmdlet->scenario, &table);
+}
+
+void cmdlet_get_vm_host_supported_version(struct cmdlet *cmdlet) {
+  const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
+  struct table table = {.column_count = 3,
+                        .columns = {{"Name", false}, {"Version", false}, {"IsDefault", false}}};
+  uint32_t node = cmdlet_host(cmdlet);
+  if (node == CLUSTER_NONE)
+    return;
+  uint32_t newest = vm_version_of_level(host_os(cluster, node));
+  for (uint32_t version = cmdlet_argument(cmdlet, "Default") != NULL ? newest : 0;
+       version <= newest; version++) {
+    char text[SETTING_VERSION_SIZE];
+    if (vm_version_name(version) != NULL && vm_version_is_supported(cluster, node, version))
+      scenario_add_row(
+          cmdlet->scenario, &table,
+          MEMBERS(member_text("Name", vm_version_name(version)),
+                  member_text("Version", setting_version_text(version, text)),
+                  member_bool("IsDefault", version == newest),
+                  member_text("ComputerName", cluster_name(cluster, OBJECT_NODE, node))));
+  }
+  scenario_print_table(cmdlet->scenario, &table);
+}
+
+/* --- Set-VMHost --- */
+
+static bool refuse(struct cmdlet *cmdlet, const char *parameter, const char *expected) {
+  cmdlet_error(cmdlet, WIN32_INVALID_PARAMETER, "-%s: expected %s.", parameter, expected);
+  return false;
+}
+
+/* Returns 0 unless the text has this many hexadecimal digits.  Dashes and colons are ignored. */
+static uint64_t parse_address(const char *text, int digits) {
+  uint64_t address = 0;
+  if (text[strspn(text, "0123456789abcdefABCDEF-:")] != '\0')
+    return 0;
+  for (; *text != '\0'; text++)
+    if (*text != '-' && *text != ':') {
+      address = address << 4 | strtoul((const char[]){*text, '\0'}, NULL, 16);
+      digits--;
+    }
+  return digits == 0 ? address : 0;
+}
+
+static bool read_addresses(struct cmdlet *cmdlet, struct hardware_edit *edit, uint32_t node) {
+  const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
+  uint64_t previous = 0;
+  for (size_t i = 0; i < ADDRESS_COUNT; i++) {
+    const char *text = cmdlet_value(cmdlet, addresses[i].name);
+    uint64_t address = text == NULL ? host_pool_address(cluster, node, addresses[i].setting)
+                                    : parse_address(text, addresses[i].digits);
+    if (address == 0)
+      return refuse(cmdlet, addresses[i].name,
+                    addresses[i].digits == 12 ? "12 hexadecimal digits" : "16 hexadecimal digits");
+    if (i % 2 == 1 && address < previous) /* each maximum follows its minimum in the table */
+      return refuse(cmdlet, addresses[i].name, "an address that is not below the minimum");
+    if (text != NULL)
+      hardware_edit_set(edit, hardware_of_host(node), addresses[i].setting, address);
+    previous = address;
+  }
+  return true;
+}
+
+/* A TimeSpan, of which only whole hours are kept. */
+static bool read_metering_interval(struct cmdlet *cmdlet, struct hardware_edit *edit,
+                                   uint32_t node) {
+  const char *text = cmdlet_value(cmdlet, "ResourceMeteringSaveInterval");
+  char *rest = NULL;
+  if (text == NULL)
+    return true;
+  uint64_t hours = strtoull(text, &rest, 10);
+  if (strcmp(text, "1.00:00:00") == 0)
+    hours = 24;
+  else if (*rest != ':' || rest[strspn(rest, ":0123456789")] != '\0' ||
+           !item_accepts(HW_HOST_METERING_HOURS, hours))
+    return refuse(cmdlet, "ResourceMeteringSaveInterval", "01:00:00 to 1.00:00:00");
+  hardware_edit_set(edit, hardware_of_host(node), HW_HOST_METERING_HOURS, hours);
+  return true;
+}
+
+void cmdlet_set_vm_host(struct cmdlet *cmdlet) {
+  const struct cmdlet_parameter *slots = cmdlet_argument(cmdlet, "MaximumVirtualMachineMigrations");
+  struct hardware_edit edit;
+  uint32_t node = cmdlet_host(cmdlet);
+  hardware_edit_begin(&edit, CLUSTER_NONE);
+  if (node == CLUSTER_NONE ||
+      !cmdlet_read_settings(cmdlet, &edit, HW_HOST, hardware_of_host(node)) ||
+      !read_addresses(cmdlet, &edit, node) || !read_metering_interval(cmdlet, &edit, node) ||
+      !cmdlet_check_edit(cmdlet, &edit))
+    return;
+  if (slots != NULL) {
+    uint32_t count = slots->number > UINT32_MAX ? UINT32_MAX : (uint32_t)slots->number;
+    struct event event = {.kind = EVENT_SET_HOST_SLOTS, .subject = node, .argument = count};
+    uint32_t status = world_happens(cmdlet->scenario->world, &event);
+    if (status != WIN32_SUCCESS) {
+      cmdlet_error(cmdlet, status, "-%s: expected 1 to %d.", slots->name, VMS_PER_NODE_MAX);
+      return;
+    }
+  }
+  if (cmdlet_apply_edit(cmdlet, &edit, NULL) && cmdlet_argument(cmdlet, "Passthru") != NULL)
+    cmdlet_get_vm_host(cmdlet);
+}

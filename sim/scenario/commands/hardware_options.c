@@ -1,0 +1,110 @@
+#include "sim/scenario/commands/hardware_options.h"
+#include "sim/requests/world_hardware.h"
+#include "sim/scenario/cmdlets/setting_value.h"
+#include <string.h>
+
+static enum hardware_item item_of(const char *command, const struct word *word) {
+  for (uint32_t i = 0; i < item_count(); i++) {
+    const char *name = item_name_in(item_at(i), command);
+    if (name != NULL && scenario_value(word, name) != NULL)
+      return item_at(i);
+  }
+  return HW_NOTHING;
+}
+
+bool hardware_option_is(const char *command, const struct word *word) {
+  return item_of(command, word) != HW_NOTHING;
+}
+
+static bool expected(struct scenario *scenario, const struct word *word, const char *what) {
+  return scenario_bad(scenario, word->column, "'%s': expected %s", word->text, what);
+}
+
+static bool read_os(struct scenario *scenario, const struct word *word, struct hardware_edit *edit,
+                    uint32_t owner) {
+  for (unsigned i = LEVEL_WS2012R2; i < LEVEL_COUNT; i++)
+    if (strcmp(functional_level((enum functional_level)i)->name, scenario_value(word, "os")) == 0) {
+      hardware_edit_set(edit, owner, HW_HOST_OS, i + 1);
+      return true;
+    }
+  return expected(scenario, word, "\"2012 R2\", 2016, 2019, 2022 or 2025");
+}
+
+static bool read_option(struct scenario *scenario, const struct word *word, enum hardware_item item,
+                        struct hardware_edit *edit, uint32_t owner) {
+  enum item_type type = item_definition(item)->type;
+  const char *text = strchr(word->text, '=') + 1;
+  char range[SETTING_EXPECTED_SIZE];
+  uint64_t value = 0;
+  if (item == HW_HOST_OS)
+    return read_os(scenario, word, edit, owner);
+  if (type == ITEM_TEXT) {
+    hardware_edit_set_text(edit, owner, item, text);
+    return cluster_name_fits(OBJECT_TEXT, text) ||
+           expected(scenario, word, "at most 1023 bytes of UTF-8");
+  }
+  if (type == ITEM_BYTES && !quantity_parse(text, QUANTITY_BYTES, &value))
+    return expected(scenario, word, quantity_expected(QUANTITY_BYTES));
+  if (type == ITEM_BYTES ? !item_accepts(item, value) : !setting_parse(item, text, &value))
+    return expected(scenario, word,
+                    type == ITEM_BOOL ? "yes or no" : setting_expected(item, range));
+  hardware_edit_set(edit, owner, item, value);
+  return true;
+}
+
+bool hardware_options_of_host(struct scenario *scenario, const struct words *words,
+                              struct hardware_edit *edit) {
+  uint32_t owner = hardware_of_host(world_cluster(scenario->world)->count[OBJECT_NODE]);
+  hardware_edit_begin(edit, CLUSTER_NONE);
+  edit->defines = true;
+  for (size_t i = 2; i < words->count; i++) {
+    enum hardware_item item = item_of("host", &words->word[i]);
+    if (item != HW_NOTHING && !read_option(scenario, &words->word[i], item, edit, owner))
+      return false;
+  }
+  return true;
+}
+
+static bool check(struct scenario *scenario, const struct words *words,
+                  const struct hardware_edit *edit) {
+  const char *reason = edit->size == 0 ? NULL : world_check_hardware(scenario->world, edit).reason;
+  return reason == NULL ||
+         scenario_bad(scenario, words->word[1].column, "'%s': %s", words->word[1].text, reason);
+}
+
+bool hardware_options_of_vm(struct scenario *scenario, const struct words *words,
+                            const struct world_vm *vm, struct hardware_edit *edit) {
+  const struct cluster *cluster = world_cluster(scenario->world);
+  uint32_t owner = hardware_of_vm(cluster->count[OBJECT_VM]);
+  hardware_edit_begin(edit, cluster->count[OBJECT_VM]);
+  edit->defines = true;
+  (void)setting_add_version(cluster, edit, vm->node, NULL);
+  for (size_t i = 4; i < words->count; i++) {
+    const struct word *word = &words->word[i];
+    enum hardware_item item = item_of("vm", word);
+    if (item == HW_VM_VERSION) {
+      if (!setting_add_version(cluster, edit, vm->node, scenario_value(word, "version")))
+        return expected(scenario, word, "a version that Get-VMHostSupportedVersion lists");
+    } else if (item != HW_NOTHING && !read_option(scenario, word, item, edit, owner)) {
+      return false;
+    }
+    if (item == HW_VM_DYNAMIC_MEMORY)
+      hardware_edit_set(edit, owner, HW_VM_MEMORY_STARTUP, vm->memory);
+  }
+  return check(scenario, words, edit);
+}
+
+bool hardware_options_apply(struct scenario *scenario, const struct words *words,
+                            const struct hardware_edit *edit) {
+  uint32_t status = world_edit_hardware(scenario->world, edit, NULL);
+  return status == WIN32_SUCCESS || scenario_refused(scenario, &words->word[1], status);
+}
+
+bool hardware_options_set_guest(struct scenario *scenario, const struct words *words, uint32_t vm) {
+  const struct word *word = &words->word[2];
+  struct hardware_edit edit;
+  hardware_edit_begin(&edit, vm);
+  edit.defines = true; /* a guest does not ask its host, even during a migration */
+  return read_option(scenario, word, item_of("guest", word), &edit, hardware_of_vm(vm)) &&
+         hardware_options_apply(scenario, words, &edit);
+}
