@@ -45,6 +45,7 @@ function PropertyType([string]$name) {
     if ($name -match '^System\.Nullable<(.+)>$') { return PropertyType $Matches[1] }
     if ($name -in $module.enums.Name -or $name -match '^System\.(U?Int\d\d|Boolean|DateTime|TimeSpan|Guid)$') { return "$name`?" }
     if ($name -in $module.types -or $name -match '^System\.(String|Version|Byte\[\])$|^(System\.Collections\.Generic\.ICollection<)?Cluster\w+(>|\[\])?$') { return $name }
+    if ($name.EndsWith('[]') -and $name.TrimEnd('[]'.ToCharArray()) -in $module.enums.Name) { return $name }
     'object'
 }
 

@@ -2,6 +2,8 @@
 #include "model/groups/companions.h"
 #include "model/groups/group.h"
 #include "model/groups/move_queue.h"
+#include "model/hardware/hardware_rows.h"
+#include "model/hardware/vm_memory.h"
 #include "model/machines/migration_cause.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration_table.h"
@@ -343,6 +345,8 @@ bool vm_migration_fire(struct cluster *cluster, uint32_t index, enum migration_t
   row->action(cluster, index, effects);
   if (vm_migration_in_move(cluster, index) != moved)
     group_derive_state(cluster, vm->group, effects); /* Pending while the group moves */
+  if (hardware_is_used(cluster) && !vm_migration_active(row->to))
+    vm_memory_follow(cluster, index, effects);
   return true;
 }
 

@@ -29,6 +29,11 @@ static const char other_tables[] =
 
 /* Databases of before get them when they are renewed. */
 static const char later_tables[] =
+    "CREATE TABLE IF NOT EXISTS hardware_choice(item INTEGER NOT NULL, value INTEGER NOT NULL,"
+    " word TEXT NOT NULL, PRIMARY KEY(item, value)) STRICT, WITHOUT ROWID;"
+    "CREATE TABLE IF NOT EXISTS hardware_item(id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE,"
+    " type TEXT NOT NULL, initial INTEGER NOT NULL, text TEXT NOT NULL) STRICT;"
+    "CREATE INDEX IF NOT EXISTS hardware_by_owner ON hardware(owner, item);"
     "CREATE TABLE IF NOT EXISTS other_view(view INTEGER PRIMARY KEY, snapshot BLOB NOT NULL) "
     "STRICT;"
     "CREATE TABLE IF NOT EXISTS other_object(view INTEGER NOT NULL, kind INTEGER NOT NULL,"
@@ -181,6 +186,35 @@ static void append_log_kinds(struct script *script) {
   }
 }
 
+static void append_hardware_items(struct script *script) {
+  static const char *const types[] = {
+      [ITEM_DEVICE] = "device",      [ITEM_NUMBER] = "number", [ITEM_BYTES] = "bytes",
+      [ITEM_BOOL] = "bool",          [ITEM_CHOICE] = "choice", [ITEM_TEXT] = "text",
+      [ITEM_REFERENCE] = "reference"};
+  append_text(script, "INSERT INTO hardware_item VALUES");
+  for (uint32_t i = 0; i < item_count(); i++) {
+    const struct item_definition *item = item_definition(item_at(i));
+    append(script, "(%d, '%s', '%s', %lld, ", (int)item_at(i), item->id, types[item->type],
+           (long long)item->initial);
+    append_string(script, item->text == NULL ? "" : item->text);
+    append_text(script, i + 1 < item_count() ? ")," : ");");
+  }
+}
+
+static void append_hardware_choices(struct script *script) {
+  const char *lead = "INSERT INTO hardware_choice VALUES";
+  char word[ITEM_CHOICE_SIZE];
+  for (uint32_t i = 0; i < item_count(); i++) {
+    if (item_definition(item_at(i))->type != ITEM_CHOICE)
+      continue;
+    for (unsigned value = 0; item_choice(item_at(i), value, word) != NULL; value++) {
+      append(script, "%s(%d, %u, '%s')", lead, (int)item_at(i), value, word);
+      lead = ",";
+    }
+  }
+  append_text(script, ";");
+}
+
 static struct script tables_from(enum store_table first) {
   struct script script = new_script();
   for (unsigned i = first; i < STORE_TABLE_COUNT; i++) {
@@ -216,9 +250,9 @@ char *store_schema_column(enum store_table table, const struct state_field *colu
 
 char *store_schema_views(void) {
   static const char *const others[] = {
-      "setting",     "dirty_point",        "property_value", "migration_round",
-      "change_log",  "log_kind",           "notice_kind",    "other_view",
-      "other_timer", "configuration_copy", "other_object"};
+      "setting",      "dirty_point",   "property_value", "migration_round", "change_log",
+      "log_kind",     "notice_kind",   "other_view",     "other_timer",     "configuration_copy",
+      "other_object", "hardware_item", "hardware_choice"};
   struct script script = new_script();
   append_text(&script, later_tables);
   for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
@@ -227,8 +261,11 @@ char *store_schema_views(void) {
     drop_triggers(&script, store_table_shape((enum store_table)i)->name);
   for (size_t i = 0; i < sizeof views / sizeof views[0]; i++)
     append(&script, "DROP VIEW IF EXISTS %s;", views[i].name);
-  append_text(&script, "DELETE FROM log_kind; DELETE FROM notice_kind;");
+  append_text(&script, "DELETE FROM log_kind; DELETE FROM notice_kind; DELETE FROM hardware_item; "
+                       "DELETE FROM hardware_choice;");
   append_log_kinds(&script);
+  append_hardware_items(&script);
+  append_hardware_choices(&script);
   append_notification_kinds(&script);
   for (unsigned i = 0; i < STORE_TABLE_COUNT; i++)
     append_triggers(&script, store_table_shape((enum store_table)i)->name);

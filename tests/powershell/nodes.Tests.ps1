@@ -107,9 +107,9 @@ Describe 'A simulated node' {
     It 'runs virtual machines without a cluster' {
         Set-Content TestDrive:/host.scn 'host ALONE memory=8GiB'
         Start-SimulatedCluster TestDrive:/host.scn
-        $machine = New-VM APP -Generation 2 -WarningVariable said -WarningAction SilentlyContinue | Start-VM -Passthru
+        $machine = New-VM APP -Generation 2 | Start-VM -Passthru
         $machine.ComputerName, $machine.State, $machine.Heartbeat | Should -Be ALONE, Running, OkApplicationsHealthy
-        "$said" | Should -BeLike '*not modelled: -Generation.'
+        $machine.Generation | Should -Be 2
     }
 
     It 'is restarted from a block' {

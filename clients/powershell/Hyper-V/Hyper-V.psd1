@@ -49,6 +49,20 @@
         'Move-VMStorage'
         'Get-VMSwitch'
         'Update-VMVersion'
+        'Get-VMProcessor'
+        'Set-VMProcessor'
+        'Get-VMFirmware'
+        'Set-VMFirmware'
+        'Get-VMBios'
+        'Set-VMBios'
+        'Get-VMSecurity'
+        'Set-VMSecurity'
+        'Set-VMKeyProtector'
+        'Enable-VMTPM'
+        'Disable-VMTPM'
+        'Enable-VMIntegrationService'
+        'Disable-VMIntegrationService'
+        'Get-VMHostSupportedVersion'
     )
     AliasesToExport = @(
     )

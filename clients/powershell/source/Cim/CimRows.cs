@@ -290,9 +290,7 @@ namespace Wsfcsim
             ["state"] = machine => machine.State, // VMState has the numbers of EnabledState
             ["uptime"] = machine => (ulong)(machine.Uptime ?? TimeSpan.Zero).TotalMilliseconds,
             ["memory"] = machine => (machine.MemoryAssigned ?? 0) >> 20,
-            ["CPUUsage"] = machine => machine.CPUUsage,
-            ["ComputerName"] = machine => machine.ComputerName,
-            ["Version"] = machine => machine.Version,
+            ["subtype"] = machine => "Microsoft:Hyper-V:SubType:" + machine.Generation,
             ["health"] = machine => IsDegraded(machine) ? null : (object)Healthy,
             ["operational status"] = machine => IsDegraded(machine) ? new[] { Degraded } : IsMigrating(machine) ? new[] { Fine, Migrating } : new[] { Fine },
             ["status descriptions"] = machine => IsMigrating(machine) ? new[] { "Operating normally", machine.Status } : new[] { machine.Status }
@@ -308,7 +306,8 @@ namespace Wsfcsim
         private static bool IsMigrating(VirtualMachine machine) => machine.Status?.StartsWith("Migrating", StringComparison.Ordinal) == true;
 
         protected override object Get(CimDeclaration property) =>
-            _machine != null ? Sources.TryGetValue(property.Source, out Func<VirtualMachine, object> its) ? its(_machine) : null
+            _machine != null ? Sources.TryGetValue(property.Source, out Func<VirtualMachine, object> its) ? its(_machine)
+                : typeof(VirtualMachine).GetProperty(property.Source)?.GetValue(_machine)
             : property.Source == "name" || property.Source == "id" ? Place.Host
             : OfHost.TryGetValue(property.Source, out object value) ? value : null;
     }

@@ -24,14 +24,9 @@ namespace Wsfcsim
             return found;
         }
 
-        /// <summary>Enable-VMMigration is the same without a setting: every simulated host takes part in migrations.</summary>
+        /// <summary>Enable-VMMigration: every simulated host takes part in migrations.</summary>
         internal static void Set(ClusterCmdlet cmdlet) => cmdlet.Each(Named(cmdlet).Where(cmdlet.ShouldProcess), host =>
         {
-            const string slots = "MaximumVirtualMachineMigrations", option = "VirtualMachineMigrationPerformanceOption";
-            if (cmdlet.Has(slots))
-                Lines.Send(cmdlet, "Set-VMHost", "-ComputerName", host, "-" + slots, cmdlet.Value<string>(slots));
-            if (cmdlet.Has(option))
-                Library.Run("migration performance=" + cmdlet.Value<string>(option).Replace("TCPIP", "tcp").ToLowerInvariant());
             if (cmdlet.IsOn("Passthru"))
                 cmdlet.WriteObject(Find(host));
         });

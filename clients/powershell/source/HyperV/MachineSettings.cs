@@ -5,28 +5,23 @@ using System.Linq;
 using System.Management.Automation;
 using Microsoft.FailoverClusters.PowerShell;
 using Microsoft.HyperV.PowerShell;
-using Health = Microsoft.HyperV.PowerShell.VMIntegrationComponentOperationalStatus;
 
 namespace Wsfcsim
 {
     internal static class MachineSettings
     {
-        private const long DefaultMemory = 512L << 20; // the page of New-VM
         private static readonly string[] Paths = { "Path", "VHDPath", "NewVHDPath" };
         // Hardly a script makes a machine without them, so they are not refused.
-        private static readonly string[] Hardware = { "Generation", "BootDevice", "SwitchName", "NewVHDSizeBytes" };
+        private static readonly string[] Hardware = { "SwitchName", "NewVHDSizeBytes" };
 
         internal static void New(ClusterCmdlet cmdlet)
         {
             string name = cmdlet.Value("Name", "New Virtual Machine");
-            long memory = cmdlet.Value("MemoryStartupBytes", DefaultMemory);
-            if (memory <= 0)
-                throw new ClusterCmdletException($"-MemoryStartupBytes '{memory}': expected a size such as 4GB.", ClusApi.InvalidParameter);
             string volume = Paths.Where(cmdlet.Has).Select(path => VolumeOf(cmdlet.Value(path, ""))).FirstOrDefault(its => its != null);
             List<string> dropped = (volume == null ? Hardware.Concat(Paths) : Hardware).Where(cmdlet.Has).ToList();
             cmdlet.Each(Hosts.Named(cmdlet).Where(host => cmdlet.ShouldProcess(name)), host =>
             {
-                Library.Run($"vm {Lines.Quote(name)} on {Lines.Quote(host)} memory={memory}B off");
+                Lines.Send(cmdlet, "New-VM" + Lines.Arguments(cmdlet, Hardware.Concat(Paths).ToArray()), "-ComputerName", host);
                 Store(name, volume);
                 if (dropped.Count > 0)
                     cmdlet.WriteWarning($"'{name}' was made without what is not modelled: -{string.Join(", -", dropped)}.");
@@ -36,25 +31,6 @@ namespace Wsfcsim
 
         internal static void Rename(ClusterCmdlet cmdlet) => VirtualMachines.Each(cmdlet, machine =>
             Lines.Send(cmdlet, "Set-VM", "-Name", machine.MachineName, "-NewVMName", cmdlet.Value("NewName", "")));
-
-        // --- parts of a machine ---
-
-        /// <summary>A simulated guest has one: its heartbeat.</summary>
-        internal static void GetIntegrationServices(ClusterCmdlet cmdlet) => VirtualMachines.Each(cmdlet, machine =>
-        {
-            if (cmdlet.Texts("Name")?.Any(name => new WildcardPattern(name, WildcardOptions.IgnoreCase).IsMatch("Heartbeat")) == false)
-                return;
-            Health? health = machine.Heartbeat == null ? (Health?)null : machine.IsHeard ? Health.Ok
-                : machine.Heartbeat == VMHeartbeatStatus.LostCommunication ? Health.LostCommunication : Health.NoContact;
-            cmdlet.WriteObject(new VMIntegrationComponent
-            {
-                Name = "Heartbeat", Enabled = true, VMId = machine.Id, VMName = machine.Name, ComputerName = machine.ComputerName,
-                PrimaryOperationalStatus = health,
-                PrimaryStatusDescription = health == null ? null : health == Health.Ok ? "OK" : health == Health.NoContact ? "No Contact" : "Lost Communication",
-                SecondaryOperationalStatus = !machine.IsHeard ? (Health?)null
-                    : machine.Heartbeat == VMHeartbeatStatus.OkApplicationsCritical ? Health.ApplicationCritical : Health.Ok
-            });
-        });
 
         // --- moves ---
 

@@ -53,6 +53,9 @@ namespace Microsoft.HyperV.PowerShell
             bool found = Refresh();
             if (property == "IsDeleted")
                 return (T)(object)(!found && Hosts.Find(_row.Text("ComputerName")) != null);
+            if (found && property == "VMIntegrationService")
+                return (T)(object)Library.Run("Get-VMIntegrationService -VMName " + Lines.Quote(MachineName)).Values
+                    .Select(row => row.ToInstance<VMIntegrationComponent>()).ToList();
             return found || property == "Name" || property == "Id" ? _row.Get<T>(property) : default;
         }
     }

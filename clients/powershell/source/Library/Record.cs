@@ -26,6 +26,9 @@ namespace Wsfcsim
 
         internal T Get<T>(string name) => (T)Convert(this[name], typeof(T))!;
 
+        internal Record Without(string name) =>
+            new Record(_members.Where(pair => pair.Key != name).ToDictionary(pair => pair.Key, pair => pair.Value));
+
         private static object? Convert(object? value, Type type)
         {
             type = Nullable.GetUnderlyingType(type) ?? type;
