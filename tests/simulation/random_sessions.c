@@ -91,7 +91,7 @@ static void print_summary(uint64_t first_seed, uint64_t sessions) {
 
 int main(int count, char **arguments) {
   struct plan plan = {
-      .seed = 1, .sessions = 1, .database_every = 10, .examples = 1, .began = time(NULL)};
+      .seed = 1, .sessions = 1, .database_every = 25, .examples = 1, .began = time(NULL)};
   for (int i = 1; i < count; i += 2)
     if (!parse_option(&plan, arguments[i], arguments[i + 1])) {
       fputs("usage: random_sessions [--seed FIRST] [--sessions N | --seconds N]"
