@@ -308,6 +308,14 @@ static bool go_down(struct cluster *cluster, uint32_t index, struct effects *eff
 
 /* --- one step --- */
 
+/* Only then does go_up() review the group's wait for memory. */
+static bool vm_lacks_only_memory(const struct cluster *cluster, uint32_t group) {
+  uint32_t vm = group_machine(cluster, group);
+  uint32_t resource = vm == CLUSTER_NONE ? CLUSTER_NONE : cluster_vm(cluster, vm)->resource;
+  return resource != CLUSTER_NONE && cluster_resource(cluster, resource)->goal == GOAL_ONLINE &&
+         dependency_is_met(cluster, resource) && !a_dependent_stops(cluster, resource);
+}
+
 bool group_work_step(struct cluster *cluster, const struct event *event, struct effects *effects) {
   const struct group *group = cluster_group(cluster, event->subject);
   if (group->unmonitored)
@@ -318,6 +326,8 @@ bool group_work_step(struct cluster *cluster, const struct event *event, struct 
     group_set_begin_wait(cluster, event->subject, effects);
   else if (group->waits_for_set) /* for example, a live migration has brought its VM online */
     group_set_end_wait(cluster, event->subject, effects);
+  if (group->waits_for_memory && (held || !vm_lacks_only_memory(cluster, event->subject)))
+    preemption_end_wait(cluster, event->subject, effects);
   for (uint32_t i = 0; i < group->resource_count; i++) {
     enum resource_goal goal = cluster_resource(cluster, group->resources[i])->goal;
     if ((goal == GOAL_ONLINE && !held && !companions_wait(cluster, group->resources[i]) &&
