@@ -76,6 +76,7 @@ BeforeDiscovery {
         , ('Get-ClusterSharedVolumeState', '(Get-ClusterSharedVolumeState -Node NODE1).StateInfo', 'Direct', 'Get-ClusterSharedVolumeState X', 'could not be read')
         , ('Get-VM', '(Get-VM -ComputerName NODE2 | Where-Object State -eq Running).Name', 'WEB01 NEW01', 'Get-VM WEB01', 'unable to find')
         , ('Stop-VM', 'Stop-VM NEW01 -ComputerName NODE2 -Passthru | ForEach-Object State', 'Off', 'Stop-VM X', 'unable to find')
+        , ('Stop-VM', '(New-VM A | Stop-VM -Passthru -WarningVariable said 3>$null).State, "$said"', 'Off The virtual machine is already in the specified state.', 'Disable-VMIntegrationService Shutdown SQL01; Stop-VM SQL01', 'service is disabled')
         , ('Start-VM', '$machine = Get-VM NEW01 -ComputerName NODE2; $machine | Stop-VM -TurnOff; $machine | Start-VM; $machine.State', 'Running', 'Start-VM X', 'unable to find')
         , ('Save-VM', '(Save-VM NEW01 -ComputerName NODE2 -Passthru).State', 'Saved', 'Save-VM X', 'unable to find')
         , ('Suspend-VM', '(Suspend-VM NEW01 -ComputerName NODE2 -Passthru).State', 'Paused', 'Suspend-VM X', 'unable to find')

@@ -31,7 +31,7 @@ static void add_host(struct scenario *scenario, struct table *table, uint32_t no
                        ? host->migration_slots
                        : vm_migration_slots(cluster, node);
   uint64_t memory = host->memory + hardware_number(cluster, owner, HW_HOST_MEMORY_RESERVE);
-  uint64_t hours = hardware_number(cluster, owner, HW_HOST_METERING_HOURS);
+  uint64_t interval = hardware_number(cluster, owner, HW_HOST_METERING_SECONDS);
   struct hardware_object object = {0};
   char digits[ADDRESS_COUNT][24];
   hardware_object_add(&object,
@@ -39,7 +39,7 @@ static void add_host(struct scenario *scenario, struct table *table, uint32_t no
                               member_text("FullyQualifiedDomainName", name),
                               member_number("MemoryCapacity", memory),
                               member_number("MaximumVirtualMachineMigrations", slots),
-                              member_seconds("ResourceMeteringSaveInterval", hours * 3600000000),
+                              member_seconds("ResourceMeteringSaveInterval", interval * 1000000),
                               member_bool("IovSupport", false), member_bool("IsDeleted", false)));
   hardware_object_add_choice(&object, "VirtualMachineMigrationPerformanceOption",
                              HW_HOST_PERFORMANCE,
@@ -131,20 +131,27 @@ static bool read_addresses(struct cmdlet *cmdlet, struct hardware_edit *edit, ui
   return true;
 }
 
-/* A TimeSpan, of which only whole hours are kept. */
+/* Returns the seconds of a TimeSpan of up to a day, or 0. */
+static uint64_t parse_interval(const char *text) {
+  uint64_t seconds = 0;
+  if (strcmp(text, "1.00:00:00") == 0)
+    return 86400;
+  for (int part = 0; part < 3; part++, text += 3) {
+    if (strspn(text, "0123456789") != 2 || text[0] > '5' || text[2] != (part < 2 ? ':' : '\0'))
+      return 0;
+    seconds = seconds * 60 + strtoul(text, NULL, 10);
+  }
+  return seconds;
+}
+
 static bool read_metering_interval(struct cmdlet *cmdlet, struct hardware_edit *edit,
                                    uint32_t node) {
   const char *text = cmdlet_value(cmdlet, "ResourceMeteringSaveInterval");
-  char *rest = NULL;
   if (text == NULL)
     return true;
-  uint64_t hours = strtoull(text, &rest, 10);
-  if (strcmp(text, "1.00:00:00") == 0)
-    hours = 24;
-  else if (*rest != ':' || rest[strspn(rest, ":0123456789")] != '\0' ||
-           !item_accepts(HW_HOST_METERING_HOURS, hours))
+  if (!item_accepts(HW_HOST_METERING_SECONDS, parse_interval(text)))
     return refuse(cmdlet, "ResourceMeteringSaveInterval", "01:00:00 to 1.00:00:00");
-  hardware_edit_set(edit, hardware_of_host(node), HW_HOST_METERING_HOURS, hours);
+  hardware_edit_set(edit, hardware_of_host(node), HW_HOST_METERING_SECONDS, parse_interval(text));
   return true;
 }
 

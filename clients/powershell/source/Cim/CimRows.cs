@@ -279,7 +279,7 @@ namespace Wsfcsim
             (type.Instances == "computer" ? new CimRow[] { new MachineRow(place, type, null) } : new CimRow[0])
                 .Concat(new MachineReading(" -ComputerName " + Lines.Quote(place.Host)).Machines.Select(machine => new MachineRow(place, type, machine)));
 
-        private const ushort Fine = 2, Degraded = 3, Migrating = 32774, Healthy = 5, Enabled = 2;
+        private const ushort Fine = 2, Healthy = 5, Enabled = 2;
 
         private static readonly Dictionary<string, Func<VirtualMachine, object>> Sources = new Dictionary<string, Func<VirtualMachine, object>>
         {
@@ -292,8 +292,8 @@ namespace Wsfcsim
             ["memory"] = machine => (machine.MemoryAssigned ?? 0) >> 20,
             ["subtype"] = machine => "Microsoft:Hyper-V:SubType:" + machine.Generation,
             ["health"] = machine => IsDegraded(machine) ? null : (object)Healthy,
-            ["operational status"] = machine => IsDegraded(machine) ? new[] { Degraded } : IsMigrating(machine) ? new[] { Fine, Migrating } : new[] { Fine },
-            ["status descriptions"] = machine => IsMigrating(machine) ? new[] { "Operating normally", machine.Status } : new[] { machine.Status }
+            ["operational status"] = machine => machine.OperationalStatus.Select(status => (ushort)status).ToArray(),
+            ["status descriptions"] = machine => machine.StatusDescriptions
         };
 
         private static readonly Dictionary<string, object> OfHost = new Dictionary<string, object>
@@ -303,7 +303,6 @@ namespace Wsfcsim
         };
 
         private static bool IsDegraded(VirtualMachine machine) => machine.State.ToString().EndsWith("Critical", StringComparison.Ordinal);
-        private static bool IsMigrating(VirtualMachine machine) => machine.Status?.StartsWith("Migrating", StringComparison.Ordinal) == true;
 
         protected override object Get(CimDeclaration property) =>
             _machine != null ? Sources.TryGetValue(property.Source, out Func<VirtualMachine, object> its) ? its(_machine)

@@ -53,9 +53,8 @@ namespace Microsoft.HyperV.PowerShell
             bool found = Refresh();
             if (property == "IsDeleted")
                 return (T)(object)(!found && Hosts.Find(_row.Text("ComputerName")) != null);
-            if (found && property == "VMIntegrationService")
-                return (T)(object)Library.Run("Get-VMIntegrationService -VMName " + Lines.Quote(MachineName)).Values
-                    .Select(row => row.ToInstance<VMIntegrationComponent>()).ToList();
+            if (found && ComputedProperties.TryGetValue(property, out Func<VirtualMachine, object> compute))
+                return (T)compute(this);
             return found || property == "Name" || property == "Id" ? _row.Get<T>(property) : default;
         }
     }
@@ -199,6 +198,11 @@ namespace Wsfcsim
         /// <summary>A cmdlet of the language for each machine, and the wait for the state it leads to.</summary>
         private static void Act(ClusterCmdlet cmdlet, string line, params VMState[] ends) => Each(cmdlet, machine =>
         {
+            if (cmdlet.CmdletName is "Start-VM" or "Stop-VM" && ends.Contains(machine.State ?? VMState.Other))
+            {
+                cmdlet.WriteWarning("The virtual machine is already in the specified state.");
+                return;
+            }
             Lines.Send(cmdlet, line, "-Name", machine.MachineName);
             WaitFor(cmdlet, () => ends.Contains(machine.State ?? VMState.Other), 600);
         });
