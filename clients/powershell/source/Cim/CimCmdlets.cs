@@ -33,10 +33,12 @@ namespace Wsfcsim
         }
 
         /// <summary>Each runspace has its own.</summary>
-        private static readonly ConditionalWeakTable<Runspace, Sessions> Open = new ConditionalWeakTable<Runspace, Sessions>();
+        private static readonly ConditionalWeakTable<Runspace, Sessions> Open =
+            new ConditionalWeakTable<Runspace, Sessions>();
         private static Sessions Mine => Open.GetOrCreateValue(Runspace.DefaultRunspace);
 
         internal static IReadOnlyList<CimSession> All => Mine;
+
         internal static void Close(CimSession session) => Mine.Remove(session);
 
         internal static CimSession Make(string name, string computer, string protocol)
@@ -71,7 +73,13 @@ namespace Wsfcsim
             }
         }
 
-        private static ErrorRecord Record(Exception e, string id, NativeErrorCode status, ErrorCategory category, object subject)
+        private static ErrorRecord Record(
+            Exception e,
+            string id,
+            NativeErrorCode status,
+            ErrorCategory category,
+            object subject
+        )
         {
             var exception = new Microsoft.Management.Infrastructure.CimException(e.Message, e);
             // CimException takes these from the native CIM library only, so they are members that PowerShell adds.
@@ -87,7 +95,13 @@ namespace Wsfcsim
 
         /// <summary>A Win32 status is an HRESULT of the facility Win32.</summary>
         internal virtual ErrorRecord Record(ClusterCmdletException e) =>
-            Record(e, $"HRESULT 0x{(e.ErrorCode == 0 ? CimError.Failed : 0x80070000 | (uint)e.ErrorCode):x8}", NativeErrorCode.Failed, e.Category, null);
+            Record(
+                e,
+                $"HRESULT 0x{(e.ErrorCode == 0 ? CimError.Failed : 0x80070000 | (uint)e.ErrorCode):x8}",
+                NativeErrorCode.Failed,
+                e.Category,
+                null
+            );
 
         /// <summary>At each computer that is named, at those of the sessions, or at this one.</summary>
         internal void At(string[] computers, CimSession[] sessions, Action<CimPlace> action)
@@ -117,7 +131,9 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
     [OutputType("Microsoft.Management.Infrastructure.CimInstance")]
     public sealed class GetCimInstanceCommand : CimCommand
     {
-        private const string OfClass = "ClassNameComputerSet", OfQuery = "QueryComputerSet", OfInstance = "CimInstanceComputerSet";
+        private const string OfClass = "ClassNameComputerSet",
+            OfQuery = "QueryComputerSet",
+            OfInstance = "CimInstanceComputerSet";
 
         [Parameter(Mandatory = true, Position = 0, ValueFromPipelineByPropertyName = true, ParameterSetName = OfClass)]
         public string ClassName { get; set; }
@@ -175,7 +191,10 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
                     WriteObject(row.Instance().Shown);
                 return;
             }
-            CimQuery query = Query != null ? CimQuery.Parse(Namespace, Query) : CimQuery.Of(CimSchema.Find(Namespace, ClassName), Filter, Property);
+            CimQuery query =
+                Query != null
+                    ? CimQuery.Parse(Namespace, Query)
+                    : CimQuery.Of(CimSchema.Find(Namespace, ClassName), Filter, Property);
             At(ComputerName, CimSession, place =>
             {
                 foreach (CimInstance instance in query.Run(place, Namespace, Shallow, KeyOnly))
@@ -220,7 +239,11 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
         {
             if (InputObject.Row == null)
                 throw CimError.Missing(InputObject.ToString());
-            foreach (CimRow row in CimRows.Related(InputObject, Association, ResultClassName, null, null).Select(one => one.Value))
+            foreach (
+                CimRow row in CimRows
+                    .Related(InputObject, Association, ResultClassName, null, null)
+                    .Select(one => one.Value)
+            )
                 using (row)
                     WriteObject(row.Instance(one => !KeyOnly || one.IsKey).Shown);
         }
@@ -230,7 +253,9 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
     [Alias("icim")]
     public sealed class InvokeCimMethodCommand : CimCommand
     {
-        private const string OfClass = "ClassNameComputerSet", OfQuery = "QueryComputerSet", OfInstance = "CimInstanceComputerSet";
+        private const string OfClass = "ClassNameComputerSet",
+            OfQuery = "QueryComputerSet",
+            OfInstance = "CimInstanceComputerSet";
 
         [Parameter(Mandatory = true, Position = 0, ValueFromPipelineByPropertyName = true, ParameterSetName = OfClass)]
         [Alias("Class")]
@@ -270,7 +295,9 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
             if (!ShouldProcess(instance?.ToString() ?? type.CimClassName, MethodName))
                 return;
             var result = new PSObject();
-            foreach (KeyValuePair<string, object> one in CimMethods.Invoke(place, type, instance, MethodName, Arguments))
+            foreach (
+                KeyValuePair<string, object> one in CimMethods.Invoke(place, type, instance, MethodName, Arguments)
+            )
                 result.Properties.Add(new PSNoteProperty(one.Key, one.Value));
             result.Properties.Add(new PSNoteProperty("PSComputerName", place.Name));
             const string name = "Microsoft.Management.Infrastructure.CimMethodResult";
@@ -282,11 +309,20 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
         protected override void Run()
         {
             if (InputObject != null)
-                Call((InputObject.Row ?? throw CimError.Missing(InputObject.ToString())).Place, InputObject.Class, InputObject);
+                Call(
+                    (InputObject.Row ?? throw CimError.Missing(InputObject.ToString())).Place,
+                    InputObject.Class,
+                    InputObject
+                );
             else if (Query != null)
                 At(ComputerName, CimSession, place =>
                 {
-                    foreach (CimInstance instance in CimQuery.Parse(Namespace, Query).Run(place, Namespace, false, false).ToList())
+                    foreach (
+                        CimInstance instance in CimQuery
+                            .Parse(Namespace, Query)
+                            .Run(place, Namespace, false, false)
+                            .ToList()
+                    )
                         Try(() => Call(place, instance.Class, instance));
                 });
             else
@@ -299,7 +335,8 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
     [OutputType("Microsoft.Management.Infrastructure.CimInstance")]
     public sealed class SetCimInstanceCommand : CimCommand
     {
-        private const string OfQuery = "QueryComputerSet", OfInstance = "CimInstanceComputerSet";
+        private const string OfQuery = "QueryComputerSet",
+            OfInstance = "CimInstanceComputerSet";
 
         [Parameter(Mandatory = true, Position = 0, ValueFromPipeline = true, ParameterSetName = OfInstance)]
         [Alias("CimInstance")]
@@ -348,7 +385,12 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
             else
                 At(ComputerName, CimSession, place =>
                 {
-                    foreach (CimInstance instance in CimQuery.Parse(Namespace, Query).Run(place, Namespace, false, false).ToList())
+                    foreach (
+                        CimInstance instance in CimQuery
+                            .Parse(Namespace, Query)
+                            .Run(place, Namespace, false, false)
+                            .ToList()
+                    )
                         Try(() => Write(instance));
                 });
         }
@@ -386,13 +428,21 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
             pattern == null || names.Any(new WildcardPattern(pattern, WildcardOptions.IgnoreCase).IsMatch);
 
         protected override void Run() => At(ComputerName, CimSession, place =>
-        {
-            List<CimClass> found = CimSchema.Classes(Namespace, ClassName).Where(one => Fits(ClassName, new[] { one.CimClassName })).ToList();
-            if (found.Count == 0 && !WildcardPattern.ContainsWildcardCharacters(ClassName))
-                throw CimError.Missing(ClassName);
-            foreach (CimClass one in found.Where(one => Fits(MethodName, one.CimClassMethods.Select(method => method.Name)) && Fits(PropertyName, one.CimClassProperties.Select(property => property.Name))))
-                WriteObject(one.Shown);
-        });
+            {
+                List<CimClass> found = CimSchema
+                    .Classes(Namespace, ClassName)
+                    .Where(one => Fits(ClassName, new[] { one.CimClassName }))
+                    .ToList();
+                if (found.Count == 0 && !WildcardPattern.ContainsWildcardCharacters(ClassName))
+                    throw CimError.Missing(ClassName);
+                foreach (
+                    CimClass one in found.Where(one =>
+                        Fits(MethodName, one.CimClassMethods.Select(method => method.Name))
+                        && Fits(PropertyName, one.CimClassProperties.Select(property => property.Name))
+                    )
+                )
+                    WriteObject(one.Shown);
+            });
     }
 
     public sealed class CimSessionOptions
@@ -409,7 +459,8 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
         [ValidateSet("Dcom", "Default", "Wsman")]
         public string Protocol { get; set; }
 
-        protected override void Run() => WriteObject(new CimSessionOptions { Protocol = CimSchema.Same(Protocol, "Dcom") ? "DCOM" : "WSMAN" });
+        protected override void Run() =>
+            WriteObject(new CimSessionOptions { Protocol = CimSchema.Same(Protocol, "Dcom") ? "DCOM" : "WSMAN" });
     }
 
     [Cmdlet(VerbsCommon.New, "CimSession")]
@@ -454,7 +505,10 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
     /// <summary>Sessions by what they are named by.</summary>
     public abstract class CimSessionCommand : CimCommand
     {
-        protected const string ByComputer = "ComputerNameSet", ById = "SessionIdSet", ByInstance = "InstanceIdSet", ByName = "NameSet";
+        protected const string ByComputer = "ComputerNameSet",
+            ById = "SessionIdSet",
+            ByInstance = "InstanceIdSet",
+            ByName = "NameSet";
 
         [Parameter(Mandatory = true, Position = 0, ValueFromPipelineByPropertyName = true, ParameterSetName = ById)]
         public uint[] Id { get; set; }
@@ -468,7 +522,10 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
         internal IEnumerable<CimSession> Find(string[] computers) =>
             Id != null ? Find("Id", Id, (one, id) => one.Id == id)
             : InstanceId != null ? Find("InstanceId", InstanceId, (one, id) => one.InstanceId == id)
-            : Name != null ? Find("Name", Name, (one, name) => new WildcardPattern(name, WildcardOptions.IgnoreCase).IsMatch(one.Name))
+            : Name != null
+                ? Find("Name", Name, (one, name) =>
+                    new WildcardPattern(name, WildcardOptions.IgnoreCase).IsMatch(one.Name)
+                )
             : computers != null ? Find("ComputerName", computers, (one, name) => CimSchema.Same(one.ComputerName, name))
             : CimSession.All.ToList();
 
@@ -507,13 +564,20 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
         [Parameter(Mandatory = true, Position = 0, ValueFromPipeline = true, ParameterSetName = Itself)]
         public CimSession[] CimSession { get; set; }
 
-        [Parameter(Mandatory = true, Position = 0, ValueFromPipelineByPropertyName = true, ParameterSetName = ByComputer)]
+        [Parameter(
+            Mandatory = true,
+            Position = 0,
+            ValueFromPipelineByPropertyName = true,
+            ParameterSetName = ByComputer
+        )]
         [Alias("CN", "ServerName")]
         public string[] ComputerName { get; set; }
 
         protected override void Run()
         {
-            foreach (CimSession session in (CimSession ?? Find(ComputerName)).Where(one => ShouldProcess(one.Name)).ToList())
+            foreach (
+                CimSession session in (CimSession ?? Find(ComputerName)).Where(one => ShouldProcess(one.Name)).ToList()
+            )
                 Wsfcsim.CimSession.Close(session);
         }
     }

@@ -33,15 +33,30 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
         {
             object value = Property[name] is PSObject wrapped ? wrapped.BaseObject : Property[name];
             bool isKey = Key != null && Key.Contains(name.ToString(), StringComparer.OrdinalIgnoreCase);
-            return new Wsfcsim.CimProperty(new Wsfcsim.CimDeclaration(name.ToString(), Wsfcsim.CimValues.TypeOf(value), CimFlags.Property | (isKey ? CimFlags.Key : 0), ""), value);
+            return new Wsfcsim.CimProperty(
+                new Wsfcsim.CimDeclaration(
+                    name.ToString(),
+                    Wsfcsim.CimValues.TypeOf(value),
+                    CimFlags.Property | (isKey ? CimFlags.Key : 0),
+                    ""
+                ),
+                value
+            );
         }
 
         protected override void Run()
         {
             if (!ClientOnly)
-                throw Wsfcsim.CimError.NotModelled("CreateInstance", Wsfcsim.CimSchema.Find(Namespace, ClassName).CimClassName);
+                throw Wsfcsim.CimError.NotModelled(
+                    "CreateInstance",
+                    Wsfcsim.CimSchema.Find(Namespace, ClassName).CimClassName
+                );
             var type = new Wsfcsim.CimClass(Namespace ?? Wsfcsim.CimSchema.DefaultSpace, ClassName, null, "");
-            var instance = new Wsfcsim.CimInstance(type, null, (Property ?? new Hashtable()).Keys.Cast<object>().Select(PropertyOf));
+            var instance = new Wsfcsim.CimInstance(
+                type,
+                null,
+                (Property ?? new Hashtable()).Keys.Cast<object>().Select(PropertyOf)
+            );
             type.Own.AddRange(instance.CimInstanceProperties.Select(one => one.Declaration));
             WriteObject(instance.Shown);
         }
@@ -51,7 +66,8 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
     [Alias("rcim")]
     public sealed class RemoveCimInstanceCommand : Wsfcsim.CimCommand
     {
-        private const string OfQuery = "QueryComputerSet", OfInstance = "CimInstanceComputerSet";
+        private const string OfQuery = "QueryComputerSet",
+            OfInstance = "CimInstanceComputerSet";
 
         [Parameter(Mandatory = true, Position = 0, ValueFromPipeline = true, ParameterSetName = OfInstance)]
         [Alias("CimInstance")]
@@ -77,8 +93,9 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
         /// <summary>By the method that its class has for it.</summary>
         private void Delete(Wsfcsim.CimInstance instance)
         {
-            Wsfcsim.CimMethod method = instance.Class.Methods.Find(one => one.Name.StartsWith("Delete", StringComparison.Ordinal)) ??
-                throw Wsfcsim.CimError.NotModelled("DeleteInstance", instance.Class.CimClassName);
+            Wsfcsim.CimMethod method = instance.Class.Methods.Find(one =>
+                one.Name.StartsWith("Delete", StringComparison.Ordinal)
+            ) ?? throw Wsfcsim.CimError.NotModelled("DeleteInstance", instance.Class.CimClassName);
             if (ShouldProcess(instance.ToString()))
                 Wsfcsim.CimMethods.Invoke(instance.Row.Place, instance.Class, instance, method.Name, null);
         }
@@ -89,7 +106,12 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
                 Delete(InputObject);
             else
                 At(ComputerName, CimSession, place =>
-                    Wsfcsim.CimQuery.Parse(Namespace, Query).Run(place, Namespace, false, false).ToList().ForEach(instance => Try(() => Delete(instance))));
+                    Wsfcsim
+                        .CimQuery.Parse(Namespace, Query)
+                        .Run(place, Namespace, false, false)
+                        .ToList()
+                        .ForEach(instance => Try(() => Delete(instance)))
+                );
         }
     }
 }

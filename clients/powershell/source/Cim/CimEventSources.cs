@@ -9,11 +9,21 @@ namespace Wsfcsim
 {
     internal sealed class EventRow : CimRow
     {
-        private readonly Dictionary<string, object> _values = new Dictionary<string, object> { ["TIME_CREATED"] = HostClock.Now().ToFileTimeUtc() };
+        private readonly Dictionary<string, object> _values = new Dictionary<string, object>
+        {
+            ["TIME_CREATED"] = HostClock.Now().ToFileTimeUtc(),
+        };
 
-        internal EventRow(CimPlace place, string space, string type) : base(place, CimSchema.Find(space, type)) { }
-        internal object this[string property] { set => _values[property] = value; }
-        protected override object Get(CimDeclaration property) => _values.TryGetValue(property.Name, out object value) ? value : null;
+        internal EventRow(CimPlace place, string space, string type)
+            : base(place, CimSchema.Find(space, type)) { }
+
+        internal object this[string property]
+        {
+            set => _values[property] = value;
+        }
+
+        protected override object Get(CimDeclaration property) =>
+            _values.TryGetValue(property.Name, out object value) ? value : null;
     }
 
     internal interface IEventSource : IDisposable
@@ -28,24 +38,54 @@ namespace Wsfcsim
         // CLUSTER_OBJECT_TYPE and filters; the class; EventObjectType; EventTypeMinor, a CLUSTER_CHANGE
         private static readonly (uint Type, long Filter, string Class, uint Subject, uint Change)[] Table =
         {
-            (7, 0x10, "StateChange", 2, 0x1), (7, 0x2, "ObjectRemove", 2, 0x2), (1, 0x20, "ObjectAdd", 2, 0x4), (7, 0xC, "PropertyChange", 2, 0x8),
-            (3, 0x4, "ResourceStateChange", 4, 0x100), (3, 0x80, "ObjectRemove", 4, 0x200), (2, 0x40, "ObjectAdd", 4, 0x400), (3, 0x3, "PropertyChange", 4, 0x800),
-            (2, 0x8, "GroupStateChange", 3, 0x1000), (2, 0x1, "ObjectRemove", 3, 0x2000), (1, 0x4, "ObjectAdd", 3, 0x4000), (2, 0x6, "PropertyChange", 3, 0x8000),
-            (6, 0x8, "StateChange", 6, 0x100000), (6, 0x6, "PropertyChange", 6, 0x800000), (1, 0x180, "PropertyChange", 1, 0x40000000)
+            (7, 0x10, "StateChange", 2, 0x1),
+            (7, 0x2, "ObjectRemove", 2, 0x2),
+            (1, 0x20, "ObjectAdd", 2, 0x4),
+            (7, 0xC, "PropertyChange", 2, 0x8),
+            (3, 0x4, "ResourceStateChange", 4, 0x100),
+            (3, 0x80, "ObjectRemove", 4, 0x200),
+            (2, 0x40, "ObjectAdd", 4, 0x400),
+            (3, 0x3, "PropertyChange", 4, 0x800),
+            (2, 0x8, "GroupStateChange", 3, 0x1000),
+            (2, 0x1, "ObjectRemove", 3, 0x2000),
+            (1, 0x4, "ObjectAdd", 3, 0x4000),
+            (2, 0x6, "PropertyChange", 3, 0x8000),
+            (6, 0x8, "StateChange", 6, 0x100000),
+            (6, 0x6, "PropertyChange", 6, 0x800000),
+            (1, 0x180, "PropertyChange", 1, 0x40000000),
         };
 
-        private static readonly string[] Subjects = { null, "Cluster", "Node", "ResourceGroup", "Resource", null, "Network" };
+        private static readonly string[] Subjects =
+        {
+            null,
+            "Cluster",
+            "Node",
+            "ResourceGroup",
+            "Resource",
+            null,
+            "Network",
+        };
 
         private readonly CimPlace _place;
         private readonly IntPtr _port;
         private readonly byte[] _value = new byte[65536];
-        private readonly char[] _name = new char[1024], _unused = new char[1024];
+        private readonly char[] _name = new char[1024],
+            _unused = new char[1024];
 
         internal ClusterEvents(CimPlace place)
         {
-            ClusApi.NotifyFilter[] filters = Table.GroupBy(row => row.Type).Select(rows => new ClusApi.NotifyFilter { Type = rows.Key, Flags = rows.Sum(row => row.Filter) }).ToArray();
+            ClusApi.NotifyFilter[] filters = Table
+                .GroupBy(row => row.Type)
+                .Select(rows => new ClusApi.NotifyFilter { Type = rows.Key, Flags = rows.Sum(row => row.Filter) })
+                .ToArray();
             _place = place;
-            _port = ClusApi.CreateClusterNotifyPortV2(new IntPtr(-1), ClusterHandle.Connect(place.Cluster), filters, (uint)filters.Length, IntPtr.Zero);
+            _port = ClusApi.CreateClusterNotifyPortV2(
+                new IntPtr(-1),
+                ClusterHandle.Connect(place.Cluster),
+                filters,
+                (uint)filters.Length,
+                IntPtr.Zero
+            );
             if (_port == IntPtr.Zero)
                 throw new ClusterCmdletException("The cluster sends no notifications.", ClusApi.GetLastError());
         }
@@ -56,17 +96,45 @@ namespace Wsfcsim
         {
             while (true)
             {
-                uint size = (uint)_value.Length, length = (uint)_name.Length, id = length, parent = length, type = length;
-                if (ClusApi.GetClusterNotifyV2(_port, out _, out ClusApi.NotifyFilter told, _value, ref size, _unused, ref id, _unused, ref parent, _name, ref length, _unused, ref type, 0) != ClusApi.Success)
+                uint size = (uint)_value.Length,
+                    length = (uint)_name.Length,
+                    id = length,
+                    parent = length,
+                    type = length;
+                if (
+                    ClusApi.GetClusterNotifyV2(
+                        _port,
+                        out _,
+                        out ClusApi.NotifyFilter told,
+                        _value,
+                        ref size,
+                        _unused,
+                        ref id,
+                        _unused,
+                        ref parent,
+                        _name,
+                        ref length,
+                        _unused,
+                        ref type,
+                        0
+                    ) != ClusApi.Success
+                )
                     yield break;
                 string name = new string(_name, 0, (int)length);
                 foreach (var kind in Table.Where(row => row.Type == told.Type && (row.Filter & told.Flags) != 0))
-                    yield return Located(name, new EventRow(_place, "root/MSCluster", "MSCluster_Event" + kind.Class)
-                    {
-                        ["EventTypeMajor"] = 0, ["EventTypeMinor"] = kind.Change, ["EventObjectName"] = name, ["EventObjectType"] = kind.Subject,
-                        ["EventObjectPath"] = $"MSCluster_{Subjects[kind.Subject]}.Name=\"{name.Replace("\\", "\\\\").Replace("\"", "\\\"")}\"",
-                        ["EventNewState"] = BitConverter.ToUInt32(_value, 0)
-                    });
+                    yield return Located(
+                        name,
+                        new EventRow(_place, "root/MSCluster", "MSCluster_Event" + kind.Class)
+                        {
+                            ["EventTypeMajor"] = 0,
+                            ["EventTypeMinor"] = kind.Change,
+                            ["EventObjectName"] = name,
+                            ["EventObjectType"] = kind.Subject,
+                            ["EventObjectPath"] =
+                                $"MSCluster_{Subjects[kind.Subject]}.Name=\"{name.Replace("\\", "\\\\").Replace("\"", "\\\"")}\"",
+                            ["EventNewState"] = BitConverter.ToUInt32(_value, 0),
+                        }
+                    );
             }
         }
 
@@ -106,16 +174,26 @@ namespace Wsfcsim
 
         private void Look()
         {
-            _seen = CimQuery.Of(_query.Target, null, null).Run(_place, null, false, false).GroupBy(one => one.Path).ToDictionary(same => same.Key, same => same.First());
+            _seen = CimQuery
+                .Of(_query.Target, null, null)
+                .Run(_place, null, false, false)
+                .GroupBy(one => one.Path)
+                .ToDictionary(same => same.Key, same => same.First());
             _seenAt = Library.Time;
         }
 
-        private static bool Same(object a, object b) => a is CimInstance one && b is CimInstance other
-            ? one.CimInstanceProperties.Count == other.CimInstanceProperties.Count && one.CimInstanceProperties.All(property => Same(property.Value, other[property.Name]))
-            : StructuralComparisons.StructuralEqualityComparer.Equals(a, b);
+        private static bool Same(object a, object b) =>
+            a is CimInstance one && b is CimInstance other
+                ? one.CimInstanceProperties.Count == other.CimInstanceProperties.Count
+                    && one.CimInstanceProperties.All(property => Same(property.Value, other[property.Name]))
+                : StructuralComparisons.StructuralEqualityComparer.Equals(a, b);
 
         private EventRow Event(string what, CimInstance target, CimInstance previous = null) =>
-            new EventRow(_place, _query.Target.Space, $"__Instance{what}Event") { ["TargetInstance"] = target, ["PreviousInstance"] = previous };
+            new EventRow(_place, _query.Target.Space, $"__Instance{what}Event")
+            {
+                ["TargetInstance"] = target,
+                ["PreviousInstance"] = previous,
+            };
 
         public IEnumerable<EventRow> Take()
         {

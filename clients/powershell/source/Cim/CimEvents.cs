@@ -35,7 +35,8 @@ namespace Wsfcsim
             _source = Open();
         }
 
-        private IEventSource Open() => _query.Target != null ? new InstanceEvents(_place, _query) : (IEventSource)new ClusterEvents(_place);
+        private IEventSource Open() =>
+            _query.Target != null ? new InstanceEvents(_place, _query) : (IEventSource)new ClusterEvents(_place);
 
         /// <summary>PowerShell does not tell when a subscriber without a .NET event ends: it is asked.</summary>
         internal void Begin(Func<bool> wanted, Action<CimInstance> raise)
@@ -60,7 +61,11 @@ namespace Wsfcsim
             {
                 _source = _source ?? Open();
                 foreach (CimInstance found in _source.Take().Select(_query.Match).Where(one => one != null))
-                    Due.Enqueue(() => { if (_wanted()) _raise(found); });
+                    Due.Enqueue(() =>
+                    {
+                        if (_wanted())
+                            _raise(found);
+                    });
             }
             catch (ClusterCmdletException)
             {
@@ -104,7 +109,8 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
     [Alias("rcie")]
     public sealed class RegisterCimIndicationCommand : Wsfcsim.CimCommand
     {
-        private const string OfClass = "ClassNameComputerSet", OfQuery = "QueryExpressionComputerSet";
+        private const string OfClass = "ClassNameComputerSet",
+            OfQuery = "QueryExpressionComputerSet";
 
         [Parameter(Mandatory = true, Position = 0, ParameterSetName = OfClass)]
         public string ClassName { get; set; }
@@ -153,12 +159,40 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
         {
             PSEventManager events = Events;
             if (events.GetEventSubscribers(SourceIdentifier).Any())
-                throw Wsfcsim.CimError.Wrong($"There is a subscriber with the source identifier '{SourceIdentifier}' already.");
+                throw Wsfcsim.CimError.Wrong(
+                    $"There is a subscriber with the source identifier '{SourceIdentifier}' already."
+                );
             Wsfcsim.CimQuery query = Wsfcsim.CimQuery.OfEvents(Namespace, Query ?? "SELECT * FROM " + ClassName);
-            var subscription = new Wsfcsim.CimSubscription(Wsfcsim.CimPlace.Of(CimSession?.ComputerName ?? ComputerName), query);
-            PSEventSubscriber subscriber = events.SubscribeEvent(null, null, SourceIdentifier, MessageData, Action, SupportEvent, Forward, Math.Max(0, MaxTriggerCount));
-            subscription.Begin(() => events.Subscribers.Contains(subscriber), found => events.GenerateEvent(SourceIdentifier, null,
-                new object[] { null, new Wsfcsim.CimIndicationEventInstanceEventArgs { NewEvent = found.Shown } }, MessageData, true, false));
+            var subscription = new Wsfcsim.CimSubscription(
+                Wsfcsim.CimPlace.Of(CimSession?.ComputerName ?? ComputerName),
+                query
+            );
+            PSEventSubscriber subscriber = events.SubscribeEvent(
+                null,
+                null,
+                SourceIdentifier,
+                MessageData,
+                Action,
+                SupportEvent,
+                Forward,
+                Math.Max(0, MaxTriggerCount)
+            );
+            subscription.Begin(
+                () => events.Subscribers.Contains(subscriber),
+                found =>
+                    events.GenerateEvent(
+                        SourceIdentifier,
+                        null,
+                        new object[]
+                        {
+                            null,
+                            new Wsfcsim.CimIndicationEventInstanceEventArgs { NewEvent = found.Shown },
+                        },
+                        MessageData,
+                        true,
+                        false
+                    )
+            );
             if (Action != null && !SupportEvent)
                 WriteObject(subscriber.Action);
         }

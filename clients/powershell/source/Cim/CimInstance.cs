@@ -52,7 +52,9 @@ namespace Wsfcsim
 
         public int Count => _all.Count;
         public CimProperty this[string name] => _all.Find(one => CimSchema.Same(one.Name, name));
+
         public IEnumerator<CimProperty> GetEnumerator() => _all.GetEnumerator();
+
         IEnumerator IEnumerable.GetEnumerator() => _all.GetEnumerator();
     }
 
@@ -74,7 +76,11 @@ namespace Wsfcsim
             Class = type;
             Row = row;
             CimInstanceProperties = new CimPropertyList(properties);
-            CimSystemProperties = new CimSystemProperties(type.Space, type.CimClassName, row?.Place.Host ?? Library.Computer);
+            CimSystemProperties = new CimSystemProperties(
+                type.Space,
+                type.CimClassName,
+                row?.Place.Host ?? Library.Computer
+            );
         }
 
         internal object this[string property] => CimInstanceProperties[property]?.Value;
@@ -86,7 +92,8 @@ namespace Wsfcsim
         {
             foreach (DictionaryEntry pair in values ?? new Hashtable())
             {
-                CimProperty property = CimInstanceProperties[pair.Key.ToString()] ?? throw CimError.NoProperty(pair.Key.ToString(), this);
+                CimProperty property = CimInstanceProperties[pair.Key.ToString()]
+                    ?? throw CimError.NoProperty(pair.Key.ToString(), this);
                 if (!property.Declaration.IsWritable)
                     throw CimError.Unwritable(property.Name, this);
                 try
@@ -105,19 +112,39 @@ namespace Wsfcsim
         /// <summary>Stores what was assigned, in it and in the instances within.</summary>
         internal void Store()
         {
-            List<CimProperty> changes = CimInstanceProperties.Where(one => one.IsValueModified || (one.Value is CimInstance within && within.Row == null && within.IsModified)).ToList();
+            List<CimProperty> changes = CimInstanceProperties
+                .Where(one =>
+                    one.IsValueModified || (one.Value is CimInstance within && within.Row == null && within.IsModified)
+                )
+                .ToList();
             if (changes.Count > 0)
                 (Row ?? throw CimError.Missing(ToString())).Write(changes);
         }
 
         /// <summary>Relative to the namespace: MSCluster_Node.Name="NODE1"</summary>
-        internal string Path => Class.CimClassName + "." + string.Join(",", Keys.OrderBy(key => key.Name, StringComparer.Ordinal).Select(key =>
-            key.Name + "=\"" + (key.Value is CimInstance other ? other.Path : key.Value?.ToString())?.Replace("\\", "\\\\").Replace("\"", "\\\"") + "\""));
+        internal string Path =>
+            Class.CimClassName
+            + "."
+            + string.Join(
+                ",",
+                Keys.OrderBy(key => key.Name, StringComparer.Ordinal)
+                    .Select(key =>
+                        key.Name
+                        + "=\""
+                        + (key.Value is CimInstance other ? other.Path : key.Value?.ToString())
+                            ?.Replace("\\", "\\\\")
+                            .Replace("\"", "\\\"")
+                        + "\""
+                    )
+            );
 
         public override string ToString()
         {
-            string keys = string.Join(", ", Keys), caption = this["Caption"] as string;
-            return Class.CimClassName + (caption == null ? "" : ": " + caption) + (keys.Length == 0 ? "" : " (" + keys + ")");
+            string keys = string.Join(", ", Keys),
+                caption = this["Caption"] as string;
+            return Class.CimClassName
+                + (caption == null ? "" : ": " + caption)
+                + (keys.Length == 0 ? "" : " (" + keys + ")");
         }
     }
 
@@ -126,7 +153,8 @@ namespace Wsfcsim
     {
         private readonly CimProperty _property;
 
-        internal CimMember(CimProperty property) : base(property.Name, null)
+        internal CimMember(CimProperty property)
+            : base(property.Name, null)
         {
             _property = property;
         }
@@ -134,11 +162,14 @@ namespace Wsfcsim
         public override object Value
         {
             get => CimValues.Shown(_property.Value);
-            set => _property.Value = _property.Declaration.IsWritable ? value
-                : throw new SetValueException($"\"{Name}\" is a ReadOnly property.");
+            set =>
+                _property.Value = _property.Declaration.IsWritable
+                    ? value
+                    : throw new SetValueException($"\"{Name}\" is a ReadOnly property.");
         }
 
         public override bool IsSettable => _property.Declaration.IsWritable;
+
         public override PSMemberInfo Copy() => new CimMember(_property);
     }
 
@@ -146,14 +177,26 @@ namespace Wsfcsim
     {
         private static readonly Dictionary<CimType, Type> Types = new Dictionary<CimType, Type>
         {
-            [CimType.Boolean] = typeof(bool), [CimType.UInt8] = typeof(byte), [CimType.UInt16] = typeof(ushort), [CimType.UInt32] = typeof(uint),
-            [CimType.UInt64] = typeof(ulong), [CimType.SInt32] = typeof(int), [CimType.SInt64] = typeof(long), [CimType.String] = typeof(string),
-            [CimType.DateTime] = typeof(DateTime)
+            [CimType.Boolean] = typeof(bool),
+            [CimType.UInt8] = typeof(byte),
+            [CimType.UInt16] = typeof(ushort),
+            [CimType.UInt32] = typeof(uint),
+            [CimType.UInt64] = typeof(ulong),
+            [CimType.SInt32] = typeof(int),
+            [CimType.SInt64] = typeof(long),
+            [CimType.String] = typeof(string),
+            [CimType.DateTime] = typeof(DateTime),
         };
 
         /// <summary>The type that holds a value, as the tables write it.</summary>
-        internal static string TypeOf(object value) => value is Array items ? TypeOf(items.Cast<object>().FirstOrDefault()).TrimEnd('[', ']') + "[]"
-            : Types.Where(pair => pair.Value == (value ?? "").GetType()).Select(pair => pair.Key.ToString()).FirstOrDefault() ?? "object";
+        internal static string TypeOf(object value) =>
+            value is Array items
+                ? TypeOf(items.Cast<object>().FirstOrDefault()).TrimEnd('[', ']') + "[]"
+                : Types
+                    .Where(pair => pair.Value == (value ?? "").GetType())
+                    .Select(pair => pair.Key.ToString())
+                    .FirstOrDefault()
+                    ?? "object";
 
         /// <summary>A value as the type has it.  -1 is the largest number of one without a sign, and the other way round.</summary>
         internal static object Convert(CimType type, object value)
@@ -163,9 +206,14 @@ namespace Wsfcsim
                 return value;
             if (type >= CimType.BooleanArray)
             {
-                IEnumerable<object> items = value is string || !(value is IEnumerable all) ? new[] { value } : all.Cast<object>();
-                object[] converted = items.Select(item => Convert(type - CimType.BooleanArray + CimType.Boolean, item)).ToArray();
-                Type element = Types.TryGetValue(type - CimType.BooleanArray + CimType.Boolean, out Type its) ? its : typeof(object);
+                IEnumerable<object> items =
+                    value is string || !(value is IEnumerable all) ? new[] { value } : all.Cast<object>();
+                object[] converted = items
+                    .Select(item => Convert(type - CimType.BooleanArray + CimType.Boolean, item))
+                    .ToArray();
+                Type element = Types.TryGetValue(type - CimType.BooleanArray + CimType.Boolean, out Type its)
+                    ? its
+                    : typeof(object);
                 Array array = Array.CreateInstance(element, converted.Length);
                 converted.CopyTo(array, 0);
                 return array;
@@ -195,19 +243,31 @@ namespace Wsfcsim
             const string name = "Microsoft.Management.Infrastructure.CimInstance";
             var shown = new PSObject(instance);
             List<string> chain = instance.Class.Chain.Select(one => one.CimClassName).ToList();
-            IEnumerable<string> names = chain.Select(one => $"{name}#{instance.Class.Space}/{one}").Concat(chain.Select(one => $"{name}#{one}")).Concat(new[] { name });
+            IEnumerable<string> names = chain
+                .Select(one => $"{name}#{instance.Class.Space}/{one}")
+                .Concat(chain.Select(one => $"{name}#{one}"))
+                .Concat(new[] { name });
             foreach (string one in names.Reverse())
                 shown.TypeNames.Insert(0, one);
             foreach (CimProperty property in instance.CimInstanceProperties)
                 shown.Properties.Add(new CimMember(property), true);
             shown.Properties.Add(new PSNoteProperty("PSComputerName", computer), true);
-            return ShowOnly(shown, instance.CimInstanceProperties.Select(one => one.Name).Concat(new[] { "PSComputerName" }));
+            return ShowOnly(
+                shown,
+                instance.CimInstanceProperties.Select(one => one.Name).Concat(new[] { "PSComputerName" })
+            );
         }
 
         /// <summary>What is shown unless somebody asks for more.</summary>
         internal static PSObject ShowOnly(PSObject shown, IEnumerable<string> names)
         {
-            shown.Members.Add(new PSMemberSet("PSStandardMembers", new PSMemberInfo[] { new PSPropertySet("DefaultDisplayPropertySet", names) }), true);
+            shown.Members.Add(
+                new PSMemberSet(
+                    "PSStandardMembers",
+                    new PSMemberInfo[] { new PSPropertySet("DefaultDisplayPropertySet", names) }
+                ),
+                true
+            );
             return shown;
         }
     }

@@ -14,19 +14,34 @@ namespace Wsfcsim
     internal static class CimMethods
     {
         /// <summary>What a method returns, by the names of its output parameters.</summary>
-        internal static Dictionary<string, object> Invoke(CimPlace place, CimClass type, CimInstance instance, string name, IDictionary given)
+        internal static Dictionary<string, object> Invoke(
+            CimPlace place,
+            CimClass type,
+            CimInstance instance,
+            string name,
+            IDictionary given
+        )
         {
-            CimMethod method = type.Chain.SelectMany(one => one.Methods).FirstOrDefault(one => CimSchema.Same(one.Name, name)) ?? throw CimError.NoMethod(name, type.CimClassName);
+            CimMethod method = type.Chain.SelectMany(one => one.Methods)
+                .FirstOrDefault(one => CimSchema.Same(one.Name, name))
+                ?? throw CimError.NoMethod(name, type.CimClassName);
             var arguments = new Dictionary<string, object>(StringComparer.OrdinalIgnoreCase);
             foreach (DictionaryEntry pair in given ?? new Hashtable())
             {
-                CimDeclaration parameter = method.Parameters.FirstOrDefault(one => CimSchema.Same(one.Name, pair.Key.ToString())) ??
-                    throw CimError.Wrong($"Can not find Parameter '{pair.Key}' in method '{method.Name}' of class '{type.CimClassName}'.");
+                CimDeclaration parameter = method.Parameters.FirstOrDefault(one =>
+                    CimSchema.Same(one.Name, pair.Key.ToString())
+                )
+                    ?? throw CimError.Wrong(
+                        $"Can not find Parameter '{pair.Key}' in method '{method.Name}' of class '{type.CimClassName}'."
+                    );
                 arguments[parameter.Name] = Argument(parameter, pair.Value);
             }
             if (method.Work == "")
                 throw CimError.NotModelled(method.Name, type.CimClassName);
-            if (instance == null && (method.Work.Contains("$") || method.Work.Contains(" = ") || Special.ContainsKey(method.Work)))
+            if (
+                instance == null
+                && (method.Work.Contains("$") || method.Work.Contains(" = ") || Special.ContainsKey(method.Work))
+            )
                 throw CimError.Wrong($"The method {method.Name} of {type.CimClassName} needs an instance.");
             if (Special.TryGetValue(method.Work, out Func<CimInstance, Dictionary<string, object>, object> special))
                 return Results(method, special(instance, arguments));
@@ -34,7 +49,12 @@ namespace Wsfcsim
             if (words[1] != "=")
                 return Results(method, Run(place, words[0], Parameters(words, instance, arguments)));
             // a property that is assigned
-            new PSObject(((ClusterRow)instance.Row).Object).Properties[words[0]].Value = arguments.TryGetValue(words[2], out object value) ? value : null;
+            new PSObject(((ClusterRow)instance.Row).Object).Properties[words[0]].Value = arguments.TryGetValue(
+                words[2],
+                out object value
+            )
+                ? value
+                : null;
             return Results(method, null);
         }
 
@@ -52,26 +72,41 @@ namespace Wsfcsim
 
         /// <summary>Pairs of -Parameter and a source: $Name is a property of the instance, DrainType=1 whether an argument
         /// has this value, TimeOut|0 an argument with its default, true a switch.  What was not given is left out.</summary>
-        private static Dictionary<string, object> Parameters(string[] words, CimInstance instance, Dictionary<string, object> arguments)
+        private static Dictionary<string, object> Parameters(
+            string[] words,
+            CimInstance instance,
+            Dictionary<string, object> arguments
+        )
         {
             var parameters = new Dictionary<string, object>();
             for (int i = 1; i + 1 < words.Length; i += 2)
             {
                 string source = words[i + 1];
-                string[] equal = source.Split('='), absent = source.Split('|');
-                object value = source == "true" ? true
+                string[] equal = source.Split('='),
+                    absent = source.Split('|');
+                object value =
+                    source == "true" ? true
                     : source[0] == '$' ? instance[source.Substring(1)]
-                    : equal.Length > 1 ? arguments.TryGetValue(equal[0], out object number) && System.Convert.ToString(number, CultureInfo.InvariantCulture) == equal[1]
+                    : equal.Length > 1
+                        ? arguments.TryGetValue(equal[0], out object number)
+                            && System.Convert.ToString(number, CultureInfo.InvariantCulture) == equal[1]
                     : arguments.TryGetValue(absent[0], out object given) ? given
-                    : absent.Length > 1 ? absent[1] : null;
+                    : absent.Length > 1 ? absent[1]
+                    : null;
                 if (value != null && !false.Equals(value))
                     parameters.Add(words[i].Substring(1), value);
             }
             return parameters;
         }
 
-        private static readonly Dictionary<string, Type> Cmdlets = typeof(CimMethods).Assembly.GetTypes()
-            .Select(type => new { Type = type, Its = (CmdletAttribute)Attribute.GetCustomAttribute(type, typeof(CmdletAttribute)) }).Where(one => one.Its != null)
+        private static readonly Dictionary<string, Type> Cmdlets = typeof(CimMethods)
+            .Assembly.GetTypes()
+            .Select(type => new
+            {
+                Type = type,
+                Its = (CmdletAttribute)Attribute.GetCustomAttribute(type, typeof(CmdletAttribute)),
+            })
+            .Where(one => one.Its != null)
             .ToDictionary(one => one.Its.VerbName + "-" + one.Its.NounName, one => one.Type);
 
         /// <summary>Runs a cmdlet of these modules, whether it is imported or not; its first error is thrown.</summary>
@@ -81,7 +116,9 @@ namespace Wsfcsim
             using (PowerShell shell = PowerShell.Create(RunspaceMode.CurrentRunspace))
             {
                 shell.AddCommand(new CmdletInfo(name, type)).AddParameters(parameters);
-                if (((CmdletAttribute)Attribute.GetCustomAttribute(type, typeof(CmdletAttribute))).SupportsShouldProcess)
+                if (
+                    ((CmdletAttribute)Attribute.GetCustomAttribute(type, typeof(CmdletAttribute))).SupportsShouldProcess
+                )
                     shell.AddParameter("Confirm", false);
                 if (type.GetProperty("Cluster") != null && place.Cluster != null)
                     shell.AddParameter("Cluster", place.Cluster);
@@ -107,8 +144,10 @@ namespace Wsfcsim
             var results = new Dictionary<string, object>();
             if (method.Results[0] == "")
                 return results;
-            object value = method.Results.Length == 1 ? found : new PSObject(found).Properties[method.Results[1]]?.Value;
-            CimType type = method.Parameters.FirstOrDefault(one => one.Name == method.Results[0])?.CimType ?? method.ReturnType;
+            object value =
+                method.Results.Length == 1 ? found : new PSObject(found).Properties[method.Results[1]]?.Value;
+            CimType type = method.Parameters.FirstOrDefault(one => one.Name == method.Results[0])?.CimType
+                ?? method.ReturnType;
             results[method.Results[0]] = CimValues.Convert(type, value);
             return results;
         }
@@ -120,25 +159,44 @@ namespace Wsfcsim
             {
                 ["RequestStateChange"] = RequestStateChange,
                 ["MoveWithParameters"] = MoveWithParameters,
-                ["AddPossibleOwner"] = (instance, arguments) => ChangeOwner(instance, arguments, ClusApi.AddClusterResourceNode),
-                ["RemovePossibleOwner"] = (instance, arguments) => ChangeOwner(instance, arguments, ClusApi.RemoveClusterResourceNode)
+                ["AddPossibleOwner"] = (instance, arguments) =>
+                    ChangeOwner(instance, arguments, ClusApi.AddClusterResourceNode),
+                ["RemovePossibleOwner"] = (instance, arguments) =>
+                    ChangeOwner(instance, arguments, ClusApi.RemoveClusterResourceNode),
             };
 
-        private const uint Completed = 0, InvalidState = 32775;
+        private const uint Completed = 0,
+            InvalidState = 32775;
 
         /// <summary>Returns when the machine has the state, or why it does not get it.</summary>
         private static object RequestStateChange(CimInstance instance, Dictionary<string, object> arguments)
         {
-            VirtualMachine machine = ((MachineRow)instance.Row).Machine ?? throw CimError.NotModelled("RequestStateChange", "a host");
+            VirtualMachine machine = ((MachineRow)instance.Row).Machine
+                ?? throw CimError.NotModelled("RequestStateChange", "a host");
             VMState now = machine.State ?? VMState.Other;
             string cmdlet;
-            switch (arguments.TryGetValue("RequestedState", out object wanted) ? (VMState)(ushort)wanted : VMState.Other)
+            switch (
+                arguments.TryGetValue("RequestedState", out object wanted) ? (VMState)(ushort)wanted : VMState.Other
+            )
             {
-                case VMState.Running: cmdlet = now == VMState.Paused ? "Resume-VM" : now == VMState.Off || now == VMState.Saved ? "Start-VM" : null; break;
-                case VMState.Off: cmdlet = now == VMState.Running || now == VMState.Paused ? "Stop-VM" : null; break;
-                case VMState.Saved: cmdlet = now == VMState.Running || now == VMState.Paused ? "Save-VM" : null; break;
-                case VMState.Paused: cmdlet = now == VMState.Running ? "Suspend-VM" : null; break;
-                default: cmdlet = null; break;
+                case VMState.Running:
+                    cmdlet =
+                        now == VMState.Paused ? "Resume-VM"
+                        : now == VMState.Off || now == VMState.Saved ? "Start-VM"
+                        : null;
+                    break;
+                case VMState.Off:
+                    cmdlet = now == VMState.Running || now == VMState.Paused ? "Stop-VM" : null;
+                    break;
+                case VMState.Saved:
+                    cmdlet = now == VMState.Running || now == VMState.Paused ? "Save-VM" : null;
+                    break;
+                case VMState.Paused:
+                    cmdlet = now == VMState.Running ? "Suspend-VM" : null;
+                    break;
+                default:
+                    cmdlet = null;
+                    break;
             }
             if (cmdlet == null)
                 return InvalidState;
@@ -149,7 +207,11 @@ namespace Wsfcsim
             return Completed;
         }
 
-        private static object ChangeOwner(CimInstance instance, Dictionary<string, object> arguments, Func<IntPtr, IntPtr, int> change)
+        private static object ChangeOwner(
+            CimInstance instance,
+            Dictionary<string, object> arguments,
+            Func<IntPtr, IntPtr, int> change
+        )
         {
             ClusterObject resource = ((ClusterRow)instance.Row).Object;
             arguments.TryGetValue("NodeName", out object name);
@@ -168,7 +230,14 @@ namespace Wsfcsim
             arguments.TryGetValue("NodeName", out object node);
             arguments.TryGetValue("Parameters", out object parameters);
             ClusterCmdlet.Ask(group, $"The role '{group}' could not be moved.", handle =>
-                Groups.MoveTo(handle, (string)node, group.ClusterName, arguments.TryGetValue("Flags", out object flags) ? (uint)flags : 0, (byte[])parameters));
+                Groups.MoveTo(
+                    handle,
+                    (string)node,
+                    group.ClusterName,
+                    arguments.TryGetValue("Flags", out object flags) ? (uint)flags : 0,
+                    (byte[])parameters
+                )
+            );
             return null;
         }
     }

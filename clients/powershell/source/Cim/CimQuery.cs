@@ -20,13 +20,22 @@ namespace Wsfcsim
         /// <summary>The object that ASSOCIATORS OF and REFERENCES OF begin at; null for SELECT.</summary>
         private string Path { get; set; }
         private bool References { get; set; }
-        private readonly Dictionary<string, string> _options = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+        private readonly Dictionary<string, string> _options = new Dictionary<string, string>(
+            StringComparer.OrdinalIgnoreCase
+        );
 
         private string Option(string name) => _options.TryGetValue(name, out string value) ? value : null;
 
         // --- words ---
 
-        private enum Kind { Word, Text, Number, Sign, End }
+        private enum Kind
+        {
+            Word,
+            Text,
+            Number,
+            Sign,
+            End,
+        }
 
         private struct Token
         {
@@ -36,7 +45,9 @@ namespace Wsfcsim
 
         // A backslash is one only before a backslash or a quote.
         private static readonly Regex Tokens = new Regex(
-            @"\G\s*(?:(?<Word>[A-Za-z_]\w*(?:\.\w+)?)|(?<Text>'(?:[^'\\]|\\['""\\])*'|""(?:[^""\\]|\\['""\\])*"")|(?<Number>-?\d+(?:\.\d+)?)|(?<Sign><=|>=|<>|!=|[=<>(),*]))", RegexOptions.CultureInvariant);
+            @"\G\s*(?:(?<Word>[A-Za-z_]\w*(?:\.\w+)?)|(?<Text>'(?:[^'\\]|\\['""\\])*'|""(?:[^""\\]|\\['""\\])*"")|(?<Number>-?\d+(?:\.\d+)?)|(?<Sign><=|>=|<>|!=|[=<>(),*]))",
+            RegexOptions.CultureInvariant
+        );
         private static readonly Kind[] Kinds = { Kind.Word, Kind.Text, Kind.Number, Kind.Sign };
 
         private readonly List<Token> _tokens = new List<Token>();
@@ -52,7 +63,13 @@ namespace Wsfcsim
                     throw CimError.Query();
                 Kind kind = Kinds.First(one => match.Groups[one.ToString()].Success);
                 string word = match.Groups[kind.ToString()].Value;
-                _tokens.Add(new Token { Kind = kind, Text = kind == Kind.Text ? Plain(word.Substring(1, word.Length - 2)) : word });
+                _tokens.Add(
+                    new Token
+                    {
+                        Kind = kind,
+                        Text = kind == Kind.Text ? Plain(word.Substring(1, word.Length - 2)) : word,
+                    }
+                );
                 at = match.Index + match.Length;
             }
             _tokens.Add(new Token { Kind = Kind.End, Text = "" });
@@ -85,17 +102,29 @@ namespace Wsfcsim
 
         // --- statements ---
 
-        private static readonly Regex Relation = new Regex(@"^\s*(?<what>ASSOCIATORS|REFERENCES)\s+OF\s*\{(?<path>.+)\}(?:\s*WHERE\s+(?<options>.+))?\s*$", RegexOptions.IgnoreCase | RegexOptions.Singleline);
-        private static readonly Regex Options = new Regex(@"^(?:\s*(?<name>AssocClass|ResultClass|ResultRole|Role)\s*=\s*(?<value>\w+)\s*)+$", RegexOptions.IgnoreCase);
-        private static readonly Regex UnmodelledOption =
-            new Regex(@"\b(ClassDefsOnly|SchemaOnly|KeysOnly|Required(Assoc)?Qualifier)\b", RegexOptions.IgnoreCase);
+        private static readonly Regex Relation = new Regex(
+            @"^\s*(?<what>ASSOCIATORS|REFERENCES)\s+OF\s*\{(?<path>.+)\}(?:\s*WHERE\s+(?<options>.+))?\s*$",
+            RegexOptions.IgnoreCase | RegexOptions.Singleline
+        );
+        private static readonly Regex Options = new Regex(
+            @"^(?:\s*(?<name>AssocClass|ResultClass|ResultRole|Role)\s*=\s*(?<value>\w+)\s*)+$",
+            RegexOptions.IgnoreCase
+        );
+        private static readonly Regex UnmodelledOption = new Regex(
+            @"\b(ClassDefsOnly|SchemaOnly|KeysOnly|Required(Assoc)?Qualifier)\b",
+            RegexOptions.IgnoreCase
+        );
 
         internal static CimQuery Parse(string space, string text)
         {
             Match relation = Relation.Match(text);
             if (!relation.Success)
                 return Select(space, text);
-            var query = new CimQuery("") { Path = relation.Groups["path"].Value.Trim(), References = CimSchema.Same(relation.Groups["what"].Value, "REFERENCES") };
+            var query = new CimQuery("")
+            {
+                Path = relation.Groups["path"].Value.Trim(),
+                References = CimSchema.Same(relation.Groups["what"].Value, "REFERENCES"),
+            };
             if (relation.Groups["options"].Success)
             {
                 Match unmodelled = UnmodelledOption.Match(relation.Groups["options"].Value);
@@ -105,7 +134,10 @@ namespace Wsfcsim
                 if (!options.Success)
                     throw CimError.Query();
                 for (int i = 0; i < options.Groups["name"].Captures.Count; i++)
-                    query._options[options.Groups["name"].Captures[i].Value] = options.Groups["value"].Captures[i].Value;
+                    query._options[options.Groups["name"].Captures[i].Value] = options
+                        .Groups["value"]
+                        .Captures[i]
+                        .Value;
             }
             return query;
         }
@@ -116,8 +148,7 @@ namespace Wsfcsim
             query.Expect("SELECT");
             var columns = new List<string>();
             if (!query.Takes("*"))
-                do
-                    columns.Add(query.Take(Kind.Word));
+                do columns.Add(query.Take(Kind.Word));
                 while (query.Takes(","));
             query.Expect("FROM");
             query.Class = CimSchema.Find(space, query.Take(Kind.Word));
@@ -136,7 +167,11 @@ namespace Wsfcsim
         {
             // Windows pastes -Property into a SELECT statement, so "*" and "Name, State" are valid.
             List<string> columns = properties?.SelectMany(list => list.Split(',')).Select(name => name.Trim()).ToList();
-            var query = new CimQuery(filter ?? "") { Class = type, Columns = columns?.Contains("*") == true ? null : columns };
+            var query = new CimQuery(filter ?? "")
+            {
+                Class = type,
+                Columns = columns?.Contains("*") == true ? null : columns,
+            };
             query.Check();
             if (query.Next.Kind != Kind.End)
                 query._condition = query.Or();
@@ -146,11 +181,15 @@ namespace Wsfcsim
 
         private void Check()
         {
-            if (Columns != null && Columns.Any(name => !name.StartsWith("__", StringComparison.Ordinal) && Class.Property(name) == null))
+            if (
+                Columns != null
+                && Columns.Any(name => !name.StartsWith("__", StringComparison.Ordinal) && Class.Property(name) == null)
+            )
                 throw CimError.Query();
         }
 
-        private bool Shows(CimDeclaration property) => Columns == null || Columns.Any(name => CimSchema.Same(name, property.Name));
+        private bool Shows(CimDeclaration property) =>
+            Columns == null || Columns.Any(name => CimSchema.Same(name, property.Name));
 
         /// <summary>What it finds at a computer.</summary>
         internal IEnumerable<CimInstance> Run(CimPlace place, string space, bool shallow, bool keyOnly)
@@ -165,8 +204,12 @@ namespace Wsfcsim
             }
             CimInstance from = Find(place, space, Path);
             IEnumerable<CimRow> found = References
-                ? CimRows.Related(from, Option("ResultClass"), null, Option("Role"), null).Select(one => (CimRow)one.Key)
-                : CimRows.Related(from, Option("AssocClass"), Option("ResultClass"), Option("Role"), Option("ResultRole")).Select(one => one.Value);
+                ? CimRows
+                    .Related(from, Option("ResultClass"), null, Option("Role"), null)
+                    .Select(one => (CimRow)one.Key)
+                : CimRows
+                    .Related(from, Option("AssocClass"), Option("ResultClass"), Option("Role"), Option("ResultRole"))
+                    .Select(one => one.Value);
             foreach (CimRow row in found)
                 using (row)
                     yield return row.Instance();
@@ -184,20 +227,31 @@ namespace Wsfcsim
         private void TakeWatched()
         {
             if (!Class.Is("MSCluster_Event") && !Class.Is("__InstanceOperationEvent"))
-                throw CimError.Wrong($"{Class.CimClassName}: expected MSCluster_Event, __InstanceOperationEvent or a class below them.");
+                throw CimError.Wrong(
+                    $"{Class.CimClassName}: expected MSCluster_Event, __InstanceOperationEvent or a class below them."
+                );
             if (Takes("WITHIN"))
                 Within = double.Parse(Take(Kind.Number), CultureInfo.InvariantCulture);
             if (Class.Is("MSCluster_Event"))
                 return;
-            List<string> named = _tokens.Skip(1).Where((token, before) => _tokens[before].Kind == Kind.Word && CimSchema.Same(_tokens[before].Text, "ISA"))
-                .Select(token => token.Text).Distinct(StringComparer.OrdinalIgnoreCase).ToList();
+            List<string> named = _tokens
+                .Skip(1)
+                .Where(
+                    (token, before) => _tokens[before].Kind == Kind.Word && CimSchema.Same(_tokens[before].Text, "ISA")
+                )
+                .Select(token => token.Text)
+                .Distinct(StringComparer.OrdinalIgnoreCase)
+                .ToList();
             if (Within <= 0 || named.Count != 1)
-                throw CimError.Wrong($"{Class.CimClassName}: expected WITHIN SECONDS WHERE TargetInstance ISA 'CLASS', with one class.");
+                throw CimError.Wrong(
+                    $"{Class.CimClassName}: expected WITHIN SECONDS WHERE TargetInstance ISA 'CLASS', with one class."
+                );
             Target = CimSchema.Find(Class.Space, named[0]);
         }
 
         /// <summary>The event, if it is one of those that are asked for; else null.</summary>
-        internal CimInstance Match(CimRow row) => row.Class.Is(Class.CimClassName) && _condition(row) ? row.Instance(Shows) : null;
+        internal CimInstance Match(CimRow row) =>
+            row.Class.Is(Class.CimClassName) && _condition(row) ? row.Instance(Shows) : null;
 
         /// <summary>Reads TargetInstance or PreviousInstance.</summary>
         private Func<CimRow, CimInstance> Embedded(string name)
@@ -215,7 +269,8 @@ namespace Wsfcsim
             Func<CimRow, bool> first = And();
             while (Takes("OR"))
             {
-                Func<CimRow, bool> left = first, right = And();
+                Func<CimRow, bool> left = first,
+                    right = And();
                 first = row => left(row) || right(row);
             }
             return first;
@@ -226,7 +281,8 @@ namespace Wsfcsim
             Func<CimRow, bool> first = Not();
             while (Takes("AND"))
             {
-                Func<CimRow, bool> left = first, right = Not();
+                Func<CimRow, bool> left = first,
+                    right = Not();
                 first = row => left(row) && right(row);
             }
             return first;
@@ -248,9 +304,19 @@ namespace Wsfcsim
             return Comparison();
         }
 
-        private static readonly Dictionary<string, string> Mirrored = new Dictionary<string, string> { ["<"] = ">", [">"] = "<", ["<="] = ">=", [">="] = "<=" };
+        private static readonly Dictionary<string, string> Mirrored = new Dictionary<string, string>
+        {
+            ["<"] = ">",
+            [">"] = "<",
+            ["<="] = ">=",
+            [">="] = "<=",
+        };
 
-        private bool IsConstant => Next.Kind == Kind.Text || Next.Kind == Kind.Number || CimSchema.Same(Next.Text, "TRUE") || CimSchema.Same(Next.Text, "FALSE");
+        private bool IsConstant =>
+            Next.Kind == Kind.Text
+            || Next.Kind == Kind.Number
+            || CimSchema.Same(Next.Text, "TRUE")
+            || CimSchema.Same(Next.Text, "FALSE");
 
         private Func<CimRow, bool> Comparison()
         {
@@ -258,7 +324,11 @@ namespace Wsfcsim
             {
                 Token constant = _tokens[_at++];
                 string mirrored = Take(Kind.Sign);
-                return Compare(Take(Kind.Word), Mirrored.TryGetValue(mirrored, out string its) ? its : mirrored, constant);
+                return Compare(
+                    Take(Kind.Word),
+                    Mirrored.TryGetValue(mirrored, out string its) ? its : mirrored,
+                    constant
+                );
             }
             string name = Take(Kind.Word);
             if (Takes("ISA"))
@@ -282,9 +352,15 @@ namespace Wsfcsim
             string sign = Take(Kind.Sign);
             if (Takes("NULL") && (sign == "=" || sign == "<>" || sign == "!="))
                 return IsNull(name, sign != "=");
-            if (Target != null && Next.Kind == Kind.Word && !IsConstant && (sign == "=" || sign == "<>" || sign == "!="))
+            if (
+                Target != null
+                && Next.Kind == Kind.Word
+                && !IsConstant
+                && (sign == "=" || sign == "<>" || sign == "!=")
+            )
             {
-                Func<CimRow, object> left = Reader(name, out _), right = Reader(Take(Kind.Word), out _);
+                Func<CimRow, object> left = Reader(name, out _),
+                    right = Reader(Take(Kind.Word), out _);
                 return row => Equals(left(row), right(row)) == (sign == "=");
             }
             if (!IsConstant)
@@ -305,7 +381,8 @@ namespace Wsfcsim
                 return row => row.Class.CimClassName;
             string[] parts = name.Split('.');
             Func<CimRow, CimInstance> within = parts.Length > 1 ? Embedded(parts[0]) : null;
-            CimDeclaration property = (within == null ? Class : Target).Property(parts.Last()) ?? throw CimError.Query();
+            CimDeclaration property = (within == null ? Class : Target).Property(parts.Last())
+                ?? throw CimError.Query();
             type = property.CimType;
             if (type >= CimType.BooleanArray || type == CimType.Instance)
                 throw CimError.Query();
@@ -324,10 +401,20 @@ namespace Wsfcsim
                 object value = read(row);
                 if (value == null)
                     return false;
-                int order = value is CimInstance reference ? string.Compare(reference.Path, (string)wanted, StringComparison.OrdinalIgnoreCase)
+                int order =
+                    value is CimInstance reference
+                        ? string.Compare(reference.Path, (string)wanted, StringComparison.OrdinalIgnoreCase)
                     : value is string text ? string.Compare(text, (string)wanted, StringComparison.OrdinalIgnoreCase)
-                    : Comparer<object>.Default.Compare(System.Convert.ChangeType(value, wanted.GetType(), CultureInfo.InvariantCulture), wanted);
-                return sign == "=" ? order == 0 : sign == "<" ? order < 0 : sign == ">" ? order > 0 : sign == "<=" ? order <= 0 : sign == ">=" ? order >= 0 : order != 0;
+                    : Comparer<object>.Default.Compare(
+                        System.Convert.ChangeType(value, wanted.GetType(), CultureInfo.InvariantCulture),
+                        wanted
+                    );
+                return sign == "=" ? order == 0
+                    : sign == "<" ? order < 0
+                    : sign == ">" ? order > 0
+                    : sign == "<=" ? order <= 0
+                    : sign == ">=" ? order >= 0
+                    : order != 0;
             };
         }
 
@@ -336,11 +423,28 @@ namespace Wsfcsim
             if (type == CimType.String || type == CimType.Reference)
                 return constant.Text;
             if (type == CimType.Boolean)
-                return CimSchema.Same(constant.Text, "TRUE") || (decimal.TryParse(constant.Text, NumberStyles.Number, CultureInfo.InvariantCulture, out decimal truth) ? truth != 0
-                    : CimSchema.Same(constant.Text, "FALSE") ? false : throw CimError.Query());
+                return CimSchema.Same(constant.Text, "TRUE")
+                    || (
+                        decimal.TryParse(
+                            constant.Text,
+                            NumberStyles.Number,
+                            CultureInfo.InvariantCulture,
+                            out decimal truth
+                        )
+                            ? truth != 0
+                        : CimSchema.Same(constant.Text, "FALSE") ? false
+                        : throw CimError.Query()
+                    );
             if (type == CimType.DateTime)
                 return Time(constant.Text);
-            return decimal.TryParse(constant.Text, NumberStyles.Number, CultureInfo.InvariantCulture, out decimal number) ? number : throw CimError.Query();
+            return decimal.TryParse(
+                constant.Text,
+                NumberStyles.Number,
+                CultureInfo.InvariantCulture,
+                out decimal number
+            )
+                ? number
+                : throw CimError.Query();
         }
 
         /// <summary>A CIM_DATETIME, which ends with its offset from UTC in minutes, or a date as PowerShell reads it.</summary>
@@ -351,25 +455,47 @@ namespace Wsfcsim
             {
                 int minutes = int.Parse(cim.Groups[2].Value, CultureInfo.InvariantCulture);
                 string zoned = $"{cim.Groups[1]}{cim.Groups[2].Value[0]}{TimeSpan.FromMinutes(minutes):hh':'mm}";
-                return DateTime.TryParseExact(zoned, "yyyyMMddHHmmss.ffffffzzz", CultureInfo.InvariantCulture,
-                    DateTimeStyles.None, out DateTime local) ? local : throw CimError.Query();
+                return DateTime.TryParseExact(
+                    zoned,
+                    "yyyyMMddHHmmss.ffffffzzz",
+                    CultureInfo.InvariantCulture,
+                    DateTimeStyles.None,
+                    out DateTime local
+                )
+                    ? local
+                    : throw CimError.Query();
             }
-            return LanguagePrimitives.TryConvertTo(text, CultureInfo.InvariantCulture, out DateTime time) ? time : throw CimError.Query();
+            return LanguagePrimitives.TryConvertTo(text, CultureInfo.InvariantCulture, out DateTime time)
+                ? time
+                : throw CimError.Query();
         }
 
         /// <summary>% is any text, _ a character, [a-f] one of these, [^a-f] none of them.</summary>
         private static Regex Pattern(string text)
         {
-            string pattern = Regex.Replace(text, @"\[(?<set>\^?[^\]]+)\]|%|_|.", part =>
-                part.Value == "%" ? ".*" : part.Value == "_" ? "."
-                : part.Groups["set"].Success ? "[" + part.Groups["set"].Value.Replace("\\", "\\\\").Replace("[", "\\[") + "]"
-                : Regex.Escape(part.Value), RegexOptions.Singleline);
-            return new Regex("^" + pattern + "$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Singleline);
+            string pattern = Regex.Replace(
+                text,
+                @"\[(?<set>\^?[^\]]+)\]|%|_|.",
+                part =>
+                    part.Value == "%" ? ".*"
+                    : part.Value == "_" ? "."
+                    : part.Groups["set"].Success
+                        ? "[" + part.Groups["set"].Value.Replace("\\", "\\\\").Replace("[", "\\[") + "]"
+                    : Regex.Escape(part.Value),
+                RegexOptions.Singleline
+            );
+            return new Regex(
+                "^" + pattern + "$",
+                RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Singleline
+            );
         }
 
         // --- paths ---
 
-        private static readonly Regex ObjectPath = new Regex(@"^(?:(?<space>.*):)?(?<class>\w+)(?:\.|(?==))(?:(?<key>\w*)\s*=\s*(?<value>""(?:[^""\\]|\\.)*""|'(?:[^'\\]|\\.)*')\s*,?\s*)+$", RegexOptions.Singleline);
+        private static readonly Regex ObjectPath = new Regex(
+            @"^(?:(?<space>.*):)?(?<class>\w+)(?:\.|(?==))(?:(?<key>\w*)\s*=\s*(?<value>""(?:[^""\\]|\\.)*""|'(?:[^'\\]|\\.)*')\s*,?\s*)+$",
+            RegexOptions.Singleline
+        );
 
         /// <summary>The object of \\NODE1\root\MSCluster:MSCluster_Node.Name="NODE1"; the first part can be left out.</summary>
         internal static CimInstance Find(CimPlace place, string space, string path)
@@ -377,9 +503,21 @@ namespace Wsfcsim
             Match match = ObjectPath.Match(path);
             if (!match.Success)
                 throw CimError.Query();
-            CimClass type = CimSchema.Find(match.Groups["space"].Success ? match.Groups["space"].Value : space, match.Groups["class"].Value);
-            var wanted = match.Groups["key"].Captures.Cast<Capture>().Zip(match.Groups["value"].Captures.Cast<Capture>(),
-                (key, value) => new { Property = type.Property(key.Value == "" ? "Name" : key.Value) ?? throw CimError.Query(), Value = Plain(value.Value.Substring(1, value.Value.Length - 2)) }).ToList();
+            CimClass type = CimSchema.Find(
+                match.Groups["space"].Success ? match.Groups["space"].Value : space,
+                match.Groups["class"].Value
+            );
+            var wanted = match
+                .Groups["key"]
+                .Captures.Cast<Capture>()
+                .Zip(match.Groups["value"].Captures.Cast<Capture>(), (key, value) =>
+                    new
+                    {
+                        Property = type.Property(key.Value == "" ? "Name" : key.Value) ?? throw CimError.Query(),
+                        Value = Plain(value.Value.Substring(1, value.Value.Length - 2)),
+                    }
+                )
+                .ToList();
             foreach (CimRow row in CimRows.Below(place, type, false))
                 using (row)
                     if (wanted.All(one => CimSchema.Same(row.Read(one.Property)?.ToString(), one.Value)))

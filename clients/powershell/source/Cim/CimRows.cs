@@ -14,12 +14,14 @@ namespace Wsfcsim
         /// <summary>As it was given; null is this computer.</summary>
         internal string Name { get; private set; }
         internal string Host { get; private set; }
+
         /// <summary>What a connection to its cluster is opened with.</summary>
         internal string Cluster => Name;
 
         internal static CimPlace Here => new CimPlace { Host = Library.Computer };
 
-        private static bool IsRunning(string host) => Library.Run("show node " + Lines.Quote(host)).Values[0].Get<bool>("Powered");
+        private static bool IsRunning(string host) =>
+            Library.Run("show node " + Lines.Quote(host)).Values[0].Get<bool>("Powered");
 
         /// <summary>A host, or the name of a cluster: that is the host that owns its core group.</summary>
         internal static CimPlace Of(string name)
@@ -30,7 +32,11 @@ namespace Wsfcsim
                 return IsRunning(name) ? new CimPlace { Name = name, Host = name } : throw CimError.Silent(name);
             try
             {
-                return new CimPlace { Name = name, Host = new ClusterGroup("Cluster Group", new Cluster(name).ClusterName).OwnerNode.ObjectName };
+                return new CimPlace
+                {
+                    Name = name,
+                    Host = new ClusterGroup("Cluster Group", new Cluster(name).ClusterName).OwnerNode.ObjectName,
+                };
             }
             catch (ClusterCmdletException)
             {
@@ -56,14 +62,26 @@ namespace Wsfcsim
         /// <summary>Closes what reading opened; it can be read again.</summary>
         public virtual void Dispose() { }
 
-        internal virtual void Write(IEnumerable<CimProperty> changes) => throw CimError.Unwritable(changes.First().Name, Class.CimClassName);
+        internal virtual void Write(IEnumerable<CimProperty> changes) =>
+            throw CimError.Unwritable(changes.First().Name, Class.CimClassName);
 
         internal object Read(CimDeclaration property) =>
-            property.Source == "class name" ? Class.CimClassName
-            : CimValues.Convert(property.CimType, property.Source[0] == '=' ? property.Source.Substring(1) : Get(property));
+            property.Source == "class name"
+                ? Class.CimClassName
+                : CimValues.Convert(
+                    property.CimType,
+                    property.Source[0] == '=' ? property.Source.Substring(1) : Get(property)
+                );
 
         internal CimInstance Instance(Func<CimDeclaration, bool> wanted = null) =>
-            new CimInstance(Class, this, Class.CimClassProperties.Select(one => new CimProperty(one, wanted == null || wanted(one) ? Read(one) : null)));
+            new CimInstance(
+                Class,
+                this,
+                Class.CimClassProperties.Select(one => new CimProperty(
+                    one,
+                    wanted == null || wanted(one) ? Read(one) : null
+                ))
+            );
     }
 
     /// <summary>An object of the cluster.</summary>
@@ -73,14 +91,16 @@ namespace Wsfcsim
         private ClusterHandle _handle;
         private Dictionary<string, Property> _properties;
 
-        private ClusterRow(CimPlace place, CimClass type, ClusterObject its) : base(place, type)
+        private ClusterRow(CimPlace place, CimClass type, ClusterObject its)
+            : base(place, type)
         {
             _object = its;
         }
 
         private sealed class Kinds : Dictionary<string, KeyValuePair<uint, Func<string, string, ClusterObject>>>
         {
-            internal void Add(string word, uint kind, Func<string, string, ClusterObject> make) => Add(word, new KeyValuePair<uint, Func<string, string, ClusterObject>>(kind, make));
+            internal void Add(string word, uint kind, Func<string, string, ClusterObject> make) =>
+                Add(word, new KeyValuePair<uint, Func<string, string, ClusterObject>>(kind, make));
         }
 
         /// <summary>By the words in the column "instances".</summary>
@@ -92,15 +112,24 @@ namespace Wsfcsim
             { "resource", ClusApi.EnumResource, (name, cluster) => new ClusterResource(name, cluster) },
             { "resource type", ClusApi.EnumResourceType, (name, cluster) => new ClusterResourceType(name, cluster) },
             { "network", ClusApi.EnumNetwork, (name, cluster) => new ClusterNetwork(name, cluster) },
-            { "network interface", ClusApi.EnumNetworkInterface, (name, cluster) => new ClusterNetworkInterface(name, cluster) }
+            {
+                "network interface",
+                ClusApi.EnumNetworkInterface,
+                (name, cluster) => new ClusterNetworkInterface(name, cluster)
+            },
         };
 
         internal static bool Has(CimClass type) => All.ContainsKey(type.Instances);
 
-        internal static ClusterRow Of(CimPlace place, CimClass type, string name) => new ClusterRow(place, type, All[type.Instances].Value(name, place.Cluster));
+        internal static ClusterRow Of(CimPlace place, CimClass type, string name) =>
+            new ClusterRow(place, type, All[type.Instances].Value(name, place.Cluster));
 
         internal static IEnumerable<CimRow> Rows(CimPlace place, CimClass type) =>
-            (type.Instances == "cluster" ? new List<string> { null } : ClusterHandle.NamesOf(place.Cluster, All[type.Instances].Key)).Select(name => Of(place, type, name));
+            (
+                type.Instances == "cluster"
+                    ? new List<string> { null }
+                    : ClusterHandle.NamesOf(place.Cluster, All[type.Instances].Key)
+            ).Select(name => Of(place, type, name));
 
         internal ClusterObject Object => _object;
         private ClusterHandle Handle => _handle ?? (_handle = _object.Open());
@@ -127,13 +156,22 @@ namespace Wsfcsim
         }
 
         private uint Word(uint code, int index = 0) => BitConverter.ToUInt32(Handle.Ask(code), 4 * index);
+
         private bool Has(uint characteristic) => (Word(ClusterHandle.GetCharacteristics) & characteristic) != 0;
 
         // CLUSCTL functions and CLUS_CHARACTERISTICS that only WMI shows
-        private const uint GetClassInfo = 0xD, GetRequiredDependencies = 0x11, IsSharedVolume = 0x2A5, CanBeQuorum = 1, DeletedWithAllNodes = 2, CanBeLocalQuorum = 4;
+        private const uint GetClassInfo = 0xD,
+            GetRequiredDependencies = 0x11,
+            IsSharedVolume = 0x2A5,
+            CanBeQuorum = 1,
+            DeletedWithAllNodes = 2,
+            CanBeLocalQuorum = 4;
 
         /// <summary>The words in the column "source" that are no property of the object.</summary>
-        private static readonly Dictionary<string, Func<ClusterRow, object>> Sources = new Dictionary<string, Func<ClusterRow, object>>
+        private static readonly Dictionary<string, Func<ClusterRow, object>> Sources = new Dictionary<
+            string,
+            Func<ClusterRow, object>
+        >
         {
             ["flags"] = row => row.Word(ClusterHandle.GetFlags),
             ["characteristics"] = row => row.Word(ClusterHandle.GetCharacteristics),
@@ -146,16 +184,26 @@ namespace Wsfcsim
             ["shared volume"] = row => row.Handle.Change(IsSharedVolume, null) == ClusApi.Success,
             ["private properties"] = row => row.PrivateProperties,
             ["quorum type"] = row => "Majority",
-            ["quorum number"] = row => row.Witness == null ? NodeMajority : row.Witness.ResourceType.Equals("File Share Witness") ? ShareMajority : DiskMajority,
+            ["quorum number"] = row =>
+                row.Witness == null ? NodeMajority
+                : row.Witness.ResourceType.Equals("File Share Witness") ? ShareMajority
+                : DiskMajority,
             ["quorum path"] = row => row.QuorumPath,
             ["quorum resource"] = row => row.Witness,
             ["preferred owners"] = row => ((ClusterGroup)row._object).PreferredOwners(),
             ["possible owners"] = row => ((ClusterResource)row._object).PossibleOwners(),
-            ["providers"] = row => ClusterHandle.Names(ClusApi.ClusterResourceOpenEnum(row.Handle.Value, 1), ClusApi.ClusterResourceEnum, ClusApi.ClusterResourceCloseEnum)
+            ["providers"] = row =>
+                ClusterHandle.Names(
+                    ClusApi.ClusterResourceOpenEnum(row.Handle.Value, 1),
+                    ClusApi.ClusterResourceEnum,
+                    ClusApi.ClusterResourceCloseEnum
+                ),
         };
 
         // QuorumTypeValue of MSCluster_Cluster
-        private const uint NodeMajority = 1, ShareMajority = 2, DiskMajority = 3;
+        private const uint NodeMajority = 1,
+            ShareMajority = 2,
+            DiskMajority = 3;
 
         protected override object Get(CimDeclaration property) => Related(property.Source);
 
@@ -167,17 +215,34 @@ namespace Wsfcsim
             if (source == "Name")
                 return _object.ObjectName; // without a call
             return _object.Computed(Handle, source, out object value) ? value
-                : Properties.TryGetValue(_object.Source(source), out Property found) ? found.Value : null;
+                : Properties.TryGetValue(_object.Source(source), out Property found) ? found.Value
+                : null;
         }
 
         private ClusterResource Witness => Quorum(out _);
-        private string QuorumPath { get { Quorum(out string path); return path; } }
+        private string QuorumPath
+        {
+            get
+            {
+                Quorum(out string path);
+                return path;
+            }
+        }
 
         private ClusterResource Quorum(out string path)
         {
-            char[] resource = new char[1024], device = new char[1024];
-            uint length = (uint)resource.Length, deviceLength = (uint)device.Length;
-            int status = ClusApi.GetClusterQuorumResource(Handle.Cluster, resource, ref length, device, ref deviceLength, out _);
+            char[] resource = new char[1024],
+                device = new char[1024];
+            uint length = (uint)resource.Length,
+                deviceLength = (uint)device.Length;
+            int status = ClusApi.GetClusterQuorumResource(
+                Handle.Cluster,
+                resource,
+                ref length,
+                device,
+                ref deviceLength,
+                out _
+            );
             if (status != ClusApi.Success)
                 throw new ClusterCmdletException("The quorum of the cluster could not be read.", status);
             path = new string(device, 0, (int)deviceLength);
@@ -189,9 +254,15 @@ namespace Wsfcsim
         {
             const uint name = 0x40003;
             var types = new List<string>();
-            for (int at = 0; at + 8 <= list.Length && BitConverter.ToUInt32(list, at) != 0; at += 8 + (BitConverter.ToInt32(list, at + 4) + 3) / 4 * 4)
+            for (
+                int at = 0;
+                at + 8 <= list.Length && BitConverter.ToUInt32(list, at) != 0;
+                at += 8 + (BitConverter.ToInt32(list, at + 4) + 3) / 4 * 4
+            )
                 if (BitConverter.ToUInt32(list, at) == name)
-                    types.Add(Encoding.Unicode.GetString(list, at + 8, BitConverter.ToInt32(list, at + 4)).TrimEnd('\0'));
+                    types.Add(
+                        Encoding.Unicode.GetString(list, at + 8, BitConverter.ToInt32(list, at + 4)).TrimEnd('\0')
+                    );
             return types;
         }
 
@@ -200,12 +271,28 @@ namespace Wsfcsim
         {
             get
             {
-                string type = _object is ClusterResource resource ? "_Resource_" + resource.ResourceType.ObjectName.Replace(' ', '_') : "";
+                string type = _object is ClusterResource resource
+                    ? "_Resource_" + resource.ResourceType.ObjectName.Replace(' ', '_')
+                    : "";
                 List<Property> all = Handle.Properties(true).ToList();
                 var its = new CimClass(Class.Space, "MSCluster_Property" + type, null, "");
-                its.Own.AddRange(all.Select(one => new CimDeclaration(one.Name, CimTypeOf(one.Type),
-                    one.ReadOnly ? Microsoft.Management.Infrastructure.CimFlags.ReadOnly : Microsoft.Management.Infrastructure.CimFlags.None, "")));
-                return new CimInstance(its, null, its.Own.Zip(all, (declaration, one) => new CimProperty(declaration, CimValues.Convert(declaration.CimType, one.Value))));
+                its.Own.AddRange(
+                    all.Select(one => new CimDeclaration(
+                        one.Name,
+                        CimTypeOf(one.Type),
+                        one.ReadOnly
+                            ? Microsoft.Management.Infrastructure.CimFlags.ReadOnly
+                            : Microsoft.Management.Infrastructure.CimFlags.None,
+                        ""
+                    ))
+                );
+                return new CimInstance(
+                    its,
+                    null,
+                    its.Own.Zip(all, (declaration, one) =>
+                        new CimProperty(declaration, CimValues.Convert(declaration.CimType, one.Value))
+                    )
+                );
             }
         }
 
@@ -213,17 +300,26 @@ namespace Wsfcsim
         {
             switch (type)
             {
-                case ClusterParameterType.UInt16: return "uint16";
-                case ClusterParameterType.UInt32: return "uint32";
-                case ClusterParameterType.Int32: return "sint32";
-                case ClusterParameterType.UInt64: return "uint64";
-                case ClusterParameterType.Int64: return "sint64";
-                case ClusterParameterType.DateTime: return "datetime";
-                case ClusterParameterType.StringCollection: return "string[]";
+                case ClusterParameterType.UInt16:
+                    return "uint16";
+                case ClusterParameterType.UInt32:
+                    return "uint32";
+                case ClusterParameterType.Int32:
+                    return "sint32";
+                case ClusterParameterType.UInt64:
+                    return "uint64";
+                case ClusterParameterType.Int64:
+                    return "sint64";
+                case ClusterParameterType.DateTime:
+                    return "datetime";
+                case ClusterParameterType.StringCollection:
+                    return "string[]";
                 case ClusterParameterType.String:
                 case ClusterParameterType.ExpandString:
-                case ClusterParameterType.ExpandedString: return "string";
-                default: return "uint8[]";
+                case ClusterParameterType.ExpandedString:
+                    return "string";
+                default:
+                    return "uint8[]";
             }
         }
 
@@ -233,11 +329,15 @@ namespace Wsfcsim
             string sentence = $"The properties of '{_object}' could not be set.";
             try
             {
-                Set(false, changes.Where(one => !(one.Value is CimInstance)), name => Properties.TryGetValue(_object.Source(name), out Property found) ? found : null);
+                Set(false, changes.Where(one => !(one.Value is CimInstance)), name =>
+                    Properties.TryGetValue(_object.Source(name), out Property found) ? found : null
+                );
                 foreach (CimInstance within in changes.Select(one => one.Value).OfType<CimInstance>())
                 {
                     List<Property> there = Handle.Properties(true).ToList();
-                    Set(true, within.CimInstanceProperties.Where(one => one.IsValueModified), name => there.Find(one => one.Name == name));
+                    Set(true, within.CimInstanceProperties.Where(one => one.IsValueModified), name =>
+                        there.Find(one => one.Name == name)
+                    );
                 }
             }
             catch (ClusterCmdletException e)
@@ -252,11 +352,19 @@ namespace Wsfcsim
 
         private void Set(bool ofType, IEnumerable<CimProperty> changes, Func<string, Property> find)
         {
-            Property[] list = changes.Select(change =>
-            {
-                Property found = find(change.Declaration.Source) ?? throw new ClusterCmdletException(null, ClusApi.InvalidParameter);
-                return new Property { Name = found.Name, Type = found.Type, Value = change.Value ?? "" };
-            }).ToArray();
+            Property[] list = changes
+                .Select(change =>
+                {
+                    Property found = find(change.Declaration.Source)
+                        ?? throw new ClusterCmdletException(null, ClusApi.InvalidParameter);
+                    return new Property
+                    {
+                        Name = found.Name,
+                        Type = found.Type,
+                        Value = change.Value ?? "",
+                    };
+                })
+                .ToArray();
             int status = list.Length == 0 ? ClusApi.Success : Handle.Set(ofType, list);
             if (status != ClusApi.Success && status != ClusApi.PropertiesStored)
                 throw new ClusterCmdletException(null, status);
@@ -268,7 +376,8 @@ namespace Wsfcsim
     {
         private readonly VirtualMachine _machine; // null is the host
 
-        private MachineRow(CimPlace place, CimClass type, VirtualMachine machine) : base(place, type)
+        private MachineRow(CimPlace place, CimClass type, VirtualMachine machine)
+            : base(place, type)
         {
             _machine = machine;
         }
@@ -276,12 +385,20 @@ namespace Wsfcsim
         internal VirtualMachine Machine => _machine;
 
         internal static IEnumerable<CimRow> Rows(CimPlace place, CimClass type) =>
-            (type.Instances == "computer" ? new CimRow[] { new MachineRow(place, type, null) } : new CimRow[0])
-                .Concat(new MachineReading(" -ComputerName " + Lines.Quote(place.Host)).Machines.Select(machine => new MachineRow(place, type, machine)));
+            (type.Instances == "computer" ? new CimRow[] { new MachineRow(place, type, null) } : new CimRow[0]).Concat(
+                new MachineReading(" -ComputerName " + Lines.Quote(place.Host)).Machines.Select(
+                    machine => new MachineRow(place, type, machine)
+                )
+            );
 
-        private const ushort Fine = 2, Healthy = 5, Enabled = 2;
+        private const ushort Fine = 2,
+            Healthy = 5,
+            Enabled = 2;
 
-        private static readonly Dictionary<string, Func<VirtualMachine, object>> Sources = new Dictionary<string, Func<VirtualMachine, object>>
+        private static readonly Dictionary<string, Func<VirtualMachine, object>> Sources = new Dictionary<
+            string,
+            Func<VirtualMachine, object>
+        >
         {
             ["caption"] = machine => "Virtual Machine",
             ["description"] = machine => "Microsoft Virtual Computer System",
@@ -293,22 +410,32 @@ namespace Wsfcsim
             ["subtype"] = machine => "Microsoft:Hyper-V:SubType:" + machine.Generation,
             ["health"] = machine => IsDegraded(machine) ? null : (object)Healthy,
             ["operational status"] = machine => machine.OperationalStatus.Select(status => (ushort)status).ToArray(),
-            ["status descriptions"] = machine => machine.StatusDescriptions
+            ["status descriptions"] = machine => machine.StatusDescriptions,
         };
 
         private static readonly Dictionary<string, object> OfHost = new Dictionary<string, object>
         {
-            ["caption"] = "Hosting Computer System", ["description"] = "Microsoft Hosting Computer System", ["state"] = Enabled, ["health"] = Healthy,
-            ["operational status"] = new[] { Fine }, ["status descriptions"] = new[] { "Operating normally" }
+            ["caption"] = "Hosting Computer System",
+            ["description"] = "Microsoft Hosting Computer System",
+            ["state"] = Enabled,
+            ["health"] = Healthy,
+            ["operational status"] = new[] { Fine },
+            ["status descriptions"] = new[] { "Operating normally" },
         };
 
-        private static bool IsDegraded(VirtualMachine machine) => machine.State.ToString().EndsWith("Critical", StringComparison.Ordinal);
+        private static bool IsDegraded(VirtualMachine machine) =>
+            machine.State.ToString().EndsWith("Critical", StringComparison.Ordinal);
 
         protected override object Get(CimDeclaration property) =>
-            _machine != null ? Sources.TryGetValue(property.Source, out Func<VirtualMachine, object> its) ? its(_machine)
-                : typeof(VirtualMachine).GetProperty(property.Source)?.GetValue(_machine)
-            : property.Source == "name" || property.Source == "id" ? Place.Host
-            : OfHost.TryGetValue(property.Source, out object value) ? value : null;
+            _machine != null
+                ? Sources.TryGetValue(property.Source, out Func<VirtualMachine, object> its)
+                    ? its(_machine)
+                    : typeof(VirtualMachine).GetProperty(property.Source)?.GetValue(_machine)
+                : property.Source == "name" || property.Source == "id"
+                    ? Place.Host
+                    : OfHost.TryGetValue(property.Source, out object value)
+                        ? value
+                        : null;
     }
 
     /// <summary>Two objects that belong together.</summary>
@@ -316,7 +443,8 @@ namespace Wsfcsim
     {
         private readonly Dictionary<string, CimRow> _ends;
 
-        private AssociationRow(CimPlace place, CimClass type, Dictionary<string, CimRow> ends) : base(place, type)
+        private AssociationRow(CimPlace place, CimClass type, Dictionary<string, CimRow> ends)
+            : base(place, type)
         {
             _ends = ends;
         }
@@ -324,20 +452,29 @@ namespace Wsfcsim
         /// <summary>The object in a role: GroupComponent, Dependent and the like.</summary>
         internal CimRow End(CimDeclaration role) => _ends[role.Name];
 
-        protected override object Get(CimDeclaration property) => property.IsKey ? End(property).Instance(one => one.IsKey) : null;
+        protected override object Get(CimDeclaration property) =>
+            property.IsKey ? End(property).Instance(one => one.IsKey) : null;
 
         /// <summary>The source "each" goes through all objects of a class; the other says whom each belongs to.</summary>
         internal static IEnumerable<CimRow> Rows(CimPlace place, CimClass type, CimRow only = null)
         {
-            CimDeclaration each = type.Own.Find(one => one.Source == "each"), its = type.Own.Find(one => one.IsKey && one != each);
-            CimClass here = CimSchema.Find(type.Space, each.ReferenceClassName), there = CimSchema.Find(type.Space, its.ReferenceClassName);
+            CimDeclaration each = type.Own.Find(one => one.Source == "each"),
+                its = type.Own.Find(one => one.IsKey && one != each);
+            CimClass here = CimSchema.Find(type.Space, each.ReferenceClassName),
+                there = CimSchema.Find(type.Space, its.ReferenceClassName);
             foreach (CimRow row in only != null ? new[] { only } : CimRows.Of(place, here))
                 using (row)
                 {
                     object related = ((ClusterRow)row).Related(its.Source);
-                    IEnumerable<string> names = related as List<string> ?? (related == null ? new List<string>() : new List<string> { related.ToString() });
+                    IEnumerable<string> names =
+                        related as List<string>
+                        ?? (related == null ? new List<string>() : new List<string> { related.ToString() });
                     foreach (CimRow other in names.Select(name => ClusterRow.Of(place, there, name)).ToList())
-                        yield return new AssociationRow(place, type, new Dictionary<string, CimRow> { [each.Name] = row, [its.Name] = other });
+                        yield return new AssociationRow(
+                            place,
+                            type,
+                            new Dictionary<string, CimRow> { [each.Name] = row, [its.Name] = other }
+                        );
                 }
         }
     }
@@ -346,28 +483,56 @@ namespace Wsfcsim
     {
         /// <summary>The instances of exactly this class.</summary>
         internal static IEnumerable<CimRow> Of(CimPlace place, CimClass type) =>
-            type.IsAssociation ? AssociationRow.Rows(place, type) : ClusterRow.Has(type) ? ClusterRow.Rows(place, type)
-            : type.Instances != "" ? MachineRow.Rows(place, type) : new CimRow[0];
+            type.IsAssociation ? AssociationRow.Rows(place, type)
+            : ClusterRow.Has(type) ? ClusterRow.Rows(place, type)
+            : type.Instances != "" ? MachineRow.Rows(place, type)
+            : new CimRow[0];
 
         /// <summary>Those of the classes below it, too, unless it is shallow.</summary>
         internal static IEnumerable<CimRow> Below(CimPlace place, CimClass type, bool shallow) =>
-            shallow ? Of(place, type) : CimSchema.Classes(type.Space).Where(one => one.Is(type.CimClassName)).SelectMany(one => Of(place, one));
+            shallow
+                ? Of(place, type)
+                : CimSchema
+                    .Classes(type.Space)
+                    .Where(one => one.Is(type.CimClassName))
+                    .SelectMany(one => Of(place, one));
 
         /// <summary>The other ends of the associations that an object is in, and the associations.</summary>
-        internal static IEnumerable<KeyValuePair<AssociationRow, CimRow>> Related(CimInstance from, string association, string result, string role, string resultRole)
+        internal static IEnumerable<KeyValuePair<AssociationRow, CimRow>> Related(
+            CimInstance from,
+            string association,
+            string result,
+            string role,
+            string resultRole
+        )
         {
             foreach (string name in new[] { association, result }.Where(name => name != null))
                 CimSchema.Find(from.Class.Space, name);
-            foreach (CimClass type in CimSchema.Classes(from.Class.Space).Where(one => one.IsAssociation && (association == null || one.Is(association))))
+            foreach (
+                CimClass type in CimSchema
+                    .Classes(from.Class.Space)
+                    .Where(one => one.IsAssociation && (association == null || one.Is(association)))
+            )
             {
                 CimDeclaration[] roles = type.Own.Where(one => one.IsKey).ToArray();
                 for (int i = 0; i < 2; i++)
                 {
-                    CimDeclaration mine = roles[i], other = roles[1 - i];
-                    if (!from.Class.Is(mine.ReferenceClassName) || !(role == null || CimSchema.Same(role, mine.Name)) || !(resultRole == null || CimSchema.Same(resultRole, other.Name)) ||
-                        !(result == null || CimSchema.Find(type.Space, other.ReferenceClassName).Is(result)))
+                    CimDeclaration mine = roles[i],
+                        other = roles[1 - i];
+                    if (
+                        !from.Class.Is(mine.ReferenceClassName)
+                        || !(role == null || CimSchema.Same(role, mine.Name))
+                        || !(resultRole == null || CimSchema.Same(resultRole, other.Name))
+                        || !(result == null || CimSchema.Find(type.Space, other.ReferenceClassName).Is(result))
+                    )
                         continue;
-                    foreach (AssociationRow row in AssociationRow.Rows(from.Row.Place, type, mine.Source == "each" ? from.Row : null))
+                    foreach (
+                        AssociationRow row in AssociationRow.Rows(
+                            from.Row.Place,
+                            type,
+                            mine.Source == "each" ? from.Row : null
+                        )
+                    )
                         if (CimSchema.Same(Name(row.End(mine)), Name(from.Row)))
                             yield return new KeyValuePair<AssociationRow, CimRow>(row, row.End(other));
                 }

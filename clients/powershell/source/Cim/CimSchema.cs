@@ -12,27 +12,37 @@ namespace Wsfcsim
     /// <summary>What a CIM server refuses: its sentence and its number, as errors on Windows have them.</summary>
     internal sealed class CimError : Exception
     {
-        internal const uint Failed = 0x80041001, NotFound = 0x80041002, InvalidNamespace = 0x8004100e, InvalidClass = 0x80041010, InvalidQuery = 0x80041017,
-            NotSupported = 0x8004100c, OfClient = 0, NoAnswer = 0x80338126, NameNotResolved = 0x803381b9;
+        internal const uint Failed = 0x80041001,
+            NotFound = 0x80041002,
+            InvalidNamespace = 0x8004100e,
+            InvalidClass = 0x80041010,
+            InvalidQuery = 0x80041017,
+            NotSupported = 0x8004100c,
+            OfClient = 0,
+            NoAnswer = 0x80338126,
+            NameNotResolved = 0x803381b9;
 
         internal uint Code { get; }
         internal ErrorCategory Category { get; }
+
         /// <summary>What it is about; null where errors do not say.</summary>
         internal string Subject { get; }
 
         /// <summary>The CIM status that corresponds to the WMI code.</summary>
-        internal NativeErrorCode Status => Code switch
-        {
-            OfClient => NativeErrorCode.Ok,
-            NotFound => NativeErrorCode.NotFound,
-            InvalidNamespace => NativeErrorCode.InvalidNamespace,
-            InvalidClass => NativeErrorCode.InvalidClass,
-            InvalidQuery => NativeErrorCode.InvalidQuery,
-            NotSupported => NativeErrorCode.NotSupported,
-            _ => NativeErrorCode.Failed
-        };
+        internal NativeErrorCode Status =>
+            Code switch
+            {
+                OfClient => NativeErrorCode.Ok,
+                NotFound => NativeErrorCode.NotFound,
+                InvalidNamespace => NativeErrorCode.InvalidNamespace,
+                InvalidClass => NativeErrorCode.InvalidClass,
+                InvalidQuery => NativeErrorCode.InvalidQuery,
+                NotSupported => NativeErrorCode.NotSupported,
+                _ => NativeErrorCode.Failed,
+            };
 
-        private CimError(string sentence, uint code, ErrorCategory category, string subject) : base(sentence)
+        private CimError(string sentence, uint code, ErrorCategory category, string subject)
+            : base(sentence)
         {
             Code = code;
             Category = category;
@@ -40,26 +50,79 @@ namespace Wsfcsim
         }
 
         // The sentences of WMI end with a space.
-        internal static CimError NoSpace(string space, string name) => new CimError("Invalid namespace ", InvalidNamespace, ErrorCategory.MetadataError, space + ":" + name);
-        internal static CimError NoClass(string space, string name) => new CimError("Invalid class ", InvalidClass, ErrorCategory.MetadataError, space + ":" + name);
-        internal static CimError Query() => new CimError("Invalid query ", InvalidQuery, ErrorCategory.InvalidArgument, null);
-        internal static CimError Missing(string what) => new CimError("Not found ", NotFound, ErrorCategory.ObjectNotFound, what);
-        internal static CimError NoMethod(string name, string type) => new CimError($"Method \"{name}\" not found", NotFound, ErrorCategory.ObjectNotFound, type);
+        internal static CimError NoSpace(string space, string name) =>
+            new CimError("Invalid namespace ", InvalidNamespace, ErrorCategory.MetadataError, space + ":" + name);
+
+        internal static CimError NoClass(string space, string name) =>
+            new CimError("Invalid class ", InvalidClass, ErrorCategory.MetadataError, space + ":" + name);
+
+        internal static CimError Query() =>
+            new CimError("Invalid query ", InvalidQuery, ErrorCategory.InvalidArgument, null);
+
+        internal static CimError Missing(string what) =>
+            new CimError("Not found ", NotFound, ErrorCategory.ObjectNotFound, what);
+
+        internal static CimError NoMethod(string name, string type) =>
+            new CimError($"Method \"{name}\" not found", NotFound, ErrorCategory.ObjectNotFound, type);
+
         internal static CimError Unwritable(string property, object instance) =>
-            new CimError($"Could not modify readonly property '{property}' of object '{instance}'.", OfClient, ErrorCategory.NotSpecified, null);
+            new CimError(
+                $"Could not modify readonly property '{property}' of object '{instance}'.",
+                OfClient,
+                ErrorCategory.NotSpecified,
+                null
+            );
+
         internal static CimError NoProperty(string property, object instance) =>
-            new CimError($"Unable to add property '{property}' to input object '{instance}'. The class schema does not contain the property.", OfClient, ErrorCategory.NotSpecified, null);
+            new CimError(
+                $"Unable to add property '{property}' to input object '{instance}'. The class schema does not contain the property.",
+                OfClient,
+                ErrorCategory.NotSpecified,
+                null
+            );
+
         internal static CimError NotModelled(string method, string type) =>
-            new CimError($"The method {method} of {type} is not modelled.", NotSupported, ErrorCategory.NotImplemented, type);
+            new CimError(
+                $"The method {method} of {type} is not modelled.",
+                NotSupported,
+                ErrorCategory.NotImplemented,
+                type
+            );
+
         internal static CimError NotModelled(string keyword) =>
-            new CimError($"The WQL keyword {keyword} is not modelled.", NotSupported, ErrorCategory.NotImplemented, keyword);
+            new CimError(
+                $"The WQL keyword {keyword} is not modelled.",
+                NotSupported,
+                ErrorCategory.NotImplemented,
+                keyword
+            );
+
         internal static CimError NoSession(string what, string value) =>
-            new CimError($"Could not find CimSession with the given {what} = {value}", OfClient, ErrorCategory.ObjectNotFound, value);
-        internal static CimError Wrong(string sentence) => new CimError(sentence, Failed, ErrorCategory.InvalidArgument, null);
+            new CimError(
+                $"Could not find CimSession with the given {what} = {value}",
+                OfClient,
+                ErrorCategory.ObjectNotFound,
+                value
+            );
+
+        internal static CimError Wrong(string sentence) =>
+            new CimError(sentence, Failed, ErrorCategory.InvalidArgument, null);
+
         internal static CimError Silent(string computer) =>
-            new CimError($"WinRM cannot complete the operation. The computer '{computer}' does not answer.", NoAnswer, ErrorCategory.ConnectionError, computer);
+            new CimError(
+                $"WinRM cannot complete the operation. The computer '{computer}' does not answer.",
+                NoAnswer,
+                ErrorCategory.ConnectionError,
+                computer
+            );
+
         internal static CimError Unknown(string computer) =>
-            new CimError($"The WinRM client cannot process the request because the server name '{computer}' cannot be resolved.", NameNotResolved, ErrorCategory.ConnectionError, computer);
+            new CimError(
+                $"The WinRM client cannot process the request because the server name '{computer}' cannot be resolved.",
+                NameNotResolved,
+                ErrorCategory.ConnectionError,
+                computer
+            );
     }
 
     /// <summary>A property of a class, or a parameter of a method.</summary>
@@ -68,6 +131,7 @@ namespace Wsfcsim
         public string Name { get; }
         public CimType CimType { get; }
         public CimFlags Flags { get; }
+
         /// <summary>The class that a reference leads to.</summary>
         public string ReferenceClassName { get; }
 
@@ -84,11 +148,17 @@ namespace Wsfcsim
             Source = source == "" ? name : source;
             string[] parts = type.Split(':');
             ReferenceClassName = parts.Length > 1 ? parts[1] : null;
-            CimType = Words.TryGetValue(parts[0], out CimType its) ? its : (CimType)Enum.Parse(typeof(CimType), parts[0].Replace("[]", "Array"), true);
+            CimType = Words.TryGetValue(parts[0], out CimType its)
+                ? its
+                : (CimType)Enum.Parse(typeof(CimType), parts[0].Replace("[]", "Array"), true);
         }
 
         private static readonly Dictionary<string, CimType> Words = new Dictionary<string, CimType>
-            { ["object"] = CimType.Instance, ["object[]"] = CimType.InstanceArray, ["ref"] = CimType.Reference };
+        {
+            ["object"] = CimType.Instance,
+            ["object[]"] = CimType.InstanceArray,
+            ["ref"] = CimType.Reference,
+        };
 
         public override string ToString() => Name;
     }
@@ -101,6 +171,7 @@ namespace Wsfcsim
 
         /// <summary>How it is carried out, as CimMethods reads it; "" is not modelled.</summary>
         internal string Work { get; }
+
         /// <summary>An output parameter, and the property that has it: NodeNames=OwnerNodes.</summary>
         internal string[] Results { get; }
 
@@ -109,10 +180,19 @@ namespace Wsfcsim
             Name = name;
             Work = work;
             string[] words = results.Split(' ');
-            ReturnType = words.Length > 1 ? new CimDeclaration("", words[0], CimFlags.None, "").CimType : CimType.Unknown;
+            ReturnType =
+                words.Length > 1 ? new CimDeclaration("", words[0], CimFlags.None, "").CimType : CimType.Unknown;
             Results = words.Last().Split('=');
-            Parameters = parameters.Split(new[] { ';' }, StringSplitOptions.RemoveEmptyEntries).Select(text => text.Split(' '))
-                .Select(word => new CimDeclaration(word.Last(), word[word.Length - 2], CimFlags.Parameter | (word.Length > 2 ? CimFlags.Out : CimFlags.In), "")).ToList();
+            Parameters = parameters
+                .Split(new[] { ';' }, StringSplitOptions.RemoveEmptyEntries)
+                .Select(text => text.Split(' '))
+                .Select(word => new CimDeclaration(
+                    word.Last(),
+                    word[word.Length - 2],
+                    CimFlags.Parameter | (word.Length > 2 ? CimFlags.Out : CimFlags.In),
+                    ""
+                ))
+                .ToList();
         }
 
         public override string ToString() => Name;
@@ -122,6 +202,7 @@ namespace Wsfcsim
     public sealed class CimClass
     {
         internal CimClass Parent { get; }
+
         /// <summary>What it has instances of; "" where only classes below it have them.</summary>
         internal string Instances { get; }
         internal List<CimDeclaration> Own { get; } = new List<CimDeclaration>();
@@ -133,7 +214,8 @@ namespace Wsfcsim
         public string CimClassName { get; }
         public string CimSuperClassName => Parent?.CimClassName;
         public CimSystemProperties CimSystemProperties { get; }
-        public IReadOnlyList<CimDeclaration> CimClassProperties => _all ?? (_all = (Parent?.CimClassProperties ?? new CimDeclaration[0]).Concat(Own).ToList());
+        public IReadOnlyList<CimDeclaration> CimClassProperties =>
+            _all ?? (_all = (Parent?.CimClassProperties ?? new CimDeclaration[0]).Concat(Own).ToList());
         public IReadOnlyList<CimMethod> CimClassMethods => Methods;
 
         internal CimClass(string space, string name, CimClass parent, string instances)
@@ -146,8 +228,12 @@ namespace Wsfcsim
 
         internal string Space => CimSystemProperties.Namespace;
         internal IEnumerable<CimClass> Chain => Parent == null ? new[] { this } : new[] { this }.Concat(Parent.Chain);
+
         internal bool Is(string name) => Chain.Any(one => CimSchema.Same(one.CimClassName, name));
-        internal CimDeclaration Property(string name) => CimClassProperties.FirstOrDefault(one => CimSchema.Same(one.Name, name));
+
+        internal CimDeclaration Property(string name) =>
+            CimClassProperties.FirstOrDefault(one => CimSchema.Same(one.Name, name));
+
         internal bool IsAssociation => Own.Count(one => one.CimType == CimType.Reference && one.IsKey) == 2;
 
         public override string ToString() => Space + ":" + CimClassName;
@@ -178,11 +264,18 @@ namespace Wsfcsim
         internal static bool Same(string a, string b) => string.Equals(a, b, StringComparison.OrdinalIgnoreCase);
 
         private static IEnumerable<string[]> Rows(string table) =>
-            table.Split(new[] { '\r', '\n' }, StringSplitOptions.RemoveEmptyEntries).Skip(1).Select(line => line.Split(','));
+            table
+                .Split(new[] { '\r', '\n' }, StringSplitOptions.RemoveEmptyEntries)
+                .Skip(1)
+                .Select(line => line.Split(','));
 
         private static Dictionary<string, List<CimClass>> Read()
         {
-            var spaces = new Dictionary<string, List<CimClass>>(StringComparer.OrdinalIgnoreCase) { ["root"] = new List<CimClass>(), [DefaultSpace] = new List<CimClass>() };
+            var spaces = new Dictionary<string, List<CimClass>>(StringComparer.OrdinalIgnoreCase)
+            {
+                ["root"] = new List<CimClass>(),
+                [DefaultSpace] = new List<CimClass>(),
+            };
             foreach (string[] row in Rows(ClassesTable))
             {
                 if (!spaces.TryGetValue(row[0], out List<CimClass> space))
@@ -190,10 +283,23 @@ namespace Wsfcsim
                 space.Add(new CimClass(row[0], row[1], space.Find(one => one.CimClassName == row[2]), row[3]));
             }
             foreach (string[] row in Rows(PropertiesTable))
-                spaces[row[0]].Find(one => one.CimClassName == row[1]).Own.Add(new CimDeclaration(row[2], row[3],
-                    CimFlags.Property | (row[4] == "key" ? CimFlags.Key : 0) | (row[4] == "write" ? 0 : CimFlags.ReadOnly), row[5]));
+                spaces[row[0]]
+                    .Find(one => one.CimClassName == row[1])
+                    .Own.Add(
+                        new CimDeclaration(
+                            row[2],
+                            row[3],
+                            CimFlags.Property
+                                | (row[4] == "key" ? CimFlags.Key : 0)
+                                | (row[4] == "write" ? 0 : CimFlags.ReadOnly),
+                            row[5]
+                        )
+                    );
             foreach (string[] row in Rows(MethodsTable))
-                spaces.Values.SelectMany(space => space).First(one => one.CimClassName == row[0]).Methods.Add(new CimMethod(row[1], row[2], row[3], row[4]));
+                spaces
+                    .Values.SelectMany(space => space)
+                    .First(one => one.CimClassName == row[0])
+                    .Methods.Add(new CimMethod(row[1], row[2], row[3], row[4]));
             return spaces;
         }
 
@@ -207,9 +313,12 @@ namespace Wsfcsim
         }
 
         internal static IReadOnlyList<CimClass> Classes(string space, string about = "") =>
-            Spaces.TryGetValue(Plain(space ?? DefaultSpace), out List<CimClass> all) ? all : throw CimError.NoSpace(space, about);
+            Spaces.TryGetValue(Plain(space ?? DefaultSpace), out List<CimClass> all)
+                ? all
+                : throw CimError.NoSpace(space, about);
 
         internal static CimClass Find(string space, string name) =>
-            Classes(space, name).FirstOrDefault(one => Same(one.CimClassName, name)) ?? throw CimError.NoClass(space ?? DefaultSpace, name);
+            Classes(space, name).FirstOrDefault(one => Same(one.CimClassName, name))
+            ?? throw CimError.NoClass(space ?? DefaultSpace, name);
     }
 }

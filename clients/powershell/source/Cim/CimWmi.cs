@@ -28,7 +28,8 @@ namespace Wsfcsim
         private string Space => Class.Space.Replace('/', '\\');
 
         /// <summary>\\NODE1\root\MSCluster:MSCluster_Node.Name="NODE1": queries accept it.</summary>
-        public override string ToString() => $"\\\\{_instance.CimSystemProperties.ServerName}\\{Space}:{_instance.Path}";
+        public override string ToString() =>
+            $"\\\\{_instance.CimSystemProperties.ServerName}\\{Space}:{_instance.Path}";
 
         private IEnumerable<PSPropertyInfo> Properties
         {
@@ -42,7 +43,10 @@ namespace Wsfcsim
                 yield return new PSNoteProperty("__DYNASTY", Class.Chain.Last().CimClassName);
                 yield return new PSNoteProperty("__RELPATH", isWhole ? _instance.Path : null);
                 yield return new PSNoteProperty("__PROPERTY_COUNT", own.Count);
-                yield return new PSNoteProperty("__DERIVATION", Class.Chain.Skip(1).Select(one => one.CimClassName).ToArray());
+                yield return new PSNoteProperty(
+                    "__DERIVATION",
+                    Class.Chain.Skip(1).Select(one => one.CimClassName).ToArray()
+                );
                 yield return new PSNoteProperty("__SERVER", _instance.CimSystemProperties.ServerName);
                 yield return new PSNoteProperty("__NAMESPACE", Space);
                 yield return new PSNoteProperty("__PATH", isWhole ? ToString() : null);
@@ -67,53 +71,71 @@ namespace Wsfcsim
                 foreach (PSPropertyInfo property in Properties)
                     _shown.Properties.Add(property, true);
                 foreach (CimMethod method in Class.Chain.SelectMany(one => one.Methods))
-                    _shown.Methods.Add(new PSScriptMethod(method.Name, ScriptBlock.Create($"[Wsfcsim.ManagementObject]::Call($this, '{method.Name}', $args)")), true);
+                    _shown.Methods.Add(
+                        new PSScriptMethod(
+                            method.Name,
+                            ScriptBlock.Create($"[Wsfcsim.ManagementObject]::Call($this, '{method.Name}', $args)")
+                        ),
+                        true
+                    );
                 return CimValues.ShowOnly(_shown, Properties.Select(one => one.Name));
             }
         }
 
         /// <summary>A method with its arguments in the order of the class; null where it returns nothing.</summary>
-        public static object Call(ManagementObject target, string name, object[] arguments) => Plainly(() =>
-        {
-            CimInstance instance = target._instance;
-            CimMethod method = instance.Class.Chain.SelectMany(one => one.Methods).First(one => one.Name == name);
-            List<CimDeclaration> inputs = method.Parameters.Where(one => (one.Flags & CimFlags.In) != 0).ToList();
-            if (arguments.Length > inputs.Count)
-                throw CimError.Wrong($"{name} takes {inputs.Count} arguments: {string.Join(", ", inputs)}.");
-            var given = new Hashtable();
-            for (int i = 0; i < arguments.Length; i++)
-                given[inputs[i].Name] = arguments[i];
-            Dictionary<string, object> results = CimMethods.Invoke(instance.Row.Place, instance.Class, instance, name, given);
-            if (results.Count == 0)
-                return null;
-            var shown = new PSObject();
-            foreach (KeyValuePair<string, object> one in results)
-                shown.Properties.Add(new PSNoteProperty(one.Key, one.Value));
-            return (object)shown;
-        });
+        public static object Call(ManagementObject target, string name, object[] arguments) =>
+            Plainly(() =>
+            {
+                CimInstance instance = target._instance;
+                CimMethod method = instance.Class.Chain.SelectMany(one => one.Methods).First(one => one.Name == name);
+                List<CimDeclaration> inputs = method.Parameters.Where(one => (one.Flags & CimFlags.In) != 0).ToList();
+                if (arguments.Length > inputs.Count)
+                    throw CimError.Wrong($"{name} takes {inputs.Count} arguments: {string.Join(", ", inputs)}.");
+                var given = new Hashtable();
+                for (int i = 0; i < arguments.Length; i++)
+                    given[inputs[i].Name] = arguments[i];
+                Dictionary<string, object> results = CimMethods.Invoke(
+                    instance.Row.Place,
+                    instance.Class,
+                    instance,
+                    name,
+                    given
+                );
+                if (results.Count == 0)
+                    return null;
+                var shown = new PSObject();
+                foreach (KeyValuePair<string, object> one in results)
+                    shown.Properties.Add(new PSNoteProperty(one.Key, one.Value));
+                return (object)shown;
+            });
 
         /// <summary>Stores what was assigned to its properties.</summary>
-        public void Put() => Plainly(() =>
-        {
-            _instance.Store();
-            return 0;
-        });
+        public void Put() =>
+            Plainly(() =>
+            {
+                _instance.Store();
+                return 0;
+            });
 
         /// <summary>Reads it again.</summary>
-        public void Get() => Plainly(() =>
-        {
-            using (CimRow row = _instance.Row)
-                _instance = row.Instance();
-            foreach (PSPropertyInfo property in Properties)
+        public void Get() =>
+            Plainly(() =>
             {
-                _shown.Properties.Remove(property.Name);
-                _shown.Properties.Add(property, true);
-            }
-            return 0;
-        });
+                using (CimRow row = _instance.Row)
+                    _instance = row.Instance();
+                foreach (PSPropertyInfo property in Properties)
+                {
+                    _shown.Properties.Remove(property.Name);
+                    _shown.Properties.Add(property, true);
+                }
+                return 0;
+            });
 
         /// <summary>What is associated with it, of a class or of all.</summary>
-        public object[] GetRelated(string relatedClass = null) => Plainly(() => CimRows.Related(_instance, null, relatedClass, null, null).Select(one => Read(one.Value)).ToArray());
+        public object[] GetRelated(string relatedClass = null) =>
+            Plainly(() =>
+                CimRows.Related(_instance, null, relatedClass, null, null).Select(one => Read(one.Value)).ToArray()
+            );
 
         private static object Read(CimRow row)
         {
@@ -145,7 +167,9 @@ namespace Microsoft.PowerShell.Commands
     [OutputType("System.Management.ManagementObject")]
     public sealed class GetWmiObjectCommand : CimCommand
     {
-        private const string OfClass = "query", OfQuery = "WQLQuery", OfList = "list";
+        private const string OfClass = "query",
+            OfQuery = "WQLQuery",
+            OfList = "list";
 
         [Parameter(Mandatory = true, Position = 0, ParameterSetName = OfClass)]
         [Parameter(Position = 1, ParameterSetName = OfList)]
@@ -186,22 +210,45 @@ namespace Microsoft.PowerShell.Commands
         [Parameter]
         public SwitchParameter EnableAllPrivileges { get; set; }
 
-        private string Asked => Query ?? $"select {(Property == null ? "*" : string.Join(",", Property))} from {Class}{(Filter == null ? "" : " where " + Filter)}";
+        private string Asked =>
+            Query
+            ?? $"select {(Property == null ? "*" : string.Join(",", Property))} from {Class}{(Filter == null ? "" : " where " + Filter)}";
 
         internal override ErrorRecord Record(CimError e)
         {
             if (e.Category == ErrorCategory.ConnectionError)
-                return new ErrorRecord(new System.Runtime.InteropServices.COMException("The RPC server is unavailable. (Exception from HRESULT: 0x800706BA)", unchecked((int)0x800706BA)),
-                    "GetWMICOMException", ErrorCategory.InvalidOperation, null);
-            string what = e.Code == CimError.InvalidClass ? e.Subject.Substring(e.Subject.LastIndexOf(':') + 1)
-                : e.Code == CimError.InvalidNamespace ? Namespace : e.Code == CimError.InvalidQuery ? Asked : null;
-            return new ErrorRecord(new CimException(what == null ? e.Message : $"{e.Message}\"{what}\"", e), "GetWMIManagementException",
-                e.Code == CimError.InvalidClass ? ErrorCategory.InvalidType : e.Code == CimError.InvalidQuery || e.Code == CimError.InvalidNamespace ? ErrorCategory.InvalidArgument
-                : ErrorCategory.InvalidOperation, null);
+                return new ErrorRecord(
+                    new System.Runtime.InteropServices.COMException(
+                        "The RPC server is unavailable. (Exception from HRESULT: 0x800706BA)",
+                        unchecked((int)0x800706BA)
+                    ),
+                    "GetWMICOMException",
+                    ErrorCategory.InvalidOperation,
+                    null
+                );
+            string what =
+                e.Code == CimError.InvalidClass ? e.Subject.Substring(e.Subject.LastIndexOf(':') + 1)
+                : e.Code == CimError.InvalidNamespace ? Namespace
+                : e.Code == CimError.InvalidQuery ? Asked
+                : null;
+            return new ErrorRecord(
+                new CimException(what == null ? e.Message : $"{e.Message}\"{what}\"", e),
+                "GetWMIManagementException",
+                e.Code == CimError.InvalidClass ? ErrorCategory.InvalidType
+                    : e.Code == CimError.InvalidQuery || e.Code == CimError.InvalidNamespace
+                        ? ErrorCategory.InvalidArgument
+                    : ErrorCategory.InvalidOperation,
+                null
+            );
         }
 
         internal override ErrorRecord Record(ClusterCmdletException e) =>
-            new ErrorRecord(new CimException(e.Message, e), "GetWMIManagementException", ErrorCategory.InvalidOperation, null);
+            new ErrorRecord(
+                new CimException(e.Message, e),
+                "GetWMIManagementException",
+                ErrorCategory.InvalidOperation,
+                null
+            );
 
         protected override void Run()
         {
@@ -218,7 +265,10 @@ namespace Microsoft.PowerShell.Commands
                 }
                 return;
             }
-            CimQuery query = Query != null ? CimQuery.Parse(Namespace, Query) : CimQuery.Of(CimSchema.Find(Namespace, Class), Filter, Property);
+            CimQuery query =
+                Query != null
+                    ? CimQuery.Parse(Namespace, Query)
+                    : CimQuery.Of(CimSchema.Find(Namespace, Class), Filter, Property);
             At(ComputerName, null, place =>
             {
                 foreach (CimInstance instance in query.Run(place, Namespace, false, false))

@@ -16,6 +16,7 @@ namespace Wsfcsim
 
         internal abstract string CmdletName { get; }
         internal abstract string OutputName { get; }
+
         /// <summary>Parameters that the real cmdlet has and this one refuses.</summary>
         internal virtual string[] Unmodelled => new string[0];
         internal bool ReturnsVMs => OutputName == nameof(Microsoft.HyperV.PowerShell.VirtualMachine);
@@ -23,19 +24,42 @@ namespace Wsfcsim
 
         protected override void BeginProcessing()
         {
-            foreach (string parameter in Unmodelled.Where(name => Has(name) && !(Value<object>(name) is SwitchParameter on && !on)))
-                ThrowTerminatingError(new ErrorRecord(new ClusterCmdletException($"The parameter -{parameter} of {CmdletName} is not modelled."),
-                    "NotModelled", ErrorCategory.NotImplemented, null));
-            Library.Tell(CmdletName + string.Concat(MyInvocation.BoundParameters.Select(pair =>
-                pair.Value is SwitchParameter ? " -" + pair.Key : $" -{pair.Key} {LanguagePrimitives.ConvertTo<string>(pair.Value)}")));
+            foreach (
+                string parameter in Unmodelled.Where(name =>
+                    Has(name) && !(Value<object>(name) is SwitchParameter on && !on)
+                )
+            )
+                ThrowTerminatingError(
+                    new ErrorRecord(
+                        new ClusterCmdletException($"The parameter -{parameter} of {CmdletName} is not modelled."),
+                        "NotModelled",
+                        ErrorCategory.NotImplemented,
+                        null
+                    )
+                );
+            Library.Tell(
+                CmdletName
+                    + string.Concat(
+                        MyInvocation.BoundParameters.Select(pair =>
+                            pair.Value is SwitchParameter
+                                ? " -" + pair.Key
+                                : $" -{pair.Key} {LanguagePrimitives.ConvertTo<string>(pair.Value)}"
+                        )
+                    )
+            );
         }
 
-        protected override void ProcessRecord() => Guarded(() =>
-        {
-            if (GetType().Namespace == typeof(Cluster).Namespace) // Hyper-V's sessions lead to hosts
-                SessionsAttribute.Computers(this)?.ForEach(name => ClusterHandle.Connect(name == "." || ClusterObject.Same(name, "localhost") ? null : name));
-            Run();
-        });
+        protected override void ProcessRecord() =>
+            Guarded(() =>
+            {
+                if (GetType().Namespace == typeof(Cluster).Namespace) // Hyper-V's sessions lead to hosts
+                    SessionsAttribute
+                        .Computers(this)
+                        ?.ForEach(name =>
+                            ClusterHandle.Connect(name == "." || ClusterObject.Same(name, "localhost") ? null : name)
+                        );
+                Run();
+            });
 
         private readonly List<object> _collected = new List<object>();
         private Action _finish;
@@ -136,10 +160,12 @@ namespace Wsfcsim
         internal virtual bool Asks => false;
 
         /// <summary>The objects that a cmdlet acts on: those of the pipeline, or those named.  With -WhatIf none.</summary>
-        internal IEnumerable<T> Targets<T>(Func<string, string, T> make, string parameter = "Name") where T : ClusterObject =>
+        internal IEnumerable<T> Targets<T>(Func<string, string, T> make, string parameter = "Name")
+            where T : ClusterObject =>
             AllTargets(make, parameter).Where(target => !Asks || ShouldProcess(target.ObjectName));
 
-        private IEnumerable<T> AllTargets<T>(Func<string, string, T> make, string parameter) where T : ClusterObject
+        private IEnumerable<T> AllTargets<T>(Func<string, string, T> make, string parameter)
+            where T : ClusterObject
         {
             if (HasTarget)
             {
@@ -147,7 +173,10 @@ namespace Wsfcsim
                     return new[] { given };
                 if (Input is string || (Input is ClusterSharedVolume && typeof(T) == typeof(ClusterResource)))
                     return new[] { make(Input.ToString(), ClusterName) };
-                throw new ClusterCmdletException($"A {typeof(T).Name} is expected, not a {Input?.GetType().Name ?? "null"}.", ClusApi.InvalidParameter);
+                throw new ClusterCmdletException(
+                    $"A {typeof(T).Name} is expected, not a {Input?.GetType().Name ?? "null"}.",
+                    ClusApi.InvalidParameter
+                );
             }
             List<string> names = Texts(parameter);
             if (names == null || names.Count == 0)
@@ -186,7 +215,12 @@ namespace Wsfcsim
         internal bool WaitFor(Func<bool> settled, int? seconds, Func<string> progress = null)
         {
             TimeSpan end = seconds == null ? TimeSpan.MaxValue : Library.Time + TimeSpan.FromSeconds(seconds.Value);
-            IntPtr port = ClusApi.CreateClusterNotifyPort(NewPort, ClusterHandle.Connect(ClusterName), ChangesOfState, IntPtr.Zero);
+            IntPtr port = ClusApi.CreateClusterNotifyPort(
+                NewPort,
+                ClusterHandle.Connect(ClusterName),
+                ChangesOfState,
+                IntPtr.Zero
+            );
             if (port == IntPtr.Zero)
                 throw new ClusterCmdletException("The cluster sends no notifications.", ClusApi.GetLastError());
             var shown = new ProgressRecord(1, CmdletName, "...");

@@ -14,25 +14,29 @@ namespace Microsoft.FailoverClusters.PowerShell
         internal string Id { get; private set; }
         internal ErrorCategory Category { get; private set; }
 
-        internal ClusterCmdletException(string sentence, int status = 0) : base(Sentence(sentence, status))
+        internal ClusterCmdletException(string sentence, int status = 0)
+            : base(Sentence(sentence, status))
         {
             ErrorCode = status;
         }
 
-        internal ClusterCmdletException(string sentence, Exception inner) : base(sentence, inner)
+        internal ClusterCmdletException(string sentence, Exception inner)
+            : base(sentence, inner)
         {
             EndsCommand = true;
             Id = "ClusterEndpointNotRegistered";
             Category = ErrorCategory.ConnectionError;
         }
 
-        private ClusterCmdletException(int status, string sentence) : base(sentence)
+        private ClusterCmdletException(int status, string sentence)
+            : base(sentence)
         {
             ErrorCode = status;
         }
 
         /// <summary>A sentence that says it all; there was a status, too.</summary>
-        internal static ClusterCmdletException Said(string sentence, int status) => new ClusterCmdletException(status, sentence);
+        internal static ClusterCmdletException Said(string sentence, int status) =>
+            new ClusterCmdletException(status, sentence);
 
         /// <summary>An error of the library's answer.</summary>
         internal static ClusterCmdletException From(Wsfcsim.Record error)
@@ -42,14 +46,16 @@ namespace Microsoft.FailoverClusters.PowerShell
             return new ClusterCmdletException(status, error.Text("message") + reason)
             {
                 Id = error.Get<string>("id"),
-                Category = error.Get<ErrorCategory?>("category") ?? ErrorCategory.NotSpecified
+                Category = error.Get<ErrorCategory?>("category") ?? ErrorCategory.NotSpecified,
             };
         }
 
         private static string Sentence(string sentence, int status)
         {
             string reason = status == 0 ? null : Wsfcsim.Win32Status.Describe(status);
-            return sentence == null ? reason : reason == null ? sentence : sentence + "\n    " + reason;
+            return sentence == null ? reason
+                : reason == null ? sentence
+                : sentence + "\n    " + reason;
         }
 
         /// <summary>The same refusal, with what was refused by it.</summary>
@@ -57,11 +63,14 @@ namespace Microsoft.FailoverClusters.PowerShell
             EndsCommand ? this : new ClusterCmdletException(sentence, ErrorCode);
 
         internal static ClusterCmdletException NoConnection(string name, int status) =>
-            new ClusterCmdletException(name == null ? "The cluster does not answer." : $"The cluster '{name}' does not answer.", status)
+            new ClusterCmdletException(
+                name == null ? "The cluster does not answer." : $"The cluster '{name}' does not answer.",
+                status
+            )
             {
                 EndsCommand = true,
                 Id = "ClusterEndpointNotRegistered",
-                Category = ErrorCategory.ConnectionError
+                Category = ErrorCategory.ConnectionError,
             };
 
         /// <summary>As cmdlets over CIM say it.</summary>
@@ -69,14 +78,14 @@ namespace Microsoft.FailoverClusters.PowerShell
             new ClusterCmdletException($"No instance with the name '{name}' was found.")
             {
                 Id = "CmdletizationQuery_NotFound_Name",
-                Category = ErrorCategory.ObjectNotFound
+                Category = ErrorCategory.ObjectNotFound,
             };
 
         internal static ClusterCmdletException NoMachine(string name) =>
             new ClusterCmdletException($"Hyper-V was unable to find a virtual machine with name \"{name}\".")
             {
                 Id = "InvalidParameter",
-                Category = ErrorCategory.InvalidArgument
+                Category = ErrorCategory.InvalidArgument,
             };
 
         internal static ClusterCmdletException TimedOut(string sentence) =>
@@ -86,7 +95,7 @@ namespace Microsoft.FailoverClusters.PowerShell
             new ClusterCmdletException("No events were found that match the specified selection criteria.")
             {
                 Id = "NoMatchingEventsFound",
-                Category = ErrorCategory.ObjectNotFound
+                Category = ErrorCategory.ObjectNotFound,
             };
 
         internal static ClusterCmdletException NotModelled(string cmdlet) =>
@@ -94,7 +103,7 @@ namespace Microsoft.FailoverClusters.PowerShell
             {
                 EndsCommand = true,
                 Id = "NotModelled",
-                Category = ErrorCategory.NotImplemented
+                Category = ErrorCategory.NotImplemented,
             };
     }
 }

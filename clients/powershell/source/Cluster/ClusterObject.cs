@@ -25,16 +25,27 @@ namespace Microsoft.FailoverClusters.PowerShell
             ClusterName = clusterName;
         }
 
-        internal static object Create(Type type, string name, string clusterName) => type == typeof(Cluster) ? new Cluster(clusterName)
-            : Activator.CreateInstance(type, BindingFlags.Instance | BindingFlags.NonPublic, null, new object[] { name, clusterName }, null);
+        internal static object Create(Type type, string name, string clusterName) =>
+            type == typeof(Cluster)
+                ? new Cluster(clusterName)
+                : Activator.CreateInstance(
+                    type,
+                    BindingFlags.Instance | BindingFlags.NonPublic,
+                    null,
+                    new object[] { name, clusterName },
+                    null
+                );
 
         /// <summary>It stands wherever its name can: in texts, arguments and comparisons, in any case.</summary>
         public override string ToString() => _name;
+
         public bool Equals(string other) => string.Equals(_name, other, StringComparison.OrdinalIgnoreCase);
+
         public override bool Equals(object other) =>
             other is PSObject wrapped ? Equals(wrapped.BaseObject)
             : other is string name ? Equals(name)
             : other is ClusterObject same && same.Kind == Kind && Equals(same._name);
+
         public override int GetHashCode() => StringComparer.OrdinalIgnoreCase.GetHashCode(_name);
 
         internal ClusterHandle Open() => ClusterHandle.Open(Kind, _name, ClusterName);
@@ -42,7 +53,8 @@ namespace Microsoft.FailoverClusters.PowerShell
         /// <summary>What is no common property, or is one by another name.  False where it is one.</summary>
         internal virtual bool Computed(ClusterHandle handle, string property, out object value)
         {
-            value = property == "Name" ? _name
+            value =
+                property == "Name" ? _name
                 : property == "Id" ? handle.AskText(ClusterHandle.GetId)
                 : property == "Cluster" ? new Cluster(ClusterName)
                 : (object)this;
@@ -65,7 +77,10 @@ namespace Microsoft.FailoverClusters.PowerShell
                 using (ClusterHandle handle = Open())
                 {
                     if (!Computed(handle, property, out object value))
-                        value = handle.Properties(false).FirstOrDefault(item => Same(item.Name, Source(property)))?.Value;
+                        value = handle
+                            .Properties(false)
+                            .FirstOrDefault(item => Same(item.Name, Source(property)))
+                            ?.Value;
                     return Convert<T>(value);
                 }
             }
@@ -96,7 +111,10 @@ namespace Microsoft.FailoverClusters.PowerShell
             }
             catch (ClusterCmdletException e)
             {
-                throw ClusterCmdletException.Said($"The property '{property}' of '{_name}' could not be set.\n    {e.Message}", e.ErrorCode);
+                throw ClusterCmdletException.Said(
+                    $"The property '{property}' of '{_name}' could not be set.\n    {e.Message}",
+                    e.ErrorCode
+                );
             }
         }
 
@@ -104,8 +122,19 @@ namespace Microsoft.FailoverClusters.PowerShell
         {
             Property found = handle.Properties(false).FirstOrDefault(item => Same(item.Name, name));
             if (found == null)
-                throw ClusterCmdletException.Said("it is read-only, not modelled, or not there at this functional level", ClusApi.InvalidParameter);
-            return handle.Set(false, new Property { Name = found.Name, Type = found.Type, Value = value ?? "" });
+                throw ClusterCmdletException.Said(
+                    "it is read-only, not modelled, or not there at this functional level",
+                    ClusApi.InvalidParameter
+                );
+            return handle.Set(
+                false,
+                new Property
+                {
+                    Name = found.Name,
+                    Type = found.Type,
+                    Value = value ?? "",
+                }
+            );
         }
 
         internal static bool Same(string a, string b) => string.Equals(a, b, StringComparison.OrdinalIgnoreCase);
@@ -116,7 +145,13 @@ namespace Microsoft.FailoverClusters.PowerShell
             if (value == null || value is T)
                 return (T)value;
             if (type.IsEnum) // a number that has no word, too
-                return (T)Enum.ToObject(type, Enum.GetUnderlyingType(type) == typeof(int) ? unchecked((int)System.Convert.ToInt64(value)) : value);
+                return (T)
+                    Enum.ToObject(
+                        type,
+                        Enum.GetUnderlyingType(type) == typeof(int)
+                            ? unchecked((int)System.Convert.ToInt64(value))
+                            : value
+                    );
             if (type == typeof(object) && value is string[] texts)
             {
                 var collection = new StringCollection();

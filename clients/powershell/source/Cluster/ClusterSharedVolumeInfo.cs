@@ -9,7 +9,13 @@ using Wsfcsim;
 namespace Microsoft.FailoverClusters.PowerShell
 {
     [Flags]
-    public enum SharedVolumeFaultState { NoFaults = 0, NoDirectIO = 1, NoAccess = 2, InMaintenance = 4 }
+    public enum SharedVolumeFaultState
+    {
+        NoFaults = 0,
+        NoDirectIO = 1,
+        NoAccess = 2,
+        InMaintenance = 4,
+    }
 
     public sealed class ClusterSharedVolumeInfo
     {
@@ -27,15 +33,19 @@ namespace Microsoft.FailoverClusters.PowerShell
         {
             byte[] list = disk.Ask(ClusterHandle.SharedVolumeInfo);
             List<ClusterDiskPartitionInfo> partitions = ClusterDiskPartitionInfo.Read(disk);
-            return ValueList.Places(list).Select(at => new ClusterSharedVolumeInfo
-            {
-                VolumeOffset = BitConverter.ToUInt64(list, at.Value),
-                PartitionNumber = BitConverter.ToUInt32(list, at.Value + 8),
-                FaultState = (SharedVolumeFaultState)BitConverter.ToUInt32(list, at.Value + 12),
-                FriendlyVolumeName = ValueList.Text(list, at.Value + 20, 260),
-                Partition = partitions.Find(partition => partition.PartitionNumber == BitConverter.ToUInt32(list, at.Value + 8))
-                    ?.Named(ValueList.Text(list, at.Value + 20 + 520, 50))
-            }).ToList();
+            return ValueList
+                .Places(list)
+                .Select(at => new ClusterSharedVolumeInfo
+                {
+                    VolumeOffset = BitConverter.ToUInt64(list, at.Value),
+                    PartitionNumber = BitConverter.ToUInt32(list, at.Value + 8),
+                    FaultState = (SharedVolumeFaultState)BitConverter.ToUInt32(list, at.Value + 12),
+                    FriendlyVolumeName = ValueList.Text(list, at.Value + 20, 260),
+                    Partition = partitions
+                        .Find(partition => partition.PartitionNumber == BitConverter.ToUInt32(list, at.Value + 8))
+                        ?.Named(ValueList.Text(list, at.Value + 20 + 520, 50)),
+                })
+                .ToList();
         }
     }
 
@@ -62,17 +72,22 @@ namespace Microsoft.FailoverClusters.PowerShell
         internal static List<ClusterDiskPartitionInfo> Read(ClusterHandle disk)
         {
             byte[] list = disk.Ask(ClusterHandle.DiskInfo);
-            return ValueList.Places(list).Where(value => value.Key == PartitionInfoEx).Select(value => At(list, value.Value)).ToList();
+            return ValueList
+                .Places(list)
+                .Where(value => value.Key == PartitionInfoEx)
+                .Select(value => At(list, value.Value))
+                .ToList();
         }
 
-        internal static ClusterDiskPartitionInfo At(byte[] list, int at) => new ClusterDiskPartitionInfo
-        {
-            Name = ValueList.Text(list, at + 4, 260),
-            FileSystem = ValueList.Text(list, at + 1056, 32),
-            Size = BitConverter.ToUInt64(list, at + 1120),
-            FreeSpace = BitConverter.ToUInt64(list, at + 1128),
-            PartitionNumber = BitConverter.ToUInt32(list, at + 1140)
-        };
+        internal static ClusterDiskPartitionInfo At(byte[] list, int at) =>
+            new ClusterDiskPartitionInfo
+            {
+                Name = ValueList.Text(list, at + 4, 260),
+                FileSystem = ValueList.Text(list, at + 1056, 32),
+                Size = BitConverter.ToUInt64(list, at + 1120),
+                FreeSpace = BitConverter.ToUInt64(list, at + 1128),
+                PartitionNumber = BitConverter.ToUInt32(list, at + 1140),
+            };
     }
 
     internal static class ValueList
@@ -80,10 +95,15 @@ namespace Microsoft.FailoverClusters.PowerShell
         /// <summary>Syntax and place of each value, up to the end mark.</summary>
         internal static IEnumerable<KeyValuePair<uint, int>> Places(byte[] list)
         {
-            for (int at = 0; at + 8 <= list.Length && BitConverter.ToUInt32(list, at) != 0; at += 8 + (BitConverter.ToInt32(list, at + 4) + 3) / 4 * 4)
+            for (
+                int at = 0;
+                at + 8 <= list.Length && BitConverter.ToUInt32(list, at) != 0;
+                at += 8 + (BitConverter.ToInt32(list, at + 4) + 3) / 4 * 4
+            )
                 yield return new KeyValuePair<uint, int>(BitConverter.ToUInt32(list, at), at + 8);
         }
 
-        internal static string Text(byte[] list, int at, int units) => Encoding.Unicode.GetString(list, at, 2 * units).Split('\0')[0];
+        internal static string Text(byte[] list, int at, int units) =>
+            Encoding.Unicode.GetString(list, at, 2 * units).Split('\0')[0];
     }
 }

@@ -15,10 +15,24 @@ namespace Wsfcsim
         {
             List<string> arguments = new List<string> { "-Name", cmdlet.Value<string>("Name") };
             if (cmdlet.Has("AdministrativeAccessPoint"))
-                arguments.AddRange(new[] { "-AdministrativeAccessPoint", cmdlet.Value<string>("AdministrativeAccessPoint") });
-            string nodes = string.Join(",", (cmdlet.Texts("Node") ?? new List<string> { Library.Computer }).Select(Lines.Quote));
-            string addresses = string.Join(",", (cmdlet.Texts("StaticAddress") ?? new List<string>()).Select(Lines.Quote));
-            Lines.Send(cmdlet, "New-Cluster" + (nodes.Length > 0 ? " -Node " + nodes : "") + (addresses.Length > 0 ? " -StaticAddress " + addresses : ""), arguments.ToArray());
+                arguments.AddRange(
+                    new[] { "-AdministrativeAccessPoint", cmdlet.Value<string>("AdministrativeAccessPoint") }
+                );
+            string nodes = string.Join(
+                ",",
+                (cmdlet.Texts("Node") ?? new List<string> { Library.Computer }).Select(Lines.Quote)
+            );
+            string addresses = string.Join(
+                ",",
+                (cmdlet.Texts("StaticAddress") ?? new List<string>()).Select(Lines.Quote)
+            );
+            Lines.Send(
+                cmdlet,
+                "New-Cluster"
+                    + (nodes.Length > 0 ? " -Node " + nodes : "")
+                    + (addresses.Length > 0 ? " -StaticAddress " + addresses : ""),
+                arguments.ToArray()
+            );
             ClusterHandle.Forget();
             cmdlet.WriteObject(new Cluster(null));
         }
@@ -26,7 +40,12 @@ namespace Wsfcsim
         internal static void UpdateFunctionalLevel(ClusterCmdlet cmdlet)
         {
             string name = (cmdlet.Input as ClusterObject)?.ClusterName ?? cmdlet.ClusterName;
-            int status = ClusApi.ClusterUpgradeFunctionalLevel(ClusterHandle.Connect(name), cmdlet.IsOn("WhatIf") ? 0 : 1, IntPtr.Zero, IntPtr.Zero);
+            int status = ClusApi.ClusterUpgradeFunctionalLevel(
+                ClusterHandle.Connect(name),
+                cmdlet.IsOn("WhatIf") ? 0 : 1,
+                IntPtr.Zero,
+                IntPtr.Zero
+            );
             if (status != ClusApi.Success)
                 throw new ClusterCmdletException("The functional level of the cluster could not be updated.", status);
             cmdlet.WriteObject(new Cluster(name));
@@ -35,16 +54,28 @@ namespace Wsfcsim
         internal static void GetQuorum(ClusterCmdlet cmdlet)
         {
             string name = (cmdlet.Input as ClusterObject)?.ClusterName ?? cmdlet.ClusterName;
-            char[] resource = new char[1024], device = new char[1024];
-            uint length = (uint)resource.Length, deviceLength = (uint)device.Length;
-            int status = ClusApi.GetClusterQuorumResource(ClusterHandle.Connect(name), resource, ref length, device, ref deviceLength, out uint type);
+            char[] resource = new char[1024],
+                device = new char[1024];
+            uint length = (uint)resource.Length,
+                deviceLength = (uint)device.Length;
+            int status = ClusApi.GetClusterQuorumResource(
+                ClusterHandle.Connect(name),
+                resource,
+                ref length,
+                device,
+                ref deviceLength,
+                out uint type
+            );
             if (status != ClusApi.Success)
                 throw new ClusterCmdletException("The quorum of the cluster could not be read.", status);
-            cmdlet.WriteObject(new ClusterQuorumSettings
-            {
-                Cluster = new Cluster(name), QuorumType = type == DiskAlone ? ClusterQuorumType.DiskOnly : ClusterQuorumType.Majority,
-                QuorumResource = length == 0 ? null : Resources.Make(new string(resource, 0, (int)length), name)
-            });
+            cmdlet.WriteObject(
+                new ClusterQuorumSettings
+                {
+                    Cluster = new Cluster(name),
+                    QuorumType = type == DiskAlone ? ClusterQuorumType.DiskOnly : ClusterQuorumType.Majority,
+                    QuorumResource = length == 0 ? null : Resources.Make(new string(resource, 0, (int)length), name),
+                }
+            );
         }
 
         internal static void SetQuorum(ClusterCmdlet cmdlet)
@@ -56,10 +87,19 @@ namespace Wsfcsim
         internal static void SetLog(ClusterCmdlet cmdlet)
         {
             Cluster cluster = cmdlet.Input as Cluster ?? new Cluster(cmdlet.ClusterName);
-            Property[] changes = new[] { "Size", "Level" }.Where(cmdlet.Has).Select(name =>
-                new Property { Name = "ClusterLog" + name, Type = ClusterParameterType.UInt32, Value = unchecked((uint)cmdlet.Value<int>(name)) }).ToArray();
+            Property[] changes = new[] { "Size", "Level" }
+                .Where(cmdlet.Has)
+                .Select(name => new Property
+                {
+                    Name = "ClusterLog" + name,
+                    Type = ClusterParameterType.UInt32,
+                    Value = unchecked((uint)cmdlet.Value<int>(name)),
+                })
+                .ToArray();
             if (changes.Length > 0)
-                ClusterCmdlet.Ask(cluster, "The size and level of the cluster log could not be set.", handle => handle.Set(false, changes));
+                ClusterCmdlet.Ask(cluster, "The size and level of the cluster log could not be set.", handle =>
+                    handle.Set(false, changes)
+                );
             cmdlet.WriteObject(cluster);
         }
 
@@ -67,11 +107,21 @@ namespace Wsfcsim
         internal static void GetLog(ClusterCmdlet cmdlet)
         {
             string folder = cmdlet.GetUnresolvedProviderPathFromPSPath(cmdlet.Value("Destination", "."));
-            List<string> nodes = cmdlet.Input is ClusterNode node ? new List<string> { node.ObjectName } : cmdlet.Texts("Node") ?? ClusterHandle.NamesOf(cmdlet.ClusterName, ClusApi.EnumNode);
+            List<string> nodes = cmdlet.Input is ClusterNode node
+                ? new List<string> { node.ObjectName }
+                : cmdlet.Texts("Node") ?? ClusterHandle.NamesOf(cmdlet.ClusterName, ClusApi.EnumNode);
             cmdlet.Each(nodes, name =>
             {
-                Lines.Send(cmdlet, "Get-ClusterLog" + (cmdlet.Has("Cluster") ? Lines.Side(cmdlet) : "") +
-                    (cmdlet.Has("TimeSpan") ? " -TimeSpan " + cmdlet.Value<uint>("TimeSpan") : ""), "-Node", name, "-Destination", folder);
+                Lines.Send(
+                    cmdlet,
+                    "Get-ClusterLog"
+                        + (cmdlet.Has("Cluster") ? Lines.Side(cmdlet) : "")
+                        + (cmdlet.Has("TimeSpan") ? " -TimeSpan " + cmdlet.Value<uint>("TimeSpan") : ""),
+                    "-Node",
+                    name,
+                    "-Destination",
+                    folder
+                );
                 cmdlet.WriteObject(new FileInfo(Path.Combine(folder, Hosts.Find(name).Name + "_cluster.log")));
             });
         }

@@ -11,9 +11,14 @@ namespace Wsfcsim
     internal static class Disks
     {
         // CLUSPROP_SYNTAX_*
-        private const uint Signature = 0x50002, Guid = 0xB0003, Number = 0x70002, Size = 0xC0006, Partition = 0xD0001;
+        private const uint Signature = 0x50002,
+            Guid = 0xB0003,
+            Number = 0x70002,
+            Size = 0xC0006,
+            Partition = 0xD0001;
         private const uint AvailableDisks = 0x1F5;
-        private const string DiskType = "Physical Disk", Storage = "Available Storage";
+        private const string DiskType = "Physical Disk",
+            Storage = "Available Storage";
 
         // A name for each that no resource has.
         internal static void Get(ClusterCmdlet cmdlet)
@@ -22,7 +27,10 @@ namespace Wsfcsim
             byte[] list;
             using (ClusterHandle type = ClusterHandle.Open(Kind.ResourceType, DiskType, cluster))
                 list = type.Ask(AvailableDisks);
-            var taken = new HashSet<string>(ClusterHandle.NamesOf(cluster, ClusApi.EnumResource), StringComparer.OrdinalIgnoreCase);
+            var taken = new HashSet<string>(
+                ClusterHandle.NamesOf(cluster, ClusApi.EnumResource),
+                StringComparer.OrdinalIgnoreCase
+            );
             ClusterDiskInfo disk = null;
             foreach (KeyValuePair<uint, int> value in ValueList.Places(list))
                 switch (value.Key)
@@ -34,16 +42,27 @@ namespace Wsfcsim
                         disk = new ClusterDiskInfo
                         {
                             Cluster = new Cluster(cluster),
-                            Id = value.Key == Guid
-                                ? ValueList.Text(list, value.Value, 39).Trim('{', '}')
-                                : BitConverter.ToUInt32(list, value.Value).ToString("X8", CultureInfo.InvariantCulture),
+                            Id =
+                                value.Key == Guid
+                                    ? ValueList.Text(list, value.Value, 39).Trim('{', '}')
+                                    : BitConverter
+                                        .ToUInt32(list, value.Value)
+                                        .ToString("X8", CultureInfo.InvariantCulture),
                             Name = FreeName(taken),
-                            Partitions = new ClusterDiskPartitionInfo[0]
+                            Partitions = new ClusterDiskPartitionInfo[0],
                         };
                         break;
-                    case Number: disk.Number = BitConverter.ToUInt32(list, value.Value); break;
-                    case Size: disk.Size = BitConverter.ToUInt64(list, value.Value); break;
-                    case Partition: disk.Partitions = disk.Partitions.Append(ClusterDiskPartitionInfo.At(list, value.Value)).ToArray(); break;
+                    case Number:
+                        disk.Number = BitConverter.ToUInt32(list, value.Value);
+                        break;
+                    case Size:
+                        disk.Size = BitConverter.ToUInt64(list, value.Value);
+                        break;
+                    case Partition:
+                        disk.Partitions = disk
+                            .Partitions.Append(ClusterDiskPartitionInfo.At(list, value.Value))
+                            .ToArray();
+                        break;
                 }
             if (disk != null)
                 cmdlet.WriteObject(disk);
@@ -58,33 +77,57 @@ namespace Wsfcsim
         }
 
         /// <summary>Disks go to Available Storage, and online.</summary>
-        internal static void Add(ClusterCmdlet cmdlet) =>
-            cmdlet.Each(cmdlet.Value<object[]>("InputObject"), item =>
+        internal static void Add(ClusterCmdlet cmdlet) => cmdlet.Each(cmdlet.Value<object[]>("InputObject"), item =>
             {
-                if (!((item is System.Management.Automation.PSObject wrapped ? wrapped.BaseObject : item) is ClusterDiskInfo disk))
-                    throw new ClusterCmdletException("A disk of Get-ClusterAvailableDisk is expected.", ClusApi.InvalidParameter);
+                if (
+                    !(
+                        (item is System.Management.Automation.PSObject wrapped ? wrapped.BaseObject : item)
+                        is ClusterDiskInfo disk
+                    )
+                )
+                    throw new ClusterCmdletException(
+                        "A disk of Get-ClusterAvailableDisk is expected.",
+                        ClusApi.InvalidParameter
+                    );
                 ClusterResource resource = null;
-                ClusterCmdlet.Ask(StorageGroup(cmdlet.ClusterName), $"The disk '{disk.Id}' could not be added.", group =>
-                {
-                    IntPtr made = ClusApi.CreateClusterResource(group.Value, disk.Name, DiskType, 0);
-                    if (made == IntPtr.Zero)
-                        return ClusApi.GetLastError();
-                    ClusApi.CloseClusterResource(made);
-                    resource = Resources.Make(disk.Name, cmdlet.ClusterName);
-                    using (ClusterHandle handle = resource.Open())
+                ClusterCmdlet.Ask(
+                    StorageGroup(cmdlet.ClusterName),
+                    $"The disk '{disk.Id}' could not be added.",
+                    group =>
                     {
-                        int status = handle.Set(true, Identity(disk));
-                        if (status != ClusApi.Success)
-                            ClusApi.DeleteClusterResource(handle.Value); // none is left without its disk
-                        return status != ClusApi.Success ? status : ClusApi.OnlineClusterResourceEx(handle.Value, 0, null, 0);
+                        IntPtr made = ClusApi.CreateClusterResource(group.Value, disk.Name, DiskType, 0);
+                        if (made == IntPtr.Zero)
+                            return ClusApi.GetLastError();
+                        ClusApi.CloseClusterResource(made);
+                        resource = Resources.Make(disk.Name, cmdlet.ClusterName);
+                        using (ClusterHandle handle = resource.Open())
+                        {
+                            int status = handle.Set(true, Identity(disk));
+                            if (status != ClusApi.Success)
+                                ClusApi.DeleteClusterResource(handle.Value); // none is left without its disk
+                            return status != ClusApi.Success
+                                ? status
+                                : ClusApi.OnlineClusterResourceEx(handle.Value, 0, null, 0);
+                        }
                     }
-                });
+                );
                 cmdlet.WriteObject(resource);
             });
 
-        private static Property Identity(ClusterDiskInfo disk) => disk.Id.Contains("-")
-            ? new Property { Name = "DiskIdGuid", Type = ClusterParameterType.String, Value = "{" + disk.Id + "}" }
-            : new Property { Name = "DiskSignature", Type = ClusterParameterType.UInt32, Value = uint.Parse(disk.Id, NumberStyles.HexNumber, CultureInfo.InvariantCulture) };
+        private static Property Identity(ClusterDiskInfo disk) =>
+            disk.Id.Contains("-")
+                ? new Property
+                {
+                    Name = "DiskIdGuid",
+                    Type = ClusterParameterType.String,
+                    Value = "{" + disk.Id + "}",
+                }
+                : new Property
+                {
+                    Name = "DiskSignature",
+                    Type = ClusterParameterType.UInt32,
+                    Value = uint.Parse(disk.Id, NumberStyles.HexNumber, CultureInfo.InvariantCulture),
+                };
 
         private static ClusterGroup StorageGroup(string cluster)
         {
@@ -93,7 +136,10 @@ namespace Wsfcsim
                 var info = new ClusApi.CreateGroupInfo { Version = 1, GroupType = (uint)GroupType.AvailableStorage };
                 IntPtr group = ClusApi.CreateClusterGroupEx(ClusterHandle.Connect(cluster), Storage, ref info);
                 if (group == IntPtr.Zero)
-                    throw new ClusterCmdletException($"The group '{Storage}' could not be created.", ClusApi.GetLastError());
+                    throw new ClusterCmdletException(
+                        $"The group '{Storage}' could not be created.",
+                        ClusApi.GetLastError()
+                    );
                 ClusApi.CloseClusterGroup(group);
             }
             return Groups.Make(Storage, cluster);

@@ -8,7 +8,9 @@ namespace Wsfcsim
     internal static class Groups
     {
         // CLUSAPI_GROUP_ONLINE_*, CLUSAPI_GROUP_OFFLINE_* and CLUSAPI_GROUP_MOVE_* (sim/clusapi/sdk/cluster_objects.h)
-        private const uint IgnoreLocked = 1, OnlineIgnoresRules = 8, MoveIgnoresRules = 0x20;
+        private const uint IgnoreLocked = 1,
+            OnlineIgnoresRules = 8,
+            MoveIgnoresRules = 0x20;
         private const ulong InMoveQueue = 4;
         private const int CoreResource = 5026; // ERROR_CORE_RESOURCE
 
@@ -19,7 +21,8 @@ namespace Wsfcsim
         {
             try
             {
-                return group.State != ClusterGroupState.Pending && ((ulong)(group.StatusInformation ?? 0) & InMoveQueue) == 0;
+                return group.State != ClusterGroupState.Pending
+                    && ((ulong)(group.StatusInformation ?? 0) & InMoveQueue) == 0;
             }
             catch (ClusterCmdletException)
             {
@@ -28,7 +31,12 @@ namespace Wsfcsim
         }
 
         /// <summary>A request, the wait for its end, and the group.</summary>
-        internal static void Act(ClusterCmdlet cmdlet, ClusterGroup group, string sentence, Func<ClusterHandle, int> request)
+        internal static void Act(
+            ClusterCmdlet cmdlet,
+            ClusterGroup group,
+            string sentence,
+            Func<ClusterHandle, int> request
+        )
         {
             ClusterCmdlet.Ask(group, sentence, request);
             if (cmdlet.Seconds != 0)
@@ -40,18 +48,30 @@ namespace Wsfcsim
             (cmdlet.IsOn("IgnoreLocked") ? IgnoreLocked : 0) | (cmdlet.IsOn("IgnoreAffinityRule") ? ofRules : 0);
 
         internal static void Start(ClusterCmdlet cmdlet) =>
-            cmdlet.Each(cmdlet.Targets(Make), group => Act(cmdlet, group, $"The request for '{group}' was refused.",
-                handle => ClusApi.OnlineClusterGroupEx(handle.Value, IntPtr.Zero, Flags(cmdlet, OnlineIgnoresRules), null, 0)));
+            cmdlet.Each(cmdlet.Targets(Make), group =>
+                Act(cmdlet, group, $"The request for '{group}' was refused.", handle =>
+                    ClusApi.OnlineClusterGroupEx(handle.Value, IntPtr.Zero, Flags(cmdlet, OnlineIgnoresRules), null, 0)
+                )
+            );
 
         internal static void Stop(ClusterCmdlet cmdlet) =>
-            cmdlet.Each(cmdlet.Targets(Make), group => Act(cmdlet, group, $"The request for '{group}' was refused.",
-                handle => ClusApi.OfflineClusterGroupEx(handle.Value, Flags(cmdlet, 0), null, 0)));
+            cmdlet.Each(cmdlet.Targets(Make), group =>
+                Act(cmdlet, group, $"The request for '{group}' was refused.", handle =>
+                    ClusApi.OfflineClusterGroupEx(handle.Value, Flags(cmdlet, 0), null, 0)
+                )
+            );
 
         /// <summary>To a node, or to the best one for null.</summary>
         internal static int MoveTo(ClusterHandle group, string node, string cluster, uint flags, byte[] context)
         {
             if (node == null)
-                return ClusApi.MoveClusterGroupEx(group.Value, IntPtr.Zero, flags, context, (uint)(context?.Length ?? 0));
+                return ClusApi.MoveClusterGroupEx(
+                    group.Value,
+                    IntPtr.Zero,
+                    flags,
+                    context,
+                    (uint)(context?.Length ?? 0)
+                );
             using (ClusterHandle to = ClusterHandle.Open(Kind.Node, node, cluster))
                 return ClusApi.MoveClusterGroupEx(group.Value, to.Value, flags, context, (uint)(context?.Length ?? 0));
         }
@@ -62,32 +82,44 @@ namespace Wsfcsim
         {
             string node = cmdlet.Value<string>("Node");
             string to = node == null ? "" : $" to '{node}'";
-            cmdlet.Each(cmdlet.Targets(Make), group => Act(cmdlet, group, $"The role '{group}' could not be moved{to}.",
-                handle => MoveTo(handle, node, group.ClusterName, MoveFlags(cmdlet), null)));
+            cmdlet.Each(cmdlet.Targets(Make), group =>
+                Act(cmdlet, group, $"The role '{group}' could not be moved{to}.", handle =>
+                    MoveTo(handle, node, group.ClusterName, MoveFlags(cmdlet), null)
+                )
+            );
         }
 
         internal static void Add(ClusterCmdlet cmdlet)
         {
-            var info = new ClusApi.CreateGroupInfo { Version = 1, GroupType = (uint)cmdlet.Value("GroupType", GroupType.Unknown) };
+            var info = new ClusApi.CreateGroupInfo
+            {
+                Version = 1,
+                GroupType = (uint)cmdlet.Value("GroupType", GroupType.Unknown),
+            };
             cmdlet.Each(cmdlet.Texts("Name") ?? new List<string> { "New Group" }, name =>
             {
                 IntPtr group = ClusApi.CreateClusterGroupEx(ClusterHandle.Connect(cmdlet.ClusterName), name, ref info);
                 if (group == IntPtr.Zero)
-                    throw new ClusterCmdletException($"The group '{name}' could not be created.", ClusApi.GetLastError());
+                    throw new ClusterCmdletException(
+                        $"The group '{name}' could not be created.",
+                        ClusApi.GetLastError()
+                    );
                 ClusApi.CloseClusterGroup(group);
                 cmdlet.WriteObject(Make(name, cmdlet.ClusterName));
             });
         }
 
         /// <summary>Removes the resources first, where that is asked for: those that others need come last.</summary>
-        internal static void Remove(ClusterCmdlet cmdlet) =>
-            cmdlet.Each(Machines.Roles(cmdlet), group =>
+        internal static void Remove(ClusterCmdlet cmdlet) => cmdlet.Each(Machines.Roles(cmdlet), group =>
             {
                 string sentence = $"The group '{group}' could not be removed.";
                 if (cmdlet.IsOn("RemoveResources"))
                 {
                     ClusterCmdlet.Ask(group, sentence, handle =>
-                        group.IsCoreGroup == true ? CoreResource : ClusApi.OfflineClusterGroupEx(handle.Value, 0, null, 0));
+                        group.IsCoreGroup == true
+                            ? CoreResource
+                            : ClusApi.OfflineClusterGroupEx(handle.Value, 0, null, 0)
+                    );
                     cmdlet.WaitFor(() => Settled(group), null);
                     RemoveResources(group, sentence);
                 }
@@ -96,9 +128,10 @@ namespace Wsfcsim
 
         private static void RemoveResources(ClusterGroup group, string sentence)
         {
-            for (List<string> left = group.ResourceNames(); left.Count > 0;)
+            for (List<string> left = group.ResourceNames(); left.Count > 0; )
             {
-                int status = ClusApi.Success, before = left.Count;
+                int status = ClusApi.Success,
+                    before = left.Count;
                 foreach (string name in left)
                     using (ClusterHandle resource = ClusterHandle.Open(Kind.Resource, name, group.ClusterName))
                     {

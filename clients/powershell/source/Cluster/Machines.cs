@@ -12,27 +12,39 @@ namespace Wsfcsim
         // CLUSAPI_GROUP_MOVE_*: back to the source on an error, queued, first in the queue
         private const uint LiveFlags = 2 | 4 | 8;
         private const int NotImplemented = 120; // ERROR_CALL_NOT_IMPLEMENTED
-        internal const string MachineType = "Virtual Machine", ConfigurationType = "Virtual Machine Configuration";
+        internal const string MachineType = "Virtual Machine",
+            ConfigurationType = "Virtual Machine Configuration";
 
         // MigrationState: 1, 2 and 3 are on the way; VmState: 3 off, 32769 saved
-        private const uint MigrationBegins = 1, MigrationEnds = 3, Off = 3, Saved = 32769;
+        private const uint MigrationBegins = 1,
+            MigrationEnds = 3,
+            Off = 3,
+            Saved = 32769;
 
         private static uint? Number(ClusterResource machine, string property)
         {
             using (ClusterHandle handle = machine.Open())
-                return handle.Properties(true).FirstOrDefault(item => ClusterObject.Same(item.Name, property))?.Value as uint?;
+                return handle.Properties(true).FirstOrDefault(item => ClusterObject.Same(item.Name, property))?.Value
+                    as uint?;
         }
 
         private static ClusterResource MachineOf(ClusterGroup group, string type = MachineType) =>
-            group.ResourceNames().Select(name => new ClusterResource(name, group.ClusterName))
+            group
+                .ResourceNames()
+                .Select(name => new ClusterResource(name, group.ClusterName))
                 .FirstOrDefault(resource => resource.ResourceType.Equals(type));
 
         /// <summary>The group that -VMId names; null where there is no such parameter.</summary>
-        internal static string GroupOf(ClusterCmdlet cmdlet) => cmdlet.Has("VMId") ? GroupOf(cmdlet.Value<Guid>("VMId"), cmdlet.ClusterName) : null;
+        internal static string GroupOf(ClusterCmdlet cmdlet) =>
+            cmdlet.Has("VMId") ? GroupOf(cmdlet.Value<Guid>("VMId"), cmdlet.ClusterName) : null;
 
         /// <summary>That group, or those that are named or given.</summary>
-        internal static IEnumerable<ClusterGroup> Roles(ClusterCmdlet cmdlet) => !cmdlet.Has("VMId") ? cmdlet.Targets(Make)
-            : new[] { Make(GroupOf(cmdlet), cmdlet.ClusterName) }.Where(group => !cmdlet.Asks || cmdlet.ShouldProcess(group.ObjectName));
+        internal static IEnumerable<ClusterGroup> Roles(ClusterCmdlet cmdlet) =>
+            !cmdlet.Has("VMId")
+                ? cmdlet.Targets(Make)
+                : new[] { Make(GroupOf(cmdlet), cmdlet.ClusterName) }.Where(group =>
+                    !cmdlet.Asks || cmdlet.ShouldProcess(group.ObjectName)
+                );
 
         internal static string GroupOf(Guid id, string cluster)
         {
@@ -40,8 +52,15 @@ namespace Wsfcsim
             {
                 var resource = new ClusterResource(name, cluster);
                 using (ClusterHandle handle = resource.Open())
-                    if (resource.ResourceType.Equals(MachineType) &&
-                        Guid.TryParse(handle.Properties(true).FirstOrDefault(item => ClusterObject.Same(item.Name, "VmID"))?.Value as string, out Guid its) && its == id)
+                    if (
+                        resource.ResourceType.Equals(MachineType)
+                        && Guid.TryParse(
+                            handle.Properties(true).FirstOrDefault(item => ClusterObject.Same(item.Name, "VmID"))?.Value
+                                as string,
+                            out Guid its
+                        )
+                        && its == id
+                    )
                         return resource.OwnerGroup.ObjectName;
             }
             throw new ClusterCmdletException($"No clustered virtual machine has the id '{id}'.", 5007);
@@ -55,7 +74,9 @@ namespace Wsfcsim
             if (cmdlet.IsOn("Cancel"))
                 cmdlet.Each(groups, group =>
                 {
-                    ClusterCmdlet.Ask(group, $"The move of role '{group}' could not be canceled.", handle => ClusApi.CancelClusterGroupOperation(handle.Value, 0));
+                    ClusterCmdlet.Ask(group, $"The move of role '{group}' could not be canceled.", handle =>
+                        ClusApi.CancelClusterGroupOperation(handle.Value, 0)
+                    );
                     cmdlet.WriteObject(group);
                 });
             else
@@ -63,12 +84,22 @@ namespace Wsfcsim
         }
 
         // Both resource types of a machine are told how it goes (VmResdllContext).
-        private static byte[] Context(VmMigrationType type) => PropertyList.Write(new[] { MachineType, ConfigurationType }
-            .Select(name => new Property { Name = name, Type = ClusterParameterType.UInt32, Value = (uint)type }));
+        private static byte[] Context(VmMigrationType type) =>
+            PropertyList.Write(
+                new[] { MachineType, ConfigurationType }.Select(name => new Property
+                {
+                    Name = name,
+                    Type = ClusterParameterType.UInt32,
+                    Value = (uint)type,
+                })
+            );
 
         internal static ClusterGroup MoveOne(ClusterCmdlet cmdlet, ClusterGroup group, string node)
         {
-            string sentence = node == null ? $"The role '{group}' could not be moved." : $"The role '{group}' could not be moved to '{node}'.";
+            string sentence =
+                node == null
+                    ? $"The role '{group}' could not be moved."
+                    : $"The role '{group}' could not be moved to '{node}'.";
             ClusterResource machine;
             try
             {
@@ -79,32 +110,53 @@ namespace Wsfcsim
                 throw e.About(sentence);
             }
             uint? state = machine == null ? null : Number(machine, "VmState");
-            bool chosen = cmdlet.Has("MigrationType"), runs = state != Off && state != Saved;
+            bool chosen = cmdlet.Has("MigrationType"),
+                runs = state != Off && state != Saved;
             VmMigrationType type = cmdlet.Value("MigrationType", VmMigrationType.Live);
             bool live = type == VmMigrationType.Live && (chosen || runs);
             byte[] context = chosen || live ? Context(type) : null;
             ClusterNode source = group.OwnerNode;
             try
             {
-                ClusterCmdlet.Ask(group, sentence, handle => Groups.MoveTo(handle, node, group.ClusterName, Groups.MoveFlags(cmdlet) | (live ? LiveFlags : 0), context));
+                ClusterCmdlet.Ask(group, sentence, handle =>
+                    Groups.MoveTo(
+                        handle,
+                        node,
+                        group.ClusterName,
+                        Groups.MoveFlags(cmdlet) | (live ? LiveFlags : 0),
+                        context
+                    )
+                );
             }
             catch (ClusterCmdletException e) when (e.ErrorCode == NotImplemented)
             {
                 // Level 2008 R2 has no moves with a context.  The scenario language knows the control code that it uses instead.
-                Lines.Send(cmdlet, "Move-ClusterVirtualMachineRole -Wait 0" + (node == null ? "" : " -Node " + Lines.Quote(node)),
-                    "-Name", group.ObjectName, "-MigrationType", type.ToString(), "-Cluster", group.ClusterName ?? ".");
+                Lines.Send(
+                    cmdlet,
+                    "Move-ClusterVirtualMachineRole -Wait 0" + (node == null ? "" : " -Node " + Lines.Quote(node)),
+                    "-Name",
+                    group.ObjectName,
+                    "-MigrationType",
+                    type.ToString(),
+                    "-Cluster",
+                    group.ClusterName ?? "."
+                );
             }
-            bool over = cmdlet.Seconds != 0 && cmdlet.WaitFor(() => Arrived(group, machine), cmdlet.Seconds, () => Progress(group, machine));
+            bool over =
+                cmdlet.Seconds != 0
+                && cmdlet.WaitFor(() => Arrived(group, machine), cmdlet.Seconds, () => Progress(group, machine));
             if (over && live && !Succeeded(group, source, node))
-                throw new ClusterCmdletException($"The live migration of role '{group}'{(node == null ? "" : $" to node '{node}'")} did not complete: " +
-                    $"MigrationState {Number(machine, "MigrationState")}, MigrationFailureReason 0x{Number(machine, "MigrationFailureReason"):X8}." +
-                    FailureCause(group));
+                throw new ClusterCmdletException(
+                    $"The live migration of role '{group}'{(node == null ? "" : $" to node '{node}'")} did not complete: "
+                        + $"MigrationState {Number(machine, "MigrationState")}, MigrationFailureReason 0x{Number(machine, "MigrationFailureReason"):X8}."
+                        + FailureCause(group)
+                );
             return group;
         }
 
         private static bool Succeeded(ClusterGroup group, ClusterNode source, string node) =>
-            (group.State == ClusterGroupState.Online || group.State == ClusterGroupState.PartialOnline) &&
-            (node == null ? !group.OwnerNode.Equals(source) : group.OwnerNode.Equals(node));
+            (group.State == ClusterGroupState.Online || group.State == ClusterGroupState.PartialOnline)
+            && (node == null ? !group.OwnerNode.Equals(source) : group.OwnerNode.Equals(node));
 
         /// <summary>The text of event 21502 after a space, or nothing.  ClusAPI does not report the cause.</summary>
         private static string FailureCause(ClusterGroup group)
@@ -125,26 +177,49 @@ namespace Wsfcsim
         private const uint UpdateConfiguration = 0x600004; // CLUSCTL_RESOURCE_VM_CONFIG_UPDATE
 
         internal static void Update(ClusterCmdlet cmdlet) =>
-            cmdlet.Each(!cmdlet.Has("VMId") && !(cmdlet.Input is ClusterGroup) ? cmdlet.Targets(Resources.Make)
-                : Roles(cmdlet).Select(group => MachineOf(group, ConfigurationType) ?? throw new ClusterCmdletException($"The role '{group}' has no virtual machine.", 5007)), resource =>
-            {
-                // To the resource of the machine itself the same code means a migration.
-                ClusterCmdlet.Ask(resource, $"The configuration '{resource}' could not be updated.", handle =>
-                    resource.ResourceType.Equals(ConfigurationType) ? handle.Change(UpdateConfiguration, null) : ClusApi.InvalidParameter);
-                cmdlet.WriteObject(resource);
-            });
+            cmdlet.Each(
+                !cmdlet.Has("VMId") && !(cmdlet.Input is ClusterGroup)
+                    ? cmdlet.Targets(Resources.Make)
+                    : Roles(cmdlet)
+                        .Select(group =>
+                            MachineOf(group, ConfigurationType)
+                            ?? throw new ClusterCmdletException($"The role '{group}' has no virtual machine.", 5007)
+                        ),
+                resource =>
+                {
+                    // To the resource of the machine itself the same code means a migration.
+                    ClusterCmdlet.Ask(resource, $"The configuration '{resource}' could not be updated.", handle =>
+                        resource.ResourceType.Equals(ConfigurationType)
+                            ? handle.Change(UpdateConfiguration, null)
+                            : ClusApi.InvalidParameter
+                    );
+                    cmdlet.WriteObject(resource);
+                }
+            );
 
-        private static List<string> NameOfId(ClusterCmdlet cmdlet) => !cmdlet.Has("VMId") ? null : new List<string>
-        {
-            new MachineReading("").Machines.FirstOrDefault(one => one.Id == cmdlet.Value<Guid>("VMId"))?.MachineName ??
-                throw new ClusterCmdletException($"No virtual machine has the id '{cmdlet.Value<Guid>("VMId")}'.")
-        };
+        private static List<string> NameOfId(ClusterCmdlet cmdlet) =>
+            !cmdlet.Has("VMId")
+                ? null
+                : new List<string>
+                {
+                    new MachineReading("")
+                        .Machines.FirstOrDefault(one => one.Id == cmdlet.Value<Guid>("VMId"))
+                        ?.MachineName
+                        ?? throw new ClusterCmdletException(
+                            $"No virtual machine has the id '{cmdlet.Value<Guid>("VMId")}'."
+                        ),
+                };
 
         /// <summary>The hosts know the machine; ClusAPI does not.</summary>
         internal static void AddRole(ClusterCmdlet cmdlet)
         {
-            List<string> names = cmdlet.Texts("VMName") ?? cmdlet.Texts("VirtualMachine") ?? NameOfId(cmdlet) ??
-                throw new ClusterCmdletException("Add-ClusterVirtualMachineRole needs a virtual machine: -VMName.", ClusApi.InvalidParameter);
+            List<string> names = cmdlet.Texts("VMName")
+                ?? cmdlet.Texts("VirtualMachine")
+                ?? NameOfId(cmdlet)
+                ?? throw new ClusterCmdletException(
+                    "Add-ClusterVirtualMachineRole needs a virtual machine: -VMName.",
+                    ClusApi.InvalidParameter
+                );
             cmdlet.Each(names, name =>
             {
                 Lines.Send(cmdlet, "Add-ClusterVirtualMachineRole" + Lines.Side(cmdlet), "-VMName", name);

@@ -15,14 +15,16 @@ namespace Wsfcsim
         /// <summary>Without a name it is the node that this session stands for.</summary>
         private static IEnumerable<ClusterNode> NamedOrThis(ClusterCmdlet cmdlet) =>
             cmdlet.Has("Name") || cmdlet.Has("InputObject") ? cmdlet.Targets(Make)
-            : !cmdlet.Asks || cmdlet.ShouldProcess(Library.Computer) ? new[] { Make(Library.Computer, cmdlet.ClusterName) }
+            : !cmdlet.Asks || cmdlet.ShouldProcess(Library.Computer)
+                ? new[] { Make(Library.Computer, cmdlet.ClusterName) }
             : new ClusterNode[0];
 
         /// <summary>-Drain leaves on the node what cannot move, -ForceDrain does not; -TargetNode drains, too.</summary>
         internal static void Suspend(ClusterCmdlet cmdlet)
         {
             string target = cmdlet.Value<string>("TargetNode");
-            bool forced = cmdlet.IsOn("ForceDrain"), drains = forced || cmdlet.IsOn("Drain") || target != null;
+            bool forced = cmdlet.IsOn("ForceDrain"),
+                drains = forced || cmdlet.IsOn("Drain") || target != null;
             uint flags = drains && !forced ? StaysOnError : 0;
             cmdlet.Each(NamedOrThis(cmdlet), node =>
             {
@@ -34,7 +36,11 @@ namespace Wsfcsim
                         return ClusApi.PauseClusterNodeEx(handle.Value, 1, flags, to.Value);
                 });
                 if (cmdlet.IsOn("Wait"))
-                    cmdlet.WaitFor(() => node.DrainStatus != ClusterNodeDrainStatus.InProgress, null, () => $"Draining {node}");
+                    cmdlet.WaitFor(
+                        () => node.DrainStatus != ClusterNodeDrainStatus.InProgress,
+                        null,
+                        () => $"Draining {node}"
+                    );
                 if (cmdlet.IsOn("Wait") && node.DrainStatus == ClusterNodeDrainStatus.Failed)
                     throw new ClusterCmdletException($"The drain of node '{node}' has failed.");
                 cmdlet.WriteObject(node);
@@ -42,46 +48,67 @@ namespace Wsfcsim
         }
 
         // CLUSTER_NODE_RESUME_FAILBACK_TYPE has the numbers of the cmdlet's type.
-        internal static void Resume(ClusterCmdlet cmdlet) =>
-            cmdlet.Each(NamedOrThis(cmdlet), node =>
+        internal static void Resume(ClusterCmdlet cmdlet) => cmdlet.Each(NamedOrThis(cmdlet), node =>
             {
                 ClusterCmdlet.Ask(node, $"The request for '{node}' was refused.", handle =>
-                    ClusApi.ResumeClusterNodeEx(handle.Value, (int)cmdlet.Value("Failback", ResumeClusterNodeFailbackType.NoFailback), 0));
+                    ClusApi.ResumeClusterNodeEx(
+                        handle.Value,
+                        (int)cmdlet.Value("Failback", ResumeClusterNodeFailbackType.NoFailback),
+                        0
+                    )
+                );
                 cmdlet.WriteObject(node);
             });
 
         /// <summary>The service of a node is beside ClusAPI.</summary>
-        private static void ControlService(ClusterCmdlet cmdlet) =>
-            cmdlet.Each(NamedOrThis(cmdlet), node =>
+        private static void ControlService(ClusterCmdlet cmdlet) => cmdlet.Each(NamedOrThis(cmdlet), node =>
             {
                 string line = cmdlet.CmdletName + " -Name " + Lines.Quote(node.ObjectName);
                 if (cmdlet.Has("Wait"))
                     line += " -Wait " + cmdlet.Seconds;
-                foreach (string flag in new[] { "ClearQuarantine", "ForceQuorum", "PreventQuorum", "IgnorePersistentState" }.Where(cmdlet.IsOn))
+                foreach (
+                    string flag in new[]
+                    {
+                        "ClearQuarantine",
+                        "ForceQuorum",
+                        "PreventQuorum",
+                        "IgnorePersistentState",
+                    }.Where(cmdlet.IsOn)
+                )
                     line += " -" + flag;
                 Lines.Send(cmdlet, line + (cmdlet.Has("Cluster") ? Lines.Side(cmdlet) : ""));
                 cmdlet.WriteObject(cmdlet.IsOn("ForceQuorum") ? Make(node.ObjectName, node.ObjectName) : node); // others may believe it Down
             });
 
         internal static void Start(ClusterCmdlet cmdlet) => ControlService(cmdlet);
+
         internal static void Stop(ClusterCmdlet cmdlet) => ControlService(cmdlet);
 
         /// <summary>Prints nothing, as from Windows Server 2016 on.</summary>
         internal static void Add(ClusterCmdlet cmdlet) =>
             cmdlet.Each(cmdlet.Texts("Name") ?? new List<string> { Library.Computer }, name =>
             {
-                IntPtr node = ClusApi.AddClusterNode(ClusterHandle.Connect(cmdlet.ClusterName), name, IntPtr.Zero, IntPtr.Zero);
+                IntPtr node = ClusApi.AddClusterNode(
+                    ClusterHandle.Connect(cmdlet.ClusterName),
+                    name,
+                    IntPtr.Zero,
+                    IntPtr.Zero
+                );
                 if (node == IntPtr.Zero)
                     throw new ClusterCmdletException($"The node '{name}' could not be added.", ClusApi.GetLastError());
                 ClusApi.CloseClusterNode(node);
             });
 
-        internal static void Remove(ClusterCmdlet cmdlet) =>
-            cmdlet.Each(cmdlet.Targets(Make), node =>
+        internal static void Remove(ClusterCmdlet cmdlet) => cmdlet.Each(cmdlet.Targets(Make), node =>
             {
-                ClusterCmdlet.Ask(node, $"The node '{node}' could not be evicted.", handle => ClusApi.EvictClusterNode(handle.Value));
+                ClusterCmdlet.Ask(node, $"The node '{node}' could not be evicted.", handle =>
+                    ClusApi.EvictClusterNode(handle.Value)
+                );
                 if (cmdlet.Seconds != 0)
-                    cmdlet.WaitFor(() => !ClusterHandle.NamesOf(node.ClusterName, ClusApi.EnumNode).Any(node.Equals), cmdlet.Seconds);
+                    cmdlet.WaitFor(
+                        () => !ClusterHandle.NamesOf(node.ClusterName, ClusApi.EnumNode).Any(node.Equals),
+                        cmdlet.Seconds
+                    );
             });
     }
 }

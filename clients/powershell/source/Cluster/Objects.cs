@@ -18,11 +18,27 @@ namespace Wsfcsim
 
         /// <summary>Names as they are given: an unknown one is an error, a pattern that fits nothing is none.
         /// `among` spares a walk through thousands where the few that are wanted are known.</summary>
-        private static void Write<T>(ClusterCmdlet cmdlet, uint kind, string noun, Func<string, string, T> make, Func<T, bool> wanted = null, List<string> among = null) where T : ClusterObject
+        private static void Write<T>(
+            ClusterCmdlet cmdlet,
+            uint kind,
+            string noun,
+            Func<string, string, T> make,
+            Func<T, bool> wanted = null,
+            List<string> among = null
+        )
+            where T : ClusterObject
         {
             string cluster = (cmdlet.Input as ClusterObject)?.ClusterName ?? cmdlet.ClusterName;
-            if (cmdlet.Input != null && !cmdlet.Has("VMId") && !(cmdlet.Input is ClusterObject) && !(cmdlet.Input is string))
-                throw new ClusterCmdletException($"An object of the cluster is expected, not a {cmdlet.Input.GetType().Name}.", ClusApi.InvalidParameter);
+            if (
+                cmdlet.Input != null
+                && !cmdlet.Has("VMId")
+                && !(cmdlet.Input is ClusterObject)
+                && !(cmdlet.Input is string)
+            )
+                throw new ClusterCmdletException(
+                    $"An object of the cluster is expected, not a {cmdlet.Input.GetType().Name}.",
+                    ClusApi.InvalidParameter
+                );
             List<string> asked = cmdlet.Texts("Name");
             if (cmdlet.Input is T || cmdlet.Input is string)
                 asked = new List<string> { cmdlet.Input.ToString() };
@@ -30,7 +46,9 @@ namespace Wsfcsim
             cmdlet.Each(asked ?? new List<string> { "*" }, name =>
             {
                 bool pattern = WildcardPattern.ContainsWildcardCharacters(name);
-                List<string> found = pattern ? Matching(among ?? Listed(cluster, kind, name), name) : new List<string> { Stored(cluster, kind, noun, name) };
+                List<string> found = pattern
+                    ? Matching(among ?? Listed(cluster, kind, name), name)
+                    : new List<string> { Stored(cluster, kind, noun, name) };
                 foreach (string one in found)
                 {
                     T item = make(one, cluster);
@@ -46,8 +64,15 @@ namespace Wsfcsim
             List<string> names = ClusterHandle.NamesOf(cluster, kind);
             if (pattern != "*" || (kind != ClusApi.EnumResource && kind != ClusApi.EnumGroup))
                 return names;
-            return names.Except(ClusterHandle.NamesOf(cluster, ClusApi.EnumSharedVolume)
-                .Select(volume => kind == ClusApi.EnumGroup ? Resources.Make(volume, cluster).OwnerGroup.ObjectName : volume)).ToList();
+            return names
+                .Except(
+                    ClusterHandle
+                        .NamesOf(cluster, ClusApi.EnumSharedVolume)
+                        .Select(volume =>
+                            kind == ClusApi.EnumGroup ? Resources.Make(volume, cluster).OwnerGroup.ObjectName : volume
+                        )
+                )
+                .ToList();
         }
 
         private static List<string> Matching(List<string> names, string pattern)
@@ -62,8 +87,8 @@ namespace Wsfcsim
             try
             {
                 if (!Kinds.TryGetValue(kind, out Kind its))
-                    return ClusterHandle.NamesOf(cluster, kind).Find(one => ClusterObject.Same(one, name)) ??
-                           throw new ClusterCmdletException(null, Missing(kind));
+                    return ClusterHandle.NamesOf(cluster, kind).Find(one => ClusterObject.Same(one, name))
+                        ?? throw new ClusterCmdletException(null, Missing(kind));
                 using (ClusterHandle handle = ClusterHandle.Open(its, name, cluster))
                     return handle.AskText(ClusterHandle.GetName);
             }
@@ -75,8 +100,11 @@ namespace Wsfcsim
 
         private static readonly Dictionary<uint, Kind> Kinds = new Dictionary<uint, Kind>
         {
-            [ClusApi.EnumNode] = Kind.Node, [ClusApi.EnumGroup] = Kind.Group, [ClusApi.EnumResource] = Kind.Resource,
-            [ClusApi.EnumNetwork] = Kind.Network, [ClusApi.EnumNetworkInterface] = Kind.NetworkInterface
+            [ClusApi.EnumNode] = Kind.Node,
+            [ClusApi.EnumGroup] = Kind.Group,
+            [ClusApi.EnumResource] = Kind.Resource,
+            [ClusApi.EnumNetwork] = Kind.Network,
+            [ClusApi.EnumNetworkInterface] = Kind.NetworkInterface,
         };
 
         // Of those that have no handles.
@@ -85,25 +113,43 @@ namespace Wsfcsim
         /// <summary>-Node, -Network and the like: null takes all.</summary>
         private static Func<string, bool> Filter(ClusterCmdlet cmdlet, string parameter)
         {
-            List<WildcardPattern> patterns = cmdlet.Texts(parameter)?.Select(text => new WildcardPattern(text, WildcardOptions.IgnoreCase)).ToList();
+            List<WildcardPattern> patterns = cmdlet
+                .Texts(parameter)
+                ?.Select(text => new WildcardPattern(text, WildcardOptions.IgnoreCase))
+                .ToList();
             return name => patterns == null || patterns.Any(pattern => pattern.IsMatch(name));
         }
 
         internal static void GetNodes(ClusterCmdlet cmdlet)
         {
             object input = cmdlet.Input;
-            string owner = (input as ClusterGroup)?.OwnerNode.ObjectName ?? (input as ClusterResource)?.OwnerNode.ObjectName;
-            Write(cmdlet, ClusApi.EnumNode, "node", (name, cluster) => new ClusterNode(name, cluster),
-                node => owner == null || node.Equals(owner));
+            string owner = (input as ClusterGroup)?.OwnerNode.ObjectName
+                ?? (input as ClusterResource)?.OwnerNode.ObjectName;
+            Write(
+                cmdlet,
+                ClusApi.EnumNode,
+                "node",
+                (name, cluster) => new ClusterNode(name, cluster),
+                node => owner == null || node.Equals(owner)
+            );
         }
 
         internal static void GetGroups(ClusterCmdlet cmdlet)
         {
             object input = cmdlet.Input;
-            string group = (input as ClusterResource)?.OwnerGroup.ObjectName, machine = Machines.GroupOf(cmdlet);
-            Write(cmdlet, ClusApi.EnumGroup, "group", (name, cluster) => new ClusterGroup(name, cluster),
-                item => (group == null || item.Equals(group)) && (machine == null || item.Equals(machine)) &&
-                        (!(input is ClusterNode node) || item.OwnerNode.Equals(node)), group == null ? null : new List<string> { group });
+            string group = (input as ClusterResource)?.OwnerGroup.ObjectName,
+                machine = Machines.GroupOf(cmdlet);
+            Write(
+                cmdlet,
+                ClusApi.EnumGroup,
+                "group",
+                (name, cluster) => new ClusterGroup(name, cluster),
+                item =>
+                    (group == null || item.Equals(group))
+                    && (machine == null || item.Equals(machine))
+                    && (!(input is ClusterNode node) || item.OwnerNode.Equals(node)),
+                group == null ? null : new List<string> { group }
+            );
         }
 
         internal static void GetResources(ClusterCmdlet cmdlet)
@@ -113,29 +159,48 @@ namespace Wsfcsim
             string machine = Machines.GroupOf(cmdlet);
             if (machine != null)
                 members = new ClusterGroup(machine, cmdlet.ClusterName).ResourceNames();
-            Write(cmdlet, ClusApi.EnumResource, "resource", (name, cluster) => new ClusterResource(name, cluster),
-                item => (members == null || members.Any(item.Equals)) &&
-                        (!(input is ClusterNode node) || item.OwnerNode.Equals(node)) &&
-                        (!(input is ClusterResourceType type) || item.ResourceType.Equals(type)), members);
+            Write(
+                cmdlet,
+                ClusApi.EnumResource,
+                "resource",
+                (name, cluster) => new ClusterResource(name, cluster),
+                item =>
+                    (members == null || members.Any(item.Equals))
+                    && (!(input is ClusterNode node) || item.OwnerNode.Equals(node))
+                    && (!(input is ClusterResourceType type) || item.ResourceType.Equals(type)),
+                members
+            );
         }
 
         internal static void GetResourceTypes(ClusterCmdlet cmdlet) =>
-            Write(cmdlet, ClusApi.EnumResourceType, "resource type", (name, cluster) => new ClusterResourceType(name, cluster));
+            Write(cmdlet, ClusApi.EnumResourceType, "resource type", (name, cluster) =>
+                new ClusterResourceType(name, cluster)
+            );
 
         internal static void GetNetworks(ClusterCmdlet cmdlet) =>
             Write(cmdlet, ClusApi.EnumNetwork, "network", (name, cluster) => new ClusterNetwork(name, cluster));
 
         internal static void GetNetworkInterfaces(ClusterCmdlet cmdlet)
         {
-            Func<string, bool> node = Filter(cmdlet, "Node"), network = Filter(cmdlet, "Network");
+            Func<string, bool> node = Filter(cmdlet, "Node"),
+                network = Filter(cmdlet, "Network");
             object input = cmdlet.Input;
-            Write(cmdlet, ClusApi.EnumNetworkInterface, "network interface", (name, cluster) => new ClusterNetworkInterface(name, cluster),
-                item => node(item.Node) && network(item.Network.ObjectName) &&
-                        (!(input is ClusterNode its) || its.Equals(item.Node)) &&
-                        (!(input is ClusterNetwork of) || of.Equals(item.Network)));
+            Write(
+                cmdlet,
+                ClusApi.EnumNetworkInterface,
+                "network interface",
+                (name, cluster) => new ClusterNetworkInterface(name, cluster),
+                item =>
+                    node(item.Node)
+                    && network(item.Network.ObjectName)
+                    && (!(input is ClusterNode its) || its.Equals(item.Node))
+                    && (!(input is ClusterNetwork of) || of.Equals(item.Network))
+            );
         }
 
         internal static void GetSharedVolumes(ClusterCmdlet cmdlet) =>
-            Write(cmdlet, ClusApi.EnumSharedVolume, "volume", (name, cluster) => new ClusterSharedVolume(name, cluster));
+            Write(cmdlet, ClusApi.EnumSharedVolume, "volume", (name, cluster) =>
+                new ClusterSharedVolume(name, cluster)
+            );
     }
 }

@@ -13,9 +13,15 @@ namespace Wsfcsim
     internal static class Parameters
     {
         private static ClusterObject Target(ClusterCmdlet cmdlet) =>
-            cmdlet.Input as ClusterObject ??
-            (cmdlet.Has("InputObject") ? throw new ClusterCmdletException("An object of the cluster is expected.", ClusApi.InvalidParameter)
-                : new Cluster(cmdlet.ClusterName));
+            cmdlet.Input as ClusterObject
+            ?? (
+                cmdlet.Has("InputObject")
+                    ? throw new ClusterCmdletException(
+                        "An object of the cluster is expected.",
+                        ClusApi.InvalidParameter
+                    )
+                    : new Cluster(cmdlet.ClusterName)
+            );
 
         internal static void Get(ClusterCmdlet cmdlet)
         {
@@ -37,11 +43,16 @@ namespace Wsfcsim
                 if (found.Count == 0 && !WildcardPattern.ContainsWildcardCharacters(name))
                     throw new ClusterCmdletException($"'{target}' has no property '{name}'.", ClusApi.InvalidParameter);
                 foreach (Property property in found)
-                    cmdlet.WriteObject(new ClusterParameter
-                    {
-                        ClusterObject = target, Name = property.Name, Value = property.Value,
-                        ParameterType = property.Type, IsReadOnly = property.ReadOnly
-                    });
+                    cmdlet.WriteObject(
+                        new ClusterParameter
+                        {
+                            ClusterObject = target,
+                            Name = property.Name,
+                            Value = property.Value,
+                            ParameterType = property.Type,
+                            IsReadOnly = property.ReadOnly,
+                        }
+                    );
             });
         }
 
@@ -58,17 +69,31 @@ namespace Wsfcsim
             }
             ClusterObject target = cmdlet.Input is ClusterParameter given ? given.ClusterObject : Target(cmdlet);
             IEnumerable<KeyValuePair<string, object>> wanted = cmdlet.Has("Multiple")
-                ? cmdlet.Value<Hashtable>("Multiple").Cast<DictionaryEntry>().Select(pair => new KeyValuePair<string, object>(pair.Key.ToString(), pair.Value))
-                : new[] { new KeyValuePair<string, object>(cmdlet.Value<string>("Name") ?? (cmdlet.Input as ClusterParameter)?.Name, cmdlet.Value<object>("Value")) };
+                ? cmdlet
+                    .Value<Hashtable>("Multiple")
+                    .Cast<DictionaryEntry>()
+                    .Select(pair => new KeyValuePair<string, object>(pair.Key.ToString(), pair.Value))
+                : new[]
+                {
+                    new KeyValuePair<string, object>(
+                        cmdlet.Value<string>("Name") ?? (cmdlet.Input as ClusterParameter)?.Name,
+                        cmdlet.Value<object>("Value")
+                    ),
+                };
             Set(cmdlet, target, wanted);
         }
 
         // One request for each object: values such as an address and its mask are only valid together.
         private static void SetTogether(ClusterCmdlet cmdlet, IEnumerable<ClusterParameter> parameters) =>
             cmdlet.Each(parameters.GroupBy(one => one.ClusterObject), group =>
-                Set(cmdlet, group.Key, group.Select(one => new KeyValuePair<string, object>(one.Name, one.Value))));
+                Set(cmdlet, group.Key, group.Select(one => new KeyValuePair<string, object>(one.Name, one.Value)))
+            );
 
-        private static void Set(ClusterCmdlet cmdlet, ClusterObject target, IEnumerable<KeyValuePair<string, object>> wanted)
+        private static void Set(
+            ClusterCmdlet cmdlet,
+            ClusterObject target,
+            IEnumerable<KeyValuePair<string, object>> wanted
+        )
         {
             string sentence = $"The properties of '{target}' could not be set.";
             int status;
@@ -77,7 +102,10 @@ namespace Wsfcsim
                 using (ClusterHandle handle = target.Open())
                 {
                     List<Property> there = handle.Properties(true).ToList();
-                    status = handle.Set(true, wanted.Select(pair => Change(cmdlet, there, pair.Key, pair.Value)).ToArray());
+                    status = handle.Set(
+                        true,
+                        wanted.Select(pair => Change(cmdlet, there, pair.Key, pair.Value)).ToArray()
+                    );
                 }
             }
             catch (ClusterCmdletException e)
@@ -85,7 +113,9 @@ namespace Wsfcsim
                 throw e.About(sentence);
             }
             if (status == ClusApi.PropertiesStored)
-                cmdlet.WriteWarning($"The properties of '{target}' were stored. Some take effect when it next comes online.");
+                cmdlet.WriteWarning(
+                    $"The properties of '{target}' were stored. Some take effect when it next comes online."
+                );
             else if (status != ClusApi.Success)
                 throw new ClusterCmdletException(sentence, status);
         }
@@ -96,7 +126,12 @@ namespace Wsfcsim
             bool deletes = cmdlet.IsOn("Delete");
             if (name == null || (found == null && !cmdlet.IsOn("Create")) || (value == null && !deletes))
                 throw new ClusterCmdletException(null, ClusApi.InvalidParameter);
-            return new Property { Name = found?.Name ?? name, Type = found?.Type ?? PropertyList.TypeOf(value), Value = deletes ? null : value };
+            return new Property
+            {
+                Name = found?.Name ?? name,
+                Type = found?.Type ?? PropertyList.TypeOf(value),
+                Value = deletes ? null : value,
+            };
         }
     }
 
@@ -109,23 +144,35 @@ namespace Wsfcsim
                 return (ClusterObject)cmdlet.Input;
             if (cmdlet.Input is ClusterSharedVolume volume)
                 return Resources.Make(volume.ObjectName, volume.ClusterName);
-            string group = cmdlet.Value<string>("Group"), resource = cmdlet.Value<string>("Resource");
+            string group = cmdlet.Value<string>("Group"),
+                resource = cmdlet.Value<string>("Resource");
             if ((group == null) == (resource == null))
-                throw new ClusterCmdletException($"{cmdlet.CmdletName} needs a group or a resource: -Group or -Resource.", ClusApi.InvalidParameter);
-            return group != null ? (ClusterObject)new ClusterGroup(group, cmdlet.ClusterName) : new ClusterResource(resource, cmdlet.ClusterName);
+                throw new ClusterCmdletException(
+                    $"{cmdlet.CmdletName} needs a group or a resource: -Group or -Resource.",
+                    ClusApi.InvalidParameter
+                );
+            return group != null
+                ? (ClusterObject)new ClusterGroup(group, cmdlet.ClusterName)
+                : new ClusterResource(resource, cmdlet.ClusterName);
         }
 
         internal static void Get(ClusterCmdlet cmdlet)
         {
-            ClusterObject target = cmdlet.Has("ResourceType") ? new ClusterResourceType(cmdlet.Value("ResourceType", ""), cmdlet.ClusterName)
+            ClusterObject target = cmdlet.Has("ResourceType")
+                ? new ClusterResourceType(cmdlet.Value("ResourceType", ""), cmdlet.ClusterName)
                 : cmdlet.Input as ClusterResourceType ?? Target(cmdlet);
             try
             {
-                List<string> names = (target as ClusterGroup)?.PreferredOwners() ?? (target as ClusterResourceType)?.PossibleOwners() ?? ((ClusterResource)target).PossibleOwners();
-                cmdlet.WriteObject(new ClusterOwnerNodeList
-                {
-                    ClusterObject = target, OwnerNodes = names.Select(name => new ClusterNode(name, target.ClusterName)).ToList()
-                });
+                List<string> names = (target as ClusterGroup)?.PreferredOwners()
+                    ?? (target as ClusterResourceType)?.PossibleOwners()
+                    ?? ((ClusterResource)target).PossibleOwners();
+                cmdlet.WriteObject(
+                    new ClusterOwnerNodeList
+                    {
+                        ClusterObject = target,
+                        OwnerNodes = names.Select(name => new ClusterNode(name, target.ClusterName)).ToList(),
+                    }
+                );
             }
             catch (ClusterCmdletException e)
             {
@@ -144,7 +191,11 @@ namespace Wsfcsim
                 {
                     nodes.AddRange(owners.Select(name => ClusterHandle.Open(Kind.Node, name, target.ClusterName)));
                     return target is ClusterGroup
-                        ? ClusApi.SetClusterGroupNodeList(handle.Value, (uint)nodes.Count, nodes.Select(node => node.Value).ToArray())
+                        ? ClusApi.SetClusterGroupNodeList(
+                            handle.Value,
+                            (uint)nodes.Count,
+                            nodes.Select(node => node.Value).ToArray()
+                        )
                         : SetPossible(handle, (ClusterResource)target, owners, nodes);
                 }
                 finally
@@ -155,7 +206,12 @@ namespace Wsfcsim
         }
 
         // The new ones first, so that it is never without.
-        private static int SetPossible(ClusterHandle resource, ClusterResource target, List<string> owners, List<ClusterHandle> nodes)
+        private static int SetPossible(
+            ClusterHandle resource,
+            ClusterResource target,
+            List<string> owners,
+            List<ClusterHandle> nodes
+        )
         {
             List<string> before = target.PossibleOwners();
             for (int i = 0; i < owners.Count; i++)
@@ -179,42 +235,56 @@ namespace Wsfcsim
     /// <summary>What a resource needs.</summary>
     internal static class Dependencies
     {
-        private static IEnumerable<ClusterResource> Targets(ClusterCmdlet cmdlet) => cmdlet.Targets(Resources.Make, "Resource");
+        private static IEnumerable<ClusterResource> Targets(ClusterCmdlet cmdlet) =>
+            cmdlet.Targets(Resources.Make, "Resource");
 
-        internal static void Get(ClusterCmdlet cmdlet) =>
-            cmdlet.Each(Targets(cmdlet), resource =>
+        internal static void Get(ClusterCmdlet cmdlet) => cmdlet.Each(Targets(cmdlet), resource =>
             {
                 string expression = null;
                 ClusterCmdlet.Ask(resource, $"The dependencies of '{resource}' could not be read.", handle =>
                 {
-                    expression = ClusterObject.Text((char[] text, ref uint length) => ClusApi.GetClusterResourceDependencyExpression(handle.Value, text, ref length));
+                    expression = ClusterObject.Text(
+                        (char[] text, ref uint length) =>
+                            ClusApi.GetClusterResourceDependencyExpression(handle.Value, text, ref length)
+                    );
                     return ClusApi.Success;
                 });
                 if (cmdlet.IsOn("Guid"))
-                    expression = Regex.Replace(expression, @"(?<=\[)[^\]]+", name => Resources.Make(name.Value, resource.ClusterName).Id);
-                cmdlet.WriteObject(new ClusterResourceDependency { Resource = resource, DependencyExpression = expression });
+                    expression = Regex.Replace(expression, @"(?<=\[)[^\]]+", name =>
+                        Resources.Make(name.Value, resource.ClusterName).Id
+                    );
+                cmdlet.WriteObject(
+                    new ClusterResourceDependency { Resource = resource, DependencyExpression = expression }
+                );
             });
 
         internal static void Set(ClusterCmdlet cmdlet) =>
             cmdlet.Each(Targets(cmdlet), resource =>
-                ClusterCmdlet.Ask(resource, $"The dependencies of '{resource}' could not be set.",
-                    handle => ClusApi.SetClusterResourceDependencyExpression(handle.Value, cmdlet.Value("Dependency", ""))));
+                ClusterCmdlet.Ask(resource, $"The dependencies of '{resource}' could not be set.", handle =>
+                    ClusApi.SetClusterResourceDependencyExpression(handle.Value, cmdlet.Value("Dependency", ""))
+                )
+            );
 
         private static void Change(ClusterCmdlet cmdlet, Func<IntPtr, IntPtr, int> change)
         {
             string provider = cmdlet.Value<string>("Provider");
             cmdlet.Each(Targets(cmdlet), resource =>
             {
-                ClusterCmdlet.Ask(resource, $"The dependency of '{resource}' on '{provider}' could not be changed.", handle =>
-                {
-                    using (ClusterHandle needed = ClusterHandle.Open(Kind.Resource, provider, resource.ClusterName))
-                        return change(handle.Value, needed.Value);
-                });
+                ClusterCmdlet.Ask(
+                    resource,
+                    $"The dependency of '{resource}' on '{provider}' could not be changed.",
+                    handle =>
+                    {
+                        using (ClusterHandle needed = ClusterHandle.Open(Kind.Resource, provider, resource.ClusterName))
+                            return change(handle.Value, needed.Value);
+                    }
+                );
                 cmdlet.WriteObject(resource);
             });
         }
 
         internal static void Add(ClusterCmdlet cmdlet) => Change(cmdlet, ClusApi.AddClusterResourceDependency);
+
         internal static void Remove(ClusterCmdlet cmdlet) => Change(cmdlet, ClusApi.RemoveClusterResourceDependency);
     }
 }

@@ -16,7 +16,9 @@ namespace Wsfcsim
             try
             {
                 ClusterResourceState state = resource.State.Value;
-                return state != ClusterResourceState.OnlinePending && state != ClusterResourceState.OfflinePending && state != ClusterResourceState.Pending;
+                return state != ClusterResourceState.OnlinePending
+                    && state != ClusterResourceState.OfflinePending
+                    && state != ClusterResourceState.Pending;
             }
             catch (ClusterCmdletException)
             {
@@ -33,7 +35,8 @@ namespace Wsfcsim
                 cmdlet.WriteObject(resource);
             });
 
-        private static uint Flags(ClusterCmdlet cmdlet) => (cmdlet.IsOn("IgnoreLocked") ? IgnoreLocked : 0) | (cmdlet.IsOn("IgnoreAffinityRule") ? IgnoreRules : 0);
+        private static uint Flags(ClusterCmdlet cmdlet) =>
+            (cmdlet.IsOn("IgnoreLocked") ? IgnoreLocked : 0) | (cmdlet.IsOn("IgnoreAffinityRule") ? IgnoreRules : 0);
 
         internal static void Start(ClusterCmdlet cmdlet) =>
             Act(cmdlet, true, handle => ClusApi.OnlineClusterResourceEx(handle.Value, Flags(cmdlet), null, 0));
@@ -56,8 +59,7 @@ namespace Wsfcsim
                 Act(cmdlet, false, handle => Maintenance(handle, 1));
         }
 
-        internal static void Resume(ClusterCmdlet cmdlet) =>
-            cmdlet.Each(cmdlet.Targets(Make), resource =>
+        internal static void Resume(ClusterCmdlet cmdlet) => cmdlet.Each(cmdlet.Targets(Make), resource =>
             {
                 var volume = new ClusterSharedVolume(resource.ObjectName, resource.ClusterName);
                 if (Volumes.IsRedirected(volume))
@@ -65,17 +67,26 @@ namespace Wsfcsim
                     Volumes.Redirect(cmdlet, volume, false);
                     return;
                 }
-                ClusterCmdlet.Ask(resource, $"The request for '{resource}' was refused.", handle => Maintenance(handle, 0));
+                ClusterCmdlet.Ask(resource, $"The request for '{resource}' was refused.", handle =>
+                    Maintenance(handle, 0)
+                );
                 cmdlet.WriteObject(resource);
             });
 
         internal static void Add(ClusterCmdlet cmdlet)
         {
-            string name = cmdlet.Value<string>("Name"), type = cmdlet.Value<string>("ResourceType");
-            ClusterGroup group = cmdlet.Input as ClusterGroup ?? new ClusterGroup(cmdlet.Value<string>("Group"), cmdlet.ClusterName);
+            string name = cmdlet.Value<string>("Name"),
+                type = cmdlet.Value<string>("ResourceType");
+            ClusterGroup group =
+                cmdlet.Input as ClusterGroup ?? new ClusterGroup(cmdlet.Value<string>("Group"), cmdlet.ClusterName);
             ClusterCmdlet.Ask(group, $"The resource '{name}' could not be created.", handle =>
             {
-                IntPtr resource = ClusApi.CreateClusterResource(handle.Value, name, type, cmdlet.IsOn("SeparateMonitor") ? 1u : 0);
+                IntPtr resource = ClusApi.CreateClusterResource(
+                    handle.Value,
+                    name,
+                    type,
+                    cmdlet.IsOn("SeparateMonitor") ? 1u : 0
+                );
                 if (resource == IntPtr.Zero)
                     return ClusApi.GetLastError();
                 return ClusApi.CloseClusterResource(resource) != 0 ? ClusApi.Success : ClusApi.GetLastError();
@@ -85,18 +96,25 @@ namespace Wsfcsim
 
         internal static void Remove(ClusterCmdlet cmdlet) =>
             cmdlet.Each(cmdlet.Targets(Make), resource =>
-                ClusterCmdlet.Ask(resource, $"The resource '{resource}' could not be removed.", handle => ClusApi.DeleteClusterResource(handle.Value)));
+                ClusterCmdlet.Ask(resource, $"The resource '{resource}' could not be removed.", handle =>
+                    ClusApi.DeleteClusterResource(handle.Value)
+                )
+            );
 
         internal static void Move(ClusterCmdlet cmdlet)
         {
             string group = cmdlet.Value<string>("Group");
             cmdlet.Each(cmdlet.Targets(Make), resource =>
             {
-                ClusterCmdlet.Ask(resource, $"The resource '{resource}' could not be moved to the group '{group}'.", handle =>
-                {
-                    using (ClusterHandle to = ClusterHandle.Open(Kind.Group, group, resource.ClusterName))
-                        return ClusApi.ChangeClusterResourceGroup(handle.Value, to.Value);
-                });
+                ClusterCmdlet.Ask(
+                    resource,
+                    $"The resource '{resource}' could not be moved to the group '{group}'.",
+                    handle =>
+                    {
+                        using (ClusterHandle to = ClusterHandle.Open(Kind.Group, group, resource.ClusterName))
+                            return ClusApi.ChangeClusterResourceGroup(handle.Value, to.Value);
+                    }
+                );
                 cmdlet.WriteObject(resource);
             });
         }
@@ -104,8 +122,14 @@ namespace Wsfcsim
         internal static void AddType(ClusterCmdlet cmdlet)
         {
             string name = cmdlet.Value<string>("Name");
-            int status = ClusApi.CreateClusterResourceType(ClusterHandle.Connect(cmdlet.ClusterName), name,
-                cmdlet.Value("DisplayName", name), cmdlet.Value<string>("Dll"), 5000, 60000);
+            int status = ClusApi.CreateClusterResourceType(
+                ClusterHandle.Connect(cmdlet.ClusterName),
+                name,
+                cmdlet.Value("DisplayName", name),
+                cmdlet.Value<string>("Dll"),
+                5000,
+                60000
+            );
             if (status != ClusApi.Success)
                 throw new ClusterCmdletException($"The resource type '{name}' could not be added.", status);
             cmdlet.WriteObject(new ClusterResourceType(name, cmdlet.ClusterName));
@@ -114,7 +138,10 @@ namespace Wsfcsim
         internal static void RemoveType(ClusterCmdlet cmdlet) =>
             cmdlet.Each(cmdlet.Targets((name, cluster) => new ClusterResourceType(name, cluster)), type =>
             {
-                int status = ClusApi.DeleteClusterResourceType(ClusterHandle.Connect(type.ClusterName), type.ObjectName);
+                int status = ClusApi.DeleteClusterResourceType(
+                    ClusterHandle.Connect(type.ClusterName),
+                    type.ObjectName
+                );
                 if (status != ClusApi.Success)
                     throw new ClusterCmdletException($"The resource type '{type}' could not be removed.", status);
             });

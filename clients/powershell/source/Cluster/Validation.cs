@@ -21,8 +21,11 @@ namespace Wsfcsim
             }
             if (!cmdlet.ShouldProcess(cmdlet.ClusterName ?? "the cluster"))
                 return;
-            string lists = string.Concat(new[] { "Node", "Include", "Ignore" }.Where(cmdlet.Has)
-                .Select(name => $" -{name} {string.Join(",", cmdlet.Texts(name).Select(Lines.Quote))}"));
+            string lists = string.Concat(
+                new[] { "Node", "Include", "Ignore" }
+                    .Where(cmdlet.Has)
+                    .Select(name => $" -{name} {string.Join(",", cmdlet.Texts(name).Select(Lines.Quote))}")
+            );
             Answer answer = Lines.Send(cmdlet, "Test-Cluster" + lists + (cmdlet.Has("Node") ? "" : Lines.Side(cmdlet)));
             List<string> findings = answer.Notices.ToList();
             string result = answer.Values[0].Text("Result");
@@ -42,11 +45,18 @@ namespace Wsfcsim
             string items = string.Concat(findings.Select(finding => $"<li>{WebUtility.HtmlEncode(finding)}</li>\n"));
             string body = $"<h1>Validation Report</h1>\n<p>Test Result: {result}</p>\n<ul>\n{items}</ul>\n";
             var reason = new byte[512];
-            if (!ClusApi.WsfcsimWriteValidationReport(
-                Encoding.UTF8.GetBytes(path + "\0"), Encoding.UTF8.GetBytes(body + "\0"), reason, reason.Length))
+            if (
+                !ClusApi.WsfcsimWriteValidationReport(
+                    Encoding.UTF8.GetBytes(path + "\0"),
+                    Encoding.UTF8.GetBytes(body + "\0"),
+                    reason,
+                    reason.Length
+                )
+            )
             {
                 throw new ClusterCmdletException(
-                    $"The file '{path}' could not be written: {Encoding.UTF8.GetString(reason).TrimEnd('\0')}.");
+                    $"The file '{path}' could not be written: {Encoding.UTF8.GetString(reason).TrimEnd('\0')}."
+                );
             }
             return new FileInfo(path);
         }

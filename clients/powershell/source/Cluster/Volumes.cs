@@ -10,18 +10,20 @@ namespace Wsfcsim
     {
         internal static ClusterSharedVolume Make(string name, string cluster) => new ClusterSharedVolume(name, cluster);
 
-        internal static void Add(ClusterCmdlet cmdlet) =>
-            cmdlet.Each(cmdlet.Targets(Resources.Make), disk =>
+        internal static void Add(ClusterCmdlet cmdlet) => cmdlet.Each(cmdlet.Targets(Resources.Make), disk =>
             {
                 cmdlet.WaitFor(() => Resources.Settled(disk), null); // a disk from Add-ClusterDisk is still coming online
-                ClusterCmdlet.Ask(disk, $"The request for the volume '{disk}' was refused.", handle => ClusApi.AddResourceToClusterSharedVolumes(handle.Value));
+                ClusterCmdlet.Ask(disk, $"The request for the volume '{disk}' was refused.", handle =>
+                    ClusApi.AddResourceToClusterSharedVolumes(handle.Value)
+                );
                 cmdlet.WriteObject(Make(disk.ObjectName, disk.ClusterName));
             });
 
-        internal static void Remove(ClusterCmdlet cmdlet) =>
-            cmdlet.Each(cmdlet.Targets(Make), volume =>
+        internal static void Remove(ClusterCmdlet cmdlet) => cmdlet.Each(cmdlet.Targets(Make), volume =>
             {
-                ClusterCmdlet.Ask(volume, $"The request for the volume '{volume}' was refused.", handle => ClusApi.RemoveResourceFromClusterSharedVolumes(handle.Value));
+                ClusterCmdlet.Ask(volume, $"The request for the volume '{volume}' was refused.", handle =>
+                    ClusApi.RemoveResourceFromClusterSharedVolumes(handle.Value)
+                );
                 cmdlet.WriteObject(Resources.Make(volume.ObjectName, volume.ClusterName));
             });
 
@@ -59,8 +61,16 @@ namespace Wsfcsim
         internal static void Redirect(ClusterCmdlet cmdlet, ClusterSharedVolume volume, bool on)
         {
             ClusterCmdlet.Ask(volume, $"The request for the volume '{volume}' was refused.", handle =>
-                ClusterSharedVolumeInfo.Read(handle).Select(info => handle.Change(on ? ClusterHandle.DirectOff : ClusterHandle.DirectOn,
-                    Encoding.Unicode.GetBytes(info.FriendlyVolumeName + "\0"))).FirstOrDefault(status => status != ClusApi.Success));
+                ClusterSharedVolumeInfo
+                    .Read(handle)
+                    .Select(info =>
+                        handle.Change(
+                            on ? ClusterHandle.DirectOff : ClusterHandle.DirectOn,
+                            Encoding.Unicode.GetBytes(info.FriendlyVolumeName + "\0")
+                        )
+                    )
+                    .FirstOrDefault(status => status != ClusApi.Success)
+            );
             cmdlet.WriteObject(volume);
         }
     }

@@ -23,12 +23,20 @@ namespace Wsfcsim
         private readonly HashSet<string> _selected = new HashSet<string>();
         private bool _unknownName;
 
-        [Parameter(Position = 0, ParameterSetName = "GetLogSet", ValueFromPipeline = true,
-            ValueFromPipelineByPropertyName = true)]
+        [Parameter(
+            Position = 0,
+            ParameterSetName = "GetLogSet",
+            ValueFromPipeline = true,
+            ValueFromPipelineByPropertyName = true
+        )]
         public string[]? LogName { get; set; }
 
-        [Parameter(Mandatory = true, Position = 0, ParameterSetName = "GetProviderSet",
-            ValueFromPipelineByPropertyName = true)]
+        [Parameter(
+            Mandatory = true,
+            Position = 0,
+            ParameterSetName = "GetProviderSet",
+            ValueFromPipelineByPropertyName = true
+        )]
         public string[]? ProviderName { get; set; }
 
         [Parameter(Mandatory = true, Position = 0, ParameterSetName = "HashQuerySet")]
@@ -78,7 +86,10 @@ namespace Wsfcsim
             }
             catch (Exception e) when (e is XPathException or FormatException or PSInvalidCastException)
             {
-                string filter = FilterXml != null ? "Xml" : FilterHashtable != null ? "Hashtable" : "XPath";
+                string filter =
+                    FilterXml != null ? "Xml"
+                    : FilterHashtable != null ? "Hashtable"
+                    : "XPath";
                 throw new ClusterCmdletException($"-Filter{filter}: {e.Message}");
             }
             if (found.Count == 0 && (_selected.Count > 0 || !_unknownName))
@@ -108,10 +119,14 @@ namespace Wsfcsim
             int wanted = (int)Math.Min(MaxEvents, int.MaxValue);
             for (long count = wanted; ; count *= 8)
             {
-                IReadOnlyList<Record> records =
-                    Ask($"-FilterHashtable @{{{table}}} -MaxEvents {count}{(Oldest ? " -Oldest" : "")}");
-                var found = records.Select(record => new WinEvent(record))
-                    .Where(entry => queries.Exists(query => query(entry))).Take(wanted).ToList();
+                IReadOnlyList<Record> records = Ask(
+                    $"-FilterHashtable @{{{table}}} -MaxEvents {count}{(Oldest ? " -Oldest" : "")}"
+                );
+                var found = records
+                    .Select(record => new WinEvent(record))
+                    .Where(entry => queries.Exists(query => query(entry)))
+                    .Take(wanted)
+                    .ToList();
                 if (found.Count == wanted || records.Count < count)
                     return found;
             }
@@ -152,8 +167,9 @@ namespace Wsfcsim
         {
             Predicate<WinEvent> Clause(XmlElement clause)
             {
-                XmlAttribute log = clause.Attributes["Path"] ?? query.Attributes["Path"] ??
-                    throw new FormatException($"expected the attribute Path in <{clause.Name}> or <Query>.");
+                XmlAttribute log = clause.Attributes["Path"]
+                    ?? query.Attributes["Path"]
+                    ?? throw new FormatException($"expected the attribute Path in <{clause.Name}> or <Query>.");
                 return XPathQuery(new[] { log.Value }, null, clause.InnerText);
             }
             var selects = Children(query, "Select").Select(Clause).ToList();
@@ -166,13 +182,18 @@ namespace Wsfcsim
         {
             var logs = Matching(names, log => new[] { log.LogName }, "log", "NoMatchingLogsFound")
                 .Intersect(Matching(providers, log => log.ProviderNames, "provider", "NoMatchingProvidersFound"))
-                .Select(log => log.LogName).ToList();
+                .Select(log => log.LogName)
+                .ToList();
             _selected.UnionWith(logs);
             return logs;
         }
 
         private List<WinEventLog> Matching(
-            string[]? patterns, Func<WinEventLog, IEnumerable<string>> names, string kind, string id)
+            string[]? patterns,
+            Func<WinEventLog, IEnumerable<string>> names,
+            string kind,
+            string id
+        )
         {
             List<WinEventLog> logs = System.Threading.LazyInitializer.EnsureInitialized(ref _logs, ReadLogs)!;
             if (patterns == null)
@@ -183,8 +204,13 @@ namespace Wsfcsim
                 else
                 {
                     _unknownName = true;
-                    HostCommands.WriteMissing(this, $"There is not an event {kind} on the " +
-                        $"{ComputerName ?? "localhost"} computer that matches \"{pattern}\".", id, pattern);
+                    HostCommands.WriteMissing(
+                        this,
+                        $"There is not an event {kind} on the "
+                            + $"{ComputerName ?? "localhost"} computer that matches \"{pattern}\".",
+                        id,
+                        pattern
+                    );
                 }
             return logs.FindAll(log => names(log).Any(EventFilters.AnyOf(patterns)));
         }

@@ -12,8 +12,10 @@ namespace Wsfcsim
     public static class HostClock
     {
         // A simulated time t with Ends[i - 1] < t <= Ends[i] is t + Offsets[i] in UTC. All values are ticks.
-        private static readonly List<long> Ends = new List<long>(), Offsets = new List<long>();
-        private static long _date, _real; // at the last reading
+        private static readonly List<long> Ends = new List<long>(),
+            Offsets = new List<long>();
+        private static long _date,
+            _real; // at the last reading
 
         /// <summary>Sets the clock to the real time, for a cluster that was just opened.</summary>
         internal static void Reset(TimeSpan simulated)

@@ -67,8 +67,10 @@ namespace Wsfcsim
             LogName = record.Text("LogName");
             MachineName = record.Text("MachineName");
             RecordId = record.Get<long>("RecordId");
-            Properties = record.Get<string[]>("PropertyNames")
-                .Zip(record.Get<string[]>("Properties"), (name, value) => new EventProperty(name, value)).ToList();
+            Properties = record
+                .Get<string[]>("PropertyNames")
+                .Zip(record.Get<string[]>("Properties"), (name, value) => new EventProperty(name, value))
+                .ToList();
             _hasUserData = record.Get<bool>("HasUserData");
         }
 
@@ -76,21 +78,42 @@ namespace Wsfcsim
 
         public string ToXml() => Xml(EventSchema, HyperVSchema).ToString(SaveOptions.DisableFormatting);
 
-        internal XElement Xml(XNamespace space, XNamespace hyperV) => new XElement(space + "Event",
-            new XElement(space + "System",
-                new XElement(space + "Provider", new XAttribute("Name", ProviderName)),
-                new XElement(space + "EventID", Id),
-                new XElement(space + "Level", Level),
-                new XElement(space + "Keywords", $"0x{Keywords:x}"),
-                new XElement(space + "TimeCreated", new XAttribute("SystemTime",
-                    TimeCreated!.Value.ToUniversalTime().ToString("o", CultureInfo.InvariantCulture))),
-                new XElement(space + "EventRecordID", RecordId),
-                new XElement(space + "Channel", LogName),
-                new XElement(space + "Computer", MachineName)),
-            _hasUserData
-                ? new XElement(space + "UserData", new XElement(hyperV + "VmlEventLog",
-                    Properties.Select(one => new XElement(hyperV + one.Name, one.Value))))
-                : new XElement(space + "EventData", Properties.Select(
-                    one => new XElement(space + "Data", new XAttribute("Name", one.Name), one.Value))));
+        internal XElement Xml(XNamespace space, XNamespace hyperV) =>
+            new XElement(
+                space + "Event",
+                new XElement(
+                    space + "System",
+                    new XElement(space + "Provider", new XAttribute("Name", ProviderName)),
+                    new XElement(space + "EventID", Id),
+                    new XElement(space + "Level", Level),
+                    new XElement(space + "Keywords", $"0x{Keywords:x}"),
+                    new XElement(
+                        space + "TimeCreated",
+                        new XAttribute(
+                            "SystemTime",
+                            TimeCreated!.Value.ToUniversalTime().ToString("o", CultureInfo.InvariantCulture)
+                        )
+                    ),
+                    new XElement(space + "EventRecordID", RecordId),
+                    new XElement(space + "Channel", LogName),
+                    new XElement(space + "Computer", MachineName)
+                ),
+                _hasUserData
+                    ? new XElement(
+                        space + "UserData",
+                        new XElement(
+                            hyperV + "VmlEventLog",
+                            Properties.Select(one => new XElement(hyperV + one.Name, one.Value))
+                        )
+                    )
+                    : new XElement(
+                        space + "EventData",
+                        Properties.Select(one => new XElement(
+                            space + "Data",
+                            new XAttribute("Name", one.Name),
+                            one.Value
+                        ))
+                    )
+            );
     }
 }

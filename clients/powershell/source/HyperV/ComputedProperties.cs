@@ -12,23 +12,29 @@ namespace Microsoft.HyperV.PowerShell
     {
         private bool IsMigrating => Status.StartsWith("Migrating", StringComparison.Ordinal);
 
-        private static readonly Dictionary<string, Func<VirtualMachine, object?>> ComputedProperties =
-            new Dictionary<string, Func<VirtualMachine, object?>>
-            {
-                ["VMIntegrationService"] = vm =>
-                    Library.Run("Get-VMIntegrationService -VMName " + Lines.Quote(vm.MachineName)).Values
-                        .Select(row => row.ToInstance<VMIntegrationComponent>()).ToList(),
-                // Since Windows Server 2016, guests update their integration services themselves.
-                ["IntegrationServicesVersion"] = vm => new Version(0, 0),
-                ["IntegrationServicesState"] = vm => "",
-                ["SecondaryOperationalStatus"] = vm =>
-                    vm.IsMigrating ? (object)VMOperationalStatus.MigratingVirtualMachine : null,
-                ["OperationalStatus"] = vm => new[] { vm.PrimaryOperationalStatus, vm.SecondaryOperationalStatus }
-                    .OfType<VMOperationalStatus>().ToArray(),
-                ["PrimaryStatusDescription"] = vm => vm.IsMigrating ? "Operating normally" : vm.Status,
-                ["SecondaryStatusDescription"] = vm => vm.IsMigrating ? vm.Status : null,
-                ["StatusDescriptions"] = vm =>
-                    new[] { vm.PrimaryStatusDescription, vm.SecondaryStatusDescription }.OfType<string>().ToArray()
-            };
+        private static readonly Dictionary<string, Func<VirtualMachine, object?>> ComputedProperties = new Dictionary<
+            string,
+            Func<VirtualMachine, object?>
+        >
+        {
+            ["VMIntegrationService"] = vm =>
+                Library
+                    .Run("Get-VMIntegrationService -VMName " + Lines.Quote(vm.MachineName))
+                    .Values.Select(row => row.ToInstance<VMIntegrationComponent>())
+                    .ToList(),
+            // Since Windows Server 2016, guests update their integration services themselves.
+            ["IntegrationServicesVersion"] = vm => new Version(0, 0),
+            ["IntegrationServicesState"] = vm => "",
+            ["SecondaryOperationalStatus"] = vm =>
+                vm.IsMigrating ? (object)VMOperationalStatus.MigratingVirtualMachine : null,
+            ["OperationalStatus"] = vm =>
+                new[] { vm.PrimaryOperationalStatus, vm.SecondaryOperationalStatus }
+                    .OfType<VMOperationalStatus>()
+                    .ToArray(),
+            ["PrimaryStatusDescription"] = vm => vm.IsMigrating ? "Operating normally" : vm.Status,
+            ["SecondaryStatusDescription"] = vm => vm.IsMigrating ? vm.Status : null,
+            ["StatusDescriptions"] = vm =>
+                new[] { vm.PrimaryStatusDescription, vm.SecondaryStatusDescription }.OfType<string>().ToArray(),
+        };
     }
 }

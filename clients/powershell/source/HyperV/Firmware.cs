@@ -15,14 +15,17 @@ namespace Wsfcsim
         {
             ["MicrosoftWindows"] = new Guid("1734c6e8-3154-4dda-ba5f-a874cc483422"),
             ["MicrosoftUEFICertificateAuthority"] = new Guid("272e7447-90a4-4563-a4b9-8e4ab00526ce"),
-            ["OpenSourceShieldedVM"] = new Guid("4292ae2b-ee2c-42b5-a969-dd8f8689f6f3")
+            ["OpenSourceShieldedVM"] = new Guid("4292ae2b-ee2c-42b5-a969-dd8f8689f6f3"),
         };
 
         private static object? Property(object item, string name) => PSObject.AsPSObject(item).Properties[name]?.Value;
 
         private static IEnumerable<(string Key, object Device)> Drives(string kind, object drives) =>
-            Lines.Items(drives).Select(drive =>
-                ($"{kind}:{Property(drive, "ControllerNumber")}:{Property(drive, "ControllerLocation")}", drive));
+            Lines
+                .Items(drives)
+                .Select(drive =>
+                    ($"{kind}:{Property(drive, "ControllerNumber")}:{Property(drive, "ControllerLocation")}", drive)
+                );
 
         private static Record Read(ClusterCmdlet cmdlet, VirtualMachine vm) =>
             Lines.Send(cmdlet, "Get-VMFirmware", "-VMName", vm.MachineName).Values[0];
@@ -33,10 +36,13 @@ namespace Wsfcsim
             string[] first = firmware.Text("BootOrder").Split(' ');
             int Rank(string key) =>
                 first.TakeWhile(named => !(key + ":").StartsWith(named + ":", StringComparison.Ordinal)).Count();
-            return Lines.Items(vm.NetworkAdapters)
+            return Lines
+                .Items(vm.NetworkAdapters)
                 .Select((adapter, number) => (Key: $"NetworkAdapter:{number}", Device: adapter))
-                .Concat(Drives("VHD", vm.HardDrives)).Concat(Drives("CD", vm.DVDDrives))
-                .OrderBy(entry => Rank(entry.Key)).ToList();
+                .Concat(Drives("VHD", vm.HardDrives))
+                .Concat(Drives("CD", vm.DVDDrives))
+                .OrderBy(entry => Rank(entry.Key))
+                .ToList();
         }
 
         private static void Write(ClusterCmdlet cmdlet, VirtualMachine vm)
@@ -44,19 +50,21 @@ namespace Wsfcsim
             Record record = Read(cmdlet, vm);
             VMFirmware firmware = record.Without("BootOrder").ToInstance<VMFirmware>();
             firmware.SecureBootTemplateId = Templates[firmware.SecureBootTemplate];
-            firmware.BootOrder = Devices(vm, record).Select(entry =>
-            {
-                bool network = entry.Key.StartsWith("NetworkAdapter", StringComparison.Ordinal);
-                return new VMBootSource
+            firmware.BootOrder = Devices(vm, record)
+                .Select(entry =>
                 {
-                    BootType = network ? VMBootSourceType.Network : VMBootSourceType.Drive,
-                    Description = network ? "EFI Network" : "EFI SCSI Device",
-                    Device = entry.Device,
-                    VMId = firmware.VMId,
-                    VMName = firmware.VMName,
-                    ComputerName = firmware.ComputerName
-                };
-            }).ToArray();
+                    bool network = entry.Key.StartsWith("NetworkAdapter", StringComparison.Ordinal);
+                    return new VMBootSource
+                    {
+                        BootType = network ? VMBootSourceType.Network : VMBootSourceType.Drive,
+                        Description = network ? "EFI Network" : "EFI SCSI Device",
+                        Device = entry.Device,
+                        VMId = firmware.VMId,
+                        VMName = firmware.VMName,
+                        ComputerName = firmware.ComputerName,
+                    };
+                })
+                .ToArray();
             cmdlet.WriteObject(firmware);
         }
 
@@ -64,16 +72,20 @@ namespace Wsfcsim
 
         private static string OrderArgument(ClusterCmdlet cmdlet, VirtualMachine vm)
         {
-            List<object> given = Lines.Items(cmdlet.Value<object>("FirstBootDevice"))
+            List<object> given = Lines
+                .Items(cmdlet.Value<object>("FirstBootDevice"))
                 .Concat(Lines.Items(cmdlet.Value<object>("BootOrder")))
-                .Select(item => item is VMBootSource source ? source.Device : item).ToList();
+                .Select(item => item is VMBootSource source ? source.Device : item)
+                .ToList();
             if (given.Count == 0)
                 return "";
             var devices = Devices(vm, Read(cmdlet, vm));
             string KeyOf(object device) =>
-                devices.Find(entry => Equals(Property(entry.Device, "Id"), Property(device, "Id"))).Key ??
-                throw new ClusterCmdletException($"'{device}' is not a drive or network adapter of '{vm}'.",
-                    ClusApi.InvalidParameter);
+                devices.Find(entry => Equals(Property(entry.Device, "Id"), Property(device, "Id"))).Key
+                ?? throw new ClusterCmdletException(
+                    $"'{device}' is not a drive or network adapter of '{vm}'.",
+                    ClusApi.InvalidParameter
+                );
             return " -BootOrder " + string.Join(",", given.Select(KeyOf).Union(devices.Select(entry => entry.Key)));
         }
 
@@ -85,14 +97,29 @@ namespace Wsfcsim
             return " -SecureBootTemplate " + (Templates.FirstOrDefault(pair => pair.Value == id).Key ?? id.ToString());
         }
 
-        internal static void Set(ClusterCmdlet cmdlet) => VirtualMachines.Each(cmdlet, vm =>
-        {
-            string others = Lines.Arguments(cmdlet,
-                "VMName", "VM", "VMFirmware", "BootOrder", "FirstBootDevice", "SecureBootTemplateId", "Passthru");
-            Forward.Run(cmdlet,
-                $" -VMName {Lines.Quote(vm.MachineName)}{OrderArgument(cmdlet, vm)}{TemplateArgument(cmdlet)}{others}");
-            if (cmdlet.IsOn("Passthru"))
-                Write(cmdlet, vm);
-        }, cmdlet.Value<VMFirmware[]>("VMFirmware")?.Select(VirtualMachines.OwnerOf));
+        internal static void Set(ClusterCmdlet cmdlet) =>
+            VirtualMachines.Each(
+                cmdlet,
+                vm =>
+                {
+                    string others = Lines.Arguments(
+                        cmdlet,
+                        "VMName",
+                        "VM",
+                        "VMFirmware",
+                        "BootOrder",
+                        "FirstBootDevice",
+                        "SecureBootTemplateId",
+                        "Passthru"
+                    );
+                    Forward.Run(
+                        cmdlet,
+                        $" -VMName {Lines.Quote(vm.MachineName)}{OrderArgument(cmdlet, vm)}{TemplateArgument(cmdlet)}{others}"
+                    );
+                    if (cmdlet.IsOn("Passthru"))
+                        Write(cmdlet, vm);
+                },
+                cmdlet.Value<VMFirmware[]>("VMFirmware")?.Select(VirtualMachines.OwnerOf)
+            );
     }
 }

@@ -9,7 +9,8 @@ namespace Wsfcsim
     internal static class Hosts
     {
         /// <summary>Those that have power.</summary>
-        internal static IEnumerable<VMHost> All => Library.Run("Get-VMHost").Values.Select(row => row.ToInstance<VMHost>());
+        internal static IEnumerable<VMHost> All =>
+            Library.Run("Get-VMHost").Values.Select(row => row.ToInstance<VMHost>());
 
         internal static VMHost Find(string name) => All.FirstOrDefault(host => ClusterObject.Same(host.Name, name));
 
@@ -18,17 +19,25 @@ namespace Wsfcsim
         {
             List<string> all = Library.Run("Get-VMHost").Values.Select(row => row.Text("Name")).ToList();
             var found = new List<string>();
-            IEnumerable<string> names = cmdlet.Texts("ComputerName") ?? SessionsAttribute.Computers(cmdlet) ?? new List<string> { "." };
-            cmdlet.Each(names.Select(name => name == "." || ClusterObject.Same(name, "localhost") ? Library.Computer : name), name =>
-                found.Add(all.Find(host => ClusterObject.Same(host, name)) ?? throw new ClusterCmdletException($"The Hyper-V host '{name}' does not answer.")));
+            IEnumerable<string> names = cmdlet.Texts("ComputerName")
+                ?? SessionsAttribute.Computers(cmdlet)
+                ?? new List<string> { "." };
+            cmdlet.Each(
+                names.Select(name => name == "." || ClusterObject.Same(name, "localhost") ? Library.Computer : name),
+                name =>
+                    found.Add(
+                        all.Find(host => ClusterObject.Same(host, name))
+                            ?? throw new ClusterCmdletException($"The Hyper-V host '{name}' does not answer.")
+                    )
+            );
             return found;
         }
 
         /// <summary>Enable-VMMigration: every simulated host takes part in migrations.</summary>
         internal static void Set(ClusterCmdlet cmdlet) => cmdlet.Each(Named(cmdlet).Where(cmdlet.ShouldProcess), host =>
-        {
-            if (cmdlet.IsOn("Passthru"))
-                cmdlet.WriteObject(Find(host));
-        });
+            {
+                if (cmdlet.IsOn("Passthru"))
+                    cmdlet.WriteObject(Find(host));
+            });
     }
 }

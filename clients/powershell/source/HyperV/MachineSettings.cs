@@ -11,40 +11,71 @@ namespace Wsfcsim
     internal static class MachineSettings
     {
         private static readonly string[] Paths = { "Path", "VHDPath", "NewVHDPath" };
+
         // Hardly a script makes a machine without them, so they are not refused.
         private static readonly string[] Hardware = { "SwitchName", "NewVHDSizeBytes" };
 
         internal static void New(ClusterCmdlet cmdlet)
         {
             string name = cmdlet.Value("Name", "New Virtual Machine");
-            string volume = Paths.Where(cmdlet.Has).Select(path => VolumeOf(cmdlet.Value(path, ""))).FirstOrDefault(its => its != null);
+            string volume = Paths
+                .Where(cmdlet.Has)
+                .Select(path => VolumeOf(cmdlet.Value(path, "")))
+                .FirstOrDefault(its => its != null);
             List<string> dropped = (volume == null ? Hardware.Concat(Paths) : Hardware).Where(cmdlet.Has).ToList();
             cmdlet.Each(Hosts.Named(cmdlet).Where(host => cmdlet.ShouldProcess(name)), host =>
             {
-                Lines.Send(cmdlet, "New-VM" + Lines.Arguments(cmdlet, Hardware.Concat(Paths).ToArray()), "-ComputerName", host);
+                Lines.Send(
+                    cmdlet,
+                    "New-VM" + Lines.Arguments(cmdlet, Hardware.Concat(Paths).ToArray()),
+                    "-ComputerName",
+                    host
+                );
                 Store(name, volume);
                 if (dropped.Count > 0)
-                    cmdlet.WriteWarning($"'{name}' was made without what is not modelled: -{string.Join(", -", dropped)}.");
-                cmdlet.WriteObject(new MachineReading(" -Name " + Lines.Quote(name)).Machines.Where(machine => machine.Equals(name)), true);
+                    cmdlet.WriteWarning(
+                        $"'{name}' was made without what is not modelled: -{string.Join(", -", dropped)}."
+                    );
+                cmdlet.WriteObject(
+                    new MachineReading(" -Name " + Lines.Quote(name)).Machines.Where(machine => machine.Equals(name)),
+                    true
+                );
             });
         }
 
-        internal static void Rename(ClusterCmdlet cmdlet) => VirtualMachines.Each(cmdlet, machine =>
-            Lines.Send(cmdlet, "Set-VM", "-Name", machine.MachineName, "-NewVMName", cmdlet.Value("NewName", "")));
+        internal static void Rename(ClusterCmdlet cmdlet) =>
+            VirtualMachines.Each(cmdlet, machine =>
+                Lines.Send(cmdlet, "Set-VM", "-Name", machine.MachineName, "-NewVMName", cmdlet.Value("NewName", ""))
+            );
 
         // --- moves ---
 
         private const int PathNotFound = 3;
 
-        private static bool IsBelow(string path, string folder) => (path.Replace('/', '\\') + "\\").StartsWith(folder + "\\", StringComparison.OrdinalIgnoreCase);
+        private static bool IsBelow(string path, string folder) =>
+            (path.Replace('/', '\\') + "\\").StartsWith(folder + "\\", StringComparison.OrdinalIgnoreCase);
 
         /// <summary>The Cluster Shared Volume of a path; null outside of their folder.</summary>
-        private static string VolumeOf(string path) => !IsBelow(path, @"C:\ClusterStorage") ? null
-            : ClusterHandle.NamesOf(null, ClusApi.EnumSharedVolume).Find(name => Volumes.Make(name, null).SharedVolumeInfo.Any(info => IsBelow(path, info.FriendlyVolumeName))) ??
-              throw new ClusterCmdletException($"No Cluster Shared Volume has the path '{path}'.", PathNotFound);
+        private static string VolumeOf(string path) =>
+            !IsBelow(path, @"C:\ClusterStorage")
+                ? null
+                : ClusterHandle
+                    .NamesOf(null, ClusApi.EnumSharedVolume)
+                    .Find(name =>
+                        Volumes.Make(name, null).SharedVolumeInfo.Any(info => IsBelow(path, info.FriendlyVolumeName))
+                    )
+                    ?? throw new ClusterCmdletException(
+                        $"No Cluster Shared Volume has the path '{path}'.",
+                        PathNotFound
+                    );
 
-        private static string DestinationVolume(ClusterCmdlet cmdlet) => !cmdlet.Has("DestinationStoragePath") ? null
-            : VolumeOf(cmdlet.Value("DestinationStoragePath", "")) ?? throw ClusterCmdletException.NotModelled(cmdlet.CmdletName + @" to storage outside C:\ClusterStorage");
+        private static string DestinationVolume(ClusterCmdlet cmdlet) =>
+            !cmdlet.Has("DestinationStoragePath")
+                ? null
+                : VolumeOf(cmdlet.Value("DestinationStoragePath", ""))
+                    ?? throw ClusterCmdletException.NotModelled(
+                        cmdlet.CmdletName + @" to storage outside C:\ClusterStorage"
+                    );
 
         private static void Store(string machine, string volume)
         {
@@ -52,19 +83,23 @@ namespace Wsfcsim
                 Library.Run($"volume {Lines.Quote(volume)} holds {Lines.Quote(machine)}");
         }
 
-        internal static void MoveStorage(ClusterCmdlet cmdlet) => VirtualMachines.Each(cmdlet, machine => Store(machine.MachineName, DestinationVolume(cmdlet)));
+        internal static void MoveStorage(ClusterCmdlet cmdlet) =>
+            VirtualMachines.Each(cmdlet, machine => Store(machine.MachineName, DestinationVolume(cmdlet)));
 
         /// <summary>The files follow the machine, so that they stay where a move fails.</summary>
         internal static void Move(ClusterCmdlet cmdlet) => VirtualMachines.Each(cmdlet, machine =>
-        {
-            string host = cmdlet.Value<string>("DestinationHost"), volume = DestinationVolume(cmdlet);
-            if (machine.IsClustered == true)
-                Machines.MoveOne(cmdlet, Groups.Make(Machines.GroupOf(machine.Id.Value, null), null), host);
-            else if (machine.State == VMState.Off || machine.State == VMState.Saved)
-                Lines.Send(cmdlet, "Move-VM", "-Name", machine.MachineName, "-DestinationHost", host);
-            else
-                throw ClusterCmdletException.NotModelled("Move-VM for a running virtual machine that is not clustered");
-            Store(machine.MachineName, volume);
-        });
+            {
+                string host = cmdlet.Value<string>("DestinationHost"),
+                    volume = DestinationVolume(cmdlet);
+                if (machine.IsClustered == true)
+                    Machines.MoveOne(cmdlet, Groups.Make(Machines.GroupOf(machine.Id.Value, null), null), host);
+                else if (machine.State == VMState.Off || machine.State == VMState.Saved)
+                    Lines.Send(cmdlet, "Move-VM", "-Name", machine.MachineName, "-DestinationHost", host);
+                else
+                    throw ClusterCmdletException.NotModelled(
+                        "Move-VM for a running virtual machine that is not clustered"
+                    );
+                Store(machine.MachineName, volume);
+            });
     }
 }

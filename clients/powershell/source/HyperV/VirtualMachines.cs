@@ -31,11 +31,16 @@ namespace Microsoft.HyperV.PowerShell
         public Guid? VMId => Id;
 
         public override string ToString() => MachineName;
+
         public bool Equals(string other) => ClusterObject.Same(MachineName, other);
+
         public override bool Equals(object other) => Equals(other?.ToString());
+
         public override int GetHashCode() => StringComparer.OrdinalIgnoreCase.GetHashCode(MachineName);
 
-        internal bool IsHeard => Heartbeat == VMHeartbeatStatus.OkApplicationsHealthy || Heartbeat == VMHeartbeatStatus.OkApplicationsCritical;
+        internal bool IsHeard =>
+            Heartbeat == VMHeartbeatStatus.OkApplicationsHealthy
+            || Heartbeat == VMHeartbeatStatus.OkApplicationsCritical;
 
         private bool IsAmong(string arguments)
         {
@@ -46,7 +51,8 @@ namespace Microsoft.HyperV.PowerShell
         }
 
         /// <summary>False where it was removed or its host does not answer.  One that was renamed is found by its id.</summary>
-        internal bool Refresh() => _found = _reading?.IsNew == true ? _found : IsAmong(" -Name " + Lines.Quote(MachineName)) || IsAmong("");
+        internal bool Refresh() =>
+            _found = _reading?.IsNew == true ? _found : IsAmong(" -Name " + Lines.Quote(MachineName)) || IsAmong("");
 
         private T Get<T>(string property)
         {
@@ -113,8 +119,11 @@ namespace Wsfcsim
                 var fits = new WildcardPattern(name, WildcardOptions.IgnoreCase);
                 var reading = new MachineReading(here + (pattern ? "" : " -Name " + Lines.Quote(name)));
                 int before = found.Count;
-                found.AddRange(reading.Rows.Where(row => wanted.Contains(row.Text("ComputerName")) && fits.IsMatch(row.Text("Name")))
-                    .Select(row => new VirtualMachine(reading, row)));
+                found.AddRange(
+                    reading
+                        .Rows.Where(row => wanted.Contains(row.Text("ComputerName")) && fits.IsMatch(row.Text("Name")))
+                        .Select(row => new VirtualMachine(reading, row))
+                );
                 if (pattern)
                     reading.Refusals.ForEach(refusal => cmdlet.Refuse(refusal, hosts.FirstOrDefault()));
                 else if (found.Count == before && hosts.Count > 0)
@@ -128,27 +137,39 @@ namespace Wsfcsim
 
         // The component's name for its VM is out of date if the VM was renamed.
         internal static VirtualMachine OwnerOf(IVMComponent component) =>
-            new[] { component.VMName, "*" }.SelectMany(name => Read("Name", name)).FirstOrDefault(vm => vm.Id == component.VMId) ??
-            throw Missing(component.VMName);
+            new[] { component.VMName, "*" }
+                .SelectMany(name => Read("Name", name))
+                .FirstOrDefault(vm => vm.Id == component.VMId)
+            ?? throw Missing(component.VMName);
 
         /// <summary>The VMs of one element of -ClusterObject, which PowerShell binds to input of any type.</summary>
-        private static IEnumerable<VirtualMachine> Of(ClusterCmdlet cmdlet, object item) => item switch
-        {
-            ClusterGroup group => Read("ClusterObject", group.Name),
-            ClusterResource resource when resource.ResourceType.Equals(Machines.ConfigurationType) => Of(cmdlet, resource.OwnerGroup),
-            ClusterResource resource => Read("ClusterObject", resource.Name),
-            ClusterNode node => Read("ComputerName", node.Name),
-            Cluster _ => Read("ClusterObject", "*"),
-            VirtualMachine machine => new[] { machine },
-            string name when cmdlet.MyInvocation.ExpectingInput => Find(cmdlet, new[] { name }),
-            string name => Of(cmdlet, Groups.Make(name, cmdlet.ClusterName)),
-            _ => throw new ClusterCmdletException($"-ClusterObject: a cluster group or resource is expected, not a {item.GetType().Name}.", ClusApi.InvalidParameter)
-        };
+        private static IEnumerable<VirtualMachine> Of(ClusterCmdlet cmdlet, object item) =>
+            item switch
+            {
+                ClusterGroup group => Read("ClusterObject", group.Name),
+                ClusterResource resource when resource.ResourceType.Equals(Machines.ConfigurationType) => Of(
+                    cmdlet,
+                    resource.OwnerGroup
+                ),
+                ClusterResource resource => Read("ClusterObject", resource.Name),
+                ClusterNode node => Read("ComputerName", node.Name),
+                Cluster _ => Read("ClusterObject", "*"),
+                VirtualMachine machine => new[] { machine },
+                string name when cmdlet.MyInvocation.ExpectingInput => Find(cmdlet, new[] { name }),
+                string name => Of(cmdlet, Groups.Make(name, cmdlet.ClusterName)),
+                _ => throw new ClusterCmdletException(
+                    $"-ClusterObject: a cluster group or resource is expected, not a {item.GetType().Name}.",
+                    ClusApi.InvalidParameter
+                ),
+            };
 
         internal static void Get(ClusterCmdlet cmdlet)
         {
             List<object> items = Lines.Items(cmdlet.Value<object>("ClusterObject")).ToList();
-            if (items.Any(item => item is ClusterObject) || (cmdlet.Has("ClusterObject") && !cmdlet.Has("Id") && !cmdlet.Has("Name")))
+            if (
+                items.Any(item => item is ClusterObject)
+                || (cmdlet.Has("ClusterObject") && !cmdlet.Has("Id") && !cmdlet.Has("Name"))
+            )
             {
                 cmdlet.Each(items, item => cmdlet.WriteObject(Of(cmdlet, item), true));
                 return;
@@ -156,16 +177,24 @@ namespace Wsfcsim
             if (cmdlet.Has("Id"))
             {
                 string id = cmdlet.Value<Guid>("Id").ToString();
-                cmdlet.WriteObject(new MachineReading("").Machines.FirstOrDefault(one => one.Id == cmdlet.Value<Guid>("Id")) ?? throw Missing(id));
+                cmdlet.WriteObject(
+                    new MachineReading("").Machines.FirstOrDefault(one => one.Id == cmdlet.Value<Guid>("Id"))
+                        ?? throw Missing(id)
+                );
                 return;
             }
             cmdlet.WriteObject(Find(cmdlet, cmdlet.Texts("Name") ?? new List<string> { "*" }), true);
         }
 
         /// <summary>The machines that are named or given, and those again with -Passthru.</summary>
-        internal static void Each(ClusterCmdlet cmdlet, Action<VirtualMachine> action, IEnumerable<VirtualMachine> machines = null)
+        internal static void Each(
+            ClusterCmdlet cmdlet,
+            Action<VirtualMachine> action,
+            IEnumerable<VirtualMachine> machines = null
+        )
         {
-            machines ??= (IEnumerable<VirtualMachine>)cmdlet.Value<VirtualMachine[]>("VM") ?? Find(cmdlet, cmdlet.Texts("VMName") ?? cmdlet.Texts("Name"));
+            machines ??= (IEnumerable<VirtualMachine>)cmdlet.Value<VirtualMachine[]>("VM")
+                ?? Find(cmdlet, cmdlet.Texts("VMName") ?? cmdlet.Texts("Name"));
             cmdlet.Each(machines, machine =>
             {
                 if (!machine.Refresh())
@@ -197,19 +226,22 @@ namespace Wsfcsim
 
         /// <summary>A cmdlet of the language for each machine, and the wait for the state it leads to.</summary>
         private static void Act(ClusterCmdlet cmdlet, string line, params VMState[] ends) => Each(cmdlet, machine =>
-        {
-            if (cmdlet.CmdletName is "Start-VM" or "Stop-VM" && ends.Contains(machine.State ?? VMState.Other))
             {
-                cmdlet.WriteWarning("The virtual machine is already in the specified state.");
-                return;
-            }
-            Lines.Send(cmdlet, line, "-Name", machine.MachineName);
-            WaitFor(cmdlet, () => ends.Contains(machine.State ?? VMState.Other), 600);
-        });
+                if (cmdlet.CmdletName is "Start-VM" or "Stop-VM" && ends.Contains(machine.State ?? VMState.Other))
+                {
+                    cmdlet.WriteWarning("The virtual machine is already in the specified state.");
+                    return;
+                }
+                Lines.Send(cmdlet, line, "-Name", machine.MachineName);
+                WaitFor(cmdlet, () => ends.Contains(machine.State ?? VMState.Other), 600);
+            });
 
         internal static void Start(ClusterCmdlet cmdlet) => Act(cmdlet, "Start-VM", VMState.Running);
+
         internal static void Save(ClusterCmdlet cmdlet) => Act(cmdlet, "Save-VM", VMState.Saved);
+
         internal static void Suspend(ClusterCmdlet cmdlet) => Act(cmdlet, "Suspend-VM", VMState.Paused);
+
         internal static void Resume(ClusterCmdlet cmdlet) => Act(cmdlet, "Resume-VM", VMState.Running);
 
         internal static void Stop(ClusterCmdlet cmdlet)
@@ -222,14 +254,14 @@ namespace Wsfcsim
 
         /// <summary>Its page: as if the power were turned off and on again.</summary>
         internal static void Restart(ClusterCmdlet cmdlet) => Each(cmdlet, machine =>
-        {
-            Lines.Send(cmdlet, "Stop-VM -TurnOff", "-Name", machine.MachineName);
-            if (machine.State == VMState.Off) // the cluster may have started it already
-                Lines.Send(cmdlet, "Start-VM", "-Name", machine.MachineName);
-            WaitFor(cmdlet, () => machine.State == VMState.Running, 600);
-            if (cmdlet.IsOn("Wait"))
-                WaitForGuest(cmdlet, machine);
-        });
+            {
+                Lines.Send(cmdlet, "Stop-VM -TurnOff", "-Name", machine.MachineName);
+                if (machine.State == VMState.Off) // the cluster may have started it already
+                    Lines.Send(cmdlet, "Start-VM", "-Name", machine.MachineName);
+                WaitFor(cmdlet, () => machine.State == VMState.Running, 600);
+                if (cmdlet.IsOn("Wait"))
+                    WaitForGuest(cmdlet, machine);
+            });
 
         internal static void Wait(ClusterCmdlet cmdlet) => Each(cmdlet, machine => WaitForGuest(cmdlet, machine));
 
@@ -240,10 +272,14 @@ namespace Wsfcsim
         {
             string what = cmdlet.Value("For", "Heartbeat");
             if (what != "Heartbeat" && what != "IPAddress")
-                throw new ClusterCmdletException($"{cmdlet.CmdletName} -For {what} is not modelled. Heartbeat and IPAddress are.");
+                throw new ClusterCmdletException(
+                    $"{cmdlet.CmdletName} -For {what} is not modelled. Heartbeat and IPAddress are."
+                );
             int seconds = cmdlet.Value("Timeout", LongestWait);
             if (!WaitFor(cmdlet, () => machine.State == VMState.Running && machine.IsHeard, seconds))
-                throw ClusterCmdletException.TimedOut($"The guest of '{machine}' was not there after {seconds} seconds.");
+                throw ClusterCmdletException.TimedOut(
+                    $"The guest of '{machine}' was not there after {seconds} seconds."
+                );
         }
     }
 }

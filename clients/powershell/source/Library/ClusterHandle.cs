@@ -9,19 +9,43 @@ namespace Wsfcsim
     /// <summary>What has handles and properties, by its number in control codes.</summary>
     internal enum Kind : uint
     {
-        Resource = 1, ResourceType = 2, Group = 3, Node = 4, Network = 5, NetworkInterface = 6, Cluster = 7
+        Resource = 1,
+        ResourceType = 2,
+        Group = 3,
+        Node = 4,
+        Network = 5,
+        NetworkInterface = 6,
+        Cluster = 7,
     }
 
     internal sealed class ClusterHandle : IDisposable
     {
         // Functions of control codes (CLCTL_*): the object stands in the highest byte.
-        internal const uint GetCharacteristics = 0x5, GetFlags = 0x9, GetName = 0x29, GetResourceType = 0x2D, GetNode = 0x31, GetNetwork = 0x35, GetId = 0x39,
-            GetReadOnlyCommon = 0x55, GetCommon = 0x59, SetCommon = 0x40005E, GetReadOnlyPrivate = 0x7D, GetPrivate = 0x81,
-            SetPrivate = 0x400086, SetMaintenanceMode = 0x4001E6, SharedVolumeInfo = 0x225, DiskInfo = 0x1F1, DirectOn = 0x40028A, DirectOff = 0x40028E;
+        internal const uint GetCharacteristics = 0x5,
+            GetFlags = 0x9,
+            GetName = 0x29,
+            GetResourceType = 0x2D,
+            GetNode = 0x31,
+            GetNetwork = 0x35,
+            GetId = 0x39,
+            GetReadOnlyCommon = 0x55,
+            GetCommon = 0x59,
+            SetCommon = 0x40005E,
+            GetReadOnlyPrivate = 0x7D,
+            GetPrivate = 0x81,
+            SetPrivate = 0x400086,
+            SetMaintenanceMode = 0x4001E6,
+            SharedVolumeInfo = 0x225,
+            DiskInfo = 0x1F1,
+            DirectOn = 0x40028A,
+            DirectOff = 0x40028E;
 
-        private static readonly Dictionary<string, IntPtr> Clusters = new Dictionary<string, IntPtr>(StringComparer.OrdinalIgnoreCase);
+        private static readonly Dictionary<string, IntPtr> Clusters = new Dictionary<string, IntPtr>(
+            StringComparer.OrdinalIgnoreCase
+        );
 
-        internal readonly IntPtr Value, Cluster;
+        internal readonly IntPtr Value,
+            Cluster;
         private readonly Kind _kind;
         private readonly string _name;
 
@@ -56,7 +80,8 @@ namespace Wsfcsim
             }
         }
 
-        private const int ServerUnavailable = 1722, EndpointNotRegistered = 1753;
+        private const int ServerUnavailable = 1722,
+            EndpointNotRegistered = 1753;
 
         /// <summary>Fails where a new connection would: one that stays open reconnects when its node has stopped.</summary>
         internal static void Greet(string name)
@@ -71,14 +96,25 @@ namespace Wsfcsim
         /// <summary>Fails with the status of the call; its exception has no sentence of its own.</summary>
         internal static ClusterHandle Open(Kind kind, string name, string clusterName)
         {
-            IntPtr cluster = Connect(clusterName), value = cluster;
+            IntPtr cluster = Connect(clusterName),
+                value = cluster;
             switch (kind)
             {
-                case Kind.Node: value = ClusApi.OpenClusterNode(cluster, name); break;
-                case Kind.Group: value = ClusApi.OpenClusterGroup(cluster, name); break;
-                case Kind.Resource: value = ClusApi.OpenClusterResource(cluster, name); break;
-                case Kind.Network: value = ClusApi.OpenClusterNetwork(cluster, name); break;
-                case Kind.NetworkInterface: value = ClusApi.OpenClusterNetInterface(cluster, name); break;
+                case Kind.Node:
+                    value = ClusApi.OpenClusterNode(cluster, name);
+                    break;
+                case Kind.Group:
+                    value = ClusApi.OpenClusterGroup(cluster, name);
+                    break;
+                case Kind.Resource:
+                    value = ClusApi.OpenClusterResource(cluster, name);
+                    break;
+                case Kind.Network:
+                    value = ClusApi.OpenClusterNetwork(cluster, name);
+                    break;
+                case Kind.NetworkInterface:
+                    value = ClusApi.OpenClusterNetInterface(cluster, name);
+                    break;
             }
             if (value != IntPtr.Zero)
                 return new ClusterHandle(kind, name, cluster, value);
@@ -92,27 +128,100 @@ namespace Wsfcsim
         {
             switch (_kind)
             {
-                case Kind.Node: ClusApi.CloseClusterNode(Value); break;
-                case Kind.Group: ClusApi.CloseClusterGroup(Value); break;
-                case Kind.Resource: ClusApi.CloseClusterResource(Value); break;
-                case Kind.Network: ClusApi.CloseClusterNetwork(Value); break;
-                case Kind.NetworkInterface: ClusApi.CloseClusterNetInterface(Value); break;
+                case Kind.Node:
+                    ClusApi.CloseClusterNode(Value);
+                    break;
+                case Kind.Group:
+                    ClusApi.CloseClusterGroup(Value);
+                    break;
+                case Kind.Resource:
+                    ClusApi.CloseClusterResource(Value);
+                    break;
+                case Kind.Network:
+                    ClusApi.CloseClusterNetwork(Value);
+                    break;
+                case Kind.NetworkInterface:
+                    ClusApi.CloseClusterNetInterface(Value);
+                    break;
             }
         }
 
         private int Send(uint code, byte[] input, byte[] output, out uint returned)
         {
-            uint size = (uint)(input?.Length ?? 0), room = (uint)(output?.Length ?? 0);
+            uint size = (uint)(input?.Length ?? 0),
+                room = (uint)(output?.Length ?? 0);
             code |= (uint)_kind << 24;
             switch (_kind)
             {
-                case Kind.Node: return ClusApi.ClusterNodeControl(Value, IntPtr.Zero, code, input, size, output, room, out returned);
-                case Kind.Group: return ClusApi.ClusterGroupControl(Value, IntPtr.Zero, code, input, size, output, room, out returned);
-                case Kind.Resource: return ClusApi.ClusterResourceControl(Value, IntPtr.Zero, code, input, size, output, room, out returned);
-                case Kind.Network: return ClusApi.ClusterNetworkControl(Value, IntPtr.Zero, code, input, size, output, room, out returned);
-                case Kind.NetworkInterface: return ClusApi.ClusterNetInterfaceControl(Value, IntPtr.Zero, code, input, size, output, room, out returned);
-                case Kind.ResourceType: return ClusApi.ClusterResourceTypeControl(Cluster, _name, IntPtr.Zero, code, input, size, output, room, out returned);
-                default: return ClusApi.ClusterControl(Cluster, IntPtr.Zero, code, input, size, output, room, out returned);
+                case Kind.Node:
+                    return ClusApi.ClusterNodeControl(
+                        Value,
+                        IntPtr.Zero,
+                        code,
+                        input,
+                        size,
+                        output,
+                        room,
+                        out returned
+                    );
+                case Kind.Group:
+                    return ClusApi.ClusterGroupControl(
+                        Value,
+                        IntPtr.Zero,
+                        code,
+                        input,
+                        size,
+                        output,
+                        room,
+                        out returned
+                    );
+                case Kind.Resource:
+                    return ClusApi.ClusterResourceControl(
+                        Value,
+                        IntPtr.Zero,
+                        code,
+                        input,
+                        size,
+                        output,
+                        room,
+                        out returned
+                    );
+                case Kind.Network:
+                    return ClusApi.ClusterNetworkControl(
+                        Value,
+                        IntPtr.Zero,
+                        code,
+                        input,
+                        size,
+                        output,
+                        room,
+                        out returned
+                    );
+                case Kind.NetworkInterface:
+                    return ClusApi.ClusterNetInterfaceControl(
+                        Value,
+                        IntPtr.Zero,
+                        code,
+                        input,
+                        size,
+                        output,
+                        room,
+                        out returned
+                    );
+                case Kind.ResourceType:
+                    return ClusApi.ClusterResourceTypeControl(
+                        Cluster,
+                        _name,
+                        IntPtr.Zero,
+                        code,
+                        input,
+                        size,
+                        output,
+                        room,
+                        out returned
+                    );
+                default:
+                    return ClusApi.ClusterControl(Cluster, IntPtr.Zero, code, input, size, output, room, out returned);
             }
         }
 
@@ -137,8 +246,11 @@ namespace Wsfcsim
 
         internal IEnumerable<Property> Properties(bool ofType)
         {
-            byte[] list = Ask(ofType ? GetPrivate : GetCommon), fixedList = Ask(ofType ? GetReadOnlyPrivate : GetReadOnlyCommon);
-            return PropertyList.Read(list, list.Length, false).Concat(PropertyList.Read(fixedList, fixedList.Length, true));
+            byte[] list = Ask(ofType ? GetPrivate : GetCommon),
+                fixedList = Ask(ofType ? GetReadOnlyPrivate : GetReadOnlyCommon);
+            return PropertyList
+                .Read(list, list.Length, false)
+                .Concat(PropertyList.Read(fixedList, fixedList.Length, true));
         }
 
         internal int Set(bool ofType, params Property[] properties) =>
@@ -155,7 +267,11 @@ namespace Wsfcsim
                 throw new ClusterCmdletException(null, ClusApi.GetLastError());
             int status;
             uint length = (uint)name.Length;
-            for (uint i = 0; (status = next(list, i, out _, name, ref length)) == ClusApi.Success; i++, length = (uint)name.Length)
+            for (
+                uint i = 0;
+                (status = next(list, i, out _, name, ref length)) == ClusApi.Success;
+                i++, length = (uint)name.Length
+            )
                 names.Add(new string(name, 0, (int)length));
             close(list);
             if (status != ClusApi.NoMoreItems)

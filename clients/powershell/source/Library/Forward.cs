@@ -32,28 +32,40 @@ namespace Wsfcsim
 
         /// <summary>Runs the cmdlet once for each host, with -ComputerName.</summary>
         internal static void ToHosts(ClusterCmdlet cmdlet) => cmdlet.Each(Hosts.Named(cmdlet), host =>
-        {
-            if (!cmdlet.Asks || cmdlet.ShouldProcess(host))
-                Run(cmdlet, " -ComputerName " + Lines.Quote(host) + Lines.Arguments(cmdlet));
-        });
+            {
+                if (!cmdlet.Asks || cmdlet.ShouldProcess(host))
+                    Run(cmdlet, " -ComputerName " + Lines.Quote(host) + Lines.Arguments(cmdlet));
+            });
 
         /// <summary>Runs the cmdlet once for each VM that is named or given, or whose component is given.</summary>
         internal static void ToVMs(ClusterCmdlet cmdlet)
         {
             string key = cmdlet.GetType().GetProperty("VMName") != null ? "VMName" : "Name";
-            var (parameter, components) = cmdlet.MyInvocation.BoundParameters
-                .Select(pair => (pair.Key, Components: Lines.Items(pair.Value).OfType<IVMComponent>().ToList()))
+            var (parameter, components) = cmdlet
+                .MyInvocation.BoundParameters.Select(pair =>
+                    (pair.Key, Components: Lines.Items(pair.Value).OfType<IVMComponent>().ToList())
+                )
                 .FirstOrDefault(pair => pair.Components.Count > 0);
             // For -Passthru, VirtualMachines.Each returns the VM itself.
             string arguments = Lines.Arguments(cmdlet, key, "VM", parameter, cmdlet.ReturnsVMs ? "Passthru" : null);
-            void RunOn(VirtualMachine vm, string? id) => Run(cmdlet, $" -{key} {Lines.Quote(vm.MachineName)}" +
-                (id == null ? "" : $" -{parameter} {Lines.Quote(id)}") + arguments);
+            void RunOn(VirtualMachine vm, string? id) =>
+                Run(
+                    cmdlet,
+                    $" -{key} {Lines.Quote(vm.MachineName)}"
+                        + (id == null ? "" : $" -{parameter} {Lines.Quote(id)}")
+                        + arguments
+                );
 
             if (components == null)
                 VirtualMachines.Each(cmdlet, vm => RunOn(vm, null));
             else
-                cmdlet.Each(components, component => VirtualMachines.Each(cmdlet,
-                    vm => RunOn(vm, component.Id?.ToString()), new[] { VirtualMachines.OwnerOf(component) }));
+                cmdlet.Each(components, component =>
+                    VirtualMachines.Each(
+                        cmdlet,
+                        vm => RunOn(vm, component.Id?.ToString()),
+                        new[] { VirtualMachines.OwnerOf(component) }
+                    )
+                );
         }
 
         /// <summary>Writes warnings, objects and errors.  The last error is thrown, which skips -Passthru.</summary>
@@ -75,14 +87,17 @@ namespace Wsfcsim
 
         private static List<object> Objects(ClusterCmdlet cmdlet, Answer answer)
         {
-            Type? type = Type.GetType($"{typeof(Cluster).Namespace}.{cmdlet.OutputName}") ??
-                Type.GetType($"{typeof(VirtualMachine).Namespace}.{cmdlet.OutputName}");
-            return answer.Values.Select(value =>
-                type == null ? value.ToCustomObject(cmdlet.OutputName)
-                : type == typeof(VirtualMachine) ? new VirtualMachine(null, value)
-                : type.IsSubclassOf(typeof(ClusterObject))
-                    ? ClusterObject.Create(type, value.Text("Name"), cmdlet.ClusterName)
-                : value.ToInstance(type)).ToList();
+            Type? type = Type.GetType($"{typeof(Cluster).Namespace}.{cmdlet.OutputName}")
+                ?? Type.GetType($"{typeof(VirtualMachine).Namespace}.{cmdlet.OutputName}");
+            return answer
+                .Values.Select(value =>
+                    type == null ? value.ToCustomObject(cmdlet.OutputName)
+                    : type == typeof(VirtualMachine) ? new VirtualMachine(null, value)
+                    : type.IsSubclassOf(typeof(ClusterObject))
+                        ? ClusterObject.Create(type, value.Text("Name"), cmdlet.ClusterName)
+                    : value.ToInstance(type)
+                )
+                .ToList();
         }
 
         // ClusterGroupSet for ...#root/MSCLUSTER/MSCluster_GroupSet
@@ -90,7 +105,8 @@ namespace Wsfcsim
 
         private static List<object> ReadBack(ClusterCmdlet cmdlet, string? name) =>
             (cmdlet.Texts("Name") ?? new List<string> { name ?? "*" })
-                .SelectMany(one => Read(cmdlet, $"Get-{OutputNoun(cmdlet)} -Name {Lines.Quote(one)}")).ToList();
+                .SelectMany(one => Read(cmdlet, $"Get-{OutputNoun(cmdlet)} -Name {Lines.Quote(one)}"))
+                .ToList();
     }
 
     /// <summary>A part of a VM, such as its memory.  compile.ps1 adds it to classes with a VMId.</summary>

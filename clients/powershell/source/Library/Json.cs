@@ -32,7 +32,8 @@ namespace Wsfcsim
         {
             switch (Next())
             {
-                case '"': return String();
+                case '"':
+                    return String();
                 case '[':
                     var list = new List<object>();
                     Items(']', () => list.Add(Value()));
@@ -60,9 +61,12 @@ namespace Wsfcsim
         {
             switch (text)
             {
-                case "null": return null;
-                case "true": return true;
-                case "false": return false;
+                case "null":
+                    return null;
+                case "true":
+                    return true;
+                case "false":
+                    return false;
             }
             if (!ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out ulong number))
                 return decimal.Parse(text, CultureInfo.InvariantCulture);
@@ -82,7 +86,8 @@ namespace Wsfcsim
 
         private string String()
         {
-            int start = ++_at, end = _text.IndexOfAny(Special, start);
+            int start = ++_at,
+                end = _text.IndexOfAny(Special, start);
             if (_text[end] == '"')
             {
                 _at = end + 1;
@@ -99,7 +104,12 @@ namespace Wsfcsim
         {
             char c = _text[++_at];
             if (c != 'u')
-                return c == 'n' ? '\n' : c == 't' ? '\t' : c == 'r' ? '\r' : c == 'b' ? '\b' : c == 'f' ? '\f' : c;
+                return c == 'n' ? '\n'
+                    : c == 't' ? '\t'
+                    : c == 'r' ? '\r'
+                    : c == 'b' ? '\b'
+                    : c == 'f' ? '\f'
+                    : c;
             _at += 4;
             return (char)int.Parse(_text.Substring(_at - 3, 4), NumberStyles.HexNumber, CultureInfo.InvariantCulture);
         }

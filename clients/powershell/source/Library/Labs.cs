@@ -12,6 +12,7 @@ namespace Wsfcsim
     {
         public string Check { get; internal set; }
         public bool Met { get; internal set; }
+
         /// <summary>What is there instead, where it is not met.</summary>
         public string Found { get; internal set; }
     }
@@ -28,11 +29,21 @@ namespace Wsfcsim
         {
             // Beside the modules: of a checkout, and of an installation.
             string home = Path.GetDirectoryName(Library.Modules);
-            string folder = new[] { Path.Combine(home, "../scenarios/labs"), Path.Combine(home, "scenarios/labs") }.FirstOrDefault(Directory.Exists);
+            string folder = new[]
+            {
+                Path.Combine(home, "../scenarios/labs"),
+                Path.Combine(home, "scenarios/labs"),
+            }.FirstOrDefault(Directory.Exists);
             if (string.IsNullOrEmpty(Name))
             {
                 if (folder != null)
-                    WriteObject(Directory.GetFiles(folder, "*.scn").Select(Path.GetFileNameWithoutExtension).OrderBy(name => name), true);
+                    WriteObject(
+                        Directory
+                            .GetFiles(folder, "*.scn")
+                            .Select(Path.GetFileNameWithoutExtension)
+                            .OrderBy(name => name),
+                        true
+                    );
                 return;
             }
             string file = GetUnresolvedProviderPathFromPSPath(Name);

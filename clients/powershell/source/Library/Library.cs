@@ -32,20 +32,36 @@ namespace Wsfcsim
                 MarkSession();
                 _path = Variable("WSFCSIM_LIBRARY") ?? candidates.FirstOrDefault(File.Exists) ?? Installed;
                 // .NET Standard 2.0 does not declare NativeLibrary; every PowerShell 7 has it.
-                Type native = Type.GetType("System.Runtime.InteropServices.NativeLibrary, System.Runtime.InteropServices", true);
-                Type resolver = Type.GetType("System.Runtime.InteropServices.DllImportResolver, System.Runtime.InteropServices", true);
+                Type native = Type.GetType(
+                    "System.Runtime.InteropServices.NativeLibrary, System.Runtime.InteropServices",
+                    true
+                );
+                Type resolver = Type.GetType(
+                    "System.Runtime.InteropServices.DllImportResolver, System.Runtime.InteropServices",
+                    true
+                );
                 _load = native.GetMethod("Load", new[] { typeof(string) });
-                native.GetMethod("SetDllImportResolver").Invoke(null, new object[] {
-                    typeof(Library).Assembly,
-                    Delegate.CreateDelegate(resolver, typeof(Library).GetMethod(nameof(Resolve), BindingFlags.NonPublic | BindingFlags.Static))
-                });
+                native
+                    .GetMethod("SetDllImportResolver")
+                    .Invoke(
+                        null,
+                        new object[]
+                        {
+                            typeof(Library).Assembly,
+                            Delegate.CreateDelegate(
+                                resolver,
+                                typeof(Library).GetMethod(nameof(Resolve), BindingFlags.NonPublic | BindingFlags.Static)
+                            ),
+                        }
+                    );
             }
         }
 
         // Processes that this one starts inherit the mark: Start-Job's, and another pwsh.
         private static void MarkSession()
         {
-            string own = System.Diagnostics.Process.GetCurrentProcess().Id.ToString(CultureInfo.InvariantCulture), before = Variable("WSFCSIM_SESSION");
+            string own = System.Diagnostics.Process.GetCurrentProcess().Id.ToString(CultureInfo.InvariantCulture),
+                before = Variable("WSFCSIM_SESSION");
             _startedByAnother = before != null && before != own;
             Environment.SetEnvironmentVariable("WSFCSIM_SESSION", own);
         }
@@ -60,8 +76,9 @@ namespace Wsfcsim
         private static IntPtr _library;
 
         private static string Installed =>
-            RuntimeInformation.IsOSPlatform(OSPlatform.Windows) ? "clusapi.dll" :
-            RuntimeInformation.IsOSPlatform(OSPlatform.OSX) ? "libclusapi.0.dylib" : "libclusapi.so.0";
+            RuntimeInformation.IsOSPlatform(OSPlatform.Windows) ? "clusapi.dll"
+            : RuntimeInformation.IsOSPlatform(OSPlatform.OSX) ? "libclusapi.0.dylib"
+            : "libclusapi.so.0";
 
         private static IntPtr Resolve(string name, Assembly assembly, DllImportSearchPath? search)
         {
@@ -78,7 +95,8 @@ namespace Wsfcsim
             {
                 throw new ClusterCmdletException(
                     $"The library of the simulated cluster ({_path}) cannot be loaded: build the project or install the package wsfcsim.",
-                    e.InnerException);
+                    e.InnerException
+                );
             }
         }
 
@@ -95,7 +113,11 @@ namespace Wsfcsim
                     if (!_open || _early != null)
                         Begin();
                     int visit = Visits.FindIndex(one => one.Key == Runspace.DefaultRunspace);
-                    return (visit >= 0 ? Visits[visit].Value : Visits.Count > 0 ? _home : Variable("COMPUTERNAME")) ?? "localhost";
+                    return (
+                        visit >= 0 ? Visits[visit].Value
+                        : Visits.Count > 0 ? _home
+                        : Variable("COMPUTERNAME")
+                    ) ?? "localhost";
                 }
             }
         }
@@ -111,7 +133,8 @@ namespace Wsfcsim
         }
 
         // The environment is the process's: it names the node of the block that began last, and then the session's again.
-        private static readonly List<KeyValuePair<Runspace, string>> Visits = new List<KeyValuePair<Runspace, string>>();
+        private static readonly List<KeyValuePair<Runspace, string>> Visits =
+            new List<KeyValuePair<Runspace, string>>();
         private static string _home;
 
         /// <summary>A runspace stands for a node from now on; null: no longer.</summary>
@@ -146,7 +169,10 @@ namespace Wsfcsim
         /// <summary>What stands for C:.  It goes with the process, unless something was written there.</summary>
         public static string MakeDrive()
         {
-            string folder = Path.Combine(Path.GetTempPath(), "wsfcsim-" + System.Diagnostics.Process.GetCurrentProcess().Id);
+            string folder = Path.Combine(
+                Path.GetTempPath(),
+                "wsfcsim-" + System.Diagnostics.Process.GetCurrentProcess().Id
+            );
             Directory.CreateDirectory(folder);
             AppDomain.CurrentDomain.ProcessExit += (sender, e) =>
             {
@@ -190,11 +216,13 @@ namespace Wsfcsim
                     return;
                 Open(Variable("WSFCSIM_SCENARIO"), Variable("WSFCSIM_DB"), Variable("WSFCSIM_CLOCK"));
                 if (_startedByAnother)
-                    _warning = "This process has a simulated cluster of its own. The session that started it sees nothing of what is done here.";
+                    _warning =
+                        "This process has a simulated cluster of its own. The session that started it sees nothing of what is done here.";
             }
         }
 
-        private static string Described => string.Join("\n", Variable("WSFCSIM_SCENARIO"), Variable("WSFCSIM_DB"), Variable("WSFCSIM_CLOCK"));
+        private static string Described =>
+            string.Join("\n", Variable("WSFCSIM_SCENARIO"), Variable("WSFCSIM_DB"), Variable("WSFCSIM_CLOCK"));
         private static string _early; // what the environment described at the import, until the cluster is used
 
         /// <summary>At the import, so that COMPUTERNAME is there.  A script may still set the variables before its first cmdlet.</summary>
@@ -294,7 +322,8 @@ namespace Wsfcsim
         }
 
         // $null is "" for a method's text.
-        private static byte[] Utf8(string text) => string.IsNullOrEmpty(text) ? null : Encoding.UTF8.GetBytes(text + "\0");
+        private static byte[] Utf8(string text) =>
+            string.IsNullOrEmpty(text) ? null : Encoding.UTF8.GetBytes(text + "\0");
 
         private static string TakeText(IntPtr answer)
         {

@@ -24,32 +24,58 @@ namespace Wsfcsim
 
         // What only sessions to other machines need, or PowerShell itself.
         private static readonly HashSet<string> Ignored = new HashSet<string>(StringComparer.OrdinalIgnoreCase)
-            { "CimSession", "ThrottleLimit", "AsJob", "Cluster", "ComputerName", "Credential", "InputObject", "WhatIf", "Confirm" };
+        {
+            "CimSession",
+            "ThrottleLimit",
+            "AsJob",
+            "Cluster",
+            "ComputerName",
+            "Credential",
+            "InputObject",
+            "WhatIf",
+            "Confirm",
+        };
 
         private static object Unwrapped(object value) =>
             value is PSObject wrapped && !(wrapped.BaseObject is PSCustomObject) ? wrapped.BaseObject : value;
 
         /// <summary>The elements of a list, or the value alone.</summary>
         internal static IEnumerable<object> Items(object value) =>
-            (LanguagePrimitives.GetEnumerable(value)?.Cast<object>() ?? new[] { value }).Where(item => item != null).Select(Unwrapped);
+            (LanguagePrimitives.GetEnumerable(value)?.Cast<object>() ?? new[] { value })
+                .Where(item => item != null)
+                .Select(Unwrapped);
 
         /// <summary>An object stands for its name.</summary>
         internal static string NameOf(object item) =>
             LanguagePrimitives.ConvertTo<string>(PSObject.AsPSObject(item).Properties["Name"]?.Value ?? item);
 
         private static string Word(object value) =>
-            string.Join(",", Items(value).Select(item => item is bool truth ? (truth ? "1" : "0") : Quote(NameOf(item))));
+            string.Join(
+                ",",
+                Items(value).Select(item => item is bool truth ? (truth ? "1" : "0") : Quote(NameOf(item)))
+            );
 
         /// <summary>The bound parameters, except those that say where the cmdlet runs, and those that are named here.</summary>
-        internal static string Arguments(ClusterCmdlet cmdlet, params string[] except) => string.Concat(cmdlet.MyInvocation.BoundParameters
-            .Where(pair => !Ignored.Contains(pair.Key) && !Cmdlet.CommonParameters.Contains(pair.Key) && !except.Contains(pair.Key))
-            .Where(pair => !(pair.Value is SwitchParameter off && !off))
-            .Select(pair => pair.Value is SwitchParameter ? $" -{pair.Key}" : $" -{pair.Key} {Word(pair.Value ?? "")}"));
+        internal static string Arguments(ClusterCmdlet cmdlet, params string[] except) =>
+            string.Concat(
+                cmdlet
+                    .MyInvocation.BoundParameters.Where(pair =>
+                        !Ignored.Contains(pair.Key)
+                        && !Cmdlet.CommonParameters.Contains(pair.Key)
+                        && !except.Contains(pair.Key)
+                    )
+                    .Where(pair => !(pair.Value is SwitchParameter off && !off))
+                    .Select(pair =>
+                        pair.Value is SwitchParameter ? $" -{pair.Key}" : $" -{pair.Key} {Word(pair.Value ?? "")}"
+                    )
+            );
 
         /// <summary>-Cluster for a line, so that the side of the node that was named gets it.</summary>
         internal static string Side(ClusterCmdlet cmdlet)
         {
-            string name = (cmdlet.Input as ClusterObject)?.ClusterName ?? SessionsAttribute.Computers(cmdlet)?.FirstOrDefault() ?? cmdlet.ClusterName;
+            string name = (cmdlet.Input as ClusterObject)?.ClusterName
+                ?? SessionsAttribute.Computers(cmdlet)?.FirstOrDefault()
+                ?? cmdlet.ClusterName;
             bool takesOne = !cmdlet.CmdletName.EndsWith("FaultDomain", StringComparison.Ordinal);
             return name != null && takesOne ? " -Cluster " + Quote(name) : "";
         }

@@ -21,7 +21,8 @@ namespace Wsfcsim
 
     internal static class PropertyList
     {
-        private const uint Name = 0x40003, ListValue = 0x10000;
+        private const uint Name = 0x40003,
+            ListValue = 0x10000;
 
         // A number of properties; of each a name, values, and an end mark.
         internal static IEnumerable<Property> Read(byte[] list, int size, bool readOnly)
@@ -53,19 +54,27 @@ namespace Wsfcsim
         {
             switch (type)
             {
-                case ClusterParameterType.UInt32: return BitConverter.ToUInt32(list, at);
-                case ClusterParameterType.Int32: return BitConverter.ToInt32(list, at);
-                case ClusterParameterType.UInt64: return BitConverter.ToUInt64(list, at);
-                case ClusterParameterType.Int64: return BitConverter.ToInt64(list, at);
-                case ClusterParameterType.UInt16: return BitConverter.ToUInt16(list, at);
-                case ClusterParameterType.DateTime: return DateTime.FromFileTimeUtc(BitConverter.ToInt64(list, at));
+                case ClusterParameterType.UInt32:
+                    return BitConverter.ToUInt32(list, at);
+                case ClusterParameterType.Int32:
+                    return BitConverter.ToInt32(list, at);
+                case ClusterParameterType.UInt64:
+                    return BitConverter.ToUInt64(list, at);
+                case ClusterParameterType.Int64:
+                    return BitConverter.ToInt64(list, at);
+                case ClusterParameterType.UInt16:
+                    return BitConverter.ToUInt16(list, at);
+                case ClusterParameterType.DateTime:
+                    return DateTime.FromFileTimeUtc(BitConverter.ToInt64(list, at));
                 case ClusterParameterType.String:
                 case ClusterParameterType.ExpandString:
-                case ClusterParameterType.ExpandedString: return Text(list, at, length);
+                case ClusterParameterType.ExpandedString:
+                    return Text(list, at, length);
                 case ClusterParameterType.StringCollection:
                     string all = Text(list, at, length);
                     return all.Length == 0 ? new string[0] : all.Split('\0');
-                default: return list.Skip(at).Take(length).ToArray();
+                default:
+                    return list.Skip(at).Take(length).ToArray();
             }
         }
 
@@ -101,17 +110,27 @@ namespace Wsfcsim
             object value = property.Value is PSObject wrapped ? wrapped.BaseObject : property.Value;
             switch (property.Type)
             {
-                case ClusterParameterType.UInt32: return BitConverter.GetBytes(To<uint>(value is Enum ? Convert.ToInt64(value) : value));
-                case ClusterParameterType.Int32: return BitConverter.GetBytes(To<int>(value));
-                case ClusterParameterType.UInt64: return BitConverter.GetBytes(To<ulong>(value));
-                case ClusterParameterType.Int64: return BitConverter.GetBytes(To<long>(value));
-                case ClusterParameterType.UInt16: return BitConverter.GetBytes(To<ushort>(value));
-                case ClusterParameterType.DateTime: return BitConverter.GetBytes(To<DateTime>(value).ToFileTimeUtc());
-                case ClusterParameterType.ByteArray: return To<byte[]>(value);
+                case ClusterParameterType.UInt32:
+                    return BitConverter.GetBytes(To<uint>(value is Enum ? Convert.ToInt64(value) : value));
+                case ClusterParameterType.Int32:
+                    return BitConverter.GetBytes(To<int>(value));
+                case ClusterParameterType.UInt64:
+                    return BitConverter.GetBytes(To<ulong>(value));
+                case ClusterParameterType.Int64:
+                    return BitConverter.GetBytes(To<long>(value));
+                case ClusterParameterType.UInt16:
+                    return BitConverter.GetBytes(To<ushort>(value));
+                case ClusterParameterType.DateTime:
+                    return BitConverter.GetBytes(To<DateTime>(value).ToFileTimeUtc());
+                case ClusterParameterType.ByteArray:
+                    return To<byte[]>(value);
                 case ClusterParameterType.StringCollection:
-                    IEnumerable<string> texts = value is string one ? new[] { one } : ((IEnumerable)value).Cast<object>().Select(item => item.ToString());
+                    IEnumerable<string> texts = value is string one
+                        ? new[] { one }
+                        : ((IEnumerable)value).Cast<object>().Select(item => item.ToString());
                     return Encoding.Unicode.GetBytes(string.Concat(texts.Select(text => text + "\0")) + "\0");
-                default: return Encoding.Unicode.GetBytes(To<string>(value) + "\0");
+                default:
+                    return Encoding.Unicode.GetBytes(To<string>(value) + "\0");
             }
         }
 
@@ -121,7 +140,8 @@ namespace Wsfcsim
             value = value is PSObject wrapped ? wrapped.BaseObject : value;
             return value is byte[] ? ClusterParameterType.ByteArray
                 : value is ulong || value is long ? ClusterParameterType.UInt64
-                : value is int || value is uint || value is bool || value is ushort || value is byte ? ClusterParameterType.UInt32
+                : value is int || value is uint || value is bool || value is ushort || value is byte
+                    ? ClusterParameterType.UInt32
                 : value is string || !(value is IEnumerable) ? ClusterParameterType.String
                 : ClusterParameterType.StringCollection;
         }

@@ -10,7 +10,8 @@ namespace Wsfcsim
     /// New-CimSession become an empty array of that type, by which their computers are found again.</summary>
     internal sealed class SessionsAttribute : ArgumentTransformationAttribute
     {
-        private static readonly ConditionalWeakTable<object, List<string>> Given = new ConditionalWeakTable<object, List<string>>();
+        private static readonly ConditionalWeakTable<object, List<string>> Given =
+            new ConditionalWeakTable<object, List<string>>();
 
         private static object Plain(object value) => value is PSObject wrapped ? wrapped.BaseObject : value;
 
@@ -18,12 +19,21 @@ namespace Wsfcsim
         {
             IEnumerable items = LanguagePrimitives.GetEnumerable(input) ?? new[] { input };
             var token = new Microsoft.Management.Infrastructure.CimSession[0];
-            Given.Add(token, items.Cast<object>().Select(Plain).Select(item => (item as CimSession)?.ComputerName ?? item?.ToString() ?? ".").ToList());
+            Given.Add(
+                token,
+                items
+                    .Cast<object>()
+                    .Select(Plain)
+                    .Select(item => (item as CimSession)?.ComputerName ?? item?.ToString() ?? ".")
+                    .ToList()
+            );
             return token;
         }
 
         /// <summary>Null without -CimSession.</summary>
         internal static List<string> Computers(ClusterCmdlet cmdlet) =>
-            cmdlet.Value<object>("CimSession") is object token && Given.TryGetValue(token, out List<string> names) ? names : null;
+            cmdlet.Value<object>("CimSession") is object token && Given.TryGetValue(token, out List<string> names)
+                ? names
+                : null;
     }
 }

@@ -27,12 +27,22 @@ namespace Wsfcsim
 
         protected override void Run()
         {
-            WriteObject(Library.Run("show events").Values.Select(row => new TimelineEvent
-            {
-                Time = HostClock.At(row.Get<TimeSpan>("Time")), Nodes = row.Get<string[]>("Nodes"),
-                Id = row.Get<int>("Id"), Level = row.Text("Level"), Message = row.Text("Message"),
-                LogName = row.Text("LogName"), ProviderName = row.Text("ProviderName")
-            }).Where(entry => entry.Time.ToUniversalTime() >= After.ToUniversalTime()), true);
+            WriteObject(
+                Library
+                    .Run("show events")
+                    .Values.Select(row => new TimelineEvent
+                    {
+                        Time = HostClock.At(row.Get<TimeSpan>("Time")),
+                        Nodes = row.Get<string[]>("Nodes"),
+                        Id = row.Get<int>("Id"),
+                        Level = row.Text("Level"),
+                        Message = row.Text("Message"),
+                        LogName = row.Text("LogName"),
+                        ProviderName = row.Text("ProviderName"),
+                    })
+                    .Where(entry => entry.Time.ToUniversalTime() >= After.ToUniversalTime()),
+                true
+            );
         }
     }
 }

@@ -53,7 +53,8 @@ namespace Wsfcsim
 
         private const int NoClusterYet = 5932;
 
-        private string Whole(string file) => string.IsNullOrEmpty(file) ? null : GetUnresolvedProviderPathFromPSPath(file);
+        private string Whole(string file) =>
+            string.IsNullOrEmpty(file) ? null : GetUnresolvedProviderPathFromPSPath(file);
 
         protected override void Run()
         {
@@ -100,7 +101,11 @@ namespace Wsfcsim
         {
             TimeSpan time = default;
             bool isSpan = Duration.Contains(":") && TimeSpan.TryParse(Duration, CultureInfo.InvariantCulture, out time);
-            Warn(Library.Run("advance " + (isSpan ? (time.Ticks / 10).ToString(CultureInfo.InvariantCulture) + "us" : Duration)));
+            Warn(
+                Library.Run(
+                    "advance " + (isSpan ? (time.Ticks / 10).ToString(CultureInfo.InvariantCulture) + "us" : Duration)
+                )
+            );
         }
     }
 }

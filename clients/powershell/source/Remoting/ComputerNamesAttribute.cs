@@ -15,10 +15,11 @@ namespace Wsfcsim
     {
         public override object? Transform(EngineIntrinsics engineIntrinsics, object? inputData)
         {
-            object?[] items =
-                LanguagePrimitives.GetEnumerable(inputData)?.Cast<object?>().ToArray() ?? new[] { inputData };
+            object?[] items = LanguagePrimitives.GetEnumerable(inputData)?.Cast<object?>().ToArray()
+                ?? new[] { inputData };
             bool forAnotherParameter = items.Any(item =>
-                item == null || PSObject.AsPSObject(item).BaseObject is ScriptBlock or PSSession or Uri or Guid);
+                item == null || PSObject.AsPSObject(item).BaseObject is ScriptBlock or PSSession or Uri or Guid
+            );
             return forAnotherParameter ? inputData : LanguagePrimitives.ConvertTo<string[]>(items);
         }
     }

@@ -16,8 +16,10 @@ namespace Wsfcsim
 
         private static readonly (string Parameter, string Variable)[] Preferences =
         {
-            ("ErrorAction", "ErrorActionPreference"), ("WarningAction", "WarningPreference"),
-            ("InformationAction", "InformationPreference"), ("WhatIf", "WhatIfPreference")
+            ("ErrorAction", "ErrorActionPreference"),
+            ("WarningAction", "WarningPreference"),
+            ("InformationAction", "InformationPreference"),
+            ("WhatIf", "WhatIfPreference"),
         };
 
         /// <summary>Gives a function its caller's preferences. A module sees only the global ones.</summary>
@@ -49,14 +51,22 @@ namespace Wsfcsim
                 else if (host.Get<bool>("Powered"))
                     hosts.Add(host.Text("Name"));
                 else
-                    caller.WriteError(new ErrorRecord(new TimeoutException($"The host '{name}' does not answer."),
-                        "HostIsOff", ErrorCategory.ConnectionError, name));
+                    caller.WriteError(
+                        new ErrorRecord(
+                            new TimeoutException($"The host '{name}' does not answer."),
+                            "HostIsOff",
+                            ErrorCategory.ConnectionError,
+                            name
+                        )
+                    );
             }
             return hosts;
         }
 
-        internal static void WriteMissing(Cmdlet caller, string message, string id, string? name) => caller.WriteError(
-            new ErrorRecord(new ItemNotFoundException(message), id, ErrorCategory.ObjectNotFound, name));
+        internal static void WriteMissing(Cmdlet caller, string message, string id, string? name) =>
+            caller.WriteError(
+                new ErrorRecord(new ItemNotFoundException(message), id, ErrorCategory.ObjectNotFound, name)
+            );
 
         /// <summary>Runs a scenario line in which {0} is the host, and returns the lines that it prints.</summary>
         public static string[] Send(PSCmdlet caller, string line, string host)
@@ -92,7 +102,11 @@ namespace Wsfcsim
                     services.AddRange(Targets(caller, hosts).Select(ClusterService));
                 else
                     WriteMissing(
-                        caller, $"A simulated host has no service '{name}'.", "NoServiceFoundForGivenName", name);
+                        caller,
+                        $"A simulated host has no service '{name}'.",
+                        "NoServiceFoundForGivenName",
+                        name
+                    );
             }
             return services;
         }
@@ -103,7 +117,8 @@ namespace Wsfcsim
             var service = new PSObject();
             service.TypeNames.Insert(0, "Wsfcsim.Service");
             service.Properties.Add(
-                new PSNoteProperty("Status", Show(host).Get<bool>("ClusterServiceRunning") ? "Running" : "Stopped"));
+                new PSNoteProperty("Status", Show(host).Get<bool>("ClusterServiceRunning") ? "Running" : "Stopped")
+            );
             service.Properties.Add(new PSNoteProperty("Name", "ClusSvc"));
             service.Properties.Add(new PSNoteProperty("DisplayName", "Cluster Service"));
             service.Properties.Add(new PSNoteProperty("MachineName", host));
@@ -112,7 +127,13 @@ namespace Wsfcsim
 
         /// <summary>Runs a block on each host, in a session that ends with the block.</summary>
         public static void Invoke(
-            PSCmdlet caller, string[] hosts, ScriptBlock block, object?[]? arguments, object?[] input, bool hide)
+            PSCmdlet caller,
+            string[] hosts,
+            ScriptBlock block,
+            object?[]? arguments,
+            object?[] input,
+            bool hide
+        )
         {
             var script = new RemoteScript(block, caller);
             foreach (string host in Targets(caller, hosts))

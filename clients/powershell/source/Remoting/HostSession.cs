@@ -27,7 +27,8 @@ namespace Wsfcsim
         {
             _host = host;
             _runspace = RunspaceFactory.CreateRunspace(
-                LazyInitializer.EnsureInitialized(ref _template, () => MakeTemplate(module)));
+                LazyInitializer.EnsureInitialized(ref _template, () => MakeTemplate(module))
+            );
             _runspace.Open();
             SessionStateProxy state = _runspace.SessionStateProxy;
             state.Applications.Clear(); // a Windows host has none of this machine's programs
@@ -36,7 +37,9 @@ namespace Wsfcsim
             state.SetVariable("PSDefaultParameterValues", new DefaultParameterDictionary());
             if (!state.Drive.GetAll().Any(drive => drive.Name == "C"))
                 state.Drive.New(
-                    new PSDriveInfo("C", state.Provider.GetOne("FileSystem"), Drive.Value, "", null), "global");
+                    new PSDriveInfo("C", state.Provider.GetOne("FileSystem"), Drive.Value, "", null),
+                    "global"
+                );
         }
 
         public void Dispose() => _runspace.Dispose();
@@ -77,13 +80,21 @@ namespace Wsfcsim
         private void ImportModules()
         {
             using PowerShell shell = NewShell();
-            shell.AddCommand("Import-Module").AddArgument(Modules.Select(name => FileOf(name, ".psd1")).ToArray())
-                .AddParameter("ErrorAction", ActionPreference.Stop).Invoke();
+            shell
+                .AddCommand("Import-Module")
+                .AddArgument(Modules.Select(name => FileOf(name, ".psd1")).ToArray())
+                .AddParameter("ErrorAction", ActionPreference.Stop)
+                .Invoke();
         }
 
         /// <summary>Runs a block, then writes its output and messages to the caller in their order.</summary>
         internal void Invoke(
-            PSCmdlet caller, RemoteScript script, IEnumerable<object?> arguments, IEnumerable<object?> input, bool hide)
+            PSCmdlet caller,
+            RemoteScript script,
+            IEnumerable<object?> arguments,
+            IEnumerable<object?> input,
+            bool hide
+        )
         {
             if (script.NeedsModules)
                 ImportModules();

@@ -19,12 +19,16 @@ namespace Wsfcsim
         internal const string HostVariable = "WsfcsimNode";
 
         private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
-        private static readonly Regex StartsSession =
-            new Regex(@"(^|\\)(Invoke-Command|icm|Start-Job|sajb|Start-ThreadJob)$", AnyCase);
+        private static readonly Regex StartsSession = new Regex(
+            @"(^|\\)(Invoke-Command|icm|Start-Job|sajb|Start-ThreadJob)$",
+            AnyCase
+        );
 
         // A nested Invoke-Command needs its module's scope: its parameters would hide the caller's variables.
         private static readonly Regex UsesModules = new Regex(
-            @"\b((FailoverClusters|Hyper-V|Wsfcsim)\\|(Get-Module|gmo|Get-Command|gcm|Invoke-Command|icm)\b)", AnyCase);
+            @"\b((FailoverClusters|Hyper-V|Wsfcsim)\\|(Get-Module|gmo|Get-Command|gcm|Invoke-Command|icm)\b)",
+            AnyCase
+        );
 
         internal string Text { get; }
 
@@ -37,14 +41,18 @@ namespace Wsfcsim
         internal RemoteScript(ScriptBlock block, PSCmdlet caller)
         {
             var text = new StringBuilder(block.ToString());
-            IEnumerable<VariableExpressionAst> variables = Parser.ParseInput(text.ToString(), out _, out _)
-                .FindAll(node => node is VariableExpressionAst, true).Cast<VariableExpressionAst>()
+            IEnumerable<VariableExpressionAst> variables = Parser
+                .ParseInput(text.ToString(), out _, out _)
+                .FindAll(node => node is VariableExpressionAst, true)
+                .Cast<VariableExpressionAst>()
                 .Where(variable => !Ancestors(variable).Any(RunsInAnotherSession));
             foreach (VariableExpressionAst variable in variables.OrderByDescending(one => one.Extent.StartOffset))
             {
                 string path = variable.VariablePath.UserPath;
-                string? name = IsUsing(variable) ? Capture(path, caller)
-                    : path.Equals("env:COMPUTERNAME", StringComparison.OrdinalIgnoreCase) ? HostVariable : null;
+                string? name =
+                    IsUsing(variable) ? Capture(path, caller)
+                    : path.Equals("env:COMPUTERNAME", StringComparison.OrdinalIgnoreCase) ? HostVariable
+                    : null;
                 if (name != null)
                     text.Remove(variable.Extent.StartOffset, variable.Extent.Text.Length)
                         .Insert(variable.Extent.StartOffset, variable.Splatted ? "@" + name : "${" + name + "}");
@@ -58,27 +66,43 @@ namespace Wsfcsim
                 yield return node;
         }
 
-        private static bool IsUsing(VariableExpressionAst variable) => Ancestors(variable).OfType<UsingExpressionAst>()
-            .Any(use => use.Extent.StartOffset == variable.Extent.StartOffset);
+        private static bool IsUsing(VariableExpressionAst variable) =>
+            Ancestors(variable)
+                .OfType<UsingExpressionAst>()
+                .Any(use => use.Extent.StartOffset == variable.Extent.StartOffset);
 
         // The command that runs such a block resolves its $using: variables itself.
         private static bool RunsInAnotherSession(Ast node) =>
-            node is ScriptBlockExpressionAst && node.Parent is CommandAst command &&
-            (StartsSession.IsMatch(command.GetCommandName() ?? "") || command.CommandElements
-                .OfType<CommandParameterAst>()
-                .Any(parameter => parameter.ParameterName.Equals("Parallel", StringComparison.OrdinalIgnoreCase)));
+            node is ScriptBlockExpressionAst
+            && node.Parent is CommandAst command
+            && (
+                StartsSession.IsMatch(command.GetCommandName() ?? "")
+                || command
+                    .CommandElements.OfType<CommandParameterAst>()
+                    .Any(parameter => parameter.ParameterName.Equals("Parallel", StringComparison.OrdinalIgnoreCase))
+            );
 
         private string Capture(string path, PSCmdlet caller)
         {
             bool isVariable = new VariablePath(path).IsVariable;
             // A drive such as function: shows the caller's items only to code that runs in the caller's scope.
-            object? value = isVariable ? caller.SessionState.PSVariable.GetValue(path)
-                : caller.InvokeCommand.InvokeScript(caller.SessionState,
-                    ScriptBlock.Create(",${" + CodeGeneration.EscapeVariableName(path) + "}")).FirstOrDefault();
+            object? value = isVariable
+                ? caller.SessionState.PSVariable.GetValue(path)
+                : caller
+                    .InvokeCommand.InvokeScript(
+                        caller.SessionState,
+                        ScriptBlock.Create(",${" + CodeGeneration.EscapeVariableName(path) + "}")
+                    )
+                    .FirstOrDefault();
             if (value == null && isVariable && caller.SessionState.PSVariable.Get(path) == null)
-                caller.ThrowTerminatingError(new ErrorRecord(
-                    new RuntimeException($"The variable '$using:{path}' is not set in the local session."),
-                    "UsingVariableIsUndefined", ErrorCategory.InvalidOperation, path));
+                caller.ThrowTerminatingError(
+                    new ErrorRecord(
+                        new RuntimeException($"The variable '$using:{path}' is not set in the local session."),
+                        "UsingVariableIsUndefined",
+                        ErrorCategory.InvalidOperation,
+                        path
+                    )
+                );
             string name = "__using_" + Regex.Replace(path, @"[\W_]", sign => $"_{(int)sign.Value[0]}_");
             Variables[name] = value;
             return name;

@@ -48,9 +48,11 @@ namespace Wsfcsim
                 Array { Rank: 1 } or ArrayList or Hashtable => ((ICloneable)container).Clone(),
                 OrderedDictionary => new OrderedDictionary(StringComparer.OrdinalIgnoreCase),
                 _ when generic == typeof(List<>) => Activator.CreateInstance(type, container),
-                _ when generic == typeof(Dictionary<,>) =>
-                    Activator.CreateInstance(type, type.GetProperty("Comparer")!.GetValue(container)),
-                _ => null
+                _ when generic == typeof(Dictionary<,>) => Activator.CreateInstance(
+                    type,
+                    type.GetProperty("Comparer")!.GetValue(container)
+                ),
+                _ => null,
             };
         }
 
