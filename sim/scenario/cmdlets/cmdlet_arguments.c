@@ -28,9 +28,10 @@ static const struct {
   enum parameter_kind kind;
   enum object_kind names;
   enum parameter_use use;
+  size_t cmdlet_length; /* rejects most rows without comparing names */
 } parameters[] = {
 #define PARAMETER(cmdlet, name, kind, names, use)                                                  \
-  {cmdlet, name, kind, (enum object_kind)NAMES_##names, USE_##use},
+  {cmdlet, name, kind, (enum object_kind)NAMES_##names, USE_##use, sizeof(cmdlet) - 1},
 #include "sim/scenario/cmdlets/parameters.def"
 #define DEVICE(number, id)
 #define SETTING(number, id, owner, values, when, names) names
@@ -68,12 +69,21 @@ static bool is_for(const char *cmdlet, const char *row) {
   return row[0] == '\0' || object_name_is(cmdlet, row);
 }
 
+/* Returns the first row from `row` on that belongs to the cmdlet or to every cmdlet. */
+static size_t next_row(const char *cmdlet, size_t row) {
+  size_t length = strlen(cmdlet);
+  while (
+      row < PARAMETER_COUNT && parameters[row].cmdlet_length != 0 &&
+      (parameters[row].cmdlet_length != length || !object_name_is(cmdlet, parameters[row].cmdlet)))
+    row++;
+  return row;
+}
+
 static size_t find(const char *cmdlet, const char *name) {
-  size_t i = 0;
-  while (i < PARAMETER_COUNT &&
-         (!is_for(cmdlet, parameters[i].cmdlet) || !object_name_is(name, parameters[i].name)))
-    i++;
-  return i;
+  size_t row = next_row(cmdlet, 0);
+  while (row < PARAMETER_COUNT && !object_name_is(name, parameters[row].name))
+    row = next_row(cmdlet, row + 1);
+  return row;
 }
 
 /* What was typed behind the dash: a parameter's name, another name of it, or its beginning where no
@@ -369,8 +379,9 @@ bool cmdlet_take_parameters(struct cmdlet *cmdlet, const struct words *words) {
   if (!take_objects(cmdlet))
     return false;
   take_this_node(cmdlet, text);
-  for (size_t row = 0; row < PARAMETER_COUNT; row++)
-    if (needs_value(row) && object_name_is(cmdlet->name, parameters[row].cmdlet) &&
+  for (size_t row = 0, length = strlen(cmdlet->name); row < PARAMETER_COUNT; row++)
+    if (parameters[row].cmdlet_length == length && needs_value(row) &&
+        object_name_is(cmdlet->name, parameters[row].cmdlet) &&
         cmdlet_required(cmdlet, parameters[row].name) == NULL)
       return false;
   take_turns(cmdlet);
