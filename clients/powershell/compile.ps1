@@ -15,13 +15,14 @@ $live = Select-String -Path (Join-Path $PSScriptRoot source/*/*.cs) -Pattern 'pa
 
 $known = @{
     'string' = 'string'; 'int' = 'int'; 'int16' = 'short'; 'long' = 'long'; 'uint16' = 'ushort'; 'uint32' = 'uint'; 'uint64' = 'ulong'; 'bool' = 'bool'
+    'byte' = 'byte'; 'datetime' = 'System.DateTime'
     'guid' = 'System.Guid'; 'timespan' = 'System.TimeSpan'; 'version' = 'System.Version'; 'hashtable' = 'System.Collections.Hashtable'
     'switch' = 'SwitchParameter'; 'psobject' = 'PSObject'; 'pscredential' = 'PSCredential'; 'securestring' = 'System.Security.SecureString'
     'ciminstance' = 'Microsoft.Management.Infrastructure.CimInstance'
     'CimSession' = 'Microsoft.Management.Infrastructure.CimSession'
     'System.Management.Automation.CredentialAttribute()' = 'PSCredential'
 }
-$cim = 'Microsoft.PowerShell.Cmdletization.GeneratedTypes.'
+$otherNamespaces = '^Microsoft\.(PowerShell\.Cmdletization\.GeneratedTypes|Vhd|Virtualization)\.'
 
 function TypeOf([string]$name) {
     if ($name -match '^System\.Nullable\[(.+)\]$') {
@@ -32,9 +33,10 @@ function TypeOf([string]$name) {
     }
     if ($name.EndsWith('[]')) { return "$(TypeOf $name.Substring(0, $name.Length - 2))[]" }
     if ($known.Contains($name)) { return $known[$name] }
-    if ($name.StartsWith($cim)) {
+    if ($name -match $otherNamespaces) {
         $at = $name.LastIndexOf('.')
         $module.homes[$name.Substring($at + 1)] = $name.Substring(0, $at)
+        if ($name.Substring($at + 1) -notin $module.types) { $module.missing[$name.Substring($at + 1)] = 'class' }
     }
     elseif ($name -notmatch '[.+]' -and $name -notin $module.types) { $module.missing[$name] = 'class' }
     $name.Replace('+', '.')
@@ -67,9 +69,13 @@ function Add-Cmdlet($row) {
     $unmodelled = @($module.parameters[$row.cmdlet] | Where-Object modelled -eq no | ForEach-Object parameter)
     if ($unmodelled) { Add "internal override string[] Unmodelled => new[] { $(Texts $unmodelled) };" }
     Add ("protected override void Run() " + ($row.handler ? "=> Wsfcsim.$($row.handler)(this);" :
-            $verb -eq 'Get' -and $module.empty ? '{ }' : '=> throw Microsoft.FailoverClusters.PowerShell.ClusterCmdletException.NotModelled(CmdletName);'))
-    foreach ($enum in $module.enums | Where-Object { $module.parameters[$row.cmdlet].type -match "$class\+$($_.Name)$" }) { Add (EnumOf $enum) }
-    foreach ($parameter in $module.parameters[$row.cmdlet]) {
+            "=> $($module.unmodelled);"))
+    $parameters = @($module.parameters[$row.cmdlet] ?? @())
+    foreach ($nested in @($parameters.type) -match "$class\+" -replace '.*\+') {
+        Add (EnumOf $module.enums.Where({ $_.Name -eq $nested })[0])
+    }
+    $next = 0
+    foreach ($parameter in $parameters) {
         $common = @()
         if ($parameter.mandatory) { $common += 'Mandatory = true' }
         if ($parameter.position) { $common += "Position = $($parameter.position)" }
@@ -79,6 +85,8 @@ function Add-Cmdlet($row) {
             $all = $set ? @("ParameterSetName = $(Text $set)") + $common : $common
             Add "[Parameter($($all -join ', '))]"
         }
+        # A parameter that differs between its sets has several rows, one after the other.
+        if ($parameters[++$next].parameter -eq $parameter.parameter) { continue }
         if ($parameter.aliases) { Add "[Alias($(Texts ($parameter.aliases -split ';')))]" }
         if ($parameter.type -match 'CredentialAttribute') { Add '[Credential]' }
         if ($parameter.type -match 'StringCollection') { Add '[Wsfcsim.Names]' }
@@ -101,7 +109,6 @@ function Add-Enum($enum) {
     switch ($enum.Name) {
         VmMigrationType { Add "public static class NativeGroupHelp { $(EnumOf $enum) }" }
         S2DDiskUsage { Add "public static class ClusterStorageSpacesDirectDisk { $(EnumOf $enum) }" }
-        { $module.homes[$_] } { $script:elsewhere += "namespace $($module.homes[$_]) { $(EnumOf $enum) }" }
         default { Add (EnumOf $enum) }
     }
 }
@@ -123,7 +130,8 @@ function Add-Class($class) {
 
 # --- modules ---
 
-$elsewhere = @()
+# Continues in the namespace of a type. `homes` lists the types that are not in the module's own.
+function Enter-Namespace([string]$type) { Add "} namespace $($module.homes[$type] ?? $module.space) {" }
 
 function Add-Module([string]$name, [hashtable]$traits) {
     $data = Join-Path $PSScriptRoot data $name
@@ -131,16 +139,15 @@ function Add-Module([string]$name, [hashtable]$traits) {
         parameters = Import-Csv $data/parameters.csv | Group-Object cmdlet -AsHashTable
         enums = Import-Csv $data/enums.csv | Group-Object enum
         classes = Import-Csv $data/classes.csv | Group-Object class
-        homes = @{} # of enums that are not in the module's own namespace
         missing = @{} # types that parameters have and no table: nobody can make one
     }
     $module.types = @($module.enums.Name) + $module.classes.Name
     Add "namespace $($module.commands) {"
     Import-Csv $data/cmdlets.csv | ForEach-Object { Add-Cmdlet $_ }
-    Add "} namespace $($module.space) {"
-    $module.enums | ForEach-Object { Add-Enum $_ }
-    $module.classes | ForEach-Object { Add-Class $_ }
+    $module.enums | ForEach-Object { Enter-Namespace $_.Name; Add-Enum $_ }
+    $module.classes | ForEach-Object { Enter-Namespace $_.Name; Add-Class $_ }
     $module.missing.Keys | Sort-Object | ForEach-Object {
+        Enter-Namespace $_
         Add ($module.missing[$_] -eq 'enum' ? "public enum $_ { }" : "public sealed class $_ { private $_() { } }")
     }
     Add '}'
@@ -150,14 +157,16 @@ Add 'using System.Management.Automation;'
 Add '#pragma warning disable 108 // a parameter may have the name of a member of every cmdlet'
 Add-Module FailoverClusters @{
     space = 'Microsoft.FailoverClusters.PowerShell'; commands = 'Microsoft.FailoverClusters.PowerShell'; writes = $true
+    unmodelled = 'throw ClusterCmdletException.NotModelled(CmdletName)'; homes = @{}
     # The real module's classes leave the word Cluster out; these two are known to have it.
     class = { param($verb, $noun) "$verb$($noun -in 'Cluster', 'ClusterSharedVolume' ? $noun : $noun -creplace '^Cluster', '')Command" }
 }
 Add-Module Hyper-V @{
-    space = 'Microsoft.HyperV.PowerShell'; commands = 'Microsoft.HyperV.PowerShell.Commands'; empty = $true
+    space = 'Microsoft.HyperV.PowerShell'; commands = 'Microsoft.HyperV.PowerShell.Commands'
+    unmodelled = 'Wsfcsim.AbsentFeatures.Refuse(this)'
+    homes = @{ VirtualHardDisk = 'Microsoft.Vhd.PowerShell'; VhdFormat = 'Microsoft.Vhd.PowerShell' }
     class = { param($verb, $noun) "$verb$noun" }
 }
-$elsewhere | ForEach-Object { Add $_ }
 
 # --- the classes of CIM ---
 

@@ -152,6 +152,7 @@ Describe 'A cluster cmdlet' {
 
     It 'has such a test if it works' -ForEach @{ Tested = $rows.Cmdlet } {
         Import-Csv (Resolve-Path "$PSScriptRoot/../../clients/powershell/data/*/cmdlets.csv") | Where-Object handler |
+            Where-Object handler -ne AbsentFeatures.Get | # absent_features.Tests.ps1 tries each
             Where-Object cmdlet -NotIn $Tested | ForEach-Object cmdlet | Should -BeNullOrEmpty
     }
 }
