@@ -1,5 +1,5 @@
-/* Codes that ask which disk or which Cluster Shared Volume a path is on.  There are no files here:
- * a path on a volume is good, whatever stands behind it (docs/fidelity.md row "paths"). */
+/* Control codes that find the disk or Cluster Shared Volume of a path. They do not check that the
+ * file exists (docs/fidelity.md "paths"). */
 #include "model/control/value_list.h"
 #include "model/resources/shared_volume.h"
 #include "model/resources/volume.h"
@@ -9,8 +9,7 @@
 
 enum { PATH_UNITS = 260, PATH_BYTES = 3 * PATH_UNITS + 1 };
 
-/* The beginning of a path, which says where it leads; long ones are cut off.  False where the input
- * holds none. */
+/* Reads the input path, truncating long ones: only the prefix matters. False if it is invalid. */
 static bool read_path(const struct control_request *request, char path[PATH_BYTES]) {
   uint8_t wide[2 * PATH_UNITS] = {0};
   size_t size = 0;
@@ -18,7 +17,7 @@ static bool read_path(const struct control_request *request, char path[PATH_BYTE
          (request->in[size] | request->in[size + 1]) != 0)
     size += 2;
   if (size > 0 && (request->in[size - 1] & 0xFC) == 0xD8)
-    size -= 2; /* half a character */
+    size -= 2; /* unpaired surrogate */
   if (request->in == NULL || size + 1 >= request->in_size)
     return false;
   memcpy(wide, request->in, size);

@@ -20,7 +20,7 @@ static uint32_t node_of_id(const struct cluster *cluster, const char *text) {
 static struct control_answer check(const struct cluster *cluster,
                                    const struct control_request *request, bool for_good) {
   char text[NAME_BYTES_MAX];
-  if (request->in == NULL) /* nobody goes */
+  if (request->in == NULL) /* no voter is removed */
     return control_words(request, &(uint32_t){QUORUM_MAINTAINED}, 1);
   if (!object_name_from_utf16le(request->in, request->in_size, text, sizeof text))
     return control_refused(WIN32_INVALID_PARAMETER);

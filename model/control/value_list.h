@@ -1,8 +1,8 @@
 #ifndef MODEL_CONTROL_VALUE_LIST_H
 #define MODEL_CONTROL_VALUE_LIST_H
-/* Output that is put together piece by piece: structures as Windows lays them out, and value lists
- * (mscs/value-lists), whose values begin at multiples of four bytes.  What there is no room for is
- * counted. */
+/* Writes the output of a control code: structures in Windows' layout, and value lists
+ * (mscs/value-lists), whose values are aligned to four bytes. Bytes that do not fit are counted, so
+ * that the required size can be reported. */
 #include "model/control/control_handlers.h"
 #include "model/resources/disk.h"
 #include "model/state/object_guid.h"
@@ -22,15 +22,15 @@ enum { VALUE_PATH_UNITS = 260 }; /* MAX_PATH */
 struct value_list {
   const struct control_request *request;
   size_t size;
-  size_t begun; /* where the bytes of the value begin that is being written */
+  size_t begun; /* offset of the current value's data */
 };
 
 void value_list_number(struct value_list *list, uint64_t number, unsigned bytes);
 
-/* In so many UTF-16 units, the rest of them zero. */
+/* Writes a string field of `units` UTF-16 units, padded with zeros. */
 void value_list_text(struct value_list *list, const char *text, unsigned units);
 
-/* As Windows' structure; 0 for a text of no length. */
+/* Writes a GUID structure; all zeros for an empty string. */
 void value_list_guid(struct value_list *list, const char *guid);
 
 /* The Id of a disk: what kind it is, then its signature or its GUID
@@ -38,14 +38,14 @@ void value_list_guid(struct value_list *list, const char *guid);
 enum { DISK_ID_MBR = 1, DISK_ID_GPT = 2 };
 void value_list_disk_id(struct value_list *list, const struct disk_id *id);
 
-/* A value's head, with the length that its bytes will have, and the padding behind them. */
+/* begin writes a value's syntax and length; end pads its data to a multiple of four bytes. */
 void value_list_begin(struct value_list *list, uint32_t syntax, size_t bytes);
 void value_list_end(struct value_list *list);
 
-/* A whole value that is a number. */
+/* Writes a complete numeric value. */
 void value_list_add(struct value_list *list, uint32_t syntax, uint64_t number, unsigned bytes);
 
-/* The answer; a value list ends in an end mark before. */
+/* Both return the control code's result. value_list_close() first appends the end mark. */
 struct control_answer value_list_answer(const struct value_list *list);
 struct control_answer value_list_close(struct value_list *list);
 

@@ -4,7 +4,7 @@
 #include "model/machines/vm_migration.h"
 #include "model/state/digest.h"
 
-/* Ours: sums of many stay far from overflowing. */
+/* A simulator limit that keeps sums of memory sizes from overflowing. */
 #define MEMORY_MAX (UINT64_C(240) << 40)
 
 static bool can_change(const struct cluster *cluster, const struct vm *vm,
@@ -76,7 +76,7 @@ bool vm_settings_move(struct cluster *cluster, const struct event *event, struct
   return true;
 }
 
-/* It keeps its place and its name, for what has been written about it, and holds on to nothing. */
+/* The slot and name remain for log entries that refer to them. All references are released. */
 bool vm_settings_delete(struct cluster *cluster, const struct event *event,
                         struct effects *effects) {
   struct vm *vm = cluster_vm(cluster, event->subject);

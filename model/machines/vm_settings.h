@@ -1,24 +1,22 @@
 #ifndef MODEL_MACHINES_VM_SETTINGS_H
 #define MODEL_MACHINES_VM_SETTINGS_H
-/* What the administrator of a host changes of a machine, beside the cluster: its name, its memory,
- * its host, and whether there is one (docs/fidelity.md row "machine-settings").  5005 while its
- * host is off.
- *
- * Event handlers, see event.def. */
+/* Changes made to a VM through Hyper-V rather than the cluster: rename, set memory, move and delete
+ * (docs/fidelity.md "machine-settings"). They fail with ERROR_HOST_NODE_NOT_AVAILABLE while its
+ * host is off. Event handlers, see event.def. */
 #include "model/state/effects.h"
 
-/* 0 where the machine can have this name. */
+/* Returns 0 if the VM can take this name, or the error. */
 uint32_t vm_settings_name_refusal(const struct cluster *cluster, uint32_t vm, const char *name);
 
 /* Its group and its resources keep their names. */
 bool vm_settings_rename(struct cluster *cluster, const struct event *event,
                         struct effects *effects);
 
-/* 5023 unless it is off. */
+/* Fails with ERROR_INVALID_STATE unless the VM is off. */
 bool vm_settings_set_memory(struct cluster *cluster, const struct event *event,
                             struct effects *effects);
 
-/* 5023 for one that is clustered, or neither off nor saved. */
+/* Both fail with ERROR_INVALID_STATE if the VM is clustered, or is neither off nor saved. */
 bool vm_settings_move(struct cluster *cluster, const struct event *event, struct effects *effects);
 bool vm_settings_delete(struct cluster *cluster, const struct event *event,
                         struct effects *effects);

@@ -1,11 +1,11 @@
 #ifndef MODEL_NODES_CLUSTER_STOP_H
 #define MODEL_NODES_CLUSTER_STOP_H
-/* Stop-Cluster: every node takes offline what it owns, where it is, and when all are done they
- * leave together.  So nothing moves to a node that stops as well, and each has the newest
+/* Stop-Cluster. Each node takes its groups offline without moving them, and then all nodes leave
+ * together. That way no group moves to a stopping node, and every node has the latest
  * configuration. */
 #include "model/state/effects.h"
 
-/* A node is done, or gone: whether that was the last one that the others waited for. */
+/* Called when a node has finished or failed. Completes the stop if it was the last one. */
 void cluster_stop_look(struct cluster *cluster, struct effects *effects);
 
 /* Event handlers, see event.def. */

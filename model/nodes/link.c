@@ -79,7 +79,7 @@ static uint64_t cut_after(const struct links *links, uint32_t node, uint64_t bef
   return links->cut ? before | others : before & ~others;
 }
 
-/* False where there is no room for the network's record. */
+/* Returns false if the network's record cannot be stored. */
 static bool set_on_network(struct cluster *cluster, uint32_t network, const struct links *links,
                            struct effects *effects) {
   uint8_t record[LINK_RECORD_BYTES] = {0};

@@ -1,13 +1,12 @@
 #ifndef MODEL_NODES_LINK_H
 #define MODEL_NODES_LINK_H
-/* The wires between hosts, whatever the cluster makes of them (partition.h).  A link is cut on one
- * network or on all. */
+/* The physical links between hosts. A link is cut on one network or on all. The cluster's reaction
+ * is in partition.h. */
 #include "model/properties/stored_property.h"
 #include "model/state/effects.h"
 
-/* Few clusters have links that are cut on one network alone, so these are a stored value for each
- * such network: 8 bytes a host, the hosts that it is cut from.  Their holders follow that of disks.
- */
+/* Cuts on a single network are rare, so they are kept as one stored value per affected network: for
+ * each host, an 8-byte set of the hosts it is cut from. The holder numbers follow DISK_HOLDER. */
 enum { LINK_HOLDERS = 2 + REGISTERED_TYPES_MAX, LINK_RECORD_BYTES = 8 * NODES_MAX };
 
 /* The hosts that this one is cut from on a network. */
@@ -18,7 +17,7 @@ uint64_t link_cut_from(const struct cluster *cluster, uint32_t network, uint32_t
 uint64_t link_heard_by(const struct cluster *cluster, uint32_t node);
 bool link_hears(const struct cluster *cluster, uint32_t a, uint32_t b);
 
-/* Whether each of these hears all the others. */
+/* Whether every node of the set receives heartbeats from all the others. */
 bool link_all_hear(const struct cluster *cluster, uint64_t nodes);
 
 /* Event handlers, see event.def. */

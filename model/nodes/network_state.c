@@ -29,7 +29,7 @@ static void follow(struct cluster *cluster, uint32_t index, uint64_t members,
     if (node_set_has(on, i) && others != 0 && (others & ~link_cut_from(cluster, index, i)) == 0)
       alone |= node_set_of(i);
   }
-  /* Where nobody hears anybody, it is not an interface that has failed. */
+  /* If all nodes are cut off, the network has failed rather than their interfaces. */
   bool down = alone != 0 && alone == on;
   if (down)
     alone = 0;

@@ -16,7 +16,7 @@ enum network_state network_state(const struct cluster *cluster, uint32_t network
 enum interface_state network_state_of_interface(const struct cluster *cluster, uint32_t network,
                                                 uint32_t node);
 
-/* After each step while links are cut: what they mean depends on who is a member. */
+/* Updates the states after each step while links are cut, because they depend on the membership. */
 void network_state_follow_links(struct cluster *cluster, struct effects *effects);
 
 #endif

@@ -15,8 +15,9 @@ bool partition_reaches(const struct cluster *cluster, uint32_t node) {
   return unheard_by(cluster, node, nodes_taking_part(cluster)) == 0;
 }
 
-/* Nodes that all hear each other: whoever hears the fewest is left out first, so that an asymmetric
- * failure costs few nodes.  Which one it is of several is not documented; here it is the last. */
+/* Finds a fully connected subset by repeatedly dropping the node with the most cut links, so that
+ * an asymmetric failure costs few nodes. Microsoft documents no tie-break; this drops the last
+ * node. */
 static uint64_t side_among(const struct cluster *cluster, uint64_t nodes) {
   for (uint64_t side = nodes;;) {
     uint32_t worst = 0, most = 0;
@@ -63,8 +64,7 @@ bool partition_can_win_witness(const struct cluster *cluster, uint64_t side) {
               property_configured_of_cluster(cluster, SCHEMA_CLUSTER_QUORUM_ARBITRATION_TIME_MAX));
 }
 
-/* The side that goes on, or none.  Where votes do not count, as in a forced cluster, it is the
- * largest. */
+/* The surviving side, or 0. If votes do not count, as in a forced cluster, it is the largest. */
 static uint64_t side_with_quorum(const struct cluster *cluster, uint64_t members,
                                  const struct votes *votes) {
   uint64_t holder = holder_of_witness(cluster), with_witness = 0;
@@ -128,7 +128,7 @@ void partition_follow_members(struct cluster *cluster, struct effects *effects) 
   witness_access_look(cluster, effects);
 }
 
-/* Behind the last one, the side that stays is the cluster. */
+/* Removes the losing nodes one at a time, then releases the votes. */
 static void lose_next(struct cluster *cluster, uint64_t nodes, struct effects *effects) {
   if (nodes != 0) {
     effects_follow_up_with(effects, EVENT_SIDE_LOST, node_set_first(nodes), 0, nodes & (nodes - 1));
@@ -167,7 +167,7 @@ bool partition_delay_removal(struct cluster *cluster, uint32_t index, struct eff
   return waits;
 }
 
-/* Sides that would have had the majority with the share: its first node tells. */
+/* Logs a lost arbitration on the first node of each side that needed only the share to win. */
 static void log_arbitration(const struct cluster *cluster, uint64_t losers,
                             const struct votes *votes, struct effects *effects) {
   for (uint64_t side; has_share_witness(cluster) && !cluster->forced && losers != 0;
@@ -200,7 +200,7 @@ bool partition_notice(struct cluster *cluster, const struct event *event, struct
   return true;
 }
 
-/* What it hosts runs on, as after any end of the Cluster service. */
+/* The node's VMs keep running, as always when the Cluster service ends. */
 bool partition_lose_node(struct cluster *cluster, const struct event *event,
                          struct effects *effects) {
   if (!node_takes_part(cluster, event->subject))

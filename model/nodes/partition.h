@@ -1,17 +1,17 @@
 #ifndef MODEL_NODES_PARTITION_H
 #define MODEL_NODES_PARTITION_H
-/* Members that do not hear each other any more: once their heartbeats are missed, the nodes
- * regroup, and the side with more than half of the votes goes on (QRM-005).  The Cluster service of
- * every other node stops (1177), and joins again when it reaches all members. */
+/* Network partitions. When heartbeats are missed the nodes regroup, and the side with more than
+ * half of the votes continues (QRM-005). On every other node the Cluster service stops (event
+ * 1177); the node rejoins when it reaches all members. */
 #include "model/state/effects.h"
 
-/* After a change of networks, interfaces or links. */
+/* Checks for a partition after a network, interface or link has changed. */
 void partition_look(struct cluster *cluster, struct effects *effects);
 
-/* After each step while members do not hear each other: those that are left may. */
+/* Called after each step during a partition, because the loss of a member may end it. */
 void partition_follow_members(struct cluster *cluster, struct effects *effects);
 
-/* No member is left to miss another one. */
+/* Cancels the pending regroup when no member is left. */
 void partition_forget(struct cluster *cluster, struct effects *effects);
 
 /* Seconds that a side waits before it tries for a witness that another one holds (QRM-025). */
@@ -25,10 +25,10 @@ bool partition_can_win_witness(const struct cluster *cluster, uint64_t side);
  * crash from a cut link. */
 bool partition_delay_removal(struct cluster *cluster, uint32_t node, struct effects *effects);
 
-/* After a member was lost: whoever could not reach it may join now. */
+/* Called after a member is lost, so that nodes that could not reach it can join. */
 void partition_let_join(struct cluster *cluster, struct effects *effects);
 
-/* Whether a node hears every member; only then it can be one (regroup prunes others). */
+/* Whether a node reaches every active member, which it must to be a member itself. */
 bool partition_reaches(const struct cluster *cluster, uint32_t node);
 
 /* Event handlers, see event.def. */

@@ -115,7 +115,7 @@ static void set_outdated(struct cluster *cluster, uint32_t index, bool outdated,
   node->outdated = outdated;
 }
 
-/* It was down before this step, and heard nothing of what changed since. */
+/* Whether the node was down before this step, and so may have missed changes. */
 static bool was_down(const struct cluster *cluster, uint32_t index, const struct effects *effects) {
   for (uint32_t i = 0; i < effects->change_count; i++)
     if (effects->changes[i].property == PROPERTY_NODE_STATE && effects->changes[i].subject == index)
@@ -125,7 +125,7 @@ static bool was_down(const struct cluster *cluster, uint32_t index, const struct
 }
 
 /* With vote-floor=none the last of two nodes has the only vote, and leaves the configuration on the
- * disk: either node can start from there (QRM-029; docs/fidelity.md row "witness"). */
+ * disk: either node can start from there (QRM-029; docs/fidelity.md "witness"). */
 static struct votes votes_to_form(const struct cluster *cluster, const struct votes *last) {
   if (cluster->witness == CLUSTER_NONE || last->witness || votes_total(last) != 1)
     return *last;
@@ -171,7 +171,7 @@ void quorum_loss_look(struct cluster *cluster, const struct votes *before,
       left |= UINT64_C(1) << i;
       staying |= cluster_node(cluster, i)->stops ? 0 : UINT64_C(1) << i;
     }
-  /* The last ones stop in order, too. */
+  /* Quorum is not lost if all remaining nodes are stopping cleanly. */
   if (left != 0 && (staying == 0 || cluster->forced ||
                     votes_are_majority(before, left, partition_can_win_witness(cluster, left))))
     quorum_loss_keep_absent(cluster, before->nodes, effects);
@@ -203,7 +203,7 @@ bool quorum_loss_permits(const struct cluster *cluster, uint32_t node, bool for_
   return cluster->forced || quorum_allows(cluster, node, for_good);
 }
 
-/* Its machines run on, and nobody looks after them: as after any end of the cluster service. */
+/* The node's VMs keep running unmonitored, as always when the Cluster service ends. */
 bool quorum_loss_end_node(struct cluster *cluster, const struct event *event,
                           struct effects *effects) {
   if (node_answers(cluster, event->subject))
@@ -221,10 +221,10 @@ static bool forms_with_others(const struct node *node) {
          (node->start_options & START_PREVENTS_QUORUM) == 0;
 }
 
-/* Whether one of them has the latest configuration, or finds it on the witness: a disk has a copy,
- * a share or an account only tells that theirs is old (QRM-022, QRM-029). */
+/* Whether a present node or the witness has the latest configuration. Only a disk witness holds a
+ * copy; the others can only show that a node's copy is old (QRM-022, QRM-029). */
 static bool have_configuration(const struct cluster *cluster, uint64_t present, bool reached) {
-  bool missed = false; /* who has it may have been evicted */
+  bool missed = false; /* stays false if all up-to-date nodes were evicted */
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
     const struct node *node = cluster_node(cluster, i);
     bool latest = node->state != NODE_NONE && !node->outdated;
@@ -331,7 +331,7 @@ void quorum_loss_evict(struct cluster *cluster, uint32_t index, struct effects *
   node->voted = false;
 }
 
-/* One that waited joins at once; one whose service was shut down starts it again first. */
+/* A waiting node joins at once. A node whose service has ended restarts it first. */
 bool quorum_loss_bring_back(struct cluster *cluster, const struct event *event,
                             struct effects *effects) {
   set_waits(cluster, event->subject, false, effects);

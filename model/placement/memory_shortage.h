@@ -1,15 +1,15 @@
 #ifndef MODEL_PLACEMENT_MEMORY_SHORTAGE_H
 #define MODEL_PLACEMENT_MEMORY_SHORTAGE_H
-/* A machine that failed because its host had no memory for it: its StatusInformation says so
- * (mscs/resources-statusinformation; from 2012 on), and it starts when there is some
- * (docs/fidelity.md "memory-shortage"). */
+/* Tracks VMs that failed for lack of host memory. StatusInformation reports it from 2012 on
+ * (mscs/resources-statusinformation), and the VM starts when memory is free (docs/fidelity.md
+ * "memory-shortage"). */
 #include "model/state/effects.h"
 
-/* The one function that changes it. */
+/* The only function that changes short_of_memory. */
 void memory_shortage_set(struct cluster *cluster, uint32_t resource, bool is_short,
                          struct effects *effects);
 
-/* Restarts and failovers of the group's machine are used up, and memory is what it lacks. */
+/* Whether the group's VM lacks memory and has used up its restarts and failovers. */
 bool memory_shortage_waits(const struct cluster *cluster, uint32_t group);
 
 #endif

@@ -12,20 +12,21 @@ uint64_t property_default_number(const struct cluster *cluster, const struct pro
     return functional_level(cluster->level)->heartbeats_missed;
   case SCHEMA_CLUSTER_CROSS_SUBNET_THRESHOLD: /* QRM-001 */
     return cluster->level < LEVEL_WS2012R2 ? row->initial : 20;
-  case SCHEMA_CLUSTER_CROSS_SITE_THRESHOLD: /* docs/fidelity.md row "heartbeat-routes" */
+  case SCHEMA_CLUSTER_CROSS_SITE_THRESHOLD: /* docs/fidelity.md "heartbeat-routes" */
     return 20;
   case SCHEMA_CLUSTER_CROSS_SITE_DELAY:
     return 1000;
-  case SCHEMA_CLUSTER_QUARANTINE_DURATION: /* the page of Get-Cluster; its own says 0 */
+  case SCHEMA_CLUSTER_QUARANTINE_DURATION: /* as on Get-Cluster's page; the property's page says 0
+                                            */
     return 7200;
   case SCHEMA_GROUP_RESILIENCY_PERIOD: /* that of the cluster; its page says 0 */
     return UINT32_MAX;
   case SCHEMA_CLUSTER_HANG_RECOVERY_ACTION:
     return service_hang_default_action(cluster);
   case SCHEMA_NODE_NODE_WEIGHT:
-    return 1; /* docs/fidelity.md row "node-weight" */
+    return 1; /* docs/fidelity.md "node-weight" */
   case SCHEMA_CLUSTER_RESILIENCY_LEVEL:
-    return RESILIENCY_ALWAYS_ISOLATE; /* docs/fidelity.md row "resiliency-level" */
+    return RESILIENCY_ALWAYS_ISOLATE; /* docs/fidelity.md "resiliency-level" */
   case SCHEMA_VIRTUAL_MACHINE_TYPE_MOVE_TYPE_THRESHOLD:
     return functional_level(cluster->level)->move_type_threshold;
   default:

@@ -1,8 +1,7 @@
 #ifndef MODEL_PROPERTIES_PROPERTY_NUMBER_H
 #define MODEL_PROPERTIES_PROPERTY_NUMBER_H
-/* What a published property of an object is set to, for the rules: its field's value, the value
- * that was set, or the default.  Values that follow from the state, such as VmState, are none of
- * these; model/control/object_property.h reads them too. */
+/* Reads numeric properties for the model's rules: from the property's field, its stored value or
+ * its default. For computed properties such as VmState, use model/control/object_property.h. */
 #include "model/properties/property_schema.h"
 #include "model/properties/stored_property.h"
 
@@ -17,23 +16,23 @@ enum hang_recovery_action {
   HANG_RECOVERY_DUMP_AND_TERMINATE = 6
 };
 
-/* Of this functional level, where nobody set one. */
+/* The default at the cluster's functional level. */
 enum hang_recovery_action service_hang_default_action(const struct cluster *cluster);
 
-/* ResiliencyLevel (RSL-003): at 1 only a node is isolated that said itself that something is wrong,
- * which none does here. */
+/* ResiliencyLevel (RSL-003). At level 1 a node is isolated only if it reports a problem itself,
+ * which simulated nodes never do. */
 enum { RESILIENCY_ALWAYS_ISOLATE = 2 };
 
-/* The number a property has that nobody set: some defaults are the functional level's. */
+/* A property's default, which may depend on the functional level. */
 uint64_t property_default_number(const struct cluster *cluster, const struct property_schema *row);
 
 uint64_t property_configured(const struct cluster *cluster, struct property_holder holder,
                              enum property_row row);
 
-/* The same of the cluster itself. */
+/* property_configured() for a property of the cluster. */
 uint64_t property_configured_of_cluster(const struct cluster *cluster, enum property_row row);
 
-/* The same; 0, which switches it off, where the functional level has no such property. */
+/* The same, but returns 0 (disabled) if the functional level lacks the property. */
 uint64_t property_in_force(const struct cluster *cluster, enum property_row row);
 
 #endif

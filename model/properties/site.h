@@ -1,6 +1,6 @@
 #ifndef MODEL_PROPERTIES_SITE_H
 #define MODEL_PROPERTIES_SITE_H
-/* Where nodes are, and which site is preferred: for votes, heartbeats and placement alike. */
+/* The sites of nodes and the preferred site. Used by quorum, heartbeats and placement. */
 #include "model/properties/property_number.h"
 
 /* From the inside to the outside; nodes are the innermost. */
@@ -12,15 +12,15 @@ enum fault_domain_type {
   FAULT_DOMAIN_TYPE_COUNT
 };
 
-/* The outermost domain that a node is in, and its site; CLUSTER_NONE where it is in none. */
+/* The outermost domain that a node is in, and its site; CLUSTER_NONE if it is in none. */
 uint32_t fault_domain_outermost(const struct cluster *cluster, uint32_t node);
 uint32_t fault_domain_site(const struct cluster *cluster, uint32_t node);
 
-/* PreferredSite of the cluster or a group, the first text of it; "" where there is none. */
+/* Copies the first string of PreferredSite of the cluster or a group; "" if it is not set. */
 void site_preferred(const struct cluster *cluster, struct property_holder holder,
                     enum property_row row, char name[NAME_BYTES_MAX]);
 
-/* The nodes of the cluster's PreferredSite, a bit each. */
+/* The nodes of the cluster's PreferredSite, as a bit set. */
 uint64_t site_preferred_nodes(const struct cluster *cluster);
 
 #endif

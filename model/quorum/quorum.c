@@ -3,7 +3,7 @@
 #include "model/properties/site.h"
 #include "model/state/node_set.h"
 
-/* One that is being evicted has none any more. */
+/* A node that is being evicted has no weight. */
 static bool is_weighted(const struct cluster *cluster, uint32_t node) {
   return cluster_node(cluster, node)->state != NODE_NONE && !cluster_node(cluster, node)->evicted &&
          property_configured(cluster, (struct property_holder){CONTROL_OBJECT_NODE, node},
@@ -35,8 +35,8 @@ static struct vote_rules rules_of(const struct cluster *cluster) {
   return rules;
 }
 
-/* A node that stops has handed its vote over, unless it is the last one (QRM-015).  One whose side
- * has lost is out before it is Down. */
+/* The members that can vote. Excludes nodes on a losing side, and stopping nodes unless all are
+ * stopping (QRM-015). */
 static uint64_t members_of(const struct cluster *cluster) {
   uint64_t members = 0, staying = 0;
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
@@ -62,7 +62,7 @@ bool quorum_has_witness(const struct cluster *cluster) {
          (witness->persistent_online && witness->state != RESOURCE_FAILED);
 }
 
-/* Those that were not enough; one that was taken away since is not missed. */
+/* The recorded votes, without voters that have since been removed. */
 static struct votes last_votes(const struct cluster *cluster) {
   struct votes votes = {.witness = cluster->witness_voted && cluster->witness != CLUSTER_NONE};
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)

@@ -7,7 +7,7 @@ static uint64_t highest(uint64_t nodes) {
   return nodes;
 }
 
-/* Which node it is on Windows is not documented; here it is the last one. */
+/* The node that loses its vote in a tie. Microsoft documents no default; this picks the last. */
 static uint64_t node_that_gives_way(const struct vote_rules *rules, uint64_t voters) {
   uint64_t elsewhere = voters & ~rules->preferred;
   return (rules->gives_way & voters) != 0 ? rules->gives_way

@@ -8,11 +8,11 @@
 struct vote_rules {
   uint64_t weighted;    /* nodes whose NodeWeight is 1 */
   uint64_t gives_way;   /* the node of LowerQuorumPriorityNodeID, or none */
-  uint64_t preferred;   /* the nodes of PreferredSite: they give way last */
+  uint64_t preferred;   /* nodes of PreferredSite, which lose their votes last */
   bool dynamic_nodes;   /* DynamicQuorum is 1, from 2012 on */
-  bool dynamic_witness; /* and from 2012 R2 on, the witness's vote follows */
-  bool witness;         /* there is one */
-  bool witness_alone;   /* nobody else has a vote */
+  bool dynamic_witness; /* the witness's vote is dynamic too, from 2012 R2 on */
+  bool witness;         /* a witness is configured */
+  bool witness_alone;   /* disk-only quorum: nodes have no votes */
 };
 
 struct votes {
@@ -20,8 +20,8 @@ struct votes {
   bool witness;   /* WitnessDynamicWeight */
 };
 
-/* The votes of a cluster that has quorum with these members.  A node that stops in order is left
- * out before it goes, and so hands its vote over (QRM-015). */
+/* Assigns the votes in a cluster that has quorum. A node that stops cleanly is left out of
+ * `members` before it leaves, which hands its vote over (QRM-015). */
 struct votes votes_assign(const struct vote_rules *rules, uint64_t members, bool witness_online);
 
 /* Whether fewer than three voters are present in a cluster that keeps three votes: one with a

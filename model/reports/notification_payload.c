@@ -1,4 +1,4 @@
-/* What a notification holds beside its object: the buffer of the second interface. */
+/* Builds the data buffer that GetClusterNotifyV2 returns with a notification. */
 #include "model/control/object_property.h"
 #include "model/nodes/network_state.h"
 #include "model/reports/notification.h"
@@ -72,7 +72,7 @@ const char *notification_property_name(const struct cluster *cluster,
              : cluster_name(cluster, OBJECT_PROPERTY, property_which_slot(notification->which));
 }
 
-/* A property that was set; one that was made up and is gone again has no value to tell. */
+/* Writes the changed property. A user-defined property that was deleted since has no value. */
 static void put_property(const struct cluster *cluster, const struct notification *notification,
                          struct property_holder holder, struct property_writer *writer) {
   const char *name = notification_property_name(cluster, notification);

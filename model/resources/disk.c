@@ -44,12 +44,11 @@ static uint64_t first_offset(const struct disk *disk) {
 }
 
 uint64_t disk_room(const struct disk *disk) {
-  uint64_t taken = first_offset(disk) + (disk->id.gpt ? MIB : 0); /* a GPT is there twice */
+  uint64_t taken = first_offset(disk) + (disk->id.gpt ? MIB : 0); /* the backup GPT */
   return disk->size > taken ? disk->size - taken : 0;
 }
 
-/* What follows from the rest: numbers, places, GUIDs of volumes.  False where the partitions do not
- * fit. */
+/* Computes partition numbers, offsets and volume GUIDs. False if the partitions do not fit. */
 static bool lay_out(struct disk *disk) {
   uint64_t offset = first_offset(disk), room = disk_room(disk);
   uint64_t key = disk->id.gpt ? digest_text(DIGEST_START, disk->id.guid)
@@ -290,7 +289,7 @@ uint32_t disk_resource(const struct cluster *cluster, const struct disk_id *id) 
   return CLUSTER_NONE;
 }
 
-/* Numbers and letters that disks of the world have, a bit each. */
+/* Numbers and letters that disks of the world have, as a bit set. */
 struct taken {
   uint64_t numbers[DISK_NUMBER_MAX / 64 + 1];
   uint32_t letters;

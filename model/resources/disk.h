@@ -1,23 +1,20 @@
 #ifndef MODEL_RESOURCES_DISK_H
 #define MODEL_RESOURCES_DISK_H
-/* The disks of the shared storage, which all hosts see, and the one that a Physical Disk resource
- * stands for.
- *
- * As on Windows, a resource knows its disk by the signature or the GUID that its private properties
- * hold.  One that names no disk of the world has a disk of its own, which looks as docs/fidelity.md
- * row "disk-identity" says. */
+/* Disks on the shared storage. As on Windows, a Physical Disk resource identifies its disk by the
+ * signature or GUID in its private properties. A resource that names no defined disk gets a default
+ * one (docs/fidelity.md "disk-identity"). */
 #include "model/state/effects.h"
 #include "model/state/object_guid.h"
 
 enum {
-  DISK_NUMBER_MAX = 1023,   /* ours; 0 is the system disk of every host */
-  DISK_PARTITIONS_MAX = 16, /* ours */
+  DISK_NUMBER_MAX = 1023,   /* simulator limit; disk 0 is each host's system disk */
+  DISK_PARTITIONS_MAX = 16, /* simulator limit */
   DISK_LABEL_UNITS_MAX = 32,
   DISK_LABEL_BYTES = 3 * DISK_LABEL_UNITS_MAX + 1,
   DISK_RECORD_MAX = 1024, /* bytes */
 };
 
-/* What tells disks apart: a signature in the master boot record, or a GUID partition table's. */
+/* A disk's identity: an MBR signature or a GPT GUID. */
 struct disk_id {
   bool gpt;
   uint32_t signature;
@@ -58,30 +55,28 @@ static inline bool disk_partition_can_be_shared(const struct disk_partition *par
 /* "NTFS" */
 const char *disk_file_system_name(enum disk_file_system file_system);
 
-/* The drive letters of its partitions, a bit each from A on, as Windows counts them. */
+/* The drive letters of the disk's partitions as a mask; bit 0 is A. */
 uint32_t disk_letters(const struct disk *disk);
 
-/* The place of the smallest NTFS partition that has the room for quorum files; DISK_PARTITIONS_MAX
- * where there is none. */
+/* The index of the smallest NTFS partition that is large enough for the quorum files, or
+ * DISK_PARTITIONS_MAX. */
 uint32_t disk_quorum_partition(const struct disk *disk);
 
-/* Bytes of the disk that partitions can have. */
+/* The bytes available for partitions. */
 uint64_t disk_room(const struct disk *disk);
 
-/* Gives a new disk what was left open: an identity that follows from the seed, to the last
- * partition without a size the rest of the disk, and to one with more free bytes than it can have
- * all of its.
- */
+/* Fills in a new disk's defaults: derives an identity from the seed, gives the rest of the disk to
+ * a last partition without a size, and limits each partition's free space to what it can hold. */
 void disk_complete(const struct cluster *cluster, struct disk *disk);
 
-/* The disk as bytes: number, identity, sizes, letters, file systems and labels.  The rest follows
- * from them.  Returns how many there are; 0 where they are too many. */
+/* Serialises the number, identity, sizes, letters, file systems and labels; the rest is derived.
+ * Returns the record's size, or 0 if it does not fit. */
 size_t disk_write(const struct disk *disk, uint8_t record[DISK_RECORD_MAX]);
 
-/* False where the bytes are no disk that there can be. */
+/* Returns false if the record is invalid. */
 bool disk_read(const uint8_t *record, size_t size, struct disk *disk);
 
-/* The disks that were defined, from place 0 on; false behind the last. */
+/* Reads the defined disk with this index. Returns false after the last one. */
 bool disk_at(const struct cluster *cluster, uint32_t place, struct disk *disk);
 
 /* The disk of a Physical Disk resource; its identity alone; and how many of its partitions can be

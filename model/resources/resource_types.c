@@ -3,8 +3,8 @@
 #include "model/properties/stored_property.h"
 #include "model/resources/resource.h"
 
-/* A registered type is a value of its own holder: its name is the value's name, its display name
- * and DLL are the value.  Its intervals are common properties, as those of any type. */
+/* A registered type is a stored value with its own holder. The value has the type's name, and
+ * contains the display name and DLL. Poll intervals are ordinary common properties. */
 static uint32_t slot_of(const struct cluster *cluster, uint32_t type) {
   assert(type - TYPE_REGISTERED < REGISTERED_TYPES_MAX);
   return stored_property_first(
@@ -52,7 +52,7 @@ uint32_t cluster_type_named(const struct cluster *cluster, const char *name) {
   return CLUSTER_NONE;
 }
 
-/* Bytes of the text that begins here, with its NUL; 0 where it does not end. */
+/* Bytes of the text that begins here, with its NUL; 0 if it does not end. */
 static size_t text_size(const uint8_t *text, size_t size) {
   for (size_t at = 0; at + 2 <= size; at += 2)
     if (text[at] == 0 && text[at + 1] == 0)

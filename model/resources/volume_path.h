@@ -1,20 +1,17 @@
 #ifndef MODEL_RESOURCES_VOLUME_PATH_H
 #define MODEL_RESOURCES_VOLUME_PATH_H
-/* The beginnings of paths, in the forms that sdk-api clustergetvolumepathname lists.  Both slashes
- * separate, and case does not matter. */
+/* Parses path prefixes in the forms listed in sdk-api clustergetvolumepathname. Both kinds of slash
+ * are separators, and case is ignored. */
 #include <stddef.h>
 
-/* How many bytes of a path name its drive or volume: those of "S:", "\\?\S:" or "\\?\Volume{...}";
- * 0 where it begins with none. */
+/* The length of the path's root ("S:", "\\?\S:" or "\\?\Volume{...}"), or 0 if it has none. */
 size_t volume_root(const char *path);
 
-/* How many bytes of a path name the folder of a Cluster Shared Volume; 0 where it leads nowhere
- * below ClusterStorage.  Whether there is such a volume is another question.  *name: where the
- * folder's own name begins. */
+/* The length of the prefix that names a folder in ClusterStorage, or 0. Sets *name to the offset of
+ * the folder's name. Does not check that the volume exists. */
 size_t volume_shared_folder(const char *path, size_t *name);
 
-/* How many bytes the wanted part has, if the path begins with it and it ends there or before a
- * separator; otherwise 0. */
+/* The length of `wanted` if it matches whole components at the start of the path, or 0. */
 size_t volume_path_part(const char *path, const char *wanted);
 
 #endif

@@ -41,8 +41,8 @@ void witness_restore(struct cluster *cluster, uint32_t group, struct effects *ef
     group_work_online(cluster, cluster->witness, effects);
 }
 
-/* MS-CMRP ApiSetQuorumResource has the conditions; which number stands for which is the names' of
- * the numbers, and a choice for a disk in use (docs/fidelity.md row "quorum-resource"). */
+/* The conditions are from MS-CMRP ApiSetQuorumResource. Their error codes are inferred from the
+ * codes' names; the one for a disk in use is our choice (docs/fidelity.md "quorum-resource"). */
 static uint32_t refusal(const struct cluster *cluster, uint32_t index) {
   const struct resource *resource = cluster_resource(cluster, index);
   if (!witness_is_capable(resource->type))

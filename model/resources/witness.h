@@ -5,7 +5,7 @@
 #include "model/resources/volume.h"
 #include "model/state/effects.h"
 
-/* Types that can be one (MS-CMRP 2.2.2.4, CLUS_CHAR_QUORUM). */
+/* Whether a resource of this type can be the witness (MS-CMRP 2.2.2.4, CLUS_CHAR_QUORUM). */
 static inline bool witness_is_capable(enum resource_type type) {
   return type == TYPE_PHYSICAL_DISK || type == TYPE_FILE_SHARE_WITNESS ||
          type == TYPE_CLOUD_WITNESS;

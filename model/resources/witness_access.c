@@ -27,7 +27,7 @@ bool witness_access_of_side(const struct cluster *cluster, uint64_t side) {
   return false;
 }
 
-/* While members do not hear each other it cannot fail over: they arbitrate for it. */
+/* During a partition the witness does not fail over; the sides arbitrate for it. */
 void witness_access_look(const struct cluster *cluster, struct effects *effects) {
   if (cluster->witness == CLUSTER_NONE || cluster->heartbeats_missed)
     return;

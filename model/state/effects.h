@@ -1,7 +1,7 @@
 #ifndef MODEL_STATE_EFFECTS_H
 #define MODEL_STATE_EFFECTS_H
-/* What a step is given and what comes of it: the event, and the changes, orders, log entries and
- * follow-ups that the rules add to its effects. */
+/* The input and output of a step: an event, and its effects (changes, orders, log entries and
+ * follow-up events). */
 #include "model/state/cluster.h"
 #include "model/state/status.h"
 
@@ -25,7 +25,7 @@ struct event {
   size_t list_size;
 };
 
-/* What changed, for people, notifications and the database. */
+/* Identifies a changed value for the timeline, notifications and the database. */
 enum property {
 #define PROPERTY(row, id, kind, name, form) PROPERTY_##id = row,
 #include "model/state/property.def"
@@ -39,7 +39,7 @@ enum property {
 struct change {
   enum property property;
   uint32_t subject;
-  uint64_t before, after; /* of a property that is no number: a digest, 0 where it has none */
+  uint64_t before, after; /* for a non-numeric property: its digest, or 0 if unset */
   uint32_t which;         /* of an object's common or private property: see property_which(); 0
                              elsewhere */
 };
@@ -73,12 +73,12 @@ enum log_id {
 struct logged {
   enum log_id id;
   uint32_t subject;
-  uint64_t writers;       /* bit per node whose log it stands in */
+  uint64_t writers;       /* bit per node that logs it */
   uint32_t from, to;      /* nodes or states, see event_log.def */
   uint32_t after_changes; /* of the step's changes, how many came before it */
 };
 
-/* What was full, when a request is refused for that (model/state/limit.h). */
+/* The limit that made a request fail (model/state/limit.h). */
 enum limit {
   LIMIT_NONE,
 #define LIMIT(id, status, number, before, after) LIMIT_##id,
@@ -96,16 +96,16 @@ enum {
 
 struct effects {
   uint32_t status;  /* Win32 status of a request; 0 for everything else */
-  enum limit limit; /* that it is beyond; LIMIT_NONE */
+  enum limit limit; /* the limit that was exceeded, or LIMIT_NONE */
   enum object_kind
       created_kind; /* what a DEFINE or CREATE event made; OBJECT_KIND_COUNT: nothing */
   uint32_t created;
-  uint32_t tied_vm; /* it got a resource or lost one, which no change tells of; or CLUSTER_NONE */
+  uint32_t tied_vm; /* VM that gained or lost a resource (not in `changes`), or CLUSTER_NONE */
   uint32_t migration_row; /* 1 + the row of vm_migration.def that was taken; 0: none */
   uint32_t change_count, order_count, follow_up_count, log_count;
   struct event follow_ups[FOLLOW_UPS_MAX]; /* to run at the same instant, before anything else */
   struct order orders[ORDERS_MAX];
-  struct logged logs[LOGS_MAX];       /* decisions that no change tells of */
+  struct logged logs[LOGS_MAX];       /* log entries that do not follow from `changes` */
   struct change changes[CHANGES_MAX]; /* the largest comes last: little of it is used */
 };
 
@@ -121,11 +121,11 @@ const char *order_name(enum order_kind kind);
 
 /* --- for the model's own files --- */
 
-/* Refusal: sets the status and gives false. */
+/* Rejects the event: sets the status and returns false. */
 bool effects_refuse(struct effects *effects, uint32_t status);
 /* The same with the limit's own status. */
 bool effects_refuse_beyond(struct effects *effects, enum limit limit);
-/* Often what is set is what was there. */
+/* Records a change. Inline because the value is often unchanged. */
 static inline void effects_change_of(struct effects *effects, enum property property,
                                      uint32_t subject, uint32_t which, uint64_t before,
                                      uint64_t after) {

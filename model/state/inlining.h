@@ -3,12 +3,11 @@
 /* Hints for the few functions that every step runs through.  They change no result. */
 
 #ifdef __GNUC__
-/* What it calls becomes part of it: an object is looked up, and its index
- * asserted, once and not by every helper. */
+/* Inlines all callees, so that an object is looked up and its index checked only once. */
 #define FLATTENED __attribute__((flatten))
-/* The rare part of a function, which would make the usual one save registers for it. */
+/* For a rare path that would make the common path save registers if it were inlined. */
 #define OUT_OF_LINE __attribute__((noinline))
-/* Its calls are kept away from the code that runs. */
+/* Moves calls of the function out of the hot code. */
 #define COLD __attribute__((cold, noinline))
 #else
 #define COLD

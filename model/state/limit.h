@@ -1,11 +1,11 @@
 #ifndef MODEL_STATE_LIMIT_H
 #define MODEL_STATE_LIMIT_H
-/* The limits of a cluster, for whoever is refused because of one. */
+/* The status and message for a request that exceeds a limit (limit.def). */
 #include "model/state/effects.h"
 
 uint32_t limit_status(enum limit limit);
 
-/* "there are at most", 64, "hosts". */
+/* The parts of a message such as "there are at most 64 hosts". */
 struct limit_sentence {
   const char *before, *after;
   uint32_t number;

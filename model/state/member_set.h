@@ -1,7 +1,8 @@
 #ifndef MODEL_STATE_MEMBER_SET_H
 #define MODEL_STATE_MEMBER_SET_H
-/* Members of a group, a bit per place in it.  Sets are values: these functions change none.
- * No word is picked by a computed index, which would take the set out of its registers. */
+/* A set of a group's resources, with one bit per position in the group. Sets are passed and
+ * returned by value. The functions avoid computed word indexes, which would force the set from
+ * registers into memory. */
 #include "model/state/cluster.h"
 
 enum { MEMBER_BITS = 64 };
@@ -18,7 +19,7 @@ static inline struct member_set member_set_of(uint32_t place) {
   return set;
 }
 
-/* Those at the places before this one. */
+/* The set of all positions below `place`. */
 static inline struct member_set member_set_below(uint32_t place) {
   struct member_set set = {{0}};
   for (uint32_t i = 0; i < MEMBER_WORDS && place > i * MEMBER_BITS; i++)
@@ -79,7 +80,7 @@ static inline bool member_set_meets(struct member_set a, struct member_set b) {
   return !member_set_is_empty(member_set_common(a, b));
 }
 
-/* The first place of a set that is not empty. */
+/* The lowest position in a set, which must not be empty. */
 static inline uint32_t member_set_first(struct member_set set) {
   uint32_t place = 0;
   assert(!member_set_is_empty(set));
@@ -88,7 +89,7 @@ static inline uint32_t member_set_first(struct member_set set) {
   return place;
 }
 
-/* What stands behind a place moves on by one, and back. */
+/* These insert and remove a position, shifting the higher ones. */
 static inline struct member_set member_set_open_gap(struct member_set set, uint32_t place) {
   struct member_set below = member_set_below(place), moved = {{0}};
   struct member_set above = member_set_without(set, below);

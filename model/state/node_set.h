@@ -1,6 +1,6 @@
 #ifndef MODEL_STATE_NODE_SET_H
 #define MODEL_STATE_NODE_SET_H
-/* Sets of nodes, or of their hosts: a bit each. */
+/* Sets of nodes, or of their hosts: as a bit set. */
 #include "model/state/cluster.h"
 #include "model/state/fixed_point.h"
 
@@ -30,7 +30,7 @@ static inline uint64_t node_set_all(const struct cluster *cluster) {
   return count == NODES_MAX ? UINT64_MAX : node_set_of(count) - 1;
 }
 
-/* Those that the cluster takes for its members, whether they still answer or not. */
+/* The nodes that are Up or Paused, whether or not they still respond. */
 static inline uint64_t node_set_members(const struct cluster *cluster) {
   uint64_t members = 0;
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {

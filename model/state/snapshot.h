@@ -1,22 +1,23 @@
 #ifndef MODEL_STATE_SNAPSHOT_H
 #define MODEL_STATE_SNAPSHOT_H
-/* A cluster as few bytes, the same on every machine.  Databases hold them, so the form stays:
+/* A compact, portable serialisation of a cluster. Databases store it, so the format is fixed:
  *
- *   1 + the number of each switch that is not the default, and 0; the fields of the cluster;
- *   the number of kinds of objects, up to the last of which there are any;
- *   for each kind how many there are, and of each its name, with a NUL, and its fields;
- *   behind the fields of a stored property its value.
+ * 1. For each switch that is not at its default, 1 + its number; then 0.
+ * 2. The fields of the cluster.
+ * 3. The number of object kinds, up to the last kind that has objects.
+ * 4. For each kind, the object count, then each object's NUL-terminated name and fields. A stored
+ * property's value follows its fields.
  *
- * Fields are pairs of 1 + the number in fields.def and the value, ended by 0; those that are
- * initial are left out.  So a field, switch or kind that comes later changes nothing.  Numbers are
- * LEB128. */
+ * Fields are pairs of (1 + the number in fields.def, value), terminated by 0. Fields with their
+ * initial value are omitted, so adding a field, switch or kind leaves old snapshots valid. Numbers
+ * are LEB128. */
 #include "model/state/cluster.h"
 
-/* Returns how many bytes it takes; they are written as far as there is room. */
+/* Writes at most `room` bytes, and returns the size of the whole snapshot. */
 size_t snapshot_write(const struct cluster *cluster, uint8_t *bytes, size_t room);
 
-/* Replaces what a block holds; its limits stay.  False where the bytes are no snapshot, or do not
- * fit.  References are not checked, and nothing is derived (model/derived.h). */
+/* Replaces the cluster's contents and keeps its limits. Returns false if the snapshot is invalid or
+ * too large. Does not check references or compute derived fields (model/derived.h). */
 bool snapshot_read(struct cluster *cluster, const uint8_t *bytes, size_t size);
 
 /* The same for one object: its name and fields, and for the cluster also its switches. Reading

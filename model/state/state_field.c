@@ -84,7 +84,7 @@ static const struct state_field text_fields[] = {
 #include "model/state/fields.def"
 };
 
-/* How many there were when digests got their first form. */
+/* The last number in each row is the field count of the first digest format. */
 static const struct state_fields tables[OBJECT_KIND_COUNT] = {
     [OBJECT_CLUSTER] = {cluster_fields, sizeof cluster_fields / sizeof cluster_fields[0], 8},
     [OBJECT_NODE] = {node_fields, sizeof node_fields / sizeof node_fields[0], 21},

@@ -1,42 +1,42 @@
 #ifndef MODEL_STATE_STATE_FIELD_H
 #define MODEL_STATE_STATE_FIELD_H
-/* The fields of the state as data (fields.def): for whoever reads or writes every one of them. */
+/* Run-time descriptions of the fields in fields.def, for code that iterates over all of them. */
 #include "model/state/cluster.h"
 
 struct state_field {
-  const char *column; /* in the database; NULL: it follows from the rows of others */
+  const char *column; /* database column; NULL if rebuilt from other rows */
   uint64_t initial;
   uint64_t most;   /* the largest number its type holds */
   uint16_t offset; /* in its struct */
   uint8_t size;    /* bytes: 1, 4 or 8 */
-  bool of_host;    /* a node's that is in struct host */
-  bool derived;    /* the digest passes it over */
+  bool of_host;    /* a node field that is in struct host */
+  bool derived;    /* left out of the digest */
 };
 
 /* The fields of an object by their numbers, in order and without a gap. */
 struct state_fields {
   const struct state_field *fields;
   uint32_t count;
-  uint32_t always; /* so many count in every digest, the later ones while they are not initial */
+  uint32_t always; /* fields below this number are always digested; others unless initial */
 };
 
 const struct state_fields *state_fields(enum object_kind kind);
 
-/* What a new object of the kind is, as bytes of its struct. */
+/* The struct of a new object of this kind, with its initial values. */
 const void *state_initial(enum object_kind kind);
 
 const struct host *state_initial_host(void);
 
-/* The struct of an object that the field is in: a node has two. */
+/* The struct that contains the field. For a node this is struct node or struct host. */
 void *state_object(const struct cluster *cluster, enum object_kind kind, uint32_t index,
                    const struct state_field *field);
 
 uint64_t state_field_read(const void *object, const struct state_field *field);
 
-/* The number must be one that the field holds. */
+/* `number` must not exceed field->most. */
 void state_field_write(void *object, const struct state_field *field, uint64_t number);
 
-/* A row of such a table for a member of a struct. */
+/* Initialisers of a struct state_field for a struct member. */
 #define STATE_FIELD_MOST(type, member)                                                             \
   _Generic(((type *)0)->member, bool : 1, uint8_t                                                  \
            : UINT8_MAX, int64_t                                                                    \

@@ -66,7 +66,7 @@ void configuration_alone(struct cluster *cluster) {
   }
 }
 
-/* Where no votes count nobody is forced to start, and no copy is ever read. */
+/* If quorum is not enforced there are no forced starts, so no copies are needed. */
 uint64_t configuration_missed_by(const struct cluster *cluster) {
   uint64_t nodes = 0;
   if (!quorum_is_enforced(cluster))

@@ -1,17 +1,16 @@
 #ifndef MODEL_VIEWS_CONFIGURATION_H
 #define MODEL_VIEWS_CONFIGURATION_H
-/* The configuration of a cluster: what each node has on its own disk, and starts from.
- *
- * Active members all have the present one.  So has a node that left, until the configuration
- * changes without it: from then on it has a copy, known by a number, until it joins again.  The
- * copies are not part of the block; its owner keeps them. */
+/* The cluster configuration that each node keeps on its disk and starts from. Active members have
+ * the current one. A node that has left has it too, until the configuration changes; the node then
+ * refers to a numbered copy until it rejoins. The copies are kept outside the state block, by its
+ * owner. */
 #include "model/state/effects.h"
 
-/* The nodes that would miss a change now and have no copy yet, a bit each. */
+/* The nodes that would miss a change now and have no copy yet, as a bit set. */
 uint64_t configuration_missed_by(const struct cluster *cluster);
 
-/* Takes everything else out of a block, the world too: what is left is a cluster whose nodes are
- * all Down. */
+/* Reduces a state block to its configuration: a cluster whose nodes are all Down, without the
+ * world's state. */
 void configuration_alone(struct cluster *cluster);
 
 /* Event handler, see event.def. */

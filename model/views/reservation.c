@@ -11,8 +11,8 @@
 #include "model/resources/witness_access.h"
 #include "model/state/sweep.h"
 
-/* A side that runs lets go for a moment whenever it moves or restarts something: that is no reason
- * for the others to try. */
+/* A running side releases a reservation briefly during each move or restart. Other sides retry only
+ * if it has stopped. */
 static uint8_t released_by(const struct cluster *side) {
   return nodes_taking_part(side) == 0 ? RESERVATION_ENDED : RESERVATION_NONE;
 }
@@ -30,7 +30,7 @@ bool reservation_follow_resource(struct cluster *to, const struct cluster *from,
   return true;
 }
 
-/* --- machines --- */
+/* --- VMs --- */
 
 bool reservation_holds_machine(const struct cluster *cluster, uint32_t index) {
   const struct vm *vm = cluster_vm(cluster, index);
@@ -56,8 +56,7 @@ bool reservation_follow_machine(struct cluster *to, const struct cluster *from, 
   return true;
 }
 
-/* The resources of the machine itself are found running; any other would have had to start first.
- */
+/* A VM's own resources can adopt a running VM. Any other resource would have to start first. */
 static bool has_other_resources(const struct cluster *cluster, const struct group *group) {
   for (uint32_t i = 0; i < group->resource_count; i++)
     if (cluster_resource(cluster, group->resources[i])->vm == CLUSTER_NONE)

@@ -1,19 +1,19 @@
 #ifndef MODEL_VIEWS_RESERVATION_H
 #define MODEL_VIEWS_RESERVATION_H
-/* What keeps two sides from each other's data: the storage.  A machine that one side executes, and
- * a disk or witness that it has online, fail to come online on every other side.  When a side has
- * stopped and lets go, what failed for that is tried again (docs/fidelity.md row "two-sides"). */
+/* Storage reservations protect the sides of a partition from each other. A VM that runs on one
+ * side, or a disk or witness that is online there, fails to come online on any other. When a side
+ * stops and releases them, the failed resources are retried (docs/fidelity.md "two-sides"). */
 #include "model/state/effects.h"
 
-/* Whether a host of this view executes the machine, or is handing it to another one. */
+/* Whether a host of this view runs the VM or is migrating it. */
 bool reservation_holds_machine(const struct cluster *cluster, uint32_t vm);
 
 /* Parts of shared_world_follow(). */
 bool reservation_follow_machine(struct cluster *to, const struct cluster *from, uint32_t vm);
 bool reservation_follow_resource(struct cluster *to, const struct cluster *from, uint32_t resource);
 
-/* A host goes over to another view.  Whether a machine that it executes can run on there: nobody
- * has put it on another node. */
+/* For a host that changes views: whether its VM can keep running in the new view, which must not
+ * have placed the VM on another node. */
 bool reservation_can_pass(const struct cluster *to, uint32_t vm, uint32_t host);
 void reservation_pass(struct cluster *to, struct cluster *from, uint32_t vm);
 

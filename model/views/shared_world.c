@@ -14,9 +14,10 @@ bool shared_world_has_value(const struct stored_property *stored) {
          (stored->holder == DISK_HOLDER.index || stored->holder >= LINK_HOLDERS);
 }
 
-/* --- hosts and machines --- */
+/* --- hosts and VMs --- */
 
-/* Its Cluster service is the other view's, and its links follow from events of their own. */
+/* Copies a host's physical state. The service state belongs to its view; links have their own
+ * events. */
 static void follow_host(struct cluster *to, const struct cluster *from, uint32_t node) {
   const struct host *known = cluster_host(from, node);
   struct host *host = cluster_host(to, node);
@@ -38,7 +39,7 @@ static void add_host(struct cluster *to, const struct cluster *from, uint32_t no
   follow_host(to, from, node);
 }
 
-/* An old configuration has resources for it, which stand for nothing any more. */
+/* Detaches the VM from the resources that an old configuration still has for it. */
 static void untie(struct cluster *cluster, struct vm *vm) {
   if (vm->resource != CLUSTER_NONE)
     cluster_resource(cluster, vm->resource)->vm = CLUSTER_NONE;

@@ -142,12 +142,12 @@ bool view_gain_host(struct cluster *cluster, const struct event *event, struct e
   effects_change(effects, PROPERTY_NODE_ELSEWHERE, node, true, false);
   cluster->elsewhere &= ~node_set_of(node);
   node_keep_copy(cluster, node, event->argument, effects);
-  /* Its machines need this side's volumes. */
+  /* Its VMs need this side's volumes. */
   effects_follow_up(effects, EVENT_SWEEP_STORAGE, node, 0);
   return true;
 }
 
-/* QRM-020.  What it hosts runs on until it has started again. */
+/* QRM-020. The node's VMs keep running while its Cluster service restarts. */
 bool view_overrule(struct cluster *cluster, const struct event *event, struct effects *effects) {
   if (!node_takes_part(cluster, event->subject))
     return effects_refuse(effects, WIN32_INVALID_STATE);

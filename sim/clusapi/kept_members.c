@@ -15,7 +15,7 @@ struct kept_members {
   char *texts; /* each with its NUL; an empty one first */
 };
 
-/* An array with room for `needed` more, or NULL: then the old one is as it was. */
+/* Grows an array for `needed` more items. On failure, returns NULL and leaves it unchanged. */
 static void *grown(void *array, size_t used, size_t needed, size_t *room, size_t size) {
   if (used + needed <= *room)
     return array;

@@ -1,12 +1,12 @@
 #ifndef SIM_CLUSAPI_REGISTRY_BATCHES_H
 #define SIM_CLUSAPI_REGISTRY_BATCHES_H
-/* What the handles of registry batches stand for: updates and reads that are still to be done, and
- * what came of them.  Each is a list of commands about one key. */
+/* The objects behind registry batch handles: pending updates, pending reads and their results. Each
+ * is a list of commands relative to one key. */
 #include "sim/clusapi/registry_change.h"
 
 struct registry_command {
   CLUSTER_REG_COMMAND kind;
-  DWORD type, size; /* of the data; type: or an error */
+  DWORD type, size; /* of the data; after a failed read, `type` is the error */
   BYTE *data;       /* or NULL */
   WCHAR *key;       /* of a read: the subkey; or NULL */
   WCHAR *name;      /* or NULL */
@@ -17,7 +17,7 @@ struct registry_commands {
   uint32_t count, room;
 };
 
-/* Adds copies of everything the command points to; false when memory is short. */
+/* Adds copies of everything the command points to; false if out of memory. */
 bool registry_commands_add(struct registry_commands *commands,
                            const struct registry_command *command);
 void registry_commands_free(struct registry_commands *commands);
@@ -32,18 +32,18 @@ struct registry_batch {
 /* HANDLE_BATCH, _READ_BATCH, _READ_REPLY or _BATCH_NOTIFICATION; NULL when there are too many. */
 void *clusapi_open_batch(enum handle_kind kind, struct registry_batch **batch);
 
-/* NULL where the handle is none of this kind. */
+/* Returns NULL if the handle is invalid or of another kind. */
 struct registry_batch *clusapi_batch(const void *handle, enum handle_kind kind);
 
-/* 0 or 6. */
+/* Returns 0 or ERROR_INVALID_HANDLE. */
 DWORD clusapi_close_batch(const void *handle, enum handle_kind kind);
 
-/* The command that is read next; NULL behind the last. */
+/* Returns the next command, or NULL after the last. */
 const struct registry_command *registry_batch_next(struct registry_batch *batch);
 
-/* --- batch notification ports: what batches do is told to those who watch a key --- */
+/* --- batch notification ports --- */
 
-/* A command that was carried out at a key, by its path from the root on. */
+/* An executed command, with the full path of its key. */
 struct batch_told {
   CLUSTER_REG_COMMAND kind;
   const char *path;                   /* of the key */
@@ -51,10 +51,10 @@ struct batch_told {
   const struct registry_value *value; /* that was set or deleted, or NULL */
 };
 
-/* Each port keeps what it has to hear until the batch is over; false when memory is short. */
+/* Buffers a command in each port that watches its key. Returns false if out of memory. */
 bool batch_ports_hear(const struct batch_told *told);
 
-/* The batch was done, and its commands are told together; or it was not, and nothing is. */
+/* Delivers the buffered commands as one notification if `done`; otherwise discards them. */
 void batch_ports_end(bool done);
 
 #endif

@@ -36,7 +36,7 @@ DWORD registry_delete_key(const struct registry_key *key) {
              : (DWORD)WIN32_ACCESS_DENIED;
 }
 
-/* The last key there is below another one, going down by first subkeys: it has none itself. */
+/* Follows first subkeys down to a key that has none. */
 static DWORD first_leaf(const struct registry_key *key, struct registry_key *leaf) {
   char name[NAME_BYTES_MAX];
   DWORD status = WIN32_SUCCESS;

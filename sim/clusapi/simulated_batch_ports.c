@@ -1,13 +1,13 @@
-/* ClusAPI of the simulated cluster: ports that tell of registry batches (sdk-api
- * clusterregcreatebatchnotifyport; MS-CMRP 3.1.1.8.1, 3.1.4.2.114).  A notification is a batch that
- * was done, as far as it concerns the port's key. */
+/* Notification ports for registry batches (sdk-api clusterregcreatebatchnotifyport; MS-CMRP
+ * 3.1.1.8.1, 3.1.4.2.114). A notification holds the commands of one committed batch that affect the
+ * port's key. */
 #include "sim/clusapi/registry_batches.h"
 #include <stdlib.h>
 #include <string.h>
 
 struct heard {
   struct registry_commands commands;
-  uint64_t call; /* that it was told by */
+  uint64_t call; /* number of the call that produced it */
   struct heard *next;
 };
 
@@ -23,7 +23,7 @@ static struct port {
   struct heard *first;
 } ports[PORTS_MAX];
 
-/* The present call: its number, and what it gave its caller. */
+/* The current API call and the notification it returned, kept for a rollback. */
 static struct {
   uint64_t number;
   struct port *port; /* NULL: nothing */
@@ -84,8 +84,8 @@ static bool add_key(struct port *port, CLUSTER_REG_COMMAND kind, const char *pat
   return clusapi_utf16(path, name, &units) == WIN32_SUCCESS && add(port, kind, name, NULL);
 }
 
-/* The path below the port's key; NULL where the port does not hear of the key.  That a key above
- * its own is deleted it hears as the end of its own. */
+/* The path relative to the port's key, or NULL if it is outside. Deleting an ancestor counts as
+ * deleting the port's key. */
 static const char *path_at(const struct port *port, const struct batch_told *told) {
   if (object_name_equal(told->path, port->key) ||
       (told->kind == CLUSREG_DELETE_KEY && registry_below(port->key, told->path) != NULL))
@@ -133,7 +133,7 @@ void batch_ports_end(bool done) {
   }
 }
 
-/* --- calls that are taken back --- */
+/* --- rollback --- */
 
 void clusapi_begin_call_on_batch_ports(void) {
   free(call.heard); /* its commands are the caller's */
@@ -212,8 +212,8 @@ LONG WINAPI simulated_ClusterRegCloseBatchNotifyPort(HREGBATCHPORT handle) {
   return WIN32_SUCCESS;
 }
 
-/* Only another thread can bring a batch: without one this ends as a wait that timed out, and the
- * library asks again when somebody has called. */
+/* Only another thread can commit a batch, so an empty port returns WAIT_TIMEOUT. The library
+ * retries after the next call. */
 LONG WINAPI simulated_ClusterRegGetBatchNotification(HREGBATCHPORT handle,
                                                      HREGBATCHNOTIFICATION *opened) {
   struct port *port = port_of(handle);

@@ -1,4 +1,4 @@
-/* ClusAPI of the simulated cluster: what a notification port tells (sdk-api getclusternotify and
+/* Reads notifications from a port of the simulated cluster (sdk-api getclusternotify and
  * getclusternotifyv2). */
 #include "model/resources/resource_types.h"
 #include "model/state/object_guid.h"
@@ -13,8 +13,7 @@ struct waiting {
   bool for_ever;
 };
 
-/* Somebody who waits for ever in a cluster where nothing will happen would never come back: such a
- * wait ends as one that timed out. */
+/* An infinite wait times out once the cluster is idle, because it would never return. */
 static bool waited_enough(const struct world *world, void *context) {
   const struct waiting *waiting = context;
   return notify_port_next(waiting->port, world, waiting->indication) ||
@@ -52,7 +51,7 @@ static const char *name_of(const struct notify_indication *indication, char room
                           : notification_object_name(cluster, &indication->notification, room);
 }
 
-/* The changes as the first interface has them. */
+/* The change as a version 1 filter. */
 static DWORD change_of(const struct notify_indication *indication) {
   return indication->closed                 ? (DWORD)CLUSTER_CHANGE_HANDLE_CLOSE
          : indication->lost                 ? NOTIFY_CLUSTER_RECONNECT
@@ -60,7 +59,7 @@ static DWORD change_of(const struct notify_indication *indication) {
                                             : notification_v1(indication->notification.id);
 }
 
-/* And as the second one has them. */
+/* The change as a version 2 type and filter. */
 static NOTIFY_FILTER_AND_TYPE type_of(const struct notify_indication *indication) {
   enum notification_id id = indication->notification.id;
   if (indication->closed)
@@ -147,7 +146,7 @@ static DWORD put_payload(const struct notify_indication *indication, BYTE *buffe
   return buffer != NULL && needed > room ? (DWORD)WIN32_MORE_DATA : (DWORD)WIN32_SUCCESS;
 }
 
-/* NTF-014: with one buffer too small every size is told, and the notification stays. */
+/* NTF-014: if a buffer is too small, all sizes are returned and the notification stays queued. */
 DWORD WINAPI simulated_GetClusterNotifyV2(HCHANGE change, DWORD_PTR *key,
                                           PNOTIFY_FILTER_AND_TYPE wanted, BYTE *buffer,
                                           LPDWORD size, LPWSTR object, LPDWORD object_units,

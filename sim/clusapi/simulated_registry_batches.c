@@ -108,8 +108,8 @@ static DWORD execute_all(const struct registry_batch *batch, bool tells, INT *nu
   return status;
 }
 
-/* A copy of the world shows whether a command fails: nobody hears of the others then.  What ports
- * have to hear is gathered here, as long as the batch can still fail. */
+/* Runs the batch on a copy of the world, so that a failure has no effect. Notifications are
+ * buffered now, while running out of memory can still fail the batch. */
 static DWORD rehearse(const struct registry_batch *batch, INT *number) {
   struct world *world = clusapi_session.world, *copy = world_copy(world);
   if (copy == NULL)

@@ -1,9 +1,9 @@
 #ifndef SIM_ENGINE_EVENT_ROUTING_H
 #define SIM_ENGINE_EVENT_ROUTING_H
-/* Brings a request or a fault to the views it concerns (model/views/event_scope.def). */
+/* Routes a request or fault to the views that it affects (model/views/event_scope.def). */
 #include "sim/engine/engine.h"
 
-/* As engine_happen(); the view that is entered is that of whoever asks. */
+/* Like engine_happen(). The entered view must be the caller's. */
 bool event_routing_bring(struct engine *engine, const struct event *event, struct effects *effects);
 
 #endif

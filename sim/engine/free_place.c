@@ -4,7 +4,7 @@
 
 enum { PLACES_MAX = 2 * VMS_MAX + 64 + DELETED_MAX, BITS = 64 };
 
-/* The groups or resources that something speaks of, a bit each. */
+/* The set of groups or resources that are still referenced. */
 struct mentioned {
   enum object_kind kind;
   uint64_t places[(PLACES_MAX + BITS - 1) / BITS];

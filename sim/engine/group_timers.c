@@ -3,9 +3,9 @@
 
 static const uint64_t second = 1000000, hour = UINT64_C(3600) * 1000000;
 
-/* Now, inside the failback window, or when it begins next; a world begins at midnight.  A window
- * goes to the hour that ends it, over midnight where that is the smaller one; of one hour it is
- * that hour (docs/fidelity.md "failback-window"). */
+/* Returns now if the failback window is open, or else its next start. Time 0 is midnight. The end
+ * hour is exclusive and may be on the next day; equal hours mean that one hour (docs/fidelity.md
+ * "failback-window"). */
 static uint64_t failback_time(const struct engine *engine, const struct group *group) {
   uint64_t today = engine->now / hour / 24 * 24, now = engine->now / hour % 24;
   uint64_t start = group->failback_start, end = group->failback_end;

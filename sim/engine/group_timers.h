@@ -1,10 +1,9 @@
 #ifndef SIM_ENGINE_GROUP_TIMERS_H
 #define SIM_ENGINE_GROUP_TIMERS_H
-/* Groups and group sets in time: failback windows, waiting for others, the period in which
- * failovers count. */
+/* Timers of groups and group sets: failback windows, start dependencies and failover periods. */
 #include "sim/engine/engine.h"
 
-/* Carries out what the model orders of a group, of a group set, or of all groups of the cluster. */
+/* Executes an order for a group, a group set or the whole cluster. */
 void group_timers_carry_out(struct engine *engine, const struct order *order);
 
 #endif

@@ -6,7 +6,7 @@ static const struct {
   enum order_kind order;
   enum timing timing;
   enum event_kind answer;
-  bool by_storage; /* it reads or writes what the machine has on disk */
+  bool by_storage; /* it reads or writes what the VM has on disk */
 } guest_orders[] = {
     {ORDER_BOOT_GUEST, TIMING_BOOT, EVENT_GUEST_STARTED, true},
     {ORDER_RESTORE_GUEST, TIMING_RESTORE, EVENT_GUEST_STARTED, true},

@@ -10,10 +10,10 @@ struct guest_uptime {
   uint64_t created; /* when the VM was defined */
 };
 
-/* Its VmState changes. */
+/* Called for each change of VmState. */
 void guest_uptime_follow(struct guest_uptime *uptime, uint64_t now, const struct change *change);
 
-/* 0 for a machine that is off or saved. */
+/* 0 for a VM that is off or saved. */
 uint64_t guest_uptime_now(const struct guest_uptime *uptime, uint64_t now, enum vm_state state);
 
 #endif

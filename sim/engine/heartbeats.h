@@ -1,10 +1,10 @@
 #ifndef SIM_ENGINE_HEARTBEATS_H
 #define SIM_ENGINE_HEARTBEATS_H
-/* When nodes that fall silent now are missed (QRM-002).  Heartbeats are sent at whole multiples of
- * their interval, so that none has to be queued. */
+/* Computes when the cluster detects a node or link that fails now (QRM-002). Heartbeats are sent at
+ * multiples of their interval, so they need no queued events. */
 #include "sim/engine/engine.h"
 
-/* Between two nodes: by their sites, else by their subnets. */
+/* The settings for a pair of nodes: cross-site, cross-subnet or same-subnet. */
 struct heartbeats {
   uint64_t interval; /* microseconds */
   uint32_t threshold;
@@ -14,7 +14,7 @@ struct heartbeats heartbeats_between(const struct engine *engine, uint32_t a, ui
 /* When the first member misses this node. */
 uint64_t heartbeats_node_missed_at(const struct engine *engine, uint32_t node);
 
-/* When the first two members that do not hear each other notice it; there must be two. */
+/* When members first detect a cut link. At least two members must be cut from each other. */
 uint64_t heartbeats_link_missed_at(const struct engine *engine);
 
 #endif

@@ -1,11 +1,10 @@
 #ifndef SIM_ENGINE_LOGGED_TIMES_H
 #define SIM_ENGINE_LOGGED_TIMES_H
-/* What the model's entries about a live migration cannot say, since it has no clock: how long the
- * brownout, the blackout and the whole took, how many passes there were and how many pages were
- * left. */
+/* Adds the figures that the model does not know to live migration log entries: the brownout,
+ * blackout and total durations, the number of passes and the remaining pages. */
 #include "sim/engine/engine.h"
 
-/* Makes an entry of the event log the one that tells its times; others stay as they are. */
+/* Replaces a migration entry with its timed variant. Leaves other entries unchanged. */
 void logged_times_add(const struct engine *engine, struct logged *entry);
 
 #endif

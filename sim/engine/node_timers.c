@@ -10,7 +10,7 @@ static uint64_t missed_at(const struct engine *engine, uint32_t node) {
   return watched ? timer->at : heartbeats_node_missed_at(engine, node);
 }
 
-/* A node that is not missed yet could not join. */
+/* A node cannot rejoin before the cluster has detected its failure. */
 static uint64_t restarted_at(const struct engine *engine, uint32_t node) {
   uint64_t missed = missed_at(engine, node);
   uint64_t at = engine->now + engine->timings[TIMING_SERVICE_RESTART];

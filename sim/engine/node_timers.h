@@ -1,10 +1,9 @@
 #ifndef SIM_ENGINE_NODE_TIMERS_H
 #define SIM_ENGINE_NODE_TIMERS_H
-/* Nodes in time: when they are missed, restart their service and join, and the periods that are
- * counted for them. */
+/* Timers of nodes: failure detection, service restart, joining, isolation and quarantine. */
 #include "sim/engine/engine.h"
 
-/* Carries out what the model orders of a node. */
+/* Executes an order for a node. */
 void node_timers_carry_out(struct engine *engine, const struct order *order);
 
 #endif

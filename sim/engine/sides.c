@@ -57,7 +57,7 @@ void sides_follow(struct engine *engine, const struct event *event) {
 
 /* --- a view begins --- */
 
-/* The last view has a configuration in its block, and becomes one of this world; or is none. */
+/* Attaches the newest view to the shared world. On failure, removes the view and returns false. */
 static bool begin(struct engine *engine) {
   uint32_t view = engine->view_count - 1;
   struct cluster *cluster = block(engine, view);
@@ -75,7 +75,7 @@ static bool begin(struct engine *engine) {
   return true;
 }
 
-/* Both return the new view, or CLUSTER_NONE when memory is short. */
+/* Both return the new view, or CLUSTER_NONE if out of memory. */
 static uint32_t begin_with_copy(struct engine *engine, const struct configuration_copy *copy) {
   uint32_t view = view_blocks_add(engine);
   if (view == CLUSTER_NONE)
@@ -96,9 +96,10 @@ static uint32_t begin_like(struct engine *engine, const struct cluster *other) {
   return begin(engine) ? view : CLUSTER_NONE;
 }
 
-/* --- a host goes over --- */
+/* --- moving a host between views --- */
 
-/* Never two copies: one that the other side has put on another node ends (Q-R5, inferred). */
+/* A VM never runs twice: it is terminated if the other side has placed it on another node
+ * (inferred). */
 static void pass_machines(struct engine *engine, uint32_t node, uint32_t from, uint32_t to) {
   struct cluster *old = block(engine, from), *new = block(engine, to);
   for (uint32_t vm = 0; vm < old->count[OBJECT_VM]; vm++) {
@@ -113,7 +114,7 @@ static void pass_machines(struct engine *engine, uint32_t node, uint32_t from, u
   }
 }
 
-/* Its Cluster service stops. */
+/* Moves a host to another view, which stops its Cluster service. */
 static void pass_host(struct engine *engine, uint32_t node, uint32_t to, uint32_t copy) {
   uint32_t from = view_blocks_of_host(engine, node);
   assert(from != to);
@@ -125,7 +126,8 @@ static void pass_host(struct engine *engine, uint32_t node, uint32_t to, uint32_
     migration_bandwidth_set(engine, network);
 }
 
-/* One that looked for a cluster goes on with that there, if that side knows it for a member. */
+/* Moves a host to another view. If it was trying to join and is a member there, restarts its
+ * Cluster service. */
 static void send_host(struct engine *engine, uint32_t node, uint32_t to, uint32_t copy) {
   bool seeks = view_is_sought_by(home_of(engine, node), node);
   uint32_t options = cluster_node(home_of(engine, node), node)->start_options;
@@ -152,9 +154,10 @@ bool sides_force(struct engine *engine, uint32_t node) {
   return true;
 }
 
-/* --- what settles; each of these is true when it has changed something --- */
+/* --- settling: each function returns true if it changed something --- */
 
-/* Nobody has asked for it who could be refused.  The state is sound, and it is tried again. */
+/* Records an allocation failure that no caller can be told of. The state is valid; settling is
+ * retried. */
 static bool starve(struct engine *engine) {
   engine->starved = true;
   return false;
@@ -188,7 +191,8 @@ static uint32_t view_of_epoch(const struct engine *engine, uint32_t epoch) {
   return CLUSTER_NONE;
 }
 
-/* A node that slept through a forced start, and finds no cluster, goes on with the one it knew. */
+/* A node that was down during a forced start, and finds no cluster, returns to its old epoch's
+ * view. */
 static bool wake(struct engine *engine, uint32_t node) {
   const struct configuration_copy *copy = copy_of(engine, node);
   if (copy == NULL || copy->epoch == home_of(engine, node)->epoch)
@@ -229,7 +233,7 @@ static bool return_to_own_side(struct engine *engine, uint32_t node) {
          view_blocks_reached_by(engine, node) == CLUSTER_NONE && wake(engine, node);
 }
 
-/* A host that is no member goes where it could be added. */
+/* Handles a host that reaches another side. A non-member moves to the view that could add it. */
 static bool meet_other_side(struct engine *engine, uint32_t node) {
   const struct cluster *home = home_of(engine, node);
   if (node_takes_part(home, node))
@@ -256,7 +260,8 @@ static bool restarts_a_service(const struct engine *engine, uint32_t view) {
   return false;
 }
 
-/* Its nodes go on as stopped ones of view 0, with its last configuration. */
+/* Removes an idle view. Its nodes become stopped nodes of view 0 and keep its last
+ * configuration. */
 static bool end_view(struct engine *engine, uint32_t view) {
   const struct cluster *cluster = block(engine, view);
   uint32_t last = 0;
@@ -268,7 +273,7 @@ static bool end_view(struct engine *engine, uint32_t view) {
     return starve(engine);
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
     const struct node *node = cluster_node(cluster, i);
-    if (node->isolated) /* the disks of its machines are let go */
+    if (node->isolated) /* the disks of its VMs are let go */
       happen_in(engine, view, (struct event){.kind = EVENT_ISOLATION_ENDED, .subject = i});
     if (node_set_has(view_hosts(cluster), i))
       pass_host(engine, i, 0, node->copy != 0 || node->state == NODE_NONE ? node->copy : last);

@@ -1,11 +1,11 @@
 #ifndef SIM_ENGINE_VIEW_BLOCKS_H
 #define SIM_ENGINE_VIEW_BLOCKS_H
-/* The views of an engine (model/views/view.h): a block and a queue of timers each.  Everything else
- * is there once, as the world is; the timers of faults are in the queue of view 0.
+/* Storage for an engine's views (model/views/view.h). Each has a state block and a timer queue;
+ * everything else is shared, and fault timers are in the queue of view 0. One view is "entered" at
+ * a time, so the rest of the engine sees one cluster and one queue.
  *
- * One view is entered at a time, so that the rest of the engine knows one cluster and one queue.
- * Views are numbered without a gap.  The block of view 0 never moves, and that of a view that has
- * ended is kept for the next one: no pointer to a cluster dangles while the engine lives. */
+ * Views are numbered consecutively. The block of view 0 never moves, and the block of a removed
+ * view is kept for reuse, so cluster pointers stay valid for the engine's lifetime. */
 #include "sim/engine/engine.h"
 
 void view_blocks_enter(struct engine *engine, uint32_t view);
@@ -18,18 +18,16 @@ static inline struct event_queue *view_blocks_queue(const struct engine *engine,
 /* The view that a host belongs to; 0 for CLUSTER_NONE. */
 uint32_t view_blocks_of_host(const struct engine *engine, uint32_t node);
 
-/* The view that executes a machine, or else has it on one of its hosts. */
+/* The view that executes a VM, or else has it on one of its hosts. */
 uint32_t view_blocks_of_machine(const struct engine *engine, uint32_t vm);
 
-/* The running view that a host would join: of those it reaches the one of the highest epoch.
- * CLUSTER_NONE: it reaches none. */
+/* The running view with the highest epoch that the host reaches, or CLUSTER_NONE. */
 uint32_t view_blocks_reached_by(const struct engine *engine, uint32_t node);
 
 /* The view whose timer comes first. */
 uint32_t view_blocks_next(const struct engine *engine);
 
-/* One more, without timers; its block is the caller's to fill.  CLUSTER_NONE when memory is short.
- */
+/* Adds a view without timers; the caller fills its block. Returns CLUSTER_NONE if out of memory. */
 uint32_t view_blocks_add(struct engine *engine);
 
 /* Both leave view 0 entered.  The last view takes the number of one that is removed. */
@@ -41,10 +39,10 @@ void view_blocks_exchange_timer(struct engine *engine, uint32_t timer, uint32_t 
 /* Frees the copies of the configuration that no node has any more. */
 void view_blocks_prune_copies(struct engine *engine);
 
-/* NULL when views and copies fit together; else what does not. */
+/* Checks that views and configuration copies are consistent. Returns the violation, or NULL. */
 const char *view_blocks_find_violation(const struct engine *engine);
 
-/* Memory for so many views, and giving it back. */
+/* Allocate memory for `count` views, and free it. */
 bool view_blocks_reserve(struct engine *engine, uint32_t count);
 void view_blocks_free(struct engine *engine);
 

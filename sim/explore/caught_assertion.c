@@ -2,8 +2,8 @@
 #include <setjmp.h>
 #include <signal.h>
 
-/* C lets a handler of SIGABRT that does not return keep the program alive.  The model is a pure
- * function: a step that is left in the middle leaves nothing behind but its copy of the state. */
+/* C allows a SIGABRT handler to longjmp. This is safe because the model is pure: an abandoned step
+ * affects only its copy of the state. */
 static jmp_buf before;
 static void (*previous)(int);
 

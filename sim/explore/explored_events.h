@@ -1,46 +1,47 @@
 #ifndef SIM_EXPLORE_EXPLORED_EVENTS_H
 #define SIM_EXPLORE_EXPLORED_EVENTS_H
-/* The events of an exploration: those that explored_event.def has words for, of every object of the
- * cluster, and the timers of explored_timer.def. */
+/* Lists the events to explore: those of explored_event.def for each object of the cluster, and the
+ * timers of explored_timer.def. */
 #include "model/state/effects.h"
 #include "sim/text/text.h"
 
-/* What is to happen: a bit per word, in the order of the table. */
+/* A set of event classes, with one bit per HAPPENING row. */
 typedef uint32_t happenings;
 
-/* The words that count where nobody names any, without those the cluster has no object for. */
+/* The default classes, except those for which the cluster has no object. */
 happenings happenings_usual(const struct cluster *cluster);
 happenings happenings_all(void);
 
-/* Reads "host,witness".  False with a sentence where a word is none, or has no object. */
+/* Parses a list such as "host,witness". Returns false and sets `error` if a class is unknown or has
+ * no object. */
 bool happenings_read(const char *words, const struct cluster *cluster, happenings *which,
                      char *error, size_t room);
 void happenings_write(happenings which, struct text *text);
 
 struct explored_events {
   struct event *events;
-  uint16_t *rows; /* of the two tables, for each of them */
+  uint16_t *rows; /* each event's row in the two tables */
   uint32_t count, room;
 };
 
-/* False when memory is short. */
+/* False if out of memory. */
 bool explored_events_list(const struct cluster *cluster, happenings which,
                           struct explored_events *events);
 void explored_events_free(struct explored_events *events);
 
-/* For struct state_walk: whether the event can happen here.  `context` is the list. */
+/* Whether the event is enabled in this state. */
 bool explored_events_offer(const struct explored_events *events, const struct cluster *cluster,
                            uint32_t event);
 
 /* A timer runs out by itself; any other event has a command of the scenario language. */
 bool explored_event_is_timer(const struct explored_events *events, uint32_t event);
 
-/* That command, or the name of the timer's event and its object. */
+/* Writes the event's command or, for a timer, the names of the event and its object. */
 void explored_event_write(const struct explored_events *events, const struct cluster *cluster,
                           uint32_t event, struct text *text);
 
-/* Reads such texts with "; " between them.  False with a sentence where one is no event of the
- * list; *path is for free(). */
+/* Parses such descriptions, separated by "; ". Returns false and sets `error` for an unknown event.
+ * The caller frees *path. */
 bool explored_events_read_path(const struct explored_events *events, const struct cluster *cluster,
                                const char *texts, uint32_t **path, uint32_t *path_length,
                                char *error, size_t room);

@@ -10,7 +10,7 @@
 
 static const struct scenario_options in_memory;
 
-/* A scenario that has carried out the file's commands; NULL with a sentence. */
+/* Runs the file's commands in a new scenario. On failure, returns NULL and sets `error`. */
 static struct scenario *carry_out(const char *path, const struct scenario_file *file, char *error,
                                   size_t room) {
   struct scenario *scenario = scenario_new(&in_memory);
@@ -57,9 +57,9 @@ struct cluster *explored_scenario_cluster(const char *path, const struct scenari
   return small;
 }
 
-/* --- a way of events, played in simulated time --- */
+/* --- replaying a path in simulated time --- */
 
-/* How long a timer of the way is waited for. */
+/* The longest wait for a timer of the path. */
 #define WAIT_MAX (UINT64_C(31) * 24 * 3600 * 1000000)
 
 enum { CAME_MAX = 4096 };
@@ -69,13 +69,13 @@ struct play {
   const struct explored_events *events;
   const uint32_t *path;
   uint32_t length;
-  bool *done;            /* each of the path: it has come */
+  bool *done;            /* per event of the path: it has occurred */
   struct text *commands; /* what brings them about */
   const char *lines;     /* NULL while these are still being found */
   uint64_t led_to;       /* simulated time that the commands lead to */
   uint32_t *came;        /* every event that did something, in the order of the trial run */
   uint32_t came_count;
-  bool failed; /* something came that the exploration does not know, or a command was none */
+  bool failed; /* an unknown event occurred, or a command was invalid */
 };
 
 static bool is_event(const struct event *a, const struct event *b) {
@@ -153,7 +153,7 @@ static void carry_out_commands(void *context) {
   }
 }
 
-/* False where an assertion failed on the way. */
+/* False if an assertion failed on the way. */
 static bool play_all(struct play *play, const char *path, const struct scenario_file *file) {
   char error[512];
   play->scenario = carry_out(path, file, error, sizeof error);

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A state is a number of words, and for each the place it has behind the last one, a bit per byte
- * that differs, and these bytes. */
+/* A packed state is the count of differing words. Each follows as its distance from the previous
+ * one, a mask of differing bytes, and those bytes. */
 enum { WORD = sizeof(uint64_t), HEAD = sizeof(uint32_t), PACKED_WORD_MAX = HEAD + 1 + WORD };
 
 static bool make_room(struct packed_states *states) {

@@ -87,7 +87,7 @@ static void compare_refused(struct transition *transition) {
     transition->broken = "an event that is refused changes nothing";
 }
 
-/* The same event in the same state, once more: the same state and the same effects. */
+/* Checks determinism: repeating the event must give the same state and effects. */
 static void try_again(struct transition *transition, const struct event *event,
                       const struct effects *effects, bool legal) {
   struct effects same;
@@ -100,7 +100,7 @@ static void try_again(struct transition *transition, const struct event *event,
     transition->broken = "the same event in the same state has the same effects";
 }
 
-/* Where an assertion failed there is a sentence for it if the instant was over. */
+/* Describes the violation. A failed invariant can be named only if the instant was complete. */
 static const char *what_broke(const struct transition *transition) {
   if (transition->broken != NULL)
     return transition->broken;
@@ -178,7 +178,7 @@ static bool may_go_on(struct course *course) {
          walk->goes_on(walk->context, &course->result.found) || fail(course, WALK_STOPPED);
 }
 
-/* The states that are as many events away as those before them and one more. */
+/* Expands all states of the current depth. */
 static bool go_deeper(struct course *course) {
   struct packed_states spent = course->now;
   course->now = course->next;
@@ -201,7 +201,7 @@ static void walk_on(void *context) {
   course->result.end = course->next.count == 0 ? WALK_CLOSED : WALK_DEEP;
 }
 
-/* The way to the state at hand, and the event that broke something there. */
+/* Builds the counterexample: the path to the current state, plus the violating event. */
 static bool find_path(struct course *course) {
   struct walk_result *result = &course->result;
   uint32_t length = 1;

@@ -13,7 +13,7 @@ static bool takes_machine_away(enum event_kind kind) {
          kind == EVENT_APPLICATION_FAILED;
 }
 
-/* One of the resources the machine depends on. */
+/* One of the resources the VM depends on. */
 static bool fails_beneath(const struct cluster *cluster, const struct vm *vm,
                           const struct event *event) {
   return (event->kind == EVENT_RESOURCE_FAILED || event->kind == EVENT_RESOURCE_SILENT) &&
@@ -22,7 +22,7 @@ static bool fails_beneath(const struct cluster *cluster, const struct vm *vm,
                         dependency_place(cluster, event->subject));
 }
 
-/* I5: an attempt that ends without success leaves the owner where it was, and the machine in
+/* I5: an attempt that ends without success leaves the owner where it was, and the VM in
  * VmState 2 unless the host it ran on died or has no storage, its node was told to leave, it makes
  * room for another one, what it depends on failed, or it left that state itself. */
 static const char *broken_by_machine(const struct cluster *before, const struct cluster *after,
@@ -56,7 +56,7 @@ static uint32_t count(uint64_t nodes) {
   return found;
 }
 
-/* One that moves with its group, or starts again, still answers whoever asks for its vote. */
+/* A witness that is moving or restarting can still vote. */
 static bool witness_is_there(const struct cluster *cluster) {
   if (cluster->witness == CLUSTER_NONE)
     return false;

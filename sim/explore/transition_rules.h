@@ -1,10 +1,9 @@
 #ifndef SIM_EXPLORE_TRANSITION_RULES_H
 #define SIM_EXPLORE_TRANSITION_RULES_H
-/* What holds between the states before and after an instant, beside the invariants that hold in
- * each of them. */
+/* Rules that relate the states before and after an instant. Invariants cover single states. */
 #include "model/state/effects.h"
 
-/* The rule that the event broke, as a sentence; NULL when all hold. */
+/* Returns a description of the violated rule, or NULL. */
 const char *transition_rules_broken(const struct cluster *before, const struct cluster *after,
                                     const struct event *event);
 

@@ -1,6 +1,6 @@
 #ifndef SIM_EXPLORE_VISITED_SET_H
 #define SIM_EXPLORE_VISITED_SET_H
-/* The states that were found, by their digests: 8 bytes each, and room to find them. */
+/* A hash set of the 64-bit digests of visited states. */
 #include <stdbool.h>
 #include <stdint.h>
 

@@ -1,6 +1,5 @@
-/* Functions as programs call them that were linked before one of their structures grew.  Such a
- * program gets the first version of a name, a newer one the last (packaging/clusapi_library.cmake).
- */
+/* Old versions of functions, for programs linked before a structure grew. Symbol versioning selects
+ * them (packaging/clusapi_library.cmake). */
 #include "sim/clusapi/sdk/clusapi.h"
 #include <stddef.h>
 #include <string.h>

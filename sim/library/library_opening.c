@@ -13,7 +13,7 @@
 
 enum { SENTENCE_ROOM = 700, PATH_ROOM = 4096, SAID_MAX = 16384 };
 
-/* What a program finds that says nothing of its own. */
+/* The default cluster, used if the program names no scenario. */
 static const char built_in_lab[] = "host NODE1 memory=64GiB\n"
                                    "host NODE2 memory=64GiB\n"
                                    "network LAN bandwidth=10Gbit\n"
@@ -75,7 +75,7 @@ static uint32_t fail(struct library_opened *opened, uint32_t status, const char 
   return status;
 }
 
-/* Unless the scenario expects it: a program would wonder about its cluster. */
+/* Warns of a command that the cluster rejected, unless the scenario expects that output. */
 static void tell_of_refusal(const char *name, const struct scenario_command *command,
                             const char *output) {
   char sentence[SENTENCE_ROOM];
@@ -136,9 +136,7 @@ static uint32_t run_scenario(struct library_opened *opened, const char *path, bo
   return status;
 }
 
-/* The database of WSFCSIM_DB, as it was meant the first time: a later try may come from another
- * folder.
- */
+/* Resolves WSFCSIM_DB once, because the working directory may change before a retry. */
 static const char *find_database(void) {
   static char given[PATH_ROOM], whole[2 * PATH_ROOM];
   const char *name = getenv("WSFCSIM_DB");

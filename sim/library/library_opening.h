@@ -1,6 +1,6 @@
 #ifndef SIM_LIBRARY_LIBRARY_OPENING_H
 #define SIM_LIBRARY_LIBRARY_OPENING_H
-/* The cluster of a process: what a database holds, what a scenario makes, or else a small lab
+/* Opens the library's cluster from a database, a scenario or the built-in default
  * (docs/clusapi.md). */
 #include "sim/text/text.h"
 #include <stdbool.h>
@@ -14,38 +14,39 @@ struct library_opened {
   struct session *session;
   struct world *world;     /* the session's */
   const char *database;    /* NULL: it is in memory */
-  struct watched_lab *lab; /* NULL: the cluster is no exercise */
-  bool later; /* there is none yet, and the next call tries again: it is about the database */
+  struct watched_lab *lab; /* NULL unless a lab is running */
+  bool later;              /* the database could not be used; the next call retries */
 };
 
-/* Files; NULL: none. */
+/* The files to open. Either may be NULL. */
 struct library_choice {
   const char *scenario, *database;
-  bool lab; /* the scenario is one: it runs up to its task */
+  bool lab; /* the scenario is a lab: run it up to its task */
 };
 
 /* What WSFCSIM_SCENARIO and WSFCSIM_DB name. */
 struct library_choice library_choice_of_environment(void);
 
-/* 0; or why there is no cluster, with library_say() of it. */
+/* Returns 0, or a Win32 error after reporting the cause with library_say(). */
 uint32_t library_open(const struct library_choice *choice, struct library_opened *opened);
 
 /* The same for the cluster that the text of a scenario makes, in memory. */
 uint32_t library_open_text(const char *scenario, struct library_opened *opened);
 
-/* There is no cluster then. */
+/* Closes the cluster and resets `opened`, except for `later`. */
 void library_close(struct library_opened *opened);
 
-/* A line on stderr, unless it was the last one: a program may try again and again. */
+/* Prints a message on stderr, unless it repeats the previous one: programs may retry in a loop. */
 void library_say(const char *sentence);
 
 /* Prints a warning on stderr, once per process, unless the library was told to be silent. */
 void library_warn_of_mixed_handles(const char *function);
 
-/* From now on what is said is kept for library_said() instead. */
+/* Collects further messages for library_said() instead of printing them. */
 void library_say_nothing(void);
 
-/* Moves the sentences so far, a line each, behind a text; returns the last one there ever was. */
+/* Appends the collected messages to `sentences`, one per line, and clears them. Returns the most
+ * recent message. */
 const char *library_said(struct text *sentences);
 
 #endif

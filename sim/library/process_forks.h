@@ -1,6 +1,6 @@
 #ifndef SIM_LIBRARY_PROCESS_FORKS_H
 #define SIM_LIBRARY_PROCESS_FORKS_H
-/* What a fork() of the program means to the library: Windows has none. */
+/* A wrapper of pthread_atfork() that does nothing on Windows. */
 #include <stdbool.h>
 
 /* Calls `before` and `after` in the process that forks, and `in_forked` in the new one.  False when

@@ -28,7 +28,7 @@ static struct usage look(uint64_t now) {
                         .counted = usage.ru_minflt > 0};
 }
 
-/* The look costs more than many a call: one that is a little older does as well. */
+/* getrusage() costs more than many API calls, so a recent sample is reused. */
 void slept_time_begin(uint64_t now) {
   began = now;
   if (began - looked.at > BETWEEN_LOOKS_NS)

@@ -1,14 +1,14 @@
 #ifndef SIM_LIBRARY_SLEPT_TIME_H
 #define SIM_LIBRARY_SLEPT_TIME_H
-/* How long the program has slept between two calls: wall time in which it used no processor,
- * because it had given it up itself.  A program that computes sees none, however busy the machine
+/* Measures how long the program slept between two calls: wall time in which it gave up the
+ * processor voluntarily. A program that only computes has slept for 0, however busy the computer
  * is. */
 #include <stdint.h>
 
-/* A call has ended, at this time of uv_hrtime(). */
+/* Marks the end of a call. `now` is from uv_hrtime(). */
 void slept_time_begin(uint64_t now);
 
-/* Since then, in microseconds: whole milliseconds, and 0 below ten of them. */
+/* Microseconds slept since that mark, rounded down to milliseconds; 0 if less than 10 ms. */
 uint64_t slept_time(void);
 
 #endif

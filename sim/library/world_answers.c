@@ -45,7 +45,7 @@ static void add_answer(struct text *json, const struct world_line *line) {
   json_put_sequence(json, "objects", &line->typed.objects);
 }
 
-/* Why there is no cluster, or none that keeps what was done. */
+/* Completes the JSON answer, or replaces it with an error if `status` is not 0. */
 static char *end(struct text *json, uint32_t status) {
   struct text sentences = {.bytes = NULL}, last = {.bytes = NULL};
   library_sentences(&sentences, &last);
@@ -63,7 +63,7 @@ static char *end(struct text *json, uint32_t status) {
   return answer;
 }
 
-/* "lab FILE" is about another cluster, which has to be there first. */
+/* "lab FILE" replaces the cluster, so it is opened before the line runs. */
 static uint32_t begin_lab(const char *line) {
   struct words words;
   if (!words_begin(line, "lab", &words) || words.count != 2)

@@ -1,4 +1,4 @@
-/* Texts with %NAMES% of variables of the environment. */
+/* Expands environment variables (%NAME%) in strings. */
 #include "model/state/status.h"
 #include "sim/resutils/local_memory.h"
 #include "sim/resutils/resapi.h"
@@ -10,7 +10,7 @@ static DWORD expand(LPCWSTR text, LPWSTR out, DWORD room) {
   return ExpandEnvironmentStringsW(text, out, room);
 }
 #else
-/* The value of the variable whose name stands between two %; NULL where there is none. */
+/* The value of the variable whose name stands between two %; NULL if there is none. */
 static const char *value_of(LPCWSTR name, size_t units) {
   char text[NAME_BYTES_MAX];
   if (units == 0 || units >= sizeof text)

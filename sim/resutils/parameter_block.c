@@ -47,7 +47,8 @@ struct parameter parameter_of(const RESUTIL_PROPERTY_ITEM *row, const BYTE *bloc
   return value;
 }
 
-/* Long numbers have a structure for it; the size of texts and bytes is the row's minimum. */
+/* A 64-bit default is stored through lpDefault. For MULTI_SZ and binary data, Minimum is the
+ * size. */
 struct parameter parameter_default(const RESUTIL_PROPERTY_ITEM *row) {
   static const ULONGLONG none = 0;
   DWORD size = parameter_number_size(row->Format);

@@ -1,35 +1,35 @@
 #ifndef SIM_RESUTILS_PARAMETER_BLOCK_H
 #define SIM_RESUTILS_PARAMETER_BLOCK_H
-/* Parameter blocks: structures of a program whose members its property table describes
- * (mscs/parameter-blocks).  Numbers stand in them as they are; texts and bytes are pointers, and
- * behind those of a MULTI_SZ and of bytes stands their size. */
+/* Parameter blocks: a program's structures, described by its property table
+ * (mscs/parameter-blocks). Numbers are stored inline; strings and binary data are pointers. A
+ * MULTI_SZ or binary pointer is followed by its size. */
 #include "sim/resutils/local_memory.h"
 #include "sim/resutils/resapi.h"
 
-/* The bytes that a number of a format has; 0 where the member is a pointer. */
+/* The size of a numeric format, or 0 if the member is a pointer. */
 DWORD parameter_number_size(DWORD format);
 
-/* Whether properties can have the format. */
+/* Whether the row's format is supported. */
 bool parameter_has_format(const RESUTIL_PROPERTY_ITEM *row);
 
-/* A member's value, where it stands; no data where its pointer is NULL. */
+/* A reference to a member's value. `data` is NULL if the member is a NULL pointer. */
 struct parameter {
   const void *data;
   DWORD size;
 };
 struct parameter parameter_of(const RESUTIL_PROPERTY_ITEM *row, const BYTE *block);
 
-/* What the property has where nobody has set it. */
+/* The property's default value. */
 struct parameter parameter_default(const RESUTIL_PROPERTY_ITEM *row);
 
-/* Sets a member, to a copy of texts and bytes; 0 or 8.  What its pointer led to before stays. */
+/* Sets a member, copying strings and binary data. Does not free the old value. Returns 0 or
+ * ERROR_NOT_ENOUGH_MEMORY. */
 DWORD parameter_store(const RESUTIL_PROPERTY_ITEM *row, struct parameter value, BYTE *block);
 
-/* Frees what a member points to, unless it is what the same member of the other block, which may be
- * NULL, points to. */
+/* Frees a member's data, unless the block `other` (which may be NULL) shares it. */
 void parameter_free(const RESUTIL_PROPERTY_ITEM *row, BYTE *block, const BYTE *other);
 
-/* The row of a property by its name in any case (property_table.c); NULL where there is none. */
+/* The row of a property by its name in any case (property_table.c); NULL if there is none. */
 const RESUTIL_PROPERTY_ITEM *property_table_row(const RESUTIL_PROPERTY_ITEM *table,
                                                 const char *wanted);
 

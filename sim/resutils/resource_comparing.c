@@ -5,7 +5,7 @@
 #include "sim/resutils/local_memory.h"
 #include "sim/resutils/resapi.h"
 
-/* Whoever has the handle of a resource has the library it is from; others do without. */
+/* Weak, so that libclusapi is optional. A caller with a resource handle has linked it. */
 #ifdef __ELF__
 #pragma weak ClusterResourceControl
 #endif

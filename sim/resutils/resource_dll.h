@@ -1,12 +1,12 @@
 #ifndef SIM_RESUTILS_RESOURCE_DLL_H
 #define SIM_RESUTILS_RESOURCE_DLL_H
-/* What a resource DLL and the resource monitor tell each other.  The simulator loads no resource
- * DLLs; their sources compile. */
+/* The interface between a resource DLL and the resource monitor. It lets DLL sources compile; the
+ * simulator does not load them. */
 #include "sim/clusapi/sdk/clusapi.h"
 
 typedef PVOID RESID;
 typedef HANDLE RESOURCE_HANDLE;
-/* The SDK calls them so; they are no pointers. */
+/* Not pointers, despite the SDK's names. */
 typedef INT64 PRES_CTL_CTX, PRESTYPE_CTL_CTX;
 
 /* --- states --- */
@@ -347,7 +347,7 @@ typedef struct CLRES_FUNCTION_TABLE {
         _Prefix##LooksAlive, _Prefix##IsAlive, _Arbitrate, _Release, _ResControl,                  \
         _ResTypeControl}}}
 
-/* The later versions fill a table that is there. */
+/* The macros for later versions fill an existing table. */
 #define CLRES_FUNCTIONS_SET(_Name, _Version, _Prefix, _Arbitrate, _Release, _LooksAlive, _IsAlive, \
                             _Cancel, functions)                                                    \
   _Name.TableSize = sizeof(_Name.functions);                                                       \
@@ -385,7 +385,7 @@ typedef struct CLRES_FUNCTION_TABLE {
   _Name.V4Functions.BeginResourceControlAsUser = _BeginResCtrlAsUser;                              \
   _Name.V4Functions.BeginResourceTypeControlAsUser = _BeginResTypeCtrlAsUser
 
-/* What the monitor calls first, by these names. */
+/* The DLL's entry points. */
 #define STARTUP_ROUTINE    "Startup"
 #define STARTUP_EX_ROUTINE "StartupEx"
 

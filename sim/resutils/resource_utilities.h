@@ -1,14 +1,16 @@
 #ifndef SIM_RESUTILS_RESOURCE_UTILITIES_H
 #define SIM_RESUTILS_RESOURCE_UTILITIES_H
-/* The resource utilities: what they answer, and their prototypes (learn.microsoft.com,
- * sdk-api, resapi.h).  What is modelled: values found in property lists, property tables and
- * parameter blocks, and values of the cluster database.  The other functions answer 120, NULL or
- * FALSE, with the last error 120.  Sizes are in bytes; what is found is a copy, and texts and bytes
- * are the caller's to free with LocalFree().
+/* The resource utility functions (learn.microsoft.com, sdk-api, resapi.h). Property lists, property
+ * tables, parameter blocks and values of the cluster database are modelled. Functions that are not
+ * modelled return ERROR_CALL_NOT_IMPLEMENTED, or NULL or FALSE with that last error.
  *
- * The answers: 0; 2 where the list has no such property (case does not matter); 13 where it is no
- * property list, or the property has another format; 8 when memory is short; 87 for a NULL that may
- * not be one.  An output that may be NULL is not wanted. */
+ * Sizes are in bytes. Returned strings and binary data are copies, which the caller frees with
+ * LocalFree(). Pass NULL to skip an optional output.
+ *
+ * ERROR_FILE_NOT_FOUND: the list has no such property (case is ignored).
+ * ERROR_INVALID_DATA: the list is malformed, or the property has another format.
+ * ERROR_NOT_ENOUGH_MEMORY: an allocation failed.
+ * ERROR_INVALID_PARAMETER: a required pointer is NULL. */
 #include "sim/clusapi/sdk/clusapi.h"
 #include "sim/resutils/resource_dll.h"
 
@@ -17,7 +19,7 @@ extern "C" {
 #endif
 
 #ifndef _WIN32
-/* winbase.h: frees what a function here gave; NULL. */
+/* From winbase.h. Frees memory returned by these functions, and returns NULL. */
 HANDLE WINAPI LocalFree(HANDLE hMem);
 #endif
 
@@ -29,11 +31,11 @@ DWORD WINAPI ResUtilFindBinaryProperty(const PVOID pPropertyList, DWORD cbProper
 DWORD WINAPI ResUtilFindDwordProperty(const PVOID pPropertyList, DWORD cbPropertyListSize,
                                       LPCWSTR pszPropertyName, LPDWORD pdwPropertyValue);
 
-/* With the values of the environment for its %NAMES%; what names no variable stays. */
+/* Expands environment variables. Unknown ones are left unchanged. */
 DWORD WINAPI ResUtilFindExpandedSzProperty(const PVOID pPropertyList, DWORD cbPropertyListSize,
                                            LPCWSTR pszPropertyName, LPWSTR *pszPropertyValue);
 
-/* As it stands, with its %NAMES%. */
+/* Does not expand environment variables. */
 DWORD WINAPI ResUtilFindExpandSzProperty(const PVOID pPropertyList, DWORD cbPropertyListSize,
                                          LPCWSTR pszPropertyName, LPWSTR *pszPropertyValue);
 
@@ -51,8 +53,8 @@ DWORD WINAPI ResUtilFindULargeIntegerProperty(const PVOID pPropertyList, DWORD c
 
 /* --- property tables and parameter blocks --- */
 
-/* A row of a property table, which ends with a row without a name.  Minimum and Maximum are of
- * numbers of 32 bits; Offset is where the value stands in a parameter block. */
+/* A row of a property table. A row with a NULL name ends the table. Minimum and Maximum apply to
+ * 32-bit numbers; Offset locates the value in a parameter block. */
 #define RESUTIL_PROPITEM_READ_ONLY 1
 #define RESUTIL_PROPITEM_REQUIRED  2
 #define RESUTIL_PROPITEM_SIGNED    4
@@ -123,8 +125,8 @@ DWORD WINAPI ResUtilEnumPrivateProperties(HKEY hkeyClusterKey, LPWSTR pszOutProp
                                           DWORD cbOutPropertiesSize, LPDWORD pcbBytesReturned,
                                           LPDWORD pcbRequired);
 
-/* The names of a table, each with a NUL, and one more behind the last: 234 and the size needed
- * where they do not fit, 160 for a NULL (sdk-api resutilenumproperties). */
+/* Returns the table's names as a MULTI_SZ. Fails with ERROR_MORE_DATA and the required size, or
+ * with ERROR_BAD_ARGUMENTS for a NULL pointer (sdk-api resutilenumproperties). */
 DWORD WINAPI ResUtilEnumProperties(const RESUTIL_PROPERTY_ITEM *pPropertyTable,
                                    LPWSTR pszOutProperties, DWORD cbOutPropertiesSize,
                                    LPDWORD pcbBytesReturned, LPDWORD pcbRequired);
@@ -204,10 +206,11 @@ DWORD WINAPI ResUtilSetPropertyTableEx(HKEY hkeyClusterKey,
                                        DWORD cbInPropertyListSize, BOOL bForceWrite,
                                        LPBYTE pOutParams);
 
-/* Whether a list fits a table: 87 where a property is unknown and that is not allowed, is
- * read-only, has another format or is out of range; 13 and 122 where it is no list.  With a
- * parameter block its values go there, texts and bytes as copies for LocalFree(), behind a MULTI_SZ
- * and bytes their size (sdk-api resutilverifypropertytable). */
+/* Validates a list against a table. Returns ERROR_INVALID_PARAMETER if a property is unknown
+ * (unless allowed), read-only, of another format or out of range, and ERROR_INVALID_DATA or
+ * ERROR_INSUFFICIENT_BUFFER if the list is malformed. If pOutParams is given, the values are copied
+ * to that parameter block; free its strings and binary data with LocalFree() (sdk-api
+ * resutilverifypropertytable). */
 DWORD WINAPI ResUtilVerifyPropertyTable(const RESUTIL_PROPERTY_ITEM *pPropertyTable, PVOID Reserved,
                                         BOOL bAllowUnknownProperties, const PVOID pInPropertyList,
                                         DWORD cbInPropertyListSize, LPBYTE pOutParams);
@@ -324,7 +327,7 @@ DWORD WINAPI ResUtilSetUnknownProperties(HKEY hkeyClusterKey,
                                          const PRESUTIL_PROPERTY_ITEM pPropertyTable,
                                          const PVOID pInPropertyList, DWORD cbInPropertyListSize);
 
-/* Whether it is a property list at all: 0 or 13. */
+/* Returns 0 for a well-formed property list, or ERROR_INVALID_DATA. */
 DWORD WINAPI ResUtilVerifyPrivatePropertyList(const PVOID pInPropertyList,
                                               DWORD cbInPropertyListSize);
 

@@ -53,7 +53,7 @@ static bool narrow(LPCWSTR wide, char path[3 * PATH_UNITS + 1]) {
   uint8_t bytes[2 * (PATH_UNITS + 1)] = {0};
   size_t units = length_of(wide) < PATH_UNITS ? length_of(wide) : PATH_UNITS;
   if (units > 0 && (wide[units - 1] & 0xFC00) == 0xD800)
-    units--; /* half a character */
+    units--; /* unpaired surrogate */
   for (size_t i = 0; i < units; i++) {
     bytes[2 * i] = (uint8_t)wide[i];
     bytes[2 * i + 1] = (uint8_t)(wide[i] >> 8);

@@ -5,7 +5,7 @@
 #include "sim/resutils/stored_values.h"
 #include <string.h>
 
-/* Whoever has a key has the library it is from; others do without. */
+/* Weak, so that libclusapi is optional. A caller with a key handle has linked it. */
 #ifdef __ELF__
 #pragma weak ClusterRegOpenKey
 #pragma weak ClusterRegCloseKey
@@ -31,8 +31,8 @@ static DWORD type_of(DWORD format) {
 
 /* --- reading --- */
 
-/* The registry has no numbers of 16 bits: the lower half of one of 32 is it.  Times may be there as
- * bytes, and texts without their NUL. */
+/* Checks a stored value's type. A WORD is stored as a DWORD, a time may be binary, and a string may
+ * lack its NUL. */
 static bool fits(const RESUTIL_PROPERTY_ITEM *row, DWORD type, struct parameter *value) {
   DWORD size = parameter_number_size(row->Format);
   if (size == 0) {
@@ -45,7 +45,8 @@ static bool fits(const RESUTIL_PROPERTY_ITEM *row, DWORD type, struct parameter 
   return right && (type == type_of(row->Format) || type == REG_BINARY);
 }
 
-/* What the database has of a property: 2 where it has none, 13 where it has another format. */
+/* Reads a property. Returns ERROR_FILE_NOT_FOUND if it is missing, or ERROR_INVALID_DATA for
+ * another format. */
 static DWORD read_stored(HKEY key, const RESUTIL_PROPERTY_ITEM *row, struct parameter *value) {
   HKEY below = NULL;
   DWORD type = 0, status = WIN32_SUCCESS;

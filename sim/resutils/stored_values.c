@@ -4,7 +4,7 @@
 #include "model/state/status.h"
 #include <string.h>
 
-/* Whoever has a key has the library it is from; others do without. */
+/* Weak, so that libclusapi is optional. A caller with a key handle has linked it. */
 #ifdef __ELF__
 #pragma weak ClusterRegQueryValue
 #pragma weak ClusterRegSetValue
@@ -15,7 +15,7 @@ void stored_value_forget(struct parameter *value) {
   *value = (struct parameter){NULL, 0};
 }
 
-/* Two units more than there are: a text ends even where its bytes do not. */
+/* Appends two NULs, in case the stored string is not terminated. */
 DWORD stored_value_read(HKEY key, LPCWSTR name, DWORD *type, struct parameter *value) {
   static const WCHAR end[2] = {0, 0};
   DWORD size = 0;
@@ -102,8 +102,8 @@ LPWSTR WINAPI ResUtilGetExpandSzValue(HKEY key, LPCWSTR name, BOOL expand) {
 
 /* --- writing --- */
 
-/* Sets a value and gives a copy of it, in place of what `out` led to before.  Memory for the copy
- * is there before the value is set. */
+/* Sets a value and replaces *out with a copy. Allocates first, so that a failure changes
+ * nothing. */
 static DWORD set(HKEY key, LPCWSTR name, DWORD type, struct parameter value, void **out) {
   void *copy = out == NULL ? NULL : local_allocate(value.size > 0 ? value.size : 1);
   if (out != NULL && copy == NULL)

@@ -3,7 +3,8 @@
 /* Values of the cluster database, for the files that read parameters from there. */
 #include "sim/resutils/parameter_block.h"
 
-/* A copy of a value, which stored_value_forget() frees; its type may be NULL.  0, or why not. */
+/* Reads a copy of a value; free it with stored_value_forget(). `type` may be NULL. Returns a Win32
+ * status. */
 DWORD stored_value_read(HKEY key, LPCWSTR name, DWORD *type, struct parameter *value);
 void stored_value_forget(struct parameter *value);
 

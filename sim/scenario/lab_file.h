@@ -4,15 +4,15 @@
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/words.h"
 
-/* The next command with this word from *at on, and its words; NULL where there is none.  *at is
- * then behind it. */
+/* Finds and splits the next command that starts with `word`, and advances *at past it. Returns NULL
+ * if there is none. */
 const struct scenario_command *lab_file_next(const struct scenario_file *file, const char *word,
                                              size_t *at, struct words *words);
 
-/* The text of the hint after `given` ones; NULL where there are no more.  It stands in `words`. */
+/* The next hint after `given` hints, or NULL. The result points into `words`. */
 const char *lab_file_hint(const struct scenario_file *file, size_t given, struct words *words);
 
-/* What a check that is not met printed, as a part of a sentence. */
+/* Copies the first line of a failed check's output to `room`, without "check failed: ". */
 const char *lab_file_reason(const char *answer, char *room, size_t size);
 
 #endif

@@ -7,7 +7,7 @@
 
 enum { REASON_ROOM = 400 };
 
-/* A check of the way; the others look at the end alone. */
+/* A history check (course_check.h). */
 struct way {
   struct words words;
   struct course_sight sight;
@@ -20,7 +20,7 @@ struct watched_lab {
   size_t hints; /* given so far */
   size_t count;
   struct way *ways;
-  struct course_sight *before; /* the line that may be taken back */
+  struct course_sight *before; /* saved for rolling a line back */
 };
 
 static void look(struct watched_lab *lab) {
@@ -164,7 +164,7 @@ static void hear(struct watched_lab *lab, const char *line) {
   }
 }
 
-/* What the checks saw of a line that was none has not happened. */
+/* Runs a line. If it is invalid, rolls back what the checks observed. */
 static void run(struct watched_lab *lab, struct world *world, const char *line,
                 struct world_line *answer) {
   for (size_t i = 0; i < lab->count; i++)

@@ -16,7 +16,7 @@ static bool only_reads(struct scenario *scenario, const char *line) {
          (reach == REACH_READS || reach == REACH_SHOWN || reach == REACH_SILENT);
 }
 
-/* `before`: NULL where the line only reads. */
+/* `before`: NULL if the line only reads. */
 static void run(struct scenario *scenario, const struct world *before, const char *line,
                 struct world_line *answer) {
   struct world *world = scenario->world;

@@ -1,5 +1,5 @@
-/* Format 1, as its last program wrote it: its checksum goes over the rows with the columns, the
- * durations and the switches of format_1.def, in that order. */
+/* Verifies a format 1 database. Its checksum covers the columns, timings and switches of
+ * format_1.def, in that order. */
 #include "model/state/digest.h"
 #include "sim/store/store_format.h"
 #include <stdio.h>
@@ -108,7 +108,7 @@ static uint64_t sum_of_table(struct sum *sum, size_t table) {
   uint64_t total = 0;
   int length = snprintf(
       sql, sizeof sql, "SELECT id%s, %s FROM %s%s", tables[table].named ? ", name" : "",
-      tables[table].columns, tables[table].name, /* of a machine's attempts the last one counts */
+      tables[table].columns, tables[table].name, /* of a VM's attempts the last one counts */
       attempts ? " WHERE id IN (SELECT max(id) FROM migration GROUP BY id >> 32)" : "");
   assert(length > 0 && (size_t)length < sizeof sql);
   (void)length;

@@ -1,7 +1,6 @@
 #ifndef SIM_STORE_STORE_FORMAT_H
 #define SIM_STORE_STORE_FORMAT_H
-/* Databases of other versions of this program: which can be opened, and how an older one becomes
- * one of today (docs/database.md, "Formats"). */
+/* Checks a database's format and upgrades older formats (docs/database.md, "Formats"). */
 #include "sim/store/store_state.h"
 
 #define STORE_NOT_RENEWED "the database of an older wsfcsim could not be renewed, and is as it was"
@@ -9,18 +8,18 @@
 /* Whether the database is one of ours that this program can open. */
 bool store_format_check(struct store *store, char *problem, size_t room);
 
-/* Makes a database of before one of today, in a transaction that stays open: the next commit keeps
- * it, when its content has been loaded and believed.  `checked`: its content was compared with a
- * checksum of its own format, and has none of today's yet. */
+/* Upgrades an older database in a transaction that stays open until the content has been loaded and
+ * validated. Sets *checked if the content was verified against the old format's checksum and has no
+ * current checksum yet. */
 bool store_format_renew(struct store *store, bool *checked, char *problem, size_t room);
 
-/* The numbers by which the two above know a database; of a new one. */
+/* Writes the schema size and the digest of the views, which the two functions above read. */
 void store_format_write(struct store *store);
 
-/* Compares a database of format 1 with its checksum; NULL when it is what was written. */
+/* Verifies the checksum of a format 1 database. Returns an error message, or NULL. */
 const char *store_format_1_check(sqlite3 *db);
 
-/* One number that a statement gives; false where it gives none. */
+/* Runs a query for one number. Returns false if it yields no row. */
 bool store_query_number(sqlite3 *db, const char *sql, int64_t *number);
 bool store_setting(sqlite3 *db, const char *name, int64_t *value);
 

@@ -1,4 +1,4 @@
-/* Names a database cannot have, and files that have several. */
+/* Validates database file names, and finds write-ahead logs under a file's other hard links. */
 #define _POSIX_C_SOURCE 200809L /* lstat */
 #include "sim/store/store_state.h"
 #include <stdio.h>

@@ -1,4 +1,4 @@
-/* One owner at a time, whatever name leads to the file (docs/decisions/0005). */
+/* Locks a database for one process, whichever path it is opened by (docs/decisions/0005). */
 #include "sim/store/store_state.h"
 #include <stdio.h>
 #include <string.h>
@@ -7,7 +7,7 @@ enum { OWNER_WAIT_MS = 500, LOOK_MS = 20, PATH_ROOM = 4096 };
 
 /* --- the names --- */
 
-/* The name a path has in the end: without links, and whatever folder the process goes to later. */
+/* The absolute path, with symbolic links resolved. */
 static const char *real_name(sqlite3 *db) {
   const char *name = db == NULL ? NULL : sqlite3_db_filename(db, "main");
   return name == NULL ? "" : name;
@@ -52,8 +52,7 @@ static sqlite3_file *file_of(const struct store *store) {
   return file != NULL && file->pMethods != NULL ? file : NULL;
 }
 
-/* Whether the log can be one that leaves readers alone; some file systems have no memory to share.
- */
+/* Tries to enable WAL mode, which fails on file systems without shared memory. */
 static bool use_log(struct store *store, int *result) {
   sqlite3_stmt *statement = NULL;
   *result = sqlite3_prepare_v2(store->db, "PRAGMA journal_mode = WAL", -1, &statement, NULL);
@@ -65,8 +64,8 @@ static bool use_log(struct store *store, int *result) {
   return has;
 }
 
-/* SQLite's own lock for the one who is going to write. With a log (WAL) SQLite has no use for it,
- * keeps it until the file is closed, and lets readers in. */
+/* Takes SQLite's RESERVED lock. WAL mode does not use that lock, so it stays until the file is
+ * closed and does not block readers. */
 bool store_lock_file(struct store *store, char *error, size_t room) {
   int result = SQLITE_OK;
   store->has_log = use_log(store, &result);
@@ -79,7 +78,7 @@ bool store_lock_file(struct store *store, char *error, size_t room) {
       break;
     (void)sqlite3_sleep(LOOK_MS);
   }
-  /* What was read before may be what another owner has replaced, under another name. */
+  /* Drop cached pages: a previous owner may have changed the file through another name. */
   (void)sqlite3_db_release_memory(store->db);
   if (result == SQLITE_OK || result == SQLITE_ROW)
     return true;
@@ -114,7 +113,7 @@ void store_save_moved(struct store *store) {
   (void)sqlite3_wal_checkpoint_v2(store->db, NULL, SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
 }
 
-/* SQLite leaves the log where a file was that has gone. */
+/* SQLite leaves the WAL files behind if the database was moved or deleted. */
 static void remove_log(const char *file) {
   static const char *const endings[] = {"-wal", "-shm"};
   sqlite3_vfs *system = sqlite3_vfs_find(NULL);

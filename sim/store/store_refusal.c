@@ -1,4 +1,4 @@
-/* Why a database was not written, for people and as ClusAPI says it. */
+/* Translates a failed database write into a message and a Win32 status. */
 #include "model/state/status.h"
 #include "sim/store/store_state.h"
 #include <errno.h>
@@ -35,8 +35,7 @@ static const struct cause *find(const struct cause *causes, size_t count, int co
   return NULL;
 }
 
-/* The system's own number for what SQLite calls an I/O error: errno is another one by now, and the
- * file that was written keeps it. */
+/* The errno behind an SQLite I/O error. It is read from the file, as errno has changed since. */
 static int system_error(sqlite3 *db) {
   static const int files[] = {SQLITE_FCNTL_JOURNAL_POINTER, SQLITE_FCNTL_FILE_POINTER};
   int error = 0;

@@ -19,7 +19,7 @@ enum {
 
 static const char no_memory[] = "out of memory";
 
-/* --- hashes: 0 where there is nothing --- */
+/* --- hashes: 0 if there is nothing --- */
 
 static uint64_t hash_of_bytes(uint32_t view, const uint8_t *bytes, size_t size) {
   return digest_bytes(digest_number(DIGEST_START, view), bytes, size);
@@ -156,7 +156,7 @@ static void write_views(struct store *store) {
   store->other_hashes_known = true;
 }
 
-/* A copy never changes: those between the ones that are left go, and new ones come. */
+/* Copies are immutable, so only delete the pruned ones and insert new ones. */
 static void write_copies(struct store *store) {
   const struct configuration_copies *copies = &store->engine->copies;
   for (uint32_t i = 0; i <= copies->count; i++) {
@@ -240,7 +240,7 @@ static const char *read_timer(struct store *store, sqlite3_stmt *row) {
   return fits ? NULL : invalid;
 }
 
-/* A view can be made of it at any time. */
+/* Whether a loaded copy is valid enough to create a view from. */
 static bool is_configuration(const struct engine *engine, struct cluster *cluster) {
   for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
     if (cluster->count[kind] > engine->cluster->count[kind])

@@ -1,4 +1,4 @@
-/* What v_quorum and v_vote read beside the tables.  A number that is missing is 0. */
+/* Stores the settings that the views v_quorum and v_vote need. A missing setting means 0. */
 #include "model/quorum/quorum.h"
 #include "sim/store/store_format.h"
 #include "sim/store/store_state.h"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Twice the room; NULL, and the bytes are gone, where that is too much. */
+/* Doubles the buffer. On failure or at the limit, frees it and returns NULL. */
 static char *grow(char *bytes, size_t *room, size_t most) {
   char *grown = *room < most ? realloc(bytes, *room * 2) : NULL;
   *room *= 2;

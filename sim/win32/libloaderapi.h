@@ -1,7 +1,7 @@
 #ifndef SIM_WIN32_LIBLOADERAPI_H
 #define SIM_WIN32_LIBLOADERAPI_H
-/* Programs that load ClusAPI.dll when they need it: it and ResUtils.dll are libclusapi.so and
- * libresutils.so, whatever their folder.  There is no other DLL. */
+/* Run-time loading of ClusAPI.dll and ResUtils.dll, which map to libclusapi.so and libresutils.so
+ * in any folder. No other DLL can be loaded. */
 #include "sim/win32/windef.h"
 
 typedef struct HINSTANCE__ *HINSTANCE, *HMODULE;

@@ -1,6 +1,6 @@
 #ifndef SIM_WIN32_SAL_H
 #define SIM_WIN32_SAL_H
-/* <sal.h> and the other words of Windows' declarations that mean nothing to gcc and clang. */
+/* <sal.h> and other Windows annotations that gcc and clang do not know. */
 
 #define VOID  void
 #define CONST const

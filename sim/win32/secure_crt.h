@@ -1,7 +1,7 @@
 #ifndef SIM_WIN32_SECURE_CRT_H
 #define SIM_WIN32_SECURE_CRT_H
-/* Functions of Windows' C library that know the room they write to: what does not fit leaves an
- * empty text and ERANGE.  In C++ an array tells its own room. */
+/* The bounds-checked functions of Windows' C library. On overflow they leave an empty string and
+ * return ERANGE. The C++ overloads deduce an array's size. */
 #include "sim/win32/windef.h"
 
 #define _TRUNCATE ((size_t)-1) /* as much as fits */

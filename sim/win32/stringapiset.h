@@ -1,7 +1,6 @@
 #ifndef SIM_WIN32_STRINGAPISET_H
 #define SIM_WIN32_STRINGAPISET_H
-/* Texts: code pages, of which every one is UTF-8, and functions of kernel32 and of Windows' C
- * library. */
+/* String functions of kernel32 and Windows' C library. Every code page is treated as UTF-8. */
 #include "sim/win32/windef.h"
 
 #ifdef __cplusplus

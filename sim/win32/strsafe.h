@@ -1,7 +1,7 @@
 #ifndef SIM_WIN32_STRSAFE_H
 #define SIM_WIN32_STRSAFE_H
-/* <strsafe.h>: a text that does not fit is cut, and STRSAFE_E_INSUFFICIENT_BUFFER says so (sdk-api,
- * strsafe.h).  Cch: the room in characters; Cb: in bytes. */
+/* <strsafe.h>. On overflow the functions truncate and return STRSAFE_E_INSUFFICIENT_BUFFER
+ * (sdk-api, strsafe.h). Cch sizes are in characters, Cb sizes in bytes. */
 #include "sim/win32/windows.h"
 
 #define STRSAFE_MAX_CCH               2147483647

@@ -59,7 +59,7 @@ BOOL WINAPI SetConsoleCtrlHandler(PHANDLER_ROUTINE HandlerRoutine, BOOL Add);
 #define InterlockedExchange(value, wanted) __atomic_exchange_n((value), (wanted), __ATOMIC_SEQ_CST)
 static inline LONG InterlockedCompareExchange(volatile LONG *value, LONG wanted, LONG expected) {
   __atomic_compare_exchange_n(value, &expected, wanted, 0, __ATOMIC_SEQ_CST, __ATOMIC_SEQ_CST);
-  return expected; /* what was there, in both cases */
+  return expected; /* the previous value */
 }
 
 #endif

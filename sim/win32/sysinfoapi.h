@@ -21,7 +21,7 @@ typedef enum _COMPUTER_NAME_FORMAT {
 extern "C" {
 #endif
 
-/* The node that ClusAPI takes a node handle of NULL for. */
+/* Returns the name of the local node, which a NULL node handle means in ClusAPI. */
 BOOL WINAPI GetComputerNameW(LPWSTR lpBuffer, LPDWORD nSize);
 BOOL WINAPI GetComputerNameExW(COMPUTER_NAME_FORMAT NameType, LPWSTR lpBuffer, LPDWORD nSize);
 

@@ -50,7 +50,7 @@ static void *await_interrupts(void *context) {
   return NULL;
 }
 
-/* The threads that the program has started before still end it. */
+/* Ctrl+C still terminates the program if a thread started before this call receives it. */
 BOOL WINAPI SetConsoleCtrlHandler(PHANDLER_ROUTINE routine, BOOL add) {
   static sigset_t interrupts;
   static bool awaited;

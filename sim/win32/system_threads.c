@@ -1,6 +1,6 @@
-/* Time, threads and events as programs around ClusAPI use them.  What a thread can wait for is a
- * descriptor that can be read once it is signalled: that of a thread or an event, which the handle
- * points to, or that of GetNotifyEventHandle(), which is the handle itself. */
+/* Win32 time, thread and event functions. Each waitable object has a descriptor that becomes
+ * readable when it is signalled. A thread or event handle points to a struct object; the handle
+ * from GetNotifyEventHandle() is the descriptor itself. */
 #include "sim/win32/windows.h"
 #include <errno.h>
 #include <poll.h>
@@ -14,7 +14,7 @@ enum { DESCRIPTORS_MAX = 1 << 20 };
 struct object {
   int signalled;  /* a descriptor */
   unsigned users; /* its handle, and the thread itself while it runs */
-  bool resets;    /* who waited for it takes the signal */
+  bool resets;    /* an auto-reset event */
   LPTHREAD_START_ROUTINE start;
   LPVOID parameter;
   DWORD code;
@@ -175,7 +175,7 @@ static int milliseconds_left(DWORD milliseconds, ULONGLONG began) {
   return left > INT32_MAX ? INT32_MAX : (int)left;
 }
 
-/* False where another thread was faster. */
+/* False if another thread was faster. */
 static bool take(HANDLE handle) {
   const struct object *object = handle;
   return (uintptr_t)handle < DESCRIPTORS_MAX || !object->resets || take_signal(object);

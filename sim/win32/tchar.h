@@ -1,6 +1,6 @@
 #ifndef SIM_WIN32_TCHAR_H
 #define SIM_WIN32_TCHAR_H
-/* <tchar.h>: programs for ClusAPI are Unicode ones. */
+/* <tchar.h>, always in its Unicode form. */
 #include "sim/win32/windows.h"
 
 #define _T(quote)    L##quote

@@ -182,7 +182,7 @@ static void convert(struct output *output, const struct conversion *is, bool wid
 
 /* --- a whole format --- */
 
-/* Allocated; its text is NULL where memory is short. */
+/* Allocated; its text is NULL if memory is short. */
 static struct output format_text(const char *format, bool wide, va_list given) {
   struct output output = {.text = malloc(1), .room = 1};
   va_list arguments;

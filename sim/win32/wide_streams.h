@@ -68,7 +68,7 @@ private:
   std::ostream &stream_;
 };
 
-struct text_buffer { /* it has to be there before the base that writes to it */
+struct text_buffer { /* must be constructed before the base that writes to it */
   std::ostringstream bytes;
 };
 

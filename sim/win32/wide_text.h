@@ -1,12 +1,12 @@
 #ifndef SIM_WIN32_WIDE_TEXT_H
 #define SIM_WIN32_WIDE_TEXT_H
-/* Texts of 16-bit characters and their UTF-8.  What is no text becomes U+FFFD. */
+/* Conversion between UTF-16 and UTF-8. Invalid sequences become U+FFFD. */
 #include <stdbool.h>
 #include <stddef.h>
 #include <wchar.h>
 
-/* `count` characters, or bytes.  Both return what the whole text takes, and write as much of it as
- * fits into `room`, never half a character; no NUL is added. */
+/* Both convert `count` input units and return the length of the whole result. They write at most
+ * `room` units, never part of a character, and add no NUL. */
 size_t wide_to_utf8(const wchar_t *wide, size_t count, char *text, size_t room);
 size_t wide_from_utf8(const char *text, size_t count, wchar_t *wide, size_t room);
 

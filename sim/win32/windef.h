@@ -1,6 +1,6 @@
 #ifndef SIM_WIN32_WINDEF_H
 #define SIM_WIN32_WINDEF_H
-/* What the headers of Windows share: types, words of declarations, and the headers of C. */
+/* Types, annotations and C headers shared by the Windows headers. */
 #include "sim/clusapi/sdk/win32_types.h"
 #include "sim/win32/winerror.h"
 #include <stdarg.h>
@@ -18,7 +18,7 @@
 
 #ifdef __cplusplus
 #include <string>
-/* libstdc++.so has the functions of std::wstring for 32 bits: the program gets its own. */
+/* libstdc++.so instantiates std::wstring for a 32-bit wchar_t, so instantiate it again here. */
 template class std::basic_string<wchar_t>;
 #endif
 

@@ -1,8 +1,8 @@
 #ifndef SIM_WIN32_WINDOWS_H
 #define SIM_WIN32_WINDOWS_H
-/* <windows.h> for programs that are written for ClusAPI and compiled outside Windows: what such
- * programs use of Windows beside it, and no more.  wchar_t has 16 bits (-fshort-wchar), and
- * libclusapi-win32.a has what glibc takes for 32: texts, formats, wmain (docs/clusapi.md). */
+/* The part of <windows.h> that ClusAPI programs need to compile outside Windows. wchar_t has 16
+ * bits (-fshort-wchar), so libclusapi-win32.a replaces glibc's wide string and format functions. It
+ * also calls wmain (docs/clusapi.md). */
 #include "sim/win32/libloaderapi.h"
 #include "sim/win32/secure_crt.h"
 #include "sim/win32/stringapiset.h"
@@ -25,7 +25,7 @@ extern "C" {
 DWORD WINAPI GetLastError(void);
 void WINAPI SetLastError(DWORD dwErrCode);
 
-/* The number of an error, not a sentence about it, which is Windows' own. */
+/* FormatMessageW writes "Error N." instead of Windows' message text. */
 #define FORMAT_MESSAGE_ALLOCATE_BUFFER 0x100
 #define FORMAT_MESSAGE_IGNORE_INSERTS  0x200
 #define FORMAT_MESSAGE_FROM_SYSTEM     0x1000

@@ -25,7 +25,7 @@ static bool is_there(const char *path) {
   return result == 0;
 }
 
-/* The folder with the modules; false where there is none. */
+/* The folder with the modules; false if there is none. */
 static bool find_modules(char modules[MODULES_ROOM]) {
   char program[PATH_ROOM], manifest[3 * PATH_ROOM];
   size_t size = sizeof program;

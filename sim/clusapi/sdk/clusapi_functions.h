@@ -1,11 +1,9 @@
 #ifndef SIM_CLUSAPI_SDK_CLUSAPI_FUNCTIONS_H
 #define SIM_CLUSAPI_SDK_CLUSAPI_FUNCTIONS_H
-/* The functions of ClusAPI.
- *
- * What returns a DWORD returns a status, 0 for success.  What returns a handle, a BOOL or a state
- * returns NULL, FALSE or -1 when it fails, and GetLastError() says why.  Handles are closed with
- * the function of their kind.  Functions that are declared and not modelled answer 120;
- * docs/clusapi.md lists every function and what it does here. */
+/* The ClusAPI functions. Most return a Win32 status, 0 for success. Those that return a handle, a
+ * BOOL or a state return NULL, FALSE or -1 on failure and set the last error. Each kind of handle
+ * has its own close function. Functions that are not modelled fail with ERROR_CALL_NOT_IMPLEMENTED;
+ * see docs/clusapi.md. */
 #include "sim/clusapi/sdk/cluster_control_codes.h"
 #include "sim/clusapi/sdk/cluster_notifications.h"
 #include "sim/clusapi/sdk/cluster_objects.h"
@@ -20,8 +18,8 @@ extern "C" {
 
 /* --- the cluster --- */
 
-/* A reason is the text of an administrator for the event log.  The handler is asked for one by
- * functions that are called without. */
+/* A reason is an administrator's comment for the event log. The handler supplies one for functions
+ * that are called without it. */
 typedef BOOL(WINAPI *PCLUSAPI_PFN_REASON_HANDLER)(LPVOID lpParameter, HCLUSTER hCluster,
                                                   LPWSTR szReason, LPDWORD lpcchReason);
 typedef struct _CLUSAPI_REASON_HANDLER {
@@ -34,8 +32,8 @@ HCLUSTER WINAPI CreateCluster(PCREATE_CLUSTER_CONFIG pConfig,
                               PVOID pvCallbackArg);
 HCLUSTER WINAPI OpenCluster(LPCWSTR lpszClusterName);
 
-/* dwDesiredAccess of this function and of the other Open functions that have it: GENERIC_READ,
- * GENERIC_ALL or MAXIMUM_ALLOWED; what was granted is told. */
+/* In all Open...Ex functions the desired access is GENERIC_READ, GENERIC_ALL or MAXIMUM_ALLOWED.
+ * The last parameter receives the access granted. */
 HCLUSTER WINAPI OpenClusterEx(LPCWSTR lpszClusterName, DWORD DesiredAccess, DWORD *GrantedAccess);
 
 BOOL WINAPI CloseCluster(HCLUSTER hCluster);
@@ -50,26 +48,27 @@ DWORD WINAPI ClusterControlEx(HCLUSTER hCluster, HNODE hHostNode, DWORD dwContro
                               LPVOID lpInBuffer, DWORD nInBufferSize, LPVOID lpOutBuffer,
                               DWORD nOutBufferSize, LPDWORD lpBytesReturned, LPCWSTR lpszReason);
 
-/* How many there are; 0 with a last error for a handle that is none. */
+/* Returns the number of items. For an invalid handle, returns 0 and sets the last error. */
 DWORD WINAPI ClusterGetEnumCount(HCLUSENUM hEnum);
 
 /* lpClusterInfo may be NULL. */
 DWORD WINAPI GetClusterInformation(HCLUSTER hCluster, LPWSTR lpszClusterName,
                                    LPDWORD lpcchClusterName, LPCLUSTERVERSIONINFO lpClusterInfo);
 
-/* NULL stands for this machine. */
+/* A NULL name means the local computer. */
 DWORD WINAPI GetNodeClusterState(LPCWSTR lpszNodeName, LPDWORD pdwClusterState);
 
-/* Items instead of names.  *cbItem is the room, then what the item takes; 234 with a room that is
- * too small, a NULL item among them.  The other Ex enumerations do the same. */
+/* The Ex enumerations return items instead of names. *cbItem is the buffer size on input and the
+ * item's size on output. A NULL or short buffer gives ERROR_MORE_DATA. */
 HCLUSENUMEX WINAPI ClusterOpenEnumEx(HCLUSTER hCluster, DWORD dwType, PVOID pOptions);
 DWORD WINAPI ClusterGetEnumCountEx(HCLUSENUMEX hClusterEnum);
 DWORD WINAPI ClusterEnumEx(HCLUSENUMEX hClusterEnum, DWORD dwIndex, PCLUSTER_ENUM_ITEM pItem,
                            LPDWORD cbItem);
 DWORD WINAPI ClusterCloseEnumEx(HCLUSENUMEX hClusterEnum);
 
-/* New names.  Empty: 123; another object has it: 183.  A cluster's answers 5024, and holds at once
- * (docs/fidelity.md "cluster-name").  sdk-api setclustername, setclustergroupname ... */
+/* Renaming an object fails with ERROR_INVALID_NAME for an empty name and ERROR_ALREADY_EXISTS for a
+ * duplicate. Renaming the cluster returns ERROR_RESOURCE_PROPERTIES_STORED but takes effect at once
+ * (docs/fidelity.md "cluster-name"; sdk-api setclustername, setclustergroupname). */
 DWORD WINAPI SetClusterName(HCLUSTER hCluster, LPCWSTR lpszNewClusterName);
 DWORD WINAPI SetClusterNameEx(HCLUSTER hCluster, LPCWSTR lpszNewClusterName, LPCWSTR lpszReason);
 
@@ -126,7 +125,7 @@ DWORD WINAPI ClusterNodeCloseEnum(HNODEENUM hNodeEnum);
 DWORD WINAPI ClusterNodeGetEnumCount(HNODEENUM hNodeEnum);
 DWORD WINAPI GetClusterNodeId(HNODE hNode, LPWSTR lpszNodeId, LPDWORD lpcchName);
 
-/* The cluster behind a handle; close it like any other. */
+/* Returns a handle to the object's cluster, which the caller must close. */
 HCLUSTER WINAPI GetClusterFromNode(HNODE hNode);
 
 HNODE WINAPI OpenClusterNodeEx(HCLUSTER hCluster, LPCWSTR lpszNodeName, DWORD dwDesiredAccess,
@@ -137,14 +136,14 @@ DWORD WINAPI ClusterNodeEnumEx(HNODEENUMEX hNodeEnum, DWORD dwIndex, PCLUSTER_EN
                                LPDWORD cbItem);
 DWORD WINAPI ClusterNodeCloseEnumEx(HNODEENUMEX hNodeEnum);
 
-/* Evicting is accepted, and goes on when these return; the clean-up status is 0.  The last node:
- * 5009.  sdk-api evictclusternode; docs/fidelity.md "evict-node". */
+/* The eviction continues after these return; the clean-up status is 0. The last node gives
+ * ERROR_CANT_EVICT_ACTIVE_NODE (sdk-api evictclusternode; docs/fidelity.md "evict-node"). */
 DWORD WINAPI EvictClusterNode(HNODE hNode);
 DWORD WINAPI EvictClusterNodeEx(HNODE hNode, DWORD dwTimeOut, HRESULT *phrCleanupStatus);
 DWORD WINAPI EvictClusterNodeEx2(HNODE hNode, DWORD dwTimeout, HRESULT *phrCleanupStatus,
                                  LPCWSTR lpszReason);
 
-/* A host of the world joins; nothing calls back.  sdk-api addclusternode. */
+/* Adds a simulated host. The callback is never called (sdk-api addclusternode). */
 HNODE WINAPI AddClusterNode(HCLUSTER hCluster, PCWSTR lpszNodeName,
                             PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback,
                             PVOID pvCallbackArg);
@@ -152,7 +151,7 @@ HNODE WINAPI AddClusterNodeEx(HCLUSTER hCluster, PCWSTR lpszNodeName, DWORD dwFl
                               PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback,
                               PVOID pvCallbackArg);
 
-/* By the number GetClusterNodeId gives as a text. */
+/* nodeId is the number that GetClusterNodeId returns as a string. */
 HNODE WINAPI OpenClusterNodeById(HCLUSTER hCluster, DWORD nodeId);
 
 DWORD WINAPI ClusterNodeReplacement(HCLUSTER hCluster, LPCWSTR lpszNodeNameCurrent,
@@ -296,22 +295,23 @@ DWORD WINAPI ClusterResourceCloseEnumEx(HRESENUMEX hResourceEnumEx);
 /* Whether a dependency may be added. */
 BOOL WINAPI CanResourceBeDependent(HRESOURCE hResource, HRESOURCE hResourceDependent);
 
-/* FALSE with 5002 where it depends on no Network Name. */
+/* Fails with ERROR_DEPENDENCY_NOT_FOUND if the resource depends on no Network Name. */
 BOOL WINAPI GetClusterResourceNetworkName(HRESOURCE hResource, LPWSTR lpBuffer, LPDWORD nSize);
 
 DWORD WINAPI SetClusterResourceName(HRESOURCE hResource, LPCWSTR lpszResourceName);
 DWORD WINAPI SetClusterResourceNameEx(HRESOURCE hResource, LPCWSTR lpszResourceName,
                                       LPCWSTR lpszReason);
 
-/* A resource, with its whole dependency tree, to another group of the same owner: 5016 where it has
- * another one.  Flags other than 0: 120.  sdk-api changeclusterresourcegroup. */
+/* Moves a resource and its dependency tree to another group. Both groups must have the same owner
+ * (ERROR_HOST_NODE_NOT_GROUP_OWNER). Nonzero flags give ERROR_CALL_NOT_IMPLEMENTED (sdk-api
+ * changeclusterresourcegroup). */
 DWORD WINAPI ChangeClusterResourceGroup(HRESOURCE hResource, HGROUP hGroup);
 DWORD WINAPI ChangeClusterResourceGroupEx(HRESOURCE hResource, HGROUP hGroup, ULONGLONG Flags);
 DWORD WINAPI ChangeClusterResourceGroupEx2(HRESOURCE hResource, HGROUP hGroup, ULONGLONG Flags,
                                            LPCWSTR lpszReason);
 
-/* An online resource goes offline, with what needs it, and comes back.  dwFlags: 0, or 1 to ignore
- * locked mode.  docs/fidelity.md "restart-resource". */
+/* Takes an online resource and its dependents offline, then online again. dwFlags: 0, or 1 to
+ * ignore locked mode (docs/fidelity.md "restart-resource"). */
 DWORD WINAPI RestartClusterResource(HRESOURCE hResource, DWORD dwFlags);
 DWORD WINAPI RestartClusterResourceEx(HRESOURCE hResource, DWORD dwFlags, LPCWSTR lpszReason);
 
@@ -517,9 +517,9 @@ DWORD WINAPI GetClusterNotifyV2(HCHANGE hChange, DWORD_PTR *lpdwNotifyKey,
                                 DWORD dwMilliseconds);
 BOOL WINAPI CloseClusterNotifyPort(HCHANGE hChange);
 
-/* An event that is signaled while a notification waits in the port; the port closes it.  Outside
- * Windows it is the descriptor of an eventfd, to poll().  120 inside the simulator's own program.
- */
+/* Returns an event that is signaled while the port has a notification. The port closes it. Outside
+ * Windows it is an eventfd descriptor for poll(). Only the library implements it, not the wsfcsim
+ * program. */
 DWORD WINAPI GetNotifyEventHandle(HCHANGE hChange, LPHANDLE lphTargetEvent);
 
 DWORD WINAPI RegisterClusterResourceTypeNotifyV2(HCHANGE hChange, HCLUSTER hCluster, LONGLONG Flags,
@@ -527,13 +527,18 @@ DWORD WINAPI RegisterClusterResourceTypeNotifyV2(HCHANGE hChange, HCLUSTER hClus
 
 /* --- the cluster database as a registry --- */
 
-/* Groups, Networks, NetworkInterfaces, Nodes, Resources and ResourceTypes hold the objects by their
- * ids; their values are the common properties, those of "Parameters" below them the private ones.
- * Elsewhere keys and values may be made and deleted: a path and a name of 390 bytes of UTF-8, 1,024
- * bytes a value, 64 values a key (8 beyond).  2: it is not there; 5: it is the cluster's own, or
- * has keys below it; 234: the buffer is too small, the size is told; 259: behind the last.  Times
- * are 0, security attributes and options are not looked at.  sdk-api clusterregopenkey;
- * docs/fidelity.md "registry". */
+/* The keys Groups, Networks, NetworkInterfaces, Nodes, Resources and ResourceTypes have a subkey
+ * per object ID. Its values are the common properties; the private ones are under "Parameters".
+ * Other keys and values can be created and deleted. The limits are 390 bytes of UTF-8 for a path
+ * and name, 1,024 bytes per value and 64 values per key (ERROR_NOT_ENOUGH_MEMORY).
+ *
+ * ERROR_FILE_NOT_FOUND: no such key or value.
+ * ERROR_ACCESS_DENIED: it belongs to the cluster, or has subkeys.
+ * ERROR_MORE_DATA: the buffer is too small; the required size is returned.
+ * ERROR_NO_MORE_ITEMS: the end of an enumeration.
+ *
+ * Timestamps are 0, and security attributes and options are ignored (sdk-api clusterregopenkey;
+ * docs/fidelity.md "registry"). */
 HKEY WINAPI GetClusterKey(HCLUSTER hCluster, REGSAM samDesired);
 HKEY WINAPI GetClusterNodeKey(HNODE hNode, REGSAM samDesired);
 HKEY WINAPI GetClusterGroupKey(HGROUP hGroup, REGSAM samDesired);
@@ -632,7 +637,7 @@ DWORD WINAPI SetClusterServiceAccountPassword(LPCWSTR lpszClusterName, LPCWSTR l
                                               LPDWORD lpcbReturnStatusBufferSize);
 
 #ifndef _WIN32
-/* Of the calling thread (errhandlingapi.h); on Windows kernel32's. */
+/* The calling thread's last error (errhandlingapi.h). On Windows, kernel32 provides these. */
 DWORD WINAPI GetLastError(void);
 void WINAPI SetLastError(DWORD dwErrCode);
 #endif

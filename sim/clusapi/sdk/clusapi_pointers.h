@@ -261,7 +261,7 @@ CLUSAPI_POINTER(PCLUSTER_REG_READ_BATCH_ADD_COMMAND, ClusterRegReadBatchAddComma
 CLUSAPI_POINTER(PCLUSTER_REG_READ_BATCH_REPLY_NEXT_COMMAND, ClusterRegReadBatchReplyNextCommand);
 CLUSAPI_POINTER(PCLUSTER_SET_ACCOUNT_ACCESS, ClusterSetAccountAccess);
 
-/* These differ from the function of their name, or have none. */
+/* These have no function of the same name, or differ from its signature. */
 typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_REMOVE_GROUP_FROM_GROUPSET)(HGROUPSET hGroupSet);
 typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_REMOVE_GROUP_FROM_GROUPSET_EX)(HGROUPSET hGroupSet,
                                                                       LPCWSTR lpszReason);

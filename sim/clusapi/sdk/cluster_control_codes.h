@@ -9,7 +9,7 @@
 
 #ifdef __GNUC__
 #pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wpedantic" /* arrays without an end, structures without a name */
+#pragma GCC diagnostic ignored "-Wpedantic" /* flexible arrays, anonymous structures */
 #endif
 
 /* --- fields of a code --- */
@@ -70,7 +70,7 @@ typedef enum CLUSTER_CONTROL_OBJECT {
 #define CLUSCTL_GROUPSET_CODE(Function)      CLUSCTL_CODE_OF(CLUS_OBJECT_GROUPSET, Function)
 #define CLUSCTL_AFFINITYRULE_CODE(Function)  CLUSCTL_CODE_OF(CLUS_OBJECT_AFFINITYRULE, Function)
 
-/* The codes of a resource DLL's own: bit 21 (bit 23 in mingw-w64's header). */
+/* User-defined codes set bit 21 (bit 23 in mingw-w64's header). */
 #define CLUSCTL_USER_CODE(Function, Object)                                                        \
   CLUSCTL_CODE_OF(Object, ((Function) << CLUSCTL_FUNCTION_SHIFT) | CLCTL_USER_MASK)
 

@@ -1,11 +1,11 @@
 #ifndef SIM_CLUSAPI_SDK_CLUSTER_NOTIFICATIONS_H
 #define SIM_CLUSAPI_SDK_CLUSTER_NOTIFICATIONS_H
-/* What a notification port can be told. */
+/* The filters and flags of notification ports. */
 #include "sim/clusapi/sdk/win32_types.h"
 
 #ifdef __GNUC__
 #pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wpedantic" /* values of 32 bits */
+#pragma GCC diagnostic ignored "-Wpedantic" /* enumerators that exceed int */
 #endif
 
 typedef enum CLUSTER_NOTIFICATIONS_VERSION {
@@ -13,7 +13,7 @@ typedef enum CLUSTER_NOTIFICATIONS_VERSION {
   CLUSTER_NOTIFICATIONS_V2
 } CLUSTER_NOTIFICATIONS_VERSION;
 
-/* Ports of the first interface, CreateClusterNotifyPort (sdk-api ne-clusapi-cluster_change). */
+/* Version 1 ports: CreateClusterNotifyPort (sdk-api ne-clusapi-cluster_change). */
 typedef enum CLUSTER_CHANGE {
   CLUSTER_CHANGE_NODE_STATE = 0x1,
   CLUSTER_CHANGE_NODE_DELETED = 0x2,
@@ -50,8 +50,7 @@ typedef enum CLUSTER_CHANGE {
   CLUSTER_CHANGE_ALL = 0xFFFFFFFF
 } CLUSTER_CHANGE;
 
-/* Ports of the second one, CreateClusterNotifyPortV2: an object type, and the flags of that type.
- */
+/* Version 2 ports: CreateClusterNotifyPortV2 takes an object type and that type's flags. */
 typedef enum CLUSTER_OBJECT_TYPE {
   CLUSTER_OBJECT_TYPE_NONE = 0,
   CLUSTER_OBJECT_TYPE_CLUSTER,

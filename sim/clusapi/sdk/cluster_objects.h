@@ -6,7 +6,7 @@
 
 #ifdef __GNUC__
 #pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wpedantic" /* values of 32 bits */
+#pragma GCC diagnostic ignored "-Wpedantic" /* enumerators that exceed int */
 #endif
 
 /* --- handles --- */
@@ -57,7 +57,7 @@ typedef enum NODE_CLUSTER_STATE {
 
 #define MAX_CLUSTERNAME_LENGTH 63
 
-/* dwVersionInfoSize is the caller's: the size of this structure (sdk-api clusterversioninfo). */
+/* The caller sets dwVersionInfoSize to the structure's size (sdk-api clusterversioninfo). */
 typedef struct CLUSTERVERSIONINFO_NT4 {
   DWORD dwVersionInfoSize;
   WORD MajorVersion;
@@ -100,8 +100,8 @@ typedef enum CLUSTER_ENUM {
 #define CLUSTER_ENUM_ITEM_VERSION_1 1
 #define CLUSTER_ENUM_ITEM_VERSION   1
 
-/* Sizes in the items of the Ex enumerations are in bytes, with the NUL; the texts stand behind the
- * item in the same buffer. */
+/* Sizes in Ex enumeration items are in bytes and include the NUL. The strings follow the item in
+ * the same buffer. */
 typedef struct _CLUSTER_ENUM_ITEM {
   DWORD dwVersion;
   DWORD dwType;

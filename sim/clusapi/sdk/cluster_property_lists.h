@@ -6,7 +6,7 @@
 
 #ifdef __GNUC__
 #pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wpedantic" /* arrays without an end, structures without a name */
+#pragma GCC diagnostic ignored "-Wpedantic" /* flexible arrays, anonymous structures */
 #endif
 
 /* --- the syntax of a value --- */
@@ -100,8 +100,8 @@ typedef struct CLUSPROP_VALUE {
   DWORD cbLength;
 } CLUSPROP_VALUE, *PCLUSPROP_VALUE;
 
-/* C++ sources for Windows convert a pointer to a value into one to a CLUSPROP_VALUE, or to what the
- * value says of a disk: there the structures have these as bases. */
+/* In the SDK, C++ value structures derive from CLUSPROP_VALUE and from the disk structures, and
+ * programs rely on the implicit pointer conversions. */
 #if defined(__cplusplus) && __SIZEOF_WCHAR_T__ == 2
 #define CLUSPROP_HAS_BASES
 #define CLUSPROP_IS(...) : __VA_ARGS__
@@ -166,7 +166,7 @@ typedef struct CLUSPROP_SECURITY_DESCRIPTOR CLUSPROP_IS(CLUSPROP_VALUE) {
   };
 } CLUSPROP_SECURITY_DESCRIPTOR, *PCLUSPROP_SECURITY_DESCRIPTOR;
 
-/* Variables, or fields, with room for a value. */
+/* Declare a variable or field that is large enough for a value. */
 #define CLUSPROP_BINARY_DECLARE(name, cb)                                                          \
   struct {                                                                                         \
     CLUSPROP_SYNTAX Syntax;                                                                        \
@@ -362,7 +362,7 @@ typedef struct CLUSPROP_LIST {
   CLUSPROP_PROPERTY_NAME PropertyName;
 } CLUSPROP_LIST, *PCLUSPROP_LIST;
 
-/* A place in a list, whatever stands there. */
+/* A cursor into a list, viewed as any type of value. */
 typedef union CLUSPROP_BUFFER_HELPER {
   BYTE *pb;
   WORD *pw;

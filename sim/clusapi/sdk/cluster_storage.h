@@ -6,7 +6,7 @@
 
 #ifdef __GNUC__
 #pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wpedantic" /* arrays without an end, structures without a name */
+#pragma GCC diagnostic ignored "-Wpedantic" /* flexible arrays, anonymous structures */
 #endif
 
 /* --- disks --- */

@@ -1,4 +1,4 @@
-/* Get-ClusterLog: a file a node, with what the node's Cluster service logged. */
+/* Get-ClusterLog: writes each node's Cluster service log to a file. */
 #include "model/nodes/node.h"
 #include "sim/scenario/cmdlets/cluster_log_lines.h"
 #include "sim/scenario/cmdlets/cmdlet.h"

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* A cmdlet that was let in tells how it ended, even if quorum is lost while it waits. */
+/* Once connected, a cmdlet can report its result even if quorum is lost while it waits. */
 static uint32_t connect_to(struct cmdlet *cmdlet, const WCHAR *name) {
   const struct backend *backend = &cmdlet->scenario->backend;
   cmdlet->cluster = cmdlet->api->OpenCluster(name);
@@ -76,7 +76,7 @@ __attribute__((format(printf, 5, 0))) static void report(struct cmdlet *cmdlet, 
   struct scenario *scenario = cmdlet->scenario;
   char sentence[512];
   vsnprintf(sentence, sizeof sentence, format, arguments);
-  if (cmdlet->turns > 1) /* whoever goes on behind this object could not say it again */
+  if (cmdlet->turns > 1) /* a run resumed after this object could not repeat the error */
     scenario_keep_together(scenario, true);
   if (is_silent(cmdlet))
     return;

@@ -1,10 +1,8 @@
 #ifndef SIM_SCENARIO_CMDLETS_CMDLET_H
 #define SIM_SCENARIO_CMDLETS_CMDLET_H
-/* A cmdlet while it runs: its parameters, checked against parameters.def, and the cluster that
- * -Cluster names.
- *
- * A handler prints what the cmdlet prints, cmdlet_error() what the cluster refuses.  It calls
- * scenario_bad() where the line is no command. */
+/* A running cmdlet: its parameters, checked against parameters.def, and the cluster that -Cluster
+ * names. A handler prints the cmdlet's output, reports the cluster's errors with cmdlet_error(),
+ * and reports usage errors with scenario_bad(). */
 #include "sim/scenario/language/scenario_state.h"
 
 enum { CMDLET_VALUES_MAX = 64, CMDLET_PARAMETERS_MAX = 24 };
@@ -20,14 +18,14 @@ struct cmdlet_parameter {
 struct cmdlet {
   struct scenario *scenario;
   const struct clusapi_table *api;
-  HCLUSTER cluster; /* NULL for one that acts beside the cluster, unless -Cluster names one */
+  HCLUSTER cluster; /* NULL for a cmdlet that bypasses the cluster, unless -Cluster is given */
   const char *name; /* Get-ClusterNode, as it was typed */
   size_t column;
   size_t count;
   struct cmdlet_parameter parameters[CMDLET_PARAMETERS_MAX];
-  struct cmdlet_parameter *each; /* the one whose values come one after the other, or NULL */
+  struct cmdlet_parameter *each; /* the parameter that is iterated over, or NULL */
   size_t turn, turns;
-  char text[WORDS_TEXT_MAX]; /* the values of lists, cut apart */
+  char text[WORDS_TEXT_MAX]; /* storage for the items of lists */
 };
 
 typedef void cmdlet_handler(struct cmdlet *cmdlet);
@@ -38,39 +36,38 @@ typedef void cmdlet_handler(struct cmdlet *cmdlet);
 #undef COMMAND
 #undef CMDLET
 
-/* Takes the parameters, and opens the cluster; one that acts beside it needs none that runs.  False
- * where the cmdlet ends here: the line is no command, or the refusal has been printed. */
+/* Parses the parameters and opens the cluster. With `beside`, the cluster need not be running.
+ * Returns false after reporting an error. */
 bool cmdlet_begin(struct cmdlet *cmdlet, struct scenario *scenario, const struct words *words,
                   bool beside);
 
 /* The next value of a parameter that the cmdlet takes one by one; false after the last. */
 bool cmdlet_next(struct cmdlet *cmdlet);
 
-/* Closes the cluster; false where the line was no command, or its waiting was stopped. */
+/* Closes the cluster. Returns false after a usage error or an interrupted wait. */
 bool cmdlet_end(struct cmdlet *cmdlet);
 
-/* The parameters alone.  False with an error for an unknown one, one that is missing or given
- * twice, and a missing value.  The first word without a name is -Name's value, as it is for every
- * cmdlet here. */
+/* Only parses the parameters. Reports an error and returns false for an unknown, missing or
+ * repeated parameter, or a missing value. The first positional argument is the value of -Name. */
 bool cmdlet_take_parameters(struct cmdlet *cmdlet, const struct words *words);
 
 /* Whether the cmdlet takes objects of this kind from a pipeline. */
 bool cmdlet_takes_objects(const char *cmdlet, enum control_object object);
 
-/* NULL where the parameter was not given. */
+/* NULL if the parameter was not given. */
 const struct cmdlet_parameter *cmdlet_argument(const struct cmdlet *cmdlet, const char *name);
 
-/* Its first value, NULL where it was not given. */
+/* Its first value, NULL if it was not given. */
 const char *cmdlet_value(const struct cmdlet *cmdlet, const char *name);
 
-/* The same; NULL with an error where it must be there and is not. */
+/* Like cmdlet_value(), but reports an error if the parameter is missing. */
 const char *cmdlet_required(struct cmdlet *cmdlet, const char *name);
 
-/* The one that names a cluster: -Cluster, Get-Cluster's -Name.  *has: the cmdlet has one. */
+/* The argument that names the cluster: -Cluster, or -Name of Get-Cluster. Sets *has if the cmdlet
+ * accepts one. */
 const struct cmdlet_parameter *cmdlet_cluster_argument(const struct cmdlet *cmdlet, bool *has);
 
-/* Whether a list of names, which may have wildcards, has this one; NULL, a parameter that was not
- * given, names all. */
+/* Whether `name` matches any of `names`, which may have wildcards. NULL matches everything. */
 bool cmdlet_names(const struct cmdlet_parameter *names, const char *name);
 
 /* Like cmdlet_names(); also sets a bit in `matched` for each of the names that matches. */

@@ -13,7 +13,7 @@ struct hash_table {
   char text[HASH_TEXT_ROOM];
 };
 
-/* False for what is no hash table, or has more pairs than there is room for. */
+/* Returns false if the value is not a hash table or has too many pairs. */
 bool hash_table_read(const struct cmdlet_parameter *parameter, struct hash_table *table);
 
 #endif

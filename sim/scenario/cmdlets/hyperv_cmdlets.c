@@ -1,9 +1,9 @@
-/* Hyper-V's own cmdlets: they speak to hosts, beside the cluster. */
+/* Hyper-V cmdlets. They act on hosts directly, not through the cluster. */
 #include "model/reports/describe.h"
 #include "sim/scenario/cmdlets/hardware_cmdlet.h"
 #include "sim/scenario/cmdlets/vm_object.h"
 
-/* --- what changes a machine prints nothing --- */
+/* --- what changes a VM prints nothing --- */
 
 /* CLUSTER_NONE with an error. */
 static uint32_t named_vm(struct cmdlet *cmdlet) {
@@ -81,8 +81,7 @@ void cmdlet_move_vm(struct cmdlet *cmdlet) {
 
 /* --- Get-VM --- */
 
-/* Whether a resource that the command before has handed on is the machine's; every machine is meant
- * where it handed on others. */
+/* Whether the VM's resource was piped in. True for every VM if the input is not resources. */
 static bool is_of_given(struct scenario *scenario, const struct vm *vm) {
   const struct pipeline_objects *given = scenario_given(scenario);
   if (!scenario->pipeline.fed || given->object != CONTROL_OBJECT_RESOURCE)
@@ -94,7 +93,7 @@ static bool is_of_given(struct scenario *scenario, const struct vm *vm) {
   return false;
 }
 
-/* Whether a group or resource that was named is the machine's. */
+/* Whether a group or resource that was named is the VM's. */
 static bool is_of_objects(const struct cluster *cluster, const struct vm *vm,
                           const struct cmdlet_parameter *objects) {
   return objects == NULL ||

@@ -5,7 +5,7 @@
 
 bool name_pattern_is(const char *text);
 
-/* Whether the pattern, or a name without wildcards, means this name; case does not matter. */
+/* Whether the name matches the pattern, ignoring case. */
 bool name_pattern_matches(const char *pattern, const char *name);
 
 #endif

@@ -3,16 +3,16 @@
 /* The parameters of the cmdlets, for completion and documentation. */
 #include "model/state/cluster.h"
 
-/* One parameter of a cmdlet; those of one cmdlet stand together. */
+/* A cmdlet's parameter. The parameters of one cmdlet are consecutive. */
 struct scenario_parameter {
   const char *cmdlet, *name;
   bool modelled, flag;
-  enum object_kind names; /* of what its values are names; OBJECT_KIND_COUNT: of nothing */
+  enum object_kind names; /* the kind of object that its values name, or OBJECT_KIND_COUNT */
 };
 size_t scenario_parameter_count(void);
 struct scenario_parameter scenario_parameter_at(size_t index);
 
-/* The name of the parameter that an alias or a beginning stands for, without its dash; or NULL. */
+/* Resolves an alias or prefix to the parameter's name, without the dash. NULL if there is none. */
 const char *scenario_parameter_meant(const char *cmdlet, const char *typed);
 
 #endif

@@ -94,8 +94,8 @@ static bool has_type(struct scenario *scenario, HCLUSTER cluster, const char *na
   return false;
 }
 
-/* The core group of this type: names are others in other languages.  Before 2012 groups do not tell
- * their type. */
+/* Finds a core group by type, because names are localised. Before 2012, which has no GroupType,
+ * uses the English name. */
 static bool find_group(const struct cmdlet *cmdlet, enum group_type type,
                        char name[NAME_BYTES_MAX]) {
   struct search search = {.type = type};
@@ -132,7 +132,7 @@ static bool await_disks(struct cmdlet *cmdlet) {
          cmdlet_wait(cmdlet, cmdlet_group_settled, storage);
 }
 
-/* Brings Available Storage to the node of Cluster Group: disks change between the two.  False where
+/* Brings Available Storage to the node of Cluster Group: disks change between the two.  False if
  * the run was stopped. */
 static bool bring_together(struct cmdlet *cmdlet) {
   const struct clusapi_table *api = cmdlet->api;
@@ -157,8 +157,7 @@ static bool bring_together(struct cmdlet *cmdlet) {
   return cmdlet_wait(cmdlet, cmdlet_group_settled, storage);
 }
 
-/* Puts a disk into the core group of one type that is in that of the other; a disk of a role stays
- * where it is. */
+/* Moves a disk between the core groups. A disk that belongs to a role is not moved. */
 static uint32_t put_disk(const struct cmdlet *cmdlet, const char *disk, enum group_type from,
                          enum group_type to) {
   char old[NAME_BYTES_MAX], new[NAME_BYTES_MAX];
@@ -277,8 +276,8 @@ static uint32_t set_witness(const struct cmdlet *cmdlet, const char *name, DWORD
   return status;
 }
 
-/* A disk goes back to those that no role uses; a resource that stood for a place is deleted.  False
- * where the run was stopped. */
+/* Returns a disk witness to Available Storage, or deletes a share or cloud witness. False if the
+ * run was stopped. */
 static bool retire(struct cmdlet *cmdlet, const char *name, uint32_t *status) {
   if (!is_elsewhere(cmdlet, name)) {
     *status = put_disk(cmdlet, name, GROUP_TYPE_CORE_CLUSTER, GROUP_TYPE_AVAILABLE_STORAGE);
@@ -293,7 +292,7 @@ static bool retire(struct cmdlet *cmdlet, const char *name, uint32_t *status) {
 }
 
 /* Brings the resource online, and makes it the witness; it is where it was when it cannot be one.
- * False where the run was stopped. */
+ * False if the run was stopped. */
 static bool appoint(struct cmdlet *cmdlet, const char *name, DWORD type, uint32_t *status) {
   uint32_t ignored = WIN32_SUCCESS;
   *status = ask(cmdlet, name, cmdlet->api->OnlineClusterResource);

@@ -1,5 +1,5 @@
-/* Roles around a program, a script or a service: Add-ClusterGenericServiceRole and its like create
- * a group with a client access point, the disks that are named, and the resource that runs it. */
+/* Add-ClusterGenericServiceRole and its application and script variants. Each creates a group with
+ * a client access point, the named disks and the generic resource. */
 #include "sim/requests/requests.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/reading/object_access.h"
@@ -143,7 +143,7 @@ static bool default_name(struct cmdlet *cmdlet, const char *suffix, char name[NA
   return true;
 }
 
-/* Those that the line before has added still come online; false where the run was stopped. */
+/* Waits for disks that are still coming online. Returns false if the run was stopped. */
 static bool await_disks(struct cmdlet *cmdlet) {
   const struct cmdlet_parameter *disks = cmdlet_argument(cmdlet, "Storage");
   struct cmdlet_waiting waiting = {.scenario = cmdlet->scenario, .cluster = cmdlet->cluster};

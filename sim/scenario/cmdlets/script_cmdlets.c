@@ -1,4 +1,4 @@
-/* Cmdlets of PowerShell itself that cluster scripts begin with and wait with. */
+/* Import-Module and Start-Sleep, the PowerShell cmdlets that cluster scripts commonly use. */
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/reading/scenario_wait.h"
 

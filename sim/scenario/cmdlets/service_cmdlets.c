@@ -1,5 +1,5 @@
-/* Stop- and Start-ClusterNode, Stop- and Start-Cluster: they stop and start cluster services,
- * beside ClusAPI. */
+/* Stop-ClusterNode, Start-ClusterNode, Stop-Cluster and Start-Cluster. They control the Cluster
+ * service directly, not through ClusAPI. */
 #include "model/nodes/node.h"
 #include "model/nodes/quorum_loss.h"
 #include "model/reports/describe.h"

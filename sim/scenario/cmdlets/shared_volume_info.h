@@ -4,7 +4,8 @@
  * and free space. */
 #include "sim/scenario/language/scenario_state.h"
 
-/* Prints either for every volume of the disk; 0, or why it cannot be read. */
+/* Prints SharedVolumeInfo, or its Partition, for each volume of the disk. Returns a Win32
+ * status. */
 uint32_t shared_volume_info_print(struct scenario *scenario, HCLUSTER cluster, const char *disk,
                                   bool partition);
 

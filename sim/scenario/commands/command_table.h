@@ -1,6 +1,6 @@
 #ifndef SIM_SCENARIO_COMMANDS_COMMAND_TABLE_H
 #define SIM_SCENARIO_COMMANDS_COMMAND_TABLE_H
-/* The words of the language, for help and documentation. */
+/* The commands of the scenario language, for help and documentation. */
 #include <stdbool.h>
 #include <stddef.h>
 
@@ -12,7 +12,7 @@ struct scenario_word {
 size_t scenario_word_count(void);
 struct scenario_word scenario_word_at(size_t index);
 
-/* NULL where there is none; cmdlets in any case, as in PowerShell. */
+/* Returns NULL if not found. Cmdlet names ignore case, as in PowerShell. */
 const struct scenario_word *scenario_word_find(const char *name);
 
 #endif

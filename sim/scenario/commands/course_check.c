@@ -17,7 +17,7 @@ static bool read_duration(struct scenario *scenario, const struct word *word, ui
 
 /* --- check ever | never KIND NAME PROPERTY VALUE --- */
 
-/* What the property was at the task is nobody's doing. */
+/* Only a change to the value counts, not the value at the time of the task. */
 static void look_for_value(void *context, struct scenario *past) {
   struct course_sight *sight = context;
   struct property_reading now = sight->value.reading;

@@ -1,7 +1,7 @@
 #ifndef SIM_SCENARIO_COMMANDS_COURSE_CHECK_H
 #define SIM_SCENARIO_COMMANDS_COURSE_CHECK_H
-/* Checks of the way, not of the end: "check never vm SQL01 VmState Off".  A check begins, watches
- * the world from the task on, and says at the end whether it is met. */
+/* Checks on a lab's history rather than its final state, such as "check never vm SQL01 VmState
+ * Off". A check observes the world from the task on and reports at the end. */
 #include "sim/scenario/commands/course.h"
 #include "sim/scenario/reading/property_reading.h"
 
@@ -25,21 +25,22 @@ struct course_sight {
   } command;
 };
 
-/* Whether the command is one of them, by its second word. */
+/* Whether a check command is a history check. */
 bool is_course_check(const struct words *words);
 
-/* False with an error where the words are no such check.  They have to last as long as it does. */
+/* Parses the check; reports an error and returns false if it is invalid. `words` must outlive
+ * `sight`. */
 bool course_check_begin(struct scenario *scenario, const struct words *words,
                         struct course_sight *sight);
 
-/* How it watches; a kind that needs no callback has none. */
+/* The check's callbacks. Those that it does not need are NULL. */
 struct course_watch course_check_watch(struct course_sight *sight);
 
-/* Prints where the check is not met, as command_check() does. */
+/* Prints a message if the check failed, as command_check() does. */
 void course_check_end(const struct course_sight *sight, uint64_t now, uint64_t lasted,
                       struct text *output);
 
-/* All of it for a scenario or a session, whose commands since the task are known. */
+/* Parses, replays and reports a check, for a scenario or session with a transcript. */
 bool course_check(struct scenario *scenario, const struct words *words);
 
 #endif

@@ -108,7 +108,7 @@ static bool take_sides(struct scenario *scenario, const struct words *words, uin
   return true;
 }
 
-/* "KIND NAME WORD"; `at` is moved behind it. */
+/* "KIND NAME WORD"; `at` is advanced past it. */
 static bool take_fault(struct scenario *scenario, const struct words *words, size_t *at,
                        struct event *event) {
   size_t i = 0;
@@ -144,7 +144,7 @@ static bool take_fault(struct scenario *scenario, const struct words *words, siz
   return row->quantity == QUANTITY_NONE || take_value(scenario, words, word, row, event);
 }
 
-/* "on NETWORK" of a link or a partition; `at` is moved behind it. */
+/* "on NETWORK" of a link or a partition; `at` is advanced past it. */
 static bool take_network(struct scenario *scenario, const struct words *words, size_t *at,
                          struct event *event) {
   bool link = event->kind == EVENT_LINK_CUT || event->kind == EVENT_LINK_MENDED;
@@ -268,7 +268,7 @@ static bool recurrence(struct scenario *scenario, const struct words *words, siz
   return true;
 }
 
-/* What else happens to a host that has crashed is refused; the world says no more than that. */
+/* The world reports only ERROR_INVALID_STATE for a crashed host, so explain that case. */
 static bool refused(struct scenario *scenario, const struct words *words, const struct event *event,
                     uint32_t status) {
   bool crashed = status == WIN32_INVALID_STATE && event_subject(event->kind) == OBJECT_NODE &&

@@ -4,9 +4,9 @@
 
 enum { SECOND = 1000000, MEGABYTE = 1000000 };
 
-/* Guests write the same pages again and again: a power of the time, fitted to database servers
- * under few and many clients from 1 s to 25 s (docs/fidelity.md, loads).  Within a second nearly
- * every page is another one. */
+/* Guests rewrite the same pages, so dirty memory grows as a power of time. The curves are fitted
+ * from 1 s to 25 s to database servers with few and many clients (docs/fidelity.md, loads). Below a
+ * second, growth is almost linear. */
 static const struct {
   const char *name;
   uint32_t megabytes, percent; /* dirty after a second, and the exponent */

@@ -5,7 +5,7 @@
 
 #define GUEST_LOADS "light, heavy or idle"
 
-/* Gives the machine the dirty curve of this load; false where there is none of this name. */
+/* Gives the VM the dirty curve of this load; false if there is none of this name. */
 bool guest_load_set(struct world_vm *vm, const char *name);
 
 #endif

@@ -1,4 +1,4 @@
-/* The command "reboot": a host restarts, in order. */
+/* The command "reboot": shuts a host down cleanly and starts it again. */
 #include "model/nodes/node_drain.h"
 #include "model/step.h"
 #include "sim/requests/world_hardware.h"

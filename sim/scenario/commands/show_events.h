@@ -2,8 +2,7 @@
 #define SIM_SCENARIO_COMMANDS_SHOW_EVENTS_H
 #include "sim/scenario/language/scenario_state.h"
 
-/* The event logs of all nodes as one, the oldest line first, those of hosts that are off included.
- */
+/* Prints the merged event logs of all nodes, oldest first, including hosts that are off. */
 void show_events(struct scenario *scenario);
 
 #endif

@@ -23,7 +23,7 @@ static void put_witness(struct text *text, const struct cluster *cluster, bool v
               QUORUM_WITNESS);
 }
 
-/* No node knows it, and whoever works on either side should. */
+/* No real node could know of the other side, but the user should. */
 static void warn_of_other_sides(struct scenario *scenario) {
   const struct cluster *cluster = world_cluster(scenario->world);
   for (uint32_t view = 0; view < world_view_count(scenario->world); view++) {

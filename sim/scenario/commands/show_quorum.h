@@ -5,7 +5,7 @@
 
 void show_quorum(struct scenario *scenario);
 
-/* The same as a node knows it that is no active member. */
+/* The same from the viewpoint of a node that is not an active member. */
 void show_quorum_outside(struct scenario *scenario, uint32_t index);
 
 #endif

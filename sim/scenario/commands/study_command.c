@@ -1,4 +1,4 @@
-/* Words that have a meaning in studies and in files, and none in a scenario that runs. */
+/* Error messages for commands that are valid only in a study or a scenario file. */
 #include "sim/scenario/language/scenario_state.h"
 
 bool command_study(struct scenario *scenario, const struct words *words) {

@@ -1,6 +1,6 @@
 #ifndef SIM_SCENARIO_LANGUAGE_SCENARIO_OPTIONS_H
 #define SIM_SCENARIO_LANGUAGE_SCENARIO_OPTIONS_H
-/* How a scenario is run, and who is told of it. */
+/* Options and callbacks for running a scenario. */
 #include "model/derived.h" /* released programs get cluster_derive() from here */
 #include "model/state/cluster.h"
 
@@ -15,12 +15,12 @@ struct scenario_options {
   uint64_t seed;
   uint64_t speed_percent; /* 0: as fast as it goes */
   bool hurry;             /* Ctrl-C ends a command's waiting instead of the run */
-  /* A cluster that is not simulated here, or NULL; changing it must be allowed. */
+  /* An external cluster, or NULL. It is read-only unless allow_changes is set. */
   const struct backend *elsewhere;
   bool allow_changes;
-  /* Called when the world has been made or opened, before the first command; NULL: nobody. */
+  /* Optional. Called once the world is created or opened, before the first command. */
   void (*on_world)(void *context, struct world *world);
-  /* Each command before it runs, and what it printed; NULL: nobody. */
+  /* Optional. Called before each command, and with its output. */
   void (*on_command)(void *context, uint64_t now, const char *command);
   void (*on_output)(void *context, const char *output);
   void *context;

@@ -1,4 +1,4 @@
-/* What the handlers of commands use. */
+/* The state of a running scenario, and helpers for command handlers. */
 #include "sim/scenario/language/scenario_state.h"
 #include <stdarg.h>
 #include <stdio.h>

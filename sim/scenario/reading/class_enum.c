@@ -25,7 +25,7 @@ const char *class_enum_source(enum control_object object, const char *property) 
   return NULL;
 }
 
-/* Adds the words of the bits; false where they are no flags, or one has no word. */
+/* Adds the words of the bits; false if they are no flags, or one has no word. */
 static bool add_flags(enum control_object object, const char *property, uint64_t number,
                       struct text *text) {
   uint64_t known = 0;

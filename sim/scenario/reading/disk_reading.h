@@ -16,7 +16,7 @@ struct disk_reading {
   CLUS_PARTITION_INFO_EX partitions[DISK_READING_PARTITIONS_MAX];
 };
 
-/* The disk that begins at *at, which is moved behind it; false at the end of the list. */
+/* Reads the disk at offset *at and advances past it. Returns false at the end of the list. */
 bool disk_reading_next(const struct object_answer *list, size_t *at, struct disk_reading *disk);
 
 #endif

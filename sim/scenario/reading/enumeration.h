@@ -1,21 +1,20 @@
 #ifndef SIM_SCENARIO_READING_ENUMERATION_H
 #define SIM_SCENARIO_READING_ENUMERATION_H
-/* ClusAPI's enumerations of names, which all work alike: an index, a name, a buffer that may be too
- * small, and ERROR_NO_MORE_ITEMS behind the last one. */
+/* Iterates over any ClusAPI enumeration of names, growing the buffer as needed. */
 #include "sim/scenario/reading/cluster_reader.h"
 
-/* ClusterEnum and its like, without what they say of the type. */
+/* Wraps ClusterEnum or a similar function, without the type output. */
 typedef DWORD enumeration_next(const struct clusapi_table *api, void *list, DWORD index,
                                WCHAR *name, DWORD *units);
 
 struct enumeration {
-  void *list; /* as the function that opens it gave it; NULL: that failed */
+  void *list; /* the enumeration's handle; NULL if it could not be opened */
   enumeration_next *next;
-  const char *kind, *of; /* "resources of", "SQL01": for what cannot be read; `of` may be NULL */
+  const char *kind, *of; /* for error messages: "resources of", "SQL01"; `of` may be NULL */
 };
 
-/* Calls back for every name until the callback says no.  0, or what ended it too early, which is
- * noted (unread.h); so is a name that is too long for the language. */
+/* Calls `visit` for each name until it returns false. Returns a Win32 status. Errors and overlong
+ * names are recorded (unread.h). */
 uint32_t enumeration_visit(struct scenario *scenario, HCLUSTER cluster,
                            const struct enumeration *enumeration, reader_visit *visit,
                            void *context);

@@ -1,6 +1,6 @@
 #ifndef SIM_SCENARIO_READING_SCENARIO_WAIT_H
 #define SIM_SCENARIO_READING_SCENARIO_WAIT_H
-/* Waiting: simulated time passes, or the wall clock beside a cluster that is not simulated here. */
+/* Waits in simulated time, or in real time for an external cluster. */
 #include "sim/scenario/language/scenario_state.h"
 
 /* Lets time pass; *met says whether the condition came to hold.  False when it was stopped. */

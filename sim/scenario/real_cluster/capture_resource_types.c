@@ -1,5 +1,4 @@
-/* Resource types in a capture: those that somebody registered, and those of Windows that are not
- * modelled where a resource has them. */
+/* Captures registered resource types, and unmodelled Windows types that a resource uses. */
 #include "sim/scenario/real_cluster/capture_state.h"
 
 /* ClusApi.h: the types that Windows brings along, without those that are modelled. */

@@ -1,4 +1,4 @@
-/* The witness in a capture.  Its resource is there by now, with the properties of the real one. */
+/* Captures the quorum configuration. The witness resource has been captured already. */
 #include "sim/scenario/reading/unread.h"
 #include "sim/scenario/real_cluster/capture_state.h"
 #include <string.h>

@@ -1,8 +1,8 @@
 #ifndef TOOLS_COMMAND_COMMON_TERMINAL_TEXT_H
 #define TOOLS_COMMAND_COMMON_TERMINAL_TEXT_H
-/* What others have named, printed for people.  On a terminal, control characters and those that
- * turn the direction of writing are shown by their number, as <U+001B>: a name must not move the
- * cursor or hide what stands behind it.  Files and pipes get every byte as it is. */
+/* Prints untrusted text. On a terminal, control and bidirectional characters appear as <U+001B>, so
+ * that a name cannot move the cursor or hide other text. Files and pipes get the bytes
+ * unchanged. */
 #include <stdio.h>
 
 void print_text(FILE *stream, const char *text);
