@@ -29,4 +29,8 @@ struct scenario_result scenario_run(const char *path, const struct scenario_file
                                     const struct scenario_options *options);
 void scenario_result_free(struct scenario_result *result);
 
+/* A file may be included only for the cluster that it builds. The output of its commands is
+ * therefore compared only where it states an output, and for checks. */
+bool scenario_output_is_compared(const struct scenario_command *command);
+
 #endif

@@ -100,9 +100,7 @@ static const char *line_of_file(const void *from, size_t index) {
   return file->commands[index].text;
 }
 
-/* An included file may be there for what it builds alone: what its commands print is compared where
- * it says so, and where a check fails. */
-static bool is_compared(const struct scenario_command *command) {
+bool scenario_output_is_compared(const struct scenario_command *command) {
   struct words words;
   return command->path == NULL || command->expected[0] != '\0' ||
          words_begin(command->text, "check", &words);
@@ -136,7 +134,8 @@ static bool run_command(struct scenario *scenario, const char *path,
     return false;
   }
   result->commands++;
-  if (strcmp(text_get(&scenario->output), command->expected) != 0 && is_compared(command)) {
+  if (strcmp(text_get(&scenario->output), command->expected) != 0 &&
+      scenario_output_is_compared(command)) {
     result->differences++;
     report_difference(result, path, scenario, command);
   }

@@ -70,6 +70,9 @@ expect 2 't.scn:1:10: .*no command of the file was kept' shell 'run t.scn'
 expect 2 'no such file|No such file' shell 'run missing.scn'
 printf '%s\nhots\n' "$world" >t.scn
 expect 2 't.scn:5:1: unknown command .*no command of the file was kept' shell 'run t.scn'
+printf 'host A memory=1GiB\nNew-Cluster C -Node A\n' >silent.inc
+echo 'include silent.inc' >including.scn
+expect 0 '^A +Up' shell Get-ClusterNode including.scn
 expect 0 'help COMMAND' shell help
 expect 0 'Not modelled yet: -VMId' shell 'help Move-ClusterVirtualMachineRole'
 expect 2 'unknown command' shell 'help nonsense'

@@ -263,7 +263,8 @@ static bool run_commands(struct shell *shell, const struct scenario_file *file, 
                        "%s:%zu:%zu: %s; no command of the file was kept", path, command->line,
                        failed_at, error);
     }
-    bool differs = strcmp(answer.output, command->expected) != 0;
+    bool differs =
+        strcmp(answer.output, command->expected) != 0 && scenario_output_is_compared(command);
     *differences += differs;
     shell->expected = differs ? command->expected : NULL;
     shell_print(shell, command->text, &answer);
