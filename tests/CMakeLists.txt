@@ -218,7 +218,7 @@ foreach(name wrong_calls documented_refusals find_properties property_tables par
 endforeach()
 # A program of before, linked with the library of before and run with today's.
 add_library(earlier_library SHARED library/earlier_library.c)
-set_target_properties(earlier_library PROPERTIES OUTPUT_NAME wsfcsim-clusapi SOVERSION 0
+set_target_properties(earlier_library PROPERTIES OUTPUT_NAME clusapi SOVERSION 0
   LIBRARY_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/earlier)
 add_executable(earlier_program library/earlier_program.c)
 target_link_libraries(earlier_program PRIVATE earlier_library)
