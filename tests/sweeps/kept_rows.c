@@ -1,9 +1,11 @@
 /* Whatever an instant changed is in the database when it is committed, whoever changed it.
- * Usage: kept_rows DATABASE SCENARIO... */
+ * Usage: kept_rows DATABASE SCENARIO...
+ * With WSFCSIM_WORLDS_SAMPLE=N it takes one scenario in five; N selects which. */
 #include "sim/requests/world_state.h"
 #include "sim/store/store_state.h"
 #include "tests/sweeps/sweep_run.h"
 #include <stdio.h>
+#include <stdlib.h>
 
 struct look {
   struct world *world;
@@ -56,8 +58,12 @@ static void on_command(void *context, uint64_t now, const char *command) {
 }
 
 int main(int count, char **arguments) {
-  unsigned instants = 0, violations = 0;
+  unsigned instants = 0, violations = 0, scenarios = 0;
+  const char *sample = getenv("WSFCSIM_WORLDS_SAMPLE");
   for (int i = 2; i < count; i++) {
+    if (sample != NULL && (i + strtol(sample, NULL, 10)) % 5 != 0)
+      continue;
+    scenarios++;
     struct scenario_file file;
     struct look look = {.path = arguments[i]};
     struct scenario_options options = {.limits = &sweep_lab_limits,
@@ -76,6 +82,6 @@ int main(int count, char **arguments) {
     scenario_file_free(&file);
     sweep_remove(arguments[1]);
   }
-  printf("%u instants of %d scenarios, %u violations\n", instants, count - 2, violations);
+  printf("%u instants of %u scenarios, %u violations\n", instants, scenarios, violations);
   return instants > 0 && violations == 0 ? 0 : 1;
 }
