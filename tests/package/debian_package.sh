@@ -43,6 +43,9 @@ inside wsfcsim --version
 inside wsfcsim run /usr/share/wsfcsim/scenarios
 inside wsfcsim run /usr/share/wsfcsim/scenarios/start-here/live-migration.scn --db /tmp/lab.db
 printf 'show time\n' | inside wsfcsim shell
+cp -r "$root/tests/manual" "$work/system/tmp/"
+tutorials=/usr/share/doc/wsfcsim/docs/tutorials
+inside sh /tmp/manual/examples.sh /usr/bin /usr/share/wsfcsim /tmp/tutorial $tutorials/training.md $tutorials/what-if.md
 inside sh -c 'apt-get install -y --no-install-recommends /tmp/wsfcsim-dev_*.deb gcc libc6-dev pkg-config' >"$work/log" 2>&1 ||
   { tail -n 20 "$work/log"; exit 1; }
 inside sh -c 'cc /tmp/cluster_user.c $(pkg-config --cflags --libs wsfcsim) -o /tmp/user && /tmp/user'
