@@ -92,7 +92,8 @@ install(DIRECTORY docs/examples DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT ws
 
 # --- PowerShell modules: the package brings their assembly, or the first import compiles it ---
 set(modules ${CMAKE_INSTALL_DATADIR}/wsfcsim/powershell)
-install(DIRECTORY clients/powershell/ DESTINATION ${modules} COMPONENT wsfcsim-powershell PATTERN programs EXCLUDE)
+install(DIRECTORY clients/powershell/ DESTINATION ${modules} COMPONENT wsfcsim-powershell PATTERN programs EXCLUDE
+  PATTERN *.csproj EXCLUDE)
 install(PROGRAMS clients/powershell/programs/shutdown DESTINATION ${modules}/programs COMPONENT wsfcsim-powershell)
 install(CODE "
   if(CMAKE_INSTALL_COMPONENT STREQUAL \"wsfcsim-powershell\") # it takes a minute, and may need a network

@@ -1,19 +1,19 @@
 #!/bin/sh
-# The assembly of the PowerShell modules, WORK/Wsfcsim.PowerShell.dll, made by the .NET SDK for all
-# versions of PowerShell that they run on.  Exits with 77 and the reason where that is not possible: then
-# the first import compiles one.
-# Usage: powershell_assembly.sh ROOT WORK
+# Builds the assembly of the PowerShell modules, WORK/Wsfcsim.PowerShell.dll, with the .NET SDK.  Exits with 77 and the
+# reason if a tool or NuGet package is unavailable, and with 1 if the sources do not compile.
+# Usage: powershell_assembly.sh ROOT WORK [MSBUILD_OPTION...]
 set -u
 root=$1 work=$2
+shift 2
+project=$root/clients/powershell/Wsfcsim.PowerShell.csproj
 mkdir -p "$work"
-command -v dotnet >/dev/null || { echo 'there is no .NET SDK'; exit 77; }
+dotnet --version >/dev/null 2>&1 || { echo 'the .NET SDK is not installed'; exit 77; }
 pwsh=$(sh "$root/tools/pwsh" "$work") || { echo "$pwsh"; exit 77; }
-cp "$root/packaging/powershell_assembly.csproj" "$work/"
-if "$pwsh" -NoProfile -NonInteractive -File "$root/clients/powershell/compile.ps1" -Generated "$work/generated.cs" >"$work/log" 2>&1 &&
-  dotnet build -nologo -v quiet -c Release -o "$work/out" "$work/powershell_assembly.csproj" \
-    "-p:Modules=$root/clients/powershell" "-p:Generated=$work/generated.cs" >"$work/log" 2>&1; then
-  cp "$work/out/Wsfcsim.PowerShell.dll" "$work/"
-else
-  echo "the assembly cannot be built: $(grep -m 1 error "$work/log" || tail -n 1 "$work/log")"
+if ! dotnet build "$project" -nologo -v quiet -c Release --disable-build-servers -o "$work/out" \
+  "-p:ArtifactsPath=$work" "-p:Pwsh=$pwsh" -p:RunAnalyzers=false -p:NuGetAudit=false "$@" >"$work/log" 2>&1; then
+  sort -u "$work/log"
+  grep -q 'error NU1301' "$work/log" || exit 1
+  echo 'the NuGet packages cannot be downloaded'
   exit 77
 fi
+cp "$work/out/Wsfcsim.PowerShell.dll" "$work/"

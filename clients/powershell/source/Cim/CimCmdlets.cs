@@ -1,4 +1,4 @@
-// The cmdlets of the module CimCmdlets, which Linux does not have, for simulated computers.
+// The cmdlets of the CimCmdlets module, which PowerShell lacks on Linux, implemented for simulated hosts.
 using System;
 using System.Collections;
 using System.Collections.Generic;
@@ -11,7 +11,7 @@ using NativeErrorCode = Microsoft.Management.Infrastructure.NativeErrorCode;
 
 namespace Wsfcsim
 {
-    /// <summary>A name for a computer: nothing stays open.</summary>
+    /// <summary>Remembers a computer name. Unlike a real session, it holds no connection.</summary>
     public sealed class CimSession
     {
         public uint Id { get; }
@@ -32,7 +32,7 @@ namespace Wsfcsim
             internal uint Last;
         }
 
-        /// <summary>Each runspace has its own.</summary>
+        /// <summary>The open sessions of each runspace.</summary>
         private static readonly ConditionalWeakTable<Runspace, Sessions> Open =
             new ConditionalWeakTable<Runspace, Sessions>();
         private static Sessions Mine => Open.GetOrCreateValue(Runspace.DefaultRunspace);
@@ -49,14 +49,14 @@ namespace Wsfcsim
         }
     }
 
-    /// <summary>Errors as CIM servers and their clients number them.</summary>
+    /// <summary>Base class of the CIM cmdlets. Reports errors with the codes that CIM uses on Windows.</summary>
     public abstract class CimCommand : PSCmdlet
     {
         protected abstract void Run();
 
         protected override void ProcessRecord() => Try(Run);
 
-        /// <summary>What is refused is an error; the pipeline goes on.</summary>
+        /// <summary>Runs the action and reports a CIM or cluster error as a non-terminating error.</summary>
         internal void Try(Action action)
         {
             try
@@ -93,7 +93,7 @@ namespace Wsfcsim
         internal virtual ErrorRecord Record(CimError e) =>
             Record(e, e.Code == 0 ? "MiClientApiError_Ok" : $"HRESULT 0x{e.Code:x8}", e.Status, e.Category, e.Subject);
 
-        /// <summary>A Win32 status is an HRESULT of the facility Win32.</summary>
+        /// <summary>Reports a Win32 error as an HRESULT with FACILITY_WIN32.</summary>
         internal virtual ErrorRecord Record(ClusterCmdletException e) =>
             Record(
                 e,
@@ -103,7 +103,7 @@ namespace Wsfcsim
                 null
             );
 
-        /// <summary>At each computer that is named, at those of the sessions, or at this one.</summary>
+        /// <summary>Runs the action for each session or named computer, or for the local computer.</summary>
         internal void At(string[] computers, CimSession[] sessions, Action<CimPlace> action)
         {
             foreach (string computer in sessions?.Select(one => one.ComputerName) ?? computers ?? new string[] { null })
@@ -450,7 +450,7 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
         internal string Protocol { get; set; }
     }
 
-    /// <summary>Simulated computers answer by both protocols alike.</summary>
+    /// <summary>The protocol is recorded, but makes no difference to a simulated host.</summary>
     [Cmdlet(VerbsCommon.New, "CimSessionOption")]
     [Alias("ncso")]
     public sealed class NewCimSessionOptionCommand : CimCommand
@@ -502,7 +502,7 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
         }
     }
 
-    /// <summary>Sessions by what they are named by.</summary>
+    /// <summary>Base class of the cmdlets that select sessions by ID, name or computer.</summary>
     public abstract class CimSessionCommand : CimCommand
     {
         protected const string ByComputer = "ComputerNameSet",

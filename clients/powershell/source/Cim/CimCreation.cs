@@ -1,4 +1,4 @@
-// The CimCmdlets that make and delete instances.
+// New-CimInstance and Remove-CimInstance.
 using System;
 using System.Collections;
 using System.Linq;
@@ -6,7 +6,7 @@ using System.Management.Automation;
 
 namespace Microsoft.Management.Infrastructure.CimCmdlets
 {
-    /// <summary>Instances in memory, of any class, as tests make them.  Objects of the cluster are made by methods.</summary>
+    /// <summary>Supports only -ClientOnly, which tests use for mocks. CIM methods create cluster objects.</summary>
     [Cmdlet(VerbsCommon.New, "CimInstance", SupportsShouldProcess = true)]
     [Alias("ncim")]
     [OutputType("Microsoft.Management.Infrastructure.CimInstance")]
@@ -90,7 +90,7 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
         [Alias("OT")]
         public uint OperationTimeoutSec { get; set; }
 
-        /// <summary>By the method that its class has for it.</summary>
+        /// <summary>Calls the Delete method of the instance's class.</summary>
         private void Delete(Wsfcsim.CimInstance instance)
         {
             Wsfcsim.CimMethod method = instance.Class.Methods.Find(one =>

@@ -1,4 +1,4 @@
-// Where CIM events come from: the cluster's notifications, and instances that are compared from time to time.
+// The two sources of CIM events: cluster notifications, and polling of instances for changes.
 using System;
 using System.Collections;
 using System.Collections.Generic;
@@ -28,14 +28,16 @@ namespace Wsfcsim
 
     internal interface IEventSource : IDisposable
     {
-        /// <summary>What has happened since the last call.</summary>
+        /// <summary>Returns the events since the last call.</summary>
         IEnumerable<EventRow> Take();
     }
 
-    /// <summary>MSCluster_Event and the classes below it.  The second interface of notifications has the new state.</summary>
+    /// <summary>
+    /// MSCluster_Event and its subclasses. Uses a version 2 notification port, which reports the new state.
+    /// </summary>
     internal sealed class ClusterEvents : IEventSource
     {
-        // CLUSTER_OBJECT_TYPE and filters; the class; EventObjectType; EventTypeMinor, a CLUSTER_CHANGE
+        // Columns: CLUSTER_OBJECT_TYPE, filter flags, class suffix, EventObjectType, EventTypeMinor (CLUSTER_CHANGE).
         private static readonly (uint Type, long Filter, string Class, uint Subject, uint Change)[] Table =
         {
             (7, 0x10, "StateChange", 2, 0x1),
@@ -90,7 +92,7 @@ namespace Wsfcsim
                 throw new ClusterCmdletException("The cluster sends no notifications.", ClusApi.GetLastError());
         }
 
-        public void Dispose() => ClusApi.CloseClusterNotifyPort(_port);
+        public void Dispose() => _ = ClusApi.CloseClusterNotifyPort(_port);
 
         public IEnumerable<EventRow> Take()
         {
@@ -131,7 +133,8 @@ namespace Wsfcsim
                             ["EventObjectName"] = name,
                             ["EventObjectType"] = kind.Subject,
                             ["EventObjectPath"] =
-                                $"MSCluster_{Subjects[kind.Subject]}.Name=\"{name.Replace("\\", "\\\\").Replace("\"", "\\\"")}\"",
+                                $"MSCluster_{Subjects[kind.Subject]}.Name="
+                                + $"\"{name.Replace("\\", "\\\\").Replace("\"", "\\\"")}\"",
                             ["EventNewState"] = BitConverter.ToUInt32(_value, 0),
                         }
                     );
@@ -149,13 +152,13 @@ namespace Wsfcsim
             }
             catch (ClusterCmdletException)
             {
-                // It has been deleted since, and is nowhere.
+                // The object was deleted after the event, so it has no group or node.
             }
             return row;
         }
     }
 
-    /// <summary>__InstanceOperationEvent and the classes below it.  WITHIN counts the cluster's seconds.</summary>
+    /// <summary>__InstanceOperationEvent and its subclasses. The WITHIN interval is in simulated time.</summary>
     internal sealed class InstanceEvents : IEventSource
     {
         private readonly CimPlace _place;

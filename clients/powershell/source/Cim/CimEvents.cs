@@ -1,5 +1,5 @@
-// Subscriptions to CIM events.  The library has no thread that would tell of them: they are collected after
-// each cmdlet, and by a timer while the script sleeps or waits.
+// Register-CimIndicationEvent. The library has no thread that could deliver events, so they are collected after each
+// cmdlet, and by a timer while the script sleeps or waits.
 using System;
 using System.Collections.Concurrent;
 using System.Collections.Generic;
@@ -38,7 +38,10 @@ namespace Wsfcsim
         private IEventSource Open() =>
             _query.Target != null ? new InstanceEvents(_place, _query) : (IEventSource)new ClusterEvents(_place);
 
-        /// <summary>PowerShell does not tell when a subscriber without a .NET event ends: it is asked.</summary>
+        /// <summary>
+        /// Starts delivery. `wanted` is polled, because PowerShell does not report the removal of a subscriber that has
+        /// no .NET event.
+        /// </summary>
         internal void Begin(Func<bool> wanted, Action<CimInstance> raise)
         {
             _wanted = wanted;
@@ -48,7 +51,7 @@ namespace Wsfcsim
             Deliver();
         }
 
-        /// <summary>The process has another cluster, and the ports are closed: subscriptions go on with that one.</summary>
+        /// <summary>Called when the cluster is replaced. Subscriptions reopen their ports on the new one.</summary>
         internal static void Forget()
         {
             lock (Library.Lock)
@@ -69,7 +72,7 @@ namespace Wsfcsim
             }
             catch (ClusterCmdletException)
             {
-                // A cluster that does not answer has no events; it is asked again.
+                // The cluster is unreachable. The next delivery tries again.
             }
         }
 
@@ -87,7 +90,8 @@ namespace Wsfcsim
                 All.ForEach(one => one.Collect());
                 Clock.Change(PauseMilliseconds, Timeout.Infinite);
             }
-            // One thread at a time keeps the order.  Nobody waits for it: it may itself wait for an -Action that calls a cmdlet.
+            // Only one thread raises events, to keep their order. Waiting for that thread could deadlock, because it
+            // may be waiting for an -Action block that calls a cmdlet.
             if (!Monitor.TryEnter(Due))
                 return;
             try

@@ -1,5 +1,5 @@
-// Instances of CIM classes, as PowerShell shows them.  The types of Microsoft.Management.Infrastructure
-// need a library that Linux rarely has: these are our own, with the names of the CIM types.
+// CIM instances and their properties. These classes replace those of Microsoft.Management.Infrastructure, which need a
+// native library that is rarely installed on Linux.
 using System;
 using System.Collections;
 using System.Collections.Generic;
@@ -40,7 +40,7 @@ namespace Wsfcsim
         public override string ToString() => Name + " = " + (_value is string text ? "\"" + text + "\"" : _value);
     }
 
-    /// <summary>By name in any case, and in the order of the class.</summary>
+    /// <summary>Properties in declaration order, with case-insensitive lookup by name.</summary>
     public sealed class CimPropertyList : IEnumerable<CimProperty>
     {
         private readonly List<CimProperty> _all;
@@ -60,7 +60,7 @@ namespace Wsfcsim
 
     public sealed class CimInstance
     {
-        /// <summary>What it was read from; null for an instance within another.</summary>
+        /// <summary>The source of the values; null for an embedded or client-only instance.</summary>
         internal CimRow Row { get; }
         internal CimClass Class { get; }
 
@@ -87,7 +87,7 @@ namespace Wsfcsim
 
         internal IEnumerable<CimProperty> Keys => CimInstanceProperties.Where(one => one.Declaration.IsKey);
 
-        /// <summary>Takes values for its properties; nothing is stored yet.</summary>
+        /// <summary>Changes properties in memory. Store writes them to the cluster.</summary>
         internal void Assign(IDictionary values)
         {
             foreach (DictionaryEntry pair in values ?? new Hashtable())
@@ -109,7 +109,7 @@ namespace Wsfcsim
 
         private bool IsModified => CimInstanceProperties.Any(one => one.IsValueModified);
 
-        /// <summary>Stores what was assigned, in it and in the instances within.</summary>
+        /// <summary>Writes the modified properties to the cluster, including those of embedded instances.</summary>
         internal void Store()
         {
             List<CimProperty> changes = CimInstanceProperties
@@ -148,7 +148,7 @@ namespace Wsfcsim
         }
     }
 
-    /// <summary>A member of the object that PowerShell shows; Set-CimInstance writes what was assigned.</summary>
+    /// <summary>Exposes a CIM property to PowerShell and records assignments for Set-CimInstance.</summary>
     internal sealed class CimMember : PSNoteProperty
     {
         private readonly CimProperty _property;
@@ -188,7 +188,7 @@ namespace Wsfcsim
             [CimType.DateTime] = typeof(DateTime),
         };
 
-        /// <summary>The type that holds a value, as the tables write it.</summary>
+        /// <summary>Returns the name of the value's CIM type, as written in data/Cim/properties.csv.</summary>
         internal static string TypeOf(object value) =>
             value is Array items
                 ? TypeOf(items.Cast<object>().FirstOrDefault()).TrimEnd('[', ']') + "[]"
@@ -198,7 +198,7 @@ namespace Wsfcsim
                     .FirstOrDefault()
                     ?? "object";
 
-        /// <summary>A value as the type has it.  -1 is the largest number of one without a sign, and the other way round.</summary>
+        /// <summary>Converts a value to a CIM type. 32-bit numbers wrap: -1 and 0xFFFFFFFF are equivalent.</summary>
         internal static object Convert(CimType type, object value)
         {
             value = value is PSObject wrapped ? wrapped.BaseObject : value;
@@ -227,7 +227,7 @@ namespace Wsfcsim
             return LanguagePrimitives.ConvertTo(value, Types[type], CultureInfo.InvariantCulture);
         }
 
-        /// <summary>Instances within others are shown as instances, too.</summary>
+        /// <summary>Wraps an embedded instance for PowerShell. Other values are unchanged.</summary>
         internal static object Shown(object value) => value is CimInstance instance ? instance.Shown : value;
 
         internal static PSObject Show(CimClass type)
@@ -237,7 +237,7 @@ namespace Wsfcsim
             return shown;
         }
 
-        /// <summary>Once for each: PowerShell keeps the members with the object.</summary>
+        /// <summary>Adds type names and properties. Call it once: PowerShell keeps them with the instance.</summary>
         internal static PSObject Show(CimInstance instance, string computer)
         {
             const string name = "Microsoft.Management.Infrastructure.CimInstance";
@@ -258,7 +258,7 @@ namespace Wsfcsim
             );
         }
 
-        /// <summary>What is shown unless somebody asks for more.</summary>
+        /// <summary>Sets the properties that PowerShell displays by default.</summary>
         internal static PSObject ShowOnly(PSObject shown, IEnumerable<string> names)
         {
             shown.Members.Add(

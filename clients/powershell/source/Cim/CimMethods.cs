@@ -1,4 +1,4 @@
-// Methods of CIM instances.  Most are a cmdlet with other names: data/Cim/methods.csv says which.
+// Runs CIM methods. data/Cim/methods.csv maps most of them to a cmdlet and its parameters.
 using System;
 using System.Collections;
 using System.Collections.Generic;
@@ -13,7 +13,7 @@ namespace Wsfcsim
 {
     internal static class CimMethods
     {
-        /// <summary>What a method returns, by the names of its output parameters.</summary>
+        /// <summary>Runs a method and returns its output parameters by name.</summary>
         internal static Dictionary<string, object> Invoke(
             CimPlace place,
             CimClass type,
@@ -48,7 +48,7 @@ namespace Wsfcsim
             string[] words = method.Work.Split(' ');
             if (words[1] != "=")
                 return Results(method, Run(place, words[0], Parameters(words, instance, arguments)));
-            // a property that is assigned
+            // The form "Property = Argument" assigns an argument to a property.
             new PSObject(((ClusterRow)instance.Row).Object).Properties[words[0]].Value = arguments.TryGetValue(
                 words[2],
                 out object value
@@ -70,8 +70,11 @@ namespace Wsfcsim
             }
         }
 
-        /// <summary>Pairs of -Parameter and a source: $Name is a property of the instance, DrainType=1 whether an argument
-        /// has this value, TimeOut|0 an argument with its default, true a switch.  What was not given is left out.</summary>
+        /// <summary>
+        /// Builds cmdlet parameters from the "-Parameter source" pairs of methods.csv. A source is a property of the
+        /// instance ($Name), a test of an argument (DrainType=1), an argument with an optional default (TimeOut|0), or
+        /// true for a switch. Parameters without a value are omitted.
+        /// </summary>
         private static Dictionary<string, object> Parameters(
             string[] words,
             CimInstance instance,
@@ -152,7 +155,7 @@ namespace Wsfcsim
             return results;
         }
 
-        // --- those that are no cmdlet ---
+        // --- methods without an equivalent cmdlet ---
 
         private static readonly Dictionary<string, Func<CimInstance, Dictionary<string, object>, object>> Special =
             new Dictionary<string, Func<CimInstance, Dictionary<string, object>, object>>
@@ -168,7 +171,7 @@ namespace Wsfcsim
         private const uint Completed = 0,
             InvalidState = 32775;
 
-        /// <summary>Returns when the machine has the state, or why it does not get it.</summary>
+        /// <summary>Changes the VM's state and waits. Returns InvalidState if the change is not allowed.</summary>
         private static object RequestStateChange(CimInstance instance, Dictionary<string, object> arguments)
         {
             VirtualMachine machine = ((MachineRow)instance.Row).Machine
@@ -202,7 +205,7 @@ namespace Wsfcsim
                 return InvalidState;
             var parameters = new Dictionary<string, object> { ["VM"] = new[] { machine } };
             if (cmdlet == "Stop-VM")
-                parameters["TurnOff"] = true; // Disabled is the power switch
+                parameters["TurnOff"] = true; // the CIM state Disabled means turning the power off
             Run(instance.Row.Place, cmdlet, parameters);
             return Completed;
         }
@@ -223,7 +226,7 @@ namespace Wsfcsim
             return null;
         }
 
-        /// <summary>The buffer and the flags of MoveClusterGroupEx: so a live migration is asked for.</summary>
+        /// <summary>Passes the buffer and flags to MoveClusterGroupEx. Scripts use this for live migration.</summary>
         private static object MoveWithParameters(CimInstance instance, Dictionary<string, object> arguments)
         {
             ClusterObject group = ((ClusterRow)instance.Row).Object;

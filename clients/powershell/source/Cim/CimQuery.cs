@@ -1,4 +1,4 @@
-// WQL, the language of queries to WMI (learn.microsoft.com/windows/win32/wmisdk/wql-sql-for-wmi):
+// Parses and runs WQL, the query language of WMI (learn.microsoft.com/windows/win32/wmisdk/wql-sql-for-wmi):
 // SELECT with its WHERE clause, ASSOCIATORS OF and REFERENCES OF.
 using System;
 using System.Collections.Generic;
@@ -12,7 +12,7 @@ namespace Wsfcsim
 {
     internal sealed class CimQuery
     {
-        /// <summary>The class of SELECT, and the properties; null is all of them.</summary>
+        /// <summary>The class after FROM. Columns has the selected properties, or is null for *.</summary>
         private CimClass Class { get; set; }
         internal List<string> Columns { get; private set; }
         private Func<CimRow, bool> _condition = row => true;
@@ -26,7 +26,7 @@ namespace Wsfcsim
 
         private string Option(string name) => _options.TryGetValue(name, out string value) ? value : null;
 
-        // --- words ---
+        // --- tokens ---
 
         private enum Kind
         {
@@ -43,9 +43,12 @@ namespace Wsfcsim
             internal string Text;
         }
 
-        // A backslash is one only before a backslash or a quote.
+        // In a string, a backslash may only escape a backslash or a quote.
         private static readonly Regex Tokens = new Regex(
-            @"\G\s*(?:(?<Word>[A-Za-z_]\w*(?:\.\w+)?)|(?<Text>'(?:[^'\\]|\\['""\\])*'|""(?:[^""\\]|\\['""\\])*"")|(?<Number>-?\d+(?:\.\d+)?)|(?<Sign><=|>=|<>|!=|[=<>(),*]))",
+            @"\G\s*(?:(?<Word>[A-Za-z_]\w*(?:\.\w+)?)"
+                + @"|(?<Text>'(?:[^'\\]|\\['""\\])*'|""(?:[^""\\]|\\['""\\])*"")"
+                + @"|(?<Number>-?\d+(?:\.\d+)?)"
+                + @"|(?<Sign><=|>=|<>|!=|[=<>(),*]))",
             RegexOptions.CultureInvariant
         );
         private static readonly Kind[] Kinds = { Kind.Word, Kind.Text, Kind.Number, Kind.Sign };
@@ -162,7 +165,7 @@ namespace Wsfcsim
             return query;
         }
 
-        /// <summary>The same from the parameters -Filter and -Property.</summary>
+        /// <summary>Builds a SELECT query from the parameters -Filter and -Property.</summary>
         internal static CimQuery Of(CimClass type, string filter, IEnumerable<string> properties)
         {
             // Windows pastes -Property into a SELECT statement, so "*" and "Name, State" are valid.
@@ -191,7 +194,7 @@ namespace Wsfcsim
         private bool Shows(CimDeclaration property) =>
             Columns == null || Columns.Any(name => CimSchema.Same(name, property.Name));
 
-        /// <summary>What it finds at a computer.</summary>
+        /// <summary>Returns the matching instances on one computer.</summary>
         internal IEnumerable<CimInstance> Run(CimPlace place, string space, bool shallow, bool keyOnly)
         {
             if (Path == null)
@@ -217,13 +220,13 @@ namespace Wsfcsim
 
         // --- events ---
 
-        /// <summary>The class whose instances are watched, and the seconds between two looks; null for the cluster's own events.</summary>
+        /// <summary>The class that is polled every Within seconds; null for MSCluster_Event queries.</summary>
         internal CimClass Target { get; private set; }
         internal double Within { get; private set; }
 
         internal static CimQuery OfEvents(string space, string text) => Select(space, text, true);
 
-        // The class is needed before the condition is read: its properties may come first there.
+        // Looks ahead for the ISA class, because the condition may use its properties before it names the class.
         private void TakeWatched()
         {
             if (!Class.Is("MSCluster_Event") && !Class.Is("__InstanceOperationEvent"))
@@ -249,7 +252,7 @@ namespace Wsfcsim
             Target = CimSchema.Find(Class.Space, named[0]);
         }
 
-        /// <summary>The event, if it is one of those that are asked for; else null.</summary>
+        /// <summary>Returns the event if it matches the query, otherwise null.</summary>
         internal CimInstance Match(CimRow row) =>
             row.Class.Is(Class.CimClassName) && _condition(row) ? row.Instance(Shows) : null;
 
@@ -447,7 +450,7 @@ namespace Wsfcsim
                 : throw CimError.Query();
         }
 
-        /// <summary>A CIM_DATETIME, which ends with its offset from UTC in minutes, or a date as PowerShell reads it.</summary>
+        /// <summary>Parses a CIM_DATETIME, which ends with its UTC offset in minutes, or a PowerShell date.</summary>
         private static DateTime Time(string text)
         {
             Match cim = Regex.Match(text, @"^([0-9]{14}\.[0-9]{6})([+-][0-9]{3})$");
@@ -470,7 +473,7 @@ namespace Wsfcsim
                 : throw CimError.Query();
         }
 
-        /// <summary>% is any text, _ a character, [a-f] one of these, [^a-f] none of them.</summary>
+        /// <summary>Translates a LIKE pattern: % is any text, _ one character, [a-f] and [^a-f] are sets.</summary>
         private static Regex Pattern(string text)
         {
             string pattern = Regex.Replace(
@@ -493,11 +496,15 @@ namespace Wsfcsim
         // --- paths ---
 
         private static readonly Regex ObjectPath = new Regex(
-            @"^(?:(?<space>.*):)?(?<class>\w+)(?:\.|(?==))(?:(?<key>\w*)\s*=\s*(?<value>""(?:[^""\\]|\\.)*""|'(?:[^'\\]|\\.)*')\s*,?\s*)+$",
+            @"^(?:(?<space>.*):)?(?<class>\w+)(?:\.|(?==))"
+                + @"(?:(?<key>\w*)\s*=\s*(?<value>""(?:[^""\\]|\\.)*""|'(?:[^'\\]|\\.)*')\s*,?\s*)+$",
             RegexOptions.Singleline
         );
 
-        /// <summary>The object of \\NODE1\root\MSCluster:MSCluster_Node.Name="NODE1"; the first part can be left out.</summary>
+        /// <summary>
+        /// Finds an instance by a path such as \\NODE1\root\MSCluster:MSCluster_Node.Name="NODE1". The server and the
+        /// namespace are optional.
+        /// </summary>
         internal static CimInstance Find(CimPlace place, string space, string path)
         {
             Match match = ObjectPath.Match(path);

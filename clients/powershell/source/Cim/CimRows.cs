@@ -1,4 +1,4 @@
-// Where the values of CIM instances come from: the same objects that the cmdlets return.
+// Reads and writes the values of CIM instances through the same objects that the cmdlets return.
 using System;
 using System.Collections.Generic;
 using System.Linq;
@@ -8,14 +8,14 @@ using Microsoft.HyperV.PowerShell;
 
 namespace Wsfcsim
 {
-    /// <summary>The computer that is asked.</summary>
+    /// <summary>The computer that a CIM request is sent to.</summary>
     internal sealed class CimPlace
     {
-        /// <summary>As it was given; null is this computer.</summary>
+        /// <summary>The name that the caller gave; null for the local computer.</summary>
         internal string Name { get; private set; }
         internal string Host { get; private set; }
 
-        /// <summary>What a connection to its cluster is opened with.</summary>
+        /// <summary>The name to pass to OpenCluster.</summary>
         internal string Cluster => Name;
 
         internal static CimPlace Here => new CimPlace { Host = Library.Computer };
@@ -23,7 +23,7 @@ namespace Wsfcsim
         private static bool IsRunning(string host) =>
             Library.Run("show node " + Lines.Quote(host)).Values[0].Get<bool>("Powered");
 
-        /// <summary>A host, or the name of a cluster: that is the host that owns its core group.</summary>
+        /// <summary>Resolves a host name, or a cluster name to the owner of the core group.</summary>
         internal static CimPlace Of(string name)
         {
             if (string.IsNullOrEmpty(name) || name == "." || CimSchema.Same(name, "localhost"))
@@ -45,7 +45,7 @@ namespace Wsfcsim
         }
     }
 
-    /// <summary>What an instance is read from, now and when it is asked again.</summary>
+    /// <summary>The data source of one CIM instance. The instance keeps it to refresh its values.</summary>
     internal abstract class CimRow : IDisposable
     {
         internal CimPlace Place { get; }
@@ -59,7 +59,7 @@ namespace Wsfcsim
 
         protected abstract object Get(CimDeclaration property);
 
-        /// <summary>Closes what reading opened; it can be read again.</summary>
+        /// <summary>Releases handles and cached values. The row remains usable.</summary>
         public virtual void Dispose() { }
 
         internal virtual void Write(IEnumerable<CimProperty> changes) =>
@@ -103,7 +103,7 @@ namespace Wsfcsim
                 Add(word, new KeyValuePair<uint, Func<string, string, ClusterObject>>(kind, make));
         }
 
-        /// <summary>By the words in the column "instances".</summary>
+        /// <summary>The kinds of object, keyed by the column "instances" of data/Cim/classes.csv.</summary>
         private static readonly Kinds All = new Kinds
         {
             { "cluster", 0, (name, cluster) => new Cluster(cluster) },
@@ -139,6 +139,7 @@ namespace Wsfcsim
             _handle?.Dispose();
             _handle = null;
             _properties = null;
+            base.Dispose();
         }
 
         private Dictionary<string, Property> Properties
@@ -167,7 +168,7 @@ namespace Wsfcsim
             DeletedWithAllNodes = 2,
             CanBeLocalQuorum = 4;
 
-        /// <summary>The words in the column "source" that are no property of the object.</summary>
+        /// <summary>Computed values, keyed by the column "source" of data/Cim/properties.csv.</summary>
         private static readonly Dictionary<string, Func<ClusterRow, object>> Sources = new Dictionary<
             string,
             Func<ClusterRow, object>
@@ -207,13 +208,13 @@ namespace Wsfcsim
 
         protected override object Get(CimDeclaration property) => Related(property.Source);
 
-        /// <summary>A value by its source; associations ask for names of others with it.</summary>
+        /// <summary>Reads the value that `source` names. Associations use it to find related objects.</summary>
         internal object Related(string source)
         {
             if (Sources.TryGetValue(source, out Func<ClusterRow, object> special))
                 return special(this);
             if (source == "Name")
-                return _object.ObjectName; // without a call
+                return _object.ObjectName; // needs no ClusAPI call
             return _object.Computed(Handle, source, out object value) ? value
                 : Properties.TryGetValue(_object.Source(source), out Property found) ? found.Value
                 : null;
@@ -249,7 +250,7 @@ namespace Wsfcsim
             return length == 0 ? null : new ClusterResource(new string(resource, 0, (int)length), Place.Cluster);
         }
 
-        // A list of values: a word of syntax, a length, the value; names of resource types have this syntax.
+        // Extracts the resource type names from a value list. Each entry is a syntax code, a length and a value.
         private static List<string> Required(byte[] list)
         {
             const uint name = 0x40003;
@@ -266,7 +267,7 @@ namespace Wsfcsim
             return types;
         }
 
-        /// <summary>An instance within this one, of a class that the resource type gives its name.</summary>
+        /// <summary>The private properties as an embedded instance, named after the resource type.</summary>
         private CimInstance PrivateProperties
         {
             get
@@ -323,7 +324,7 @@ namespace Wsfcsim
             }
         }
 
-        /// <summary>All of them with one request, as WMI stores an instance.</summary>
+        /// <summary>Writes the common properties in one request, as WMI does, and then the private ones.</summary>
         internal override void Write(IEnumerable<CimProperty> changes)
         {
             string sentence = $"The properties of '{_object}' could not be set.";
@@ -385,7 +386,11 @@ namespace Wsfcsim
         internal VirtualMachine Machine => _machine;
 
         internal static IEnumerable<CimRow> Rows(CimPlace place, CimClass type) =>
-            (type.Instances == "computer" ? new CimRow[] { new MachineRow(place, type, null) } : new CimRow[0]).Concat(
+            (
+                type.Instances == "computer"
+                    ? new CimRow[] { new MachineRow(place, type, null) }
+                    : Array.Empty<CimRow>()
+            ).Concat(
                 new MachineReading(" -ComputerName " + Lines.Quote(place.Host)).Machines.Select(
                     machine => new MachineRow(place, type, machine)
                 )
@@ -438,7 +443,7 @@ namespace Wsfcsim
                         : null;
     }
 
-    /// <summary>Two objects that belong together.</summary>
+    /// <summary>An instance of an association class, which links two objects.</summary>
     internal sealed class AssociationRow : CimRow
     {
         private readonly Dictionary<string, CimRow> _ends;
@@ -455,7 +460,10 @@ namespace Wsfcsim
         protected override object Get(CimDeclaration property) =>
             property.IsKey ? End(property).Instance(one => one.IsKey) : null;
 
-        /// <summary>The source "each" goes through all objects of a class; the other says whom each belongs to.</summary>
+        /// <summary>
+        /// Lists an association. The key with the source "each" ranges over all objects of its class, and the source of
+        /// the other key gives the objects related to each of them.
+        /// </summary>
         internal static IEnumerable<CimRow> Rows(CimPlace place, CimClass type, CimRow only = null)
         {
             CimDeclaration each = type.Own.Find(one => one.Source == "each"),
@@ -486,9 +494,9 @@ namespace Wsfcsim
             type.IsAssociation ? AssociationRow.Rows(place, type)
             : ClusterRow.Has(type) ? ClusterRow.Rows(place, type)
             : type.Instances != "" ? MachineRow.Rows(place, type)
-            : new CimRow[0];
+            : Array.Empty<CimRow>();
 
-        /// <summary>Those of the classes below it, too, unless it is shallow.</summary>
+        /// <summary>The instances of the class and, unless `shallow` is set, of its subclasses.</summary>
         internal static IEnumerable<CimRow> Below(CimPlace place, CimClass type, bool shallow) =>
             shallow
                 ? Of(place, type)
@@ -497,7 +505,7 @@ namespace Wsfcsim
                     .Where(one => one.Is(type.CimClassName))
                     .SelectMany(one => Of(place, one));
 
-        /// <summary>The other ends of the associations that an object is in, and the associations.</summary>
+        /// <summary>Returns each matching association of an instance, with the object at its other end.</summary>
         internal static IEnumerable<KeyValuePair<AssociationRow, CimRow>> Related(
             CimInstance from,
             string association,

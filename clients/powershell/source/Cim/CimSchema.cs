@@ -1,4 +1,4 @@
-// The classes of CIM that a simulated host has: data/Cim/*.csv says all of them.
+// The CIM classes of a simulated host, read from data/Cim/*.csv, and the errors of CIM requests.
 using System;
 using System.Collections.Generic;
 using System.Linq;
@@ -9,7 +9,7 @@ using NativeErrorCode = Microsoft.Management.Infrastructure.NativeErrorCode;
 
 namespace Wsfcsim
 {
-    /// <summary>What a CIM server refuses: its sentence and its number, as errors on Windows have them.</summary>
+    /// <summary>A CIM error, with the message and code that Windows reports.</summary>
     internal sealed class CimError : Exception
     {
         internal const uint Failed = 0x80041001,
@@ -25,7 +25,7 @@ namespace Wsfcsim
         internal uint Code { get; }
         internal ErrorCategory Category { get; }
 
-        /// <summary>What it is about; null where errors do not say.</summary>
+        /// <summary>The target object of the error record, or null.</summary>
         internal string Subject { get; }
 
         /// <summary>The CIM status that corresponds to the WMI code.</summary>
@@ -49,7 +49,7 @@ namespace Wsfcsim
             Subject = subject;
         }
 
-        // The sentences of WMI end with a space.
+        // WMI's messages end with a space.
         internal static CimError NoSpace(string space, string name) =>
             new CimError("Invalid namespace ", InvalidNamespace, ErrorCategory.MetadataError, space + ":" + name);
 
@@ -75,7 +75,8 @@ namespace Wsfcsim
 
         internal static CimError NoProperty(string property, object instance) =>
             new CimError(
-                $"Unable to add property '{property}' to input object '{instance}'. The class schema does not contain the property.",
+                $"Unable to add property '{property}' to input object '{instance}'. "
+                    + "The class schema does not contain the property.",
                 OfClient,
                 ErrorCategory.NotSpecified,
                 null
@@ -135,7 +136,7 @@ namespace Wsfcsim
         /// <summary>The class that a reference leads to.</summary>
         public string ReferenceClassName { get; }
 
-        /// <summary>Where the value comes from: a property of the cluster's object, or a word that CimRows knows.</summary>
+        /// <summary>The name of a cluster property, or of a value that CimRows.cs computes.</summary>
         internal string Source { get; }
         internal bool IsKey => (Flags & CimFlags.Key) != 0;
         internal bool IsWritable => (Flags & CimFlags.ReadOnly) == 0;
@@ -169,10 +170,10 @@ namespace Wsfcsim
         public CimType ReturnType { get; }
         public IReadOnlyList<CimDeclaration> Parameters { get; }
 
-        /// <summary>How it is carried out, as CimMethods reads it; "" is not modelled.</summary>
+        /// <summary>The implementation, in the notation of CimMethods; empty if it is not modelled.</summary>
         internal string Work { get; }
 
-        /// <summary>An output parameter, and the property that has it: NodeNames=OwnerNodes.</summary>
+        /// <summary>An output parameter and the property that supplies it, as in NodeNames=OwnerNodes.</summary>
         internal string[] Results { get; }
 
         internal CimMethod(string name, string parameters, string work, string results)
@@ -198,12 +199,12 @@ namespace Wsfcsim
         public override string ToString() => Name;
     }
 
-    /// <summary>Shown as a class of CIM; the names are those of Microsoft.Management.Infrastructure.</summary>
+    /// <summary>A CIM class, with the member names of Microsoft.Management.Infrastructure.CimClass.</summary>
     public sealed class CimClass
     {
         internal CimClass Parent { get; }
 
-        /// <summary>What it has instances of; "" where only classes below it have them.</summary>
+        /// <summary>The kind of object that its instances represent; empty for an abstract class.</summary>
         internal string Instances { get; }
         internal List<CimDeclaration> Own { get; } = new List<CimDeclaration>();
         internal List<CimMethod> Methods { get; } = new List<CimMethod>();
@@ -215,7 +216,7 @@ namespace Wsfcsim
         public string CimSuperClassName => Parent?.CimClassName;
         public CimSystemProperties CimSystemProperties { get; }
         public IReadOnlyList<CimDeclaration> CimClassProperties =>
-            _all ?? (_all = (Parent?.CimClassProperties ?? new CimDeclaration[0]).Concat(Own).ToList());
+            _all ?? (_all = (Parent?.CimClassProperties ?? Array.Empty<CimDeclaration>()).Concat(Own).ToList());
         public IReadOnlyList<CimMethod> CimClassMethods => Methods;
 
         internal CimClass(string space, string name, CimClass parent, string instances)
@@ -244,7 +245,7 @@ namespace Wsfcsim
         public string Namespace { get; }
         public string ServerName { get; }
         public string ClassName { get; }
-        public string Path => null; // as CIM sessions have it
+        public string Path => null; // also null in real CIM sessions
 
         internal CimSystemProperties(string space, string name, string server)
         {
@@ -258,7 +259,7 @@ namespace Wsfcsim
     {
         internal const string DefaultSpace = "root/cimv2";
 
-        /// <summary>By namespace; those that every Windows has are there without classes.</summary>
+        /// <summary>The classes of each namespace. root and root/cimv2 exist even without classes.</summary>
         private static readonly Dictionary<string, List<CimClass>> Spaces = Read();
 
         internal static bool Same(string a, string b) => string.Equals(a, b, StringComparison.OrdinalIgnoreCase);
@@ -303,7 +304,7 @@ namespace Wsfcsim
             return spaces;
         }
 
-        /// <summary>root\MSCluster, ROOT/mscluster and \\NODE1\root\MSCluster are one.</summary>
+        /// <summary>Normalises a namespace: \\NODE1\root\MSCluster becomes root/MSCluster.</summary>
         private static string Plain(string space)
         {
             string plain = space.Replace('\\', '/');

@@ -1,5 +1,5 @@
-// Get-WmiObject, which PowerShell 7 has nowhere and many scripts still call.  Its objects are those of
-// Get-CimInstance, with the members that System.Management gives them.
+// Get-WmiObject, which was removed from PowerShell 7 but which many scripts still call. It returns the instances of
+// Get-CimInstance with the members of System.Management.ManagementObject.
 using System;
 using System.Collections;
 using System.Collections.Generic;
@@ -17,7 +17,7 @@ namespace Wsfcsim
         private PSObject _shown;
         private readonly Func<CimDeclaration, bool> _wanted;
 
-        /// <summary>With all properties, or only with those that a query has selected.</summary>
+        /// <summary>`selected` lists the properties to expose; null exposes all.</summary>
         internal ManagementObject(CimInstance instance, IReadOnlyCollection<string> selected)
         {
             _instance = instance;
@@ -27,7 +27,7 @@ namespace Wsfcsim
         private CimClass Class => _instance.Class;
         private string Space => Class.Space.Replace('/', '\\');
 
-        /// <summary>\\NODE1\root\MSCluster:MSCluster_Node.Name="NODE1": queries accept it.</summary>
+        /// <summary>The full object path, such as \\NODE1\root\MSCluster:MSCluster_Node.Name="NODE1".</summary>
         public override string ToString() =>
             $"\\\\{_instance.CimSystemProperties.ServerName}\\{Space}:{_instance.Path}";
 
@@ -52,7 +52,8 @@ namespace Wsfcsim
                 yield return new PSNoteProperty("__PATH", isWhole ? ToString() : null);
                 foreach (CimProperty property in own)
                     yield return property.Value is CimInstance other
-                        ? new PSNoteProperty(property.Name, other.Row == null ? other.Shown : (object)other.Path) // a reference is a path
+                        // WMI shows a reference as a path.
+                        ? new PSNoteProperty(property.Name, other.Row == null ? other.Shown : (object)other.Path)
                         : new CimMember(property);
                 yield return new PSNoteProperty("PSComputerName", _instance.CimSystemProperties.ServerName);
             }
@@ -82,7 +83,7 @@ namespace Wsfcsim
             }
         }
 
-        /// <summary>A method with its arguments in the order of the class; null where it returns nothing.</summary>
+        /// <summary>Calls a method with positional arguments. Returns null if the method has no output.</summary>
         public static object Call(ManagementObject target, string name, object[] arguments) =>
             Plainly(() =>
             {
@@ -109,7 +110,7 @@ namespace Wsfcsim
                 return (object)shown;
             });
 
-        /// <summary>Stores what was assigned to its properties.</summary>
+        /// <summary>Writes the modified properties to the cluster.</summary>
         public void Put() =>
             Plainly(() =>
             {
@@ -117,7 +118,7 @@ namespace Wsfcsim
                 return 0;
             });
 
-        /// <summary>Reads it again.</summary>
+        /// <summary>Refreshes the properties from the cluster.</summary>
         public void Get() =>
             Plainly(() =>
             {
@@ -131,7 +132,7 @@ namespace Wsfcsim
                 return 0;
             });
 
-        /// <summary>What is associated with it, of a class or of all.</summary>
+        /// <summary>Returns the associated objects, optionally only those of one class.</summary>
         public object[] GetRelated(string relatedClass = null) =>
             Plainly(() =>
                 CimRows.Related(_instance, null, relatedClass, null, null).Select(one => Read(one.Value)).ToArray()
@@ -143,7 +144,7 @@ namespace Wsfcsim
                 return new ManagementObject(row.Instance(), null).Shown;
         }
 
-        /// <summary>PowerShell wraps what a method throws; scripts see the type that Get-CimInstance has.</summary>
+        /// <summary>Rethrows errors as CimException, the type that scripts catch from Get-CimInstance.</summary>
         private static T Plainly<T>(Func<T> action)
         {
             try
@@ -196,7 +197,7 @@ namespace Microsoft.PowerShell.Commands
         [Alias("Cn")]
         public string[] ComputerName { get; set; }
 
-        /// <summary>Simulated computers ask for none.</summary>
+        /// <summary>Accepted and ignored: simulated hosts do not authenticate.</summary>
         [Parameter]
         [Credential]
         public PSCredential Credential { get; set; }
@@ -212,10 +213,12 @@ namespace Microsoft.PowerShell.Commands
 
         private string Asked =>
             Query
-            ?? $"select {(Property == null ? "*" : string.Join(",", Property))} from {Class}{(Filter == null ? "" : " where " + Filter)}";
+            ?? $"select {(Property == null ? "*" : string.Join(",", Property))} from {Class}"
+                + (Filter == null ? "" : " where " + Filter);
 
         internal override ErrorRecord Record(CimError e)
         {
+#pragma warning disable CA2201 // Scripts catch the COMException that Windows throws here.
             if (e.Category == ErrorCategory.ConnectionError)
                 return new ErrorRecord(
                     new System.Runtime.InteropServices.COMException(
@@ -226,6 +229,7 @@ namespace Microsoft.PowerShell.Commands
                     ErrorCategory.InvalidOperation,
                     null
                 );
+#pragma warning restore CA2201
             string what =
                 e.Code == CimError.InvalidClass ? e.Subject.Substring(e.Subject.LastIndexOf(':') + 1)
                 : e.Code == CimError.InvalidNamespace ? Namespace

@@ -40,7 +40,7 @@ namespace Wsfcsim
         private static string[] Texts(ClusterHandle handle, uint code) =>
             handle.AskText(code).Split(new[] { '\0' }, StringSplitOptions.RemoveEmptyEntries);
 
-        /// <summary>Those that the parameters choose; both kinds unless one is asked for.</summary>
+        /// <summary>Returns the resource's checkpoints that match the parameters; by default both kinds.</summary>
         private static List<object> Chosen(ClusterCmdlet cmdlet, ClusterResource resource)
         {
             var name = new WildcardPattern(cmdlet.Value("CheckpointName", "*"), WildcardOptions.IgnoreCase);

@@ -1,4 +1,4 @@
-// What the properties of each class are that no property list of ClusAPI has.
+// The properties of cluster objects that are not in ClusAPI's property lists, such as State and OwnerNode.
 using System;
 using System.Collections.Generic;
 using System.Linq;
@@ -8,7 +8,7 @@ namespace Microsoft.FailoverClusters.PowerShell
 {
     public sealed partial class Cluster : ClusterObject
     {
-        /// <summary>By its name or a node's; null: the one of this session.</summary>
+        /// <summary>Takes the name of a cluster or a node, or null for the session's cluster.</summary>
         internal Cluster(string clusterName)
             : base(NameOf(clusterName), clusterName) { }
 
@@ -82,7 +82,7 @@ namespace Microsoft.FailoverClusters.PowerShell
         internal override Kind Kind => Kind.Group;
         internal override Func<IntPtr, string, int> Rename => ClusApi.SetClusterGroupName;
 
-        internal ClusterGroupState ReadState(ClusterHandle handle, out string owner)
+        internal static ClusterGroupState ReadState(ClusterHandle handle, out string owner)
         {
             var name = new char[256];
             uint length = (uint)name.Length;
@@ -150,7 +150,7 @@ namespace Microsoft.FailoverClusters.PowerShell
             Network = 2,
         }
 
-        internal ClusterResourceState ReadState(ClusterHandle handle, out string owner, out string group)
+        internal static ClusterResourceState ReadState(ClusterHandle handle, out string owner, out string group)
         {
             char[] ownerName = new char[256],
                 groupName = new char[1024];

@@ -1,14 +1,15 @@
-// What every cluster cmdlet has: its arguments by name, the objects it is given, errors, waiting.
+// Base class of the FailoverClusters and Hyper-V cmdlets: parameter access, pipeline input, errors and waiting.
 using System;
 using System.Collections;
 using System.Collections.Generic;
+using System.Globalization;
 using System.Linq;
 using System.Management.Automation;
 using Microsoft.FailoverClusters.PowerShell;
 
 namespace Wsfcsim
 {
-    /// <summary>The cmdlets themselves are made from data/cmdlets.csv and data/parameters.csv.</summary>
+    /// <summary>compile.ps1 generates the subclasses from cmdlets.csv and parameters.csv in data/MODULE.</summary>
     public abstract class ClusterCmdlet : PSCmdlet
     {
         private static readonly IntPtr NewPort = new IntPtr(-1);
@@ -18,7 +19,7 @@ namespace Wsfcsim
         internal abstract string OutputName { get; }
 
         /// <summary>Parameters that the real cmdlet has and this one refuses.</summary>
-        internal virtual string[] Unmodelled => new string[0];
+        internal virtual string[] Unmodelled => Array.Empty<string>();
         internal bool ReturnsVMs => OutputName == nameof(Microsoft.HyperV.PowerShell.VirtualMachine);
         protected abstract void Run();
 
@@ -52,7 +53,7 @@ namespace Wsfcsim
         protected override void ProcessRecord() =>
             Guarded(() =>
             {
-                if (GetType().Namespace == typeof(Cluster).Namespace) // Hyper-V's sessions lead to hosts
+                if (GetType().Namespace == typeof(Cluster).Namespace) // Hyper-V cmdlets need no cluster connection
                     SessionsAttribute
                         .Computers(this)
                         ?.ForEach(name =>
@@ -96,7 +97,7 @@ namespace Wsfcsim
                 WriteWarning(warning);
         }
 
-        /// <summary>An error that the list goes on after, unless there is no cluster at all.</summary>
+        /// <summary>Reports an error. It is non-terminating unless the exception has EndsCommand set.</summary>
         internal void Refuse(ClusterCmdletException e, object target)
         {
             ErrorCategory category = e.ErrorCode == ClusApi.InvalidHandle ? ErrorCategory.InvalidArgument : e.Category;
@@ -107,7 +108,7 @@ namespace Wsfcsim
             WriteError(record);
         }
 
-        /// <summary>Does something with each of them; what is refused is an error of its own.</summary>
+        /// <summary>Runs the action for each item. An error is reported, and the next item still runs.</summary>
         internal void Each<T>(IEnumerable<T> items, Action<T> action)
         {
             foreach (T item in items)
@@ -134,10 +135,12 @@ namespace Wsfcsim
         {
             if (!MyInvocation.BoundParameters.TryGetValue(parameter, out object value) || value == null)
                 return absent;
-            return value is T same ? same : (T)LanguagePrimitives.ConvertTo(value, typeof(T));
+            return value is T same
+                ? same
+                : (T)LanguagePrimitives.ConvertTo(value, typeof(T), CultureInfo.InvariantCulture);
         }
 
-        /// <summary>The texts of a parameter that takes one or several; null where it was not given.</summary>
+        /// <summary>Returns a parameter as a list of strings, or null if it was not given.</summary>
         internal List<string> Texts(string parameter)
         {
             object value = Value<object>(parameter);
@@ -147,19 +150,19 @@ namespace Wsfcsim
                 : items.Cast<object>().Where(item => item != null).Select(item => item.ToString()).ToList();
         }
 
-        /// <summary>The cluster that -Cluster names, or the node that a block runs on; null: the cluster of this session.</summary>
+        /// <summary>-Cluster, or the node of a remote script block; null for the session's cluster.</summary>
         internal string ClusterName => Value<string>("Cluster") ?? Library.Visited;
 
-        /// <summary>What came through the pipeline, or as -InputObject; null: nothing.</summary>
+        /// <summary>The pipeline input or -InputObject, or null.</summary>
         internal object Input => Value<PSObject>("InputObject")?.BaseObject;
 
-        /// <summary>A cluster in the pipeline only says where the named objects are.</summary>
+        /// <summary>Whether the input is the object to act on. A piped cluster only selects the cluster.</summary>
         internal bool HasTarget => Has("InputObject") && !(Input is Cluster);
 
         /// <summary>Whether the real cmdlet has -WhatIf and -Confirm.</summary>
         internal virtual bool Asks => false;
 
-        /// <summary>The objects that a cmdlet acts on: those of the pipeline, or those named.  With -WhatIf none.</summary>
+        /// <summary>The piped or named objects to act on, without those that -WhatIf or -Confirm excludes.</summary>
         internal IEnumerable<T> Targets<T>(Func<string, string, T> make, string parameter = "Name")
             where T : ClusterObject =>
             AllTargets(make, parameter).Where(target => !Asks || ShouldProcess(target.ObjectName));
@@ -184,9 +187,12 @@ namespace Wsfcsim
             return names.Select(name => make(name, ClusterName));
         }
 
-        // --- asking ---
+        // --- ClusAPI calls ---
 
-        /// <summary>Acts on the object's handle.  A status that is neither success nor "pending" is refused with the sentence.</summary>
+        /// <summary>
+        /// Opens the object and passes its handle to `call`. Throws with `sentence` as the message unless the status is
+        /// success or ERROR_IO_PENDING.
+        /// </summary>
         internal static int Ask(ClusterObject target, string sentence, Func<ClusterHandle, int> call)
         {
             try
@@ -207,11 +213,13 @@ namespace Wsfcsim
 
         // --- waiting ---
 
-        /// <summary>-Wait SECONDS; without it until the end, with 0 not at all.</summary>
+        /// <summary>The value of -Wait. Null means waiting until the operation ends, and 0 not waiting.</summary>
         internal int? Seconds => Has("Wait") ? Value<int>("Wait") : (int?)null;
 
-        /// <summary>Lets time pass until something is so, or the seconds are over; null: as long as it takes.  A
-        /// notification port waits on every clock.</summary>
+        /// <summary>
+        /// Waits until `settled` is true, or returns false after `seconds` (null for no limit). It waits on a
+        /// notification port, which works in every clock mode.
+        /// </summary>
         internal bool WaitFor(Func<bool> settled, int? seconds, Func<string> progress = null)
         {
             TimeSpan end = seconds == null ? TimeSpan.MaxValue : Library.Time + TimeSpan.FromSeconds(seconds.Value);
@@ -229,7 +237,7 @@ namespace Wsfcsim
             while (!(done = settled()) && !Stopping && Library.Time < end)
             {
                 uint length = (uint)name.Length;
-                ClusApi.GetClusterNotify(port, out _, out _, name, ref length, 1000);
+                _ = ClusApi.GetClusterNotify(port, out _, out _, name, ref length, 1000);
                 CimSubscription.Deliver();
                 if (progress != null)
                 {
@@ -237,7 +245,7 @@ namespace Wsfcsim
                     WriteProgress(shown);
                 }
             }
-            ClusApi.CloseClusterNotifyPort(port);
+            _ = ClusApi.CloseClusterNotifyPort(port);
             if (progress != null)
             {
                 shown.RecordType = ProgressRecordType.Completed;

@@ -1,4 +1,4 @@
-// What the cluster refused: a sentence, and the status of ClusAPI with its own.
+// The error of a cmdlet: a message about what failed, followed by the text of the Win32 status.
 using System;
 using System.Management.Automation;
 
@@ -6,10 +6,10 @@ namespace Microsoft.FailoverClusters.PowerShell
 {
     public sealed class ClusterCmdletException : Exception
     {
-        /// <summary>A Win32 status; 0 where no call was refused.</summary>
+        /// <summary>The Win32 status, or 0 if the error did not come from a ClusAPI call.</summary>
         public int ErrorCode { get; }
 
-        /// <summary>The whole command ends, not the work on one object alone.</summary>
+        /// <summary>Whether this is a terminating error.</summary>
         internal bool EndsCommand { get; private set; }
         internal string Id { get; private set; }
         internal ErrorCategory Category { get; private set; }
@@ -34,7 +34,7 @@ namespace Microsoft.FailoverClusters.PowerShell
             ErrorCode = status;
         }
 
-        /// <summary>A sentence that says it all; there was a status, too.</summary>
+        /// <summary>Sets ErrorCode without appending the status text to the message.</summary>
         internal static ClusterCmdletException Said(string sentence, int status) =>
             new ClusterCmdletException(status, sentence);
 
@@ -58,7 +58,7 @@ namespace Microsoft.FailoverClusters.PowerShell
                 : sentence + "\n    " + reason;
         }
 
-        /// <summary>The same refusal, with what was refused by it.</summary>
+        /// <summary>Returns the same status with a new message. A terminating error is unchanged.</summary>
         internal ClusterCmdletException About(string sentence) =>
             EndsCommand ? this : new ClusterCmdletException(sentence, ErrorCode);
 
@@ -73,7 +73,7 @@ namespace Microsoft.FailoverClusters.PowerShell
                 Category = ErrorCategory.ConnectionError,
             };
 
-        /// <summary>As cmdlets over CIM say it.</summary>
+        /// <summary>The not-found error of the cmdlets that Windows implements with CIM.</summary>
         internal static ClusterCmdletException NoInstance(string name) =>
             new ClusterCmdletException($"No instance with the name '{name}' was found.")
             {

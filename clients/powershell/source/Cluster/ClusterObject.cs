@@ -1,5 +1,5 @@
-// The objects that the cmdlets return.  A read asks the cluster, a write reaches it at once; the
-// properties themselves are in data/classes.csv.
+// Base class of nodes, groups, resources and the other cluster objects. Nothing is cached: reading or setting a
+// property calls ClusAPI. compile.ps1 generates the properties from data/FailoverClusters/classes.csv.
 using System;
 using System.Collections.Specialized;
 using System.Globalization;
@@ -14,7 +14,7 @@ namespace Microsoft.FailoverClusters.PowerShell
     {
         private string _name;
 
-        // Not public: PowerShell shows the properties that the table has.
+        // Internal, so that scripts see only the properties in classes.csv.
         internal string ClusterName { get; }
         internal string ObjectName => _name;
         internal abstract Kind Kind { get; }
@@ -36,21 +36,21 @@ namespace Microsoft.FailoverClusters.PowerShell
                     null
                 );
 
-        /// <summary>It stands wherever its name can: in texts, arguments and comparisons, in any case.</summary>
+        /// <summary>Scripts use an object in place of its name: in strings, arguments and comparisons.</summary>
         public override string ToString() => _name;
 
         public bool Equals(string other) => string.Equals(_name, other, StringComparison.OrdinalIgnoreCase);
 
-        public override bool Equals(object other) =>
-            other is PSObject wrapped ? Equals(wrapped.BaseObject)
-            : other is string name ? Equals(name)
-            : other is ClusterObject same && same.Kind == Kind && Equals(same._name);
+        public override bool Equals(object obj) =>
+            obj is PSObject wrapped ? Equals(wrapped.BaseObject)
+            : obj is string name ? Equals(name)
+            : obj is ClusterObject same && same.Kind == Kind && Equals(same._name);
 
         public override int GetHashCode() => StringComparer.OrdinalIgnoreCase.GetHashCode(_name);
 
         internal ClusterHandle Open() => ClusterHandle.Open(Kind, _name, ClusterName);
 
-        /// <summary>What is no common property, or is one by another name.  False where it is one.</summary>
+        /// <summary>Reads a property that is not in the common property list. Returns false for others.</summary>
         internal virtual bool Computed(ClusterHandle handle, string property, out object value)
         {
             value =
@@ -61,13 +61,13 @@ namespace Microsoft.FailoverClusters.PowerShell
             return !ReferenceEquals(value, this);
         }
 
-        /// <summary>What is known while no cluster answers; null: nothing.</summary>
+        /// <summary>Returns a property that is known while the cluster is unreachable, otherwise null.</summary>
         internal virtual object WithoutCluster(string property) => property == "Name" ? _name : null;
 
-        /// <summary>What ClusAPI calls a property.</summary>
+        /// <summary>Translates the PowerShell name of a property to its ClusAPI name.</summary>
         internal virtual string Source(string property) => property;
 
-        /// <summary>The functions that rename; null where there is none.</summary>
+        /// <summary>The ClusAPI function that renames this kind of object, or null.</summary>
         internal virtual Func<IntPtr, string, int> Rename => null;
 
         protected T Get<T>(string property)
@@ -144,12 +144,12 @@ namespace Microsoft.FailoverClusters.PowerShell
             Type type = Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T);
             if (value == null || value is T)
                 return (T)value;
-            if (type.IsEnum) // a number that has no word, too
+            if (type.IsEnum) // also accepts a number that the enum does not define
                 return (T)
                     Enum.ToObject(
                         type,
                         Enum.GetUnderlyingType(type) == typeof(int)
-                            ? unchecked((int)System.Convert.ToInt64(value))
+                            ? unchecked((int)System.Convert.ToInt64(value, CultureInfo.InvariantCulture))
                             : value
                     );
             if (type == typeof(object) && value is string[] texts)
@@ -161,7 +161,7 @@ namespace Microsoft.FailoverClusters.PowerShell
             return (T)LanguagePrimitives.ConvertTo(value, type, CultureInfo.InvariantCulture);
         }
 
-        /// <summary>A text that a function writes into a buffer of characters.</summary>
+        /// <summary>A ClusAPI call that writes a string into a buffer.</summary>
         internal delegate int Fill(char[] text, ref uint length);
 
         internal static string Text(Fill fill)

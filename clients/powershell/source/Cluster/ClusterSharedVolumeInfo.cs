@@ -1,5 +1,5 @@
-// The volumes of a shared disk: CLUS_CSV_VOLUME_INFO and CLUS_PARTITION_INFO_EX
-// (sim/clusapi/sdk/cluster_storage.h), each a value of a value list.
+// The volumes and partitions of a shared disk, decoded from value lists of CLUS_CSV_VOLUME_INFO and
+// CLUS_PARTITION_INFO_EX (sim/clusapi/sdk/cluster_storage.h).
 using System;
 using System.Collections.Generic;
 using System.Linq;
@@ -92,7 +92,7 @@ namespace Microsoft.FailoverClusters.PowerShell
 
     internal static class ValueList
     {
-        /// <summary>Syntax and place of each value, up to the end mark.</summary>
+        /// <summary>Returns the syntax code and byte offset of each value.</summary>
         internal static IEnumerable<KeyValuePair<uint, int>> Places(byte[] list)
         {
             for (

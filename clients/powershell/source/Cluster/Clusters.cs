@@ -103,7 +103,10 @@ namespace Wsfcsim
             cmdlet.WriteObject(cluster);
         }
 
-        /// <summary>A file for each node.  Simulated nodes have no disks: without -Destination they go to this folder.</summary>
+        /// <summary>
+        /// Writes one log file for each node. Simulated nodes have no file system, so -Destination defaults to the
+        /// current folder.
+        /// </summary>
         internal static void GetLog(ClusterCmdlet cmdlet)
         {
             string folder = cmdlet.GetUnresolvedProviderPathFromPSPath(cmdlet.Value("Destination", "."));

@@ -1,4 +1,4 @@
-// Disks that the cluster does not own yet.
+// Get-ClusterAvailableDisk and Add-ClusterDisk.
 using System;
 using System.Collections.Generic;
 using System.Globalization;
@@ -20,7 +20,7 @@ namespace Wsfcsim
         private const string DiskType = "Physical Disk",
             Storage = "Available Storage";
 
-        // A name for each that no resource has.
+        // Each disk gets a name "Cluster Disk N" that no resource uses yet.
         internal static void Get(ClusterCmdlet cmdlet)
         {
             string cluster = cmdlet.ClusterName;
@@ -49,7 +49,7 @@ namespace Wsfcsim
                                         .ToUInt32(list, value.Value)
                                         .ToString("X8", CultureInfo.InvariantCulture),
                             Name = FreeName(taken),
-                            Partitions = new ClusterDiskPartitionInfo[0],
+                            Partitions = Array.Empty<ClusterDiskPartitionInfo>(),
                         };
                         break;
                     case Number:
@@ -76,7 +76,7 @@ namespace Wsfcsim
             return $"Cluster Disk {number}";
         }
 
-        /// <summary>Disks go to Available Storage, and online.</summary>
+        /// <summary>Adds each disk to Available Storage and brings it online.</summary>
         internal static void Add(ClusterCmdlet cmdlet) => cmdlet.Each(cmdlet.Value<object[]>("InputObject"), item =>
             {
                 if (
@@ -98,13 +98,13 @@ namespace Wsfcsim
                         IntPtr made = ClusApi.CreateClusterResource(group.Value, disk.Name, DiskType, 0);
                         if (made == IntPtr.Zero)
                             return ClusApi.GetLastError();
-                        ClusApi.CloseClusterResource(made);
+                        _ = ClusApi.CloseClusterResource(made);
                         resource = Resources.Make(disk.Name, cmdlet.ClusterName);
                         using (ClusterHandle handle = resource.Open())
                         {
                             int status = handle.Set(true, Identity(disk));
                             if (status != ClusApi.Success)
-                                ClusApi.DeleteClusterResource(handle.Value); // none is left without its disk
+                                _ = ClusApi.DeleteClusterResource(handle.Value); // roll back the new resource
                             return status != ClusApi.Success
                                 ? status
                                 : ClusApi.OnlineClusterResourceEx(handle.Value, 0, null, 0);
@@ -140,7 +140,7 @@ namespace Wsfcsim
                         $"The group '{Storage}' could not be created.",
                         ClusApi.GetLastError()
                     );
-                ClusApi.CloseClusterGroup(group);
+                _ = ClusApi.CloseClusterGroup(group);
             }
             return Groups.Make(Storage, cluster);
         }

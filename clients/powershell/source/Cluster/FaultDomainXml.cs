@@ -1,4 +1,4 @@
-// Fault domains as the XML of the page of Set-ClusterFaultDomainXML.
+// Get-ClusterFaultDomainXML and Set-ClusterFaultDomainXML, with the XML format that Microsoft documents.
 using System.Collections.Generic;
 using System.Linq;
 using System.Xml;
@@ -9,7 +9,7 @@ namespace Wsfcsim
 {
     internal static class FaultDomainXml
     {
-        /// <summary>Each may contain those behind it.</summary>
+        /// <summary>Outermost first: each type may contain the types after it.</summary>
         private static readonly List<string> Types = new List<string> { "Topology", "Site", "Rack", "Chassis", "Node" };
 
         private static IEnumerable<XElement> Below(IReadOnlyList<Record> all, string parent) =>
@@ -51,7 +51,7 @@ namespace Wsfcsim
             }
         }
 
-        /// <summary>The whole text is checked first.  Fault domains that it does not name stay.</summary>
+        /// <summary>Validates all the XML before changing anything. Fault domains that it omits are kept.</summary>
         internal static void Set(ClusterCmdlet cmdlet)
         {
             List<XElement> wanted = Parse(cmdlet.Value<string>("XML")).Descendants().ToList();

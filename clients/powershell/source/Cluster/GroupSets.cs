@@ -1,4 +1,4 @@
-// Group sets by what they contain and depend on.
+// Get-ClusterGroupSetDependency: finds group sets by their members and providers.
 using System.Collections.Generic;
 using System.Linq;
 using System.Management.Automation;
@@ -13,7 +13,7 @@ namespace Wsfcsim
                 .ConvertTo<string[]>(set.Properties[property].Value)
                 .Any(its => ClusterObject.Same(its, name));
 
-        /// <summary>Every parameter that is given narrows the choice.</summary>
+        /// <summary>Returns the sets that match all the given parameters.</summary>
         internal static void GetByDependency(ClusterCmdlet cmdlet)
         {
             List<PSObject> all = Forward.Read(cmdlet, "Get-ClusterGroupSet").Cast<PSObject>().ToList();

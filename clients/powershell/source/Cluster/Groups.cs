@@ -16,7 +16,7 @@ namespace Wsfcsim
 
         internal static ClusterGroup Make(string name, string cluster) => new ClusterGroup(name, cluster);
 
-        /// <summary>Neither pending nor in the move queue; a group that has gone is settled.</summary>
+        /// <summary>True if the group is neither pending nor queued for a move, or no longer exists.</summary>
         internal static bool Settled(ClusterGroup group)
         {
             try
@@ -30,7 +30,7 @@ namespace Wsfcsim
             }
         }
 
-        /// <summary>A request, the wait for its end, and the group.</summary>
+        /// <summary>Sends the request, waits as long as -Wait allows, and writes the group to the pipeline.</summary>
         internal static void Act(
             ClusterCmdlet cmdlet,
             ClusterGroup group,
@@ -61,7 +61,7 @@ namespace Wsfcsim
                 )
             );
 
-        /// <summary>To a node, or to the best one for null.</summary>
+        /// <summary>Moves the group to `node`. If that is null, the cluster chooses the node.</summary>
         internal static int MoveTo(ClusterHandle group, string node, string cluster, uint flags, byte[] context)
         {
             if (node == null)
@@ -104,12 +104,12 @@ namespace Wsfcsim
                         $"The group '{name}' could not be created.",
                         ClusApi.GetLastError()
                     );
-                ClusApi.CloseClusterGroup(group);
+                _ = ClusApi.CloseClusterGroup(group);
                 cmdlet.WriteObject(Make(name, cmdlet.ClusterName));
             });
         }
 
-        /// <summary>Removes the resources first, where that is asked for: those that others need come last.</summary>
+        /// <summary>With -RemoveResources, first deletes the resources, dependents before their providers.</summary>
         internal static void Remove(ClusterCmdlet cmdlet) => cmdlet.Each(Machines.Roles(cmdlet), group =>
             {
                 string sentence = $"The group '{group}' could not be removed.";

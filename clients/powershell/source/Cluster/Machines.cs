@@ -1,4 +1,4 @@
-// Roles of virtual machines: live migration and the other ways to move one.
+// Cmdlets that add, update and move clustered VM roles, including live migration.
 using System;
 using System.Collections.Generic;
 using System.Linq;
@@ -9,13 +9,13 @@ namespace Wsfcsim
 {
     internal static class Machines
     {
-        // CLUSAPI_GROUP_MOVE_*: back to the source on an error, queued, first in the queue
+        // CLUSAPI_GROUP_MOVE_*: RETURN_TO_SOURCE_NODE_ON_ERROR, QUEUE_ENABLED and HIGH_PRIORITY_START
         private const uint LiveFlags = 2 | 4 | 8;
         private const int NotImplemented = 120; // ERROR_CALL_NOT_IMPLEMENTED
         internal const string MachineType = "Virtual Machine",
             ConfigurationType = "Virtual Machine Configuration";
 
-        // MigrationState: 1, 2 and 3 are on the way; VmState: 3 off, 32769 saved
+        // MigrationState is 1 to 3 while a migration is in progress. Off and Saved are values of VmState.
         private const uint MigrationBegins = 1,
             MigrationEnds = 3,
             Off = 3,
@@ -34,11 +34,11 @@ namespace Wsfcsim
                 .Select(name => new ClusterResource(name, group.ClusterName))
                 .FirstOrDefault(resource => resource.ResourceType.Equals(type));
 
-        /// <summary>The group that -VMId names; null where there is no such parameter.</summary>
+        /// <summary>The name of the group that -VMId selects; null if -VMId was not given.</summary>
         internal static string GroupOf(ClusterCmdlet cmdlet) =>
             cmdlet.Has("VMId") ? GroupOf(cmdlet.Value<Guid>("VMId"), cmdlet.ClusterName) : null;
 
-        /// <summary>That group, or those that are named or given.</summary>
+        /// <summary>The groups selected by -VMId, -Name or the pipeline.</summary>
         internal static IEnumerable<ClusterGroup> Roles(ClusterCmdlet cmdlet) =>
             !cmdlet.Has("VMId")
                 ? cmdlet.Targets(Make)
@@ -83,7 +83,7 @@ namespace Wsfcsim
                 cmdlet.Each(groups, group => cmdlet.WriteObject(MoveOne(cmdlet, group, cmdlet.Value<string>("Node"))));
         }
 
-        // Both resource types of a machine are told how it goes (VmResdllContext).
+        // The property list that passes the migration type (VmResdllContext) to both VM resource types.
         private static byte[] Context(VmMigrationType type) =>
             PropertyList.Write(
                 new[] { MachineType, ConfigurationType }.Select(name => new Property
@@ -130,7 +130,7 @@ namespace Wsfcsim
             }
             catch (ClusterCmdletException e) when (e.ErrorCode == NotImplemented)
             {
-                // Level 2008 R2 has no moves with a context.  The scenario language knows the control code that it uses instead.
+                // Windows Server 2008 R2 lacks MoveClusterGroupEx. The scenario command sends a control code instead.
                 Lines.Send(
                     cmdlet,
                     "Move-ClusterVirtualMachineRole -Wait 0" + (node == null ? "" : " -Node " + Lines.Quote(node)),
@@ -147,8 +147,10 @@ namespace Wsfcsim
                 && cmdlet.WaitFor(() => Arrived(group, machine), cmdlet.Seconds, () => Progress(group, machine));
             if (over && live && !Succeeded(group, source, node))
                 throw new ClusterCmdletException(
-                    $"The live migration of role '{group}'{(node == null ? "" : $" to node '{node}'")} did not complete: "
-                        + $"MigrationState {Number(machine, "MigrationState")}, MigrationFailureReason 0x{Number(machine, "MigrationFailureReason"):X8}."
+                    $"The live migration of role '{group}'{(node == null ? "" : $" to node '{node}'")} "
+                        + "did not complete: "
+                        + $"MigrationState {Number(machine, "MigrationState")}, "
+                        + $"MigrationFailureReason 0x{Number(machine, "MigrationFailureReason"):X8}."
                         + FailureCause(group)
                 );
             return group;
@@ -187,7 +189,7 @@ namespace Wsfcsim
                         ),
                 resource =>
                 {
-                    // To the resource of the machine itself the same code means a migration.
+                    // The type is checked because the same code starts a migration on a Virtual Machine resource.
                     ClusterCmdlet.Ask(resource, $"The configuration '{resource}' could not be updated.", handle =>
                         resource.ResourceType.Equals(ConfigurationType)
                             ? handle.Change(UpdateConfiguration, null)
@@ -210,7 +212,7 @@ namespace Wsfcsim
                         ),
                 };
 
-        /// <summary>The hosts know the machine; ClusAPI does not.</summary>
+        /// <summary>Uses the scenario language, because ClusAPI cannot see a VM that is not clustered.</summary>
         internal static void AddRole(ClusterCmdlet cmdlet)
         {
             List<string> names = cmdlet.Texts("VMName")

@@ -12,14 +12,16 @@ namespace Wsfcsim
 
         private static ClusterNode Make(string name, string cluster) => new ClusterNode(name, cluster);
 
-        /// <summary>Without a name it is the node that this session stands for.</summary>
+        /// <summary>The named or piped nodes; by default the session's own node.</summary>
         private static IEnumerable<ClusterNode> NamedOrThis(ClusterCmdlet cmdlet) =>
             cmdlet.Has("Name") || cmdlet.Has("InputObject") ? cmdlet.Targets(Make)
             : !cmdlet.Asks || cmdlet.ShouldProcess(Library.Computer)
                 ? new[] { Make(Library.Computer, cmdlet.ClusterName) }
-            : new ClusterNode[0];
+            : Array.Empty<ClusterNode>();
 
-        /// <summary>-Drain leaves on the node what cannot move, -ForceDrain does not; -TargetNode drains, too.</summary>
+        /// <summary>
+        /// -Drain leaves roles that cannot move on the node; -ForceDrain does not. -TargetNode implies -Drain.
+        /// </summary>
         internal static void Suspend(ClusterCmdlet cmdlet)
         {
             string target = cmdlet.Value<string>("TargetNode");
@@ -47,7 +49,7 @@ namespace Wsfcsim
             });
         }
 
-        // CLUSTER_NODE_RESUME_FAILBACK_TYPE has the numbers of the cmdlet's type.
+        // ResumeClusterNodeFailbackType has the same values as CLUSTER_NODE_RESUME_FAILBACK_TYPE.
         internal static void Resume(ClusterCmdlet cmdlet) => cmdlet.Each(NamedOrThis(cmdlet), node =>
             {
                 ClusterCmdlet.Ask(node, $"The request for '{node}' was refused.", handle =>
@@ -60,7 +62,7 @@ namespace Wsfcsim
                 cmdlet.WriteObject(node);
             });
 
-        /// <summary>The service of a node is beside ClusAPI.</summary>
+        /// <summary>Starts or stops the Cluster service by a scenario command; ClusAPI has no such call.</summary>
         private static void ControlService(ClusterCmdlet cmdlet) => cmdlet.Each(NamedOrThis(cmdlet), node =>
             {
                 string line = cmdlet.CmdletName + " -Name " + Lines.Quote(node.ObjectName);
@@ -77,14 +79,15 @@ namespace Wsfcsim
                 )
                     line += " -" + flag;
                 Lines.Send(cmdlet, line + (cmdlet.Has("Cluster") ? Lines.Side(cmdlet) : ""));
-                cmdlet.WriteObject(cmdlet.IsOn("ForceQuorum") ? Make(node.ObjectName, node.ObjectName) : node); // others may believe it Down
+                // After -ForceQuorum, read from the node itself: the other nodes may report it as Down.
+                cmdlet.WriteObject(cmdlet.IsOn("ForceQuorum") ? Make(node.ObjectName, node.ObjectName) : node);
             });
 
         internal static void Start(ClusterCmdlet cmdlet) => ControlService(cmdlet);
 
         internal static void Stop(ClusterCmdlet cmdlet) => ControlService(cmdlet);
 
-        /// <summary>Prints nothing, as from Windows Server 2016 on.</summary>
+        /// <summary>Returns nothing, like Add-ClusterNode in Windows Server 2016 and later.</summary>
         internal static void Add(ClusterCmdlet cmdlet) =>
             cmdlet.Each(cmdlet.Texts("Name") ?? new List<string> { Library.Computer }, name =>
             {
@@ -96,7 +99,7 @@ namespace Wsfcsim
                 );
                 if (node == IntPtr.Zero)
                     throw new ClusterCmdletException($"The node '{name}' could not be added.", ClusApi.GetLastError());
-                ClusApi.CloseClusterNode(node);
+                _ = ClusApi.CloseClusterNode(node);
             });
 
         internal static void Remove(ClusterCmdlet cmdlet) => cmdlet.Each(cmdlet.Targets(Make), node =>

@@ -1,4 +1,4 @@
-// Get-Cluster and the Get cmdlets of what a cluster has.
+// Get-Cluster and the cmdlets that list nodes, groups, resources, networks and Cluster Shared Volumes.
 using System;
 using System.Collections.Generic;
 using System.Linq;
@@ -16,8 +16,10 @@ namespace Wsfcsim
             cmdlet.WriteObject(new Cluster(name));
         }
 
-        /// <summary>Names as they are given: an unknown one is an error, a pattern that fits nothing is none.
-        /// `among` spares a walk through thousands where the few that are wanted are known.</summary>
+        /// <summary>
+        /// Writes the objects that match -Name. An unknown name is an error; a wildcard without matches is not. `among`
+        /// limits the candidates, to avoid enumerating a large cluster.
+        /// </summary>
         private static void Write<T>(
             ClusterCmdlet cmdlet,
             uint kind,
@@ -81,7 +83,7 @@ namespace Wsfcsim
             return names.Where(fits.IsMatch).ToList();
         }
 
-        /// <summary>The name as the cluster has it.  One of thousands is not looked for in a list.</summary>
+        /// <summary>Returns the stored spelling of a name. Opening the object is faster than enumerating.</summary>
         private static string Stored(string cluster, uint kind, string noun, string name)
         {
             try
@@ -107,10 +109,10 @@ namespace Wsfcsim
             [ClusApi.EnumNetworkInterface] = Kind.NetworkInterface,
         };
 
-        // Of those that have no handles.
+        // The not-found status for shared volumes and resource types, which have no handles of their own.
         private static int Missing(uint kind) => kind == ClusApi.EnumSharedVolume ? 5945 : 5078;
 
-        /// <summary>-Node, -Network and the like: null takes all.</summary>
+        /// <summary>A wildcard test for a parameter such as -Node. If it is absent, every name matches.</summary>
         private static Func<string, bool> Filter(ClusterCmdlet cmdlet, string parameter)
         {
             List<WildcardPattern> patterns = cmdlet

@@ -1,4 +1,4 @@
-// Parameters, owners and dependencies: Get and Set cmdlets about one object.
+// Cmdlets that get and set the private properties, owners and dependencies of a cluster object.
 using System;
 using System.Collections;
 using System.Collections.Generic;
@@ -205,7 +205,7 @@ namespace Wsfcsim
             });
         }
 
-        // The new ones first, so that it is never without.
+        // Adds the new owners before removing the old ones, so that the list is never empty in between.
         private static int SetPossible(
             ClusterHandle resource,
             ClusterResource target,
@@ -232,7 +232,7 @@ namespace Wsfcsim
         }
     }
 
-    /// <summary>What a resource needs.</summary>
+    /// <summary>The dependencies of a resource on other resources.</summary>
     internal static class Dependencies
     {
         private static IEnumerable<ClusterResource> Targets(ClusterCmdlet cmdlet) =>

@@ -22,7 +22,7 @@ namespace Wsfcsim
             }
             catch (ClusterCmdletException)
             {
-                return true; // it has gone
+                return true; // the resource was deleted
             }
         }
 

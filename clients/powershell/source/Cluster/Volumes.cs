@@ -12,7 +12,8 @@ namespace Wsfcsim
 
         internal static void Add(ClusterCmdlet cmdlet) => cmdlet.Each(cmdlet.Targets(Resources.Make), disk =>
             {
-                cmdlet.WaitFor(() => Resources.Settled(disk), null); // a disk from Add-ClusterDisk is still coming online
+                // A disk from Add-ClusterDisk may still be coming online.
+                cmdlet.WaitFor(() => Resources.Settled(disk), null);
                 ClusterCmdlet.Ask(disk, $"The request for the volume '{disk}' was refused.", handle =>
                     ClusApi.AddResourceToClusterSharedVolumes(handle.Value)
                 );
@@ -27,7 +28,7 @@ namespace Wsfcsim
                 cmdlet.WriteObject(Resources.Make(volume.ObjectName, volume.ClusterName));
             });
 
-        /// <summary>The group of its disk moves.</summary>
+        /// <summary>Moves the group that contains the volume's disk resource.</summary>
         internal static void Move(ClusterCmdlet cmdlet)
         {
             string node = cmdlet.Value<string>("Node");
@@ -53,11 +54,11 @@ namespace Wsfcsim
             }
             catch (ClusterCmdletException)
             {
-                return false; // no shared volume
+                return false; // the resource is not a Cluster Shared Volume
             }
         }
 
-        /// <summary>Redirected access of all its volumes, by their paths.</summary>
+        /// <summary>Turns redirected access on or off for every volume of the disk.</summary>
         internal static void Redirect(ClusterCmdlet cmdlet, ClusterSharedVolume volume, bool on)
         {
             ClusterCmdlet.Ask(volume, $"The request for the volume '{volume}' was refused.", handle =>

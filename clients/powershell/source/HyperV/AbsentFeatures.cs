@@ -9,8 +9,15 @@ namespace Wsfcsim
     internal static class AbsentFeatures
     {
         /// <summary>The error is not terminating, so that -ErrorAction decides whether the script continues.</summary>
-        internal static void Refuse(ClusterCmdlet cmdlet) => cmdlet.WriteError(new ErrorRecord(
-            ClusterCmdletException.NotModelled(cmdlet.CmdletName), "NotModelled", ErrorCategory.NotImplemented, null));
+        internal static void Refuse(ClusterCmdlet cmdlet) =>
+            cmdlet.WriteError(
+                new ErrorRecord(
+                    ClusterCmdletException.NotModelled(cmdlet.CmdletName),
+                    "NotModelled",
+                    ErrorCategory.NotImplemented,
+                    null
+                )
+            );
 
         /// <summary>Lists things that exist only after a cmdlet that is not modelled has added them. The list is
         /// empty, but unknown hosts and VMs are still errors.</summary>

@@ -114,7 +114,8 @@ namespace Wsfcsim
                     );
                     Forward.Run(
                         cmdlet,
-                        $" -VMName {Lines.Quote(vm.MachineName)}{OrderArgument(cmdlet, vm)}{TemplateArgument(cmdlet)}{others}"
+                        $" -VMName {Lines.Quote(vm.MachineName)}{OrderArgument(cmdlet, vm)}"
+                            + $"{TemplateArgument(cmdlet)}{others}"
                     );
                     if (cmdlet.IsOn("Passthru"))
                         Write(cmdlet, vm);

@@ -1,4 +1,5 @@
-// Hyper-V's cmdlets about hosts.
+// Finds the Hyper-V hosts that a cmdlet runs on.
+#nullable enable
 using System.Collections.Generic;
 using System.Linq;
 using Microsoft.FailoverClusters.PowerShell;
@@ -8,13 +9,16 @@ namespace Wsfcsim
 {
     internal static class Hosts
     {
-        /// <summary>Those that have power.</summary>
+        /// <summary>The hosts that are powered on.</summary>
         internal static IEnumerable<VMHost> All =>
             Library.Run("Get-VMHost").Values.Select(row => row.ToInstance<VMHost>());
 
-        internal static VMHost Find(string name) => All.FirstOrDefault(host => ClusterObject.Same(host.Name, name));
+        internal static VMHost? Find(string name) => All.FirstOrDefault(host => ClusterObject.Same(host.Name, name));
 
-        /// <summary>-ComputerName, -CimSession, or the node that this session stands for; an error for each that does not answer.</summary>
+        /// <summary>
+        /// The hosts of -ComputerName or -CimSession; by default the session's own node. Reports an error for each
+        /// unreachable host.
+        /// </summary>
         internal static List<string> Named(ClusterCmdlet cmdlet)
         {
             List<string> all = Library.Run("Get-VMHost").Values.Select(row => row.Text("Name")).ToList();

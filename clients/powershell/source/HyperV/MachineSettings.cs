@@ -1,4 +1,5 @@
 // Hyper-V's cmdlets that make, change, move and remove virtual machines.
+#nullable enable
 using System;
 using System.Collections.Generic;
 using System.Linq;
@@ -12,13 +13,13 @@ namespace Wsfcsim
     {
         private static readonly string[] Paths = { "Path", "VHDPath", "NewVHDPath" };
 
-        // Hardly a script makes a machine without them, so they are not refused.
+        // Most scripts pass these to New-VM, so they cause a warning instead of an error.
         private static readonly string[] Hardware = { "SwitchName", "NewVHDSizeBytes" };
 
         internal static void New(ClusterCmdlet cmdlet)
         {
             string name = cmdlet.Value("Name", "New Virtual Machine");
-            string volume = Paths
+            string? volume = Paths
                 .Where(cmdlet.Has)
                 .Select(path => VolumeOf(cmdlet.Value(path, "")))
                 .FirstOrDefault(its => its != null);
@@ -55,8 +56,8 @@ namespace Wsfcsim
         private static bool IsBelow(string path, string folder) =>
             (path.Replace('/', '\\') + "\\").StartsWith(folder + "\\", StringComparison.OrdinalIgnoreCase);
 
-        /// <summary>The Cluster Shared Volume of a path; null outside of their folder.</summary>
-        private static string VolumeOf(string path) =>
+        /// <summary>The Cluster Shared Volume that contains the path; null outside C:\ClusterStorage.</summary>
+        private static string? VolumeOf(string path) =>
             !IsBelow(path, @"C:\ClusterStorage")
                 ? null
                 : ClusterHandle
@@ -69,7 +70,7 @@ namespace Wsfcsim
                         PathNotFound
                     );
 
-        private static string DestinationVolume(ClusterCmdlet cmdlet) =>
+        private static string? DestinationVolume(ClusterCmdlet cmdlet) =>
             !cmdlet.Has("DestinationStoragePath")
                 ? null
                 : VolumeOf(cmdlet.Value("DestinationStoragePath", ""))
@@ -77,7 +78,7 @@ namespace Wsfcsim
                         cmdlet.CmdletName + @" to storage outside C:\ClusterStorage"
                     );
 
-        private static void Store(string machine, string volume)
+        private static void Store(string machine, string? volume)
         {
             if (volume != null)
                 Library.Run($"volume {Lines.Quote(volume)} holds {Lines.Quote(machine)}");
@@ -86,13 +87,13 @@ namespace Wsfcsim
         internal static void MoveStorage(ClusterCmdlet cmdlet) =>
             VirtualMachines.Each(cmdlet, machine => Store(machine.MachineName, DestinationVolume(cmdlet)));
 
-        /// <summary>The files follow the machine, so that they stay where a move fails.</summary>
+        /// <summary>Moves the VM before its files, so that a failed move leaves the files in place.</summary>
         internal static void Move(ClusterCmdlet cmdlet) => VirtualMachines.Each(cmdlet, machine =>
             {
-                string host = cmdlet.Value<string>("DestinationHost"),
-                    volume = DestinationVolume(cmdlet);
+                string host = cmdlet.Value<string>("DestinationHost");
+                string? volume = DestinationVolume(cmdlet);
                 if (machine.IsClustered == true)
-                    Machines.MoveOne(cmdlet, Groups.Make(Machines.GroupOf(machine.Id.Value, null), null), host);
+                    Machines.MoveOne(cmdlet, Groups.Make(Machines.GroupOf(machine.Id!.Value, null), null), host);
                 else if (machine.State == VMState.Off || machine.State == VMState.Saved)
                     Lines.Send(cmdlet, "Move-VM", "-Name", machine.MachineName, "-DestinationHost", host);
                 else

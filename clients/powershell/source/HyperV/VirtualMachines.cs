@@ -1,4 +1,4 @@
-// Hyper-V on the simulated hosts: the cmdlets speak to hosts, beside the cluster.
+// VM objects and the cmdlets that find, start and stop VMs. They talk to the hosts, so they work without a cluster.
 using System;
 using System.Collections.Generic;
 using System.Diagnostics;
@@ -10,14 +10,14 @@ namespace Microsoft.HyperV.PowerShell
 {
     using Wsfcsim;
 
-    /// <summary>A machine; what is read of it is as new as the last call to the cluster.</summary>
+    /// <summary>A VM. Its properties are cached briefly, at most until the next call to the library.</summary>
     public sealed partial class VirtualMachine : IEquatable<string>
     {
         private MachineReading _reading;
         private Record _row;
         private bool _found = true;
 
-        /// <summary>As it was read last.</summary>
+        /// <summary>The cached name, read without a refresh.</summary>
         internal string MachineName => _row.Text("Name");
 
         internal VirtualMachine(MachineReading reading, Record row)
@@ -26,7 +26,7 @@ namespace Microsoft.HyperV.PowerShell
             _row = row;
         }
 
-        // Scripts have both: other cmdlets take them from the pipeline.
+        // Other cmdlets bind these from the pipeline by property name.
         public string VMName => Name;
         public Guid? VMId => Id;
 
@@ -34,7 +34,7 @@ namespace Microsoft.HyperV.PowerShell
 
         public bool Equals(string other) => ClusterObject.Same(MachineName, other);
 
-        public override bool Equals(object other) => Equals(other?.ToString());
+        public override bool Equals(object obj) => Equals(obj?.ToString());
 
         public override int GetHashCode() => StringComparer.OrdinalIgnoreCase.GetHashCode(MachineName);
 
@@ -50,7 +50,7 @@ namespace Microsoft.HyperV.PowerShell
             return its != null;
         }
 
-        /// <summary>False where it was removed or its host does not answer.  One that was renamed is found by its id.</summary>
+        /// <summary>Reads the VM again, also after a rename. False if it is deleted or its host is down.</summary>
         internal bool Refresh() =>
             _found = _reading?.IsNew == true ? _found : IsAmong(" -Name " + Lines.Quote(MachineName)) || IsAmong("");
 
@@ -75,12 +75,12 @@ namespace Wsfcsim
 {
     using Microsoft.HyperV.PowerShell;
 
-    /// <summary>What the hosts say of their machines.</summary>
+    /// <summary>The cached result of one Get-VM request.</summary>
     internal sealed class MachineReading
     {
         private readonly long _calls;
         private readonly Stopwatch _age;
-        private readonly long _lasts; // milliseconds: the longer it takes to read, the longer it is good
+        private readonly long _lasts; // in milliseconds; a result that was slow to read is cached longer
 
         internal IReadOnlyList<Record> Rows { get; }
         internal List<ClusterCmdletException> Refusals { get; }
@@ -97,7 +97,7 @@ namespace Wsfcsim
             _age = Stopwatch.StartNew();
         }
 
-        /// <summary>Nobody has called the cluster since, and it is not old.</summary>
+        /// <summary>True until the library is called again or the result expires.</summary>
         internal bool IsNew => _calls == Library.Calls && _age.ElapsedMilliseconds <= _lasts;
 
         internal IEnumerable<VirtualMachine> Machines => Rows.Select(row => new VirtualMachine(this, row));
@@ -186,7 +186,7 @@ namespace Wsfcsim
             cmdlet.WriteObject(Find(cmdlet, cmdlet.Texts("Name") ?? new List<string> { "*" }), true);
         }
 
-        /// <summary>The machines that are named or given, and those again with -Passthru.</summary>
+        /// <summary>Runs the action for each named or piped VM. With -Passthru, also outputs the VM.</summary>
         internal static void Each(
             ClusterCmdlet cmdlet,
             Action<VirtualMachine> action,
@@ -209,7 +209,7 @@ namespace Wsfcsim
             });
         }
 
-        /// <summary>Hosts work without a cluster, too, whose notifications the others wait for.</summary>
+        /// <summary>Waits on cluster notifications, or advances the clock if there is no cluster.</summary>
         private static bool WaitFor(ClusterCmdlet cmdlet, Func<bool> settled, int seconds)
         {
             try
@@ -224,7 +224,7 @@ namespace Wsfcsim
             }
         }
 
-        /// <summary>A cmdlet of the language for each machine, and the wait for the state it leads to.</summary>
+        /// <summary>Runs a scenario command for each VM and waits until the VM is in one of `ends`.</summary>
         private static void Act(ClusterCmdlet cmdlet, string line, params VMState[] ends) => Each(cmdlet, machine =>
             {
                 if (cmdlet.CmdletName is "Start-VM" or "Stop-VM" && ends.Contains(machine.State ?? VMState.Other))
@@ -252,7 +252,7 @@ namespace Wsfcsim
                 Act(cmdlet, cmdlet.IsOn("TurnOff") ? "Stop-VM -TurnOff" : "Stop-VM", VMState.Off);
         }
 
-        /// <summary>Its page: as if the power were turned off and on again.</summary>
+        /// <summary>Microsoft documents Restart-VM as turning the power off and on again.</summary>
         internal static void Restart(ClusterCmdlet cmdlet) => Each(cmdlet, machine =>
             {
                 Lines.Send(cmdlet, "Stop-VM -TurnOff", "-Name", machine.MachineName);
@@ -267,7 +267,7 @@ namespace Wsfcsim
 
         private const int LongestWait = 24 * 3600;
 
-        // The world knows a guest's heartbeat, and no addresses.
+        // -For IPAddress also waits for the heartbeat.
         private static void WaitForGuest(ClusterCmdlet cmdlet, VirtualMachine machine)
         {
             string what = cmdlet.Value("For", "Heartbeat");

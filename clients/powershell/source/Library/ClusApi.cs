@@ -1,4 +1,4 @@
-// ClusAPI by its own names, and what libclusapi.so exports beside it (sim/library/wsfcsim.h).
+// P/Invoke declarations for ClusAPI and for the simulator's own functions in libclusapi (sim/library/wsfcsim.h).
 using System;
 using System.Runtime.InteropServices;
 

@@ -1,4 +1,4 @@
-// A handle of ClusAPI for as long as a call takes.
+// Short-lived ClusAPI handles to cluster objects, and the cached cluster connections that open them.
 using System;
 using System.Collections.Generic;
 using System.Linq;
@@ -6,7 +6,7 @@ using Microsoft.FailoverClusters.PowerShell;
 
 namespace Wsfcsim
 {
-    /// <summary>What has handles and properties, by its number in control codes.</summary>
+    /// <summary>The kinds of cluster object, numbered as in control codes.</summary>
     internal enum Kind : uint
     {
         Resource = 1,
@@ -20,7 +20,7 @@ namespace Wsfcsim
 
     internal sealed class ClusterHandle : IDisposable
     {
-        // Functions of control codes (CLCTL_*): the object stands in the highest byte.
+        // CLCTL_* function codes. Send adds the kind of object in the highest byte.
         internal const uint GetCharacteristics = 0x5,
             GetFlags = 0x9,
             GetName = 0x29,
@@ -57,14 +57,14 @@ namespace Wsfcsim
             Value = value;
         }
 
-        /// <summary>The handles of the cluster so far are closed.</summary>
+        /// <summary>Drops the cached connections after the library has replaced the cluster.</summary>
         internal static void Forget()
         {
             lock (Clusters)
                 Clusters.Clear();
         }
 
-        /// <summary>A connection stays open; name: of a cluster or node, null for the one of this session.</summary>
+        /// <summary>Returns the cached connection to a cluster or node; null means the session's cluster.</summary>
         internal static IntPtr Connect(string name)
         {
             Library.Begin();
@@ -83,17 +83,19 @@ namespace Wsfcsim
         private const int ServerUnavailable = 1722,
             EndpointNotRegistered = 1753;
 
-        /// <summary>Fails where a new connection would: one that stays open reconnects when its node has stopped.</summary>
+        /// <summary>
+        /// Throws if a new connection fails. A cached connection would hide a stopped node by reconnecting.
+        /// </summary>
         internal static void Greet(string name)
         {
             Library.Begin();
             IntPtr cluster = ClusApi.OpenCluster(name);
             if (cluster == IntPtr.Zero)
                 throw ClusterCmdletException.NoConnection(name, ClusApi.GetLastError());
-            ClusApi.CloseCluster(cluster);
+            _ = ClusApi.CloseCluster(cluster);
         }
 
-        /// <summary>Fails with the status of the call; its exception has no sentence of its own.</summary>
+        /// <summary>Opens an object or throws the Win32 status. Callers add a message with About.</summary>
         internal static ClusterHandle Open(Kind kind, string name, string clusterName)
         {
             IntPtr cluster = Connect(clusterName),
@@ -129,19 +131,19 @@ namespace Wsfcsim
             switch (_kind)
             {
                 case Kind.Node:
-                    ClusApi.CloseClusterNode(Value);
+                    _ = ClusApi.CloseClusterNode(Value);
                     break;
                 case Kind.Group:
-                    ClusApi.CloseClusterGroup(Value);
+                    _ = ClusApi.CloseClusterGroup(Value);
                     break;
                 case Kind.Resource:
-                    ClusApi.CloseClusterResource(Value);
+                    _ = ClusApi.CloseClusterResource(Value);
                     break;
                 case Kind.Network:
-                    ClusApi.CloseClusterNetwork(Value);
+                    _ = ClusApi.CloseClusterNetwork(Value);
                     break;
                 case Kind.NetworkInterface:
-                    ClusApi.CloseClusterNetInterface(Value);
+                    _ = ClusApi.CloseClusterNetInterface(Value);
                     break;
             }
         }
@@ -228,7 +230,7 @@ namespace Wsfcsim
         /// <summary>Sends a control code that changes something; returns its status.</summary>
         internal int Change(uint code, byte[] input) => Send(code, input, new byte[1024], out _);
 
-        /// <summary>What a control code answers.  ERROR_MORE_DATA comes with the size that is needed.</summary>
+        /// <summary>Returns the output of a control code, growing the buffer on ERROR_MORE_DATA.</summary>
         internal byte[] Ask(uint code)
         {
             var output = new byte[4096];
@@ -258,7 +260,7 @@ namespace Wsfcsim
 
         internal delegate int Enumerate(IntPtr list, uint index, out uint type, char[] name, ref uint length);
 
-        /// <summary>The names that an enumeration lists; it is closed after that.</summary>
+        /// <summary>Reads all names from an enumeration handle and closes it.</summary>
         internal static List<string> Names(IntPtr list, Enumerate next, Func<IntPtr, int> close)
         {
             var names = new List<string>();

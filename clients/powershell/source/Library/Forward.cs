@@ -15,7 +15,7 @@ namespace Wsfcsim
         internal static void ToCluster(ClusterCmdlet cmdlet)
         {
             IEnumerable<string?> names = cmdlet.HasTarget
-                ? cmdlet.Value("InputObject", Array.Empty<object>()).Select(Lines.NameOf)
+                ? cmdlet.Value("InputObject", Array.Empty<object>()).Select<object, string?>(Lines.NameOf)
                 : new string?[] { null };
             cmdlet.Each(names, name =>
             {

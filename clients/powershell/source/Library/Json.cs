@@ -1,5 +1,4 @@
-// Reads the answers of the library.  .NET Standard 2.0 has a reader too, which takes a minute for a long
-// text in them.
+// Parses the library's JSON answers. The JSON reader of .NET Standard 2.0 takes a minute on a long string.
 using System;
 using System.Collections.Generic;
 using System.Globalization;

@@ -13,7 +13,7 @@ namespace Wsfcsim
         public string Check { get; internal set; }
         public bool Met { get; internal set; }
 
-        /// <summary>What is there instead, where it is not met.</summary>
+        /// <summary>The actual state, if the check is not met.</summary>
         public string Found { get; internal set; }
     }
 
@@ -21,13 +21,13 @@ namespace Wsfcsim
     [OutputType(typeof(string))]
     public sealed class StartSimulatedLabCommand : WorldCmdlet
     {
-        /// <summary>A file, or the name of a lab that comes with wsfcsim; without it: their names.</summary>
+        /// <summary>A lab file or the name of a bundled lab. If it is omitted, the bundled labs are listed.</summary>
         [Parameter(Position = 0)]
         public string Name { get; set; }
 
         protected override void Run()
         {
-            // Beside the modules: of a checkout, and of an installation.
+            // The labs are in one place in a checkout and in another when installed.
             string home = Path.GetDirectoryName(Library.Modules);
             string folder = new[]
             {
@@ -61,7 +61,7 @@ namespace Wsfcsim
         protected override void Run() => WriteObject(Library.RunOfLab("hint").Output.TrimEnd('\n'));
     }
 
-    /// <summary>Grades the lab: a check each.</summary>
+    /// <summary>Grades the lab and returns one object for each check.</summary>
     [Cmdlet(VerbsDiagnostic.Test, "SimulatedLab")]
     [OutputType(typeof(LabCheck))]
     public sealed class TestSimulatedLabCommand : WorldCmdlet

@@ -1,4 +1,4 @@
-// Where libclusapi.so is, and the simulated world behind it.
+// Loads libclusapi, opens the simulated cluster of this process, and runs scenario commands in it.
 using System;
 using System.Collections.Generic;
 using System.Globalization;
@@ -21,7 +21,9 @@ namespace Wsfcsim
         /// <summary>The folder of the modules.</summary>
         internal static string Modules { get; private set; }
 
-        /// <summary>Says which file the library is; the one that is named, the first of them that exists, else the installed one.</summary>
+        /// <summary>
+        /// Chooses the library file: WSFCSIM_LIBRARY, else the first existing candidate, else the installed one.
+        /// </summary>
         public static void Locate(string modules, IEnumerable<string> candidates)
         {
             lock (Lock)
@@ -57,7 +59,7 @@ namespace Wsfcsim
             }
         }
 
-        // Processes that this one starts inherit the mark: Start-Job's, and another pwsh.
+        // Child processes, such as those of Start-Job, inherit this variable and warn that their cluster is separate.
         private static void MarkSession()
         {
             string own = System.Diagnostics.Process.GetCurrentProcess().Id.ToString(CultureInfo.InvariantCulture),
@@ -69,7 +71,7 @@ namespace Wsfcsim
         private static bool _startedByAnother;
         private static string _warning;
 
-        /// <summary>Said once, by the cmdlet that needs the cluster first; null after that.</summary>
+        /// <summary>Returns the pending warning, or null, and clears it so that it is shown only once.</summary>
         internal static string TakeWarning() => System.Threading.Interlocked.Exchange(ref _warning, null);
 
         private static MethodInfo _load;
@@ -86,7 +88,7 @@ namespace Wsfcsim
                 return IntPtr.Zero;
             try
             {
-                // Once: a file that was built anew would be another library, with a cluster of its own.
+                // Load only once: a rebuilt file would load as a second library with a separate cluster.
                 if (_library == IntPtr.Zero)
                     _library = (IntPtr)_load.Invoke(null, new object[] { _path });
                 return _library;
@@ -94,16 +96,17 @@ namespace Wsfcsim
             catch (TargetInvocationException e)
             {
                 throw new ClusterCmdletException(
-                    $"The library of the simulated cluster ({_path}) cannot be loaded: build the project or install the package wsfcsim.",
+                    $"The library of the simulated cluster ({_path}) cannot be loaded: "
+                        + "build the project or install the package wsfcsim.",
                     e.InnerException
                 );
             }
         }
 
-        /// <summary>How often somebody asked the cluster something: what was read before may be old.</summary>
+        /// <summary>Counts calls to the library. Cached values are stale when it changes.</summary>
         internal static long Calls { get; private set; }
 
-        /// <summary>The node that this runspace stands for: COMPUTERNAME, as scripts have it, unless it runs a block on another.</summary>
+        /// <summary>The local node: that of the current remote script block, otherwise COMPUTERNAME.</summary>
         public static string Computer
         {
             get
@@ -122,7 +125,7 @@ namespace Wsfcsim
             }
         }
 
-        /// <summary>The node that this runspace runs a block on; null: none.</summary>
+        /// <summary>The node on which this runspace runs a remote script block, or null.</summary>
         internal static string Visited
         {
             get
@@ -132,12 +135,13 @@ namespace Wsfcsim
             }
         }
 
-        // The environment is the process's: it names the node of the block that began last, and then the session's again.
+        // All runspaces share COMPUTERNAME. It names the node of the newest remote script block, and is restored from
+        // _home when the last block ends.
         private static readonly List<KeyValuePair<Runspace, string>> Visits =
             new List<KeyValuePair<Runspace, string>>();
         private static string _home;
 
-        /// <summary>A runspace stands for a node from now on; null: no longer.</summary>
+        /// <summary>Assigns a runspace to a node. A null node ends the assignment.</summary>
         public static void Visit(Runspace runspace, string node)
         {
             lock (Lock)
@@ -151,7 +155,7 @@ namespace Wsfcsim
             }
         }
 
-        // Environment variables have one spelling on Linux, and scripts have several.
+        // A session starts on the first node of its cluster.
         private static void BeOnFirstNode()
         {
             string first;
@@ -166,7 +170,7 @@ namespace Wsfcsim
             BeOn(first);
         }
 
-        /// <summary>What stands for C:.  It goes with the process, unless something was written there.</summary>
+        /// <summary>Creates the folder for drive C:. It is deleted at process exit if it is empty.</summary>
         public static string MakeDrive()
         {
             string folder = Path.Combine(
@@ -182,7 +186,7 @@ namespace Wsfcsim
             return folder;
         }
 
-        /// <summary>The session stands for this node from now on.</summary>
+        /// <summary>Sets COMPUTERNAME in its common spellings, because the name is case-sensitive on Linux.</summary>
         public static void BeOn(string node)
         {
             foreach (string name in new[] { "COMPUTERNAME", "ComputerName", "computername" })
@@ -203,7 +207,7 @@ namespace Wsfcsim
             }
         }
 
-        /// <summary>Opens the cluster that the environment of this session describes, unless there is one.</summary>
+        /// <summary>Opens the cluster that the WSFCSIM_* variables describe, unless one is already open.</summary>
         public static void Begin()
         {
             lock (Lock)
@@ -217,15 +221,19 @@ namespace Wsfcsim
                 Open(Variable("WSFCSIM_SCENARIO"), Variable("WSFCSIM_DB"), Variable("WSFCSIM_CLOCK"));
                 if (_startedByAnother)
                     _warning =
-                        "This process has a simulated cluster of its own. The session that started it sees nothing of what is done here.";
+                        "This process has a simulated cluster of its own. "
+                        + "Changes made here are not visible in the session that started it.";
             }
         }
 
         private static string Described =>
             string.Join("\n", Variable("WSFCSIM_SCENARIO"), Variable("WSFCSIM_DB"), Variable("WSFCSIM_CLOCK"));
-        private static string _early; // what the environment described at the import, until the cluster is used
+        private static string _early; // the value of Described at import; null once the cluster is used
 
-        /// <summary>At the import, so that COMPUTERNAME is there.  A script may still set the variables before its first cmdlet.</summary>
+        /// <summary>
+        /// Opens the cluster at import, to set COMPUTERNAME. Begin opens it again if a script changes the WSFCSIM_*
+        /// variables before its first cmdlet.
+        /// </summary>
         public static void BeginEarly()
         {
             lock (Lock)
@@ -238,7 +246,7 @@ namespace Wsfcsim
                 }
                 catch (ClusterCmdletException)
                 {
-                    // The first cmdlet that needs the cluster says why there is none.
+                    // The first cmdlet that needs the cluster reports the error.
                 }
         }
 
@@ -248,13 +256,13 @@ namespace Wsfcsim
             return string.IsNullOrEmpty(value) ? null : value;
         }
 
-        /// <summary>Replaces the cluster of this process; null and null: the small lab.</summary>
+        /// <summary>Replaces the cluster. Without a scenario or database, opens the default cluster.</summary>
         public static Answer Open(string scenario, string database, string clock)
         {
             lock (Lock)
             {
                 IntPtr answer = ClusApi.WsfcsimOpen(Utf8(scenario), Utf8(database), Utf8(clock));
-                ClusterHandle.Forget(); // in any case
+                ClusterHandle.Forget(); // even if opening failed
                 CimSubscription.Forget();
                 Answer read = Read(answer);
                 _open = true;
@@ -270,14 +278,14 @@ namespace Wsfcsim
 
         private static bool _inLab;
 
-        /// <summary>Replaces the cluster by a lab's; the output is the task.</summary>
+        /// <summary>Replaces the cluster with that of a lab. The answer's output is the lab's task.</summary>
         internal static Answer OpenLab(string file)
         {
             lock (Lock)
             {
                 Calls++;
                 IntPtr answer = ClusApi.WsfcsimCommand(Utf8("lab " + Lines.Quote(file)));
-                ClusterHandle.Forget(); // in any case
+                ClusterHandle.Forget(); // even if opening failed
                 CimSubscription.Forget();
                 Answer read = Read(answer);
                 _open = _inLab = true;
@@ -288,11 +296,11 @@ namespace Wsfcsim
             }
         }
 
-        /// <summary>A line about the lab.</summary>
+        /// <summary>Runs a lab command, such as hint or grade. Throws if no lab is running.</summary>
         internal static Answer RunOfLab(string line) =>
             _inLab ? Run(line) : throw new ClusterCmdletException("There is no lab. Start-SimulatedLab begins one.");
 
-        /// <summary>A lab may forbid a command: it hears of those that reach the cluster by ClusAPI.</summary>
+        /// <summary>Reports a cmdlet to the running lab, which may forbid it but cannot see ClusAPI calls.</summary>
         internal static void Tell(string command)
         {
             if (_inLab)
@@ -308,7 +316,9 @@ namespace Wsfcsim
 
         public static TimeSpan Time => Run("").Time;
 
-        /// <summary>The cluster's time, or null. Unlike Time, it neither opens a cluster nor counts as its first use.</summary>
+        /// <summary>
+        /// The cluster's time, or null. Unlike Time, it neither opens a cluster nor counts as its first use.
+        /// </summary>
         internal static TimeSpan? PeekTime()
         {
             try
@@ -321,14 +331,14 @@ namespace Wsfcsim
             }
         }
 
-        // $null is "" for a method's text.
+        // PowerShell passes $null to a string parameter as "", so both mean no value.
         private static byte[] Utf8(string text) =>
             string.IsNullOrEmpty(text) ? null : Encoding.UTF8.GetBytes(text + "\0");
 
         private static string TakeText(IntPtr answer)
         {
             if (answer == IntPtr.Zero)
-                throw new OutOfMemoryException();
+                throw new InsufficientMemoryException("The simulator ran out of memory.");
             int length = 0;
             while (Marshal.ReadByte(answer, length) != 0)
                 length++;

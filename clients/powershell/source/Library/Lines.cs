@@ -1,4 +1,5 @@
 // Builds lines of the scenario language from the parameters of a cmdlet.
+#nullable enable
 using System;
 using System.Collections.Generic;
 using System.Linq;
@@ -9,10 +10,10 @@ namespace Wsfcsim
 {
     internal static class Lines
     {
-        /// <summary>A word of the language; a quote in it is doubled.</summary>
+        /// <summary>Quotes text as one word of the scenario language.</summary>
         internal static string Quote(string text) => "'" + text.Replace("'", "''") + "'";
 
-        /// <summary>Runs a cmdlet of the language; a dash begins a parameter.  The first refusal is thrown.</summary>
+        /// <summary>Runs a scenario command with pairs of parameter name and value. Throws the first error.</summary>
         internal static Answer Send(ClusterCmdlet cmdlet, string name, params string[] arguments)
         {
             string line = name + string.Concat(arguments.Select((text, i) => " " + (i % 2 == 0 ? text : Quote(text))));
@@ -22,7 +23,7 @@ namespace Wsfcsim
             return answer;
         }
 
-        // What only sessions to other machines need, or PowerShell itself.
+        // Not forwarded: these select where the cmdlet runs, or PowerShell handles them itself.
         private static readonly HashSet<string> Ignored = new HashSet<string>(StringComparer.OrdinalIgnoreCase)
         {
             "CimSession",
@@ -40,12 +41,10 @@ namespace Wsfcsim
             value is PSObject wrapped && !(wrapped.BaseObject is PSCustomObject) ? wrapped.BaseObject : value;
 
         /// <summary>The elements of a list, or the value alone.</summary>
-        internal static IEnumerable<object> Items(object value) =>
-            (LanguagePrimitives.GetEnumerable(value)?.Cast<object>() ?? new[] { value })
-                .Where(item => item != null)
-                .Select(Unwrapped);
+        internal static IEnumerable<object> Items(object? value) =>
+            (LanguagePrimitives.GetEnumerable(value) ?? new[] { value }).OfType<object>().Select(Unwrapped);
 
-        /// <summary>An object stands for its name.</summary>
+        /// <summary>The item's Name property, or the item itself as a string.</summary>
         internal static string NameOf(object item) =>
             LanguagePrimitives.ConvertTo<string>(PSObject.AsPSObject(item).Properties["Name"]?.Value ?? item);
 
@@ -55,8 +54,8 @@ namespace Wsfcsim
                 Items(value).Select(item => item is bool truth ? (truth ? "1" : "0") : Quote(NameOf(item)))
             );
 
-        /// <summary>The bound parameters, except those that say where the cmdlet runs, and those that are named here.</summary>
-        internal static string Arguments(ClusterCmdlet cmdlet, params string[] except) =>
+        /// <summary>Formats the bound parameters, without the common ones, Ignored and `except`.</summary>
+        internal static string Arguments(ClusterCmdlet cmdlet, params string?[] except) =>
             string.Concat(
                 cmdlet
                     .MyInvocation.BoundParameters.Where(pair =>
@@ -70,7 +69,7 @@ namespace Wsfcsim
                     )
             );
 
-        /// <summary>-Cluster for a line, so that the side of the node that was named gets it.</summary>
+        /// <summary>The -Cluster argument, which sends a command to the named node's side of a partition.</summary>
         internal static string Side(ClusterCmdlet cmdlet)
         {
             string name = (cmdlet.Input as ClusterObject)?.ClusterName

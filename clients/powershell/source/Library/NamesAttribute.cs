@@ -4,7 +4,7 @@ using System.Management.Automation;
 
 namespace Wsfcsim
 {
-    /// <summary>Objects of the cluster stand for their names, alone and in lists, where names are expected.</summary>
+    /// <summary>Converts cluster objects to their names for parameters that expect a list of names.</summary>
     internal sealed class NamesAttribute : ArgumentTransformationAttribute
     {
         public override object Transform(EngineIntrinsics engine, object input)

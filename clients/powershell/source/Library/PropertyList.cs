@@ -24,7 +24,7 @@ namespace Wsfcsim
         private const uint Name = 0x40003,
             ListValue = 0x10000;
 
-        // A number of properties; of each a name, values, and an end mark.
+        // Layout: the number of properties, then for each property a name, its values and an end mark.
         internal static IEnumerable<Property> Read(byte[] list, int size, bool readOnly)
         {
             int at = 4;
@@ -72,7 +72,7 @@ namespace Wsfcsim
                     return Text(list, at, length);
                 case ClusterParameterType.StringCollection:
                     string all = Text(list, at, length);
-                    return all.Length == 0 ? new string[0] : all.Split('\0');
+                    return all.Length == 0 ? Array.Empty<string>() : all.Split('\0');
                 default:
                     return list.Skip(at).Take(length).ToArray();
             }
@@ -88,7 +88,11 @@ namespace Wsfcsim
             foreach (Property property in all)
             {
                 Put(writer, Name, Encoding.Unicode.GetBytes(property.Name + "\0"));
-                Put(writer, ListValue | (uint)property.Type, property.Value == null ? new byte[0] : Bytes(property));
+                Put(
+                    writer,
+                    ListValue | (uint)property.Type,
+                    property.Value == null ? Array.Empty<byte>() : Bytes(property)
+                );
                 writer.Write(0);
             }
             return stream.ToArray();
@@ -111,7 +115,9 @@ namespace Wsfcsim
             switch (property.Type)
             {
                 case ClusterParameterType.UInt32:
-                    return BitConverter.GetBytes(To<uint>(value is Enum ? Convert.ToInt64(value) : value));
+                    return BitConverter.GetBytes(
+                        To<uint>(value is Enum ? Convert.ToInt64(value, CultureInfo.InvariantCulture) : value)
+                    );
                 case ClusterParameterType.Int32:
                     return BitConverter.GetBytes(To<int>(value));
                 case ClusterParameterType.UInt64:
@@ -134,7 +140,7 @@ namespace Wsfcsim
             }
         }
 
-        /// <summary>What a new property of this value is: a number where it is one.</summary>
+        /// <summary>Chooses the type of a new property from its value.</summary>
         internal static ClusterParameterType TypeOf(object value)
         {
             value = value is PSObject wrapped ? wrapped.BaseObject : value;

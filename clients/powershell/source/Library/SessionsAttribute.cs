@@ -6,8 +6,10 @@ using System.Runtime.CompilerServices;
 
 namespace Wsfcsim
 {
-    /// <summary>-CimSession has Windows' type, of which Linux cannot make an object.  Names and sessions of
-    /// New-CimSession become an empty array of that type, by which their computers are found again.</summary>
+    /// <summary>
+    /// -CimSession is declared with the Windows type, which cannot be instantiated on Linux. This attribute replaces
+    /// the argument with a new empty array of that type, and stores the computer names under it.
+    /// </summary>
     internal sealed class SessionsAttribute : ArgumentTransformationAttribute
     {
         private static readonly ConditionalWeakTable<object, List<string>> Given =
@@ -18,7 +20,9 @@ namespace Wsfcsim
         public override object Transform(EngineIntrinsics engine, object input)
         {
             IEnumerable items = LanguagePrimitives.GetEnumerable(input) ?? new[] { input };
+#pragma warning disable CA1825 // The array is a key, so the shared Array.Empty would not work.
             var token = new Microsoft.Management.Infrastructure.CimSession[0];
+#pragma warning restore CA1825
             Given.Add(
                 token,
                 items
@@ -30,7 +34,7 @@ namespace Wsfcsim
             return token;
         }
 
-        /// <summary>Null without -CimSession.</summary>
+        /// <summary>The computer names of -CimSession, or null if it was not given.</summary>
         internal static List<string> Computers(ClusterCmdlet cmdlet) =>
             cmdlet.Value<object>("CimSession") is object token && Given.TryGetValue(token, out List<string> names)
                 ? names

@@ -1,11 +1,11 @@
-// Get-SimulatedTimeline: what happened, as all nodes have logged it.
+// Get-SimulatedTimeline: the events of all nodes, merged into one list.
 using System;
 using System.Linq;
 using System.Management.Automation;
 
 namespace Wsfcsim
 {
-    /// <summary>An event of the cluster, once for all nodes that logged it.  Its time is on the clock of Get-Date.</summary>
+    /// <summary>An event, with all the nodes that logged it. Time uses the same clock as Get-Date.</summary>
     public sealed class TimelineEvent
     {
         public DateTime Time { get; internal set; }
@@ -21,7 +21,7 @@ namespace Wsfcsim
     [OutputType(typeof(TimelineEvent))]
     public sealed class GetSimulatedTimelineCommand : WorldCmdlet
     {
-        /// <summary>Only what happened since then.</summary>
+        /// <summary>Omits events before this time.</summary>
         [Parameter(Position = 0)]
         public DateTime After { get; set; }
 

@@ -1,4 +1,6 @@
-// The names and sentences of Win32 statuses; the table is model/state/status.def.
+// The names and messages of Win32 error codes. compile.ps1 generates the table from model/state/status.def.
+using System;
+
 namespace Wsfcsim
 {
     internal static partial class Win32Status
@@ -8,8 +10,10 @@ namespace Wsfcsim
                 ? $"{reason ?? its[1]} ({Symbol(its[0])}, {status})"
                 : $"Win32 error {status}";
 
-        // As winerror.h has it.
+        // The name of the constant in winerror.h.
         private static string Symbol(string name) =>
-            name.StartsWith("RPC_") || name.StartsWith("EPT_") ? name : "ERROR_" + name;
+            name.StartsWith("RPC_", StringComparison.Ordinal) || name.StartsWith("EPT_", StringComparison.Ordinal)
+                ? name
+                : "ERROR_" + name;
     }
 }

@@ -1,4 +1,4 @@
-// The module Wsfcsim: the simulated world behind the cluster.
+// Cmdlets of the Wsfcsim module that control the simulation: open a cluster, inject faults and advance time.
 using System;
 using System.Collections.Generic;
 using System.Globalization;
@@ -34,16 +34,16 @@ namespace Wsfcsim
         }
     }
 
-    /// <summary>Another cluster for this process, instead of the one that the environment describes.</summary>
+    /// <summary>Replaces the simulated cluster of this process.</summary>
     [Cmdlet(VerbsLifecycle.Start, "SimulatedCluster")]
     [OutputType(typeof(Cluster))]
     public sealed class StartSimulatedClusterCommand : WorldCmdlet
     {
-        /// <summary>The file that makes it.  Without one and without a database: the small lab.</summary>
+        /// <summary>The scenario that sets up the cluster. Without it or -Database, the default is used.</summary>
         [Parameter(Position = 0)]
         public string Scenario { get; set; }
 
-        /// <summary>The file that keeps it; one that exists goes on where it stopped.</summary>
+        /// <summary>The database that stores the cluster. An existing one continues from its saved state.</summary>
         [Parameter]
         public string Database { get; set; }
 
@@ -70,7 +70,7 @@ namespace Wsfcsim
         }
     }
 
-    /// <summary>A line of the scenario language, such as: fault host NODE1 crash</summary>
+    /// <summary>Runs a line of the scenario language, such as: fault host NODE1 crash</summary>
     [Cmdlet(VerbsLifecycle.Invoke, "Wsfcsim")]
     [OutputType(typeof(string))]
     public sealed class InvokeWsfcsimCommand : WorldCmdlet
@@ -89,11 +89,11 @@ namespace Wsfcsim
         }
     }
 
-    /// <summary>Lets time pass in the cluster, at once: 5min, or a TimeSpan.</summary>
+    /// <summary>Advances simulated time without waiting, by a TimeSpan or a duration such as 5min.</summary>
     [Cmdlet(VerbsCommon.Step, "SimulatedTime")]
     public sealed class StepSimulatedTimeCommand : WorldCmdlet
     {
-        // A text: 30s is a number for PowerShell, which a text parameter gets as it was typed.
+        // A string, because PowerShell parses 30s as a number and keeps the suffix only for string parameters.
         [Parameter(Mandatory = true, Position = 0)]
         public string Duration { get; set; }
 
