@@ -1,6 +1,7 @@
 /* Codes that describe disks: those of Physical Disk resources, and those that the cluster does not
  * own yet (mscs/value-lists-for-storage-class-resources, MS-CMRP 3.1.4.3.1.38, .45 and .61). */
 #include "model/control/value_list.h"
+#include "model/hardware/file_volume.h"
 #include "model/resources/shared_volume.h"
 #include "model/resources/storage.h"
 #include "model/resources/volume.h"
@@ -83,7 +84,12 @@ static void put_partition(struct value_list *list, const struct cluster *cluster
   if (detail == DETAIL_BASIC)
     return;
   value_list_number(list, partition->size, 8);
-  value_list_number(list, partition->free, 8);
+  value_list_number(
+      list,
+      volume->resource == CLUSTER_NONE
+          ? partition->free
+          : file_volume_free(cluster, file_volume_of_disk(volume->resource, volume->partition)),
+      8);
   value_list_number(list, volume->disk.number, 4);
   value_list_number(list, partition->number, 4);
   value_list_guid(list, partition->volume);

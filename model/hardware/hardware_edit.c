@@ -2,8 +2,11 @@
  * text with its NUL.  The item says what to do: set it, add such a device, or, if it is HW_NOTHING,
  * remove the owner. */
 #include "model/hardware/hardware_edit.h"
+#include "model/hardware/disk_file.h"
+#include "model/hardware/disk_growth.h"
 #include "model/hardware/vm_memory.h"
 #include "model/hardware/vm_rules.h"
+#include "model/hardware/vm_storage.h"
 #include "model/machines/guest_heartbeat.h"
 #include "model/machines/vm_migration.h"
 #include <string.h>
@@ -185,6 +188,10 @@ static struct hardware_refusal check_setting(struct check *check, const struct e
                                      is_text ? "a text has at most 1023 bytes of UTF-8"
                                              : "the value is out of range"};
   check->texts += is_text;
+  if (entry->item == HW_DISK_FILE_VOLUME) { /* it may be the first file there */
+    check->rows += FILE_VOLUME_ROWS;
+    check->texts++;
+  }
   if (is_text ? strcmp(hardware_text(cluster, entry->owner, entry->item), entry->text) == 0
               : hardware_number(cluster, entry->owner, entry->item) == entry->value)
     return accepted;
@@ -255,6 +262,8 @@ static void write_entry(struct cluster *cluster, const struct entry *entry,
     added->rows[added->count++] = hardware_add(cluster, owner, entry->item, effects);
   else if (type == ITEM_TEXT)
     (void)hardware_put_text(cluster, owner, entry->item, entry->text, effects);
+  else if (item_definition(entry->item)->owner == HW_DISK_FILE)
+    (void)disk_file_put(cluster, owner, entry->item, value, effects);
   else
     (void)hardware_put(cluster, owner, entry->item, value, effects);
 }
@@ -274,6 +283,8 @@ bool hardware_edit_apply(struct cluster *cluster, const struct event *event,
       hardware_remove(cluster, resolve(&added, entry.owner), effects);
   if (event->kind == EVENT_EDIT_VM_HARDWARE) {
     vm_memory_follow(cluster, event->subject, effects);
+    vm_storage_follow(cluster, event->subject, effects);
+    disk_growth_follow(cluster, event->subject, effects);
     guest_heartbeat_look_again(cluster, event->subject, effects);
   }
   if (added.count > 0)

@@ -3,6 +3,8 @@
 #include "model/groups/group_move.h"
 #include "model/groups/group_work.h"
 #include "model/groups/move_queue.h"
+#include "model/hardware/disk_growth.h"
+#include "model/hardware/file_volume.h"
 #include "model/hardware/hardware.h"
 #include "model/hardware/vm_memory.h"
 #include "model/machines/application_monitoring.h"
@@ -76,8 +78,10 @@ static void set_state(struct cluster *cluster, uint32_t index, enum vm_state sta
   bool begins = !virtual_machine_has_partition(vm->state) && virtual_machine_has_partition(state);
   bool ends = virtual_machine_has_partition(vm->state) && !virtual_machine_has_partition(state);
   virtual_machine_put(cluster, index, state, vm->host);
-  if (hardware_is_used(cluster))
+  if (hardware_is_used(cluster)) {
     vm_memory_follow(cluster, index, effects);
+    disk_growth_follow(cluster, index, effects);
+  }
   if (state != VM_PAUSED)
     set_critical(vm, index, false, effects);
   guest_heartbeat_follow(cluster, index, effects);
@@ -121,6 +125,9 @@ bool virtual_machine_define(struct cluster *cluster, const struct event *event,
     vm->executing = (uint64_t)1 << event->subject;
   }
   host_usage_count(cluster, index);
+  if (cluster->switches[SWITCH_DEFAULT_VM_PATH] != 0)
+    (void)hardware_put(cluster, hardware_of_vm(index), HW_VM_VOLUME,
+                       file_volume_local(vm->host, 'C'), effects);
   storage_look_again(cluster, event->subject, index, effects);
   effects->created_kind = OBJECT_VM;
   effects->created = index;

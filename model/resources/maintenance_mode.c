@@ -1,6 +1,7 @@
 #include "model/resources/maintenance_mode.h"
 #include "model/groups/group.h"
 #include "model/groups/group_work.h"
+#include "model/hardware/vm_storage.h"
 #include "model/resources/dependency.h"
 #include "model/resources/resource.h"
 #include "model/resources/storage.h"
@@ -39,9 +40,20 @@ void maintenance_mode_end(struct cluster *cluster, uint32_t resource, struct eff
     change_to(cluster, resource, MAINTENANCE_NONE, effects);
 }
 
+static bool is_in_maintenance(const struct cluster *cluster, const struct vm *vm, uint32_t csv,
+                              uint32_t unused) {
+  (void)vm;
+  (void)unused;
+  return csv != CLUSTER_NONE && cluster_resource(cluster, csv)->maintenance != MAINTENANCE_NONE;
+}
+
+bool maintenance_mode_covers_a_file(const struct cluster *cluster, const struct vm *vm) {
+  return cluster->shared_volumes > 0 && vm_storage_any(cluster, vm, is_in_maintenance, 0);
+}
+
 bool maintenance_mode_stop_vm(struct cluster *cluster, const struct vm *vm,
                               struct effects *effects) {
-  if (!maintenance_mode_covers(cluster, vm) || vm->resource == CLUSTER_NONE ||
+  if (!maintenance_mode_covers_a_file(cluster, vm) || vm->resource == CLUSTER_NONE ||
       group_changes_hosts(cluster, vm->group))
     return false;
   const struct group *group = cluster_group(cluster, vm->group);

@@ -21,6 +21,9 @@ static inline bool maintenance_mode_covers(const struct cluster *cluster, const 
          cluster_resource(cluster, vm->volume)->maintenance != MAINTENANCE_NONE;
 }
 
+/* The same, including the volumes of its virtual disks. */
+bool maintenance_mode_covers_a_file(const struct cluster *cluster, const struct vm *vm);
+
 /* Takes such a VM offline until somebody starts it again (STA-027).  Returns false if there was
  * nothing to do. */
 bool maintenance_mode_stop_vm(struct cluster *cluster, const struct vm *vm,

@@ -4,6 +4,7 @@
 #include "model/groups/group.h"
 #include "model/groups/group_move.h"
 #include "model/groups/group_work.h"
+#include "model/hardware/hardware_rows.h"
 #include "model/machines/guest_heartbeat.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
@@ -161,6 +162,9 @@ void resource_move_to(struct cluster *cluster, uint32_t index, enum resource_tri
     if (after == RESOURCE_ONLINE &&
         maintenance_mode_covers(cluster, vm)) /* it was between hosts, or not monitored */
       shared_volume_look_again(cluster, vm->volume, effects);
+    else if (after == RESOURCE_ONLINE && hardware_is_used(cluster) && index == vm->resource &&
+             maintenance_mode_covers_a_file(cluster, vm))
+      shared_volume_look_at_all(cluster, effects);
   }
 }
 

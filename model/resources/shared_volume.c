@@ -1,4 +1,6 @@
 #include "model/resources/shared_volume.h"
+#include "model/hardware/hardware.h"
+#include "model/hardware/vm_storage.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/network.h"
@@ -145,7 +147,7 @@ static bool follow_access(struct cluster *cluster, uint32_t index, struct effect
 static bool follow(struct cluster *cluster, const struct event *event, uint32_t index,
                    struct effects *effects) {
   const struct vm *vm = cluster_vm(cluster, index);
-  if (vm->volume != event->subject)
+  if (!vm_storage_uses_csv(cluster, vm, event->subject))
     return false;
   bool changed = follow_access(cluster, index, effects);
   return maintenance_mode_stop_vm(cluster, vm, effects) || changed;
@@ -256,6 +258,8 @@ bool shared_volume_add(struct cluster *cluster, const struct event *event,
     return effects_refuse(effects, WIN32_INVALID_STATE);
   set_number(cluster, event->subject, free_number(cluster, disk_volumes(cluster, event->subject)),
              effects);
+  if (hardware_is_used(cluster)) /* VMs with files on the disk now reach it in another way */
+    shared_volume_look_again(cluster, event->subject, effects);
   return true;
 }
 
@@ -264,7 +268,7 @@ bool shared_volume_remove(struct cluster *cluster, const struct event *event,
   if (!shared_volume_exists(cluster, event->subject))
     return effects_refuse(effects, WIN32_CLUSTER_NOT_SHARED_VOLUME);
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
-    if (cluster_vm(cluster, i)->volume == event->subject)
+    if (vm_storage_uses_csv(cluster, cluster_vm(cluster, i), event->subject))
       return effects_refuse(effects, WIN32_DEPENDENT_RESOURCE_EXISTS);
   set_number(cluster, event->subject, 0, effects);
   return true;
@@ -302,5 +306,7 @@ bool shared_volume_hold(struct cluster *cluster, const struct event *event,
     return effects_refuse(effects, WIN32_INVALID_STATE);
   effects_change(effects, PROPERTY_VM_VOLUME, event->subject, vm->volume, disk);
   vm->volume = disk;
+  (void)hardware_put(cluster, hardware_of_vm(event->subject), HW_VM_VOLUME, 0, effects);
+  (void)hardware_put_text(cluster, hardware_of_vm(event->subject), HW_VM_PATH, "", effects);
   return true;
 }

@@ -1,4 +1,6 @@
 #include "model/resources/storage.h"
+#include "model/hardware/hardware_rows.h"
+#include "model/hardware/vm_storage.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/node.h"
@@ -12,15 +14,23 @@ bool storage_reached(const struct cluster *cluster, uint32_t node) {
 }
 
 /* What runs outlives a pause of its volume; what stands still waits for its end. */
+static inline bool is_lost(const struct cluster *cluster, const struct vm *vm, uint32_t csv,
+                           uint32_t node) {
+  if (csv == CLUSTER_NONE)
+    return !storage_reached(cluster, node);
+  if (cluster_resource(cluster, csv)->maintenance != MAINTENANCE_NONE &&
+      !virtual_machine_has_partition(vm->state))
+    return true; /* a VM can still save or shut down, but not start */
+  enum shared_volume_state state = shared_volume_state(cluster, csv, node);
+  return state == SHARED_VOLUME_UNAVAILABLE || (state == SHARED_VOLUME_PAUSED && vm->critical);
+}
+
 bool storage_reached_by(const struct cluster *cluster, const struct vm *vm, uint32_t node) {
   if (cluster->elsewhere != 0 && (vm->reserved || node_set_has(cluster->elsewhere, node)))
     return false;
-  if (vm->volume == CLUSTER_NONE)
-    return storage_reached(cluster, node);
-  if (maintenance_mode_covers(cluster, vm) && !virtual_machine_has_partition(vm->state))
-    return false; /* a VM can still save or shut down, but not start */
-  enum shared_volume_state state = shared_volume_state(cluster, vm->volume, node);
-  return state != SHARED_VOLUME_UNAVAILABLE && (state != SHARED_VOLUME_PAUSED || !vm->critical);
+  if (hardware_is_used(cluster))
+    return !vm_storage_any(cluster, vm, is_lost, node);
+  return !is_lost(cluster, vm, vm->volume, node);
 }
 
 uint32_t storage_slowness(const struct cluster *cluster, uint32_t node) {

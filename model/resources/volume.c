@@ -59,12 +59,14 @@ static bool leads_to(const struct cluster *cluster, const struct volume *volume,
   return volume_path_part(path + (prefix == 0 ? 0 : prefix + 1), room) != 0;
 }
 
-bool volume_find(const struct cluster *cluster, const char *path, struct volume *volume) {
+static bool find(const struct cluster *cluster, const char *path, bool online,
+                 struct volume *volume) {
   if (volume_root(path) == 0)
     return false;
   for (uint32_t i = 0; i < cluster->count[OBJECT_RESOURCE]; i++) {
     if (cluster_resource(cluster, i)->type != TYPE_PHYSICAL_DISK ||
-        cluster_resource(cluster, i)->state != RESOURCE_ONLINE)
+        cluster_resource(cluster, i)->deleted ||
+        (online && cluster_resource(cluster, i)->state != RESOURCE_ONLINE))
       continue;
     volume->resource = i;
     disk_of_resource(cluster, i, &volume->disk);
@@ -74,4 +76,12 @@ bool volume_find(const struct cluster *cluster, const char *path, struct volume 
         return true;
   }
   return false;
+}
+
+bool volume_find(const struct cluster *cluster, const char *path, struct volume *volume) {
+  return find(cluster, path, true, volume);
+}
+
+bool volume_find_any(const struct cluster *cluster, const char *path, struct volume *volume) {
+  return find(cluster, path, false, volume);
 }

@@ -23,4 +23,7 @@ const char *volume_mount_point(const struct cluster *cluster, const struct volum
  * mounted nowhere. */
 bool volume_find(const struct cluster *cluster, const char *path, struct volume *volume);
 
+/* The same, including disks that are not online. */
+bool volume_find_any(const struct cluster *cluster, const char *path, struct volume *volume);
+
 #endif

@@ -1,0 +1,66 @@
+#include "model/hardware/disk_file.h"
+
+enum disk_file_type disk_file_type(const struct cluster *cluster, uint32_t file) {
+  return (enum disk_file_type)hardware_number(cluster, file, HW_DISK_FILE_TYPE);
+}
+
+const char *disk_file_path(const struct cluster *cluster, uint32_t file) {
+  return hardware_text(cluster, file, HW_DISK_FILE_PATH);
+}
+
+uint32_t disk_file_volume(const struct cluster *cluster, uint32_t file) {
+  return (uint32_t)hardware_number(cluster, file, HW_DISK_FILE_VOLUME);
+}
+
+uint32_t disk_file_parent(const struct cluster *cluster, uint32_t file) {
+  return (uint32_t)hardware_number(cluster, file, HW_DISK_FILE_PARENT);
+}
+
+uint64_t disk_file_bytes_of(enum disk_file_type type, uint64_t size, uint64_t data) {
+  if (size == 0 || type == DISK_FILE_DELETED)
+    return 0;
+  return DISK_FILE_HEADER + (type == DISK_FILE_FIXED ? size : data);
+}
+
+uint64_t disk_file_bytes(const struct cluster *cluster, uint32_t file) {
+  return disk_file_bytes_of(disk_file_type(cluster, file),
+                            hardware_number(cluster, file, HW_DISK_FILE_SIZE),
+                            hardware_number(cluster, file, HW_DISK_FILE_DATA));
+}
+
+bool disk_file_exists(const struct cluster *cluster, uint32_t file) {
+  return file != CLUSTER_NONE && disk_file_type(cluster, file) != DISK_FILE_DELETED;
+}
+
+/* A file in the unnamed storage has a path that looks local, and every host finds it there. */
+uint32_t disk_file_find(const struct cluster *cluster, uint32_t volume, const char *path) {
+  uint32_t file = CLUSTER_NONE, found = CLUSTER_NONE;
+  while (!disk_file_exists(cluster, found) &&
+         (file = hardware_next_with_text(cluster, HW_DISK_FILE_PATH, path, file)) != CLUSTER_NONE) {
+    uint32_t its = disk_file_volume(cluster, file);
+    if (its == volume || its == FILE_VOLUME_DEFAULT || volume == FILE_VOLUME_DEFAULT)
+      found = file;
+  }
+  return found;
+}
+
+bool disk_file_put(struct cluster *cluster, uint32_t file, enum hardware_item setting,
+                   uint64_t value, struct effects *effects) {
+  uint32_t volume = disk_file_volume(cluster, file);
+  uint64_t bytes = disk_file_bytes(cluster, file);
+  if (!hardware_put(cluster, file, setting, value, effects))
+    return false;
+  if (volume != disk_file_volume(cluster, file) || bytes != disk_file_bytes(cluster, file)) {
+    file_volume_release(cluster, volume, bytes, effects);
+    (void)file_volume_take(cluster, disk_file_volume(cluster, file), disk_file_bytes(cluster, file),
+                           effects);
+  }
+  return true;
+}
+
+bool disk_file_move(struct cluster *cluster, uint32_t file, uint32_t volume, const char *path,
+                    struct effects *effects) {
+  return hardware_has_space(cluster, FILE_VOLUME_ROWS + 1, 2) &&
+         hardware_put_text(cluster, file, HW_DISK_FILE_PATH, path, effects) &&
+         disk_file_put(cluster, file, HW_DISK_FILE_VOLUME, volume, effects);
+}
