@@ -2,10 +2,12 @@
 #include "model/control/control_handlers.h"
 #include "model/control/object_property.h"
 #include "model/groups/core_group.h"
+#include "model/hardware/hardware.h"
 #include "model/resources/failure_policy.h"
 #include "model/resources/resource.h"
 #include "model/resources/witness.h"
 #include "model/state/object_guid.h"
+#include <string.h>
 
 /* clusapi.h */
 enum { CLUS_CHAR_UNKNOWN = 0, CLUS_CHAR_QUORUM = 1, CLUS_RESCLASS_STORAGE = 1 };
@@ -262,8 +264,18 @@ struct control_answer control_rule_names(const struct cluster *cluster,
   return control_texts(&list);
 }
 
-/* The simulated cluster is in no domain: its name is all there is (docs/fidelity.md row "fqdn"). */
+/* The default domain is left out (docs/fidelity.md row "fqdn"). */
 struct control_answer control_fqdn(const struct cluster *cluster,
                                    const struct control_request *request) {
-  return control_text(request, cluster_name(cluster, OBJECT_CLUSTER, 0));
+  const char *name = cluster_name(cluster, OBJECT_CLUSTER, 0);
+  const char *domain = hardware_text(cluster, HARDWARE_CLUSTER, HW_DOMAIN);
+  size_t name_size = strlen(name) + 1, domain_size = strlen(domain) + 1;
+  char full[NAME_BYTES_MAX];
+  if (!hardware_is_set(cluster, HARDWARE_CLUSTER, HW_DOMAIN) ||
+      name_size + domain_size > sizeof full)
+    return control_text(request, name);
+  memcpy(full, name, name_size);
+  full[name_size - 1] = '.';
+  memcpy(full + name_size, domain, domain_size);
+  return control_text(request, full);
 }

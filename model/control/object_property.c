@@ -1,12 +1,15 @@
 #include "model/control/object_property.h"
 #include "model/groups/group.h"
 #include "model/groups/group_set.h"
+#include "model/hardware/network_address.h"
+#include "model/hardware/vm_version.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/membership.h"
 #include "model/nodes/node_drain.h"
 #include "model/properties/property_field.h"
 #include "model/quorum/quorum.h"
 #include "model/resources/disk.h"
+#include "model/resources/ip_address.h"
 #include "model/resources/resource.h"
 #include "model/resources/resource_types.h"
 #include "model/state/object_guid.h"
@@ -100,6 +103,7 @@ static bool number_of_others(const struct property_reader *reader, enum property
     }
   if (reader->holder.object == CONTROL_OBJECT_NODE) {
     const struct node *node = cluster_node(cluster, index);
+    windows = &versions[host_os(cluster, index)];
     switch ((int)row) {
 #define NODE_NUMBER CASE
 #include "model/control/live_property.def"
@@ -166,6 +170,18 @@ static const char *network_of_address(const struct property_reader *reader, char
   bool is_text = object_name_from_utf16le(stored->value, stored->size, room, NAME_BYTES_MAX);
   uint32_t network = is_text ? cluster_of_guid(cluster, OBJECT_NETWORK, room) : CLUSTER_NONE;
   return network == CLUSTER_NONE ? NULL : cluster_name(cluster, OBJECT_NETWORK, network);
+}
+
+static const char *network_mask(const struct cluster *cluster, uint32_t network, char *buffer) {
+  return ipv4_format(ipv4_mask(network_subnet(cluster, network).prefix_length), buffer);
+}
+
+/* An address without a mask of its own has that of its network. */
+static const char *mask_of_address(const struct property_reader *reader, char *buffer) {
+  const struct cluster *cluster = reader->cluster;
+  uint32_t network = ip_address_network_in_use(cluster, reader->holder.index);
+  bool has_own = stored_property_find(cluster, reader->holder, true, "SubnetMask") != CLUSTER_NONE;
+  return has_own || network == CLUSTER_NONE ? NULL : network_mask(cluster, network, buffer);
 }
 
 static const char *live_text(const struct property_reader *reader, enum property_row row,
@@ -272,9 +288,14 @@ void property_value_of_row(const struct property_reader *reader, const struct pr
     set_number(value, live);
     return;
   }
-  const char *text = row->format == FORMAT_SZ ? live_text(reader, number, room) : NULL;
+  bool is_list = row->format == FORMAT_MULTI_SZ;
+  const char *text = row->format == FORMAT_SZ || is_list ? live_text(reader, number, room) : NULL;
   if (text != NULL) {
     set_text(value, text);
+    if (is_list) { /* one short string, and the NUL that ends the list */
+      memset(value->own + value->size, 0, 2);
+      value->size += 2;
+    }
     return;
   }
   uint32_t slot = stored_slot(reader, row);

@@ -1,4 +1,5 @@
 #include "model/resources/ip_address.h"
+#include "model/hardware/network_address.h"
 #include "model/nodes/network.h"
 #include "model/nodes/node.h"
 #include "model/properties/property_number.h"
@@ -33,13 +34,15 @@ bool ip_address_is(const struct cluster *cluster, uint32_t resource, const char 
   return read_text(cluster, resource, "Address", own) && strcmp(own, address) == 0;
 }
 
-/* A static address that names no network is on the first one that is open to clients. */
-static uint32_t network_in_use(const struct cluster *cluster, uint32_t resource) {
+uint32_t ip_address_network_in_use(const struct cluster *cluster, uint32_t resource) {
   char address[NAME_BYTES_MAX];
   uint32_t named = ip_address_network(cluster, resource);
   if (named != CLUSTER_NONE || !read_text(cluster, resource, "Address", address) ||
       object_name_is(address, "0.0.0.0"))
     return named;
+  uint32_t declared = network_declared_for(cluster, address);
+  if (declared != CLUSTER_NONE)
+    return declared;
   for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++) {
     struct property_holder holder = {CONTROL_OBJECT_NETWORK, i};
     if ((property_configured(cluster, holder, SCHEMA_NETWORK_ROLE) & NETWORK_ROLE_CLIENTS) != 0)
@@ -53,7 +56,7 @@ static uint32_t owner_of(const struct cluster *cluster, uint32_t resource) {
 }
 
 bool ip_address_is_lost_on(const struct cluster *cluster, uint32_t resource, uint32_t node) {
-  uint32_t network = network_in_use(cluster, resource);
+  uint32_t network = ip_address_network_in_use(cluster, resource);
   return network != CLUSTER_NONE && !network_connects(cluster, network, node, node);
 }
 
@@ -75,7 +78,7 @@ void ip_address_changed(const struct cluster *cluster, uint32_t resource, struct
 static bool is_concerned(const struct cluster *cluster, uint32_t resource, uint32_t network,
                          uint64_t nodes) {
   return is_polled(cluster, resource) && node_set_has(nodes, owner_of(cluster, resource)) &&
-         network_in_use(cluster, resource) == network;
+         ip_address_network_in_use(cluster, resource) == network;
 }
 
 void ip_address_follow_network(const struct cluster *cluster, uint32_t network, uint64_t nodes,

@@ -7,6 +7,10 @@
 /* The network that its private property Network names, or CLUSTER_NONE. */
 uint32_t ip_address_network(const struct cluster *cluster, uint32_t resource);
 
+/* The same, but a static address that names no network is on the one whose address= contains it, or
+ * else on the first one that is open to clients. */
+uint32_t ip_address_network_in_use(const struct cluster *cluster, uint32_t resource);
+
 /* Whether its private property Address has this value. */
 bool ip_address_is(const struct cluster *cluster, uint32_t resource, const char *address);
 

@@ -1,4 +1,5 @@
 #include "sim/clusapi/server_names.h"
+#include "model/hardware/network_address.h"
 #include "model/resources/ip_address.h"
 #include <stdio.h>
 #include <string.h>
@@ -11,6 +12,9 @@ static bool is_dns_suffix(const char *suffix) {
 
 uint32_t server_names_find(const struct cluster *cluster, enum object_kind kind, const char *name) {
   uint32_t index = cluster_find(cluster, kind, name);
+  uint32_t address = 0;
+  if (index == CLUSTER_NONE && kind == OBJECT_NODE && ipv4_parse(name, &address))
+    return host_with_address(cluster, address);
   const char *suffix = strchr(name, '.');
   if (index != CLUSTER_NONE || suffix == NULL || !is_dns_suffix(suffix))
     return index;

@@ -5,7 +5,7 @@
 #include "model/state/cluster.h"
 
 /* Returns the cluster (OBJECT_CLUSTER) or host (OBJECT_NODE) with this NetBIOS name or DNS name, or
- * CLUSTER_NONE. */
+ * CLUSTER_NONE.  A host is also found by its addresses. */
 uint32_t server_names_find(const struct cluster *cluster, enum object_kind kind, const char *name);
 
 /* Returns true if an IP Address resource of the core group is online with this address. */

@@ -104,6 +104,10 @@ static void follow(struct engine *engine, const struct change *change) {
   case PROPERTY_GROUP_OWNER:
     engine->moved_at[change->subject] = engine->now;
     return;
+  case PROPERTY_NODE_POWER:
+    if (change->after != 0)
+      engine->booted_at[change->subject] = engine->now;
+    return;
   case PROPERTY_VM_STATE:
     guest_uptime_follow(&engine->uptimes[change->subject], engine->now, change);
     return;

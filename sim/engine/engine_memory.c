@@ -46,6 +46,7 @@ static uint32_t link_count(const struct cluster_limits *limits) {
   ARRAY(providers, limits->resources, e->cluster->count[OBJECT_RESOURCE])                          \
   ARRAY(moved_at, limits->groups, e->cluster->count[OBJECT_GROUP])                                 \
   ARRAY(bandwidth, limits->networks, e->cluster->count[OBJECT_NETWORK])                            \
+  ARRAY(booted_at, limits->nodes, e->cluster->count[OBJECT_NODE])                                  \
   ARRAY(idle_cores, limits->nodes, e->cluster->count[OBJECT_NODE])                                 \
   ARRAY(sharing.links, link_count(limits),                                                         \
         e->cluster->count[OBJECT_NETWORK] * limits->nodes * LINKS_PER_HOST)                        \

@@ -1,37 +1,17 @@
 /* A new cluster: its nodes, its core groups, and its name and addresses on the network. */
+#include "model/hardware/network_address.h"
 #include "model/properties/property_list.h"
 #include "sim/requests/request_events.h"
 #include "sim/requests/requests.h"
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* --- addresses --- */
 
-enum { ADDRESS_BITS = 32, ADDRESS_ROOM = 16, LIST_ROOM = 2048, EXPRESSION_ROOM = 4096 };
+enum { ADDRESS_BITS = 32, LIST_ROOM = 2048, EXPRESSION_ROOM = 4096 };
 
 bool request_reads_address(const char *text, uint32_t *address) {
-  *address = 0;
-  for (int i = 0; i < 4; i++) {
-    char *end = NULL;
-    if (text == NULL || text[0] < '0' || text[0] > '9')
-      return false;
-    unsigned long number = strtoul(text, &end, 10);
-    if (number > 255 || *end != (i < 3 ? '.' : '\0'))
-      return false;
-    *address = *address << 8 | (uint32_t)number;
-    text = end + 1;
-  }
-  return true;
-}
-
-static void write_address(uint32_t address, char text[ADDRESS_ROOM]) {
-  (void)snprintf(text, ADDRESS_ROOM, "%u.%u.%u.%u", address >> 24, address >> 16 & 255,
-                 address >> 8 & 255, address & 255);
-}
-
-static uint32_t mask_of(uint32_t prefix_length) {
-  return prefix_length == 0 ? 0 : UINT32_MAX << (ADDRESS_BITS - prefix_length);
+  return text != NULL && ipv4_parse(text, address);
 }
 
 static uint32_t check_addresses(const struct request_cluster *request) {
@@ -75,8 +55,8 @@ static uint32_t create_address(const struct session *session, uint32_t group, ui
                                const struct request_address *asked, char name[NAME_BYTES_MAX]) {
   const struct cluster *cluster = world_cluster(session->world);
   uint8_t list[LIST_ROOM];
-  char mask[ADDRESS_ROOM];
-  uint32_t address = 0, resource = 0, bits = mask_of(asked->prefix_length);
+  char mask[IPV4_TEXT_SIZE];
+  uint32_t address = 0, resource = 0, bits = ipv4_mask(asked->prefix_length);
   bool readable = request_reads_address(asked->text, &address);
   assert(readable);
   (void)readable;
@@ -93,11 +73,13 @@ static uint32_t create_address(const struct session *session, uint32_t group, ui
     property_writer_dword(&writer, "EnableDhcp", 1);
   } else {
     property_writer_string(&writer, "Address", asked->text);
-    write_address(bits, mask);
+    (void)ipv4_format(bits, mask);
     if (bits != 0)
       property_writer_string(&writer, "SubnetMask", mask);
-    if (place < cluster->count[OBJECT_NETWORK])
-      property_writer_string(&writer, "Network", cluster_name(cluster, OBJECT_NETWORK, place));
+    uint32_t declared = network_declared_for(cluster, asked->text);
+    uint32_t network = declared != CLUSTER_NONE ? declared : place;
+    if (network < cluster->count[OBJECT_NETWORK])
+      property_writer_string(&writer, "Network", cluster_name(cluster, OBJECT_NETWORK, network));
   }
   return status == WIN32_SUCCESS ? set_private(session, resource, list, &writer) : status;
 }

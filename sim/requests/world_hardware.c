@@ -23,6 +23,10 @@ uint32_t world_edit_hardware(struct world *world, const struct hardware_edit *ed
   return status;
 }
 
+uint64_t world_host_booted_at(const struct world *world, uint32_t node) {
+  return world->engine->booted_at[node];
+}
+
 uint64_t world_vm_created_at(const struct world *world, uint32_t vm) {
   return world->engine->uptimes[vm].created;
 }

@@ -13,6 +13,7 @@ struct hardware_refusal world_check_hardware(const struct world *world,
 uint32_t world_edit_hardware(struct world *world, const struct hardware_edit *edit,
                              uint32_t *added);
 
+uint64_t world_host_booted_at(const struct world *world, uint32_t node);
 uint64_t world_vm_created_at(const struct world *world, uint32_t vm);
 
 /* The memory that the guest needs; 0 unless it runs. */

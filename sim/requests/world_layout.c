@@ -18,8 +18,10 @@ uint32_t world_define_host(struct world *world, const struct world_host *host) {
       &(struct event){
           .kind = EVENT_DEFINE_HOST, .argument = slots, .value = host->memory, .name = host->name},
       &created);
-  if (status == WIN32_SUCCESS)
+  if (status == WIN32_SUCCESS) {
     world->engine->idle_cores[created] = WORLD_IDLE_CORES;
+    world->engine->booted_at[created] = world->engine->now;
+  }
   return status;
 }
 

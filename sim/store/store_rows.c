@@ -51,6 +51,8 @@ static const struct state_field idle_cores_field[] = {{.column = "idle_cores",
                                                        .initial = WORLD_IDLE_CORES,
                                                        .most = WORLD_IDLE_CORES_MAX,
                                                        .size = sizeof(uint32_t)}};
+static const struct state_field booted_at_field[] = {
+    {.column = "booted_at", .most = UINT64_MAX, .size = sizeof(uint64_t)}};
 static const struct state_field moved_at_field[] = {
     {.column = "moved_at", .most = UINT64_MAX, .size = sizeof(uint64_t)}};
 static const struct state_field flow_field[] = {{STATE_FIELD(struct flow, running, "flows", 0)}};
@@ -60,7 +62,7 @@ static const struct state_field flow_field[] = {{STATE_FIELD(struct flow, runnin
 
 static const struct store_table_shape shapes[STORE_TABLE_COUNT] = {
     [TABLE_cluster] = {"cluster", true, OBJECT_CLUSTER, {{FIELDS(engine)}}},
-    [TABLE_node] = {"node", true, OBJECT_NODE, {{FIELD(idle_cores)}}},
+    [TABLE_node] = {"node", true, OBJECT_NODE, {{FIELD(idle_cores)}, {FIELD(booted_at)}}},
     [TABLE_network] = {"network", true, OBJECT_NETWORK, {{FIELD(bandwidth)}}},
     [TABLE_cluster_group] = {"cluster_group", true, OBJECT_GROUP, {{FIELD(moved_at)}}},
     [TABLE_resource] = {"resource", true, OBJECT_RESOURCE, {{FIELDS(provider)}}},
@@ -166,7 +168,7 @@ static void *part_of(struct engine *engine, enum store_table table, unsigned par
   case TABLE_cluster:
     return engine;
   case TABLE_node:
-    return &engine->idle_cores[id];
+    return part == 0 ? (void *)&engine->idle_cores[id] : &engine->booted_at[id];
   case TABLE_network:
     return &engine->bandwidth[id];
   case TABLE_cluster_group:

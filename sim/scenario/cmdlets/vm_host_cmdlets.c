@@ -36,7 +36,8 @@ static void add_host(struct scenario *scenario, struct table *table, uint32_t no
   char digits[ADDRESS_COUNT][24];
   hardware_object_add(&object,
                       MEMBERS(member_text("Name", name), member_text("ComputerName", name),
-                              member_text("FullyQualifiedDomainName", name),
+                              member_text("FullyQualifiedDomainName",
+                                          hardware_text(cluster, HARDWARE_CLUSTER, HW_DOMAIN)),
                               member_number("MemoryCapacity", memory),
                               member_number("MaximumVirtualMachineMigrations", slots),
                               member_seconds("ResourceMeteringSaveInterval", interval * 1000000),

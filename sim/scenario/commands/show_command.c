@@ -5,6 +5,7 @@
 #include "model/nodes/node.h"
 #include "model/reports/describe.h"
 #include "sim/scenario/commands/show_events.h"
+#include "sim/scenario/commands/show_host.h"
 #include "sim/scenario/commands/show_quorum.h"
 #include "sim/scenario/reading/migration_failure.h"
 #include "sim/scenario/reading/object_access.h"
@@ -272,7 +273,7 @@ static bool show_notifications(struct scenario *scenario, const struct words *wo
 
 static bool show(struct scenario *scenario, const struct words *words) {
   static const char expected[] =
-      "time, cluster, digest, queue, quorum, events, node NAME, group NAME, vm NAME, "
+      "time, cluster, digest, queue, quorum, events, host NAME, node NAME, group NAME, vm NAME, "
       "migration NAME or notifications";
   static const struct {
     const char *what;
@@ -296,6 +297,8 @@ static bool show(struct scenario *scenario, const struct words *words) {
   const char *what = words->word[1].text;
   if (strcmp(what, "notifications") == 0)
     return show_notifications(scenario, words);
+  if (words->count == 3 && strcmp(what, "host") == 0)
+    return show_host(scenario, &words->word[2]);
   for (size_t i = 0; i < sizeof of_the_world / sizeof of_the_world[0]; i++)
     if (words->count == 2 && strcmp(what, of_the_world[i].what) == 0) {
       of_the_world[i].show(scenario);

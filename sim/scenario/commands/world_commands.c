@@ -1,4 +1,5 @@
 /* Commands that lay out the world: level, seed, host, network, vm, switch, timing, migration. */
+#include "sim/scenario/commands/addressing.h"
 #include "sim/scenario/commands/guest_load.h"
 #include "sim/scenario/commands/hardware_options.h"
 #include "sim/scenario/language/scenario_state.h"
@@ -94,7 +95,8 @@ bool command_host(struct scenario *scenario, const struct words *words) {
     return too_few(scenario, words, "a reserve= that is smaller than memory=");
   host.memory -= reserve;
   struct hardware_edit edit;
-  if (!scenario_need_world(scenario) || !hardware_options_of_host(scenario, words, &edit))
+  if (!scenario_need_world(scenario) || !addressing_admits_host(scenario, &words->word[1]) ||
+      !hardware_options_of_host(scenario, words, &edit))
     return false;
   uint32_t status = world_define_host(scenario->world, &host), index = 0;
   if (status != WIN32_SUCCESS)
@@ -124,20 +126,22 @@ bool command_network(struct scenario *scenario, const struct words *words) {
     if (!scenario_quantity(scenario, word, "bandwidth", QUANTITY_BIT_RATE, &network.bandwidth,
                            &taken))
       return false;
-    if (taken)
+    if (taken || scenario_value(word, "address") != NULL)
       continue;
     if (!scenario_quantity(scenario, word, "metric", QUANTITY_COUNT, &metric, &taken))
       return false;
     if (!taken || metric > UINT32_MAX)
-      return unknown(scenario, word, "bandwidth=SPEED, metric=N or excluded");
+      return unknown(scenario, word, "bandwidth=SPEED, address=SUBNET, metric=N or excluded");
     network.metric = (uint32_t)metric;
   }
   if (network.bandwidth == 0)
     return too_few(scenario, words, "bandwidth=SPEED");
-  if (!scenario_need_world(scenario))
+  struct hardware_edit edit;
+  if (!scenario_need_world(scenario) || !addressing_read_subnet(scenario, words, &edit))
     return false;
   uint32_t status = world_define_network(scenario->world, &network);
-  return status == WIN32_SUCCESS || scenario_refused(scenario, &words->word[1], status);
+  return status == WIN32_SUCCESS ? hardware_options_apply(scenario, words, &edit)
+                                 : scenario_refused(scenario, &words->word[1], status);
 }
 
 /* dirty-curve=1s:100MiB,5s:300MiB - windows ascend, bytes do not fall. */
