@@ -1,6 +1,6 @@
-/* What the compiler watches before it optimises model and engine (profiled_simulation.sh): the
- * daily life of a cluster.  Machines migrate, nodes are drained, hosts crash and return.  No clock
- * is read, so every build gets the same profile. */
+/* The training workload for profile-guided optimisation (profiled_simulation.sh): VMs migrate,
+ * nodes are drained, and hosts crash and return. It reads no clock, so every build gets the same
+ * profile. */
 #include "model/state/digest.h"
 #include "sim/engine/engine.h"
 #include <stdio.h>
@@ -14,7 +14,7 @@ enum {
   SECOND = 1000000
 };
 
-/* A refusal is part of that life. */
+/* Rejected events are part of the workload. */
 static uint32_t apply(struct engine *engine, struct event event) {
   struct effects effects;
   (void)engine_apply(engine, &event, &effects);

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Model and engine as one object, WORK/simulation.o.  A step runs through dozens of small files and past
-# as many rare cases: gcc optimises them as a whole, after it has counted what profile_training.c runs.
+# Compiles the model and the engine into one object, WORK/simulation.o.  A step crosses dozens of small
+# files, so gcc optimises them together, with a profile from profile_training.c.
 # Usage: profiled_simulation.sh ROOT WORK GCC [FLAG...]
 set -eu
 root=$1 work=$2

@@ -8,7 +8,7 @@
 #include "model/state/digest.h"
 #include <string.h>
 
-/* How much is said of a partition. */
+/* Which version of CLUS_PARTITION_INFO to write. */
 enum detail { DETAIL_BASIC, DETAIL_EX, DETAIL_EX2 };
 
 /* CLUSPROP_PIFLAGS */
@@ -56,8 +56,8 @@ static uint32_t file_system_flags(enum disk_file_system file_system) {
                                                                             : FLAGS_FAT;
 }
 
-/* CLUS_PARTITION_INFO, and what the longer structures have behind it.  The device is the drive's
- * letter, as "S:", or the volume's GUID path (docs/fidelity.md row "disk-partitions"). */
+/* Writes CLUS_PARTITION_INFO or an extended form. The device name is the drive letter ("S:") or the
+ * volume's GUID path (docs/fidelity.md "disk-partitions"). */
 static void put_partition(struct value_list *list, const struct cluster *cluster,
                           const struct volume *volume, enum detail detail) {
   static const struct {
@@ -131,7 +131,7 @@ static void put_disk(struct value_list *list, const struct cluster *cluster, str
 
 /* --- of a resource --- */
 
-/* MS-CMRP: no other class than storage has these codes. */
+/* MS-CMRP: only storage-class resources support these codes. */
 static bool is_disk(const struct cluster *cluster, const struct control_request *request) {
   return cluster_resource(cluster, request->holder.index)->type == TYPE_PHYSICAL_DISK;
 }
@@ -220,7 +220,7 @@ struct control_answer control_dirty_volumes(const struct cluster *cluster,
                                    : control_refused(WIN32_INVALID_FUNCTION);
 }
 
-/* docs/fidelity.md row "is-shared-volume" */
+/* docs/fidelity.md "is-shared-volume" */
 struct control_answer control_is_shared_volume(const struct cluster *cluster,
                                                const struct control_request *request) {
   if (!is_disk(cluster, request))
@@ -267,7 +267,7 @@ static bool is_named(const struct control_request *request, const struct disk_id
   return request->in_size >= size && memcmp(request->in, bytes, size) == 0;
 }
 
-/* MS-CMRP 3.1.4.3.2.29; which disks can be is docs/fidelity.md row "clusterable-disks". */
+/* MS-CMRP 3.1.4.3.2.29; which disks can be is docs/fidelity.md "clusterable-disks". */
 struct control_answer control_is_clusterable(const struct cluster *cluster,
                                              const struct control_request *request) {
   struct disk disk;

@@ -24,7 +24,7 @@ static uint32_t lower(uint32_t unit) {
   return unit >= 'A' && unit <= 'Z' ? unit - 'A' + 'a' : unit;
 }
 
-/* Bytes of "%name%" at `at`; 0 if something else stands there. */
+/* The size in bytes of "%name%" if it is at offset `at`, or 0. */
 static uint32_t names(const uint8_t *text, uint32_t size, uint32_t at, const char *name) {
   uint32_t end = at + 2;
   for (; *name != '\0'; name++, end += 2)

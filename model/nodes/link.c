@@ -51,7 +51,7 @@ bool link_hears(const struct cluster *cluster, uint32_t a, uint32_t b) {
 }
 
 bool link_all_hear(const struct cluster *cluster, uint64_t nodes) {
-  /* Nearly always one network has them all. */
+  /* Fast path: usually one network connects all nodes. */
   for (uint32_t i = 0; !cluster->links_cut && i < cluster->count[OBJECT_NETWORK]; i++) {
     const struct network *network = cluster_network(cluster, i);
     if (network->up && (nodes & ~network->interfaces) == 0 && carries_heartbeats(cluster, i))
@@ -65,7 +65,7 @@ bool link_all_hear(const struct cluster *cluster, uint64_t nodes) {
 
 /* --- cutting and mending --- */
 
-/* Between each of the one side and each of the other. */
+/* The links between every host of `side` and every host of `other`. */
 struct links {
   uint64_t side, other;
   uint64_t network; /* 1 + its number; 0: all */
@@ -112,7 +112,7 @@ static void set_on_all(struct cluster *cluster, const struct links *links,
     host->cut_from = after;
   }
   for (uint32_t i = 0; !links->cut && i < cluster->count[OBJECT_NETWORK]; i++)
-    (void)set_on_network(cluster, i, links, effects); /* mending needs no room */
+    (void)set_on_network(cluster, i, links, effects); /* a repair needs no new record */
 }
 
 static bool any_is_cut(const struct cluster *cluster) {

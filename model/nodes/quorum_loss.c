@@ -48,7 +48,7 @@ static void go_on(const struct cluster *cluster, enum event_kind kind, uint32_t 
     effects_follow_up(effects, kind, next, 0);
 }
 
-/* --- votes that cannot follow --- */
+/* --- holding the votes --- */
 
 static void set_held(struct cluster *cluster, bool held, struct effects *effects) {
   effects_change(effects, PROPERTY_CLUSTER_VOTES_HELD, 0, cluster->votes_held, held);

@@ -289,7 +289,7 @@ uint32_t disk_resource(const struct cluster *cluster, const struct disk_id *id) 
   return CLUSTER_NONE;
 }
 
-/* Numbers and letters that disks of the world have, as a bit set. */
+/* Bit sets of the disk numbers and drive letters that defined disks use. */
 struct taken {
   uint64_t numbers[DISK_NUMBER_MAX / 64 + 1];
   uint32_t letters;
@@ -299,8 +299,8 @@ static bool is_taken(const struct taken *taken, uint32_t number) {
   return number <= DISK_NUMBER_MAX && ((taken->numbers[number / 64] >> (number % 64)) & 1) != 0;
 }
 
-/* The next number, and the next letter, for each disk resource up to this one: those before it keep
- * theirs, whatever is made or deleted later. */
+/* Assigns free numbers and letters to default disks in resource order, so that later resources do
+ * not affect earlier ones. */
 static void number_own_disk(const struct cluster *cluster, uint32_t resource, struct disk *disk) {
   struct taken taken = {.letters = 0};
   struct disk other;

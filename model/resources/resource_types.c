@@ -87,7 +87,7 @@ const char *cluster_type_dll(const struct cluster *cluster, uint32_t type,
 
 /* --- registering --- */
 
-/* Two texts, of which each can be a property's value. */
+/* Whether the event's list is two non-empty strings within the length limit. */
 static bool has_texts(const struct event *event) {
   enum { MOST = 2 * (RESOURCE_NAME_UNITS_MAX + 1) };
   size_t first = event->list == NULL ? 0 : text_size(event->list, event->list_size);

@@ -6,21 +6,20 @@
 
 struct volume {
   uint32_t resource;  /* the Physical Disk */
-  uint32_t partition; /* its place among those of the disk */
+  uint32_t partition; /* index into disk.partitions */
   struct disk disk;
 };
 
 enum { VOLUME_PATH_BYTES = 64 };
 
-/* "\\?\Volume{...}", without a backslash behind it. */
+/* Returns "\\?\Volume{...}", without a trailing backslash. */
 const char *volume_guid_path(const struct disk_partition *partition, char room[VOLUME_PATH_BYTES]);
 
 /* Where the volume is mounted: "S:\", "C:\ClusterStorage\Volume1\"; "" where it is nowhere. */
 const char *volume_mount_point(const struct cluster *cluster, const struct volume *volume,
                                char room[VOLUME_PATH_BYTES]);
 
-/* The volume of a cluster disk that a path is on; false where it is on none.  What is not online is
- * mounted nowhere. */
+/* Finds the cluster volume that contains a path. Only disks that are online are considered. */
 bool volume_find(const struct cluster *cluster, const char *path, struct volume *volume);
 
 /* The same, including disks that are not online. */

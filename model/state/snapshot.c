@@ -161,7 +161,7 @@ static bool take_object(struct reader *reader, struct cluster *cluster, enum obj
          (kind != OBJECT_PROPERTY || take_value(reader, cluster_property(cluster, index)));
 }
 
-/* Without the defaults of a level: the snapshot says them. */
+/* Does not apply the level's defaults, because the snapshot has those values. */
 static void take_header(struct reader *reader, struct cluster *cluster) {
   memset(cluster->switches, 0, sizeof cluster->switches);
   reset_fields(cluster, OBJECT_CLUSTER, 0);

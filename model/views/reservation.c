@@ -93,7 +93,7 @@ void reservation_pass(struct cluster *to, struct cluster *from, uint32_t index) 
   (void)reservation_follow_machine(from, to, index);
 }
 
-/* --- what was let go --- */
+/* --- released reservations --- */
 
 static bool try_again(struct cluster *cluster, const struct event *event, uint32_t index,
                       struct effects *effects) {

@@ -69,7 +69,7 @@ void view_force(struct cluster *cluster, uint32_t forced, uint32_t epoch,
   }
 }
 
-/* --- what always holds of all views together --- */
+/* --- invariants between views --- */
 
 static bool is_absent(const struct cluster *cluster, uint32_t index) {
   const struct node *node = cluster_node(cluster, index);

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* What becomes of an object's own key; false for notifications that do not touch it. */
+/* The change to the object's registry key. Returns false if the key is unaffected. */
 static bool change_of_object(const struct notification *notification, DWORD *change,
                              struct property_holder *holder) {
   static const struct {

@@ -18,7 +18,7 @@ static struct port {
   uint32_t node; /* of its session */
   char key[NAME_BYTES_MAX];
   struct heard *pending; /* of the batch that is under way, or NULL */
-  bool has_current;      /* the key that was named last in it is `current` */
+  bool has_current;      /* `current` holds the batch's most recent key */
   char current[NAME_BYTES_MAX];
   struct heard *first;
 } ports[PORTS_MAX];
@@ -61,7 +61,7 @@ void clusapi_close_batch_ports(void) {
       close_port(&ports[i]);
 }
 
-/* --- what is heard --- */
+/* --- collecting commands --- */
 
 static bool add(struct port *port, CLUSTER_REG_COMMAND kind, LPCWSTR name,
                 const struct registry_value *value) {
@@ -231,7 +231,7 @@ LONG WINAPI simulated_ClusterRegGetBatchNotification(HREGBATCHPORT handle,
     return (LONG)clusapi_fail(ERROR_OUTOFMEMORY);
   batch->commands = heard->commands;
   port->first = heard->next;
-  free(call.heard); /* where no library says that calls begin */
+  free(call.heard); /* needed when no library marks the start of calls */
   call.port = port;
   call.heard = heard;
   call.batch = batch;

@@ -34,7 +34,7 @@ static DWORD wait_for(struct notify_port *port, DWORD milliseconds,
                                                                    : (DWORD)WAIT_TIMEOUT;
 }
 
-/* `room` is for names that nothing else holds. */
+/* `room` is a buffer for names that have to be composed. */
 static const char *name_of(const struct notify_indication *indication, char room[NAME_BYTES_MAX]) {
   const struct cluster *cluster = clusapi_cluster();
   const struct notify_filter *filter = indication->filter;

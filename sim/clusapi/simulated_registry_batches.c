@@ -36,7 +36,7 @@ LONG WINAPI simulated_ClusterRegBatchAddCommand(HREGBATCH handle, CLUSTER_REG_CO
 
 /* --- execution --- */
 
-/* What is not there needs no deletion. */
+/* Deleting a missing key or value succeeds. */
 static DWORD deleted(DWORD status) {
   return status == WIN32_FILE_NOT_FOUND ? (DWORD)WIN32_SUCCESS : status;
 }
@@ -45,10 +45,10 @@ static DWORD deleted(DWORD status) {
 struct course {
   const struct registry_key *base;
   struct registry_key current;
-  bool has_current, tells; /* ports hear of it */
+  bool has_current, tells; /* notify the ports */
 };
 
-/* What a value was is told before what it becomes (MS-CMRP 3.1.4.2.114). */
+/* Reports the old value before the new one (MS-CMRP 3.1.4.2.114). */
 static bool tell_value(const struct registry_command *command, const char *name,
                        const struct registry_key *key) {
   struct registry_value old;
@@ -96,7 +96,7 @@ static DWORD execute(const struct registry_command *command, struct course *cour
              : deleted(registry_delete_value(&course->current, name));
 }
 
-/* One after the other, up to the first that fails: `number` is that one's. */
+/* Executes commands until one fails, and stores its index in *number. */
 static DWORD execute_all(const struct registry_batch *batch, bool tells, INT *number) {
   struct course course = {
       .base = &batch->key, .current = batch->key, .has_current = true, .tells = tells};

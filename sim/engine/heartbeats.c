@@ -4,7 +4,7 @@
 #include "model/properties/site.h"
 #include "model/state/node_set.h"
 
-/* The pages of the properties for sites allow any number; those for subnets allow these. */
+/* The ranges of the subnet properties. The site properties document none, and use these too. */
 enum { DELAY_LEAST = 250, DELAY_MOST = 4000, THRESHOLD_LEAST = 3, THRESHOLD_MOST = 120 };
 
 enum route { SAME_SUBNET, CROSS_SUBNET, CROSS_SITE, ROUTES };

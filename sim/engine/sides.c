@@ -282,7 +282,7 @@ static bool end_view(struct engine *engine, uint32_t view) {
   return true;
 }
 
-/* A side with a majority comes before one that is forced, and that before one that does not run. */
+/* Ranks views: with a majority, then forced, then stopped. The epoch breaks ties. */
 static uint64_t rank_of(const struct cluster *cluster) {
   uint64_t standing = view_hosts(cluster) == 0          ? 0
                       : nodes_taking_part(cluster) == 0 ? 1

@@ -38,7 +38,7 @@ uint32_t view_blocks_of_machine(const struct engine *engine, uint32_t index) {
     if (!vm->reserved && !node_set_has(cluster->elsewhere, vm->host))
       return i;
   }
-  /* Its host is on its way from one view to another, or nobody's choice. */
+  /* No view owns the VM's host right now, so take the first in which the VM is not reserved. */
   for (uint32_t i = 0;; i++)
     if (i + 1 == engine->view_count || !cluster_vm(engine->views[i].cluster, index)->reserved)
       return i;

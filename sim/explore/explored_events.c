@@ -109,7 +109,7 @@ void happenings_write(happenings which, struct text *text) {
 static bool no_word(const char *word, size_t length, char *error, size_t room) {
   struct text all = {0};
   happenings_write(happenings_all(), &all);
-  snprintf(error, room, "'%.*s': expected some of %s", (int)length, word, text_get(&all));
+  snprintf(error, room, "'%.*s': expected one or more of %s", (int)length, word, text_get(&all));
   text_free(&all);
   return false;
 }
@@ -141,7 +141,7 @@ typedef bool condition(const struct cluster *cluster, uint32_t subject);
 
 #define ANY NULL
 
-/* One that waits for others to form a cluster with is brought back with them. */
+/* A node that waits for quorum restarts when the cluster forms, not by a timer. */
 static bool service_starts_again(const struct cluster *cluster, uint32_t node) {
   return !cluster_node(cluster, node)->awaits_quorum;
 }
@@ -227,7 +227,7 @@ static bool add_moves(const struct cluster *cluster, size_t row, uint32_t vm,
   return ok;
 }
 
-/* Each two members once. */
+/* Adds each pair of members once. */
 static bool add_links(const struct cluster *cluster, size_t row, uint32_t node,
                       struct explored_events *events) {
   bool ok = true;
@@ -264,7 +264,7 @@ static bool add_explored(const struct cluster *cluster, size_t row,
   return ok;
 }
 
-/* RSL-003 RSL-004: as the engine asks the properties. */
+/* Whether a missed node skips isolation; the engine uses the same properties (RSL-003, RSL-004). */
 static uint64_t is_lost_at_once(const struct cluster *cluster) {
   return property_configured_of_cluster(cluster, SCHEMA_CLUSTER_RESILIENCY_LEVEL) !=
              RESILIENCY_ALWAYS_ISOLATE ||
@@ -346,7 +346,8 @@ void explored_event_write(const struct explored_events *events, const struct clu
   text_add(text, command + length + 1);
 }
 
-/* The event whose text stands here, up to a ; or the end; names may have a ; in them. */
+/* Finds the longest event description at `at` that ends at ";" or the end. Names may contain
+ * ";". */
 static uint32_t find_event(const struct explored_events *events, const struct cluster *cluster,
                            const char *at, size_t *length) {
   uint32_t found = CLUSTER_NONE;
@@ -378,7 +379,7 @@ bool explored_events_read_path(const struct explored_events *events, const struc
     size_t length = 0;
     uint32_t event = find_event(events, cluster, at, &length);
     if (event == CLUSTER_NONE) {
-      snprintf(error, room, "'%.*s': expected an event as an exploration prints it",
+      snprintf(error, room, "'%.*s': expected an event in the form that explore prints",
                (int)strcspn(at, ";"), at);
       return false;
     }

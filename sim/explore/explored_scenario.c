@@ -124,7 +124,7 @@ static bool execute(struct scenario *scenario, const char *line) {
   return scenario_execute(scenario, line);
 }
 
-/* Finds the commands: each timer of the way is waited for.  Others may run out before it. */
+/* Generates the commands, waiting for each timer of the path. Other timers may expire first. */
 static void find_commands(void *context) {
   struct play *play = context;
   struct world *world = play->scenario->world;
@@ -143,7 +143,7 @@ static void find_commands(void *context) {
   }
 }
 
-/* Carries them out as they stand there. */
+/* Runs the generated commands. */
 static void carry_out_commands(void *context) {
   struct play *play = context;
   char line[WORDS_TEXT_MAX];
@@ -173,8 +173,8 @@ static bool play_all(struct play *play, const char *path, const struct scenario_
   return whole;
 }
 
-/* Whether the commands break something: an assertion in the trial run, or a rule of transitions
- * when the events that came are followed again. */
+/* Whether the commands reproduce a violation: an assertion in the trial run, or a transition rule
+ * when its events are replayed. */
 static bool is_confirmed(struct play *play, const char *path, const struct scenario_file *file,
                          const struct cluster *cluster) {
   const struct state_walk walk = {.events = play->events->events,

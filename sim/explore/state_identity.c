@@ -43,7 +43,7 @@ size_t state_identity_size(const struct cluster *cluster) {
   return cluster->name_offset[OBJECT_CLUSTER];
 }
 
-/* Only the order of places in the move queue matters, and which class they are of. */
+/* Renumbers the move queue. Only the order and priority class of its entries matter. */
 static void number_places_anew(struct cluster *cluster) {
   uint64_t number = 0, last = 0;
   cluster->moves_queued = cluster->groups_waiting;

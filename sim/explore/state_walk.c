@@ -13,7 +13,7 @@ enum {
   ASKED_EVERY = 1024 /* states */
 };
 
-/* How a state was found first. */
+/* The state and event through which a state was first reached. */
 struct origin {
   uint32_t from, event;
 };
@@ -105,7 +105,7 @@ static const char *what_broke(const struct transition *transition) {
   if (transition->broken != NULL)
     return transition->broken;
   const char *sentence = transition->finished ? invariant_find_violation(transition->to) : NULL;
-  return sentence != NULL ? sentence : "an assertion of the model failed, which is printed above";
+  return sentence != NULL ? sentence : "an assertion of the model failed; see the message above";
 }
 
 /* --- the walk --- */
@@ -131,7 +131,7 @@ static bool remember(struct course *course, uint64_t from, uint32_t event) {
          fail(course, WALK_OUT_OF_MEMORY);
 }
 
-/* Where a transition led. */
+/* Checks and queues the state that a transition reached, if it is new. */
 static bool arrive(struct course *course) {
   struct transition *transition = &course->transition;
   state_identity_forget_past(transition->to);
@@ -144,7 +144,7 @@ static bool arrive(struct course *course) {
   return remember(course, course->at, course->event);
 }
 
-/* Every event in the state at hand. */
+/* Tries every event in the current state. */
 static bool expand(struct course *course) {
   const struct state_walk *walk = course->walk;
   struct transition *transition = &course->transition;
@@ -248,7 +248,7 @@ struct walk_result state_walk_run(const struct cluster *cluster, const struct st
   return course.result;
 }
 
-/* --- one way alone --- */
+/* --- replaying one path --- */
 
 struct way {
   const struct state_walk *walk;

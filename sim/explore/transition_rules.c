@@ -13,7 +13,7 @@ static bool takes_machine_away(enum event_kind kind) {
          kind == EVENT_APPLICATION_FAILED;
 }
 
-/* One of the resources the VM depends on. */
+/* Whether the event is the failure of a resource that the VM depends on. */
 static bool fails_beneath(const struct cluster *cluster, const struct vm *vm,
                           const struct event *event) {
   return (event->kind == EVENT_RESOURCE_FAILED || event->kind == EVENT_RESOURCE_SILENT) &&
@@ -43,10 +43,10 @@ static const char *broken_by_machine(const struct cluster *before, const struct 
   if (success || source_leaves || taken_away)
     return NULL;
   if (owner_after != owner_before)
-    return "a live migration that ends without success leaves the owner where it was";
+    return "an unsuccessful live migration does not change the owner";
   return is->state == VM_ENABLED || is->critical || host_died || makes_room
              ? NULL
-             : "a live migration that ends without success leaves the machine running";
+             : "an unsuccessful live migration leaves the VM running";
 }
 
 static uint32_t count(uint64_t nodes) {
@@ -65,9 +65,8 @@ static bool witness_is_there(const struct cluster *cluster) {
          (witness->state != RESOURCE_FAILED && witness->persistent_online);
 }
 
-/* QRM-005, counted anew from who is there: a witness that failed or was taken offline holds no
- * vote.  A cluster that was forced goes on without, and one whose last nodes are stopping ends in
- * order. */
+/* Checks QRM-005 with an independent vote count; a failed or offline witness does not count. Forced
+ * and stopping clusters are exempt. */
 static const char *broken_by_votes(const struct cluster *before, const struct cluster *after,
                                    const struct event *event) {
   bool enforced = before->switches[SWITCH_QUORUM] == 0 && before->core_groups > 0;
@@ -85,7 +84,7 @@ static const char *broken_by_votes(const struct cluster *before, const struct cl
   return !some_stay ||
                  2 * (count(votes.nodes & left) + witness) > count(votes.nodes) + votes.witness
              ? NULL
-             : "a cluster that lost a node goes on only with more than half of the votes";
+             : "a cluster that lost a node keeps running only with more than half of the votes";
 }
 
 const char *transition_rules_broken(const struct cluster *before, const struct cluster *after,

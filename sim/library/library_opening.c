@@ -60,7 +60,7 @@ const char *library_said(struct text *sentences) {
 static void take_world(void *context, struct world *world) {
   struct library_opened *opened = context;
   opened->world = world;
-  world_commit_every(world, WORLD_ON_COMMIT); /* what a call does is kept when it is over */
+  world_commit_every(world, WORLD_ON_COMMIT); /* each API call commits when it ends */
 }
 
 void library_close(struct library_opened *opened) {
@@ -122,7 +122,7 @@ static uint32_t run(struct library_opened *opened, const char *name,
                                : fail(opened, WIN32_INVALID_DATA, "the scenario defines no hosts");
 }
 
-/* The file, or where there is none the text, which is called `name`. */
+/* Runs the file at `path` or, if that is NULL, `text`, which messages call `name`. */
 static uint32_t run_scenario(struct library_opened *opened, const char *path, bool lab,
                              const char *name, const char *text) {
   struct scenario_file file;

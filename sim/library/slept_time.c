@@ -4,11 +4,11 @@
 
 enum { NS_PER_MS = 1000000, LEAST_NS = 10 * NS_PER_MS, BETWEEN_LOOKS_NS = NS_PER_MS };
 
-/* What the process had used by then. */
+/* A sample of the process's resource usage. */
 struct usage {
   uint64_t at, processor; /* nanoseconds */
-  uint64_t given_up;      /* how often it gave the processor up */
-  bool counted;           /* the system counts such things: page faults, too, and there are some */
+  uint64_t given_up;      /* voluntary context switches */
+  bool counted;           /* the system keeps these counters, judging by its page fault count */
 };
 
 static struct usage looked;

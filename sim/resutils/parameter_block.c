@@ -104,7 +104,7 @@ static bool has_formats(const RESUTIL_PROPERTY_ITEM *table) {
   return table->Name == NULL;
 }
 
-/* Its members can be freed even where memory was too short for all copies. */
+/* The output block can be freed safely even after an allocation failure. */
 DWORD WINAPI ResUtilDupParameterBlock(LPBYTE out, const LPBYTE in,
                                       const PRESUTIL_PROPERTY_ITEM table) {
   if (out == NULL || in == NULL || table == NULL)
@@ -128,7 +128,7 @@ void WINAPI ResUtilFreeParameterBlock(LPBYTE out, const LPBYTE in,
     parameter_free(row, out, in);
 }
 
-/* A text or bytes that are not there become a property without a value. */
+/* A NULL pointer becomes a property without a value. */
 DWORD WINAPI ResUtilPropertyListFromParameterBlock(const PRESUTIL_PROPERTY_ITEM table, PVOID list,
                                                    LPDWORD size, const LPBYTE block,
                                                    LPDWORD returned, LPDWORD required) {

@@ -48,7 +48,7 @@ static size_t length_of(LPCWSTR text) {
   return length;
 }
 
-/* The beginning of the path, where its volume stands.  What follows it may be cut off. */
+/* Converts a path to UTF-8, truncating long ones: only the volume prefix matters. */
 static bool narrow(LPCWSTR wide, char path[3 * PATH_UNITS + 1]) {
   uint8_t bytes[2 * (PATH_UNITS + 1)] = {0};
   size_t units = length_of(wide) < PATH_UNITS ? length_of(wide) : PATH_UNITS;
@@ -74,7 +74,7 @@ static DWORD find_id(HCLUSTER cluster, LPCWSTR path, struct volume_id *id) {
                         bytes, id->text, sizeof id->text, &size);
 }
 
-/* The volume that begins there, among those of its disk. */
+/* Finds the volume with this resource Id and offset. */
 static DWORD find_info(HCLUSTER cluster, struct volume_id *id, CLUS_CSV_VOLUME_INFO *info) {
   enum { VOLUMES_MAX = 64 };
   size_t colon = 0;
@@ -106,7 +106,7 @@ static DWORD find_info(HCLUSTER cluster, struct volume_id *id, CLUS_CSV_VOLUME_I
   return status != WIN32_SUCCESS || found ? status : (DWORD)WIN32_CLUSTER_NOT_SHARED_VOLUME;
 }
 
-/* With `info` also what is known of the volume. */
+/* Returns 0 if the path is on a Cluster Shared Volume, and fills `info` unless it is NULL. */
 static DWORD ask(LPCWSTR path, CLUS_CSV_VOLUME_INFO *info) {
   struct volume_id id;
   if (!has_cluster())
@@ -130,7 +130,7 @@ BOOL WINAPI ClusterIsPathOnSharedVolume(LPCWSTR path) {
   return status == WIN32_SUCCESS ? TRUE : fail(status);
 }
 
-/* How much of a path is where its volume is mounted, without the backslash behind it. */
+/* The length of the path's mount point, without the trailing backslash. */
 static DWORD mount_point(LPCWSTR path, size_t *length) {
   char text[3 * PATH_UNITS + 1];
   size_t name = 0;
@@ -192,7 +192,7 @@ BOOL WINAPI ClusterGetVolumeNameForVolumeMountPoint(LPCWSTR mounted, LPWSTR name
   return TRUE;
 }
 
-/* *units: what there is room for, then what the text needs with its NUL. */
+/* *units is the buffer size on input, and the required size with the NUL on output. */
 static DWORD hand_over(LPCWSTR text, LPWSTR out, DWORD *units) {
   DWORD needed = (DWORD)length_of(text) + 1, room = *units;
   *units = needed;

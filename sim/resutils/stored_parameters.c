@@ -117,7 +117,7 @@ static bool same(struct parameter a, struct parameter b) {
   return a.size == b.size && (a.size == 0 || memcmp(a.data, b.data, a.size) == 0);
 }
 
-/* What is there already is written only if it is forced; what may only be read has to be there. */
+/* Skips an unchanged value unless `force` is set. A read-only value must be unchanged. */
 static DWORD add_member(HKEY key, HREGBATCH batch, const RESUTIL_PROPERTY_ITEM *row, BOOL force,
                         const BYTE *block) {
   struct parameter value = parameter_of(row, block), stored = {NULL, 0};

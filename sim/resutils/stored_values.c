@@ -36,7 +36,7 @@ DWORD stored_value_read(HKEY key, LPCWSTR name, DWORD *type, struct parameter *v
 
 /* --- reading --- */
 
-/* A number of this many bytes; where there is none, the place keeps its default. */
+/* Reads a number of `size` bytes. Leaves *number unchanged if the value is missing. */
 static DWORD get_number(HKEY key, LPCWSTR name, DWORD wanted, void *number, DWORD size) {
   struct parameter value = {NULL, 0};
   DWORD type = 0, status = stored_value_read(key, name, &type, &value);

@@ -8,8 +8,7 @@ static void refuse(struct world_line *answer, size_t column, const char *error) 
   snprintf(answer->error, sizeof answer->error, "%s", error);
 }
 
-/* One cmdlet or command that reads: there is nothing to take back, and a large cluster need not be
- * copied. */
+/* A read-only command needs no rollback, which saves copying a large cluster. */
 static bool only_reads(struct scenario *scenario, const char *line) {
   enum command_reach reach = REACH_WORLD;
   return strchr(line, '|') == NULL && scenario_reach(scenario, line, &reach) &&
@@ -31,7 +30,7 @@ static void run(struct scenario *scenario, const struct world *before, const cha
            short_of_memory ? "out of memory" : scenario->error);
     if (before != NULL &&
         !world_restore(world, before)) /* it may have begun before it went wrong */
-      refuse(answer, 0, "out of memory; what the command had begun was not taken back");
+      refuse(answer, 0, "out of memory; the command's changes could not be rolled back");
     return;
   }
   answer->refused = scenario->refused;

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Of the events, properties and columns that its programs knew. */
+/* Identifies the events, properties and columns of format 1. */
 static const int64_t fingerprint_of_format_1 = INT64_C(-9120485448015858564);
 
 static const struct {
@@ -65,7 +65,7 @@ static uint64_t add_bytes(uint64_t hash, sqlite3_stmt *statement, int64_t proper
   return hash;
 }
 
-/* What other tables hold of the row. */
+/* Adds the row's dependent rows from other tables to the hash. */
 static uint64_t add_parts(struct sum *sum, uint64_t hash, const char *table, sqlite3_stmt *row) {
   int64_t key = sqlite3_column_int64(row, 0), parts = 0;
   int columns = sqlite3_column_count(row);
@@ -140,7 +140,8 @@ static uint64_t sum_of_settings(struct sum *sum) {
 const char *store_format_1_check(sqlite3 *db) {
   int64_t fingerprint = 0, checksum = 0;
   if (!store_setting(db, "fingerprint", &fingerprint) || fingerprint != fingerprint_of_format_1)
-    return "the database was written by a version of wsfcsim before its first format";
+    return "the database was written by an unreleased version of wsfcsim that is older than format "
+           "1";
   struct sum sum = {.db = db};
   sum.point = prepared(&sum, "SELECT window, bytes FROM dirty_point WHERE vm = ?1 AND point = ?2");
   sum.value = prepared(&sum, "SELECT value FROM property_value WHERE property = ?1");

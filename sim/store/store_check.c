@@ -373,7 +373,7 @@ const char *store_cluster_check(const struct cluster *c) {
   if (!core_groups_are_sound(c))
     return "a core group or resource is missing";
   if (!witness_is_sound(c))
-    return "the witness is no disk, no file share and no storage account";
+    return "the witness is not a disk, file share or storage account";
   for (uint32_t i = 0; i < c->count[OBJECT_NODE]; i++)
     if (!node_is_sound(c, i))
       return "a node is invalid";

@@ -92,7 +92,7 @@ static bool prepare(struct store *store, const char *sql, sqlite3_stmt **stateme
   bool ok = sql != NULL && sqlite3_prepare_v3(store->db, sql, -1, SQLITE_PREPARE_PERSISTENT,
                                               statement, NULL) == SQLITE_OK;
   if (!ok)
-    store_fail(store, "the tables are not those of this version");
+    store_fail(store, "the database schema does not match this version");
   return ok;
 }
 

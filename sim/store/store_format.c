@@ -60,7 +60,7 @@ bool store_format_check(struct store *store, char *problem, size_t room) {
   return true;
 }
 
-/* Of everything that readers of the database see beside its tables. */
+/* A digest of the SQL that creates the views. */
 static int64_t digest_of_views(void) {
   char *script = store_schema_views();
   int64_t digest = script == NULL ? 0 : (int64_t)digest_text(DIGEST_START, script);
@@ -73,7 +73,7 @@ void store_format_write(struct store *store) {
   store_write_setting(store, "schema.views", digest_of_views());
 }
 
-/* --- renewing --- */
+/* --- upgrading --- */
 
 static bool run(struct store *store, char *sql) {
   bool ok = sql != NULL && sqlite3_exec(store->db, sql, NULL, NULL, NULL) == SQLITE_OK;

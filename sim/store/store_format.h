@@ -3,7 +3,8 @@
 /* Checks a database's format and upgrades older formats (docs/database.md, "Formats"). */
 #include "sim/store/store_state.h"
 
-#define STORE_NOT_RENEWED "the database of an older wsfcsim could not be renewed, and is as it was"
+#define STORE_NOT_RENEWED                                                                          \
+  "the database could not be upgraded from its older format and is unchanged"
 
 /* Whether the database is one of ours that this program can open. */
 bool store_format_check(struct store *store, char *problem, size_t room);

@@ -189,7 +189,7 @@ static bool load_settings(struct loader *loader) {
     int64_t value = 0;
     snprintf(name, sizeof name, "switch.%s", cluster_switch_name((enum model_switch)i));
     if (setting(loader, name, &value) && (value < 0 || value > 1))
-      return wrong(loader, "a switch has no such value");
+      return wrong(loader, "a switch has an invalid value");
     engine->cluster->switches[i] = (uint8_t)value;
   }
   bool ok = sqlite3_prepare_v2(loader->store->db,
@@ -394,7 +394,7 @@ bool store_go_back(struct store *store, char *error, size_t room) {
   struct engine *engine = store->engine;
   struct loader loader = {.store = store, .path = store->path, .error = error, .room = room};
   if (!store->holds_state)
-    return wrong(&loader, "nothing has been kept yet");
+    return wrong(&loader, "nothing has been committed yet");
   if (!sqlite3_get_autocommit(store->db))
     (void)sqlite3_exec(store->db, "ROLLBACK", NULL, NULL, NULL);
   store->open_transaction = false;

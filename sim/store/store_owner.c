@@ -119,7 +119,7 @@ static void remove_log(const char *file) {
   sqlite3_vfs *system = sqlite3_vfs_find(NULL);
   int there = 1;
   if (system->xAccess(system, file, SQLITE_ACCESS_EXISTS, &there) != SQLITE_OK || there)
-    return; /* somebody else's by now */
+    return; /* another database has this name now */
   for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
     char name[PATH_ROOM + 8];
     snprintf(name, sizeof name, "%s%s", file, endings[i]);

@@ -23,9 +23,9 @@ static const struct cause refusals[] = {
 static const struct cause system_errors[] = {
     {ENOSPC, WIN32_DISK_FULL, "the disk is full"},
 #ifdef EDQUOT
-    {EDQUOT, WIN32_DISK_FULL, "the quota of the disk is used up"},
+    {EDQUOT, WIN32_DISK_FULL, "the disk quota is exceeded"},
 #endif
-    {EFBIG, WIN32_FILE_TOO_LARGE, "a file may not grow any further here"},
+    {EFBIG, WIN32_FILE_TOO_LARGE, "the file size limit is exceeded"},
 };
 
 static const struct cause *find(const struct cause *causes, size_t count, int code) {

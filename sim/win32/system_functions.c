@@ -34,7 +34,8 @@ BOOL WINAPI HeapFree(HANDLE heap, DWORD flags, LPVOID memory) {
 
 /* --- code pages --- */
 
-/* What a conversion took, or would take with room 0; 0 and the last error where it does not fit. */
+/* Returns the converted length, or 0 with the last error set if it does not fit. A `room` of 0 only
+ * measures. */
 static int converted(size_t count, int room) {
   if (room == 0 || count <= (size_t)room)
     return (int)count;

@@ -215,7 +215,7 @@ DWORD WINAPI WaitForMultipleObjects(DWORD count, const HANDLE *handles, BOOL all
     int left = milliseconds_left(milliseconds, began);
     DWORD status = wait_for_any(1, &handles[i], left < 0 ? INFINITE : (DWORD)left);
     if (status != WAIT_OBJECT_0) {
-      while (i-- > 0) /* what it took goes back */
+      while (i-- > 0) /* restore the auto-reset events already consumed */
         if ((uintptr_t)handles[i] >= DESCRIPTORS_MAX && ((struct object *)handles[i])->resets)
           SetEvent(handles[i]);
       return status;

@@ -1,6 +1,5 @@
-/* printf() and its kin as on Windows, for texts of 8 and of 16 bits: %s is a text like the format,
- * %S the other kind, %hs has 8 bits and %ls 16; a long has 32 bits, as the DWORDs that are printed
- * with it. Streams get UTF-8. */
+/* The printf() family with Windows semantics. %s is a string of the format's width and %S of the
+ * other width; %hs is narrow and %ls wide. A long has 32 bits, like a DWORD. Streams get UTF-8. */
 #include "sim/win32/secure_crt.h"
 #include "sim/win32/strsafe.h"
 #include "sim/win32/wide_text.h"

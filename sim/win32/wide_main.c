@@ -1,5 +1,5 @@
-/* The main() of programs that begin with wmain().  The linker takes it from the library only where
- * a program has none of its own.  In C++ the name of wmain() has its parameters in it. */
+/* main() for programs that define wmain(). The linker uses it only if the program has no main().
+ * C++ mangles wmain(), so each signature is declared. */
 #include "sim/win32/wide_text.h"
 #include <stdio.h>
 #include <stdlib.h>

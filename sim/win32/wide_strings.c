@@ -1,5 +1,5 @@
-/* The functions of <wchar.h> for texts of 16-bit characters.  They have the names of glibc's, which
- * read 32, and are hidden: the program finds these, its libraries find glibc's. */
+/* The <wchar.h> functions for a 16-bit wchar_t. Hidden visibility makes the program use these,
+ * while its shared libraries keep glibc's 32-bit versions. */
 #include "sim/win32/wide_text.h"
 #include "sim/win32/windows.h"
 #include <errno.h>

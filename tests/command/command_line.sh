@@ -133,7 +133,7 @@ fault partition A,B B,C|'B' is named twice
 fault partition A,D B,C|no host 'D'
 fault partition A,B C maybe|expected in DURATION
 fault link A|expected NODE NODE
-fault link A A|a link joins two hosts
+fault link A A|a link needs two different hosts
 ROWS
 scenario "$world" 'fault service A stop'
 expect 2 'expected crash, return or hangs' "$wsfcsim" run t.scn
@@ -167,7 +167,7 @@ for line in '$node = Get-ClusterNode' 'Get-ClusterGroup | where State -eq Failed
   'Get-ClusterNode | % { $_.Name }' 'Move-ClusterGroup V -Node $node' 'Get-ClusterGroup | ft -AutoSize' \
   'if (Get-Cluster) {' 'Move-ClusterGroup V -Node (Get-ClusterNode)' '(Get-Cluster).Description = $text'; do
   scenario "$world" "$line"
-  expect 2 "is PowerShell's own" "$wsfcsim" run t.scn
+  expect 2 "needs PowerShell" "$wsfcsim" run t.scn
 done
 scenario "$world" 'Get-ClusterGroup `'
 expect 2 'expected the whole command on one line' "$wsfcsim" run t.scn
@@ -291,7 +291,7 @@ expect 0 '^Failed\|0x80004005$' sqlite3 r.db 'select outcome, failure_reason fro
 (
   ulimit -f 40
   "$wsfcsim" run "$live" --db full.db >out 2>&1
-  [ $? = 2 ] && grep -q 'cannot be written: a file may not grow any further' out
+  [ $? = 2 ] && grep -q 'cannot be written: the file size limit is exceeded' out
 ) || {
   bad=$((bad + 1))
   echo 'a full disk gave no clear error:'

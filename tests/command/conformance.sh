@@ -11,7 +11,7 @@ cd "$work" || exit 1
 rows() { "$wsfcsim" conformance --csv | sqlite3 -cmd '.mode csv' :memory: '.import /dev/stdin code' "$1"; }
 
 expect 0 '^340 control codes have a number$' "$wsfcsim" conformance
-expect 0 '^  0 of them no scenario shows$' "$wsfcsim" conformance
+expect 0 '^  0 of them have no scenario$' "$wsfcsim" conformance
 expect 0 '^  0 have no fate$' "$wsfcsim" conformance
 expect 0 '^110 times the sources differ' "$wsfcsim" conformance
 expect 0 '^344$' rows 'SELECT count(*) FROM code'

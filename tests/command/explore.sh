@@ -27,12 +27,12 @@ expect 0 '^complete to depth 4; .* 0 violations$' "$wsfcsim" explore "$three" --
 expect 0 '^events: host,witness,migration$' "$wsfcsim" explore "$three" --depth 1
 expect 0 '^complete to depth 3; ' "$wsfcsim" explore "$three" --depth 3 \
   --events service,stop,pause,drain,vm,storage,network,link
-expect 3 'more than 50 states: every order of up to [1-9][0-9]* events' "$wsfcsim" explore "$three" --states 50
+expect 3 'more than 50 states: every sequence of up to [1-9][0-9]* events' "$wsfcsim" explore "$three" --states 50
 
 expect 0 '^3 events, 0 violations$' "$wsfcsim" explore two.scn --replay 'fault host B crash; NODE_LOST B;fault host B return'
 expect 0 '^fault host B return: refused$' "$wsfcsim" explore two.scn --replay 'fault host B return'
 expect 2 "'fault host C crash': expected an event" "$wsfcsim" explore two.scn --replay 'NODE_LOST A; fault host C crash'
-expect 2 'excludes --events' "$wsfcsim" explore two.scn --events host --replay 'NODE_LOST A'
+expect 2 'and --events cannot be combined' "$wsfcsim" explore two.scn --events host --replay 'NODE_LOST A'
 
 expect 2 'expected a scenario' "$wsfcsim" explore
 expect 2 "not 'none.scn' too" "$wsfcsim" explore two.scn none.scn
@@ -40,10 +40,10 @@ expect 2 'missing.scn' "$wsfcsim" explore missing.scn
 expect 2 'bad.scn:1: ' "$wsfcsim" explore bad.scn
 expect 2 'none.scn: expected a scenario that creates a cluster' "$wsfcsim" explore none.scn
 expect 2 'the cluster has no witness' "$wsfcsim" explore two.scn --events witness
-expect 2 "'fire': expected some of host," "$wsfcsim" explore two.scn --events host,fire
+expect 2 "'fire': expected one or more of host," "$wsfcsim" explore two.scn --events host,fire
 expect 2 'from 1 to' "$wsfcsim" explore two.scn --depth 0
 expect 2 'from 1 to 2000000000' "$wsfcsim" explore two.scn --states 1e9
-expect 2 'expected words' "$wsfcsim" explore two.scn --events
+expect 2 'expected event kinds' "$wsfcsim" explore two.scn --events
 expect 2 'expected events' "$wsfcsim" explore two.scn --replay
 expect 2 "unknown option '--fast'" "$wsfcsim" explore two.scn --fast
 [ "$bad" = 0 ]

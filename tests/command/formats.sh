@@ -55,7 +55,7 @@ first=$root/tests/vectors/format-1
 old_digest=$(grep -A 2 '^show digest$' "$first/world.scn" | tail -n 1)
 copy "$first/migrating.db"
 before=$(sqlite3 t.db .dump | cksum)
-expect 2 'could not be renewed, and is as it was' bash -c "trap '' XFSZ; ulimit -f 40; exec '$wsfcsim' run '$first/world.scn' --db t.db --continue"
+expect 2 'could not be upgraded from its older format and is unchanged' bash -c "trap '' XFSZ; ulimit -f 40; exec '$wsfcsim' run '$first/world.scn' --db t.db --continue"
 expect 0 '^1$' sqlite3 t.db 'PRAGMA user_version'
 expect 0 "^$before\$" sh -c 'sqlite3 t.db .dump | cksum'
 expect 0 "digest $old_digest\$" "$wsfcsim" run "$first/world.scn" --db t.db --continue

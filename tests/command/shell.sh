@@ -66,10 +66,10 @@ expect 0 '' cmp read.scn kept.scn
 expect 2 'a newer one is required' shell 'language 2'
 printf 'language 2\nhost A memory=1GiB\n' >t.scn
 expect 2 't.scn:1:10: .*a newer one is required' "$wsfcsim" run t.scn
-expect 2 't.scn:1:10: .*no command of the file was kept' shell 'run t.scn'
+expect 2 't.scn:1:10: .*all commands of the file were rolled back' shell 'run t.scn'
 expect 2 'no such file|No such file' shell 'run missing.scn'
 printf '%s\nhots\n' "$world" >t.scn
-expect 2 't.scn:5:1: unknown command .*no command of the file was kept' shell 'run t.scn'
+expect 2 't.scn:5:1: unknown command .*all commands of the file were rolled back' shell 'run t.scn'
 printf 'host A memory=1GiB\nNew-Cluster C -Node A\n' >silent.inc
 echo 'include silent.inc' >including.scn
 expect 0 '^A +Up' shell Get-ClusterNode including.scn

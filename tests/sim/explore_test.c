@@ -170,9 +170,9 @@ Test(explore, words) {
     const char *words, *said; /* NULL: they are read */
   } rows[] = {{"host", NULL},
               {"host,witness,stop", NULL},
-              {"", "'': expected some of host,"},
-              {"host,", "'': expected some of"},
-              {"hosts", "'hosts': expected some of"},
+              {"", "'': expected one or more of host,"},
+              {"host,", "'': expected one or more of"},
+              {"hosts", "'hosts': expected one or more of"},
               {"host,migration", "no virtual machine is clustered"},
               {"network", "there is no network"}};
   struct begun begun = begin();

@@ -31,7 +31,8 @@ static int capture(const struct backend *backend, const struct capture_assumptio
   fputs(text_get(text), stdout);
   if (outcome == CAPTURE_WHOLE)
     return EXIT_AS_EXPECTED;
-  (void)complain("capture: the cluster was read in part; the capture begins with what is missing");
+  (void)complain("capture: only part of the cluster could be read; the output begins with a list "
+                 "of what is missing");
   return EXIT_PARTIAL;
 }
 

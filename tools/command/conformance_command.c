@@ -98,14 +98,14 @@ static void summary(struct text *out, const struct counts *counts, const char *b
   } lines[] = {
       {counts->numbered, "control codes have a number"},
       {counts->by_fate[CONTROL_MODELLED], "are modelled"},
-      {counts->without_scenario, "of them no scenario shows"},
+      {counts->without_scenario, "of them have no scenario"},
       {counts->by_fate[CONTROL_INTERNAL], "are internal to the Cluster service: 1"},
       {counts->by_fate[CONTROL_NOT_SUPPORTED], "are documented as not supported: 1"},
       {counts->by_fate[CONTROL_NOT_MODELLED], "are not modelled: 120"},
       {counts->without_fate, "have no fate"},
       {counts->by_fate[NUMBERLESS], "names have no number"},
       {(unsigned)(sizeof conflicts / sizeof conflicts[0]),
-       "times the sources differ (docs/fidelity.md)"},
+       "times the sources differ (docs/generated/control-code-conflicts.md)"},
   };
   for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++)
     text_format(out, "%s%3u %s%s\n", begin, lines[i].number, lines[i].what, end);

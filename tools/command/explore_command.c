@@ -1,4 +1,4 @@
-/* wsfcsim explore: every order of events, from where a scenario leads. */
+/* wsfcsim explore: tries every event sequence from the final state of a scenario. */
 #include "sim/explore/explored_scenario.h"
 #include "sim/explore/state_walk.h"
 #include "sim/scenario/language/quantity.h"
@@ -31,7 +31,7 @@ struct exploration {
 
 static const struct command_option option_table[] = {
     {"--events", OPTION_TEXT("KIND,...", struct exploration, words),
-     .expected = "words such as host,witness",
+     .expected = "event kinds such as host,witness",
      .help = "The kinds of events to try: host, service, stop, pause, drain, witness, migration, "
              "vm, storage, network, link. By default hosts crash and return, the witness fails and "
              "is started, and VMs are live-migrated."},
@@ -40,7 +40,7 @@ static const struct command_option option_table[] = {
     {"--states", OPTION_QUANTITY("N", struct exploration, states), .least = 1, .most = STATES_MOST,
      .help = "Stops after visiting N states (default 50000000), with exit code 3."},
     {"--replay", OPTION_TEXT("EVENTS", struct exploration, replay),
-     .expected = "events as an exploration prints them",
+     .expected = "events in the form that explore prints",
      .help = "Follows one sequence of events, as an earlier exploration printed it."},
     {0}};
 
@@ -51,7 +51,7 @@ static int find_beginning(struct exploration *explored) {
   if (explored->path == NULL)
     return complain("explore: expected a scenario");
   if (explored->replay != NULL && explored->words != NULL)
-    return complain("explore: --replay says itself which events there are: it excludes --events");
+    return complain("explore: --replay and --events cannot be combined");
   if (!scenario_file_read(explored->path, &explored->file, error, sizeof error))
     return complain("%s", error);
   explored->cluster =
@@ -96,7 +96,7 @@ static struct state_walk walk_of(struct exploration *explored) {
 
 /* --- a violation --- */
 
-/* For a shell: in '...', where a ' ends the quotes and begins them again. */
+/* Quotes a string for a POSIX shell. */
 static void put_quoted(struct text *text, const char *string) {
   text_add(text, "'");
   for (; *string != '\0'; string++)
@@ -128,8 +128,8 @@ static void put_violation(const struct exploration *explored, const char *broken
     text_format(text, "\nas a scenario, which a trial run has confirmed:\ninclude %s\n%s",
                 explored->path, text_get(&commands));
   else
-    text_add(text,
-             "\nno scenario: in a trial run timers ran out in another order, and nothing broke\n");
+    text_add(text, "\nno scenario: with the configured timings, timers expire in another order and "
+                   "no rule is violated\n");
   text->failed = text->failed || events.failed;
   text_free(&events);
   text_free(&commands);
@@ -165,11 +165,11 @@ static int tell_result(const struct exploration *explored, const struct walk_res
   int end = print_and_end(&text, ends[result->end]);
   if (result->end == WALK_TOO_MANY)
     (void)complain("explore: there are more than %" PRIu64
-                   " states: every order of up to %u events has been explored, and --states"
-                   " allows more",
+                   " states: every sequence of up to %u events has been explored; raise --states "
+                   "to explore further",
                    explored->states, found->depth);
   if (result->end == WALK_OUT_OF_MEMORY)
-    (void)complain("explore: out of memory: every order of up to %u events has been explored",
+    (void)complain("explore: out of memory: every sequence of up to %u events has been explored",
                    found->depth);
   return end;
 }

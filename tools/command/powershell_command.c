@@ -99,7 +99,7 @@ static int powershell_command(const struct command_line *line) {
   struct scenario_file file;
   const char *path = line->operands[0];
   if (line->operand_count > 1)
-    return complain("powershell: expected the file of a scenario, or nothing");
+    return complain("powershell: expected at most one scenario file");
   if (path != NULL) {
     bool reads = scenario_file_read(path, &file, error, sizeof error);
     scenario_file_free(&file);

@@ -66,7 +66,7 @@ void cmdlet_get_available_disk(struct cmdlet *cmdlet) {
 
 static const char storage[] = "Available Storage";
 
-/* For the disks that no role uses.  In a cluster without core groups the first disk makes it. */
+/* Opens Available Storage. Creates it in a cluster without core groups. */
 static uint32_t open_storage(const struct cmdlet *cmdlet, HGROUP *group) {
   CLUSTER_CREATE_GROUP_INFO info = {.dwVersion = CLUSTER_CREATE_GROUP_INFO_VERSION_1,
                                     .groupType = ClusGroupTypeAvailableStorage};
@@ -96,7 +96,7 @@ static uint32_t set_id(const struct cmdlet *cmdlet, const char *name, const char
              : (uint32_t)WIN32_INVALID_DATA;
 }
 
-/* Makes the resource; none is left where it cannot have its disk. */
+/* Creates the disk's resource, and deletes it again on failure. */
 static uint32_t add(const struct cmdlet *cmdlet, HGROUP group, const char *name, const char *id) {
   const struct clusapi_table *api = cmdlet->api;
   WCHAR wide[SCENARIO_NAME_UNITS], type[SCENARIO_NAME_UNITS];

@@ -174,7 +174,7 @@ static uint32_t put_disk(const struct cmdlet *cmdlet, const char *disk, enum gro
                                            : (uint32_t)WIN32_INVALID_STATE;
 }
 
-/* --- a witness elsewhere --- */
+/* --- file share and cloud witnesses --- */
 
 struct remote {
   const struct place *place;
@@ -229,7 +229,7 @@ static uint32_t set_properties(const struct cmdlet *cmdlet, const struct remote 
                     &(struct object_name){CONTROL_OBJECT_RESOURCE, remote->name}, true, &writer);
 }
 
-/* Makes the resource; none is left where it cannot have its properties. */
+/* Creates the witness resource, and deletes it again if its properties cannot be set. */
 static uint32_t create_remote(const struct cmdlet *cmdlet, struct remote *remote) {
   const struct clusapi_table *api = cmdlet->api;
   WCHAR wide[SCENARIO_NAME_UNITS], wide_type[SCENARIO_NAME_UNITS];
@@ -291,8 +291,8 @@ static bool retire(struct cmdlet *cmdlet, const char *name, uint32_t *status) {
   return true;
 }
 
-/* Brings the resource online, and makes it the witness; it is where it was when it cannot be one.
- * False if the run was stopped. */
+/* Brings the resource online and makes it the witness; retires it on failure. False if the run was
+ * stopped. */
 static bool appoint(struct cmdlet *cmdlet, const char *name, DWORD type, uint32_t *status) {
   uint32_t ignored = WIN32_SUCCESS;
   *status = ask(cmdlet, name, cmdlet->api->OnlineClusterResource);

@@ -57,7 +57,7 @@ static uint32_t add(struct making *making, const char *name, const char *type, c
   return status;
 }
 
-/* The name in the network, with an address for each that is given, or one of DHCP. */
+/* Adds the Network Name with its static addresses, or with one DHCP address. */
 static uint32_t add_access_point(struct making *making, const char *name) {
   const struct cmdlet_parameter *fixed = cmdlet_argument(making->cmdlet, "StaticAddress");
   size_t count = fixed == NULL ? 1 : fixed->value_count;
@@ -92,7 +92,7 @@ static uint32_t take_disks(struct making *making) {
   return status;
 }
 
-/* What runs is called like its file, or the service. */
+/* The generic resource is named after its file or service. */
 static const char *name_of(const char *runs) {
   const char *folder = strrchr(runs, '\\');
   return folder != NULL && folder[1] != '\0' ? folder + 1 : runs;

@@ -84,7 +84,7 @@ static uint32_t start_service(const struct cmdlet *cmdlet, uint32_t index) {
              : status;
 }
 
-/* The row comes from the world: a cluster whose last node stops answers nobody. */
+/* Reads the world directly, because ClusAPI fails once the last node has stopped. */
 static void print_node(const struct cmdlet *cmdlet, uint32_t node) {
   const struct cluster *cluster = side_of(cmdlet, node);
   struct table table = {.column_count = 3,
@@ -126,8 +126,7 @@ static bool reaches_cluster(const struct cmdlet *cmdlet) {
   return node != CLUSTER_NONE && world_view_reached_by(cmdlet->scenario->world, node) != NULL;
 }
 
-/* It returns while the node still joins.  The service of a quarantined node runs and asks in vain,
- * unless -ClearQuarantine lets it join. */
+/* Returns while the node is still joining. A quarantined node joins only with -ClearQuarantine. */
 void cmdlet_start_node(struct cmdlet *cmdlet) {
   uint32_t options = start_options(cmdlet);
   bool forces = (options & START_FORCES_QUORUM) != 0;

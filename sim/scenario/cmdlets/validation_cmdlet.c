@@ -131,8 +131,8 @@ static bool add_host(struct cmdlet *cmdlet, const char *name, uint64_t *hosts) {
   return true;
 }
 
-/* Those that are named, or the nodes of the cluster; none, with an error, where one does not
- * answer. */
+/* The hosts in -Node, or else the cluster's nodes. Reports an error and returns 0 if one is
+ * unreachable. */
 static uint64_t hosts_of(struct cmdlet *cmdlet) {
   const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
   const struct cmdlet_parameter *names = cmdlet_argument(cmdlet, "Node");

@@ -62,8 +62,7 @@ static void end_never(const struct course_sight *sight, uint64_t now, uint64_t l
 
 /* --- check downtime VM below DURATION --- */
 
-/* While it is saved, restored or started nobody is served; during the blackout of a live migration
- * no host runs it. */
+/* Saving, restoring, starting and the blackout of a live migration all count as downtime. */
 static void look_at_guest(void *context, struct scenario *past) {
   struct course_sight *sight = context;
   uint32_t i = cluster_find(world_view(past->world, 0), OBJECT_VM, sight->guest.vm);

@@ -56,7 +56,7 @@ static bool take_label(struct scenario *scenario, const struct word *word, const
   return true;
 }
 
-/* What is said of a partition, but for its size. */
+/* Parses a partition's options other than size=. */
 static bool take_partition(struct scenario *scenario, const struct word *word,
                            struct disk_partition *partition, bool *taken) {
   typedef bool taker(struct scenario *, const struct word *, const char *, struct disk_partition *);
@@ -79,14 +79,13 @@ static bool is_described(const struct disk_partition *partition) {
          partition->file_system != FILE_SYSTEM_NTFS;
 }
 
-/* Without the word `partition` the whole disk is one, and what is said of it stands behind the
- * disk's size. */
+/* Without the word `partition`, partition options describe one partition that fills the disk. */
 static bool take_word(struct scenario *scenario, const struct word *word, struct disk *disk,
                       bool *parted) {
   bool taken = false;
   if (strcmp(word->text, "partition") == 0) {
     if (!*parted && is_described(&disk->partitions[0]))
-      return bad(scenario, word, "expected before what is said of the first partition");
+      return bad(scenario, word, "must precede the options of the first partition");
     if (*parted && disk->partition_count == DISK_PARTITIONS_MAX)
       return bad(scenario, word, "a disk has at most 16 partitions");
     disk->partition_count += *parted;
@@ -103,7 +102,7 @@ static bool take_word(struct scenario *scenario, const struct word *word, struct
   return taken || scenario_bad(scenario, word->column, "'%s': expected %s", word->text, expected);
 }
 
-/* Whether the partitions have room, with a sentence where they have none. */
+/* Reports an error and returns false if the partitions do not fit. */
 static bool fits(struct scenario *scenario, const struct words *words, const struct disk *disk) {
   uint64_t room = disk_room(disk);
   for (uint32_t i = 0; i < disk->partition_count; i++) {
@@ -113,12 +112,12 @@ static bool fits(struct scenario *scenario, const struct words *words, const str
                           i + 1);
     if (disk->partitions[i].size > room || room == 0)
       return scenario_bad(scenario, words->word[0].column,
-                          "the partitions need more than the disk has: %llu bytes are for them",
+                          "the partitions do not fit on the disk: %llu bytes are available",
                           (unsigned long long)disk_room(disk));
     uint64_t size = disk->partitions[i].size == 0 ? room : disk->partitions[i].size;
     if (disk->partitions[i].free != ALL_FREE && disk->partitions[i].free > size)
       return scenario_bad(scenario, words->word[0].column,
-                          "partition %u has %llu bytes; more cannot be free", i + 1,
+                          "partition %u has %llu bytes; free= cannot exceed that", i + 1,
                           (unsigned long long)size);
     room -= size;
   }

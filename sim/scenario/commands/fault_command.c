@@ -47,7 +47,7 @@ static bool expected_one_of(struct scenario *scenario, const struct words *words
   return scenario_expected(scenario, words, at, text);
 }
 
-/* "slow=3" is a "slow=N", "crash" a "crash". */
+/* Matches a word against its pattern in fault.def, such as "slow=3" against "slow=N". */
 static bool is_word(const struct words *words, size_t at, const char *word) {
   size_t key = strcspn(word, "=");
   return at < words->count && strncmp(words->word[at].text, word, key) == 0 &&
@@ -73,7 +73,7 @@ static bool take_value(struct scenario *scenario, const struct words *words, siz
   return true;
 }
 
-/* "NODE1,NODE2": hosts of one side, of which none stands among those before. */
+/* Parses a side such as "NODE1,NODE2". Its hosts must not be in `before`. */
 static bool take_side(struct scenario *scenario, const struct word *word, uint64_t before,
                       uint64_t *side) {
   char name[NODE_NAME_UNITS_MAX * 3 + 1];
@@ -126,7 +126,7 @@ static bool take_fault(struct scenario *scenario, const struct words *words, siz
   *at = word + 1;
   if (i < FAULT_ROWS)
     row = &faults[i];
-  else if (strcmp(row->word, "cut") == 0) /* goes without saying */
+  else if (strcmp(row->word, "cut") == 0) /* "cut" is optional */
     *at = word;
   else
     return expected_one_of(scenario, words, word, row->kind);
@@ -140,7 +140,7 @@ static bool take_fault(struct scenario *scenario, const struct words *words, siz
        !scenario_find(scenario, &words->word[3], OBJECT_NODE, &event->argument)))
     return false;
   if (about == OBJECT_NODE && row->argument == CLUSTER_NONE && event->argument == event->subject)
-    return scenario_bad(scenario, words->word[3].column, "a link joins two hosts");
+    return scenario_bad(scenario, words->word[3].column, "a link needs two different hosts");
   return row->quantity == QUANTITY_NONE || take_value(scenario, words, word, row, event);
 }
 
@@ -333,7 +333,7 @@ static bool each_fault(struct scenario *scenario, const struct words *words,
              name_pattern_matches(words->word[2].text, cluster_name(cluster, kind, i));
   if (found > world_room_for_faults(scenario->world))
     return scenario_bad(scenario, words->word[2].column,
-                        "'%s' means %zu objects, and there is room for %u more faults",
+                        "'%s' matches %zu objects, but only %u more faults can be queued",
                         words->word[2].text, found, world_room_for_faults(scenario->world));
   for (uint32_t i = 0; found > 0 && i < cluster->count[kind]; i++) {
     one.word[2].text = cluster_name(cluster, kind, i);
@@ -342,7 +342,7 @@ static bool each_fault(struct scenario *scenario, const struct words *words,
                 one_fault(scenario, &one);
   }
   if (found == 0)
-    return scenario_bad(scenario, words->word[2].column, "no name is like '%s'",
+    return scenario_bad(scenario, words->word[2].column, "no name matches '%s'",
                         words->word[2].text);
   return happened > 0; /* else the error is that of the last one */
 }

@@ -96,7 +96,7 @@ static bool is_powershells(const struct word *word) {
 
 static bool powershells(struct scenario *scenario, const struct word *word) {
   return scenario_bad(scenario, word->column,
-                      "'%s' is PowerShell's own: the scenario language has no variables, script "
+                      "'%s' needs PowerShell: the scenario language has no variables, script "
                       "blocks, statements or formatting",
                       word->text);
 }

@@ -2,7 +2,7 @@
 #include "sim/scenario/reading/unread.h"
 #include <stdlib.h>
 
-/* Room for a name: that of the language's longest one, more where the cluster has a longer one. */
+/* A name buffer that moves to the heap for names longer than the language allows. */
 struct name_room {
   WCHAR first[SCENARIO_NAME_UNITS];
   WCHAR *more;

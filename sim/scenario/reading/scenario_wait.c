@@ -1,11 +1,11 @@
 #include "sim/scenario/reading/scenario_wait.h"
 #include "sim/scenario/reading/cluster_reader.h"
 
-/* The longest rest between two looks: some properties change without a notification. */
+/* The longest polling interval. Some properties change without a notification. */
 enum { LOOK_MS = 250 };
 
-/* Until something changes, or for so many milliseconds; how many the wait is known to have lasted.
- */
+/* Waits for a notification. Returns the milliseconds known to have passed: 0 unless it timed
+ * out. */
 static uint32_t wait_for_change(struct scenario *scenario, HCHANGE port, uint32_t milliseconds) {
   WCHAR name[SCENARIO_NAME_UNITS];
   DWORD_PTR key = 0;

@@ -208,7 +208,7 @@ static enum capture_outcome put_together(struct capture *capture, struct text *t
       "# A running cluster, captured through ClusAPI. The memory of hosts and virtual machines\n# "
       "and the bandwidth of networks are assumed, because ClusAPI does not report them.\n");
   if (partial)
-    text_add(text, "# This capture is incomplete. The cluster did not tell:\n");
+    text_add(text, "# This capture is incomplete. These items could not be read:\n");
   unread_print(&capture->real, "#   ", text);
   text_add(text, text_get(capture->text));
   text->failed = text->failed || capture->text->failed;

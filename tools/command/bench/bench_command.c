@@ -183,8 +183,8 @@ static int bench_command(const struct command_line *line) {
   if (json)
     printf("  ],\n  \"targets_missed\": %zu\n}\n", missed);
   else
-    printf("medians of %d, and the least and the most of them; %zu target%s missed\n", repeats,
-           missed, missed == 1 ? "" : "s");
+    printf("medians of %d, with minimum and maximum; %zu target%s missed\n", repeats, missed,
+           missed == 1 ? "" : "s");
   return EXIT_AS_EXPECTED;
 }
 

@@ -17,7 +17,8 @@ bool bench_make_folder(char folder[BENCH_PATH_SIZE]) {
   int result = uv_fs_mkdtemp(NULL, &request, "wsfcsim-bench-XXXXXX", NULL);
   snprintf(folder, BENCH_PATH_SIZE, "%s", result == 0 ? request.path : "");
   uv_fs_req_cleanup(&request);
-  return result == 0 || complain("bench: no folder can be made here: %s", uv_strerror(result)) == 0;
+  return result == 0 ||
+         complain("bench: cannot create a temporary folder: %s", uv_strerror(result)) == 0;
 }
 
 void bench_remove_folder(const char *folder) {

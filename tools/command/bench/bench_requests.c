@@ -52,7 +52,7 @@ struct world *bench_world(uint32_t hosts, uint32_t vms) {
   }
   if (ok)
     return world;
-  (void)complain("bench: a cluster of %u nodes and %u machines could not be made", hosts, vms);
+  (void)complain("bench: a cluster of %u nodes and %u VMs could not be created", hosts, vms);
   world_destroy(world);
   return NULL;
 }

@@ -1,4 +1,4 @@
-/* How fast trials are: years of a cluster with random crashes. */
+/* Measures what-if trials: simulated years of a cluster with random crashes. */
 #include "sim/whatif/arm_world.h"
 #include "sim/whatif/findings.h"
 #include "sim/whatif/results_database.h"

@@ -1,4 +1,4 @@
-/* What every subcommand says of unusable input. */
+/* Prints a subcommand's error message for invalid input. */
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include <stdarg.h>

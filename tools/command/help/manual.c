@@ -80,7 +80,7 @@ void manual_print(void) {
   puts(".SH EXIT STATUS\n.TP\n.B 0\nthe output was as expected\n"
        ".TP\n.B 1\nthe output differs\n.TP\n.B 2\n"
        "the input, the arguments or the database cannot be used\n"
-       ".TP\n.B 3\na cluster was captured in part: the file begins with what is missing\n.TP\n.B "
+       ".TP\n.B 3\nthe result is incomplete, such as a partial capture or exploration\n.TP\n.B "
        "130\nstopped by Ctrl\\-C\n"
        ".SH FILES\n.TP\n.I $XDG_STATE_HOME/wsfcsim, ~/.local/state/wsfcsim\n"
        "the shell\\(aqs history, and sessions that were interrupted\n"

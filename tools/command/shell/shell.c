@@ -260,8 +260,8 @@ static bool run_commands(struct shell *shell, const struct scenario_file *file, 
       if (i > 0)
         (void)session_undo(shell->session);
       return shell_say(shell, false, command->text,
-                       "%s:%zu:%zu: %s; no command of the file was kept", path, command->line,
-                       failed_at, error);
+                       "%s:%zu:%zu: %s; all commands of the file were rolled back", path,
+                       command->line, failed_at, error);
     }
     bool differs =
         strcmp(answer.output, command->expected) != 0 && scenario_output_is_compared(command);
