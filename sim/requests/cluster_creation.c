@@ -84,7 +84,8 @@ static uint32_t create_address(const struct session *session, uint32_t group, ui
   return status == WIN32_SUCCESS ? set_private(session, resource, list, &writer) : status;
 }
 
-/* It needs one of the addresses (sdk-api create_cluster_config). */
+/* Creates Cluster Name, which depends on any one of the addresses (sdk-api
+ * create_cluster_config). */
 static uint32_t create_name(const struct session *session, uint32_t group, const char *name,
                             const char *addresses) {
   uint8_t list[LIST_ROOM];
