@@ -67,7 +67,7 @@ Test(small_world, closes_and_takes_every_row) {
                               .networks = 1,
                               .migrations_only = true,
                               .companion = COMPANION_NEEDED},
-         3596);
+         4096);
 
   /* The network of a machine fails on its host, and the machine goes where it is. */
   closes((struct world_shape){.nodes = 2,
@@ -139,14 +139,14 @@ Test(small_world, closes_and_takes_every_row) {
                               .services = true,
                               .moves = true,
                               .stops = true},
-         970464);
+         1079808);
   /* Resources with dependencies: everything that is asked of them and becomes of them. */
-  closes((struct world_shape){.nodes = 1, .resources = 4, .migrations_only = true}, 7808);
+  closes((struct world_shape){.nodes = 1, .resources = 4, .migrations_only = true}, 7212);
 
   /* A resource and what needs it, with restarts, failovers and the retry. */
   closes(
       (struct world_shape){.nodes = 2, .resources = 2, .migrations_only = true, .policies = true},
-      21716);
+      20908);
 
   /* A machine that is restarted and fails over while it migrates and nodes come and go. */
   closes((struct world_shape){.nodes = 2,
@@ -156,13 +156,13 @@ Test(small_world, closes_and_takes_every_row) {
                               .policies = true,
                               .returns = true,
                               .moves = true},
-         500496);
+         468096);
 
   /* Resources and groups are deleted whatever goes on. */
   closes(
       (struct world_shape){
           .nodes = 2, .resources = 2, .migrations_only = true, .policies = true, .deletions = true},
-      22804);
+      21996);
   closes((struct world_shape){.nodes = 2,
                               .vms = 1,
                               .networks = 1,
@@ -173,7 +173,7 @@ Test(small_world, closes_and_takes_every_row) {
          9950);
   closes(
       (struct world_shape){.nodes = 1, .resources = 4, .migrations_only = true, .deletions = true},
-      8960);
+      8364);
 
   /* Nodes leave and come back until they are quarantined. */
   closes((struct world_shape){.nodes = 2,
@@ -190,7 +190,7 @@ Test(small_world, closes_and_takes_every_row) {
                               .migrations_only = true,
                               .policies = true,
                               .rearranged = true},
-         52856);
+         50152);
   closes((struct world_shape){.nodes = 2,
                               .vms = 1,
                               .networks = 1,
@@ -217,7 +217,7 @@ Test(small_world, closes_and_takes_every_row) {
                               .services = true,
                               .moves = true,
                               .members = true},
-         45074);
+         44864);
   closes((struct world_shape){.nodes = 3,
                               .resources = 1,
                               .migrations_only = true,
@@ -235,7 +235,7 @@ Test(small_world, closes_and_takes_every_row) {
                               .services = true,
                               .moves = true,
                               .preferred = true},
-         94053);
+         93423);
   closes((struct world_shape){.nodes = 3,
                               .vms = 1,
                               .networks = 1,
@@ -297,21 +297,21 @@ Test(small_world, companions) {
     enum companion companion;
     uint64_t states;
   } worlds[] = {
-      {COMPANION_BESIDE, 211926}, {COMPANION_NEEDED, 287012}, {COMPANION_DEPENDENT, 212448}};
+      {COMPANION_BESIDE, 177816}, {COMPANION_NEEDED, 297748}, {COMPANION_DEPENDENT, 199188}};
   closes((struct world_shape){.nodes = 2,
                               .vms = 1,
                               .networks = 1,
                               .migrations_only = true,
                               .drains = true,
                               .companion = COMPANION_CHANGING},
-         439392);
+         438120);
   closes((struct world_shape){.nodes = 2,
                               .vms = 1,
                               .networks = 1,
                               .migrations_only = true,
                               .services = true,
                               .companion = COMPANION_CHAIN},
-         1178948);
+         1141336);
   for (size_t i = 0; i < sizeof worlds / sizeof worlds[0]; i++)
     closes((struct world_shape){.nodes = 2,
                                 .vms = 1,
@@ -334,7 +334,7 @@ Test(small_world, shared_volumes) {
                               .migrations_only = true,
                               .volumes = true,
                               .storage = true},
-         23342);
+         25782);
   closes((struct world_shape){.nodes = 3,
                               .vms = 1,
                               .networks = 1,
@@ -342,7 +342,7 @@ Test(small_world, shared_volumes) {
                               .migrations_only = true,
                               .volumes = true,
                               .storage = true},
-         469752);
+         657768);
 }
 
 /* A node with a VM is isolated, quarantined and drained, and loses its shared volume meanwhile. */
