@@ -5,6 +5,7 @@
 #include "model/groups/group_set.h"
 #include "model/groups/group_work.h"
 #include "model/groups/move_queue.h"
+#include "model/hardware/hardware_rows.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/cold_start.h"
@@ -82,7 +83,7 @@ static bool silent_guest_exists(const struct cluster *cluster, uint32_t index) {
 
 static bool adapter_is_watched(const struct cluster *cluster, uint32_t index) {
   const struct vm *vm = cluster_vm(cluster, index);
-  if (vm->adapter == CLUSTER_NONE)
+  if (vm->adapter == CLUSTER_NONE && !hardware_is_used(cluster))
     return !vm->adapter_lost;
   if (vm->resource == CLUSTER_NONE || cluster->level < LEVEL_WS2012R2 ||
       !node_takes_part(cluster, vm->host) || vm_migration_in_move(cluster, index))

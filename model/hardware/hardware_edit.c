@@ -4,11 +4,14 @@
 #include "model/hardware/hardware_edit.h"
 #include "model/hardware/disk_file.h"
 #include "model/hardware/disk_growth.h"
+#include "model/hardware/network_adapter.h"
 #include "model/hardware/vm_memory.h"
 #include "model/hardware/vm_rules.h"
 #include "model/hardware/vm_storage.h"
 #include "model/machines/guest_heartbeat.h"
+#include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
+#include "model/nodes/protected_network.h"
 #include <string.h>
 
 enum { ENTRY_HEADER_SIZE = 14, FIRST_STAND_IN = 0x7F << HARDWARE_INDEX_BITS };
@@ -286,6 +289,10 @@ bool hardware_edit_apply(struct cluster *cluster, const struct event *event,
     vm_storage_follow(cluster, event->subject, effects);
     disk_growth_follow(cluster, event->subject, effects);
     guest_heartbeat_look_again(cluster, event->subject, effects);
+    protected_network_look_soon(cluster, event->subject, effects);
+    if (virtual_machine_has_partition(cluster_vm(cluster, event->subject)->state))
+      network_adapter_assign_macs(cluster, hardware_of_vm(event->subject),
+                                  cluster_vm(cluster, event->subject)->host, effects);
   }
   if (added.count > 0)
     effects->created = added.rows[0];

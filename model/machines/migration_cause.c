@@ -1,27 +1,26 @@
 #include "model/machines/migration_cause.h"
-#include "model/nodes/network.h"
-#include "model/nodes/node.h"
-#include "model/nodes/protected_network.h"
-#include "model/placement/host_usage.h"
+#include "model/machines/compatibility.h"
 #include "model/resources/storage.h"
 
 static_assert(LOG_ID_COUNT <= UINT8_MAX + 1, "a cause is stored in one byte");
 
+static uint8_t check(const struct cluster *cluster, const struct vm *vm, unsigned skipped_stages) {
+  struct move_plan plan = {.vm = (uint32_t)(vm - cluster_vm(cluster, 0)),
+                           .destination = vm->migration.destination,
+                           .kind = MOVE_KIND_LIVE,
+                           .skipped_stages = skipped_stages,
+                           .between_hosts = vm->group == CLUSTER_NONE};
+  return compatibility_check(cluster, &plan);
+}
+
 uint8_t migration_cause_in_setup(const struct cluster *cluster, const struct vm *vm) {
-  const struct vm_migration *migration = &vm->migration;
-  if (migration->network == CLUSTER_NONE)
-    return LOG_ID_MIGRATION_NO_NETWORK; /* MIG-070 */
-  if (!node_takes_part(cluster, migration->destination))
-    return LOG_ID_MIGRATION_NO_ANSWER;
-  if (!network_connects(cluster, migration->network, migration->source, migration->destination))
-    return LOG_ID_MIGRATION_CONNECTION_LOST;
-  if (protected_network_forbids(cluster, vm, migration->destination))
-    return LOG_ID_MIGRATION_SWITCH_DISCONNECTED;
-  if (!storage_reached_by(cluster, vm, migration->destination))
-    return LOG_ID_MIGRATION_NO_STORAGE;
-  if (vm->memory > host_usage_free_memory(cluster, migration->destination))
-    return LOG_ID_MIGRATION_NO_MEMORY;
-  return MIGRATION_CAUSE_NONE;
+  return check(cluster, vm, MOVE_STAGE_RESTORE);
+}
+
+uint8_t migration_cause_in_restore(const struct cluster *cluster, const struct vm *vm) {
+  if (!hardware_is_used(cluster) || vm->migration.phase != MIGRATION_STOPPED)
+    return MIGRATION_CAUSE_NONE;
+  return check(cluster, vm, MOVE_STAGE_CONNECT | MOVE_STAGE_PLAN);
 }
 
 uint8_t migration_cause_of(const struct cluster *cluster, const struct vm *vm,
@@ -37,6 +36,9 @@ uint8_t migration_cause_of(const struct cluster *cluster, const struct vm *vm,
   };
   if (trigger == TRIGGER_SETUP_FINISHED)
     return migration_cause_in_setup(cluster, vm);
+  if (trigger == TRIGGER_STORAGE_LOST &&
+      migration_cause_in_restore(cluster, vm) != MIGRATION_CAUSE_NONE)
+    return migration_cause_in_restore(cluster, vm);
   /* A VM that loses its storage pauses or stops: name the storage, not the symptom. */
   if ((trigger == TRIGGER_MACHINE_PAUSED || trigger == TRIGGER_MACHINE_LEFT) &&
       !storage_reached_by(cluster, vm, vm->host))
@@ -54,4 +56,26 @@ uint32_t migration_cause_code(uint8_t cause) {
 #undef LOG
   };
   return cause < LOG_ID_COUNT ? codes[cause] : 0;
+}
+
+const char *migration_cause_text(uint8_t cause) {
+  static const char *const texts[LOG_ID_COUNT] = {
+#define LOG(...)
+#define LOG_CAUSE(row, id, code, text) [row] = (text),
+#include "model/state/event_log.def"
+#undef LOG
+  };
+  assert(migration_cause_code(cause) != 0);
+  return texts[cause];
+}
+
+enum log_id migration_cause_at_start(uint8_t cause) {
+  static const uint8_t starts[LOG_ID_COUNT] = {
+#define LOG(...)
+#define LOG_START_CAUSE(row, start, id, code, text) [row] = (start),
+#include "model/state/event_log.def"
+#undef LOG
+  };
+  assert(cause < LOG_ID_COUNT && starts[cause] != 0);
+  return (enum log_id)starts[cause];
 }

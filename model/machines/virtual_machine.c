@@ -6,9 +6,12 @@
 #include "model/hardware/disk_growth.h"
 #include "model/hardware/file_volume.h"
 #include "model/hardware/hardware.h"
+#include "model/hardware/network_adapter.h"
 #include "model/hardware/vm_memory.h"
 #include "model/machines/application_monitoring.h"
+#include "model/machines/compatibility.h"
 #include "model/machines/guest_heartbeat.h"
+#include "model/machines/migration_cause.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/node.h"
 #include "model/nodes/protected_network.h"
@@ -77,6 +80,11 @@ static void set_state(struct cluster *cluster, uint32_t index, enum vm_state sta
   effects_change(effects, PROPERTY_VM_STATE, index, vm->state, state);
   bool begins = !virtual_machine_has_partition(vm->state) && virtual_machine_has_partition(state);
   bool ends = virtual_machine_has_partition(vm->state) && !virtual_machine_has_partition(state);
+  if (begins && hardware_is_used(cluster)) {
+    if (vm->state != VM_SUSPENDED)
+      compatibility_note_cold_start(cluster, index, effects);
+    network_adapter_assign_macs(cluster, hardware_of_vm(index), vm->host, effects);
+  }
   virtual_machine_put(cluster, index, state, vm->host);
   if (hardware_is_used(cluster)) {
     vm_memory_follow(cluster, index, effects);
@@ -123,6 +131,8 @@ bool virtual_machine_define(struct cluster *cluster, const struct event *event,
   if (event->argument != 0) {
     cluster_vm(cluster, index)->state = VM_ENABLED;
     vm->executing = (uint64_t)1 << event->subject;
+    if (hardware_is_used(cluster))
+      compatibility_note_cold_start(cluster, index, effects);
   }
   host_usage_count(cluster, index);
   if (cluster->switches[SWITCH_DEFAULT_VM_PATH] != 0)
@@ -211,8 +221,14 @@ void virtual_machine_find_again(struct cluster *cluster, uint32_t index, struct 
 void virtual_machine_come_online(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct vm *vm = cluster_vm(cluster, index);
   assert(vm->resource != CLUSTER_NONE);
+  uint8_t cause = compatibility_of_host(cluster, index, vm->host);
   if (!node_answers(cluster, vm->host)) { /* the node is missed soon */
     resource_move_to(cluster, vm->resource, RESOURCE_TRIGGER_ONLINE_CALLED, effects);
+  } else if (cause != MIGRATION_CAUSE_NONE) {
+    resource_move_to(cluster, vm->resource, RESOURCE_TRIGGER_ONLINE_CALLED, effects);
+    effects_log(effects, migration_cause_at_start(cause), index, vm->host, vm->host);
+    resource_move_to(cluster, vm->resource, RESOURCE_TRIGGER_FAULTED, effects);
+    memory_shortage_set(cluster, vm->resource, false, effects);
   } else if (vm->memory > host_usage_free_memory(cluster, vm->host) ||
              !storage_reached_by(cluster, vm, vm->host)) {
     bool fits = vm->memory <= host_usage_free_memory(cluster, vm->host);
@@ -358,6 +374,9 @@ bool virtual_machine_act(struct cluster *cluster, const struct event *event,
     return effects_refuse(effects, WIN32_INVALID_STATE);
   if (event->kind == EVENT_GUEST_START && !start_is_possible(cluster, vm, effects))
     return false;
+  if (event->kind == EVENT_GUEST_START &&
+      compatibility_of_host(cluster, event->subject, vm->host) != MIGRATION_CAUSE_NONE)
+    return effects_refuse(effects, WIN32_INVALID_STATE);
   if (needs_storage(event->kind) && !storage_reached_by(cluster, vm, vm->host))
     return effects_refuse(effects, WIN32_INVALID_STATE);
   if (event->kind == EVENT_GUEST_START && vm->group != CLUSTER_NONE)

@@ -3,6 +3,7 @@
 #include "model/groups/companions.h"
 #include "model/groups/group.h"
 #include "model/groups/move_queue.h"
+#include "model/machines/migration_cause.h"
 #include "model/machines/vm_migration_table.h"
 #include "model/nodes/node.h"
 #include "model/placement/affinity_rule.h"
@@ -160,6 +161,12 @@ static bool goes_offline(const struct cluster *cluster, const struct vm *vm) {
          node_answers(cluster, vm->migration.destination);
 }
 
+static bool restore_fails(const struct cluster *cluster, const struct vm *vm) {
+  return migration_cause_in_restore(cluster, vm) != MIGRATION_CAUSE_NONE &&
+         node_answers(cluster, vm->migration.source) &&
+         node_answers(cluster, vm->migration.destination);
+}
+
 bool vm_migration_advance(struct cluster *cluster, const struct event *event,
                           struct effects *effects) {
   static const enum migration_trigger triggers[EVENT_KIND_COUNT] = {
@@ -173,6 +180,8 @@ bool vm_migration_advance(struct cluster *cluster, const struct event *event,
   assert(trigger != TRIGGER_START);
   if (trigger == TRIGGER_CONVERGED && goes_offline(cluster, cluster_vm(cluster, event->subject)))
     trigger = TRIGGER_MACHINE_LEFT; /* T13 */
+  if (trigger == TRIGGER_STATE_SENT && restore_fails(cluster, cluster_vm(cluster, event->subject)))
+    trigger = TRIGGER_STORAGE_LOST; /* T9 */
   return vm_migration_fire(cluster, event->subject, trigger, effects) ||
          effects_refuse(effects, WIN32_INVALID_STATE);
 }

@@ -1,10 +1,13 @@
 #include "model/nodes/network.h"
+#include "model/hardware/hardware_rows.h"
+#include "model/hardware/migration_network.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/link.h"
 #include "model/nodes/node.h"
 #include "model/nodes/partition.h"
 #include "model/nodes/protected_network.h"
 #include "model/properties/property_list.h"
+#include "model/properties/property_number.h"
 #include "model/properties/stored_property.h"
 #include "model/resources/ip_address.h"
 #include "model/resources/shared_volume.h"
@@ -50,6 +53,15 @@ static uint32_t place_in(const struct cluster *cluster, const char *list, uint32
   return found == NULL ? UINT32_MAX : (uint32_t)(found - list);
 }
 
+/* "Troubleshoot live migration issues": the network must allow cluster communication. */
+static bool is_allowed(const struct cluster *cluster, uint32_t network, uint32_t destination) {
+  struct property_holder holder = {CONTROL_OBJECT_NETWORK, network};
+  if (hardware_is_used(cluster) && migration_network_excludes(cluster, destination, network))
+    return false;
+  return cluster->count[OBJECT_PROPERTY] == 0 ||
+         (property_configured(cluster, holder, SCHEMA_NETWORK_ROLE) & NETWORK_ROLE_INTERNAL) != 0;
+}
+
 /* MIG-067: those of MigrationNetworkOrder in its order, then the others by metric (MIG-068); never
  * those of MigrationExcludeNetworks. */
 uint32_t network_for_migration(const struct cluster *cluster, uint32_t source,
@@ -62,7 +74,7 @@ uint32_t network_for_migration(const struct cluster *cluster, uint32_t source,
     const struct network *network = cluster_network(cluster, i);
     uint32_t place = place_in(cluster, order, i);
     if (network->excluded || place_in(cluster, excluded, i) != UINT32_MAX ||
-        !network_connects(cluster, i, source, destination))
+        !network_connects(cluster, i, source, destination) || !is_allowed(cluster, i, destination))
       continue;
     if (best == CLUSTER_NONE || place < best_place ||
         (place == best_place && network->metric < cluster_network(cluster, best)->metric)) {

@@ -2,6 +2,8 @@
 #include "model/groups/group.h"
 #include "model/groups/group_move.h"
 #include "model/groups/move_queue.h"
+#include "model/hardware/hardware.h"
+#include "model/hardware/network_adapter.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/network.h"
@@ -11,17 +13,24 @@
 #include "model/state/sweep.h"
 
 bool protected_network_reached(const struct cluster *cluster, const struct vm *vm, uint32_t node) {
+  uintptr_t index = ((uintptr_t)vm - (uintptr_t)cluster_vm(cluster, 0)) / sizeof *vm;
+  if (hardware_is_used(cluster) && index < cluster->count[OBJECT_VM]) /* a copy has no devices */
+    return !network_adapter_any_down(cluster, (uint32_t)index, node);
   return vm->adapter == CLUSTER_NONE || network_connects(cluster, vm->adapter, node, node);
 }
 
 void protected_network_look_soon(const struct cluster *cluster, uint32_t vm,
                                  struct effects *effects) {
-  if (cluster_vm(cluster, vm)->adapter != CLUSTER_NONE)
+  const struct vm *machine = cluster_vm(cluster, vm);
+  if (machine->adapter != CLUSTER_NONE ||
+      (hardware_is_used(cluster) &&
+       (machine->adapter_lost || network_adapter_any_down(cluster, vm, machine->host))))
     effects_follow_up(effects, EVENT_LOOK_AT_ADAPTER, vm, 0);
 }
 
 void protected_network_look_at_all(const struct cluster *cluster, struct effects *effects) {
-  if (cluster->adapters > 0)
+  if (cluster->adapters > 0 ||
+      hardware_next_of_kind(cluster, HW_SWITCH, CLUSTER_NONE) != CLUSTER_NONE)
     effects_follow_up(effects, EVENT_SWEEP_ADAPTERS, 0, 0);
 }
 
@@ -45,9 +54,8 @@ static void leave(struct cluster *cluster, const struct vm *vm, struct effects *
 
 static bool look(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct vm *vm = cluster_vm(cluster, index);
-  if (vm->adapter == CLUSTER_NONE || vm->resource == CLUSTER_NONE ||
-      cluster->level < LEVEL_WS2012R2 || !node_takes_part(cluster, vm->host) ||
-      vm_migration_in_move(cluster, index))
+  if (vm->resource == CLUSTER_NONE || cluster->level < LEVEL_WS2012R2 ||
+      !node_takes_part(cluster, vm->host) || vm_migration_in_move(cluster, index))
     return false;
   bool was = vm->adapter_lost;
   bool lost =

@@ -2,6 +2,7 @@
 #include "model/groups/group.h"
 #include "model/groups/group_move.h"
 #include "model/groups/move_queue.h"
+#include "model/machines/compatibility.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/protected_network.h"
 #include "model/placement/anti_affinity.h"
@@ -141,7 +142,8 @@ static bool takes(const struct cluster *cluster, uint32_t index, uint32_t node) 
   uint32_t status = vm_migration_move_refusal(cluster, index, node, false);
   const struct vm *vm = cluster_vm(cluster, group_machine(cluster, index));
   return ((avoided >> node) & 1) == 0 && !protected_network_forbids(cluster, vm, node) &&
-         (status == WIN32_SUCCESS || move_queue_waits_for(status));
+         (status == WIN32_SUCCESS || move_queue_waits_for(status)) &&
+         compatibility_of_host(cluster, group_machine(cluster, index), node) == 0;
 }
 
 /* The node that has the least then, and may have it: possible owners, rules and anti-affinity are

@@ -1,6 +1,7 @@
 #include "model/placement/placement.h"
 #include "model/groups/group.h"
 #include "model/groups/group_move.h"
+#include "model/machines/compatibility.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/protected_network.h"
@@ -80,15 +81,17 @@ static uint32_t steps_behind(const struct group *group, uint32_t node) {
 }
 
 /* From the best: nodes that are Up and hold the machine's memory, those where nothing runs that it
- * is kept apart from (PLC-007); the others of these; nodes that are Up, where it fails.  After a
- * node failure, because a group has an owner that is there: one where it may not come online
- * (PLC-008), a paused one, where it stays offline (PLC-012), and at last one that is no possible
- * owner.  A move prefers nodes with a free migration slot. */
+ * is kept apart from (PLC-007); the others of these; nodes that are Up, where it lacks memory;
+ * those whose hardware does not suit it.  After a node failure, because a group has an owner that
+ * is there: one where it may not come online (PLC-008), a paused one, where it stays offline
+ * (PLC-012), and at last one that is no possible owner.  A move prefers nodes with a free migration
+ * slot. */
 enum {
   NOWHERE,
   NOT_POSSIBLE,
   PAUSED,
   FORBIDDEN,
+  INCOMPATIBLE,
   TOO_SMALL,
   TOGETHER = TOO_SMALL + 2,
   APART = TOGETHER + 2
@@ -158,6 +161,17 @@ static bool better(struct rating a, struct rating b) {
   return a.near != b.near ? a.near > b.near : a.load < b.load;
 }
 
+static bool is_compatible(const struct cluster *cluster, uint32_t machine,
+                          enum placement_cause cause, uint32_t node) {
+  struct move_plan plan = {.vm = machine,
+                           .destination = node,
+                           .kind = compatibility_kind(cluster_vm(cluster, machine)),
+                           .hardware_only = true};
+  if (!is_move(cause) && plan.kind == MOVE_KIND_LIVE)
+    plan.kind = cause == PLACEMENT_NODE_FAILURE ? MOVE_KIND_COLD : MOVE_KIND_SAVED;
+  return compatibility_check(cluster, &plan) == 0;
+}
+
 /* Among equals the lowest ID. */
 uint32_t placement_choose(const struct cluster *cluster, uint32_t index,
                           enum placement_cause cause) {
@@ -180,6 +194,13 @@ uint32_t placement_choose(const struct cluster *cluster, uint32_t index,
     struct rating rating = rate(cluster, &wish, node);
     if (rating.class == NOWHERE || (best != CLUSTER_NONE && !better(rating, best_rating)))
       continue;
+    /* The most expensive test comes last, so that few nodes need it. */
+    if (compatibility_matters(cluster) && machine != CLUSTER_NONE && rating.class > INCOMPATIBLE &&
+        !is_compatible(cluster, machine, cause, node)) {
+      rating.class = INCOMPATIBLE;
+      if (cause == PLACEMENT_RECONNECT || !better(rating, best_rating))
+        continue;
+    }
     best = node;
     best_rating = rating;
   }

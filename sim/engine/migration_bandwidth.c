@@ -1,14 +1,27 @@
 #include "sim/engine/migration_bandwidth.h"
+#include "model/hardware/hardware.h"
 #include "model/properties/property_number.h"
 #include "model/state/fixed_point.h"
 #include "model/state/node_set.h"
 #include "sim/engine/migration_transfer.h"
 
+/* The host's own option, or else the scenario's. */
+static enum world_performance performance_of(const struct engine *engine, uint32_t node) {
+  static const enum world_performance options[] = {WORLD_TCP, WORLD_COMPRESSION, WORLD_SMB};
+  if (hardware_is_used(engine->cluster)) {
+    uint64_t own = hardware_number(engine->cluster, hardware_of_host(node), HW_HOST_PERFORMANCE);
+    if (own < sizeof options / sizeof options[0])
+      return options[own];
+  }
+  return engine->over_smb ? WORLD_SMB : engine->compresses ? WORLD_COMPRESSION : WORLD_TCP;
+}
+
 /* Bytes/s. */
-static uint64_t bandwidth_of(const struct engine *engine, uint32_t network) {
+static uint64_t bandwidth_of(const struct engine *engine, uint32_t network, uint32_t node) {
   const struct cluster *cluster = engine->cluster;
   assert(network < cluster->limits.networks);
-  if (!engine->over_smb || property_in_force(cluster, SCHEMA_CLUSTER_SET_SMBBANDWIDTH_LIMIT) == 0)
+  if (performance_of(engine, node) != WORLD_SMB ||
+      property_in_force(cluster, SCHEMA_CLUSTER_SET_SMBBANDWIDTH_LIMIT) == 0)
     return engine->bandwidth[network];
   uint64_t share = fixed_point_multiply_divide(
       engine->bandwidth[network],
@@ -17,10 +30,10 @@ static uint64_t bandwidth_of(const struct engine *engine, uint32_t network) {
 }
 
 void migration_bandwidth_set(struct engine *engine, uint32_t network) {
-  uint64_t bytes = bandwidth_of(engine, network);
   for (uint32_t node = 0; node < engine->sharing.nodes; node++) {
     if (node_set_has(engine->cluster->elsewhere, node)) /* its side has properties of its own */
       continue;
+    uint64_t bytes = bandwidth_of(engine, network, node);
     engine->sharing.links[link_sharing_outgoing(&engine->sharing, network, node)].capacity = bytes;
     engine->sharing.links[link_sharing_incoming(&engine->sharing, network, node)].capacity = bytes;
   }
@@ -38,7 +51,7 @@ void migration_bandwidth_apply(struct engine *engine, uint32_t network) {
  * cores; where these would be slower than the network, memory travels as it is. */
 uint64_t migration_bandwidth_of_memory(const struct engine *engine, uint32_t vm) {
   const struct flow *flow = &engine->sharing.flows[vm];
-  if (!engine->compresses || flow->rate == 0)
+  if (performance_of(engine, engine->transfers[vm].source) != WORLD_COMPRESSION || flow->rate == 0)
     return flow->rate;
   const struct link *link = &engine->sharing.links[flow->links[0]];
   uint64_t sent = link->capacity - link->left;

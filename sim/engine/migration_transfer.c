@@ -48,7 +48,9 @@ void migration_transfer_share(struct engine *engine, uint32_t link_a, uint32_t l
 
 /* After a change of one flow.  What compression gains depends on all that a host sends. */
 static void share_around(struct engine *engine, const struct flow *flow) {
-  enum link_report report = engine->compresses ? LINK_REPORT_SENDERS : LINK_REPORT_CHANGED;
+  enum link_report report = engine->compresses || hardware_is_used(engine->cluster)
+                                ? LINK_REPORT_SENDERS
+                                : LINK_REPORT_CHANGED;
   follow_shares(engine,
                 link_sharing_share(&engine->sharing, flow->links[0], flow->links[1], report));
 }

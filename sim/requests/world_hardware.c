@@ -27,6 +27,11 @@ uint64_t world_host_booted_at(const struct world *world, uint32_t node) {
   return world->engine->booted_at[node];
 }
 
+uint64_t world_network_megabits(const struct world *world, uint32_t network) {
+  enum { BYTES_PER_MEGABIT = 117500 }; /* engine_set_bandwidth() keeps the usable 94 % */
+  return world->engine->bandwidth[network] / BYTES_PER_MEGABIT;
+}
+
 uint64_t world_vm_created_at(const struct world *world, uint32_t vm) {
   return world->engine->uptimes[vm].created;
 }

@@ -23,4 +23,7 @@ uint64_t world_memory_demand(const struct world *world, uint32_t vm);
 void world_begin_stop_actions(struct world *world, uint32_t node);
 bool world_stop_actions_run(const struct world *world, uint32_t node);
 
+/* The link speed of a network in Mbit/s. */
+uint64_t world_network_megabits(const struct world *world, uint32_t network);
+
 #endif

@@ -19,6 +19,7 @@ add() {
   file=tree/$1 after=$2 row=$3
   macro=${row%%(*}
   count=$(grep -c -e "^$macro(" -e "^${macro}_CAUSE(" "$file")
+  count=$((count + $(awk '/^LOG_START_CAUSE/ { rows += 2 } END { print rows + 0 }' "$file")))
   grep -q -e "$after" "$file" || expect 0 "a row $after in $file" false
   awk -v after="$after" -v row="$(printf '%s' "$row" | sed "s/@/$count/")" \
     '{ print } !done && $0 ~ after { print row; done = 1 }' "$file" >new && cp new "$file"

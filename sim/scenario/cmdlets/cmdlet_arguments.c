@@ -204,6 +204,8 @@ static const char *positional(const char *cmdlet, size_t position) {
   } behind[] = {{"Move-ClusterVirtualMachineRole", 1, "Node"},
                 {"New-VM", 1, "MemoryStartupBytes"},
                 {"New-VM", 2, "Generation"},
+                {"Compare-VM", 1, "DestinationHost"},
+                {"Rename-VMSwitch", 1, "NewName"},
                 {"Get-VMIntegrationService", 1, "Name"},
                 {"Move-ClusterGroup", 1, "Node"},
                 {"Move-ClusterSharedVolume", 1, "Node"},
@@ -216,6 +218,8 @@ static const char *positional(const char *cmdlet, size_t position) {
                 {"Add-ClusterResourceType", 2, "DisplayName"}};
   if (position == 0 && find(cmdlet, "VMName") != PARAMETER_COUNT)
     return "VMName";
+  if (position == 0 && find(cmdlet, "Subnet") != PARAMETER_COUNT)
+    return "Subnet";
   if (position == 0 && find(cmdlet, "Name") == PARAMETER_COUNT)
     return object_name_is(cmdlet, "Get-WinEvent")  ? "LogName"
            : object_name_is(cmdlet, "Start-Sleep") ? "Seconds"

@@ -1,4 +1,6 @@
 /* Hyper-V cmdlets. They act on hosts directly, not through the cluster. */
+#include "model/machines/compatibility.h"
+#include "model/machines/migration_cause.h"
 #include "model/reports/describe.h"
 #include "sim/scenario/cmdlets/hardware_cmdlet.h"
 #include "sim/scenario/cmdlets/vm_object.h"
@@ -23,7 +25,16 @@ static void happen(struct cmdlet *cmdlet, enum event_kind kind, uint32_t argumen
   uint32_t status = world_happens(world, &event);
   const struct vm *vm = cluster_vm(world_view_of_machine(world, event.subject), event.subject);
   bool held = (kind == EVENT_MOVE_VM || kind == EVENT_DELETE_VM) && vm->group != CLUSTER_NONE;
-  if (status != WIN32_SUCCESS)
+  bool starts =
+      kind == EVENT_GUEST_START && (vm->state == VM_DISABLED || vm->state == VM_SUSPENDED);
+  uint8_t cause = starts ? compatibility_of_host(world_view_of_machine(world, event.subject),
+                                                 event.subject, vm->host)
+                         : MIGRATION_CAUSE_NONE;
+  if (status != WIN32_SUCCESS && cause != MIGRATION_CAUSE_NONE)
+    cmdlet_error(cmdlet, status, "'%s' failed to start because %s (0x%08X).",
+                 cmdlet_value(cmdlet, "Name"), migration_cause_text(cause),
+                 migration_cause_code(cause));
+  else if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The operation on '%s' failed: it is %s.",
                  cmdlet_value(cmdlet, "Name"), held ? "clustered" : describe_vm_state(vm->state));
 }

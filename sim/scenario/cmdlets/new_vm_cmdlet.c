@@ -2,6 +2,7 @@
  */
 #include "model/hardware/vm_version.h"
 #include "model/resources/shared_volume.h"
+#include "sim/scenario/cmdlets/adapter_selection.h"
 #include "sim/scenario/cmdlets/hardware_cmdlet.h"
 #include "sim/scenario/cmdlets/setting_value.h"
 #include "sim/scenario/cmdlets/vm_object.h"
@@ -66,7 +67,7 @@ void cmdlet_new_vm(struct cmdlet *cmdlet) {
     return;
   }
   if (!read_version(cmdlet, &edit, vm.node) || !read_boot_device(cmdlet, &edit, generation) ||
-      !cmdlet_check_edit(cmdlet, &edit))
+      !new_vm_add_adapter(cmdlet, &edit, vm.node) || !cmdlet_check_edit(cmdlet, &edit))
     return;
   uint32_t status = world_define_vm(scenario->world, &vm);
   if (status != WIN32_SUCCESS) {

@@ -2,6 +2,7 @@
 #include "model/hardware/vm_version.h"
 #include "sim/scenario/language/quantity.h"
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static const char *const units[][2] = {{"KB", "KiB"}, {"MB", "MiB"}, {"GB", "GiB"}, {"TB", "TiB"}};
@@ -84,4 +85,16 @@ bool setting_add_version(const struct cluster *cluster, struct hardware_edit *ed
     version--;
   hardware_edit_set(edit, hardware_of_vm(edit->vm), HW_VM_VERSION, version);
   return vm_version_name(version) != NULL && vm_version_is_supported(cluster, host, version);
+}
+
+uint64_t setting_parse_address(const char *text, int digits) {
+  uint64_t address = 0;
+  if (text[strspn(text, "0123456789abcdefABCDEF-:")] != '\0')
+    return 0;
+  for (; *text != '\0'; text++)
+    if (*text != '-' && *text != ':') {
+      address = address << 4 | strtoul((const char[]){*text, '\0'}, NULL, 16);
+      digits--;
+    }
+  return digits == 0 ? address : 0;
 }

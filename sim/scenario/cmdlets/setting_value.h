@@ -11,6 +11,9 @@ bool setting_parse_size(const char *text, uint64_t *bytes);
 /* Parses a number, size, boolean or choice.  Returns false if it is malformed or out of range. */
 bool setting_parse(enum hardware_item item, const char *text, uint64_t *value);
 
+/* Returns 0 unless the text has this many hexadecimal digits.  Dashes and colons are ignored. */
+uint64_t setting_parse_address(const char *text, int digits);
+
 /* Describes the valid values for an error message: "1 to 2048". */
 const char *setting_expected(enum hardware_item item, char text[SETTING_EXPECTED_SIZE]);
 

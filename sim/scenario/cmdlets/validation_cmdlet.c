@@ -1,12 +1,16 @@
 /* Test-Cluster: those validation tests that simulated hosts can fail (docs/fidelity.md row
  * "validation"). */
+#include "model/hardware/hardware.h"
+#include "model/machines/migration_cause.h"
 #include "model/nodes/link.h"
 #include "model/nodes/network.h"
+#include "model/placement/placement.h"
 #include "model/quorum/quorum.h"
 #include "model/resources/storage.h"
 #include "model/state/node_set.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/language/powershell_table.h"
+#include "sim/scenario/reading/migration_failure.h"
 #include <stdio.h>
 
 enum verdict { VERDICT_SUCCESS, VERDICT_WARNING, VERDICT_FAILURE };
@@ -82,19 +86,76 @@ static enum verdict validate_disks(const struct cluster *cluster, uint64_t hosts
   return VERDICT_SUCCESS;
 }
 
+static enum verdict validate_vendors(const struct cluster *cluster, uint64_t hosts,
+                                     struct text *finding) {
+  uint32_t first = node_set_first(hosts);
+  for (; hosts != 0; hosts &= hosts - 1)
+    if (hardware_number(cluster, hardware_of_host(first), HW_HOST_VENDOR) !=
+        hardware_number(cluster, hardware_of_host(node_set_first(hosts)), HW_HOST_VENDOR)) {
+      text_format(finding, "%s and %s have processors of different vendors.",
+                  host_name(cluster, first), host_name(cluster, node_set_first(hosts)));
+      return VERDICT_WARNING;
+    }
+  return VERDICT_SUCCESS;
+}
+
+/* Describes the causes that `seen` does not have yet. */
+static bool validate_move(const struct cluster *cluster, const struct move_plan *plan,
+                          bool seen[LOG_ID_COUNT], struct text *finding) {
+  struct incompatibility found = {0};
+  while (compatibility_next(cluster, plan, &found)) {
+    if (seen[found.cause])
+      continue;
+    seen[found.cause] = true;
+    const char *detail = migration_failure_detail(cluster, plan->vm, &found);
+    text_format(finding, "'%s' cannot move to %s because %s%s%s. ",
+                cluster_name(cluster, OBJECT_VM, plan->vm), host_name(cluster, plan->destination),
+                migration_cause_text(found.cause), detail[0] == '\0' ? "" : ": ", detail);
+  }
+  return found.count == 0;
+}
+
+static enum verdict validate_vms(const struct cluster *cluster, uint64_t hosts,
+                                 struct text *finding) {
+  bool seen[LOG_ID_COUNT] = {false};
+  unsigned affected = 0;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
+    const struct vm *vm = cluster_vm(cluster, i);
+    bool passes = true;
+    if (vm->group == CLUSTER_NONE || !node_set_has(hosts, vm->host))
+      continue;
+    for (uint64_t others = hosts & ~node_set_of(vm->host); others != 0; others &= others - 1) {
+      struct move_plan plan = {.vm = i,
+                               .destination = node_set_first(others),
+                               .kind = compatibility_kind(vm),
+                               .hardware_only = true};
+      if (placement_possible(cluster, vm->group, plan.destination))
+        passes = validate_move(cluster, &plan, seen, finding) && passes;
+    }
+    affected += !passes;
+  }
+  text_format(finding, "Virtual machines affected: %u.", affected);
+  return affected == 0 ? VERDICT_SUCCESS : VERDICT_WARNING;
+}
+
 static const struct test {
   const char *category, *name, *description;
   validation *validate;
-  bool of_members; /* it is left out where no host is a member of a running cluster */
+  bool of_members;  /* it is left out where no host is a member of a running cluster */
+  bool of_hardware; /* while all hardware is the default, it runs only if it is named */
 } tests[] = {
     {"Cluster Configuration", "Validate Quorum Configuration",
-     "The cluster outlives the failure of any one node.", validate_quorum, true},
+     "The cluster outlives the failure of any one node.", validate_quorum, true, false},
     {"Cluster Configuration", "Validate Resource Status", "Every resource is online.",
-     validate_resources, true},
+     validate_resources, true, false},
+    {"Hyper-V Configuration", "Validate Matching Processor Manufacturers",
+     "All hosts have processors of one vendor.", validate_vendors, false, true},
+    {"Hyper-V Configuration", "Validate Virtual Machine Compatibility",
+     "Every clustered VM can move to its possible owners.", validate_vms, true, true},
     {"Network", "Validate Network Communication", "Two networks connect each pair of hosts.",
-     validate_networks, false},
+     validate_networks, false, false},
     {"Storage", "Validate Disk Failover", "Every host reaches the shared storage.", validate_disks,
-     false},
+     false, false},
 };
 
 enum { TEST_COUNT = sizeof tests / sizeof tests[0] };
@@ -109,13 +170,20 @@ static bool is_selected(const struct cmdlet *cmdlet, const struct test *test) {
          (ignored == NULL || !is_named(test, ignored));
 }
 
+static bool is_left_out(const struct cmdlet *cmdlet, const struct test *test) {
+  const struct cmdlet_parameter *included = cmdlet_argument(cmdlet, "Include");
+  return test->of_hardware && !compatibility_matters(world_cluster(cmdlet->scenario->world)) &&
+         (included == NULL || !is_named(test, included));
+}
+
 static void list_tests(struct cmdlet *cmdlet) {
   struct table table = {
       .column_count = 3,
       .columns = {{"Category", false}, {"DisplayName", false}, {"Description", false}}};
   for (size_t i = 0; i < TEST_COUNT; i++)
-    table_add_row(&table,
-                  (const char *const[]){tests[i].category, tests[i].name, tests[i].description});
+    if (!is_left_out(cmdlet, &tests[i]))
+      table_add_row(&table,
+                    (const char *const[]){tests[i].category, tests[i].name, tests[i].description});
   scenario_print_table(cmdlet->scenario, &table);
 }
 
@@ -169,7 +237,7 @@ static void run_tests(struct cmdlet *cmdlet, uint64_t hosts) {
   enum verdict worst = VERDICT_SUCCESS;
   size_t applicable = 0, run = 0;
   for (const struct test *test = tests; test < tests + TEST_COUNT; test++) {
-    if (test->of_members && !has_members)
+    if ((test->of_members && !has_members) || is_left_out(cmdlet, test))
       continue;
     applicable++;
     if (!is_selected(cmdlet, test))

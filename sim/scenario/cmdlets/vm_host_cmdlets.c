@@ -100,26 +100,13 @@ static bool refuse(struct cmdlet *cmdlet, const char *parameter, const char *exp
   return false;
 }
 
-/* Returns 0 unless the text has this many hexadecimal digits.  Dashes and colons are ignored. */
-static uint64_t parse_address(const char *text, int digits) {
-  uint64_t address = 0;
-  if (text[strspn(text, "0123456789abcdefABCDEF-:")] != '\0')
-    return 0;
-  for (; *text != '\0'; text++)
-    if (*text != '-' && *text != ':') {
-      address = address << 4 | strtoul((const char[]){*text, '\0'}, NULL, 16);
-      digits--;
-    }
-  return digits == 0 ? address : 0;
-}
-
 static bool read_addresses(struct cmdlet *cmdlet, struct hardware_edit *edit, uint32_t node) {
   const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
   uint64_t previous = 0;
   for (size_t i = 0; i < ADDRESS_COUNT; i++) {
     const char *text = cmdlet_value(cmdlet, addresses[i].name);
     uint64_t address = text == NULL ? host_pool_address(cluster, node, addresses[i].setting)
-                                    : parse_address(text, addresses[i].digits);
+                                    : setting_parse_address(text, addresses[i].digits);
     if (address == 0)
       return refuse(cmdlet, addresses[i].name,
                     addresses[i].digits == 12 ? "12 hexadecimal digits" : "16 hexadecimal digits");
@@ -175,6 +162,12 @@ void cmdlet_set_vm_host(struct cmdlet *cmdlet) {
       return;
     }
   }
-  if (cmdlet_apply_edit(cmdlet, &edit, NULL) && cmdlet_argument(cmdlet, "Passthru") != NULL)
+  if (!cmdlet_apply_edit(cmdlet, &edit, NULL))
+    return;
+  /* Setting the scenario's option again recomputes the bandwidth of every host. */
+  if (cmdlet_argument(cmdlet, "VirtualMachineMigrationPerformanceOption") != NULL)
+    (void)world_set_performance(cmdlet->scenario->world,
+                                world_performance(cmdlet->scenario->world));
+  if (cmdlet_argument(cmdlet, "Passthru") != NULL)
     cmdlet_get_vm_host(cmdlet);
 }
