@@ -1,6 +1,6 @@
-# Makes the assembly of the modules from data/MODULE/*.csv and source/*/*.cs.
-#   compile.ps1 -Output FILE.dll             for this PowerShell, with its own compiler
-#   compile.ps1 -Generated FILE.cs           the generated source alone, for other compilers
+# Generates C# for the cmdlets, classes and enums in data/MODULE/*.csv, and compiles it with source/*/*.cs.
+#   compile.ps1 -Output FILE.dll             builds the assembly with PowerShell's own compiler
+#   compile.ps1 -Generated FILE.cs           writes only the generated C#, for Wsfcsim.PowerShell.csproj
 param([string]$Output, [string]$Generated)
 $ErrorActionPreference = 'Stop'
 $code = [System.Text.StringBuilder]::new()
@@ -8,10 +8,10 @@ function Add([string]$line) { [void]$code.AppendLine($line) }
 function Text([string]$value) { '"' + $value.Replace('\', '\\').Replace('"', '\"') + '"' }
 function Texts([string[]]$values) { ($values | ForEach-Object { Text $_ }) -join ', ' }
 
-# Classes whose properties are read from the cluster: those with a part in source/.
+# Classes with a hand-written part in source/ read their properties from the cluster on each access.
 $live = Select-String -Path (Join-Path $PSScriptRoot source/*/*.cs) -Pattern 'partial class (\w+) : ' | ForEach-Object { $_.Matches[0].Groups[1].Value }
 
-# --- types: the tables have PowerShell's names ---
+# --- translation of the tables' PowerShell type names to C# ---
 
 $known = @{
     'string' = 'string'; 'int' = 'int'; 'int16' = 'short'; 'long' = 'long'; 'uint16' = 'ushort'; 'uint32' = 'uint'; 'uint64' = 'ulong'; 'bool' = 'bool'
@@ -42,7 +42,7 @@ function TypeOf([string]$name) {
     $name.Replace('+', '.')
 }
 
-# A property that the library does not know is null: numbers and enums can be.
+# Value types become nullable, because a property that is not modelled returns null.
 function PropertyType([string]$name) {
     if ($name -match '^System\.Nullable<(.+)>$') { return PropertyType $Matches[1] }
     if ($name -in $module.enums.Name -or $name -match '^System\.(U?Int\d\d|Boolean|DateTime|TimeSpan|Guid)$') { return "$name`?" }
@@ -89,6 +89,7 @@ function Add-Cmdlet($row) {
         if ($parameters[++$next].parameter -eq $parameter.parameter) { continue }
         if ($parameter.aliases) { Add "[Alias($(Texts ($parameter.aliases -split ';')))]" }
         if ($parameter.type -match 'CredentialAttribute') { Add '[Credential]' }
+        if ($row.cmdlet -eq 'Get-VM' -and $parameter.parameter -eq 'ClusterObject') { Add '[Wsfcsim.NotVMId]' }
         if ($parameter.type -match 'StringCollection') { Add '[Wsfcsim.Names]' }
         if ($parameter.type -eq 'CimSession[]') { Add '[Wsfcsim.Sessions, AllowEmptyCollection]' }
         Add "public $(TypeOf $parameter.type) $($parameter.parameter) { get; set; }"
@@ -100,7 +101,7 @@ function Add-Cmdlet($row) {
 
 function EnumOf($enum) {
     $bits = $enum.Group | ForEach-Object { [decimal]$_.value } | Where-Object { $_ -gt 0 -and ([ulong]$_ -band ([ulong]$_ - 1)) -eq 0 }
-    # Words that are joined with commas in the cells of real tables.
+    # Windows displays these enums as comma-separated lists, so they are flags.
     $flags = $enum.Name -match 'StatusInformation$|Characteristics$|Reasons$|Behavior$' -and $bits
     "$($flags ? '[System.Flags] ' : '')public enum $($enum.Name) : $($enum.Group[0].base) { $(($enum.Group | ForEach-Object { "$($_.name) = $($_.value)" }) -join ', ') }"
 }
@@ -139,7 +140,7 @@ function Add-Module([string]$name, [hashtable]$traits) {
         parameters = Import-Csv $data/parameters.csv | Group-Object cmdlet -AsHashTable
         enums = Import-Csv $data/enums.csv | Group-Object enum
         classes = Import-Csv $data/classes.csv | Group-Object class
-        missing = @{} # types that parameters have and no table: nobody can make one
+        missing = @{} # parameter types that no table defines; they become empty placeholders
     }
     $module.types = @($module.enums.Name) + $module.classes.Name
     Add "namespace $($module.commands) {"
@@ -176,7 +177,7 @@ foreach ($table in 'Classes', 'Properties', 'Methods') {
 }
 Add '} }'
 
-# --- the sentences of the model ---
+# --- the messages of Win32 errors ---
 
 $table = "$PSScriptRoot/data/status.def", "$PSScriptRoot/../../model/state/status.def" | Where-Object { Test-Path $_ } | Select-Object -First 1
 $statuses = Select-String -Path $table -Pattern '^STATUS\((\w+), (\d+), (".*")\)$'
@@ -194,7 +195,7 @@ $references = @(Get-ChildItem "$PSHOME/ref/*.dll" | ForEach-Object FullName) + [
 $work = Join-Path ([System.IO.Path]::GetDirectoryName($Output)) "$([guid]::NewGuid()).cs"
 try {
     Set-Content -Path $work -Value $code.ToString()
-    # Another session may do the same at this moment: whoever is last has the same file.
+    # Compile under a unique name and rename, because another session may be building the same file.
     $made = [System.IO.Path]::ChangeExtension($work, '.dll')
     Add-Type -Path (@($work) + $sources) -OutputAssembly $made -OutputType Library -ReferencedAssemblies $references -CompilerOptions '/optimize'
     Move-Item -Force $made $Output

@@ -1,6 +1,6 @@
-# Loads the assembly of the modules.  Packages bring it; a checkout compiles it at the first import, once
-# for each state of the sources.
-$loaded = 'Wsfcsim.Library' -as [type] # by another of the modules
+# Loads the assembly of the modules.  The package includes it.  In a checkout, the first import compiles it into a
+# cache folder that is named after a hash of the sources.
+$loaded = 'Wsfcsim.Library' -as [type] # set if another of our modules has loaded it
 $ready = $loaded ? $loaded.Assembly.Location : (Join-Path $PSScriptRoot Wsfcsim.PowerShell.dll)
 if (-not (Test-Path $ready)) {
     $made_of = Get-Item "$PSScriptRoot/compile.ps1", "$PSScriptRoot/data/*/*.csv", "$PSScriptRoot/source/*/*.cs", "$PSScriptRoot/data/*.def", "$PSScriptRoot/../../model/state/status.def" -ErrorAction Ignore
@@ -17,7 +17,7 @@ if (-not (Test-Path $ready)) {
 }
 Import-Module $ready
 if ($loaded) { return }
-# That of a checkout, or installed with the modules; else where the system looks.
+# Look for libclusapi in the checkout's build folders, then in the installation, then on the system's search path.
 $places = 'build/release', 'build/release-tests', '../lib', '../lib/*' | ForEach-Object { "$PSScriptRoot/../../$_/libclusapi.so.0" }
 [Wsfcsim.Library]::Locate($PSScriptRoot, [string[]]@((Resolve-Path $places -ErrorAction Ignore).Path))
 [Wsfcsim.Library]::BeginEarly()

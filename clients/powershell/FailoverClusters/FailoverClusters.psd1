@@ -12,7 +12,7 @@
     FormatsToProcess = 'FailoverClusters.Format.ps1xml'
     FunctionsToExport = @()
     VariablesToExport = @()
-    # Every name stands here, so that a command loads the module.
+    # Listed by name, so that PowerShell imports the module when one of them is first used.
     CmdletsToExport = @(
         'Get-Cluster'
         'New-Cluster'

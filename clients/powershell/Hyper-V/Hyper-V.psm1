@@ -1,5 +1,5 @@
 . (Join-Path $PSScriptRoot ../load.ps1)
-# Restart-Computer and the like mean simulated hosts from now on, not this machine.
+# Wsfcsim redirects Restart-Computer and similar commands from this computer to the simulated hosts.
 Import-Module (Join-Path $PSScriptRoot ../Wsfcsim/Wsfcsim.psd1) -Global
 $manifest = Import-PowerShellDataFile (Join-Path $PSScriptRoot Hyper-V.psd1)
 Export-ModuleMember -Cmdlet $manifest.CmdletsToExport -Alias $manifest.AliasesToExport

@@ -5,7 +5,7 @@
     Author = 'the wsfcsim project'
     CompanyName = 'wsfcsim'
     Copyright = 'Apache-2.0'
-    Description = 'The simulated world behind the cluster: hosts, faults, time'
+    Description = 'Controls the hosts, faults and clock of a simulated cluster'
     PowerShellVersion = '7.4'
     CompatiblePSEditions = 'Core'
     FormatsToProcess = 'Wsfcsim.Format.ps1xml', '../FailoverClusters/FailoverClusters.Format.ps1xml'

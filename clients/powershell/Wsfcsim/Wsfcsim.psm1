@@ -2,11 +2,11 @@
 . (Join-Path $PSScriptRoot Nodes.ps1)
 . (Join-Path $PSScriptRoot Proxies.ps1)
 if (-not $IsWindows) { . (Join-Path $PSScriptRoot WindowsNames.ps1) }
-# Restart-Computer of another runspace, or of a job, is PowerShell's own, and runs the program shutdown:
-# it finds this one, which does nothing to the machine.
+# Jobs and other runspaces have PowerShell's own Restart-Computer, which runs the program shutdown. Put a harmless
+# one first in PATH. This does not stop the versions of PowerShell that run /sbin/shutdown directly.
 $programs = Join-Path (Split-Path $PSScriptRoot) programs
 if ($env:PATH -notlike "$programs*") { $env:PATH = $programs + [System.IO.Path]::PathSeparator + $env:PATH }
-# Scripts for Windows have paths on C:.  It is a folder of this process.
+# Windows scripts use paths on C:, so map that drive to a temporary folder.
 if (-not (Get-PSDrive C -ErrorAction Ignore)) {
     $null = New-PSDrive C FileSystem ([Wsfcsim.Library]::MakeDrive()) -Scope Global
 }

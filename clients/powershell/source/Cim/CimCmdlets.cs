@@ -63,6 +63,10 @@ namespace Wsfcsim
             {
                 action();
             }
+            catch (WildcardPatternException e)
+            {
+                WriteError(Record(CimError.Wrong(e.Message)));
+            }
             catch (CimError e)
             {
                 WriteError(Record(e));

@@ -89,7 +89,7 @@ namespace Wsfcsim
                 IntPtr.Zero
             );
             if (_port == IntPtr.Zero)
-                throw new ClusterCmdletException("The cluster sends no notifications.", ClusApi.GetLastError());
+                throw new ClusterCmdletException("A notification port could not be created.", ClusApi.GetLastError());
         }
 
         public void Dispose() => _ = ClusApi.CloseClusterNotifyPort(_port);

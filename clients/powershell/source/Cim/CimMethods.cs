@@ -66,7 +66,7 @@ namespace Wsfcsim
             }
             catch (PSInvalidCastException e)
             {
-                throw CimError.Wrong($"The parameter '{parameter.Name}' has a value of another type: {e.Message}");
+                throw CimError.Wrong($"The parameter '{parameter.Name}' has the wrong type: {e.Message}");
             }
         }
 

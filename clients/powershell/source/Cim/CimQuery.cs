@@ -47,7 +47,7 @@ namespace Wsfcsim
         private static readonly Regex Tokens = new Regex(
             @"\G\s*(?:(?<Word>[A-Za-z_]\w*(?:\.\w+)?)"
                 + @"|(?<Text>'(?:[^'\\]|\\['""\\])*'|""(?:[^""\\]|\\['""\\])*"")"
-                + @"|(?<Number>-?\d+(?:\.\d+)?)"
+                + @"|(?<Number>-?[0-9]+(?:\.[0-9]+)?)"
                 + @"|(?<Sign><=|>=|<>|!=|[=<>(),*]))",
             RegexOptions.CultureInvariant
         );
@@ -59,7 +59,8 @@ namespace Wsfcsim
         private CimQuery(string text)
         {
             int at = 0;
-            while (text.Substring(at).Trim().Length > 0)
+            int end = text.TrimEnd().Length;
+            while (at < end)
             {
                 Match match = Tokens.Match(text, at);
                 if (!match.Success)
@@ -231,7 +232,7 @@ namespace Wsfcsim
         {
             if (!Class.Is("MSCluster_Event") && !Class.Is("__InstanceOperationEvent"))
                 throw CimError.Wrong(
-                    $"{Class.CimClassName}: expected MSCluster_Event, __InstanceOperationEvent or a class below them."
+                    $"{Class.CimClassName}: expected MSCluster_Event, __InstanceOperationEvent or a subclass."
                 );
             if (Takes("WITHIN"))
                 Within = double.Parse(Take(Kind.Number), CultureInfo.InvariantCulture);
@@ -267,40 +268,37 @@ namespace Wsfcsim
 
         // --- conditions ---
 
-        private Func<CimRow, bool> Or()
+        // The parser is recursive, and a stack overflow would end the PowerShell process.
+        private const int MaximumDepth = 1000;
+
+        private Func<CimRow, bool> Or(int depth = 0)
         {
-            Func<CimRow, bool> first = And();
+            var terms = new List<Func<CimRow, bool>> { And(depth) };
             while (Takes("OR"))
-            {
-                Func<CimRow, bool> left = first,
-                    right = And();
-                first = row => left(row) || right(row);
-            }
-            return first;
+                terms.Add(And(depth));
+            return row => terms.Exists(term => term(row));
         }
 
-        private Func<CimRow, bool> And()
+        private Func<CimRow, bool> And(int depth)
         {
-            Func<CimRow, bool> first = Not();
+            var terms = new List<Func<CimRow, bool>> { Not(depth) };
             while (Takes("AND"))
-            {
-                Func<CimRow, bool> left = first,
-                    right = Not();
-                first = row => left(row) && right(row);
-            }
-            return first;
+                terms.Add(Not(depth));
+            return row => terms.TrueForAll(term => term(row));
         }
 
-        private Func<CimRow, bool> Not()
+        private Func<CimRow, bool> Not(int depth)
         {
+            if (depth > MaximumDepth)
+                throw CimError.Query();
             if (Takes("NOT"))
             {
-                Func<CimRow, bool> denied = Not();
+                Func<CimRow, bool> denied = Not(depth + 1);
                 return row => !denied(row);
             }
             if (Takes("("))
             {
-                Func<CimRow, bool> inner = Or();
+                Func<CimRow, bool> inner = Or(depth + 1);
                 Expect(")");
                 return inner;
             }
@@ -353,7 +351,7 @@ namespace Wsfcsim
                 return row => read(row) is string text && pattern.IsMatch(text);
             }
             string sign = Take(Kind.Sign);
-            if (Takes("NULL") && (sign == "=" || sign == "<>" || sign == "!="))
+            if ((sign == "=" || sign == "<>" || sign == "!=") && Takes("NULL"))
                 return IsNull(name, sign != "=");
             if (
                 Target != null
@@ -487,10 +485,17 @@ namespace Wsfcsim
                     : Regex.Escape(part.Value),
                 RegexOptions.Singleline
             );
-            return new Regex(
-                "^" + pattern + "$",
-                RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Singleline
-            );
+            try
+            {
+                return new Regex(
+                    "^" + pattern + "$",
+                    RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Singleline
+                );
+            }
+            catch (ArgumentException)
+            {
+                throw CimError.Query(); // a set such as [z-a] or [^]
+            }
         }
 
         // --- paths ---

@@ -230,7 +230,7 @@ namespace Wsfcsim
                 IntPtr.Zero
             );
             if (port == IntPtr.Zero)
-                throw new ClusterCmdletException("The cluster sends no notifications.", ClusApi.GetLastError());
+                throw new ClusterCmdletException("A notification port could not be created.", ClusApi.GetLastError());
             var shown = new ProgressRecord(1, CmdletName, "...");
             var name = new char[1024];
             bool done;

@@ -123,7 +123,7 @@ namespace Microsoft.FailoverClusters.PowerShell
             Property found = handle.Properties(false).FirstOrDefault(item => Same(item.Name, name));
             if (found == null)
                 throw ClusterCmdletException.Said(
-                    "it is read-only, not modelled, or not there at this functional level",
+                    "it is read-only, not modelled, or not available at this functional level",
                     ClusApi.InvalidParameter
                 );
             return handle.Set(

@@ -61,12 +61,12 @@ namespace Wsfcsim
             foreach (XElement element in wanted)
             {
                 if (Rank(element) <= Rank(element.Parent))
-                    throw Wrong(element, "Site, Rack, Chassis or Node, one within the other in this order");
+                    throw Wrong(element, "Site, Rack, Chassis or Node, nested in this order");
                 if (
                     string.IsNullOrEmpty(NameOf(element))
                     || wanted.Find(other => ClusterObject.Same(NameOf(other), NameOf(element))) != element
                 )
-                    throw Wrong(element, "a Name of its own");
+                    throw Wrong(element, "a unique Name");
                 if (
                     TypeNow(element) == null ? Types[Rank(element)] == "Node" : TypeNow(element) != Types[Rank(element)]
                 )

@@ -22,6 +22,11 @@ namespace Wsfcsim
             {
                 WriteError(new ErrorRecord(e, e.Id ?? MyInvocation.MyCommand.Name, e.Category, null));
             }
+            catch (WildcardPatternException e)
+            {
+                var error = new ClusterCmdletException(e.Message);
+                WriteError(new ErrorRecord(error, MyInvocation.MyCommand.Name, ErrorCategory.InvalidArgument, null));
+            }
             CimSubscription.Deliver();
             if (Library.TakeWarning() is string warning)
                 WriteWarning(warning);
@@ -65,7 +70,7 @@ namespace Wsfcsim
             }
             catch (ClusterCmdletException e) when (e.ErrorCode == NoClusterYet)
             {
-                WriteVerbose("There are hosts, and no cluster yet.");
+                WriteVerbose("The hosts are not clustered yet. New-Cluster creates a cluster.");
             }
         }
     }
