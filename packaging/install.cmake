@@ -107,8 +107,7 @@ install(CODE "
     endif()
   endif()" COMPONENT wsfcsim-powershell)
 install(FILES model/state/status.def DESTINATION ${modules}/data COMPONENT wsfcsim-powershell)
-install(FILES packaging/copyright ${PROJECT_BINARY_DIR}/changelog.gz docs/powershell.md
-  docs/powershell-hosts.md
+install(FILES packaging/copyright ${PROJECT_BINARY_DIR}/changelog.gz packaging/powershell.md
   DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/wsfcsim-powershell COMPONENT wsfcsim-powershell)
 
 # --- Debian packages ---

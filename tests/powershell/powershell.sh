@@ -1,10 +1,12 @@
 #!/bin/sh
 # The PowerShell modules, with Pester in one PowerShell.  Exits with 77 and a reason where there is none.
-# Usage: powershell.sh ROOT LIBRARY WORK
+# Usage: powershell.sh ROOT LIBRARY WORK [TEST_FILE]
 #   LIBRARY  libclusapi.so.0 of the build to test
 #   WORK     where PowerShell and Pester are installed if a .NET SDK can do it
+# WSFCSIM_TEST_MODULES names a folder of installed modules to test instead of the checkout's.
 set -u
-root=$1 library=$2 work=$3
+root=$1 library=$2 work=$3 tests=${4:-$1/tests/powershell}
+tested=${WSFCSIM_TEST_MODULES:-$root/clients/powershell}
 pester_version=5.7.1
 mkdir -p "$work"
 
@@ -31,13 +33,13 @@ END
   fi
 fi
 
-WSFCSIM_LIBRARY=$library LD_LIBRARY_PATH=$(dirname "$library") PSModulePath=$root/clients/powershell:$modules XDG_CACHE_HOME=$work/cache NO_COLOR=1 \
+WSFCSIM_LIBRARY=$library LD_LIBRARY_PATH=$(dirname "$library") PSModulePath=$tested:$modules XDG_CACHE_HOME=$work/cache NO_COLOR=1 \
   "$pwsh" -NoProfile -NonInteractive -Command "
     if (-not (Get-Module -ListAvailable Pester | Where-Object Version -ge ([version]'5.0'))) { 'there is no Pester 5'; exit 77 }
     \$ErrorActionPreference = 'Stop'
     Import-Module Pester -MinimumVersion 5.0
     Import-Module FailoverClusters, Hyper-V, Wsfcsim
     \$ErrorActionPreference = 'Continue'
-    \$result = Invoke-Pester '$root/tests/powershell' -PassThru -Output Normal
+    \$result = Invoke-Pester '$tests' -PassThru -Output Normal
     \"\$(\$result.PassedCount) tests\"
     exit [int](\$result.FailedCount + \$result.FailedBlocksCount + \$result.FailedContainersCount -gt 0)"
