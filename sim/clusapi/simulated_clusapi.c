@@ -1,7 +1,7 @@
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/clusapi/clusapi_session.h"
 #include "sim/clusapi/registry_batches.h"
-#include "sim/clusapi/server_names.h"
+#include "sim/requests/server_names.h"
 #include <string.h>
 
 static DWORD WINAPI get_last_error(void) {

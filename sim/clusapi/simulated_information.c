@@ -6,8 +6,8 @@
 #include "model/resources/resource.h"
 #include "model/state/object_guid.h"
 #include "sim/clusapi/clusapi_session.h"
-#include "sim/clusapi/server_names.h"
 #include "sim/clusapi/simulated_clusapi.h"
+#include "sim/requests/server_names.h"
 #include <stdio.h>
 
 static DWORD number_of_node(enum property_row row) {

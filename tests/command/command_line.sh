@@ -87,6 +87,21 @@ expect 2 "t.scn:5:9: there is no host 'C'" "$wsfcsim" run t.scn
 printf 'host A memory=8GiB\nnetwork N bandwidth=1Gbit\nNew-Cluster -Name L -Node A\n----\nName\n----\nL\n\nGet-ClusterNetworkInterface -Node \377\376\n' >t.scn
 expect 2 't.scn:9:35: expected well-formed UTF-8' "$wsfcsim" run t.scn
 while IFS='|' read -r line what; do
+  scenario 'host A memory=8GiB' 'host B memory=8GiB' 'network N bandwidth=1Gbit address=10.1.0.0/30' "$line"
+  expect 2 "t.scn:4:[0-9]*: .*$what" "$wsfcsim" run t.scn
+done <<'ROWS'
+network M bandwidth=1Gbit address=192.0.2.1/24|expected a subnet
+network M bandwidth=1Gbit address=192.0.256.0/24|expected a subnet
+network M bandwidth=1Gbit address=192.0.2.0/31|expected a subnet
+network M bandwidth=1Gbit address=192.0.2.0|expected a subnet
+network M bandwidth=1Gbit address=10.0.0.0/8|does not overlap
+network M bandwidth=1Gbit|does not overlap
+host C memory=8GiB|no free address
+domain a..b|expected one DNS name
+domain 1.2|expected one DNS name
+show host 10.1.0.3|expected the name or address
+ROWS
+while IFS='|' read -r line what; do
   printf 'level 2022\nhost A memory=8GiB\nvm V on A memory=1GiB\nfault %s\n' "$line" >t.scn
   expect 2 "t.scn:4:[0-9]*: .*$what" "$wsfcsim" run t.scn
 done <<'ROWS'

@@ -1,16 +1,17 @@
 #include "sim/scenario/commands/addressing.h"
 #include "model/hardware/network_address.h"
 #include "sim/scenario/commands/hardware_options.h"
-#include <ctype.h>
 #include <string.h>
 
 enum { DOMAIN_LENGTH_MAX = 64 };
 
 static bool is_domain(const char *name) {
+  static const char alphanumeric[] =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
   size_t length = strlen(name);
   for (size_t i = 0; i < length; i++) {
     bool inside_label = i > 0 && i + 1 < length && name[i - 1] != '.' && name[i + 1] != '.';
-    if (!isalnum((unsigned char)name[i]) && !(inside_label && strchr(".-", name[i]) != NULL))
+    if (strchr(alphanumeric, name[i]) == NULL && !(inside_label && strchr(".-", name[i]) != NULL))
       return false;
   }
   return length <= DOMAIN_LENGTH_MAX && strspn(name, ".0123456789") < length;

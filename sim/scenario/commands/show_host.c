@@ -1,9 +1,10 @@
 #include "sim/scenario/commands/show_host.h"
+#include "model/hardware/file_volume.h"
 #include "model/hardware/network_address.h"
 #include "model/hardware/vm_version.h"
 #include "model/nodes/network.h"
 #include "model/resources/ip_address.h"
-#include "sim/clusapi/server_names.h"
+#include "sim/requests/server_names.h"
 #include "sim/requests/world_hardware.h"
 #include "sim/scenario/cmdlets/hardware_cmdlet.h"
 #include <stdio.h>
@@ -68,6 +69,8 @@ static void add_system(struct hardware_object *object, const struct world *world
               member_seconds("BootTime", world_host_booted_at(world, node)),
               member_number("Memory", host->memory + reserve),
               member_number("FreeMemory", used < host->memory ? host->memory - used : 0),
+              member_number("DriveSize", hardware_number(cluster, owner, HW_HOST_DRIVE_SIZE)),
+              member_number("DriveFree", file_volume_free(cluster, file_volume_local(node, 'C'))),
               member_number("Processors", hardware_number(cluster, owner, HW_HOST_PROCESSORS)),
               member_number("Features", hardware_number(cluster, owner, HW_HOST_FEATURE_LEVEL))));
   hardware_object_add_choice(object, "Vendor", HW_HOST_VENDOR,

@@ -1,5 +1,5 @@
-#ifndef SIM_CLUSAPI_SERVER_NAMES_H
-#define SIM_CLUSAPI_SERVER_NAMES_H
+#ifndef SIM_REQUESTS_SERVER_NAMES_H
+#define SIM_REQUESTS_SERVER_NAMES_H
 /* The names and addresses that a client can connect to (sdk-api nf-clusapi-opencluster;
  * docs/fidelity/interfaces.md, server-names). */
 #include "model/state/cluster.h"

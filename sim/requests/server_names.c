@@ -1,4 +1,4 @@
-#include "sim/clusapi/server_names.h"
+#include "sim/requests/server_names.h"
 #include "model/hardware/network_address.h"
 #include "model/resources/ip_address.h"
 #include <stdio.h>
