@@ -43,7 +43,7 @@ static bool owner_executes(const struct cluster *cluster, uint32_t index) {
 
 static bool migrating_not_failed(const struct cluster *cluster, uint32_t index) {
   const struct vm *vm = cluster_vm(cluster, index);
-  return !vm_migration_active(vm->migration.phase) ||
+  return !vm_migration_active(vm->migration.phase) || vm->resource == CLUSTER_NONE ||
          cluster_resource(cluster, vm->resource)->state != RESOURCE_FAILED;
 }
 

@@ -2,11 +2,21 @@
 #include "model/groups/group.h"
 #include "model/resources/resource.h"
 
+/* Core objects have the first numbers.  After Remove-Cluster they replace deleted objects. */
+static bool place_next(const struct cluster *cluster, enum object_kind kind, struct event *event) {
+  uint32_t index = cluster_core_count(cluster, kind);
+  if (index == cluster->count[kind])
+    return true;
+  event->value = (uint64_t)index + 1;
+  return cluster_is_deleted(cluster, kind, index);
+}
+
 bool core_group_create(struct cluster *cluster, const struct event *event,
                        struct effects *effects) {
-  if (cluster->core_groups != cluster->count[OBJECT_GROUP])
+  struct event placed = *event;
+  if (!place_next(cluster, OBJECT_GROUP, &placed))
     return effects_refuse(effects, WIN32_INVALID_STATE);
-  if (!group_create(cluster, event, effects))
+  if (!group_create(cluster, &placed, effects))
     return false;
   cluster_node(cluster, event->subject)->groups--;
   cluster->core_groups++;
@@ -15,9 +25,10 @@ bool core_group_create(struct cluster *cluster, const struct event *event,
 
 bool core_group_create_resource(struct cluster *cluster, const struct event *event,
                                 struct effects *effects) {
-  if (cluster->core_resources != cluster->count[OBJECT_RESOURCE])
+  struct event placed = *event;
+  if (!place_next(cluster, OBJECT_RESOURCE, &placed))
     return effects_refuse(effects, WIN32_INVALID_STATE);
-  if (!resource_create(cluster, event, effects))
+  if (!resource_create(cluster, &placed, effects))
     return false;
   cluster->core_resources++;
   return true;

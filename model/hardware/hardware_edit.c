@@ -11,6 +11,7 @@
 #include "model/machines/guest_heartbeat.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
+#include "model/machines/vm_move.h"
 #include "model/nodes/protected_network.h"
 #include <string.h>
 
@@ -228,7 +229,8 @@ struct hardware_refusal hardware_edit_check(const struct cluster *cluster,
   if (check.vm != NULL && !cluster_host(cluster, check.vm->host)->powered)
     return (struct hardware_refusal){WIN32_HOST_NODE_NOT_AVAILABLE, HW_NOTHING,
                                      "the host does not answer"};
-  if (check.vm != NULL && vm_migration_active(check.vm->migration.phase))
+  if (check.vm != NULL && (vm_migration_active(check.vm->migration.phase) ||
+                           vm_move_is_active(cluster, event->subject)))
     return (struct hardware_refusal){WIN32_INVALID_STATE, HW_NOTHING,
                                      "the virtual machine is migrating"};
   size_t at = 0;

@@ -1,5 +1,6 @@
 #include "model/machines/migration_cause.h"
 #include "model/machines/compatibility.h"
+#include "model/machines/vm_move.h"
 #include "model/resources/storage.h"
 
 static_assert(LOG_ID_COUNT <= UINT8_MAX + 1, "a cause is stored in one byte");
@@ -10,6 +11,7 @@ static uint8_t check(const struct cluster *cluster, const struct vm *vm, unsigne
                            .kind = MOVE_KIND_LIVE,
                            .skipped_stages = skipped_stages,
                            .between_hosts = vm->group == CLUSTER_NONE};
+  plan.with_storage = hardware_is_used(cluster) && vm_move_has_files(cluster, plan.vm);
   return compatibility_check(cluster, &plan);
 }
 

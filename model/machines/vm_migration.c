@@ -3,10 +3,12 @@
 #include "model/groups/group.h"
 #include "model/groups/move_queue.h"
 #include "model/hardware/hardware_rows.h"
+#include "model/hardware/migration_network.h"
 #include "model/hardware/vm_memory.h"
 #include "model/machines/migration_cause.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration_table.h"
+#include "model/machines/vm_move.h"
 #include "model/nodes/network.h"
 #include "model/nodes/node.h"
 #include "model/nodes/node_drain.h"
@@ -40,13 +42,13 @@ static bool guard_SLOTS_FREE(const struct cluster *cluster, const struct vm *vm,
 static bool guard_SOURCE_ANSWERS(const struct cluster *cluster, const struct vm *vm,
                                  const struct migration_request *request) {
   (void)request;
-  return node_answers(cluster, vm->migration.source);
+  return vm_migration_host_answers(cluster, vm, vm->migration.source);
 }
 
 static bool guard_BOTH_ANSWER(const struct cluster *cluster, const struct vm *vm,
                               const struct migration_request *request) {
   return guard_SOURCE_ANSWERS(cluster, vm, request) &&
-         node_answers(cluster, vm->migration.destination);
+         vm_migration_host_answers(cluster, vm, vm->migration.destination);
 }
 
 static bool guard_PREFLIGHT_PASSED(const struct cluster *cluster, const struct vm *vm,
@@ -55,11 +57,16 @@ static bool guard_PREFLIGHT_PASSED(const struct cluster *cluster, const struct v
          migration_cause_in_setup(cluster, vm) == MIGRATION_CAUSE_NONE;
 }
 
+static uint32_t choose_network(const struct cluster *cluster, const struct vm *vm) {
+  uint32_t source = vm->migration.source, destination = vm->migration.destination;
+  return vm->group == CLUSTER_NONE ? migration_network_between_hosts(cluster, source, destination)
+                                   : network_for_migration(cluster, source, destination);
+}
+
 static bool guard_OTHER_NETWORK(const struct cluster *cluster, const struct vm *vm,
                                 const struct migration_request *request) {
   (void)request;
-  return network_for_migration(cluster, vm->migration.source, vm->migration.destination) !=
-         CLUSTER_NONE;
+  return choose_network(cluster, vm) != CLUSTER_NONE;
 }
 
 static bool guard_GUEST_LIVES(const struct cluster *cluster, const struct vm *vm,
@@ -109,8 +116,7 @@ static void set_reason(struct vm *vm, uint32_t index, uint32_t reason, struct ef
 
 static void set_network(struct cluster *cluster, uint32_t index, struct effects *effects) {
   struct vm *vm = cluster_vm(cluster, index);
-  uint32_t network =
-      network_for_migration(cluster, vm->migration.source, vm->migration.destination);
+  uint32_t network = choose_network(cluster, vm);
   effects_change(effects, PROPERTY_MIGRATION_NETWORK, index, vm->migration.network, network);
   vm->migration.network = network;
 }
@@ -139,7 +145,8 @@ static void enter(struct cluster *cluster, uint32_t index, enum vm_migration_pha
   if (vm_migration_active(before) && !vm_migration_active(phase)) {
     move_queue_wake(cluster, effects); /* two slots are free again */
     node_drain_migration_over(cluster, vm->migration.source, false, effects);
-    node_drain_move_failed(cluster, vm->group, error_code(vm), effects);
+    if (vm->group != CLUSTER_NONE)
+      node_drain_move_failed(cluster, vm->group, error_code(vm), effects);
     node_drain_migration_over(cluster, vm->migration.destination, true, effects);
     if (vm->group != CLUSTER_NONE)
       companions_restore(cluster, vm->group, effects);
@@ -183,8 +190,10 @@ static void action_STOP_GUEST(struct cluster *cluster, uint32_t index, struct ef
   assert(vm->executing == (uint64_t)1 << vm->migration.source);
   vm->executing = 0;
   set_progress(vm, index, MIGRATION_PROGRESS_STOPPED, effects);
-  resource_offline_now(cluster, vm->resource, effects);
-  companions_leave(cluster, vm->group, effects);
+  if (vm->group != CLUSTER_NONE) {
+    resource_offline_now(cluster, vm->resource, effects);
+    companions_leave(cluster, vm->group, effects);
+  }
   effects_order(effects, ORDER_SEND_LAST_STATE, index);
 }
 
@@ -200,10 +209,14 @@ static void action_RUN_THERE(struct cluster *cluster, uint32_t index, struct eff
   vm->executing = (uint64_t)1 << vm->migration.destination;
   set_progress(vm, index, MIGRATION_PROGRESS_RESUMED, effects);
   effects_order(effects, ORDER_MOVE_GROUP, index);
+  if (vm_move_is_active(cluster, index))
+    vm_move_guest_arrived(cluster, index, effects);
 }
 
 static void bring_back_online(struct cluster *cluster, const struct vm *vm,
                               struct effects *effects) {
+  if (vm->group == CLUSTER_NONE)
+    return;
   companions_arrive(cluster, vm->group, effects);
   resource_move_to(cluster, vm->resource, RESOURCE_TRIGGER_ONLINE_CALLED, effects);
   resource_move_to(cluster, vm->resource, RESOURCE_TRIGGER_ONLINE_DONE, effects);
@@ -213,7 +226,8 @@ static void action_TAKE_OWNERSHIP(struct cluster *cluster, uint32_t index,
                                   struct effects *effects) {
   struct vm *vm = cluster_vm(cluster, index);
   assert(vm->host == vm->migration.destination);
-  group_set_owner(cluster, vm->group, vm->migration.destination, effects);
+  if (vm->group != CLUSTER_NONE)
+    group_set_owner(cluster, vm->group, vm->migration.destination, effects);
   bring_back_online(cluster, vm, effects);
   set_progress(vm, index, MIGRATION_PROGRESS_OWNED, effects);
   effects_follow_up(effects, EVENT_COMPLETED, index, 0);
@@ -229,7 +243,8 @@ static void action_SUCCEED(struct cluster *cluster, uint32_t index, struct effec
 
 static void leave_resource_online(struct cluster *cluster, const struct vm *vm,
                                   struct effects *effects) {
-  if (resource_can(cluster, vm->resource, RESOURCE_TRIGGER_MOVE_ABANDONED))
+  if (vm->group != CLUSTER_NONE &&
+      resource_can(cluster, vm->resource, RESOURCE_TRIGGER_MOVE_ABANDONED))
     resource_move_to(cluster, vm->resource, RESOURCE_TRIGGER_MOVE_ABANDONED, effects);
 }
 
@@ -276,7 +291,7 @@ static void action_FORGET(struct cluster *cluster, uint32_t index, struct effect
   set_reason(vm, index, MIGRATION_REASON_NONE, effects);
   if (virtual_machine_has_partition(vm->state))
     leave_resource_online(cluster, vm, effects);
-  else /* the failover finds it where the group was */
+  else if (vm->group != CLUSTER_NONE) /* the failover finds it where the group was */
     virtual_machine_register_on(cluster, index, cluster_group(cluster, vm->group)->owner, effects);
   effects_order(effects, ORDER_END_MIGRATION, index);
 }
@@ -287,6 +302,8 @@ static void action_START_AGAIN(struct cluster *cluster, uint32_t index, struct e
   effects_order(effects, ORDER_END_MIGRATION, index);
   if (virtual_machine_has_partition(vm->state))
     virtual_machine_vanish(cluster, index, EVENT_GUEST_CRASHED, effects);
+  if (vm->group == CLUSTER_NONE)
+    return;
   virtual_machine_register_on(cluster, index, cluster_group(cluster, vm->group)->owner, effects);
   effects_follow_up(effects, EVENT_ONLINE_RESOURCE, vm->resource, 0);
 }
@@ -343,7 +360,7 @@ bool vm_migration_fire(struct cluster *cluster, uint32_t index, enum migration_t
   bool moved = vm_migration_in_move(cluster, index);
   enter(cluster, index, row->to, effects);
   row->action(cluster, index, effects);
-  if (vm_migration_in_move(cluster, index) != moved)
+  if (vm_migration_in_move(cluster, index) != moved && vm->group != CLUSTER_NONE)
     group_derive_state(cluster, vm->group, effects); /* Pending while the group moves */
   if (hardware_is_used(cluster) && !vm_migration_active(row->to))
     vm_memory_follow(cluster, index, effects);
@@ -405,7 +422,7 @@ void vm_migration_lose_owner(struct cluster *cluster, uint32_t vm, struct effect
 bool vm_migration_lose_node(struct cluster *cluster, uint32_t vm, uint32_t node,
                             struct effects *effects) {
   const struct vm_migration *migration = &cluster_vm(cluster, vm)->migration;
-  if (!vm_migration_active(migration->phase))
+  if (!vm_migration_active(migration->phase) || cluster_vm(cluster, vm)->group == CLUSTER_NONE)
     return false;
   if (migration->source == node)
     return vm_migration_fire(cluster, vm, TRIGGER_SOURCE_LOST, effects);
@@ -417,6 +434,7 @@ bool vm_migration_lose_service(struct cluster *cluster, uint32_t vm, uint32_t no
                                struct effects *effects) {
   const struct vm_migration *migration = &cluster_vm(cluster, vm)->migration;
   return vm_migration_active(migration->phase) && migration->source == node &&
+         cluster_vm(cluster, vm)->group != CLUSTER_NONE &&
          vm_migration_fire(cluster, vm, TRIGGER_SERVICE_LOST, effects);
 }
 
@@ -424,7 +442,7 @@ bool vm_migration_lose_storage(struct cluster *cluster, uint32_t vm, uint32_t no
                                struct effects *effects) {
   const struct vm_migration *migration = &cluster_vm(cluster, vm)->migration;
   return vm_migration_active(migration->phase) && migration->destination == node &&
-         !source_is_gone(cluster, cluster_vm(cluster, vm)) &&
+         !vm_move_has_files(cluster, vm) && !source_is_gone(cluster, cluster_vm(cluster, vm)) &&
          vm_migration_fire(cluster, vm, TRIGGER_STORAGE_LOST, effects);
 }
 

@@ -1,7 +1,7 @@
 #ifndef MODEL_MACHINES_VM_MIGRATION_H
 #define MODEL_MACHINES_VM_MIGRATION_H
 /* Live migration of a virtual machine: the state machine of vm_migration.def and its requests. */
-#include "model/state/effects.h"
+#include "model/nodes/node.h"
 
 /* MigrationFailureReason (mscs/virtual-machines-migrationfailurereason) */
 #define MIGRATION_REASON_NONE UINT32_C(0)
@@ -60,6 +60,17 @@ uint32_t vm_migration_slots(const struct cluster *cluster, uint32_t node);
 
 /* Whether a host can take part in one more migration. */
 bool vm_migration_slot_free(const struct cluster *cluster, uint32_t node);
+
+/* The migration of a role needs the Cluster service of a host; that of another VM does not. */
+static inline bool vm_migration_host_answers(const struct cluster *cluster, const struct vm *vm,
+                                             uint32_t host) {
+  return node_answers(cluster, host) ||
+         (vm->group == CLUSTER_NONE && cluster_host(cluster, host)->powered);
+}
+
+/* Why the cluster would not let a role begin a live migration to a node, or 0. */
+uint32_t vm_migration_start_refusal(const struct cluster *cluster, uint32_t vm,
+                                    uint32_t destination);
 
 /* What befalls a running attempt; without one, or where it does not matter, nothing happens.
  * vm_migration_lose_node(), _service() and _storage() tell whether it changed anything. */

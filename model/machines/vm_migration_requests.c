@@ -5,6 +5,7 @@
 #include "model/groups/move_queue.h"
 #include "model/machines/migration_cause.h"
 #include "model/machines/vm_migration_table.h"
+#include "model/machines/vm_move.h"
 #include "model/nodes/node.h"
 #include "model/placement/affinity_rule.h"
 #include "model/placement/placement.h"
@@ -29,12 +30,21 @@ static uint32_t refusal(const struct cluster *cluster, const struct vm *vm, uint
   return status;
 }
 
+uint32_t vm_migration_start_refusal(const struct cluster *cluster, uint32_t index,
+                                    uint32_t destination) {
+  const struct vm *vm = cluster_vm(cluster, index);
+  uint32_t status = refusal(cluster, vm, destination);
+  return status != WIN32_SUCCESS ? status
+                                 : affinity_rule_refusal(cluster, vm->group, destination, false);
+}
+
 bool vm_migration_start(struct cluster *cluster, const struct event *event,
                         struct effects *effects) {
   const struct vm *vm = cluster_vm(cluster, event->subject);
   if (event->argument >= cluster->count[OBJECT_NODE])
     return effects_refuse(effects, WIN32_CLUSTER_NODE_NOT_FOUND);
-  if (vm_migration_active(vm->migration.phase)) /* T2 */
+  if (vm_migration_active(vm->migration.phase) ||
+      vm_move_is_active(cluster, event->subject)) /* T2 */
     return effects_refuse(effects, cluster->switches[SWITCH_START_WHILE_MIGRATING] == 0
                                        ? (uint32_t)WIN32_BUSY
                                        : (uint32_t)WIN32_INVALID_STATE);
@@ -73,6 +83,8 @@ uint32_t vm_migration_move_refusal(const struct cluster *cluster, uint32_t group
     status = affinity_rule_refusal(cluster, group, node, ignored);
   if (status != WIN32_SUCCESS)
     return status;
+  if (vm_move_is_active(cluster, index))
+    return WIN32_CLUSTER_GROUP_BUSY;
   if (!vm_migration_slot_free(cluster, owner))
     return WIN32_CLUSTER_RESOURCE_VETOED_MOVE_NOT_ENOUGH_RESOURCES_ON_SOURCE;
   if (!vm_migration_slot_free(cluster, node))
@@ -155,16 +167,16 @@ bool vm_migration_reset(struct cluster *cluster, const struct event *event,
 
 /* It is to go offline, as soon as what depends on it has. */
 static bool goes_offline(const struct cluster *cluster, const struct vm *vm) {
-  return vm->migration.phase == MIGRATION_DATA_TRANSFER &&
+  return vm->migration.phase == MIGRATION_DATA_TRANSFER && vm->resource != CLUSTER_NONE &&
          cluster_resource(cluster, vm->resource)->goal == GOAL_OFFLINE &&
-         node_answers(cluster, vm->migration.source) &&
-         node_answers(cluster, vm->migration.destination);
+         vm_migration_host_answers(cluster, vm, vm->migration.source) &&
+         vm_migration_host_answers(cluster, vm, vm->migration.destination);
 }
 
 static bool restore_fails(const struct cluster *cluster, const struct vm *vm) {
   return migration_cause_in_restore(cluster, vm) != MIGRATION_CAUSE_NONE &&
-         node_answers(cluster, vm->migration.source) &&
-         node_answers(cluster, vm->migration.destination);
+         vm_migration_host_answers(cluster, vm, vm->migration.source) &&
+         vm_migration_host_answers(cluster, vm, vm->migration.destination);
 }
 
 bool vm_migration_advance(struct cluster *cluster, const struct event *event,

@@ -2,6 +2,7 @@
 #include "model/hardware/hardware.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
+#include "model/machines/vm_move.h"
 #include "model/state/digest.h"
 
 /* A simulator limit that keeps sums of memory sizes from overflowing. */
@@ -11,7 +12,9 @@ static bool can_change(const struct cluster *cluster, const struct vm *vm,
                        struct effects *effects) {
   if (!cluster_host(cluster, vm->host)->powered)
     return effects_refuse(effects, WIN32_HOST_NODE_NOT_AVAILABLE);
-  return !vm_migration_active(vm->migration.phase) || effects_refuse(effects, WIN32_INVALID_STATE);
+  bool moves = vm_migration_active(vm->migration.phase) ||
+               vm_move_is_active(cluster, (uint32_t)(vm - cluster_vm(cluster, 0)));
+  return !moves || effects_refuse(effects, WIN32_INVALID_STATE);
 }
 
 static bool can_leave(const struct cluster *cluster, const struct vm *vm, struct effects *effects) {

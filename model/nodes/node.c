@@ -88,7 +88,10 @@ bool node_form_cluster(struct cluster *cluster, const struct event *event,
     return effects_refuse(effects, WIN32_NODE_NOT_AVAILABLE);
   if (event->argument > ACCESS_POINT_MOST)
     return effects_refuse(effects, WIN32_INVALID_PARAMETER);
-  cluster_set_name(cluster, event->name);
+  if (cluster->count[OBJECT_CLUSTER] == 0)
+    cluster_set_name(cluster, event->name);
+  else /* an earlier cluster was destroyed */
+    cluster_rename(cluster, OBJECT_CLUSTER, 0, event->name);
   cluster->created = true;
   cluster->access_point = (uint8_t)event->argument;
   bool moved = node_move(cluster, event, effects);

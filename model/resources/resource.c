@@ -8,6 +8,7 @@
 #include "model/machines/guest_heartbeat.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
+#include "model/machines/vm_move.h"
 #include "model/nodes/node.h"
 #include "model/nodes/protected_network.h"
 #include "model/nodes/quorum_loss.h"
@@ -262,7 +263,8 @@ bool resource_attach_vm(struct cluster *cluster, const struct event *event,
   if (group_machine(cluster, resource->group) != CLUSTER_NONE &&
       group_machine(cluster, resource->group) != event->argument)
     return effects_refuse(effects, WIN32_INVALID_STATE);
-  if (vm->state == VM_SAVING || vm->state == VM_STOPPING)
+  if (vm->state == VM_SAVING || vm->state == VM_STOPPING ||
+      vm_move_is_active(cluster, event->argument))
     return effects_refuse(effects, WIN32_INVALID_STATE);
   if (!node_takes_part(cluster, cluster_group(cluster, resource->group)->owner))
     return effects_refuse(effects, WIN32_HOST_NODE_NOT_AVAILABLE);

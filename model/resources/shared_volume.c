@@ -3,6 +3,7 @@
 #include "model/hardware/vm_storage.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
+#include "model/machines/vm_move.h"
 #include "model/nodes/network.h"
 #include "model/nodes/node.h"
 #include "model/resources/dependency.h"
@@ -302,7 +303,8 @@ bool shared_volume_hold(struct cluster *cluster, const struct event *event,
       (disk >= cluster->count[OBJECT_RESOURCE] || !shared_volume_exists(cluster, disk)))
     return effects_refuse(effects, WIN32_CLUSTER_NOT_SHARED_VOLUME);
   if (vm_migration_active(vm->migration.phase) || vm->critical ||
-      maintenance_mode_covers(cluster, &there) || !storage_reached_by(cluster, &there, vm->host))
+      vm_move_is_active(cluster, event->subject) || maintenance_mode_covers(cluster, &there) ||
+      !storage_reached_by(cluster, &there, vm->host))
     return effects_refuse(effects, WIN32_INVALID_STATE);
   effects_change(effects, PROPERTY_VM_VOLUME, event->subject, vm->volume, disk);
   vm->volume = disk;

@@ -64,6 +64,17 @@ DWORD WINAPI simulated_RestartClusterResource(HRESOURCE resource, DWORD flags) {
 
 /* --- nodes --- */
 
+DWORD WINAPI simulated_DestroyCluster(HCLUSTER cluster, PCLUSTER_SETUP_PROGRESS_CALLBACK callback,
+                                      PVOID context, BOOL delete_computer_objects) {
+  uint32_t session = 0;
+  (void)callback; /* it takes no time */
+  (void)context;
+  (void)delete_computer_objects; /* Active Directory is not modelled */
+  if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
+    return clusapi_bad_handle();
+  return clusapi_fail(request_destroy_cluster(&clusapi_session));
+}
+
 DWORD WINAPI simulated_EvictClusterNode(HNODE node) {
   return clusapi_on_object(node, HANDLE_NODE, request_evict_node);
 }

@@ -1,10 +1,13 @@
 #include "sim/engine/engine.h"
 #include "model/invariant.h"
 #include "model/machines/vm_migration.h"
+#include "model/machines/vm_move.h"
 #include "model/placement/balancer.h"
 #include "model/state/digest.h"
 #include "model/state/fixed_point.h"
 #include "model/state/inlining.h"
+#include "sim/engine/cluster_timers.h"
+#include "sim/engine/disk_copies.h"
 #include "sim/engine/event_routing.h"
 #include "sim/engine/free_place.h"
 #include "sim/engine/group_timers.h"
@@ -269,6 +272,8 @@ bool engine_happen(struct engine *engine, const struct event *event, struct effe
 static void end_instant(struct engine *engine) {
   if (engine->unsettled)
     sides_settle(engine);
+  if (hardware_is_used(engine->cluster))
+    disk_copies_settle(engine);
   if (engine->view_count > 1)
     engine_look_from(engine, engine->standpoint);
   engine->instants++;
@@ -372,7 +377,7 @@ static void check_view(struct engine *engine) {
     enum vm_migration_phase phase = cluster_vm(engine->cluster, vm)->migration.phase;
     bool flows = engine->sharing.flows[vm].running && !cluster_vm(engine->cluster, vm)->reserved;
     assert(!flows || phase == MIGRATION_DATA_TRANSFER || phase == MIGRATION_STOPPED);
-    assert(vm_migration_active(phase) ||
+    assert(vm_migration_active(phase) || vm_move_is_active(engine->cluster, vm) ||
            !event_queue_armed(&engine->queue, engine_migration_timer(vm)));
     (void)flows;
   }

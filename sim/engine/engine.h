@@ -237,4 +237,7 @@ uint32_t engine_timer_count(const struct cluster_limits *limits);
 void engine_arm(struct engine *engine, uint32_t timer, uint64_t at, enum event_kind kind,
                 uint32_t subject);
 
+/* An outgoing link, followed by an incoming one, for the end of a disk copy that is not a host. */
+uint32_t engine_unlimited_link(const struct engine *engine);
+
 #endif

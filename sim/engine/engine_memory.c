@@ -1,4 +1,5 @@
 /* An engine's memory: allocated in one go, copied, freed. */
+#include "model/hardware/hardware_rows.h"
 #include "model/state/digest.h"
 #include "sim/engine/engine.h"
 #include "sim/engine/view_blocks.h"
@@ -33,7 +34,16 @@ uint32_t engine_timer_count(const struct cluster_limits *limits) {
 }
 
 static uint32_t link_count(const struct cluster_limits *limits) {
-  return limits->networks * limits->nodes * LINKS_PER_HOST;
+  return (limits->networks * limits->nodes + 1) * LINKS_PER_HOST;
+}
+
+uint32_t engine_unlimited_link(const struct engine *engine) {
+  return engine->sharing.link_count - LINKS_PER_HOST;
+}
+
+/* The memory of each VM, and then its disks. */
+static size_t flow_count(const struct cluster_limits *limits) {
+  return (size_t)2 * limits->vms;
 }
 
 /* Every array of an engine: its elements, and how many of them an engine `e` uses.  The others are
@@ -50,7 +60,7 @@ static uint32_t link_count(const struct cluster_limits *limits) {
   ARRAY(idle_cores, limits->nodes, e->cluster->count[OBJECT_NODE])                                 \
   ARRAY(sharing.links, link_count(limits),                                                         \
         e->cluster->count[OBJECT_NETWORK] * limits->nodes * LINKS_PER_HOST)                        \
-  ARRAY(sharing.flows, limits->vms, e->cluster->count[OBJECT_VM])
+  ARRAY(sharing.flows, flow_count(limits), e->cluster->count[OBJECT_VM])
 
 /* And those that mean nothing between two instants, or are copied by their own file. */
 #define ENGINE_WORKSPACE(ARRAY)                                                                    \
@@ -59,8 +69,8 @@ static uint32_t link_count(const struct cluster_limits *limits) {
   ARRAY(queue.heap, engine_timer_count(limits), 0)                                                 \
   ARRAY(follow_ups, ENGINE_FOLLOW_UPS, 0)                                                          \
   ARRAY(sharing.found_links, link_count(limits), 0)                                                \
-  ARRAY(sharing.open_flows, limits->vms, 0)                                                        \
-  ARRAY(sharing.found_flows, limits->vms, 0)
+  ARRAY(sharing.open_flows, flow_count(limits), 0)                                                 \
+  ARRAY(sharing.found_flows, flow_count(limits), 0)
 
 static size_t at_most(uint64_t count, size_t limit) {
   return count < limit ? (size_t)count : limit;
@@ -120,8 +130,10 @@ struct engine *engine_create(const struct cluster_settings *settings) {
                    engine_timer_count(limits), &engine->touched_timers);
   engine->sharing.nodes = limits->nodes;
   engine->sharing.networks = limits->networks;
-  engine->sharing.flow_count = limits->vms;
+  engine->sharing.flow_count = (uint32_t)flow_count(limits);
   engine->sharing.link_count = link_count(limits);
+  for (uint32_t i = engine_unlimited_link(engine); i < link_count(limits); i++)
+    engine->sharing.links[i].capacity = INT64_MAX;
   for (unsigned i = 0; i < TIMING_COUNT; i++)
     engine->timings[i] = timings[i].microseconds;
   engine->digest = DIGEST_START;
@@ -142,6 +154,14 @@ static void copy_transfers(struct engine *to, const struct engine *from) {
   uint32_t used = from->cluster->count[OBJECT_VM], to_used = to->cluster->count[OBJECT_VM];
   for (uint32_t vm = 0; vm < used || vm < to_used; vm++)
     transfer_copy(&to->transfers[vm], vm < used ? &from->transfers[vm] : NULL);
+}
+
+static void copy_disk_flows(struct engine *to, const struct engine *from) {
+  uint32_t flow = from->cluster->limits.vms, link = engine_unlimited_link(from);
+  copy_used(to->sharing.flows + flow, to->cluster->count[OBJECT_VM], from->sharing.flows + flow,
+            from->cluster->count[OBJECT_VM], sizeof(struct flow));
+  memcpy(to->sharing.links + link, from->sharing.links + link,
+         LINKS_PER_HOST * sizeof(struct link));
 }
 
 static void copy_views(struct engine *to, const struct engine *from) {
@@ -174,6 +194,8 @@ bool engine_copy(struct engine *to, const struct engine *from) {
   ENGINE_ARRAYS(ARRAY)
 #undef ARRAY
   copy_transfers(to, from);
+  if (hardware_is_used(to->cluster) || hardware_is_used(from->cluster))
+    copy_disk_flows(to, from);
   copy_views(to, from);
   to->now = from->now;
   to->sequence = from->sequence;

@@ -17,12 +17,16 @@ static uint32_t first_flow(const struct link *link) {
 
 void link_sharing_start(struct link_sharing *sharing, uint32_t index, uint32_t network,
                         uint32_t source, uint32_t destination, uint64_t most) {
+  assert(source != destination);
+  link_sharing_start_on(sharing, index, link_sharing_outgoing(sharing, network, source),
+                        link_sharing_incoming(sharing, network, destination), most);
+}
+
+void link_sharing_start_on(struct link_sharing *sharing, uint32_t index, uint32_t outgoing,
+                           uint32_t incoming, uint64_t most) {
   struct flow *flow = &sharing->flows[index];
-  assert(!flow->running && source != destination);
-  *flow = (struct flow){.running = true,
-                        .links = {link_sharing_outgoing(sharing, network, source),
-                                  link_sharing_incoming(sharing, network, destination)},
-                        .most = most};
+  assert(!flow->running);
+  *flow = (struct flow){.running = true, .links = {outgoing, incoming}, .most = most};
   for (int side = 0; side < 2; side++) {
     struct link *link = &sharing->links[flow->links[side]];
     uint32_t previous = CLUSTER_NONE, next = first_flow(link);

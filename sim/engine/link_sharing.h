@@ -47,6 +47,8 @@ uint32_t link_sharing_incoming(const struct link_sharing *sharing, uint32_t netw
 /* Puts a flow on its links or takes it off; shares are not worked out yet. */
 void link_sharing_start(struct link_sharing *sharing, uint32_t flow, uint32_t network,
                         uint32_t source, uint32_t destination, uint64_t most);
+void link_sharing_start_on(struct link_sharing *sharing, uint32_t flow, uint32_t outgoing,
+                           uint32_t incoming, uint64_t most);
 void link_sharing_stop(struct link_sharing *sharing, uint32_t flow);
 
 /* Which flows the caller has to know of. */

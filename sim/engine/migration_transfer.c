@@ -2,6 +2,7 @@
 #include "model/hardware/hardware.h"
 #include "model/machines/vm_migration.h"
 #include "model/resources/storage.h"
+#include "sim/engine/disk_copies.h"
 #include "sim/engine/migration_bandwidth.h"
 #include "sim/engine/provider_calls.h"
 #include <string.h>
@@ -29,6 +30,10 @@ static void arm_arrival(struct engine *engine, uint32_t vm) {
 static void follow_shares(struct engine *engine, uint32_t count) {
   for (uint32_t i = 0; i < count; i++) {
     uint32_t vm = engine->sharing.found_flows[i];
+    if (vm >= engine->cluster->limits.vms) {
+      disk_copies_follow_share(engine, vm - engine->cluster->limits.vms);
+      continue;
+    }
     struct transfer *transfer = &engine->transfers[vm];
     uint64_t rate = migration_bandwidth_of_memory(engine, vm);
     if (transfer->rate == rate)
@@ -204,6 +209,8 @@ void migration_transfer_freeze(struct engine *engine, uint32_t node) {
     if (!vm_migration_active(migration->phase) ||
         (migration->source != node && migration->destination != node))
       continue;
+    if (cluster_vm(engine->cluster, vm)->group == CLUSTER_NONE)
+      continue; /* vm_move.def ends it in this instant if the host is down */
     struct transfer *transfer = &engine->transfers[vm];
     if (engine->sharing.flows[vm].running) {
       transfer_set_rate(transfer, &engine->guests[vm], engine->now, 0);

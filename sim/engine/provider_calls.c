@@ -100,6 +100,8 @@ static uint64_t longest(const uint64_t done[RESOURCES_PER_GROUP_MAX]) {
 /* What does not stop in time is terminated, and the machine takes it along all the same. */
 struct provider_handover provider_calls_hand_over(const struct engine *engine, uint32_t vm) {
   const struct vm *machine = cluster_vm(engine->cluster, vm);
+  if (machine->group == CLUSTER_NONE)
+    return (struct provider_handover){0, CLUSTER_NONE};
   const struct group *group = cluster_group(engine->cluster, machine->group);
   struct member_set members = companions_under_way(engine->cluster, machine->group);
   if (member_set_is_empty(members))

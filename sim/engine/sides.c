@@ -9,6 +9,7 @@
 #include "model/views/reservation.h"
 #include "model/views/shared_world.h"
 #include "model/views/view.h"
+#include "sim/engine/disk_copies.h"
 #include "sim/engine/migration_bandwidth.h"
 #include "sim/engine/view_blocks.h"
 
@@ -118,6 +119,7 @@ static void pass_machines(struct engine *engine, uint32_t node, uint32_t from, u
 static void pass_host(struct engine *engine, uint32_t node, uint32_t to, uint32_t copy) {
   uint32_t from = view_blocks_of_host(engine, node);
   assert(from != to);
+  disk_copies_interrupt(engine, node);
   pass_machines(engine, node, from, to);
   happen_in(engine, from, (struct event){.kind = EVENT_HOST_LEAVES_VIEW, .subject = node});
   happen_in(engine, to,

@@ -1,4 +1,5 @@
 #include "sim/explore/explored_scenario.h"
+#include "model/machines/vm_move.h"
 #include "sim/engine/engine.h"
 #include "sim/explore/caught_assertion.h"
 #include "sim/explore/state_identity.h"
@@ -43,6 +44,12 @@ struct cluster *explored_scenario_cluster(const char *path, const struct scenari
   struct scenario *scenario = carry_out(path, file, error, room);
   if (scenario == NULL)
     return NULL;
+  if (vm_move_next(world_cluster(scenario->world), &(struct vm_move){.device = CLUSTER_NONE})) {
+    snprintf(error, room, "%s: expected a scenario in which Move-VM and Move-VMStorage have ended",
+             path);
+    scenario_free(scenario);
+    return NULL;
+  }
   if (world_view_count(scenario->world) > 1) {
     snprintf(error, room,
              "%s: expected a scenario that ends with one side; a forced start has left %u", path,

@@ -139,6 +139,10 @@ uint32_t request_set_properties(const struct session *session, struct property_h
 
 /* --- members --- */
 
+uint32_t request_destroy_cluster(const struct session *session) {
+  return request_change(session, EVENT_DESTROY_CLUSTER, 0);
+}
+
 uint32_t request_evict_node(const struct session *session, uint32_t node) {
   uint32_t status = request_change(session, EVENT_EVICT_NODE, node);
   return status == WIN32_IO_PENDING ? (uint32_t)WIN32_SUCCESS : status;

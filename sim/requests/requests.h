@@ -169,6 +169,8 @@ uint32_t request_set_properties(const struct session *session, struct property_h
 uint32_t request_evict_node(const struct session *session, uint32_t node);
 uint32_t request_add_node(const struct session *session, const char *name, uint32_t *node);
 
+uint32_t request_destroy_cluster(const struct session *session);
+
 /* Cluster Shared Volumes: 5004 where the disk is not online, 5945 where it is none. */
 uint32_t request_add_shared_volume(const struct session *session, uint32_t resource);
 uint32_t request_remove_shared_volume(const struct session *session, uint32_t resource);

@@ -207,7 +207,9 @@ static bool migration_is_sound(const struct cluster *c, const struct vm *vm) {
          index_or_none(m->destination, c->count[OBJECT_NODE]) &&
          index_or_none(m->network, c->count[OBJECT_NETWORK]) &&
          (m->source == CLUSTER_NONE) == (m->destination == CLUSTER_NONE) &&
-         (!active || (m->source != m->destination && vm->resource != CLUSTER_NONE));
+         (!active ||
+          (m->source != m->destination &&
+           (vm->resource != CLUSTER_NONE || (vm->group == CLUSTER_NONE && !m->by_group_move))));
 }
 
 /* Resources may be deleted ones, and so may the group: databases of format 1 were not told when a

@@ -1,6 +1,8 @@
 /* Loading what a database holds. */
 #include "model/derived.h"
 #include "model/invariant.h"
+#include "model/machines/vm_move.h"
+#include "sim/engine/disk_copies.h"
 #include "sim/engine/migration_bandwidth.h"
 #include "sim/engine/view_blocks.h"
 #include "sim/store/store_format.h"
@@ -239,6 +241,8 @@ static const char *rebuild_view(struct store *store) {
     return problem;
   store_repair_objects(cluster);
   cluster_derive(cluster);
+  if (!vm_moves_are_valid(cluster) || !disk_copies_timers_are_valid(store->engine))
+    return "a storage migration is invalid";
   for (uint32_t network = 0; network < cluster->limits.networks; network++)
     migration_bandwidth_set(store->engine, network);
   return invariant_find_violation(cluster);
@@ -267,6 +271,7 @@ static void rebuild_flows(struct engine *engine) {
                        transfer->stage == TRANSFER_COPIES ? transfer->most : 0);
     engine->sharing.flows[vm].rate = transfer->rate;
   }
+  disk_copies_rebuild(engine);
   touch_list_clear(&engine->touched_timers);
   touch_list_clear(&engine->touched_log);
   touch_list_clear(&engine->touched_notices);

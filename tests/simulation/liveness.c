@@ -1,6 +1,7 @@
 #include "tests/simulation/liveness.h"
 #include "model/groups/group.h"
 #include "model/groups/group_work.h"
+#include "model/machines/vm_move.h"
 #include "model/nodes/quorum_loss.h"
 #include "model/resources/resource.h"
 #include "sim/requests/world_state.h"
@@ -88,11 +89,16 @@ static const char *problem_of_start(struct run *run, uint32_t index) {
   return problem_of_group(run, index);
 }
 
+static const char *problem_of_vm(struct run *run, uint32_t index) {
+  return vm_move_is_active(cluster_of(run), index) ? "a move does not end" : NULL;
+}
+
 static struct finding find_problem(struct run *run) {
   static const struct {
     enum object_kind kind;
     const char *(*problem_of)(struct run *run, uint32_t index);
   } checks[] = {{OBJECT_NODE, problem_of_node},
+                {OBJECT_VM, problem_of_vm},
                 {OBJECT_GROUP, problem_of_group},
                 {OBJECT_GROUP, problem_of_start}};
   for (size_t check = 0; check < sizeof checks / sizeof checks[0]; check++) {

@@ -204,6 +204,8 @@ static const char *positional(const char *cmdlet, size_t position) {
   } behind[] = {{"Move-ClusterVirtualMachineRole", 1, "Node"},
                 {"New-VM", 1, "MemoryStartupBytes"},
                 {"New-VM", 2, "Generation"},
+                {"Move-VM", 1, "DestinationHost"},
+                {"Move-VMStorage", 1, "DestinationStoragePath"},
                 {"Compare-VM", 1, "DestinationHost"},
                 {"Rename-VMSwitch", 1, "NewName"},
                 {"Get-VMIntegrationService", 1, "Name"},
@@ -220,6 +222,8 @@ static const char *positional(const char *cmdlet, size_t position) {
     return "VMName";
   if (position == 0 && find(cmdlet, "Subnet") != PARAMETER_COUNT)
     return "Subnet";
+  if (position == 0 && object_name_is(cmdlet, "Remove-Cluster"))
+    return "Cluster";
   if (position == 0 && find(cmdlet, "Name") == PARAMETER_COUNT)
     return object_name_is(cmdlet, "Get-WinEvent")  ? "LogName"
            : object_name_is(cmdlet, "Start-Sleep") ? "Seconds"
@@ -281,7 +285,7 @@ static bool reads_cluster(const char *cmdlet) {
 
 bool cmdlet_takes_objects(const char *cmdlet, enum control_object object) {
   if (object == CONTROL_OBJECT_CLUSTER)
-    return reads_cluster(cmdlet);
+    return reads_cluster(cmdlet) || object_name_is(cmdlet, "Remove-Cluster");
   bool of_node = object == CONTROL_OBJECT_NODE && object_name_is(cmdlet, "Get-ClusterGroup");
   bool of_owner = (object == CONTROL_OBJECT_NODE || object == CONTROL_OBJECT_GROUP) &&
                   object_name_is(cmdlet, "Get-ClusterResource");

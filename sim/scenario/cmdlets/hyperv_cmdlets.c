@@ -17,14 +17,14 @@ static uint32_t named_vm(struct cmdlet *cmdlet) {
   return vm;
 }
 
-static void happen(struct cmdlet *cmdlet, enum event_kind kind, uint32_t argument) {
+static void on_vm(struct cmdlet *cmdlet, enum event_kind kind) {
   struct world *world = cmdlet->scenario->world;
-  struct event event = {.kind = kind, .subject = named_vm(cmdlet), .argument = argument};
+  struct event event = {.kind = kind, .subject = named_vm(cmdlet)};
   if (event.subject == CLUSTER_NONE)
     return;
   uint32_t status = world_happens(world, &event);
   const struct vm *vm = cluster_vm(world_view_of_machine(world, event.subject), event.subject);
-  bool held = (kind == EVENT_MOVE_VM || kind == EVENT_DELETE_VM) && vm->group != CLUSTER_NONE;
+  bool held = kind == EVENT_DELETE_VM && vm->group != CLUSTER_NONE;
   bool starts =
       kind == EVENT_GUEST_START && (vm->state == VM_DISABLED || vm->state == VM_SUSPENDED);
   uint8_t cause = starts ? compatibility_of_host(world_view_of_machine(world, event.subject),
@@ -37,10 +37,6 @@ static void happen(struct cmdlet *cmdlet, enum event_kind kind, uint32_t argumen
   else if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The operation on '%s' failed: it is %s.",
                  cmdlet_value(cmdlet, "Name"), held ? "clustered" : describe_vm_state(vm->state));
-}
-
-static void on_vm(struct cmdlet *cmdlet, enum event_kind kind) {
-  happen(cmdlet, kind, 0);
 }
 
 void cmdlet_suspend_vm(struct cmdlet *cmdlet) {
@@ -78,16 +74,6 @@ void cmdlet_stop_vm(struct cmdlet *cmdlet) {
 
 void cmdlet_remove_vm(struct cmdlet *cmdlet) {
   on_vm(cmdlet, EVENT_DELETE_VM);
-}
-
-void cmdlet_move_vm(struct cmdlet *cmdlet) {
-  const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
-  const char *name = cmdlet_value(cmdlet, "DestinationHost");
-  uint32_t node = cluster_find(cluster, OBJECT_NODE, name);
-  if (node == CLUSTER_NONE || !cluster_host(cluster, node)->powered)
-    cmdlet_no_host(cmdlet, name);
-  else
-    happen(cmdlet, EVENT_MOVE_VM, node);
 }
 
 /* --- Get-VM --- */

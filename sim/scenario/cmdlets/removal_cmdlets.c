@@ -1,4 +1,4 @@
-/* Remove-ClusterResource and Remove-ClusterGroup: they print nothing. */
+/* Remove-Cluster, Remove-ClusterResource and Remove-ClusterGroup: they print nothing. */
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 
 /* --- through ClusAPI --- */
@@ -94,4 +94,23 @@ void cmdlet_remove_group(struct cmdlet *cmdlet) {
     status = delete_group(api, cmdlet->cluster, wide, with_resources);
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The group '%s' could not be removed.", name);
+}
+
+/* Its row says WORLD, so that a scenario never destroys a real cluster. */
+void cmdlet_remove_cluster(struct cmdlet *cmdlet) {
+  uint32_t status = WIN32_SUCCESS;
+  if (cmdlet->cluster == NULL)
+    cmdlet->cluster = reader_open(cmdlet->scenario, &status);
+  if (status == WIN32_SUCCESS)
+    status = cmdlet->api->DestroyCluster(cmdlet->cluster, NULL, NULL,
+                                         cmdlet_argument(cmdlet, "CleanupAD") != NULL);
+  const char *advice = "";
+  if (status == WIN32_DEPENDENT_RESOURCE_EXISTS)
+    advice = " Stop the virtual machines on cluster disks, or move their storage.";
+  else if (status == WIN32_CLUSTER_NODE_DOWN)
+    advice = " Start or evict the nodes that are down.";
+  else if (status == WIN32_CLUSTER_GROUP_BUSY)
+    advice = " Wait until all migrations have ended.";
+  if (status != WIN32_SUCCESS)
+    cmdlet_error(cmdlet, status, "The cluster could not be removed.%s", advice);
 }

@@ -1,5 +1,6 @@
 /* Commands in which something happens: guest, advance, await. */
 #include "model/groups/group.h"
+#include "model/machines/vm_move.h"
 #include "sim/scenario/commands/hardware_options.h"
 #include "sim/scenario/reading/property_reading.h"
 #include "sim/scenario/reading/scenario_wait.h"
@@ -59,7 +60,7 @@ static bool is_quiet(const struct world *world, void *context) {
       return false;
     }
   }
-  return true;
+  return !vm_move_next(cluster, &(struct vm_move){.device = CLUSTER_NONE});
 }
 
 static bool await_quiet(struct scenario *scenario, const struct words *words) {

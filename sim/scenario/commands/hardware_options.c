@@ -34,6 +34,7 @@ static bool read_option(struct scenario *scenario, const struct word *word, enum
                         struct hardware_edit *edit, uint32_t owner) {
   enum item_type type = item_definition(item)->type;
   const char *text = strchr(word->text, '=') + 1;
+  enum quantity unit = item == HW_HOST_STORAGE_RATE ? QUANTITY_BYTE_RATE : QUANTITY_BYTES;
   char range[SETTING_EXPECTED_SIZE];
   uint64_t value = 0;
   if (item == HW_HOST_OS)
@@ -43,8 +44,8 @@ static bool read_option(struct scenario *scenario, const struct word *word, enum
     return cluster_name_fits(OBJECT_TEXT, text) ||
            expected(scenario, word, "at most 1023 bytes of UTF-8");
   }
-  if (type == ITEM_BYTES && !quantity_parse(text, QUANTITY_BYTES, &value))
-    return expected(scenario, word, quantity_expected(QUANTITY_BYTES));
+  if (type == ITEM_BYTES && !quantity_parse(text, unit, &value))
+    return expected(scenario, word, quantity_expected(unit));
   if (type == ITEM_BYTES ? !item_accepts(item, value) : !setting_parse(item, text, &value))
     return expected(scenario, word,
                     type == ITEM_BOOL ? "yes or no" : setting_expected(item, range));

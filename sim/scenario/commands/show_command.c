@@ -6,6 +6,7 @@
 #include "model/reports/describe.h"
 #include "sim/scenario/commands/show_events.h"
 #include "sim/scenario/commands/show_host.h"
+#include "sim/scenario/commands/show_moves.h"
 #include "sim/scenario/commands/show_quorum.h"
 #include "sim/scenario/reading/migration_failure.h"
 #include "sim/scenario/reading/object_access.h"
@@ -274,12 +275,13 @@ static bool show_notifications(struct scenario *scenario, const struct words *wo
 static bool show(struct scenario *scenario, const struct words *words) {
   static const char expected[] =
       "time, cluster, digest, queue, quorum, events, host NAME, node NAME, group NAME, vm NAME, "
-      "migration NAME or notifications";
+      "migration NAME, moves or notifications";
   static const struct {
     const char *what;
     void (*show)(struct scenario *scenario);
   } of_the_world[] = {{"time", show_time},   {"cluster", show_cluster}, {"digest", show_digest},
-                      {"queue", show_queue}, {"quorum", show_quorum},   {"events", show_events}};
+                      {"queue", show_queue}, {"quorum", show_quorum},   {"events", show_events},
+                      {"moves", show_moves}};
   static const struct {
     const char *what;
     enum object_kind kind;
