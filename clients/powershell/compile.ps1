@@ -147,7 +147,7 @@ function Add-Module([string]$name, [hashtable]$traits) {
     Import-Csv $data/cmdlets.csv | ForEach-Object { Add-Cmdlet $_ }
     $module.enums | ForEach-Object { Enter-Namespace $_.Name; Add-Enum $_ }
     $module.classes | ForEach-Object { Enter-Namespace $_.Name; Add-Class $_ }
-    $module.missing.Keys | Sort-Object | ForEach-Object {
+    $module.missing.Keys | Where-Object { $_ -notin $live } | Sort-Object | ForEach-Object {
         Enter-Namespace $_
         Add ($module.missing[$_] -eq 'enum' ? "public enum $_ { }" : "public sealed class $_ { private $_() { } }")
     }

@@ -2,6 +2,7 @@
 #include "model/hardware/automatic_action.h"
 #include "model/machines/virtual_machine.h"
 #include "sim/requests/world_state.h"
+#include <stdio.h>
 
 struct hardware_refusal world_check_hardware(const struct world *world,
                                              const struct hardware_edit *edit) {
@@ -25,6 +26,18 @@ uint32_t world_edit_hardware(struct world *world, const struct hardware_edit *ed
 
 uint64_t world_host_booted_at(const struct world *world, uint32_t node) {
   return world->engine->booted_at[node];
+}
+
+uint32_t world_edit_switch(struct world *world, const struct hardware_edit *edit, uint32_t host,
+                           uint32_t device) {
+  char name[1024]; /* a copy, because the edit can free the text */
+  struct event event = hardware_edit_event(edit);
+  uint32_t created = CLUSTER_NONE;
+  snprintf(name, sizeof name, "%s", hardware_text(world_cluster(world), device, HW_SWITCH_NAME));
+  event.kind = EVENT_EDIT_SWITCH;
+  event.subject = host;
+  event.name = device == CLUSTER_NONE ? NULL : name;
+  return world_apply(world, &event, &created);
 }
 
 uint64_t world_network_megabits(const struct world *world, uint32_t network) {

@@ -23,6 +23,11 @@ uint64_t world_memory_demand(const struct world *world, uint32_t vm);
 void world_begin_stop_actions(struct world *world, uint32_t node);
 bool world_stop_actions_run(const struct world *world, uint32_t node);
 
+/* Applies an edit of a host's virtual switches.  `device` is the switch that it may rename or
+ * remove, or CLUSTER_NONE. */
+uint32_t world_edit_switch(struct world *world, const struct hardware_edit *edit, uint32_t host,
+                           uint32_t device);
+
 /* The link speed of a network in Mbit/s. */
 uint64_t world_network_megabits(const struct world *world, uint32_t network);
 

@@ -30,16 +30,9 @@ uint32_t cmdlet_switch(struct cmdlet *cmdlet, uint32_t host, const char *name) {
 
 bool cmdlet_apply_switch_edit(struct cmdlet *cmdlet, const struct hardware_edit *edit,
                               uint32_t host, uint32_t device) {
-  char name[1024]; /* a copy, because the edit can free the text */
-  struct event event = hardware_edit_event(edit);
   if (!cmdlet_check_edit(cmdlet, edit))
     return false;
-  snprintf(name, sizeof name, "%s",
-           hardware_text(world_cluster(cmdlet->scenario->world), device, HW_SWITCH_NAME));
-  event.kind = EVENT_EDIT_SWITCH;
-  event.subject = host;
-  event.name = device == CLUSTER_NONE ? NULL : name;
-  uint32_t status = world_happens(cmdlet->scenario->world, &event);
+  uint32_t status = world_edit_switch(cmdlet->scenario->world, edit, host, device);
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "Failed to modify the virtual switch.");
   return status == WIN32_SUCCESS;

@@ -6,8 +6,7 @@
 /* The host's switch with this name, or CLUSTER_NONE. */
 uint32_t cmdlet_switch(struct cmdlet *cmdlet, uint32_t host, const char *name);
 
-/* Applies an edit of a host's switches.  `device` is the switch that it may rename or remove, or
- * CLUSTER_NONE. */
+/* See world_edit_switch(). */
 bool cmdlet_apply_switch_edit(struct cmdlet *cmdlet, const struct hardware_edit *edit,
                               uint32_t host, uint32_t device);
 

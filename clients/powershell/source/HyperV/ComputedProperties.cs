@@ -17,6 +17,7 @@ namespace Microsoft.HyperV.PowerShell
             Func<VirtualMachine, object?>
         >
         {
+            ["NetworkAdapters"] = Adapters.Of,
             ["VMIntegrationService"] = vm =>
                 Library
                     .Run("Get-VMIntegrationService -VMName " + Lines.Quote(vm.MachineName))

@@ -1,0 +1,59 @@
+// The cmdlets for network adapters and their VLANs.  They find the VMs, hosts or adapters, and run the C cmdlet.
+#nullable enable
+using System.Collections.Generic;
+using System.Linq;
+using Microsoft.FailoverClusters.PowerShell;
+using Microsoft.HyperV.PowerShell;
+
+namespace Wsfcsim
+{
+    internal static class Adapters
+    {
+        private static string OfHost(string host) => " -ManagementOS -ComputerName " + Lines.Quote(host);
+
+        private static string OfVM(string vm) => " -VMName " + Lines.Quote(vm);
+
+        /// <summary>The parameters that select the adapter of a row.</summary>
+        internal static string Address(Record row) =>
+            (row["VMName"] == null ? OfHost(row.Text("ComputerName")) : OfVM(row.Text("VMName")))
+            + $" -VMNetworkAdapter {Lines.Quote(row.Text("Id"))}";
+
+        private static NetworkObject Make(Record row) =>
+            row["OperationMode"] != null ? new VMNetworkAdapterVlanSetting { Row = row }
+            : row["VMName"] == null ? new VMInternalNetworkAdapter { Row = row }
+            : (NetworkObject)new VMNetworkAdapter { Row = row };
+
+        internal static List<NetworkObject> Read(string line) => Library.Run(line).Values.Select(Make).ToList();
+
+        internal static List<VMNetworkAdapter> Of(VirtualMachine vm) =>
+            Read("Get-VMNetworkAdapter" + OfVM(vm.MachineName)).Cast<VMNetworkAdapter>().ToList();
+
+        internal static void Run(ClusterCmdlet cmdlet)
+        {
+            string arguments = Lines.Arguments(cmdlet, "VMName", "VM", "VMNetworkAdapter", "VMSwitch", "ManagementOS", "All");
+            if (cmdlet.Value<VMSwitch>("VMSwitch") is VMSwitch target)
+                arguments += " -SwitchName " + Lines.Quote(target.Name);
+            bool all = cmdlet.IsOn("All") || !new[] { "VMName", "VM", "VMNetworkAdapter", "ManagementOS" }.Any(cmdlet.Has);
+            bool Confirms(string name) => !cmdlet.Asks || cmdlet.ShouldProcess(name);
+            void RunOn(string address)
+            {
+                Answer answer = Library.Run(cmdlet.CmdletName + address + arguments);
+                // Among all VMs, a name is a filter that most of them do not pass.
+                cmdlet.WriteObject((all ? answer : answer.OrThrow()).Values.Select(Make).ToList(), true);
+            }
+
+            var given = Lines.Items(cmdlet.Value<object>("VMNetworkAdapter")).Cast<VMNetworkAdapterBase>();
+            cmdlet.Each(given.Where(adapter => Confirms(adapter.ToString())), adapter => RunOn(Address(adapter.Row)));
+            if (cmdlet.Has("VMName") || cmdlet.Has("VM"))
+                VirtualMachines.Each(cmdlet, vm => RunOn(OfVM(vm.MachineName)));
+            if (!all && !cmdlet.IsOn("ManagementOS"))
+                return;
+            cmdlet.Each(Hosts.Named(cmdlet).Where(Confirms), host =>
+            {
+                RunOn(OfHost(host));
+                if (all)
+                    cmdlet.Each(Library.Run("Get-VM -ComputerName " + Lines.Quote(host)).Values, vm => RunOn(OfVM(vm.Text("Name"))));
+            });
+        }
+    }
+}
