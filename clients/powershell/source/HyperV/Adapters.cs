@@ -30,10 +30,19 @@ namespace Wsfcsim
 
         internal static void Run(ClusterCmdlet cmdlet)
         {
-            string arguments = Lines.Arguments(cmdlet, "VMName", "VM", "VMNetworkAdapter", "VMSwitch", "ManagementOS", "All");
+            string arguments = Lines.Arguments(
+                cmdlet,
+                "VMName",
+                "VM",
+                "VMNetworkAdapter",
+                "VMSwitch",
+                "ManagementOS",
+                "All"
+            );
             if (cmdlet.Value<VMSwitch>("VMSwitch") is VMSwitch target)
                 arguments += " -SwitchName " + Lines.Quote(target.Name);
-            bool all = cmdlet.IsOn("All") || !new[] { "VMName", "VM", "VMNetworkAdapter", "ManagementOS" }.Any(cmdlet.Has);
+            bool all =
+                cmdlet.IsOn("All") || !new[] { "VMName", "VM", "VMNetworkAdapter", "ManagementOS" }.Any(cmdlet.Has);
             bool Confirms(string name) => !cmdlet.Asks || cmdlet.ShouldProcess(name);
             void RunOn(string address)
             {
@@ -52,7 +61,9 @@ namespace Wsfcsim
             {
                 RunOn(OfHost(host));
                 if (all)
-                    cmdlet.Each(Library.Run("Get-VM -ComputerName " + Lines.Quote(host)).Values, vm => RunOn(OfVM(vm.Text("Name"))));
+                    cmdlet.Each(Library.Run("Get-VM -ComputerName " + Lines.Quote(host)).Values, vm =>
+                        RunOn(OfVM(vm.Text("Name")))
+                    );
             });
         }
     }

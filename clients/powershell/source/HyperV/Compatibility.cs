@@ -20,7 +20,11 @@ namespace Wsfcsim
         private static object SourceOf(VirtualMachine vm, Record finding)
         {
             object? Among(object devices, string key) =>
-                Lines.Items(devices).FirstOrDefault(device => finding.Text("SourceKey").Equals(PSObject.AsPSObject(device).Properties[key].Value));
+                Lines
+                    .Items(devices)
+                    .FirstOrDefault(device =>
+                        finding.Text("SourceKey").Equals(PSObject.AsPSObject(device).Properties[key].Value)
+                    );
 
             object? source = finding.Text("Source") switch
             {
@@ -42,16 +46,18 @@ namespace Wsfcsim
                 MessageId = finding.Get<int?>("MessageId"),
                 Source = SourceOf(vm, finding),
             });
-            cmdlet.WriteObject(new VMCompatibilityReport
-            {
-                VM = vm,
-                OperationType = OperationType.MoveVirtualMachine,
-                IncludesStorage = withStorage,
-                Destination = host,
-                Path = path,
-                VhdDestinationPath = path,
-                Incompatibilities = errors.ToArray(),
-            });
+            cmdlet.WriteObject(
+                new VMCompatibilityReport
+                {
+                    VM = vm,
+                    OperationType = OperationType.MoveVirtualMachine,
+                    IncludesStorage = withStorage,
+                    Destination = host,
+                    Path = path,
+                    VhdDestinationPath = path,
+                    Incompatibilities = errors.ToArray(),
+                }
+            );
         }
 
         internal static void Compare(ClusterCmdlet cmdlet)
@@ -63,7 +69,9 @@ namespace Wsfcsim
             }
             string host = cmdlet.Value<string>("DestinationHost") ?? "";
             string? path = cmdlet.Value<string>("DestinationStoragePath");
-            VirtualMachines.Each(cmdlet, vm => Write(cmdlet, vm, host, path != null || cmdlet.IsOn("IncludeStorage"), path));
+            VirtualMachines.Each(cmdlet, vm =>
+                Write(cmdlet, vm, host, path != null || cmdlet.IsOn("IncludeStorage"), path)
+            );
         }
     }
 }

@@ -12,21 +12,28 @@ namespace Wsfcsim
     internal static class Switches
     {
         private static object Make(Record row) =>
-            row["TeamingMode"] != null ? row.Without("ComputerName").ToInstance<VMSwitchTeam>() : (object)new VMSwitch { Row = row };
+            row["TeamingMode"] != null
+                ? row.Without("ComputerName").ToInstance<VMSwitchTeam>()
+                : (object)new VMSwitch { Row = row };
 
         private static void RunOn(ClusterCmdlet cmdlet, string host, string name)
         {
             if (cmdlet.Asks && !cmdlet.ShouldProcess(name))
                 return;
             string line = cmdlet.CmdletName + Lines.Arguments(cmdlet, "Name", "VMSwitch");
-            cmdlet.WriteObject(Lines.Send(cmdlet, line, "-ComputerName", host, "-Name", name).Values.Select(Make).ToList(), true);
+            cmdlet.WriteObject(
+                Lines.Send(cmdlet, line, "-ComputerName", host, "-Name", name).Values.Select(Make).ToList(),
+                true
+            );
         }
 
         /// <summary>Runs the cmdlet once for each host, or for each switch that is given.</summary>
         internal static void Run(ClusterCmdlet cmdlet)
         {
             if (cmdlet.Has("VMSwitch"))
-                cmdlet.Each(Lines.Items(cmdlet.Value<object>("VMSwitch")).Cast<VMSwitch>(), one => RunOn(cmdlet, one.ComputerName, one.Name));
+                cmdlet.Each(Lines.Items(cmdlet.Value<object>("VMSwitch")).Cast<VMSwitch>(), one =>
+                    RunOn(cmdlet, one.ComputerName, one.Name)
+                );
             else
                 cmdlet.Each(Hosts.Named(cmdlet), host => RunOn(cmdlet, host, cmdlet.Value<string>("Name") ?? "*"));
         }
@@ -35,7 +42,9 @@ namespace Wsfcsim
         internal static void Change(ClusterCmdlet cmdlet)
         {
             void ChangeMatching(string host, string name) =>
-                cmdlet.Each(Lines.Send(cmdlet, "Get-VMSwitch", "-ComputerName", host, "-Name", name).Values, row => RunOn(cmdlet, host, row.Text("Name")));
+                cmdlet.Each(Lines.Send(cmdlet, "Get-VMSwitch", "-ComputerName", host, "-Name", name).Values, row =>
+                    RunOn(cmdlet, host, row.Text("Name"))
+                );
 
             if (cmdlet.Texts("Name") is List<string> names)
                 cmdlet.Each(Hosts.Named(cmdlet), host => cmdlet.Each(names, name => ChangeMatching(host, name)));
