@@ -107,7 +107,7 @@ Describe 'CIM' {
         Set-ClusterOwnerNode -Group Files -Owners NODE2
         $null = Set-ClusterQuorum -DiskWitness Disk -ErrorAction Ignore
         $null = Set-ClusterQuorum -FileShareWitness \\fs\witness
-        ($associations.class | Where-Object { -not (Get-CimInstance $_ @cluster) }) | Should -BeNullOrEmpty
+        ($associations | Where-Object { -not (Get-CimInstance $_.class -Namespace $_.namespace) }) | Should -BeNullOrEmpty
         (Get-CimInstance MSCluster_Cluster @cluster).QuorumTypeValue | Should -Be 2
     }
 

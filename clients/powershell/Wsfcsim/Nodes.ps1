@@ -38,17 +38,20 @@ function Stop-Computer {
     }
 }
 
-# --- services: a simulated host has the Cluster service ---
+# --- services ---
 
 <#
 .SYNOPSIS
-The Cluster service of simulated hosts.
+Returns the services of simulated hosts.
 #>
 function Get-Service {
     [CmdletBinding()]
-    param([Parameter(Position = 0, ValueFromPipelineByPropertyName)][string[]]$Name = '*', [Alias('MachineName')][string[]]$ComputerName)
+    param(
+        [Parameter(Position = 0, ValueFromPipelineByPropertyName)][Alias('DisplayName')][string[]]$Name = '*',
+        [Alias('MachineName')][string[]]$ComputerName
+    )
     begin { [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext) }
-    process { [Wsfcsim.HostCommands]::Services($PSCmdlet, $ComputerName, $Name) }
+    process { [Wsfcsim.HostServices]::Find($PSCmdlet, $ComputerName, $Name) }
 }
 
 foreach ($verb in 'Start', 'Stop', 'Restart') {
@@ -62,9 +65,9 @@ foreach ($verb in 'Start', 'Stop', 'Restart') {
         )
         begin { [Wsfcsim.HostCommands]::InheritPreferences(`$PSCmdlet, `$ExecutionContext) }
         process {
-            foreach (`$service in [Wsfcsim.HostCommands]::Services(`$PSCmdlet, `$ComputerName, `$Name) | Where-Object { `$PSCmdlet.ShouldProcess(`$_.MachineName) }) {
-                foreach (`$step in '$($steps -join "', '")') { `$null = [Wsfcsim.HostCommands]::Send(`$PSCmdlet, "`$step-ClusterNode {0} -Wait 600", `$service.MachineName) }
-                if (`$PassThru) { Get-Service ClusSvc -ComputerName `$service.MachineName }
+            foreach (`$service in [Wsfcsim.HostServices]::Find(`$PSCmdlet, `$ComputerName, `$Name) | Where-Object { `$PSCmdlet.ShouldProcess(`$_.MachineName) }) {
+                foreach (`$step in '$($steps -join "', '")') { [Wsfcsim.HostServices]::Control(`$PSCmdlet, `$step, `$service.MachineName, `$service.Name) }
+                if (`$PassThru) { Get-Service `$service.Name -ComputerName `$service.MachineName }
             }
         }
         }

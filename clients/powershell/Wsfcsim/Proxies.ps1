@@ -45,6 +45,37 @@ function Get-ProxyFunction([string]$module, [string]$name, [scriptblock]$before)
         }
     })
 
+. (Get-ProxyFunction Microsoft.PowerShell.Management Test-Connection {
+        $simulated, $others = $TargetName.Where({ [Wsfcsim.Connections]::IsSimulated($_) }, 'Split')
+        foreach ($target in $simulated) { [Wsfcsim.Connections]::Test($PSCmdlet, $target) }
+        if ($others.Count) {
+            $arguments['TargetName'] = $others
+            Microsoft.PowerShell.Management\Test-Connection @arguments # called here, so that -Repeat streams
+        }
+        return
+    })
+
+. (Get-ProxyFunction Microsoft.PowerShell.Core New-PSSession {
+        if ($PSCmdlet.ParameterSetName -eq 'ComputerName' -and
+            [Wsfcsim.HostCommands]::IsAnySimulated($ComputerName ?? '.')) {
+            return [Wsfcsim.PersistentSession]::Open($PSCmdlet, $ComputerName, $Name)
+        }
+    })
+
+. (Get-ProxyFunction Microsoft.PowerShell.Core Get-PSSession {
+        ($found = [Wsfcsim.PersistentSession]::Select($PSCmdlet))
+        if (($found -and $arguments.Count) -or [Wsfcsim.HostCommands]::IsAnySimulated($ComputerName)) { return }
+    })
+
+. (Get-ProxyFunction Microsoft.PowerShell.Core Remove-PSSession {
+        $named = @($Session ?? [Wsfcsim.PersistentSession]::Select($PSCmdlet))
+        $simulated, $others = $named.Where({ [Wsfcsim.PersistentSession]::Of($_) }, 'Split')
+        foreach ($one in $simulated) {
+            if ($PSCmdlet.ShouldProcess($one.Name)) { [Wsfcsim.PersistentSession]::Of($one).Close() }
+        }
+        if ($others.Count) { $arguments['Session'] = $others } elseif ($simulated.Count) { return }
+    })
+
 $invokeHead = (Get-ProxyHead ([Microsoft.PowerShell.Commands.InvokeCommandCommand])).
     Replace('${ComputerName}', '[Wsfcsim.ComputerNames()]${ComputerName}')
 $invokeBody = {
@@ -55,11 +86,18 @@ $invokeBody = {
     process { if ($PSBoundParameters.ContainsKey('InputObject')) { $given.Add($InputObject) } }
     end {
         $null = $PSBoundParameters.Remove('InputObject')
-        if ([Wsfcsim.HostCommands]::IsAnySimulated($ComputerName)) {
+        $simulated, $others = ($Session ?? @()).Where({ [Wsfcsim.PersistentSession]::Of($_) }, 'Split')
+        if ($simulated.Count -or [Wsfcsim.HostCommands]::IsAnySimulated($ComputerName)) {
+            if ($others.Count) { throw 'Sessions to simulated and to real computers need separate calls.' }
             if ($FilePath) {
                 $ScriptBlock = [scriptblock]::Create((Get-Content -Raw -LiteralPath $FilePath -ErrorAction Stop))
             }
             $VerbosePreference = 'Continue' # the block's own preference has already selected its messages
+            foreach ($one in $simulated) {
+                [Wsfcsim.PersistentSession]::Of($one).Invoke(
+                    $PSCmdlet, $ScriptBlock, $ArgumentList, $given.ToArray(), $HideComputerName)
+            }
+            if ($simulated.Count) { return }
             [Wsfcsim.HostCommands]::Invoke(
                 $PSCmdlet, $ComputerName, $ScriptBlock, $ArgumentList, $given.ToArray(), $HideComputerName)
         }

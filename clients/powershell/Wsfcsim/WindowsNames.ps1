@@ -55,3 +55,5 @@ function mkdir {
     process { $target.Process($_) }
     end { $target.End() }
 }
+
+[Wsfcsim.Windows.TypeNames]::Replace()

@@ -11,20 +11,25 @@
     FormatsToProcess = 'Wsfcsim.Format.ps1xml', '../FailoverClusters/FailoverClusters.Format.ps1xml'
     FunctionsToExport = @(
         'Get-Date'
+        'Get-PSSession'
         'Get-Service'
         'Invoke-Command'
+        'New-PSSession'
         'New-TimeSpan'
+        'Remove-PSSession'
         'Restart-Computer'
         'Restart-Service'
         'Start-Process'
         'Start-Service'
         'Stop-Computer'
         'Stop-Service'
+        'Test-Connection'
         'hostname'
         'mkdir'
     )
     VariablesToExport = @()
     AliasesToExport = @(
+        'Add-WindowsFeature'
         'ac'
         'cat'
         'compare'
@@ -60,6 +65,7 @@
         'spsv'
         'start'
         'tee'
+        'tnc'
         'write'
     )
     CmdletsToExport = @(
@@ -67,10 +73,17 @@
         'Get-CimClass'
         'Get-CimInstance'
         'Get-CimSession'
+        'Get-Disk'
+        'Get-HotFix'
+        'Get-NetIPAddress'
+        'Get-Partition'
         'Get-SimulatedHint'
         'Get-SimulatedTimeline'
+        'Get-Volume'
         'Get-WinEvent'
+        'Get-WindowsFeature'
         'Get-WmiObject'
+        'Install-WindowsFeature'
         'Invoke-CimMethod'
         'Invoke-Wsfcsim'
         'New-CimInstance'
@@ -83,6 +96,7 @@
         'Start-SimulatedCluster'
         'Start-SimulatedLab'
         'Step-SimulatedTime'
+        'Test-NetConnection'
         'Test-SimulatedLab'
     )
 }

@@ -192,7 +192,7 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
             if (InputObject != null)
             {
                 using (CimRow row = InputObject.Row ?? throw CimError.Missing(InputObject.ToString()))
-                    WriteObject(row.Instance().Shown);
+                    WriteObject(row.Current().Instance().Shown);
                 return;
             }
             CimQuery query =

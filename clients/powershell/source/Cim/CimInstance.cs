@@ -184,6 +184,7 @@ namespace Wsfcsim
             [CimType.UInt64] = typeof(ulong),
             [CimType.SInt32] = typeof(int),
             [CimType.SInt64] = typeof(long),
+            [CimType.Char16] = typeof(char),
             [CimType.String] = typeof(string),
             [CimType.DateTime] = typeof(DateTime),
         };
@@ -250,7 +251,12 @@ namespace Wsfcsim
             foreach (string one in names.Reverse())
                 shown.TypeNames.Insert(0, one);
             foreach (CimProperty property in instance.CimInstanceProperties)
-                shown.Properties.Add(new CimMember(property), true);
+                shown.Properties.Add(
+                    CimValueNames.Of(instance.Class, property) is string word
+                        ? new PSNoteProperty(property.Name, word)
+                        : new CimMember(property),
+                    true
+                );
             shown.Properties.Add(new PSNoteProperty("PSComputerName", computer), true);
             return ShowOnly(
                 shown,

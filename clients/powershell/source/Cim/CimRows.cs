@@ -20,28 +20,13 @@ namespace Wsfcsim
 
         internal static CimPlace Here => new CimPlace { Host = Library.Computer };
 
-        private static bool IsRunning(string host) =>
-            Library.Run("show node " + Lines.Quote(host)).Values[0].Get<bool>("Powered");
-
         /// <summary>Resolves a host name, or a cluster name to the owner of the core group.</summary>
         internal static CimPlace Of(string name)
         {
             if (string.IsNullOrEmpty(name) || name == "." || CimSchema.Same(name, "localhost"))
                 return Here;
-            if (Library.IsHost(name))
-                return IsRunning(name) ? new CimPlace { Name = name, Host = name } : throw CimError.Silent(name);
-            try
-            {
-                return new CimPlace
-                {
-                    Name = name,
-                    Host = new ClusterGroup("Cluster Group", new Cluster(name).ClusterName).OwnerNode.ObjectName,
-                };
-            }
-            catch (ClusterCmdletException)
-            {
-                throw CimError.Unknown(name);
-            }
+            HostFacts host = HostFacts.Find(name) ?? throw CimError.Unknown(name);
+            return host.Powered ? new CimPlace { Name = name, Host = host.Name } : throw CimError.Silent(name);
         }
     }
 
@@ -61,6 +46,19 @@ namespace Wsfcsim
 
         /// <summary>Releases handles and cached values. The row remains usable.</summary>
         public virtual void Dispose() { }
+
+        /// <summary>Returns a value by its source. Associations use it to find the key of the other end.</summary>
+        internal virtual object Related(string source) => null;
+
+        /// <summary>Returns a row with the current values.</summary>
+        internal virtual CimRow Current() => this;
+
+        internal string Key =>
+            Read(
+                    Class.CimClassProperties.FirstOrDefault(one => one.IsKey && one.Name == "Name")
+                        ?? Class.CimClassProperties.First(one => one.IsKey)
+                )
+                .ToString();
 
         internal virtual void Write(IEnumerable<CimProperty> changes) =>
             throw CimError.Unwritable(changes.First().Name, Class.CimClassName);
@@ -161,7 +159,7 @@ namespace Wsfcsim
         private bool Has(uint characteristic) => (Word(ClusterHandle.GetCharacteristics) & characteristic) != 0;
 
         // CLUSCTL functions and CLUS_CHARACTERISTICS that only WMI shows
-        private const uint GetClassInfo = 0xD,
+        internal const uint GetClassInfo = 0xD,
             GetRequiredDependencies = 0x11,
             IsSharedVolume = 0x2A5,
             CanBeQuorum = 1,
@@ -174,6 +172,7 @@ namespace Wsfcsim
             Func<ClusterRow, object>
         >
         {
+            ["full name"] = row => $"{row._object}.{HostFacts.Here.Domain}",
             ["flags"] = row => row.Word(ClusterHandle.GetFlags),
             ["characteristics"] = row => row.Word(ClusterHandle.GetCharacteristics),
             ["resource class"] = row => row.Word(GetClassInfo),
@@ -209,7 +208,7 @@ namespace Wsfcsim
         protected override object Get(CimDeclaration property) => Related(property.Source);
 
         /// <summary>Reads the value that `source` names. Associations use it to find related objects.</summary>
-        internal object Related(string source)
+        internal override object Related(string source)
         {
             if (Sources.TryGetValue(source, out Func<ClusterRow, object> special))
                 return special(this);
@@ -470,14 +469,16 @@ namespace Wsfcsim
                 its = type.Own.Find(one => one.IsKey && one != each);
             CimClass here = CimSchema.Find(type.Space, each.ReferenceClassName),
                 there = CimSchema.Find(type.Space, its.ReferenceClassName);
+            List<CimRow> facts = FactRow.Has(there) ? FactRow.Rows(place, there).ToList() : null;
+            CimRow Other(string key) => facts?.First(one => one.Key == key) ?? ClusterRow.Of(place, there, key);
             foreach (CimRow row in only != null ? new[] { only } : CimRows.Of(place, here))
                 using (row)
                 {
-                    object related = ((ClusterRow)row).Related(its.Source);
+                    object related = row.Related(its.Source);
                     IEnumerable<string> names =
                         related as List<string>
                         ?? (related == null ? new List<string>() : new List<string> { related.ToString() });
-                    foreach (CimRow other in names.Select(name => ClusterRow.Of(place, there, name)).ToList())
+                    foreach (CimRow other in names.Select(Other).ToList())
                         yield return new AssociationRow(
                             place,
                             type,
@@ -493,6 +494,7 @@ namespace Wsfcsim
         internal static IEnumerable<CimRow> Of(CimPlace place, CimClass type) =>
             type.IsAssociation ? AssociationRow.Rows(place, type)
             : ClusterRow.Has(type) ? ClusterRow.Rows(place, type)
+            : FactRow.Has(type) ? FactRow.Rows(place, type)
             : type.Instances != "" ? MachineRow.Rows(place, type)
             : Array.Empty<CimRow>();
 
@@ -541,12 +543,10 @@ namespace Wsfcsim
                             mine.Source == "each" ? from.Row : null
                         )
                     )
-                        if (CimSchema.Same(Name(row.End(mine)), Name(from.Row)))
+                        if (CimSchema.Same(row.End(mine).Key, from.Row.Key))
                             yield return new KeyValuePair<AssociationRow, CimRow>(row, row.End(other));
                 }
             }
         }
-
-        private static string Name(CimRow row) => (string)row.Read(row.Class.Property("Name"));
     }
 }

@@ -216,7 +216,13 @@ namespace Wsfcsim
         public string CimSuperClassName => Parent?.CimClassName;
         public CimSystemProperties CimSystemProperties { get; }
         public IReadOnlyList<CimDeclaration> CimClassProperties =>
-            _all ?? (_all = (Parent?.CimClassProperties ?? Array.Empty<CimDeclaration>()).Concat(Own).ToList());
+            _all
+            ?? (
+                _all = (Parent?.CimClassProperties ?? Array.Empty<CimDeclaration>())
+                    .Where(inherited => !Own.Exists(one => one.Name == inherited.Name))
+                    .Concat(Own)
+                    .ToList()
+            );
         public IReadOnlyList<CimMethod> CimClassMethods => Methods;
 
         internal CimClass(string space, string name, CimClass parent, string instances)

@@ -54,7 +54,9 @@ namespace Wsfcsim
                     yield return property.Value is CimInstance other
                         // WMI shows a reference as a path.
                         ? new PSNoteProperty(property.Name, other.Row == null ? other.Shown : (object)other.Path)
-                        : new CimMember(property);
+                    : property.Value is DateTime date && _instance.Row is FactRow
+                        ? new PSNoteProperty(property.Name, ConvertFromDateTime(date))
+                    : new CimMember(property);
                 yield return new PSNoteProperty("PSComputerName", _instance.CimSystemProperties.ServerName);
             }
         }
@@ -123,7 +125,7 @@ namespace Wsfcsim
             Plainly(() =>
             {
                 using (CimRow row = _instance.Row)
-                    _instance = row.Instance();
+                    _instance = row.Current().Instance();
                 foreach (PSPropertyInfo property in Properties)
                 {
                     _shown.Properties.Remove(property.Name);
@@ -137,6 +139,10 @@ namespace Wsfcsim
             Plainly(() =>
                 CimRows.Related(_instance, null, relatedClass, null, null).Select(one => Read(one.Value)).ToArray()
             );
+
+        public DateTime ConvertToDateTime(string text) => Windows.ManagementDateTimeConverter.ToDateTime(text);
+
+        public string ConvertFromDateTime(DateTime date) => Windows.ManagementDateTimeConverter.ToDmtfDateTime(date);
 
         private static object Read(CimRow row)
         {

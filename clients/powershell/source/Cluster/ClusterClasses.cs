@@ -28,8 +28,11 @@ namespace Microsoft.FailoverClusters.PowerShell
 
         internal override bool Computed(ClusterHandle handle, string property, out object value)
         {
-            value = property == "Id" ? Library.Run("show cluster").Values.FirstOrDefault()?["Id"] : ObjectName;
-            return property == "Name" || property == "Id";
+            value =
+                property == "Domain" ? HostFacts.Here.Domain
+                : property == "Id" ? Library.Run("show cluster").Values.FirstOrDefault()?["Id"]
+                : ObjectName;
+            return property is "Name" or "Id" or "Domain";
         }
     }
 

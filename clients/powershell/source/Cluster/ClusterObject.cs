@@ -48,6 +48,9 @@ namespace Microsoft.FailoverClusters.PowerShell
 
         public override int GetHashCode() => StringComparer.OrdinalIgnoreCase.GetHashCode(_name);
 
+        /// <summary>Scripts call this after setting properties, which are written at once.</summary>
+        public void Update() => Open().Dispose();
+
         internal ClusterHandle Open() => ClusterHandle.Open(Kind, _name, ClusterName);
 
         /// <summary>Reads a property that is not in the common property list. Returns false for others.</summary>

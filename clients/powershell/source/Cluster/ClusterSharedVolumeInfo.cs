@@ -79,6 +79,16 @@ namespace Microsoft.FailoverClusters.PowerShell
                 .ToList();
         }
 
+        internal static ClusterDiskPartitionInfo SystemDrive(ulong size, ulong free) =>
+            new ClusterDiskPartitionInfo
+            {
+                Name = "C:",
+                FileSystem = "NTFS",
+                Size = size,
+                FreeSpace = free,
+                PartitionNumber = 1,
+            };
+
         internal static ClusterDiskPartitionInfo At(byte[] list, int at) =>
             new ClusterDiskPartitionInfo
             {

@@ -10,13 +10,6 @@ namespace Wsfcsim
 {
     internal static class Disks
     {
-        // CLUSPROP_SYNTAX_*
-        private const uint Signature = 0x50002,
-            Guid = 0xB0003,
-            Number = 0x70002,
-            Size = 0xC0006,
-            Partition = 0xD0001;
-        private const uint AvailableDisks = 0x1F5;
         private const string DiskType = "Physical Disk",
             Storage = "Available Storage";
 
@@ -24,48 +17,23 @@ namespace Wsfcsim
         internal static void Get(ClusterCmdlet cmdlet)
         {
             string cluster = cmdlet.ClusterName;
-            byte[] list;
-            using (ClusterHandle type = ClusterHandle.Open(Kind.ResourceType, DiskType, cluster))
-                list = type.Ask(AvailableDisks);
+
             var taken = new HashSet<string>(
                 ClusterHandle.NamesOf(cluster, ClusApi.EnumResource),
                 StringComparer.OrdinalIgnoreCase
             );
-            ClusterDiskInfo disk = null;
-            foreach (KeyValuePair<uint, int> value in ValueList.Places(list))
-                switch (value.Key)
-                {
-                    case Signature:
-                    case Guid:
-                        if (disk != null)
-                            cmdlet.WriteObject(disk);
-                        disk = new ClusterDiskInfo
-                        {
-                            Cluster = new Cluster(cluster),
-                            Id =
-                                value.Key == Guid
-                                    ? ValueList.Text(list, value.Value, 39).Trim('{', '}')
-                                    : BitConverter
-                                        .ToUInt32(list, value.Value)
-                                        .ToString("X8", CultureInfo.InvariantCulture),
-                            Name = FreeName(taken),
-                            Partitions = Array.Empty<ClusterDiskPartitionInfo>(),
-                        };
-                        break;
-                    case Number:
-                        disk.Number = BitConverter.ToUInt32(list, value.Value);
-                        break;
-                    case Size:
-                        disk.Size = BitConverter.ToUInt64(list, value.Value);
-                        break;
-                    case Partition:
-                        disk.Partitions = disk
-                            .Partitions.Append(ClusterDiskPartitionInfo.At(list, value.Value))
-                            .ToArray();
-                        break;
-                }
-            if (disk != null)
-                cmdlet.WriteObject(disk);
+            foreach (HostDisk disk in HostDisk.Available(cluster))
+                cmdlet.WriteObject(
+                    new ClusterDiskInfo
+                    {
+                        Cluster = new Cluster(cluster),
+                        Id = disk.Guid?.Trim('{', '}') ?? disk.Signature?.ToString("X8", CultureInfo.InvariantCulture),
+                        Name = FreeName(taken),
+                        Number = disk.Number,
+                        Size = disk.Size,
+                        Partitions = disk.Volumes.Select(volume => volume.Info).ToArray(),
+                    }
+                );
         }
 
         private static string FreeName(HashSet<string> taken)

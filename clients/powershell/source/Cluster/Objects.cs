@@ -11,9 +11,27 @@ namespace Wsfcsim
     {
         internal static void GetCluster(ClusterCmdlet cmdlet)
         {
+            if (cmdlet.Has("Domain"))
+            {
+                SearchDomain(cmdlet, cmdlet.Value<string>("Domain"), cmdlet.Value("Name", "*"));
+                return;
+            }
             string name = cmdlet.Value<string>("Name") ?? Library.Visited;
             ClusterHandle.Greet(name);
             cmdlet.WriteObject(new Cluster(name));
+        }
+
+        private static void SearchDomain(ClusterCmdlet cmdlet, string domain, string pattern)
+        {
+            HostFacts host = HostFacts.Here;
+            if (!ClusterObject.Same(domain, host.Domain) && !ClusterObject.Same(domain, host.NetBiosDomain))
+                throw new ClusterCmdletException(
+                    $"The domain '{domain}' does not exist; the hosts are in {host.Domain}."
+                );
+            var wanted = new WildcardPattern(pattern, WildcardOptions.IgnoreCase);
+            foreach (string name in Library.Run("show cluster").Values.Select(row => row.Text("Name")))
+                if (wanted.IsMatch(name) || wanted.IsMatch($"{name}.{host.Domain}"))
+                    cmdlet.WriteObject(new Cluster(name));
         }
 
         /// <summary>

@@ -31,6 +31,7 @@ namespace Wsfcsim
                 name =>
                     found.Add(
                         all.Find(host => ClusterObject.Same(host, name))
+                            ?? (HostFacts.Find(name) is { Powered: true } other ? other.Name : null)
                             ?? throw new ClusterCmdletException($"The Hyper-V host '{name}' does not answer.")
                     )
             );

@@ -168,6 +168,11 @@ namespace Wsfcsim
                 first = Hosts.All.FirstOrDefault()?.Name; // there are hosts, and no cluster yet
             }
             BeOn(first);
+            HostFacts host = first == null ? null : HostFacts.Find(first);
+            foreach (string name in new[] { "USERDNSDOMAIN", "UserDnsDomain", "userdnsdomain" })
+                Environment.SetEnvironmentVariable(name, host?.Domain.ToUpperInvariant());
+            foreach (string name in new[] { "USERDOMAIN", "UserDomain", "userdomain" })
+                Environment.SetEnvironmentVariable(name, host?.NetBiosDomain);
         }
 
         /// <summary>Creates the folder for drive C:. It is deleted at process exit if it is empty.</summary>

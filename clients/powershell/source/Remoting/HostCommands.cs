@@ -35,9 +35,7 @@ namespace Wsfcsim
             name is null or "" or "." || ClusterObject.Same(name, "localhost") ? Library.Computer : name;
 
         public static bool IsAnySimulated(string[]? names) =>
-            names != null && names.Any(name => Library.IsHost(Resolve(name)));
-
-        private static Record Show(string host) => Library.Run("show node " + Lines.Quote(host)).Values[0];
+            names != null && names.Any(name => HostFacts.Find(name) != null);
 
         /// <summary>The named hosts, or this one. Writes an error for each that is unknown or off.</summary>
         public static IReadOnlyList<string> Targets(PSCmdlet caller, string[]? names)
@@ -45,11 +43,11 @@ namespace Wsfcsim
             var hosts = new List<string>();
             foreach (string name in (names?.Length > 0 ? names : new[] { "." }).Select(Resolve))
             {
-                Record? host = Library.IsHost(name) ? Show(name) : null;
+                HostFacts? host = HostFacts.Find(name);
                 if (host == null)
                     WriteMissing(caller, $"There is no simulated host '{name}'.", "NoSimulatedHost", name);
-                else if (host.Get<bool>("Powered"))
-                    hosts.Add(host.Text("Name"));
+                else if (host.Powered)
+                    hosts.Add(host.Name);
                 else
                     caller.WriteError(
                         new ErrorRecord(
@@ -91,39 +89,15 @@ namespace Wsfcsim
             return Array.Empty<string>();
         }
 
-        /// <summary>The services that match the patterns. A simulated host has only the Cluster service.</summary>
-        public static IReadOnlyList<PSObject> Services(PSCmdlet caller, string[]? hosts, string[]? patterns)
-        {
-            var services = new List<PSObject>();
-            foreach (string name in patterns ?? Array.Empty<string>())
-            {
-                var pattern = new WildcardPattern(name, WildcardOptions.IgnoreCase);
-                if (pattern.IsMatch("ClusSvc") || pattern.IsMatch("Cluster Service"))
-                    services.AddRange(Targets(caller, hosts).Select(ClusterService));
-                else
-                    WriteMissing(
-                        caller,
-                        $"A simulated host has no service '{name}'.",
-                        "NoServiceFoundForGivenName",
-                        name
-                    );
-            }
-            return services;
-        }
-
-        // The host is asked, because the service also runs while the cluster has no quorum.
-        private static PSObject ClusterService(string host)
-        {
-            var service = new PSObject();
-            service.TypeNames.Insert(0, "Wsfcsim.Service");
-            service.Properties.Add(
-                new PSNoteProperty("Status", Show(host).Get<bool>("ClusterServiceRunning") ? "Running" : "Stopped")
+        internal static void WriteNotModelled(Cmdlet caller, string subject) =>
+            caller.WriteError(
+                new ErrorRecord(
+                    new NotSupportedException(subject + " is not modelled."),
+                    "NotModelled",
+                    ErrorCategory.NotImplemented,
+                    null
+                )
             );
-            service.Properties.Add(new PSNoteProperty("Name", "ClusSvc"));
-            service.Properties.Add(new PSNoteProperty("DisplayName", "Cluster Service"));
-            service.Properties.Add(new PSNoteProperty("MachineName", host));
-            return service;
-        }
 
         /// <summary>Runs a block on each host, in a session that ends with the block.</summary>
         public static void Invoke(

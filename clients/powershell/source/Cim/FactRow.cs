@@ -1,0 +1,55 @@
+#nullable enable
+using System;
+using System.Collections.Generic;
+using System.Linq;
+
+namespace Wsfcsim
+{
+    /// <summary>A read-only instance whose sources are the properties of an anonymous object.</summary>
+    internal sealed class FactRow : CimRow
+    {
+        /// <summary>By the words in the column "instances" of classes.csv.</summary>
+        private static readonly Dictionary<string, Func<CimPlace, IEnumerable<object>>> Kinds = new()
+        {
+            ["host"] = HostClasses.Host,
+            ["processor"] = HostClasses.Processors,
+            ["service"] = HostClasses.Services,
+            ["address"] = HostClasses.Addresses,
+            ["cluster disk"] = place => HostDisk.Clustered(place.Cluster).Select(disk => DiskClasses.Disk(disk, place)),
+            ["available disk"] = place =>
+                HostDisk.Available(place.Cluster).Select(disk => DiskClasses.Disk(disk, place)),
+            ["cluster partition"] = place =>
+                HostDisk
+                    .Clustered(place.Cluster)
+                    .SelectMany(disk => disk.Volumes)
+                    .Select(one => DiskClasses.Volume(one, place)),
+            ["disk"] = place => HostDisk.SeenBy(place.Host).Select(disk => DiskClasses.Disk(disk, place)),
+            ["volume"] = place => HostDisk.MountedOn(place.Host).Select(one => DiskClasses.Volume(one, place)),
+            ["drive"] = place =>
+                HostDisk
+                    .MountedOn(place.Host)
+                    .Where(one => one.Drive != null)
+                    .Select(one => DiskClasses.Volume(one, place)),
+        };
+
+        private readonly object _facts;
+
+        private FactRow(CimPlace place, CimClass type, object facts)
+            : base(place, type)
+        {
+            _facts = facts;
+        }
+
+        internal static bool Has(CimClass type) => Kinds.ContainsKey(type.Instances);
+
+        internal static IEnumerable<CimRow> Rows(CimPlace place, CimClass type) =>
+            Kinds[type.Instances](place).Select(facts => new FactRow(place, type, facts));
+
+        internal override object? Related(string source) => _facts.GetType().GetProperty(source)?.GetValue(_facts);
+
+        protected override object? Get(CimDeclaration property) => Related(property.Source);
+
+        internal override CimRow Current() =>
+            Rows(Place, Class).FirstOrDefault(row => row.Key == Key) ?? throw CimError.Missing(Key);
+    }
+}

@@ -1,0 +1,136 @@
+// PSSessions to simulated hosts.
+#nullable enable
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using System.Management.Automation;
+using System.Management.Automation.Runspaces;
+using System.Runtime.CompilerServices;
+using System.Threading;
+
+namespace Wsfcsim
+{
+    public sealed class PersistentSession
+    {
+        private static readonly ConditionalWeakTable<PSSession, PersistentSession> ByHandle = new();
+        private static readonly ConditionalWeakTable<Runspace, List<PersistentSession>> ByOwner = new();
+        private static int _lastId = 1000; // above the IDs of PowerShell's own sessions
+
+        private readonly List<PersistentSession> _list = ByOwner.GetOrCreateValue(Runspace.DefaultRunspace);
+        private readonly HostFacts _host;
+        private readonly DateTime _bootTime;
+        private readonly PSObject _handle;
+        private HostSession? _session;
+
+        private PersistentSession(PSCmdlet caller, string computer, string? name)
+        {
+            _host = HostFacts.Of(computer);
+            _bootTime = _host.BootTime;
+            _session = new HostSession(_host.Name, caller.MyInvocation.MyCommand.Module);
+            int id = Interlocked.Increment(ref _lastId);
+            PSSession handle = NewHandle();
+            handle.Name = name ?? "WinRM" + id;
+            _handle = CustomObject.Extend(
+                new PSObject(handle),
+                new
+                {
+                    Id = id,
+                    InstanceId = Guid.NewGuid(),
+                    ComputerName = computer,
+                    ConfigurationName = "Microsoft.PowerShell",
+                    Transport = "WSMan",
+                }
+            );
+            _handle.TypeNames.Insert(0, "Wsfcsim.PSSession");
+            foreach (string property in new[] { nameof(State), nameof(Availability) })
+                _handle.Properties.Add(
+                    new PSCodeProperty(property, typeof(PersistentSession).GetMethod(property)),
+                    true
+                );
+            ByHandle.Add(handle, this);
+            _list.Add(this);
+        }
+
+        // Parameters of scripts have the type PSSession, whose constructor needs a real connection. So the handle is
+        // an empty PSSession, and added members hide its properties. .NET Standard 2.0 does not declare the method.
+        private static PSSession NewHandle() =>
+            (PSSession)
+                typeof(RuntimeHelpers)
+                    .GetMethod("GetUninitializedObject")!
+                    .Invoke(null, new object[] { typeof(PSSession) })!;
+
+        /// <summary>Null for a session of PowerShell's own.</summary>
+        public static PersistentSession? Of(PSSession? handle) =>
+            handle != null && ByHandle.TryGetValue(handle, out PersistentSession? session) ? session : null;
+
+        public static RunspaceState State(PSObject handle) => Of((PSSession)handle.BaseObject)!.CurrentState;
+
+        public static RunspaceAvailability Availability(PSObject handle) =>
+            State(handle) == RunspaceState.Opened ? RunspaceAvailability.Available : RunspaceAvailability.None;
+
+        private RunspaceState CurrentState =>
+            _session == null ? RunspaceState.Closed
+            : HostFacts.Find(_host.Name) is { Powered: true } host && host.BootTime == _bootTime ? RunspaceState.Opened
+            : RunspaceState.Broken;
+
+        public static void Open(PSCmdlet caller, string[]? computers, string[]? names)
+        {
+            computers ??= new[] { "localhost" };
+            for (int i = 0; i < computers.Length; i++)
+                if (HostCommands.Targets(caller, new[] { computers[i] }).Count > 0)
+                    caller.WriteObject(
+                        new PersistentSession(caller, computers[i], names?.ElementAtOrDefault(i))._handle
+                    );
+        }
+
+        /// <summary>The sessions of this runspace that match all of the caller's parameters.</summary>
+        public static PSObject[] Select(PSCmdlet caller) =>
+            ByOwner
+                .GetOrCreateValue(Runspace.DefaultRunspace)
+                .Select(session => session._handle)
+                .Where(handle => caller.MyInvocation.BoundParameters.All(pair => Matches(handle, pair.Key, pair.Value)))
+                .ToArray();
+
+        private static bool Matches(PSObject handle, string parameter, object values) =>
+            Cmdlet.CommonParameters.Concat(Cmdlet.OptionalCommonParameters).Append("Credential").Contains(parameter)
+            || (parameter == nameof(State) && $"{values}" == "All")
+            || Lines
+                .Items(values)
+                .Any(value =>
+                    new WildcardPattern($"{value}", WildcardOptions.IgnoreCase).IsMatch(
+                        $"{handle.Properties[parameter]?.Value}"
+                    )
+                );
+
+        public void Close()
+        {
+            _list.Remove(this);
+            _session?.Dispose();
+            _session = null;
+        }
+
+        public void Invoke(PSCmdlet caller, ScriptBlock block, object?[]? arguments, object?[] input, bool hide)
+        {
+            RunspaceState state = CurrentState;
+            if (state == RunspaceState.Opened)
+                _session!.Invoke(
+                    caller,
+                    new RemoteScript(block, caller),
+                    arguments ?? Array.Empty<object?>(),
+                    input,
+                    hide
+                );
+            else
+                caller.WriteError(
+                    new ErrorRecord(
+                        new InvalidRunspaceStateException(
+                            $"The session to {_host.Name} cannot run a command: it is {state}."
+                        ),
+                        "InvokeCommandCommandInvalidSessionState",
+                        ErrorCategory.InvalidOperation,
+                        _handle
+                    )
+                );
+        }
+    }
+}

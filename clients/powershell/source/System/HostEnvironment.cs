@@ -1,0 +1,88 @@
+// [Environment] in scripts: the simulated host's name and version, and otherwise System.Environment.
+#nullable enable
+using System;
+using System.Collections;
+
+namespace Wsfcsim.Windows
+{
+    public sealed class HostOperatingSystem
+    {
+        public Version Version { get; } = new Version(HostFacts.Here.Version + ".0");
+        public string VersionString => "Microsoft Windows NT " + Version;
+        public string ServicePack { get; } = "";
+
+        /// <summary>The real platform, because modules choose paths and native libraries by it.</summary>
+        public PlatformID Platform { get; } = Environment.OSVersion.Platform;
+
+        public override string ToString() => VersionString;
+    }
+
+    public static class HostEnvironment
+    {
+        public static string MachineName => Library.Computer;
+        public static string UserDomainName => HostFacts.Here.NetBiosDomain;
+        public static HostOperatingSystem OSVersion => new HostOperatingSystem();
+
+        public static string CommandLine => Environment.CommandLine;
+        public static int CurrentManagedThreadId => Environment.CurrentManagedThreadId;
+        public static bool HasShutdownStarted => Environment.HasShutdownStarted;
+        public static bool Is64BitOperatingSystem => Environment.Is64BitOperatingSystem;
+        public static bool Is64BitProcess => Environment.Is64BitProcess;
+        public static string NewLine => Environment.NewLine;
+        public static int ProcessorCount => Environment.ProcessorCount;
+        public static string StackTrace => Environment.StackTrace;
+        public static string SystemDirectory => Environment.SystemDirectory;
+        public static int SystemPageSize => Environment.SystemPageSize;
+        public static int TickCount => Environment.TickCount;
+        public static bool UserInteractive => Environment.UserInteractive;
+        public static string UserName => Environment.UserName;
+        public static Version Version => Environment.Version;
+        public static long WorkingSet => Environment.WorkingSet;
+        public static string CurrentDirectory
+        {
+            get => Environment.CurrentDirectory;
+            set => Environment.CurrentDirectory = value;
+        }
+        public static int ExitCode
+        {
+            get => Environment.ExitCode;
+            set => Environment.ExitCode = value;
+        }
+
+        // These are newer than .NET Standard 2.0, for which the package is built.
+        public static object? CpuUsage => Read(nameof(CpuUsage));
+        public static object? IsPrivilegedProcess => Read(nameof(IsPrivilegedProcess));
+        public static object? ProcessId => Read(nameof(ProcessId));
+        public static object? ProcessPath => Read(nameof(ProcessPath));
+        public static object? TickCount64 => Read(nameof(TickCount64));
+
+        private static object? Read(string name) => typeof(Environment).GetProperty(name)?.GetValue(null);
+
+        public static void Exit(int code) => Environment.Exit(code);
+
+        public static void FailFast(string message, Exception? cause = null) => Environment.FailFast(message, cause);
+
+        public static string ExpandEnvironmentVariables(string text) => Environment.ExpandEnvironmentVariables(text);
+
+        public static string[] GetCommandLineArgs() => Environment.GetCommandLineArgs();
+
+        public static string[] GetLogicalDrives() => Environment.GetLogicalDrives();
+
+        public static string? GetEnvironmentVariable(string name, EnvironmentVariableTarget target = default) =>
+            Environment.GetEnvironmentVariable(name, target);
+
+        public static IDictionary GetEnvironmentVariables(EnvironmentVariableTarget target = default) =>
+            Environment.GetEnvironmentVariables(target);
+
+        public static void SetEnvironmentVariable(
+            string name,
+            string? value,
+            EnvironmentVariableTarget target = default
+        ) => Environment.SetEnvironmentVariable(name, value, target);
+
+        public static string GetFolderPath(
+            Environment.SpecialFolder folder,
+            Environment.SpecialFolderOption option = default
+        ) => Environment.GetFolderPath(folder, option);
+    }
+}

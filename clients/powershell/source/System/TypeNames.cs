@@ -1,0 +1,41 @@
+// Makes the names of some .NET types mean their replacements in scripts.
+#nullable enable
+using System;
+using System.Collections;
+using System.Management.Automation;
+using System.Reflection;
+
+namespace Wsfcsim.Windows
+{
+    public static class TypeNames
+    {
+        private static readonly (string Name, Type Replacement)[] All =
+        {
+            ("Environment", typeof(HostEnvironment)),
+            ("Management.ManagementDateTimeConverter", typeof(ManagementDateTimeConverter)),
+            ("Security.Principal.WindowsIdentity", typeof(WindowsIdentity)),
+            ("Security.Principal.WindowsPrincipal", typeof(WindowsPrincipal)),
+        };
+
+        private static IDictionary? Table(string type, string field) =>
+            typeof(PSObject)
+                .Assembly.GetType("System.Management.Automation." + type)
+                ?.GetField(field, BindingFlags.NonPublic | BindingFlags.Static)
+                ?.GetValue(null) as IDictionary;
+
+        // PowerShell has no public way to do this, and only its built-in accelerators take precedence over loaded
+        // assemblies. If a later version lacks these tables, the names keep their usual meaning.
+        public static void Replace()
+        {
+            lock (All)
+            {
+                IDictionary? accelerators = Table("TypeAccelerators", "builtinTypeAccelerators");
+                if (accelerators == null || accelerators.Contains(All[0].Name))
+                    return;
+                foreach ((string name, Type replacement) in All)
+                    accelerators[name] = accelerators["System." + name] = replacement;
+                Table("Language.TypeCache", "s_cache")?.Clear();
+            }
+        }
+    }
+}
