@@ -4,6 +4,12 @@ Describe 'Migrations and volumes' {
         $null = Start-SimulatedCluster (Join-Path $PSScriptRoot cluster.scn) -Clock virtual
     }
 
+    It 'names the cause of a failed quick migration' {
+        New-VMSwitch Guests -NetAdapterName LAN | Connect-VMNetworkAdapter -VMName SQL01
+        { Move-ClusterVirtualMachineRole SQL01 -Node NODE3 -MigrationType Quick -ErrorAction Stop } |
+            Should -Throw '*failed to start on node NODE3*virtual switch*'
+    }
+
     It 'names the cause of a failed migration in the error and in both logs' {
         $null = Invoke-Wsfcsim 'fault memory NODE3 taken=63GiB'
         { Move-ClusterVirtualMachineRole SQL01 -Node NODE3 -ErrorAction Stop } | Should -Throw '*memory (0x8007000E)*'

@@ -77,6 +77,7 @@
         'Get-HotFix'
         'Get-NetIPAddress'
         'Get-Partition'
+        'Get-NetAdapter'
         'Get-SimulatedHint'
         'Get-SimulatedTimeline'
         'Get-Volume'

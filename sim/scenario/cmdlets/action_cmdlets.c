@@ -88,10 +88,14 @@ static void act_on(struct cmdlet *cmdlet, const struct act *act) {
   if (!scenario->issued)
     status = scenario_wide(name, wide) ? act->request(cmdlet->api, cmdlet->cluster, wide, flags)
                                        : (uint32_t)WIN32_INVALID_PARAMETER;
-  if (status != WIN32_SUCCESS && status != WIN32_IO_PENDING)
+  if (status != WIN32_SUCCESS && status != WIN32_IO_PENDING) {
     cmdlet_error(cmdlet, status, "The request for '%s' was refused.", name);
-  else if (act->settled == NULL || !cmdlet_waits(cmdlet) || cmdlet_wait(cmdlet, act->settled, name))
+  } else if (act->settled == NULL || !cmdlet_waits(cmdlet) ||
+             cmdlet_wait(cmdlet, act->settled, name)) {
+    if (act->request == online_group)
+      cmdlet_report_failed_start(cmdlet, name);
     act->print(scenario, cmdlet->cluster, name);
+  }
 }
 
 void cmdlet_start_group(struct cmdlet *cmdlet) {

@@ -1,5 +1,6 @@
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "model/groups/group.h"
+#include "sim/scenario/reading/migration_failure.h"
 #include "sim/scenario/reading/scenario_wait.h"
 #include <string.h>
 
@@ -80,4 +81,10 @@ bool cmdlet_wait_for_move(struct cmdlet *cmdlet, world_condition *settled, const
                                    .settled = settled,
                                    .from = from};
   return wait_until(cmdlet, cmdlet->scenario->world != NULL ? settled : move_settled, &waiting);
+}
+
+void cmdlet_report_failed_start(struct cmdlet *cmdlet, const char *role) {
+  char text[MIGRATION_FAILURE_SIZE];
+  if (cmdlet_waits(cmdlet) && start_failure_text(cmdlet->scenario, role, text)[0] != '\0')
+    cmdlet_error(cmdlet, WIN32_SUCCESS, "%s", text);
 }

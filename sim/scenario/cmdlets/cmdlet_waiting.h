@@ -34,4 +34,7 @@ bool cmdlet_wait_for_move(struct cmdlet *cmdlet, world_condition *settled, const
 /* The node that has the group; "" on a simulated cluster, which shows a move at once. */
 void cmdlet_owner(struct cmdlet *cmdlet, const char *name, char owner[NAME_BYTES_MAX]);
 
+/* Reports an error if the role's VM has failed because it is not compatible with its owner. */
+void cmdlet_report_failed_start(struct cmdlet *cmdlet, const char *role);
+
 #endif

@@ -1,13 +1,10 @@
 /* Compare-VM returns an object for each incompatibility.  PowerShell collects them in a report. */
 #include "model/machines/migration_cause.h"
 #include "sim/scenario/cmdlets/adapter_selection.h"
-#include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/reading/migration_failure.h"
 #include <ctype.h>
-#include <stdio.h>
 
-static void add_finding(struct cmdlet *cmdlet, struct table *table, uint32_t vm,
-                        const struct incompatibility *found) {
+static void add_finding(struct cmdlet *cmdlet, uint32_t vm, const struct incompatibility *found) {
   const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
   const char *clause = migration_cause_text(found->cause), *source = "VirtualMachine";
   struct text message = {0};
@@ -27,18 +24,16 @@ static void add_finding(struct cmdlet *cmdlet, struct table *table, uint32_t vm,
     text_format(&message, "%c%s: '%s'.", toupper((unsigned char)clause[0]), clause + 1, detail);
   else
     text_format(&message, "%c%s.", toupper((unsigned char)clause[0]), clause + 1);
-  scenario_add_row(cmdlet->scenario, table,
-                   MEMBERS(found->message_id != 0 ? member_number("MessageId", found->message_id)
-                                                  : member_text("MessageId", NULL),
-                           member_text("Source", source),
-                           member_text("Message", text_get(&message)),
-                           member_text("SourceKey", id[0] != '\0' ? id : detail)));
+  scenario_print_list(cmdlet->scenario,
+                      MEMBERS(found->message_id != 0 ? member_number("MessageId", found->message_id)
+                                                     : member_text("MessageId", NULL),
+                              member_text("Source", source),
+                              member_text("Message", text_get(&message)),
+                              member_text("SourceKey", id[0] != '\0' ? id : detail)));
   text_free(&message);
 }
 
 void cmdlet_compare_vm(struct cmdlet *cmdlet) {
-  struct table table = {.column_count = 3,
-                        .columns = {{"MessageId", true}, {"Source", false}, {"Message", false}}};
   const char *name = cmdlet_value(cmdlet, "DestinationHost");
   struct move_plan plan = {.vm = cmdlet_vm(cmdlet)};
   if (plan.vm == CLUSTER_NONE)
@@ -60,6 +55,5 @@ void cmdlet_compare_vm(struct cmdlet *cmdlet) {
   plan.with_storage = cmdlet_argument(cmdlet, "IncludeStorage") != NULL ||
                       cmdlet_argument(cmdlet, "DestinationStoragePath") != NULL;
   for (struct incompatibility found = {0}; compatibility_next(cluster, &plan, &found);)
-    add_finding(cmdlet, &table, plan.vm, &found);
-  scenario_print_table(cmdlet->scenario, &table);
+    add_finding(cmdlet, plan.vm, &found);
 }

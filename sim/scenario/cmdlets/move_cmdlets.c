@@ -207,10 +207,13 @@ static void move_offline(struct cmdlet *cmdlet, const char *name, const char *no
   cmdlet_owner(cmdlet, name, from);
   if (!scenario->issued)
     status = group_moving_ask(scenario, cmdlet->cluster, name, node, ignored(cmdlet), context);
-  if (status != WIN32_SUCCESS && status != WIN32_IO_PENDING)
+  if (status != WIN32_SUCCESS && status != WIN32_IO_PENDING) {
     not_moved(cmdlet, status, name, node);
-  else if (!cmdlet_waits(cmdlet) || cmdlet_wait_for_move(cmdlet, cmdlet_group_settled, name, from))
+  } else if (!cmdlet_waits(cmdlet) ||
+             cmdlet_wait_for_move(cmdlet, cmdlet_group_settled, name, from)) {
+    cmdlet_report_failed_start(cmdlet, name);
     reader_print_group(scenario, cmdlet->cluster, name);
+  }
 }
 
 void cmdlet_move_group(struct cmdlet *cmdlet) {

@@ -147,9 +147,9 @@ static void add_switch(struct cmdlet *cmdlet, struct table *table, uint32_t devi
   string_list_free(&uplinks);
 }
 
-static void print_switch(struct cmdlet *cmdlet, uint32_t device, bool as_team) {
-  struct table table = table_of(as_team);
-  add_switch(cmdlet, &table, device, as_team);
+static void print_switch(struct cmdlet *cmdlet, uint32_t device) {
+  struct table table = table_of(false);
+  add_switch(cmdlet, &table, device, false);
   scenario_print_table(cmdlet->scenario, &table);
 }
 
@@ -305,7 +305,7 @@ void cmdlet_new_vm_switch(struct cmdlet *cmdlet) {
   hardware_edit_begin(&change.edit, CLUSTER_NONE);
   change.row = hardware_edit_add(&change.edit, hardware_of_host(change.host), HW_SWITCH);
   if (read_name(cmdlet, &change, "Name") && read_id(cmdlet, &change) && configure(cmdlet, &change))
-    print_switch(cmdlet, cmdlet_switch(cmdlet, change.host, change.name), false);
+    print_switch(cmdlet, cmdlet_switch(cmdlet, change.host, change.name));
 }
 
 static bool begin_change(struct cmdlet *cmdlet, struct switch_change *change) {
@@ -323,7 +323,7 @@ void cmdlet_set_vm_switch(struct cmdlet *cmdlet) {
   if (begin_change(cmdlet, &change) &&
       (cmdlet_argument(cmdlet, "NewName") == NULL || read_name(cmdlet, &change, "NewName")) &&
       configure(cmdlet, &change) && cmdlet_argument(cmdlet, "Passthru") != NULL)
-    print_switch(cmdlet, change.device, false);
+    print_switch(cmdlet, change.device);
 }
 
 void cmdlet_rename_vm_switch(struct cmdlet *cmdlet) {
@@ -337,7 +337,7 @@ void cmdlet_set_vm_switch_team(struct cmdlet *cmdlet) {
   if (!hardware_is_set(world_cluster(cmdlet->scenario->world), change.device, HW_SWITCH_TEAMING))
     (void)invalid(cmdlet, "The virtual switch was created without embedded teaming.");
   else if (configure(cmdlet, &change) && cmdlet_argument(cmdlet, "Passthru") != NULL)
-    print_switch(cmdlet, change.device, true);
+    print_switch(cmdlet, change.device);
 }
 
 void cmdlet_remove_vm_switch(struct cmdlet *cmdlet) {

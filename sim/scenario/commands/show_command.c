@@ -155,12 +155,13 @@ static void show_group(struct scenario *scenario, uint32_t index) {
   text_format(text, "%-22s : %llu (%s)\n", "StatusInformation", (unsigned long long)status,
               describe_group_status(status));
   const char *name = cluster_name(cluster, OBJECT_GROUP, index);
-  char failure[MIGRATION_FAILURE_SIZE];
+  char failure[MIGRATION_FAILURE_SIZE], start[MIGRATION_FAILURE_SIZE];
   scenario_return(
       scenario,
       MEMBERS(member_text("Name", name), member_text("OwnerNode", node_name(cluster, group->owner)),
               member_text("State", describe_group_state(group->state)),
               member_number("StatusInformation", status),
+              member_text("StartFailure", start_failure_text(scenario, name, start)),
               member_text("MigrationFailure", migration_failure_text(scenario, name, failure))));
 }
 

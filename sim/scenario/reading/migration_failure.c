@@ -3,18 +3,44 @@
 #include "model/hardware/disk_file.h"
 #include "model/hardware/hardware.h"
 #include "model/hardware/vm_storage.h"
+#include "model/machines/migration_cause.h"
 #include "model/reports/event_log.h"
+
+static uint32_t vm_of_role(const struct scenario *scenario, const char *role) {
+  if (scenario->world == NULL)
+    return CLUSTER_NONE;
+  const struct cluster *cluster = world_cluster(scenario->world);
+  uint32_t group = cluster_find(cluster, OBJECT_GROUP, role);
+  return group == CLUSTER_NONE ? CLUSTER_NONE : group_machine(cluster, group);
+}
 
 const char *migration_failure_text(const struct scenario *scenario, const char *role,
                                    char text[MIGRATION_FAILURE_SIZE]) {
-  if (scenario->world == NULL)
+  uint32_t vm = vm_of_role(scenario, role);
+  if (vm == CLUSTER_NONE)
     return "";
   const struct cluster *cluster = world_cluster(scenario->world);
-  uint32_t group = cluster_find(cluster, OBJECT_GROUP, role);
-  uint32_t vm = group == CLUSTER_NONE ? CLUSTER_NONE : group_machine(cluster, group);
-  if (vm == CLUSTER_NONE || cluster_vm(cluster, vm)->migration.phase != MIGRATION_FAILURE)
+  if (cluster_vm(cluster, vm)->migration.phase != MIGRATION_FAILURE)
     return "";
   struct logged entry = event_log_migration_failure(cluster, vm);
+  (void)event_log_text(cluster, &entry, text, MIGRATION_FAILURE_SIZE);
+  return text;
+}
+
+const char *start_failure_text(const struct scenario *scenario, const char *role,
+                               char text[MIGRATION_FAILURE_SIZE]) {
+  uint32_t index = vm_of_role(scenario, role);
+  if (index == CLUSTER_NONE)
+    return "";
+  const struct cluster *cluster = world_cluster(scenario->world);
+  const struct vm *vm = cluster_vm(cluster, index);
+  if (cluster_group(cluster, vm->group)->state != GROUP_FAILED ||
+      compatibility_kind(vm) == MOVE_KIND_LIVE)
+    return "";
+  uint8_t cause = compatibility_of_host(cluster, index, vm->host);
+  if (cause == MIGRATION_CAUSE_NONE)
+    return "";
+  struct logged entry = {.id = migration_cause_at_start(cause), .subject = index, .to = vm->host};
   (void)event_log_text(cluster, &entry, text, MIGRATION_FAILURE_SIZE);
   return text;
 }

@@ -12,6 +12,10 @@ enum { MIGRATION_FAILURE_SIZE = 3 * NAME_BYTES_MAX + 256 };
 const char *migration_failure_text(const struct scenario *scenario, const char *role,
                                    char text[MIGRATION_FAILURE_SIZE]);
 
+/* The same for a role whose VM has failed and cannot start on its owner's hardware. */
+const char *start_failure_text(const struct scenario *scenario, const char *role,
+                               char text[MIGRATION_FAILURE_SIZE]);
+
 /* The name of the switch or the path of the file that is at fault; "" for other causes. */
 const char *migration_failure_detail(const struct cluster *cluster, uint32_t vm,
                                      const struct incompatibility *found);

@@ -41,6 +41,7 @@ namespace Wsfcsim
             ClusterCmdlet.Ask(group, sentence, request);
             if (cmdlet.Seconds != 0)
                 cmdlet.WaitFor(() => Settled(group), cmdlet.Seconds);
+            Machines.ThrowIfStartFailed(cmdlet, group);
             cmdlet.WriteObject(group);
         }
 

@@ -153,6 +153,7 @@ namespace Wsfcsim
                         + $"MigrationFailureReason 0x{Number(machine, "MigrationFailureReason"):X8}."
                         + FailureCause(group)
                 );
+            ThrowIfStartFailed(cmdlet, group);
             return group;
         }
 
@@ -161,10 +162,28 @@ namespace Wsfcsim
             && (node == null ? !group.OwnerNode.Equals(source) : group.OwnerNode.Equals(node));
 
         /// <summary>The text of event 21502 after a space, or nothing.  ClusAPI does not report the cause.</summary>
-        private static string FailureCause(ClusterGroup group)
+        private static string FailureCause(ClusterGroup group, string member = "MigrationFailure")
         {
             string line = $"show group {Lines.Quote(group.ObjectName)} as {Lines.Quote(group.OwnerNode.ObjectName)}";
-            return (" " + Library.Run(line).Values.FirstOrDefault()?.Text("MigrationFailure")).TrimEnd();
+            return (" " + Library.Run(line).Values.FirstOrDefault()?.Text(member)).TrimEnd();
+        }
+
+        /// <summary>Throws if the role's VM has failed because it is not compatible with its owner.</summary>
+        internal static void ThrowIfStartFailed(ClusterCmdlet cmdlet, ClusterGroup group)
+        {
+            if (cmdlet.Seconds == 0)
+                return;
+            string cause;
+            try
+            {
+                cause = group.State == ClusterGroupState.Failed ? FailureCause(group, "StartFailure").Trim() : "";
+            }
+            catch (ClusterCmdletException)
+            {
+                return; // the group or the cluster went away during the wait
+            }
+            if (cause.Length > 0)
+                throw new ClusterCmdletException(cause);
         }
 
         private static bool Arrived(ClusterGroup group, ClusterResource machine)

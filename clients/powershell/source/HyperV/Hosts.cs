@@ -37,12 +37,5 @@ namespace Wsfcsim
             );
             return found;
         }
-
-        /// <summary>Enable-VMMigration: every simulated host takes part in migrations.</summary>
-        internal static void Set(ClusterCmdlet cmdlet) => cmdlet.Each(Named(cmdlet).Where(cmdlet.ShouldProcess), host =>
-            {
-                if (cmdlet.IsOn("Passthru"))
-                    cmdlet.WriteObject(Find(host));
-            });
     }
 }
