@@ -209,6 +209,25 @@ static const char *positional(const char *cmdlet, size_t position) {
                 {"Compare-VM", 1, "DestinationHost"},
                 {"Rename-VMSwitch", 1, "NewName"},
                 {"Get-VMIntegrationService", 1, "Name"},
+                {"New-VHD", 1, "SizeBytes"},
+                {"Resize-VHD", 1, "SizeBytes"},
+                {"Convert-VHD", 1, "DestinationPath"},
+                {"Merge-VHD", 1, "DestinationPath"},
+                {"Copy-Item", 1, "Destination"},
+                {"Move-Item", 1, "Destination"},
+                {"Checkpoint-VM", 1, "SnapshotName"},
+                {"Get-VMSnapshot", 1, "Name"},
+                {"Remove-VMSnapshot", 1, "Name"},
+                {"Remove-VMScsiController", 1, "ControllerNumber"},
+                {"Add-VMHardDiskDrive", 1, "ControllerType"},
+                {"Add-VMHardDiskDrive", 2, "ControllerNumber"},
+                {"Add-VMHardDiskDrive", 3, "ControllerLocation"},
+                {"Add-VMHardDiskDrive", 4, "Path"},
+                {"Remove-VMHardDiskDrive", 1, "ControllerType"},
+                {"Remove-VMHardDiskDrive", 2, "ControllerNumber"},
+                {"Remove-VMHardDiskDrive", 3, "ControllerLocation"},
+                {"Remove-VMDvdDrive", 1, "ControllerNumber"},
+                {"Remove-VMDvdDrive", 2, "ControllerLocation"},
                 {"Move-ClusterGroup", 1, "Node"},
                 {"Move-ClusterSharedVolume", 1, "Node"},
                 {"Set-ClusterParameter", 1, "Value"},
@@ -222,6 +241,9 @@ static const char *positional(const char *cmdlet, size_t position) {
     return "VMName";
   if (position == 0 && find(cmdlet, "Subnet") != PARAMETER_COUNT)
     return "Subnet";
+  if (position == 0 && find(cmdlet, "Name") == PARAMETER_COUNT &&
+      find(cmdlet, "Path") != PARAMETER_COUNT && !object_name_is(cmdlet, "Get-WinEvent"))
+    return "Path";
   if (position == 0 && object_name_is(cmdlet, "Remove-Cluster"))
     return "Cluster";
   if (position == 0 && find(cmdlet, "Name") == PARAMETER_COUNT)

@@ -3,6 +3,7 @@
 #include "model/machines/migration_cause.h"
 #include "model/reports/describe.h"
 #include "sim/scenario/cmdlets/hardware_cmdlet.h"
+#include "sim/scenario/cmdlets/vm_checkpoint_cmdlets.h"
 #include "sim/scenario/cmdlets/vm_object.h"
 
 /* --- what changes a VM prints nothing --- */
@@ -73,7 +74,8 @@ void cmdlet_stop_vm(struct cmdlet *cmdlet) {
 }
 
 void cmdlet_remove_vm(struct cmdlet *cmdlet) {
-  on_vm(cmdlet, EVENT_DELETE_VM);
+  if (cmdlet_merge_before_removal(cmdlet))
+    on_vm(cmdlet, EVENT_DELETE_VM);
 }
 
 /* --- Get-VM --- */

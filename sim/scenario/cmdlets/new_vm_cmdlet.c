@@ -5,6 +5,7 @@
 #include "sim/scenario/cmdlets/adapter_selection.h"
 #include "sim/scenario/cmdlets/hardware_cmdlet.h"
 #include "sim/scenario/cmdlets/setting_value.h"
+#include "sim/scenario/cmdlets/vm_drive.h"
 #include "sim/scenario/cmdlets/vm_object.h"
 #include <stdio.h>
 #include <string.h>
@@ -67,7 +68,9 @@ void cmdlet_new_vm(struct cmdlet *cmdlet) {
     return;
   }
   if (!read_version(cmdlet, &edit, vm.node) || !read_boot_device(cmdlet, &edit, generation) ||
-      !new_vm_add_adapter(cmdlet, &edit, vm.node) || !cmdlet_check_edit(cmdlet, &edit))
+      !new_vm_add_adapter(cmdlet, &edit, vm.node) ||
+      !new_vm_add_disks(cmdlet, &edit, vm.node, vm.name, generation) ||
+      !cmdlet_check_edit(cmdlet, &edit))
     return;
   uint32_t status = world_define_vm(scenario->world, &vm);
   if (status != WIN32_SUCCESS) {

@@ -1,5 +1,7 @@
 #include "sim/scenario/cmdlets/vm_object.h"
 #include "model/hardware/automatic_action.h"
+#include "model/hardware/disk_growth.h"
+#include "model/hardware/vm_checkpoint.h"
 #include "model/hardware/vm_memory.h"
 #include "model/hardware/vm_version.h"
 #include "model/machines/virtual_machine.h"
@@ -98,6 +100,12 @@ static void add_details(struct hardware_object *object, const struct world *worl
                          ? hardware_number(cluster, owner, HW_VM_CRITICAL_TIMEOUT)
                          : world_timing(world, "critical") / 60000000;
   bool second = hardware_number(cluster, owner, HW_VM_GENERATION) == 2;
+  uint32_t checkpoint = (uint32_t)hardware_number(cluster, owner, HW_VM_CHECKPOINT);
+  hardware_object_add(
+      object,
+      MEMBERS(member_text("ParentSnapshotId",
+                          vm_checkpoint_id(cluster, checkpoint, object->words[object->count])),
+              member_text("ParentSnapshotName", vm_checkpoint_name(cluster, checkpoint))));
   hardware_object_add_settings(object, cluster, owner, "VirtualMachine");
   hardware_object_add_choice(object, "AutomaticStartAction", HW_VM_START_ACTION,
                              automatic_start_action(cluster, vm));
@@ -115,7 +123,9 @@ static void add_details(struct hardware_object *object, const struct world *worl
           member_bool("SmartPagingFileInUse", false),
           member_seconds("CreationTime", world_vm_created_at(world, vm)),
           member_text("PrimaryOperationalStatus",
-                      cluster_vm(cluster, vm)->critical ? "Degraded" : "Ok"),
+                      cluster_vm(cluster, vm)->critical || disk_growth_has_paused(cluster, vm)
+                          ? "Degraded"
+                          : "Ok"),
           member_text("VirtualMachineType", "RealizedVirtualMachine"),
           member_text("VirtualMachineSubType", second ? "Generation2" : "Generation1"),
           member_text("ReplicationState", "Disabled"), member_text("ReplicationMode", "None"),
@@ -129,6 +139,7 @@ void vm_object_add_row(struct scenario *scenario, struct table *table, uint32_t 
   const struct vm *vm = cluster_vm(cluster, index);
   uint64_t assigned = virtual_machine_has_partition(vm->state) ? vm->memory : 0;
   uint64_t up = world_uptime(scenario->world, index) / 1000 * 1000;
+  bool full = disk_growth_has_paused(cluster, index);
   bool beats = hardware_number(cluster, hardware_of_vm(index), HW_VM_HEARTBEAT_SERVICE) != 0;
   char uptime[48], id[GUID_TEXT], version[SETTING_VERSION_SIZE], volume[SHARED_VOLUME_NAME_MAX];
   const char *path =
@@ -140,18 +151,19 @@ void vm_object_add_row(struct scenario *scenario, struct table *table, uint32_t 
   cluster_guid(cluster, OBJECT_VM, index, id);
   hardware_object_add(
       &object,
-      MEMBERS(member_text("Name", cluster_name(cluster, OBJECT_VM, index)),
-              member_text("State", state_word(vm)),
-              member_shown_as(member_number("CPUUsage", 0), "CPUUsage(%)", "0"),
-              member_number("MemoryAssigned", assigned),
-              member_shown_as(member_seconds("Uptime", up), "Uptime", uptime),
-              member_text("Status", status_words(vm)),
-              member_text("Version", setting_version_text(vm_version(cluster, index), version)),
-              member_text("ComputerName", cluster_name(cluster, OBJECT_NODE, vm->host)),
-              member_text("Id", id), member_bool("IsClustered", vm->group != CLUSTER_NONE),
-              member_number("MemoryStartup", vm_memory_startup(cluster, index)),
-              member_text("Heartbeat", beats || assigned == 0 ? heartbeat_word(vm) : "Disabled"),
-              member_text("Path", path)));
+      MEMBERS(
+          member_text("Name", cluster_name(cluster, OBJECT_VM, index)),
+          member_text("State", full ? "PausedCritical" : state_word(vm)),
+          member_shown_as(member_number("CPUUsage", 0), "CPUUsage(%)", "0"),
+          member_number("MemoryAssigned", assigned),
+          member_shown_as(member_seconds("Uptime", up), "Uptime", uptime),
+          member_text("Status", full ? "Disk(s) encountered critical IO errors" : status_words(vm)),
+          member_text("Version", setting_version_text(vm_version(cluster, index), version)),
+          member_text("ComputerName", cluster_name(cluster, OBJECT_NODE, vm->host)),
+          member_text("Id", id), member_bool("IsClustered", vm->group != CLUSTER_NONE),
+          member_number("MemoryStartup", vm_memory_startup(cluster, index)),
+          member_text("Heartbeat", beats || assigned == 0 ? heartbeat_word(vm) : "Disabled"),
+          member_text("Path", path)));
   hardware_object_show_megabytes(&object, "MemoryAssigned", "MemoryAssigned(M)");
   if (scenario->answer != NULL)
     add_details(&object, scenario->world, index, path);

@@ -120,7 +120,10 @@ static bool are_values(struct scenario *scenario, const struct words *words) {
     if (!object_text_is_utf8(word->text))
       return scenario_bad(scenario, word->column,
                           "expected well-formed UTF-8; save the file as UTF-8 or UTF-16 (Unicode)");
-    if ((word->text[0] == '$' && is_powershells(word)) ||
+    /* The documented way to eject a DVD. */
+    bool ejects =
+        i > 0 && object_name_is(word->text, "$null") && object_name_is(word[-1].text, "-Path");
+    if ((word->text[0] == '$' && !ejects && is_powershells(word)) ||
         (i > 0 && !word->quoted && is_expression(word)))
       return powershells(scenario, word);
   }
