@@ -10,7 +10,7 @@ host NODE3 memory=64GiB
 network LAN bandwidth=10Gbit address=192.0.2.0/24
 disk 1 size=1TiB gpt free=600GiB
 vm SQL on NODE2 memory=4GiB
-New-Cluster -Name LAB -Node NODE1,NODE2,NODE3 -StaticAddress 192.0.2.20
+New-Cluster -Name LAB -Node NODE1,NODE2,NODE3 -StaticAddress 192.0.2.20/25
 Get-ClusterAvailableDisk | Add-ClusterDisk
 advance 1min
 Add-ClusterSharedVolume "Cluster Disk 1"
@@ -24,7 +24,7 @@ advance 1min
     }
 
     It 'is found by its full name, its address, and those of the cluster' {
-        $null = Move-ClusterGroup 'Cluster Group' NODE2
+        $null = Move-ClusterGroup 'Cluster Group' node2.corp.test
         foreach ($name in "node2.$((Get-Cluster).Domain)", '192.0.2.102', 'LAB', 'lab.corp.test', '192.0.2.20') {
             (Get-CimInstance Win32_ComputerSystem -ComputerName $name).Name | Should -BeExactly NODE2
             (Get-VM -ComputerName $name).Name | Should -Be SQL
@@ -42,6 +42,7 @@ advance 1min
     It 'has the same address in every view' {
         (Get-NetIPAddress -CimSession NODE2 -AddressFamily IPv4).IPAddress | Should -Be 192.0.2.102
         (Get-ClusterNetworkInterface -Node NODE2).Ipv4Addresses | Should -Be 192.0.2.102
+        (Get-ClusterResource 'Cluster IP Address' | Get-ClusterParameter SubnetMask).Value | Should -Be 255.255.255.128
     }
 
     It 'has processors, and free memory that follows its VMs' {

@@ -1,5 +1,6 @@
 /* Cmdlets that create the cluster, and make a machine a role. */
 #include "model/control/control_codes.h"
+#include "model/hardware/network_address.h"
 #include "model/properties/property_list.h"
 #include "model/reports/describe.h"
 #include "model/state/object_guid.h"
@@ -48,12 +49,16 @@ static bool read_addresses(const struct cmdlet *cmdlet, CREATE_CLUSTER_CONFIG *c
   size_t count = asked == NULL ? 1 : asked->value_count;
   for (size_t i = 0; i < count; i++) {
     const char *address = asked == NULL ? "0.0.0.0" : asked->values[i];
-    uint32_t number = 0;
-    if (!request_reads_address(address, &number) || !scenario_wide(address, texts[i]))
+    struct subnet subnet = {0};
+    char without_length[IPV4_TEXT_SIZE];
+    if (subnet_parse(address, &subnet))
+      address = ipv4_format(subnet.address, without_length);
+    if (!ipv4_parse(address, &subnet.address) || !scenario_wide(address, texts[i]))
       return scenario_bad(cmdlet->scenario, asked->column,
                           "-StaticAddress '%s': expected an IPv4 address such as 10.0.0.20",
                           address);
-    entries[i] = (CLUSTER_IP_ENTRY){.lpszIpAddress = texts[i]};
+    entries[i] =
+        (CLUSTER_IP_ENTRY){.lpszIpAddress = texts[i], .dwPrefixLength = subnet.prefix_length};
   }
   config->cIpEntries = (DWORD)count;
   config->pIpEntries = entries;

@@ -59,6 +59,7 @@ namespace Wsfcsim
                         ?.ForEach(name =>
                             ClusterHandle.Connect(name == "." || ClusterObject.Same(name, "localhost") ? null : name)
                         );
+                HostNames.Shorten(this);
                 Run();
             });
 

@@ -28,7 +28,7 @@ namespace Wsfcsim
                 ? address
                 : host?.Addresses.Select(one => IPAddress.Parse(one.Address)).FirstOrDefault();
 
-        /// <summary>Tries a port, or pings if it is 0. A failure takes time, so a waiting loop makes progress.</summary>
+        /// <summary>Tries a port, or pings if it is 0. A failure takes time, so that waiting loops end.</summary>
         internal static bool Probe(HostFacts? host, int port, int timeoutSeconds)
         {
             if (host?.Answers == true && (port == 0 || IsOpen(host, port)))
