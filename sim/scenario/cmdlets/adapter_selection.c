@@ -6,7 +6,6 @@
 #include "model/state/object_guid.h"
 #include "sim/scenario/cmdlets/switch_cmdlets.h"
 #include "sim/scenario/language/powershell_table.h"
-#include <ctype.h>
 #include <stdio.h>
 
 const char *adapter_id(const struct cluster *cluster, uint32_t vm, uint32_t device,
@@ -21,7 +20,8 @@ const char *adapter_id(const struct cluster *cluster, uint32_t vm, uint32_t devi
   object_guid_write(digest_number(key, vm), own);
   snprintf(id, ADAPTER_ID_SIZE, "Microsoft:%s\\%s", owner, own);
   for (char *c = id + sizeof "Microsoft"; *c != '\0'; c++)
-    *c = (char)toupper((unsigned char)*c);
+    if (*c >= 'a')
+      *c = (char)(*c - 'a' + 'A');
   return id;
 }
 

@@ -387,7 +387,9 @@ bool cmdlet_take_parameters(struct cmdlet *cmdlet, const struct words *words) {
   cmdlet->name = words->word[0].text;
   cmdlet->column = words->word[0].column;
   char *text = cmdlet->text;
-  size_t position = cmdlet_has_named(words) ? 1 : 0;
+  /* Where -VMName comes first, -Name is that of a device. */
+  size_t position =
+      cmdlet_has_named(words) && find(cmdlet->name, "VMName") == PARAMETER_COUNT ? 1 : 0;
   for (size_t i = 1; i < words->count;) {
     const struct word *word = &words->word[i];
     bool named = word->text[0] == '-' && !word->quoted;

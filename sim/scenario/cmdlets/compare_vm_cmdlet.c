@@ -2,11 +2,11 @@
 #include "model/machines/migration_cause.h"
 #include "sim/scenario/cmdlets/adapter_selection.h"
 #include "sim/scenario/reading/migration_failure.h"
-#include <ctype.h>
 
 static void add_finding(struct cmdlet *cmdlet, uint32_t vm, const struct incompatibility *found) {
   const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
   const char *clause = migration_cause_text(found->cause), *source = "VirtualMachine";
+  int capital = clause[0] >= 'a' ? clause[0] - 'a' + 'A' : clause[0];
   struct text message = {0};
   char id[ADAPTER_ID_SIZE] = "";
   if (found->cause == LOG_ID_MIGRATION_NO_SWITCH ||
@@ -21,9 +21,9 @@ static void add_finding(struct cmdlet *cmdlet, uint32_t vm, const struct incompa
   if (found->cause == LOG_ID_MIGRATION_NO_SWITCH) /* scripts read the name from this wording */
     text_format(&message, "Could not find Ethernet switch '%s'.", detail);
   else if (detail[0] != '\0')
-    text_format(&message, "%c%s: '%s'.", toupper((unsigned char)clause[0]), clause + 1, detail);
+    text_format(&message, "%c%s: '%s'.", capital, clause + 1, detail);
   else
-    text_format(&message, "%c%s.", toupper((unsigned char)clause[0]), clause + 1);
+    text_format(&message, "%c%s.", capital, clause + 1);
   scenario_print_list(cmdlet->scenario,
                       MEMBERS(found->message_id != 0 ? member_number("MessageId", found->message_id)
                                                      : member_text("MessageId", NULL),
