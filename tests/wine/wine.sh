@@ -64,8 +64,8 @@ run() {
   name=$1
   shift
   code=0
-  "$wine" "$name" "$@" </dev/null >out 2>&1 || code=$?
-  tr -d '\r' <out >here
+  "$wine" "$name" "$@" </dev/null >out 2>errors || code=$?
+  cat out errors | tr -d '\r' >here
 }
 
 run loaded_library.exe
@@ -76,7 +76,8 @@ LC_ALL=C comm -13 exported wanted >missing
 [ ! -s missing ] || fail "names that are missing: $(head -n 5 missing)"
 for arguments in 'SQL01 NODE2' 'SQL09 NODE2' 'SQL01 NODE9'; do
   # shellcheck disable=SC2086 # two words
-  ./move_vm $arguments >there 2>&1 || true
+  ./move_vm $arguments >there 2>errors || true
+  cat errors >>there
   # shellcheck disable=SC2086
   run move_vm.exe $arguments
   cmp -s here there || fail "move_vm $arguments: $(diff there here)"
@@ -88,14 +89,15 @@ done
 
 # The suite on a loaded clusapi.dll: what libclusapi.so gives on Linux.  The system's, which is
 # Wine's own, is refused.
-# In any order: here stderr comes at once, there at the end.
+# The two streams are kept apart, or an error could land in the middle of a buffered line.
 without_time() {
   sed 's/, [0-9.]* s$//' | LC_ALL=C sort
 }
 elsewhere="run --backend win32 --known-differences $root/tests/known_differences.txt"
 for folder in start-here ''; do
   # shellcheck disable=SC2086 # words
-  "$build/wsfcsim" $elsewhere --library "$build/libclusapi.so" "$root/scenarios/$folder" 2>&1 | without_time >there || true
+  "$build/wsfcsim" $elsewhere --library "$build/libclusapi.so" "$root/scenarios/$folder" >out 2>errors || true
+  cat out errors | without_time >there
   # shellcheck disable=SC2086
   run "$windows/wsfcsim.exe" $elsewhere --library clusapi.dll "$root/scenarios/$folder"
   without_time <here >here_too
