@@ -95,20 +95,21 @@ static size_t lay_out(const struct cluster_limits *limits, struct engine *engine
   at += aligned((elements) * sizeof *engine->field);
   ENGINE_ARRAYS(ARRAY)
   ENGINE_WORKSPACE(ARRAY)
+#define LIST(list, elements)                                                                       \
+  if (engine != NULL)                                                                              \
+    engine->list.capacity = (elements);                                                            \
+  ARRAY(list.touched, elements, 0)                                                                 \
+  ARRAY(list.rows, elements, 0)
+  LIST(touched_transfers, limits->vms)
+  LIST(touched_notices, ENGINE_NOTIFICATIONS_MAX)
+  LIST(touched_log, ENGINE_LOG_MAX)
+  LIST(touched_timers, engine_timer_count(limits))
+  for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++) {
+    LIST(touched_objects[kind], cluster_limit(limits, (enum object_kind)kind))
+  }
+#undef LIST
 #undef ARRAY
   return at;
-}
-
-static bool allocate_lists(struct engine *engine, const struct cluster_limits *limits) {
-  bool ok = touch_list_allocate(&engine->touched_transfers, limits->vms);
-  ok = touch_list_allocate(&engine->touched_notices, ENGINE_NOTIFICATIONS_MAX) && ok;
-  ok = touch_list_allocate(&engine->touched_log, ENGINE_LOG_MAX) && ok;
-  ok = touch_list_allocate(&engine->touched_timers, engine_timer_count(limits)) && ok;
-  for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
-    ok = touch_list_allocate(&engine->touched_objects[kind],
-                             cluster_limit(limits, (enum object_kind)kind)) &&
-         ok;
-  return ok;
 }
 
 /* One block for all of it.  Few clusters are as large as Windows allows: the system gives zeroed
@@ -121,10 +122,6 @@ struct engine *engine_create(const struct cluster_settings *settings) {
   if (engine == NULL)
     return NULL;
   (void)lay_out(limits, engine);
-  if (!allocate_lists(engine, limits)) {
-    engine_destroy(engine);
-    return NULL;
-  }
   model_init_sparse(engine->cluster, model_size(limits), settings);
   event_queue_init(&engine->queue, engine->queue.timers, engine->queue.heap,
                    engine_timer_count(limits), &engine->touched_timers);
@@ -225,12 +222,6 @@ bool engine_copy(struct engine *to, const struct engine *from) {
 void engine_destroy(struct engine *engine) {
   if (engine == NULL)
     return;
-  touch_list_free(&engine->touched_transfers);
-  touch_list_free(&engine->touched_timers);
-  touch_list_free(&engine->touched_log);
-  touch_list_free(&engine->touched_notices);
-  for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
-    touch_list_free(&engine->touched_objects[kind]);
   view_blocks_free(engine);
   configuration_copies_free(&engine->copies);
   free(engine);
