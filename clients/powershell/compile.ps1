@@ -114,9 +114,16 @@ function Add-Enum($enum) {
     }
 }
 
+# Base classes that parameters have as their type.
+$bases = @{
+    VMIdeController = 'VMDriveController'; VMScsiController = 'VMDriveController'
+    VirtualMachine = 'VirtualMachineBase'; VMSnapshot = 'VirtualMachineBase'
+}
+
 function Add-Class($class) {
     $isComponent = $class.Group.Where({ $_.property -cin 'VMId', 'VMName', 'Id' }).Count -eq 3
-    Add "public sealed partial class $($class.Name)$($isComponent ? ' : Wsfcsim.IVMComponent' : '') {"
+    $parents = $bases[$class.Name], ($isComponent ? 'Wsfcsim.IVMComponent' : $null) -ne $null -join ', '
+    Add "public sealed partial class $($class.Name)$($parents ? " : $parents" : '') {"
     if ($isComponent) { Add 'object Wsfcsim.IVMComponent.Id => Id;' }
     foreach ($property in $class.Group) {
         $type = PropertyType $property.type
@@ -149,7 +156,7 @@ function Add-Module([string]$name, [hashtable]$traits) {
     $module.classes | ForEach-Object { Enter-Namespace $_.Name; Add-Class $_ }
     $module.missing.Keys | Where-Object { $_ -notin $live } | Sort-Object | ForEach-Object {
         Enter-Namespace $_
-        Add ($module.missing[$_] -eq 'enum' ? "public enum $_ { }" : "public sealed class $_ { private $_() { } }")
+        Add ($module.missing[$_] -eq 'enum' ? "public enum $_ { }" : "public class $_ { internal $_() { } }")
     }
     Add '}'
 }

@@ -10,5 +10,8 @@ if ($env:PATH -notlike "$programs*") { $env:PATH = $programs + [System.IO.Path]:
 if (-not (Get-PSDrive C -ErrorAction Ignore)) {
     $null = New-PSDrive C FileSystem ([Wsfcsim.Library]::MakeDrive()) -Scope Global
 }
+if (-not $IsWindows -and -not (Get-PSDrive D -ErrorAction Ignore)) {
+    $null = New-PSDrive D FileSystem ([Wsfcsim.HostDrives]::MakeDataDrive()) -Scope Global
+}
 $manifest = Import-PowerShellDataFile (Join-Path $PSScriptRoot Wsfcsim.psd1)
 Export-ModuleMember -Cmdlet $manifest.CmdletsToExport -Function $manifest.FunctionsToExport -Alias $manifest.AliasesToExport

@@ -1,5 +1,6 @@
 /* The cmdlets for the hard disk drives, DVD drives and controllers of a VM. */
 #include "model/hardware/vm_storage.h"
+#include "model/state/object_guid.h"
 #include "sim/scenario/cmdlets/disk_file_edit.h"
 #include "sim/scenario/cmdlets/vm_drive.h"
 #include "sim/scenario/language/powershell_table.h"
@@ -92,10 +93,11 @@ static void add_drive_row(struct cmdlet *cmdlet, struct table *table,
   uint32_t file = vm_storage_file_in(drives->cluster, drives->devices[slot]);
   bool dvd = drives->contents[slot] == SLOT_DVD;
   struct hardware_object object = {0};
-  char name[80], id[16];
+  char name[80], id[64], guid[GUID_TEXT];
+  cluster_guid(drives->cluster, OBJECT_VM, drives->vm, guid);
   snprintf(name, sizeof name, "%s Drive on %s controller number %u at location %u",
            dvd ? "DVD" : "Hard", slot_type(slot), slot_controller(slot), slot % CONTROLLER_SLOTS);
-  snprintf(id, sizeof id, "%u", slot);
+  snprintf(id, sizeof id, "Microsoft:%s\\%u\\D", guid, slot);
   vm_drives_add_owner(&object, cmdlet->scenario->world, drives);
   hardware_object_add(
       &object,

@@ -83,7 +83,9 @@ namespace Wsfcsim
         {
             try
             {
+                HostDrives.Import();
                 work();
+                HostDrives.ExportAfter(CmdletName);
             }
             catch (ClusterCmdletException e)
             {

@@ -23,6 +23,10 @@ namespace Microsoft.HyperV.PowerShell
                     .Run("Get-VMIntegrationService -VMName " + Lines.Quote(vm.MachineName))
                     .Values.Select(row => row.ToInstance<VMIntegrationComponent>())
                     .ToList(),
+            ["HardDrives"] = vm => Drives.HardDisks(vm.MachineName),
+            ["DVDDrives"] = vm => Drives.Dvds(vm.MachineName),
+            ["ParentCheckpointId"] = vm => vm.ParentSnapshotId,
+            ["ParentCheckpointName"] = vm => vm.ParentSnapshotName,
             // Since Windows Server 2016, guests update their integration services themselves.
             ["IntegrationServicesVersion"] = vm => new Version(0, 0),
             ["IntegrationServicesState"] = vm => "",

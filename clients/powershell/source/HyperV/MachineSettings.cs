@@ -11,39 +11,6 @@ namespace Wsfcsim
 {
     internal static class MachineSettings
     {
-        private static readonly string[] Paths = { "Path", "VHDPath", "NewVHDPath" };
-
-        // Most scripts pass these to New-VM, so they cause a warning instead of an error.
-        private static readonly string[] Hardware = { "SwitchName", "NewVHDSizeBytes" };
-
-        internal static void New(ClusterCmdlet cmdlet)
-        {
-            string name = cmdlet.Value("Name", "New Virtual Machine");
-            string? volume = Paths
-                .Where(cmdlet.Has)
-                .Select(path => VolumeOf(cmdlet.Value(path, "")))
-                .FirstOrDefault(its => its != null);
-            List<string> dropped = (volume == null ? Hardware.Concat(Paths) : Hardware).Where(cmdlet.Has).ToList();
-            cmdlet.Each(Hosts.Named(cmdlet).Where(host => cmdlet.ShouldProcess(name)), host =>
-            {
-                Lines.Send(
-                    cmdlet,
-                    "New-VM" + Lines.Arguments(cmdlet, Hardware.Concat(Paths).ToArray()),
-                    "-ComputerName",
-                    host
-                );
-                Store(name, volume);
-                if (dropped.Count > 0)
-                    cmdlet.WriteWarning(
-                        $"'{name}' was made without what is not modelled: -{string.Join(", -", dropped)}."
-                    );
-                cmdlet.WriteObject(
-                    new MachineReading(" -Name " + Lines.Quote(name)).Machines.Where(machine => machine.Equals(name)),
-                    true
-                );
-            });
-        }
-
         internal static void Rename(ClusterCmdlet cmdlet) =>
             VirtualMachines.Each(cmdlet, machine =>
                 Lines.Send(cmdlet, "Set-VM", "-Name", machine.MachineName, "-NewVMName", cmdlet.Value("NewName", ""))

@@ -74,6 +74,9 @@ namespace Wsfcsim
         /// <summary>Returns the pending warning, or null, and clears it so that it is shown only once.</summary>
         internal static string TakeWarning() => System.Threading.Interlocked.Exchange(ref _warning, null);
 
+        internal static void Warn(string text) =>
+            _warning = _warning == null || _warning == text ? text : _warning + "\n" + text;
+
         private static MethodInfo _load;
         private static IntPtr _library;
 
@@ -275,6 +278,7 @@ namespace Wsfcsim
                 _early = null;
                 HostClock.Reset(read.Time);
                 BeOnFirstNode();
+                HostDrives.Reset();
                 return read;
             }
         }
@@ -297,6 +301,7 @@ namespace Wsfcsim
                 _early = null;
                 HostClock.Reset(read.Time);
                 BeOnFirstNode();
+                HostDrives.Reset();
                 return read;
             }
         }
@@ -316,7 +321,21 @@ namespace Wsfcsim
         public static Answer Run(string line)
         {
             Begin();
+            HostDrives.Import();
             return Read(ClusApi.WsfcsimCommand(Encoding.UTF8.GetBytes(line + "\0")));
+        }
+
+        /// <summary>Runs a query without counting as the cluster's first use. Empty if it cannot run.</summary>
+        internal static IReadOnlyList<Record> Peek(string line)
+        {
+            try
+            {
+                return Read(ClusApi.WsfcsimCommand(Utf8(line))).Values;
+            }
+            catch (ClusterCmdletException)
+            {
+                return Array.Empty<Record>();
+            }
         }
 
         public static TimeSpan Time => Run("").Time;

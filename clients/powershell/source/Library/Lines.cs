@@ -48,6 +48,11 @@ namespace Wsfcsim
         internal static string NameOf(object item) =>
             LanguagePrimitives.ConvertTo<string>(PSObject.AsPSObject(item).Properties["Name"]?.Value ?? item);
 
+        private static string Word(ClusterCmdlet cmdlet, string parameter, object value) =>
+            value is string path && parameter.EndsWith("Path", StringComparison.Ordinal)
+                ? Quote(HostDrives.Translate(cmdlet, path))
+                : Word(value ?? "");
+
         private static string Word(object value) =>
             string.Join(
                 ",",
@@ -65,7 +70,9 @@ namespace Wsfcsim
                     )
                     .Where(pair => !(pair.Value is SwitchParameter off && !off))
                     .Select(pair =>
-                        pair.Value is SwitchParameter ? $" -{pair.Key}" : $" -{pair.Key} {Word(pair.Value ?? "")}"
+                        pair.Value is SwitchParameter
+                            ? $" -{pair.Key}"
+                            : $" -{pair.Key} {Word(cmdlet, pair.Key, pair.Value)}"
                     )
             );
 

@@ -86,6 +86,7 @@ namespace Wsfcsim
         protected override void Run()
         {
             Answer answer = Library.Run(string.Join(" ", Command));
+            HostDrives.ExportAfterLine(string.Join(" ", Command));
             Warn(answer);
             foreach (ClusterCmdletException refusal in answer.Errors)
                 WriteError(new ErrorRecord(refusal, "Refused", ErrorCategory.NotSpecified, null));

@@ -36,10 +36,11 @@ namespace Wsfcsim
             // Runspaces would share the template's dictionary.
             state.SetVariable("PSDefaultParameterValues", new DefaultParameterDictionary());
             if (!state.Drive.GetAll().Any(drive => drive.Name == "C"))
-                state.Drive.New(
-                    new PSDriveInfo("C", state.Provider.GetOne("FileSystem"), Drive.Value, "", null),
-                    "global"
-                );
+                foreach (var (letter, root) in new[] { ("C", Drive.Value), ("D", HostDrives.MakeDataDrive()) })
+                    state.Drive.New(
+                        new PSDriveInfo(letter, state.Provider.GetOne("FileSystem"), root, "", null),
+                        "global"
+                    );
         }
 
         public void Dispose() => _runspace.Dispose();

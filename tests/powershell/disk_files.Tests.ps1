@@ -1,0 +1,40 @@
+# PowerShell's own file cmdlets act on simulated virtual disks.
+Describe 'A shared volume' -Skip:$IsWindows {
+    BeforeEach {
+        $null = Start-SimulatedCluster (Join-Path $PSScriptRoot cluster.scn) -Clock virtual
+        $script:folder = 'C:\ClusterStorage\Volume1'
+        function Get-FreeSpace { (Get-ClusterSharedVolume).SharedVolumeInfo.Partition.FreeSpace }
+    }
+
+    It 'is an empty folder in each new cluster' {
+        $null = New-VHD $folder\a.vhdx 1GB
+        $null = Start-SimulatedCluster (Join-Path $PSScriptRoot cluster.scn) -Clock virtual
+        Test-Path $folder -PathType Container | Should -BeTrue
+        Get-ChildItem $folder | Should -BeNullOrEmpty
+    }
+
+    It 'follows copies, moves and deletions' {
+        $free = Get-FreeSpace
+        $disk = New-VHD (Join-Path $folder a.vhdx) 1GB -Fixed
+        Copy-Item $disk.Path $folder\b.vhdx
+        Rename-Item $disk.Path c.vhdx
+        (Get-ChildItem $folder | Get-VHD).Path | Should -Be "$folder\b.vhdx", "$folder\c.vhdx"
+        Get-FreeSpace | Should -Be ($free - 2 * $disk.FileSize)
+        Remove-Item $folder\*.vhdx
+        Get-FreeSpace | Should -Be $free
+    }
+
+    It 'keeps a disk that is in use' {
+        New-VM A -NewVHDPath $folder\a.vhdx -NewVHDSizeBytes 1GB | Start-VM
+        Remove-Item $folder\a.vhdx
+        "$(Get-VM A 3>&1)" | Should -BeLike '*undone*in use*'
+        Test-Path $folder\a.vhdx | Should -BeTrue
+    }
+
+    It 'writes nothing outside its folder' {
+        $link = New-Item -ItemType SymbolicLink (Join-Path (Convert-Path $folder) link) -Target $TestDrive
+        $null = New-VHD $folder\link\a.vhdx, "C:\..\..\..$TestDrive\b.vhdx", $TestDrive/c.vhdx 1GB
+        $link.Delete()
+        Get-ChildItem $TestDrive | Should -BeNullOrEmpty
+    }
+}
