@@ -27,10 +27,10 @@ A|Inside|Internal|
 PLAIN|A|Network Adapter||00155D800000|1|Untagged|0
 TAGGED|A|Network Adapter|Guests|00155D800001|1|Access|7
 END
-expect 0 "the scenario runs" "$wsfcsim" run views.scn --rewrite
-expect 0 "it is stored" "$wsfcsim" run views.scn --db views.db
+expect 0 rewritten "$wsfcsim" run views.scn --rewrite
+expect 0 " 0 differences" "$wsfcsim" run views.scn --db views.db
 sqlite3 views.db 'SELECT * FROM v_switch ORDER BY Name; SELECT * FROM v_adapter ORDER BY vm' >rows.txt
-expect 0 "the views have these rows" diff expected.txt rows.txt
+expect 0 identical diff -s expected.txt rows.txt
 
 # shellcheck disable=SC2154 # of expect.sh
 [ "$bad" = 0 ]
