@@ -1,4 +1,5 @@
 #include "model/step.h"
+#include "model/cluster_removal.h"
 #include "model/control/property_setting.h"
 #include "model/groups/companions.h"
 #include "model/groups/core_group.h"
@@ -22,7 +23,6 @@
 #include "model/machines/vm_migration.h"
 #include "model/machines/vm_move.h"
 #include "model/machines/vm_settings.h"
-#include "model/nodes/cluster_removal.h"
 #include "model/nodes/cluster_stop.h"
 #include "model/nodes/cold_start.h"
 #include "model/nodes/eviction.h"

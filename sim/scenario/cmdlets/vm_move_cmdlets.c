@@ -10,6 +10,12 @@
 
 enum { WAIT_DAYS = 30 };
 
+static bool refuse(struct cmdlet *cmdlet, uint32_t status, const char *state) {
+  cmdlet_error(cmdlet, status, "The operation on '%s' failed: it is %s.",
+               cmdlet_value(cmdlet, "Name"), state);
+  return false;
+}
+
 static uint64_t next_in_queue(const struct cluster *cluster) {
   uint64_t next = 0;
   for (struct vm_move move = {.device = CLUSTER_NONE}; vm_move_next(cluster, &move);)
@@ -23,6 +29,9 @@ static bool request(struct cmdlet *cmdlet, struct vm_move move, bool with_storag
   bool runs = virtual_machine_has_partition(cluster_vm(cluster, move.vm)->state);
   uint32_t owner = hardware_of_vm(move.vm);
   struct hardware_edit edit;
+  if (vm_move_is_active(cluster, move.vm) ||
+      vm_migration_active(cluster_vm(cluster, move.vm)->migration.phase))
+    return refuse(cmdlet, WIN32_INVALID_STATE, "migrating");
   hardware_edit_begin(&edit, move.vm);
   hardware_edit_set(&edit, owner, HW_VM_MOVE_FAILURE, MOVE_FAILURE_INTERRUPTED); /* until it ends */
   hardware_edit_set(&edit, owner, HW_VM_MOVE_CHANGES_HOST, move.destination != move.source);
@@ -33,8 +42,7 @@ static bool request(struct cmdlet *cmdlet, struct vm_move move, bool with_storag
   hardware_edit_set(&edit, move.device, HW_MOVE_RUNNING, runs);
   hardware_edit_set(&edit, move.device, HW_MOVE_REMOTE,
                     runs && cmdlet_argument(cmdlet, "ComputerName") != NULL);
-  return cmdlet_check_edit(cmdlet, &edit) &&
-         (!with_storage || move_destinations_add(cmdlet, &edit, &move)) &&
+  return (!with_storage || move_destinations_add(cmdlet, &edit, &move)) &&
          cmdlet_apply_edit(cmdlet, &edit, NULL);
 }
 
@@ -79,12 +87,6 @@ void cmdlet_move_vm_storage(struct cmdlet *cmdlet) {
     wait_for_result(cmdlet);
 }
 
-static bool refuse(struct cmdlet *cmdlet, uint32_t status, const char *state) {
-  cmdlet_error(cmdlet, status, "The operation on '%s' failed: it is %s.",
-               cmdlet_value(cmdlet, "Name"), state);
-  return false;
-}
-
 /* Returns whether there is a move to wait for. */
 static bool move_to_host(struct cmdlet *cmdlet, struct vm_move move) {
   const struct cluster *cluster = world_view_of_machine(cmdlet->scenario->world, move.vm);
@@ -95,8 +97,11 @@ static bool move_to_host(struct cmdlet *cmdlet, struct vm_move move) {
   uint32_t status = vm->group == CLUSTER_NONE
                         ? (uint32_t)WIN32_SUCCESS
                         : vm_migration_start_refusal(cluster, move.vm, move.destination);
-  if (status != WIN32_SUCCESS)
-    return refuse(cmdlet, status, "clustered");
+  if (status != WIN32_SUCCESS) {
+    cmdlet_error(cmdlet, status, "The role of '%s' cannot be live migrated to '%s'.",
+                 cmdlet_value(cmdlet, "Name"), cmdlet_value(cmdlet, "DestinationHost"));
+    return false;
+  }
   if (runs && vm->state != VM_ENABLED)
     return refuse(cmdlet, WIN32_INVALID_STATE, describe_vm_state(vm->state));
   if (runs || with_storage || vm_move_incompatibility(cluster, &move) != MIGRATION_CAUSE_NONE)

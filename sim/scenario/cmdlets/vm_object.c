@@ -6,6 +6,7 @@
 #include "model/hardware/vm_version.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
+#include "model/machines/vm_move.h"
 #include "model/reports/describe.h"
 #include "model/resources/shared_volume.h"
 #include "sim/requests/world_hardware.h"
@@ -29,7 +30,9 @@ static const char *state_word(const struct vm *vm) {
   }
 }
 
-static const char *status_words(const struct vm *vm) {
+static const char *status_words(const struct vm *vm, struct vm_move move) {
+  if (!vm->critical && move.phase != VM_MOVE_ENDED && !vm_migration_active(vm->migration.phase))
+    return "Moving storage";
   return vm->critical ? "Cannot connect to virtual machine configuration storage"
          : vm_migration_active(vm->migration.phase) ? "Migrating virtual machine"
                                                     : "Operating normally";
@@ -151,19 +154,19 @@ void vm_object_add_row(struct scenario *scenario, struct table *table, uint32_t 
   cluster_guid(cluster, OBJECT_VM, index, id);
   hardware_object_add(
       &object,
-      MEMBERS(
-          member_text("Name", cluster_name(cluster, OBJECT_VM, index)),
-          member_text("State", full ? "PausedCritical" : state_word(vm)),
-          member_shown_as(member_number("CPUUsage", 0), "CPUUsage(%)", "0"),
-          member_number("MemoryAssigned", assigned),
-          member_shown_as(member_seconds("Uptime", up), "Uptime", uptime),
-          member_text("Status", full ? "Disk(s) encountered critical IO errors" : status_words(vm)),
-          member_text("Version", setting_version_text(vm_version(cluster, index), version)),
-          member_text("ComputerName", cluster_name(cluster, OBJECT_NODE, vm->host)),
-          member_text("Id", id), member_bool("IsClustered", vm->group != CLUSTER_NONE),
-          member_number("MemoryStartup", vm_memory_startup(cluster, index)),
-          member_text("Heartbeat", beats || assigned == 0 ? heartbeat_word(vm) : "Disabled"),
-          member_text("Path", path)));
+      MEMBERS(member_text("Name", cluster_name(cluster, OBJECT_VM, index)),
+              member_text("State", full ? "PausedCritical" : state_word(vm)),
+              member_shown_as(member_number("CPUUsage", 0), "CPUUsage(%)", "0"),
+              member_number("MemoryAssigned", assigned),
+              member_shown_as(member_seconds("Uptime", up), "Uptime", uptime),
+              member_text("Status", full ? "Disk(s) encountered critical IO errors"
+                                         : status_words(vm, vm_move_of(cluster, index))),
+              member_text("Version", setting_version_text(vm_version(cluster, index), version)),
+              member_text("ComputerName", cluster_name(cluster, OBJECT_NODE, vm->host)),
+              member_text("Id", id), member_bool("IsClustered", vm->group != CLUSTER_NONE),
+              member_number("MemoryStartup", vm_memory_startup(cluster, index)),
+              member_text("Heartbeat", beats || assigned == 0 ? heartbeat_word(vm) : "Disabled"),
+              member_text("Path", path)));
   hardware_object_show_megabytes(&object, "MemoryAssigned", "MemoryAssigned(M)");
   if (scenario->answer != NULL)
     add_details(&object, scenario->world, index, path);

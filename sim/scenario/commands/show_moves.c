@@ -6,12 +6,14 @@
 void show_moves(struct scenario *scenario) {
   const struct cluster *cluster = world_cluster(scenario->world);
   struct table table = {.column_count = 6,
+                        .unprinted = 1,
                         .columns = {{"Name", false},
                                     {"Phase", false},
                                     {"Bytes", true},
                                     {"Copied", true},
                                     {"BytesPerSecond", true},
                                     {"Error", false}}};
+  struct text errors = {0};
   bool any = false;
   for (uint32_t vm = 0; vm < cluster->count[OBJECT_VM]; vm++) {
     struct move_report report = world_report_move(scenario->world, vm);
@@ -31,8 +33,13 @@ void show_moves(struct scenario *scenario) {
                                          member_text("Error", report.error)));
     scenario_add_row(scenario, &table, object.members);
     any = true;
+    if (ended)
+      text_format(&errors, "%s\n", report.error);
   }
   if (!any)
     text_add(&scenario->output, "no move is in progress or has failed\n");
+  table.failed = table.failed || errors.failed;
   scenario_print_table(scenario, &table);
+  text_add(&scenario->output, text_get(&errors)); /* a column would cut them off */
+  text_free(&errors);
 }

@@ -1,4 +1,4 @@
-#include "model/nodes/cluster_removal.h"
+#include "model/cluster_removal.h"
 #include "model/derived.h"
 #include "model/hardware/disk_file.h"
 #include "model/hardware/vm_storage.h"

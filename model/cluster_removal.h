@@ -1,5 +1,5 @@
-#ifndef MODEL_NODES_CLUSTER_REMOVAL_H
-#define MODEL_NODES_CLUSTER_REMOVAL_H
+#ifndef MODEL_CLUSTER_REMOVAL_H
+#define MODEL_CLUSTER_REMOVAL_H
 /* DestroyCluster: deletes the configuration.  Hosts, networks, disks and VMs remain
  * (docs/fidelity/cmdlets.md, "remove-cluster"). */
 #include "model/state/effects.h"
