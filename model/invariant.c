@@ -69,11 +69,11 @@ static bool resource_mirrors(const struct cluster *cluster, uint32_t index) {
 
 static bool runs_with_storage(const struct cluster *cluster, uint32_t index) {
   const struct vm *vm = cluster_vm(cluster, index);
-  bool reached = storage_reached_by(cluster, vm, vm->host);
   if (vm->critical)
-    return vm->state == VM_PAUSED && !reached;
-  return reached || stands_still(vm) || !virtual_machine_has_partition(vm->state) ||
-         vm->state == VM_PAUSED || vm->state == VM_PAUSING;
+    return vm->state == VM_PAUSED && !storage_reached_by(cluster, vm, vm->host);
+  return stands_still(vm) || storage_reached_by(cluster, vm, vm->host) ||
+         !virtual_machine_has_partition(vm->state) || vm->state == VM_PAUSED ||
+         vm->state == VM_PAUSING;
 }
 
 static bool silent_guest_exists(const struct cluster *cluster, uint32_t index) {

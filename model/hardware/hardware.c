@@ -23,7 +23,7 @@ uint32_t hardware_owner(const struct cluster *cluster, uint32_t device) {
 }
 
 static uint32_t row_of(const struct cluster *cluster, uint32_t owner, enum hardware_item item) {
-  return hardware_rows_next(cluster, HARDWARE_BY_OWNER, item, owner, CLUSTER_NONE);
+  return hardware_rows_of_owner(cluster, item, owner, CLUSTER_NONE);
 }
 
 static const char *text_of(const struct cluster *cluster, uint32_t row) {
@@ -57,7 +57,7 @@ bool hardware_is_set(const struct cluster *cluster, uint32_t owner, enum hardwar
 
 uint32_t hardware_next(const struct cluster *cluster, uint32_t owner, enum hardware_item kind,
                        uint32_t after) {
-  return hardware_rows_next(cluster, HARDWARE_BY_OWNER, kind, owner, after);
+  return hardware_rows_of_owner(cluster, kind, owner, after);
 }
 
 uint32_t hardware_next_of_kind(const struct cluster *cluster, enum hardware_item kind,

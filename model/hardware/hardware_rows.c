@@ -12,8 +12,7 @@ static uint32_t *heads_of(const struct cluster *cluster, enum hardware_index ind
 
 static uint32_t *bucket_of(const struct cluster *cluster, enum hardware_index index, uint32_t item,
                            uint32_t key) {
-  uint64_t hash = (((uint64_t)item << 32 | key) * UINT64_C(0x9E3779B97F4A7C15)) >> 32;
-  return heads_of(cluster, index) + (hash * cluster->buckets[OBJECT_HARDWARE] >> 32);
+  return heads_of(cluster, index) + hardware_rows_bucket(cluster, item, key);
 }
 
 static bool is_text(const struct hardware_row *row) {

@@ -30,6 +30,28 @@ enum hardware_index { HARDWARE_BY_OWNER, HARDWARE_BY_VALUE };
 uint32_t hardware_rows_next(const struct cluster *cluster, enum hardware_index index, uint32_t item,
                             uint32_t key, uint32_t after);
 
+static inline uint32_t hardware_rows_bucket(const struct cluster *cluster, uint32_t item,
+                                            uint32_t key) {
+  uint64_t hash = (((uint64_t)item << 32 | key) * UINT64_C(0x9E3779B97F4A7C15)) >> 32;
+  return (uint32_t)(hash * cluster->buckets[OBJECT_HARDWARE] >> 32);
+}
+
+/* hardware_rows_next() for HARDWARE_BY_OWNER, inline: a migration makes about a hundred look-ups.
+ */
+static inline uint32_t hardware_rows_of_owner(const struct cluster *cluster, uint32_t item,
+                                              uint32_t owner, uint32_t after) {
+  if (!hardware_is_used(cluster))
+    return CLUSTER_NONE;
+  const struct hardware_row *rows = cluster_hardware(cluster, 0);
+  uint32_t at =
+      after == CLUSTER_NONE
+          ? cluster_index(cluster, OBJECT_HARDWARE)[hardware_rows_bucket(cluster, item, owner)]
+          : rows[after].next[HARDWARE_BY_OWNER];
+  while (at != CLUSTER_NONE && (rows[at].owner != owner || rows[at].item != item))
+    at = rows[at].next[HARDWARE_BY_OWNER];
+  return at;
+}
+
 /* These two require free space.  The value of a text setting is the number of its text. */
 uint32_t hardware_rows_allocate(struct cluster *cluster);
 uint32_t hardware_rows_store_text(struct cluster *cluster, const char *text,

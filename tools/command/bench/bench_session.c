@@ -1,6 +1,7 @@
 /* Measurements of shell sessions with a database, in processor time. */
 #include "sim/requests/world.h"
 #include "sim/scenario/session.h"
+#include "sim/store/store.h"
 #include "tools/command/bench/bench.h"
 #include "tools/command/bench/bench_database.h"
 #include "tools/command/subcommands.h"
@@ -30,7 +31,7 @@ static void check(struct lab *lab, struct session_answer answer) {
 static void run(struct lab *lab, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 static void run(struct lab *lab, const char *format, ...) {
-  char line[128];
+  char line[256];
   va_list arguments;
   va_start(arguments, format);
   vsnprintf(line, sizeof line, format, arguments);
@@ -39,7 +40,7 @@ static void run(struct lab *lab, const char *format, ...) {
     check(lab, session_run(lab->session, line, false));
 }
 
-static void open_lab(struct lab *lab, uint32_t vms) {
+static void begin_lab(struct lab *lab, uint32_t vms) {
   char error[ERROR_SIZE];
   *lab = (struct lab){.vms = vms};
   lab->failed = !bench_make_folder(lab->folder);
@@ -53,6 +54,16 @@ static void open_lab(struct lab *lab, uint32_t vms) {
     return;
   }
   session_hold(lab->session);
+}
+
+static void keep_lab(struct lab *lab) {
+  char error[ERROR_SIZE];
+  if (!lab->failed && !session_keep(lab->session, error, sizeof error))
+    fail(lab, error);
+}
+
+static void open_lab(struct lab *lab, uint32_t vms) {
+  begin_lab(lab, vms);
   for (unsigned host = 0; host < HOSTS; host++)
     run(lab, "host N%u memory=2048GiB", host);
   run(lab, "network LAN bandwidth=10Gbit");
@@ -61,8 +72,7 @@ static void open_lab(struct lab *lab, uint32_t vms) {
     run(lab, "vm V%u on N%u memory=1GiB", vm, vm % HOSTS_WITH_VMS);
     run(lab, "Add-ClusterVirtualMachineRole -VMName V%u", vm);
   }
-  if (!session_keep(lab->session, error, sizeof error))
-    fail(lab, error);
+  keep_lab(lab);
 }
 
 static bool close_lab(struct lab *lab) {
@@ -120,4 +130,92 @@ bool bench_undo(uint32_t vms, uint32_t moves, struct bench_sample *sample) {
   sample->yardstick = moves / seconds;
   sample->value = moves / (seconds + bench_processor_time() - began);
   return close_lab(&lab);
+}
+
+/* --- VMs with two disks and an adapter --- */
+
+enum { DEVICE_HOSTS = 16 };
+
+static void open_device_lab(struct lab *lab, uint32_t vms, bool devices) {
+  begin_lab(lab, bench_duration() < 0.1 ? vms / 20 : vms); /* --quick */
+  run(lab, "network LAN bandwidth=10Gbit");
+  run(lab, "disk 1 size=8TiB gpt");
+  for (unsigned host = 0; host < DEVICE_HOSTS; host++) {
+    run(lab, "host N%u memory=2048GiB", host);
+    run(lab, host == 0 ? "New-Cluster -Name LAB -NoStorage -Node N%u" : "Add-ClusterNode N%u",
+        host);
+    if (devices)
+      run(lab, "New-VMSwitch Guests -NetAdapterName LAN -ComputerName N%u", host);
+  }
+  run(lab, "Get-ClusterAvailableDisk | Add-ClusterDisk");
+  run(lab, "advance 1min");
+  run(lab, "Add-ClusterSharedVolume 'Cluster Disk 1'");
+  for (unsigned vm = 0; vm < lab->vms; vm++) {
+    run(lab, "vm V%u on N%u memory=1GiB dirty-rate=100MiB/s", vm, vm % DEVICE_HOSTS);
+    for (unsigned disk = 2 * vm; devices && disk < 2 * vm + 2; disk++) {
+      run(lab, "New-VHD C:\\ClusterStorage\\Volume1\\%u.vhdx -SizeBytes 40GB", disk);
+      run(lab,
+          "Add-VMHardDiskDrive V%u -ControllerType SCSI -Path C:\\ClusterStorage\\Volume1\\%u.vhdx",
+          vm, disk);
+    }
+    if (devices)
+      run(lab, "Connect-VMNetworkAdapter -VMName V%u -SwitchName Guests", vm);
+    run(lab, "Add-ClusterVirtualMachineRole -VMName V%u", vm);
+  }
+  keep_lab(lab);
+}
+
+/* In the engine alone: commands and the database would hide the cost of the devices. */
+static double rate_of_migrations(struct lab *lab, struct engine *engine) {
+  double began = bench_processor_time(), migrations = 0;
+  do {
+    for (uint32_t vm = 0; vm < lab->vms; vm++) {
+      (void)bench_apply(engine, EVENT_START_MIGRATION, vm, bench_peer(engine, vm), 0, NULL);
+      while (!engine->transfers[vm].ended)
+        engine_run_next(engine);
+      if (!engine->transfers[vm].succeeded)
+        fail(lab, "a migration failed");
+    }
+    migrations += lab->vms;
+  } while (bench_processor_time() - began < bench_duration());
+  return migrations / (bench_processor_time() - began);
+}
+
+enum device_work { CREATING, OPENING, MIGRATING };
+
+static bool measure_devices(enum device_work work, uint32_t vms, bool devices, double *rate) {
+  struct lab lab;
+  char error[ERROR_SIZE];
+  double began = bench_processor_time();
+  open_device_lab(&lab, vms, devices);
+  *rate = lab.vms / (bench_processor_time() - began);
+  if (work == CREATING || lab.failed)
+    return close_lab(&lab);
+  began = bench_processor_time();
+  struct engine *engine = store_read(lab.path, error, sizeof error);
+  *rate = lab.vms / (bench_processor_time() - began);
+  if (engine == NULL)
+    fail(&lab, error);
+  else if (work == MIGRATING)
+    *rate = rate_of_migrations(&lab, engine);
+  engine_destroy(engine);
+  return close_lab(&lab);
+}
+
+bool bench_devices_create(uint32_t vms, uint32_t unused, struct bench_sample *sample) {
+  (void)unused;
+  return measure_devices(CREATING, vms / 10, true, &sample->yardstick) &&
+         measure_devices(CREATING, vms, true, &sample->value);
+}
+
+bool bench_devices_open(uint32_t vms, uint32_t unused, struct bench_sample *sample) {
+  (void)unused;
+  return measure_devices(OPENING, vms / 10, true, &sample->yardstick) &&
+         measure_devices(OPENING, vms, true, &sample->value);
+}
+
+bool bench_devices_migrate(uint32_t vms, uint32_t unused, struct bench_sample *sample) {
+  (void)unused;
+  return measure_devices(MIGRATING, vms, false, &sample->yardstick) &&
+         measure_devices(MIGRATING, vms, true, &sample->value);
 }
