@@ -1,6 +1,7 @@
 #include "model/groups/move_queue.h"
 #include "model/groups/companions.h"
 #include "model/groups/group.h"
+#include "model/hardware/hardware_rows.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/node_drain.h"
 #include "model/placement/placement.h"
@@ -63,8 +64,12 @@ void move_queue_wake(struct cluster *cluster, struct effects *effects) {
 uint32_t move_queue_destination(const struct cluster *cluster, uint32_t index) {
   const struct group *group = cluster_group(cluster, index);
   assert(group->move_order != 0);
-  return group->move_destination != CLUSTER_NONE ? group->move_destination
-                                                 : placement_choose(cluster, index, PLACEMENT_MOVE);
+  if (group->move_destination != CLUSTER_NONE)
+    return group->move_destination;
+  /* Every sweep asks this for each waiting role, and most of them wait for their source. */
+  if (hardware_is_used(cluster) && !vm_migration_slot_free(cluster, group->owner))
+    return placement_estimate_move(cluster, index);
+  return placement_choose(cluster, index, PLACEMENT_MOVE);
 }
 
 /* Only a slot, or the end of its own migration, is worth waiting for (M-Q1: a different error ends
@@ -73,8 +78,8 @@ static bool waits_on(uint32_t status) {
   return move_queue_waits_for(status) || status == WIN32_CLUSTER_GROUP_BUSY;
 }
 
-static uint32_t refusal(const struct cluster *cluster, uint32_t index) {
-  return vm_migration_move_refusal(cluster, index, move_queue_destination(cluster, index),
+static uint32_t refusal(const struct cluster *cluster, uint32_t index, uint32_t node) {
+  return vm_migration_move_refusal(cluster, index, node,
                                    cluster_group(cluster, index)->rules_ignored);
 }
 
@@ -88,7 +93,7 @@ static void log_given_up(const struct cluster *cluster, uint32_t index, uint32_t
 
 /* Takes a group out of the queue where it can move now, or waits in vain. */
 static void let_go(struct cluster *cluster, uint32_t index, struct effects *effects) {
-  uint32_t node = move_queue_destination(cluster, index), status = refusal(cluster, index);
+  uint32_t node = move_queue_destination(cluster, index), status = refusal(cluster, index, node);
   if (waits_on(status)) /* between two strides another move took the slot */
     return;
   set_place(cluster, index, 0, CLUSTER_NONE, effects);
@@ -113,8 +118,9 @@ bool move_queue_sweep(struct cluster *cluster, const struct event *event, struct
     first = CLUSTER_NONE;
   for (; index < count && index < end; index++) {
     uint64_t order = cluster_group(cluster, index)->move_order;
-    if (order != 0 && !waits_on(refusal(cluster, index)) &&
-        (first == CLUSTER_NONE || order < cluster_group(cluster, first)->move_order))
+    if (order != 0 &&
+        (first == CLUSTER_NONE || order < cluster_group(cluster, first)->move_order) &&
+        !waits_on(refusal(cluster, index, move_queue_destination(cluster, index))))
       first = index;
   }
   if (index < count) {

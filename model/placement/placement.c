@@ -173,8 +173,8 @@ static bool is_compatible(const struct cluster *cluster, uint32_t machine,
 }
 
 /* Among equals the lowest ID. */
-uint32_t placement_choose(const struct cluster *cluster, uint32_t index,
-                          enum placement_cause cause) {
+static uint32_t choose(const struct cluster *cluster, uint32_t index, enum placement_cause cause,
+                       bool checks_hardware) {
   uint32_t best = CLUSTER_NONE, owner = cluster_group(cluster, index)->owner;
   uint32_t machine = group_machine(cluster, index);
   struct wish wish = {.group = index,
@@ -195,7 +195,7 @@ uint32_t placement_choose(const struct cluster *cluster, uint32_t index,
     if (rating.class == NOWHERE || (best != CLUSTER_NONE && !better(rating, best_rating)))
       continue;
     /* The most expensive test comes last, so that few nodes need it. */
-    if (compatibility_matters(cluster) && machine != CLUSTER_NONE && rating.class > INCOMPATIBLE &&
+    if (checks_hardware && machine != CLUSTER_NONE && rating.class > INCOMPATIBLE &&
         !is_compatible(cluster, machine, cause, node)) {
       rating.class = INCOMPATIBLE;
       if (cause == PLACEMENT_RECONNECT || !better(rating, best_rating))
@@ -205,4 +205,13 @@ uint32_t placement_choose(const struct cluster *cluster, uint32_t index,
     best_rating = rating;
   }
   return best;
+}
+
+uint32_t placement_choose(const struct cluster *cluster, uint32_t index,
+                          enum placement_cause cause) {
+  return choose(cluster, index, cause, compatibility_matters(cluster));
+}
+
+uint32_t placement_estimate_move(const struct cluster *cluster, uint32_t index) {
+  return choose(cluster, index, PLACEMENT_MOVE, false);
 }

@@ -28,4 +28,8 @@ uint64_t placement_hosts(const struct cluster *cluster, uint32_t group);
 uint32_t placement_preferred(const struct group *group, uint32_t n);
 uint32_t placement_rank(const struct group *group, uint32_t node);
 
+/* Like placement_choose() with PLACEMENT_MOVE, but without the compatibility check.  It is for a
+ * move that cannot begin yet: it finds a node whenever that function does. */
+uint32_t placement_estimate_move(const struct cluster *cluster, uint32_t group);
+
 #endif
