@@ -18,5 +18,11 @@ namespace Wsfcsim
             if (!cmdlet.Asks || cmdlet.ShouldProcess(cmdlet.ClusterName ?? "the cluster"))
                 Lines.Send(cmdlet, "Stop-Cluster" + Wait(cmdlet) + Lines.Side(cmdlet));
         }
+
+        internal static void Remove(ClusterCmdlet cmdlet)
+        {
+            if (cmdlet.ShouldProcess(cmdlet.ClusterName ?? "the cluster"))
+                Lines.Send(cmdlet, "Remove-Cluster" + Lines.Arguments(cmdlet) + Lines.Side(cmdlet));
+        }
     }
 }

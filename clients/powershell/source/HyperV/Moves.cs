@@ -1,0 +1,83 @@
+// Move-VM and Move-VMStorage.  The library carries out the move and waits for it.
+#nullable enable
+using System.Collections;
+using System.Linq;
+using Microsoft.FailoverClusters.PowerShell;
+using Microsoft.HyperV.PowerShell;
+
+namespace Wsfcsim
+{
+    internal static class Moves
+    {
+        private static readonly string[] NotForwarded =
+        {
+            "Name",
+            "VM",
+            "CompatibilityReport",
+            "Vhds",
+            "Passthru",
+            "IncludeStorage",
+            "DestinationHost",
+            "DestinationCimSession",
+            "DestinationCredential",
+        };
+
+        internal static void MoveStorage(ClusterCmdlet cmdlet) =>
+            VirtualMachines.Each(cmdlet, vm => Forward.Run(cmdlet, Arguments(cmdlet, vm)));
+
+        internal static void Move(ClusterCmdlet cmdlet)
+        {
+            var report = cmdlet.Value<VMCompatibilityReport>("CompatibilityReport");
+            VirtualMachines.Each(
+                cmdlet,
+                vm => MoveOne(cmdlet, vm, report),
+                report == null ? null : new[] { report.VM }
+            );
+        }
+
+        private static void MoveOne(ClusterCmdlet cmdlet, VirtualMachine vm, VMCompatibilityReport? report)
+        {
+            string host = report?.Destination ?? cmdlet.Value("DestinationHost", "");
+            string folder = report?.Path == null ? "" : " -DestinationStoragePath " + Lines.Quote(report.Path);
+            string arguments = Arguments(cmdlet, vm) + folder;
+            bool hasPaths =
+                folder.Length > 0 || cmdlet.Has("DestinationStoragePath") || cmdlet.Has("VirtualMachinePath");
+            bool withStorage = hasPaths || cmdlet.IsOn("IncludeStorage") || report?.IncludesStorage == true;
+            if (vm.IsClustered == true && !(withStorage && vm.State == VMState.Running && vm.HasDisks()))
+            {
+                // The files follow the role, so that they stay if its move fails.
+                Machines.MoveOne(cmdlet, Groups.Make(Machines.GroupOf(vm.Id!.Value, null), null), host);
+                if (hasPaths)
+                    Lines.Send(cmdlet, "Move-VMStorage" + arguments);
+                return;
+            }
+            // -ComputerName tells the library that the command does not run on the source.
+            bool local = ClusterObject.Same(vm.ComputerName, Library.Computer);
+            Forward.Run(
+                cmdlet,
+                arguments
+                    + " -DestinationHost "
+                    + Lines.Quote(host)
+                    + (withStorage ? " -IncludeStorage" : "")
+                    + (local ? "" : " -ComputerName " + Lines.Quote(vm.ComputerName))
+            );
+        }
+
+        private static bool HasDisks(this VirtualMachine vm) =>
+            Library.Run("Get-VMHardDiskDrive -VMName " + Lines.Quote(vm.MachineName)).Values.Count > 0;
+
+        private static string Arguments(ClusterCmdlet cmdlet, VirtualMachine vm)
+        {
+            string disks = string.Join(",", cmdlet.Value("Vhds", System.Array.Empty<Hashtable>()).Select(Literal));
+            return " -Name "
+                + Lines.Quote(vm.MachineName)
+                + Lines.Arguments(cmdlet, NotForwarded)
+                + (disks.Length == 0 ? "" : " -Vhds " + disks);
+        }
+
+        private static string Literal(Hashtable table) =>
+            Lines.Quote(
+                "@{" + string.Join(";", table.Cast<DictionaryEntry>().Select(pair => $"{pair.Key}={pair.Value}")) + "}"
+            );
+    }
+}

@@ -1,0 +1,45 @@
+# Move-VMStorage and Move-VM with virtual disks.
+Describe 'Moves with storage' {
+    BeforeEach {
+        $null = Start-SimulatedCluster (Join-Path $PSScriptRoot cluster.scn) -Clock virtual
+        $null = Invoke-Wsfcsim 'New-VHD L:\base.vhdx -SizeBytes 10GB -Fixed'
+        $null = Invoke-Wsfcsim 'New-VHD "L:\a, b.vhdx" -ParentPath L:\base.vhdx -Differencing'
+        $null = Invoke-Wsfcsim 'New-VM APP 1GB -Path L:\ -VHDPath "L:\a, b.vhdx"'
+        Start-VM APP
+    }
+
+    It 'moves the disks that -Vhds names' {
+        Move-VMStorage APP -Vhds @(
+            @{ SourceFilePath = 'L:\a, b.vhdx'; DestinationFilePath = 'M:\a, b.vhdx' }
+            @{ SourceFilePath = 'L:\base.vhdx'; DestinationFilePath = 'N:\base.vhdx' })
+        (Get-VHD (Get-VMHardDiskDrive APP).Path).ParentPath | Should -Be 'N:\base.vhdx'
+        { Get-VHD 'L:\a, b.vhdx' -ErrorAction Stop } | Should -Throw
+        (Get-VM APP).Path | Should -Be 'L:\APP'
+    }
+
+    It 'keeps the original of a parent on request' {
+        Get-VM APP | Move-VMStorage -DestinationStoragePath M:\ -RetainVhdCopiesOnSource
+        (Get-VHD (Get-VMHardDiskDrive APP).Path).ParentPath | Should -Be 'M:\Virtual Hard Disks\base.vhdx'
+        (Get-VHD L:\base.vhdx).Size | Should -Be 10GB
+    }
+
+    It 'moves a running VM to a host outside the cluster' {
+        $vm = Move-VM APP SPARE -IncludeStorage -DestinationStoragePath M:\APP -Passthru
+        "$($vm.ComputerName) $($vm.State) $($vm.Path)" | Should -Be 'SPARE Running M:\APP'
+    }
+
+    It 'accepts the full name of the destination' {
+        (Move-VM APP "NODE2.$((Get-Cluster).Domain)" -IncludeStorage -Passthru).ComputerName | Should -Be NODE2
+    }
+
+    It 'moves a role together with its local files' {
+        $null = Add-ClusterVirtualMachineRole APP
+        Move-VM APP NODE3 -DestinationStoragePath \\fs\vms
+        "$((Get-ClusterGroup APP).OwnerNode)" | Should -Be NODE3
+    }
+
+    It 'carries out the move of a compatibility report' {
+        $vm = Compare-VM APP SPARE -IncludeStorage -DestinationStoragePath M:\APP | Move-VM -Passthru
+        "$($vm.ComputerName) $($vm.Path)" | Should -Be 'SPARE M:\APP'
+    }
+}
