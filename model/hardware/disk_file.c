@@ -44,12 +44,20 @@ uint32_t disk_file_find(const struct cluster *cluster, uint32_t volume, const ch
   return found;
 }
 
+static void forget_only_volumes(struct cluster *cluster, uint32_t file, struct effects *effects) {
+  for (uint32_t drive = CLUSTER_NONE;
+       (drive = hardware_next_referring(cluster, HW_DRIVE_FILE, file, drive)) != CLUSTER_NONE;)
+    (void)hardware_put(cluster, hardware_owner(cluster, drive), HW_VM_ONLY_VOLUME, 0, effects);
+}
+
 bool disk_file_put(struct cluster *cluster, uint32_t file, enum hardware_item setting,
                    uint64_t value, struct effects *effects) {
   uint32_t volume = disk_file_volume(cluster, file);
   uint64_t bytes = disk_file_bytes(cluster, file);
   if (!hardware_put(cluster, file, setting, value, effects))
     return false;
+  if (setting != HW_DISK_FILE_DATA)
+    forget_only_volumes(cluster, file, effects);
   if (volume != disk_file_volume(cluster, file) || bytes != disk_file_bytes(cluster, file)) {
     file_volume_release(cluster, volume, bytes, effects);
     (void)file_volume_take(cluster, disk_file_volume(cluster, file), disk_file_bytes(cluster, file),

@@ -15,6 +15,10 @@ static uint32_t configuration_volume(const struct cluster *cluster, uint32_t vm)
   return (uint32_t)hardware_number(cluster, hardware_of_vm(vm), HW_VM_VOLUME);
 }
 
+static uint32_t only_volume(const struct cluster *cluster, uint32_t vm) {
+  return (uint32_t)hardware_number(cluster, hardware_of_vm(vm), HW_VM_ONLY_VOLUME);
+}
+
 /* Visits the file in each drive of a VM or checkpoint, and its parents. */
 struct walk {
   uint32_t owner, drive, file, depth;
@@ -127,6 +131,9 @@ static bool has_copy(const struct cluster *cluster, const struct walk *walk, uin
 }
 
 struct vm_storage_gaps vm_storage_gaps(const struct cluster *cluster, uint32_t vm, uint32_t host) {
+  uint32_t only = only_volume(cluster, vm);
+  if (only != 0 && is_visible(cluster, vm, only, host))
+    return (struct vm_storage_gaps){false, CLUSTER_NONE, CLUSTER_NONE};
   struct vm_storage_gaps gaps = {!is_visible(cluster, vm, configuration_volume(cluster, vm), host),
                                  CLUSTER_NONE, CLUSTER_NONE};
   for (struct walk walk = walk_of(hardware_of_vm(vm)); walk_on(cluster, &walk);) {
@@ -152,6 +159,9 @@ bool vm_storage_any(const struct cluster *cluster, const struct vm *vm, vm_stora
   uintptr_t index = ((uintptr_t)vm - (uintptr_t)cluster_vm(cluster, 0)) / sizeof *vm;
   if (index >= cluster->count[OBJECT_VM]) /* a copy of a VM has no devices */
     return test(cluster, vm, vm->volume, argument);
+  uint32_t csv = file_volume_csv(cluster, only_volume(cluster, (uint32_t)index));
+  if (csv != CLUSTER_NONE && (vm->volume == csv || vm->volume == CLUSTER_NONE))
+    return test(cluster, vm, csv, argument);
   uint32_t tested = configuration_volume(cluster, (uint32_t)index);
   bool has_disks = false, unnamed = tested == FILE_VOLUME_DEFAULT;
   if (unnamed)
@@ -185,9 +195,24 @@ bool vm_storage_uses_csv(const struct cluster *cluster, const struct vm *vm, uin
          (hardware_is_used(cluster) && vm_storage_any(cluster, vm, is_csv, csv));
 }
 
+static uint32_t find_only_volume(const struct cluster *cluster, uint32_t vm) {
+  uint32_t only = configuration_volume(cluster, vm);
+  bool has_disks = false;
+  for (struct walk walk = walk_of(hardware_of_vm(vm)); walk_on(cluster, &walk); has_disks = true) {
+    uint32_t volume = disk_file_volume(cluster, walk.file);
+    if (disk_file_type(cluster, walk.file) > DISK_FILE_FIXED || volume == 0 ||
+        (only != 0 && volume != only))
+      return 0;
+    only = volume;
+  }
+  return has_disks ? only : 0;
+}
+
 void vm_storage_follow(struct cluster *cluster, uint32_t index, struct effects *effects) {
   struct vm *vm = cluster_vm(cluster, index);
   uint32_t volume = configuration_volume(cluster, index);
+  (void)hardware_put(cluster, hardware_of_vm(index), HW_VM_ONLY_VOLUME,
+                     find_only_volume(cluster, index), effects);
   if (volume != FILE_VOLUME_DEFAULT) {
     uint32_t csv = file_volume_csv(cluster, volume);
     effects_change(effects, PROPERTY_VM_VOLUME, index, vm->volume, csv);
