@@ -30,10 +30,11 @@ enum hardware_index { HARDWARE_BY_OWNER, HARDWARE_BY_VALUE };
 uint32_t hardware_rows_next(const struct cluster *cluster, enum hardware_index index, uint32_t item,
                             uint32_t key, uint32_t after);
 
+/* A device's number is not scrambled, so that the buckets of a VM's devices share cache lines. */
 static inline uint32_t hardware_rows_bucket(const struct cluster *cluster, uint32_t item,
                                             uint32_t key) {
-  uint64_t hash = (((uint64_t)item << 32 | key) * UINT64_C(0x9E3779B97F4A7C15)) >> 32;
-  return (uint32_t)(hash * cluster->buckets[OBJECT_HARDWARE] >> 32);
+  uint32_t base = key >> HARDWARE_INDEX_BITS == 0 ? key : key * UINT32_C(0x9E3779B9) >> 8;
+  return (base + item) % cluster->buckets[OBJECT_HARDWARE];
 }
 
 /* hardware_rows_next() for HARDWARE_BY_OWNER, inline: a migration makes about a hundred look-ups.
