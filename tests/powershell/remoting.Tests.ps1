@@ -124,7 +124,7 @@ Describe 'A function in front of a cmdlet' {
 
     It 'passes arguments, input and errors on' {
         (Start-Process false -Wait -PassThru).ExitCode | Should -Be 1
-        { Start-Process wsfcsim-no-such-program } | Should -Throw '*wsfcsim-no-such-program*'
+        { Start-Process true -WorkingDirectory wsfcsim-no-such-folder } | Should -Throw '*WorkingDirectory*'
         '2001-02-03', '2002-02-03' | Get-Date -Format yyyy | Should -Be 2001, 2002
         (Get-Date -UnixTimeSeconds 0 -AsUTC).Year | Should -Be 1970
         (New-TimeSpan -Hours 2).TotalMinutes | Should -Be 120
