@@ -18,7 +18,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size) {
                                           .groups = 6,
                                           .resources = 10,
                                           .vms = 4,
-                                          .properties = 8,
+                                          .properties = HARDWARE_PROPERTIES_MIN,
                                           .group_sets = 2,
                                           .affinity_rules = 8};
     struct scenario_options options = {.limits = &limits};
