@@ -121,17 +121,24 @@ bool adapters_apply(struct cmdlet *cmdlet, struct adapter_selection *selection) 
   return cmdlet_apply_edit(cmdlet, &selection->edit, has_default ? &selection->devices[0] : NULL);
 }
 
+static bool has_own_mac_range(const struct cluster *cluster, uint32_t host) {
+  return hardware_is_set(cluster, hardware_of_host(host), HW_HOST_MAC_MINIMUM) ||
+         hardware_is_set(cluster, hardware_of_host(host), HW_HOST_MAC_MAXIMUM);
+}
+
 bool new_vm_add_adapter(struct cmdlet *cmdlet, struct hardware_edit *edit, uint32_t host) {
   const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
   const char *name = cmdlet_value(cmdlet, "SwitchName");
-  uint32_t adapter = hardware_edit_add(edit, hardware_of_vm(edit->vm), HW_ADAPTER);
-  if (name == NULL)
-    return true;
-  uint32_t device = virtual_switch_find(cluster, host, name);
-  if (device != CLUSTER_NONE) {
+  uint32_t device = name == NULL ? CLUSTER_NONE : virtual_switch_find(cluster, host, name);
+  /* A default adapter is not stored, so that the VM has the digest of a VM without hardware. */
+  if (device != CLUSTER_NONE || has_own_mac_range(cluster, host)) {
+    uint32_t adapter = hardware_edit_add(edit, hardware_of_vm(edit->vm), HW_ADAPTER);
     hardware_edit_set_text(edit, adapter, HW_ADAPTER_SWITCH,
                            hardware_text(cluster, device, HW_SWITCH_NAME));
-  } else if (cluster->switches[SWITCH_UNKNOWN_HARDWARE] != 0) {
+  }
+  if (name == NULL || device != CLUSTER_NONE)
+    return true;
+  if (cluster->switches[SWITCH_UNKNOWN_HARDWARE] != 0) {
     scenario_warn(cmdlet->scenario,
                   "There is no virtual switch '%s'. The network adapter is not connected.", name);
   } else {
