@@ -17,6 +17,12 @@ Describe 'Moves with storage' {
         (Get-VM APP).Path | Should -Be 'L:\APP'
     }
 
+    It 'names the local files that stop a drain' {
+        $null = Add-ClusterVirtualMachineRole -VMName APP
+        $null = Invoke-Wsfcsim 'advance 1min'
+        { Suspend-ClusterNode NODE1 -Drain -Wait -ErrorAction Stop } | Should -Throw '*has failed.*APP*because*'
+    }
+
     It 'keeps the original of a parent on request' {
         Get-VM APP | Move-VMStorage -DestinationStoragePath M:\ -RetainVhdCopiesOnSource
         (Get-VHD (Get-VMHardDiskDrive APP).Path).ParentPath | Should -Be 'M:\Virtual Hard Disks\base.vhdx'

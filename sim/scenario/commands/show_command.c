@@ -132,6 +132,9 @@ static void show_node(struct scenario *scenario, uint32_t index) {
               : host->storage_slow > 1 ? "slow"
                                        : "reached");
   text_format(text, "%-22s : %u\n", "Groups", node->groups);
+  char buffer[MIGRATION_FAILURE_SIZE];
+  const char *failure =
+      drain_failure_text(scenario, cluster_name(cluster, OBJECT_NODE, index), false, buffer);
   scenario_return(
       scenario,
       MEMBERS(
@@ -141,7 +144,8 @@ static void show_node(struct scenario *scenario, uint32_t index) {
           member_text("DrainStatus", describe_drain_status(node->drain)),
           member_bool("Powered", host->powered),
           member_bool("ClusterServiceRunning", host->hung || node_answers(own, index)),
-          member_bool("StorageLost", host->storage_lost), member_number("Groups", node->groups)));
+          member_bool("StorageLost", host->storage_lost), member_number("Groups", node->groups),
+          member_text("DrainFailure", failure)));
 }
 
 static void show_group(struct scenario *scenario, uint32_t index) {

@@ -4,6 +4,7 @@
 #include "model/hardware/hardware.h"
 #include "model/hardware/vm_storage.h"
 #include "model/machines/migration_cause.h"
+#include "model/nodes/node_drain.h"
 #include "model/reports/event_log.h"
 
 static uint32_t vm_of_role(const struct scenario *scenario, const char *role) {
@@ -43,6 +44,30 @@ const char *start_failure_text(const struct scenario *scenario, const char *role
   struct logged entry = {.id = migration_cause_at_start(cause), .subject = index, .to = vm->host};
   (void)event_log_text(cluster, &entry, text, MIGRATION_FAILURE_SIZE);
   return text;
+}
+
+static bool stopped_drain(const struct cluster *cluster, const struct vm *vm, uint32_t node) {
+  return !vm->deleted && vm->group != CLUSTER_NONE && vm->host == node &&
+         vm->migration.phase == MIGRATION_FAILURE && vm->migration.source == node &&
+         vm->migration.failure_reason == node_drain_error_code(cluster, node);
+}
+
+const char *drain_failure_text(const struct scenario *scenario, const char *node,
+                               bool hardware_only, char text[MIGRATION_FAILURE_SIZE]) {
+  if (scenario->world == NULL)
+    return "";
+  const struct cluster *cluster = world_cluster(scenario->world);
+  uint32_t index = cluster_find(cluster, OBJECT_NODE, node);
+  if (index == CLUSTER_NONE || cluster_node(cluster, index)->drain != DRAIN_FAILED)
+    return "";
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
+    const struct vm *vm = cluster_vm(cluster, i);
+    if (stopped_drain(cluster, vm, index) &&
+        (!hardware_only ||
+         compatibility_of_host(cluster, i, vm->migration.destination) != MIGRATION_CAUSE_NONE))
+      return migration_failure_text(scenario, cluster_name(cluster, OBJECT_GROUP, vm->group), text);
+  }
+  return "";
 }
 
 const char *migration_failure_detail(const struct cluster *cluster, uint32_t vm,

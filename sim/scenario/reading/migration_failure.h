@@ -16,6 +16,11 @@ const char *migration_failure_text(const struct scenario *scenario, const char *
 const char *start_failure_text(const struct scenario *scenario, const char *role,
                                char text[MIGRATION_FAILURE_SIZE]);
 
+/* The same for the live migration that made the drain of a node fail.  With `hardware_only`, it is
+ * empty unless the cause is a setting or a device. */
+const char *drain_failure_text(const struct scenario *scenario, const char *node,
+                               bool hardware_only, char text[MIGRATION_FAILURE_SIZE]);
+
 /* The name of the switch or the path of the file that is at fault; "" for other causes. */
 const char *migration_failure_detail(const struct cluster *cluster, uint32_t vm,
                                      const struct incompatibility *found);

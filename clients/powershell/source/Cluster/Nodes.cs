@@ -44,9 +44,16 @@ namespace Wsfcsim
                         () => $"Draining {node}"
                     );
                 if (cmdlet.IsOn("Wait") && node.DrainStatus == ClusterNodeDrainStatus.Failed)
-                    throw new ClusterCmdletException($"The drain of node '{node}' has failed.");
+                    throw new ClusterCmdletException($"The drain of node '{node}' has failed.{DrainFailure(node)}");
                 cmdlet.WriteObject(node);
             });
+        }
+
+        /// <summary>The text of event 21502 after a space, if a live migration made the drain fail.</summary>
+        private static string DrainFailure(ClusterNode node)
+        {
+            string name = Lines.Quote(node.ObjectName);
+            return (" " + Library.Run($"show node {name} as {name}").Values[0].Text("DrainFailure")).TrimEnd();
         }
 
         // ResumeClusterNodeFailbackType has the same values as CLUSTER_NODE_RESUME_FAILBACK_TYPE.
