@@ -7,6 +7,7 @@
 bool migration_network_excludes(const struct cluster *cluster, uint32_t node, uint32_t network);
 
 /* The network for a move without the cluster, or CLUSTER_NONE. */
-uint32_t migration_network_between_hosts(const struct cluster *cluster, uint32_t source, uint32_t destination);
+uint32_t migration_network_between_hosts(const struct cluster *cluster, uint32_t source,
+                                         uint32_t destination);
 
 #endif

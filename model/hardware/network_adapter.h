@@ -1,6 +1,7 @@
 #ifndef MODEL_HARDWARE_NETWORK_ADAPTER_H
 #define MODEL_HARDWARE_NETWORK_ADAPTER_H
-/* The network adapters of VMs.  A VM whose adapters were never changed has a default adapter without rows, for which these functions take CLUSTER_NONE. */
+/* The network adapters of VMs.  A VM whose adapters were never changed has a default adapter
+ * without rows, for which these functions take CLUSTER_NONE. */
 #include "model/state/effects.h"
 
 bool network_adapter_has_default(const struct cluster *cluster, uint32_t vm);
@@ -9,7 +10,8 @@ bool network_adapter_has_default(const struct cluster *cluster, uint32_t vm);
 uint64_t network_adapter_default_mac(uint32_t vm);
 
 /* Gives the owner's adapters that have no MAC address one from the host's range. */
-void network_adapter_assign_macs(struct cluster *cluster, uint32_t owner, uint32_t node, struct effects *effects);
+void network_adapter_assign_macs(struct cluster *cluster, uint32_t owner, uint32_t node,
+                                 struct effects *effects);
 
 /* The network to which `adapter VM on NETWORK` connects this adapter, or CLUSTER_NONE. */
 uint32_t network_adapter_network(const struct cluster *cluster, uint32_t vm, uint32_t adapter);
@@ -23,7 +25,8 @@ enum adapter_link {
 };
 
 /* What the adapter finds, or would find, on a host. */
-enum adapter_link network_adapter_link(const struct cluster *cluster, uint32_t vm, uint32_t adapter, uint32_t node);
+enum adapter_link network_adapter_link(const struct cluster *cluster, uint32_t vm, uint32_t adapter,
+                                       uint32_t node);
 
 /* Whether the link of a protected adapter of the VM is down on a host. */
 bool network_adapter_any_down(const struct cluster *cluster, uint32_t vm, uint32_t node);

@@ -37,7 +37,7 @@ static const char *file(const char *name, const char *content) {
 static void typed_answers(void) {
   run("Get-VM SQL01", "\"IsClustered\":true,\"MemoryStartup\":4294967296,");
   run("Get-VM SQL01", "\"IsClustered\":\"True\",\"MemoryStartup\":\"4294967296\",");
-  run("Get-VM SQL01", "\"Path\":null");
+  run("Get-VM SQL01", "\"ParentSnapshotName\":null");
   run("Get-VM X", "\"id\":\"InvalidParameter\",\"category\":\"InvalidArgument\"}]");
   run("Get-VM X -ErrorAction Ignore", "\"errors\":[]");
   run("Get-ClusterNode X,NODE1",

@@ -52,8 +52,8 @@ BeforeAll {
         $result
     }
 
-    # A time, and lists that hold strings in a scenario and objects in PowerShell.
-    $incomparable = 'Uptime', 'Partitions', 'Properties'
+    # Times, and lists that hold strings in a scenario and objects in PowerShell.
+    $incomparable = 'Uptime', 'CreationTime', 'ResourceMeteringSaveInterval', 'Partitions', 'Properties'
 
     # The members that both languages have.  Tables add a disk's mode to its state: "Online(Maintenance)".
     function Add-Object([hashtable]$Scenario, [hashtable]$Shell) {
