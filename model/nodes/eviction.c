@@ -56,8 +56,8 @@ void eviction_go_on(const struct cluster *cluster, uint32_t node, struct effects
 
 static void give_away(struct cluster *cluster, uint32_t index, struct effects *effects) {
   uint32_t machine = group_machine(cluster, index), node = 0;
-  while (node == cluster_group(cluster, index)->owner ||
-         cluster_node(cluster, node)->state == NODE_NONE)
+  /* Several nodes can be evicted at once, but never the last one. */
+  while (cluster_node(cluster, node)->evicted || cluster_node(cluster, node)->state == NODE_NONE)
     node++;
   group_set_owner(cluster, index, node, effects);
   if (machine == CLUSTER_NONE)
