@@ -122,7 +122,7 @@ $bases = @{
 
 function Add-Class($class) {
     $isComponent = $class.Group.Where({ $_.property -cin 'VMId', 'VMName', 'Id' }).Count -eq 3
-    $parents = $bases[$class.Name], ($isComponent ? 'Wsfcsim.IVMComponent' : $null) -ne $null -join ', '
+    $parents = ($bases[$class.Name], ($isComponent ? 'Wsfcsim.IVMComponent' : $null)).Where({ $_ }) -join ', '
     Add "public sealed partial class $($class.Name)$($parents ? " : $parents" : '') {"
     if ($isComponent) { Add 'object Wsfcsim.IVMComponent.Id => Id;' }
     foreach ($property in $class.Group) {

@@ -83,7 +83,7 @@ BeforeDiscovery {
         , ('Suspend-VM', '(Suspend-VM NEW01 -ComputerName NODE2 -Passthru).State', 'Paused', 'Suspend-VM X', 'unable to find')
         , ('Resume-VM', 'Suspend-VM NEW01 -ComputerName NODE2 -Passthru | Resume-VM -Passthru | ForEach-Object State', 'Running', 'Resume-VM X', 'unable to find')
         , ('Restart-VM', '(Restart-VM NEW01 -ComputerName NODE2 -Force -Wait -For Heartbeat -Passthru).Uptime.TotalSeconds -lt 40', 'True', 'Stop-VM NEW01 -ComputerName NODE2; Restart-VM NEW01 -ComputerName NODE2', 'failed: it is')
-        , ('Wait-VM', 'Invoke-Wsfcsim "Stop-VM NEW01 -TurnOff"; Invoke-Wsfcsim "Start-VM NEW01"; (Wait-VM NEW01 -ComputerName NODE2 -Passthru).State', 'Running', 'Stop-VM NEW01 -ComputerName NODE2; Wait-VM NEW01 -ComputerName NODE2 -Timeout 5', 'was not there after 5 seconds')
+        , ('Wait-VM', 'Invoke-Wsfcsim "Stop-VM NEW01 -TurnOff"; Invoke-Wsfcsim "Start-VM NEW01"; (Wait-VM NEW01 -ComputerName NODE2 -Passthru).State', 'Running', 'Stop-VM NEW01 -ComputerName NODE2; Wait-VM NEW01 -ComputerName NODE2 -Timeout 5', 'sent no heartbeat within 5 seconds')
         , ('Get-VMHost', '(Get-VMHost NODE2,NODE3).Name', 'NODE2 NODE3', 'Get-VMHost X', 'does not answer')
         , ('Add-ClusterGenericServiceRole', '(Add-ClusterGenericServiceRole Printing -ServiceName Spooler).State', 'Online', 'Add-ClusterGenericServiceRole Files -ServiceName Spooler', '5010')
         , ('Add-ClusterGenericApplicationRole', '(Add-ClusterGenericApplicationRole App -CommandLine notepad.exe).OwnerNode.State', 'Up', 'Add-ClusterGenericApplicationRole Files -CommandLine notepad.exe', '5010')

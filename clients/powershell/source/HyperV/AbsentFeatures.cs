@@ -23,7 +23,7 @@ namespace Wsfcsim
         /// empty, but unknown hosts and VMs are still errors.</summary>
         internal static void Get(ClusterCmdlet cmdlet)
         {
-            if (cmdlet.Texts("VMName")?.Any() == true || cmdlet.Value<object>("VM") != null)
+            if (cmdlet.Texts("VMName")?.Count > 0 || cmdlet.Value<object>("VM") != null)
                 VirtualMachines.Each(cmdlet, vm => { });
             else
                 Hosts.Named(cmdlet);

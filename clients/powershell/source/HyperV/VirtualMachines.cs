@@ -278,7 +278,7 @@ namespace Wsfcsim
             int seconds = cmdlet.Value("Timeout", LongestWait);
             if (!WaitFor(cmdlet, () => machine.State == VMState.Running && machine.IsHeard, seconds))
                 throw ClusterCmdletException.TimedOut(
-                    $"The guest of '{machine}' was not there after {seconds} seconds."
+                    $"The guest of '{machine}' sent no heartbeat within {seconds} seconds."
                 );
         }
     }

@@ -10,7 +10,7 @@ using System.Threading;
 
 namespace Wsfcsim
 {
-    public sealed class PersistentSession
+    public sealed class PersistentSession : IDisposable
     {
         private static readonly ConditionalWeakTable<PSSession, PersistentSession> ByHandle = new();
         private static readonly ConditionalWeakTable<Runspace, List<PersistentSession>> ByOwner = new();
@@ -101,6 +101,8 @@ namespace Wsfcsim
                         $"{handle.Properties[parameter]?.Value}"
                     )
                 );
+
+        void IDisposable.Dispose() => Close();
 
         public void Close()
         {
