@@ -30,13 +30,6 @@ static const char *text_of(const struct cluster *cluster, uint32_t row) {
   return cluster_name(cluster, OBJECT_TEXT, (uint32_t)cluster_hardware(cluster, row)->value);
 }
 
-uint64_t hardware_number(const struct cluster *cluster, uint32_t owner,
-                         enum hardware_item setting) {
-  uint32_t row = row_of(cluster, owner, setting);
-  return row == CLUSTER_NONE ? item_definition(setting)->initial
-                             : cluster_hardware(cluster, row)->value;
-}
-
 const char *hardware_text(const struct cluster *cluster, uint32_t owner,
                           enum hardware_item setting) {
   uint32_t row = row_of(cluster, owner, setting);
@@ -54,16 +47,6 @@ bool hardware_is_set(const struct cluster *cluster, uint32_t owner, enum hardwar
 }
 
 /* --- searching --- */
-
-uint32_t hardware_next(const struct cluster *cluster, uint32_t owner, enum hardware_item kind,
-                       uint32_t after) {
-  return hardware_rows_of_owner(cluster, kind, owner, after);
-}
-
-uint32_t hardware_next_of_kind(const struct cluster *cluster, enum hardware_item kind,
-                               uint32_t after) {
-  return hardware_rows_next(cluster, HARDWARE_BY_VALUE, kind, 0, after);
-}
 
 uint32_t hardware_next_with_text(const struct cluster *cluster, enum hardware_item setting,
                                  const char *text, uint32_t after) {

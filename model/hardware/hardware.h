@@ -34,7 +34,12 @@ uint32_t hardware_owner(const struct cluster *cluster, uint32_t device);
 /* --- settings: the owner CLUSTER_NONE has all defaults --- */
 
 /* Any setting but a text.  A reference is a device or CLUSTER_NONE. */
-uint64_t hardware_number(const struct cluster *cluster, uint32_t owner, enum hardware_item setting);
+static inline uint64_t hardware_number(const struct cluster *cluster, uint32_t owner,
+                                       enum hardware_item setting) {
+  uint32_t row = hardware_rows_of_owner(cluster, setting, owner, CLUSTER_NONE);
+  return row == CLUSTER_NONE ? item_definitions[setting].initial
+                             : cluster_hardware(cluster, row)->value;
+}
 
 /* Never NULL.  Valid until hardware is next changed. */
 const char *hardware_text(const struct cluster *cluster, uint32_t owner,
@@ -46,12 +51,18 @@ bool hardware_is_set(const struct cluster *cluster, uint32_t owner, enum hardwar
 /* --- searching: pass CLUSTER_NONE as `after` to begin; the result CLUSTER_NONE ends --- */
 
 /* The devices of one kind that an owner has, oldest first. */
-uint32_t hardware_next(const struct cluster *cluster, uint32_t owner, enum hardware_item kind,
-                       uint32_t after);
+static inline uint32_t hardware_next(const struct cluster *cluster, uint32_t owner,
+                                     enum hardware_item kind, uint32_t after) {
+  return hardware_rows_of_owner(cluster, kind, owner, after);
+}
 
 /* The devices of one kind, whoever owns them. */
-uint32_t hardware_next_of_kind(const struct cluster *cluster, enum hardware_item kind,
-                               uint32_t after);
+static inline uint32_t hardware_next_of_kind(const struct cluster *cluster, enum hardware_item kind,
+                                             uint32_t after) {
+  return hardware_rows_exist(cluster, kind)
+             ? hardware_rows_next(cluster, HARDWARE_BY_VALUE, kind, 0, after)
+             : CLUSTER_NONE;
+}
 
 /* The owners whose setting is this text, ignoring case.  Does not find the default. */
 uint32_t hardware_next_with_text(const struct cluster *cluster, enum hardware_item setting,

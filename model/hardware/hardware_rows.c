@@ -4,6 +4,16 @@
 #include "model/hardware/hardware.h"
 #include <string.h>
 
+enum { INDEX_SIZE_MIN = 1024 };
+
+static_assert((int)HW_ITEM_LIMIT <= (int)HARDWARE_COUNTS, "every item has a count");
+static_assert(HARDWARE_COUNTS < HARDWARE_PROPERTIES_MIN * HARDWARE_PER_PROPERTY,
+              "the smallest index has buckets after its counts");
+
+static uint32_t *counts_of(const struct cluster *cluster) {
+  return cluster_index(cluster, OBJECT_HARDWARE);
+}
+
 static uint32_t *heads_of(const struct cluster *cluster, enum hardware_index index) {
   uint32_t *heads = cluster_index(cluster, OBJECT_HARDWARE);
   return index == HARDWARE_BY_OWNER ? heads
@@ -28,7 +38,7 @@ static uint32_t key_of(const struct cluster *cluster, enum hardware_index index,
 
 uint32_t hardware_rows_next(const struct cluster *cluster, enum hardware_index index, uint32_t item,
                             uint32_t key, uint32_t after) {
-  if (!hardware_is_used(cluster))
+  if (!hardware_rows_exist(cluster, item))
     return CLUSTER_NONE;
   uint32_t at = after == CLUSTER_NONE ? *bucket_of(cluster, index, item, key)
                                       : cluster_hardware(cluster, after)->next[index];
@@ -77,6 +87,7 @@ static void enter(struct cluster *cluster, uint32_t at) {
   if (row->item == HW_NOTHING)
     return;
   cluster->deleted[OBJECT_HARDWARE]--;
+  counts_of(cluster)[row->item]++;
   link_row(cluster, HARDWARE_BY_OWNER, at);
   if (is_found_by_value(row))
     link_row(cluster, HARDWARE_BY_VALUE, at);
@@ -89,6 +100,7 @@ static void leave(struct cluster *cluster, uint32_t at) {
   if (row->item == HW_NOTHING)
     return;
   cluster->deleted[OBJECT_HARDWARE]++;
+  counts_of(cluster)[row->item]--;
   unlink_row(cluster, HARDWARE_BY_OWNER, at);
   if (is_found_by_value(row))
     unlink_row(cluster, HARDWARE_BY_VALUE, at);
@@ -97,11 +109,16 @@ static void leave(struct cluster *cluster, uint32_t at) {
 }
 
 void hardware_rows_derive(struct cluster *cluster) {
+  uint32_t limit = cluster_limit(&cluster->limits, OBJECT_HARDWARE);
+  if (hardware_is_used(cluster) && cluster->buckets[OBJECT_HARDWARE] < INDEX_SIZE_MIN)
+    cluster->buckets[OBJECT_HARDWARE] = limit < INDEX_SIZE_MIN ? limit : INDEX_SIZE_MIN;
   while (cluster_index_grow(cluster, OBJECT_HARDWARE))
     ;
   size_t size = cluster->buckets[OBJECT_HARDWARE] * sizeof(uint32_t);
   memset(heads_of(cluster, HARDWARE_BY_OWNER), 0xFF, size);
   memset(heads_of(cluster, HARDWARE_BY_VALUE), 0xFF, size);
+  if (hardware_is_used(cluster))
+    memset(counts_of(cluster), 0, HARDWARE_COUNTS * sizeof(uint32_t));
   cluster->deleted[OBJECT_HARDWARE] = cluster->count[OBJECT_HARDWARE];
   cluster->deleted[OBJECT_TEXT] = cluster->count[OBJECT_TEXT];
   for (uint32_t i = 0; i < cluster->count[OBJECT_TEXT]; i++) {

@@ -8,11 +8,26 @@ enum {
   HARDWARE_DEPTH_MAX = 4,   /* devices within devices */
   /* A step with this many changes no longer reports every row that it writes. */
   HARDWARE_CHANGES_MAX = CHANGES_MAX / 2,
+  /* The index begins with a count of rows for each item.  Its buckets follow. */
+  HARDWARE_COUNTS = 420,
 };
 
 /* False while every VM and host has the default hardware. */
 static inline bool hardware_is_used(const struct cluster *cluster) {
   return cluster->count[OBJECT_HARDWARE] != 0;
+}
+
+/* cluster_index() of the hardware, inline. */
+static inline const uint32_t *hardware_rows_index(const struct cluster *cluster) {
+  return (const uint32_t *)(const void *)((const char *)cluster +
+                                          cluster->index_offset[OBJECT_HARDWARE]);
+}
+
+/* Whether any owner has a row of the item.  Most look-ups ask for a setting that nobody has
+ * changed, and this answers them without the cache misses of a bucket. */
+static inline bool hardware_rows_exist(const struct cluster *cluster, uint32_t item) {
+  return hardware_is_used(cluster) && item < HARDWARE_COUNTS &&
+         hardware_rows_index(cluster)[item] != 0;
 }
 
 /* Rebuilds the indexes and the reference counts of texts. */
@@ -34,20 +49,19 @@ uint32_t hardware_rows_next(const struct cluster *cluster, enum hardware_index i
 static inline uint32_t hardware_rows_bucket(const struct cluster *cluster, uint32_t item,
                                             uint32_t key) {
   uint32_t base = key >> HARDWARE_INDEX_BITS == 0 ? key : key * UINT32_C(0x9E3779B9) >> 8;
-  return (base + item) % cluster->buckets[OBJECT_HARDWARE];
+  return HARDWARE_COUNTS + (base + item) % (cluster->buckets[OBJECT_HARDWARE] - HARDWARE_COUNTS);
 }
 
 /* hardware_rows_next() for HARDWARE_BY_OWNER, inline: a migration makes about a hundred look-ups.
  */
 static inline uint32_t hardware_rows_of_owner(const struct cluster *cluster, uint32_t item,
                                               uint32_t owner, uint32_t after) {
-  if (!hardware_is_used(cluster))
+  if (!hardware_rows_exist(cluster, item))
     return CLUSTER_NONE;
   const struct hardware_row *rows = cluster_hardware(cluster, 0);
-  uint32_t at =
-      after == CLUSTER_NONE
-          ? cluster_index(cluster, OBJECT_HARDWARE)[hardware_rows_bucket(cluster, item, owner)]
-          : rows[after].next[HARDWARE_BY_OWNER];
+  uint32_t at = after == CLUSTER_NONE
+                    ? hardware_rows_index(cluster)[hardware_rows_bucket(cluster, item, owner)]
+                    : rows[after].next[HARDWARE_BY_OWNER];
   while (at != CLUSTER_NONE && (rows[at].owner != owner || rows[at].item != item))
     at = rows[at].next[HARDWARE_BY_OWNER];
   return at;

@@ -17,7 +17,7 @@
 #define SET_BY(cmdlet, name)    {cmdlet, name},
 #define OPTION(command, name)   {command, name},
 
-static const struct item_definition definitions[HW_ITEM_LIMIT] = {
+const struct item_definition item_definitions[HW_ITEM_LIMIT] = {
 #define DEVICE(number, name) [number] = {.id = #name, .type = ITEM_DEVICE},
 #define SETTING(number, name, holder, values, moment, list)                                        \
   [number] = {.id = #name,                                                                         \
@@ -39,7 +39,7 @@ static const uint16_t numbers[] = {
 };
 
 const struct item_definition *item_definition(uint32_t item) {
-  return item < HW_ITEM_LIMIT && definitions[item].id != NULL ? &definitions[item] : NULL;
+  return item < HW_ITEM_LIMIT && item_definitions[item].id != NULL ? &item_definitions[item] : NULL;
 }
 
 uint32_t item_count(void) {
@@ -52,7 +52,8 @@ enum hardware_item item_at(uint32_t position) {
 }
 
 const char *item_name_in(enum hardware_item item, const char *scope) {
-  for (const struct item_name *it = definitions[item].names; it != NULL && it->scope != NULL; it++)
+  for (const struct item_name *it = item_definitions[item].names; it != NULL && it->scope != NULL;
+       it++)
     if ((it->scope[0] | 0x20) == (scope[0] | 0x20) && /* most differ in the first letter */
         object_name_equal(it->scope, scope))
       return it->name;
@@ -62,8 +63,8 @@ const char *item_name_in(enum hardware_item item, const char *scope) {
 const char *item_choice(enum hardware_item item, uint64_t value, char word[ITEM_CHOICE_SIZE]) {
   size_t length = 0;
   uint64_t position = 0;
-  assert(definitions[item].type == ITEM_CHOICE);
-  for (const char *c = definitions[item].text; *c != '\0'; c++)
+  assert(item_definitions[item].type == ITEM_CHOICE);
+  for (const char *c = item_definitions[item].text; *c != '\0'; c++)
     if (*c == ' ')
       position++;
     else if (position == value && length + 1 < ITEM_CHOICE_SIZE)
@@ -74,7 +75,7 @@ const char *item_choice(enum hardware_item item, uint64_t value, char word[ITEM_
 
 bool item_accepts(enum hardware_item item, uint64_t value) {
   char word[ITEM_CHOICE_SIZE];
-  if (definitions[item].type == ITEM_CHOICE)
+  if (item_definitions[item].type == ITEM_CHOICE)
     return item_choice(item, value, word) != NULL;
-  return value >= definitions[item].minimum && value <= definitions[item].maximum;
+  return value >= item_definitions[item].minimum && value <= item_definitions[item].maximum;
 }

@@ -45,6 +45,9 @@ struct item_definition {
   const struct item_name *names; /* ends with a NULL scope */
 };
 
+/* For inline look-ups of known items.  Other code uses item_definition(). */
+extern const struct item_definition item_definitions[HW_ITEM_LIMIT];
+
 /* Returns NULL if no row has this number. */
 const struct item_definition *item_definition(uint32_t item);
 

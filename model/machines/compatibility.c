@@ -21,15 +21,15 @@ struct move {
   uint32_t to;
 };
 
-static uint64_t of_vm(const struct move *move, enum hardware_item setting) {
+static inline uint64_t of_vm(const struct move *move, enum hardware_item setting) {
   return hardware_number(move->cluster, hardware_of_vm(move->plan->vm), setting);
 }
 
-static uint64_t of_source(const struct move *move, enum hardware_item setting) {
+static inline uint64_t of_source(const struct move *move, enum hardware_item setting) {
   return hardware_number(move->cluster, hardware_of_host(move->vm->host), setting);
 }
 
-static uint64_t of_destination(const struct move *move, enum hardware_item setting) {
+static inline uint64_t of_destination(const struct move *move, enum hardware_item setting) {
   return hardware_number(move->cluster, hardware_of_host(move->to), setting);
 }
 
@@ -161,6 +161,8 @@ static bool lacks_files(const struct move *move, uint32_t *drive) {
 
 /* Most VMs have no DVD drive, and need no second walk through their files. */
 static bool lacks_image(const struct move *move, uint32_t *drive) {
+  if (!hardware_rows_exist(move->cluster, HW_DRIVE_IS_DVD))
+    return false;
   uint32_t owner = hardware_of_vm(move->plan->vm);
   do
     *drive = hardware_next(move->cluster, owner, HW_DRIVE, *drive);
