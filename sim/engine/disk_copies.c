@@ -118,16 +118,25 @@ static void happen(struct engine *engine, enum event_kind kind, uint32_t vm) {
   (void)legal;
 }
 
+/* Returns whether any move has changed. */
+static bool review_moves(struct engine *engine) {
+  bool changed = false;
+  for (uint32_t view = 0; view < engine->view_count; view++) {
+    view_blocks_enter(engine, view);
+    for (uint32_t vm; (vm = vm_move_next_review(engine->cluster)) != CLUSTER_NONE; changed = true)
+      happen(engine, EVENT_REVIEW_MOVE, vm);
+  }
+  return changed;
+}
+
 void disk_copies_settle(struct engine *engine) {
   if (hardware_next_of_kind(engine->cluster, HW_MOVE, CLUSTER_NONE) == CLUSTER_NONE)
     return;
-  for (uint32_t view = 0; view < engine->view_count; view++) {
-    view_blocks_enter(engine, view);
-    for (uint32_t vm; (vm = vm_move_next_review(engine->cluster)) != CLUSTER_NONE;)
-      happen(engine, EVENT_REVIEW_MOVE, vm);
-  }
-  if (engine->unsettled)
-    sides_settle(engine);
+  /* The end of a move can change the sides, and either can affect moves that were reviewed before.
+   */
+  while (review_moves(engine))
+    if (engine->unsettled)
+      sides_settle(engine);
   place_flows(engine, false);
 }
 

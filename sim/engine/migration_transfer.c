@@ -5,6 +5,7 @@
 #include "sim/engine/disk_copies.h"
 #include "sim/engine/migration_bandwidth.h"
 #include "sim/engine/provider_calls.h"
+#include "sim/engine/view_blocks.h"
 #include <string.h>
 
 static struct transfer *transfer_of(struct engine *engine, uint32_t vm) {
@@ -12,18 +13,24 @@ static struct transfer *transfer_of(struct engine *engine, uint32_t vm) {
   return &engine->transfers[vm];
 }
 
+/* Links are shared by all views, so the migration may belong to another one than the current. */
 static void arm_arrival(struct engine *engine, uint32_t vm) {
   const struct transfer *transfer = &engine->transfers[vm];
   uint64_t at = transfer_arrives_at(transfer);
   touch_list_add(&engine->touched_transfers, vm);
   uint32_t timer = engine_migration_timer(vm);
   assert(transfer->stage != TRANSFER_IDLE);
+  uint32_t view = engine->view;
+  if (engine->view_count > 1)
+    view_blocks_enter(engine, view_blocks_of_host(engine, transfer->source));
   if (at == TRANSFER_NEVER)
     event_queue_cancel(&engine->queue, timer);
   else if (transfer->stage == TRANSFER_COPIES)
     engine_arm(engine, timer, at, EVENT_CONVERGED, vm);
   else
     engine_arm(engine, timer, at, EVENT_STATE_SENT, vm); /* migration_transfer_memory_sent() */
+  if (engine->view != view)
+    view_blocks_enter(engine, view);
 }
 
 /* The flows that link_sharing_share() has listed go on at their new rates. */
