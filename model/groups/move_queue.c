@@ -83,6 +83,30 @@ static uint32_t refusal(const struct cluster *cluster, uint32_t index, uint32_t 
                                    cluster_group(cluster, index)->rules_ignored);
 }
 
+/* Only a drain queues moves without a destination. */
+static bool drain_has_free_slots(const struct cluster *cluster) {
+  bool source = false, destination = false;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
+    const struct node *node = cluster_node(cluster, i);
+    source = source || (node->drain == DRAIN_IN_PROGRESS && vm_migration_slot_free(cluster, i));
+    destination = destination || (node->state == NODE_UP && vm_migration_slot_free(cluster, i));
+  }
+  return source && destination;
+}
+
+bool move_queue_has_new_destination(const struct cluster *cluster) {
+  if (!drain_has_free_slots(cluster))
+    return false;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_GROUP]; i++) {
+    const struct group *group = cluster_group(cluster, i);
+    if (group->move_order != 0 && group->move_destination == CLUSTER_NONE &&
+        vm_migration_slot_free(cluster, group->owner) &&
+        refusal(cluster, i, move_queue_destination(cluster, i)) == WIN32_SUCCESS)
+      return true;
+  }
+  return false;
+}
+
 /* MIG-053: it leaves without having moved. */
 static void log_given_up(const struct cluster *cluster, uint32_t index, uint32_t status,
                          struct effects *effects) {
@@ -112,8 +136,9 @@ bool move_queue_sweep(struct cluster *cluster, const struct event *event, struct
            count = cluster->count[OBJECT_GROUP];
   uint32_t first = event->value > 0 && event->value <= count ? (uint32_t)event->value - 1
                                                              : (uint32_t)CLUSTER_NONE;
-  if (!cluster->queue_swept)
+  if (!cluster->queue_swept && !move_queue_needs_sweep(cluster))
     return effects_refuse(effects, WIN32_INVALID_STATE);
+  cluster->queue_swept = true;
   if (first != CLUSTER_NONE && cluster_group(cluster, first)->move_order == 0)
     first = CLUSTER_NONE;
   for (; index < count && index < end; index++) {

@@ -25,6 +25,16 @@ void move_queue_leave(struct cluster *cluster, uint32_t group, struct effects *e
 /* Slots are free, or a destination is gone: whoever waits looks again, at this instant. */
 void move_queue_wake(struct cluster *cluster, struct effects *effects);
 
+/* Whether a group that waits for the best node can move now, because another node is the best. */
+bool move_queue_has_new_destination(const struct cluster *cluster);
+
+/* The best node depends on memory, owners, networks, files and hardware, whose rules do not all
+ * wake the queue.  Whoever runs the model asks this when no follow-up is left, and if so continues
+ * the instant with EVENT_SWEEP_MOVE_QUEUE. */
+static inline bool move_queue_needs_sweep(const struct cluster *cluster) {
+  return cluster->groups_waiting > 0 && move_queue_has_new_destination(cluster);
+}
+
 /* Event handlers, see event.def. */
 bool move_queue_sweep(struct cluster *cluster, const struct event *event, struct effects *effects);
 bool move_queue_cancel(struct cluster *cluster, const struct event *event, struct effects *effects);

@@ -92,7 +92,7 @@ enum {
   PAUSED,
   FORBIDDEN,
   INCOMPATIBLE,
-  TOO_SMALL,
+  TOO_SMALL = INCOMPATIBLE + 2,
   TOGETHER = TOO_SMALL + 2,
   APART = TOGETHER + 2
 };
@@ -108,6 +108,11 @@ struct wish {
 
 static bool is_move(enum placement_cause cause) {
   return cause == PLACEMENT_MOVE || cause == PLACEMENT_RECONNECT;
+}
+
+static uint32_t slot_bonus(const struct cluster *cluster, enum placement_cause cause,
+                           uint32_t node) {
+  return is_move(cause) && vm_migration_slot_free(cluster, node) ? 1u : 0u;
 }
 
 static bool has_network(const struct cluster *cluster, uint32_t group, uint32_t node) {
@@ -134,7 +139,7 @@ static uint32_t class_of(const struct cluster *cluster, const struct wish *wish,
                (cluster->adapters > 0 && wish->cause == PLACEMENT_MOVE &&
                 !has_network(cluster, wish->group, node));
   uint32_t class = fails ? TOO_SMALL : avoided ? TOGETHER : APART;
-  return class + (is_move(wish->cause) && vm_migration_slot_free(cluster, node) ? 1u : 0u);
+  return class + slot_bonus(cluster, wish->cause, node);
 }
 
 static struct rating rate(const struct cluster *cluster, const struct wish *wish, uint32_t node) {
@@ -197,7 +202,7 @@ static uint32_t choose(const struct cluster *cluster, uint32_t index, enum place
     /* The most expensive test comes last, so that few nodes need it. */
     if (checks_hardware && machine != CLUSTER_NONE && rating.class > INCOMPATIBLE &&
         !is_compatible(cluster, machine, cause, node)) {
-      rating.class = INCOMPATIBLE;
+      rating.class = INCOMPATIBLE + slot_bonus(cluster, cause, node);
       if (cause == PLACEMENT_RECONNECT || !better(rating, best_rating))
         continue;
     }

@@ -1,4 +1,5 @@
 #include "sim/engine/engine.h"
+#include "model/groups/move_queue.h"
 #include "model/invariant.h"
 #include "model/machines/vm_migration.h"
 #include "model/machines/vm_move.h"
@@ -166,11 +167,13 @@ static bool step(struct engine *engine, const struct event *event, bool follow_u
     provider_calls_count_failure(engine, event->subject);
   if (legal && effects->created_kind != OBJECT_KIND_COUNT)
     invariant_check_changed(engine->cluster, effects->created_kind, effects->created, false);
-  /* A report of progress comes before the event of its instant; sides read what was touched. */
+  /* A report of progress comes before the event of its instant; sides read what was touched; a
+   * sweep of the move queue may follow. */
   take_changes(engine, effects,
                event->kind != EVENT_REPORT_PROGRESS && engine->view_count == 1 &&
                    engine->copies.count == 0 && effects->follow_up_count == 0 &&
-                   engine->follow_up_head == engine->follow_up_tail);
+                   engine->follow_up_head == engine->follow_up_tail &&
+                   engine->cluster->groups_waiting == 0);
   for (uint32_t i = 0; i < effects->follow_up_count; i++) {
     assert(engine->follow_up_tail - engine->follow_up_head < ENGINE_FOLLOW_UPS);
     engine->follow_ups[engine->follow_up_tail++ % ENGINE_FOLLOW_UPS] = effects->follow_ups[i];
@@ -255,8 +258,11 @@ bool engine_happen(struct engine *engine, const struct event *event, struct effe
   assert(engine->follow_up_head == engine->follow_up_tail);
   report_progress_before(engine, event);
   bool legal = step(engine, event, false, effects), changed = effects->change_count > 0;
-  while (engine->follow_up_head != engine->follow_up_tail) {
-    struct event next = engine->follow_ups[engine->follow_up_head++ % ENGINE_FOLLOW_UPS];
+  while (engine->follow_up_head != engine->follow_up_tail ||
+         move_queue_needs_sweep(engine->cluster)) {
+    struct event next = engine->follow_up_head != engine->follow_up_tail
+                            ? engine->follow_ups[engine->follow_up_head++ % ENGINE_FOLLOW_UPS]
+                            : (struct event){.kind = EVENT_SWEEP_MOVE_QUEUE};
     (void)step(engine, &next, true, &later);
     changed = changed || later.change_count > 0;
   }

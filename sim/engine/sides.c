@@ -1,5 +1,6 @@
 #include "sim/engine/sides.h"
 #include "model/derived.h"
+#include "model/groups/move_queue.h"
 #include "model/nodes/link.h"
 #include "model/nodes/node.h"
 #include "model/nodes/quorum_loss.h"
@@ -52,6 +53,7 @@ void sides_follow(struct engine *engine, const struct event *event) {
         other->sweeps |= shared_world_follow(other->cluster, engine->cluster, kinds_of_world[k],
                                              touched->rows[row]);
     }
+    other->sweeps |= move_queue_needs_sweep(other->cluster); /* files are shared by all sides */
     engine->unsettled |= other->sweeps;
   }
 }

@@ -1,4 +1,5 @@
 #include "sim/explore/instant.h"
+#include "model/groups/move_queue.h"
 
 enum { FOLLOW_UPS_AT_ONCE = 256 }; /* as in an engine */
 
@@ -16,6 +17,8 @@ bool instant_run(struct cluster *cluster, const struct event *event, struct effe
       assert(tail - head < FOLLOW_UPS_AT_ONCE);
       queue[tail++ % FOLLOW_UPS_AT_ONCE] = effects->follow_ups[i];
     }
+    if (head == tail && move_queue_needs_sweep(cluster))
+      queue[tail++ % FOLLOW_UPS_AT_ONCE] = (struct event){.kind = EVENT_SWEEP_MOVE_QUEUE};
     if (head == tail)
       return legal;
     (void)model_step(cluster, &queue[head++ % FOLLOW_UPS_AT_ONCE], &later);
