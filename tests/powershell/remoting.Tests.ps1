@@ -124,7 +124,8 @@ Describe 'A function in front of a cmdlet' {
 
     It 'passes arguments, input and errors on' {
         (Start-Process false -Wait -PassThru).ExitCode | Should -Be 1
-        { Start-Process true -WorkingDirectory wsfcsim-no-such-folder } | Should -Throw '*WorkingDirectory*'
+        { Start-Process true -WorkingDirectory no-such-folder -ErrorAction Stop } | Should -Throw '*WorkingDirectory*'
+        { Start-Process wsfcsim-no-such-program -NoNewWindow } | Should -Throw '*wsfcsim-no-such-program*'
         '2001-02-03', '2002-02-03' | Get-Date -Format yyyy | Should -Be 2001, 2002
         (Get-Date -UnixTimeSeconds 0 -AsUTC).Year | Should -Be 1970
         (New-TimeSpan -Hours 2).TotalMinutes | Should -Be 120
