@@ -23,7 +23,8 @@ const char *virtual_switch_type(const struct cluster *cluster, uint32_t device) 
 static void reconnect(struct cluster *cluster, uint32_t node, const char *from, const char *to,
                       struct effects *effects) {
   for (uint32_t vm = 0; vm < cluster->count[OBJECT_VM]; vm++) {
-    if (cluster_vm(cluster, vm)->host != node)
+    /* A reserved VM runs on a host of another side, whichever owner this side has given it. */
+    if (cluster_vm(cluster, vm)->host != node || cluster_vm(cluster, vm)->reserved)
       continue;
     for (uint32_t adapter = CLUSTER_NONE;
          (adapter = hardware_next(cluster, hardware_of_vm(vm), HW_ADAPTER, adapter)) !=
