@@ -11,5 +11,10 @@ if [ "$entry" = database_fuzz ]; then
 fi
 mkdir "$work/found"
 cd "$work"
+# libFuzzer reports a crash with exit code 77, which tools/test would take for a skipped part.
 "$root/build/fuzz/tests/fuzz/$entry" -max_total_time=60 -timeout=20 -print_final_stats=1 \
-  "$work/found" "$corpus"
+  "$work/found" "$corpus" && exit 0
+for input in crash-* leak-* timeout-* oom-*; do
+  [ ! -e "$input" ] || { cp "$input" "$root/build/fuzz/$entry-$input" && echo "kept in build/fuzz/$entry-$input"; }
+done
+exit 1
