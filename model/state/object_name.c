@@ -103,8 +103,8 @@ bool object_name_is(const char *typed, const char *name) {
   for (size_t i = 0; typed[i] != '\0' && ((typed[i] | name[i]) & 0x80) == 0; i++)
     if (name[i] == '\0' || (typed[i] | 0x20) != (name[i] | 0x20))
       return false;
-  return object_name_check(typed, RESOURCE_NAME_UNITS_MAX) == NULL &&
-         object_name_equal(typed, name);
+  /* Names of devices are texts, which may be longer than the name of any cluster object. */
+  return typed[0] != '\0' && object_text_is_utf8(typed) && object_name_equal(typed, name);
 }
 
 uint32_t object_name_hash(const char *name) {
