@@ -37,8 +37,10 @@ else()
   pkg_check_modules(LIBUV REQUIRED IMPORTED_TARGET libuv)
   pkg_check_modules(LIBEDIT REQUIRED IMPORTED_TARGET libedit)
   # What the program can do without is looked for again when it has been installed.
-  file(GLOB optional_headers CONFIGURE_DEPENDS /usr/include/jansson.h /usr/include/csv.h)
+  file(GLOB optional_headers CONFIGURE_DEPENDS /usr/include/jansson.h /usr/include/csv.h /usr/include/zip.h /usr/include/expat.h)
   pkg_check_modules(JANSSON IMPORTED_TARGET jansson)
+  pkg_check_modules(LIBZIP IMPORTED_TARGET libzip)
+  pkg_check_modules(EXPAT IMPORTED_TARGET expat)
 endif()
 
 # wsfcsim_library(NAME FOLDER [DEPENDENCY...]) defines the static library wsfcsim-NAME and its alias
@@ -82,7 +84,7 @@ target_sources(wsfcsim-scenario PRIVATE ${text_sources})
 set_source_files_properties(${text_sources} PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE) # for uv.h
 target_link_libraries(wsfcsim-scenario PRIVATE PkgConfig::LIBUV)
 
-# Tables need libcsv; without it the program says so when it is asked to read one.
+# CSV files need libcsv, workbooks libzip and expat.  A build without them says so when it is asked to read one.
 wsfcsim_library(tables sim/tables scenario)
 if(NOT WIN32) # there libraries are static, and this one is not among them
   find_library(CSV_LIBRARY csv)
@@ -95,6 +97,12 @@ if(CSV_LIBRARY AND CSV_INCLUDE)
   target_include_directories(wsfcsim-tables PRIVATE ${CSV_INCLUDE})
 else()
   list(FILTER table_sources EXCLUDE REGEX "/sheet\\.c$")
+endif()
+if(LIBZIP_FOUND AND EXPAT_FOUND)
+  list(FILTER table_sources EXCLUDE REGEX "/no_workbooks\\.c$")
+  target_link_libraries(wsfcsim-tables PRIVATE PkgConfig::LIBZIP PkgConfig::EXPAT)
+else()
+  list(FILTER table_sources EXCLUDE REGEX "/sim/tables/xlsx/")
 endif()
 set_target_properties(wsfcsim-tables PROPERTIES SOURCES "${table_sources}")
 wsfcsim_library(calibrate sim/calibrate tables)

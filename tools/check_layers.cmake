@@ -56,6 +56,7 @@ set(rows
   "sim/scenario/real_cluster@${below_scenario},${real_cluster}@${libc}"
   "sim/scenario@${below_scenario},${scenario}@${libc}"
   "sim/tables@${language},sim/tables@${libc}@csv\\.h"
+  "sim/tables/xlsx@sim/text,sim/tables,sim/tables/xlsx@${libc}@(zip|expat)\\.h"
   "sim/calibrate@${model},sim/engine,sim/requests,${scenario},sim/tables,sim/calibrate@${libc}@(ctype|math)\\.h"
   "sim/estate@${below_scenario},${scenario},sim/tables,sim/estate@${libc}@jansson\\.h"
   "sim/explore@${model},sim/engine,sim/requests,${scenario},sim/explore@${libc}@setjmp\\.h"
@@ -81,6 +82,8 @@ set(door_sys/eventfd.h "(sim/library/notify_events|sim/win32/system_(threads|con
 set(door_sys/event.h "sim/library/notify_events\\.c")
 set(door_pthread.h "(sim/library/process_forks\\.c|sim/win32/(system_threads\\.c|synchapi\\.h))")
 set(door_csv.h "sim/tables/sheet\\.c")
+set(door_zip.h "sim/tables/xlsx/xml_package\\.c")
+set(door_expat.h "sim/tables/xlsx/xml_package\\.c")
 set(door_dirent.h "sim/store/store_names\\.c")
 set(door_fcntl.h "tools/command/shell/session_journal\\.c")
 set(door_sqlite3.h "(sim/store/store_state\\.h|sim/whatif/results_database\\.c|tools/command/bench/bench_store\\.c)")

@@ -94,6 +94,8 @@ bool measured_file_read(const char *path, struct measurements *measurements, cha
   size_t before = measurements->count;
   if (!sheet_read(path, &file.sheet, error, room))
     return false;
+  if (file.sheet.windows_1252)
+    text_format(&measurements->notes, "%s: not UTF-8, so it is read as Windows-1252\n", path);
   bool good = read_sheet(&file);
   sheet_free(&file.sheet);
   if (good)

@@ -2,6 +2,7 @@
 #define SIM_ESTATE_COLUMNS_H
 /* Maps the columns of an inventory file to fields, by the names in columns.def. */
 #include "sim/estate/planner_file.h"
+#include <stdint.h>
 
 enum estate_rows { ROWS_MACHINES, ROWS_HOSTS, ROWS_GROUPS, ROWS_COUNT };
 
@@ -9,11 +10,20 @@ enum estate_field {
   FIELD_NAME,
   FIELD_HOST,
   FIELD_STATE,
+  FIELD_MEMORY,   /* the first size */
   FIELD_ASSIGNED, /* currently assigned memory; empty or 0 while a VM is off */
-  FIELD_MEMORY,
   FIELD_DEMAND,
+  FIELD_MINIMUM,
+  FIELD_MAXIMUM,
+  FIELD_RESERVE, /* the last size */
   FIELD_DEMAND_PERCENT,
+  FIELD_DYNAMIC,
+  FIELD_BUFFER,
   FIELD_PROCESSORS,
+  FIELD_CORES,
+  FIELD_THREADING,
+  FIELD_START_ACTION,
+  FIELD_START_DELAY,
   FIELD_CLUSTERED,
   FIELD_CLUSTER,
   FIELD_TEMPLATE,
@@ -23,7 +33,8 @@ enum estate_field {
   FIELD_FAILBACK,
   FIELD_THRESHOLD,
   FIELD_PERIOD,
-  FIELD_COUNT
+  FIELD_COUNT,
+  FIELD_NONE = FIELD_COUNT /* for a fault of a whole row */
 };
 
 enum size_unit { UNIT_BYTES, UNIT_KIB, UNIT_MIB, UNIT_GIB, UNIT_TIB, UNIT_NONE };
@@ -39,15 +50,23 @@ struct estate_columns {
   } field[FIELD_COUNT];
 };
 
-/* Returns false and sets `error` if the file lists neither VMs, hosts nor groups. */
-bool estate_columns_find(const struct planner_file *file, struct estate_columns *columns,
-                         struct text *error);
+/* What the header of a file allows it to be. */
+struct estate_header {
+  struct estate_columns as[ROWS_COUNT];
+  enum estate_rows rows;  /* the likely one; ROWS_COUNT if the header does not tell */
+  bool machines_or_hosts; /* only names and memory: the other files may decide */
+};
+
+/* Returns false if the file lists neither VMs, hosts nor groups. */
+bool estate_header_read(const struct planner_file *file, struct estate_header *header);
+
+bool estate_columns_have(const struct estate_columns *columns, enum estate_field field);
 
 /* Whether a field is read from this column. */
 bool estate_columns_use(const struct estate_columns *columns, size_t column);
 
-/* Parses a trailing unit such as "GB" or "(in MB)".  `before` receives the length without it. */
-enum size_unit size_unit_at_end(const char *text, size_t *before);
+/* The unit of this many bytes; UNIT_NONE for 0. */
+enum size_unit size_unit_of(uint64_t bytes);
 
 /* "bytes", "MiB" */
 const char *size_unit_name(enum size_unit unit);

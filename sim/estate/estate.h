@@ -4,23 +4,30 @@
 #include "model/state/cluster.h"
 #include "model/state/object_name.h"
 #include "sim/estate/name_index.h"
-#include "sim/text/text.h"
+#include "sim/text/string_list.h"
 
 enum machine_power { MACHINE_RUNNING, MACHINE_PAUSED, MACHINE_OFF };
 
 #define ESTATE_UNSAID UINT64_MAX /* the value is in none of the files */
 
 struct estate_host {
-  char name[NAME_BYTES_MAX];
-  uint64_t memory, taken; /* taken: used by running VMs */
-  uint64_t processors, slots;
+  char name[NAME_BYTES_MAX];    /* of the node */
+  char listed[NAME_BYTES_MAX];  /* as the files first write it, perhaps with a domain */
+  char used_as[NAME_BYTES_MAX]; /* another name by which VMs refer to it, or "" */
+  uint64_t memory, taken;       /* taken: used by running VMs */
+  uint64_t reserve, processors, slots;
+  size_t machine_count;
 };
 
 struct estate_machine {
   char name[NAME_BYTES_MAX];
-  size_t host; /* NAME_INDEX_NONE if unknown */
-  uint64_t memory, demand;
+  size_t host;     /* NAME_INDEX_NONE if unknown */
+  uint64_t memory; /* assigned; of a VM that is off, the startup memory */
+  uint64_t demand; /* 0 if unknown */
+  bool dynamic;
+  uint64_t startup, minimum, maximum, buffer; /* of dynamic memory */
   uint64_t processors;
+  uint64_t start_action, start_delay; /* enum automatic_start; seconds */
   enum machine_power power;
   bool power_said, clustered;
   uint64_t priority, failback, threshold, period; /* of the role */
@@ -28,10 +35,14 @@ struct estate_machine {
 };
 
 struct estate_options {
-  uint64_t host_memory;  /* default for hosts without a size; 0 makes them an error */
-  const char *bandwidth; /* as the scenario language writes it */
-  bool place;            /* ignore the hosts in the files, and place VMs by free memory */
-  bool anyway;           /* import VMs that do not fit as turned off */
+  uint64_t host_memory;     /* default for hosts without a size; 0 makes them an error */
+  uint64_t host_processors; /* default for hosts without a count, or 0 */
+  const char *bandwidth;    /* as the scenario language writes it */
+  const char *reserve;      /* likewise; NULL: what the files state, or the default */
+  const char *cluster;      /* take only this cluster's rows; NULL takes all */
+  bool place;               /* ignore the hosts in the files, and place VMs by free memory */
+  bool anyway;              /* import VMs that do not fit as turned off */
+  bool vms_only; /* for sizing: replace the hosts with ones that are large enough for all VMs */
 };
 
 struct planner_file;
@@ -41,12 +52,17 @@ struct estate {
   struct estate_host hosts[NODES_MAX];
   struct estate_machine *machines;
   size_t host_count, machine_count;
-  struct name_index host_names, machine_names;
+  struct name_index machine_names;
+  struct estate_host largest_host; /* of the files; its memory is 0 if they have none */
+  bool processors_known;           /* else the hosts' logical processors are assumed */
+  bool reserve_assumed;            /* some host has the default reserve */
+  struct string_list turned_off;   /* running VMs that do not fit, with options->anyway */
+  struct string_list left_out;     /* VMs whose memory size is unknown */
   char cluster[NAME_BYTES_MAX];
   struct planner_file *files;
   size_t file_count;
   struct text notes; /* how the files were interpreted, one note per line */
-  struct text error; /* the error message */
+  struct text error; /* the error message; a line for each bad row */
 };
 
 /* Reads the files, in any order.  Returns false and sets estate->error on failure.  Free the
@@ -62,5 +78,11 @@ void estate_free(struct estate *estate);
 /* Appends a scenario that builds the estate, with its expected output.  Returns false and sets
  * estate->error on failure. */
 bool estate_write_scenario(struct estate *estate, struct text *scenario);
+
+/* Appends `assume` lines for a study, about the capacity values that the files do not state. */
+void estate_write_assumptions(const struct estate *estate, struct text *study);
+
+/* The memory that VMs cannot use on a host of this size: options->reserve, or the default. */
+uint64_t estate_reserve(const struct estate_options *options, uint64_t host_memory);
 
 #endif

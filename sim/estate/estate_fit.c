@@ -1,62 +1,176 @@
-/* Places VMs that have no host, and checks that all VMs fit into the memory of their hosts. */
+/* Places VMs that have no host, and checks that all VMs can run on their hosts. */
 #include "sim/estate/estate_rows.h"
+#include <stdlib.h>
 
-static size_t emptiest_host(const struct estate *estate) {
+static bool has_processors(const struct estate_host *host, const struct estate_machine *machine) {
+  return machine->processors == ESTATE_UNSAID || machine->processors <= host->processors;
+}
+
+static bool can_hold(const struct estate_host *host, const struct estate_machine *machine) {
+  return host->machine_count < VMS_PER_NODE_MAX && has_processors(host, machine);
+}
+
+static size_t emptiest_host(const struct estate *estate, const struct estate_machine *machine) {
   size_t best = 0;
   for (size_t i = 1; i < estate->host_count; i++) {
     const struct estate_host *host = &estate->hosts[i], *other = &estate->hosts[best];
-    /* memory - taken, compared without going below 0 */
-    if (host->memory + other->taken > other->memory + host->taken)
+    /* The free memory of both, compared without going below 0. */
+    bool emptier =
+        host->memory + other->taken + other->reserve > other->memory + host->taken + host->reserve;
+    if (can_hold(host, machine) != can_hold(other, machine) ? can_hold(host, machine) : emptier)
       best = i;
   }
   return best;
 }
 
-/* Reserves host memory for running VMs.  Those with a known host go first. */
+/* A host can be fuller than the assumed reserve allows. */
+static bool fits(const struct estate *estate, const struct estate_machine *machine) {
+  const struct estate_host *host = &estate->hosts[machine->host];
+  return machine->memory <= host->memory - host->taken && has_processors(host, machine);
+}
+
+/* Gives host memory to running VMs, and turns off those that do not fit. */
 static void take_places(struct estate *estate, bool hosted, size_t *without, size_t *first) {
   for (size_t i = 0; i < estate->machine_count; i++) {
     struct estate_machine *machine = &estate->machines[i];
     if ((machine->host != NAME_INDEX_NONE) != hosted)
       continue;
-    size_t host = hosted ? machine->host : emptiest_host(estate);
-    uint64_t *taken = &estate->hosts[host].taken, memory = estate->hosts[host].memory;
     if (!hosted)
-      machine->host = host;
+      machine->host = emptiest_host(estate, machine);
+    estate->hosts[machine->host].machine_count++;
     if (machine->power == MACHINE_OFF)
       continue;
-    if (machine->memory <= memory - *taken) {
-      *taken += machine->memory;
+    if (fits(estate, machine)) {
+      estate->hosts[machine->host].taken += machine->memory;
       continue;
     }
     machine->power = MACHINE_OFF;
+    string_list_add(&estate->turned_off, machine->name);
     if ((*without)++ == 0)
       *first = i;
   }
 }
 
+static void explain_misfit(const struct estate *estate, const struct estate_machine *machine,
+                           uint64_t needed, size_t without, struct text *out) {
+  const struct estate_host *host = &estate->hosts[machine->host];
+  uint64_t memory = 0;
+  for (size_t i = 0; i < estate->host_count; i++)
+    memory += estate->hosts[i].memory;
+  planner_file_place(&estate->files[machine->file], machine->row, out);
+  text_format(out, ": %s does not fit on %s; ", machine->name, host->name);
+  if (has_processors(host, machine))
+    text_format(out, "the VMs need %llu GiB and the hosts have %llu GiB",
+                (unsigned long long)(needed >> 30), (unsigned long long)(memory >> 30));
+  else
+    text_format(out, "it has %llu virtual processors and the host %llu logical ones",
+                (unsigned long long)machine->processors, (unsigned long long)host->processors);
+  text_format(out, ": %zu VM%s cannot start", without, without == 1 ? "" : "s");
+}
+
+static void lower_reserves(struct estate *estate) {
+  for (size_t i = 0; i < estate->host_count; i++) {
+    struct estate_host *host = &estate->hosts[i];
+    if (host->taken + host->reserve <= host->memory)
+      continue;
+    host->reserve = host->memory - host->taken;
+    text_format(&estate->notes,
+                "%s is already fuller than its reserve allows: the reserve is lowered to ",
+                host->name);
+    size_write(host->reserve, &estate->notes);
+    text_add(&estate->notes, "\n");
+  }
+}
+
+static bool check_counts(struct estate *estate) {
+  for (size_t i = 0; i < estate->host_count; i++)
+    if (estate->hosts[i].machine_count > VMS_PER_NODE_MAX) {
+      text_format(&estate->error, "%s has %zu VMs; a node has at most %d", estate->hosts[i].name,
+                  estate->hosts[i].machine_count, VMS_PER_NODE_MAX);
+      return false;
+    }
+  return true;
+}
+
+/* --- VMs that have shrunk since they started --- */
+
+struct start {
+  uint64_t excess; /* the memory that the VM needs only to start */
+  size_t machine;
+};
+
+static int compare_starts(const void *left, const void *right) {
+  const struct start *a = left, *b = right;
+  if (a->excess != b->excess)
+    return a->excess > b->excess ? -1 : 1;
+  return (a->machine > b->machine) - (a->machine < b->machine);
+}
+
+size_t *estate_start_order(const struct estate *estate) {
+  struct start *starts = calloc(estate->machine_count + 1, sizeof *starts);
+  size_t *order = starts == NULL ? NULL : calloc(estate->machine_count + 1, sizeof *order);
+  for (size_t i = 0; order != NULL && i < estate->machine_count; i++) {
+    const struct estate_machine *machine = &estate->machines[i];
+    bool shrunk = machine->power != MACHINE_OFF && machine->startup > machine->memory;
+    starts[i] = (struct start){shrunk ? machine->startup - machine->memory : 0, i};
+  }
+  if (order != NULL)
+    qsort(starts, estate->machine_count, sizeof *starts, compare_starts);
+  for (size_t i = 0; order != NULL && i < estate->machine_count; i++)
+    order[i] = starts[i].machine;
+  free(starts);
+  return order;
+}
+
+/* A scenario starts its VMs on their hosts, which a full host may not allow in any order. */
+static bool limit_startup_memory(struct estate *estate) {
+  uint64_t taken[NODES_MAX] = {0};
+  struct string_list limited = {0};
+  size_t *order = estate_start_order(estate);
+  if (order == NULL)
+    return estate_fail(estate, "out of memory");
+  for (size_t i = 0; i < estate->machine_count; i++) {
+    struct estate_machine *machine = &estate->machines[order[i]];
+    const struct estate_host *host = &estate->hosts[machine->host];
+    if (machine->power == MACHINE_OFF)
+      continue;
+    uint64_t available = host->memory - host->reserve - taken[machine->host];
+    if (machine->startup > available) {
+      machine->startup = available;
+      string_list_add(&limited, machine->name);
+    }
+    taken[machine->host] += machine->memory;
+  }
+  estate_note_names(estate,
+                    "VMs whose startup memory was lowered, because they could not restart even on "
+                    "their own host; their failover needs more memory than is simulated",
+                    &limited);
+  string_list_free(&limited);
+  free(order);
+  return true;
+}
+
 bool estate_fit(struct estate *estate) {
   size_t without = 0, first = 0, hostless = 0;
-  uint64_t memory = 0, needed = 0;
+  uint64_t needed = 0;
   for (size_t i = 0; i < estate->machine_count; i++) {
     hostless += estate->machines[i].host == NAME_INDEX_NONE;
     needed += estate->machines[i].power == MACHINE_OFF ? 0 : estate->machines[i].memory;
   }
-  for (size_t i = 0; i < estate->host_count; i++)
-    memory += estate->hosts[i].memory;
   take_places(estate, true, &without, &first);
   take_places(estate, false, &without, &first);
-  if (hostless > 0)
-    text_format(&estate->notes, "%zu VMs were placed on the hosts with the most free memory\n",
-                hostless);
-  if (without == 0)
-    return true;
-  struct text *out = estate->options->anyway ? &estate->notes : &estate->error;
-  const struct estate_machine *machine = &estate->machines[first];
-  planner_file_place(&estate->files[machine->file], machine->row, out);
-  text_format(out, ": %s does not fit on %s", machine->name, estate->hosts[machine->host].name);
-  text_format(out, "; the VMs need %llu GiB and the hosts have %llu GiB: %zu VM%s cannot start",
-              (unsigned long long)(needed >> 30), (unsigned long long)(memory >> 30), without,
-              without == 1 ? "" : "s");
-  text_add(out, estate->options->anyway ? "\n" : " (--anyway imports them turned off)");
-  return estate->options->anyway;
+  if (hostless > 0 && !estate->options->vms_only)
+    text_format(&estate->notes, "%zu VM%s placed on the hosts with the most free memory\n",
+                hostless, hostless == 1 ? " was" : "s were");
+  if (without > 0 && !estate->options->anyway) {
+    explain_misfit(estate, &estate->machines[first], needed, without, &estate->error);
+    return estate_fail(estate, " (--anyway imports them turned off)");
+  }
+  if (without > 0) {
+    explain_misfit(estate, &estate->machines[first], needed, without, &estate->notes);
+    text_add(&estate->notes, "\n");
+    estate_note_names(estate, "VMs turned off", &estate->turned_off);
+  }
+  lower_reserves(estate);
+  return check_counts(estate) && limit_startup_memory(estate);
 }

@@ -1,12 +1,12 @@
 /* Matches the roles exported by Get-ClusterGroup to VMs. */
 #include "sim/estate/estate_rows.h"
+#include "sim/estate/host_names.h"
+#include "sim/tables/header.h"
 #include <string.h>
 
-/* Counts the ignored rows of a group file, for the notes. */
-struct left_out {
-  size_t others, without_machine, elsewhere;
-  char first_without[PLANNER_VALUE_ROOM];
-  const char *first_elsewhere;
+/* The rows that get a note. */
+struct remarks {
+  struct string_list others, without_machine, elsewhere;
 };
 
 /* SCVMM calls the role of web1 "SCVMM web1 Resources". */
@@ -23,68 +23,71 @@ static size_t find_machine(const struct estate *estate, char name[PLANNER_VALUE_
   return name_index_find(&estate->machine_names, name);
 }
 
-static bool take_owner(struct estate *estate, const struct estate_source *source, size_t row,
-                       struct estate_machine *machine, struct left_out *left_out) {
+static void take_owner(const struct estate_row *row, struct estate_machine *machine,
+                       struct remarks *remarks) {
+  const struct estate *estate = row->reading->estate;
   char owner[PLANNER_VALUE_ROOM];
-  estate_field(source, row, FIELD_HOST, owner);
-  estate_short_name(owner);
-  if (owner[0] == '\0' || estate->options->place)
-    return true;
-  size_t host = name_index_find(&estate->host_names, owner);
-  if (machine->host == NAME_INDEX_NONE) {
-    machine->host = host;
-    return host != NAME_INDEX_NONE ||
-           estate_wrong(estate, source, row, FIELD_HOST, "this host is not in the host files");
-  }
-  if (host != machine->host && left_out->elsewhere++ == 0)
-    left_out->first_elsewhere = machine->name;
-  return true;
+  estate_field(row, FIELD_HOST, owner);
+  if (owner[0] == '\0' || estate_places(estate->options))
+    return;
+  if (machine->host == NAME_INDEX_NONE)
+    machine->host = estate_host_of(row);
+  else if (!host_name_resembles(estate->hosts[machine->host].listed, owner))
+    string_list_add(&remarks->elsewhere, machine->name);
 }
 
-static bool take_group(struct estate *estate, const struct estate_source *source, size_t row,
-                       struct left_out *left_out) {
+static void take_group(const struct estate_row *row, struct remarks *remarks) {
+  struct estate *estate = row->reading->estate;
   char name[PLANNER_VALUE_ROOM], type[PLANNER_VALUE_ROOM];
-  estate_field(source, row, FIELD_NAME, name);
-  estate_field(source, row, FIELD_TYPE, type);
-  if (!estate_take_cluster(estate, source, row))
-    return false;
-  bool is_machine = strcmp(type, "VirtualMachine") == 0 || strcmp(type, "111") == 0;
+  estate_field(row, FIELD_NAME, name);
+  estate_field(row, FIELD_TYPE, type);
+  bool is_machine =
+      strcmp(header_parse(type).letters, "virtualmachine") == 0 || strcmp(type, "111") == 0;
   size_t found = type[0] == '\0' || is_machine ? find_machine(estate, name) : NAME_INDEX_NONE;
   if (found == NAME_INDEX_NONE) {
-    left_out->others += !is_machine;
-    if (is_machine && left_out->without_machine++ == 0)
-      memcpy(left_out->first_without, name, sizeof left_out->first_without);
-    return true;
+    string_list_add(is_machine ? &remarks->without_machine : &remarks->others, name);
+    return;
   }
   struct estate_machine *machine = &estate->machines[found];
   machine->clustered = true;
-  return take_owner(estate, source, row, machine, left_out) &&
-         (machine->power_said || estate_power(estate, source, row, machine)) &&
-         estate_count(estate, source, row, FIELD_PRIORITY, &machine->priority) &&
-         estate_count(estate, source, row, FIELD_FAILBACK, &machine->failback) &&
-         estate_count(estate, source, row, FIELD_THRESHOLD, &machine->threshold) &&
-         estate_count(estate, source, row, FIELD_PERIOD, &machine->period);
+  take_owner(row, machine, remarks);
+  if (!machine->power_said)
+    estate_power(row, machine);
+  (void)estate_word(row, FIELD_PRIORITY, WORD_PRIORITY, &machine->priority);
+  (void)estate_word(row, FIELD_FAILBACK, WORD_FAILBACK, &machine->failback);
+  (void)estate_count(row, FIELD_THRESHOLD, UINT32_MAX, &machine->threshold);
+  (void)estate_count(row, FIELD_PERIOD, UINT32_MAX, &machine->period);
 }
 
-/* "groups.csv: 3 VMs ...: web1, ..." */
-static void note(struct estate *estate, const char *path, size_t count, const char *what,
-                 const char *first) {
-  if (count > 0)
-    text_format(&estate->notes, "%s: %s: %zu%s%s%s\n", path, what, count,
-                first[0] == '\0' ? "" : ", ", first, count > 1 && first[0] != '\0' ? ", ..." : "");
+static bool is_left_out(const struct estate *estate, const char *name) {
+  const char *other = string_list_next(&estate->left_out, NULL);
+  while (other != NULL && !object_name_equal(other, name))
+    other = string_list_next(&estate->left_out, other);
+  return other != NULL;
 }
 
-bool estate_take_groups(struct estate *estate, const struct estate_source *source) {
-  struct left_out left_out = {.first_elsewhere = ""};
-  const char *path = source->file->path;
-  for (size_t row = 0; row < source->file->row_count; row++)
-    if (!take_group(estate, source, row, &left_out))
-      return false;
-  note(estate, path, left_out.others, "skipped groups without a VM", "");
-  note(estate, path, left_out.without_machine, "skipped VMs whose memory size is unknown",
-       left_out.first_without);
-  note(estate, path, left_out.elsewhere,
-       "roles whose owner differs from the host in the VM file (that host is used)",
-       left_out.first_elsewhere);
-  return true;
+void estate_take_groups(struct estate_reading *reading) {
+  struct estate *estate = reading->estate;
+  struct remarks remarks = {0};
+  struct estate_row row = {.reading = reading};
+  if (!estate_next_row(&row, ROWS_GROUPS))
+    return;
+  for (size_t i = 0; i < estate->machine_count; i++) /* unless the list has a role for it */
+    estate->machines[i].clustered = false;
+  do
+    take_group(&row, &remarks);
+  while (estate_next_row(&row, ROWS_GROUPS));
+  for (const char *name = string_list_next(&remarks.without_machine, NULL); name != NULL;
+       name = string_list_next(&remarks.without_machine, name))
+    if (!is_left_out(estate, name))
+      string_list_add(&estate->left_out, name);
+  estate_note_names(estate, "skipped groups without a VM", &remarks.others);
+  estate_note_names(estate, "skipped roles whose VM has no known memory size",
+                    &remarks.without_machine);
+  estate_note_names(estate,
+                    "roles whose owner differs from the host in the VM file (that host is used)",
+                    &remarks.elsewhere);
+  string_list_free(&remarks.others);
+  string_list_free(&remarks.without_machine);
+  string_list_free(&remarks.elsewhere);
 }

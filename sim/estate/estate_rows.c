@@ -1,245 +1,175 @@
+/* Reads the cells of a row, and collects their faults. */
 #include "sim/estate/estate_rows.h"
-#include <assert.h>
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
-void estate_field(const struct estate_source *source, size_t row, enum estate_field field,
-                  char value[PLANNER_VALUE_ROOM]) {
-  size_t column = source->columns.field[field].column;
-  value[0] = '\0';
-  if (column != COLUMN_NONE)
-    planner_file_value(source->file, row, column, value);
+enum { NAMES_NOTED = 10 };
+
+bool estate_next_row(struct estate_row *row, enum estate_rows rows) {
+  const struct estate_source *end = row->reading->sources + row->reading->estate->file_count;
+  if (row->source == NULL)
+    row->source = row->reading->sources;
+  else
+    row->index++;
+  for (; row->source < end; row->source++, row->index = 0)
+    for (; row->source->columns.rows == rows && row->index < row->source->file->row_count;
+         row->index++)
+      if (!row->source->skipped[row->index])
+        return true;
+  return false;
 }
 
-bool estate_wrong(struct estate *estate, const struct estate_source *source, size_t row,
-                  enum estate_field field, const char *format, ...) {
-  char what[600], value[PLANNER_VALUE_ROOM];
+bool estate_has(const struct estate_row *row, enum estate_field field) {
+  return estate_columns_have(&row->source->columns, field);
+}
+
+static void raw_field(const struct estate_row *row, enum estate_field field,
+                      char value[PLANNER_VALUE_ROOM]) {
+  value[0] = '\0';
+  if (estate_has(row, field))
+    planner_file_value(row->source->file, row->index, row->source->columns.field[field].column,
+                       value);
+}
+
+void estate_field(const struct estate_row *row, enum estate_field field,
+                  char value[PLANNER_VALUE_ROOM]) {
+  raw_field(row, field, value);
+  /* A host or cluster may be called NA or ND, but not N/A. */
+  bool named = field == FIELD_NAME || ((field == FIELD_HOST || field == FIELD_CLUSTER) &&
+                                       strlen(value) == 2 && strchr("-?", value[0]) == NULL);
+  if (!named && cell_is_missing(value))
+    value[0] = '\0';
+}
+
+/* --- faults --- */
+
+bool estate_fail(struct estate *estate, const char *message) {
+  text_add(&estate->error, message);
+  return false;
+}
+
+bool estate_wrong(const struct estate_row *row, enum estate_field field, const char *format, ...) {
+  struct estate_reading *reading = row->reading;
+  const struct planner_file *file = row->source->file;
+  struct bad_cell bad = {.source = row->source, .row = row->index};
+  char what[1024], value[PLANNER_VALUE_ROOM];
   va_list arguments;
   va_start(arguments, format);
   (void)vsnprintf(what, sizeof what, format, arguments);
   va_end(arguments);
-  estate_field(source, row, field, value);
-  planner_file_place(source->file, row, &estate->error);
-  if (source->columns.field[field].column != COLUMN_NONE)
-    text_format(&estate->error, "%s%s '%s'", source->file->format->line == NULL ? ", " : ": ",
-                source->file->format->column(source->file, source->columns.field[field].column),
-                value);
-  text_format(&estate->error, ": %s", what);
+  raw_field(row, field, value);
+  if (estate_has(row, field))
+    text_format(&bad.message, "%s%s '%s'", file->format->line == NULL ? ", " : ": ",
+                file->format->column(file, row->source->columns.field[field].column), value);
+  text_format(&bad.message, ": %s", what);
+  size_t at = 0;
+  while (at < reading->bad_count &&
+         (reading->bad_cells[at].source != bad.source ||
+          strcmp(text_get(&reading->bad_cells[at].message), text_get(&bad.message)) != 0))
+    at++;
+  if (at == reading->bad_count && at < BAD_CELLS_MAX) {
+    reading->bad_cells[reading->bad_count++] = bad;
+    return false;
+  }
+  if (at < BAD_CELLS_MAX)
+    reading->bad_cells[at].repeats++;
+  else
+    reading->bad_unlisted++;
+  text_free(&bad.message);
   return false;
 }
 
-bool estate_count(struct estate *estate, const struct estate_source *source, size_t row,
-                  enum estate_field field, uint64_t *count) {
+bool estate_report_faults(struct estate_reading *reading) {
+  struct text *error = &reading->estate->error;
+  size_t count = reading->bad_count;
+  for (size_t i = 0; i < count; i++) {
+    struct bad_cell *bad = &reading->bad_cells[i];
+    text_add(error, error->used > 0 ? "\n" : "");
+    planner_file_place(bad->source->file, bad->row, error);
+    text_add(error, text_get(&bad->message));
+    if (bad->repeats > 0)
+      text_format(error, " (also in %zu more row%s)", bad->repeats, bad->repeats == 1 ? "" : "s");
+    text_free(&bad->message);
+  }
+  if (reading->bad_unlisted > 0)
+    text_format(error, "\nand %zu more errors", reading->bad_unlisted);
+  reading->bad_count = reading->bad_unlisted = 0;
+  return count == 0;
+}
+
+void estate_note_names(struct estate *estate, const char *what, const struct string_list *names) {
+  size_t count = 0;
+  for (const char *name = string_list_next(names, NULL); name != NULL;
+       name = string_list_next(names, name))
+    if (count++ < NAMES_NOTED)
+      text_format(&estate->notes, "%s%s%s", count == 1 ? what : "", count == 1 ? ": " : ", ", name);
+  if (count > NAMES_NOTED)
+    text_format(&estate->notes, " and %zu more", count - NAMES_NOTED);
+  text_add(&estate->notes, count > 0 ? "\n" : "");
+}
+
+/* --- values --- */
+
+bool estate_count(const struct estate_row *row, enum estate_field field, uint64_t most,
+                  uint64_t *count) {
   char value[PLANNER_VALUE_ROOM];
-  estate_field(source, row, field, value);
-  return value[0] == '\0' || count_read(value, count) ||
-         estate_wrong(estate, source, row, field, "expected a whole number");
-}
-
-void estate_short_name(char name[PLANNER_VALUE_ROOM]) {
-  size_t digits = strspn(name, "0123456789.");
-  if (name[digits] != '\0') /* an IP address keeps its dots */
-    name[strcspn(name, ".")] = '\0';
-}
-
-/* --- states --- */
-
-static const struct {
-  const char *word;
-  enum machine_power power;
-} states[] = {
-#define STATE(word, power) {word, MACHINE_##power},
-#include "sim/estate/states.def"
-#undef STATE
-};
-
-static bool same_word(const char *a, const char *b) {
-  for (; *a != '\0' || *b != '\0'; a++, b++)
-    if ((*a >= 'A' && *a <= 'Z' ? *a - 'A' + 'a' : *a) != *b)
-      return false;
-  return true;
-}
-
-bool estate_power(struct estate *estate, const struct estate_source *source, size_t row,
-                  struct estate_machine *machine) {
-  char value[PLANNER_VALUE_ROOM];
-  estate_field(source, row, FIELD_STATE, value);
+  uint64_t number = 0;
+  estate_field(row, field, value);
   if (value[0] == '\0')
     return true;
-  size_t length = strlen(value); /* RunningCritical: its storage cannot be reached */
-  if (length > 8 && same_word(value + length - 8, "critical"))
-    value[length - 8] = '\0';
-  for (size_t i = 0; i < sizeof states / sizeof states[0]; i++)
-    if (same_word(value, states[i].word)) {
-      machine->power = states[i].power;
-      machine->power_said = true;
-      return true;
-    }
-  return estate_wrong(estate, source, row, FIELD_STATE,
-                      "expected a state such as Running, Paused, Saved or Off");
+  if (!count_read(value, &number))
+    return estate_wrong(row, field, "expected a whole number");
+  if (number > most)
+    return estate_wrong(row, field, "expected at most %" PRIu64, most);
+  *count = number;
+  return true;
 }
 
-/* --- hosts --- */
-
-/* Copies a name that object_name_check() has accepted. */
-static void keep_name(char out[NAME_BYTES_MAX], const char *name) {
-  assert(strlen(name) < NAME_BYTES_MAX);
-  memcpy(out, name, strlen(name) + 1);
-}
-
-bool estate_add_host(struct estate *estate, const struct estate_source *source, size_t row,
-                     const char *name, uint64_t memory) {
-  enum estate_field field = source->columns.rows == ROWS_HOSTS ? FIELD_NAME : FIELD_HOST;
-  const char *problem = object_name_check(name, NODE_NAME_UNITS_MAX);
-  if (problem != NULL)
-    return estate_wrong(estate, source, row, field, "invalid node name: %s", problem);
-  if (name_index_find(&estate->host_names, name) != NAME_INDEX_NONE)
-    return estate_wrong(estate, source, row, field, "duplicate host name");
-  if (estate->host_count == NODES_MAX)
-    return estate_wrong(estate, source, row, field, "a cluster has at most %d nodes", NODES_MAX);
-  struct estate_host *host = &estate->hosts[estate->host_count];
-  *host =
-      (struct estate_host){.memory = memory, .processors = ESTATE_UNSAID, .slots = ESTATE_UNSAID};
-  keep_name(host->name, name);
-  return name_index_add(&estate->host_names, host->name, estate->host_count++) ||
-         estate_wrong(estate, source, row, field, "out of memory");
-}
-
-bool estate_take_cluster(struct estate *estate, const struct estate_source *source, size_t row) {
+bool estate_size(const struct estate_row *row, enum estate_field field, uint64_t *bytes) {
   char value[PLANNER_VALUE_ROOM];
-  estate_field(source, row, FIELD_CLUSTER, value);
-  estate_short_name(value);
+  uint64_t size = 0;
+  estate_field(row, field, value);
   if (value[0] == '\0')
     return true;
-  const char *problem = object_name_check(value, CLUSTER_NAME_UNITS_MAX);
+  const char *problem = size_read(value, &row->source->sizes[field], &size);
   if (problem != NULL)
-    return estate_wrong(estate, source, row, FIELD_CLUSTER, "invalid cluster name: %s", problem);
-  if (estate->cluster[0] != '\0' && !object_name_equal(estate->cluster, value))
-    return estate_wrong(estate, source, row, FIELD_CLUSTER,
-                        "the previous rows belong to cluster %s; import one cluster at a time",
-                        estate->cluster);
-  keep_name(estate->cluster, value);
+    return estate_wrong(row, field, "%s", problem);
+  *bytes = size;
   return true;
 }
 
-bool estate_take_hosts(struct estate *estate, const struct estate_source *source) {
-  for (size_t row = 0; row < source->file->row_count; row++) {
-    char name[PLANNER_VALUE_ROOM], memory[PLANNER_VALUE_ROOM];
-    estate_field(source, row, FIELD_NAME, name);
-    estate_field(source, row, FIELD_MEMORY, memory);
-    estate_short_name(name);
-    uint64_t bytes = size_read(memory, &source->sizes[FIELD_MEMORY]);
-    if (bytes == 0)
-      return estate_wrong(estate, source, row, FIELD_MEMORY, "expected the host's memory");
-    if (!estate_add_host(estate, source, row, name, bytes) ||
-        !estate_take_cluster(estate, source, row))
-      return false;
-    struct estate_host *host = &estate->hosts[estate->host_count - 1];
-    if (!estate_count(estate, source, row, FIELD_PROCESSORS, &host->processors) ||
-        !estate_count(estate, source, row, FIELD_SLOTS, &host->slots))
-      return false;
-  }
-  return true;
+bool estate_word(const struct estate_row *row, enum estate_field field, enum word_kind kind,
+                 uint64_t *value) {
+  static const char *const expected[] = {
+      [WORD_STATE] = "a state such as Running, Paused, Saved or Off",
+      [WORD_BOOLEAN] = "True or False",
+      [WORD_DYNAMIC] = "True, False, Dynamic or Static",
+      [WORD_PRIORITY] = "High, Medium, Low, No Auto Start or a whole number",
+      [WORD_FAILBACK] = "0 or 1",
+      [WORD_START_ACTION] = "Nothing, StartIfRunning or Start"};
+  char text[PLANNER_VALUE_ROOM];
+  estate_field(row, field, text);
+  if ((kind == WORD_PRIORITY || kind == WORD_FAILBACK) && text[0] >= '0' && text[0] <= '9')
+    return estate_count(row, field, kind == WORD_FAILBACK ? 1 : UINT32_MAX, value);
+  return text[0] == '\0' || cell_word_find(kind, text, value) ||
+         (kind == WORD_DYNAMIC && cell_word_find(WORD_BOOLEAN, text, value)) ||
+         estate_wrong(row, field, "expected %s", expected[kind]);
 }
 
-/* --- VMs --- */
-
-/* Reads the assigned memory of a running VM, or else its startup memory. */
-static bool take_memory(struct estate *estate, const struct estate_source *source, size_t row,
-                        struct estate_machine *machine) {
-  char value[PLANNER_VALUE_ROOM];
-  uint64_t percent = 0;
-  estate_field(source, row, FIELD_ASSIGNED, value);
-  machine->memory = size_read(value, &source->sizes[FIELD_ASSIGNED]);
-  estate_field(source, row, FIELD_MEMORY, value);
-  if (machine->memory == 0)
-    machine->memory = size_read(value, &source->sizes[FIELD_MEMORY]);
-  if (machine->memory == 0)
-    return estate_wrong(estate, source, row,
-                        source->columns.field[FIELD_MEMORY].column != COLUMN_NONE ? FIELD_MEMORY
-                                                                                  : FIELD_ASSIGNED,
-                        "expected the VM's memory; for VMs that are off, export MemoryStartup too");
-  estate_field(source, row, FIELD_DEMAND, value);
-  machine->demand = size_read(value, &source->sizes[FIELD_DEMAND]);
-  estate_field(source, row, FIELD_DEMAND_PERCENT, value);
-  if (machine->demand == 0 && value[0] != '\0') {
-    if (!percent_read(value, &percent))
-      return estate_wrong(estate, source, row, FIELD_DEMAND_PERCENT, "expected 0 to 100");
-    machine->demand = (machine->memory >> 20) * percent / 100 << 20;
-  }
-  if (machine->demand > machine->memory)
-    machine->demand = machine->memory;
-  return true;
+bool estate_boolean(const struct estate_row *row, enum estate_field field, bool *value) {
+  uint64_t number = *value;
+  bool ok = estate_word(row, field, WORD_BOOLEAN, &number);
+  *value = number != 0;
+  return ok;
 }
 
-/* Finds the host of a row.  An unlisted host is added if --host-memory is given. */
-static bool take_host(struct estate *estate, const struct estate_source *source, size_t row,
-                      struct estate_machine *machine) {
-  char name[PLANNER_VALUE_ROOM];
-  estate_field(source, row, FIELD_HOST, name);
-  estate_short_name(name);
-  machine->host = NAME_INDEX_NONE;
-  if (estate->options->place || source->columns.field[FIELD_HOST].column == COLUMN_NONE)
-    return true;
-  if (name[0] == '\0') /* a line of totals, for example */
-    return estate_wrong(estate, source, row, FIELD_HOST,
-                        "expected the VM's host; use --place to place VMs by free memory");
-  machine->host = name_index_find(&estate->host_names, name);
-  if (machine->host != NAME_INDEX_NONE)
-    return true;
-  if (estate->options->host_memory == 0)
-    return estate_wrong(
-        estate, source, row, FIELD_HOST,
-        estate->host_count == 0
-            ? "the memory of the hosts is unknown: add an export of Get-VMHost with Name and "
-              "MemoryCapacity, or use --host-memory"
-            : "this host is not in the host files; use --place to place VMs by free memory");
-  machine->host = estate->host_count;
-  return estate_add_host(estate, source, row, name, estate->options->host_memory);
-}
-
-static bool is_true(const char *value) {
-  return same_word(value, "true") || same_word(value, "yes") || strcmp(value, "1") == 0;
-}
-
-static bool take_machine(struct estate *estate, const struct estate_source *source, size_t row) {
-  char value[PLANNER_VALUE_ROOM];
-  struct estate_machine *machine = &estate->machines[estate->machine_count];
-  estate_field(source, row, FIELD_TEMPLATE, value);
-  if (is_true(value))
-    return true;
-  *machine = (struct estate_machine){.clustered = true,
-                                     .processors = ESTATE_UNSAID,
-                                     .priority = ESTATE_UNSAID,
-                                     .failback = ESTATE_UNSAID,
-                                     .threshold = ESTATE_UNSAID,
-                                     .period = ESTATE_UNSAID,
-                                     .file = source->number,
-                                     .row = row};
-  estate_field(source, row, FIELD_CLUSTERED, value);
-  machine->clustered = value[0] == '\0' || is_true(value);
-  estate_field(source, row, FIELD_NAME, value);
-  const char *problem = object_name_check(value, GROUP_NAME_UNITS_MAX);
-  if (problem != NULL)
-    return estate_wrong(estate, source, row, FIELD_NAME, "invalid VM name: %s", problem);
-  if (name_index_find(&estate->machine_names, value) != NAME_INDEX_NONE)
-    return estate_wrong(estate, source, row, FIELD_NAME, "duplicate VM name");
-  if (estate->machine_count == VMS_MAX)
-    return estate_wrong(estate, source, row, FIELD_NAME, "a cluster has at most %d VMs", VMS_MAX);
-  keep_name(machine->name, value);
-  if (!name_index_add(&estate->machine_names, machine->name, estate->machine_count))
-    return estate_wrong(estate, source, row, FIELD_NAME, "out of memory");
-  estate->machine_count++;
-  return take_memory(estate, source, row, machine) && take_host(estate, source, row, machine) &&
-         estate_power(estate, source, row, machine) && estate_take_cluster(estate, source, row) &&
-         estate_count(estate, source, row, FIELD_PROCESSORS, &machine->processors) &&
-         estate_count(estate, source, row, FIELD_PRIORITY, &machine->priority);
-}
-
-bool estate_take_machines(struct estate *estate, const struct estate_source *source) {
-  for (size_t row = 0; row < source->file->row_count; row++)
-    if (!take_machine(estate, source, row))
-      return false;
-  return true;
+void estate_power(const struct estate_row *row, struct estate_machine *machine) {
+  uint64_t power = ESTATE_UNSAID;
+  (void)estate_word(row, FIELD_STATE, WORD_STATE, &power);
+  if (power == ESTATE_UNSAID)
+    return;
+  machine->power = (enum machine_power)power;
+  machine->power_said = true;
 }

@@ -1,51 +1,115 @@
 #ifndef SIM_ESTATE_ESTATE_ROWS_H
 #define SIM_ESTATE_ESTATE_ROWS_H
-/* Converts rows to hosts, VMs and roles.  Internal to sim/estate.  On failure, functions return
- * false and set estate->error. */
+/* The steps from files to an estate, and their access to cells.  Internal to sim/estate. */
+#include "sim/estate/cell_words.h"
 #include "sim/estate/columns.h"
 #include "sim/estate/estate.h"
 #include "sim/estate/sizes.h"
 
+/* A file, and how it is read. */
 struct estate_source {
   const struct planner_file *file;
-  size_t number; /* index in estate->files */
   struct estate_columns columns;
   struct size_reading sizes[FIELD_COUNT]; /* of those fields that are sizes */
+  bool *skipped;                          /* for each row: totals, templates, other clusters */
 };
 
-/* Copies a trimmed field of a row; "" if it is absent. */
-void estate_field(const struct estate_source *source, size_t row, enum estate_field field,
+enum { BAD_CELLS_MAX = 200 }; /* that are listed; the rest is counted */
+
+/* A fault in a cell.  Rows with the same value and the same fault share one. */
+struct bad_cell {
+  const struct estate_source *source;
+  size_t row, repeats;
+  struct text message; /* "State 'x': expected ..." */
+};
+
+struct estate_reading {
+  struct estate *estate;
+  struct estate_source *sources; /* one for each of estate->files */
+  struct bad_cell bad_cells[BAD_CELLS_MAX];
+  size_t bad_count, bad_unlisted;
+};
+
+struct estate_row {
+  struct estate_reading *reading;
+  const struct estate_source *source;
+  size_t index;
+};
+
+/* --- cells --- */
+
+/* Moves to the next row of this kind that is not skipped.  Begin with only `reading` set. */
+bool estate_next_row(struct estate_row *row, enum estate_rows rows);
+
+bool estate_has(const struct estate_row *row, enum estate_field field);
+
+/* Copies a trimmed field; "" if it is absent.  Except in names, "n/a" and the like are "" too. */
+void estate_field(const struct estate_row *row, enum estate_field field,
                   char value[PLANNER_VALUE_ROOM]);
 
-/* Sets an error such as "vms.csv:18: State 'x': expected ..." and returns false. */
-bool estate_wrong(struct estate *estate, const struct estate_source *source, size_t row,
-                  enum estate_field field, const char *format, ...)
-    __attribute__((format(printf, 5, 6)));
+/* Records a fault of a cell, and returns false.  Reading continues, so that users can correct all
+ * rows at once. */
+bool estate_wrong(const struct estate_row *row, enum estate_field field, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
 
-/* Parses a whole number.  An empty field leaves `count` unchanged. */
-bool estate_count(struct estate *estate, const struct estate_source *source, size_t row,
-                  enum estate_field field, uint64_t *count);
+/* Moves the recorded faults to estate->error.  Returns true if there are none. */
+bool estate_report_faults(struct estate_reading *reading);
 
-/* Shortens HV01.example.com to the node name HV01. */
-void estate_short_name(char name[PLANNER_VALUE_ROOM]);
+/* These leave the result unchanged if the field is empty or wrong, and return false if it is
+ * wrong. */
+bool estate_count(const struct estate_row *row, enum estate_field field, uint64_t most,
+                  uint64_t *count);
+bool estate_size(const struct estate_row *row, enum estate_field field, uint64_t *bytes);
+bool estate_boolean(const struct estate_row *row, enum estate_field field, bool *value);
+/* A word of this kind; for a priority or failback type also a number. */
+bool estate_word(const struct estate_row *row, enum estate_field field, enum word_kind kind,
+                 uint64_t *value);
 
 /* Sets the VM's power state from the State column of Hyper-V, SCVMM, VMware or a role. */
-bool estate_power(struct estate *estate, const struct estate_source *source, size_t row,
-                  struct estate_machine *machine);
+void estate_power(const struct estate_row *row, struct estate_machine *machine);
 
-/* Reads the cluster name, which must be the same in all rows. */
-bool estate_take_cluster(struct estate *estate, const struct estate_source *source, size_t row);
+/* Adds the note "WHAT: A, B, C and 2 more", unless the list is empty. */
+void estate_note_names(struct estate *estate, const char *what, const struct string_list *names);
 
-/* Each adds all rows of a file to the estate. */
-bool estate_take_hosts(struct estate *estate, const struct estate_source *source);
-bool estate_take_machines(struct estate *estate, const struct estate_source *source);
-bool estate_take_groups(struct estate *estate, const struct estate_source *source);
+/* Sets estate->error and returns false. */
+bool estate_fail(struct estate *estate, const char *message);
 
-/* Adds a host.  An error refers to the given row. */
-bool estate_add_host(struct estate *estate, const struct estate_source *source, size_t row,
-                     const char *name, uint64_t memory);
+/* --- the steps, in their order.  One that returns false has set estate->error. --- */
 
-/* Ensures that every VM has a host with enough free memory. */
+/* Decides what each file lists, and in which units. */
+bool estate_understand_files(struct estate_reading *reading);
+
+/* Skips totals, footers and repeated headers; a part of estate_understand_files(). */
+void estate_skip_summaries(struct estate_reading *reading, struct estate_source *source);
+
+/* Skips the rows of other clusters, and names the cluster. */
+bool estate_choose_cluster(struct estate_reading *reading);
+
+void estate_take_hosts(struct estate_reading *reading);
+bool estate_take_machines(struct estate_reading *reading);
+void estate_take_groups(struct estate_reading *reading);
+
+/* Renames VMs whose names the commands of the scenario would misread. */
+bool estate_rename_patterns(struct estate *estate);
+
+/* Adds the hosts for sizing, and gives all hosts node names, reserves and processors. */
+bool estate_complete_hosts(struct estate *estate);
+
+/* Ensures that every VM has a host on which it can run. */
 bool estate_fit(struct estate *estate);
+
+/* --- what the steps share --- */
+
+/* Whether the hosts that the files name for VMs are ignored. */
+bool estate_places(const struct estate_options *options);
+
+/* Returns the host in a row's FIELD_HOST, or records a fault and returns NAME_INDEX_NONE.  An
+ * unlisted host is added if there is options->host_memory. */
+size_t estate_host_of(const struct estate_row *row);
+
+/* A scenario defines running VMs with less than their startup memory first, while their hosts are
+ * still empty, and the others in the order of the files.  Returns the indices in this order, or
+ * NULL if memory runs out; the caller frees them. */
+size_t *estate_start_order(const struct estate *estate);
 
 #endif

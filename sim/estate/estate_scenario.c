@@ -1,44 +1,93 @@
 /* Writes an estate as a scenario, with the expected output of its commands. */
-#include "sim/estate/estate.h"
-#include "sim/estate/sizes.h"
+#include "model/hardware/automatic_action.h"
+#include "model/hardware/item.h"
+#include "sim/estate/estate_rows.h"
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/scenario.h"
-#include <string.h>
+#include <stdlib.h>
 
 /* Inventories do not contain memory write rates, so a light database load is assumed.  The
  * amount of distinct memory written within a time t grows with t to the power of 0.65. */
 #define LIGHT_DIRTY_CURVE "100ms:11MiB,1s:48MiB,10s:213MiB,100s:951MiB"
 
-static void put_processors(uint64_t processors, struct text *out) {
-  if (processors != ESTATE_UNSAID)
-    text_format(out, " # %llu processor%s", (unsigned long long)processors,
-                processors == 1 ? "" : "s");
-  text_add(out, "\n");
+static void put_count(const char *option, uint64_t count, struct text *out) {
+  if (count != ESTATE_UNSAID && count > 0)
+    text_format(out, " %s=%llu", option, (unsigned long long)count);
+}
+
+static void put_size(const char *option, uint64_t bytes, struct text *out) {
+  text_format(out, " %s=", option);
+  size_write(bytes, out);
 }
 
 static void put_host(const struct estate_host *host, struct text *out) {
   char quoted[WORDS_QUOTED_ROOM];
-  text_format(out, "host %s memory=", words_quoted(host->name, quoted));
-  size_write(host->memory, out);
-  if (host->slots != ESTATE_UNSAID && host->slots > 0)
-    text_format(out, " slots=%llu", (unsigned long long)host->slots);
-  put_processors(host->processors, out);
+  text_format(out, "host %s", words_quoted(host->name, quoted));
+  put_size("memory", host->memory, out);
+  put_size("reserve", host->reserve, out);
+  put_count("processors", host->processors, out);
+  put_count("slots", host->slots, out);
+  text_add(out, "\n");
+}
+
+/* Hyper-V assigns the demand plus the buffer.  Capacity depends on the assigned memory, so the
+ * demand is derived from it, unless the VM is held at its minimum. */
+static uint64_t demand_of(const struct estate_machine *machine) {
+  const uint64_t mib = UINT64_C(1) << 20;
+  uint64_t demand = machine->memory / (2 * mib) * 2 * mib * 100 / (100 + machine->buffer);
+  if (machine->memory == machine->minimum && machine->demand > 0 && machine->demand < demand)
+    return machine->demand;
+  return demand < mib ? mib : demand / mib * mib;
+}
+
+static void put_dynamic_memory(const struct estate_machine *machine, struct text *out) {
+  text_add(out, " dynamic=yes");
+  if (machine->minimum != item_definition(HW_VM_MEMORY_MINIMUM)->initial)
+    put_size("minimum", machine->minimum, out);
+  if (machine->maximum != item_definition(HW_VM_MEMORY_MAXIMUM)->initial)
+    put_size("maximum", machine->maximum, out);
+  if (machine->buffer != item_definition(HW_VM_MEMORY_BUFFER)->initial)
+    put_count("buffer", machine->buffer, out);
+  if (machine->memory != machine->startup)
+    put_size("demand", demand_of(machine), out);
 }
 
 static void put_machine(const struct estate *estate, const struct estate_machine *machine,
                         struct text *out) {
   char quoted[WORDS_QUOTED_ROOM];
   text_format(out, "vm %s", words_quoted(machine->name, quoted));
-  text_format(out, " on %s memory=", words_quoted(estate->hosts[machine->host].name, quoted));
-  size_write(machine->memory, out);
-  if (machine->demand > 0 && machine->demand < machine->memory) {
-    text_add(out, " used=");
-    size_write(machine->demand, out);
-  }
-  text_add(out, " dirty-curve=" LIGHT_DIRTY_CURVE);
-  if (machine->power == MACHINE_OFF)
-    text_add(out, " off");
-  put_processors(machine->processors, out);
+  text_format(out, " on %s", words_quoted(estate->hosts[machine->host].name, quoted));
+  put_size("memory", machine->startup, out);
+  if (machine->startup == machine->memory && machine->demand > 0 &&
+      machine->demand < machine->memory)
+    put_size("used", machine->demand, out);
+  if (machine->dynamic)
+    put_dynamic_memory(machine, out);
+  put_count("processors", machine->processors, out);
+  text_format(out, " dirty-curve=" LIGHT_DIRTY_CURVE "%s\n",
+              machine->power == MACHINE_OFF ? " off" : "");
+}
+
+static void put_machines(const struct estate *estate, struct text *out) {
+  size_t *order = estate_start_order(estate);
+  out->failed = out->failed || order == NULL;
+  for (size_t i = 0; order != NULL && i < estate->machine_count; i++)
+    put_machine(estate, &estate->machines[order[i]], out);
+  free(order);
+}
+
+/* Only its host starts a VM that is not clustered.  StartIfRunning is Hyper-V's default. */
+static void put_start_action(const struct estate_machine *machine, struct text *out) {
+  static const char *const actions[] = {[AUTOMATIC_NOTHING] = "Nothing",
+                                        [AUTOMATIC_START_IF_RUNNING] = "StartIfRunning",
+                                        [AUTOMATIC_START] = "Start"};
+  char quoted[WORDS_QUOTED_ROOM];
+  text_format(out, "Set-VM -Name %s -AutomaticStartAction %s", words_quoted(machine->name, quoted),
+              actions[machine->start_action == ESTATE_UNSAID ? AUTOMATIC_START_IF_RUNNING
+                                                             : machine->start_action]);
+  if (machine->start_delay > 0)
+    text_format(out, " -AutomaticStartDelay %llu", (unsigned long long)machine->start_delay);
+  text_add(out, "\n");
 }
 
 static void put_cluster(const struct estate *estate, struct text *out) {
@@ -70,35 +119,74 @@ static void put_role(const struct estate_machine *machine, struct text *out) {
                   (unsigned long long)properties[i].value);
 }
 
-/* Returns the last component of a path. */
-static const char *file_name(const char *path) {
+/* Writes the last component of a path into a comment, which a line break would end. */
+static void put_file_name(const char *path, struct text *out) {
   const char *name = path;
   for (; *path != '\0'; path++)
     if (*path == '/' || *path == '\\')
       name = path + 1;
-  return name;
+  bool is_text = object_text_is_utf8(name);
+  for (; *name != '\0'; name++) {
+    unsigned char byte = (unsigned char)*name;
+    text_add_n(out, byte < ' ' || (byte >= 0x80 && !is_text) ? "?" : name, 1);
+  }
+}
+
+/* The sizes that the hosts keep, such as "4 GiB" or "0 to 4 GiB". */
+static void put_reserves(const struct estate *estate, struct text *out) {
+  uint64_t least = UINT64_MAX, most = 0;
+  for (size_t i = 0; i < estate->host_count; i++) {
+    least = estate->hosts[i].reserve < least ? estate->hosts[i].reserve : least;
+    most = estate->hosts[i].reserve > most ? estate->hosts[i].reserve : most;
+  }
+  size_write_range(least, most, out);
+}
+
+void estate_write_assumptions(const struct estate *estate, struct text *study) {
+  bool wide = false, starts = false;
+  for (size_t i = 0; i < estate->machine_count; i++) {
+    const struct estate_machine *machine = &estate->machines[i];
+    wide = wide || machine->processors != ESTATE_UNSAID;
+    starts = starts || (!machine->clustered && machine->start_action == ESTATE_UNSAID);
+  }
+  if (estate->reserve_assumed || estate->options->reserve != NULL) {
+    text_add(study, "assume \"host reserve\" \"");
+    put_reserves(estate, study);
+    text_format(study, " of each host's memory\" \"%s--reserve\"\n",
+                estate->reserve_assumed ? "default of " : "");
+  }
+  if (wide && !estate->processors_known)
+    text_add(study, "assume \"logical processors\" \"enough for every VM\" "
+                    "\"not in the files; see --host-processors\"\n");
+  if (starts)
+    text_add(study, "assume \"VMs that are not clustered\" \"start with their host\" "
+                    "\"default of AutomaticStartAction\"\n");
 }
 
 static void put_all(const struct estate *estate, struct text *out) {
   char quoted[WORDS_QUOTED_ROOM];
   text_add(out, "# Imported from");
-  for (size_t i = 0; i < estate->file_count; i++)
-    text_format(out, "%s %s", i > 0 ? "," : "", file_name(estate->files[i].path));
+  for (size_t i = 0; i < estate->file_count; i++) {
+    text_add(out, i > 0 ? ", " : " ");
+    put_file_name(estate->files[i].path, out);
+  }
   text_format(out,
               ".\n"
               "# Not in the files, and therefore assumed: a witness, a %s live migration network,\n"
-              "# and the memory write rate of the VMs (dirty-curve).\n"
+              "# %sand the memory write rate of the VMs (dirty-curve).\n"
               "level 2022\n",
-              estate->options->bandwidth);
+              estate->options->bandwidth,
+              estate->reserve_assumed ? "the host reserve (reserve), " : "");
   for (size_t i = 0; i < estate->host_count; i++)
     put_host(&estate->hosts[i], out);
   text_format(out, "network \"Live Migration\" bandwidth=%s\n", estate->options->bandwidth);
-  for (size_t i = 0; i < estate->machine_count; i++)
-    put_machine(estate, &estate->machines[i], out);
+  put_machines(estate, out);
   put_cluster(estate, out);
   for (size_t i = 0; i < estate->machine_count; i++)
     if (estate->machines[i].clustered)
       put_role(&estate->machines[i], out);
+    else
+      put_start_action(&estate->machines[i], out);
   for (size_t i = 0; i < estate->machine_count; i++)
     if (estate->machines[i].power == MACHINE_PAUSED)
       text_format(out, "Suspend-VM -Name %s\n", words_quoted(estate->machines[i].name, quoted));

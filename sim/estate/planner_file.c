@@ -1,64 +1,51 @@
 #include "sim/estate/planner_file.h"
-#include "sim/estate/planner_csv.h"
+#include "model/state/object_name.h"
 #include "sim/estate/planner_json.h"
-#include "sim/tables/file_text.h"
+#include "sim/estate/planner_sheet.h"
 #include <assert.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 static const char no_break_space[] = "\xC2\xA0";
 
-/* Formats that are not read, and what to do instead. */
-static const struct {
-  const char *begins, *advice;
-} others[] = {
-    {"PK\x03\x04", "a workbook cannot be read: save the sheet as CSV"},
-    {"\xD0\xCF\x11\xE0", "a workbook cannot be read: save the sheet as CSV"},
-    {"<Objs", "PowerShell's XML cannot be read: write the file with ConvertTo-Json or Export-Csv"
-              " instead of Export-Clixml"},
-    {"<", "XML cannot be read: save the file as CSV or JSON"},
-};
-
-static const char *advice(const char *text, size_t size) {
-  for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
-    if (size >= strlen(others[i].begins) &&
-        memcmp(text, others[i].begins, strlen(others[i].begins)) == 0)
-      return others[i].advice;
-  return NULL;
+bool planner_files_add(struct planner_files *files, struct planner_file *file, struct text *error) {
+  struct planner_file *items = realloc(files->items, (files->count + 1) * sizeof *items);
+  if (items == NULL) {
+    text_format(error, "%s: out of memory", file->path);
+    planner_file_close(file);
+    return false;
+  }
+  files->items = items;
+  items[files->count++] = *file;
+  return true;
 }
 
-/* Recognizes unsupported formats by their first bytes. */
-static const char *advice_on_file(const char *path) {
-  char begin[8];
-  FILE *file = fopen(path, "rb");
-  size_t size = file == NULL ? 0 : fread(begin, 1, sizeof begin, file);
-  if (file != NULL)
-    (void)fclose(file);
-  return advice(begin, size);
-}
-
-bool planner_file_open(const char *path, struct planner_file *file, struct text *error) {
-  char problem[600];
-  size_t length = 0;
-  assert(path != NULL && file != NULL && error != NULL);
-  *file = (struct planner_file){0};
-  const char *instead = advice_on_file(path);
-  char *text = instead != NULL ? NULL : file_text_read(path, &length, problem, sizeof problem);
-  if (text != NULL)
-    instead = advice(text, length);
-  if (instead != NULL)
-    text_format(error, "%s: %s", path, instead);
-  else if (text == NULL)
-    text_add(error, problem);
+static bool is_json(const struct table_file *table) {
   size_t first = 0;
-  while (text != NULL && first < length && strchr(" \t\r\n", text[first]) != NULL)
+  while (first < table->size && strchr(" \t\r\n", table->bytes[first]) != NULL)
     first++;
-  bool json = text != NULL && first < length && (text[first] == '[' || text[first] == '{');
-  bool ok = text != NULL && instead == NULL &&
-            (json ? planner_json_parse(path, text, length, file, error)
-                  : planner_csv_open(path, file, error));
-  free(text);
+  return first < table->size && (table->bytes[first] == '[' || table->bytes[first] == '{');
+}
+
+bool planner_files_open(struct planner_files *files, const char *path, struct text *notes,
+                        struct text *error) {
+  char problem[600];
+  struct table_file table;
+  struct planner_file file;
+  bool ok = false;
+  assert(files != NULL && path != NULL);
+  if (!table_file_read(path, &table, problem, sizeof problem)) {
+    text_add(error, problem);
+    return false;
+  }
+  if (table.windows_1252)
+    text_format(notes, "%s: not UTF-8, so it is read as Windows-1252\n", path);
+  if (table.is_workbook)
+    ok = planner_workbook_open(path, &table, files, notes, error);
+  else if (is_json(&table) ? planner_json_parse(path, table.bytes, table.size, &file, error)
+                           : planner_csv_parse(path, &table, &file, error))
+    ok = planner_files_add(files, &file, error);
+  free(table.bytes);
   return ok;
 }
 
@@ -94,6 +81,11 @@ void planner_file_value(const struct planner_file *file, size_t row, size_t colu
     end = size > 0 ? end : used;
   }
   value[end] = '\0';
+  if (object_text_is_utf8(value))
+    return;
+  for (size_t i = 0; i < end; i++) /* SUB is in no valid name or number */
+    if ((value[i] & 0x80) != 0)
+      value[i] = '\x1A';
 }
 
 void planner_file_place(const struct planner_file *file, size_t row, struct text *text) {

@@ -1,6 +1,6 @@
 #ifndef SIM_ESTATE_PLANNER_FILE_H
 #define SIM_ESTATE_PLANNER_FILE_H
-/* An inventory file (CSV, or PowerShell's JSON) as rows of named values. */
+/* An inventory file (CSV, PowerShell's JSON, or a sheet of a workbook) as rows of named values. */
 #include "sim/text/text.h"
 #include <stdbool.h>
 #include <stddef.h>
@@ -28,12 +28,23 @@ struct planner_file {
   const char *element; /* what messages call a row, such as "VM"; NULL until known */
 };
 
-/* On failure, returns false and sets `error`, with the file name and the line if known. */
-bool planner_file_open(const char *path, struct planner_file *file, struct text *error);
+struct planner_files {
+  struct planner_file *items;
+  size_t count;
+};
+
+/* Appends a file, or the sheets of a workbook that are inventories.  On failure, returns false and
+ * sets `error`, with the file name and the line if known. */
+bool planner_files_open(struct planner_files *files, const char *path, struct text *notes,
+                        struct text *error);
+
+/* Appends an open file.  If memory runs out, closes it, sets `error` and returns false. */
+bool planner_files_add(struct planner_files *files, struct planner_file *file, struct text *error);
 
 void planner_file_close(struct planner_file *file);
 
-/* Copies a trimmed value, truncated to the buffer size; "" if it is missing. */
+/* Copies a trimmed value, truncated to the buffer size; "" if it is missing.  The result is valid
+ * UTF-8. */
 void planner_file_value(const struct planner_file *file, size_t row, size_t column,
                         char value[PLANNER_VALUE_ROOM]);
 

@@ -1,10 +1,11 @@
 #include "sim/estate/sizes.h"
 #include "model/state/fixed_point.h"
+#include "sim/tables/header.h"
 #include <assert.h>
 #include <stdio.h>
 #include <string.h>
 
-enum { FRACTION = 1000000000, MIB_SHIFT = 20 };
+enum { FRACTION = 1000000000, FRACTION_DIGITS = 9, MIB_SHIFT = 20 };
 
 /* More than any host or VM has, whatever the header says. */
 #define SIZE_MOST (UINT64_C(256) << 40)
@@ -12,6 +13,7 @@ enum { FRACTION = 1000000000, MIB_SHIFT = 20 };
 struct number {
   uint64_t whole, fraction; /* billionths */
   enum size_unit unit;      /* the unit written in the value */
+  uint64_t doubt;           /* half the place of its last digit, if digits were dropped */
 };
 
 /* --- one number --- */
@@ -34,22 +36,28 @@ static size_t thousands(const char *p, char decimal) {
   return 0;
 }
 
-/* Parses the exponent of 8.589934592E+09.  Rejects 8.59E+09, where a spreadsheet has dropped
- * digits. */
+/* Parses the exponent of 8.589934592E+09.  A spreadsheet saves it as 8.58993E+09 or 8.59E+09; fewer
+ * digits do not identify a size. */
 static bool take_exponent(const char **p, size_t decimals, struct number *number) {
+  enum { EXPONENT_MAX = 18, DECIMALS_MIN = 2 };
   size_t exponent = 0;
   *p += 1 + ((*p)[1] == '+');
   if (!is_digit(**p))
     return false;
-  for (; is_digit(**p) && exponent <= decimals; ++*p)
+  for (; is_digit(**p) && exponent <= EXPONENT_MAX; ++*p)
     exponent = exponent * 10 + (size_t)(**p - '0');
-  for (size_t i = 0; i < exponent && exponent <= decimals; i++) {
+  if (exponent > EXPONENT_MAX)
+    return false;
+  decimals = decimals < FRACTION_DIGITS ? decimals : FRACTION_DIGITS;
+  for (size_t i = 0; i < exponent; i++) {
     if (number->whole > UINT64_MAX / 16)
       return false;
     number->whole = number->whole * 10 + number->fraction * 10 / FRACTION;
     number->fraction = number->fraction * 10 % FRACTION;
+    if (i >= decimals)
+      number->doubt = i == decimals ? 5 : number->doubt * 10;
   }
-  return exponent <= decimals;
+  return number->doubt == 0 || decimals >= DECIMALS_MIN;
 }
 
 static bool read_number(const char *text, char decimal, struct number *number) {
@@ -74,9 +82,8 @@ static bool read_number(const char *text, char decimal, struct number *number) {
     return false;
   if (*p == '\0' || digits == 0)
     return digits > 0;
-  size_t before = 0;
-  number->unit = size_unit_at_end(p, &before);
-  return number->unit != UNIT_NONE && before == 0;
+  number->unit = size_unit_of(header_unit(p, HEADER_BYTES));
+  return number->unit != UNIT_NONE;
 }
 
 bool count_read(const char *value, uint64_t *count) {
@@ -113,24 +120,41 @@ static uint64_t bytes_of(const struct number *number, enum size_unit unit) {
   return whole > UINT64_MAX - rest ? UINT64_MAX : whole + rest;
 }
 
-uint64_t size_read(const char *value, const struct size_reading *reading) {
+/* Memory comes in multiples of large powers of two, so the roundest size that a spreadsheet would
+ * write as this number is the likely one. */
+static uint64_t roundest(const struct number *number) {
+  for (unsigned shift = 48; shift > 0 && number->doubt < number->whole; shift--) {
+    uint64_t candidate = (number->whole + number->doubt) >> shift << shift;
+    if (candidate >= number->whole - number->doubt)
+      return candidate;
+  }
+  return number->whole;
+}
+
+const char *size_read(const char *value, const struct size_reading *reading, uint64_t *bytes) {
   struct number number;
+  *bytes = 0;
   if (!read_number(value, reading->decimal, &number))
-    return 0;
-  uint64_t bytes = bytes_of(&number, reading->unit);
-  return (bytes + (UINT64_C(1) << (MIB_SHIFT - 1))) >> MIB_SHIFT << MIB_SHIFT;
+    return "expected a size, such as 8192 or 7.5";
+  if (number.doubt > 0)
+    number.whole = roundest(&number);
+  uint64_t exact = bytes_of(&number, reading->unit == UNIT_NONE ? UNIT_BYTES : reading->unit);
+  if (exact > SIZE_MOST)
+    return "the memory size is too large";
+  *bytes = (exact + (UINT64_C(1) << (MIB_SHIFT - 1))) >> MIB_SHIFT << MIB_SHIFT;
+  return exact > 0 && *bytes == 0 ? "the memory size is below 1 MiB" : NULL;
 }
 
 /* --- a column of them --- */
 
-struct column_sizes {
-  const struct planner_file *file;
-  const struct estate_column *column;
-  uint64_t least, most; /* the plausible range, in bytes */
-  struct text *error;
-};
+/* "" in a row that is skipped. */
+static void cell(const struct size_column *sizes, size_t row, char value[PLANNER_VALUE_ROOM]) {
+  value[0] = '\0';
+  if (!sizes->skipped[row])
+    planner_file_value(sizes->file, row, sizes->column->column, value);
+}
 
-static bool bad(const struct column_sizes *sizes, size_t row, const char *value, const char *what) {
+static bool bad(const struct size_column *sizes, size_t row, const char *value, const char *what) {
   if (row != SIZE_MAX)
     planner_file_place(sizes->file, row, sizes->error);
   else
@@ -153,12 +177,12 @@ static bool is_less(const struct number *a, const struct number *b) {
 }
 
 /* Finds the smallest and largest nonzero values that have no unit of their own. */
-static bool find_ends(const struct column_sizes *sizes, char decimal, struct number ends[2]) {
+static bool find_ends(const struct size_column *sizes, char decimal, struct number ends[2]) {
   char value[PLANNER_VALUE_ROOM];
   bool found = false;
   for (size_t row = 0; row < sizes->file->row_count; row++) {
     struct number number;
-    planner_file_value(sizes->file, row, sizes->column->column, value);
+    cell(sizes, row, value);
     if (!read_number(value, decimal, &number) || number.unit != UNIT_NONE ||
         (number.whole == 0 && number.fraction == 0))
       continue;
@@ -177,7 +201,7 @@ static bool can_be(const struct number ends[2], enum size_unit unit, uint64_t le
 }
 
 /* Whether this decimal separator gives plausible sizes.  That requires a known unit. */
-static bool is_likely(const struct column_sizes *sizes, char decimal) {
+static bool is_likely(const struct size_column *sizes, char decimal) {
   const struct estate_column *column = sizes->column;
   enum size_unit unit = column->said != UNIT_NONE ? column->said : column->tool;
   struct number ends[2];
@@ -187,20 +211,20 @@ static bool is_likely(const struct column_sizes *sizes, char decimal) {
 
 /* Finds the decimal separator.  A semicolon-separated file can use either, so "1.234" is
  * ambiguous. */
-static bool find_decimal(const struct column_sizes *sizes, char *decimal) {
+static bool find_decimal(const struct size_column *sizes, char *decimal) {
   char value[PLANNER_VALUE_ROOM];
   size_t in_question = SIZE_MAX;
   bool points = true, commas = true;
   for (size_t row = 0; row < sizes->file->row_count; row++) {
     struct number point, comma;
-    planner_file_value(sizes->file, row, sizes->column->column, value);
-    if (value[0] == '\0')
-      continue;
+    cell(sizes, row, value);
     bool is_point = read_number(value, '.', &point), is_comma = read_number(value, ',', &comma);
+    if (!is_point && !is_comma) /* reported with the other faults of its row */
+      continue;
     points = points && is_point;
     commas = commas && is_comma;
     if (!points && !commas)
-      return bad(sizes, row, value, "expected a size, such as 8192 or 7.5");
+      return bad(sizes, row, value, "expected the decimal separator of the rows above");
     if (is_point && is_comma && !same(&point, &comma) && in_question == SIZE_MAX)
       in_question = row;
   }
@@ -219,7 +243,7 @@ static bool find_decimal(const struct column_sizes *sizes, char *decimal) {
 
 /* Chooses the unit of the header; else that of the exporting tool, if it gives plausible sizes;
  * else the only unit that does. */
-static bool find_unit(const struct column_sizes *sizes, char decimal, enum size_unit *unit) {
+static bool find_unit(const struct size_column *sizes, char decimal, enum size_unit *unit) {
   struct number ends[2];
   enum size_unit found = UNIT_NONE;
   char question[200];
@@ -247,26 +271,52 @@ static bool find_unit(const struct column_sizes *sizes, char decimal, enum size_
                                    "unit to the header, as in Memory (MB)");
 }
 
-bool size_reading_find(const struct planner_file *file, const struct estate_column *column,
-                       uint64_t least, uint64_t most, struct size_reading *reading,
-                       struct text *error) {
-  const struct column_sizes sizes = {file, column, least, most, error};
+bool size_reading_find(const struct size_column *sizes, struct size_reading *reading) {
   char value[PLANNER_VALUE_ROOM];
-  assert(column->column != COLUMN_NONE);
+  assert(sizes->column->column != COLUMN_NONE);
   *reading = (struct size_reading){.unit = UNIT_NONE};
-  if (!find_decimal(&sizes, &reading->decimal) ||
-      !find_unit(&sizes, reading->decimal, &reading->unit))
+  if (!find_decimal(sizes, &reading->decimal) ||
+      !find_unit(sizes, reading->decimal, &reading->unit))
     return false;
-  for (size_t row = 0; row < file->row_count; row++) {
-    planner_file_value(file, row, column->column, value);
-    uint64_t bytes = size_read(value, reading);
-    if (bytes > SIZE_MOST)
-      return bad(&sizes, row, value, "the memory size is too large");
-    if (bytes > 0 && (reading->least == 0 || bytes < reading->least))
+  for (size_t row = 0; row < sizes->file->row_count; row++) {
+    struct number number;
+    uint64_t bytes = 0;
+    cell(sizes, row, value);
+    if (size_read(value, reading, &bytes) != NULL || bytes == 0)
+      continue;
+    if (reading->least == 0 || bytes < reading->least)
       reading->least = bytes;
     reading->most = bytes > reading->most ? bytes : reading->most;
+    reading->rounded += read_number(value, reading->decimal, &number) && number.doubt > 0;
   }
   return true;
+}
+
+/* The amount in a row, in the column's unknown unit or in bytes; 0 if it has none. */
+static double amount(const struct size_column *sizes, size_t row, char decimal) {
+  char value[PLANNER_VALUE_ROOM];
+  struct number number;
+  cell(sizes, row, value);
+  if (!read_number(value, decimal, &number))
+    return 0;
+  enum size_unit unit = number.unit != UNIT_NONE ? number.unit : sizes->column->said;
+  return ((double)number.whole + (double)number.fraction / FRACTION) *
+         (double)(unit == UNIT_NONE ? 1 : UINT64_C(1) << 10 * unit);
+}
+
+bool size_is_sum(const struct size_column *sizes, size_t last) {
+  for (const char *decimal = ".,"; *decimal != '\0'; decimal++) {
+    double sum = 0, total = amount(sizes, last, *decimal);
+    size_t count = 0;
+    for (size_t row = 0; row < last; row++) {
+      double part = amount(sizes, row, *decimal);
+      sum += part;
+      count += part > 0;
+    }
+    if (count >= 2 && total > 0.995 * sum && total < 1.005 * sum) /* the parts may be rounded */
+      return true;
+  }
+  return false;
 }
 
 /* --- written --- */

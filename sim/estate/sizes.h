@@ -10,16 +10,27 @@ struct size_reading {
   enum size_unit unit;  /* for values without a unit of their own */
   char decimal;         /* '.' or ',' */
   uint64_t least, most; /* bytes; 0 where the column has no size */
+  size_t rounded;       /* values such as 2.75E+11, from which a spreadsheet has dropped digits */
 };
 
-/* Infers the unit and decimal separator of a column.  `least` and `most` are the plausible range
- * in bytes.  Returns false and sets `error` if a value is invalid or the column is ambiguous. */
-bool size_reading_find(const struct planner_file *file, const struct estate_column *column,
-                       uint64_t least, uint64_t most, struct size_reading *reading,
-                       struct text *error);
+/* The sizes in one column of a file. */
+struct size_column {
+  const struct planner_file *file;
+  const struct estate_column *column;
+  const bool *skipped;  /* for each row */
+  uint64_t least, most; /* the plausible range, in bytes */
+  struct text *error;
+};
 
-/* Returns bytes, a multiple of 1 MiB; 0 for an empty value.  Call size_reading_find() first. */
-uint64_t size_read(const char *value, const struct size_reading *reading);
+/* Infers the unit and decimal separator of a column from its valid values.  Returns false and sets
+ * the error if the column is ambiguous. */
+bool size_reading_find(const struct size_column *sizes, struct size_reading *reading);
+
+/* Parses a size into a multiple of 1 MiB.  Returns NULL, or what is wrong with the value. */
+const char *size_read(const char *value, const struct size_reading *reading, uint64_t *bytes);
+
+/* Whether the value in this row is the sum of at least two rows above it. */
+bool size_is_sum(const struct size_column *sizes, size_t last);
 
 /* Parses a whole number such as "1,024".  Returns false if it is invalid. */
 bool count_read(const char *value, uint64_t *count);

@@ -6,8 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const size_t most = (size_t)1 << 30;
-
 /* Detects UTF-16 without a byte order mark by the zero bytes in its ASCII header. */
 static bool lacks_mark(const char *text, size_t size) {
   return size >= 4 && size % 2 == 0 && text[0] != '\0' && text[1] == '\0' && text[3] == '\0';
@@ -65,18 +63,53 @@ static char *as_utf8(char *text, size_t *length) {
   return text;
 }
 
-char *file_text_read(const char *path, size_t *length, char *error, size_t room) {
-  char problem[WHOLE_FILE_PROBLEM_ROOM];
-  char *bytes = whole_file_read(path, most, length, problem);
-  if (bytes == NULL) {
-    snprintf(error, room, "%s: %s", path, problem);
-    return NULL;
+/* Whether text that is not UTF-8 can be Windows-1252, in which Excel and Windows PowerShell save
+ * files in western countries.  A damaged UTF-8 file has more valid sequences than invalid ones. */
+static bool is_windows_1252(const char *text, size_t length) {
+  size_t valid = 0, invalid = 0;
+  for (size_t at = 0; at < length; at++) {
+    for (size_t end = at + good_until(text + at, length - at); at < end; at++)
+      valid += (uint8_t)text[at] >= 0xC0;
+    if (at < length && (text[at] == '\0' || strchr("\x81\x8D\x8F\x90\x9D", text[at]) != NULL))
+      return false;
+    invalid += at < length;
   }
+  return invalid > valid;
+}
+
+/* Frees `text`.  Returns NULL if memory runs out. */
+static char *from_windows_1252(char *text, size_t *length) {
+  static const uint16_t from_0x80[32] = {
+      0x20AC, 0xFFFD, 0x201A, 0x0192, 0x201E, 0x2026, 0x2020, 0x2021, 0x02C6, 0x2030, 0x0160,
+      0x2039, 0x0152, 0xFFFD, 0x017D, 0xFFFD, 0xFFFD, 0x2018, 0x2019, 0x201C, 0x201D, 0x2022,
+      0x2013, 0x2014, 0x02DC, 0x2122, 0x0161, 0x203A, 0x0153, 0xFFFD, 0x017E, 0x0178};
+  size_t size = 2 + 2 * *length;
+  uint8_t *wide = malloc(size);
+  for (size_t i = 0; wide != NULL && i <= *length; i++) {
+    unsigned c = i == 0 ? 0xFEFF : (uint8_t)text[i - 1];
+    if (c >= 0x80 && c < 0xA0)
+      c = from_0x80[c - 0x80];
+    wide[2 * i] = (uint8_t)(c & 0xFF);
+    wide[2 * i + 1] = (uint8_t)(c >> 8);
+  }
+  char *result = wide == NULL ? NULL : utf16_file_text((const char *)wide, size, length);
+  free(wide);
+  free(text);
+  return result;
+}
+
+char *file_text_decode(const char *path, char *bytes, size_t *length, bool *windows_1252,
+                       char *error, size_t room) {
+  size_t size = *length;
   char *text = as_utf8(bytes, length);
   size_t good = text == NULL ? 0 : good_until(text, *length);
+  bool marked = size != *length; /* a byte order mark has named the encoding */
+  *windows_1252 = text != NULL && good < *length && !marked && is_windows_1252(text, *length);
+  if (*windows_1252)
+    text = from_windows_1252(text, length);
   if (text == NULL) {
     snprintf(error, room, "%s: out of memory", path);
-  } else if (good < *length) {
+  } else if (!*windows_1252 && good < *length) {
     snprintf(error, room,
              "%s:%zu: a character that is not UTF-8; save the file as UTF-8 or UTF-16 (Unicode)",
              path, line_of(text, good));
@@ -84,4 +117,14 @@ char *file_text_read(const char *path, size_t *length, char *error, size_t room)
     text = NULL;
   }
   return text;
+}
+
+char *file_text_read(const char *path, size_t *length, char *error, size_t room) {
+  char problem[WHOLE_FILE_PROBLEM_ROOM];
+  bool windows_1252 = false;
+  char *bytes = whole_file_read(path, FILE_TEXT_BYTES_MAX, length, problem);
+  if (bytes != NULL)
+    return file_text_decode(path, bytes, length, &windows_1252, error, room);
+  snprintf(error, room, "%s: %s", path, problem);
+  return NULL;
 }

@@ -1,10 +1,16 @@
 #ifndef SIM_TABLES_FILE_TEXT_H
 #define SIM_TABLES_FILE_TEXT_H
-/* Reads text files in UTF-8 or UTF-16, with or without a byte order mark. */
+/* Reads text files in UTF-8 or UTF-16, with or without a byte order mark, or in Windows-1252. */
 #include <stdbool.h>
 #include <stddef.h>
 
+enum { FILE_TEXT_BYTES_MAX = 1 << 30 };
+
 /* Returns the text in UTF-8, which the caller frees.  On failure, returns NULL and sets `error`. */
 char *file_text_read(const char *path, size_t *length, char *error, size_t room);
+
+/* The same for the bytes of a file, which it takes over. */
+char *file_text_decode(const char *path, char *bytes, size_t *length, bool *windows_1252,
+                       char *error, size_t room);
 
 #endif

@@ -2,7 +2,10 @@
 #include "sim/tables/sheet.h"
 #include <stdio.h>
 
-bool sheet_read(const char *path, struct sheet *sheet, char *error, size_t room) {
+bool sheet_parse(const char *path, const char *text, size_t length, struct sheet *sheet,
+                 char *error, size_t room) {
+  (void)text;
+  (void)length;
   *sheet = (struct sheet){0};
   snprintf(error, room,
            "%s: this wsfcsim was built without libcsv and cannot read CSV files; install "

@@ -1,7 +1,7 @@
 #ifndef SIM_TABLES_SHEET_H
 #define SIM_TABLES_SHEET_H
-/* Reads tables separated by commas, semicolons or tabs, in UTF-8 or UTF-16, as saved by
- * PowerShell, PerfMon, databases and spreadsheets.
+/* Reads tables separated by commas, semicolons or tabs, as saved by PowerShell, PerfMon, databases
+ * and spreadsheets, and the sheets of workbooks.
  *
  * Empty rows and metadata lines (`#TYPE ...`, `sep=;`) are skipped.  A title may precede the
  * header, so the caller selects the header row with sheet_head_at(). */
@@ -25,10 +25,16 @@ struct sheet {
   size_t row_count;
   /* The locale, inferred from the cells: 1.5 or 1,5; 31/1 or 1/31. */
   bool decimal_point, decimal_comma, day_first;
+  bool windows_1252; /* the file is not Unicode; users should be told how it was read */
 };
 
-/* On failure, returns false and sets `error` ("FILE:3: ..."). */
+/* Reads a text file, or the first sheet of a workbook.  On failure, returns false and sets `error`
+ * ("FILE:3: ..."). */
 bool sheet_read(const char *path, struct sheet *sheet, char *error, size_t room);
+
+/* The same for text in UTF-8.  `path` is for messages. */
+bool sheet_parse(const char *path, const char *text, size_t length, struct sheet *sheet,
+                 char *error, size_t room);
 void sheet_free(struct sheet *sheet);
 
 /* Selects the header row. */

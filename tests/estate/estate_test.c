@@ -1,8 +1,10 @@
 /* Planners' files: what their columns and numbers mean. */
-#include "sim/estate/columns.h"
+#include "model/hardware/automatic_action.h"
+#include "sim/estate/cell_words.h"
 #include "sim/estate/estate.h"
 #include "sim/estate/planner_json.h"
 #include "sim/estate/sizes.h"
+#include "sim/tables/header.h"
 #include "tests/support/test.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,25 +25,80 @@ static bool take(struct estate *estate, const char *machines,
   return estate_take(estate, files, 2, options);
 }
 
-Test(estate, headers_and_their_units) {
+Test(estate, headers_match_by_their_words) {
+  enum { KIB = 1 << 10, MIB = 1 << 20, GIB = 1 << 30, DIFFERS = -1 };
   static const struct {
-    const char *header, *before;
-    enum size_unit unit;
-  } rows[] = {{"MemoryGB", "Memory", UNIT_GIB},
-              {"Start RAM(GB)", "Start RAM", UNIT_GIB},
-              {"*Memory (In MB)", "*Memory", UNIT_MIB},
-              {"Provisioned MiB", "Provisioned", UNIT_MIB},
-              {"MemoryAssigned(M)", "MemoryAssigned", UNIT_MIB},
-              {"vMem [TB]", "vMem", UNIT_TIB},
-              {"Memory in GB", "Memory", UNIT_GIB},
-              {"MemoryAssigned", "MemoryAssigned", UNIT_NONE},
-              {"System", "System", UNIT_NONE}};
+    const char *header, *pattern;
+    int64_t unit;
+  } rows[] = {{"MemoryGB", "memory", GIB},
+              {"Start RAM(GB)", "memory startup", GIB},
+              {"*Memory (In MB)", "memory", MIB},
+              {"MemoryAssigned(M)", "memory assigned", MIB},
+              {"assigned_mem [KiB]", "vm? memory assigned", KIB},
+              {"GB RAM", "memory", GIB},
+              {"M\u00E9moire (Go)", "memory", GIB},
+              {"VM Memory in bytes", "vm? memory", 1},
+              {"Number of CPUs", "cpu count", 0},
+              {"MemoryAssigned", "memory assigned", 0},
+              {"MemoryAssigned", "memory", DIFFERS},
+              {"Memory", "memory assigned", DIFFERS},
+              {"Memory Memory", "memory", DIFFERS},
+              {"Memory MB GB", "memory", DIFFERS},
+              {"Memory usage %", "memory", DIFFERS},
+              {"Video Ram KB", "memory", DIFFERS},
+              {"", "memory", DIFFERS}};
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-    size_t before = 0;
-    check_row(i, size_unit_at_end(rows[i].header, &before) == rows[i].unit);
-    check_row(i, before == strlen(rows[i].before));
-    check_row(i, strncmp(rows[i].header, rows[i].before, before) == 0);
+    const struct header header = header_parse(rows[i].header);
+    struct header_match match = header_match(&header, rows[i].pattern, HEADER_BYTES);
+    check_row(i, (match.quality == HEADER_DIFFERS ? DIFFERS : (int64_t)match.unit) == rows[i].unit);
   }
+}
+
+/* A word with a capital letter, an accent or punctuation in the table could never be found. */
+Test(estate, every_listed_word_is_found_with_its_value) {
+  static const struct {
+    enum word_kind kind;
+    uint64_t value;
+    const char *words;
+  } rows[] = {
+#define WORDS(kind, value, words) {WORD_##kind, value, words},
+#include "sim/estate/cell_words.def"
+#undef WORDS
+  };
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
+    for (const char *p = rows[i].words; *p != '\0'; p += strspn(p, " ")) {
+      char word[HEADER_SIZE];
+      uint64_t value = UINT64_MAX;
+      p += snprintf(word, sizeof word, "%.*s", (int)strcspn(p, " "), p);
+      cr_assert(cell_word_find(rows[i].kind, word, &value) && value == rows[i].value, "%s", word);
+    }
+}
+
+Test(estate, sizing_needs_no_hosts_and_takes_all_clusters) {
+  static const char machines[] =
+      "[{\"VM\": \"a\", \"Host\": \"x\", \"Cluster\": \"A\", \"MemoryGB\": 900, \"CPUs\": 96},"
+      " {\"VM\": \"b\", \"Host\": \"y\", \"Cluster\": \"B\", \"MemoryGB\": 900}]";
+  const struct estate_options sizing = {.bandwidth = "10Gbit", .vms_only = true};
+  struct estate estate;
+  struct text scenario = {0};
+  cr_assert(take(&estate, machines, &sizing), "%s", text_get(&estate.error));
+  cr_assert_eq(estate.largest_host.memory, UINT64_C(512) << 30);
+  cr_assert_eq(estate.hosts[0].taken, UINT64_C(1800) << 30);
+  cr_assert(estate_write_scenario(&estate, &scenario), "%s", text_get(&estate.error));
+  text_free(&scenario);
+  estate_free(&estate);
+}
+
+Test(estate, machines_that_are_left_out_or_turned_off_are_listed) {
+  static const char machines[] = "[{\"VM\": \"a\", \"MemoryGB\": 600}, {\"VM\": \"b\"},"
+                                 " {\"VM\": \"c\", \"MemoryGB\": 1}]";
+  const struct estate_options anyway = {.bandwidth = "10Gbit", .anyway = true};
+  struct estate estate;
+  cr_assert(take(&estate, machines, &anyway), "%s", text_get(&estate.error));
+  cr_assert_str_eq(string_list_next(&estate.turned_off, NULL), "a");
+  cr_assert_str_eq(string_list_next(&estate.left_out, NULL), "b");
+  cr_assert_eq(estate.machine_count, 2);
+  estate_free(&estate);
 }
 
 Test(estate, sizes_of_one_machine) {
@@ -61,7 +118,10 @@ Test(estate, sizes_of_one_machine) {
               {"Memory", "\"8 GB\"", 8192, NULL},
               {"Memory", "8192", 8192, NULL}, /* 8 TiB are none */
               {"MemoryAssigned", "\"8.589934592E+09\"", 8192, NULL},
-              {"MemoryAssigned", "\"8.59E+09\"", 0, "expected a size"}, /* digits are lost */
+              {"MemoryAssigned", "\"8.59E+09\"", 8192, NULL},
+              {"MemoryAssigned", "\"1,28849E+10\"", 12288, NULL},
+              {"MemoryAssigned", "\"9E+09\"", 0, "expected a size"}, /* too few digits */
+              {"Memory", "\"8G\"", 8192, NULL},
               {"Memory", "512", 0, "may be in MiB or in GiB"},
               {"MemoryGB", "8589934592", 0, "the memory size is too large"},
               {"Memory", "\"much\"", 0, "expected a size"},
@@ -112,9 +172,6 @@ Test(estate, what_is_wrong_is_named) {
   static const struct {
     const char *json, *sentence;
   } rows[] = {
-      {"[{\"VM\": \"a\", \"Host\": \"HV01\", \"MemoryGB\": 1},"
-       " {\"VM\": \"A\", \"Host\": \"HV01\", \"MemoryGB\": 1}]",
-       "vms.json, VM 2, VM 'A': duplicate VM name"},
       {"[{\"VM\": \"a\", \"Host\": \"HV02\", \"MemoryGB\": 1}]",
        "vms.json, VM 1, Host 'HV02': this host is not in the host files"},
       {"[{\"VM\": \"a\", \"Host\": \"HV01\", \"MemoryGB\": 1, \"State\": \"Busy\"}]",
@@ -123,13 +180,13 @@ Test(estate, what_is_wrong_is_named) {
        " {\"VM\": \"b\", \"Host\": \"HV01\", \"MemoryGB\": 300}]",
        "vms.json, VM 2: b does not fit on HV01; the VMs need 600 GiB and the hosts have 512 GiB: 1 "
        "VM cannot start"},
-      {"[{\"VM\": \"a\", \"Host\": \"HV01\", \"MemoryGB\": 1}, {\"VM\": \"Total\", \"MemoryGB\": "
+      {"[{\"VM\": \"a\", \"Host\": \"HV01\", \"MemoryGB\": 1}, {\"VM\": \"b\", \"MemoryGB\": "
        "1}]",
        "vms.json, VM 2, Host '': expected the VM's host"},
-      {"[{\"Name\": \"a\", \"MemoryGB\": 1}]", "vms.json: expected a name column (VM or Host)"},
+      {"[{\"Name\": \"a\", \"DiskGB\": 1}]", "vms.json: expected a name column (VM or Host)"},
       {"[{\"VM\": \"a\", \"Host\": \"HV01\", \"MemoryGB\": 1, \"Cluster\": \"A\"},"
        " {\"VM\": \"b\", \"Host\": \"HV01\", \"MemoryGB\": 1, \"Cluster\": \"B\"}]",
-       "vms.json, VM 2, Cluster 'B': the previous rows belong to cluster A"},
+       "with --place\n  A (1 VM)\n  B (1 VM)"},
   };
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
     struct estate estate;

@@ -25,12 +25,12 @@ same() {
   expect 0 ' 0 differences' "$wsfcsim" run "$name.scn"
 }
 cat >expected.txt <<'END'
-host HV01 memory=256GiB # 32 processors
-host HV02 memory=256GiB # 32 processors
-vm web1 on HV01 memory=8GiB # 4 processors
-vm web2 on HV02 memory=8GiB # 4 processors
-vm "SQL Server 1" on HV01 memory=64GiB # 16 processors
-vm "O'Neill's test" on HV02 memory=4GiB off # 2 processors
+host HV01 memory=256GiB reserve=4GiB processors=32
+host HV02 memory=256GiB reserve=4GiB processors=32
+vm web1 on HV01 memory=8GiB processors=4
+vm web2 on HV02 memory=8GiB processors=4
+vm "SQL Server 1" on HV01 memory=64GiB processors=16
+vm "O'Neill's test" on HV02 memory=4GiB processors=2 off
 END
 same hyper-v get-vm.json get-vmhost.json
 same roles get-clustergroup.json get-vm.json get-vmhost.json
@@ -79,8 +79,6 @@ expect 2 'the memory of the hosts is unknown' "$wsfcsim" import get-vm.json
 expect 0 '^host HV02 memory=128GiB' "$wsfcsim" import get-vm.json --host-memory 128GiB
 expect 0 'bandwidth=25Gbit' "$wsfcsim" import get-vm.json --host-memory 128GiB --bandwidth 25Gbit
 expect 2 'host-memory: expected a size' "$wsfcsim" import get-vm.json --host-memory 128GB
-printf 'VM;Host;MemoryGB\nB\374ro;HV01;8\n' >latin1.csv
-expect 2 'latin1.csv:2: a character that is not UTF-8' "$wsfcsim" import latin1.csv get-vmhost.json
 printf '[{"Name": "web1",\n "State": 2' >cut.json
 expect 2 'cut.json:2: expected JSON' "$wsfcsim" import cut.json
 sed 's/"8"/"8.192"/; s/"4"$/"4.096"/; s/"64"/"65.536"/; s/MemoryGB/Memory (MB)/' get-vm.csv >thousands.csv
@@ -89,8 +87,6 @@ printf 'VM;Host;MemoryGB\nweb1;HV01;1.024\n' >question.csv
 expect 2 "question.csv:2: MemoryGB '1.024': the point or comma could be" "$wsfcsim" import question.csv get-vmhost.json
 printf 'VM,Host,Memory\nweb1,HV01,512\n' >units.csv
 expect 2 'units.csv: Memory: the sizes may be in MiB or in GiB' "$wsfcsim" import units.csv get-vmhost.json
-printf 'VM,Host,MemoryGB\nweb1,HV01,8\n\nWEB1,HV02,8\n' >twice.csv
-expect 2 "twice.csv:4: VM 'WEB1': duplicate VM name" "$wsfcsim" import twice.csv get-vmhost.json
 printf 'VM,Host,MemoryGB\nweb1,HV03,8\n' >elsewhere.csv
 expect 2 "elsewhere.csv:2: Host 'HV03': this host is not in the host files" "$wsfcsim" import elsewhere.csv get-vmhost.json
 expect 0 '^vm web1 on HV01 ' "$wsfcsim" import elsewhere.csv get-vmhost.json --place
@@ -100,8 +96,6 @@ expect 2 'full.csv:3: web2 does not fit on HV01; the VMs need 300 GiB and the ho
 expect 0 '^vm web2 .* off$' "$wsfcsim" import full.csv get-vmhost.json --anyway
 printf '<Objs Version="1.1.0.1"></Objs>' >vms.xml
 expect 2 'ConvertTo-Json' "$wsfcsim" import vms.xml
-printf 'PK\003\004' >vms.xlsx
-expect 2 'vms.xlsx: a workbook cannot be read: save the sheet as CSV' "$wsfcsim" import vms.xlsx
 : >empty.json
 expect 2 'empty.json: the file is empty' "$wsfcsim" import empty.json
 [ "$bad" = 0 ] && echo 'import: everything as expected'

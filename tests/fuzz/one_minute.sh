@@ -1,7 +1,7 @@
 #!/bin/sh
-# A minute of libFuzzer on one entry, from the kept corpus.  Usage: one_minute.sh ROOT ENTRY
+# A minute of libFuzzer on one entry, from the kept corpus.  Usage: one_minute.sh ROOT ENTRY [SECONDS]
 set -eu
-root=$1 entry=$2
+root=$1 entry=$2 seconds=${3:-60}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 corpus=$root/tests/fuzz/corpus/$entry
@@ -12,7 +12,7 @@ fi
 mkdir "$work/found"
 cd "$work"
 # libFuzzer reports a crash with exit code 77, which tools/test would take for a skipped part.
-"$root/build/fuzz/tests/fuzz/$entry" -max_total_time=60 -timeout=20 -print_final_stats=1 \
+"$root/build/fuzz/tests/fuzz/$entry" -max_total_time="$seconds" -timeout=20 -print_final_stats=1 \
   "$work/found" "$corpus" && exit 0
 for input in crash-* leak-* timeout-* oom-*; do
   [ ! -e "$input" ] || { cp "$input" "$root/build/fuzz/$entry-$input" && echo "kept in build/fuzz/$entry-$input"; }

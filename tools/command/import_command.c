@@ -40,13 +40,14 @@ const struct subcommand import_subcommand = {
     .name = "import",
     .summary = "Turn an inventory of hosts and VMs into a scenario",
     .usages = {"FILE... [OPTIONS]"},
-    .description = "Reads hosts and VMs from CSV and JSON files and prints a scenario that builds "
+    .description = "Reads hosts and VMs from Excel workbooks, CSV and JSON files and prints a "
+                   "scenario that builds "
                    "them. It understands exports of Get-VM, Get-VMHost, Get-ClusterGroup, SCVMM, "
                    "RVTools and Azure Migrate.",
     .groups = {{"Options", estate_option_table, 0}},
     .examples = {{"import vms.csv hosts.csv >cluster.scn",
                   "Imports the exports of Get-VM and Get-VMHost."},
-                 {"import vms.csv --host-memory 512GiB >cluster.scn",
-                  "Imports a list of VMs without a list of hosts."}},
+                 {"import rvtools.xlsx --cluster Prod --reserve 16GiB >cluster.scn",
+                  "Imports one cluster of an RVTools export."}},
     .operands = OPERANDS_FILES,
     .run = import_command};

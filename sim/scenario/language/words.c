@@ -226,7 +226,8 @@ bool words_begin(const char *line, const char *first, struct words *words) {
 
 const char *words_quoted(const char *name, char room[WORDS_QUOTED_ROOM]) {
   size_t used = 0;
-  bool quotes = words_need_quotes(name) || strpbrk(name, "()") != NULL;
+  bool quotes = words_need_quotes(name) || strpbrk(name, "()") != NULL ||
+                strspn(name, "${[@") > 0; /* a variable, script block, type or list */
   if (quotes)
     room[used++] = '"';
   for (; *name != '\0' && used + 3 < WORDS_QUOTED_ROOM; name++) {

@@ -3,13 +3,22 @@
 #include "tools/command/subcommands.h"
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 int complain(const char *format, ...) {
-  char sentence[4096];
-  va_list arguments;
+  va_list arguments, again;
   va_start(arguments, format);
-  vsnprintf(sentence, sizeof sentence, format, arguments);
+  va_copy(again, arguments);
+  int length = vsnprintf(NULL, 0, format, arguments);
+  char *message = length < 0 ? NULL : malloc((size_t)length + 1); /* it may list many bad rows */
+  if (message != NULL) {
+    vsnprintf(message, (size_t)length + 1, format, again);
+    print_format(stderr, "wsfcsim: %s\n", message);
+  } else {
+    fputs("wsfcsim: out of memory\n", stderr);
+  }
+  free(message);
+  va_end(again);
   va_end(arguments);
-  print_format(stderr, "wsfcsim: %s\n", sentence);
   return EXIT_UNUSABLE;
 }

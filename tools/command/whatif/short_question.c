@@ -86,6 +86,8 @@ static int import(const struct short_question *question, struct text *study) {
                 question->estate.bandwidth);
   text_add(study, "assume \"VM memory write rate\" \"48 MiB changed in 1 s, 213 MiB in 10 s\" "
                   "\"default of import\"\n");
+  if (ok)
+    estate_write_assumptions(estate, study);
   estate_free(estate);
   free(estate);
   return result;

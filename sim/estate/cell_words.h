@@ -1,0 +1,25 @@
+#ifndef SIM_ESTATE_CELL_WORDS_H
+#define SIM_ESTATE_CELL_WORDS_H
+/* Looks up the words of cell_words.def. */
+#include <stdbool.h>
+#include <stdint.h>
+
+enum word_kind {
+  WORD_STATE,
+  WORD_BOOLEAN,
+  WORD_DYNAMIC,
+  WORD_PRIORITY,
+  WORD_FAILBACK,
+  WORD_START_ACTION,
+  WORD_MISSING,
+  WORD_TOTAL
+};
+
+/* Returns false, and leaves `value` unchanged, if the text is not a word of this kind. */
+bool cell_word_find(enum word_kind kind, const char *text, uint64_t *value);
+bool cell_word_is(enum word_kind kind, const char *text);
+
+/* Whether the text stands for a missing value, such as "n/a" or "-". */
+bool cell_is_missing(const char *text);
+
+#endif

@@ -1,0 +1,208 @@
+/* Chooses one of the clusters that the files list. */
+#include "sim/estate/estate_rows.h"
+#include "sim/estate/host_names.h"
+#include <stdlib.h>
+#include <string.h>
+
+enum { CLUSTERS_LISTED = 100 };
+
+struct listed_cluster {
+  char name[PLANNER_VALUE_ROOM];
+  size_t rows[ROWS_COUNT];
+};
+
+struct choice {
+  struct estate_reading *reading;
+  struct listed_cluster clusters[CLUSTERS_LISTED];
+  size_t count;
+  bool more;          /* than are listed */
+  const char *chosen; /* NULL takes all rows */
+  bool keeps_hosts;   /* the hosts are new ones for the chosen VMs */
+};
+
+/* The hosts that rows assign to the chosen cluster, or to something else. */
+struct host_set {
+  struct string_list names;
+  struct name_index index;
+};
+
+static void count_row(struct choice *choice, const struct estate_row *row) {
+  char name[PLANNER_VALUE_ROOM];
+  size_t at = 0;
+  estate_field(row, FIELD_CLUSTER, name);
+  if (name[0] == '\0')
+    return;
+  while (at < choice->count && !host_name_matches(choice->clusters[at].name, name))
+    at++;
+  if (at == CLUSTERS_LISTED) {
+    choice->more = true;
+    return;
+  }
+  if (at == choice->count)
+    memcpy(choice->clusters[choice->count++].name, name, strlen(name) + 1);
+  choice->clusters[at].rows[row->source->columns.rows]++;
+}
+
+static void write_clusters(const struct choice *choice, struct text *out) {
+  for (size_t i = 0; i < choice->count; i++) {
+    size_t machines = choice->clusters[i].rows[ROWS_MACHINES];
+    size_t hosts = choice->clusters[i].rows[ROWS_HOSTS];
+    text_format(out, "\n  %s (%zu VM%s", choice->clusters[i].name, machines,
+                machines == 1 ? "" : "s");
+    if (hosts > 0)
+      text_format(out, ", %zu host%s", hosts, hosts == 1 ? "" : "s");
+    text_add(out, ")");
+  }
+  text_add(out, choice->more ? "\n  and more" : "");
+}
+
+static bool choose_named(struct choice *choice, const char *wanted) {
+  struct estate *estate = choice->reading->estate;
+  size_t matches = 0, hosts = 0;
+  for (size_t i = 0; i < choice->count; i++)
+    if (object_text_is_utf8(wanted) && host_name_matches(choice->clusters[i].name, wanted)) {
+      choice->chosen = choice->clusters[i].name;
+      hosts = choice->clusters[i].rows[ROWS_HOSTS];
+      matches++;
+    }
+  if (matches == 0 && object_name_check(wanted, CLUSTER_NAME_UNITS_MAX) == NULL && choice->more) {
+    choice->chosen = wanted;
+    matches = 1;
+  }
+  choice->keeps_hosts = estate_places(estate->options) && hosts == 0;
+  if (matches == 1)
+    return true;
+  text_format(&estate->error, "--cluster %s: %s", wanted,
+              choice->count == 0 ? "the files name no cluster: they need a Cluster column"
+                                 : "expected one of the clusters in the files:");
+  write_clusters(choice, &estate->error);
+  return false;
+}
+
+static bool choose(struct choice *choice) {
+  struct estate *estate = choice->reading->estate;
+  if (estate->options->cluster != NULL)
+    return choose_named(choice, estate->options->cluster);
+  if (choice->count == 1 && !estate_places(estate->options))
+    choice->chosen = choice->clusters[0].name;
+  if (choice->count <= 1 || estate_places(estate->options))
+    return true;
+  text_add(&estate->error, "the files list several clusters: choose one with --cluster NAME, or "
+                           "put all VMs on the given hosts with --place");
+  write_clusters(choice, &estate->error);
+  return false;
+}
+
+/* --- rows without a cluster belong where their host does --- */
+
+static void host_of(const struct estate_row *row, char name[PLANNER_VALUE_ROOM]) {
+  estate_field(row, row->source->columns.rows == ROWS_HOSTS ? FIELD_NAME : FIELD_HOST, name);
+}
+
+static void host_set_add(struct host_set *set, char name[PLANNER_VALUE_ROOM]) {
+  string_list_add(&set->names, name);
+  if (!host_name_has_domain(name))
+    return;
+  host_name_shorten(name);
+  string_list_add(&set->names, name);
+}
+
+static bool host_set_finish(struct host_set *set) {
+  for (const char *name = string_list_next(&set->names, NULL); name != NULL;
+       name = string_list_next(&set->names, name))
+    if (!name_index_add(&set->index, name, 0))
+      return false;
+  return !set->names.items.failed;
+}
+
+/* A host with an empty cell is a standalone one, if the column has clusters in other rows. */
+static void sort_hosts(const struct choice *choice, struct host_set sets[2]) {
+  bool hosts_name_clusters = false;
+  for (size_t i = 0; i < choice->count; i++)
+    hosts_name_clusters = hosts_name_clusters || choice->clusters[i].rows[ROWS_HOSTS] > 0;
+  for (unsigned rows = 0; rows < ROWS_COUNT; rows++)
+    for (struct estate_row row = {.reading = choice->reading};
+         estate_next_row(&row, (enum estate_rows)rows);) {
+      char cluster[PLANNER_VALUE_ROOM], host[PLANNER_VALUE_ROOM];
+      estate_field(&row, FIELD_CLUSTER, cluster);
+      host_of(&row, host);
+      bool standalone =
+          rows == ROWS_HOSTS && hosts_name_clusters && estate_has(&row, FIELD_CLUSTER);
+      if (host[0] != '\0' && (cluster[0] != '\0' || standalone))
+        host_set_add(&sets[host_name_matches(cluster, choice->chosen)], host);
+    }
+}
+
+static bool belongs(const struct choice *choice, const struct host_set sets[2],
+                    const struct estate_row *row) {
+  char name[PLANNER_VALUE_ROOM];
+  bool is_host = row->source->columns.rows == ROWS_HOSTS;
+  if (is_host && choice->keeps_hosts)
+    return true;
+  estate_field(row, FIELD_CLUSTER, name);
+  if (name[0] != '\0')
+    return host_name_matches(name, choice->chosen);
+  host_of(row, name);
+  for (int attempt = 0; attempt < 2; attempt++, host_name_shorten(name))
+    for (int inside = 1; inside >= 0; inside--)
+      if (name_index_find(&sets[inside].index, name) != NAME_INDEX_NONE)
+        return inside != 0;
+  return !estate_has(row, FIELD_CLUSTER) || choice->reading->estate->options->cluster == NULL;
+}
+
+static void skip_rows(const struct choice *choice, const struct host_set sets[2],
+                      enum estate_rows rows, const char *note) {
+  struct string_list names = {0};
+  for (struct estate_row row = {.reading = choice->reading}; estate_next_row(&row, rows);) {
+    char name[PLANNER_VALUE_ROOM];
+    if (belongs(choice, sets, &row))
+      continue;
+    estate_field(&row, FIELD_NAME, name);
+    string_list_add(&names, name);
+    row.source->skipped[row.index] = true;
+  }
+  estate_note_names(choice->reading->estate, note, &names);
+  string_list_free(&names);
+}
+
+static bool skip_others(const struct choice *choice) {
+  struct host_set sets[2] = {0}; /* outside and inside the cluster */
+  sort_hosts(choice, sets);
+  bool ok = host_set_finish(&sets[0]) && host_set_finish(&sets[1]);
+  if (ok) {
+    skip_rows(choice, sets, ROWS_HOSTS, "skipped hosts outside the cluster");
+    skip_rows(choice, sets, ROWS_MACHINES, "skipped VMs outside the cluster");
+    skip_rows(choice, sets, ROWS_GROUPS, "skipped roles outside the cluster");
+  }
+  for (size_t i = 0; i < 2; i++) {
+    name_index_free(&sets[i].index);
+    string_list_free(&sets[i].names);
+  }
+  return ok || estate_fail(choice->reading->estate, "out of memory");
+}
+
+/* A name that Windows does not allow is left to the default. */
+static void name_cluster(struct estate *estate, const char *listed) {
+  char name[PLANNER_VALUE_ROOM];
+  memcpy(name, listed, strlen(listed) + 1);
+  host_name_shorten(name);
+  if (object_name_check(name, CLUSTER_NAME_UNITS_MAX) == NULL)
+    memcpy(estate->cluster, name, strlen(name) + 1);
+}
+
+bool estate_choose_cluster(struct estate_reading *reading) {
+  struct choice *choice = calloc(1, sizeof *choice);
+  if (choice == NULL)
+    return estate_fail(reading->estate, "out of memory");
+  choice->reading = reading;
+  for (unsigned rows = 0; rows < ROWS_COUNT; rows++)
+    for (struct estate_row row = {.reading = reading};
+         estate_next_row(&row, (enum estate_rows)rows);)
+      count_row(choice, &row);
+  bool ok = choose(choice) && (choice->chosen == NULL || skip_others(choice));
+  if (ok && (choice->chosen != NULL || choice->count == 1))
+    name_cluster(reading->estate,
+                 choice->chosen != NULL ? choice->chosen : choice->clusters[0].name);
+  free(choice);
+  return ok;
+}

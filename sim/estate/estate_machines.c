@@ -1,0 +1,237 @@
+/* Converts rows to VMs. */
+#include "model/hardware/item.h"
+#include "sim/estate/estate_rows.h"
+#include "sim/estate/host_names.h"
+#include <stdio.h>
+#include <string.h>
+
+/* The names of the VMs that get a note. */
+struct remarks {
+  struct string_list renamed, repeated, grown;
+};
+
+static uint64_t smaller(uint64_t a, uint64_t b) {
+  return a < b ? a : b;
+}
+
+static uint64_t larger(uint64_t a, uint64_t b) {
+  return a > b ? a : b;
+}
+
+/* --- memory --- */
+
+static void take_demand(const struct estate_row *row, struct estate_machine *machine) {
+  char value[PLANNER_VALUE_ROOM];
+  uint64_t percent = 0;
+  (void)estate_size(row, FIELD_DEMAND, &machine->demand);
+  estate_field(row, FIELD_DEMAND_PERCENT, value);
+  if (machine->demand == 0 && value[0] != '\0' && !percent_read(value, &percent))
+    (void)estate_wrong(row, FIELD_DEMAND_PERCENT, "expected 0 to 100");
+  if (machine->demand == 0)
+    machine->demand = (machine->memory >> 20) * percent / 100 << 20;
+  machine->demand = smaller(machine->demand, machine->memory);
+}
+
+/* The range is widened to contain what the VM has, because exports round their values. */
+static void take_range(const struct estate_row *row, struct estate_machine *machine) {
+  const struct item_definition *minimum = item_definition(HW_VM_MEMORY_MINIMUM),
+                               *maximum = item_definition(HW_VM_MEMORY_MAXIMUM),
+                               *buffer = item_definition(HW_VM_MEMORY_BUFFER);
+  (void)estate_size(row, FIELD_MINIMUM, &machine->minimum);
+  (void)estate_size(row, FIELD_MAXIMUM, &machine->maximum);
+  (void)estate_count(row, FIELD_BUFFER, buffer->maximum, &machine->buffer);
+  machine->minimum =
+      smaller(machine->minimum < minimum->minimum ? minimum->initial : machine->minimum,
+              smaller(machine->startup, machine->memory));
+  machine->maximum = larger(machine->maximum == 0 ? maximum->initial : machine->maximum,
+                            larger(machine->startup, machine->memory));
+  if (machine->buffer < buffer->minimum)
+    machine->buffer = buffer->initial;
+  machine->dynamic = machine->minimum >= minimum->minimum && machine->maximum <= maximum->maximum;
+}
+
+/* Returns false if a cell is wrong.  The memory stays 0 if the row has none. */
+static bool take_memory(const struct estate_row *row, struct estate_machine *machine,
+                        bool *has_grown) {
+  uint64_t assigned = ESTATE_UNSAID, dynamic = ESTATE_UNSAID;
+  bool ok = estate_size(row, FIELD_ASSIGNED, &assigned);
+  ok = estate_size(row, FIELD_MEMORY, &machine->startup) && ok;
+  (void)estate_word(row, FIELD_DYNAMIC, WORD_DYNAMIC, &dynamic);
+  if (assigned == 0 && !machine->power_said) /* as Get-VM writes it */
+    machine->power = MACHINE_OFF;
+  bool has_assigned = assigned != ESTATE_UNSAID && assigned > 0;
+  if (has_assigned && machine->startup == 0)
+    machine->startup = assigned;
+  machine->memory = has_assigned && machine->power != MACHINE_OFF ? assigned : machine->startup;
+  /* If the file does not say, the VM needs the larger of both sizes to fail over. */
+  *has_grown = dynamic == ESTATE_UNSAID && machine->memory > machine->startup;
+  if (dynamic == ESTATE_UNSAID ? machine->memory < machine->startup : dynamic != 0)
+    take_range(row, machine);
+  if (!machine->dynamic)
+    machine->startup = machine->memory;
+  take_demand(row, machine);
+  return ok;
+}
+
+/* --- names --- */
+
+static bool is_taken(const struct estate *estate, const char *name) {
+  return name_index_find(&estate->machine_names, name) != NAME_INDEX_NONE ||
+         object_name_equal(name, "Cluster Group") || object_name_equal(name, "Available Storage");
+}
+
+/* Whether an earlier file or sheet has a VM of this name that is not on another host. */
+static bool is_repeated(const struct estate_row *row, const char *name) {
+  const struct estate *estate = row->reading->estate;
+  char host[PLANNER_VALUE_ROOM], other_host[PLANNER_VALUE_ROOM];
+  size_t index = name_index_find(&estate->machine_names, name);
+  if (index == NAME_INDEX_NONE)
+    return false;
+  const struct estate_row other = {row->reading,
+                                   &row->reading->sources[estate->machines[index].file],
+                                   estate->machines[index].row};
+  estate_field(row, FIELD_HOST, host);
+  estate_field(&other, FIELD_HOST, other_host);
+  return other.source != row->source &&
+         (host[0] == '\0' || other_host[0] == '\0' || host_name_matches(host, other_host));
+}
+
+/* Hyper-V and VMware allow VMs of the same name, but a cluster's roles need different ones. */
+static void give_name(const struct estate *estate, const char *name, size_t row,
+                      char out[NAME_BYTES_MAX]) {
+  enum { TRIES = 20, KEPT = GROUP_NAME_UNITS_MAX - 12 };
+  size_t length = strlen(name);
+  memcpy(out, name, length + 1);
+  length = length < KEPT ? length : KEPT;
+  while ((name[length] & 0xC0) == 0x80) /* inside a character */
+    length--;
+  for (size_t number = 2; is_taken(estate, out); number += number == TRIES ? row : 1)
+    (void)snprintf(out + length, NAME_BYTES_MAX - length, " (%zu)", number);
+}
+
+/* Whether the scenario has a command for the VM that takes wildcards. */
+static bool is_looked_up(const struct estate_machine *machine) {
+  return !machine->clustered || machine->power == MACHINE_PAUSED ||
+         machine->priority != ESTATE_UNSAID || machine->failback != ESTATE_UNSAID ||
+         machine->threshold != ESTATE_UNSAID || machine->period != ESTATE_UNSAID;
+}
+
+/* The scenario language has no escape for wildcards, and ")." ends "(Get-ClusterGroup NAME).". */
+bool estate_rename_patterns(struct estate *estate) {
+  struct string_list renamed = {0};
+  bool ok = true;
+  for (size_t i = 0; ok && i < estate->machine_count; i++) {
+    struct estate_machine *machine = &estate->machines[i];
+    char name[NAME_BYTES_MAX], unused[NAME_BYTES_MAX];
+    memcpy(name, machine->name, sizeof name);
+    for (char *p = name; *p != '\0'; p++)
+      if (*p == '*' || *p == '?' || (*p == '.' && p > name && p[-1] == ')'))
+        *p = '_';
+    if (strcmp(name, machine->name) == 0 || !is_looked_up(machine))
+      continue;
+    give_name(estate, name, machine->row, unused);
+    memcpy(machine->name, unused, strlen(unused) + 1);
+    string_list_add(&renamed, machine->name);
+    ok = name_index_add(&estate->machine_names, machine->name, i);
+  }
+  estate_note_names(estate, "VMs renamed because cmdlets would misread *, ? or ). in their names",
+                    &renamed);
+  string_list_free(&renamed);
+  return ok || estate_fail(estate, "out of memory");
+}
+
+/* --- rows --- */
+
+static void take_host(const struct estate_row *row, struct estate_machine *machine) {
+  char name[PLANNER_VALUE_ROOM];
+  estate_field(row, FIELD_HOST, name);
+  if (estate_places(row->reading->estate->options) || !estate_has(row, FIELD_HOST))
+    return;
+  if (name[0] != '\0')
+    machine->host = estate_host_of(row);
+  else if (machine->power != MACHINE_OFF)
+    (void)estate_wrong(row, FIELD_HOST,
+                       "expected the VM's host; use --place to place VMs by free memory");
+}
+
+static void take_settings(const struct estate_row *row, struct estate_machine *machine) {
+  (void)estate_count(row, FIELD_PROCESSORS, item_definition(HW_VM_PROCESSORS)->maximum,
+                     &machine->processors);
+  if (machine->processors == 0)
+    machine->processors = ESTATE_UNSAID;
+  (void)estate_boolean(row, FIELD_CLUSTERED, &machine->clustered);
+  (void)estate_word(row, FIELD_PRIORITY, WORD_PRIORITY, &machine->priority);
+  (void)estate_word(row, FIELD_START_ACTION, WORD_START_ACTION, &machine->start_action);
+  (void)estate_count(row, FIELD_START_DELAY, item_definition(HW_VM_START_DELAY)->maximum,
+                     &machine->start_delay);
+}
+
+/* Returns false if memory runs out. */
+static bool take_machine(const struct estate_row *row, struct remarks *remarks) {
+  struct estate *estate = row->reading->estate;
+  struct estate_machine *machine = &estate->machines[estate->machine_count];
+  char name[PLANNER_VALUE_ROOM];
+  bool has_grown = false;
+  *machine = (struct estate_machine){.host = NAME_INDEX_NONE,
+                                     .clustered = true,
+                                     .processors = ESTATE_UNSAID,
+                                     .start_action = ESTATE_UNSAID,
+                                     .priority = ESTATE_UNSAID,
+                                     .failback = ESTATE_UNSAID,
+                                     .threshold = ESTATE_UNSAID,
+                                     .period = ESTATE_UNSAID,
+                                     .file = (size_t)(row->source - row->reading->sources),
+                                     .row = row->index};
+  estate_field(row, FIELD_NAME, name);
+  const char *problem = object_name_check(name, GROUP_NAME_UNITS_MAX);
+  bool named = problem == NULL || estate_wrong(row, FIELD_NAME, "invalid VM name: %s", problem);
+  if (named && is_repeated(row, name)) {
+    string_list_add(&remarks->repeated, name);
+    return true;
+  }
+  estate_power(row, machine);
+  if (take_memory(row, machine, &has_grown) && machine->memory == 0) {
+    string_list_add(&estate->left_out, name);
+    return true;
+  }
+  take_host(row, machine);
+  take_settings(row, machine);
+  if (!named || (estate->machine_count == VMS_MAX &&
+                 !estate_wrong(row, FIELD_NONE, "a cluster has at most %d VMs", VMS_MAX)))
+    return true;
+  give_name(estate, name, row->index, machine->name);
+  if (strcmp(name, machine->name) != 0)
+    string_list_add(&remarks->renamed, machine->name);
+  if (has_grown)
+    string_list_add(&remarks->grown, machine->name);
+  return name_index_add(&estate->machine_names, machine->name, estate->machine_count++);
+}
+
+bool estate_take_machines(struct estate_reading *reading) {
+  struct estate *estate = reading->estate;
+  struct remarks remarks = {0};
+  struct estate_row row = {.reading = reading};
+  bool ok = true;
+  while (ok && estate_next_row(&row, ROWS_MACHINES))
+    ok = take_machine(&row, &remarks);
+  row = (struct estate_row){.reading = reading};
+  if (estate->machine_count == 0 && estate->left_out.items.used > 0 &&
+      estate_next_row(&row, ROWS_MACHINES))
+    (void)estate_wrong(&row, estate_has(&row, FIELD_MEMORY) ? FIELD_MEMORY : FIELD_ASSIGNED,
+                       "expected the VM's memory; for VMs that are off, export MemoryStartup too");
+  estate_note_names(estate,
+                    "VMs left out because the files give no memory size (for VMs that are off, "
+                    "export MemoryStartup)",
+                    &estate->left_out);
+  estate_note_names(estate, "VMs that are in several files or sheets, and taken from the first",
+                    &remarks.repeated);
+  estate_note_names(estate, "VMs renamed because their name was in use", &remarks.renamed);
+  estate_note_names(estate,
+                    "VMs above their startup memory, assumed to need what they have now (export "
+                    "DynamicMemoryEnabled)",
+                    &remarks.grown);
+  string_list_free(&remarks.renamed);
+  string_list_free(&remarks.repeated);
+  string_list_free(&remarks.grown);
+  return (ok && !estate->left_out.items.failed) || estate_fail(estate, "out of memory");
+}

@@ -1,0 +1,215 @@
+/* Decides what each file lists and in which units, and explains that in the notes. */
+#include "sim/estate/estate_rows.h"
+#include "sim/estate/host_names.h"
+#include "sim/tables/header.h"
+#include <stdlib.h>
+#include <string.h>
+
+static const char *const rows_are[] = {"VM", "host", "group"};
+
+/* --- VMs or hosts --- */
+
+/* Whether another file names one of the first rows as a host of its VMs or roles. */
+static bool names_hosts(struct estate_reading *reading, const struct estate_source *source,
+                        const struct estate_columns *as_hosts) {
+  enum { ROWS_TRIED = 8 };
+  static const enum estate_rows kinds[] = {ROWS_MACHINES, ROWS_GROUPS};
+  char name[PLANNER_VALUE_ROOM], host[PLANNER_VALUE_ROOM];
+  for (size_t index = 0; index < source->file->row_count && index < ROWS_TRIED; index++) {
+    planner_file_value(source->file, index, as_hosts->field[FIELD_NAME].column, name);
+    for (size_t i = 0; name[0] != '\0' && i < sizeof kinds / sizeof kinds[0]; i++)
+      for (struct estate_row row = {.reading = reading}; estate_next_row(&row, kinds[i]);) {
+        estate_field(&row, FIELD_HOST, host);
+        if (host_name_resembles(name, host))
+          return true;
+      }
+  }
+  return false;
+}
+
+/* What the name of a file or sheet suggests, such as hosts.csv; else ROWS_COUNT. */
+static enum estate_rows rows_by_path(const char *path) {
+  const char *name = path;
+  for (; *path != '\0'; path++)
+    if (strchr("/\\[", *path) != NULL)
+      name = path + 1;
+  const struct header words = header_parse(name);
+  if (strstr(words.letters, "host") != NULL || strstr(words.letters, "node") != NULL)
+    return ROWS_HOSTS;
+  return strstr(words.letters, "vm") != NULL || strstr(words.letters, "machine") != NULL
+             ? ROWS_MACHINES
+             : ROWS_COUNT;
+}
+
+/* A file with only names and memory supplies what the other files lack. */
+static enum estate_rows rows_by_others(const struct estate_reading *reading) {
+  bool listed[ROWS_COUNT + 1] = {false};
+  for (size_t i = 0; i < reading->estate->file_count; i++)
+    listed[reading->sources[i].columns.rows] = true;
+  if (listed[ROWS_MACHINES] && listed[ROWS_HOSTS])
+    return ROWS_COUNT;
+  return listed[ROWS_MACHINES] ? ROWS_HOSTS : ROWS_MACHINES;
+}
+
+static void take_columns(struct estate_source *source, const struct estate_header *header,
+                         enum estate_rows rows) {
+  source->columns = header->as[rows == ROWS_COUNT ? ROWS_MACHINES : rows];
+  source->columns.rows = rows;
+}
+
+static bool find_kinds(struct estate_reading *reading, struct estate_header *headers) {
+  struct estate *estate = reading->estate;
+  struct estate_source *sources = reading->sources;
+  size_t undecided = 0;
+  for (size_t i = 0; i < estate->file_count; i++) {
+    if (!estate_header_read(sources[i].file, &headers[i])) {
+      text_format(&estate->error,
+                  "%s: expected a name column (VM or Host) and a memory column, or the Name and "
+                  "OwnerNode columns of Get-ClusterGroup",
+                  sources[i].file->path);
+      return false;
+    }
+    take_columns(&sources[i], &headers[i], headers[i].rows);
+  }
+  for (size_t i = 0; i < estate->file_count; i++) {
+    if (headers[i].machines_or_hosts &&
+        names_hosts(reading, &sources[i], &headers[i].as[ROWS_HOSTS]))
+      take_columns(&sources[i], &headers[i], ROWS_HOSTS);
+    else if (headers[i].rows == ROWS_COUNT)
+      take_columns(&sources[i], &headers[i], rows_by_path(sources[i].file->path));
+    undecided += sources[i].columns.rows == ROWS_COUNT;
+  }
+  for (size_t i = 0; i < estate->file_count; i++) {
+    if (sources[i].columns.rows == ROWS_COUNT && undecided == 1)
+      take_columns(&sources[i], &headers[i], rows_by_others(reading));
+    if (sources[i].columns.rows != ROWS_COUNT)
+      continue;
+    text_format(&estate->error,
+                "%s: the rows could be VMs or hosts: call the name column VM or Host",
+                sources[i].file->path);
+    return false;
+  }
+  return true;
+}
+
+/* --- notes --- */
+
+static const char *column_name(const struct estate_source *source, enum estate_field field) {
+  return source->file->format->column(source->file, source->columns.field[field].column);
+}
+
+static void note_sizes(struct estate *estate, const struct estate_source *source,
+                       enum estate_field field) {
+  const struct size_reading *reading = &source->sizes[field];
+  if (reading->most == 0)
+    return;
+  text_format(&estate->notes, "%s: %s read as %s: ", source->file->path, column_name(source, field),
+              reading->unit == UNIT_NONE ? "sizes with units" : size_unit_name(reading->unit));
+  size_write_range(reading->least, reading->most, &estate->notes);
+  if (reading->rounded > 0)
+    text_format(&estate->notes, "; %zu rounded, because a spreadsheet has dropped digits",
+                reading->rounded);
+  text_add(&estate->notes, "\n");
+}
+
+static void note_columns(struct estate *estate, const struct estate_source *source) {
+  const struct planner_file *file = source->file;
+  struct string_list used = {0}, ignored = {0};
+  size_t count = 0;
+  for (size_t row = 0; row < file->row_count; row++)
+    count += !source->skipped[row];
+  for (size_t column = 0; column < file->column_count; column++)
+    if (file->format->column(file, column)[0] != '\0')
+      string_list_add(estate_columns_use(&source->columns, column) ? &used : &ignored,
+                      file->format->column(file, column));
+  text_format(&estate->notes, "%s: %zu %s%s from ", file->path, count,
+              rows_are[source->columns.rows], count == 1 ? "" : "s");
+  string_list_join(&used, &estate->notes);
+  if (ignored.items.used > 0) {
+    text_format(&estate->notes, "\n%s: ignored columns: ", file->path);
+    string_list_join(&ignored, &estate->notes);
+  }
+  text_add(&estate->notes, "\n");
+  string_list_free(&used);
+  string_list_free(&ignored);
+}
+
+/* --- rows and units --- */
+
+static void skip_templates(struct estate_reading *reading, struct estate_source *source) {
+  struct string_list names = {0};
+  for (size_t index = 0; index < source->file->row_count; index++) {
+    const struct estate_row row = {reading, source, index};
+    char name[PLANNER_VALUE_ROOM];
+    bool is_template = false;
+    if (source->skipped[index] || !estate_boolean(&row, FIELD_TEMPLATE, &is_template) ||
+        !is_template)
+      continue;
+    estate_field(&row, FIELD_NAME, name);
+    string_list_add(&names, name);
+    source->skipped[index] = true;
+  }
+  estate_note_names(reading->estate, "skipped templates", &names);
+  string_list_free(&names);
+}
+
+/* The plausible sizes of a field, from which a missing unit is inferred. */
+static struct size_column plausible_sizes(const struct estate_source *source,
+                                          enum estate_field field) {
+  const uint64_t mib = UINT64_C(1) << 20, gib = UINT64_C(1) << 30, tib = UINT64_C(1) << 40;
+  struct size_column sizes = {source->file,    &source->columns.field[field],
+                              source->skipped, 32 * mib /* Hyper-V's minimum */,
+                              2 * tib,         NULL};
+  if (field == FIELD_DEMAND)
+    sizes.least = mib;
+  else if (field == FIELD_RESERVE)
+    sizes.most = 256 * gib;
+  else if (source->columns.rows == ROWS_HOSTS)
+    sizes = (struct size_column){sizes.file, sizes.column, sizes.skipped, 4 * gib, 24 * tib, NULL};
+  return sizes;
+}
+
+static bool find_units(struct estate *estate, struct estate_source *source) {
+  bool ok = true;
+  for (unsigned i = FIELD_MEMORY; i <= FIELD_RESERVE; i++) {
+    enum estate_field field = (enum estate_field)i;
+    struct estate_column *column = &source->columns.field[field];
+    struct size_column sizes = plausible_sizes(source, field);
+    struct text problem = {0};
+    if (column->column == COLUMN_NONE)
+      continue;
+    if (field > FIELD_DEMAND && estate_columns_have(&source->columns, FIELD_MEMORY))
+      column->tool = source->sizes[FIELD_MEMORY].unit;
+    sizes.error = &problem;
+    if (size_reading_find(&sizes, &source->sizes[field])) {
+      note_sizes(estate, source, field);
+    } else if (field == FIELD_MINIMUM || field == FIELD_MAXIMUM) { /* no failover depends on them */
+      text_format(&estate->notes, "%s; the column is ignored\n", text_get(&problem));
+      column->column = COLUMN_NONE;
+    } else {
+      text_format(&estate->error, "%s%s", estate->error.used > 0 ? "\n" : "", text_get(&problem));
+      ok = false;
+    }
+    text_free(&problem);
+  }
+  return ok;
+}
+
+bool estate_understand_files(struct estate_reading *reading) {
+  struct estate *estate = reading->estate;
+  struct estate_header *headers = calloc(estate->file_count + 1, sizeof *headers);
+  bool ok = headers != NULL ? find_kinds(reading, headers) : estate_fail(estate, "out of memory");
+  free(headers);
+  if (!ok)
+    return false;
+  for (size_t i = 0; i < estate->file_count; i++) {
+    struct estate_source *source = &reading->sources[i];
+    estate->files[i].element = rows_are[source->columns.rows];
+    if (source->columns.rows != ROWS_GROUPS)
+      estate_skip_summaries(reading, source);
+    skip_templates(reading, source);
+    note_columns(estate, source);
+    ok = find_units(estate, source) && ok;
+  }
+  return ok;
+}

@@ -1,0 +1,127 @@
+/* Recognizes rows that are not VMs or hosts: totals, footers and repeated headers. */
+#include "sim/estate/estate_rows.h"
+#include "sim/estate/host_names.h"
+#include <string.h>
+
+/* Whether a word of the text means "total", as in "Grand total" or "HV01 Total". */
+static bool mentions_total(const char *text) {
+  char word[PLANNER_VALUE_ROOM];
+  while (*text != '\0') {
+    size_t length = strcspn(text, " (:");
+    memcpy(word, text, length);
+    word[length] = '\0';
+    if (cell_word_is(WORD_TOTAL, word))
+      return true;
+    text += length + (text[length] != '\0');
+  }
+  return false;
+}
+
+/* What a row has besides its name and numbers. */
+struct labels {
+  bool total; /* a word for "total" */
+  bool other; /* a host, state or the like, which a total does not have */
+};
+
+static struct labels labels_of(const struct estate_row *row) {
+  static const enum estate_field fields[] = {FIELD_HOST, FIELD_STATE, FIELD_CLUSTER,
+                                             FIELD_CLUSTERED, FIELD_TEMPLATE};
+  struct labels labels = {false, false};
+  for (size_t i = 0; i < sizeof fields / sizeof fields[0] && !labels.other; i++) {
+    char value[PLANNER_VALUE_ROOM];
+    estate_field(row, fields[i], value);
+    if (mentions_total(value))
+      labels.total = true;
+    else
+      labels.other = value[0] != '\0';
+  }
+  return labels;
+}
+
+static bool has_memory(const struct estate_row *row) {
+  char memory[PLANNER_VALUE_ROOM], assigned[PLANNER_VALUE_ROOM];
+  estate_field(row, FIELD_MEMORY, memory);
+  estate_field(row, FIELD_ASSIGNED, assigned);
+  return memory[0] != '\0' || assigned[0] != '\0';
+}
+
+static bool is_sum(const struct estate_row *row) {
+  const struct estate_source *source = row->source;
+  enum estate_field field = estate_has(row, FIELD_MEMORY) ? FIELD_MEMORY : FIELD_ASSIGNED;
+  const struct size_column sizes = {
+      .file = source->file, .column = &source->columns.field[field], .skipped = source->skipped};
+  return size_is_sum(&sizes, row->index);
+}
+
+static bool hosts_a_machine(const struct estate_row *row, const char *name) {
+  char host[PLANNER_VALUE_ROOM];
+  for (struct estate_row machine = {.reading = row->reading};
+       row->source->columns.rows == ROWS_HOSTS && estate_next_row(&machine, ROWS_MACHINES);) {
+    estate_field(&machine, FIELD_HOST, host);
+    if (host_name_matches(host, name))
+      return true;
+  }
+  return false;
+}
+
+/* A host of 128 GiB can follow two of 64 GiB.  Its name then has a digit or a domain, is a single
+ * letter, or begins like the one above. */
+static bool looks_like_a_name(const struct estate_row *row, const char *name) {
+  const struct estate_row above = {row->reading, row->source, row->index - 1};
+  char other[PLANNER_VALUE_ROOM];
+  estate_field(&above, FIELD_NAME, other);
+  if (name[0] == '\0' || strchr(name, ' ') != NULL)
+    return name[0] != '\0' && strncmp(name, other, 3) == 0;
+  return strpbrk(name, "0123456789.-_") != NULL || strlen(name) == 1 ||
+         strncmp(name, other, 3) == 0;
+}
+
+/* Returns what the row is, or NULL for a VM or host.  Only summaries follow a `last` row. */
+static const char *summary_kind(const struct estate_row *row, bool last) {
+  const struct planner_file *file = row->source->file;
+  char name[PLANNER_VALUE_ROOM], memory[PLANNER_VALUE_ROOM];
+  enum estate_field size = estate_has(row, FIELD_MEMORY) ? FIELD_MEMORY : FIELD_ASSIGNED;
+  estate_field(row, FIELD_NAME, name);
+  estate_field(row, size, memory);
+  if (strcmp(memory, file->format->column(file, row->source->columns.field[size].column)) == 0)
+    return "a repeated header";
+  const struct labels labels = labels_of(row);
+  bool unnamed = name[strspn(name, "0123456789")] == '\0'; /* or a count of the rows */
+  bool machines_have_hosts = estate_has(row, FIELD_HOST);
+  if (labels.other && !(last && (unnamed || cell_word_is(WORD_TOTAL, name)) && is_sum(row)))
+    return NULL;
+  if (!has_memory(row))
+    return name[0] == '\0' || strpbrk(name, " :#") != NULL ? "a remark" : NULL;
+  if ((labels.total && unnamed) || cell_word_is(WORD_TOTAL, name) ||
+      ((last || machines_have_hosts) && mentions_total(name)))
+    return hosts_a_machine(row, name) ? NULL : "a total";
+  if (last && is_sum(row) && (unnamed || machines_have_hosts || !looks_like_a_name(row, name)))
+    return name[0] != '\0' && hosts_a_machine(row, name) ? NULL : "the sum of the rows above it";
+  return NULL;
+}
+
+static bool skip(struct estate_reading *reading, struct estate_source *source, size_t index,
+                 bool last) {
+  const struct estate_row row = {reading, source, index};
+  char name[PLANNER_VALUE_ROOM];
+  const char *kind = source->skipped[index] ? NULL : summary_kind(&row, last);
+  if (kind != NULL) {
+    estate_field(&row, FIELD_NAME, name);
+    planner_file_place(source->file, index, &reading->estate->notes);
+    text_format(&reading->estate->notes, ": '%s' is %s; skipped\n", name, kind);
+    source->skipped[index] = true;
+  }
+  return kind != NULL;
+}
+
+void estate_skip_summaries(struct estate_reading *reading, struct estate_source *source) {
+  size_t end = source->file->row_count;
+  bool has_total = false;
+  for (size_t index = 0; index < end; index++)
+    (void)skip(reading, source, index, false);
+  /* Above a total, a row that happens to be a sum is real. */
+  for (; end > 0 && source->skipped[end - 1]; end--)
+    has_total = has_total || has_memory(&(struct estate_row){reading, source, end - 1});
+  if (end > 1 && !has_total)
+    (void)skip(reading, source, end - 1, true);
+}

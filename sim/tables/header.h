@@ -1,0 +1,34 @@
+#ifndef SIM_TABLES_HEADER_H
+#define SIM_TABLES_HEADER_H
+/* Matches the header of a column by its words.  Case, spaces, punctuation and the order of the
+ * words do not matter, and a unit may stand anywhere: "AssignedRAM (in MB)" matches the pattern
+ * "memory assigned".  header_words.def lists synonyms and units. */
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+enum { HEADER_SIZE = 64 };
+
+/* Which units a column can have. */
+enum header_quantity { HEADER_NO_UNIT, HEADER_BYTES, HEADER_MICROSECONDS };
+
+struct header {
+  char letters[HEADER_SIZE]; /* in lower case, without spaces and punctuation */
+};
+
+struct header_match {
+  enum { HEADER_DIFFERS, HEADER_SYNONYM, HEADER_SAME } quality;
+  uint64_t unit; /* in bytes or microseconds; 0 if the header has none */
+};
+
+struct header header_parse(const char *text);
+
+/* `pattern` is up to eight lower-case words, separated by spaces.  A word that ends in ? is
+ * optional. */
+struct header_match header_match(const struct header *header, const char *pattern,
+                                 enum header_quantity quantity);
+
+/* The value of a unit that follows a number, such as " GB" or "ms"; 0 if it is not a unit. */
+uint64_t header_unit(const char *text, enum header_quantity quantity);
+
+#endif

@@ -1,0 +1,185 @@
+#include "sim/tables/xlsx/xml_package.h"
+#include <expat.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <zip.h>
+
+enum {
+  CHUNK_SIZE = 1 << 16,
+  DEPTH_MAX = 64,        /* expat allocates memory for every open element */
+  TAG_SIZE_MAX = 1 << 20 /* and scans an unfinished tag again with every chunk */
+};
+
+bool xml_package_fail(struct xml_package *package, const char *format, ...) {
+  char message[400];
+  va_list arguments;
+  va_start(arguments, format);
+  (void)vsnprintf(message, sizeof message, format, arguments);
+  va_end(arguments);
+  if (!package->failed)
+    (void)snprintf(package->error, package->room, "%s: %s", package->path, message);
+  package->failed = true;
+  return false;
+}
+
+static bool fail_with(struct xml_package *package, zip_error_t *error) {
+  int code = zip_error_code_zip(error);
+  if (code == ZIP_ER_NOPASSWD || code == ZIP_ER_ENCRNOTSUPP)
+    return xml_package_fail(package, "the workbook is encrypted: save a copy without its password");
+  return xml_package_fail(package, "the workbook is damaged or incomplete (%s)",
+                          zip_error_strerror(error));
+}
+
+bool xml_package_open(struct xml_package *package, const void *bytes, size_t size) {
+  zip_error_t error;
+  zip_error_init(&error);
+  zip_source_t *source = zip_source_buffer_create(bytes, size, 0, &error);
+  package->archive = source == NULL ? NULL : zip_open_from_source(source, ZIP_RDONLY, &error);
+  if (package->archive == NULL) {
+    zip_source_free(source);
+    (void)fail_with(package, &error);
+  }
+  zip_error_fini(&error);
+  return package->archive != NULL;
+}
+
+void xml_package_close(struct xml_package *package) {
+  if (package->archive != NULL)
+    zip_discard(package->archive);
+  package->archive = NULL;
+}
+
+bool xml_package_has(const struct xml_package *package, const char *part) {
+  return zip_name_locate(package->archive, part, ZIP_FL_NOCASE) >= 0;
+}
+
+/* --- parsing --- */
+
+struct parsing {
+  struct xml_package *package;
+  const char *part;
+  const struct xml_handlers *handlers;
+  void *context;
+  XML_Parser parser;
+  size_t depth;
+  size_t pending; /* bytes since the last element or text */
+};
+
+static const char *local_name(const char *name) {
+  const char *colon = strchr(name, ':');
+  return colon == NULL ? name : colon + 1;
+}
+
+const char *xml_attribute(const char **attributes, const char *name) {
+  for (; attributes[0] != NULL; attributes += 2)
+    if (strcmp(local_name(attributes[0]), name) == 0)
+      return attributes[1];
+  return "";
+}
+
+static bool damaged(struct parsing *parsing, const char *why) {
+  return xml_package_fail(parsing->package, "the workbook is damaged (%s:%lu: %s)", parsing->part,
+                          (unsigned long)XML_GetCurrentLineNumber(parsing->parser), why);
+}
+
+/* Notes that the parser has made progress.  Returns whether the handlers still want events. */
+static bool continues(struct parsing *parsing) {
+  parsing->pending = 0;
+  if (!parsing->package->failed && !parsing->package->done)
+    return true;
+  (void)XML_StopParser(parsing->parser, XML_FALSE);
+  return false;
+}
+
+static void XMLCALL on_begin(void *data, const XML_Char *name, const XML_Char **attributes) {
+  struct parsing *parsing = data;
+  if (++parsing->depth > DEPTH_MAX)
+    (void)damaged(parsing, "elements are nested too deeply");
+  if (continues(parsing))
+    parsing->handlers->begin(parsing->context, local_name(name), attributes);
+}
+
+static void XMLCALL on_end(void *data, const XML_Char *name) {
+  struct parsing *parsing = data;
+  parsing->depth--;
+  if (continues(parsing) && parsing->handlers->end != NULL)
+    parsing->handlers->end(parsing->context, local_name(name));
+}
+
+static void XMLCALL on_text(void *data, const XML_Char *text, int length) {
+  struct parsing *parsing = data;
+  if (continues(parsing) && parsing->handlers->text != NULL)
+    parsing->handlers->text(parsing->context, text, (size_t)length);
+}
+
+/* The format forbids document types, whose entities could expand without limit. */
+static void XMLCALL on_document_type(void *data, const XML_Char *name, const XML_Char *system,
+                                     const XML_Char *public, int has_subset) {
+  (void)name;
+  (void)system;
+  (void)public;
+  (void)has_subset;
+  (void)damaged(data, "a document type is not allowed");
+  (void)continues(data);
+}
+
+static bool is_within_limit(struct xml_package *package, uint64_t more) {
+  const uint64_t most = (uint64_t)XML_PACKAGE_MIB_MAX << 20;
+  return (more <= most && package->unpacked + more <= most) ||
+         xml_package_fail(package,
+                          "the workbook unpacks to more than %d MiB, which is the limit: save the "
+                          "sheets that are needed as CSV",
+                          XML_PACKAGE_MIB_MAX);
+}
+
+/* Returns false at the end of the part, and on failure. */
+static bool parse_chunk(struct parsing *parsing, zip_file_t *file) {
+  struct xml_package *package = parsing->package;
+  void *buffer = XML_GetBuffer(parsing->parser, CHUNK_SIZE);
+  if (buffer == NULL)
+    return xml_package_fail(package, "out of memory");
+  zip_int64_t size = zip_fread(file, buffer, CHUNK_SIZE);
+  if (size < 0)
+    return fail_with(package, zip_file_get_error(file));
+  if (!is_within_limit(package, (uint64_t)size)) /* the archive may understate a size */
+    return false;
+  package->unpacked += (uint64_t)size;
+  parsing->pending += (size_t)size;
+  if (parsing->pending > TAG_SIZE_MAX)
+    return damaged(parsing, "a tag is too long");
+  if (XML_ParseBuffer(parsing->parser, (int)size, size == 0) != XML_STATUS_OK && !package->done)
+    return damaged(parsing, XML_ErrorString(XML_GetErrorCode(parsing->parser)));
+  return size > 0 && !package->done && !package->failed;
+}
+
+bool xml_package_parse(struct xml_package *package, const char *part,
+                       const struct xml_handlers *handlers, void *context) {
+  zip_stat_t stat;
+  if (zip_stat(package->archive, part, ZIP_FL_NOCASE, &stat) != 0)
+    return xml_package_fail(package, "the workbook is damaged (%s is missing)", part);
+  if (!is_within_limit(package, stat.size))
+    return false;
+  zip_file_t *file = zip_fopen_index(package->archive, stat.index, 0);
+  if (file == NULL)
+    return fail_with(package, zip_get_error(package->archive));
+  struct parsing parsing = {.package = package,
+                            .part = part,
+                            .handlers = handlers,
+                            .context = context,
+                            .parser = XML_ParserCreate(NULL)};
+  package->done = false;
+  if (parsing.parser == NULL) {
+    (void)xml_package_fail(package, "out of memory");
+  } else {
+    XML_SetUserData(parsing.parser, &parsing);
+    XML_SetElementHandler(parsing.parser, on_begin, on_end);
+    XML_SetCharacterDataHandler(parsing.parser, on_text);
+    XML_SetStartDoctypeDeclHandler(parsing.parser, on_document_type);
+    while (parse_chunk(&parsing, file))
+      continue;
+    XML_ParserFree(parsing.parser);
+  }
+  (void)zip_fclose(file);
+  return !package->failed;
+}

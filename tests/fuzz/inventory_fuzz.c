@@ -1,0 +1,54 @@
+#define _POSIX_C_SOURCE 200809L /* mkdtemp, unlink */
+/* Any bytes as inventory files: they give a scenario that builds, or are refused with a reason.
+ * The first byte chooses the options, and form feeds separate the files. */
+#include "sim/estate/estate.h"
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
+
+enum { FILES_MAX = 3, PATH_SIZE = 64 };
+
+static void import(const char *const *paths, size_t count, unsigned choice) {
+  static struct estate estate;
+  const struct estate_options options = {.bandwidth = "10Gbit",
+                                         .place = (choice & 1) != 0,
+                                         .anyway = (choice & 2) != 0,
+                                         .host_memory = (choice & 4) != 0 ? UINT64_C(64) << 30 : 0,
+                                         .cluster = (choice & 8) != 0 ? "Prod" : NULL,
+                                         .vms_only = (choice & 16) != 0};
+  struct text scenario = {0};
+  if (estate_read(&estate, paths, count, &options) ? !estate_write_scenario(&estate, &scenario)
+                                                   : estate.error.used == 0) {
+    (void)fputs(text_get(&estate.error), stderr);
+    abort();
+  }
+  text_free(&scenario);
+  estate_free(&estate);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size) {
+  char folder[] = "/tmp/wsfcsim-fuzz-XXXXXX", names[FILES_MAX][PATH_SIZE];
+  const char *paths[FILES_MAX];
+  size_t count = 0;
+  if (mkdtemp(folder) == NULL)
+    abort();
+  for (size_t at = 1; count < FILES_MAX && at < size; count++) {
+    const uint8_t *end = memchr(bytes + at, '\f', size - at);
+    size_t length = end == NULL ? size - at : (size_t)(end - bytes) - at;
+    (void)snprintf(names[count], PATH_SIZE, "%s/%zu", folder, count);
+    paths[count] = names[count];
+    FILE *file = fopen(paths[count], "wb");
+    if (file == NULL || fwrite(bytes + at, 1, length, file) != length || fclose(file) != 0)
+      abort();
+    at += length + 1;
+  }
+  if (count > 0)
+    import(paths, count, bytes[0]);
+  for (size_t i = 0; i < count; i++)
+    (void)unlink(paths[i]);
+  (void)rmdir(folder);
+  return 0;
+}
