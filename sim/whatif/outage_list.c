@@ -51,8 +51,13 @@ void outage_list_free(struct outage_list *list) {
   *list = (struct outage_list){0};
 }
 
+bool outage_list_needs_apostrophe(const char *name) {
+  name += strspn(name, "'"); /* so that removing one apostrophe always restores the name */
+  return *name != '\0' && strchr("=+-@\t\r", *name) != NULL;
+}
+
 void outage_list_quote(struct text *text, const char *name) {
-  text_add(text, "\"");
+  text_add(text, outage_list_needs_apostrophe(name) ? "\"'" : "\"");
   for (; *name != '\0'; name++)
     text_add_n(text, *name == '"' ? "\"\"" : name, *name == '"' ? 2 : 1);
   text_add(text, "\"");

@@ -24,7 +24,7 @@ char *table_take_name(char **line) {
     return NULL;
   *to = '\0';
   *line = from + 1;
-  return name;
+  return name + (name[0] == '\'' && outage_list_needs_apostrophe(name));
 }
 
 bool table_take_number(char **line, uint64_t *value) {
