@@ -19,7 +19,7 @@ $known = @{
     'guid' = 'System.Guid'; 'timespan' = 'System.TimeSpan'; 'version' = 'System.Version'; 'hashtable' = 'System.Collections.Hashtable'
     'switch' = 'SwitchParameter'; 'psobject' = 'PSObject'; 'pscredential' = 'PSCredential'; 'securestring' = 'System.Security.SecureString'
     'ciminstance' = 'Microsoft.Management.Infrastructure.CimInstance'
-    'CimSession' = 'Microsoft.Management.Infrastructure.CimSession'
+    'CimSession' = 'Wsfcsim.CimSession'
     'System.Management.Automation.CredentialAttribute()' = 'PSCredential'
 }
 $otherNamespaces = '^Microsoft\.(PowerShell\.Cmdletization\.GeneratedTypes|Vhd|Virtualization)\.'

@@ -96,6 +96,18 @@ static bool orders(const struct effects *effects, enum order_kind order) {
   return found;
 }
 
+Test(virtual_machine, only_a_saved_state_can_be_discarded) {
+  for (size_t i = 0; i < sizeof reached / sizeof reached[0]; i++) {
+    struct cluster *c = lab_in(&reached[i]);
+    struct effects effects;
+    bool saved = reached[i].state == VM_SUSPENDED;
+    cr_expect_eq(model_step(c, &(struct event){.kind = EVENT_GUEST_DISCARD}, &effects), saved);
+    cr_expect_eq(cluster_vm(c, 0)->state, saved ? VM_DISABLED : reached[i].state);
+    cr_expect(!saved || orders(&effects, ORDER_FORGET_GUEST));
+    free(c);
+  }
+}
+
 /* MIG-021 */
 Test(virtual_machine, every_state_and_event) {
   for (size_t i = 0; i < sizeof reached / sizeof reached[0]; i++)

@@ -105,6 +105,7 @@ Describe 'CIM' {
     It 'has every association of the table' {
         $associations = Import-Csv "$PSScriptRoot/../../clients/powershell/data/Cim/properties.csv" | Where-Object source -eq each
         Set-ClusterOwnerNode -Group Files -Owners NODE2
+        Checkpoint-VM SQL01
         $null = Set-ClusterQuorum -DiskWitness Disk -ErrorAction Ignore
         $null = Set-ClusterQuorum -FileShareWitness \\fs\witness
         ($associations | Where-Object { -not (Get-CimInstance $_.class -Namespace $_.namespace) }) | Should -BeNullOrEmpty

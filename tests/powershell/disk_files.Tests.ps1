@@ -13,6 +13,13 @@ Describe 'A shared volume' -Skip:$IsWindows {
         Get-ChildItem $folder | Should -BeNullOrEmpty
     }
 
+    It 'does not apply a deletion to the next cluster' {
+        Remove-Item (New-VHD $folder\a.vhdx 1GB).Path
+        Start-SimulatedCluster (Join-Path $PSScriptRoot cluster.scn) -Clock virtual -WarningVariable early | Out-Null
+        $null = Get-VM -WarningVariable late
+        $early + $late | Should -BeNullOrEmpty
+    }
+
     It 'follows copies, moves and deletions' {
         $free = Get-FreeSpace
         $disk = New-VHD (Join-Path $folder a.vhdx) 1GB -Fixed

@@ -73,3 +73,36 @@ foreach ($verb in 'Start', 'Stop', 'Restart') {
         }
 "@))
 }
+
+# --- event logs ---
+
+<#
+.SYNOPSIS
+Returns the entries of a classic event log of simulated hosts, with the properties that Windows PowerShell gives them.
+#>
+function Get-EventLog {
+    [CmdletBinding()]
+    param(
+        [Parameter(Position = 0, Mandatory)][ValidateSet('Application', 'Security', 'System')][string]$LogName,
+        [Parameter(Position = 1)][long[]]$InstanceId,
+        [Alias('Cn')][string[]]$ComputerName = '.',
+        [ValidateSet('Error', 'Information', 'Warning')][string[]]$EntryType,
+        [string[]]$Source = '*', [string]$Message = '*', [datetime]$After, [datetime]$Before,
+        [int]$Newest = [int]::MaxValue
+    )
+    [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext)
+    $properties = 'MachineName', 'Message', @{ Name = 'Index'; Expression = 'RecordId' },
+        @{ Name = 'EventID'; Expression = 'Id' }, @{ Name = 'InstanceId'; Expression = 'Id' },
+        @{ Name = 'Source'; Expression = 'ProviderName' }, @{ Name = 'TimeGenerated'; Expression = 'TimeCreated' },
+        @{ Name = 'TimeWritten'; Expression = 'TimeCreated' },
+        @{ Name = 'ReplacementStrings'; Expression = { $_.Properties.Value } },
+        @{ Name = 'EntryType'; Expression = { $_.Level -le 2 ? 'Error' : $_.Level -eq 3 ? 'Warning' : 'Information' } }
+    foreach ($name in [Wsfcsim.HostCommands]::Targets($PSCmdlet, $ComputerName)) {
+        Get-WinEvent $LogName -ComputerName $name -ErrorAction Ignore | Select-Object $properties | Where-Object {
+            $entry = $_
+            (-not $InstanceId -or $_.InstanceId -in $InstanceId) -and (-not $EntryType -or $_.EntryType -in $EntryType) -and
+            (-not $After -or $_.TimeGenerated -gt $After) -and (-not $Before -or $_.TimeGenerated -lt $Before) -and
+            $_.Message -like $Message -and $Source.Where({ $entry.Source -like $_ })
+        } | Select-Object -First $Newest
+    }
+}

@@ -8,8 +8,9 @@ function Get-ProxyHead([type]$cmdlet) {
     "$($proxy::GetCmdletBindingAttribute($metadata)) param($($proxy::GetParamBlock($metadata)))"
 }
 
-# Returns the definition of a function that runs $before, which may change $arguments, and then the cmdlet.
-function Get-ProxyFunction([string]$module, [string]$name, [scriptblock]$before) {
+# Returns the definition of a function that runs $before, which may change $arguments, then the cmdlet, and then
+# $after, which may change $result.
+function Get-ProxyFunction([string]$module, [string]$name, [scriptblock]$before, [scriptblock]$after) {
     [scriptblock]::Create(@"
         function $name {
             # .ForwardHelpTargetName $module\$name
@@ -23,6 +24,7 @@ function Get-ProxyFunction([string]$module, [string]$name, [scriptblock]$before)
                 }
                 $before
                 try { `$result = $module\$name @arguments } catch { `$PSCmdlet.ThrowTerminatingError(`$_) }
+                $after
                 `$result
             }
         }
@@ -44,6 +46,15 @@ function Get-ProxyFunction([string]$module, [string]$name, [scriptblock]$before)
             $arguments[$arguments.ContainsKey('End') ? 'Start' : 'End'] = [Wsfcsim.HostClock]::Now()
         }
     })
+
+# Outside Windows these cmdlets turn C:\VMs into C:/VMs, which no longer equals the path that Hyper-V reports.
+foreach ($name in 'Join-Path', 'Split-Path') {
+    . (Get-ProxyFunction Microsoft.PowerShell.Management $name { } {
+            if ("$($arguments['Path'] ?? $arguments['LiteralPath'])" -match '^([A-Z]:|\\\\)') {
+                $result = $result.ForEach({ $_ -is [string] ? $_.Replace('/', '\') : $_ })
+            }
+        })
+}
 
 . (Get-ProxyFunction Microsoft.PowerShell.Management Test-Connection {
         $simulated, $others = $TargetName.Where({ [Wsfcsim.Connections]::IsSimulated($_) }, 'Split')
@@ -93,13 +104,16 @@ $invokeBody = {
                 $ScriptBlock = [scriptblock]::Create((Get-Content -Raw -LiteralPath $FilePath -ErrorAction Stop))
             }
             $VerbosePreference = 'Continue' # the block's own preference has already selected its messages
+            if ($AsJob) { [Wsfcsim.FinishedJob]::Begin($PSCmdlet, $JobName) }
             foreach ($one in $simulated) {
                 [Wsfcsim.PersistentSession]::Of($one).Invoke(
                     $PSCmdlet, $ScriptBlock, $ArgumentList, $given.ToArray(), $HideComputerName)
             }
-            if ($simulated.Count) { return }
-            [Wsfcsim.HostCommands]::Invoke(
-                $PSCmdlet, $ComputerName, $ScriptBlock, $ArgumentList, $given.ToArray(), $HideComputerName)
+            if (-not $simulated.Count) {
+                [Wsfcsim.HostCommands]::Invoke(
+                    $PSCmdlet, $ComputerName, $ScriptBlock, $ArgumentList, $given.ToArray(), $HideComputerName)
+            }
+            [Wsfcsim.FinishedJob]::End($PSCmdlet)
         }
         elseif ($given.Count) { $given | Microsoft.PowerShell.Core\Invoke-Command @PSBoundParameters }
         else { Microsoft.PowerShell.Core\Invoke-Command @PSBoundParameters }

@@ -10,8 +10,11 @@ if ($env:PATH -notlike "$programs*") { $env:PATH = $programs + [System.IO.Path]:
 if (-not (Get-PSDrive C -ErrorAction Ignore)) {
     $null = New-PSDrive C FileSystem ([Wsfcsim.Library]::MakeDrive()) -Scope Global
 }
-if (-not $IsWindows -and -not (Get-PSDrive D -ErrorAction Ignore)) {
-    $null = New-PSDrive D FileSystem ([Wsfcsim.HostDrives]::MakeDataDrive()) -Scope Global
+if (-not $IsWindows) {
+    foreach ($letter in [char[]][Wsfcsim.HostDrives]::DataDrives | Where-Object { $_ -notin (Get-PSDrive).Name }) {
+        $null = New-PSDrive $letter FileSystem ([Wsfcsim.HostDrives]::MakeDataDrive($letter)) -Scope Global
+    }
+    Update-TypeData -TypeData ([Wsfcsim.PlaceholderProperties]::Types()) -Force
 }
 $manifest = Import-PowerShellDataFile (Join-Path $PSScriptRoot Wsfcsim.psd1)
 Export-ModuleMember -Cmdlet $manifest.CmdletsToExport -Function $manifest.FunctionsToExport -Alias $manifest.AliasesToExport

@@ -191,3 +191,14 @@ void hardware_object_add_settings(struct hardware_object *object, const struct c
     hardware_object_add(object, MEMBERS(member));
   }
 }
+
+uint64_t hardware_host_memory(const struct cluster *cluster, uint32_t node) {
+  return cluster_host(cluster, node)->memory +
+         hardware_number(cluster, hardware_of_host(node), HW_HOST_MEMORY_RESERVE);
+}
+
+uint64_t hardware_host_free_memory(const struct cluster *cluster, uint32_t node) {
+  const struct host *host = cluster_host(cluster, node);
+  uint64_t used = host->memory_used + host->memory_taken;
+  return used < host->memory ? host->memory - used : 0;
+}

@@ -36,6 +36,10 @@ bool cmdlet_check_edit(struct cmdlet *cmdlet, const struct hardware_edit *edit);
 /* Applies the edit.  `added`, unless NULL, receives the first new device. */
 bool cmdlet_apply_edit(struct cmdlet *cmdlet, const struct hardware_edit *edit, uint32_t *added);
 
+/* A host's physical memory, and the part of it that more VMs could use. */
+uint64_t hardware_host_memory(const struct cluster *cluster, uint32_t node);
+uint64_t hardware_host_free_memory(const struct cluster *cluster, uint32_t node);
+
 enum { HARDWARE_MEMBERS_MAX = 96 };
 
 /* An object for scenario_add_row() and similar functions.  Initialize it with {0}. */

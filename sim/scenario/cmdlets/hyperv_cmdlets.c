@@ -8,10 +8,13 @@
 
 /* --- what changes a VM prints nothing --- */
 
+static const char *given_name(struct cmdlet *cmdlet) {
+  return cmdlet_value(cmdlet, cmdlet_argument(cmdlet, "VMName") != NULL ? "VMName" : "Name");
+}
+
 /* CLUSTER_NONE with an error. */
 static uint32_t named_vm(struct cmdlet *cmdlet) {
-  const char *name =
-      cmdlet_value(cmdlet, cmdlet_argument(cmdlet, "VMName") != NULL ? "VMName" : "Name");
+  const char *name = given_name(cmdlet);
   uint32_t vm = cluster_find(world_cluster(cmdlet->scenario->world), OBJECT_VM, name);
   if (vm == CLUSTER_NONE)
     cmdlet_no_vm(cmdlet, name);
@@ -36,8 +39,8 @@ static void on_vm(struct cmdlet *cmdlet, enum event_kind kind) {
                  cmdlet_value(cmdlet, "Name"), migration_cause_text(cause),
                  migration_cause_code(cause));
   else if (status != WIN32_SUCCESS)
-    cmdlet_error(cmdlet, status, "The operation on '%s' failed: it is %s.",
-                 cmdlet_value(cmdlet, "Name"), held ? "clustered" : describe_vm_state(vm->state));
+    cmdlet_error(cmdlet, status, "The operation on '%s' failed: it is %s.", given_name(cmdlet),
+                 held ? "clustered" : describe_vm_state(vm->state));
 }
 
 void cmdlet_suspend_vm(struct cmdlet *cmdlet) {
@@ -50,6 +53,10 @@ void cmdlet_resume_vm(struct cmdlet *cmdlet) {
 
 void cmdlet_save_vm(struct cmdlet *cmdlet) {
   on_vm(cmdlet, EVENT_GUEST_SAVE);
+}
+
+void cmdlet_remove_vm_saved_state(struct cmdlet *cmdlet) {
+  on_vm(cmdlet, EVENT_GUEST_DISCARD);
 }
 
 void cmdlet_start_vm(struct cmdlet *cmdlet) {

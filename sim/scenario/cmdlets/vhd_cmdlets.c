@@ -1,5 +1,6 @@
 /* The cmdlets for virtual hard disks: New-VHD, Get-VHD and the others with that noun. */
 #include "model/hardware/vm_storage.h"
+#include "model/hardware/vm_version.h"
 #include "model/state/digest.h"
 #include "model/state/object_guid.h"
 #include "sim/scenario/cmdlets/disk_file_edit.h"
@@ -28,6 +29,13 @@ static uint64_t block_size(const struct disk_shape *shape, bool vhdx) {
                                                     : 2 << 20;
 }
 
+/* Scripts for Windows Server 2012 R2 follow a chain of disks until ParentPath is $null. */
+static const char *parent_path(const struct file_name *name, uint32_t parent) {
+  return parent == CLUSTER_NONE && host_os(name->cluster, name->host) < LEVEL_WS2016
+             ? NULL
+             : disk_file_path(name->cluster, parent);
+}
+
 static void show_file(struct cmdlet *cmdlet, const struct file_name *name) {
   struct table table = {
       .column_count = 4,
@@ -47,7 +55,7 @@ static void show_file(struct cmdlet *cmdlet, const struct file_name *name) {
                        member_text("VhdFormat", vhdx ? "VHDX" : "VHD"),
                        member_number("FileSize", disk_file_bytes(cluster, name->file)),
                        member_number("BlockSize", block_size(&shape, vhdx)),
-                       member_text("ParentPath", disk_file_path(cluster, shape.parent)),
+                       member_text("ParentPath", parent_path(name, shape.parent)),
                        member_text("DiskIdentifier", id),
                        member_number("FragmentationPercentage", 0), member_number("Alignment", 1),
                        member_bool("Attached", vm_storage_user(cluster, name->file, CLUSTER_NONE,

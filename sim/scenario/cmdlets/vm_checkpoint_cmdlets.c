@@ -357,7 +357,8 @@ void cmdlet_restore_vm_snapshot(struct cmdlet *cmdlet) {
   const struct cluster *cluster = view_of(cmdlet, selection.vm);
   uint32_t vm = hardware_of_vm(selection.vm), checkpoint = selection.checkpoints[0];
   bool on = cluster_vm(cluster, selection.vm)->state != VM_DISABLED;
-  bool restarts = on && hardware_is_set(cluster, checkpoint, HW_CHECKPOINT_STATE);
+  bool saved = cluster_vm(cluster, selection.vm)->state == VM_SUSPENDED;
+  bool restarts = on && !saved && hardware_is_set(cluster, checkpoint, HW_CHECKPOINT_STATE);
   begin_branching(&branching, cluster, selection.vm);
   for (uint32_t drive = CLUSTER_NONE;
        (drive = hardware_next(cluster, vm, HW_DRIVE, drive)) != CLUSTER_NONE;)
@@ -365,7 +366,8 @@ void cmdlet_restore_vm_snapshot(struct cmdlet *cmdlet) {
   branching.edit.defines = true; /* check the rest before the VM is turned off */
   if (!copy_state(cmdlet, &branching, checkpoint, vm) ||
       !cmdlet_check_edit(cmdlet, &branching.edit) ||
-      (on && !switch_power(cmdlet, selection.vm, EVENT_GUEST_TURN_OFF)))
+      (on &&
+       !switch_power(cmdlet, selection.vm, saved ? EVENT_GUEST_DISCARD : EVENT_GUEST_TURN_OFF)))
     return;
   branching.edit.defines = false;
   if (apply_and_tidy(cmdlet, &branching.edit, vm) &&

@@ -1,4 +1,4 @@
-/* Get-VMHost, Set-VMHost and Get-VMHostSupportedVersion. */
+/* Get-VMHost, Set-VMHost, Get-VMHostSupportedVersion and Get-VMHostNumaNode. */
 #include "model/hardware/address_pool.h"
 #include "model/hardware/vm_version.h"
 #include "model/machines/vm_migration.h"
@@ -30,7 +30,7 @@ static void add_host(struct scenario *scenario, struct table *table, uint32_t no
   uint32_t slots = cluster_node(cluster, node)->state == NODE_NONE
                        ? host->migration_slots
                        : vm_migration_slots(cluster, node);
-  uint64_t memory = host->memory + hardware_number(cluster, owner, HW_HOST_MEMORY_RESERVE);
+  uint64_t memory = hardware_host_memory(cluster, node);
   uint64_t interval = hardware_number(cluster, owner, HW_HOST_METERING_SECONDS);
   struct hardware_object object = {0};
   char digits[ADDRESS_COUNT][24];
@@ -90,6 +90,32 @@ void cmdlet_get_vm_host_supported_version(struct cmdlet *cmdlet) {
                   member_bool("IsDefault", version == newest),
                   member_text("ComputerName", cluster_name(cluster, OBJECT_NODE, node))));
   }
+  scenario_print_table(cmdlet->scenario, &table);
+}
+
+/* The model does not divide memory, so a host has a single NUMA node. */
+void cmdlet_get_vm_host_numa_node(struct cmdlet *cmdlet) {
+  const struct cmdlet_parameter *id = cmdlet_argument(cmdlet, "Id");
+  struct table table = {.column_count = 4,
+                        .columns = {{"ComputerName", false},
+                                    {"NodeId", true},
+                                    {"MemoryTotal", true},
+                                    {"MemoryAvailable", true}}};
+  uint32_t node = cmdlet_host(cmdlet);
+  if (node == CLUSTER_NONE)
+    return;
+  if (id != NULL && id->number != 0) {
+    cmdlet_error(cmdlet, WIN32_INVALID_PARAMETER, "-Id: expected 0, the host's only NUMA node.");
+    return;
+  }
+  const struct cluster *cluster = world_view_of_host(cmdlet->scenario->world, node);
+  scenario_add_row(
+      cmdlet->scenario, &table,
+      MEMBERS(member_text("ComputerName", cluster_name(cluster, OBJECT_NODE, node)),
+              member_number("NodeId", 0),
+              member_number("MemoryTotal", hardware_host_memory(cluster, node) >> 20),
+              member_number("MemoryAvailable", hardware_host_free_memory(cluster, node) >> 20),
+              member_bool("IsDeleted", false)));
   scenario_print_table(cmdlet->scenario, &table);
 }
 

@@ -58,8 +58,6 @@ static void add_system(struct hardware_object *object, const struct world *world
   const struct host *host = cluster_host(cluster, node);
   enum functional_level os = host_os(cluster, node);
   uint32_t owner = hardware_of_host(node);
-  uint64_t reserve = hardware_number(cluster, owner, HW_HOST_MEMORY_RESERVE);
-  uint64_t used = host->memory_used + host->memory_taken;
   hardware_object_add(
       object,
       MEMBERS(member_text("Name", cluster_name(cluster, OBJECT_NODE, node)),
@@ -67,8 +65,8 @@ static void add_system(struct hardware_object *object, const struct world *world
               member_text("WindowsServer", functional_level(os)->name),
               member_text("Version", versions[os]), member_bool("Powered", host->powered),
               member_seconds("BootTime", world_host_booted_at(world, node)),
-              member_number("Memory", host->memory + reserve),
-              member_number("FreeMemory", used < host->memory ? host->memory - used : 0),
+              member_number("Memory", hardware_host_memory(cluster, node)),
+              member_number("FreeMemory", hardware_host_free_memory(cluster, node)),
               member_number("DriveSize", hardware_number(cluster, owner, HW_HOST_DRIVE_SIZE)),
               member_number("DriveFree", file_volume_free(cluster, file_volume_local(node, 'C'))),
               member_number("Processors", hardware_number(cluster, owner, HW_HOST_PROCESSORS)),

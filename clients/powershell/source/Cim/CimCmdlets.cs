@@ -27,6 +27,17 @@ namespace Wsfcsim
             ComputerName = computer;
         }
 
+        public void Close() => Close(this);
+
+        public void Dispose() => Close(this);
+
+        public bool TestConnection() => HostFacts.Find(ComputerName)?.Powered == true;
+
+        /// <summary>A parameter of type CimSession also takes the name of a computer.</summary>
+        public static implicit operator CimSession(string computer) => Create(computer);
+
+        public static CimSession Create(string computer) => new CimSession(0, null, computer);
+
         private sealed class Sessions : List<CimSession>
         {
             internal uint Last;
@@ -54,7 +65,12 @@ namespace Wsfcsim
     {
         protected abstract void Run();
 
-        protected override void ProcessRecord() => Try(Run);
+        protected override void ProcessRecord()
+        {
+            Try(Run);
+            if (Library.TakeWarning() is string warning)
+                WriteWarning(warning);
+        }
 
         /// <summary>Runs the action and reports a CIM or cluster error as a non-terminating error.</summary>
         internal void Try(Action action)

@@ -60,6 +60,8 @@ namespace Wsfcsim
                 )
                 .ToString();
 
+        internal bool IsSameAs(CimRow other) => Class == other.Class && CimSchema.Same(Key, other.Key);
+
         internal virtual void Write(IEnumerable<CimProperty> changes) =>
             throw CimError.Unwritable(changes.First().Name, Class.CimClassName);
 
@@ -469,9 +471,11 @@ namespace Wsfcsim
                 its = type.Own.Find(one => one.IsKey && one != each);
             CimClass here = CimSchema.Find(type.Space, each.ReferenceClassName),
                 there = CimSchema.Find(type.Space, its.ReferenceClassName);
-            List<CimRow> facts = FactRow.Has(there) ? FactRow.Rows(place, there).ToList() : null;
-            CimRow Other(string key) => facts?.First(one => one.Key == key) ?? ClusterRow.Of(place, there, key);
-            foreach (CimRow row in only != null ? new[] { only } : CimRows.Of(place, here))
+            ILookup<string, CimRow> facts = ClusterRow.Has(there)
+                ? null
+                : CimRows.Of(place, there).ToLookup(one => one.Key);
+            CimRow Other(string key) => facts?[key].First() ?? ClusterRow.Of(place, there, key);
+            foreach (CimRow row in only != null ? new[] { only } : CimRows.Below(place, here, false))
                 using (row)
                 {
                     object related = row.Related(its.Source);
@@ -507,6 +511,9 @@ namespace Wsfcsim
                     .Where(one => one.Is(type.CimClassName))
                     .SelectMany(one => Of(place, one));
 
+        private static bool CanBe(CimClass declared, string result) =>
+            declared.Is(result) || CimSchema.Find(declared.Space, result).Is(declared.CimClassName);
+
         /// <summary>Returns each matching association of an instance, with the object at its other end.</summary>
         internal static IEnumerable<KeyValuePair<AssociationRow, CimRow>> Related(
             CimInstance from,
@@ -533,7 +540,7 @@ namespace Wsfcsim
                         !from.Class.Is(mine.ReferenceClassName)
                         || !(role == null || CimSchema.Same(role, mine.Name))
                         || !(resultRole == null || CimSchema.Same(resultRole, other.Name))
-                        || !(result == null || CimSchema.Find(type.Space, other.ReferenceClassName).Is(result))
+                        || !(result == null || CanBe(CimSchema.Find(type.Space, other.ReferenceClassName), result))
                     )
                         continue;
                     foreach (
@@ -543,7 +550,7 @@ namespace Wsfcsim
                             mine.Source == "each" ? from.Row : null
                         )
                     )
-                        if (CimSchema.Same(row.End(mine).Key, from.Row.Key))
+                        if (row.End(mine).IsSameAs(from.Row) && (result == null || row.End(other).Class.Is(result)))
                             yield return new KeyValuePair<AssociationRow, CimRow>(row, row.End(other));
                 }
             }

@@ -56,6 +56,9 @@ namespace Wsfcsim
         internal static CimError NoClass(string space, string name) =>
             new CimError("Invalid class ", InvalidClass, ErrorCategory.MetadataError, space + ":" + name);
 
+        internal static CimError NoCounters(string name) =>
+            new CimError("Performance counters are not modelled.", NotSupported, ErrorCategory.NotImplemented, name);
+
         internal static CimError Query() =>
             new CimError("Invalid query ", InvalidQuery, ErrorCategory.InvalidArgument, null);
 
@@ -326,6 +329,10 @@ namespace Wsfcsim
 
         internal static CimClass Find(string space, string name) =>
             Classes(space, name).FirstOrDefault(one => Same(one.CimClassName, name))
-            ?? throw CimError.NoClass(space ?? DefaultSpace, name);
+            ?? throw (
+                name.StartsWith("Win32_Perf", StringComparison.OrdinalIgnoreCase)
+                    ? CimError.NoCounters(name)
+                    : CimError.NoClass(space ?? DefaultSpace, name)
+            );
     }
 }

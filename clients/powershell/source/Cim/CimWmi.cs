@@ -91,6 +91,8 @@ namespace Wsfcsim
             {
                 CimInstance instance = target._instance;
                 CimMethod method = instance.Class.Chain.SelectMany(one => one.Methods).First(one => one.Name == name);
+                if (method.Work == "")
+                    throw CimError.NotModelled(name, instance.Class.CimClassName);
                 List<CimDeclaration> inputs = method.Parameters.Where(one => (one.Flags & CimFlags.In) != 0).ToList();
                 if (arguments.Length > inputs.Count)
                     throw CimError.Wrong($"{name} takes {inputs.Count} arguments: {string.Join(", ", inputs)}.");

@@ -15,6 +15,16 @@ namespace Wsfcsim
             ["processor"] = HostClasses.Processors,
             ["service"] = HostClasses.Services,
             ["address"] = HostClasses.Addresses,
+            ["adapter"] = HostClasses.Adapters,
+            ["hyper-v"] = HyperVClasses.Service,
+            ["switch"] = HyperVClasses.Switches,
+            ["vm settings"] = HyperVClasses.Settings,
+            ["vm memory"] = HyperVClasses.Memory,
+            ["vm processor"] = HyperVClasses.Processors,
+            ["vm disk"] = HyperVClasses.Disks,
+            ["vm adapter"] = HyperVClasses.Adapters,
+            ["vm heartbeat"] = place => HyperVClasses.Components(place, "Heartbeat"),
+            ["vm exchange"] = place => HyperVClasses.Components(place, "Key-Value Pair Exchange"),
             ["cluster disk"] = place => HostDisk.Clustered(place.Cluster).Select(disk => DiskClasses.Disk(disk, place)),
             ["available disk"] = place =>
                 HostDisk.Available(place.Cluster).Select(disk => DiskClasses.Disk(disk, place)),
@@ -22,6 +32,12 @@ namespace Wsfcsim
                 HostDisk
                     .Clustered(place.Cluster)
                     .SelectMany(disk => disk.Volumes)
+                    .Select(one => DiskClasses.Volume(one, place)),
+            ["shared volume"] = place =>
+                HostDisk
+                    .Clustered(place.Cluster)
+                    .SelectMany(disk => disk.Volumes)
+                    .Where(one => one.SharedPath != null)
                     .Select(one => DiskClasses.Volume(one, place)),
             ["disk"] = place => HostDisk.SeenBy(place.Host).Select(disk => DiskClasses.Disk(disk, place)),
             ["volume"] = place => HostDisk.MountedOn(place.Host).Select(one => DiskClasses.Volume(one, place)),
@@ -47,7 +63,12 @@ namespace Wsfcsim
 
         internal override object? Related(string source) => _facts.GetType().GetProperty(source)?.GetValue(_facts);
 
-        protected override object? Get(CimDeclaration property) => Related(property.Source);
+        protected override object? Get(CimDeclaration property) =>
+            Related(property.Source) switch
+            {
+                Func<object> read => read(),
+                var value => value,
+            };
 
         internal override CimRow Current() =>
             Rows(Place, Class).FirstOrDefault(row => row.Key == Key) ?? throw CimError.Missing(Key);

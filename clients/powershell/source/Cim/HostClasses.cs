@@ -1,6 +1,7 @@
 // The values of the CIM classes that describe a host. Constant values are in data/Cim/properties.csv.
 #nullable enable
 using System.Collections.Generic;
+using System.Globalization;
 using System.Linq;
 
 namespace Wsfcsim
@@ -18,6 +19,7 @@ namespace Wsfcsim
                 host.Version,
                 host.Version.Build,
                 host.BootTime,
+                InstallDate = HostClock.At(System.TimeSpan.Zero),
                 Now = HostClock.Now(),
                 host.Memory,
                 MemoryKilobytes = host.Memory >> 10,
@@ -55,18 +57,39 @@ namespace Wsfcsim
                 SystemName = place.Host,
             };
 
+        private static IReadOnlyList<Record> ReadAdapters(CimPlace place) =>
+            Library.Run("Get-NetAdapter -ComputerName " + Lines.Quote(place.Host)).Values;
+
+        internal static IEnumerable<object> Adapters(CimPlace place) =>
+            from adapter in ReadAdapters(place)
+            select new
+            {
+                Index = adapter["InterfaceIndex"],
+                Name = adapter["InterfaceDescription"],
+                NetConnectionID = adapter["Name"],
+                MACAddress = adapter.Text("MacAddress").Replace('-', ':'),
+                Speed = adapter["Speed"],
+                NetConnectionStatus = adapter.Text("Status") == "Up" ? 2 : 7, // Connected, Media Disconnected
+                PhysicalAdapter = !adapter.Get<bool>("Virtual"),
+                SystemName = place.Host,
+            };
+
         internal static IEnumerable<object> Addresses(CimPlace place) =>
-            HostFacts
-                .Of(place.Host)
-                .Addresses.Select(
-                    (one, index) =>
-                        new
-                        {
-                            one.Network,
-                            one.Address,
-                            one.PrefixLength,
-                            Index = index + 1,
-                        }
-                );
+            from one in HostFacts.Of(place.Host).Addresses
+            join adapter in ReadAdapters(place) on one.Network equals adapter.Text("Name")
+            select new
+            {
+                one.Network,
+                one.Address,
+                one.PrefixLength,
+                Mask = Mask(int.Parse(one.PrefixLength, CultureInfo.InvariantCulture)),
+                Index = adapter["InterfaceIndex"],
+                Description = adapter["InterfaceDescription"],
+                MACAddress = adapter.Text("MacAddress").Replace('-', ':'),
+                DNSHostName = place.Host,
+            };
+
+        private static string Mask(int prefixLength) =>
+            string.Join(".", Enumerable.Range(0, 4).Select(i => (byte)(~0UL << (32 - prefixLength) >> (24 - 8 * i))));
     }
 }

@@ -305,6 +305,8 @@ namespace Microsoft.FailoverClusters.PowerShell
         internal ClusterSharedVolume(string name, string clusterName)
             : base(name, clusterName) { }
 
+        internal override Func<IntPtr, string, int> Rename => ClusApi.SetClusterResourceName;
+
         internal override Kind Kind => Kind.Resource;
 
         internal override bool Computed(ClusterHandle handle, string property, out object value)

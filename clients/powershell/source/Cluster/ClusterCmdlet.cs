@@ -50,7 +50,24 @@ namespace Wsfcsim
             );
         }
 
-        protected override void ProcessRecord() =>
+        protected override void ProcessRecord()
+        {
+            if (IsOn("AsJob"))
+                FinishedJob.Begin(this, null);
+            RunGuarded();
+            FinishedJob.End(this);
+        }
+
+        // These replace the methods of Cmdlet, so that the results of all handlers go to the job of -AsJob.
+        internal new void WriteObject(object value) => FinishedJob.Write(this, value);
+
+        internal new void WriteObject(object values, bool enumerate)
+        {
+            foreach (object value in (enumerate ? LanguagePrimitives.GetEnumerable(values) : null) ?? new[] { values })
+                WriteObject(value);
+        }
+
+        private void RunGuarded() =>
             Guarded(() =>
             {
                 if (GetType().Namespace == typeof(Cluster).Namespace) // Hyper-V cmdlets need no cluster connection
@@ -108,7 +125,7 @@ namespace Wsfcsim
             var record = new ErrorRecord(e, id, category, target);
             if (e.EndsCommand)
                 ThrowTerminatingError(record);
-            WriteError(record);
+            FinishedJob.WriteError(this, record);
         }
 
         /// <summary>Runs the action for each item. An error is reported, and the next item still runs.</summary>

@@ -1,5 +1,7 @@
 // Cmdlets that make, start, stop, move and remove resources, and their types.
 using System;
+using System.Linq;
+using System.Text.RegularExpressions;
 using Microsoft.FailoverClusters.PowerShell;
 
 namespace Wsfcsim
@@ -8,6 +10,9 @@ namespace Wsfcsim
     {
         private const uint IgnoreLocked = 1; // CLUSAPI_RESOURCE_ONLINE_IGNORE_RESOURCE_STATUS, the same for offline
         private const uint IgnoreRules = 0x20; // CLUSAPI_RESOURCE_ONLINE_IGNORE_AFFINITY_RULE
+        private const uint EnumDependents = 2; // CLUSTER_RESOURCE_ENUM_PROVIDES
+        private const int DependentResourceExists = 5001,
+            InvalidState = 5023;
 
         internal static ClusterResource Make(string name, string cluster) => new ClusterResource(name, cluster);
 
@@ -94,12 +99,59 @@ namespace Wsfcsim
             cmdlet.WriteObject(Make(name, group.ClusterName));
         }
 
+        // Scripts remove a disk that is online, or one of several alternative IP addresses, without preparing it.
         internal static void Remove(ClusterCmdlet cmdlet) =>
             cmdlet.Each(cmdlet.Targets(Make), resource =>
                 ClusterCmdlet.Ask(resource, $"The resource '{resource}' could not be removed.", handle =>
-                    ClusApi.DeleteClusterResource(handle.Value)
-                )
+                {
+                    int status = ClusApi.DeleteClusterResource(handle.Value);
+                    if (status is not (InvalidState or DependentResourceExists) || !Release(resource, handle))
+                        return status;
+                    _ = ClusApi.OfflineClusterResourceEx(handle.Value, 0, null, 0);
+                    cmdlet.WaitFor(() => Settled(resource), null);
+                    return ClusApi.DeleteClusterResource(handle.Value);
+                })
             );
+
+        /// <summary>
+        /// Removes a disk or address from the dependencies in which it is an alternative. Returns false, and changes
+        /// nothing, for other resources and for one that is needed.
+        /// </summary>
+        private static bool Release(ClusterResource resource, ClusterHandle handle)
+        {
+            if (
+                resource.ResourceType.ObjectName is not ("Physical Disk" or "IP Address")
+                || handle.Change(ClusterRow.IsSharedVolume, null) == ClusApi.Success
+            )
+                return false;
+            string term = Regex.Escape($"[{resource}]");
+            var alternative = new Regex($"{term} or | or {term}", RegexOptions.IgnoreCase);
+            var changes = ClusterHandle
+                .Names(
+                    ClusApi.ClusterResourceOpenEnum(handle.Value, EnumDependents),
+                    ClusApi.ClusterResourceEnum,
+                    ClusApi.ClusterResourceCloseEnum
+                )
+                .Select(name => Make(name, resource.ClusterName))
+                .Select(dependent => (dependent, expression: alternative.Replace(DependenciesOf(dependent), "")))
+                .ToList();
+            if (changes.Any(change => Regex.IsMatch(change.expression, term, RegexOptions.IgnoreCase)))
+                return false;
+            foreach (var (dependent, expression) in changes)
+                ClusterCmdlet.Ask(dependent, $"The dependencies of '{dependent}' could not be changed.", its =>
+                    ClusApi.SetClusterResourceDependencyExpression(its.Value, expression)
+                );
+            return true;
+        }
+
+        private static string DependenciesOf(ClusterResource resource)
+        {
+            using ClusterHandle handle = resource.Open();
+            return ClusterObject.Text(
+                (char[] text, ref uint length) =>
+                    ClusApi.GetClusterResourceDependencyExpression(handle.Value, text, ref length)
+            );
+        }
 
         internal static void Move(ClusterCmdlet cmdlet)
         {

@@ -16,7 +16,15 @@ namespace Wsfcsim
     public sealed class GetWinEventCommand : WorldCmdlet
     {
         private const int MostIds = 32; // in one query of the scenario language
-        private static readonly string[] UnmodelledLogs = { "Application", "Security", "Setup" };
+        private static readonly string[] UnmodelledLogs =
+        {
+            "Application",
+            "Security",
+            "Setup",
+            "Microsoft-Windows-Hyper-V-Compute-Admin",
+            "Microsoft-Windows-Hyper-V-Config-Admin",
+            "Microsoft-Windows-Hyper-V-Hypervisor-Admin",
+        };
         private static List<WinEventLog>? _logs; // for their names, which are the same on every host
 
         // What the current query reads.

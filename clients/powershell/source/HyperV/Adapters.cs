@@ -18,12 +18,12 @@ namespace Wsfcsim
             (row["VMName"] == null ? OfHost(row.Text("ComputerName")) : OfVM(row.Text("VMName")))
             + $" -VMNetworkAdapter {Lines.Quote(row.Text("Id"))}";
 
-        private static NetworkObject Make(Record row) =>
+        private static LiveObject Make(Record row) =>
             row["OperationMode"] != null ? new VMNetworkAdapterVlanSetting { Row = row }
             : row["VMName"] == null ? new VMInternalNetworkAdapter { Row = row }
-            : (NetworkObject)new VMNetworkAdapter { Row = row };
+            : (LiveObject)new VMNetworkAdapter { Row = row };
 
-        internal static List<NetworkObject> Read(string line) => Library.Run(line).Values.Select(Make).ToList();
+        internal static List<LiveObject> Read(string line) => Library.Run(line).Values.Select(Make).ToList();
 
         internal static List<VMNetworkAdapter> Of(VirtualMachine vm) =>
             Read("Get-VMNetworkAdapter" + OfVM(vm.MachineName)).Cast<VMNetworkAdapter>().ToList();

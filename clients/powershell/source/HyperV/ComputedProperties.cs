@@ -12,6 +12,9 @@ namespace Microsoft.HyperV.PowerShell
     {
         private bool IsMigrating => Status.StartsWith("Migrating", StringComparison.Ordinal);
 
+        private VMComPort ComPort(int number) =>
+            Library.Run($"Get-VMComPort {Lines.Quote(MachineName)} -Number {number}").Values[0].ToInstance<VMComPort>();
+
         private static readonly Dictionary<string, Func<VirtualMachine, object?>> ComputedProperties = new Dictionary<
             string,
             Func<VirtualMachine, object?>
@@ -25,10 +28,14 @@ namespace Microsoft.HyperV.PowerShell
                     .ToList(),
             ["HardDrives"] = vm => Drives.HardDisks(vm.MachineName),
             ["DVDDrives"] = vm => Drives.Dvds(vm.MachineName),
+            ["ComPort1"] = vm => vm.ComPort(1),
+            ["ComPort2"] = vm => vm.ComPort(2),
             ["ParentCheckpointId"] = vm => vm.ParentSnapshotId,
             ["ParentCheckpointName"] = vm => vm.ParentSnapshotName,
-            // Since Windows Server 2016, guests update their integration services themselves.
-            ["IntegrationServicesVersion"] = vm => new Version(0, 0),
+            // Since Windows Server 2016, guests update their integration services themselves. Earlier
+            // releases report the guest's version, which is not modelled.
+            ["IntegrationServicesVersion"] = vm =>
+                HostFacts.Of(vm.ComputerName).Version.Major >= 10 ? new Version(0, 0) : null,
             ["IntegrationServicesState"] = vm => "",
             ["SecondaryOperationalStatus"] = vm =>
                 vm.IsMigrating ? (object)VMOperationalStatus.MigratingVirtualMachine : null,

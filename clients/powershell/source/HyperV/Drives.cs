@@ -91,6 +91,8 @@ namespace Wsfcsim
             )!;
             Answer answer = Lines.Send(cmdlet, line, "-" + key, vm.MachineName);
             cmdlet.Each(answer.Notices, cmdlet.WriteWarning);
+            if (cmdlet.CmdletName == "Restore-VMSnapshot")
+                VirtualMachines.WaitFor(cmdlet, () => vm.State != VMState.Starting, 600);
             cmdlet.WriteObject(answer.Values.Select(row => Complete(row.ToInstance(type), vm)).ToList(), true);
         }
 

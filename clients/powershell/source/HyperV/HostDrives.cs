@@ -1,4 +1,4 @@
-// Shows the simulator's folders and virtual disks on the PowerShell drives C: and D:, as small placeholder files, and
+// Shows the simulator's folders and virtual disks on the PowerShell drives C: to F:, as small placeholder files, and
 // tells the simulator when a script has copied, moved or deleted one.  Windows has real drives, which are left alone.
 #nullable enable
 using System;
@@ -20,7 +20,7 @@ namespace Wsfcsim
         private static readonly Regex DiskName = new Regex(@"\.(a?vhdx?|iso)$", RegexOptions.IgnoreCase);
         private static readonly Regex ChangesFiles = new Regex(
             @"^(?!Get-)(\w+-(VMSnapshot|VMDvdDrive)|(Convert|Merge)-VHD|(Checkpoint|Remove|Move)-VM|Move-VMStorage"
-                + "|(Add|Remove)-ClusterSharedVolume)$"
+                + "|(Add|Remove)-ClusterSharedVolume|Set-VMHost)$"
         );
 
         // For each placeholder: the simulated path, as \\HOST\D$\... if it is local, and when it was written.
@@ -30,17 +30,19 @@ namespace Wsfcsim
         private static int _requestsToSkip;
         private static bool _importing;
 
-        /// <summary>The folder that stands for D:.</summary>
-        public static string MakeDataDrive() => Directory.CreateDirectory(DataRoot).FullName;
+        public const string DataDrives = "DEF";
 
-        private static string DataRoot => Root.Value + "/.D";
+        /// <summary>Creates the folder that stands for one of DataDrives.</summary>
+        public static string MakeDataDrive(char letter) => Directory.CreateDirectory(RootOf(letter)).FullName;
+
+        private static string RootOf(char letter) => letter == 'C' ? Root.Value : $"{Root.Value}/.{letter}";
 
         private static string MakeRoot()
         {
             AppDomain.CurrentDomain.ProcessExit += (sender, e) =>
                 Try(() =>
                 {
-                    Folders.UnionWith(new[] { DataRoot, Root.Value });
+                    Folders.UnionWith(("C" + DataDrives).Select(RootOf));
                     Keep(new HashSet<string?>());
                 });
             return Library.MakeDrive();
@@ -56,7 +58,7 @@ namespace Wsfcsim
             }
             catch (Exception e) when (e is IOException || e is UnauthorizedAccessException)
             {
-                Library.Warn("The drives C: and D: do not show all simulated files: " + e.Message);
+                Library.Warn("The drives C: to F: do not show all simulated files: " + e.Message);
             }
         }
 
@@ -71,9 +73,9 @@ namespace Wsfcsim
         /// <summary>Null for other drives, and for a path that would lead out of the folder.</summary>
         private static string? RealPath(string path)
         {
-            if (!Enabled || !Regex.IsMatch(path, @"^[CcDd]:[\\/][^\0]*$"))
+            if (!Enabled || !Regex.IsMatch(path, @"^[C-Fc-f]:[\\/][^\0]*$"))
                 return null;
-            string real = char.ToUpperInvariant(path[0]) == 'C' ? Root.Value : DataRoot;
+            string real = RootOf(char.ToUpperInvariant(path[0]));
             // Names are case-sensitive here, so give the folders of shared volumes one spelling.
             path = Regex.Replace(
                 path.Substring(3),
@@ -91,14 +93,40 @@ namespace Wsfcsim
         }
 
         private static string? WindowsPath(string real) =>
-            IsIn(real, DataRoot) ? "D:" + real.Substring(DataRoot.Length).Replace('/', '\\')
-            : IsIn(real, Root.Value) ? "C:" + real.Substring(Root.Value.Length).Replace('/', '\\')
-            : null;
+            (DataDrives + "C")
+                .Where(letter => IsIn(real, RootOf(letter)))
+                .Select(letter => letter + ":" + real.Substring(RootOf(letter).Length).Replace('/', '\\'))
+                .FirstOrDefault();
+
+        /// <summary>The Windows path of a placeholder, or of a folder for VMs. Null for anything else.</summary>
+        internal static string? SimulatedPath(FileSystemInfo item)
+        {
+            if (!Enabled || !item.FullName.StartsWith(Root.Value, StringComparison.Ordinal))
+                return null;
+            bool simulated =
+                item is FileInfo
+                    ? DiskName.IsMatch(item.Name) && SourceOf(item.FullName) != null
+                    : IsIn(item.FullName, Root.Value + "/ClusterStorage");
+            return simulated ? WindowsPath(item.FullName) : null;
+        }
+
+        /// <summary>The disk of a placeholder, which a script may just have copied or moved.</summary>
+        internal static string? CurrentSource(string real)
+        {
+            Try(() =>
+            {
+                if (Files.ContainsKey(real))
+                    return;
+                _requestsToSkip = 0;
+                Import();
+            });
+            return SourceOf(real);
+        }
 
         private static string OnHost(string path, string? host) =>
             host == null ? path : $@"\\{host}\{path[0]}${path.Substring(2)}";
 
-        /// <summary>The simulated path for a file's FullName, or for a relative path on C: or D:.</summary>
+        /// <summary>The simulated path for a file's FullName, or for a relative path on one of the drives.</summary>
         internal static string Translate(ClusterCmdlet cmdlet, string path)
         {
             if (!Enabled || path.Length == 0)
@@ -181,6 +209,7 @@ namespace Wsfcsim
                                 .Select(item =>
                                     Show(item.Text("FullName"), (string?)item["ComputerName"], item["Length"] == null)
                                 )
+                                .Concat(WindowsFolders.Show())
                         )
                     )
                 );
@@ -217,6 +246,7 @@ namespace Wsfcsim
                     Keep(new HashSet<string?>());
                 });
             Export();
+            WindowsFolders.SetVariables();
         }
 
         // --- from the drives to the simulator ---

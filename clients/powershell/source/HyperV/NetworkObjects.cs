@@ -1,4 +1,4 @@
-// Virtual switches, network adapters and VLAN settings.  Like Hyper-V's objects, they follow later changes.
+// Virtual switches, network adapters and VLAN settings.
 #nullable enable
 using System;
 using System.Collections.Generic;
@@ -8,37 +8,7 @@ using Wsfcsim;
 
 namespace Microsoft.HyperV.PowerShell
 {
-    public abstract class NetworkObject
-    {
-        private long _calls = Library.Calls;
-        private bool _deleted;
-
-        internal Record Row { get; set; } = null!;
-
-        /// <summary>The line that reads the object again.</summary>
-        private protected abstract string Query { get; }
-
-        /// <summary>A property that is not a member of the library's answer; otherwise null.</summary>
-        private protected virtual object? Compute(string property) => null;
-
-        private protected T Get<T>(string property)
-        {
-            if (_calls != Library.Calls)
-            {
-                IReadOnlyList<Record> rows = Library.Run(Query).Values;
-                _deleted = rows.Count == 0;
-                Row = _deleted ? Row : rows[0];
-                _calls = Library.Calls;
-            }
-            return (property == "IsDeleted" ? _deleted : Compute(property)) is T value ? value : Row.Get<T>(property);
-        }
-
-        public override bool Equals(object? obj) => obj is NetworkObject other && other.Query == Query;
-
-        public override int GetHashCode() => StringComparer.Ordinal.GetHashCode(Row.Text("Id"));
-    }
-
-    public sealed partial class VMSwitch : NetworkObject
+    public sealed partial class VMSwitch : LiveObject
     {
         private protected override string Query =>
             $"Get-VMSwitch -Id {Row.Text("Id")} -ComputerName {Lines.Quote(Row.Text("ComputerName"))}";
@@ -46,7 +16,7 @@ namespace Microsoft.HyperV.PowerShell
         public override string ToString() => $"VMSwitch (Name = '{Name}') [Id = '{Id}']";
     }
 
-    public abstract partial class VMNetworkAdapterBase : NetworkObject
+    public abstract partial class VMNetworkAdapterBase : LiveObject
     {
         private protected override string Query => "Get-VMNetworkAdapter" + Adapters.Address(Row);
 
@@ -56,8 +26,25 @@ namespace Microsoft.HyperV.PowerShell
                 "VlanSetting" => Adapters.Read("Get-VMNetworkAdapterVlan" + Adapters.Address(Row)).FirstOrDefault(),
                 "BandwidthSetting" => Bandwidth(),
                 "StatusDescription" => Row.Get<string[]>("Status").Select(word => word.ToUpperInvariant()).ToArray(),
-                _ => null,
+                _ => Array.IndexOf(Unused, property) >= 0 ? 0 : null,
             };
+
+        // Offloads and network virtualization, which no simulated adapter uses.
+        private static readonly string[] Unused =
+        {
+            "PacketDirectNumProcs",
+            "PacketDirectModerationCount",
+            "PacketDirectModerationInterval",
+            "IovQueuePairsAssigned",
+            "IovUsage",
+            "VirtualSubnetId",
+            "DynamicIPAddressLimit",
+            "VmqUsage",
+            "IPsecOffloadSAUsage",
+            "AllowPacketDirect",
+            "VFDataPathActive",
+            "IsTemplate",
+        };
 
         private VMNetworkAdapterBandwidthSetting? Bandwidth()
         {
@@ -78,7 +65,7 @@ namespace Microsoft.HyperV.PowerShell
 
     public sealed partial class VMInternalNetworkAdapter : VMNetworkAdapterBase { }
 
-    public sealed partial class VMNetworkAdapterVlanSetting : NetworkObject
+    public sealed partial class VMNetworkAdapterVlanSetting : LiveObject
     {
         private protected override string Query => "Get-VMNetworkAdapterVlan" + Adapters.Address(Row);
 

@@ -5,7 +5,6 @@ using System.Linq;
 using System.Management.Automation;
 using Microsoft.FailoverClusters.PowerShell;
 using Microsoft.HyperV.PowerShell;
-using Microsoft.Management.Infrastructure;
 
 namespace Wsfcsim
 {

@@ -210,7 +210,7 @@ namespace Wsfcsim
         }
 
         /// <summary>Waits on cluster notifications, or advances the clock if there is no cluster.</summary>
-        private static bool WaitFor(ClusterCmdlet cmdlet, Func<bool> settled, int seconds)
+        internal static bool WaitFor(ClusterCmdlet cmdlet, Func<bool> settled, int seconds)
         {
             try
             {

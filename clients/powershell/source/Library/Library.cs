@@ -77,6 +77,16 @@ namespace Wsfcsim
         internal static void Warn(string text) =>
             _warning = _warning == null || _warning == text ? text : _warning + "\n" + text;
 
+        private static readonly HashSet<string> Warned = new HashSet<string>();
+
+        /// <summary>Warns unless this cluster has given the warning before.</summary>
+        internal static void WarnOnce(string text)
+        {
+            lock (Lock)
+                if (Warned.Add(text))
+                    Warn(text);
+        }
+
         private static MethodInfo _load;
         private static IntPtr _library;
 
@@ -277,8 +287,9 @@ namespace Wsfcsim
                 _inLab = false;
                 _early = null;
                 HostClock.Reset(read.Time);
+                HostDrives.Reset(); // first, so that changes to the old cluster's files are not applied to this one
                 BeOnFirstNode();
-                HostDrives.Reset();
+                Warned.Clear();
                 return read;
             }
         }
@@ -300,8 +311,9 @@ namespace Wsfcsim
                 _open = _inLab = true;
                 _early = null;
                 HostClock.Reset(read.Time);
-                BeOnFirstNode();
                 HostDrives.Reset();
+                BeOnFirstNode();
+                Warned.Clear();
                 return read;
             }
         }

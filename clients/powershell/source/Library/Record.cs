@@ -26,6 +26,10 @@ namespace Wsfcsim
 
         internal T Get<T>(string name) => (T)Convert(this[name], typeof(T))!;
 
+        /// <summary>The primary and the secondary value of a status, where they exist.</summary>
+        internal T[] Both<T>(string name) =>
+            new[] { "Primary" + name, "Secondary" + name }.Where(one => this[one] != null).Select(Get<T>).ToArray();
+
         internal Record Without(string name) =>
             new Record(_members.Where(pair => pair.Key != name).ToDictionary(pair => pair.Key, pair => pair.Value));
 
@@ -47,6 +51,11 @@ namespace Wsfcsim
         internal object ToInstance(Type type)
         {
             object instance = Activator.CreateInstance(type)!;
+            if (instance is Microsoft.HyperV.PowerShell.LiveObject live)
+            {
+                live.Row = this;
+                return live;
+            }
             foreach (string name in Names)
             {
                 var property = type.GetProperty(name) ?? throw new MissingMemberException(type.Name, name);

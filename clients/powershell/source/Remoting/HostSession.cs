@@ -36,7 +36,11 @@ namespace Wsfcsim
             // Runspaces would share the template's dictionary.
             state.SetVariable("PSDefaultParameterValues", new DefaultParameterDictionary());
             if (!state.Drive.GetAll().Any(drive => drive.Name == "C"))
-                foreach (var (letter, root) in new[] { ("C", Drive.Value), ("D", HostDrives.MakeDataDrive()) })
+                foreach (
+                    var (letter, root) in HostDrives
+                        .DataDrives.Select(one => ($"{one}", HostDrives.MakeDataDrive(one)))
+                        .Prepend(("C", Drive.Value))
+                )
                     state.Drive.New(
                         new PSDriveInfo(letter, state.Provider.GetOne("FileSystem"), root, "", null),
                         "global"
@@ -68,6 +72,8 @@ namespace Wsfcsim
                 template.Commands.Add(new SessionStateAliasEntry(alias.Name, alias.Definition));
             foreach (string name in Modules)
                 template.Formats.Add(new SessionStateFormatEntry(FileOf(name, ".Format.ps1xml")));
+            foreach (TypeData type in PlaceholderProperties.Types())
+                template.Types.Add(new SessionStateTypeEntry(type, false));
             return template;
         }
 
@@ -115,9 +121,9 @@ namespace Wsfcsim
             output.DataAdded += (sender, added) =>
             {
                 PSObject? copy = RemoteValues.Receive(output[added.Index], hide ? null : _host);
-                writes.Enqueue(() => caller.WriteObject(copy));
+                writes.Enqueue(() => FinishedJob.Write(caller, copy));
             };
-            Forward(shell.Streams.Error, caller.WriteError);
+            Forward(shell.Streams.Error, error => FinishedJob.WriteError(caller, error));
             Forward(shell.Streams.Warning, record => caller.WriteWarning(record.Message));
             Forward(shell.Streams.Verbose, record => caller.WriteVerbose(record.Message));
             Forward(shell.Streams.Information, caller.WriteInformation);
@@ -132,7 +138,7 @@ namespace Wsfcsim
             }
             catch (RuntimeException e)
             {
-                writes.Enqueue(() => caller.WriteError(e.ErrorRecord));
+                writes.Enqueue(() => FinishedJob.WriteError(caller, e.ErrorRecord));
             }
             foreach (Action write in writes)
                 write();

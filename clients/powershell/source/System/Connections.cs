@@ -90,6 +90,34 @@ namespace Wsfcsim
             );
     }
 
+    [Cmdlet(VerbsDiagnostic.Test, "WSMan")]
+    public sealed class TestWSManCommand : PSCmdlet
+    {
+        [Parameter(Position = 0, ValueFromPipeline = true)]
+        [Alias("cn")]
+        public string ComputerName { get; set; } = ".";
+
+        [Parameter]
+        [Credential]
+        public PSCredential? Credential { get; set; }
+
+        [Parameter]
+        public string? Authentication { get; set; }
+
+        protected override void ProcessRecord()
+        {
+            if (HostCommands.Targets(this, new[] { ComputerName }).Count > 0)
+                WriteObject(
+                    CustomObject.From(
+                        "Wsfcsim.IdentifyResponse",
+                        new { ProductVendor = "Microsoft Corporation", ProductVersion = "OS: 0.0.0 SP: 0.0 Stack: 3.0" }
+                    )
+                );
+            else
+                Connections.Probe(null, 0, Connections.DefaultTimeoutSeconds);
+        }
+    }
+
     [Cmdlet(VerbsDiagnostic.Test, "NetConnection", DefaultParameterSetName = "ICMP")]
     [Alias("tnc")]
     public sealed class TestNetConnectionCommand : PSCmdlet

@@ -84,7 +84,7 @@ namespace Wsfcsim
             disk.Owner = resource.OwnerNode.ObjectName;
             if (handle.Change(ClusterRow.IsSharedVolume, null) == ClusApi.Success)
                 foreach (ClusterSharedVolumeInfo info in ClusterSharedVolumeInfo.Read(handle))
-                    disk.Volumes.First(one => one.Number == info.PartitionNumber).SharedPath = info.FriendlyVolumeName;
+                    disk.Volumes.First(one => one.Number == info.PartitionNumber).Shared = info;
             return disk;
         }
 
@@ -148,7 +148,8 @@ namespace Wsfcsim
         internal bool IsNtfs { get; } = true;
         internal uint? SerialNumber { get; }
         internal Guid Guid { get; }
-        internal string? SharedPath { get; set; }
+        internal ClusterSharedVolumeInfo? Shared { get; set; }
+        internal string? SharedPath => Shared?.FriendlyVolumeName;
         internal uint Number => Info.PartitionNumber;
         internal string Path => $@"\\?\Volume{Guid:B}\";
 

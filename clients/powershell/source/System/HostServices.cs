@@ -7,6 +7,38 @@ using System.Management.Automation;
 
 namespace Wsfcsim
 {
+    /// <summary>Has the most used members of ServiceController.</summary>
+    public sealed class Service
+    {
+        private static readonly TimeSpan LongestWait = TimeSpan.FromDays(1);
+
+        internal Service(string host, string name, string displayName)
+        {
+            (MachineName, Name, DisplayName) = (host, name, displayName);
+            Status = HostServices.Status(host, name);
+        }
+
+        public string Status { get; private set; }
+        public string Name { get; }
+        public string DisplayName { get; }
+        public string MachineName { get; }
+        public string StartType { get; } = "Automatic";
+
+        public void Refresh() => Status = HostServices.Status(MachineName, Name);
+
+        public void WaitForStatus(string status) => WaitForStatus(status, LongestWait);
+
+        public void WaitForStatus(string status, TimeSpan timeout)
+        {
+            TimeSpan end = Library.Time + timeout;
+            for (Refresh(); !CimSchema.Same(Status, status); Refresh())
+                if (Library.Run("advance 1s").Time > end)
+                    throw new TimeoutException($"The service {Name} on {MachineName} is still {Status}.");
+        }
+
+        public override string ToString() => Name;
+    }
+
     public static class HostServices
     {
         private const string ClusterService = "ClusSvc";
@@ -27,9 +59,9 @@ namespace Wsfcsim
             service != ClusterService || RunsClusterService(host) ? "Running" : "Stopped";
 
         /// <summary>The services whose name or display name matches a pattern.</summary>
-        public static IReadOnlyList<PSObject> Find(PSCmdlet caller, string[]? hosts, string[]? patterns)
+        public static IReadOnlyList<Service> Find(PSCmdlet caller, string[]? hosts, string[]? patterns)
         {
-            var services = new List<PSObject>();
+            var services = new List<Service>();
             foreach (string name in patterns ?? Array.Empty<string>())
             {
                 var pattern = new WildcardPattern(name, WildcardOptions.IgnoreCase);
@@ -45,17 +77,7 @@ namespace Wsfcsim
                     services.AddRange(
                         from host in HostCommands.Targets(caller, hosts)
                         from one in found
-                        select CustomObject.From(
-                            "Wsfcsim.Service",
-                            new
-                            {
-                                Status = Status(host, one.Name),
-                                one.Name,
-                                one.DisplayName,
-                                MachineName = host,
-                                StartType = "Automatic",
-                            }
-                        )
+                        select new Service(host, one.Name, one.DisplayName)
                     );
             }
             return services;

@@ -13,6 +13,9 @@ namespace Wsfcsim.Windows
         {
             ("Environment", typeof(HostEnvironment)),
             ("Management.ManagementDateTimeConverter", typeof(ManagementDateTimeConverter)),
+            ("Management.ManagementObject", typeof(ManagementObject)),
+            ("Net.Dns", typeof(HostDns)),
+            ("Net.NetworkInformation.IPGlobalProperties", typeof(HostIPGlobalProperties)),
             ("Security.Principal.WindowsIdentity", typeof(WindowsIdentity)),
             ("Security.Principal.WindowsPrincipal", typeof(WindowsPrincipal)),
         };
@@ -34,6 +37,8 @@ namespace Wsfcsim.Windows
                     return;
                 foreach ((string name, Type replacement) in All)
                     accelerators[name] = accelerators["System." + name] = replacement;
+                accelerators["CimSession"] = typeof(CimSession);
+                accelerators["Microsoft.Management.Infrastructure.CimSession"] = typeof(CimSession);
                 Table("Language.TypeCache", "s_cache")?.Clear();
             }
         }
