@@ -39,6 +39,9 @@ bool win32_backend_open(const char *file, struct backend *backend, char *error, 
 /* What the library calls itself: a simulator's version, else "ClusAPI". */
 const char *win32_backend_version(void);
 
+/* The file that was loaded, as it was named. */
+const char *win32_backend_library(void);
+
 /* Wall time, in microseconds from any beginning, and a rest. */
 uint64_t win32_backend_clock(void);
 void win32_backend_rest(uint32_t milliseconds);

@@ -32,7 +32,7 @@ static struct {
   bool open;
   struct clusapi_table table;
   set_error_function *set_last_error; /* sets what table.GetLastError returns; may be NULL */
-  const char *version;
+  const char *version, *file;
 } loaded;
 
 /* --- functions the library does not have --- */
@@ -123,6 +123,7 @@ bool win32_backend_open(const char *file, struct backend *backend, char *error, 
     return false;
   }
   loaded.open = true;
+  loaded.file = name;
   loaded.version = version != NULL ? version() : "ClusAPI";
   fill_table();
   *backend = (struct backend){.api = &loaded.table};
@@ -134,6 +135,11 @@ bool win32_backend_open(const char *file, struct backend *backend, char *error, 
 const char *win32_backend_version(void) {
   assert(loaded.open);
   return loaded.version;
+}
+
+const char *win32_backend_library(void) {
+  assert(loaded.open);
+  return loaded.file;
 }
 
 uint64_t win32_backend_clock(void) {

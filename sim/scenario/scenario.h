@@ -10,7 +10,7 @@ enum scenario_end {
   SCENARIO_AS_EXPECTED = 0,
   SCENARIO_DIFFERS = 1,
   SCENARIO_UNUSABLE = 2, /* the file, or what it was to run on */
-  SCENARIO_STOPPED = 3,  /* by Ctrl-C in a paced run */
+  SCENARIO_STOPPED = 3,  /* by Ctrl-C in a paced run, or in one that changes a real cluster */
   SCENARIO_NOT_RUN = 4,  /* elsewhere: the cluster is not as the scenario needs it */
 };
 
@@ -22,6 +22,9 @@ struct scenario_result {
   struct text report; /* differences, and what made it unusable, or why it was not run */
   char **outputs;     /* what each command printed, NULL where it did not run; for a rewrite */
   size_t output_count;
+  struct text changes; /* elsewhere: what the run changed and restored, or would change */
+  bool changed;        /* elsewhere: it made changes, or would make them */
+  bool not_restored;   /* elsewhere: some of them could not be undone */
 };
 
 /* Runs a file from its first command, or from where the database says. */

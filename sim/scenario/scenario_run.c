@@ -1,5 +1,7 @@
 #include "model/quorum/quorum.h"
-#include "sim/scenario/real_cluster/real_cluster.h"
+#include "sim/backends/interruption.h"
+#include "sim/scenario/real_cluster/name_map.h"
+#include "sim/scenario/real_cluster/real_run.h"
 #include "sim/scenario/scenario.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -106,9 +108,19 @@ bool scenario_output_is_compared(const struct scenario_command *command) {
          words_begin(command->text, "check", &words);
 }
 
+static bool is_as_expected(const struct scenario *scenario,
+                           const struct scenario_command *command) {
+  const char *output = text_get(&scenario->output);
+  /* An included file need not state its output, but a real cluster's refusal is unexpected. */
+  bool refused = scenario->options->elsewhere != NULL && scenario->refused;
+  return strcmp(output, command->expected) == 0 ||
+         (!scenario_output_is_compared(command) && !refused) ||
+         (scenario->options->names != NULL && name_map_output_matches(command->expected, output));
+}
+
 /* One command with its bookkeeping; false when the run ends here. */
 static bool run_command(struct scenario *scenario, const char *path,
-                        const struct scenario_file *file, size_t i,
+                        const struct scenario_file *file, size_t i, const struct real_run *real,
                         struct scenario_result *result) {
   const struct scenario_command *command = &file->commands[i];
   text_clear(&scenario->output);
@@ -116,6 +128,9 @@ static bool run_command(struct scenario *scenario, const char *path,
   scenario->course = (struct scenario_course){line_of_file, file, i, NULL};
   scenario->issued = scenario->issued && scenario->world != NULL;
   if (scenario->options->elsewhere != NULL) {
+    scenario->stopped = interruption_seen();
+    if (scenario->stopped)
+      return false;
     enum command_reach reach = real_cluster_reach(scenario, command->text);
     result->left_out += reach == REACH_SHOWN;
     if (reach == REACH_SHOWN || reach == REACH_SILENT)
@@ -126,6 +141,7 @@ static bool run_command(struct scenario *scenario, const char *path,
                                   scenario->world == NULL ? 0 : world_now(scenario->world),
                                   command->text);
   bool ok = scenario_execute(scenario, command->text);
+  ok = real_run_was_permitted(real, scenario) && ok;
   if (ok && (result->outputs[i] = text_copy(&scenario->output)) == NULL)
     ok = scenario_bad(scenario, 1, "out of memory");
   if (!ok) {
@@ -134,8 +150,7 @@ static bool run_command(struct scenario *scenario, const char *path,
     return false;
   }
   result->commands++;
-  if (strcmp(text_get(&scenario->output), command->expected) != 0 &&
-      scenario_output_is_compared(command)) {
+  if (!is_as_expected(scenario, command)) {
     result->differences++;
     report_difference(result, path, scenario, command);
   }
@@ -156,11 +171,13 @@ static bool run_command(struct scenario *scenario, const char *path,
 
 /* On a cluster that is not simulated here: the opening becomes requirements. */
 static bool find_elsewhere(struct scenario *scenario, const char *path,
-                           const struct scenario_file *file, size_t *first,
+                           const struct scenario_file *file, size_t *first, struct real_run *real,
                            struct scenario_result *result) {
   size_t line = 1;
   scenario->backend = *scenario->options->elsewhere;
   enum real_cluster_fit fit = real_cluster_prepare(scenario, file, first, &line);
+  if (fit == REAL_CLUSTER_FITS)
+    fit = real_run_begin(real, scenario, file, *first, &line);
   if (fit != REAL_CLUSTER_FITS)
     text_format(&result->report, "%s:%zu: %s\n", path, line, scenario->error);
   if (fit == REAL_CLUSTER_UNFIT)
@@ -168,7 +185,30 @@ static bool find_elsewhere(struct scenario *scenario, const char *path,
   return fit == REAL_CLUSTER_FITS;
 }
 
+/* Runs the commands from `i` on; false if one could not be run. After a difference a real cluster
+ * is not as the scenario assumes, and the next change could hit something of the owner's. */
+static bool run_commands(struct scenario *scenario, const char *path,
+                         const struct scenario_file *file, size_t i, const struct real_run *real,
+                         struct scenario_result *result) {
+  bool ok = true, lacks_witness = false;
+  for (; ok && i < file->count; i++) {
+    ok = run_command(scenario, path, file, i, real, result);
+    lacks_witness = lacks_witness || (scenario->world != NULL &&
+                                      quorum_lacks_witness(world_cluster(scenario->world)));
+    if (ok && real->changes && result->differences > 0 && i + 1 < file->count) {
+      text_format(&result->report,
+                  "%s: stopped at this difference, because the scenario changes the cluster\n",
+                  path);
+      break;
+    }
+  }
+  if (lacks_witness && (!ok || result->differences > 0))
+    text_format(&result->report, "%s: %s\n", path, QUORUM_WITHOUT_WITNESS);
+  return ok;
+}
+
 static struct scenario_result run_file(const char *path, const struct scenario_file *file,
+                                       struct real_run *real,
                                        const struct scenario_options *options) {
   struct scenario_result result = {.output_count = file->count};
   struct scenario *scenario = scenario_new(options);
@@ -184,15 +224,15 @@ static struct scenario_result run_file(const char *path, const struct scenario_f
   bool ok = !options->resume || resume(scenario, file, &i, &result);
   if (!ok)
     text_format(&result.report, "%s: %s\n", path, scenario->error);
-  ok = ok && (options->elsewhere == NULL || find_elsewhere(scenario, path, file, &i, &result));
-  bool lacks_witness = false;
-  for (; ok && i < file->count; i++) {
-    ok = run_command(scenario, path, file, i, &result);
-    lacks_witness = lacks_witness || (scenario->world != NULL &&
-                                      quorum_lacks_witness(world_cluster(scenario->world)));
-  }
-  if (lacks_witness && (!ok || result.differences > 0))
-    text_format(&result.report, "%s: %s\n", path, QUORUM_WITHOUT_WITNESS);
+  ok =
+      ok && (options->elsewhere == NULL || find_elsewhere(scenario, path, file, &i, real, &result));
+  if (ok && options->elsewhere != NULL && options->dry_run)
+    real_run_list_commands(real, scenario, path, file, i, &result.changes);
+  else if (ok)
+    ok = run_commands(scenario, path, file, i, real, &result);
+  real_run_end(real, options, path, &result.changes);
+  result.changed = real->changed;
+  result.not_restored = real->not_restored;
   if (scenario->stopped && !scenario->together &&
       !scenario_commit(scenario)) { /* then it cannot go on from here */
     text_format(&result.report, "%s: %s\n", path, scenario->error);
@@ -212,20 +252,36 @@ static struct scenario_result run_file(const char *path, const struct scenario_f
   return result;
 }
 
+static struct scenario_result run_elsewhere(const char *path, const struct scenario_file *file,
+                                            const struct scenario_options *options) {
+  struct real_run real = {.written = file};
+  struct scenario_file mapped = {0};
+  struct scenario_result result = {.end = SCENARIO_UNUSABLE};
+  if (options->names == NULL || name_map_file(options->names, file, &mapped))
+    result = run_file(path, options->names == NULL ? file : &mapped, &real, options);
+  else
+    text_add(&result.report, "out of memory\n");
+  scenario_file_free(&mapped);
+  return result;
+}
+
 /* Before a database is opened or a clock is followed the scenario is rehearsed in memory: a mistake
  * in its last line is found before anything is replaced, and not minutes later. */
 struct scenario_result scenario_run(const char *path, const struct scenario_file *file,
                                     const struct scenario_options *options) {
+  struct real_run none = {0};
+  if (options->elsewhere != NULL)
+    return run_elsewhere(path, file, options);
   bool matters = (options->database != NULL && !options->resume) || options->speed_percent != 0;
   if (matters) {
     struct scenario_options rehearsal = {
         .limits = options->limits, .seed_given = options->seed_given, .seed = options->seed};
-    struct scenario_result result = run_file(path, file, &rehearsal);
+    struct scenario_result result = run_file(path, file, &none, &rehearsal);
     if (result.end == SCENARIO_UNUSABLE)
       return result;
     scenario_result_free(&result);
   }
-  return run_file(path, file, options);
+  return run_file(path, file, &none, options);
 }
 
 void scenario_result_free(struct scenario_result *result) {
@@ -233,5 +289,6 @@ void scenario_result_free(struct scenario_result *result) {
     free(result->outputs[i]);
   free(result->outputs);
   text_free(&result->report);
+  text_free(&result->changes);
   *result = (struct scenario_result){0};
 }

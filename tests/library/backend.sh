@@ -27,13 +27,13 @@ expect 0 '<skipped message=".*requires a simulated cluster' cat out.xml
 # --- a cluster of somebody else's is changed only where that is allowed ---
 move=$root/scenarios/start-here/live-migration-by-cmdlet.scn
 sed '/^# /d; /^Move-Cl/,$d' "$move" >theirs.scn
-expect 0 ':28: Move-ClusterVirtualMachineRole changes the cluster; --allow-changes permits it$' \
+expect 2 ':28: Move-ClusterVirtualMachineRole changes the cluster; --allow-changes permits it$' \
   env WSFCSIM_SCENARIO=theirs.scn "$wsfcsim" run --backend win32 --library "$library" "$move"
 expect 0 ': 1 passed' env WSFCSIM_SCENARIO=theirs.scn "$wsfcsim" run --backend win32 --library "$library" --allow-changes "$move"
 for line in '(Get-ClusterGroup SQL01).Priority = 3000' '(Get-ClusterGroup SQL01).Priority=3000' \
   '(Get-ClusterGroup SQL01).Priority =3000' '(Get-Cluster).DrainOnShutdown= 0'; do
   printf '\n%s\n' "$line" | cat theirs.scn - >assigns.scn
-  expect 0 'changes the cluster; --allow-changes permits it$' \
+  expect 2 'changes the cluster; --allow-changes permits it$' \
     env WSFCSIM_SCENARIO=theirs.scn "$wsfcsim" run --backend win32 --library "$library" assigns.scn
 done
 
@@ -46,7 +46,7 @@ send() {
 for control in CLUSCTL_CLUSTER_SHUTDOWN 0x0700004D CLUSCTL_RESOURCE_NETNAME_DELETE_CO \
   CLUSCTL_RESOURCE_NETNAME_RESET_VCO CLUSCTL_RESOURCE_STORAGE_RENAME_SHARED_VOLUME \
   CLUSCTL_NODE_INJECT_GEM_FAULT CLUSCTL_CLUSTER_SET_COMMON_PROPERTIES 0x01200029 0x0700FFF1; do
-  expect 0 '^NOT RUN .*--allow-changes permits it$' send $control
+  expect 2 '^NOT RUN .*--allow-changes permits it$' send $control
 done
 for control in CLUSCTL_CLUSTER_GET_FQDN 0x07000059 CLUSCTL_RESOURCE_TYPE_GET_FLAGS CLUSCTL_GROUPSET_GET_GROUPS; do
   expect 1 ' 0 not run; 1 commands compared' send $control
@@ -90,20 +90,20 @@ nodes='host NODE1 memory=64GiB
 host NODE2 memory=64GiB'
 lan='network LAN bandwidth=1Gbit'
 expect 0 ': 1 passed' other "$nodes" "$lan" 'vm SQL01 on NODE1 memory=1GiB'
-expect 0 "^NOT RUN right.scn:3: the cluster has no network 'LAN'" other "$nodes" 'network W bandwidth=1Gbit' 'vm SQL01 on NODE1 memory=1GiB'
-expect 0 "^NOT RUN right.scn:4: the role 'SQL01' is on NODE2; the scenario requires it on NODE1" \
+expect 2 "^NOT RUN right.scn:3: the cluster has no network 'LAN'" other "$nodes" 'network W bandwidth=1Gbit' 'vm SQL01 on NODE1 memory=1GiB'
+expect 2 "^NOT RUN right.scn:4: the role 'SQL01' is on NODE2; the scenario requires it on NODE1" \
   other "$nodes" "$lan" 'vm SQL01 on NODE2 memory=1GiB'
-expect 0 "^NOT RUN right.scn:4: the role 'SQL01' is Offline; the scenario requires it Online" \
+expect 2 "^NOT RUN right.scn:4: the role 'SQL01' is Offline; the scenario requires it Online" \
   other "$nodes" "$lan" 'vm SQL01 on NODE1 memory=1GiB off'
-expect 0 "^NOT RUN right.scn:4: the cluster has no virtual machine role 'SQL01'" env WSFCSIM_SCENARIO=/dev/null sh -c "
+expect 2 "^NOT RUN right.scn:4: the cluster has no virtual machine role 'SQL01'" env WSFCSIM_SCENARIO=/dev/null sh -c "
   printf 'host NODE1 memory=1GiB\nhost NODE2 memory=1GiB\nnetwork LAN bandwidth=1Gbit\nNew-Cluster -Name C -Node NODE1,NODE2\n' >bare.scn
   WSFCSIM_SCENARIO=bare.scn '$wsfcsim' run --backend win32 --library '$library' right.scn"
 printf 'host NODE1 memory=64GiB\n%s\nvm SQL01 on NODE1 memory=1GiB\nNew-Cluster -Name C -Node NODE1\n%s\n' "$lan" \
   'Add-ClusterVirtualMachineRole -VMName SQL01' >one.scn
-expect 0 "^NOT RUN right.scn:5: node 'NODE2' is not in the cluster" env WSFCSIM_SCENARIO=one.scn \
+expect 2 "^NOT RUN right.scn:5: node 'NODE2' is not in the cluster" env WSFCSIM_SCENARIO=one.scn \
   "$wsfcsim" run --backend win32 --library "$library" right.scn
 sed 's/^host NODE1/level 2019\n&/' right.scn >older.scn
-expect 0 "^NOT RUN older.scn:1: the cluster's functional level is 2022" env WSFCSIM_SCENARIO=wrong.scn \
+expect 2 "^NOT RUN older.scn:1: the cluster's functional level is 2022" env WSFCSIM_SCENARIO=wrong.scn \
   "$wsfcsim" run --backend win32 --library "$library" older.scn
 
 # --- a cluster by its name, and what cannot be had ---

@@ -8,7 +8,7 @@ enum {
   EXIT_AS_EXPECTED = 0,
   EXIT_DIFFERENCE = 1,
   EXIT_UNUSABLE = 2,
-  EXIT_PARTIAL = 3, /* of a capture, or an exploration that outgrew its limit */
+  EXIT_PARTIAL = 3, /* of a capture, an exploration, or the restoration of a real cluster */
   EXIT_STOPPED = 130
 };
 

@@ -166,8 +166,7 @@ static uint32_t read_info(struct scenario *scenario, HCLUSTER cluster, const cha
              : status;
 }
 
-static bool is_redirected_on_request(struct scenario *scenario, HCLUSTER cluster,
-                                     const char *name) {
+bool redirected_access_is_requested(struct scenario *scenario, HCLUSTER cluster, const char *name) {
   uint8_t info[INFO_ROOM];
   return read_info(scenario, cluster, name, info) == WIN32_SUCCESS &&
          (info[FAULTS_AT] & NO_DIRECT_IO) != 0;
@@ -210,7 +209,7 @@ static bool put_states(struct scenario *scenario, HCLUSTER cluster, const char *
     return true;
   /* The states have no reasons.  Without a request, the only one modelled is ReFS. */
   const char *reason =
-      is_redirected_on_request(scenario, cluster, name) ? "UserRequest" : "FileSystemReFs";
+      redirected_access_is_requested(scenario, cluster, name) ? "UserRequest" : "FileSystemReFs";
   for (size_t at = 0; at + STATE_INFO_BYTES <= buffers.returned; at += STATE_INFO_BYTES)
     put_state(scenario, name, bytes + at, list, reason);
   return true;
@@ -229,11 +228,12 @@ void cmdlet_get_shared_volume_state(struct cmdlet *cmdlet) {
 /* --- redirected access: Suspend- and Resume-ClusterResource with -RedirectedAccess --- */
 
 bool redirected_access_is_on(const struct cmdlet *cmdlet) {
-  return is_redirected_on_request(cmdlet->scenario, cmdlet->cluster, cmdlet_value(cmdlet, "Name"));
+  return redirected_access_is_requested(cmdlet->scenario, cmdlet->cluster,
+                                        cmdlet_value(cmdlet, "Name"));
 }
 
-static uint32_t redirect(struct scenario *scenario, HCLUSTER cluster, const char *name,
-                         bool redirected) {
+uint32_t redirected_access_set(struct scenario *scenario, HCLUSTER cluster, const char *name,
+                               bool redirected) {
   uint8_t info[INFO_ROOM], wide[2 * SCENARIO_NAME_UNITS], out[128];
   char path[NAME_BYTES_MAX];
   const struct object_name object = {CONTROL_OBJECT_RESOURCE, name};
@@ -254,11 +254,11 @@ static uint32_t redirect(struct scenario *scenario, HCLUSTER cluster, const char
 }
 
 static uint32_t turn_on(const struct cmdlet *cmdlet, const char *name) {
-  return redirect(cmdlet->scenario, cmdlet->cluster, name, true);
+  return redirected_access_set(cmdlet->scenario, cmdlet->cluster, name, true);
 }
 
 static uint32_t turn_off(const struct cmdlet *cmdlet, const char *name) {
-  return redirect(cmdlet->scenario, cmdlet->cluster, name, false);
+  return redirected_access_set(cmdlet->scenario, cmdlet->cluster, name, false);
 }
 
 void redirected_access_turn(struct cmdlet *cmdlet, bool on) {

@@ -76,7 +76,7 @@ static bool grow(struct object_answer *answer, size_t room) {
   return true;
 }
 
-static const char *kind_name(enum control_object object) {
+const char *object_kind_word(enum control_object object) {
   static const char *const names[] = {
       [CONTROL_OBJECT_RESOURCE] = "resource",
       [CONTROL_OBJECT_RESOURCE_TYPE] = "resource type",
@@ -99,14 +99,14 @@ uint32_t object_read(struct scenario *scenario, HCLUSTER cluster, const struct o
   size_t wanted = OBJECT_LIST_ROOM;
   for (int i = 0; i < 10 && status == WIN32_MORE_DATA; i++) {
     if (!grow(answer, wanted))
-      return unread_status(scenario, WIN32_NOT_ENOUGH_MEMORY, kind_name(object->object),
+      return unread_status(scenario, WIN32_NOT_ENOUGH_MEMORY, object_kind_word(object->object),
                            object->name);
     struct object_buffers buffers = {.out = answer->bytes, .out_room = answer->room};
     status = object_control(scenario, cluster, object, NULL, code, &buffers);
     wanted = buffers.returned > answer->room ? buffers.returned : 2 * answer->room;
     answer->size = status == WIN32_SUCCESS ? buffers.returned : 0;
   }
-  return unread_status(scenario, status, kind_name(object->object), object->name);
+  return unread_status(scenario, status, object_kind_word(object->object), object->name);
 }
 
 uint32_t object_properties(struct scenario *scenario, HCLUSTER cluster,

@@ -12,6 +12,9 @@ struct object_name {
   const char *name;
 };
 
+/* "group", "network interface". */
+const char *object_kind_word(enum control_object object);
+
 /* Bytes of a list that is written, and of the first buffer for one that is read. */
 enum { OBJECT_LIST_ROOM = 16384 };
 

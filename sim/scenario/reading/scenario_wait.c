@@ -1,8 +1,6 @@
 #include "sim/scenario/reading/scenario_wait.h"
+#include "sim/backends/interruption.h"
 #include "sim/scenario/reading/cluster_reader.h"
-
-/* The longest polling interval. Some properties change without a notification. */
-enum { LOOK_MS = 250 };
 
 /* Waits for a notification. Returns the milliseconds known to have passed: 0 unless it timed
  * out. */
@@ -21,8 +19,8 @@ static uint32_t wait_for_change(struct scenario *scenario, HCHANGE port, uint32_
 
 /* Waits on the wall clock, woken by the cluster's notifications.  A simulator's own clock may run
  * ahead of the wall's: a wait that timed out has lasted as long as it was to. */
-static bool real_cluster_wait(struct scenario *scenario, uint64_t microseconds,
-                              world_condition *condition, void *context) {
+bool scenario_wait_elsewhere(struct scenario *scenario, uint64_t microseconds, uint32_t look_ms,
+                             world_condition *condition, void *context) {
   const struct clusapi_table *api = scenario->backend.api;
   uint32_t status = WIN32_SUCCESS;
   HCLUSTER cluster = reader_open(scenario, &status);
@@ -39,7 +37,7 @@ static bool real_cluster_wait(struct scenario *scenario, uint64_t microseconds,
     uint64_t left = (microseconds - waited + 999) / 1000;
     uint64_t known =
         waited +
-        UINT64_C(1000) * wait_for_change(scenario, port, left < LOOK_MS ? (uint32_t)left : LOOK_MS);
+        UINT64_C(1000) * wait_for_change(scenario, port, left < look_ms ? (uint32_t)left : look_ms);
     uint64_t passed = win32_backend_clock() - began;
     scenario->waited = waited = passed > known ? passed : known;
     met = condition(NULL, context);
@@ -51,14 +49,27 @@ static bool real_cluster_wait(struct scenario *scenario, uint64_t microseconds,
   return met;
 }
 
+struct interruptible {
+  world_condition *condition;
+  void *context;
+};
+
+static bool is_met_or_interrupted(const struct world *world, void *context) {
+  const struct interruptible *wait = context;
+  return interruption_seen() || wait->condition(world, wait->context);
+}
+
 bool scenario_wait(struct scenario *scenario, uint64_t deadline, world_condition *condition,
                    void *context, bool *met) {
   if (deadline > WORLD_TIME_MAX)
     return scenario_bad(scenario, 1, "simulated time is limited to 10,000 years");
   scenario_issued(scenario);
   if (scenario->world == NULL) {
-    *met = real_cluster_wait(scenario, deadline - scenario->started_at, condition, context);
-    return true;
+    *met =
+        scenario_wait_elsewhere(scenario, deadline - scenario->started_at, SCENARIO_LOOK_MS,
+                                is_met_or_interrupted, &(struct interruptible){condition, context});
+    scenario->stopped = interruption_seen();
+    return !scenario->stopped;
   }
   uint64_t now = world_now(scenario->world);
   enum world_run end =

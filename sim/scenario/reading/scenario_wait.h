@@ -7,4 +7,12 @@
 bool scenario_wait(struct scenario *scenario, uint64_t deadline, world_condition *condition,
                    void *context, bool *met);
 
+/* The usual polling interval. Some properties change without a notification. */
+enum { SCENARIO_LOOK_MS = 250 };
+
+/* Waits on a real cluster, and looks at least every `look_ms`. Returns whether the condition was
+ * met. Ctrl-C does not end this wait. */
+bool scenario_wait_elsewhere(struct scenario *scenario, uint64_t microseconds, uint32_t look_ms,
+                             world_condition *condition, void *context);
+
 #endif

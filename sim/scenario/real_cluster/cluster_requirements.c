@@ -2,7 +2,9 @@
  * on it.  Sizes and speeds are not compared: ClusAPI does not tell them. */
 #include "model/reports/describe.h"
 #include "sim/scenario/reading/cluster_reader.h"
+#include "sim/scenario/reading/object_access.h"
 #include "sim/scenario/real_cluster/real_cluster.h"
+#include <stdlib.h>
 #include <string.h>
 
 struct requirement {
@@ -85,14 +87,14 @@ static bool nodes_are_up(const struct requirement *r) {
 }
 
 static bool network_is_there(const struct requirement *r) {
-  const struct clusapi_table *api = r->scenario->backend.api;
   const char *name = r->words->word[1].text;
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  HNETWORK network = scenario_wide(name, wide) ? api->OpenClusterNetwork(r->cluster, wide) : NULL;
-  if (network == NULL)
-    return scenario_bad(r->scenario, 1, "the cluster has no network '%s'", name);
-  (void)api->CloseClusterNetwork(network);
-  return true;
+  struct object_answer answer = {0};
+  uint32_t status =
+      object_read(r->scenario, r->cluster, &(struct object_name){CONTROL_OBJECT_NETWORK, name},
+                  CLUSCTL_NETWORK_GET_NAME, &answer);
+  free(answer.bytes);
+  return status == WIN32_SUCCESS ||
+         scenario_bad(r->scenario, 1, "the cluster has no network '%s'", name);
 }
 
 /* Which one it is does not matter. */

@@ -31,7 +31,8 @@ static int first_word(const char *command) {
 
 /* A cluster that a loaded simulator makes for the scenario is nobody else's. */
 static bool may_change(const struct scenario *scenario) {
-  return scenario->options->allow_changes || scenario->backend.start != NULL;
+  return scenario->options->allow_changes || scenario->options->dry_run ||
+         scenario->backend.start != NULL;
 }
 
 static enum real_cluster_fit fits(struct scenario *scenario, const char *command, bool opens) {

@@ -1,5 +1,7 @@
 /* wsfcsim run: scenarios, one after another. */
+#include "sim/backends/interruption.h"
 #include "sim/scenario/language/quantity.h"
+#include "sim/scenario/real_cluster/name_map.h"
 #include "sim/scenario/scenario.h"
 #include "sim/text/used_files.h"
 #include "tools/command/common/backend_option.h"
@@ -35,7 +37,10 @@ struct run {
   struct backend_option backend;
   const char *known_file;
   struct known_differences known;
-  size_t passed, known_to_differ, not_run, left_out;
+  struct string_list map; /* the values of --map */
+  struct name_map names;
+  size_t passed, known_to_differ, not_run, left_out, changed;
+  bool not_restored;
 };
 
 /* --- which files --- */
@@ -131,14 +136,40 @@ static const struct command_option database_option_table[] = {
      .help = "With --db: discards the cluster in an existing database."},
     {0}};
 
+static bool read_map(const struct command_option *option, const char *text, void *field) {
+  (void)option;
+  string_list_add(field, text);
+  return true;
+}
+
 static const struct command_option permission_option_table[] = {
     {"--allow-changes", OPTION_FLAG(struct run, options.allow_changes),
      .help = "Lets scenarios change the real cluster. Without it they can only read."},
+    {"--dry-run", OPTION_FLAG(struct run, options.dry_run),
+     .help = "Lists the commands that would change the real cluster, and runs none."},
+    {"--restore", OPTION_FLAG(struct run, options.restore),
+     .help = "Undoes the changes after each scenario, also after a failure or Ctrl-C."},
+    {"--allow-destructive",
+     OPTION_NONEMPTY_TEXT("CLUSTERNAME", struct run, options.allow_destructive),
+     .expected = "the name of the cluster",
+     .help = "As --allow-changes, and also lets scenarios evict, rename, stop the cluster, change "
+             "its quorum or functional level, and delete existing objects."},
+    {"--map", "NAME=NAME,...", read_map, OPTION_FIELD(struct run, map, struct string_list),
+     .expected = "pairs such as NODE1=HV01,SQL01=TestVM",
+     .help = "Replaces names in the scenarios with those of the real cluster."},
     {0}};
 
 static int check_backend(const struct run *run) {
   const struct scenario_options *options = &run->options;
   bool elsewhere = backend_option_is_win32(&run->backend);
+  if (!elsewhere && (options->dry_run || options->restore || options->allow_destructive != NULL ||
+                     run->map.items.used > 0))
+    return complain(
+        "run: --dry-run, --restore, --allow-destructive and --map require --backend win32");
+  if (options->restore && !options->allow_changes && !options->dry_run)
+    return complain("run: --restore requires --allow-changes");
+  if (options->dry_run && (run->tap || run->junit != NULL))
+    return complain("run: --dry-run has no results for --tap or --junit");
   if (!elsewhere &&
       (run->backend.cluster != NULL || run->backend.library != NULL || options->allow_changes))
     return complain("run: --cluster, --library and --allow-changes require --backend win32");
@@ -204,7 +235,7 @@ static int finish(struct run *run, const char *path, const struct scenario_file 
   run->not_run += result->end == SCENARIO_NOT_RUN;
   const struct known_difference *known =
       known_differences_find(&run->known, path, run->options.elsewhere != NULL ? "win32" : "sim");
-  if (known != NULL && result->end <= SCENARIO_DIFFERS)
+  if (known != NULL && result->end <= SCENARIO_DIFFERS && !run->options.dry_run)
     return finish_known(run, path, known, result);
   run->passed += result->end == SCENARIO_AS_EXPECTED;
   run->differences += result->differences;
@@ -212,7 +243,9 @@ static int finish(struct run *run, const char *path, const struct scenario_file 
     printf("NOT RUN ");
   if (!run->tap)
     print_text(result->end == SCENARIO_UNUSABLE ? stderr : stdout, text_get(&result->report));
-  if (result->end == SCENARIO_STOPPED)
+  if (result->end == SCENARIO_STOPPED && run->options.elsewhere != NULL)
+    printf("%s%s: interrupted\n", run->tap ? "Bail out! " : "", path);
+  else if (result->end == SCENARIO_STOPPED)
     printf("%s%s: stopped at %" PRIu64 ".%06" PRIu64 " s%s\n", run->tap ? "Bail out! " : "", path,
            result->now / 1000000, result->now % 1000000,
            run->options.database != NULL ? "; continue with --continue" : "");
@@ -246,6 +279,18 @@ static void watch(struct run *run, const char *path) {
     printf("%s\n", path);
 }
 
+static void print_changes(struct run *run, const struct scenario_result *result) {
+  run->changed += result->changed;
+  run->not_restored = run->not_restored || result->not_restored;
+  for (const char *line = text_get(&result->changes); *line != '\0';) {
+    size_t length = strcspn(line, "\n");
+    print_format(stdout, "%s%.*s\n", run->tap ? "# " : "", (int)length, line);
+    line += length + (line[length] == '\n');
+  }
+  if (result->changes.used > 0)
+    (void)fflush(stdout); /* the list must survive if the process is killed later */
+}
+
 static int run_file(struct run *run, const char *path) {
   struct scenario_file file;
   char error[ERROR_ROOM];
@@ -273,6 +318,7 @@ static int run_file(struct run *run, const char *path) {
                                                           : result.end;
   if (!keep(run, path, kept, text_get(&result.report), result.commands, began_ns))
     end = EXIT_UNUSABLE;
+  print_changes(run, &result);
   scenario_result_free(&result);
   scenario_file_free(&file);
   return end;
@@ -282,8 +328,18 @@ static int run_files(struct run *run) {
   int worst = EXIT_AS_EXPECTED;
   for (size_t i = 0; i < run->paths.count; i++) {
     int end = run_file(run, run->paths.items[i]);
-    if (end == EXIT_STOPPED)
-      return end;
+    if (end == EXIT_STOPPED || interruption_seen())
+      return EXIT_STOPPED;
+    /* A loaded simulator builds a new cluster for the next scenario; a real one stays as it is. */
+    if (run->not_restored && run->backend.backend.start == NULL) {
+      if (run->tap)
+        printf("Bail out! The cluster was not restored.\n");
+      (void)complain("run: the cluster was not completely restored%s",
+                     i + 1 < run->paths.count ? "; the remaining scenarios were not started" : "");
+      return EXIT_PARTIAL;
+    }
+    if (run->not_restored)
+      end = EXIT_PARTIAL;
     if (end > worst)
       worst = end;
   }
@@ -292,13 +348,23 @@ static int run_files(struct run *run) {
 
 static void sum_up_elsewhere(const struct run *run) {
   size_t differ = run->files - run->passed - run->known_to_differ - run->not_run - run->unusable;
+  print_format(stdout, "%sLibrary: %s\n", run->tap ? "# " : "", win32_backend_library());
+  if (run->options.dry_run) {
+    printf("Dry run of %zu scenario%s on %s: %zu would run, %zu of them with changes; %zu would "
+           "not run. Nothing was changed.\n",
+           run->files, run->files == 1 ? "" : "s", win32_backend_version(), run->passed,
+           run->changed, run->not_run);
+    return;
+  }
   printf("%s%zu scenario%s on %s: %zu passed, %zu differ", run->tap ? "# " : "", run->files,
          run->files == 1 ? "" : "s", win32_backend_version(), run->passed, differ);
   if (run->known_to_differ > 0)
     printf(", %zu known to differ", run->known_to_differ);
-  printf(", %zu not run%s; %zu commands compared, %zu left out, %.1f s\n", run->not_run,
-         run->unusable > 0 ? ", some unusable" : "", run->commands, run->left_out,
-         seconds_since(run->began_ns));
+  printf(", %zu not run%s; %zu commands compared, %zu left out", run->not_run,
+         run->unusable > 0 ? ", some unusable" : "", run->commands, run->left_out);
+  if (run->options.allow_changes)
+    printf("; %zu changed the cluster", run->changed);
+  printf(", %.1f s\n", seconds_since(run->began_ns));
 }
 
 /* Loads ClusAPI where the scenarios are to go there, and reads what is known to differ. */
@@ -309,6 +375,15 @@ static int open_backend(struct run *run) {
     return complain("run: %s", error);
   if (!backend_option_is_win32(&run->backend))
     return EXIT_AS_EXPECTED;
+  for (const char *pairs = NULL; (pairs = string_list_next(&run->map, pairs)) != NULL;) {
+    if (!name_map_add(&run->names, pairs, error, sizeof error))
+      return complain("run: --map: %s", error);
+    run->options.names = &run->names;
+  }
+  if (run->map.items.failed)
+    return complain("out of memory");
+  if (run->options.allow_changes && !run->options.dry_run)
+    interruption_catch();
   run->options.elsewhere = &run->backend.backend;
   return backend_option_open(&run->backend, "run");
 }
@@ -331,12 +406,18 @@ static int run_all(struct run *run) {
            run->unusable > 0 ? ", some unusable" : "", seconds_since(run->began_ns));
   if (run->junit != NULL && !report_write_junit(&run->report, run->junit, error))
     return complain("run: --junit: %s", error);
+  if (end == EXIT_AS_EXPECTED && run->not_run == run->paths.count) {
+    (void)fflush(stdout);
+    return complain("run: no scenario could run on this cluster; if its nodes, networks or VMs "
+                    "have other names, use --map NODE1=HV01,...");
+  }
   return end;
 }
 
 static int run_command(const struct command_line *line) {
   struct run run = {0};
   int result = command_line_store(line, &run);
+  run.options.allow_changes = run.options.allow_changes || run.options.allow_destructive != NULL;
   if (result == EXIT_AS_EXPECTED)
     result = option_check_database("run", run.options.database);
   for (size_t i = 0; i < line->operand_count && result == EXIT_AS_EXPECTED; i++)
@@ -350,6 +431,8 @@ static int run_command(const struct command_line *line) {
   for (size_t i = 0; i < run.paths.count; i++)
     free(run.paths.items[i]);
   free(run.paths.items);
+  string_list_free(&run.map);
+  name_map_free(&run.names);
   report_free(&run.report);
   known_differences_free(&run.known);
   return result;
@@ -362,7 +445,9 @@ const struct subcommand run_subcommand = {
     .description =
         "Runs scenarios and compares their output with the expected output. A folder stands for "
         "every *.scn file below it. The exit code is 1 if any output differs, and 2 if an input "
-        "cannot be used. 'wsfcsim help language' lists the commands of a scenario.",
+        "cannot be used. On a real cluster it is also 2 if no scenario could run, and 3 if "
+        "--restore "
+        "left a change. 'wsfcsim help language' lists the commands of a scenario.",
     .groups = {{"Options", option_table, 0},
                {"Database and time", simulation_option_table, offsetof(struct run, options)},
                {NULL, database_option_table, 0},

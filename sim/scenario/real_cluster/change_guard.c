@@ -1,0 +1,365 @@
+#include "sim/scenario/real_cluster/change_guard.h"
+#include "sim/scenario/reading/read_only_codes.h"
+#include "sim/scenario/real_cluster/destructive_changes.h"
+#include <stdio.h>
+#include <string.h>
+
+static struct change_guard *guard;
+static char new_cluster_name[NAME_BYTES_MAX];
+
+/* The object of a call. If `status` is not 0, the call is not sent and returns that. */
+struct target {
+  enum control_object kind;
+  char name[NAME_BYTES_MAX];
+  DWORD status;
+};
+
+/* --- permission and journal --- */
+
+static DWORD refuse(const char *why) {
+  if (guard->refusal == NULL)
+    guard->refusal = why;
+  return WIN32_ACCESS_DENIED;
+}
+
+static DWORD WINAPI guarded_GetLastError(void) {
+  return guard->refusal != NULL ? (DWORD)WIN32_ACCESS_DENIED : guard->api->GetLastError();
+}
+
+static bool is_own(const struct target *target) {
+  const struct journal_entry *entry = journal_find(guard->journal, target->kind, target->name);
+  return entry != NULL && entry->created;
+}
+
+/* `destructive` is what the call does, if that needs permission; else NULL. */
+static DWORD permit(const char *destructive) {
+  if (guard->refusal != NULL)
+    return WIN32_ACCESS_DENIED;
+  if (destructive == NULL || guard->allows_destructive)
+    return WIN32_SUCCESS;
+  guard->refused_as_destructive = true;
+  return refuse(destructive);
+}
+
+/* Checks the permission, which the run's own objects do not need, and records the object. */
+static DWORD change(const struct target *target, const char *destructive) {
+  DWORD status = target->status;
+  if (status == WIN32_SUCCESS)
+    status = permit(is_own(target) ? NULL : destructive);
+  if (status == WIN32_SUCCESS && journal_touch(guard->journal, target->kind, target->name) == NULL)
+    status = refuse("cannot be recorded, because memory is short");
+  return status;
+}
+
+/* A call that loses its connection may have been carried out. */
+static bool may_have_worked(DWORD status) {
+  return status == WIN32_SUCCESS || status == WIN32_RPC_S_CALL_FAILED ||
+         status == WIN32_RPC_S_SERVER_UNAVAILABLE;
+}
+
+/* --- the names of objects --- */
+
+static struct target named(enum control_object kind, LPCWSTR name) {
+  struct target target = {.kind = kind};
+  if (name != NULL)
+    scenario_narrow(name, target.name);
+  return target;
+}
+
+#define OF_HANDLE(function, type, kind, control)                                                   \
+  static struct target function(type handle) {                                                     \
+    WCHAR name[SCENARIO_NAME_UNITS] = {0};                                                         \
+    DWORD size = 0;                                                                                \
+    DWORD status = guard->api->control(handle, NULL, control_code_of(kind, CONTROL_GET_NAME),      \
+                                       NULL, 0, name, sizeof name - sizeof name[0], &size);        \
+    struct target target = named(kind, name);                                                      \
+    target.status = status;                                                                        \
+    return target;                                                                                 \
+  }
+OF_HANDLE(of_node, HNODE, CONTROL_OBJECT_NODE, ClusterNodeControl)
+OF_HANDLE(of_network, HNETWORK, CONTROL_OBJECT_NETWORK, ClusterNetworkControl)
+OF_HANDLE(of_interface, HNETINTERFACE, CONTROL_OBJECT_NETINTERFACE, ClusterNetInterfaceControl)
+OF_HANDLE(of_group, HGROUP, CONTROL_OBJECT_GROUP, ClusterGroupControl)
+OF_HANDLE(of_resource_alone, HRESOURCE, CONTROL_OBJECT_RESOURCE, ClusterResourceControl)
+
+/* A change of a resource can move or stop its group, and the failure of a disk any VM. */
+static struct target of_resource(HRESOURCE resource) {
+  WCHAR node[SCENARIO_NAME_UNITS], name[SCENARIO_NAME_UNITS] = {0};
+  DWORD node_units = SCENARIO_NAME_UNITS, units = SCENARIO_NAME_UNITS;
+  struct target target = of_resource_alone(resource);
+  if (target.status != WIN32_SUCCESS)
+    return target;
+  if (guard->api->GetClusterResourceState(resource, node, &node_units, name, &units) ==
+      ClusterResourceStateUnknown) {
+    target.status = guard->api->GetLastError();
+    return target;
+  }
+  struct target group = named(CONTROL_OBJECT_GROUP, name);
+  const struct snapshot_object *before = snapshot_find(guard->before, target.kind, target.name);
+  target.status = change(&group, NULL);
+  if (before != NULL && snapshot_fact_has(before, FACT_SHARED_VOLUME, "yes"))
+    guard->journal->moves_others = true;
+  return target;
+}
+
+/* Group sets have no GET_NAME. */
+static struct target of_set(HGROUPSET set) {
+  static uint8_t list[OBJECT_LIST_ROOM];
+  struct target target = {.kind = CONTROL_OBJECT_GROUPSET};
+  struct property_cursor cursor = {0};
+  struct property_item item;
+  DWORD size = 0;
+  target.status = guard->api->ClusterGroupSetControl(
+      set, NULL, CLUSCTL_GROUPSET_GET_RO_COMMON_PROPERTIES, NULL, 0, list, sizeof list, &size);
+  if (target.status == WIN32_SUCCESS)
+    target.status = property_cursor_begin(list, size, &cursor);
+  while (cursor.left > 0 && property_cursor_next(&cursor, &item) == WIN32_SUCCESS)
+    if (object_name_equal(item.name, "Name"))
+      (void)object_name_from_utf16le(item.data, item.size, target.name, sizeof target.name);
+  if (target.status == WIN32_SUCCESS && target.name[0] == '\0')
+    target.status = WIN32_INVALID_DATA;
+  return target;
+}
+
+static struct target the_cluster(void) {
+  return named(CONTROL_OBJECT_CLUSTER, NULL);
+}
+
+static struct target of_type(LPCWSTR name) {
+  return named(CONTROL_OBJECT_RESOURCE_TYPE, name);
+}
+
+static struct target of_rule(LPCWSTR name) {
+  return named(CONTROL_OBJECT_AFFINITYRULE, name);
+}
+
+/* --- other clusters --- */
+
+/* -Cluster can name any cluster, but the permission and the snapshot are those of one. */
+static HCLUSTER same_cluster(HCLUSTER cluster) {
+  WCHAR wide[SCENARIO_NAME_UNITS];
+  DWORD units = SCENARIO_NAME_UNITS;
+  char name[NAME_BYTES_MAX] = "";
+  if (cluster == NULL)
+    return NULL;
+  bool known = guard->api->GetClusterInformation(cluster, wide, &units, NULL) == WIN32_SUCCESS;
+  if (known)
+    scenario_narrow(wide, name);
+  if (snapshot_fact_has(&guard->before->objects[0], FACT_NAME, name) ||
+      object_name_is(name, new_cluster_name))
+    return cluster;
+  (void)guard->api->CloseCluster(cluster);
+  (void)refuse(known ? "connects to another cluster"
+                     : "connects to a cluster whose name cannot be read");
+  return NULL;
+}
+
+static HCLUSTER WINAPI guarded_OpenCluster(LPCWSTR name) {
+  return same_cluster(guard->api->OpenCluster(name));
+}
+
+static HCLUSTER WINAPI guarded_OpenClusterEx(LPCWSTR name, DWORD access, LPDWORD granted) {
+  return same_cluster(guard->api->OpenClusterEx(name, access, granted));
+}
+
+/* --- what the rows of guarded_functions.def do --- */
+
+static DWORD before_CHANGES(const struct target *target, const char *destructive) {
+  return change(target, destructive);
+}
+
+static DWORD before_MOVES_OTHERS(const struct target *target, const char *destructive) {
+  DWORD status = change(target, destructive);
+  guard->journal->moves_others = guard->journal->moves_others || status == WIN32_SUCCESS;
+  return status;
+}
+
+static DWORD answered(DWORD status) {
+  if (status == WIN32_SUCCESS || status == WIN32_IO_PENDING ||
+      status == WIN32_RESOURCE_PROPERTIES_STORED)
+    guard->journal->accepted = true;
+  return status;
+}
+
+static DWORD created(const struct target *target, DWORD status) {
+  struct journal_entry *entry = journal_find(guard->journal, target->kind, target->name);
+  bool is_new = snapshot_find(guard->before, target->kind, target->name) == NULL;
+  if (status == WIN32_SUCCESS || (is_new && may_have_worked(status)))
+    entry->created = true;
+  return answered(status);
+}
+
+static DWORD deleted(const struct target *target, DWORD status) {
+  if (status == WIN32_SUCCESS)
+    journal_find(guard->journal, target->kind, target->name)->deleted = true;
+  return answered(status);
+}
+
+static DWORD renamed(const struct target *target, LPCWSTR name, DWORD status) {
+  if (status == WIN32_SUCCESS)
+    scenario_narrow(name, journal_find(guard->journal, target->kind, target->name)->name);
+  return answered(status);
+}
+
+static const char *destructive_list(const struct target *target, const void *list, DWORD size) {
+  const struct journal_entry *entry = journal_find(guard->journal, target->kind, target->name);
+  const struct snapshot_object *object =
+      snapshot_find(guard->before, target->kind, entry != NULL ? entry->original : target->name);
+  struct property_cursor cursor = {0};
+  struct property_item item;
+  const char *why = NULL;
+  if (object != NULL && list != NULL)
+    (void)property_cursor_begin(list, size, &cursor);
+  while (why == NULL && cursor.left > 0 && property_cursor_next(&cursor, &item) == WIN32_SUCCESS)
+    why = destructive_property(guard->before, object, item.name);
+  return why;
+}
+
+static DWORD before_control(const struct target *target, DWORD code, const void *in, DWORD size) {
+  DWORD operation = code & 0xFFFFFF;
+  bool sets =
+      operation == CONTROL_SET_COMMON_PROPERTIES || operation == CONTROL_SET_PRIVATE_PROPERTIES;
+  return change(target, sets ? destructive_list(target, in, size) : destructive_code(code));
+}
+
+static DWORD after_control(const struct target *target, DWORD code, DWORD status) {
+  (void)answered(status);
+  if (code == CLUSCTL_RESOURCE_VM_SET_NEXT_OFFLINE_ACTION && may_have_worked(status) &&
+      !is_own(target))
+    journal_find(guard->journal, target->kind, target->name)->has_next_offline_action = true;
+  if (destructive_code(code) == NULL || is_own(target) ||
+      (!may_have_worked(status) && status != WIN32_IO_PENDING))
+    return status;
+  size_t count = 0;
+  const struct control_code *known = control_code_find(code, &count);
+  struct text *lasting = &guard->journal->lasting.items;
+  snapshot_describe(target->kind, target->name, lasting);
+  text_format(lasting, ": received %s (0x%08X)", known != NULL ? known->name : "a control code",
+              (unsigned)code);
+  text_add_n(lasting, "", 1);
+  return status;
+}
+
+#define SENDS(function, parameters, arguments, object, effect, destructive)                        \
+  static DWORD WINAPI guarded_##function parameters {                                              \
+    struct target target = object;                                                                 \
+    DWORD status = before_##effect(&target, destructive);                                          \
+    return status != WIN32_SUCCESS ? status : answered(guard->api->function arguments);            \
+  }
+#define JOINS(function, parameters, arguments, object, second)                                     \
+  static DWORD WINAPI guarded_##function parameters {                                              \
+    struct target target = object, other = second;                                                 \
+    DWORD status = change(&other, NULL);                                                           \
+    status = status != WIN32_SUCCESS ? status : change(&target, NULL);                             \
+    return status != WIN32_SUCCESS ? status : answered(guard->api->function arguments);            \
+  }
+#define OPENS_NEW(function, type, parameters, arguments, kind, destructive)                        \
+  static type WINAPI guarded_##function parameters {                                               \
+    struct target target = named(kind, name);                                                      \
+    if (change(&target, destructive) != WIN32_SUCCESS)                                             \
+      return NULL;                                                                                 \
+    type handle = guard->api->function arguments;                                                  \
+    (void)created(&target, handle != NULL ? (DWORD)WIN32_SUCCESS : guard->api->GetLastError());    \
+    return handle;                                                                                 \
+  }
+#define CREATES(function, parameters, arguments, object)                                           \
+  static DWORD WINAPI guarded_##function parameters {                                              \
+    struct target target = object;                                                                 \
+    DWORD status = change(&target, NULL);                                                          \
+    return status != WIN32_SUCCESS ? status : created(&target, guard->api->function arguments);    \
+  }
+#define DELETES(function, parameters, arguments, object, effect, destructive)                      \
+  static DWORD WINAPI guarded_##function parameters {                                              \
+    struct target target = object;                                                                 \
+    DWORD status = before_##effect(&target, destructive);                                          \
+    return status != WIN32_SUCCESS ? status : deleted(&target, guard->api->function arguments);    \
+  }
+#define RENAMES(function, type, of)                                                                \
+  static DWORD WINAPI guarded_##function(type handle, LPCWSTR name) {                              \
+    struct target target = of(handle);                                                             \
+    DWORD status = change(&target, DESTRUCTIVE_RENAMING);                                          \
+    return status != WIN32_SUCCESS ? status                                                        \
+                                   : renamed(&target, name, guard->api->function(handle, name));   \
+  }
+#define UNWRAP(...) __VA_ARGS__
+#define CONTROLS(function, parameters, arguments, object)                                          \
+  static DWORD WINAPI guarded_##function(UNWRAP parameters, HNODE host, DWORD code, LPVOID in,     \
+                                         DWORD size, LPVOID out, DWORD room, LPDWORD returned) {   \
+    if (control_code_is_read_only(code))                                                           \
+      return guard->api->function(UNWRAP arguments, host, code, in, size, out, room, returned);    \
+    struct target target = object;                                                                 \
+    DWORD status = before_control(&target, code, in, size);                                        \
+    if (status != WIN32_SUCCESS)                                                                   \
+      return status;                                                                               \
+    status = guard->api->function(UNWRAP arguments, host, code, in, size, out, room, returned);    \
+    return after_control(&target, code, status);                                                   \
+  }
+#include "sim/scenario/real_cluster/guarded_functions.def"
+
+/* --- functions with rules of their own --- */
+
+static DWORD WINAPI guarded_SetClusterName(HCLUSTER cluster, LPCWSTR name) {
+  struct target target = the_cluster();
+  DWORD status = change(&target, DESTRUCTIVE_RENAMING);
+  if (status == WIN32_SUCCESS)
+    status = answered(guard->api->SetClusterName(cluster, name));
+  if (status == WIN32_SUCCESS || status == WIN32_RESOURCE_PROPERTIES_STORED)
+    scenario_narrow(name, new_cluster_name);
+  return status;
+}
+
+/* The resources go with the group, and an existing one may have been moved into it. */
+static DWORD WINAPI guarded_DestroyClusterGroup(HGROUP group) {
+  const struct clusapi_table *api = guard->api;
+  struct target target = of_group(group);
+  DWORD status = change(&target, DESTRUCTIVE_DELETION);
+  if (status != WIN32_SUCCESS)
+    return status;
+  HGROUPENUM members = api->ClusterGroupOpenEnum(group, CLUSTER_GROUP_ENUM_CONTAINS);
+  if (members == NULL)
+    return api->GetLastError();
+  for (DWORD i = 0; status == WIN32_SUCCESS; i++) {
+    WCHAR name[SCENARIO_NAME_UNITS];
+    DWORD type = 0, units = SCENARIO_NAME_UNITS;
+    status = api->ClusterGroupEnum(members, i, &type, name, &units);
+    if (status == WIN32_SUCCESS) {
+      struct target member = named(CONTROL_OBJECT_RESOURCE, name);
+      status = change(&member, DESTRUCTIVE_DELETION);
+    }
+  }
+  (void)api->ClusterGroupCloseEnum(members);
+  return status != WIN32_NO_MORE_ITEMS ? status : deleted(&target, api->DestroyClusterGroup(group));
+}
+
+/* Undoing the run's own AddResourceToClusterSharedVolumes deletes nothing of the owner's. */
+static DWORD WINAPI guarded_RemoveResourceFromClusterSharedVolumes(HRESOURCE resource) {
+  struct target target = of_resource(resource);
+  const struct snapshot_object *before = snapshot_find(guard->before, target.kind, target.name);
+  bool existed = before != NULL && snapshot_fact_has(before, FACT_SHARED_VOLUME, "yes");
+  DWORD status = change(&target, existed ? DESTRUCTIVE_DELETION : NULL);
+  return status != WIN32_SUCCESS ? status
+                                 : guard->api->RemoveResourceFromClusterSharedVolumes(resource);
+}
+
+const struct clusapi_table *change_guard_table(struct change_guard *new_guard) {
+  static struct clusapi_table table;
+  guard = new_guard;
+  new_cluster_name[0] = '\0';
+  table = *guard->api;
+#define GUARD(function, ...) table.function = guarded_##function;
+#define SENDS                GUARD
+#define JOINS                GUARD
+#define OPENS_NEW            GUARD
+#define CREATES              GUARD
+#define DELETES              GUARD
+#define RENAMES              GUARD
+#define CONTROLS             GUARD
+#include "sim/scenario/real_cluster/guarded_functions.def"
+  table.GetLastError = guarded_GetLastError;
+  table.OpenCluster = guarded_OpenCluster;
+  table.OpenClusterEx = guarded_OpenClusterEx;
+  table.SetClusterName = guarded_SetClusterName;
+  table.DestroyClusterGroup = guarded_DestroyClusterGroup;
+  table.RemoveResourceFromClusterSharedVolumes = guarded_RemoveResourceFromClusterSharedVolumes;
+  return &table;
+}

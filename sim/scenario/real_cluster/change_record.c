@@ -1,0 +1,279 @@
+#include "sim/scenario/real_cluster/change_record.h"
+#include "sim/scenario/reading/cluster_reader.h"
+#include "sim/scenario/real_cluster/change_undoing.h"
+#include "sim/scenario/real_cluster/cluster_rest.h"
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* The longest chain is a replaced witness: it is created, configured and started, and appointed;
+ * then its successor is deleted. Two more rounds cover what these steps cause. */
+enum { UNDO_ROUNDS = 6 };
+
+/* The name of a cluster is unreachable for some seconds while Cluster Group fails over. */
+enum { RECONNECT_TRIES = 10, RECONNECT_MS = 1000 };
+
+/* --- before the run --- */
+
+/* The Open functions without Ex ask for full access (sdk-api nf-clusapi-openclustergroupex). */
+static bool has_full_access(const struct change_record *record, HCLUSTER cluster) {
+  const struct clusapi_table *api = record->access->backend.api;
+  WCHAR wide[SCENARIO_NAME_UNITS];
+  if (record->before.count < 2 || !scenario_wide(record->before.objects[1].name, wide))
+    return true;
+  HNODE node = api->OpenClusterNode(cluster, wide);
+  if (node == NULL)
+    return api->GetLastError() != WIN32_ACCESS_DENIED;
+  (void)api->CloseClusterNode(node);
+  return true;
+}
+
+static HCLUSTER open_cluster(struct scenario *access) {
+  uint32_t status = WIN32_SUCCESS;
+  HCLUSTER cluster = reader_open(access, &status);
+  if (cluster == NULL)
+    (void)scenario_bad(access, 1, "the cluster cannot be opened: %s (%u)",
+                       win32_status_name(status), status);
+  return cluster;
+}
+
+struct change_record *change_record_begin(const struct backend *backend, char *error, size_t room) {
+  struct change_record *record = calloc(1, sizeof *record);
+  if (record == NULL || (record->access = scenario_new(&record->options)) == NULL) {
+    snprintf(error, room, "out of memory");
+    free(record);
+    return NULL;
+  }
+  record->options.elsewhere = &record->access->backend;
+  record->access->backend = record->guarded = *backend;
+  HCLUSTER cluster = open_cluster(record->access);
+  bool ok = cluster != NULL && cluster_snapshot_read(record->access, cluster, &record->before);
+  if (cluster != NULL) {
+    record->may_write = has_full_access(record, cluster);
+    (void)backend->api->CloseCluster(cluster);
+  }
+  if (!ok) {
+    snprintf(error, room, "%s", record->access->error);
+    change_record_free(record);
+    return NULL;
+  }
+  record->guard = (struct change_guard){
+      .api = backend->api, .before = &record->before, .journal = &record->journal};
+  record->guarded.api = change_guard_table(&record->guard);
+  return record;
+}
+
+const char *change_record_cluster(const struct change_record *record) {
+  return snapshot_fact(&record->before.objects[0], FACT_NAME);
+}
+
+/* --- after the run --- */
+
+/* The cluster as it is now, and how it differs. */
+struct look {
+  HCLUSTER cluster;
+  struct cluster_snapshot now;
+  struct cluster_changes changes;
+};
+
+static void look_free(const struct change_record *record, struct look *look) {
+  if (look->cluster != NULL)
+    (void)record->access->backend.api->CloseCluster(look->cluster);
+  cluster_changes_free(&look->changes);
+  cluster_snapshot_free(&look->now);
+  look->cluster = NULL;
+}
+
+/* The connection may have been lost with one node, or the run may have renamed the cluster. */
+static HCLUSTER reconnect(struct change_record *record) {
+  static WCHAR node[SCENARIO_NAME_UNITS];
+  struct scenario *access = record->access;
+  access->backend.name = record->guarded.name;
+  HCLUSTER cluster = open_cluster(access);
+  for (size_t i = 0; cluster == NULL && i < record->before.count; i++) {
+    const struct snapshot_object *object = &record->before.objects[i];
+    const struct journal_entry *entry =
+        journal_find_original(&record->journal, object->kind, object->name);
+    if (object->kind != CONTROL_OBJECT_NODE || (entry != NULL && entry->deleted) ||
+        !scenario_wide(object->name, node))
+      continue;
+    access->backend.name = node;
+    cluster = open_cluster(access);
+  }
+  return cluster;
+}
+
+/* A host that answers under a node's name need not belong to this cluster. */
+static bool is_same_cluster(struct change_record *record, const struct cluster_snapshot *now) {
+  return snapshot_fact_has(&now->objects[0], FACT_NAME, change_record_cluster(record)) ||
+         record->access->backend.name == record->guarded.name ||
+         journal_find(&record->journal, CONTROL_OBJECT_CLUSTER, "") != NULL ||
+         scenario_bad(record->access, 1, "its nodes answer as another cluster");
+}
+
+static bool look_at_cluster(struct change_record *record, bool restore, struct look *look) {
+  for (int tries = restore ? RECONNECT_TRIES : 1; tries > 0; tries--) {
+    look_free(record, look);
+    look->cluster = reconnect(record);
+    if (look->cluster != NULL && restore)
+      cluster_rest_of_journal(record->access, look->cluster, &record->journal);
+    if (look->cluster != NULL && cluster_snapshot_read(record->access, look->cluster, &look->now) &&
+        is_same_cluster(record, &look->now)) {
+      look->changes = cluster_changes_find(&record->before, &look->now, &record->journal);
+      return !look->changes.failed || scenario_bad(record->access, 1, "out of memory");
+    }
+    if (tries > 1)
+      win32_backend_rest(RECONNECT_MS);
+  }
+  return false;
+}
+
+static void add_reason(uint32_t status, struct text *list) {
+  if (status == WIN32_CALL_NOT_IMPLEMENTED)
+    text_add(list, " (it cannot be undone)");
+  else if (status == WIN32_SUCCESS)
+    text_add(list, " (the cluster accepted the request, but did not return to that)");
+  else
+    text_format(list, " (%s, %u)", win32_status_name(status), status);
+}
+
+/* `statuses` may be NULL. */
+static void list_changes(const struct cluster_changes *changes, bool by_run,
+                         const uint32_t *statuses, struct text *list) {
+  text_clear(list);
+  for (size_t i = 0; i < changes->count; i++) {
+    if (changes->items[i].by_run != by_run)
+      continue;
+    text_add(list, "  ");
+    cluster_change_describe(&changes->items[i], list);
+    if (statuses != NULL)
+      add_reason(statuses[i], list);
+    text_add(list, "\n");
+  }
+}
+
+static void list_journal(const struct change_record *record, struct text *list) {
+  text_format(list, "  %s\n", record->access->error);
+  for (size_t i = 0; i < record->journal.count; i++) {
+    const struct journal_entry *entry = &record->journal.entries[i];
+    const struct snapshot_object *before =
+        snapshot_find(&record->before, entry->kind, entry->original);
+    if (entry->created ? entry->deleted : before == NULL)
+      continue;
+    text_add(list, "  ");
+    snapshot_describe(entry->kind, entry->name, list);
+    text_add(list, entry->created   ? ": created"
+                   : entry->deleted ? ": deleted"
+                                    : ": may have changed");
+    if (!entry->created && before->has_fact[FACT_OWNER])
+      text_format(list, "; its owner was %s", snapshot_fact(before, FACT_OWNER));
+    if (!entry->created && before->has_fact[FACT_STATE])
+      text_format(list, "; it was %s", snapshot_fact(before, FACT_STATE));
+    text_add(list, "\n");
+  }
+}
+
+static void list_lasting(const struct change_journal *journal, const char *end, struct text *list) {
+  for (const char *item = NULL; (item = string_list_next(&journal->lasting, item)) != NULL;)
+    text_format(list, "  %s%s\n", item, end);
+}
+
+/* Undoes and compares again, until nothing is left or a round has changed nothing. `remaining`
+ * always describes the latest attempt. */
+static void restore_cluster(struct change_record *record, struct look *look,
+                            struct text *remaining) {
+  struct text left = {0}, earlier = {0};
+  for (int round = 0;; round++) {
+    list_changes(&look->changes, true, NULL, &left);
+    if (left.used > 0 && strcmp(text_get(&left), text_get(&earlier)) == 0)
+      break;
+    uint32_t *statuses = calloc(look->changes.count + 1, sizeof *statuses);
+    bool goes_on = left.used > 0 && round < UNDO_ROUNDS && statuses != NULL;
+    if (goes_on)
+      undo_changes(&(struct undoing){record->access, look->cluster, &look->now, &record->journal},
+                   &look->changes, statuses);
+    list_changes(&look->changes, true, goes_on ? statuses : NULL, remaining);
+    free(statuses);
+    if (!goes_on)
+      break;
+    text_clear(&earlier);
+    text_add(&earlier, text_get(&left));
+    if (!look_at_cluster(record, true, look)) {
+      text_clear(remaining);
+      text_format(remaining, "  %s\n  These changes may still be there:\n%s", record->access->error,
+                  text_get(&left));
+      break;
+    }
+  }
+  text_free(&left);
+  text_free(&earlier);
+}
+
+static void end_next_offline_actions(struct change_record *record, const struct look *look,
+                                     bool restore, struct change_lists *lists) {
+  for (size_t i = 0; i < record->journal.count; i++) {
+    const struct journal_entry *entry = &record->journal.entries[i];
+    if (!entry->has_next_offline_action || entry->deleted)
+      continue;
+    text_format(&lists->made, "  resource '%s': next offline action set\n", entry->name);
+    uint32_t status =
+        restore && look->cluster != NULL
+            ? undo_next_offline_action(
+                  &(struct undoing){record->access, look->cluster, &look->now, &record->journal},
+                  entry->name)
+            : (uint32_t)WIN32_RPC_S_SERVER_UNAVAILABLE;
+    if (restore && status != WIN32_SUCCESS)
+      text_format(&lists->remaining, "  resource '%s': next offline action set (%s, %u)\n",
+                  entry->name, win32_status_name(status), status);
+  }
+}
+
+void change_record_end(struct change_record *record, bool restore, struct change_lists *lists) {
+  struct look look = {0};
+  *lists = (struct change_lists){.accepted = record->journal.accepted};
+  if (record->journal.count == 0)
+    return;
+  if (look_at_cluster(record, restore, &look)) {
+    list_changes(&look.changes, true, NULL, &lists->made);
+    if (restore)
+      restore_cluster(record, &look, &lists->remaining);
+    list_changes(&look.changes, false, NULL, &lists->of_others);
+  } else {
+    list_journal(record, restore ? &lists->remaining : &lists->made);
+  }
+  end_next_offline_actions(record, &look, restore, lists);
+  list_lasting(&record->journal, "", &lists->made);
+  if (restore)
+    list_lasting(&record->journal, " (it cannot be undone)", &lists->remaining);
+  look_free(record, &look);
+}
+
+void change_record_free(struct change_record *record) {
+  if (record == NULL)
+    return;
+  cluster_snapshot_free(&record->before);
+  journal_free(&record->journal);
+  scenario_free(record->access);
+  free(record);
+}
+
+void change_lists_write(const struct change_lists *lists, const char *subject, bool restored,
+                        struct text *text) {
+  if (lists->made.used > 0)
+    text_format(text, "%s changed the cluster:\n%s", subject, text_get(&lists->made));
+  else if (lists->accepted && lists->remaining.used == 0)
+    text_format(text, "%s changed the cluster, and left it as it was\n", subject);
+  if (lists->remaining.used > 0)
+    text_format(text, "NOT RESTORED after %s:\n%s", subject, text_get(&lists->remaining));
+  else if (restored && lists->made.used > 0)
+    text_add(text, "  All of this was restored.\n");
+  if (lists->of_others.used > 0)
+    text_format(text, "Other changes during %s, which were left as they are:\n%s", subject,
+                text_get(&lists->of_others));
+}
+
+void change_lists_free(struct change_lists *lists) {
+  text_free(&lists->made);
+  text_free(&lists->remaining);
+  text_free(&lists->of_others);
+}

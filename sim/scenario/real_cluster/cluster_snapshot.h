@@ -1,0 +1,54 @@
+#ifndef SIM_SCENARIO_REAL_CLUSTER_CLUSTER_SNAPSHOT_H
+#define SIM_SCENARIO_REAL_CLUSTER_CLUSTER_SNAPSHOT_H
+/* The configuration and state of a real cluster at one moment, read through ClusAPI. */
+#include "sim/scenario/reading/object_access.h"
+#include "sim/text/string_list.h"
+
+enum object_fact {
+#define FACT(id, label, form) FACT_##id,
+#include "sim/scenario/real_cluster/object_facts.def"
+#undef FACT
+  FACT_COUNT
+};
+
+struct snapshot_object {
+  enum control_object kind;
+  char name[NAME_BYTES_MAX]; /* "" for the cluster */
+  uint32_t hash;
+  bool incomplete; /* something could not be read */
+  bool has_fact[FACT_COUNT];
+  struct string_list facts[FACT_COUNT];
+  struct object_answer properties[2]; /* the writable ones, common and private; size 0: unknown */
+};
+
+struct cluster_snapshot {
+  struct snapshot_object *objects; /* the cluster is the first */
+  size_t count, room;
+  bool failed; /* memory was short */
+};
+
+/* Returns false and sets the scenario's error unless all objects could be listed, and their states
+ * and common properties read. Call cluster_snapshot_free() in either case. */
+bool cluster_snapshot_read(struct scenario *scenario, HCLUSTER cluster,
+                           struct cluster_snapshot *snapshot);
+void cluster_snapshot_free(struct cluster_snapshot *snapshot);
+
+/* Returns NULL if there is no such object. */
+const struct snapshot_object *snapshot_find(const struct cluster_snapshot *snapshot,
+                                            enum control_object kind, const char *name);
+
+/* The first text of a fact, or "". */
+const char *snapshot_fact(const struct snapshot_object *object, enum object_fact fact);
+
+/* Whether a fact has this text among its own, in any case. */
+bool snapshot_fact_has(const struct snapshot_object *object, enum object_fact fact,
+                       const char *text);
+
+/* Returns false if the object has no such writable property. */
+bool snapshot_property(const struct snapshot_object *object, bool is_private, const char *name,
+                       struct property_item *item);
+
+/* Appends "group 'APP'", or "the cluster". */
+void snapshot_describe(enum control_object kind, const char *name, struct text *text);
+
+#endif

@@ -1,0 +1,196 @@
+/* The simulator's library behind a layer that misbehaves as the environment says.
+ *
+ * AT=FUNCTION:N names a moment: just before the N-th call of that function. Then
+ *   THEN=interrupt, terminate, kill   the process gets that signal
+ *   THEN=lose:COUNT                   the next COUNT calls fail with 1722
+ *   THEN=colleague                    somebody else creates a role and changes the role APP
+ * READ_ONLY=1         the account has read access only
+ * DEVIATE="a b ..."   planted deviations from the documented behaviour; see deviates()
+ * CALLS=FILE          lists the functions that were called */
+#include "model/control/control_codes.h"
+#include "model/properties/property_list.h"
+#include "sim/clusapi/clusapi_table.h"
+#include <dlfcn.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static struct clusapi_table real, layer;
+
+static bool deviates(const char *name) {
+  const char *list = getenv("DEVIATE");
+  return list != NULL && strstr(list, name) != NULL;
+}
+
+/* --- deviations --- */
+
+static DWORD node_control(HNODE node, HNODE host, DWORD code, LPVOID in, DWORD size, LPVOID out,
+                          DWORD room, LPDWORD returned) {
+  DWORD status = real.ClusterNodeControl(node, host, code, in, size, out, room, returned);
+  return status == ERROR_MORE_DATA && deviates("small-buffer") ? ERROR_INSUFFICIENT_BUFFER : status;
+}
+
+static HGROUP open_group(HCLUSTER cluster, LPCWSTR name, DWORD access, LPDWORD granted) {
+  HGROUP group = real.OpenClusterGroupEx(cluster, name, access, granted);
+  if (group == NULL && deviates("group-not-found"))
+    SetLastError(ERROR_FILE_NOT_FOUND);
+  return group;
+}
+
+static DWORD add_dependency(HRESOURCE resource, HRESOURCE provider) {
+  DWORD status = real.AddClusterResourceDependency(resource, provider);
+  return status == ERROR_CIRCULAR_DEPENDENCY && deviates("circle") ? ERROR_SUCCESS : status;
+}
+
+static DWORD set_owners(HGROUP group, DWORD count, HNODE nodes[]) {
+  HNODE reversed[64];
+  for (DWORD i = 0; i < count; i++)
+    reversed[i] = nodes[count - 1 - i];
+  return real.SetClusterGroupNodeList(group, count, deviates("owner-order") ? reversed : nodes);
+}
+
+/* MigrationState 1 is shown as 2, and 2 as 1. */
+static void exchange_migration_states(uint8_t *list, DWORD size) {
+  struct property_cursor cursor = {0};
+  struct property_item item;
+  (void)property_cursor_begin(list, size, &cursor);
+  while (cursor.left > 0 && property_cursor_next(&cursor, &item) == 0)
+    if (strcmp(item.name, "MigrationState") == 0 && (item.data[0] == 1 || item.data[0] == 2))
+      list[item.data - list] ^= 3;
+}
+
+static DWORD resource_control(HRESOURCE resource, HNODE host, DWORD code, LPVOID in, DWORD size,
+                              LPVOID out, DWORD room, LPDWORD returned) {
+  bool starts = code == CLUSCTL_RESOURCE_VM_START_MIGRATION;
+  if (starts && deviates("any-node"))
+    host = NULL;
+  if (code == CLUSCTL_RESOURCE_VM_CANCEL_MIGRATION && deviates("no-cancel"))
+    return ERROR_INVALID_STATE;
+  DWORD status = real.ClusterResourceControl(resource, host, code, in, size, out, room, returned);
+  if (status == 0 && code == CLUSCTL_RESOURCE_GET_PRIVATE_PROPERTIES && out != NULL &&
+      deviates("state-order"))
+    exchange_migration_states(out, *returned);
+  return starts && status == ERROR_INVALID_STATE && deviates("start-when-off") ? ERROR_SUCCESS
+                                                                               : status;
+}
+
+static DWORD delete_group(HGROUP group) {
+  return deviates("keeps-groups") ? ERROR_ACCESS_DENIED : real.DeleteClusterGroup(group);
+}
+
+/* The name OTHER stands for a second cluster. */
+static HCLUSTER other_cluster;
+
+static HCLUSTER open_cluster(LPCWSTR name) {
+  if (name == NULL || memcmp(name, u"OT", 4) != 0)
+    return real.OpenCluster(name);
+  return other_cluster = real.OpenCluster(NULL);
+}
+
+static DWORD information(HCLUSTER cluster, LPWSTR name, LPDWORD units, LPCLUSTERVERSIONINFO info) {
+  DWORD status = real.GetClusterInformation(cluster, name, units, info);
+  if (status == 0 && cluster == other_cluster)
+    memcpy(name, u"OTHER", sizeof u"OTHER");
+  other_cluster = cluster == other_cluster ? NULL : other_cluster;
+  return status;
+}
+
+/* --- an account with read access --- */
+
+static HCLUSTER open_for_reading(LPCWSTR name, DWORD access, LPDWORD granted) {
+  (void)access;
+  return real.OpenClusterEx(name, GENERIC_READ, granted);
+}
+
+static bool needs_full_access(const char *function) {
+  static const char *const functions[] = {"OpenCluster", "OpenClusterNode", "OpenClusterGroup",
+                                          "OpenClusterResource", "OpenClusterNetwork"};
+  for (size_t i = 0; i < sizeof functions / sizeof functions[0]; i++)
+    if (strcmp(function, functions[i]) == 0)
+      return true;
+  return false;
+}
+
+/* --- every call --- */
+
+static void load(void) {
+  void *library = dlopen("libclusapi.so.0", RTLD_LAZY); /* linked, so loaded already */
+  void *address = NULL;
+#define FUNCTION(failure, result, name, parameters, arguments)                                     \
+  address = dlsym(library, #name);                                                                 \
+  memcpy(&real.name, &address, sizeof address);
+#include "sim/clusapi/clusapi_functions.def"
+#undef FUNCTION
+  layer = real;
+  layer.ClusterNodeControl = node_control;
+  layer.OpenClusterGroupEx = open_group;
+  layer.AddClusterResourceDependency = add_dependency;
+  layer.SetClusterGroupNodeList = set_owners;
+  layer.ClusterResourceControl = resource_control;
+  layer.DeleteClusterGroup = delete_group;
+  layer.OpenCluster = open_cluster;
+  layer.GetClusterInformation = information;
+  if (getenv("READ_ONLY") != NULL)
+    layer.OpenClusterEx = open_for_reading;
+}
+
+static void act_as_colleague(void) {
+  uint8_t list[128];
+  struct property_writer writer = property_writer_begin(list, sizeof list);
+  property_writer_dword(&writer, "Priority", 3000);
+  HCLUSTER cluster = real.OpenCluster(NULL);
+  HGROUP theirs = real.CreateClusterGroup(cluster, u"Theirs");
+  HGROUP app = real.OpenClusterGroup(cluster, u"APP");
+  if (!property_writer_end(&writer) || theirs == NULL ||
+      real.ClusterGroupControl(app, NULL, CLUSCTL_GROUP_SET_COMMON_PROPERTIES, list,
+                               (DWORD)writer.needed, NULL, 0, NULL) != 0)
+    abort();
+}
+
+/* Returns the status with which the call is to fail, or 0. */
+static DWORD before_call(const char *function) {
+  static long calls, lost;
+  const char *at = getenv("AT"), *then = getenv("THEN"), *log = getenv("CALLS");
+  size_t length = strlen(function);
+  if (real.OpenCluster == NULL)
+    load();
+  FILE *file = log != NULL ? fopen(log, "a") : NULL;
+  if (file != NULL) {
+    fprintf(file, "%s\n", function);
+    fclose(file);
+  }
+  if (at != NULL && then != NULL && strncmp(at, function, length) == 0 && at[length] == ':' &&
+      ++calls == strtol(at + length + 1, NULL, 10)) {
+    if (strncmp(then, "lose:", 5) == 0)
+      lost = strtol(then + 5, NULL, 10);
+    else if (strcmp(then, "colleague") == 0)
+      act_as_colleague();
+    else
+      raise(then[0] == 'i' ? SIGINT : then[0] == 't' ? SIGTERM : SIGKILL);
+  }
+  if (lost > 0 && strstr(function, "Close") == NULL) {
+    lost--;
+    return RPC_S_SERVER_UNAVAILABLE;
+  }
+  return getenv("READ_ONLY") != NULL && needs_full_access(function) ? ERROR_ACCESS_DENIED : 0;
+}
+
+#define FAILED_STATUS  fault
+#define FAILED_WAIT    fault
+#define FAILED_BLOCK   fault
+#define FAILED_END     fault
+#define FAILED_HANDLE  NULL
+#define FAILED_BOOLEAN 0
+#define FAILED_COUNT   0
+#define FAILED_CLOSE   0
+#define FAILED_STATE   (-1)
+#define FUNCTION(failure, result, name, parameters, arguments)                                     \
+  result name parameters {                                                                         \
+    DWORD fault = before_call(#name);                                                              \
+    if (fault == 0)                                                                                \
+      return layer.name arguments;                                                                 \
+    SetLastError(fault);                                                                           \
+    return (result)FAILED_##failure;                                                               \
+  }
+#include "sim/clusapi/clusapi_functions.def"
