@@ -1,15 +1,20 @@
 /* The training workload for profile-guided optimisation (profiled_simulation.sh): VMs migrate,
  * nodes are drained, and hosts crash and return. It reads no clock, so every build gets the same
- * profile. */
+ * profile. For the last days the VMs have devices; the compiler would otherwise take every look at
+ * a device for a rare case. */
+#include "model/hardware/disk_file.h"
+#include "model/hardware/hardware_edit.h"
 #include "model/state/digest.h"
 #include "sim/engine/engine.h"
 #include <stdio.h>
+#include <stdlib.h>
 
 enum {
   HOSTS = 16,
   SLOTS = 4,
   MACHINES = 8 * HOSTS,
   DAYS = 48,
+  DAYS_WITH_DEVICES = 16,
   MOVES_A_DAY = 1000,
   SECOND = 1000000
 };
@@ -18,6 +23,18 @@ enum {
 static uint32_t apply(struct engine *engine, struct event event) {
   struct effects effects;
   (void)engine_apply(engine, &event, &effects);
+  return effects.created;
+}
+
+/* Without these events the profile would silently be that of another workload. */
+static uint32_t require(struct engine *engine, struct event event) {
+  struct effects effects;
+  if (!engine_apply(engine, &event, &effects) ||
+      (effects.status != WIN32_SUCCESS && effects.status != WIN32_IO_PENDING)) {
+    fprintf(stderr, "profile training: event %u was refused with %u\n", (unsigned)event.kind,
+            (unsigned)effects.status);
+    exit(EXIT_FAILURE);
+  }
   return effects.created;
 }
 
@@ -72,6 +89,51 @@ static void add_machine(struct engine *engine, uint32_t vm) {
   apply(engine, (struct event){.kind = EVENT_ONLINE_GROUP, .subject = group});
 }
 
+static uint32_t add_shared_volume(struct engine *engine) {
+  uint32_t group = require(
+      engine,
+      (struct event){.kind = EVENT_CREATE_GROUP, .argument = GROUP_TYPE_UNKNOWN, .name = "Volume"});
+  uint32_t disk = require(engine, (struct event){.kind = EVENT_CREATE_RESOURCE,
+                                                 .subject = group,
+                                                 .argument = TYPE_PHYSICAL_DISK,
+                                                 .name = "Disk"});
+  require(engine, (struct event){.kind = EVENT_ONLINE_GROUP, .subject = group});
+  pass(engine, UINT64_C(60) * SECOND);
+  require(engine, (struct event){.kind = EVENT_ADD_SHARED_VOLUME, .subject = disk});
+  return file_volume_of_disk(disk, 0);
+}
+
+/* An external switch on each host; two disks and a connected adapter in each VM. */
+static void add_devices(struct engine *engine) {
+  static struct hardware_edit edit;
+  uint32_t volume = add_shared_volume(engine);
+  hardware_edit_begin(&edit, CLUSTER_NONE);
+  for (uint32_t host = 0; host < HOSTS; host++) {
+    uint32_t device = hardware_edit_add(&edit, hardware_of_host(host), HW_SWITCH);
+    hardware_edit_set_text(&edit, device, HW_SWITCH_NAME, "Guests");
+    hardware_edit_set(&edit, device, HW_SWITCH_UPLINKS, 1);
+  }
+  require(engine, hardware_edit_event(&edit));
+  for (uint32_t vm = 0; vm < MACHINES; vm++) {
+    hardware_edit_begin(&edit, vm);
+    edit.defines = true;
+    uint32_t adapter = hardware_edit_add(&edit, hardware_of_vm(vm), HW_ADAPTER);
+    hardware_edit_set_text(&edit, adapter, HW_ADAPTER_SWITCH, "Guests");
+    for (uint32_t slot = 0; slot < 2; slot++) {
+      char path[64];
+      snprintf(path, sizeof path, "C:\\ClusterStorage\\Volume1\\%u.vhdx",
+               (unsigned)(2 * vm + slot));
+      uint32_t file = hardware_edit_add(&edit, HARDWARE_CLUSTER, HW_DISK_FILE);
+      hardware_edit_set_text(&edit, file, HW_DISK_FILE_PATH, path);
+      hardware_edit_set(&edit, file, HW_DISK_FILE_VOLUME, volume);
+      uint32_t drive = hardware_edit_add(&edit, hardware_of_vm(vm), HW_DRIVE);
+      hardware_edit_set(&edit, drive, HW_DRIVE_SLOT, slot);
+      hardware_edit_set(&edit, drive, HW_DRIVE_FILE, file);
+    }
+    require(engine, hardware_edit_event(&edit));
+  }
+}
+
 static void live_a_day(struct engine *engine, uint32_t day) {
   static const enum event_kind of_hosts[] = {EVENT_DRAIN_NODE, EVENT_RESUME_NODE,
                                              EVENT_HOST_CRASHED, EVENT_HOST_RETURNED};
@@ -100,7 +162,9 @@ int main(void) {
   add_hosts(engine);
   for (uint32_t vm = 0; vm < MACHINES; vm++)
     add_machine(engine, vm);
-  for (uint32_t day = 0; day < DAYS; day++) {
+  for (uint32_t day = 0; day < DAYS + DAYS_WITH_DEVICES; day++) {
+    if (day == DAYS)
+      add_devices(engine);
     if (day == DAYS / 3) /* as scenarios run, then as the trials of a study do */
       engine_leave_unreported(engine);
     live_a_day(engine, day);
