@@ -7,8 +7,6 @@
 #include "model/hardware/hardware_rows.h"
 #include "model/hardware/item.h"
 
-#define HARDWARE_CLUSTER ((uint32_t)HW_CLUSTER << HARDWARE_INDEX_BITS)
-
 static inline uint32_t hardware_of_host(uint32_t node) {
   return (uint32_t)HW_HOST << HARDWARE_INDEX_BITS | node;
 }

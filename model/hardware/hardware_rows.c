@@ -7,7 +7,8 @@
 enum { INDEX_SIZE_MIN = 1024 };
 
 static_assert((int)HW_ITEM_LIMIT <= (int)HARDWARE_COUNTS, "every item has a count");
-static_assert(HARDWARE_COUNTS < HARDWARE_PROPERTIES_MIN * HARDWARE_PER_PROPERTY,
+static_assert(HARDWARE_COUNTS + HARDWARE_LONG_BUCKETS <
+                  HARDWARE_PROPERTIES_MIN * HARDWARE_PER_PROPERTY,
               "the smallest index has buckets after its counts");
 
 static uint32_t *counts_of(const struct cluster *cluster) {

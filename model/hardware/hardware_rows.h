@@ -1,6 +1,7 @@
 #ifndef MODEL_HARDWARE_HARDWARE_ROWS_H
 #define MODEL_HARDWARE_HARDWARE_ROWS_H
 /* How hardware is stored: rows, shared texts, and two hash indexes.  Rules use hardware.h. */
+#include "model/hardware/item.h"
 #include "model/state/effects.h"
 
 enum {
@@ -10,7 +11,10 @@ enum {
   HARDWARE_CHANGES_MAX = CHANGES_MAX / 2,
   /* The index begins with a count of rows for each item.  Its buckets follow. */
   HARDWARE_COUNTS = 420,
+  HARDWARE_LONG_BUCKETS = 16, /* the first buckets; see hardware_rows_bucket() */
 };
+
+#define HARDWARE_CLUSTER ((uint32_t)HW_CLUSTER << HARDWARE_INDEX_BITS)
 
 /* False while every VM and host has the default hardware. */
 static inline bool hardware_is_used(const struct cluster *cluster) {
@@ -45,11 +49,16 @@ enum hardware_index { HARDWARE_BY_OWNER, HARDWARE_BY_VALUE };
 uint32_t hardware_rows_next(const struct cluster *cluster, enum hardware_index index, uint32_t item,
                             uint32_t key, uint32_t after);
 
-/* A device's number is not scrambled, so that the buckets of a VM's devices share cache lines. */
+/* The cluster owns every disk file, and all devices of a kind have the value 0. These long lists
+ * have buckets of their own, so that no other look-up has to walk through them.
+ * A device's number is not scrambled, so that the buckets of a VM's devices share cache lines. */
 static inline uint32_t hardware_rows_bucket(const struct cluster *cluster, uint32_t item,
                                             uint32_t key) {
+  enum { FIRST = HARDWARE_COUNTS + HARDWARE_LONG_BUCKETS };
+  if (key == 0 || key == HARDWARE_CLUSTER)
+    return HARDWARE_COUNTS + item % HARDWARE_LONG_BUCKETS;
   uint32_t base = key >> HARDWARE_INDEX_BITS == 0 ? key : key * UINT32_C(0x9E3779B9) >> 8;
-  return HARDWARE_COUNTS + (base + item) % (cluster->buckets[OBJECT_HARDWARE] - HARDWARE_COUNTS);
+  return FIRST + (base + item) % (cluster->buckets[OBJECT_HARDWARE] - FIRST);
 }
 
 /* hardware_rows_next() for HARDWARE_BY_OWNER, inline: a migration makes about a hundred look-ups.
