@@ -20,6 +20,12 @@ static const struct command_option option_table[] = {
      .quantity = QUANTITY_BIT_RATE, .least = 1, .help = "Speed of each network (default 10Gbit)."},
     {0}};
 
+static const struct command_option privacy_option_table[] = {
+    {"--anonymize", OPTION_FLAG(struct capture_settings, assumed.anonymize),
+     .help =
+         "Replaces names, and leaves out properties with texts, such as paths and command lines."},
+    {0}};
+
 static int capture(const struct backend *backend, const struct capture_assumptions *assumed,
                    struct text *text) {
   char error[600] = "";
@@ -29,6 +35,10 @@ static int capture(const struct backend *backend, const struct capture_assumptio
   if (text->failed)
     return complain("capture: out of memory");
   fputs(text_get(text), stdout);
+  (void)fflush(stdout); /* or the warning could land inside a line, where both streams are joined */
+  if (!assumed->anonymize)
+    (void)complain("capture: the scenario contains names, paths and command lines, which can "
+                   "include passwords; use --anonymize before you pass it on");
   if (outcome == CAPTURE_WHOLE)
     return EXIT_AS_EXPECTED;
   (void)complain("capture: only part of the cluster could be read; the output begins with a list "
@@ -38,7 +48,7 @@ static int capture(const struct backend *backend, const struct capture_assumptio
 
 static int capture_command(const struct command_line *line) {
   struct capture_settings settings = {.backend.kind = "win32",
-                                      .assumed = {"1TiB", "4GiB", "10Gbit"}};
+                                      .assumed = {"1TiB", "4GiB", "10Gbit", false}};
   struct text text = {0};
   int result = command_line_store(line, &settings);
   if (result == EXIT_AS_EXPECTED && !backend_option_is_win32(&settings.backend))
@@ -59,7 +69,8 @@ const struct subcommand capture_subcommand = {
         "Reads a running cluster through ClusAPI and prints a scenario that builds a simulated "
         "copy. It changes nothing. The exit code is 3 if only a part could be read.",
     .groups = {{"Real cluster", backend_option_table, offsetof(struct capture_settings, backend)},
-               {"Values that ClusAPI does not report", option_table, 0}},
+               {"Values that ClusAPI does not report", option_table, 0},
+               {"Output", privacy_option_table, 0}},
     .examples = {{"capture >cluster.scn", "Captures this computer's cluster."},
                  {"capture --cluster HVC01 --host-memory 512GiB >hvc01.scn",
                   "Captures another cluster, whose hosts have 512 GiB each."}},

@@ -5,6 +5,7 @@
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/reading/enumeration.h"
 #include "sim/scenario/reading/object_access.h"
+#include "sim/scenario/reading/object_opening.h"
 #include "sim/scenario/reading/unread.h"
 #include <string.h>
 
@@ -33,7 +34,7 @@ uint32_t reader_ask_group(const struct clusapi_table *api, HCLUSTER cluster, con
 }
 
 bool reader_is_core_group(const struct clusapi_table *api, HCLUSTER cluster, const WCHAR *name) {
-  HGROUP group = api->OpenClusterGroup(cluster, name);
+  HGROUP group = object_open_group(api, cluster, name);
   DWORD flags = 0, size = 0;
   bool core = group != NULL &&
               api->ClusterGroupControl(group, NULL, CLUSCTL_GROUP_GET_FLAGS, NULL, 0, &flags,
@@ -124,7 +125,7 @@ uint32_t reader_node_state(struct scenario *scenario, HCLUSTER cluster, const ch
   WCHAR wide[SCENARIO_NAME_UNITS];
   if (!scenario_wide(name, wide))
     return WIN32_CLUSTER_NODE_NOT_FOUND;
-  HNODE node = api->OpenClusterNode(cluster, wide);
+  HNODE node = object_open_node(api, cluster, wide);
   if (node == NULL)
     return unread_status(scenario, api->GetLastError(), "node", name);
   *state = api->GetClusterNodeState(node);
@@ -140,7 +141,7 @@ uint32_t reader_group(struct scenario *scenario, HCLUSTER cluster, const char *n
   DWORD units = SCENARIO_NAME_UNITS;
   if (!scenario_wide(name, wide))
     return WIN32_GROUP_NOT_FOUND;
-  HGROUP group = api->OpenClusterGroup(cluster, wide);
+  HGROUP group = object_open_group(api, cluster, wide);
   if (group == NULL)
     return unread_status(scenario, api->GetLastError(), "group", name);
   role->state = api->GetClusterGroupState(group, owner, &units);
@@ -185,7 +186,7 @@ uint32_t reader_resource(struct scenario *scenario, HCLUSTER cluster, const char
   size_t size = 0;
   if (!scenario_wide(name, wide))
     return WIN32_RESOURCE_NOT_FOUND;
-  HRESOURCE resource = api->OpenClusterResource(cluster, wide);
+  HRESOURCE resource = object_open_resource(api, cluster, wide);
   if (resource == NULL)
     return unread_status(scenario, api->GetLastError(), "resource", name);
   reading->state = api->GetClusterResourceState(resource, owner, &owner_units, group, &group_units);
@@ -292,7 +293,7 @@ static uint32_t visit_group(struct scenario *scenario, HCLUSTER cluster, const c
   WCHAR wide[SCENARIO_NAME_UNITS];
   if (!scenario_wide(group, wide))
     return WIN32_INVALID_PARAMETER;
-  HGROUP handle = api->OpenClusterGroup(cluster, wide);
+  HGROUP handle = object_open_group(api, cluster, wide);
   if (handle == NULL)
     return unread_status(scenario, api->GetLastError(), "group", group);
   HGROUPENUM list = api->ClusterGroupOpenEnum(handle, members);
@@ -311,21 +312,33 @@ uint32_t reader_preferred_owners(struct scenario *scenario, HCLUSTER cluster, co
   return visit_group(scenario, cluster, group, CLUSTER_GROUP_ENUM_NODES, visit, context);
 }
 
-static bool is_machine(struct scenario *scenario, HCLUSTER cluster, const char *name,
+struct wanted_type {
+  const char *type;
+  char *resource;
+};
+
+static bool is_of_type(struct scenario *scenario, HCLUSTER cluster, const char *name,
                        void *context) {
+  const struct wanted_type *wanted = context;
   struct resource_reading reading;
   if (reader_resource(scenario, cluster, name, &reading) != WIN32_SUCCESS ||
-      strcmp(reading.type, "Virtual Machine") != 0)
+      strcmp(reading.type, wanted->type) != 0)
     return true;
-  memcpy(context, name, strlen(name) + 1);
+  memcpy(wanted->resource, name, strlen(name) + 1);
   return false;
+}
+
+bool reader_resource_of_type(struct scenario *scenario, HCLUSTER cluster, const char *group,
+                             const char *type, char resource[NAME_BYTES_MAX]) {
+  resource[0] = '\0';
+  (void)visit_group(scenario, cluster, group, CLUSTER_GROUP_ENUM_CONTAINS, is_of_type,
+                    &(struct wanted_type){type, resource});
+  return resource[0] != '\0';
 }
 
 bool reader_vm_resource(struct scenario *scenario, HCLUSTER cluster, const char *group,
                         char resource[NAME_BYTES_MAX]) {
-  resource[0] = '\0';
-  (void)visit_group(scenario, cluster, group, CLUSTER_GROUP_ENUM_CONTAINS, is_machine, resource);
-  return resource[0] != '\0';
+  return reader_resource_of_type(scenario, cluster, group, "Virtual Machine", resource);
 }
 
 uint32_t reader_possible_owners(struct scenario *scenario, HCLUSTER cluster, const char *resource,
@@ -334,7 +347,7 @@ uint32_t reader_possible_owners(struct scenario *scenario, HCLUSTER cluster, con
   WCHAR wide[SCENARIO_NAME_UNITS];
   if (!scenario_wide(resource, wide))
     return WIN32_INVALID_PARAMETER;
-  HRESOURCE handle = api->OpenClusterResource(cluster, wide);
+  HRESOURCE handle = object_open_resource(api, cluster, wide);
   if (handle == NULL)
     return unread_status(scenario, api->GetLastError(), "resource", resource);
   HRESENUM list = api->ClusterResourceOpenEnum(handle, CLUSTER_RESOURCE_ENUM_NODES);
@@ -357,7 +370,7 @@ uint32_t reader_dependency(struct scenario *scenario, HCLUSTER cluster, const ch
   text[0] = '\0';
   if (!scenario_wide(resource, wide))
     return WIN32_RESOURCE_NOT_FOUND;
-  HRESOURCE handle = api->OpenClusterResource(cluster, wide);
+  HRESOURCE handle = object_open_resource(api, cluster, wide);
   if (handle == NULL)
     return unread_status(scenario, api->GetLastError(), "resource", resource);
   uint32_t status = api->GetClusterResourceDependencyExpression(handle, expression, &units);

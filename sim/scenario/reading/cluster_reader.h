@@ -75,7 +75,9 @@ uint32_t reader_possible_owners(struct scenario *scenario, HCLUSTER cluster, con
 uint32_t reader_dependency(struct scenario *scenario, HCLUSTER cluster, const char *resource,
                            char text[DEPENDENCY_TEXT_MAX]);
 
-/* The "Virtual Machine" resource of a group; false where it has none. */
+/* A group's first resource of a type, or of the type "Virtual Machine"; false where it has none. */
+bool reader_resource_of_type(struct scenario *scenario, HCLUSTER cluster, const char *group,
+                             const char *type, char resource[NAME_BYTES_MAX]);
 bool reader_vm_resource(struct scenario *scenario, HCLUSTER cluster, const char *group,
                         char resource[NAME_BYTES_MAX]);
 

@@ -1,5 +1,6 @@
 #include "sim/scenario/reading/object_access.h"
 #include "sim/scenario/reading/cluster_reader.h"
+#include "sim/scenario/reading/object_opening.h"
 #include "sim/scenario/reading/unread.h"
 #include "sim/text/text.h"
 #include <stdlib.h>
@@ -11,12 +12,18 @@
 
 #define OPEN_AND_SEND(type, open, close, control)                                                  \
   do {                                                                                             \
-    type handle = api->open(cluster, wide);                                                        \
+    type handle = open(api, cluster, wide);                                                        \
     if (handle == NULL)                                                                            \
       return api->GetLastError();                                                                  \
     status = SEND(api->control, handle);                                                           \
     (void)api->close(handle);                                                                      \
   } while (0)
+
+/* This function has no form with Ex. */
+static HGROUPSET open_group_set(const struct clusapi_table *api, HCLUSTER cluster,
+                                const WCHAR *name) {
+  return api->OpenClusterGroupSet(cluster, name);
+}
 
 uint32_t object_control(struct scenario *scenario, HCLUSTER cluster,
                         const struct object_name *object, HNODE called, uint32_t code,
@@ -29,22 +36,22 @@ uint32_t object_control(struct scenario *scenario, HCLUSTER cluster,
     wide[0] = 0; /* nothing has an empty name */
   switch (object->object) {
   case CONTROL_OBJECT_RESOURCE:
-    OPEN_AND_SEND(HRESOURCE, OpenClusterResource, CloseClusterResource, ClusterResourceControl);
+    OPEN_AND_SEND(HRESOURCE, object_open_resource, CloseClusterResource, ClusterResourceControl);
     break;
   case CONTROL_OBJECT_GROUP:
-    OPEN_AND_SEND(HGROUP, OpenClusterGroup, CloseClusterGroup, ClusterGroupControl);
+    OPEN_AND_SEND(HGROUP, object_open_group, CloseClusterGroup, ClusterGroupControl);
     break;
   case CONTROL_OBJECT_NODE:
-    OPEN_AND_SEND(HNODE, OpenClusterNode, CloseClusterNode, ClusterNodeControl);
+    OPEN_AND_SEND(HNODE, object_open_node, CloseClusterNode, ClusterNodeControl);
     break;
   case CONTROL_OBJECT_GROUPSET:
-    OPEN_AND_SEND(HGROUPSET, OpenClusterGroupSet, CloseClusterGroupSet, ClusterGroupSetControl);
+    OPEN_AND_SEND(HGROUPSET, open_group_set, CloseClusterGroupSet, ClusterGroupSetControl);
     break;
   case CONTROL_OBJECT_NETWORK:
-    OPEN_AND_SEND(HNETWORK, OpenClusterNetwork, CloseClusterNetwork, ClusterNetworkControl);
+    OPEN_AND_SEND(HNETWORK, object_open_network, CloseClusterNetwork, ClusterNetworkControl);
     break;
   case CONTROL_OBJECT_NETINTERFACE:
-    OPEN_AND_SEND(HNETINTERFACE, OpenClusterNetInterface, CloseClusterNetInterface,
+    OPEN_AND_SEND(HNETINTERFACE, object_open_interface, CloseClusterNetInterface,
                   ClusterNetInterfaceControl);
     break;
   case CONTROL_OBJECT_RESOURCE_TYPE:

@@ -3,6 +3,7 @@
 #include "model/reports/describe.h"
 #include "model/resources/resource.h"
 #include "sim/scenario/reading/cluster_reader.h"
+#include "sim/scenario/reading/object_opening.h"
 #include "sim/scenario/reading/unread.h"
 #include "sim/scenario/real_cluster/capture_state.h"
 #include "sim/scenario/real_cluster/real_cluster.h"
@@ -13,56 +14,66 @@
 
 /* --- lines --- */
 
-void capture_quote(struct text *line, const char *value) {
-  text_add(line, "\"");
-  for (; *value != '\0'; value++)
-    text_add_n(line, *value == '"' ? "\"\"" : value, *value == '"' ? 2 : 1);
-  text_add(line, "\"");
-}
-
-static void write_down(struct capture *capture, const char *line) {
-  const char *output = text_get(&capture->twin.output);
-  if (capture->twin.refused) {
-    text_format(capture->text, "# refused: %s\n#   %.*s\n", line, (int)strcspn(output, "\n"),
-                output);
-    return;
-  }
-  text_format(capture->text, "%s\n", line);
-  if (output[0] != '\0')
-    text_format(capture->text, "----\n%s\n", output);
-}
-
 void capture_line(struct capture *capture, const char *format, ...) {
   static char line[WORDS_TEXT_MAX];
-  struct scenario *twin = &capture->twin;
   va_list arguments;
   if (capture->failed)
     return;
   va_start(arguments, format);
-  int length = vsnprintf(line, sizeof line, format, arguments);
+  (void)vsnprintf(line, sizeof line, format, arguments);
   va_end(arguments);
-  text_clear(&twin->output);
-  twin->issued = false;
-  twin->started_at = twin->world == NULL ? 0 : world_now(twin->world);
-  if (length < 0 || length > WORDS_TEXT_MAX / 2)
-    text_format(capture->text, "# left out, because it is too long for a line: %.60s...\n", line);
-  else if (!scenario_execute(twin, line))
-    capture->failed = true;
-  else
-    write_down(capture, line);
+  capture->failed = twin_line(&capture->twin, line, capture->text) == TWIN_INVALID;
 }
 
+/* --- lists --- */
+
+static bool note_volume(struct scenario *scenario, HCLUSTER cluster, const char *name,
+                        void *context) {
+  struct capture *capture = context;
+  struct resource_reading volume;
+  if (reader_resource(scenario, cluster, name, &volume) == WIN32_SUCCESS) {
+    string_list_add(&capture->volumes, name);
+    string_list_add(&capture->volume_groups, volume.group);
+  }
+  return true;
+}
+
+struct visiting {
+  struct capture *capture;
+  reader_visit *put;
+  const struct string_list *skipped;
+};
+
+static bool visit_unless_skipped(struct scenario *scenario, HCLUSTER cluster, const char *name,
+                                 void *context) {
+  const struct visiting *visiting = context;
+  for (const char *one = NULL; (one = string_list_next(visiting->skipped, one)) != NULL;)
+    if (object_name_equal(one, name))
+      return true;
+  return visiting->put(scenario, cluster, name, visiting->capture);
+}
+
+/* ClusterEnum may or may not list shared volumes among the groups and resources.  They are always
+ * visited last, so that the capture is the same in both cases. */
 void capture_each(struct capture *capture, DWORD kind, reader_visit *put) {
+  static const struct string_list none = {0};
+  struct visiting visiting = {capture, put,
+                              kind == CLUSTER_ENUM_GROUP      ? &capture->volume_groups
+                              : kind == CLUSTER_ENUM_RESOURCE ? &capture->volumes
+                                                              : &none};
   if (!capture->failed)
-    reader_each(&capture->real, capture->cluster, kind, put, capture);
+    reader_each(&capture->real, capture->cluster, kind, visit_unless_skipped, &visiting);
+  for (const char *one = NULL;
+       !capture->failed && (one = string_list_next(visiting.skipped, one)) != NULL;)
+    (void)put(&capture->real, capture->cluster, one, capture);
 }
 
-bool capture_add_name(struct scenario *scenario, HCLUSTER cluster, const char *name,
+bool capture_add_node(struct scenario *scenario, HCLUSTER cluster, const char *name,
                       void *context) {
-  struct text *text = context;
-  (void)scenario;
+  struct capture_nodes *nodes = context;
   (void)cluster;
-  text_format(text, "%s%s", text->used > 0 ? "," : "", name);
+  text_format(&nodes->names, "%s%s", nodes->names.used > 0 ? "," : "",
+              scenario == &nodes->capture->real ? TWIN_NAME(nodes->capture, NODE, name) : name);
   return true;
 }
 
@@ -70,10 +81,9 @@ bool capture_add_name(struct scenario *scenario, HCLUSTER cluster, const char *n
 
 static bool put_host(struct scenario *scenario, HCLUSTER cluster, const char *name, void *context) {
   struct capture *capture = context;
-  char quoted[WORDS_QUOTED_ROOM];
   (void)scenario;
   (void)cluster;
-  capture_line(capture, "host %s memory=%s", words_quoted(name, quoted),
+  capture_line(capture, "host %s memory=%s", TWIN_WORD(capture, NODE, name),
                capture->assumed->host_memory);
   return !capture->failed;
 }
@@ -82,13 +92,12 @@ static bool put_network(struct scenario *scenario, HCLUSTER cluster, const char 
                         void *context) {
   struct capture *capture = context;
   const struct object_name network = {CONTROL_OBJECT_NETWORK, name};
-  char quoted[WORDS_QUOTED_ROOM];
   uint64_t metric = 0;
   if (object_number(scenario, cluster, &network, false, "Metric", &metric) == WIN32_SUCCESS)
-    capture_line(capture, "network %s bandwidth=%s metric=%llu", words_quoted(name, quoted),
+    capture_line(capture, "network %s bandwidth=%s metric=%llu", TWIN_WORD(capture, NETWORK, name),
                  capture->assumed->bandwidth, (unsigned long long)metric);
   else
-    capture_line(capture, "network %s bandwidth=%s", words_quoted(name, quoted),
+    capture_line(capture, "network %s bandwidth=%s", TWIN_WORD(capture, NETWORK, name),
                  capture->assumed->bandwidth);
   return !capture->failed;
 }
@@ -96,14 +105,14 @@ static bool put_network(struct scenario *scenario, HCLUSTER cluster, const char 
 static bool put_machine(struct scenario *scenario, HCLUSTER cluster, const char *name,
                         void *context) {
   struct capture *capture = context;
-  char resource[NAME_BYTES_MAX], quoted[WORDS_QUOTED_ROOM], host[WORDS_QUOTED_ROOM];
+  char resource[NAME_BYTES_MAX];
   struct resource_reading machine;
   if (!reader_vm_resource(scenario, cluster, name, resource) ||
       reader_resource(scenario, cluster, resource, &machine) != WIN32_SUCCESS)
     return true;
   capture_line(
-      capture, "vm %s on %s memory=%s%s", words_quoted(name, quoted),
-      words_quoted(machine.owner, host), capture->assumed->machine_memory,
+      capture, "vm %s on %s memory=%s%s", TWIN_WORD(capture, GROUP, name),
+      TWIN_WORD(capture, NODE, machine.owner), capture->assumed->machine_memory,
       machine.state == RESOURCE_ONLINE || machine.state == RESOURCE_ONLINE_PENDING ? "" : " off");
   return !capture->failed;
 }
@@ -113,8 +122,9 @@ static bool put_machine(struct scenario *scenario, HCLUSTER cluster, const char 
 static bool has_name(const struct capture *capture) {
   const struct clusapi_table *api = capture->real.backend.api;
   WCHAR wide[SCENARIO_NAME_UNITS];
-  HRESOURCE name =
-      scenario_wide("Cluster Name", wide) ? api->OpenClusterResource(capture->cluster, wide) : NULL;
+  HRESOURCE name = scenario_wide("Cluster Name", wide)
+                       ? object_open_resource(api, capture->cluster, wide)
+                       : NULL;
   if (name == NULL)
     return api->GetLastError() != WIN32_RESOURCE_NOT_FOUND;
   (void)api->CloseClusterResource(name);
@@ -139,16 +149,16 @@ static void put_cluster(struct capture *capture) {
   const struct clusapi_table *api = capture->real.backend.api;
   WCHAR wide[SCENARIO_NAME_UNITS];
   DWORD units = SCENARIO_NAME_UNITS;
-  char name[NAME_BYTES_MAX] = "LAB", quoted[WORDS_QUOTED_ROOM];
-  struct text nodes = {0};
+  char name[NAME_BYTES_MAX] = "LAB";
+  struct capture_nodes nodes = {.capture = capture};
   if (unread_status(&capture->real,
                     api->GetClusterInformation(capture->cluster, wide, &units, NULL),
                     "name of the cluster", NULL) == WIN32_SUCCESS)
     scenario_narrow(wide, name);
-  reader_each(&capture->real, capture->cluster, CLUSTER_ENUM_NODE, capture_add_name, &nodes);
-  capture_line(capture, "New-Cluster -Name %s -Node %s%s", words_quoted(name, quoted),
-               text_get(&nodes), access_point_of(capture));
-  text_free(&nodes);
+  reader_each(&capture->real, capture->cluster, CLUSTER_ENUM_NODE, capture_add_node, &nodes);
+  capture_line(capture, "New-Cluster -Name %s -Node %s%s", TWIN_WORD(capture, CLUSTER, name),
+               text_get(&nodes.names), access_point_of(capture));
+  text_free(&nodes.names);
 }
 
 /* --- the whole --- */
@@ -158,6 +168,7 @@ static void put_all(struct capture *capture) {
   capture_line(capture, "level %s", functional_level(capture->real.level)->name);
   capture_each(capture, CLUSTER_ENUM_NODE, put_host);
   capture_each(capture, CLUSTER_ENUM_NETWORK, put_network);
+  capture_each(capture, CLUSTER_ENUM_SHARED_VOLUME_RESOURCE, note_volume);
   capture_each(capture, CLUSTER_ENUM_GROUP, put_machine);
   put_cluster(capture);
   capture_roles(capture);
@@ -200,6 +211,18 @@ static bool run(struct capture *capture, const struct backend *real, char *error
   return !capture->failed;
 }
 
+/* The notes on what could not be read contain names, so an anonymized capture only counts them. */
+static void put_unread(struct capture *capture, struct text *text) {
+  size_t count = 0;
+  if (!capture->aliases.wanted) {
+    unread_print(&capture->real, "#   ", text);
+    return;
+  }
+  for (const char *at = text_get(&capture->real.unread); *at != '\0'; at++)
+    count += *at == '\n';
+  text_format(text, "#   %zu in all; a capture without --anonymize names them\n", count);
+}
+
 /* What is missing stands above everything else. */
 static enum capture_outcome put_together(struct capture *capture, struct text *text) {
   bool partial = capture->real.unread.used > 0 || capture->real.unread.failed;
@@ -207,11 +230,20 @@ static enum capture_outcome put_together(struct capture *capture, struct text *t
       text,
       "# A running cluster, captured through ClusAPI. The memory of hosts and virtual machines\n# "
       "and the bandwidth of networks are assumed, because ClusAPI does not report them.\n");
-  if (partial)
+  text_add(text, "# Not captured: sites, racks and chassis, and the volume that holds each VM.\n"
+                 "# Export-WsfcsimInventory.ps1 reads these, and the hardware.\n");
+  text_add(
+      text,
+      capture->aliases.wanted
+          ? "# Anonymized: names are replaced, and properties with texts are left out.\n"
+          : "# This file contains names, paths and command lines, which can include passwords.\n");
+  if (partial) {
     text_add(text, "# This capture is incomplete. These items could not be read:\n");
-  unread_print(&capture->real, "#   ", text);
+    put_unread(capture, text);
+  }
   text_add(text, text_get(capture->text));
-  text->failed = text->failed || capture->text->failed;
+  text->failed = text->failed || capture->text->failed || capture->aliases.failed ||
+                 capture->volumes.items.failed || capture->volume_groups.items.failed;
   return partial ? CAPTURE_PARTIAL : CAPTURE_WHOLE;
 }
 
@@ -225,6 +257,7 @@ enum capture_outcome capture_cluster(const struct backend *real,
     return CAPTURE_FAILED;
   }
   capture->assumed = assumed;
+  capture->aliases.wanted = assumed->anonymize;
   capture->text = &lines;
   enum capture_outcome outcome =
       run(capture, real, error, room) ? put_together(capture, text) : CAPTURE_FAILED;
@@ -233,6 +266,9 @@ enum capture_outcome capture_cluster(const struct backend *real,
     world_destroy(capture->twin.world);
   }
   text_free(&lines);
+  capture_aliases_free(&capture->aliases);
+  string_list_free(&capture->volumes);
+  string_list_free(&capture->volume_groups);
   text_free(&capture->twin.output);
   text_free(&capture->real.output);
   text_free(&capture->real.unread);

@@ -9,9 +9,11 @@
 #include "sim/text/text.h"
 #include <stdbool.h>
 
-/* What ClusAPI does not tell, as the scenario language writes it: "1TiB", "10Gbit". */
+/* What ClusAPI does not tell, as the scenario language writes it ("1TiB", "10Gbit"), and what the
+ * capture may tell. */
 struct capture_assumptions {
   const char *host_memory, *machine_memory, *bandwidth;
+  bool anonymize; /* replaces names, and leaves out texts */
 };
 
 enum capture_outcome {

@@ -10,9 +10,8 @@ struct rule_of {
 
 static void put_group(const char *name, void *context) {
   const struct rule_of *rule = context;
-  char group[WORDS_QUOTED_ROOM];
   capture_line(rule->capture, "Add-ClusterGroupToAffinityRule -Groups %s -Name %s",
-               words_quoted(name, group), rule->quoted);
+               TWIN_WORD(rule->capture, GROUP, name), rule->quoted);
 }
 
 static void put_rule(const char *name, void *context) {
@@ -31,7 +30,8 @@ static void put_rule(const char *name, void *context) {
   }
   if (type == AFFINITY_RULE_NONE || type >= AFFINITY_RULE_TYPE_COUNT)
     type = AFFINITY_RULE_SAME_NODE; /* the cmdlet makes none of these */
-  capture_line(capture, "New-ClusterAffinityRule -Name %s -RuleType %s", words_quoted(name, quoted),
+  capture_line(capture, "New-ClusterAffinityRule -Name %s -RuleType %s",
+               words_quoted(TWIN_NAME(capture, AFFINITYRULE, name), quoted),
                affinity_rule_type_name((enum affinity_rule_type)type));
   struct rule_of rule = {capture, quoted};
   object_each_text(&groups, put_group, &rule);

@@ -3,21 +3,42 @@
 #include "model/reports/describe.h"
 #include "model/resources/resource.h"
 #include "sim/scenario/real_cluster/capture_state.h"
+#include <stdio.h>
 #include <string.h>
 
 /* --- groups and resources --- */
 
+/* Gives a resource of a VM's role the name that it has on the real cluster.  Virtual Machine
+ * Manager and administrators choose other names than "Virtual Machine ROLE". */
+static void keep_name(struct capture *capture, const char *group, const char *type) {
+  char real[NAME_BYTES_MAX], twin[2 * NAME_BYTES_MAX];
+  char from[WORDS_QUOTED_ROOM], to[WORDS_QUOTED_ROOM];
+  (void)snprintf(twin, sizeof twin, "%s %s", type, TWIN_NAME(capture, GROUP, group));
+  if (!reader_resource_of_type(&capture->real, capture->cluster, group, type, real))
+    return;
+  if (capture->aliases.wanted)
+    capture_alias_set(&capture->aliases, CONTROL_OBJECT_RESOURCE, real, twin);
+  else if (strcmp(real, twin) != 0)
+    capture_line(capture, "(Get-ClusterResource %s).Name = %s", words_quoted(twin, from),
+                 words_quoted(real, to));
+}
+
 static bool put_role(struct scenario *scenario, HCLUSTER cluster, const char *name, void *context) {
   struct capture *capture = context;
-  char resource[NAME_BYTES_MAX], quoted[WORDS_QUOTED_ROOM];
-  if (reader_vm_resource(scenario, cluster, name, resource))
-    capture_line(capture, "Add-ClusterVirtualMachineRole -VMName %s", words_quoted(name, quoted));
+  char resource[NAME_BYTES_MAX];
+  if (!reader_vm_resource(scenario, cluster, name, resource))
+    return true;
+  capture_line(capture, "Add-ClusterVirtualMachineRole -VMName %s",
+               TWIN_WORD(capture, GROUP, name));
+  keep_name(capture, name, "Virtual Machine");
+  keep_name(capture, name, "Virtual Machine Configuration");
   return !capture->failed;
 }
 
 static bool exists(struct capture *capture, const char *group) {
   struct role role;
-  return reader_group(&capture->twin, capture->twin_cluster, group, &role) == WIN32_SUCCESS;
+  return reader_group(&capture->twin, capture->twin_cluster, TWIN_NAME(capture, GROUP, group),
+                      &role) == WIN32_SUCCESS;
 }
 
 /* Groups that Windows itself makes have types below 100 (clusapi.h CLUSGROUP_TYPE).  New-Cluster
@@ -32,13 +53,13 @@ static bool is_own(struct scenario *scenario, HCLUSTER cluster, const char *grou
 static bool put_group(struct scenario *scenario, HCLUSTER cluster, const char *name,
                       void *context) {
   struct capture *capture = context;
-  char quoted[WORDS_QUOTED_ROOM];
   if (exists(capture, name))
     return true;
   if (is_own(scenario, cluster, name))
-    text_format(capture->text, "# left out: %s, a group of the cluster itself\n", name);
+    text_format(capture->text, "# left out: %s, a group of the cluster itself\n",
+                TWIN_NAME(capture, GROUP, name));
   else
-    capture_line(capture, "Add-ClusterGroup -Name %s", words_quoted(name, quoted));
+    capture_line(capture, "Add-ClusterGroup -Name %s", TWIN_WORD(capture, GROUP, name));
   return !capture->failed;
 }
 
@@ -46,56 +67,84 @@ static bool put_resource(struct scenario *scenario, HCLUSTER cluster, const char
                          void *context) {
   struct capture *capture = context;
   struct resource_reading resource, twin;
-  char quoted[WORDS_QUOTED_ROOM], group[WORDS_QUOTED_ROOM], type[WORDS_QUOTED_ROOM];
+  char type[WORDS_QUOTED_ROOM];
   if (reader_resource(scenario, cluster, name, &resource) != WIN32_SUCCESS ||
       !exists(capture, resource.group) ||
-      reader_resource(&capture->twin, capture->twin_cluster, name, &twin) == WIN32_SUCCESS)
+      reader_resource(&capture->twin, capture->twin_cluster, TWIN_NAME(capture, RESOURCE, name),
+                      &twin) == WIN32_SUCCESS)
     return true;
   capture_resource_type(capture, resource.type);
   capture_line(capture, "Add-ClusterResource -Name %s -Group %s -ResourceType %s",
-               words_quoted(name, quoted), words_quoted(resource.group, group),
-               words_quoted(resource.type, type));
+               TWIN_WORD(capture, RESOURCE, name), TWIN_WORD(capture, GROUP, resource.group),
+               words_quoted(capture_type_name(capture, resource.type), type));
   return !capture->failed;
+}
+
+/* A name in a dependency expression ends at the bracket before "and", "or" or the end. */
+static const char *end_of_provider(const char *name) {
+  for (const char *end = strchr(name, ']'); end != NULL; end = strchr(end + 1, ']')) {
+    const char *next = end + 1 + strspn(end + 1, ") ");
+    if (*next == '\0' || strncmp(next, "and ", 4) == 0 || strncmp(next, "or ", 3) == 0)
+      return end;
+  }
+  return name + strlen(name);
+}
+
+static void add_with_twin_names(struct capture *capture, const char *expression, struct text *out) {
+  for (const char *open = NULL; (open = strchr(expression, '[')) != NULL;) {
+    char name[NAME_BYTES_MAX];
+    text_add_n(out, expression, (size_t)(open + 1 - expression));
+    expression = end_of_provider(open + 1);
+    (void)snprintf(name, sizeof name, "%.*s", (int)(expression - open - 1), open + 1);
+    text_add(out, TWIN_NAME(capture, RESOURCE, name));
+  }
+  text_add(out, expression);
 }
 
 static bool put_dependency(struct scenario *scenario, HCLUSTER cluster, const char *name,
                            void *context) {
   static char real[DEPENDENCY_TEXT_MAX], twin[DEPENDENCY_TEXT_MAX];
   struct capture *capture = context;
-  char quoted[WORDS_QUOTED_ROOM];
-  struct text expression = {0};
-  if (reader_dependency(&capture->twin, capture->twin_cluster, name, twin) == WIN32_SUCCESS &&
-      reader_dependency(scenario, cluster, name, real) == WIN32_SUCCESS &&
-      strcmp(real, twin) != 0) {
-    capture_quote(&expression, real);
+  struct text expression = {0}, quoted = {0};
+  if (reader_dependency(&capture->twin, capture->twin_cluster, TWIN_NAME(capture, RESOURCE, name),
+                        twin) != WIN32_SUCCESS ||
+      reader_dependency(scenario, cluster, name, real) != WIN32_SUCCESS)
+    return true;
+  if (capture->aliases.wanted)
+    add_with_twin_names(capture, real, &expression);
+  else
+    text_add(&expression, real);
+  twin_quote(&quoted, text_get(&expression));
+  if (strcmp(text_get(&expression), twin) != 0)
     capture_line(capture, "Set-ClusterResourceDependency -Resource %s -Dependency %s",
-                 words_quoted(name, quoted), text_get(&expression));
-  }
+                 TWIN_WORD(capture, RESOURCE, name), text_get(&quoted));
   text_free(&expression);
+  text_free(&quoted);
   return !capture->failed;
 }
 
-typedef uint32_t owners_reader(struct scenario *scenario, HCLUSTER cluster, const char *name,
-                               reader_visit *visit, void *context);
-
-static void put_owners(struct capture *capture, owners_reader *read, const char *parameter,
-                       const char *name) {
-  struct text real = {0}, twin = {0};
+static void put_owners(struct capture *capture, enum control_object kind, const char *name) {
+  bool is_group = kind == CONTROL_OBJECT_GROUP;
+  uint32_t (*read)(struct scenario *, HCLUSTER, const char *, reader_visit *, void *) =
+      is_group ? reader_preferred_owners : reader_possible_owners;
+  const char *alias = capture_alias(&capture->aliases, kind, name);
+  struct capture_nodes real = {.capture = capture}, twin = {.capture = capture};
   char quoted[WORDS_QUOTED_ROOM];
-  if (read(&capture->twin, capture->twin_cluster, name, capture_add_name, &twin) == WIN32_SUCCESS &&
-      read(&capture->real, capture->cluster, name, capture_add_name, &real) == WIN32_SUCCESS &&
-      real.used > 0 && strcmp(text_get(&real), text_get(&twin)) != 0)
-    capture_line(capture, "Set-ClusterOwnerNode -%s %s -Owners %s", parameter,
-                 words_quoted(name, quoted), text_get(&real));
-  text_free(&real);
-  text_free(&twin);
+  if (read(&capture->twin, capture->twin_cluster, alias, capture_add_node, &twin) ==
+          WIN32_SUCCESS &&
+      read(&capture->real, capture->cluster, name, capture_add_node, &real) == WIN32_SUCCESS &&
+      real.names.used > 0 && strcmp(text_get(&real.names), text_get(&twin.names)) != 0)
+    capture_line(capture, "Set-ClusterOwnerNode -%s %s -Owners %s", is_group ? "Group" : "Resource",
+                 words_quoted(alias, quoted), text_get(&real.names));
+  text_free(&real.names);
+  text_free(&twin.names);
 }
 
 static bool put_preferred(struct scenario *scenario, HCLUSTER cluster, const char *name,
                           void *context) {
   (void)scenario;
   (void)cluster;
-  put_owners(context, reader_preferred_owners, "Group", name);
+  put_owners(context, CONTROL_OBJECT_GROUP, name);
   return true;
 }
 
@@ -103,7 +152,7 @@ static bool put_possible(struct scenario *scenario, HCLUSTER cluster, const char
                          void *context) {
   (void)scenario;
   (void)cluster;
-  put_owners(context, reader_possible_owners, "Resource", name);
+  put_owners(context, CONTROL_OBJECT_RESOURCE, name);
   return true;
 }
 
@@ -113,14 +162,14 @@ static bool put_state_of_group(struct scenario *scenario, HCLUSTER cluster, cons
                                void *context) {
   struct capture *capture = context;
   struct role real, twin;
-  char quoted[WORDS_QUOTED_ROOM], owner[WORDS_QUOTED_ROOM];
   if (reader_group(scenario, cluster, name, &real) != WIN32_SUCCESS ||
-      reader_group(&capture->twin, capture->twin_cluster, name, &twin) != WIN32_SUCCESS)
+      reader_group(&capture->twin, capture->twin_cluster, TWIN_NAME(capture, GROUP, name), &twin) !=
+          WIN32_SUCCESS)
     return true;
-  (void)words_quoted(name, quoted);
-  if (strcmp(real.owner, twin.owner) != 0)
+  const char *quoted = TWIN_WORD(capture, GROUP, name);
+  if (strcmp(TWIN_NAME(capture, NODE, real.owner), twin.owner) != 0)
     capture_line(capture, "Move-ClusterGroup -Name %s -Node %s", quoted,
-                 words_quoted(real.owner, owner));
+                 TWIN_WORD(capture, NODE, real.owner));
   bool up = real.state == GROUP_ONLINE || real.state == GROUP_PARTIAL_ONLINE ||
             real.state == GROUP_PENDING;
   if (up && twin.state == GROUP_OFFLINE)
@@ -139,34 +188,35 @@ static bool put_state_of_resource(struct scenario *scenario, HCLUSTER cluster, c
                                   void *context) {
   struct capture *capture = context;
   struct resource_reading real, twin;
-  char quoted[WORDS_QUOTED_ROOM];
   if (reader_resource(scenario, cluster, name, &real) != WIN32_SUCCESS ||
-      reader_resource(&capture->twin, capture->twin_cluster, name, &twin) != WIN32_SUCCESS ||
+      reader_resource(&capture->twin, capture->twin_cluster, TWIN_NAME(capture, RESOURCE, name),
+                      &twin) != WIN32_SUCCESS ||
       real.state == twin.state)
     return true;
   if (real.state == RESOURCE_OFFLINE || real.state == RESOURCE_OFFLINE_PENDING)
-    capture_line(capture, "Stop-ClusterResource -Name %s", words_quoted(name, quoted));
+    capture_line(capture, "Stop-ClusterResource -Name %s", TWIN_WORD(capture, RESOURCE, name));
   else if (real.state == RESOURCE_ONLINE && twin.state == RESOURCE_OFFLINE &&
            is_offline_group(scenario, cluster, real.group))
-    capture_line(capture, "Start-ClusterResource -Name %s", words_quoted(name, quoted));
+    capture_line(capture, "Start-ClusterResource -Name %s", TWIN_WORD(capture, RESOURCE, name));
   else
-    text_format(capture->text, "# left out: %s is %s\n", name, describe_resource_state(real.state));
+    text_format(capture->text, "# left out: %s is %s\n", TWIN_NAME(capture, RESOURCE, name),
+                describe_resource_state(real.state));
   return !capture->failed;
 }
 
 static bool put_state_of_node(struct scenario *scenario, HCLUSTER cluster, const char *name,
                               void *context) {
   struct capture *capture = context;
-  char quoted[WORDS_QUOTED_ROOM];
   int64_t state = 0;
   if (reader_node_state(scenario, cluster, name, &state) != WIN32_SUCCESS)
     return true;
   if (state == ClusterNodePaused)
-    capture_line(capture, "Suspend-ClusterNode -Name %s", words_quoted(name, quoted));
+    capture_line(capture, "Suspend-ClusterNode -Name %s", TWIN_WORD(capture, NODE, name));
   else if (state == ClusterNodeDown)
-    capture_line(capture, "Stop-ClusterNode -Name %s", words_quoted(name, quoted));
+    capture_line(capture, "Stop-ClusterNode -Name %s", TWIN_WORD(capture, NODE, name));
   else if (state != ClusterNodeUp)
-    text_format(capture->text, "# left out: %s is %s\n", name, describe_node_state(state));
+    text_format(capture->text, "# left out: %s is %s\n", TWIN_NAME(capture, NODE, name),
+                describe_node_state(state));
   return !capture->failed;
 }
 
@@ -193,10 +243,9 @@ void capture_states(struct capture *capture) {
 static bool put_volume(struct scenario *scenario, HCLUSTER cluster, const char *name,
                        void *context) {
   struct capture *capture = context;
-  char quoted[WORDS_QUOTED_ROOM];
   (void)scenario;
   (void)cluster;
-  capture_line(capture, "Add-ClusterSharedVolume -Name %s", words_quoted(name, quoted));
+  capture_line(capture, "Add-ClusterSharedVolume -Name %s", TWIN_WORD(capture, RESOURCE, name));
   return !capture->failed;
 }
 

@@ -49,9 +49,38 @@ static bool write_value(const struct property_item *item, struct text *text) {
     object_join_texts(item, ",", &value);
   else
     object_value_text(item, &value);
-  capture_quote(text, text_get(&value));
+  twin_quote(text, text_get(&value));
   text_free(&value);
   return item->syntax == PROPERTY_SYNTAX_MULTI_SZ || item->syntax == PROPERTY_SYNTAX_SZ;
+}
+
+struct class_list {
+  struct capture *capture;
+  struct text aliases;
+};
+
+static void add_class(const char *name, void *context) {
+  struct class_list *list = context;
+  text_format(&list->aliases, "%s%s", list->aliases.used > 0 ? "," : "",
+              capture_alias(&list->capture->aliases, ALIAS_OF_CLASS, name));
+}
+
+/* An anonymized capture has only numbers of properties that the twin knows, and the anti-affinity
+ * classes, because they decide where roles run. */
+static bool is_withheld(struct capture *capture, const char *name, const struct property_item *item,
+                        bool is_known) {
+  struct class_list classes = {.capture = capture};
+  if (!capture->aliases.wanted)
+    return false;
+  if (object_name_equal(item->name, "AntiAffinityClassNames") && is_known &&
+      item->syntax == PROPERTY_SYNTAX_MULTI_SZ)
+    object_each_text(item, add_class, &classes);
+  if (classes.aliases.used > 0)
+    capture_line(capture, "(Get-ClusterGroup %s).AntiAffinityClassNames = \"%s\"", name,
+                 text_get(&classes.aliases));
+  text_free(&classes.aliases);
+  return !is_known ||
+         (item->syntax != PROPERTY_SYNTAX_DWORD && item->syntax != PROPERTY_SYNTAX_ULARGE_INTEGER);
 }
 
 static void set(struct capture *capture, const char *giver, const char *name, bool is_private,
@@ -76,11 +105,16 @@ static void compare(struct capture *capture, const struct object_name *object, c
   struct property_cursor cursor;
   struct property_item item, other;
   char name[WORDS_QUOTED_ROOM] = "";
-  if (object->name != NULL)
-    (void)words_quoted(object->name, name);
+  struct object_name alias = *object;
+  if (object->name != NULL) {
+    alias.name = object->object == CONTROL_OBJECT_RESOURCE_TYPE
+                     ? capture_type_name(capture, object->name)
+                     : capture_alias(&capture->aliases, object->object, object->name);
+    (void)words_quoted(alias.name, name);
+  }
   if (object_writable_list(&capture->real, capture->cluster, object, is_private, &real) !=
           WIN32_SUCCESS ||
-      object_writable_list(&capture->twin, capture->twin_cluster, object, is_private, &twin) !=
+      object_writable_list(&capture->twin, capture->twin_cluster, &alias, is_private, &twin) !=
           WIN32_SUCCESS)
     return;
   uint32_t status = property_cursor_begin(real.bytes, real.size, &cursor);
@@ -91,7 +125,7 @@ static void compare(struct capture *capture, const struct object_name *object, c
     bool known = find_item(&twin, item.name, &other);
     bool same = known && other.syntax == item.syntax && other.size == item.size &&
                 memcmp(other.data, item.data, item.size) == 0;
-    if (!same)
+    if (!same && !is_withheld(capture, name, &item, known))
       set(capture, giver, name, is_private, &item, known);
   }
 }
@@ -147,10 +181,11 @@ struct set_list {
 
 static void put_in_set(const char *name, void *context) {
   const struct set_list *list = context;
-  char set[WORDS_QUOTED_ROOM], quoted[WORDS_QUOTED_ROOM];
-  capture_line(list->capture, "%s -Name %s %s %s", list->format, words_quoted(list->set, set),
-               strstr(list->format, "Dependency") != NULL ? "-Provider" : "-Group",
-               words_quoted(name, quoted));
+  struct capture *capture = list->capture;
+  bool is_provider = strstr(list->format, "Dependency") != NULL;
+  capture_line(capture, "%s -Name %s %s %s", list->format, TWIN_WORD(capture, GROUPSET, list->set),
+               is_provider ? "-Provider" : "-Group",
+               is_provider ? TWIN_WORD(capture, GROUPSET, name) : TWIN_WORD(capture, GROUP, name));
 }
 
 static void put_list_of_set(struct capture *capture, const char *set, uint32_t code,
@@ -170,12 +205,13 @@ static void put_set(struct capture *capture, const char *name) {
   static const char *const triggers[] = {"Delay", "Delay", "Online", "OsHeartbeat",
                                          "ApplicationReady"};
   const struct object_name object = {CONTROL_OBJECT_GROUPSET, name};
+  const struct object_name alias = {CONTROL_OBJECT_GROUPSET, TWIN_NAME(capture, GROUPSET, name)};
   char quoted[WORDS_QUOTED_ROOM];
   uint64_t real = 0, twin = 0;
-  capture_line(capture, "New-ClusterGroupSet -Name %s", words_quoted(name, quoted));
+  capture_line(capture, "New-ClusterGroupSet -Name %s", words_quoted(alias.name, quoted));
   if (object_number(&capture->real, capture->cluster, &object, false, "StartupSetting", &real) ==
           WIN32_SUCCESS &&
-      object_number(&capture->twin, capture->twin_cluster, &object, false, "StartupSetting",
+      object_number(&capture->twin, capture->twin_cluster, &alias, false, "StartupSetting",
                     &twin) == WIN32_SUCCESS &&
       real != twin)
     capture_line(capture, "Set-ClusterGroupSet -Name %s -StartupSetting %s", quoted,
@@ -183,7 +219,7 @@ static void put_set(struct capture *capture, const char *name) {
   for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++)
     if (object_number(&capture->real, capture->cluster, &object, false, settings[i], &real) ==
             WIN32_SUCCESS &&
-        object_number(&capture->twin, capture->twin_cluster, &object, false, settings[i], &twin) ==
+        object_number(&capture->twin, capture->twin_cluster, &alias, false, settings[i], &twin) ==
             WIN32_SUCCESS &&
         real != twin)
       capture_line(capture, "Set-ClusterGroupSet -Name %s -%s %llu", quoted, settings[i],

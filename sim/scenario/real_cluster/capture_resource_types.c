@@ -57,7 +57,7 @@ static bool is_of_windows(const char *name) {
   return false;
 }
 
-bool capture_has_resource_type(struct capture *capture, const char *name) {
+static bool twin_has(struct capture *capture, const char *name) {
   const struct object_name type = {CONTROL_OBJECT_RESOURCE_TYPE, name};
   struct text display = {0};
   uint32_t status = object_text(&capture->twin, capture->twin_cluster, &type, "Name", &display);
@@ -65,16 +65,29 @@ bool capture_has_resource_type(struct capture *capture, const char *name) {
   return status == WIN32_SUCCESS;
 }
 
+/* Only the names of vendors' types can identify somebody. */
+const char *capture_type_name(struct capture *capture, const char *name) {
+  bool kept = !capture->aliases.wanted || is_of_windows(name) || twin_has(capture, name);
+  return kept ? name : TWIN_NAME(capture, RESOURCE_TYPE, name);
+}
+
+bool capture_has_resource_type(struct capture *capture, const char *name) {
+  return twin_has(capture, capture_type_name(capture, name));
+}
+
 void capture_resource_type(struct capture *capture, const char *name) {
   const struct object_name type = {CONTROL_OBJECT_RESOURCE_TYPE, name};
   char quoted[WORDS_QUOTED_ROOM], file[WORDS_QUOTED_ROOM], shown[WORDS_QUOTED_ROOM];
   struct text dll = {0}, display = {0};
-  if (!capture_has_resource_type(capture, name) &&
+  const char *alias = capture_type_name(capture, name);
+  bool hidden = capture->aliases.wanted;
+  if (!twin_has(capture, alias) &&
       object_text(&capture->real, capture->cluster, &type, "DllName", &dll) == WIN32_SUCCESS &&
       object_text(&capture->real, capture->cluster, &type, "Name", &display) == WIN32_SUCCESS)
     capture_line(capture, "Add-ClusterResourceType -Name %s -Dll %s -DisplayName %s",
-                 words_quoted(name, quoted), words_quoted(text_get(&dll), file),
-                 words_quoted(text_get(&display), shown));
+                 words_quoted(alias, quoted),
+                 words_quoted(hidden ? "unknown.dll" : text_get(&dll), file),
+                 words_quoted(hidden ? alias : text_get(&display), shown));
   text_free(&dll);
   text_free(&display);
 }

@@ -5,12 +5,17 @@
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/object_access.h"
 #include "sim/scenario/real_cluster/capture.h"
+#include "sim/scenario/real_cluster/capture_aliases.h"
+#include "sim/scenario/real_cluster/twin_line.h"
+#include "sim/text/string_list.h"
 
 struct capture {
   struct scenario real, twin;
   struct scenario_options real_options, twin_options;
   HCLUSTER cluster, twin_cluster;
   const struct capture_assumptions *assumed;
+  struct capture_aliases aliases;
+  struct string_list volumes, volume_groups; /* the shared volumes' resources, and their groups */
   struct text *text;
   bool failed; /* the twin's error says why */
 };
@@ -19,18 +24,28 @@ struct capture {
 void capture_line(struct capture *capture, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Adds a text in quotes, as the language writes it. */
-void capture_quote(struct text *line, const char *value);
+/* The name that an object of the real cluster has in the twin, and that name as a word of a line.
+ */
+#define TWIN_NAME(capture, kind, name)                                                             \
+  capture_alias(&(capture)->aliases, CONTROL_OBJECT_##kind, name)
+#define TWIN_WORD(capture, kind, name)                                                             \
+  words_quoted(TWIN_NAME(capture, kind, name), (char[WORDS_QUOTED_ROOM]){0})
 
 /* Calls back for every object of the real cluster of a kind, with the capture as context. */
 void capture_each(struct capture *capture, DWORD kind, reader_visit *put);
 
-/* A reader_visit: adds a name to the text that is its context, "A,B". */
-bool capture_add_name(struct scenario *scenario, HCLUSTER cluster, const char *name, void *context);
+struct capture_nodes {
+  struct capture *capture;
+  struct text names; /* as in the twin: "A,B" */
+};
 
-/* Whether the twin has a resource type; registers one that it lacks. */
+/* A reader_visit whose context is a struct capture_nodes, for the real cluster or the twin. */
+bool capture_add_node(struct scenario *scenario, HCLUSTER cluster, const char *name, void *context);
+
+/* Whether the twin has a resource type; registers one that it lacks; its name in the twin. */
 bool capture_has_resource_type(struct capture *capture, const char *name);
 void capture_resource_type(struct capture *capture, const char *name);
+const char *capture_type_name(struct capture *capture, const char *name);
 
 /* The parts of a capture, in their order; from the second one on the twin has a cluster. */
 void capture_roles(struct capture *capture);

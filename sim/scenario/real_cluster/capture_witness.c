@@ -11,7 +11,7 @@ static void take_path(const struct property_item *item, void *context) {
 void capture_witness(struct capture *capture) {
   WCHAR wide[SCENARIO_NAME_UNITS], folder[SCENARIO_NAME_UNITS];
   DWORD units = SCENARIO_NAME_UNITS, folder_units = SCENARIO_NAME_UNITS, type = 0;
-  char name[NAME_BYTES_MAX] = "", quoted[WORDS_QUOTED_ROOM];
+  char name[NAME_BYTES_MAX] = "";
   struct resource_reading reading;
   struct text share = {0}, path = {0};
   if (unread_status(&capture->real,
@@ -25,19 +25,24 @@ void capture_witness(struct capture *capture) {
   (void)object_properties(&capture->real, capture->cluster,
                           &(struct object_name){CONTROL_OBJECT_RESOURCE, name}, true, take_path,
                           &share);
+  if (capture->aliases.wanted && share.used > 0) {
+    text_clear(&share);
+    text_add(&share,
+             strcmp(reading.type, "Cloud Witness") == 0 ? "witness" : "\\\\witness\\quorum");
+  }
   if (strcmp(reading.type, "Physical Disk") == 0) {
     capture_line(capture, "Set-ClusterQuorum %s %s",
                  type == CLUS_LEGACY_QUORUM ? "-DiskOnly" : "-DiskWitness",
-                 words_quoted(name, quoted));
+                 TWIN_WORD(capture, RESOURCE, name));
   } else if (strcmp(reading.type, "Cloud Witness") == 0 && share.used > 0) {
-    capture_quote(&path, text_get(&share));
+    twin_quote(&path, text_get(&share));
     capture_line(capture, "Set-ClusterQuorum -CloudWitness -AccountName %s -AccessKey secret",
                  text_get(&path));
   } else if (share.used > 0) {
-    capture_quote(&path, text_get(&share));
+    twin_quote(&path, text_get(&share));
     capture_line(capture, "Set-ClusterQuorum -FileShareWitness %s", text_get(&path));
   } else {
-    text_format(capture->text, "# left out: the witness %s\n", name);
+    text_format(capture->text, "# left out: the witness %s\n", TWIN_NAME(capture, RESOURCE, name));
   }
   text_free(&share);
   text_free(&path);
