@@ -86,7 +86,7 @@ target_link_libraries(wsfcsim-scenario PRIVATE PkgConfig::LIBUV)
 
 # CSV files need libcsv, workbooks libzip and expat.  A build without them says so when it is asked to read one.
 wsfcsim_library(tables sim/tables scenario)
-if(NOT WIN32) # there libraries are static, and this one is not among them
+if(NOT WIN32) # packaging/windows.cmake sets these
   find_library(CSV_LIBRARY csv)
   find_path(CSV_INCLUDE csv.h)
 endif()
@@ -159,8 +159,11 @@ endif()
 # Planners' files as scenarios; without jansson the program says so when it is asked to read JSON.
 wsfcsim_library(estate sim/estate tables)
 if(JANSSON_FOUND)
-  target_link_libraries(wsfcsim-estate PRIVATE PkgConfig::JANSSON)
-  target_compile_definitions(wsfcsim-estate PRIVATE WSFCSIM_JANSSON)
+  target_compile_definitions(wsfcsim PRIVATE WSFCSIM_JANSSON)
+  foreach(reader wsfcsim-estate wsfcsim-tables)
+    target_link_libraries(${reader} PRIVATE PkgConfig::JANSSON)
+    target_compile_definitions(${reader} PRIVATE WSFCSIM_JANSSON)
+  endforeach()
 endif()
 target_link_libraries(wsfcsim PRIVATE wsfcsim-estate)
 

@@ -24,6 +24,7 @@ install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT wsfcsim)
 install(FILES packaging/copyright ${PROJECT_BINARY_DIR}/changelog.gz DESTINATION ${CMAKE_INSTALL_DOCDIR}
   COMPONENT wsfcsim)
 install(DIRECTORY scenarios studies DESTINATION ${CMAKE_INSTALL_DATADIR}/wsfcsim COMPONENT wsfcsim)
+install(FILES clients/collector/Export-WsfcsimInventory.ps1 DESTINATION ${CMAKE_INSTALL_DATADIR}/wsfcsim COMPONENT wsfcsim)
 # Symbolic links beside the README: the folders that the manual links to, and two pages where 0.1 had them.
 file(RELATIVE_PATH data_from_docs ${CMAKE_INSTALL_FULL_DOCDIR} ${CMAKE_INSTALL_FULL_DATADIR}/wsfcsim)
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/doc_links)

@@ -149,9 +149,9 @@ endif()
 
 # --- fuzz corpus, replayed without libFuzzer ---
 foreach(name scenario_fuzz control_buffer_fuzz dispatcher_fuzz hardware_edit_fuzz file_path_fuzz shard_fuzz database_fuzz
-    inventory_fuzz workbook_fuzz name_map_fuzz)
+    inventory_fuzz workbook_fuzz name_map_fuzz collector_fuzz measured_fuzz)
   add_executable(${name}_replay fuzz/${name}.c fuzz/replay.c)
-  target_link_libraries(${name}_replay PRIVATE wsfcsim-whatif wsfcsim-estate)
+  target_link_libraries(${name}_replay PRIVATE wsfcsim-whatif wsfcsim-estate wsfcsim-calibrate)
   file(GLOB corpus CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus/${name}/*)
   if(name STREQUAL "database_fuzz")
     set(made ${PROJECT_BINARY_DIR}/database_corpus)

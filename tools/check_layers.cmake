@@ -22,6 +22,7 @@ set(cmdlets "${reading},sim/scenario/cmdlets")
 set(commands "${cmdlets},sim/scenario/commands")
 set(real_cluster "${commands},sim/scenario/real_cluster")
 set(scenario "${real_cluster},sim/scenario")
+set(estate "sim/estate,sim/estate/inventory")
 set(program "tools/command/common,tools/command/bench,tools/command/help,tools/command/run,tools/command/shell,tools/command/whatif,tools/command")
 
 # folder @ project folders it may include @ headers of the outside, as regular expressions; a row
@@ -55,17 +56,17 @@ set(rows
   "sim/scenario/commands@${below_scenario},${commands}@${libc}"
   "sim/scenario/real_cluster@${below_scenario},${real_cluster}@${libc}"
   "sim/scenario@${below_scenario},${scenario}@${libc}"
-  "sim/tables@${language},sim/tables@${libc}@csv\\.h"
+  "sim/tables@${state},${language},sim/tables@${libc}@(csv|jansson)\\.h"
   "sim/tables/xlsx@sim/text,sim/tables,sim/tables/xlsx@${libc}@(zip|expat)\\.h"
   "sim/calibrate@${model},sim/engine,sim/requests,${scenario},sim/tables,sim/calibrate@${libc}@(ctype|math)\\.h"
-  "sim/estate@${below_scenario},${scenario},sim/tables,sim/estate@${libc}@jansson\\.h"
+  "sim/estate@${below_scenario},${scenario},sim/tables,${estate}@${libc}@jansson\\.h"
   "sim/explore@${model},sim/engine,sim/requests,${scenario},sim/explore@${libc}@setjmp\\.h"
   "sim/whatif@${model},sim/engine,sim/requests,sim/backends,${scenario},sim/whatif@${libc}@(math|sqlite3)\\.h"
   "sim/library@${model},sim/requests,${clusapi},${scenario},sim/library@${libc}@uv\\.h@(unistd|pthread|sys/eventfd|sys/event)\\.h"
   "sim/resutils@${model},${clusapi},sim/resutils@${libc}"
   "sim/win32@${clusapi},sim/win32@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
-  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/calibrate,sim/estate,sim/explore,sim/whatif,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|sys/stat)\\.h"
-  "tests@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/tables,sim/calibrate,sim/estate,sim/explore,sim/whatif,sim/resutils,sim/win32,${program},tests@.*")
+  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/calibrate,${estate},sim/explore,sim/whatif,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|sys/stat)\\.h"
+  "tests@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/tables,sim/calibrate,${estate},sim/explore,sim/whatif,sim/resutils,sim/win32,${program},tests@.*")
 
 # A header of the outside that only these files may include.
 set(door_winbase.h "sim/clusapi/sdk/win32_types\\.h")
@@ -75,7 +76,7 @@ set(door_windef.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_winreg.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_winsvc.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_histedit.h "tools/command/shell/line_editor\\.c")
-set(door_jansson.h "sim/estate/planner_json\\.c")
+set(door_jansson.h "sim/(estate/planner_json|tables/inventory_file)\\.c")
 set(door_poll.h "(tools/command/shell/line_editor|sim/win32/system_(threads|console))\\.c")
 set(door_unistd.h "(tools/command/shell/line_editor|sim/library/notify_events|sim/win32/system_(threads|console))\\.c")
 set(door_sys/eventfd.h "(sim/library/notify_events|sim/win32/system_(threads|console))\\.c")

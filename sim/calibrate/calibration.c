@@ -20,6 +20,9 @@ static const double timings[TIMING_COUNT] = {
 /* 94 % of 10 Gbit/s */
 #define ASSUMED_RATE 1.175e9
 
+/* Of a VM whose size is in none of the files, and whose migrations have no duration. */
+#define ASSUMED_MEMORY 0x1p32
+
 /* Working data of one migration during the fit. */
 struct explained {
   const struct measurement *measured;
@@ -186,6 +189,19 @@ static void find_blackout_goal(struct making *making) {
   }
 }
 
+/* Without a duration, the VM is assumed to use its memory, and the blackout tells how fast it
+ * writes to it. */
+static void explain_blackout(const struct calibration *calibration, struct explained *one) {
+  const struct measurement *measured = one->measured;
+  double memory = calibration_machine(calibration, measured->machine)->memory;
+  double bytes = measured->used > 0 ? measured->used : memory > 0 ? memory : ASSUMED_MEMORY;
+  double used = bytes / calibration->rate;
+  double still = calibration->device_state + calibration->storage_handover;
+  double rest = fmin(fmax(measured->blackout - still, 0), used);
+  unsigned passes = rest > calibration->blackout_goal ? calibration->passes : 1;
+  one->memory = (struct copied_memory){used, pow(rest / used, 1.0 / passes), passes};
+}
+
 /* --- each VM --- */
 
 static bool same_name(const char *a, const char *b) {
@@ -228,9 +244,14 @@ static void find_machine(struct making *making, struct calibrated_machine *machi
   double rate = making->calibration->rate;
   double *used = making->values, *dirtying = making->values + making->count;
   size_t count = 0;
+  for (size_t i = 0; i < making->count; i++)
+    machine->timed =
+        machine->timed || (measurement_is_timed(making->items[i].measured) &&
+                           same_name(making->items[i].measured->machine, machine->name));
   for (size_t i = 0; i < making->count; i++) {
     const struct explained *one = &making->items[i];
-    if (!same_name(one->measured->machine, machine->name))
+    if (!same_name(one->measured->machine, machine->name) ||
+        measurement_is_timed(one->measured) != machine->timed)
       continue;
     used[count] = one->measured->used > 0 ? one->measured->used : one->memory.used * rate;
     dirtying[count++] = one->memory.dirtying * rate * one->measured->share;
@@ -267,7 +288,8 @@ static void limit_rate(struct making *making) {
   for (size_t i = 0; i < making->count; i++) {
     const struct calibrated_machine *machine =
         calibration_machine(calibration, making->items[i].measured->machine);
-    if (machine->memory > 0 && making->items[i].measured->used < 0)
+    if (machine->memory > 0 && making->items[i].measured->used < 0 &&
+        measurement_is_timed(making->items[i].measured))
       most = fmin(most, machine->memory / making->items[i].memory.used);
   }
   bool guessed = calibration->rate_source == RATE_ASSUMED;
@@ -304,6 +326,9 @@ static void make(struct making *making) {
     explain(calibration, &making->items[i]);
   find_blackout_goal(making);
   limit_rate(making);
+  for (size_t i = 0; i < making->count; i++)
+    if (!measurement_is_timed(making->items[i].measured))
+      explain_blackout(calibration, &making->items[i]);
   for (size_t i = 0; i < calibration->machine_count; i++)
     find_machine(making, &calibration->machines[i]);
   find_medians(making);
@@ -324,7 +349,8 @@ bool calibration_make(const struct measurements *measurements, measurement_filte
   bool good = making.items != NULL && making.values != NULL && making.points != NULL;
   for (size_t i = 0; good && i < measurements->count; i++) {
     const struct measurement *one = &measurements->items[i];
-    if ((one->total >= 0 || one->copy >= 0) && (context == NULL || wanted(context, i)))
+    if ((measurement_is_timed(one) || one->blackout >= 0) &&
+        (context == NULL || wanted(context, i)))
       making.items[making.count++].measured = one;
   }
   calibration->migrations = making.count;

@@ -14,6 +14,7 @@ enum rate_source {
 struct calibrated_machine {
   char name[MEASURED_NAME_ROOM];
   size_t migrations;
+  bool timed;    /* if false, only blackouts were measured, and `used` is assumed */
   double memory; /* may be UNKNOWN */
   double used;
   /* Dirty after t seconds: factor * t^power; 1 is a constant rate. */

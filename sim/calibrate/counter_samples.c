@@ -51,28 +51,50 @@ static size_t series_of(struct counter_samples *samples, const char *machine, co
   return samples->count++;
 }
 
+/* CIM's name of a counter has only the letters, and "Persec" for "/sec". */
+static bool is_cim_name(const char *text, const char *name) {
+  for (; *name != '\0'; name++) {
+    if (*name == '/' && begins_with(text, "per") > 0)
+      text += strlen("per");
+    else if (islower((unsigned char)*name) && tolower((unsigned char)*text++) != *name)
+      return false;
+  }
+  return *text == '\0';
+}
+
+enum counter_kind counter_kind_named(const char *name) {
+  for (size_t i = 1; name[0] != '\0' && i < COUNTER_KINDS; i++)
+    if (begins_with(name, names[i]) == strlen(name) || is_cim_name(name, names[i]))
+      return (enum counter_kind)i;
+  return COUNTER_OTHER;
+}
+
+struct counter counter_samples_of(struct counter_samples *samples, enum counter_kind kind,
+                                  const char *host, const char *instance) {
+  char machine[MEASURED_NAME_ROOM];
+  struct counter counter = {kind, 0};
+  snprintf(machine, sizeof machine, "%s", instance);
+  char *colon = strrchr(machine, ':'); /* SQL01:VM Live Migration */
+  if (colon != NULL)
+    *colon = '\0';
+  if (kind != COUNTER_OTHER)
+    counter.series = series_of(samples, machine, host);
+  return samples->failed ? (struct counter){COUNTER_OTHER, 0} : counter;
+}
+
 struct counter counter_samples_find(struct counter_samples *samples, const char *path) {
-  struct counter counter = {COUNTER_OTHER, 0};
-  char machine[MEASURED_NAME_ROOM], host[MEASURED_NAME_ROOM] = "";
+  char instance[MEASURED_NAME_ROOM], host[MEASURED_NAME_ROOM] = "";
   if (strncmp(path, "\\\\", 2) == 0) {
     size_t length = strcspn(path + 2, "\\");
     snprintf(host, sizeof host, "%.*s", (int)length, path + 2);
     path += 2 + length;
   }
   size_t object = begins_with(path, "\\hyper-v vm live migration(");
-  const char *instance = path + object, *end = strstr(instance, ")\\");
+  const char *end = strstr(path + object, ")\\");
   if (object == 0 || end == NULL)
-    return counter;
-  for (size_t i = 1; i < COUNTER_KINDS; i++)
-    if (begins_with(end + 2, names[i]) == strlen(end + 2))
-      counter.kind = (enum counter_kind)i;
-  snprintf(machine, sizeof machine, "%.*s", (int)(end - instance), instance);
-  char *colon = strrchr(machine, ':'); /* SQL01:VM Live Migration */
-  if (colon != NULL)
-    *colon = '\0';
-  if (counter.kind != COUNTER_OTHER)
-    counter.series = series_of(samples, machine, host);
-  return samples->failed ? (struct counter){COUNTER_OTHER, 0} : counter;
+    return (struct counter){COUNTER_OTHER, 0};
+  snprintf(instance, sizeof instance, "%.*s", (int)(end - path - (ptrdiff_t)object), path + object);
+  return counter_samples_of(samples, counter_kind_named(end + 2), host, instance);
 }
 
 void counter_samples_add(struct counter_samples *samples, struct counter counter, double at,

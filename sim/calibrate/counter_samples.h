@@ -42,6 +42,11 @@ struct counter {
 /* Identifies a counter by its path, \\HOST\Hyper-V VM Live Migration(VM:...)\COUNTER. */
 struct counter counter_samples_find(struct counter_samples *samples, const char *path);
 
+/* The kind of a counter's English name, or of its property in CIM, which is never translated. */
+enum counter_kind counter_kind_named(const char *name);
+struct counter counter_samples_of(struct counter_samples *samples, enum counter_kind kind,
+                                  const char *host, const char *instance);
+
 void counter_samples_add(struct counter_samples *samples, struct counter counter, double at,
                          size_t row, double value);
 

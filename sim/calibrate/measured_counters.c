@@ -1,7 +1,10 @@
 /* Reads the performance counters "Hyper-V VM Live Migration": one column per counter (PerfMon,
- * typeperf, Export-Counter), or one row per value (Get-Counter). */
+ * typeperf, Export-Counter), one row per value or per sample (Get-Counter), or one row per VM and
+ * sample (Get-CimInstance). */
 #include "sim/calibrate/counter_samples.h"
+#include "sim/calibrate/event_text.h"
 #include "sim/calibrate/measured_file.h"
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -32,9 +35,14 @@ static bool is_wide(const struct sheet *sheet) {
   return times_of(sheet) != SHEET_NO_COLUMN;
 }
 
-/* Whether the row is a status message of typeperf ("Exiting, please wait..."). */
+/* Whether the row is a status message of typeperf ("Exiting, please wait...") in any language: it
+ * has one cell, or no digit. */
 static bool is_remark(const struct sheet *sheet, size_t row) {
-  return sheet->rows[row].count == 1 && sheet->rows[sheet->head].count > 1;
+  bool digits = false;
+  for (size_t i = 0; i < sheet->rows[row].count; i++)
+    digits = digits || strpbrk(sheet_cell(sheet, row, i), "0123456789") != NULL;
+  return sheet->rows[sheet->head].count > 1 &&
+         (sheet->rows[row].count == 1 || (!digits && sheet_cell(sheet, row, 0)[0] != '\0'));
 }
 
 static bool read_row(struct measured_file *file, size_t row, const struct counter *counters,
@@ -111,17 +119,90 @@ static bool read_long(struct measured_file *file, struct counter_samples *sample
   return true;
 }
 
+/* --- a row a sample: Get-Counter | Export-Csv --- */
+
+static bool is_sample_sets(const struct sheet *sheet) {
+  return measured_column(sheet, "Readings|CounterSamples") != SHEET_NO_COLUMN &&
+         sheet_column(sheet, "Timestamp") != SHEET_NO_COLUMN;
+}
+
+/* Copies the next line that is not empty.  Returns false at the end of the text. */
+static bool take_line(const char **text, char *line, size_t room) {
+  *text += strspn(*text, "\r\n");
+  size_t length = strcspn(*text, "\r\n");
+  (void)snprintf(line, room, "%.*s", (int)length, *text);
+  *text += length;
+  return length > 0;
+}
+
+/* The cell Readings has two lines for each counter: "PATH :" and the value. */
+static bool read_sample_sets(struct measured_file *file, struct counter_samples *samples) {
+  const struct sheet *sheet = &file->sheet;
+  char path[3 * MEASURED_NAME_ROOM], value[MEASURED_NAME_ROOM];
+  for (size_t row = sheet->head + 1; row < sheet->row_count; row++) {
+    const char *text = sheet_cell(sheet, row, sheet_column(sheet, "Readings"));
+    double at = 0;
+    if (!read_time_of_row(file, row, sheet_column(sheet, "Timestamp"), &at))
+      return false;
+    while (take_line(&text, path, sizeof path) && take_line(&text, value, sizeof value)) {
+      size_t length = strlen(path);
+      while (length > 0 && strchr(" :", path[length - 1]) != NULL)
+        path[--length] = '\0';
+      struct counter counter = counter_samples_find(samples, path);
+      if (counter.kind != COUNTER_OTHER)
+        counter_samples_add(samples, counter, at, row, event_text_decimal(value));
+    }
+  }
+  return true;
+}
+
+/* --- a row a VM and sample: Get-CimInstance --- */
+
+static bool is_cim(const struct sheet *sheet) {
+  return sheet_column(sheet, "TransferpassNumber") != SHEET_NO_COLUMN &&
+         sheet_column(sheet, "Name") != SHEET_NO_COLUMN &&
+         sheet_column(sheet, "Time") != SHEET_NO_COLUMN;
+}
+
+static bool read_cim(struct measured_file *file, struct counter_samples *samples) {
+  const struct sheet *sheet = &file->sheet;
+  for (size_t row = sheet->head + 1; row < sheet->row_count; row++) {
+    const char *host = sheet_cell(sheet, row, sheet_column(sheet, "PSComputerName"));
+    const char *instance = sheet_cell(sheet, row, sheet_column(sheet, "Name"));
+    double at = 0, value = 0;
+    if (!read_time_of_row(file, row, sheet_column(sheet, "Time"), &at))
+      return false;
+    for (size_t i = 0; i < sheet->rows[sheet->head].count; i++) {
+      enum counter_kind kind = counter_kind_named(sheet_cell(sheet, sheet->head, i));
+      struct counter counter = counter_samples_of(samples, kind, host, instance);
+      if (counter.kind == COUNTER_OTHER)
+        continue;
+      if (!measured_number(file, row, i, &value))
+        return false;
+      counter_samples_add(samples, counter, at, row, value);
+    }
+  }
+  return true;
+}
+
+/* --- any of them --- */
+
 bool measured_counters_are(const struct sheet *sheet) {
-  return is_wide(sheet) || is_long(sheet);
+  return is_wide(sheet) || is_long(sheet) || is_sample_sets(sheet) || is_cim(sheet);
 }
 
 bool measured_counters_read(struct measured_file *file) {
+  const struct sheet *sheet = &file->sheet;
   struct counter_samples samples = {0};
-  bool good = is_wide(&file->sheet) ? read_wide(file, &samples) : read_long(file, &samples);
+  bool good = is_wide(sheet)   ? read_wide(file, &samples)
+              : is_long(sheet) ? read_long(file, &samples)
+              : is_cim(sheet)  ? read_cim(file, &samples)
+                               : read_sample_sets(file, &samples);
   if (good && samples.count == 0)
     good = measured_file_bad(file, file->sheet.head,
                              "no counter of \"Hyper-V VM Live Migration\" was found; the counter "
-                             "names must be in English");
+                             "names must be in English, or be exported with Get-CimInstance as "
+                             "docs/calibrate.md shows");
   if (good)
     counter_samples_measure(&samples, file);
   if (good && samples.failed)

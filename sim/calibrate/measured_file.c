@@ -1,4 +1,5 @@
 #include "sim/calibrate/measured_file.h"
+#include "sim/tables/inventory_file.h"
 #include "sim/tables/sheet_value.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -87,17 +88,24 @@ static bool read_sheet(struct measured_file *file) {
       "Migration\"; or machine, memory, started, seconds, blackout");
 }
 
-bool measured_file_read(const char *path, struct measurements *measurements, char *error,
-                        size_t room) {
+static bool read_table(const char *path, struct measurements *measurements, char *error,
+                       size_t room) {
   struct measured_file file = {
       .path = path, .measurements = measurements, .error = error, .room = room};
-  size_t before = measurements->count;
   if (!sheet_read(path, &file.sheet, error, room))
     return false;
   if (file.sheet.windows_1252)
     text_format(&measurements->notes, "%s: not UTF-8, so it is read as Windows-1252\n", path);
   bool good = read_sheet(&file);
   sheet_free(&file.sheet);
+  return good;
+}
+
+bool measured_file_read(const char *path, struct measurements *measurements, char *error,
+                        size_t room) {
+  size_t before = measurements->count;
+  bool good =
+      (inventory_is(path) ? measured_inventory_read : read_table)(path, measurements, error, room);
   if (good)
     measurements_check(measurements, before);
   return good;

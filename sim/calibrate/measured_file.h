@@ -1,6 +1,7 @@
 #ifndef SIM_CALIBRATE_MEASURED_FILE_H
 #define SIM_CALIBRATE_MEASURED_FILE_H
-/* Reads measured live migrations from Hyper-V events, performance counters or a plain table. */
+/* Reads measured live migrations from Hyper-V events, performance counters, a plain table or the
+ * collector's inventory. */
 #include "sim/calibrate/measurement.h"
 #include "sim/tables/sheet.h"
 
@@ -25,6 +26,10 @@ bool measured_counters_are(const struct sheet *sheet);
 bool measured_counters_read(struct measured_file *file);
 bool measured_list_is(const struct sheet *sheet);
 bool measured_list_read(struct measured_file *file);
+
+/* Reads the collector's inventory, which is not a table. */
+bool measured_inventory_read(const char *path, struct measurements *measurements, char *error,
+                             size_t room);
 
 /* The first column that has one of these names, separated by "|". */
 size_t measured_column(const struct sheet *sheet, const char *names);

@@ -41,6 +41,10 @@ void measurements_free(struct measurements *measurements) {
   *measurements = (struct measurements){0};
 }
 
+bool measurement_is_timed(const struct measurement *one) {
+  return one->total >= 0 || one->copy >= 0;
+}
+
 /* --- what cannot be used --- */
 
 /* Whether a migration can be used; else a note says why not. */
@@ -61,11 +65,9 @@ static bool is_usable(struct measurements *measurements, struct measurement *one
                 one->file, one->line, one->machine, parts, one->total);
     one->total = UNKNOWN;
   }
-  if (one->total >= 0 || one->copy >= 0 || one->memory > 0)
+  if (measurement_is_timed(one) || one->blackout >= 0 || one->memory > 0)
     return true;
-  text_format(notes,
-              "%s:%zu: %s: only its blackout is known; skipped. Also export events 22507 to 22509 "
-              "from the log Microsoft-Windows-Hyper-V-Worker-Admin\n",
+  text_format(notes, "%s:%zu: %s: neither its duration nor its blackout is known; skipped\n",
               one->file, one->line, one->machine);
   return false;
 }

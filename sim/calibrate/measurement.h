@@ -44,6 +44,9 @@ struct measurements {
 struct measurement *measurements_add(struct measurements *measurements, const char *file,
                                      size_t line, const char *machine);
 
+/* Whether the migration's duration is known, and not only its blackout. */
+bool measurement_is_timed(const struct measurement *one);
+
 /* Removes inconsistent or incomplete measurements with a note, and computes the bandwidth
  * shares.  Call it after each file, because times are comparable only within a file. */
 void measurements_check(struct measurements *measurements, size_t from);

@@ -50,8 +50,8 @@ static double miss_of(const struct calibration *calibration, const struct measur
   struct calibration shared = *calibration;
   struct replayed again;
   shared.rate *= one->share;
-  if (measured_time(one) <= 0 || !machine_for(calibration, one, &again.machine) ||
-      !replay(&shared, &again))
+  if (!measurement_is_timed(one) || measured_time(one) <= 0 ||
+      !machine_for(calibration, one, &again.machine) || !replay(&shared, &again))
     return UNKNOWN;
   return fabs(replayed_time(calibration, one, &again) / measured_time(one) - 1);
 }

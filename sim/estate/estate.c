@@ -1,5 +1,7 @@
 #include "sim/estate/estate.h"
 #include "sim/estate/estate_rows.h"
+#include "sim/estate/inventory/inventory_import.h"
+#include "sim/estate/inventory/inventory_tables.h"
 #include <assert.h>
 #include <stdlib.h>
 
@@ -61,8 +63,11 @@ bool estate_read(struct estate *estate, const char *const *paths, size_t count,
   struct planner_files files = {0};
   bool ok = true;
   *estate = (struct estate){.options = options};
+  if (!options->place && !options->vms_only && inventory_is_among(paths, count))
+    return inventory_import(estate, paths, count);
   for (size_t i = 0; ok && i < count; i++)
-    ok = planner_files_open(&files, paths[i], &estate->notes, &estate->error);
+    ok = (inventory_is(paths[i]) ? inventory_tables_open : planner_files_open)(
+        &files, paths[i], &estate->notes, &estate->error);
   estate->files = files.items;
   estate->file_count = files.count;
   return ok && take_files(estate);
@@ -76,6 +81,8 @@ void estate_free(struct estate *estate) {
   name_index_free(&estate->machine_names);
   string_list_free(&estate->turned_off);
   string_list_free(&estate->left_out);
+  text_free(&estate->scenario);
+  text_free(&estate->assumptions);
   text_free(&estate->notes);
   text_free(&estate->error);
   *estate = (struct estate){0};

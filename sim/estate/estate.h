@@ -10,6 +10,10 @@ enum machine_power { MACHINE_RUNNING, MACHINE_PAUSED, MACHINE_OFF };
 
 #define ESTATE_UNSAID UINT64_MAX /* the value is in none of the files */
 
+/* Inventories do not contain memory write rates, so a light database load is assumed.  The
+ * amount of distinct memory written within a time t grows with t to the power of 0.65. */
+#define LIGHT_DIRTY_CURVE "100ms:11MiB,1s:48MiB,10s:213MiB,100s:951MiB"
+
 struct estate_host {
   char name[NAME_BYTES_MAX];    /* of the node */
   char listed[NAME_BYTES_MAX];  /* as the files first write it, perhaps with a domain */
@@ -61,6 +65,8 @@ struct estate {
   char cluster[NAME_BYTES_MAX];
   struct planner_file *files;
   size_t file_count;
+  /* The collector's inventory is converted as it is read; for other files these stay empty. */
+  struct text scenario, assumptions;
   struct text notes; /* how the files were interpreted, one note per line */
   struct text error; /* the error message; a line for each bad row */
 };

@@ -6,10 +6,6 @@
 #include "sim/scenario/scenario.h"
 #include <stdlib.h>
 
-/* Inventories do not contain memory write rates, so a light database load is assumed.  The
- * amount of distinct memory written within a time t grows with t to the power of 0.65. */
-#define LIGHT_DIRTY_CURVE "100ms:11MiB,1s:48MiB,10s:213MiB,100s:951MiB"
-
 static void put_count(const char *option, uint64_t count, struct text *out) {
   if (count != ESTATE_UNSAID && count > 0)
     text_format(out, " %s=%llu", option, (unsigned long long)count);
@@ -144,6 +140,10 @@ static void put_reserves(const struct estate *estate, struct text *out) {
 
 void estate_write_assumptions(const struct estate *estate, struct text *study) {
   bool wide = false, starts = false;
+  if (estate->scenario.used > 0) {
+    text_add(study, text_get(&estate->assumptions));
+    return;
+  }
   for (size_t i = 0; i < estate->machine_count; i++) {
     const struct estate_machine *machine = &estate->machines[i];
     wide = wide || machine->processors != ESTATE_UNSAID;
@@ -198,6 +198,10 @@ bool estate_write_scenario(struct estate *estate, struct text *scenario) {
   struct text lines = {0};
   struct scenario_file file = {0};
   char error[600] = "out of memory";
+  if (estate->scenario.used > 0) {
+    text_format(scenario, "%s\n", text_get(&estate->scenario));
+    return !scenario->failed;
+  }
   put_all(estate, &lines);
   bool ok = !lines.failed && scenario_file_parse("the imported scenario", text_get(&lines),
                                                  lines.used, &file, error, sizeof error);

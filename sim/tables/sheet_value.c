@@ -148,30 +148,52 @@ static void skip_blanks(const char **text) {
       *text += strlen(blanks[i]);
 }
 
-static bool take_letters(const char **text, const char *letters) {
-  bool found = (**text | 0x20) == letters[0] && ((*text)[1] | 0x20) == letters[1];
-  *text += found ? 2 : 0;
-  return found;
+/* Skips a word, ignoring the case of ASCII letters, and the spaces around it. */
+static bool take_word(const char **text, const char *word) {
+  const char *at = *text;
+  skip_blanks(&at);
+  for (; *word != '\0'; word++, at++)
+    if (*at != *word && (*word < 'a' || *word > 'z' || (*at | 0x20) != *word))
+      return false;
+  skip_blanks(&at);
+  *text = at;
+  return true;
 }
 
-/* 4:57:53 PM, 16:57:53.874 */
+enum half_of_day { WHOLE_DAY, MORNING, AFTERNOON };
+
+static enum half_of_day take_half_of_day(const char **text) {
+  static const char *const words[][2] = {{"am", "pm"},       {"a.m.", "p.m."},
+                                         {"a. m.", "p. m."}, {"a.\u00A0m.", "p.\u00A0m."},
+                                         {"오전", "오후"},   {"上午", "下午"}};
+  for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+    for (int half = 0; half < 2; half++)
+      if (take_word(text, words[i][half]))
+        return half == 0 ? MORNING : AFTERNOON;
+  return WHOLE_DAY;
+}
+
+/* 4:57:53 PM, 16:57:53.874, 오후 4:57:53, 16 h 57 min 53 s */
 static bool take_clock(const char **text, int64_t *microseconds) {
   int hour = 0, minute = 0, second = 0;
-  if (take_digits(text, 2, &hour) == 0 || !take_one_of(text, ":.") ||
+  enum half_of_day half = take_half_of_day(text);
+  if (take_digits(text, 2, &hour) == 0 || !(take_one_of(text, ":.") || take_word(text, "h")) ||
       take_digits(text, 2, &minute) == 0)
     return false;
-  if (take_one_of(text, ":.") && take_digits(text, 2, &second) == 0)
+  if ((take_one_of(text, ":.") || take_word(text, "min")) && take_digits(text, 2, &second) == 0)
     return false;
   *microseconds = 0;
   if (take_one_of(text, ".,"))
     for (int64_t unit = SECOND / 10; is_digit(**text); unit /= 10, (*text)++)
       *microseconds += unit * (**text - '0');
   skip_blanks(text);
-  bool morning = take_letters(text, "am"), evening = !morning && take_letters(text, "pm");
-  if (morning || evening) {
+  (void)take_word(text, "s");
+  if (half == WHOLE_DAY)
+    half = take_half_of_day(text);
+  if (half != WHOLE_DAY) {
     if (hour < 1 || hour > 12)
       return false;
-    hour = hour % 12 + (evening ? 12 : 0);
+    hour = hour % 12 + (half == AFTERNOON ? 12 : 0);
   }
   *microseconds += (hour * INT64_C(3600) + minute * INT64_C(60) + second) * SECOND;
   return hour < 24 && minute < 60 && second <= 60;
@@ -201,7 +223,7 @@ enum sheet_value sheet_time(const struct sheet *sheet, const char *text, int64_t
     return SHEET_EMPTY;
   if (!take_date(&text, sheet->day_first, &date))
     return SHEET_OTHER;
-  (void)take_one_of(&text, ",");
+  (void)take_one_of(&text, ",."); /* 2026. 03. 04. 15:20:41 */
   while (*text == ' ' || *text == 'T')
     text++;
   if (!take_clock(&text, &clock) || !take_zone(&text, &clock) || *text != '\0')

@@ -98,6 +98,32 @@ edited '10s/^"[^"]*"/""/' 2 'edited.csv:10: expected the time'
 edited '10s/"\([0-9]*\)"/\1,0/g' 2 'edited.csv:10: 13 cells: expected 9.*decimal comma'
 edited '1s/(-60)/(480)/' 0 "$same"
 expect 0 'edited.csv:1: the time zone differs' "$wsfcsim" calibrate "$counters" edited.csv
+edited '$a\
+Exiting, please wait...\
+The command completed successfully.' 0 "$same"
+edited '1s/Hyper-V VM Live Migration/Livemigration/g' 2 'names must be in English, or be exported with Get-CimInstance'
+
+# The same samples, as Get-CimInstance and a plain Get-Counter export them.
+tr -d '\r' <"$counters" | awk -F '","' '
+  { sub(/^"/, ""); sub(/"$/, "") }
+  NR == 1 {
+    for (i = 2; i <= NF; i++) path[i] = $i
+    print "Time,Name,TransferPassNumber,TransferpassDirtyPageCount,TransferPassIsblackout,MemoryWalkerUncompressedBytesSent" >"cim.csv"
+    print "Readings,Timestamp,CounterSamples" >"readings.csv"
+    next
+  }
+  {
+    readings = ""
+    split("", value)
+    for (i = 2; i <= NF; i++) {
+      if ($i == " ") continue
+      readings = readings path[i] " :\n" $i "\n\n"
+      if (path[i] ~ /SQL01/) value[path[i] ~ /Number/ ? 1 : path[i] ~ /Dirty/ ? 2 : path[i] ~ /Is / ? 3 : 4] = $i
+    }
+    printf "\"%s\",%s,PerformanceCounterSample[]\n", readings, $1 >"readings.csv"
+    if (1 in value) print $1 ",SQL01:VM Live Migration," value[1] "," value[2] "," value[3] "," value[4] >"cim.csv"
+  }'
+for file in cim.csv readings.csv; do expect 0 "$same" "$wsfcsim" calibrate $file; done
 
 # --- bad input ---
 expect 2 'calibrate: expected files' "$wsfcsim" calibrate

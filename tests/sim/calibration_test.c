@@ -73,6 +73,20 @@ Test(calibration, events) {
        23.5, UNKNOWN, 0.9, UNKNOWN, 0},
       {"22508,2025-01-31 16:57:53,\"Machine \"\"V\"\": 19430\u00A0ms\"\n", UNKNOWN, 19.43, UNKNOWN,
        UNKNOWN, 0},
+      {"22507,2025-01-31 16:57:53,La migration de l'ordinateur virtuel 'V' a pris 12 secondes.\n",
+       12, UNKNOWN, UNKNOWN, UNKNOWN, 0},
+      {"22507,2025-01-31 16:57:53,L'ordinateur «\u00A0V\u00A0» : 12 secondes\n", 12, UNKNOWN,
+       UNKNOWN, UNKNOWN, 0},
+      {"22507,2025-01-31 16:57:53,仮想マシン'V'の移行時間は12.5秒でした\n", 12.5, UNKNOWN, UNKNOWN,
+       UNKNOWN, 0},
+      {"20415,2025-01-31 16:57:53,'V' 0.9 วินาที (VMID 22222222-AAAA)\n", UNKNOWN, UNKNOWN, 0.9,
+       UNKNOWN, 0},
+      {"20415,2025-01-31 16:57:53,'V': 0.9 seconds\n20413,2025-01-31 16:57:12,'V' to 'hv2'\n", 41,
+       UNKNOWN, 0.9, UNKNOWN, 0},
+      /* The first attempt failed. */
+      {"20413,2025-01-31 16:50:00,'V'\n20413,2025-01-31 16:57:12,'V'\n20417,2025-01-31 "
+       "16:57:53,'V': 2 s\n",
+       41, UNKNOWN, 2, UNKNOWN, 0},
   };
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
     struct measurements measurements;
@@ -91,6 +105,46 @@ Test(calibration, events) {
     check_row(i, one->passes == rows[i].passes);
     measurements_free(&measurements);
   }
+}
+
+/* The line of docs/calibrate.md exports fields, which need no message. */
+Test(calibration, event_fields) {
+  struct measurements measurements;
+  char error[512] = "";
+  cr_assert(read_text(WSFCSIM_WORK "/measured_fields.csv",
+                      "TimeCreated,Id,Field0,Field2,Message\n"
+                      "2025-01-31T16:57:12.5000000Z,20413,Bob's 2,hv2,\n"
+                      "2025-01-31T16:57:53.0000000Z,20415,Bob's 2,0.9,\n",
+                      &measurements, error, sizeof error),
+            "%s", error);
+  cr_assert_eq(measurements.count, 1);
+  cr_assert_str_eq(measurements.items[0].machine, "Bob's 2");
+  cr_assert(near(measurements.items[0].total, 40.5, 1e-6));
+  cr_assert(near(measurements.items[0].blackout, 0.9, 0));
+  measurements_free(&measurements);
+}
+
+/* Blackouts without durations are reproduced, below and above the blackout goal. */
+Test(calibration, blackouts_alone) {
+  struct measurements measurements;
+  struct calibration calibration;
+  char error[512] = "";
+  cr_assert(
+      read_text(WSFCSIM_WORK "/measured_blackouts.csv",
+                "Id,TimeCreated,Message\n20415,2025-01-31 16:00:00,'A': 0.3 s\n"
+                "20415,2025-01-31 17:00:00,'B': 0.7 s\n20417,2025-01-31 18:00:00,'C': 1.5 s\n",
+                &measurements, error, sizeof error),
+      "%s", error);
+  cr_assert(calibration_make(&measurements, NULL, NULL, &calibration));
+  cr_assert_eq(calibration.machine_count, 3);
+  for (size_t i = 0; i < 3; i++) {
+    struct replayed again = {.machine = calibration.machines[i]};
+    cr_assert(replay(&calibration, &again));
+    cr_assert(near(again.blackout, measurements.items[i].blackout, 0.03), "%zu: %g s", i,
+              again.blackout);
+  }
+  calibration_free(&calibration);
+  measurements_free(&measurements);
 }
 
 /* What is wrong with a file is said with its line: the first two end the reading, the others leave
@@ -113,8 +167,14 @@ Test(calibration, bad_input) {
       {"machine,seconds,blackout\nV,5,5\nW,5,1\n", 1, ":2: V: a blackout of 5 s is as long as "},
       {"machine,seconds\nV,14.119\n", 1,
        ":2: seconds '14.119' is read as a number with three decimals"},
-      {"Id,TimeCreated,Message\n20415,2025-01-31 16:57:53,'V': 1 second\n", 0,
-       ":2: V: only its blackout is known; skipped"},
+      {"Id,TimeCreated,Message\n20413,2025-01-31 16:57:53,'V' begins\n", 0,
+       ":2: V: this migration has no event of its end"},
+      {"Id,TimeCreated,Message\n20415,2025-01-31 16:57:53,\n20415,2025-01-31 17:57:53,'V': 1 s\n",
+       1,
+       ":2: event 20415: expected a text with the VM name in quotation marks and a number of "
+       "seconds, found ''; skipped"},
+      {"Id,TimeCreated,Message\n20415,2025-01-31 16:57:53,\n", SIZE_MAX,
+       ":2: event 20415: expected"},
       {"Id,TimeCreated,Message\n4624,2025-01-31 16:57:53,An account\n", SIZE_MAX,
        ":1: no live migration events"},
       {"(PDH-CSV 4.0),\\\\H\\Hyper-V VM Live Migration(V)\\Transfer Pass: Number,"

@@ -18,9 +18,16 @@ static void print_notes(const struct text *notes) {
 
 /* An assumed memory size matters if the scenario is later used for capacity questions. */
 static void explain_memory(const struct calibration *calibration, struct text *out) {
-  size_t unknown = 0;
-  for (size_t i = 0; i < calibration->machine_count; i++)
+  size_t unknown = 0, untimed = 0;
+  for (size_t i = 0; i < calibration->machine_count; i++) {
     unknown += calibration->machines[i].memory < 0;
+    untimed += !calibration->machines[i].timed;
+  }
+  if (untimed > 0)
+    text_format(
+        out,
+        "# Only the blackouts of %zu VM%s were measured, so their durations are not calibrated.\n",
+        untimed, untimed == 1 ? "" : "s");
   if (unknown > 0)
     text_format(out,
                 "# The memory size of %zu VM%s is not in the files; it is assumed to be slightly "
@@ -36,7 +43,8 @@ static void explain(const struct calibration *calibration, const struct predicti
       [RATE_FROM_BLACKOUTS] = "estimated from the pages sent during the blackouts",
       [RATE_FROM_MEMORY] =
           "estimated from the VMs' memory, assuming that the fullest VM uses all of it",
-      [RATE_ASSUMED] = "assumed. To estimate it, add a table with the columns machine and memory"};
+      [RATE_ASSUMED] =
+          "assumed. An estimate needs durations, and a table with the columns machine and memory"};
   text_format(out, "# Fitted to %zu live migration%s of %zu VM%s.\n", calibration->migrations,
               calibration->migrations == 1 ? "" : "s", calibration->machine_count,
               calibration->machine_count == 1 ? "" : "s");
@@ -117,9 +125,10 @@ const struct subcommand calibrate_subcommand = {
     .summary = "Fit migration times to your own measurements",
     .usages = {"FILE..."},
     .description =
-        "Prints a scenario that reproduces measured live migrations. It reads CSV files: Hyper-V "
-        "events (Get-WinEvent | Export-Csv; 22507 to 22509, 20415, 20417), the performance "
-        "counters \"Hyper-V VM Live Migration\" (PerfMon, typeperf, Get-Counter), or a table with "
+        "Prints a scenario that reproduces measured live migrations. It reads the inventory of "
+        "Export-WsfcsimInventory.ps1, and CSV files: Hyper-V events (20413, 20415, 20417, 22507 to "
+        "22509), the performance "
+        "counters \"Hyper-V VM Live Migration\", or a table with "
         "the columns machine, memory, started, seconds and blackout.",
     .examples = {{"calibrate migrations.csv >measured.scn",
                   "Fits the settings to a table of migrations."},

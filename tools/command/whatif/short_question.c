@@ -79,13 +79,16 @@ static int import(const struct short_question *question, struct text *study) {
   int result = ok ? EXIT_AS_EXPECTED
                   : complain("whatif: %s",
                              estate->error.used > 0 ? text_get(&estate->error) : "out of memory");
-  text_add(study, "\nassume \"witness\" \"a file share that never fails\" \"default of import\"\n");
-  if (question->question.network == NULL) /* else each arm has its own */
-    text_format(study,
-                "assume \"network for live migrations\" \"%s\" \"--bandwidth, or its default\"\n",
-                question->estate.bandwidth);
-  text_add(study, "assume \"VM memory write rate\" \"48 MiB changed in 1 s, 213 MiB in 10 s\" "
-                  "\"default of import\"\n");
+  if (estate->scenario.used == 0) { /* else it is the collector's inventory, which states these */
+    text_add(study,
+             "\nassume \"witness\" \"a file share that never fails\" \"default of import\"\n");
+    if (question->question.network == NULL) /* else each arm has its own */
+      text_format(study,
+                  "assume \"network for live migrations\" \"%s\" \"--bandwidth, or its default\"\n",
+                  question->estate.bandwidth);
+    text_add(study, "assume \"VM memory write rate\" \"48 MiB changed in 1 s, 213 MiB in 10 s\" "
+                    "\"default of import\"\n");
+  }
   if (ok)
     estate_write_assumptions(estate, study);
   estate_free(estate);

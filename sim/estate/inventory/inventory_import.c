@@ -1,0 +1,122 @@
+#include "sim/estate/inventory/inventory_import.h"
+#include "sim/estate/inventory/inventory_copy.h"
+#include "sim/scenario/reading/cluster_reader.h"
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static void index_names(struct inventory_copy *copy, const char *list, struct name_index *index) {
+  FOR_EACH (item, copy, list) {
+    const char *name = inventory_text(item, "name");
+    if (name_index_find(index, name) != NAME_INDEX_NONE)
+      copy_fail(copy, "%s[%zu].name: '%s' is in the list twice", list, item_index, name);
+    else if (!name_index_add(index, name, item_index))
+      copy_fail(copy, "out of memory");
+  }
+}
+
+static void copy_heading(struct inventory_copy *copy) {
+  uint64_t level = inventory_number(copy->cluster, "functionalLevel");
+  text_add(
+      copy->text,
+      "# Imported from an inventory of Export-WsfcsimInventory.ps1.\n"
+      "# Not in the file, and therefore assumed: the memory write rate of the VMs (dirty-curve),\n"
+      "# and that a processor with a higher model number has more features.\n");
+  /* Windows Server 2012 R2 is the last version without ClusterFunctionalLevel. */
+  copy_needed_line(copy, "level %s",
+                   functional_level(level == 0 ? LEVEL_WS2012R2 : copy_level(level, false))->name);
+}
+
+static void copy_cluster(struct inventory_copy *copy) {
+  struct text nodes = {0};
+  uint32_t status = WIN32_SUCCESS;
+  FOR_EACH (node, copy, "nodes")
+    text_format(&nodes, "%s%s", node_index > 0 ? "," : "", NAME_OF(node));
+  copy_needed_line(copy, "New-Cluster -Name %s -Node %s", NAME_OF(copy->cluster), text_get(&nodes));
+  text_free(&nodes);
+  copy->twin_cluster = copy->failed ? NULL : reader_open(copy->twin, &status);
+  if (copy->twin_cluster == NULL)
+    copy_fail(copy, "the simulated cluster cannot be opened: %s", win32_status_name(status));
+}
+
+static void copy_node_states(struct inventory_copy *copy) {
+  FOR_EACH (node, copy, "nodes") {
+    if (inventory_has(node, "vote") && inventory_number(node, "vote") == 0)
+      (void)copy_line(copy, "(Get-ClusterNode %s).NodeWeight = 0", NAME_OF(node));
+    if (copy_is(node, "state", "Paused"))
+      (void)copy_line(copy, "Suspend-ClusterNode -Name %s", NAME_OF(node));
+  }
+  FOR_EACH (node, copy, "nodes")
+    if (copy_is(node, "state", "Down")) {
+      copy_note(copy, "%s was down, so it is stopped in the scenario",
+                inventory_text(node, "name"));
+      (void)copy_line(copy, "Stop-ClusterNode -Name %s", NAME_OF(node));
+    }
+}
+
+static void copy_all(struct inventory_copy *copy) {
+  static void (*const parts[])(struct inventory_copy * copy) = {
+      copy_list_vms,  copy_heading,     copy_hosts,         copy_networks,
+      copy_vms,       copy_cluster,     copy_host_settings, copy_network_settings,
+      copy_storage,   copy_vm_settings, copy_roles,         copy_fault_domains,
+      copy_placement, copy_node_states};
+  index_names(copy, "nodes", &copy->nodes);
+  index_names(copy, "roles", &copy->roles);
+  if (inventory_count(copy->file, "nodes") == 0 || inventory_count(copy->file, "nodes") > NODES_MAX)
+    copy_fail(copy, "nodes: expected 1 to %d nodes", NODES_MAX);
+  for (size_t i = 0; i < sizeof parts / sizeof parts[0] && !copy->failed; i++)
+    parts[i](copy);
+  if (copy->text->failed)
+    copy_fail(copy, "out of memory");
+}
+
+bool inventory_import_file(struct estate *estate, const struct inventory *file, const char *path) {
+  static const struct scenario_options twin_options = {0};
+  struct inventory_copy copy = {.estate = estate,
+                                .path = path,
+                                .file = file,
+                                .cluster = inventory_object(file, "cluster"),
+                                .twin = scenario_new(&twin_options),
+                                .text = &estate->scenario};
+  (void)snprintf(estate->cluster, sizeof estate->cluster, "%s",
+                 inventory_text(copy.cluster, "name"));
+  copy_note(&copy, "cluster %s; nodes: %zu, VMs: %zu, volumes: %zu, affinity rules: %zu",
+            estate->cluster, inventory_count(file, "nodes"), inventory_count(file, "vms"),
+            inventory_count(file, "volumes"), inventory_count(file, "rules"));
+  inventory_note_problems(file, path, &estate->notes);
+  if (estate->options->cluster != NULL &&
+      !object_name_is(estate->options->cluster, estate->cluster))
+    copy_fail(&copy, "--cluster %s: expected %s, the cluster of this inventory",
+              estate->options->cluster, estate->cluster);
+  if (copy.twin == NULL)
+    copy_fail(&copy, "out of memory");
+  copy_all(&copy);
+  if (copy.twin_cluster != NULL)
+    (void)copy.twin->backend.api->CloseCluster(copy.twin_cluster);
+  scenario_free(copy.twin);
+  name_index_free(&copy.nodes);
+  name_index_free(&copy.roles);
+  free(copy.vms);
+  return !copy.failed;
+}
+
+bool inventory_is_among(const char *const *paths, size_t count) {
+  for (size_t i = 0; i < count; i++)
+    if (inventory_is(paths[i]))
+      return true;
+  return false;
+}
+
+bool inventory_import(struct estate *estate, const char *const *paths, size_t count) {
+  if (count > 1) {
+    text_format(
+        &estate->error,
+        "%s, %s: the collector's inventory describes a whole cluster; expected no other file",
+        paths[0], paths[1]);
+    return false;
+  }
+  struct inventory *file = inventory_open(paths[0], &estate->error);
+  bool ok = file != NULL && inventory_import_file(estate, file, paths[0]);
+  inventory_close(file);
+  return ok;
+}

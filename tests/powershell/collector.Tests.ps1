@@ -1,0 +1,70 @@
+# Export-WsfcsimInventory.ps1 on a simulated cluster, and wsfcsim on the file that it writes.
+BeforeAll {
+    $collector = Join-Path $PSScriptRoot ../../clients/collector/Export-WsfcsimInventory.ps1
+    $original = Join-Path $PSScriptRoot ../inventory/stretched.scn
+    $wsfcsim = Join-Path (Split-Path $env:WSFCSIM_LIBRARY) wsfcsim
+    $null = Start-SimulatedCluster $original -Clock virtual
+
+    function Get-Answer($File) { & $wsfcsim whatif $File --lose each --no-guesses 2>$null }
+
+    function Read-Inventory([hashtable] $Options = @{}) {
+        $null = & $collector $TestDrive/inventory.json -Force @Options -WarningAction Ignore
+        & $wsfcsim import $TestDrive/inventory.json > $TestDrive/copy.scn 2> $TestDrive/notes
+        $LASTEXITCODE | Should -Be 0 -Because (Get-Content -Raw $TestDrive/notes)
+        Get-Content -Raw $TestDrive/inventory.json | ConvertFrom-Json
+    }
+}
+
+Describe 'The collector' {
+    It 'calls only commands that read, besides writing its file' {
+        $tree = [Management.Automation.Language.Parser]::ParseFile($collector, [ref] $null, [ref] $null)
+        $names = $tree.FindAll({ $args[0] -is [Management.Automation.Language.CommandAst] }, $true).GetCommandName()
+        $names | Where-Object { $_ -and $_ -notmatch '^Get-|-Object$|-Path$' } | Sort-Object -Unique | Should -Be @(
+            'ConvertTo-Json', 'Hide', 'Invoke-Command', 'Move-Item', 'powershell.exe', 'Read-Part', 'Remove-Item'
+            'Set-Content', 'Set-StrictMode', 'Write-Warning')
+    }
+
+    It 'has only syntax that Windows PowerShell 5.1 knows, in ASCII' {
+        $tokens = $null
+        $null = [Management.Automation.Language.Parser]::ParseFile($collector, [ref] $tokens, [ref] $null)
+        $tokens.Kind -match '^(Question|AndAnd|OrOr|Clean)' | Should -BeNullOrEmpty
+        Get-Content -Raw $collector | Should -Not -Match '[^\x00-\x7F]' # 5.1 reads a file without a mark as ANSI
+    }
+
+    It 'gives a copy with the same answer to whatif --lose each' {
+        (Read-Inventory).problems | Should -BeNullOrEmpty
+        $expected = Get-Answer $original
+        $expected -match ' lost: ' | Should -HaveCount 4
+        Get-Answer $TestDrive/copy.scn | Should -Be $expected
+    }
+
+    It 'leaves no name in an anonymized file, and records migrations' {
+        $null = Move-ClusterVirtualMachineRole 'corp web' -Node CORPW2
+        $inventory = Read-Inventory @{ Anonymize = $true; Cluster = 'CORPHV' }
+        Get-Content -Raw $TestDrive/inventory.json | Should -Not -Match 'corp|192\.0\.2|[0-9a-f]{8}-[0-9a-f]{4}'
+        Get-Content $TestDrive/copy.scn | Where-Object { $_ -like '# refused*' } | Should -BeNullOrEmpty
+        $vm = $inventory.vms | Where-Object switches
+        $inventory.events.id | Should -Be 20415
+        $inventory.events.fields | Should -Be $vm.name, $vm.id, '0.400'
+        (& $wsfcsim calibrate $TestDrive/inventory.json) -match "^vm $($vm.name) .* memory=8" | Should -HaveCount 1
+    }
+
+    It 'records a node that is down and one that denies access' {
+        $null = Invoke-Wsfcsim fault host CORPE2 crash
+        Step-SimulatedTime 10min
+        Mock Get-VM { throw [UnauthorizedAccessException] 'CORP\reader may not' } -ParameterFilter { "$ComputerName" -eq 'CORPE1' }
+        $inventory = Read-Inventory @{ Anonymize = $true }
+        $inventory.problems.node | Should -Be Node3, Node4
+        Get-Content -Raw $TestDrive/inventory.json | Should -Not -Match corp
+        Get-Content -Raw $TestDrive/notes | Should -Match 'could not read the VMs of Node3'
+        (Get-Content $TestDrive/copy.scn) -eq 'Stop-ClusterNode -Name Node4' | Should -HaveCount 1
+    }
+
+    It 'keeps an existing file without -Force, and when the cluster cannot be read' {
+        Set-Content $TestDrive/kept.json before
+        { & $collector $TestDrive/kept.json } | Should -Throw '*exists. Use -Force*'
+        Mock Get-ClusterResource { throw 'The RPC server is unavailable' }
+        { & $collector $TestDrive/kept.json -Force } | Should -Throw '*RPC server*'
+        Get-Content $TestDrive/kept.json* | Should -Be before
+    }
+}
