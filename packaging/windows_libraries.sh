@@ -1,39 +1,111 @@
 #!/bin/sh
-# libuv and SQLite for Windows, from Debian's source packages: headers and static libraries in WHERE.
-# Builds once; the packages are fetched when they are not in WHERE/source.
+# Builds the libraries that wsfcsim.exe needs from Debian's source packages: headers, libraries and licences
+# in WHERE.  Each library is built once; its package is fetched when it is not in WHERE/source.
 # Usage: windows_libraries.sh WHERE.  77: the packages cannot be fetched.
 set -eu
 where=$1
-mkdir -p "$where/source" "$where/include" "$where/lib"
+mkdir -p "$where/source" "$where/include" "$where/lib" "$where/licenses"
 where=$(cd "$where" && pwd)
-if [ -e "$where/lib/libsqlite3.a" ] && [ -e "$where/lib/libuv_a.a" ]; then
-  exit 0
-fi
 cd "$where/source"
-if ! ls sqlite3_*.orig.tar.xz libuv1_*.orig.tar.gz >/dev/null 2>&1; then
-  # From where this machine has its packages.
-  mkdir -p parts
-  for list in /etc/apt/sources.list /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources; do
-    [ ! -e "$list" ] || sed 's/^deb /deb-src /; s/^Types:.*/Types: deb-src/' "$list" >"parts/${list##*/}"
+host=x86_64-w64-mingw32
+
+# fetch PACKAGE: from the servers that this computer has its packages from.
+fetch() {
+  options="-o Dir::Etc::SourceList=/dev/null -o Dir::Etc::SourceParts=$PWD/parts"
+  options="$options -o Dir::State::Lists=$PWD/lists -o APT::Sandbox::User=root"
+  if [ -z "${listed-}" ]; then
+    mkdir -p parts lists/partial
+    for list in /etc/apt/sources.list /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources; do
+      [ ! -e "$list" ] || sed 's/^deb /deb-src /; s/^Types:.*/Types: deb-src/' "$list" >"parts/${list##*/}"
+    done
+    [ ! -e parts/sources.list ] || mv parts/sources.list parts/machine.list
+    # shellcheck disable=SC2086 # a list of words
+    apt-get $options update -qq || exit 77
+    listed=yes
+  fi
+  # A mirror may list a version whose files it does not have, so the newest one that it has is taken.
+  # shellcheck disable=SC2086
+  for version in $(apt-cache $options showsrc --only-source "$1" | sed -n 's/^Version: //p' | sort -urV); do
+    apt-get $options source -qq --download-only "$1=$version" && return
+    echo "$1 $version cannot be fetched" >&2
   done
-  [ ! -e parts/sources.list ] || mv parts/sources.list parts/machine.list
-  options="-o Dir::Etc::SourceList=/dev/null -o Dir::Etc::SourceParts=$PWD/parts -o Dir::State::Lists=$PWD/lists -o APT::Sandbox::User=root"
-  mkdir -p lists/partial
-  # shellcheck disable=SC2086 # a list of words
-  { apt-get $options update -qq && apt-get $options source -qq --download-only sqlite3 libuv1; } || exit 77
-fi
-mkdir -p libuv sqlite
-tar xf libuv1_*.orig.tar.gz -C libuv --strip-components=1
-tar xf sqlite3_*.orig.tar.xz -C sqlite --strip-components=1
-tar xf libuv1_*.debian.tar.xz -C libuv
-(cd libuv && sed 's/ *#.*//; /^$/d' debian/patches/series >series &&
-  while read -r name; do patch -s -p1 <"debian/patches/$name"; done <series)
-(cd sqlite && ./configure --disable-tcl >log 2>&1 && make sqlite3.c sqlite3.h >>log 2>&1)
-x86_64-w64-mingw32-gcc -O2 -DSQLITE_THREADSAFE=1 -c sqlite/sqlite3.c -o sqlite/sqlite3.o
-x86_64-w64-mingw32-ar rcs "$where/lib/libsqlite3.a" sqlite/sqlite3.o
-cp sqlite/sqlite3.h "$where/include/"
-cmake -S libuv -B libuv/build -G Ninja -DCMAKE_SYSTEM_NAME=Windows -DCMAKE_BUILD_TYPE=Release \
-  -DCMAKE_C_COMPILER=x86_64-w64-mingw32-gcc -DBUILD_TESTING=OFF -DLIBUV_BUILD_TESTS=OFF >libuv/log
-cmake --build libuv/build --target uv_a >>libuv/log
-cp libuv/build/libuv_a.a "$where/lib/"
-cp -R libuv/include/. "$where/include/"
+  exit 77
+}
+
+# with_cmake FOLDER TARGET [OPTION...]: builds into the folder "out".
+with_cmake() {
+  folder=$1 target=$2
+  shift 2
+  cmake -S "$folder" -B out -G Ninja -DCMAKE_SYSTEM_NAME=Windows -DCMAKE_BUILD_TYPE=Release \
+    -DCMAKE_C_COMPILER=$host-gcc -DCMAKE_RC_COMPILER=$host-windres -DCMAKE_POLICY_VERSION_MINIMUM=3.5 \
+    -DCMAKE_C_FLAGS_RELEASE='-O2 -DNDEBUG' -DBUILD_SHARED_LIBS=OFF -DBUILD_TESTING=OFF "$@"
+  cmake --build out --target "$target"
+}
+
+build_sqlite3() {
+  ./configure --disable-tcl
+  make sqlite3.c sqlite3.h
+  $host-gcc -O2 -DSQLITE_THREADSAFE=1 -c sqlite3.c
+  $host-ar rcs "$where/lib/libsqlite3.a" sqlite3.o
+  cp sqlite3.h "$where/include/"
+}
+
+build_libuv1() {
+  with_cmake . uv_a -DLIBUV_BUILD_TESTS=OFF
+  cp out/libuv*.a "$where/lib/libuv_a.a"
+  cp -R include/. "$where/include/"
+}
+
+# libcsv is under the LGPL.  As a DLL, it can be replaced by whoever receives the program.
+build_libcsv() {
+  $host-gcc -O2 -s -shared -static-libgcc libcsv.c -o "$where/lib/libcsv.dll" -Wl,--out-implib,"$where/lib/libcsv.dll.a"
+  cp csv.h "$where/include/"
+  mkdir -p "$where/licenses/libcsv-source"
+  cp libcsv.c csv.h COPYING.LESSER "$where/licenses/libcsv-source/"
+}
+
+build_jansson() {
+  with_cmake . jansson -DJANSSON_BUILD_DOCS=OFF -DJANSSON_EXAMPLES=OFF -DJANSSON_WITHOUT_TESTS=ON
+  cp out/lib/libjansson.a "$where/lib/"
+  cp out/include/jansson.h out/include/jansson_config.h "$where/include/"
+}
+
+# Workbooks use only "deflate", from zlib, which Debian has for Windows (libz-mingw-w64-dev).
+build_libzip() {
+  cp /usr/$host/lib/libz.a "$where/lib/"
+  cp /usr/$host/include/zlib.h /usr/$host/include/zconf.h "$where/include/"
+  cp /usr/share/doc/libz-mingw-w64-dev/copyright "$where/licenses/zlib.txt"
+  with_cmake . zip -DZLIB_LIBRARY="$where/lib/libz.a" -DZLIB_INCLUDE_DIR="$where/include" \
+    -DENABLE_BZIP2=OFF -DENABLE_LZMA=OFF -DENABLE_ZSTD=OFF -DENABLE_COMMONCRYPTO=OFF -DENABLE_GNUTLS=OFF \
+    -DENABLE_MBEDTLS=OFF -DENABLE_OPENSSL=OFF -DENABLE_WINDOWS_CRYPTO=OFF \
+    -DBUILD_TOOLS=OFF -DBUILD_REGRESS=OFF -DBUILD_EXAMPLES=OFF -DBUILD_DOC=OFF
+  cp out/lib/libzip.a "$where/lib/"
+  cp lib/zip.h out/zipconf.h "$where/include/"
+}
+
+build_expat() {
+  # Debian builds it with "configure", and its patches rely on the value that this gives to XML_DTD.
+  sed -i 's/^#cmakedefine XML_DTD$/& 1/' expat/expat_config.h.cmake
+  with_cmake expat expat -DEXPAT_SHARED_LIBS=OFF -DEXPAT_BUILD_TOOLS=OFF -DEXPAT_BUILD_EXAMPLES=OFF \
+    -DEXPAT_BUILD_TESTS=OFF -DEXPAT_BUILD_DOCS=OFF
+  cp out/libexpat.a "$where/lib/"
+  cp expat/lib/expat.h expat/lib/expat_external.h "$where/include/"
+}
+
+# The licence is copied last, so it also marks a library as complete.
+for package in sqlite3 libuv1 libcsv jansson libzip expat; do
+  [ ! -e "$where/licenses/$package.txt" ] || continue
+  ls "$package"_*.dsc >/dev/null 2>&1 || fetch $package
+  rm -rf $package
+  set +e # "set -e" has no effect inside a command that is tested with "||"
+  (
+    set -e
+    dpkg-source --no-copy -x "$package"_*.dsc $package
+    cd $package
+    build_$package
+  ) >$package.log 2>&1
+  code=$?
+  set -e
+  [ $code = 0 ] || { tail -n 30 $package.log >&2; exit 1; }
+  cp $package/debian/copyright "$where/licenses/$package.txt"
+done

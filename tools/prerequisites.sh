@@ -1,5 +1,5 @@
 # Installs what a ring needs; sourced by the launchers.
-#   need run | test | full | windows | instructions | peer
+#   need run | test | full | mingw | windows | instructions | peer
 # Debian and Ubuntu: as root, or through sudo.  Elsewhere it says what is missing.
 
 say() { printf '%s\n' "$*" >&2; }
@@ -21,10 +21,17 @@ missing() {
   [ -e /usr/include/histedit.h ] || pkg-config --exists libedit 2>/dev/null || printf 'libedit-dev '
   command -v sqlite3 >/dev/null 2>&1 || printf 'sqlite3 '
   if [ "$1" = windows ]; then
-    command -v x86_64-w64-mingw32-gcc >/dev/null 2>&1 || printf 'gcc-mingw-w64-x86-64 '
     command -v i686-w64-mingw32-gcc >/dev/null 2>&1 || printf 'gcc-mingw-w64-i686 '
     command -v wine64 >/dev/null 2>&1 || [ -x /usr/lib/wine/wine64 ] || printf 'wine64 '
+    command -v unzip >/dev/null 2>&1 || printf 'unzip '
+  fi
+  if [ "$1" = windows ] || [ "$1" = mingw ]; then
+    command -v x86_64-w64-mingw32-gcc >/dev/null 2>&1 || printf 'gcc-mingw-w64-x86-64 '
     command -v tclsh >/dev/null 2>&1 || printf 'tcl ' # SQLite's sources are put together by it
+    [ -e /usr/x86_64-w64-mingw32/lib/libz.a ] || printf 'libz-mingw-w64-dev '
+    command -v zip >/dev/null 2>&1 || printf 'zip '
+    command -v make >/dev/null 2>&1 || printf 'make '
+    [ -e /usr/share/javascript/vega ] || printf 'libjs-vega '
     command -v patch >/dev/null 2>&1 || printf 'patch '
     command -v dpkg-source >/dev/null 2>&1 || printf 'dpkg-dev '
     return

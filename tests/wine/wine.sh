@@ -12,7 +12,7 @@ fi
 code=0
 sh "$root/packaging/windows_libraries.sh" "$root/build/windows-libraries" || code=$?
 if [ "$code" = 77 ]; then
-  echo 'the sources of libuv and SQLite cannot be fetched here'
+  echo 'the sources of the libraries cannot be fetched here'
   exit 77
 fi
 [ "$code" = 0 ] || exit 1
@@ -103,11 +103,13 @@ for folder in start-here ''; do
   without_time <here >here_too
   cmp -s here_too there || fail "--backend win32 scenarios/$folder: $(diff there here_too | head -n 10)"
 done
-"$build/wsfcsim" capture --library "$build/libclusapi.so" >there
+"$build/wsfcsim" capture --library "$build/libclusapi.so" >there 2>&1
 run "$windows/wsfcsim.exe" capture --library clusapi.dll
 cmp -s here there || fail "capture: $(diff there here | head -n 10)"
 WINEDLLOVERRIDES='clusapi=b' run "$windows/wsfcsim.exe" run --backend win32 "$root/scenarios/start-here"
 grep -q "is Wine's own" here || fail "Wine's own clusapi.dll: $(cat here)"
+
+sh "$root/tests/wine/package.sh" "$root" "$build" "$wine" "$work/package" || fail 'the zip file'
 
 # One owner a database, by another name too.
 migration=$root/scenarios/start-here/live-migration.scn

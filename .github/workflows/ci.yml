@@ -1,0 +1,83 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  linux:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # some tests compare with released versions
+      - run: tools/test
+
+  windows-package:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - run: packaging/windows_package.sh
+      - uses: actions/upload-artifact@v4
+        with:
+          name: windows
+          path: build/wsfcsim-*-windows-x64.zip
+          if-no-files-found: error
+
+  windows:
+    needs: windows-package
+    runs-on: windows-2022
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: bash # stops at the first command that fails
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          name: windows
+      - name: Unpack
+        run: |
+          7z x wsfcsim-*-windows-x64.zip -ounpacked
+          mv unpacked/wsfcsim-* package
+      - name: Scenarios
+        working-directory: package
+        run: |
+          ./wsfcsim.exe run scenarios
+          ./wsfcsim.exe run --backend win32 --library 'simulator\clusapi.dll' scenarios/start-here
+      - name: Import, what-if and calibration
+        working-directory: package
+        run: |
+          ./wsfcsim.exe import ../tests/vectors/inventory/version-1.json >copy.scn
+          ./wsfcsim.exe run copy.scn
+          ./wsfcsim.exe whatif ../tests/vectors/estate/vms.csv ../tests/vectors/estate/hosts.csv --lose each --out results
+          ./wsfcsim.exe calibrate ../tests/vectors/measured/counters.csv
+      - name: Windows PowerShell 5.1 parses the collector
+        shell: powershell
+        run: |
+          $text = Get-Content -Raw package\Export-WsfcsimInventory.ps1
+          $null = [scriptblock]::Create($text)
+
+  macos:
+    runs-on: macos-14
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - run: brew install ninja pkgconf libuv sqlite libedit libcsv jansson libzip expat
+      - name: Build
+        run: |
+          prefix=$(brew --prefix)
+          export PKG_CONFIG_PATH=$prefix/opt/sqlite/lib/pkgconfig:$prefix/opt/libedit/lib/pkgconfig:$prefix/opt/expat/lib/pkgconfig
+          cmake --preset release
+          cmake --build --preset release --target wsfcsim
+      - name: Scenarios and a what-if question
+        run: |
+          build/release/wsfcsim run scenarios
+          build/release/wsfcsim whatif tests/vectors/inventory/version-1.json --lose each

@@ -1,0 +1,34 @@
+#!/bin/sh
+# Builds the zip file for Windows on Debian or Ubuntu, and prints its path.  It installs mingw-w64 if necessary.
+# Usage: windows_package.sh.  77: the sources of the libraries cannot be fetched.
+set -eu
+root=$(cd "$(dirname "$0")/.." && pwd)
+. "$root/tools/prerequisites.sh"
+need mingw
+libraries=$root/build/windows-libraries
+[ -e "$libraries/licenses/expat.txt" ] || say 'building the libraries for Windows; this takes some minutes...'
+sh "$root/packaging/windows_libraries.sh" "$libraries"
+build mingw
+
+built=$root/build/mingw
+name=wsfcsim-$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' "$built/CMakeCache.txt")-windows-x64
+folder=$built/package/$name
+rm -rf "$built/package"
+mkdir -p "$folder/simulator"
+cd "$root"
+cp -R README.md LICENSE docs scenarios studies clients/collector/Export-WsfcsimInventory.ps1 "$folder"
+cp "$built/wsfcsim.exe" "$built/libcsv.dll" "$folder"
+# Windows looks for a DLL beside the program first.  In a subfolder, the simulator's clusapi.dll is never
+# taken for the system's.
+cp "$built/clusapi.dll" "$built/resutils.dll" "$folder/simulator"
+x86_64-w64-mingw32-strip "$folder/wsfcsim.exe" "$folder"/simulator/*.dll
+cp -R "$libraries/licenses" "$folder"
+cp /usr/share/doc/mingw-w64-common/copyright "$folder/licenses/mingw-w64.txt"
+cp /usr/share/doc/libjs-vega/copyright "$folder/licenses/vega.txt"
+cp packaging/copyright "$folder/licenses/wsfcsim.txt"
+# Debian's copyright files refer to these texts.
+cp /usr/share/common-licenses/LGPL-2.1 /usr/share/common-licenses/Apache-2.0 "$folder/licenses"
+
+(cd "$built/package" && zip -qrX "$name.zip" "$name")
+mv "$built/package/$name.zip" "$root/build/"
+echo "$root/build/$name.zip"

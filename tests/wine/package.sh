@@ -1,0 +1,51 @@
+#!/bin/sh
+# The zip file for Windows, unpacked into a folder with a space and an accent, does what wsfcsim does on Linux.
+# Usage: package.sh ROOT BUILD WINE WORK.  wine.sh has prepared Wine.
+set -u
+root=$1 build=$2 wine=$3 work=$4
+zip=$(sh "$root/packaging/windows_package.sh") || exit 1
+rm -rf "$work"
+mkdir -p "$work/Mes données"
+unzip -q "$zip" -d "$work/Mes données" || exit 1
+cd "$work/Mes données"/wsfcsim-* || exit 1
+. "$root/tests/support/expect.sh"
+
+# Output goes to a file, because whoever reads a pipe also waits for Wine's services.
+wsfcsim() {
+  status=0
+  "$wine" wsfcsim.exe "$@" </dev/null >raw 2>raw.errors || status=$?
+  cat raw raw.errors | tr -d '\r'
+  return $status
+}
+as_on_linux() {
+  "$build/wsfcsim" "$@" >linux 2>linux.errors
+  cat linux.errors >>linux
+  expect 0 '.' wsfcsim "$@"
+  mv out windows
+  expect 0 '' diff linux windows
+}
+
+expect 0 '' ls Export-WsfcsimInventory.ps1 README.md LICENSE docs/collector.md studies/sixteen-hosts.scn \
+  licenses/libcsv-source/libcsv.c licenses/libuv1.txt licenses/jansson.txt licenses/zlib.txt licenses/vega.txt
+
+# The first scenario of the README.
+expect 0 'migrated in 12.288176 s' wsfcsim run scenarios/start-here/live-migration.scn --show --db lab.db
+expect 0 '^SQL01[|]NODE2[|]Enabled$' sqlite3 lab.db 'select name, owner, VmStateName from v_vm'
+
+# What a planner does.
+cp "$root/tests/vectors/estate/vms.csv" "$root/tests/vectors/estate/hosts.csv" \
+  "$root/tests/vectors/measured/counters.csv" .
+cp "$root/tests/vectors/inventory/version-1.json" inventaire-été.json
+as_on_linux import vms.csv hosts.csv
+as_on_linux import inventaire-été.json
+as_on_linux whatif inventaire-été.json --lose each
+as_on_linux calibrate counters.csv inventaire-été.json
+expect 0 '' "$build/wsfcsim" whatif vms.csv hosts.csv --lose each --no-guesses --out on-linux
+expect 0 ' lost: ' wsfcsim whatif vms.csv hosts.csv --lose each --no-guesses --jobs 2 --out results
+expect 0 '' diff --strip-trailing-cr on-linux/trials.csv results/trials.csv
+expect 0 'UW Interactive Data Lab|University of Washington' cat results/report.html # it has charts
+
+# The simulator's clusapi.dll is used only if it is named.
+expect 2 'system32.clusapi.dll' wsfcsim capture
+expect 0 '^New-Cluster ' wsfcsim capture --library 'simulator\clusapi.dll'
+[ "$bad" = 0 ]
