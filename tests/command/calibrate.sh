@@ -98,6 +98,7 @@ edited '10s/^"[^"]*"/""/' 2 'edited.csv:10: expected the time'
 edited '10s/"\([0-9]*\)"/\1,0/g' 2 'edited.csv:10: 13 cells: expected 9.*decimal comma'
 edited '1s/(-60)/(480)/' 0 "$same"
 expect 0 'edited.csv:1: the time zone differs' "$wsfcsim" calibrate "$counters" edited.csv
+# shellcheck disable=SC2016 # $ is sed's last line
 edited '$a\
 Exiting, please wait...\
 The command completed successfully.' 0 "$same"
