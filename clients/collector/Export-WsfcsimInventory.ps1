@@ -62,7 +62,7 @@ function Hide([string] $Kind, $Names) {
     foreach ($name in $Names) {
         if ("$name" -eq '') { continue }
         if (-not $Anonymize) { "$name"; continue }
-        if (-not $known.ContainsKey("$name")) { $known["$name"] = $Kind + ($known.Count + 1) }
+        if (-not $known.ContainsKey("$name")) { $known["$name"] = $Kind + ($known.PSBase.Count + 1) }
         $known["$name"]
     }
 }
@@ -111,7 +111,7 @@ $inventory = [ordered] @{
     cluster = [ordered] @{
         name = Hide Cluster $source.Name
         functionalLevel = [long] $source.ClusterFunctionalLevel
-        witnessType = "$($witness.ResourceType)"
+        witnessType = "$($witness.ResourceType.Name)"
         witnessShare = if ($witness) { Get-FreeText (Get-Parameter $witness).SharePath } else { '' }
         preferredSite = "$(Hide Domain $source.PreferredSite)"
         properties = Get-Number $source 'AutoBalancerLevel AutoBalancerMode ClusterEnforcedAntiAffinity
@@ -147,7 +147,7 @@ $inventory.roles = @(foreach ($role in $source | Get-ClusterGroup) {
         }
     })
 $inventory.resources = @(foreach ($resource in $source | Get-ClusterResource) {
-        $type = "$($resource.ResourceType)"
+        $type = "$($resource.ResourceType.Name)"
         $parameters = if ($type -eq 'Virtual Machine') { Get-Parameter $resource } else { @{} }
         $dependency = "$(($resource | Get-ClusterResourceDependency).DependencyExpression)"
         if ($Anonymize) {
@@ -167,7 +167,7 @@ $inventory.resources = @(foreach ($resource in $source | Get-ClusterResource) {
 # --- What newer versions of Windows have. These cmdlets ask a node, not the cluster. ---
 
 $session = @{}
-if ($Cluster) { $session.CimSession = $source.Name }
+if ($Cluster) { $session.CimSession = $Cluster }
 $since2016 = $inventory.cluster.functionalLevel -ge 9
 $inventory.faultDomains = @(if ($since2016) {
         Read-Part 'the fault domains' '' {
@@ -220,7 +220,7 @@ function Get-VMRecord($VM, [string] $NodeName) {
         memoryMaximum = [long] $VM.MemoryMaximum; memoryAssigned = [long] $VM.MemoryAssigned
         memoryDemand = [long] $VM.MemoryDemand
         startAction = "$($VM.AutomaticStartAction)"; startDelay = [long] $VM.AutomaticStartDelay
-        switches = @(Hide Switch ($VM.NetworkAdapters | ForEach-Object { $_.SwitchName }))
+        switches = @(Hide Switch ($VM.NetworkAdapters | ForEach-Object { $_.SwitchName } | Select-Object -Unique))
         volumes = @(Hide Volume ($volumes | Select-Object -Unique))
     }
 }
@@ -262,7 +262,8 @@ $inventory.nodes = @(foreach ($node in $clusterNodes) {
             $processor = @(Get-CimInstance Win32_Processor -ComputerName $name)[0]
             $record.processorVendor = "$($processor.Manufacturer)"
             $record.processorModel = "$($processor.Caption)"
-            $record.freeMemory = 1KB * (Get-CimInstance Win32_OperatingSystem -ComputerName $name).FreePhysicalMemory
+            $system = Get-CimInstance Win32_OperatingSystem -ComputerName $name
+            $record.freeMemory = [long] $system.FreePhysicalMemory * 1KB
         }
         foreach ($vm in Read-Part 'the VMs' $name { Get-VM -ComputerName $name }) {
             Read-Part 'a VM' $name { $null = $vms.Add((Get-VMRecord $vm $name)) }
@@ -275,7 +276,8 @@ $inventory.nodes = @(foreach ($node in $clusterNodes) {
             foreach ($address in Get-NetIPAddress -CimSession $name) {
                 $network = "$(($own | Where-Object Address -EQ $address.IPAddress).Network)"
                 $speed = [long] ($adapters | Where-Object Name -EQ $address.InterfaceAlias).Speed
-                if ($speed -and (-not $speeds[$network] -or $speed -lt $speeds[$network])) { $speeds[$network] = $speed }
+                $slowest = $speeds[$network]
+                if ($speed -and (-not $slowest -or $speed -lt $slowest)) { $speeds[$network] = $speed }
             }
         }
         if ($Days -eq 0) { continue }
