@@ -25,6 +25,7 @@ capture() {
 
 capture libclusapi.so >copy.scn 2>warning || bad=$((bad + 1))
 expect 0 'can include passwords; use --anonymize' cat warning
+expect 0 '^# Library: .*/libclusapi.so' cat copy.scn
 expect 0 '^# Not captured: sites, racks and chassis, and the volume that holds each VM' cat copy.scn
 expect 0 '^Add-ClusterSharedVolume -Name "Corp Silver"$' cat copy.scn
 

@@ -48,6 +48,10 @@ edited 's/"witnessType": "[^"]*"/"witnessType": "Physical Disk"/' 0 '^Set-Cluste
 edited 's/"name": "Corp Gold"/"name": "Cluster Disk 2"/; s/\["Corp Gold"\]/["Cluster Disk 2"]/' 0 '^volume "Cluster Disk 2" holds corp-sql1$'
 edited 's/"type": "Generic Application"/"type": "SQL Server"/' 0 '^Add-ClusterResource -Name CorpProgram .* "SQL Server"$'
 edited 's/"name": "corp-alone"/"name": "corp-big"/' 0 'two VMs are called corp-big' '^vm "corp-big [(]2[)]" on CORPW1 '
+edited 's/"name": "corp-big", "id"/"name": "SCVMM corp-files Resources", "id"/; s/"name": "corp-dc", "id"/"name": "corp-big", "id"/
+  s/Corp Gold/corp-sql2/' 0 '^level' # names that a role or a volume has too
+mv out again.scn
+expect 1 '' grep -E 'refused|several VMs' again.scn
 edited '/"name": "corp-big", "id"/p' 0 'VMs: 10' # it migrated while the collector ran
 edited '/"name": "corp-big", "id"/s/"processorUsage": 0/"processorUsage": 3/' 0 '^vm corp-big .* dirty-curve='
 edited 's/"version": "9.0"/"version": "99.0"/' 0 "corp-dc gets its host's configuration version"

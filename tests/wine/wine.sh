@@ -105,6 +105,7 @@ for folder in start-here ''; do
 done
 "$build/wsfcsim" capture --library "$build/libclusapi.so" >there 2>&1
 run "$windows/wsfcsim.exe" capture --library clusapi.dll
+sed -i '/^# Library: /d' here there
 cmp -s here there || fail "capture: $(diff there here | head -n 10)"
 WINEDLLOVERRIDES='clusapi=b' run "$windows/wsfcsim.exe" run --backend win32 "$root/scenarios/start-here"
 grep -q "is Wine's own" here || fail "Wine's own clusapi.dll: $(cat here)"

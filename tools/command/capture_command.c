@@ -3,6 +3,7 @@
 #include "sim/scenario/real_cluster/capture.h"
 #include "tools/command/common/backend_option.h"
 #include "tools/command/common/options.h"
+#include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 
@@ -34,6 +35,9 @@ static int capture(const struct backend *backend, const struct capture_assumptio
     return complain("capture: %s", error);
   if (text->failed)
     return complain("capture: out of memory");
+  /* The library's path can contain a user's name. */
+  print_format(stdout, "# Library: %s\n",
+               assumed->anonymize ? win32_backend_version() : win32_backend_library());
   fputs(text_get(text), stdout);
   (void)fflush(stdout); /* or the warning could land inside a line, where both streams are joined */
   if (!assumed->anonymize)

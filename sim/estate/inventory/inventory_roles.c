@@ -26,21 +26,37 @@ static void rename_object(struct inventory_copy *copy, const char *cmdlet, const
     (void)copy_line(copy, "(%s %s).Name = %s", cmdlet, WORD(given), NAME_OF(item));
 }
 
+/* A new role gets the name of its VM.  If another role has that name, the VM takes a different one
+ * for the moment.  `name` receives the name that the role was created with. */
+static bool add_vm_role(struct inventory_copy *copy, const char *vm, char name[NAME_BYTES_MAX]) {
+  (void)snprintf(name, NAME_BYTES_MAX, "%s", vm);
+  for (size_t n = 1; copy_twin_has(copy, CONTROL_OBJECT_GROUP, name); n++)
+    (void)snprintf(name, NAME_BYTES_MAX, "New role %zu", n);
+  bool renamed = strcmp(name, vm) != 0;
+  if (renamed && !copy_line(copy, "Set-VM -Name %s -NewVMName %s", WORD(vm), WORD(name)))
+    return false;
+  bool added = copy_line(copy, "Add-ClusterVirtualMachineRole -VMName %s", WORD(name));
+  if (renamed)
+    (void)copy_line(copy, "Set-VM -Name %s -NewVMName %s", WORD(name), WORD(vm));
+  return added;
+}
+
 /* Virtual Machine Manager and administrators give roles and resources other names than the VM's. */
 static void copy_vm_role(struct inventory_copy *copy, const struct copied_vm *vm,
                          const struct name_index *configurations) {
   const char *role = inventory_text(vm->role, "name");
   bool shared = copy_twin_has(copy, CONTROL_OBJECT_GROUP, role);
-  if (!copy_line(copy, "Add-ClusterVirtualMachineRole -VMName %s", WORD(vm->name)))
+  char given[NAME_BYTES_MAX];
+  if (!add_vm_role(copy, vm->name, given))
     return;
-  rename_object(copy, "Get-ClusterResource", "Virtual Machine ", vm->name, vm->resource);
+  rename_object(copy, "Get-ClusterResource", "Virtual Machine ", given, vm->resource);
   if (shared) {
     copy_note(copy, "the role %s has several VMs; %s gets a role of its own", role, vm->name);
     return;
   }
-  rename_object(copy, "Get-ClusterResource", "Virtual Machine Configuration ", vm->name,
+  rename_object(copy, "Get-ClusterResource", "Virtual Machine Configuration ", given,
                 inventory_item(copy->file, "resources", name_index_find(configurations, role)));
-  rename_object(copy, "Get-ClusterGroup", "", vm->name, vm->role);
+  rename_object(copy, "Get-ClusterGroup", "", given, vm->role);
 }
 
 static void copy_vm_roles(struct inventory_copy *copy) {

@@ -29,6 +29,10 @@ static void copy_volume(struct inventory_copy *copy, const struct inventory *vol
        !copy_line(copy, "(Get-ClusterResource %s).Name = %s", WORD(given), WORD(name))) ||
       !copy_line(copy, "Add-ClusterSharedVolume -Name %s", WORD(name)))
     return;
+  /* The simulator calls a volume's group like the volume, and a role may need that name. */
+  if (name_index_find(&copy->roles, name) != NAME_INDEX_NONE)
+    (void)copy_line(copy, "(Get-ClusterGroup %s).Name = \"Shared volume %zu\"", WORD(name),
+                    index + 1);
   if (owner[0] != '\0' &&
       reader_resource(copy->twin, copy->twin_cluster, name, &disk) == WIN32_SUCCESS &&
       !object_name_equal(disk.owner, owner))
