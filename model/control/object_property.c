@@ -1,6 +1,7 @@
 #include "model/control/object_property.h"
 #include "model/groups/group.h"
 #include "model/groups/group_set.h"
+#include "model/hardware/hardware.h"
 #include "model/hardware/network_address.h"
 #include "model/hardware/vm_version.h"
 #include "model/machines/vm_migration.h"
@@ -182,6 +183,18 @@ static const char *mask_of_address(const struct property_reader *reader, char *b
   uint32_t network = ip_address_network_in_use(cluster, reader->holder.index);
   bool has_own = stored_property_find(cluster, reader->holder, true, "SubnetMask") != CLUSTER_NONE;
   return has_own || network == CLUSTER_NONE ? NULL : network_mask(cluster, network, buffer);
+}
+
+/* The folder that the user named for the VM, unless the property is set or the path does not fit.
+ */
+static const char *folder_of_vm(const struct property_reader *reader) {
+  const struct cluster *cluster = reader->cluster;
+  uint32_t vm = cluster_resource(cluster, reader->holder.index)->vm;
+  if (vm == CLUSTER_NONE ||
+      stored_property_find(cluster, reader->holder, true, "VmStoreRootPath") != CLUSTER_NONE)
+    return NULL;
+  const char *path = hardware_text(cluster, hardware_of_vm(vm), HW_VM_PATH);
+  return path[0] != '\0' && 2 * (strlen(path) + 1) <= LIVE_VALUE_MAX ? path : NULL;
 }
 
 static const char *live_text(const struct property_reader *reader, enum property_row row,

@@ -49,6 +49,10 @@ Describe 'Names' {
         [Net.NetworkInformation.IPGlobalProperties]::GetIPGlobalProperties().DomainName | Should -Be wsfcsim.test
     }
 
+    It 'has variables in their common spellings' {
+        $env:Computername, $env:computerName, $env:UserDNSDomain | Should -Be NODE1, NODE1, wsfcsim.test
+    }
+
     It 'refuses an unknown name of the domain' {
         { [Net.Dns]::GetHostEntry('NOBODY.wsfcsim.test') } | Should -Throw
         { Resolve-DnsName NOBODY -ErrorAction Stop } | Should -Throw '*does not exist'
@@ -57,6 +61,7 @@ Describe 'Names' {
     }
 
     It 'takes sessions and WMI objects in typed parameters' {
+        Get-CimSession | Remove-CimSession
         $session = New-CimSession NODE2
         & { param([CimSession]$it) (Get-VM WEB01 -CimSession $it).ComputerName } $session | Should -Be NODE2
         & { param([CimSession[]]$it) $it.ComputerName } NODE3 | Should -Be NODE3
@@ -64,7 +69,7 @@ Describe 'Names' {
         $null = New-CimSession NODE3
         Remove-CimSession NODE3
         $session.Close()
-        (Get-CimSession).ComputerName | Where-Object { $_ -in 'NODE2', 'NODE3' } | Should -BeNullOrEmpty
+        Get-CimSession | Should -BeNullOrEmpty
     }
 
     It "resolves the cluster's name to its own address" {
@@ -97,6 +102,13 @@ Describe 'Waiting' {
         $heartbeat.PrimaryStatusDescription, $heartbeat.OperationalStatus[0] | Should -Be OK, Ok
     }
 
+    It 'lets the guest shut down for a reboot' {
+        Restart-VM SQL01 -Type Reboot -Force
+        (Get-VM SQL01).State, (Get-VM SQL01).Uptime.TotalMinutes.ForEach({ $_ -lt 1 })[0] | Should -Be Running, $true
+        Disable-VMIntegrationService -VMName SQL01 -Name Shutdown
+        { Restart-VM SQL01 -Type Reboot -Force -ErrorAction Stop } | Should -Throw '*cannot be shut down*'
+    }
+
     It 'waits for a service' {
         $service = Get-Service ClusSvc -ComputerName NODE3
         { $service.WaitForStatus('Stopped', '00:00:05') } | Should -Throw '*still Running*'
@@ -127,6 +139,19 @@ Describe 'Cluster resources' {
         $null = Stop-ClusterResource Share | Set-ClusterResourceDependency -Dependency '([A] or [B] or [C]) and [Disk]'
         Remove-ClusterResource B, C -Force -ErrorAction Stop
         (Get-ClusterResourceDependency Share).DependencyExpression | Should -Be '[A] and [Disk]'
+    }
+
+    It 'starts a VM that became a role while it was off' {
+        $role = New-VM A | Add-ClusterVirtualMachineRole
+        $role.State, (Get-ClusterResource 'Virtual Machine Configuration A').State | Should -Be Offline, Online
+        $null = New-VM B
+        $null = Invoke-Wsfcsim Add-ClusterVirtualMachineRole -VMName B
+        (Start-VM A, B -Passthru -ErrorAction Stop).State | Should -Be Running, Running
+        (Get-ClusterGroup A, B).State | Should -Be Online, Online
+    }
+
+    It "finds a VM's own resource by its ID" {
+        (Get-ClusterResource -VMId (Get-VM SQL01).Id).Name | Should -Be 'Virtual Machine SQL01'
     }
 
     It 'renames a shared volume' {

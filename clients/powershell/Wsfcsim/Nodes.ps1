@@ -9,7 +9,8 @@ function Restart-Computer {
     param(
         [Parameter(Position = 0, ValueFromPipeline, ValueFromPipelineByPropertyName)][Alias('CN', 'Server')][string[]]$ComputerName,
         [Parameter(Position = 1)][pscredential]$Credential,
-        [switch]$Force, [switch]$Wait, [int]$Timeout, [string]$For, [int]$Delay, [string]$WsmanAuthentication
+        [switch]$Force, [switch]$Wait, [int]$Timeout, [string]$For, [int]$Delay, [string]$WsmanAuthentication,
+        [string]$Protocol, [string]$Impersonation, [string]$DcomAuthentication
     )
     begin { [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext) }
     process {
@@ -27,7 +28,7 @@ function Stop-Computer {
     param(
         [Parameter(Position = 0, ValueFromPipeline, ValueFromPipelineByPropertyName)][Alias('CN', 'Server')][string[]]$ComputerName,
         [Parameter(Position = 1)][pscredential]$Credential,
-        [switch]$Force, [string]$WsmanAuthentication
+        [switch]$Force, [string]$WsmanAuthentication, [string]$Protocol
     )
     begin { [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext) }
     process {

@@ -46,7 +46,9 @@ namespace Wsfcsim
                     !cmdlet.Asks || cmdlet.ShouldProcess(group.ObjectName)
                 );
 
-        internal static string GroupOf(Guid id, string cluster)
+        internal static string GroupOf(Guid id, string cluster) => ResourceOf(id, cluster).OwnerGroup.ObjectName;
+
+        internal static ClusterResource ResourceOf(Guid id, string cluster)
         {
             foreach (string name in ClusterHandle.NamesOf(cluster, ClusApi.EnumResource))
             {
@@ -61,7 +63,7 @@ namespace Wsfcsim
                         )
                         && its == id
                     )
-                        return resource.OwnerGroup.ObjectName;
+                        return resource;
             }
             throw new ClusterCmdletException($"No clustered virtual machine has the id '{id}'.", 5007);
         }
@@ -231,6 +233,17 @@ namespace Wsfcsim
                         ),
                 };
 
+        /// <summary>Brings a role's configuration online, without which its host cannot start the VM.</summary>
+        internal static void Register(ClusterCmdlet cmdlet, ClusterGroup role)
+        {
+            ClusterResource configuration = MachineOf(role, ConfigurationType);
+            if (configuration?.State != ClusterResourceState.Offline)
+                return;
+            using (ClusterHandle handle = configuration.Open())
+                if (ClusApi.OnlineClusterResourceEx(handle.Value, 0, null, 0) == ClusApi.IoPending)
+                    cmdlet.WaitFor(() => Resources.Settled(configuration), 600);
+        }
+
         /// <summary>Uses the scenario language, because ClusAPI cannot see a VM that is not clustered.</summary>
         internal static void AddRole(ClusterCmdlet cmdlet)
         {
@@ -247,6 +260,7 @@ namespace Wsfcsim
                 var group = new ClusterGroup(name, cmdlet.ClusterName);
                 if (cmdlet.Has("Name"))
                     group.Name = cmdlet.Value<string>("Name");
+                Register(cmdlet, group);
                 cmdlet.WriteObject(group);
             });
         }

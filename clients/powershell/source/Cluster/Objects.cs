@@ -176,9 +176,11 @@ namespace Wsfcsim
         {
             object input = cmdlet.Input;
             List<string> members = (input as ClusterGroup)?.ResourceNames();
-            string machine = Machines.GroupOf(cmdlet);
-            if (machine != null)
-                members = new ClusterGroup(machine, cmdlet.ClusterName).ResourceNames();
+            if (cmdlet.Has("VMId"))
+                members = new List<string>
+                {
+                    Machines.ResourceOf(cmdlet.Value<Guid>("VMId"), cmdlet.ClusterName).ObjectName,
+                };
             Write(
                 cmdlet,
                 ClusApi.EnumResource,

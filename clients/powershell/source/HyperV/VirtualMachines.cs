@@ -30,6 +30,8 @@ namespace Microsoft.HyperV.PowerShell
         public string VMName => Name;
         public Guid? VMId => Id;
 
+        public string CheckpointFileLocation => SnapshotFileLocation;
+
         public override string ToString() => MachineName;
 
         public bool Equals(string other) => ClusterObject.Same(MachineName, other);
@@ -224,6 +226,20 @@ namespace Wsfcsim
             }
         }
 
+        // A role that a scenario made for a VM that is off has its configuration offline.
+        private static void Register(ClusterCmdlet cmdlet, VirtualMachine machine)
+        {
+            try
+            {
+                string host = machine.ComputerName;
+                Machines.Register(cmdlet, Groups.Make(Machines.GroupOf(machine.Id.Value, host), host));
+            }
+            catch (ClusterCmdletException)
+            {
+                // The cluster does not answer. Start-VM itself reports whether the VM can start.
+            }
+        }
+
         /// <summary>Runs a scenario command for each VM and waits until the VM is in one of `ends`.</summary>
         private static void Act(ClusterCmdlet cmdlet, string line, params VMState[] ends) => Each(cmdlet, machine =>
             {
@@ -232,6 +248,8 @@ namespace Wsfcsim
                     cmdlet.WriteWarning("The virtual machine is already in the specified state.");
                     return;
                 }
+                if (line == "Start-VM" && machine.IsClustered == true)
+                    Register(cmdlet, machine);
                 Lines.Send(cmdlet, line, "-Name", machine.MachineName);
                 WaitFor(cmdlet, () => ends.Contains(machine.State ?? VMState.Other), 600);
             });
@@ -252,10 +270,13 @@ namespace Wsfcsim
                 Act(cmdlet, cmdlet.IsOn("TurnOff") ? "Stop-VM -TurnOff" : "Stop-VM", VMState.Off);
         }
 
-        /// <summary>Microsoft documents Restart-VM as turning the power off and on again.</summary>
+        /// <summary>Turns the power off and on again. With -Type Reboot, the guest shuts down first.</summary>
         internal static void Restart(ClusterCmdlet cmdlet) => Each(cmdlet, machine =>
             {
-                Lines.Send(cmdlet, "Stop-VM -TurnOff", "-Name", machine.MachineName);
+                bool reboots = cmdlet.Value("Type", "Reset") == "Reboot";
+                Lines.Send(cmdlet, reboots ? "Stop-VM" : "Stop-VM -TurnOff", "-Name", machine.MachineName);
+                if (reboots)
+                    WaitFor(cmdlet, () => machine.State != VMState.Stopping, 600);
                 if (machine.State == VMState.Off) // the cluster may have started it already
                     Lines.Send(cmdlet, "Start-VM", "-Name", machine.MachineName);
                 WaitFor(cmdlet, () => machine.State == VMState.Running, 600);

@@ -1,6 +1,5 @@
 // The job that -AsJob returns. The work is done before the command returns, because all runspaces share one clock.
 #nullable enable
-using System.Linq;
 using System.Management.Automation;
 using System.Runtime.CompilerServices;
 
@@ -33,7 +32,7 @@ namespace Wsfcsim
             if (!Running.TryGetValue(caller, out FinishedJob? job))
                 return;
             Running.Remove(caller);
-            job.SetJobState(job.Error.Count > 0 && !job.Output.Any() ? JobState.Failed : JobState.Completed);
+            job.SetJobState(job.Error.Count > 0 && job.Output.Count == 0 ? JobState.Failed : JobState.Completed);
             caller.JobRepository.Add(job);
             caller.WriteObject(job);
         }

@@ -182,10 +182,8 @@ namespace Wsfcsim
             }
             BeOn(first);
             HostFacts host = first == null ? null : HostFacts.Find(first);
-            foreach (string name in new[] { "USERDNSDOMAIN", "UserDnsDomain", "userdnsdomain" })
-                Environment.SetEnvironmentVariable(name, host?.Domain.ToUpperInvariant());
-            foreach (string name in new[] { "USERDOMAIN", "UserDomain", "userdomain" })
-                Environment.SetEnvironmentVariable(name, host?.NetBiosDomain);
+            HostVariables.Set("UserDnsDomain", host?.Domain.ToUpperInvariant());
+            HostVariables.Set("UserDomain", host?.NetBiosDomain);
         }
 
         /// <summary>Creates the folder for drive C:. It is deleted at process exit if it is empty.</summary>
@@ -204,12 +202,8 @@ namespace Wsfcsim
             return folder;
         }
 
-        /// <summary>Sets COMPUTERNAME in its common spellings, because the name is case-sensitive on Linux.</summary>
-        public static void BeOn(string node)
-        {
-            foreach (string name in new[] { "COMPUTERNAME", "ComputerName", "computername" })
-                Environment.SetEnvironmentVariable(name, node);
-        }
+        /// <summary>Sets COMPUTERNAME.</summary>
+        public static void BeOn(string node) => HostVariables.Set("ComputerName", node);
 
         /// <summary>Whether a simulated host has this name, in the cluster or not.</summary>
         public static bool IsHost(string name)

@@ -1,6 +1,5 @@
 // The folders and environment variables that scripts expect on every Windows host.
 #nullable enable
-using System;
 using System.Collections.Generic;
 using System.Linq;
 
@@ -30,7 +29,7 @@ namespace Wsfcsim
                 .Select(folder => HostDrives.Show(folder, null, true))
                 .ToList();
 
-        /// <summary>Sets the variables that the process does not have, in their common spellings.</summary>
+        /// <summary>Sets the variables that the process does not have.</summary>
         internal static void SetVariables()
         {
             // A real path, because scripts also pass it to .NET, which does not know the drive C:.
@@ -46,14 +45,10 @@ namespace Wsfcsim
                 ("SystemRoot", @"C:\Windows"),
                 ("WinDir", @"C:\Windows"),
                 ("ProgramData", @"C:\ProgramData"),
+                ("ProgramFiles", @"C:\Program Files"),
             };
             foreach ((string name, string value) in variables)
-            foreach (string spelling in new[] { name.ToUpperInvariant(), name, name.ToLowerInvariant() })
-                if (Environment.GetEnvironmentVariable(spelling) == null)
-                    Environment.SetEnvironmentVariable(
-                        spelling,
-                        Environment.GetEnvironmentVariable(name.ToUpperInvariant()) ?? value
-                    );
+                HostVariables.SetMissing(name, value);
         }
     }
 }
