@@ -1,6 +1,6 @@
 #!/bin/sh
 # run --backend win32 on a cluster that belongs to somebody: permissions, dry run, restoring, names.
-# Usage: safe_runs.sh BUILD ROOT WORK
+# Usage: safe_runs.sh BUILD ROOT WORK [full]
 # shellcheck disable=SC2317 # functions are called through expect
 set -u
 . "$2/tests/real_cluster/standing_cluster.sh"
@@ -15,8 +15,15 @@ write() {
   "$wsfcsim" run --rewrite mine.scn >/dev/null
   sed '/^Add-ClusterGroup -Name APP/,/^Start-ClusterGroup -Name APP/d; s/-Name PAYROLL/-Name LAB/' \
     standing.scn >opening.scn
-  awk -v first="$1" 'BEGIN { first = ARGV[2]; delete ARGV[2] } $0 == first { on = 1 } on' mine.scn "$1" >rest.scn
+  awk 'BEGIN { first = ARGV[2]; delete ARGV[2] } $0 == first { on = 1 } on' mine.scn "$1" >rest.scn
   sed '/^Add-ClusterVirtualMachineRole/q' opening.scn | cat - rest.scn >mine.scn
+}
+
+# As is_as_before, for a cluster in which objects were created again: they are listed last.
+has_the_same_lines() {
+  sort before.scn >before.txt
+  capture | sort >after.txt
+  expect 0 '' diff before.txt after.txt
 }
 
 # --- all shipped scenarios ---
@@ -34,14 +41,7 @@ is_as_before
 expect 0 ': 5 passed.* 5 changed the cluster' run --allow-changes "$scenarios/real-cluster"
 is_as_before
 
-# On the cluster that the library builds, every scenario has permission, and nearly all is undone.
-built() (
-  unset WSFCSIM_DB
-  run --known-differences "$root/tests/known_differences.txt" "$@" "$scenarios"
-)
-expect 0 ' 0 differ, .* [7-9][0-9] changed the cluster' built --allow-changes --restore
-# Names of other lengths move the columns. A few scenarios print or send names as bytes.
-expect 1 ': [7-9][0-9] passed' built --map 'NODE1=z-host,NODE2=B,SQL01=Test VM,LAN=Cluster Network 9'
+export WSFCSIM_CALL=0 # faster: calls that only read then write nothing to the database
 
 # --- a dry run ---
 expect 0 '^  .*documented-ranges.scn:[0-9]+: \(Get-Cluster\).SameSubnetDelay = 2000$' \
@@ -100,8 +100,7 @@ expect 0 'All of this was restored' run --allow-destructive payroll --restore mi
 also "^  node 'NODE3': evicted$"
 also "^  group 'SQL01': renamed to 'DB'$"
 also '^  the cluster: witness File Share Witness -> Cloud Witness$'
-capture | sort >after.txt # objects that were created again are listed last
-expect 0 '' sh -c 'sort before.scn | diff - after.txt'
+has_the_same_lines
 stand "$production"
 sed 's/-Name LAB/-Name PAYROLL/' mine.scn >ours.scn
 expect 0 "^  resource 'Ledger': deleted$" run --allow-changes ours.scn
@@ -121,6 +120,16 @@ expect 0 'All of this was restored' run --allow-changes --restore two.scn
 also "^  group set 'Tier': groups APP -> \(none\)$"
 also "^  resource 'Ledger': registry checkpoints \(none\) -> Software$"
 is_as_before
+
+# Volumes and the role of a VM.
+stand "$production" 'disk 1 size=10GiB' 'disk 2 size=10GiB' 'Get-ClusterAvailableDisk | Add-ClusterDisk' 'advance 1min' \
+  'Add-ClusterSharedVolume "Cluster Disk 1"' 'advance 1min'
+for lines in 'Suspend-ClusterResource "Cluster Disk 1" -RedirectedAccess;Add-ClusterSharedVolume "Cluster Disk 2"' \
+  'Remove-ClusterSharedVolume "Cluster Disk 1";Remove-ClusterGroup SQL01 -RemoveResources'; do
+  write "${lines%;*}" "${lines#*;}"
+  expect 0 'All of this was restored' run --allow-destructive PAYROLL --restore mine.scn
+  has_the_same_lines
+done
 
 # --- Ctrl-C, a lost connection, a colleague, and what cannot be undone ---
 stand "$production"
@@ -160,4 +169,34 @@ expect 2 "'node1' is mapped twice" run --map NODE1=a,node1=b reads.scn
 expect 2 "two names are mapped to 'A'" run --map NODE1=a --map NODE2=A reads.scn
 expect 2 'require --backend win32' "$wsfcsim" run --dry-run reads.scn
 expect 2 'requires --allow-changes' run --restore reads.scn
-[ "$bad" = 0 ] && echo "the owner's cluster is safe"
+[ "${4-}" = full ] || finish "the owner's cluster is safe"
+
+# --- the simulator's own suite ---
+# On the cluster that the library builds, every scenario has permission, and all is undone.
+run_built() (
+  unset WSFCSIM_DB WSFCSIM_CALL
+  run "$@"
+)
+built() {
+  run_built --known-differences "$root/tests/known_differences.txt" "$@" "$scenarios"
+}
+expect 0 ' 0 differ, .* [7-9][0-9] changed the cluster' built --allow-changes --restore
+# Names of other lengths move the columns. A few scenarios print or send names as bytes.
+expect 1 ': [7-9][0-9] passed' built --map 'NODE1=z-host,NODE2=B,SQL01=Test VM,LAN=Cluster Network 9'
+
+# Each scenario on a standing copy of its own opening. Here `capture` judges what was restored, so
+# that a setting that the snapshot overlooks is noticed.
+count=0
+for file in $(built --dry-run | sed -n 's/ would change the cluster .*//p'); do
+  first=$(run_built --dry-run "$file" | sed -n '2s/^  [^:]*:\([0-9]*\):.*/\1/p')
+  ! grep -q '^include ' "$file" || continue
+  head -n "$((first - 1))" "$file" >opening.scn
+  stand opening.scn
+  run --allow-changes --restore "$file" >result 2>&1
+  expect 1 '' grep -A 9 '^NOT RESTORED' result
+  has_the_same_lines
+  [ "$got" = 0 ] || echo "  in $file"
+  ! grep -q 'changed the cluster[:,]' result || count=$((count + 1))
+done
+expect 0 '' test "$count" -ge 60
+finish "the owner's cluster is safe; $count scenarios were restored"

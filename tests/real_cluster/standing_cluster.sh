@@ -14,7 +14,7 @@ sed 's/NODE1/HV01/g; s/NODE2/hyperv-b/g; s/NODE3/HV03/g; s/SQL01/"Test VM"/; s/L
 export WSFCSIM_DB=cluster.db WSFCSIM_CLOCK=virtual
 
 capture() {
-  "$wsfcsim" capture --library "$build/libclusapi.so"
+  "$wsfcsim" capture --library "$build/libclusapi.so" 2>warnings || cat warnings
 }
 
 # stand FILE [COMMAND...]: a new cluster from a scenario and further commands.
@@ -23,7 +23,8 @@ stand() {
   shift
   printf '%s\n' "$@" >>standing.scn
   rm -f cluster.db*
-  WSFCSIM_SCENARIO=standing.scn "$wsfcsim" capture --library "$build/libclusapi.so" >before.scn
+  with WSFCSIM_SCENARIO=standing.scn -- capture >before.scn
+  grep -q '^New-Cluster\|^# refused: New-Cluster' before.scn || { cat before.scn && exit 1; }
 }
 
 # with NAME=VALUE... -- COMMAND...: unlike env, it can run a shell function.
@@ -53,4 +54,10 @@ is_as_before() {
   cp out last
   expect 0 '' diff before.scn after.scn
   cp last out
+}
+
+finish() {
+  [ "$bad" = 0 ] || exit 1
+  echo "$1"
+  exit 0
 }

@@ -312,6 +312,11 @@ uint32_t reader_preferred_owners(struct scenario *scenario, HCLUSTER cluster, co
   return visit_group(scenario, cluster, group, CLUSTER_GROUP_ENUM_NODES, visit, context);
 }
 
+uint32_t reader_group_resources(struct scenario *scenario, HCLUSTER cluster, const char *group,
+                                reader_visit *visit, void *context) {
+  return visit_group(scenario, cluster, group, CLUSTER_GROUP_ENUM_CONTAINS, visit, context);
+}
+
 struct wanted_type {
   const char *type;
   char *resource;

@@ -71,6 +71,10 @@ uint32_t reader_preferred_owners(struct scenario *scenario, HCLUSTER cluster, co
 uint32_t reader_possible_owners(struct scenario *scenario, HCLUSTER cluster, const char *resource,
                                 reader_visit *visit, void *context);
 
+/* The same for the resources of a group. */
+uint32_t reader_group_resources(struct scenario *scenario, HCLUSTER cluster, const char *group,
+                                reader_visit *visit, void *context);
+
 /* What a resource needs, as an expression; "" for nothing. */
 uint32_t reader_dependency(struct scenario *scenario, HCLUSTER cluster, const char *resource,
                            char text[DEPENDENCY_TEXT_MAX]);

@@ -1,4 +1,5 @@
 #include "sim/scenario/real_cluster/change_guard.h"
+#include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/read_only_codes.h"
 #include "sim/scenario/real_cluster/destructive_changes.h"
 #include <stdio.h>
@@ -82,19 +83,21 @@ OF_HANDLE(of_interface, HNETINTERFACE, CONTROL_OBJECT_NETINTERFACE, ClusterNetIn
 OF_HANDLE(of_group, HGROUP, CONTROL_OBJECT_GROUP, ClusterGroupControl)
 OF_HANDLE(of_resource_alone, HRESOURCE, CONTROL_OBJECT_RESOURCE, ClusterResourceControl)
 
-/* A change of a resource can move or stop its group, and the failure of a disk any VM. */
-static struct target of_resource(HRESOURCE resource) {
+static struct target group_of(HRESOURCE resource) {
   WCHAR node[SCENARIO_NAME_UNITS], name[SCENARIO_NAME_UNITS] = {0};
   DWORD node_units = SCENARIO_NAME_UNITS, units = SCENARIO_NAME_UNITS;
+  int64_t state = guard->api->GetClusterResourceState(resource, node, &node_units, name, &units);
+  struct target group = named(CONTROL_OBJECT_GROUP, name);
+  group.status = reader_state_status(guard->api, state);
+  return group;
+}
+
+/* A change of a resource can move or stop its group, and the failure of a disk any VM. */
+static struct target of_resource(HRESOURCE resource) {
   struct target target = of_resource_alone(resource);
   if (target.status != WIN32_SUCCESS)
     return target;
-  if (guard->api->GetClusterResourceState(resource, node, &node_units, name, &units) ==
-      ClusterResourceStateUnknown) {
-    target.status = guard->api->GetLastError();
-    return target;
-  }
-  struct target group = named(CONTROL_OBJECT_GROUP, name);
+  struct target group = group_of(resource);
   const struct snapshot_object *before = snapshot_find(guard->before, target.kind, target.name);
   target.status = change(&group, NULL);
   if (before != NULL && snapshot_fact_has(before, FACT_SHARED_VOLUME, "yes"))
@@ -331,6 +334,21 @@ static DWORD WINAPI guarded_DestroyClusterGroup(HGROUP group) {
   return status != WIN32_NO_MORE_ITEMS ? status : deleted(&target, api->DestroyClusterGroup(group));
 }
 
+/* The cluster moves the disk into a new group of its own, which is then the run's too. */
+static DWORD WINAPI guarded_AddResourceToClusterSharedVolumes(HRESOURCE resource) {
+  struct target target = of_resource(resource);
+  DWORD status = change(&target, NULL);
+  if (status != WIN32_SUCCESS)
+    return status;
+  status = answered(guard->api->AddResourceToClusterSharedVolumes(resource));
+  struct target group = group_of(resource);
+  if (journal_find(guard->journal, group.kind, group.name) == NULL &&
+      snapshot_find(guard->before, group.kind, group.name) == NULL &&
+      change(&group, NULL) == WIN32_SUCCESS)
+    (void)created(&group, WIN32_SUCCESS);
+  return status;
+}
+
 /* Undoing the run's own AddResourceToClusterSharedVolumes deletes nothing of the owner's. */
 static DWORD WINAPI guarded_RemoveResourceFromClusterSharedVolumes(HRESOURCE resource) {
   struct target target = of_resource(resource);
@@ -360,6 +378,7 @@ const struct clusapi_table *change_guard_table(struct change_guard *new_guard) {
   table.OpenClusterEx = guarded_OpenClusterEx;
   table.SetClusterName = guarded_SetClusterName;
   table.DestroyClusterGroup = guarded_DestroyClusterGroup;
+  table.AddResourceToClusterSharedVolumes = guarded_AddResourceToClusterSharedVolumes;
   table.RemoveResourceFromClusterSharedVolumes = guarded_RemoveResourceFromClusterSharedVolumes;
   return &table;
 }

@@ -16,10 +16,10 @@ enum { RECONNECT_TRIES = 10, RECONNECT_MS = 1000 };
 /* --- before the run --- */
 
 /* The Open functions without Ex ask for full access (sdk-api nf-clusapi-openclustergroupex). */
-static bool has_full_access(const struct change_record *record, HCLUSTER cluster) {
-  const struct clusapi_table *api = record->access->backend.api;
+bool change_record_may_write(const struct clusapi_table *api, HCLUSTER cluster,
+                             const char *any_node) {
   WCHAR wide[SCENARIO_NAME_UNITS];
-  if (record->before.count < 2 || !scenario_wide(record->before.objects[1].name, wide))
+  if (!scenario_wide(any_node, wide))
     return true;
   HNODE node = api->OpenClusterNode(cluster, wide);
   if (node == NULL)
@@ -49,7 +49,10 @@ struct change_record *change_record_begin(const struct backend *backend, char *e
   HCLUSTER cluster = open_cluster(record->access);
   bool ok = cluster != NULL && cluster_snapshot_read(record->access, cluster, &record->before);
   if (cluster != NULL) {
-    record->may_write = has_full_access(record, cluster);
+    /* The nodes follow the cluster in a snapshot. */
+    record->may_write =
+        record->before.count > 1 &&
+        change_record_may_write(backend->api, cluster, record->before.objects[1].name);
     (void)backend->api->CloseCluster(cluster);
   }
   if (!ok) {

@@ -22,6 +22,10 @@ struct change_lists {
   struct text of_others; /* found, but not in the journal; never undone */
 };
 
+/* Whether the account has full access to the cluster, and not only read access. */
+bool change_record_may_write(const struct clusapi_table *api, HCLUSTER cluster,
+                             const char *any_node);
+
 /* Returns NULL and sets `error` if the cluster cannot be read completely. Destructive changes are
  * refused until guard.allows_destructive is set. */
 struct change_record *change_record_begin(const struct backend *backend, char *error, size_t room);

@@ -132,10 +132,20 @@ static bool is_same_fact(const struct snapshot_object *before, const struct snap
   return true;
 }
 
-/* Windows creates and deletes the group of a Cluster Shared Volume with the volume. */
+/* The cluster may create and delete the group of a Cluster Shared Volume with the volume. */
 static bool is_group_of_volume(const struct snapshot_object *object) {
   return object->kind == CONTROL_OBJECT_GROUP &&
          strtoul(snapshot_fact(object, FACT_TYPE), NULL, 10) == ClusGroupTypeSharedVolume;
+}
+
+static bool lost_group_with_volume(const struct comparison *comparison,
+                                   const struct snapshot_object *before) {
+  const char *group = snapshot_fact(before, FACT_GROUP);
+  const struct journal_entry *entry =
+      journal_find_original(comparison->journal, CONTROL_OBJECT_GROUP, group);
+  return snapshot_fact_has(before, FACT_SHARED_VOLUME, "yes") &&
+         (entry == NULL || !entry->deleted) &&
+         snapshot_find(comparison->now, CONTROL_OBJECT_GROUP, group) == NULL;
 }
 
 static void compare_facts(struct comparison *comparison, struct cluster_change change) {
@@ -145,7 +155,7 @@ static void compare_facts(struct comparison *comparison, struct cluster_change c
     change.fact = (enum object_fact)fact;
     if (!change.before->has_fact[fact] || !change.now->has_fact[fact] ||
         is_same_fact(change.before, change.now, change.fact) ||
-        (fact == FACT_GROUP && snapshot_fact_has(change.before, FACT_SHARED_VOLUME, "yes")))
+        (fact == FACT_GROUP && lost_group_with_volume(comparison, change.before)))
       continue;
     change.by_run = touched || is_side_effect(comparison, &change);
     add(comparison, &change);
@@ -247,7 +257,7 @@ static void compare_object(struct comparison *comparison, size_t index, bool *ma
                                   .now = counterpart(comparison, index, entry),
                                   .by_run = entry != NULL};
   if (change.now == NULL) {
-    if (exists_by_itself(before))
+    if (exists_by_itself(before) || (entry != NULL && entry->deleted))
       add(comparison, &change);
     return;
   }
@@ -275,12 +285,13 @@ struct cluster_changes cluster_changes_find(const struct cluster_snapshot *befor
     compare_object(&comparison, i, matched);
   for (size_t i = 0; i < now->count; i++) {
     const struct snapshot_object *object = &now->objects[i];
-    if (matched[i] || !exists_by_itself(object))
+    if (matched[i])
       continue;
     const struct journal_entry *entry = journal_find(journal, object->kind, object->name);
-    add(&comparison, &(struct cluster_change){.kind = CHANGE_CREATED,
-                                              .now = object,
-                                              .by_run = entry != NULL && entry->created});
+    bool by_run = entry != NULL && entry->created;
+    if (by_run || exists_by_itself(object))
+      add(&comparison,
+          &(struct cluster_change){.kind = CHANGE_CREATED, .now = object, .by_run = by_run});
   }
   free(matched);
   return comparison.changes;

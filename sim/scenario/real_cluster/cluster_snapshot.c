@@ -194,11 +194,14 @@ static void read_properties(struct snapshot_reading *reading, struct snapshot_ob
                             bool is_private) {
   uint32_t code = control_code_of(object->kind, is_private ? CONTROL_GET_PRIVATE_PROPERTIES
                                                            : CONTROL_GET_COMMON_PROPERTIES);
-  uint32_t status =
-      is_private || object->kind == CONTROL_OBJECT_RESOURCE_TYPE
-          ? read_optional(reading, object, code)
-          : object_read(reading->scenario, reading->cluster,
-                        &(struct object_name){object->kind, object->name}, code, &reading->answer);
+  /* A node that is down may not answer for itself or its interfaces. */
+  bool optional = is_private || object->kind == CONTROL_OBJECT_RESOURCE_TYPE ||
+                  object->kind == CONTROL_OBJECT_NODE ||
+                  object->kind == CONTROL_OBJECT_NETINTERFACE;
+  uint32_t status = optional ? read_optional(reading, object, code)
+                             : object_read(reading->scenario, reading->cluster,
+                                           &(struct object_name){object->kind, object->name}, code,
+                                           &reading->answer);
   size_t size = reading->answer.size;
   if (status != WIN32_SUCCESS || size == 0)
     return;

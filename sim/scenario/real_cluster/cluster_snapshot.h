@@ -27,8 +27,9 @@ struct cluster_snapshot {
   bool failed; /* memory was short */
 };
 
-/* Returns false and sets the scenario's error unless all objects could be listed, and their states
- * and common properties read. Call cluster_snapshot_free() in either case. */
+/* Returns false and sets the scenario's error unless all objects could be listed, and the states
+ * and common properties of groups and resources read. Call cluster_snapshot_free() in either case.
+ */
 bool cluster_snapshot_read(struct scenario *scenario, HCLUSTER cluster,
                            struct cluster_snapshot *snapshot);
 void cluster_snapshot_free(struct cluster_snapshot *snapshot);

@@ -131,6 +131,11 @@ static void put_suite(struct text *out, const struct report *report, size_t firs
   text_add(out, "\"");
   put_counts(out, &counts);
   text_add(out, ">\n");
+  if (report->library != NULL) {
+    text_add(out, "    <properties><property name=\"library\" value=\"");
+    quoted_xml(out, report->library);
+    text_add(out, "\"/></properties>\n");
+  }
   for (size_t i = first; i < end; i++)
     put_case(out, &report->cases[i]);
   text_add(out, "  </testsuite>\n");
@@ -141,19 +146,23 @@ const struct output_kind report_junit_output = {.name = "a JUnit report of wsfcs
                                                 .prefix = "<?xml ",
                                                 .marker = "<testsuites name=\"wsfcsim\""};
 
-bool report_write_junit(const struct report *report, const char *path,
-                        char error[OUTPUT_ERROR_SIZE]) {
-  struct text out = {0};
+void report_put_junit(const struct report *report, struct text *out) {
   struct counts counts = count(report, 0, report->count);
-  text_add(&out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"wsfcsim\"");
-  put_counts(&out, &counts);
-  text_add(&out, ">\n");
+  text_add(out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"wsfcsim\"");
+  put_counts(out, &counts);
+  text_add(out, ">\n");
   for (size_t first = 0, end = 0; first < report->count; first = end) {
     while (end < report->count && same_folder(report->cases[first].path, report->cases[end].path))
       end++;
-    put_suite(&out, report, first, end);
+    put_suite(out, report, first, end);
   }
-  text_add(&out, "</testsuites>\n");
+  text_add(out, "</testsuites>\n");
+}
+
+bool report_write_junit(const struct report *report, const char *path,
+                        char error[OUTPUT_ERROR_SIZE]) {
+  struct text out = {0};
+  report_put_junit(report, &out);
   bool ok = output_write(path, &report_junit_output, &out, error);
   text_free(&out);
   return ok;

@@ -14,6 +14,7 @@ struct report_case {
 struct report {
   struct report_case *cases;
   size_t count, room;
+  const char *library; /* the ClusAPI that was tested, or NULL */
 };
 
 /* Adds copies; false when memory is short. */
@@ -24,6 +25,7 @@ bool report_add(struct report *report, const char *path, enum scenario_end end, 
  * error.  Returns false and sets `error` if it cannot be written. */
 bool report_write_junit(const struct report *report, const char *path,
                         char error[OUTPUT_ERROR_SIZE]);
+void report_put_junit(const struct report *report, struct text *out);
 extern const struct output_kind report_junit_output;
 
 /* One line of the Test Anything Protocol, and its diagnostics. */

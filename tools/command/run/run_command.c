@@ -312,10 +312,13 @@ static int run_file(struct run *run, const char *path) {
            "\n",
            path, result.commands, result.differences, result.differences == 1 ? "" : "s",
            result.now / 1000000, result.now % 1000000, result.digest);
-  enum scenario_end kept = result.end == SCENARIO_NOT_RUN ? SCENARIO_NOT_RUN
-                           : end == EXIT_AS_EXPECTED      ? SCENARIO_AS_EXPECTED
-                           : end == EXIT_DIFFERENCE       ? SCENARIO_DIFFERS
-                                                          : result.end;
+  if (result.not_restored) /* an error for a CI system, whatever the outputs were */
+    text_format(&result.report, "%s: the cluster was not completely restored\n", path);
+  enum scenario_end kept = result.not_restored              ? SCENARIO_UNUSABLE
+                           : result.end == SCENARIO_NOT_RUN ? SCENARIO_NOT_RUN
+                           : end == EXIT_AS_EXPECTED        ? SCENARIO_AS_EXPECTED
+                           : end == EXIT_DIFFERENCE         ? SCENARIO_DIFFERS
+                                                            : result.end;
   if (!keep(run, path, kept, text_get(&result.report), result.commands, began_ns))
     end = EXIT_UNUSABLE;
   print_changes(run, &result);
@@ -395,6 +398,8 @@ static int run_all(struct run *run) {
   if (run->junit != NULL && !output_check(run->junit, &report_junit_output, NULL, error))
     return complain("run: --junit: %s", error);
   run->began_ns = uv_hrtime();
+  if (run->options.elsewhere != NULL)
+    run->report.library = win32_backend_library();
   if (run->tap)
     printf("TAP version 13\n1..%zu\n", run->paths.count);
   int end = run_files(run);

@@ -3,6 +3,7 @@
 #include "sim/whatif/results_database.h"
 #include "sim/whatif/shard.h"
 #include "sim/whatif/summary.h"
+#include "tools/command/common/output_folder.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/study_page.h"
 #include <stdio.h>
@@ -12,30 +13,10 @@
 
 enum { ERROR_ROOM = 600 };
 
-/* Returns 0 or a libuv error code. */
-static int make_folder(const char *path) {
-  uv_fs_t request;
-  int result = uv_fs_mkdir(NULL, &request, path, 0777, NULL);
-  uv_fs_req_cleanup(&request);
-  if (result != UV_EEXIST)
-    return result;
-  result = uv_fs_stat(NULL, &request, path, NULL);
-  if (result == 0 && (request.statbuf.st_mode & 0170000) != 0040000)
-    result = UV_ENOTDIR;
-  uv_fs_req_cleanup(&request);
-  return result;
-}
-
 int study_folder_make(const char *path) {
-  char above[STUDY_PATH_ROOM];
-  for (const char *slash = strchr(path, '/'); slash != NULL; slash = strchr(slash + 1, '/'))
-    if (slash > path && (size_t)(slash - path) < sizeof above) {
-      snprintf(above, sizeof above, "%.*s", (int)(slash - path), path);
-      (void)make_folder(above);
-    }
-  int result = make_folder(path);
-  return result == 0 ? EXIT_AS_EXPECTED
-                     : complain("whatif: %s: cannot be created: %s", path, uv_strerror(result));
+  const char *problem = output_folder_make(path);
+  return problem == NULL ? EXIT_AS_EXPECTED
+                         : complain("whatif: %s: cannot be created: %s", path, problem);
 }
 
 /* --- the files of a folder --- */
