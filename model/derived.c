@@ -6,7 +6,8 @@
 
 void cluster_derive(struct cluster *cluster) {
   assert(cluster != NULL);
-  cluster->hosts_laden = 0;
+  cluster->hosts_laden = cluster->hosts_full = cluster->balance_smallest = 0;
+  cluster->balance_threshold = 0;
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
     struct host *host = cluster_host(cluster, i);
     struct node *node = cluster_node(cluster, i);

@@ -131,8 +131,13 @@ static void let_go(struct cluster *cluster, uint32_t index, struct effects *effe
   node_drain_move_failed(cluster, index, status, effects);
 }
 
+static bool is_queued(const struct group *group, uint64_t nodes) {
+  (void)nodes;
+  return group->move_order != 0;
+}
+
 bool move_queue_sweep(struct cluster *cluster, const struct event *event, struct effects *effects) {
-  uint32_t index = event->argument, end = index + SWEEP_STRIDE,
+  uint32_t index = event->argument, end = sweep_end(cluster, OBJECT_GROUP, event),
            count = cluster->count[OBJECT_GROUP];
   uint32_t first = event->value > 0 && event->value <= count ? (uint32_t)event->value - 1
                                                              : (uint32_t)CLUSTER_NONE;
@@ -141,10 +146,9 @@ bool move_queue_sweep(struct cluster *cluster, const struct event *event, struct
   cluster->queue_swept = true;
   if (first != CLUSTER_NONE && cluster_group(cluster, first)->move_order == 0)
     first = CLUSTER_NONE;
-  for (; index < count && index < end; index++) {
+  for (; (index = sweep_next_group(cluster, index, end, is_queued, 0)) < end; index++) {
     uint64_t order = cluster_group(cluster, index)->move_order;
-    if (order != 0 &&
-        (first == CLUSTER_NONE || order < cluster_group(cluster, first)->move_order) &&
+    if ((first == CLUSTER_NONE || order < cluster_group(cluster, first)->move_order) &&
         !waits_on(refusal(cluster, index, move_queue_destination(cluster, index))))
       first = index;
   }

@@ -5,6 +5,7 @@
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/node.h"
+#include "model/placement/balancer.h"
 #include "model/placement/host_usage.h"
 
 enum { GRANULE = 2 << 20 };
@@ -46,6 +47,7 @@ void vm_memory_follow(struct cluster *cluster, uint32_t index, struct effects *e
   effects_change(effects, PROPERTY_VM_MEMORY, index, vm->memory, bytes);
   host_usage_adjust(cluster, index, false);
   vm->memory = bytes;
+  balancer_memory_changed(cluster);
   host_usage_adjust(cluster, index, true);
   if (node_takes_part(cluster, vm->host))
     move_queue_wake(cluster, effects);

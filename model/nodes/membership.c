@@ -20,6 +20,7 @@
 #include "model/placement/volume_balancer.h"
 #include "model/resources/storage.h"
 #include "model/resources/witness_access.h"
+#include "model/state/node_set.h"
 #include "model/state/sweep.h"
 
 uint32_t membership_status_information(const struct cluster *cluster, uint32_t index) {
@@ -355,9 +356,21 @@ bool membership_sweep_migrations(struct cluster *cluster, const struct event *ev
   return true;
 }
 
+static bool leaves_orphans(const struct node *node) {
+  return node->state == NODE_DOWN && !node->isolated;
+}
+
 static bool is_orphan(const struct cluster *cluster, uint32_t group) {
-  const struct node *owner = cluster_node(cluster, cluster_group(cluster, group)->owner);
-  return owner->state == NODE_DOWN && !owner->isolated;
+  return leaves_orphans(cluster_node(cluster, cluster_group(cluster, group)->owner));
+}
+
+/* The event's node, and the owners of orphans. */
+static uint64_t owners_concerned(const struct cluster *cluster, const struct event *event) {
+  uint64_t nodes = node_set_of(event->subject);
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    if (leaves_orphans(cluster_node(cluster, i)))
+      nodes |= node_set_of(i);
+  return nodes;
 }
 
 static bool lose_owner(struct cluster *cluster, const struct event *event, uint32_t group,
@@ -387,7 +400,8 @@ bool membership_sweep_groups(struct cluster *cluster, const struct event *event,
   if (cluster_node(cluster, event->subject)->state != NODE_DOWN ||
       event->value >= 2 * PRIORITY_TIERS)
     return effects_refuse(effects, WIN32_INVALID_STATE);
-  if (!sweep(cluster, OBJECT_GROUP, event, lose_owner, effects))
+  if (!sweep_groups(cluster, event, sweep_is_owned_by, owners_concerned(cluster, event), lose_owner,
+                    effects))
     return true;
   if (event->value / 2 + 1 < PRIORITY_TIERS) {
     effects_follow_up_with(effects, event->kind, event->subject, 0, event->value + 2);
@@ -454,6 +468,11 @@ static bool starts_cold(const struct cluster *cluster, uint32_t index) {
   return group->cold && (is_orphan(cluster, index) || node_takes_part(cluster, group->owner));
 }
 
+static bool may_be_welcomed(const struct group *group, uint64_t owners) {
+  return group->cold || group->kept_apart || group->auto_failback ||
+         sweep_is_owned_by(group, owners);
+}
+
 static bool welcome(struct cluster *cluster, const struct event *event, uint32_t group,
                     struct effects *effects) {
   if (group_tier(cluster, group) != event->value)
@@ -473,7 +492,8 @@ bool membership_sweep_joined(struct cluster *cluster, const struct event *event,
                              struct effects *effects) {
   if (!node_takes_part(cluster, event->subject) || event->value >= PRIORITY_TIERS)
     return effects_refuse(effects, WIN32_INVALID_STATE);
-  if (!sweep(cluster, OBJECT_GROUP, event, welcome, effects))
+  if (!sweep_groups(cluster, event, may_be_welcomed, owners_concerned(cluster, event), welcome,
+                    effects))
     return true;
   if (event->value + 1 < PRIORITY_TIERS)
     effects_follow_up_with(effects, event->kind, event->subject, 0, event->value + 1);

@@ -10,6 +10,7 @@
 #include "model/placement/placement.h"
 #include "model/properties/property_number.h"
 #include "model/state/fixed_point.h"
+#include "model/state/node_set.h"
 #include "model/state/sweep.h"
 
 enum { MODE_OFF, MODE_ON_JOIN, MODE_ALWAYS }; /* CLUSTER_AUTO_BALANCER_*: AutoBalancerMode */
@@ -24,8 +25,8 @@ static uint64_t level_of(const struct cluster *cluster) {
   return level;
 }
 
-static uint64_t threshold(const struct cluster *cluster) {
-  return LOWEST_THRESHOLD + 100 * (3 - level_of(cluster));
+static uint64_t threshold_of(uint64_t level) {
+  return LOWEST_THRESHOLD + 100 * (3 - level);
 }
 
 static uint64_t mode_of(const struct cluster *cluster) {
@@ -44,19 +45,21 @@ static uint64_t bytes_now(const struct host *host) {
 
 /* Asked after every instant: most of the time no host has too much. */
 bool balancer_is_due(const struct cluster *cluster) {
-  uint64_t most = 0, least = UINT64_MAX;
-  if (cluster->hosts_laden == 0 || host_usage_laden_count(cluster, level_of(cluster)) == 0 ||
-      mode_of(cluster) != MODE_ALWAYS)
+  bool above = false, below = false;
+  if (cluster->hosts_laden == 0)
     return false;
-  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
+  uint64_t level = level_of(cluster), most = threshold_of(level);
+  if (host_usage_laden_count(cluster, level) == 0)
+    return false;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE] && !(above && below); i++) {
     const struct host *host = cluster_host(cluster, i);
     if (cluster_node(cluster, i)->state != NODE_UP)
       continue;
     uint64_t load = load_with(host, bytes_now(host));
-    most = load > most ? load : most;
-    least = load < least ? load : least;
+    above = above || load > most;
+    below = below || load < most;
   }
-  return most > threshold(cluster) && least < threshold(cluster);
+  return above && below && mode_of(cluster) == MODE_ALWAYS;
 }
 
 void balancer_node_joined(const struct cluster *cluster, struct effects *effects) {
@@ -66,21 +69,47 @@ void balancer_node_joined(const struct cluster *cluster, struct effects *effects
 
 /* --- what the nodes will have when what moves has moved: holds within the instant --- */
 
+/* A pass takes thousands of steps in a large cluster, and most of them find that no host has
+ * space left.  They look that up instead of trying each VM on each host. */
+static void set_planned(struct cluster *cluster, uint32_t node, uint64_t bytes, uint64_t most) {
+  struct host *host = cluster_host(cluster, node);
+  host->memory_planned = bytes;
+  cluster->balance_threshold = (uint16_t)most;
+  cluster->hosts_full &= ~node_set_of(node);
+  if (load_with(host, bytes + cluster->balance_smallest) > most)
+    cluster->hosts_full |= node_set_of(node);
+}
+
+static uint64_t smallest_memory(const struct cluster *cluster) {
+  uint64_t smallest = cluster->count[OBJECT_VM] == 0 ? 0 : UINT64_MAX;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
+    if (cluster_vm(cluster, i)->memory < smallest)
+      smallest = cluster_vm(cluster, i)->memory;
+  return smallest;
+}
+
+void balancer_memory_changed(struct cluster *cluster) {
+  cluster->hosts_full = cluster->balance_smallest = 0;
+}
+
 bool balancer_begin(struct cluster *cluster, const struct event *event, struct effects *effects) {
   assert(event->kind == EVENT_BALANCE_NODES);
   if (mode_of(cluster) == MODE_OFF)
     return true;
+  uint64_t most = threshold_of(level_of(cluster));
+  cluster->balance_smallest = smallest_memory(cluster);
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
-    cluster_host(cluster, i)->memory_planned = bytes_now(cluster_host(cluster, i));
+    set_planned(cluster, i, bytes_now(cluster_host(cluster, i)), most);
   effects_follow_up(effects, EVENT_SWEEP_LOADS, 0, 0);
   return true;
 }
 
 static void plan_move(struct cluster *cluster, uint32_t from, uint32_t to, uint64_t bytes) {
-  uint64_t *leaves = &cluster_host(cluster, from)->memory_planned;
-  *leaves -= *leaves < bytes ? *leaves : bytes;
+  uint64_t had = cluster_host(cluster, from)->memory_planned,
+           most = threshold_of(level_of(cluster));
+  set_planned(cluster, from, had < bytes ? 0 : had - bytes, most);
   if (to != CLUSTER_NONE)
-    cluster_host(cluster, to)->memory_planned += bytes;
+    set_planned(cluster, to, cluster_host(cluster, to)->memory_planned + bytes, most);
 }
 
 static void plan_group(struct cluster *cluster, uint32_t index) {
@@ -127,11 +156,9 @@ static uint64_t memory_of(const struct cluster *cluster, uint32_t group) {
 }
 
 /* It can leave, and nobody said that it should not (PLC-022). */
-static bool may_leave(const struct cluster *cluster, uint32_t index, uint32_t source) {
-  const struct group *group = cluster_group(cluster, index);
+static bool may_leave(const struct cluster *cluster, uint32_t index) {
   struct property_holder holder = {CONTROL_OBJECT_GROUP, index};
-  if (group->deleted || group->owner != source || group_machine(cluster, index) == CLUSTER_NONE ||
-      !group_move_is_free(cluster, index))
+  if (!group_move_is_free(cluster, index))
     return false;
   return (property_configured(cluster, holder, SCHEMA_GROUP_PLACEMENT_OPTIONS) &
           DISABLE_AUTOBALANCING) == 0;
@@ -146,31 +173,45 @@ static bool takes(const struct cluster *cluster, uint32_t index, uint32_t node) 
          compatibility_of_host(cluster, group_machine(cluster, index), node) == 0;
 }
 
-/* The node that has the least then, and may have it: possible owners, rules and anti-affinity are
- * kept.  CLUSTER_NONE where there is none.  Loads are compared first: in a full cluster that is
- * enough for nearly every node. */
-static uint32_t target_of(const struct cluster *cluster, uint32_t index, uint32_t source) {
-  uint64_t memory = memory_of(cluster, index), most = threshold(cluster), least = UINT64_MAX;
-  uint32_t best = CLUSTER_NONE;
-  for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++) {
-    uint64_t load = load_planned(cluster, node, memory, 0);
-    if (node == source || load > most || load >= least || !takes(cluster, index, node))
-      continue;
-    best = node;
-    least = load;
-  }
-  return best;
+/* The nodes that are Up and may have space.  In a full cluster these are very few. */
+static uint64_t possible_targets(const struct cluster *cluster) {
+  uint32_t count = cluster->count[OBJECT_NODE];
+  uint64_t targets = ~cluster->hosts_full & (UINT64_MAX >> (NODES_MAX - count));
+  for (uint64_t nodes = targets; nodes != 0; nodes &= nodes - 1)
+    if (cluster_node(cluster, node_set_first(nodes))->state != NODE_UP)
+      targets &= ~node_set_of(node_set_first(nodes));
+  return targets;
 }
 
-/* The higher load of the two nodes when the machine has moved: the lower the better. */
-static uint64_t load_after(const struct cluster *cluster, uint32_t index, uint32_t source) {
-  uint32_t target = target_of(cluster, index, source);
-  if (target == CLUSTER_NONE)
-    return UINT64_MAX;
-  uint64_t memory = memory_of(cluster, index);
+/* A move of one VM, and the higher load of its two nodes afterwards: the lower the better. */
+struct relief {
+  uint32_t target;
+  uint64_t load;
+};
+
+static const struct relief no_relief = {CLUSTER_NONE, UINT64_MAX};
+
+/* Chooses the target that then has the least load and may have the VM: possible owners, rules and
+ * anti-affinity are kept.  Returns no_relief unless the result is below `bound`.  Loads are
+ * compared first, because that is much cheaper than the rules. */
+static struct relief relief_by(const struct cluster *cluster, uint32_t index, uint32_t source,
+                               uint64_t targets, uint64_t bound) {
+  uint64_t memory = memory_of(cluster, index), least = (uint64_t)cluster->balance_threshold + 1;
+  uint32_t best = CLUSTER_NONE;
+  if (bound != UINT64_MAX && load_planned(cluster, source, 0, memory) >= bound)
+    return no_relief;
+  for (least = least < bound ? least : bound; targets != 0; targets &= targets - 1) {
+    uint32_t node = node_set_first(targets);
+    uint64_t load = load_planned(cluster, node, memory, 0);
+    if (load < least && takes(cluster, index, node)) {
+      best = node;
+      least = load;
+    }
+  }
+  if (best == CLUSTER_NONE)
+    return no_relief;
   uint64_t left = load_planned(cluster, source, 0, memory);
-  uint64_t there = load_planned(cluster, target, memory, 0);
-  return left > there ? left : there;
+  return (struct relief){best, left > least ? left : least};
 }
 
 static void next_node(struct cluster *cluster, uint32_t node, struct effects *effects) {
@@ -180,49 +221,69 @@ static void next_node(struct cluster *cluster, uint32_t node, struct effects *ef
   }
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
     cluster_host(cluster, i)->memory_planned = 0;
+  cluster->hosts_full = cluster->balance_smallest = 0;
+  cluster->balance_threshold = 0;
 }
 
-static void give_away(struct cluster *cluster, uint32_t index, uint32_t source,
+static void give_away(struct cluster *cluster, uint32_t index, uint32_t source, uint32_t target,
                       struct effects *effects) {
-  uint32_t target = target_of(cluster, index, source);
-  assert(target != CLUSTER_NONE);
   effects_log(effects, LOG_ID_LOAD_BALANCED, index, source, target); /* EVT-018 */
   move_queue_enter(cluster, index, target, false, effects);
   move_queue_wake(cluster, effects);
   plan_move(cluster, source, target, memory_of(cluster, index));
 }
 
-/* value: 1 + the best machine's group so far. */
-bool balancer_sweep_node(struct cluster *cluster, const struct event *event,
-                         struct effects *effects) {
-  uint32_t source = event->subject, index = event->argument, end = index + SWEEP_STRIDE;
-  uint32_t count = cluster->count[OBJECT_GROUP];
-  uint32_t best = event->value > 0 && event->value <= count ? (uint32_t)event->value - 1
-                                                            : (uint32_t)CLUSTER_NONE;
-  if (cluster_node(cluster, source)->state != NODE_UP ||
-      load_planned(cluster, source, 0, 0) <= threshold(cluster)) {
-    next_node(cluster, source, effects);
-    return true;
-  }
-  uint64_t least = best == CLUSTER_NONE ? UINT64_MAX : load_after(cluster, best, source);
-  for (; index < count && index < end; index++) {
-    uint64_t load =
-        may_leave(cluster, index, source) ? load_after(cluster, index, source) : UINT64_MAX;
-    if (load < least) {
+/* Returns the group whose move gives the most relief, among `best` and those of this stride. */
+static uint32_t best_of_stride(const struct cluster *cluster, const struct event *event,
+                               uint32_t best, uint64_t targets) {
+  uint32_t source = event->subject, end = sweep_end(cluster, OBJECT_GROUP, event);
+  uint64_t least = UINT64_MAX;
+  bool rated = best == CLUSTER_NONE;
+  for (uint32_t index = event->argument;
+       (index = sweep_next_group(cluster, index, end, sweep_is_owned_by, node_set_of(source))) <
+       end;
+       index++) {
+    if (group_machine(cluster, index) == CLUSTER_NONE)
+      continue;
+    if (!rated)
+      least = relief_by(cluster, best, source, targets, UINT64_MAX).load;
+    rated = true;
+    uint64_t load = relief_by(cluster, index, source, targets, least).load;
+    if (load < least && may_leave(cluster, index)) {
       best = index;
       least = load;
     }
   }
-  if (index < count) {
-    effects_follow_up_with(effects, EVENT_SWEEP_LOADED_NODE, source, index,
-                           best == CLUSTER_NONE ? 0 : (uint64_t)best + 1);
-    return true;
-  }
-  if (least == UINT64_MAX) {
+  return best;
+}
+
+/* value: 1 + the best machine's group so far. */
+bool balancer_sweep_node(struct cluster *cluster, const struct event *event,
+                         struct effects *effects) {
+  uint32_t source = event->subject, count = cluster->count[OBJECT_GROUP];
+  uint32_t best = event->value > 0 && event->value <= count ? (uint32_t)event->value - 1
+                                                            : (uint32_t)CLUSTER_NONE;
+  if (cluster_node(cluster, source)->state != NODE_UP ||
+      load_planned(cluster, source, 0, 0) <= cluster->balance_threshold) {
     next_node(cluster, source, effects);
     return true;
   }
-  give_away(cluster, best, source, effects);
+  uint64_t targets = possible_targets(cluster);
+  if (targets != 0)
+    best = best_of_stride(cluster, event, best, targets);
+  uint32_t end = sweep_end(cluster, OBJECT_GROUP, event);
+  if (end < count) {
+    effects_follow_up_with(effects, EVENT_SWEEP_LOADED_NODE, source, end,
+                           best == CLUSTER_NONE ? 0 : (uint64_t)best + 1);
+    return true;
+  }
+  struct relief relief =
+      best == CLUSTER_NONE ? no_relief : relief_by(cluster, best, source, targets, UINT64_MAX);
+  if (relief.target == CLUSTER_NONE) {
+    next_node(cluster, source, effects);
+    return true;
+  }
+  give_away(cluster, best, source, relief.target, effects);
   effects_follow_up(effects, EVENT_SWEEP_LOADED_NODE, source, 0);
   return true;
 }

@@ -20,4 +20,8 @@ bool balancer_sweep_loads(struct cluster *cluster, const struct event *event,
 bool balancer_sweep_node(struct cluster *cluster, const struct event *event,
                          struct effects *effects);
 
+/* To be called when a VM's memory changes in a follow-up, which may come between two steps of the
+ * balancer. */
+void balancer_memory_changed(struct cluster *cluster);
+
 #endif

@@ -9,6 +9,7 @@
 #include "model/placement/placement.h"
 #include "model/properties/property_number.h"
 #include "model/resources/locked_mode.h"
+#include "model/state/node_set.h"
 #include "model/state/sweep.h"
 
 static void set_preempted(struct cluster *cluster, uint32_t index, bool preempted,
@@ -48,8 +49,7 @@ static const struct vm *machine_of(const struct cluster *cluster, uint32_t group
 static bool gives_way(const struct cluster *cluster, uint32_t index, uint32_t to) {
   const struct group *group = cluster_group(cluster, index),
                      *preemptor = cluster_group(cluster, to);
-  if (group->owner != preemptor->owner || group->priority >= preemptor->priority || /* PLC-016 */
-      group->deleted) /* asked of every group: most are elsewhere */
+  if (group->owner != preemptor->owner || group->priority >= preemptor->priority) /* PLC-016 */
     return false;
   const struct vm *vm = machine_of(cluster, index);
   return vm != NULL && vm->resource != CLUSTER_NONE &&
@@ -78,11 +78,16 @@ struct room {
   uint32_t next; /* who gives way first */
 };
 
+static bool may_give_way(const struct group *group, uint64_t owner) {
+  return sweep_is_owned_by(group, owner) || group->preemptor != CLUSTER_NONE;
+}
+
 static struct room look(const struct cluster *cluster, uint32_t index) {
-  struct room room = {.free = host_usage_free_memory(cluster, cluster_group(cluster, index)->owner),
-                      .next = CLUSTER_NONE};
-  for (uint32_t i = 0; i < cluster->count[OBJECT_GROUP]; i++) {
-    if (cluster_group(cluster, i)->preemptor == index && !cluster_group(cluster, i)->deleted) {
+  uint32_t owner = cluster_group(cluster, index)->owner, count = cluster->count[OBJECT_GROUP];
+  struct room room = {.free = host_usage_free_memory(cluster, owner), .next = CLUSTER_NONE};
+  for (uint32_t i = 0;
+       (i = sweep_next_group(cluster, i, count, may_give_way, node_set_of(owner))) < count; i++) {
+    if (cluster_group(cluster, i)->preemptor == index) {
       room.coming += machine_of(cluster, i)->memory;
     } else if (gives_way(cluster, i, index)) {
       room.possible += machine_of(cluster, i)->memory;
@@ -184,11 +189,15 @@ static bool has_room(const struct cluster *cluster, uint32_t index, uint32_t nod
          wanted_on(cluster, node) <= free - needed;
 }
 
+static bool is_not_online(const struct group *group, uint64_t nodes) {
+  (void)nodes;
+  return group->state != GROUP_ONLINE;
+}
+
 static bool come_back(struct cluster *cluster, const struct event *event, uint32_t index,
                       struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
-  if (group->state == GROUP_ONLINE || /* asked of every group, once a tier: most run */
-      group_tier(cluster, index) != event->value ||
+  if (group_tier(cluster, index) != event->value ||
       (!group->preempted && !memory_shortage_waits(cluster, index)) ||
       group->preemptor != CLUSTER_NONE || !group_move_runs_nothing(cluster, index) ||
       group->moving_to != CLUSTER_NONE || group->move_order != 0 ||
@@ -231,7 +240,7 @@ bool preemption_sweep(struct cluster *cluster, const struct event *event, struct
   if (event->value >= PRIORITY_TIERS)
     return effects_refuse(effects, WIN32_INVALID_STATE);
   if ((event->value == 0 && event->argument == 0 && !begin_sweep(cluster)) ||
-      !sweep(cluster, OBJECT_GROUP, event, come_back, effects))
+      !sweep_groups(cluster, event, is_not_online, 0, come_back, effects))
     return true;
   if (event->value + 1 < PRIORITY_TIERS)
     effects_follow_up_with(effects, event->kind, event->subject, 0, event->value + 1);

@@ -195,12 +195,30 @@ static void find_used(const struct cluster *cluster, int kind, struct used used[
   used[4] = (struct used){cluster->name_offset[kind], count * name_bytes[kind]};
 }
 
+/* A name has a slot of hundreds of bytes and seldom fills a tenth of it.  Whole slots would be most
+ * of a large cluster's copy. */
+static void copy_names(unsigned char *to, const unsigned char *from, size_t size, size_t slot) {
+  enum { SHORT = 48 };
+  if (slot <= SHORT) {
+    memcpy(to, from, size);
+    return;
+  }
+  for (size_t at = 0; at < size; at += slot)
+    if (memchr(from + at, '\0', SHORT) != NULL)
+      memcpy(to + at, from + at, SHORT);
+    else
+      memcpy(to + at, from + at, slot);
+}
+
 static void copy_used(struct cluster *to, const struct cluster *from, int kind) {
   struct used used[USED_ARRAYS];
+  const struct used *names = &used[USED_ARRAYS - 1];
   find_used(from, kind, used);
-  for (int i = 0; i < USED_ARRAYS; i++)
+  for (int i = 0; i < USED_ARRAYS - 1; i++)
     memcpy((unsigned char *)to + used[i].at, (const unsigned char *)from + used[i].at,
            used[i].size);
+  copy_names((unsigned char *)to + names->at, (const unsigned char *)from + names->at, names->size,
+             name_bytes[kind]);
 }
 
 void cluster_copy(struct cluster *to, const struct cluster *from) {

@@ -32,10 +32,10 @@ uint64_t digest_text(uint64_t digest, const char *text) {
 static uint64_t digest_state_fields(uint64_t digest, const struct cluster *cluster,
                                     enum object_kind kind, uint32_t index) {
   const struct state_fields *table = state_fields(kind);
+  const struct state_structs structs = state_structs(cluster, kind, index);
   for (uint32_t i = 0; i < table->always; i++) {
     const struct state_field *field = &table->fields[i];
-    digest =
-        digest_number(digest, state_field_read(state_object(cluster, kind, index, field), field));
+    digest = digest_number(digest, state_structs_read(&structs, field));
   }
   return digest;
 }
@@ -43,9 +43,10 @@ static uint64_t digest_state_fields(uint64_t digest, const struct cluster *clust
 static uint64_t digest_later_fields(uint64_t digest, const struct cluster *cluster,
                                     enum object_kind kind, uint32_t index) {
   const struct state_fields *table = state_fields(kind);
+  const struct state_structs structs = state_structs(cluster, kind, index);
   for (uint32_t i = table->always; i < table->count; i++) {
     const struct state_field *field = &table->fields[i];
-    uint64_t number = state_field_read(state_object(cluster, kind, index, field), field);
+    uint64_t number = state_structs_read(&structs, field);
     if (!field->derived && number != field->initial)
       digest = digest_number(digest_number(digest, i), number);
   }

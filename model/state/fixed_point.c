@@ -106,13 +106,18 @@ uint64_t fixed_point_exp2(int64_t x) {
   assert(x < 31 * FIXED_ONE);
   int64_t whole = x >= 0 ? x / FIXED_ONE : -((-x + FIXED_ONE - 1) / FIXED_ONE);
   uint64_t fraction = (uint64_t)(x - whole * FIXED_ONE);
-  /* 2.62 numbers; root runs through 2^(1/2), 2^(1/4), 2^(1/8) ... */
-  uint64_t result = (uint64_t)1 << 62, root = (uint64_t)1 << 63;
-  for (int bit = 31; bit >= 0; bit--) {
-    root = fixed_point_square_root(root) << 31;
-    if ((fraction >> bit) & 1)
-      result = fixed_point_multiply_divide(result, root, (uint64_t)1 << 62);
-  }
+  /* 2^(1/2), 2^(1/4), 2^(1/8) ... as 1.31 numbers: each is fixed_point_square_root() of the one
+   * before.  The result is a 2.62 number. */
+  static const uint32_t roots[32] = {
+      0xB504F333, 0x9837F051, 0x8B95C1E3, 0x85AAC367, 0x82CD8698, 0x8164D1F3, 0x80B1ED4F,
+      0x8058D7D2, 0x802C6436, 0x8016302E, 0x800B179B, 0x80058BAE, 0x8002C5CF, 0x800162E5,
+      0x8000B172, 0x800058B8, 0x80002C5B, 0x8000162D, 0x80000B16, 0x8000058A, 0x800002C4,
+      0x80000161, 0x800000B0, 0x80000057, 0x8000002B, 0x80000015, 0x8000000A, 0x80000004,
+      0x80000001, 0x80000000, 0x80000000, 0x80000000};
+  uint64_t result = (uint64_t)1 << 62;
+  for (int i = 0; i < 32; i++)
+    if ((fraction >> (31 - i)) & 1)
+      result = (result >> 31) * roots[i] + ((result & INT32_MAX) * roots[i] >> 31);
   if (whole < -32)
     return 0;
   return whole <= 30 ? result >> (30 - whole) : result << (whole - 30);

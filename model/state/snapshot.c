@@ -30,9 +30,10 @@ static void put_number(struct writer *writer, uint64_t number) {
 static void put_fields(struct writer *writer, const struct cluster *cluster, enum object_kind kind,
                        uint32_t index) {
   const struct state_fields *table = state_fields(kind);
+  const struct state_structs structs = state_structs(cluster, kind, index);
   for (uint32_t i = 0; i < table->count; i++) {
     const struct state_field *field = &table->fields[i];
-    uint64_t value = state_field_read(state_object(cluster, kind, index, field), field);
+    uint64_t value = state_structs_read(&structs, field);
     if (value == field->initial || !is_kept(field))
       continue;
     put_number(writer, i + 1);

@@ -198,19 +198,16 @@ void *state_object(const struct cluster *cluster, enum object_kind kind, uint32_
                         : cluster_object(cluster, kind, index);
 }
 
+struct state_structs state_structs(const struct cluster *cluster, enum object_kind kind,
+                                   uint32_t index) {
+  const void *object =
+      kind == OBJECT_CLUSTER ? (const void *)cluster : cluster_object(cluster, kind, index);
+  return (struct state_structs){
+      {object, kind == OBJECT_NODE ? (const void *)cluster_host(cluster, index) : object}};
+}
+
 uint64_t state_field_read(const void *object, const struct state_field *field) {
-  const unsigned char *place = (const unsigned char *)object + field->offset;
-  uint32_t word = 0;
-  uint64_t number = 0;
-  if (field->size == 1)
-    return *place;
-  if (field->size == sizeof word) {
-    memcpy(&word, place, sizeof word);
-    return word;
-  }
-  assert(field->size == sizeof number);
-  memcpy(&number, place, sizeof number);
-  return number;
+  return state_structs_read(&(struct state_structs){{object, object}}, field);
 }
 
 void state_field_write(void *object, const struct state_field *field, uint64_t number) {

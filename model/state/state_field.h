@@ -2,6 +2,7 @@
 #define MODEL_STATE_STATE_FIELD_H
 /* Run-time descriptions of the fields in fields.def, for code that iterates over all of them. */
 #include "model/state/cluster.h"
+#include <string.h>
 
 struct state_field {
   const char *column; /* database column; NULL if rebuilt from other rows */
@@ -32,6 +33,30 @@ void *state_object(const struct cluster *cluster, enum object_kind kind, uint32_
                    const struct state_field *field);
 
 uint64_t state_field_read(const void *object, const struct state_field *field);
+
+/* The structs of one object, looked up once for code that reads all its fields. */
+struct state_structs {
+  const unsigned char *of[2]; /* by state_field.of_host */
+};
+
+struct state_structs state_structs(const struct cluster *cluster, enum object_kind kind,
+                                   uint32_t index);
+
+static inline uint64_t state_structs_read(const struct state_structs *structs,
+                                          const struct state_field *field) {
+  const unsigned char *place = structs->of[field->of_host] + field->offset;
+  uint32_t word = 0;
+  uint64_t number = 0;
+  if (field->size == 1)
+    return *place;
+  if (field->size == sizeof word) {
+    memcpy(&word, place, sizeof word);
+    return word;
+  }
+  assert(field->size == sizeof number);
+  memcpy(&number, place, sizeof number);
+  return number;
+}
 
 /* `number` must not exceed field->most. */
 void state_field_write(void *object, const struct state_field *field, uint64_t number);

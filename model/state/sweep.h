@@ -16,4 +16,50 @@ typedef bool sweep_visit(struct cluster *cluster, const struct event *event, uin
 bool sweep(struct cluster *cluster, enum object_kind kind, const struct event *event,
            sweep_visit *visit, struct effects *effects);
 
+/* The object after the stride that begins at event->argument. */
+static inline uint32_t sweep_end(const struct cluster *cluster, enum object_kind kind,
+                                 const struct event *event) {
+  uint64_t end = (uint64_t)event->argument + SWEEP_STRIDE;
+  return end < cluster->count[kind] ? (uint32_t)end : cluster->count[kind];
+}
+
+/* Whether a group may be concerned at all, judged by its own fields and a set of nodes. */
+typedef bool sweep_filter(const struct group *group, uint64_t nodes);
+
+static inline bool sweep_is_owned_by(const struct group *group, uint64_t nodes) {
+  return (nodes >> (group->owner % NODES_MAX) & 1) != 0;
+}
+
+/* Returns the first group from `index` on that passes the filter and is not deleted, or `end`.  A
+ * large cluster spends most of its time in this loop, so it is inlined with its filter. */
+static inline uint32_t sweep_next_group(const struct cluster *cluster, uint32_t index, uint32_t end,
+                                        sweep_filter *filter, uint64_t nodes) {
+  if (index >= end)
+    return end;
+  assert(end <= cluster->count[OBJECT_GROUP]);
+  const struct group *group = cluster_group(cluster, index);
+  for (; index + 4 <= end; group += 4, index += 4) /* saves three of four tests for the end */
+    if (filter(group, nodes) || filter(group + 1, nodes) || filter(group + 2, nodes) ||
+        filter(group + 3, nodes))
+      break;
+  for (; index < end; group++, index++)
+    if (filter(group, nodes) && !group->deleted)
+      break;
+  return index;
+}
+
+/* Like sweep(), for the groups that pass a filter. */
+static inline bool sweep_groups(struct cluster *cluster, const struct event *event,
+                                sweep_filter *filter, uint64_t nodes, sweep_visit *visit,
+                                struct effects *effects) {
+  uint32_t index = event->argument, end = sweep_end(cluster, OBJECT_GROUP, event);
+  while ((index = sweep_next_group(cluster, index, end, filter, nodes)) < end)
+    if (visit(cluster, event, index++, effects))
+      break;
+  if (index >= cluster->count[OBJECT_GROUP])
+    return true;
+  effects_follow_up_with(effects, event->kind, event->subject, index, event->value);
+  return false;
+}
+
 #endif

@@ -20,21 +20,35 @@ static void seal(struct configuration_copy *copy) {
   copy->digest = digest_bytes(heading, copy->bytes, copy->size);
 }
 
+/* Usually enough for a snapshot, which then need not be measured before it is written. */
+static size_t likely_size(const struct cluster *cluster) {
+  size_t objects = 0;
+  for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
+    objects += cluster->count[kind];
+  return 256 + 64 * objects;
+}
+
 uint32_t configuration_copies_make(struct configuration_copies *copies,
                                    const struct cluster *cluster, struct cluster *scratch,
                                    bool last) {
   cluster_copy(scratch, cluster);
   configuration_alone(scratch);
-  struct configuration_copy *copy =
-      append(copies, &(struct configuration_copy){.number = copies->made + 1,
-                                                  .epoch = cluster->epoch,
-                                                  .last = last,
-                                                  .size = snapshot_write(scratch, NULL, 0)});
-  if (copy == NULL)
-    return 0;
-  (void)snapshot_write(scratch, copy->bytes, copy->size);
-  seal(copy);
-  return ++copies->made;
+  struct configuration_copy heading = {.number = copies->made + 1,
+                                       .epoch = cluster->epoch,
+                                       .last = last,
+                                       .size = likely_size(scratch)};
+  for (;;) {
+    struct configuration_copy *copy = append(copies, &heading);
+    if (copy == NULL)
+      return 0;
+    heading.size = snapshot_write(scratch, copy->bytes, copy->size);
+    if (heading.size <= copy->size) {
+      copy->size = heading.size;
+      seal(copy);
+      return ++copies->made;
+    }
+    free(copies->copy[--copies->count]);
+  }
 }
 
 bool configuration_copies_add(struct configuration_copies *copies,
