@@ -131,6 +131,16 @@ struct arm_world *arm_world_open(const struct study *study, const struct world *
   return NULL;
 }
 
+bool arm_world_switch(struct arm_world *world, size_t arm) {
+  const struct study_arm *old = world->arm, *new = &world->study->arms[arm];
+  assert(arm < world->study->arm_count);
+  if (old->layout.count > 0 || new->layout.count > 0 || old->guess.kind != new->guess.kind ||
+      old->guess.percent != new->guess.percent)
+    return false;
+  world->arm = new;
+  return true;
+}
+
 void arm_world_close(struct arm_world *arm) {
   if (arm == NULL)
     return;

@@ -13,6 +13,9 @@ bool arm_world_common(const struct study *study, struct world **world, char *err
 /* Applies the arm's commands to a copy of `common`.  On failure, returns NULL and sets `error`. */
 struct arm_world *arm_world_open(const struct study *study, const struct world *common, size_t arm,
                                  char *error, size_t room);
+/* Makes the world serve another arm of its study, if both begin their trials in the same state.
+ * That saves two copies of the cluster in new memory. */
+bool arm_world_switch(struct arm_world *world, size_t arm);
 void arm_world_close(struct arm_world *arm);
 
 /* Runs one trial.  Random values depend on the seed and on object names, so objects that arms

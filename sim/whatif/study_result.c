@@ -188,7 +188,11 @@ static bool try_arm(struct run *run, size_t arm, size_t trial, bool last) {
     return false;
   }
   if (last) { /* bounds the memory of a study with many arms and a single trial */
-    arm_world_close(run->arms[arm]);
+    if (arm + 1 < study->arm_count && run->arms[arm + 1] == NULL &&
+        arm_world_switch(run->arms[arm], arm + 1))
+      run->arms[arm + 1] = run->arms[arm];
+    else
+      arm_world_close(run->arms[arm]);
     run->arms[arm] = NULL;
   }
   return true;
