@@ -11,37 +11,43 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { HOSTS = 16, MACHINES = 400, ERROR_ROOM = 1024 };
+enum { ERROR_ROOM = 1024 };
+
+struct cluster_size {
+  unsigned hosts, machines;
+};
+
+static const struct cluster_size usual = {16, 400};
 
 /* Machines of 4 to 64 GiB on hosts that they fill to so many percent. */
-static void write_study(unsigned percent, struct text *text) {
+static void write_study(struct cluster_size size, unsigned percent, struct text *text) {
   static const unsigned sizes[] = {4, 4, 8, 8, 8, 8, 8, 16, 16, 32}; /* GiB */
-  unsigned long all = 0, taken[HOSTS] = {0};
-  for (unsigned i = 0; i < MACHINES; i++)
+  unsigned long all = 0, taken[NODES_MAX] = {0};
+  for (unsigned i = 0; i < size.machines; i++)
     all += sizes[i % 10];
   text_add(text, "network LM bandwidth=10Gbit\n");
-  for (unsigned i = 0; i < HOSTS; i++)
-    text_format(text, "host HV%u memory=%luGiB\n", i, all * 100 / percent / HOSTS);
-  for (unsigned i = 0; i < MACHINES; i++) {
+  for (unsigned i = 0; i < size.hosts; i++)
+    text_format(text, "host HV%u memory=%luGiB\n", i, all * 100 / percent / size.hosts);
+  for (unsigned i = 0; i < size.machines; i++) {
     unsigned least = 0;
-    for (unsigned host = 1; host < HOSTS; host++)
+    for (unsigned host = 1; host < size.hosts; host++)
       least = taken[host] < taken[least] ? host : least;
     taken[least] += sizes[i % 10];
     text_format(text, "vm VM%u on HV%u memory=%uGiB load=light\n", i, least, sizes[i % 10]);
   }
   text_add(text, "New-Cluster -Name LAB -Node HV0");
-  for (unsigned i = 1; i < HOSTS; i++)
+  for (unsigned i = 1; i < size.hosts; i++)
     text_format(text, ",HV%u", i);
-  for (unsigned i = 0; i < MACHINES; i++)
+  for (unsigned i = 0; i < size.machines; i++)
     text_format(text, "\nAdd-ClusterVirtualMachineRole -VMName VM%u", i);
   text_add(text, "\ntrial\nfault host * crash mean=365d for=4h spread=1.0\noperator after=1h\n"
                  "horizon 365d\n");
 }
 
-static bool make_study(unsigned percent, struct study *study) {
+static bool make_study(struct cluster_size size, unsigned percent, struct study *study) {
   char error[ERROR_ROOM] = "out of memory";
   struct text text = {0};
-  write_study(percent, &text);
+  write_study(size, percent, &text);
   bool ok = !text.failed && study_take("a measured study", &text, study, error, sizeof error);
   text_free(&text);
   if (!ok)
@@ -80,7 +86,7 @@ static double try_years(const struct study *study, double *copies) {
 
 bool bench_years(uint32_t percent, uint32_t other, struct bench_sample *sample) {
   struct study full = {0}, rest = {0};
-  if (make_study(percent, &full) && make_study(other, &rest)) {
+  if (make_study(usual, percent, &full) && make_study(usual, other, &rest)) {
     sample->value = try_years(&full, NULL);
     sample->yardstick = try_years(&rest, NULL);
   }
@@ -89,10 +95,22 @@ bool bench_years(uint32_t percent, uint32_t other, struct bench_sample *sample) 
   return sample->value > 0 && sample->yardstick > 0;
 }
 
+bool bench_large_years(uint32_t hosts, uint32_t machines, struct bench_sample *sample) {
+  struct study large = {0}, small = {0};
+  if (make_study((struct cluster_size){hosts, machines}, 90, &large) &&
+      make_study(usual, 90, &small)) {
+    sample->value = try_years(&large, NULL);
+    sample->yardstick = try_years(&small, NULL);
+  }
+  study_free(&large);
+  study_free(&small);
+  return sample->value > 0 && sample->yardstick > 0;
+}
+
 bool bench_world_copies(uint32_t percent, uint32_t unused, struct bench_sample *sample) {
   struct study study = {0};
   (void)unused;
-  if (make_study(percent, &study))
+  if (make_study(usual, percent, &study))
     sample->yardstick = try_years(&study, &sample->value);
   study_free(&study);
   return sample->value > 0 && sample->yardstick > 0;
@@ -125,7 +143,7 @@ bool bench_results(uint32_t percent, uint32_t trials, struct bench_sample *sampl
   struct findings findings;
   char error[ERROR_ROOM] = "out of memory";
   trials = trials_for(trials);
-  if (!make_study(percent, &study))
+  if (!make_study(usual, percent, &study))
     return false;
   double began = bench_processor_time();
   bool ok =
@@ -168,7 +186,7 @@ bool bench_jobs(uint32_t jobs, uint32_t trials, struct bench_sample *sample) {
   if (study_folder_make_temporary(folder) != EXIT_AS_EXPECTED)
     return false;
   snprintf(path, sizeof path, "%s/measured.scn", folder);
-  write_study(90, &text);
+  write_study(usual, 90, &text);
   char error[OUTPUT_ERROR_SIZE];
   if (output_write(path, &scenario_output, &text, error)) {
     sample->yardstick = run_jobs(folder, path, 1, trials);
