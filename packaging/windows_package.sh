@@ -4,11 +4,11 @@
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
 . "$root/tools/prerequisites.sh"
-need mingw
+need mingw || exit 2
 libraries=$root/build/windows-libraries
 [ -e "$libraries/licenses/expat.txt" ] || say 'building the libraries for Windows; this takes some minutes...'
 sh "$root/packaging/windows_libraries.sh" "$libraries"
-build mingw
+build mingw || exit 2
 
 built=$root/build/mingw
 name=wsfcsim-$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' "$built/CMakeCache.txt")-windows-x64
