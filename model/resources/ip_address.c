@@ -8,14 +8,34 @@
 #include "model/state/sweep.h"
 #include <string.h>
 
-/* Reads a private property of an address.  Returns false if it is not set. */
-static bool read_text(const struct cluster *cluster, uint32_t index, const char *name,
-                      char text[NAME_BYTES_MAX]) {
+/* The slots of the private properties Network and Address; CLUSTER_NONE if not set. */
+struct address_slots {
+  uint32_t network, address;
+};
+
+/* Finds both in one pass, because each change of a network adapter asks for them. */
+static struct address_slots slots_of(const struct cluster *cluster, uint32_t index) {
   const struct resource *resource = cluster_resource(cluster, index);
-  if (resource->type != TYPE_IP_ADDRESS || resource->deleted)
-    return false;
   struct property_holder holder = {CONTROL_OBJECT_RESOURCE, index};
-  uint32_t slot = stored_property_find(cluster, holder, true, name);
+  struct address_slots slots = {CLUSTER_NONE, CLUSTER_NONE};
+  if (resource->type != TYPE_IP_ADDRESS || resource->deleted)
+    return slots;
+  for (uint32_t slot = stored_property_first(cluster, holder); slot != CLUSTER_NONE;
+       slot = stored_property_next(cluster, slot)) {
+    const struct stored_property *stored = cluster_property(cluster, slot);
+    if (stored->checkpoint != CHECKPOINT_NONE || !stored->is_private)
+      continue;
+    const char *name = cluster_name(cluster, OBJECT_PROPERTY, slot);
+    if (object_name_is("Network", name))
+      slots.network = slot;
+    else if (object_name_is("Address", name))
+      slots.address = slot;
+  }
+  return slots;
+}
+
+/* Returns false if the property is not set, or empty. */
+static bool read_text(const struct cluster *cluster, uint32_t slot, char text[NAME_BYTES_MAX]) {
   if (slot == CLUSTER_NONE)
     return false;
   const struct stored_property *stored = cluster_property(cluster, slot);
@@ -23,21 +43,25 @@ static bool read_text(const struct cluster *cluster, uint32_t index, const char 
          text[0] != '\0';
 }
 
-uint32_t ip_address_network(const struct cluster *cluster, uint32_t resource) {
+static uint32_t network_in(const struct cluster *cluster, uint32_t slot) {
   char id[NAME_BYTES_MAX];
-  return read_text(cluster, resource, "Network", id) ? cluster_of_guid(cluster, OBJECT_NETWORK, id)
-                                                     : CLUSTER_NONE;
+  return read_text(cluster, slot, id) ? cluster_of_guid(cluster, OBJECT_NETWORK, id) : CLUSTER_NONE;
+}
+
+uint32_t ip_address_network(const struct cluster *cluster, uint32_t resource) {
+  return network_in(cluster, slots_of(cluster, resource).network);
 }
 
 bool ip_address_is(const struct cluster *cluster, uint32_t resource, const char *address) {
   char own[NAME_BYTES_MAX];
-  return read_text(cluster, resource, "Address", own) && strcmp(own, address) == 0;
+  return read_text(cluster, slots_of(cluster, resource).address, own) && strcmp(own, address) == 0;
 }
 
 uint32_t ip_address_network_in_use(const struct cluster *cluster, uint32_t resource) {
   char address[NAME_BYTES_MAX];
-  uint32_t named = ip_address_network(cluster, resource);
-  if (named != CLUSTER_NONE || !read_text(cluster, resource, "Address", address) ||
+  struct address_slots slots = slots_of(cluster, resource);
+  uint32_t named = network_in(cluster, slots.network);
+  if (named != CLUSTER_NONE || !read_text(cluster, slots.address, address) ||
       object_name_is(address, "0.0.0.0"))
     return named;
   uint32_t declared = network_declared_for(cluster, address);
