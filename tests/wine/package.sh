@@ -34,9 +34,10 @@ expect 0 '^SQL01[|]NODE2[|]Enabled$' sqlite3 lab.db 'select name, owner, VmState
 
 # What a planner does.
 cp "$root/tests/vectors/estate/vms.csv" "$root/tests/vectors/estate/hosts.csv" \
-  "$root/tests/vectors/measured/counters.csv" .
+  "$root/tests/vectors/measured/counters.csv" "$root/tests/vectors/planning/rvtools.xlsx" .
 cp "$root/tests/vectors/inventory/version-1.json" inventaire-été.json
 as_on_linux import vms.csv hosts.csv
+as_on_linux import rvtools.xlsx --place
 as_on_linux import inventaire-été.json
 as_on_linux whatif inventaire-été.json --lose each
 as_on_linux calibrate counters.csv inventaire-été.json
