@@ -18,7 +18,7 @@ static const struct {
 bool cell_word_find(enum word_kind kind, const char *text, uint64_t *value) {
   static const char critical[] = "critical"; /* RunningCritical: its storage cannot be reached */
   char spaced[HEADER_SIZE + 2];
-  const struct header word = header_parse(text);
+  const struct header word = header_letters(text);
   size_t length = strlen(word.letters);
   if (kind == WORD_STATE && length >= sizeof critical &&
       strcmp(word.letters + length - (sizeof critical - 1), critical) == 0)

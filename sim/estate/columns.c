@@ -60,7 +60,7 @@ static void take_header(const struct header *header, size_t column, struct estat
     struct header_match match =
         header_match(header, names[i].name, size ? HEADER_BYTES : HEADER_NO_UNIT);
     size_t *best = &rank[names[i].rows][names[i].field];
-    size_t own = 2 * i + (match.quality == HEADER_SYNONYM);
+    size_t own = i + (match.quality == HEADER_SYNONYM ? sizeof names / sizeof names[0] : 0);
     if (match.quality == HEADER_DIFFERS || *best <= own)
       continue;
     *best = own;
@@ -130,7 +130,7 @@ bool estate_header_read(const struct planner_file *file, struct estate_header *h
     return false;
   /* "Name" alone can be anything; "Server name" is what Azure Migrate calls a VM. */
   if (header->machines_or_hosts && !estate_columns_have(machines, FIELD_STATE) &&
-      strcmp(header_parse(file->format->column(file, name)).letters, "servername") != 0)
+      strcmp(header_letters(file->format->column(file, name)).letters, "servername") != 0)
     header->rows = ROWS_COUNT;
   return true;
 }

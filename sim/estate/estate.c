@@ -81,6 +81,7 @@ void estate_free(struct estate *estate) {
   name_index_free(&estate->machine_names);
   string_list_free(&estate->turned_off);
   string_list_free(&estate->left_out);
+  string_list_free(&estate->left_out_running);
   text_free(&estate->scenario);
   text_free(&estate->assumptions);
   text_free(&estate->notes);

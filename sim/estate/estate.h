@@ -57,11 +57,12 @@ struct estate {
   struct estate_machine *machines;
   size_t host_count, machine_count;
   struct name_index machine_names;
-  struct estate_host largest_host; /* of the files; its memory is 0 if they have none */
-  bool processors_known;           /* else the hosts' logical processors are assumed */
-  bool reserve_assumed;            /* some host has the default reserve */
-  struct string_list turned_off;   /* running VMs that do not fit, with options->anyway */
-  struct string_list left_out;     /* VMs whose memory size is unknown */
+  struct estate_host largest_host;     /* of the files; its memory is 0 if they have none */
+  bool processors_known;               /* else the hosts' logical processors are assumed */
+  bool reserve_assumed;                /* some host has the default reserve */
+  struct string_list turned_off;       /* running VMs that do not fit, with options->anyway */
+  struct string_list left_out;         /* VMs whose memory size is unknown */
+  struct string_list left_out_running; /* those of them that are not known to be off */
   char cluster[NAME_BYTES_MAX];
   struct planner_file *files;
   size_t file_count;

@@ -36,16 +36,28 @@ static void take_owner(const struct estate_row *row, struct estate_machine *mach
     string_list_add(&remarks->elsewhere, machine->name);
 }
 
+static bool is_left_out(const struct estate *estate, const char *name) {
+  const char *other = string_list_next(&estate->left_out, NULL);
+  while (other != NULL && !object_name_equal(other, name))
+    other = string_list_next(&estate->left_out, other);
+  return other != NULL;
+}
+
 static void take_group(const struct estate_row *row, struct remarks *remarks) {
   struct estate *estate = row->reading->estate;
   char name[PLANNER_VALUE_ROOM], type[PLANNER_VALUE_ROOM];
   estate_field(row, FIELD_NAME, name);
   estate_field(row, FIELD_TYPE, type);
   bool is_machine =
-      strcmp(header_parse(type).letters, "virtualmachine") == 0 || strcmp(type, "111") == 0;
+      strcmp(header_letters(type).letters, "virtualmachine") == 0 || strcmp(type, "111") == 0;
   size_t found = type[0] == '\0' || is_machine ? find_machine(estate, name) : NAME_INDEX_NONE;
   if (found == NAME_INDEX_NONE) {
     string_list_add(is_machine ? &remarks->without_machine : &remarks->others, name);
+    if (is_machine && !is_left_out(estate, name)) {
+      struct estate_machine unknown = {.power = MACHINE_RUNNING};
+      estate_power(row, &unknown);
+      estate_leave_out(estate, name, unknown.power);
+    }
     return;
   }
   struct estate_machine *machine = &estate->machines[found];
@@ -59,13 +71,6 @@ static void take_group(const struct estate_row *row, struct remarks *remarks) {
   (void)estate_count(row, FIELD_PERIOD, UINT32_MAX, &machine->period);
 }
 
-static bool is_left_out(const struct estate *estate, const char *name) {
-  const char *other = string_list_next(&estate->left_out, NULL);
-  while (other != NULL && !object_name_equal(other, name))
-    other = string_list_next(&estate->left_out, other);
-  return other != NULL;
-}
-
 void estate_take_groups(struct estate_reading *reading) {
   struct estate *estate = reading->estate;
   struct remarks remarks = {0};
@@ -77,10 +82,6 @@ void estate_take_groups(struct estate_reading *reading) {
   do
     take_group(&row, &remarks);
   while (estate_next_row(&row, ROWS_GROUPS));
-  for (const char *name = string_list_next(&remarks.without_machine, NULL); name != NULL;
-       name = string_list_next(&remarks.without_machine, name))
-    if (!is_left_out(estate, name))
-      string_list_add(&estate->left_out, name);
   estate_note_names(estate, "skipped groups without a VM", &remarks.others);
   estate_note_names(estate, "skipped roles whose VM has no known memory size",
                     &remarks.without_machine);

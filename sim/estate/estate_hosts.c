@@ -139,7 +139,7 @@ size_t estate_host_of(const struct estate_row *row) {
     count = count_hosts(estate, name, host_name_matches, &index);
   if (count == 0 && estate->largest_host.memory > 0) /* another file spells it differently */
     count = count_hosts(estate, name, host_name_resembles, &index);
-  if (count == 0 && estate->options->host_memory == 0) {
+  if (count == 0 && estate->largest_host.memory > 0) {
     index = find_by_ending(row->reading, name);
     count = index != NAME_INDEX_NONE;
   }
@@ -157,6 +157,9 @@ size_t estate_host_of(const struct estate_row *row) {
     if (!added)
       return NAME_INDEX_NONE;
     index = estate->host_count - 1;
+    if (estate->largest_host.memory > 0)
+      text_format(&estate->notes,
+                  "host %s is not in the host files; it is added with --host-memory\n", name);
   }
   if (host_name_has_domain(name) && strlen(name) < NAME_BYTES_MAX)
     memcpy(estate->hosts[index].used_as, name, strlen(name) + 1);

@@ -18,6 +18,12 @@ static uint64_t larger(uint64_t a, uint64_t b) {
   return a > b ? a : b;
 }
 
+void estate_leave_out(struct estate *estate, const char *name, enum machine_power power) {
+  string_list_add(&estate->left_out, name);
+  if (power != MACHINE_OFF)
+    string_list_add(&estate->left_out_running, name);
+}
+
 /* --- memory --- */
 
 static void take_demand(const struct estate_row *row, struct estate_machine *machine) {
@@ -122,15 +128,15 @@ bool estate_rename_patterns(struct estate *estate) {
   bool ok = true;
   for (size_t i = 0; ok && i < estate->machine_count; i++) {
     struct estate_machine *machine = &estate->machines[i];
-    char name[NAME_BYTES_MAX], unused[NAME_BYTES_MAX];
+    char name[NAME_BYTES_MAX], free_name[NAME_BYTES_MAX];
     memcpy(name, machine->name, sizeof name);
     for (char *p = name; *p != '\0'; p++)
       if (*p == '*' || *p == '?' || (*p == '.' && p > name && p[-1] == ')'))
         *p = '_';
     if (strcmp(name, machine->name) == 0 || !is_looked_up(machine))
       continue;
-    give_name(estate, name, machine->row, unused);
-    memcpy(machine->name, unused, strlen(unused) + 1);
+    give_name(estate, name, machine->row, free_name);
+    memcpy(machine->name, free_name, strlen(free_name) + 1);
     string_list_add(&renamed, machine->name);
     ok = name_index_add(&estate->machine_names, machine->name, i);
   }
@@ -191,7 +197,7 @@ static bool take_machine(const struct estate_row *row, struct remarks *remarks) 
   }
   estate_power(row, machine);
   if (take_memory(row, machine, &has_grown) && machine->memory == 0) {
-    string_list_add(&estate->left_out, name);
+    estate_leave_out(estate, name, machine->power);
     return true;
   }
   take_host(row, machine);

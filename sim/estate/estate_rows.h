@@ -100,6 +100,9 @@ bool estate_fit(struct estate *estate);
 
 /* --- what the steps share --- */
 
+/* Records a VM whose memory size is unknown. */
+void estate_leave_out(struct estate *estate, const char *name, enum machine_power power);
+
 /* Whether the hosts that the files name for VMs are ignored. */
 bool estate_places(const struct estate_options *options);
 

@@ -33,7 +33,7 @@ static enum estate_rows rows_by_path(const char *path) {
   for (; *path != '\0'; path++)
     if (strchr("/\\[", *path) != NULL)
       name = path + 1;
-  const struct header words = header_parse(name);
+  const struct header words = header_letters(name);
   if (strstr(words.letters, "host") != NULL || strstr(words.letters, "node") != NULL)
     return ROWS_HOSTS;
   return strstr(words.letters, "vm") != NULL || strstr(words.letters, "machine") != NULL

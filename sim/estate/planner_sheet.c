@@ -85,7 +85,7 @@ struct opening {
 };
 
 static bool is_named(const struct workbook *workbook, size_t index, const char *pattern) {
-  const struct header name = header_parse(workbook_sheet_name(workbook, index));
+  const struct header name = header_letters(workbook_sheet_name(workbook, index));
   return header_match(&name, pattern, HEADER_NO_UNIT).quality == HEADER_SAME;
 }
 

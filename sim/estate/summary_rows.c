@@ -1,6 +1,7 @@
 /* Recognizes rows that are not VMs or hosts: totals, footers and repeated headers. */
 #include "sim/estate/estate_rows.h"
 #include "sim/estate/host_names.h"
+#include "sim/tables/header.h"
 #include <string.h>
 
 /* Whether a word of the text means "total", as in "Grand total" or "HV01 Total". */
@@ -114,9 +115,26 @@ static bool skip(struct estate_reading *reading, struct estate_source *source, s
   return kind != NULL;
 }
 
+/* Some reports have the units in a second line of the header. */
+static void take_units_row(struct estate_reading *reading, struct estate_source *source) {
+  for (unsigned field = FIELD_MEMORY; field <= FIELD_RESERVE && source->file->row_count > 0;
+       field++) {
+    char value[PLANNER_VALUE_ROOM], name[PLANNER_VALUE_ROOM];
+    const struct estate_row row = {reading, source, 0};
+    estate_field(&row, FIELD_NAME, name);
+    estate_field(&row, (enum estate_field)field, value);
+    uint64_t unit = header_unit(value, HEADER_BYTES);
+    if (unit == 0 || !cell_is_missing(name))
+      continue;
+    source->columns.field[field].said = size_unit_of(unit);
+    source->skipped[0] = true;
+  }
+}
+
 void estate_skip_summaries(struct estate_reading *reading, struct estate_source *source) {
   size_t end = source->file->row_count;
   bool has_total = false;
+  take_units_row(reading, source);
   for (size_t index = 0; index < end; index++)
     (void)skip(reading, source, index, false);
   /* Above a total, a row that happens to be a sum is real. */

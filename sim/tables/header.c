@@ -44,6 +44,10 @@ static char next_letter(const char **text) {
       return '\0';
     return latin1[bytes[1] & 0x1F];
   }
+  if (bytes[0] == 0xEF && bytes[1] == 0xBC && (bytes[2] == 0x88 || bytes[2] == 0x89)) {
+    *text += 3; /* the brackets of East Asian keyboards */
+    return '\0';
+  }
   char c = lower(*(*text)++);
   if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '#' || c == '%' || bytes[0] >= 0x80)
     return c;
@@ -61,8 +65,8 @@ static const char *short_unit(const char *text) {
   return NULL;
 }
 
-struct header header_parse(const char *text) {
-  struct header header = {{0}};
+struct header header_letters(const char *text) {
+  struct header header = {.synonym_count = 0};
   size_t used = 0;
   while (*text != '\0' && used + sizeof "bytes" < HEADER_SIZE) {
     const char *unit = short_unit(text);
@@ -77,11 +81,20 @@ struct header header_parse(const char *text) {
   return header;
 }
 
+struct header header_parse(const char *text) {
+  _Static_assert(sizeof synonyms / sizeof synonyms[0] <= HEADER_SYNONYMS_MAX, "raise the limit");
+  struct header header = header_letters(text);
+  for (size_t i = 0; i < sizeof synonyms / sizeof synonyms[0]; i++)
+    if (strstr(header.letters, synonyms[i].other) != NULL)
+      header.synonyms[header.synonym_count++] = (uint8_t)i;
+  return header;
+}
+
 uint64_t header_unit(const char *text, enum header_quantity quantity) {
   text += strspn(text, " ");
   const char bracketed[] = {'(', text[0], ')', '\0'};
   bool letter = quantity == HEADER_BYTES && text[0] != '\0' && text[1] == '\0';
-  struct header header = header_parse(letter ? bracketed : text);
+  struct header header = header_letters(letter ? bracketed : text);
   for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
     if (units[i].quantity == quantity && strcmp(units[i].word, header.letters) == 0)
       return units[i].value;
@@ -137,22 +150,27 @@ static void try_word(struct attempts *attempts, struct attempt attempt, const ch
   attempts->items[attempts->count++] = attempt;
 }
 
-static void try_words(const struct pattern *pattern, struct attempt from,
-                      struct attempts *attempts) {
+/* Tries `spelling` for the unused words of the pattern that equal `word`. */
+static void try_synonym(const struct pattern *pattern, struct attempt from, const char *word,
+                        const char *spelling, struct attempts *attempts) {
   for (unsigned i = 0; i < pattern->count; i++) {
-    const struct pattern_word *word = &pattern->words[i];
-    struct attempt next = from;
-    if ((from.used >> i & 1) != 0)
-      continue;
-    next.used |= 1u << i;
-    try_word(attempts, next, word->text, word->length);
-    next.match.quality = HEADER_SYNONYM;
-    for (size_t k = 0; k < sizeof synonyms / sizeof synonyms[0]; k++)
-      if (synonyms[k].other[0] == from.rest[0] &&
-          strncmp(synonyms[k].word, word->text, word->length) == 0 &&
-          synonyms[k].word[word->length] == '\0')
-        try_word(attempts, next, synonyms[k].other, strlen(synonyms[k].other));
+    struct attempt next = {from.rest, from.used | 1u << i, {HEADER_SYNONYM, from.match.unit}};
+    if (next.used != from.used && strlen(word) == pattern->words[i].length &&
+        memcmp(word, pattern->words[i].text, pattern->words[i].length) == 0)
+      try_word(attempts, next, spelling, strlen(spelling));
   }
+}
+
+static void try_words(const struct header *header, const struct pattern *pattern,
+                      struct attempt from, struct attempts *attempts) {
+  for (unsigned i = 0; i < pattern->count; i++) {
+    struct attempt next = {from.rest, from.used | 1u << i, from.match};
+    if (next.used != from.used)
+      try_word(attempts, next, pattern->words[i].text, pattern->words[i].length);
+  }
+  for (size_t i = 0; i < header->synonym_count; i++)
+    try_synonym(pattern, from, synonyms[header->synonyms[i]].word,
+                synonyms[header->synonyms[i]].other, attempts);
 }
 
 static void try_units(const struct pattern *pattern, struct attempt from,
@@ -178,7 +196,7 @@ struct header_match header_match(const struct header *header, const char *patter
   while (attempts.count > 0) {
     const struct attempt attempt = attempts.items[--attempts.count];
     if (attempt.rest[0] != '\0') {
-      try_words(&words, attempt, &attempts);
+      try_words(header, &words, attempt, &attempts);
       try_units(&words, attempt, &attempts);
     } else if ((words.required & ~attempt.used) == 0 && attempt.match.quality > best.quality) {
       best = attempt.match;

@@ -7,13 +7,15 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum { HEADER_SIZE = 64 };
+enum { HEADER_SIZE = 64, HEADER_SYNONYMS_MAX = 128 };
 
 /* Which units a column can have. */
 enum header_quantity { HEADER_NO_UNIT, HEADER_BYTES, HEADER_MICROSECONDS };
 
 struct header {
-  char letters[HEADER_SIZE]; /* in lower case, without spaces and punctuation */
+  char letters[HEADER_SIZE];             /* in lower case, without spaces and punctuation */
+  uint8_t synonyms[HEADER_SYNONYMS_MAX]; /* those that occur in the letters */
+  size_t synonym_count;
 };
 
 struct header_match {
@@ -22,6 +24,9 @@ struct header_match {
 };
 
 struct header header_parse(const char *text);
+
+/* The same without synonyms, which is enough to compare `letters`. */
+struct header header_letters(const char *text);
 
 /* `pattern` is up to eight lower-case words, separated by spaces.  A word that ends in ? is
  * optional. */

@@ -90,13 +90,16 @@ Test(estate, sizing_needs_no_hosts_and_takes_all_clusters) {
 }
 
 Test(estate, machines_that_are_left_out_or_turned_off_are_listed) {
-  static const char machines[] = "[{\"VM\": \"a\", \"MemoryGB\": 600}, {\"VM\": \"b\"},"
-                                 " {\"VM\": \"c\", \"MemoryGB\": 1}]";
+  static const char machines[] =
+      "[{\"VM\": \"a\", \"MemoryGB\": 600}, {\"VM\": \"b\", \"State\": 3},"
+      " {\"VM\": \"d\"},"
+      " {\"VM\": \"c\", \"MemoryGB\": 1}]";
   const struct estate_options anyway = {.bandwidth = "10Gbit", .anyway = true};
   struct estate estate;
   cr_assert(take(&estate, machines, &anyway), "%s", text_get(&estate.error));
   cr_assert_str_eq(string_list_next(&estate.turned_off, NULL), "a");
   cr_assert_str_eq(string_list_next(&estate.left_out, NULL), "b");
+  cr_assert_str_eq(string_list_next(&estate.left_out_running, NULL), "d");
   cr_assert_eq(estate.machine_count, 2);
   estate_free(&estate);
 }

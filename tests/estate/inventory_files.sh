@@ -74,6 +74,15 @@ imports 'H1 64GiB; A on H1 4GiB; B on H1 4GiB' guest-hostname.csv --host-memory 
 table guests.csv VM,Hostname,MemoryGB A,a.corp.example,4 B,b.corp.example,4
 imports "$two; A on H1 4GiB; B on H2 4GiB" guests.csv hosts.csv
 imports "$two; A on H1 30GiB; B on H1 8GiB off" other-headers.csv hosts.csv
+# Columns of real exports that only resemble the ones that count.
+table vinfo.csv 'VM,Powerstate,Guest state,Active Memory,Memory,Video Ram KiB,Host' A,poweredOn,notRunning,1,4096,8192,H1
+table powercli.csv Guest,Machine,Name,PowerState,MemoryGB,VMHost A:Windows,x,A,PoweredOn,4,H1
+table azure.csv '*Server name,*Memory (In MB),Hypervisor' A,4096,Hyper-V
+table units.csv VM,Host,Memory ',,[MB]' A,H1,4096
+table brackets.csv 'VM,Host,Memory（GB）' A,H1,4
+for file in vinfo powercli azure units brackets; do
+  imports "$two; A on H1 4GiB" $file.csv hosts.csv
+done
 table list1.csv Name,MemoryGB H1,64 H2,64
 table list2.csv Name,MemoryGB A,4
 table list3.csv Name,State,MemoryGB H1,Up,64 H2,Up,64
@@ -93,6 +102,11 @@ table spelled.csv Host,MemoryGB h1.corp.example,64 H2,64 prod-03,64
 table other-spelling.csv VM,Host,MemoryGB A,H1.other.example,4 B,h2.corp.example,4 C,ny-prod-03,4
 imports 'h1 64GiB; H2 64GiB; prod-03 64GiB; A on h1 4GiB; B on H2 4GiB; C on prod-03 4GiB' other-spelling.csv spelled.csv
 shows '^host ny-prod-03 is not in the host files; it is taken to be prod-03$'
+cp other-spelling.csv unlisted.csv
+echo E,H9,4 >>unlisted.csv
+imports 'h1 64GiB; H2 64GiB; prod-03 64GiB; H9 32GiB; A on h1 4GiB; B on H2 4GiB; C on prod-03 4GiB; E on H9 4GiB' \
+  unlisted.csv spelled.csv --host-memory 32GiB
+shows '^host H9 is not in the host files; it is added with --host-memory$'
 echo D,prod-03,4 >>other-spelling.csv
 refuses "Host 'ny-prod-03': this host is not in the host files" other-spelling.csv spelled.csv
 table north.csv Host,MemoryGB esx1.north.example,64
