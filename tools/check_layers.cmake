@@ -23,6 +23,7 @@ set(commands "${cmdlets},sim/scenario/commands")
 set(real_cluster "${commands},sim/scenario/real_cluster")
 set(scenario "${real_cluster},sim/scenario")
 set(estate "sim/estate,sim/estate/inventory")
+set(whatif "sim/whatif,sim/whatif/questions")
 set(program "tools/command/common,tools/command/bench,tools/command/help,tools/command/run,tools/command/shell,tools/command/verify,tools/command/whatif,tools/command")
 
 # folder @ project folders it may include @ headers of the outside, as regular expressions; a row
@@ -62,12 +63,12 @@ set(rows
   "sim/estate@${below_scenario},${scenario},sim/tables,${estate}@${libc}@jansson\\.h"
   "sim/explore@${model},sim/engine,sim/requests,${scenario},sim/explore@${libc}@setjmp\\.h"
   "sim/verify@${below_scenario},${scenario},sim/verify@${libc}"
-  "sim/whatif@${model},sim/engine,sim/requests,sim/backends,${scenario},sim/whatif@${libc}@(math|sqlite3)\\.h"
+  "sim/whatif@${model},sim/engine,sim/requests,sim/backends,${scenario},${whatif}@${libc}@(math|sqlite3)\\.h"
   "sim/library@${model},sim/requests,${clusapi},${scenario},sim/library@${libc}@uv\\.h@(unistd|pthread|sys/eventfd|sys/event)\\.h"
   "sim/resutils@${model},${clusapi},sim/resutils@${libc}"
   "sim/win32@${clusapi},sim/win32@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
-  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/calibrate,${estate},sim/explore,sim/verify,sim/whatif,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|sys/stat)\\.h"
-  "tests@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/tables,sim/calibrate,${estate},sim/explore,sim/whatif,sim/resutils,sim/win32,${program},tests@.*")
+  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/calibrate,${estate},sim/explore,sim/verify,${whatif},${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|sys/stat)\\.h"
+  "tests@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/tables,sim/calibrate,${estate},sim/explore,${whatif},sim/resutils,sim/win32,${program},tests@.*")
 
 # A header of the outside that only these files may include.
 set(door_winbase.h "sim/clusapi/sdk/win32_types\\.h")

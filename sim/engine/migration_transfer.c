@@ -46,6 +46,7 @@ static void follow_shares(struct engine *engine, uint32_t count) {
     if (transfer->rate == rate)
       continue;
     uint64_t before = transfer_arrives_at(transfer);
+    transfer->live_pass_required = engine->live_pass_required;
     transfer_set_rate(transfer, &engine->guests[vm], engine->now, rate);
     touch_list_add(&engine->touched_transfers, vm);
     if (transfer_arrives_at(transfer) != before) /* else what follows the arrival goes on */

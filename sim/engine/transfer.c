@@ -162,7 +162,7 @@ void transfer_set_rate(struct transfer *transfer, const struct guest_memory *gue
   transfer->rate = rate;
   if (transfer->stage == TRANSFER_ENDS)
     plan_rest(transfer);
-  else if (round == 0 && now == transfer->rounds[0].started_at &&
+  else if (round == 0 && !transfer->live_pass_required && now == transfer->rounds[0].started_at &&
            transfer->rounds[0].bytes <= most_left(transfer))
     plan_none(transfer);
   else if (!plan_rounds_on_line(transfer, guest_memory_line(guest)))

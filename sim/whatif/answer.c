@@ -1,5 +1,7 @@
 #include "sim/whatif/answer.h"
 #include "sim/whatif/guess_answer.h"
+#include "sim/whatif/verdict.h"
+#include "sim/whatif/wording.h"
 #include <inttypes.h>
 
 enum { ARMS_LISTED = 64, NAMED_MAX = 40 };
@@ -7,18 +9,7 @@ enum { ARMS_LISTED = 64, NAMED_MAX = 40 };
 #define HOUR 3600e6
 
 void answer_duration(struct text *text, uint64_t microseconds) {
-  static const struct {
-    double from, unit; /* microseconds */
-    const char *format;
-  } rows[] = {{72 * HOUR, 24 * HOUR, "%.1f d"},
-              {3 * HOUR, HOUR, "%.1f h"},
-              {600e6, 60e6, "%.1f min"},
-              {1e6, 1e6, "%.1f s"},
-              {0, 1e3, "%.0f ms"}};
-  size_t i = 0;
-  while ((double)microseconds < rows[i].from)
-    i++;
-  text_format(text, rows[i].format, (double)microseconds / rows[i].unit);
+  text_add(text, wording_duration(microseconds).text);
 }
 
 static void say_duration(struct text *text, const char *before, uint64_t microseconds) {
@@ -103,7 +94,9 @@ static bool print_difference(const struct study_result *result, size_t arm, stru
   return true;
 }
 
-static bool print_measures(const struct study_result *result, struct text *text) {
+/* A verdict has the measures in its table, and needs only the differences. */
+static bool print_measures(const struct study_result *result, bool only_differences,
+                           struct text *text) {
   const struct study *study = result->study;
   double all = (double)study_result_completed(result);
   const struct outcome *first = result->outcomes;
@@ -111,7 +104,7 @@ static bool print_measures(const struct study_result *result, struct text *text)
     first++;
   bool ok = true;
   for (size_t i = 0; i < study->measure_count; i++) {
-    for (size_t arm = 0; ok && arm < study->arm_count; arm++)
+    for (size_t arm = 0; ok && !only_differences && arm < study->arm_count; arm++)
       ok = print_measure(result, study->measures[i], arm, text);
     for (size_t arm = 1; ok && i == 0 && arm < study->arm_count; arm++)
       ok = print_difference(result, arm, text);
@@ -181,7 +174,7 @@ static void print_arm(const struct study_result *result, size_t arm, struct text
     name_machines(result, arm, false, text);
     text_add(text, ")");
   } else {
-    text_add(text, outcome->unplaced > 0  ? "no VM recovers"
+    text_add(text, outcome->unplaced > 0  ? "no VM outage that ends"
                    : outcome->outages > 0 ? "no VM outage except live migration blackouts"
                                           : "no VM outage");
   }
@@ -257,8 +250,13 @@ bool answer_print(const struct findings *findings, struct text *text) {
   const struct study_result *result = &findings->asked;
   size_t arms = findings->study->arm_count;
   print_incomplete(findings, text);
+  if (findings->verdict != NULL)
+    verdict_print(findings->verdict, text);
   if (study_result_completed(result) == 0) {
-    text_add(text, "No trial was completed.\n");
+    if (findings->verdict != NULL) /* a search or a check has no trials */
+      print_assumptions(findings->study, text);
+    else
+      text_add(text, "No trial was completed.\n");
     return !text->failed;
   }
   bool ok = true, random = findings->study->random || result->trials > 1;
@@ -266,8 +264,10 @@ bool answer_print(const struct findings *findings, struct text *text) {
     text_add(
         text,
         "No host crashed in any trial, so the results do not show the effect of host failures.\n");
-  if (random)
-    ok = print_measures(result, text);
+  if (findings->verdict != NULL)
+    ok = !findings->study->random || print_measures(result, true, text);
+  else if (random)
+    ok = print_measures(result, false, text);
   else if (arms > 12)
     print_range(result, text);
   else

@@ -2,6 +2,7 @@
 #include "model/groups/group.h"
 #include "model/placement/placement.h"
 #include "sim/requests/requests.h"
+#include "sim/requests/world_planning.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -99,6 +100,8 @@ static bool lay_out(struct arm_world *arm, const struct world *common, char *err
     if (world == NULL)
       return out_of_memory(error, room);
     adopt(arm->scenario, world);
+    if (arm->study->question != STUDY_NO_QUESTION)
+      world_require_live_pass(world);
   }
   if (!carry_out(arm->scenario, arm->study, &arm->arm->layout, arm->arm->guess, NULL, error, room))
     return false;
@@ -230,6 +233,10 @@ bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome
     return false;
   if (horizon > world_now(scenario->world))
     pass_time(arm, horizon);
+  if (arm->arm->guess.kind == GUESS_SECOND_YEAR) {
+    outage_watch_restart(&arm->watch);
+    pass_time(arm, horizon + arm->study->horizon);
+  }
   finish(arm, seed, outcome);
   outcome->refused = refused;
   return true;

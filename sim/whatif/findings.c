@@ -2,13 +2,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-bool findings_open(struct findings *findings, const struct study *study, uint64_t seed,
-                   bool with_guesses) {
-  *findings = (struct findings){.study = study, .seed = seed};
+bool findings_open_with(struct findings *findings, const struct study *study, uint64_t seed,
+                        enum guess_set set) {
+  *findings = (struct findings){.study = study, .seed = seed, .guess_set = set};
   findings->asked.study = study;
   findings->guesses.of = study;
   findings->guessed.study = &findings->guesses;
-  return !with_guesses || guess_make_study(study, &findings->guesses);
+  return set == GUESS_SET_NONE || guess_make_study(study, set, &findings->guesses);
+}
+
+bool findings_open(struct findings *findings, const struct study *study, uint64_t seed,
+                   bool with_guesses) {
+  return findings_open_with(findings, study, seed, with_guesses ? GUESS_SET_ALL : GUESS_SET_NONE);
 }
 
 /* Reports the progress of the study and its sensitivity study as one run. */

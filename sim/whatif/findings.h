@@ -5,6 +5,8 @@
 
 enum { GUESS_TRIALS_MAX = 50 }; /* sensitivity trials per arm: enough to show a large effect */
 
+struct verdict;
+
 struct findings {
   const struct study *study;
   uint64_t seed;                      /* of the first trial */
@@ -12,12 +14,18 @@ struct findings {
   struct study_result asked, guessed; /* `guessed` repeats the first seeds of `asked` */
   char version[64];                   /* of the program that ran merged shards; otherwise empty */
   bool has_gaps;                      /* a job died, so trials may be missing anywhere */
+  enum guess_set guess_set;
+  const struct verdict *verdict; /* of the study's question, or NULL; not owned */
 };
 
 /* Initializes empty findings.  They contain pointers to themselves and must not be moved.  Returns
  * false if memory runs out; free them in both cases. */
 bool findings_open(struct findings *findings, const struct study *study, uint64_t seed,
                    bool with_guesses);
+
+/* The same for the trials of a shard, which an earlier version may have written. */
+bool findings_open_with(struct findings *findings, const struct study *study, uint64_t seed,
+                        enum guess_set set);
 
 /* Runs the study, then the sensitivity study.  See study_run(). */
 bool findings_run(struct findings *findings, const struct study_trials *trials,

@@ -6,9 +6,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* A question with more arms than this is too slow to repeat. */
+enum { QUESTION_ARMS_MAX = 64 };
+
+/* The scenario language accepts durations below a hundred years. */
+#define LONGEST_DURATION (UINT64_C(99) * 365 * 24 * 3600 * 1000000)
+
 static const char *const names[GUESS_KINDS] = {[GUESS_DIRTY_MEMORY] = "memory that machines dirty",
                                                [GUESS_REPAIR] = "time to repair a host",
-                                               [GUESS_BOOT] = "time to boot a machine"};
+                                               [GUESS_BOOT] = "time to boot a machine",
+                                               [GUESS_FAILURE_RATE] = "failure rate",
+                                               [GUESS_SECOND_YEAR] = "second year"};
 
 const char *guess_name(enum guess_kind kind) {
   return names[kind];
@@ -17,32 +25,35 @@ const char *guess_name(enum guess_kind kind) {
 const char *guess_label(enum guess_kind kind) {
   static const char *const labels[GUESS_KINDS] = {[GUESS_DIRTY_MEMORY] = "VM memory write rate",
                                                   [GUESS_REPAIR] = "host repair time",
-                                                  [GUESS_BOOT] = "VM boot time"};
+                                                  [GUESS_BOOT] = "VM boot time",
+                                                  [GUESS_FAILURE_RATE] = "failure rate",
+                                                  [GUESS_SECOND_YEAR] = "second year"};
   return labels[kind];
 }
 
-/* --- the repair time is the for= option of a fault --- */
+/* --- the repair time and the failure rate are options of a fault --- */
 
-static const char *find_repair(const char *line) {
+/* Returns the value of the option that the guess changes, or NULL. */
+static const char *find_duration(enum guess_kind kind, const char *line) {
+  const char *key = kind == GUESS_REPAIR ? " for=" : kind == GUESS_FAILURE_RATE ? " mean=" : NULL;
+  const char *found = key == NULL ? NULL : strstr(line, key);
   struct words words;
-  return words_begin(line, "fault", &words) ? strstr(line, " for=") : NULL;
+  return found != NULL && words_begin(line, "fault", &words) ? found + strlen(key) : NULL;
 }
 
 char *guess_change_line(struct guess guess, const char *line) {
-  const char *repair = guess.kind == GUESS_REPAIR ? find_repair(line) : NULL;
+  const char *value = find_duration(guess.kind, line);
   struct text changed = {0};
   char duration[32] = "";
   uint64_t lasts = 0;
-  if (repair != NULL) {
-    repair += strlen(" for=");
-    size_t length = strcspn(repair, " \t");
-    if (length < sizeof duration)
-      memcpy(duration, repair, length);
-  }
-  if (quantity_parse(duration, QUANTITY_DURATION, &lasts)) {
-    text_add_n(&changed, line, (size_t)(repair - line));
-    text_format(&changed, "%lluus", (unsigned long long)lasts / 100 * guess.percent);
-    line = repair + strlen(duration);
+  if (value != NULL && strcspn(value, " \t") < sizeof duration)
+    memcpy(duration, value, strcspn(value, " \t"));
+  if (value != NULL && quantity_parse(duration, QUANTITY_DURATION, &lasts)) {
+    lasts = guess.kind == GUESS_REPAIR ? lasts / 100 * guess.percent : lasts * 100 / guess.percent;
+    text_add_n(&changed, line, (size_t)(value - line));
+    text_format(&changed, "%lluus",
+                (unsigned long long)(lasts < LONGEST_DURATION ? lasts : LONGEST_DURATION));
+    line = value + strlen(duration);
   }
   text_add(&changed, line);
   char *copy = text_copy(&changed);
@@ -59,9 +70,11 @@ void guess_change_world(struct guess guess, struct world *world) {
 
 /* --- the study --- */
 
-static bool repairs(const struct study *study) {
+static bool applies(const struct study *study, enum guess_kind kind) {
+  if (kind == GUESS_DIRTY_MEMORY || kind == GUESS_BOOT) /* a failover copies no memory */
+    return kind == GUESS_BOOT || study->question != STUDY_LOSE;
   for (size_t i = 0; i < study->file.count; i++)
-    if (find_repair(study->file.commands[i].text) != NULL)
+    if (find_duration(kind, study->file.commands[i].text) != NULL)
       return true;
   return false;
 }
@@ -71,7 +84,10 @@ static bool add_arms(const struct study *study, struct guess guess, struct study
     struct study_arm *arm = &guesses->arms[guesses->arm_count];
     struct text name = {0};
     *arm = study->arms[i];
-    text_format(&name, "%s, %s %s", arm->name, guess.percent < 100 ? "half the" : "double the",
+    text_format(&name, "%s, %s%s", arm->name,
+                guess.percent < 100   ? "half the "
+                : guess.percent > 100 ? "double the "
+                                      : "",
                 guess_name(guess.kind));
     arm->name = text_copy(&name);
     arm->guess = guess;
@@ -83,17 +99,22 @@ static bool add_arms(const struct study *study, struct guess guess, struct study
   return true;
 }
 
-bool guess_make_study(const struct study *study, struct study *guesses) {
+bool guess_make_study(const struct study *study, enum guess_set set, struct study *guesses) {
   static const unsigned percents[] = {GUESS_HALF, GUESS_DOUBLE};
   *guesses = *study;
   guesses->of = study;
   guesses->arm_count = 0;
   guesses->arms = calloc(study->arm_count * GUESS_KINDS * 2, sizeof *guesses->arms);
   bool ok = guesses->arms != NULL;
-  for (int kind = GUESS_NONE + 1; kind < GUESS_KINDS; kind++)
+  int last = set == GUESS_SET_ALL ? GUESS_FAILURE_RATE : GUESS_BOOT;
+  if (study->question == STUDY_LOSE && study->arm_count > QUESTION_ARMS_MAX)
+    return ok;
+  for (int kind = GUESS_NONE + 1; kind <= last; kind++)
     for (size_t i = 0; ok && i < 2; i++)
-      if (kind != GUESS_REPAIR || repairs(study))
+      if (applies(study, (enum guess_kind)kind))
         ok = add_arms(study, (struct guess){(enum guess_kind)kind, percents[i]}, guesses);
+  if (ok && study->question == STUDY_YEAR)
+    ok = add_arms(study, GUESS_OF_SECOND_YEAR, guesses);
   return ok;
 }
 

@@ -1,6 +1,8 @@
 #include "sim/whatif/guess_answer.h"
 #include "sim/whatif/answer.h"
+#include "sim/whatif/wording.h"
 #include <inttypes.h>
+#include <math.h>
 
 #define HOUR 3600e6
 
@@ -80,7 +82,10 @@ static void print_value(const struct findings *findings, size_t arm,
   const struct estimate *said = arm == 0 ? &effect->value : &effect->more;
   double unit = share ? 100 : 1;
   if (!study->random && findings->asked.trials == 1) {
-    text_format(text, "the longest outage of \"%s\" is ", study_arm_label(study, arm));
+    const struct outcome *asked = study_outcome(&findings->asked, arm, 0);
+    text_format(text, "the longest %s of \"%s\" is ",
+                asked->longest == asked->worst_blackout ? "live migration blackout" : "outage",
+                study_arm_label(study, arm));
     answer_duration(text, (uint64_t)(effect->value.value * HOUR + 0.5));
     return;
   }
@@ -115,21 +120,52 @@ static bool print_change(const struct findings *findings, struct guess guess, bo
   return true;
 }
 
+/* With several arms the conclusion is their order, which can stay while the numbers move a lot.
+ * Sets *moves and prints the numbers of the first arm if they do. */
+static bool print_order(const struct findings *findings, enum guess_kind kind, bool *moves,
+                        struct text *text) {
+  const struct study *study = findings->study;
+  bool share = measure_form(study->measures[0]) == MEASURE_SHARE, tried[2] = {false, false};
+  struct guess_effect effects[2];
+  if (study->arm_count == 1 || (!study->random && findings->asked.trials == 1))
+    return true;
+  for (size_t i = 0; i < 2; i++) {
+    if (!guess_answer_find(findings, (struct guess){kind, percents[i]}, 0, &tried[i], &effects[i]))
+      return false;
+    double more = fabs(effects[i].more.value);
+    *moves = *moves || verdict(&effects[i].more) != 0 || more > effects[i].value.value / 10;
+  }
+  *moves = *moves && tried[0] && tried[1];
+  if (*moves)
+    text_format(text,
+                "Sensitivity: the order of the arms stays at half and double the assumed %s, but "
+                "\"%s\" ranges from %.1f to %.1f %s (%zu trials each).\n",
+                guess_label(kind), study->arms[0].name, (share ? 100 : 1) * effects[0].value.value,
+                (share ? 100 : 1) * effects[1].value.value, share ? "%" : "h",
+                findings->guessed.trials);
+  return true;
+}
+
 bool guess_answer_print(const struct findings *findings, struct text *text) {
-  struct text same = {0};
+  struct string_list same = {0};
   bool ok = true;
   for (int kind = GUESS_NONE + 1; ok && kind < GUESS_KINDS; kind++) {
     bool tried = false, changes = false;
     for (size_t i = 0; ok && i < sizeof percents / sizeof percents[0]; i++)
       ok = print_change(findings, (struct guess){(enum guess_kind)kind, percents[i]}, &tried,
                         &changes, text);
+    if (ok && tried && !changes)
+      ok = print_order(findings, (enum guess_kind)kind, &changes, text);
     if (tried && !changes)
-      text_format(&same, "%s%s", same.used > 0 ? ", " : "", guess_label((enum guess_kind)kind));
+      string_list_add(&same, guess_label((enum guess_kind)kind));
   }
-  if (same.used > 0)
-    text_format(text, "Sensitivity: the result holds at half and double the assumed %s.\n",
-                text_get(&same));
-  ok = ok && !same.failed;
-  text_free(&same);
+  if (same.items.used > 0) {
+    bool random = findings->study->random || findings->asked.trials > 1;
+    text_format(text, "Sensitivity: the %s holds at half and double the assumed ",
+                random ? measure_label(findings->study->measures[0]) : "result");
+    wording_names(text, &same, GUESS_KINDS);
+    text_add(text, ".\n");
+  }
+  string_list_free(&same);
   return ok;
 }

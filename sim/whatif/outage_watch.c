@@ -211,6 +211,14 @@ void outage_watch_begin(struct outage_watch *watch) {
   }
 }
 
+void outage_watch_restart(struct outage_watch *watch) {
+  const struct cluster *cluster = world_cluster(watch->world);
+  watch->outcome = (struct outcome){.machines = watch->outcome.machines};
+  watch->began = world_now(watch->world);
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
+    watch->machines[i].since = watch->began;
+}
+
 void outage_watch_end(struct outage_watch *watch) {
   const struct cluster *cluster = world_cluster(watch->world);
   uint64_t now = world_now(watch->world);

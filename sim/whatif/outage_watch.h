@@ -35,4 +35,7 @@ void outage_watch_close(struct outage_watch *watch);
 void outage_watch_begin(struct outage_watch *watch);
 void outage_watch_end(struct outage_watch *watch);
 
+/* Forgets what was counted so far.  Outages in progress count from now on. */
+void outage_watch_restart(struct outage_watch *watch);
+
 #endif

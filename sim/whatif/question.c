@@ -1,206 +1,241 @@
 #include "sim/whatif/question.h"
+#include "model/state/node_set.h"
 #include "sim/scenario/language/quantity.h"
-#include "sim/scenario/language/words.h"
-#include "sim/whatif/answer.h"
+#include "sim/whatif/questions/capacity.h"
+#include "sim/whatif/questions/changes.h"
+#include "sim/whatif/questions/loss.h"
+#include "sim/whatif/questions/patch_night.h"
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-enum { PIECE_ROOM = 200 };
+/* The cluster with one of the values of --hosts. */
+struct variant {
+  const struct question *question;
+  const struct cluster *cluster; /* after `layout` */
+  struct phrase name;            /* "17 hosts"; empty without --hosts */
+  struct text layout;
+  uint32_t any; /* set by write_losses() */
+  char *error;
+  size_t room;
+};
 
-/* Takes the next item of a comma-separated list.  Returns false at the end. */
-static bool next_piece(const char **list, char piece[PIECE_ROOM]) {
+bool question_next_item(const char **list, char item[QUESTION_ITEM_SIZE]) {
   size_t length = strcspn(*list, ",");
   if (**list == '\0')
     return false;
-  snprintf(piece, PIECE_ROOM, "%.*s", (int)length, *list);
+  snprintf(item, QUESTION_ITEM_SIZE, "%.*s", (int)length, *list);
   *list += length + ((*list)[length] == ',');
   return true;
 }
 
-static bool is_member(const struct cluster *cluster, uint32_t node) {
-  return cluster_node(cluster, node)->state != NODE_NONE;
-}
-
-/* Records the world's boot time as an assumption. */
-static void assume_boot(const struct world *world, struct text *study) {
-  uint64_t boot = world_timing(world, "boot");
-  text_add(study, "assume \"VM boot time\" \"");
-  answer_duration(study, boot);
-  text_format(study, "\" \"%s\"\n", boot == UINT64_C(30000000) ? "default" : "the scenario");
-}
-
-/* --- one host lost --- */
-
-static void lose_host(struct text *study, const char *name) {
-  char word[WORDS_QUOTED_ROOM];
-  text_format(study, "arm \"%s lost\"\ntrial\nfault host %s crash in 1min\n", name,
-              words_quoted(name, word));
-}
-
-static bool write_losses(const struct question *question, const struct world *world,
-                         struct text *study, char *error, size_t room) {
-  char name[PIECE_ROOM];
-  const struct cluster *cluster = world_cluster(world);
-  const char *list = question->lose;
-  bool each = strcmp(list, "each") == 0;
-  uint64_t lost = 0;
-  for (uint32_t i = 0; each && i < cluster->count[OBJECT_NODE]; i++)
-    if (is_member(cluster, i))
-      lose_host(study, cluster_name(cluster, OBJECT_NODE, i));
-  while (!each && next_piece(&list, name)) {
-    uint32_t node = cluster_find(cluster, OBJECT_NODE, name);
-    if (node == CLUSTER_NONE) {
-      snprintf(error, room, "--lose: there is no host '%s'", name);
-      return false;
-    }
-    if ((lost >> node & 1) != 0) {
-      snprintf(error, room, "--lose: '%s' is given twice", name);
-      return false;
-    }
-    lost |= UINT64_C(1) << node;
-    lose_host(study, cluster_name(cluster, OBJECT_NODE, node));
+/* The arm's name consists of the variant's and of `own`; either may be empty. */
+static void begin_arm(const struct variant *variant, const char *own, struct text *study) {
+  struct text name = {0};
+  bool both = variant->name.text[0] != '\0' && own[0] != '\0';
+  text_format(&name, "%s%s%s", variant->name.text, both ? ", " : "", own);
+  if (name.used > 0) {
+    text_add(study, "arm ");
+    wording_quote(study, text_get(&name));
+    text_format(study, "\n%s", text_get(&variant->layout));
   }
-  assume_boot(world, study);
-  text_add(study, "horizon 2h\n");
-  return true;
+  text_free(&name);
+}
+
+/* --- hosts lost --- */
+
+static bool write_losses(struct variant *variant, struct text *study) {
+  struct loss_sets sets;
+  struct string_list labels = {0};
+  struct text name = {0};
+  const char *label = NULL;
+  bool ok = loss_sets_parse(&sets, variant->cluster, variant->question->lose, &labels,
+                            variant->error, variant->room);
+  study->failed = study->failed || labels.items.failed;
+  for (size_t i = 0; ok && !study->failed && i < sets.count; i++) {
+    label = string_list_next(&labels, label);
+    text_clear(&name);
+    text_format(&name, "%s lost", label);
+    begin_arm(variant, text_get(&name), study);
+    text_add(study, "trial\n");
+    for (uint64_t rest = sets.hosts[i]; rest != 0; rest &= rest - 1)
+      text_format(
+          study, "fault host %s crash in " LOSS_DELAY_TEXT "\n",
+          wording_argument(cluster_name(variant->cluster, OBJECT_NODE, node_set_first(rest))).text);
+  }
+  variant->any = sets.any;
+  text_free(&name);
+  string_list_free(&labels);
+  return ok;
 }
 
 /* --- patching, one node after the other --- */
 
 static void set_speed(const struct cluster *cluster, const char *speed, struct text *study) {
-  char word[WORDS_QUOTED_ROOM];
   for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++)
     text_format(study, "fault network %s bandwidth=%s\n",
-                words_quoted(cluster_name(cluster, OBJECT_NETWORK, i), word), speed);
+                wording_argument(cluster_name(cluster, OBJECT_NETWORK, i)).text, speed);
 }
 
 static void set_slots(const struct cluster *cluster, const char *slots, struct text *study) {
-  char word[WORDS_QUOTED_ROOM];
-  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
-    if (is_member(cluster, i))
-      text_format(study, "Set-VMHost -ComputerName %s -MaximumVirtualMachineMigrations %s\n",
-                  words_quoted(cluster_name(cluster, OBJECT_NODE, i), word), slots);
+  for (uint64_t rest = capacity_nodes(cluster); rest != 0; rest &= rest - 1)
+    text_format(study, "Set-VMHost -ComputerName %s -MaximumVirtualMachineMigrations %s\n",
+                wording_argument(cluster_name(cluster, OBJECT_NODE, node_set_first(rest))).text,
+                slots);
 }
 
 /* Writes an arm for each combination of network speed and simultaneous live migrations. */
-static bool write_arms(const struct question *question, const struct cluster *cluster,
-                       struct text *study, char *error, size_t room) {
+static bool write_patching(const struct variant *variant, struct text *study) {
+  const struct question *question = variant->question;
+  const struct cluster *cluster = variant->cluster;
   const char *speeds = question->network != NULL ? question->network : " ";
-  char speed[PIECE_ROOM], slots[PIECE_ROOM];
+  char speed[QUESTION_ITEM_SIZE], slots[QUESTION_ITEM_SIZE], name[3 * QUESTION_ITEM_SIZE];
   uint64_t number = 0;
   if (question->parallel != NULL && cluster->parallel_migrations != 0) {
-    snprintf(error, room, "--parallel: MaximumParallelMigrations limits this cluster to %u",
+    snprintf(variant->error, variant->room,
+             "--parallel: MaximumParallelMigrations limits this cluster to %u",
              cluster->parallel_migrations);
     return false;
   }
-  while (next_piece(&speeds, speed)) {
+  while (question_next_item(&speeds, speed)) {
     const char *all = question->parallel != NULL ? question->parallel : " ";
     if (question->network != NULL && !quantity_parse(speed, QUANTITY_BIT_RATE, &number)) {
-      snprintf(error, room, "--network: '%s': expected %s", speed,
+      snprintf(variant->error, variant->room, "--network: '%s': expected %s", speed,
                quantity_expected(QUANTITY_BIT_RATE));
       return false;
     }
-    while (next_piece(&all, slots)) {
+    while (question_next_item(&all, slots)) {
       if (question->parallel != NULL &&
           (!quantity_parse(slots, QUANTITY_COUNT, &number) || number == 0 || number > 1024)) {
-        snprintf(error, room, "--parallel: '%s': expected 1 to 1024, as in 1,2,4", slots);
+        snprintf(variant->error, variant->room, "--parallel: '%s': expected 1 to 1024, as in 1,2,4",
+                 slots);
         return false;
       }
-      text_format(study, "arm \"%s%s%s%s\"\n", question->network != NULL ? speed : "",
-                  question->network != NULL && question->parallel != NULL ? ", " : "",
-                  question->parallel != NULL ? slots : "",
-                  question->parallel != NULL ? " at a time" : "");
+      snprintf(name, sizeof name, "%s%s%s%s", question->network != NULL ? speed : "",
+               question->network != NULL && question->parallel != NULL ? ", " : "",
+               question->parallel != NULL ? slots : "",
+               question->parallel != NULL ? " at a time" : "");
+      begin_arm(variant, name, study);
       if (question->network != NULL)
         set_speed(cluster, speed, study);
       if (question->parallel != NULL)
         set_slots(cluster, slots, study);
     }
   }
-  return true;
-}
-
-static bool write_patching(const struct question *question, const struct world *world,
-                           struct text *study, char *error, size_t room) {
-  const struct cluster *cluster = world_cluster(world);
-  const char *reboot = question->reboot != NULL ? question->reboot : "10min";
-  char word[WORDS_QUOTED_ROOM];
-  if ((question->network != NULL || question->parallel != NULL) &&
-      !write_arms(question, cluster, study, error, room))
-    return false;
   text_add(study, "trial\n");
-  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
-    const char *name = words_quoted(cluster_name(cluster, OBJECT_NODE, i), word);
-    if (is_member(cluster, i))
-      text_format(study,
-                  "Suspend-ClusterNode -Name %s -Drain -Wait\nreboot %s for=%s\n"
-                  "Resume-ClusterNode -Name %s -Failback Immediate\nawait quiet within 12h\n",
-                  name, name, reboot, name);
-  }
-  text_format(study, "assume \"host restart time\" \"%s\" \"%s\"\n", reboot,
-              question->reboot != NULL ? "--reboot" : "default");
+  patch_night_write(cluster, capacity_nodes(cluster),
+                    question->reboot != NULL ? question->reboot : PATCH_DEFAULT_REBOOT,
+                    question->resync, study);
   return true;
 }
 
-/* --- a year of failures --- */
+/* --- what follows the arms --- */
 
-/* Adds hosts of the same size as the largest one. */
-static void add_hosts(const struct cluster *cluster, struct text *study, unsigned long count) {
-  uint64_t memory = 0;
-  uint32_t slots = 1;
-  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
-    if (cluster_host(cluster, i)->memory > memory) {
-      memory = cluster_host(cluster, i)->memory;
-      slots = cluster_host(cluster, i)->migration_slots;
-    }
-  for (unsigned long i = 1; i <= count; i++)
-    text_format(study, "host MORE%lu memory=%lluB slots=%u\nAdd-ClusterNode -Name MORE%lu\n", i,
-                (unsigned long long)memory, slots, i);
+static void assume_option(const char *what, const char *value, const char *usual, const char *unit,
+                          const char *option, struct text *study) {
+  text_format(study, "assume \"%s\" \"%s%s\" \"%s%s\"\n", what, value != NULL ? value : usual, unit,
+              value != NULL ? "" : "default of ", option);
 }
 
-static bool write_year(const struct question *question, const struct world *world,
-                       struct text *study, char *error, size_t room) {
-  char piece[PIECE_ROOM], *end = NULL;
-  const struct cluster *cluster = world_cluster(world);
-  const char *list = question->hosts;
-  while (list != NULL && next_piece(&list, piece)) {
-    unsigned long more = strtoul(piece, &end, 10);
-    if (piece[0] != '+' || piece[1] < '0' || piece[1] > '9' || *end != '\0' ||
-        more + cluster->count[OBJECT_NODE] > cluster->limits.nodes) {
-      snprintf(error, room, "--hosts: '%s': expected +0 to +%u, as in +0,+1", piece,
-               cluster->limits.nodes - cluster->count[OBJECT_NODE]);
-      return false;
-    }
-    text_format(study, "arm \"%lu hosts\"\n", cluster->count[OBJECT_NODE] + more);
-    add_hosts(cluster, study, more);
+static void write_ending(const struct question *question, const struct world *world,
+                         struct text *study) {
+  uint64_t boot = world_timing(world, "boot");
+  if (question->patch) {
+    assume_option("host restart time", question->reboot, PATCH_DEFAULT_REBOOT, "", "--reboot",
+                  study);
+    assume_option("wait for storage repair after each node", question->resync, "none", "",
+                  "--resync", study);
+    return;
   }
-  text_add(study, "trial\n"
-                  "fault host * crash mean=365d for=4h spread=1.0\n"
-                  "operator after=1h\n"
-                  "horizon 365d\n"
-                  "assume \"time between crashes of a host\" \"365 d (mean)\" \"default\"\n"
-                  "assume \"host repair time\" \"4 h (median)\" \"default\"\n"
-                  "assume \"time until an operator starts failed roles\" \"1 h\" \"default\"\n");
-  assume_boot(world, study);
-  return true;
+  if (question->year) {
+    text_format(study,
+                "trial\nfault host * crash mean=%s for=%s spread=1.0\noperator after=1h\n"
+                "horizon 365d\n",
+                question->mtbf != NULL ? question->mtbf : "365d",
+                question->repair != NULL ? question->repair : "4h");
+    assume_option("time between crashes of a host", question->mtbf, "365 d", " (mean)", "--mtbf",
+                  study);
+    assume_option("host repair time", question->repair, "4 h", " (median)", "--repair", study);
+    text_add(study, "assume \"time until an operator starts failed roles\" \"1 h\" \"default\"\n");
+  } else {
+    text_add(study, "horizon " LOSS_HORIZON_TEXT "\n");
+  }
+  text_format(study, "assume \"VM boot time\" \"%s\" \"%s\"\n", wording_duration(boot).text,
+              boot == UINT64_C(30000000) ? "default" : "the scenario");
 }
 
 /* --- every question --- */
 
-/* Compression is the Windows default.  A scenario that selects TCP/IP cannot be distinguished
- * from one that selects nothing. */
-static void assume_compression(const struct world *world, struct text *study) {
-  if (world_performance(world) == WORLD_TCP && world_cluster(world)->level >= LEVEL_WS2012R2)
-    text_add(study, "migration performance=compression\n"
-                    "assume \"performance option of live migrations\" \"compression\" "
-                    "\"default since 2012 R2\"\n");
+static bool write_arms(struct variant *variant, struct text *study) {
+  if (variant->question->year) {
+    begin_arm(variant, "", study);
+    return true;
+  }
+  return variant->question->patch ? write_patching(variant, study) : write_losses(variant, study);
+}
+
+/* Makes the change once, to learn the names of the resulting nodes. */
+static bool write_variant(struct variant *variant, const struct world *world, const char *hosts,
+                          struct text *study) {
+  const struct cluster *cluster = world_cluster(world);
+  struct sandbox sandbox;
+  int change = 0;
+  if (!changes_parse_hosts(cluster, hosts, &change, variant->error, variant->room))
+    return false;
+  text_clear(&variant->layout);
+  changes_write_hosts(cluster, change, &variant->layout);
+  text_add(&variant->layout, change != 0 && !variant->question->year ? CHANGES_SETTLE : "");
+  snprintf(variant->name.text, sizeof variant->name.text, "%d hosts",
+           (int)node_set_count(capacity_nodes(cluster)) + change);
+  bool ok = sandbox_open(&sandbox, world, NULL) && sandbox_begin(&sandbox, world) &&
+            sandbox_run(&sandbox, text_get(&variant->layout));
+  if (ok) {
+    variant->cluster = world_cluster(sandbox.world);
+    ok = write_arms(variant, study);
+  } else {
+    snprintf(variant->error, variant->room, "--hosts %s: %s", hosts, sandbox.error);
+  }
+  sandbox_close(&sandbox);
+  return ok;
+}
+
+/* A scenario that selects no performance option has TCP/IP, but Windows uses compression. */
+void question_write_preparation(const struct question *question, const struct world *world,
+                                struct text *study) {
+  static const char *const names[] = {
+      [WORLD_TCP] = "TCP/IP", [WORLD_COMPRESSION] = "compression", [WORLD_SMB] = "SMB"};
+  enum world_performance performance = world_performance(world);
+  bool replaced = !question->performance_stated && performance == WORLD_TCP &&
+                  world_cluster(world)->level >= LEVEL_WS2012R2;
+  text_format(study, "advance 10min\n%s", replaced ? "migration performance=compression\n" : "");
+  if (question->patch || question->year)
+    text_format(study, "assume \"performance option of live migrations\" \"%s\" \"%s\"\n",
+                names[replaced ? WORLD_COMPRESSION : performance],
+                replaced ? "default since 2012 R2" : "the cluster");
 }
 
 bool question_write(const struct question *question, const struct world *world, struct text *study,
                     char *error, size_t room) {
-  text_add(study, "advance 10min\n");
-  assume_compression(world, study);
-  return question->lose != NULL ? write_losses(question, world, study, error, room)
-         : question->patch      ? write_patching(question, world, study, error, room)
-                                : write_year(question, world, study, error, room);
+  struct variant variant = {
+      .question = question, .cluster = world_cluster(world), .error = error, .room = room};
+  struct text arms = {0};
+  char item[QUESTION_ITEM_SIZE];
+  const char *list = question->hosts;
+  bool clustered = capacity_nodes(variant.cluster) != 0;
+  bool ok = list == NULL ? write_arms(&variant, &arms) : clustered;
+  if (list != NULL && !clustered)
+    snprintf(error, room, "--hosts: there is no cluster: expected New-Cluster");
+  while (ok && list != NULL && question_next_item(&list, item))
+    ok = write_variant(&variant, world, item, &arms);
+  if (clustered) /* otherwise there is nothing to judge, and the study has the general answer */
+    text_format(study, "question %s", question->patch ? "patch" : question->year ? "year" : "lose");
+  if (variant.any > 0)
+    text_format(study, " any=%u", variant.any);
+  text_add(study, "\n");
+  question_write_preparation(question, world, study);
+  text_add(study, text_get(&arms));
+  study->failed = study->failed || arms.failed || variant.layout.failed;
+  write_ending(question, world, study);
+  text_free(&arms);
+  text_free(&variant.layout);
+  return ok;
 }

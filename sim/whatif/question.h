@@ -5,17 +5,29 @@
 #include "sim/text/text.h"
 
 struct question {
-  const char *lose;     /* comma-separated host names, or "each" */
+  const char *lose;     /* "each", "any:2", or a list of losses: "A,B+C,site:D" */
   bool patch, year;     /* --patch, --year */
   const char *reboot;   /* how long a host is off while it is patched */
+  const char *resync;   /* how long to wait after each node */
   const char *network;  /* network speeds, one arm each */
   const char *parallel; /* numbers of simultaneous live migrations, one arm each */
-  const char *hosts;    /* numbers of additional hosts, one arm each: "+0,+1" */
+  const char *hosts;    /* changes of the number of hosts: "-1,+0,+1" */
+  const char *mtbf, *repair;
+  bool performance_stated; /* the cluster's performance option is a choice, not a default */
 };
 
 /* Appends the arms and trials for the cluster in `world`.  Returns false and sets `error` if an
  * option is invalid for that cluster. */
 bool question_write(const struct question *question, const struct world *world, struct text *study,
                     char *error, size_t room);
+
+/* Appends the commands that precede every question, with their assumptions. */
+void question_write_preparation(const struct question *question, const struct world *world,
+                                struct text *study);
+
+enum { QUESTION_ITEM_SIZE = 200 };
+
+/* Takes the next item of a comma-separated list.  Returns false at the end. */
+bool question_next_item(const char **list, char item[QUESTION_ITEM_SIZE]);
 
 #endif

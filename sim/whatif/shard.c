@@ -51,7 +51,7 @@ void shard_write(enum shard_file file, const struct findings *findings,
     break;
   default:
     text_format(text, COMMON, version, findings->study->file.digest, findings->asked.cluster,
-                trials->seed, trials->count, findings->guesses.arm_count > 0);
+                trials->seed, trials->count, (int)findings->guess_set);
     text_format(text, "part %zu of %zu\n", trials->shard + 1, trials->shards);
     text_add(text, findings->has_gaps ? HAS_GAPS : "");
   }
@@ -137,7 +137,7 @@ static bool begin(struct merge *merge, const char *common) {
              "wsfcsim %63s study %" SCNx64 " cluster %" SCNx64 " seed %" SCNu64
              " trials %zu guesses %d",
              version, &digest, &cluster, &seed, &trials, &guesses) != 6 ||
-      trials == 0 || trials > TRIALS_MAX || seed == 0)
+      trials == 0 || trials > TRIALS_MAX || seed == 0 || guesses < 0 || guesses > GUESS_SET_ALL)
     return is_damaged(merge);
   snprintf(path, sizeof path, "%s/%s", merge->folder, shard_files[SHARD_STUDY]);
   if (!study_read(path, merge->study, problem, sizeof problem))
@@ -149,7 +149,7 @@ static bool begin(struct merge *merge, const char *common) {
   merge->common = malloc(strlen(common) + 1);
   merge->seen = calloc(merge->shards, sizeof *merge->seen);
   if (merge->common == NULL || merge->seen == NULL ||
-      !findings_open(findings, merge->study, seed, guesses != 0) ||
+      !findings_open_with(findings, merge->study, seed, (enum guess_set)guesses) ||
       !study_result_open(&findings->asked, merge->study, trials) ||
       !study_result_open(&findings->guessed, &findings->guesses, guessed))
     return bad(merge, "out of memory");

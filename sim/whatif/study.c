@@ -1,4 +1,5 @@
 #include "sim/whatif/study.h"
+#include "model/state/cluster.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/language/words.h"
 #include <assert.h>
@@ -182,6 +183,39 @@ static bool set_operator(struct reader *reader, const struct words *words) {
              : bad(reader, "expected operator after=DURATION");
 }
 
+static bool set_question(struct reader *reader, const struct words *words) {
+  struct study *study = reader->study;
+  const char *any = value_of(words, 2, "any=");
+  uint64_t count = 0;
+  if (study->question != STUDY_NO_QUESTION || study->arm_count > 0)
+    return bad(reader, "question may be given only once, before the first arm or trial");
+  study->question = words_is(words, 1, "lose")    ? STUDY_LOSE
+                    : words_is(words, 1, "patch") ? STUDY_PATCH
+                    : words_is(words, 1, "year")  ? STUDY_YEAR
+                                                  : STUDY_NO_QUESTION;
+  bool has_count = study->question == STUDY_LOSE && any != NULL &&
+                   quantity_parse(any, QUANTITY_COUNT, &count) && count > 0 && count <= NODES_MAX;
+  study->lost_together = (uint32_t)count;
+  study->cluster_commands = study->common.count;
+  return (study->question != STUDY_NO_QUESTION && words->count == (has_count ? 3 : 2)) ||
+         bad(reader, "expected question lose [any=N], question patch or question year");
+}
+
+static bool add_omission(struct reader *reader, const struct words *words) {
+  struct study *study = reader->study;
+  bool off = words_is(words, 3, "off");
+  if (words->count != (off ? 4 : 3))
+    return bad(reader, "expected omitted \"VM\" \"REASON\" [off]");
+  struct study_omission *grown =
+      realloc(study->omissions, (study->omission_count + 1) * sizeof *grown);
+  if (grown == NULL)
+    return bad(reader, "out of memory");
+  study->omissions = grown;
+  struct study_omission *made = &grown[study->omission_count++];
+  *made = (struct study_omission){copy(words->word[1].text), copy(words->word[2].text), off};
+  return (made->name != NULL && made->reason != NULL) || bad(reader, "out of memory");
+}
+
 static const struct {
   const char *word;
   bool setting;
@@ -189,7 +223,8 @@ static const struct {
 } rows[] = {{"arm", false, begin_arm},        {"trial", false, begin_trial},
             {"horizon", true, set_horizon},   {"measure", true, set_measure},
             {"assume", true, add_assumption}, {"database", true, set_database},
-            {"operator", true, set_operator}};
+            {"operator", true, set_operator}, {"question", true, set_question},
+            {"omitted", true, add_omission}};
 
 enum { ROWS = sizeof rows / sizeof rows[0] };
 
@@ -300,7 +335,12 @@ void study_free(struct study *study) {
     free(study->assumptions[i].value);
     free(study->assumptions[i].source);
   }
+  for (size_t i = 0; study->of == NULL && i < study->omission_count; i++) {
+    free(study->omissions[i].name);
+    free(study->omissions[i].reason);
+  }
   if (study->of == NULL) {
+    free(study->omissions);
     free(study->assumptions);
     free(study->database);
     free(study->path);

@@ -35,6 +35,14 @@ struct study_assumption {
   char *what, *value, *source;
 };
 
+/* A VM of the user's files that the study lacks, or has turned off. */
+struct study_omission {
+  char *name, *reason;
+  bool off; /* it was not running anyway */
+};
+
+enum study_question { STUDY_NO_QUESTION, STUDY_LOSE, STUDY_PATCH, STUDY_YEAR };
+
 struct study {
   char *path;
   struct scenario_file file;
@@ -51,6 +59,11 @@ struct study {
   size_t assumption_count;
   uint64_t operator_after; /* interval at which failed roles are restarted; 0: never */
   bool random;             /* the trials contain random faults */
+  enum study_question question;
+  uint32_t lost_together;  /* STUDY_LOSE: the arms are combinations of so many hosts, or else 0 */
+  size_t cluster_commands; /* the common commands above `question` */
+  struct study_omission *omissions;
+  size_t omission_count;
 };
 
 /* Returns false and sets `error` ("FILE:3: ...") if the file is unreadable or not a valid study. */

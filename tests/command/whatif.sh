@@ -95,7 +95,7 @@ refused 'expected percentage points' "$study" --precision 0
 "$wsfcsim" run "$root/scenarios/start-here/live-migration.scn" --db lab.db >/dev/null
 sqlite3 lab.db .dump >before
 "$wsfcsim" whatif lab.db --lose each >lost
-grep -q '^NODE2 lost: 1 VM outage of 34.7 s (SQL01)' lost
+grep -qE '^NODE2 +SQL01 +34.7 s ' lost
 grep -q '^  VM boot time: 30.0 s' lost
 sqlite3 lab.db .dump | cmp - before
 for part in 1 2; do
@@ -108,15 +108,14 @@ refused 'text.db' text.db --lose each
 
 # One that finds no room does not make the outages of the others longer.
 "$wsfcsim" whatif "$root/studies/sixteen-hosts.scn" --lose each --no-guesses >lost
-grep -q 'of up to 29[0-9.]* s (.*. 1 VM is still down when the trial ends: ' lost
+grep -qE '^HV03 +28 VMs +29[0-9.]* s .* sql34 .not enough memory' lost
 
 # Questions about files that planners have.
 estate=$root/tests/vectors/estate
 if "$wsfcsim" whatif "$estate/vms.csv" "$estate/hosts.csv" --lose each >lost 2>notes; then
-  grep -q '^16 arms: .* VM outages each. All VMs recover in .*, within 29[01]' lost
-  grep -q '^HV03 lost: [0-9]* VM outages of up to 29[0-9.]* s (app03' lost
+  grep -q '^N+1: whichever host is lost, every VM runs again within 29' lost
   # Down are the machines of that host, not those that the balancer moves afterwards.
-  grep -q "^HV01 lost: $(grep -c '"HV01","Running"' "$estate/vms.csv") VM outages .* Live migrations" lost
+  grep -qE "^HV01 +$(grep -c '"HV01","Running"' "$estate/vms.csv") VMs " lost
   refused 'there is no virtual machine' "$estate/hosts.csv" --year
   "$wsfcsim" whatif "$estate/get-vm.csv" --host-memory 256GiB --patch --network 25Gbit >patched 2>notes
   grep -q '^  witness: ' patched
@@ -124,7 +123,7 @@ if "$wsfcsim" whatif "$estate/vms.csv" "$estate/hosts.csv" --lose each >lost 2>n
   sed 's/"412316860416"/"274877906944"/' "$estate/hosts.csv" >small.csv
   refused 'the VMs need .* the hosts have .* VMs cannot start' "$estate/vms.csv" small.csv --lose HV03
   "$wsfcsim" whatif "$estate/vms.csv" small.csv --lose HV03 --anyway >lost 2>/dev/null
-  grep -q 'still down when the trial ends: ' lost
+  grep -q '^[0-9]* VMs are left out .*Not survived: losing HV03' lost
 else
   grep -q 'libcsv' notes # built without it
 fi

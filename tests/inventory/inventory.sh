@@ -14,10 +14,10 @@ cp "$root/tests/vectors/inventory/version-1.json" inventory.json
 expect 0 ', 0 differences, ' "$wsfcsim" run copy.scn
 expect 1 '' grep -E 'refused|left out' copy.scn notes
 "$wsfcsim" whatif "$root/tests/inventory/stretched.scn" --lose each --no-guesses >original
-expect 0 '^CORPW2 lost: .*corp-sql1' cat original
+expect 0 '^CORPW2 .*corp-sql1' cat original
 "$wsfcsim" whatif copy.scn --lose each --no-guesses >copied
 expect 0 '' diff original copied
-expect 0 '^CORPW2 lost: .*corp-sql1' "$wsfcsim" whatif inventory.json --lose CORPW2 --no-guesses
+expect 0 '^CORPW2 .*corp-sql1' "$wsfcsim" whatif inventory.json --lose CORPW2 --no-guesses
 mv out direct
 expect 1 '' grep -E 'default of import|a file share that never fails' direct
 expect 0 '^host CORPW2 memory=96GiB reserve=2GiB ' "$wsfcsim" import inventory.json --reserve 2GiB

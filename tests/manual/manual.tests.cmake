@@ -2,7 +2,7 @@ add_test(NAME manual_pages COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/pages.sh ${PROJE
 # Pages that need PowerShell are followed by tests/powershell/tutorials.Tests.ps1.
 set(pages README.md docs/scenarios.md docs/tutorials/training.md)
 if(CSV_LIBRARY)
-  list(APPEND pages docs/tutorials/what-if.md)
+  list(APPEND pages docs/tutorials/what-if.md docs/what-if.md)
 endif()
 list(TRANSFORM pages PREPEND ${PROJECT_SOURCE_DIR}/)
 add_test(NAME manual_examples COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/examples.sh $<TARGET_FILE_DIR:wsfcsim>

@@ -34,7 +34,7 @@ Describe 'The collector' {
     It 'gives a copy with the same answer to whatif --lose each' {
         (Read-Inventory).problems | Should -BeNullOrEmpty
         $expected = Get-Answer $original
-        $expected -match ' lost: ' | Should -HaveCount 4
+        $expected -match '^CORP[EW][12] ' | Should -HaveCount 4
         Get-Answer $TestDrive/copy.scn | Should -Be $expected
     }
 

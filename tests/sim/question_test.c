@@ -1,7 +1,9 @@
 /* The studies that short questions stand for. */
 #include "sim/requests/requests.h"
 #include "sim/whatif/question.h"
+#include "sim/whatif/questions/loss_sets.h"
 #include "sim/whatif/study_result.h"
+#include "sim/whatif/wording.h"
 #include "tests/support/test.h"
 #include <string.h>
 
@@ -37,6 +39,8 @@ Test(question, studies) {
     uint64_t outages, drains;
   } rows[] = {{{.lose = "each"}, 2, "HV01 lost", 1, 0},
               {{.lose = "HV 2"}, 1, "HV 2 lost", 0, 0},
+              {{.lose = "any:2"}, 1, "HV01+HV 2 lost", 1, 0},
+              {{.lose = "HV01", .hosts = "+0,+1"}, 2, "2 hosts, HV01 lost", 1, 0},
               {{.patch = true, .reboot = "10min"}, 1, "as it is", 2, 1},
               {{.patch = true, .reboot = "1h", .network = "1Gbit,10Gbit"}, 2, "1Gbit", 2, 1},
               {{.patch = true, .parallel = "1,2,4"}, 3, "1 at a time", 2, 1},
@@ -80,7 +84,13 @@ Test(question, what_is_not_there) {
               {{.patch = true, .reboot = "10min", .network = "fast"}, "'fast': expected a network"},
               {{.patch = true, .parallel = "1,many"}, "'many': expected 1 to 1024"},
               {{.year = true, .hosts = "1"}, "'1': expected +0"},
-              {{.year = true, .hosts = "+63"}, "+0 to +62"}};
+              {{.year = true, .hosts = "+63"}, "+0 to +62"},
+              {{.patch = true, .hosts = "-2"}, "down to -1"},
+              {{.lose = "any:3"}, "expected any:1 to any:2"},
+              {{.lose = "HV01+hv01"}, "'hv01' is given twice"},
+              {{.lose = "HV01+HV 2,HV 2+HV01"}, "is given twice"},
+              {{.lose = "HV01+"}, "no host ''"},
+              {{.lose = "site:Paris"}, "no site 'Paris'"}};
   struct world *world = two_hosts();
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
     struct text text = {0};
@@ -90,4 +100,19 @@ Test(question, what_is_not_there) {
     text_free(&text);
   }
   world_destroy(world);
+}
+
+Test(question, combinations) {
+  cr_assert_eq(loss_sets_combinations(16, 2), 120);
+  cr_assert_eq(loss_sets_combinations(2, 3), 0);
+  cr_assert_eq(loss_sets_combinations(64, 32), UINT64_C(1832624140942590534));
+}
+
+Test(question, names_stay_literal_in_commands) {
+  static const char *const rows[][2] = {
+      {"SQL-01.a", "SQL-01.a"},  {"1kb", "'1kb'"},
+      {"-Force", "'-Force'"},    {"$(stop); \"x\"", "'$(stop); \"x\"'"},
+      {"O'Brien", "'O''Brien'"}, {"a\xE2\x80\x99s", "'a\xE2\x80\x99\xE2\x80\x99s'"}};
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
+    check_row(i, strcmp(wording_argument(rows[i][0]).text, rows[i][1]) == 0);
 }

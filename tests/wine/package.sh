@@ -42,7 +42,7 @@ as_on_linux import inventaire-été.json
 as_on_linux whatif inventaire-été.json --lose each
 as_on_linux calibrate counters.csv inventaire-été.json
 expect 0 '' "$build/wsfcsim" whatif vms.csv hosts.csv --lose each --no-guesses --out on-linux
-expect 0 ' lost: ' wsfcsim whatif vms.csv hosts.csv --lose each --no-guesses --jobs 2 --out results
+expect 0 'N\+1: ' wsfcsim whatif vms.csv hosts.csv --lose each --no-guesses --jobs 2 --out results
 expect 0 '' diff --strip-trailing-cr on-linux/trials.csv results/trials.csv
 expect 0 'UW Interactive Data Lab|University of Washington' cat results/report.html # it has charts
 

@@ -181,15 +181,18 @@ static void make_report(const struct findings *findings, struct text *page) {
 
 int study_folder_write(const char *folder, const struct findings *findings) {
   struct file_set set;
+  bool has_trials = findings->verdict == NULL || findings->asked.trials > 0;
   if (open_set(&set, folder, 0) != EXIT_AS_EXPECTED ||
-      make_database(findings, &set.contents[RESULT_DATABASE]) != EXIT_AS_EXPECTED)
+      (has_trials && make_database(findings, &set.contents[RESULT_DATABASE]) != EXIT_AS_EXPECTED))
     return EXIT_UNUSABLE;
-  shard_write(SHARD_TRIALS, findings, NULL, NULL, &set.contents[RESULT_TRIALS]);
-  shard_write(SHARD_OUTAGES, findings, NULL, NULL, &set.contents[RESULT_OUTAGES]);
-  shard_write(SHARD_FAILURES, findings, NULL, NULL, &set.contents[RESULT_FAILURES]);
+  if (has_trials) {
+    shard_write(SHARD_TRIALS, findings, NULL, NULL, &set.contents[RESULT_TRIALS]);
+    shard_write(SHARD_OUTAGES, findings, NULL, NULL, &set.contents[RESULT_OUTAGES]);
+    shard_write(SHARD_FAILURES, findings, NULL, NULL, &set.contents[RESULT_FAILURES]);
+  }
   if (!summary_write(findings, version_of(findings), &set.contents[RESULT_SUMMARY]))
     set.contents[RESULT_SUMMARY].failed = true;
-  if (study_result_completed(&findings->asked) > 0)
+  if (findings->verdict != NULL || study_result_completed(&findings->asked) > 0)
     make_report(findings, &set.contents[RESULT_REPORT]);
   return write_set(&set);
 }

@@ -39,11 +39,15 @@ static void put_outage(const struct listed_outage *row, struct text *text) {
 static void put_arm(const struct study_result *result, size_t arm, uint64_t trial,
                     struct text *text) {
   const struct outcome *outcome = study_outcome(result, arm, 0);
-  uint64_t shorter = 0;
-  text_format(
-      text,
-      "%s, trial %" PRIu64 " (seed %" PRIu64 ", digest %" PRIu64 "): %" PRIu64 " VM outages, ",
-      study_arm_label(result->study, arm), trial, outcome->seed, outcome->digest, outcome->outages);
+  uint64_t shorter = 0, blackouts = 0;
+  for (size_t i = 0; i < result->outages.count; i++)
+    blackouts += result->outages.rows[i].arm == arm &&
+                 result->outages.rows[i].outage.cause == OUTAGE_BLACKOUT;
+  text_format(text,
+              "%s, trial %" PRIu64 " (seed %" PRIu64 ", digest %" PRIu64 "): %" PRIu64
+              " VM outages and %" PRIu64 " live migration blackouts, ",
+              study_arm_label(result->study, arm), trial, outcome->seed, outcome->digest,
+              outcome->outages - blackouts, blackouts);
   answer_duration(text, outcome->down);
   text_add(text, " of total downtime\n");
   for (size_t i = 0; i < result->outages.count; i++) {
@@ -53,7 +57,7 @@ static void put_arm(const struct study_result *result, size_t arm, uint64_t tria
     if (row->outage.of_host || row->outage.until - row->outage.since > result->study->above)
       put_outage(row, text);
     else
-      shorter++;
+      shorter += row->outage.cause != OUTAGE_BLACKOUT;
   }
   if (shorter > 0) {
     text_format(text, "  and %" PRIu64 " outages of at most ", shorter);

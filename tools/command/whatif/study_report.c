@@ -1,10 +1,12 @@
 #include "tools/command/whatif/study_report.h"
 #include "sim/whatif/answer.h"
+#include "sim/whatif/questions/inquiry.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/study_folder.h"
 #include "tools/command/whatif/study_precision.h"
 #include "tools/command/whatif/study_progress.h"
+#include "tools/command/whatif/trial_guard.h"
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -109,10 +111,9 @@ static void say_precision(const struct study_order *order, const struct findings
   text_add(text, "\n");
 }
 
-int study_report(const struct study_order *order, struct findings *findings) {
+/* `wanted` is the number of trials before an interruption. */
+static int report(const struct study_order *order, struct findings *findings, size_t wanted) {
   struct text answer = {0};
-  size_t wanted = findings->asked.trials;
-  findings_cut(findings);
   bool many = findings->asked.trials > 0 && (findings->study->random || findings->asked.trials > 1);
   bool ok = answer_print(findings, &answer);
   if (many && order->precision > 0)
@@ -134,4 +135,50 @@ int study_report(const struct study_order *order, struct findings *findings) {
   if (end != EXIT_AS_EXPECTED)
     return end;
   return study_progress_is_stopped(NULL) ? EXIT_STOPPED : partial ? EXIT_PARTIAL : end;
+}
+
+/* --- the verdict --- */
+
+struct judgement {
+  const struct findings *findings;
+  struct verdict verdict;
+  bool found;
+  char error[SANDBOX_ERROR_SIZE];
+};
+
+static void find_verdict(void *context) {
+  struct judgement *judgement = context;
+  judgement->found = inquiry_judge(judgement->findings, study_progress_is_stopped,
+                                   &judgement->verdict, judgement->error);
+}
+
+/* The verdict simulates again, so it is protected like a trial.  Without it, the trials are
+ * reported like those of any other study. */
+static void judge(struct findings *findings, struct judgement *judgement) {
+  const struct study *study = findings->study;
+  size_t completed = study_result_completed(&findings->asked);
+  if (study->question == STUDY_NO_QUESTION || completed == 0 || study_progress_is_stopped(NULL) ||
+      (!study->random && completed < findings->asked.trials * study->arm_count))
+    return;
+  const char *crash = trial_guard_run(find_verdict, judgement);
+  if (crash == NULL && judgement->found)
+    findings->verdict = &judgement->verdict;
+  else
+    (void)complain("whatif: there is no verdict: %s", crash != NULL ? crash : judgement->error);
+}
+
+int study_report(const struct study_order *order, struct findings *findings) {
+  struct judgement judgement = {.findings = findings};
+  size_t wanted = findings->asked.trials;
+  findings_cut(findings);
+  judge(findings, &judgement);
+  int end = report(order, findings, wanted);
+  if (end == EXIT_AS_EXPECTED && order->check)
+    end = findings->verdict == NULL
+              ? complain("whatif: --check: this study has no verdict to check")
+          : findings->verdict->negative ? EXIT_DIFFERENCE
+                                        : end;
+  findings->verdict = NULL;
+  verdict_free(&judgement.verdict);
+  return end;
 }

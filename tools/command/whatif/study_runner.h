@@ -15,6 +15,7 @@ struct study_order {
   uint64_t shard, shards; /* from 1; 0 without --shard */
   uint64_t jobs;          /* 0: up to one per processor */
   bool no_guesses;        /* skip the sensitivity trials */
+  bool check;             /* a negative verdict gives EXIT_DIFFERENCE */
 };
 
 /* Both return an exit code. */

@@ -2,6 +2,7 @@
 #include "sim/scenario/language/quantity.h"
 #include "tools/command/common/options.h"
 #include "tools/command/subcommands.h"
+#include "tools/command/whatif/planning_question.h"
 #include "tools/command/whatif/short_question.h"
 #include "tools/command/whatif/study_folder.h"
 #include "tools/command/whatif/study_progress.h"
@@ -52,6 +53,8 @@ static bool read_replay(const struct command_option *option, const char *text, v
 static const struct command_option trial_option_table[] = {
     {"--out", OPTION_TEXT("FOLDER", struct whatif, order.out), .expected = "a folder",
      .help = "Writes an HTML report, CSV tables and a database into this folder."},
+    {"--check", OPTION_FLAG(struct whatif, order.check),
+     .help = "Exits with 1 if the verdict is negative, for scheduled jobs."},
     {"--trials", OPTION_QUANTITY("N", struct whatif, order.trials), .least = 1, .most = TRIALS_MAX,
      .help = "Number of trials (default 200 for a study with random faults)."},
     {"--precision", "POINTS", read_precision, OPTION_FIELD(struct whatif, order.precision, double),
@@ -113,6 +116,8 @@ static int check(const struct whatif *whatif) {
         " trials there are");
   if (order->replays && (order->out != NULL || whatif->merge))
     return complain("whatif: --replay prints one trial: it excludes --out, --shard and --merge");
+  if (order->check && (order->shards > 0 || order->replays || whatif->asked.print))
+    return complain("whatif: --check excludes --shard, --replay and --study: they give no verdict");
   if (whatif->merge && whatif->file_count == 0)
     return complain("whatif: --merge: expected the folders of the shards");
   return EXIT_AS_EXPECTED;
@@ -123,16 +128,10 @@ static int check(const struct whatif *whatif) {
 /* The study of the file, or the one that a short question stands for. */
 static int find_study(struct whatif *whatif, struct study *study) {
   char error[ERROR_ROOM];
-  if (whatif->file_count == 0)
-    return complain("whatif: expected a study, or files and --lose, --patch or --year");
-  if (short_question_is_asked(&whatif->asked)) {
-    whatif->asked.files = whatif->files;
-    whatif->asked.file_count = whatif->file_count;
-    whatif->asked.quiet = whatif->order.shards > 0;
+  if (short_question_is_asked(&whatif->asked))
     return short_question_study(&whatif->asked, study);
-  }
   if (whatif->file_count > 1)
-    return complain("whatif: expected one study, not '%s' too, or --lose, --patch or --year",
+    return complain("whatif: expected one study, not '%s' too, or a question such as --lose",
                     whatif->files[1]);
   return study_read(whatif->files[0], study, error, sizeof error) ? EXIT_AS_EXPECTED
                                                                   : complain("%s", error);
@@ -140,7 +139,19 @@ static int find_study(struct whatif *whatif, struct study *study) {
 
 static int run(struct whatif *whatif) {
   struct study study = {0};
-  int end = find_study(whatif, &study);
+  whatif->asked.files = whatif->files;
+  whatif->asked.file_count = whatif->file_count;
+  whatif->asked.quiet = whatif->order.shards > 0;
+  if (whatif->file_count == 0)
+    return complain("whatif: expected a study, or files and a question such as --lose each");
+  int end = short_question_check(&whatif->asked);
+  if (end != EXIT_AS_EXPECTED)
+    return end;
+  if (planning_question_is_asked(&whatif->asked))
+    return planning_question_answer(&whatif->asked, &whatif->order);
+  end = find_study(whatif, &study);
+  if (end == EXIT_AS_EXPECTED && whatif->order.check && study.question == STUDY_NO_QUESTION)
+    end = complain("whatif: --check needs a cluster and a question such as --lose each");
   if (end == EXIT_AS_EXPECTED && !whatif->asked.print)
     end = whatif->order.replays ? study_replay(&whatif->order, &study)
                                 : study_runner_run(&whatif->order, &study);
@@ -173,10 +184,11 @@ static int whatif_command(const struct command_line *line) {
 const struct subcommand whatif_subcommand = {
     .name = "whatif",
     .summary = "Find out what an outage or a patch night would do",
-    .usages = {"FILE... --lose each|HOST,... | --patch | --year [OPTIONS]", "STUDY [OPTIONS]",
-               "--merge FOLDER... [--out FOLDER]"},
+    .usages = {"FILE... QUESTION [OPTIONS]", "STUDY [OPTIONS]", "--merge FOLDER... [--out FOLDER]"},
     .description =
-        "Answers a question about a cluster by simulating it. The cluster is a scenario, a cluster "
+        "Answers a question about a cluster by simulating it: --lose, --patch, --year, --size, "
+        "--headroom or --mobility. The first line is the verdict. The cluster is a scenario, a "
+        "cluster "
         "database, or inventory files that 'wsfcsim import' reads. For other questions write a "
         "study: a scenario with alternatives (arms) that are compared over many trials.",
     .groups = {{"Questions", question_option_table, offsetof(struct whatif, asked)},

@@ -1,16 +1,6 @@
-// Draws a study: `study` is summary.json with its outages.
+// The report of a study without a built-in question: `study` is summary.json with its outages.
+/* exported showStudy */
 
-/** @type {(selector: string, parent?: ParentNode) => HTMLElement} */
-function element(selector, parent = document) {
-  const found = parent.querySelector(selector);
-  if (!(found instanceof HTMLElement)) throw new Error(`page.html has no ${selector}`);
-  return found;
-}
-
-/** @param {string} id */
-const byId = (id) => element(`#${id}`);
-/** @type {Study} */
-const study = JSON.parse(byId('study').textContent);
 // Okabe and Ito's colours are told apart by the colour-blind; dashes and shapes help on paper.
 const colours = ['#0072B2', '#D55E00', '#009E73', '#CC79A7', '#E69F00', '#56B4E9', '#000000'];
 const causes = { failure: '#0072B2', 'not enough memory': '#D55E00', blackout: '#56B4E9', planned: '#999999' };
@@ -19,14 +9,13 @@ const causes = { failure: '#0072B2', 'not enough memory': '#D55E00', blackout: '
 const armLabels = new Map(study.arms.map((arm) => [arm.name, arm.label]));
 for (const arm of study.arms) arm.name = arm.label;
 for (const row of [...study.outages, ...study.losses, ...study.guesses, ...study.failed_trials, study.worst_trial]) {
-  row.arm = armLabels.get(row.arm) ?? row.arm;
+  if (row !== undefined) row.arm = armLabels.get(row.arm) ?? row.arm;
 }
 for (const outage of study.outages) {
   if (outage.cause === 'no room') outage.cause = 'not enough memory';
 }
 
 const armNames = study.arms.map((arm) => arm.name);
-const WIDTH = 560;
 
 // --- formatting durations ---
 
@@ -46,35 +35,7 @@ function unitFor(longest) {
   return { name, size };
 }
 
-// --- what the specifications have in common ---
-
-/** @type {(scale: string, orient: string, title?: string | null, more?: object) => object} */
-const axis = (scale, orient, title, more) => ({
-  scale, orient, title, titleFontWeight: 'normal', labelLimit: 320, ...more,
-});
-const legendTitle = { titleFontWeight: 'normal', orient: 'top', direction: 'horizontal', title: null, labelLimit: 260 };
-/** @type {(name: string, values: string[], height: number) => object} */
-const band = (name, values, height) => ({
-  name, type: 'band', domain: values, range: [0, values.length * height], padding: 0.25,
-});
-/** @type {(name: string, domain: string[], range: unknown[]) => object} */
-const ordinal = (name, domain, range) => ({ name, type: 'ordinal', domain, range });
-
-/** @type {(id: string, title: string, note: string, spec: object) => Promise<unknown>} */
-function draw(id, title, note, spec) {
-  const section = byId(id);
-  section.hidden = false;
-  element('h2', section).textContent = title;
-  element('.note', section).textContent = note;
-  const view = new vega.View(vega.parse({
-    $schema: 'https://vega.github.io/schema/vega/v5.json',
-    width: WIDTH, padding: 4, autosize: 'pad',
-    config: { axis: { grid: false }, style: { 'guide-label': { fontSize: 12 }, 'guide-title': { fontSize: 12 } } },
-    ...spec,
-  }), { renderer: 'svg', container: element('.picture', section) });
-  view.description(title);
-  return view.runAsync();
-}
+// --- kinds of chart ---
 
 // A dot plot with confidence intervals.
 /** @type {(rows: {arm: string}[], labels: string[], title: string, format: string, more?: object) => object} */
@@ -161,7 +122,15 @@ function count(rows, key) {
 // --- the five pictures ---
 
 const above = duration(study.outages_above_hours);
-const machines = study.outages.filter((outage) => outage.kind === 'machine');
+const machines = study.outages.filter((outage) => outage.kind === 'machine' && outage.cause !== 'blackout');
+const blackouts = study.outages.filter((outage) => outage.cause === 'blackout');
+
+/** @type {(outages: Outage[], arm: Arm) => number[]} */
+const durationsOf = (outages, arm) => outages.filter((outage) => outage.arm === arm.name)
+  .map((outage) => outage.until - outage.since);
+
+/** @param {number[]} values */
+const longestOf = (values) => (values.length === 0 ? '-' : duration(values.reduce((a, b) => Math.max(a, b))));
 
 function drawArms() {
   if (study.random) {
@@ -172,8 +141,10 @@ function drawArms() {
       dots(rows, armNames, '% of the trials', '.3~g'));
   }
   const rows = count(machines.map(({ arm, cause }) => ({ label: arm, cause })), (row) => row.label + row.cause);
-  return draw('arms', 'VM outages', 'Number of outages by cause.',
-    bars(rows, armNames, 'outages', 'cause', causes));
+  if (rows.length === 0) return undefined;
+  const shown = Object.entries(causes).filter(([cause]) => rows.some((row) => row.cause === cause));
+  return draw('arms', 'VM outages', 'By cause. The blackouts of live migrations are not counted.',
+    bars(rows, armNames, 'outages', 'cause', Object.fromEntries(shown)));
 }
 
 // A panel for each arm whose losses differ from those of the first arm.
@@ -185,7 +156,7 @@ function drawLosses() {
   const seen = (arm) => JSON.stringify(of(arm).map(({ lost, name, lasting }) => [lost, name, lasting]).sort());
   const arms = armNames.filter((arm, i) => i === 0 || (of(arm).length > 0 && seen(arm) !== seen(armNames[0])));
   const hosts = [...new Set(study.losses.map((outage) => outage.lost))];
-  if (down.length === 0) return undefined;
+  if (down.length === 0 || study.arms.every((arm) => arm.crashes === 0)) return undefined;
   const ends = { 'fail over': '#0072B2', 'stay down': '#D55E00' };
   const most = Math.max(...arms.flatMap((arm) => hosts.map((host) => of(arm).filter((row) => row.lost === host).length)));
   const width = (WIDTH - 30 * (arms.length - 1)) / arms.length;
@@ -346,12 +317,9 @@ function drawGuesses() {
   }));
   const title = { outages: `trials with a VM outage longer than ${above}`, unplaced: 'trials that end with VMs down',
     downtime: 'mean downtime per trial', longest: 'longest outage, 95th percentile' }[study.headline];
-  const changes = study.guesses.filter((row) => row.another_answer);
-  return draw('guesses', 'Sensitivity to the assumptions',
-    changes.length === 0 ? 'The result holds at half and double each assumed value.'
-      : `The result depends on: ${[...new Set(changes.map((row) => row.label))].join(', ')}.`,
+  return draw('guesses', 'Sensitivity to the assumptions', sensitivity.join(' '),
     dots(rows, [...new Set(rows.map((row) => row.label))],
-      `${study.random ? title : 'longest outage'} (${share ? '%' : name})`, '.3~g',
+      `${study.random ? title : `longest ${machines.length > 0 ? 'outage' : 'blackout'}`} (${share ? '%' : name})`, '.3~g',
       named && armNames.length > 1 ? { legends: [{ fill: 'colour', shape: 'shape', columns: 4, ...legendTitle }] } : {}));
 }
 
@@ -371,10 +339,13 @@ function range(values) {
 function sentenceOfOne() {
   /** @param {'crashes' | 'unplaced' | 'longest_hours'} key */
   const sum = (key) => Math.max(...study.arms.map((arm) => arm[key]));
-  const longest = range(study.arms.map((arm) => arm.longest_hours));
-  if (sum('crashes') === 0) return `The procedure takes ${range(study.arms.map((arm) => arm.lasted_hours))}; the longest VM outage is ${longest}.`;
+  if (sum('crashes') === 0) {
+    const longest = longestOf(machines.map((outage) => outage.until - outage.since));
+    return `The procedure takes ${range(study.arms.map((arm) => arm.lasted_hours))}; `
+      + (machines.length === 0 ? 'no VM has an outage.' : `the longest VM outage is ${longest}.`);
+  }
   const down = Math.max(...armNames.map((arm) => new Set(machines
-    .filter((outage) => outage.arm === arm && outage.cause !== 'blackout').map((outage) => outage.name)).size));
+    .filter((outage) => outage.arm === arm).map((outage) => outage.name)).size));
   return sum('unplaced') === 0
     ? `Up to ${down} ${down === 1 ? 'VM goes' : 'VMs go'} down. All VMs recover within ${duration(sum('longest_hours'))}.`
     : `Up to ${down} ${down === 1 ? 'VM goes' : 'VMs go'} down, and up to ${sum('unplaced')} cannot be restarted.`;
@@ -388,21 +359,6 @@ function sentence() {
   const start = `${share(first)} of the trials have a VM outage longer than ${above}`;
   return others.length === 0 ? `${start}.`
     : `${start} with ${first.name}, ${others.map((arm) => `${share(arm)} with ${arm.name}`).join(', ')}.`;
-}
-
-/** @type {(id: string, rows: (string | number)[][]) => void} */
-function fillTable(id, rows) {
-  const section = byId(id);
-  section.hidden = false;
-  for (const [i, row] of rows.entries()) {
-    const line = /** @type {HTMLTableElement} */ (element('table', section)).insertRow();
-    for (const cell of row) {
-      const made = document.createElement(i === 0 ? 'th' : 'td');
-      made.textContent = String(cell);
-      if (i > 0) made.className = 'number';
-      line.append(made);
-    }
-  }
 }
 
 /** @type {(measure: Estimate, format: (value: number) => string) => string} */
@@ -422,41 +378,17 @@ function fillNumbers() {
     return;
   }
   fillTable('numbers', [
-    ['', 'VM outages', 'longest outage', 'VMs down at the end', 'live migrations', 'failed migrations', 'duration'],
-    ...study.arms.map((arm) => [arm.name, arm.outages, duration(arm.longest_hours), arm.unplaced,
-      arm.migrations, arm.migrations_failed, duration(arm.lasted_hours)]),
+    ['', 'VM outages', 'longest outage', 'VMs down at the end', 'live migrations', 'failed migrations',
+      'longest blackout', 'duration'],
+    ...study.arms.map((arm) => [arm.name, durationsOf(machines, arm).length, longestOf(durationsOf(machines, arm)),
+      arm.unplaced, arm.migrations, arm.migrations_failed, longestOf(durationsOf(blackouts, arm)),
+      duration(arm.lasted_hours)]),
   ]);
 }
 
-function showIncomplete() {
-  const failed = study.failed_trials;
-  if (failed.length === 0 && study.arms.every((arm) => arm.completed_trials === study.trials)) return;
-  byId('incomplete').hidden = false;
-  byId('incomplete').textContent = 'The study is incomplete: the results cover only the completed trials.'
-    + (failed.length > 0 ? ` Failed trials: ${failed.length}, all listed in failed-trials.csv.` : '');
-  if (failed.length === 0) return;
-  fillTable('failed', [['arm', 'reason', 'options to replay it'], ...failed.slice(0, 20).map((row) => [
-    row.lost_host ? `${row.arm}, crash of ${row.lost_host}` : row.arm, row.reason,
-    `--seed ${study.seed} --replay ${row.trial}`])]);
-}
-
-byId('sentence').textContent = sentence();
-byId('trials').textContent = `${study.trials} trial${study.trials === 1 ? '' : 's'} per arm, seed ${study.seed}, `
-  + `study ${study.study}, wsfcsim ${study.wsfcsim}. Ranges are two-sided 95 % confidence intervals.`;
-if (study.random && study.arms.every((arm) => arm.crashes === 0)) {
-  byId('trials').textContent += ' No host crashed in any trial, so the results do not show the effect of host failures.';
-}
-fillNumbers();
-showIncomplete();
-if (study.assumptions.length > 0) {
-  fillTable('assumptions', [['assumption', 'value', 'source'],
-    ...study.assumptions.map((row) => [row.what, row.value, row.source])]);
-}
-element('p', byId('answer')).innerText = study.answer.join('\n');
-
-if (vegaModules === null) {
-  byId('without-pictures').hidden = false;
-} else {
-  Promise.all([drawArms(), drawLosses(), drawCurves(), drawWorst(), drawGuesses()])
-    .then(() => { document.body.dataset.drawn = 'all'; });
+// Fills the page, and returns the functions that draw its charts.
+function showStudy() {
+  byId('sentence').textContent = sentence();
+  fillNumbers();
+  return [drawArms, drawLosses, drawCurves, drawWorst, drawGuesses];
 }

@@ -1,0 +1,30 @@
+#ifndef SIM_WHATIF_CHART_H
+#define SIM_WHATIF_CHART_H
+/* The charts of a question's report: rows of horizontal bars, as JSON for study_page/verdict.js.
+ * They are written from the values that the printed answer uses. */
+#include "sim/text/text.h"
+
+enum chart_colour { CHART_BLUE, CHART_LIGHT, CHART_RED, CHART_GREY, CHART_GREEN, CHART_ORANGE };
+
+/* An entry of the legend. */
+struct chart_series {
+  const char *name;
+  enum chart_colour colour;
+};
+
+/* `charts` is a sequence of JSON values.  Rows appear in the order in which they are first used. */
+void chart_begin(struct text *charts, const char *title, const char *note, const char *axis);
+void chart_end(struct text *charts);
+
+void chart_bar(struct text *charts, const char *row, struct chart_series series, double from,
+               double to);
+
+/* A line from `from` to `to` over the bars of a row. */
+void chart_range(struct text *charts, const char *row, double from, double to);
+
+/* A text to the right of everything else in the row. */
+void chart_label(struct text *charts, const char *row, const char *text);
+
+double chart_gib(unsigned long long bytes);
+
+#endif

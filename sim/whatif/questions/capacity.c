@@ -1,0 +1,104 @@
+#include "sim/whatif/questions/capacity.h"
+#include "model/hardware/hardware.h"
+#include "model/state/node_set.h"
+#include <stdio.h>
+
+uint64_t capacity_nodes(const struct cluster *cluster) {
+  uint64_t nodes = 0;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    nodes |= cluster_node(cluster, i)->state != NODE_NONE ? node_set_of(i) : 0;
+  return nodes;
+}
+
+bool capacity_vm_runs(const struct cluster *cluster, uint32_t vm) {
+  const struct vm *machine = cluster_vm(cluster, vm);
+  return (machine->state == VM_ENABLED || machine->state == VM_STARTING ||
+          machine->state == VM_RESUMING) &&
+         cluster_host(cluster, machine->host)->powered;
+}
+
+static uint64_t processors_of(const struct cluster *cluster, uint32_t node) {
+  return hardware_number(cluster, hardware_of_host(node), HW_HOST_PROCESSORS);
+}
+
+struct capacity capacity_of(const struct cluster *cluster, uint64_t hosts) {
+  struct capacity capacity = {0};
+  for (uint64_t rest = hosts; rest != 0; rest &= rest - 1) {
+    const struct host *host = cluster_host(cluster, node_set_first(rest));
+    if (!host->powered)
+      continue;
+    capacity.hosts++;
+    capacity.memory += host->memory;
+    capacity.used += host->memory_used + host->memory_taken;
+    capacity.logical_processors += processors_of(cluster, node_set_first(rest));
+  }
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
+    if (capacity_vm_runs(cluster, i) && node_set_has(hosts, cluster_vm(cluster, i)->host)) {
+      capacity.vms++;
+      capacity.virtual_processors += hardware_number(cluster, hardware_of_vm(i), HW_VM_PROCESSORS);
+    }
+  return capacity;
+}
+
+uint32_t capacity_largest_node(const struct cluster *cluster, uint64_t nodes) {
+  uint32_t best = node_set_first(nodes);
+  for (; nodes != 0; nodes &= nodes - 1) {
+    uint32_t node = node_set_first(nodes);
+    uint64_t memory = cluster_host(cluster, node)->memory;
+    uint64_t most = cluster_host(cluster, best)->memory;
+    if (memory > most ||
+        (memory == most && processors_of(cluster, node) >= processors_of(cluster, best)))
+      best = node;
+  }
+  return best;
+}
+
+bool capacity_has_processors(const struct cluster *cluster) {
+  return hardware_rows_exist(cluster, HW_VM_PROCESSORS) ||
+         hardware_rows_exist(cluster, HW_HOST_PROCESSORS);
+}
+
+struct phrase capacity_load(struct capacity capacity) {
+  struct phrase phrase = {"-"};
+  if (capacity.memory > 0)
+    (void)snprintf(phrase.text, sizeof phrase.text, "%.0f %%",
+                   100 * (double)capacity.used / (double)capacity.memory);
+  return phrase;
+}
+
+struct phrase capacity_ratio(struct capacity capacity) {
+  struct phrase phrase = {"-"};
+  if (capacity.logical_processors > 0)
+    (void)snprintf(phrase.text, sizeof phrase.text, "%.2f:1",
+                   (double)capacity.virtual_processors / (double)capacity.logical_processors);
+  return phrase;
+}
+
+void capacity_describe(const struct cluster *cluster, struct verdict *verdict) {
+  struct capacity capacity = capacity_of(cluster, capacity_nodes(cluster));
+  struct string_list idle = {0};
+  struct text *text = &verdict->cluster;
+  text_format(text, "Cluster %s: %s and %s, which use %s of %s (%s)",
+              cluster_name(cluster, OBJECT_CLUSTER, 0), wording_count(capacity.hosts, "host").text,
+              wording_count(capacity.vms, "running VM").text, wording_size(capacity.used).text,
+              wording_size(capacity.memory).text, capacity_load(capacity).text);
+  if (capacity_has_processors(cluster))
+    text_format(text, "; virtual to logical processors %s", capacity_ratio(capacity).text);
+  text_add(text, ".");
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
+    if (!cluster_vm(cluster, i)->deleted && !capacity_vm_runs(cluster, i))
+      string_list_add(&idle, cluster_name(cluster, OBJECT_VM, i));
+  if (idle.items.used > 0) {
+    text_add(text, " Not running, and not counted: ");
+    wording_names(text, &idle, 5);
+    text_add(text, ".");
+  }
+  string_list_free(&idle);
+}
+
+void capacity_stopped_vms(const struct cluster *before, const struct cluster *after,
+                          struct string_list *names) {
+  for (uint32_t i = 0; i < before->count[OBJECT_VM]; i++)
+    if (capacity_vm_runs(before, i) && !capacity_vm_runs(after, i))
+      string_list_add(names, cluster_name(before, OBJECT_VM, i));
+}

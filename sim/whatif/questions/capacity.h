@@ -1,0 +1,38 @@
+#ifndef SIM_WHATIF_QUESTIONS_CAPACITY_H
+#define SIM_WHATIF_QUESTIONS_CAPACITY_H
+/* The size and load of a cluster. */
+#include "sim/whatif/verdict.h"
+#include "sim/whatif/wording.h"
+
+struct capacity {
+  uint32_t hosts, vms;
+  uint64_t memory, used; /* for VMs, so without the hosts' reserve */
+  uint64_t logical_processors, virtual_processors;
+};
+
+/* All nodes of the cluster, including those that are down. */
+uint64_t capacity_nodes(const struct cluster *cluster);
+
+/* A VM that is starting counts too. */
+bool capacity_vm_runs(const struct cluster *cluster, uint32_t vm);
+
+/* Counts those of the hosts that have power, and the VMs that run on them. */
+struct capacity capacity_of(const struct cluster *cluster, uint64_t hosts);
+
+/* The node with the most memory, then with the most processors; the last among equals. */
+uint32_t capacity_largest_node(const struct cluster *cluster, uint64_t nodes);
+
+/* False if all processor counts are the simulator's defaults, so that a ratio means nothing. */
+bool capacity_has_processors(const struct cluster *cluster);
+
+struct phrase capacity_load(struct capacity capacity);  /* "88 %" */
+struct phrase capacity_ratio(struct capacity capacity); /* "3.2:1" */
+
+/* Sets the verdict's description of the cluster. */
+void capacity_describe(const struct cluster *cluster, struct verdict *verdict);
+
+/* Lists the VMs that run in `before` and not in `after`. */
+void capacity_stopped_vms(const struct cluster *before, const struct cluster *after,
+                          struct string_list *names);
+
+#endif

@@ -1,0 +1,130 @@
+#include "sim/whatif/questions/inquiry.h"
+#include "sim/whatif/arm_world.h"
+#include "sim/whatif/questions/capacity.h"
+#include <stdio.h>
+#include <string.h>
+
+enum { OMITTED_NAMED = 12 };
+
+void inquiry_commands(const struct study *study, struct study_part part, struct text *text) {
+  for (size_t i = part.first; i < part.first + part.count; i++)
+    if (!study_is_setting(study->file.commands[i].text))
+      text_format(text, "%s\n", study->file.commands[i].text);
+}
+
+/* Reports the omissions from `first` on that have its reason.  Returns the next one. */
+static size_t report_omitted(const struct study *study, size_t first, struct verdict *verdict) {
+  const struct study_omission *omitted = study->omissions;
+  struct string_list names = {0};
+  struct text warning = {0};
+  size_t end = first;
+  for (; end < study->omission_count && omitted[end].off == omitted[first].off &&
+         strcmp(omitted[end].reason, omitted[first].reason) == 0;
+       end++)
+    string_list_add(&names, omitted[end].name);
+  struct text *text = omitted[first].off ? &warning : verdict_sentence(verdict);
+  text_format(text, "%s %s left out (%s): ", wording_count(end - first, "VM").text,
+              end - first == 1 ? "is" : "are", omitted[first].reason);
+  wording_names(text, &names, OMITTED_NAMED);
+  text_add(text, ".");
+  if (omitted[first].off)
+    verdict_take(&verdict->warnings, &warning);
+  else
+    verdict->negative = true;
+  string_list_free(&names);
+  return end;
+}
+
+bool inquiry_open(struct inquiry *inquiry, const struct study *study, bool (*stop)(void *context),
+                  struct verdict *verdict) {
+  struct study layout = *study;
+  struct study_part rest = {0};
+  char error[SANDBOX_ERROR_SIZE] = "there is no host";
+  *inquiry = (struct inquiry){.study = study, .verdict = verdict};
+  if (study->question != STUDY_NO_QUESTION) {
+    layout.common.count = study->cluster_commands;
+    rest = (struct study_part){study->common.first + study->cluster_commands,
+                               study->common.count - study->cluster_commands};
+  }
+  inquiry_commands(study, rest, &inquiry->preparation);
+  if (!arm_world_common(&layout, &inquiry->base, error, sizeof error) || inquiry->base == NULL)
+    return sandbox_fail(&inquiry->sandbox, error);
+  if (capacity_nodes(world_cluster(inquiry->base)) == 0)
+    return sandbox_fail(&inquiry->sandbox, "there is no cluster: expected New-Cluster");
+  capacity_describe(world_cluster(inquiry->base), verdict);
+  for (size_t i = 0; i < study->omission_count;)
+    i = report_omitted(study, i, verdict);
+  text_add(&verdict->headline, verdict->negative ? " For the other VMs:" : "");
+  return sandbox_open(&inquiry->sandbox, inquiry->base, stop);
+}
+
+void inquiry_close(struct inquiry *inquiry) {
+  sandbox_close(&inquiry->sandbox);
+  world_destroy(inquiry->base);
+  text_free(&inquiry->preparation);
+}
+
+static void report_stopped(struct inquiry *inquiry, const struct cluster *after) {
+  const struct cluster *before = world_cluster(inquiry->base);
+  struct string_list stopped = {0};
+  struct text sentence = {0};
+  uint64_t nodes = capacity_nodes(after);
+  if ((capacity_nodes(before) & ~nodes) != 0)
+    capacity_stopped_vms(before, after, &stopped);
+  if (stopped.items.used > 0) {
+    text_format(&sentence, "With %s, ",
+                wording_count(capacity_of(after, nodes).hosts, "host").text);
+    wording_names(&sentence, &stopped, OMITTED_NAMED);
+    text_add(&sentence, " cannot run at all.");
+    inquiry->verdict->negative = true;
+    /* Several arms can have the same hosts. */
+    if (strstr(text_get(&inquiry->verdict->headline), text_get(&sentence)) == NULL)
+      text_format(verdict_sentence(inquiry->verdict), "%s For the other VMs:", text_get(&sentence));
+  }
+  text_free(&sentence);
+  string_list_free(&stopped);
+}
+
+struct world *inquiry_prepare(struct inquiry *inquiry, const char *commands) {
+  struct text all = {0};
+  text_format(&all, "%s%s", text_get(&inquiry->preparation), commands);
+  if (all.failed)
+    (void)sandbox_fail(&inquiry->sandbox, "out of memory");
+  struct world *world = sandbox_derive(&inquiry->sandbox, inquiry->base, text_get(&all));
+  if (world == NULL)
+    (void)sandbox_fail(&inquiry->sandbox, inquiry->sandbox.error);
+  else
+    report_stopped(inquiry, world_cluster(world));
+  text_free(&all);
+  return world;
+}
+
+bool inquiry_change_base(struct inquiry *inquiry, const char *commands) {
+  struct world *changed = inquiry_prepare(inquiry, commands);
+  if (changed == NULL)
+    return false;
+  world_destroy(inquiry->base);
+  inquiry->base = changed;
+  text_clear(&inquiry->verdict->cluster);
+  capacity_describe(world_cluster(changed), inquiry->verdict);
+  return true;
+}
+
+bool inquiry_judge(const struct findings *findings, bool (*stop)(void *context),
+                   struct verdict *verdict, char error[SANDBOX_ERROR_SIZE]) {
+  const struct study *study = findings->study;
+  struct inquiry inquiry;
+  bool ok = inquiry_open(&inquiry, study, stop, verdict);
+  inquiry.sandbox.seed = findings->seed;
+  ok = ok && (study->question == STUDY_LOSE    ? inquiry_losses(&inquiry)
+              : study->question == STUDY_PATCH ? inquiry_patching(&inquiry)
+                                               : inquiry_year(&inquiry, findings));
+  if (verdict_is_incomplete(verdict))
+    (void)sandbox_fail(&inquiry.sandbox, "out of memory");
+  (void)snprintf(error, SANDBOX_ERROR_SIZE, "%s",
+                 inquiry.sandbox.failed ? inquiry.sandbox.error
+                                        : "the trials are not those of the study's question");
+  ok = ok && !inquiry.sandbox.failed;
+  inquiry_close(&inquiry);
+  return ok;
+}

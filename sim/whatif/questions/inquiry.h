@@ -1,0 +1,43 @@
+#ifndef SIM_WHATIF_QUESTIONS_INQUIRY_H
+#define SIM_WHATIF_QUESTIONS_INQUIRY_H
+/* What every question needs to reach its verdict: the user's cluster and a sandbox.  A verdict is
+ * derived from the study alone, so it is the same for any number of jobs and shards. */
+#include "sim/whatif/findings.h"
+#include "sim/whatif/questions/sandbox.h"
+#include "sim/whatif/verdict.h"
+
+struct inquiry {
+  const struct study *study;
+  struct verdict *verdict;
+  struct world *base;      /* the cluster as the user described it */
+  struct text preparation; /* commands between `base` and the arms */
+  struct sandbox sandbox;  /* has the error */
+};
+
+/* Describes the cluster, and begins the headline with the VMs that were left out.  Returns false on
+ * failure; close the inquiry in both cases. */
+bool inquiry_open(struct inquiry *inquiry, const struct study *study, bool (*stop)(void *context),
+                  struct verdict *verdict);
+void inquiry_close(struct inquiry *inquiry);
+
+/* Appends the commands of a part of the study. */
+void inquiry_commands(const struct study *study, struct study_part part, struct text *text);
+
+/* Returns the world after the preparation and `commands`.  On failure, returns NULL and fails the
+ * sandbox.  VMs that the commands have stopped make the verdict negative, and are named. */
+struct world *inquiry_prepare(struct inquiry *inquiry, const char *commands);
+
+/* Makes the result of inquiry_prepare() the cluster that the question is about. */
+bool inquiry_change_base(struct inquiry *inquiry, const char *commands);
+
+/* The verdicts of the questions that a study can name.  They return false if the sandbox has
+ * failed, or if the trials were edited so that they no longer ask that question. */
+bool inquiry_losses(struct inquiry *inquiry);
+bool inquiry_patching(struct inquiry *inquiry);
+bool inquiry_year(struct inquiry *inquiry, const struct findings *findings);
+
+/* Finds the verdict of a study with a `question`.  On failure, returns false and sets `error`. */
+bool inquiry_judge(const struct findings *findings, bool (*stop)(void *context),
+                   struct verdict *verdict, char error[SANDBOX_ERROR_SIZE]);
+
+#endif

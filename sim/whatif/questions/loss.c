@@ -1,0 +1,101 @@
+#include "sim/whatif/questions/loss.h"
+#include "model/state/node_set.h"
+#include "sim/whatif/wording.h"
+
+unsigned loss_obstacle(const struct sandbox *sandbox, uint32_t vm) {
+  const struct cluster *cluster = world_cluster(sandbox->world);
+  const struct watched_machine *watched = &sandbox->watch.machines[vm];
+  uint32_t group = cluster_vm(cluster, vm)->group;
+  if (!watched->down || watched->cause == OUTAGE_BLACKOUT)
+    return OBSTACLE_NONE;
+  if (group == CLUSTER_NONE)
+    return OBSTACLE_NOT_CLUSTERED;
+  if (cluster->quorum_lost)
+    return OBSTACLE_QUORUM;
+  if (cluster_group(cluster, group)->priority == PRIORITY_NO_AUTO_START)
+    return OBSTACLE_NO_AUTO_START;
+  return obstacle_everywhere(cluster, vm, MOVE_KIND_COLD);
+}
+
+static void count_vm(const struct sandbox *sandbox, uint32_t vm, struct loss *loss) {
+  const struct cluster *cluster = world_cluster(sandbox->world);
+  unsigned obstacle = loss_obstacle(sandbox, vm);
+  uint64_t memory = cluster_vm(cluster, vm)->memory, downtime = sandbox->downtime[vm];
+  if (obstacle == OBSTACLE_NONE) {
+    loss->restarted += downtime > 0;
+    loss->longest = downtime > loss->longest ? downtime : loss->longest;
+  } else if (loss_is_exempt(obstacle)) {
+    loss->exempt++;
+  } else {
+    if (loss->stranded++ == 0 || memory > cluster_vm(cluster, loss->largest)->memory) {
+      loss->largest = vm;
+      loss->obstacle = obstacle;
+    }
+    loss->stranded_memory += memory;
+  }
+}
+
+struct loss loss_simulate(struct sandbox *sandbox, const struct world *ready, uint64_t hosts) {
+  struct loss loss = {.hosts = hosts, .largest = CLUSTER_NONE};
+  if (!sandbox_begin(sandbox, ready))
+    return loss;
+  for (uint64_t rest = hosts; rest != 0; rest &= rest - 1)
+    (void)world_happens_after(
+        sandbox->world, LOSS_DELAY,
+        &(struct event){.kind = EVENT_HOST_CRASHED, .subject = node_set_first(rest)});
+  (void)world_run(sandbox->world, world_now(sandbox->world) + LOSS_HORIZON, NULL, NULL);
+  const struct cluster *cluster = world_cluster(sandbox->world);
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
+    count_vm(sandbox, i, &loss);
+  loss.quorum_lost = cluster->quorum_lost;
+  if (loss.quorum_lost)
+    loss.obstacle = OBSTACLE_QUORUM;
+  return loss;
+}
+
+struct loss_survey loss_survey(struct sandbox *sandbox, const struct world *ready,
+                               const struct loss_sets *sets, uint64_t limit) {
+  struct loss_survey survey = {0};
+  for (size_t i = 0; i < sets->count && survey.stranded_memory <= limit && !sandbox->failed; i++) {
+    struct loss loss = loss_simulate(sandbox, ready, sets->hosts[i]);
+    if (loss.obstacle == OBSTACLE_NONE)
+      continue;
+    if (survey.failures++ == 0)
+      survey.first = loss;
+    survey.stranded_memory += loss.stranded_memory + 1; /* quorum can be lost without any VM */
+  }
+  return survey;
+}
+
+struct loss_survey loss_survey_any(struct sandbox *sandbox, const struct world *ready,
+                                   uint32_t any) {
+  struct loss_sets sets;
+  loss_sets_any(&sets, world_cluster(ready), any);
+  return loss_survey(sandbox, ready, &sets, 0);
+}
+
+void loss_warn_of_sample(const struct cluster *cluster, uint32_t any, struct verdict *verdict) {
+  struct loss_sets sets;
+  loss_sets_any(&sets, cluster, any);
+  if (sets.count < sets.combinations)
+    verdict_add(&verdict->warnings,
+                "Only %zu of the %llu combinations were tried, because all of them would take too "
+                "long: those of the hosts whose VMs use the most memory.",
+                sets.count, (unsigned long long)sets.combinations);
+}
+
+void loss_describe(const struct cluster *cluster, const struct loss *loss, struct text *text) {
+  text_add(text, "losing ");
+  wording_hosts(text, cluster, loss->hosts, 4);
+  if (loss->quorum_lost) {
+    text_add(text, " ends quorum");
+    return;
+  }
+  text_format(text, " leaves %s", cluster_name(cluster, OBJECT_VM, loss->largest));
+  if (loss->stranded > 1)
+    text_format(text, " and %u more", loss->stranded - 1);
+  if (loss->obstacle == OBSTACLE_MEMORY)
+    text_add(text, " without memory");
+  else
+    text_format(text, " down (%s)", obstacle_text(loss->obstacle));
+}

@@ -1,0 +1,58 @@
+#ifndef SIM_WHATIF_QUESTIONS_LOSS_H
+#define SIM_WHATIF_QUESTIONS_LOSS_H
+/* Simulates the simultaneous crash of hosts, exactly as a trial of --lose does. */
+#include "sim/whatif/questions/loss_sets.h"
+#include "sim/whatif/questions/obstacle.h"
+#include "sim/whatif/questions/sandbox.h"
+#include "sim/whatif/verdict.h"
+
+/* The same two times as a study writes them, and in microseconds. */
+#define LOSS_DELAY_TEXT   "1min"
+#define LOSS_HORIZON_TEXT "2h"
+#define LOSS_DELAY        UINT64_C(60000000)
+#define LOSS_HORIZON      UINT64_C(7200000000)
+
+struct loss {
+  uint64_t hosts;
+  bool quorum_lost;
+  uint32_t restarted;
+  uint64_t longest;  /* outage of a restarted VM */
+  uint32_t stranded; /* VMs that the cluster should restart, and that stay down */
+  uint32_t exempt;   /* VMs that stay down by design; see loss_is_exempt() */
+  uint64_t stranded_memory;
+  uint32_t largest;  /* the stranded VM with the most memory */
+  unsigned obstacle; /* of that VM, or OBSTACLE_QUORUM; OBSTACLE_NONE if the loss is survived */
+};
+
+/* Leaves the final state in the sandbox. */
+struct loss loss_simulate(struct sandbox *sandbox, const struct world *ready, uint64_t hosts);
+
+/* Why a VM is down after loss_simulate(); OBSTACLE_NONE if it is not. */
+unsigned loss_obstacle(const struct sandbox *sandbox, uint32_t vm);
+
+/* The cluster is not meant to restart such a VM, so it does not count against N+1. */
+static inline bool loss_is_exempt(unsigned obstacle) {
+  return obstacle == OBSTACLE_NOT_CLUSTERED || obstacle == OBSTACLE_NO_AUTO_START;
+}
+
+struct loss_survey {
+  size_t failures;          /* losses that are not survived */
+  uint64_t stranded_memory; /* added up over them */
+  struct loss first;        /* the first of them */
+};
+
+/* Simulates the losses until the stranded memory exceeds `limit`.  0 stops at the first failure. */
+struct loss_survey loss_survey(struct sandbox *sandbox, const struct world *ready,
+                               const struct loss_sets *sets, uint64_t limit);
+
+/* The same for all combinations of `any` nodes, up to the first failure. */
+struct loss_survey loss_survey_any(struct sandbox *sandbox, const struct world *ready,
+                                   uint32_t any);
+
+/* Adds a warning if loss_survey_any() cannot try all combinations. */
+void loss_warn_of_sample(const struct cluster *cluster, uint32_t any, struct verdict *verdict);
+
+/* Appends "losing HV03 leaves sql07 without memory". */
+void loss_describe(const struct cluster *cluster, const struct loss *loss, struct text *text);
+
+#endif

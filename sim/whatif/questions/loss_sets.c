@@ -1,0 +1,204 @@
+#include "sim/whatif/questions/loss_sets.h"
+#include "model/placement/fault_domain.h"
+#include "model/state/node_set.h"
+#include "sim/scenario/language/quantity.h"
+#include "sim/whatif/questions/capacity.h"
+#include <stdio.h>
+#include <string.h>
+
+/* The time for one combination grows with the number of VMs; this bounds their product. */
+enum { COMBINATIONS_TIMES_VMS = 1000000, PIECE_SIZE = 2048 };
+
+uint64_t loss_sets_combinations(uint32_t hosts, uint32_t chosen) {
+  uint64_t row[NODES_MAX + 1] = {1}; /* of Pascal's triangle */
+  assert(hosts <= NODES_MAX);
+  for (uint32_t n = 1; n <= hosts; n++)
+    for (uint32_t k = n; k > 0; k--)
+      row[k] += row[k - 1];
+  return chosen <= hosts ? row[chosen] : 0;
+}
+
+static uint32_t list_nodes(const struct cluster *cluster, bool fullest_first,
+                           uint32_t nodes[NODES_MAX]) {
+  uint32_t count = 0;
+  for (uint64_t rest = capacity_nodes(cluster); rest != 0; rest &= rest - 1) {
+    uint32_t node = node_set_first(rest), place = count++;
+    uint64_t used = cluster_host(cluster, node)->memory_used;
+    for (;
+         fullest_first && place > 0 && cluster_host(cluster, nodes[place - 1])->memory_used < used;
+         place--)
+      nodes[place] = nodes[place - 1];
+    nodes[place] = node;
+  }
+  return count;
+}
+
+/* Enumerates in colexicographic order, in which all combinations of the first nodes come first. */
+void loss_sets_any(struct loss_sets *sets, const struct cluster *cluster, uint32_t any) {
+  uint32_t nodes[NODES_MAX] = {0}, chosen[NODES_MAX] = {0};
+  uint64_t most = COMBINATIONS_TIMES_VMS / (cluster->count[OBJECT_VM] + 1);
+  most = most < LOSS_SETS_MAX ? most : LOSS_SETS_MAX;
+  sets->any = any;
+  sets->combinations = loss_sets_combinations(node_set_count(capacity_nodes(cluster)), any);
+  sets->count = (size_t)(sets->combinations < most ? sets->combinations : most);
+  (void)list_nodes(cluster, sets->count < sets->combinations, nodes);
+  for (uint32_t i = 0; i < any && i < NODES_MAX; i++)
+    chosen[i] = i;
+  for (size_t set = 0; set < sets->count; set++) {
+    uint32_t i = 0;
+    sets->hosts[set] = 0;
+    for (uint32_t k = 0; k < any; k++)
+      sets->hosts[set] |= node_set_of(nodes[chosen[k]]);
+    for (; i + 1 < any && chosen[i] + 1 == chosen[i + 1]; i++)
+      chosen[i] = i;
+    chosen[i]++;
+  }
+}
+
+void loss_sets_label(const struct cluster *cluster, uint64_t hosts, struct text *text) {
+  for (uint64_t rest = hosts; rest != 0; rest &= rest - 1)
+    text_format(text, "%s%s", rest == hosts ? "" : "+",
+                cluster_name(cluster, OBJECT_NODE, node_set_first(rest)));
+}
+
+/* --- named hosts and fault domains --- */
+
+struct parser {
+  const struct cluster *cluster;
+  struct text label; /* of the current set */
+  char *error;
+  size_t size;
+};
+
+static uint64_t nodes_in(const struct cluster *cluster, uint32_t domain) {
+  uint64_t nodes = 0;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    for (uint32_t in = cluster_node(cluster, i)->fault_domain; in != CLUSTER_NONE;
+         in = cluster_fault_domain(cluster, in)->parent)
+      nodes |= in == domain ? node_set_of(i) : 0;
+  return nodes;
+}
+
+static uint64_t find_domain(struct parser *parser, const char *word, enum fault_domain_type type,
+                            const char *name) {
+  const struct cluster *cluster = parser->cluster;
+  struct string_list known = {0};
+  uint32_t domain = cluster_find(cluster, OBJECT_FAULT_DOMAIN, name);
+  if (domain != CLUSTER_NONE && cluster_fault_domain(cluster, domain)->type == type) {
+    text_format(&parser->label, "%s %s", word, cluster_name(cluster, OBJECT_FAULT_DOMAIN, domain));
+    (void)snprintf(parser->error, parser->size, "--lose: the %s '%s' has no nodes", word, name);
+    return nodes_in(cluster, domain);
+  }
+  for (uint32_t i = 0; i < cluster->count[OBJECT_FAULT_DOMAIN]; i++)
+    if (!cluster_fault_domain(cluster, i)->deleted &&
+        cluster_fault_domain(cluster, i)->type == type)
+      string_list_add(&known, cluster_name(cluster, OBJECT_FAULT_DOMAIN, i));
+  struct text hint = {0};
+  text_add(&hint, known.items.used > 0 ? "the cluster has "
+                                       : "define it with New-ClusterFaultDomain in a scenario, or "
+                                         "name its hosts as in HV01+HV02");
+  wording_names(&hint, &known, 8);
+  (void)snprintf(parser->error, parser->size, "--lose: there is no %s '%s'; %s", word, name,
+                 text_get(&hint));
+  text_free(&hint);
+  string_list_free(&known);
+  return 0;
+}
+
+/* Returns the hosts of "NAME" or "site:NAME", or 0 with an error. */
+static uint64_t find_part(struct parser *parser, char *part) {
+  uint32_t node = cluster_find(parser->cluster, OBJECT_NODE, part);
+  char *colon = strchr(part, ':');
+  if (node != CLUSTER_NONE) {
+    text_add(&parser->label, cluster_name(parser->cluster, OBJECT_NODE, node));
+    return node_set_of(node);
+  }
+  (void)snprintf(parser->error, parser->size, "--lose: there is no host '%s'%s", part,
+                 colon == NULL ? ""
+                               : "; expected site:NAME, rack:NAME, chassis:NAME, or any:N alone");
+  if (colon == NULL)
+    return 0;
+  *colon = '\0';
+  enum fault_domain_type type = fault_domain_type_by_name(part);
+  bool is_domain = type != FAULT_DOMAIN_NODE && type != FAULT_DOMAIN_TYPE_COUNT;
+  return is_domain ? find_domain(parser, part, type, colon + 1) : 0;
+}
+
+/* Returns the hosts of "A+B", or 0 with an error.  A name may itself contain "+". */
+static uint64_t find_set(struct parser *parser, const char *text) {
+  char part[PIECE_SIZE];
+  uint64_t hosts = 0;
+  for (bool more = true; more;) {
+    size_t length = strcspn(text, "+");
+    for (size_t end = length; text[end] != '\0';) {
+      end += 1 + strcspn(text + end + 1, "+");
+      (void)snprintf(part, sizeof part, "%.*s", (int)end, text);
+      length = cluster_find(parser->cluster, OBJECT_NODE, part) != CLUSTER_NONE ? end : length;
+    }
+    (void)snprintf(part, sizeof part, "%.*s", (int)length, text);
+    text_add(&parser->label, hosts == 0 ? "" : "+");
+    uint64_t found = find_part(parser, part);
+    if (found != 0 && (found & ~hosts) == 0)
+      (void)snprintf(parser->error, parser->size, "--lose: '%.*s' is given twice", (int)length,
+                     text);
+    if ((found & ~hosts) == 0)
+      return 0;
+    hosts |= found;
+    more = text[length] == '+';
+    text += length + more;
+  }
+  return hosts;
+}
+
+static bool parse_list(struct loss_sets *sets, struct parser *parser, const char *list,
+                       struct string_list *labels) {
+  char piece[PIECE_SIZE];
+  while (*list != '\0') {
+    size_t length = strcspn(list, ",");
+    (void)snprintf(piece, sizeof piece, "%.*s", (int)length, list);
+    list += length + (list[length] == ',');
+    text_clear(&parser->label);
+    uint64_t hosts = find_set(parser, piece);
+    if (hosts == 0)
+      return false;
+    for (size_t i = 0; i < sets->count; i++)
+      if (sets->hosts[i] == hosts) {
+        (void)snprintf(parser->error, parser->size, "--lose: '%s' is given twice", piece);
+        return false;
+      }
+    if (sets->count == LOSS_SETS_MAX) {
+      (void)snprintf(parser->error, parser->size, "--lose: at most %d losses", LOSS_SETS_MAX);
+      return false;
+    }
+    sets->hosts[sets->count++] = hosts;
+    string_list_add(labels, text_get(&parser->label));
+  }
+  sets->combinations = sets->count;
+  return true;
+}
+
+bool loss_sets_parse(struct loss_sets *sets, const struct cluster *cluster, const char *text,
+                     struct string_list *labels, char *error, size_t size) {
+  struct parser parser = {.cluster = cluster, .error = error, .size = size};
+  uint32_t nodes = node_set_count(capacity_nodes(cluster));
+  uint64_t any = strcmp(text, "each") == 0;
+  bool ok = true;
+  sets->any = 0;
+  sets->count = 0;
+  if (strncmp(text, "any:", 4) == 0 && cluster_find(cluster, OBJECT_NODE, text) == CLUSTER_NONE &&
+      (!quantity_parse(text + 4, QUANTITY_COUNT, &any) || any == 0 || any > nodes)) {
+    (void)snprintf(error, size, "--lose: '%s': expected any:1 to any:%u", text, nodes);
+    return false;
+  }
+  if (any > 0)
+    loss_sets_any(sets, cluster, (uint32_t)any);
+  else
+    ok = parse_list(sets, &parser, text, labels);
+  for (size_t i = 0; any > 0 && i < sets->count; i++) {
+    text_clear(&parser.label);
+    loss_sets_label(cluster, sets->hosts[i], &parser.label);
+    string_list_add(labels, text_get(&parser.label));
+  }
+  text_free(&parser.label);
+  return ok;
+}

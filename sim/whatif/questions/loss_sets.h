@@ -1,0 +1,31 @@
+#ifndef SIM_WHATIF_QUESTIONS_LOSS_SETS_H
+#define SIM_WHATIF_QUESTIONS_LOSS_SETS_H
+/* The sets of hosts that a question lets fail at the same time. */
+#include "model/state/cluster.h"
+#include "sim/text/string_list.h"
+
+enum { LOSS_SETS_MAX = 2016 }; /* all pairs of 64 hosts */
+
+struct loss_sets {
+  uint32_t any;          /* they are combinations of this many hosts; 0 if they were named */
+  uint64_t combinations; /* how many there are; more than `count` if not all can be simulated */
+  size_t count;
+  uint64_t hosts[LOSS_SETS_MAX];
+};
+
+/* Selects the combinations of `any` nodes.  If there are too many, selects those of the nodes whose
+ * VMs use the most memory. */
+void loss_sets_any(struct loss_sets *sets, const struct cluster *cluster, uint32_t any);
+
+/* Parses the value of --lose, and adds a name for each set to `labels`.  Returns false and sets
+ * `error` if it is invalid. */
+bool loss_sets_parse(struct loss_sets *sets, const struct cluster *cluster, const char *text,
+                     struct string_list *labels, char *error, size_t size);
+
+/* The number of ways to choose `chosen` of at most 64 hosts. */
+uint64_t loss_sets_combinations(uint32_t hosts, uint32_t chosen);
+
+/* Appends "HV01+HV02". */
+void loss_sets_label(const struct cluster *cluster, uint64_t hosts, struct text *text);
+
+#endif

@@ -1,0 +1,398 @@
+/* The verdict of --lose.  Consecutive arms with the same hosts form a variant of the cluster, and
+ * each variant gets a sentence. */
+#include "model/hardware/hardware.h"
+#include "model/hardware/vm_memory.h"
+#include "model/state/node_set.h"
+#include "sim/scenario/language/words.h"
+#include "sim/whatif/chart.h"
+#include "sim/whatif/questions/capacity.h"
+#include "sim/whatif/questions/inquiry.h"
+#include "sim/whatif/questions/loss_charts.h"
+#include "sim/whatif/questions/remedy.h"
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { NAMES_IN_CELL = 3, NAMES_IN_LINE = 8, ROWS_CHARTED = 64 };
+
+struct loss_row {
+  struct loss loss;
+  char label[2 * NAME_BYTES_MAX];
+  struct capacity left;        /* with the demand of the stranded VMs */
+  struct text restarted, down; /* cells of the table */
+};
+
+struct variant {
+  struct inquiry *inquiry;
+  bool compared; /* the study has arms with other hosts than the cluster's */
+  struct world *ready;
+  struct loss_sets sets;
+  struct loss_row rows[LOSS_SETS_MAX];
+  size_t failures, without_quorum, without_memory;
+  uint64_t longest;
+  struct string_list exempt, shrunk;
+};
+
+/* --- reading the arms --- */
+
+/* Returns 0 if the trial does anything but let hosts crash. */
+static uint64_t hosts_of(const struct study *study, size_t arm, const struct cluster *cluster) {
+  struct study_part trial = study->arms[arm].trial;
+  uint64_t hosts = 0;
+  for (size_t i = trial.first; i < trial.first + trial.count; i++) {
+    struct words words;
+    if (study_is_setting(study->file.commands[i].text))
+      continue;
+    bool is_crash = words_begin(study->file.commands[i].text, "fault", &words) &&
+                    words.count == 6 && words_is(&words, 1, "host") &&
+                    words_is(&words, 3, "crash") && words_is(&words, 5, LOSS_DELAY_TEXT);
+    uint32_t node =
+        is_crash ? cluster_find(cluster, OBJECT_NODE, words.word[2].text) : CLUSTER_NONE;
+    if (node == CLUSTER_NONE)
+      return 0;
+    hosts |= node_set_of(node);
+  }
+  return hosts;
+}
+
+/* "17 hosts, site Paris lost" becomes "site Paris". */
+static void take_label(const char *name, bool compared, struct loss_row *row) {
+  const char *comma = compared ? strstr(name, ", ") : NULL;
+  name = comma != NULL ? comma + 2 : name;
+  size_t length = strlen(name), suffix = strlen(" lost");
+  if (length > suffix && strcmp(name + length - suffix, " lost") == 0)
+    length -= suffix;
+  length = length < sizeof row->label ? length : sizeof row->label - 1;
+  memcpy(row->label, name, length);
+  row->label[length] = '\0';
+}
+
+/* --- one loss --- */
+
+static void note_shrunk(struct variant *variant, uint32_t vm) {
+  const struct cluster *before = world_cluster(variant->ready);
+  uint64_t had = cluster_vm(before, vm)->memory;
+  uint64_t has = cluster_vm(world_cluster(variant->inquiry->sandbox.world), vm)->memory;
+  struct text item = {0};
+  if (has >= had)
+    return;
+  text_format(&item, "%s (starts with %s, and gets %s instead of %s)",
+              cluster_name(before, OBJECT_VM, vm), wording_size(vm_memory_startup(before, vm)).text,
+              wording_size(has).text, wording_size(had).text);
+  wording_add_once(&variant->shrunk, text_get(&item));
+  text_free(&item);
+}
+
+static void name_vms(struct variant *variant, struct loss_row *row) {
+  const struct sandbox *sandbox = &variant->inquiry->sandbox;
+  const struct cluster *after = world_cluster(sandbox->world);
+  struct string_list restarted = {0}, stranded = {0}, exempt = {0};
+  for (uint32_t i = 0; i < after->count[OBJECT_VM]; i++) {
+    unsigned obstacle = loss_obstacle(sandbox, i);
+    const char *name = cluster_name(after, OBJECT_VM, i);
+    if (obstacle != OBSTACLE_NONE)
+      string_list_add(loss_is_exempt(obstacle) ? &exempt : &stranded, name);
+    if (loss_is_exempt(obstacle))
+      wording_add_once(&variant->exempt, name);
+    else if (obstacle != OBSTACLE_NONE)
+      row->left.virtual_processors += hardware_number(after, hardware_of_vm(i), HW_VM_PROCESSORS);
+    if (obstacle == OBSTACLE_NONE && sandbox->downtime[i] > 0) {
+      string_list_add(&restarted, name);
+      note_shrunk(variant, i);
+    }
+  }
+  if (row->loss.restarted == 0 || row->loss.restarted > NAMES_IN_CELL)
+    text_add(&row->restarted, wording_count(row->loss.restarted, "VM").text);
+  else
+    wording_names(&row->restarted, &restarted, NAMES_IN_CELL);
+  wording_names(&row->down, &stranded, NAMES_IN_CELL);
+  if (row->loss.obstacle != OBSTACLE_NONE)
+    text_format(&row->down, "%s(%s)", row->down.used > 0 ? " " : "",
+                obstacle_text(row->loss.obstacle));
+  text_add(&row->down, row->down.used > 0 && row->loss.exempt > 0 ? "; " : "");
+  wording_names(&row->down, &exempt, NAMES_IN_CELL);
+  text_add(&row->down, row->loss.exempt > 0 ? " (no failover)" : row->down.used == 0 ? "-" : "");
+  string_list_free(&restarted);
+  string_list_free(&stranded);
+  string_list_free(&exempt);
+}
+
+static void simulate(struct variant *variant, uint64_t hosts, struct loss_row *row) {
+  struct sandbox *sandbox = &variant->inquiry->sandbox;
+  row->loss = loss_simulate(sandbox, variant->ready, hosts);
+  if (sandbox->failed)
+    return;
+  row->left = capacity_of(world_cluster(sandbox->world),
+                          capacity_nodes(world_cluster(variant->ready)) & ~hosts);
+  row->left.used += row->loss.stranded_memory;
+  name_vms(variant, row);
+  variant->failures += row->loss.obstacle != OBSTACLE_NONE;
+  variant->without_quorum += row->loss.quorum_lost;
+  variant->without_memory += row->loss.obstacle == OBSTACLE_MEMORY;
+  variant->longest = row->loss.longest > variant->longest ? row->loss.longest : variant->longest;
+}
+
+/* Lost quorum first, then stranded VMs, otherwise in the order of the arms. */
+static void sort_rows(struct variant *variant) {
+  for (size_t i = 1; i < variant->sets.count; i++) {
+    struct loss_row row = variant->rows[i];
+    size_t place = i;
+    for (; place > 0; place--) {
+      const struct loss *above = &variant->rows[place - 1].loss;
+      if (above->quorum_lost + (above->obstacle != OBSTACLE_NONE) >=
+          row.loss.quorum_lost + (row.loss.obstacle != OBSTACLE_NONE))
+        break;
+      variant->rows[place] = variant->rows[place - 1];
+    }
+    variant->rows[place] = row;
+  }
+}
+
+/* --- the headline --- */
+
+static void say_losses(const struct variant *variant, size_t count, struct text *text) {
+  const struct loss_sets *sets = &variant->sets;
+  if (count == 1)
+    text_format(text, "losing %s", variant->rows[0].label);
+  else if (sets->any == 1 && count == sets->count)
+    text_format(text, "losing any one of the %zu hosts", count);
+  else if (sets->any == 1)
+    text_format(text, "losing any of %zu of the %zu hosts", count, sets->count);
+  else if (sets->any > 1)
+    text_format(text, "losing any of %zu of the %zu %scombinations of %" PRIu32 " hosts", count,
+                sets->count, sets->count < sets->combinations ? "tried " : "", sets->any);
+  else
+    text_format(text, "each of %zu of the %zu losses", count, sets->count);
+}
+
+static void say_failures(const struct variant *variant, struct text *text) {
+  const struct loss *first = &variant->rows[0].loss;
+  size_t others = variant->failures - variant->without_quorum;
+  if (variant->sets.any > 0)
+    text_format(text, "Not N+%" PRIu32 ": ", variant->sets.any);
+  else
+    text_add(text, "Not survived: ");
+  if (variant->without_quorum > 0) {
+    say_losses(variant, variant->without_quorum, text);
+    text_add(text, " ends quorum, so the cluster stops");
+    if (others > 0)
+      text_format(text, "; %zu more %s a VM down", others, others == 1 ? "leaves" : "leave");
+    text_add(text, ".");
+    return;
+  }
+  say_losses(variant, others, text);
+  text_format(text, " leaves %s",
+              others > 1 ? "a VM"
+              : first->stranded > 1
+                  ? wording_count(first->stranded, "VM").text
+                  : cluster_name(world_cluster(variant->ready), OBJECT_VM, first->largest));
+  if (variant->without_memory == others)
+    text_add(text, " without memory.");
+  else if (others == 1)
+    text_format(text, " down: %s.", obstacle_text(first->obstacle));
+  else
+    text_add(text, " down.");
+}
+
+static void say_survival(const struct variant *variant, struct text *text) {
+  const struct loss_sets *sets = &variant->sets;
+  if (sets->count < sets->combinations)
+    text_format(text, "N+%" PRIu32 " is not proven: after each of the %zu combinations tried, ",
+                sets->any, sets->count);
+  else if (sets->any == 1)
+    text_add(text, "N+1: whichever host is lost, ");
+  else if (sets->any > 1)
+    text_format(text, "N+%" PRIu32 ": whichever %" PRIu32 " hosts are lost, ", sets->any,
+                sets->any);
+  else if (sets->count == 1)
+    text_format(text, "Survived: after the loss of %s, ", variant->rows[0].label);
+  else
+    text_format(text, "Survived: after each of the %zu losses, ", sets->count);
+  if (variant->longest > 0)
+    text_format(text, "every %sVM runs again within %s",
+                variant->exempt.items.used > 0 ? "highly available " : "",
+                wording_duration(variant->longest).text);
+  else
+    text_add(text, "no VM fails over");
+  text_add(text, variant->shrunk.items.used > 0 ? ", but not with all of its memory." : ".");
+}
+
+static void warn(struct verdict *verdict, const char *before, const struct string_list *names) {
+  struct text line = {0};
+  if (names->items.used == 0)
+    return;
+  text_add(&line, before);
+  wording_names(&line, names, NAMES_IN_LINE);
+  text_add(&line, ".");
+  wording_add_once(&verdict->warnings, text_get(&line));
+  text_free(&line);
+}
+
+static void say_verdict(const struct variant *variant, uint32_t hosts) {
+  struct verdict *verdict = variant->inquiry->verdict;
+  const struct loss_sets *sets = &variant->sets;
+  struct text *text = verdict_sentence(verdict);
+  if (variant->compared)
+    text_format(text, "With %s: ", wording_count(hosts, "host").text);
+  if (variant->failures > 0)
+    say_failures(variant, text);
+  else
+    say_survival(variant, text);
+  verdict->negative =
+      verdict->negative || variant->failures > 0 || sets->count < sets->combinations;
+  if (sets->any > 0)
+    loss_warn_of_sample(world_cluster(variant->ready), sets->any, verdict);
+  warn(verdict, "No failover (not clustered, or No Auto Start), so down with their host: ",
+       &variant->exempt);
+  warn(verdict, "Restarted with less memory than before (Dynamic Memory): ", &variant->shrunk);
+}
+
+/* --- table, charts and advice --- */
+
+static void fill_table(const struct variant *variant, uint32_t hosts) {
+  struct verdict *verdict = variant->inquiry->verdict;
+  bool ratio = capacity_has_processors(world_cluster(variant->inquiry->base));
+  struct text header = {0};
+  text_format(&header, "%slost|restarted|down for|memory needed%s|stays down",
+              variant->compared ? "hosts|" : "", ratio ? "|virtual:logical processors" : "");
+  verdict_columns(verdict, text_get(&header));
+  text_free(&header);
+  for (size_t i = 0; i < variant->sets.count; i++) {
+    const struct loss_row *row = &variant->rows[i];
+    if (variant->compared)
+      verdict_add(&verdict->cells, "%" PRIu32, hosts);
+    string_list_add(&verdict->cells, row->label);
+    string_list_add(&verdict->cells, text_get(&row->restarted));
+    string_list_add(&verdict->cells,
+                    row->loss.restarted > 0 ? wording_duration(row->loss.longest).text : "-");
+    string_list_add(&verdict->cells, capacity_load(row->left).text);
+    if (ratio)
+      string_list_add(&verdict->cells, capacity_ratio(row->left).text);
+    string_list_add(&verdict->cells, text_get(&row->down));
+  }
+}
+
+static void draw_charts(struct variant *variant, uint32_t hosts) {
+  struct text *charts = &variant->inquiry->verdict->charts, title = {0};
+  const struct loss_row *worst = &variant->rows[0];
+  for (size_t i = 1; variant->failures == 0 && i < variant->sets.count; i++)
+    if ((double)variant->rows[i].left.used * (double)worst->left.memory >
+        (double)worst->left.used * (double)variant->rows[i].left.memory)
+      worst = &variant->rows[i];
+  loss_chart_memory(&variant->inquiry->sandbox, variant->ready, worst->loss.hosts, worst->label,
+                    charts);
+  if (variant->sets.count == 1)
+    return;
+  text_format(&title, "VMs affected by each loss, with %s", wording_count(hosts, "host").text);
+  chart_begin(charts, text_get(&title),
+              variant->sets.count > ROWS_CHARTED ? "The first rows of the table." : "", "VMs");
+  for (size_t i = 0; i < variant->sets.count && i < ROWS_CHARTED; i++) {
+    const struct loss_row *row = &variant->rows[i];
+    uint32_t down = row->loss.stranded + row->loss.exempt;
+    chart_bar(charts, row->label, (struct chart_series){"restarted", CHART_BLUE}, 0,
+              row->loss.restarted);
+    if (down == 0)
+      continue;
+    chart_bar(charts, row->label, (struct chart_series){"stays down", CHART_RED},
+              row->loss.restarted, row->loss.restarted + down);
+    chart_label(charts, row->label,
+                row->loss.quorum_lost ? "quorum is lost"
+                : down == 1 && row->loss.stranded == 1
+                    ? cluster_name(world_cluster(variant->ready), OBJECT_VM, row->loss.largest)
+                    : wording_count(down, "VM").text);
+  }
+  chart_end(charts);
+  text_free(&title);
+}
+
+static void advise(const struct variant *variant, bool changed, uint32_t hosts) {
+  struct inquiry *inquiry = variant->inquiry;
+  if (variant->failures == 0 || inquiry->verdict->advice.items.used > 0)
+    return;
+  if (variant->compared)
+    verdict_add(&inquiry->verdict->advice, "This advice is for %s.",
+                wording_count(hosts, "host").text);
+  remedy_advise(&(struct remedy_case){&inquiry->sandbox, changed ? variant->ready : inquiry->base,
+                                      changed ? "" : text_get(&inquiry->preparation),
+                                      &variant->sets},
+                inquiry->verdict);
+}
+
+/* --- variants --- */
+
+static bool has_layout(const struct study *study, size_t arm, const struct text *layout) {
+  struct text own = {0};
+  inquiry_commands(study, study->arms[arm].layout, &own);
+  bool same = strcmp(text_get(&own), text_get(layout)) == 0;
+  text_free(&own);
+  return same;
+}
+
+/* Simulates the arms from `*arm` on that have the layout, and advances `*arm`. */
+static bool simulate_arms(struct variant *variant, const struct text *layout, size_t *arm) {
+  const struct study *study = variant->inquiry->study;
+  const struct cluster *cluster = world_cluster(variant->ready);
+  struct loss_sets *sets = &variant->sets;
+  sets->any = study->lost_together;
+  for (; *arm < study->arm_count && has_layout(study, *arm, layout); ++*arm) {
+    uint64_t hosts = hosts_of(study, *arm, cluster);
+    if (hosts == 0 || sets->count == LOSS_SETS_MAX ||
+        (sets->any > 0 && node_set_count(hosts) != sets->any))
+      return false;
+    struct loss_row *row = &variant->rows[sets->count];
+    sets->hosts[sets->count++] = hosts;
+    take_label(study->arms[*arm].name, variant->compared, row);
+    simulate(variant, hosts, row);
+  }
+  sets->combinations =
+      sets->any > 0 ? loss_sets_combinations(node_set_count(capacity_nodes(cluster)), sets->any)
+                    : sets->count;
+  return !variant->inquiry->sandbox.failed;
+}
+
+static bool judge_variant(struct inquiry *inquiry, bool compared, size_t *arm) {
+  struct variant *variant = calloc(1, sizeof *variant);
+  struct text layout = {0};
+  if (variant == NULL)
+    return sandbox_fail(&inquiry->sandbox, "out of memory");
+  inquiry_commands(inquiry->study, inquiry->study->arms[*arm].layout, &layout);
+  variant->inquiry = inquiry;
+  variant->compared = compared;
+  variant->ready = inquiry_prepare(inquiry, text_get(&layout));
+  bool ok = variant->ready != NULL && simulate_arms(variant, &layout, arm);
+  if (ok) {
+    uint32_t hosts = node_set_count(capacity_nodes(world_cluster(variant->ready)));
+    sort_rows(variant);
+    say_verdict(variant, hosts);
+    fill_table(variant, hosts);
+    draw_charts(variant, hosts);
+    advise(variant, layout.used > 0, hosts);
+  }
+  for (size_t i = 0; i < variant->sets.count; i++) {
+    text_free(&variant->rows[i].restarted);
+    text_free(&variant->rows[i].down);
+  }
+  string_list_free(&variant->exempt);
+  string_list_free(&variant->shrunk);
+  world_destroy(variant->ready);
+  free(variant);
+  text_free(&layout);
+  return ok;
+}
+
+bool inquiry_losses(struct inquiry *inquiry) {
+  const struct study *study = inquiry->study;
+  bool compared = false, ok = study->horizon == LOSS_HORIZON && study->operator_after == 0;
+  if (study->lost_together > 1)
+    text_format(&inquiry->verdict->question,
+                "Does the cluster survive the loss of any %" PRIu32 " hosts at once?",
+                study->lost_together);
+  else
+    text_format(&inquiry->verdict->question, "Does the cluster survive the loss of %s?",
+                study->lost_together == 1 ? "any one host" : "these hosts");
+  for (size_t arm = 0; arm < study->arm_count; arm++)
+    compared = compared || study->arms[arm].layout.count > 0;
+  for (size_t arm = 0; ok && arm < study->arm_count;)
+    ok = judge_variant(inquiry, compared, &arm);
+  return ok;
+}

@@ -1,0 +1,64 @@
+#include "sim/whatif/questions/obstacle.h"
+#include "model/machines/migration_cause.h"
+#include "model/placement/anti_affinity.h"
+#include "model/placement/placement.h"
+#include "model/state/node_set.h"
+
+unsigned obstacle_of_role(const struct cluster *cluster, uint32_t vm, uint32_t node) {
+  uint32_t group = cluster_vm(cluster, vm)->group;
+  if (group == CLUSTER_NONE)
+    return OBSTACLE_NOT_CLUSTERED;
+  if (!placement_possible(cluster, group, node))
+    return OBSTACLE_OWNERS;
+  return node_set_has(anti_affinity_forbidden(cluster, group), node) ? OBSTACLE_AFFINITY
+                                                                     : OBSTACLE_NONE;
+}
+
+unsigned obstacle_at_node(const struct cluster *cluster, uint32_t vm, uint32_t node,
+                          enum move_kind kind) {
+  const struct move_plan plan = {.vm = vm, .destination = node, .kind = kind};
+  unsigned obstacle = obstacle_of_role(cluster, vm, node);
+  for (struct incompatibility found = {0};
+       (obstacle == OBSTACLE_NONE || obstacle == OBSTACLE_MEMORY) &&
+       compatibility_next(cluster, &plan, &found);)
+    obstacle = found.cause;
+  return obstacle;
+}
+
+unsigned obstacle_everywhere(const struct cluster *cluster, uint32_t vm, enum move_kind kind) {
+  unsigned result = OBSTACLE_NO_NODE;
+  for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++) {
+    if (cluster_node(cluster, node)->state != NODE_UP ||
+        (kind == MOVE_KIND_LIVE && node == cluster_vm(cluster, vm)->host))
+      continue;
+    unsigned obstacle = obstacle_at_node(cluster, vm, node, kind);
+    if (obstacle == OBSTACLE_NONE)
+      return OBSTACLE_POLICY;
+    if (result == OBSTACLE_NO_NODE || obstacle == OBSTACLE_MEMORY)
+      result = obstacle;
+  }
+  return result;
+}
+
+const char *obstacle_text(unsigned obstacle) {
+  switch (obstacle) {
+  case OBSTACLE_MEMORY:
+    return "not enough memory";
+  case OBSTACLE_OWNERS:
+    return "the target host is not a possible owner";
+  case OBSTACLE_AFFINITY:
+    return "an affinity rule or enforced anti-affinity forbids the target host";
+  case OBSTACLE_NO_NODE:
+    return "no other node is up";
+  case OBSTACLE_QUORUM:
+    return "quorum is lost";
+  case OBSTACLE_POLICY:
+    return "a node could take it by now, but the cluster does not try again";
+  case OBSTACLE_NOT_CLUSTERED:
+    return "not clustered";
+  case OBSTACLE_NO_AUTO_START:
+    return "its priority is No Auto Start";
+  default:
+    return migration_cause_text((uint8_t)obstacle);
+  }
+}

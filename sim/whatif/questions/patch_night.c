@@ -1,0 +1,148 @@
+#include "sim/whatif/questions/patch_night.h"
+#include "model/groups/group.h"
+#include "model/state/node_set.h"
+#include "sim/scenario/language/words.h"
+#include "sim/whatif/questions/obstacle.h"
+#include "sim/whatif/wording.h"
+#include <stdio.h>
+#include <string.h>
+
+void patch_night_write(const struct cluster *cluster, uint64_t nodes, const char *reboot,
+                       const char *resync, struct text *commands) {
+  for (; nodes != 0; nodes &= nodes - 1) {
+    struct name_phrase name =
+        wording_argument(cluster_name(cluster, OBJECT_NODE, node_set_first(nodes)));
+    text_format(commands,
+                "Suspend-ClusterNode -Name %s -Drain -Wait\nreboot %s for=%s\n"
+                "Resume-ClusterNode -Name %s -Failback Immediate\nawait quiet within 12h\n",
+                name.text, name.text, reboot, name.text);
+    if (resync != NULL)
+      text_format(commands, "advance %s\n", resync);
+  }
+}
+
+static void look_at_drain(const struct cluster *cluster, uint32_t node, struct patch_night *night) {
+  struct patched_node *patched = &night->nodes[night->node_count - 1];
+  for (uint32_t i = cluster->core_groups; i < cluster->count[OBJECT_GROUP]; i++) {
+    if (cluster_group(cluster, i)->deleted || cluster_group(cluster, i)->owner != node)
+      continue;
+    uint32_t vm = group_machine(cluster, i);
+    unsigned obstacle =
+        vm == CLUSTER_NONE ? OBSTACLE_POLICY : obstacle_everywhere(cluster, vm, MOVE_KIND_LIVE);
+    bool is_over = obstacle == OBSTACLE_POLICY;
+    if (is_over && vm != CLUSTER_NONE && cluster_vm(cluster, vm)->migration.cause != 0)
+      obstacle = cluster_vm(cluster, vm)->migration.cause;
+    if (night->obstacle == OBSTACLE_NONE || night->obstacle == OBSTACLE_POLICY ||
+        (night->obstacle == OBSTACLE_MEMORY && obstacle != OBSTACLE_POLICY))
+      night->obstacle = obstacle;
+    wording_add_once(is_over ? &night->delayed : &night->stuck,
+                     cluster_name(cluster, OBJECT_GROUP, i));
+    patched->drain_failed = true;
+  }
+  if (patched->drain_failed) {
+    night->failed_drains++;
+    string_list_add(&night->undrained, patched->name);
+  }
+}
+
+static enum patch_phase phase_of(const struct words *words) {
+  return words_is(words, 0, "Suspend-ClusterNode")                                 ? PATCH_DRAIN
+         : words_is(words, 0, "reboot")                                            ? PATCH_RESTART
+         : words_is(words, 0, "advance")                                           ? PATCH_RESYNC
+         : words_is(words, 0, "Resume-ClusterNode") || words_is(words, 0, "await") ? PATCH_FAILBACK
+                                                                                   : PATCH_PHASES;
+}
+
+static bool run_step(struct sandbox *sandbox, const char *line, struct patch_night *night) {
+  struct words words;
+  size_t column = 0;
+  uint32_t node = CLUSTER_NONE;
+  enum patch_phase phase =
+      words_split(line, &words, &column) == NULL ? phase_of(&words) : PATCH_PHASES;
+  if (phase == PATCH_DRAIN) {
+    if (words_is(&words, 1, "-Name") && words.count > 2)
+      node = cluster_find(world_cluster(sandbox->world), OBJECT_NODE, words.word[2].text);
+    if (node == CLUSTER_NONE || night->node_count == NODES_MAX)
+      return false;
+    (void)snprintf(night->nodes[night->node_count++].name, NAME_BYTES_MAX, "%s",
+                   cluster_name(world_cluster(sandbox->world), OBJECT_NODE, node));
+  }
+  if (phase == PATCH_PHASES || night->node_count == 0)
+    return false;
+  uint64_t began = world_now(sandbox->world), drained = sandbox->watch.outcome.drained;
+  (void)sandbox_run(sandbox, line); /* as in a trial, the procedure continues after a refusal */
+  uint64_t *lasted = night->nodes[night->node_count - 1].lasted;
+  uint64_t all = world_now(sandbox->world) - began;
+  uint64_t forced = phase == PATCH_RESTART ? sandbox->watch.outcome.drained - drained : 0;
+  forced = forced < all ? forced : all;
+  lasted[PATCH_DRAIN] += forced;
+  lasted[phase] += all - forced;
+  if (phase == PATCH_DRAIN)
+    look_at_drain(world_cluster(sandbox->world), node, night);
+  return !sandbox->failed;
+}
+
+static void look_at_vms(const struct sandbox *sandbox, struct patch_night *night) {
+  const struct cluster *cluster = world_cluster(sandbox->world);
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
+    const char *name = cluster_name(cluster, OBJECT_VM, i);
+    bool left_down = sandbox->watch.machines[i].unplaced;
+    if (!left_down && sandbox->downtime[i] == 0)
+      continue;
+    string_list_add(&night->down, name);
+    if (left_down)
+      string_list_add(&night->left_down, name);
+    if (cluster_vm(cluster, i)->group == CLUSTER_NONE)
+      string_list_add(&night->unclustered, name);
+    night->longest = sandbox->downtime[i] > night->longest ? sandbox->downtime[i] : night->longest;
+  }
+}
+
+bool patch_night_run(struct sandbox *sandbox, const struct world *ready, const char *commands,
+                     struct patch_night *night) {
+  struct text line = {0};
+  bool ok = sandbox_begin(sandbox, ready);
+  memset(night, 0, sizeof *night);
+  while (ok && *commands != '\0') {
+    size_t length = strcspn(commands, "\n");
+    text_clear(&line);
+    text_add_n(&line, commands, length);
+    commands += length + (commands[length] == '\n');
+    ok = run_step(sandbox, text_get(&line), night);
+  }
+  text_free(&line);
+  if (!ok || night->node_count == 0)
+    return false;
+  outage_watch_end(&sandbox->watch);
+  night->outcome = sandbox->watch.outcome;
+  night->lost_quorum = sandbox->lost_quorum;
+  look_at_vms(sandbox, night);
+  for (const char *name = NULL; (name = string_list_next(&night->delayed, name)) != NULL;)
+    wording_add_once(&night->stuck, name); /* the real causes come first */
+  return true;
+}
+
+void patch_night_free(struct patch_night *night) {
+  string_list_free(&night->undrained);
+  string_list_free(&night->stuck);
+  string_list_free(&night->delayed);
+  string_list_free(&night->down);
+  string_list_free(&night->left_down);
+  string_list_free(&night->unclustered);
+}
+
+uint64_t patch_night_migrating(const struct patch_night *night) {
+  uint64_t sum = 0;
+  for (size_t i = 0; i < night->node_count; i++)
+    sum += night->nodes[i].lasted[PATCH_DRAIN] + night->nodes[i].lasted[PATCH_FAILBACK];
+  return sum;
+}
+
+uint64_t patch_night_mean_drain(const struct patch_night *night) {
+  uint64_t sum = 0, count = 0;
+  for (size_t i = 0; i < night->node_count; i++) {
+    sum += night->nodes[i].lasted[PATCH_DRAIN];
+    count += night->nodes[i].lasted[PATCH_DRAIN] > 0;
+  }
+  return count == 0 ? 0 : sum / count;
+}

@@ -1,0 +1,48 @@
+#ifndef SIM_WHATIF_QUESTIONS_PATCH_NIGHT_H
+#define SIM_WHATIF_QUESTIONS_PATCH_NIGHT_H
+/* The procedure of --patch: its commands, and what happens to each node when they run. */
+#include "sim/text/string_list.h"
+#include "sim/whatif/questions/sandbox.h"
+
+#define PATCH_DEFAULT_REBOOT "10min"
+
+enum patch_phase { PATCH_DRAIN, PATCH_RESTART, PATCH_FAILBACK, PATCH_RESYNC, PATCH_PHASES };
+
+struct patched_node {
+  char name[NAME_BYTES_MAX];
+  uint64_t lasted[PATCH_PHASES];
+  bool drain_failed;
+};
+
+struct patch_night {
+  size_t node_count, failed_drains;
+  struct patched_node nodes[NODES_MAX];
+  struct string_list undrained; /* nodes */
+  struct string_list stuck;     /* the VMs and other roles that a drain left behind */
+  struct string_list delayed;   /* those that a node could have taken by the end of it */
+  unsigned obstacle;            /* of these: one other than memory, if there is one */
+  struct string_list down;      /* VMs with an outage other than a blackout */
+  struct string_list left_down; /* VMs that are down at the end */
+  struct string_list unclustered;
+  uint64_t longest; /* of the outages that ended */
+  bool lost_quorum;
+  struct outcome outcome;
+};
+
+/* Appends the commands for these nodes.  `resync` may be NULL. */
+void patch_night_write(const struct cluster *cluster, uint64_t nodes, const char *reboot,
+                       const char *resync, struct text *commands);
+
+/* Returns false if the sandbox fails, or the commands are not those of patch_night_write().  Free
+ * the night in both cases. */
+bool patch_night_run(struct sandbox *sandbox, const struct world *ready, const char *commands,
+                     struct patch_night *night);
+void patch_night_free(struct patch_night *night);
+
+/* The time spent on moving VMs, which is what is uncertain without calibration. */
+uint64_t patch_night_migrating(const struct patch_night *night);
+
+/* The mean over the nodes that had something to move, including forced moves at the restart. */
+uint64_t patch_night_mean_drain(const struct patch_night *night);
+
+#endif

@@ -1,0 +1,308 @@
+/* The verdict of --patch. */
+#include "sim/engine/engine.h"
+#include "sim/scenario/language/words.h"
+#include "sim/whatif/chart.h"
+#include "sim/whatif/questions/inquiry.h"
+#include "sim/whatif/questions/obstacle.h"
+#include "sim/whatif/questions/patch_night.h"
+#include "sim/whatif/questions/patch_remedy.h"
+#include "sim/whatif/wording.h"
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* Measured Hyper-V migrations took between these percentages of the time that default settings
+ * predict (docs/calibrate.md, "Accuracy"). */
+enum { MEASURED_LEAST = 80, MEASURED_MOST = 160 };
+
+enum { NODES_NAMED = 16, VMS_NAMED = 12 };
+
+struct patching {
+  struct inquiry *inquiry;
+  struct patch_night *nights; /* one per arm */
+  size_t count;
+  bool calibrated;
+};
+
+/* `wsfcsim calibrate` always writes the set-up time. */
+static bool is_calibrated(const struct inquiry *inquiry) {
+  static const uint64_t defaults[TIMING_COUNT] = {
+#define TIMING(id, name, microseconds) [TIMING_##id] = (microseconds),
+#include "sim/engine/timing.def"
+#undef TIMING
+  };
+  const struct scenario_file *file = &inquiry->study->file;
+  struct words words;
+  for (size_t i = 0; i < file->count; i++)
+    if (strstr(file->commands[i].text, "setup=") != NULL &&
+        words_begin(file->commands[i].text, "timing", &words))
+      return true;
+  return world_timing(inquiry->base, "setup") != defaults[TIMING_SETUP];
+}
+
+static uint64_t scaled(uint64_t time, uint64_t migrating, unsigned percent) {
+  return time - migrating + migrating / 100 * percent;
+}
+
+/* "49.1 min (48.3 to 51.6 min)" */
+static void say_time(const struct patching *patching, uint64_t time, uint64_t migrating,
+                     struct text *text) {
+  struct phrase least = wording_duration(scaled(time, migrating, MEASURED_LEAST));
+  struct phrase most = wording_duration(scaled(time, migrating, MEASURED_MOST));
+  size_t number = strcspn(least.text, " ");
+  text_add(text, wording_duration(time).text);
+  if (patching->calibrated || strcmp(least.text, most.text) == 0)
+    return;
+  if (strcmp(least.text + number, most.text + strcspn(most.text, " ")) == 0)
+    least.text[number] = '\0';
+  text_format(text, " (%s to %s)", least.text, most.text);
+}
+
+static const char *option_name(const struct patching *patching, size_t arm) {
+  return study_arm_label(patching->inquiry->study, arm);
+}
+
+/* --- the headline --- */
+
+static bool is_harmful(const struct patch_night *night) {
+  return night->failed_drains > 0 || night->lost_quorum || night->down.items.used > 0;
+}
+
+static bool is_worse(const struct patch_night *night, const struct patch_night *than) {
+  return night->failed_drains != than->failed_drains ? night->failed_drains > than->failed_drains
+                                                     : is_harmful(night) && !is_harmful(than);
+}
+
+static void say_harm(const struct patch_night *night, struct text *text) {
+  if (night->failed_drains > 0) {
+    if (night->failed_drains > 2)
+      text_format(text, "%zu of the %zu nodes (", night->failed_drains, night->node_count);
+    wording_names(text, &night->undrained, NODES_NAMED);
+    text_format(text, "%s cannot be drained, because of ", night->failed_drains > 2 ? ")" : "");
+    wording_names(text, &night->stuck, VMS_NAMED);
+    text_format(text, " (%s).",
+                night->obstacle == OBSTACLE_POLICY ? "a move failed"
+                                                   : obstacle_text(night->obstacle));
+  } else if (night->down.items.used > 0) {
+    wording_names(text, &night->down, VMS_NAMED);
+    text_add(text, wording_list_length(&night->down) == 1 ? " is down" : " are down");
+    if (night->left_down.items.used == 0)
+      text_format(text, " for up to %s", wording_duration(night->longest).text);
+    text_add(text,
+             night->unclustered.items.used == night->down.items.used ? " (not clustered)." : ".");
+  }
+  if (night->lost_quorum)
+    text_format(text, "%s cluster stops during a restart, for lack of quorum.",
+                night->failed_drains > 0 || night->down.items.used > 0 ? " The" : "the");
+}
+
+static void warn(struct verdict *verdict, const char *before, const struct string_list *names) {
+  struct text line = {0};
+  if (names->items.used == 0)
+    return;
+  text_add(&line, before);
+  wording_names(&line, names, VMS_NAMED);
+  text_add(&line, ".");
+  verdict_take(&verdict->warnings, &line);
+}
+
+static void say_verdict(const struct patching *patching, size_t worst, size_t fastest) {
+  struct verdict *verdict = patching->inquiry->verdict;
+  const struct patch_night *night = &patching->nights[worst];
+  struct text *text = verdict_sentence(verdict);
+  size_t harmful = 0;
+  for (size_t i = 0; i < patching->count; i++)
+    harmful += is_harmful(&patching->nights[i]);
+  if (harmful == 0) {
+    night = &patching->nights[fastest];
+    text_add(text, "Patching causes no downtime, and takes ");
+    say_time(patching, night->outcome.lasted, patch_night_migrating(night), text);
+    if (patching->count > 1)
+      text_format(text, " with the fastest option, \"%s\"", option_name(patching, fastest));
+    text_add(text, ".");
+    return;
+  }
+  verdict->negative = true;
+  text_add(text, night->down.items.used > 0 ? "Patching causes downtime" : "Patching fails");
+  if (patching->count > 1 && harmful == patching->count)
+    text_add(text, " with every option");
+  else if (patching->count > 1)
+    text_format(text, " with %zu of the %zu options", harmful, patching->count);
+  if (patching->count > 1)
+    text_format(text, ". With \"%s\"", option_name(patching, worst));
+  text_add(text, ": ");
+  say_harm(night, text);
+  if (night->failed_drains > 0)
+    verdict_add(&verdict->warnings,
+                "The simulation restarts such a node anyway, as Invoke-CauRun does only with "
+                "-ForcePauseDrainAndReboot.");
+  warn(verdict, "Still down at the end: ", &night->left_down);
+}
+
+/* --- table and charts --- */
+
+static void fill_row(const struct patching *patching, size_t arm) {
+  const struct patch_night *night = &patching->nights[arm];
+  struct string_list *cells = &patching->inquiry->verdict->cells;
+  struct text cell = {0};
+  uint64_t drain = patch_night_mean_drain(night);
+  string_list_add(cells, option_name(patching, arm));
+  say_time(patching, night->outcome.lasted, patch_night_migrating(night), &cell);
+  verdict_take(cells, &cell);
+  say_time(patching, drain, drain, &cell);
+  verdict_take(cells, &cell);
+  verdict_add(cells, "%zu of %zu", night->failed_drains, night->node_count);
+  verdict_add(cells, "%" PRIu64, night->outcome.migrations);
+  string_list_add(cells, night->outcome.worst_blackout > 0
+                             ? wording_duration(night->outcome.worst_blackout).text
+                             : "-");
+  wording_names(&cell, &night->down, 2);
+  if (night->left_down.items.used > 0)
+    text_format(&cell, ", %zu until the end", wording_list_length(&night->left_down));
+  else if (night->longest > 0)
+    text_format(&cell, ", up to %s", wording_duration(night->longest).text);
+  text_add(&cell, cell.used == 0 ? "none" : "");
+  verdict_take(cells, &cell);
+}
+
+static struct chart_series series_of(enum patch_phase phase, bool drain_failed) {
+  static const struct chart_series series[PATCH_PHASES] = {{"drain", CHART_BLUE},
+                                                           {"restart", CHART_GREY},
+                                                           {"failback", CHART_LIGHT},
+                                                           {"storage repair", CHART_ORANGE}};
+  return phase == PATCH_DRAIN && drain_failed ? (struct chart_series){"failed drain", CHART_RED}
+                                              : series[phase];
+}
+
+/* Charts use the unit that the table has for the total time, but never seconds. */
+static double unit_for(uint64_t total, const char **axis) {
+  bool hours = total >= UINT64_C(3) * 3600000000;
+  *axis = hours ? "hours" : "minutes";
+  return hours ? 3600e6 : 60e6;
+}
+
+static void draw_schedule(const struct patching *patching, size_t arm) {
+  const struct patch_night *night = &patching->nights[arm];
+  struct text *charts = &patching->inquiry->verdict->charts, title = {0};
+  const char *axis = NULL;
+  double unit = unit_for(night->outcome.lasted, &axis), at = 0;
+  text_add(&title, "Patch schedule");
+  if (patching->count > 1)
+    text_format(&title, " with \"%s\"", option_name(patching, arm));
+  text_format(&title, ": %s in total", wording_duration(night->outcome.lasted).text);
+  chart_begin(charts, text_get(&title), "", axis);
+  for (size_t i = 0; i < night->node_count; i++) {
+    const struct patched_node *node = &night->nodes[i];
+    for (int phase = 0; phase < PATCH_PHASES; phase++) {
+      double lasted = (double)node->lasted[phase] / unit;
+      if (lasted > 0)
+        chart_bar(charts, node->name, series_of((enum patch_phase)phase, node->drain_failed), at,
+                  at + lasted);
+      at += lasted;
+    }
+    if (node->drain_failed)
+      chart_label(charts, node->name, "drain failed");
+  }
+  chart_end(charts);
+  text_free(&title);
+}
+
+static void draw_totals(const struct patching *patching, size_t fastest) {
+  struct text *charts = &patching->inquiry->verdict->charts;
+  const char *axis = NULL;
+  double unit = unit_for(patching->nights[fastest].outcome.lasted, &axis);
+  chart_begin(charts, "Total time of each option",
+              patching->calibrated ? "" : "Lines show the range to expect without calibration.",
+              axis);
+  for (size_t arm = 0; arm < patching->count; arm++) {
+    const struct patch_night *night = &patching->nights[arm];
+    const char *row = option_name(patching, arm);
+    uint64_t total = night->outcome.lasted, migrating = patch_night_migrating(night), at = 0;
+    for (int phase = 0; phase < PATCH_PHASES; phase++) {
+      uint64_t from = at;
+      for (size_t i = 0; i < night->node_count; i++)
+        at += night->nodes[i].lasted[phase];
+      if (at > from)
+        chart_bar(charts, row, series_of((enum patch_phase)phase, false), (double)from / unit,
+                  (double)at / unit);
+    }
+    if (!patching->calibrated)
+      chart_range(charts, row, (double)scaled(total, migrating, MEASURED_LEAST) / unit,
+                  (double)scaled(total, migrating, MEASURED_MOST) / unit);
+    struct text label = {0};
+    text_add(&label, wording_duration(total).text);
+    if (night->failed_drains > 0)
+      text_format(&label, ", %s", wording_count(night->failed_drains, "failed drain").text);
+    chart_label(charts, row, text_get(&label));
+    text_free(&label);
+  }
+  chart_end(charts);
+}
+
+/* --- advice --- */
+
+static void advise(const struct patching *patching, size_t worst) {
+  const struct patch_night *night = &patching->nights[worst];
+  struct string_list *advice = &patching->inquiry->verdict->advice;
+  if (night->obstacle == OBSTACLE_MEMORY || night->obstacle == OBSTACLE_NO_NODE) {
+    patch_remedy_advise(patching->inquiry, worst);
+  } else if (night->failed_drains > 0) {
+    verdict_add(advice, "--mobility lists the VMs that cannot live-migrate, with the fixes.");
+  }
+  if (night->unclustered.items.used > 0)
+    verdict_add(advice, "A drain moves only clustered VMs. --mobility has the commands for the "
+                        "others.");
+}
+
+static void conclude(const struct patching *patching) {
+  struct verdict *verdict = patching->inquiry->verdict;
+  size_t worst = 0, fastest = 0;
+  verdict_columns(verdict, "option|total time|drain per node|failed drains|live migrations|longest "
+                           "blackout|VMs with downtime");
+  for (size_t arm = 0; arm < patching->count; arm++) {
+    const struct patch_night *night = &patching->nights[arm];
+    worst = is_worse(night, &patching->nights[worst]) ? arm : worst;
+    fastest = night->outcome.lasted < patching->nights[fastest].outcome.lasted ? arm : fastest;
+    fill_row(patching, arm);
+  }
+  say_verdict(patching, worst, fastest);
+  verdict_value(verdict, "failed_drains", patching->nights[worst].failed_drains);
+  draw_schedule(patching, is_harmful(&patching->nights[worst]) ? worst : fastest);
+  if (patching->count > 1)
+    draw_totals(patching, fastest);
+  advise(patching, worst);
+  if (!patching->calibrated)
+    verdict_add(&verdict->notes,
+                "Times are ranges because the migrations are not calibrated: measured ones took %d "
+                "to %d %% of the simulated time. 'wsfcsim calibrate' fits them to your hosts.",
+                MEASURED_LEAST, MEASURED_MOST);
+}
+
+bool inquiry_patching(struct inquiry *inquiry) {
+  const struct study *study = inquiry->study;
+  struct patching patching = {.inquiry = inquiry,
+                              .nights = calloc(study->arm_count, sizeof *patching.nights),
+                              .count = study->arm_count,
+                              .calibrated = is_calibrated(inquiry)};
+  if (patching.nights == NULL)
+    return sandbox_fail(&inquiry->sandbox, "out of memory");
+  bool ok = study->horizon == 0;
+  text_add(&inquiry->verdict->question, "Can the nodes be patched without downtime, and how fast?");
+  for (size_t arm = 0; ok && arm < study->arm_count; arm++) {
+    struct text layout = {0}, trial = {0};
+    inquiry_commands(study, study->arms[arm].layout, &layout);
+    inquiry_commands(study, study->arms[arm].trial, &trial);
+    struct world *ready = inquiry_prepare(inquiry, text_get(&layout));
+    ok = ready != NULL &&
+         patch_night_run(&inquiry->sandbox, ready, text_get(&trial), &patching.nights[arm]);
+    world_destroy(ready);
+    text_free(&layout);
+    text_free(&trial);
+  }
+  if (ok)
+    conclude(&patching);
+  for (size_t arm = 0; arm < study->arm_count; arm++)
+    patch_night_free(&patching.nights[arm]);
+  free(patching.nights);
+  return ok;
+}

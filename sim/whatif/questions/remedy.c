@@ -1,0 +1,203 @@
+#include "sim/whatif/questions/remedy.h"
+#include "model/hardware/vm_memory.h"
+#include "model/quorum/quorum.h"
+#include "model/state/node_set.h"
+#include "sim/requests/world_planning.h"
+#include "sim/whatif/questions/capacity.h"
+#include "sim/whatif/questions/changes.h"
+
+#define MEMORY_STEP (UINT64_C(8) << 30)
+#define WITNESS     "Set-ClusterQuorum -FileShareWitness \\\\SERVER\\SHARE\n"
+
+enum { MEMORY_STEPS_MAX = 2048 };
+
+struct loss_survey remedy_try(const struct remedy_case *problem, const char *commands,
+                              uint64_t limit) {
+  struct loss_survey survey = {.failures = SIZE_MAX, .stranded_memory = UINT64_MAX};
+  struct text all = {0};
+  text_format(&all, "%s%s", commands, problem->preparation);
+  struct world *ready =
+      all.failed ? NULL : sandbox_derive(problem->sandbox, problem->start, text_get(&all));
+  if (ready != NULL) {
+    struct loss_survey found = loss_survey(problem->sandbox, ready, problem->sets, limit);
+    survey = problem->sandbox->failed ? survey : found;
+  }
+  world_destroy(ready);
+  text_free(&all);
+  return survey;
+}
+
+static bool survives(const struct remedy_case *problem, const char *first, const char *second) {
+  struct text commands = {0};
+  text_format(&commands, "%s%s", first, second);
+  bool result = !commands.failed && remedy_try(problem, text_get(&commands), 0).failures == 0;
+  text_free(&commands);
+  return result;
+}
+
+/* --- live migrations --- */
+
+/* Says so if the other hosts lack the memory however the VMs are placed. */
+static bool lacks_total_memory(const struct remedy_case *problem, struct verdict *verdict) {
+  const struct cluster *cluster = world_cluster(problem->start);
+  uint64_t needed = 0, least = UINT64_MAX, worst = 0;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
+    const struct vm *vm = cluster_vm(cluster, i);
+    uint64_t startup = vm_memory_startup(cluster, i);
+    if (capacity_vm_runs(cluster, i) && vm->group != CLUSTER_NONE &&
+        cluster_group(cluster, vm->group)->priority != PRIORITY_NO_AUTO_START)
+      needed += startup < vm->memory ? startup : vm->memory;
+  }
+  for (size_t i = 0; i < problem->sets->count; i++) {
+    uint64_t left = capacity_of(cluster, capacity_nodes(cluster) & ~problem->sets->hosts[i]).memory;
+    worst = left < least ? problem->sets->hosts[i] : worst;
+    least = left < least ? left : least;
+  }
+  if (needed <= least)
+    return false;
+  struct text line = {0};
+  text_format(&line, "Live migrations cannot help: the VMs need %s, and without ",
+              wording_size(needed).text);
+  wording_hosts(&line, cluster, worst, 4);
+  text_format(&line, " the hosts have %s for them.", wording_size(least).text);
+  verdict_take(&verdict->advice, &line);
+  return true;
+}
+
+/* The load balancer evens out the free memory that the remedy has gathered on a few hosts. */
+static void check_balancer(const struct remedy_case *problem, const char *moves,
+                           struct verdict *verdict) {
+  static const char only_on_join[] = "(Get-Cluster).AutoBalancerMode = 1\n";
+  struct text kept = {0};
+  if (survives(problem, moves, "advance 24h\n"))
+    return;
+  text_format(&kept, "%s%s", only_on_join, moves);
+  bool helps = survives(problem, text_get(&kept), "advance 24h\n");
+  verdict_add(&verdict->advice, "Within a day, automatic load balancing undoes this remedy.%s",
+              helps ? " To keep it, first limit balancing to nodes that join:" : "");
+  verdict_commands(verdict, helps ? only_on_join : "");
+  text_free(&kept);
+}
+
+static bool advise_migrations(const struct remedy_case *problem, struct verdict *verdict) {
+  struct text commands = {0};
+  if (lacks_total_memory(problem, verdict))
+    return false;
+  size_t count = remedy_find_migrations(problem, &commands);
+  if (count > 0) {
+    verdict_add(&verdict->advice, "Remedy, confirmed by simulation: %s.",
+                wording_count(count, "live migration").text);
+    verdict_commands(verdict, text_get(&commands));
+    verdict_value(verdict, "remedy_migrations", count);
+    check_balancer(problem, text_get(&commands), verdict);
+  } else {
+    verdict_add(&verdict->advice, "A limited search found no remedy with live migrations alone.");
+  }
+  text_free(&commands);
+  return count > 0;
+}
+
+/* --- more hardware --- */
+
+static bool survives_with_memory(const struct remedy_case *problem, uint64_t bytes) {
+  struct remedy_case larger = *problem;
+  struct world *world = world_copy(problem->start);
+  if (world == NULL)
+    return sandbox_fail(problem->sandbox, "out of memory");
+  for (uint64_t rest = capacity_nodes(world_cluster(world)); rest != 0; rest &= rest - 1)
+    world_add_host_memory(world, node_set_first(rest), bytes);
+  larger.start = world;
+  bool result = survives(&larger, "", "");
+  world_destroy(world);
+  return result;
+}
+
+static bool advise_memory(const struct remedy_case *problem, struct verdict *verdict) {
+  uint64_t too_few = 0, enough = 1;
+  while (!survives_with_memory(problem, enough * MEMORY_STEP)) {
+    too_few = enough;
+    enough *= 2;
+    if (enough > MEMORY_STEPS_MAX || problem->sandbox->failed)
+      return false;
+  }
+  while (too_few + 1 < enough) {
+    uint64_t middle = (too_few + enough) / 2;
+    *(survives_with_memory(problem, middle * MEMORY_STEP) ? &enough : &too_few) = middle;
+  }
+  verdict_add(&verdict->advice, "Remedy, confirmed by simulation: %s more memory in each host.",
+              wording_size(enough * MEMORY_STEP).text);
+  verdict_value(verdict, "remedy_bytes_per_host", enough * MEMORY_STEP);
+  return true;
+}
+
+/* Runs the commands of --hosts +N, so that this option confirms the advice. */
+static bool survives_with_hosts(const struct remedy_case *problem, uint32_t count) {
+  struct text commands = {0};
+  text_add(&commands, problem->preparation);
+  changes_write_hosts(world_cluster(problem->start), (int)count, &commands);
+  text_add(&commands, CHANGES_SETTLE);
+  struct world *ready = sandbox_derive(problem->sandbox, problem->start, text_get(&commands));
+  bool result =
+      ready != NULL && !commands.failed &&
+      (problem->sets->any > 0 ? loss_survey_any(problem->sandbox, ready, problem->sets->any)
+                              : loss_survey(problem->sandbox, ready, problem->sets, 0))
+              .failures == 0;
+  world_destroy(ready);
+  text_free(&commands);
+  return result;
+}
+
+static bool advise_hosts(const struct remedy_case *problem, bool alternative,
+                         struct verdict *verdict) {
+  const struct cluster *cluster = world_cluster(problem->start);
+  uint32_t nodes = node_set_count(capacity_nodes(cluster)), count = 1;
+  uint32_t most = cluster->limits.nodes - cluster->count[OBJECT_NODE];
+  most = most < nodes + 2 ? most : nodes + 2;
+  while (count <= most && !survives_with_hosts(problem, count))
+    count++;
+  if (count > most)
+    return false;
+  verdict_add(
+      &verdict->advice, "%s, confirmed by simulation: %s like %s. Add %s with:",
+      alternative ? "Another remedy" : "Remedy", wording_count(count, "more host").text,
+      cluster_name(cluster, OBJECT_NODE, capacity_largest_node(cluster, capacity_nodes(cluster))),
+      count == 1 ? "it" : "each");
+  verdict_commands(verdict, "Add-ClusterNode -Name NEWHOST");
+  verdict_value(verdict, "remedy_hosts", count);
+  return true;
+}
+
+static void advise_for(const struct remedy_case *problem, unsigned obstacle,
+                       struct verdict *verdict) {
+  bool of_memory = obstacle == OBSTACLE_MEMORY || obstacle == OBSTACLE_POLICY;
+  if (of_memory && advise_migrations(problem, verdict))
+    return;
+  bool found = of_memory && advise_memory(problem, verdict);
+  found = advise_hosts(problem, found, verdict) || found;
+  if (!found)
+    verdict_add(&verdict->advice, "No remedy was found: adding hosts%s does not help.",
+                of_memory ? " or memory" : "");
+  if (!of_memory && obstacle != OBSTACLE_QUORUM && obstacle != OBSTACLE_NO_NODE)
+    verdict_add(&verdict->advice, "--mobility lists the settings that tie VMs to their hosts.");
+}
+
+void remedy_advise(const struct remedy_case *problem, struct verdict *verdict) {
+  struct remedy_case rest = *problem;
+  struct world *with_witness = NULL;
+  struct loss_survey survey = remedy_try(problem, "", 0);
+  if (survey.first.quorum_lost && !quorum_has_witness(world_cluster(problem->start))) {
+    struct loss_survey then = remedy_try(problem, WITNESS, 0);
+    if (then.failures == 0 || (then.failures == 1 && !then.first.quorum_lost))
+      with_witness = sandbox_derive(problem->sandbox, problem->start, WITNESS);
+    if (with_witness != NULL) {
+      verdict_add(&verdict->advice, "%s: a witness outside the hosts that fail together.",
+                  then.failures == 0 ? "Remedy, confirmed by simulation" : "First keep quorum");
+      verdict_commands(verdict, WITNESS);
+      rest.start = with_witness;
+      survey = then;
+    }
+  }
+  if (survey.failures == 1)
+    advise_for(&rest, survey.first.obstacle, verdict);
+  world_destroy(with_witness);
+}

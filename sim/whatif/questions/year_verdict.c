@@ -1,0 +1,191 @@
+/* The verdict of --year. */
+#include "model/state/node_set.h"
+#include "sim/whatif/chart.h"
+#include "sim/whatif/questions/capacity.h"
+#include "sim/whatif/questions/inquiry.h"
+#include "sim/whatif/questions/loss.h"
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#define HOUR 3600e6
+#define YEAR (UINT64_C(365) * 24 * 3600000000)
+
+/* --check fails if a long outage in the next year is more likely than this. */
+#define ACCEPTED_RISK 0.1
+
+struct year {
+  struct phrase hosts;
+  struct estimate risk, later_risk; /* of a long outage; `later_risk` may have no samples */
+  struct estimate downtime;         /* of all VMs together, in hours */
+  double vms;
+};
+
+static bool measure_year(const struct findings *findings, size_t arm, struct year *year) {
+  size_t later = guess_find_arm(&findings->guesses, GUESS_OF_SECOND_YEAR, arm), trial = 0;
+  if (study_arm_completed(&findings->asked, arm) == 0)
+    return false;
+  while (!study_trial_completed(&findings->asked, arm, trial))
+    trial++;
+  year->vms = (double)study_outcome(&findings->asked, arm, trial)->machines;
+  return measure_arm(&findings->asked, arm, MEASURE_OUTAGES, &year->risk) &&
+         measure_arm(&findings->asked, arm, MEASURE_DOWNTIME, &year->downtime) &&
+         (later >= findings->guesses.arm_count ||
+          measure_arm(&findings->guessed, later, MEASURE_OUTAGES, &year->later_risk));
+}
+
+static struct phrase say_risk(const struct estimate *risk) {
+  struct phrase phrase = {"-"};
+  if (risk->samples > 0)
+    (void)snprintf(phrase.text, sizeof phrase.text, "%.1f %% (%.1f to %.1f)", 100 * risk->value,
+                   100 * risk->low, 100 * risk->high);
+  return phrase;
+}
+
+static double hours_per_vm(const struct year *year, double hours) {
+  return year->vms > 0 ? hours / year->vms : 0;
+}
+
+static struct phrase say_hours(double hours) {
+  return wording_duration((uint64_t)(hours * HOUR + 0.5));
+}
+
+static struct phrase say_availability(const struct year *year) {
+  struct phrase phrase;
+  (void)snprintf(phrase.text, sizeof phrase.text, "%.4f %%",
+                 100 - 100 * hours_per_vm(year, year->downtime.value) * HOUR / (double)YEAR);
+  return phrase;
+}
+
+static void fill_row(const struct year *year, struct verdict *verdict) {
+  const struct estimate *down = &year->downtime;
+  string_list_add(&verdict->cells, year->hosts.text);
+  string_list_add(&verdict->cells, say_risk(&year->risk).text);
+  string_list_add(&verdict->cells, say_risk(&year->later_risk).text);
+  string_list_add(&verdict->cells, say_availability(year).text);
+  string_list_add(&verdict->cells, say_hours(hours_per_vm(year, down->value)).text);
+  if (down->sure)
+    verdict_add(&verdict->cells, "%.1f h (%.1f to %.1f)", down->value, down->low, down->high);
+  else
+    verdict_add(&verdict->cells, "%.1f h", down->value);
+}
+
+static void draw_downtime(const struct year *years, size_t count, struct text *charts) {
+  double most = 0;
+  for (size_t i = 0; i < count; i++)
+    most = fmax(most, hours_per_vm(&years[i], years[i].downtime.value));
+  double unit = most >= 3 ? 1 : most >= 1.0 / 6 ? 60 : 3600; /* as in the labels */
+  chart_begin(charts, "Availability and downtime per VM and year",
+              "The mean over all VMs. A line is the 95 % confidence interval, if there is one.",
+              most >= 3         ? "hours"
+              : most >= 1.0 / 6 ? "minutes"
+                                : "seconds");
+  for (const struct year *year = years; year < years + count; year++) {
+    struct text label = {0};
+    double hours = hours_per_vm(year, year->downtime.value);
+    chart_bar(charts, year->hosts.text, (struct chart_series){"next year", CHART_BLUE}, 0,
+              unit * hours);
+    if (year->downtime.sure)
+      chart_range(charts, year->hosts.text, unit * hours_per_vm(year, year->downtime.low),
+                  unit * hours_per_vm(year, year->downtime.high));
+    text_format(&label, "%s; %s available", say_hours(hours).text, say_availability(year).text);
+    chart_label(charts, year->hosts.text, text_get(&label));
+    text_free(&label);
+  }
+  chart_end(charts);
+}
+
+static void draw_risk(const struct year *year, bool later, struct text *charts) {
+  const struct estimate *risk = later ? &year->later_risk : &year->risk;
+  struct chart_series series = {later ? "second year" : "next year",
+                                later ? CHART_LIGHT : CHART_BLUE};
+  char row[2 * sizeof year->hosts.text];
+  if (risk->samples == 0)
+    return;
+  (void)snprintf(row, sizeof row, "%s, %s", year->hosts.text, series.name);
+  chart_bar(charts, row, series, 0, 100 * risk->value);
+  chart_range(charts, row, 100 * risk->low, 100 * risk->high);
+  chart_label(charts, row, say_risk(risk).text);
+}
+
+static void conclude(struct inquiry *inquiry, const struct year *years, size_t count) {
+  struct verdict *verdict = inquiry->verdict;
+  struct phrase above = wording_duration(inquiry->study->above);
+  struct text *text = verdict_sentence(verdict), title = {0};
+  text_format(
+      text,
+      "In the next year, starting from today's placement, the chance that some VM is down for "
+      "more than %s is ",
+      above.text);
+  verdict_columns(verdict, "cluster|long outage next year|in the second year|availability|downtime "
+                           "per VM|of all VMs");
+  for (size_t i = 0; i < count; i++) {
+    const struct estimate *risk = &years[i].risk; /* none of the trials is not a chance of 0 */
+    text_format(text, "%s%s%.1f %% with %s",
+                i == 0           ? ""
+                : i + 1 == count ? " and "
+                                 : ", ",
+                risk->value > 0 ? "" : "below ", 100 * (risk->value > 0 ? risk->value : risk->high),
+                years[i].hosts.text);
+    verdict->negative = verdict->negative || years[i].risk.value > ACCEPTED_RISK;
+    fill_row(&years[i], verdict);
+  }
+  text_add(text, ".");
+  draw_downtime(years, count, &verdict->charts);
+  text_format(&title, "Chance that some VM is down for more than %s", above.text);
+  chart_begin(&verdict->charts, text_get(&title), "Lines show 95 % confidence intervals.",
+              "% of the simulated years");
+  for (size_t i = 0; i < 2 * count; i++)
+    draw_risk(&years[i / 2], i % 2 == 1, &verdict->charts);
+  chart_end(&verdict->charts);
+  text_free(&title);
+  if (years[0].later_risk.samples > 0)
+    verdict_add(&verdict->notes,
+                "The second year (%s) begins with the placement that a year of failovers and load "
+                "balancing has left.",
+                wording_count(years[0].later_risk.samples, "trial").text);
+  else
+    verdict_add(&verdict->notes, "The second year is simulated only with the sensitivity check.");
+}
+
+/* A cluster that is not N+1 has a long outage after a single crash, which dominates the year. */
+static void advise(struct inquiry *inquiry, const struct world *ready, const struct year *year) {
+  struct loss_survey survey = loss_survey_any(&inquiry->sandbox, ready, 1);
+  struct text line = {0};
+  if (survey.failures == 0)
+    return;
+  text_format(&line, "With %s the cluster is not N+1: ", year->hosts.text);
+  loss_describe(world_cluster(ready), &survey.first, &line);
+  text_add(&line, ". --lose each searches for a remedy.");
+  verdict_take(&inquiry->verdict->advice, &line);
+}
+
+bool inquiry_year(struct inquiry *inquiry, const struct findings *findings) {
+  const struct study *study = inquiry->study;
+  struct year *years = calloc(study->arm_count, sizeof *years);
+  if (years == NULL)
+    return sandbox_fail(&inquiry->sandbox, "out of memory");
+  bool ok = study->horizon == YEAR && study->random;
+  text_add(&inquiry->verdict->question, "How much downtime do host failures cause in a year?");
+  for (size_t arm = 0; ok && arm < study->arm_count; arm++) {
+    struct text layout = {0};
+    inquiry_commands(study, study->arms[arm].layout, &layout);
+    text_add(&layout, "await quiet within 12h\n");
+    struct world *ready = inquiry_prepare(inquiry, text_get(&layout));
+    ok = ready != NULL && measure_year(findings, arm, &years[arm]);
+    if (ok && study->arm_count > 1)
+      (void)snprintf(years[arm].hosts.text, sizeof years[arm].hosts.text, "%s",
+                     study->arms[arm].name);
+    else if (ok)
+      years[arm].hosts =
+          wording_count(node_set_count(capacity_nodes(world_cluster(ready))), "host");
+    if (ok && years[arm].risk.value > ACCEPTED_RISK)
+      advise(inquiry, ready, &years[arm]);
+    world_destroy(ready);
+    text_free(&layout);
+  }
+  if (ok)
+    conclude(inquiry, years, study->arm_count);
+  free(years);
+  return ok;
+}

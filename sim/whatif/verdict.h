@@ -1,0 +1,47 @@
+#ifndef SIM_WHATIF_VERDICT_H
+#define SIM_WHATIF_VERDICT_H
+/* The answer to a planner's question.  The terminal, summary.json and the report show this one
+ * structure, so they cannot disagree. */
+#include "sim/text/string_list.h"
+#include <stdint.h>
+
+struct verdict {
+  bool negative;               /* --check fails */
+  struct text question;        /* "What happens if a host fails?" */
+  struct text cluster;         /* its name, size and load */
+  struct text headline;        /* one line */
+  struct string_list warnings; /* what must be read together with the headline */
+  size_t columns;
+  struct string_list cells;  /* of the table, row by row; the first row is the header */
+  struct string_list advice; /* sentences, and commands that begin with a tab */
+  struct string_list notes;
+  struct text values; /* members of a JSON object, for programs */
+  struct text charts; /* see chart.h */
+};
+
+/* Adds a formatted string to one of the lists. */
+void verdict_add(struct string_list *list, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Adds the text to one of the lists, and frees it. */
+void verdict_take(struct string_list *list, struct text *text);
+
+/* Sets the header of the table, unless it has one.  `names` is separated by "|". */
+void verdict_columns(struct verdict *verdict, const char *names);
+
+/* Adds each line of `commands` to the advice. */
+void verdict_commands(struct verdict *verdict, const char *commands);
+
+void verdict_value(struct verdict *verdict, const char *key, uint64_t value);
+
+/* Begins a sentence of the headline. */
+struct text *verdict_sentence(struct verdict *verdict);
+
+void verdict_print(const struct verdict *verdict, struct text *text);
+void verdict_write_json(const struct verdict *verdict, bool with_charts, struct text *json);
+
+/* Whether memory ran out while it was written. */
+bool verdict_is_incomplete(const struct verdict *verdict);
+void verdict_free(struct verdict *verdict);
+
+#endif

@@ -1,0 +1,124 @@
+#include "sim/whatif/wording.h"
+#include "model/state/node_set.h"
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#define HOUR 3600e6
+#define MIB  (UINT64_C(1) << 20)
+#define GIB  (UINT64_C(1) << 30)
+
+struct phrase wording_duration(uint64_t microseconds) {
+  static const struct {
+    double from, unit; /* microseconds */
+    int decimals;
+    const char *name;
+  } rows[] = {{72 * HOUR, 24 * HOUR, 1, "d"},
+              {3 * HOUR, HOUR, 1, "h"},
+              {600e6, 60e6, 1, "min"},
+              {1e6, 1e6, 1, "s"},
+              {0, 1e3, 0, "ms"}};
+  struct phrase phrase;
+  size_t i = 0;
+  while ((double)microseconds < rows[i].from)
+    i++;
+  (void)snprintf(phrase.text, sizeof phrase.text, "%.*f %s", rows[i].decimals,
+                 (double)microseconds / rows[i].unit, rows[i].name);
+  return phrase;
+}
+
+struct phrase wording_size(uint64_t bytes) {
+  struct phrase phrase;
+  uint64_t unit = bytes < GIB && bytes > 0 ? MIB : GIB;
+  int decimals = bytes % unit == 0 || bytes >= 1000 * unit ? 0 : 1;
+  (void)snprintf(phrase.text, sizeof phrase.text, "%.*f %s", decimals, (double)bytes / (double)unit,
+                 unit == MIB ? "MiB" : "GiB");
+  return phrase;
+}
+
+struct phrase wording_count(uint64_t count, const char *noun) {
+  struct phrase phrase;
+  (void)snprintf(phrase.text, sizeof phrase.text, "%" PRIu64 " %s%s", count, noun,
+                 count == 1 ? "" : "s");
+  return phrase;
+}
+
+struct phrase wording_exact_size(uint64_t bytes) {
+  struct phrase phrase;
+  uint64_t unit = bytes % GIB == 0 ? GIB : bytes % MIB == 0 ? MIB : 1;
+  (void)snprintf(phrase.text, sizeof phrase.text, "%" PRIu64 "%s", bytes / unit,
+                 unit == GIB   ? "GiB"
+                 : unit == MIB ? "MiB"
+                               : "B");
+  return phrase;
+}
+
+/* PowerShell takes U+2018 to U+201B for single quotes too.  Returns the length in bytes, or 0. */
+static size_t single_quote_at(const char *text) {
+  const unsigned char *bytes = (const unsigned char *)text;
+  if (bytes[0] == 0xE2 && bytes[1] == 0x80 && bytes[2] >= 0x98 && bytes[2] <= 0x9B)
+    return 3;
+  return bytes[0] == '\'' ? 1 : 0;
+}
+
+struct name_phrase wording_argument(const char *name) {
+#define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+  struct name_phrase phrase;
+  /* A word that begins with a digit can be a number: 1kb, 0x10. */
+  if (strspn(name, LETTERS) > 0 && name[strspn(name, LETTERS "0123456789_-.")] == '\0') {
+    (void)snprintf(phrase.text, sizeof phrase.text, "%s", name);
+    return phrase;
+  }
+#undef LETTERS
+  size_t used = 0;
+  phrase.text[used++] = '\'';
+  for (; *name != '\0' && used + 6 < sizeof phrase.text; name++) {
+    size_t quote = single_quote_at(name);
+    memcpy(phrase.text + used, name, quote);
+    used += quote;
+    phrase.text[used++] = *name;
+  }
+  memcpy(phrase.text + used, "'", 2);
+  return phrase;
+}
+
+size_t wording_list_length(const struct string_list *list) {
+  size_t count = 0;
+  for (const char *item = NULL; (item = string_list_next(list, item)) != NULL;)
+    count++;
+  return count;
+}
+
+void wording_add_once(struct string_list *list, const char *name) {
+  for (const char *item = NULL; (item = string_list_next(list, item)) != NULL;)
+    if (strcmp(item, name) == 0)
+      return;
+  string_list_add(list, name);
+}
+
+void wording_names(struct text *text, const struct string_list *names, size_t most) {
+  size_t count = wording_list_length(names), shown = count <= most ? count : most;
+  const char *name = NULL;
+  for (size_t i = 0; i < shown; i++) {
+    name = string_list_next(names, name);
+    text_format(text, "%s%s", i == 0 ? "" : i + 1 == count ? " and " : ", ", name);
+  }
+  if (shown < count)
+    text_format(text, " and %zu more", count - shown);
+  text->failed = text->failed || names->items.failed;
+}
+
+void wording_hosts(struct text *text, const struct cluster *cluster, uint64_t hosts, size_t most) {
+  struct string_list names = {0};
+  for (; hosts != 0; hosts &= hosts - 1)
+    string_list_add(&names, cluster_name(cluster, OBJECT_NODE, node_set_first(hosts)));
+  wording_names(text, &names, most);
+  string_list_free(&names);
+}
+
+void wording_quote(struct text *text, const char *word) {
+  text_add(text, "\"");
+  for (; *word != '\0'; word++)
+    text_add_n(text, *word == '"' ? "\"\"" : word, *word == '"' ? 2 : 1);
+  text_add(text, "\"");
+}

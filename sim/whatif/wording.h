@@ -1,0 +1,40 @@
+#ifndef SIM_WHATIF_WORDING_H
+#define SIM_WHATIF_WORDING_H
+/* Numbers and names in answers.  A phrase is returned by value, for use as a printf argument:
+ * wording_size(bytes).text. */
+#include "model/state/cluster.h"
+#include "sim/text/string_list.h"
+
+struct phrase {
+  char text[64];
+};
+
+struct name_phrase {
+  char text[2 * NAME_BYTES_MAX + 3];
+};
+
+struct phrase wording_duration(uint64_t microseconds);         /* "290.0 s", "12.5 min", "4.0 h" */
+struct phrase wording_size(uint64_t bytes);                    /* "64 GiB", "1.4 GiB", "512 MiB" */
+struct phrase wording_count(uint64_t count, const char *noun); /* "1 VM", "2 VMs" */
+
+/* A size as the scenario language reads it, without rounding: "64GiB". */
+struct phrase wording_exact_size(uint64_t bytes);
+
+/* A name as one literal argument of a command, for PowerShell as well as for a scenario. */
+struct name_phrase wording_argument(const char *name);
+
+size_t wording_list_length(const struct string_list *list);
+
+/* Adds a name unless the list has it. */
+void wording_add_once(struct string_list *list, const char *name);
+
+/* Appends "A, B and C", or beyond `most` names "A, B and 3 more". */
+void wording_names(struct text *text, const struct string_list *names, size_t most);
+
+/* The same for a set of hosts. */
+void wording_hosts(struct text *text, const struct cluster *cluster, uint64_t hosts, size_t most);
+
+/* Appends a text in double quotes, as one word of a study. */
+void wording_quote(struct text *text, const char *word);
+
+#endif

@@ -1,0 +1,148 @@
+#!/bin/sh
+# The verdicts of the built-in questions, and that following their advice changes the verdict.
+# Usage: whatif_questions.sh WSFCSIM ROOT WORK
+set -u
+wsfcsim=$1 root=$2 work=$3
+rm -rf "$work"
+mkdir -p "$work"
+cd "$work" || exit 2
+# shellcheck source=tests/support/expect.sh
+. "$root/tests/support/expect.sh"
+ask() { "$wsfcsim" whatif --no-guesses --check "$@"; }
+print() { "$wsfcsim" whatif --study "$@"; }
+
+# follow SCENARIO: writes fixed.scn, with the commands of the last answer.
+follow() {
+  { cat "$1"; echo; sed -n '/^Assumptions/q; s/^  //p' out; } >fixed.scn
+}
+
+# cluster HOSTS MEMORY VM-MEMORY...: prints a cluster without a witness, its VMs dealt out in turn.
+cluster() {
+  awk -v hosts="$1" -v memory="$2" -v sizes="$3" 'BEGIN {
+    print "level 2022"
+    for (i = 1; i <= hosts; i++) { print "host H" i " memory=" memory "GiB"; nodes = nodes (i > 1 ? "," : "") "H" i }
+    print "network LM bandwidth=10Gbit"
+    count = split(sizes, size, " ")
+    for (i = 1; i <= count; i++) print "vm V" i " on H" (i - 1) % hosts + 1 " memory=" size[i] "GiB"
+    print "New-Cluster -Name LAB -Node " nodes
+    for (i = 1; i <= count; i++) print "Add-ClusterVirtualMachineRole -VMName V" i }'
+}
+
+# --- losses and their remedies ---
+sixteen=$root/studies/sixteen-hosts.scn
+expect 1 '^Not N\+1: losing any of 9 of the 16 hosts leaves a VM without memory\.$' ask "$sixteen" --lose each --out lost
+follow "$sixteen"
+expect 0 '^Move-ClusterVirtualMachineRole' tail -n 1 fixed.scn
+expect 0 '^N\+1: ' ask fixed.scn --lose each
+expect 0 '^9\|1$' sqlite3 lost/results.db "SELECT sum(unplaced > 0),
+  CAST(readfile('lost/summary.json') AS TEXT) ->> '\$.verdict.negative' FROM trial"
+
+cluster 3 64 '40 40 40' >full.scn
+expect 1 'by simulation: 16 GiB more memory in each host' ask full.scn --lose each
+expect 1 'by simulation: 1 more host' ask full.scn --lose each
+expect 0 '^With 4 hosts: N\+1' ask full.scn --lose each --hosts +1
+expect 1 '^With 2 hosts, V3 cannot run at all' ask full.scn --lose each --hosts -1
+
+cluster 4 64 '8 8 8 8' >four.scn
+cat >>four.scn <<'END'
+New-ClusterFaultDomain -Name Paris -Type Site
+New-ClusterFaultDomain -Name Rome -Type Site
+New-ClusterFaultDomain -Name R1 -Type Rack
+Set-ClusterFaultDomain -Name H1,H2 -Parent R1
+Set-ClusterFaultDomain -Name R1 -Parent Paris
+Set-ClusterFaultDomain -Name H3,H4 -Parent Rome
+END
+expect 0 '^Survived: after each of the 2 losses' ask four.scn --lose H3,H4
+expect 1 '^Not N\+2: losing any of 3 of the 6 combinations of 2 hosts ends quorum' ask four.scn --lose any:2
+follow four.scn
+expect 0 '^N\+2: whichever 2 hosts' ask fixed.scn --lose any:2
+expect 0 '^site Paris +V1 and V2 ' ask fixed.scn --lose site:paris,H3+H4
+expect 1 '^Not survived: losing rack R1\+H3 ends quorum' ask fixed.scn --lose rack:R1+H3
+expect 2 "no rack 'Paris'; the cluster has R1" ask four.scn --lose rack:Paris
+cluster 3 64 '8 8 8' | sed 's/H3/H1+H2/' >plus.scn
+expect 0 '^H1\+H2 +V3 ' ask plus.scn --lose H1+H2
+cluster 20 64 1 >many.scn
+expect 1 '^Only 2016 of the 4845 combinations were tried' ask many.scn --lose any:4
+
+# A printed study keeps its verdict, unless its trials are changed.
+ask full.scn --lose each >direct
+print full.scn --lose each >study.scn
+ask study.scn >printed
+expect 0 '' cmp direct printed
+sed 's/crash in 1min/& for=1min/' study.scn >edited.scn
+expect 2 'there is no verdict' ask edited.scn
+
+# --- patching ---
+expect 1 '^Patching causes downtime: 13 of the 16 nodes .* sql34.* \(not enough memory\)' ask "$sixteen" --patch
+cp out answer
+follow "$sixteen"
+expect 0 ' 104\.5 s \(83\.6 to 167\.2 s\) +13 of 16 ' cat answer
+expect 0 '^Patching causes no downtime' ask fixed.scn --patch
+cluster 2 128 32 | sed 's/10Gbit/1Gbit/' >slow.scn
+expect 0 '^baseline .* 150\.[0-9] s \(' ask slow.scn --patch
+echo 'migration performance=tcp' >>slow.scn
+expect 0 '^baseline +30\.2 min .* 296\.3 s \(' ask slow.scn --patch
+expect 0 'takes 90\.2 min' ask slow.scn --patch --resync 30min
+echo 'timing setup=3s' >>slow.scn
+expect 0 'takes 30\.2 min\.$' ask slow.scn --patch
+expect 0 '^3 hosts .* 0 of 3 ' ask four.scn --patch --hosts -1,+0
+
+# --- a year ---
+"$wsfcsim" whatif full.scn --year --mtbf 100d --trials 20 --jobs 1 --out one >answer
+expect 0 "^In the next year, starting from today's placement" cat answer
+expect 0 'with (9|1[0-2])\.[0-9] host crashes on average' cat answer
+expect 0 '^Sensitivity: .*failure rate' cat answer
+expect 0 '^1\|1\|1$' sqlite3 one/results.db "WITH crash AS (SELECT coalesce(guess || times, '') AS kind,
+    avg(crashes) AS count FROM trial JOIN arm ON arm = id GROUP BY 1), usual AS (SELECT count FROM crash WHERE kind = '')
+  SELECT (SELECT count FROM crash WHERE kind = 'failure rate2.0') / count BETWEEN 1.6 AND 2.4,
+    (SELECT count FROM crash WHERE kind = 'failure rate0.5') / count BETWEEN 0.3 AND 0.7,
+    (SELECT count FROM crash WHERE kind = 'second year1.0') / count BETWEEN 0.7 AND 1.3 FROM usual"
+for shard in 1 2; do
+  "$wsfcsim" whatif full.scn --year --mtbf 100d --trials 20 --shard $shard/2 --out part$shard >/dev/null
+done
+expect 1 '^In the next year' "$wsfcsim" whatif --merge part1 part2 --check --out merged
+expect 0 '' diff -r one merged
+expect 0 'order of the arms stays .* repair time, but "2 hosts" ranges from 28\.0 to 74\.0 %' \
+  "$wsfcsim" whatif "$root/studies/one-more-host.scn" --trials 50
+
+# --- --size and --headroom, confirmed by --lose ---
+cluster 6 64 '24 8 16 8 4 12 8 16 4 8 12 20' >six.scn
+expect 0 '^4 hosts are needed for N\+1, 2 fewer than today' ask six.scn --size
+expect 0 'N\+1' ask six.scn --lose each --hosts -2
+expect 1 'Not N\+1' ask six.scn --lose each --hosts -3
+expect 1 '^4 hosts are needed for N\+1, 1 more than today' ask full.scn --size
+print six.scn --size --host-memory 96GiB --tolerate 2 --growth 50% >sized.scn
+expect 0 '^N\+2: ' ask sized.scn --lose any:2
+expect 0 ' which use 210 GiB of ' ask sized.scn --lose any:2
+expect 1 'Not N\+2: ' ask sized.scn --lose any:2 --hosts -1
+
+count=$(ask six.scn --headroom 8GiB | sed -n 's/^\([0-9]*\) more VMs of 8 GiB fit .*/\1/p')
+print six.scn --headroom 8GiB >more.scn
+expect 0 " and $((12 + count)) running VMs" ask more.scn --lose each
+expect 1 '^No more VM of 8 GiB fits' ask more.scn --headroom 8GiB
+emptiest=$(awk '$1 == "vm" { used[$4] += substr($5, 8) }
+  END { best = "H1"; for (i = 2; i <= 6; i++) if (used["H" i] < used[best]) best = "H" i; print best }' six.scn more.scn)
+printf 'vm LAST on %s memory=8GiB\nAdd-ClusterVirtualMachineRole LAST\n' "$emptiest" >>more.scn
+expect 1 '^Not N\+1' ask more.scn --lose each
+expect 1 '^No headroom, because the cluster is not N\+1 now' ask full.scn --headroom 1GiB
+
+# --- mobility ---
+mixed=$root/studies/mixed-hardware.scn
+expect 1 '^5 VMs cannot live-migrate to any node .*, and 3 VMs cannot live-migrate to some' ask "$mixed" --mobility --out mobile
+cp out answer
+follow "$mixed"
+expect 0 '^WIDE +NODE3 +.*fewer logical processors' cat answer
+expect 0 '^Confirmed by simulation' cat answer
+expect 0 '^report.html summary.json $' sh -c 'ls mobile | tr "\n" " "'
+# The scenario language has words of its own for two of the fixes, and its Stop-VM does not wait.
+sed 's/^# Export.* on \(.*\), then .* on /certificates \1 to /; /^Set-VMDvdDrive/s/-ComputerName [^ ]*//' fixed.scn |
+  awk '{ print } /[|] St(op|art)-VM/ { print "advance 1min" }' >mobile.scn
+expect 0 '^Every running VM can live-migrate to every other node' ask mobile.scn --mobility
+
+# --- options that do not belong together ---
+expect 2 'expected one of' ask six.scn --size --mobility
+expect 2 'belongs to --size' ask six.scn --lose each --growth 10%
+expect 2 'run no trials' ask six.scn --size --trials 3
+expect 2 'for inventory files' ask six.scn --lose each --reserve 4GiB
+expect 2 '--check needs a cluster and a question' ask "$root/studies/one-machine.scn"
+[ "$bad" = 0 ]

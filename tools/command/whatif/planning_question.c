@@ -1,0 +1,192 @@
+#include "tools/command/whatif/planning_question.h"
+#include "model/hardware/hardware.h"
+#include "sim/scenario/language/quantity.h"
+#include "sim/whatif/answer.h"
+#include "sim/whatif/questions/capacity.h"
+#include "sim/whatif/questions/changes.h"
+#include "sim/whatif/questions/planning.h"
+#include "tools/command/common/terminal_text.h"
+#include "tools/command/subcommands.h"
+#include "tools/command/whatif/question_cluster.h"
+#include "tools/command/whatif/study_folder.h"
+#include "tools/command/whatif/study_progress.h"
+#include <stdio.h>
+#include <string.h>
+
+struct planning {
+  const struct short_question *asked;
+  struct question_cluster cluster;
+  struct study study; /* the cluster and its assumptions; it is never run */
+  struct inquiry inquiry;
+  struct verdict verdict;
+  struct planned_cluster planned;
+};
+
+bool planning_question_is_asked(const struct short_question *question) {
+  return question->size || question->headroom > 0 || question->mobility;
+}
+
+static uint32_t tolerated(const struct short_question *asked) {
+  return asked->tolerate > 0 ? (uint32_t)asked->tolerate : 1;
+}
+
+static struct estate_host largest_host(const struct planning *planning) {
+  const struct cluster *cluster = world_cluster(planning->inquiry.base);
+  uint32_t node = capacity_largest_node(cluster, capacity_nodes(cluster));
+  uint32_t owner = hardware_of_host(node);
+  uint64_t reserve = hardware_number(cluster, owner, HW_HOST_MEMORY_RESERVE);
+  if (planning->cluster.placeholder_hosts)
+    return planning->cluster.largest_host;
+  return (struct estate_host){.memory = cluster_host(cluster, node)->memory + reserve,
+                              .reserve = reserve,
+                              .processors =
+                                  capacity_has_processors(cluster)
+                                      ? hardware_number(cluster, owner, HW_HOST_PROCESSORS)
+                                      : ESTATE_UNSAID};
+}
+
+/* What the options leave open is taken from the largest host that the user has. */
+static bool describe_new_hosts(struct planning *planning, struct size_request *request) {
+  const struct estate_options *options = &planning->asked->estate;
+  const struct estate_host like = largest_host(planning);
+  struct sandbox *sandbox = &planning->inquiry.sandbox;
+  bool inventory = planning->cluster.is_inventory;
+  if (inventory ? !planning->cluster.placeholder_hosts
+                : options->host_memory == 0 && options->host_processors == 0 &&
+                      options->reserve == NULL && !options->place)
+    return true;
+  request->memory = options->host_memory > 0 ? options->host_memory : like.memory;
+  if (request->memory == 0)
+    return sandbox_fail(sandbox, "--size: the files list no hosts: expected --host-memory SIZE");
+  if (planning->asked->question.hosts != NULL)
+    return sandbox_fail(sandbox, "--hosts changes today's hosts, but --size is asked for new ones");
+  request->processors = options->host_processors;
+  if (request->processors == 0 && like.memory > 0 && like.processors != ESTATE_UNSAID)
+    request->processors = like.processors;
+  if (options->reserve != NULL)
+    (void)quantity_parse(options->reserve, QUANTITY_BYTES, &request->reserve);
+  else if (like.memory > 0 && like.reserve != ESTATE_UNSAID &&
+           (!inventory || options->host_memory == 0))
+    request->reserve = like.reserve;
+  else
+    request->reserve = estate_reserve(options, request->memory);
+  return request->reserve < request->memory ||
+         sandbox_fail(sandbox, "--size: the reserve leaves no memory for VMs");
+}
+
+static bool find_size(struct planning *planning) {
+  struct size_request request = {.tolerate = tolerated(planning->asked),
+                                 .placeholder_hosts = planning->cluster.placeholder_hosts};
+  if (planning->asked->growth != NULL)
+    (void)quantity_parse(planning->asked->growth, QUANTITY_PERCENT, &request.growth);
+  return describe_new_hosts(planning, &request) &&
+         planning_size(&planning->inquiry, &request, &planning->planned);
+}
+
+/* `hosts` is one value of --hosts. */
+static bool answer_with_hosts(struct planning *planning, const char *hosts) {
+  struct inquiry *inquiry = &planning->inquiry;
+  const struct cluster *cluster = world_cluster(inquiry->base);
+  const struct short_question *asked = planning->asked;
+  struct text commands = {0};
+  char error[SANDBOX_ERROR_SIZE];
+  int change = 0;
+  if (!changes_parse_hosts(cluster, hosts, &change, error, sizeof error))
+    return sandbox_fail(&inquiry->sandbox, error);
+  changes_write_hosts(cluster, change, &commands);
+  text_add(&commands, change != 0 ? CHANGES_SETTLE : "");
+  bool ok = true;
+  if (asked->size) {
+    ok = (change == 0 || inquiry_change_base(inquiry, text_get(&commands)));
+    text_add(&planning->cluster.commands, change != 0 ? text_get(&inquiry->preparation) : "");
+    text_add(&planning->cluster.commands, text_get(&commands));
+    ok = ok && find_size(planning);
+  } else if (asked->mobility) {
+    ok = planning_mobility(inquiry, text_get(&commands));
+  } else {
+    ok = planning_headroom(inquiry, text_get(&commands), asked->headroom, tolerated(asked),
+                           &planning->planned);
+  }
+  text_free(&commands);
+  return ok;
+}
+
+static int find_verdict(struct planning *planning) {
+  struct inquiry *inquiry = &planning->inquiry;
+  const char *list = planning->asked->question.hosts;
+  char item[QUESTION_ITEM_SIZE], error[SANDBOX_ERROR_SIZE];
+  struct text text = {0};
+  text_format(&text, "%s%shorizon 1h\n", text_get(&planning->cluster.commands),
+              text_get(&planning->cluster.settings));
+  bool ok = study_take("the question", &text, &planning->study, error, sizeof error);
+  text_free(&text);
+  if (!ok)
+    return complain("whatif: %s", error);
+  ok = inquiry_open(inquiry, &planning->study, study_progress_is_stopped, &planning->verdict);
+  question_write_preparation(&planning->cluster.question, planning->cluster.world,
+                             &inquiry->preparation);
+  for (list = list != NULL ? list : "+0"; ok && question_next_item(&list, item);)
+    ok = answer_with_hosts(planning, item);
+  if (study_progress_is_stopped(NULL))
+    return EXIT_STOPPED;
+  if (!ok)
+    return complain("whatif: %s", inquiry->sandbox.error);
+  return verdict_is_incomplete(&planning->verdict) ? complain("whatif: out of memory")
+                                                   : EXIT_AS_EXPECTED;
+}
+
+static int print_cluster(const struct planning *planning) {
+  if (!planning->planned.exists)
+    return complain("whatif: --study: there is no cluster to print. %s",
+                    text_get(&planning->verdict.headline));
+  if (!planning->planned.replaces)
+    fputs(text_get(&planning->cluster.commands), stdout);
+  fputs(text_get(&planning->planned.commands), stdout);
+  return EXIT_AS_EXPECTED;
+}
+
+static int report(const struct planning *planning, const struct study_order *order) {
+  struct findings findings;
+  struct text answer = {0};
+  (void)findings_open(&findings, &planning->study, order->seed, false);
+  findings.verdict = &planning->verdict;
+  int end = answer_print(&findings, &answer) ? EXIT_AS_EXPECTED : complain("whatif: out of memory");
+  if (end == EXIT_AS_EXPECTED)
+    print_text(stdout, text_get(&answer));
+  if (end == EXIT_AS_EXPECTED && order->out != NULL)
+    end = study_folder_write(order->out, &findings);
+  text_free(&answer);
+  findings_free(&findings);
+  return end == EXIT_AS_EXPECTED && order->check && planning->verdict.negative ? EXIT_DIFFERENCE
+                                                                               : end;
+}
+
+static int check(const struct short_question *question, const struct study_order *order) {
+  const char *hosts = question->question.hosts;
+  if (order->trials > 0 || order->precision > 0 || order->shards > 0 || order->replays)
+    return complain("whatif: --size, --headroom and --mobility run no trials: they exclude "
+                    "--trials, --precision, --shard and --replay");
+  if (question->mobility && question->print)
+    return complain("whatif: --mobility is a check, and has nothing for --study to print");
+  if (hosts != NULL && strchr(hosts, ',') != NULL && (question->headroom == 0 || question->print))
+    return complain("whatif: --hosts: expected a single value with this question, such as -1");
+  return order->out != NULL ? study_folder_check(order->out, 0) : EXIT_AS_EXPECTED;
+}
+
+int planning_question_answer(const struct short_question *question,
+                             const struct study_order *order) {
+  struct planning planning = {.asked = question};
+  int end = check(question, order);
+  if (end == EXIT_AS_EXPECTED)
+    end = question_cluster_read(&planning.cluster, question, question->size);
+  if (end == EXIT_AS_EXPECTED)
+    end = find_verdict(&planning);
+  if (end == EXIT_AS_EXPECTED)
+    end = question->print ? print_cluster(&planning) : report(&planning, order);
+  inquiry_close(&planning.inquiry);
+  verdict_free(&planning.verdict);
+  text_free(&planning.planned.commands);
+  study_free(&planning.study);
+  question_cluster_free(&planning.cluster);
+  return end;
+}

@@ -1,0 +1,185 @@
+#include "tools/command/whatif/question_cluster.h"
+#include "sim/scenario/language/words.h"
+#include "sim/whatif/arm_world.h"
+#include "sim/whatif/wording.h"
+#include "tools/command/common/terminal_text.h"
+#include "tools/command/subcommands.h"
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { ERROR_SIZE = 1024 };
+
+static bool is_scenario(const char *path) {
+  size_t length = strlen(path);
+  return length > 4 && strcmp(path + length - 4, ".scn") == 0;
+}
+
+/* Recognizes a SQLite file by its header. */
+static bool is_database(const char *path) {
+  static const char magic[16] = "SQLite format 3";
+  char begins[sizeof magic] = "";
+  FILE *file = fopen(path, "rb");
+  size_t size = file == NULL ? 0 : fread(begins, 1, sizeof begins, file);
+  if (file != NULL)
+    (void)fclose(file);
+  return size == sizeof magic && memcmp(begins, magic, sizeof magic) == 0;
+}
+
+/* --- inventories --- */
+
+static void write_omitted(const char *name, const char *rest, struct text *settings) {
+  text_add(settings, "omitted ");
+  wording_quote(settings, name);
+  text_format(settings, " %s\n", rest);
+}
+
+static void write_omissions(const struct estate *estate, struct text *settings) {
+  const struct string_list *running = &estate->left_out_running;
+  for (const char *name = NULL; (name = string_list_next(&estate->turned_off, name)) != NULL;)
+    write_omitted(name, "\"turned off by --anyway, for lack of capacity\"", settings);
+  for (const char *name = NULL; (name = string_list_next(running, name)) != NULL;)
+    write_omitted(name, "\"the files give no memory size\"", settings);
+  const char *next_running = string_list_next(running, NULL); /* both lists have the same order */
+  for (const char *name = NULL; (name = string_list_next(&estate->left_out, name)) != NULL;)
+    if (next_running != NULL && strcmp(name, next_running) == 0)
+      next_running = string_list_next(running, next_running);
+    else
+      write_omitted(name, "\"off, and the files give no memory size\" off", settings);
+}
+
+static void write_settings(const struct short_question *question, const struct estate *estate,
+                           struct text *settings) {
+  write_omissions(estate, settings);
+  if (!estate->options->vms_only)
+    estate_write_assumptions(estate, settings);
+  if (estate->scenario.used > 0) /* the collector's inventory states the rest */
+    return;
+  text_add(settings,
+           "assume \"witness\" \"a file share that never fails\" \"default of import\"\n");
+  if (!question->question.patch && !question->question.year)
+    return;
+  if (question->question.network == NULL) /* else each arm has its own */
+    text_format(settings,
+                "assume \"network for live migrations\" \"%s\" \"--bandwidth, or its default\"\n",
+                question->estate.bandwidth);
+  text_add(settings, "assume \"VM memory write rate\" \"48 MiB changed in 1 s, 213 MiB in 10 s\" "
+                     "\"default of import\"\n");
+}
+
+/* Sizing starts from the inventory's own cluster, if the files describe one that works and no new
+ * hosts are given.  Otherwise it needs only the VMs. */
+static bool read_estate(struct estate *estate, const struct short_question *question, bool sizing,
+                        struct estate_options *options) {
+  options->vms_only = sizing && (options->host_memory > 0 || options->host_processors > 0 ||
+                                 options->place || options->anyway);
+  bool ok = estate_read(estate, question->files, question->file_count, options);
+  if (ok || !sizing || options->vms_only)
+    return ok;
+  estate_free(estate);
+  memset(estate, 0, sizeof *estate);
+  options->vms_only = true;
+  return estate_read(estate, question->files, question->file_count, options);
+}
+
+static int import(struct question_cluster *cluster, const struct short_question *question,
+                  bool sizing) {
+  struct estate *estate = calloc(1, sizeof *estate);
+  struct estate_options options = question->estate;
+  if (estate == NULL)
+    return complain("whatif: out of memory");
+  bool ok = read_estate(estate, question, sizing, &options);
+  if (!question->quiet)
+    print_text(stderr, text_get(&estate->notes));
+  ok = ok && estate_write_scenario(estate, &cluster->commands);
+  int result = ok ? EXIT_AS_EXPECTED
+                  : complain("whatif: %s",
+                             estate->error.used > 0 ? text_get(&estate->error) : "out of memory");
+  text_add(&cluster->commands, "\n");
+  if (ok)
+    write_settings(question, estate, &cluster->settings);
+  cluster->is_inventory = true;
+  cluster->placeholder_hosts = options.vms_only;
+  cluster->largest_host = estate->largest_host;
+  estate_free(estate);
+  free(estate);
+  return result;
+}
+
+/* --- every kind of cluster --- */
+
+static int write_commands(struct question_cluster *cluster, const struct short_question *question,
+                          bool sizing) {
+  const char *path = question->files[0];
+  bool scenario = is_scenario(path);
+  if (!scenario && !is_database(path))
+    return import(cluster, question, sizing);
+  if (question->file_count > 1)
+    return complain("whatif: expected one %s, not '%s' too", scenario ? "scenario" : "database",
+                    question->files[1]);
+  if (question->estate.cluster != NULL ||
+      (!sizing && (question->estate.reserve != NULL || question->estate.host_processors > 0)))
+    return complain("whatif: --cluster, --reserve and --host-processors are for inventory files; "
+                    "%s describes its own hosts",
+                    path);
+  text_add(&cluster->commands, scenario ? "include " : "database ");
+  wording_quote(&cluster->commands, path);
+  text_add(&cluster->commands, "\n");
+  return EXIT_AS_EXPECTED;
+}
+
+/* Whether the text already defines trials. */
+static bool is_study(const struct text *text) {
+  struct study study;
+  char error[ERROR_SIZE];
+  bool is = study_take("the question", text, &study, error, sizeof error);
+  study_free(&study);
+  return is;
+}
+
+/* A database is a running cluster, whose option is what Get-VMHost shows. */
+static bool states_performance(const struct study *layout) {
+  struct words words;
+  for (size_t i = 0; i < layout->file.count; i++)
+    if (strstr(layout->file.commands[i].text, "performance=") != NULL &&
+        words_begin(layout->file.commands[i].text, "migration", &words))
+      return true;
+  return layout->database != NULL;
+}
+
+static int build(struct question_cluster *cluster) {
+  struct study layout;
+  struct text probe = {0};
+  char error[ERROR_SIZE];
+  text_format(&probe, "%s\nhorizon 1h\n", text_get(&cluster->commands));
+  bool ok = study_take("the question", &probe, &layout, error, sizeof error) &&
+            arm_world_common(&layout, &cluster->world, error, sizeof error);
+  cluster->question.performance_stated = ok && states_performance(&layout);
+  study_free(&layout);
+  text_free(&probe);
+  if (!ok)
+    return complain("whatif: %s", error);
+  if (cluster->world == NULL)
+    return complain("whatif: there is no host");
+  if (world_cluster(cluster->world)->count[OBJECT_VM] == 0)
+    return complain("whatif: there is no virtual machine to study: expected a list of VMs, or a "
+                    "cluster that has VMs");
+  return EXIT_AS_EXPECTED;
+}
+
+int question_cluster_read(struct question_cluster *cluster, const struct short_question *question,
+                          bool sizing) {
+  *cluster = (struct question_cluster){.question = question->question};
+  int result = write_commands(cluster, question, sizing);
+  if (result == EXIT_AS_EXPECTED && !cluster->is_inventory && is_study(&cluster->commands))
+    result = complain("whatif: %s is a study already: run it without a question, or ask about the "
+                      "scenario that it includes",
+                      question->files[0]);
+  return result == EXIT_AS_EXPECTED ? build(cluster) : result;
+}
+
+void question_cluster_free(struct question_cluster *cluster) {
+  text_free(&cluster->commands);
+  text_free(&cluster->settings);
+  world_destroy(cluster->world);
+}

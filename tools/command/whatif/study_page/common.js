@@ -1,0 +1,61 @@
+// What the report of a question (verdict.js) and that of a study (pictures.js) share.
+/* exported study, sensitivity, WIDTH, axis, legendTitle, band, ordinal, draw, fillTable */
+
+/** @type {(selector: string, parent?: ParentNode) => HTMLElement} */
+function element(selector, parent = document) {
+  const found = parent.querySelector(selector);
+  if (!(found instanceof HTMLElement)) throw new Error(`page.html has no ${selector}`);
+  return found;
+}
+
+/** @param {string} id */
+const byId = (id) => element(`#${id}`);
+/** @type {Study} */
+const study = { arms: [], guesses: [], outages: [], losses: [], ...JSON.parse(byId('study').textContent) };
+const sensitivity = study.answer.filter((line) => line.startsWith('Sensitivity: '))
+  .map((line) => line.replace(/^Sensitivity: (.)/, (_, first) => first.toUpperCase()));
+
+const WIDTH = 560;
+
+/** @type {(scale: string, orient: string, title?: string | null, more?: object) => object} */
+const axis = (scale, orient, title, more) => ({
+  scale, orient, title, titleFontWeight: 'normal', labelLimit: 320, ...more,
+});
+const legendTitle = { titleFontWeight: 'normal', orient: 'top', direction: 'horizontal', title: null, labelLimit: 260 };
+/** @type {(name: string, values: string[], height: number) => object} */
+const band = (name, values, height) => ({
+  name, type: 'band', domain: values, range: [0, values.length * height], padding: 0.25,
+});
+/** @type {(name: string, domain: string[], range: unknown[]) => object} */
+const ordinal = (name, domain, range) => ({ name, type: 'ordinal', domain, range });
+
+/** @type {(id: string, title: string, note: string, spec: object) => Promise<unknown>} */
+function draw(id, title, note, spec) {
+  const section = byId(id);
+  section.hidden = false;
+  element('h2', section).textContent = title;
+  element('.note', section).textContent = note;
+  const view = new vega.View(vega.parse({
+    $schema: 'https://vega.github.io/schema/vega/v5.json',
+    width: WIDTH, padding: 4, autosize: 'pad',
+    config: { axis: { grid: false }, style: { 'guide-label': { fontSize: 12 }, 'guide-title': { fontSize: 12 } } },
+    ...spec,
+  }), { renderer: 'svg', container: element('.picture', section) });
+  view.description(title);
+  return view.runAsync();
+}
+
+/** @type {(id: string, rows: (string | number)[][]) => void} */
+function fillTable(id, rows) {
+  const section = byId(id);
+  section.hidden = false;
+  for (const [i, row] of rows.entries()) {
+    const line = /** @type {HTMLTableElement} */ (element('table', section)).insertRow();
+    for (const cell of row) {
+      const made = document.createElement(i === 0 ? 'th' : 'td');
+      made.textContent = String(cell);
+      if (i > 0) made.className = 'number';
+      line.append(made);
+    }
+  }
+}

@@ -1,0 +1,40 @@
+// Fills the page.
+
+function showIncomplete() {
+  const failed = study.failed_trials;
+  if (failed.length === 0 && study.arms.every((arm) => arm.completed_trials === study.trials)) return;
+  byId('incomplete').hidden = false;
+  byId('incomplete').textContent = 'The study is incomplete: the results cover only the completed trials.'
+    + (failed.length > 0 ? ` Failed trials: ${failed.length}, all listed in failed-trials.csv.` : '');
+  if (failed.length === 0) return;
+  fillTable('failed', [['arm', 'reason', 'options to replay it'], ...failed.slice(0, 20).map((row) => [
+    row.lost_host ? `${row.arm}, crash of ${row.lost_host}` : row.arm, row.reason,
+    `--seed ${study.seed} --replay ${row.trial}`])]);
+}
+
+function showTrials() {
+  const parts = [`study ${study.study}`, `wsfcsim ${study.wsfcsim}`];
+  if (study.random) parts.unshift(`${study.trials} trials per arm`, `seed ${study.seed}`);
+  byId('trials').textContent = `${parts.join(', ')}.`.replace(/^s/, 'S')
+    + (study.random ? ' Ranges are two-sided 95 % confidence intervals.' : '');
+  if (study.random && study.arms.every((arm) => arm.crashes === 0)) {
+    byId('incomplete').hidden = false;
+    byId('incomplete').append(' No host crashed in any trial, so the results do not show the effect of host failures.');
+  }
+}
+
+const charts = study.verdict === undefined ? showStudy() : showVerdict(study.verdict);
+showIncomplete();
+showTrials();
+if (study.assumptions.length > 0) {
+  fillTable('assumptions', [['assumption', 'value', 'source'],
+    ...study.assumptions.map((row) => [row.what, row.value, row.source])]);
+}
+element('pre', byId('answer')).textContent = study.answer.join('\n');
+
+if (vegaModules === null) {
+  byId('without-pictures').hidden = false;
+} else {
+  Promise.all(charts.map((drawChart) => drawChart()))
+    .then(() => { document.body.dataset.drawn = 'all'; });
+}
