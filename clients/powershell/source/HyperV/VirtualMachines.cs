@@ -248,9 +248,15 @@ namespace Wsfcsim
                     cmdlet.WriteWarning("The virtual machine is already in the specified state.");
                     return;
                 }
-                if (line == "Start-VM" && machine.IsClustered == true)
-                    Register(cmdlet, machine);
-                Lines.Send(cmdlet, line, "-Name", machine.MachineName);
+                try
+                {
+                    Lines.Send(cmdlet, line, "-Name", machine.MachineName);
+                }
+                catch (ClusterCmdletException) when (line == "Start-VM" && machine.IsClustered == true)
+                {
+                    Register(cmdlet, machine); // only now, because finding the role reads every resource
+                    Lines.Send(cmdlet, line, "-Name", machine.MachineName);
+                }
                 WaitFor(cmdlet, () => ends.Contains(machine.State ?? VMState.Other), 600);
             });
 
