@@ -39,12 +39,29 @@ static void note_unclustered(struct estate *estate) {
   string_list_free(&names);
 }
 
+/* A column called Priority may be a ranking of the planner's own, such as 1 to 5. */
+static void drop_unknown_priorities(struct estate *estate) {
+  struct string_list names = {0};
+  for (size_t i = 0; i < estate->machine_count; i++) {
+    uint64_t *priority = &estate->machines[i].priority;
+    if (*priority == ESTATE_UNSAID || (*priority % PRIORITY_LOW == 0 && *priority <= PRIORITY_HIGH))
+      continue;
+    *priority = ESTATE_UNSAID;
+    string_list_add(&names, estate->machines[i].name);
+  }
+  estate_note_names(estate, "VMs whose priority is ignored because it is not 0, 1000, 2000 or 3000",
+                    &names);
+  string_list_free(&names);
+}
+
 static bool take_files(struct estate *estate) {
   struct estate_reading reading = {.estate = estate};
   bool ok = take_rows(&reading) && estate_rename_patterns(estate) &&
             estate_complete_hosts(estate) && estate_fit(estate);
-  if (ok)
+  if (ok) {
+    drop_unknown_priorities(estate);
     note_unclustered(estate);
+  }
   for (size_t i = 0; reading.sources != NULL && i < estate->file_count; i++)
     free(reading.sources[i].skipped);
   free(reading.sources);

@@ -36,6 +36,10 @@ shows '256 GiB; 2 rounded'
 imports "$two; A on H1 4GiB; B on H1 4GiB off" words.csv hosts.csv
 shows '^\(Get-ClusterGroup A\).Priority = 3000$'
 shows '^\(Get-ClusterGroup B\).Priority = 1000$'
+table ranks.csv VM,Host,MemoryGB,Priority A,H1,4,5
+imports "$two; A on H1 4GiB" ranks.csv hosts.csv
+shows '^VMs whose priority is ignored.*: A$'
+expect 1 '' grep Priority imported.scn
 imports "$two; A on H1 4GiB" german-booleans.csv hosts.csv
 shows 'Role -VMName A$'
 table french.csv 'Nom;Hôte;État;Mémoire (Go)' "A;H1;En cours d'exécution;1,5" 'B;H2;Désactivé;2'
