@@ -112,11 +112,14 @@ static void plan_move(struct cluster *cluster, uint32_t from, uint32_t to, uint6
     set_planned(cluster, to, cluster_host(cluster, to)->memory_planned + bytes, most);
 }
 
+/* Nothing is on its way to or from most hosts. */
+static bool may_be_moving(const struct group *group, uint64_t migrating) {
+  return group->move_order != 0 || sweep_is_owned_by(group, migrating);
+}
+
 static void plan_group(struct cluster *cluster, uint32_t index) {
   const struct group *group = cluster_group(cluster, index);
-  /* Nothing is on its way to or from most hosts. */
-  if (group->deleted || group->owner == CLUSTER_NONE ||
-      (group->move_order == 0 && cluster_host(cluster, group->owner)->migrations == 0))
+  if (group->owner == CLUSTER_NONE)
     return;
   uint32_t machine = group_machine(cluster, index);
   if (machine == CLUSTER_NONE)
@@ -132,8 +135,13 @@ static void plan_group(struct cluster *cluster, uint32_t index) {
 
 bool balancer_sweep_loads(struct cluster *cluster, const struct event *event,
                           struct effects *effects) {
-  uint32_t index = event->argument, end = index + SWEEP_STRIDE;
-  for (; index < cluster->count[OBJECT_GROUP] && index < end; index++)
+  uint32_t index = event->argument, end = sweep_end(cluster, OBJECT_GROUP, event);
+  uint64_t migrating = 0;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    migrating |= (uint64_t)(cluster_host(cluster, i)->migrations > 0) << i;
+  if (migrating == 0 && cluster->groups_waiting == 0)
+    index = end;
+  for (; (index = sweep_next_group(cluster, index, end, may_be_moving, migrating)) < end; index++)
     plan_group(cluster, index);
   if (index < cluster->count[OBJECT_GROUP])
     effects_follow_up(effects, EVENT_SWEEP_LOADS, 0, index);

@@ -204,7 +204,7 @@ static void copy_names(unsigned char *to, const unsigned char *from, size_t size
     return;
   }
   for (size_t at = 0; at < size; at += slot)
-    if (memchr(from + at, '\0', SHORT) != NULL)
+    if (from[at + SHORT - 1] == '\0') /* the name has ended by then */
       memcpy(to + at, from + at, SHORT);
     else
       memcpy(to + at, from + at, slot);

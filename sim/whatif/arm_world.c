@@ -239,6 +239,7 @@ bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome
   }
   finish(arm, seed, outcome);
   outcome->refused = refused;
+  outcome->digest = world_digest(scenario->world); /* reads the whole cluster, so only here */
   return true;
 }
 

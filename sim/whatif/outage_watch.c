@@ -233,5 +233,4 @@ void outage_watch_end(struct outage_watch *watch) {
     end_host_outage(watch, i, now, true);
   }
   watch->outcome.lasted = now - watch->began;
-  watch->outcome.digest = world_digest(watch->world);
 }
