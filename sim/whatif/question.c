@@ -90,6 +90,10 @@ static bool write_patching(const struct variant *variant, struct text *study) {
   const char *speeds = question->network != NULL ? question->network : " ";
   char speed[QUESTION_ITEM_SIZE], slots[QUESTION_ITEM_SIZE], name[3 * QUESTION_ITEM_SIZE];
   uint64_t number = 0;
+  if (capacity_running_nodes(cluster) == 0) {
+    snprintf(variant->error, variant->room, "--patch: no cluster node is up");
+    return false;
+  }
   if (question->parallel != NULL && cluster->parallel_migrations != 0) {
     snprintf(variant->error, variant->room,
              "--parallel: MaximumParallelMigrations limits this cluster to %u",
@@ -122,7 +126,7 @@ static bool write_patching(const struct variant *variant, struct text *study) {
     }
   }
   text_add(study, "trial\n");
-  patch_night_write(cluster, capacity_nodes(cluster),
+  patch_night_write(cluster, capacity_running_nodes(cluster),
                     question->reboot != NULL ? question->reboot : PATCH_DEFAULT_REBOOT,
                     question->resync, study);
   return true;

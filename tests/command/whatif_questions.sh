@@ -86,6 +86,8 @@ expect 0 'takes 90\.2 min' ask slow.scn --patch --resync 30min
 echo 'timing setup=3s' >>slow.scn
 expect 0 'takes 30\.2 min\.$' ask slow.scn --patch
 expect 0 '^3 hosts .* 0 of 3 ' ask four.scn --patch --hosts -1,+0
+printf 'fault host H4 crash\nadvance 10min\n' | cat four.scn - >down.scn
+expect 0 '^Already down when the question is asked: H4\.$' ask down.scn --patch
 
 # --- a year ---
 "$wsfcsim" whatif full.scn --year --mtbf 100d --trials 20 --jobs 1 --out one >answer
@@ -108,9 +110,14 @@ expect 0 'order of the arms stays .* repair time, but "2 hosts" ranges from 28\.
 # --- --size and --headroom, confirmed by --lose ---
 cluster 6 64 '24 8 16 8 4 12 8 16 4 8 12 20' >six.scn
 expect 0 '^4 hosts are needed for N\+1, 2 fewer than today' ask six.scn --size
-expect 0 'N\+1' ask six.scn --lose each --hosts -2
+expect 0 '^4 hosts .* \(--hosts -2\)' ask six.scn --size --hosts -1
+expect 0 'hosts: N\+1' ask six.scn --lose each --hosts -2
 expect 1 'Not N\+1' ask six.scn --lose each --hosts -3
 expect 1 '^4 hosts are needed for N\+1, 1 more than today' ask full.scn --size
+cluster 2 64 '8 8' >two.scn
+expect 1 '^3 hosts are needed' ask two.scn --size
+follow two.scn
+expect 0 '^2 hosts are needed' ask fixed.scn --size
 print six.scn --size --host-memory 96GiB --tolerate 2 --growth 50% >sized.scn
 expect 0 '^N\+2: ' ask sized.scn --lose any:2
 expect 0 ' which use 210 GiB of ' ask sized.scn --lose any:2
@@ -138,6 +145,10 @@ expect 0 '^report.html summary.json $' sh -c 'ls mobile | tr "\n" " "'
 sed 's/^# Export.* on \(.*\), then .* on /certificates \1 to /; /^Set-VMDvdDrive/s/-ComputerName [^ ]*//' fixed.scn |
   awk '{ print } /[|] St(op|art)-VM/ { print "advance 1min" }' >mobile.scn
 expect 0 '^Every running VM can live-migrate to every other node' ask mobile.scn --mobility
+printf 'fault host H%s crash\n' 1 2 3 | cat four.scn - >no-quorum.scn
+expect 1 '^No VM can live-migrate, because no node is up' ask no-quorum.scn --mobility
+printf '(Get-Cluster).ResiliencyDefaultPeriod = 3600\nfault partition H4 H1,H2,H3 cut\n' | cat four.scn - >isolated.scn
+expect 1 '^V4 .*its own node is down or isolated' ask isolated.scn --mobility
 
 # --- options that do not belong together ---
 expect 2 'expected one of' ask six.scn --size --mobility

@@ -10,6 +10,13 @@ uint64_t capacity_nodes(const struct cluster *cluster) {
   return nodes;
 }
 
+uint64_t capacity_running_nodes(const struct cluster *cluster) {
+  uint64_t nodes = node_set_members(cluster);
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    nodes &= cluster_host(cluster, i)->powered ? UINT64_MAX : ~node_set_of(i);
+  return nodes;
+}
+
 bool capacity_vm_runs(const struct cluster *cluster, uint32_t vm) {
   const struct vm *machine = cluster_vm(cluster, vm);
   return (machine->state == VM_ENABLED || machine->state == VM_STARTING ||
@@ -74,6 +81,18 @@ struct phrase capacity_ratio(struct capacity capacity) {
   return phrase;
 }
 
+static void warn_of_nodes(const struct cluster *cluster, struct verdict *verdict) {
+  uint64_t down = capacity_nodes(cluster) & ~capacity_running_nodes(cluster);
+  struct text line = {0};
+  if (down == 0)
+    return;
+  text_add(&line, "Already down when the question is asked: ");
+  wording_hosts(&line, cluster, down, 8);
+  text_add(&line, ".");
+  wording_add_once(&verdict->warnings, text_get(&line));
+  text_free(&line);
+}
+
 void capacity_describe(const struct cluster *cluster, struct verdict *verdict) {
   struct capacity capacity = capacity_of(cluster, capacity_nodes(cluster));
   struct string_list idle = {0};
@@ -94,6 +113,7 @@ void capacity_describe(const struct cluster *cluster, struct verdict *verdict) {
     text_add(text, ".");
   }
   string_list_free(&idle);
+  warn_of_nodes(cluster, verdict);
 }
 
 void capacity_stopped_vms(const struct cluster *before, const struct cluster *after,

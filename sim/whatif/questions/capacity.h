@@ -13,6 +13,9 @@ struct capacity {
 /* All nodes of the cluster, including those that are down. */
 uint64_t capacity_nodes(const struct cluster *cluster);
 
+/* Those that are Up or Paused, and have power. */
+uint64_t capacity_running_nodes(const struct cluster *cluster);
+
 /* A VM that is starting counts too. */
 bool capacity_vm_runs(const struct cluster *cluster, uint32_t vm);
 
@@ -28,7 +31,7 @@ bool capacity_has_processors(const struct cluster *cluster);
 struct phrase capacity_load(struct capacity capacity);  /* "88 %" */
 struct phrase capacity_ratio(struct capacity capacity); /* "3.2:1" */
 
-/* Sets the verdict's description of the cluster. */
+/* Sets the verdict's description of the cluster, and warns of nodes that are down. */
 void capacity_describe(const struct cluster *cluster, struct verdict *verdict);
 
 /* Lists the VMs that run in `before` and not in `after`. */

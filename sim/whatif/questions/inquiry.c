@@ -35,8 +35,8 @@ static size_t report_omitted(const struct study *study, size_t first, struct ver
   return end;
 }
 
-bool inquiry_open(struct inquiry *inquiry, const struct study *study, bool (*stop)(void *context),
-                  struct verdict *verdict) {
+bool inquiry_open(struct inquiry *inquiry, const struct study *study, const char *preparation,
+                  bool (*stop)(void *context), struct verdict *verdict) {
   struct study layout = *study;
   struct study_part rest = {0};
   char error[SANDBOX_ERROR_SIZE] = "there is no host";
@@ -46,16 +46,21 @@ bool inquiry_open(struct inquiry *inquiry, const struct study *study, bool (*sto
     rest = (struct study_part){study->common.first + study->cluster_commands,
                                study->common.count - study->cluster_commands};
   }
+  text_add(&inquiry->preparation, preparation);
   inquiry_commands(study, rest, &inquiry->preparation);
   if (!arm_world_common(&layout, &inquiry->base, error, sizeof error) || inquiry->base == NULL)
     return sandbox_fail(&inquiry->sandbox, error);
   if (capacity_nodes(world_cluster(inquiry->base)) == 0)
     return sandbox_fail(&inquiry->sandbox, "there is no cluster: expected New-Cluster");
-  capacity_describe(world_cluster(inquiry->base), verdict);
   for (size_t i = 0; i < study->omission_count;)
     i = report_omitted(study, i, verdict);
   text_add(&verdict->headline, verdict->negative ? " For the other VMs:" : "");
-  return sandbox_open(&inquiry->sandbox, inquiry->base, stop);
+  struct sandbox *sandbox = &inquiry->sandbox;
+  if (!sandbox_open(sandbox, inquiry->base, stop) || !sandbox_begin(sandbox, inquiry->base) ||
+      !sandbox_run(sandbox, text_get(&inquiry->preparation)))
+    return sandbox_fail(sandbox, sandbox->error);
+  capacity_describe(world_cluster(sandbox->world), verdict);
+  return true;
 }
 
 void inquiry_close(struct inquiry *inquiry) {
@@ -114,7 +119,7 @@ bool inquiry_judge(const struct findings *findings, bool (*stop)(void *context),
                    struct verdict *verdict, char error[SANDBOX_ERROR_SIZE]) {
   const struct study *study = findings->study;
   struct inquiry inquiry;
-  bool ok = inquiry_open(&inquiry, study, stop, verdict);
+  bool ok = inquiry_open(&inquiry, study, "", stop, verdict);
   inquiry.sandbox.seed = findings->seed;
   ok = ok && (study->question == STUDY_LOSE    ? inquiry_losses(&inquiry)
               : study->question == STUDY_PATCH ? inquiry_patching(&inquiry)

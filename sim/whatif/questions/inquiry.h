@@ -14,10 +14,10 @@ struct inquiry {
   struct sandbox sandbox;  /* has the error */
 };
 
-/* Describes the cluster, and begins the headline with the VMs that were left out.  Returns false on
- * failure; close the inquiry in both cases. */
-bool inquiry_open(struct inquiry *inquiry, const struct study *study, bool (*stop)(void *context),
-                  struct verdict *verdict);
+/* Describes the cluster, and begins the headline with the VMs that were left out.  `preparation` is
+ * for a study without a `question`.  Returns false on failure; close the inquiry in both cases. */
+bool inquiry_open(struct inquiry *inquiry, const struct study *study, const char *preparation,
+                  bool (*stop)(void *context), struct verdict *verdict);
 void inquiry_close(struct inquiry *inquiry);
 
 /* Appends the commands of a part of the study. */

@@ -64,7 +64,10 @@ static void scan_vm(struct scan *scan, uint32_t vm) {
                    (struct blocked_vm){vm, found.cause, found.device,
                                        migration_failure_detail(cluster, vm, &found), host});
   }
-  if (others == 0)
+  if (!node_set_has(scan->nodes, source))
+    add_obstacle(scan, first,
+                 (struct blocked_vm){vm, OBSTACLE_SOURCE_DOWN, CLUSTER_NONE, "", others});
+  else if (others == 0)
     add_obstacle(scan, first, (struct blocked_vm){vm, OBSTACLE_NO_NODE, CLUSTER_NONE, "", 0});
   enum mobility mobility = scan->count == first ? MOBILE : LIMITED;
   for (size_t i = first; i < scan->count; i++) {
@@ -78,9 +81,10 @@ static void scan_vm(struct scan *scan, uint32_t vm) {
 }
 
 static void scan_cluster(struct scan *scan, const struct cluster *cluster) {
-  *scan = (struct scan){.cluster = cluster, .nodes = node_set_members(cluster)};
+  *scan = (struct scan){.cluster = cluster, .nodes = capacity_running_nodes(cluster)};
+  uint64_t all = capacity_nodes(cluster);
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
-    if (capacity_vm_runs(cluster, i) && node_set_has(scan->nodes, cluster_vm(cluster, i)->host))
+    if (capacity_vm_runs(cluster, i) && node_set_has(all, cluster_vm(cluster, i)->host))
       scan_vm(scan, i);
 }
 
@@ -169,11 +173,13 @@ static bool has_problems(const struct scan *scan) {
 
 static void say_verdict(const struct scan *scan, struct verdict *verdict) {
   struct text *text = verdict_sentence(verdict);
-  verdict->negative = verdict->negative || has_problems(scan);
+  verdict->negative = verdict->negative || has_problems(scan) || scan->nodes == 0;
   verdict_value(verdict, "vms_without_destination", scan->total[IMMOBILE]);
   verdict_value(verdict, "vms_with_incompatible_nodes", scan->total[MISCONFIGURED]);
   if (has_problems(scan))
     say_problems(scan, text);
+  else if (scan->nodes == 0)
+    text_add(text, "No VM can live-migrate, because no node is up.");
   else if (scan->total[LIMITED] > 0)
     text_format(text,
                 "Every running VM can live-migrate; free memory or affinity limits the choice of "
@@ -194,7 +200,7 @@ static void draw(const struct scan *scan, struct text *charts) {
       [MISCONFIGURED] = {"not to some nodes", CHART_ORANGE},
       [IMMOBILE] = {"to no node", CHART_RED}};
   chart_begin(charts, "Where the VMs of each node can live-migrate", "", "VMs");
-  for (uint64_t rest = scan->nodes; rest != 0; rest &= rest - 1) {
+  for (uint64_t rest = capacity_nodes(scan->cluster); rest != 0; rest &= rest - 1) {
     const uint32_t *vms = scan->vms[node_set_first(rest)];
     const char *row = cluster_name(scan->cluster, OBJECT_NODE, node_set_first(rest));
     for (uint32_t i = 0, at = 0; i < MOBILITIES; at += vms[i++])

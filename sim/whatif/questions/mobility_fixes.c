@@ -282,5 +282,5 @@ const char *mobility_fix_text(unsigned obstacle) {
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
     if (rows[i].obstacle == obstacle)
       return rows[i].text;
-  return "Bring the other nodes and their networks up.";
+  return "Bring all nodes and their networks up.";
 }

@@ -50,6 +50,8 @@ const char *obstacle_text(unsigned obstacle) {
     return "an affinity rule or enforced anti-affinity forbids the target host";
   case OBSTACLE_NO_NODE:
     return "no other node is up";
+  case OBSTACLE_SOURCE_DOWN:
+    return "its own node is down or isolated";
   case OBSTACLE_QUORUM:
     return "quorum is lost";
   case OBSTACLE_POLICY:

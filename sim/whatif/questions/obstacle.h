@@ -10,6 +10,7 @@ enum {
   OBSTACLE_OWNERS = 256, /* the node is not a possible owner */
   OBSTACLE_AFFINITY,
   OBSTACLE_NO_NODE,
+  OBSTACLE_SOURCE_DOWN,
   OBSTACLE_QUORUM,
   OBSTACLE_POLICY, /* a node could take the VM, but the cluster does not put it there */
   OBSTACLE_NOT_CLUSTERED,

@@ -18,6 +18,7 @@ struct size_request {
    * placement, and grows or shrinks as with --hosts. */
   uint64_t memory, reserve;
   uint64_t processors;    /* 0: unknown */
+  int hosts_changed;      /* --hosts, which the inquiry's cluster already includes */
   bool placeholder_hosts; /* the inquiry's hosts are not the user's */
 };
 

@@ -85,8 +85,9 @@ static bool run_line(struct sandbox *sandbox, const char *line) {
   if (valid && !scenario->refused)
     return true;
   const char *reason = valid ? text_get(&scenario->output) : scenario->error;
-  (void)snprintf(sandbox->error, sizeof sandbox->error, "%.300s: %.*s", line,
-                 (int)strcspn(reason, "\n"), reason);
+  size_t length = strcspn(reason, "\n");
+  length -= length > 0 && reason[length - 1] == '.';
+  (void)snprintf(sandbox->error, sizeof sandbox->error, "%.300s: %.*s", line, (int)length, reason);
   return false;
 }
 

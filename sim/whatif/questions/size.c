@@ -1,5 +1,6 @@
 /* --size: the fewest hosts that survive the losses.  The search starts at the count that the sum of
  * the memory suggests, and ends when one count is survived and the next smaller one is not. */
+#include "model/quorum/quorum.h"
 #include "model/state/node_set.h"
 #include "sim/whatif/chart.h"
 #include "sim/whatif/questions/capacity.h"
@@ -29,13 +30,15 @@ struct sizing {
 struct candidate {
   struct sandbox own, *sandbox;
   struct world *start, *ready;
+  bool refused; /* the cluster cannot add or evict the nodes; the sandbox has the reason */
 };
 
 static bool is_new(const struct sizing *sizing) {
   return sizing->request->memory > 0;
 }
 
-static struct world *change_hosts(struct sizing *sizing, uint32_t hosts, struct text *commands) {
+static struct world *change_hosts(struct sizing *sizing, uint32_t hosts,
+                                  struct candidate *candidate, struct text *commands) {
   struct inquiry *inquiry = sizing->inquiry;
   struct string_list stopped = {0};
   int change = (int)hosts - (int)node_set_count(capacity_nodes(sizing->cluster));
@@ -45,6 +48,7 @@ static struct world *change_hosts(struct sizing *sizing, uint32_t hosts, struct 
     text_add(commands, CHANGES_SETTLE);
   }
   struct world *world = sandbox_derive(&inquiry->sandbox, inquiry->base, text_get(commands));
+  candidate->refused = world == NULL;
   if (world != NULL)
     capacity_stopped_vms(sizing->cluster, world_cluster(world), &stopped);
   if (stopped.items.used > 0) {
@@ -75,7 +79,7 @@ static void open_candidate(struct sizing *sizing, uint32_t hosts, struct candida
   struct text growth = {0};
   *candidate = (struct candidate){.sandbox = &sizing->inquiry->sandbox};
   struct world *world = is_new(sizing) ? build_new(sizing, hosts, candidate, commands)
-                                       : change_hosts(sizing, hosts, commands);
+                                       : change_hosts(sizing, hosts, candidate, commands);
   if (world != NULL && changes_write_growth(world_cluster(world), sizing->growth, &growth))
     candidate->start = sandbox_derive(candidate->sandbox, world, text_get(&growth));
   if (candidate->start != NULL)
@@ -127,7 +131,10 @@ static bool survives(struct sizing *sizing, uint32_t hosts) {
   if (candidate.ready != NULL)
     judge(sizing, &candidate, attempt);
   else
-    text_add(&attempt->result, "the VMs do not fit, even with all hosts up");
+    text_add(&attempt->result, candidate.refused ? candidate.sandbox->error
+                                                 : "the VMs do not fit, even with all hosts up");
+  if (candidate.refused)
+    attempt->obstacle = OBSTACLE_NO_NODE;
   close_candidate(sizing, &candidate);
   if (!attempt->survives) /* only the answer's commands are needed, and they can be long */
     text_free(&attempt->commands);
@@ -198,6 +205,29 @@ static void say_hosts(const struct sizing *sizing, struct text *text) {
     text_format(text, " and %s", wording_count(request->processors, "logical processor").text);
 }
 
+/* A witness is cheaper than a host that only adds a vote. */
+static void try_witness(struct sizing *sizing, uint32_t hosts) {
+  struct verdict *verdict = sizing->inquiry->verdict;
+  struct candidate candidate;
+  struct text commands = {0};
+  struct loss_sets sets;
+  if (is_new(sizing) || quorum_has_witness(sizing->cluster) ||
+      sizing->attempts[hosts - 1].obstacle != OBSTACLE_QUORUM ||
+      hosts - 1 <= sizing->request->tolerate)
+    return;
+  open_candidate(sizing, hosts - 1, &candidate, &commands);
+  if (candidate.ready != NULL) {
+    loss_sets_any(&sets, world_cluster(candidate.ready), sizing->request->tolerate);
+    verdict_add(&verdict->advice, "With %s, quorum is lost, and the cluster has no witness.",
+                wording_count(hosts - 1, "host").text);
+    remedy_advise(&(struct remedy_case){candidate.sandbox, candidate.start,
+                                        text_get(&sizing->inquiry->preparation), &sets},
+                  verdict);
+  }
+  close_candidate(sizing, &candidate);
+  text_free(&commands);
+}
+
 /* The number of live migrations after which this many hosts are enough; 0 if none was found. */
 static size_t count_migrations(struct sizing *sizing, uint32_t hosts) {
   struct candidate candidate;
@@ -243,7 +273,8 @@ static void try_fewer(struct sizing *sizing, uint32_t hosts) {
 static void say_answer(struct sizing *sizing, uint32_t hosts) {
   struct verdict *verdict = sizing->inquiry->verdict;
   const struct size_attempt *attempt = &sizing->attempts[hosts];
-  uint32_t now = node_set_count(capacity_nodes(sizing->cluster));
+  uint32_t now = (uint32_t)((int)node_set_count(capacity_nodes(sizing->cluster)) -
+                            sizing->request->hosts_changed);
   struct text *text = verdict_sentence(verdict), commands = {0};
   struct candidate candidate;
   text_format(text, "%" PRIu32 " hosts", hosts);
@@ -259,7 +290,8 @@ static void say_answer(struct sizing *sizing, uint32_t hosts) {
     text_format(text, "; virtual to logical processors %s, and %s after the loss",
                 capacity_ratio(attempt->all).text, capacity_ratio(attempt->left).text);
   text_add(text, ".");
-  verdict->negative = verdict->negative || (!is_new(sizing) && hosts > now);
+  verdict->negative = verdict->negative ||
+                      (!is_new(sizing) && (int)hosts > (int)now + sizing->request->hosts_changed);
   verdict_value(verdict, "hosts", hosts);
   open_candidate(sizing, hosts, &candidate, &commands);
   if (candidate.ready != NULL) {
@@ -271,6 +303,7 @@ static void say_answer(struct sizing *sizing, uint32_t hosts) {
   }
   close_candidate(sizing, &candidate);
   text_free(&commands);
+  try_witness(sizing, hosts);
   try_fewer(sizing, hosts);
   verdict_add(&verdict->notes, "--study prints the resulting cluster, for --lose to confirm.");
 }
@@ -279,10 +312,11 @@ static void say_no_answer(const struct sizing *sizing, uint32_t hosts) {
   struct verdict *verdict = sizing->inquiry->verdict;
   struct text *text = verdict_sentence(verdict);
   verdict->negative = true;
-  if (!more_hosts_can_help(sizing->attempts[hosts].obstacle)) {
+  if (sizing->attempts[hosts].obstacle != OBSTACLE_MEMORY) {
     text_format(text, "No number of hosts gives N+%" PRIu32 ": %s.", sizing->request->tolerate,
                 text_get(&sizing->attempts[hosts].result));
-    verdict_add(&verdict->advice, "--mobility lists the settings that tie VMs to their hosts.");
+    if (!more_hosts_can_help(sizing->attempts[hosts].obstacle))
+      verdict_add(&verdict->advice, "--mobility lists the settings that tie VMs to their hosts.");
     return;
   }
   text_format(text, "More than %d hosts", NODES_MAX);

@@ -74,8 +74,9 @@ static bool describe_new_hosts(struct planning *planning, struct size_request *r
          sandbox_fail(sandbox, "--size: the reserve leaves no memory for VMs");
 }
 
-static bool find_size(struct planning *planning) {
+static bool find_size(struct planning *planning, int hosts_changed) {
   struct size_request request = {.tolerate = tolerated(planning->asked),
+                                 .hosts_changed = hosts_changed,
                                  .placeholder_hosts = planning->cluster.placeholder_hosts};
   if (planning->asked->growth != NULL)
     (void)quantity_parse(planning->asked->growth, QUANTITY_PERCENT, &request.growth);
@@ -100,7 +101,7 @@ static bool answer_with_hosts(struct planning *planning, const char *hosts) {
     ok = (change == 0 || inquiry_change_base(inquiry, text_get(&commands)));
     text_add(&planning->cluster.commands, change != 0 ? text_get(&inquiry->preparation) : "");
     text_add(&planning->cluster.commands, text_get(&commands));
-    ok = ok && find_size(planning);
+    ok = ok && find_size(planning, change);
   } else if (asked->mobility) {
     ok = planning_mobility(inquiry, text_get(&commands));
   } else {
@@ -119,12 +120,12 @@ static int find_verdict(struct planning *planning) {
   text_format(&text, "%s%shorizon 1h\n", text_get(&planning->cluster.commands),
               text_get(&planning->cluster.settings));
   bool ok = study_take("the question", &text, &planning->study, error, sizeof error);
+  text_clear(&text);
+  question_write_preparation(&planning->cluster.question, planning->cluster.world, &text);
+  ok = ok ? inquiry_open(inquiry, &planning->study, text_get(&text), study_progress_is_stopped,
+                         &planning->verdict)
+          : sandbox_fail(&inquiry->sandbox, error);
   text_free(&text);
-  if (!ok)
-    return complain("whatif: %s", error);
-  ok = inquiry_open(inquiry, &planning->study, study_progress_is_stopped, &planning->verdict);
-  question_write_preparation(&planning->cluster.question, planning->cluster.world,
-                             &inquiry->preparation);
   for (list = list != NULL ? list : "+0"; ok && question_next_item(&list, item);)
     ok = answer_with_hosts(planning, item);
   if (study_progress_is_stopped(NULL))

@@ -77,9 +77,13 @@ static bool read_estate(struct estate *estate, const struct short_question *ques
   if (ok || !sizing || options->vms_only)
     return ok;
   estate_free(estate);
-  memset(estate, 0, sizeof *estate);
   options->vms_only = true;
-  return estate_read(estate, question->files, question->file_count, options);
+  ok = estate_read(estate, question->files, question->file_count, options);
+  if (ok && estate->largest_host.memory > 0)
+    text_add(&estate->notes,
+             "the files are not one working cluster ('wsfcsim import' says why), so "
+             "all VMs are placed on new hosts like the largest one\n");
+  return ok;
 }
 
 static int import(struct question_cluster *cluster, const struct short_question *question,
