@@ -97,8 +97,10 @@ bool bench_years(uint32_t percent, uint32_t other, struct bench_sample *sample) 
 
 bool bench_large_years(uint32_t hosts, uint32_t machines, struct bench_sample *sample) {
   struct study large = {0}, small = {0};
-  if (bench_duration() < 0.1) /* --quick */
-    machines /= 5;
+  if (bench_duration() < 0.1) { /* --quick */
+    hosts /= 4;
+    machines /= 4;
+  }
   if (make_study((struct cluster_size){hosts, machines}, 90, &large) &&
       make_study(usual, 90, &small)) {
     sample->value = try_years(&large, NULL);
