@@ -148,7 +148,7 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release") # every scenario, every instant
 endif()
 
 # --- fuzz corpus, replayed without libFuzzer ---
-foreach(name scenario_fuzz control_buffer_fuzz dispatcher_fuzz hardware_edit_fuzz file_path_fuzz shard_fuzz database_fuzz
+foreach(name scenario_fuzz control_buffer_fuzz dispatcher_fuzz hardware_edit_fuzz file_path_fuzz loss_sets_fuzz shard_fuzz database_fuzz
     inventory_fuzz workbook_fuzz name_map_fuzz collector_fuzz measured_fuzz)
   add_executable(${name}_replay fuzz/${name}.c fuzz/replay.c)
   target_link_libraries(${name}_replay PRIVATE wsfcsim-whatif wsfcsim-estate wsfcsim-calibrate)
