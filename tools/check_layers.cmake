@@ -62,7 +62,7 @@ set(rows
   "sim/calibrate@${model},sim/engine,sim/requests,${scenario},sim/tables,sim/calibrate@${libc}@(ctype|math)\\.h"
   "sim/estate@${below_scenario},${scenario},sim/tables,${estate}@${libc}@jansson\\.h"
   "sim/explore@${model},sim/engine,sim/requests,${scenario},sim/explore@${libc}@setjmp\\.h"
-  "sim/verify@${below_scenario},${scenario},sim/verify@${libc}"
+  "sim/verify@${below_scenario},sim/clusapi,${scenario},sim/verify@${libc}"
   "sim/whatif@${model},sim/engine,sim/requests,sim/backends,${scenario},${whatif}@${libc}@(math|sqlite3)\\.h"
   "sim/library@${model},sim/requests,${clusapi},${scenario},sim/library@${libc}@uv\\.h@(unistd|pthread|sys/eventfd|sys/event)\\.h"
   "sim/resutils@${model},${clusapi},sim/resutils@${libc}"

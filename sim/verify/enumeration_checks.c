@@ -12,7 +12,7 @@ static HCLUSENUM open_enumeration(struct kit *kit, DWORD types) {
 static uint32_t type_at(struct kit *kit, HCLUSENUM list, size_t index, DWORD *type) {
   WCHAR name[SCENARIO_NAME_UNITS];
   DWORD units = SCENARIO_NAME_UNITS;
-  return kit_status(kit, kit->api->ClusterEnum(list, (DWORD)index, type, name, &units));
+  return kit->api->ClusterEnum(list, (DWORD)index, type, name, &units);
 }
 
 void check_count(struct kit *kit, uint32_t unused) {
@@ -64,7 +64,6 @@ void check_node_states(struct kit *kit, uint32_t unused) {
                            WIN32_SUCCESS))
       return;
     int state = kit->api->GetClusterNodeState(node.handle);
-    (void)kit_status(kit, reader_state_status(kit->api, state));
     (void)kit_expect(kit, state >= ClusterNodeUp && state <= ClusterNodeJoining,
                      "the state of %s is %d", name, state);
     kit_close(kit, &node);
@@ -105,7 +104,7 @@ void check_group_contents(struct kit *kit, uint32_t unused) {
     found = status == WIN32_SUCCESS && is_resource(wide, resource);
   }
   (void)kit_expect(kit, found, "'%s' does not list '%s': %s", name, resource->name,
-                   win32_status_name(kit_status(kit, status)));
+                   win32_status_name(status));
   if (members != NULL)
     (void)kit->api->ClusterGroupCloseEnum(members);
   kit_close(kit, &group);
@@ -220,9 +219,8 @@ void check_notification_timeout(struct kit *kit, uint32_t unused) {
     (void)kit_prepared(kit, "CreateClusterNotifyPort", kit->api->GetLastError());
     return;
   }
-  (void)kit_expect_number(
-      kit, "the result of GetClusterNotify",
-      kit_status(kit, kit->api->GetClusterNotify(port, &key, &filter, name, &units, 10)),
-      WAIT_TIMEOUT);
+  (void)kit_expect_number(kit, "the result of GetClusterNotify",
+                          kit->api->GetClusterNotify(port, &key, &filter, name, &units, 10),
+                          WAIT_TIMEOUT);
   (void)kit->api->CloseClusterNotifyPort(port);
 }

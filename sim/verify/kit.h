@@ -69,9 +69,6 @@ bool kit_skip(struct kit *kit, const char *format, ...) __attribute__((format(pr
 /* For a step that only prepares the check: its failure is no difference, but a reason to skip. */
 bool kit_prepared(struct kit *kit, const char *step, uint32_t status);
 
-/* Returns the status, after noting whether it means that the connection is lost. */
-uint32_t kit_status(struct kit *kit, uint32_t status);
-
 /* --- objects (kit_objects.c) --- */
 
 /* Returns a Win32 status. */

@@ -39,7 +39,7 @@ uint32_t kit_open(struct kit *kit, enum control_object kind, const char *name, D
     OPEN(OpenClusterNetInterface);
   if (object->handle != NULL)
     return WIN32_SUCCESS;
-  uint32_t status = kit_status(kit, api->GetLastError());
+  uint32_t status = api->GetLastError();
   return status != WIN32_SUCCESS ? status : (uint32_t)WIN32_INVALID_HANDLE;
 }
 
@@ -78,9 +78,9 @@ static bool is_the_kits_own(const struct kit *kit, const struct kit_object *obje
 }
 
 #define SEND(function)                                                                             \
-  kit_status(kit, kit->api->function(object->handle, host, code, (LPVOID)(uintptr_t)buffers->in,   \
-                                     (DWORD)buffers->in_size, buffers->out,                        \
-                                     (DWORD)buffers->out_room, &kit->answer_size))
+  kit->api->function(object->handle, host, code, (LPVOID)(uintptr_t)buffers->in,                   \
+                     (DWORD)buffers->in_size, buffers->out, (DWORD)buffers->out_room,              \
+                     &kit->answer_size)
 
 uint32_t kit_control(struct kit *kit, const struct kit_object *object, HNODE host, uint32_t code,
                      const struct object_buffers *buffers) {
@@ -199,7 +199,6 @@ int64_t kit_state(struct kit *kit, const struct kit_object *object, char owner[N
                       ? (int64_t)kit->api->GetClusterGroupState(object->handle, node, &units)
                       : (int64_t)kit->api->GetClusterResourceState(object->handle, node, &units,
                                                                    group, &group_units);
-  (void)kit_status(kit, reader_state_status(kit->api, state));
   if (owner != NULL)
     scenario_narrow(node, owner);
   return state;

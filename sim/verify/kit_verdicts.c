@@ -2,16 +2,6 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-enum { RPC_S_SERVER_TOO_BUSY_STATUS = 1723, RPC_S_CALL_FAILED_DNE_STATUS = 1727 };
-
-uint32_t kit_status(struct kit *kit, uint32_t status) {
-  if (status == WIN32_RPC_S_SERVER_UNAVAILABLE || status == WIN32_RPC_S_CALL_FAILED ||
-      status == WIN32_EPT_S_NOT_REGISTERED || status == RPC_S_SERVER_TOO_BUSY_STATUS ||
-      status == RPC_S_CALL_FAILED_DNE_STATUS)
-    kit->lost = status;
-  return status;
-}
-
 __attribute__((format(printf, 3, 0))) static void
 decide(struct kit *kit, enum verify_outcome outcome, const char *format, va_list arguments) {
   if (kit->decided)
@@ -40,8 +30,8 @@ bool kit_expect(struct kit *kit, bool holds, const char *format, ...) {
 }
 
 bool kit_expect_status(struct kit *kit, const char *call, uint32_t got, uint32_t wanted) {
-  return kit_expect(kit, kit_status(kit, got) == wanted, "%s returned %s (%u); expected %s (%u)",
-                    call, win32_status_name(got), got, win32_status_name(wanted), wanted);
+  return kit_expect(kit, got == wanted, "%s returned %s (%u); expected %s (%u)", call,
+                    win32_status_name(got), got, win32_status_name(wanted), wanted);
 }
 
 bool kit_expect_accepted(struct kit *kit, const char *call, uint32_t got) {
@@ -69,7 +59,7 @@ bool kit_observe(struct kit *kit, enum model_switch which, const char *what, uin
 }
 
 bool kit_prepared(struct kit *kit, const char *step, uint32_t status) {
-  return kit_status(kit, status) == WIN32_SUCCESS || status == WIN32_IO_PENDING ||
+  return status == WIN32_SUCCESS || status == WIN32_IO_PENDING ||
          status == WIN32_RESOURCE_PROPERTIES_STORED ||
          kit_skip(kit, "%s failed: %s (%u)", step, win32_status_name(status), status);
 }

@@ -190,7 +190,7 @@ void check_move_to_impossible_owner(struct kit *kit, uint32_t unused) {
                          kit->api->RemoveClusterResourceNode(a->handle, kit->destination->handle),
                          WIN32_SUCCESS))
     return;
-  (void)kit_status(kit, kit->api->MoveClusterGroup(kit->role.handle, kit->destination->handle));
+  (void)kit->api->MoveClusterGroup(kit->role.handle, kit->destination->handle);
   cluster_rest_after_move(kit->scenario, kit->cluster, SCRATCH_ROLE, kit->destination->name);
   bool online = kit_state(kit, a, owner) == ClusterResourceOnline;
   (void)kit_expect(kit, !online || !object_name_is(owner, kit->destination->name),

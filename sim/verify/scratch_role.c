@@ -30,7 +30,7 @@ uint32_t scratch_create(struct kit *kit, const char *vm, const char *node) {
   kit->role = (struct kit_object){CONTROL_OBJECT_GROUP, SCRATCH_ROLE,
                                   kit->api->CreateClusterGroup(kit->cluster, name)};
   if (kit->role.handle == NULL)
-    return kit_status(kit, kit->api->GetLastError());
+    return kit->api->GetLastError();
   return vm == NULL ? (uint32_t)WIN32_SUCCESS
                     : set_texts(kit, &kit->role, "TestVm", vm, "TestVmNode", node);
 }
@@ -44,7 +44,7 @@ static bool add_resource(struct kit *kit, size_t index) {
       .kind = CONTROL_OBJECT_RESOURCE,
       .handle = kit->api->CreateClusterResource(kit->role.handle, name, type, 0)};
   if (resource->handle == NULL) {
-    uint32_t status = kit_status(kit, kit->api->GetLastError());
+    uint32_t status = kit->api->GetLastError();
     return kit_skip(kit, "creating a " RESOURCE_TYPE " resource failed: %s (%u)",
                     win32_status_name(status), status);
   }
@@ -80,7 +80,7 @@ void scratch_empty(struct kit *kit) {
       (void)kit->api->SetClusterResourceDependencyExpression(resources[i].handle, nothing);
   for (size_t i = 0; i < KIT_RESOURCES; i++) {
     if (resources[i].handle != NULL)
-      (void)kit_status(kit, kit->api->DeleteClusterResource(resources[i].handle));
+      (void)kit->api->DeleteClusterResource(resources[i].handle);
     kit_close(kit, &resources[i]);
   }
 }

@@ -2,6 +2,7 @@
 #include "model/reports/describe.h"
 #include "sim/backends/interruption.h"
 #include "sim/scenario/real_cluster/real_cluster.h"
+#include "sim/verify/connection_watch.h"
 #include "sim/verify/scratch_role.h"
 #include "sim/verify/test_vm.h"
 #include <stdarg.h>
@@ -176,12 +177,11 @@ static bool begin_changes(struct kit_run *run, const struct scratch_leftover *le
   if ((vm != NULL && !test_vm_open(kit, vm)) ||
       (leftover->found && !remove_leftover(run, leftover)) || (vm != NULL && !vm_is_ready(run)))
     return false;
-  run->record =
-      change_record_begin(&kit->scenario->backend, kit->result->error, sizeof kit->result->error);
+  run->record = change_record_begin(run->scenario_options.elsewhere, kit->result->error,
+                                    sizeof kit->result->error);
   if (run->record == NULL)
     return false;
-  kit->scenario->backend = run->record->guarded;
-  kit->api = run->record->guarded.api;
+  kit->api = kit->scenario->backend.api = connection_watch(run->record->guarded.api, &kit->lost);
   run->role_status = scratch_create(kit, vm, run->vm_node);
   return true;
 }
@@ -191,8 +191,7 @@ static bool begin(struct kit_run *run) {
     return false;
   struct scratch_leftover leftover = scratch_find_leftover(&run->kit);
   if (run->kit.lost != 0)
-    return unusable(run, "the connection to the cluster was lost: %s (%u)",
-                    win32_status_name(run->kit.lost), run->kit.lost);
+    return false;
   if (run->options->allow_changes)
     return begin_changes(run, &leftover);
   if (leftover.found)
@@ -216,15 +215,6 @@ static bool meets_need(struct kit_run *run, enum need need) {
   return need == NEED_ROLE ? scratch_fill(kit) : test_vm_prepare(kit);
 }
 
-/* A failure of the connection must not be reported as a difference in behaviour. */
-static void probe_connection(struct kit *kit) {
-  HCLUSENUM nodes = kit->api->ClusterOpenEnum(kit->cluster, CLUSTER_ENUM_NODE);
-  if (nodes == NULL)
-    (void)kit_status(kit, kit->api->GetLastError());
-  else
-    (void)kit->api->ClusterCloseEnum(nodes);
-}
-
 static void run_check(struct kit_run *run, size_t index) {
   struct kit *kit = &run->kit;
   struct verify_check *check = &kit->result->checks[index];
@@ -233,12 +223,8 @@ static void run_check(struct kit_run *run, size_t index) {
   memcpy(switches, kit->result->switches, sizeof switches);
   kit->check = check;
   kit->compared = kit->decided = false;
-  if (kit->lost == 0 && !interruption_seen()) {
-    if (meets_need(run, checks[index].need))
-      checks[index].function(kit, checks[index].argument);
-    if (check->outcome == VERIFY_DIFFERS)
-      probe_connection(kit);
-  }
+  if (kit->lost == 0 && !interruption_seen() && meets_need(run, checks[index].need))
+    checks[index].function(kit, checks[index].argument);
   if (kit->lost != 0 || interruption_seen()) {
     kit->decided = false;
     memcpy(kit->result->switches, switches, sizeof switches);
@@ -264,9 +250,6 @@ static void run_checks(struct kit_run *run) {
   kit->result->end = kit->lost != 0        ? VERIFY_CONNECTION_LOST
                      : interruption_seen() ? VERIFY_INTERRUPTED
                                            : VERIFY_COMPLETE;
-  if (kit->lost != 0)
-    (void)unusable(run, "the connection to the cluster was lost: %s (%u)",
-                   win32_status_name(kit->lost), kit->lost);
   /* Before the scratch role goes, which is the only record of the VM's place if the run is killed.
    */
   if (run->record != NULL && kit->vm.handle != NULL && kit->lost == 0)
@@ -292,10 +275,13 @@ void verify_cluster(const struct backend *backend, const struct verify_options *
   run->options = options;
   run->scenario_options.elsewhere = backend;
   run->kit.scenario->backend = *backend;
-  run->kit.api = backend->api;
+  run->kit.api = run->kit.scenario->backend.api = connection_watch(backend->api, &run->kit.lost);
   run->kit.result = result;
   if (begin(run))
     run_checks(run);
+  if (run->kit.lost != 0 && result->cluster[0] != '\0')
+    (void)unusable(run, "the connection to the cluster was lost: %s (%u)",
+                   win32_status_name(run->kit.lost), run->kit.lost);
   disconnect_kit(&run->kit);
   if (run->record != NULL)
     change_record_end(run->record, true, &result->changes);

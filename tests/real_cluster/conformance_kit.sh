@@ -33,12 +33,12 @@ expect 0 "$everything" "$wsfcsim" verify --allow-changes --vm SQL01
 expect 0 '^not run  role/.* it needs --allow-changes$' "$wsfcsim" verify
 
 # --- a standing cluster, twice in a row, also with other names ---
+export WSFCSIM_CALL=0 # faster: calls that only read then write nothing to the database
 stand renamed.scn
 for _ in 1 2; do
   expect 0 "$everything" verify --allow-changes --vm 'Test VM'
   is_as_before
 done
-export WSFCSIM_CALL=0 # faster: calls that only read then write nothing to the database
 stand "$production"
 for _ in 1 2; do
   expect 0 "$everything" all --out reports/first
@@ -113,6 +113,13 @@ for moment in ClusterEnumEx:1 AddClusterResourceDependency:4 MoveClusterGroupEx:
   also ' 0 differ'
   is_as_before
 done
+# One failed call anywhere is neither a difference nor a reason to leave something behind.
+with CALLS=everything -- in_memory all >/dev/null
+sort everything | uniq -c | awk '!/Close/ { print $2 ":" int($1 / 2) + 1; print $2 ":" $1 }' | sort -u >moments
+while read -r moment; do
+  with AT="$moment" THEN=lose:1 -- in_memory all >out 2>&1 </dev/null
+  but_not '^DIFFERS|NOT RESTORED|ERROR_OBJECT_ALREADY_EXISTS'
+done <moments
 expect 3 "^  group 'wsfcsim-verify-scratch': created \(ERROR_ACCESS_DENIED, 5\)$" with DEVIATE=keeps-groups -- in_memory verify --allow-changes
 
 # --- what a killed run leaves ---

@@ -92,45 +92,6 @@ echo 'Stop-ClusterGroup APP -Cluster OTHER' >other.scn
 expect 2 'connects to another cluster; the run may change only PAYROLL$' run --allow-changes other.scn
 is_as_before
 
-# --- with that permission, or with the cluster's own name, it is done; --restore undoes it ---
-write 'Remove-ClusterGroup APP -RemoveResources' '(Get-ClusterGroup SQL01).Name = "DB"' \
-  '(Get-ClusterNetwork LM).Name = "Fast"' 'Remove-ClusterNode NODE3' \
-  'Set-ClusterQuorum -CloudWitness -AccountName a -AccessKey hush' '(Get-Cluster).Name = "NEW"'
-expect 0 'All of this was restored' run --allow-destructive payroll --restore mine.scn
-also "^  node 'NODE3': evicted$"
-also "^  group 'SQL01': renamed to 'DB'$"
-also '^  the cluster: witness File Share Witness -> Cloud Witness$'
-has_the_same_lines
-stand "$production"
-sed 's/-Name LAB/-Name PAYROLL/' mine.scn >ours.scn
-expect 0 "^  resource 'Ledger': deleted$" run --allow-changes ours.scn
-
-# Sets, rules, owners, checkpoints and private properties that were there before.
-stand "$production" 'New-ClusterGroupSet Tier' 'Add-ClusterGroupToSet -Name Tier -Group APP' \
-  'New-ClusterAffinityRule -Name Apart -RuleType DifferentNode' 'Add-ClusterGroupToAffinityRule -Name Apart -Groups APP' \
-  'Set-ClusterOwnerNode -Group APP -Owners NODE3,NODE1' 'Suspend-ClusterNode NODE3'
-write 'Remove-ClusterGroupFromSet -Name Tier -Group APP' 'Add-ClusterGroupToAffinityRule -Name Apart -Groups SQL01' \
-  'Set-ClusterOwnerNode -Group APP -Owners NODE2' 'Set-ClusterOwnerNode -Resource Ledger -Owners NODE1,NODE2' \
-  'Get-ClusterResource Ledger | Set-ClusterParameter -Name Extra -Value 5 -Create' 'Resume-ClusterNode NODE3' \
-  'control Ledger CLUSCTL_RESOURCE_ADD_REGISTRY_CHECKPOINT text=Software' 'Stop-ClusterGroup SQL01' \
-  'Add-ClusterResource -Name Base -Group APP -ResourceType "Generic Service"' 'Start-ClusterResource Base' \
-  'Add-ClusterResourceDependency -Resource Ledger -Provider Base' 'Suspend-ClusterNode NODE1 -Drain'
-sed 's/,NODE3$//' mine.scn >two.scn
-expect 0 'All of this was restored' run --allow-changes --restore two.scn
-also "^  group set 'Tier': groups APP -> \(none\)$"
-also "^  resource 'Ledger': registry checkpoints \(none\) -> Software$"
-is_as_before
-
-# Volumes and the role of a VM.
-stand "$production" 'disk 1 size=10GiB' 'disk 2 size=10GiB' 'Get-ClusterAvailableDisk | Add-ClusterDisk' 'advance 1min' \
-  'Add-ClusterSharedVolume "Cluster Disk 1"' 'advance 1min'
-for lines in 'Suspend-ClusterResource "Cluster Disk 1" -RedirectedAccess;Add-ClusterSharedVolume "Cluster Disk 2"' \
-  'Remove-ClusterSharedVolume "Cluster Disk 1";Remove-ClusterGroup SQL01 -RemoveResources'; do
-  write "${lines%;*}" "${lines#*;}"
-  expect 0 'All of this was restored' run --allow-destructive PAYROLL --restore mine.scn
-  has_the_same_lines
-done
-
 # --- Ctrl-C, a lost connection, a colleague, and what cannot be undone ---
 stand "$production"
 write 'Add-ClusterGroup -Name Mine' 'Move-ClusterVirtualMachineRole SQL01 -Node NODE2' 'Stop-ClusterGroup SQL01'
@@ -170,6 +131,46 @@ expect 2 "two names are mapped to 'A'" run --map NODE1=a --map NODE2=A reads.scn
 expect 2 'require --backend win32' "$wsfcsim" run --dry-run reads.scn
 expect 2 'requires --allow-changes' run --restore reads.scn
 [ "${4-}" = full ] || finish "the owner's cluster is safe"
+
+# --- with that permission, or with the cluster's own name, it is done; --restore undoes it ---
+stand "$production"
+write 'Remove-ClusterGroup APP -RemoveResources' '(Get-ClusterGroup SQL01).Name = "DB"' \
+  '(Get-ClusterNetwork LM).Name = "Fast"' 'Remove-ClusterNode NODE3' \
+  'Set-ClusterQuorum -CloudWitness -AccountName a -AccessKey hush' '(Get-Cluster).Name = "NEW"'
+expect 0 'All of this was restored' run --allow-destructive payroll --restore mine.scn
+also "^  node 'NODE3': evicted$"
+also "^  group 'SQL01': renamed to 'DB'$"
+also '^  the cluster: witness File Share Witness -> Cloud Witness$'
+has_the_same_lines
+stand "$production"
+sed 's/-Name LAB/-Name PAYROLL/' mine.scn >ours.scn
+expect 0 "^  resource 'Ledger': deleted$" run --allow-changes ours.scn
+
+# Sets, rules, owners, checkpoints and private properties that were there before.
+stand "$production" 'New-ClusterGroupSet Tier' 'Add-ClusterGroupToSet -Name Tier -Group APP' \
+  'New-ClusterAffinityRule -Name Apart -RuleType DifferentNode' 'Add-ClusterGroupToAffinityRule -Name Apart -Groups APP' \
+  'Set-ClusterOwnerNode -Group APP -Owners NODE3,NODE1' 'Suspend-ClusterNode NODE3'
+write 'Remove-ClusterGroupFromSet -Name Tier -Group APP' 'Add-ClusterGroupToAffinityRule -Name Apart -Groups SQL01' \
+  'Set-ClusterOwnerNode -Group APP -Owners NODE2' 'Set-ClusterOwnerNode -Resource Ledger -Owners NODE1,NODE2' \
+  'Get-ClusterResource Ledger | Set-ClusterParameter -Name Extra -Value 5 -Create' 'Resume-ClusterNode NODE3' \
+  'control Ledger CLUSCTL_RESOURCE_ADD_REGISTRY_CHECKPOINT text=Software' 'Stop-ClusterGroup SQL01' \
+  'Add-ClusterResource -Name Base -Group APP -ResourceType "Generic Service"' 'Start-ClusterResource Base' \
+  'Add-ClusterResourceDependency -Resource Ledger -Provider Base' 'Suspend-ClusterNode NODE1 -Drain'
+sed 's/,NODE3$//' mine.scn >two.scn
+expect 0 'All of this was restored' run --allow-changes --restore two.scn
+also "^  group set 'Tier': groups APP -> \(none\)$"
+also "^  resource 'Ledger': registry checkpoints \(none\) -> Software$"
+is_as_before
+
+# Volumes and the role of a VM.
+stand "$production" 'disk 1 size=10GiB' 'disk 2 size=10GiB' 'Get-ClusterAvailableDisk | Add-ClusterDisk' 'advance 1min' \
+  'Add-ClusterSharedVolume "Cluster Disk 1"' 'advance 1min'
+for lines in 'Suspend-ClusterResource "Cluster Disk 1" -RedirectedAccess;Add-ClusterSharedVolume "Cluster Disk 2"' \
+  'Remove-ClusterSharedVolume "Cluster Disk 1";Remove-ClusterGroup SQL01 -RemoveResources'; do
+  write "${lines%;*}" "${lines#*;}"
+  expect 0 'All of this was restored' run --allow-destructive PAYROLL --restore mine.scn
+  has_the_same_lines
+done
 
 # --- the simulator's own suite ---
 # On the cluster that the library builds, every scenario has permission, and all is undone.

@@ -17,23 +17,33 @@ static uint32_t wait_for_change(struct scenario *scenario, HCHANGE port, uint32_
   return status == WIN32_SUCCESS ? 0 : milliseconds;
 }
 
+/* Returns NULL if the cluster cannot be reached at the moment. */
+static HCHANGE open_port(struct scenario *scenario, HCLUSTER *cluster) {
+  uint32_t status = WIN32_SUCCESS;
+  if (*cluster == NULL)
+    *cluster = reader_open(scenario, &status);
+  return *cluster == NULL
+             ? NULL
+             : scenario->backend.api->CreateClusterNotifyPort(INVALID_HANDLE_VALUE, *cluster,
+                                                              CLUSTER_CHANGE_NODE_STATE |
+                                                                  CLUSTER_CHANGE_GROUP_STATE |
+                                                                  CLUSTER_CHANGE_RESOURCE_STATE,
+                                                              0);
+}
+
 /* Waits on the wall clock, woken by the cluster's notifications.  A simulator's own clock may run
  * ahead of the wall's: a wait that timed out has lasted as long as it was to. */
 bool scenario_wait_elsewhere(struct scenario *scenario, uint64_t microseconds, uint32_t look_ms,
                              world_condition *condition, void *context) {
   const struct clusapi_table *api = scenario->backend.api;
-  uint32_t status = WIN32_SUCCESS;
-  HCLUSTER cluster = reader_open(scenario, &status);
-  HCHANGE port = cluster == NULL ? NULL
-                                 : api->CreateClusterNotifyPort(INVALID_HANDLE_VALUE, cluster,
-                                                                CLUSTER_CHANGE_NODE_STATE |
-                                                                    CLUSTER_CHANGE_GROUP_STATE |
-                                                                    CLUSTER_CHANGE_RESOURCE_STATE,
-                                                                0);
+  HCLUSTER cluster = NULL;
+  HCHANGE port = open_port(scenario, &cluster);
   uint64_t began = win32_backend_clock(), waited = 0;
   scenario->waited = 0;
   bool met = condition(NULL, context);
   while (!met && waited < microseconds) {
+    if (port == NULL)
+      port = open_port(scenario, &cluster);
     uint64_t left = (microseconds - waited + 999) / 1000;
     uint64_t known =
         waited +

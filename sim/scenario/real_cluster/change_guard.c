@@ -7,6 +7,7 @@
 
 static struct change_guard *guard;
 static char new_cluster_name[NAME_BYTES_MAX];
+static DWORD own_error; /* of a failure that the guard has just reported, until it is read */
 
 /* The object of a call. If `status` is not 0, the call is not sent and returns that. */
 struct target {
@@ -24,7 +25,11 @@ static DWORD refuse(const char *why) {
 }
 
 static DWORD WINAPI guarded_GetLastError(void) {
-  return guard->refusal != NULL ? (DWORD)WIN32_ACCESS_DENIED : guard->api->GetLastError();
+  DWORD status = own_error;
+  own_error = WIN32_SUCCESS;
+  if (guard->refusal != NULL)
+    return WIN32_ACCESS_DENIED;
+  return status != WIN32_SUCCESS ? status : guard->api->GetLastError();
 }
 
 static bool is_own(const struct target *target) {
@@ -145,15 +150,15 @@ static HCLUSTER same_cluster(HCLUSTER cluster) {
   char name[NAME_BYTES_MAX] = "";
   if (cluster == NULL)
     return NULL;
-  bool known = guard->api->GetClusterInformation(cluster, wide, &units, NULL) == WIN32_SUCCESS;
-  if (known)
+  own_error = guard->api->GetClusterInformation(cluster, wide, &units, NULL);
+  if (own_error == WIN32_SUCCESS)
     scenario_narrow(wide, name);
   if (snapshot_fact_has(&guard->before->objects[0], FACT_NAME, name) ||
       object_name_is(name, new_cluster_name))
     return cluster;
   (void)guard->api->CloseCluster(cluster);
-  (void)refuse(known ? "connects to another cluster"
-                     : "connects to a cluster whose name cannot be read");
+  if (own_error == WIN32_SUCCESS)
+    (void)refuse("connects to another cluster");
   return NULL;
 }
 
@@ -363,6 +368,7 @@ const struct clusapi_table *change_guard_table(struct change_guard *new_guard) {
   static struct clusapi_table table;
   guard = new_guard;
   new_cluster_name[0] = '\0';
+  own_error = WIN32_SUCCESS;
   table = *guard->api;
 #define GUARD(function, ...) table.function = guarded_##function;
 #define SENDS                GUARD

@@ -2,6 +2,7 @@
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/real_cluster/change_undoing.h"
 #include "sim/scenario/real_cluster/cluster_rest.h"
+#include "sim/scenario/real_cluster/real_cluster.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -196,11 +197,14 @@ static void restore_cluster(struct change_record *record, struct look *look,
       undo_changes(&(struct undoing){record->access, look->cluster, &look->now, &record->journal},
                    &look->changes, statuses);
     list_changes(&look->changes, true, goes_on ? statuses : NULL, remaining);
+    bool was_cut_off = false; /* then the same steps are worth another attempt */
+    for (size_t i = 0; goes_on && i < look->changes.count; i++)
+      was_cut_off = was_cut_off || real_cluster_is_unreachable(statuses[i]);
     free(statuses);
     if (!goes_on)
       break;
     text_clear(&earlier);
-    text_add(&earlier, text_get(&left));
+    text_add(&earlier, was_cut_off ? "" : text_get(&left));
     if (!look_at_cluster(record, true, look)) {
       text_clear(remaining);
       text_format(remaining, "  %s\n  These changes may still be there:\n%s", record->access->error,

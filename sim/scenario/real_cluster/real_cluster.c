@@ -60,6 +60,13 @@ enum command_reach real_cluster_reach(struct scenario *scenario, const char *com
 
 /* --- the cluster --- */
 
+bool real_cluster_is_unreachable(uint32_t status) {
+  enum { SERVER_TOO_BUSY = 1723, CALL_FAILED_AND_DID_NOT_EXECUTE = 1727 };
+  return status == WIN32_RPC_S_SERVER_UNAVAILABLE || status == WIN32_RPC_S_CALL_FAILED ||
+         status == WIN32_EPT_S_NOT_REGISTERED || status == SERVER_TOO_BUSY ||
+         status == CALL_FAILED_AND_DID_NOT_EXECUTE;
+}
+
 /* A loaded simulator becomes the opening's cluster. */
 static bool start(struct scenario *scenario, const struct scenario_file *file, size_t count) {
   struct text lines = {0};

@@ -27,6 +27,9 @@ enum command_reach real_cluster_reach(struct scenario *scenario, const char *com
  * False where it cannot be read, or is a later one than there is here. */
 bool real_cluster_take_level(struct scenario *scenario, HCLUSTER cluster);
 
+/* Whether a status says that the cluster could not be reached, and nothing about the request. */
+bool real_cluster_is_unreachable(uint32_t status);
+
 /* Whether the cluster has what one line of the opening says; false with the error. */
 bool cluster_requirement_met(struct scenario *scenario, HCLUSTER cluster,
                              const struct scenario_file *file, const struct words *words);
