@@ -80,7 +80,9 @@ static void resume_resources(const struct cluster *cluster, uint32_t index,
 /* Whether resources still go offline for a move that ended when their node was isolated. */
 static bool has_abandoned_move(const struct cluster *cluster, uint32_t index) {
   const struct group *group = cluster_group(cluster, index);
-  for (uint32_t i = 0; i < group->resource_count && !group->preempted; i++) {
+  if (group->preempted || group->move_order != 0) /* they stop for a reason that still holds */
+    return false;
+  for (uint32_t i = 0; i < group->resource_count; i++) {
     const struct resource *resource = cluster_resource(cluster, group->resources[i]);
     if (resource->goal == GOAL_OFFLINE && resource->persistent_online && !resource->released)
       return true;
