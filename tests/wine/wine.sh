@@ -91,7 +91,7 @@ done
 # Wine's own, is refused.
 # The two streams are kept apart, or an error could land in the middle of a buffered line.
 without_time() {
-  sed 's/, [0-9.]* s$//' | LC_ALL=C sort
+  sed 's/, [0-9.]* s$//; /^Library: /d' | LC_ALL=C sort
 }
 elsewhere="run --backend win32 --known-differences $root/tests/known_differences.txt"
 for folder in start-here ''; do
