@@ -82,8 +82,12 @@ static const char *problem_of_start(struct run *run, uint32_t index) {
   if (group->state == GROUP_ONLINE || group->resource_count == 0)
     return NULL;
   template_run_for(run, "Start-ClusterGroup -Name <each>", OBJECT_GROUP, index);
+  bool refused = run->scenario->refused;
+  /* An affinity rule may have begun a live migration, during which other resources are offline. */
+  if (group_migrates(cluster_of(run), index))
+    (void)problem_of_group(run, index);
   group = cluster_group(cluster_of(run), index);
-  if (!run->scenario->refused && group->state != GROUP_ONLINE && group->state != GROUP_FAILED &&
+  if (!refused && group->state != GROUP_ONLINE && group->state != GROUP_FAILED &&
       !group->kept_apart && !group->preempted)
     return "a role neither starts nor reports why";
   return problem_of_group(run, index);
