@@ -6,9 +6,13 @@
 
 enum { SLOT_BITS = 20, SLOTS_MAX = 1 << SLOT_BITS, GENERATION_MASK = 0x7FF };
 
+/* One client must not use up the slots of the others. */
+enum { CLIENT_HANDLES_MAX = SLOTS_MAX / 16 };
+
 static struct slot {
   enum handle_kind kind;
   bool read_only;
+  struct clusapi_client *client;
   struct handle_target target;
   uint32_t generation, next_free;
   struct kept_members *kept; /* or NULL */
@@ -16,6 +20,26 @@ static struct slot {
 
 static uint32_t slot_count, slot_room, first_free = UINT32_MAX;
 static struct cluster_handles_call call;
+static struct clusapi_client *served;
+
+void cluster_handles_serve(struct clusapi_client *client) {
+  served = client;
+}
+
+struct clusapi_client *cluster_handles_client(void) {
+  return served;
+}
+
+static void *handle_of(uint32_t index) {
+  return (void *)(uintptr_t)((slots[index].generation << SLOT_BITS) | (index + 1));
+}
+
+void *cluster_handles_next(uint32_t *position) {
+  for (; *position < slot_count; ++*position)
+    if (slots[*position].kind != HANDLE_FREE && slots[*position].client == served)
+      return handle_of((*position)++);
+  return NULL;
+}
 
 void cluster_handles_begin(void) {
   call = (struct cluster_handles_call){.opened = NULL};
@@ -39,6 +63,8 @@ static bool grow(void) {
 
 void *cluster_handle_open(enum handle_kind kind, struct handle_target target, bool read_only) {
   assert(kind != HANDLE_FREE);
+  if (served != NULL && served->handle_count == CLIENT_HANDLES_MAX)
+    return NULL;
   uint32_t index = first_free;
   if (index != UINT32_MAX) {
     first_free = slots[index].next_free;
@@ -53,20 +79,33 @@ void *cluster_handle_open(enum handle_kind kind, struct handle_target target, bo
   slot->target = target;
   slot->read_only = read_only;
   slot->kept = NULL;
+  slot->client = served;
+  if (served != NULL)
+    served->handle_count++;
   slot->generation = (slot->generation + 1) & GENERATION_MASK;
-  call.opened = (void *)(uintptr_t)((slot->generation << SLOT_BITS) | (index + 1));
+  call.opened = handle_of(index);
   call.kind = kind;
   return call.opened;
 }
 
-static struct slot *find(const void *handle, enum handle_kind kind) {
+static struct slot *find_any(const void *handle) {
   uintptr_t value = (uintptr_t)handle;
   uintptr_t index = (value & (SLOTS_MAX - 1)) - 1;
   if (value > INT32_MAX || index >= slot_count)
     return NULL;
   struct slot *slot = &slots[index];
-  bool same = slot->kind == kind && slot->generation == value >> SLOT_BITS;
+  bool same = slot->client == served && slot->generation == value >> SLOT_BITS;
   return same ? slot : NULL;
+}
+
+static struct slot *find(const void *handle, enum handle_kind kind) {
+  struct slot *slot = find_any(handle);
+  return slot != NULL && slot->kind == kind ? slot : NULL;
+}
+
+enum handle_kind cluster_handle_kind(const void *handle) {
+  const struct slot *slot = find_any(handle);
+  return slot != NULL ? slot->kind : HANDLE_FREE;
 }
 
 bool cluster_handle_read_only(const void *handle, enum handle_kind kind) {
@@ -110,6 +149,8 @@ bool cluster_handle_close(const void *handle, enum handle_kind kind) {
     return false;
   if (handle == call.opened)
     call.opened = NULL;
+  if (served != NULL)
+    served->handle_count--;
   slot->kind = HANDLE_FREE;
   kept_members_free(slot->kept);
   slot->kept = NULL;

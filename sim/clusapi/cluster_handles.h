@@ -42,8 +42,24 @@ struct handle_target {
   bool local; /* it comes from OpenCluster(NULL) */
 };
 
-/* NULL when memory or the 20 bits are used up.  What is opened through a read-only handle is
- * read-only too. */
+/* A program that shares the cluster with others.  Its handles are invalid for all of them. */
+struct clusapi_client {
+  uint32_t handle_count;
+};
+
+/* Chooses the client for which handles are opened and resolved.  NULL, as at first, is this
+ * process. */
+void cluster_handles_serve(struct clusapi_client *client);
+struct clusapi_client *cluster_handles_client(void);
+
+/* Returns the current client's next open handle, or NULL.  *position starts at 0. */
+void *cluster_handles_next(uint32_t *position);
+
+/* Returns HANDLE_FREE unless the current client has this handle open. */
+enum handle_kind cluster_handle_kind(const void *handle);
+
+/* NULL when memory, a client's share or the 20 bits are used up.  What is opened through a
+ * read-only handle is read-only too. */
 void *cluster_handle_open(enum handle_kind kind, struct handle_target target, bool read_only);
 
 /* Of an open handle. */

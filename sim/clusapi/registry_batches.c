@@ -1,4 +1,5 @@
 #include "sim/clusapi/registry_batches.h"
+#include "sim/clusapi/client_pool.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -60,44 +61,41 @@ void registry_commands_free(struct registry_commands *commands) {
 /* --- handles --- */
 
 enum { BATCHES_MAX = 1024 };
-static struct registry_batch batches[BATCHES_MAX];
-
-static void forget(struct registry_batch *batch) {
-  registry_commands_free(&batch->commands);
-  batch->is_open = false;
-}
+static struct client_pool batches = {.object_size = sizeof(struct registry_batch),
+                                     .client_limit = BATCHES_MAX};
 
 void clusapi_close_batches(void) {
-  for (uint32_t i = 0; i < BATCHES_MAX; i++)
-    if (batches[i].is_open)
-      forget(&batches[i]);
+  for (uint32_t i = 0; i < batches.count; i++) {
+    struct registry_batch *batch = client_pool_at(&batches, i);
+    if (batch != NULL)
+      registry_commands_free(&batch->commands);
+  }
+  client_pool_free(&batches);
 }
 
 void *clusapi_open_batch(enum handle_kind kind, struct registry_batch **batch) {
   uint32_t place = 0;
-  while (place < BATCHES_MAX && batches[place].is_open)
-    place++;
-  void *handle = place == BATCHES_MAX ? NULL : clusapi_open_handle(kind, place);
-  if (handle == NULL)
-    return NULL;
-  *batch = &batches[place];
-  **batch = (struct registry_batch){.is_open = true};
+  struct registry_batch *taken = client_pool_take(&batches, &place);
+  void *handle = taken == NULL ? NULL : clusapi_open_handle(kind, place);
+  if (handle != NULL)
+    *batch = taken;
+  else if (taken != NULL)
+    client_pool_release(&batches, place);
   return handle;
 }
 
 struct registry_batch *clusapi_batch(const void *handle, enum handle_kind kind) {
   uint32_t place = 0;
-  if (!clusapi_resolve(handle, kind, &place))
-    return NULL;
-  assert(place < BATCHES_MAX && batches[place].is_open);
-  return &batches[place];
+  return clusapi_resolve(handle, kind, &place) ? client_pool_at(&batches, place) : NULL;
 }
 
 DWORD clusapi_close_batch(const void *handle, enum handle_kind kind) {
-  struct registry_batch *batch = clusapi_batch(handle, kind);
-  if (batch == NULL)
+  uint32_t place = 0;
+  if (!clusapi_resolve(handle, kind, &place))
     return clusapi_fail(WIN32_INVALID_HANDLE);
-  forget(batch);
+  struct registry_batch *batch = client_pool_at(&batches, place);
+  registry_commands_free(&batch->commands);
+  client_pool_release(&batches, place);
   (void)clusapi_close_handle(handle, kind);
   return clusapi_fail(WIN32_SUCCESS);
 }

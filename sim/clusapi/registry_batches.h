@@ -23,7 +23,6 @@ bool registry_commands_add(struct registry_commands *commands,
 void registry_commands_free(struct registry_commands *commands);
 
 struct registry_batch {
-  bool is_open;
   struct registry_key key;
   struct registry_commands commands;
   uint32_t next; /* the command that is read next */

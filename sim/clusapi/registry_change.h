@@ -24,4 +24,7 @@ DWORD registry_set_value(const struct registry_key *key, const char *name, DWORD
 /* Returns ERROR_ACCESS_DENIED for a value that is a property. */
 DWORD registry_delete_value(const struct registry_key *key, const char *name);
 
+/* Opens a handle to a key, in the current session. */
+DWORD clusapi_open_key(const struct registry_key *key, DWORD access, HKEY *handle);
+
 #endif

@@ -1,6 +1,7 @@
 /* Notification ports for registry batches (sdk-api clusterregcreatebatchnotifyport; MS-CMRP
  * 3.1.1.8.1, 3.1.4.2.114). A notification holds the commands of one committed batch that affect the
  * port's key. */
+#include "sim/clusapi/client_pool.h"
 #include "sim/clusapi/registry_batches.h"
 #include <stdlib.h>
 #include <string.h>
@@ -13,15 +14,25 @@ struct heard {
 
 enum { PORTS_MAX = 64 };
 
-static struct port {
-  bool is_open;
-  uint32_t node; /* of its session */
+struct port {
+  uint32_t place; /* in the pool */
+  uint32_t node;  /* of its session */
   char key[NAME_BYTES_MAX];
   struct heard *pending; /* of the batch that is under way, or NULL */
   bool has_current;      /* `current` holds the batch's most recent key */
   char current[NAME_BYTES_MAX];
   struct heard *first;
-} ports[PORTS_MAX];
+};
+
+static struct client_pool ports = {.object_size = sizeof(struct port), .client_limit = PORTS_MAX};
+
+/* Returns the first open port at or after `place`, or NULL. */
+static struct port *port_from(uint32_t place) {
+  struct port *port = NULL;
+  while (port == NULL && place < ports.count)
+    port = client_pool_at(&ports, place++);
+  return port;
+}
 
 /* The current API call and the notification it returned, kept for a rollback. */
 static struct {
@@ -51,14 +62,14 @@ static void close_port(struct port *port) {
     port->first = next;
   }
   free_heard(port->pending);
-  *port = (struct port){.is_open = false};
+  client_pool_release(&ports, port->place);
 }
 
 void clusapi_close_batch_ports(void) {
   clusapi_begin_call_on_batch_ports();
-  for (uint32_t i = 0; i < PORTS_MAX; i++)
-    if (ports[i].is_open)
-      close_port(&ports[i]);
+  for (struct port *port = port_from(0); port != NULL; port = port_from(port->place + 1))
+    close_port(port);
+  client_pool_free(&ports);
 }
 
 /* --- collecting commands --- */
@@ -108,8 +119,8 @@ static bool hear(struct port *port, const struct batch_told *told) {
 }
 
 bool batch_ports_hear(const struct batch_told *told) {
-  for (uint32_t i = 0; i < PORTS_MAX; i++)
-    if (ports[i].is_open && !hear(&ports[i], told))
+  for (struct port *port = port_from(0); port != NULL; port = port_from(port->place + 1))
+    if (!hear(port, told))
       return false;
   return true;
 }
@@ -124,12 +135,10 @@ static void append(struct port *port) {
 }
 
 void batch_ports_end(bool done) {
-  for (uint32_t i = 0; i < PORTS_MAX; i++) {
-    if (!ports[i].is_open)
-      continue;
-    if (done && ports[i].pending != NULL)
-      append(&ports[i]);
-    begin_batch(&ports[i]);
+  for (struct port *port = port_from(0); port != NULL; port = port_from(port->place + 1)) {
+    if (done && port->pending != NULL)
+      append(port);
+    begin_batch(port);
   }
 }
 
@@ -165,9 +174,8 @@ static void take_back(struct port *port) {
 void clusapi_take_back_on_batch_ports(void) {
   if (call.port != NULL)
     give_back();
-  for (uint32_t i = 0; i < PORTS_MAX; i++)
-    if (ports[i].is_open)
-      take_back(&ports[i]);
+  for (struct port *port = port_from(0); port != NULL; port = port_from(port->place + 1))
+    take_back(port);
 }
 
 /* --- functions --- */
@@ -176,8 +184,7 @@ static struct port *port_of(HREGBATCHPORT handle) {
   uint32_t place = 0;
   if (!clusapi_resolve(handle, HANDLE_BATCH_PORT, &place))
     return NULL;
-  assert(place < PORTS_MAX && ports[place].is_open);
-  return &ports[place];
+  return client_pool_at(&ports, place);
 }
 
 LONG WINAPI simulated_ClusterRegCreateBatchNotifyPort(HKEY handle, HREGBATCHPORT *opened) {
@@ -189,14 +196,15 @@ LONG WINAPI simulated_ClusterRegCreateBatchNotifyPort(HKEY handle, HREGBATCHPORT
   DWORD status = clusapi_key(handle, &key);
   if (status != WIN32_SUCCESS)
     return (LONG)clusapi_fail(status);
-  while (place < PORTS_MAX && ports[place].is_open)
-    place++;
-  if (place < PORTS_MAX)
-    *opened = clusapi_open_handle(HANDLE_BATCH_PORT, place);
-  if (*opened == NULL)
+  struct port *port = client_pool_take(&ports, &place);
+  if (port == NULL)
     return (LONG)clusapi_fail(ERROR_OUTOFMEMORY);
-  struct port *port = &ports[place];
-  port->is_open = true;
+  *opened = clusapi_open_handle(HANDLE_BATCH_PORT, place);
+  if (*opened == NULL) {
+    client_pool_release(&ports, place);
+    return (LONG)clusapi_fail(ERROR_OUTOFMEMORY);
+  }
+  port->place = place;
   port->node = clusapi_session.node;
   memcpy(port->key, key.path, sizeof port->key);
   begin_batch(port);

@@ -236,36 +236,53 @@ bool simulated_clusapi_mixed_handles(void) {
   return clusapi_transport.got_local && clusapi_transport.got_remote;
 }
 
-void simulated_clusapi_take_back(void) {
-  struct cluster_handles_call call = cluster_handles_of_call();
-  clusapi_take_back_on_ports();
-  clusapi_take_back_on_batch_ports();
-  if (call.opened == NULL)
-    return;
-  switch (call.kind) {
+static void close_any(void *handle, enum handle_kind kind) {
+  switch (kind) {
   case HANDLE_CHANGE:
-    (void)table.CloseClusterNotifyPort(call.opened);
+    (void)table.CloseClusterNotifyPort(handle);
     return;
   case HANDLE_KEY:
-    (void)table.ClusterRegCloseKey(call.opened);
+    (void)table.ClusterRegCloseKey(handle);
     return;
   case HANDLE_BATCH:
   case HANDLE_READ_BATCH:
   case HANDLE_READ_REPLY:
   case HANDLE_BATCH_NOTIFICATION:
-    (void)clusapi_close_batch(call.opened, call.kind);
+    (void)clusapi_close_batch(handle, kind);
     return;
   case HANDLE_BATCH_PORT:
-    (void)table.ClusterRegCloseBatchNotifyPort(call.opened);
+    (void)table.ClusterRegCloseBatchNotifyPort(handle);
     return;
   default:
-    (void)cluster_handle_close(call.opened, call.kind);
+    (void)cluster_handle_close(handle, kind);
+  }
+}
+
+void simulated_clusapi_take_back(void) {
+  struct cluster_handles_call call = cluster_handles_of_call();
+  clusapi_take_back_on_ports();
+  clusapi_take_back_on_batch_ports();
+  if (call.opened != NULL)
+    close_any(call.opened, call.kind);
+}
+
+void simulated_clusapi_close_client(void) {
+  const struct clusapi_client *client = cluster_handles_client();
+  for (uint32_t position = 0; client->handle_count > 0;) {
+    void *handle = cluster_handles_next(&position);
+    assert(handle != NULL);
+    close_any(handle, cluster_handle_kind(handle));
   }
 }
 
 const struct clusapi_table *simulated_clusapi_attach(struct world *world) {
+  bool shared = cluster_handles_client() != NULL;
+  if (shared)
+    simulated_clusapi_close_client();
   clusapi_session = (struct session){.world = world, .node = CLUSTER_NONE, .all_access = true};
   clusapi_last_error = WIN32_SUCCESS;
+  if (shared)
+    return &table;
   cluster_handle_close_all();
   clusapi_close_notify_ports();
   clusapi_close_keys();

@@ -7,8 +7,12 @@
 struct world;
 
 /* The table is static.  Its functions act on this world until another is attached; NULL detaches
- * and closes every handle.  One world a process, as there is one cluster behind a clusapi.dll. */
+ * and closes every handle.  One world a process, as there is one cluster behind a clusapi.dll.
+ * While a client of a server is served (cluster_handles_serve()), only its handles are closed. */
 const struct clusapi_table *simulated_clusapi_attach(struct world *world);
+
+/* Closes every handle of the client that is being served. */
+void simulated_clusapi_close_client(void);
 
 /* The table as it is, without attaching anything. */
 const struct clusapi_table *simulated_clusapi_table(void);

@@ -20,7 +20,8 @@ static bool waited_enough(const struct world *world, void *context) {
          (waiting->for_ever && world_is_idle(world));
 }
 
-/* NTF-004.  A call that blocks lets the cluster's time pass. */
+/* NTF-004.  A call that blocks lets the cluster's time pass.  A server owns the clock, so for
+ * its clients this only looks, and the server repeats the call. */
 static DWORD wait_for(struct notify_port *port, DWORD milliseconds,
                       struct notify_indication *indication) {
   struct waiting waiting = {port, indication, milliseconds == INFINITE};
@@ -28,7 +29,8 @@ static DWORD wait_for(struct notify_port *port, DWORD milliseconds,
   uint64_t deadline = waiting.for_ever || now > WORLD_TIME_MAX - UINT64_C(1000) * milliseconds
                           ? WORLD_TIME_MAX
                           : now + UINT64_C(1000) * milliseconds;
-  (void)world_run(clusapi_session.world, deadline, waited_enough, &waiting);
+  if (cluster_handles_client() == NULL)
+    (void)world_run(clusapi_session.world, deadline, waited_enough, &waiting);
   world_look_from(clusapi_session.world, request_server_of(clusapi_session.world, port->node));
   return notify_port_next(port, clusapi_session.world, indication) ? (DWORD)WIN32_SUCCESS
                                                                    : (DWORD)WAIT_TIMEOUT;

@@ -1,34 +1,34 @@
 /* ClusAPI of the simulated cluster: ClusterReg* over the cluster database (sdk-api
  * clusterregopenkey and its siblings).  What is refused: docs/fidelity.md "registry". */
+#include "sim/clusapi/client_pool.h"
 #include "sim/clusapi/registry_change.h"
 #include <stdio.h>
 #include <string.h>
 
 enum { OPEN_KEYS_MAX = 512, KEY_WRITES = 0x0006 /* KEY_SET_VALUE, KEY_CREATE_SUB_KEY */ };
-static struct registry_key open_keys[OPEN_KEYS_MAX];
-static bool is_open[OPEN_KEYS_MAX];
+static struct client_pool open_keys = {.object_size = sizeof(struct registry_key),
+                                       .client_limit = OPEN_KEYS_MAX};
 
 void clusapi_close_keys(void) {
-  memset(is_open, 0, sizeof is_open);
+  client_pool_free(&open_keys);
 }
 
 /* --- handles --- */
 
-static DWORD open_key(const struct registry_key *key, DWORD access, HKEY *handle) {
+DWORD clusapi_open_key(const struct registry_key *key, DWORD access, HKEY *handle) {
   bool all_access = clusapi_session.all_access;
-  for (uint32_t i = 0; i < OPEN_KEYS_MAX; i++) {
-    if (is_open[i])
-      continue;
-    clusapi_session.all_access =
-        all_access && (access & (KEY_WRITES | MAXIMUM_ALLOWED | GENERIC_ALL)) != 0;
-    *handle = clusapi_open_handle(HANDLE_KEY, i);
-    clusapi_session.all_access = all_access;
-    if (*handle == NULL)
-      return WIN32_NOT_ENOUGH_MEMORY;
-    is_open[i] = true;
-    open_keys[i] = *key;
+  uint32_t index = 0;
+  struct registry_key *opened = client_pool_take(&open_keys, &index);
+  if (opened == NULL)
+    return WIN32_NOT_ENOUGH_MEMORY;
+  *opened = *key;
+  clusapi_session.all_access =
+      all_access && (access & (KEY_WRITES | MAXIMUM_ALLOWED | GENERIC_ALL)) != 0;
+  *handle = clusapi_open_handle(HANDLE_KEY, index);
+  clusapi_session.all_access = all_access;
+  if (*handle != NULL)
     return WIN32_SUCCESS;
-  }
+  client_pool_release(&open_keys, index);
   return WIN32_NOT_ENOUGH_MEMORY;
 }
 
@@ -36,8 +36,7 @@ DWORD clusapi_key(HKEY handle, struct registry_key *key) {
   uint32_t index = 0;
   if (!clusapi_resolve(handle, HANDLE_KEY, &index))
     return clusapi_bad_handle();
-  assert(index < OPEN_KEYS_MAX && is_open[index]);
-  *key = open_keys[index];
+  *key = *(const struct registry_key *)client_pool_at(&open_keys, index);
   return registry_reopen(key);
 }
 
@@ -54,7 +53,7 @@ static HKEY key_of_object(const void *handle, enum handle_kind kind, struct prop
     status = registry_open(&root, path, &key);
   }
   if (status == WIN32_SUCCESS)
-    status = open_key(&key, access, &opened);
+    status = clusapi_open_key(&key, access, &opened);
   clusapi_fail(status);
   return opened;
 }
@@ -83,7 +82,7 @@ HKEY WINAPI simulated_GetClusterResourceTypeKey(HCLUSTER cluster, LPCWSTR wide, 
   } else if (clusapi_utf8(wide, name)) {
     (void)snprintf(path, sizeof path, "ResourceTypes\\%.300s", name);
     if (registry_open(&root, path, &key) == WIN32_SUCCESS && key.place == REGISTRY_OBJECT)
-      status = open_key(&key, access, &opened);
+      status = clusapi_open_key(&key, access, &opened);
   }
   clusapi_fail(status);
   return opened;
@@ -93,7 +92,7 @@ LONG WINAPI simulated_ClusterRegCloseKey(HKEY handle) {
   uint32_t index = 0;
   if (!clusapi_target(handle, HANDLE_KEY, &index))
     return (LONG)clusapi_fail(WIN32_INVALID_HANDLE);
-  is_open[index] = false;
+  client_pool_release(&open_keys, index);
   (void)clusapi_close_handle(handle, HANDLE_KEY);
   return WIN32_SUCCESS;
 }
@@ -112,7 +111,7 @@ LONG WINAPI simulated_ClusterRegOpenKey(HKEY base_handle, LPCWSTR wide, DWORD ac
     status = registry_read_name(wide, path) ? registry_open(&base, path, &key)
                                             : (DWORD)WIN32_INVALID_PARAMETER;
   if (status == WIN32_SUCCESS)
-    status = open_key(&key, access, opened);
+    status = clusapi_open_key(&key, access, opened);
   return (LONG)clusapi_fail(status);
 }
 
@@ -138,7 +137,7 @@ LONG WINAPI simulated_ClusterRegCreateKey(HKEY base_handle, LPCWSTR wide, DWORD 
       status = registry_reopen(&key);
   }
   if (status == WIN32_SUCCESS)
-    status = open_key(&key, access, opened);
+    status = clusapi_open_key(&key, access, opened);
   if (status == WIN32_SUCCESS && disposition != NULL)
     *disposition = made;
   return (LONG)clusapi_fail(status);

@@ -1,6 +1,7 @@
 #include "sim/library/library_opening.h"
 #include "model/state/status.h"
 #include "sim/requests/world.h"
+#include "sim/scenario/default_cluster.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/session.h"
@@ -12,14 +13,6 @@
 #include <uv.h>
 
 enum { SENTENCE_ROOM = 700, PATH_ROOM = 4096, SAID_MAX = 16384 };
-
-/* The default cluster, used if the program names no scenario. */
-static const char built_in_lab[] = "host NODE1 memory=64GiB\n"
-                                   "host NODE2 memory=64GiB\n"
-                                   "network LAN bandwidth=10Gbit\n"
-                                   "vm SQL01 on NODE1 memory=4GiB dirty-rate=40MiB/s\n"
-                                   "New-Cluster -Name LAB -Node NODE1,NODE2\n"
-                                   "Add-ClusterVirtualMachineRole -VMName SQL01\n";
 
 static struct {
   char last[SENTENCE_ROOM];
@@ -177,7 +170,8 @@ uint32_t library_open(const struct library_choice *choice, struct library_opened
     return opened->world != NULL ? (uint32_t)WIN32_SUCCESS
                                  : fail(opened, WIN32_INVALID_DATA, "the database holds no hosts");
   session_hold(opened->session);
-  uint32_t status = run_scenario(opened, choice->scenario, choice->lab, "built-in", built_in_lab);
+  uint32_t status =
+      run_scenario(opened, choice->scenario, choice->lab, "built-in", DEFAULT_CLUSTER_SCENARIO);
   if (status != WIN32_SUCCESS || session_keep(opened->session, error, sizeof error))
     return status;
   opened->later = true;

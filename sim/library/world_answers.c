@@ -36,15 +36,6 @@ static void add_error(struct text *json, const char *error, size_t column, uint3
   json_put_number(json, "status", status);
 }
 
-static void add_answer(struct text *json, const struct world_line *line) {
-  json_put_sequence(json, "values", &line->typed.values);
-  json_put_sequence(json, "errors", &line->typed.errors);
-  json_put_sequence(json, "notices", &line->typed.notices);
-  json_put_bool(json, "refused", line->refused);
-  json_put_string(json, "output", text_get(&line->output));
-  json_put_sequence(json, "objects", &line->typed.objects);
-}
-
 /* Completes the JSON answer, or replaces it with an error if `status` is not 0. */
 static char *end(struct text *json, uint32_t status) {
   struct text sentences = {.bytes = NULL}, last = {.bytes = NULL};
@@ -86,12 +77,8 @@ char *WINAPI WsfcsimCommand(const char *line) {
   if (status != WIN32_SUCCESS)
     return end(&json, status);
   library_command(line, &answer);
-  if (answer.ok) {
-    add_time(&json, library_time());
-    add_answer(&json, &answer);
-  } else {
-    add_error(&json, answer.error, answer.column, WIN32_SUCCESS);
-  }
+  json_begin_object(&json, NULL);
+  world_line_json(&answer, library_time(), WIN32_SUCCESS, &json);
   world_line_free(&answer);
   return end(&json, library_leave());
 }

@@ -222,7 +222,7 @@ struct world_watcher {
   void (*on_time)(void *context); /* now and then while a paced world waits; may be NULL */
 };
 
-/* Calls back from now on; at most two watchers. */
+/* Calls back from now on; at most three watchers. */
 void world_watch(struct world *world, const struct world_watcher *watcher);
 
 /* A migration attempt as far as it has come. */

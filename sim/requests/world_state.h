@@ -6,7 +6,7 @@
 #include "sim/requests/world.h"
 #include "sim/store/store.h"
 
-enum { WATCHERS_MAX = 2 };
+enum { WATCHERS_MAX = 3 };
 
 struct world {
   struct engine *engine;

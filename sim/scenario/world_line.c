@@ -1,5 +1,6 @@
 #include "sim/scenario/world_line.h"
 #include "sim/scenario/commands/scenario_command.h"
+#include "sim/text/json_writer.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -8,16 +9,7 @@ static void refuse(struct world_line *answer, size_t column, const char *error) 
   snprintf(answer->error, sizeof answer->error, "%s", error);
 }
 
-/* A read-only command needs no rollback, which saves copying a large cluster. */
-static bool only_reads(struct scenario *scenario, const char *line) {
-  enum command_reach reach = REACH_WORLD;
-  return strchr(line, '|') == NULL && scenario_reach(scenario, line, &reach) &&
-         (reach == REACH_READS || reach == REACH_SHOWN || reach == REACH_SILENT);
-}
-
-/* `before`: NULL if the line only reads. */
-static void run(struct scenario *scenario, const struct world *before, const char *line,
-                struct world_line *answer) {
+static void run(struct scenario *scenario, const char *line, struct world_line *answer) {
   struct world *world = scenario->world;
   scenario->level = world_cluster(world)->level;
   scenario->started_at = world_now(world);
@@ -28,9 +20,6 @@ static void run(struct scenario *scenario, const struct world *before, const cha
     answer->ok = false;
     refuse(answer, short_of_memory ? 0 : scenario->error_column,
            short_of_memory ? "out of memory" : scenario->error);
-    if (before != NULL &&
-        !world_restore(world, before)) /* it may have begun before it went wrong */
-      refuse(answer, 0, "out of memory; the command's changes could not be rolled back");
     return;
   }
   answer->refused = scenario->refused;
@@ -43,25 +32,58 @@ static bool says_nothing(const char *line) {
   return *word == '\0' || *word == '#';
 }
 
-void world_line_run(struct world *world, const char *line, struct world_line *answer) {
-  static const struct scenario_options options = {.database = NULL};
+void world_line_run_hosted(struct world *world, const char *line, const struct scenario_host *host,
+                           const struct scenario_course *course, struct world_line *answer) {
+  const struct scenario_options options = {.host = host};
   assert(world != NULL && line != NULL);
   *answer = (struct world_line){.ok = says_nothing(line)};
   if (answer->ok)
     return;
   struct scenario *scenario = scenario_new(&options);
-  bool reads = scenario != NULL && only_reads(scenario, line);
-  struct world *before = scenario == NULL || reads ? NULL : world_copy(world);
-  if (scenario != NULL && (reads || before != NULL)) {
-    scenario->world = world;
-    scenario->backend = sim_backend_again(world);
-    run(scenario, before, line, answer);
-    scenario->world = NULL; /* it stays, with the handles that programs have */
-  } else {
+  if (scenario == NULL) {
     refuse(answer, 0, "out of memory");
+    return;
   }
+  scenario->world = world;
+  scenario->backend = sim_backend_again(world);
+  if (course != NULL)
+    scenario->course = *course;
+  run(scenario, line, answer);
+  scenario->world = NULL; /* it stays, with the handles that programs have */
   scenario_free(scenario);
+}
+
+/* Only a line that changes something needs a rollback, which saves copying a large cluster. */
+void world_line_run(struct world *world, const char *line, struct world_line *answer) {
+  bool changes = scenario_line_effect(line) == LINE_CHANGES;
+  struct world *before = changes ? world_copy(world) : NULL;
+  if (changes && before == NULL) {
+    *answer = (struct world_line){.ok = false};
+    refuse(answer, 0, "out of memory");
+    return;
+  }
+  world_line_run_hosted(world, line, NULL, NULL, answer);
+  if (!answer->ok && changes && !world_restore(world, before))
+    refuse(answer, 0, "out of memory; the command's changes could not be rolled back");
   world_destroy(before);
+}
+
+void world_line_json(const struct world_line *answer, uint64_t time, uint32_t status,
+                     struct text *json) {
+  json_put_bool(json, "ok", answer->ok);
+  if (!answer->ok) {
+    json_put_string(json, "error", answer->error);
+    json_put_number(json, "column", answer->column);
+    json_put_number(json, "status", status);
+    return;
+  }
+  json_put_seconds(json, "time", time);
+  json_put_sequence(json, "values", &answer->typed.values);
+  json_put_sequence(json, "errors", &answer->typed.errors);
+  json_put_sequence(json, "notices", &answer->typed.notices);
+  json_put_bool(json, "refused", answer->refused);
+  json_put_string(json, "output", text_get(&answer->output));
+  json_put_sequence(json, "objects", &answer->typed.objects);
 }
 
 void world_line_free(struct world_line *answer) {

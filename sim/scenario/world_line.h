@@ -3,6 +3,7 @@
 /* Runs one scenario command on a world that programs also change through ClusAPI. Such a world has
  * no transcript, so commands cannot be undone or saved. */
 #include "sim/scenario/language/typed_answer.h"
+#include <stdint.h>
 
 struct world;
 
@@ -17,6 +18,19 @@ struct world_line {
 
 /* An invalid command changes nothing. The caller commits. */
 void world_line_run(struct world *world, const char *line, struct world_line *answer);
+
+struct scenario_course;
+struct scenario_host;
+
+/* For a server: runs a line and takes nothing back.  `course` may be NULL. */
+void world_line_run_hosted(struct world *world, const char *line, const struct scenario_host *host,
+                           const struct scenario_course *course, struct world_line *answer);
+
+/* Writes the members of the JSON object that sim/library/wsfcsim.h describes.  `status` is for an
+ * answer that is not ok. */
+void world_line_json(const struct world_line *answer, uint64_t time, uint32_t status,
+                     struct text *json);
+
 void world_line_free(struct world_line *answer);
 
 #endif

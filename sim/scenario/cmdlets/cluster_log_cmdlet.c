@@ -1,16 +1,18 @@
 /* Get-ClusterLog: writes each node's Cluster service log to a file. */
 #include "model/nodes/node.h"
 #include "sim/scenario/cmdlets/cluster_log_lines.h"
+#include "sim/scenario/cmdlets/cluster_log_output.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/language/calendar.h"
+#include "sim/scenario/language/scenario_host.h"
 #include "sim/text/output_file.h"
 #include <stdio.h>
 #include <string.h>
 
 enum { PATH_ROOM = 4096 };
 
-static const struct output_kind log_output = {.name = "a cluster log of wsfcsim",
-                                              .prefix = "\xFF\xFE[=== Cluster Logs ===]\n"};
+const struct output_kind cluster_log_output = {.name = "a cluster log of wsfcsim",
+                                               .prefix = "\xFF\xFE[=== Cluster Logs ===]\n"};
 
 /* As PowerShell lists files. */
 static void print_file(struct scenario *scenario, const char *name, uint64_t size) {
@@ -34,6 +36,16 @@ static void print_write_error(struct cmdlet *cmdlet, const char *path, const cha
                reason + 1);
 }
 
+/* A server opens no path that a client names. */
+static bool write_or_give(const struct scenario *scenario, const char *path,
+                          const struct text *file, char error[OUTPUT_ERROR_SIZE]) {
+  const struct scenario_host *host = scenario->options->host;
+  if (host == NULL)
+    return output_write(path, &cluster_log_output, file, error);
+  return (host->give_file != NULL && host->give_file(host->context, path, file)) ||
+         output_fail(path, "the server writes no files", error);
+}
+
 static void write_file(struct cmdlet *cmdlet, uint32_t node, uint64_t since) {
   const struct world *world = cmdlet->scenario->world;
   const char *folder = cmdlet_value(cmdlet, "Destination");
@@ -44,13 +56,13 @@ static void write_file(struct cmdlet *cmdlet, uint32_t node, uint64_t since) {
                  name);
     return;
   }
-  snprintf(file_name, sizeof file_name, "%s_cluster.log", name);
+  snprintf(file_name, sizeof file_name, "%s" CLUSTER_LOG_SUFFIX, name);
   int length = snprintf(path, sizeof path, "%s/%s", folder, file_name);
   struct text file = {0};
   char error[OUTPUT_ERROR_SIZE];
   cluster_log_lines(&file, world, node, since);
   bool written = length < (int)sizeof path && strpbrk(name, "/\\") == NULL
-                     ? output_write(path, &log_output, &file, error)
+                     ? write_or_give(cmdlet->scenario, path, &file, error)
                      : output_fail(path, "invalid file name", error);
   if (written)
     print_file(cmdlet->scenario, file_name, file.used);

@@ -1,5 +1,6 @@
 #include "sim/scenario/commands/course.h"
 #include "sim/scenario/commands/scenario_command.h"
+#include "sim/scenario/language/scenario_host.h"
 #include <string.h>
 
 struct play {
@@ -57,6 +58,15 @@ static bool play_line(struct play *play, const char *line, uint64_t *began) {
   return true;
 }
 
+static enum world_run run_alone(void *context, struct world *world, uint64_t deadline,
+                                world_condition *condition, void *condition_context) {
+  (void)context;
+  return world_run(world, deadline, condition, condition_context);
+}
+
+/* On a server, the commands that are repeated must not write files either. */
+static const struct scenario_host alone = {.wait = run_alone};
+
 bool course_watch(struct scenario *scenario, const struct course_watch *watch, uint64_t *lasted) {
   const struct scenario_course *course = &scenario->course;
   struct play play = {.watch = watch};
@@ -64,7 +74,8 @@ bool course_watch(struct scenario *scenario, const struct course_watch *watch, u
                                      .seed_given = scenario->options->seed_given,
                                      .seed = scenario->options->seed,
                                      .on_world = on_world,
-                                     .context = &play};
+                                     .context = &play,
+                                     .host = scenario->options->host != NULL ? &alone : NULL};
   if (course->line == NULL)
     return scenario_bad(scenario, 1, "the commands since the task are not known here");
   struct scenario *past = play.past = scenario_new(&options);

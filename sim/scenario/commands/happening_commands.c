@@ -1,7 +1,7 @@
 /* Commands in which something happens: guest, advance, await. */
-#include "model/groups/group.h"
-#include "model/machines/vm_move.h"
+#include "sim/requests/world_steps.h"
 #include "sim/scenario/commands/hardware_options.h"
+#include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/reading/property_reading.h"
 #include "sim/scenario/reading/scenario_wait.h"
 #include <string.h>
@@ -37,31 +37,14 @@ bool command_advance(struct scenario *scenario, const struct words *words) {
 
 /* It has the value, or can no longer get it. */
 static bool await_is_over(const struct world *world, void *context) {
+  const struct property_reading *reading = context;
+  const struct scenario_host *host = reading->scenario->options->host;
   return property_reading_has_value(world, context) || property_reading_is_final(context) ||
-         (world != NULL && world_is_idle(world));
+         (world != NULL && world_is_idle(world) && (host == NULL || !host->others_act));
 }
 
-static bool group_is_busy(const struct cluster *cluster, uint32_t group) {
-  return group_state_of_members(cluster, group) == GROUP_PENDING ||
-         cluster_group(cluster, group)->move_order != 0 || group_migrates(cluster, group);
-}
-
-/* No group is on its way anywhere, and no node is drained.  Where the last look found one that was,
- * the next look begins. */
 static bool is_quiet(const struct world *world, void *context) {
-  const struct cluster *cluster = world_cluster(world);
-  uint32_t *busy = context, count = cluster->count[OBJECT_GROUP];
-  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
-    if (cluster_node(cluster, i)->drain == DRAIN_IN_PROGRESS)
-      return false;
-  for (uint32_t i = 0; i < count; i++) {
-    uint32_t group = (*busy + i) % count;
-    if (!cluster_is_deleted(cluster, OBJECT_GROUP, group) && group_is_busy(cluster, group)) {
-      *busy = group;
-      return false;
-    }
-  }
-  return !vm_move_next(cluster, &(struct vm_move){.device = CLUSTER_NONE});
+  return world_is_quiet(world, context);
 }
 
 static bool await_quiet(struct scenario *scenario, const struct words *words) {

@@ -320,3 +320,32 @@ bool scenario_reach(struct scenario *scenario, const char *line, enum command_re
   }
   return true;
 }
+
+static enum line_effect effect_of(const struct words *words) {
+  const struct word *first = &words->word[0];
+  char verb[5];
+  if (find(first->text) == TABLE_COUNT && !is_expression(first))
+    return LINE_READS; /* the line stops here with an error */
+  if (words_is(words, 0, "await"))
+    return LINE_AWAITS;
+  if (words_is(words, 0, "advance") || is_cmdlet(first, "Start-Sleep"))
+    return LINE_SLEEPS;
+  enum command_reach reach = reach_of(words);
+  snprintf(verb, sizeof verb, "%s", first->text);
+  bool reads = reach == REACH_READS || reach == REACH_SHOWN || reach == REACH_SILENT;
+  return reads || object_name_is(verb, "Get-") ? LINE_READS : LINE_CHANGES;
+}
+
+enum line_effect scenario_line_effect(const char *line) {
+  struct words words, part;
+  size_t column = 1;
+  enum line_effect effect = LINE_READS;
+  if (words_split(line, &words, &column) != NULL)
+    return effect;
+  for (size_t at = 0; at < words.count; at++) {
+    at = segment(&words, at, &part);
+    enum line_effect its = part.count == 0 ? LINE_READS : effect_of(&part);
+    effect = its > effect ? its : effect;
+  }
+  return effect;
+}

@@ -20,4 +20,14 @@ bool scenario_execute(struct scenario *scenario, const char *line);
  * word that is no command. */
 bool scenario_reach(struct scenario *scenario, const char *line, enum command_reach *reach);
 
+/* What a line can do to a simulated cluster, judged by its words. */
+enum line_effect {
+  LINE_READS,
+  LINE_AWAITS,  /* reads, and waits for a condition */
+  LINE_SLEEPS,  /* only lets time pass */
+  LINE_CHANGES, /* and may wait */
+};
+
+enum line_effect scenario_line_effect(const char *line);
+
 #endif

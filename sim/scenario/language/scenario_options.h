@@ -6,6 +6,7 @@
 
 struct backend;
 struct name_map;
+struct scenario_host;
 struct world;
 
 struct scenario_options {
@@ -30,6 +31,7 @@ struct scenario_options {
   bool restore;                  /* undoes the changes after the run */
   const char *allow_destructive; /* the name of the cluster, or NULL */
   const struct name_map *names;  /* or NULL */
+  const struct scenario_host *host; /* NULL unless a server runs the commands */
 };
 
 #endif

@@ -1,5 +1,6 @@
 #include "sim/scenario/reading/scenario_wait.h"
 #include "sim/backends/interruption.h"
+#include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/reading/cluster_reader.h"
 
 /* Waits for a notification. Returns the milliseconds known to have passed: 0 unless it timed
@@ -82,8 +83,11 @@ bool scenario_wait(struct scenario *scenario, uint64_t deadline, world_condition
     return !scenario->stopped;
   }
   uint64_t now = world_now(scenario->world);
-  enum world_run end =
-      world_run(scenario->world, deadline < now ? now : deadline, condition, context);
+  uint64_t until = deadline < now ? now : deadline;
+  const struct scenario_host *host = scenario->options->host;
+  enum world_run end = host != NULL
+                           ? host->wait(host->context, scenario->world, until, condition, context)
+                           : world_run(scenario->world, until, condition, context);
   *met = end == WORLD_MET;
   scenario->stopped = end == WORLD_STOPPED;
   return !scenario->stopped && (end != WORLD_REFUSED || scenario_commit(scenario));

@@ -1,0 +1,42 @@
+#include "sim/requests/world_steps.h"
+#include "model/groups/group.h"
+#include "model/machines/vm_move.h"
+#include "sim/requests/world_state.h"
+
+uint64_t world_next_time(const struct world *world) {
+  uint64_t next = 0;
+  return engine_next_time(world->engine, &next) ? next : UINT64_MAX;
+}
+
+void world_step(struct world *world) {
+  engine_run_next(world->engine);
+}
+
+void world_set_clock(struct world *world, uint64_t time) {
+  engine_advance_clock(world->engine, time);
+}
+
+uint64_t world_record_count(const struct world *world) {
+  return world->engine->records;
+}
+
+static bool group_is_busy(const struct cluster *cluster, uint32_t group) {
+  return group_state_of_members(cluster, group) == GROUP_PENDING ||
+         cluster_group(cluster, group)->move_order != 0 || group_migrates(cluster, group);
+}
+
+bool world_is_quiet(const struct world *world, uint32_t *busy) {
+  const struct cluster *cluster = world_cluster(world);
+  uint32_t count = cluster->count[OBJECT_GROUP];
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    if (cluster_node(cluster, i)->drain == DRAIN_IN_PROGRESS)
+      return false;
+  for (uint32_t i = 0; i < count; i++) {
+    uint32_t group = (*busy + i) % count;
+    if (!cluster_is_deleted(cluster, OBJECT_GROUP, group) && group_is_busy(cluster, group)) {
+      *busy = group;
+      return false;
+    }
+  }
+  return !vm_move_next(cluster, &(struct vm_move){.device = CLUSTER_NONE});
+}

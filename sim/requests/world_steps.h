@@ -1,0 +1,22 @@
+#ifndef SIM_REQUESTS_WORLD_STEPS_H
+#define SIM_REQUESTS_WORLD_STEPS_H
+/* The parts of world_run(), for an owner that serves several waiting clients with one clock. */
+#include "sim/requests/world.h"
+
+/* Returns the time of the next event, or UINT64_MAX if the world is idle. */
+uint64_t world_next_time(const struct world *world);
+
+/* Runs the next event and all that follows from it in the same instant. */
+void world_step(struct world *world);
+
+/* Moves the clock forward.  No event may be due before `time`. */
+void world_set_clock(struct world *world, uint64_t time);
+
+/* Counts the events so far, including refused ones.  Each of them changes the digest. */
+uint64_t world_record_count(const struct world *world);
+
+/* True if no group is pending, queued or migrating, no node drains and no disk is moving.  The
+ * search begins at the group *busy, which receives the busy group that was found. */
+bool world_is_quiet(const struct world *world, uint32_t *busy);
+
+#endif

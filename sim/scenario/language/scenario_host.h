@@ -1,0 +1,17 @@
+#ifndef SIM_SCENARIO_LANGUAGE_SCENARIO_HOST_H
+#define SIM_SCENARIO_LANGUAGE_SCENARIO_HOST_H
+/* What a command asks of a server that runs it for a client, instead of doing it itself. */
+#include "sim/requests/world.h"
+#include "sim/text/text.h"
+
+struct scenario_host {
+  void *context;
+  /* Replaces world_run().  Other clients may change the world before it returns. */
+  enum world_run (*wait)(void *context, struct world *world, uint64_t deadline,
+                         world_condition *condition, void *condition_context);
+  /* Passes a file to the client, which writes it.  Returns false if the client takes no files. */
+  bool (*give_file)(void *context, const char *path, const struct text *content);
+  bool others_act; /* `await` goes on waiting when the cluster is idle */
+};
+
+#endif
