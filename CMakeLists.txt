@@ -117,6 +117,18 @@ if(NOT WIN32)
   target_link_libraries(wsfcsim-whatif PRIVATE m)
 endif()
 
+# `wsfcsim serve` and its clients.  Without jansson the program says that it cannot replay a journal.
+wsfcsim_library(remote sim/remote scenario)
+wsfcsim_library(server sim/server remote)
+foreach(target wsfcsim-remote wsfcsim-server)
+  target_link_libraries(${target} PRIVATE PkgConfig::LIBUV)
+  target_compile_definitions(${target} PRIVATE _GNU_SOURCE) # uv.h wants POSIX types
+endforeach()
+if(JANSSON_FOUND)
+  target_link_libraries(wsfcsim-server PRIVATE PkgConfig::JANSSON)
+  target_compile_definitions(wsfcsim-server PRIVATE WSFCSIM_JANSSON)
+endif()
+
 include(packaging/clusapi_library.cmake)
 include(packaging/moved_headers.cmake)
 
@@ -166,7 +178,7 @@ if(JANSSON_FOUND)
     target_compile_definitions(${reader} PRIVATE WSFCSIM_JANSSON)
   endforeach()
 endif()
-target_link_libraries(wsfcsim PRIVATE wsfcsim-estate)
+target_link_libraries(wsfcsim PRIVATE wsfcsim-estate wsfcsim-server)
 
 # The program gets its own model and engine.  The libraries stay plain objects: any compiler links them,
 # and tests replace single ones.

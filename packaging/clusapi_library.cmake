@@ -45,7 +45,7 @@ function(windows_named_library target name folder)
 endfunction()
 
 set(clusapi_names WsfcsimVersion WsfcsimStart WsfcsimComputerName WsfcsimCommand WsfcsimOpen WsfcsimFree
-  WsfcsimWriteValidationReport)
+  WsfcsimWriteValidationReport WsfcsimIsAttached WsfcsimDriveClock)
 set(resutils_names "")
 if(NOT WIN32)
   list(APPEND clusapi_names GetLastError SetLastError) # kernel32's on Windows
@@ -62,7 +62,7 @@ exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/resutils/unmodelled_util
 set(clusapi_grown CreateCluster)
 windows_named_library(libclusapi clusapi sim/library ${clusapi_names})
 target_compile_definitions(libclusapi PRIVATE _GNU_SOURCE WSFCSIM_VERSION="wsfcsim ${PROJECT_VERSION}") # uv.h wants POSIX types
-target_link_libraries(libclusapi PRIVATE wsfcsim-scenario PkgConfig::LIBUV)
+target_link_libraries(libclusapi PRIVATE wsfcsim-remote PkgConfig::LIBUV)
 exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/resutils/shared_volume_paths.c "^[A-Z]+ WINAPI (Cluster[A-Za-z]+)")
 windows_named_library(libresutils resutils sim/resutils ${resutils_names})
 target_link_libraries(libresutils PRIVATE wsfcsim-model)

@@ -127,7 +127,8 @@ bool win32_backend_open(const char *file, struct backend *backend, char *error, 
   loaded.version = version != NULL ? version() : "ClusAPI";
   fill_table();
   *backend = (struct backend){.api = &loaded.table};
-  if (getenv("WSFCSIM_SCENARIO") == NULL && getenv("WSFCSIM_DB") == NULL)
+  if (getenv("WSFCSIM_SCENARIO") == NULL && getenv("WSFCSIM_DB") == NULL &&
+      getenv("WSFCSIM_SERVER") == NULL)
     take("WsfcsimStart", &backend->start, sizeof backend->start);
   return true;
 }

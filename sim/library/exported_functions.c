@@ -3,6 +3,7 @@
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/library/library_cluster.h"
 #include "sim/library/library_opening.h"
+#include "sim/library/library_server.h"
 #include <errno.h>
 
 /* The lock is not held where there is no cluster. */
@@ -18,8 +19,14 @@ static DWORD fail(DWORD status) {
 #define FAILED_COUNT(result, status)   (fail(status), (result)0)
 #define FAILED_STATE(result, status)   (fail(status), (result)(-1))
 
+#define FORWARD(name, arguments)                                                                   \
+  const struct clusapi_table *server = library_server_table();                                     \
+  if (server != NULL)                                                                              \
+    return server->name arguments;
+
 #define ORDINARY(failure, result, name, parameters, arguments)                                     \
   result WINAPI name parameters {                                                                  \
+    FORWARD(name, arguments)                                                                       \
     uint32_t status = library_enter();                                                             \
     if (status != WIN32_SUCCESS)                                                                   \
       return FAILED_##failure(result, status);                                                     \
@@ -36,6 +43,7 @@ static DWORD fail(DWORD status) {
 /* A handle can be closed whatever becomes of the database. */
 #define CLOSING(failure, result, name, parameters, arguments)                                      \
   result WINAPI name parameters {                                                                  \
+    FORWARD(name, arguments)                                                                       \
     uint32_t status = library_enter_to_close();                                                    \
     if (status != WIN32_SUCCESS)                                                                   \
       return FAILED_##failure(result, status);                                                     \
@@ -59,11 +67,13 @@ static DWORD fail(DWORD status) {
 
 #define WAITING(result, name, parameters, arguments)                                               \
   result WINAPI name parameters {                                                                  \
+    FORWARD(name, arguments)                                                                       \
     WAIT(result, name, arguments)                                                                  \
   }
 
 #define BLOCKING(result, name, parameters, arguments)                                              \
   result WINAPI name parameters {                                                                  \
+    FORWARD(name, arguments)                                                                       \
     DWORD dwMilliseconds = INFINITE;                                                               \
     WAIT(result, name, arguments)                                                                  \
   }
@@ -101,12 +111,16 @@ const char *WINAPI WsfcsimVersion(void) {
 /* What runs a scenario on a loaded library gives a simulator the cluster to be. */
 DWORD WINAPI WsfcsimStart(const char *scenario);
 DWORD WINAPI WsfcsimStart(const char *scenario) {
-  return scenario == NULL ? (DWORD)WIN32_INVALID_PARAMETER : library_start(scenario);
+  if (scenario == NULL)
+    return WIN32_INVALID_PARAMETER;
+  return library_server_table() != NULL ? library_server_start(scenario) : library_start(scenario);
 }
 
 /* For GetComputerName of sim/win32. */
 DWORD WINAPI WsfcsimComputerName(LPWSTR name, DWORD units);
 DWORD WINAPI WsfcsimComputerName(LPWSTR name, DWORD units) {
+  if (library_server_table() != NULL)
+    return library_server_computer_name(name, units);
   uint32_t status = library_enter();
   if (status != WIN32_SUCCESS)
     return status;

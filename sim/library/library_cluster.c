@@ -242,6 +242,23 @@ void library_be_silent(void) {
   uv_mutex_unlock(&library.lock);
 }
 
+static void tell_with_lock(void (*tell)(const char *text), const char *text) {
+  uv_once(&library.once, start);
+  if (library.unusable)
+    return;
+  uv_mutex_lock(&library.lock);
+  tell(text);
+  uv_mutex_unlock(&library.lock);
+}
+
+void library_tell(const char *sentence) {
+  tell_with_lock(library_say, sentence);
+}
+
+void library_tell_of_mixed_handles(const char *function) {
+  tell_with_lock(library_warn_of_mixed_handles, function);
+}
+
 void library_sentences(struct text *sentences, struct text *last) {
   if (library.unusable)
     return;

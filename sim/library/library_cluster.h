@@ -40,6 +40,10 @@ uint32_t library_choose(const struct library_choice *choice, const char *clock);
 void library_be_silent(void);
 void library_sentences(struct text *sentences, struct text *last);
 
+/* library_say() and library_warn_of_mixed_handles() for a caller that does not hold the lock. */
+void library_tell(const char *sentence);
+void library_tell_of_mixed_handles(const char *function);
+
 /* Between enter and leave: a line of the scenario language, and the time in microseconds. */
 void library_command(const char *line, struct world_line *answer);
 uint64_t library_time(void);

@@ -141,3 +141,13 @@ void notify_events_offer(void) {
   static const struct notify_events events = {open_and_pump, set_event, close_event};
   simulated_clusapi_use_events(&events);
 }
+
+static HANDLE open_unpumped(void) {
+  stay_loaded();
+  return open_event();
+}
+
+const struct notify_events *notify_events_unpumped(void) {
+  static const struct notify_events events = {open_unpumped, set_event, close_event};
+  return &events;
+}

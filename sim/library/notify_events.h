@@ -7,6 +7,9 @@
 /* From now on ports can have events.  Called with the lock. */
 void notify_events_offer(void);
 
+/* The same events for a client of a server, which has the clock. */
+const struct notify_events *notify_events_unpumped(void);
+
 /* In a new process that was forked: the thread stayed behind. */
 void notify_events_forked(void);
 

@@ -1,7 +1,11 @@
 /* The simulated world for programs: a line of the scenario language, and its answer as JSON. */
+#include "model/quorum/quorum.h"
 #include "model/state/status.h"
 #include "sim/library/library_cluster.h"
+#include "sim/library/library_server.h"
 #include "sim/library/wsfcsim.h"
+#include "sim/remote/remote_clusapi.h"
+#include "sim/remote/remote_lines.h"
 #include "sim/scenario/language/words.h"
 #include "sim/text/json_writer.h"
 #include <assert.h>
@@ -54,6 +58,36 @@ static char *end(struct text *json, uint32_t status) {
   return answer;
 }
 
+static char *command_on_server(const char *line) {
+  struct text json = {.bytes = NULL};
+  struct remote_answer answer;
+  remote_request(REQUEST_LINE, 0, line, &answer);
+  if ((answer.flags & ANSWER_NO_WITNESS) != 0)
+    library_tell(QUORUM_WITHOUT_WITNESS);
+  json_begin_object(&json, NULL);
+  world_line_json(&answer.line, answer.time, answer.status, &json);
+  remote_answer_free(&answer);
+  return end(&json, WIN32_SUCCESS);
+}
+
+/* The output of a load is its warnings, one on each line. */
+static char *open_on_server(const char *scenario, const char *database, const char *clock) {
+  struct text json = {.bytes = NULL};
+  struct remote_answer answer;
+  library_server_open(scenario, database, clock, &answer);
+  for (char *line = answer.line.output.bytes, *stop = NULL;
+       line != NULL && (stop = strchr(line, '\n')) != NULL; line = stop + 1) {
+    *stop = '\0';
+    library_tell(line);
+  }
+  if (answer.line.ok)
+    add_time(&json, answer.time);
+  else
+    add_error(&json, answer.line.error, 0, answer.status);
+  remote_answer_free(&answer);
+  return end(&json, WIN32_SUCCESS);
+}
+
 /* "lab FILE" replaces the cluster, so it is opened before the line runs. */
 static uint32_t begin_lab(const char *line) {
   struct words words;
@@ -71,6 +105,8 @@ char *WINAPI WsfcsimCommand(const char *line) {
     add_error(&json, "expected a command", 0, WIN32_INVALID_PARAMETER);
     return end(&json, WIN32_SUCCESS);
   }
+  if (library_server_table() != NULL)
+    return command_on_server(line);
   uint32_t status = begin_lab(line);
   if (status == WIN32_SUCCESS)
     status = library_enter();
@@ -87,6 +123,8 @@ char *WINAPI WsfcsimOpen(const char *scenario, const char *database, const char 
   struct text json = {.bytes = NULL};
   struct library_choice choice = {.scenario = scenario, .database = database};
   library_be_silent();
+  if (library_server_table() != NULL)
+    return open_on_server(scenario, database, clock);
   uint32_t status = library_choose(&choice, clock);
   if (status == WIN32_SUCCESS)
     status = library_enter();
@@ -94,6 +132,14 @@ char *WINAPI WsfcsimOpen(const char *scenario, const char *database, const char 
     return end(&json, status);
   add_time(&json, library_time());
   return end(&json, library_leave());
+}
+
+BOOL WINAPI WsfcsimIsAttached(void) {
+  return library_server_table() != NULL;
+}
+
+void WINAPI WsfcsimDriveClock(BOOL drives) {
+  remote_clusapi_drive(drives != 0);
 }
 
 void WINAPI WsfcsimFree(char *answer) {

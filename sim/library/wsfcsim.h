@@ -42,6 +42,14 @@ char *WINAPI WsfcsimOpen(const char *scenario, const char *database, const char 
 
 void WINAPI WsfcsimFree(char *answer);
 
+/* True if WSFCSIM_SERVER was set at the first call.  The cluster is then that of `wsfcsim serve`
+ * (docs/serve.md), and WsfcsimOpen() replaces it for all clients. */
+BOOL WINAPI WsfcsimIsAttached(void);
+
+/* While set, this thread's waits on a notification port make a server's clock jump, whoever started
+ * the work that it waits for.  It has no effect without a server. */
+void WINAPI WsfcsimDriveClock(BOOL drives);
+
 /* For Test-Cluster: writes an HTML report with this body, unless the path holds a file of another
  * kind.  On failure, returns FALSE and copies the reason into the buffer. */
 BOOL WINAPI WsfcsimWriteValidationReport(const char *path, const char *body, char *reason,

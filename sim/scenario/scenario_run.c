@@ -41,7 +41,7 @@ static void report_lines(struct text *report, const char *mark, const char *line
 static void report_difference(struct scenario_result *result, const char *path,
                               const struct scenario *scenario,
                               const struct scenario_command *command) {
-  uint64_t now = scenario->world == NULL ? 0 : world_now(scenario->world);
+  uint64_t now = scenario->world == NULL ? scenario->started_at : world_now(scenario->world);
   const char *want = command->expected, *got = text_get(&scenario->output);
   size_t head = common_lines(want, got);
   size_t want_size = strlen(want) - head, got_size = strlen(got) - head;
@@ -140,7 +140,9 @@ static bool run_command(struct scenario *scenario, const char *path,
     scenario->options->on_command(scenario->options->context,
                                   scenario->world == NULL ? 0 : world_now(scenario->world),
                                   command->text);
-  bool ok = scenario_execute(scenario, command->text);
+  bool ok = scenario->options->execute != NULL
+                ? scenario->options->execute(scenario->options->context, scenario, command->text)
+                : scenario_execute(scenario, command->text);
   ok = real_run_was_permitted(real, scenario) && ok;
   if (ok && (result->outputs[i] = text_copy(&scenario->output)) == NULL)
     ok = scenario_bad(scenario, 1, "out of memory");

@@ -27,17 +27,20 @@ static const struct command_option privacy_option_table[] = {
          "Replaces names, and leaves out properties with texts, such as paths and command lines."},
     {0}};
 
-static int capture(const struct backend *backend, const struct capture_assumptions *assumed,
+static int capture(const struct backend_option *source, const struct capture_assumptions *assumed,
                    struct text *text) {
   char error[600] = "";
-  enum capture_outcome outcome = capture_cluster(backend, assumed, text, error, sizeof error);
+  enum capture_outcome outcome =
+      capture_cluster(&source->backend, assumed, text, error, sizeof error);
   if (outcome == CAPTURE_FAILED)
     return complain("capture: %s", error);
   if (text->failed)
     return complain("capture: out of memory");
-  /* The library's path can contain a user's name. */
-  print_format(stdout, "# Library: %s\n",
-               assumed->anonymize ? win32_backend_version() : win32_backend_library());
+  if (source->attached)
+    puts("# Server: wsfcsim " WSFCSIM_VERSION);
+  else /* The library's path can contain a user's name. */
+    print_format(stdout, "# Library: %s\n",
+                 assumed->anonymize ? win32_backend_version() : win32_backend_library());
   fputs(text_get(text), stdout);
   (void)fflush(stdout); /* or the warning could land inside a line, where both streams are joined */
   if (!assumed->anonymize)
@@ -58,9 +61,9 @@ static int capture_command(const struct command_line *line) {
   if (result == EXIT_AS_EXPECTED && !backend_option_is_win32(&settings.backend))
     result = complain("capture: --backend: a simulated cluster cannot be captured");
   if (result == EXIT_AS_EXPECTED)
-    result = backend_option_open(&settings.backend, "capture");
+    result = backend_option_open_or_attach(&settings.backend, "capture");
   if (result == EXIT_AS_EXPECTED)
-    result = capture(&settings.backend.backend, &settings.assumed, &text);
+    result = capture(&settings.backend, &settings.assumed, &text);
   text_free(&text);
   return result;
 }

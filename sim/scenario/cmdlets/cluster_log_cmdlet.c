@@ -42,8 +42,9 @@ static bool write_or_give(const struct scenario *scenario, const char *path,
   const struct scenario_host *host = scenario->options->host;
   if (host == NULL)
     return output_write(path, &cluster_log_output, file, error);
-  return (host->give_file != NULL && host->give_file(host->context, path, file)) ||
-         output_fail(path, "the server writes no files", error);
+  const char *reason = host->give_file != NULL ? host->give_file(host->context, path, file)
+                                               : "the server writes no files";
+  return reason == NULL || output_fail(path, reason, error);
 }
 
 static void write_file(struct cmdlet *cmdlet, uint32_t node, uint64_t since) {

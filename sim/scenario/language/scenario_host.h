@@ -9,8 +9,8 @@ struct scenario_host {
   /* Replaces world_run().  Other clients may change the world before it returns. */
   enum world_run (*wait)(void *context, struct world *world, uint64_t deadline,
                          world_condition *condition, void *condition_context);
-  /* Passes a file to the client, which writes it.  Returns false if the client takes no files. */
-  bool (*give_file)(void *context, const char *path, const struct text *content);
+  /* Passes a file to the client, which writes it.  Returns NULL, or why it cannot be written. */
+  const char *(*give_file)(void *context, const char *path, const struct text *content);
   bool others_act; /* `await` goes on waiting when the cluster is idle */
 };
 

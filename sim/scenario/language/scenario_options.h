@@ -6,6 +6,7 @@
 
 struct backend;
 struct name_map;
+struct scenario;
 struct scenario_host;
 struct world;
 
@@ -27,11 +28,13 @@ struct scenario_options {
   void (*on_output)(void *context, const char *output);
   void *context;
   /* For an external cluster (docs/real-cluster.md). */
-  bool dry_run;                  /* lists the commands that would change it, and sends none */
-  bool restore;                  /* undoes the changes after the run */
-  const char *allow_destructive; /* the name of the cluster, or NULL */
-  const struct name_map *names;  /* or NULL */
+  bool dry_run;                     /* lists the commands that would change it, and sends none */
+  bool restore;                     /* undoes the changes after the run */
+  const char *allow_destructive;    /* the name of the cluster, or NULL */
+  const struct name_map *names;     /* or NULL */
   const struct scenario_host *host; /* NULL unless a server runs the commands */
+  /* Optional. Runs a command in place of scenario_execute(), and sets `started_at` to its end. */
+  bool (*execute)(void *context, struct scenario *scenario, const char *line);
 };
 
 #endif

@@ -1,4 +1,6 @@
 #include "tools/command/common/backend_option.h"
+#include "sim/remote/remote_clusapi.h"
+#include "sim/remote/remote_connection.h"
 #include "tools/command/subcommands.h"
 #include <string.h>
 
@@ -22,11 +24,8 @@ bool backend_option_is_win32(const struct backend_option *option) {
   return option->kind != NULL && strcmp(option->kind, "win32") == 0;
 }
 
-int backend_option_open(struct backend_option *option, const char *who) {
-  char error[512];
+static int name_cluster(struct backend_option *option, const char *who) {
   uint8_t bytes[sizeof option->cluster_name];
-  if (!win32_backend_open(option->library, &option->backend, error, sizeof error))
-    return complain("%s: %s", who, error);
   if (option->cluster == NULL)
     return EXIT_AS_EXPECTED;
   if (object_name_check(option->cluster, GROUP_NAME_UNITS_MAX) != NULL)
@@ -36,4 +35,28 @@ int backend_option_open(struct backend_option *option, const char *who) {
     option->cluster_name[i] = (WCHAR)(bytes[2 * i] | (bytes[2 * i + 1] << 8));
   option->backend.name = option->cluster_name;
   return EXIT_AS_EXPECTED;
+}
+
+int backend_option_open(struct backend_option *option, const char *who) {
+  char error[512];
+  if (!win32_backend_open(option->library, &option->backend, error, sizeof error))
+    return complain("%s: %s", who, error);
+  return name_cluster(option, who);
+}
+
+/* A lost server fails every further call for the same reason. */
+static void say_once(const char *message) {
+  static bool said;
+  if (!said)
+    (void)complain("%s", message);
+  said = true;
+}
+
+int backend_option_open_or_attach(struct backend_option *option, const char *who) {
+  static const struct remote_listener listener = {.say = say_once};
+  if (option->library != NULL || !remote_is_named())
+    return backend_option_open(option, who);
+  option->attached = true;
+  option->backend = (struct backend){.api = remote_clusapi_table(&listener)};
+  return name_cluster(option, who);
 }

@@ -7,6 +7,7 @@
 
 struct backend_option {
   const char *kind, *cluster, *library; /* NULL where the option was not given */
+  bool attached;                        /* to a server, without a library */
   struct backend backend;               /* once it is open */
   WCHAR cluster_name[GROUP_NAME_UNITS_MAX + 1];
 };
@@ -19,5 +20,8 @@ bool backend_option_is_win32(const struct backend_option *option);
 
 /* Loads ClusAPI. */
 int backend_option_open(struct backend_option *option, const char *who);
+
+/* The same, but without --library it prefers the server that WSFCSIM_SERVER names. */
+int backend_option_open_or_attach(struct backend_option *option, const char *who);
 
 #endif

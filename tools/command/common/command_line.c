@@ -101,6 +101,7 @@ int command_line_parse(const struct subcommand *command, int count, char **argum
     } else if (options_ended || strncmp(argument, "--", 2) != 0) {
       /* There are no other short options, so a file's name may begin with one hyphen. */
       line->operands[line->operand_count++] = arguments[optind++];
+      line->before_separator += !options_ended;
     } else if (argument[2] == '\0') {
       options_ended = true;
       optind++;

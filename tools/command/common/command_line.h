@@ -58,6 +58,7 @@ struct command_line {
   size_t option_count;
   const char **operands; /* ends with NULL */
   size_t operand_count;
+  size_t before_separator; /* how many of the operands precede "--" */
   bool wants_help;
 };
 

@@ -8,6 +8,7 @@
 #include "tools/command/common/options.h"
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/terminal_text.h"
+#include "tools/command/run/connected_run.h"
 #include "tools/command/run/known_differences.h"
 #include "tools/command/run/report.h"
 #include "tools/command/run/timeline.h"
@@ -28,7 +29,7 @@ struct paths {
 struct run {
   struct scenario_options options;
   struct paths paths;
-  bool show, rewrite, tap;
+  bool show, rewrite, connect, tap;
   const char *junit; /* a file; NULL: none */
   struct report report;
   size_t files, commands, differences, unusable;
@@ -121,6 +122,8 @@ static const struct command_option option_table[] = {
      .help = "Replaces the expected output in the files with the actual output."},
     {"--seed", "N", read_seed, OPTION_FIELD(struct run, options, struct scenario_options),
      .help = "Uses this seed for random values instead of the scenario's."},
+    {"--connect", OPTION_FLAG(struct run, connect),
+     .help = "Runs the scenarios on the server that WSFCSIM_SERVER names, each on a new cluster."},
     {"--junit", OPTION_TEXT("FILE", struct run, junit), .expected = "a file",
      .help = "Writes a JUnit XML report."},
     {"--tap", OPTION_FLAG(struct run, tap),
@@ -303,7 +306,8 @@ static int run_file(struct run *run, const char *path) {
   }
   if (run->show)
     watch(run, path);
-  struct scenario_result result = scenario_run(path, &file, &run->options);
+  struct scenario_result result =
+      (run->connect ? connected_run : scenario_run)(path, &file, &run->options);
   int end = finish(run, path, &file, &result);
   run->unusable += end == EXIT_UNUSABLE;
   if (run->paths.count == 1 && end != EXIT_UNUSABLE && !run->rewrite && !run->tap &&
@@ -429,6 +433,8 @@ static int run_command(const struct command_line *line) {
     result = collect(&run.paths, line->operands[i]);
   if (result == EXIT_AS_EXPECTED)
     result = check_options(&run);
+  if (result == EXIT_AS_EXPECTED && run.connect)
+    result = connected_run_check(&run.options, run.show || backend_option_is_win32(&run.backend));
   if (result == EXIT_AS_EXPECTED)
     result = open_backend(&run);
   if (result == EXIT_AS_EXPECTED)

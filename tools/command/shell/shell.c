@@ -1,5 +1,6 @@
 /* The lines a shell takes, and how it answers. */
 #include "tools/command/shell/shell.h"
+#include "sim/remote/remote_lines.h"
 #include "sim/requests/world.h"
 #include "sim/text/json_writer.h"
 #include "sim/text/used_files.h"
@@ -31,17 +32,45 @@ const char *const *shell_words(void) {
   return words;
 }
 
+/* --- the session or the server --- */
+
+struct session_answer shell_execute(struct shell *shell, const char *line, bool with_previous) {
+  if (shell->session != NULL)
+    return session_run(shell->session, line, with_previous);
+  const struct world_line *answer = &shell->remote.line;
+  remote_answer_free(&shell->remote);
+  remote_request(REQUEST_LINE, 0, line, &shell->remote);
+  return (struct session_answer){.ok = answer->ok,
+                                 .output = text_get(&answer->output),
+                                 .error = answer->ok ? NULL : answer->error,
+                                 .column = answer->column,
+                                 .refused = answer->refused};
+}
+
+const struct world *shell_world(const struct shell *shell) {
+  return shell->session != NULL ? session_world(shell->session) : NULL;
+}
+
+uint64_t shell_time(const struct shell *shell) {
+  return shell_world(shell) != NULL ? world_now(shell_world(shell)) : shell->remote.time;
+}
+
+/* The server has its own snapshot, restore and undo, and says that it has no labs. */
+static bool is_for_server(const struct shell *shell, shell_handler *handler) {
+  return shell->session == NULL && handler != shell_run && handler != shell_save &&
+         handler != shell_help && handler != shell_exit;
+}
+
 /* --- answers --- */
 
 static void print_json(const struct shell *shell, const char *command,
                        const struct session_answer *answer) {
-  const struct world *world = session_world(shell->session);
   struct text line = {0};
   json_begin_object(&line, NULL);
   json_put_number(&line, "line", shell->line);
   json_put_string(&line, "command", command);
   json_put_bool(&line, "ok", answer->ok);
-  json_put_number(&line, "time_us", world == NULL ? 0 : world_now(world));
+  json_put_number(&line, "time_us", shell_time(shell));
   json_put_string(&line, "output", answer->output);
   if (shell->expected != NULL)
     json_put_string(&line, "expected", shell->expected);
@@ -142,6 +171,10 @@ bool shell_save(struct shell *shell, const struct words *words) {
   struct text text = {0};
   if (path == NULL)
     return false;
+  if (shell->session == NULL)
+    return shell_say(shell, false, "save",
+                     "save: a shared cluster is not one session's work; use 'wsfcsim capture', or "
+                     "'wsfcsim serve --journal'");
   struct session_answer answer = session_save(shell->session, &text);
   char error[OUTPUT_ERROR_SIZE];
   bool ok = answer.ok && output_write(path, &scenario_output, &text, error);
@@ -159,6 +192,12 @@ bool shell_save(struct shell *shell, const struct words *words) {
 bool shell_run(struct shell *shell, const struct words *words) {
   const char *path = one_word(shell, words, "a scenario");
   return path != NULL && shell_run_file(shell, path);
+}
+
+bool shell_reset(struct shell *shell, const struct words *words) {
+  (void)words;
+  return shell_say(shell, false, "reset",
+                   "reset: this shell is not attached to a server; use snapshot and restore");
 }
 
 bool shell_exit(struct shell *shell, const struct words *words) {
@@ -221,7 +260,7 @@ bool shell_help(struct shell *shell, const struct words *words) {
 /* --- lines --- */
 
 static bool run_command(struct shell *shell, const char *line, bool with_previous) {
-  struct session_answer answer = session_run(shell->session, line, with_previous);
+  struct session_answer answer = shell_execute(shell, line, with_previous);
   if (answer.hurried && shell->terminal)
     puts("\nthe rest of the wait was skipped");
   bool silent = answer.ok && line[strspn(line, " \t")] == '\0';
@@ -235,7 +274,7 @@ bool shell_line(struct shell *shell, const char *line) {
   size_t column = 0;
   bool split = words_split(line, &words, &column) == NULL && words.count > 0;
   for (size_t i = 0; split && i < TABLE_COUNT; i++)
-    if (strcmp(words.word[0].text, table[i].word) == 0 &&
+    if (strcmp(words.word[0].text, table[i].word) == 0 && !is_for_server(shell, table[i].handler) &&
         (words.count == 1 || scenario_word_find(table[i].word) == NULL)) /* hint "..." is a line */
       return table[i].handler(shell, &words);
   bool ok = run_command(shell, line, false);
@@ -252,16 +291,17 @@ static bool run_commands(struct shell *shell, const struct scenario_file *file, 
     const struct scenario_command *command = &file->commands[i];
     if (shell->terminal)
       printf("> %s\n", command->text);
-    struct session_answer answer = session_run(shell->session, command->text, i > 0);
+    struct session_answer answer = shell_execute(shell, command->text, i > 0);
     if (!answer.ok) {
       char error[SENTENCE_ROOM];
       snprintf(error, sizeof error, "%s", answer.error);
       size_t failed_at = answer.column;
-      if (i > 0)
+      if (i > 0 && shell->session != NULL)
         (void)session_undo(shell->session);
-      return shell_say(shell, false, command->text,
-                       "%s:%zu:%zu: %s; all commands of the file were rolled back", path,
-                       command->line, failed_at, error);
+      return shell_say(shell, false, command->text, "%s:%zu:%zu: %s; %s", path, command->line,
+                       failed_at, error,
+                       shell->session != NULL ? "all commands of the file were rolled back"
+                                              : "the commands before it stay in effect");
     }
     bool differs =
         strcmp(answer.output, command->expected) != 0 && scenario_output_is_compared(command);

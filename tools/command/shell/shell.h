@@ -1,20 +1,22 @@
 #ifndef TOOLS_COMMAND_SHELL_SHELL_H
 #define TOOLS_COMMAND_SHELL_SHELL_H
 /* The shell while it runs; for the files of the shell only. */
+#include "sim/remote/remote_answer.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/session.h"
 
 struct shell {
-  struct session *session;
-  bool terminal, json;      /* how it answers */
-  bool over;                /* exit was typed */
-  size_t line;              /* of the input, from 1; for messages */
-  size_t differences;       /* between what a scenario expects and what its commands printed */
-  const char *expected;     /* what a command that differs should have printed; NULL */
-  struct scenario_file lab; /* no commands: none is set up */
-  size_t hints;             /* of the lab, given so far */
-  const char *journal;      /* the file the session is kept in while it lasts; NULL: none */
+  struct session *session;     /* NULL if the shell is attached to a server */
+  struct remote_answer remote; /* the server's last answer */
+  bool terminal, json;         /* how it answers */
+  bool over;                   /* exit was typed */
+  size_t line;                 /* of the input, from 1; for messages */
+  size_t differences;          /* between what a scenario expects and what its commands printed */
+  const char *expected;        /* what a command that differs should have printed; NULL */
+  struct scenario_file lab;    /* no commands: none is set up */
+  size_t hints;                /* of the lab, given so far */
+  const char *journal;         /* the file the session is kept in while it lasts; NULL: none */
 };
 
 /* A line of the shell's own; its words are checked by the handler.  False when it failed, and then
@@ -28,7 +30,15 @@ typedef bool shell_handler(struct shell *shell, const struct words *words);
 /* Runs one line of input, the shell's own or the scenario language's, and prints its answer. */
 bool shell_line(struct shell *shell, const char *line);
 
-/* Runs a scenario's commands in this session; all of them or none. */
+/* Runs a line of the scenario language, in the session or on the server. */
+struct session_answer shell_execute(struct shell *shell, const char *line, bool with_previous);
+
+/* NULL on a server, and before the first command of the world. */
+const struct world *shell_world(const struct shell *shell);
+uint64_t shell_time(const struct shell *shell);
+
+/* Runs a scenario's commands in this session; all of them or none.  On a server those before an
+ * error stay. */
 bool shell_run_file(struct shell *shell, const char *path);
 
 /* The shell's own words, NULL at the end. */

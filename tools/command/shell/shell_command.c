@@ -1,4 +1,5 @@
 /* wsfcsim shell: a session at a terminal, or from a pipe. */
+#include "sim/remote/remote_connection.h"
 #include "sim/requests/world.h"
 #include "tools/command/common/options.h"
 #include "tools/command/shell/line_editor.h"
@@ -36,6 +37,10 @@ static int take_options(const struct command_line *line, struct shell_options *o
   options->file = line->operands[0];
   if (options->scenario.durable && options->scenario.database == NULL)
     return complain("shell: --durable requires --db FILE");
+  if (remote_is_named() &&
+      (options->scenario.database != NULL || options->scenario.speed_percent != 0))
+    return complain("shell: WSFCSIM_SERVER is set, so the database and the clock are the server's; "
+                    "--db and --pace cannot be used");
   return option_check_database("shell", options->scenario.database);
 }
 
@@ -44,7 +49,7 @@ static int take_options(const struct command_line *line, struct shell_options *o
 static struct completion candidates;
 
 static const struct cluster *cluster_of(const struct shell *shell) {
-  const struct world *world = session_world(shell->session);
+  const struct world *world = shell_world(shell);
   return world == NULL ? NULL : world_cluster(world);
 }
 
@@ -60,7 +65,7 @@ static const char *prompt(void *context) {
   const struct shell *shell = context;
   const struct cluster *cluster = cluster_of(shell);
   bool named = cluster != NULL && cluster->created;
-  uint64_t now = cluster == NULL ? 0 : world_now(session_world(shell->session));
+  uint64_t now = shell_time(shell);
   snprintf(text, sizeof text, "%s%s%llu.%llu s> ",
            named ? cluster_name(cluster, OBJECT_CLUSTER, 0) : "", named ? " " : "",
            (unsigned long long)(now / 1000000), (unsigned long long)(now % 1000000 / 100000));
@@ -69,6 +74,8 @@ static const char *prompt(void *context) {
 
 static bool idle(void *context) {
   struct shell *shell = context;
+  if (shell->session == NULL)
+    return true;
   session_keep_up(shell->session);
   return !session_terminated(shell->session);
 }
@@ -91,7 +98,7 @@ static int run_terminal(struct shell *shell) {
     return complain("shell: the terminal cannot be used");
   while (!shell->over && (end = line_editor_read(editor, &line)) == LINE_READ) {
     shell->line++;
-    session_keep_up(shell->session);
+    (void)idle(shell);
     (void)shell_line(shell, line);
   }
   line_editor_close(editor);
@@ -138,6 +145,8 @@ static int run_pipe(struct shell *shell) {
 static void greet(const struct shell_options *options) {
   printf("wsfcsim %s. help lists the commands, Tab completes, exit or Ctrl-D ends.\n",
          WSFCSIM_VERSION);
+  if (remote_is_named())
+    puts("This shell is attached to a server; other programs may change the cluster.");
   if (options->scenario.resume)
     printf("%s contains a cluster; the session continues it.\n", options->scenario.database);
 }
@@ -147,6 +156,8 @@ static int run_session(struct shell *shell, const struct shell_options *options)
   if (shell->terminal) {
     (void)signal(SIGHUP, SIG_IGN); /* a terminal that goes away is an end of input */
     greet(options);
+  }
+  if (shell->terminal && shell->session != NULL) {
     session_journal_tell();
     journal = session_journal_open(&shell->journal);
   }
@@ -155,7 +166,9 @@ static int run_session(struct shell *shell, const struct shell_options *options)
   if (ok || shell->terminal)
     end = shell->terminal ? run_terminal(shell) : run_pipe(shell);
   bool lost = shell->terminal && end != EXIT_AS_EXPECTED;
-  const char *why = session_terminated(shell->session) ? "stopped" : "the terminal was closed";
+  const char *why = shell->session != NULL && session_terminated(shell->session)
+                        ? "stopped"
+                        : "the terminal was closed";
   if (lost && options->scenario.database != NULL)
     (void)complain("%s; the session is saved in %s", why, options->scenario.database);
   else if (lost && session_journal_used(journal))
@@ -176,11 +189,15 @@ static int shell_command(const struct command_line *line) {
       options.scenario.database != NULL && world_is_saved_in(options.scenario.database);
   struct shell shell = {.json = options.json,
                         .terminal = !options.json && uv_guess_handle(0) == UV_TTY &&
-                                    uv_guess_handle(1) == UV_TTY,
-                        .session = session_open(&options.scenario, error, sizeof error)};
-  if (shell.session == NULL)
+                                    uv_guess_handle(1) == UV_TTY};
+  if (!remote_is_named() &&
+      (shell.session = session_open(&options.scenario, error, sizeof error)) == NULL)
     return complain("%s", error);
-  result = run_session(&shell, &options);
+  if (shell.session == NULL && !shell_execute(&shell, "", false).ok)
+    result = complain("shell: %s", shell.remote.line.error);
+  else
+    result = run_session(&shell, &options);
+  remote_answer_free(&shell.remote);
   scenario_file_free(&shell.lab);
   session_close(shell.session);
   return result;
@@ -193,7 +210,8 @@ const struct subcommand shell_subcommand = {
     .description =
         "Runs the scenario FILE, then reads commands from the terminal or a pipe. The shell has "
         "completion, undo, snapshots and labs, and can save the session as a scenario. Input from "
-        "a pipe stops at its first error. An existing database is continued.",
+        "a pipe stops at its first error. An existing database is continued. If WSFCSIM_SERVER is "
+        "set, the shell uses the cluster of 'wsfcsim serve'.",
     .groups = {{"Options", option_table, 0},
                {NULL, simulation_option_table, offsetof(struct shell_options, scenario)}},
     .examples = {{"shell scenarios/start-here/live-migration.scn",

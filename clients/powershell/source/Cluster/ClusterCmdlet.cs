@@ -257,7 +257,14 @@ namespace Wsfcsim
             while (!(done = settled()) && !Stopping && Library.Time < end)
             {
                 uint length = (uint)name.Length;
-                _ = ClusApi.GetClusterNotify(port, out _, out _, name, ref length, 1000);
+                ClusApi.WsfcsimDriveClock(true);
+                int status = ClusApi.GetClusterNotify(port, out _, out _, name, ref length, 1000);
+                ClusApi.WsfcsimDriveClock(false);
+                if (status == ClusterHandle.ServerUnavailable)
+                {
+                    _ = ClusApi.CloseClusterNotifyPort(port);
+                    throw ClusterCmdletException.NoConnection(ClusterName, status);
+                }
                 CimSubscription.Deliver();
                 if (progress != null)
                 {

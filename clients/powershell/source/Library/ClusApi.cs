@@ -418,6 +418,12 @@ namespace Wsfcsim
         internal static extern void WsfcsimFree(IntPtr answer);
 
         [DllImport(Library)]
+        internal static extern bool WsfcsimIsAttached();
+
+        [DllImport(Library)]
+        internal static extern void WsfcsimDriveClock(bool drives);
+
+        [DllImport(Library)]
         internal static extern bool WsfcsimWriteValidationReport(
             byte[] path,
             byte[] body,

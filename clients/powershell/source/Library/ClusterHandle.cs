@@ -72,7 +72,12 @@ namespace Wsfcsim
             {
                 string key = name ?? "";
                 if (Clusters.TryGetValue(key, out IntPtr cluster))
-                    return cluster;
+                {
+                    if (!IsStale(cluster))
+                        return cluster;
+                    Clusters.Remove(key);
+                    _ = ClusApi.CloseCluster(cluster);
+                }
                 cluster = ClusApi.OpenCluster(name);
                 if (cluster == IntPtr.Zero)
                     throw ClusterCmdletException.NoConnection(name, ClusApi.GetLastError());
@@ -80,7 +85,16 @@ namespace Wsfcsim
             }
         }
 
-        private const int ServerUnavailable = 1722,
+        // Another client may have replaced a server's cluster. A stale handle gives 1722 for any function. A live one
+        // gives ERROR_INVALID_HANDLE here, because it is no enumeration, even if its node is down.
+        private static bool IsStale(IntPtr cluster)
+        {
+            uint length = 0;
+            return ClusApi.WsfcsimIsAttached()
+                && ClusApi.ClusterEnum(cluster, 0, out _, null, ref length) == ServerUnavailable;
+        }
+
+        internal const int ServerUnavailable = 1722,
             EndpointNotRegistered = 1753;
 
         /// <summary>

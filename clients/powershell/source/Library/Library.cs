@@ -230,12 +230,27 @@ namespace Wsfcsim
                 _early = null;
                 if (_open)
                     return;
+                if (ClusApi.WsfcsimIsAttached() || Variable("WSFCSIM_SERVER") != null)
+                {
+                    Attach();
+                    return;
+                }
                 Open(Variable("WSFCSIM_SCENARIO"), Variable("WSFCSIM_DB"), Variable("WSFCSIM_CLOCK"));
                 if (_startedByAnother)
                     _warning =
                         "This process has a simulated cluster of its own. "
                         + "Changes made here are not visible in the session that started it.";
             }
+        }
+
+        // The library reads the environment that the process started with, which a script cannot change.
+        private static void Attach()
+        {
+            if (!ClusApi.WsfcsimIsAttached())
+                throw new ClusterCmdletException("WSFCSIM_SERVER must be set before PowerShell starts.");
+            if (Variable("WSFCSIM_SCENARIO") != null || Variable("WSFCSIM_DB") != null)
+                throw new ClusterCmdletException("WSFCSIM_SERVER excludes WSFCSIM_SCENARIO and WSFCSIM_DB.");
+            Adopt(ClusApi.WsfcsimCommand(new byte[1]));
         }
 
         private static string Described =>
@@ -272,8 +287,13 @@ namespace Wsfcsim
         public static Answer Open(string scenario, string database, string clock)
         {
             lock (Lock)
+                return Adopt(ClusApi.WsfcsimOpen(Utf8(scenario), Utf8(database), Utf8(clock)));
+        }
+
+        private static Answer Adopt(IntPtr answer)
+        {
+            lock (Lock)
             {
-                IntPtr answer = ClusApi.WsfcsimOpen(Utf8(scenario), Utf8(database), Utf8(clock));
                 ClusterHandle.Forget(); // even if opening failed
                 CimSubscription.Forget();
                 Answer read = Read(answer);

@@ -1,0 +1,80 @@
+#include "sim/library/library_server.h"
+#include "sim/clusapi/clusapi_session.h"
+#include "sim/library/library_cluster.h"
+#include "sim/library/notify_events.h"
+#include "sim/library/process_forks.h"
+#include "sim/remote/remote_clusapi.h"
+#include "sim/remote/remote_connection.h"
+#include "sim/remote/remote_lines.h"
+#include "sim/scenario/default_cluster.h"
+#include <stdatomic.h>
+#include <uv.h>
+
+static const struct clusapi_table *table;
+static atomic_bool is_decided; /* spares every call of a program without a server uv_once() */
+
+static void decide(void) {
+  static struct remote_listener listener = {.say = library_tell,
+                                            .warn_of_mixed_handles = library_tell_of_mixed_handles};
+  if (remote_is_named()) {
+    listener.events = notify_events_unpumped();
+    table = remote_clusapi_table(&listener);
+    if (!process_forks_watch(remote_lock, remote_unlock, remote_clusapi_forked))
+      library_tell("out of memory; a forked process must not call ClusAPI");
+  }
+  atomic_store_explicit(&is_decided, true, memory_order_release);
+}
+
+const struct clusapi_table *library_server_table(void) {
+  static uv_once_t once = UV_ONCE_INIT;
+  if (!atomic_load_explicit(&is_decided, memory_order_acquire))
+    uv_once(&once, decide);
+  return table;
+}
+
+void library_server_open(const char *scenario, const char *database, const char *clock,
+                         struct remote_answer *answer) {
+  *answer = (struct remote_answer){.line.ok = true};
+  if (database != NULL)
+    remote_answer_fail(answer, WIN32_INVALID_PARAMETER,
+                       "a client of a server cannot open a database; use 'wsfcsim serve --db'");
+  else if (clock != NULL)
+    remote_request(REQUEST_CLOCK, 0, clock, answer);
+  if (!answer->line.ok)
+    return;
+  remote_answer_free(answer);
+  if (scenario != NULL)
+    remote_load_file(scenario, answer);
+  else
+    remote_request(REQUEST_LOAD, 0, DEFAULT_CLUSTER_SCENARIO, answer);
+}
+
+static uint32_t status_of(const struct remote_answer *answer) {
+  if (answer->line.ok)
+    return WIN32_SUCCESS;
+  library_tell(answer->line.error);
+  return answer->status != WIN32_SUCCESS ? answer->status : (uint32_t)WIN32_INVALID_DATA;
+}
+
+uint32_t library_server_start(const char *scenario) {
+  struct remote_answer answer;
+  remote_request(REQUEST_LOAD, 0, scenario, &answer);
+  uint32_t status = status_of(&answer);
+  remote_answer_free(&answer);
+  return status;
+}
+
+uint32_t library_server_computer_name(LPWSTR name, DWORD units) {
+  struct remote_answer answer;
+  remote_request(REQUEST_COMPUTER_NAME, 0, "", &answer);
+  const char *text = text_get(&answer.line.output);
+  uint32_t status = status_of(&answer);
+  if (status == WIN32_SUCCESS && object_name_check(text, NODE_NAME_UNITS_MAX) != NULL)
+    status = WIN32_INVALID_DATA;
+  remote_lock(); /* the conversion has one buffer for all threads */
+  if (status == WIN32_SUCCESS)
+    status = clusapi_utf16(text, name, &units);
+  remote_unlock();
+  remote_answer_free(&answer);
+  return status;
+}

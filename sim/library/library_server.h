@@ -1,0 +1,16 @@
+#ifndef SIM_LIBRARY_LIBRARY_SERVER_H
+#define SIM_LIBRARY_LIBRARY_SERVER_H
+/* The library as a client of `wsfcsim serve`.  WSFCSIM_SERVER is read once, at the first call. */
+#include "sim/clusapi/clusapi_table.h"
+#include "sim/remote/remote_answer.h"
+
+/* Returns NULL if the process has a cluster of its own. */
+const struct clusapi_table *library_server_table(void);
+
+/* WsfcsimOpen(): replaces the cluster for all clients. */
+void library_server_open(const char *scenario, const char *database, const char *clock,
+                         struct remote_answer *answer);
+uint32_t library_server_start(const char *scenario);
+uint32_t library_server_computer_name(LPWSTR name, DWORD units);
+
+#endif

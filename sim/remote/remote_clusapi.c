@@ -1,0 +1,215 @@
+#include "sim/remote/remote_clusapi.h"
+#include "model/quorum/quorum.h"
+#include "sim/clusapi/clusapi_session.h"
+#include "sim/remote/caller_side.h"
+#include "sim/remote/port_event.h"
+#include "sim/remote/remote_answer.h"
+#include "sim/remote/remote_connection.h"
+#include "sim/remote/remote_handles.h"
+#include <string.h>
+
+/* Stands for a handle that the program never had; no server gives it out. */
+#define UNKNOWN_HANDLE (UINT32_MAX - 1)
+
+/* The lease of a call whose handles have different ones, of which some must be over. */
+#define MIXED_LEASES UINT64_MAX
+
+static const struct remote_listener *listener;
+static _Thread_local bool thread_drives;
+
+struct call {
+  struct remote_function function;
+  const union remote_value *values;
+  uint64_t lease; /* of its handles; 0 if it has none */
+  struct remote_outcome outcome;
+};
+
+/* --- handles --- */
+
+static struct remote_handle *first_handle(const struct call *call) {
+  return call->function.shapes[0] == SHAPE_HANDLE ? remote_handle_find(call->values[0].pointer)
+                                                  : NULL;
+}
+
+static uint32_t to_server(void *context, const void *handle) {
+  struct call *call = context;
+  if (handle == NULL || handle == INVALID_HANDLE_VALUE)
+    return remote_handle_number(handle);
+  const struct remote_handle *own = remote_handle_find(handle);
+  if (own == NULL)
+    return UNKNOWN_HANDLE;
+  call->lease = call->lease == 0 || call->lease == own->lease ? own->lease : MIXED_LEASES;
+  return own->number;
+}
+
+/* CreateClusterNotifyPort returns the port that it was given. */
+static void *from_server(void *context, uint32_t number) {
+  struct call *call = context;
+  const struct remote_handle *first = first_handle(call);
+  if (number == 0)
+    return NULL;
+  if (first != NULL && first->number == number)
+    return call->values[0].pointer;
+  void *handle = remote_handle_open(number, call->outcome.lease);
+  if (handle == NULL)
+    call->outcome.status = WIN32_NOT_ENOUGH_MEMORY;
+  return handle;
+}
+
+static void *allocate(void *context, size_t size) {
+  struct remote_handle *first = first_handle(context);
+  return first == NULL ? NULL : remote_handle_allocate(first, size);
+}
+
+/* --- one call --- */
+
+static bool closes(const struct call *call) {
+  return call->function.result == RESULT_CLOSE || call->function.result == RESULT_END;
+}
+
+static bool put_request(struct call *call, uint32_t flags, struct text *request) {
+  const struct caller_handles handles = {call, to_server, from_server, allocate};
+  frame_begin(request);
+  frame_put_u32(request, REQUEST_CALL);
+  frame_put_u32(request, flags);
+  frame_put_u32(request, call->function.id);
+  remote_lock();
+  bool fits = caller_put_arguments(request, &call->function, call->values, &handles);
+  remote_unlock();
+  frame_put_u64(request, call->lease);
+  frame_end(request);
+  return fits;
+}
+
+static void get_answer(struct call *call, const struct text *answer) {
+  const struct caller_handles handles = {call, to_server, from_server, allocate};
+  struct frame_reader reader =
+      frame_reader_of(answer->bytes + FRAME_HEADER_SIZE, answer->used - FRAME_HEADER_SIZE);
+  call->outcome = remote_outcome_get(&reader);
+  remote_lock();
+  caller_get_outputs(&reader, &call->function, call->values, &handles);
+  if (call->function.result == RESULT_HANDLE && !reader.failed)
+    call->outcome.result = (uintptr_t)from_server(call, (uint32_t)call->outcome.result);
+  remote_unlock();
+  if (reader.failed)
+    call->outcome.status = WIN32_INVALID_DATA;
+}
+
+static void exchange(struct call *call, uint32_t flags) {
+  struct text request = {0}, answer = {0};
+  char error[REMOTE_ERROR_SIZE];
+  if (!put_request(call, flags, &request)) {
+    call->outcome.status = WIN32_INVALID_PARAMETER;
+  } else {
+    call->outcome.status =
+        remote_exchange(&request, !call->function.changes && call->lease == 0, &answer, error);
+    if (call->outcome.status == WIN32_SUCCESS)
+      get_answer(call, &answer);
+    else if (!closes(call) && (flags & REQUEST_PEEKS) == 0)
+      listener->say(error);
+  }
+  text_free(&request);
+  text_free(&answer);
+}
+
+/* A handle can be closed even if its server is gone. */
+static void update_first_handle(struct call *call) {
+  struct remote_outcome *outcome = &call->outcome;
+  struct port_event *closed_event = NULL;
+  remote_lock();
+  struct remote_handle *first = first_handle(call);
+  if (first != NULL && closes(call) && outcome->status != WIN32_SUCCESS)
+    *outcome = (struct remote_outcome){.flags = ANSWER_HANDLE_CLOSED,
+                                       .last_error = REMOTE_ERROR_UNCHANGED,
+                                       .result = call->function.result == RESULT_CLOSE};
+  if (first != NULL && (outcome->flags & ANSWER_HANDLE_CLOSED) != 0) {
+    closed_event = first->event;
+    remote_handle_close(first);
+  } else if (first != NULL && first->event != NULL && outcome->status == WIN32_SUCCESS) {
+    port_event_read(first->event, (outcome->flags & ANSWER_PORT_PENDING) != 0);
+  }
+  remote_unlock();
+  if (closed_event != NULL)
+    port_event_close(closed_event);
+}
+
+static uint64_t failure_of(enum remote_result result, uint32_t status) {
+  return result <= RESULT_END ? status : result == RESULT_STATE ? UINT32_MAX : 0;
+}
+
+static uint64_t forward(enum remote_function_id id, const union remote_value *values) {
+  struct call call = {.function = remote_function(id), .values = values};
+  exchange(&call, thread_drives ? REQUEST_DRIVES : 0);
+  update_first_handle(&call);
+  if ((call.outcome.flags & ANSWER_MIXED_HANDLES) != 0 && listener->warn_of_mixed_handles != NULL)
+    listener->warn_of_mixed_handles(call.function.name);
+  if ((call.outcome.flags & ANSWER_NO_WITNESS) != 0)
+    listener->say(QUORUM_WITHOUT_WITNESS);
+  if (call.outcome.status != WIN32_SUCCESS)
+    return failure_of(call.function.result, clusapi_fail(call.outcome.status));
+  if (call.outcome.last_error != REMOTE_ERROR_UNCHANGED)
+    (void)clusapi_fail(call.outcome.last_error);
+  return call.outcome.result;
+}
+
+/* --- the table --- */
+
+/* NOLINTBEGIN(bugprone-sizeof-expression): the size of a pointer is what is meant */
+#define STORE(argument) memcpy(next++, &(argument), sizeof(argument));
+#define FUNCTION(failure, result, name, parameters, arguments)                                     \
+  static result WINAPI forward_##name parameters {                                                 \
+    union remote_value values[REMOTE_ARGUMENTS_MAX], *next = values;                               \
+    REMOTE_EACH(STORE, arguments)                                                                  \
+    uint64_t bits = forward(REMOTE_##name, values);                                                \
+    result answer;                                                                                 \
+    memcpy(&answer, &bits, sizeof answer);                                                         \
+    return answer;                                                                                 \
+  }
+#include "sim/clusapi/clusapi_functions.def"
+#undef FUNCTION
+/* NOLINTEND(bugprone-sizeof-expression) */
+
+static bool wait_for_notification(HCHANGE port) {
+  const union remote_value values[] = {{.pointer = port}, {.pointer = NULL}};
+  struct call call = {.function = remote_function(REMOTE_GetNotifyEventHandle), .values = values};
+  exchange(&call, REQUEST_PEEKS);
+  return call.outcome.status == WIN32_SUCCESS && call.outcome.result == WIN32_SUCCESS;
+}
+
+/* The server only checks the port; the event belongs to this process. */
+static DWORD WINAPI get_notify_event(HCHANGE port, HANDLE *target) {
+  DWORD status = forward_GetNotifyEventHandle(port, NULL);
+  if (status != WIN32_SUCCESS)
+    return status;
+  if (target == NULL || listener->events == NULL)
+    return clusapi_fail(target == NULL ? WIN32_INVALID_PARAMETER : WIN32_CALL_NOT_IMPLEMENTED);
+  remote_lock();
+  struct remote_handle *own = remote_handle_find(port);
+  if (own != NULL && own->event == NULL)
+    own->event = port_event_open(listener->events, port, wait_for_notification);
+  *target = own != NULL && own->event != NULL ? port_event_handle(own->event) : NULL;
+  remote_unlock();
+  return clusapi_fail(*target == NULL ? WIN32_NOT_ENOUGH_MEMORY : WIN32_SUCCESS);
+}
+
+const struct clusapi_table *remote_clusapi_table(const struct remote_listener *given) {
+  static struct clusapi_table table = {
+#define FUNCTION(failure, result, name, parameters, arguments) .name = forward_##name,
+#include "sim/clusapi/clusapi_functions.def"
+#undef FUNCTION
+  };
+  table.GetLastError = simulated_clusapi_table()->GetLastError;
+  table.GetNotifyEventHandle = get_notify_event;
+  listener = given;
+  return &table;
+}
+
+void remote_clusapi_drive(bool drives) {
+  thread_drives = drives;
+}
+
+void remote_clusapi_forked(void) {
+  remote_connections_forked();
+  remote_handles_forget_events();
+  remote_unlock();
+}

@@ -1,0 +1,21 @@
+#ifndef SIM_REMOTE_REMOTE_CLUSAPI_H
+#define SIM_REMOTE_REMOTE_CLUSAPI_H
+/* The ClusAPI table of the cluster that a server runs. */
+#include "sim/clusapi/simulated_clusapi.h"
+
+struct remote_listener {
+  void (*say)(const char *message);                    /* why a call failed, or a warning */
+  void (*warn_of_mixed_handles)(const char *function); /* may be NULL */
+  const struct notify_events *events;                  /* NULL: ports have no events */
+};
+
+/* Call this once, before the table is used.  The listener must outlive the table's use. */
+const struct clusapi_table *remote_clusapi_table(const struct remote_listener *listener);
+
+/* While set, this thread's waits on ports make the clock jump, as a command's own wait does. */
+void remote_clusapi_drive(bool drives);
+
+/* For pthread_atfork(), with remote_lock() and remote_unlock(). */
+void remote_clusapi_forked(void);
+
+#endif

@@ -1,0 +1,109 @@
+#include "sim/remote/remote_lines.h"
+#include "model/state/status.h"
+#include "sim/remote/remote_connection.h"
+#include "sim/scenario/cmdlets/cluster_log_output.h"
+#include "sim/scenario/scenario.h"
+#include "sim/text/output_file.h"
+#include <string.h>
+
+static bool is_cluster_log(const struct text *path) {
+  size_t length = strlen(CLUSTER_LOG_SUFFIX);
+  return path->used > length && strcmp(path->bytes + path->used - length, CLUSTER_LOG_SUFFIX) == 0;
+}
+
+/* Only Get-ClusterLog has files, so a server cannot make its client write anything else.
+ * Returns false if one could not be written; `reasons` is for REQUEST_FILE_ERRORS. */
+static bool write_files(struct remote_answer *answer, struct text *reasons) {
+  bool written = true;
+  struct frame_reader reader = frame_reader_of(answer->files.bytes, answer->files.used);
+  while (answer->line.ok && reader.left > 0) {
+    struct text path = {0}, content = {0};
+    char error[OUTPUT_ERROR_SIZE];
+    frame_get_string(&reader, &path);
+    frame_get_text(&reader, &content);
+    if (reader.failed || !is_cluster_log(&path))
+      remote_answer_fail(answer, WIN32_INVALID_DATA, "the server sent an unexpected file");
+    else if (!output_write(path.bytes, &cluster_log_output, &content, error)) {
+      text_add_n(reasons, output_error_reason(error), strcspn(output_error_reason(error), "\t\n"));
+      written = false;
+    }
+    text_add(reasons, "\t");
+    text_free(&path);
+    text_free(&content);
+  }
+  return written;
+}
+
+static void exchange(enum remote_request kind, uint32_t flags, const char *text,
+                     struct remote_answer *answer) {
+  struct text request = {0}, reply = {0};
+  char error[REMOTE_ERROR_SIZE];
+  *answer = (struct remote_answer){0};
+  frame_begin(&request);
+  frame_put_u32(&request, kind);
+  frame_put_u32(&request, flags | REQUEST_TAKES_FILES);
+  frame_put_string(&request, text);
+  frame_end(&request);
+  uint32_t status = remote_exchange(&request, kind != REQUEST_LINE, &reply, error);
+  if (status != WIN32_SUCCESS) {
+    remote_answer_fail(answer, status, "%s", error);
+  } else {
+    struct frame_reader reader =
+        frame_reader_of(reply.bytes + FRAME_HEADER_SIZE, reply.used - FRAME_HEADER_SIZE);
+    if (!remote_answer_get(&reader, answer))
+      remote_answer_fail(answer, WIN32_INVALID_DATA, "the server's answer is malformed");
+  }
+  text_free(&request);
+  text_free(&reply);
+}
+
+void remote_request(enum remote_request kind, uint32_t flags, const char *text,
+                    struct remote_answer *answer) {
+  struct text again = {0};
+  exchange(kind, flags, text, answer);
+  if (!write_files(answer, &again)) {
+    text_format(&again, "\n%s", text);
+    remote_answer_free(answer);
+    exchange(kind, flags | REQUEST_FILE_ERRORS, again.failed ? text : again.bytes, answer);
+  }
+  text_free(&again);
+}
+
+void remote_scenario_text(const struct scenario_file *file, struct text *text) {
+  for (size_t i = 0; i < file->count; i++) {
+    const struct scenario_command *command = &file->commands[i];
+    text_format(text, "%s\n", command->text);
+    if (command->expected[0] != '\0')
+      text_format(text, "----\n%s\n", command->expected);
+  }
+}
+
+void remote_locate_error(const char *path, const struct scenario_file *file,
+                         struct remote_answer *answer) {
+  char error[sizeof answer->line.error];
+  if (answer->line.ok || answer->command == 0 || answer->command > file->count)
+    return;
+  const struct scenario_command *command = &file->commands[answer->command - 1];
+  memcpy(error, answer->line.error, sizeof error);
+  remote_answer_fail(answer, answer->status, "%s:%zu: %s",
+                     command->path != NULL ? command->path : path, command->line, error);
+}
+
+void remote_load_file(const char *path, struct remote_answer *answer) {
+  struct scenario_file file;
+  struct text text = {0};
+  char error[REMOTE_ERROR_SIZE];
+  *answer = (struct remote_answer){0};
+  if (scenario_file_read(path, &file, error, sizeof error)) {
+    remote_scenario_text(&file, &text);
+    if (text.failed)
+      remote_answer_fail(answer, WIN32_NOT_ENOUGH_MEMORY, "out of memory");
+    else
+      remote_request(REQUEST_LOAD, 0, text_get(&text), answer);
+    remote_locate_error(path, &file, answer);
+  } else {
+    remote_answer_fail(answer, WIN32_INVALID_DATA, "%s", error);
+  }
+  text_free(&text);
+  scenario_file_free(&file);
+}

@@ -1,0 +1,22 @@
+#ifndef SIM_REMOTE_REMOTE_LINES_H
+#define SIM_REMOTE_REMOTE_LINES_H
+/* Commands and scenarios for the cluster that a server runs.  Free each answer with
+ * remote_answer_free(). */
+#include "sim/remote/remote_answer.h"
+#include "sim/scenario/language/scenario_file.h"
+
+/* Sends any request but a greeting or a call, and writes the files that the answer brings. */
+void remote_request(enum remote_request kind, uint32_t flags, const char *text,
+                    struct remote_answer *answer);
+
+/* Replaces the cluster for all clients.  An error names the line of the file. */
+void remote_load_file(const char *path, struct remote_answer *answer);
+
+/* The text of a scenario with its includes resolved, so that a server needs to open no file. */
+void remote_scenario_text(const struct scenario_file *file, struct text *text);
+
+/* Puts the file and line of the failed command before the error of a load. */
+void remote_locate_error(const char *path, const struct scenario_file *file,
+                         struct remote_answer *answer);
+
+#endif

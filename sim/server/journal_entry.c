@@ -1,0 +1,51 @@
+#include "sim/server/journal_entry.h"
+#include "sim/server/recorded_call.h"
+#include "sim/text/json_writer.h"
+#include <assert.h>
+#include <inttypes.h>
+#include <stdio.h>
+
+static const struct {
+  const char *name, *text;
+} kinds[ENTRY_UNDONE] = {
+    [ENTRY_BEGIN] = {"begin", "scenario"}, [ENTRY_CALL] = {"call", NULL},
+    [ENTRY_LINE] = {"line", "line"},       [ENTRY_SLEEP] = {"sleep", "line"},
+    [ENTRY_AWAIT] = {"await", "line"},     [ENTRY_ABANDON] = {"abandon", NULL},
+    [ENTRY_LOAD] = {"load", "scenario"},   [ENTRY_SNAPSHOT] = {"snapshot", "name"},
+    [ENTRY_RESTORE] = {"restore", "name"}, [ENTRY_RESET] = {"reset", NULL},
+    [ENTRY_UNDO] = {"undo", NULL},         [ENTRY_END] = {"end", NULL}};
+
+const char *journal_kind_name(enum entry_kind kind) {
+  assert(kind < ENTRY_UNDONE);
+  return kinds[kind].name;
+}
+
+const char *journal_text_name(enum entry_kind kind) {
+  assert(kind < ENTRY_UNDONE);
+  return kinds[kind].text;
+}
+
+void journal_entry_json(const struct journal_entry *entry, struct text *json) {
+  char digest[17];
+  json_begin_object(json, NULL);
+  if (entry->kind == ENTRY_BEGIN)
+    json_put_number(json, "journal", JOURNAL_FORMAT);
+  json_put_number(json, "entry", entry->number);
+  json_put_string(json, "kind", journal_kind_name(entry->kind));
+  json_put_number(json, "client", entry->client);
+  json_put_number(json, "time_us", entry->time);
+  json_put_number(json, "steps", entry->steps);
+  if (journal_text_name(entry->kind) != NULL)
+    json_put_string(json, journal_text_name(entry->kind), entry->text != NULL ? entry->text : "");
+  if (entry->kind == ENTRY_BEGIN || entry->kind == ENTRY_END) {
+    snprintf(digest, sizeof digest, "%016" PRIx64, entry->value);
+    json_put_string(json, "digest", digest);
+  } else if (entry->kind == ENTRY_ABANDON) {
+    json_put_number(json, "of", entry->value);
+  } else if (entry->kind == ENTRY_CALL) {
+    json_put_string(json, "function", remote_function(entry->function).name);
+    json_put_number(json, "status", entry->value);
+    recorded_call_json(entry->function, entry->text, entry->size, json);
+  }
+  json_end_object(json);
+}

@@ -1,0 +1,43 @@
+#ifndef SIM_SERVER_JOURNAL_ENTRY_H
+#define SIM_SERVER_JOURNAL_ENTRY_H
+/* An entry of a server's journal, and its line of JSON (docs/serve.md). */
+#include "sim/remote/remote_functions.h"
+#include "sim/text/text.h"
+
+enum { JOURNAL_FORMAT = 1 };
+
+#define JOURNAL_PREFIX "{\"journal\":"
+
+enum entry_kind {
+  ENTRY_BEGIN, /* text: the scenario; empty if the server began with a database */
+  ENTRY_CALL,  /* text: a recorded call (recorded_call.h) */
+  ENTRY_LINE,
+  ENTRY_SLEEP, /* a line that only lets time pass */
+  ENTRY_AWAIT,
+  ENTRY_ABANDON,
+  ENTRY_LOAD,
+  ENTRY_SNAPSHOT,
+  ENTRY_RESTORE,
+  ENTRY_RESET,
+  ENTRY_UNDO,
+  ENTRY_END,
+  ENTRY_UNDONE, /* only in memory: a change was undone here, which ended all waits */
+};
+
+struct journal_entry {
+  enum entry_kind kind;
+  uint64_t number, client;
+  uint64_t time, steps; /* one microsecond can hold several steps */
+  const char *text;     /* may be NULL */
+  size_t size;
+  enum remote_function_id function;
+  uint64_t value; /* the digest of a beginning or an end; the line that was abandoned; a status */
+};
+
+/* The value of "kind", and the name of the member that holds the text (or NULL). */
+const char *journal_kind_name(enum entry_kind kind);
+const char *journal_text_name(enum entry_kind kind);
+
+void journal_entry_json(const struct journal_entry *entry, struct text *json);
+
+#endif

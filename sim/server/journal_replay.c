@@ -1,0 +1,167 @@
+#include "sim/server/journal_replay.h"
+#include "sim/server/server_state.h"
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static bool fail(struct journal_replay *replay, const char *message) {
+  snprintf(replay->error, sizeof replay->error, "%s", message);
+  return false;
+}
+
+void journal_replay_free(struct journal_replay *replay) {
+  server_close(replay->server);
+  replay->server = NULL;
+}
+
+#ifndef WSFCSIM_JANSSON
+bool journal_replay_line(struct journal_replay *replay, const char *line, size_t size) {
+  (void)line;
+  (void)size;
+  return fail(replay, "this build cannot read a journal; install libjansson-dev and build again");
+}
+#else
+#include <jansson.h>
+
+static bool expected(struct journal_replay *replay, const char *what, const char *key) {
+  snprintf(replay->error, sizeof replay->error, "expected %s as \"%s\"", what, key);
+  return false;
+}
+
+static bool get_number(struct journal_replay *replay, const json_t *object, const char *key,
+                       uint64_t *number) {
+  const json_t *value = json_object_get(object, key);
+  *number = (uint64_t)json_integer_value(value);
+  return (json_is_integer(value) && json_integer_value(value) >= 0) ||
+         expected(replay, "a whole number", key);
+}
+
+static const char *get_string(const json_t *object, const char *key) {
+  return json_string_value(json_object_get(object, key));
+}
+
+static bool get_hex(struct journal_replay *replay, const json_t *object, const char *key,
+                    struct text *bytes) {
+  const char *hex = get_string(object, key);
+  if (hex == NULL || hex[strspn(hex, "0123456789abcdef")] != '\0' || strlen(hex) % 2 != 0)
+    return expected(replay, "pairs of hexadecimal digits", key);
+  for (; *hex != '\0'; hex += 2) {
+    char byte = (char)strtoul((const char[]){hex[0], hex[1], '\0'}, NULL, 16);
+    text_add_n(bytes, &byte, 1);
+  }
+  return !bytes->failed || fail(replay, "out of memory");
+}
+
+static bool get_call(struct journal_replay *replay, const json_t *object,
+                     struct journal_entry *entry, struct text *bytes) {
+  const char *name = get_string(object, "function");
+  while (name != NULL && entry->function < REMOTE_FUNCTION_COUNT &&
+         strcmp(remote_function(entry->function).name, name) != 0)
+    entry->function++;
+  if (name == NULL || entry->function == REMOTE_FUNCTION_COUNT)
+    return expected(replay, "a function of ClusAPI", "function");
+  bool ok = get_hex(replay, object, "record", bytes);
+  entry->text = text_get(bytes);
+  entry->size = bytes->used;
+  return ok;
+}
+
+/* The entry points into `object` or `bytes`. */
+static bool get_entry(struct journal_replay *replay, const json_t *object,
+                      struct journal_entry *entry, struct text *bytes) {
+  const char *kind = get_string(object, "kind");
+  while (kind != NULL && entry->kind <= ENTRY_END &&
+         strcmp(journal_kind_name(entry->kind), kind) != 0)
+    entry->kind++;
+  if (kind == NULL || entry->kind > ENTRY_END)
+    return expected(replay, "the kind of an entry", "kind");
+  if (!get_number(replay, object, "entry", &entry->number) ||
+      !get_number(replay, object, "time_us", &entry->time) ||
+      !get_number(replay, object, "steps", &entry->steps))
+    return false;
+  const char *key = journal_text_name(entry->kind);
+  entry->text = key != NULL ? get_string(object, key) : "";
+  if (entry->text == NULL)
+    return expected(replay, "a string", key);
+  entry->size = strlen(entry->text);
+  if (entry->kind == ENTRY_CALL)
+    return get_call(replay, object, entry, bytes);
+  if (entry->kind == ENTRY_ABANDON)
+    return get_number(replay, object, "of", &entry->value);
+  if (entry->kind != ENTRY_BEGIN && entry->kind != ENTRY_END)
+    return true;
+  if (!get_hex(replay, object, "digest", bytes))
+    return false;
+  entry->value = strtoull(get_string(object, "digest"), NULL, 16);
+  return true;
+}
+
+static uint64_t no_time(void *context) {
+  (void)context;
+  return 0;
+}
+
+static bool begin(struct journal_replay *replay, const struct journal_entry *entry) {
+  struct remote_answer answer;
+  bool needs_database = entry->size == 0;
+  if (needs_database && replay->database == NULL)
+    return fail(
+        replay,
+        "the server began with a database; name a copy of it from before that start with --db");
+  if (!needs_database && replay->database != NULL)
+    return fail(replay, "the journal begins with a scenario, so --db is not needed");
+  replay->server = server_open(&(struct server_options){.scenario = entry->text,
+                                                        .database = replay->database,
+                                                        .reads_database = true,
+                                                        .limits = replay->limits,
+                                                        .wall_time = no_time},
+                               &answer);
+  (void)fail(replay, answer.line.error);
+  remote_answer_free(&answer);
+  if (replay->server == NULL)
+    return false;
+  replay->server->replaying = true;
+  return world_digest(server_world(replay->server)) == entry->value ||
+         fail(replay, needs_database
+                          ? "the database is not in the state that the server began with"
+                          : "the scenario builds another cluster than it did in the server; the "
+                            "journal was changed, or written by another version");
+}
+
+static bool replay_entry(struct journal_replay *replay, const struct journal_entry *entry) {
+  struct remote_answer answer = {0};
+  if (replay->server == NULL)
+    return entry->kind == ENTRY_BEGIN ? begin(replay, entry)
+                                      : expected(replay, "\"begin\"", "kind");
+  if (replay->ended || entry->kind == ENTRY_BEGIN)
+    return fail(replay, "expected one journal, from its beginning to its end");
+  if (entry->number != replay->server->entry_count++)
+    return fail(replay, "an entry is missing or out of order");
+  server_remember(replay->server, entry);
+  bool ok = server_apply(replay->server, entry, &answer) || fail(replay, answer.line.error);
+  remote_answer_free(&answer);
+  replay->ended = entry->kind == ENTRY_END;
+  replay->recorded_digest = entry->value;
+  return ok;
+}
+
+bool journal_replay_line(struct journal_replay *replay, const char *line, size_t size) {
+  json_error_t error;
+  struct journal_entry entry = {0};
+  struct text bytes = {0};
+  json_t *object = json_loadb(line, size, 0, &error);
+  bool ok = false;
+  if (replay->server == NULL &&
+      json_integer_value(json_object_get(object, "journal")) != JOURNAL_FORMAT)
+    (void)fail(replay, json_object_get(object, "journal") != NULL
+                           ? "the journal was written by a newer version"
+                           : "expected a journal of 'wsfcsim serve'");
+  else if (object == NULL)
+    snprintf(replay->error, sizeof replay->error, "expected a JSON object: %s", error.text);
+  else
+    ok = get_entry(replay, object, &entry, &bytes) && replay_entry(replay, &entry);
+  text_free(&bytes);
+  json_decref(object);
+  return ok;
+}
+#endif

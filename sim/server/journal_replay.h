@@ -1,0 +1,19 @@
+#ifndef SIM_SERVER_JOURNAL_REPLAY_H
+#define SIM_SERVER_JOURNAL_REPLAY_H
+/* Runs a server's journal again, a line at a time.  Reading it needs jansson. */
+#include "sim/server/server.h"
+
+struct journal_replay {
+  const char *database; /* a copy of the database that the server began with, or NULL */
+  const struct cluster_limits *limits; /* the server's; NULL: those of Windows */
+  struct server *server;               /* NULL before the first line */
+  bool ended;                          /* the journal's last entry was read */
+  uint64_t recorded_digest;            /* of that entry */
+  char error[640];
+};
+
+/* Returns false and sets `error` if the line cannot be used. */
+bool journal_replay_line(struct journal_replay *replay, const char *line, size_t size);
+void journal_replay_free(struct journal_replay *replay);
+
+#endif

@@ -1,0 +1,273 @@
+/* The server's life, its clients, and the way of a request to its handler. */
+#include "model/quorum/quorum.h"
+#include "model/state/status.h"
+#include "sim/clusapi/simulated_clusapi.h"
+#include "sim/scenario/language/words.h"
+#include "sim/server/server_state.h"
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* --- answers --- */
+
+void server_fail(struct server *server, const char *message) {
+  if (server->failure[0] == '\0')
+    snprintf(server->failure, sizeof server->failure, "%s", message);
+}
+
+const char *server_failure(const struct server *server) {
+  return server->failure[0] != '\0' ? server->failure : NULL;
+}
+
+/* Going back to the last commit would also take back what other clients have seen and wait for, so
+ * a database that refuses stops the server. */
+uint32_t server_keep(struct server *server) {
+  char error[sizeof server->failure];
+  if (server->uncommitted && server_failure(server) == NULL) {
+    world_look_from(server->world, CLUSTER_NONE);
+    if (!world_commit(server->world, error, sizeof error))
+      server_fail(server, error);
+  }
+  server->uncommitted = false;
+  return server_failure(server) == NULL ? (uint32_t)WIN32_SUCCESS
+                                        : (uint32_t)WIN32_RPC_S_SERVER_UNAVAILABLE;
+}
+
+const struct world *server_world(struct server *server) {
+  world_look_from(server->world, CLUSTER_NONE);
+  return server->world;
+}
+
+uint64_t server_generation(const struct server *server) {
+  return server->generation;
+}
+
+uint32_t server_warnings(struct server *server) {
+  return quorum_lacks_witness(world_cluster(server_world(server))) ? ANSWER_NO_WITNESS : 0;
+}
+
+void server_answer(struct server *server, struct server_receiver *receiver,
+                   struct remote_answer *answer) {
+  if (receiver != NULL) {
+    uint32_t status = server_keep(server);
+    if (status != WIN32_SUCCESS)
+      remote_answer_fail(answer, status, "the server stops: %s", server->failure);
+    answer->time = world_now(server->world);
+    answer->flags = server_warnings(server);
+    receiver->on_answer(receiver->context, answer);
+  }
+  remote_answer_free(answer);
+}
+
+/* --- clients --- */
+
+void server_enter(struct clusapi_client *handles) {
+  cluster_handles_serve(handles);
+  simulated_clusapi_begin_call();
+}
+
+void server_close_handles(struct server *server, struct clusapi_client *handles) {
+  server_enter(handles);
+  simulated_clusapi_close_client();
+  server_enter(&server->own.handles);
+}
+
+struct server_client *server_client_open(struct server *server,
+                                         const uint8_t id[REMOTE_CLIENT_ID_SIZE]) {
+  struct server_client *client = server->clients;
+  while (client != NULL && memcmp(client->id, id, sizeof client->id) != 0)
+    client = client->next;
+  if (client == NULL) {
+    client = malloc(sizeof *client);
+    if (client == NULL)
+      return NULL;
+    *client = (struct server_client){
+        .next = server->clients, .number = ++server->client_count, .lease = server->next_lease++};
+    memcpy(client->id, id, sizeof client->id);
+    server->clients = client;
+  }
+  client->connections++;
+  return client;
+}
+
+void server_client_close(struct server *server, struct server_client *client) {
+  struct server_client **link = &server->clients;
+  if (--client->connections > 0)
+    return;
+  assert(client->waits == 0);
+  while (*link != client)
+    link = &(*link)->next;
+  *link = client->next;
+  server_close_handles(server, &client->handles);
+  transcript_free(&client->script);
+  free(client);
+  server->plan.is_current = false; /* it may have held the clock */
+}
+
+/* --- requests --- */
+
+/* Returns false unless the line is one of the server's own. */
+static bool run_own_word(struct server *server, const struct server_client *client,
+                         const char *line, struct remote_answer *answer) {
+  static const enum entry_kind kinds[] = {ENTRY_SNAPSHOT, ENTRY_RESTORE, ENTRY_RESET, ENTRY_UNDO};
+  struct words words;
+  size_t column = 0;
+  if (words_split(line, &words, &column) != NULL)
+    return false;
+  if (words_is(&words, 0, "lab") || words_is(&words, 0, "grade") ||
+      (words_is(&words, 0, "hint") && words.count == 1)) {
+    remote_answer_fail(answer, WIN32_SUCCESS, "%s: labs do not run on a server",
+                       words.word[0].text);
+    return true;
+  }
+  for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+    if (!words_is(&words, 0, journal_kind_name(kinds[i])))
+      continue;
+    bool has_name = journal_text_name(kinds[i]) != NULL;
+    if (words.count != (has_name ? 2 : 1))
+      remote_answer_fail(answer, WIN32_SUCCESS, "%s: %s", words.word[0].text,
+                         has_name ? "expected the snapshot's name" : "unexpected argument");
+    else
+      server_change_cluster(server, client, kinds[i], has_name ? words.word[1].text : "", answer);
+    return true;
+  }
+  return false;
+}
+
+static void set_clock(struct server *server, const char *name, struct remote_answer *answer) {
+  if (!server_clock_parse(name, &server->clock))
+    remote_answer_fail(answer, WIN32_INVALID_PARAMETER, "the clock: expected " SERVER_CLOCK_NAMES);
+  server_anchor_clock(server);
+  server->plan.is_current = false;
+}
+
+static void name_computer(struct server *server, struct remote_answer *answer) {
+  const struct cluster *cluster = world_cluster(server_world(server));
+  if (cluster->count[OBJECT_NODE] == 0)
+    remote_answer_fail(answer, WIN32_CLUSTER_NODE_NOT_FOUND, "there is no host");
+  else
+    text_add(&answer->line.output, cluster_name(cluster, OBJECT_NODE, 0));
+}
+
+void server_request(struct server *server, struct server_client *client, enum remote_request kind,
+                    uint32_t flags, const char *text, struct server_receiver *receiver) {
+  struct remote_answer answer = {.line.ok = true};
+  assert(receiver->wait == NULL);
+  server_follow_wall_clock(server);
+  if (server_failure(server) != NULL) {
+    /* server_answer() says why. */
+  } else if (!object_text_is_utf8(text)) {
+    remote_answer_fail(&answer, WIN32_SUCCESS, "expected well-formed UTF-8");
+  } else if (kind == REQUEST_LOAD) {
+    server_change_cluster(server, client, ENTRY_LOAD, text, &answer);
+  } else if (kind == REQUEST_CLOCK) {
+    set_clock(server, text, &answer);
+  } else if (kind == REQUEST_COMPUTER_NAME) {
+    name_computer(server, &answer);
+  } else if ((flags & REQUEST_DIGEST) != 0) {
+    answer.digest = world_digest(server_world(server));
+  } else if ((flags & REQUEST_SCRIPT) != 0 || !run_own_word(server, client, text, &answer)) {
+    server_line(server, client, flags, text, 0, receiver);
+    return;
+  }
+  server_answer(server, receiver, &answer);
+}
+
+/* --- beginning and end --- */
+
+static bool continue_database(struct server *server, struct remote_answer *answer) {
+  char error[sizeof server->failure] = "out of memory";
+  const char *path = server->options.database;
+  server->world = server->options.reads_database ? world_read(path, error, sizeof error)
+                                                 : world_open(path, false, error, sizeof error);
+  server->beginning = server->world != NULL ? world_copy(server->world) : NULL;
+  if (server->beginning == NULL)
+    remote_answer_fail(answer, WIN32_INVALID_DATA, "%s", error);
+  return server->beginning != NULL;
+}
+
+/* The scenario has run before a database is created, which therefore never holds half of it. */
+static bool begin_with_scenario(struct server *server, struct remote_answer *answer) {
+  char error[sizeof server->failure] = "out of memory";
+  const char *path = server->options.database;
+  server->beginning = server_build(server, server->options.scenario, answer);
+  if (server->beginning == NULL)
+    return false;
+  const struct cluster *cluster = world_cluster(server->beginning);
+  server->world =
+      world_create(&(struct world_settings){.level = cluster->level, .limits = cluster->limits});
+  bool ok =
+      server->world != NULL &&
+      (path == NULL || world_save_in(server->world, path, false, false, error, sizeof error)) &&
+      world_restore(server->world, server->beginning);
+  if (!ok)
+    remote_answer_fail(answer, WIN32_INVALID_DATA, "%s", error);
+  return ok;
+}
+
+struct server *server_open(const struct server_options *options, struct remote_answer *answer) {
+  struct server *server = malloc(sizeof *server);
+  *answer = (struct remote_answer){.line.ok = true};
+  if (server == NULL) {
+    remote_answer_fail(answer, WIN32_NOT_ENOUGH_MEMORY, "out of memory");
+    return NULL;
+  }
+  *server = (struct server){.options = *options,
+                            .clock = options->clock,
+                            .next_lease = (options->first_lease >> 1) + 1,
+                            .busy_period = 1,
+                            .uncommitted = true};
+  cluster_handles_serve(&server->own.handles);
+  bool continues = options->database != NULL &&
+                   (options->reads_database || world_is_saved_in(options->database));
+  if (!(continues ? continue_database(server, answer) : begin_with_scenario(server, answer))) {
+    server_close(server);
+    return NULL;
+  }
+  cluster_handles_serve(NULL); /* the scenario's handles leave no trace in the clients' numbers */
+  (void)simulated_clusapi_attach(server->world);
+  cluster_handles_serve(&server->own.handles);
+  world_commit_every(server->world, WORLD_ON_COMMIT);
+  world_set_bookmark(server->world, "scenario", 0); /* no run can be continued from here */
+  world_set_bookmark(server->world, "started", 0);
+  server->history_base = server->beginning;
+  server_anchor_clock(server);
+  (void)server_record(server, &server->own,
+                      (struct journal_entry){.kind = ENTRY_BEGIN,
+                                             .text = continues ? "" : options->scenario,
+                                             .value = world_digest(server_world(server))});
+  if (server_keep(server) == WIN32_SUCCESS)
+    return server;
+  remote_answer_fail(answer, WIN32_INVALID_DATA, "%s", server->failure);
+  server_close(server);
+  return NULL;
+}
+
+void server_finish(struct server *server) {
+  server_end_all_waits(server);
+  server->uncommitted = true; /* the clock, at least */
+  if (server_keep(server) == WIN32_SUCCESS)
+    (void)server_record(
+        server, &server->own,
+        (struct journal_entry){.kind = ENTRY_END, .value = world_digest(server_world(server))});
+}
+
+void server_close(struct server *server) {
+  if (server == NULL)
+    return;
+  assert(server->clients == NULL);
+  server_end_all_waits(server);
+  cluster_handles_serve(NULL);
+  (void)simulated_clusapi_attach(NULL);
+  while (server->snapshots != NULL) {
+    struct server_snapshot *next = server->snapshots->next;
+    world_destroy(server->snapshots->world);
+    free(server->snapshots);
+    server->snapshots = next;
+  }
+  server_forget_history(server, 0);
+  free(server->history);
+  world_destroy(server->beginning);
+  world_destroy(server->world);
+  free(server);
+}

@@ -1,0 +1,89 @@
+#ifndef SIM_SERVER_SERVER_H
+#define SIM_SERVER_SERVER_H
+/* One cluster that many clients share, with one clock and a journal (docs/serve.md).  This layer
+ * knows no sockets and is given the wall time.  Call it from one thread; a process has at most one
+ * server, as it has one simulated ClusAPI. */
+#include "sim/remote/remote_answer.h"
+
+struct cluster_limits;
+struct server;
+struct server_client;
+struct server_wait;
+
+struct server_clock {
+  uint64_t speed; /* as a multiple of the wall clock; 0: time stands unless it jumps */
+  bool jumps;     /* from event to event, while a client waits for its own work */
+};
+
+#define SERVER_CLOCK_NAMES "slept, virtual, real or 2x to 100000x"
+bool server_clock_parse(const char *name, struct server_clock *clock);
+
+struct journal_line {
+  uint64_t number;
+  const char *json;      /* one object, without a line end */
+  bool replaces_cluster; /* a load, restore or reset */
+};
+
+struct server_options {
+  const char *scenario;                /* its text; not used if the database holds a cluster */
+  const char *database;                /* NULL: in memory */
+  bool reads_database;                 /* only takes the cluster from it, for a replay */
+  const struct cluster_limits *limits; /* NULL: those of Windows */
+  struct server_clock clock;
+  uint64_t first_lease; /* random, so that no handle of an earlier server is taken for valid */
+  void *context;
+  uint64_t (*wall_time)(void *context); /* in microseconds */
+  /* Optional.  Returns false if the entry could not be kept, which stops the server. */
+  bool (*journal)(void *context, const struct journal_line *line);
+};
+
+/* Returns NULL on failure.  `answer` has the error, or warnings as its output; free it. */
+struct server *server_open(const struct server_options *options, struct remote_answer *answer);
+
+/* Ends all waits, commits, and writes the last entry of the journal. */
+void server_finish(struct server *server);
+
+/* Every client must be closed before. */
+void server_close(struct server *server);
+
+/* NULL, or why the server cannot go on: the database or the journal could not be written. */
+const char *server_failure(const struct server *server);
+
+/* Lets time pass, for at most about 10 ms of work.  Call it after requests, and again after the
+ * returned number of microseconds; UINT64_MAX means that only a request brings new work. */
+uint64_t server_run(struct server *server);
+
+/* As seen from the side that has quorum. */
+const struct world *server_world(struct server *server);
+
+/* Changes whenever the cluster is replaced or a change is undone. */
+uint64_t server_generation(const struct server *server);
+
+/* Connections with the same id are one client.  Returns NULL if memory runs out. */
+struct server_client *server_client_open(struct server *server,
+                                         const uint8_t id[REMOTE_CLIENT_ID_SIZE]);
+
+/* Closing a client's last connection closes its handles. */
+void server_client_close(struct server *server, struct server_client *client);
+
+/* Receives the answer to one request at a time, at once or after a wait.  The callbacks must not
+ * call the server. */
+struct server_receiver {
+  void *context;
+  void (*on_answer)(void *context, const struct remote_answer *answer);
+  void (*on_call_answer)(void *context, const struct text *frame);
+  struct server_wait *wait; /* set by the server while the request waits */
+};
+
+/* A line, a scenario, a clock or the computer's name. */
+void server_request(struct server *server, struct server_client *client, enum remote_request kind,
+                    uint32_t flags, const char *text, struct server_receiver *receiver);
+
+/* Reads the rest of a REQUEST_CALL.  Returns false, without an answer, if it is malformed. */
+bool server_call(struct server *server, struct server_client *client, struct frame_reader *request,
+                 struct server_receiver *receiver);
+
+/* Ends the receiver's wait, if it has one, without an answer.  What it started goes on. */
+void server_abandon(struct server *server, struct server_receiver *receiver);
+
+#endif

@@ -1,0 +1,210 @@
+/* Calls of the ClusAPI table.  One that would wait is tried without a time-out, parked, and tried
+ * again when there may be something new for it. */
+#include "sim/clusapi/clusapi_session.h"
+#include "sim/clusapi/notify_ports.h"
+#include "sim/clusapi/simulated_clusapi.h"
+#include "sim/server/recorded_call.h"
+#include "sim/server/server_state.h"
+#include <stdlib.h>
+#include <string.h>
+
+/* With a standing clock, microseconds that a call of a client costs while its work is under way.
+ * A program that polls would otherwise never see the end. */
+enum { CALL_COST = 1000 };
+
+struct server_call {
+  struct server_wait wait;
+  struct callee_call arguments;
+  uint32_t flags;
+  union remote_value result;
+  struct remote_outcome outcome;
+};
+
+static bool peeks(const struct server_call *call) {
+  return call->arguments.function.id == REMOTE_GetNotifyEventHandle &&
+         (call->flags & REQUEST_PEEKS) != 0;
+}
+
+static bool can_wait(const struct server_call *call) {
+  enum remote_result kind = call->arguments.function.result;
+  return kind == RESULT_WAIT || kind == RESULT_BLOCK || peeks(call);
+}
+
+static bool has_notification(HCHANGE handle) {
+  struct notify_indication indication;
+  struct notify_port *port = clusapi_notify_port(handle, false);
+  port = port != NULL ? port : clusapi_notify_port(handle, true);
+  return notify_port_next(port, clusapi_session.world, &indication);
+}
+
+/* Returns false if the call would wait. */
+static bool attempt(struct server *server, struct server_wait *wait) {
+  struct server_call *call = (struct server_call *)wait;
+  const struct remote_function *function = &call->arguments.function;
+  void *first = function->shapes[0] == SHAPE_HANDLE ? call->arguments.values[0].pointer : NULL;
+  (void)server;
+  server_enter(&wait->client->handles);
+  clusapi_last_error = REMOTE_ERROR_UNCHANGED;
+  if (function->id != REMOTE_GetNotifyEventHandle)
+    call->result = function->invoke(simulated_clusapi_table(), call->arguments.values);
+  else if (cluster_handle_kind(first) != HANDLE_CHANGE)
+    call->result.number = clusapi_fail(WIN32_INVALID_HANDLE);
+  else
+    call->result.number = peeks(call) && !has_notification(first) ? WAIT_TIMEOUT : WIN32_SUCCESS;
+  call->outcome = (struct remote_outcome){
+      .last_error = clusapi_last_error,
+      .result = call->result.wide,
+      .flags = simulated_clusapi_mixed_handles() ? ANSWER_MIXED_HANDLES : 0};
+  if (can_wait(call) && call->result.number == WAIT_TIMEOUT)
+    return false;
+  if (peeks(call))
+    return true;
+  if (cluster_handle_kind(first) == HANDLE_FREE)
+    call->outcome.flags |= ANSWER_HANDLE_CLOSED;
+  else if (cluster_handle_kind(first) == HANDLE_CHANGE && has_notification(first))
+    call->outcome.flags |= ANSWER_PORT_PENDING;
+  return true;
+}
+
+static void discard(struct server_call *call) {
+  callee_free(&call->arguments);
+  free(call);
+}
+
+/* `status` is 0 if the function has answered. */
+static void answer(struct server *server, struct server_call *call, uint32_t status) {
+  struct text frame = {0};
+  if (status == WIN32_SUCCESS)
+    status = server_keep(server);
+  if (status != WIN32_SUCCESS)
+    call->outcome = (struct remote_outcome){.status = status};
+  call->outcome.lease = call->wait.client->lease;
+  call->outcome.flags |= server_warnings(server);
+  frame_begin(&frame);
+  remote_outcome_put(&frame, &call->outcome);
+  if (status == WIN32_SUCCESS)
+    callee_put_outputs(&frame, &call->arguments, call->result);
+  frame_end(&frame);
+  call->wait.receiver->on_call_answer(call->wait.receiver->context, &frame);
+  text_free(&frame);
+  discard(call);
+}
+
+static void end_wait(struct server *server, struct server_wait *wait, enum wait_end end) {
+  if (end == WAIT_CLIENT_GONE)
+    discard((struct server_call *)wait);
+  else
+    answer(server, (struct server_call *)wait,
+           end == WAIT_CLUSTER_GONE ? WIN32_RPC_S_SERVER_UNAVAILABLE : WIN32_SUCCESS);
+}
+
+/* Takes the time-out from the arguments, where it is the last, and returns the deadline. */
+static uint64_t take_deadline(const struct server *server, struct server_call *call) {
+  if (call->arguments.function.result != RESULT_WAIT)
+    return NEVER;
+  union remote_value *last = &call->arguments.values[strlen(call->arguments.function.shapes) - 1];
+  uint64_t milliseconds = last->number, deadline = world_now(server->world) + 1000 * milliseconds;
+  last->number = 0;
+  return milliseconds == INFINITE ? NEVER : deadline < WORLD_TIME_MAX ? deadline : WORLD_TIME_MAX;
+}
+
+/* Whether a control code changes something is known only afterwards, from the world's records. */
+static bool attempt_and_record(struct server *server, struct server_call *call,
+                               const void *arguments, size_t size) {
+  const struct remote_function *function = &call->arguments.function;
+  struct server_client *client = call->wait.client;
+  struct text record = {0};
+  uint64_t records = world_record_count(server->world);
+  if (function->changes) {
+    server_enter(&client->handles);
+    recorded_call_write(&call->arguments, arguments, size, &record);
+  }
+  bool answered = attempt(server, &call->wait);
+  bool changed = world_record_count(server->world) != records;
+  assert(function->changes || !changed);
+  if (changed) {
+    uint32_t status = function->result != RESULT_HANDLE ? call->result.number
+                      : call->result.pointer != NULL    ? (uint32_t)WIN32_SUCCESS
+                                                        : call->outcome.last_error;
+    if (record.failed)
+      server_fail(server, "out of memory for the journal");
+    else
+      (void)server_record(server, client,
+                          (struct journal_entry){.kind = ENTRY_CALL,
+                                                 .function = function->id,
+                                                 .text = record.bytes,
+                                                 .size = record.used,
+                                                 .value = status});
+    server_note_change(server, client);
+    server_settle(server, true);
+  } else if (function->id == REMOTE_ClusterRegCloseBatch ||
+             function->id == REMOTE_ClusterRegCloseBatchEx) {
+    server_retry_calls(server, NULL); /* batch ports hear of a batch that changed nothing, too */
+  } else if (function->result == RESULT_CLOSE || function->result == RESULT_END) {
+    server_retry_calls(server, client); /* another of its threads may wait on the handle */
+  }
+  text_free(&record);
+  return answered;
+}
+
+static void run(struct server *server, struct server_call *call, const void *arguments,
+                size_t size) {
+  struct server_client *client = call->wait.client;
+  call->wait.deadline = take_deadline(server, call);
+  bool answered = attempt_and_record(server, call, arguments, size);
+  if (!answered && call->wait.deadline > world_now(server->world)) {
+    server_park(server, &call->wait);
+    return;
+  }
+  /* A watcher that works through queued notifications keeps the clock waiting for it. */
+  if (answered && can_wait(call) && client->held_until > server_wall_time(server))
+    server_hold_clock(server, client);
+  if (server->clock.speed == 0 && server_has_own_change(server, client))
+    server_let_pass(server, CALL_COST);
+  answer(server, call, WIN32_SUCCESS);
+}
+
+bool server_call(struct server *server, struct server_client *client, struct frame_reader *request,
+                 struct server_receiver *receiver) {
+  uint32_t flags = frame_get_u32(request), id = frame_get_u32(request);
+  struct server_call *call = id < REMOTE_FUNCTION_COUNT ? calloc(1, sizeof *call) : NULL;
+  assert(receiver->wait == NULL);
+  if (call == NULL)
+    return false;
+  const uint8_t *arguments = request->at;
+  (void)callee_get_arguments(request, (enum remote_function_id)id, &call->arguments);
+  size_t size = (size_t)(request->at - arguments);
+  uint64_t lease = frame_get_u64(request);
+  if (!frame_is_consumed(request)) {
+    discard(call);
+    return false;
+  }
+  call->flags = flags;
+  call->wait = (struct server_wait){
+      .client = client,
+      .receiver = receiver,
+      .drive = (flags & REQUEST_DRIVES) != 0 ? DRIVES_ALWAYS : DRIVES_AFTER_OWN_CHANGE,
+      .is_met = attempt,
+      .end = end_wait};
+  server_follow_wall_clock(server);
+  if (server_failure(server) != NULL || (lease != 0 && lease != client->lease))
+    answer(server, call, WIN32_RPC_S_SERVER_UNAVAILABLE);
+  else
+    run(server, call, arguments, size);
+  return true;
+}
+
+bool server_replay_call(struct server *server, const struct journal_entry *entry) {
+  struct callee_call call;
+  server_enter(&server->own.handles);
+  bool ok =
+      recorded_call_open(entry->function, entry->text, entry->size, &call) && call.function.changes;
+  if (ok) {
+    server_enter(&server->own.handles);
+    (void)call.function.invoke(simulated_clusapi_table(), call.values);
+  }
+  callee_free(&call);
+  server_close_handles(server, &server->own.handles);
+  server_settle(server, true);
+  return ok;
+}

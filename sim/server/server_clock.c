@@ -1,0 +1,171 @@
+/* The one clock of a server: it follows the wall clock, or jumps while a wait drives it. */
+#include "sim/server/server_state.h"
+#include <stdlib.h>
+#include <string.h>
+
+/* Microseconds of work after which the owner can look at its sockets. */
+enum { WORK_SLICE = 10000, SPEED_MAX = 100000 };
+
+static uint64_t least(uint64_t a, uint64_t b) {
+  return a < b ? a : b;
+}
+
+bool server_clock_parse(const char *name, struct server_clock *clock) {
+  size_t digits = strspn(name, "0123456789");
+  uint64_t speed =
+      digits > 0 && digits <= 6 && strcmp(name + digits, "x") == 0 ? strtoul(name, NULL, 10) : 0;
+  if (strcmp(name, "slept") == 0)
+    *clock = (struct server_clock){.speed = 1, .jumps = true};
+  else if (strcmp(name, "virtual") == 0)
+    *clock = (struct server_clock){.speed = 0, .jumps = true};
+  else if (strcmp(name, "real") == 0)
+    *clock = (struct server_clock){.speed = 1};
+  else if (speed > 0 && speed <= SPEED_MAX)
+    *clock = (struct server_clock){.speed = speed};
+  else
+    return false;
+  return true;
+}
+
+uint64_t server_wall_time(const struct server *server) {
+  return server->options.wall_time(server->options.context);
+}
+
+void server_anchor_clock(struct server *server) {
+  server->anchor_wall = server_wall_time(server);
+  server->anchor_time = world_now(server->world);
+}
+
+static bool times_out_by_wall_clock(const struct server *server, const struct server_wait *wait) {
+  return server->clock.speed == 0 && !server_wait_drives(server, wait);
+}
+
+/* The plan is kept, so that a reading call costs the same however many clients wait. */
+static void update_plan(struct server *server) {
+  if (server->plan.is_current)
+    return;
+  server->plan.is_current = true;
+  server->plan.has_driver = false;
+  server->plan.deadline = server->plan.wall_deadline = NEVER;
+  server->plan.held_until = 0;
+  for (const struct server_wait *wait = server->waits; wait != NULL; wait = wait->next) {
+    server->plan.deadline = least(server->plan.deadline, wait->deadline);
+    if (!server->plan.has_driver)
+      server->plan.has_driver = server->clock.jumps && server_wait_drives(server, wait);
+    if (times_out_by_wall_clock(server, wait))
+      server->plan.wall_deadline = least(server->plan.wall_deadline, wait->wall_deadline);
+  }
+  for (const struct server_client *client = server->clients;
+       server->plan.has_driver && client != NULL; client = client->next)
+    if (client->held_until > server->plan.held_until)
+      server->plan.held_until = client->held_until;
+}
+
+static void step(struct server *server) {
+  world_look_from(server->world, CLUSTER_NONE);
+  world_step(server->world);
+  server->steps++;
+  server->uncommitted = true;
+  server_settle(server, false);
+}
+
+/* Goes to the next event or deadline, at most to `limit`.  Returns false when it has arrived. */
+static bool move(struct server *server, uint64_t limit) {
+  update_plan(server);
+  uint64_t deadline = server->plan.deadline, stop = least(limit, deadline);
+  if (world_next_time(server->world) <= stop) {
+    step(server);
+    return true;
+  }
+  if (stop > world_now(server->world))
+    world_set_clock(server->world, stop);
+  if (deadline > limit)
+    return false;
+  server_settle(server, false);
+  return true;
+}
+
+void server_let_pass(struct server *server, uint64_t duration) {
+  uint64_t limit = least(world_now(server->world) + duration, WORLD_TIME_MAX);
+  while (move(server, limit))
+    continue;
+}
+
+bool server_run_to(struct server *server, uint64_t time, uint64_t steps) {
+  if (time < world_now(server->world) || time > WORLD_TIME_MAX)
+    return false;
+  while (server->steps < steps && move(server, time))
+    continue;
+  /* Deadlines on the rest of the way may resume lines, but no further step may be due. */
+  while (server->steps == steps && world_now(server->world) < time) {
+    update_plan(server);
+    uint64_t stop = least(time, server->plan.deadline), next = world_next_time(server->world);
+    if (next < stop || (next == stop && stop < time))
+      return false;
+    world_set_clock(server->world, stop);
+    server_settle(server, false);
+  }
+  return server->steps == steps;
+}
+
+/* Returns false if the slice was too short to catch up. */
+static bool follow(struct server *server, uint64_t wall) {
+  uint64_t target = least(server->anchor_time + (wall - server->anchor_wall) * server->clock.speed,
+                          WORLD_TIME_MAX);
+  while (server->clock.speed > 0 && move(server, target))
+    if (server_wall_time(server) - wall >= WORK_SLICE)
+      return false;
+  return true;
+}
+
+void server_follow_wall_clock(struct server *server) {
+  (void)follow(server, server_wall_time(server));
+}
+
+/* Only calls and `await` can wait without driving, and neither changes the cluster when it ends. */
+static void time_out_by_wall_clock(struct server *server, uint64_t wall) {
+  for (struct server_wait *wait = server->waits, *next = NULL; wait != NULL; wait = next) {
+    next = wait->next;
+    if (wait->wall_deadline <= wall && times_out_by_wall_clock(server, wait))
+      server_end_wait(server, wait, WAIT_TIMED_OUT);
+  }
+}
+
+/* Returns false if the slice ended while a wait still drives. */
+static bool jump(struct server *server, uint64_t began) {
+  for (uint64_t wall = began; wall - began < WORK_SLICE; wall = server_wall_time(server)) {
+    update_plan(server);
+    if (!server->plan.has_driver || server->plan.held_until > wall)
+      return true;
+    bool moved = move(server, WORLD_TIME_MAX);
+    server_anchor_clock(server);
+    if (!moved)
+      return true;
+  }
+  return false;
+}
+
+/* The wall time at which there is something to do. */
+static uint64_t next_work(struct server *server) {
+  update_plan(server);
+  uint64_t wall = server->plan.wall_deadline, speed = server->clock.speed;
+  uint64_t time = least(server->plan.deadline, world_next_time(server->world));
+  if (server->plan.has_driver)
+    wall = least(wall, server->plan.held_until);
+  if (speed > 0 && time <= WORLD_TIME_MAX)
+    wall = least(wall, server->anchor_wall + (time - server->anchor_time + speed - 1) / speed);
+  return wall;
+}
+
+uint64_t server_run(struct server *server) {
+  if (server_failure(server) != NULL)
+    return NEVER;
+  uint64_t began = server_wall_time(server);
+  bool done = follow(server, began) && jump(server, began);
+  update_plan(server);
+  if (server->plan.wall_deadline <= began)
+    time_out_by_wall_clock(server, began);
+  (void)server_keep(server);
+  uint64_t next = done ? next_work(server) : 0, wall = server_wall_time(server);
+  return next == NEVER ? NEVER : next - least(next, wall);
+}

@@ -1,0 +1,214 @@
+/* Lines of the scenario language.  One that may wait runs on a thread of its own (line_thread.h).
+ */
+#include "model/state/status.h"
+#include "sim/clusapi/simulated_clusapi.h"
+#include "sim/scenario/commands/scenario_command.h"
+#include "sim/scenario/language/scenario_host.h"
+#include "sim/server/line_thread.h"
+#include "sim/server/server_state.h"
+#include <stdlib.h>
+#include <string.h>
+
+struct server_line {
+  struct server_wait wait;
+  struct server *server;
+  struct line_thread *thread;    /* NULL if the line only reads */
+  struct clusapi_client handles; /* its own, so that none outlives it */
+  uint32_t flags;
+  enum line_effect effect;
+  struct remote_answer answer;
+  /* While it waits */
+  world_condition *condition;
+  void *context;
+  uint32_t standpoint;
+  enum wait_end end;
+  const char *text;
+  char *file_errors; /* the rest of those of REQUEST_FILE_ERRORS, or NULL */
+  char request[];
+};
+
+/* --- on the line's thread --- */
+
+static enum world_run wait_for(void *context, struct world *world, uint64_t deadline,
+                               world_condition *condition, void *condition_context) {
+  struct server_line *line = context;
+  assert(line->thread != NULL);
+  if (line->end >= WAIT_CLIENT_GONE)
+    return WORLD_STOPPED;
+  if (condition != NULL && condition(world, condition_context))
+    return WORLD_MET;
+  if (deadline == world_now(world) && world_next_time(world) > deadline)
+    return WORLD_TIME_UP;
+  line->wait.deadline = deadline;
+  line->condition = condition;
+  line->context = condition_context;
+  line->standpoint = world_standpoint(world);
+  line_thread_pause(line->thread);
+  return line->end == WAIT_MET         ? WORLD_MET
+         : line->end == WAIT_TIMED_OUT ? WORLD_TIME_UP
+                                       : WORLD_STOPPED;
+}
+
+static const char *give_file(void *context, const char *path, const struct text *content) {
+  struct server_line *line = context;
+  char *reason = line->file_errors, *end = reason != NULL ? strchr(reason, '\t') : NULL;
+  if (end != NULL) {
+    *end = '\0';
+    line->file_errors = end + 1;
+    return *reason != '\0' ? reason : NULL;
+  }
+  frame_put_string(&line->answer.files, path);
+  frame_put_bytes(&line->answer.files, text_get(content), content->used);
+  return line->answer.files.failed || content->failed ? "out of memory" : NULL;
+}
+
+static const char *line_of_script(const void *from, size_t index) {
+  const struct transcript *script = from;
+  return script->lines[index].command;
+}
+
+static void execute(void *context) {
+  struct server_line *line = context;
+  const struct transcript *script = &line->wait.client->script;
+  bool of_script = (line->flags & REQUEST_SCRIPT) != 0;
+  const struct scenario_course course = {line_of_script, script, script->count,
+                                         line->server->beginning};
+  const struct scenario_host host = {
+      .context = line,
+      .wait = wait_for,
+      .give_file = (line->flags & REQUEST_TAKES_FILES) != 0 ? give_file : NULL,
+      .others_act = !of_script};
+  world_line_run_hosted(line->server->world, line->text, &host, of_script ? &course : NULL,
+                        &line->answer.line);
+}
+
+/* --- on the server's thread --- */
+
+/* Other clients have looked from other sides since the line paused. */
+static void enter(struct server_line *line) {
+  server_enter(&line->handles);
+  world_look_from(line->server->world, line->standpoint);
+}
+
+static bool is_met(struct server *server, struct server_wait *wait) {
+  struct server_line *line = (struct server_line *)wait;
+  if (line->condition == NULL)
+    return false;
+  enter(line);
+  bool met = line->condition(server->world, line->context);
+  line->standpoint = world_standpoint(server->world);
+  return met;
+}
+
+static void finish(struct server *server, struct server_line *line) {
+  server_close_handles(server, &line->handles);
+  if (line->end >= WAIT_CLIENT_GONE)
+    remote_answer_fail(&line->answer, WIN32_RPC_S_SERVER_UNAVAILABLE,
+                       "the wait was ended because the cluster was replaced or the server stopped");
+  else if ((line->flags & REQUEST_SCRIPT) != 0 && line->wait.receiver != NULL &&
+           line->answer.line.ok &&
+           !transcript_add(&line->wait.client->script, line->text, "", false))
+    remote_answer_fail(&line->answer, WIN32_NOT_ENOUGH_MEMORY, "out of memory");
+  server_answer(server, line->wait.receiver, &line->answer);
+  free(line);
+}
+
+static void resume(struct server *server, struct server_wait *wait, enum wait_end end) {
+  struct server_line *line = (struct server_line *)wait;
+  line->end = end;
+  enter(line);
+  bool waits = line_thread_resume(line->thread);
+  server->uncommitted = true;
+  if (line->effect == LINE_CHANGES)
+    server_note_change(server, wait->client);
+  if (waits)
+    server_park(server, wait);
+  else
+    finish(server, line);
+}
+
+/* Runs the line until it waits or ends, and returns whether it waits. */
+static bool start(struct server_line *line) {
+  enter(line);
+  if (line->effect == LINE_READS) {
+    execute(line);
+    return false;
+  }
+  line->thread = line_thread_create(execute, line);
+  if (line->thread == NULL)
+    remote_answer_fail(&line->answer, WIN32_NOT_ENOUGH_MEMORY, "too many commands are waiting");
+  return line->thread != NULL && line_thread_resume(line->thread);
+}
+
+/* A line that fails before its first wait is taken back, since no other client has acted or seen
+ * anything in between.  A script stops at its error, so it saves the copy.  Returns whether the
+ * cluster may have changed. */
+static bool start_or_take_back(struct server *server, struct server_line *line, bool *waits) {
+  bool copies =
+      line->effect == LINE_CHANGES && (line->flags & REQUEST_SCRIPT) == 0 && !server->replaying;
+  struct world *before = copies ? world_copy(server_world(server)) : NULL;
+  uint64_t records = world_record_count(server->world);
+  if (copies && before == NULL) {
+    remote_answer_fail(&line->answer, WIN32_NOT_ENOUGH_MEMORY, "out of memory");
+    return false;
+  }
+  *waits = start(line);
+  bool taken_back =
+      copies && !*waits && !line->answer.line.ok && world_restore(server->world, before);
+  world_destroy(before);
+  if (taken_back)
+    simulated_clusapi_take_back();
+  return !taken_back &&
+         (line->effect == LINE_CHANGES || world_record_count(server->world) != records);
+}
+
+static void take_text(struct server_line *line, uint32_t flags, const char *text) {
+  line->text = memcpy(line->request, text, strlen(text) + 1);
+  char *end = (flags & REQUEST_FILE_ERRORS) != 0 ? strchr(line->request, '\n') : NULL;
+  if (end == NULL)
+    return;
+  *end = '\0';
+  line->file_errors = line->request;
+  line->text = end + 1;
+}
+
+void server_line(struct server *server, struct server_client *client, uint32_t flags,
+                 const char *text, uint64_t entry, struct server_receiver *receiver) {
+  struct server_line *line = calloc(1, sizeof *line + strlen(text) + 1);
+  bool waits = false;
+  if (line == NULL) {
+    struct remote_answer answer = {0};
+    remote_answer_fail(&answer, WIN32_NOT_ENOUGH_MEMORY, "out of memory");
+    server_answer(server, receiver, &answer);
+    return;
+  }
+  take_text(line, flags, text);
+  line->server = server;
+  line->flags = flags;
+  line->effect = scenario_line_effect(line->text);
+  line->standpoint = CLUSTER_NONE;
+  bool awaits_others = line->effect == LINE_AWAITS && (flags & REQUEST_SCRIPT) == 0;
+  line->wait = (struct server_wait){.client = client,
+                                    .receiver = receiver,
+                                    .is_line = true,
+                                    .drive = awaits_others ? DRIVES_UNLESS_IDLE : DRIVES_ALWAYS,
+                                    .entry = entry,
+                                    .is_met = is_met,
+                                    .end = resume};
+  bool changed = start_or_take_back(server, line, &waits);
+  enum entry_kind kind = changed                       ? ENTRY_LINE
+                         : line->effect == LINE_SLEEPS ? ENTRY_SLEEP
+                                                       : ENTRY_AWAIT;
+  text = line->text;
+  if ((changed || waits) && !server->replaying)
+    line->wait.entry = server_record(
+        server, client, (struct journal_entry){.kind = kind, .text = text, .size = strlen(text)});
+  if (changed)
+    server_note_change(server, client);
+  if (waits)
+    server_park(server, &line->wait);
+  else
+    finish(server, line);
+  if (changed)
+    server_settle(server, true);
+}

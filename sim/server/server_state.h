@@ -1,0 +1,162 @@
+#ifndef SIM_SERVER_SERVER_STATE_H
+#define SIM_SERVER_SERVER_STATE_H
+/* The server's data, for the files of sim/server only. */
+#include "sim/clusapi/cluster_handles.h"
+#include "sim/requests/world_steps.h"
+#include "sim/scenario/language/transcript.h"
+#include "sim/server/journal_entry.h"
+#include "sim/server/server.h"
+
+#define NEVER UINT64_MAX
+
+struct server_client {
+  struct server_client *next;
+  uint8_t id[REMOTE_CLIENT_ID_SIZE];
+  uint64_t number; /* in the journal, from 1 */
+  uint32_t connections, waits;
+  struct clusapi_client handles;
+  uint64_t lease;
+  uint64_t changed_in;      /* the busy period in which it last changed the cluster */
+  uint64_t held_until;      /* wall time until which the clock does not jump, since it was woken */
+  struct transcript script; /* its lines with REQUEST_SCRIPT, for the checks of labs */
+};
+
+enum wait_end { WAIT_GOES_ON, WAIT_MET, WAIT_TIMED_OUT, WAIT_CLIENT_GONE, WAIT_CLUSTER_GONE };
+
+/* When a wait makes the clock jump. */
+enum wait_drive { DRIVES_ALWAYS, DRIVES_UNLESS_IDLE, DRIVES_AFTER_OWN_CHANGE };
+
+/* The first member of a waiting line or call. */
+struct server_wait {
+  struct server_wait *next;
+  struct server_client *client;
+  struct server_receiver *receiver; /* NULL in a replay */
+  bool is_line;
+  enum wait_drive drive;
+  uint64_t deadline;      /* simulated time, or NEVER */
+  uint64_t wall_deadline; /* counts while the clock stands and the wait does not drive it */
+  uint64_t entry;         /* of a line, its number in the journal */
+  bool (*is_met)(struct server *server, struct server_wait *wait);
+  /* Called after the wait has left the list.  It answers and frees the wait, or parks it again. */
+  void (*end)(struct server *server, struct server_wait *wait, enum wait_end end);
+};
+
+struct server_snapshot {
+  struct server_snapshot *next;
+  struct world *world;
+  char name[];
+};
+
+struct server {
+  struct server_options options;
+  struct world *world;
+  struct world *beginning; /* for `reset` */
+  struct server_snapshot *snapshots;
+  uint64_t generation;
+  bool uncommitted;
+  char failure[512];
+
+  struct server_client *clients;
+  struct server_client own; /* for loading and replaying */
+  uint64_t client_count, next_lease;
+
+  /* The clock */
+  struct server_clock clock;
+  uint64_t anchor_wall, anchor_time; /* from these it follows the wall clock */
+  uint64_t steps;                    /* since the cluster was replaced */
+  struct server_wait *waits;         /* in their order of arrival */
+  uint64_t notices_seen;             /* by the waiting calls */
+  uint64_t busy_period;              /* from 1; it ends when the cluster is quiet */
+  bool period_has_change;
+  uint32_t busy_group;
+  struct {
+    bool is_current; /* else the rest must be derived from the waits again */
+    bool has_driver;
+    uint64_t deadline, wall_deadline, held_until;
+  } plan;
+
+  /* The journal */
+  uint64_t entry_count;
+  const struct world *history_base; /* the beginning or a snapshot */
+  struct journal_entry *history;    /* the entries since then, for `undo` */
+  size_t history_count, history_capacity;
+  bool replaying; /* requests come from entries, and make none */
+};
+
+/* --- server.c --- */
+
+/* Commits before a client hears of a change.  Returns 0, or the status to answer with. */
+uint32_t server_keep(struct server *server);
+void server_fail(struct server *server, const char *message);
+
+/* Sends an answer, unless `receiver` is NULL, and frees it. */
+void server_answer(struct server *server, struct server_receiver *receiver,
+                   struct remote_answer *answer);
+
+/* The flags of an answer that describe the cluster. */
+uint32_t server_warnings(struct server *server);
+
+/* Begins a call or a line with these handles, on the side that has quorum. */
+void server_enter(struct clusapi_client *handles);
+void server_close_handles(struct server *server, struct clusapi_client *handles);
+
+/* --- server_waits.c --- */
+
+void server_park(struct server *server, struct server_wait *wait);
+void server_end_wait(struct server *server, struct server_wait *wait, enum wait_end end);
+void server_end_all_waits(struct server *server);
+
+/* Ends the waits that are over.  Waiting calls are tried again if there are new notifications, or
+ * if `changed`. */
+void server_settle(struct server *server, bool changed);
+
+/* Tries the waiting calls of one client again, or with NULL those of all. */
+void server_retry_calls(struct server *server, const struct server_client *client);
+void server_note_change(struct server *server, struct server_client *client);
+bool server_has_own_change(const struct server *server, const struct server_client *client);
+bool server_wait_drives(const struct server *server, const struct server_wait *wait);
+void server_hold_clock(struct server *server, struct server_client *client);
+
+/* --- server_clock.c --- */
+
+uint64_t server_wall_time(const struct server *server);
+
+/* The clock follows the wall clock from here on. */
+void server_anchor_clock(struct server *server);
+void server_follow_wall_clock(struct server *server);
+void server_let_pass(struct server *server, uint64_t duration);
+
+/* Runs to the time and step of an entry.  Returns false if the cluster does not get there. */
+bool server_run_to(struct server *server, uint64_t time, uint64_t steps);
+
+/* --- server_calls.c, server_lines.c --- */
+
+bool server_replay_call(struct server *server, const struct journal_entry *entry);
+
+/* `entry` is the line's number in a replay, else 0. */
+void server_line(struct server *server, struct server_client *client, uint32_t flags,
+                 const char *text, uint64_t entry, struct server_receiver *receiver);
+
+/* --- server_cluster.c --- */
+
+/* Runs a scenario in a world of its own.  Returns NULL and sets the answer's error on failure. */
+struct world *server_build(struct server *server, const char *scenario,
+                           struct remote_answer *answer);
+
+/* ENTRY_LOAD, _SNAPSHOT, _RESTORE, _RESET or _UNDO. */
+void server_change_cluster(struct server *server, const struct server_client *client,
+                           enum entry_kind kind, const char *text, struct remote_answer *answer);
+
+/* --- server_journal.c --- */
+
+/* Adds an entry at the present position.  Returns its number, or 0 in a replay. */
+uint64_t server_record(struct server *server, const struct server_client *client,
+                       struct journal_entry entry);
+void server_remember(struct server *server, const struct journal_entry *entry);
+void server_forget_history(struct server *server, size_t from);
+
+/* Does again what an entry says.  Returns false and sets the answer's error on failure. */
+bool server_apply(struct server *server, const struct journal_entry *entry,
+                  struct remote_answer *answer);
+
+#endif

@@ -1,0 +1,136 @@
+/* The lines and calls that wait, and which of them make the clock jump. */
+#include "sim/server/server_state.h"
+
+/* How long a woken client may read the cluster before the clock jumps on, in microseconds. */
+enum { HOLD_TIME = 50000 };
+
+void server_hold_clock(struct server *server, struct server_client *client) {
+  client->held_until = server_wall_time(server) + HOLD_TIME;
+  server->plan.is_current = false;
+}
+
+void server_park(struct server *server, struct server_wait *wait) {
+  struct server_wait **link = &server->waits;
+  while (*link != NULL)
+    link = &(*link)->next;
+  *link = wait;
+  wait->next = NULL;
+  wait->wall_deadline = wait->deadline == NEVER ? NEVER
+                                                : server_wall_time(server) +
+                                                      (wait->deadline - world_now(server->world));
+  wait->client->waits++;
+  wait->client->held_until = 0;
+  if (wait->receiver != NULL)
+    wait->receiver->wait = wait;
+  server->plan.is_current = false;
+}
+
+void server_end_wait(struct server *server, struct server_wait *wait, enum wait_end end) {
+  struct server_wait **link = &server->waits;
+  while (*link != wait)
+    link = &(*link)->next;
+  *link = wait->next;
+  wait->client->waits--;
+  if (wait->receiver != NULL)
+    wait->receiver->wait = NULL;
+  if (end == WAIT_CLIENT_GONE)
+    wait->receiver = NULL;
+  if (end == WAIT_MET || end == WAIT_TIMED_OUT)
+    server_hold_clock(server, wait->client);
+  server->plan.is_current = false;
+  wait->end(server, wait, end);
+}
+
+void server_end_all_waits(struct server *server) {
+  while (server->waits != NULL)
+    server_end_wait(server, server->waits, WAIT_CLUSTER_GONE);
+}
+
+void server_abandon(struct server *server, struct server_receiver *receiver) {
+  struct server_wait *wait = receiver->wait;
+  if (wait == NULL)
+    return;
+  bool is_line = wait->is_line;
+  if (is_line)
+    (void)server_record(server, wait->client,
+                        (struct journal_entry){.kind = ENTRY_ABANDON, .value = wait->entry});
+  server_end_wait(server, wait, WAIT_CLIENT_GONE);
+  if (is_line)
+    server_settle(server, true);
+}
+
+/* --- who drives --- */
+
+void server_note_change(struct server *server, struct server_client *client) {
+  client->changed_in = server->busy_period;
+  server->period_has_change = true;
+  server->uncommitted = true;
+}
+
+bool server_has_own_change(const struct server *server, const struct server_client *client) {
+  return client->changed_in == server->busy_period;
+}
+
+bool server_wait_drives(const struct server *server, const struct server_wait *wait) {
+  bool idle = world_next_time(server->world) > WORLD_TIME_MAX;
+  if (idle && (wait->drive == DRIVES_UNLESS_IDLE || wait->deadline == NEVER))
+    return false;
+  return wait->drive != DRIVES_AFTER_OWN_CHANGE || server_has_own_change(server, wait->client);
+}
+
+/* --- after a step or a change --- */
+
+/* As in world_run(), the events at the deadline come first. */
+static bool is_due(const struct server *server, const struct server_wait *wait) {
+  return wait->deadline <= world_now(server->world) &&
+         world_next_time(server->world) > wait->deadline;
+}
+
+static enum wait_end test(struct server *server, struct server_wait *wait, bool may_be_met) {
+  if (may_be_met && wait->is_met(server, wait))
+    return WAIT_MET;
+  return is_due(server, wait) ? WAIT_TIMED_OUT : WAIT_GOES_ON;
+}
+
+/* A line that goes on may change the cluster, so the others are tested again after it. */
+static bool resume_one_line(struct server *server) {
+  for (struct server_wait *wait = server->waits; wait != NULL; wait = wait->next) {
+    enum wait_end end = wait->is_line ? test(server, wait, true) : WAIT_GOES_ON;
+    if (end != WAIT_GOES_ON) {
+      server_end_wait(server, wait, end);
+      return true;
+    }
+  }
+  return false;
+}
+
+/* `client` NULL means every client. */
+static void end_calls(struct server *server, const struct server_client *client, bool may_be_met) {
+  for (struct server_wait *wait = server->waits, *next = NULL; wait != NULL; wait = next) {
+    next = wait->next;
+    if (wait->is_line || (client != NULL && wait->client != client))
+      continue;
+    enum wait_end end = test(server, wait, may_be_met);
+    if (end != WAIT_GOES_ON)
+      server_end_wait(server, wait, end);
+  }
+}
+
+void server_retry_calls(struct server *server, const struct server_client *client) {
+  if (client == NULL || client->waits > 0)
+    end_calls(server, client, true);
+}
+
+void server_settle(struct server *server, bool changed) {
+  uint64_t first_notice = 0, notices = 0;
+  while (resume_one_line(server))
+    changed = true;
+  if (server->period_has_change && world_is_quiet(server_world(server), &server->busy_group)) {
+    server->busy_period++;
+    server->period_has_change = false;
+  }
+  world_notice_range(server->world, &first_notice, &notices);
+  end_calls(server, NULL, changed || notices != server->notices_seen);
+  server->notices_seen = notices;
+  server->plan.is_current = false;
+}

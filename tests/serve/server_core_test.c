@@ -1,0 +1,412 @@
+/* sim/server without sockets, and with a wall clock that only the test moves. */
+#include "model/state/status.h"
+#include "sim/remote/caller_side.h"
+#include "sim/requests/world.h"
+#include "sim/scenario/default_cluster.h"
+#include "sim/server/journal_replay.h"
+#include "tests/support/small_limits.h"
+#include <criterion/criterion.h>
+#include <stdio.h>
+#include <string.h>
+
+#define SECOND UINT64_C(1000000)
+
+static struct server *server;
+static uint64_t wall;
+static struct text journal;
+
+struct client {
+  struct server_client *own;
+  struct server_receiver receiver;
+  bool answered, ok;
+  char text[2048]; /* the output or the error of a line */
+  struct remote_function function;
+  union remote_value values[REMOTE_ARGUMENTS_MAX];
+  struct remote_outcome outcome;
+};
+
+static struct client clients[6], *const a = &clients[0], *const b = &clients[1],
+                                        *const c = &clients[2];
+
+static uint64_t wall_time(void *context) {
+  (void)context;
+  return wall;
+}
+
+static bool keep(void *context, const struct journal_line *line) {
+  (void)context;
+  text_format(&journal, "%s\n", line->json);
+  return true;
+}
+
+static uint32_t to_server(void *context, const void *handle) {
+  (void)context;
+  return remote_handle_number(handle);
+}
+
+static void *from_server(void *context, uint32_t number) {
+  (void)context;
+  return remote_handle_of(number);
+}
+
+static const struct caller_handles same_handles = {NULL, to_server, from_server, NULL};
+
+static void on_answer(void *context, const struct remote_answer *answer) {
+  struct client *client = context;
+  client->answered = true;
+  client->ok = answer->line.ok;
+  client->outcome.status = answer->status;
+  snprintf(client->text, sizeof client->text, "%s",
+           client->ok ? text_get(&answer->line.output) : answer->line.error);
+}
+
+static void on_call_answer(void *context, const struct text *frame) {
+  struct client *client = context;
+  struct frame_reader reader =
+      frame_reader_of(frame->bytes + FRAME_HEADER_SIZE, frame->used - FRAME_HEADER_SIZE);
+  client->answered = true;
+  client->outcome = remote_outcome_get(&reader);
+  caller_get_outputs(&reader, &client->function, client->values, &same_handles);
+  cr_assert(frame_is_consumed(&reader));
+}
+
+static void begin(const char *scenario, const char *clock) {
+  struct server_options options = {
+      .scenario = scenario, .limits = &small_limits, .wall_time = wall_time, .journal = keep};
+  struct remote_answer answer;
+  cr_assert(server_clock_parse(clock, &options.clock));
+  server = server_open(&options, &answer);
+  cr_assert_not_null(server, "%s", answer.line.error);
+  remote_answer_free(&answer);
+  for (uint8_t i = 0; i < 6; i++)
+    clients[i] =
+        (struct client){.own = server_client_open(server, (uint8_t[REMOTE_CLIENT_ID_SIZE]){i}),
+                        .receiver = {&clients[i], on_answer, on_call_answer, NULL}};
+}
+
+/* Every test ends with a replay of its journal, which must give the same digest. */
+static void end(void) {
+  server_finish(server);
+  cr_assert_null(server_failure(server), "%s", server_failure(server));
+  uint64_t digest = world_digest(server_world(server));
+  for (size_t i = 0; i < 6; i++)
+    server_client_close(server, clients[i].own);
+  server_close(server);
+#ifdef WSFCSIM_JANSSON
+  struct journal_replay replay = {.limits = &small_limits};
+  for (const char *at = journal.bytes; *at != '\0'; at += strcspn(at, "\n") + 1)
+    cr_assert(journal_replay_line(&replay, at, strcspn(at, "\n")), "%s\n%s", replay.error, at);
+  cr_assert_eq(world_digest(server_world(replay.server)), digest, "%s", journal.bytes);
+  journal_replay_free(&replay);
+#endif
+  (void)digest;
+  text_free(&journal);
+}
+
+static void send_line(struct client *client, const char *text) {
+  client->answered = false;
+  server_request(server, client->own, REQUEST_LINE, 0, text, &client->receiver);
+}
+
+static void pass(uint64_t duration) {
+  wall += duration;
+  (void)server_run(server);
+}
+
+static const char *line(struct client *client, const char *text) {
+  send_line(client, text);
+  for (int i = 0; i < 100 && !client->answered; i++)
+    pass(i == 0 ? 0 : 50000);
+  cr_assert(client->answered, "%s", text);
+  return client->text;
+}
+
+static uint64_t call_with(struct client *client, enum remote_function_id id,
+                          const union remote_value *values, size_t size) {
+  struct text request = {0};
+  client->answered = false;
+  client->function = remote_function(id);
+  memcpy(client->values, values, size);
+  frame_put_u32(&request, 0);
+  frame_put_u32(&request, id);
+  cr_assert(caller_put_arguments(&request, &client->function, client->values, &same_handles));
+  frame_put_u64(&request, client->outcome.lease);
+  struct frame_reader reader = frame_reader_of(request.bytes, request.used);
+  cr_assert(server_call(server, client->own, &reader, &client->receiver));
+  text_free(&request);
+  return client->outcome.result;
+}
+
+#define N(value)                                                                                   \
+  { .wide = (value) }
+#define P(value)                                                                                   \
+  { .pointer = (void *)(value) }
+#define CALL(client, name, ...)                                                                    \
+  call_with(client, REMOTE_##name, (union remote_value[]){__VA_ARGS__},                            \
+            sizeof((union remote_value[]){__VA_ARGS__}))
+
+static uint64_t now(void) {
+  return world_now(server_world(server));
+}
+
+struct watcher {
+  uint64_t cluster, port;
+  DWORD_PTR key;
+  DWORD type, units;
+  WCHAR name[64];
+};
+
+static void open_watcher(struct client *client, struct watcher *watcher) {
+  watcher->cluster = CALL(client, OpenCluster, P(NULL));
+  watcher->port = CALL(client, CreateClusterNotifyPort, P(INVALID_HANDLE_VALUE),
+                       N(watcher->cluster), N(CLUSTER_CHANGE_GROUP_STATE), N(1));
+}
+
+static void watch(struct client *client, struct watcher *watcher, DWORD milliseconds) {
+  watcher->units = 64;
+  (void)CALL(client, GetClusterNotify, N(watcher->port), P(&watcher->key), P(&watcher->type),
+             P(watcher->name), P(&watcher->units), N(milliseconds));
+}
+
+Test(server, a_watcher_reads_pending_for_every_vm_of_a_drain) {
+  struct text scenario = {0};
+  struct watcher watcher;
+  uint32_t seen = 0;
+  text_add(&scenario, "host A memory=256GiB\nhost B memory=256GiB\nnetwork LAN "
+                      "bandwidth=1Gbit\nNew-Cluster -Name LAB -Node A,B\n");
+  for (int i = 0; i < 20; i++)
+    text_format(&scenario, "vm V%c on A memory=2GiB\nAdd-ClusterVirtualMachineRole -VMName V%c\n",
+                'A' + i, 'A' + i);
+  begin(scenario.bytes, "slept");
+  open_watcher(b, &watcher);
+  watch(b, &watcher, 1000);
+  send_line(a, "Suspend-ClusterNode A -Drain -Wait");
+  while (!a->answered) {
+    pass(0); /* all of it happens without any wall time */
+    cr_assert(a->answered || b->answered);
+    if (b->answered && b->outcome.result == 0 && watcher.name[0] == 'V') {
+      uint64_t group = CALL(b, OpenClusterGroup, N(watcher.cluster), P(watcher.name));
+      if (CALL(b, GetClusterGroupState, N(group), P(NULL), P(NULL)) == ClusterGroupPending)
+        seen |= 1U << (watcher.name[1] - 'A');
+    }
+    if (b->answered)
+      watch(b, &watcher, 1000);
+  }
+  cr_expect_eq(seen, (1U << 20) - 1, "%x", seen);
+  cr_expect_gt(now(), 300 * SECOND);
+  text_free(&scenario);
+  end();
+}
+
+Test(server, a_watcher_never_moves_time_and_holds_it_for_50_ms_at_most) {
+  struct watcher watcher;
+  begin(DEFAULT_CLUSTER_SCENARIO, "virtual");
+  open_watcher(b, &watcher);
+  (void)line(a, "Move-ClusterVirtualMachineRole SQL01 -Node NODE2 -Wait 0");
+  do
+    watch(b, &watcher, 1000);
+  while (b->answered);
+  pass(SECOND - 1);
+  cr_assert_not(b->answered);
+  pass(1);
+  cr_assert(b->answered && b->outcome.result == WAIT_TIMEOUT);
+  cr_assert_eq(now(), 0);
+  send_line(a, "advance 1h");
+  pass(49999);
+  cr_assert_eq(now(), 0);
+  pass(1);
+  cr_assert(a->answered && now() == 3600 * SECOND);
+  end();
+}
+
+Test(server, each_clock_follows_or_jumps) {
+  static const struct {
+    const char *clock;
+    uint64_t after_a_second, during_a_wait;
+  } rows[] = {{"slept", 1, 101}, {"virtual", 0, 100}, {"real", 1, 1}, {"20x", 20, 20}};
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+    begin(DEFAULT_CLUSTER_SCENARIO, rows[i].clock);
+    pass(SECOND);
+    cr_expect_eq(now(), rows[i].after_a_second * SECOND, "%s", rows[i].clock);
+    send_line(a, "advance 100s");
+    pass(0);
+    cr_expect_eq(now(), rows[i].during_a_wait * SECOND, "%s", rows[i].clock);
+    cr_expect(strstr(line(b, "Get-ClusterNode"), "NODE2") != NULL);
+    pass(100 * SECOND);
+    cr_expect(a->answered && a->ok);
+    end();
+  }
+}
+
+Test(server, await_in_an_idle_cluster_waits_for_another_client) {
+  begin(DEFAULT_CLUSTER_SCENARIO, "slept");
+  send_line(a, "await group SQL01 OwnerNode NODE2 within 10min");
+  pass(SECOND);
+  cr_assert(!a->answered && now() == SECOND);
+  (void)line(b, "Move-ClusterVirtualMachineRole SQL01 -Node NODE2 -Wait 0");
+  pass(0);
+  cr_assert(a->answered && a->ok);
+  cr_assert_str_empty(a->text);
+  end();
+}
+
+Test(server, a_program_that_polls_its_own_work_comes_to_an_end) {
+  int calls = 0;
+  begin(DEFAULT_CLUSTER_SCENARIO, "virtual");
+  uint64_t cluster = CALL(a, OpenCluster, P(NULL));
+  uint64_t group = CALL(a, OpenClusterGroup, N(cluster), P(u"SQL01"));
+  cr_assert_eq(CALL(a, OfflineClusterGroup, N(group)), WIN32_IO_PENDING);
+  uint64_t before = now();
+  (void)CALL(b, OpenCluster, P(NULL));
+  cr_assert_eq(now(), before);
+  while (CALL(a, GetClusterGroupState, N(group), P(NULL), P(NULL)) == ClusterGroupPending)
+    cr_assert_lt(++calls, 100000);
+  end();
+}
+
+Test(server, handles_and_their_limits_belong_to_a_client) {
+  begin(DEFAULT_CLUSTER_SCENARIO, "virtual");
+  uint64_t cluster = CALL(a, OpenCluster, P(NULL));
+  uint64_t node = CALL(a, OpenClusterNode, N(cluster), P(u"NODE1"));
+  cr_expect_eq(CALL(b, PauseClusterNode, N(node)), WIN32_INVALID_HANDLE);
+  cr_expect_eq(CALL(b, CloseClusterNode, N(node)), 0);
+  cr_expect_eq(CALL(a, GetClusterNodeState, N(node)), ClusterNodeUp);
+  for (struct client *client = a; client <= b; client++) {
+    int keys = 0;
+    cluster = CALL(client, OpenCluster, P(NULL));
+    while (CALL(client, GetClusterKey, N(cluster), N(GENERIC_ALL)) != 0)
+      keys++;
+    cr_expect_eq(keys, 512);
+  }
+  end();
+}
+
+Test(server, a_line_that_fails_or_is_abandoned_takes_back_nothing_of_others) {
+  begin(DEFAULT_CLUSTER_SCENARIO, "real");
+  send_line(a, "Move-ClusterVirtualMachineRole SQL01 -Node NODE2");
+  (void)line(b, "Add-ClusterGroup Kept");
+  uint64_t digest = world_digest(server_world(server));
+  (void)line(c, "host NODE3 memory=1GiB processors=many");
+  cr_assert(!c->ok && digest == world_digest(server_world(server)));
+  server_abandon(server, &a->receiver);
+  pass(60 * SECOND);
+  cr_assert_not(a->answered);
+  cr_expect(strstr(line(b, "Get-ClusterGroup"), "Kept") != NULL);
+  cr_expect(strstr(line(b, "Get-ClusterGroup SQL01"), "NODE2") != NULL);
+  end();
+}
+
+Test(server, restore_acts_for_all_and_undo_only_on_ones_own_change) {
+  struct watcher watcher;
+  begin(DEFAULT_CLUSTER_SCENARIO, "virtual");
+  uint64_t first = world_digest(server_world(server));
+  (void)line(a, "Move-ClusterVirtualMachineRole SQL01 -Node NODE2");
+  uint64_t moved = world_digest(server_world(server));
+  (void)line(a, "snapshot moved");
+  (void)line(b, "Add-ClusterGroup G");
+  cr_expect(strstr(line(a, "undo"), "another client") != NULL);
+  cr_expect_str_empty(line(b, "undo"));
+  cr_expect_eq(world_digest(server_world(server)), moved);
+  cr_expect_str_empty(line(a, "undo"));
+  cr_expect_eq(world_digest(server_world(server)), first);
+  open_watcher(b, &watcher);
+  watch(b, &watcher, INFINITE);
+  send_line(c, "await node NODE1 State Down within 1h");
+  (void)line(a, "restore moved");
+  cr_expect_eq(world_digest(server_world(server)), moved);
+  cr_expect(b->answered && b->outcome.status == WIN32_RPC_S_SERVER_UNAVAILABLE);
+  cr_expect(c->answered && c->outcome.status == WIN32_RPC_S_SERVER_UNAVAILABLE);
+  cr_expect_eq(CALL(b, OpenClusterGroup, N(watcher.cluster), P(u"SQL01")), 0);
+  (void)line(a, "reset");
+  cr_expect_eq(world_digest(server_world(server)), first);
+  end();
+}
+
+Test(server, clients_on_two_sides_see_their_own_also_after_a_wait) {
+  begin(DEFAULT_CLUSTER_SCENARIO
+        "host NODE3 memory=64GiB\nAdd-ClusterNode NODE3\nadvance 1min\nfault partition NODE1,NODE2 "
+        "NODE3\nadvance 10min\nStart-ClusterNode NODE3 -ForceQuorum -Wait 60\nadvance 10min\n",
+        "real");
+  uint64_t forced = CALL(c, OpenCluster, P(u"NODE3"));
+  uint64_t node = CALL(c, OpenClusterNode, N(forced), P(u"NODE1"));
+  (void)line(a, "Add-ClusterGroup Forced -Cluster NODE3");
+  (void)line(
+      a,
+      "Add-ClusterResource Service -Group Forced -ResourceType 'Generic Service' -Cluster NODE3");
+  cr_assert(a->ok, "%s", a->text);
+  send_line(a, "Start-ClusterGroup Forced -Cluster NODE3");
+  send_line(b, "Move-ClusterVirtualMachineRole SQL01 -Node NODE2 -Cluster NODE1");
+  cr_assert(!a->answered && !b->answered, "%s%s", a->text, b->text);
+  for (int i = 0; i < 600; i++) {
+    cr_assert_eq(CALL(c, GetClusterNodeState, N(node)), ClusterNodeDown);
+    pass(SECOND / 10);
+  }
+  cr_expect(strstr(a->text, "NODE3     Online") != NULL, "%s", a->text);
+  cr_expect(strstr(b->text, "NODE2     Online") != NULL, "%s", b->text);
+  cr_expect(strstr(line(b, "Get-ClusterGroup -Cluster NODE1"), "Forced") == NULL);
+  end();
+}
+
+static void act_at_random(struct client *client, uint64_t draw) {
+  static const char *const lines[] = {"Move-ClusterVirtualMachineRole SQL01 -Node NODE2",
+                                      "Move-ClusterVirtualMachineRole SQL01 -Node NODE1",
+                                      "Suspend-ClusterNode NODE1 -Drain -Wait",
+                                      "Resume-ClusterNode NODE1 -Failback Immediate",
+                                      "advance 3s",
+                                      "Get-ClusterGroup | Stop-ClusterGroup",
+                                      "Get-ClusterGroup | Start-ClusterGroup",
+                                      "fault host NODE2 crash",
+                                      "fault host NODE2 return",
+                                      "reboot NODE1 for=20s",
+                                      "await group SQL01 OwnerNode NODE2 within 1min",
+                                      "await quiet within 1min",
+                                      "Add-ClusterGroup G",
+                                      "Remove-ClusterGroup G -Force -RemoveResources",
+                                      "Remove-ClusterGroup SQL01 -Force -RemoveResources",
+                                      "Remove-VM SQL01 -Force",
+                                      "Add-ClusterVirtualMachineRole -VMName SQL01",
+                                      "Move-VM SQL01 NODE2",
+                                      "Stop-VM SQL01",
+                                      "Start-VM SQL01",
+                                      "Remove-ClusterNode NODE3 -Force",
+                                      "Add-ClusterNode NODE3",
+                                      "await node NODE3 State Down within 1min",
+                                      "Start-ClusterNode NODE2 -ForceQuorum",
+                                      "fault link NODE1 NODE2",
+                                      "fault none",
+                                      "Stop-Cluster",
+                                      "Start-Cluster",
+                                      "undo",
+                                      "undo",
+                                      "snapshot s",
+                                      "restore s",
+                                      "Get-VM"};
+  const size_t count = sizeof lines / sizeof lines[0];
+  if (client->receiver.wait != NULL) {
+    if (draw % 4 == 0)
+      server_abandon(server, &client->receiver);
+  } else if (draw % (count + 4) < count) {
+    send_line(client, lines[draw % (count + 4)]);
+  } else {
+    client->outcome.lease = 0;
+    uint64_t cluster = CALL(client, OpenCluster, P(draw & 64 ? u"NODE2" : NULL));
+    uint64_t group = CALL(client, OpenClusterGroup, N(cluster), P(u"SQL01"));
+    (void)CALL(client, MoveClusterGroup, N(group), P(NULL));
+  }
+}
+
+Test(server, races_of_six_clients_are_reproduced_from_the_journal) {
+  static const char *const clocks[] = {"slept", "virtual", "20x"};
+  for (uint64_t seed = 1; seed <= 24; seed++) {
+    uint64_t state = seed;
+    begin(DEFAULT_CLUSTER_SCENARIO "host NODE3 memory=64GiB\nAdd-ClusterNode NODE3\n",
+          clocks[seed % 3]);
+    for (int i = 0; i < 60; i++) {
+      state = state * UINT64_C(6364136223846793005) + UINT64_C(1442695040888963407);
+      act_at_random(&clients[(state >> 56) % 6], state >> 20);
+      if ((state >> 52) % 2 == 0)
+        pass((state >> 33) % 70000);
+    }
+    end();
+  }
+}

@@ -1,0 +1,71 @@
+#include "tools/command/run/connected_run.h"
+#include "sim/remote/remote_connection.h"
+#include "sim/remote/remote_lines.h"
+#include "sim/scenario/commands/scenario_command.h"
+#include "tools/command/subcommands.h"
+#include <inttypes.h>
+
+struct connected {
+  struct text opening; /* the settings that the new cluster is created with */
+  bool created;
+};
+
+int connected_run_check(const struct scenario_options *options, bool shows_or_uses_win32) {
+  struct remote_answer answer;
+  if (shows_or_uses_win32 || options->database != NULL || options->speed_percent != 0)
+    return complain(
+        "run: --connect cannot be combined with --show, --db, --pace or --backend win32");
+  if (!remote_is_named())
+    return complain("run: --connect requires WSFCSIM_SERVER, which 'wsfcsim serve' sets");
+  remote_request(REQUEST_LINE, 0, "", &answer);
+  int result = answer.line.ok ? EXIT_AS_EXPECTED : complain("run: %s", answer.line.error);
+  remote_answer_free(&answer);
+  return result;
+}
+
+static bool ask(struct scenario *scenario, enum remote_request kind, const char *text) {
+  struct remote_answer answer;
+  remote_request(kind, REQUEST_SCRIPT, text, &answer);
+  text_add(&scenario->output, text_get(&answer.line.output));
+  scenario->started_at = answer.time;
+  bool ok = answer.line.ok || scenario_bad(scenario, answer.line.column, "%s", answer.line.error);
+  remote_answer_free(&answer);
+  return ok;
+}
+
+/* The level and the seed must be known before there is a cluster, so they are checked here. */
+static bool execute(void *context, struct scenario *scenario, const char *line) {
+  struct connected *run = context;
+  struct words words;
+  bool is_seed = words_begin(line, "seed", &words);
+  if (!run->created &&
+      (is_seed || words_begin(line, "level", &words) || words_begin(line, "language", &words))) {
+    if (!is_seed || !scenario->options->seed_given)
+      text_format(&run->opening, "%s\n", line);
+    return scenario_execute(scenario, line);
+  }
+  if (run->opening.failed)
+    return scenario_bad(scenario, 0, "out of memory");
+  if (!run->created && !ask(scenario, REQUEST_LOAD, text_get(&run->opening)))
+    return false;
+  run->created = true;
+  return ask(scenario, REQUEST_LINE, line);
+}
+
+struct scenario_result connected_run(const char *path, const struct scenario_file *file,
+                                     const struct scenario_options *options) {
+  struct connected run = {.created = false};
+  struct scenario_options remote = *options;
+  struct remote_answer answer = {0};
+  remote.execute = execute;
+  remote.context = &run;
+  text_format(&run.opening, "seed %" PRIu64 "\n", options->seed_given ? options->seed : 1);
+  struct scenario_result result = scenario_run(path, file, &remote);
+  if (run.created)
+    remote_request(REQUEST_LINE, REQUEST_DIGEST, "", &answer);
+  result.digest = answer.digest;
+  result.now = answer.time;
+  remote_answer_free(&answer);
+  text_free(&run.opening);
+  return result;
+}

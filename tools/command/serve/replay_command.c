@@ -1,0 +1,88 @@
+/* wsfcsim replay: runs the journal of a server again. */
+#include "sim/requests/world.h"
+#include "sim/server/journal_replay.h"
+#include "tools/command/common/options.h"
+#include "tools/command/subcommands.h"
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+/* An entry holds at most one request, whose bytes are written twice, in hexadecimal. */
+enum { ENTRY_SIZE_MAX = 6 * FRAME_REQUEST_MAX };
+
+static const struct command_option option_table[] = {
+    {"--db", OPTION_NONEMPTY_TEXT("FILE", struct journal_replay, database), .expected = "a file",
+     .help = "A copy of the database that the server continued, taken before it started. It is "
+             "only read."},
+    {0}};
+
+/* Returns false if the line has no end. */
+static bool read_line(FILE *file, struct text *line) {
+  int c = 0;
+  text_clear(line);
+  while (line->used < ENTRY_SIZE_MAX && !line->failed && (c = getc(file)) != EOF && c != '\n')
+    text_add_n(line, &(char){(char)c}, 1);
+  return c == '\n';
+}
+
+static int replay_lines(struct journal_replay *replay, const char *path, FILE *file) {
+  struct text line = {0};
+  int result = EXIT_AS_EXPECTED;
+  bool is_whole = true;
+  for (size_t number = 1; is_whole && result == EXIT_AS_EXPECTED; number++) {
+    is_whole = read_line(file, &line);
+    if (ferror(file) || line.failed)
+      result = complain("%s: %s", path, line.failed ? "out of memory" : strerror(errno));
+    else if (number > 1 && feof(file) && (line.used == 0 || line.bytes[line.used - 1] != '}'))
+      break; /* a server that is killed may leave half a line */
+    else if (!journal_replay_line(replay, text_get(&line), line.used))
+      result = complain("%s:%zu: %s", path, number, replay->error);
+  }
+  text_free(&line);
+  return result;
+}
+
+static int report(const struct journal_replay *replay, const char *path) {
+  uint64_t digest = world_digest(server_world(replay->server));
+  if (!replay->ended)
+    (void)complain(
+        "%s: the server did not end the journal; this is the digest after its last entry", path);
+  printf("%016" PRIx64 "\n", digest);
+  if (!replay->ended || digest == replay->recorded_digest)
+    return EXIT_AS_EXPECTED;
+  (void)complain("%s: the server ended with the digest %016" PRIx64, path, replay->recorded_digest);
+  return EXIT_DIFFERENCE;
+}
+
+static int replay_command(const struct command_line *line) {
+  struct journal_replay replay = {0};
+  int result = command_line_store(line, &replay);
+  if (result != EXIT_AS_EXPECTED)
+    return result;
+  if (line->operand_count != 1)
+    return complain("replay: expected one journal of 'wsfcsim serve --journal FILE'");
+  FILE *file = fopen(line->operands[0], "rb");
+  if (file == NULL)
+    return complain("%s: %s", line->operands[0], strerror(errno));
+  result = replay_lines(&replay, line->operands[0], file);
+  if (result == EXIT_AS_EXPECTED)
+    result = report(&replay, line->operands[0]);
+  journal_replay_free(&replay);
+  (void)fclose(file);
+  return result;
+}
+
+const struct subcommand replay_subcommand = {
+    .name = "replay",
+    .summary = "Run the journal of a server again",
+    .usages = {"FILE [OPTIONS]"},
+    .description = "Repeats every change in a journal of 'wsfcsim serve', at the same simulated "
+                   "times, and prints the digest of the cluster at the end. The exit code is 1 if "
+                   "the server ended with another digest.",
+    .groups = {{"Options", option_table, 0}},
+    .examples = {{"replay test.journal", "Prints the digest that the server ended with."},
+                 {"replay test.journal --db before.db",
+                  "Replays a server that continued a database."}},
+    .operands = OPERANDS_FILES,
+    .run = replay_command};

@@ -1,0 +1,263 @@
+/* wsfcsim serve: one cluster for many programs. */
+#include "sim/remote/remote_lines.h"
+#include "sim/requests/world.h"
+#include "sim/scenario/default_cluster.h"
+#include "sim/server/journal_entry.h"
+#include "tools/command/common/options.h"
+#include "tools/command/serve/listeners.h"
+#include "tools/command/serve/ready_file.h"
+#include "tools/command/serve/serve_address.h"
+#include "tools/command/serve/serve_loop.h"
+#include "tools/command/subcommands.h"
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct serve {
+  const char *file, *database, *journal_path, *ready, *socket;
+  struct server_clock clock;
+  struct sockaddr_storage listen; /* its family is 0 without the option */
+  uint64_t random[3];             /* the token, and the first lease */
+  char token[33];
+  FILE *journal;
+  struct text first_entry; /* until the journal is opened */
+  struct listeners listeners;
+  struct text variables;
+};
+
+static const struct output_kind journal_output = {.name = "a journal of wsfcsim",
+                                                  .prefix = JOURNAL_PREFIX};
+
+/* --- options --- */
+
+static bool read_clock(const struct command_option *option, const char *text, void *field) {
+  (void)option;
+  return server_clock_parse(text, field);
+}
+
+static bool read_address(const struct command_option *option, const char *text, void *field) {
+  (void)option;
+  return serve_address_parse(text, field);
+}
+
+static const struct command_option option_table[] = {
+    {"--db", OPTION_TEXT("FILE", struct serve, database), .expected = "a file",
+     .help = "Keeps the cluster in this database. An existing one is continued."},
+    {"--clock", "slept|virtual|real|20x", read_clock,
+     OPTION_FIELD(struct serve, clock, struct server_clock), .expected = SERVER_CLOCK_NAMES,
+     .help = "slept (the default) follows the wall clock, and jumps while a client waits for its "
+             "own work. virtual only jumps. real and 20x never jump."},
+    {"--journal", OPTION_NONEMPTY_TEXT("FILE", struct serve, journal_path), .expected = "a file",
+     .help = "Writes every change to this file, for 'wsfcsim replay'."},
+    {"--ready", OPTION_NONEMPTY_TEXT("FILE", struct serve, ready), .expected = "a file",
+     .help = "Writes the server's variables to this file as 'export' lines when it is ready."},
+    {0}};
+
+static const struct command_option connection_option_table[] = {
+    {"--socket", OPTION_NONEMPTY_TEXT("FILE", struct serve, socket), .expected = "a path",
+     .help = "The path of the local socket (default: in a new temporary folder)."},
+    {"--listen", "ADDRESS:PORT", read_address,
+     OPTION_FIELD(struct serve, listen, struct sockaddr_storage),
+     .expected = "an IP address and a port, such as 127.0.0.1:0",
+     .help = "Also takes clients over TCP, with a token. Port 0 means any free port."},
+    {0}};
+
+static int take_options(const struct command_line *line, struct serve *serve) {
+  char error[OUTPUT_ERROR_SIZE];
+  int result = command_line_store(line, serve);
+  if (result != EXIT_AS_EXPECTED)
+    return result;
+  if (line->before_separator > 1)
+    return complain("serve: '%s': expected at most one scenario; put -- before a command",
+                    line->operands[1]);
+  serve->file = line->before_separator == 1 ? line->operands[0] : NULL;
+#ifdef _WIN32
+  if (serve->socket != NULL)
+    return complain("serve: --socket is not available on Windows; use --listen 127.0.0.1:0");
+  if (serve->listen.ss_family == 0)
+    (void)serve_address_parse("127.0.0.1:0", &serve->listen);
+#endif
+  if (uv_random(NULL, NULL, serve->random, sizeof serve->random, 0, NULL) != 0)
+    return complain("serve: the system gives no random numbers for a token");
+  snprintf(serve->token, sizeof serve->token, "%016" PRIx64 "%016" PRIx64, serve->random[0],
+           serve->random[1]);
+  result = option_check_database("serve", serve->database);
+  if (result == EXIT_AS_EXPECTED && serve->ready != NULL && !ready_file_check(serve->ready, error))
+    return complain("serve: --ready: %s", error);
+  if (result == EXIT_AS_EXPECTED && serve->journal_path != NULL &&
+      !output_check(serve->journal_path, &journal_output, NULL, error))
+    return complain("serve: --journal: %s", error);
+  return result;
+}
+
+/* --- the cluster and its journal --- */
+
+static uint64_t wall_time(void *context) {
+  (void)context;
+  return uv_hrtime() / 1000;
+}
+
+static bool write_entry(FILE *journal, const char *json) {
+  return fprintf(journal, "%s\n", json) >= 0 && fflush(journal) == 0;
+}
+
+static bool keep_entry(void *context, const struct journal_line *line) {
+  struct serve *serve = context;
+  if (line->number == 0 && serve->journal_path != NULL)
+    text_add(&serve->first_entry, line->json);
+  return !serve->first_entry.failed &&
+         (serve->journal == NULL || write_entry(serve->journal, line->json));
+}
+
+/* An earlier journal is replaced only once this server is sure to run. */
+static int open_journal(struct serve *serve) {
+  struct output_target target;
+  char error[OUTPUT_ERROR_SIZE];
+  if (serve->journal_path == NULL)
+    return EXIT_AS_EXPECTED;
+  if (!output_check(serve->journal_path, &journal_output, &target, error))
+    return complain("serve: --journal: %s", error);
+  serve->journal = target.stream != NULL ? target.stream : fopen(serve->journal_path, "wb");
+  if (serve->journal == NULL || !write_entry(serve->journal, text_get(&serve->first_entry)))
+    return complain("serve: --journal: %s cannot be written: %s", serve->journal_path,
+                    strerror(errno));
+  return EXIT_AS_EXPECTED;
+}
+
+static struct server *open_server(struct serve *serve) {
+  struct scenario_file file = {0};
+  struct text text = {0};
+  struct remote_answer answer = {0};
+  struct server *server = NULL;
+  if (serve->file != NULL && serve->database != NULL && world_is_saved_in(serve->database))
+    (void)complain("serve: %s contains a cluster, which is continued; %s is not run",
+                   serve->database, serve->file);
+  if (serve->file == NULL ||
+      scenario_file_read(serve->file, &file, answer.line.error, sizeof answer.line.error)) {
+    remote_scenario_text(&file, &text);
+    const struct server_options options = {
+        .scenario = serve->file == NULL ? DEFAULT_CLUSTER_SCENARIO
+                    : text.failed       ? ""
+                                        : text_get(&text),
+        .database = serve->database,
+        .clock = serve->clock,
+        .first_lease = serve->random[2],
+        .context = serve,
+        .wall_time = wall_time,
+        .journal = serve->journal_path != NULL ? keep_entry : NULL};
+    server = server_open(&options, &answer);
+    remote_locate_error(serve->file, &file, &answer);
+  }
+  for (const char *warning = text_get(&answer.line.output); *warning != '\0';
+       warning += strcspn(warning, "\n") + 1)
+    (void)complain("serve: warning: %.*s", (int)strcspn(warning, "\n"), warning);
+  if (server == NULL)
+    (void)complain("%s", answer.line.error);
+  remote_answer_free(&answer);
+  text_free(&text);
+  scenario_file_free(&file);
+  return server;
+}
+
+/* --- listening --- */
+
+static void export_variable(struct serve *serve, const char *name, const char *value) {
+  ready_file_add(&serve->variables, name, value);
+  serve->variables.failed = serve->variables.failed || uv_os_setenv(name, value) != 0;
+}
+
+static void warn_unless_loopback(const char *option, const struct sockaddr_storage *address) {
+  if (!serve_address_is_loopback(address))
+    (void)complain("serve: warning: %s: the address is not loopback, and neither the token nor the "
+                   "data is encrypted",
+                   option);
+}
+
+static int open_listeners(struct serve *serve) {
+  char error[LISTENER_ERROR_SIZE], name[SERVE_ADDRESS_SIZE] = "";
+  struct listeners *listeners = &serve->listeners;
+#ifndef _WIN32
+  if (!listeners_open_local(listeners, serve->socket, error))
+    return complain("serve: %s", error);
+#endif
+  if (serve->listen.ss_family != 0) {
+    warn_unless_loopback("--listen", &serve->listen);
+    if (!listeners_open_tcp(listeners, &serve->listen, error))
+      return complain("serve: %s", error);
+    serve_address_name(&serve->listen, name);
+  }
+  export_variable(serve, "WSFCSIM_SERVER", listeners->has_local ? listeners->path : name);
+  if (listeners->has_tcp)
+    export_variable(serve, "WSFCSIM_TCP", name);
+  if (listeners->has_tcp)
+    export_variable(serve, "WSFCSIM_TOKEN", serve->token);
+  return EXIT_AS_EXPECTED;
+}
+
+/* Without a command or a ready file, nobody else could learn the variables. */
+static int announce(const struct serve *serve, bool has_command) {
+  char error[OUTPUT_ERROR_SIZE];
+  if (serve->variables.failed)
+    return complain("serve: out of memory");
+  if (serve->ready != NULL && !ready_file_write(serve->ready, &serve->variables, error))
+    return complain("serve: --ready: %s", error);
+  if (serve->ready == NULL && !has_command)
+    fprintf(stderr, "wsfcsim: the server runs until Ctrl-C. Programs use it after:\n%s",
+            text_get(&serve->variables));
+  return EXIT_AS_EXPECTED;
+}
+
+static int run_server(struct serve *serve, struct server *server, const char **command) {
+  struct serve_loop serving = {.loop = uv_default_loop(), .server = server, .command = command};
+  size_t files = serve_open_files_limit();
+  serve->listeners = (struct listeners){
+      .loop = serving.loop, .server = server, .token = serve->token, .connection_limit = files / 2};
+  serve_loop_begin(&serving);
+  int result = open_listeners(serve);
+  if (result == EXIT_AS_EXPECTED)
+    result = open_journal(serve);
+  if (result == EXIT_AS_EXPECTED)
+    result = announce(serve, command[0] != NULL);
+  if (result == EXIT_AS_EXPECTED) {
+    result = serve_loop_run(&serving);
+    if (serve->ready != NULL)
+      ready_file_remove(serve->ready);
+  }
+  server_finish(server);
+  if (server_failure(server) != NULL)
+    result = complain("serve: %s; the server stops", server_failure(server));
+  listeners_close(&serve->listeners);
+  serve_loop_end(&serving);
+  return result;
+}
+
+static int serve_command(const struct command_line *line) {
+  struct serve serve = {0};
+  (void)server_clock_parse("slept", &serve.clock);
+  int result = take_options(line, &serve);
+  struct server *server = result == EXIT_AS_EXPECTED ? open_server(&serve) : NULL;
+  result = server != NULL ? run_server(&serve, server, line->operands + line->before_separator)
+                          : EXIT_UNUSABLE;
+  server_close(server);
+  if (serve.journal != NULL && serve.journal != stdout && serve.journal != stderr)
+    (void)fclose(serve.journal); /* every entry was flushed */
+  text_free(&serve.first_entry);
+  text_free(&serve.variables);
+  return result;
+}
+
+const struct subcommand serve_subcommand = {
+    .name = "serve",
+    .summary = "Run one cluster for many programs",
+    .usages = {"[FILE] [OPTIONS] [-- COMMAND...]"},
+    .description = "Runs the cluster that the scenario FILE builds, or the default cluster. "
+                   "ClusAPI programs, PowerShell, 'shell' and 'capture' use it when WSFCSIM_SERVER "
+                   "is set. The server runs COMMAND with that variable and ends with its exit "
+                   "code. Without a command it runs until a signal arrives.",
+    .groups = {{"Options", option_table, 0}, {"Connections", connection_option_table, 0}},
+    .examples = {{"serve -- ./run-tests.sh", "Runs a test whose programs share one cluster."},
+                 {"serve studies/sixteen-hosts.scn --db lab.db --ready lab.env",
+                  "Serves a stored cluster to every shell that reads lab.env."}},
+    .operands = OPERANDS_FILES,
+    .run = serve_command};

@@ -1,0 +1,105 @@
+#include "tools/command/serve/serve_loop.h"
+#include "tools/command/subcommands.h"
+#include <signal.h>
+#ifndef _WIN32
+#include <sys/resource.h>
+#endif
+
+/* macOS allows no more than 10,240. */
+enum { OPEN_FILES_WANTED = 10240 };
+
+/* As a shell reports them. */
+enum { EXIT_NOT_EXECUTABLE = 126, EXIT_NOT_FOUND = 127, EXIT_SIGNAL = 128 };
+
+size_t serve_open_files_limit(void) {
+#ifndef _WIN32
+  struct rlimit limit;
+  if (getrlimit(RLIMIT_NOFILE, &limit) == 0 && limit.rlim_cur < OPEN_FILES_WANTED) {
+    rlim_t before = limit.rlim_cur;
+    limit.rlim_cur = limit.rlim_max < OPEN_FILES_WANTED ? limit.rlim_max : OPEN_FILES_WANTED;
+    return (size_t)(setrlimit(RLIMIT_NOFILE, &limit) == 0 ? limit.rlim_cur : before);
+  }
+#endif
+  return OPEN_FILES_WANTED;
+}
+
+/* The command keeps its cluster until it has ended.  Ctrl-C at a terminal reaches it anyway, and an
+ * interactive command would get it twice. */
+static void on_signal(uv_signal_t *handle, int number) {
+  struct serve_loop *serving = handle->data;
+  if (!serving->child_runs)
+    serving->over = true;
+  else if (number != SIGINT || uv_guess_handle(0) != UV_TTY)
+    (void)uv_process_kill(&serving->child, number);
+}
+
+static void on_exit_of_child(uv_process_t *child, int64_t status, int number) {
+  struct serve_loop *serving = child->data;
+  serving->exit_code = number != 0 ? EXIT_SIGNAL + number : (int)status;
+  serving->child_runs = false;
+  serving->over = true;
+  uv_close((uv_handle_t *)child, NULL);
+}
+
+static void start_child(struct serve_loop *serving) {
+  uv_stdio_container_t streams[3];
+  for (int i = 0; i < 3; i++)
+    streams[i] = (uv_stdio_container_t){.flags = UV_INHERIT_FD, .data.fd = i};
+  const uv_process_options_t options = {.exit_cb = on_exit_of_child,
+                                        .file = serving->command[0],
+                                        .args = (char **)serving->command,
+                                        .stdio_count = 3,
+                                        .stdio = streams};
+  serving->child.data = serving;
+  int result = uv_spawn(serving->loop, &serving->child, &options);
+  serving->child_runs = result == 0;
+  if (result == 0)
+    return;
+  (void)complain("serve: %s cannot be started: %s", serving->command[0], uv_strerror(result));
+  on_exit_of_child(&serving->child, result == UV_ENOENT ? EXIT_NOT_FOUND : EXIT_NOT_EXECUTABLE, 0);
+}
+
+void serve_loop_begin(struct serve_loop *serving) {
+  static const int numbers[] = {SIGINT, SIGTERM, SIGHUP};
+#ifdef SIGPIPE
+  (void)signal(SIGPIPE, SIG_IGN);
+#endif
+  (void)uv_timer_init(serving->loop, &serving->timer);
+  for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
+    (void)uv_signal_init(serving->loop, &serving->signals[i]);
+    serving->signals[i].data = serving;
+    (void)uv_signal_start(&serving->signals[i], on_signal, numbers[i]);
+  }
+}
+
+/* A timer that is already due runs before the loop blocks, so it must end the turn itself. */
+static void on_timer(uv_timer_t *timer) {
+  uv_stop(timer->loop);
+}
+
+int serve_loop_run(struct serve_loop *serving) {
+  if (serving->command[0] != NULL)
+    start_child(serving);
+  while (!serving->over && server_failure(serving->server) == NULL) {
+    uint64_t delay = server_run(serving->server);
+    if (serving->after_run != NULL)
+      serving->after_run(serving->context);
+    if (delay == UINT64_MAX)
+      (void)uv_timer_stop(&serving->timer);
+    else
+      (void)uv_timer_start(&serving->timer, on_timer, (delay + 999) / 1000, 0);
+    (void)uv_run(serving->loop,
+                 server_failure(serving->server) == NULL ? UV_RUN_ONCE : UV_RUN_NOWAIT);
+  }
+  return serving->exit_code;
+}
+
+void serve_loop_end(struct serve_loop *serving) {
+  uv_close((uv_handle_t *)&serving->timer, NULL);
+  while (serving->child_runs) /* after a failure; its calls fail with 1722 */
+    (void)uv_run(serving->loop, UV_RUN_ONCE);
+  for (size_t i = 0; i < sizeof serving->signals / sizeof serving->signals[0]; i++)
+    uv_close((uv_handle_t *)&serving->signals[i], NULL);
+  while (uv_run(serving->loop, UV_RUN_DEFAULT) != 0)
+    continue;
+}

@@ -1,0 +1,33 @@
+#ifndef TOOLS_COMMAND_SERVE_SERVE_LOOP_H
+#define TOOLS_COMMAND_SERVE_SERVE_LOOP_H
+/* Runs a server until its command ends or a signal arrives. */
+#include "sim/server/server.h"
+#include <uv.h>
+
+struct serve_loop {
+  uv_loop_t *loop;
+  struct server *server;
+  const char **command;             /* ends with NULL; may be empty */
+  void (*after_run)(void *context); /* called whenever the server may have news; may be NULL */
+  void *context;
+  /* Zero at first */
+  uv_signal_t signals[3];
+  uv_timer_t timer;
+  uv_process_t child;
+  bool child_runs, over;
+  int exit_code;
+};
+
+/* Catches the signals.  Call it before anybody is told that the server is ready. */
+void serve_loop_begin(struct serve_loop *serving);
+
+/* Returns the exit code. */
+int serve_loop_run(struct serve_loop *serving);
+
+/* Closes the loop's own handles, and waits until all others are closed too. */
+void serve_loop_end(struct serve_loop *serving);
+
+/* Raises the limit on open files, and returns it. */
+size_t serve_open_files_limit(void);
+
+#endif
