@@ -37,8 +37,9 @@ else()
   pkg_check_modules(LIBUV REQUIRED IMPORTED_TARGET libuv)
   pkg_check_modules(LIBEDIT REQUIRED IMPORTED_TARGET libedit)
   # What the program can do without is looked for again when it has been installed.
-  file(GLOB optional_headers CONFIGURE_DEPENDS /usr/include/jansson.h /usr/include/csv.h /usr/include/zip.h /usr/include/expat.h)
+  file(GLOB optional_headers CONFIGURE_DEPENDS /usr/include/jansson.h /usr/include/csv.h /usr/include/zip.h /usr/include/expat.h /usr/include/microhttpd.h)
   pkg_check_modules(JANSSON IMPORTED_TARGET jansson)
+  pkg_check_modules(MICROHTTPD libmicrohttpd>=0.9.71)
   pkg_check_modules(LIBZIP IMPORTED_TARGET libzip)
   pkg_check_modules(EXPAT IMPORTED_TARGET expat)
 endif()
@@ -129,6 +130,19 @@ if(JANSSON_FOUND)
   target_compile_definitions(wsfcsim-server PRIVATE WSFCSIM_JANSSON)
 endif()
 
+wsfcsim_library(http sim/http server)
+get_target_property(http_sources wsfcsim-http SOURCES)
+if(MICROHTTPD_FOUND AND JANSSON_FOUND)
+  list(FILTER http_sources EXCLUDE REGEX "/no_http\\.c$")
+  target_link_libraries(wsfcsim-http PRIVATE PkgConfig::JANSSON PkgConfig::LIBUV)
+  target_include_directories(wsfcsim-http SYSTEM PRIVATE ${MICROHTTPD_INCLUDE_DIRS})
+  target_compile_definitions(wsfcsim-http PRIVATE WSFCSIM_MICROHTTPD_FOLDER="${MICROHTTPD_LIBDIR}") # see http_library.h
+  target_compile_definitions(wsfcsim-http PRIVATE _GNU_SOURCE) # uv.h wants POSIX types
+else()
+  list(FILTER http_sources EXCLUDE REGEX "/http_(library|listener|request)\\.c$")
+endif()
+set_target_properties(wsfcsim-http PROPERTIES SOURCES "${http_sources}")
+
 include(packaging/clusapi_library.cmake)
 include(packaging/moved_headers.cmake)
 
@@ -178,7 +192,7 @@ if(JANSSON_FOUND)
     target_compile_definitions(${reader} PRIVATE WSFCSIM_JANSSON)
   endforeach()
 endif()
-target_link_libraries(wsfcsim PRIVATE wsfcsim-estate wsfcsim-server)
+target_link_libraries(wsfcsim PRIVATE wsfcsim-estate wsfcsim-http)
 
 # The program gets its own model and engine.  The libraries stay plain objects: any compiler links them,
 # and tests replace single ones.

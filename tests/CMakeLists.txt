@@ -166,6 +166,7 @@ endforeach()
 
 # --- headers alone: everything as C11, the public ones as C++17 ---
 file(GLOB_RECURSE headers RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/model/*.h ${PROJECT_SOURCE_DIR}/sim/*.h)
+list(FILTER headers EXCLUDE REGEX "/http_library\\.h$") # it needs an optional library
 list(FILTER headers EXCLUDE REGEX "^sim/win32/") # theirs is a shorter wchar_t
 foreach(header IN LISTS headers)
   string(REGEX REPLACE "[/.]" "_" name ${header})

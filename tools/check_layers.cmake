@@ -66,11 +66,12 @@ set(rows
   "sim/whatif@${model},sim/engine,sim/requests,sim/backends,${scenario},${whatif}@${libc}@(math|sqlite3)\\.h"
   "sim/remote@${model},${clusapi},${scenario},sim/remote@${libc}@uv\\.h@(unistd|sys/un)\\.h"
   "sim/server@${model},sim/requests,${clusapi},${scenario},sim/remote,sim/server@${libc}@(uv|jansson)\\.h"
+  "sim/http@${model},sim/requests,${scenario},sim/remote,sim/server,sim/http@${libc}@(uv|jansson|microhttpd)\\.h"
   "sim/library@${model},sim/requests,${clusapi},${scenario},sim/remote,sim/library@${libc}@stdatomic\\.h@uv\\.h@(unistd|pthread|sys/eventfd|sys/event)\\.h"
   "sim/resutils@${model},${clusapi},sim/resutils@${libc}"
   "sim/win32@${clusapi},sim/win32@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
-  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/calibrate,${estate},sim/explore,sim/remote,sim/server,sim/verify,${whatif},${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|sys/resource|sys/stat)\\.h"
-  "tests@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/tables,sim/calibrate,${estate},sim/explore,sim/remote,sim/server,${whatif},sim/resutils,sim/win32,${program},tests@.*")
+  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/calibrate,${estate},sim/explore,sim/remote,sim/server,sim/http,sim/verify,${whatif},${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|sys/resource|sys/stat)\\.h"
+  "tests@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/tables,sim/calibrate,${estate},sim/explore,sim/remote,sim/server,sim/http,${whatif},sim/resutils,sim/win32,${program},tests@.*")
 
 # A header of the outside that only these files may include.
 set(door_winbase.h "sim/clusapi/sdk/win32_types\\.h")
@@ -80,12 +81,13 @@ set(door_windef.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_winreg.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_winsvc.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_histedit.h "tools/command/shell/line_editor\\.c")
-set(door_jansson.h "sim/(estate/planner_json|server/journal_replay|tables/inventory_file)\\.c")
+set(door_jansson.h "sim/(estate/planner_json|http/http_request|server/journal_replay|tables/inventory_file)\\.c")
 set(door_poll.h "(tools/command/shell/line_editor|sim/win32/system_(threads|console))\\.c")
 set(door_unistd.h "(tools/command/shell/line_editor|sim/library/notify_events|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
 set(door_sys/eventfd.h "(sim/library/notify_events|sim/win32/system_(threads|console))\\.c")
 set(door_sys/event.h "sim/library/notify_events\\.c")
 set(door_pthread.h "(sim/library/process_forks\\.c|sim/win32/(system_threads\\.c|synchapi\\.h))")
+set(door_microhttpd.h "sim/http/http_library\\.h")
 set(door_csv.h "sim/tables/sheet\\.c")
 set(door_zip.h "sim/tables/xlsx/xml_package\\.c")
 set(door_expat.h "sim/tables/xlsx/xml_package\\.c")

@@ -81,6 +81,7 @@ missing() {
 optional() {
   [ -e /usr/include/csv.h ] || printf 'libcsv-dev '
   [ -e /usr/include/jansson.h ] || printf 'libjansson-dev '
+  [ -e /usr/include/microhttpd.h ] || printf 'libmicrohttpd-dev '
   [ -e /usr/include/zip.h ] || printf 'libzip-dev '
   [ -e /usr/include/expat.h ] || printf 'libexpat1-dev '
   [ -e /usr/share/javascript/vega ] || printf 'libjs-vega '
@@ -115,9 +116,9 @@ need() {
     say "These are missing, by their Debian names: $packages"
     if command -v dnf >/dev/null 2>&1; then
       say "On Fedora: dnf install gcc gcc-c++ cmake ninja-build pkgconf libuv-devel sqlite-devel \
-libedit-devel libcsv-devel jansson-devel libzip-devel expat-devel sqlite clang clang-tools-extra (Criterion is not packaged there; build it from its source)"
+libedit-devel libcsv-devel jansson-devel libmicrohttpd-devel libzip-devel expat-devel sqlite clang clang-tools-extra (Criterion is not packaged there; build it from its source)"
     elif command -v brew >/dev/null 2>&1; then
-      say "On macOS: brew install cmake ninja pkg-config libuv sqlite libedit libcsv jansson libzip expat criterion clang-format flock"
+      say "On macOS: brew install cmake ninja pkg-config libuv sqlite libedit libcsv jansson libmicrohttpd libzip expat criterion clang-format flock"
     fi
     return 2
   fi

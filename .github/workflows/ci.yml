@@ -70,7 +70,7 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
-      - run: brew install ninja pkgconf libuv sqlite libedit libcsv jansson libzip expat
+      - run: brew install ninja pkgconf libuv sqlite libedit libcsv jansson libmicrohttpd libzip expat
       - name: Build
         run: |
           prefix=$(brew --prefix)

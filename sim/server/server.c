@@ -42,6 +42,10 @@ uint64_t server_generation(const struct server *server) {
   return server->generation;
 }
 
+uint64_t server_first_own_notice(const struct server *server) {
+  return server->first_own_notice;
+}
+
 uint32_t server_warnings(struct server *server) {
   return quorum_lacks_witness(world_cluster(server_world(server))) ? ANSWER_NO_WITNESS : 0;
 }

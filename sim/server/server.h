@@ -59,6 +59,9 @@ const struct world *server_world(struct server *server);
 /* Changes whenever the cluster is replaced or a change is undone. */
 uint64_t server_generation(const struct server *server);
 
+/* The number of the first notification since then. */
+uint64_t server_first_own_notice(const struct server *server);
+
 /* Connections with the same id are one client.  Returns NULL if memory runs out. */
 struct server_client *server_client_open(struct server *server,
                                          const uint8_t id[REMOTE_CLIENT_ID_SIZE]);

@@ -207,4 +207,6 @@ void server_change_cluster(struct server *server, const struct server_client *cl
   } else if (kind == ENTRY_UNDO) {
     undo(server, change);
   }
+  if (kind != ENTRY_SNAPSHOT)
+    world_notice_range(server->world, &(uint64_t){0}, &server->first_own_notice);
 }

@@ -52,7 +52,7 @@ struct server {
   struct world *world;
   struct world *beginning; /* for `reset` */
   struct server_snapshot *snapshots;
-  uint64_t generation;
+  uint64_t generation, first_own_notice;
   bool uncommitted;
   char failure[512];
 

@@ -16,7 +16,7 @@ if [ ! -x "$zig" ]; then
   rm -f "$(cat archive)"
 fi
 # Of this machine's headers only those of the libraries, which are the same on macOS.
-for header in uv.h uv sqlite3.h histedit.h csv.h jansson.h jansson_config.h zip.h zipconf.h expat.h expat_external.h; do
+for header in uv.h uv sqlite3.h histedit.h csv.h jansson.h jansson_config.h microhttpd.h zip.h zipconf.h expat.h expat_external.h; do
   ln -sfn "/usr/include/$header" "include/$header"
 done
 export ZIG_GLOBAL_CACHE_DIR="$work/cache" ZIG_LOCAL_CACHE_DIR="$work/cache"

@@ -67,6 +67,13 @@ tcp='WSFCSIM_SERVER=$WSFCSIM_TCP; move_vm SQL01 NODE2'
 expect 0 'SQL01 is on NODE2' wsfcsim serve --listen 127.0.0.1:0 -- sh -c "$tcp"
 expect 1 'WSFCSIM_TOKEN is missing or wrong' wsfcsim serve --listen 127.0.0.1:0 -- sh -c "WSFCSIM_TOKEN=wrong; $tcp"
 
+# --- HTTP ---
+if command -v curl >/dev/null && wsfcsim serve --http 127.0.0.1:0 -- true; then
+  post='curl -s --noproxy "*" -H "Content-Type: application/json" -d "{\"line\":\"Get-ClusterNode\"}" $WSFCSIM_URL/api/command'
+  expect 0 '"values":\[\{"Name":"NODE1"[^]]*\},\{"Name":"NODE2"' wsfcsim serve --http 127.0.0.1:0 -- sh -c "$post"' -f --oauth2-bearer $WSFCSIM_TOKEN'
+  expect 0 '^401$' wsfcsim serve --http 127.0.0.1:0 -- sh -c "$post -w '%{http_code}'"
+fi
+
 # --- the journal ---
 for run in 1 2; do
   wsfcsim serve --clock virtual --journal j -- sh -c 'move_vm SQL01 NODE2; echo show digest | wsfcsim shell' | tail -n 1 >"digest$run"

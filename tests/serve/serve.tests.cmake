@@ -7,9 +7,13 @@ add_test(NAME server_core_test COMMAND server_core_test)
 set_tests_properties(server_core_test PROPERTIES LABELS "quick" TIMEOUT 600)
 only_for(unit server_core_test)
 
-foreach(name server_link_fuzz remote_answer_fuzz journal_fuzz)
+set(decoders server_link_fuzz remote_answer_fuzz journal_fuzz)
+if(MICROHTTPD_FOUND AND JANSSON_FOUND)
+  list(APPEND decoders http_request_fuzz)
+endif()
+foreach(name IN LISTS decoders)
   add_executable(${name}_replay fuzz/${name}.c fuzz/replay.c)
-  target_link_libraries(${name}_replay PRIVATE wsfcsim-server)
+  target_link_libraries(${name}_replay PRIVATE wsfcsim-http)
   file(GLOB corpus CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus/${name}/*)
   add_test(NAME ${name}_replay COMMAND ${name}_replay ${corpus})
   set_tests_properties(${name}_replay PROPERTIES LABELS "quick")
@@ -31,4 +35,6 @@ add_test(NAME serve COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/serve.sh ${PROJECT_BINA
 add_test(NAME serve_bad_frames COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/with_python.sh ${PROJECT_BINARY_DIR}/serve_bad_frames
   $<TARGET_FILE:wsfcsim> serve --clock virtual --listen 127.0.0.1:0 --
   python3 ${CMAKE_CURRENT_LIST_DIR}/bad_frames.py $<TARGET_FILE:print_version>)
-set_tests_properties(serve serve_bad_frames PROPERTIES LABELS "program" TIMEOUT 600 SKIP_RETURN_CODE 77)
+add_test(NAME serve_http COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/with_python.sh ${PROJECT_BINARY_DIR}/serve_http
+  python3 ${CMAKE_CURRENT_LIST_DIR}/http_routes.py $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR})
+set_tests_properties(serve serve_bad_frames serve_http PROPERTIES LABELS "program" TIMEOUT 600 SKIP_RETURN_CODE 77)

@@ -17,8 +17,10 @@
 struct serve {
   const char *file, *database, *journal_path, *ready, *socket;
   struct server_clock clock;
-  struct sockaddr_storage listen; /* its family is 0 without the option */
-  uint64_t random[3];             /* the token, and the first lease */
+  struct sockaddr_storage listen, http; /* the family is 0 without the option */
+  char http_name[SERVE_ADDRESS_SIZE];
+  struct journal_buffer entries; /* for HTTP */
+  uint64_t random[3];            /* the token, and the first lease */
   char token[33];
   FILE *journal;
   struct text first_entry; /* until the journal is opened */
@@ -61,6 +63,10 @@ static const struct command_option connection_option_table[] = {
      OPTION_FIELD(struct serve, listen, struct sockaddr_storage),
      .expected = "an IP address and a port, such as 127.0.0.1:0",
      .help = "Also takes clients over TCP, with a token. Port 0 means any free port."},
+    {"--http", "ADDRESS:PORT", read_address,
+     OPTION_FIELD(struct serve, http, struct sockaddr_storage),
+     .expected = "an IP address and a port, such as 127.0.0.1:0",
+     .help = "Also takes commands as HTTP and JSON. Sets WSFCSIM_URL and WSFCSIM_TOKEN."},
     {0}};
 
 static int take_options(const struct command_line *line, struct serve *serve) {
@@ -72,6 +78,8 @@ static int take_options(const struct command_line *line, struct serve *serve) {
     return complain("serve: '%s': expected at most one scenario; put -- before a command",
                     line->operands[1]);
   serve->file = line->before_separator == 1 ? line->operands[0] : NULL;
+  if (serve->http.ss_family != 0 && http_missing() != NULL)
+    return complain("serve: --http: %s", http_missing());
 #ifdef _WIN32
   if (serve->socket != NULL)
     return complain("serve: --socket is not available on Windows; use --listen 127.0.0.1:0");
@@ -104,6 +112,8 @@ static bool write_entry(FILE *journal, const char *json) {
 
 static bool keep_entry(void *context, const struct journal_line *line) {
   struct serve *serve = context;
+  if (serve->http.ss_family != 0 && !journal_buffer_add(&serve->entries, line))
+    return false;
   if (line->number == 0 && serve->journal_path != NULL)
     text_add(&serve->first_entry, line->json);
   return !serve->first_entry.failed &&
@@ -145,7 +155,7 @@ static struct server *open_server(struct serve *serve) {
         .first_lease = serve->random[2],
         .context = serve,
         .wall_time = wall_time,
-        .journal = serve->journal_path != NULL ? keep_entry : NULL};
+        .journal = serve->journal_path != NULL || serve->http.ss_family != 0 ? keep_entry : NULL};
     server = server_open(&options, &answer);
     remote_locate_error(serve->file, &file, &answer);
   }
@@ -190,8 +200,28 @@ static int open_listeners(struct serve *serve) {
   export_variable(serve, "WSFCSIM_SERVER", listeners->has_local ? listeners->path : name);
   if (listeners->has_tcp)
     export_variable(serve, "WSFCSIM_TCP", name);
-  if (listeners->has_tcp)
+  if (listeners->has_tcp || serve->http.ss_family != 0)
     export_variable(serve, "WSFCSIM_TOKEN", serve->token);
+  return EXIT_AS_EXPECTED;
+}
+
+static int open_http(struct serve *serve, struct serve_loop *serving, size_t connection_limit) {
+  char url[SERVE_ADDRESS_SIZE + sizeof "http://"];
+  const char *problem = NULL;
+  const struct http_options options = {
+      .loop = serving->loop,
+      .server = serving->server,
+      .journal = &serve->entries,
+      .policy = {serve->token, serve_address_is_loopback(&serve->http) ? serve->http_name : NULL},
+      .version = WSFCSIM_VERSION,
+      .connection_limit = (unsigned)connection_limit};
+  warn_unless_loopback("--http", &serve->http);
+  serving->http = http_open(&options, &serve->http, &problem);
+  if (serving->http == NULL)
+    return complain("serve: --http: %s", problem);
+  serve_address_name(&serve->http, serve->http_name);
+  snprintf(url, sizeof url, "http://%s", serve->http_name);
+  export_variable(serve, "WSFCSIM_URL", url);
   return EXIT_AS_EXPECTED;
 }
 
@@ -215,6 +245,8 @@ static int run_server(struct serve *serve, struct server *server, const char **c
       .loop = serving.loop, .server = server, .token = serve->token, .connection_limit = files / 2};
   serve_loop_begin(&serving);
   int result = open_listeners(serve);
+  if (result == EXIT_AS_EXPECTED && serve->http.ss_family != 0)
+    result = open_http(serve, &serving, files * 2 / 5);
   if (result == EXIT_AS_EXPECTED)
     result = open_journal(serve);
   if (result == EXIT_AS_EXPECTED)
@@ -227,6 +259,8 @@ static int run_server(struct serve *serve, struct server *server, const char **c
   server_finish(server);
   if (server_failure(server) != NULL)
     result = complain("serve: %s; the server stops", server_failure(server));
+  if (serving.http != NULL)
+    http_close(serving.http);
   listeners_close(&serve->listeners);
   serve_loop_end(&serving);
   return result;
@@ -243,6 +277,7 @@ static int serve_command(const struct command_line *line) {
   if (serve.journal != NULL && serve.journal != stdout && serve.journal != stderr)
     (void)fclose(serve.journal); /* every entry was flushed */
   text_free(&serve.first_entry);
+  text_free(&serve.entries.lines);
   text_free(&serve.variables);
   return result;
 }

@@ -82,8 +82,8 @@ int serve_loop_run(struct serve_loop *serving) {
     start_child(serving);
   while (!serving->over && server_failure(serving->server) == NULL) {
     uint64_t delay = server_run(serving->server);
-    if (serving->after_run != NULL)
-      serving->after_run(serving->context);
+    if (serving->http != NULL && http_flush(serving->http))
+      delay = 0;
     if (delay == UINT64_MAX)
       (void)uv_timer_stop(&serving->timer);
     else

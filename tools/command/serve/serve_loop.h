@@ -1,15 +1,15 @@
 #ifndef TOOLS_COMMAND_SERVE_SERVE_LOOP_H
 #define TOOLS_COMMAND_SERVE_SERVE_LOOP_H
 /* Runs a server until its command ends or a signal arrives. */
+#include "sim/http/http_listener.h"
 #include "sim/server/server.h"
 #include <uv.h>
 
 struct serve_loop {
   uv_loop_t *loop;
   struct server *server;
-  const char **command;             /* ends with NULL; may be empty */
-  void (*after_run)(void *context); /* called whenever the server may have news; may be NULL */
-  void *context;
+  const char **command;       /* ends with NULL; may be empty */
+  struct http_listener *http; /* or NULL */
   /* Zero at first */
   uv_signal_t signals[3];
   uv_timer_t timer;

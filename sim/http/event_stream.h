@@ -1,0 +1,20 @@
+#ifndef SIM_HTTP_EVENT_STREAM_H
+#define SIM_HTTP_EVENT_STREAM_H
+/* The cluster's notifications as server-sent events.  A reader is only a position, so a slow one
+ * costs nothing and delays nobody. */
+#include "sim/server/server.h"
+
+struct event_stream {
+  uint64_t generation; /* of the cluster that `next` counts in */
+  uint64_t next; /* the number of notifications that were passed, which is the last event's id */
+};
+
+/* With `since` NULL, the stream begins with the next notification. */
+struct event_stream event_stream_begin(struct server *server, const uint64_t *since);
+bool event_stream_has_more(const struct event_stream *stream, struct server *server);
+
+/* Appends events until the text has about `size` bytes, or there are no more. */
+void event_stream_read(struct event_stream *stream, struct server *server, size_t size,
+                       struct text *text);
+
+#endif

@@ -1,0 +1,431 @@
+/* libmicrohttpd runs without threads of its own.  A request that waits, and an event stream that
+ * has nothing to send, are suspended connections. */
+#include "sim/http/http_listener.h"
+#include "model/state/status.h"
+#include "sim/http/event_stream.h"
+#include "sim/http/http_library.h"
+#include "sim/scenario/language/scenario_file.h"
+#include "sim/text/json_writer.h"
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <uv.h>
+
+enum {
+  IDLE_SECONDS = 60,
+  CONNECTION_MEMORY = 32768,
+  EVENT_BLOCK_SIZE = 16384,
+  POLL_MS = 5 /* where there is no epoll */
+};
+
+static struct http_library mhd;
+
+struct http_listener {
+  struct http_options options;
+  struct MHD_Daemon *daemon;
+  struct server_client *client; /* all requests are one client's */
+  uv_poll_t poll;
+  uv_timer_t timer;
+  bool has_poll, closing;
+  bool resumed; /* libmicrohttpd notices a resumed connection only in its next run */
+  unsigned open_handles;
+  struct exchange *suspended;
+};
+
+struct exchange {
+  struct http_listener *http;
+  struct MHD_Connection *connection;
+  struct http_request request;
+  struct text body, text, reply;
+  struct server_receiver receiver;
+  bool started, gone;
+  unsigned status; /* of `reply`; 0 until there is one */
+  struct event_stream events;
+  /* While it is suspended */
+  bool is_suspended;
+  struct exchange *next;
+  uv_poll_t *hang_up;
+};
+
+/* --- suspending --- */
+
+static void free_handle(uv_handle_t *handle) {
+  free(handle);
+}
+
+static void resume(struct exchange *exchange) {
+  struct exchange **link = &exchange->http->suspended;
+  if (!exchange->is_suspended)
+    return;
+  while (*link != exchange)
+    link = &(*link)->next;
+  *link = exchange->next;
+  if (exchange->hang_up != NULL)
+    uv_close((uv_handle_t *)exchange->hang_up, free_handle);
+  exchange->hang_up = NULL;
+  exchange->is_suspended = false;
+  exchange->http->resumed = true;
+  mhd.resume_connection(exchange->connection);
+}
+
+static void give_up(struct exchange *exchange) {
+  exchange->gone = true;
+  server_abandon(exchange->http->options.server, &exchange->receiver);
+  resume(exchange);
+}
+
+/* Bytes instead of the end are the client's next request, which is read after the answer. */
+static void on_hang_up(uv_poll_t *poll, int status, int events) {
+  uv_os_fd_t socket = -1;
+  char byte = 0;
+  (void)events;
+  bool is_open = status == 0 && uv_fileno((uv_handle_t *)poll, &socket) == 0;
+  ssize_t count = is_open ? recv(socket, &byte, 1, MSG_PEEK) : 0;
+  if (count > 0)
+    (void)uv_poll_stop(poll);
+  else if (count == 0 || errno != EAGAIN)
+    give_up(poll->data);
+}
+
+/* libmicrohttpd does not watch a suspended connection, and a client that leaves ends its wait. */
+static void suspend(struct exchange *exchange) {
+  struct http_listener *http = exchange->http;
+  const union MHD_ConnectionInfo *info =
+      mhd.get_connection_info(exchange->connection, MHD_CONNECTION_INFO_CONNECTION_FD);
+  uv_poll_t *poll = malloc(sizeof *poll);
+  mhd.suspend_connection(exchange->connection);
+  exchange->is_suspended = true;
+  exchange->next = http->suspended;
+  http->suspended = exchange;
+  if (poll == NULL || info == NULL ||
+      uv_poll_init_socket(http->options.loop, poll, info->connect_fd) != 0) {
+    free(poll);
+    return;
+  }
+  poll->data = exchange;
+  exchange->hang_up = poll;
+  (void)uv_poll_start(poll, UV_READABLE, on_hang_up);
+}
+
+/* --- replies --- */
+
+static enum MHD_Result queue(struct exchange *exchange, unsigned status, const char *type,
+                             struct MHD_Response *response) {
+  static const char *const headers[][2] = {
+      {"Cache-Control", "no-store"},
+      {"X-Content-Type-Options", "nosniff"},
+      {"Referrer-Policy", "no-referrer"},
+      {"Cross-Origin-Resource-Policy", "same-origin"},
+      {"Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'"}};
+  if (response == NULL)
+    return MHD_NO;
+  (void)mhd.add_response_header(response, "Content-Type", type);
+  for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++)
+    (void)mhd.add_response_header(response, headers[i][0], headers[i][1]);
+  if (status == MHD_HTTP_UNAUTHORIZED)
+    (void)mhd.add_response_header(response, "WWW-Authenticate", "Bearer");
+  if (status == MHD_HTTP_METHOD_NOT_ALLOWED)
+    (void)mhd.add_response_header(response, "Allow", exchange->request.route->method);
+  enum MHD_Result result = mhd.queue_response(exchange->connection, status, response);
+  mhd.destroy_response(response);
+  return result;
+}
+
+static void begin_reply(struct exchange *exchange, unsigned status) {
+  exchange->status = status;
+  json_begin_object(&exchange->reply, NULL);
+}
+
+static enum MHD_Result send_reply(struct exchange *exchange) {
+  struct text *reply = &exchange->reply;
+  if (exchange->request.status != 0) {
+    begin_reply(exchange, exchange->request.status);
+    json_put_bool(reply, "ok", false);
+    json_put_string(reply, "error", exchange->request.error);
+  }
+  json_end_object(reply);
+  text_add(reply, "\n");
+  if (reply->failed)
+    return MHD_NO;
+  return queue(exchange, exchange->status, "application/json",
+               mhd.create_response_from_buffer(reply->used, reply->bytes, MHD_RESPMEM_MUST_COPY));
+}
+
+/* The server counts the commands of a scenario; its author counts lines. */
+static void add_line_of_error(struct exchange *exchange, uint32_t command) {
+  struct scenario_file file;
+  char error[256];
+  if (scenario_file_parse("scenario", text_get(&exchange->text), exchange->text.used, &file, error,
+                          sizeof error) &&
+      command <= file.count)
+    json_put_number(&exchange->reply, "line", file.commands[command - 1].line);
+  scenario_file_free(&file);
+}
+
+static void on_answer(void *context, const struct remote_answer *answer) {
+  struct exchange *exchange = context;
+  bool interrupted =
+      answer->status == WIN32_RPC_S_SERVER_UNAVAILABLE || answer->status == WIN32_NOT_ENOUGH_MEMORY;
+  begin_reply(exchange, answer->line.ok ? 200 : interrupted ? 503 : 422);
+  world_line_json(&answer->line, answer->time, answer->status, &exchange->reply);
+  if (answer->command > 0)
+    add_line_of_error(exchange, answer->command);
+  resume(exchange);
+}
+
+/* The reply is the part of the stream that has not been sent yet. */
+static ssize_t read_events(void *context, uint64_t position, char *buffer, size_t capacity) {
+  struct exchange *exchange = context;
+  struct text *unsent = &exchange->reply;
+  (void)position;
+  if (unsent->used == 0)
+    event_stream_read(&exchange->events, exchange->http->options.server, EVENT_BLOCK_SIZE, unsent);
+  if (exchange->gone || unsent->failed)
+    return MHD_CONTENT_READER_END_WITH_ERROR;
+  size_t size = unsent->used < capacity ? unsent->used : capacity;
+  if (size == 0 && exchange->http->closing)
+    return MHD_CONTENT_READER_END_OF_STREAM;
+  if (size == 0) {
+    suspend(exchange);
+    return 0;
+  }
+  memcpy(buffer, unsent->bytes, size);
+  text_skip(unsent, size);
+  return (ssize_t)size;
+}
+
+/* --- requests --- */
+
+static void ask_server(struct exchange *exchange, enum remote_request kind) {
+  struct http_listener *http = exchange->http;
+  http_request_read_body(&exchange->request, &exchange->body, &exchange->text);
+  text_free(&exchange->body);
+  exchange->receiver = (struct server_receiver){.context = exchange, .on_answer = on_answer};
+  if (exchange->request.status == 0)
+    server_request(http->options.server, http->client, kind, 0, text_get(&exchange->text),
+                   &exchange->receiver);
+}
+
+static enum MHD_Result start(struct exchange *exchange) {
+  const struct http_options *options = &exchange->http->options;
+  const struct http_request *request = &exchange->request;
+  enum http_action action = request->route->action;
+  exchange->started = true;
+  if (action == HTTP_EVENTS) {
+    exchange->events =
+        event_stream_begin(options->server, request->has_since ? &request->since : NULL);
+    text_add(&exchange->reply, ": ready\n\n");
+    return queue(exchange, 200, "text/event-stream",
+                 mhd.create_response_from_callback(MHD_SIZE_UNKNOWN, EVENT_BLOCK_SIZE, read_events,
+                                                   exchange, NULL));
+  }
+  if (request->route->member != NULL) {
+    ask_server(exchange, action == HTTP_COMMAND    ? REQUEST_LINE
+                         : action == HTTP_SCENARIO ? REQUEST_LOAD
+                                                   : REQUEST_CLOCK);
+  } else {
+    begin_reply(exchange, 200);
+    json_put_bool(&exchange->reply, "ok", true);
+    if (action == HTTP_JOURNAL) {
+      journal_buffer_json(options->journal, request->has_since ? request->since + 1 : 0,
+                          &exchange->reply);
+    } else {
+      json_put_bool(&exchange->reply, "ready", true);
+      json_put_string(&exchange->reply, "version", options->version);
+    }
+  }
+  if (exchange->receiver.wait == NULL)
+    return send_reply(exchange);
+  suspend(exchange);
+  return MHD_YES;
+}
+
+static const char *header(struct MHD_Connection *connection, const char *name) {
+  return mhd.lookup_connection_value(connection, MHD_HEADER_KIND, name);
+}
+
+/* A request that is refused here is answered before its body is read. */
+static enum MHD_Result begin(struct exchange *exchange, const char *method, const char *path) {
+  struct MHD_Connection *connection = exchange->connection;
+  const char *last_event = header(connection, "Last-Event-ID"),
+             *length = header(connection, "Content-Length");
+  const struct http_head head = {
+      .method = method,
+      .path = path,
+      .host = header(connection, "Host"),
+      .origin = header(connection, "Origin"),
+      .authorization = header(connection, "Authorization"),
+      .content_type = header(connection, "Content-Type"),
+      .since = last_event != NULL
+                   ? last_event
+                   : mhd.lookup_connection_value(connection, MHD_GET_ARGUMENT_KIND, "since")};
+  struct http_request *request = &exchange->request;
+  http_request_check(&head, &exchange->http->options.policy, request);
+  if (request->status == 0 && length != NULL &&
+      strtoull(length, NULL, 10) > request->route->body_limit)
+    http_request_refuse(request, 413, "the body of this route has at most %zu bytes",
+                        request->route->body_limit);
+  return request->status == 0 ? MHD_YES : send_reply(exchange);
+}
+
+static enum MHD_Result on_request(void *context, struct MHD_Connection *connection,
+                                  const char *path, const char *method, const char *version,
+                                  const char *data, size_t *size, void **state) {
+  struct exchange *exchange = *state;
+  (void)version;
+  if (exchange == NULL) {
+    *state = exchange = malloc(sizeof *exchange);
+    if (exchange == NULL)
+      return MHD_NO;
+    *exchange = (struct exchange){.http = context, .connection = connection};
+    return begin(exchange, method, path);
+  }
+  if (exchange->gone || exchange->request.status != 0)
+    return MHD_NO;
+  if (*size > 0) {
+    text_add_n(&exchange->body, data, *size);
+    *size = 0;
+    return exchange->body.failed || exchange->body.used > exchange->request.route->body_limit
+               ? MHD_NO
+               : MHD_YES;
+  }
+  if (exchange->started)
+    return send_reply(exchange);
+  return exchange->http->closing ? MHD_NO : start(exchange);
+}
+
+static void on_completed(void *context, struct MHD_Connection *connection, void **state,
+                         enum MHD_RequestTerminationCode code) {
+  struct exchange *exchange = *state;
+  (void)context;
+  (void)connection;
+  (void)code;
+  if (exchange == NULL)
+    return;
+  text_free(&exchange->body);
+  text_free(&exchange->text);
+  text_free(&exchange->reply);
+  free(exchange);
+  *state = NULL;
+}
+
+/* --- the loop --- */
+
+static void on_timer(uv_timer_t *timer);
+
+static void plan_next_run(struct http_listener *http) {
+  MHD_UNSIGNED_LONG_LONG delay = UINT32_MAX;
+  (void)mhd.get_timeout(http->daemon, &delay);
+  if (!http->has_poll && delay > POLL_MS)
+    delay = POLL_MS;
+  /* libuv would repeat a timer of 0 ms without a look at the other sockets. */
+  (void)uv_timer_start(&http->timer, on_timer, delay > 0 ? delay : 1, 0);
+}
+
+static void run_daemon(struct http_listener *http) {
+  do {
+    http->resumed = false;
+    (void)mhd.run(http->daemon);
+  } while (http->resumed);
+  plan_next_run(http);
+}
+
+/* A request may have given the server work, so the loop must not block before its owner has run. */
+static void on_timer(uv_timer_t *timer) {
+  run_daemon(timer->data);
+  uv_stop(timer->loop);
+}
+
+static void on_readable(uv_poll_t *poll, int status, int events) {
+  (void)status;
+  (void)events;
+  run_daemon(poll->data);
+}
+
+bool http_flush(struct http_listener *http) {
+  for (struct exchange *exchange = http->suspended, *next = NULL; exchange != NULL;
+       exchange = next) {
+    next = exchange->next;
+    if (exchange->request.route->action == HTTP_EVENTS &&
+        (http->closing || event_stream_has_more(&exchange->events, http->options.server)))
+      resume(exchange);
+  }
+  if (!http->resumed)
+    return false;
+  run_daemon(http);
+  return true;
+}
+
+const char *http_missing(void) {
+  return http_library_load(&mhd) ? NULL
+                                 : "this computer has no HTTP library; install libmicrohttpd12";
+}
+
+static struct MHD_Daemon *start_daemon(struct http_listener *http,
+                                       struct sockaddr_storage *address) {
+  unsigned flags = MHD_ALLOW_SUSPEND_RESUME | (http->has_poll ? MHD_USE_EPOLL : 0) |
+                   (address->ss_family == AF_INET6 ? MHD_USE_IPv6 : 0);
+  /* sin_port and sin6_port have the same offset. */
+  struct sockaddr_in *ip = (struct sockaddr_in *)address;
+  struct MHD_Daemon *daemon = mhd.start_daemon(
+      flags, ntohs(ip->sin_port), NULL, NULL, on_request, http, MHD_OPTION_SOCK_ADDR, address,
+      MHD_OPTION_NOTIFY_COMPLETED, on_completed, NULL, MHD_OPTION_CONNECTION_LIMIT,
+      http->has_poll ? http->options.connection_limit : FD_SETSIZE - 64U,
+      MHD_OPTION_CONNECTION_TIMEOUT, (unsigned)IDLE_SECONDS, MHD_OPTION_CONNECTION_MEMORY_LIMIT,
+      (size_t)CONNECTION_MEMORY, MHD_OPTION_END);
+  if (daemon != NULL)
+    ip->sin_port = htons(mhd.get_daemon_info(daemon, MHD_DAEMON_INFO_BIND_PORT)->port);
+  return daemon;
+}
+
+struct http_listener *http_open(const struct http_options *options,
+                                struct sockaddr_storage *address, const char **problem) {
+  uint8_t id[REMOTE_CLIENT_ID_SIZE];
+  struct http_listener *http = malloc(sizeof *http);
+  *problem = "out of memory";
+  if (http == NULL)
+    return NULL;
+  *http = (struct http_listener){.options = *options,
+                                 .has_poll = mhd.is_feature_supported(MHD_FEATURE_EPOLL) == MHD_YES,
+                                 .open_handles = 1};
+  if (uv_random(NULL, NULL, id, sizeof id, 0, NULL) == 0)
+    http->client = server_client_open(options->server, id);
+  if (http->client != NULL && (http->daemon = start_daemon(http, address)) == NULL) {
+    *problem = uv_strerror(uv_translate_sys_error(errno));
+    server_client_close(options->server, http->client);
+  }
+  if (http->daemon == NULL) {
+    free(http);
+    return NULL;
+  }
+  (void)uv_timer_init(options->loop, &http->timer);
+  http->has_poll =
+      http->has_poll &&
+      uv_poll_init(options->loop, &http->poll,
+                   mhd.get_daemon_info(http->daemon, MHD_DAEMON_INFO_EPOLL_FD)->epoll_fd) == 0;
+  http->timer.data = http->poll.data = http;
+  if (http->has_poll) {
+    http->open_handles++;
+    (void)uv_poll_start(&http->poll, UV_READABLE, on_readable);
+  }
+  plan_next_run(http);
+  return http;
+}
+
+static void on_closed(uv_handle_t *handle) {
+  struct http_listener *http = handle->data;
+  if (--http->open_handles == 0)
+    free(http);
+}
+
+void http_close(struct http_listener *http) {
+  http->closing = true;
+  (void)http_flush(http);
+  while (http->suspended != NULL) /* libmicrohttpd cannot stop with one */
+    give_up(http->suspended);
+  if (http->has_poll)
+    uv_close((uv_handle_t *)&http->poll, on_closed);
+  uv_close((uv_handle_t *)&http->timer, on_closed);
+  mhd.stop_daemon(http->daemon);
+  server_client_close(http->options.server, http->client);
+}

@@ -1,0 +1,34 @@
+#ifndef SIM_HTTP_HTTP_LISTENER_H
+#define SIM_HTTP_HTTP_LISTENER_H
+/* HTTP and JSON in front of a server (docs/serve.md), on its libuv loop. */
+#include "sim/http/http_request.h"
+#include "sim/http/journal_buffer.h"
+
+struct http_listener;
+struct sockaddr_storage;
+struct uv_loop_s;
+
+struct http_options {
+  struct uv_loop_s *loop;
+  struct server *server;
+  const struct journal_buffer *journal;
+  struct http_policy policy;
+  const char *version;
+  unsigned connection_limit;
+};
+
+/* Returns NULL, or what this build or this computer lacks.  Call it before http_open(). */
+const char *http_missing(void);
+
+/* Sets the port of `address` if it was 0.  Returns NULL and sets `problem` on failure. */
+struct http_listener *http_open(const struct http_options *options,
+                                struct sockaddr_storage *address, const char **problem);
+
+/* Sends the answers and events that are ready.  Call it after server_run().  Returns true if the
+ * server may have got new requests meanwhile. */
+bool http_flush(struct http_listener *http);
+
+/* Call it after server_finish(), and run the loop afterwards. */
+void http_close(struct http_listener *http);
+
+#endif
