@@ -95,7 +95,8 @@ install(DIRECTORY docs/examples DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT ws
 set(modules ${CMAKE_INSTALL_DATADIR}/wsfcsim/powershell)
 install(DIRECTORY clients/powershell/ DESTINATION ${modules} COMPONENT wsfcsim-powershell PATTERN programs EXCLUDE
   PATTERN *.csproj EXCLUDE)
-install(PROGRAMS clients/powershell/programs/shutdown DESTINATION ${modules}/programs COMPONENT wsfcsim-powershell)
+install(DIRECTORY clients/powershell/programs DESTINATION ${modules} COMPONENT wsfcsim-powershell
+  FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 install(CODE "
   if(CMAKE_INSTALL_COMPONENT STREQUAL \"wsfcsim-powershell\") # it takes a minute, and may need a network
     execute_process(COMMAND sh \"${PROJECT_SOURCE_DIR}/packaging/powershell_assembly.sh\" \"${PROJECT_SOURCE_DIR}\"

@@ -1,8 +1,11 @@
 /* wsfcsim powershell: PowerShell with the modules, on the cluster of a scenario. */
+#include "sim/remote/remote_connection.h"
 #include "sim/scenario/language/scenario_file.h"
+#include "tools/command/common/options.h"
 #include "tools/command/subcommands.h"
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <uv.h>
 
@@ -45,15 +48,28 @@ static bool find_modules(char modules[MODULES_ROOM]) {
   return false;
 }
 
-/* The modules come first, before those that the variable names. */
-static int set_module_path(const char *modules) {
-  char before[8 * PATH_ROOM] = "", path[10 * PATH_ROOM];
+/* Puts a folder below that of the modules at the front of a search path. */
+static int prepend(const char *variable, const char *modules, const char *below) {
+  char before[8 * PATH_ROOM] = "", path[11 * PATH_ROOM];
   size_t size = sizeof before;
-  int found = uv_os_getenv("PSModulePath", before, &size);
+  int found = uv_os_getenv(variable, before, &size);
   if (found != 0 && found != UV_ENOENT)
     return found;
-  snprintf(path, sizeof path, "%s%s%s", modules, before[0] == '\0' ? "" : list_separator, before);
-  return uv_os_setenv("PSModulePath", path);
+  snprintf(path, sizeof path, "%s%s%s%s", modules, below, before[0] == '\0' ? "" : list_separator,
+           before);
+  return uv_os_setenv(variable, path);
+}
+
+/* Windows has the real programs for which programs/shell has stand-ins. */
+static int set_search_paths(const char *modules) {
+  int result = prepend("PSModulePath", modules, "");
+#ifndef _WIN32
+  if (result == 0)
+    result = prepend("PATH", modules, "/programs/shell/capitalized");
+  if (result == 0)
+    result = prepend("PATH", modules, "/programs/shell");
+#endif
+  return result;
 }
 
 /* The session may change its folder before it opens the scenario. */
@@ -74,10 +90,7 @@ static void keep_end(uv_process_t *process, int64_t status, int signal) {
 }
 
 /* Ctrl-C is for the session, which has the terminal. */
-static int run_session(void) {
-  char *arguments[] = {
-      "pwsh", "-NoLogo", "-NoExit", "-Command", "Import-Module FailoverClusters, Hyper-V, Wsfcsim",
-      NULL};
+static int run_session(char **arguments) {
   uv_stdio_container_t streams[3];
   for (int i = 0; i < 3; i++)
     streams[i] = (uv_stdio_container_t){.flags = UV_INHERIT_FD, .data.fd = i};
@@ -94,12 +107,52 @@ static int run_session(void) {
                      : complain("powershell: pwsh cannot be started: %s", uv_strerror(result));
 }
 
+/* A session configuration imports the modules without a change to the caller's arguments. */
+static int run_with_arguments(const char *modules, const char **given, size_t count) {
+  char configuration[MODULES_ROOM + 16];
+  const char **arguments = calloc(count + 4, sizeof *arguments);
+  if (arguments == NULL)
+    return complain("out of memory");
+  snprintf(configuration, sizeof configuration, "%s/session.pssc", modules);
+  arguments[0] = "pwsh";
+  arguments[1] = "-ConfigurationFile";
+  arguments[2] = configuration;
+  memcpy(arguments + 3, given, count * sizeof *given);
+  int result = run_session((char **)arguments);
+  free(arguments);
+  return result;
+}
+
+struct powershell_options {
+  const char *node;
+};
+
+static const struct command_option option_table[] = {
+    {"--node", OPTION_NONEMPTY_TEXT("NAME", struct powershell_options, node),
+     .expected = "a host's name",
+     .help = "The host on which the session runs (default: the first node)."},
+    {0}};
+
+/* "powershell -- lab.scn" has always named a scenario, and pwsh could not run one. */
+static size_t own_operands(const struct command_line *line) {
+  const char *extension = line->operand_count == 1 ? strrchr(line->operands[0], '.') : NULL;
+  return extension != NULL && strcmp(extension, ".scn") == 0 ? 1 : line->before_separator;
+}
+
 static int powershell_command(const struct command_line *line) {
   char modules[MODULES_ROOM], error[512];
   struct scenario_file file;
-  const char *path = line->operands[0];
-  if (line->operand_count > 1)
-    return complain("powershell: expected at most one scenario file");
+  struct powershell_options options = {.node = NULL};
+  size_t own = own_operands(line);
+  const char *path = own > 0 ? line->operands[0] : NULL;
+  if (command_line_store(line, &options) != EXIT_AS_EXPECTED)
+    return EXIT_UNUSABLE;
+  if (own > 1)
+    return complain(
+        "powershell: expected at most one scenario file; put -- before the arguments of pwsh");
+  if (path != NULL && remote_is_named())
+    return complain(
+        "powershell: WSFCSIM_SERVER is set; give the scenario to 'wsfcsim serve' instead");
   if (path != NULL) {
     bool reads = scenario_file_read(path, &file, error, sizeof error);
     scenario_file_free(&file);
@@ -108,18 +161,27 @@ static int powershell_command(const struct command_line *line) {
   }
   if (!find_modules(modules))
     return complain("powershell: the modules are missing; install the package wsfcsim-powershell");
-  int result = set_module_path(modules);
+  int result = set_search_paths(modules);
   if (result == 0 && path != NULL)
     result = set_scenario(path);
-  return result == 0 ? run_session() : complain("powershell: %s", uv_strerror(result));
+  if (result == 0 && options.node != NULL)
+    result = uv_os_setenv("WSFCSIM_NODE", options.node);
+  if (result != 0)
+    return complain("powershell: %s", uv_strerror(result));
+  if (line->operand_count > own)
+    return run_with_arguments(modules, line->operands + own, line->operand_count - own);
+  return run_session((char *[]){"pwsh", "-NoLogo", "-NoExit", "-Command",
+                                "Import-Module FailoverClusters, Hyper-V, Wsfcsim", NULL});
 }
 
 const struct subcommand powershell_subcommand = {
     .name = "powershell",
     .summary = "Start PowerShell on a simulated cluster",
-    .usages = {"[FILE]"},
+    .usages = {"[FILE] [OPTIONS] [-- ARGUMENTS...]"},
     .description = "Starts PowerShell 7.4 or later (pwsh) with the modules FailoverClusters, "
-                   "Hyper-V and Wsfcsim, on the cluster that the scenario FILE builds.",
+                   "Hyper-V and Wsfcsim, on the cluster that the scenario FILE builds, or on that "
+                   "of 'wsfcsim serve'. ARGUMENTS are passed to pwsh.",
+    .groups = {{"Options", option_table, 0}},
     .examples = {{"powershell", "Starts a session on the default cluster."},
                  {"powershell studies/sixteen-hosts.scn",
                   "Starts a session on a cluster of 16 hosts."}},

@@ -233,14 +233,27 @@ namespace Wsfcsim
                 if (ClusApi.WsfcsimIsAttached() || Variable("WSFCSIM_SERVER") != null)
                 {
                     Attach();
+                    BeOnNamedNode();
                     return;
                 }
                 Open(Variable("WSFCSIM_SCENARIO"), Variable("WSFCSIM_DB"), Variable("WSFCSIM_CLOCK"));
+                BeOnNamedNode();
                 if (_startedByAnother)
                     _warning =
                         "This process has a simulated cluster of its own. "
                         + "Changes made here are not visible in the session that started it.";
             }
+        }
+
+        // `wsfcsim powershell --node` sets this variable. With a wrong name no cmdlet may run on another host.
+        private static void BeOnNamedNode()
+        {
+            string name = Variable("WSFCSIM_NODE");
+            if (name == null)
+                return;
+            HostFacts host = HostFacts.Find(name);
+            _open = host != null;
+            BeOn(host?.Name ?? throw new ClusterCmdletException($"There is no host '{name}' to run this session on."));
         }
 
         // The library reads the environment that the process started with, which a script cannot change.
