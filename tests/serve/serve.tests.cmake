@@ -37,4 +37,5 @@ add_test(NAME serve_bad_frames COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/with_python.
   python3 ${CMAKE_CURRENT_LIST_DIR}/bad_frames.py $<TARGET_FILE:print_version>)
 add_test(NAME serve_http COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/with_python.sh ${PROJECT_BINARY_DIR}/serve_http
   python3 ${CMAKE_CURRENT_LIST_DIR}/http_routes.py $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR})
-set_tests_properties(serve serve_bad_frames serve_http PROPERTIES LABELS "program" TIMEOUT 600 SKIP_RETURN_CODE 77)
+add_test(NAME serve_tutorial COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/tutorial.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR})
+set_tests_properties(serve serve_bad_frames serve_http serve_tutorial PROPERTIES LABELS "program" TIMEOUT 600 SKIP_RETURN_CODE 77)
