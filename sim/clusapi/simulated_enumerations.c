@@ -15,7 +15,8 @@ struct finding {
   struct kept_members *members;
   DWORD type;
   bool items;      /* with everything that the items of the Ex enumerations show */
-  bool incomplete; /* memory was short */
+  bool incomplete; /* memory was short, or see `status` */
+  uint32_t status; /* why an id could not be read, or 0 */
 };
 
 /* --- one member --- */
@@ -44,9 +45,13 @@ static void keep_id(struct finding *finding, enum kept_text kind, struct propert
     return;
   }
   uint32_t status = request_control(&clusapi_session, &request);
+  if (status != WIN32_SUCCESS) { /* the handle's node was evicted, or the cluster destroyed */
+    finding->status = status;
+    finding->incomplete = true;
+    return;
+  }
   bool read = object_name_from_utf16le(id, request.returned, text, sizeof text);
-  assert(status == WIN32_SUCCESS && read);
-  (void)status;
+  assert(read);
   (void)read;
   keep(finding, kind, text);
 }
@@ -267,7 +272,7 @@ static void *open_members(uint32_t object, enum handle_kind kind, DWORD types) {
     return handle;
   }
   kept_members_free(finding.members);
-  clusapi_fail(WIN32_NOT_ENOUGH_MEMORY);
+  clusapi_fail(finding.status != WIN32_SUCCESS ? finding.status : (DWORD)WIN32_NOT_ENOUGH_MEMORY);
   return NULL;
 }
 
