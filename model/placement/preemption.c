@@ -4,6 +4,7 @@
 #include "model/groups/group_work.h"
 #include "model/machines/virtual_machine.h"
 #include "model/nodes/node.h"
+#include "model/placement/anti_affinity.h"
 #include "model/placement/host_usage.h"
 #include "model/placement/memory_shortage.h"
 #include "model/placement/placement.h"
@@ -181,12 +182,18 @@ static uint64_t wanted_on(const struct cluster *cluster, uint32_t node) {
   return bytes;
 }
 
+/* Another try would only be stopped by the same rule, and that would ask for the next try. */
+static bool stays_apart(const struct cluster *cluster, uint32_t index, uint32_t node) {
+  return cluster_group(cluster, index)->kept_apart &&
+         node_set_has(anti_affinity_forbidden(cluster, index), node);
+}
+
 static bool has_room(const struct cluster *cluster, uint32_t index, uint32_t node) {
   uint64_t free = host_usage_free_memory(cluster, node),
            needed = machine_of(cluster, index)->memory;
   return cluster_node(cluster, node)->state == NODE_UP && node_answers(cluster, node) &&
          placement_possible(cluster, index, node) && needed <= free &&
-         wanted_on(cluster, node) <= free - needed;
+         wanted_on(cluster, node) <= free - needed && !stays_apart(cluster, index, node);
 }
 
 static bool is_not_online(const struct group *group, uint64_t nodes) {
