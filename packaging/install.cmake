@@ -125,6 +125,9 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_WSFCSIM_PACKAGE_NAME wsfcsim)
 set(CPACK_DEBIAN_WSFCSIM_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_WSFCSIM_PACKAGE_RECOMMENDS libmicrohttpd12) # `serve --http` loads it
+if(LIBZIP_FOUND AND EXPAT_FOUND) # libzip is loaded, not linked, so dpkg-shlibdeps does not find it
+  set(CPACK_DEBIAN_WSFCSIM_PACKAGE_DEPENDS "libzip4 | libzip4t64 | libzip5")
+endif()
 set(CPACK_DEBIAN_PACKAGE_GENERATE_SHLIBS ON)
 set(CPACK_DEBIAN_WSFCSIM_PACKAGE_CONTROL_EXTRA ${PROJECT_SOURCE_DIR}/packaging/triggers) # ldconfig
 set(CPACK_DEBIAN_WSFCSIM_DESCRIPTION "Simulates nodes, groups, resources and the live migration of virtual

@@ -29,6 +29,6 @@ struct http_library {
 };
 
 /* Returns false if the library is not installed.  It stays loaded. */
-bool http_library_load(struct http_library *functions);
+bool http_library_load(struct http_library *library);
 
 #endif

@@ -1,15 +1,17 @@
 #include "sim/tables/xlsx/xml_package.h"
+#include "sim/tables/xlsx/zip_library.h"
 #include <expat.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
-#include <zip.h>
 
 enum {
   CHUNK_SIZE = 1 << 16,
   DEPTH_MAX = 64,        /* expat allocates memory for every open element */
   TAG_SIZE_MAX = 1 << 20 /* and scans an unfinished tag again with every chunk */
 };
+
+static struct zip_library libzip;
 
 bool xml_package_fail(struct xml_package *package, const char *format, ...) {
   char message[400];
@@ -24,34 +26,38 @@ bool xml_package_fail(struct xml_package *package, const char *format, ...) {
 }
 
 static bool fail_with(struct xml_package *package, zip_error_t *error) {
-  int code = zip_error_code_zip(error);
+  int code = libzip.zip_error_code_zip(error);
   if (code == ZIP_ER_NOPASSWD || code == ZIP_ER_ENCRNOTSUPP)
     return xml_package_fail(package, "the workbook is encrypted: save a copy without its password");
   return xml_package_fail(package, "the workbook is damaged or incomplete (%s)",
-                          zip_error_strerror(error));
+                          libzip.zip_error_strerror(error));
 }
 
 bool xml_package_open(struct xml_package *package, const void *bytes, size_t size) {
   zip_error_t error;
-  zip_error_init(&error);
-  zip_source_t *source = zip_source_buffer_create(bytes, size, 0, &error);
-  package->archive = source == NULL ? NULL : zip_open_from_source(source, ZIP_RDONLY, &error);
+  if (!zip_library_load(&libzip))
+    return xml_package_fail(
+        package, "a workbook needs the library libzip: install it, or save the sheets as CSV");
+  libzip.zip_error_init(&error);
+  zip_source_t *source = libzip.zip_source_buffer_create(bytes, size, 0, &error);
+  package->archive =
+      source == NULL ? NULL : libzip.zip_open_from_source(source, ZIP_RDONLY, &error);
   if (package->archive == NULL) {
-    zip_source_free(source);
+    libzip.zip_source_free(source);
     (void)fail_with(package, &error);
   }
-  zip_error_fini(&error);
+  libzip.zip_error_fini(&error);
   return package->archive != NULL;
 }
 
 void xml_package_close(struct xml_package *package) {
   if (package->archive != NULL)
-    zip_discard(package->archive);
+    libzip.zip_discard(package->archive);
   package->archive = NULL;
 }
 
 bool xml_package_has(const struct xml_package *package, const char *part) {
-  return zip_name_locate(package->archive, part, ZIP_FL_NOCASE) >= 0;
+  return libzip.zip_name_locate(package->archive, part, ZIP_FL_NOCASE) >= 0;
 }
 
 /* --- parsing --- */
@@ -139,9 +145,9 @@ static bool parse_chunk(struct parsing *parsing, zip_file_t *file) {
   void *buffer = XML_GetBuffer(parsing->parser, CHUNK_SIZE);
   if (buffer == NULL)
     return xml_package_fail(package, "out of memory");
-  zip_int64_t size = zip_fread(file, buffer, CHUNK_SIZE);
+  zip_int64_t size = libzip.zip_fread(file, buffer, CHUNK_SIZE);
   if (size < 0)
-    return fail_with(package, zip_file_get_error(file));
+    return fail_with(package, libzip.zip_file_get_error(file));
   if (!is_within_limit(package, (uint64_t)size)) /* the archive may understate a size */
     return false;
   package->unpacked += (uint64_t)size;
@@ -156,13 +162,13 @@ static bool parse_chunk(struct parsing *parsing, zip_file_t *file) {
 bool xml_package_parse(struct xml_package *package, const char *part,
                        const struct xml_handlers *handlers, void *context) {
   zip_stat_t stat;
-  if (zip_stat(package->archive, part, ZIP_FL_NOCASE, &stat) != 0)
+  if (libzip.zip_stat(package->archive, part, ZIP_FL_NOCASE, &stat) != 0)
     return xml_package_fail(package, "the workbook is damaged (%s is missing)", part);
   if (!is_within_limit(package, stat.size))
     return false;
-  zip_file_t *file = zip_fopen_index(package->archive, stat.index, 0);
+  zip_file_t *file = libzip.zip_fopen_index(package->archive, stat.index, 0);
   if (file == NULL)
-    return fail_with(package, zip_get_error(package->archive));
+    return fail_with(package, libzip.zip_get_error(package->archive));
   struct parsing parsing = {.package = package,
                             .part = part,
                             .handlers = handlers,
@@ -180,6 +186,6 @@ bool xml_package_parse(struct xml_package *package, const char *part,
       continue;
     XML_ParserFree(parsing.parser);
   }
-  (void)zip_fclose(file);
+  (void)libzip.zip_fclose(file);
   return !package->failed;
 }
