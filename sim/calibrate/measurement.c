@@ -168,5 +168,6 @@ void measurements_check(struct measurements *measurements, size_t from) {
         is_alone(measurements, from, kept, &measurements->items[i]))
       measurements->items[kept++] = measurements->items[i];
   measurements->count = kept;
-  find_shares(measurements->items + from, kept - from, &measurements->notes);
+  if (kept > from) /* without any, `items` may be NULL */
+    find_shares(measurements->items + from, kept - from, &measurements->notes);
 }
