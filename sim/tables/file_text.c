@@ -123,8 +123,17 @@ char *file_text_read(const char *path, size_t *length, char *error, size_t room)
   char problem[WHOLE_FILE_PROBLEM_ROOM];
   bool windows_1252 = false;
   char *bytes = whole_file_read(path, FILE_TEXT_BYTES_MAX, length, problem);
-  if (bytes != NULL)
-    return file_text_decode(path, bytes, length, &windows_1252, error, room);
-  snprintf(error, room, "%s: %s", path, problem);
-  return NULL;
+  if (bytes == NULL) {
+    snprintf(error, room, "%s: %s", path, problem);
+    return NULL;
+  }
+  char *text = file_text_decode(path, bytes, length, &windows_1252, error, room);
+  char *terminated = text == NULL ? NULL : realloc(text, *length + 1);
+  if (terminated != NULL) {
+    terminated[*length] = '\0';
+  } else if (text != NULL) {
+    snprintf(error, room, "%s: out of memory", path);
+    free(text);
+  }
+  return terminated;
 }

@@ -6,10 +6,11 @@
 
 enum { FILE_TEXT_BYTES_MAX = 1 << 30 };
 
-/* Returns the text in UTF-8, which the caller frees.  On failure, returns NULL and sets `error`. */
+/* Returns the text in UTF-8 with a NUL after it; the caller frees it.  On failure, returns NULL and
+ * sets `error`. */
 char *file_text_read(const char *path, size_t *length, char *error, size_t room);
 
-/* The same for the bytes of a file, which it takes over. */
+/* The same for the bytes of a file, which it takes over.  The result has no NUL. */
 char *file_text_decode(const char *path, char *bytes, size_t *length, bool *windows_1252,
                        char *error, size_t room);
 
