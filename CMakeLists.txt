@@ -65,7 +65,7 @@ function(wsfcsim_library name folder)
   target_link_libraries(${target} PUBLIC ${dependencies})
 endfunction()
 
-# In dependency order: a library includes headers only of those before it (tools/check_layers.cmake).
+# In dependency order: a library includes headers only of those before it (tools/checks/check_layers.cmake).
 wsfcsim_library(model model)
 wsfcsim_library(engine sim/engine model)
 if(NOT MSVC)
@@ -175,14 +175,14 @@ file(GLOB scenario_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*/*.s
 set(generated ${PROJECT_BINARY_DIR}/generated)
 file(MAKE_DIRECTORY ${generated}/tools/command)
 add_custom_command(OUTPUT ${generated}/tools/command/scenario_of_code.def
-  COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUT=${generated}/tools/command/scenario_of_code.def -P ${PROJECT_SOURCE_DIR}/tools/scenarios_of_codes.cmake
-  DEPENDS tools/scenarios_of_codes.cmake ${scenario_files} VERBATIM)
+  COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUT=${generated}/tools/command/scenario_of_code.def -P ${PROJECT_SOURCE_DIR}/tools/build/scenarios_of_codes.cmake
+  DEPENDS tools/build/scenarios_of_codes.cmake ${scenario_files} VERBATIM)
 target_sources(wsfcsim PRIVATE ${generated}/tools/command/scenario_of_code.def)
 target_include_directories(wsfcsim PRIVATE ${generated})
 # The course of `wsfcsim lab`.
 add_custom_command(OUTPUT ${generated}/tools/command/built_in_labs.c
-  COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUT=${generated}/tools/command/built_in_labs.c -P ${PROJECT_SOURCE_DIR}/tools/built_in_labs.cmake
-  DEPENDS tools/built_in_labs.cmake scenarios/labs/course.txt ${scenario_files} VERBATIM)
+  COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUT=${generated}/tools/command/built_in_labs.c -P ${PROJECT_SOURCE_DIR}/tools/build/built_in_labs.cmake
+  DEPENDS tools/build/built_in_labs.cmake scenarios/labs/course.txt ${scenario_files} VERBATIM)
 target_sources(wsfcsim PRIVATE ${generated}/tools/command/built_in_labs.c)
 target_link_libraries(wsfcsim PRIVATE wsfcsim-labs)
 # The report page of studies; its pictures are drawn by Vega, which is looked for again, too.
@@ -195,8 +195,8 @@ elseif(vega)
 endif()
 file(GLOB page_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/command/whatif/study_page/*)
 add_custom_command(OUTPUT ${generated}/tools/command/study_page.c
-  COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DVEGA=${vega} -DOUT=${generated}/tools/command/study_page.c -P ${PROJECT_SOURCE_DIR}/tools/study_page.cmake
-  DEPENDS tools/study_page.cmake ${page_files} VERBATIM)
+  COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DVEGA=${vega} -DOUT=${generated}/tools/command/study_page.c -P ${PROJECT_SOURCE_DIR}/tools/build/study_page.cmake
+  DEPENDS tools/build/study_page.cmake ${page_files} VERBATIM)
 target_sources(wsfcsim PRIVATE ${generated}/tools/command/study_page.c)
 target_link_libraries(wsfcsim PRIVATE wsfcsim-calibrate wsfcsim-dashboard wsfcsim-explore wsfcsim-verify wsfcsim-whatif PkgConfig::LIBUV PkgConfig::SQLITE3)
 if(NOT WIN32)
@@ -220,8 +220,8 @@ if(WSFCSIM_PGO AND CMAKE_C_COMPILER_ID STREQUAL GNU AND LINUX AND NOT CMAKE_CROS
   set(profiled ${PROJECT_BINARY_DIR}/profiled)
   separate_arguments(given_flags UNIX_COMMAND "${CMAKE_C_FLAGS}")
   add_custom_command(OUTPUT ${profiled}/simulation.o
-    COMMAND sh ${PROJECT_SOURCE_DIR}/tools/profiled_simulation.sh ${PROJECT_SOURCE_DIR} ${profiled} ${CMAKE_C_COMPILER} ${given_flags}
-    DEPENDS wsfcsim-model wsfcsim-engine tools/profiled_simulation.sh tools/profile_training.c VERBATIM)
+    COMMAND sh ${PROJECT_SOURCE_DIR}/tools/build/profiled_simulation.sh ${PROJECT_SOURCE_DIR} ${profiled} ${CMAKE_C_COMPILER} ${given_flags}
+    DEPENDS wsfcsim-model wsfcsim-engine tools/build/profiled_simulation.sh tools/build/profile_training.c VERBATIM)
   target_sources(wsfcsim PRIVATE ${profiled}/simulation.o)
 endif()
 

@@ -3,7 +3,7 @@
 # Usage: windows_package.sh.  77: the libraries or the tools for the lab page cannot be fetched.
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
-. "$root/tools/prerequisites.sh"
+. "$root/tools/build/prerequisites.sh"
 need mingw || exit 2
 libraries=$root/build/windows-libraries
 [ -e "$libraries/licenses/expat.txt" ] || say 'building the libraries for Windows; this takes some minutes...'

@@ -11,7 +11,7 @@
 #include "model/resources/failure_policy.h"
 #include "sim/dashboard/amount_text.h"
 #include "sim/requests/world_questions.h"
-#include "sim/scenario/cmdlets/vm_object.h"
+#include "sim/scenario/cmdlets/hyperv/vm_object.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>

@@ -11,9 +11,9 @@
 #include "sim/dashboard/amount_text.h"
 #include "sim/dashboard/inspection_sheet.h"
 #include "sim/requests/world_moves.h"
+#include "sim/scenario/cmdlets/hyperv/vm_drive.h"
+#include "sim/scenario/cmdlets/hyperv/vm_object.h"
 #include "sim/scenario/cmdlets/setting_value.h"
-#include "sim/scenario/cmdlets/vm_drive.h"
-#include "sim/scenario/cmdlets/vm_object.h"
 #include <stdio.h>
 #include <string.h>
 

@@ -6,7 +6,7 @@
 #include "sim/dashboard/quorum_summary.h"
 #include "sim/engine/engine.h"
 #include "sim/requests/world_steps.h"
-#include "sim/scenario/cmdlets/vm_object.h"
+#include "sim/scenario/cmdlets/hyperv/vm_object.h"
 #include <stdlib.h>
 
 static void set_state(struct mark *mark, enum mark_state state, const char *text) {

@@ -11,7 +11,7 @@
 #include "model/resources/locked_mode.h"
 #include "model/state/node_set.h"
 #include "sim/dashboard/event_cause.h"
-#include "sim/scenario/cmdlets/vm_object.h"
+#include "sim/scenario/cmdlets/hyperv/vm_object.h"
 
 enum { NODES_EXPLAINED = 3 };
 

@@ -16,7 +16,7 @@
 #include "model/resources/storage.h"
 #include "model/resources/witness_access.h"
 #include "model/state/node_set.h"
-#include "sim/scenario/cmdlets/vm_object.h"
+#include "sim/scenario/cmdlets/hyperv/vm_object.h"
 #include "sim/text/json_writer.h"
 #include <stdio.h>
 #include <string.h>

@@ -2,7 +2,7 @@
 #include "model/state/status.h"
 #include "sim/labs/lab_description.h"
 #include "sim/remote/remote_connection.h"
-#include "sim/scenario/cmdlets/cluster_log_output.h"
+#include "sim/scenario/cmdlets/cluster/cluster_log_output.h"
 #include "sim/scenario/scenario.h"
 #include "sim/text/output_file.h"
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* Live migration of the test VM. */
-#include "sim/scenario/cmdlets/group_moving.h"
+#include "sim/scenario/cmdlets/cluster/group_moving.h"
 #include "sim/scenario/real_cluster/change_undoing.h"
 #include "sim/scenario/real_cluster/cluster_rest.h"
 #include "sim/verify/kit.h"

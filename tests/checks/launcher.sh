@@ -1,5 +1,5 @@
 #!/bin/sh
-# What tools/prerequisites.sh does and prints during a first build.  Shell functions stand in for sudo,
+# What tools/build/prerequisites.sh does and prints during a first build.  Shell functions stand in for sudo,
 # apt-get and CMake, so nothing is installed or built.  Usage: launcher.sh ROOT WORK
 set -u
 root=$1 work=$2
@@ -9,7 +9,7 @@ cd "$work" || exit 1
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
 
-cp "$root/tools/prerequisites.sh" launcher
+cp "$root/tools/build/prerequisites.sh" launcher
 cat >>launcher <<'END'
 root=$PWD
 id() { echo 1000; }
@@ -32,9 +32,9 @@ expect 0 'building \(release\): step 7 of 9, [0-9]+ s' env TERM=xterm script -qe
 expect 1 '' sh -c 'bash launcher build release 2>&1 | grep step'
 
 # tools/wsfcsim builds the page only for the commands that use it.
-mkdir -p tools build/release
+mkdir -p tools/build build/release
 cp "$root/tools/wsfcsim" tools
-echo 'need() { :; }; build() { :; }' | cat "$root/tools/prerequisites.sh" - >tools/prerequisites.sh
+echo 'need() { :; }; build() { :; }' | cat "$root/tools/build/prerequisites.sh" - >tools/build/prerequisites.sh
 printf '#!/bin/sh\necho ran\n' >build/release/wsfcsim
 # shellcheck disable=SC2016 # written as it stands
 printf '#!/bin/sh\necho "web$*"; exit "$WEB"\n' >tools/build_web

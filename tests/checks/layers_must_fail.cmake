@@ -39,7 +39,7 @@ function(run_case path content expected)
   if(path STREQUAL "model/round.h")
     file(WRITE "${tree}/model/round_two.h" "#include \"model/round.h\"\n")
   endif()
-  execute_process(COMMAND ${CMAKE_COMMAND} -DROOT=${tree} -P ${ROOT}/tools/check_layers.cmake
+  execute_process(COMMAND ${CMAKE_COMMAND} -DROOT=${tree} -P ${ROOT}/tools/checks/check_layers.cmake
     RESULT_VARIABLE result ERROR_VARIABLE output OUTPUT_QUIET)
   string(REGEX REPLACE "[ \n]+" " " output "${output}")
   string(FIND "${output}" "${expected}" place)
@@ -60,7 +60,7 @@ endforeach()
 file(REMOVE_RECURSE "${WORK}/layers")
 file(WRITE "${WORK}/layers/model/quorum.h" "\n")
 file(WRITE "${WORK}/layers/sim/engine/quorum.h" "\n")
-execute_process(COMMAND ${CMAKE_COMMAND} -DROOT=${WORK}/layers -P ${ROOT}/tools/check_layers.cmake
+execute_process(COMMAND ${CMAKE_COMMAND} -DROOT=${WORK}/layers -P ${ROOT}/tools/checks/check_layers.cmake
   RESULT_VARIABLE result ERROR_QUIET OUTPUT_QUIET)
 if(result EQUAL 0)
   message(FATAL_ERROR "two files of one name were let pass")

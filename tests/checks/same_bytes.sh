@@ -11,7 +11,7 @@ for level in -O0 -O2; do
   cmake -S "$root" -B "$folder" -G Ninja -DCMAKE_C_COMPILER=clang -DCMAKE_BUILD_TYPE=None \
     -DCMAKE_C_FLAGS=$level -DCMAKE_COMPILE_WARNING_AS_ERROR=ON >/dev/null
   cmake --build "$folder" >"$work/log" || { cat "$work/log"; exit 1; }
-  [ $level = -O0 ] || cmake -DROOT="$root" -DBUILT="$folder" -DCOMPILERS=clang -P "$root/tools/check_symbols.cmake"
+  [ $level = -O0 ] || cmake -DROOT="$root" -DBUILT="$folder" -DCOMPILERS=clang -P "$root/tools/checks/check_symbols.cmake"
   echo "clang $level:"
   WSFCSIM=$folder/wsfcsim sh "$root/tools/digests"
   rm -rf "$folder"

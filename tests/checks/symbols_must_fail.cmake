@@ -26,7 +26,7 @@ foreach(case IN LISTS cases)
   if(callee)
     file(WRITE "${tree}/${callee}" "int ${function}(int a) { return a; }\n")
   endif()
-  execute_process(COMMAND ${CMAKE_COMMAND} -DROOT=${tree} -DWORK=${tree}/objects -P ${ROOT}/tools/check_symbols.cmake
+  execute_process(COMMAND ${CMAKE_COMMAND} -DROOT=${tree} -DWORK=${tree}/objects -P ${ROOT}/tools/checks/check_symbols.cmake
     RESULT_VARIABLE result ERROR_VARIABLE output OUTPUT_QUIET)
   string(REGEX REPLACE "[ \n]+" " " output "${output}")
   string(FIND "${output}" "${expected}" place)

@@ -12,7 +12,7 @@ ls "$work"/packages/wsfcsim_*.deb "$work"/packages/wsfcsim-dev_*.deb
 dpkg-deb -x "$work"/packages/wsfcsim-powershell_*.deb "$work/modules"
 modules=$work/modules/usr/share/wsfcsim/powershell
 [ -x "$modules/programs/shutdown" ] || { echo 'the program that stands before shutdown does not run'; exit 1; }
-if pwsh=$(sh "$root/tools/pwsh" "$build/powershell_assembly"); then
+if pwsh=$(sh "$root/tools/build/pwsh" "$build/powershell_assembly"); then
   PSModulePath=$modules XDG_CACHE_HOME=$work/cache WSFCSIM_LIBRARY=$build/libclusapi.so.0 "$pwsh" -NoProfile -NonInteractive -Command '
     if ((Get-Cluster).Name -ne "LAB") { exit 1 }' || { echo 'the packaged modules do not work'; exit 1; }
   [ ! -e "$work/cache/wsfcsim" ] || { echo 'the packaged modules were compiled again'; exit 1; }

@@ -15,7 +15,7 @@ skip() {
   exit 77
 }
 
-pwsh=$(sh "$root/tools/pwsh" "$work") || skip "$pwsh"
+pwsh=$(sh "$root/tools/build/pwsh" "$work") || skip "$pwsh"
 export WSFCSIM_TEST_PWSH="$pwsh" # for tests that start another PowerShell
 
 # Runners have Pester; elsewhere its NuGet package has the module.

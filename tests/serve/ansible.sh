@@ -9,7 +9,7 @@ skip() {
 }
 if ! command -v ansible >/dev/null || [ ! -x /usr/sbin/sshd ]; then skip 'install ansible-core and openssh-server'; fi
 mkdir -p "$tools"
-pwsh=$(sh "$root/tools/pwsh" "$tools") || skip "$pwsh"
+pwsh=$(sh "$root/tools/build/pwsh" "$tools") || skip "$pwsh"
 rm -rf "$work"
 mkdir -p "$work/library"
 cd "$work" || exit 1

@@ -5,7 +5,7 @@
 set -u
 build=$1 root=$2 tools=$3 work=$4
 mkdir -p "$tools"
-pwsh=$(sh "$root/tools/pwsh" "$tools") || { echo "$pwsh"; exit 77; }
+pwsh=$(sh "$root/tools/build/pwsh" "$tools") || { echo "$pwsh"; exit 77; }
 rm -rf "$work"
 mkdir -p "$work"
 cd "$work" || exit 1

@@ -14,7 +14,7 @@ if [ $# = 0 ]; then
   set -- course.test.ts bad_input.test.ts appearance.test.ts large.test.ts
 elif [ "$*" = server.test.ts ]; then
   "$WSFCSIM" serve --http 127.0.0.1:0 -- true 2>&1 | grep 'has no HTTP' && exit 77
-  pwsh=$(sh "$root/tools/pwsh" "$root/build/powershell") || { echo "$pwsh"; exit 77; }
+  pwsh=$(sh "$root/tools/build/pwsh" "$root/build/powershell") || { echo "$pwsh"; exit 77; }
   PATH=$(dirname "$pwsh"):$PATH
   export WSFCSIM_LIBRARY="$build/libclusapi.so.0" XDG_CACHE_HOME="$root/build/powershell/cache"
 fi

@@ -4,7 +4,7 @@
 # Usage: wine.sh ROOT BUILD (of the release preset).  77: it cannot run here, the last line says why.
 set -eu
 root=$1 build=$2
-. "$root/tools/prerequisites.sh"
+. "$root/tools/build/prerequisites.sh"
 if ! need windows; then
   echo 'mingw-w64 and Wine cannot be installed here'
   exit 77

@@ -1,8 +1,8 @@
 /* The parameters of a cmdlet: -Name value, as parameters.def lists them. */
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
-#include "sim/scenario/cmdlets/object_cmdlets.h"
 #include "sim/scenario/cmdlets/parameter_table.h"
+#include "sim/scenario/cmdlets/pipeline/object_cmdlets.h"
 #include <stdio.h>
 #include <string.h>
 

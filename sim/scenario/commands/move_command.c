@@ -1,5 +1,5 @@
 /* move: a group move with flags of one's own, as a program asks for it. */
-#include "sim/scenario/cmdlets/group_moving.h"
+#include "sim/scenario/cmdlets/cluster/group_moving.h"
 #include "sim/scenario/language/scenario_state.h"
 #include <string.h>
 

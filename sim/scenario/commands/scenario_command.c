@@ -1,9 +1,9 @@
 /* One command line: the table of words, and the way to a handler. */
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
-#include "sim/scenario/cmdlets/hardware_cmdlet.h"
-#include "sim/scenario/cmdlets/object_cmdlets.h"
-#include "sim/scenario/cmdlets/piped_device.h"
+#include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
+#include "sim/scenario/cmdlets/hyperv/piped_device.h"
+#include "sim/scenario/cmdlets/pipeline/object_cmdlets.h"
 #include "sim/scenario/commands/command_table.h"
 #include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/commands/lab_commands.h"

@@ -6,7 +6,7 @@
 #include "model/resources/ip_address.h"
 #include "sim/requests/server_names.h"
 #include "sim/requests/world_hardware.h"
-#include "sim/scenario/cmdlets/hardware_cmdlet.h"
+#include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include <stdio.h>
 
 struct target {

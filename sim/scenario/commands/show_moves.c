@@ -1,6 +1,6 @@
 #include "sim/scenario/commands/show_moves.h"
 #include "sim/requests/world_moves.h"
-#include "sim/scenario/cmdlets/hardware_cmdlet.h"
+#include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include "sim/scenario/language/powershell_table.h"
 
 void show_moves(struct scenario *scenario) {

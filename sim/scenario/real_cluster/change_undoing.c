@@ -1,7 +1,7 @@
 #include "sim/scenario/real_cluster/change_undoing.h"
 #include "model/reports/describe.h"
-#include "sim/scenario/cmdlets/group_moving.h"
-#include "sim/scenario/cmdlets/redirected_access.h"
+#include "sim/scenario/cmdlets/cluster/group_moving.h"
+#include "sim/scenario/cmdlets/cluster/redirected_access.h"
 #include "sim/scenario/real_cluster/cluster_rest.h"
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 #include "sim/scenario/real_cluster/cluster_snapshot.h"
 #include "model/reports/describe.h"
-#include "sim/scenario/cmdlets/redirected_access.h"
+#include "sim/scenario/cmdlets/cluster/redirected_access.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/unread.h"
 #include <stdio.h>

@@ -1,4 +1,4 @@
-/* The load of tools/simgrid_migrations.cpp, for tools/bench_peer. */
+/* The load of tools/bench/simgrid_migrations.cpp, for tools/bench_peer. */
 #include "tools/command/bench/bench.h"
 #include "tools/command/subcommands.h"
 

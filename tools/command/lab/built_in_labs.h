@@ -1,6 +1,6 @@
 #ifndef TOOLS_COMMAND_LAB_BUILT_IN_LABS_H
 #define TOOLS_COMMAND_LAB_BUILT_IN_LABS_H
-/* The texts of the course, in its order. tools/built_in_labs.cmake generates them. */
+/* The texts of the course, in its order. tools/build/built_in_labs.cmake generates them. */
 #include <stddef.h>
 
 struct built_in_lab {

@@ -1,6 +1,6 @@
 #ifndef TOOLS_COMMAND_WHATIF_STUDY_PAGE_H
 #define TOOLS_COMMAND_WHATIF_STUDY_PAGE_H
-/* The parts of report.html before and after the study's JSON data.  tools/study_page.cmake
+/* The parts of report.html before and after the study's JSON data.  tools/build/study_page.cmake
  * generates them from tools/command/whatif/study_page. */
 #include <stddef.h>
 

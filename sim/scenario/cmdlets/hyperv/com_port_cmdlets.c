@@ -1,0 +1,79 @@
+/* Get-VMComPort and Set-VMComPort.  The settings are stored; no named pipe is opened. */
+#include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
+#include "sim/scenario/cmdlets/setting_value.h"
+#include "sim/scenario/language/powershell_table.h"
+
+static const struct {
+  const char *number, *name;
+  enum hardware_item path, debugger;
+} ports[] = {{"1", "COM 1", HW_VM_COM1_PATH, HW_VM_COM1_DEBUGGER},
+             {"2", "COM 2", HW_VM_COM2_PATH, HW_VM_COM2_DEBUGGER}};
+
+enum { PORT_COUNT = sizeof ports / sizeof ports[0] };
+
+/* -VMComPort takes the Id of a port, which is its number. */
+static const char *given_number(struct cmdlet *cmdlet) {
+  return cmdlet_value(cmdlet,
+                      cmdlet_argument(cmdlet, "VMComPort") != NULL ? "VMComPort" : "Number");
+}
+
+/* PORT_COUNT after an error. */
+static size_t given_port(struct cmdlet *cmdlet) {
+  const char *number = given_number(cmdlet);
+  for (size_t i = 0; number != NULL && i < PORT_COUNT; i++)
+    if (object_name_is(number, ports[i].number))
+      return i;
+  cmdlet_error_as(cmdlet, "InvalidParameter", "InvalidArgument", "-Number: expected 1 or 2.");
+  return PORT_COUNT;
+}
+
+static void show_ports(struct cmdlet *cmdlet, uint32_t vm, size_t first, size_t end) {
+  const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
+  struct table table = {.column_count = 3,
+                        .columns = {{"VMName", false}, {"Name", false}, {"Path", false}}};
+  for (size_t i = first; i < end; i++) {
+    struct hardware_object object = {0};
+    hardware_object_add_vm(&object, cmdlet->scenario->world, vm);
+    hardware_object_add(
+        &object,
+        MEMBERS(member_text("Name", ports[i].name), member_text("Id", ports[i].number),
+                member_text("Path", hardware_text(cluster, hardware_of_vm(vm), ports[i].path)),
+                member_bool("IsDeleted", false)));
+    hardware_object_add_choice(&object, "DebuggerMode", ports[i].debugger,
+                               hardware_number(cluster, hardware_of_vm(vm), ports[i].debugger));
+    scenario_add_row(cmdlet->scenario, &table, object.members);
+  }
+  scenario_print_table(cmdlet->scenario, &table);
+}
+
+void cmdlet_get_vm_com_port(struct cmdlet *cmdlet) {
+  uint32_t vm = cmdlet_vm(cmdlet);
+  if (vm == CLUSTER_NONE)
+    return;
+  bool all = given_number(cmdlet) == NULL;
+  size_t port = all ? 0 : given_port(cmdlet);
+  if (port < PORT_COUNT)
+    show_ports(cmdlet, vm, port, all ? PORT_COUNT : port + 1);
+}
+
+void cmdlet_set_vm_com_port(struct cmdlet *cmdlet) {
+  const char *path = cmdlet_value(cmdlet, "Path"), *mode = cmdlet_value(cmdlet, "DebuggerMode");
+  struct hardware_edit edit;
+  uint64_t debugger = 0;
+  uint32_t vm = cmdlet_vm(cmdlet);
+  size_t port = vm == CLUSTER_NONE ? PORT_COUNT : given_port(cmdlet);
+  if (port == PORT_COUNT)
+    return;
+  if (mode != NULL && !setting_parse(ports[port].debugger, mode, &debugger)) {
+    cmdlet_error_as(cmdlet, "InvalidParameter", "InvalidArgument",
+                    "-DebuggerMode '%s': expected On or Off.", mode);
+    return;
+  }
+  hardware_edit_begin(&edit, vm);
+  if (path != NULL)
+    hardware_edit_set_text(&edit, hardware_of_vm(vm), ports[port].path, path);
+  if (mode != NULL)
+    hardware_edit_set(&edit, hardware_of_vm(vm), ports[port].debugger, debugger);
+  if (cmdlet_apply_edit(cmdlet, &edit, NULL) && cmdlet_argument(cmdlet, "Passthru") != NULL)
+    show_ports(cmdlet, vm, port, port + 1);
+}

@@ -1,0 +1,84 @@
+/* New-VM.  Everything is checked before the VM is defined, so that a refusal leaves nothing behind.
+ */
+#include "model/hardware/vm_version.h"
+#include "model/resources/shared_volume.h"
+#include "sim/scenario/cmdlets/hyperv/adapter_selection.h"
+#include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
+#include "sim/scenario/cmdlets/hyperv/vm_drive.h"
+#include "sim/scenario/cmdlets/hyperv/vm_object.h"
+#include "sim/scenario/cmdlets/setting_value.h"
+#include <stdio.h>
+#include <string.h>
+
+enum { DEFAULT_MEMORY = 512 << 20 }; /* the page of New-VM */
+
+static bool read_version(struct cmdlet *cmdlet, struct hardware_edit *edit, uint32_t host) {
+  const char *text = cmdlet_value(cmdlet, "Version");
+  if (setting_add_version(world_cluster(cmdlet->scenario->world), edit, host, text))
+    return true;
+  cmdlet_error_as(cmdlet, "InvalidParameter", "InvalidArgument",
+                  "-Version '%s': expected a version that Get-VMHostSupportedVersion lists.", text);
+  return false;
+}
+
+static bool read_boot_device(struct cmdlet *cmdlet, struct hardware_edit *edit,
+                             uint32_t generation) {
+  /* The name, and what it means for generations 1 and 2 (the page of New-VM). */
+  static const char *const devices[][3] = {
+      {"CD", "CD", "CD"},
+      {"Floppy", "Floppy", NULL},
+      {"IDE", "IDE", NULL},
+      {"VHD", "IDE", "VHD"},
+      {"LegacyNetworkAdapter", "LegacyNetworkAdapter", NULL},
+      {"NetworkAdapter", "LegacyNetworkAdapter", "NetworkAdapter"}};
+  const char *name = cmdlet_value(cmdlet, "BootDevice");
+  if (name == NULL)
+    return true;
+  for (size_t i = 0; i < sizeof devices / sizeof devices[0]; i++)
+    if (object_name_is(name, devices[i][0]) && devices[i][generation] != NULL) {
+      hardware_edit_set_text(edit, hardware_of_vm(edit->vm), HW_VM_BOOT_ORDER,
+                             devices[i][generation]);
+      return true;
+    }
+  cmdlet_error_as(cmdlet, "InvalidParameter", "InvalidArgument",
+                  "-BootDevice '%s': a virtual machine of generation %u has no such device.", name,
+                  generation);
+  return false;
+}
+
+void cmdlet_new_vm(struct cmdlet *cmdlet) {
+  struct scenario *scenario = cmdlet->scenario;
+  const struct cluster *cluster = world_cluster(scenario->world);
+  const char *name = cmdlet_value(cmdlet, "Name");
+  struct world_vm vm = {.name = name != NULL ? name : "New Virtual Machine",
+                        .node = cmdlet_host(cmdlet),
+                        .memory = DEFAULT_MEMORY};
+  struct hardware_edit edit;
+  hardware_edit_begin(&edit, cluster->count[OBJECT_VM]);
+  edit.defines = true;
+  if (vm.node == CLUSTER_NONE || !cmdlet_size(cmdlet, "MemoryStartupBytes", &vm.memory) ||
+      !cmdlet_read_settings(cmdlet, &edit, HW_VM, hardware_of_vm(edit.vm)))
+    return;
+  struct event so_far = hardware_edit_event(&edit);
+  uint32_t generation =
+      (uint32_t)hardware_edit_result(cluster, &so_far, hardware_of_vm(edit.vm), HW_VM_GENERATION);
+  if (!item_accepts(HW_VM_MEMORY_STARTUP, vm.memory)) {
+    cmdlet_error(cmdlet, WIN32_INVALID_PARAMETER,
+                 "-MemoryStartupBytes: expected a size such as 4GB, at most 240TB.");
+    return;
+  }
+  if (!read_version(cmdlet, &edit, vm.node) || !read_boot_device(cmdlet, &edit, generation) ||
+      !new_vm_add_adapter(cmdlet, &edit, vm.node) ||
+      !new_vm_add_disks(cmdlet, &edit, vm.node, vm.name, generation) ||
+      !cmdlet_check_edit(cmdlet, &edit))
+    return;
+  uint32_t status = world_define_vm(scenario->world, &vm);
+  if (status != WIN32_SUCCESS) {
+    cmdlet_error(cmdlet, status, "The virtual machine '%s' could not be created.", vm.name);
+    return;
+  }
+  struct table table = vm_object_table(scenario->world);
+  if (cmdlet_apply_edit(cmdlet, &edit, NULL))
+    vm_object_add_row(scenario, &table, edit.vm);
+  scenario_print_table(scenario, &table);
+}

@@ -1,0 +1,202 @@
+# Who may include whom (docs/architecture.md).  Usage: cmake -DROOT=folder -P check_layers.cmake
+#
+# Every source, header and .def file below the listed folders is read.  Fails, naming file and
+# header, where a folder includes what its row does not allow, where a header of the outside has
+# another door, where includes go round in a circle, or where two files share a base name.
+cmake_minimum_required(VERSION 3.25)
+
+# The rooms of a folder, each above the one before it; then a folder for whoever may use all of them.
+set(state "model/state")
+set(properties "${state},model/properties")
+set(quorum "${properties},model/quorum")
+set(rules "${quorum},model/nodes,model/groups,model/resources,model/machines,model/hardware,model/placement")
+set(control "${rules},model/control")
+set(reports "${control},model/reports")
+set(model "${reports},model,model/views")
+
+set(clusapi "sim/clusapi/sdk,sim/clusapi")
+set(below_scenario "${model},sim/requests,sim/backends")
+set(language "sim/text,sim/scenario/language")
+set(reading "${language},sim/scenario/reading")
+set(machinery "${reading},sim/scenario/cmdlets,sim/scenario/cmdlets/pipeline")
+set(cmdlets "${machinery},sim/scenario/cmdlets/cluster,sim/scenario/cmdlets/hyperv")
+set(commands "${cmdlets},sim/scenario/commands")
+set(real_cluster "${commands},sim/scenario/real_cluster")
+set(scenario "${real_cluster},sim/scenario")
+set(estate "sim/estate,sim/estate/inventory")
+set(whatif "sim/whatif,sim/whatif/questions")
+set(program "tools/command/common,tools/command/bench,tools/command/help,tools/command/lab,tools/command/run,tools/command/serve,tools/command/shell,tools/command/verify,tools/command/whatif,tools/command")
+
+# folder @ project folders it may include @ headers of the outside, as regular expressions; a row
+# holds for the folders below it that have none of their own
+set(freestanding "(stdint|stdbool|stddef|string|assert|limits)\\.h")
+set(libc "(assert|errno|inttypes|limits|signal|stdarg|stdbool|stddef|stdint|stdio|stdlib|string|time|uchar)\\.h")
+set(rows
+  "model/state@${state}@${freestanding}"
+  "model/properties@${properties}@${freestanding}"
+  "model/quorum@${quorum}@${freestanding}"
+  "model/nodes@${rules}@${freestanding}"
+  "model/groups@${rules}@${freestanding}"
+  "model/resources@${rules}@${freestanding}"
+  "model/machines@${rules}@${freestanding}"
+  "model/hardware@${rules}@${freestanding}"
+  "model/placement@${rules}@${freestanding}"
+  "model/control@${control}@${freestanding}"
+  "model/reports@${reports}@${freestanding}"
+  "model/compat@${model},model/compat@${freestanding}"
+  "model@${model}@${freestanding}"
+  "sim/text@sim/text@${libc}@uv\\.h"
+  "sim/engine@${model},sim/engine@${freestanding}@stdlib\\.h"
+  "sim/store@${model},sim/engine,sim/store@${libc}@sqlite3\\.h@(dirent|sys/stat)\\.h"
+  "sim/pace@${model},sim/engine,sim/pace@${libc}@uv\\.h"
+  "sim/requests@${model},sim/engine,sim/store,sim/pace,sim/requests@${libc}"
+  "sim/clusapi@${model},sim/requests,${clusapi}@${libc}@(windef|winbase|winreg|winsvc)\\.h"
+  "sim/backends@${model},${clusapi},sim/requests,sim/backends@${libc}@uv\\.h"
+  "sim/scenario/language@${below_scenario},${language}@${libc}"
+  "sim/scenario/reading@${below_scenario},${reading}@${libc}"
+  "sim/scenario/cmdlets@${below_scenario},${machinery}@${libc}"
+  "sim/scenario/cmdlets/pipeline@${below_scenario},${machinery}@${libc}"
+  "sim/scenario/cmdlets/cluster@${below_scenario},${machinery},sim/scenario/cmdlets/cluster@${libc}"
+  "sim/scenario/cmdlets/hyperv@${below_scenario},${machinery},sim/scenario/cmdlets/hyperv@${libc}"
+  "sim/scenario/commands@${below_scenario},${commands}@${libc}"
+  "sim/scenario/real_cluster@${below_scenario},${real_cluster}@${libc}"
+  "sim/scenario@${below_scenario},${scenario}@${libc}"
+  "sim/dashboard@${model},sim/engine,sim/requests,${scenario},sim/dashboard@${libc}"
+  "sim/labs@${below_scenario},${scenario},sim/labs@${libc}"
+  "sim/tables@${state},${language},sim/tables@${libc}@(csv|jansson)\\.h"
+  "sim/tables/xlsx@sim/text,sim/tables,sim/tables/xlsx@${libc}@(zip|expat)\\.h"
+  "sim/calibrate@${model},sim/engine,sim/requests,${scenario},sim/tables,sim/calibrate@${libc}@(ctype|math)\\.h"
+  "sim/estate@${below_scenario},${scenario},sim/tables,${estate}@${libc}@jansson\\.h"
+  "sim/explore@${model},sim/engine,sim/requests,${scenario},sim/explore@${libc}@setjmp\\.h"
+  "sim/verify@${below_scenario},sim/clusapi,${scenario},sim/verify@${libc}"
+  "sim/whatif@${model},sim/engine,sim/requests,sim/backends,${scenario},${whatif}@${libc}@(math|sqlite3)\\.h"
+  "sim/browser@${below_scenario},${scenario},sim/dashboard,sim/labs,sim/browser@${libc}"
+  "sim/browser/wasm@${below_scenario},sim/text,sim/store,sim/pace,sim/browser@${libc}"
+  "sim/remote@${model},${clusapi},${scenario},sim/labs,sim/remote@${libc}@uv\\.h@(poll|unistd|sys/un)\\.h"
+  "sim/server@${model},sim/requests,${clusapi},${scenario},sim/labs,sim/dashboard,sim/remote,sim/server@${libc}@(uv|jansson)\\.h"
+  "sim/http@${model},sim/requests,${scenario},sim/labs,sim/dashboard,sim/remote,sim/server,sim/http@${libc}@(uv|jansson|microhttpd)\\.h"
+  "sim/library@${model},sim/requests,${clusapi},${scenario},sim/labs,sim/remote,sim/library@${libc}@stdatomic\\.h@uv\\.h@(unistd|pthread|sys/eventfd|sys/event)\\.h"
+  "sim/resutils@${model},${clusapi},sim/resutils@${libc}"
+  "sim/win32@${clusapi},sim/win32@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
+  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/server,sim/http,sim/verify,${whatif},${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|sys/resource|sys/stat)\\.h"
+  "tests@${model},sim/browser,sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,sim/tables,sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/server,sim/http,${whatif},sim/resutils,sim/win32,${program},tests@.*")
+
+# A header of the outside that only these files may include.
+set(door_winbase.h "sim/clusapi/sdk/win32_types\\.h")
+set(door_io.h "tools/command/shell/session_journal\\.c")
+set(door_share.h "tools/command/shell/session_journal\\.c")
+set(door_windef.h "sim/clusapi/sdk/win32_types\\.h")
+set(door_winreg.h "sim/clusapi/sdk/win32_types\\.h")
+set(door_winsvc.h "sim/clusapi/sdk/win32_types\\.h")
+set(door_histedit.h "tools/command/shell/line_editor\\.c")
+set(door_jansson.h "sim/(estate/planner_json|http/http_request|server/journal_replay|tables/inventory_file)\\.c")
+set(door_poll.h "(tools/command/shell/line_editor|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
+set(door_unistd.h "(tools/command/shell/line_editor|sim/library/notify_events|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
+set(door_sys/eventfd.h "(sim/library/notify_events|sim/win32/system_(threads|console))\\.c")
+set(door_sys/event.h "sim/library/notify_events\\.c")
+set(door_pthread.h "(sim/library/process_forks\\.c|sim/win32/(system_threads\\.c|synchapi\\.h))")
+set(door_microhttpd.h "sim/http/http_library\\.h")
+set(door_csv.h "sim/tables/sheet\\.c")
+set(door_zip.h "sim/tables/xlsx/zip_library\\.h")
+set(door_expat.h "sim/tables/xlsx/xml_package\\.c")
+set(door_dirent.h "sim/store/store_names\\.c")
+set(door_fcntl.h "tools/command/shell/session_journal\\.c")
+set(door_sqlite3.h "(sim/store/store_state\\.h|sim/whatif/results_database\\.c|tools/command/bench/bench_store\\.c)")
+
+set(folders ${rows})
+list(TRANSFORM folders REPLACE "@.*" "")
+set(problems "")
+set(files "")
+
+macro(problem text)
+  list(APPEND problems "${text}")
+endmacro()
+
+foreach(row IN LISTS rows)
+  string(REPLACE "@" ";" parts "${row}")
+  list(POP_FRONT parts folder allowed)
+  string(REPLACE "," ";" allowed "${allowed}")
+  file(GLOB_RECURSE found RELATIVE "${ROOT}" "${ROOT}/${folder}/*.c" "${ROOT}/${folder}/*.h" "${ROOT}/${folder}/*.def")
+  foreach(file IN LISTS found)
+    if(file MATCHES "^tests/layers/" AND NOT ROOT MATCHES "tests/layers")
+      continue()
+    endif()
+    cmake_path(GET file PARENT_PATH room)
+    if(NOT room STREQUAL folder AND room IN_LIST folders)
+      continue()
+    endif()
+    list(APPEND files "${file}")
+    cmake_path(GET file FILENAME name)
+    if(DEFINED taken_${name})
+      problem("${file}: another file is called ${name}")
+    endif()
+    set(taken_${name} TRUE)
+    if(name MATCHES "^(util|utils|common|misc|helper|helpers|manager|core|base|impl|types|globals|defs)\\.[a-z]+$")
+      problem("${file}: a drawer, not a name of the field")
+    endif()
+    file(STRINGS "${ROOT}/${file}" lines REGEX "^[ \t]*#[ \t]*include")
+    set(includes_${file} "")
+    foreach(line IN LISTS lines)
+      if(line MATCHES "include[ \t]*\"([^\"]+)\"")
+        set(header "${CMAKE_MATCH_1}")
+        cmake_path(GET header PARENT_PATH from)
+        list(APPEND includes_${file} "${header}")
+        if(folder STREQUAL "tests" AND from MATCHES "^tests")
+          continue()
+        endif()
+        if(NOT from IN_LIST allowed)
+          problem("${file}: ${folder} may not include \"${header}\"")
+        elseif(folder STREQUAL "sim/backends" AND from STREQUAL "sim/requests" AND NOT file STREQUAL "sim/backends/sim_backend.c")
+          problem("${file}: only sim_backend.c may include \"${header}\"")
+        endif()
+      elseif(line MATCHES "include[ \t]*<([^>]+)>")
+        set(header "${CMAKE_MATCH_1}")
+        set(fits FALSE)
+        foreach(pattern IN LISTS parts)
+          if(header MATCHES "^(${pattern})$")
+            set(fits TRUE)
+          endif()
+        endforeach()
+        if(NOT fits)
+          problem("${file}: ${folder} may not include <${header}>")
+        elseif(DEFINED door_${header} AND NOT folder STREQUAL "tests" AND NOT file MATCHES "^${door_${header}}$")
+          problem("${file}: <${header}> has one door, and this is not it")
+        endif()
+      endif()
+    endforeach()
+  endforeach()
+endforeach()
+
+# Circles: take away what includes nothing that is left, until nothing is left.
+set(left ${files})
+while(left)
+  set(rest "")
+  foreach(file IN LISTS left)
+    set(waits FALSE)
+    foreach(header IN LISTS includes_${file})
+      # A .def file is a part of the file that includes it, and may stand on both sides.
+      if(DEFINED includes_${header} AND NOT header STREQUAL file AND header MATCHES "\\.h$")
+        set(waits TRUE)
+      endif()
+    endforeach()
+    if(waits)
+      list(APPEND rest "${file}")
+    else()
+      unset(includes_${file})
+    endif()
+  endforeach()
+  list(LENGTH rest now)
+  list(LENGTH left before)
+  if(now EQUAL before)
+    problem("these include each other in a circle: ${rest}")
+    break()
+  endif()
+  set(left ${rest})
+endwhile()
+
+if(problems)
+  list(JOIN problems "\n  " text)
+  message(FATAL_ERROR "layers:\n  ${text}")
+endif()
+list(LENGTH files count)
+message(STATUS "layers: ${count} files")
