@@ -1,6 +1,7 @@
 #!/bin/sh
 # Every header of every release is still installed, and its functions compile and link with their
-# released types.  tests/package/releases has the records, so no git history is needed.
+# released types.  tests/package/releases has the records, so no git history is needed.  From 0.2.0 on
+# they also have members and constants; released_declarations.sh checks those and the tables faster.
 # Usage: released_interface.sh BUILD ROOT WORK
 # WSFCSIM_HEADERS_PART=N/OF compiles only one header in OF alone; all are always compiled together.
 set -eu
