@@ -3,7 +3,8 @@ project(wsfcsim VERSION 0.2.0 LANGUAGES C DESCRIPTION "Simulator and reference m
 
 option(WSFCSIM_TESTS "Build the tests (needs Criterion)" OFF)
 option(WSFCSIM_FUZZ "Build the fuzz entries for libFuzzer (needs clang)" OFF)
-option(WSFCSIM_PGO "Optimise the program's model and engine as a whole, by a profile (gcc on Linux)" OFF)
+option(WSFCSIM_PGO "Optimise the model and the engine with a profile (gcc on Linux)" OFF)
+option(WSFCSIM_QUICK_BUILD "Optimise fully only the code that users wait for; WSFCSIM_PGO overrides it" OFF)
 
 set(CMAKE_C_STANDARD 11)
 set(CMAKE_C_STANDARD_REQUIRED ON)
@@ -22,9 +23,7 @@ if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release)
 endif()
 
-if(NOT MSVC)
-  add_compile_options(-Wall -Wextra -Wpedantic -Wshadow)
-endif()
+add_compile_options(-Wall -Wextra -Wpedantic -Wshadow)
 include_directories(${PROJECT_SOURCE_DIR})
 
 if(CMAKE_SYSTEM_PROCESSOR STREQUAL wasm32)
@@ -32,9 +31,7 @@ if(CMAKE_SYSTEM_PROCESSOR STREQUAL wasm32)
   return()
 endif()
 
-if(MSVC)
-  include(packaging/msvc.cmake)
-elseif(WIN32)
+if(WIN32)
   include(packaging/windows.cmake)
 else()
   find_package(PkgConfig REQUIRED)
@@ -58,9 +55,7 @@ function(wsfcsim_library name folder)
   add_library(wsfcsim::${name} ALIAS ${target})
   set_target_properties(${target} PROPERTIES EXPORT_NAME ${name})
   target_include_directories(${target} INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
-  if(NOT MSVC)
-    target_compile_options(${target} PRIVATE -Wconversion)
-  endif()
+  target_compile_options(${target} PRIVATE -Wconversion)
   list(TRANSFORM ARGN PREPEND wsfcsim- OUTPUT_VARIABLE dependencies)
   target_link_libraries(${target} PUBLIC ${dependencies})
 endfunction()
@@ -68,11 +63,6 @@ endfunction()
 # In dependency order: a library includes headers only of those before it (tools/checks/check_layers.cmake).
 wsfcsim_library(model model)
 wsfcsim_library(engine sim/engine model)
-if(NOT MSVC)
-  foreach(hot wsfcsim-model wsfcsim-engine) # where a simulation spends its time
-    target_compile_options(${hot} PRIVATE $<$<CONFIG:Release>:-O3>)
-  endforeach()
-endif()
 wsfcsim_library(store sim/store engine)
 target_link_libraries(wsfcsim-store PRIVATE PkgConfig::SQLITE3)
 wsfcsim_library(pace sim/pace engine)
@@ -214,16 +204,7 @@ if(JANSSON_FOUND)
 endif()
 target_link_libraries(wsfcsim PRIVATE wsfcsim-estate wsfcsim-http)
 
-# The program gets its own model and engine.  The libraries stay plain objects: any compiler links them,
-# and tests replace single ones.
-if(WSFCSIM_PGO AND CMAKE_C_COMPILER_ID STREQUAL GNU AND LINUX AND NOT CMAKE_CROSSCOMPILING)
-  set(profiled ${PROJECT_BINARY_DIR}/profiled)
-  separate_arguments(given_flags UNIX_COMMAND "${CMAKE_C_FLAGS}")
-  add_custom_command(OUTPUT ${profiled}/simulation.o
-    COMMAND sh ${PROJECT_SOURCE_DIR}/tools/build/profiled_simulation.sh ${PROJECT_SOURCE_DIR} ${profiled} ${CMAKE_C_COMPILER} ${given_flags}
-    DEPENDS wsfcsim-model wsfcsim-engine tools/build/profiled_simulation.sh tools/build/profile_training.c VERBATIM)
-  target_sources(wsfcsim PRIVATE ${profiled}/simulation.o)
-endif()
+include(tools/build/optimisation.cmake)
 
 if(NOT PROJECT_IS_TOP_LEVEL)
   target_include_directories(wsfcsim-model INTERFACE $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include>) # moved headers

@@ -39,9 +39,7 @@ function(windows_named_library target name folder)
     target_link_options(${target} PRIVATE -Wl,--version-script=${exports})
   endif()
   set_target_properties(${target} PROPERTIES LINK_DEPENDS ${exports})
-  if(NOT MSVC)
-    target_compile_options(${target} PRIVATE -Wconversion)
-  endif()
+  target_compile_options(${target} PRIVATE -Wconversion)
 endfunction()
 
 set(clusapi_names WsfcsimVersion WsfcsimStart WsfcsimComputerName WsfcsimCommand WsfcsimOpen WsfcsimFree

@@ -150,4 +150,14 @@ set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_DESCRIPTION "This package contains the modul
 PowerShell 7.4 and later, which is not in Debian. The command
 'wsfcsim powershell' starts a session with them.")
 set(CPACK_INSTALL_SCRIPTS ${PROJECT_SOURCE_DIR}/packaging/package_web.cmake)
+if(wsfcsim_build STREQUAL quick) # packages are always fully optimised
+  list(APPEND CPACK_INSTALL_SCRIPTS ${PROJECT_SOURCE_DIR}/packaging/package_profiled.cmake)
+  set(CPACK_INSTALL_CMAKE_PROJECTS ${PROJECT_SOURCE_DIR}/build/profiled ${PROJECT_NAME} ALL /)
+  set(CPACK_WSFCSIM_COMPILER ${CMAKE_C_COMPILER})
+  foreach(setting WSFCSIM_VEGA CMAKE_C_FLAGS CMAKE_EXE_LINKER_FLAGS CMAKE_SHARED_LINKER_FLAGS CMAKE_INSTALL_PREFIX
+      CMAKE_INSTALL_LIBDIR)
+    list(APPEND CPACK_WSFCSIM_SETTINGS "-D${setting}=${${setting}}")
+  endforeach()
+  set(CPACK_VERBATIM_VARIABLES ON) # flags may contain quotes
+endif()
 include(CPack)

@@ -25,6 +25,8 @@ cp "$built/wsfcsim.exe" "$built/libcsv.dll" "$built/libmicrohttpd-12.dll" "$fold
 cp "$built/clusapi.dll" "$built/resutils.dll" "$folder/simulator"
 x86_64-w64-mingw32-strip "$folder/wsfcsim.exe" "$folder"/simulator/*.dll
 cp -R "$libraries/licenses" "$folder"
+# Under the LGPL, the source of a library includes the script that compiled it.
+for source in "$folder"/licenses/*-source; do cp packaging/windows_libraries.sh "$source"; done
 cp /usr/share/doc/mingw-w64-common/copyright "$folder/licenses/mingw-w64.txt"
 cp /usr/share/doc/libjs-vega/copyright "$folder/licenses/vega.txt"
 cp packaging/copyright "$folder/licenses/wsfcsim.txt"

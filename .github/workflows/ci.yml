@@ -66,7 +66,7 @@ jobs:
           $null = [scriptblock]::Create($text)
 
   macos:
-    runs-on: macos-14
+    runs-on: macos-15
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4

@@ -27,18 +27,22 @@ END
 expect 0 'sudo apt-get install libcsv-dev$' env SUDO=asks bash launcher install_optional
 expect 0 '^installing libcsv-dev' env SUDO=works bash launcher install_optional
 expect 0 'apt-get .* install .* libcsv-dev$' cat sudo_calls
+expect 0 '' env SUDO=works bash launcher eval 'pinned_tool() { false; }; install_pinned_tools'
+expect 0 'apt-get .* install .* clang-format-14 clang-tidy-14$' cat sudo_calls
+expect 0 '' env SUDO=asks bash launcher eval 'pinned_tool() { false; }; install_pinned_tools'
 
 expect 0 'building \(release\): step 7 of 9, [0-9]+ s' env TERM=xterm script -qefc 'bash launcher build release' terminal </dev/null
 expect 1 '' sh -c 'bash launcher build release 2>&1 | grep step'
 
 # tools/wsfcsim builds the page only for the commands that use it.
-mkdir -p tools/build build/release
+mkdir -p tools/build build/release build/profiled
 cp "$root/tools/wsfcsim" tools
 echo 'need() { :; }; build() { :; }' | cat "$root/tools/build/prerequisites.sh" - >tools/build/prerequisites.sh
 printf '#!/bin/sh\necho ran\n' >build/release/wsfcsim
+printf '#!/bin/sh\necho profiled\n' >build/profiled/wsfcsim
 # shellcheck disable=SC2016 # written as it stands
 printf '#!/bin/sh\necho "web$*"; exit "$WEB"\n' >tools/build_web
-chmod +x build/release/wsfcsim tools/build_web
+chmod +x build/*/wsfcsim tools/build_web
 launch() { WEB=$1 && shift && WEB=$WEB tools/wsfcsim "$@" 2>&1 | xargs; }
 expect 0 '^ran$' launch 0 lab list
 expect 0 '^ran$' launch 0 lab page --help
@@ -46,5 +50,26 @@ expect 0 '^web ran$' launch 0 lab page --out labs.html
 expect 0 '^web$' launch 77 lab page --out labs.html
 expect 0 '^ran$' launch 0 serve -- curl --http
 expect 0 '^web--no-engine The page was not built.* ran$' launch 77 serve --http 127.0.0.1:0
+
+# Only a measurement waits for the profiled build.
+expect 0 '^profiled$' launch 0 bench
+expect 0 '^profiled$' launch 0 bench --only migrations
+expect 0 '^ran$' launch 0 bench --help
+expect 0 '^ran$' launch 0 help bench
+
+# Another version of clang-format or clang-tidy is never used.  Its checks are skipped, with the reason.
+mkdir -p newer tree/tools
+for tool in clang-format clang-tidy; do
+  # shellcheck disable=SC2016 # written as it stands
+  printf '#!/bin/sh\necho "LLVM version 18.1.3"; [ "$1" = --version ]\n' >newer/$tool
+  ln -s /bin/false newer/$tool-14
+  chmod +x newer/$tool
+done
+with_newer() { PATH=$work/newer:$PATH WSFCSIM_ROOT=$work/tree WSFCSIM_BUILD=$work WSFCSIM_LINT_PART=1/1 WSFCSIM_LINT_SINCE='' "$@"; }
+# shellcheck disable=SC2016
+printf '#!/bin/sh\necho $1\n' >tree/unquoted
+expect 77 '^clang-format 14 is not installed' with_newer sh "$root/tools/checks/check_format.sh" "$root"
+expect 77 '^clang-tidy 14 is not installed' with_newer "$root/tools/lint" any.c
+expect 1 SC2086 with_newer "$root/tools/lint" any.c unquoted
 # shellcheck disable=SC2154 # set by expect.sh
 [ "$bad" = 0 ]

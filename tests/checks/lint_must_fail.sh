@@ -3,6 +3,8 @@
 # these only shrink.  Usage: lint_must_fail.sh ROOT WORK
 set -u
 root=$1 work=$2
+. "$root/tools/build/prerequisites.sh"
+pinned_tool clang-tidy || exit 77
 rm -rf "$work"
 mkdir -p "$work/tools" "$work/model"
 cd "$work" || exit 1

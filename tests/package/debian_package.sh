@@ -1,13 +1,19 @@
 #!/bin/sh
 # Debian packages of this source, installed and run on a bare Debian 12 in a folder of its own.
 # Exits with 77 and the reason where no such folder can be made.
-# Usage: debian_package.sh BUILD ROOT
+# Usage: debian_package.sh BUILD (of the preset profiled) ROOT
 set -eu
 build=$1 root=$2
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-(cd "$build" && cpack -B "$work/packages" >"$work/log" 2>&1) || { cat "$work/log"; exit 1; }
+# The manual makes the packages in build/release, which takes their files from BUILD.
+(cd "$root" && cmake --preset release && cd build/release && cpack -B "$work/packages") >"$work/log" 2>&1 ||
+  { cat "$work/log"; exit 1; }
 ls "$work"/packages/wsfcsim_*.deb "$work"/packages/wsfcsim-dev_*.deb
+dpkg-deb -x "$work"/packages/wsfcsim_*.deb "$work/program"
+build_of() { "$1" bench --quick --json --only 'model steps, 2 nodes' | grep '"build"'; }
+packaged=$(build_of "$work/program/usr/bin/wsfcsim")
+[ "$packaged" = "$(build_of "$build/wsfcsim")" ] || { echo "the package is not fully optimised: $packaged"; exit 1; }
 # The modules: compiled where this machine can do it, and then PowerShell imports them as they are.
 dpkg-deb -x "$work"/packages/wsfcsim-powershell_*.deb "$work/modules"
 modules=$work/modules/usr/share/wsfcsim/powershell

@@ -69,8 +69,6 @@ missing() {
   command -v c++ >/dev/null 2>&1 || printf 'g++ '
   [ -e /usr/include/criterion/criterion.h ] || pkg-config --exists criterion 2>/dev/null ||
     printf 'libcriterion-dev '
-  command -v clang-format >/dev/null 2>&1 || printf 'clang-format '
-  command -v clang-tidy >/dev/null 2>&1 || printf 'clang-tidy '
   command -v shellcheck >/dev/null 2>&1 || printf 'shellcheck '
   command -v clang >/dev/null 2>&1 || printf 'clang '
   command -v xmllint >/dev/null 2>&1 || printf 'libxml2-utils '
@@ -112,17 +110,45 @@ apt_install() {
   $apt update && $apt install -y --no-install-recommends "$@"
 }
 
+# try_to_install 'PACKAGE...': fails quietly if that needs a password, or apt does not have them.
+try_to_install() {
+  can_install || return 1
+  [ "$(id -u)" = 0 ] || as_root=sudo
+  say "installing $1..."
+  # shellcheck disable=SC2086 # a list of words
+  apt_install $1 >/dev/null 2>&1 </dev/null
+}
+
 # Before the first build: installs the optional packages, or names them.
 install_optional() {
   packages=$(optional)
   [ -n "$packages" ] && [ ! -e "$root/build" ] || return 0
-  if can_install; then
-    [ "$(id -u)" = 0 ] || as_root=sudo
-    say "installing $packages..."
-    # shellcheck disable=SC2086 # a list of words
-    apt_install $packages >/dev/null 2>&1 </dev/null && return 0
-  fi
+  try_to_install "$packages" && return 0
   say "Optional packages for CSV, JSON or charts are missing. On Debian or Ubuntu: sudo apt-get install ${packages% }"
+}
+
+# Each version of clang-format and clang-tidy judges the same code differently, so the checks use one.
+# Debian 12 and Ubuntu 24.04 both package it.
+pinned_llvm=14
+
+# pinned_tool clang-format | clang-tidy: prints the command, or fails and prints the reason.
+pinned_tool() {
+  for candidate in "$1-$pinned_llvm" "$1"; do
+    case $("$candidate" --version 2>/dev/null) in
+    *"version $pinned_llvm."*) echo "$candidate" && return 0 ;;
+    esac
+  done
+  echo "$1 $pinned_llvm is not installed (the package $1-$pinned_llvm); other versions give other results"
+  return 1
+}
+
+# Newer systems no longer package the pinned version.  A failure only means that its checks are skipped.
+install_pinned_tools() {
+  packages=
+  for tool in clang-format clang-tidy; do
+    pinned_tool "$tool" >/dev/null || packages="$packages$tool-$pinned_llvm "
+  done
+  [ -z "$packages" ] || try_to_install "$packages" || true
 }
 
 need() {
@@ -133,9 +159,9 @@ need() {
     say "These are missing, by their Debian names: $packages"
     if command -v dnf >/dev/null 2>&1; then
       say "On Fedora: dnf install gcc gcc-c++ cmake ninja-build pkgconf libuv-devel sqlite-devel \
-libedit-devel libcsv-devel jansson-devel libmicrohttpd-devel libzip-devel expat-devel sqlite clang clang-tools-extra (Criterion is not packaged there; build it from its source)"
+libedit-devel libcsv-devel jansson-devel libmicrohttpd-devel libzip-devel expat-devel sqlite clang (Criterion is not packaged there; build it from its source)"
     elif command -v brew >/dev/null 2>&1; then
-      say "On macOS: brew install cmake ninja pkg-config libuv sqlite libedit libcsv jansson libmicrohttpd libzip expat criterion clang-format flock"
+      say "On macOS: brew install cmake ninja pkg-config libuv sqlite libedit libcsv jansson libmicrohttpd libzip expat criterion flock"
     fi
     return 2
   fi

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Compiles the model and the engine into one object, WORK/simulation.o.  A step crosses dozens of small
-# files, so gcc optimises them together, with a profile from profile_training.c.
+# Compiles the model and the engine with a profile from profile_training.c.  WORK/parts gets an object for each
+# source.  WORK/simulation.o has them all optimised together, because a step crosses dozens of small files.
 # Usage: profiled_simulation.sh ROOT WORK GCC [FLAG...]
 set -eu
 root=$1 work=$2
@@ -18,5 +18,7 @@ compile "$@" -fprofile-generate
 env -u GCOV_PREFIX -u GCOV_PREFIX_STRIP ./training
 # What did not run there is optimised as usual.
 set -- "$@" -flto -fprofile-use -fprofile-partial-training -Wno-missing-profile
-compile "$@"
+compile "$@" -ffat-lto-objects
 "$@" -r -flto-partition=one -flinker-output=nolto-rel -o ../simulation.o ./*.o
+# The parts go into static libraries, and other versions of gcc refuse this version's intermediate code.
+for part in ./*.o; do objcopy -R '.gnu.lto_*' -R '.gnu.debuglto_*' "$part"; done

@@ -148,6 +148,18 @@ static size_t next_row(size_t i, const char *text) {
   return i;
 }
 
+/* WSFCSIM_BUILD comes from tools/build/optimisation.cmake. */
+static void print_heading(bool json) {
+  if (json) {
+    printf("{\n  \"version\": \"%s\",\n  \"build\": \"%s\",\n  \"repeats\": %d,\n  \"rows\": [\n",
+           WSFCSIM_VERSION, WSFCSIM_BUILD, repeats);
+    return;
+  }
+  printf("Measuring the %s build of wsfcsim %s.\n", WSFCSIM_BUILD, WSFCSIM_VERSION);
+  if (strcmp(WSFCSIM_BUILD, "profiled") != 0)
+    printf("The targets are for the profiled build, which needs gcc on Linux.\n");
+}
+
 struct bench_settings {
   bool json, quick;
   const char *only;
@@ -167,9 +179,7 @@ static int bench_command(const struct command_line *line) {
   }
   if (next_row(0, only) == ROW_COUNT)
     return complain("bench: no measurement has '%s' in its name", only);
-  if (json)
-    printf("{\n  \"version\": \"%s\",\n  \"repeats\": %d,\n  \"rows\": [\n", WSFCSIM_VERSION,
-           repeats);
+  print_heading(json);
   for (size_t i = next_row(0, only); i < ROW_COUNT; i = next_row(i + 1, only)) {
     struct result result;
     if (!measure(&rows[i], &result))
