@@ -35,7 +35,8 @@ struct kit {
   const struct kit_object *source,
       *destination; /* the owner of the check's role, and another node */
   struct {
-    bool unsupported, recorded;
+    bool by_group_move; /* the cluster does not support START_MIGRATION */
+    bool attempted, recorded;
     uint32_t states[KIT_STATES_MAX]; /* of the first migration, without repetitions */
     size_t count;
   } migration;

@@ -1,4 +1,8 @@
-/* Live migration of the test VM. */
+/* Live migration of the test VM: with the control codes of its resource, or, on a cluster that does
+ * not support them, with MoveClusterGroupEx and CancelClusterGroupOperation. */
+#include "model/groups/group.h"
+#include "model/groups/move_queue.h"
+#include "sim/backends/interruption.h"
 #include "sim/scenario/cmdlets/cluster/group_moving.h"
 #include "sim/scenario/real_cluster/change_undoing.h"
 #include "sim/scenario/real_cluster/cluster_rest.h"
@@ -27,15 +31,82 @@ static uint32_t start(struct kit *kit, const struct kit_object *host, const char
                      &(struct object_buffers){.in = name, .in_size = size});
 }
 
-static uint32_t cancel(struct kit *kit) {
-  return kit_control(kit, &kit->vm, NULL, CLUSCTL_RESOURCE_VM_CANCEL_MIGRATION,
-                     &(struct object_buffers){0});
+static uint32_t move_group(struct kit *kit, const char *destination) {
+  return group_moving_ask_live(kit->scenario, kit->cluster, kit->vm_role.name, destination, 0);
 }
 
+static uint32_t request(struct kit *kit, const char *destination) {
+  return kit->migration.by_group_move ? move_group(kit, destination)
+                                      : start(kit, NULL, destination);
+}
+
+static const char *request_name(const struct kit *kit) {
+  return kit->migration.by_group_move ? "MoveClusterGroupEx" : "START_MIGRATION";
+}
+
+static uint32_t cancel(struct kit *kit) {
+  return kit->migration.by_group_move
+             ? kit->api->CancelClusterGroupOperation(kit->vm_role.handle, 0)
+             : kit_control(kit, &kit->vm, NULL, CLUSCTL_RESOURCE_VM_CANCEL_MIGRATION,
+                           &(struct object_buffers){0});
+}
+
+static const char *cancel_name(const struct kit *kit) {
+  return kit->migration.by_group_move ? "CancelClusterGroupOperation" : "CANCEL_MIGRATION";
+}
+
+static bool has_group_moves(struct kit *kit) {
+  return kit->scenario->level >= LEVEL_WS2012 || kit_skip(kit, "it needs Windows Server 2012");
+}
+
+static bool can_request(struct kit *kit) {
+  return kit_has_destination(kit) && (!kit->migration.by_group_move || has_group_moves(kit));
+}
+
+/* For checks of arguments that MoveClusterGroupEx does not have. */
 static bool has_codes(struct kit *kit) {
   return kit_has_destination(kit) &&
-         (!kit->migration.unsupported ||
+         (!kit->migration.by_group_move ||
           kit_skip(kit, "the cluster does not support START_MIGRATION"));
+}
+
+/* --- hosts that are busy with other migrations --- */
+
+static bool skip_as_busy(struct kit *kit) {
+  return kit_skip(kit, "the hosts were busy with other live migrations for ten minutes");
+}
+
+static bool never(struct kit *kit, void *unused) {
+  (void)kit;
+  (void)unused;
+  return false;
+}
+
+/* A control code has no queue, so it is repeated. Returns false after skipping the check. */
+static bool request_when_free(struct kit *kit, uint32_t *status) {
+  for (uint64_t waited = 0; waited < MIGRATION_WITHIN; waited += BEGINS_WITHIN) {
+    *status = request(kit, kit->destination->name);
+    if (kit->migration.by_group_move || (*status != WIN32_BUSY && !move_queue_waits_for(*status)))
+      return true;
+    (void)kit_wait(kit, BEGINS_WITHIN, never, NULL);
+    if (kit->lost != 0 || interruption_seen())
+      break;
+  }
+  return skip_as_busy(kit);
+}
+
+static bool is_not_queued(struct kit *kit, void *unused) {
+  struct role role;
+  (void)unused;
+  return reader_group(kit->scenario, kit->cluster, kit->vm_role.name, &role) != WIN32_SUCCESS ||
+         (role.status_information & GROUP_WAITING_IN_QUEUE_FOR_MOVE) == 0;
+}
+
+static bool leaves_queue(struct kit *kit) {
+  if (kit_wait(kit, MIGRATION_WITHIN, is_not_queued, NULL))
+    return true;
+  (void)kit->api->CancelClusterGroupOperation(kit->vm_role.handle, 0);
+  return skip_as_busy(kit);
 }
 
 static bool expect_running_on(struct kit *kit, const struct kit_object *node) {
@@ -80,9 +151,21 @@ static bool has_ended(struct kit *kit, void *course) {
          kit_state(kit, &kit->vm_role, NULL) != ClusterGroupPending;
 }
 
+/* A move that does not begin at once may be waiting in the queue. Returns false after
+ * skipping the check. */
+static bool await_beginning(struct kit *kit, struct course *course) {
+  if (kit_wait(kit, BEGINS_WITHIN, has_begun, course))
+    return true;
+  if (!leaves_queue(kit))
+    return false;
+  (void)kit_wait(kit, BEGINS_WITHIN, has_begun, course);
+  return true;
+}
+
 static struct course follow(struct kit *kit) {
   struct course course = {0};
-  (void)kit_wait(kit, BEGINS_WITHIN, has_begun, &course);
+  if (!await_beginning(kit, &course))
+    return course;
   if (!kit_wait(kit, MIGRATION_WITHIN, has_ended, &course))
     (void)kit_skip(kit, "the migration took more than ten minutes; use a smaller VM");
   return course;
@@ -101,10 +184,10 @@ static bool could_migrate(struct kit *kit) {
 /* Starts a migration for a check that needs one in state 1 or 2. */
 static bool begin(struct kit *kit) {
   struct course course = {0};
-  if (!has_codes(kit) ||
-      !kit_prepared(kit, "START_MIGRATION", start(kit, NULL, kit->destination->name)))
+  uint32_t status = WIN32_SUCCESS;
+  if (!can_request(kit) || !request_when_free(kit, &status) ||
+      !kit_prepared(kit, request_name(kit), status) || !await_beginning(kit, &course))
     return false;
-  (void)kit_wait(kit, BEGINS_WITHIN, has_begun, &course);
   return course.count > 0 ||
          (could_migrate(kit) && kit_skip(kit, "no migration was seen under way"));
 }
@@ -125,35 +208,45 @@ void check_vm_properties(struct kit *kit, uint32_t unused) {
   (void)kit_expect(kit, progress <= 100, "MigrationProgress is missing or above 100");
 }
 
-void check_start(struct kit *kit, uint32_t unused) {
-  (void)unused;
-  if (!kit_has_destination(kit))
-    return;
-  uint32_t status = start(kit, NULL, kit->destination->name);
-  kit->migration.unsupported = status == WIN32_INVALID_FUNCTION;
-  if (!kit_observe(kit, SWITCH_VM_MIGRATION_CODES, "the result of START_MIGRATION", status,
-                   WIN32_SUCCESS, WIN32_INVALID_FUNCTION) ||
-      kit->migration.unsupported)
-    return;
+static void record_migration(struct kit *kit) {
   struct course course = follow(kit);
   kit->migration.recorded = could_migrate(kit) && expect_running_on(kit, kit->destination);
   for (size_t i = 0; i < course.count; i++)
     kit->migration.states[kit->migration.count++] = course.states[i];
 }
 
+void check_start(struct kit *kit, uint32_t unused) {
+  uint32_t status = WIN32_SUCCESS;
+  (void)unused;
+  if (!kit_has_destination(kit) || !request_when_free(kit, &status))
+    return;
+  kit->migration.by_group_move = status == WIN32_INVALID_FUNCTION;
+  if (kit_observe(kit, SWITCH_VM_MIGRATION_CODES, "the result of START_MIGRATION", status,
+                  WIN32_SUCCESS, WIN32_INVALID_FUNCTION) &&
+      !kit->migration.by_group_move)
+    record_migration(kit);
+}
+
+/* Where migration/start was refused, the first check that needs a migration makes one. */
 static bool has_migrated(struct kit *kit) {
-  return has_codes(kit) &&
-         (kit->migration.recorded || kit_skip(kit, "it needs the migration of migration/start"));
+  if (!can_request(kit))
+    return false;
+  if (kit->migration.by_group_move && !kit->migration.attempted) {
+    kit->migration.attempted = true;
+    if (kit_expect_accepted(kit, "MoveClusterGroupEx", move_group(kit, kit->destination->name)))
+      record_migration(kit);
+  }
+  return kit->migration.recorded || kit_skip(kit, "the first migration did not succeed");
 }
 
 void check_state_order(struct kit *kit, uint32_t unused) {
   const uint32_t *states = kit->migration.states;
-  size_t count = kit->migration.count;
   struct text seen = {0};
   bool in_order = true;
   (void)unused;
   if (!has_migrated(kit))
     return;
+  size_t count = kit->migration.count;
   for (size_t i = 0; i < count; i++) {
     text_format(&seen, "%s%u", i > 0 ? ", " : "", states[i]);
     in_order = in_order &&
@@ -190,9 +283,13 @@ void check_unknown_destination(struct kit *kit, uint32_t unused) {
 
 void check_start_to_owner(struct kit *kit, uint32_t unused) {
   (void)unused;
-  if (!has_codes(kit) ||
-      !kit_observe(kit, SWITCH_START_TO_OWNER, "the result of START_MIGRATION",
-                   start(kit, NULL, kit->source->name), WIN32_INVALID_PARAMETER, WIN32_SUCCESS))
+  if (!can_request(kit))
+    return;
+  uint32_t status = request(kit, kit->source->name);
+  if (!(kit->migration.by_group_move
+            ? kit_expect_status(kit, "MoveClusterGroupEx", status, WIN32_SUCCESS)
+            : kit_observe(kit, SWITCH_START_TO_OWNER, "the result of START_MIGRATION", status,
+                          WIN32_INVALID_PARAMETER, WIN32_SUCCESS)))
     return;
   cluster_rest_of_group(kit->scenario, kit->cluster, kit->vm_role.name);
   (void)expect_running_on(kit, kit->source);
@@ -202,8 +299,11 @@ void check_start_while_migrating(struct kit *kit, uint32_t unused) {
   (void)unused;
   if (!begin(kit))
     return;
-  uint32_t status = start(kit, NULL, kit->destination->name);
-  if (is_still_copying(kit))
+  uint32_t status = request(kit, kit->destination->name);
+  bool in_time = is_still_copying(kit);
+  if (in_time && kit->migration.by_group_move)
+    (void)kit_expect_status(kit, "the second MoveClusterGroupEx", status, WIN32_CLUSTER_GROUP_BUSY);
+  else if (in_time)
     (void)kit_observe(kit, SWITCH_START_WHILE_MIGRATING, "the result of the second START_MIGRATION",
                       status, WIN32_BUSY, WIN32_INVALID_STATE);
   (void)cancel(kit);
@@ -216,7 +316,9 @@ void check_cancel(struct kit *kit, uint32_t unused) {
     return;
   uint32_t status = cancel(kit);
   if ((status == WIN32_INVALID_STATE && !is_still_copying(kit)) ||
-      !kit_expect_status(kit, "CANCEL_MIGRATION", status, WIN32_SUCCESS))
+      !(kit->migration.by_group_move
+            ? kit_expect_accepted(kit, cancel_name(kit), status)
+            : kit_expect_status(kit, cancel_name(kit), status, WIN32_SUCCESS)))
     return;
   (void)kit_wait(kit, MIGRATION_WITHIN, has_ended, &course);
   if (kit_expect_number(kit, "MigrationState", property(kit, "MigrationState"), STATE_CANCELED))
@@ -225,20 +327,14 @@ void check_cancel(struct kit *kit, uint32_t unused) {
 
 void check_cancel_idle(struct kit *kit, uint32_t unused) {
   (void)unused;
-  if (has_codes(kit))
-    (void)kit_expect_status(kit, "CANCEL_MIGRATION", cancel(kit), WIN32_INVALID_STATE);
+  if (can_request(kit))
+    (void)kit_expect_status(kit, cancel_name(kit), cancel(kit), WIN32_INVALID_STATE);
 }
 
 void check_live_group_move(struct kit *kit, uint32_t unused) {
   (void)unused;
-  if (kit->scenario->level < LEVEL_WS2012) {
-    (void)kit_skip(kit, "it needs Windows Server 2012");
-    return;
-  }
-  if (!kit_has_destination(kit) ||
-      !kit_expect_status(kit, "MoveClusterGroupEx",
-                         group_moving_ask(kit->scenario, kit->cluster, kit->vm_role.name,
-                                          kit->destination->name, 0, MOVE_CONTEXT_LIVE),
+  if (!has_group_moves(kit) || !kit_has_destination(kit) ||
+      !kit_expect_status(kit, "MoveClusterGroupEx", move_group(kit, kit->destination->name),
                          WIN32_IO_PENDING))
     return;
   struct course course = follow(kit);
@@ -251,12 +347,12 @@ void check_live_group_move(struct kit *kit, uint32_t unused) {
 /* The VM's own OfflineAction decides whether it is saved, shut down or turned off. */
 void check_start_when_off(struct kit *kit, uint32_t unused) {
   (void)unused;
-  if (!has_codes(kit) ||
+  if (!can_request(kit) ||
       !kit_prepared(kit, "OfflineClusterResource",
                     undo_set_state(kit->scenario, kit->cluster, kit->vm.name, false)))
     return;
   if (kit_await_state(kit, &kit->vm, ClusterResourceOffline, BEGINS_WITHIN))
-    (void)kit_expect_status(kit, "START_MIGRATION", start(kit, NULL, kit->destination->name),
+    (void)kit_expect_status(kit, request_name(kit), request(kit, kit->destination->name),
                             WIN32_INVALID_STATE);
   else
     (void)kit_skip(kit, "the test VM did not go offline");

@@ -247,6 +247,9 @@ static void run_checks(struct kit_run *run) {
   struct kit *kit = &run->kit;
   for (size_t i = 0; i < VERIFY_CHECK_COUNT; i++)
     run_check(run, i);
+  if (kit->migration.attempted)
+    note(run, "The cluster does not support START_MIGRATION, so migrations were checked with "
+              "MoveClusterGroupEx and CancelClusterGroupOperation.");
   kit->result->end = kit->lost != 0        ? VERIFY_CONNECTION_LOST
                      : interruption_seen() ? VERIFY_INTERRUPTED
                                            : VERIFY_COMPLETE;

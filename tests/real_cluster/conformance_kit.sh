@@ -80,7 +80,19 @@ expect 0 '' diff others observed
 echo 'switch vm-migration-codes=invalid-function' | cat "$production" - >standing.scn
 expect 0 '^switch vm-migration-codes=invalid-function$' in_memory all
 also '^agrees   migration/group-move$'
-also 'does not support START_MIGRATION$'
+also '^not run  migration/wrong-node and the next 1: .* does not support START_MIGRATION$'
+also ' 0 differ, 2 not run$'
+expect 1 'checked with MoveClusterGroupEx' with DEVIATE='state-order no-cancel' -- in_memory all
+differ migration/state-order migration/cancel
+
+# --- hosts that are busy with another migration ---
+cp "$root/tests/real_cluster/busy_host.scn" standing.scn
+expect 0 ' 0 differ, 2 not run$' with AT=MoveClusterGroupEx:1 THEN=migration -- in_memory all
+sed 's/^switch .*/switch start-without-slot=busy/' "$root/tests/real_cluster/busy_host.scn" >standing.scn
+expect 0 "$everything" with AT=MoveClusterGroupEx:2 THEN=migration -- in_memory all
+also '^All changes were restored.$'
+printf '%s\n' 'Move-ClusterVirtualMachineRole BIG -Node NODE3 -Wait 0' >>standing.scn
+expect 0 "$everything" in_memory all
 
 [ "${4-}" = full ] || finish 'the kit finds deviations'
 

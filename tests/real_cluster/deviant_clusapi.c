@@ -4,6 +4,8 @@
  *   THEN=interrupt, terminate, kill   the process gets that signal
  *   THEN=lose:COUNT                   the next COUNT calls fail with 1722
  *   THEN=colleague                    somebody else creates a role and changes the role APP
+ *   THEN=migration                    somebody else live migrates the role BIG to NODE3
+ * FOREIGN=1           the library is not wsfcsim's
  * READ_ONLY=1         the account has read access only
  * DEVIATE="a b ..."   planted deviations from the documented behaviour; see deviates()
  * CALLS=FILE          lists the functions that were called */
@@ -79,6 +81,26 @@ static DWORD delete_group(HGROUP group) {
   return deviates("keeps-groups") ? ERROR_ACCESS_DENIED : real.DeleteClusterGroup(group);
 }
 
+static DWORD dependency_expression(HRESOURCE resource, LPWSTR text, LPDWORD units) {
+  static const WCHAR enclosed[] = u"([ScratchA])";
+  DWORD status = real.GetClusterResourceDependencyExpression(resource, text, units);
+  if (status == 0 && text != NULL && text[0] != 0 && deviates("parentheses")) {
+    memcpy(text, enclosed, sizeof enclosed);
+    *units += 2;
+  }
+  return status;
+}
+
+const char *WsfcsimVersion(void);
+const char *WsfcsimVersion(void) {
+  return getenv("FOREIGN") != NULL ? "ClusAPI" : "wsfcsim with deviations";
+}
+
+static DWORD cancel_operation(HGROUP group, DWORD flags) {
+  return deviates("no-cancel") ? ERROR_INVALID_STATE
+                               : real.CancelClusterGroupOperation(group, flags);
+}
+
 /* The name OTHER stands for a second cluster. */
 static HCLUSTER other_cluster;
 
@@ -129,6 +151,8 @@ static void load(void) {
   layer.SetClusterGroupNodeList = set_owners;
   layer.ClusterResourceControl = resource_control;
   layer.DeleteClusterGroup = delete_group;
+  layer.GetClusterResourceDependencyExpression = dependency_expression;
+  layer.CancelClusterGroupOperation = cancel_operation;
   layer.OpenCluster = open_cluster;
   layer.GetClusterInformation = information;
   if (getenv("READ_ONLY") != NULL)
@@ -145,6 +169,19 @@ static void act_as_colleague(void) {
   if (!property_writer_end(&writer) || theirs == NULL ||
       real.ClusterGroupControl(app, NULL, CLUSCTL_GROUP_SET_COMMON_PROPERTIES, list,
                                (DWORD)writer.needed, NULL, 0, NULL) != 0)
+    abort();
+}
+
+static void migrate_as_colleague(void) {
+  uint8_t list[256];
+  struct property_writer writer = property_writer_begin(list, sizeof list);
+  property_writer_dword(&writer, "Virtual Machine", 4);
+  property_writer_dword(&writer, "Virtual Machine Configuration", 4);
+  HCLUSTER cluster = real.OpenCluster(NULL);
+  if (!property_writer_end(&writer) ||
+      real.MoveClusterGroupEx(
+          real.OpenClusterGroup(cluster, u"BIG"), real.OpenClusterNode(cluster, u"NODE3"),
+          CLUSAPI_GROUP_MOVE_QUEUE_ENABLED, list, (DWORD)writer.needed) != ERROR_IO_PENDING)
     abort();
 }
 
@@ -166,6 +203,8 @@ static DWORD before_call(const char *function) {
       lost = strtol(then + 5, NULL, 10);
     else if (strcmp(then, "colleague") == 0)
       act_as_colleague();
+    else if (strcmp(then, "migration") == 0)
+      migrate_as_colleague();
     else
       raise(then[0] == 'i' ? SIGINT : then[0] == 't' ? SIGTERM : SIGKILL);
   }

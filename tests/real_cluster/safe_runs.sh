@@ -38,7 +38,7 @@ also 'a-witness-in-the-cloud.scn:.* changes the quorum configuration'
 also 'a-node-is-evicted-and-added.scn:.* evicts a node'
 also 'the-highest-functional-level.scn:.* changes the functional level'
 is_as_before
-expect 0 ': 5 passed.* 5 changed the cluster' run --allow-changes "$scenarios/real-cluster"
+expect 0 ': 5 passed.* 5 changed the cluster' with DEVIATE=parentheses -- run --allow-changes "$scenarios/real-cluster"
 is_as_before
 
 export WSFCSIM_CALL=0 # faster: calls that only read then write nothing to the database

@@ -114,8 +114,8 @@ uint32_t undo_move(struct scenario *scenario, HCLUSTER cluster, const char *grou
   bool runs = reader_vm_resource(scenario, cluster, group, vm) &&
               reader_resource(scenario, cluster, vm, &reading) == WIN32_SUCCESS &&
               reading.state == ClusterResourceOnline;
-  uint32_t status = group_moving_ask(scenario, cluster, group, node, 0,
-                                     runs ? (uint32_t)MOVE_CONTEXT_LIVE : MOVE_CONTEXT_NONE);
+  uint32_t status = runs ? group_moving_ask_live(scenario, cluster, group, node, 0)
+                         : group_moving_ask(scenario, cluster, group, node, 0, MOVE_CONTEXT_NONE);
   if (runs && status == WIN32_CALL_NOT_IMPLEMENTED) /* 2008 R2 has no MoveClusterGroupEx */
     status = send_text(scenario, cluster, vm, CLUSCTL_RESOURCE_VM_START_MIGRATION, node);
   if (status != WIN32_SUCCESS && status != WIN32_IO_PENDING)

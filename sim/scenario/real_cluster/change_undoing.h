@@ -19,7 +19,7 @@ void undo_changes(const struct undoing *undoing, const struct cluster_changes *c
 /* Undoes CLUSCTL_RESOURCE_VM_SET_NEXT_OFFLINE_ACTION, which no snapshot shows. */
 uint32_t undo_next_offline_action(const struct undoing *undoing, const char *vm);
 
-/* Moves a group and waits for it. A running VM is live migrated. */
+/* Moves a group and waits for it. A running VM is live migrated, through the queue. */
 uint32_t undo_move(struct scenario *scenario, HCLUSTER cluster, const char *group,
                    const char *node);
 

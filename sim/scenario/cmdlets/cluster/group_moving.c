@@ -1,4 +1,5 @@
 #include "sim/scenario/cmdlets/cluster/group_moving.h"
+#include "model/machines/vm_migration.h"
 #include "model/properties/property_list.h"
 
 static size_t write_context(uint8_t *buffer, size_t room, uint32_t context) {
@@ -39,4 +40,12 @@ uint32_t group_moving_ask(struct scenario *scenario, HCLUSTER cluster, const cha
     (void)api->CloseClusterNode(node);
   (void)api->CloseClusterGroup(group);
   return status;
+}
+
+uint32_t group_moving_ask_live(struct scenario *scenario, HCLUSTER cluster, const char *group,
+                               const char *node, uint32_t flags) {
+  return group_moving_ask(scenario, cluster, group, node,
+                          MOVE_RETURN_TO_SOURCE_NODE_ON_ERROR | MOVE_QUEUE_ENABLED |
+                              MOVE_HIGH_PRIORITY_START | flags,
+                          MOVE_CONTEXT_LIVE);
 }

@@ -20,4 +20,9 @@ enum move_context {
 uint32_t group_moving_ask(struct scenario *scenario, HCLUSTER cluster, const char *group,
                           const char *node, uint32_t flags, uint32_t context);
 
+/* Asks for a live migration as Move-ClusterVirtualMachineRole does: it waits in the queue while the
+ * hosts are busy with other migrations.  `flags` are added to the cmdlet's own. */
+uint32_t group_moving_ask_live(struct scenario *scenario, HCLUSTER cluster, const char *group,
+                               const char *node, uint32_t flags);
+
 #endif

@@ -103,10 +103,7 @@ static uint32_t ignored(const struct cmdlet *cmdlet) {
 /* 2012 and later: a group move whose context asks both resource types for a live migration. */
 static uint32_t start_by_group_move(struct scenario *scenario, HCLUSTER cluster, const char *name,
                                     const char *node, uint32_t ignoring) {
-  uint32_t status = group_moving_ask(scenario, cluster, name, node,
-                                     MOVE_RETURN_TO_SOURCE_NODE_ON_ERROR | MOVE_QUEUE_ENABLED |
-                                         MOVE_HIGH_PRIORITY_START | ignoring,
-                                     MOVE_CONTEXT_LIVE);
+  uint32_t status = group_moving_ask_live(scenario, cluster, name, node, ignoring);
   return status == WIN32_IO_PENDING ? (uint32_t)WIN32_SUCCESS : status;
 }
 
