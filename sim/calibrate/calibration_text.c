@@ -64,11 +64,8 @@ static void put_curve(struct text *out, const struct calibrated_machine *machine
 
 void calibration_print_machine(const struct calibrated_machine *machine, const char *host,
                                struct text *out) {
-  char quoted[WORDS_QUOTED_ROOM];
   double used = machine->memory > 0 ? fmin(machine->used, machine->memory) : machine->used;
-  text_add(out, "vm ");
-  text_add(out, words_quoted(machine->name, quoted));
-  text_format(out, " on %s", host);
+  text_format(out, "vm %s on %s", AS_NAME(machine->name), AS_NAME(host));
   if (machine->memory > 0)
     put(out, "memory", machine->memory, sizes);
   else

@@ -15,13 +15,13 @@ static bool write_side(struct inspection *sheet, uint64_t hosts) {
     const char *name = cluster_name(sheet->cluster, OBJECT_NODE, node_set_first(hosts));
     if (strchr(name, ',') != NULL)
       return false;
-    plain = plain && strcmp(inspection_quote(name).text, name) == 0 && strchr(name, '\'') == NULL;
+    plain = plain && strcmp(AS_NAME(name), name) == 0;
     text_format(&sheet->value, "%s%s", sheet->value.used > 0 ? "," : "", name);
   }
   if (!plain && sheet->value.used >= NAME_BYTES_MAX)
     return false;
   text_format(&sheet->line, " %s",
-              plain ? text_get(&sheet->value) : inspection_quote(text_get(&sheet->value)).text);
+              plain ? text_get(&sheet->value) : AS_NAME(text_get(&sheet->value)));
   return true;
 }
 
@@ -46,12 +46,12 @@ void inspect_interface_fault(struct inspection *sheet, uint32_t network, uint32_
 void inspect_storage_fault(struct inspection *sheet, uint32_t node) {
   const struct host *host = cluster_host(world_view_of_host(sheet->world, node), node);
   const char *name = cluster_name(sheet->cluster, OBJECT_NODE, node);
-  inspection_action(
-      sheet,
-      inspection_label(
-          host->storage_lost ? "Restore the storage path of" : "Cut the storage path of", name)
-          .text,
-      "fault storage %s %s", inspection_quote(name).text, host->storage_lost ? "return" : "lost");
+  inspection_action(sheet,
+                    inspection_label(host->storage_lost ? "Restore the storage path of"
+                                                        : "Cut the storage path of",
+                                     name)
+                        .text,
+                    "fault storage %s %s", AS_NAME(name), host->storage_lost ? "return" : "lost");
 }
 
 static void add_links(struct inspection *sheet, uint32_t node) {
@@ -69,7 +69,7 @@ static void add_links(struct inspection *sheet, uint32_t node) {
     if (other != node)
       inspection_action(
           sheet, inspection_label(is_cut ? "Mend the link to" : "Cut the link to", peer).text,
-          "fault link %s %s %s", name.text, inspection_quote(peer).text, is_cut ? "mended" : "cut");
+          "fault link %s %s %s", name.text, AS_NAME(peer), is_cut ? "mended" : "cut");
   }
 }
 

@@ -7,12 +7,11 @@
 #include "model/resources/resource_types.h"
 #include "model/state/node_set.h"
 #include "sim/dashboard/inspection_sheet.h"
-#include "sim/scenario/cmdlets/name_pattern.h"
 
 /* Adds a node to the list of owners in `value`, and to that of a command in `line`. */
 static void list_owner(struct inspection *sheet, uint32_t node) {
   const char *name = cluster_name(sheet->cluster, OBJECT_NODE, node);
-  text_format(&sheet->line, "%s%s", sheet->value.used > 0 ? ", " : "", inspection_quote(name).text);
+  text_format(&sheet->line, "%s%s", sheet->value.used > 0 ? ", " : "", AS_NAME(name));
   text_format(&sheet->value, "%s%s", sheet->value.used > 0 ? ", " : "", name);
 }
 
@@ -41,8 +40,7 @@ static void add_possible_owners(struct inspection *sheet, uint32_t resource) {
         node_set_has(cluster_resource(cluster, resource)->possible_owners, node))
       list_owner(sheet, node);
   const char *value = text_get(&sheet->value);
-  /* For a resource, -Owners reads * and ? as wildcards. */
-  if (sheet->runs && value[0] != '\0' && !name_pattern_is(value))
+  if (sheet->runs && value[0] != '\0')
     inspection_setting(
         sheet, "Possible owners", value, "Set-ClusterOwnerNode -Resource %s -Owners %s",
         inspection_name(sheet, OBJECT_RESOURCE, resource).text, text_get(&sheet->line));
@@ -167,17 +165,17 @@ static void add_resource_actions(struct inspection *sheet, const struct group *g
   for (uint32_t i = 0; i < group->resource_count; i++) {
     const struct resource *resource = cluster_resource(cluster, group->resources[i]);
     const char *name = cluster_name(cluster, OBJECT_RESOURCE, group->resources[i]);
-    struct quoted_name word = inspection_quote(name);
+    const char *word = AS_NAME(name);
     enum resource_state state = resource_state_shown(resource);
     if (resource_is_down(state))
       inspection_action(sheet, inspection_label("Bring online:", name).text,
-                        "Start-ClusterResource -Name %s -Wait 0", word.text);
+                        "Start-ClusterResource -Name %s -Wait 0", word);
     if (state != RESOURCE_ONLINE || resource->type == TYPE_VIRTUAL_MACHINE_CONFIGURATION)
       continue;
     inspection_action(sheet, inspection_label("Take offline:", name).text,
-                      "Stop-ClusterResource -Name %s -Wait 0", word.text);
+                      "Stop-ClusterResource -Name %s -Wait 0", word);
     inspection_action(sheet, inspection_label("Simulate failure:", name).text,
-                      "Test-ClusterResourceFailure -Name %s", word.text);
+                      "Test-ClusterResourceFailure -Name %s", word);
   }
 }
 

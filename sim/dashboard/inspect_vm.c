@@ -17,6 +17,9 @@
 #include <stdio.h>
 #include <string.h>
 
+/* Hyper-V's cmdlets read the name of a VM as a pattern. */
+#define VM_PATTERN(sheet, vm) AS_PATTERN(cluster_name((sheet)->cluster, OBJECT_VM, vm))
+
 static const struct vm *vm_of(const struct inspection *sheet, uint32_t vm) {
   return cluster_vm(world_view_of_machine(sheet->world, vm), vm);
 }
@@ -127,7 +130,7 @@ static void add_last_migration(struct inspection *sheet, uint32_t vm) {
 
 void inspect_vm_properties(struct inspection *sheet, uint32_t vm) {
   const struct cluster *side = world_view_of_machine(sheet->world, vm);
-  struct quoted_name name = inspection_name(sheet, OBJECT_VM, vm);
+  const char *name = VM_PATTERN(sheet, vm);
   const char *heartbeat = vm_object_heartbeat(side, vm);
   char room[SETTING_VERSION_SIZE];
   const char *version = setting_version_text(vm_version(side, vm), room);
@@ -143,8 +146,8 @@ void inspect_vm_properties(struct inspection *sheet, uint32_t vm) {
     inspection_value(sheet, "Uptime", "%s",
                      amount_of_time(world_uptime(sheet->world, vm) / 1000000 * 1000000).text);
   }
-  add_memory(sheet, vm, name.text);
-  add_processors(sheet, vm, name.text);
+  add_memory(sheet, vm, name);
+  add_processors(sheet, vm, name);
   inspection_value(sheet, "Generation", "%u",
                    (unsigned)hardware_number(side, hardware_of_vm(vm), HW_VM_GENERATION));
   if (version != NULL)
@@ -171,8 +174,8 @@ void inspect_vm_power(struct inspection *sheet, uint32_t index) {
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
     if (virtual_machine_state_allows(vm->state, rows[i].event) &&
         (rows[i].event != EVENT_GUEST_START || vm->group == CLUSTER_NONE))
-      inspection_action(sheet, rows[i].label, "%s %s%s", rows[i].command,
-                        inspection_name(sheet, OBJECT_VM, index).text, rows[i].option);
+      inspection_action(sheet, rows[i].label, "%s %s%s", rows[i].command, VM_PATTERN(sheet, index),
+                        rows[i].option);
 }
 
 static void add_ejects(struct inspection *sheet, uint32_t vm, const char *name) {
@@ -204,22 +207,22 @@ static void add_switches(struct inspection *sheet, uint32_t vm, const char *name
     if (strlen(to) < NAME_BYTES_MAX &&
         strcmp(to, hardware_text(cluster, adapter, HW_ADAPTER_SWITCH)) != 0)
       inspection_action(sheet, inspection_label("Connect to switch", to).text,
-                        "Connect-VMNetworkAdapter -VMName %s -SwitchName %s", name,
-                        inspection_quote(to).text);
+                        "Connect-VMNetworkAdapter -VMName %s -SwitchName %s", name, AS_NAME(to));
   }
 }
 
 void inspect_vm_devices_and_faults(struct inspection *sheet, uint32_t index) {
   const struct vm *vm = vm_of(sheet, index);
-  struct quoted_name name = inspection_name(sheet, OBJECT_VM, index);
+  const char *name = VM_PATTERN(sheet, index);
   if (!cluster_host(sheet->cluster, vm->host)->powered)
     return;
   inspection_menu(sheet, "Settings");
-  add_ejects(sheet, index, name.text);
-  add_switches(sheet, index, name.text);
+  add_ejects(sheet, index, name);
+  add_switches(sheet, index, name);
   if (vm->application_failed)
     inspection_action(sheet, "Reset the monitored state",
-                      "Reset-ClusterVMMonitoredState -VirtualMachine %s", name.text);
+                      "Reset-ClusterVMMonitoredState -VirtualMachine %s",
+                      inspection_name(sheet, OBJECT_VM, index).text);
   inspection_fault_menu(sheet, "Faults");
   if (!virtual_machine_has_partition(vm->state))
     return;
@@ -240,7 +243,7 @@ void inspect_vm(struct inspection *sheet, uint32_t index) {
   const struct vm *vm = cluster_vm(cluster, index);
   struct workload workload = {CLUSTER_NONE, index};
   struct status_note note = status_note_of_workload(sheet->world, workload);
-  struct quoted_name name = inspection_name(sheet, OBJECT_VM, index);
+  const char *name = VM_PATTERN(sheet, index);
   sheet->type = "Virtual machine, not clustered";
   sheet->status = status_of_workload(cluster, workload);
   inspection_section(sheet, "General");
@@ -251,7 +254,7 @@ void inspect_vm(struct inspection *sheet, uint32_t index) {
   inspect_vm_power(sheet, index);
   if (node_takes_part(cluster, vm->host))
     inspection_action(sheet, "Make highly available", "Add-ClusterVirtualMachineRole -VMName %s",
-                      name.text);
+                      inspection_name(sheet, OBJECT_VM, index).text);
   inspection_menu(sheet, "Move");
   bool can_move = cluster_host(cluster, vm->host)->powered && !vm_move_is_active(cluster, index) &&
                   functional_level(cluster->level)->moves_with_context;
@@ -259,7 +262,7 @@ void inspect_vm(struct inspection *sheet, uint32_t index) {
     if (host != vm->host && cluster_host(cluster, host)->powered)
       inspection_action(sheet,
                         inspection_label("To", cluster_name(cluster, OBJECT_NODE, host)).text,
-                        "Move-VM -Name %s -DestinationHost %s -AsJob", name.text,
+                        "Move-VM -Name %s -DestinationHost %s -AsJob", name,
                         inspection_name(sheet, OBJECT_NODE, host).text);
   inspect_vm_devices_and_faults(sheet, index);
 }

@@ -2,22 +2,17 @@
 #include "model/control/object_property.h"
 #include "model/resources/resource_types.h"
 #include "sim/requests/world_questions.h"
-#include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/reading/object_access.h"
 #include "sim/text/json_writer.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
-struct quoted_name inspection_quote(const char *name) {
-  struct quoted_name quoted;
-  (void)words_quoted(name, quoted.text);
-  return quoted;
-}
-
 struct quoted_name inspection_name(const struct inspection *sheet, enum object_kind kind,
                                    uint32_t index) {
-  return inspection_quote(cluster_name(sheet->cluster, kind, index));
+  struct quoted_name quoted;
+  (void)quoting_write(cluster_name(sheet->cluster, kind, index), QUOTE_NAME, quoted.text);
+  return quoted;
 }
 
 void inspection_end(struct inspection *sheet) {
@@ -108,26 +103,26 @@ static const char *meaning_of(enum property_row row, uint64_t number) {
   return "";
 }
 
-/* Writes a list of strings as values of a command.  Returns false if the language cannot hold it:
- * an assignment splits values at every comma. */
+/* Writes a string or a list of strings as a value.  Returns false if one of them is too long. */
 static bool write_strings(const struct property_item *item, struct text *line) {
-  char string[NAME_BYTES_MAX];
-  uint32_t at = 0;
-  while (at + 2 <= item->size && (item->data[at] != 0 || item->data[at + 1] != 0)) {
-    if (!object_name_from_utf16le(item->data + at, item->size - at, string, sizeof string) ||
-        strchr(string, ',') != NULL)
-      return false;
-    text_format(line, "%s%s", at > 0 ? ", " : "", inspection_quote(string).text);
-    at += object_text_size(item->data + at, item->size - at);
+  struct string_list strings = {0};
+  char string[NAME_BYTES_MAX] = "";
+  bool fits = true;
+  for (uint32_t at = 0; fits && at + 2 <= item->size && (item->data[at] | item->data[at + 1]) != 0;
+       at += object_text_size(item->data + at, item->size - at)) {
+    fits = object_name_from_utf16le(item->data + at, item->size - at, string, sizeof string);
+    string_list_add(&strings, string);
   }
-  if (at == 0)
-    text_add(line, "\"\"");
-  return true;
+  if (item->syntax == PROPERTY_SYNTAX_MULTI_SZ)
+    quoting_add_strings(line, &strings);
+  else
+    quoting_add(line, string, QUOTE_STRING);
+  string_list_free(&strings);
+  return fits;
 }
 
-/* Writes the command that gets the holder.  Returns false if it could not select this object alone:
- * the Get cmdlets read * and ? as wildcards, and ")." ends the command in an assignment. */
-static bool write_getter(const struct inspection *sheet, struct property_holder holder,
+/* Writes the command that gets the holder, and no other object. */
+static void write_getter(const struct inspection *sheet, struct property_holder holder,
                          struct text *line) {
   static const struct {
     const char *cmdlet;
@@ -140,12 +135,11 @@ static bool write_getter(const struct inspection *sheet, struct property_holder 
                  [CONTROL_OBJECT_CLUSTER] = {"Get-Cluster", OBJECT_CLUSTER}};
   text_add(line, getters[holder.object].cmdlet);
   if (holder.object == CONTROL_OBJECT_CLUSTER)
-    return true;
+    return;
   const char *name = holder.object == CONTROL_OBJECT_RESOURCE_TYPE
                          ? cluster_type_name(sheet->cluster, (enum resource_type)holder.index)
                          : cluster_name(sheet->cluster, getters[holder.object].kind, holder.index);
-  text_format(line, " %s", inspection_quote(name).text);
-  return !name_pattern_is(name) && strstr(name, ").") == NULL;
+  text_format(line, " %s", AS_PATTERN(name));
 }
 
 static bool write_edit(struct inspection *sheet, struct property_holder holder,
@@ -154,9 +148,9 @@ static bool write_edit(struct inspection *sheet, struct property_holder holder,
   uint32_t number = 0;
   text_clear(&sheet->line);
   text_add(&sheet->line, is_private ? "" : "(");
-  if (!sheet->runs || schema->access != ACCESS_READ_WRITE ||
-      !write_getter(sheet, holder, &sheet->line))
+  if (!sheet->runs || schema->access != ACCESS_READ_WRITE)
     return false;
+  write_getter(sheet, holder, &sheet->line);
   if (is_private)
     text_format(&sheet->line, " | Set-ClusterParameter -Name %s -Value ", schema->name);
   else
@@ -221,8 +215,8 @@ void inspection_choice(struct inspection *sheet, const char *label, struct prope
                        enum property_row row, uint32_t number) {
   const struct property_schema *schema = property_schema_at(row);
   text_clear(&sheet->line);
-  if (sheet->runs && property_schema_exists_in(sheet->cluster, schema) &&
-      write_getter(sheet, holder, &sheet->line))
+  write_getter(sheet, holder, &sheet->line);
+  if (sheet->runs && property_schema_exists_in(sheet->cluster, schema))
     inspection_action(sheet, label, "(%s).%s = %u", text_get(&sheet->line), schema->name,
                       (unsigned)number);
   sheet->actions.failed |= sheet->line.failed;

@@ -21,10 +21,9 @@ struct inspection {
 
 /* A name as one word of a command. */
 struct quoted_name {
-  char text[WORDS_QUOTED_ROOM];
+  char text[QUOTED_SIZE];
 };
 
-struct quoted_name inspection_quote(const char *name);
 struct quoted_name inspection_name(const struct inspection *sheet, enum object_kind kind,
                                    uint32_t index);
 

@@ -56,8 +56,7 @@ static void drop_unknown_priorities(struct estate *estate) {
 
 static bool take_files(struct estate *estate) {
   struct estate_reading reading = {.estate = estate};
-  bool ok = take_rows(&reading) && estate_rename_patterns(estate) &&
-            estate_complete_hosts(estate) && estate_fit(estate);
+  bool ok = take_rows(&reading) && estate_complete_hosts(estate) && estate_fit(estate);
   if (ok) {
     drop_unknown_priorities(estate);
     note_unclustered(estate);

@@ -115,37 +115,6 @@ static void give_name(const struct estate *estate, const char *name, size_t row,
     (void)snprintf(out + length, NAME_BYTES_MAX - length, " (%zu)", number);
 }
 
-/* Whether the scenario has a command for the VM that takes wildcards. */
-static bool is_looked_up(const struct estate_machine *machine) {
-  return !machine->clustered || machine->power == MACHINE_PAUSED ||
-         machine->priority != ESTATE_UNSAID || machine->failback != ESTATE_UNSAID ||
-         machine->threshold != ESTATE_UNSAID || machine->period != ESTATE_UNSAID;
-}
-
-/* The scenario language has no escape for wildcards, and ")." ends "(Get-ClusterGroup NAME).". */
-bool estate_rename_patterns(struct estate *estate) {
-  struct string_list renamed = {0};
-  bool ok = true;
-  for (size_t i = 0; ok && i < estate->machine_count; i++) {
-    struct estate_machine *machine = &estate->machines[i];
-    char name[NAME_BYTES_MAX], free_name[NAME_BYTES_MAX];
-    memcpy(name, machine->name, sizeof name);
-    for (char *p = name; *p != '\0'; p++)
-      if (*p == '*' || *p == '?' || (*p == '.' && p > name && p[-1] == ')'))
-        *p = '_';
-    if (strcmp(name, machine->name) == 0 || !is_looked_up(machine))
-      continue;
-    give_name(estate, name, machine->row, free_name);
-    memcpy(machine->name, free_name, strlen(free_name) + 1);
-    string_list_add(&renamed, machine->name);
-    ok = name_index_add(&estate->machine_names, machine->name, i);
-  }
-  estate_note_names(estate, "VMs renamed because cmdlets would misread *, ? or ). in their names",
-                    &renamed);
-  string_list_free(&renamed);
-  return ok || estate_fail(estate, "out of memory");
-}
-
 /* --- rows --- */
 
 static void take_host(const struct estate_row *row, struct estate_machine *machine) {

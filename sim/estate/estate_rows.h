@@ -89,9 +89,6 @@ void estate_take_hosts(struct estate_reading *reading);
 bool estate_take_machines(struct estate_reading *reading);
 void estate_take_groups(struct estate_reading *reading);
 
-/* Renames VMs whose names the commands of the scenario would misread. */
-bool estate_rename_patterns(struct estate *estate);
-
 /* Adds the hosts for sizing, and gives all hosts node names, reserves and processors. */
 bool estate_complete_hosts(struct estate *estate);
 

@@ -2,7 +2,7 @@
 #include "model/hardware/automatic_action.h"
 #include "model/hardware/item.h"
 #include "sim/estate/estate_rows.h"
-#include "sim/scenario/language/words.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/scenario/scenario.h"
 #include <stdlib.h>
 
@@ -17,8 +17,7 @@ static void put_size(const char *option, uint64_t bytes, struct text *out) {
 }
 
 static void put_host(const struct estate_host *host, struct text *out) {
-  char quoted[WORDS_QUOTED_ROOM];
-  text_format(out, "host %s", words_quoted(host->name, quoted));
+  text_format(out, "host %s", AS_NAME(host->name));
   put_size("memory", host->memory, out);
   put_size("reserve", host->reserve, out);
   put_count("processors", host->processors, out);
@@ -50,9 +49,8 @@ static void put_dynamic_memory(const struct estate_machine *machine, struct text
 
 static void put_machine(const struct estate *estate, const struct estate_machine *machine,
                         struct text *out) {
-  char quoted[WORDS_QUOTED_ROOM];
-  text_format(out, "vm %s", words_quoted(machine->name, quoted));
-  text_format(out, " on %s", words_quoted(estate->hosts[machine->host].name, quoted));
+  text_format(out, "vm %s", AS_NAME(machine->name));
+  text_format(out, " on %s", AS_NAME(estate->hosts[machine->host].name));
   put_size("memory", machine->startup, out);
   if (machine->startup == machine->memory && machine->demand > 0 &&
       machine->demand < machine->memory)
@@ -77,8 +75,7 @@ static void put_start_action(const struct estate_machine *machine, struct text *
   static const char *const actions[] = {[AUTOMATIC_NOTHING] = "Nothing",
                                         [AUTOMATIC_START_IF_RUNNING] = "StartIfRunning",
                                         [AUTOMATIC_START] = "Start"};
-  char quoted[WORDS_QUOTED_ROOM];
-  text_format(out, "Set-VM -Name %s -AutomaticStartAction %s", words_quoted(machine->name, quoted),
+  text_format(out, "Set-VM -Name %s -AutomaticStartAction %s", AS_PATTERN(machine->name),
               actions[machine->start_action == ESTATE_UNSAID ? AUTOMATIC_START_IF_RUNNING
                                                              : machine->start_action]);
   if (machine->start_delay > 0)
@@ -87,17 +84,15 @@ static void put_start_action(const struct estate_machine *machine, struct text *
 }
 
 static void put_cluster(const struct estate *estate, struct text *out) {
-  char quoted[WORDS_QUOTED_ROOM];
   text_format(out, "New-Cluster -Name %s -Node ",
-              words_quoted(estate->cluster[0] == '\0' ? "CLUSTER" : estate->cluster, quoted));
+              AS_NAME(estate->cluster[0] == '\0' ? "CLUSTER" : estate->cluster));
   for (size_t i = 0; i < estate->host_count; i++)
-    text_format(out, "%s%s", i > 0 ? "," : "", words_quoted(estate->hosts[i].name, quoted));
+    text_format(out, "%s%s", i > 0 ? "," : "", AS_NAME(estate->hosts[i].name));
   text_add(out, "\nSet-ClusterQuorum -FileShareWitness \\\\witness\\quorum\n");
 }
 
 /* Writes a role, with the properties that differ from the Windows defaults. */
 static void put_role(const struct estate_machine *machine, struct text *out) {
-  char quoted[WORDS_QUOTED_ROOM];
   const struct {
     const char *name;
     uint64_t value, usual;
@@ -107,12 +102,11 @@ static void put_role(const struct estate_machine *machine, struct text *out) {
       {"FailoverThreshold", machine->threshold, UINT32_MAX},
       {"FailoverPeriod", machine->period, 6},
   };
-  (void)words_quoted(machine->name, quoted);
-  text_format(out, "Add-ClusterVirtualMachineRole -VMName %s\n", quoted);
+  text_format(out, "Add-ClusterVirtualMachineRole -VMName %s\n", AS_NAME(machine->name));
   for (size_t i = 0; i < sizeof properties / sizeof properties[0]; i++)
     if (properties[i].value != ESTATE_UNSAID && properties[i].value != properties[i].usual)
-      text_format(out, "(Get-ClusterGroup %s).%s = %llu\n", quoted, properties[i].name,
-                  (unsigned long long)properties[i].value);
+      text_format(out, "(Get-ClusterGroup %s).%s = %llu\n", AS_PATTERN(machine->name),
+                  properties[i].name, (unsigned long long)properties[i].value);
 }
 
 /* Writes the last component of a path into a comment, which a line break would end. */
@@ -164,7 +158,6 @@ void estate_write_assumptions(const struct estate *estate, struct text *study) {
 }
 
 static void put_all(const struct estate *estate, struct text *out) {
-  char quoted[WORDS_QUOTED_ROOM];
   text_add(out, "# Imported from");
   for (size_t i = 0; i < estate->file_count; i++) {
     text_add(out, i > 0 ? ", " : " ");
@@ -189,7 +182,7 @@ static void put_all(const struct estate *estate, struct text *out) {
       put_start_action(&estate->machines[i], out);
   for (size_t i = 0; i < estate->machine_count; i++)
     if (estate->machines[i].power == MACHINE_PAUSED)
-      text_format(out, "Suspend-VM -Name %s\n", words_quoted(estate->machines[i].name, quoted));
+      text_format(out, "Suspend-VM -Name %s\n", AS_PATTERN(estate->machines[i].name));
 }
 
 /* Runs the scenario once to record the expected output. */

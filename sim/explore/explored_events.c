@@ -316,13 +316,14 @@ bool explored_events_offer(const struct explored_events *events, const struct cl
 /* --- as text --- */
 
 static void put_name(const struct cluster *cluster, enum object_kind kind, uint32_t index,
-                     struct text *text) {
-  char room[WORDS_QUOTED_ROOM];
-  text_add(text, words_quoted(cluster_name(cluster, kind, index), room));
+                     bool bare, struct text *text) {
+  const char *name = cluster_name(cluster, kind, index);
+  text_add(text, bare ? name : AS_NAME(name));
 }
 
-void explored_event_write(const struct explored_events *events, const struct cluster *cluster,
-                          uint32_t index, struct text *text) {
+/* With `bare`, no name gets quotes. */
+static void write_event(const struct explored_events *events, const struct cluster *cluster,
+                        uint32_t index, bool bare, struct text *text) {
   const struct event *event = &events->events[index];
   enum object_kind subject = event_subject(event->kind);
   if (explored_event_is_timer(events, index)) {
@@ -330,35 +331,40 @@ void explored_event_write(const struct explored_events *events, const struct clu
     if (subject == OBJECT_CLUSTER)
       return;
     text_add(text, " ");
-    put_name(cluster, subject, event->subject, text);
+    put_name(cluster, subject, event->subject, bare, text);
     return;
   }
   const char *command = explored[events->rows[index]].command;
   size_t length = strcspn(command, "%");
   text_add_n(text, command, length);
-  put_name(cluster, subject, event->subject, text);
+  put_name(cluster, subject, event->subject, bare, text);
   command += length + 1;
   length = strcspn(command, "%");
   text_add_n(text, command, length);
   if (command[length] == '\0')
     return;
-  put_name(cluster, OBJECT_NODE, event->argument, text);
+  put_name(cluster, OBJECT_NODE, event->argument, bare, text);
   text_add(text, command + length + 1);
 }
 
+void explored_event_write(const struct explored_events *events, const struct cluster *cluster,
+                          uint32_t index, struct text *text) {
+  write_event(events, cluster, index, false, text);
+}
+
 /* Finds the longest event description at `at` that ends at ";" or the end. Names may contain
- * ";". */
+ * ";", and need no quotes: earlier releases printed more names without them. */
 static uint32_t find_event(const struct explored_events *events, const struct cluster *cluster,
                            const char *at, size_t *length) {
   uint32_t found = CLUSTER_NONE;
   struct text text = {0};
-  for (uint32_t i = 0; i < events->count; i++) {
+  for (uint32_t i = 0; i < 2 * events->count; i++) {
     text_clear(&text);
-    explored_event_write(events, cluster, i, &text);
+    write_event(events, cluster, i / 2, i % 2 == 1, &text);
     const char *end = at + text.used;
     if (text.used > 0 && strncmp(at, text_get(&text), text.used) == 0 &&
         (*end == ';' || *end == '\0') && (found == CLUSTER_NONE || text.used > *length)) {
-      found = i;
+      found = i / 2;
       *length = text.used;
     }
   }

@@ -1,5 +1,6 @@
 #include "sim/scenario/completion.h"
-#include "sim/scenario/language/words.h"
+#include "sim/scenario/cmdlets/cmdlet.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/scenario/scenario.h"
 #include "sim/text/json_writer.h"
 #include "sim/text/text.h"
@@ -32,15 +33,19 @@ static void look_at(const char *line, struct typed *typed, size_t *from) {
   for (const char *p = line; *p != '\0';) {
     p += strspn(p, " \t");
     const char *start = p;
-    bool inside = false;
-    for (; *p != '\0' && (inside || (*p != ' ' && *p != '\t')); p++)
-      inside = *p == '"' ? !inside : inside;
+    const char *item = p; /* the last one of a list */
+    char open = '\0';     /* the quote that is open */
+    for (; *p != '\0' && (open != '\0' || (*p != ' ' && *p != '\t')); p++)
+      if (*p == open)
+        open = '\0';
+      else if (open == '\0' && *p == ',')
+        item = p + 1;
+      else if (open == '\0' && (*p == '"' || (*p == '\'' && *item == '\'')))
+        open = *p;
     if (*p == '\0') { /* nothing behind it: it is being typed */
-      const char *comma = strrchr(start, ',');
-      start = comma != NULL && !inside ? comma + 1 : start;
-      typed->quoted = *start == '"';
-      typed->last = start + typed->quoted;
-      *from = (size_t)(start - line);
+      typed->quoted = *item == '"' || *item == '\'';
+      typed->last = item + typed->quoted;
+      *from = (size_t)(item - line);
       return;
     }
     size_t length = (size_t)(p - start);
@@ -57,27 +62,7 @@ static void look_at(const char *line, struct typed *typed, size_t *from) {
   typed->last = line + *from;
 }
 
-/* As it has to be typed: "" in quotes is one quote. */
-static void quote(char *out, size_t room, const char *text) {
-  size_t used = 0;
-  out[used++] = '"';
-  for (; *text != '\0' && used + 4 < room; text++) {
-    out[used++] = *text;
-    if (*text == '"')
-      out[used++] = '"';
-  }
-  out[used++] = '"';
-  out[used] = '\0';
-}
-
-static void add(struct completion *completion, const struct typed *typed, const char *candidate) {
-  char text[sizeof completion->candidates[0]];
-  if (!begins(candidate, typed->last))
-    return;
-  if (typed->quoted || (candidate[0] != '-' && words_need_quotes(candidate)))
-    quote(text, sizeof text, candidate);
-  else
-    snprintf(text, sizeof text, "%s", candidate);
+static void add_text(struct completion *completion, const char *text) {
   if (completion->count == 0) {
     completion->common = strlen(text);
   } else {
@@ -89,14 +74,29 @@ static void add(struct completion *completion, const struct typed *typed, const 
     completion->common = k < completion->common ? k : completion->common;
   }
   if (completion->count < COMPLETIONS_MAX)
-    memcpy(completion->candidates[completion->count++], text, sizeof text);
+    snprintf(completion->candidates[completion->count++], sizeof completion->candidates[0], "%s",
+             text);
+}
+
+/* Adds a word of the language. */
+static void add(struct completion *completion, const struct typed *typed, const char *word) {
+  if (begins(word, typed->last))
+    add_text(completion, typed->quoted ? AS_STRING(word) : word);
 }
 
 static void add_names(struct completion *completion, const struct typed *typed,
-                      const struct cluster *cluster, enum object_kind kind) {
-  for (uint32_t i = 0; cluster != NULL && i < cluster->count[kind]; i++)
-    if (!cluster_is_deleted(cluster, kind, i))
-      add(completion, typed, cluster_name(cluster, kind, i));
+                      const struct cluster *cluster, enum object_kind kind, enum quoting how) {
+  for (uint32_t i = 0; cluster != NULL && i < cluster->count[kind]; i++) {
+    if (cluster_is_deleted(cluster, kind, i))
+      continue;
+    char buffer[QUOTED_SIZE];
+    const char *name = cluster_name(cluster, kind, i), *word = quoting_write(name, how, buffer);
+    if (typed->quoted && strcmp(word, name) == 0)
+      word = quoting_write(name, QUOTE_STRING, buffer);
+    /* An earlier completion may have left the beginning of the name with its escapes. */
+    if (begins(name, typed->last) || (typed->quoted && begins(word + 1, typed->last)))
+      add_text(completion, word);
+  }
 }
 
 static void add_commands(struct completion *completion, const struct typed *typed,
@@ -125,7 +125,9 @@ static void add_for_cmdlet(struct completion *completion, const struct typed *ty
       add(completion, typed, text);
     else if ((typed->parameter[0] == '\0' ? first : same(parameter.name, typed->parameter)) &&
              parameter.names != OBJECT_KIND_COUNT)
-      add_names(completion, typed, cluster, parameter.names);
+      add_names(completion, typed, cluster, parameter.names,
+                cmdlet_takes_patterns(parameter.cmdlet, parameter.name) ? QUOTE_PATTERN
+                                                                        : QUOTE_NAME);
     first = false;
   }
 }
@@ -177,7 +179,7 @@ void completion_find(const char *line, const struct cluster *cluster, const char
   } else if (word != NULL) {
     add_usage(completion, &typed, word->usage);
     for (int kind = OBJECT_NODE; kind < OBJECT_HARDWARE; kind++)
-      add_names(completion, &typed, cluster, (enum object_kind)kind);
+      add_names(completion, &typed, cluster, (enum object_kind)kind, QUOTE_NAME);
   }
   sort(completion);
 }

@@ -1,6 +1,7 @@
 #include "sim/whatif/question.h"
 #include "model/state/node_set.h"
 #include "sim/scenario/language/quantity.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/changes.h"
 #include "sim/whatif/questions/loss.h"
@@ -35,7 +36,7 @@ static void begin_arm(const struct variant *variant, const char *own, struct tex
   text_format(&name, "%s%s%s", variant->name.text, both ? ", " : "", own);
   if (name.used > 0) {
     text_add(study, "arm ");
-    wording_quote(study, text_get(&name));
+    quoting_add(study, text_get(&name), QUOTE_STRING);
     text_format(study, "\n%s", text_get(&variant->layout));
   }
   text_free(&name);
@@ -58,9 +59,8 @@ static bool write_losses(struct variant *variant, struct text *study) {
     begin_arm(variant, text_get(&name), study);
     text_add(study, "trial\n");
     for (uint64_t rest = sets.hosts[i]; rest != 0; rest &= rest - 1)
-      text_format(
-          study, "fault host %s crash in " LOSS_DELAY_TEXT "\n",
-          wording_argument(cluster_name(variant->cluster, OBJECT_NODE, node_set_first(rest))).text);
+      text_format(study, "fault host %s crash in " LOSS_DELAY_TEXT "\n",
+                  AS_NAME(cluster_name(variant->cluster, OBJECT_NODE, node_set_first(rest))));
   }
   variant->any = sets.any;
   text_free(&name);
@@ -73,14 +73,13 @@ static bool write_losses(struct variant *variant, struct text *study) {
 static void set_speed(const struct cluster *cluster, const char *speed, struct text *study) {
   for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++)
     text_format(study, "fault network %s bandwidth=%s\n",
-                wording_argument(cluster_name(cluster, OBJECT_NETWORK, i)).text, speed);
+                AS_NAME(cluster_name(cluster, OBJECT_NETWORK, i)), speed);
 }
 
 static void set_slots(const struct cluster *cluster, const char *slots, struct text *study) {
   for (uint64_t rest = capacity_nodes(cluster); rest != 0; rest &= rest - 1)
     text_format(study, "Set-VMHost -ComputerName %s -MaximumVirtualMachineMigrations %s\n",
-                wording_argument(cluster_name(cluster, OBJECT_NODE, node_set_first(rest))).text,
-                slots);
+                AS_NAME(cluster_name(cluster, OBJECT_NODE, node_set_first(rest))), slots);
 }
 
 /* Writes an arm for each combination of network speed and simultaneous live migrations. */

@@ -53,35 +53,6 @@ struct phrase wording_exact_size(uint64_t bytes) {
   return phrase;
 }
 
-/* PowerShell takes U+2018 to U+201B for single quotes too.  Returns the length in bytes, or 0. */
-static size_t single_quote_at(const char *text) {
-  const unsigned char *bytes = (const unsigned char *)text;
-  if (bytes[0] == 0xE2 && bytes[1] == 0x80 && bytes[2] >= 0x98 && bytes[2] <= 0x9B)
-    return 3;
-  return bytes[0] == '\'' ? 1 : 0;
-}
-
-struct name_phrase wording_argument(const char *name) {
-#define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-  struct name_phrase phrase;
-  /* A word that begins with a digit can be a number: 1kb, 0x10. */
-  if (strspn(name, LETTERS) > 0 && name[strspn(name, LETTERS "0123456789_-.")] == '\0') {
-    (void)snprintf(phrase.text, sizeof phrase.text, "%s", name);
-    return phrase;
-  }
-#undef LETTERS
-  size_t used = 0;
-  phrase.text[used++] = '\'';
-  for (; *name != '\0' && used + 6 < sizeof phrase.text; name++) {
-    size_t quote = single_quote_at(name);
-    memcpy(phrase.text + used, name, quote);
-    used += quote;
-    phrase.text[used++] = *name;
-  }
-  memcpy(phrase.text + used, "'", 2);
-  return phrase;
-}
-
 size_t wording_list_length(const struct string_list *list) {
   size_t count = 0;
   for (const char *item = NULL; (item = string_list_next(list, item)) != NULL;)
@@ -114,11 +85,4 @@ void wording_hosts(struct text *text, const struct cluster *cluster, uint64_t ho
     string_list_add(&names, cluster_name(cluster, OBJECT_NODE, node_set_first(hosts)));
   wording_names(text, &names, most);
   string_list_free(&names);
-}
-
-void wording_quote(struct text *text, const char *word) {
-  text_add(text, "\"");
-  for (; *word != '\0'; word++)
-    text_add_n(text, *word == '"' ? "\"\"" : word, *word == '"' ? 2 : 1);
-  text_add(text, "\"");
 }

@@ -9,19 +9,12 @@ struct phrase {
   char text[64];
 };
 
-struct name_phrase {
-  char text[2 * NAME_BYTES_MAX + 3];
-};
-
 struct phrase wording_duration(uint64_t microseconds);         /* "290.0 s", "12.5 min", "4.0 h" */
 struct phrase wording_size(uint64_t bytes);                    /* "64 GiB", "1.4 GiB", "512 MiB" */
 struct phrase wording_count(uint64_t count, const char *noun); /* "1 VM", "2 VMs" */
 
 /* A size as the scenario language reads it, without rounding: "64GiB". */
 struct phrase wording_exact_size(uint64_t bytes);
-
-/* A name as one literal argument of a command, for PowerShell as well as for a scenario. */
-struct name_phrase wording_argument(const char *name);
 
 size_t wording_list_length(const struct string_list *list);
 
@@ -33,8 +26,5 @@ void wording_names(struct text *text, const struct string_list *names, size_t mo
 
 /* The same for a set of hosts. */
 void wording_hosts(struct text *text, const struct cluster *cluster, uint64_t hosts, size_t most);
-
-/* Appends a text in double quotes, as one word of a study. */
-void wording_quote(struct text *text, const char *word);
 
 #endif

@@ -32,11 +32,11 @@ static void fail(const struct watched *watched, const char *what, const char *de
 
 static void compare(const char *cmdlet, const json_t *object, const char *property,
                     const char *shown) {
-  char line[1024], quoted[WORDS_QUOTED_ROOM];
+  char line[1024];
   const char *name = text_at(object, "name");
   if (name_pattern_is(name) || strstr(name, ").") != NULL)
     return;
-  (void)snprintf(line, sizeof line, "(%s %s).%s", cmdlet, words_quoted(name, quoted), property);
+  (void)snprintf(line, sizeof line, "(%s %s).%s", cmdlet, AS_PATTERN(name), property);
   bool ran = watched_run(&copy, line);
   const char *output = text_get(&copy.scenario->output);
   if (!ran || strlen(output) != strlen(shown) + 1 || strncmp(output, shown, strlen(shown)) != 0)

@@ -70,10 +70,9 @@ Test(menus, solve_the_drain_lab) {
 
 /* Three hosts, two networks, two roles and a VM without one, a disk and a switch. */
 static void build(struct watched *lab, const char *const names[3]) {
-  char a[WORDS_QUOTED_ROOM], b[WORDS_QUOTED_ROOM], c[WORDS_QUOTED_ROOM];
   struct text lines = {0};
-  const char *words[] = {words_quoted(names[0], a), words_quoted(names[1], b),
-                         words_quoted(names[2], c)};
+  const char *a = AS_NAME(names[0]), *b = AS_NAME(names[1]), *c = AS_NAME(names[2]);
+  const char *words[] = {a, b, c};
   watched_open(lab, &small_limits);
   for (int i = 0; i < 3; i++)
     text_format(&lines, "host %s memory=32GiB\nvm %s on %s memory=1GiB\n", words[i], words[i],
@@ -123,7 +122,8 @@ Test(menus, names_stay_names) {
               {{"$x", "-Force", "\xF0\x9F\x98\x80 `n;#|"}, true},
               {{"@{a=1}", "(Get-VM x)", "\xE2\x80\x93\xE2\x80\x9Cq"}, true},
               {{"$null", "'a", "on"}, true},
-              {{"a*", "a?", "ab"}, false},
+              {{"a*", "a?", "ab"}, true},
+              {{"a`b", "a``b", "db[1]"}, true},
               {{"a,b", "a).Name", "b"}, false}};
   json_t *expected = effects_of_commands(plain);
   for (size_t row = 0; row < sizeof rows / sizeof rows[0]; row++) {

@@ -120,9 +120,9 @@ refuses "Host 'esx1.south.example': this host is not in the host files" two-doma
 imports "$two; A on H1 4GiB; \"A (2)\" on H2 4GiB off" same-name.csv hosts.csv
 shows '^VMs renamed because their name was in use: A \(2\)$'
 imports "$two; A on H1 40GiB; B on H2 40GiB" too-full.csv too-full.csv hosts.csv
-imports "$two; \"\$old\" on H1 4GiB" dollar-name.csv hosts.csv
+imports "$two; '\$old' on H1 4GiB" dollar-name.csv hosts.csv
 table odd.csv VM,Host,MemoryGB,Priority 'web*,H1,1,High' web1,H1,1, 'B?ro,H1,1,' '{x},H1,1,Low' 'Cluster Group,H1,1,'
-imports "$two; web_ on H1 1GiB; web1 on H1 1GiB; B?ro on H1 1GiB; \"{x}\" on H1 1GiB; \"Cluster Group (2)\" on H1 1GiB" \
+imports "$two; \"web*\" on H1 1GiB; web1 on H1 1GiB; \"B?ro\" on H1 1GiB; \"{x}\" on H1 1GiB; \"Cluster Group (2)\" on H1 1GiB" \
   odd.csv hosts.csv
 expect 0 ' 0 differences' "$wsfcsim" run imported.scn
 

@@ -56,7 +56,7 @@ sheet 2 'Inventory of May' \
 sheet 3 Name,MemoryGB H1,64
 sheet 4 VM,MemoryGB 'R&amp;D,8'
 pack own.xlsx
-imports 'H1 64GiB; R&D on H1 8GiB used=6GiB' own.xlsx
+imports 'H1 64GiB; "R&D" on H1 8GiB used=6GiB' own.xlsx
 shows '^own.xlsx: ignored sheets: Notes$'
 
 # RVTools' other sheets have columns with the same names.

@@ -49,7 +49,7 @@ expect 1 '' grep -i 'corp\|password' anonymous.scn warning
 expect 0 ', 0 differences, ' "$build/wsfcsim" run anonymous.scn
 for line in '^Set-ClusterOwnerNode -Resource "Virtual Machine Role[0-9]*" -Owners Node2,Node4$' \
   '^Set-ClusterResourceDependency -Resource Resource[0-9]* -Dependency "\[Resource[0-9]*\]"$' \
-  '\.AntiAffinityClassNames = "Class1,Class2"$' '\.Priority = 3000$' '^Set-ClusterQuorum -FileShareWitness ' \
+  '\.AntiAffinityClassNames = "Class1","Class2"$' '\.Priority = 3000$' '^Set-ClusterQuorum -FileShareWitness ' \
   '^Add-ClusterResource .* -ResourceType Type1$' '^Add-ClusterGroupSetDependency -Name Set2 -Provider Set1$' \
   '^Set-ClusterAffinityRule -Name Rule1 -Enabled 1$' '^Add-ClusterSharedVolume ' '^Suspend-ClusterNode -Name Node4$'; do
   expect 0 "$line" cat anonymous.scn

@@ -71,12 +71,12 @@ for line in '^level 2025$' '^host NODE1 memory=64GiB$' '^network "Live Migration
   '^[(]Get-ClusterResourceType "Tape Library"[)].IsAlivePollInterval = 90000$' \
   '^Get-ClusterResourceType "Tape Library" [|] Set-ClusterParameter -Name Slots -Value 24 -Create$' \
   '^Add-ClusterResourceType -Name "DHCP Service" -Dll clnetres.dll ' \
-  '^Add-ClusterGroup -Name "Front, End"$' '^Add-ClusterResource -Name "Web ""A""" -Group "Front, End" -ResourceType "Generic Service"$' \
-  '^Set-ClusterResourceDependency -Resource "Web ""A""" -Dependency "\[Disk\]"$' '^Set-ClusterOwnerNode -Group "Front, End" -Owners NODE3,NODE1$' \
+  '^Add-ClusterGroup -Name "Front, End"$' '^Add-ClusterResource -Name .Web "A". -Group "Front, End" -ResourceType "Generic Service"$' \
+  '^Set-ClusterResourceDependency -Resource .Web "A". -Dependency "\[Disk\]"$' '^Set-ClusterOwnerNode -Group "Front, End" -Owners NODE3,NODE1$' \
   '^Set-ClusterOwnerNode -Resource Disk -Owners NODE1,NODE3$' '^\(Get-ClusterGroup SQL01\).Priority = 3000$' \
-  '^\(Get-ClusterGroup SQL01\).AntiAffinityClassNames = "Databases,Large Ones"$' '^\(Get-Cluster\).QuarantineThreshold = 7$' \
+  '^\(Get-ClusterGroup SQL01\).AntiAffinityClassNames = "Databases","Large Ones"$' '^\(Get-Cluster\).QuarantineThreshold = 7$' \
   '^\(Get-ClusterResource Disk\).Description = "a disk, and more"$' '-Name ServiceName -Value "w3svc"$' \
-  '-Name Shelf -Value 12 -Create$' '^Start-ClusterGroup -Name "Front, End"$' '^Stop-ClusterResource -Name "Web ""A"""$' \
+  '-Name Shelf -Value 12 -Create$' '^Start-ClusterGroup -Name "Front, End"$' '^Stop-ClusterResource -Name .Web "A".$' \
   '^Suspend-ClusterNode -Name NODE2$'; do
   expect 0 "$line" cat first.scn
 done
@@ -115,7 +115,7 @@ partly FAULTS=ClusterResourceControl:9:1726 'resource .*: RPC_S_CALL_FAILED' '^A
 partly LONG_NAME=1 'groups: names of 300 characters are not supported: xxx' '^Add-ClusterGroup -Name Web$'
 expect 0 '^Get-ClusterResource Site [|] Set-ClusterParameter -Name P35[0-9] -Value "v*" -Create$' \
   env WSFCSIM_SCENARIO=lab.scn LONG_LIST=60000 "$build/wsfcsim" capture --library "$build/tests/libfaulty_clusapi.so"
-expect 0 '^[(]Get-ClusterResource Site[)].Description = "say ""yes"", “no” and it.s"$' env WSFCSIM_SCENARIO=lab.scn \
+expect 0 '^[(]Get-ClusterResource Site[)].Description = .say "yes", “no” and it..s.$' env WSFCSIM_SCENARIO=lab.scn \
   "$build/wsfcsim" capture --library "$build/libclusapi.so"
 # The level is the cluster's, not its nodes'; whoever may only read can do so.
 expect 0 '^level 2022$' env WSFCSIM_SCENARIO=lab.scn NODE_RELEASE=12 FAULTS=OpenCluster:1:5 \

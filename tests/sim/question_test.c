@@ -107,12 +107,3 @@ Test(question, combinations) {
   cr_assert_eq(loss_sets_combinations(2, 3), 0);
   cr_assert_eq(loss_sets_combinations(64, 32), UINT64_C(1832624140942590534));
 }
-
-Test(question, names_stay_literal_in_commands) {
-  static const char *const rows[][2] = {
-      {"SQL-01.a", "SQL-01.a"},  {"1kb", "'1kb'"},
-      {"-Force", "'-Force'"},    {"$(stop); \"x\"", "'$(stop); \"x\"'"},
-      {"O'Brien", "'O''Brien'"}, {"a\xE2\x80\x99s", "'a\xE2\x80\x99\xE2\x80\x99s'"}};
-  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
-    check_row(i, strcmp(wording_argument(rows[i][0]).text, rows[i][1]) == 0);
-}

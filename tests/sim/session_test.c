@@ -354,6 +354,7 @@ Test(completion, what_may_stand_at_the_end) {
       {"Move-ClusterVirtualMachineRole -C", "-Cancel -Cluster"},
       {"Move-ClusterVirtualMachineRole -I", "-IgnoreAffinityRule -IgnoreLocked"},
       {"Move-ClusterVirtualMachineRole -VM", ""},
+      {"Get-ClusterResource 'Virtual Machine C", "\"Virtual Machine Configuration V\""},
       {"Suspend-VM ", "V"},
       {"Add-ClusterVirtualMachineRole ", "V"},
       {"host X mem", "memory="},

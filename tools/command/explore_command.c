@@ -2,6 +2,7 @@
 #include "sim/explore/explored_scenario.h"
 #include "sim/explore/state_walk.h"
 #include "sim/scenario/language/quantity.h"
+#include "sim/scenario/language/quoting.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
@@ -96,17 +97,6 @@ static struct state_walk walk_of(struct exploration *explored) {
 
 /* --- a violation --- */
 
-/* Quotes a string for a POSIX shell. */
-static void put_quoted(struct text *text, const char *string) {
-  text_add(text, "'");
-  for (; *string != '\0'; string++)
-    if (*string == '\'')
-      text_add(text, "'\\''");
-    else
-      text_add_n(text, string, 1);
-  text_add(text, "'");
-}
-
 static void put_violation(const struct exploration *explored, const char *broken,
                           const uint32_t *path, uint32_t length, struct text *text) {
   struct text events = {0}, commands = {0};
@@ -119,14 +109,14 @@ static void put_violation(const struct exploration *explored, const char *broken
     text_add(text, "\n");
   }
   if (explored->replay == NULL) {
-    text_format(text, "to see it again: wsfcsim explore %s --replay ", explored->path);
-    put_quoted(text, text_get(&events));
+    text_format(text, "to see it again: wsfcsim explore %s --replay ", AS_SHELL(explored->path));
+    quoting_add(text, text_get(&events), QUOTE_SHELL);
     text_add(text, "\n");
   }
   if (explored_scenario_write(explored->path, &explored->file, explored->cluster, &explored->events,
                               path, length, &commands))
     text_format(text, "\nas a scenario, which a trial run has confirmed:\ninclude %s\n%s",
-                explored->path, text_get(&commands));
+                AS_NAME(explored->path), text_get(&commands));
   else
     text_add(text, "\nno scenario: with the configured timings, timers expire in another order and "
                    "no rule is violated\n");

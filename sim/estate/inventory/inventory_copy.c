@@ -27,10 +27,10 @@ void copy_assume(struct inventory_copy *copy, const char *what, const char *of, 
   text_format(&subject, "%s %s", what, of);
   copy_note(copy, "assumed as %s: %s (%s)", text_get(&subject), value, source);
   text_add(out, "assume ");
-  twin_quote(out, text_get(&subject));
+  quoting_add(out, text_get(&subject), QUOTE_STRING);
   text_add(out, " ");
-  twin_quote(out, value);
-  text_format(out, " \"%s\"\n", source);
+  quoting_add(out, value, QUOTE_STRING);
+  text_format(out, " %s\n", AS_STRING(source));
   text_free(&subject);
 }
 
@@ -97,7 +97,7 @@ bool copy_twin_has(struct inventory_copy *copy, enum control_object kind, const 
 void copy_names(const struct inventory *item, const char *list, struct text *out) {
   const char *name = NULL;
   for (size_t i = 0; (name = inventory_text_at(item, list, i)) != NULL; i++)
-    text_format(out, "%s%s", i > 0 ? "," : "", WORD(name));
+    text_format(out, "%s%s", i > 0 ? "," : "", AS_NAME(name));
 }
 
 static void copy_numbers(struct inventory_copy *copy, const struct inventory *numbers,
@@ -107,9 +107,7 @@ static void copy_numbers(struct inventory_copy *copy, const struct inventory *nu
                                         [CONTROL_OBJECT_RESOURCE] = "Get-ClusterResource ",
                                         [CONTROL_OBJECT_RESOURCE_TYPE] =
                                             "Get-ClusterResourceType "};
-  char word[WORDS_QUOTED_ROOM] = "";
-  if (object->name != NULL)
-    (void)words_quoted(object->name, word);
+  const char *word = object->name == NULL ? "" : AS_PATTERN(object->name);
   for (const char *name = NULL; (name = inventory_next_member(numbers, name)) != NULL;) {
     uint32_t wanted = (uint32_t)inventory_number(numbers, name);
     uint64_t present = 0;
@@ -120,7 +118,7 @@ static void copy_numbers(struct inventory_copy *copy, const struct inventory *nu
       continue;
     if (is_private)
       (void)copy_line(copy, "%s%s | Set-ClusterParameter -Name %s -Value %u",
-                      cmdlets[object->object], word, name, wanted);
+                      cmdlets[object->object], word, AS_NAME(name), wanted);
     else
       (void)copy_line(copy, "(%s%s).%s = %u", cmdlets[object->object], word, name, wanted);
   }

@@ -30,9 +30,9 @@ struct inventory_copy {
   bool failed;     /* estate->error says why; nothing more is written */
 };
 
-/* A name as a word of a command, valid until the end of the enclosing block. */
-#define WORD(name)    words_quoted(name, (char[WORDS_QUOTED_ROOM]){0})
-#define NAME_OF(item) WORD(inventory_text(item, "name"))
+/* An item's name as a word of a command, valid until the end of the enclosing block. */
+#define NAME_OF(item)    AS_NAME(inventory_text(item, "name"))
+#define PATTERN_OF(item) AS_PATTERN(inventory_text(item, "name"))
 
 /* Declares `item`, and runs the following statement for each object of a list of the file. */
 #define FOR_EACH(item, copy, list)                                                                 \

@@ -125,7 +125,7 @@ static void copy_host(struct inventory_copy *copy, const struct inventory *node,
   if (copy_is(hardware, "processorVendor", "AuthenticAMD"))
     text_add(&line, " vendor=AMD");
   if (copy_level(build, true) > copy->twin->level)
-    text_format(&line, " os=%s", WORD(functional_level(copy_level(build, true))->name));
+    text_format(&line, " os=%s", AS_NAME(functional_level(copy_level(build, true))->name));
   copy_needed_line(copy, "host %s memory=%s", NAME_OF(node), text_get(&line));
   text_free(&line);
 }
@@ -158,21 +158,22 @@ static void copy_network(struct inventory_copy *copy, const struct inventory *ne
 
 /* A switch's physical adapter is usually on none of the cluster's networks, so each external
  * switch gets a network of its own. */
-static const char *uplink_of(const char *name, char word[WORDS_QUOTED_ROOM]) {
+static const char *uplink_of(const char *name, enum quoting how, char word[QUOTED_SIZE]) {
   char network[NAME_BYTES_MAX + sizeof " uplink"];
   (void)snprintf(network, sizeof network, "%s uplink", name);
-  return words_quoted(network, word);
+  return quoting_write(network, how, word);
 }
 
 /* Writes a line for the uplink of each external switch, with its name between two texts. */
-static void each_uplink(struct inventory_copy *copy, const char *before, const char *after) {
+static void each_uplink(struct inventory_copy *copy, const char *before, enum quoting how,
+                        const char *after) {
   struct name_index seen = {0};
-  char uplink[WORDS_QUOTED_ROOM];
+  char uplink[QUOTED_SIZE];
   FOR_EACH (node, copy, "nodes") {
     const char *name = NULL;
     for (size_t i = 0; (name = inventory_text_at(node, "externalSwitches", i)) != NULL; i++)
       if (name_index_find(&seen, name) == NAME_INDEX_NONE && name_index_add(&seen, name, i))
-        (void)copy_line(copy, "%s%s%s", before, uplink_of(name, uplink), after);
+        (void)copy_line(copy, "%s%s%s", before, uplink_of(name, how, uplink), after);
   }
   name_index_free(&seen);
 }
@@ -180,7 +181,7 @@ static void each_uplink(struct inventory_copy *copy, const char *before, const c
 void copy_networks(struct inventory_copy *copy) {
   FOR_EACH (network, copy, "networks")
     copy_network(copy, network);
-  each_uplink(copy, "network ", " bandwidth=10Gbit excluded");
+  each_uplink(copy, "network ", QUOTE_NAME, " bandwidth=10Gbit excluded");
 }
 
 static void add_network_id(struct inventory_copy *copy, const char *name, struct text *ids) {
@@ -202,10 +203,10 @@ void copy_network_settings(struct inventory_copy *copy) {
     uint64_t role = inventory_number(network, "role"), present = role;
     (void)object_number(copy->twin, copy->twin_cluster, &object, false, "Role", &present);
     if (inventory_has(network, "role") && role != present)
-      (void)copy_line(copy, "(Get-ClusterNetwork %s).Role = %llu", NAME_OF(network),
+      (void)copy_line(copy, "(Get-ClusterNetwork %s).Role = %llu", PATTERN_OF(network),
                       (unsigned long long)role);
   }
-  each_uplink(copy, "(Get-ClusterNetwork ", ").Role = 0");
+  each_uplink(copy, "(Get-ClusterNetwork ", QUOTE_PATTERN, ").Role = 0");
   for (uint64_t place = 1; place <= ORDER_MAX; place++)
     FOR_EACH (network, copy, "networks")
       if (inventory_number(network, "migrationOrder") == place)
@@ -223,16 +224,16 @@ void copy_network_settings(struct inventory_copy *copy) {
 static void copy_switches(struct inventory_copy *copy, const struct inventory *node) {
   const struct inventory *like = node;
   const char *name = NULL;
-  char uplink[WORDS_QUOTED_ROOM];
+  char uplink[QUOTED_SIZE];
   FOR_EACH (other, copy, "nodes") /* without switches no VM could move to an unread node */
     if (!inventory_has(like, "externalSwitches"))
       like = other;
   for (size_t i = 0; (name = inventory_text_at(like, "externalSwitches", i)) != NULL; i++)
-    (void)copy_line(copy, "New-VMSwitch -Name %s -NetAdapterName %s -ComputerName %s", WORD(name),
-                    uplink_of(name, uplink), NAME_OF(node));
+    (void)copy_line(copy, "New-VMSwitch -Name %s -NetAdapterName %s -ComputerName %s",
+                    AS_NAME(name), uplink_of(name, QUOTE_PATTERN, uplink), NAME_OF(node));
   for (size_t i = 0; (name = inventory_text_at(like, "otherSwitches", i)) != NULL; i++)
-    (void)copy_line(copy, "New-VMSwitch -Name %s -SwitchType Internal -ComputerName %s", WORD(name),
-                    NAME_OF(node));
+    (void)copy_line(copy, "New-VMSwitch -Name %s -SwitchType Internal -ComputerName %s",
+                    AS_NAME(name), NAME_OF(node));
 }
 
 void copy_host_settings(struct inventory_copy *copy) {
@@ -242,7 +243,7 @@ void copy_host_settings(struct inventory_copy *copy) {
     if (performance[0] != '\0')
       (void)copy_line(copy,
                       "Set-VMHost -ComputerName %s -VirtualMachineMigrationPerformanceOption %s",
-                      NAME_OF(node), WORD(performance));
+                      NAME_OF(node), AS_NAME(performance));
     if (inventory_has(node, "migrationEnabled") && !inventory_flag(node, "migrationEnabled"))
       (void)copy_line(copy, "Disable-VMMigration -ComputerName %s", NAME_OF(node));
     copy_switches(copy, node);

@@ -42,7 +42,7 @@ static void copy_cluster(struct inventory_copy *copy) {
 static void copy_node_states(struct inventory_copy *copy) {
   FOR_EACH (node, copy, "nodes") {
     if (inventory_has(node, "vote") && inventory_number(node, "vote") == 0)
-      (void)copy_line(copy, "(Get-ClusterNode %s).NodeWeight = 0", NAME_OF(node));
+      (void)copy_line(copy, "(Get-ClusterNode %s).NodeWeight = 0", PATTERN_OF(node));
     if (copy_is(node, "state", "Paused"))
       (void)copy_line(copy, "Suspend-ClusterNode -Name %s", NAME_OF(node));
   }

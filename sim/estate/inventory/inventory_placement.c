@@ -9,21 +9,25 @@ void copy_fault_domains(struct inventory_copy *copy) {
                       inventory_text(domain, "type"));
   FOR_EACH (domain, copy, "faultDomains")
     if (!copy_is(domain, "parent", ""))
-      (void)copy_line(copy, "Set-ClusterFaultDomain -Name %s -Parent %s", NAME_OF(domain),
-                      WORD(inventory_text(domain, "parent")));
+      (void)copy_line(copy, "Set-ClusterFaultDomain -Name %s -Parent %s", PATTERN_OF(domain),
+                      AS_NAME(inventory_text(domain, "parent")));
   if (!copy_is(copy->cluster, "preferredSite", ""))
     (void)copy_line(copy, "(Get-Cluster).PreferredSite = %s",
-                    WORD(inventory_text(copy->cluster, "preferredSite")));
+                    AS_STRING(inventory_text(copy->cluster, "preferredSite")));
 }
 
 static void copy_list(struct inventory_copy *copy, const struct inventory *role, const char *list,
                       const char *property) {
-  struct text names = {0};
-  copy_names(role, list, &names);
-  if (names.used > 0 && !inventory_flag(role, "core"))
-    (void)copy_line(copy, "(Get-ClusterGroup %s).%s = %s", NAME_OF(role), property,
-                    text_get(&names));
-  text_free(&names);
+  struct string_list names = {0};
+  struct text value = {0};
+  for (size_t i = 0; inventory_text_at(role, list, i) != NULL; i++)
+    string_list_add(&names, inventory_text_at(role, list, i));
+  quoting_add_strings(&value, &names);
+  if (names.items.used > 0 && !inventory_flag(role, "core"))
+    (void)copy_line(copy, "(Get-ClusterGroup %s).%s = %s", PATTERN_OF(role), property,
+                    text_get(&value));
+  string_list_free(&names);
+  text_free(&value);
 }
 
 /* Writes "CMDLET -Name ITEM -PARAMETER NAME" for each name of a list. */
@@ -31,7 +35,7 @@ static void copy_members(struct inventory_copy *copy, const struct inventory *it
                          const char *list, const char *cmdlet, const char *parameter) {
   const char *name = NULL;
   for (size_t i = 0; (name = inventory_text_at(item, list, i)) != NULL; i++)
-    (void)copy_line(copy, "%s -Name %s -%s %s", cmdlet, NAME_OF(item), parameter, WORD(name));
+    (void)copy_line(copy, "%s -Name %s -%s %s", cmdlet, NAME_OF(item), parameter, AS_NAME(name));
 }
 
 static void copy_group_set(struct inventory_copy *copy, const struct inventory *set) {
@@ -40,7 +44,7 @@ static void copy_group_set(struct inventory_copy *copy, const struct inventory *
   if (!copy_line(copy, "New-ClusterGroupSet -Name %s", NAME_OF(set)))
     return;
   if (!copy_is(set, "trigger", ""))
-    text_format(&settings, " -StartupSetting %s", WORD(inventory_text(set, "trigger")));
+    text_format(&settings, " -StartupSetting %s", AS_NAME(inventory_text(set, "trigger")));
   for (const char *name = NULL; (name = inventory_next_member(properties, name)) != NULL;)
     text_format(&settings, " -%s %u", name, (uint32_t)inventory_number(properties, name));
   if (settings.used > 0)
@@ -51,7 +55,7 @@ static void copy_group_set(struct inventory_copy *copy, const struct inventory *
 
 static void copy_rule(struct inventory_copy *copy, const struct inventory *rule) {
   if (!copy_line(copy, "New-ClusterAffinityRule -Name %s -RuleType %s", NAME_OF(rule),
-                 WORD(inventory_text(rule, "type"))))
+                 AS_NAME(inventory_text(rule, "type"))))
     return;
   copy_members(copy, rule, "roles", "Add-ClusterGroupToAffinityRule", "Groups");
   if (inventory_flag(rule, "enabled"))

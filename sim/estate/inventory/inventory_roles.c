@@ -3,7 +3,6 @@
 #include "model/resources/resource.h"
 #include "sim/estate/inventory/inventory_copy.h"
 #include "sim/scenario/reading/cluster_reader.h"
-#include "sim/scenario/real_cluster/twin_line.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -23,7 +22,8 @@ static void rename_object(struct inventory_copy *copy, const char *cmdlet, const
   char given[2 * NAME_BYTES_MAX];
   (void)snprintf(given, sizeof given, "%s%s", prefix, vm);
   if (item != NULL && strcmp(given, inventory_text(item, "name")) != 0)
-    (void)copy_line(copy, "(%s %s).Name = %s", cmdlet, WORD(given), NAME_OF(item));
+    (void)copy_line(copy, "(%s %s).Name = %s", cmdlet, AS_PATTERN(given),
+                    AS_STRING(inventory_text(item, "name")));
 }
 
 /* A new role gets the name of its VM.  If another role has that name, the VM takes a different one
@@ -33,11 +33,11 @@ static bool add_vm_role(struct inventory_copy *copy, const char *vm, char name[N
   for (size_t n = 1; copy_twin_has(copy, CONTROL_OBJECT_GROUP, name); n++)
     (void)snprintf(name, NAME_BYTES_MAX, "New role %zu", n);
   bool renamed = strcmp(name, vm) != 0;
-  if (renamed && !copy_line(copy, "Set-VM -Name %s -NewVMName %s", WORD(vm), WORD(name)))
+  if (renamed && !copy_line(copy, "Set-VM -Name %s -NewVMName %s", AS_PATTERN(vm), AS_NAME(name)))
     return false;
-  bool added = copy_line(copy, "Add-ClusterVirtualMachineRole -VMName %s", WORD(name));
+  bool added = copy_line(copy, "Add-ClusterVirtualMachineRole -VMName %s", AS_NAME(name));
   if (renamed)
-    (void)copy_line(copy, "Set-VM -Name %s -NewVMName %s", WORD(name), WORD(vm));
+    (void)copy_line(copy, "Set-VM -Name %s -NewVMName %s", AS_PATTERN(name), AS_NAME(vm));
   return added;
 }
 
@@ -84,9 +84,9 @@ static bool is_of_vm(const struct inventory *resource) {
 static void add_resource(struct inventory_copy *copy, const struct inventory *resource) {
   const char *type = inventory_text(resource, "type");
   if (!copy_twin_has(copy, CONTROL_OBJECT_RESOURCE_TYPE, type))
-    (void)copy_line(copy, "Add-ClusterResourceType -Name %s -Dll unknown.dll", WORD(type));
+    (void)copy_line(copy, "Add-ClusterResourceType -Name %s -Dll unknown.dll", AS_NAME(type));
   (void)copy_line(copy, "Add-ClusterResource -Name %s -Group %s -ResourceType %s",
-                  NAME_OF(resource), WORD(inventory_text(resource, "role")), WORD(type));
+                  NAME_OF(resource), AS_NAME(inventory_text(resource, "role")), AS_NAME(type));
 }
 
 static void copy_dependency(struct inventory_copy *copy, const struct inventory *resource) {
@@ -103,7 +103,7 @@ static void copy_dependency(struct inventory_copy *copy, const struct inventory 
       (wanted[0] == '(' && strncmp(wanted + 1, present, length) == 0 &&
        strcmp(wanted + 1 + length, ")") == 0))
     return;
-  twin_quote(&expression, wanted);
+  quoting_add(&expression, wanted, QUOTE_STRING);
   (void)copy_line(copy, "Set-ClusterResourceDependency -Resource %s -Dependency %s",
                   NAME_OF(resource), text_get(&expression));
   text_free(&expression);
@@ -127,10 +127,10 @@ static void copy_role_state(struct inventory_copy *copy, const struct inventory 
       copy_is(role, "type", "VirtualMachine")) /* its VM decides */
     return;
   if (owner[0] != '\0' && !object_name_equal(owner, twin.owner))
-    (void)copy_line(copy, "Move-ClusterGroup -Name %s -Node %s", WORD(name), WORD(owner));
+    (void)copy_line(copy, "Move-ClusterGroup -Name %s -Node %s", AS_NAME(name), AS_NAME(owner));
   if (twin.state == GROUP_OFFLINE &&
       (copy_is(role, "state", "Online") || copy_is(role, "state", "PartialOnline")))
-    (void)copy_line(copy, "Start-ClusterGroup -Name %s", WORD(name));
+    (void)copy_line(copy, "Start-ClusterGroup -Name %s", AS_NAME(name));
 }
 
 static void copy_resource_settings(struct inventory_copy *copy, const struct inventory *resource) {
@@ -139,7 +139,7 @@ static void copy_resource_settings(struct inventory_copy *copy, const struct inv
   if (reader_resource(copy->twin, copy->twin_cluster, name, &twin) != WIN32_SUCCESS)
     return;
   if (twin.state == RESOURCE_ONLINE && copy_is(resource, "state", "Offline") && !is_of_vm(resource))
-    (void)copy_line(copy, "Stop-ClusterResource -Name %s", WORD(name));
+    (void)copy_line(copy, "Stop-ClusterResource -Name %s", AS_NAME(name));
   if (inventory_count(resource, "possibleOwners") < inventory_count(copy->file, "nodes"))
     copy_owners(copy, resource, "Resource", "possibleOwners");
   copy_properties(copy, resource, CONTROL_OBJECT_RESOURCE, name);
@@ -172,5 +172,5 @@ void copy_roles(struct inventory_copy *copy) {
       copy_resource_settings(copy, resource);
   for (size_t i = 0; i < copy->vm_count; i++)
     if (strncmp(inventory_text(copy->vms[i].vm, "state"), "Paused", strlen("Paused")) == 0)
-      (void)copy_line(copy, "Suspend-VM -Name %s", WORD(copy->vms[i].name));
+      (void)copy_line(copy, "Suspend-VM -Name %s", AS_PATTERN(copy->vms[i].name));
 }

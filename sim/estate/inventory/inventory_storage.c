@@ -25,18 +25,19 @@ static void copy_volume(struct inventory_copy *copy, const struct inventory *vol
   char given[NAME_BYTES_MAX];
   if (!add_disk(copy, index + 1, size > 0 ? size : assumed,
                 size > 0 ? inventory_number(volume, "free") : assumed, given) ||
-      (strcmp(given, name) != 0 &&
-       !copy_line(copy, "(Get-ClusterResource %s).Name = %s", WORD(given), WORD(name))) ||
-      !copy_line(copy, "Add-ClusterSharedVolume -Name %s", WORD(name)))
+      (strcmp(given, name) != 0 && !copy_line(copy, "(Get-ClusterResource %s).Name = %s",
+                                              AS_PATTERN(given), AS_STRING(name))) ||
+      !copy_line(copy, "Add-ClusterSharedVolume -Name %s", AS_NAME(name)))
     return;
   /* The simulator calls a volume's group like the volume, and a role may need that name. */
   if (name_index_find(&copy->roles, name) != NAME_INDEX_NONE)
-    (void)copy_line(copy, "(Get-ClusterGroup %s).Name = \"Shared volume %zu\"", WORD(name),
+    (void)copy_line(copy, "(Get-ClusterGroup %s).Name = \"Shared volume %zu\"", AS_PATTERN(name),
                     index + 1);
   if (owner[0] != '\0' &&
       reader_resource(copy->twin, copy->twin_cluster, name, &disk) == WIN32_SUCCESS &&
       !object_name_equal(disk.owner, owner))
-    (void)copy_line(copy, "Move-ClusterSharedVolume -Name %s -Node %s", WORD(name), WORD(owner));
+    (void)copy_line(copy, "Move-ClusterSharedVolume -Name %s -Node %s", AS_NAME(name),
+                    AS_NAME(owner));
   if (inventory_has(volume, "state") && !copy_is(volume, "state", "Online"))
     copy_note(copy, "the volume %s was %s; it is online in the scenario", name,
               inventory_text(volume, "state"));
@@ -48,12 +49,12 @@ static void copy_witness(struct inventory_copy *copy) {
   char disk[NAME_BYTES_MAX];
   if (copy_is(copy->cluster, "witnessType", "File Share Witness"))
     (void)copy_line(copy, "Set-ClusterQuorum -FileShareWitness %s",
-                    WORD(share[0] != '\0' ? share : "\\\\witness\\quorum"));
+                    AS_NAME(share[0] != '\0' ? share : "\\\\witness\\quorum"));
   else if (copy_is(copy->cluster, "witnessType", "Cloud Witness"))
     (void)copy_line(copy, "Set-ClusterQuorum -CloudWitness -AccountName witness -AccessKey secret");
   else if (!copy_is(copy->cluster, "witnessType", "") &&
            add_disk(copy, inventory_count(copy->file, "volumes") + 1, size, size, disk))
-    (void)copy_line(copy, "Set-ClusterQuorum -DiskWitness %s", WORD(disk));
+    (void)copy_line(copy, "Set-ClusterQuorum -DiskWitness %s", AS_NAME(disk));
 }
 
 void copy_storage(struct inventory_copy *copy) {

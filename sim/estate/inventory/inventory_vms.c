@@ -144,13 +144,13 @@ enum concession { AS_IT_IS = 0, NO_VERSION = 1, STATIC_MEMORY = 2, TURNED_OFF = 
 static bool try_vm(struct inventory_copy *copy, const struct copied_vm *one, unsigned concessions) {
   const char *version = inventory_text(one->vm, "version");
   struct text line = {0};
-  text_format(&line, "vm %s on %s", WORD(one->name),
+  text_format(&line, "vm %s on %s", AS_NAME(one->name),
               NAME_OF(inventory_item(copy->file, "nodes", one->node)));
   add_memory(one->vm, inventory_flag(one->vm, "dynamicMemory") && !(concessions & STATIC_MEMORY),
              &line);
   add_hardware(one->vm, &line);
   if (version[0] != '\0' && !(concessions & NO_VERSION))
-    text_format(&line, " version=%s", WORD(version));
+    text_format(&line, " version=%s", AS_NAME(version));
   if (!is_running(one->vm) || (concessions & TURNED_OFF))
     text_add(&line, " off");
   bool done = twin_line(copy->twin, text_get(&line), copy->text) == TWIN_DONE;
@@ -211,7 +211,7 @@ static void copy_unknown_vm(struct inventory_copy *copy, const struct copied_vm 
   if (first)
     copy_assume(copy, "the memory of each unread VM on", inventory_text(node, "name"),
                 text_get(&memory), "not in the inventory");
-  copy_needed_line(copy, "vm %s on %s memory=%s%s # the memory is assumed", WORD(one->name),
+  copy_needed_line(copy, "vm %s on %s memory=%s%s # the memory is assumed", AS_NAME(one->name),
                    NAME_OF(node), text_get(&memory),
                    copy_is(one->resource, "state", "Online") ? "" : " off");
   text_free(&memory);
@@ -240,18 +240,18 @@ static void copy_settings_of(struct inventory_copy *copy, const struct copied_vm
   const char *action = inventory_text(one->vm, "startAction");
   uint64_t delay = inventory_number(one->vm, "startDelay");
   if (name != NULL)
-    (void)copy_line(copy, "Connect-VMNetworkAdapter -VMName %s -SwitchName %s", WORD(one->name),
-                    WORD(name));
+    (void)copy_line(copy, "Connect-VMNetworkAdapter -VMName %s -SwitchName %s",
+                    AS_PATTERN(one->name), AS_NAME(name));
   for (size_t i = 1; (name = inventory_text_at(one->vm, "switches", i)) != NULL; i++)
-    (void)copy_line(copy, "Add-VMNetworkAdapter -VMName %s -SwitchName %s", WORD(one->name),
-                    WORD(name));
+    (void)copy_line(copy, "Add-VMNetworkAdapter -VMName %s -SwitchName %s", AS_PATTERN(one->name),
+                    AS_NAME(name));
   if ((name = inventory_text_at(one->vm, "volumes", 0)) != NULL)
-    (void)copy_line(copy, "volume %s holds %s", WORD(name), WORD(one->name));
+    (void)copy_line(copy, "volume %s holds %s", AS_NAME(name), AS_NAME(one->name));
   /* The cluster starts its own VMs, whatever this setting says. */
   if (one->resource == NULL && action[0] != '\0' &&
       (strcmp(action, "StartIfRunning") != 0 || delay > 0))
     (void)copy_line(copy, "Set-VM -Name %s -AutomaticStartAction %s -AutomaticStartDelay %llu",
-                    WORD(one->name), WORD(action), (unsigned long long)delay);
+                    AS_PATTERN(one->name), AS_NAME(action), (unsigned long long)delay);
 }
 
 void copy_vm_settings(struct inventory_copy *copy) {

@@ -12,7 +12,8 @@ struct cmdlet_parameter {
   size_t column;
   size_t value_count; /* 0 for a flag */
   const char *values[CMDLET_VALUES_MAX];
-  uint64_t number; /* for a NUMBER */
+  uint64_t literal; /* a bit for each value that is a name, even if it has * or ? */
+  uint64_t number;  /* for a NUMBER */
 };
 
 struct cmdlet {
@@ -70,6 +71,12 @@ const struct cmdlet_parameter *cmdlet_cluster_argument(const struct cmdlet *cmdl
 
 /* -ComputerName; NULL if it is missing or names the local computer, which stands for every host. */
 const struct cmdlet_parameter *cmdlet_named_computers(const struct cmdlet *cmdlet);
+
+/* Whether this value of the parameter is a pattern with wildcards, and not a name. */
+bool cmdlet_is_pattern(const struct cmdlet_parameter *names, size_t value);
+
+/* Whether a parameter takes wildcards in PowerShell, so that a name in it needs QUOTE_PATTERN. */
+bool cmdlet_takes_patterns(const char *cmdlet, const char *parameter);
 
 /* Whether `name` matches any of `names`, which may have wildcards. NULL matches everything. */
 bool cmdlet_names(const struct cmdlet_parameter *names, const char *name);

@@ -118,22 +118,90 @@ const char *scenario_parameter_meant(const char *cmdlet, const char *typed) {
   return row < PARAMETER_COUNT ? parameters[row].name : NULL;
 }
 
+/* --- names and patterns --- */
+
+/* docs/fidelity/cmdlets.md, "wildcards" */
+static bool takes_patterns(size_t row) {
+  const char *cmdlet = parameters[row].cmdlet, *name = parameters[row].name;
+  bool is_list = parameters[row].kind == LIST;
+  if (parameters[row].names == OBJECT_VM)
+    return is_list || parameters[row].kind == EACH;
+  if (strcmp(name, "Name") == 0)
+    return is_list || (strstr(cmdlet, "-VMSwitch") != NULL && strcmp(cmdlet, "New-VMSwitch") != 0);
+  return is_list && strstr(name, "AdapterName") != NULL;
+}
+
+bool cmdlet_takes_patterns(const char *cmdlet, const char *parameter) {
+  size_t row = find(cmdlet, parameter);
+  return row < PARAMETER_COUNT && takes_patterns(row);
+}
+
+static bool exists(const struct scenario *scenario, enum object_kind kind, const char *name) {
+  return scenario->world != NULL && kind != OBJECT_CLUSTER && kind < OBJECT_KIND_COUNT &&
+         cluster_find(world_cluster(scenario->world), kind, name) != CLUSTER_NONE;
+}
+
+/* Returns true if the value is a name, and removes its escapes if it has any. */
+static bool make_literal(const struct scenario *scenario, size_t row, char *value) {
+  const char *parameter = parameters[row].name;
+  enum object_kind kind = parameters[row].names;
+  if (strpbrk(value, "*?`") == NULL || strcmp(parameter, "Owners") == 0)
+    return true;
+  if (strcmp(parameter, "ComputerName") == 0)
+    return exists(scenario, OBJECT_NODE, value);
+  if (strcmp(parameter, "ClusterObject") == 0)
+    return exists(scenario, OBJECT_GROUP, value) || exists(scenario, OBJECT_RESOURCE, value);
+  if (!takes_patterns(row))
+    return false;
+  /* Earlier releases had no escapes, so their scenarios write a name with backticks as it is. */
+  char name[WORDS_TEXT_MAX];
+  memcpy(name, value, strlen(value) + 1);
+  name_pattern_unescape(name);
+  if (strcmp(name, value) != 0 && exists(scenario, kind, value) && !exists(scenario, kind, name))
+    return true;
+  if (name_pattern_is(value))
+    return false;
+  name_pattern_unescape(value);
+  return true;
+}
+
+static void add_typed(const struct scenario *scenario, size_t row,
+                      struct cmdlet_parameter *parameter, char *value) {
+  parameter->literal |= (uint64_t)make_literal(scenario, row, value) << parameter->value_count;
+  parameter->values[parameter->value_count++] = value;
+}
+
+bool cmdlet_is_pattern(const struct cmdlet_parameter *names, size_t value) {
+  return (names->literal >> value & 1) == 0 && name_pattern_is(names->values[value]);
+}
+
+static bool value_matches(const struct cmdlet_parameter *names, size_t value, const char *name) {
+  return (names->literal >> value & 1) != 0 ? object_name_is(names->values[value], name)
+                                            : name_pattern_matches(names->values[value], name);
+}
+
+/* --- typed parameters --- */
+
 /* "NODE1,NODE2" may be one word or several: a word that ends in a comma, or that begins with one,
  * goes on with the next. */
-static bool take_values(struct scenario *scenario, const struct words *words, size_t *i,
+static bool take_values(struct scenario *scenario, const struct words *words, size_t *i, size_t row,
                         struct cmdlet_parameter *parameter, char **text) {
   bool more = true;
   while (more && *i < words->count) {
     const struct word *word = &words->word[*i];
     size_t length = strlen(word->text);
-    if (word->quoted) {
+    if (word->piped) {
+      parameter->literal |= UINT64_C(1) << parameter->value_count;
       parameter->values[parameter->value_count++] = word->text;
+    } else if (word->quoted) {
+      add_typed(scenario, row, parameter, memcpy(*text, word->text, length + 1));
+      *text += length + 1;
     } else {
       memcpy(*text, word->text, length + 1);
       for (char *piece = strtok(*text, ","); piece != NULL; piece = strtok(NULL, ",")) {
         if (parameter->value_count == CMDLET_VALUES_MAX)
           return scenario_bad(scenario, word->column, "-%s: at most 64 values", parameter->name);
-        parameter->values[parameter->value_count++] = piece;
+        add_typed(scenario, row, parameter, piece);
       }
       *text += length + 1;
     }
@@ -178,7 +246,7 @@ static bool take_parameter(struct cmdlet *cmdlet, const struct words *words, siz
     return !bound || take_flag(cmdlet, words, i);
   bool missing =
       *i == words->count || (!bound && words->word[*i].text[0] == '-' && !words->word[*i].quoted);
-  if (missing || !take_values(scenario, words, i, parameter, text))
+  if (missing || !take_values(scenario, words, i, row, parameter, text))
     return missing ? scenario_bad(scenario, column, "-%s: expected a value", parameter->name)
                    : false;
   bool several = parameters[row].kind == LIST || parameters[row].kind == EACH;
@@ -342,8 +410,10 @@ static bool take_objects(struct cmdlet *cmdlet) {
                         "%s takes %zu object%s from a pipeline, and got %zu: use one line for each",
                         cmdlet->name, most, most == 1 ? "" : "s", given->count);
   struct cmdlet_parameter *parameter = &cmdlet->parameters[cmdlet->count++];
-  *parameter = (struct cmdlet_parameter){
-      .name = parameters[row].name, .column = cmdlet->column, .value_count = given->count};
+  *parameter = (struct cmdlet_parameter){.name = parameters[row].name,
+                                         .column = cmdlet->column,
+                                         .value_count = given->count,
+                                         .literal = UINT64_MAX};
   for (size_t i = 0; i < given->count; i++)
     parameter->values[i] = given->names[i];
   if (each)
@@ -367,8 +437,11 @@ static void take_this_node(struct cmdlet *cmdlet, char *text) {
     return;
   snprintf(text, sizeof cmdlet->text - (size_t)(text - cmdlet->text), "%s",
            cluster_name(cluster, OBJECT_NODE, 0));
-  cmdlet->parameters[cmdlet->count++] = (struct cmdlet_parameter){
-      .name = parameters[row].name, .column = cmdlet->column, .value_count = 1, .values = {text}};
+  cmdlet->parameters[cmdlet->count++] = (struct cmdlet_parameter){.name = parameters[row].name,
+                                                                  .column = cmdlet->column,
+                                                                  .value_count = 1,
+                                                                  .values = {text},
+                                                                  .literal = 1};
 }
 
 /* --- one value after the other --- */
@@ -392,10 +465,11 @@ static bool expand_vm_names(struct cmdlet *cmdlet) {
   const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
   const struct cmdlet_parameter typed = *each, *hosts = cmdlet_named_computers(cmdlet);
   each->value_count = 0;
+  each->literal = UINT64_MAX;
   for (size_t i = 0; i < typed.value_count; i++) {
     const char *pattern = typed.values[i];
     bool expands =
-        name_pattern_is(pattern) && cluster_find(cluster, OBJECT_VM, pattern) == CLUSTER_NONE;
+        cmdlet_is_pattern(&typed, i) && cluster_find(cluster, OBJECT_VM, pattern) == CLUSTER_NONE;
     size_t before = each->value_count;
     for (uint32_t vm = 0; expands && vm < cluster->count[OBJECT_VM]; vm++)
       if (!cluster_is_deleted(cluster, OBJECT_VM, vm) &&
@@ -420,6 +494,8 @@ bool cmdlet_next(struct cmdlet *cmdlet) {
               !cmdlet->scenario->stopped;
   if (more) {
     cmdlet->each->values[0] = cmdlet->each->values[cmdlet->turn];
+    cmdlet->each->literal &= ~UINT64_C(1);
+    cmdlet->each->literal |= cmdlet->each->literal >> cmdlet->turn & 1;
     scenario_take_turn(cmdlet->scenario, cmdlet->turn);
   }
   return more;
@@ -505,7 +581,7 @@ const struct cmdlet_parameter *cmdlet_named_computers(const struct cmdlet *cmdle
 
 bool cmdlet_names(const struct cmdlet_parameter *names, const char *name) {
   for (size_t i = 0; names != NULL && i < names->value_count; i++)
-    if (name_pattern_matches(names->values[i], name))
+    if (value_matches(names, i, name))
       return true;
   return names == NULL;
 }
@@ -514,14 +590,14 @@ bool cmdlet_match(const struct cmdlet_parameter *names, const char *name, uint64
   _Static_assert(CMDLET_VALUES_MAX <= 64, "a bit for each value");
   uint64_t bits = 0;
   for (size_t i = 0; names != NULL && i < names->value_count; i++)
-    bits |= (uint64_t)name_pattern_matches(names->values[i], name) << i;
+    bits |= (uint64_t)value_matches(names, i, name) << i;
   *matched |= bits;
   return names == NULL || bits != 0;
 }
 
 const char *cmdlet_unmatched(const struct cmdlet_parameter *names, uint64_t *matched) {
   for (size_t i = 0; names != NULL && i < names->value_count; i++)
-    if ((*matched >> i & 1) == 0 && !name_pattern_is(names->values[i])) {
+    if ((*matched >> i & 1) == 0 && !cmdlet_is_pattern(names, i)) {
       *matched |= UINT64_C(1) << i;
       return names->values[i];
     }

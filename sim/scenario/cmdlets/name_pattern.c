@@ -1,9 +1,26 @@
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "model/state/object_name.h"
+#include "sim/scenario/language/quoting.h"
 #include <string.h>
 
+static bool is_escape(const char *p) {
+  return p[0] == '`' && p[1] != '\0' && strchr(PATTERN_CHARACTERS, p[1]) != NULL;
+}
+
 bool name_pattern_is(const char *text) {
-  return strpbrk(text, "*?") != NULL;
+  for (; *text != '\0'; text += is_escape(text) ? 2 : 1)
+    if (*text == '*' || *text == '?')
+      return true;
+  return false;
+}
+
+void name_pattern_unescape(char *pattern) {
+  char *out = pattern;
+  for (const char *p = pattern; *p != '\0'; p++) {
+    p += is_escape(p);
+    *out++ = *p;
+  }
+  *out = '\0';
 }
 
 /* Copies one character of UTF-8; returns what follows it. */
@@ -18,8 +35,9 @@ static const char *take_character(const char *p, char character[5]) {
 
 static bool same_character(const char **pattern, const char **name) {
   char wanted[5], found[5];
-  const char *next = take_character(*pattern, wanted), *after = take_character(*name, found);
-  if (wanted[0] != '?' && !object_name_is(wanted, found))
+  const char *next = take_character(*pattern + is_escape(*pattern), wanted);
+  const char *after = take_character(*name, found);
+  if (**pattern != '?' && !object_name_is(wanted, found))
     return false;
   *pattern = next;
   *name = after;
@@ -30,7 +48,7 @@ static bool same_character(const char **pattern, const char **name) {
 bool name_pattern_matches(const char *pattern, const char *name) {
   const char *star = NULL, *taken = name;
   char character[5];
-  if (!name_pattern_is(pattern))
+  if (strpbrk(pattern, "*?`") == NULL)
     return object_name_is(pattern, name);
   while (*name != '\0') {
     if (*pattern == '*') {

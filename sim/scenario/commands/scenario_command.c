@@ -435,7 +435,8 @@ static bool code_changes(const char *text) {
 static bool assigns(const struct words *words) {
   const char *behind = NULL;
   for (size_t i = 0; i < words->count; i++) {
-    behind = behind != NULL ? words->word[i].text : strstr(words->word[i].text, ").");
+    if (behind != NULL || words->word[i].member > 0)
+      behind = words->word[i].text + (behind != NULL ? 0 : words->word[i].member);
     if (behind != NULL && strchr(behind, '=') != NULL)
       return true;
   }

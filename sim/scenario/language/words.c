@@ -41,6 +41,11 @@ static enum character look(const char *p, size_t *size) {
   return PLAIN;
 }
 
+size_t words_quote_size(const char *p, char mark) {
+  size_t size = 0;
+  return look(p, &size) == (mark == '"' ? DOUBLE_QUOTE : SINGLE_QUOTE) ? size : 0;
+}
+
 /* --- words --- */
 
 struct reading {
@@ -74,13 +79,15 @@ static bool opens(const struct reading *reading, enum character is, const char *
          (is == SINGLE_QUOTE && (p == start || reading->closed || strchr("=,(", p[-1]) != NULL));
 }
 
-/* One character between quotes; two quotes are one. */
+/* One character between quotes; two quotes are one.  That includes the same curly quote twice
+ * between straight ones, where a single curly quote is text. */
 static void take_quoted(struct reading *reading) {
   size_t size = 0, next = 0;
   enum character is = look(reading->p, &size);
   bool quote = closes(reading, is, size);
+  bool repeated = is == reading->open && strncmp(reading->p, reading->p + size, size) == 0;
   is = look(reading->p + size, &next);
-  bool doubled = quote && closes(reading, is, next);
+  bool doubled = repeated || (quote && closes(reading, is, next));
   reading->closed = quote && !doubled;
   if (reading->closed) {
     reading->open = PLAIN;
@@ -105,10 +112,9 @@ static bool skip_bracket(struct reading *reading, const char *start, bool *in_li
 /* Copies one word to `out`; returns where it ends, or NULL when a quote stays open.  Between "A"
  * and "B" of a list the comma is a word of its own, so that those in the quotes are not taken for
  * it. */
-static const char *take_word(const char *start, char *out, bool *quoted, bool *in_list) {
+static const char *take_word(const char *start, char *out, struct word *word, bool *in_list) {
   struct reading reading = {.p = start, .out = out, .open = PLAIN};
   size_t size = 0;
-  *quoted = false;
   if (look(start, &size) == DASH && size > 1) { /* -Name, with a dash of a web page */
     *reading.out++ = '-';
     reading.p += size;
@@ -129,12 +135,15 @@ static const char *take_word(const char *start, char *out, bool *quoted, bool *i
         (quote && reading.p > start && reading.p[-1] == ','))
       break;
     reading.closed = false;
-    bool ends = *reading.p == ':' && !*quoted && out[0] == '-'; /* -Wait:30 are two words */
+    word->listed = *in_list;
+    if (word->member == 0 && strncmp(reading.p, ").", 2) == 0)
+      word->member = (size_t)(reading.out - out) + 2;
+    bool ends = *reading.p == ':' && !word->quoted && out[0] == '-'; /* -Wait:30 are two words */
     if (quote)
       open_quote(&reading, is, size);
     else
       copy(&reading, size);
-    *quoted = *quoted || quote;
+    word->quoted = word->quoted || quote;
     if (ends)
       break;
   }
@@ -195,7 +204,7 @@ const char *words_split(const char *line, struct words *words, size_t *column) {
     struct word *word = &words->word[words->count++];
     *word = (struct word){.text = out, .column = *column};
     bool table = strncmp(p, "@{", 2) == 0;
-    const char *end = table ? take_hash_table(p, out) : take_word(p, out, &word->quoted, &in_list);
+    const char *end = table ? take_hash_table(p, out) : take_word(p, out, word, &in_list);
     if (end == NULL)
       return table ? "a { is not closed" : "a quotation mark is not closed";
     words->count -= *out == '\0' && !word->quoted; /* a list's bracket between blanks */
@@ -206,14 +215,6 @@ const char *words_split(const char *line, struct words *words, size_t *column) {
   }
 }
 
-bool words_need_quotes(const char *text) {
-  struct words words;
-  size_t column = 0;
-  return text[0] == '-' || strpbrk(text, ",#|") != NULL ||
-         words_split(text, &words, &column) != NULL || words.count != 1 ||
-         strcmp(words.word[0].text, text) != 0;
-}
-
 bool words_is(const struct words *words, size_t at, const char *text) {
   return at < words->count && strcmp(words->word[at].text, text) == 0;
 }
@@ -222,21 +223,4 @@ bool words_begin(const char *line, const char *first, struct words *words) {
   size_t column = 0;
   return words_split(line, words, &column) == NULL && words->count > 0 &&
          strcmp(words->word[0].text, first) == 0;
-}
-
-const char *words_quoted(const char *name, char room[WORDS_QUOTED_ROOM]) {
-  size_t used = 0;
-  bool quotes = words_need_quotes(name) || strpbrk(name, "()") != NULL ||
-                strspn(name, "${[@") > 0; /* a variable, script block, type or list */
-  if (quotes)
-    room[used++] = '"';
-  for (; *name != '\0' && used + 3 < WORDS_QUOTED_ROOM; name++) {
-    if (*name == '"')
-      room[used++] = '"';
-    room[used++] = *name;
-  }
-  if (quotes)
-    room[used++] = '"';
-  room[used] = '\0';
-  return room;
 }

@@ -4,7 +4,7 @@
  * inside is one, as in PowerShell); a quote may start after key= as well.  "A","B" are three words,
  * the second one the comma.  A word that is a lone | is a pipe; @{...} is one word, -Wait:30 are
  * two.  Quotes, dashes and blanks of web pages and word processors count as plain ones. */
-#include "model/state/object_name.h"
+#include "sim/scenario/language/quoting.h"
 #include <stdbool.h>
 #include <stddef.h>
 
@@ -14,6 +14,10 @@ struct word {
   const char *text;
   size_t column; /* from 1, where it starts in the line */
   bool quoted;   /* it held quotes: "-1" in quotes is no parameter */
+  bool listed;   /* it stood in @(...) */
+  bool piped;    /* it is the name of an object from a pipeline, and never a pattern */
+  size_t
+      member; /* where the text continues after its first ")." outside quotes; 0 if it has none */
 };
 
 struct words {
@@ -31,11 +35,8 @@ bool words_is(const struct words *words, size_t at, const char *text);
 /* Whether a line's first word is this one; its words, where it can be split. */
 bool words_begin(const char *line, const char *first, struct words *words);
 
-/* Whether a text has to stand in quotes to be one word and no parameter. */
-bool words_need_quotes(const char *text);
-
-/* An object's name as a word of a command: in quotes where it needs them. */
-enum { WORDS_QUOTED_ROOM = 2 * NAME_BYTES_MAX + 2 };
-const char *words_quoted(const char *name, char room[WORDS_QUOTED_ROOM]);
+/* The size in bytes of the quotation mark at `p`, if it is `mark` (' or ") or a curly form of it;
+ * otherwise 0. */
+size_t words_quote_size(const char *p, char mark);
 
 #endif

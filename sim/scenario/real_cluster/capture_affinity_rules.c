@@ -17,7 +17,7 @@ static void put_group(const char *name, void *context) {
 static void put_rule(const char *name, void *context) {
   struct capture *capture = context;
   const struct object_name object = {CONTROL_OBJECT_AFFINITYRULE, name};
-  char quoted[WORDS_QUOTED_ROOM];
+  char quoted[QUOTED_SIZE];
   uint64_t type = 0, enabled = 0;
   struct object_answer list = {0};
   struct property_item groups;
@@ -31,7 +31,7 @@ static void put_rule(const char *name, void *context) {
   if (type == AFFINITY_RULE_NONE || type >= AFFINITY_RULE_TYPE_COUNT)
     type = AFFINITY_RULE_SAME_NODE; /* the cmdlet makes none of these */
   capture_line(capture, "New-ClusterAffinityRule -Name %s -RuleType %s",
-               words_quoted(TWIN_NAME(capture, AFFINITYRULE, name), quoted),
+               quoting_write(TWIN_NAME(capture, AFFINITYRULE, name), QUOTE_NAME, quoted),
                affinity_rule_type_name((enum affinity_rule_type)type));
   struct rule_of rule = {capture, quoted};
   object_each_text(&groups, put_group, &rule);

@@ -12,15 +12,13 @@
  * Manager and administrators choose other names than "Virtual Machine ROLE". */
 static void keep_name(struct capture *capture, const char *group, const char *type) {
   char real[NAME_BYTES_MAX], twin[2 * NAME_BYTES_MAX];
-  char from[WORDS_QUOTED_ROOM], to[WORDS_QUOTED_ROOM];
   (void)snprintf(twin, sizeof twin, "%s %s", type, TWIN_NAME(capture, GROUP, group));
   if (!reader_resource_of_type(&capture->real, capture->cluster, group, type, real))
     return;
   if (capture->aliases.wanted)
     capture_alias_set(&capture->aliases, CONTROL_OBJECT_RESOURCE, real, twin);
   else if (strcmp(real, twin) != 0)
-    capture_line(capture, "(Get-ClusterResource %s).Name = %s", words_quoted(twin, from),
-                 words_quoted(real, to));
+    capture_line(capture, "(Get-ClusterResource %s).Name = %s", AS_PATTERN(twin), AS_STRING(real));
 }
 
 static bool put_role(struct scenario *scenario, HCLUSTER cluster, const char *name, void *context) {
@@ -67,7 +65,6 @@ static bool put_resource(struct scenario *scenario, HCLUSTER cluster, const char
                          void *context) {
   struct capture *capture = context;
   struct resource_reading resource, twin;
-  char type[WORDS_QUOTED_ROOM];
   if (reader_resource(scenario, cluster, name, &resource) != WIN32_SUCCESS ||
       !exists(capture, resource.group) ||
       reader_resource(&capture->twin, capture->twin_cluster, TWIN_NAME(capture, RESOURCE, name),
@@ -76,7 +73,7 @@ static bool put_resource(struct scenario *scenario, HCLUSTER cluster, const char
   capture_resource_type(capture, resource.type);
   capture_line(capture, "Add-ClusterResource -Name %s -Group %s -ResourceType %s",
                TWIN_WORD(capture, RESOURCE, name), TWIN_WORD(capture, GROUP, resource.group),
-               words_quoted(capture_type_name(capture, resource.type), type));
+               AS_NAME(capture_type_name(capture, resource.type)));
   return !capture->failed;
 }
 
@@ -114,7 +111,7 @@ static bool put_dependency(struct scenario *scenario, HCLUSTER cluster, const ch
     add_with_twin_names(capture, real, &expression);
   else
     text_add(&expression, real);
-  twin_quote(&quoted, text_get(&expression));
+  quoting_add(&quoted, text_get(&expression), QUOTE_STRING);
   if (strcmp(text_get(&expression), twin) != 0)
     capture_line(capture, "Set-ClusterResourceDependency -Resource %s -Dependency %s",
                  TWIN_WORD(capture, RESOURCE, name), text_get(&quoted));
@@ -129,13 +126,12 @@ static void put_owners(struct capture *capture, enum control_object kind, const 
       is_group ? reader_preferred_owners : reader_possible_owners;
   const char *alias = capture_alias(&capture->aliases, kind, name);
   struct capture_nodes real = {.capture = capture}, twin = {.capture = capture};
-  char quoted[WORDS_QUOTED_ROOM];
   if (read(&capture->twin, capture->twin_cluster, alias, capture_add_node, &twin) ==
           WIN32_SUCCESS &&
       read(&capture->real, capture->cluster, name, capture_add_node, &real) == WIN32_SUCCESS &&
       real.names.used > 0 && strcmp(text_get(&real.names), text_get(&twin.names)) != 0)
     capture_line(capture, "Set-ClusterOwnerNode -%s %s -Owners %s", is_group ? "Group" : "Resource",
-                 words_quoted(alias, quoted), text_get(&real.names));
+                 AS_NAME(alias), text_get(&real.names));
   text_free(&real.names);
   text_free(&twin.names);
 }

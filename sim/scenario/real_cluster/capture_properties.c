@@ -36,6 +36,10 @@ static bool find_item(const struct object_answer *list, const char *name,
   return false;
 }
 
+static void add_string(const char *string, void *list) {
+  string_list_add(list, string);
+}
+
 /* A value as the language writes it; false where it has no such form. */
 static bool write_value(const struct property_item *item, struct text *text) {
   uint32_t number = 0;
@@ -45,11 +49,15 @@ static bool write_value(const struct property_item *item, struct text *text) {
     return true;
   }
   struct text value = {0};
-  if (item->syntax == PROPERTY_SYNTAX_MULTI_SZ)
-    object_join_texts(item, ",", &value);
-  else
+  struct string_list strings = {0};
+  if (item->syntax == PROPERTY_SYNTAX_MULTI_SZ) {
+    object_each_text(item, add_string, &strings);
+    quoting_add_strings(text, &strings);
+  } else {
     object_value_text(item, &value);
-  twin_quote(text, text_get(&value));
+    quoting_add(text, text_get(&value), QUOTE_STRING);
+  }
+  string_list_free(&strings);
   text_free(&value);
   return item->syntax == PROPERTY_SYNTAX_MULTI_SZ || item->syntax == PROPERTY_SYNTAX_SZ;
 }
@@ -62,7 +70,7 @@ struct class_list {
 static void add_class(const char *name, void *context) {
   struct class_list *list = context;
   text_format(&list->aliases, "%s%s", list->aliases.used > 0 ? "," : "",
-              capture_alias(&list->capture->aliases, ALIAS_OF_CLASS, name));
+              AS_STRING(capture_alias(&list->capture->aliases, ALIAS_OF_CLASS, name)));
 }
 
 /* An anonymized capture has only numbers of properties that the twin knows, and the anti-affinity
@@ -76,7 +84,7 @@ static bool is_withheld(struct capture *capture, const char *name, const struct 
       item->syntax == PROPERTY_SYNTAX_MULTI_SZ)
     object_each_text(item, add_class, &classes);
   if (classes.aliases.used > 0)
-    capture_line(capture, "(Get-ClusterGroup %s).AntiAffinityClassNames = \"%s\"", name,
+    capture_line(capture, "(Get-ClusterGroup %s).AntiAffinityClassNames = %s", name,
                  text_get(&classes.aliases));
   text_free(&classes.aliases);
   return !is_known ||
@@ -87,13 +95,12 @@ static void set(struct capture *capture, const char *giver, const char *name, bo
                 const struct property_item *item, bool is_known) {
   struct text value = {0};
   const char *space = name[0] != '\0' ? " " : "";
-  char quoted[WORDS_QUOTED_ROOM];
   if (!write_value(item, &value) || strchr(text_get(&value) + 1, '\n') != NULL)
     text_format(capture->text, "# left out: %s of %s, whose format is not supported\n", item->name,
                 giver);
   else if (is_private)
     capture_line(capture, "%s%s%s | Set-ClusterParameter -Name %s -Value %s%s", giver, space, name,
-                 words_quoted(item->name, quoted), text_get(&value), is_known ? "" : " -Create");
+                 AS_NAME(item->name), text_get(&value), is_known ? "" : " -Create");
   else
     capture_line(capture, "(%s%s%s).%s = %s", giver, space, name, item->name, text_get(&value));
   text_free(&value);
@@ -104,13 +111,13 @@ static void compare(struct capture *capture, const struct object_name *object, c
   static struct object_answer real, twin;
   struct property_cursor cursor;
   struct property_item item, other;
-  char name[WORDS_QUOTED_ROOM] = "";
+  char name[QUOTED_SIZE] = "";
   struct object_name alias = *object;
   if (object->name != NULL) {
     alias.name = object->object == CONTROL_OBJECT_RESOURCE_TYPE
                      ? capture_type_name(capture, object->name)
                      : capture_alias(&capture->aliases, object->object, object->name);
-    (void)words_quoted(alias.name, name);
+    (void)quoting_write(alias.name, QUOTE_PATTERN, name);
   }
   if (object_writable_list(&capture->real, capture->cluster, object, is_private, &real) !=
           WIN32_SUCCESS ||
@@ -206,9 +213,10 @@ static void put_set(struct capture *capture, const char *name) {
                                          "ApplicationReady"};
   const struct object_name object = {CONTROL_OBJECT_GROUPSET, name};
   const struct object_name alias = {CONTROL_OBJECT_GROUPSET, TWIN_NAME(capture, GROUPSET, name)};
-  char quoted[WORDS_QUOTED_ROOM];
+  char quoted[QUOTED_SIZE];
   uint64_t real = 0, twin = 0;
-  capture_line(capture, "New-ClusterGroupSet -Name %s", words_quoted(alias.name, quoted));
+  capture_line(capture, "New-ClusterGroupSet -Name %s",
+               quoting_write(alias.name, QUOTE_NAME, quoted));
   if (object_number(&capture->real, capture->cluster, &object, false, "StartupSetting", &real) ==
           WIN32_SUCCESS &&
       object_number(&capture->twin, capture->twin_cluster, &alias, false, "StartupSetting",

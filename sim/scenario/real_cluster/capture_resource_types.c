@@ -77,7 +77,6 @@ bool capture_has_resource_type(struct capture *capture, const char *name) {
 
 void capture_resource_type(struct capture *capture, const char *name) {
   const struct object_name type = {CONTROL_OBJECT_RESOURCE_TYPE, name};
-  char quoted[WORDS_QUOTED_ROOM], file[WORDS_QUOTED_ROOM], shown[WORDS_QUOTED_ROOM];
   struct text dll = {0}, display = {0};
   const char *alias = capture_type_name(capture, name);
   bool hidden = capture->aliases.wanted;
@@ -85,9 +84,8 @@ void capture_resource_type(struct capture *capture, const char *name) {
       object_text(&capture->real, capture->cluster, &type, "DllName", &dll) == WIN32_SUCCESS &&
       object_text(&capture->real, capture->cluster, &type, "Name", &display) == WIN32_SUCCESS)
     capture_line(capture, "Add-ClusterResourceType -Name %s -Dll %s -DisplayName %s",
-                 words_quoted(alias, quoted),
-                 words_quoted(hidden ? "unknown.dll" : text_get(&dll), file),
-                 words_quoted(hidden ? alias : text_get(&display), shown));
+                 AS_NAME(alias), AS_NAME(hidden ? "unknown.dll" : text_get(&dll)),
+                 AS_NAME(hidden ? alias : text_get(&display)));
   text_free(&dll);
   text_free(&display);
 }

@@ -28,8 +28,7 @@ void capture_line(struct capture *capture, const char *format, ...)
  */
 #define TWIN_NAME(capture, kind, name)                                                             \
   capture_alias(&(capture)->aliases, CONTROL_OBJECT_##kind, name)
-#define TWIN_WORD(capture, kind, name)                                                             \
-  words_quoted(TWIN_NAME(capture, kind, name), (char[WORDS_QUOTED_ROOM]){0})
+#define TWIN_WORD(capture, kind, name) AS_NAME(TWIN_NAME(capture, kind, name))
 
 /* Calls back for every object of the real cluster of a kind, with the capture as context. */
 void capture_each(struct capture *capture, DWORD kind, reader_visit *put);

@@ -35,11 +35,11 @@ void capture_witness(struct capture *capture) {
                  type == CLUS_LEGACY_QUORUM ? "-DiskOnly" : "-DiskWitness",
                  TWIN_WORD(capture, RESOURCE, name));
   } else if (strcmp(reading.type, "Cloud Witness") == 0 && share.used > 0) {
-    twin_quote(&path, text_get(&share));
+    quoting_add(&path, text_get(&share), QUOTE_STRING);
     capture_line(capture, "Set-ClusterQuorum -CloudWitness -AccountName %s -AccessKey secret",
                  text_get(&path));
   } else if (share.used > 0) {
-    twin_quote(&path, text_get(&share));
+    quoting_add(&path, text_get(&share), QUOTE_STRING);
     capture_line(capture, "Set-ClusterQuorum -FileShareWitness %s", text_get(&path));
   } else {
     text_format(capture->text, "# left out: the witness %s\n", TWIN_NAME(capture, RESOURCE, name));

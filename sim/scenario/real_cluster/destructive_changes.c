@@ -148,9 +148,10 @@ static const char *of_cmdlet(const struct cluster_snapshot *before, const struct
 static const char *of_assignment(const struct cluster_snapshot *before, struct words *words) {
   for (size_t w = 0; w < words->count; w++) {
     char name[NAME_BYTES_MAX], property[NAME_BYTES_MAX];
-    const char *text = words->word[w].text, *end = strstr(text, ").");
-    if (end == NULL)
+    const char *text = words->word[w].text, *end = text + words->word[w].member;
+    if (end == text)
       continue;
+    end -= 2;
     snprintf(name, sizeof name, "%.*s", (int)(end - text), text);
     snprintf(property, sizeof property, "%.*s", (int)strcspn(end + 2, "="), end + 2);
     bool of_cluster =

@@ -95,9 +95,9 @@ static const char *replacement(const struct name_map *map, const char *text, siz
 
 /* `quote` is the quotation mark that is open at this place, or 0. */
 static void add_name(struct text *mapped, const char *name, char quote) {
-  char quoted[WORDS_QUOTED_ROOM];
+  char quoted[QUOTED_SIZE];
   if (quote == '\0')
-    name = words_quoted(name, quoted);
+    name = quoting_write(name, QUOTE_NAME, quoted);
   for (; *name != '\0'; name++)
     text_pad(mapped, *name, *name == quote ? 2 : 1);
 }

@@ -34,9 +34,8 @@ static const char *lacks_permission(const struct real_run *run,
 }
 
 static bool not_permitted(const struct real_run *run, struct scenario *scenario, const char *what) {
-  char quoted[WORDS_QUOTED_ROOM];
   return scenario_bad(scenario, 1, "this command %s; --allow-destructive %s permits it", what,
-                      words_quoted(change_record_cluster(run->record), quoted));
+                      AS_SHELL(change_record_cluster(run->record)));
 }
 
 static bool begin_record(struct real_run *run, struct scenario *scenario, size_t opening) {

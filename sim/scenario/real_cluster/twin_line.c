@@ -2,13 +2,6 @@
 #include "sim/scenario/commands/scenario_command.h"
 #include <string.h>
 
-void twin_quote(struct text *line, const char *value) {
-  text_add(line, "\"");
-  for (; *value != '\0'; value++)
-    text_add_n(line, *value == '"' ? "\"\"" : value, *value == '"' ? 2 : 1);
-  text_add(line, "\"");
-}
-
 enum twin_outcome twin_line(struct scenario *twin, const char *line, struct text *text) {
   text_clear(&twin->output);
   twin->issued = false;

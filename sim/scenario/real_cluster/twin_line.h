@@ -12,7 +12,4 @@ enum twin_outcome {
 
 enum twin_outcome twin_line(struct scenario *twin, const char *line, struct text *text);
 
-/* Appends a text in quotation marks, as the scenario language writes it. */
-void twin_quote(struct text *line, const char *value);
-
 #endif

@@ -3,6 +3,7 @@
 #include "model/hardware/virtual_switch.h"
 #include "model/placement/host_usage.h"
 #include "model/state/node_set.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/mobility_fixes.h"
 #include <inttypes.h>
@@ -76,7 +77,7 @@ void changes_write_hosts(const struct cluster *cluster, int change, struct text 
   for (; change < 0; change++) {
     uint32_t node = capacity_largest_node(cluster, nodes);
     text_format(commands, "Remove-ClusterNode -Name %s -Force\nawait quiet within 12h\n",
-                wording_argument(cluster_name(cluster, OBJECT_NODE, node)).text);
+                AS_NAME(cluster_name(cluster, OBJECT_NODE, node)));
     nodes &= ~node_set_of(node);
   }
 }
@@ -105,8 +106,7 @@ bool changes_write_vm(struct new_vms *vms, uint64_t memory, uint64_t processors,
   vms->free[best] = ++vms->count[best] < VMS_PER_NODE_MAX ? vms->free[best] - memory : 0;
   struct phrase name = new_name(cluster, "NEW", &vms->number);
   text_format(commands, "vm %s on %s memory=%s", name.text,
-              wording_argument(cluster_name(cluster, OBJECT_NODE, best)).text,
-              wording_exact_size(memory).text);
+              AS_NAME(cluster_name(cluster, OBJECT_NODE, best)), wording_exact_size(memory).text);
   if (processors > 1)
     text_format(commands, " processors=%" PRIu64, processors);
   text_format(commands, "\nAdd-ClusterVirtualMachineRole -VMName %s\n", name.text);

@@ -6,11 +6,13 @@
 #include "model/placement/placement.h"
 #include "model/properties/property_number.h"
 #include "model/state/node_set.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/obstacle.h"
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 enum { FIX_SIZE = 8192, VOLUMES_TRIED = 256 };
 
@@ -19,7 +21,7 @@ struct fixer {
   const struct blocked_vm *blocked;
   struct mobility_fixes *fixes;
   uint32_t source;
-  struct name_phrase vm, host; /* as arguments; `host` is the source */
+  const char *vm, *host; /* as arguments: a pattern for the VM alone, and the source */
 };
 
 enum audience { PRINTED = 1, SIMULATED = 2, BOTH = PRINTED | SIMULATED };
@@ -39,21 +41,19 @@ static void add(const struct fixer *fixer, enum audience audience, const char *f
     wording_add_once(&fixer->fixes->simulated, fix);
 }
 
-static struct name_phrase host_argument(const struct cluster *cluster, uint32_t node) {
-  return wording_argument(cluster_name(cluster, OBJECT_NODE, node));
-}
+#define HOST(cluster, node) AS_NAME(cluster_name(cluster, OBJECT_NODE, node))
 
 void mobility_write_switch(const struct cluster *cluster, uint32_t device, const char *host,
                            struct text *commands) {
   uint64_t uplinks = hardware_number(cluster, device, HW_SWITCH_UPLINKS);
   text_format(commands, "New-VMSwitch -Name %s",
-              wording_argument(hardware_text(cluster, device, HW_SWITCH_NAME)).text);
+              AS_NAME(hardware_text(cluster, device, HW_SWITCH_NAME)));
   if (uplinks == 0)
     text_format(commands, " -SwitchType %s", virtual_switch_type(cluster, device));
   for (uint64_t rest = uplinks; rest != 0; rest &= rest - 1)
     text_format(commands, "%s%s", rest == uplinks ? " -NetAdapterName " : ",",
-                wording_argument(cluster_name(cluster, OBJECT_NETWORK, node_set_first(rest))).text);
-  text_format(commands, " -ComputerName %s\n", wording_argument(host).text);
+                AS_PATTERN(cluster_name(cluster, OBJECT_NETWORK, node_set_first(rest))));
+  text_format(commands, " -ComputerName %s\n", AS_NAME(host));
 }
 
 /* --- settings of hosts --- */
@@ -81,12 +81,12 @@ static void fix_switch(const struct fixer *fixer, uint32_t node) {
     uint32_t theirs = count_switches(cluster, hardware_text(cluster, other, HW_SWITCH_NAME));
     if (ours > theirs || (ours == theirs && node > fixer->source)) /* the common name stays */
       add(fixer, BOTH, "Rename-VMSwitch -Name %s -NewName %s -ComputerName %s\n",
-          wording_argument(hardware_text(cluster, other, HW_SWITCH_NAME)).text,
-          wording_argument(fixer->blocked->detail).text, host_argument(cluster, node).text);
+          AS_PATTERN(hardware_text(cluster, other, HW_SWITCH_NAME)),
+          AS_NAME(fixer->blocked->detail), HOST(cluster, node));
     else
       add(fixer, BOTH, "Rename-VMSwitch -Name %s -NewName %s -ComputerName %s\n",
-          wording_argument(fixer->blocked->detail).text,
-          wording_argument(hardware_text(cluster, other, HW_SWITCH_NAME)).text, fixer->host.text);
+          AS_PATTERN(fixer->blocked->detail),
+          AS_NAME(hardware_text(cluster, other, HW_SWITCH_NAME)), fixer->host);
     return;
   }
   mobility_write_switch(cluster, wanted, cluster_name(cluster, OBJECT_NODE, node), &command);
@@ -99,27 +99,27 @@ static void fix_host(const struct fixer *fixer, uint32_t node) {
   uint32_t owner = hardware_of_host(node);
   uint32_t protector =
       (uint32_t)hardware_number(cluster, hardware_of_vm(fixer->blocked->vm), HW_VM_KEY_PROTECTOR);
-  struct name_phrase host = host_argument(cluster, node);
+  const char *host = HOST(cluster, node);
   unsigned obstacle = fixer->blocked->obstacle;
   if (obstacle == LOG_ID_MIGRATION_DISABLED &&
       hardware_number(cluster, owner, HW_HOST_MIGRATION_ENABLED) == 0)
-    add(fixer, BOTH, "Enable-VMMigration -ComputerName %s\n", host.text);
+    add(fixer, BOTH, "Enable-VMMigration -ComputerName %s\n", host);
   if (obstacle == LOG_ID_MIGRATION_NO_NETWORK &&
       hardware_number(cluster, owner, HW_HOST_ANY_NETWORK) == 0)
-    add(fixer, BOTH, "Set-VMHost -ComputerName %s -UseAnyNetworkForMigration $true\n", host.text);
+    add(fixer, BOTH, "Set-VMHost -ComputerName %s -UseAnyNetworkForMigration $true\n", host);
   if (obstacle == LOG_ID_MIGRATION_PORT_BLOCKED &&
       hardware_is_set(cluster, owner, HW_HOST_PORT_BLOCKED)) {
     add(fixer, PRINTED, "Enable-NetFirewallRule -CimSession %s -Name VIRT-MIGL-In-TCP-NoScope\n",
-        host.text);
-    add(fixer, SIMULATED, "fault port %s open\n", host.text);
+        host);
+    add(fixer, SIMULATED, "fault port %s open\n", host);
   }
   if (obstacle == LOG_ID_MIGRATION_NO_SWITCH && node != fixer->source)
     fix_switch(fixer, node);
   if (obstacle == LOG_ID_MIGRATION_NO_CERTIFICATES && node != fixer->source) {
-    struct name_phrase from = host_argument(cluster, protector - 1);
-    add(fixer, PRINTED, "# Export-PfxCertificate on %s, then Import-PfxCertificate on %s\n",
-        from.text, host.text);
-    add(fixer, SIMULATED, "certificates %s to %s\n", from.text, host.text);
+    const char *from = HOST(cluster, protector - 1);
+    add(fixer, PRINTED, "# Export-PfxCertificate on %s, then Import-PfxCertificate on %s\n", from,
+        host);
+    add(fixer, SIMULATED, "certificates %s to %s\n", from, host);
   }
 }
 
@@ -130,7 +130,7 @@ static void fix_networks(const struct fixer *fixer) {
         property_configured(cluster, (struct property_holder){CONTROL_OBJECT_NETWORK, i},
                             SCHEMA_NETWORK_ROLE) == 0) {
       add(fixer, BOTH, "(Get-ClusterNetwork %s).Role = 1\n",
-          wording_argument(cluster_name(cluster, OBJECT_NETWORK, i)).text);
+          AS_PATTERN(cluster_name(cluster, OBJECT_NETWORK, i)));
       return;
     }
 }
@@ -140,7 +140,7 @@ static void fix_networks(const struct fixer *fixer) {
 /* In a scenario, Stop-VM and Start-VM do not wait. */
 static void change_while_off(const struct fixer *fixer, const char *command) {
   struct text get = {0};
-  text_format(&get, "Get-VM -Name %s -ComputerName %s", fixer->vm.text, fixer->host.text);
+  text_format(&get, "Get-VM -Name %s -ComputerName %s", fixer->vm, fixer->host);
   const char *vm = text_get(&get), *wait = "await quiet within 1h\n";
   add(fixer, PRINTED, "%s | Stop-VM\n%s | %s\n%s | Start-VM\n", vm, vm, command, vm);
   add(fixer, SIMULATED, "%s | Stop-VM\n%s%s | %s\n%s | Start-VM\n%s", vm, wait, vm, command, vm,
@@ -169,14 +169,18 @@ static void fix_version(const struct fixer *fixer) {
 }
 
 static void fix_files(const struct fixer *fixer) {
-  char folder[NAME_BYTES_MAX];
+  char name[NAME_BYTES_MAX], folder[NAME_BYTES_MAX];
+  (void)snprintf(name, sizeof name, "%s",
+                 cluster_name(fixer->cluster, OBJECT_VM, fixer->blocked->vm));
+  /* A VM's name may have characters that a folder's may not, or that are wildcards in a path. */
+  for (char *p = name; (p = strpbrk(p, "\\/:\"<>|" PATTERN_CHARACTERS)) != NULL;)
+    *p = '_';
   for (unsigned i = 1; i <= VOLUMES_TRIED; i++) {
-    (void)snprintf(folder, sizeof folder, "C:\\ClusterStorage\\Volume%u\\%.200s", i,
-                   cluster_name(fixer->cluster, OBJECT_VM, fixer->blocked->vm));
+    (void)snprintf(folder, sizeof folder, "C:\\ClusterStorage\\Volume%u\\%.300s", i, name);
     if (file_volume_of_path(fixer->cluster, fixer->source, folder) == CLUSTER_NONE)
       continue;
     add(fixer, BOTH, "Move-VMStorage -Name %s -ComputerName %s -DestinationStoragePath %s\n",
-        fixer->vm.text, fixer->host.text, wording_argument(folder).text);
+        fixer->vm, fixer->host, AS_NAME(folder));
     return;
   }
 }
@@ -188,18 +192,16 @@ static void fix_owners(const struct fixer *fixer) {
   uint64_t nodes = capacity_nodes(cluster);
   struct text owners = {0};
   for (uint64_t rest = nodes; rest != 0; rest &= rest - 1)
-    text_format(&owners, "%s%s", rest == nodes ? "" : ",",
-                host_argument(cluster, node_set_first(rest)).text);
+    text_format(&owners, "%s%s", rest == nodes ? "" : ",", HOST(cluster, node_set_first(rest)));
   for (uint32_t i = 0; i < group->resource_count; i++)
     if ((nodes & ~cluster_resource(cluster, group->resources[i])->possible_owners) != 0)
       add(fixer, BOTH, "Set-ClusterOwnerNode -Resource %s -Owners %s\n",
-          wording_argument(cluster_name(cluster, OBJECT_RESOURCE, group->resources[i])).text,
-          text_get(&owners));
+          AS_NAME(cluster_name(cluster, OBJECT_RESOURCE, group->resources[i])), text_get(&owners));
   text_free(&owners);
 }
 
 static void fix_vm(const struct fixer *fixer) {
-  const char *vm = fixer->vm.text, *host = fixer->host.text;
+  const char *vm = fixer->vm, *host = fixer->host;
   switch (fixer->blocked->obstacle) {
   case LOG_ID_MIGRATION_NO_NETWORK:
     fix_networks(fixer);
@@ -229,7 +231,8 @@ static void fix_vm(const struct fixer *fixer) {
     fix_owners(fixer);
     break;
   case OBSTACLE_NOT_CLUSTERED:
-    add(fixer, BOTH, "Add-ClusterVirtualMachineRole -VMName %s\n", vm);
+    add(fixer, BOTH, "Add-ClusterVirtualMachineRole -VMName %s\n",
+        AS_NAME(cluster_name(fixer->cluster, OBJECT_VM, fixer->blocked->vm)));
     break;
   default:
     break;
@@ -243,8 +246,8 @@ void mobility_fix(const struct cluster *cluster, const struct blocked_vm *blocke
                               blocked,
                               fixes,
                               source,
-                              wording_argument(cluster_name(cluster, OBJECT_VM, blocked->vm)),
-                              host_argument(cluster, source)};
+                              AS_PATTERN(cluster_name(cluster, OBJECT_VM, blocked->vm)),
+                              HOST(cluster, source)};
   for (uint64_t rest = blocked->hosts | node_set_of(source); rest != 0; rest &= rest - 1)
     fix_host(&fixer, node_set_first(rest));
   fix_vm(&fixer);

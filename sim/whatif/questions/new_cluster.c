@@ -2,6 +2,7 @@
 #include "model/hardware/hardware.h"
 #include "model/hardware/vm_memory.h"
 #include "model/machines/virtual_machine.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/whatif/questions/capacity.h"
 #include <inttypes.h>
 
@@ -68,7 +69,7 @@ static void write_vm(const struct cluster *cluster, uint32_t vm, uint32_t host,
                {"demand", HW_VM_MEMORY_DEMAND}};
   uint32_t owner = hardware_of_vm(vm);
   text_format(scenario, "vm %s on HOST%02" PRIu32 " memory=%s",
-              wording_argument(cluster_name(cluster, OBJECT_VM, vm)).text, host + 1,
+              AS_NAME(cluster_name(cluster, OBJECT_VM, vm)), host + 1,
               wording_exact_size(vm_memory_startup(cluster, vm)).text);
   if (processors_of(cluster, vm) > 1)
     text_format(scenario, " processors=%" PRIu64, processors_of(cluster, vm));
@@ -115,12 +116,12 @@ bool new_cluster_write(const struct cluster *cluster, const struct size_request 
   text_add(scenario, "\nSet-ClusterQuorum -FileShareWitness \\\\witness\\quorum\n");
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
     uint32_t group = cluster_vm(cluster, i)->group;
-    struct name_phrase name = wording_argument(cluster_name(cluster, OBJECT_VM, i));
+    const char *name = cluster_name(cluster, OBJECT_VM, i);
     if (cluster_vm(cluster, i)->deleted || group == CLUSTER_NONE)
       continue;
-    text_format(scenario, "Add-ClusterVirtualMachineRole -VMName %s\n", name.text);
+    text_format(scenario, "Add-ClusterVirtualMachineRole -VMName %s\n", AS_NAME(name));
     if (cluster_group(cluster, group)->priority != PRIORITY_MEDIUM)
-      text_format(scenario, "(Get-ClusterGroup %s).Priority = %d\n", name.text,
+      text_format(scenario, "(Get-ClusterGroup %s).Priority = %d\n", AS_PATTERN(name),
                   (int)cluster_group(cluster, group)->priority);
   }
   return true;

@@ -1,6 +1,7 @@
 #include "sim/whatif/questions/patch_night.h"
 #include "model/groups/group.h"
 #include "model/state/node_set.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/scenario/language/words.h"
 #include "sim/whatif/questions/obstacle.h"
 #include "sim/whatif/wording.h"
@@ -10,12 +11,11 @@
 void patch_night_write(const struct cluster *cluster, uint64_t nodes, const char *reboot,
                        const char *resync, struct text *commands) {
   for (; nodes != 0; nodes &= nodes - 1) {
-    struct name_phrase name =
-        wording_argument(cluster_name(cluster, OBJECT_NODE, node_set_first(nodes)));
+    const char *name = AS_NAME(cluster_name(cluster, OBJECT_NODE, node_set_first(nodes)));
     text_format(commands,
                 "Suspend-ClusterNode -Name %s -Drain -Wait\nreboot %s for=%s\n"
                 "Resume-ClusterNode -Name %s -Failback Immediate\nawait quiet within 12h\n",
-                name.text, name.text, reboot, name.text);
+                name, name, reboot, name);
     if (resync != NULL)
       text_format(commands, "advance %s\n", resync);
   }

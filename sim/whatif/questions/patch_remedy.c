@@ -1,5 +1,6 @@
 #include "sim/whatif/questions/patch_remedy.h"
 #include "model/state/node_set.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/changes.h"
 #include "sim/whatif/questions/patch_night.h"
@@ -32,7 +33,7 @@ static void write_one_at_a_time(const struct cluster *cluster, struct text *comm
   text_add(commands, "Set-VMHost -MaximumVirtualMachineMigrations 1 -ComputerName ");
   for (uint64_t rest = nodes; rest != 0; rest &= rest - 1)
     text_format(commands, "%s%s", rest == nodes ? "" : ",",
-                wording_argument(cluster_name(cluster, OBJECT_NODE, node_set_first(rest))).text);
+                AS_NAME(cluster_name(cluster, OBJECT_NODE, node_set_first(rest))));
   text_add(commands, "\n");
 }
 

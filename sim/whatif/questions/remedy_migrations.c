@@ -4,6 +4,7 @@
  * cluster's placement rules are not repeated here: the simulation judges every attempt. */
 #include "model/placement/host_usage.h"
 #include "model/state/node_set.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/remedy.h"
 
@@ -33,8 +34,8 @@ static void write_plan(const struct search *search, const struct plan *plan, str
   for (size_t i = 0; i < plan->count; i++) {
     uint32_t group = cluster_vm(cluster, plan->moves[i].vm)->group;
     text_format(text, "Move-ClusterVirtualMachineRole -Name %s -Node %s -MigrationType Live\n",
-                wording_argument(cluster_name(cluster, OBJECT_GROUP, group)).text,
-                wording_argument(cluster_name(cluster, OBJECT_NODE, plan->moves[i].node)).text);
+                AS_NAME(cluster_name(cluster, OBJECT_GROUP, group)),
+                AS_NAME(cluster_name(cluster, OBJECT_NODE, plan->moves[i].node)));
   }
 }
 

@@ -1,4 +1,5 @@
 /* wsfcsim lab list: the course by module, with the user's progress. */
+#include "sim/scenario/language/quoting.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/lab/lab_actions.h"
 #include "tools/command/lab/lab_progress.h"
@@ -36,7 +37,7 @@ static void print_course(const struct lab_course *course) {
   printf("\n%zu of %zu labs solved.", solved, course->count);
   size_t next = lab_progress_next(course);
   if (next < course->count)
-    print_format(stdout, " Next: wsfcsim lab start %s", course->labs[next]->path);
+    print_format(stdout, " Next: wsfcsim lab start %s", AS_SHELL(course->labs[next]->path));
   putchar('\n');
 }
 

@@ -1,4 +1,5 @@
 #include "tools/command/shell/session_journal.h"
+#include "sim/scenario/language/quoting.h"
 #include <fcntl.h>
 #ifdef _WIN32
 #include <io.h>
@@ -72,7 +73,7 @@ void session_journal_tell(void) {
       continue; /* it still goes on, in another shell */
     printf("A session was interrupted; to continue it, run: wsfcsim shell %s\n"
            "Delete the file if you no longer need it.\n",
-           path);
+           AS_SHELL(path));
     (void)remove(lock);
     release(descriptor);
   }

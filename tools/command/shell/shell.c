@@ -3,6 +3,7 @@
 #include "sim/remote/remote_lines.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/command_help.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/text/json_writer.h"
 #include "sim/text/used_files.h"
 #include "tools/command/common/saved_scenario.h"
@@ -186,7 +187,7 @@ bool shell_save(struct shell *shell, const struct words *words) {
     (void)shell_say(shell, false, "save", "%s", error);
   else if (shell->terminal || shell->json)
     (void)shell_say(shell, true, "save", "session saved as %s; run it with: wsfcsim run %s", path,
-                    path);
+                    AS_SHELL(path));
   text_free(&text);
   return ok;
 }

@@ -1,4 +1,5 @@
 #include "tools/command/whatif/question_cluster.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/scenario/language/words.h"
 #include "sim/whatif/arm_world.h"
 #include "sim/whatif/wording.h"
@@ -30,7 +31,7 @@ static bool is_database(const char *path) {
 
 static void write_omitted(const char *name, const char *rest, struct text *settings) {
   text_add(settings, "omitted ");
-  wording_quote(settings, name);
+  quoting_add(settings, name, QUOTE_STRING);
   text_format(settings, " %s\n", rest);
 }
 
@@ -127,7 +128,7 @@ static int write_commands(struct question_cluster *cluster, const struct short_q
                     "%s describes its own hosts",
                     path);
   text_add(&cluster->commands, scenario ? "include " : "database ");
-  wording_quote(&cluster->commands, path);
+  quoting_add(&cluster->commands, path, QUOTE_STRING);
   text_add(&cluster->commands, "\n");
   return EXIT_AS_EXPECTED;
 }

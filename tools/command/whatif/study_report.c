@@ -1,4 +1,5 @@
 #include "tools/command/whatif/study_report.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/whatif/answer.h"
 #include "sim/whatif/questions/inquiry.h"
 #include "tools/command/common/terminal_text.h"
@@ -95,9 +96,9 @@ static int keep_elsewhere(const struct study_order *order, struct findings *find
     study_folder_remove(folder);
     return EXIT_UNUSABLE;
   }
-  return complain("whatif: the trials are kept in %s: fix the problem, then run 'wsfcsim whatif "
-                  "--merge %s --out %s'",
-                  folder, folder, order->out);
+  return complain("whatif: the trials are kept in %s: fix the problem, then run: wsfcsim whatif "
+                  "--merge %s --out %s",
+                  folder, AS_SHELL(folder), AS_SHELL(order->out));
 }
 
 static void say_precision(const struct study_order *order, const struct findings *findings,

@@ -16,7 +16,7 @@ namespace Wsfcsim
             Library.Run($"Get-{noun} -ComputerName {Lines.Quote(place.Host)}").Values;
 
         private static IReadOnlyList<Record> OfVM(Record vm, string noun, string arguments = "") =>
-            Library.Run($"Get-{noun} -VMName {Lines.Quote(vm.Text("Name"))}{arguments}").Values;
+            Library.Run($"Get-{noun} -VMName {Lines.Exact(vm.Text("Name"))}{arguments}").Values;
 
         private static IEnumerable<Record> OfEachVM(CimPlace place, string noun) =>
             OfHost(place, "VM").SelectMany(vm => OfVM(vm, noun));

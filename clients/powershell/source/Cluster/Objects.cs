@@ -61,14 +61,14 @@ namespace Wsfcsim
                 );
             List<string> asked = cmdlet.Texts("Name");
             if (cmdlet.Input is T || cmdlet.Input is string)
-                asked = new List<string> { cmdlet.Input.ToString() };
+                asked = new List<string> { cmdlet.Input as string ?? Lines.Escape(cmdlet.Input.ToString()) };
             ClusterHandle.Greet(cluster);
             cmdlet.Each(asked ?? new List<string> { "*" }, name =>
             {
                 bool pattern = WildcardPattern.ContainsWildcardCharacters(name);
                 List<string> found = pattern
                     ? Matching(among ?? Listed(cluster, kind, name), name)
-                    : new List<string> { Stored(cluster, kind, noun, name) };
+                    : new List<string> { Stored(cluster, kind, noun, WildcardPattern.Unescape(name)) };
                 foreach (string one in found)
                 {
                     T item = make(one, cluster);

@@ -11,7 +11,7 @@ namespace Wsfcsim
     {
         private static string OfHost(string host) => " -ManagementOS -ComputerName " + Lines.Quote(host);
 
-        private static string OfVM(string vm) => " -VMName " + Lines.Quote(vm);
+        private static string OfVM(string vm) => " -VMName " + Lines.Exact(vm);
 
         /// <summary>The parameters that select the adapter of a row.</summary>
         internal static string Address(Record row) =>

@@ -13,7 +13,7 @@ namespace Microsoft.HyperV.PowerShell
         private bool IsMigrating => Status.StartsWith("Migrating", StringComparison.Ordinal);
 
         private VMComPort ComPort(int number) =>
-            Library.Run($"Get-VMComPort {Lines.Quote(MachineName)} -Number {number}").Values[0].ToInstance<VMComPort>();
+            Library.Run($"Get-VMComPort {Lines.Exact(MachineName)} -Number {number}").Values[0].ToInstance<VMComPort>();
 
         private static readonly Dictionary<string, Func<VirtualMachine, object?>> ComputedProperties = new Dictionary<
             string,
@@ -23,7 +23,7 @@ namespace Microsoft.HyperV.PowerShell
             ["NetworkAdapters"] = Adapters.Of,
             ["VMIntegrationService"] = vm =>
                 Library
-                    .Run("Get-VMIntegrationService -VMName " + Lines.Quote(vm.MachineName))
+                    .Run("Get-VMIntegrationService -VMName " + Lines.Exact(vm.MachineName))
                     .Values.Select(row => row.ToInstance<VMIntegrationComponent>())
                     .ToList(),
             ["HardDrives"] = vm => Drives.HardDisks(vm.MachineName),

@@ -23,7 +23,7 @@ namespace Wsfcsim
         };
 
         private static IEnumerable<Record> Read(string noun, string vm, string arguments) =>
-            Library.Run($"Get-{noun} -VMName {Lines.Quote(vm)}{arguments}").Values;
+            Library.Run($"Get-{noun} -VMName {Lines.Exact(vm)}{arguments}").Values;
 
         internal static HardDiskDrive[] HardDisks(string vm, string arguments = "") =>
             Read("VMHardDiskDrive", vm, arguments).Select(row => row.ToInstance<HardDiskDrive>()).ToArray();

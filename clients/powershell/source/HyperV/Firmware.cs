@@ -28,7 +28,7 @@ namespace Wsfcsim
                 );
 
         private static Record Read(ClusterCmdlet cmdlet, VirtualMachine vm) =>
-            Lines.Send(cmdlet, "Get-VMFirmware", "-VMName", vm.MachineName).Values[0];
+            Lines.Send(cmdlet, "Get-VMFirmware", "-VMName", Lines.Escape(vm.MachineName)).Values[0];
 
         /// <summary>The devices that the stored order names come first.</summary>
         private static List<(string Key, object Device)> Devices(VirtualMachine vm, Record firmware)
@@ -114,7 +114,7 @@ namespace Wsfcsim
                     );
                     Forward.Run(
                         cmdlet,
-                        $" -VMName {Lines.Quote(vm.MachineName)}{OrderArgument(cmdlet, vm)}"
+                        $" -VMName {Lines.Exact(vm.MachineName)}{OrderArgument(cmdlet, vm)}"
                             + $"{TemplateArgument(cmdlet)}{others}"
                     );
                     if (cmdlet.IsOn("Passthru"))

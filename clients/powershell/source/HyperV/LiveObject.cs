@@ -42,7 +42,7 @@ namespace Microsoft.HyperV.PowerShell
     public sealed partial class VMIntegrationComponent : LiveObject
     {
         private protected override string Query =>
-            $"Get-VMIntegrationService -VMName {Lines.Quote(Row.Text("VMName"))} -Name {Lines.Quote(Row.Text("Name"))}";
+            $"Get-VMIntegrationService -VMName {Lines.Exact(Row.Text("VMName"))} -Name {Lines.Quote(Row.Text("Name"))}";
 
         private protected override object? Compute(string property) =>
             property switch

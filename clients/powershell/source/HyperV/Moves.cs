@@ -64,13 +64,13 @@ namespace Wsfcsim
         }
 
         private static bool HasDisks(this VirtualMachine vm) =>
-            Library.Run("Get-VMHardDiskDrive -VMName " + Lines.Quote(vm.MachineName)).Values.Count > 0;
+            Library.Run("Get-VMHardDiskDrive -VMName " + Lines.Exact(vm.MachineName)).Values.Count > 0;
 
         private static string Arguments(ClusterCmdlet cmdlet, VirtualMachine vm)
         {
             string disks = string.Join(",", cmdlet.Value("Vhds", System.Array.Empty<Hashtable>()).Select(Literal));
             return " -Name "
-                + Lines.Quote(vm.MachineName)
+                + Lines.Exact(vm.MachineName)
                 + Lines.Arguments(cmdlet, NotForwarded)
                 + (disks.Length == 0 ? "" : " -Vhds " + disks);
         }

@@ -17,7 +17,7 @@ namespace Wsfcsim
 
         private static void RunOn(ClusterCmdlet cmdlet, string host, string name)
         {
-            if (cmdlet.Asks && !cmdlet.ShouldProcess(name))
+            if (cmdlet.Asks && !cmdlet.ShouldProcess(WildcardPattern.Unescape(name)))
                 return;
             string line = cmdlet.CmdletName + Lines.Arguments(cmdlet, "Name", "VMSwitch");
             cmdlet.WriteObject(
@@ -31,7 +31,7 @@ namespace Wsfcsim
         {
             if (cmdlet.Has("VMSwitch"))
                 cmdlet.Each(Lines.Items(cmdlet.Value<object>("VMSwitch")).Cast<VMSwitch>(), one =>
-                    RunOn(cmdlet, one.ComputerName, one.Name)
+                    RunOn(cmdlet, one.ComputerName, Lines.Escape(one.Name))
                 );
             else
                 cmdlet.Each(Hosts.Named(cmdlet), host => RunOn(cmdlet, host, cmdlet.Value<string>("Name") ?? "*"));
@@ -42,7 +42,7 @@ namespace Wsfcsim
         {
             void ChangeMatching(string host, string name) =>
                 cmdlet.Each(Lines.Send(cmdlet, "Get-VMSwitch", "-ComputerName", host, "-Name", name).Values, row =>
-                    RunOn(cmdlet, host, row.Text("Name"))
+                    RunOn(cmdlet, host, Lines.Escape(row.Text("Name")))
                 );
 
             if (cmdlet.Texts("Name") is List<string> names)

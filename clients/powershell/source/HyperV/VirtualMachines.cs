@@ -54,7 +54,7 @@ namespace Microsoft.HyperV.PowerShell
 
         /// <summary>Reads the VM again, also after a rename. False if it is deleted or its host is down.</summary>
         internal bool Refresh() =>
-            _found = _reading?.IsNew == true ? _found : IsAmong(" -Name " + Lines.Quote(MachineName)) || IsAmong("");
+            _found = _reading?.IsNew == true ? _found : IsAmong(" -Name " + Lines.Exact(MachineName)) || IsAmong("");
 
         private T Get<T>(string property)
         {
@@ -139,7 +139,7 @@ namespace Wsfcsim
 
         // The component's name for its VM is out of date if the VM was renamed.
         internal static VirtualMachine OwnerOf(IVMComponent component) =>
-            new[] { component.VMName, "*" }
+            new[] { Lines.Escape(component.VMName), "*" }
                 .SelectMany(name => Read("Name", name))
                 .FirstOrDefault(vm => vm.Id == component.VMId)
             ?? throw Missing(component.VMName);
@@ -250,12 +250,12 @@ namespace Wsfcsim
                 }
                 try
                 {
-                    Lines.Send(cmdlet, line, "-Name", machine.MachineName);
+                    Lines.Send(cmdlet, line, "-Name", Lines.Escape(machine.MachineName));
                 }
                 catch (ClusterCmdletException) when (line == "Start-VM" && machine.IsClustered == true)
                 {
                     Register(cmdlet, machine); // only now, because finding the role reads every resource
-                    Lines.Send(cmdlet, line, "-Name", machine.MachineName);
+                    Lines.Send(cmdlet, line, "-Name", Lines.Escape(machine.MachineName));
                 }
                 WaitFor(cmdlet, () => ends.Contains(machine.State ?? VMState.Other), 600);
             });
@@ -280,11 +280,11 @@ namespace Wsfcsim
         internal static void Restart(ClusterCmdlet cmdlet) => Each(cmdlet, machine =>
             {
                 bool reboots = cmdlet.Value("Type", "Reset") == "Reboot";
-                Lines.Send(cmdlet, reboots ? "Stop-VM" : "Stop-VM -TurnOff", "-Name", machine.MachineName);
+                Lines.Send(cmdlet, reboots ? "Stop-VM" : "Stop-VM -TurnOff", "-Name", Lines.Escape(machine.MachineName));
                 if (reboots)
                     WaitFor(cmdlet, () => machine.State != VMState.Stopping, 600);
                 if (machine.State == VMState.Off) // the cluster may have started it already
-                    Lines.Send(cmdlet, "Start-VM", "-Name", machine.MachineName);
+                    Lines.Send(cmdlet, "Start-VM", "-Name", Lines.Escape(machine.MachineName));
                 WaitFor(cmdlet, () => machine.State == VMState.Running, 600);
                 if (cmdlet.IsOn("Wait"))
                     WaitForGuest(cmdlet, machine);

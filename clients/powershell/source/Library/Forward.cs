@@ -51,7 +51,7 @@ namespace Wsfcsim
             void RunOn(VirtualMachine vm, string? id) =>
                 Run(
                     cmdlet,
-                    $" -{key} {Lines.Quote(vm.MachineName)}"
+                    $" -{key} {Lines.Exact(vm.MachineName)}"
                         + (id == null ? "" : $" -{parameter} {Lines.Quote(id)}")
                         + arguments
                 );
@@ -104,7 +104,7 @@ namespace Wsfcsim
         private static string OutputNoun(ClusterCmdlet cmdlet) => "Cluster" + cmdlet.OutputName.Split('_').Last();
 
         private static List<object> ReadBack(ClusterCmdlet cmdlet, string? name) =>
-            (cmdlet.Texts("Name") ?? new List<string> { name ?? "*" })
+            (cmdlet.Texts("Name") ?? new List<string> { name == null ? "*" : Lines.Escape(name) })
                 .SelectMany(one => Read(cmdlet, $"Get-{OutputNoun(cmdlet)} -Name {Lines.Quote(one)}"))
                 .ToList();
     }

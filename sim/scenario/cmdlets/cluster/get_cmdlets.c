@@ -3,7 +3,6 @@
 #include "model/reports/describe.h"
 #include "sim/scenario/cmdlets/cluster/listed_objects.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
-#include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/object_access.h"
@@ -198,7 +197,7 @@ static void print_objects(struct cmdlet *cmdlet, DWORD kind, reader_visit *add,
     listed_objects_each(scenario, cmdlet->cluster, kind, "*", add, listing);
   for (size_t i = 0; names != NULL && i < names->value_count; i++) {
     char stored[NAME_BYTES_MAX];
-    if (name_pattern_is(names->values[i])) {
+    if (cmdlet_is_pattern(names, i)) {
       listed_objects_each(scenario, cmdlet->cluster, kind, names->values[i], add, listing);
       continue;
     }

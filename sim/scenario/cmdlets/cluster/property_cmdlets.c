@@ -4,7 +4,6 @@
 #include "sim/scenario/cmdlets/cluster/listed_objects.h"
 #include "sim/scenario/cmdlets/cluster/shared_volume_info.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
-#include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/cmdlets/pipeline/object_cmdlets.h"
 #include "sim/scenario/language/object_list.h"
 #include "sim/scenario/reading/class_enum.h"
@@ -56,8 +55,8 @@ static bool parse_command(struct scenario *scenario, const struct words *words,
   struct words *command = &expression->command;
   for (; expression->property == NULL && *at < words->count; ++*at) {
     struct word word = words->word[*at];
+    const char *end = word.member == 0 ? NULL : word.text + word.member - 2;
     word.text += *at == 0; /* its parenthesis */
-    const char *end = strstr(word.text, ").");
     if (end != NULL) {
       size_t length = (size_t)(end - word.text);
       memcpy(expression->last, word.text, length);
@@ -76,7 +75,8 @@ static bool parse_command(struct scenario *scenario, const struct words *words,
          misread(scenario, words, expression->property == NULL ? *at : 0);
 }
 
-/* Values are cut by commas, within words and between them; a text takes its commas back. */
+/* Values are cut by commas, within words and between them; a text takes its commas back.  A
+ * quoted item of @(...) is never cut. */
 static bool parse_values(const struct words *words, size_t at, struct expression *expression) {
   size_t used = 0;
   for (; at < words->count; at++) {
@@ -88,7 +88,7 @@ static bool parse_values(const struct words *words, size_t at, struct expression
     char *piece = memcpy(expression->text + used, words->word[at].text, length + 1);
     used += length + 1;
     while (piece != NULL) {
-      char *comma = strchr(piece, ',');
+      char *comma = words->word[at].quoted && words->word[at].listed ? NULL : strchr(piece, ',');
       if (comma != NULL)
         *comma++ = '\0';
       bool is_last_of_word = comma != NULL && *comma == '\0' && !words->word[at].quoted;
@@ -399,7 +399,7 @@ static void carry_out_on_all(struct reading_of *reading, const struct words *wor
   struct scenario *scenario = cmdlet->scenario;
   const struct expression *expression = reading->expression;
   const struct cmdlet_parameter *names = cmdlet_argument(cmdlet, "Name");
-  bool one = names != NULL && names->value_count == 1 && !name_pattern_is(names->values[0]);
+  bool one = names != NULL && names->value_count == 1 && !cmdlet_is_pattern(names, 0);
   if (expression->objects == 0) {
     (void)carry_out_on(scenario, cmdlet->cluster, NULL, reading);
     return;
@@ -411,7 +411,7 @@ static void carry_out_on_all(struct reading_of *reading, const struct words *wor
   if (names == NULL)
     listed_objects_each(scenario, cmdlet->cluster, expression->objects, "*", carry_out_on, reading);
   for (size_t i = 0; names != NULL && i < names->value_count; i++) {
-    if (name_pattern_is(names->values[i]))
+    if (cmdlet_is_pattern(names, i))
       listed_objects_each(scenario, cmdlet->cluster, expression->objects, names->values[i],
                           carry_out_on, reading);
     else

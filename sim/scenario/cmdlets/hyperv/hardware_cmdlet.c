@@ -1,7 +1,6 @@
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include "model/state/object_guid.h"
 #include "sim/requests/world_hardware.h"
-#include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/cmdlets/setting_value.h"
 #include <stdio.h>
 #include <string.h>
@@ -51,7 +50,7 @@ const struct cmdlet_parameter *cmdlet_computers(struct cmdlet *cmdlet) {
   const struct cmdlet_parameter *names = cmdlet_named_computers(cmdlet);
   for (size_t i = 0; names != NULL && i < names->value_count; i++) {
     uint32_t node = cluster_find(cluster, OBJECT_NODE, names->values[i]);
-    if (!name_pattern_is(names->values[i]) &&
+    if (!cmdlet_is_pattern(names, i) &&
         (node == CLUSTER_NONE || !cluster_host(cluster, node)->powered))
       cmdlet_no_host(cmdlet, names->values[i]);
   }

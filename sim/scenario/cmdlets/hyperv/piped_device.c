@@ -44,8 +44,9 @@ bool piped_device_select(struct scenario *scenario, const struct listed_object *
       return scenario_bad(scenario, column, "out of memory");
     if (command->count + 2 > WORDS_MAX)
       return scenario_bad(scenario, column, "too many parameters");
-    command->word[command->count++] = (struct word){kind->keys[i], column, false};
-    command->word[command->count++] = (struct word){key->text, column, true};
+    command->word[command->count++] = (struct word){.text = kind->keys[i], .column = column};
+    command->word[command->count++] =
+        (struct word){.text = key->text, .column = column, .quoted = true, .piped = true};
   }
   return true;
 }

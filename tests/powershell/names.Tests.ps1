@@ -1,0 +1,69 @@
+# The commands that wsfcsim prints act on one object, and mean the same in PowerShell and in a scenario.
+BeforeAll {
+    $wsfcsim = Join-Path (Split-Path $env:WSFCSIM_LIBRARY) wsfcsim
+    $names = Get-Content (Join-Path $PSScriptRoot ../vectors/awkward-names.txt)
+    $bystanders = 'db1', 'web2', 'whom', 'ab', 'a', 'b', '1024', '7'
+
+    function Get-Quoted([string] $Name) { '"' + $Name.Replace('"', '""') + '"' }
+
+    # Only the VMs with awkward names cannot leave H1.
+    $lines = @(
+        'host H1 memory=64GiB features=2', 'host H2 memory=64GiB', 'network LAN bandwidth=10Gbit'
+        $names | ForEach-Object { "vm $(Get-Quoted $_) on H1 memory=1GiB" }
+        $bystanders | ForEach-Object { "vm $_ on H1 memory=1GiB compatibility=yes" }
+        'New-Cluster -Name C -Node H1,H2', 'Get-VM | Add-ClusterVirtualMachineRole')
+    Set-Content $TestDrive/names.scn $lines
+}
+
+Describe 'Names in generated commands' {
+    It 'lets each fix of whatif --mobility stop its own VM only' {
+        $answer = & $wsfcsim whatif $TestDrive/names.scn --mobility
+        $answer -match 'Confirmed by simulation' | Should -Not -BeNullOrEmpty
+        $stops = ($answer -match '\| Stop-VM$').Trim()
+        $stops | Should -HaveCount $names.Count
+        $null = Start-SimulatedCluster $TestDrive/names.scn -Clock virtual
+        for ($i = 0; $i -lt $names.Count; $i++) {
+            $get = $stops[$i] -replace ' \| Stop-VM$'
+            (& ([scriptblock]::Create($get))).Name | Should -BeExactly $names[$i]
+            Invoke-Wsfcsim "$get | Format-List Name" | Should -BeExactly "Name : $($names[$i])"
+            & ([scriptblock]::Create($stops[$i]))
+        }
+        (Get-VM | Where-Object State -EQ Running).Name | Sort-Object | Should -Be ($bystanders | Sort-Object)
+    }
+
+    It 'runs the cmdlets of an import in PowerShell' {
+        $rows = @($names | ForEach-Object { @{ Name = $_; Priority = 'High' } }) +
+        @($bystanders | ForEach-Object { @{ Name = $_; Priority = 'Medium' } })
+        $rows | Select-Object Name, Priority, @{ n = 'ComputerName'; e = { 'H1' } }, @{ n = 'MemoryGB'; e = { 1 } } |
+            Export-Csv $TestDrive/vms.csv
+        $imported = & $wsfcsim import $TestDrive/vms.csv --host-memory 64GiB 2>$null
+        $cmdlets = $imported -match '^(Add-ClusterVirtualMachineRole|\(Get-ClusterGroup) '
+        Set-Content $TestDrive/whole.scn $imported
+        Set-Content $TestDrive/start.scn ($imported -match '^(host|network|vm|New-Cluster) ')
+        foreach ($start in 'whole.scn', 'start.scn') {
+            $null = Start-SimulatedCluster $TestDrive/$start -Clock virtual
+            if ($start -eq 'start.scn') { $null = & ([scriptblock]::Create($cmdlets -join "`n")) }
+            $high = Get-ClusterGroup | Where-Object { $_.Priority -eq 3000 }
+            ($high | Get-ClusterGroup).Name | Sort-Object | Should -BeExactly ($names | Sort-Object)
+        }
+    }
+
+    It 'runs the cmdlets of a capture in PowerShell' {
+        Set-Content $TestDrive/empty.scn 'host H1 memory=8GiB', 'network LAN bandwidth=1Gbit', 'New-Cluster C -Node H1'
+        Set-Content $TestDrive/real.scn @'
+include empty.scn
+Add-ClusterGroup 'pay$(Get-Date) [1]*'
+(Get-ClusterGroup 'pay$(Get-Date) `[1`]`*').Description = '$(throw) "x" `n'
+(Get-ClusterGroup 'pay$(Get-Date) `[1`]`*').AntiAffinityClassNames = @('a,b', '$c')
+'@
+        $before, $env:WSFCSIM_SCENARIO = $env:WSFCSIM_SCENARIO, "$TestDrive/real.scn"
+        try { $captured = & $wsfcsim capture --library $env:WSFCSIM_LIBRARY 2>$null }
+        finally { $env:WSFCSIM_SCENARIO = $before }
+        $null = Start-SimulatedCluster $TestDrive/empty.scn -Clock virtual
+        $null = & ([scriptblock]::Create($captured -match '^(Add|\(Get)-ClusterGroup ' -join "`n"))
+        $role = Get-ClusterGroup pay*
+        $role.Name | Should -BeExactly 'pay$(Get-Date) [1]*'
+        $role.Description | Should -BeExactly '$(throw) "x" `n'
+        $role.AntiAffinityClassNames | Should -Be 'a,b', '$c'
+    }
+}
