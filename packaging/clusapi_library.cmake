@@ -43,7 +43,8 @@ function(windows_named_library target name folder)
 endfunction()
 
 set(clusapi_names WsfcsimVersion WsfcsimStart WsfcsimComputerName WsfcsimCommand WsfcsimOpen WsfcsimFree
-  WsfcsimWriteValidationReport WsfcsimIsAttached WsfcsimDriveClock)
+  WsfcsimWriteValidationReport WsfcsimIsAttached WsfcsimDriveClock WsfcsimGaps WsfcsimNoteGap
+  WsfcsimFindPlacesWith WsfcsimJudgeGapsBy)
 set(resutils_names "")
 if(NOT WIN32)
   list(APPEND clusapi_names GetLastError SetLastError) # kernel32's on Windows

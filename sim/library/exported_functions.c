@@ -2,6 +2,7 @@
 #include "model/state/status.h"
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/library/library_cluster.h"
+#include "sim/library/library_gaps.h"
 #include "sim/library/library_opening.h"
 #include "sim/library/library_server.h"
 #include <errno.h>
@@ -24,8 +25,21 @@ static DWORD fail(DWORD status) {
   if (server != NULL)                                                                              \
     return server->name arguments;
 
+/* Whether a function answered that it is not modelled. */
+#define IS_GAP_STATUS(answer)  ((DWORD)(answer) == WIN32_CALL_NOT_IMPLEMENTED)
+#define IS_GAP_HANDLE(answer)  ((answer) == NULL && IS_GAP_STATUS(GetLastError()))
+#define IS_GAP_BOOLEAN(answer) ((answer) == 0 && IS_GAP_STATUS(GetLastError()))
+#define IS_GAP_STATE(answer)   ((int)(answer) == -1 && IS_GAP_STATUS(GetLastError()))
+#define IS_GAP_COUNT(answer)   false
+
+/* The parameter of the control functions hides this constant; the other functions have no code. */
+static const DWORD dwControlCode = 0;
+#ifdef __GNUC__
+#pragma GCC diagnostic ignored "-Wshadow"
+#endif
+
 #define ORDINARY(failure, result, name, parameters, arguments)                                     \
-  result WINAPI name parameters {                                                                  \
+  static result call_##name parameters {                                                           \
     FORWARD(name, arguments)                                                                       \
     uint32_t status = library_enter();                                                             \
     if (status != WIN32_SUCCESS)                                                                   \
@@ -35,6 +49,12 @@ static DWORD fail(DWORD status) {
       library_warn_of_mixed_handles(#name);                                                        \
     status = library_leave();                                                                      \
     return status == WIN32_SUCCESS ? answer : FAILED_##failure(result, status);                    \
+  }                                                                                                \
+  result WINAPI name parameters {                                                                  \
+    result answer = call_##name arguments;                                                         \
+    if (IS_GAP_##failure(answer))                                                                  \
+      library_gap_of_call(#name, dwControlCode);                                                   \
+    return answer;                                                                                 \
   }
 
 #define FAILED_CLOSE FAILED_BOOLEAN

@@ -3,6 +3,7 @@
  * which has their prototypes, is not included. */
 #include "model/state/status.h"
 #include "sim/clusapi/sdk/win32_types.h"
+#include "sim/library/library_gaps.h"
 
 #ifndef _WIN32
 void WINAPI SetLastError(DWORD status);
@@ -11,6 +12,7 @@ void WINAPI SetLastError(DWORD status);
 #define STATUS_OF(name, type, value)                                                               \
   type WINAPI name(void);                                                                          \
   type WINAPI name(void) {                                                                         \
+    library_gap_of_call(#name, 0);                                                                 \
     SetLastError(WIN32_CALL_NOT_IMPLEMENTED);                                                      \
     return value;                                                                                  \
   }
@@ -23,6 +25,7 @@ void WINAPI SetLastError(DWORD status);
 #define UNMODELLED_NOTHING(name)                                                                   \
   void WINAPI name(void);                                                                          \
   void WINAPI name(void) {                                                                         \
+    library_gap_of_call(#name, 0);                                                                 \
     SetLastError(WIN32_CALL_NOT_IMPLEMENTED);                                                      \
   }
 #include "sim/library/unmodelled_functions.def"

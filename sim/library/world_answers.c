@@ -2,6 +2,7 @@
 #include "model/quorum/quorum.h"
 #include "model/state/status.h"
 #include "sim/library/library_cluster.h"
+#include "sim/library/library_gaps.h"
 #include "sim/library/library_server.h"
 #include "sim/library/wsfcsim.h"
 #include "sim/remote/remote_clusapi.h"
@@ -62,6 +63,7 @@ static char *command_on_server(const char *line) {
   struct text json = {.bytes = NULL};
   struct remote_answer answer;
   library_server_command(line, &answer);
+  library_gaps_of_line(&answer.line);
   if ((answer.flags & ANSWER_NO_WITNESS) != 0)
     library_tell(QUORUM_WITHOUT_WITNESS);
   json_begin_object(&json, NULL);
@@ -107,6 +109,12 @@ char *WINAPI WsfcsimCommand(const char *line) {
     add_error(&json, "expected a command", 0, WIN32_INVALID_PARAMETER);
     return end(&json, WIN32_SUCCESS);
   }
+  if (library_gaps_answer(line, &answer)) {
+    json_begin_object(&json, NULL);
+    world_line_json(&answer, 0, WIN32_SUCCESS, &json);
+    world_line_free(&answer);
+    return end(&json, WIN32_SUCCESS);
+  }
   if (library_server_table() != NULL)
     return command_on_server(line);
   uint32_t status = begin_lab(line);
@@ -117,8 +125,14 @@ char *WINAPI WsfcsimCommand(const char *line) {
   library_command(line, &answer);
   json_begin_object(&json, NULL);
   world_line_json(&answer, library_time(), WIN32_SUCCESS, &json);
+  status = library_leave();
+  library_gaps_of_line(&answer);
   world_line_free(&answer);
-  return end(&json, library_leave());
+  return end(&json, status);
+}
+
+char *WINAPI WsfcsimGaps(void) {
+  return WsfcsimCommand("show gaps");
 }
 
 char *WINAPI WsfcsimOpen(const char *scenario, const char *database, const char *clock) {

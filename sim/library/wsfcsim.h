@@ -40,6 +40,15 @@ char *WINAPI WsfcsimCommand(const char *line);
  * goes on. */
 char *WINAPI WsfcsimOpen(const char *scenario, const char *database, const char *clock);
 
+/* The answers that were not modelled so far (docs/gaps.md), like WsfcsimCommand("show gaps").  The
+ * values have Kind, Name, Count and Place.  WsfcsimCommand("clear gaps") erases them.  Neither
+ * needs a cluster or takes simulated time, and without a server their "time" is 0. */
+char *WINAPI WsfcsimGaps(void);
+
+/* Adds a gap of the program's own, such as ("command", "Get-ADComputer", "deploy.ps1:12").  `place`
+ * may be NULL. */
+void WINAPI WsfcsimNoteGap(const char *kind, const char *name, const char *place);
+
 void WINAPI WsfcsimFree(char *answer);
 
 /* True if WSFCSIM_SERVER was set at the first call.  The cluster is then that of `wsfcsim serve`

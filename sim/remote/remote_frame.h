@@ -30,6 +30,7 @@ enum remote_request {
   REQUEST_SUBMIT,   /* flags, the trainee's name; output: a submission */
   REQUEST_COMPLETE, /* flags, a text of remote_completion.h, as is the output */
   REQUEST_STEP,     /* flags, an empty text */
+  REQUEST_ADD_GAPS, /* flags, lines of gap_record.h */
   REQUEST_KIND_END
 };
 

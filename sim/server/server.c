@@ -5,6 +5,7 @@
 #include "sim/dashboard/dashboard.h"
 #include "sim/labs/lab_attempt.h"
 #include "sim/remote/remote_completion.h"
+#include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/language/words.h"
 #include "sim/server/server_state.h"
 #include <stdio.h>
@@ -49,6 +50,10 @@ uint64_t server_first_own_notice(const struct server *server) {
   return server->first_own_notice;
 }
 
+const struct gap_record *server_gaps(const struct server *server) {
+  return &server->gaps;
+}
+
 uint32_t server_warnings(struct server *server) {
   return quorum_lacks_witness(world_cluster(server_world(server))) ? ANSWER_NO_WITNESS : 0;
 }
@@ -62,6 +67,8 @@ void server_answer(struct server *server, struct server_receiver *receiver,
     answer->time = world_now(server->world);
     answer->loads = server->loads;
     answer->flags = server_warnings(server);
+    if (!receiver->reports_gaps)
+      gap_record_read(&server->gaps, text_get(&answer->line.typed.gaps));
     receiver->on_answer(receiver->context, answer);
   }
   remote_answer_free(answer);
@@ -139,9 +146,20 @@ static bool run_own_word(struct server *server, const struct server_client *clie
   return false;
 }
 
+static bool answers_from_gaps(struct server *server, const char *line, struct world_line *answer) {
+  enum gap_command command = gap_command_of(line);
+  if (command == GAP_COMMAND_SHOW)
+    gap_command_show(&server->gaps, &answer->output, &answer->typed);
+  else if (command == GAP_COMMAND_CLEAR)
+    gap_record_clear(&server->gaps);
+  return command != GAP_COMMAND_NONE;
+}
+
 /* A scenario has none of these words, but it cannot get round the rules of a lab either. */
 static bool answers_itself(struct server *server, const struct server_client *client,
                            uint32_t flags, const char *line, struct remote_answer *answer) {
+  if (answers_from_gaps(server, line, &answer->line))
+    return true;
   if ((flags & REQUEST_SCRIPT) != 0)
     return server_attempt(server) != NULL && server_lab_answers(server, flags, line, answer);
   return run_own_word(server, client, line, answer) ||
@@ -198,6 +216,8 @@ static void run_other_request(struct server *server, const struct server_client 
     server_save(server, answer);
   else if (kind == REQUEST_SUBMIT)
     server_submit(server, text, answer);
+  else if (kind == REQUEST_ADD_GAPS)
+    gap_record_read(&server->gaps, text);
   else if (kind == REQUEST_COMPLETE)
     remote_completion_answer(text, world_cluster(server_world(server)), &answer->line.output);
   else
@@ -210,6 +230,7 @@ void server_request(struct server *server, struct server_client *client, enum re
                     uint32_t flags, const char *text, struct server_receiver *receiver) {
   struct remote_answer answer = {.line.ok = true};
   assert(receiver->wait == NULL);
+  receiver->reports_gaps = (flags & REQUEST_PROGRAM) != 0;
   server_follow_wall_clock(server);
   if (server_failure(server) != NULL) {
     /* server_answer() says why. */
@@ -329,5 +350,6 @@ void server_close(struct server *server) {
   server_snapshot_free(server->beginning);
   world_destroy(server->world);
   dashboard_free(server->dashboard);
+  gap_record_clear(&server->gaps);
   free(server);
 }

@@ -7,6 +7,7 @@
 
 struct cluster_limits;
 struct dashboard_query;
+struct gap_record;
 struct lab_attempt;
 struct server;
 struct server_client;
@@ -69,6 +70,9 @@ uint64_t server_generation(const struct server *server);
 /* The number of the first notification since then. */
 uint64_t server_first_own_notice(const struct server *server);
 
+/* The gaps that all clients have met.  Loading, restoring and undoing leave them as they are. */
+const struct gap_record *server_gaps(const struct server *server);
+
 /* NULL if no lab is running.  It is ready to be graded until the next call of the server. */
 struct lab_attempt *server_lab(struct server *server);
 
@@ -90,6 +94,7 @@ struct server_receiver {
   void (*on_answer)(void *context, const struct remote_answer *answer);
   void (*on_call_answer)(void *context, const struct text *frame);
   struct server_wait *wait; /* set by the server while the request waits */
+  bool reports_gaps; /* set by the server: libclusapi sends the gaps of its lines, with places */
 };
 
 /* Any request but a greeting or a call. */

@@ -3,6 +3,7 @@
 /* The server's data, for the files of sim/server only. */
 #include "sim/clusapi/cluster_handles.h"
 #include "sim/requests/world_steps.h"
+#include "sim/scenario/language/gap_record.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/language/transcript.h"
@@ -79,6 +80,7 @@ struct server {
   uint64_t generation, first_own_notice, loads;
   bool uncommitted;
   char failure[512];
+  struct gap_record gaps;
 
   struct server_client *clients;
   struct server_client own; /* for loading and replaying */

@@ -2,7 +2,7 @@
 
 bool typed_answer_failed(const struct typed_answer *answer) {
   return answer->values.failed || answer->errors.failed || answer->notices.failed ||
-         answer->objects.failed;
+         answer->objects.failed || answer->gaps.failed;
 }
 
 void typed_answer_free(struct typed_answer *answer) {
@@ -10,4 +10,5 @@ void typed_answer_free(struct typed_answer *answer) {
   text_free(&answer->errors);
   text_free(&answer->notices);
   text_free(&answer->objects);
+  text_free(&answer->gaps);
 }

@@ -6,6 +6,7 @@
 
 struct typed_answer {
   struct text values, errors, notices, objects;
+  struct text gaps; /* not JSON: the gaps that the command met, as lines of gap_record.h */
 };
 
 /* True if an allocation failed while the answer was written. */

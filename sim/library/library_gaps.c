@@ -1,0 +1,238 @@
+#include "sim/library/library_gaps.h"
+#include "model/control/control_codes.h"
+#include "sim/library/library_server.h"
+#include "sim/library/process_forks.h"
+#include "sim/library/wsfcsim.h"
+#include "sim/remote/remote_lines.h"
+#include "sim/scenario/commands/gap_commands.h"
+#include "sim/scenario/gap_summary.h"
+#include "sim/text/shared_library.h"
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <uv.h>
+
+typedef void place_finder(char *place, DWORD size);
+
+static struct {
+  uv_once_t once;
+  uv_mutex_t lock; /* no other lock is taken while this one is held */
+  struct gap_record record;
+  uv_pid_t owner;     /* the process that met a gap, and not one that was forked from it later */
+  bool is_unreported; /* a gap could not be written to the file of GAP_FILE_VARIABLE */
+  place_finder *find_place;
+  char *strict, *allowed; /* see WsfcsimJudgeGapsBy() */
+  int exit_status;
+} gaps = {.once = UV_ONCE_INIT};
+
+static void lock(void) {
+  uv_mutex_lock(&gaps.lock);
+}
+
+static void unlock(void) {
+  uv_mutex_unlock(&gaps.lock);
+}
+
+/* --- the end of the process --- */
+
+static struct gap_policy policy(void) {
+  return gap_policy_of(gaps.strict != NULL ? gaps.strict : getenv(GAP_STRICT_VARIABLE),
+                       gaps.allowed != NULL ? gaps.allowed : getenv(GAP_ALLOW_VARIABLE));
+}
+
+/* As a destructor it runs after the program's own exit handlers, which _Exit() would skip. */
+#ifdef __GNUC__
+__attribute__((destructor))
+#endif
+static void
+judge_at_exit(void) {
+  if (gaps.owner != uv_os_getpid())
+    return;
+  const struct gap_policy rules = policy();
+  if (!rules.strict && !gaps.is_unreported)
+    return;
+  (void)fflush(NULL);
+  lock();
+  if (getenv(GAP_FILE_VARIABLE) == NULL || gaps.is_unreported)
+    gap_summary_print(&rules, &gaps.record);
+  if (gap_policy_fails(&rules, &gaps.record) && gaps.exit_status == 0)
+    _Exit(GAP_EXIT_CODE);
+  unlock();
+}
+
+#ifdef __GLIBC__
+static void keep_exit_status(int status, void *context) {
+  (void)context;
+  gaps.exit_status = status & 0xFF;
+}
+#endif
+
+/* The library must stay loaded until the process ends, even if the program unloads it. */
+static void prepare_strict_exit(void) {
+  static const char *const files[] = {
+#if defined _WIN32
+    "clusapi.dll",
+#elif defined __APPLE__
+    "@rpath/libclusapi.0.dylib",
+#else
+    "libclusapi.so.0",
+#endif
+    NULL
+  };
+  bool stays = shared_library_load(files, NULL, 0);
+#ifdef __GLIBC__
+  if (stays)
+    (void)on_exit(keep_exit_status, NULL);
+#else
+  (void)stays;
+#endif
+}
+
+static void start(void) {
+  if (uv_mutex_init(&gaps.lock) != 0)
+    abort(); /* as libuv does when it cannot lock */
+  (void)process_forks_watch(lock, unlock, unlock);
+#ifndef __GNUC__
+  (void)atexit(judge_at_exit);
+#endif
+}
+
+static void watch_exit_if_strict(void) {
+  static uv_once_t once = UV_ONCE_INIT;
+  lock();
+  bool strict = policy().strict;
+  unlock();
+  if (strict)
+    uv_once(&once, prepare_strict_exit);
+}
+
+/* --- recording --- */
+
+/* The file is not created here: it is gone when the program that would read it has ended. */
+static bool append_to_file(const char *path, const struct text *lines) {
+  uv_fs_t request;
+  uv_file file = uv_fs_open(NULL, &request, path, UV_FS_O_WRONLY | UV_FS_O_APPEND, 0, NULL);
+  uv_fs_req_cleanup(&request);
+  if (file < 0)
+    return false;
+  uv_buf_t buffer = uv_buf_init(lines->bytes, (unsigned)lines->used);
+  bool written = uv_fs_write(NULL, &request, file, &buffer, 1, -1, NULL) == (int)lines->used;
+  uv_fs_req_cleanup(&request);
+  (void)uv_fs_close(NULL, &request, file, NULL);
+  uv_fs_req_cleanup(&request);
+  return written;
+}
+
+/* Applies lines of gap_record.h to every record that this process feeds. */
+static void publish(const struct text *lines) {
+  const char *path = getenv(GAP_FILE_VARIABLE);
+  lock();
+  gaps.owner = uv_os_getpid();
+  gaps.record.unlisted += lines->failed;
+  gap_record_read(&gaps.record, text_get(lines));
+  if (path != NULL && !append_to_file(path, lines))
+    gaps.is_unreported = true;
+  unlock();
+  watch_exit_if_strict();
+  if (library_server_table() != NULL) {
+    struct remote_answer answer;
+    remote_request(REQUEST_ADD_GAPS, 0, text_get(lines), &answer);
+    remote_answer_free(&answer);
+  }
+}
+
+static void note(const char *kind, const char *name, const char *place, uint64_t count) {
+  char found[GAP_TEXT_ROOM] = "";
+  struct gap_record one = {.gaps = NULL};
+  struct text lines = {.bytes = NULL};
+  int number = errno;
+  DWORD last_error = GetLastError();
+  uv_once(&gaps.once, start);
+  if (place == NULL && gaps.find_place != NULL)
+    gaps.find_place(found, sizeof found);
+  gap_record_add(&one, kind, name, place != NULL ? place : found, count);
+  gap_record_write(&one, &lines);
+  publish(&lines);
+  gap_record_clear(&one);
+  text_free(&lines);
+  SetLastError(last_error);
+  errno = number;
+}
+
+void WINAPI WsfcsimNoteGap(const char *kind, const char *name, const char *place) {
+  note(kind != NULL ? kind : "other", name != NULL ? name : "", place, 1);
+}
+
+void library_gap_of_call(const char *function, uint32_t code) {
+  char number[16];
+  size_t count = 0;
+  const struct control_code *known = code != 0 ? control_code_find(code, &count) : NULL;
+  snprintf(number, sizeof number, "0x%08" PRIX32, code);
+  if (code == 0)
+    note("function", function, NULL, 1);
+  else
+    note("control code", known != NULL ? known->name : number, NULL, 1);
+}
+
+void library_gaps_of_line(const struct world_line *answer) {
+  struct gap_record met = {.gaps = NULL};
+  struct gap room;
+  const struct gap *gap = NULL;
+  gap_record_read(&met, text_get(&answer->typed.gaps));
+  for (size_t i = 0; (gap = gap_record_at(&met, i, &room)) != NULL; i++)
+    note(gap->kind, gap->name, NULL, gap->count);
+  gap_record_clear(&met);
+}
+
+/* --- reading and erasing --- */
+
+/* The file also has the gaps of the other processes of the session, such as those of jobs. */
+static void show(struct world_line *answer) {
+  const char *path = getenv(GAP_FILE_VARIABLE);
+  struct gap_record shared = {.gaps = NULL};
+  lock();
+  bool is_shared = path != NULL && !gaps.is_unreported && gap_file_read(path, &shared);
+  gap_command_show(is_shared ? &shared : &gaps.record, &answer->output, &answer->typed);
+  unlock();
+  gap_record_clear(&shared);
+}
+
+bool library_gaps_answer(const char *line, struct world_line *answer) {
+  enum gap_command command = gap_command_of(line);
+  if (command == GAP_COMMAND_NONE)
+    return false;
+  uv_once(&gaps.once, start);
+  *answer = (struct world_line){.ok = true};
+  if (command == GAP_COMMAND_CLEAR) {
+    struct text lines = {.bytes = NULL};
+    text_add(&lines, GAP_LINE_CLEAR);
+    publish(&lines);
+    text_free(&lines);
+  } else if (library_server_table() == NULL) {
+    show(answer);
+  }
+  return library_server_table() == NULL;
+}
+
+/* --- for the PowerShell modules --- */
+
+/* `finder` writes the place in the running script, on the thread that met a gap. */
+void WINAPI WsfcsimFindPlacesWith(place_finder *finder);
+void WINAPI WsfcsimFindPlacesWith(place_finder *finder) {
+  gaps.find_place = finder;
+}
+
+/* The values of the two variables of strict mode. .NET keeps an environment of its own, so getenv()
+ * does not see what a script has set. */
+void WINAPI WsfcsimJudgeGapsBy(const char *strict, const char *allowed);
+void WINAPI WsfcsimJudgeGapsBy(const char *strict, const char *allowed) {
+  uv_once(&gaps.once, start);
+  lock();
+  free(gaps.strict);
+  free(gaps.allowed);
+  gaps.strict = text_duplicate(strict);
+  gaps.allowed = text_duplicate(allowed);
+  unlock();
+  watch_exit_if_strict();
+}

@@ -1,0 +1,17 @@
+#ifndef SIM_LIBRARY_LIBRARY_GAPS_H
+#define SIM_LIBRARY_LIBRARY_GAPS_H
+/* The gaps of this process. They also go to its server, and to `wsfcsim powershell` if that started
+ * it. Call these functions without the library's lock. They need no cluster, and leave the last
+ * error as it is. */
+#include "sim/scenario/world_line.h"
+
+/* A ClusAPI function answered ERROR_CALL_NOT_IMPLEMENTED. `code` is its control code, or 0. */
+void library_gap_of_call(const char *function, uint32_t code);
+
+/* Records the gaps that a command met. */
+void library_gaps_of_line(const struct world_line *answer);
+
+/* Answers `show gaps` and `clear gaps`, and returns false for other lines. */
+bool library_gaps_answer(const char *line, struct world_line *answer);
+
+#endif

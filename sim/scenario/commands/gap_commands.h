@@ -1,0 +1,15 @@
+#ifndef SIM_SCENARIO_COMMANDS_GAP_COMMANDS_H
+#define SIM_SCENARIO_COMMANDS_GAP_COMMANDS_H
+/* The commands `show gaps` and `clear gaps`. The library and the server answer them from a record
+ * of their own, without a world, so that they take no simulated time and enter no journal. */
+#include "sim/scenario/language/gap_record.h"
+#include "sim/scenario/language/typed_answer.h"
+
+enum gap_command { GAP_COMMAND_NONE, GAP_COMMAND_SHOW, GAP_COMMAND_CLEAR };
+enum gap_command gap_command_of(const char *line);
+
+/* Prints the record. `typed` may be NULL; its values have Kind, Name, Count and Place. */
+void gap_command_show(const struct gap_record *record, struct text *output,
+                      struct typed_answer *typed);
+
+#endif

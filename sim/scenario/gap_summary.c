@@ -1,0 +1,84 @@
+#include "sim/scenario/gap_summary.h"
+#include "model/state/object_name.h"
+#include "sim/scenario/cmdlets/name_pattern.h"
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+enum { SUMMARY_LINES_MAX = 20 };
+
+/* Any other value means strict, so that a misspelling cannot let a test pass. */
+struct gap_policy gap_policy_of(const char *strict, const char *allowed) {
+  bool is_off = strict == NULL || strict[0] == '\0' || strcmp(strict, "0") == 0 ||
+                object_name_is(strict, "false");
+  return (struct gap_policy){.strict = !is_off, .allowed = allowed};
+}
+
+static bool is_allowed(const struct gap_policy *policy, const struct gap *gap) {
+  char pattern[GAP_TEXT_ROOM], with_kind[GAP_KIND_ROOM + GAP_TEXT_ROOM];
+  snprintf(with_kind, sizeof with_kind, "%s %s", gap->kind, gap->name);
+  for (const char *at = policy->allowed; at != NULL && *at != '\0';) {
+    size_t length = strcspn(at, ";");
+    snprintf(pattern, sizeof pattern, "%.*s", (int)length, at);
+    /* The kind must be written out, or "c*" would allow every command and class. */
+    bool has_kind = strncmp(pattern, with_kind, strlen(gap->kind) + 1) == 0;
+    if (length > 0 && name_pattern_matches(pattern, has_kind ? with_kind : gap->name))
+      return true;
+    at += length + (at[length] == ';');
+  }
+  return false;
+}
+
+bool gap_policy_fails(const struct gap_policy *policy, const struct gap_record *record) {
+  struct gap room;
+  const struct gap *gap = NULL;
+  for (size_t i = 0; policy->strict && (gap = gap_record_at(record, i, &room)) != NULL; i++)
+    if (!is_allowed(policy, gap))
+      return true;
+  return false;
+}
+
+/* Prints the gaps that are allowed, or the others. `count` counts them, printed or not. */
+static void print_gaps(const struct gap_policy *policy, const struct gap_record *record,
+                       bool allowed, size_t *count) {
+  struct gap room;
+  const struct gap *gap = NULL;
+  for (size_t i = 0; (gap = gap_record_at(record, i, &room)) != NULL; i++) {
+    if (is_allowed(policy, gap) != allowed || ++*count > SUMMARY_LINES_MAX)
+      continue;
+    fprintf(stderr, "  %s %s", gap->kind, gap->name);
+    if (gap->count > 1)
+      fprintf(stderr, ", %" PRIu64 " times", gap->count);
+    if (gap->place[0] != '\0')
+      fprintf(stderr, ", %sat %s", gap->count > 1 ? "first " : "", gap->place);
+    fputs(allowed ? " (allowed)\n" : "\n", stderr);
+  }
+}
+
+void gap_summary_print(const struct gap_policy *policy, const struct gap_record *record) {
+  size_t count = 0;
+  if (record->count == 0 && record->unlisted == 0)
+    return;
+  fputs("wsfcsim: these were used, but are not modelled:\n", stderr);
+  print_gaps(policy, record, false, &count);
+  print_gaps(policy, record, true, &count);
+  if (count > SUMMARY_LINES_MAX)
+    fprintf(stderr, "  and %zu more; Get-SimulatedGap and 'show gaps' list them all\n",
+            count - SUMMARY_LINES_MAX);
+  if (gap_policy_fails(policy, record))
+    fputs("wsfcsim: strict mode fails the run; --allow-gap or " GAP_ALLOW_VARIABLE
+          " accepts a known gap\n",
+          stderr);
+}
+
+bool gap_file_read(const char *path, struct gap_record *record) {
+  char line[GAP_KIND_ROOM + 2 * GAP_TEXT_ROOM + 32];
+  FILE *file = fopen(path, "rb");
+  if (file == NULL)
+    return false;
+  while (fgets(line, sizeof line, file) != NULL)
+    gap_record_read(record, line);
+  bool ok = ferror(file) == 0;
+  (void)fclose(file);
+  return ok;
+}

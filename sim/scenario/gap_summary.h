@@ -1,0 +1,30 @@
+#ifndef SIM_SCENARIO_GAP_SUMMARY_H
+#define SIM_SCENARIO_GAP_SUMMARY_H
+/* What a process says about its gaps when it ends, and whether strict mode fails it. */
+#include "sim/scenario/language/gap_record.h"
+
+#define GAP_STRICT_VARIABLE "WSFCSIM_STRICT"
+#define GAP_ALLOW_VARIABLE  "WSFCSIM_ALLOW_GAP"
+/* A file to which libclusapi appends its gaps, for the program that prints the summary. */
+#define GAP_FILE_VARIABLE "WSFCSIM_GAP_FILE"
+
+enum { GAP_EXIT_CODE = 1 };
+
+struct gap_policy {
+  bool strict;
+  const char *allowed; /* patterns with * and ?, separated by semicolons; may be NULL */
+};
+
+/* The policy for these values of the two variables. Either may be NULL. */
+struct gap_policy gap_policy_of(const char *strict, const char *allowed);
+
+/* Whether the policy is strict and the record has a gap that no pattern allows. */
+bool gap_policy_fails(const struct gap_policy *policy, const struct gap_record *record);
+
+/* Prints the summary on stderr, unless the record is empty. */
+void gap_summary_print(const struct gap_policy *policy, const struct gap_record *record);
+
+/* Adds the gaps of the file that GAP_FILE_VARIABLE names. Returns false if it cannot be read. */
+bool gap_file_read(const char *path, struct gap_record *record);
+
+#endif

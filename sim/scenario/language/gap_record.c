@@ -1,0 +1,123 @@
+#include "sim/scenario/language/gap_record.h"
+#include "model/state/object_name.h"
+#include "sim/text/growing_array.h"
+#include <inttypes.h>
+#include <string.h>
+
+static uint64_t sum(uint64_t a, uint64_t b) {
+  return a > UINT64_MAX - b ? UINT64_MAX : a + b;
+}
+
+static bool continues_character(char byte) {
+  return ((unsigned char)byte & 0xC0) == 0x80;
+}
+
+/* The texts come from scripts and end up in lines, JSON and terminals. The copy is therefore
+ * well-formed UTF-8 without control characters. */
+static void copy_text(char *to, size_t room, const char *from, size_t length) {
+  if (length >= room)
+    for (length = room - 1; length > 0 && continues_character(from[length]);)
+      length--;
+  memcpy(to, from, length);
+  to[length] = '\0';
+  bool is_utf8 = object_text_is_utf8(to);
+  for (size_t i = 0; i < length; i++) {
+    unsigned char byte = (unsigned char)to[i];
+    if (byte < ' ' || byte == 0x7F || (byte > 0x7F && !is_utf8))
+      to[i] = '?';
+  }
+}
+
+static bool same_text(const char *a, const char *b) {
+  while (*a != '\0' && text_lower(*a) == text_lower(*b)) {
+    a++;
+    b++;
+  }
+  return *a == *b;
+}
+
+static void add(struct gap_record *record, const struct gap *gap) {
+  for (size_t i = 0; i < record->count; i++) {
+    struct gap *known = &record->gaps[i];
+    if (!same_text(known->name, gap->name) || !same_text(known->kind, gap->kind))
+      continue;
+    known->count = sum(known->count, gap->count);
+    if (known->place[0] == '\0')
+      memcpy(known->place, gap->place, sizeof known->place);
+    return;
+  }
+  struct gap *gaps = record->count < GAPS_MAX
+                         ? array_with_one_more(record->gaps, record->count, sizeof *gaps)
+                         : NULL;
+  if (gaps == NULL) {
+    record->unlisted = sum(record->unlisted, gap->count);
+    return;
+  }
+  record->gaps = gaps;
+  gaps[record->count++] = *gap;
+}
+
+void gap_record_add(struct gap_record *record, const char *kind, const char *name,
+                    const char *place, uint64_t count) {
+  struct gap gap = {.count = count};
+  copy_text(gap.kind, sizeof gap.kind, kind, strlen(kind));
+  copy_text(gap.name, sizeof gap.name, name, strlen(name));
+  if (place != NULL)
+    copy_text(gap.place, sizeof gap.place, place, strlen(place));
+  add(record, &gap);
+}
+
+const struct gap *gap_record_at(const struct gap_record *record, size_t index, struct gap *room) {
+  if (index < record->count)
+    return &record->gaps[index];
+  if (index > record->count || record->unlisted == 0)
+    return NULL;
+  *room = (struct gap){.kind = "other", .name = "(not listed)", .count = record->unlisted};
+  return room;
+}
+
+void gap_record_clear(struct gap_record *record) {
+  free(record->gaps);
+  *record = (struct gap_record){.gaps = NULL};
+}
+
+void gap_record_write(const struct gap_record *record, struct text *lines) {
+  struct gap room;
+  const struct gap *gap = NULL;
+  for (size_t i = 0; (gap = gap_record_at(record, i, &room)) != NULL; i++)
+    text_format(lines, "%" PRIu64 "\t%s\t%s\t%s\n", gap->count, gap->kind, gap->name, gap->place);
+}
+
+/* Reads a tab and the field after it. Returns the end of the field, or NULL without a tab. */
+static const char *read_field(const char *at, char *field, size_t room) {
+  if (at == NULL || *at != '\t')
+    return NULL;
+  size_t length = strcspn(at + 1, "\t\n");
+  copy_text(field, room, at + 1, length);
+  return at + 1 + length;
+}
+
+static bool read_gap(const char *line, struct gap *gap) {
+  if (*line < '1' || *line > '9')
+    return false;
+  char *end = NULL;
+  gap->count = strtoull(line, &end, 10);
+  const char *at = read_field(end, gap->kind, sizeof gap->kind);
+  at = read_field(at, gap->name, sizeof gap->name);
+  at = read_field(at, gap->place, sizeof gap->place);
+  return at != NULL && *at == '\n';
+}
+
+void gap_record_read(struct gap_record *record, const char *lines) {
+  while (*lines != '\0') {
+    struct gap gap = {.count = 0};
+    if (strncmp(lines, GAP_LINE_CLEAR, strlen(GAP_LINE_CLEAR)) == 0)
+      gap_record_clear(record);
+    else if (read_gap(lines, &gap))
+      add(record, &gap);
+    else
+      record->unlisted = sum(record->unlisted, 1);
+    lines += strcspn(lines, "\n");
+    lines += *lines == '\n';
+  }
+}

@@ -1,0 +1,43 @@
+#ifndef SIM_SCENARIO_LANGUAGE_GAP_RECORD_H
+#define SIM_SCENARIO_LANGUAGE_GAP_RECORD_H
+/* The answers that were not modelled (docs/gaps.md). A record belongs to a process, a server or a
+ * scenario, and never to a world, so that it changes no digest and outlives a cluster. */
+#include "sim/text/text.h"
+#include <stdint.h>
+
+/* Further gaps are only counted, and longer texts are cut. */
+enum { GAPS_MAX = 2000, GAP_KIND_ROOM = 32, GAP_TEXT_ROOM = 512 };
+
+struct gap {
+  char kind[GAP_KIND_ROOM];  /* command, parameter, property, ... */
+  char name[GAP_TEXT_ROOM];  /* Get-VMVideo */
+  char place[GAP_TEXT_ROOM]; /* where it was first met, as FILE:LINE; may be empty */
+  uint64_t count;
+};
+
+struct gap_record {
+  struct gap *gaps; /* in the order in which they were first met */
+  size_t count;
+  uint64_t unlisted; /* uses that found no room */
+};
+
+/* Counts `count` uses. Names are compared without regard to case. `place` may be NULL. */
+void gap_record_add(struct gap_record *record, const char *kind, const char *name,
+                    const char *place, uint64_t count);
+
+/* Returns a gap, and after the last one NULL. Unlisted uses appear as one more gap, in `room`. */
+const struct gap *gap_record_at(const struct gap_record *record, size_t index, struct gap *room);
+
+/* Empties the record and frees its memory. */
+void gap_record_clear(struct gap_record *record);
+
+/* Between processes a record travels as lines: a count, a kind, a name and a place, separated by
+ * tabs. The line GAP_LINE_CLEAR erases what came before it. */
+#define GAP_LINE_CLEAR "clear\n"
+void gap_record_write(const struct gap_record *record, struct text *lines);
+
+/* Applies the lines to the record. A line that cannot be read counts as an unlisted use, so that
+ * damage never hides a gap. */
+void gap_record_read(struct gap_record *record, const char *lines);
+
+#endif
