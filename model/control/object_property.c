@@ -271,7 +271,7 @@ static void take_default(const struct cluster *cluster, const struct property_sc
     return;
   case FORMAT_SZ:
   case FORMAT_MULTI_SZ:
-    set_text(value, row->initial_text);
+    set_text(value, property_default_text(cluster, row));
     return;
   case FORMAT_BINARY:
   case FORMAT_SECURITY_DESCRIPTOR:

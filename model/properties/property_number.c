@@ -1,12 +1,13 @@
 #include "model/properties/property_number.h"
 #include "model/properties/property_field.h"
+#include "model/state/release_defaults.h"
 
 enum hang_recovery_action service_hang_default_action(const struct cluster *cluster) {
   return cluster->level < LEVEL_WS2019 ? HANG_RECOVERY_BUGCHECK_FROM_DRIVER
                                        : HANG_RECOVERY_DUMP_AND_TERMINATE;
 }
 
-uint64_t property_default_number(const struct cluster *cluster, const struct property_schema *row) {
+static uint64_t default_of_0_2(const struct cluster *cluster, const struct property_schema *row) {
   switch ((int)property_schema_row(row)) {
   case SCHEMA_CLUSTER_SAME_SUBNET_THRESHOLD:
     return functional_level(cluster->level)->heartbeats_missed;
@@ -32,6 +33,29 @@ uint64_t property_default_number(const struct cluster *cluster, const struct pro
   default:
     return row->initial;
   }
+}
+
+uint64_t property_default_number(const struct cluster *cluster, const struct property_schema *row) {
+  enum property_row which = property_schema_row(row);
+  uint64_t number = property_field_default(cluster, which, default_of_0_2(cluster, row));
+#define DEFAULT_NUMBER(change, first, last, id, value)                                             \
+  if (which == SCHEMA_##id &&                                                                      \
+      release_default_applies(cluster, change, LEVEL_##first, LEVEL_##last))                       \
+    number = (value);
+#include "model/state/release_defaults.def"
+  return number;
+}
+
+const char *property_default_text(const struct cluster *cluster,
+                                  const struct property_schema *row) {
+  const char *text = row->initial_text;
+  (void)cluster; /* the table need not have such a row */
+#define DEFAULT_TEXT(change, first, last, id, value)                                               \
+  if (property_schema_row(row) == SCHEMA_##id &&                                                   \
+      release_default_applies(cluster, change, LEVEL_##first, LEVEL_##last))                       \
+    text = (value);
+#include "model/state/release_defaults.def"
+  return text;
 }
 
 uint64_t property_configured(const struct cluster *cluster, struct property_holder holder,

@@ -23,8 +23,10 @@ enum hang_recovery_action service_hang_default_action(const struct cluster *clus
  * which simulated nodes never do. */
 enum { RESILIENCY_ALWAYS_ISOLATE = 2 };
 
-/* A property's default, which may depend on the functional level. */
+/* A property's default, which may depend on the functional level and on the release whose defaults
+ * the cluster has. */
 uint64_t property_default_number(const struct cluster *cluster, const struct property_schema *row);
+const char *property_default_text(const struct cluster *cluster, const struct property_schema *row);
 
 uint64_t property_configured(const struct cluster *cluster, struct property_holder holder,
                              enum property_row row);

@@ -1,4 +1,5 @@
 #include "model/state/cluster.h"
+#include "model/state/release_defaults.h"
 #include "model/state/state_field.h"
 #include <string.h>
 
@@ -163,6 +164,11 @@ struct cluster *model_init_sparse(void *memory, size_t size,
   cluster->seed = settings->seed;
   cluster->parallel_migrations = levels[settings->level].parallel;
   cluster->same_subnet_threshold = levels[settings->level].heartbeats_missed;
+  cluster->defaults = settings->defaults_given ? settings->defaults : release_defaults_newest();
+  assert(cluster->defaults <= release_defaults_newest());
+  release_defaults_apply(cluster, OBJECT_CLUSTER, 0);
+  for (unsigned i = 0; i < SWITCH_COUNT; i++)
+    cluster->switches[i] = release_default_switch(cluster, (enum model_switch)i);
   return cluster;
 }
 
@@ -388,7 +394,10 @@ uint32_t cluster_add_stored(struct cluster *cluster, enum object_kind kind, cons
 
 uint32_t cluster_add(struct cluster *cluster, enum object_kind kind, const char *name) {
   assert(kind == OBJECT_PROPERTY || cluster_find(cluster, kind, name) == CLUSTER_NONE);
-  return cluster_add_stored(cluster, kind, name);
+  uint32_t index = cluster_add_stored(cluster, kind, name);
+  if (index != CLUSTER_NONE && kind != OBJECT_CLUSTER) /* the cluster's fields precede its name */
+    release_defaults_apply(cluster, kind, index);
+  return index;
 }
 
 void cluster_fill(struct cluster *to, const struct cluster *from) {
@@ -423,6 +432,7 @@ void cluster_add_again(struct cluster *cluster, enum object_kind kind, uint32_t 
   assert(cluster_find(cluster, kind, name) == CLUSTER_NONE);
   cluster_rename(cluster, kind, index, name);
   cluster_make_new(cluster, kind, index);
+  release_defaults_apply(cluster, kind, index);
   ++*uses_of(cluster, kind, index);
   cluster->deleted[kind]--;
 }

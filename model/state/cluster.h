@@ -323,7 +323,7 @@ struct cluster {
 #define CLUSTER_FIELD(number, type, name, column, initial) type name;
 #define CLUSTER_DERIVED(type, name)                        type name;
 #include "model/state/fields.def"
-  uint8_t switches[SWITCH_COUNT];      /* 0 default, 1 the other value */
+  uint8_t switches[SWITCH_COUNT];      /* 0: the first value, 1: the other */
   uint32_t count[OBJECT_KIND_COUNT];   /* numbers given, those of deleted objects included */
   uint32_t deleted[OBJECT_KIND_COUNT]; /* derived */
   uint32_t buckets[OBJECT_KIND_COUNT]; /* of the kind's index; grows with the objects */
@@ -335,6 +335,8 @@ struct cluster_settings {
   struct cluster_limits limits;
   enum functional_level level;
   uint64_t seed;
+  bool defaults_given; /* otherwise the cluster has the newest defaults */
+  uint32_t defaults;   /* see release_defaults.def; 0: those of 0.2.0 */
 };
 
 /* Windows' own limits. */

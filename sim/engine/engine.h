@@ -206,7 +206,8 @@ const struct world_log_line *engine_log_line(const struct engine *engine, uint64
 const struct world_notice *engine_notice(const struct engine *engine, uint64_t number);
 
 const char *timing_name(enum timing timing);
-uint64_t timing_default(enum timing timing);
+uint64_t timing_default(enum timing timing); /* as in timing.def, without later corrections */
+uint64_t timing_of_release(enum timing timing, uint32_t defaults);
 
 /* Checks every invariant of the whole state and of the engine; a violation is a bug. */
 void engine_check(struct engine *engine);

@@ -1,6 +1,7 @@
 /* A new cluster: its nodes, its core groups, and its name and addresses on the network. */
 #include "model/hardware/network_address.h"
 #include "model/properties/property_list.h"
+#include "model/state/release_defaults.h"
 #include "sim/requests/request_events.h"
 #include "sim/requests/requests.h"
 #include <stdio.h>
@@ -118,6 +119,30 @@ static uint32_t create_access_point(const struct session *session, uint32_t grou
   return status == WIN32_SUCCESS ? create_name(session, group, request->name, expression) : status;
 }
 
+static uint32_t create_default_resources(const struct session *session, uint32_t group) {
+  static const struct {
+    const char *name;
+    enum resource_type type;
+    uint32_t change;
+    enum functional_level first, last;
+  } rows[] = {
+#define DEFAULT_RESOURCE(change, first, last, id, name)                                            \
+  {name, TYPE_##id, change, LEVEL_##first, LEVEL_##last},
+#include "model/state/release_defaults.def"
+      {.name = NULL}};
+  const struct cluster *cluster = world_cluster(session->world);
+  uint32_t resource = 0, status = WIN32_SUCCESS;
+  for (size_t i = 0; rows[i].name != NULL && status == WIN32_SUCCESS; i++)
+    if (release_default_applies(cluster, rows[i].change, rows[i].first, rows[i].last))
+      status = create(session,
+                      &(struct event){.kind = EVENT_CREATE_CORE_RESOURCE,
+                                      .subject = group,
+                                      .argument = rows[i].type,
+                                      .name = rows[i].name},
+                      &resource);
+  return status;
+}
+
 static uint32_t create_core_groups(const struct session *session, uint32_t node,
                                    const struct request_cluster *request) {
   static const struct {
@@ -135,6 +160,8 @@ static uint32_t create_core_groups(const struct session *session, uint32_t node,
                     &group);
   if (status == WIN32_SUCCESS && request->address_count > 0)
     status = create_access_point(session, group, request);
+  if (status == WIN32_SUCCESS)
+    status = create_default_resources(session, group);
   return status == WIN32_SUCCESS ? request_change(session, EVENT_START_CORE_GROUP, group) : status;
 }
 

@@ -67,12 +67,31 @@ static uint64_t hash_named(const char *name, uint64_t value) {
   return digest_number(digest_text(DIGEST_START, name), value);
 }
 
+bool store_unsummed_timing(enum timing timing, uint64_t *microseconds) {
+  static const struct {
+    bool listed;
+    uint64_t microseconds;
+  } timings[TIMING_COUNT] = {
+#define UNSUMMED(id, microseconds) [TIMING_##id] = {true, microseconds},
+#include "sim/store/format_2.def"
+#undef UNSUMMED
+  };
+  *microseconds = timings[timing].microseconds;
+  return timings[timing].listed;
+}
+
+uint64_t store_hash_timing(enum timing timing, uint64_t microseconds) {
+  uint64_t unsummed = 0;
+  return store_unsummed_timing(timing, &unsummed) && microseconds == unsummed
+             ? 0
+             : hash_named(timing_name(timing), microseconds);
+}
+
 uint64_t store_hash_settings(const struct store *store) {
   const struct engine *engine = store->engine;
   uint64_t hash = DIGEST_START; /* in any order */
   for (unsigned i = 0; i < TIMING_COUNT; i++)
-    if (engine->timings[i] != timing_default((enum timing)i))
-      hash += hash_named(timing_name((enum timing)i), engine->timings[i]);
+    hash += store_hash_timing((enum timing)i, engine->timings[i]);
   for (unsigned i = 0; i < SWITCH_COUNT; i++)
     if (engine->cluster->switches[i] != 0)
       hash += hash_named(cluster_switch_name((enum model_switch)i), engine->cluster->switches[i]);

@@ -2,6 +2,7 @@
 #include "model/derived.h"
 #include "model/invariant.h"
 #include "model/machines/vm_move.h"
+#include "model/state/release_defaults.h"
 #include "sim/engine/disk_copies.h"
 #include "sim/engine/migration_bandwidth.h"
 #include "sim/engine/view_blocks.h"
@@ -17,7 +18,8 @@ struct loader {
   struct store *store;
   struct engine *engine;
   const char *path;
-  bool checked; /* by the checksum of an older format */
+  bool checked;            /* by the checksum of an older format */
+  uint64_t absent_timings; /* hashes of the timings that came after the database was written */
   char *error;
   size_t room;
 };
@@ -174,15 +176,26 @@ static bool load_values(struct loader *loader) {
   return ok || wrong(loader, "the value of a property has a wrong size");
 }
 
+static uint64_t absent_timing(struct loader *loader, enum timing timing) {
+  uint64_t microseconds = 0;
+  if (!store_unsummed_timing(timing, &microseconds))
+    microseconds = timing_of_release(timing, loader->engine->cluster->defaults);
+  loader->absent_timings += store_hash_timing(timing, microseconds);
+  return microseconds;
+}
+
 static bool load_settings(struct loader *loader) {
   struct engine *engine = loader->engine;
   sqlite3_stmt *statement = NULL;
   char name[64];
+  if (engine->cluster->defaults > release_defaults_newest())
+    return wrong(loader, "the database was written by a newer wsfcsim: it has defaults that this "
+                         "version does not know");
   for (unsigned i = 0; i < TIMING_COUNT; i++) {
     int64_t value = 0;
     snprintf(name, sizeof name, "timing.%s", timing_name((enum timing)i));
     if (!setting(loader, name, &value))
-      value = (int64_t)timing_default((enum timing)i); /* it came later */
+      value = (int64_t)absent_timing(loader, (enum timing)i);
     if (i == TIMING_HEARTBEAT && value == 0)
       return wrong(loader, "the interval of heartbeats is 0");
     engine->timings[i] = (uint64_t)value;
@@ -219,7 +232,8 @@ static bool check_sum(struct loader *loader) {
       store->row_hash[table][id] = store_hash_row(store, (enum store_table)table, id);
       store->checksum += store->row_hash[table][id];
     }
-  store->settings_hash = store_hash_settings(store);
+  /* The next commit finds the settings changed, and writes the absent ones. */
+  store->settings_hash = store_hash_settings(store) - loader->absent_timings;
   store->checksum += store->settings_hash + store->views_hash + store->copies_hash;
   if (!loader->checked && (!setting(loader, "checksum", &sum) || (uint64_t)sum != store->checksum))
     return wrong(loader, "the content was changed by another program (checksum)");

@@ -144,6 +144,12 @@ void store_fail(struct store *store, const char *what);
 uint64_t store_hash_row(struct store *store, enum store_table table, uint32_t id);
 uint64_t store_hash_settings(const struct store *store);
 
+/* Returns false if format_2.def does not list the timing. */
+bool store_unsummed_timing(enum timing timing, uint64_t *microseconds);
+
+/* What a timing adds to the checksum. */
+uint64_t store_hash_timing(enum timing timing, uint64_t microseconds);
+
 /* Binds what people read of a stored value, beside its bytes, to parameter 3: the texts of a list
  * are joined by commas; NULL where only its owner can read it. */
 void store_bind_shown(sqlite3_stmt *statement, const struct stored_property *stored);
