@@ -7,6 +7,10 @@ export interface Source {
   name: string;
   title: string;
   text: string;
+  /** Hexadecimal, as in the saved work. Rewording a lab does not change it. */
+  digest: string;
+  /** A released version of a lab that is no longer in the course. It is offered for unfinished work only. */
+  earlier?: true;
   module?: string;
   difficulty?: string;
   minutes?: number;

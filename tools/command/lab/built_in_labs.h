@@ -12,4 +12,8 @@ struct built_in_lab {
 extern const struct built_in_lab built_in_labs[];
 extern const size_t built_in_lab_count;
 
+/* The released texts of labs that have since been changed, renamed or removed, newest first. They
+ * come from the folder "earlier". The last row has no name. */
+extern const struct built_in_lab earlier_labs[];
+
 #endif

@@ -47,18 +47,49 @@ size_t lab_course_find(const struct lab_course *course, const char *name) {
   return i;
 }
 
+size_t lab_course_find_version(const struct lab_course *course, const char *name, uint64_t digest) {
+  for (size_t i = 0; i < course->count; i++)
+    if (course->labs[i]->digest == digest &&
+        (name == NULL || strcmp(course->labs[i]->name, name) == 0))
+      return i;
+  return course->count;
+}
+
 /* --- the built-in course --- */
 
-static struct lab *open_built_in(size_t i, char error[LAB_ERROR_SIZE]) {
-  const struct built_in_lab *lab = &built_in_labs[i];
+static bool is_built_in(const struct lab *lab) {
+  return strcmp(lab->path, lab->name) == 0;
+}
+
+static struct lab *open_built_in(const struct built_in_lab *lab, char error[LAB_ERROR_SIZE]) {
   return lab_parse(lab->name, (const char *)lab->bytes, lab->size, error);
 }
 
 bool lab_course_add_built_in(struct lab_course *course, char error[LAB_ERROR_SIZE]) {
   bool ok = true;
   for (size_t i = 0; ok && i < built_in_lab_count; i++)
-    ok = add(course, open_built_in(i, error), error);
+    ok = add(course, open_built_in(&built_in_labs[i], error), error);
   return ok;
+}
+
+bool lab_course_add_earlier(struct lab_course *course, char error[LAB_ERROR_SIZE]) {
+  bool ok = true;
+  for (const struct built_in_lab *lab = earlier_labs; ok && lab->name != NULL; lab++)
+    ok = add(course, open_built_in(lab, error), error);
+  return ok;
+}
+
+struct lab *lab_course_open_version(struct lab *lab, uint64_t digest) {
+  char error[LAB_ERROR_SIZE];
+  struct lab_course earlier = {0};
+  if (lab->digest == digest)
+    return lab_share(lab);
+  if (is_built_in(lab))
+    (void)lab_course_add_earlier(&earlier, error);
+  size_t i = lab_course_find_version(&earlier, lab->name, digest);
+  struct lab *found = i < earlier.count ? lab_share(earlier.labs[i]) : NULL;
+  lab_course_free(&earlier);
+  return found;
 }
 
 struct lab *lab_course_open(const char *wanted, char error[LAB_ERROR_SIZE]) {
@@ -71,9 +102,12 @@ struct lab *lab_course_open(const char *wanted, char error[LAB_ERROR_SIZE]) {
   struct suggestion suggestion = {.typed = wanted};
   for (size_t i = 0; i < built_in_lab_count; i++) {
     if (number == i + 1 || object_name_is(wanted, built_in_labs[i].name))
-      return open_built_in(i, error);
+      return open_built_in(&built_in_labs[i], error);
     suggestion_consider(&suggestion, built_in_labs[i].name);
   }
+  for (const struct built_in_lab *lab = earlier_labs; lab->name != NULL; lab++)
+    if (object_name_is(wanted, lab->name))
+      return open_built_in(lab, error);
   if (is_number)
     snprintf(error, LAB_ERROR_SIZE, "there is no lab %s; the course has the labs 1 to %zu", wanted,
              built_in_lab_count);
@@ -178,7 +212,7 @@ bool lab_course_add_around(struct lab_course *course, const struct lab *lab,
                            char error[LAB_ERROR_SIZE]) {
   char folder[FILE_PATH_SIZE];
   int length = (int)(path_base_name(lab->path) - lab->path);
-  if (strcmp(lab->path, lab->name) == 0)
+  if (is_built_in(lab))
     return lab_course_add_built_in(course, error);
   snprintf(folder, sizeof folder, "%.*s", length, lab->path);
   return add_folder(course, length > 0 ? folder : ".", error);

@@ -14,6 +14,9 @@ struct lab_course {
 /* The labs of scenarios/labs, in the order of course.txt. They are part of the program. */
 bool lab_course_add_built_in(struct lab_course *course, char error[LAB_ERROR_SIZE]);
 
+/* The released versions of built-in labs that the course no longer has, newest first. */
+bool lab_course_add_earlier(struct lab_course *course, char error[LAB_ERROR_SIZE]);
+
 /* A lab's file, or the labs in a folder: those of its course.txt first, then the others by name.
  * Scenarios in the folder that have no task are left out. */
 bool lab_course_add_path(struct lab_course *course, const char *path, char error[LAB_ERROR_SIZE]);
@@ -27,7 +30,15 @@ void lab_course_free(struct lab_course *course);
 /* Returns the index of the first lab with this name, or the count. */
 size_t lab_course_find(const struct lab_course *course, const char *name);
 
-/* Opens the lab that a user means: a file, or the name or number of a built-in lab. */
+/* Returns the index of the first lab with this digest, or the count. `name` may be NULL for any. */
+size_t lab_course_find_version(const struct lab_course *course, const char *name, uint64_t digest);
+
+/* Opens the lab that a user means: a file, or the name or number of a built-in lab. A name that has
+ * left the course means the last version that had it. */
 struct lab *lab_course_open(const char *wanted, char error[LAB_ERROR_SIZE]);
+
+/* Returns the version of `lab` that has this digest: the lab itself, or an earlier version of a
+ * built-in lab. The caller frees it. Returns NULL if there is none. */
+struct lab *lab_course_open_version(struct lab *lab, uint64_t digest);
 
 #endif

@@ -84,22 +84,53 @@ static void reject(struct lab_verdict *verdict, enum lab_result result, const ch
   text_format(&verdict->details, "%s\n", reason);
 }
 
+/* The labs that a submission may be for, in the order in which they are searched. */
+enum { OWN_LABS, COURSE_LABS, EARLIER_LABS, LAB_SOURCES };
+
+/* Returns NULL if no lab has the name or the digest. If only the name fits, the replay says so. */
+static struct lab *find_lab(const struct lab_course labs[LAB_SOURCES],
+                            const struct submission *submission, bool *is_earlier) {
+  struct lab *named = NULL;
+  for (size_t source = 0; source < LAB_SOURCES; source++) {
+    size_t i = lab_course_find_version(&labs[source], submission->lab, submission->digest);
+    if (i < labs[source].count) {
+      *is_earlier = source == EARLIER_LABS;
+      return labs[source].labs[i];
+    }
+    i = lab_course_find(&labs[source], submission->lab);
+    if (named == NULL && i < labs[source].count)
+      named = labs[source].labs[i];
+    if (named != NULL && source == OWN_LABS) /* it hides the built-in labs of that name */
+      break;
+  }
+  for (size_t source = 0; named == NULL && source < EARLIER_LABS; source++) { /* renamed */
+    size_t i = lab_course_find_version(&labs[source], NULL, submission->digest);
+    named = i < labs[source].count ? labs[source].labs[i] : NULL;
+  }
+  return named;
+}
+
 /* A submission that crashes the simulator must not cost the others their grades. */
-static void grade_submission(const struct lab_course *course, const struct submission *submission,
-                             struct lab_verdict *verdict) {
-  size_t i = lab_course_find(course, submission->lab);
-  if (i == course->count) {
-    reject(verdict, LAB_UNKNOWN, "name the lab's file with --labs");
+static void grade_submission(const struct lab_course labs[LAB_SOURCES],
+                             const struct submission *submission, struct class_row *row) {
+  bool is_earlier = false;
+  struct lab *lab = find_lab(labs, submission, &is_earlier);
+  if (lab == NULL) {
+    reject(&row->verdict, LAB_UNKNOWN, "name the lab's file with --labs");
     return;
   }
-  const char *crash =
-      trial_guard_run(replay, &(struct grading){course->labs[i], submission, verdict});
+  snprintf(row->lab, sizeof row->lab, "%s", lab->name);
+  if (is_earlier)
+    print_format(stderr, "wsfcsim: %s: graded against an earlier version of the lab %s\n",
+                 row->path, lab->name);
+  const char *crash = trial_guard_run(replay, &(struct grading){lab, submission, &row->verdict});
   if (crash != NULL)
-    reject(verdict, LAB_NOT_REPLAYED, crash);
+    reject(&row->verdict, LAB_NOT_REPLAYED, crash);
 }
 
 /* Returns false if the file is an earlier report. */
-static bool grade_file(const struct lab_course *course, const char *path, struct class_row *row) {
+static bool grade_file(const struct lab_course labs[LAB_SOURCES], const char *path,
+                       struct class_row *row) {
   char problem[WHOLE_FILE_PROBLEM_ROOM], error[LAB_ERROR_SIZE];
   struct submission submission = {.count = 0};
   size_t size = 0;
@@ -109,12 +140,13 @@ static bool grade_file(const struct lab_course *course, const char *path, struct
     return false;
   }
   *row = (struct class_row){.path = path};
-  if (bytes != NULL && submission_parse(bytes, size, &submission, error))
-    grade_submission(course, &submission, &row->verdict);
+  bool parsed = bytes != NULL && submission_parse(bytes, size, &submission, error);
+  memcpy(row->lab, submission.lab, sizeof row->lab);
+  if (parsed)
+    grade_submission(labs, &submission, row);
   else
     reject(&row->verdict, LAB_DAMAGED, bytes != NULL ? error : problem);
   memcpy(row->trainee, submission.trainee, sizeof row->trainee);
-  memcpy(row->lab, submission.lab, sizeof row->lab);
   row->help = submission.help;
   submission_free(&submission);
   free(bytes);
@@ -150,7 +182,7 @@ static int report(const struct class_format *format, const char *out, const stru
   return all_solved ? EXIT_AS_EXPECTED : EXIT_DIFFERENCE;
 }
 
-static int grade_class(const struct lab_course *course, const struct string_list *files,
+static int grade_class(const struct lab_course labs[LAB_SOURCES], const struct string_list *files,
                        const struct class_format *format, const char *out) {
   size_t room = 1, count = 0;
   for (const char *path = NULL; (path = string_list_next(files, path)) != NULL;)
@@ -159,7 +191,7 @@ static int grade_class(const struct lab_course *course, const struct string_list
   if (rows == NULL)
     return complain("out of memory");
   for (const char *path = NULL; (path = string_list_next(files, path)) != NULL;)
-    count += grade_file(course, path, &rows[count]);
+    count += grade_file(labs, path, &rows[count]);
   qsort(rows, count, sizeof *rows, compare_rows);
   int result =
       count > 0 ? report(format, out, rows, count) : complain("lab grade: found no submissions");
@@ -186,18 +218,18 @@ int lab_grade(const struct lab_options *options) {
     return complain("lab grade: --format '%s': expected table, csv or junit", options->format);
   if (options->out != NULL && !output_check(options->out, &format->output, NULL, error))
     return complain("lab grade: %s", error);
-  struct lab_course course = {0};
+  struct lab_course labs[LAB_SOURCES] = {{0}};
   struct string_list files = {0};
   int result = find_files(options, &files);
-  if (result == EXIT_AS_EXPECTED)
-    result = lab_options_course(options, &course);
-  /* The trainer's own labs come first, and so hide built-in ones of the same name. */
-  if (result == EXIT_AS_EXPECTED && options->labs.items.used > 0 &&
-      !lab_course_add_built_in(&course, error))
+  if (result == EXIT_AS_EXPECTED && options->labs.items.used > 0)
+    result = lab_options_course(options, &labs[OWN_LABS]);
+  if (result == EXIT_AS_EXPECTED && !(lab_course_add_built_in(&labs[COURSE_LABS], error) &&
+                                      lab_course_add_earlier(&labs[EARLIER_LABS], error)))
     result = complain("%s", error);
   if (result == EXIT_AS_EXPECTED)
-    result = grade_class(&course, &files, format, options->out);
-  lab_course_free(&course);
+    result = grade_class(labs, &files, format, options->out);
+  for (size_t i = 0; i < LAB_SOURCES; i++)
+    lab_course_free(&labs[i]);
   string_list_free(&files);
   return result;
 }

@@ -10,23 +10,39 @@ static const char *module_of(const struct lab *lab) {
   return lab->module != NULL ? lab->module : "Labs";
 }
 
+static const char *const words[] = {
+    [LAB_IS_NEW] = "", [LAB_IS_STARTED] = "started", [LAB_IS_SOLVED] = "solved"};
+
 static void print_lab(const struct lab *lab, size_t number, int name_width) {
-  static const char *const words[] = {
-      [LAB_IS_NEW] = "", [LAB_IS_STARTED] = "started", [LAB_IS_SOLVED] = "solved"};
   char minutes[32] = "";
   if (lab->minutes > 0)
     snprintf(minutes, sizeof minutes, "%llu min", (unsigned long long)lab->minutes);
-  print_format(stdout, "%3zu  %-7s  %-*s  %-12s  %6s  %s\n", number,
-               words[lab_progress_of(lab->name)], name_width, lab->name,
-               lab->difficulty != NULL ? lab->difficulty : "", minutes, lab->title);
+  print_format(stdout, "%3zu  %-7s  %-*s  %-12s  %6s  %s\n", number, words[lab_progress_of(lab)],
+               name_width, lab->name, lab->difficulty != NULL ? lab->difficulty : "", minutes,
+               lab->title);
 }
 
-static void print_course(const struct lab_course *course) {
+/* A changed or renamed lab shows its progress in the course itself. */
+static void print_removed(const struct lab_course *course, const struct lab_course *earlier) {
+  const char *heading = "\nNo longer in the course; 'wsfcsim lab start NAME' still opens them\n";
+  for (size_t i = 0; i < earlier->count; i++) {
+    const struct lab *lab = earlier->labs[i];
+    enum lab_progress progress = lab_progress_of(lab);
+    if (progress == LAB_IS_NEW || lab_course_find(earlier, lab->name) < i ||
+        lab_course_find(course, lab->name) < course->count ||
+        lab_course_find_version(course, NULL, lab->digest) < course->count)
+      continue;
+    print_format(stdout, "%s     %-7s  %s  %s\n", heading, words[progress], lab->name, lab->title);
+    heading = "";
+  }
+}
+
+static void print_course(const struct lab_course *course, const struct lab_course *earlier) {
   size_t solved = 0, width = 0;
   for (size_t i = 0; i < course->count; i++) {
     size_t length = strlen(course->labs[i]->name);
     width = length > width ? length : width;
-    solved += lab_progress_of(course->labs[i]->name) == LAB_IS_SOLVED;
+    solved += lab_progress_of(course->labs[i]) == LAB_IS_SOLVED;
   }
   for (size_t i = 0; i < course->count; i++) {
     const char *module = module_of(course->labs[i]);
@@ -34,6 +50,7 @@ static void print_course(const struct lab_course *course) {
       print_format(stdout, "%s%s\n", i > 0 ? "\n" : "", module);
     print_lab(course->labs[i], i + 1, (int)width);
   }
+  print_removed(course, earlier);
   printf("\n%zu of %zu labs solved.", solved, course->count);
   size_t next = lab_progress_next(course);
   if (next < course->count)
@@ -42,13 +59,18 @@ static void print_course(const struct lab_course *course) {
 }
 
 int lab_list(const struct lab_options *options) {
-  struct lab_course course = {0};
+  char error[LAB_ERROR_SIZE];
+  struct lab_course course = {0}, earlier = {0};
   if (options->operand_count > 0)
     return complain("lab list: '%s': unexpected argument; --labs names your own labs",
                     options->operands[0]);
   int result = lab_options_course(options, &course);
+  if (result == EXIT_AS_EXPECTED && options->labs.items.used == 0 &&
+      !lab_course_add_earlier(&earlier, error))
+    result = complain("%s", error);
   if (result == EXIT_AS_EXPECTED)
-    print_course(&course);
+    print_course(&course, &earlier);
+  lab_course_free(&earlier);
   lab_course_free(&course);
   return result;
 }

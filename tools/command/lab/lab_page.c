@@ -66,6 +66,15 @@ static bool add_built_in(struct page_sources *sources, char error[LAB_ERROR_SIZE
   return ok;
 }
 
+static bool add_earlier_labs(struct page_sources *sources, char error[LAB_ERROR_SIZE]) {
+  struct lab_course earlier = {0};
+  bool ok = lab_course_add_earlier(&earlier, error);
+  for (size_t i = 0; ok && i < earlier.count; i++)
+    page_sources_add_earlier_lab(sources, earlier.labs[i]);
+  lab_course_free(&earlier);
+  return ok;
+}
+
 /* --- a trainer's files --- */
 
 struct given_file {
@@ -188,8 +197,9 @@ int lab_page(const struct lab_options *options) {
   struct text html = {0};
   if (options->out == NULL)
     return complain("lab page: expected --out FILE, as in --out labs.html");
-  bool ok = (options->operand_count == 0 ? add_built_in(&sources, error)
-                                         : add_given(&sources, options, error)) &&
+  bool ok = (options->operand_count == 0
+                 ? add_built_in(&sources, error) && add_earlier_labs(&sources, error)
+                 : add_given(&sources, options, error)) &&
             web_page_for_file(page_sources_all(&sources), &html, error, sizeof error) &&
             output_write(options->out, &web_page_output, &html, error);
   if (ok) /* the page itself may go to standard output */

@@ -1,68 +1,145 @@
 #include "tools/command/lab/lab_progress.h"
 #include "sim/text/whole_file.h"
+#include "tools/command/common/folder_listing.h"
 #include "tools/command/common/state_folder.h"
+#include "tools/command/lab/built_in_labs.h"
 #include <stdlib.h>
+#include <string.h>
+#include <uv.h>
 
 const struct output_kind submission_output = {.name = "a submission", .prefix = SUBMISSION_PREFIX};
 
+static const char *folder_of(enum lab_progress progress) {
+  return progress == LAB_IS_SOLVED ? "solved" : "started";
+}
+
 static bool path_of(const char *name, enum lab_progress progress, char path[STATE_PATH_SIZE]) {
   char file[STATE_PATH_SIZE];
-  snprintf(file, sizeof file, "%s/%s.txt", progress == LAB_IS_SOLVED ? "solved" : "started", name);
+  snprintf(file, sizeof file, "%s/%s.txt", folder_of(progress), name);
   return state_path(file, path);
 }
 
-static bool has_reached(const char *name, enum lab_progress progress) {
-  char path[STATE_PATH_SIZE];
-  return path_of(name, progress, path) && file_identify(path).type == FILE_IS_REGULAR;
+static bool is_file(const char *path) {
+  return file_identify(path).type == FILE_IS_REGULAR;
 }
 
-enum lab_progress lab_progress_of(const char *name) {
-  if (has_reached(name, LAB_IS_SOLVED))
-    return LAB_IS_SOLVED;
-  return has_reached(name, LAB_IS_STARTED) ? LAB_IS_STARTED : LAB_IS_NEW;
-}
-
-size_t lab_progress_next(const struct lab_course *course) {
-  size_t i = 0;
-  while (i < course->count && has_reached(course->labs[i]->name, LAB_IS_SOLVED))
-    i++;
-  return i;
-}
-
-bool lab_progress_unfinished(const struct lab *lab, struct submission *work) {
-  char path[STATE_PATH_SIZE], problem[WHOLE_FILE_PROBLEM_ROOM], error[LAB_ERROR_SIZE];
+/* Returns false, with `work` empty, unless the file is a submission with commands. */
+static bool read_work(const char *path, struct submission *work) {
+  char problem[WHOLE_FILE_PROBLEM_ROOM], error[LAB_ERROR_SIZE];
   size_t size = 0;
   *work = (struct submission){.count = 0};
-  if (!has_reached(lab->name, LAB_IS_STARTED) || !path_of(lab->name, LAB_IS_STARTED, path))
-    return false;
-  char *bytes = whole_file_inspect(path, SUBMISSION_FILE_MAX, &size, problem);
-  bool usable = bytes != NULL && submission_parse(bytes, size, work, error) && work->count > 0 &&
-                work->digest == lab->digest;
+  char *bytes =
+      is_file(path) ? whole_file_inspect(path, SUBMISSION_FILE_MAX, &size, problem) : NULL;
+  bool usable = bytes != NULL && submission_parse(bytes, size, work, error) && work->count > 0;
   free(bytes);
   if (!usable)
     submission_free(work);
   return usable;
 }
 
-static bool has_commands(const struct text *submission) {
+static bool belongs_to_course(const char *path) {
+  const char *file = path_base_name(path);
+  for (size_t i = 0; i < built_in_lab_count; i++) {
+    size_t length = strlen(built_in_labs[i].name);
+    if (strncmp(file, built_in_labs[i].name, length) == 0 && strcmp(file + length, ".txt") == 0)
+      return true;
+  }
+  return false;
+}
+
+/* Finds work in this lab that is kept under another name. Returns as read_work(). */
+static bool find_by_digest(const struct lab *lab, enum lab_progress progress,
+                           struct submission *work) {
+  char folder[STATE_PATH_SIZE];
+  struct string_list paths = {0};
+  bool found = false;
+  *work = (struct submission){.count = 0};
+  if (state_path(folder_of(progress), folder))
+    (void)folder_list(folder, &paths);
+  for (const char *path = NULL; !found && (path = string_list_next(&paths, path)) != NULL;) {
+    found = !belongs_to_course(path) && read_work(path, work) && work->digest == lab->digest;
+    if (!found)
+      submission_free(work);
+  }
+  string_list_free(&paths);
+  return found;
+}
+
+static bool has_reached(const struct lab *lab, enum lab_progress progress) {
+  char path[STATE_PATH_SIZE];
+  struct submission work;
+  if (path_of(lab->name, progress, path) && is_file(path))
+    return true;
+  bool found = find_by_digest(lab, progress, &work);
+  submission_free(&work);
+  return found;
+}
+
+enum lab_progress lab_progress_of(const struct lab *lab) {
+  if (has_reached(lab, LAB_IS_SOLVED))
+    return LAB_IS_SOLVED;
+  return has_reached(lab, LAB_IS_STARTED) ? LAB_IS_STARTED : LAB_IS_NEW;
+}
+
+size_t lab_progress_next(const struct lab_course *course) {
+  size_t i = 0;
+  while (i < course->count && has_reached(course->labs[i], LAB_IS_SOLVED))
+    i++;
+  return i;
+}
+
+bool lab_progress_unfinished(struct lab *lab, struct submission *work) {
+  char path[STATE_PATH_SIZE];
+  if (path_of(lab->name, LAB_IS_STARTED, path) && read_work(path, work)) {
+    struct lab *version = lab_course_open_version(lab, work->digest);
+    bool known = version != NULL;
+    lab_free(version);
+    if (known)
+      return true;
+    submission_free(work);
+  }
+  return find_by_digest(lab, LAB_IS_STARTED, work);
+}
+
+/* Returns false if the text is no submission or has no commands. */
+static bool digest_of_work(const struct text *submission, uint64_t *digest) {
   char error[LAB_ERROR_SIZE];
   struct submission work;
   bool found =
       submission_parse(text_get(submission), submission->used, &work, error) && work.count > 0;
+  *digest = work.digest;
   submission_free(&work);
   return found;
+}
+
+static bool set_other_version_aside(const char *path, uint64_t digest,
+                                    char error[OUTPUT_ERROR_SIZE]) {
+  char aside[STATE_PATH_SIZE + 32];
+  struct submission work;
+  uv_fs_t request;
+  bool differs = read_work(path, &work) && work.digest != digest;
+  snprintf(aside, sizeof aside, "%.*s.%016llx.txt", (int)(strlen(path) - strlen(".txt")), path,
+           (unsigned long long)work.digest);
+  submission_free(&work);
+  if (!differs)
+    return true;
+  int result = uv_fs_rename(NULL, &request, path, aside, NULL);
+  uv_fs_req_cleanup(&request);
+  return result == 0 || output_fail(path, uv_strerror(result), error);
 }
 
 bool lab_progress_keep(const char *name, enum lab_progress progress, const struct text *submission,
                        char error[OUTPUT_ERROR_SIZE]) {
   static const struct output_kind own_file = {.name = "the progress in a lab"};
   char path[STATE_PATH_SIZE];
+  uint64_t digest = 0;
   if (!path_of(name, progress, path)) {
     snprintf(error, OUTPUT_ERROR_SIZE, "there is no home folder; set WSFCSIM_STATE to a folder");
     return false;
   }
-  if (has_reached(name, progress) && !has_commands(submission))
+  if (is_file(path) && !digest_of_work(submission, &digest))
     return true;
   (void)state_make_folders(path); /* writing reports the failure */
-  return output_write(path, &own_file, submission, error);
+  return set_other_version_aside(path, digest, error) &&
+         output_write(path, &own_file, submission, error);
 }

@@ -10,19 +10,22 @@ enum lab_progress { LAB_IS_NEW, LAB_IS_STARTED, LAB_IS_SOLVED };
 
 extern const struct output_kind submission_output;
 
-enum lab_progress lab_progress_of(const char *name);
+/* A lab is known by its name, so that a changed lab stays solved, and by its digest, so that a
+ * renamed one does. */
+enum lab_progress lab_progress_of(const struct lab *lab);
 
 /* The index of the first lab that is not solved, or the count. */
 size_t lab_progress_next(const struct lab_course *course);
 
 /* `submission` is the trainee's work, which can then be handed in later; it may be empty. One
- * without commands does not replace earlier work. Returns false and sets `error` if the folder
- * cannot be written. */
+ * without commands does not replace earlier work, and work in another version of the lab is set
+ * aside as NAME.DIGEST.txt. Returns false and sets `error` if the folder cannot be written. */
 bool lab_progress_keep(const char *name, enum lab_progress progress, const struct text *submission,
                        char error[OUTPUT_ERROR_SIZE]);
 
 /* Reads the last attempt that was left unsolved. Returns false, with `work` empty, unless it has
- * commands and is for this version of the lab. The caller frees it with submission_free(). */
-bool lab_progress_unfinished(const struct lab *lab, struct submission *work);
+ * commands and lab_course_open_version() has its lab. The caller frees it with submission_free().
+ */
+bool lab_progress_unfinished(struct lab *lab, struct submission *work);
 
 #endif

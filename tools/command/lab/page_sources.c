@@ -107,33 +107,47 @@ static bool try_lab(struct lab *lab, char error[LAB_ERROR_SIZE]) {
 /* --- JSON --- */
 
 static void begin_source(struct text *json, const char *kind, const char *name, const char *title,
-                         struct text *text) {
+                         uint64_t digest, struct text *text) {
+  char digits[32];
+  snprintf(digits, sizeof digits, "%llx", (unsigned long long)digest);
   json_begin_object(json, NULL);
   json_put_string(json, "kind", kind);
   json_put_string(json, "name", name);
   json_put_string(json, "title", title);
+  json_put_string(json, "digest", digits);
   json_put_string(json, "text", text_get(text));
   json->failed = json->failed || text->failed;
   text_free(text);
 }
 
-bool page_sources_add_lab(struct page_sources *sources, struct lab *lab,
-                          char error[LAB_ERROR_SIZE]) {
-  struct text text = {0}, *json = &sources->labs;
-  if (!take_name(sources, lab->name, lab->path, error) ||
-      !(sources->untried || try_scenario(lab->path, &lab->file, error))) {
-    lab_free(lab);
-    return false;
-  }
+static void begin_lab(const struct page_sources *sources, const struct lab *lab,
+                      struct text *json) {
+  struct text text = {0};
   lab_write(lab, sources->with_solutions, &text);
-  begin_source(json, "lab", lab->name, lab->title, &text);
+  begin_source(json, "lab", lab->name, lab->title, lab->digest, &text);
   if (lab->module != NULL)
     json_put_string(json, "module", lab->module);
   if (lab->difficulty != NULL)
     json_put_string(json, "difficulty", lab->difficulty);
   if (lab->minutes != 0)
     json_put_number(json, "minutes", lab->minutes);
-  json_end_object(json);
+}
+
+void page_sources_add_earlier_lab(struct page_sources *sources, const struct lab *lab) {
+  begin_lab(sources, lab, &sources->scenarios);
+  json_put_bool(&sources->scenarios, "earlier", true);
+  json_end_object(&sources->scenarios);
+}
+
+bool page_sources_add_lab(struct page_sources *sources, struct lab *lab,
+                          char error[LAB_ERROR_SIZE]) {
+  if (!take_name(sources, lab->name, lab->path, error) ||
+      !(sources->untried || try_scenario(lab->path, &lab->file, error))) {
+    lab_free(lab);
+    return false;
+  }
+  begin_lab(sources, lab, &sources->labs);
+  json_end_object(&sources->labs);
   sources->lab_count++;
   if (!sources->untried)
     return try_lab(lab, error);
@@ -162,10 +176,14 @@ bool page_sources_add_scenario(struct page_sources *sources, const char *path,
   title = own != NULL ? own : title;
   for (size_t i = 0; i < file->count; i++)
     text_format(&text, "%s\n", file->commands[i].text);
-  begin_source(&sources->scenarios, "scenario", name, title != NULL ? title : name, &text);
+  struct scenario_file parsed = {0}; /* as the page will see it, without includes */
+  bool ok = scenario_file_parse(name, text_get(&text), text.used, &parsed, error, LAB_ERROR_SIZE);
+  begin_source(&sources->scenarios, "scenario", name, title != NULL ? title : name, parsed.digest,
+               &text);
+  scenario_file_free(&parsed);
   json_end_object(&sources->scenarios);
   sources->scenario_count++;
-  return true;
+  return ok;
 }
 
 const struct text *page_sources_all(struct page_sources *sources) {

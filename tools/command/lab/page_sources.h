@@ -8,8 +8,8 @@
 
 struct page_sources {
   bool with_solutions;
-  bool untried; /* skips the runs, for built-in sources */
-  struct text labs, scenarios;
+  bool untried;                /* skips the runs, for built-in sources */
+  struct text labs, scenarios; /* the earlier labs follow the scenarios */
   size_t lab_count, scenario_count;
   struct string_list names, paths; /* in pairs */
 };
@@ -19,6 +19,9 @@ struct page_sources {
 /* Takes over `lab`, also on failure. */
 bool page_sources_add_lab(struct page_sources *sources, struct lab *lab,
                           char error[LAB_ERROR_SIZE]);
+
+/* Adds a version of a built-in lab in which trainees can continue their work. */
+void page_sources_add_earlier_lab(struct page_sources *sources, const struct lab *lab);
 
 /* `title` is used if the scenario has none. If it is NULL too, the file's name is used. */
 bool page_sources_add_scenario(struct page_sources *sources, const char *path,

@@ -126,9 +126,9 @@ static bool introduce(struct shell *shell, const struct lab *lab) {
     text_format(&text, "%s\n%s", lab->tasks.items[i], serves_trainee(shell) ? "\n" : "");
   text_add(&text, "'hint' prints a hint, 'grade' checks the result");
   text_add(&text, serves_trainee(shell) ? ", 'submit' saves it for your trainer.\n" : ".\n");
-  if (serves_trainee(shell) && shell->earlier.count > 0 &&
-      lab_progress_of(lab->name) != LAB_IS_SOLVED)
-    text_add(&text, "You left this lab unfinished. 'continue' returns to that work.\n");
+  if (serves_trainee(shell) && shell->earlier.count > 0 && lab_progress_of(lab) != LAB_IS_SOLVED)
+    text_format(&text, "You left %sthis lab unfinished. 'continue' returns to that work.\n",
+                shell->earlier.digest != lab->digest ? "an earlier version of " : "");
   bool ok = say_lines(shell, true, "lab", text_get(&text));
   text_free(&text);
   return ok;
@@ -215,7 +215,17 @@ bool shell_continue(struct shell *shell, const struct words *words) {
   if (shell->earlier.count == 0)
     return shell_say(shell, false, "continue",
                      "continue: there is no unfinished work for this version of the lab");
-  return start_attempt(shell, shell->started_lab) && repeat_earlier_work(shell, shell->started_lab);
+  struct lab *version = lab_course_open_version(shell->started_lab, shell->earlier.digest);
+  if (version == NULL)
+    return shell_say(shell, false, "continue", "continue: out of memory");
+  bool ok = start_attempt(shell, version) && repeat_earlier_work(shell, shell->started_lab);
+  if (ok && version != shell->started_lab)
+    ok = shell_say(shell, true, "continue",
+                   "this is the earlier version of the lab: 'task' shows its task, and 'lab %s' "
+                   "starts the current one",
+                   version->name);
+  lab_free(version);
+  return ok;
 }
 
 bool shell_lab(struct shell *shell, const struct words *words) {

@@ -1,20 +1,20 @@
 // The list of labs by module, with the trainee's progress, and the sandboxes.
 import type { JSX } from 'preact';
 import type { Source } from '../connection';
-import { savedWork, solvedLabs } from '../state/progress';
-import { contents, labs, open } from '../state/session';
+import { isSolved as isSolvedAmong, otherWork } from '../state/progress';
+import { contents, downloadWork, labs, open, workIn } from '../state/session';
 import { Dialog } from './dialog';
 import { Icon } from './icon';
 import { labFacts } from './task';
 
 function isSolved(source: Source): boolean {
-  return source.kind === 'lab' && solvedLabs.value.has(source.name);
+  return isSolvedAmong(source, contents.value.sources);
 }
 
 function ProgressIcon({ source }: { source: Source }): JSX.Element {
   if (source.kind === 'scenario') return <Icon name="cluster" />;
   if (isSolved(source)) return <Icon name="good" label="Solved:" />;
-  return savedWork(source) === undefined ? <Icon name="open" /> : <Icon name="edit" label="Started:" />;
+  return workIn(source) === undefined ? <Icon name="open" /> : <Icon name="edit" label="Started:" />;
 }
 
 function Module({ title, sources }: { title: string; sources: Source[] }): JSX.Element {
@@ -37,6 +37,30 @@ function Module({ title, sources }: { title: string; sources: Source[] }): JSX.E
                 {source.kind === 'lab' && `${labs.value.indexOf(source) + 1}. `}
                 {source.title}
                 <small>{labFacts(source)}</small>
+              </span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+/** Work in labs that have changed or gone, or that belong to another page. */
+function OtherWork(): JSX.Element | null {
+  const found = contents.value.server ? [] : otherWork(contents.value.sources);
+  if (found.length === 0) return null;
+  return (
+    <div class="module">
+      <h3>Other work</h3>
+      <ul>
+        {found.map((work) => (
+          <li key={work.key}>
+            <button class="plain" onClick={() => (work.source ? void open(work.source) : downloadWork(work))}>
+              <Icon name={work.source ? 'edit' : 'download'} />
+              <span>
+                {work.source?.title ?? work.name}
+                <small>{work.source ? 'Continue in the earlier version' : 'Download as a file'}</small>
               </span>
             </button>
           </li>
@@ -80,6 +104,7 @@ export function Course(): JSX.Element {
           title="Sandboxes"
           sources={contents.value.sources.filter((source) => source.kind === 'scenario')}
         />
+        <OtherWork />
       </div>
     </Dialog>
   );

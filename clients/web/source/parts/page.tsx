@@ -1,8 +1,9 @@
 // The page's layout.
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import type { Frame } from '../connection';
 import { frame, outage, problem } from '../state/picture';
-import { loading } from '../state/session';
+import { markNoticed, type OtherWork } from '../state/progress';
+import { downloadWork, loading, open, workInOtherVersions } from '../state/session';
 import { storageWorks } from '../state/storage';
 import { ActionMenu } from './action_menu';
 import { Console } from './console';
@@ -18,17 +19,41 @@ import { Timeline } from './timeline';
 import { Toolbar } from './toolbar';
 import { Votes } from './votes';
 
-function Notice({ text, onClose }: { text: string; onClose?: () => void }): JSX.Element {
+interface NoticeProps {
+  text: string;
+  onClose?: () => void;
+  children?: ComponentChildren;
+}
+
+function Notice({ text, onClose, children }: NoticeProps): JSX.Element {
   return (
     <p class="notice" role="alert">
       <Icon name="warning" />
       <span>{text}</span>
+      {children}
       {onClose !== undefined && (
         <button class="plain" aria-label="Close the message" onClick={onClose}>
           <Icon name="close" />
         </button>
       )}
     </p>
+  );
+}
+
+function OtherVersion({ work }: { work: OtherWork }): JSX.Element {
+  const { source } = work;
+  const close = (): void => {
+    markNoticed(work);
+    workInOtherVersions.value = workInOtherVersions.value.filter((other) => other !== work);
+  };
+  return (
+    <Notice
+      text={`This browser has your work in another version of this ${work.kind === 'lab' ? 'lab' : 'sandbox'}. It cannot be continued in this version. The course lists it under "Other work".`}
+      onClose={close}
+    >
+      {source && <button onClick={() => void open(source)}>Continue in the earlier version</button>}
+      <button onClick={() => downloadWork(work)}>Download that work</button>
+    </Notice>
   );
 }
 
@@ -39,6 +64,9 @@ function Notices({ readOnly }: { readOnly: boolean }): JSX.Element {
         <Notice text="Progress is not kept, because this browser lets the page store nothing more. Submit or save before you close it." />
       )}
       {readOnly && <Notice text="This page only watches the cluster. It cannot change it." />}
+      {workInOtherVersions.value.map((work) => (
+        <OtherVersion key={work.key} work={work} />
+      ))}
       {outage.value !== undefined && <Notice text={outage.value} />}
       {problem.value !== undefined && (
         <Notice text={problem.value} onClose={() => (problem.value = undefined)} />

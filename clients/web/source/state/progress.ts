@@ -1,7 +1,7 @@
 // Which labs are solved, and the work in each lab and sandbox.
 import { signal } from '@preact/signals';
 import type { Clock, Source } from '../connection';
-import { isText, keep, recall, recallList, recallText } from './storage';
+import { isText, keep, keptAt, keptKeys, recall, recallList, recallText } from './storage';
 
 export const solvedLabs = signal(new Set(recallList('solved', isText)));
 
@@ -13,19 +13,130 @@ export function markSolved(name: string): void {
   keep('solved', names);
 }
 
+/** A lab that was renamed is solved if its earlier version is. */
+export function isSolved(lab: Source, sources: Source[]): boolean {
+  const isSameLab = (other: Source): boolean =>
+    other === lab || (other.earlier === true && other.digest === lab.digest);
+  return lab.kind === 'lab' && sources.some((other) => isSameLab(other) && solvedLabs.value.has(other.name));
+}
+
+// --- keys ---
+// Work, clock and console are kept under KIND:NAME:VERSION. Release 0.2.0 used a hash of the whole text as
+// the version, so a search goes by the digest inside the work, and not by the key.
+
+const WORK = 'work:';
+const SET_ASIDE = 'aside-';
+
 /** All local files share one storage, and two of them can have different labs of the same name. */
 export function sourceKey(source: Source): string {
-  let sum = 0;
-  for (let i = 0; i < source.text.length; i++) sum = (Math.imul(sum, 31) + source.text.charCodeAt(i)) >>> 0;
-  return `${source.kind}:${source.name}:${sum.toString(36)}`;
+  return `${source.kind}:${source.name}:${source.digest}`;
 }
 
-export function savedWork(source: Source): string | undefined {
-  return recallText(`work:${sourceKey(source)}`);
+interface Place {
+  key: string;
+  kind: string;
+  name: string;
 }
 
-export function savedClock(source: Source): Clock | undefined {
-  const { mode, speed } = (recall(`clock:${sourceKey(source)}`) ?? {}) as Partial<Clock>;
+function placeOf(key: string): Place {
+  const [kind = '', ...rest] = key.split(':');
+  return { key, kind, name: rest.slice(0, -1).join(':') };
+}
+
+function hasName(source: Source, place: Place): boolean {
+  return source.kind === place.kind && source.name === place.name;
+}
+
+export function sourceOfKey(key: string, sources: Source[]): Source | undefined {
+  return (
+    sources.find((source) => sourceKey(source) === key) ??
+    sources.find((source) => hasName(source, placeOf(key)))
+  );
+}
+
+// --- finding work ---
+
+export interface Work extends Place {
+  text: string;
+}
+
+function places(): Place[] {
+  return keptKeys().flatMap((key) => (key.startsWith(WORK) ? placeOf(key.slice(WORK.length)) : []));
+}
+
+function workAt(place: Place | undefined): Work | undefined {
+  const text = place && recallText(WORK + place.key);
+  return place && text !== undefined ? { ...place, text } : undefined;
+}
+
+function isSetAside(place: Place): boolean {
+  return place.key.startsWith(`${place.kind}:${place.name}:${SET_ASIDE}`);
+}
+
+/** Work whose name has left the page belongs to a source with the same digest, which was renamed. */
+function belongsTo(place: Place, source: Source, sources: Source[]): boolean {
+  if (place.key === sourceKey(source)) return true;
+  if (place.kind !== source.kind || isSetAside(place)) return false;
+  if (!hasName(source, place) && sources.some((other) => !other.earlier && hasName(other, place)))
+    return false;
+  // sim/browser/browser_work.c begins the second line with the digest.
+  return /\n(\w+) /.exec(workAt(place)?.text ?? '')?.[1] === source.digest;
+}
+
+/** The newest entry counts, also if it is the empty one of a restart. */
+export function savedWork(source: Source, sources: Source[]): Work | undefined {
+  const found = places().filter((place) => belongsTo(place, source, sources));
+  const named = found.filter((place) => hasName(source, place));
+  const newestFirst = (a: Place, b: Place): number => keptAt(WORK + b.key) - keptAt(WORK + a.key);
+  return workAt((named.length > 0 ? named : found).sort(newestFirst)[0]);
+}
+
+/** Work that no lab or sandbox of the course continues. */
+export interface OtherWork extends Work {
+  /** The earlier version of the lab, if the page has it. */
+  source?: Source;
+}
+
+export function otherWork(sources: Source[]): OtherWork[] {
+  const isContinued = (work: Work, among: Source[]): boolean =>
+    among.some((source) => belongsTo(work, source, sources));
+  const current = sources.filter((source) => !source.earlier);
+  const inEarlierLabs = sources.flatMap((source) => {
+    const work = source.earlier && savedWork(source, sources);
+    return work && !isContinued(work, current) ? { ...work, source } : [];
+  });
+  const withoutLab = places().flatMap((place) => workAt(place) ?? []);
+  return [...inEarlierLabs, ...withoutLab.filter((work) => !isContinued(work, sources))];
+}
+
+/** Other work with the name of this source, unless the trainee has closed the notice about it. */
+export function unnoticedWork(source: Source, sources: Source[]): OtherWork[] {
+  return otherWork(sources).filter(
+    (work) =>
+      hasName(source, work) &&
+      work.source !== source &&
+      !isSetAside(work) &&
+      recall(`noticed:${work.key}`) !== true,
+  );
+}
+
+export function markNoticed(work: Work): void {
+  keep(`noticed:${work.key}`, true);
+}
+
+// --- keeping work ---
+
+export function saveWork(source: Source, work: string | undefined): void {
+  keep(WORK + sourceKey(source), work ?? null);
+}
+
+/** Keeps work that does not replay where new work does not replace it. */
+export function setWorkAside(work: Work): void {
+  keep(`${WORK}${work.kind}:${work.name}:${SET_ASIDE}${keptAt(WORK + work.key)}`, work.text);
+}
+
+export function savedClock(work: Work): Clock | undefined {
+  const { mode, speed } = (recall(`clock:${work.key}`) ?? {}) as Partial<Clock>;
   // A clock that was left running would change the cluster before the trainee has looked at it.
   return typeof speed === 'number' && speed > 0
     ? { mode: mode === 'auto' ? mode : 'paused', speed }
@@ -34,8 +145,4 @@ export function savedClock(source: Source): Clock | undefined {
 
 export function saveClock(source: Source, clock: Clock | undefined): void {
   keep(`clock:${sourceKey(source)}`, clock ?? null);
-}
-
-export function saveWork(source: Source, work: string | undefined): void {
-  keep(`work:${sourceKey(source)}`, work ?? null);
 }

@@ -5,7 +5,19 @@ import { errorText } from '../format';
 import { addEntry, answerEntry, entries, recallEntries, storeEntries } from './console_log';
 import { download } from './download';
 import { frame, problem, refresh, selection, watch } from './picture';
-import { markSolved, saveClock, savedClock, savedWork, saveWork, sourceKey } from './progress';
+import {
+  markSolved,
+  type OtherWork,
+  saveClock,
+  savedClock,
+  savedWork,
+  saveWork,
+  setWorkAside,
+  sourceKey,
+  sourceOfKey,
+  unnoticedWork,
+  type Work,
+} from './progress';
 import { keep, recallText } from './storage';
 
 export const contents = signal<Contents>({ version: '', server: false, sources: [] });
@@ -15,9 +27,15 @@ export const loading = signal(true);
 export const dialog = signal<'course' | 'submit' | 'restart' | 'solution' | 'help' | undefined>(undefined);
 /** The number of commands that have not ended. */
 export const running = signal(0);
+/** Work in other versions of what is open, about which the page shows notices. */
+export const workInOtherVersions = signal<OtherWork[]>([]);
 
-export const labs = computed(() => contents.value.sources.filter((source) => source.kind === 'lab'));
-export const currentLab = computed(() => labs.value.find((lab) => lab.name === frame.value?.lab?.name));
+export const labs = computed(() =>
+  contents.value.sources.filter((source) => source.kind === 'lab' && !source.earlier),
+);
+export const currentLab = computed(() =>
+  opened.value?.earlier ? undefined : labs.value.find((lab) => lab.name === frame.value?.lab?.name),
+);
 export const nextLab = computed(
   () => currentLab.value && labs.value[labs.value.indexOf(currentLab.value) + 1],
 );
@@ -33,30 +51,40 @@ async function attempt(action: () => Promise<unknown>): Promise<void> {
   await refresh();
 }
 
+export function workIn(source: Source): Work | undefined {
+  return savedWork(source, contents.peek().sources);
+}
+
+export function downloadWork(work: Work): void {
+  download(`${work.name}-earlier-work.txt`, work.text);
+}
+
 function save(): void {
   const source = opened.peek();
   if (source === undefined || loading.peek() || connection.work === undefined) return;
-  if (entries.peek().length === 0 && savedWork(source) === undefined) return; // it was only looked at
+  if (entries.peek().length === 0 && workIn(source) === undefined) return; // it was only looked at
   saveWork(source, connection.work());
   saveClock(source, frame.peek()?.clock);
   storeEntries(sourceKey(source));
 }
 
-async function load(source: Source, work: string | undefined): Promise<void> {
+async function load(source: Source, work: Work | undefined): Promise<void> {
   try {
-    await connection.load(source, work, work === undefined ? undefined : savedClock(source));
+    await connection.load(source, work?.text, work && savedClock(work));
   } catch (error) {
     if (work === undefined) throw error;
     await connection.load(source);
-    download(`${source.name}-earlier-work.txt`, work);
-    problem.value = `Your earlier work could not be continued, and was saved as a file. ${errorText(error)}`;
+    setWorkAside(work);
+    downloadWork(work);
+    problem.value = `Your earlier work could not be continued, and was saved as a file. The course lists it too. ${errorText(error)}`;
     work = undefined;
   }
   batch(() => {
     opened.value = source;
     selection.value = undefined;
     if (work === undefined) entries.value = [];
-    else recallEntries(sourceKey(source));
+    else recallEntries(work.key);
+    if (!contents.value.server) workInOtherVersions.value = unnoticedWork(source, contents.value.sources);
   });
   if (work === undefined && !contents.value.server) saveWork(source, undefined);
 }
@@ -74,7 +102,7 @@ export function open(source: Source, afresh = false): Promise<void> {
   keep('opened', sourceKey(source));
   // The course can be used while a cluster is built. Two loads at once could save work under the wrong name.
   const opening = lastOpening.then(async () => {
-    await attempt(() => load(source, afresh || contents.value.server ? undefined : savedWork(source)));
+    await attempt(() => load(source, afresh || contents.value.server ? undefined : workIn(source)));
     if (opening === lastOpening) loading.value = false;
   });
   lastOpening = opening;
@@ -99,8 +127,7 @@ export async function begin(pageContents: Contents, simulator: Connection): Prom
   setInterval(() => {
     if (frame.peek()?.ticking === true) save();
   }, 2000);
-  const lastKey = recallText('opened');
-  const last = pageContents.sources.find((source) => sourceKey(source) === lastKey);
+  const last = sourceOfKey(recallText('opened') ?? '', pageContents.sources);
   const first = last ?? pageContents.sources.find((source) => source.kind === 'scenario');
   const opening = first && open(first);
   if (last === undefined && labs.value.length > 0) dialog.value = 'course';

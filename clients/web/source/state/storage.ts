@@ -76,6 +76,20 @@ export function recall(key: string): unknown {
   return latest(key).value;
 }
 
+/** When the value was kept, or 0. */
+export function keptAt(key: string): number {
+  return latest(key).time;
+}
+
+export function keptKeys(): string[] {
+  const keys = new Set(tab.keys());
+  succeeds(() => {
+    for (const key of Object.keys(localStorage))
+      if (key.startsWith(PREFIX)) keys.add(key.slice(PREFIX.length));
+  });
+  return [...keys];
+}
+
 export function recallText(key: string): string | undefined {
   const value = recall(key);
   return typeof value === 'string' ? value : undefined;

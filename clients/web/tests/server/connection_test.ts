@@ -12,6 +12,7 @@ const LAB: Source = {
   kind: 'lab',
   name: 'move',
   title: 'Move',
+  digest: '',
   text: `host A memory=8GiB
 host B memory=8GiB
 network N bandwidth=1Gbit

@@ -41,7 +41,7 @@ function cluster(nodes: number, vms: number): Source {
       `vm VM${String(i)} on N${String((i % nodes) + 1)} memory=1GiB`,
       `Add-ClusterVirtualMachineRole -VMName VM${String(i)}`,
     );
-  return { kind: 'scenario', name: 'cluster', title: 'Cluster', text: lines.join('\n') };
+  return { kind: 'scenario', name: 'cluster', title: 'Cluster', digest: '', text: lines.join('\n') };
 }
 
 /** Runs `action` with a connection that has loaded a small cluster. */
@@ -82,7 +82,7 @@ void test('every scenario has its native digest and output', () => {
   for (const line of listed) {
     const name = line.slice(18);
     const text = withIncludes(join(root, 'scenarios', name));
-    const engine = new Engine(module, { kind: 'scenario', name, title: name, text });
+    const engine = new Engine(module, { kind: 'scenario', name, title: name, digest: '', text });
     assert.equal(`${engine.text('digest')}  ${name}`, line);
     writeFileSync(join('scenarios', name.replaceAll('/', '-')), engine.text('scenario'));
   }
@@ -98,7 +98,7 @@ void test('every solution solves its lab, here and when it is graded natively', 
     mkdirSync('submissions');
     for (const name of names) {
       const text = withIncludes(join(root, 'scenarios/labs', `${name}.scn`));
-      const source: Source = { kind: 'lab', name, title: name, text };
+      const source: Source = { kind: 'lab', name, title: name, digest: '', text };
       await connection.load(source);
       assert.equal((await connection.frame({})).lab?.solved, false, name);
       await connection.run('solution');
