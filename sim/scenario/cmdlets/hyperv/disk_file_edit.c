@@ -39,6 +39,17 @@ bool file_name_parse(struct cmdlet *cmdlet, uint32_t host, const char *folder, c
   return true;
 }
 
+void file_name_share_local(struct cmdlet *cmdlet, struct file_name *name) {
+  if (name->cluster->switches[SWITCH_UNKNOWN_HARDWARE] == 0 ||
+      file_volume_host(name->volume) != name->host || disk_file_exists(name->cluster, name->file))
+    return;
+  name->volume = FILE_VOLUME_DEFAULT;
+  scenario_warn(cmdlet->scenario,
+                "The local path '%s' is treated as shared storage (unknown-hardware=warning). On "
+                "Windows, other hosts cannot open it.",
+                name->path);
+}
+
 void file_name_of(const struct cluster *cluster, uint32_t host, uint32_t file,
                   struct file_name *name) {
   *name = (struct file_name){

@@ -23,6 +23,10 @@ struct file_name {
 bool file_name_parse(struct cmdlet *cmdlet, uint32_t host, const char *folder, const char *text,
                      struct file_name *name);
 
+/* Call this for a new file or folder whose path the user named. With unknown-hardware=warning, a
+ * local drive becomes the unnamed shared storage, and the user is warned. */
+void file_name_share_local(struct cmdlet *cmdlet, struct file_name *name);
+
 /* The name of a file that is known. */
 void file_name_of(const struct cluster *cluster, uint32_t host, uint32_t file,
                   struct file_name *name);

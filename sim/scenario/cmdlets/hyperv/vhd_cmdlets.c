@@ -114,6 +114,7 @@ void cmdlet_new_vhd(struct cmdlet *cmdlet) {
   struct file_name name;
   if (!file_name_read(cmdlet, "Path", &name) || !read_new_shape(cmdlet, &shape))
     return;
+  file_name_share_local(cmdlet, &name);
   disk_edit_begin(&edit, &name);
   if (disk_edit_create(cmdlet, &edit, &name, &shape) != CLUSTER_NONE &&
       cmdlet_apply_edit(cmdlet, &edit, NULL))

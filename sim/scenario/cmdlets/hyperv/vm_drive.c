@@ -115,6 +115,7 @@ static bool find_image(struct cmdlet *cmdlet, struct hardware_edit *edit, uint32
   name.host = host;
   if (!disk_shape_check(cmdlet, &name, &image) || !file_check_volume(cmdlet, &name))
     return false;
+  file_name_share_local(cmdlet, &name);
   *file = disk_edit_write(edit, &name, &image);
   return true;
 }
@@ -158,6 +159,7 @@ static bool add_folder(struct cmdlet *cmdlet, struct hardware_edit *edit, uint32
   folder->host = host;
   if (!file_check_volume(cmdlet, folder))
     return false;
+  file_name_share_local(cmdlet, folder);
   struct file_name below = *folder; /* a VM's name need not be valid for a folder */
   if (given != NULL && file_path_join(folder->path, vm_name, below.path) &&
       object_name_is(vm_name, file_path_name(below.path)))
@@ -181,8 +183,10 @@ static bool create_disk(struct cmdlet *cmdlet, struct hardware_edit *edit, uint3
   name->host = host;
   bool named = with_vm || file_path_root(text) != 0 ||
                hardware_is_set(name->cluster, hardware_of_host(host), HW_HOST_DISK_PATH);
-  if (!named && file_volume_host(name->volume) == host &&
-      name->cluster->switches[SWITCH_DEFAULT_VM_PATH] == 0)
+  if (named)
+    file_name_share_local(cmdlet, name);
+  else if (file_volume_host(name->volume) == host &&
+           name->cluster->switches[SWITCH_DEFAULT_VM_PATH] == 0)
     name->volume = FILE_VOLUME_DEFAULT;
   name->file = disk_edit_create(cmdlet, edit, name, &shape);
   return name->file != CLUSTER_NONE;
