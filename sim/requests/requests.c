@@ -20,7 +20,7 @@ enum { CONTEXT_LIVE_MIGRATION = 4, CONTEXT_ITEMS_MAX = 4 };
 uint32_t request_apply(const struct session *session, const struct event *event,
                        struct effects *effects) {
   assert(session->world != NULL);
-  (void)engine_apply(session->world->engine, event, effects);
+  (void)world_do_event(session->world, event, effects);
   session->world->limit = effects->limit;
   return effects->status;
 }

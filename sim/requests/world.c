@@ -2,6 +2,7 @@
 #include "model/state/digest.h"
 #include "model/state/node_set.h"
 #include "sim/engine/view_blocks.h"
+#include "sim/requests/world_history.h"
 #include "sim/requests/world_state.h"
 #include <stdlib.h>
 
@@ -28,6 +29,7 @@ void world_destroy(struct world *world) {
     return;
   store_complete_last_commit(world->store);
   store_close(world->store);
+  world_history_end(world);
   pace_destroy(world->pace);
   engine_destroy(world->engine);
   free(world);
@@ -54,7 +56,7 @@ void world_check(struct world *world) {
 
 uint32_t world_apply(struct world *world, const struct event *event, uint32_t *created) {
   struct effects effects;
-  bool legal = engine_apply(world->engine, event, &effects);
+  bool legal = world_do_event(world, event, &effects);
   assert(legal || effects.status != WIN32_SUCCESS); /* 997 is legal, too */
   (void)legal;
   world->limit = effects.limit;
@@ -66,6 +68,8 @@ bool world_restore(struct world *world, const struct world *from) {
   assert(world != from);
   if (!engine_copy(world->engine, from->engine))
     return false;
+  if (!world->muted)
+    world_history_end(world);
   store_restored(world->store);
   if (world->pace != NULL)
     pace_restart(world->pace, world->engine->now);

@@ -1,4 +1,5 @@
 /* Connects a world to its database: create, open, commit and roll back. */
+#include "sim/requests/world_history.h"
 #include "sim/requests/world_state.h"
 #include <stdio.h>
 
@@ -52,6 +53,7 @@ bool world_takes_commits(struct world *world) {
 
 bool world_go_back(struct world *world, char *error, size_t room) {
   assert(world->store != NULL);
+  world_history_end(world);
   if (!store_go_back(world->store, error, room))
     return false;
   if (world->pace != NULL)

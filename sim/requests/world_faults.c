@@ -1,6 +1,36 @@
 /* Injects events into a world: at once, later, repeatedly, or in a phase of a migration. */
 #include "sim/requests/world_state.h"
 
+static bool queue_at_time(struct world *world, const void *arguments) {
+  const struct fault *fault = arguments;
+  return engine_queue_fault_at(world->engine, world->engine->now + fault->delay, &fault->event);
+}
+
+static bool queue_recurring(struct world *world, const void *arguments) {
+  const struct fault *fault = arguments;
+  store_mark(world->store, OBJECT_CLUSTER, 0);
+  return engine_queue_fault_again(world->engine, &fault->event, &fault->again);
+}
+
+static bool queue_in_phase(struct world *world, const void *arguments) {
+  const struct fault *fault = arguments;
+  store_mark(world->store, OBJECT_CLUSTER, 0);
+  return engine_queue_fault_in_phase(world->engine, fault->vm, fault->phase, fault->delay,
+                                     &fault->event);
+}
+
+static uint32_t queue(struct world *world, world_action *how, struct fault fault) {
+  return world_do(world, how, &fault, sizeof fault) ? (uint32_t)WIN32_SUCCESS
+                                                    : world_refuse_beyond(world, LIMIT_FAULTS);
+}
+
+static bool end_recurrence(struct world *world, const void *unused) {
+  (void)unused;
+  store_mark(world->store, OBJECT_CLUSTER, 0);
+  engine_end_recurrence(world->engine);
+  return true;
+}
+
 uint32_t world_happens(struct world *world, const struct event *event) {
   uint32_t created = 0;
   assert(event->name == NULL);
@@ -8,9 +38,7 @@ uint32_t world_happens(struct world *world, const struct event *event) {
 }
 
 uint32_t world_happens_after(struct world *world, uint64_t delay, const struct event *event) {
-  return engine_queue_fault_at(world->engine, world->engine->now + delay, event)
-             ? (uint32_t)WIN32_SUCCESS
-             : world_refuse_beyond(world, LIMIT_FAULTS);
+  return queue(world, queue_at_time, (struct fault){.delay = delay, .event = *event});
 }
 
 uint32_t world_room_for_faults(const struct world *world) {
@@ -26,11 +54,7 @@ uint32_t world_happens_again(struct world *world, const struct event *event,
     if (status != WIN32_SUCCESS)
       return status;
   }
-  store_mark(world->store, OBJECT_CLUSTER, 0);
-  bool queued = engine_queue_fault_again(world->engine, event, again);
-  assert(queued);
-  (void)queued;
-  return WIN32_SUCCESS;
+  return queue(world, queue_recurring, (struct fault){.event = *event, .again = *again});
 }
 
 bool world_repair_of(const struct event *fault, struct event *repair) {
@@ -38,14 +62,11 @@ bool world_repair_of(const struct event *fault, struct event *repair) {
 }
 
 void world_end_recurrence(struct world *world) {
-  store_mark(world->store, OBJECT_CLUSTER, 0);
-  engine_end_recurrence(world->engine);
+  (void)world_do(world, end_recurrence, "", 1);
 }
 
 uint32_t world_happens_in_phase(struct world *world, uint32_t vm, enum vm_migration_phase phase,
                                 uint64_t delay, const struct event *event) {
-  store_mark(world->store, OBJECT_CLUSTER, 0);
-  return engine_queue_fault_in_phase(world->engine, vm, phase, delay, event)
-             ? (uint32_t)WIN32_SUCCESS
-             : world_refuse_beyond(world, LIMIT_FAULTS);
+  return queue(world, queue_in_phase,
+               (struct fault){.vm = vm, .phase = phase, .delay = delay, .event = *event});
 }

@@ -7,6 +7,27 @@
 _Static_assert((int)WORLD_CURVE_POINTS_MAX == (int)DIRTY_CURVE_POINTS_MAX,
                "a description holds what the engine holds");
 
+#define WROTE(world, field, kind, index) world_wrote(world, &(field), sizeof(field), kind, index)
+
+struct bandwidth_change {
+  uint32_t network;
+  uint64_t bits_per_second;
+};
+
+static bool change_bandwidth(struct world *world, const void *arguments) {
+  const struct bandwidth_change *change = arguments;
+  engine_set_bandwidth(world->engine, change->network, change->bits_per_second);
+  store_mark(world->store, OBJECT_NETWORK, change->network);
+  return true;
+}
+
+static bool change_performance(struct world *world, const void *arguments) {
+  const enum world_performance *performance = arguments;
+  engine_set_performance(world->engine, *performance);
+  store_mark(world->store, OBJECT_CLUSTER, 0);
+  return true;
+}
+
 uint32_t world_define_host(struct world *world, const struct world_host *host) {
   uint32_t created = 0;
   uint32_t slots = host->migration_slots != 0
@@ -21,6 +42,8 @@ uint32_t world_define_host(struct world *world, const struct world_host *host) {
   if (status == WIN32_SUCCESS) {
     world->engine->idle_cores[created] = WORLD_IDLE_CORES;
     world->engine->booted_at[created] = world->engine->now;
+    WROTE(world, world->engine->idle_cores[created], OBJECT_NODE, created);
+    WROTE(world, world->engine->booted_at[created], OBJECT_NODE, created);
   }
   return status;
 }
@@ -30,7 +53,7 @@ uint32_t world_set_idle_cores(struct world *world, uint32_t host, uint32_t cores
   if (cores > WORLD_IDLE_CORES_MAX)
     return WIN32_INVALID_PARAMETER;
   world->engine->idle_cores[host] = cores;
-  store_mark(world->store, OBJECT_NODE, host);
+  WROTE(world, world->engine->idle_cores[host], OBJECT_NODE, host);
   return WIN32_SUCCESS;
 }
 
@@ -45,11 +68,7 @@ uint32_t world_define_network(struct world *world, const struct world_network *n
                                                 .value = network->metric,
                                                 .name = network->name},
                                 &created);
-  if (status == WIN32_SUCCESS) {
-    engine_set_bandwidth(world->engine, created, network->bandwidth);
-    store_mark(world->store, OBJECT_NETWORK, created);
-  }
-  return status;
+  return status == WIN32_SUCCESS ? world_set_bandwidth(world, created, network->bandwidth) : status;
 }
 
 uint32_t world_define_vm(struct world *world, const struct world_vm *vm) {
@@ -78,7 +97,7 @@ uint32_t world_define_vm(struct world *world, const struct world_vm *vm) {
     guest->points[i].window = vm->points[i].window;
     guest->points[i].bytes = vm->points[i].bytes;
   }
-  store_mark(world->store, OBJECT_VM, created);
+  WROTE(world, *guest, OBJECT_VM, created);
   return WIN32_SUCCESS;
 }
 
@@ -99,7 +118,7 @@ uint32_t world_set_vm_memory(struct world *world, uint32_t vm, uint64_t bytes) {
   if (guest->working_set > guest->used)
     guest->working_set = guest->used;
   guest->zero = bytes - guest->used;
-  store_mark(world->store, OBJECT_VM, vm);
+  WROTE(world, *guest, OBJECT_VM, vm);
   return WIN32_SUCCESS;
 }
 
@@ -129,7 +148,7 @@ uint32_t world_set_timing(struct world *world, const char *name, uint64_t micros
       if (i == TIMING_HEARTBEAT && microseconds == 0)
         return WIN32_INVALID_PARAMETER;
       world->engine->timings[i] = microseconds;
-      store_mark(world->store, OBJECT_CLUSTER, 0);
+      WROTE(world, world->engine->timings[i], OBJECT_CLUSTER, 0);
       return WIN32_SUCCESS;
     }
   return WIN32_INVALID_PARAMETER;
@@ -151,25 +170,26 @@ void world_scale_dirty_memory(struct world *world, unsigned percent) {
     struct guest_memory *guest = &world->engine->guests[vm];
     for (uint32_t i = 0; i < guest->point_count; i++)
       guest->points[i].bytes = guest->points[i].bytes * percent / 100;
-    store_mark(world->store, OBJECT_VM, vm);
+    WROTE(world, *guest, OBJECT_VM, vm);
   }
 }
 
 void world_set_sender_limit(struct world *world, uint64_t bytes_per_second) {
   world->engine->sender_limit = bytes_per_second;
-  store_mark(world->store, OBJECT_CLUSTER, 0);
+  WROTE(world, world->engine->sender_limit, OBJECT_CLUSTER, 0);
 }
 
 uint32_t world_set_round_cap(struct world *world, uint32_t rounds) {
   if (rounds > TRANSFER_ROUNDS_MAX)
     return WIN32_INVALID_PARAMETER;
   world->engine->round_cap = rounds;
-  store_mark(world->store, OBJECT_CLUSTER, 0);
+  WROTE(world, world->engine->round_cap, OBJECT_CLUSTER, 0);
   return WIN32_SUCCESS;
 }
 
 void world_set_fate(struct world *world, uint64_t seed) {
   world->engine->fate = seed;
+  WROTE(world, world->engine->fate, OBJECT_CLUSTER, 0);
 }
 
 enum world_performance world_performance(const struct world *world) {
@@ -181,8 +201,7 @@ enum world_performance world_performance(const struct world *world) {
 uint32_t world_set_performance(struct world *world, enum world_performance performance) {
   if (performance == WORLD_COMPRESSION && world->engine->cluster->level < LEVEL_WS2012R2)
     return WIN32_INVALID_PARAMETER;
-  engine_set_performance(world->engine, performance);
-  store_mark(world->store, OBJECT_CLUSTER, 0);
+  (void)world_do(world, change_performance, &performance, sizeof performance);
   return WIN32_SUCCESS;
 }
 
@@ -194,8 +213,8 @@ uint32_t world_set_bandwidth(struct world *world, uint32_t network, uint64_t bit
   assert(network < world->engine->cluster->count[OBJECT_NETWORK]);
   if (bits_per_second < 1000)
     return WIN32_INVALID_PARAMETER;
-  engine_set_bandwidth(world->engine, network, bits_per_second);
-  store_mark(world->store, OBJECT_NETWORK, network);
+  const struct bandwidth_change change = {network, bits_per_second};
+  (void)world_do(world, change_bandwidth, &change, sizeof change);
   return WIN32_SUCCESS;
 }
 
@@ -215,6 +234,6 @@ uint32_t world_set_provider(struct world *world, uint32_t resource,
     return WIN32_INVALID_PARAMETER;
   world->engine->providers[resource] = *provider;
   world->engine->providers[resource].changed_at = 0;
-  store_mark(world->store, OBJECT_RESOURCE, resource);
+  WROTE(world, world->engine->providers[resource], OBJECT_RESOURCE, resource);
   return WIN32_SUCCESS;
 }

@@ -20,10 +20,27 @@ struct world {
   bool together;       /* what happens is committed as one */
   struct world_watcher watchers[WATCHERS_MAX];
   uint32_t watcher_count;
+  bool muted;                    /* see world_mute() */
+  struct world_history *history; /* NULL: no change can be taken back */
 };
 
 /* Returns a world that owns `engine`. Returns NULL, and destroys the engine, if memory runs out. */
 struct world *world_around(struct engine *engine);
+
+/* Apart from letting time pass, change the engine only through these three functions.  They log the
+ * change, so that world_history_go_back() can repeat it. */
+
+/* engine_apply(). */
+bool world_do_event(struct world *world, const struct event *event, struct effects *effects);
+
+/* Call this after writing to a field of the engine.  The database has it in that object's row. */
+void world_wrote(struct world *world, void *field, size_t size, enum object_kind kind,
+                 uint32_t index);
+
+/* Calls `action` and returns its result.  The arguments are copied, so they must have no pointers.
+ */
+typedef bool world_action(struct world *world, const void *arguments);
+bool world_do(struct world *world, world_action *action, const void *arguments, size_t size);
 
 /* Applies one event and returns its status. `created` receives the index of a new object. */
 uint32_t world_apply(struct world *world, const struct event *event, uint32_t *created);

@@ -79,5 +79,6 @@ bool world_has_recurring_faults(const struct world *world) {
 
 void world_mute(struct world *world, bool muted) {
   assert(world->store == NULL); /* so the watchers are the only observers */
+  world->muted = muted;
   world->engine->observer_count = muted ? 0 : world->watcher_count;
 }

@@ -31,8 +31,9 @@ uint64_t world_next_reaction(const struct world *world);
 /* Whether a fault was set to come again and again. */
 bool world_has_recurring_faults(const struct world *world);
 
-/* While a world without a database is muted, its watchers hear nothing.  Use it to repeat steps
- * that they have heard already. */
+/* While a world without a database is muted, its watchers hear nothing, and its history ignores
+ * all changes, even world_restore().  Use it to repeat steps that they have heard already, and
+ * bring the world back to the state in which it was muted. */
 void world_mute(struct world *world, bool muted);
 
 #endif

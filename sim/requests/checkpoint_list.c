@@ -1,0 +1,88 @@
+#include "sim/requests/checkpoint_list.h"
+#include <stdlib.h>
+#include <string.h>
+
+/* The work between two checkpoints is this, plus one step for each object of the cluster.  The cost
+ * of the copies is then the same for each change, however large the cluster is. */
+enum { INTERVAL_MIN = 4096 };
+
+const struct world_checkpoint *checkpoint_list_last(const struct checkpoint_list *list) {
+  assert(list->count > 0);
+  return &list->items[list->count - 1];
+}
+
+bool checkpoint_list_is_due(const struct checkpoint_list *list, const struct engine *engine,
+                            uint64_t work) {
+  uint64_t interval = INTERVAL_MIN;
+  for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
+    interval += engine->cluster->count[kind];
+  return work - checkpoint_list_last(list)->point.work >= interval;
+}
+
+/* Chooses the checkpoint of a full list that is missed least.  The first and the last one stay, if
+ * there are others.  Gaps may grow with the square root of their age: recent changes are undone
+ * most often, but going back a long way must not meet a gap as long as the whole history. */
+static unsigned least_useful(const struct checkpoint_list *list, uint64_t work) {
+  unsigned chosen = list->count - 1;
+  double least = 0;
+  for (unsigned i = 1; i + 1 < list->count; i++) {
+    uint64_t next = list->items[i + 1].point.work;
+    double gap = (double)(next - list->items[i - 1].point.work);
+    double loss = gap * gap / (double)(work - next + 1);
+    if (i == 1 || loss < least) {
+      chosen = i;
+      least = loss;
+    }
+  }
+  return chosen;
+}
+
+static bool copy_into(struct world_checkpoint *checkpoint, struct engine *engine,
+                      const struct world_companion *companion) {
+  const struct cluster *cluster = engine->cluster;
+  if (checkpoint->engine == NULL)
+    checkpoint->engine = engine_create(
+        &(struct cluster_settings){.limits = cluster->limits, .level = cluster->level});
+  if (checkpoint->companion_state == NULL && companion->size > 0)
+    checkpoint->companion_state = malloc(companion->size);
+  if (checkpoint->engine == NULL || (checkpoint->companion_state == NULL && companion->size > 0))
+    return false;
+  uint32_t standpoint = engine->standpoint;
+  engine_look_from(engine, CLUSTER_NONE);
+  bool copied = engine_copy(checkpoint->engine, engine);
+  engine_look_from(engine, standpoint);
+  if (copied && companion->size > 0)
+    companion->remember(companion->context, checkpoint->companion_state);
+  return copied;
+}
+
+bool checkpoint_list_add(struct checkpoint_list *list, struct engine *engine,
+                         struct history_point point) {
+  unsigned place = list->count < list->capacity ? list->count : least_useful(list, point.work);
+  if (!copy_into(&list->items[place], engine, &list->companion))
+    return false;
+  struct world_checkpoint added = list->items[place];
+  added.point = point;
+  if (place == list->count)
+    list->count++;
+  memmove(&list->items[place], &list->items[place + 1], (list->count - 1 - place) * sizeof added);
+  list->items[list->count - 1] = added;
+  return true;
+}
+
+static bool is_later(struct history_point a, struct history_point b) {
+  return a.changes > b.changes || a.instants > b.instants || a.time > b.time;
+}
+
+void checkpoint_list_cut(struct checkpoint_list *list, struct history_point point) {
+  while (is_later(checkpoint_list_last(list)->point, point))
+    list->count--;
+}
+
+void checkpoint_list_free(struct checkpoint_list *list) {
+  for (unsigned i = 0; i < list->capacity; i++) {
+    engine_destroy(list->items[i].engine);
+    free(list->items[i].companion_state);
+  }
+  *list = (struct checkpoint_list){0};
+}

@@ -1,0 +1,43 @@
+#ifndef SIM_REQUESTS_CHECKPOINT_LIST_H
+#define SIM_REQUESTS_CHECKPOINT_LIST_H
+/* The checkpoints of a world's history: when one is due, and which one it replaces. */
+#include "sim/engine/engine.h"
+#include "sim/requests/world_history.h"
+
+/* A state of the world between two instants. */
+struct history_point {
+  size_t changes; /* in the log before it */
+  uint64_t instants, time, digest;
+  uint64_t work; /* an estimate of the cost of replaying up to here, in steps of the model */
+};
+
+struct world_checkpoint {
+  struct history_point point;
+  struct engine *engine;
+  void *companion_state;
+};
+
+/* The oldest is first.  Items after `count` keep their memory, which makes the next copy faster. */
+struct checkpoint_list {
+  struct world_checkpoint items[WORLD_CHECKPOINTS_MAX];
+  unsigned count, capacity;
+  struct world_companion companion;
+};
+
+/* The list must not be empty. */
+const struct world_checkpoint *checkpoint_list_last(const struct checkpoint_list *list);
+
+/* Whether a replay from the last checkpoint to `work` would cost more than a copy of `engine`. */
+bool checkpoint_list_is_due(const struct checkpoint_list *list, const struct engine *engine,
+                            uint64_t work);
+
+/* Returns false, and leaves the list as it was, if memory runs out. */
+bool checkpoint_list_add(struct checkpoint_list *list, struct engine *engine,
+                         struct history_point point);
+
+/* Drops the checkpoints that are later than `point`. */
+void checkpoint_list_cut(struct checkpoint_list *list, struct history_point point);
+
+void checkpoint_list_free(struct checkpoint_list *list);
+
+#endif

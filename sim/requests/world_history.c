@@ -1,0 +1,338 @@
+/* The log and the marks of a world's history.  The passing of time is not logged: each change
+ * records how many instants came before it, and a replay runs timers until it gets there. */
+#include "sim/requests/world_history.h"
+#include "sim/requests/checkpoint_list.h"
+#include "sim/requests/world_state.h"
+#include <stdlib.h>
+#include <string.h>
+
+/* What a change adds to history_point.work, beside its steps.  Counting its bytes limits the memory
+ * of a log that is cut at each checkpoint. */
+enum { CHANGE_WORK = 8, BYTES_PER_WORK = 64 };
+
+struct logged_change {
+  struct history_point before;
+  uint32_t standpoint;
+  world_action *action; /* NULL: it was erased */
+  void *arguments;
+};
+
+struct mark {
+  size_t position;
+  struct history_point point;
+};
+
+struct world_history {
+  struct checkpoint_list checkpoints;
+  struct logged_change *changes;
+  size_t change_count, change_capacity;
+  struct mark *marks; /* their positions ascend */
+  size_t mark_count, mark_capacity;
+  uint64_t change_work;
+  bool incomplete; /* the log does not lead to the present, only to the marks */
+  bool replays;
+};
+
+static struct history_point point_after(const struct world *world, size_t changes) {
+  const struct engine *engine = world->engine;
+  return (struct history_point){.changes = changes,
+                                .instants = engine->instants,
+                                .time = engine->now,
+                                .digest = engine->digest,
+                                .work = engine->records + world->history->change_work};
+}
+
+/* Returns an array with space for one more item, or NULL if memory runs out. */
+static void *with_space(void *items, size_t count, size_t *capacity, size_t item_size) {
+  if (count < *capacity)
+    return items;
+  size_t larger = count == 0 ? 64 : 2 * count;
+  void *grown = realloc(items, larger * item_size);
+  if (grown != NULL)
+    *capacity = larger;
+  return grown;
+}
+
+/* --- the log --- */
+
+/* Logs a change that is about to be made.  Returns the space for its arguments, or NULL if the
+ * change is not logged. */
+static void *log_change(struct world *world, world_action *action, size_t size) {
+  struct world_history *history = world->history;
+  if (history == NULL || history->replays || history->incomplete || world->muted)
+    return NULL;
+  struct logged_change *changes = with_space(history->changes, history->change_count,
+                                             &history->change_capacity, sizeof *changes);
+  if (changes != NULL)
+    history->changes = changes;
+  void *arguments = changes != NULL ? malloc(size) : NULL;
+  history->incomplete = arguments == NULL;
+  if (arguments == NULL)
+    return NULL;
+  changes[history->change_count] =
+      (struct logged_change){.before = point_after(world, history->change_count),
+                             .standpoint = world->engine->standpoint,
+                             .action = action,
+                             .arguments = arguments};
+  history->change_count++;
+  history->change_work += CHANGE_WORK + size / BYTES_PER_WORK;
+  return arguments;
+}
+
+static void cut_log(struct world_history *history, size_t count) {
+  while (history->change_count > count)
+    free(history->changes[--history->change_count].arguments);
+}
+
+bool world_do(struct world *world, world_action *action, const void *arguments, size_t size) {
+  void *logged = log_change(world, action, size);
+  if (logged != NULL)
+    memcpy(logged, arguments, size);
+  return action(world, arguments);
+}
+
+struct logged_event {
+  struct event event;
+  uint8_t borrowed[]; /* its list, then its name */
+};
+
+static bool apply_again(struct world *world, const void *arguments) {
+  const struct logged_event *logged = arguments;
+  struct effects effects;
+  return engine_apply(world->engine, &logged->event, &effects);
+}
+
+bool world_do_event(struct world *world, const struct event *event, struct effects *effects) {
+  size_t list_size = event->list != NULL ? event->list_size : 0;
+  size_t name_size = event->name != NULL ? strlen(event->name) + 1 : 0;
+  struct logged_event *logged =
+      log_change(world, apply_again, sizeof *logged + list_size + name_size);
+  if (logged != NULL) {
+    logged->event = *event;
+    if (event->list != NULL)
+      logged->event.list = memcpy(logged->borrowed, event->list, list_size);
+    if (event->name != NULL)
+      logged->event.name = memcpy(logged->borrowed + list_size, event->name, name_size);
+  }
+  return engine_apply(world->engine, event, effects);
+}
+
+/* The address stays valid, because a world keeps its engine for life. */
+struct logged_write {
+  void *field;
+  size_t size;
+  enum object_kind kind;
+  uint32_t index;
+  uint8_t value[];
+};
+
+static bool write_again(struct world *world, const void *arguments) {
+  const struct logged_write *logged = arguments;
+  memcpy(logged->field, logged->value, logged->size);
+  store_mark(world->store, logged->kind, logged->index);
+  return true;
+}
+
+void world_wrote(struct world *world, void *field, size_t size, enum object_kind kind,
+                 uint32_t index) {
+  struct logged_write *logged = log_change(world, write_again, sizeof *logged + size);
+  if (logged != NULL) {
+    *logged = (struct logged_write){.field = field, .size = size, .kind = kind, .index = index};
+    memcpy(logged->value, field, size);
+  }
+  store_mark(world->store, kind, index);
+}
+
+static bool note_again(struct world *world, const void *note) {
+  const struct world_companion *companion = &world->history->checkpoints.companion;
+  companion->on_note(companion->context, note);
+  return true;
+}
+
+void world_history_note(struct world *world, const char *note) {
+  if (!world_has_history(world) || world->history->checkpoints.companion.on_note == NULL)
+    return;
+  size_t size = strlen(note) + 1;
+  void *logged = log_change(world, note_again, size);
+  if (logged != NULL)
+    memcpy(logged, note, size);
+}
+
+/* --- marks --- */
+
+/* Returns the last mark at or before a position, or NULL. */
+static const struct mark *find_mark(const struct world_history *history, size_t position) {
+  size_t count = history != NULL ? history->mark_count : 0;
+  while (count > 0 && history->marks[count - 1].position > position)
+    count--;
+  return count > 0 ? &history->marks[count - 1] : NULL;
+}
+
+/* Without memory for a checkpoint, going back only takes longer. */
+static void take_checkpoint_if_due(struct world *world) {
+  struct world_history *history = world->history;
+  struct checkpoint_list *checkpoints = &history->checkpoints;
+  bool starts_over = checkpoints->capacity == 1;
+  struct history_point point = point_after(world, starts_over ? 0 : history->change_count);
+  bool due = history->incomplete ? starts_over
+                                 : checkpoint_list_is_due(checkpoints, world->engine, point.work);
+  if (!due || !checkpoint_list_add(checkpoints, world->engine, point) || !starts_over)
+    return;
+  cut_log(history, 0);
+  history->mark_count = 0;
+  history->incomplete = false;
+}
+
+bool world_history_mark(struct world *world, size_t position) {
+  struct world_history *history = world->history;
+  if (history == NULL)
+    return false;
+  assert(!history->replays && !world->muted && position != WORLD_NO_POSITION);
+  while (history->mark_count > 0 && history->marks[history->mark_count - 1].position >= position)
+    history->mark_count--;
+  take_checkpoint_if_due(world);
+  struct mark *marks = history->incomplete ? NULL
+                                           : with_space(history->marks, history->mark_count,
+                                                        &history->mark_capacity, sizeof *marks);
+  if (marks == NULL)
+    return false;
+  history->marks = marks;
+  marks[history->mark_count++] = (struct mark){position, point_after(world, history->change_count)};
+  return true;
+}
+
+void world_history_erase_note(struct world *world, size_t position) {
+  struct world_history *history = world->history;
+  const struct mark *mark = find_mark(history, position);
+  if (mark == NULL || mark->position != position || mark->point.changes == history->change_count)
+    return;
+  struct logged_change *change = &history->changes[mark->point.changes];
+  if (change->action != note_again)
+    return;
+  change->action = NULL;
+  checkpoint_list_cut(&history->checkpoints, change->before);
+  history->incomplete = true;
+}
+
+/* --- beginning and end --- */
+
+bool world_history_begin(struct world *world, size_t position, unsigned checkpoints,
+                         const struct world_companion *companion) {
+  assert(checkpoints >= 1 && checkpoints <= WORLD_CHECKPOINTS_MAX);
+  world_history_end(world);
+  struct world_history *history = world->history = calloc(1, sizeof *history);
+  if (history == NULL)
+    return false;
+  history->checkpoints.capacity = checkpoints;
+  if (companion != NULL)
+    history->checkpoints.companion = *companion;
+  if (checkpoint_list_add(&history->checkpoints, world->engine, point_after(world, 0)) &&
+      world_history_mark(world, position))
+    return true;
+  world_history_end(world);
+  return false;
+}
+
+void world_history_end(struct world *world) {
+  struct world_history *history = world->history;
+  if (history == NULL)
+    return;
+  cut_log(history, 0);
+  checkpoint_list_free(&history->checkpoints);
+  free(history->changes);
+  free(history->marks);
+  free(history);
+  world->history = NULL;
+}
+
+bool world_has_history(const struct world *world) {
+  return world->history != NULL;
+}
+
+/* --- going back --- */
+
+/* Returns false if the world takes another course than it did the first time.  That is possible
+ * only if the engine has refused an event for lack of memory, then or now. */
+static bool run_to(struct world *world, struct history_point point) {
+  struct engine *engine = world->engine;
+  uint64_t next = 0;
+  while (engine->instants < point.instants && engine_next_time(engine, &next) && next <= point.time)
+    engine_run_next(engine);
+  if (engine->instants != point.instants || engine->digest != point.digest ||
+      (engine_next_time(engine, &next) && next < point.time))
+    return false;
+  engine_advance_clock(engine, point.time);
+  world->history->change_work = point.work - engine->records;
+  return true;
+}
+
+/* A long replay leaves checkpoints at half of its way, at three quarters and so on, because more
+ * changes may be undone next. */
+static bool replay(struct world *world, struct history_point goal) {
+  struct world_history *history = world->history;
+  struct checkpoint_list *checkpoints = &history->checkpoints;
+  for (size_t i = checkpoint_list_last(checkpoints)->point.changes; i < goal.changes; i++) {
+    const struct logged_change *change = &history->changes[i];
+    uint64_t work = change->before.work;
+    if (!run_to(world, change->before))
+      return false;
+    if (checkpoints->capacity > 1 &&
+        work - checkpoint_list_last(checkpoints)->point.work >= goal.work - work &&
+        checkpoint_list_is_due(checkpoints, world->engine, work))
+      (void)checkpoint_list_add(checkpoints, world->engine, change->before);
+    engine_look_from(world->engine, change->standpoint);
+    if (change->action != NULL)
+      (void)change->action(world, change->arguments);
+  }
+  return run_to(world, goal);
+}
+
+/* The checkpoint is the end of an instant.  Telling the watchers so lets them drop what they have
+ * recorded after it, before they hear the first step. */
+static void show_checkpoint(const struct engine *engine) {
+  for (uint32_t i = 0; i < engine->observer_count; i++)
+    if (engine->observers[i].on_instant != NULL)
+      engine->observers[i].on_instant(engine->observers[i].context);
+}
+
+static bool return_to(struct world *world, struct history_point goal) {
+  struct world_history *history = world->history;
+  const struct world_companion *companion = &history->checkpoints.companion;
+  const struct world_checkpoint *checkpoint = checkpoint_list_last(&history->checkpoints);
+  if (!engine_copy(world->engine, checkpoint->engine))
+    return false;
+  store_restored(world->store);
+  if (companion->size > 0)
+    companion->recall(companion->context, checkpoint->companion_state);
+  history->replays = true;
+  show_checkpoint(world->engine);
+  bool arrived = replay(world, goal);
+  history->replays = history->incomplete = false;
+  cut_log(history, goal.changes);
+  if (world->pace != NULL)
+    pace_restart(world->pace, world->engine->now);
+  return arrived;
+}
+
+size_t world_history_go_back(struct world *world, size_t position) {
+  struct world_history *history = world->history;
+  const struct mark *mark = find_mark(history, position);
+  if (mark == NULL)
+    return WORLD_NO_POSITION;
+  assert(!history->replays && !world->muted);
+  struct history_point goal = mark->point, now = point_after(world, history->change_count);
+  bool changed = history->incomplete || now.changes != goal.changes ||
+                 now.instants != goal.instants || now.time != goal.time;
+  history->mark_count = (size_t)(mark - history->marks) + 1;
+  checkpoint_list_cut(&history->checkpoints, goal);
+  bool arrived = !changed || return_to(world, goal);
+  engine_look_from(world->engine, CLUSTER_NONE);
+  if (arrived)
+    return mark->position;
+  world_history_end(world);
+  return WORLD_NO_POSITION;
+}
+
+bool world_history_replays(const struct world *world) {
+  return world->history != NULL && world->history->replays;
+}

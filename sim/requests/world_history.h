@@ -1,0 +1,57 @@
+#ifndef SIM_REQUESTS_WORLD_HISTORY_H
+#define SIM_REQUESTS_WORLD_HISTORY_H
+/* Takes changes back, for the shell, the page, the library and the server.
+ *
+ * A history has checkpoints, which are copies of the world, and a log of everything that was done
+ * to the world from outside.  Going back restores a checkpoint and replays the log from there.  No
+ * command or ClusAPI call runs again, so handles, files and waiting commands are not involved.
+ *
+ * The owner counts its own entries, such as lines or calls, and marks the state before each one
+ * with that position.  world_restore() and world_go_back() end the history. */
+#include "sim/requests/world.h"
+
+/* State that belongs to a world but is kept outside it, such as what a lab's checks have seen. */
+struct world_companion {
+  void *context;
+  size_t size; /* of the state that is kept with each checkpoint */
+  void (*remember)(void *context, void *state);
+  void (*recall)(void *context, const void *state);
+  void (*on_note)(void *context, const char *note); /* repeats a world_history_note() */
+};
+
+enum { WORLD_CHECKPOINTS_MAX = 8 };
+
+/* Starts a new history, and marks the present as `position`.  It keeps at most `checkpoints` copies
+ * of the world.  With only one, it reaches back no further than the last mark, and its log stays
+ * short.  `companion` may be NULL.  Returns false, and leaves no history, if memory runs out. */
+bool world_history_begin(struct world *world, size_t position, unsigned checkpoints,
+                         const struct world_companion *companion);
+void world_history_end(struct world *world);
+bool world_has_history(const struct world *world);
+
+/* Marks the present as `position`, in place of any marks from that position on, and takes a
+ * checkpoint if one is due.  Call it between instants.  Returns false if there is no history, or if
+ * memory has run out. */
+bool world_history_mark(struct world *world, size_t position);
+
+#define WORLD_NO_POSITION SIZE_MAX
+
+/* Returns to the last mark at or before `position`, drops all that followed it, and returns its
+ * position.  This costs nothing if the world has not changed since.  Watchers hear the replayed
+ * steps again, and the database follows with the next commit.  Returns WORLD_NO_POSITION if there
+ * is no such mark, or if memory runs out; in the second case the world may be in an earlier state,
+ * and the history has ended. */
+size_t world_history_go_back(struct world *world, size_t position);
+
+/* True while world_history_go_back() replays.  A watcher that counts something outside the world
+ * and its companion has seen these steps before. */
+bool world_history_replays(const struct world *world);
+
+/* Logs something that the companion was told.  Does nothing if there is no companion. */
+void world_history_note(struct world *world, const char *note);
+
+/* Removes the note that directly follows a mark.  The companion forgets it with the next
+ * world_history_go_back(), and no mark can be made until then. */
+void world_history_erase_note(struct world *world, size_t position);
+
+#endif

@@ -1,0 +1,6 @@
+add_executable(logged_changes sweeps/logged_changes.c)
+target_link_libraries(logged_changes PRIVATE sweep_run)
+file(GLOB_RECURSE all_scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*.scn)
+add_test(NAME logged_changes COMMAND logged_changes ${all_scenarios})
+set_tests_properties(logged_changes PROPERTIES LABELS "optimised" TIMEOUT 300)
+only_for(program logged_changes)
