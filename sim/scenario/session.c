@@ -1,4 +1,5 @@
 #include "sim/scenario/session.h"
+#include "sim/requests/world_history.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -17,14 +18,8 @@ struct snapshot {
   struct snapshot *next;
 };
 
-/* The world after the first `count` lines of the transcript. A replay leaves one this many lines
- * before its end, so that the next replays need not start at the beginning. */
-enum { REPLAY_POINT_DISTANCE = 32 };
-
-struct replay_point {
-  struct world *world;
-  size_t count; /* 0: there is none */
-};
+/* An observer can keep its state for two checkpoints: SESSION_START and SESSION_REPLAY_POINT. */
+enum { CHECKPOINTS = 4, OBSERVED_CHECKPOINTS = 2 };
 
 struct session {
   struct scenario_options options;
@@ -38,8 +33,9 @@ struct session {
   bool kept;                        /* the database has something of this session */
   bool failed;                      /* it cannot go on: only saving is left */
   struct snapshot *snapshots;
-  struct replay_point point;
-  struct replay_point start; /* where the observer joined; count 0: there is no observer */
+  size_t start;      /* the number of lines when the observer joined; 0: there is no observer */
+  bool before_start; /* these lines run again, which the observer must not see */
+  enum session_point next_checkpoint;
   struct session_observer observer;
   bool watching; /* the world calls on_record() */
   uint64_t at;   /* time at the end of the last command: what passed since has no line yet */
@@ -140,8 +136,6 @@ void session_close(struct session *session) {
     return;
   scenario_free(session->scenario);
   world_destroy(session->base);
-  world_destroy(session->point.world);
-  world_destroy(session->start.world);
   transcript_free(&session->transcript);
   forget_snapshots(session);
   free(session);
@@ -158,7 +152,7 @@ const struct transcript *session_transcript(const struct session *session) {
 /* --- the observer --- */
 
 static bool is_observed(const struct session *session) {
-  return session->start.count > 0;
+  return session->start > 0 && !session->before_start;
 }
 
 static void on_record(void *context, const struct record *record) {
@@ -168,9 +162,16 @@ static void on_record(void *context, const struct record *record) {
     session->observer.on_step(session->observer.context);
 }
 
-static void announce(const struct session *session, const char *line) {
-  if (is_observed(session))
-    session->observer.on_line(session->observer.context, line);
+static void tell_of_line(void *context, const char *line) {
+  const struct session *session = context;
+  session->observer.on_line(session->observer.context, line);
+}
+
+static void announce(struct session *session, const char *line) {
+  if (!is_observed(session))
+    return;
+  tell_of_line(session, line);
+  world_history_note(session->scenario->world, line);
 }
 
 static void remember(const struct session *session, enum session_point point) {
@@ -183,28 +184,53 @@ static void recall(const struct session *session, enum session_point point) {
     session->observer.recall(session->observer.context, point);
 }
 
+static void remember_at_checkpoint(void *context, void *state) {
+  struct session *session = context;
+  enum session_point *point = state;
+  *point = session->next_checkpoint;
+  session->next_checkpoint = SESSION_REPLAY_POINT;
+  remember(session, *point);
+}
+
+static void recall_from_checkpoint(void *context, const void *state) {
+  const enum session_point *point = state;
+  recall(context, *point);
+}
+
+static bool begin_observed_history(struct session *session) {
+  const struct world_companion observer = {.context = session,
+                                           .size = sizeof(enum session_point),
+                                           .remember = remember_at_checkpoint,
+                                           .recall = recall_from_checkpoint,
+                                           .on_note = tell_of_line};
+  session->next_checkpoint = SESSION_START;
+  return world_history_begin(session->scenario->world, session->start, OBSERVED_CHECKPOINTS,
+                             &observer);
+}
+
 struct world *session_observed_world(struct session *session) {
   return session->scenario->world;
 }
 
 bool session_observe(struct session *session, const struct session_observer *observer) {
   struct world *world = session->scenario->world;
-  world_destroy(session->start.world);
-  session->start = (struct replay_point){.world = NULL};
+  if (is_observed(session) && world != NULL)
+    world_history_end(world);
+  session->start = 0;
+  session->before_start = false;
   if (observer == NULL)
     return true;
   assert(world != NULL && session->kept && session->transcript.count > 0);
-  session->start.world = world_copy(world);
-  if (session->start.world == NULL)
+  session->start = session->transcript.count;
+  session->observer = *observer;
+  if (!begin_observed_history(session)) {
+    session->start = 0;
     return false;
+  }
   if (!session->watching) /* a watcher cannot be removed, and a kept world is never replaced */
     world_watch(world, &(struct world_watcher){.context = session, .on_record = on_record});
   session->watching = true;
-  session->start.count = session->transcript.count;
-  session->observer = *observer;
-  session->point.count = 0;
   forget_snapshots(session);
-  remember(session, SESSION_START);
   remember(session, SESSION_COMMITTED);
   return true;
 }
@@ -302,57 +328,66 @@ static bool commit(struct session *session) {
   return false;
 }
 
-/* Without memory for the copy, later replays only take longer. */
-static void set_replay_point(struct session *session, size_t count) {
-  struct replay_point *point = &session->point;
-  const struct world *world = session->scenario->world;
-  if (world == NULL || count == point->count)
-    return;
-  if (point->world == NULL)
-    point->world = world_copy(world);
-  else if (!world_restore(point->world, world))
-    return;
-  point->count = point->world != NULL ? count : 0;
-  remember(session, SESSION_REPLAY_POINT);
-}
-
-/* Returns to the replay point if `transcript` leads through it, or else to the beginning. */
-static bool go_back_for(struct session *session, const struct transcript *transcript) {
-  struct replay_point *point = &session->point;
-  bool usable = point->count > 0 && point->count <= transcript->count;
-  for (size_t i = 0; usable && i < point->count; i++)
-    usable = strcmp(transcript->lines[i].command, session->transcript.lines[i].command) == 0;
-  if (usable && world_restore(session->scenario->world, point->world)) {
-    recall(session, SESSION_REPLAY_POINT);
-    return true;
+/* Marks the world as the result of `count` lines.  If that fails, going back only takes longer. */
+static void mark(struct session *session, size_t count) {
+  struct world *world = session->scenario->world;
+  if (session->before_start && count == session->start) {
+    session->before_start = false;
+    recall(session, SESSION_START);
+    (void)begin_observed_history(session);
   }
-  point->count = 0;
-  if (!is_observed(session))
-    return go_back(session);
-  recall(session, SESSION_START);
-  return world_restore(session->scenario->world, session->start.world) ||
-         scenario_bad(session->scenario, 0, "out of memory");
+  if (world == NULL || session->held)
+    return;
+  if (world_has_history(world))
+    (void)world_history_mark(world, count);
+  else if (session->start == 0)
+    (void)world_history_begin(world, count, CHECKPOINTS, NULL);
 }
 
-/* Runs a transcript again, at once; the database follows in one transaction. */
+static size_t common_lines(const struct transcript *a, const struct transcript *b) {
+  size_t count = a == b ? a->count : 0;
+  while (count < a->count && count < b->count &&
+         strcmp(a->lines[count].command, b->lines[count].command) == 0)
+    count++;
+  return count;
+}
+
+/* Goes back to where `transcript` and the session's part, and sets `count` to the lines that lead
+ * there.  A history starts only once there is a world, and a refused commit ends it; then this goes
+ * back to the beginning. */
+static bool go_back_for(struct session *session, const struct transcript *transcript,
+                        size_t *count) {
+  struct world *world = session->scenario->world;
+  *count = world == NULL
+               ? WORLD_NO_POSITION
+               : world_history_go_back(world, common_lines(transcript, &session->transcript));
+  if (*count != WORLD_NO_POSITION)
+    return true;
+  *count = 0;
+  session->before_start = session->start > 0;
+  return go_back(session);
+}
+
+/* Makes the world the result of a transcript, at once; the database follows in one transaction. */
 static bool replay(struct session *session, const struct transcript *transcript) {
   struct scenario *scenario = session->scenario;
   uint64_t at = session->at;
   struct world *world = scenario->world != NULL ? scenario->world : scenario->blank;
+  size_t first = 0;
   if (world != NULL)
     world_at_once(world, true);
-  bool ok = go_back_for(session, transcript);
-  size_t first = session->point.count > 0 ? session->point.count : session->start.count;
+  bool ok = go_back_for(session, transcript, &first);
   for (size_t i = first; ok && i < transcript->count; i++) {
     const struct transcript_line *line = &transcript->lines[i];
-    if (i + REPLAY_POINT_DISTANCE == transcript->count)
-      set_replay_point(session, i);
+    mark(session, i);
     follow(session, transcript, i);
     announce(session, line->command);
     ok = execute(scenario, line->command);
     /* The same commands from the same beginning print the same. */
     assert(!ok || strcmp(text_get(&scenario->output), line->output) == 0);
   }
+  if (ok)
+    mark(session, transcript->count);
   if (scenario->world != NULL && transcript->count > 0)
     scenario_mark(scenario, 0, 0); /* as after a typed line */
   if (world != NULL)
@@ -365,7 +400,6 @@ static bool replay(struct session *session, const struct transcript *transcript)
   if (ok && commit(session))
     return true;
   session->at = at;
-  session->point.count = 0; /* it may belong to the transcript that was refused */
   return false;
 }
 
@@ -397,7 +431,7 @@ struct session_answer session_undo(struct session *session) {
   size_t count = transcript_without_last(&session->transcript);
   if (count == session->transcript.count)
     return refuse(session, 0, "nothing to undo: this is the start of the session");
-  if (count < session->start.count)
+  if (count < session->start)
     return refuse(session, 0, "nothing to undo: this is the start of the lab");
   if (!transcript_copy(&shorter, &session->transcript, count))
     return refuse(session, 0, "out of memory: nothing was undone");
@@ -488,6 +522,7 @@ struct session_answer session_run(struct session *session, const char *line, boo
     return refuse(session, 0, "%s", objection);
   if (!note_passed_time(session))
     return refuse(session, 0, "out of memory: the line was not run");
+  mark(session, session->transcript.count);
   follow(session, &session->transcript, session->transcript.count);
   announce(session, line);
   if (!execute(scenario, line)) {

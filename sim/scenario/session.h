@@ -3,9 +3,9 @@
 /* A session: command lines as somebody types them, kept with what they printed, so that they can be
  * undone, gone back to, and saved as a scenario.
  *
- * An earlier state is reached by running the commands up to it again from the beginning, at once;
- * the database follows in one transaction, its event log included.  Where the session began with a
- * database that held a cluster, the beginning is what it held. */
+ * An earlier state is reached at once, through the history of the world; the database follows in
+ * one transaction, its event log included.  Where the session began with a database that held a
+ * cluster, the beginning is what it held. */
 #include "sim/scenario/language/transcript.h"
 #include "sim/scenario/scenario.h"
 
