@@ -169,6 +169,26 @@ void lab_attempt_recall(struct lab_attempt *attempt, const struct lab_history *h
   attempt->following = true;
 }
 
+static void remember_at_checkpoint(void *attempt, void *history) {
+  lab_attempt_remember_in(attempt, history);
+}
+
+static void recall_from_checkpoint(void *attempt, const void *history) {
+  lab_attempt_recall(attempt, history);
+}
+
+static void hear_again(void *attempt, const char *line) {
+  lab_attempt_hear(attempt, line);
+}
+
+struct world_companion lab_attempt_companion(struct lab_attempt *attempt) {
+  return (struct world_companion){.context = attempt,
+                                  .size = history_size(attempt),
+                                  .remember = remember_at_checkpoint,
+                                  .recall = recall_from_checkpoint,
+                                  .on_note = hear_again};
+}
+
 uint64_t lab_attempt_steps(const struct lab_attempt *attempt) {
   return attempt->following
              ? world_record_count(attempt->reader->world) - attempt->history->steps_before

@@ -6,6 +6,7 @@
  * lab_session.h runs an attempt in a session. The owner of any other world calls
  * lab_attempt_begin(), lab_attempt_hear() and lab_attempt_observe() itself. */
 #include "sim/labs/lab_description.h"
+#include "sim/requests/world_history.h"
 #include "sim/scenario/world_line.h"
 
 struct lab_attempt;
@@ -37,6 +38,9 @@ void lab_attempt_hear(struct lab_attempt *attempt, const char *line);
 struct lab_history *lab_attempt_remember(const struct lab_attempt *attempt);
 void lab_attempt_remember_in(const struct lab_attempt *attempt, struct lab_history *history);
 void lab_attempt_recall(struct lab_attempt *attempt, const struct lab_history *history);
+
+/* With this, the checks go back with the world.  Give world_history_note() what they hear. */
+struct world_companion lab_attempt_companion(struct lab_attempt *attempt);
 
 /* The number of steps that the world has taken since the task. */
 uint64_t lab_attempt_steps(const struct lab_attempt *attempt);

@@ -8,7 +8,6 @@
 
 struct watched_lab {
   struct lab_attempt *attempt;
-  struct lab_history *before; /* for rolling a line back */
 };
 
 static void on_record(void *context, const struct record *record) {
@@ -23,8 +22,10 @@ static bool begin(struct watched_lab *lab, struct world *world, const char *path
     return false;
   snprintf(error, LAB_ERROR_SIZE, "out of memory");
   lab->attempt = lab_attempt_new(description);
-  lab->before = lab->attempt != NULL ? lab_attempt_remember(lab->attempt) : NULL;
-  return lab->before != NULL && lab_attempt_begin(lab->attempt, world, error);
+  if (lab->attempt == NULL || !lab_attempt_begin(lab->attempt, world, error))
+    return false;
+  const struct world_companion checks = lab_attempt_companion(lab->attempt);
+  return world_line_begin_history(world, &checks);
 }
 
 struct watched_lab *watched_lab_begin(struct world *world, const char *path, char *error,
@@ -44,18 +45,7 @@ void watched_lab_free(struct watched_lab *lab) {
   if (lab == NULL)
     return;
   lab_attempt_free(lab->attempt);
-  free(lab->before);
   free(lab);
-}
-
-/* Runs a line. If it is invalid, rolls back what the checks observed. */
-static void run(struct watched_lab *lab, struct world *world, const char *line,
-                struct world_line *answer) {
-  lab_attempt_remember_in(lab->attempt, lab->before);
-  lab_attempt_hear(lab->attempt, line + strspn(line, " \t#"));
-  world_line_run(world, line, answer);
-  if (!answer->ok)
-    lab_attempt_recall(lab->attempt, lab->before);
 }
 
 void watched_lab_line(struct watched_lab *lab, struct world *world, const char *line,
@@ -69,8 +59,10 @@ void watched_lab_line(struct watched_lab *lab, struct world *world, const char *
   }
   if (lab_attempt_answer_program(lab != NULL ? lab->attempt : NULL, starts ? "task" : line, answer))
     return;
-  if (lab != NULL)
-    run(lab, world, line, answer);
-  else
-    world_line_run(world, line, answer);
+  world_line_run(world, line, answer);
+  if (lab == NULL || !answer->ok)
+    return;
+  const char *command = line + strspn(line, " \t#");
+  lab_attempt_hear(lab->attempt, command);
+  world_history_note(world, command);
 }

@@ -7,7 +7,7 @@
 #include "sim/library/notify_events.h"
 #include "sim/library/process_forks.h"
 #include "sim/library/slept_time.h"
-#include "sim/requests/world.h"
+#include "sim/requests/world_history.h"
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -200,6 +200,8 @@ static uint32_t change_cluster(const struct library_choice *choice) {
   library.orphan = false;
   library.cluster = next;
   library.status = library.refusal = WIN32_SUCCESS;
+  if (!world_has_history(next.world)) /* so that the first command costs no more than the others */
+    (void)world_line_begin_history(next.world, NULL);
   start_clock();
   return status;
 }
@@ -368,6 +370,7 @@ uint32_t library_leave(void) {
   if (library.speed == 0)
     (void)world_run(world, world_now(world) + library.call_cost, NULL, NULL);
   int number = errno; /* the call's, for runtimes that read that */
+  world_line_mark(world);
   if (quorum_lacks_witness(world_cluster(world)))
     library_say(QUORUM_WITHOUT_WITNESS);
   uint32_t status = keep();

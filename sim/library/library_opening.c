@@ -183,6 +183,8 @@ uint32_t library_open_text(const char *scenario, struct library_opened *opened) 
   struct scenario_options options = {.on_world = take_world, .context = opened};
   *opened = (struct library_opened){.session = NULL};
   opened->session = session_open(&options, error, sizeof error);
-  return opened->session == NULL ? fail(opened, WIN32_NOT_ENOUGH_MEMORY, error)
-                                 : run_scenario(opened, NULL, false, "opening", scenario);
+  if (opened->session == NULL)
+    return fail(opened, WIN32_NOT_ENOUGH_MEMORY, error);
+  session_hold(opened->session); /* so that it keeps no history for undo */
+  return run_scenario(opened, NULL, false, "opening", scenario);
 }

@@ -1,4 +1,5 @@
 #include "sim/scenario/world_line.h"
+#include "sim/requests/world_history.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/text/json_writer.h"
 #include <stdio.h>
@@ -53,19 +54,28 @@ void world_line_run_hosted(struct world *world, const char *line, const struct s
   scenario_free(scenario);
 }
 
-/* Only a line that changes something needs a rollback, which saves copying a large cluster. */
+/* Only the present line is ever taken back, so one checkpoint and one mark are enough. */
+enum { CHECKPOINTS = 1, BEFORE_LINE = 0 };
+
+bool world_line_begin_history(struct world *world, const struct world_companion *companion) {
+  return world_history_begin(world, BEFORE_LINE, CHECKPOINTS, companion);
+}
+
+void world_line_mark(struct world *world) {
+  (void)world_history_mark(world, BEFORE_LINE);
+}
+
 void world_line_run(struct world *world, const char *line, struct world_line *answer) {
   bool changes = scenario_line_effect(line) == LINE_CHANGES;
-  struct world *before = changes ? world_copy(world) : NULL;
-  if (changes && before == NULL) {
+  if (changes && !(world_has_history(world) ? world_history_mark(world, BEFORE_LINE)
+                                            : world_line_begin_history(world, NULL))) {
     *answer = (struct world_line){.ok = false};
     refuse(answer, 0, "out of memory");
     return;
   }
   world_line_run_hosted(world, line, NULL, NULL, answer);
-  if (!answer->ok && changes && !world_restore(world, before))
+  if (!answer->ok && changes && world_history_go_back(world, BEFORE_LINE) != BEFORE_LINE)
     refuse(answer, 0, "out of memory; the command's changes could not be rolled back");
-  world_destroy(before);
 }
 
 void world_line_json(const struct world_line *answer, uint64_t time, uint32_t status,

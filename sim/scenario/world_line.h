@@ -1,11 +1,12 @@
 #ifndef SIM_SCENARIO_WORLD_LINE_H
 #define SIM_SCENARIO_WORLD_LINE_H
 /* Runs one scenario command on a world that programs also change through ClusAPI. Such a world has
- * no transcript, so commands cannot be undone or saved. */
+ * no transcript, so only an invalid command is taken back. */
 #include "sim/scenario/language/typed_answer.h"
 #include <stdint.h>
 
 struct world;
+struct world_companion;
 
 struct world_line {
   bool ok;
@@ -16,7 +17,14 @@ struct world_line {
   size_t column;   /* of the line, from 1; 0: the line as a whole */
 };
 
-/* An invalid command changes nothing. The caller commits. */
+/* Gives the world the history that world_line_run() needs, which takes one copy of it.  `companion`
+ * may be NULL.  Returns false if memory runs out. */
+bool world_line_begin_history(struct world *world, const struct world_companion *companion);
+
+/* Call this after other changes of the world, so that its history stays short. */
+void world_line_mark(struct world *world);
+
+/* An invalid command changes nothing.  Begins a history if there is none.  The caller commits. */
 void world_line_run(struct world *world, const char *line, struct world_line *answer);
 
 struct scenario_course;
