@@ -128,7 +128,6 @@ void browser_close(struct browser *browser) {
   lab_attempt_free(browser->attempt);
   sliced_line_free(&browser->line);
   scenario_free(browser->scenario);
-  world_destroy(browser->start);
   dashboard_free(browser->dashboard);
   transcript_free(&browser->transcript);
   text_free(&browser->files);

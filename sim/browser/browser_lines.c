@@ -125,8 +125,7 @@ void browser_end_slice(struct browser *browser, enum slice_end end) {
   if (end != SLICE_INVALID)
     return;
   answer_invalid(browser, browser->ticket, scenario->error, scenario->error_column);
-  if (!sliced_line_take_back(&browser->line))
-    browser_go_back(browser, browser->transcript.count);
+  browser_go_back(browser, browser->transcript.count);
 }
 
 void browser_interrupt(struct browser *browser) {
@@ -172,7 +171,7 @@ static void undo(struct browser *browser, uint32_t ticket) {
     count = transcript_without_last(&browser->transcript);
     text_format(&output, "Undone: %s\n",
                 scenario_line_command(browser->transcript.lines[count].command));
-  } else if (world_now(browser_world(browser)) > world_now(browser->start)) {
+  } else if (world_now(browser_world(browser)) > browser->setup_ended_at) {
     text_add(&output, "Undone: the time that had passed\n");
   } else {
     answer_invalid(browser, ticket, "nothing to undo: this is the start", 0);

@@ -24,7 +24,8 @@ struct browser {
   /* The lines that have ended.  Undo takes back a line with those that are `with_previous`. */
   struct transcript transcript;
   size_t setup_count;
-  struct world *start;              /* the world after the setup */
+  bool is_set_up;
+  uint64_t setup_ended_at;
   uint64_t noted_at, noted_records; /* the world after the transcript */
 
   struct sliced_line line;

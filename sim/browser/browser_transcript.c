@@ -1,9 +1,13 @@
-/* Adds lines to the transcript, and replays it. */
+/* Adds lines to the transcript, takes them back, and replays them in a larger world. */
 #include "sim/browser/browser_state.h"
 #include "sim/browser/growing_limits.h"
+#include "sim/requests/world_history.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include <stdio.h>
+
+/* WebAssembly has little memory.  These are the state after the setup, and the two latest. */
+enum { CHECKPOINTS = 3 };
 
 static const char *line_of_transcript(const void *from, size_t index) {
   const struct transcript *transcript = from;
@@ -12,7 +16,9 @@ static const char *line_of_transcript(const void *from, size_t index) {
 
 /* The world is now the result of the transcript's first `count` lines. */
 static void reach(struct browser *browser, size_t count) {
-  const struct world *world = browser->scenario->world;
+  struct world *world = browser->scenario->world;
+  if (browser->is_set_up && !world_history_mark(world, count))
+    browser->failed = true;
   browser->scenario->course =
       (struct scenario_course){line_of_transcript, &browser->transcript, count, NULL};
   browser->noted_at = world == NULL ? 0 : world_now(world);
@@ -20,8 +26,10 @@ static void reach(struct browser *browser, size_t count) {
 }
 
 static void announce(struct browser *browser, const char *line) {
-  if (browser->attempt != NULL)
-    lab_attempt_hear(browser->attempt, line);
+  if (browser->attempt == NULL || !browser->is_set_up)
+    return;
+  lab_attempt_hear(browser->attempt, line);
+  world_history_note(browser->scenario->world, line);
 }
 
 void browser_note_line(struct browser *browser, const char *line, bool with_previous) {
@@ -65,9 +73,23 @@ bool browser_end_setup(struct browser *browser, char error[LAB_ERROR_SIZE]) {
   if (!begin_attempt(browser, error))
     return false;
   browser->setup_count = scenario->course.count;
-  browser->start = scenario_need_world(scenario) ? world_copy(scenario->world) : NULL;
   (void)snprintf(error, LAB_ERROR_SIZE, "out of memory");
-  return browser->start != NULL;
+  if (!scenario_need_world(scenario))
+    return false;
+  const struct world_companion checks = browser->attempt != NULL
+                                            ? lab_attempt_companion(browser->attempt)
+                                            : (struct world_companion){0};
+  browser->setup_ended_at = world_now(scenario->world);
+  browser->is_set_up =
+      world_history_begin(scenario->world, browser->setup_count, CHECKPOINTS, &checks);
+  return browser->is_set_up;
+}
+
+void browser_go_back(struct browser *browser, size_t count) {
+  transcript_shorten(&browser->transcript, count);
+  if (world_history_go_back(browser->scenario->world, count) != count)
+    browser->failed = true;
+  reach(browser, count);
 }
 
 /* --- replaying.  These lines have run before, so only a lack of memory can stop them. --- */
@@ -84,28 +106,19 @@ static bool replay(struct browser *browser, size_t from, size_t to) {
   return true;
 }
 
-void browser_go_back(struct browser *browser, size_t count) {
-  char error[LAB_ERROR_SIZE];
-  transcript_shorten(&browser->transcript, count);
-  if (!world_restore(browser->scenario->world, browser->start) || !begin_attempt(browser, error) ||
-      !replay(browser, browser->setup_count, count))
-    browser->failed = true;
-}
-
 static bool start_again(struct browser *browser) {
   char error[LAB_ERROR_SIZE];
   struct scenario *scenario = scenario_new(&browser->options);
   size_t count = browser->transcript.count;
-  bool in_setup = browser->start == NULL;
+  bool in_setup = !browser->is_set_up;
   if (scenario == NULL)
     return false;
   if (browser->attempt != NULL)
     lab_attempt_suspend(browser->attempt);
   sliced_line_free(&browser->line);
   scenario_free(browser->scenario);
-  world_destroy(browser->start);
   browser->scenario = scenario;
-  browser->start = NULL;
+  browser->is_set_up = false;
   return in_setup ? replay(browser, 0, count)
                   : replay(browser, 0, browser->setup_count) && browser_end_setup(browser, error) &&
                         replay(browser, browser->setup_count, count);
@@ -115,6 +128,7 @@ bool browser_make_room(struct browser *browser) {
   const struct world *world = browser->scenario->world;
   if (browser->failed || world == NULL || !growing_limits_raise(&browser->limits, world))
     return false;
-  browser->failed = !start_again(browser);
+  if (!start_again(browser))
+    browser->failed = true;
   return true;
 }

@@ -19,10 +19,10 @@ static bool is_spent(const struct sliced_line *line) {
 static bool jump(struct sliced_line *line, struct world *world) {
   uint32_t standpoint = world_standpoint(world);
   line->repeats = false;
-  world_mute(world, false);
   if (line->slice.clock != NULL)
     line->slice.budget += 2 * (line->slice.clock() - line->slice_began);
   line->short_of_memory = !world_restore(world, line->reached);
+  world_mute(world, false);
   world_look_from(world, standpoint);
   return !line->short_of_memory;
 }
@@ -90,11 +90,14 @@ static enum slice_end execute(struct sliced_line *line) {
 
 static enum slice_end repeat(struct sliced_line *line) {
   struct world *world = line->scenario->world;
-  if (line->text.failed || !keep_copy(&line->reached, world) || !world_restore(world, line->before))
+  if (line->text.failed || !keep_copy(&line->reached, world))
     return out_of_memory(line);
-  line->repeats = true;
   world_mute(world, true);
-  return execute(line);
+  line->repeats = world_restore(world, line->before);
+  if (line->repeats)
+    return execute(line);
+  world_mute(world, false);
+  return out_of_memory(line);
 }
 
 enum slice_end sliced_line_begin(struct sliced_line *line, struct scenario *scenario,
@@ -107,8 +110,7 @@ enum slice_end sliced_line_begin(struct sliced_line *line, struct scenario *scen
                                .started_at = world_now(world)};
   text_clear(&line->text);
   text_add(&line->text, text);
-  line->has_before = keep_copy(&line->before, world);
-  if (line->text.failed || !line->has_before)
+  if (line->text.failed || !keep_copy(&line->before, world))
     return out_of_memory(line);
   take_slice(line, slice);
   return execute(line);
@@ -132,12 +134,6 @@ enum slice_end sliced_line_interrupt(struct sliced_line *line) {
   line->text = text;
   take_slice(line, &(struct slice){.until = UINT64_MAX});
   return repeat(line);
-}
-
-bool sliced_line_take_back(struct sliced_line *line) {
-  struct world *world = line->scenario->world;
-  return line->has_before && world_record_count(world) == world_record_count(line->before) &&
-         world_restore(world, line->before);
 }
 
 void sliced_line_free(struct sliced_line *line) {

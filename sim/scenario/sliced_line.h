@@ -23,7 +23,6 @@ struct sliced_line {
   struct scenario *scenario;
   struct text text;
   struct world *before, *reached; /* the world before the line, and at the end of the last slice */
-  bool has_before;
   uint64_t started_at;
   size_t waits_ended; /* before the wait that the last slice ended in */
   uint64_t deadline;  /* of that wait */
@@ -44,10 +43,6 @@ enum slice_end sliced_line_continue(struct sliced_line *line, const struct slice
 
 /* Ends a line that waits.  `text` becomes the line that repeats what has happened. */
 enum slice_end sliced_line_interrupt(struct sliced_line *line);
-
-/* After SLICE_INVALID: takes back what the line did.  Returns false if watchers have heard of it;
- * the caller must then start again from the beginning. */
-bool sliced_line_take_back(struct sliced_line *line);
 
 enum world_run sliced_line_wait(struct sliced_line *line, struct world *world, uint64_t deadline,
                                 world_condition *condition, void *context);

@@ -359,3 +359,24 @@ Test(browser, a_submission_gets_the_grade_that_the_page_shows) {
   }
   lab_free(lab);
 }
+
+Test(browser, undo_goes_back_past_checkpoints_with_the_checks) {
+  enum { LINES = 24, FORBIDDEN = 4 };
+  uint64_t digests[LINES];
+  for (size_t i = 0; i < LINES; i++) {
+    digests[i] = digest();
+    browser_run(page, 7,
+                i == FORBIDDEN ? "Stop-ClusterGroup B -Wait 0"
+                : i == 0       ? "fault network LAN down every=2s for=1s"
+                : i % 2 == 1   ? "advance 20min"
+                               : "Set-VM A -Notes checked");
+    while (browser_pace(page) == BROWSER_HURRIES)
+      browser_tick(page, 0);
+    assert_has(answers(), "\"done\"");
+  }
+  for (size_t i = LINES; i-- > 0;) {
+    assert_has(run("undo"), "Undone");
+    check_row(i, !browser_has_failed(page) && digest() == digests[i]);
+    check_row(i, (strstr(run("grade"), "Stop-ClusterGroup B") != NULL) == (i > FORBIDDEN));
+  }
+}
