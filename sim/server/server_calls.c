@@ -4,7 +4,7 @@
 #include "sim/clusapi/notify_ports.h"
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/server/recorded_call.h"
-#include "sim/server/server_state.h"
+#include "sim/server/server_undo.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -116,6 +116,7 @@ static bool attempt_and_record(struct server *server, struct server_call *call,
   struct text record = {0};
   uint64_t records = world_record_count(server->world);
   if (function->changes) {
+    server_mark(server, server->entry_count);
     server_enter(&client->handles);
     recorded_call_write(&call->arguments, arguments, size, &record);
   }

@@ -2,7 +2,7 @@
 #include "model/state/status.h"
 #include "sim/dashboard/dashboard.h"
 #include "sim/labs/lab_attempt.h"
-#include "sim/server/server_state.h"
+#include "sim/server/server_undo.h"
 #include <string.h>
 
 enum { SNAPSHOTS_MAX = 64 };
@@ -16,6 +16,17 @@ static void disconnect_clients(struct server *server) {
   }
 }
 
+/* Call this after the world has returned to an earlier state. */
+static void begin_generation(struct server *server, uint64_t steps, bool has_acted) {
+  server->steps = steps;
+  server->generation++;
+  server->busy_period++;
+  server->period_has_change = false;
+  server->has_acted = has_acted;
+  server->uncommitted = true;
+  server_anchor_clock(server);
+}
+
 static void go_to(struct server *server, const struct server_snapshot *snapshot) {
   disconnect_clients(server);
   if (!world_restore(server->world, snapshot->world))
@@ -24,17 +35,12 @@ static void go_to(struct server *server, const struct server_snapshot *snapshot)
   server->base = snapshot;
   if (snapshot->seen != NULL)
     lab_attempt_recall(server_attempt(server), snapshot->seen);
-  server->steps = 0;
-  server->generation++;
-  server->busy_period++;
-  server->period_has_change = server->has_acted = false;
-  server->uncommitted = true;
-  server_anchor_clock(server);
+  begin_generation(server, 0, false);
 }
 
 /* A snapshot need not lie on the way that the dashboard has recorded. */
 static void begin_history(struct server *server) {
-  server_entries_cut(&server->history, 0);
+  server_begin_undo(server);
   if (server->dashboard == NULL)
     return;
   dashboard_forget(server->dashboard);
@@ -47,52 +53,12 @@ void server_begin(struct server *server) {
   begin_history(server);
 }
 
-/* --- undo --- */
-
-static bool is_change(enum entry_kind kind) {
-  return kind == ENTRY_CALL || kind == ENTRY_LINE || kind == ENTRY_SLEEP;
-}
-
-/* Returns false if there is no change since the cluster was replaced. */
-static bool find_last_change(const struct server *server, size_t *index) {
-  for (*index = server->history.count; (*index)-- > 0;)
-    if (is_change(server->history.items[*index].kind))
-      return true;
-  return false;
-}
-
-/* PowerShell reports a cmdlet before it makes the change.  A lab must forget both. */
-static void forget_report(struct server *server, size_t change) {
-  struct journal_entry *entries = server->history.items;
-  for (size_t i = change; i-- > 0;) {
-    if (entries[i].client != entries[change].client)
-      continue;
-    if (is_change(entries[i].kind))
-      return;
-    if (entries[i].kind == ENTRY_READ && entries[i].text[0] == '#') {
-      ((char *)entries[i].text)[0] = '\0';
-      entries[i].size = 0;
-      return;
-    }
-  }
-}
-
-/* Replays the history up to the moment before the change. */
-static void undo(struct server *server, size_t change) {
-  struct remote_answer answer = {0};
-  bool was_replaying = server->replaying, ok = true;
-  go_to(server, server->base);
-  server_entries_cut(&server->history, change + 1);
-  forget_report(server, change);
-  server->history.items[change].kind = ENTRY_UNDONE;
-  server->replaying = true;
-  for (size_t i = 0; ok && i <= change; i++)
-    ok = server_apply(server, &server->history.items[i], &answer);
-  server->replaying = was_replaying;
-  if (!ok)
-    server_fail(server, answer.line.error);
-  remote_answer_free(&answer);
-  server_anchor_clock(server);
+/* Lines that waited at the moment before the change are not resumed. */
+static void undo(struct server *server) {
+  disconnect_clients(server);
+  struct journal_entry *change = server_last_change(server);
+  server_take_back(server, change);
+  begin_generation(server, change->steps, server_keeps_command(server));
 }
 
 /* --- snapshots --- */
@@ -141,7 +107,8 @@ void server_change_cluster(struct server *server, const struct server_client *cl
                            const struct journal_entry *request, struct remote_answer *answer) {
   enum entry_kind kind = request->kind;
   const char *text = request->text;
-  size_t change = 0, count = 0;
+  size_t count = 0;
+  const struct journal_entry *change = kind == ENTRY_UNDO ? server_last_change(server) : NULL;
   const struct server_snapshot *snapshot =
       kind == ENTRY_RESTORE ? find_snapshot(server, text, &count) : NULL;
   struct server_snapshot *loaded =
@@ -150,11 +117,10 @@ void server_change_cluster(struct server *server, const struct server_client *cl
     take_snapshot(server, text, answer);
   else if (kind == ENTRY_RESTORE && snapshot == NULL)
     remote_answer_fail(answer, WIN32_SUCCESS, "there is no snapshot '%s'", text);
-  else if (kind == ENTRY_UNDO && !find_last_change(server, &change))
+  else if (kind == ENTRY_UNDO && change == NULL)
     remote_answer_fail(answer, WIN32_SUCCESS,
                        "nothing to undo since the cluster was loaded, reset or restored");
-  else if (kind == ENTRY_UNDO && !server->replaying &&
-           server->history.items[change].client != client->number)
+  else if (kind == ENTRY_UNDO && !server->replaying && change->client != client->number)
     remote_answer_fail(
         answer, WIN32_SUCCESS,
         "the last change was made by another client, and cannot be undone from here");
@@ -169,7 +135,7 @@ void server_change_cluster(struct server *server, const struct server_client *cl
     go_to(server, snapshot);
     begin_history(server);
   } else if (kind == ENTRY_UNDO) {
-    undo(server, change);
+    undo(server);
   }
   if (kind != ENTRY_SNAPSHOT)
     world_notice_range(server->world, &(uint64_t){0}, &server->first_own_notice);

@@ -1,6 +1,6 @@
 /* Records what clients do, and does it again. */
 #include "model/state/status.h"
-#include "sim/server/server_state.h"
+#include "sim/server/server_undo.h"
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -116,6 +116,7 @@ bool server_apply(struct server *server, const struct journal_entry *entry,
                        entry->steps, entry->time);
     return false;
   }
+  server_mark(server, entry->number);
   switch (entry->kind) {
   case ENTRY_CALL:
     if (!server_replay_call(server, entry))

@@ -39,8 +39,11 @@ void server_begin_lab(struct server *server) {
 
 /* A program that works through ClusAPI reports its commands as comments. */
 void server_lab_hear(struct server *server, const char *line) {
-  if (server_attempt(server) != NULL)
-    lab_attempt_hear(server_attempt(server), line + strspn(line, " \t#"));
+  const char *command = line + strspn(line, " \t#");
+  if (server_attempt(server) == NULL)
+    return;
+  lab_attempt_hear(server_attempt(server), command);
+  world_history_note(server->world, command);
 }
 
 void server_lab_standing(struct server *server, struct text *output) {

@@ -2,11 +2,10 @@
  */
 #include "model/state/status.h"
 #include "sim/clusapi/simulated_clusapi.h"
-#include "sim/labs/lab_attempt.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/server/line_thread.h"
-#include "sim/server/server_state.h"
+#include "sim/server/server_undo.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -144,32 +143,20 @@ static bool start(struct server_line *line) {
 }
 
 /* A line that fails before its first wait is taken back, since no other client has acted or seen
- * anything in between.  A script stops at its error, so it saves the copy.  Returns whether the
- * cluster may have changed. */
+ * anything in between.  A script stops at its error, and keeps what the line did.  Returns whether
+ * the cluster may have changed. */
 static bool start_or_take_back(struct server *server, struct server_line *line, bool *waits) {
-  bool copies =
+  bool takes_back =
       line->effect == LINE_CHANGES && (line->flags & REQUEST_SCRIPT) == 0 && !server->replaying;
-  struct world *before = copies ? world_copy(server_world(server)) : NULL;
-  struct lab_attempt *attempt = copies ? server_attempt(server) : NULL;
-  struct lab_history *seen = attempt != NULL ? lab_attempt_remember(attempt) : NULL;
   uint64_t records = world_record_count(server->world);
-  if ((copies && before == NULL) || (attempt != NULL && seen == NULL)) {
-    world_destroy(before);
-    free(seen);
-    remote_answer_fail(&line->answer, WIN32_NOT_ENOUGH_MEMORY, "out of memory");
-    return false;
-  }
+  if (!server->replaying)
+    server_mark(server, server->entry_count);
   *waits = start(line);
-  bool taken_back =
-      copies && !*waits && !line->answer.line.ok && world_restore(server->world, before);
-  world_destroy(before);
-  if (taken_back)
-    simulated_clusapi_take_back();
-  if (taken_back && attempt != NULL)
-    lab_attempt_recall(attempt, seen);
-  free(seen);
-  return !taken_back &&
-         (line->effect == LINE_CHANGES || world_record_count(server->world) != records);
+  if (!takes_back || *waits || line->answer.line.ok)
+    return line->effect == LINE_CHANGES || world_record_count(server->world) != records;
+  server_go_back(server, server->entry_count);
+  simulated_clusapi_take_back();
+  return false;
 }
 
 static void take_text(struct server_line *line, uint32_t flags, const char *text) {

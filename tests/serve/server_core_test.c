@@ -4,6 +4,7 @@
 #include "sim/requests/world.h"
 #include "sim/scenario/default_cluster.h"
 #include "sim/server/journal_replay.h"
+#include "sim/server/server_state.h"
 #include "sim/server/shared_submission.h"
 #include "tests/support/small_limits.h"
 #include <criterion/criterion.h>
@@ -488,6 +489,102 @@ Test(server, a_lab_sees_every_client_and_follows_undo_restore_and_reset) {
   (void)line(a, "Move-ClusterVirtualMachineRole V B");
   cr_expect_eq(checks_met(server), MOVED);
   end();
+}
+
+/* --- undo --- */
+
+static uint64_t state_and_grade(void) {
+  return world_digest(server_world(server)) ^ checks_met(server);
+}
+
+/* Runs the lines and calls that were not undone again, in a new server. */
+static void end_and_repeat_the_work(const char *scenario) {
+  struct server_entries work = {0};
+  struct remote_answer answer;
+  cr_assert(server_work(server, &work));
+  uint64_t state = state_and_grade();
+  end();
+  server = server_open(
+      &(struct server_options){.scenario = scenario, .lab = lab_name, .limits = &small_limits},
+      &answer);
+  server->replaying = true;
+  for (size_t i = 0; i < work.count; i++)
+    cr_assert(server_apply(server, &work.items[i], &answer), "%s", answer.line.error);
+  cr_assert_eq(state_and_grade(), state);
+  remote_answer_free(&answer);
+  server_entries_cut(&work, 0);
+  server_close(server);
+}
+
+/* An invalid line ends no wait of another client, although it has changed the cluster. */
+static void send_invalid_line(struct client *client) {
+  uint64_t state = state_and_grade();
+  const struct server_wait *waits = server->waits;
+  send_line(client, "Suspend-ClusterNode B | Where-Object {1}");
+  cr_assert(client->answered && !client->ok, "%s", client->text);
+  cr_assert(state_and_grade() == state && server->waits == waits);
+}
+
+static void make_change(struct client *client, uint64_t draw) {
+  static const char *const lines[] = {"Move-ClusterVirtualMachineRole V A",
+                                      "Move-ClusterVirtualMachineRole V B",
+                                      "Get-ClusterGroup | Stop-ClusterGroup",
+                                      "Get-ClusterGroup | Start-ClusterGroup",
+                                      "Suspend-ClusterNode A -Drain -Wait",
+                                      "Resume-ClusterNode A -Failback Immediate",
+                                      "Set-VM V -Notes checked",
+                                      "advance 3s"};
+  if (draw % 10 < 8) {
+    send_line(client, lines[draw % 10]);
+    return;
+  }
+  client->outcome.lease = 0;
+  uint64_t group = CALL(client, OpenClusterGroup, N(CALL(client, OpenCluster, P(NULL))), P(u"V"));
+  (void)CALL(client, MoveClusterGroup, N(group), P(NULL));
+}
+
+Test(server, undo_returns_to_the_moment_before_each_change_of_a_long_race) {
+  enum { TURNS = 900 };
+  static struct {
+    struct client *client;
+    uint64_t state;
+  } before[TURNS];
+  size_t count = 0;
+  begin_lab("20x");
+  for (uint64_t i = 0, seed = 1; i < TURNS; i++) {
+    seed = seed * UINT64_C(6364136223846793005) + UINT64_C(1442695040888963407);
+    struct client *client = &clients[(seed >> 56) % 4];
+    uint64_t draw = seed >> 20;
+    if (client->receiver.wait != NULL)
+      server_abandon(server, &client->receiver);
+    if (draw % 16 == 0)
+      send_invalid_line(client);
+    size_t entries = server->history.count;
+    before[count].client = client;
+    before[count].state = state_and_grade();
+    make_change(client, draw / 16);
+    count += server->history.count > entries;
+    pass((seed >> 33) % 400000);
+    for (int undos = i % 300 == 299 ? 80 : draw % 64 == 1; undos > 0 && count > 0; undos--) {
+      client = before[--count].client;
+      server_abandon(server, &client->receiver);
+      cr_assert_str_empty(line(client, "undo"));
+      cr_assert_eq(state_and_grade(), before[count].state, "turn %d", (int)i);
+    }
+  }
+  end_and_repeat_the_work(lab_text);
+}
+
+Test(server, undo_forgets_a_reported_cmdlet_that_a_checkpoint_has_seen) {
+  begin_lab("virtual");
+  (void)line(b, "# Suspend-ClusterNode -Forbidden");
+  for (int i = 0; i < 600; i++)
+    (void)line(a, "# Get-ClusterNode");
+  pause_b_by_call(b);
+  cr_expect_eq(checks_met(server), 0);
+  (void)line(b, "undo");
+  cr_expect_eq(checks_met(server), UNTOUCHED);
+  end_and_repeat_the_work(lab_text);
 }
 
 static struct lab_verdict verdict_of(const char *text) {

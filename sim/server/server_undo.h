@@ -1,0 +1,25 @@
+#ifndef SIM_SERVER_SERVER_UNDO_H
+#define SIM_SERVER_SERVER_UNDO_H
+/* The server's use of its world's history, whose positions are the numbers of journal entries.
+ * These functions stop the server if memory runs out. */
+#include "sim/server/server_state.h"
+
+/* Makes the present the earliest state that `undo` returns to. */
+void server_begin_undo(struct server *server);
+
+/* Call this before anything that may become the entry with this number. */
+void server_mark(struct server *server, uint64_t entry);
+
+/* Returns the world, and what a lab's checks have seen, to that mark. */
+void server_go_back(struct server *server, uint64_t entry);
+
+/* Returns the last entry that `undo` can take back, or NULL if there is none. */
+struct journal_entry *server_last_change(const struct server *server);
+
+/* Returns to the moment before that entry, which becomes an ENTRY_UNDONE.  No line may wait. */
+void server_take_back(struct server *server, struct journal_entry *change);
+
+/* Whether a line or a call has changed the cluster, and was not undone. */
+bool server_keeps_command(const struct server *server);
+
+#endif
