@@ -143,7 +143,7 @@ static bool run_command(struct scenario *scenario, const char *path,
   bool ok = scenario->options->execute != NULL
                 ? scenario->options->execute(scenario->options->context, scenario, command->text)
                 : scenario_execute(scenario, command->text);
-  ok = real_run_was_permitted(real, scenario) && ok;
+  ok = real_run_after_command(real, scenario) && ok;
   if (ok && (result->outputs[i] = text_copy(&scenario->output)) == NULL)
     ok = scenario_bad(scenario, 1, "out of memory");
   if (!ok) {

@@ -168,6 +168,11 @@ static bool vm_is_ready(struct kit_run *run) {
          unusable(run, "the test VM %s is on %s, which is not Up", kit->vm_role.name, run->vm_node);
 }
 
+/* The guard then refuses every change, which says nothing about the cluster. */
+static bool is_unrecorded(const struct kit_run *run) {
+  return run->record != NULL && run->record->guard.refused_as_unrecorded;
+}
+
 static bool begin_changes(struct kit_run *run, const struct scratch_leftover *leftover) {
   struct kit *kit = &run->kit;
   const char *vm = run->options->vm;
@@ -181,9 +186,10 @@ static bool begin_changes(struct kit_run *run, const struct scratch_leftover *le
                                     sizeof kit->result->error);
   if (run->record == NULL)
     return false;
+  run->record->point.store = run->options->restore_store;
   kit->api = kit->scenario->backend.api = connection_watch(run->record->guarded.api, &kit->lost);
   run->role_status = scratch_create(kit, vm, run->vm_node);
-  return true;
+  return !is_unrecorded(run) || unusable(run, "%s", run->record->point.error);
 }
 
 static bool begin(struct kit_run *run) {
@@ -215,6 +221,14 @@ static bool meets_need(struct kit_run *run, enum need need) {
   return need == NEED_ROLE ? scratch_fill(kit) : test_vm_prepare(kit);
 }
 
+/* Returns NULL while checks can be run. */
+static const char *why_ended(const struct kit_run *run) {
+  return run->kit.lost != 0    ? "the connection to the cluster was lost"
+         : is_unrecorded(run)  ? "the restore file cannot be written"
+         : interruption_seen() ? "the run was interrupted"
+                               : NULL;
+}
+
 static void run_check(struct kit_run *run, size_t index) {
   struct kit *kit = &run->kit;
   struct verify_check *check = &kit->result->checks[index];
@@ -223,21 +237,21 @@ static void run_check(struct kit_run *run, size_t index) {
   memcpy(switches, kit->result->switches, sizeof switches);
   kit->check = check;
   kit->compared = kit->decided = false;
-  if (kit->lost == 0 && !interruption_seen() && meets_need(run, checks[index].need))
+  if (why_ended(run) == NULL && meets_need(run, checks[index].need))
     checks[index].function(kit, checks[index].argument);
-  if (kit->lost != 0 || interruption_seen()) {
+  if (why_ended(run) != NULL) {
     kit->decided = false;
     memcpy(kit->result->switches, switches, sizeof switches);
-    (void)kit_skip(kit, kit->lost != 0 ? "the connection to the cluster was lost"
-                                       : "the run was interrupted");
+    (void)kit_skip(kit, "%s", why_ended(run));
   } else if (!kit->decided && kit->compared) {
     check->outcome = VERIFY_AGREES;
   } else {
     (void)kit_skip(kit, "there was nothing to compare");
   }
-  if (checks[index].need == NEED_ROLE && kit->role.handle != NULL && kit->lost == 0 &&
-      !interruption_seen())
+  if (checks[index].need == NEED_ROLE && kit->role.handle != NULL && why_ended(run) == NULL)
     scratch_empty(kit);
+  if (checks[index].need == NEED_VM && kit->vm.handle != NULL && why_ended(run) == NULL)
+    change_record_step(run->record);
   check->seconds = (double)(win32_backend_clock() - began) / 1e6;
   if (run->options->on_check != NULL)
     run->options->on_check(check, run->options->context);
@@ -250,11 +264,12 @@ static void run_checks(struct kit_run *run) {
   if (kit->migration.attempted)
     note(run, "The cluster does not support START_MIGRATION, so migrations were checked with "
               "MoveClusterGroupEx and CancelClusterGroupOperation.");
-  kit->result->end = kit->lost != 0        ? VERIFY_CONNECTION_LOST
-                     : interruption_seen() ? VERIFY_INTERRUPTED
-                                           : VERIFY_COMPLETE;
-  /* Before the scratch role goes, which is the only record of the VM's place if the run is killed.
-   */
+  if (is_unrecorded(run))
+    (void)unusable(run, "%s", run->record->point.error);
+  kit->result->end = kit->lost != 0 || is_unrecorded(run) ? VERIFY_CUT_OFF
+                     : interruption_seen()                ? VERIFY_INTERRUPTED
+                                                          : VERIFY_COMPLETE;
+  /* Before the scratch role goes, which tells the next run where the VM belongs. */
   if (run->record != NULL && kit->vm.handle != NULL && kit->lost == 0)
     (void)test_vm_put_back(kit, run->vm_node);
 }

@@ -24,7 +24,8 @@ struct verify_check {
 
 struct verify_options {
   bool allow_changes;
-  const char *vm; /* the role of the test VM, or NULL */
+  const char *vm;                            /* the role of the test VM, or NULL */
+  const struct restore_store *restore_store; /* NULL: no restore file is written */
   void (*on_note)(const char *note);
   void (*on_check)(const struct verify_check *check, void *context);
   void *context;
@@ -33,7 +34,7 @@ struct verify_options {
 enum verify_end {
   VERIFY_COMPLETE,
   VERIFY_UNUSABLE, /* no check was run; `error` says why */
-  VERIFY_CONNECTION_LOST,
+  VERIFY_CUT_OFF,  /* the connection was lost, or the restore file could not be written */
   VERIFY_INTERRUPTED,
 };
 

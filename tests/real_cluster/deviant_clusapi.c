@@ -5,6 +5,7 @@
  *   THEN=lose:COUNT                   the next COUNT calls fail with 1722
  *   THEN=colleague                    somebody else creates a role and changes the role APP
  *   THEN=migration                    somebody else live migrates the role BIG to NODE3
+ * AFTER=FUNCTION      the process is killed when that function has made its first change
  * FOREIGN=1           the library is not wsfcsim's
  * READ_ONLY=1         the account has read access only
  * DEVIATE="a b ..."   planted deviations from the documented behaviour; see deviates()
@@ -19,6 +20,7 @@
 #include <string.h>
 
 static struct clusapi_table real, layer;
+static bool only_reads; /* the current call is a control code that changes nothing */
 
 static bool deviates(const char *name) {
   const char *list = getenv("DEVIATE");
@@ -31,6 +33,12 @@ static DWORD node_control(HNODE node, HNODE host, DWORD code, LPVOID in, DWORD s
                           DWORD room, LPDWORD returned) {
   DWORD status = real.ClusterNodeControl(node, host, code, in, size, out, room, returned);
   return status == ERROR_MORE_DATA && deviates("small-buffer") ? ERROR_INSUFFICIENT_BUFFER : status;
+}
+
+static DWORD group_control(HGROUP group, HNODE host, DWORD code, LPVOID in, DWORD size, LPVOID out,
+                           DWORD room, LPDWORD returned) {
+  only_reads = code != CLUSCTL_GROUP_SET_COMMON_PROPERTIES;
+  return real.ClusterGroupControl(group, host, code, in, size, out, room, returned);
 }
 
 static HGROUP open_group(HCLUSTER cluster, LPCWSTR name, DWORD access, LPDWORD granted) {
@@ -146,6 +154,7 @@ static void load(void) {
 #undef FUNCTION
   layer = real;
   layer.ClusterNodeControl = node_control;
+  layer.ClusterGroupControl = group_control;
   layer.OpenClusterGroupEx = open_group;
   layer.AddClusterResourceDependency = add_dependency;
   layer.SetClusterGroupNodeList = set_owners;
@@ -215,6 +224,13 @@ static DWORD before_call(const char *function) {
   return getenv("READ_ONLY") != NULL && needs_full_access(function) ? ERROR_ACCESS_DENIED : 0;
 }
 
+static void after_call(const char *function) {
+  const char *after = getenv("AFTER");
+  if (after != NULL && strcmp(after, function) == 0 && !only_reads)
+    raise(SIGKILL);
+  only_reads = false;
+}
+
 #define FAILED_STATUS  fault
 #define FAILED_WAIT    fault
 #define FAILED_BLOCK   fault
@@ -227,8 +243,11 @@ static DWORD before_call(const char *function) {
 #define FUNCTION(failure, result, name, parameters, arguments)                                     \
   result name parameters {                                                                         \
     DWORD fault = before_call(#name);                                                              \
-    if (fault == 0)                                                                                \
-      return layer.name arguments;                                                                 \
+    if (fault == 0) {                                                                              \
+      result answer = layer.name arguments;                                                        \
+      after_call(#name);                                                                           \
+      return answer;                                                                               \
+    }                                                                                              \
     SetLastError(fault);                                                                           \
     return (result)FAILED_##failure;                                                               \
   }

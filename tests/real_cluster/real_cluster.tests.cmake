@@ -2,8 +2,15 @@
 add_library(deviant_clusapi MODULE real_cluster/deviant_clusapi.c)
 target_link_libraries(deviant_clusapi PRIVATE libclusapi wsfcsim-model)
 only_for(program deviant_clusapi)
-foreach(name safe_runs conformance_kit)
+foreach(name safe_runs conformance_kit restore_files)
   add_test(NAME ${name} COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/${name}.sh
     ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/${name})
   set_tests_properties(${name} PROPERTIES LABELS "program" TIMEOUT 300)
 endforeach()
+
+add_executable(restore_file_fuzz_replay fuzz/restore_file_fuzz.c fuzz/replay.c)
+target_link_libraries(restore_file_fuzz_replay PRIVATE wsfcsim-scenario)
+file(GLOB corpus CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus/restore_file_fuzz/*)
+add_test(NAME restore_file_fuzz_replay COMMAND restore_file_fuzz_replay ${corpus})
+set_tests_properties(restore_file_fuzz_replay PROPERTIES LABELS "quick" TIMEOUT 600)
+only_for(unit restore_file_fuzz_replay)

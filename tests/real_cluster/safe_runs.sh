@@ -83,6 +83,21 @@ expect 2 '^NOT RUN .*--allow-destructive' run --allow-changes --map LAB=PAYROLL 
 expect 2 "names 'LAB', but the cluster is 'PAYROLL'" run --allow-destructive LAB "$scenarios/group/new-names.scn"
 is_as_before
 
+# A name permits nothing: not that of a capture, and LAB only for the library's default cluster.
+{ cat before.scn && echo && echo 'Remove-ClusterNode NODE2 -Force'; } >captured.scn
+expect 2 '^NOT RUN captured.scn:.*--allow-destructive PAYROLL permits it$' run --allow-changes captured.scn
+expect 2 '^NOT RUN captured.scn:.*--allow-destructive PAYROLL permits it$' \
+  with WSFCSIM_SCENARIO=captured.scn WSFCSIM_DEFAULTS=0.2 -- run --allow-changes captured.scn
+is_as_before
+echo 'Remove-ClusterNode NODE2 -Force' >evicts.scn
+expect 2 '^NOT RUN .*--allow-destructive LAB' with WSFCSIM_DB=lab.db FOREIGN=1 -- run --allow-changes evicts.scn
+expect 0 "^  node 'NODE2': evicted$" with WSFCSIM_DB=lab.db -- run --allow-changes evicts.scn
+for other in '' '/NODE3 /d; s/,NODE3//; s/SQL01/DB/'; do
+  sed "s/PAYROLL/LAB/; $other" "$production" >lab.scn
+  rm lab.db*
+  expect 2 '^NOT RUN .*--allow-destructive LAB' with WSFCSIM_DB=lab.db WSFCSIM_SCENARIO=lab.scn -- run --allow-changes evicts.scn
+done
+
 # What the words of a command do not show is refused when it is sent.
 write 'Add-ClusterGroup -Name Mine' 'Stop-ClusterResource Ledger' 'Move-ClusterResource Ledger -Group Mine' \
   'Remove-ClusterGroup Mine -RemoveResources'
@@ -132,7 +147,7 @@ expect 2 'require --backend win32' "$wsfcsim" run --dry-run reads.scn
 expect 2 'requires --allow-changes' run --restore reads.scn
 [ "${4-}" = full ] || finish "the owner's cluster is safe"
 
-# --- with that permission, or with the cluster's own name, it is done; --restore undoes it ---
+# --- with that permission it is done; --restore undoes it ---
 stand "$production"
 write 'Remove-ClusterGroup APP -RemoveResources' '(Get-ClusterGroup SQL01).Name = "DB"' \
   '(Get-ClusterNetwork LM).Name = "Fast"' 'Remove-ClusterNode NODE3' \
@@ -144,7 +159,7 @@ also '^  the cluster: witness File Share Witness -> Cloud Witness$'
 has_the_same_lines
 stand "$production"
 sed 's/-Name LAB/-Name PAYROLL/' mine.scn >ours.scn
-expect 0 "^  resource 'Ledger': deleted$" run --allow-changes ours.scn
+expect 2 '^NOT RUN .*--allow-destructive PAYROLL' run --allow-changes ours.scn
 
 # Sets, rules, owners, checkpoints and private properties that were there before.
 stand "$production" 'New-ClusterGroupSet Tier' 'Add-ClusterGroupToSet -Name Tier -Group APP' \
@@ -193,7 +208,8 @@ for file in $(built --dry-run | sed -n 's/ would change the cluster .*//p'); do
   ! grep -q '^include ' "$file" || continue
   head -n "$((first - 1))" "$file" >opening.scn
   stand opening.scn
-  run --allow-changes --restore "$file" >result 2>&1
+  name=$(sed -n 's/.*New-Cluster -Name \([^ ]*\).*/\1/p' before.scn)
+  run --allow-destructive "$name" --restore "$file" >result 2>&1
   expect 1 '' grep -A 9 '^NOT RESTORED' result
   has_the_same_lines
   [ "$got" = 0 ] || echo "  in $file"

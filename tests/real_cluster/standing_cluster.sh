@@ -11,7 +11,7 @@ library=$build/tests/libdeviant_clusapi.so
 production=$root/tests/real_cluster/production.scn
 sed 's/NODE1/HV01/g; s/NODE2/hyperv-b/g; s/NODE3/HV03/g; s/SQL01/"Test VM"/; s/LAN/"Cluster Network 1"/' \
   "$production" >renamed.scn
-export WSFCSIM_DB=cluster.db WSFCSIM_CLOCK=virtual
+export WSFCSIM_DB=cluster.db WSFCSIM_CLOCK=virtual WSFCSIM_STATE=state
 
 capture() {
   "$wsfcsim" capture --library "$build/libclusapi.so" 2>warnings || cat warnings

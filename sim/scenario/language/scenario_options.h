@@ -7,6 +7,7 @@
 struct backend;
 struct name_map;
 struct scenario;
+struct real_run_options;
 struct scenario_host;
 struct world;
 
@@ -35,6 +36,7 @@ struct scenario_options {
   const struct scenario_host *host; /* NULL unless a server runs the commands */
   /* Optional. Runs a command in place of scenario_execute(), and sets `started_at` to its end. */
   bool (*execute)(void *context, struct scenario *scenario, const char *line);
+  const struct real_run_options *real_run; /* set by the wsfcsim command; otherwise NULL */
 };
 
 #endif

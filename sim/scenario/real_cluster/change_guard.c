@@ -1,4 +1,5 @@
 #include "sim/scenario/real_cluster/change_guard.h"
+#include "model/reports/describe.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/read_only_codes.h"
 #include "sim/scenario/real_cluster/destructive_changes.h"
@@ -14,6 +15,12 @@ struct target {
   enum control_object kind;
   char name[NAME_BYTES_MAX];
   DWORD status;
+  char group[NAME_BYTES_MAX]; /* of a resource */
+  /* What the call asks for (change_journal.h); NULL where it does not. */
+  const char *exists, *state;
+  LPCWSTR new_name;
+  bool moves;
+  char destination[NAME_BYTES_MAX];
 };
 
 /* --- permission and journal --- */
@@ -47,14 +54,56 @@ static DWORD permit(const char *destructive) {
   return refuse(destructive);
 }
 
+static DWORD refuse_as_unrecorded(void) {
+  guard->refused_as_unrecorded = true;
+  return refuse("cannot be recorded");
+}
+
+/* The run's own objects need no intents: they are deleted in any state. */
+static void add_intents(const struct target *target, struct journal_entry *entry) {
+  char name[NAME_BYTES_MAX];
+  struct journal_entry *role =
+      target->kind == CONTROL_OBJECT_RESOURCE
+          ? journal_find(guard->journal, CONTROL_OBJECT_GROUP, target->group)
+          : entry;
+  if (target->exists != NULL && !entry->created)
+    journal_intend(entry, INTENT_EXISTS, target->exists);
+  if (target->new_name != NULL && !entry->created) {
+    scenario_narrow(target->new_name, name);
+    journal_intend(entry, INTENT_NAME, name);
+  }
+  if (target->state != NULL && role != NULL && !role->created)
+    journal_intend(role, INTENT_STATE, target->state);
+  if (target->moves && role != NULL && !role->created)
+    journal_intend(role, INTENT_OWNER, target->destination);
+}
+
 /* Checks the permission, which the run's own objects do not need, and records the object. */
-static DWORD change(const struct target *target, const char *destructive) {
+static DWORD enter(const struct target *target, const char *destructive) {
   DWORD status = target->status;
   if (status == WIN32_SUCCESS)
     status = permit(is_own(target) ? NULL : destructive);
-  if (status == WIN32_SUCCESS && journal_touch(guard->journal, target->kind, target->name) == NULL)
-    status = refuse("cannot be recorded, because memory is short");
-  return status;
+  if (status != WIN32_SUCCESS)
+    return status;
+  struct journal_entry *entry = journal_touch(guard->journal, target->kind, target->name);
+  if (entry == NULL) {
+    snprintf(guard->point->error, sizeof guard->point->error, "out of memory");
+    return refuse_as_unrecorded();
+  }
+  entry->unseen = true;
+  entry->only_preempted = false;
+  add_intents(target, entry);
+  return WIN32_SUCCESS;
+}
+
+/* The last step before a call is sent. */
+static DWORD save(DWORD status) {
+  return status != WIN32_SUCCESS || restore_point_save(guard->point) ? status
+                                                                     : refuse_as_unrecorded();
+}
+
+static DWORD change(const struct target *target, const char *destructive) {
+  return save(enter(target, destructive));
 }
 
 /* A call that loses its connection may have been carried out. */
@@ -104,7 +153,8 @@ static struct target of_resource(HRESOURCE resource) {
     return target;
   struct target group = group_of(resource);
   const struct snapshot_object *before = snapshot_find(guard->before, target.kind, target.name);
-  target.status = change(&group, NULL);
+  target.status = enter(&group, NULL);
+  memcpy(target.group, group.name, sizeof target.group);
   if (before != NULL && snapshot_fact_has(before, FACT_SHARED_VOLUME, "yes"))
     guard->journal->moves_others = true;
   return target;
@@ -139,6 +189,27 @@ static struct target of_type(LPCWSTR name) {
 
 static struct target of_rule(LPCWSTR name) {
   return named(CONTROL_OBJECT_AFFINITYRULE, name);
+}
+
+/* --- what a call asks for --- */
+
+static struct target to_state(struct target target, int64_t state) {
+  target.state = target.kind == CONTROL_OBJECT_NODE ? describe_node_state(state)
+                                                    : describe_resource_state(state);
+  return target;
+}
+
+/* Without a node, a move goes to one that the cluster chooses, and a start stays where it is. */
+static struct target to_node(struct target target, HNODE node) {
+  target.moves = node != NULL || target.state == NULL;
+  if (node != NULL)
+    memcpy(target.destination, of_node(node).name, sizeof target.destination);
+  return target;
+}
+
+static struct target to_exist(struct target target, bool exists) {
+  target.exists = exists ? "yes" : "no";
+  return target;
 }
 
 /* --- other clusters --- */
@@ -177,9 +248,9 @@ static DWORD before_CHANGES(const struct target *target, const char *destructive
 }
 
 static DWORD before_MOVES_OTHERS(const struct target *target, const char *destructive) {
-  DWORD status = change(target, destructive);
+  DWORD status = enter(target, destructive);
   guard->journal->moves_others = guard->journal->moves_others || status == WIN32_SUCCESS;
-  return status;
+  return save(status);
 }
 
 static DWORD answered(DWORD status) {
@@ -194,18 +265,23 @@ static DWORD created(const struct target *target, DWORD status) {
   bool is_new = snapshot_find(guard->before, target->kind, target->name) == NULL;
   if (status == WIN32_SUCCESS || (is_new && may_have_worked(status)))
     entry->created = true;
+  else
+    journal_intend(entry, INTENT_EXISTS, "");
   return answered(status);
 }
 
 static DWORD deleted(const struct target *target, DWORD status) {
-  if (status == WIN32_SUCCESS)
-    journal_find(guard->journal, target->kind, target->name)->deleted = true;
+  struct journal_entry *entry = journal_find(guard->journal, target->kind, target->name);
+  entry->deleted = status == WIN32_SUCCESS;
+  if (!may_have_worked(status) && !entry->created)
+    journal_intend(entry, INTENT_EXISTS, "");
   return answered(status);
 }
 
 static DWORD renamed(const struct target *target, LPCWSTR name, DWORD status) {
   if (status == WIN32_SUCCESS)
     scenario_narrow(name, journal_find(guard->journal, target->kind, target->name)->name);
+  (void)restore_point_save(guard->point);
   return answered(status);
 }
 
@@ -223,11 +299,28 @@ static const char *destructive_list(const struct target *target, const void *lis
   return why;
 }
 
-static DWORD before_control(const struct target *target, DWORD code, const void *in, DWORD size) {
+static void intend_properties(const struct target *target, bool is_private, const void *list,
+                              DWORD size) {
+  struct journal_entry *entry = journal_find(guard->journal, target->kind, target->name);
+  struct property_cursor cursor = {0};
+  struct property_item item;
+  if (!entry->created && list != NULL)
+    (void)property_cursor_begin(list, size, &cursor);
+  while (cursor.left > 0 && property_cursor_next(&cursor, &item) == WIN32_SUCCESS)
+    journal_intend_property(entry, is_private, &item);
+}
+
+static DWORD before_control(struct target *target, DWORD code, const void *in, DWORD size) {
   DWORD operation = code & 0xFFFFFF;
   bool sets =
       operation == CONTROL_SET_COMMON_PROPERTIES || operation == CONTROL_SET_PRIVATE_PROPERTIES;
-  return change(target, sets ? destructive_list(target, in, size) : destructive_code(code));
+  target->moves =
+      code == CLUSCTL_RESOURCE_VM_START_MIGRATION && in != NULL &&
+      object_name_from_utf16le(in, size, target->destination, sizeof target->destination);
+  DWORD status = enter(target, sets ? destructive_list(target, in, size) : destructive_code(code));
+  if (status == WIN32_SUCCESS && sets)
+    intend_properties(target, operation == CONTROL_SET_PRIVATE_PROPERTIES, in, size);
+  return save(status);
 }
 
 static DWORD after_control(const struct target *target, DWORD code, DWORD status) {
@@ -257,13 +350,13 @@ static DWORD after_control(const struct target *target, DWORD code, DWORD status
 #define JOINS(function, parameters, arguments, object, second)                                     \
   static DWORD WINAPI guarded_##function parameters {                                              \
     struct target target = object, other = second;                                                 \
-    DWORD status = change(&other, NULL);                                                           \
+    DWORD status = enter(&other, NULL);                                                            \
     status = status != WIN32_SUCCESS ? status : change(&target, NULL);                             \
     return status != WIN32_SUCCESS ? status : answered(guard->api->function arguments);            \
   }
 #define OPENS_NEW(function, type, parameters, arguments, kind, destructive)                        \
   static type WINAPI guarded_##function parameters {                                               \
-    struct target target = named(kind, name);                                                      \
+    struct target target = to_exist(named(kind, name), true);                                      \
     if (change(&target, destructive) != WIN32_SUCCESS)                                             \
       return NULL;                                                                                 \
     type handle = guard->api->function arguments;                                                  \
@@ -272,19 +365,20 @@ static DWORD after_control(const struct target *target, DWORD code, DWORD status
   }
 #define CREATES(function, parameters, arguments, object)                                           \
   static DWORD WINAPI guarded_##function parameters {                                              \
-    struct target target = object;                                                                 \
+    struct target target = to_exist(object, true);                                                 \
     DWORD status = change(&target, NULL);                                                          \
     return status != WIN32_SUCCESS ? status : created(&target, guard->api->function arguments);    \
   }
 #define DELETES(function, parameters, arguments, object, effect, destructive)                      \
   static DWORD WINAPI guarded_##function parameters {                                              \
-    struct target target = object;                                                                 \
+    struct target target = to_exist(object, false);                                                \
     DWORD status = before_##effect(&target, destructive);                                          \
     return status != WIN32_SUCCESS ? status : deleted(&target, guard->api->function arguments);    \
   }
 #define RENAMES(function, type, of)                                                                \
   static DWORD WINAPI guarded_##function(type handle, LPCWSTR name) {                              \
     struct target target = of(handle);                                                             \
+    target.new_name = name;                                                                        \
     DWORD status = change(&target, DESTRUCTIVE_RENAMING);                                          \
     return status != WIN32_SUCCESS ? status                                                        \
                                    : renamed(&target, name, guard->api->function(handle, name));   \
@@ -300,7 +394,9 @@ static DWORD after_control(const struct target *target, DWORD code, DWORD status
     if (status != WIN32_SUCCESS)                                                                   \
       return status;                                                                               \
     status = guard->api->function(UNWRAP arguments, host, code, in, size, out, room, returned);    \
-    return after_control(&target, code, status);                                                   \
+    status = after_control(&target, code, status);                                                 \
+    (void)restore_point_save(guard->point);                                                        \
+    return status;                                                                                 \
   }
 #include "sim/scenario/real_cluster/guarded_functions.def"
 
@@ -308,6 +404,7 @@ static DWORD after_control(const struct target *target, DWORD code, DWORD status
 
 static DWORD WINAPI guarded_SetClusterName(HCLUSTER cluster, LPCWSTR name) {
   struct target target = the_cluster();
+  target.new_name = name;
   DWORD status = change(&target, DESTRUCTIVE_RENAMING);
   if (status == WIN32_SUCCESS)
     status = answered(guard->api->SetClusterName(cluster, name));
@@ -319,8 +416,8 @@ static DWORD WINAPI guarded_SetClusterName(HCLUSTER cluster, LPCWSTR name) {
 /* The resources go with the group, and an existing one may have been moved into it. */
 static DWORD WINAPI guarded_DestroyClusterGroup(HGROUP group) {
   const struct clusapi_table *api = guard->api;
-  struct target target = of_group(group);
-  DWORD status = change(&target, DESTRUCTIVE_DELETION);
+  struct target target = to_exist(of_group(group), false);
+  DWORD status = enter(&target, DESTRUCTIVE_DELETION);
   if (status != WIN32_SUCCESS)
     return status;
   HGROUPENUM members = api->ClusterGroupOpenEnum(group, CLUSTER_GROUP_ENUM_CONTAINS);
@@ -331,12 +428,13 @@ static DWORD WINAPI guarded_DestroyClusterGroup(HGROUP group) {
     DWORD type = 0, units = SCENARIO_NAME_UNITS;
     status = api->ClusterGroupEnum(members, i, &type, name, &units);
     if (status == WIN32_SUCCESS) {
-      struct target member = named(CONTROL_OBJECT_RESOURCE, name);
-      status = change(&member, DESTRUCTIVE_DELETION);
+      struct target member = to_exist(named(CONTROL_OBJECT_RESOURCE, name), false);
+      status = enter(&member, DESTRUCTIVE_DELETION);
     }
   }
   (void)api->ClusterGroupCloseEnum(members);
-  return status != WIN32_NO_MORE_ITEMS ? status : deleted(&target, api->DestroyClusterGroup(group));
+  status = save(status == WIN32_NO_MORE_ITEMS ? (DWORD)WIN32_SUCCESS : status);
+  return status != WIN32_SUCCESS ? status : deleted(&target, api->DestroyClusterGroup(group));
 }
 
 /* The cluster moves the disk into a new group of its own, which is then the run's too. */

@@ -1,6 +1,8 @@
 #include "sim/scenario/real_cluster/change_journal.h"
+#include "model/state/digest.h"
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 struct journal_entry *journal_find(const struct change_journal *journal, enum control_object kind,
                                    const char *name) {
@@ -25,8 +27,11 @@ struct journal_entry *journal_find_original(const struct change_journal *journal
 struct journal_entry *journal_touch(struct change_journal *journal, enum control_object kind,
                                     const char *name) {
   struct journal_entry *entry = journal_find(journal, kind, name);
-  if (entry != NULL)
-    return entry;
+  return entry != NULL ? entry : journal_append(journal, kind, name);
+}
+
+struct journal_entry *journal_append(struct change_journal *journal, enum control_object kind,
+                                     const char *name) {
   if (journal->count == journal->room) {
     size_t room = journal->room == 0 ? 16 : 2 * journal->room;
     struct journal_entry *grown = realloc(journal->entries, room * sizeof *grown);
@@ -35,14 +40,80 @@ struct journal_entry *journal_touch(struct change_journal *journal, enum control
     journal->entries = grown;
     journal->room = room;
   }
-  entry = &journal->entries[journal->count++];
+  struct journal_entry *entry = &journal->entries[journal->count++];
   *entry = (struct journal_entry){.kind = kind};
   snprintf(entry->name, sizeof entry->name, "%s", name);
   snprintf(entry->original, sizeof entry->original, "%s", name);
   return entry;
 }
 
+/* --- intents --- */
+
+/* Returns NULL if the intent is about another aspect. */
+static const char *value_of(const char *intent, const char *aspect) {
+  size_t length = strlen(aspect);
+  return strncmp(intent, aspect, length) == 0 && intent[length] == '=' ? intent + length + 1 : NULL;
+}
+
+static const char *intended(const struct journal_entry *entry, const char *aspect) {
+  for (const char *intent = NULL;
+       entry != NULL && (intent = string_list_next(&entry->intents, intent)) != NULL;)
+    if (value_of(intent, aspect) != NULL)
+      return value_of(intent, aspect);
+  return NULL;
+}
+
+void journal_intend(struct journal_entry *entry, const char *aspect, const char *value) {
+  struct string_list intents = {.items.failed = entry->intents.items.failed};
+  for (const char *intent = NULL; (intent = string_list_next(&entry->intents, intent)) != NULL;)
+    if (value_of(intent, aspect) == NULL)
+      string_list_add(&intents, intent);
+  text_format(&intents.items, "%s=", aspect);
+  string_list_add(&intents, value);
+  if (intents.items.failed) /* its last string may lack its NUL */
+    intents.items.used = 0;
+  string_list_free(&entry->intents);
+  entry->intents = intents;
+}
+
+bool journal_has_intent(const struct journal_entry *entry, const char *aspect) {
+  return intended(entry, aspect) != NULL;
+}
+
+bool journal_intends(const struct journal_entry *entry, const char *aspect, const char *value) {
+  const char *wanted = intended(entry, aspect);
+  return wanted != NULL && object_name_is(value, wanted);
+}
+
+/* Digests stand for the name and the value, which can be long or secret. */
+struct property_intent {
+  char aspect[32], value[24];
+};
+
+static struct property_intent property_intent(bool is_private, const struct property_item *item) {
+  struct property_intent intent;
+  snprintf(intent.aspect, sizeof intent.aspect, "%s-%08x", is_private ? "private" : "common",
+           (unsigned)object_name_hash(item->name));
+  snprintf(intent.value, sizeof intent.value, "%016llx",
+           (unsigned long long)digest_bytes(DIGEST_START, item->data, item->size));
+  return intent;
+}
+
+void journal_intend_property(struct journal_entry *entry, bool is_private,
+                             const struct property_item *item) {
+  struct property_intent intent = property_intent(is_private, item);
+  journal_intend(entry, intent.aspect, intent.value);
+}
+
+bool journal_intends_property(const struct journal_entry *entry, bool is_private,
+                              const struct property_item *item) {
+  struct property_intent intent = property_intent(is_private, item);
+  return journal_intends(entry, intent.aspect, intent.value);
+}
+
 void journal_free(struct change_journal *journal) {
+  for (size_t i = 0; i < journal->count; i++)
+    string_list_free(&journal->entries[i].intents);
   free(journal->entries);
   string_list_free(&journal->lasting);
   *journal = (struct change_journal){0};

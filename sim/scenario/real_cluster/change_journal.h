@@ -2,6 +2,7 @@
 #define SIM_SCENARIO_REAL_CLUSTER_CHANGE_JOURNAL_H
 /* The objects that a run has sent changes to. Other people may work on the cluster at the same
  * time; the journal tells the run's changes from theirs. */
+#include "model/properties/property_list.h"
 #include "model/state/cluster.h"
 #include "model/state/object_name.h"
 #include "sim/text/string_list.h"
@@ -12,7 +13,16 @@ struct journal_entry {
   char original[NAME_BYTES_MAX]; /* before the run */
   bool created, deleted;
   bool has_next_offline_action; /* a VM; the cluster does not report it */
+  bool only_preempted;          /* a group that was sent nothing, but had to give up its memory */
+  bool unseen;                  /* the run has not read the object since its latest change */
+  struct string_list intents;   /* "ASPECT=VALUE": the latest request for each aspect */
 };
+
+/* The aspects of intents. A group has those for the owner and state of its resources. */
+#define INTENT_EXISTS "exists" /* "yes" or "no" */
+#define INTENT_NAME   "name"
+#define INTENT_OWNER  "owner" /* "" if the cluster chooses the node */
+#define INTENT_STATE  "state"
 
 struct change_journal {
   struct journal_entry *entries;
@@ -33,6 +43,22 @@ struct journal_entry *journal_find_original(const struct change_journal *journal
 /* Finds or adds the entry. Returns NULL if memory is short. Earlier pointers become invalid. */
 struct journal_entry *journal_touch(struct change_journal *journal, enum control_object kind,
                                     const char *name);
+
+/* Adds an entry, also if there is one with this name. Otherwise as journal_touch(). */
+struct journal_entry *journal_append(struct change_journal *journal, enum control_object kind,
+                                     const char *name);
+
+/* Records the value that the run is about to ask for. If it is cut off before it has seen the
+ * result, this identifies the result as its own. */
+void journal_intend(struct journal_entry *entry, const char *aspect, const char *value);
+void journal_intend_property(struct journal_entry *entry, bool is_private,
+                             const struct property_item *item);
+
+/* These return false if `entry` is NULL. */
+bool journal_has_intent(const struct journal_entry *entry, const char *aspect);
+bool journal_intends(const struct journal_entry *entry, const char *aspect, const char *value);
+bool journal_intends_property(const struct journal_entry *entry, bool is_private,
+                              const struct property_item *item);
 
 void journal_free(struct change_journal *journal);
 

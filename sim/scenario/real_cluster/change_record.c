@@ -38,7 +38,7 @@ static HCLUSTER open_cluster(struct scenario *access) {
   return cluster;
 }
 
-struct change_record *change_record_begin(const struct backend *backend, char *error, size_t room) {
+static struct change_record *new_record(const struct backend *backend, char *error, size_t room) {
   struct change_record *record = calloc(1, sizeof *record);
   if (record == NULL || (record->access = scenario_new(&record->options)) == NULL) {
     snprintf(error, room, "out of memory");
@@ -47,6 +47,18 @@ struct change_record *change_record_begin(const struct backend *backend, char *e
   }
   record->options.elsewhere = &record->access->backend;
   record->access->backend = record->guarded = *backend;
+  record->point.before = &record->before;
+  record->point.journal = &record->journal;
+  record->watch = (struct preemption_watch){
+      .access = record->access, .api = backend->api, .point = &record->point};
+  record->access->backend.api = preemption_watch_table(&record->watch);
+  return record;
+}
+
+struct change_record *change_record_begin(const struct backend *backend, char *error, size_t room) {
+  struct change_record *record = new_record(backend, error, room);
+  if (record == NULL)
+    return NULL;
   HCLUSTER cluster = open_cluster(record->access);
   bool ok = cluster != NULL && cluster_snapshot_read(record->access, cluster, &record->before);
   if (cluster != NULL) {
@@ -61,14 +73,30 @@ struct change_record *change_record_begin(const struct backend *backend, char *e
     change_record_free(record);
     return NULL;
   }
-  record->guard = (struct change_guard){
-      .api = backend->api, .before = &record->before, .journal = &record->journal};
+  record->guard = (struct change_guard){.api = record->access->backend.api,
+                                        .before = &record->before,
+                                        .journal = &record->journal,
+                                        .point = &record->point};
   record->guarded.api = change_guard_table(&record->guard);
   return record;
 }
 
 const char *change_record_cluster(const struct change_record *record) {
   return snapshot_fact(&record->before.objects[0], FACT_NAME);
+}
+
+/* --- during the run --- */
+
+/* A step that neither changed anything nor waited has seen nothing new. */
+void change_record_step(struct change_record *record) {
+  bool is_new = record->watch.has_waited && record->journal.count > 0;
+  for (size_t i = 0; i < record->journal.count; i++)
+    is_new = is_new || record->journal.entries[i].unseen;
+  record->watch.has_waited = false;
+  if (!is_new)
+    return;
+  preemption_watch_look(&record->watch);
+  restore_point_observe(&record->point, record->access);
 }
 
 /* --- after the run --- */
@@ -109,6 +137,14 @@ static HCLUSTER reconnect(struct change_record *record) {
 
 /* A host that answers under a node's name need not belong to this cluster. */
 static bool is_same_cluster(struct change_record *record, const struct cluster_snapshot *now) {
+  if (record->later != NULL) {
+    const char *why = later_changes_other_cluster(&record->before, &record->journal, now);
+    return why == NULL ||
+           scenario_bad(record->access, 1,
+                        "the file is for a cluster named %s, and %s is not that cluster: %s",
+                        change_record_cluster(record), snapshot_fact(&now->objects[0], FACT_NAME),
+                        why);
+  }
   return snapshot_fact_has(&now->objects[0], FACT_NAME, change_record_cluster(record)) ||
          record->access->backend.name == record->guarded.name ||
          journal_find(&record->journal, CONTROL_OBJECT_CLUSTER, "") != NULL ||
@@ -119,11 +155,16 @@ static bool look_at_cluster(struct change_record *record, bool restore, struct l
   for (int tries = restore ? RECONNECT_TRIES : 1; tries > 0; tries--) {
     look_free(record, look);
     look->cluster = reconnect(record);
+    if (look->cluster != NULL)
+      preemption_watch_look(&record->watch);
     if (look->cluster != NULL && restore)
       cluster_rest_of_journal(record->access, look->cluster, &record->journal);
     if (look->cluster != NULL && cluster_snapshot_read(record->access, look->cluster, &look->now) &&
         is_same_cluster(record, &look->now)) {
-      look->changes = cluster_changes_find(&record->before, &look->now, &record->journal);
+      look->changes =
+          record->later != NULL
+              ? later_changes_find(record->later, &record->before, &look->now, &record->journal)
+              : cluster_changes_find(&record->before, &look->now, &record->journal);
       return !look->changes.failed || scenario_bad(record->access, 1, "out of memory");
     }
     if (tries > 1)
@@ -141,12 +182,18 @@ static void add_reason(uint32_t status, struct text *list) {
     text_format(list, " (%s, %u)", win32_status_name(status), status);
 }
 
+enum listed { LISTED_OF_RUN, LISTED_DISPUTED, LISTED_OF_OTHERS };
+
+static enum listed list_of(const struct cluster_change *change) {
+  return change->by_run ? LISTED_OF_RUN : change->disputed ? LISTED_DISPUTED : LISTED_OF_OTHERS;
+}
+
 /* `statuses` may be NULL. */
-static void list_changes(const struct cluster_changes *changes, bool by_run,
+static void list_changes(const struct cluster_changes *changes, enum listed which,
                          const uint32_t *statuses, struct text *list) {
   text_clear(list);
   for (size_t i = 0; i < changes->count; i++) {
-    if (changes->items[i].by_run != by_run)
+    if (list_of(&changes->items[i]) != which)
       continue;
     text_add(list, "  ");
     cluster_change_describe(&changes->items[i], list);
@@ -188,15 +235,17 @@ static void restore_cluster(struct change_record *record, struct look *look,
                             struct text *remaining) {
   struct text left = {0}, earlier = {0};
   for (int round = 0;; round++) {
-    list_changes(&look->changes, true, NULL, &left);
+    list_changes(&look->changes, LISTED_OF_RUN, NULL, &left);
     if (left.used > 0 && strcmp(text_get(&left), text_get(&earlier)) == 0)
       break;
     uint32_t *statuses = calloc(look->changes.count + 1, sizeof *statuses);
     bool goes_on = left.used > 0 && round < UNDO_ROUNDS && statuses != NULL;
+    if (goes_on && round == 0)
+      restore_point_begin_undoing(&record->point, &look->now);
     if (goes_on)
       undo_changes(&(struct undoing){record->access, look->cluster, &look->now, &record->journal},
                    &look->changes, statuses);
-    list_changes(&look->changes, true, goes_on ? statuses : NULL, remaining);
+    list_changes(&look->changes, LISTED_OF_RUN, goes_on ? statuses : NULL, remaining);
     bool was_cut_off = false; /* then the same steps are worth another attempt */
     for (size_t i = 0; goes_on && i < look->changes.count; i++)
       was_cut_off = was_cut_off || real_cluster_is_unreachable(statuses[i]);
@@ -235,31 +284,110 @@ static void end_next_offline_actions(struct change_record *record, const struct 
   }
 }
 
+static void end_visible_changes(struct change_record *record, struct look *look, bool restore,
+                                struct change_lists *lists) {
+  list_changes(&look->changes, LISTED_OF_RUN, NULL, &lists->made);
+  if (restore)
+    restore_cluster(record, look, &lists->remaining);
+  list_changes(&look->changes, LISTED_DISPUTED, NULL, &lists->disputed);
+  list_changes(&look->changes, LISTED_OF_OTHERS, NULL, &lists->of_others);
+  if (lists->remaining.used > 0 && look->changes.count > 0) /* so the last look has succeeded */
+    restore_point_take(&record->point, &look->now);
+}
+
+/* The changes that no snapshot shows. */
+static void end_invisible_changes(struct change_record *record, const struct look *look,
+                                  bool restore, struct change_lists *lists) {
+  end_next_offline_actions(record, look, restore, lists);
+  list_lasting(&record->journal, "", &lists->made);
+  if (restore)
+    list_lasting(&record->journal, " (it cannot be undone)", &lists->remaining);
+}
+
 void change_record_end(struct change_record *record, bool restore, struct change_lists *lists) {
   struct look look = {0};
   *lists = (struct change_lists){.accepted = record->journal.accepted};
   if (record->journal.count == 0)
     return;
-  if (look_at_cluster(record, restore, &look)) {
-    list_changes(&look.changes, true, NULL, &lists->made);
-    if (restore)
-      restore_cluster(record, &look, &lists->remaining);
-    list_changes(&look.changes, false, NULL, &lists->of_others);
-  } else {
+  if (look_at_cluster(record, restore, &look))
+    end_visible_changes(record, &look, restore, lists);
+  else
     list_journal(record, restore ? &lists->remaining : &lists->made);
-  }
-  end_next_offline_actions(record, &look, restore, lists);
-  list_lasting(&record->journal, "", &lists->made);
-  if (restore)
-    list_lasting(&record->journal, " (it cannot be undone)", &lists->remaining);
+  end_invisible_changes(record, &look, restore, lists);
   look_free(record, &look);
 }
+
+/* --- from a restore file --- */
+
+/* Before anything is waited for or tried again, which is pointless on the wrong cluster. */
+static bool may_restore_later(struct change_record *record, const struct later_restoring *options) {
+  struct scenario *access = record->access;
+  struct look look = {.cluster = open_cluster(access)};
+  const char *named = options->allow_destructive;
+  bool ok = look.cluster != NULL && cluster_snapshot_read(access, look.cluster, &look.now) &&
+            is_same_cluster(record, &look.now);
+  if (ok && named != NULL && !object_name_is(named, change_record_cluster(record)))
+    ok = scenario_bad(access, 1, "--allow-destructive names '%s', but the file is for '%s'", named,
+                      change_record_cluster(record));
+  if (ok && !options->dry_run &&
+      !change_record_may_write(access->backend.api, look.cluster, look.now.objects[1].name))
+    ok = scenario_bad(access, 1, "this account may only read the cluster");
+  look_free(record, &look);
+  return ok;
+}
+
+static bool is_harmless(struct change_record *record, const struct cluster_changes *changes) {
+  for (size_t i = 0; i < changes->count; i++) {
+    const struct cluster_change *change = &changes->items[i];
+    const char *what = change->by_run ? later_changes_destructive(&record->before, change) : NULL;
+    struct text text = {0};
+    if (what == NULL)
+      continue;
+    cluster_change_describe(change, &text);
+    (void)scenario_bad(record->access, 1, "undoing \"%s\" %s; --allow-destructive %s permits it",
+                       text_get(&text), what, change_record_cluster(record));
+    text_free(&text);
+    return false;
+  }
+  return true;
+}
+
+bool change_record_restore_later(const struct backend *backend, struct restore_file *file,
+                                 const struct later_restoring *options, struct change_lists *lists,
+                                 char *error, size_t room) {
+  struct change_record *record = new_record(backend, error, room);
+  struct look look = {0};
+  *lists = (struct change_lists){0};
+  if (record == NULL)
+    return false;
+  struct later_changes later = {.seen = file->seen, .force = options->force};
+  record->before = file->before;
+  record->journal = file->journal;
+  record->later = &later;
+  *file = (struct restore_file){0};
+  bool restore = !options->dry_run;
+  bool ok = may_restore_later(record, options) && look_at_cluster(record, restore, &look) &&
+            (!restore || options->allow_destructive != NULL || is_harmless(record, &look.changes));
+  if (ok) {
+    end_visible_changes(record, &look, restore, lists);
+    end_invisible_changes(record, &look, restore, lists);
+  } else {
+    snprintf(error, room, "%s", record->access->error);
+  }
+  look_free(record, &look);
+  change_record_free(record);
+  later_changes_free(&later);
+  return ok;
+}
+
+/* --- the results --- */
 
 void change_record_free(struct change_record *record) {
   if (record == NULL)
     return;
   cluster_snapshot_free(&record->before);
   journal_free(&record->journal);
+  restore_point_free(&record->point);
   scenario_free(record->access);
   free(record);
 }
@@ -283,4 +411,5 @@ void change_lists_free(struct change_lists *lists) {
   text_free(&lists->made);
   text_free(&lists->remaining);
   text_free(&lists->of_others);
+  text_free(&lists->disputed);
 }

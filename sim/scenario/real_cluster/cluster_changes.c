@@ -103,6 +103,13 @@ static void find_wide_effects(struct comparison *comparison) {
       comparison->moves_others = true;
 }
 
+bool cluster_changes_may_move_others(const struct cluster_snapshot *before,
+                                     const struct change_journal *journal) {
+  struct comparison comparison = {.before = before, .journal = journal};
+  find_wide_effects(&comparison);
+  return comparison.moves_others;
+}
+
 /* --- facts --- */
 
 const char *cluster_change_settled_state(const struct snapshot_object *resource) {
@@ -195,6 +202,26 @@ static bool is_same_value(const struct property_item *old, const struct property
          old->size == new->size &&memcmp(old->data, new->data, old->size) == 0;
 }
 
+bool cluster_change_is_same(const struct cluster_change *change, const struct snapshot_object *old,
+                            const struct snapshot_object *new) {
+  struct property_item items[2];
+  if (change->kind == CHANGE_FACT)
+    return old->has_fact[change->fact] && new->has_fact[change->fact] &&
+           is_same_fact(old, new, change->fact);
+  if (old->properties[change->is_private].size == 0 ||
+      new->properties[change->is_private].size == 0)
+    return false;
+  bool had = snapshot_property(old, change->is_private, change->property, &items[0]);
+  bool has = snapshot_property(new, change->is_private, change->property, &items[1]);
+  return had == has && (!had || is_same_value(&items[0], &items[1]));
+}
+
+bool cluster_change_follows_operation(const struct cluster_change *change) {
+  return change->kind == CHANGE_PROPERTY
+             ? is_among(change->property, of_operations)
+             : change->kind == CHANGE_FACT && change->fact == FACT_VM_STATE;
+}
+
 /* With `added`, finds the properties that only the new object has; otherwise all the others. */
 static void compare_list(struct comparison *comparison, struct cluster_change change, bool added) {
   const struct snapshot_object *walked = added ? change.now : change.before;
@@ -255,7 +282,7 @@ static void compare_object(struct comparison *comparison, size_t index, bool *ma
   struct cluster_change change = {.kind = CHANGE_DELETED,
                                   .before = before,
                                   .now = counterpart(comparison, index, entry),
-                                  .by_run = entry != NULL};
+                                  .by_run = entry != NULL && !entry->only_preempted};
   if (change.now == NULL) {
     if (exists_by_itself(before) || (entry != NULL && entry->deleted))
       add(comparison, &change);

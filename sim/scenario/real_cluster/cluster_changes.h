@@ -19,7 +19,8 @@ struct cluster_change {
   enum object_fact fact;
   char property[NAME_BYTES_MAX];
   bool is_private;
-  bool by_run; /* according to the journal */
+  bool by_run;   /* according to the journal */
+  bool disputed; /* it may be the run's or somebody else's (later_changes.h) */
 };
 
 struct cluster_changes {
@@ -32,6 +33,19 @@ struct cluster_changes cluster_changes_find(const struct cluster_snapshot *befor
                                             const struct cluster_snapshot *now,
                                             const struct change_journal *journal);
 void cluster_changes_free(struct cluster_changes *changes);
+
+/* Whether the run may have moved, started or stopped groups to which it sent nothing. */
+bool cluster_changes_may_move_others(const struct cluster_snapshot *before,
+                                     const struct change_journal *journal);
+
+/* Whether two readings of an object agree on the property or fact of a change. False if one of them
+ * could not read it. */
+bool cluster_change_is_same(const struct cluster_change *change, const struct snapshot_object *old,
+                            const struct snapshot_object *new);
+
+/* Whether the cluster sets this property or fact itself when a role is moved, started or stopped.
+ */
+bool cluster_change_follows_operation(const struct cluster_change *change);
 
 /* Appends "group 'SQL01': owner NODE1 -> NODE2". */
 void cluster_change_describe(const struct cluster_change *change, struct text *text);

@@ -68,13 +68,14 @@ static bool await_group(struct scenario *scenario, HCLUSTER cluster, const char 
 void cluster_rest_of_journal(struct scenario *scenario, HCLUSTER cluster,
                              const struct change_journal *journal) {
   for (size_t i = 0; i < journal->count; i++) {
-    const struct journal_entry *entry = &journal->entries[i];
-    struct cmdlet_waiting node = {.scenario = scenario, .cluster = cluster, .name = entry->name};
-    if (entry->kind == CONTROL_OBJECT_NODE && !entry->deleted)
+    /* A copy, because the journal grows if a role is preempted during the wait. */
+    const struct journal_entry entry = journal->entries[i];
+    struct cmdlet_waiting node = {.scenario = scenario, .cluster = cluster, .name = entry.name};
+    if (entry.kind == CONTROL_OBJECT_NODE && !entry.deleted)
       (void)scenario_wait_elsewhere(scenario, REST_WITHIN, SCENARIO_LOOK_MS, drain_has_ended,
                                     &node);
-    if (entry->kind == CONTROL_OBJECT_GROUP && !entry->deleted)
-      cluster_rest_of_group(scenario, cluster, entry->name);
+    if (entry.kind == CONTROL_OBJECT_GROUP && !entry.deleted)
+      cluster_rest_of_group(scenario, cluster, entry.name);
   }
   if (journal->moves_others)
     reader_each(scenario, cluster, CLUSTER_ENUM_GROUP, await_group, NULL);

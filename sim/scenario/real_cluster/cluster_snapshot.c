@@ -54,6 +54,11 @@ bool snapshot_property(const struct snapshot_object *object, bool is_private, co
   return false;
 }
 
+bool snapshot_kind_is_renamable(enum control_object kind) {
+  return kind == CONTROL_OBJECT_GROUP || kind == CONTROL_OBJECT_RESOURCE ||
+         kind == CONTROL_OBJECT_NETWORK;
+}
+
 void snapshot_describe(enum control_object kind, const char *name, struct text *text) {
   if (kind == CONTROL_OBJECT_CLUSTER)
     text_add(text, "the cluster");
@@ -216,6 +221,11 @@ static void read_properties(struct snapshot_reading *reading, struct snapshot_ob
 static void read_object(struct snapshot_reading *reading, struct snapshot_object *object) {
   read_properties(reading, object, false);
   read_properties(reading, object, true);
+  if (snapshot_kind_is_renamable(object->kind) &&
+      read_optional(reading, object, control_code_of(object->kind, CONTROL_GET_ID)) ==
+          WIN32_SUCCESS)
+    (void)object_name_from_utf16le(reading->answer.bytes, reading->answer.size, object->id,
+                                   sizeof object->id);
   switch (object->kind) {
   case CONTROL_OBJECT_CLUSTER:
     read_cluster(reading, object);
@@ -246,23 +256,29 @@ static void read_object(struct snapshot_reading *reading, struct snapshot_object
 
 /* --- objects --- */
 
-static void add_object(const char *name, void *context) {
-  struct snapshot_reading *reading = context;
-  struct cluster_snapshot *snapshot = reading->snapshot;
+struct snapshot_object *snapshot_append(struct cluster_snapshot *snapshot, enum control_object kind,
+                                        const char *name) {
   if (snapshot->count == snapshot->room) {
     size_t room = snapshot->room == 0 ? 64 : 2 * snapshot->room;
     struct snapshot_object *grown = realloc(snapshot->objects, room * sizeof *grown);
     if (grown == NULL) {
       snapshot->failed = true;
-      return;
+      return NULL;
     }
     snapshot->objects = grown;
     snapshot->room = room;
   }
   struct snapshot_object *object = &snapshot->objects[snapshot->count++];
-  *object = (struct snapshot_object){.kind = reading->kind, .hash = object_name_hash(name)};
+  *object = (struct snapshot_object){.kind = kind, .hash = object_name_hash(name)};
   snprintf(object->name, sizeof object->name, "%s", name);
-  read_object(reading, object);
+  return object;
+}
+
+static void add_object(const char *name, void *context) {
+  struct snapshot_reading *reading = context;
+  struct snapshot_object *object = snapshot_append(reading->snapshot, reading->kind, name);
+  if (object != NULL)
+    read_object(reading, object);
 }
 
 static bool add_listed(struct scenario *scenario, HCLUSTER cluster, const char *name,
@@ -277,6 +293,14 @@ static void add_if_missing(struct snapshot_reading *reading, enum control_object
   reading->kind = kind;
   if (snapshot_find(reading->snapshot, kind, name) == NULL)
     add_object(name, reading);
+}
+
+void cluster_snapshot_add(struct scenario *scenario, HCLUSTER cluster,
+                          struct cluster_snapshot *snapshot, enum control_object kind,
+                          const char *name) {
+  struct snapshot_reading reading = {scenario, cluster, snapshot, {0}, kind};
+  add_if_missing(&reading, kind, name);
+  free(reading.answer.bytes);
 }
 
 /* Windows may leave Cluster Shared Volumes out of the lists of resources and groups. */

@@ -15,6 +15,7 @@ struct snapshot_object {
   enum control_object kind;
   char name[NAME_BYTES_MAX]; /* "" for the cluster */
   uint32_t hash;
+  char id[40];     /* the GUID of an object that can be renamed, or "" */
   bool incomplete; /* something could not be read */
   bool has_fact[FACT_COUNT];
   struct string_list facts[FACT_COUNT];
@@ -33,6 +34,18 @@ struct cluster_snapshot {
 bool cluster_snapshot_read(struct scenario *scenario, HCLUSTER cluster,
                            struct cluster_snapshot *snapshot);
 void cluster_snapshot_free(struct cluster_snapshot *snapshot);
+
+/* Reads one object into a partial snapshot, unless it is there. A failure is noted in the scenario
+ * (unread.h) or sets `failed`. */
+void cluster_snapshot_add(struct scenario *scenario, HCLUSTER cluster,
+                          struct cluster_snapshot *snapshot, enum control_object kind,
+                          const char *name);
+
+/* Adds an object without facts. Returns NULL and sets `failed` if memory runs out. */
+struct snapshot_object *snapshot_append(struct cluster_snapshot *snapshot, enum control_object kind,
+                                        const char *name);
+
+bool snapshot_kind_is_renamable(enum control_object kind);
 
 /* Returns NULL if there is no such object. */
 const struct snapshot_object *snapshot_find(const struct cluster_snapshot *snapshot,

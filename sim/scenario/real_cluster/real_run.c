@@ -7,8 +7,7 @@ static bool is_change(struct scenario *scenario, const struct scenario_command *
 }
 
 /* Whether the opening's New-Cluster gives the cluster this name. Without one, the scenario is
- * taken to be written for the library's default cluster. --map does not count: it would turn any
- * cluster into the scenario's own. */
+ * taken to be written for the library's default cluster. --map does not count. */
 static bool is_written_for(const struct scenario_file *file, size_t opening, const char *cluster) {
   struct words words;
   size_t column = 0;
@@ -23,6 +22,32 @@ static bool is_written_for(const struct scenario_file *file, size_t opening, con
     return object_name_is(words.word[1].text, cluster);
   }
   return object_name_is(cluster, "LAB");
+}
+
+/* The library's default cluster is LAB, with NODE1, NODE2 and the VM SQL01 (default_cluster.h). A
+ * database or a server can hold another cluster of that name. */
+static bool is_default_lab(const struct cluster_snapshot *cluster) {
+  for (size_t i = 1; i < cluster->count; i++) {
+    const struct snapshot_object *object = &cluster->objects[i];
+    if (object->kind == CONTROL_OBJECT_NODE
+            ? !object_name_is(object->name, "NODE1") && !object_name_is(object->name, "NODE2")
+            : snapshot_fact_has(object, FACT_TYPE, "Virtual Machine") &&
+                  !object_name_is(object->name, "Virtual Machine SQL01"))
+      return false;
+  }
+  return snapshot_fact_has(&cluster->objects[0], FACT_NAME, "LAB");
+}
+
+/* Only a simulated cluster can be the scenario's own. A name proves nothing: `capture` writes that
+ * of a real cluster into a scenario, and anybody can call a cluster LAB. */
+static bool is_scenarios_own(const struct real_run *run, const struct scenario *scenario,
+                             size_t opening) {
+  const struct real_run_options *library = scenario->options->real_run;
+  if (scenario->backend.start != NULL)
+    return true;
+  return library != NULL && library->is_simulator &&
+         (library->is_scenario_of_library ||
+          (is_default_lab(&run->record->before) && is_written_for(run->written, opening, "LAB")));
 }
 
 /* What a command does that the run has no permission for, or NULL. */
@@ -52,8 +77,9 @@ static bool begin_record(struct real_run *run, struct scenario *scenario, size_t
                         named, cluster);
   if (!run->record->may_write && !scenario->options->dry_run)
     return scenario_bad(scenario, 1, "this account may only read the cluster; nothing was changed");
-  run->record->guard.allows_destructive = named != NULL || scenario->backend.start != NULL ||
-                                          is_written_for(run->written, opening, cluster);
+  run->record->guard.allows_destructive = named != NULL || is_scenarios_own(run, scenario, opening);
+  if (scenario->options->real_run != NULL)
+    run->record->point.store = scenario->options->real_run->restore_store;
   scenario->backend = run->record->guarded;
   return true;
 }
@@ -106,9 +132,16 @@ void real_run_list_commands(struct real_run *run, struct scenario *scenario, con
   }
 }
 
-bool real_run_was_permitted(const struct real_run *run, struct scenario *scenario) {
-  const struct change_guard *guard = run->record != NULL ? &run->record->guard : NULL;
-  if (guard == NULL || guard->refusal == NULL)
+bool real_run_after_command(const struct real_run *run, struct scenario *scenario) {
+  if (run->record == NULL)
+    return true;
+  const struct change_guard *guard = &run->record->guard;
+  if (guard->refused_as_unrecorded)
+    return scenario_bad(scenario, 1,
+                        "this command was stopped, because its change cannot be recorded: %s",
+                        run->record->point.error);
+  change_record_step(run->record);
+  if (guard->refusal == NULL)
     return true;
   if (guard->refused_as_destructive)
     return not_permitted(run, scenario, guard->refusal);

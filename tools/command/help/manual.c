@@ -83,7 +83,8 @@ void manual_print(void) {
        ".TP\n.B 3\nthe result is incomplete, such as a partial capture or exploration\n.TP\n.B "
        "130\nstopped by Ctrl\\-C\n"
        ".SH FILES\n.TP\n.I $WSFCSIM_STATE, $XDG_STATE_HOME/wsfcsim, ~/.local/state/wsfcsim\n"
-       "the shell\\(aqs history, sessions that were interrupted, and the progress in labs\n"
+       "the shell\\(aqs history, sessions that were interrupted, the progress in labs, and "
+       "restore files of real clusters\n"
        ".TP\n.I NAME\\-owner\nbeside a database: locked by the process that uses it\n"
        ".SH SEE ALSO\n.BR sqlite3 (1)");
 }

@@ -2,10 +2,12 @@
 #include "sim/backends/interruption.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/real_cluster/name_map.h"
+#include "sim/scenario/real_cluster/real_run.h"
 #include "sim/scenario/scenario.h"
 #include "sim/text/used_files.h"
 #include "tools/command/common/backend_option.h"
 #include "tools/command/common/options.h"
+#include "tools/command/common/restore_file_store.h"
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/run/connected_run.h"
@@ -40,6 +42,8 @@ struct run {
   struct known_differences known;
   struct string_list map; /* the values of --map */
   struct name_map names;
+  struct real_run_options real;
+  struct restore_file_store restore_file;
   size_t passed, known_to_differ, not_run, left_out, changed;
   bool not_restored;
 };
@@ -152,6 +156,8 @@ static const struct command_option permission_option_table[] = {
      .help = "Lists the commands that would change the real cluster, and runs none."},
     {"--restore", OPTION_FLAG(struct run, options.restore),
      .help = "Undoes the changes after each scenario, also after a failure or Ctrl-C."},
+    {"--restore-file", OPTION_NONEMPTY_TEXT("FILE", struct run, restore_file.given),
+     .expected = "a file", .help = "With --restore: " RESTORE_FILE_HELP},
     {"--allow-destructive",
      OPTION_NONEMPTY_TEXT("CLUSTERNAME", struct run, options.allow_destructive),
      .expected = "the name of the cluster",
@@ -171,6 +177,8 @@ static int check_backend(const struct run *run) {
         "run: --dry-run, --restore, --allow-destructive and --map require --backend win32");
   if (options->restore && !options->allow_changes && !options->dry_run)
     return complain("run: --restore requires --allow-changes");
+  if (run->restore_file.given != NULL && !options->restore)
+    return complain("run: --restore-file requires --restore");
   if (options->dry_run && (run->tap || run->junit != NULL))
     return complain("run: --dry-run has no results for --tap or --junit");
   if (!elsewhere &&
@@ -294,6 +302,13 @@ static void print_changes(struct run *run, const struct scenario_result *result)
     (void)fflush(stdout); /* the list must survive if the process is killed later */
 }
 
+/* A database or a server has a cluster of its own, whatever WSFCSIM_SCENARIO says. */
+static bool is_scenario_of_library(const char *path) {
+  const char *named = getenv("WSFCSIM_SCENARIO");
+  return named != NULL && getenv("WSFCSIM_DB") == NULL && getenv("WSFCSIM_SERVER") == NULL &&
+         file_is_same(file_identify(named), file_identify(path));
+}
+
 static int run_file(struct run *run, const char *path) {
   struct scenario_file file;
   char error[ERROR_ROOM];
@@ -306,6 +321,7 @@ static int run_file(struct run *run, const char *path) {
   }
   if (run->show)
     watch(run, path);
+  run->real.is_scenario_of_library = is_scenario_of_library(path);
   struct scenario_result result =
       (run->connect ? connected_run : scenario_run)(path, &file, &run->options);
   int end = finish(run, path, &file, &result);
@@ -326,6 +342,7 @@ static int run_file(struct run *run, const char *path) {
   if (!keep(run, path, kept, text_get(&result.report), result.commands, began_ns))
     end = EXIT_UNUSABLE;
   print_changes(run, &result);
+  restore_file_store_end(&run->restore_file, !result.not_restored);
   scenario_result_free(&result);
   scenario_file_free(&file);
   return end;
@@ -392,7 +409,16 @@ static int open_backend(struct run *run) {
   if (run->options.allow_changes && !run->options.dry_run)
     interruption_catch();
   run->options.elsewhere = &run->backend.backend;
-  return backend_option_open(&run->backend, "run");
+  run->options.real_run = &run->real;
+  int result = backend_option_open(&run->backend, "run");
+  if (result != EXIT_AS_EXPECTED)
+    return result;
+  run->real.is_simulator = strcmp(win32_backend_version(), "ClusAPI") != 0;
+  run->restore_file.prefix = run->tap ? "# " : NULL;
+  return run->options.restore && !run->options.dry_run
+             ? restore_file_store_begin(&run->restore_file, "run", &run->backend.backend,
+                                        &run->real.restore_store)
+             : EXIT_AS_EXPECTED;
 }
 
 static int run_all(struct run *run) {

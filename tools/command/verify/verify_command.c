@@ -1,6 +1,7 @@
 /* wsfcsim verify: the conformance kit. */
 #include "sim/backends/interruption.h"
 #include "tools/command/common/backend_option.h"
+#include "tools/command/common/restore_file_store.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/verify/verify_report.h"
@@ -11,6 +12,7 @@ struct verify_settings {
   struct backend_option backend;
   struct verify_options options;
   const char *folder;
+  struct restore_file_store restore_file;
 };
 
 static const struct command_option option_table[] = {
@@ -21,6 +23,8 @@ static const struct command_option option_table[] = {
      .help = "With --allow-changes: live migrates this running test VM several times, takes it "
              "offline once, and puts it back. "
              "The simulator's VM is SQL01."},
+    {"--restore-file", OPTION_NONEMPTY_TEXT("FILE", struct verify_settings, restore_file.given),
+     .expected = "a file", .help = "With --allow-changes: " RESTORE_FILE_HELP},
     {"--out", OPTION_NONEMPTY_TEXT("FOLDER", struct verify_settings, folder),
      .expected = "a folder", .help = "Writes report.html and junit.xml to this folder."},
     {0}};
@@ -92,7 +96,7 @@ static int conclude(const struct verify_result *result, const char *library, con
   int end = result->end == VERIFY_INTERRUPTED          ? EXIT_STOPPED
             : verify_count(result, VERIFY_DIFFERS) > 0 ? EXIT_DIFFERENCE
                                                        : EXIT_AS_EXPECTED;
-  if (result->end == VERIFY_CONNECTION_LOST)
+  if (result->end == VERIFY_CUT_OFF)
     end = complain("verify: %s", result->error);
   if (folder != NULL && !verify_report_write(result, library, folder, error))
     end = complain("verify: --out: %s", error);
@@ -121,6 +125,7 @@ static int verify(struct verify_settings *settings, bool is_real) {
   }
   print_skipped(&skipped);
   int end = conclude(result, library, settings->folder);
+  restore_file_store_end(&settings->restore_file, result->changes.remaining.used == 0);
   settings->options.context = NULL;
   verify_result_free(result);
   free(result);
@@ -141,10 +146,15 @@ static int verify_command(const struct command_line *line) {
   }
   if (settings.options.vm != NULL && !settings.options.allow_changes)
     return complain("verify: --vm requires --allow-changes");
+  if (settings.restore_file.given != NULL && !(settings.options.allow_changes && is_real))
+    return complain("verify: --restore-file requires --allow-changes and a real cluster");
   if (settings.folder != NULL && !verify_report_check(settings.folder, error))
     return complain("verify: --out: %s", error);
   if (is_real)
     result = backend_option_open(&settings.backend, "verify");
+  if (result == EXIT_AS_EXPECTED && is_real && settings.options.allow_changes)
+    result = restore_file_store_begin(&settings.restore_file, "verify", &settings.backend.backend,
+                                      &settings.options.restore_store);
   return result == EXIT_AS_EXPECTED ? verify(&settings, is_real) : result;
 }
 
