@@ -6,7 +6,7 @@ Writes the configuration of a Hyper-V failover cluster to one JSON file for wsfc
 .DESCRIPTION
 The script only reads: it calls Get- cmdlets on the cluster and its nodes, and writes the one file.
 Run it as an administrator on a node, or on a computer with the modules FailoverClusters and Hyper-V.
-A node that is down or denies access is listed in the file under "problems".
+Whatever cannot be read, such as a node that is down, is listed in the file under "problems".
 
 .PARAMETER Path
 The file to write.
@@ -36,6 +36,14 @@ param(
 )
 Set-StrictMode -Off # older versions of Windows lack some of the properties
 $ErrorActionPreference = 'Stop'
+if ($ExecutionContext.SessionState.LanguageMode -ne 'FullLanguage') {
+    throw ("This script needs PowerShell's FullLanguage mode, but a policy such as App Control runs it in " +
+        "$($ExecutionContext.SessionState.LanguageMode) mode. Run it on another computer, with -Cluster.")
+}
+if ($PSSenderInfo) {
+    Write-Warning ('This is a remote session, in which the other nodes usually deny access. ' +
+        'If they do, run the script on your own computer, with -Cluster.')
+}
 $Path = $ExecutionContext.SessionState.Path.GetUnresolvedProviderPathFromPSPath($Path)
 if (Test-Path -LiteralPath $Path -PathType Container) { throw "$Path is a folder. Expected the name of a file." }
 if ((Test-Path -LiteralPath $Path) -and -not $Force) { throw "$Path exists. Use -Force to replace it." }
@@ -70,10 +78,19 @@ function Hide([string] $Kind, $Names) {
 # Addresses, paths and messages go through this function.
 function Get-FreeText($Text) { if ($Anonymize) { '' } else { "$Text" } }
 
+# PowerShell turns a property that cannot be read into $null. This function reports the error instead.
+function Get-Value($Object, [string] $Name) {
+    $value = $Object.$Name
+    if ($null -eq $value -and $null -ne $Object -and $Object.PSObject.Properties[$Name]) {
+        $value = $Object.PSObject.Properties[$Name].get_Value()
+    }
+    $value
+}
+
 function Get-Number($Object, [string] $Names) {
     $numbers = [ordered] @{}
     foreach ($name in -split $Names) {
-        $value = $Object.$name
+        $value = Get-Value $Object $name
         if ($null -ne $value) { $numbers[$name] = [long] $value }
     }
     $numbers
@@ -81,38 +98,58 @@ function Get-Number($Object, [string] $Names) {
 
 function Get-Parameter($Object) {
     $values = @{}
-    foreach ($parameter in $Object | Get-ClusterParameter) { $values[$parameter.Name] = $parameter.Value }
+    foreach ($one in $Object | FailoverClusters\Get-ClusterParameter) { $values[$one.Name] = $one.Value }
     $values
+}
+
+function Add-Problem([string] $Part, [string] $NodeName, $Failure) {
+    Write-Warning "Could not read $Part$(if ($NodeName) { " of $NodeName" }): $Failure"
+    $null = $problems.Add([ordered] @{
+            part = $Part; node = "$(Hide Node $NodeName)"
+            category = "$($Failure.CategoryInfo.Category)"; message = Get-FreeText $Failure
+        })
 }
 
 # Returns what the block returns. If it fails, the failure is recorded and the script continues.
 function Read-Part([string] $Part, [string] $NodeName, [scriptblock] $Block) {
-    try { & $Block }
-    catch {
-        Write-Warning "Could not read $Part$(if ($NodeName) { " of $NodeName" }): $_"
-        $null = $problems.Add([ordered] @{
-                part = $Part; node = "$(Hide Node $NodeName)"
-                category = "$($_.CategoryInfo.Category)"; message = Get-FreeText $_
-            })
-    }
+    try { & $Block } catch { Add-Problem $Part $NodeName $_ }
 }
 
-# --- The cluster. A failure here ends the script, and no file is written. ---
+# Takes the objects and the errors of a command. Returns the objects, and records the errors.
+function Read-List([string] $Part, [string] $NodeName, $Output, [switch] $Required) {
+    $failures = @($Output | Where-Object { $_ -is [System.Management.Automation.ErrorRecord] })
+    if ($Required -and $failures.Count -gt 0 -and $failures.Count -eq @($Output).Count) { throw $failures[0] }
+    foreach ($failure in $failures) { Add-Problem $Part $NodeName $failure }
+    $Output | Where-Object { $null -ne $_ -and $_ -isnot [System.Management.Automation.ErrorRecord] }
+}
 
-$source = if ($Cluster) { Get-Cluster -Name $Cluster } else { Get-Cluster }
-$clusterNodes = @($source | Get-ClusterNode | Sort-Object { [int] $_.Id })
-$witness = ($source | Get-ClusterQuorum).QuorumResource
+# Replaces the names in a dependency expression. Any other text could be part of a name, so it is an error.
+function Hide-Dependency([string] $Expression) {
+    $provider = [regex] '(?i)\[(.*?)\](?=[\s)]*((and|or)[\s(]*\[|$))'
+    if ($provider.Replace($Expression, '') -notmatch '^([\s()]|and|or)*$') {
+        throw 'The expression has an unknown form, so its names cannot be replaced.'
+    }
+    $provider.Replace($Expression, { param($found) "[$(Hide Resource $found.Groups[1].Value)]" })
+}
+
+# --- The cluster. If it cannot be read, the script ends, and no file is written. ---
+
+# Cmdlets are called with their module's name, because VMware PowerCLI and others have a Get-Cluster or Get-VM too.
+$source = if ($Cluster) { FailoverClusters\Get-Cluster -Name $Cluster } else { FailoverClusters\Get-Cluster }
+$clusterNodes = @($source | FailoverClusters\Get-ClusterNode | Sort-Object { [int] $_.Id })
+$witness = ($source | FailoverClusters\Get-ClusterQuorum).QuorumResource
+$share = if ($witness) { Read-Part 'the path of the witness' '' { (Get-Parameter $witness).SharePath } }
 $migration = Read-Part 'the live migration networks' '' {
-    Get-Parameter ($source | Get-ClusterResourceType -Name 'Virtual Machine')
+    Get-Parameter ($source | FailoverClusters\Get-ClusterResourceType -Name 'Virtual Machine')
 }
 $inventory = [ordered] @{
     format = 'wsfcsim-inventory'; version = 1
     collected = (Get-Date).ToUniversalTime().ToString('o'); anonymized = [bool] $Anonymize
     cluster = [ordered] @{
         name = Hide Cluster $source.Name
-        functionalLevel = [long] $source.ClusterFunctionalLevel
+        functionalLevel = [long] (Get-Value $source ClusterFunctionalLevel)
         witnessType = "$($witness.ResourceType.Name)"
-        witnessShare = if ($witness) { Get-FreeText (Get-Parameter $witness).SharePath } else { '' }
+        witnessShare = Get-FreeText $share
         preferredSite = "$(Hide Domain $source.PreferredSite)"
         properties = Get-Number $source 'AutoBalancerLevel AutoBalancerMode ClusterEnforcedAntiAffinity
             CrossSiteDelay CrossSiteThreshold CrossSubnetDelay CrossSubnetThreshold CsvBalancer DrainOnShutdown
@@ -123,50 +160,64 @@ $inventory = [ordered] @{
     }
 }
 $null = Hide Node $clusterNodes.Name # numbers the replacements in the order of the nodes
-$interfaces = @($source | Get-ClusterNetworkInterface | Select-Object Node, Network, Address)
-$networks = @($source | Get-ClusterNetwork)
-$sharedVolumes = @($source | Get-ClusterSharedVolume)
+
+# --- Its objects. One that cannot be read, for example because it has just been removed, is a problem. ---
+
+$lenient = @{ ErrorAction = 'Continue' }
+$interfaces = @(Read-List 'the network interfaces' '' (
+        $source | FailoverClusters\Get-ClusterNetworkInterface @lenient 2>&1) | Select-Object Node, Network, Address)
+$networks = @(Read-List 'the networks' '' ($source | FailoverClusters\Get-ClusterNetwork @lenient 2>&1) -Required)
+$volumes = Read-List 'the volumes' '' ($source | FailoverClusters\Get-ClusterSharedVolume @lenient 2>&1)
 $mountPoints = @{}
-$inventory.volumes = @(foreach ($volume in $sharedVolumes) {
-        $info = @($volume.SharedVolumeInfo)[0]
-        if ($info) { $mountPoints["$($info.FriendlyVolumeName)\"] = $volume.Name }
-        [ordered] @{
-            name = Hide Volume $volume.Name; owner = "$(Hide Node $volume.OwnerNode)"; state = "$($volume.State)"
-            size = [long] $info.Partition.Size; free = [long] $info.Partition.FreeSpace
+$inventory.volumes = @(foreach ($volume in $volumes) {
+        Read-Part "the volume $(Hide Volume $volume.Name)" '' {
+            $info = @(Get-Value $volume SharedVolumeInfo)[0]
+            if ($info) { $mountPoints["$($info.FriendlyVolumeName)\"] = $volume.Name }
+            [ordered] @{
+                name = Hide Volume (Get-Value $volume Name); owner = "$(Hide Node (Get-Value $volume OwnerNode))"
+                state = "$(Get-Value $volume State)"
+                size = [long] $info.Partition.Size; free = [long] $info.Partition.FreeSpace
+            }
         }
     })
-$inventory.roles = @(foreach ($role in $source | Get-ClusterGroup) {
-        [ordered] @{
-            name = Hide Role $role.Name; type = "$($role.GroupType)"; core = [bool] $role.IsCoreGroup
-            owner = "$(Hide Node $role.OwnerNode)"; state = "$($role.State)"
-            preferredOwners = @(Hide Node ($role | Get-ClusterOwnerNode).OwnerNodes)
-            preferredSites = @(Hide Domain $role.PreferredSite)
-            antiAffinityClasses = @(Hide Class $role.AntiAffinityClassNames)
-            properties = Get-Number $role 'AutoFailbackType FailbackWindowEnd FailbackWindowStart FailoverPeriod
-                FailoverThreshold Priority ResiliencyPeriod'
+$roles = Read-List 'the roles' '' ($source | FailoverClusters\Get-ClusterGroup @lenient 2>&1) -Required
+$inventory.roles = @(foreach ($role in $roles) {
+        Read-Part "the role $(Hide Role $role.Name)" '' {
+            [ordered] @{
+                name = Hide Role (Get-Value $role Name); type = "$($role.GroupType)"; core = [bool] $role.IsCoreGroup
+                owner = "$(Hide Node (Get-Value $role OwnerNode))"; state = "$(Get-Value $role State)"
+                preferredOwners = @(Hide Node ($role | FailoverClusters\Get-ClusterOwnerNode).OwnerNodes)
+                preferredSites = @(Hide Domain (Get-Value $role PreferredSite))
+                antiAffinityClasses = @(Hide Class (Get-Value $role AntiAffinityClassNames))
+                properties = Get-Number $role 'AutoFailbackType FailbackWindowEnd FailbackWindowStart FailoverPeriod
+                    FailoverThreshold Priority ResiliencyPeriod'
+            }
         }
     })
-$inventory.resources = @(foreach ($resource in $source | Get-ClusterResource) {
-        $type = "$($resource.ResourceType.Name)"
-        $parameters = if ($type -eq 'Virtual Machine') { Get-Parameter $resource } else { @{} }
-        $dependency = "$(($resource | Get-ClusterResourceDependency).DependencyExpression)"
-        if ($Anonymize) {
-            $dependency = [regex]::Replace($dependency, '\[(.*?)\](?=\)*( and | or |$))', {
-                    param($found) "[$(Hide Resource $found.Groups[1].Value)]" })
-        }
-        [ordered] @{
-            name = Hide Resource $resource.Name; type = $type; role = Hide Role $resource.OwnerGroup
-            state = "$($resource.State)"; vm = "$(Hide Id $parameters.VmId)"; dependency = $dependency
-            possibleOwners = @(Hide Node ($resource | Get-ClusterOwnerNode).OwnerNodes)
-            properties = Get-Number $resource 'PendingTimeout RestartAction RestartDelay RestartPeriod
-                RestartThreshold RetryPeriodOnFailure'
-            parameters = Get-Number $parameters 'CheckHeartbeat DefaultMoveType OfflineAction'
+$resources = Read-List 'the resources' '' ($source | FailoverClusters\Get-ClusterResource @lenient 2>&1) -Required
+$inventory.resources = @(foreach ($resource in $resources) {
+        $name = Hide Resource $resource.Name
+        Read-Part "the resource $name" '' {
+            $type = "$((Get-Value $resource ResourceType).Name)"
+            $parameters = if ($type -eq 'Virtual Machine') { Get-Parameter $resource } else { @{} }
+            $dependency = "$(($resource | FailoverClusters\Get-ClusterResourceDependency).DependencyExpression)"
+            if ($Anonymize) { $dependency = Read-Part "the dependency of $name" '' { Hide-Dependency $dependency } }
+            [ordered] @{
+                name = Hide Resource (Get-Value $resource Name); type = $type
+                role = Hide Role (Get-Value $resource OwnerGroup); state = "$(Get-Value $resource State)"
+                vm = "$(Hide Id $parameters.VmId)"; dependency = "$dependency"
+                possibleOwners = @(Hide Node ($resource | FailoverClusters\Get-ClusterOwnerNode).OwnerNodes)
+                properties = Get-Number $resource 'PendingTimeout RestartAction RestartDelay RestartPeriod
+                    RestartThreshold RetryPeriodOnFailure'
+                parameters = Get-Number $parameters 'CheckHeartbeat DefaultMoveType OfflineAction'
+            }
         }
     })
 
 # --- What newer versions of Windows have. These cmdlets ask a node, not the cluster. ---
 
-$session = @{}
+# On Windows they are functions of a CDXML module, which do not see this script's $ErrorActionPreference.
+$session = @{ ErrorAction = 'Stop' }
 if ($Cluster) { $session.CimSession = $Cluster }
 $since2016 = $inventory.cluster.functionalLevel -ge 9
 $inventory.faultDomains = @(if ($since2016) {
@@ -197,6 +248,7 @@ $inventory.rules = @(if ($inventory.cluster.functionalLevel -ge 11) {
                 [ordered] @{
                     name = Hide Rule $rule.Name; type = "$($rule.RuleType)"
                     roles = @(Hide Role $rule.Groups); enabled = [bool] $rule.Enabled
+                    soft = [bool] $rule.SoftAntiAffinity
                 }
             }
         }
@@ -205,23 +257,24 @@ $inventory.rules = @(if ($inventory.cluster.functionalLevel -ge 11) {
 # --- Each node: hardware, VMs and events. ---
 
 function Get-VMRecord($VM, [string] $NodeName) {
-    $files = @($VM.ConfigurationLocation) + @($VM.HardDrives | ForEach-Object { $_.Path })
-    $volumes = foreach ($file in $files) {
+    $files = @(Get-Value $VM ConfigurationLocation) + @(Get-Value $VM HardDrives | ForEach-Object { $_.Path })
+    $adapters = Get-Value $VM NetworkAdapters
+    $used = foreach ($file in $files) {
         if ("$file\" -match '^.:\\[^\\]+\\[^\\]+\\') { $mountPoints[$Matches[0]] }
     }
     [ordered] @{
-        name = Hide VM $VM.Name; id = Hide Id $VM.Id; host = Hide Node $NodeName; state = "$($VM.State)"
+        name = Hide VM $VM.Name; id = Hide Id $VM.Id; host = Hide Node $NodeName; state = "$(Get-Value $VM State)"
         generation = [long] $VM.Generation; version = "$($VM.Version)"
-        processors = [long] $VM.ProcessorCount; processorUsage = [long] $VM.CPUUsage
-        compatibility = [bool] ($VM | Get-VMProcessor).CompatibilityForMigrationEnabled
+        processors = [long] (Get-Value $VM ProcessorCount); processorUsage = [long] $VM.CPUUsage
+        compatibility = [bool] ($VM | Hyper-V\Get-VMProcessor).CompatibilityForMigrationEnabled
         dynamicMemory = [bool] $VM.DynamicMemoryEnabled
-        memoryBuffer = if ($VM.DynamicMemoryEnabled) { [long] ($VM | Get-VMMemory).Buffer } else { 0 }
-        memoryStartup = [long] $VM.MemoryStartup; memoryMinimum = [long] $VM.MemoryMinimum
-        memoryMaximum = [long] $VM.MemoryMaximum; memoryAssigned = [long] $VM.MemoryAssigned
+        memoryBuffer = if ($VM.DynamicMemoryEnabled) { [long] ($VM | Hyper-V\Get-VMMemory).Buffer } else { 0 }
+        memoryStartup = [long] (Get-Value $VM MemoryStartup); memoryMinimum = [long] $VM.MemoryMinimum
+        memoryMaximum = [long] $VM.MemoryMaximum; memoryAssigned = [long] (Get-Value $VM MemoryAssigned)
         memoryDemand = [long] $VM.MemoryDemand
         startAction = "$($VM.AutomaticStartAction)"; startDelay = [long] $VM.AutomaticStartDelay
-        switches = @(Hide Switch ($VM.NetworkAdapters | ForEach-Object { $_.SwitchName } | Select-Object -Unique))
-        volumes = @(Hide Volume ($volumes | Select-Object -Unique))
+        switches = @(Hide Switch ($adapters | ForEach-Object { $_.SwitchName } | Select-Object -Unique))
+        volumes = @(Hide Volume ($used | Select-Object -Unique))
     }
 }
 
@@ -247,11 +300,19 @@ $inventory.nodes = @(foreach ($node in $clusterNodes) {
         $own = @($interfaces | Where-Object { "$($_.Node)" -eq $name })
         $record = [ordered] @{
             name = Hide Node $name; state = "$($node.State)"; build = [long] $node.BuildNumber
-            vote = [long] $node.NodeWeight; currentVote = [long] $node.DynamicWeight
             networks = @(Hide Network $own.Network)
         }
         $record
-        $hyperV = Read-Part 'the Hyper-V settings' $name { Get-VMHost -ComputerName $name }
+        Read-Part 'the state and the vote' $name {
+            $record.state = "$(Get-Value $node State)"
+            $record.vote = [long] (Get-Value $node NodeWeight)
+            $record.currentVote = [long] $node.DynamicWeight
+        }
+        $hyperV = Read-Part 'the Hyper-V settings' $name {
+            $found = Hyper-V\Get-VMHost -ComputerName $name
+            if (-not (Get-Value $found MemoryCapacity)) { throw 'Get-VMHost returned no memory size.' }
+            $found
+        }
         if (-not $hyperV) { continue }
         $record.memory = [long] $hyperV.MemoryCapacity
         $record.processors = [long] $hyperV.LogicalProcessorCount
@@ -260,20 +321,23 @@ $inventory.nodes = @(foreach ($node in $clusterNodes) {
         $record.migrationPerformance = "$($hyperV.VirtualMachineMigrationPerformanceOption)"
         Read-Part 'the processor and free memory' $name {
             $processor = @(Get-CimInstance Win32_Processor -ComputerName $name)[0]
+            if (-not $processor) { throw 'Win32_Processor has no instance.' }
             $record.processorVendor = "$($processor.Manufacturer)"
             $record.processorModel = "$($processor.Caption)"
             $system = Get-CimInstance Win32_OperatingSystem -ComputerName $name
+            if (-not $system) { throw 'Win32_OperatingSystem has no instance.' }
             $record.freeMemory = [long] $system.FreePhysicalMemory * 1KB
         }
-        foreach ($vm in Read-Part 'the VMs' $name { Get-VM -ComputerName $name }) {
+        $listed = Read-Part 'the VMs' $name { Hyper-V\Get-VM -ComputerName $name @lenient 2>&1 }
+        foreach ($vm in Read-List 'the VMs' $name $listed) {
             Read-Part 'a VM' $name { $null = $vms.Add((Get-VMRecord $vm $name)) }
         }
         Read-Part 'the switches and adapters' $name {
-            $switches = @(Get-VMSwitch -ComputerName $name)
+            $switches = @(Hyper-V\Get-VMSwitch -ComputerName $name)
             $record.externalSwitches = @(Hide Switch ($switches | Where-Object SwitchType -EQ External).Name)
             $record.otherSwitches = @(Hide Switch ($switches | Where-Object SwitchType -NE External).Name)
-            $adapters = @(Get-NetAdapter -CimSession $name)
-            foreach ($address in Get-NetIPAddress -CimSession $name) {
+            $adapters = @(Get-NetAdapter -CimSession $name -ErrorAction Stop)
+            foreach ($address in Get-NetIPAddress -CimSession $name -ErrorAction Stop) {
                 $network = "$(($own | Where-Object Address -EQ $address.IPAddress).Network)"
                 $speed = [long] ($adapters | Where-Object Name -EQ $address.InterfaceAlias).Speed
                 $slowest = $speeds[$network]
@@ -281,7 +345,8 @@ $inventory.nodes = @(foreach ($node in $clusterNodes) {
             }
         }
         if ($Days -eq 0) { continue }
-        foreach ($entry in Read-Part 'the events' $name { Invoke-Command $name $readEvents -ArgumentList $Days }) {
+        $entries = Read-Part 'the events' $name { Invoke-Command $name $readEvents -ArgumentList $Days -ErrorAction Stop }
+        foreach ($entry in $entries) {
             $fields = @($entry.Fields)
             $rest = $fields | Select-Object -Skip 2 | ForEach-Object {
                 if ($entry.Id -ne 20413 -and $_ -match '^\d+([.,]\d+)?$') { "$_" } else { Get-FreeText $_ }
@@ -294,13 +359,16 @@ $inventory.nodes = @(foreach ($node in $clusterNodes) {
     })
 $order = "$($migration.MigrationNetworkOrder)".ToLower().Split(';')
 $inventory.networks = @(foreach ($network in $networks) {
-        $prefix = @($network.Ipv4PrefixLengths)[0]
-        [ordered] @{
-            name = Hide Network $network.Name; role = [long] $network.Role; metric = [long] $network.Metric
-            address = if ($prefix) { Get-FreeText "$($network.Address)/$prefix" } else { '' }
-            speed = [long] $speeds[$network.Name]
-            migrationExcluded = "$($migration.MigrationExcludeNetworks)" -like "*$($network.Id)*"
-            migrationOrder = 1 + [array]::IndexOf($order, "$($network.Id)".ToLower())
+        Read-Part "the network $(Hide Network $network.Name)" '' {
+            $prefix = @($network.Ipv4PrefixLengths)[0]
+            [ordered] @{
+                name = Hide Network (Get-Value $network Name); role = [long] (Get-Value $network Role)
+                metric = [long] (Get-Value $network Metric)
+                address = if ($prefix) { Get-FreeText "$($network.Address)/$prefix" } else { '' }
+                speed = [long] $speeds[$network.Name]
+                migrationExcluded = "$($migration.MigrationExcludeNetworks)" -like "*$($network.Id)*"
+                migrationOrder = 1 + [array]::IndexOf($order, "$($network.Id)".ToLower())
+            }
         }
     })
 $inventory.vms = $vms.ToArray()

@@ -81,6 +81,14 @@ edited 's/"name": "CorpJob"/"name": "Job\\nfault host CORPW1 crash"/' 2 'roles\[
 edited 's/"host": "CORPE2"/"host": "ELSEWHERE"/' 2 "the VM corp-dc is on 'ELSEWHERE': expected one of the nodes"
 expect 2 'expected no other file' "$wsfcsim" import inventory.json "$root/tests/vectors/estate/vms.csv"
 
+# --- what a verdict assumes, and names that need quotes ---
+sed 's/"enabled": true/&, "soft": true/; s/"problems": \[/&{"part": "the group sets", "node": ""}/' inventory.json >soft.json
+"$wsfcsim" whatif soft.json --lose each --no-guesses >answer 2>out
+expect 0 'soft affinity rule .*always enforced' cat answer
+expect 0 'unread: the group sets.*left out' cat answer
+sed 's/CorpProgram/Corp\\"*/; /"name": "Corp\\"/s/"RestartThreshold": [0-9]*/"RestartThreshold": 9/' inventory.json >odd.json
+expect 0 '^[(]Get-ClusterResource .Corp"`[*].[)].RestartThreshold = 9$' "$wsfcsim" import odd.json
+
 # --- calibrate ---
 start='{"id": 20413, "time": "2026-03-04T15:20:00.0000000Z", "node": "CORPE1", "fields": ["corp-big", "A", "CORPW2"]},'
 end='{"id": 20417, "time": "2026-03-04T15:20:41.5000000Z", "node": "CORPW2", "fields": ["corp-big", "A", "1,9"]},'

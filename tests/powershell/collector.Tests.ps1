@@ -19,9 +19,9 @@ Describe 'The collector' {
     It 'calls only commands that read, besides writing its file' {
         $tree = [Management.Automation.Language.Parser]::ParseFile($collector, [ref] $null, [ref] $null)
         $names = $tree.FindAll({ $args[0] -is [Management.Automation.Language.CommandAst] }, $true).GetCommandName()
-        $names | Where-Object { $_ -and $_ -notmatch '^Get-|-Object$|-Path$' } | Sort-Object -Unique | Should -Be @(
-            'ConvertTo-Json', 'Hide', 'Invoke-Command', 'Move-Item', 'powershell.exe', 'Read-Part', 'Remove-Item'
-            'Set-Content', 'Set-StrictMode', 'Write-Warning')
+        $names | Where-Object { $_ -and $_ -notmatch '^((FailoverClusters|Hyper-V)\\)?Get-|-Object$|-Path$' } | Sort-Object -Unique | Should -Be @(
+            'Add-Problem', 'ConvertTo-Json', 'Hide', 'Hide-Dependency', 'Invoke-Command', 'Move-Item', 'powershell.exe'
+            'Read-List', 'Read-Part', 'Remove-Item', 'Set-Content', 'Set-StrictMode', 'Write-Warning')
     }
 
     It 'has only syntax that Windows PowerShell 5.1 knows, in ASCII' {

@@ -58,8 +58,12 @@ static void copy_rule(struct inventory_copy *copy, const struct inventory *rule)
                  AS_NAME(inventory_text(rule, "type"))))
     return;
   copy_members(copy, rule, "roles", "Add-ClusterGroupToAffinityRule", "Groups");
-  if (inventory_flag(rule, "enabled"))
-    (void)copy_line(copy, "Set-ClusterAffinityRule -Name %s -Enabled 1", NAME_OF(rule));
+  if (!inventory_flag(rule, "enabled"))
+    return;
+  (void)copy_line(copy, "Set-ClusterAffinityRule -Name %s -Enabled 1", NAME_OF(rule));
+  if (inventory_flag(rule, "soft"))
+    copy_assume(copy, "soft affinity rule", inventory_text(rule, "name"), "always enforced",
+                "SoftAntiAffinity is not modelled; Windows may break the rule to start a role");
 }
 
 void copy_placement(struct inventory_copy *copy) {
