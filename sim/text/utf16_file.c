@@ -10,7 +10,7 @@ bool utf16_file_is(const char *bytes, size_t size) {
   return size >= 2 && ((p[0] == 0xFF && p[1] == 0xFE) || (p[0] == 0xFE && p[1] == 0xFF));
 }
 
-static size_t put(char *out, uint32_t c) {
+size_t utf8_put(char *out, uint32_t c) {
   static const uint8_t lead[] = {0, 0, 0xC0, 0xE0, 0xF0};
   size_t size = c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4;
   for (size_t i = size; i-- > 1; c >>= 6)
@@ -36,7 +36,7 @@ char *utf16_file_text(const char *bytes, size_t size, size_t *length) {
     } else if (c >= HIGH_SURROGATE && c < SURROGATES_END) {
       c = 0xFFFD;
     }
-    *length += put(text + *length, c);
+    *length += utf8_put(text + *length, c);
   }
   if (text != NULL)
     text[*length] = '\0';

@@ -59,6 +59,21 @@ pack own.xlsx
 imports 'H1 64GiB; "R&D" on H1 8GiB used=6GiB' own.xlsx
 shows '^own.xlsx: ignored sheets: Notes$'
 
+# A cell's type says whether <v> or <is> counts, and _xHHHH_ is a UTF-16 unit.
+book V_x004D_s
+echo '<sst><si><t>web_x005F_x0031_a</t></si></sst>' >book/xl/strings.xml
+sheet 1 VM,Host,MemoryGB \
+  '<row><c t="s"><v>0</v></c><c t="inlineStr"><v>H1</v></c><c t="inlineStr"><v>2</v><is><t>8</t></is></c></row>' \
+  '<row><c t="inlineStr"><is><t>B_x00fc__xD83D__xDE00__xD800__x0000_</t></is></c><c t="str"><v>H_x0032_</v></c>
+   <c><v>4</v><is><t>2</t></is></c></row>'
+pack escapes.xlsx
+imports "$two; web_x0031_a on H1 8GiB; Bü😀_xD800__x0000_ on H2 4GiB" escapes.xlsx hosts.csv
+shows '^escapes.xlsx\[VMs\]: 2 VMs'
+
+# Some programs separate the folders of the archive with backslashes.
+LC_ALL=C sed 's|_rels/|_rels\\|g; s|xl/|xl\\|g' escapes.xlsx >backslashes.xlsx
+imports "$two; web_x0031_a on H1 8GiB; Bü😀_xD800__x0000_ on H2 4GiB" backslashes.xlsx hosts.csv
+
 # RVTools' other sheets have columns with the same names.
 book vMemory vInfo
 sheet 1 VM,Host,MemoryGB X,H1,1

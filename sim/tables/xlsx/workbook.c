@@ -1,5 +1,6 @@
 /* Finds the parts of a workbook, and reads its shared strings. */
 #include "sim/tables/xlsx/workbook_state.h"
+#include "sim/text/utf16_file.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,15 +8,46 @@
 enum { PART_SIZE = 256, PARTS_MAX = 4096, CELL_SIZE_MAX = 4 * 32767 /* Excel's limit, in UTF-8 */ };
 
 void cell_text_enter(struct cell_text *cell, const char *element, bool begins) {
-  if (strcmp(element, "t") == 0 || strcmp(element, "v") == 0)
-    cell->wanted = begins;
+  if (strcmp(element, "t") == 0)
+    cell->open = begins ? &cell->text : NULL;
+  else if (strcmp(element, "v") == 0)
+    cell->open = begins ? &cell->value : NULL;
   else if (strcmp(element, "rPh") == 0)
     cell->phonetic = begins;
 }
 
 void cell_text_add(struct cell_text *cell, const char *text, size_t length) {
-  if (cell->wanted && !cell->phonetic && cell->text.used < CELL_SIZE_MAX)
-    text_add_n(&cell->text, text, length);
+  if (cell->open != NULL && !cell->phonetic && cell->open->used < CELL_SIZE_MAX)
+    text_add_n(cell->open, text, length);
+}
+
+enum { ESCAPE_LENGTH = sizeof "_xHHHH_" - 1 };
+
+/* The UTF-16 unit of the escape at `p`, or 0 if there is none. */
+static unsigned escaped_unit(const char *p) {
+  bool is_escape =
+      p[0] == '_' && p[1] == 'x' && strspn(p + 2, "0123456789abcdefABCDEF") == 4 && p[6] == '_';
+  return is_escape ? (unsigned)strtoul(p + 2, NULL, 16) : 0;
+}
+
+void cell_text_decode(struct text *text) {
+  size_t used = 0;
+  for (const char *p = text_get(text); *p != '\0';) {
+    uint32_t c = escaped_unit(p);
+    uint32_t low = c >= 0xD800 && c < 0xDC00 ? escaped_unit(p + ESCAPE_LENGTH) : 0;
+    bool is_pair = low >= 0xDC00 && low < 0xE000;
+    /* NUL and half a surrogate pair have no UTF-8, so their escapes stay. */
+    if (c == 0 || (c >= 0xD800 && c < 0xE000 && !is_pair)) {
+      text->bytes[used++] = *p++;
+      continue;
+    }
+    p += is_pair ? 2 * ESCAPE_LENGTH : ESCAPE_LENGTH;
+    used +=
+        utf8_put(text->bytes + used, is_pair ? 0x10000 + ((c - 0xD800) << 10) + (low - 0xDC00) : c);
+  }
+  text->used = used;
+  if (text->bytes != NULL)
+    text->bytes[used] = '\0';
 }
 
 void workbook_add_cell(struct workbook *workbook, struct sheet_builder *builder, const char *text) {
@@ -50,8 +82,11 @@ static void begin_relation(void *context, const char *name, const char **attribu
   if (relations->table.row_count == PARTS_MAX)
     (void)xml_package_fail(&relations->workbook->package, "the workbook has more than %d parts",
                            PARTS_MAX);
-  (void)snprintf(part, sizeof part, "%s%s", target[0] == '/' ? "" : relations->folder,
-                 target + (target[0] == '/'));
+  bool is_absolute = target[0] == '/' || target[0] == '\\';
+  (void)snprintf(part, sizeof part, "%s%s", is_absolute ? "" : relations->folder,
+                 target + is_absolute);
+  for (char *p = part; (p = strchr(p, '\\')) != NULL;)
+    *p = '/';
   workbook_add_cell(relations->workbook, &relations->builder, xml_attribute(attributes, "Id"));
   workbook_add_cell(relations->workbook, &relations->builder, type + 1);
   workbook_add_cell(relations->workbook, &relations->builder, part);
@@ -105,7 +140,12 @@ static void begin_sheet(void *context, const char *name, const char **attributes
   size_t row = relations_find(list->relations, RELATION_ID, xml_attribute(attributes, "id"));
   if (row == SIZE_MAX || strcmp(sheet_cell(table, row, RELATION_TYPE), "worksheet") != 0)
     return; /* a chart */
-  workbook_add_cell(workbook, &list->builder, xml_attribute(attributes, "name"));
+  struct text title = {0};
+  text_add(&title, xml_attribute(attributes, "name"));
+  cell_text_decode(&title);
+  list->builder.failed = list->builder.failed || title.failed;
+  workbook_add_cell(workbook, &list->builder, text_get(&title));
+  text_free(&title);
   workbook_add_cell(workbook, &list->builder, sheet_cell(table, row, RELATION_PART));
   sheet_builder_end_row(&list->builder, 0);
 }
@@ -139,6 +179,7 @@ static void end_string(void *context, const char *name) {
   if (strcmp(name, "si") != 0)
     return;
   reading->builder.failed = reading->builder.failed || reading->cell.text.failed;
+  cell_text_decode(&reading->cell.text);
   workbook_add_cell(reading->workbook, &reading->builder, text_get(&reading->cell.text));
   text_clear(&reading->cell.text);
 }
@@ -155,6 +196,7 @@ static bool read_strings(struct workbook *workbook, const char *part) {
   workbook->string_count = reading.builder.cell_count;
   workbook->cell_bytes += sheet_builder_size(&reading.builder);
   text_free(&reading.cell.text);
+  text_free(&reading.cell.value);
   return good;
 }
 

@@ -24,13 +24,17 @@ struct workbook {
 
 /* Collects the text of a cell or a shared string, which may consist of formatted runs. */
 struct cell_text {
-  struct text text;
-  bool wanted;   /* inside <t> or <v> */
-  bool phonetic; /* inside <rPh>, the pronunciation of East Asian text */
+  struct text text;  /* of its <t> elements */
+  struct text value; /* of its <v> element */
+  struct text *open; /* the one whose element is being read, or NULL */
+  bool phonetic;     /* inside <rPh>, the pronunciation of East Asian text */
 };
 
 void cell_text_enter(struct cell_text *cell, const char *element, bool begins);
 void cell_text_add(struct cell_text *cell, const char *text, size_t length);
+
+/* Replaces each _xHHHH_ with the UTF-16 unit that it stands for (ECMA-376, ST_Xstring). */
+void cell_text_decode(struct text *text);
 
 /* Adds a cell, unless memory or WORKBOOK_CELLS_MIB_MAX is exhausted, which is an error. */
 void workbook_add_cell(struct workbook *workbook, struct sheet_builder *builder, const char *text);

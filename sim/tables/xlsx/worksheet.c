@@ -6,7 +6,7 @@
 
 enum { COLUMNS_MAX = 16384 }; /* Excel's limit */
 
-enum cell_type { CELL_NUMBER, CELL_SHARED_STRING, CELL_BOOLEAN, CELL_TEXT };
+enum cell_type { CELL_NUMBER, CELL_SHARED_STRING, CELL_BOOLEAN, CELL_INLINE_STRING, CELL_TEXT };
 
 struct sheet_reading {
   struct workbook *workbook;
@@ -29,6 +29,8 @@ static enum cell_type type_of(const char *type) {
     return CELL_NUMBER;
   if (strcmp(type, "s") == 0)
     return CELL_SHARED_STRING;
+  if (strcmp(type, "inlineStr") == 0)
+    return CELL_INLINE_STRING;
   return strcmp(type, "b") == 0 ? CELL_BOOLEAN : CELL_TEXT;
 }
 
@@ -44,13 +46,24 @@ static void begin_cell(struct sheet_reading *reading, const char **attributes) {
   reading->type = type_of(xml_attribute(attributes, "t"));
   reading->style = strtoul(xml_attribute(attributes, "s"), NULL, 10);
   text_clear(&reading->cell.text);
+  text_clear(&reading->cell.value);
+}
+
+/* A cell can have both <is> and <v>.  Its type says which one counts. */
+static struct text *content_of(struct sheet_reading *reading) {
+  struct cell_text *cell = &reading->cell;
+  bool is_inline =
+      reading->type == CELL_INLINE_STRING ? cell->text.used > 0 : cell->value.used == 0;
+  return is_inline ? &cell->text : &cell->value;
 }
 
 static const char *cell_value(struct sheet_reading *reading, char buffer[CELL_NUMBER_SIZE]) {
   const struct workbook *workbook = reading->workbook;
-  const char *text = text_get(&reading->cell.text);
+  struct text *content = content_of(reading);
+  cell_text_decode(content);
+  const char *text = text_get(content);
   char *end = NULL;
-  if (text[0] == '\0' || reading->type == CELL_TEXT)
+  if (text[0] == '\0' || reading->type == CELL_TEXT || reading->type == CELL_INLINE_STRING)
     return text;
   if (reading->type == CELL_BOOLEAN)
     return strcmp(text, "0") == 0 || strcmp(text, "false") == 0 ? "FALSE" : "TRUE";
@@ -72,7 +85,7 @@ static void end_cell(struct sheet_reading *reading) {
   struct sheet_builder *builder = &reading->builder;
   char buffer[CELL_NUMBER_SIZE];
   const char *value = cell_value(reading, buffer);
-  builder->failed = builder->failed || reading->cell.text.failed;
+  builder->failed = builder->failed || reading->cell.text.failed || reading->cell.value.failed;
   if (value[0] == '\0') /* a cell that only has a style */
     return;
   while (builder->row.count < reading->column && !builder->failed)
@@ -123,6 +136,7 @@ bool workbook_read_sheet(struct workbook *workbook, size_t index, size_t rows,
                                 &handlers, &reading) &&
               (!reading.builder.failed || xml_package_fail(&workbook->package, "out of memory"));
   text_free(&reading.cell.text);
+  text_free(&reading.cell.value);
   workbook->cell_bytes += sheet_builder_size(&reading.builder);
   if (good)
     sheet_builder_finish(&reading.builder);

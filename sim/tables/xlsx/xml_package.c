@@ -1,5 +1,6 @@
 #include "sim/tables/xlsx/xml_package.h"
 #include "sim/tables/xlsx/zip_library.h"
+#include "sim/text/text.h"
 #include <expat.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -27,6 +28,8 @@ bool xml_package_fail(struct xml_package *package, const char *format, ...) {
 
 static bool fail_with(struct xml_package *package, zip_error_t *error) {
   int code = libzip.zip_error_code_zip(error);
+  if (code == ZIP_ER_MEMORY)
+    return xml_package_fail(package, "out of memory");
   if (code == ZIP_ER_NOPASSWD || code == ZIP_ER_ENCRNOTSUPP)
     return xml_package_fail(package, "the workbook is encrypted: save a copy without its password");
   return xml_package_fail(package, "the workbook is damaged or incomplete (%s)",
@@ -56,8 +59,27 @@ void xml_package_close(struct xml_package *package) {
   package->archive = NULL;
 }
 
+/* Ignores case.  Some programs write the names in an archive with backslashes. */
+static bool is_part(const char *entry, const char *part) {
+  for (; *entry != '\0'; entry++, part++)
+    if ((*entry == '\\' ? '/' : text_lower(*entry)) != text_lower(*part))
+      return false;
+  return *part == '\0';
+}
+
+/* The index of the part in the archive, or -1. */
+static zip_int64_t find_part(const struct xml_package *package, const char *part) {
+  zip_int64_t count = libzip.zip_get_num_entries(package->archive, 0);
+  for (zip_int64_t i = 0; i < count; i++) {
+    const char *entry = libzip.zip_get_name(package->archive, (zip_uint64_t)i, 0);
+    if (entry != NULL && is_part(entry, part))
+      return i;
+  }
+  return -1;
+}
+
 bool xml_package_has(const struct xml_package *package, const char *part) {
-  return libzip.zip_name_locate(package->archive, part, ZIP_FL_NOCASE) >= 0;
+  return find_part(package, part) >= 0;
 }
 
 /* --- parsing --- */
@@ -155,14 +177,17 @@ static bool parse_chunk(struct parsing *parsing, zip_file_t *file) {
   if (parsing->pending > TAG_SIZE_MAX)
     return damaged(parsing, "a tag is too long");
   if (XML_ParseBuffer(parsing->parser, (int)size, size == 0) != XML_STATUS_OK && !package->done)
-    return damaged(parsing, XML_ErrorString(XML_GetErrorCode(parsing->parser)));
+    return XML_GetErrorCode(parsing->parser) == XML_ERROR_NO_MEMORY
+               ? xml_package_fail(package, "out of memory")
+               : damaged(parsing, XML_ErrorString(XML_GetErrorCode(parsing->parser)));
   return size > 0 && !package->done && !package->failed;
 }
 
 bool xml_package_parse(struct xml_package *package, const char *part,
                        const struct xml_handlers *handlers, void *context) {
   zip_stat_t stat;
-  if (libzip.zip_stat(package->archive, part, ZIP_FL_NOCASE, &stat) != 0)
+  zip_int64_t index = find_part(package, part);
+  if (index < 0 || libzip.zip_stat_index(package->archive, (zip_uint64_t)index, 0, &stat) != 0)
     return xml_package_fail(package, "the workbook is damaged (%s is missing)", part);
   if (!is_within_limit(package, stat.size))
     return false;

@@ -16,11 +16,12 @@
   FUNCTION(fopen_index)                                                                            \
   FUNCTION(fread)                                                                                  \
   FUNCTION(get_error)                                                                              \
-  FUNCTION(name_locate)                                                                            \
+  FUNCTION(get_name)                                                                               \
+  FUNCTION(get_num_entries)                                                                        \
   FUNCTION(open_from_source)                                                                       \
   FUNCTION(source_buffer_create)                                                                   \
   FUNCTION(source_free)                                                                            \
-  FUNCTION(stat)
+  FUNCTION(stat_index)
 
 struct zip_library {
 #define ZIP_LIBRARY_MEMBER(name) __typeof__(zip_##name) *zip_##name;
