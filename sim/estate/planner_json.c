@@ -1,4 +1,5 @@
 #include "sim/estate/planner_json.h"
+#include "sim/text/json_error.h"
 #include <assert.h>
 
 #ifdef WSFCSIM_JANSSON
@@ -119,11 +120,15 @@ bool planner_json_parse(const char *path, const char *bytes, size_t size, struct
     return false;
   }
   content->places = json_object();
+  json_error_reset();
   /* Exports contain NUL characters and UInt64 values in properties that are not used here. */
   content->root = json_loadb(bytes, size, JSON_ALLOW_NUL | JSON_DECODE_INT_AS_REAL, &wrong);
   if (content->root == NULL || content->places == NULL) {
-    text_format(error, "%s:%d: expected JSON, as ConvertTo-Json writes it: %s", path, wrong.line,
-                wrong.text);
+    if (content->places == NULL || json_error_is_memory(wrong.text))
+      text_format(error, "%s: out of memory", path);
+    else
+      text_format(error, "%s:%d: expected JSON, as ConvertTo-Json writes it: %s", path, wrong.line,
+                  wrong.text);
     planner_file_close(file);
     return false;
   }

@@ -6,13 +6,26 @@
 struct event_stream event_stream_begin(struct server *server, const uint64_t *since) {
   uint64_t first = 0, end = 0;
   world_notice_range(server_world(server), &first, &end);
-  return (struct event_stream){server_generation(server), since != NULL ? *since : end};
+  return (struct event_stream){.generation = server_generation(server),
+                               .next = since != NULL ? *since : end};
 }
 
 bool event_stream_has_more(const struct event_stream *stream, struct server *server) {
   uint64_t first = 0, end = 0;
   world_notice_range(server_world(server), &first, &end);
   return stream->generation != server_generation(server) || stream->next != end;
+}
+
+uint64_t event_stream_idle_delay(const struct event_stream *stream, uint64_t now) {
+  const uint64_t interval = 15000; /* as the HTML standard advises */
+  return now - stream->sent_at < interval ? interval - (now - stream->sent_at) : 0;
+}
+
+void event_stream_keep_alive(struct event_stream *stream, uint64_t now, struct text *text) {
+  if (text->used == 0 && event_stream_idle_delay(stream, now) == 0)
+    text_add(text, ": idle\n\n");
+  if (text->used > 0)
+    stream->sent_at = now;
 }
 
 static void add_notification(const struct world *world, const struct world_notice *notice,
@@ -45,7 +58,8 @@ void event_stream_read(struct event_stream *stream, struct server *server, size_
   uint64_t first = 0, end = 0;
   world_notice_range(world, &first, &end);
   if (stream->generation != server_generation(server) || stream->next > end) {
-    *stream = (struct event_stream){server_generation(server), server_first_own_notice(server)};
+    stream->generation = server_generation(server);
+    stream->next = server_first_own_notice(server);
     add_marker(stream, "replaced", text);
   }
   if (stream->next < first) {

@@ -194,6 +194,7 @@ static ssize_t read_events(void *context, uint64_t position, char *buffer, size_
   (void)position;
   if (unsent->used == 0)
     event_stream_read(&exchange->events, exchange->http->options.server, EVENT_BLOCK_SIZE, unsent);
+  event_stream_keep_alive(&exchange->events, uv_now(exchange->http->options.loop), unsent);
   if (exchange->gone || unsent->failed)
     return MHD_CONTENT_READER_END_WITH_ERROR;
   size_t size = unsent->used < capacity ? unsent->used : capacity;
@@ -352,9 +353,16 @@ static void on_completed(void *context, struct MHD_Connection *connection, void 
 
 static void on_timer(uv_timer_t *timer);
 
+static uint64_t idle_delay(const struct exchange *exchange) {
+  return event_stream_idle_delay(&exchange->events, uv_now(exchange->http->options.loop));
+}
+
 static void plan_next_run(struct http_listener *http) {
   MHD_UNSIGNED_LONG_LONG delay = UINT32_MAX;
   (void)mhd.get_timeout(http->daemon, &delay);
+  for (const struct exchange *one = http->suspended; one != NULL; one = one->next)
+    if (one->request.route->action == HTTP_EVENTS && idle_delay(one) < delay)
+      delay = idle_delay(one);
   if (!http->has_poll && delay > POLL_MS)
     delay = POLL_MS;
   /* libuv would repeat a timer of 0 ms without a look at the other sockets. */
@@ -386,7 +394,8 @@ bool http_flush(struct http_listener *http) {
        exchange = next) {
     next = exchange->next;
     if (exchange->request.route->action == HTTP_EVENTS &&
-        (http->closing || event_stream_has_more(&exchange->events, http->options.server)))
+        (http->closing || idle_delay(exchange) == 0 ||
+         event_stream_has_more(&exchange->events, http->options.server)))
       resume(exchange);
   }
   if (!http->resumed)

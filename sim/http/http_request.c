@@ -1,6 +1,7 @@
 #include "sim/http/http_request.h"
 #include "model/state/object_name.h"
 #include "sim/server/server_link.h"
+#include "sim/text/json_error.h"
 #include <jansson.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -89,10 +90,12 @@ static enum http_access find_route(const struct http_head *head, struct http_req
     size_t used = strlen(request->allowed);
     if (strcmp(routes[i].path, head->path) != 0)
       continue;
+    bool is_get = strcmp(routes[i].method, "GET") == 0; /* libmicrohttpd omits the body for HEAD */
     snprintf(request->allowed + used, sizeof request->allowed - used, "%s%s", used > 0 ? ", " : "",
-             routes[i].method);
+             is_get ? "GET, HEAD" : routes[i].method);
     access = routes[i].access < access ? routes[i].access : access;
-    if (strcmp(routes[i].method, head->method) == 0)
+    if (strcmp(routes[i].method, head->method) == 0 ||
+        (is_get && strcmp(head->method, "HEAD") == 0))
       request->route = &routes[i];
   }
   return access;
@@ -157,8 +160,11 @@ static void read_members(struct http_request *request, json_t *object) {
 
 void http_request_read_body(struct http_request *request, const struct text *body) {
   json_error_t error;
+  json_error_reset();
   json_t *object = json_loadb(text_get(body), body->used, JSON_REJECT_DUPLICATES, &error);
-  if (object == NULL)
+  if (object == NULL && json_error_is_memory(error.text))
+    http_request_refuse(request, 500, "out of memory");
+  else if (object == NULL)
     http_request_refuse(request, 400, "line %d, column %d: expected JSON: %s", error.line,
                         error.column,
                         object_text_is_utf8(error.text) ? error.text : "invalid UTF-8");

@@ -1,6 +1,7 @@
 #include "sim/server/journal_replay.h"
 #include "sim/server/hex.h"
 #include "sim/server/server_state.h"
+#include "sim/text/json_error.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -140,10 +141,13 @@ bool journal_replay_line(struct journal_replay *replay, const char *line, size_t
   json_error_t error;
   struct journal_entry entry = {0};
   struct text bytes = {0};
+  json_error_reset();
   json_t *object = json_loadb(line, size, 0, &error);
   bool ok = false;
-  if (replay->server == NULL &&
-      json_integer_value(json_object_get(object, "journal")) != JOURNAL_FORMAT)
+  if (object == NULL && json_error_is_memory(error.text))
+    (void)fail(replay, "out of memory");
+  else if (replay->server == NULL &&
+           json_integer_value(json_object_get(object, "journal")) != JOURNAL_FORMAT)
     (void)fail(replay, json_object_get(object, "journal") != NULL
                            ? "the journal was written by a newer version"
                            : "expected a journal of 'wsfcsim serve'");

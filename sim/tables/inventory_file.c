@@ -2,6 +2,7 @@
 #include "model/state/object_name.h"
 #include "sim/tables/file_text.h"
 #include "sim/text/file_identity.h"
+#include "sim/text/json_error.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -193,8 +194,11 @@ static bool check(const struct inventory *file, const char *path, struct text *e
 struct inventory *inventory_parse(const char *path, const char *bytes, size_t size,
                                   struct text *error) {
   json_error_t wrong;
+  json_error_reset();
   struct inventory *file = (struct inventory *)json_loadb(bytes, size, 0, &wrong);
-  if (file == NULL)
+  if (file == NULL && json_error_is_memory(wrong.text))
+    text_format(error, "%s: out of memory", path);
+  else if (file == NULL)
     text_format(error, "%s:%d: the inventory is %s (%s); copy it again, or run the collector again",
                 path, wrong.line, (size_t)wrong.position >= size ? "incomplete" : "damaged",
                 wrong.text);

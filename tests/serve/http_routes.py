@@ -113,6 +113,19 @@ class Routes(unittest.TestCase):
             self.assertEqual(send("DELETE", path).getresponse().status, 405)
         self.assertEqual(send("GET", "/api/../etc/passwd").getresponse().status, 404)
 
+    def test_head_is_get_without_the_body(self) -> None:
+        for path in ("/api/health", "/api/state", "/api/events"):
+            connection = send("HEAD", path)
+            response = connection.getresponse()
+            usual = send("GET", path).getresponse()
+            self.assertEqual((response.status, response.read()), (200, b""), path)
+            self.assertEqual(response.headers["Content-Type"], usual.headers["Content-Type"])
+            connection.request("GET", "/api/health")  # a stray body would be read as this answer
+            self.assertEqual(connection.getresponse().status, 200)
+        self.assertEqual(send("HEAD", "/api/state", None, {"Authorization": "Bearer wrong"}).getresponse().status, 401)
+        self.assertEqual(send("HEAD", "/api/command").getresponse().status, 405)
+        self.assertEqual(send("DELETE", "/api/scenario").getresponse().headers["Allow"], "GET, HEAD, PUT")
+
     def test_a_wait_delays_nobody_and_ends_with_a_change_a_reset_or_its_client(self):
         for ending, status in (("Suspend-ClusterNode A", 200), ("reset", 503), (None, None)):
             command("reset")

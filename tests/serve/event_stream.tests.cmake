@@ -1,0 +1,7 @@
+if(MICROHTTPD_FOUND AND JANSSON_FOUND)
+  add_executable(event_stream_test serve/event_stream_test.c)
+  target_link_libraries(event_stream_test PRIVATE wsfcsim-http PkgConfig::CRITERION)
+  add_test(NAME event_stream_test COMMAND event_stream_test)
+  set_tests_properties(event_stream_test PROPERTIES LABELS "quick")
+  only_for(unit event_stream_test)
+endif()
