@@ -6,6 +6,7 @@
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/session.h"
+#include "sim/text/terminal_safety.h"
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,8 +24,11 @@ static struct {
 void library_say(const char *sentence) {
   if (said.silent && said.kept.used < SAID_MAX)
     text_format(&said.kept, "%s\n", sentence);
-  else if (!said.silent && strcmp(said.last, sentence) != 0)
-    fprintf(stderr, "wsfcsim: %s\n", sentence);
+  if (!said.silent && strcmp(said.last, sentence) != 0) {
+    fputs("wsfcsim: ", stderr);
+    terminal_write_safely(stderr, sentence);
+    fputc('\n', stderr);
+  }
   snprintf(said.last, sizeof said.last, "%s", sentence);
 }
 

@@ -96,7 +96,7 @@ static int calibrate(const struct measurements *measurements) {
   if (result == EXIT_AS_EXPECTED) {
     explain(&calibration, &error, &out);
     print_scenario(&calibration, &out);
-    print_format(stdout, "%s", text_get(&out));
+    print_text(stdout, text_get(&out));
   }
   calibration_free(&calibration);
   text_free(&out);

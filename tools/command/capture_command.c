@@ -41,7 +41,7 @@ static int capture(const struct backend_option *source, const struct capture_ass
   else /* The library's path can contain a user's name. */
     print_format(stdout, "# Library: %s\n",
                  assumed->anonymize ? win32_backend_version() : win32_backend_library());
-  fputs(text_get(text), stdout);
+  print_text(stdout, text_get(text));
   (void)fflush(stdout); /* or the warning could land inside a line, where both streams are joined */
   if (!assumed->anonymize)
     (void)complain("capture: the scenario contains names, paths and command lines, which can "

@@ -16,7 +16,7 @@ static int import(const char *const *paths, size_t count, const struct estate_op
   ok = ok && estate_write_scenario(estate, &scenario);
   int result = EXIT_AS_EXPECTED;
   if (ok)
-    fputs(text_get(&scenario), stdout);
+    print_text(stdout, text_get(&scenario));
   else
     result =
         complain("import: %s", estate->error.used > 0 ? text_get(&estate->error) : "out of memory");

@@ -1,6 +1,7 @@
 #include "tools/command/run/report.h"
 #include "sim/text/quoted.h"
 #include "sim/text/text.h"
+#include "tools/command/common/terminal_text.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -172,11 +173,11 @@ void report_print_tap(size_t number, const struct report_case *result) {
   for (const char *p = result->path; *p != '\0'; p++) /* # begins a directive */
     printf("%s%c", *p == '#' || *p == '\\' ? "\\" : "", (unsigned char)*p < ' ' ? '?' : *p);
   if (skipped)
-    printf(" # SKIP %.*s", (int)strcspn(result->text, "\n"), result->text);
+    print_format(stdout, " # SKIP %.*s", (int)strcspn(result->text, "\n"), result->text);
   putchar('\n');
   for (const char *p = result->text; *p != '\0';) {
     size_t length = strcspn(p, "\n");
-    printf("# %.*s\n", (int)length, p);
+    print_format(stdout, "# %.*s\n", (int)length, p);
     p += length + (p[length] == '\n');
   }
 }

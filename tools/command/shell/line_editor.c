@@ -1,4 +1,5 @@
 #include "tools/command/shell/line_editor.h"
+#include "tools/command/common/terminal_text.h"
 #include <histedit.h>
 #include <locale.h>
 #include <poll.h>
@@ -93,7 +94,7 @@ static void list(const struct completion *completion) {
     const char *candidate = completion->candidates[i];
     bool last = ++column >= columns || i + 1 == completion->count;
     int pad = (int)widest + 2 - characters(candidate, strlen(candidate));
-    printf("%s%*s%s", candidate, last ? 0 : pad, "", last ? "\n" : "");
+    print_format(stdout, "%s%*s%s", candidate, last ? 0 : pad, "", last ? "\n" : "");
     column = last ? 0 : column;
   }
   (void)fflush(stdout);

@@ -1,5 +1,6 @@
 /* Lines from a terminal where there is no libedit: without history and completion.  Nothing happens
  * while a line is typed. */
+#include "tools/command/common/terminal_text.h"
 #include "tools/command/shell/line_editor.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -26,7 +27,7 @@ void line_editor_close(struct line_editor *editor) {
 enum line_end line_editor_read(struct line_editor *editor, const char **line) {
   if (!editor->options.idle(editor->options.context))
     return LINE_LOST;
-  (void)fputs(editor->options.prompt(editor->options.context), stdout);
+  print_text(stdout, editor->options.prompt(editor->options.context));
   (void)fflush(stdout);
   if (fgets(editor->line, sizeof editor->line, stdin) == NULL)
     return LINE_END;

@@ -1,5 +1,6 @@
 #include "tools/command/shell/session_journal.h"
 #include "sim/scenario/language/quoting.h"
+#include "tools/command/common/terminal_text.h"
 #include <fcntl.h>
 #ifdef _WIN32
 #include <io.h>
@@ -71,9 +72,10 @@ void session_journal_tell(void) {
     int descriptor = take_lock(lock);
     if (descriptor < 0)
       continue; /* it still goes on, in another shell */
-    printf("A session was interrupted; to continue it, run: wsfcsim shell %s\n"
-           "Delete the file if you no longer need it.\n",
-           AS_SHELL(path));
+    print_format(stdout,
+                 "A session was interrupted; to continue it, run: wsfcsim shell %s\n"
+                 "Delete the file if you no longer need it.\n",
+                 AS_SHELL(path));
     (void)remove(lock);
     release(descriptor);
   }

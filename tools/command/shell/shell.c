@@ -145,7 +145,7 @@ static bool answered(struct shell *shell, const char *command, struct session_an
   if (!answer.ok || shell->json)
     shell_print(shell, command, &answer);
   else if (shell->terminal)
-    printf("%s\n", sentence);
+    print_format(stdout, "%s\n", sentence);
   if (answer.ok)
     keep(shell);
   return answer.ok;
@@ -262,7 +262,7 @@ static bool run_commands(struct shell *shell, const struct scenario_file *file, 
   for (size_t i = 0; i < file->count; i++) {
     const struct scenario_command *command = &file->commands[i];
     if (shell->terminal)
-      printf("> %s\n", command->text);
+      print_format(stdout, "> %s\n", command->text);
     struct session_answer answer = shell_execute(shell, command->text, i > 0);
     if (!answer.ok) {
       char error[SENTENCE_ROOM];
@@ -282,7 +282,7 @@ static bool run_commands(struct shell *shell, const struct scenario_file *file, 
     shell_print(shell, command->text, &answer);
     shell->expected = NULL;
     if (differs && !shell->json)
-      printf("%s:%zu: the output differs\n", path, command->line);
+      print_format(stdout, "%s:%zu: the output differs\n", path, command->line);
   }
   return true;
 }
@@ -301,8 +301,8 @@ bool shell_run_file(struct shell *shell, const char *path) {
     (void)used_files_add(path, FILE_USED_AS_MAIN_SCENARIO); /* else it stays protected */
     keep(shell);
     if (shell->terminal)
-      printf("%s: %zu commands, %zu difference%s\n", path, file.count, differences,
-             differences == 1 ? "" : "s");
+      print_format(stdout, "%s: %zu commands, %zu difference%s\n", path, file.count, differences,
+                   differences == 1 ? "" : "s");
   }
   scenario_file_free(&file);
   return ok;

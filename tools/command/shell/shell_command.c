@@ -3,6 +3,7 @@
 #include "sim/remote/remote_connection.h"
 #include "sim/requests/world.h"
 #include "tools/command/common/options.h"
+#include "tools/command/common/terminal_text.h"
 #include "tools/command/shell/line_editor.h"
 #include "tools/command/shell/session_journal.h"
 #include "tools/command/shell/shell.h"
@@ -151,12 +152,13 @@ static int run_pipe(struct shell *shell) {
 }
 
 static void greet(const struct shell_options *options) {
-  printf("wsfcsim %s. help lists the commands, Tab completes, exit or Ctrl-D ends.\n",
-         WSFCSIM_VERSION);
+  print_format(stdout, "wsfcsim %s. help lists the commands, Tab completes, exit or Ctrl-D ends.\n",
+               WSFCSIM_VERSION);
   if (remote_is_named())
     puts("This shell is attached to a server; other programs may change the cluster.");
   if (options->scenario.resume)
-    printf("%s contains a cluster; the session continues it.\n", options->scenario.database);
+    print_format(stdout, "%s contains a cluster; the session continues it.\n",
+                 options->scenario.database);
 }
 
 static int run_session(struct shell *shell, const struct shell_options *options) {

@@ -141,8 +141,8 @@ static int print_cluster(const struct planning *planning) {
     return complain("whatif: --study: there is no cluster to print. %s",
                     text_get(&planning->verdict.headline));
   if (!planning->planned.replaces)
-    fputs(text_get(&planning->cluster.commands), stdout);
-  fputs(text_get(&planning->planned.commands), stdout);
+    print_text(stdout, text_get(&planning->cluster.commands));
+  print_text(stdout, text_get(&planning->planned.commands));
   return EXIT_AS_EXPECTED;
 }
 

@@ -1,4 +1,5 @@
 #include "tools/command/whatif/short_question.h"
+#include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/question_cluster.h"
 #include <stdio.h>
@@ -97,7 +98,7 @@ int short_question_study(const struct short_question *question, struct study *st
        text->failed || !study_take("the question", text, study, error, sizeof error)))
     result = complain("whatif: %s", error);
   if (result == EXIT_AS_EXPECTED && question->print)
-    fputs(text_get(text), stdout);
+    print_text(stdout, text_get(text));
   question_cluster_free(&cluster);
   return result;
 }
