@@ -345,7 +345,9 @@ $inventory.nodes = @(foreach ($node in $clusterNodes) {
             }
         }
         if ($Days -eq 0) { continue }
-        $entries = Read-Part 'the events' $name { Invoke-Command $name $readEvents -ArgumentList $Days -ErrorAction Stop }
+        $entries = Read-Part 'the events' $name {
+            Invoke-Command $name $readEvents -ArgumentList $Days -ErrorAction Stop
+        }
         foreach ($entry in $entries) {
             $fields = @($entry.Fields)
             $rest = $fields | Select-Object -Skip 2 | ForEach-Object {

@@ -31,6 +31,18 @@ Describe 'Names in generated commands' {
         (Get-VM | Where-Object State -EQ Running).Name | Sort-Object | Should -Be ($bystanders | Sort-Object)
     }
 
+    It 'forwards the name of a VM to the library as a name' {
+        $null = Start-SimulatedCluster $TestDrive/names.scn -Clock virtual
+        foreach ($vm in Get-VM | Where-Object Name -In $names) {
+            $vm | Set-VM -Notes $vm.Name
+            ($vm | Get-VMProcessor).VMName | Should -BeExactly $vm.Name
+            ($vm | Get-VMNetworkAdapter).VMName | Should -BeExactly $vm.Name
+            ($vm | Get-VMIntegrationService -Name Heartbeat).VMName | Should -BeExactly $vm.Name
+            (Get-ClusterGroup -VMId $vm.Id | Get-VM).Name | Should -BeExactly $vm.Name
+        }
+        foreach ($vm in Get-VM) { "$($vm.Notes)" | Should -BeExactly ($vm.Name -in $names ? $vm.Name : '') }
+    }
+
     It 'runs the cmdlets of an import in PowerShell' {
         $rows = @($names | ForEach-Object { @{ Name = $_; Priority = 'High' } }) +
         @($bystanders | ForEach-Object { @{ Name = $_; Priority = 'Medium' } })

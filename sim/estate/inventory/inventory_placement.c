@@ -62,8 +62,9 @@ static void copy_rule(struct inventory_copy *copy, const struct inventory *rule)
     return;
   (void)copy_line(copy, "Set-ClusterAffinityRule -Name %s -Enabled 1", NAME_OF(rule));
   if (inventory_flag(rule, "soft"))
-    copy_assume(copy, "soft affinity rule", inventory_text(rule, "name"), "always enforced",
-                "SoftAntiAffinity is not modelled; Windows may break the rule to start a role");
+    copy_assume(copy, "soft affinity rule", inventory_text(rule, "name"),
+                "always enforced, although Windows may break it",
+                "SoftAntiAffinity is not modelled");
 }
 
 void copy_placement(struct inventory_copy *copy) {

@@ -12,7 +12,7 @@ struct output {
 };
 
 static void put(struct output *out, const char *bytes, size_t size) {
-  if (out->text != NULL)
+  if (out->buffer == NULL)
     text_add_n(out->text, bytes, size);
   else if (out->used + size < QUOTED_SIZE)
     memcpy(out->buffer + out->used, bytes, size);

@@ -7,7 +7,14 @@ namespace Wsfcsim
     {
         internal static void Rename(ClusterCmdlet cmdlet) =>
             VirtualMachines.Each(cmdlet, machine =>
-                Lines.Send(cmdlet, "Set-VM", "-Name", Lines.Escape(machine.MachineName), "-NewVMName", cmdlet.Value("NewName", ""))
+                Lines.Send(
+                    cmdlet,
+                    "Set-VM",
+                    "-Name",
+                    Lines.Escape(machine.MachineName),
+                    "-NewVMName",
+                    cmdlet.Value("NewName", "")
+                )
             );
     }
 }
