@@ -18,6 +18,10 @@ expect 2 "$safe" "$wsfcsim" "$odd"
 expect 2 "$safe" "$wsfcsim" whatif "$odd.scn" --lose each
 echo "$odd" >odd.scn
 expect 2 "$safe" "$wsfcsim" run odd.scn
+printf 'host A memory=8GiB\n----\n%s\n' "$odd" >differs.scn
+expect 1 "$safe" "$wsfcsim" run differs.scn
+echo 'host A memory=8GiB' >"$odd.scn"
+expect 0 "^$safe.scn: 1 commands" "$wsfcsim" run "$odd.scn"
 
 # --- explanations of statuses ---
 cat >shared.scn <<'END'

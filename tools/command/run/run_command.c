@@ -227,9 +227,10 @@ static int finish_known(struct run *run, const char *path, const struct known_di
   run->known_to_differ += differs;
   run->differences += !differs;
   if (!run->tap)
-    printf(differs ? "%s: known to differ: %s (%s:%zu)\n"
-                   : "%s: known to differ, but does not: %s (%s:%zu)\n",
-           path, known->reason, run->known_file, known->line);
+    print_format(stdout,
+                 differs ? "%s: known to differ: %s (%s:%zu)\n"
+                         : "%s: known to differ, but does not: %s (%s:%zu)\n",
+                 path, known->reason, run->known_file, known->line);
   return differs ? EXIT_AS_EXPECTED : EXIT_DIFFERENCE;
 }
 
@@ -239,7 +240,7 @@ static int finish(struct run *run, const char *path, const struct scenario_file 
   run->files++;
   run->commands += result->commands;
   if (changed) {
-    printf("%s: %zu rewritten\n", path, result->differences);
+    print_format(stdout, "%s: %zu rewritten\n", path, result->differences);
     return rewrite(path, file, result);
   }
   run->left_out += result->left_out;
@@ -253,13 +254,14 @@ static int finish(struct run *run, const char *path, const struct scenario_file 
   if (!run->tap && result->end == SCENARIO_NOT_RUN)
     printf("NOT RUN ");
   if (!run->tap)
-    print_text(result->end == SCENARIO_UNUSABLE ? stderr : stdout, text_get(&result->report));
+    print_format(result->end == SCENARIO_UNUSABLE ? stderr : stdout, "%s",
+                 text_get(&result->report));
   if (result->end == SCENARIO_STOPPED && run->options.elsewhere != NULL)
-    printf("%s%s: interrupted\n", run->tap ? "Bail out! " : "", path);
+    print_format(stdout, "%s%s: interrupted\n", run->tap ? "Bail out! " : "", path);
   else if (result->end == SCENARIO_STOPPED)
-    printf("%s%s: stopped at %" PRIu64 ".%06" PRIu64 " s%s\n", run->tap ? "Bail out! " : "", path,
-           result->now / 1000000, result->now % 1000000,
-           run->options.database != NULL ? "; continue with --continue" : "");
+    print_format(stdout, "%s%s: stopped at %" PRIu64 ".%06" PRIu64 " s%s\n",
+                 run->tap ? "Bail out! " : "", path, result->now / 1000000, result->now % 1000000,
+                 run->options.database != NULL ? "; continue with --continue" : "");
   return result->end == SCENARIO_AS_EXPECTED || result->end == SCENARIO_NOT_RUN ? EXIT_AS_EXPECTED
          : result->end == SCENARIO_DIFFERS                                      ? EXIT_DIFFERENCE
          : result->end == SCENARIO_STOPPED                                      ? EXIT_STOPPED
@@ -287,7 +289,7 @@ static void watch(struct run *run, const char *path) {
   run->options.on_command = timeline_command;
   run->options.on_output = timeline_output;
   if (run->paths.count > 1)
-    printf("%s\n", path);
+    print_format(stdout, "%s\n", path);
 }
 
 static void print_changes(struct run *run, const struct scenario_result *result) {
@@ -328,10 +330,11 @@ static int run_file(struct run *run, const char *path) {
   run->unusable += end == EXIT_UNUSABLE;
   if (run->paths.count == 1 && end != EXIT_UNUSABLE && !run->rewrite && !run->tap &&
       run->options.elsewhere == NULL)
-    printf("%s: %zu commands, %zu difference%s, %" PRIu64 ".%06" PRIu64 " s, digest %016" PRIx64
-           "\n",
-           path, result.commands, result.differences, result.differences == 1 ? "" : "s",
-           result.now / 1000000, result.now % 1000000, result.digest);
+    print_format(stdout,
+                 "%s: %zu commands, %zu difference%s, %" PRIu64 ".%06" PRIu64
+                 " s, digest %016" PRIx64 "\n",
+                 path, result.commands, result.differences, result.differences == 1 ? "" : "s",
+                 result.now / 1000000, result.now % 1000000, result.digest);
   if (result.not_restored) /* an error for a CI system, whatever the outputs were */
     text_format(&result.report, "%s: the cluster was not completely restored\n", path);
   enum scenario_end kept = result.not_restored              ? SCENARIO_UNUSABLE
@@ -374,18 +377,21 @@ static void sum_up_elsewhere(const struct run *run) {
   size_t differ = run->files - run->passed - run->known_to_differ - run->not_run - run->unusable;
   print_format(stdout, "%sLibrary: %s\n", run->tap ? "# " : "", win32_backend_library());
   if (run->options.dry_run) {
-    printf("Dry run of %zu scenario%s on %s: %zu would run, %zu of them with changes; %zu would "
-           "not run. Nothing was changed.\n",
-           run->files, run->files == 1 ? "" : "s", win32_backend_version(), run->passed,
-           run->changed, run->not_run);
+    print_format(
+        stdout,
+        "Dry run of %zu scenario%s on %s: %zu would run, %zu of them with changes; %zu would "
+        "not run. Nothing was changed.\n",
+        run->files, run->files == 1 ? "" : "s", win32_backend_version(), run->passed, run->changed,
+        run->not_run);
     return;
   }
-  printf("%s%zu scenario%s on %s: %zu passed, %zu differ", run->tap ? "# " : "", run->files,
-         run->files == 1 ? "" : "s", win32_backend_version(), run->passed, differ);
+  print_format(stdout, "%s%zu scenario%s on %s: %zu passed, %zu differ", run->tap ? "# " : "",
+               run->files, run->files == 1 ? "" : "s", win32_backend_version(), run->passed,
+               differ);
   if (run->known_to_differ > 0)
     printf(", %zu known to differ", run->known_to_differ);
-  printf(", %zu not run%s; %zu commands compared, %zu left out", run->not_run,
-         run->unusable > 0 ? ", some unusable" : "", run->commands, run->left_out);
+  print_format(stdout, ", %zu not run%s; %zu commands compared, %zu left out", run->not_run,
+               run->unusable > 0 ? ", some unusable" : "", run->commands, run->left_out);
   if (run->options.allow_changes)
     printf("; %zu changed the cluster", run->changed);
   printf(", %.1f s\n", seconds_since(run->began_ns));
@@ -436,9 +442,10 @@ static int run_all(struct run *run) {
   if (run->options.elsewhere != NULL && end != EXIT_STOPPED)
     sum_up_elsewhere(run);
   else if (run->paths.count > 1 && end != EXIT_STOPPED)
-    printf("%s%zu scenarios, %zu commands, %zu difference%s%s, %.1f s\n", run->tap ? "# " : "",
-           run->files, run->commands, run->differences, run->differences == 1 ? "" : "s",
-           run->unusable > 0 ? ", some unusable" : "", seconds_since(run->began_ns));
+    print_format(stdout, "%s%zu scenarios, %zu commands, %zu difference%s%s, %.1f s\n",
+                 run->tap ? "# " : "", run->files, run->commands, run->differences,
+                 run->differences == 1 ? "" : "s", run->unusable > 0 ? ", some unusable" : "",
+                 seconds_since(run->began_ns));
   if (run->junit != NULL && !report_write_junit(&run->report, run->junit, error))
     return complain("run: --junit: %s", error);
   if (end == EXIT_AS_EXPECTED && run->not_run == run->paths.count) {
