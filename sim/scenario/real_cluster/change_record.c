@@ -1,4 +1,5 @@
 #include "sim/scenario/real_cluster/change_record.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/real_cluster/change_undoing.h"
 #include "sim/scenario/real_cluster/cluster_rest.h"
@@ -345,7 +346,7 @@ static bool is_harmless(struct change_record *record, const struct cluster_chang
       continue;
     cluster_change_describe(change, &text);
     (void)scenario_bad(record->access, 1, "undoing \"%s\" %s; --allow-destructive %s permits it",
-                       text_get(&text), what, change_record_cluster(record));
+                       text_get(&text), what, AS_SHELL(change_record_cluster(record)));
     text_free(&text);
     return false;
   }

@@ -238,6 +238,11 @@ static const char *read_of_snapshot(struct parser *parser, const char *keyword, 
   return NULL;
 }
 
+static bool can_be_created(enum control_object kind) {
+  return kind != CONTROL_OBJECT_CLUSTER && kind != CONTROL_OBJECT_NETWORK &&
+         kind != CONTROL_OBJECT_NETINTERFACE;
+}
+
 static const char *read_of_entry(struct parser *parser, const char *keyword, const char *value) {
   struct journal_entry *entry = parser->entry;
   if (strcmp(keyword, "intent") == 0)
@@ -250,7 +255,8 @@ static const char *read_of_entry(struct parser *parser, const char *keyword, con
   for (size_t i = 0; i < sizeof entry_flags / sizeof entry_flags[0]; i++)
     if (strcmp(keyword, "is") == 0 && strcmp(value, entry_flags[i].name) == 0) {
       *(bool *)((char *)entry + entry_flags[i].offset) = true;
-      return NULL;
+      return entry->created && !can_be_created(entry->kind) ? "an object that a run can create"
+                                                            : NULL;
     }
   return "an entry's flag, intent or new name";
 }

@@ -82,11 +82,11 @@ static const char *reserve(struct restore_file_store *file) {
 /* CLUSTER-N.restore, in the state folder or in the working directory. */
 static const char *reserve_numbered(struct restore_file_store *file, const char *cluster,
                                     bool in_state_folder) {
-  char plain[64] = "", name[128], path[STATE_PATH_SIZE];
-  for (size_t i = 0; cluster[i] != '\0' && i + 1 < sizeof plain; i++)
-    plain[i] = strchr("abcdefghijklmnopqrstuvwxyz0123456789-", text_lower(cluster[i])) != NULL
-                   ? cluster[i]
-                   : (char)'_';
+  char plain[64], name[128], path[STATE_PATH_SIZE];
+  snprintf(plain, sizeof plain, "%s", cluster);
+  for (char *at = plain; *at != '\0'; at++)
+    if (strchr("abcdefghijklmnopqrstuvwxyz0123456789-", text_lower(*at)) == NULL)
+      *at = '_';
   for (int number = 1; number <= FILES_MAX; number++) {
     snprintf(name, sizeof name, "%s/%s-%d" SUFFIX, in_state_folder ? FOLDER : ".", plain, number);
     if (in_state_folder && !(state_path(name, path) && state_make_folders(path)))
