@@ -26,8 +26,8 @@ Test(quoting, forms) {
       {"“a’", QUOTE_NAME, "'“a’’'"},
       {"db[1]", QUOTE_NAME, "\"db[1]\""},
       {"db[1]`*?", QUOTE_PATTERN, "'db`[1`]```*`?'"},
-      {"./labs/01.scn", QUOTE_SHELL, "./labs/01.scn"},
-      {"my lab's $1", QUOTE_SHELL, "'my lab'\\''s $1'"},
+      {"./labs/01.scn", QUOTE_SH, "./labs/01.scn"},
+      {"my lab's $1", QUOTE_SH, "'my lab'\\''s $1'"},
   };
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
     struct text line = {0};

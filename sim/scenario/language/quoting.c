@@ -28,8 +28,8 @@ static bool is_letter(char c) {
 
 static bool is_bare(const char *value, enum quoting how) {
   /* PowerShell can read a word that begins with a digit or a dot as a number: 1kb, 007, .5. */
-  const char *first = how == QUOTE_SHELL ? "/." DIGITS : "/\\";
-  const char *others = how == QUOTE_SHELL ? "/.:-" DIGITS : "/\\.:-" DIGITS;
+  const char *first = how == QUOTE_SH ? "/." DIGITS : "/\\";
+  const char *others = how == QUOTE_SH ? "/.:-" DIGITS : "/\\.:-" DIGITS;
   for (const char *p = value; *p != '\0'; p++)
     if (!is_letter(*p) && strchr(p == value ? first : others, *p) == NULL)
       return false;
@@ -41,15 +41,10 @@ static bool needs_single_quotes(const char *value, enum quoting how) {
   for (const char *p = value; *p != '\0'; p++)
     if (*p == '$' || *p == '`' || words_quote_size(p, '"') > 0)
       return true;
-  return how == QUOTE_SHELL || (how == QUOTE_PATTERN && strpbrk(value, PATTERN_CHARACTERS) != NULL);
+  return how == QUOTE_SH || (how == QUOTE_PATTERN && strpbrk(value, PATTERN_CHARACTERS) != NULL);
 }
 
 static void quote(struct output *out, const char *value, enum quoting how) {
-#ifdef _WIN32
-  const bool is_posix = false;
-#else
-  const bool is_posix = how == QUOTE_SHELL;
-#endif
   if (is_bare(value, how)) {
     put(out, value, strlen(value));
     return;
@@ -59,7 +54,7 @@ static void quote(struct output *out, const char *value, enum quoting how) {
   for (const char *p = value; *p != '\0'; p++) {
     if (how == QUOTE_PATTERN && strchr(PATTERN_CHARACTERS, *p) != NULL)
       put(out, "`", 1);
-    else if (!is_posix)
+    else if (how != QUOTE_SH)
       put(out, p, words_quote_size(p, mark)); /* doubles a quote */
     else if (*p == '\'')
       put(out, "'\\'", 3);

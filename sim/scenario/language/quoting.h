@@ -9,7 +9,12 @@ enum quoting {
   QUOTE_NAME,    /* an argument that takes no wildcards; a simple name gets no quotes */
   QUOTE_PATTERN, /* an argument that takes wildcards, and must match this name only */
   QUOTE_STRING,  /* always in quotes, because PowerShell runs a bare word after "=" */
-  QUOTE_SHELL,   /* an argument of a program: for sh, or on Windows for PowerShell */
+  QUOTE_SH,      /* a word for a POSIX shell */
+#ifdef _WIN32
+  QUOTE_SHELL = QUOTE_NAME /* an argument of a program, in the usual shell of this system */
+#else
+  QUOTE_SHELL = QUOTE_SH
+#endif
 };
 
 /* Appends the value as one word. */

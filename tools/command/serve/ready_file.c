@@ -1,5 +1,5 @@
 #include "tools/command/serve/ready_file.h"
-#include <string.h>
+#include "sim/scenario/language/quoting.h"
 #include <uv.h>
 
 static const struct output_kind ready_output = {.name = "a ready file of wsfcsim",
@@ -10,12 +10,9 @@ bool ready_file_check(const char *path, char error[OUTPUT_ERROR_SIZE]) {
 }
 
 void ready_file_add(struct text *content, const char *name, const char *value) {
-  static const char plain[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-./:";
-  const char *quote = value[strspn(value, plain)] == '\0' ? "" : "'";
-  text_format(content, "export %s=%s", name, quote);
-  for (; *value != '\0'; value++)
-    text_add_n(content, *value == '\'' ? "'\\''" : value, *value == '\'' ? 4 : 1);
-  text_format(content, "%s\n", quote);
+  text_format(content, "export %s=", name);
+  quoting_add(content, value, QUOTE_SH);
+  text_add(content, "\n");
 }
 
 static int finish(uv_fs_t *request, int result) {
