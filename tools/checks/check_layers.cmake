@@ -83,8 +83,8 @@ set(rows
 
 # A header of the outside that only these files may include.
 set(door_winbase.h "sim/clusapi/sdk/win32_types\\.h")
-set(door_io.h "tools/command/(common/file_lock|shell/session_journal)\\.c")
-set(door_share.h "tools/command/(common/file_lock|shell/session_journal)\\.c")
+set(door_io.h "tools/command/common/file_lock\\.c")
+set(door_share.h "tools/command/common/file_lock\\.c")
 set(door_windef.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_winreg.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_winsvc.h "sim/clusapi/sdk/win32_types\\.h")
@@ -100,7 +100,7 @@ set(door_csv.h "sim/tables/sheet\\.c")
 set(door_zip.h "sim/tables/xlsx/zip_library\\.h")
 set(door_expat.h "sim/tables/xlsx/xml_package\\.c")
 set(door_dirent.h "sim/store/store_names\\.c")
-set(door_fcntl.h "tools/command/(common/file_lock|shell/session_journal)\\.c")
+set(door_fcntl.h "tools/command/common/file_lock\\.c")
 set(door_sqlite3.h "(sim/store/store_state\\.h|sim/whatif/results_database\\.c|tools/command/bench/bench_store\\.c)")
 
 set(folders ${rows})

@@ -3,9 +3,9 @@
 #include "sim/remote/remote_lines.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/default_cluster.h"
-#include "sim/server/journal_entry.h"
 #include "tools/command/common/options.h"
 #include "tools/command/lab/lab_page.h"
+#include "tools/command/serve/journal_file.h"
 #include "tools/command/serve/listeners.h"
 #include "tools/command/serve/ready_file.h"
 #include "tools/command/serve/serve_address.h"
@@ -30,9 +30,6 @@ struct serve {
   struct text variables;
 };
 
-static const struct output_kind journal_output = {.name = "a journal of wsfcsim",
-                                                  .prefix = JOURNAL_PREFIX};
-
 /* --- options --- */
 
 static bool read_clock(const struct command_option *option, const char *text, void *field) {
@@ -54,7 +51,8 @@ static const struct command_option option_table[] = {
              "own work. virtual only jumps. real and 20x never jump. watch runs at 5x, or "
              "watch:20x at 20x, while something happens. paused stands."},
     {"--journal", OPTION_NONEMPTY_TEXT("FILE", struct serve, journal_path), .expected = "a file",
-     .help = "Writes every change to this file, for 'wsfcsim replay'."},
+     .help = "Writes every change to this file, for 'wsfcsim replay'. An earlier journal is "
+             "renamed to FILE.1, FILE.2 and so on."},
     {"--ready", OPTION_NONEMPTY_TEXT("FILE", struct serve, ready), .expected = "a file",
      .help = "Writes the server's variables to this file as 'export' lines when it is ready."},
     {0}};
@@ -98,7 +96,7 @@ static int take_options(const struct command_line *line, struct serve *serve) {
   if (result == EXIT_AS_EXPECTED && serve->ready != NULL && !ready_file_check(serve->ready, error))
     return complain("serve: --ready: %s", error);
   if (result == EXIT_AS_EXPECTED && serve->journal_path != NULL &&
-      !output_check(serve->journal_path, &journal_output, NULL, error))
+      !journal_file_check(serve->journal_path, error))
     return complain("serve: --journal: %s", error);
   if (result == EXIT_AS_EXPECTED && !serve_tokens_get(serve->token_file, &serve->tokens, error))
     return complain("serve: %s", error);
@@ -126,16 +124,17 @@ static bool keep_entry(void *context, const struct journal_line *line) {
          (serve->journal == NULL || write_entry(serve->journal, line->json));
 }
 
-/* An earlier journal is replaced only once this server is sure to run. */
+/* An earlier journal is renamed only once this server is sure to run. */
 static int open_journal(struct serve *serve) {
-  struct output_target target;
-  char error[OUTPUT_ERROR_SIZE];
+  char error[OUTPUT_ERROR_SIZE], earlier[FILE_PATH_SIZE];
   if (serve->journal_path == NULL)
     return EXIT_AS_EXPECTED;
-  if (!output_check(serve->journal_path, &journal_output, &target, error))
+  serve->journal = journal_file_open(serve->journal_path, earlier, error);
+  if (serve->journal == NULL)
     return complain("serve: --journal: %s", error);
-  serve->journal = target.stream != NULL ? target.stream : fopen(serve->journal_path, "wb");
-  if (serve->journal == NULL || !write_entry(serve->journal, text_get(&serve->first_entry)))
+  if (earlier[0] != '\0')
+    (void)complain("serve: the earlier journal is now %s", earlier);
+  if (!write_entry(serve->journal, text_get(&serve->first_entry)))
     return complain("serve: --journal: %s cannot be written: %s", serve->journal_path,
                     strerror(errno));
   return EXIT_AS_EXPECTED;

@@ -1,5 +1,6 @@
 #include "tools/command/serve/serve_tokens.h"
 #include "tools/command/serve/ready_file.h"
+#include "tools/command/subcommands.h"
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -35,12 +36,27 @@ static bool write_tokens(const char *path, const struct serve_tokens *tokens,
   return ok;
 }
 
+/* Windows' permissions are access control lists, which these bits do not show. */
+static void warn_unless_private(const char *path) {
+#ifndef _WIN32
+  if ((file_identify(path).permissions & 066) != 0)
+    (void)complain(
+        "serve: warning: other users can read or change the token file %s, and so control "
+        "the cluster; delete it to get new tokens in a private file",
+        path);
+#else
+  (void)path;
+#endif
+}
+
 bool serve_tokens_get(const char *path, struct serve_tokens *tokens,
                       char error[OUTPUT_ERROR_SIZE]) {
   FILE *file = path != NULL ? fopen(path, "rb") : NULL;
   if (file != NULL) {
     bool ok = read_tokens(file, tokens);
     (void)fclose(file);
+    if (ok)
+      warn_unless_private(path);
     snprintf(error, OUTPUT_ERROR_SIZE, "%.300s is not a token file of wsfcsim; name a new file",
              path);
     return ok;

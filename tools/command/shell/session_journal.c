@@ -1,12 +1,7 @@
 #include "tools/command/shell/session_journal.h"
 #include "sim/scenario/language/quoting.h"
+#include "tools/command/common/file_lock.h"
 #include "tools/command/common/terminal_text.h"
-#include <fcntl.h>
-#ifdef _WIN32
-#include <io.h>
-#include <share.h>
-#include <sys/stat.h>
-#endif
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -38,38 +33,13 @@ static bool exists(const char *path) {
   return result == 0;
 }
 
-static void release(int descriptor) {
-  uv_fs_t request;
-  (void)uv_fs_close(NULL, &request, descriptor, NULL);
-  uv_fs_req_cleanup(&request);
-}
-
-/* The lock's descriptor, or -1 while another session has it. */
-#ifdef _WIN32
-static int take_lock(const char *path) {
-  int descriptor = -1;
-  (void)_sopen_s(&descriptor, path, _O_RDWR | _O_CREAT | _O_NOINHERIT, _SH_DENYRW,
-                 _S_IREAD | _S_IWRITE);
-  return descriptor;
-}
-#else
-static int take_lock(const char *path) {
-  int descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-  struct flock lock = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
-  if (descriptor < 0 || fcntl(descriptor, F_SETLK, &lock) == 0)
-    return descriptor;
-  release(descriptor);
-  return -1;
-}
-#endif
-
 void session_journal_tell(void) {
   for (int number = 1; number <= SESSIONS_MAX; number++) {
     char path[JOURNAL_PATH_ROOM], lock[JOURNAL_PATH_ROOM];
     if (!file_in_folder(path, number, "scn") || !file_in_folder(lock, number, "lock") ||
         !exists(path))
       continue;
-    int descriptor = take_lock(lock);
+    int descriptor = file_lock(lock, 0600);
     if (descriptor < 0)
       continue; /* it still goes on, in another shell */
     print_format(stdout,
@@ -77,7 +47,7 @@ void session_journal_tell(void) {
                  "Delete the file if you no longer need it.\n",
                  AS_SHELL(path));
     (void)remove(lock);
-    release(descriptor);
+    file_unlock(descriptor);
   }
 }
 
@@ -90,7 +60,7 @@ struct session_journal *session_journal_open(const char **path) {
       break;
     if (exists(journal->path))
       continue;
-    journal->descriptor = take_lock(journal->lock);
+    journal->descriptor = file_lock(journal->lock, 0600);
     if (journal->descriptor < 0)
       continue;
     *path = journal->path;
@@ -110,6 +80,6 @@ void session_journal_close(struct session_journal *journal, bool cut_off) {
   if (!cut_off)
     (void)remove(journal->path);
   (void)remove(journal->lock);
-  release(journal->descriptor);
+  file_unlock(journal->descriptor);
   free(journal);
 }
