@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(wsfcsim VERSION 0.2.0 LANGUAGES C DESCRIPTION "Simulator and reference model of Windows failover clusters")
+project(wsfcsim VERSION 0.3.0 LANGUAGES C DESCRIPTION "Simulator and reference model of Windows failover clusters")
 
 option(WSFCSIM_TESTS "Build the tests (needs Criterion)" OFF)
 option(WSFCSIM_FUZZ "Build the fuzz entries for libFuzzer (needs clang)" OFF)
@@ -79,6 +79,7 @@ file(GLOB text_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/text/*.c)
 target_sources(wsfcsim-scenario PRIVATE ${text_sources})
 set_source_files_properties(${text_sources} PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE) # for uv.h
 target_link_libraries(wsfcsim-scenario PRIVATE PkgConfig::LIBUV)
+set_property(SOURCE sim/scenario/language/chosen_defaults.c APPEND PROPERTY COMPILE_DEFINITIONS WSFCSIM_VERSION="${PROJECT_VERSION}")
 
 # CSV files need libcsv, workbooks libzip and expat.  A build without them says so when it is asked to read one.
 wsfcsim_library(tables sim/tables scenario)
@@ -113,7 +114,6 @@ if(NOT WIN32)
 endif()
 wsfcsim_library(dashboard sim/dashboard scenario)
 wsfcsim_library(labs sim/labs scenario)
-target_compile_definitions(wsfcsim-labs PRIVATE WSFCSIM_VERSION="${PROJECT_VERSION}")
 wsfcsim_library(explore sim/explore scenario)
 wsfcsim_library(verify sim/verify scenario)
 wsfcsim_library(whatif sim/whatif scenario)

@@ -24,6 +24,7 @@ struct lab_attempt {
   struct lab *lab;
   struct lab_help help;
   struct scenario *reader; /* runs the checks; it does not own its world */
+  uint32_t defaults;
   bool following;
   size_t count; /* of checks */
   struct parsed_check *parsed;
@@ -90,6 +91,10 @@ const struct lab *lab_attempt_lab(const struct lab_attempt *attempt) {
   return attempt->lab;
 }
 
+uint32_t lab_attempt_defaults(const struct lab_attempt *attempt) {
+  return attempt->defaults;
+}
+
 /* --- following the world --- */
 
 static bool begin_check(struct scenario *reader, struct parsed_check *parsed,
@@ -113,6 +118,7 @@ bool lab_attempt_begin(struct lab_attempt *attempt, struct world *world,
   reader->world = world;
   reader->backend = sim_backend_again(world);
   reader->level = world_cluster(world)->level;
+  attempt->defaults = world_cluster(world)->defaults;
   attempt->history->began = world_now(world);
   attempt->history->steps_before = world_record_count(world);
   for (size_t i = 0; i < attempt->count; i++)

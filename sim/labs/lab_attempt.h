@@ -17,6 +17,9 @@ struct lab_attempt *lab_attempt_new(struct lab *lab);
 void lab_attempt_free(struct lab_attempt *attempt);
 const struct lab *lab_attempt_lab(const struct lab_attempt *attempt);
 
+/* Those of the lab's cluster (model/state/release_defaults.h), once the attempt has begun. */
+uint32_t lab_attempt_defaults(const struct lab_attempt *attempt);
+
 /* --- following the world --- */
 
 /* Call this when `world` has run the lab's setup, and again whenever it returns to that state. The

@@ -115,7 +115,10 @@ struct lab_verdict lab_replay(struct lab *lab, const struct submission *submissi
                 submission->program);
     return replay.verdict;
   }
-  replay.session = session_open(&(struct scenario_options){.host = &host}, error, sizeof error);
+  replay.session = session_open(&(struct scenario_options){.host = &host,
+                                                           .defaults_given = true,
+                                                           .defaults = submission->defaults},
+                                error, sizeof error);
   if (replay.session != NULL)
     replay.lab = lab_session_start(replay.session, lab_share(lab), error);
   if (replay.lab == NULL)

@@ -1,6 +1,7 @@
 #include "sim/labs/submission.h"
 #include "sim/labs/lab_rules.h"
 #include "sim/requests/world.h"
+#include "sim/scenario/language/chosen_defaults.h"
 #include "sim/text/growing_array.h"
 #include "sim/text/utf16_file.h"
 #include <stdarg.h>
@@ -46,8 +47,10 @@ static void write_fields(const struct lab_attempt *attempt, const char *trainee,
   write_line(text, trainee);
   text_add(text, "lab: ");
   write_line(text, lab->name);
-  text_format(text, "digest: %016llx\nprogram: %s\nhints: %zu\nsolution shown: %s\n\n",
-              (unsigned long long)lab->digest, WSFCSIM_VERSION, help.hints,
+  text_format(text,
+              "digest: %016llx\nprogram: %s\ndefaults: %s\nhints: %zu\nsolution shown: %s\n\n",
+              (unsigned long long)lab->digest, program_version(),
+              release_defaults_name(lab_attempt_defaults(attempt)), help.hints,
               help.solution_shown ? "yes" : "no");
 }
 
@@ -197,6 +200,19 @@ static bool read_digest(struct parser *parser) {
          expected(parser, what);
 }
 
+/* Submissions of 0.2.0 do not have this line. */
+static bool read_defaults(struct parser *parser) {
+  char problem[DEFAULTS_ERROR_SIZE];
+  const char *next = parser->rest + strspn(parser->rest, " \t\r\n");
+  parser->submission->defaults = DEFAULTS_0_2;
+  if (strncmp(next, "defaults", strlen("defaults")) != 0)
+    return true;
+  const char *name = read_field(parser, "defaults", "a release");
+  return name != NULL && (defaults_parse(name, &parser->submission->defaults, problem) ||
+                          fail(parser->error, "line %zu: %s; wsfcsim %s wrote the file",
+                               parser->line, problem, parser->submission->program));
+}
+
 static bool read_help(struct parser *parser) {
   struct lab_help *help = &parser->submission->help;
   uint64_t hints = 0;
@@ -272,8 +288,8 @@ bool submission_parse(const char *bytes, size_t size, struct submission *submiss
   struct parser parser = {.rest = text.bytes, .submission = submission, .error = error};
   return read_version(&parser) && read_text(&parser, "trainee", "a name", submission->trainee) &&
          read_text(&parser, "lab", "a name", submission->lab) && read_digest(&parser) &&
-         read_text(&parser, "program", "a version", submission->program) && read_help(&parser) &&
-         read_commands(&parser);
+         read_text(&parser, "program", "a version", submission->program) &&
+         read_defaults(&parser) && read_help(&parser) && read_commands(&parser);
 }
 
 void submission_free(struct submission *submission) {

@@ -25,7 +25,8 @@ struct submission {
   char lab[SUBMISSION_FIELD_SIZE];
   char program[SUBMISSION_FIELD_SIZE]; /* the version that wrote it */
   char trainee[SUBMISSION_FIELD_SIZE];
-  uint64_t digest; /* of the lab */
+  uint64_t digest;   /* of the lab */
+  uint32_t defaults; /* of its cluster (model/state/release_defaults.h) */
   struct lab_help help;
   struct submitted_command *commands;
   size_t count;

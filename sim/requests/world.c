@@ -19,8 +19,11 @@ struct world *world_around(struct engine *engine) {
 
 struct world *world_create(const struct world_settings *settings) {
   assert(settings != NULL);
-  struct cluster_settings cluster = {
-      .limits = settings->limits, .level = settings->level, .seed = settings->seed};
+  struct cluster_settings cluster = {.limits = settings->limits,
+                                     .level = settings->level,
+                                     .seed = settings->seed,
+                                     .defaults_given = settings->defaults_given,
+                                     .defaults = settings->defaults};
   return world_around(engine_create(&cluster));
 }
 

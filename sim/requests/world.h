@@ -21,6 +21,8 @@ struct world_settings {
   enum functional_level level;
   uint64_t seed;
   struct cluster_limits limits;
+  bool defaults_given; /* as in struct cluster_settings */
+  uint32_t defaults;
 };
 
 /* NULL when memory is short. */

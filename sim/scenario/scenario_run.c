@@ -276,8 +276,11 @@ struct scenario_result scenario_run(const char *path, const struct scenario_file
     return run_elsewhere(path, file, options);
   bool matters = (options->database != NULL && !options->resume) || options->speed_percent != 0;
   if (matters) {
-    struct scenario_options rehearsal = {
-        .limits = options->limits, .seed_given = options->seed_given, .seed = options->seed};
+    struct scenario_options rehearsal = {.limits = options->limits,
+                                         .seed_given = options->seed_given,
+                                         .seed = options->seed,
+                                         .defaults_given = options->defaults_given,
+                                         .defaults = options->defaults};
     struct scenario_result result = run_file(path, file, &none, &rehearsal);
     if (result.end == SCENARIO_UNUSABLE)
       return result;

@@ -1,4 +1,6 @@
 #include "sim/server/journal_entry.h"
+#include "sim/requests/defaults_digest.h"
+#include "sim/scenario/language/chosen_defaults.h"
 #include "sim/server/recorded_call.h"
 #include "sim/text/json_writer.h"
 #include <assert.h>
@@ -34,11 +36,23 @@ bool journal_function_named(const char *name, enum remote_function_id *id) {
   return false;
 }
 
+static void put_digest(struct text *json, const char *name, uint64_t digest) {
+  char digits[17];
+  snprintf(digits, sizeof digits, "%016" PRIx64, digest);
+  json_put_string(json, name, digits);
+}
+
+static void put_writer(struct text *json, uint32_t defaults) {
+  json_put_number(json, "journal", JOURNAL_FORMAT);
+  json_put_string(json, "version", program_version());
+  json_put_string(json, "defaults", release_defaults_name(defaults));
+  put_digest(json, "defaults_digest", defaults_digest(defaults));
+}
+
 void journal_entry_json(const struct journal_entry *entry, struct text *json) {
-  char digest[17];
   json_begin_object(json, NULL);
   if (entry->kind == ENTRY_BEGIN)
-    json_put_number(json, "journal", JOURNAL_FORMAT);
+    put_writer(json, entry->defaults);
   json_put_number(json, "entry", entry->number);
   json_put_string(json, "kind", journal_kind_name(entry->kind));
   json_put_number(json, "client", entry->client);
@@ -49,8 +63,7 @@ void journal_entry_json(const struct journal_entry *entry, struct text *json) {
   if (journal_text_name(entry->kind) != NULL)
     json_put_string(json, journal_text_name(entry->kind), entry->text != NULL ? entry->text : "");
   if (entry->kind == ENTRY_BEGIN || entry->kind == ENTRY_END) {
-    snprintf(digest, sizeof digest, "%016" PRIx64, entry->value);
-    json_put_string(json, "digest", digest);
+    put_digest(json, "digest", entry->value);
   } else if (entry->kind == ENTRY_ABANDON) {
     json_put_number(json, "of", entry->value);
   } else if (entry->kind == ENTRY_CALL) {

@@ -35,6 +35,7 @@ struct journal_entry {
   uint64_t ended;  /* only in memory: when a line ended; UINT64_MAX if it has not, or was cut off */
   enum remote_function_id function;
   uint64_t value; /* the digest of a beginning or an end; the line that was abandoned; a status */
+  uint32_t defaults; /* of a beginning: for the scenarios that name none */
 };
 
 /* The value of "kind", and the name of the member that holds the text (or NULL). */

@@ -1,4 +1,6 @@
 #include "sim/server/journal_replay.h"
+#include "sim/requests/defaults_digest.h"
+#include "sim/scenario/language/chosen_defaults.h"
 #include "sim/server/hex.h"
 #include "sim/server/server_state.h"
 #include "sim/text/json_error.h"
@@ -61,6 +63,21 @@ static bool get_call(struct journal_replay *replay, const json_t *object,
   return ok;
 }
 
+/* Journals of 0.2.0 name neither a version nor defaults. */
+static bool get_writer(struct journal_replay *replay, const json_t *object, uint32_t *defaults) {
+  const char *version = get_string(object, "version"), *name = get_string(object, "defaults");
+  const char *digest = get_string(object, "defaults_digest");
+  *defaults = DEFAULTS_0_2;
+  snprintf(replay->version, sizeof replay->version, "%s", version != NULL ? version : "0.2.0");
+  if (json_object_get(object, "defaults") != NULL &&
+      (name == NULL || !release_defaults_find(name, defaults)))
+    return fail(replay, "the journal has defaults that this version does not know; it was changed, "
+                        "or written by a newer version");
+  replay->by_times = strcmp(replay->version, program_version()) != 0 || digest == NULL ||
+                     strtoull(digest, NULL, 16) != defaults_digest(*defaults);
+  return true;
+}
+
 /* The entry points into `object` or `bytes`. */
 static bool get_entry(struct journal_replay *replay, const json_t *object,
                       struct journal_entry *entry, struct text *bytes) {
@@ -90,7 +107,7 @@ static bool get_entry(struct journal_replay *replay, const json_t *object,
   if (!get_hex(replay, object, "digest", bytes))
     return false;
   entry->value = strtoull(get_string(object, "digest"), NULL, 16);
-  return true;
+  return entry->kind == ENTRY_END || get_writer(replay, object, &entry->defaults);
 }
 
 static bool begin(struct journal_replay *replay, const struct journal_entry *entry) {
@@ -106,21 +123,23 @@ static bool begin(struct journal_replay *replay, const struct journal_entry *ent
                                                         .lab = entry->lab,
                                                         .database = replay->database,
                                                         .reads_database = true,
-                                                        .limits = replay->limits},
+                                                        .limits = replay->limits,
+                                                        .defaults_given = true,
+                                                        .defaults = entry->defaults},
                                &answer);
   (void)fail(replay, answer.line.error);
   remote_answer_free(&answer);
   if (replay->server == NULL)
     return false;
   replay->server->replaying = true;
-  return world_digest(server_world(replay->server)) == entry->value ||
+  return replay->by_times || world_digest(server_world(replay->server)) == entry->value ||
          fail(replay, needs_database
                           ? "the database is not in the state that the server began with"
                           : "the scenario builds another cluster than it did in the server; the "
-                            "journal was changed, or written by another version");
+                            "journal was changed, or written by another build");
 }
 
-static bool replay_entry(struct journal_replay *replay, const struct journal_entry *entry) {
+static bool replay_entry(struct journal_replay *replay, struct journal_entry *entry) {
   struct remote_answer answer = {0};
   if (replay->server == NULL)
     return entry->kind == ENTRY_BEGIN ? begin(replay, entry)
@@ -129,6 +148,8 @@ static bool replay_entry(struct journal_replay *replay, const struct journal_ent
     return fail(replay, "expected one journal, from its beginning to its end");
   if (entry->number != replay->server->entry_count++)
     return fail(replay, "an entry is missing or out of order");
+  if (replay->by_times && !server_run_near(replay->server, entry))
+    return fail(replay, "the cluster does not reach the time of this entry in about as many steps");
   server_remember(replay->server, entry);
   bool ok = server_apply(replay->server, entry, &answer) || fail(replay, answer.line.error);
   remote_answer_free(&answer);

@@ -9,6 +9,8 @@ struct journal_replay {
   struct server *server;               /* NULL before the first line */
   bool ended;                          /* the journal's last entry was read */
   uint64_t recorded_digest;            /* of that entry */
+  char version[32];                    /* of the program that wrote the journal */
+  bool by_times; /* that was another version or build, so steps and digests cannot be compared */
   char error[640];
 };
 

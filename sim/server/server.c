@@ -6,6 +6,7 @@
 #include "sim/labs/lab_attempt.h"
 #include "sim/remote/remote_completion.h"
 #include "sim/scenario/commands/gap_commands.h"
+#include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/language/words.h"
 #include "sim/server/server_state.h"
 #include <stdio.h>
@@ -280,8 +281,14 @@ static bool begin_with_scenario(struct server *server, struct remote_answer *ans
 }
 
 struct server *server_open(const struct server_options *options, struct remote_answer *answer) {
-  struct server *server = malloc(sizeof *server);
+  char error[DEFAULTS_ERROR_SIZE];
+  uint32_t defaults = options->defaults;
   *answer = (struct remote_answer){.line.ok = true};
+  if (!options->defaults_given && !defaults_of_process(&defaults, error)) {
+    remote_answer_fail(answer, WIN32_INVALID_PARAMETER, "%s", error);
+    return NULL;
+  }
+  struct server *server = malloc(sizeof *server);
   if (server == NULL) {
     remote_answer_fail(answer, WIN32_NOT_ENOUGH_MEMORY, "out of memory");
     return NULL;
@@ -291,6 +298,7 @@ struct server *server_open(const struct server_options *options, struct remote_a
                             .next_lease = (options->first_lease >> 1) + 1,
                             .busy_period = 1,
                             .uncommitted = true};
+  server->options.defaults = defaults;
   cluster_handles_serve(&server->own.handles);
   bool continues = options->database != NULL &&
                    (options->reads_database || world_is_saved_in(options->database));

@@ -36,6 +36,8 @@ struct server_options {
   const char *database; /* NULL: in memory */
   bool reads_database;  /* only takes the cluster from it, for a replay */
   const struct cluster_limits *limits; /* NULL: those of Windows */
+  bool defaults_given;                 /* as in struct scenario_options */
+  uint32_t defaults;
   struct server_clock clock;
   bool records_dashboard; /* for server_state_json() */
   uint64_t first_lease;   /* random, so that no handle of an earlier server is taken for valid */

@@ -12,6 +12,9 @@ enum { WATCH_SPEED = 5 };
 /* Microseconds that one step lets pass at most while the cluster is busy. */
 enum { STEP_MAX = 1000000 };
 
+/* Steps that a replay by times may take beyond twice the recorded number. */
+enum { EXTRA_STEPS_MAX = 100000 };
+
 static uint64_t least(uint64_t a, uint64_t b) {
   return a < b ? a : b;
 }
@@ -166,6 +169,48 @@ bool server_run_to(struct server *server, uint64_t time, uint64_t steps) {
     server_settle(server, false);
   }
   return server->steps == steps;
+}
+
+/* Whether a line of the entry's client still waits.  A submission does not name clients. */
+static bool client_waits(const struct server *server, const struct journal_entry *entry) {
+  for (const struct server_wait *wait = server->waits; wait != NULL; wait = wait->next) {
+    const struct journal_entry *line = server_find_entry(server, wait->entry);
+    if (line == NULL || line->client == entry->client || entry->kind == ENTRY_END)
+      return true;
+  }
+  return false;
+}
+
+/* This version takes longer than the one that recorded the entry.  The client did not act before
+ * its own command had ended, and it may have waited for work that is still under way here. */
+static void catch_up(struct server *server, const struct journal_entry *entry, uint64_t most) {
+  while (server->steps < most && (client_waits(server, entry) ||
+                                  (server->steps < entry->steps &&
+                                   !world_is_quiet(server_world(server), &server->busy_group)))) {
+    update_plan(server);
+    uint64_t next = least(world_next_time(server->world), server->plan.deadline);
+    if (next > WORLD_TIME_MAX || !move(server, next))
+      return;
+  }
+}
+
+bool server_run_near(struct server *server, struct journal_entry *entry) {
+  /* Recurring faults would otherwise let a damaged time keep the replay busy for hours. */
+  uint64_t most = 2 * least(entry->steps, UINT32_MAX) + EXTRA_STEPS_MAX;
+  uint64_t now = world_now(server->world), time = entry->time > now ? entry->time : now;
+  if (time > WORLD_TIME_MAX)
+    return false;
+  while (time > now && server->steps < most && move(server, time - 1))
+    continue;
+  while (server->steps != entry->steps && server->steps < most && move(server, time))
+    continue;
+  if (server->steps >= most || !server_run_to(server, time, server->steps))
+    return false;
+  if (server->steps != entry->steps && entry->kind != ENTRY_READ && entry->kind != ENTRY_ABANDON)
+    catch_up(server, entry, most);
+  entry->time = world_now(server->world);
+  entry->steps = server->steps;
+  return true;
 }
 
 /* Returns false if the slice was too short to catch up. */

@@ -47,12 +47,18 @@ void server_remember(struct server *server, const struct journal_entry *entry) {
     server_fail(server, "out of memory for the journal");
 }
 
-void server_note_end_of_line(struct server *server, uint64_t entry) {
+struct journal_entry *server_find_entry(const struct server *server, uint64_t number) {
   size_t i = server->history.count;
-  while (i > 0 && server->history.items[i - 1].number > entry)
+  while (i > 0 && server->history.items[i - 1].number > number)
     i--;
-  if (i > 0 && server->history.items[i - 1].number == entry)
-    server->history.items[i - 1].ended = world_now(server->world);
+  return i > 0 && server->history.items[i - 1].number == number ? &server->history.items[i - 1]
+                                                                : NULL;
+}
+
+void server_note_end_of_line(struct server *server, uint64_t entry) {
+  struct journal_entry *line = server_find_entry(server, entry);
+  if (line != NULL)
+    line->ended = world_now(server->world);
 }
 
 bool server_work(const struct server *server, struct server_entries *work) {
@@ -79,6 +85,7 @@ uint64_t server_record(struct server *server, const struct server_client *client
   entry.client = client->number;
   entry.time = world_now(server->world);
   entry.steps = server->steps;
+  entry.defaults = server->options.defaults;
   server_remember(server, &entry);
   if (server->options.journal == NULL)
     return entry.number;
@@ -112,7 +119,7 @@ bool server_apply(struct server *server, const struct journal_entry *entry,
   if (!server_run_to(server, entry->time, entry->steps)) {
     remote_answer_fail(answer, WIN32_INVALID_DATA,
                        "the cluster does not reach step %" PRIu64 " at %" PRIu64
-                       " us; the journal was changed, or written by another version",
+                       " us; the journal was changed, or written by another build",
                        entry->steps, entry->time);
     return false;
   }

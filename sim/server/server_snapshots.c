@@ -147,7 +147,9 @@ struct server_snapshot *server_build(struct server *server, const char *text, co
                                      struct remote_answer *answer) {
   struct server_patience patience;
   const struct scenario_options options = {.limits = server->options.limits,
-                                           .host = &patience.host};
+                                           .host = &patience.host,
+                                           .defaults_given = true,
+                                           .defaults = server->options.defaults};
   char error[LAB_ERROR_SIZE] = "out of memory";
   struct server_snapshot *built = with_new_origin();
   server_patience_begin(&patience, server);

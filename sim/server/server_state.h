@@ -158,6 +158,12 @@ void server_let_pass(struct server *server, uint64_t duration);
 /* Runs to the time and step of an entry.  Returns false if the cluster does not get there. */
 bool server_run_to(struct server *server, uint64_t time, uint64_t steps);
 
+/* The same for an entry of another version, whose steps may be other ones or come at other times.
+ * Runs to the entry's time, and further while what its client waited for is not finished.  Sets the
+ * entry's time and steps to the position reached.  Returns false if that takes far too many steps.
+ */
+bool server_run_near(struct server *server, struct journal_entry *entry);
+
 /* --- server_calls.c, server_lines.c --- */
 
 bool server_replay_call(struct server *server, const struct journal_entry *entry);
@@ -229,6 +235,9 @@ void server_submit(struct server *server, const char *trainee, struct remote_ans
 uint64_t server_record(struct server *server, const struct server_client *client,
                        struct journal_entry entry);
 void server_remember(struct server *server, const struct journal_entry *entry);
+
+/* Returns NULL if the entry is not in the history. */
+struct journal_entry *server_find_entry(const struct server *server, uint64_t number);
 void server_note_end_of_line(struct server *server, uint64_t entry);
 
 /* Keeps the first `count` entries.  With 0 the list is freed. */

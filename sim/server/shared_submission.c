@@ -154,8 +154,8 @@ bool shared_submission_is(const struct submission *submission) {
 
 /* --- replaying --- */
 
-static bool apply(struct server *server, const struct journal_entry *entry,
-                  struct lab_verdict *verdict, struct remote_answer *answer) {
+static bool apply(struct server *server, struct journal_entry *entry, struct lab_verdict *verdict,
+                  struct remote_answer *answer) {
   char error[LAB_ERROR_SIZE];
   const struct lab_attempt *attempt = server_attempt(server);
   if (entry->steps > SUBMISSION_STEPS_MAX || lab_attempt_steps(attempt) > SUBMISSION_STEPS_MAX) {
@@ -167,6 +167,9 @@ static bool apply(struct server *server, const struct journal_entry *entry,
   } else if (entry->kind == ENTRY_LINE &&
              !lab_permits(lab_attempt_lab(attempt), entry->text, error)) {
     remote_answer_fail(answer, 0, "%s", error);
+  } else if (!server_run_near(server, entry)) {
+    verdict->result = LAB_OVER_LIMIT;
+    remote_answer_fail(answer, 0, "the simulation takes far more steps than the file says");
   } else {
     return server_apply(server, entry, answer);
   }
@@ -197,9 +200,12 @@ struct lab_verdict shared_submission_replay(struct lab *lab, const struct submis
   if (submission->digest != lab->digest)
     return lab_replay(lab, submission); /* it says so */
   lab_write(lab, true, &text);
-  struct server *server = server_open(
-      &(struct server_options){.scenario = text.failed ? "" : text_get(&text), .lab = lab->path},
-      &answer);
+  struct server *server =
+      server_open(&(struct server_options){.scenario = text.failed ? "" : text_get(&text),
+                                           .lab = lab->path,
+                                           .defaults_given = true,
+                                           .defaults = submission->defaults},
+                  &answer);
   bool ok = server != NULL;
   if (ok)
     server->replaying = true;

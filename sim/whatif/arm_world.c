@@ -102,6 +102,9 @@ static bool lay_out(struct arm_world *arm, const struct world *common, char *err
     adopt(arm->scenario, world);
     if (arm->study->question != STUDY_NO_QUESTION)
       world_require_live_pass(world);
+  } else if (!carry_out(arm->scenario, arm->study, &arm->study->common, as_it_is, NULL, error,
+                        room)) {
+    return false; /* the common lines built no cluster, but they may set its level or defaults */
   }
   if (!carry_out(arm->scenario, arm->study, &arm->arm->layout, arm->arm->guess, NULL, error, room))
     return false;

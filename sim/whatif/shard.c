@@ -1,4 +1,5 @@
 #include "sim/whatif/shard.h"
+#include "model/state/release_defaults.h"
 #include "sim/text/file_identity.h"
 #include "sim/text/whole_file.h"
 #include "sim/whatif/table_reader.h"
@@ -15,6 +16,9 @@ enum { PATH_ROOM = 4096, SHARDS_MAX = 100000, BYTES_MAX = 1 << 30, TRIALS_MAX = 
 #define COMMON                                                                                     \
   "wsfcsim %s\nstudy %016" PRIx64 "\ncluster %016" PRIx64 "\nseed %" PRIu64                        \
   "\ntrials %zu\nguesses %d\n"
+
+/* Begins the line after those.  Shards of 0.2.0 and earlier do not have it. */
+#define DEFAULTS_LINE "\ndefaults "
 
 /* Marks a shard that is known to lack trials and may be merged nevertheless. */
 #define HAS_GAPS "has gaps\n"
@@ -52,6 +56,7 @@ void shard_write(enum shard_file file, const struct findings *findings,
   default:
     text_format(text, COMMON, version, findings->study->file.digest, findings->asked.cluster,
                 trials->seed, trials->count, (int)findings->guess_set);
+    text_format(text, "defaults %s\n", release_defaults_name(findings->asked.defaults));
     text_format(text, "part %zu of %zu\n", trials->shard + 1, trials->shards);
     text_add(text, findings->has_gaps ? HAS_GAPS : "");
   }
@@ -159,17 +164,37 @@ static bool begin(struct merge *merge, const char *common) {
   return true;
 }
 
+/* Cuts the line off the manifest. */
+static bool take_defaults(struct merge *merge, char *manifest, uint32_t *defaults) {
+  char *line = strstr(manifest, DEFAULTS_LINE);
+  *defaults = DEFAULTS_0_2;
+  if (line == NULL)
+    return true;
+  *line = '\0';
+  return release_defaults_find(line + strlen(DEFAULTS_LINE), defaults) ||
+         bad(merge, "shard.txt names defaults that this version of wsfcsim does not know");
+}
+
 static bool read_manifest(struct merge *merge, char *manifest) {
   size_t shard = 0, shards = 0;
   char *part = find_part(manifest, &shard, &shards);
   if (part == NULL)
     return is_damaged(merge);
   *part = '\0';
+  uint32_t defaults = 0;
+  if (!take_defaults(merge, manifest, &defaults))
+    return false;
   if (merge->common == NULL) {
     merge->shards = shards;
     if (!begin(merge, manifest))
       return false;
+    merge->findings->asked.defaults = defaults;
   }
+  bool same_version = strncmp(manifest, merge->common, strcspn(manifest, "\n") + 1) == 0;
+  if (same_version && defaults != merge->findings->asked.defaults)
+    return bad(merge, "this shard was run with the defaults of %s, an earlier one with those of %s",
+               release_defaults_name(defaults),
+               release_defaults_name(merge->findings->asked.defaults));
   if (strcmp(manifest, merge->common) != 0 || shards != merge->shards)
     return bad(merge,
                "this shard belongs to another study, cluster, version, seed or number of trials");

@@ -100,6 +100,8 @@ static void simulate_loss(void *context) {
 
 static bool open_arm(struct run *run, size_t arm) {
   run->arms[arm] = arm_world_open(run->study, run->common, arm, run->error, run->room);
+  if (run->arms[arm] != NULL && arm == 0)
+    run->result->defaults = world_cluster(arm_world_watch(run->arms[arm])->world)->defaults;
   if (run->arms[arm] != NULL && run->study->of == NULL) /* sensitivity trials list no outages */
     arm_world_tell(run->arms[arm], see, run);
   return run->arms[arm] != NULL;

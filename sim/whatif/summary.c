@@ -1,4 +1,5 @@
 #include "sim/whatif/summary.h"
+#include "model/state/release_defaults.h"
 #include "sim/text/quoted.h"
 #include "sim/whatif/answer.h"
 #include "sim/whatif/guess_answer.h"
@@ -57,6 +58,7 @@ static void put_study(const struct findings *findings, const char *version, stru
   char digest[24];
   snprintf(digest, sizeof digest, "%016" PRIx64, study->file.digest);
   put_text(text, "{\n  ", "wsfcsim", version);
+  put_text(text, ",\n  ", "defaults", release_defaults_name(findings->asked.defaults));
   put_text(text, ",\n  ", "study", digest);
   put_whole(text, ",\n  ", "seed", findings->seed);
   put_whole(text, ",\n  ", "trials", findings->asked.trials);

@@ -613,7 +613,7 @@ Test(server, a_submission_repeats_calls_overlapping_waits_and_snapshots) {
   } forged[] = {{"shared 0 line vm W on B memory=1GiB", "does not permit", LAB_NOT_REPLAYED},
                 {"shared 0 line check within 1h", "expected 'shared'", LAB_NOT_REPLAYED},
                 {"shared 0 call PauseClusterNode 00", "malformed", LAB_NOT_REPLAYED},
-                {"shared 77 end", "does not reach", LAB_NOT_REPLAYED},
+                {"shared 77 end", "V is on B", LAB_NOT_SOLVED}, /* as from another version */
                 {"shared 1000001 end", "steps", LAB_OVER_LIMIT}};
   begin_lab("real");
   send_line(a, "Move-ClusterVirtualMachineRole V B");

@@ -1,4 +1,5 @@
 /* wsfcsim: the command. */
+#include "sim/scenario/language/chosen_defaults.h"
 #include "sim/text/suggestion.h"
 #include "sim/text/used_files.h"
 #include "tools/command/help/terminal_help.h"
@@ -15,6 +16,9 @@ const struct subcommand *const subcommands[] = {
 
 static int run(const struct subcommand *command, int count, char **arguments) {
   struct command_line line;
+  char error[DEFAULTS_ERROR_SIZE];
+  if (!defaults_of_process(&(uint32_t){0}, error))
+    return complain("%s", error);
   int result = command_line_parse(command, count, arguments, &line);
   if (result == EXIT_AS_EXPECTED)
     result = line.wants_help ? terminal_help_subcommand(command) : command->run(&line);

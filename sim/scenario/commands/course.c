@@ -71,12 +71,15 @@ static const struct scenario_host alone = {.wait = run_alone};
 bool course_watch(struct scenario *scenario, const struct course_watch *watch, uint64_t *lasted) {
   const struct scenario_course *course = &scenario->course;
   struct play play = {.watch = watch};
-  struct scenario_options options = {.limits = scenario->options->limits,
-                                     .seed_given = scenario->options->seed_given,
-                                     .seed = scenario->options->seed,
-                                     .on_world = on_world,
-                                     .context = &play,
-                                     .host = scenario->options->host != NULL ? &alone : NULL};
+  struct scenario_options options = {
+      .limits = scenario->options->limits,
+      .seed_given = scenario->options->seed_given,
+      .seed = scenario->options->seed,
+      .on_world = on_world,
+      .context = &play,
+      .host = scenario->options->host != NULL ? &alone : NULL,
+      .defaults_given = scenario->world != NULL,
+      .defaults = scenario->world != NULL ? world_cluster(scenario->world)->defaults : 0};
   if (course->line == NULL)
     return scenario_bad(scenario, 1, "the commands since the task are not known here");
   struct scenario *past = play.past = scenario_new(&options);

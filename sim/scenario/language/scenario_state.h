@@ -65,6 +65,8 @@ struct scenario {
   struct backend backend;
   enum functional_level level;
   uint64_t seed;
+  bool defaults_given; /* by the line `defaults` */
+  uint32_t defaults;
   struct text output;
   struct text unread; /* what a cluster did not tell (reading/unread.h), a line each */
   bool reads_listed;  /* only objects that the cluster listed are read: they must be there */
@@ -111,7 +113,7 @@ bool scenario_bad(struct scenario *scenario, size_t column, const char *format, 
 bool scenario_expected(struct scenario *scenario, const struct words *words, size_t at,
                        const char *what);
 
-/* A world of this scenario's level, seed and limits; NULL when memory is short. */
+/* A world of this scenario's level, seed, defaults and limits; NULL when memory is short. */
 struct world *scenario_new_world(const struct scenario *scenario);
 
 /* Plays the world against the wall clock where that was asked for; false with an error. */

@@ -82,6 +82,8 @@ void manual_print(void) {
        "the input, the arguments or the database cannot be used\n"
        ".TP\n.B 3\nthe result is incomplete, such as a partial capture or exploration\n.TP\n.B "
        "130\nstopped by Ctrl\\-C\n"
+       ".SH ENVIRONMENT\n.TP\n.B WSFCSIM_DEFAULTS\na release, such as 0.2, whose defaults new "
+       "clusters get\n"
        ".SH FILES\n.TP\n.I $WSFCSIM_STATE, $XDG_STATE_HOME/wsfcsim, ~/.local/state/wsfcsim\n"
        "the shell\\(aqs history, sessions that were interrupted, the progress in labs, and "
        "restore files of real clusters\n"

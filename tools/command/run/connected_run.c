@@ -34,14 +34,15 @@ static bool ask(struct scenario *scenario, enum remote_request kind, const char 
   return ok;
 }
 
-/* The level and the seed must be known before there is a cluster, so they are checked here.  A
- * lab's title and description may precede them. */
+/* The level, the defaults and the seed must be known before there is a cluster, so they are checked
+ * here.  A lab's title and description may precede them. */
 static bool execute(void *context, struct scenario *scenario, const char *line) {
   struct connected *run = context;
   struct words words;
   bool is_seed = words_begin(line, "seed", &words);
-  if (!run->created && (is_seed || words_begin(line, "level", &words) ||
-                        words_begin(line, "language", &words) || lab_line_is_text(line))) {
+  if (!run->created &&
+      (is_seed || words_begin(line, "level", &words) || words_begin(line, "defaults", &words) ||
+       words_begin(line, "language", &words) || lab_line_is_text(line))) {
     if (!is_seed || !scenario->options->seed_given)
       text_format(&run->opening, "%s\n", line);
     return scenario_execute(scenario, line);

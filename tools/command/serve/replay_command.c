@@ -59,9 +59,13 @@ static int report(const struct journal_replay *replay, const char *path) {
   if (!replay->ended)
     (void)complain(
         "%s: the server did not end the journal; this is the digest after its last entry", path);
+  if (replay->by_times)
+    (void)complain("%s: another version wrote the journal (wsfcsim %s); it was replayed by its "
+                   "times, and the digests cannot be compared",
+                   path, replay->version);
   print_grade(server_lab(replay->server));
   printf("%016" PRIx64 "\n", digest);
-  if (!replay->ended || digest == replay->recorded_digest)
+  if (!replay->ended || replay->by_times || digest == replay->recorded_digest)
     return EXIT_AS_EXPECTED;
   (void)complain("%s: the server ended with the digest %016" PRIx64, path, replay->recorded_digest);
   return EXIT_DIFFERENCE;
@@ -92,7 +96,8 @@ const struct subcommand replay_subcommand = {
     .description = "Repeats every change in a journal of 'wsfcsim serve', at the same simulated "
                    "times, and prints the digest of the cluster at the end, after the grade if a "
                    "lab was running. The exit code is 1 if "
-                   "the server ended with another digest.",
+                   "the server ended with another digest. The digests are not compared if another "
+                   "version wrote the journal.",
     .groups = {{"Options", option_table, 0}},
     .examples = {{"replay test.journal", "Prints the digest that the server ended with."},
                  {"replay test.journal --db before.db",

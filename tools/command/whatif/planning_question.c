@@ -151,6 +151,7 @@ static int report(const struct planning *planning, const struct study_order *ord
   struct text answer = {0};
   (void)findings_open(&findings, &planning->study, order->seed, false);
   findings.verdict = &planning->verdict;
+  findings.asked.defaults = world_cluster(planning->cluster.world)->defaults;
   int end = answer_print(&findings, &answer) ? EXIT_AS_EXPECTED : complain("whatif: out of memory");
   if (end == EXIT_AS_EXPECTED)
     print_text(stdout, text_get(&answer));
