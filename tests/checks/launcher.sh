@@ -18,6 +18,7 @@ apt-get() { return 1; }
 sudo() { [ "$SUDO" = works ] && echo "$*" >>sudo_calls; }
 # The build lasts until its progress has been shown.
 cmake() {
+  echo "$*" >>cmake_calls
   echo '[7/9] Building'
   timeout 60 sh -c 'until grep -q "step 7" terminal; do sleep 0.1; done'
 }
@@ -31,8 +32,19 @@ expect 0 '' env SUDO=works bash launcher eval 'pinned_tool() { false; }; install
 expect 0 'apt-get .* install .* clang-format-14 clang-tidy-14$' cat sudo_calls
 expect 0 '' env SUDO=asks bash launcher eval 'pinned_tool() { false; }; install_pinned_tools'
 
+echo old >CMakePresets.json
 expect 0 'building \(release\): step 7 of 9, [0-9]+ s' env TERM=xterm script -qefc 'bash launcher build release' terminal </dev/null
 expect 1 '' sh -c 'bash launcher build release 2>&1 | grep step'
+
+# Changed presets reach an existing folder, even if Ninja has configured it again since the change.
+echo "CMAKE_HOME_DIRECTORY:INTERNAL=$PWD" >build/release/CMakeCache.txt
+: >build/release/build.ninja
+configurations() { rm -f cmake_calls && bash launcher build release && grep -c '^--preset' cmake_calls; }
+expect 1 '^0$' configurations
+echo new >CMakePresets.json
+touch -t 200001010000 CMakePresets.json
+expect 0 '^1$' configurations
+expect 1 '^0$' configurations
 
 # tools/wsfcsim builds the page only for the commands that use it.
 mkdir -p tools/build build/release build/profiled

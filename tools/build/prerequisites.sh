@@ -1,5 +1,5 @@
 # Installs what a ring needs; sourced by the launchers.
-#   need run | scripts | web | test | full | mingw | windows | instructions | peer
+#   need run | scripts | web | test | full | mingw | windows | instructions | peer | tasks
 # Debian and Ubuntu: as root, or through sudo.  Elsewhere it says what is missing.
 
 say() { printf '%s\n' "$*" >&2; }
@@ -58,6 +58,10 @@ missing() {
   if [ "$1" = peer ]; then
     command -v c++ >/dev/null 2>&1 || printf 'g++ '
     [ -e /usr/include/simgrid/s4u.hpp ] || printf 'libsimgrid-dev '
+    return
+  fi
+  if [ "$1" = tasks ]; then
+    [ -x /usr/bin/time ] || printf 'time '
     return
   fi
   if [ "$1" = instructions ]; then
@@ -251,9 +255,9 @@ build() {
       if ! grep -q "^CMAKE_HOME_DIRECTORY:INTERNAL=$root\$" "$folder/CMakeCache.txt" 2>/dev/null ||
         [ ! -e "$folder/build.ninja" ]; then
         cmake --fresh --preset "$preset"
-      elif [ -n "$(find CMakePresets.json -newer "$folder/CMakeFiles/cmake.check_cache")" ]; then
+      elif ! cmp -s CMakePresets.json "$folder/applied-presets.json"; then
         cmake --preset "$preset" # Ninja does not know the presets
-      fi &&
+      fi && cat CMakePresets.json >"$folder/applied-presets.json" &&
         NINJA_STATUS='[%f/%t] ' cmake --build --preset "$preset" ${2:+--target "$2"}
     } >"$log" 2>&1 </dev/null || ok=$?
     kill "$notice" 2>/dev/null
