@@ -11,12 +11,11 @@ const struct world_checkpoint *checkpoint_list_last(const struct checkpoint_list
   return &list->items[list->count - 1];
 }
 
-bool checkpoint_list_is_due(const struct checkpoint_list *list, const struct engine *engine,
-                            uint64_t work) {
+uint64_t checkpoint_interval(const struct engine *engine) {
   uint64_t interval = INTERVAL_MIN;
   for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
     interval += engine->cluster->count[kind];
-  return work - checkpoint_list_last(list)->point.work >= interval;
+  return interval;
 }
 
 /* Chooses the checkpoint of a full list that is missed least.  The first and the last one stay, if

@@ -27,9 +27,8 @@ struct checkpoint_list {
 /* The list must not be empty. */
 const struct world_checkpoint *checkpoint_list_last(const struct checkpoint_list *list);
 
-/* Whether a replay from the last checkpoint to `work` would cost more than a copy of `engine`. */
-bool checkpoint_list_is_due(const struct checkpoint_list *list, const struct engine *engine,
-                            uint64_t work);
+/* The work that costs about as much as a copy of `engine`. */
+uint64_t checkpoint_interval(const struct engine *engine);
 
 /* Returns false, and leaves the list as it was, if memory runs out. */
 bool checkpoint_list_add(struct checkpoint_list *list, struct engine *engine,

@@ -10,6 +10,10 @@
  * of a log that is cut at each checkpoint. */
 enum { CHANGE_WORK = 8, BYTES_PER_WORK = 64 };
 
+/* The checkpoints that a replay leaves may be this many times closer together than others.  With a
+ * database or a dashboard, a replayed step costs much more than the model's share of it. */
+enum { REPLAY_DENSITY = 16 };
+
 struct logged_change {
   struct history_point before;
   uint32_t standpoint;
@@ -174,8 +178,8 @@ static void take_checkpoint_if_due(struct world *world) {
   struct checkpoint_list *checkpoints = &history->checkpoints;
   bool starts_over = checkpoints->capacity == 1;
   struct history_point point = point_after(world, starts_over ? 0 : history->change_count);
-  bool due = history->incomplete ? starts_over
-                                 : checkpoint_list_is_due(checkpoints, world->engine, point.work);
+  uint64_t gap = point.work - checkpoint_list_last(checkpoints)->point.work;
+  bool due = history->incomplete ? starts_over : gap >= checkpoint_interval(world->engine);
   if (!due || !checkpoint_list_add(checkpoints, world->engine, point) || !starts_over)
     return;
   cut_log(history, 0);
@@ -271,14 +275,13 @@ static bool run_to(struct world *world, struct history_point point) {
 static bool replay(struct world *world, struct history_point goal) {
   struct world_history *history = world->history;
   struct checkpoint_list *checkpoints = &history->checkpoints;
+  uint64_t least_gap = checkpoint_interval(world->engine) / REPLAY_DENSITY;
   for (size_t i = checkpoint_list_last(checkpoints)->point.changes; i < goal.changes; i++) {
     const struct logged_change *change = &history->changes[i];
-    uint64_t work = change->before.work;
+    uint64_t gap = change->before.work - checkpoint_list_last(checkpoints)->point.work;
     if (!run_to(world, change->before))
       return false;
-    if (checkpoints->capacity > 1 &&
-        work - checkpoint_list_last(checkpoints)->point.work >= goal.work - work &&
-        checkpoint_list_is_due(checkpoints, world->engine, work))
+    if (checkpoints->capacity > 1 && gap >= least_gap && gap >= goal.work - change->before.work)
       (void)checkpoint_list_add(checkpoints, world->engine, change->before);
     engine_look_from(world->engine, change->standpoint);
     if (change->action != NULL)
