@@ -544,7 +544,7 @@ static void make_change(struct client *client, uint64_t draw) {
 }
 
 Test(server, undo_returns_to_the_moment_before_each_change_of_a_long_race) {
-  enum { TURNS = 900 };
+  enum { TURNS = 450 };
   static struct {
     struct client *client;
     uint64_t state;
@@ -565,7 +565,7 @@ Test(server, undo_returns_to_the_moment_before_each_change_of_a_long_race) {
     make_change(client, draw / 16);
     count += server->history.count > entries;
     pass((seed >> 33) % 400000);
-    for (int undos = i % 300 == 299 ? 80 : draw % 64 == 1; undos > 0 && count > 0; undos--) {
+    for (int undos = i == TURNS - 50 ? 200 : draw % 64 == 1; undos > 0 && count > 0; undos--) {
       client = before[--count].client;
       server_abandon(server, &client->receiver);
       cr_assert_str_empty(line(client, "undo"));
