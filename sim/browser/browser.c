@@ -101,6 +101,8 @@ static bool start(struct browser *browser, const struct browser_source *source,
   browser->limits = growing_limits_first();
   browser->options = (struct scenario_options){
       .limits = &browser->limits, .host = &browser->host, .on_world = on_world, .context = browser};
+  if (source->work != NULL && !browser_take_defaults(browser, source->work, error))
+    return false;
   browser->wall_clock = source->wall_clock;
   browser->speed_percent = DEFAULT_SPEED_PERCENT;
   browser->scenario = scenario_new(&browser->options);

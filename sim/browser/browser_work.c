@@ -1,24 +1,40 @@
 /* The trainee's work as a scenario, as a submission, and as the page keeps it for a reload:
  *
- *   wsfcsim work 1 CHECKSUM
- *   SOURCE HINTS SOLUTION SETTLING TIME RECORDS
+ *   wsfcsim work 2 CHECKSUM
+ *   SOURCE HINTS SOLUTION SETTLING TIME RECORDS DEFAULTS PROGRAM
  *   >a command that undo takes back
  *   +a line that goes with it
  *
  * The numbers are hexadecimal.  The checksum covers the following lines.  SOURCE is the digest of
- * the lab or scenario.  TIME and RECORDS show whether the lines still lead to the same state. */
+ * the lab or scenario; the page finds work by it.  TIME and RECORDS show whether the lines still
+ * lead to the same state.  PROGRAM is a digest of wsfcsim's version: another version may take other
+ * steps to that state, so its RECORDS are not compared.  Format 1, of release 0.2.0, ends with
+ * RECORDS. */
 #include "model/state/digest.h"
+#include "model/state/release_defaults.h"
 #include "sim/browser/browser_state.h"
 #include "sim/labs/lab_rules.h"
 #include "sim/labs/submission.h"
 #include "sim/requests/world_steps.h"
+#include "sim/scenario/language/chosen_defaults.h"
 #include <stdlib.h>
 #include <string.h>
 
-#define WORK_PREFIX  "wsfcsim work "
-#define WORK_VERSION "1 "
+#define WORK_PREFIX "wsfcsim work "
 
-enum work_field { SOURCE, HINTS, SOLUTION, SETTLING, TIME, RECORDS, FIELD_COUNT };
+enum { WORK_FORMAT = 2 };
+
+enum work_field {
+  SOURCE,
+  HINTS,
+  SOLUTION,
+  SETTLING,
+  TIME,
+  RECORDS,
+  DEFAULTS,
+  PROGRAM,
+  FIELD_COUNT
+};
 
 static const char damaged[] = "The saved work is damaged.";
 static const char outdated[] = "The saved work is from another version of wsfcsim.";
@@ -40,6 +56,8 @@ static void describe(const struct browser *browser, uint64_t fields[FIELD_COUNT]
   fields[SETTLING] = browser->settling || (browser->waits && !browser->hurries);
   fields[TIME] = world_now(browser_world(browser));
   fields[RECORDS] = world_record_count(browser_world(browser));
+  fields[DEFAULTS] = world_cluster(browser_world(browser))->defaults;
+  fields[PROGRAM] = digest_text(DIGEST_START, program_version());
 }
 
 void browser_work(struct browser *browser, struct text *text) {
@@ -54,7 +72,7 @@ void browser_work(struct browser *browser, struct text *text) {
   }
   if (browser_open_line(browser, &open))
     text_format(&body, "%c%s\n", browser->waits ? '>' : '+', text_get(&open));
-  text_format(text, WORK_PREFIX WORK_VERSION "%llx\n%s",
+  text_format(text, WORK_PREFIX "%x %llx\n%s", (unsigned)WORK_FORMAT,
               (unsigned long long)digest_text(DIGEST_START, text_get(&body)), text_get(&body));
   text->failed = text->failed || body.failed || open.failed;
   text_free(&body);
@@ -94,24 +112,46 @@ static bool replay_lines(struct browser *browser, const char *at, struct text *e
   return ok;
 }
 
-bool browser_resume(struct browser *browser, const char *work, struct text *error) {
-  uint64_t checksum = 0, saved[FIELD_COUNT], reached[FIELD_COUNT];
-  if (strncmp(work, WORK_PREFIX, strlen(WORK_PREFIX)) != 0)
+/* Leaves `at` on the first command. */
+static bool read_fields(const char **at, uint64_t saved[FIELD_COUNT], struct text *error) {
+  uint64_t format = 0, checksum = 0;
+  if (strncmp(*at, WORK_PREFIX, strlen(WORK_PREFIX)) != 0)
     return refuse(error, damaged);
-  if (strncmp(work + strlen(WORK_PREFIX), WORK_VERSION, strlen(WORK_VERSION)) != 0)
+  *at += strlen(WORK_PREFIX);
+  if (!read_number(at, ' ', &format) || format == 0 || format > WORK_FORMAT)
     return refuse(error, outdated);
-  const char *at = work + strlen(WORK_PREFIX WORK_VERSION);
-  if (!read_number(&at, '\n', &checksum) || checksum != digest_text(DIGEST_START, at))
+  if (!read_number(at, '\n', &checksum) || checksum != digest_text(DIGEST_START, *at))
     return refuse(error, damaged);
-  for (size_t i = 0; i < FIELD_COUNT; i++)
-    if (!read_number(&at, i + 1 < FIELD_COUNT ? ' ' : '\n', &saved[i]))
+  size_t count = format == 1 ? RECORDS + 1 : FIELD_COUNT;
+  saved[DEFAULTS] = DEFAULTS_0_2;
+  saved[PROGRAM] = 0;
+  for (size_t i = 0; i < count; i++)
+    if (!read_number(at, i + 1 < count ? ' ' : '\n', &saved[i]))
       return refuse(error, damaged);
+  return saved[DEFAULTS] <= release_defaults_newest() || refuse(error, outdated);
+}
+
+bool browser_take_defaults(struct browser *browser, const char *work, struct text *error) {
+  uint64_t saved[FIELD_COUNT];
+  if (!read_fields(&work, saved, error))
+    return false;
+  browser->options.defaults_given = true;
+  browser->options.defaults = (uint32_t)saved[DEFAULTS];
+  return true;
+}
+
+bool browser_resume(struct browser *browser, const char *work, struct text *error) {
+  uint64_t saved[FIELD_COUNT], reached[FIELD_COUNT];
+  const char *at = work;
+  if (!read_fields(&at, saved, error))
+    return false;
   if (saved[SOURCE] != browser->source_digest)
     return refuse(error, "The saved work is from another version of this lab or scenario.");
   if (!replay_lines(browser, at, error))
     return false;
   describe(browser, reached);
-  if (reached[TIME] != saved[TIME] || reached[RECORDS] != saved[RECORDS])
+  if (reached[TIME] != saved[TIME] ||
+      (reached[PROGRAM] == saved[PROGRAM] && reached[RECORDS] != saved[RECORDS]))
     return refuse(error, outdated);
   if (browser->attempt != NULL) {
     size_t hints = lab_attempt_lab(browser->attempt)->hints.count;

@@ -1,4 +1,5 @@
 #include "model/state/digest.h"
+#include "model/state/release_defaults.h"
 #include "sim/browser/browser.h"
 #include "sim/labs/lab_replay.h"
 #include "sim/requests/world.h"
@@ -266,13 +267,52 @@ Test(browser, damaged_and_outdated_work_is_refused) {
   /* With a valid checksum, as if another version had simulated these lines differently. */
   struct text other = {0}, body = {0};
   text_format(&body, "%s>Suspend-ClusterNode N1\n", strchr(saved, '\n') + 1);
-  text_format(&other, "wsfcsim work 1 %llx\n%s",
+  text_format(&other, "wsfcsim work 2 %llx\n%s",
               (unsigned long long)digest_text(DIGEST_START, text_get(&body)), text_get(&body));
   cr_assert_not(try_open(SMALL_BROWSER_LAB, text_get(&other)));
   assert_has(text_get(&said), "another version of wsfcsim");
   text_free(&other);
   text_free(&body);
   free(saved);
+}
+
+/* Opens the small lab with work that has these fields after the lab's digest, and one command. */
+static bool try_work(int format, const char *fields) {
+  struct text whole = {0}, body = {0};
+  cr_assert(try_open(SMALL_BROWSER_LAB, NULL));
+  char *fresh_work = work();
+  const char *source = strchr(fresh_work, '\n') + 1;
+  text_format(&body, "%.*s %s\n>Suspend-ClusterNode N3\n", (int)strcspn(source, " "), source,
+              fields);
+  text_format(&whole, "wsfcsim work %d %llx\n%s", format,
+              (unsigned long long)digest_text(DIGEST_START, text_get(&body)), text_get(&body));
+  bool ok = try_open(SMALL_BROWSER_LAB, text_get(&whole));
+  text_free(&whole);
+  text_free(&body);
+  free(fresh_work);
+  return ok;
+}
+
+static uint32_t defaults_after_reload(void) {
+  char *saved = work();
+  cr_assert(try_open(SMALL_BROWSER_LAB, saved), "%s", text_get(&said));
+  free(saved);
+  return world_cluster(browser_world(page))->defaults;
+}
+
+Test(browser, work_keeps_its_defaults) {
+  cr_assert_eq(defaults_after_reload(), release_defaults_newest());
+
+  cr_assert(try_work(1, "0 0 0 0 1"), "%s", text_get(&said)); /* 0.2.0 counted its own records */
+  cr_assert_eq(defaults_after_reload(), DEFAULTS_0_2);
+  cr_assert(browser_submission(page, "Ann", fresh()));
+  assert_has(text_get(&said), "\ndefaults: 0.2\n");
+
+  cr_assert_not(try_work(1, "0 0 0 5 1"), "the commands end at another time");
+  cr_assert_not(try_work(2, "0 0 0 0 1 ffff 0"), "the defaults are those of a later release");
+  assert_has(text_get(&said), "another version of wsfcsim");
+  cr_assert_not(try_work(3, "0 0 0 0 1 0 0"));
+  assert_has(text_get(&said), "another version of wsfcsim");
 }
 
 /* With the limits of Windows, and in one piece. */

@@ -27,11 +27,14 @@ static struct browser *open_with(const char *work) {
 /* A replay has no limit, so recurring faults would only find time-outs. */
 static void read_as_work(const char *body) {
   struct text work = {0};
-  text_format(&work, "wsfcsim work 1 %llx\n%s", (unsigned long long)digest_text(DIGEST_START, body),
-              body);
   browser_close(open_with(body));
-  if (strstr(body, "every=") == NULL && strstr(body, "mean=") == NULL)
+  bool recurs = strstr(body, "every=") != NULL || strstr(body, "mean=") != NULL;
+  for (int format = 1; !recurs && format <= 2; format++) {
+    text_clear(&work);
+    text_format(&work, "wsfcsim work %d %llx\n%s", format,
+                (unsigned long long)digest_text(DIGEST_START, body), body);
     browser_close(open_with(text_get(&work)));
+  }
   text_free(&work);
 }
 
