@@ -26,6 +26,7 @@
 #include "model/nodes/cluster_stop.h"
 #include "model/nodes/cold_start.h"
 #include "model/nodes/eviction.h"
+#include "model/nodes/host_shutdown.h"
 #include "model/nodes/link.h"
 #include "model/nodes/membership.h"
 #include "model/nodes/network.h"

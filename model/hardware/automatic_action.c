@@ -43,3 +43,24 @@ bool automatic_action_host_started(struct cluster *cluster, uint32_t vm, struct 
     effects_order(effects, ORDER_AWAIT_AUTOMATIC_START, vm);
   return hardware_put(cluster, hardware_of_vm(vm), HW_VM_STARTS_WITH_HOST, false, effects);
 }
+
+static bool stops_with(const struct cluster *cluster, uint32_t vm, uint32_t node) {
+  return cluster_vm(cluster, vm)->host == node && automatic_actions_apply(cluster, vm) &&
+         automatic_stop_action(cluster, vm) != AUTOMATIC_TURN_OFF;
+}
+
+enum event_kind automatic_stop_event(const struct cluster *cluster, uint32_t vm, uint32_t node) {
+  if (!stops_with(cluster, vm, node) || cluster_vm(cluster, vm)->state != VM_ENABLED)
+    return EVENT_KIND_COUNT;
+  return automatic_stop_action(cluster, vm) == AUTOMATIC_SAVE ? EVENT_GUEST_SAVE
+                                                              : EVENT_GUEST_SHUT_DOWN;
+}
+
+bool automatic_stop_is_under_way(const struct cluster *cluster, uint32_t node) {
+  for (uint32_t vm = 0; hardware_is_used(cluster) && vm < cluster->count[OBJECT_VM]; vm++) {
+    enum vm_state state = cluster_vm(cluster, vm)->state;
+    if ((state == VM_SAVING || state == VM_STOPPING) && stops_with(cluster, vm, node))
+      return true;
+  }
+  return false;
+}

@@ -21,4 +21,10 @@ bool automatic_start_is_due(const struct cluster *cluster, uint32_t vm);
 bool automatic_action_host_stopped(struct cluster *cluster, uint32_t vm, struct effects *effects);
 bool automatic_action_host_started(struct cluster *cluster, uint32_t vm, struct effects *effects);
 
+/* The event that stops a running VM before its host shuts down, or EVENT_KIND_COUNT. */
+enum event_kind automatic_stop_event(const struct cluster *cluster, uint32_t vm, uint32_t node);
+
+/* Whether such a VM of the host is still being saved or shut down. */
+bool automatic_stop_is_under_way(const struct cluster *cluster, uint32_t node);
+
 #endif

@@ -72,3 +72,14 @@ bool disk_file_move(struct cluster *cluster, uint32_t file, uint32_t volume, con
          hardware_put_text(cluster, file, HW_DISK_FILE_PATH, path, effects) &&
          disk_file_put(cluster, file, HW_DISK_FILE_VOLUME, volume, effects);
 }
+
+uint32_t disk_file_mount(const struct cluster *cluster, uint32_t file) {
+  return file == CLUSTER_NONE ? CLUSTER_NONE
+                              : hardware_next_referring(cluster, HW_MOUNT_FILE, file, CLUSTER_NONE);
+}
+
+void disk_file_dismount_all(struct cluster *cluster, uint32_t host, struct effects *effects) {
+  for (uint32_t mount; (mount = hardware_next(cluster, hardware_of_host(host), HW_MOUNT,
+                                              CLUSTER_NONE)) != CLUSTER_NONE;)
+    hardware_remove(cluster, mount, effects);
+}

@@ -33,6 +33,12 @@ uint32_t disk_file_find(const struct cluster *cluster, uint32_t volume, const ch
 /* Whether it is a file that is not deleted.  Accepts CLUSTER_NONE. */
 bool disk_file_exists(const struct cluster *cluster, uint32_t file);
 
+/* The device (HW_MOUNT) of the host that has mounted the file, or CLUSTER_NONE. */
+uint32_t disk_file_mount(const struct cluster *cluster, uint32_t file);
+
+/* Within a step: a host that loses power has nothing mounted any more. */
+void disk_file_dismount_all(struct cluster *cluster, uint32_t host, struct effects *effects);
+
 /* Within a step: changes a number of a file, or its volume and path, and the space that is used.
  * The caller checks that it fits.  Returns false, and changes nothing, if the rows are used up.
  * To free the space of a file, give it the type DISK_FILE_DELETED before it is removed. */

@@ -102,6 +102,8 @@ uint32_t vm_storage_locked_drive(const struct cluster *cluster, uint32_t vm) {
   for (struct walk walk = walk_of(hardware_of_vm(vm)); walk_on(cluster, &walk);) {
     if (is_dvd(cluster, walk.drive) || hardware_is_set(cluster, walk.drive, HW_DRIVE_SHARED))
       continue;
+    if (walk.depth == 0 && disk_file_mount(cluster, walk.file) != CLUSTER_NONE)
+      return walk.drive;
     /* A parent is only read, so other readers do not matter. */
     if ((walk.depth == 0 ? vm_storage_user(cluster, walk.file, vm, true)
                          : direct_user(cluster, walk.file, vm, true)) != CLUSTER_NONE)

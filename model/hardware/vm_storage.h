@@ -28,7 +28,7 @@ struct vm_storage_gaps {
 
 struct vm_storage_gaps vm_storage_gaps(const struct cluster *cluster, uint32_t vm, uint32_t host);
 
-/* A hard disk drive of the VM whose file another running VM has open, or CLUSTER_NONE. */
+/* A hard disk drive of the VM whose file a host or another running VM has open, or CLUSTER_NONE. */
 uint32_t vm_storage_locked_drive(const struct cluster *cluster, uint32_t vm);
 
 /* Calls `test` for the shared storage that the VM's files are on, until it returns true.  `csv` is

@@ -113,7 +113,8 @@ static enum vm_move_failure storage_obstacle(const struct cluster *cluster,
        vm_move_files_next(cluster, move, &file);) {
     if (!is_accessible(cluster, file.original, move->source) ||
         (file.mode == MOVED_FILE_MOVE &&
-         vm_storage_user(cluster, file.original, move->vm, false) != CLUSTER_NONE))
+         (vm_storage_user(cluster, file.original, move->vm, false) != CLUSTER_NONE ||
+          disk_file_mount(cluster, file.original) != CLUSTER_NONE)))
       return MOVE_FAILURE_SOURCE_STORAGE;
     if (!is_accessible(cluster, file.copy, move->destination))
       return MOVE_FAILURE_DESTINATION_STORAGE;

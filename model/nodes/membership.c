@@ -4,10 +4,13 @@
 #include "model/groups/group_failover.h"
 #include "model/groups/move_queue.h"
 #include "model/hardware/automatic_action.h"
+#include "model/hardware/disk_file.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/cold_start.h"
 #include "model/nodes/eviction.h"
+#include "model/nodes/host_service.h"
+#include "model/nodes/host_shutdown.h"
 #include "model/nodes/node.h"
 #include "model/nodes/node_drain.h"
 #include "model/nodes/partition.h"
@@ -70,6 +73,10 @@ bool membership_crash(struct cluster *cluster, const struct event *event, struct
     return effects_refuse(effects, WIN32_INVALID_STATE);
   service_hang_forget(cluster, event->subject, effects);
   set_power(cluster, event->subject, false, effects);
+  if (hardware_is_used(cluster)) {
+    host_shutdown_forget(cluster, event->subject, effects);
+    disk_file_dismount_all(cluster, event->subject, effects);
+  }
   quorum_loss_forget_node(cluster, event->subject, effects);
   /* Nobody misses a host that is no member or down; one without its service is missed already. */
   if (state != NODE_NONE && state != NODE_DOWN && !host->service_stopped)
@@ -198,6 +205,16 @@ static bool turn_away(struct cluster *cluster, const struct event *event, struct
   return membership_end_isolation(cluster, event, effects);
 }
 
+static bool return_without_service(struct cluster *cluster, uint32_t node,
+                                   struct effects *effects) {
+  if (cluster_node(cluster, node)->state != NODE_DOWN) /* it is not missed yet */
+    return effects_refuse(effects, WIN32_INVALID_STATE);
+  set_power(cluster, node, true, effects);
+  membership_set_service(cluster, node, false, effects);
+  effects_follow_up(effects, EVENT_SWEEP_RETURNED, node, 0);
+  return true;
+}
+
 /* A crashed host that is back.  Before it has been missed it cannot join: its cluster believes that
  * it never went (docs/fidelity.md "host-return"). */
 bool membership_return(struct cluster *cluster, const struct event *event,
@@ -208,6 +225,8 @@ bool membership_return(struct cluster *cluster, const struct event *event,
     return effects_refuse(effects, WIN32_INVALID_STATE);
   if (node->awaits_arbitration)
     return defer_return(cluster, event, effects);
+  if (joins && host_service_start_type(cluster, event->subject) != SERVICE_START_AUTOMATIC)
+    return return_without_service(cluster, event->subject, effects);
   if (node->quarantined)
     return turn_away(cluster, event, effects);
   if (joins && is_cut_off(cluster, event->subject)) {

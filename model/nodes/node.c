@@ -1,5 +1,6 @@
 #include "model/nodes/node.h"
 #include "model/groups/move_queue.h"
+#include "model/nodes/host_service.h"
 #include "model/nodes/node_drain.h"
 #include "model/nodes/partition.h"
 #include "model/nodes/protected_network.h"
@@ -22,6 +23,8 @@ bool node_move(struct cluster *cluster, const struct event *event, struct effect
     if (moves[i].from == node->state && moves[i].event == event->kind) {
       effects_change(effects, PROPERTY_NODE_STATE, event->subject, node->state, moves[i].to);
       node->state = moves[i].to;
+      if (moves[i].from == NODE_NONE || moves[i].to == NODE_NONE)
+        host_service_reset_start_type(cluster, event->subject, effects);
       move_queue_wake(cluster, effects); /* it takes moves now, or takes none any more */
       return true;
     }

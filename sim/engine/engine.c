@@ -19,6 +19,7 @@
 #include "sim/engine/node_timers.h"
 #include "sim/engine/provider_calls.h"
 #include "sim/engine/resource_timers.h"
+#include "sim/engine/shutdown_timers.h"
 #include "sim/engine/sides.h"
 #include "sim/engine/view_blocks.h"
 

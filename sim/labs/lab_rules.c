@@ -11,7 +11,7 @@
 static bool is_free(const struct words *words, size_t at) {
   static const char *const free_words[] = {"advance", "await",     "certificates", "check",
                                            "control", "interrupt", "move",         "language",
-                                           "reboot",  "show"};
+                                           "reboot",  "show",      "shutdown"};
   for (size_t i = 0; i < sizeof free_words / sizeof free_words[0]; i++)
     if (words_is(words, at, free_words[i]))
       return true;

@@ -35,3 +35,25 @@ bool server_names_is_cluster_address(const struct cluster *cluster, const char *
   }
   return false;
 }
+
+static bool has_name(const struct cluster *cluster, uint32_t index, const char *name) {
+  const struct resource *resource = cluster_resource(cluster, index);
+  return ip_address_is(cluster, index, name) ||
+         (resource->type == TYPE_NETWORK_NAME && !resource->deleted &&
+          cluster_group(cluster, resource->group)->type == GROUP_TYPE_CORE_CLUSTER &&
+          server_names_find(cluster, OBJECT_CLUSTER, name) != CLUSTER_NONE);
+}
+
+struct named_host server_names_find_host(const struct cluster *cluster, const char *name) {
+  struct named_host host = {server_names_find(cluster, OBJECT_NODE, name), CLUSTER_NONE, false};
+  uint32_t address = 0;
+  if (ipv4_parse(name, &address))
+    host.network = network_with_address(cluster, address);
+  for (uint32_t i = 0; host.node == CLUSTER_NONE && i < cluster->count[OBJECT_RESOURCE]; i++)
+    if (has_name(cluster, i, name)) {
+      const struct resource *resource = cluster_resource(cluster, i);
+      host.node = cluster_group(cluster, resource->group)->owner;
+      host.offline = resource->state != RESOURCE_ONLINE;
+    }
+  return host;
+}

@@ -8,6 +8,15 @@
  * CLUSTER_NONE.  A host is also found by its addresses. */
 uint32_t server_names_find(const struct cluster *cluster, enum object_kind kind, const char *name);
 
+struct named_host {
+  uint32_t node;    /* CLUSTER_NONE: no host has the name */
+  uint32_t network; /* of an address; otherwise CLUSTER_NONE */
+  bool offline;     /* the name or address belongs to a resource that is not online */
+};
+
+/* Finds a host by its names and addresses, or by those of a cluster resource that it owns. */
+struct named_host server_names_find_host(const struct cluster *cluster, const char *name);
+
 /* Returns true if an IP Address resource of the core group is online with this address. */
 bool server_names_is_cluster_address(const struct cluster *cluster, const char *address);
 

@@ -71,17 +71,12 @@ uint64_t world_memory_demand(const struct world *world, uint32_t vm) {
 
 /* --- automatic stop actions --- */
 
-static bool stops_with(const struct cluster *cluster, uint32_t vm, uint32_t node) {
-  return cluster_vm(cluster, vm)->host == node && automatic_actions_apply(cluster, vm) &&
-         automatic_stop_action(cluster, vm) != AUTOMATIC_TURN_OFF;
-}
-
 void world_begin_stop_actions(struct world *world, uint32_t node) {
   for (uint32_t vm = 0; vm < world_cluster(world)->count[OBJECT_VM]; vm++) {
     const struct cluster *cluster = world_view_of_host(world, node);
-    if (!stops_with(cluster, vm, node) || cluster_vm(cluster, vm)->state != VM_ENABLED)
+    enum event_kind stop = automatic_stop_event(cluster, vm, node);
+    if (stop == EVENT_KIND_COUNT)
       continue;
-    bool saves = automatic_stop_action(cluster, vm) == AUTOMATIC_SAVE;
     struct hardware_edit edit;
     hardware_edit_begin(&edit, vm);
     edit.defines = true;
@@ -89,18 +84,10 @@ void world_begin_stop_actions(struct world *world, uint32_t node) {
                       automatic_start_is_due(cluster, vm));
     (void)world_edit_hardware(world, &edit, NULL);
     /* A VM that refuses is turned off with its host. */
-    (void)world_happens(
-        world,
-        &(struct event){.kind = saves ? EVENT_GUEST_SAVE : EVENT_GUEST_SHUT_DOWN, .subject = vm});
+    (void)world_happens(world, &(struct event){.kind = stop, .subject = vm});
   }
 }
 
 bool world_stop_actions_run(const struct world *world, uint32_t node) {
-  const struct cluster *cluster = world_view_of_host(world, node);
-  for (uint32_t vm = 0; hardware_is_used(cluster) && vm < cluster->count[OBJECT_VM]; vm++) {
-    enum vm_state state = cluster_vm(cluster, vm)->state;
-    if ((state == VM_SAVING || state == VM_STOPPING) && stops_with(cluster, vm, node))
-      return true;
-  }
-  return false;
+  return automatic_stop_is_under_way(world_view_of_host(world, node), node);
 }

@@ -131,6 +131,8 @@ static bool fault_timer_is_sound(const struct engine *engine, uint32_t fault,
                                  const struct event *event) {
   struct event repair;
   const struct event *wanted = &engine->faults[fault].event;
+  if (fault < engine->fault_count && event->kind == EVENT_SHUTDOWN_PROCEEDS) /* shutdown_timers.h */
+    return wanted->kind == event->kind && event->subject < engine->cluster->count[OBJECT_NODE];
   if (fault >= engine->fault_count || !fault_is_sound(engine->cluster, event))
     return false;
   return (event->kind == wanted->kind && event->value == wanted->value) ||

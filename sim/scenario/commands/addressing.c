@@ -5,7 +5,7 @@
 
 enum { DOMAIN_LENGTH_MAX = 64 };
 
-static bool is_domain(const char *name) {
+bool addressing_is_dns_name(const char *name) {
   static const char alphanumeric[] =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
   size_t length = strlen(name);
@@ -20,7 +20,7 @@ static bool is_domain(const char *name) {
 bool command_domain(struct scenario *scenario, const struct words *words) {
   const struct word *name = &words->word[words->count - 1];
   struct hardware_edit edit;
-  if (words->count != 2 || !is_domain(name->text))
+  if (words->count != 2 || !addressing_is_dns_name(name->text))
     return scenario_bad(scenario, name->column,
                         "expected one DNS name of at most %d characters, such as corp.example",
                         DOMAIN_LENGTH_MAX);

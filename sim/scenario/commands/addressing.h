@@ -11,4 +11,7 @@ bool addressing_read_subnet(struct scenario *scenario, const struct words *words
 /* Checks that every subnet has an address for one more host. */
 bool addressing_admits_host(struct scenario *scenario, const struct word *name);
 
+/* Whether the text is a DNS name of at most 64 characters. */
+bool addressing_is_dns_name(const char *name);
+
 #endif

@@ -8,10 +8,13 @@
 
 bool command_guest(struct scenario *scenario, const struct words *words) {
   uint32_t vm = 0;
-  if (words->count != 3 ||
-      (!words_is(words, 2, "shutdown") && !hardware_option_is("guest", &words->word[2])))
-    return scenario_expected(scenario, words, 2,
-                             "guest NAME shutdown, or guest NAME demand=SIZE or writes=SIZE");
+  size_t at = words->count == 3 && words_is(words, 2, "shutdown") ? 3 : 2;
+  while (at < words->count && hardware_option_is("guest", &words->word[at]))
+    at++;
+  if (words->count < 3 || at < words->count)
+    return scenario_expected(scenario, words, at,
+                             "guest NAME shutdown, or guest NAME demand=SIZE or writes=SIZE, or "
+                             "cpu=, iops=, latency=, hostname=, os= or address=");
   if (!scenario_find(scenario, &words->word[1], OBJECT_VM, &vm))
     return false;
   if (!words_is(words, 2, "shutdown"))

@@ -1,6 +1,9 @@
 #include "sim/scenario/commands/hardware_options.h"
 #include "sim/requests/world_hardware.h"
+#include "sim/scenario/cmdlets/hyperv/guest_report.h"
 #include "sim/scenario/cmdlets/setting_value.h"
+#include "sim/scenario/commands/addressing.h"
+#include <stdio.h>
 #include <string.h>
 
 static enum hardware_item item_of(const char *command, const struct word *word) {
@@ -30,6 +33,32 @@ static bool read_os(struct scenario *scenario, const struct word *word, struct h
   return expected(scenario, word, "\"2012 R2\", 2016, 2019, 2022 or 2025");
 }
 
+/* cpu=35% and latency=5ms */
+static bool read_load(struct scenario *scenario, const struct word *word, enum hardware_item item,
+                      uint64_t *value) {
+  const char *text = strchr(word->text, '=') + 1;
+  size_t digits = strcspn(text, "%");
+  char number[16];
+  if (item == HW_VM_LATENCY)
+    return (quantity_parse(text, QUANTITY_DURATION, value) && item_accepts(item, *value)) ||
+           expected(scenario, word, "a duration of at most 1h, such as 5ms");
+  snprintf(number, sizeof number, "%.*s", (int)digits, text);
+  return (digits < sizeof number && strcmp(text + digits, "%") == 0 &&
+          setting_parse(item, number, value)) ||
+         expected(scenario, word, "a whole percentage from 0% to 100%");
+}
+
+static bool check_text(struct scenario *scenario, const struct word *word, enum hardware_item item,
+                       const char *text) {
+  if (item == HW_VM_GUEST_NAME && !addressing_is_dns_name(text))
+    return expected(scenario, word,
+                    "a DNS name of at most 64 characters, such as web.corp.example");
+  if (item == HW_VM_GUEST_ADDRESSES && !guest_report_accepts_addresses(text))
+    return expected(scenario, word, "IPv4 addresses, separated by commas");
+  return cluster_name_fits(OBJECT_TEXT, text) ||
+         expected(scenario, word, "at most 1023 bytes of UTF-8");
+}
+
 static bool read_option(struct scenario *scenario, const struct word *word, enum hardware_item item,
                         struct hardware_edit *edit, uint32_t owner) {
   enum item_type type = item_definition(item)->type;
@@ -41,8 +70,12 @@ static bool read_option(struct scenario *scenario, const struct word *word, enum
     return read_os(scenario, word, edit, owner);
   if (type == ITEM_TEXT) {
     hardware_edit_set_text(edit, owner, item, text);
-    return cluster_name_fits(OBJECT_TEXT, text) ||
-           expected(scenario, word, "at most 1023 bytes of UTF-8");
+    return check_text(scenario, word, item, text);
+  }
+  if (item == HW_HOST_LOAD || item == HW_VM_LOAD || item == HW_VM_LATENCY) {
+    bool ok = read_load(scenario, word, item, &value);
+    hardware_edit_set(edit, owner, item, value);
+    return ok;
   }
   if (type == ITEM_BYTES && !quantity_parse(text, unit, &value))
     return expected(scenario, word, quantity_expected(unit));
@@ -102,10 +135,13 @@ bool hardware_options_apply(struct scenario *scenario, const struct words *words
 }
 
 bool hardware_options_set_guest(struct scenario *scenario, const struct words *words, uint32_t vm) {
-  const struct word *word = &words->word[2];
   struct hardware_edit edit;
   hardware_edit_begin(&edit, vm);
   edit.defines = true; /* a guest does not ask its host, even during a migration */
-  return read_option(scenario, word, item_of("guest", word), &edit, hardware_of_vm(vm)) &&
-         hardware_options_apply(scenario, words, &edit);
+  for (size_t i = 2; i < words->count; i++) {
+    const struct word *word = &words->word[i];
+    if (!read_option(scenario, word, item_of("guest", word), &edit, hardware_of_vm(vm)))
+      return false;
+  }
+  return hardware_options_apply(scenario, words, &edit);
 }

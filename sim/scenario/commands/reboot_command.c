@@ -1,4 +1,5 @@
 /* The command "reboot": shuts a host down cleanly and starts it again. */
+#include "model/nodes/host_service.h"
 #include "model/nodes/node_drain.h"
 #include "model/step.h"
 #include "sim/requests/world_hardware.h"
@@ -13,7 +14,8 @@ struct host_wait {
 static bool has_stopped(const struct world *world, void *context) {
   const struct host_wait *wait = context;
   const struct cluster *cluster = world_view_of_host(world, wait->node);
-  return cluster_node(cluster, wait->node)->state == NODE_DOWN;
+  enum node_state state = cluster_node(cluster, wait->node)->state;
+  return state == NODE_DOWN || state == NODE_NONE;
 }
 
 static bool vms_have_stopped(const struct world *world, void *context) {
@@ -25,7 +27,9 @@ static bool has_returned(const struct world *world, void *context) {
   const struct host_wait *wait = context;
   const struct cluster *cluster = world_view_of_host(world, wait->node);
   enum node_state state = cluster_node(cluster, wait->node)->state;
-  return cluster_host(cluster, wait->node)->powered && state != NODE_DOWN && state != NODE_JOINING;
+  bool joins = host_service_start_type(cluster, wait->node) == SERVICE_START_AUTOMATIC;
+  return cluster_host(cluster, wait->node)->powered &&
+         (!joins || (state != NODE_DOWN && state != NODE_JOINING));
 }
 
 static bool wait_for(struct scenario *scenario, const struct word *host, world_condition *condition,
@@ -60,7 +64,7 @@ bool command_reboot(struct scenario *scenario, const struct words *words) {
   if (!scenario->issued && !host->powered)
     return scenario_bad(scenario, words->word[1].column, "the host '%s' is off",
                         words->word[1].text);
-  if (!scenario->issued && cluster_node(cluster, wait.node)->state != NODE_DOWN) {
+  if (!scenario->issued && !has_stopped(scenario->world, &wait)) {
     uint32_t status = world_happens(
         scenario->world,
         &(struct event){.kind = EVENT_STOP_NODE, .subject = wait.node, .value = STOP_AT_ANY_COST});

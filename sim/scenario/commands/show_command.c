@@ -1,9 +1,11 @@
 /* show: a part of the world, as people read it. */
 #include "model/groups/group.h"
 #include "model/machines/vm_migration.h"
+#include "model/nodes/host_service.h"
 #include "model/nodes/membership.h"
 #include "model/nodes/node.h"
 #include "model/reports/describe.h"
+#include "sim/scenario/cmdlets/hyperv/guest_report.h"
 #include "sim/scenario/commands/show_events.h"
 #include "sim/scenario/commands/show_host.h"
 #include "sim/scenario/commands/show_moves.h"
@@ -123,10 +125,10 @@ static void show_node(struct scenario *scenario, uint32_t index) {
   text_format(text, "%-22s : %s\n", "DrainStatus", describe_drain_status(node->drain));
   text_format(text, "%-22s : %s\n", "Power", host->powered ? "on" : "off");
   text_format(text, "%-22s : %s\n", "ClusterService",
-              host->hung                  ? "hangs"
-              : !node_answers(own, index) ? "stopped"
-              : own == cluster            ? "runs"
-                                          : "runs, on another side");
+              host->hung                       ? "hangs"
+              : !host_service_runs(own, index) ? "stopped"
+              : own == cluster                 ? "runs"
+                                               : "runs, on another side");
   text_format(text, "%-22s : %s\n", "Storage",
               host->storage_lost       ? "lost"
               : host->storage_slow > 1 ? "slow"
@@ -143,7 +145,7 @@ static void show_node(struct scenario *scenario, uint32_t index) {
           member_number("StatusInformation", status),
           member_text("DrainStatus", describe_drain_status(node->drain)),
           member_bool("Powered", host->powered),
-          member_bool("ClusterServiceRunning", host->hung || node_answers(own, index)),
+          member_bool("ClusterServiceRunning", host_service_runs(own, index)),
           member_bool("StorageLost", host->storage_lost), member_number("Groups", node->groups),
           member_text("DrainFailure", failure)));
 }
@@ -277,16 +279,27 @@ static bool show_notifications(struct scenario *scenario, const struct words *wo
   return true;
 }
 
+static void show_switches(struct scenario *scenario) {
+  struct member members[SWITCH_COUNT + 1] = {0};
+  for (unsigned i = 0; i < SWITCH_COUNT; i++) {
+    enum model_switch which = (enum model_switch)i;
+    members[i] =
+        member_text(cluster_switch_name(which),
+                    cluster_switch_value(which, world_cluster(scenario->world)->switches[i]));
+  }
+  scenario_print_list(scenario, members);
+}
+
 static bool show(struct scenario *scenario, const struct words *words) {
   static const char expected[] =
       "time, cluster, digest, queue, quorum, events, host NAME, node NAME, group NAME, vm NAME, "
-      "migration NAME, moves or notifications";
+      "guest NAME, migration NAME, switches, moves or notifications";
   static const struct {
     const char *what;
     void (*show)(struct scenario *scenario);
-  } of_the_world[] = {{"time", show_time},   {"cluster", show_cluster}, {"digest", show_digest},
-                      {"queue", show_queue}, {"quorum", show_quorum},   {"events", show_events},
-                      {"moves", show_moves}};
+  } of_the_world[] = {{"time", show_time},   {"cluster", show_cluster},  {"digest", show_digest},
+                      {"queue", show_queue}, {"quorum", show_quorum},    {"events", show_events},
+                      {"moves", show_moves}, {"switches", show_switches}};
   static const struct {
     const char *what;
     enum object_kind kind;
@@ -306,6 +319,8 @@ static bool show(struct scenario *scenario, const struct words *words) {
     return show_notifications(scenario, words);
   if (words->count == 3 && strcmp(what, "host") == 0)
     return show_host(scenario, &words->word[2]);
+  if (words->count == 3 && strcmp(what, "guest") == 0)
+    return guest_report_show(scenario, &words->word[2]);
   for (size_t i = 0; i < sizeof of_the_world / sizeof of_the_world[0]; i++)
     if (words->count == 2 && strcmp(what, of_the_world[i].what) == 0) {
       of_the_world[i].show(scenario);

@@ -3,41 +3,12 @@
 #include "model/hardware/network_address.h"
 #include "model/hardware/vm_version.h"
 #include "model/nodes/network.h"
-#include "model/resources/ip_address.h"
 #include "sim/requests/server_names.h"
 #include "sim/requests/world_hardware.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include <stdio.h>
 
-struct target {
-  uint32_t node;
-  uint32_t network; /* CLUSTER_NONE: any */
-  bool offline;     /* the name or address belongs to a resource that is not online */
-};
-
-static bool has_name(const struct cluster *cluster, uint32_t index, const char *name) {
-  const struct resource *resource = cluster_resource(cluster, index);
-  return ip_address_is(cluster, index, name) ||
-         (resource->type == TYPE_NETWORK_NAME && !resource->deleted &&
-          cluster_group(cluster, resource->group)->type == GROUP_TYPE_CORE_CLUSTER &&
-          server_names_find(cluster, OBJECT_CLUSTER, name) != CLUSTER_NONE);
-}
-
-static struct target resolve(const struct cluster *cluster, const char *name) {
-  struct target target = {server_names_find(cluster, OBJECT_NODE, name), CLUSTER_NONE, false};
-  uint32_t address = 0;
-  if (ipv4_parse(name, &address))
-    target.network = network_with_address(cluster, address);
-  for (uint32_t i = 0; target.node == CLUSTER_NONE && i < cluster->count[OBJECT_RESOURCE]; i++)
-    if (has_name(cluster, i, name)) {
-      const struct resource *resource = cluster_resource(cluster, i);
-      target.node = cluster_group(cluster, resource->group)->owner;
-      target.offline = resource->state != RESOURCE_ONLINE;
-    }
-  return target;
-}
-
-static bool reaches(const struct cluster *cluster, uint32_t from, struct target target) {
+static bool reaches(const struct cluster *cluster, uint32_t from, struct named_host target) {
   if (target.offline || !cluster_host(cluster, target.node)->powered)
     return false;
   for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++)
@@ -75,9 +46,23 @@ static void add_system(struct hardware_object *object, const struct world *world
                              hardware_number(cluster, owner, HW_HOST_VENDOR));
 }
 
+/* Only programs get these members. */
+static void add_state(struct hardware_object *object, const struct cluster *cluster,
+                      uint32_t node) {
+  uint32_t owner = hardware_of_host(node);
+  bool mounts = hardware_next(cluster, owner, HW_MOUNT, CLUSTER_NONE) != CLUSTER_NONE;
+  hardware_object_add(
+      object, MEMBERS(hardware_is_set(cluster, owner, HW_HOST_LOAD)
+                          ? member_number("Load", hardware_number(cluster, owner, HW_HOST_LOAD))
+                          : member_text("Load", NULL),
+                      member_bool("HasMountedVHD", mounts)));
+  hardware_object_add_choice(object, "Shutdown", HW_HOST_SHUTDOWN,
+                             hardware_number(cluster, owner, HW_HOST_SHUTDOWN));
+}
+
 bool show_host(struct scenario *scenario, const struct word *name) {
   const struct cluster *cluster = world_cluster(scenario->world);
-  struct target target = resolve(cluster, name->text);
+  struct named_host target = server_names_find_host(cluster, name->text);
   if (target.node == CLUSTER_NONE)
     return scenario_bad(scenario, name->column,
                         "'%s': expected the name or address of a host or of the cluster",
@@ -99,7 +84,9 @@ bool show_host(struct scenario *scenario, const struct word *name) {
   hardware_object_add(&object, MEMBERS(member_list("Networks", &networks),
                                        member_list("Addresses", &addresses),
                                        member_list("ReachedFrom", &peers)));
-  scenario_print_list(scenario, object.members);
+  members_print(object.members, &scenario->output);
+  add_state(&object, cluster, target.node);
+  scenario_return(scenario, object.members);
   string_list_free(&networks);
   string_list_free(&addresses);
   string_list_free(&peers);

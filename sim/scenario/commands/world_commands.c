@@ -14,6 +14,13 @@ static bool unknown(struct scenario *scenario, const struct word *word, const ch
   return scenario_bad(scenario, word->column, "'%s': expected %s", word->text, expected);
 }
 
+static bool check_name(struct scenario *scenario, const struct word *name, unsigned longest) {
+  const char *problem = object_name_check(name->text, longest);
+  return problem == NULL ||
+         scenario_bad(scenario, name->column, "'%s': %s; expected 1 to %u characters", name->text,
+                      problem, longest);
+}
+
 bool command_level(struct scenario *scenario, const struct words *words) {
   static const char expected[] = "a level: 2008 R2, 2012, 2012 R2, 2016, 2019, 2022 or 2025";
   char name[64];
@@ -72,9 +79,10 @@ static bool host_option(struct scenario *scenario, const struct word *word, stru
     return true;
   if (!taken || slots == 0 || slots > VMS_PER_NODE_MAX || *idle_cores > WORLD_IDLE_CORES_MAX ||
       *subnet > UINT32_MAX)
-    return unknown(scenario, word,
-                   "memory=SIZE, reserve=SIZE, processors=N, vendor=, features=N, os=, subnet=N, "
-                   "slots=1..1024 or idle-cores=0..4096");
+    return unknown(
+        scenario, word,
+        "memory=SIZE, reserve=SIZE, processors=N, vendor=, features=N, os=, cpu=, subnet=N, "
+        "slots=1..1024 or idle-cores=0..4096");
   if (scenario_value(word, "slots") != NULL)
     host->migration_slots = (uint32_t)slots;
   return true;
@@ -86,6 +94,8 @@ bool command_host(struct scenario *scenario, const struct words *words) {
   if (words->count < 2)
     return too_few(scenario, words, "a host's name");
   host.name = words->word[1].text;
+  if (!check_name(scenario, &words->word[1], NODE_NAME_UNITS_MAX))
+    return false;
   for (size_t i = 2; i < words->count; i++)
     if (!host_option(scenario, &words->word[i], &host, &reserve, &idle_cores, &subnet))
       return false;
@@ -115,6 +125,8 @@ bool command_network(struct scenario *scenario, const struct words *words) {
   if (words->count < 2)
     return too_few(scenario, words, "a network's name");
   network.name = words->word[1].text;
+  if (!check_name(scenario, &words->word[1], GROUP_NAME_UNITS_MAX))
+    return false;
   for (size_t i = 2; i < words->count; i++) {
     uint64_t metric = 0;
     bool taken = false;
@@ -238,6 +250,8 @@ bool command_vm(struct scenario *scenario, const struct words *words) {
   if (!scenario_find(scenario, &words->word[3], OBJECT_NODE, &vm.node))
     return false;
   vm.name = words->word[1].text;
+  if (!check_name(scenario, &words->word[1], GROUP_NAME_UNITS_MAX))
+    return false;
   bool ok = true, loaded = has_load(scenario, words, &ok);
   for (size_t i = 4; ok && i < words->count; i++)
     ok = vm_option(scenario, &words->word[i], &vm);

@@ -121,9 +121,25 @@ static bool role_resource_name(const char *vm_name, size_t i, char name[NAME_BYT
   return length > 0 && length < NAME_BYTES_MAX;
 }
 
+/* Windows does this for a VM that is not running: its host knows it only while it is online. */
+static uint32_t start_configuration(struct scenario *scenario, HCLUSTER cluster,
+                                    const char *vm_name) {
+  const struct clusapi_table *api = scenario->backend.api;
+  char name[NAME_BYTES_MAX];
+  WCHAR wide[SCENARIO_NAME_UNITS];
+  if (!role_resource_name(vm_name, 0, name) || !scenario_wide(name, wide))
+    return WIN32_INVALID_PARAMETER;
+  HRESOURCE resource = api->OpenClusterResource(cluster, wide);
+  if (resource == NULL)
+    return api->GetLastError();
+  uint32_t status = api->OnlineClusterResource(resource);
+  (void)api->CloseClusterResource(resource);
+  return status;
+}
+
 /* A role is made of ClusAPI's own pieces: a group, two resources, their VmId, online. */
-static uint32_t add_resources(struct scenario *scenario, HGROUP group, const char *vm_name,
-                              uint32_t vm) {
+static uint32_t add_resources(struct scenario *scenario, HCLUSTER cluster, HGROUP group,
+                              const char *vm_name, uint32_t vm) {
   const struct clusapi_table *api = scenario->backend.api;
   for (size_t i = 0; i < ROLE_RESOURCES; i++) {
     char name[NAME_BYTES_MAX];
@@ -140,8 +156,11 @@ static uint32_t add_resources(struct scenario *scenario, HGROUP group, const cha
       return status;
   }
   uint32_t status = WIN32_SUCCESS;
-  if (cluster_vm(world_cluster(scenario->world), vm)->state == VM_ENABLED)
+  const struct cluster *state = world_cluster(scenario->world);
+  if (cluster_vm(state, vm)->state == VM_ENABLED)
     status = api->OnlineClusterGroup(group, NULL);
+  else if (state->switches[SWITCH_NEW_ROLE_CONFIGURATION] != 0)
+    status = start_configuration(scenario, cluster, vm_name);
   return status == WIN32_IO_PENDING ? (uint32_t)WIN32_SUCCESS : status;
 }
 
@@ -207,7 +226,8 @@ void cmdlet_add_vm_role(struct cmdlet *cmdlet) {
   uint32_t status = can_become_role(scenario, cmdlet->cluster, name, vm);
   HGROUP group = status == WIN32_SUCCESS ? create_group(scenario, name, vm) : NULL;
   if (status == WIN32_SUCCESS)
-    status = group == NULL ? cmdlet->api->GetLastError() : add_resources(scenario, group, name, vm);
+    status = group == NULL ? cmdlet->api->GetLastError()
+                           : add_resources(scenario, cmdlet->cluster, group, name, vm);
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The role '%s' could not be created.", name);
   else

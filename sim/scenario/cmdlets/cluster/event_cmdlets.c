@@ -1,6 +1,7 @@
 /* Get-WinEvent: what a node wrote into its event log. */
 #include "model/nodes/node.h"
 #include "model/reports/event_log.h"
+#include "sim/requests/server_names.h"
 #include "sim/scenario/cmdlets/cluster/event_fields.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/cmdlets/hash_table.h"
@@ -91,7 +92,7 @@ static bool parse(const struct cmdlet *cmdlet, struct event_filter *filter, char
   filter->most = most != NULL ? most->number : UINT64_MAX;
   filter->oldest_first = cmdlet_argument(cmdlet, "Oldest") != NULL;
   filter->node = computer == NULL ? first_node(cluster)
-                                  : cluster_find(cluster, OBJECT_NODE, computer->values[0]);
+                                  : server_names_find_host(cluster, computer->values[0]).node;
   return true;
 }
 

@@ -1,5 +1,6 @@
 /* Stop-ClusterNode, Start-ClusterNode, Stop-Cluster and Start-Cluster. They control the Cluster
  * service directly, not through ClusAPI. */
+#include "model/nodes/host_service.h"
 #include "model/nodes/node.h"
 #include "model/nodes/quorum_loss.h"
 #include "model/reports/describe.h"
@@ -33,6 +34,12 @@ static uint32_t start_options(const struct cmdlet *cmdlet) {
     if (cmdlet_argument(cmdlet, rows[i].parameter) != NULL)
       options |= (uint32_t)rows[i].option;
   return options;
+}
+
+static bool is_disabled(const struct cmdlet *cmdlet, uint32_t node) {
+  const struct cluster *cluster = side_of(cmdlet, node);
+  return cluster_node(cluster, node)->state != NODE_NONE &&
+         host_service_start_type(cluster, node) == SERVICE_START_DISABLED;
 }
 
 /* --- one node --- */
@@ -129,6 +136,7 @@ static bool reaches_cluster(const struct cmdlet *cmdlet) {
 /* Returns while the node is still joining. A quarantined node joins only with -ClearQuarantine. */
 void cmdlet_start_node(struct cmdlet *cmdlet) {
   uint32_t options = start_options(cmdlet);
+  uint32_t node = cluster_find(cluster_of(cmdlet), OBJECT_NODE, cmdlet_value(cmdlet, "Name"));
   bool forces = (options & START_FORCES_QUORUM) != 0;
   if (forces && (options & START_PREVENTS_QUORUM) != 0)
     (void)scenario_bad(cmdlet->scenario, cmdlet->column,
@@ -137,6 +145,11 @@ void cmdlet_start_node(struct cmdlet *cmdlet) {
     cmdlet_error(cmdlet, WIN32_SUCCESS,
                  "The cluster is running, so that '%s' can join it without -ForceQuorum.",
                  cmdlet_value(cmdlet, "Name"));
+  else if (node != CLUSTER_NONE && !cmdlet->scenario->issued && is_disabled(cmdlet, node) &&
+           !host_service_runs(side_of(cmdlet, node), node))
+    cmdlet_error_as(cmdlet, "CouldNotStartService", "OpenError",
+                    "The Cluster service on '%s' cannot be started: it is disabled.",
+                    cmdlet_value(cmdlet, "Name"));
   else
     control_service(cmdlet, start_service, node_has_joined, false);
 }
@@ -154,14 +167,15 @@ static bool cluster_has_stopped(const struct world *world, void *context) {
   return !cluster->stops;
 }
 
-/* Hosts that are off start nothing; nodes that wait for a majority, or joined, are started. */
+/* Hosts that are off and disabled services do not start; nodes that wait for a majority, or joined,
+ * are started. */
 static uint32_t start_services(const struct cmdlet *cmdlet) {
   struct world *world = cmdlet->scenario->world;
   bool started = false;
   for (uint32_t i = 0; i < cluster_of(cmdlet)->count[OBJECT_NODE]; i++) {
     const struct cluster *cluster = side_of(cmdlet, i);
     if (cluster_node(cluster, i)->state == NODE_DOWN && cluster_host(cluster, i)->powered &&
-        !node_answers(cluster, i)) {
+        !node_answers(cluster, i) && !is_disabled(cmdlet, i)) {
       uint32_t status = world_happens(world, &(struct event){.kind = EVENT_SERVICE_STARTED,
                                                              .subject = i,
                                                              .value = start_options(cmdlet)});

@@ -4,6 +4,7 @@
 #include "model/machines/virtual_machine.h"
 #include "model/state/digest.h"
 #include "model/state/object_guid.h"
+#include "sim/scenario/cmdlets/hyperv/guest_report.h"
 #include "sim/scenario/cmdlets/hyperv/switch_cmdlets.h"
 #include "sim/scenario/language/powershell_table.h"
 #include <stdio.h>
@@ -180,11 +181,13 @@ static void add_adapter(struct cmdlet *cmdlet, struct table *table,
   uint64_t address = device == CLUSTER_NONE ? network_adapter_default_mac(vm)
                                             : hardware_number(cluster, device, HW_ADAPTER_MAC);
   struct hardware_object object = {0};
-  struct string_list status = {0}, none = {0};
+  struct string_list status = {0}, addresses = {0};
   char id[ADAPTER_ID_SIZE], mac[24];
   snprintf(mac, sizeof mac, "%012llX", (unsigned long long)address);
   if (vm == CLUSTER_NONE || virtual_machine_has_partition(cluster_vm(cluster, vm)->state))
     string_list_add(&status, "Ok");
+  if (vm != CLUSTER_NONE)
+    guest_report_addresses(cluster, vm, device, &addresses);
   if (vm != CLUSTER_NONE)
     hardware_object_add_vm(&object, cmdlet->scenario->world, vm);
   else
@@ -202,9 +205,10 @@ static void add_adapter(struct cmdlet *cmdlet, struct table *table,
               member_bool("IsSynthetic", !hardware_is_set(cluster, device, HW_ADAPTER_LEGACY)),
               member_bool("ClusterMonitored",
                           !hardware_is_set(cluster, device, HW_ADAPTER_UNPROTECTED)),
-              member_list("Status", &status), member_list("IPAddresses", &none)));
+              member_list("Status", &status), member_list("IPAddresses", &addresses)));
   scenario_add_row(cmdlet->scenario, table, object.members);
   string_list_free(&status);
+  string_list_free(&addresses);
 }
 
 void adapters_print(struct cmdlet *cmdlet, const struct adapter_selection *selection) {

@@ -124,11 +124,18 @@ bool file_check_space(struct cmdlet *cmdlet, const struct file_name *name, uint6
 
 bool file_check_closed(struct cmdlet *cmdlet, const struct file_name *name) {
   uint32_t vm = vm_storage_user(name->cluster, name->file, CLUSTER_NONE, true);
+  uint32_t mount = disk_file_mount(name->cluster, name->file);
   if (vm != CLUSTER_NONE)
     cmdlet_error_as(cmdlet, "ObjectInUse", "ResourceBusy",
                     "The file '%s' is in use by the virtual machine '%s' (0x80070020).", name->path,
                     cluster_name(name->cluster, OBJECT_VM, vm));
-  return vm == CLUSTER_NONE;
+  else if (mount != CLUSTER_NONE)
+    cmdlet_error_as(cmdlet, "ObjectInUse", "ResourceBusy",
+                    "The file '%s' is in use: the host '%s' has mounted it (0x80070020).",
+                    name->path,
+                    cluster_name(name->cluster, OBJECT_NODE,
+                                 hardware_index(hardware_owner(name->cluster, mount))));
+  return vm == CLUSTER_NONE && mount == CLUSTER_NONE;
 }
 
 bool file_check_chain(struct cmdlet *cmdlet, const struct file_name *name) {

@@ -47,6 +47,8 @@ static void show_file(struct cmdlet *cmdlet, const struct file_name *name) {
   bool vhdx = file_format_of(name->path) == FORMAT_VHDX;
   if (shape.parent == CLUSTER_NONE && !file_check_chain(cmdlet, name)) /* a broken chain is shown */
     return;
+  bool attached = vm_storage_user(cluster, name->file, CLUSTER_NONE, true) != CLUSTER_NONE ||
+                  disk_file_mount(cluster, name->file) != CLUSTER_NONE;
   object_guid_write(shape.identity, id);
   hardware_object_add_settings(&object, cluster, name->file, "VirtualHardDisk");
   hardware_object_add(
@@ -58,9 +60,7 @@ static void show_file(struct cmdlet *cmdlet, const struct file_name *name) {
                        member_text("ParentPath", parent_path(name, shape.parent)),
                        member_text("DiskIdentifier", id),
                        member_number("FragmentationPercentage", 0), member_number("Alignment", 1),
-                       member_bool("Attached", vm_storage_user(cluster, name->file, CLUSTER_NONE,
-                                                               true) != CLUSTER_NONE),
-                       member_bool("IsPMEMCompatible", false),
+                       member_bool("Attached", attached), member_bool("IsPMEMCompatible", false),
                        member_text("AddressAbstractionType", "None")));
   if (minimum_size(name) > 0)
     hardware_object_add(&object, MEMBERS(member_number("MinimumSize", minimum_size(name))));
@@ -194,10 +194,45 @@ void cmdlet_set_vhd(struct cmdlet *cmdlet) {
     reshape(cmdlet, &name, &shape);
 }
 
-/* Guests never delete data, so there is no space to reclaim. */
-void cmdlet_optimize_vhd(struct cmdlet *cmdlet) {
+static bool is_mounted_here(const struct file_name *name) {
+  uint32_t mount = disk_file_mount(name->cluster, name->file);
+  return mount != CLUSTER_NONE &&
+         hardware_owner(name->cluster, mount) == hardware_of_host(name->host);
+}
+
+void cmdlet_mount_vhd(struct cmdlet *cmdlet) {
+  struct hardware_edit edit;
   struct file_name name;
   if (!open_disk(cmdlet, "Path", &name) || !file_check_closed(cmdlet, &name))
+    return;
+  disk_edit_begin(&edit, &name);
+  uint32_t mount = hardware_edit_add(&edit, hardware_of_host(name.host), HW_MOUNT);
+  hardware_edit_set(&edit, mount, HW_MOUNT_FILE, name.file);
+  if (cmdlet_apply_edit(cmdlet, &edit, NULL) && has(cmdlet, "Passthru"))
+    show(cmdlet, "Path");
+}
+
+void cmdlet_dismount_vhd(struct cmdlet *cmdlet) {
+  struct hardware_edit edit;
+  struct file_name name;
+  if (!file_name_open(cmdlet, "Path", &name))
+    return;
+  if (!is_mounted_here(&name)) {
+    (void)CMDLET_INVALID(cmdlet, "'%s' is not mounted on this host.", name.path);
+    return;
+  }
+  hardware_edit_begin(&edit, CLUSTER_NONE);
+  hardware_edit_remove(&edit, disk_file_mount(name.cluster, name.file));
+  if (cmdlet_apply_edit(cmdlet, &edit, NULL) && has(cmdlet, "Passthru"))
+    show(cmdlet, "Path");
+}
+
+/* Guests never delete data, so there is no space to reclaim.  Scripts mount the disk first, as the
+ * page of Optimize-VHD asks. */
+void cmdlet_optimize_vhd(struct cmdlet *cmdlet) {
+  struct file_name name;
+  if (!open_disk(cmdlet, "Path", &name) ||
+      (!is_mounted_here(&name) && !file_check_closed(cmdlet, &name)))
     return;
   if (disk_file_type(name.cluster, name.file) == DISK_FILE_FIXED)
     (void)CMDLET_INVALID(cmdlet, "'%s' is a fixed disk, which cannot be compacted.", name.path);

@@ -10,6 +10,7 @@
 #include "model/reports/describe.h"
 #include "model/resources/shared_volume.h"
 #include "sim/requests/world_hardware.h"
+#include "sim/scenario/cmdlets/hyperv/guest_report.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include "sim/scenario/cmdlets/setting_value.h"
 #include <stdio.h>
@@ -147,7 +148,6 @@ static void add_details(struct hardware_object *object, const struct world *worl
           member_bool("ResourceMeteringEnabled", false)));
 }
 
-/* Processor load is not modelled: guests are idle. */
 void vm_object_add_row(struct scenario *scenario, struct table *table, uint32_t index) {
   const struct cluster *cluster = world_view_of_machine(scenario->world, index);
   const struct vm *vm = cluster_vm(cluster, index);
@@ -160,13 +160,17 @@ void vm_object_add_row(struct scenario *scenario, struct table *table, uint32_t 
                 vm->volume == CLUSTER_NONE ? hardware_text(cluster, CLUSTER_NONE, HW_HOST_VM_PATH)
                                            : shared_volume_path(cluster, vm->volume, 0, volume));
   struct hardware_object object = {0};
+  uint64_t load = 0;
+  bool has_load = guest_report_load(cluster, index, HW_VM_LOAD, &load);
+  char percent[8];
+  snprintf(percent, sizeof percent, "%u", (unsigned)load);
   put_uptime(uptime, up);
   cluster_guid(cluster, OBJECT_VM, index, id);
   hardware_object_add(
       &object,
       MEMBERS(member_text("Name", cluster_name(cluster, OBJECT_VM, index)),
               member_text("State", vm_object_state(cluster, index)),
-              member_shown_as(member_number("CPUUsage", 0), "CPUUsage(%)", "0"),
+              member_shown_as(member_number("CPUUsage", load), "CPUUsage(%)", percent),
               member_number("MemoryAssigned", assigned),
               member_shown_as(member_seconds("Uptime", up), "Uptime", uptime),
               member_text("Status", full ? "Disk(s) encountered critical IO errors"
@@ -180,5 +184,7 @@ void vm_object_add_row(struct scenario *scenario, struct table *table, uint32_t 
   hardware_object_show_megabytes(&object, "MemoryAssigned", "MemoryAssigned(M)");
   if (scenario->answer != NULL || scenario->pipeline.collects)
     add_details(&object, scenario->world, index, path);
+  if (scenario->answer != NULL && !scenario->pipeline.collects)
+    hardware_object_add(&object, MEMBERS(member_bool("IsCPUUsageSet", has_load)));
   scenario_add_row(scenario, table, object.members);
 }
