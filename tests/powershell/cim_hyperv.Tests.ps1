@@ -35,13 +35,12 @@ Describe 'The namespace root/virtualization/v2' {
             Should -Be Microsoft:Hyper-V:System:Realized, Microsoft:Hyper-V:Snapshot:Realized
     }
 
-    It 'has integration components while a VM runs, and says that guests report nothing' {
+    It 'has integration components while a VM runs' {
         (Get-Computer SQL01).GetRelated('Msvm_HeartbeatComponent').OperationalStatus[0] | Should -Be 2
         (Get-Computer APP).GetRelated('Msvm_HeartbeatComponent') | Should -BeNullOrEmpty
         $null = Start-SimulatedCluster (Join-Path $PSScriptRoot cluster.scn) -Clock virtual
-        $exchange = Get-CimInstance @hyperV Msvm_KvpExchangeComponent -WarningVariable warning 3>$null
+        $exchange = Get-CimInstance @hyperV Msvm_KvpExchangeComponent
         $exchange.SystemName | Should -Be "$((Get-VM SQL01).Id)"
-        "$warning" | Should -BeLike 'Guest operating systems are not modelled*'
     }
 
     It 'has shared volumes in root/MSCluster' {

@@ -123,6 +123,8 @@ BeforeDiscovery {
         , ('Resize-VHD', '(New-VHD D:\a.vhdx 1GB | Resize-VHD -SizeBytes 2GB -Passthru).Size / 1GB', '2', 'New-VHD D:\a.vhdx 1GB | Resize-VHD -SizeBytes 65TB', '64TB')
         , ('Convert-VHD', 'New-VHD D:\a.vhdx 1GB | Convert-VHD -DestinationPath D:\b.vhd -DeleteSource; (Get-ChildItem D:\*.vhd*).Name', 'b.vhd', 'New-VHD D:\a.vhdx 1GB | Convert-VHD -DestinationPath D:\a.vhdx', 'file exists')
         , ('Merge-VHD', '$vm = New-VM A -NewVHDPath D:\a.vhdx -NewVHDSizeBytes 1GB; (New-VHD D:\b.vhdx -ParentPath D:\a.vhdx | Merge-VHD -Passthru).Path', 'D:\a.vhdx', 'New-VHD D:\a.vhdx 1GB | Merge-VHD', 'no parent')
+        , ('Mount-VHD', '(New-VHD D:\a.vhdx 1GB | Mount-VHD -ReadOnly -Passthru).Attached', 'True', 'New-VHD D:\a.vhdx 1GB | Mount-VHD -Passthru | Mount-VHD', 'has mounted it')
+        , ('Dismount-VHD', '(New-VHD D:\a.vhdx 1GB | Mount-VHD -Passthru | Dismount-VHD -Passthru).Attached', 'False', 'New-VHD D:\a.vhdx 1GB | Dismount-VHD', 'not mounted')
         , ('Optimize-VHD', '(New-VHD D:\a.vhdx 1GB | Optimize-VHD -Mode Full -Passthru).FileSize / 1MB', '4', 'New-VHD D:\a.vhdx 1GB -Fixed | Optimize-VHD', 'fixed disk')
         , ('Get-VMHardDiskDrive', '$vm = New-VM A -NewVHDPath D:\a.vhdx -NewVHDSizeBytes 1GB; ($vm | Get-VMIdeController | Get-VMHardDiskDrive).Path', 'D:\a.vhdx', 'Get-VMHardDiskDrive X', 'unable to find')
         , ('Add-VMHardDiskDrive', '$vm = New-VM A -NewVHDPath D:\a.vhdx -NewVHDSizeBytes 1GB; (Get-VMScsiController SQL01 | Add-VMHardDiskDrive -Path D:\a.vhdx -Passthru).ControllerType', 'SCSI', 'Add-VMHardDiskDrive SQL01 -Path D:\a.vhdx', 'unknown-hardware')

@@ -163,8 +163,8 @@ Describe 'Cluster resources' {
 Describe 'Host commands' {
     BeforeAll { Start-TestCluster }
 
-    It 'says that counters are not modelled, and obeys -ErrorAction' {
-        Get-Counter '\Memory\Available MBytes' -ComputerName NODE2 -ErrorAction SilentlyContinue -ErrorVariable failure
+    It 'says that storage pools are not modelled, and obeys -ErrorAction' {
+        Get-StoragePool -ErrorAction SilentlyContinue -ErrorVariable failure
         $failure.FullyQualifiedErrorId | Should -BeLike 'NotModelled,*'
         { Get-CimInstance Win32_PerfFormattedData_PerfOS_Memory -ErrorAction Stop } | Should -Throw '*not modelled*'
     }

@@ -2,7 +2,7 @@
 
 <#
 .SYNOPSIS
-Restarts simulated hosts, and waits until their nodes have joined the cluster again.
+Restarts simulated hosts, and waits until their nodes have joined the cluster again or are waiting for quorum.
 #>
 function Restart-Computer {
     [CmdletBinding(SupportsShouldProcess)]
@@ -15,7 +15,7 @@ function Restart-Computer {
     begin { [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext) }
     process {
         [Wsfcsim.HostCommands]::Targets($PSCmdlet, $ComputerName) | Where-Object { $PSCmdlet.ShouldProcess($_) } |
-            ForEach-Object { [Wsfcsim.HostCommands]::Send($PSCmdlet, 'reboot {0} for=2min', $_) }
+            ForEach-Object { [Wsfcsim.HostCommands]::Send($PSCmdlet, 'shutdown {0} restart wait', $_) }
     }
 }
 
@@ -32,11 +32,23 @@ function Stop-Computer {
     )
     begin { [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext) }
     process {
-        foreach ($name in [Wsfcsim.HostCommands]::Targets($PSCmdlet, $ComputerName) | Where-Object { $PSCmdlet.ShouldProcess($_) }) {
-            $null = [Wsfcsim.HostCommands]::Send($PSCmdlet, 'Stop-ClusterNode {0}', $name)
-            [Wsfcsim.HostCommands]::Send($PSCmdlet, 'fault host {0} crash', $name)
-        }
+        [Wsfcsim.HostCommands]::Targets($PSCmdlet, $ComputerName) | Where-Object { $PSCmdlet.ShouldProcess($_) } |
+            ForEach-Object { [Wsfcsim.HostCommands]::Send($PSCmdlet, 'shutdown {0} wait', $_) }
     }
+}
+
+# Without declared parameters, so that -r and -t arrive as arguments.
+foreach ($program in 'shutdown', 'net') {
+    . ([scriptblock]::Create(@"
+        function $program {
+            `$ended = [Wsfcsim.HostPrograms]::Run('$program', `$args)
+            `$global:LASTEXITCODE = `$ended.ExitCode
+            if (`$ended.ExitCode) { Write-Error `$ended.Message -ErrorId NativeCommandError -ErrorAction Continue }
+            elseif (`$ended.Message) { `$ended.Message }
+        }
+"@))
+    Set-Alias "$program.exe" $program
+    Set-Alias "C:\Windows\System32\$program.exe" $program
 }
 
 # --- services ---
@@ -48,7 +60,7 @@ Returns the services of simulated hosts.
 function Get-Service {
     [CmdletBinding()]
     param(
-        [Parameter(Position = 0, ValueFromPipelineByPropertyName)][Alias('DisplayName')][string[]]$Name = '*',
+        [Parameter(Position = 0, ValueFromPipelineByPropertyName)][Alias('DisplayName', 'ServiceName')][string[]]$Name = '*',
         [Alias('MachineName')][string[]]$ComputerName
     )
     begin { [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext) }
@@ -61,18 +73,50 @@ foreach ($verb in 'Start', 'Stop', 'Restart') {
         function $verb-Service {
         [CmdletBinding(SupportsShouldProcess)]
         param(
-            [Parameter(Position = 0, ValueFromPipelineByPropertyName)][string[]]`$Name,
-            [Parameter(ValueFromPipelineByPropertyName)][Alias('MachineName')][string[]]`$ComputerName, [switch]`$Force, [switch]`$PassThru
+            [Parameter(Position = 0)][Alias('DisplayName', 'ServiceName')][object[]]`$Name,
+            [Parameter(ValueFromPipeline)][object[]]`$InputObject,
+            [Alias('MachineName')][string[]]`$ComputerName, [switch]`$Force, [switch]`$PassThru
         )
         begin { [Wsfcsim.HostCommands]::InheritPreferences(`$PSCmdlet, `$ExecutionContext) }
         process {
-            foreach (`$service in [Wsfcsim.HostServices]::Find(`$PSCmdlet, `$ComputerName, `$Name) | Where-Object { `$PSCmdlet.ShouldProcess(`$_.MachineName) }) {
-                foreach (`$step in '$($steps -join "', '")') { [Wsfcsim.HostServices]::Control(`$PSCmdlet, `$step, `$service.MachineName, `$service.Name) }
-                if (`$PassThru) { Get-Service `$service.Name -ComputerName `$service.MachineName }
+            foreach (`$service in [Wsfcsim.HostServices]::Select(`$PSCmdlet, `$Name ?? `$InputObject, `$ComputerName)) {
+                foreach (`$step in '$($steps -join "', '")') { [Wsfcsim.HostServices]::Control(`$PSCmdlet, `$step, `$service, '') }
+                if (`$PassThru) { `$service }
             }
         }
         }
 "@))
+}
+
+<#
+.SYNOPSIS
+Sets the start type of a service of simulated hosts, and starts or stops it.
+#>
+function Set-Service {
+    [CmdletBinding(SupportsShouldProcess)]
+    param(
+        [Parameter(Position = 0)][Alias('ServiceName', 'SN')][object[]]$Name,
+        [Parameter(ValueFromPipeline)][object[]]$InputObject,
+        [Alias('Cn', 'MachineName')][string[]]$ComputerName,
+        [Alias('StartMode', 'SM', 'ST', 'StartType')]
+        [ValidateSet('Automatic', 'AutomaticDelayedStart', 'Disabled', 'Manual')][string]$StartupType,
+        [ValidateSet('Running', 'Stopped')][string]$Status,
+        [string]$DisplayName, [string]$Description, [pscredential]$Credential, [string]$SecurityDescriptorSddl,
+        [switch]$Force, [switch]$PassThru
+    )
+    begin {
+        [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext)
+        foreach ($parameter in 'DisplayName', 'Description', 'Credential', 'SecurityDescriptorSddl') {
+            if ($PSBoundParameters.ContainsKey($parameter)) { [Wsfcsim.HostCommands]::RefuseParameter($PSCmdlet, $parameter) }
+        }
+    }
+    process {
+        foreach ($service in [Wsfcsim.HostServices]::Select($PSCmdlet, $Name ?? $InputObject, $ComputerName)) {
+            if ($StartupType) { [Wsfcsim.HostServices]::Control($PSCmdlet, 'Set', $service, "-StartupType $StartupType") }
+            if ($Status) { [Wsfcsim.HostServices]::Control($PSCmdlet, $Status -eq 'Running' ? 'Start' : 'Stop', $service, '') }
+            if ($PassThru) { $service }
+        }
+    }
 }
 
 # --- event logs ---

@@ -32,6 +32,12 @@ function Get-ProxyFunction([string]$module, [string]$name, [scriptblock]$before,
 }
 
 . (Get-ProxyFunction Microsoft.PowerShell.Management Start-Process {
+        if ([Wsfcsim.HostPrograms]::Has($FilePath)) {
+            if (-not $PSCmdlet.ShouldProcess($FilePath)) { return }
+            $ended = [Wsfcsim.HostPrograms]::Start($FilePath, $ArgumentList)
+            if ($ended.ExitCode) { Write-Warning $ended.Message }
+            return $ended | Where-Object { $PassThru }
+        }
         if ([Wsfcsim.HostCommands]::IsRemote) { throw 'A simulated node runs no programs.' }
     })
 
@@ -67,8 +73,9 @@ foreach ($name in 'Join-Path', 'Split-Path') {
     })
 
 . (Get-ProxyFunction Microsoft.PowerShell.Core New-PSSession {
+        if ([Wsfcsim.HostCommands]::RefusesGuest($PSCmdlet)) { return }
         if ($PSCmdlet.ParameterSetName -eq 'ComputerName' -and
-            [Wsfcsim.HostCommands]::IsAnySimulated($ComputerName ?? '.')) {
+            [Wsfcsim.HostCommands]::TakesRemoteCommand($PSCmdlet, $ComputerName ?? '.')) {
             return [Wsfcsim.PersistentSession]::Open($PSCmdlet, $ComputerName, $Name)
         }
     })
@@ -97,14 +104,15 @@ $invokeBody = {
     process { if ($PSBoundParameters.ContainsKey('InputObject')) { $given.Add($InputObject) } }
     end {
         $null = $PSBoundParameters.Remove('InputObject')
+        if ([Wsfcsim.HostCommands]::RefusesGuest($PSCmdlet)) { return }
         $simulated, $others = ($Session ?? @()).Where({ [Wsfcsim.PersistentSession]::Of($_) }, 'Split')
-        if ($simulated.Count -or [Wsfcsim.HostCommands]::IsAnySimulated($ComputerName)) {
+        if ($simulated.Count -or [Wsfcsim.HostCommands]::TakesRemoteCommand($PSCmdlet, $ComputerName)) {
             if ($others.Count) { throw 'Sessions to simulated and to real computers need separate calls.' }
             if ($FilePath) {
                 $ScriptBlock = [scriptblock]::Create((Get-Content -Raw -LiteralPath $FilePath -ErrorAction Stop))
             }
             $VerbosePreference = 'Continue' # the block's own preference has already selected its messages
-            if ($AsJob) { [Wsfcsim.FinishedJob]::Begin($PSCmdlet, $JobName) }
+            if ($AsJob) { [Wsfcsim.FinishedJob]::Begin($PSCmdlet, $JobName, $ScriptBlock) }
             foreach ($one in $simulated) {
                 [Wsfcsim.PersistentSession]::Of($one).Invoke(
                     $PSCmdlet, $ScriptBlock, $ArgumentList, $given.ToArray(), $HideComputerName)

@@ -56,4 +56,19 @@ function mkdir {
     end { $target.End() }
 }
 
+foreach ($verb in 'Connect', 'Disconnect') {
+    . ([scriptblock]::Create(@"
+        function $verb-PSSession {
+            [CmdletBinding(SupportsShouldProcess)]
+            param(
+                [Parameter(Position = 0, ValueFromPipeline)][System.Management.Automation.Runspaces.PSSession[]]`$Session,
+                [string[]]`$Name, [int[]]`$Id, [guid[]]`$InstanceId, [string[]]`$ComputerName,
+                [pscredential]`$Credential, [int]`$IdleTimeoutSec, [string]`$OutputBufferingMode
+            )
+            begin { [Wsfcsim.HostCommands]::InheritPreferences(`$PSCmdlet, `$ExecutionContext) }
+            process { [Wsfcsim.PersistentSession]::SetConnected(`$PSCmdlet, `$Session, `$$($verb -eq 'Connect')) }
+        }
+"@))
+}
+
 [Wsfcsim.Windows.TypeNames]::Replace()

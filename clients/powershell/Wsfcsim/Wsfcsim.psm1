@@ -6,14 +6,11 @@ if (-not $IsWindows) { . (Join-Path $PSScriptRoot WindowsNames.ps1) }
 # one first in PATH. This does not stop the versions of PowerShell that run /sbin/shutdown directly.
 $programs = Join-Path (Split-Path $PSScriptRoot) programs
 if ($env:PATH -notlike "$programs*") { $env:PATH = $programs + [System.IO.Path]::PathSeparator + $env:PATH }
-# Windows scripts use paths on C:, so map that drive to a temporary folder.
-if (-not (Get-PSDrive C -ErrorAction Ignore)) {
-    $null = New-PSDrive C FileSystem ([Wsfcsim.Library]::MakeDrive()) -Scope Global
-}
 if (-not $IsWindows) {
-    foreach ($letter in [char[]][Wsfcsim.HostDrives]::DataDrives | Where-Object { $_ -notin (Get-PSDrive).Name }) {
-        $null = New-PSDrive $letter FileSystem ([Wsfcsim.HostDrives]::MakeDataDrive($letter)) -Scope Global
-    }
+    $state = $ExecutionContext.SessionState
+    [Wsfcsim.HostFolders]::AddDrives($state.Drive, $state.Provider.GetOne('FileSystem'), [NullString]::Value)
+    [Wsfcsim.WSManProvider]::AddDrive($state.Drive, $state.Provider)
+    [Wsfcsim.WindowsPaths]::Install()
     Update-TypeData -TypeData ([Wsfcsim.PlaceholderProperties]::Types()) -Force
 }
 $manifest = Import-PowerShellDataFile (Join-Path $PSScriptRoot Wsfcsim.psd1)

@@ -144,6 +144,8 @@ namespace Wsfcsim
 
         private static Dictionary<string, object> Results(CimMethod method, object found)
         {
+            if (found is Dictionary<string, object> all)
+                return all;
             var results = new Dictionary<string, object>();
             if (method.Results[0] == "")
                 return results;
@@ -161,6 +163,12 @@ namespace Wsfcsim
             new Dictionary<string, Func<CimInstance, Dictionary<string, object>, object>>
             {
                 ["RequestStateChange"] = RequestStateChange,
+                ["GetSummaryInformation"] = (instance, arguments) =>
+                    new Dictionary<string, object>
+                    {
+                        ["ReturnValue"] = Completed,
+                        ["SummaryInformation"] = SummaryInformation.Get(instance, arguments),
+                    },
                 ["MoveWithParameters"] = MoveWithParameters,
                 ["AddPossibleOwner"] = (instance, arguments) =>
                     ChangeOwner(instance, arguments, ClusApi.AddClusterResourceNode),

@@ -413,6 +413,10 @@ namespace Wsfcsim
             ["state"] = machine => machine.State, // VMState has the numbers of EnabledState
             ["uptime"] = machine => (ulong)(machine.Uptime ?? TimeSpan.Zero).TotalMilliseconds,
             ["memory"] = machine => (machine.MemoryAssigned ?? 0) >> 20,
+            ["heartbeat"] = machine => HeartbeatOf(machine),
+            ["guest os"] = machine =>
+                GuestFacts.Find(machine.MachineName) is { IsReporting: true } guest ? guest.OSName : null,
+            ["switches"] = machine => Adapters.Of(machine).Select(one => one.SwitchName).OfType<string>().ToArray(),
             ["subtype"] = machine => "Microsoft:Hyper-V:SubType:" + machine.Generation,
             ["health"] = machine => IsDegraded(machine) ? null : (object)Healthy,
             ["operational status"] = machine => machine.OperationalStatus.Select(status => (ushort)status).ToArray(),
@@ -428,6 +432,17 @@ namespace Wsfcsim
             ["operational status"] = new[] { Fine },
             ["status descriptions"] = new[] { "Operating normally" },
         };
+
+        // The numbers of CIM's OperationalStatus: OK, No Contact, Lost Communication and Dormant.
+        private static int? HeartbeatOf(VirtualMachine machine) =>
+            machine.Heartbeat switch
+            {
+                null or VMHeartbeatStatus.Disabled => null,
+                VMHeartbeatStatus.NoContact => 12,
+                VMHeartbeatStatus.LostCommunication => 13,
+                VMHeartbeatStatus.Paused => 15,
+                _ => Fine,
+            };
 
         private static bool IsDegraded(VirtualMachine machine) =>
             machine.State.ToString().EndsWith("Critical", StringComparison.Ordinal);

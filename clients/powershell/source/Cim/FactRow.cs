@@ -22,6 +22,7 @@ namespace Wsfcsim
             ["vm memory"] = HyperVClasses.Memory,
             ["vm processor"] = HyperVClasses.Processors,
             ["vm disk"] = HyperVClasses.Disks,
+            ["vm logical disk"] = HyperVClasses.LogicalDisks,
             ["vm adapter"] = HyperVClasses.Adapters,
             ["vm heartbeat"] = place => HyperVClasses.Components(place, "Heartbeat"),
             ["vm exchange"] = place => HyperVClasses.Components(place, "Key-Value Pair Exchange"),

@@ -42,18 +42,20 @@ namespace Wsfcsim
                     NumberOfCores = host.Cores / host.Sockets,
                     NumberOfLogicalProcessors = host.Processors / host.Sockets,
                     SystemName = host.Name,
+                    LoadPercentage = host.Load,
                 });
         }
 
         internal static IEnumerable<object> Services(CimPlace place) =>
-            from service in HostServices.All
-            let state = HostServices.Status(place.Host, service.Name)
+            from row in HostServices.Read(place.Host, "*").Values
+            let service = new Service(row)
             select new
             {
                 service.Name,
                 service.DisplayName,
-                State = state,
-                Started = state == "Running",
+                State = service.Status,
+                Started = service.Status == "Running",
+                StartMode = service.StartType == "Automatic" ? "Auto" : service.StartType,
                 SystemName = place.Host,
             };
 

@@ -113,7 +113,7 @@ namespace Wsfcsim
                 Address = adapter["MacAddress"],
                 StaticMacAddress = !adapter.Get<bool>("DynamicMacAddressEnabled"),
                 ClusterMonitored = adapter["ClusterMonitored"],
-                FromGuest = (Func<object>)FromGuest,
+                IPAddresses = adapter["IPAddresses"],
             };
 
         /// <summary>Hyper-V has these objects only while the VM is running.</summary>
@@ -129,13 +129,29 @@ namespace Wsfcsim
                 EnabledState = service.Get<bool>("Enabled") ? 2 : 3,
                 OperationalStatus = service.Both<VMIntegrationComponentOperationalStatus>("OperationalStatus"),
                 StatusDescriptions = service.Both<string>("StatusDescription"),
-                FromGuest = (Func<object>)FromGuest,
+                GuestIntrinsicExchangeItems = (Func<object?>)(() => GuestFacts.Find(vm.Text("Name"))?.ExchangeItems()),
+                GuestExchangeItems = Array.Empty<string>(), // only programs in the guest write these
             };
 
-        private static string[] FromGuest()
-        {
-            Library.WarnOnce("Guest operating systems are not modelled: VMs report no names or addresses.");
-            return Array.Empty<string>();
-        }
+        /// <summary>The hard disks of running VMs, as their guests see them.</summary>
+        internal static IEnumerable<object> LogicalDisks(CimPlace place) =>
+            from vm in OfHost(place, "VM")
+            where vm.Text("State") == nameof(VMState.Running)
+            from drive in OfVM(vm, "VMHardDiskDrive")
+            where drive["Path"] != null
+            from disk in Library
+                .Run($"Get-VHD {Lines.Quote(drive.Text("Path"))} -ComputerName {Lines.Quote(place.Host)}")
+                .Values
+            select new
+            {
+                VM = Upper(vm, "Id"),
+                DeviceID = drive["Id"],
+                ElementName = "Hard Disk Image",
+                EnabledState = 2,
+                OperationalStatus = 2,
+                StatusDescriptions = "OK",
+                BlockSize = disk["LogicalSectorSize"],
+                NumberOfBlocks = disk.Get<ulong>("Size") / disk.Get<ulong>("LogicalSectorSize"),
+            };
     }
 }

@@ -53,7 +53,7 @@ namespace Wsfcsim
         protected override void ProcessRecord()
         {
             if (IsOn("AsJob"))
-                FinishedJob.Begin(this, null);
+                FinishedJob.Begin(this, null, MyInvocation.MyCommand.Name);
             RunGuarded();
             FinishedJob.End(this);
         }
@@ -117,13 +117,13 @@ namespace Wsfcsim
                 WriteWarning(warning);
         }
 
-        /// <summary>Reports an error. It is non-terminating unless the exception has EndsCommand set.</summary>
+        /// <summary>Reports an error. Only one with EndsCommand can be terminating.</summary>
         internal void Refuse(ClusterCmdletException e, object target)
         {
             ErrorCategory category = e.ErrorCode == ClusApi.InvalidHandle ? ErrorCategory.InvalidArgument : e.Category;
             string id = e.Id ?? (e.ErrorCode == ClusApi.InvalidHandle ? "InvalidHandle" : CmdletName);
             var record = new ErrorRecord(e, id, category, target);
-            if (e.EndsCommand)
+            if (e.EndsCommand && !(e.IsNoConnection && Library.IsSwitch("no-cluster-error", "non-terminating")))
                 ThrowTerminatingError(record);
             FinishedJob.WriteError(this, record);
         }

@@ -11,6 +11,9 @@ namespace Microsoft.FailoverClusters.PowerShell
 
         /// <summary>Whether this is a terminating error.</summary>
         internal bool EndsCommand { get; private set; }
+
+        /// <summary>Whether no cluster answers. The switch no-cluster-error says if that ends a cmdlet.</summary>
+        internal bool IsNoConnection { get; private set; }
         internal string Id { get; private set; }
         internal ErrorCategory Category { get; private set; }
 
@@ -69,6 +72,7 @@ namespace Microsoft.FailoverClusters.PowerShell
             )
             {
                 EndsCommand = true,
+                IsNoConnection = true,
                 Id = "ClusterEndpointNotRegistered",
                 Category = ErrorCategory.ConnectionError,
             };

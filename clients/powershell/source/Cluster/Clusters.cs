@@ -109,7 +109,7 @@ namespace Wsfcsim
         /// </summary>
         internal static void GetLog(ClusterCmdlet cmdlet)
         {
-            string folder = cmdlet.GetUnresolvedProviderPathFromPSPath(cmdlet.Value("Destination", "."));
+            string folder = WindowsPaths.Resolve(cmdlet, cmdlet.Value("Destination", "."));
             List<string> nodes = cmdlet.Input is ClusterNode node
                 ? new List<string> { node.ObjectName }
                 : cmdlet.Texts("Node") ?? ClusterHandle.NamesOf(cmdlet.ClusterName, ClusApi.EnumNode);

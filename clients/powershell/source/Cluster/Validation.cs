@@ -39,8 +39,11 @@ namespace Wsfcsim
         private static FileInfo WriteReport(ClusterCmdlet cmdlet, List<string> findings, string result)
         {
             string path = cmdlet.Has("ReportName")
-                ? cmdlet.GetUnresolvedProviderPathFromPSPath(cmdlet.Value<string>("ReportName"))
-                : Path.Combine(Path.GetTempPath(), "Validation Report " + Guid.NewGuid());
+                ? WindowsPaths.Resolve(cmdlet, cmdlet.Value<string>("ReportName"))
+                : Path.Combine(
+                    WindowsFolders.TemporaryOf(Library.Visited) ?? Path.GetTempPath(),
+                    "Validation Report " + Guid.NewGuid()
+                );
             path += path.EndsWith(".htm", StringComparison.OrdinalIgnoreCase) ? "" : ".htm";
             string items = string.Concat(findings.Select(finding => $"<li>{WebUtility.HtmlEncode(finding)}</li>\n"));
             string body = $"<h1>Validation Report</h1>\n<p>Test Result: {result}</p>\n<ul>\n{items}</ul>\n";

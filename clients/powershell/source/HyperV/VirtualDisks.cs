@@ -38,7 +38,7 @@ namespace Wsfcsim
             if (cmdlet.Texts("Path")?.TrueForAll(path => Guid.TryParse(path, out _)) == false)
                 ToPaths(cmdlet);
             else if (!cmdlet.Has("VMId") && !cmdlet.Has("Path"))
-                throw new ClusterCmdletException("-DiskNumber: no virtual hard disk is mounted on the host.");
+                throw new ClusterCmdletException("-DiskNumber: no mounted virtual hard disk has a number.");
             else if (Hosts.Named(cmdlet).Count > 0)
                 cmdlet.Each(cmdlet.Value<Guid[]>(cmdlet.Has("VMId") ? "VMId" : "Path"), id =>
                 {

@@ -280,7 +280,12 @@ namespace Wsfcsim
         internal static void Restart(ClusterCmdlet cmdlet) => Each(cmdlet, machine =>
             {
                 bool reboots = cmdlet.Value("Type", "Reset") == "Reboot";
-                Lines.Send(cmdlet, reboots ? "Stop-VM" : "Stop-VM -TurnOff", "-Name", Lines.Escape(machine.MachineName));
+                Lines.Send(
+                    cmdlet,
+                    reboots ? "Stop-VM" : "Stop-VM -TurnOff",
+                    "-Name",
+                    Lines.Escape(machine.MachineName)
+                );
                 if (reboots)
                     WaitFor(cmdlet, () => machine.State != VMState.Stopping, 600);
                 if (machine.State == VMState.Off) // the cluster may have started it already
@@ -294,7 +299,7 @@ namespace Wsfcsim
 
         private const int LongestWait = 24 * 3600;
 
-        // -For IPAddress also waits for the heartbeat.
+        // A guest reports its addresses with its first heartbeat. One without a connected adapter never would.
         private static void WaitForGuest(ClusterCmdlet cmdlet, VirtualMachine machine)
         {
             string what = cmdlet.Value("For", "Heartbeat");
@@ -307,6 +312,8 @@ namespace Wsfcsim
                 throw ClusterCmdletException.TimedOut(
                     $"The guest of '{machine}' sent no heartbeat within {seconds} seconds."
                 );
+            if (what == "IPAddress" && GuestFacts.Find(machine.MachineName)?.Addresses.Length == 0)
+                Gaps.Record(GapKind.Value, "the address of a guest without a connected adapter");
         }
     }
 }

@@ -46,7 +46,7 @@ namespace Wsfcsim
                     );
                 return;
             }
-            string file = GetUnresolvedProviderPathFromPSPath(Name);
+            string file = WindowsPaths.Resolve(this, Name);
             string own = folder == null ? null : Path.Combine(folder, Name + ".scn");
             if (!File.Exists(file) && own != null && File.Exists(own))
                 file = Path.GetFullPath(own);

@@ -138,6 +138,20 @@ namespace Wsfcsim
             }
         }
 
+        /// <summary>The host outside remote blocks, or null. Unlike Computer, it does not open a cluster.</summary>
+        internal static string SessionHost
+        {
+            get
+            {
+                lock (Lock)
+                    return Visits.Count > 0 ? _home : Variable("COMPUTERNAME");
+            }
+        }
+
+        /// <summary>Whether a switch of the scenario language has this value.</summary>
+        internal static bool IsSwitch(string name, string value) =>
+            Peek("show switches").Any(switches => switches.Text(name) == value);
+
         /// <summary>The node on which this runspace runs a remote script block, or null.</summary>
         internal static string Visited
         {
@@ -186,21 +200,8 @@ namespace Wsfcsim
             HostVariables.Set("UserDomain", host?.NetBiosDomain);
         }
 
-        /// <summary>Creates the folder for drive C:. It is deleted at process exit if it is empty.</summary>
-        public static string MakeDrive()
-        {
-            string folder = Path.Combine(
-                Path.GetTempPath(),
-                "wsfcsim-" + System.Diagnostics.Process.GetCurrentProcess().Id
-            );
-            Directory.CreateDirectory(folder);
-            AppDomain.CurrentDomain.ProcessExit += (sender, e) =>
-            {
-                if (Directory.Exists(folder) && !Directory.EnumerateFileSystemEntries(folder).Any())
-                    Directory.Delete(folder);
-            };
-            return folder;
-        }
+        /// <summary>The folder that stands for the drive C: of the session's host.</summary>
+        public static string MakeDrive() => Directory.CreateDirectory(HostFolders.Drive(null, 'C')).FullName;
 
         /// <summary>Sets COMPUTERNAME.</summary>
         public static void BeOn(string node) => HostVariables.Set("ComputerName", node);
@@ -318,6 +319,7 @@ namespace Wsfcsim
                 HostDrives.Reset(); // first, so that changes to the old cluster's files are not applied to this one
                 BeOnFirstNode();
                 Warned.Clear();
+                WSManProvider.Lists.Clear();
                 return read;
             }
         }
@@ -344,6 +346,7 @@ namespace Wsfcsim
                 HostDrives.Reset();
                 BeOnFirstNode();
                 Warned.Clear();
+                WSManProvider.Lists.Clear();
                 return read;
             }
         }
@@ -385,6 +388,7 @@ namespace Wsfcsim
                 HostClock.Reset(answer.Time);
                 HostDrives.Reset();
                 Warned.Clear();
+                WSManProvider.Lists.Clear();
                 if (Visits.Count == 0 && Variable("WSFCSIM_NODE") == null && HostFacts.Find(Computer) == null)
                     BeOnFirstNode();
             }

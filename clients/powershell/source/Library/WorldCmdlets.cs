@@ -58,8 +58,7 @@ namespace Wsfcsim
 
         private const int NoClusterYet = 5932;
 
-        private string Whole(string file) =>
-            string.IsNullOrEmpty(file) ? null : GetUnresolvedProviderPathFromPSPath(file);
+        private string Whole(string file) => string.IsNullOrEmpty(file) ? null : WindowsPaths.Resolve(this, file);
 
         protected override void Run()
         {

@@ -26,6 +26,7 @@ namespace Wsfcsim
                 _directory = Environment.CurrentDirectory;
                 Open.Add(this);
                 Library.Visit(runspace, host);
+                WindowsFolders.UseTemporaryOf(host);
             }
         }
 

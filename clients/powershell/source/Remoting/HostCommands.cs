@@ -37,6 +37,48 @@ namespace Wsfcsim
         public static bool IsAnySimulated(string[]? names) =>
             names != null && names.Any(name => HostFacts.Find(name) != null);
 
+        /// <summary>
+        /// Whether the simulation answers a remote command. Outside Windows, PowerShell's own cmdlets reach a computer
+        /// only with the module PSWSMan, and their error would blame WSMan for a mistyped name.
+        /// </summary>
+        public static bool TakesRemoteCommand(PSCmdlet caller, string[]? names)
+        {
+            if (names == null)
+                return false;
+            try
+            {
+                Library.Begin();
+            }
+            catch (ClusterCmdletException e)
+            {
+                caller.ThrowTerminatingError(new ErrorRecord(e, "NoSimulatedCluster", ErrorCategory.OpenError, null));
+            }
+            return IsRemote
+                || IsAnySimulated(names)
+                || (
+                    HostFolders.Enabled
+                    && caller.InvokeCommand.InvokeScript("Get-Module -ListAvailable PSWSMan").Count == 0
+                );
+        }
+
+        /// <summary>Writes an error and returns true if the caller is asked to connect to a guest.</summary>
+        public static bool RefusesGuest(PSCmdlet caller)
+        {
+            string? parameter = caller.MyInvocation.BoundParameters.Keys.FirstOrDefault(key =>
+                key is "VMName" or "VMId"
+            );
+            if (parameter != null)
+                RefuseParameter(caller, parameter);
+            return parameter != null;
+        }
+
+        public static void RefuseParameter(PSCmdlet caller, string parameter)
+        {
+            string command = caller.MyInvocation.MyCommand.Name;
+            Gaps.Record(GapKind.Parameter, $"{command} -{parameter}");
+            WriteNotModelled(caller, $"The parameter -{parameter} of {command}");
+        }
+
         /// <summary>The named hosts, or this one. Writes an error for each that is unknown or off.</summary>
         public static IReadOnlyList<string> Targets(PSCmdlet caller, string[]? names)
         {
@@ -49,7 +91,8 @@ namespace Wsfcsim
                 else if (host.Powered)
                     hosts.Add(host.Name);
                 else
-                    caller.WriteError(
+                    FinishedJob.WriteError(
+                        caller,
                         new ErrorRecord(
                             new TimeoutException($"The host '{name}' does not answer."),
                             "HostIsOff",
@@ -62,7 +105,8 @@ namespace Wsfcsim
         }
 
         internal static void WriteMissing(Cmdlet caller, string message, string id, string? name) =>
-            caller.WriteError(
+            FinishedJob.WriteError(
+                caller,
                 new ErrorRecord(new ItemNotFoundException(message), id, ErrorCategory.ObjectNotFound, name)
             );
 
@@ -85,7 +129,7 @@ namespace Wsfcsim
                 errors = new[] { e };
             }
             foreach (ClusterCmdletException error in errors)
-                caller.WriteError(new ErrorRecord(error, "Refused", error.Category, host));
+                caller.WriteError(new ErrorRecord(error, error.Id ?? "Refused", error.Category, host));
             return Array.Empty<string>();
         }
 
@@ -110,10 +154,22 @@ namespace Wsfcsim
         )
         {
             var script = new RemoteScript(block, caller);
-            foreach (string host in Targets(caller, hosts))
+            foreach (string name in hosts)
             {
-                using var session = new HostSession(host, caller.MyInvocation.MyCommand.Module);
-                session.Invoke(caller, script, arguments ?? Array.Empty<object?>(), input, hide);
+                FinishedJob.BeginChild(caller, name);
+                foreach (string host in Targets(caller, new[] { name }))
+                {
+                    using var session = new HostSession(host, caller.MyInvocation.MyCommand.Module);
+                    session.Invoke(
+                        caller,
+                        script,
+                        arguments ?? Array.Empty<object?>(),
+                        input,
+                        hide ? null
+                            : name == "." ? "localhost"
+                            : name
+                    );
+                }
             }
         }
     }

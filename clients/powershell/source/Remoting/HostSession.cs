@@ -16,7 +16,6 @@ namespace Wsfcsim
     {
         private const int StopCheckMilliseconds = 200;
         private static readonly string[] Modules = { "Wsfcsim", "FailoverClusters", "Hyper-V" };
-        private static readonly Lazy<string> Drive = new Lazy<string>(Library.MakeDrive);
         private static InitialSessionState? _template;
 
         private readonly string _host;
@@ -35,16 +34,8 @@ namespace Wsfcsim
             state.SetVariable(RemoteScript.HostVariable, host);
             // Runspaces would share the template's dictionary.
             state.SetVariable("PSDefaultParameterValues", new DefaultParameterDictionary());
-            if (!state.Drive.GetAll().Any(drive => drive.Name == "C"))
-                foreach (
-                    var (letter, root) in HostDrives
-                        .DataDrives.Select(one => ($"{one}", HostDrives.MakeDataDrive(one)))
-                        .Prepend(("C", Drive.Value))
-                )
-                    state.Drive.New(
-                        new PSDriveInfo(letter, state.Provider.GetOne("FileSystem"), root, "", null),
-                        "global"
-                    );
+            HostFolders.AddDrives(state.Drive, state.Provider.GetOne("FileSystem"), host);
+            WSManProvider.AddDrive(state.Drive, state.Provider);
         }
 
         public void Dispose() => _runspace.Dispose();
@@ -66,6 +57,7 @@ namespace Wsfcsim
                     foreach (string alias in type.GetCustomAttributes<AliasAttribute>().SelectMany(a => a.AliasNames))
                         template.Commands.Add(new SessionStateAliasEntry(alias, name));
                 }
+            template.Providers.Add(new SessionStateProviderEntry(WSManProvider.Name, typeof(WSManProvider), null));
             foreach (FunctionInfo function in module.ExportedFunctions.Values)
                 template.Commands.Add(new SessionStateFunctionEntry(function.Name, function.Definition));
             foreach (AliasInfo alias in module.ExportedAliases.Values)
@@ -95,12 +87,13 @@ namespace Wsfcsim
         }
 
         /// <summary>Runs a block, then writes its output and messages to the caller in their order.</summary>
+        /// <remarks>`computerName` becomes the results' PSComputerName, unless it is null.</remarks>
         internal void Invoke(
             PSCmdlet caller,
             RemoteScript script,
             IEnumerable<object?> arguments,
             IEnumerable<object?> input,
-            bool hide
+            string? computerName
         )
         {
             if (script.NeedsModules)
@@ -120,7 +113,7 @@ namespace Wsfcsim
                 stream.DataAdded += (sender, added) => writes.Enqueue(() => write(stream[added.Index]));
             output.DataAdded += (sender, added) =>
             {
-                PSObject? copy = RemoteValues.Receive(output[added.Index], hide ? null : _host);
+                PSObject? copy = RemoteValues.Receive(output[added.Index], computerName);
                 writes.Enqueue(() => FinishedJob.Write(caller, copy));
             };
             Forward(shell.Streams.Error, error => FinishedJob.WriteError(caller, error));

@@ -14,16 +14,20 @@ namespace Wsfcsim
     {
         private static readonly ConditionalWeakTable<PSSession, PersistentSession> ByHandle = new();
         private static readonly ConditionalWeakTable<Runspace, List<PersistentSession>> ByOwner = new();
+        private static readonly string[] NoFilters = { "Credential", "IdleTimeoutSec", "OutputBufferingMode" };
         private static int _lastId = 1000; // above the IDs of PowerShell's own sessions
 
         private readonly List<PersistentSession> _list = ByOwner.GetOrCreateValue(Runspace.DefaultRunspace);
         private readonly HostFacts _host;
         private readonly DateTime _bootTime;
         private readonly PSObject _handle;
+        private readonly string _computer;
         private HostSession? _session;
+        private bool _disconnected;
 
         private PersistentSession(PSCmdlet caller, string computer, string? name)
         {
+            _computer = computer;
             _host = HostFacts.Of(computer);
             _bootTime = _host.BootTime;
             _session = new HostSession(_host.Name, caller.MyInvocation.MyCommand.Module);
@@ -70,8 +74,25 @@ namespace Wsfcsim
 
         private RunspaceState CurrentState =>
             _session == null ? RunspaceState.Closed
-            : HostFacts.Find(_host.Name) is { Powered: true } host && host.BootTime == _bootTime ? RunspaceState.Opened
-            : RunspaceState.Broken;
+            : HostFacts.Find(_host.Name) is not { Powered: true } host || host.BootTime != _bootTime
+                ? RunspaceState.Broken
+            : _disconnected ? RunspaceState.Disconnected
+            : RunspaceState.Opened;
+
+        /// <summary>Connect-PSSession and Disconnect-PSSession. A disconnected session keeps its state.</summary>
+        public static void SetConnected(PSCmdlet caller, PSSession[]? handles, bool connected)
+        {
+            foreach (PSSession handle in handles ?? Array.ConvertAll(Select(caller), one => (PSSession)one.BaseObject))
+                if (Of(handle) is not PersistentSession session)
+                    HostCommands.WriteNotModelled(caller, "Disconnecting a session to a real computer");
+                else if (session.CurrentState is not (RunspaceState.Opened or RunspaceState.Disconnected))
+                    session.WriteStateError(caller);
+                else if (caller.ShouldProcess(handle.Name))
+                {
+                    session._disconnected = !connected;
+                    caller.WriteObject(session._handle);
+                }
+        }
 
         public static void Open(PSCmdlet caller, string[]? computers, string[]? names)
         {
@@ -92,7 +113,7 @@ namespace Wsfcsim
                 .ToArray();
 
         private static bool Matches(PSObject handle, string parameter, object values) =>
-            Cmdlet.CommonParameters.Concat(Cmdlet.OptionalCommonParameters).Append("Credential").Contains(parameter)
+            Cmdlet.CommonParameters.Concat(Cmdlet.OptionalCommonParameters).Concat(NoFilters).Contains(parameter)
             || (parameter == nameof(State) && $"{values}" == "All")
             || Lines
                 .Items(values)
@@ -113,26 +134,30 @@ namespace Wsfcsim
 
         public void Invoke(PSCmdlet caller, ScriptBlock block, object?[]? arguments, object?[] input, bool hide)
         {
-            RunspaceState state = CurrentState;
-            if (state == RunspaceState.Opened)
+            FinishedJob.BeginChild(caller, _computer);
+            if (CurrentState == RunspaceState.Opened)
                 _session!.Invoke(
                     caller,
                     new RemoteScript(block, caller),
                     arguments ?? Array.Empty<object?>(),
                     input,
-                    hide
+                    hide ? null : _computer
                 );
             else
-                caller.WriteError(
-                    new ErrorRecord(
-                        new InvalidRunspaceStateException(
-                            $"The session to {_host.Name} cannot run a command: it is {state}."
-                        ),
-                        "InvokeCommandCommandInvalidSessionState",
-                        ErrorCategory.InvalidOperation,
-                        _handle
-                    )
-                );
+                WriteStateError(caller);
         }
+
+        private void WriteStateError(PSCmdlet caller) =>
+            FinishedJob.WriteError(
+                caller,
+                new ErrorRecord(
+                    new InvalidRunspaceStateException(
+                        $"The session to {_host.Name} cannot run a command: it is {CurrentState}."
+                    ),
+                    "InvokeCommandCommandInvalidSessionState",
+                    ErrorCategory.InvalidOperation,
+                    _handle
+                )
+            );
     }
 }

@@ -1,4 +1,4 @@
-// Commands for Storage Spaces and performance counters, which simulated hosts do not have.
+// Commands for Storage Spaces, which simulated hosts do not have.
 #nullable enable
 using System.Management.Automation;
 
@@ -13,12 +13,6 @@ namespace Wsfcsim
         protected override void EndProcessing() =>
             HostCommands.WriteNotModelled(this, "The cmdlet " + MyInvocation.MyCommand.Name);
     }
-
-    [Cmdlet(VerbsCommon.Get, "Counter")]
-    public sealed class GetCounterCommand : UnmodelledCommand { }
-
-    [Cmdlet(VerbsCommon.Get, "StorageQoSFlow")]
-    public sealed class GetStorageQoSFlowCommand : UnmodelledCommand { }
 
     [Cmdlet(VerbsCommon.Get, "StoragePool")]
     public sealed class GetStoragePoolCommand : UnmodelledCommand { }

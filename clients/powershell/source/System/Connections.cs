@@ -21,17 +21,27 @@ namespace Wsfcsim
         public static bool IsSimulated(string name) =>
             HostCommands.IsRemote
             || HostFacts.Find(name) != null
+            || GuestFacts.Find(name) != null
             || name.TrimEnd('.').EndsWith("." + HostFacts.Here.Domain, StringComparison.OrdinalIgnoreCase);
 
         internal static IPAddress? AddressOf(string name, HostFacts? host) =>
             IPAddress.TryParse(name, out IPAddress? address)
                 ? address
-                : host?.Addresses.Select(one => IPAddress.Parse(one.Address)).FirstOrDefault();
+                : (host?.Addresses.Select(one => one.Address) ?? GuestFacts.Find(name)?.Addresses)
+                    ?.Select(IPAddress.Parse)
+                    .FirstOrDefault();
+
+        /// <summary>A guest answers a ping while it reports an address.</summary>
+        internal static bool AnswersPing(string name, HostFacts? host) =>
+            host?.Answers ?? GuestFacts.Find(name)?.Addresses.Length > 0;
 
         /// <summary>Tries a port, or pings if it is 0. A failure takes time, so that waiting loops end.</summary>
-        internal static bool Probe(HostFacts? host, int port, int timeoutSeconds)
+        internal static bool Probe(string name, HostFacts? host, int port, int timeoutSeconds)
         {
-            if (host?.Answers == true && (port == 0 || IsOpen(host, port)))
+            bool answers = AnswersPing(name, host);
+            if (answers && port != 0 && host == null)
+                Gaps.Record(GapKind.Feature, "the TCP ports of a guest");
+            else if (answers && (port == 0 || IsOpen(host!, port)))
                 return true;
             Library.Run($"advance {timeoutSeconds}s");
             return false;
@@ -52,7 +62,7 @@ namespace Wsfcsim
                 return;
             }
             HostFacts? host = HostFacts.Find(name);
-            bool answers = Probe(host, Number("TcpPort", 0), Number("TimeoutSeconds", DefaultTimeoutSeconds));
+            bool answers = Probe(name, host, Number("TcpPort", 0), Number("TimeoutSeconds", DefaultTimeoutSeconds));
             if (IsOn("Quiet") || given.ContainsKey("TcpPort"))
                 caller.WriteObject(answers);
             else if (answers)
@@ -114,7 +124,7 @@ namespace Wsfcsim
                     )
                 );
             else
-                Connections.Probe(null, 0, Connections.DefaultTimeoutSeconds);
+                Connections.Probe("", null, 0, Connections.DefaultTimeoutSeconds);
         }
     }
 
@@ -149,11 +159,12 @@ namespace Wsfcsim
         protected override void ProcessRecord()
         {
             HostFacts? host = HostFacts.Find(ComputerName);
+            IPAddress? address = Connections.AddressOf(ComputerName, host);
             int port = (int?)CommonTCPPort ?? Port;
-            bool answers = Connections.Probe(host, port, Connections.DefaultTimeoutSeconds);
+            bool answers = Connections.Probe(ComputerName, host, port, Connections.DefaultTimeoutSeconds);
             if (!answers)
                 WriteWarning(
-                    host == null ? $"Name resolution of {ComputerName} failed"
+                    host == null && address == null ? $"Name resolution of {ComputerName} failed"
                     : port == 0 ? $"Ping to {ComputerName} failed with status: TimedOut"
                     : $"TCP connect to ({ComputerName} : {port}) failed"
                 );
@@ -166,10 +177,10 @@ namespace Wsfcsim
                         new
                         {
                             ComputerName,
-                            RemoteAddress = Connections.AddressOf(ComputerName, host),
+                            RemoteAddress = address,
                             RemotePort = port,
-                            NameResolutionSucceeded = host != null,
-                            PingSucceeded = host?.Answers == true,
+                            NameResolutionSucceeded = host != null || address != null,
+                            PingSucceeded = Connections.AnswersPing(ComputerName, host),
                             TcpTestSucceeded = answers && port != 0,
                         }
                     )

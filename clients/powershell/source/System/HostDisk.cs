@@ -99,6 +99,8 @@ namespace Wsfcsim
                 Owner = host.Name,
             };
             system.Volumes.Add(new HostVolume(system, host));
+            if (host.HasMountedDisk)
+                Gaps.Record(GapKind.Feature, "the disk and the volumes of a mounted VHD");
             var disks = new List<HostDisk>();
             try
             {

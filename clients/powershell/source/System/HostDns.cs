@@ -15,11 +15,13 @@ namespace Wsfcsim.Windows
     /// <summary>[Net.Dns] in scripts.</summary>
     public static class HostDns
     {
-        /// <summary>The entry of a simulated host or of the cluster, or null.</summary>
+        /// <summary>The entry of a simulated host, a guest or the cluster, or null.</summary>
         internal static IPHostEntry? Find(string name)
         {
             if (HostFacts.Find(name) is not { } host)
-                return null;
+                return GuestFacts.Find(name) is { Addresses.Length: > 0 } guest
+                    ? Entry(guest.FullName, guest.Addresses.ToList())
+                    : null;
             List<string> own = host.Addresses.Select(one => one.Address).ToList();
             if (name == "" || IsLoopback(name) || own.Contains(name) || CimSchema.Same(name.Split('.')[0], host.Name))
                 return Entry($"{host.Name}.{host.Domain}", own);

@@ -45,6 +45,11 @@ namespace Wsfcsim
         internal Version Version => _record.Get<Version>("Version");
         internal bool Powered => _record.Get<bool>("Powered");
         internal DateTime BootTime => _record.Get<DateTime>("BootTime");
+        internal string Shutdown => _record.Text("Shutdown");
+        internal bool HasMountedDisk => _record.Get<bool>("HasMountedVHD");
+
+        /// <summary>In percent. Null if nobody has set it.</summary>
+        internal int? Load => _record.Get<int?>("Load");
         internal ulong Memory => _record.Get<ulong>("Memory");
         internal ulong FreeMemory => _record.Get<ulong>("FreeMemory");
         internal ulong DriveSize => _record.Get<ulong>("DriveSize");

@@ -12,19 +12,30 @@ namespace Wsfcsim
     {
         private static readonly TimeSpan LongestWait = TimeSpan.FromDays(1);
 
-        internal Service(string host, string name, string displayName)
+        private Record _row;
+
+        internal Service(Record row)
         {
-            (MachineName, Name, DisplayName) = (host, name, displayName);
-            Status = HostServices.Status(host, name);
+            _row = row;
         }
 
-        public string Status { get; private set; }
-        public string Name { get; }
-        public string DisplayName { get; }
-        public string MachineName { get; }
-        public string StartType { get; } = "Automatic";
+        public string Status => _row.Text("Status");
+        public string Name => _row.Text("Name");
+        public string ServiceName => Name;
+        public string DisplayName => _row.Text("DisplayName");
+        public string MachineName => _row.Text("MachineName");
+        public string StartType => _row.Text("StartType");
+        public string StartupType => StartType;
+        public bool CanStop => Status == "Running";
 
-        public void Refresh() => Status = HostServices.Status(MachineName, Name);
+        public void Refresh() => _row = HostServices.Read(MachineName, Name).OrThrow().Values[0];
+
+        public void Start() => Control("Start");
+
+        public void Stop() => Control("Stop");
+
+        private void Control(string verb) =>
+            Library.Run($"{verb}-Service {Name} -ComputerName {Lines.Quote(MachineName)}").OrThrow();
 
         public void WaitForStatus(string status) => WaitForStatus(status, LongestWait);
 
@@ -41,55 +52,50 @@ namespace Wsfcsim
 
     public static class HostServices
     {
-        private const string ClusterService = "ClusSvc";
-
-        internal static readonly (string Name, string DisplayName)[] All =
-        {
-            (ClusterService, "Cluster Service"),
-            ("vmms", "Hyper-V Virtual Machine Management"),
-            ("Winmgmt", "Windows Management Instrumentation"),
-            ("WinRM", "Windows Remote Management (WS-Management)"),
-        };
+        internal static Answer Read(string host, string pattern) =>
+            Library.Run($"Get-Service -Name {Lines.Quote(pattern)} -ComputerName {Lines.Quote(host)}");
 
         // The host is asked, because the Cluster service also runs while the cluster has no quorum.
         internal static bool RunsClusterService(string host) =>
             Library.Run("show node " + Lines.Quote(host)).Values[0].Get<bool>("ClusterServiceRunning");
 
-        internal static string Status(string host, string service) =>
-            service != ClusterService || RunsClusterService(host) ? "Running" : "Stopped";
-
         /// <summary>The services whose name or display name matches a pattern.</summary>
         public static IReadOnlyList<Service> Find(PSCmdlet caller, string[]? hosts, string[]? patterns)
         {
             var services = new List<Service>();
-            foreach (string name in patterns ?? Array.Empty<string>())
+            foreach (string pattern in patterns ?? Array.Empty<string>())
+            foreach (Answer answer in HostCommands.Targets(caller, hosts).Select(host => Read(host, pattern)))
             {
-                var pattern = new WildcardPattern(name, WildcardOptions.IgnoreCase);
-                var found = All.Where(one => pattern.IsMatch(one.Name) || pattern.IsMatch(one.DisplayName)).ToList();
-                if (found.Count == 0)
-                    HostCommands.WriteMissing(
-                        caller,
-                        $"A simulated host has no service '{name}'.",
-                        "NoServiceFoundForGivenName",
-                        name
-                    );
-                else
-                    services.AddRange(
-                        from host in HostCommands.Targets(caller, hosts)
-                        from one in found
-                        select new Service(host, one.Name, one.DisplayName)
-                    );
+                services.AddRange(answer.Values.Select(row => new Service(row)));
+                foreach (var error in answer.Errors)
+                    caller.WriteError(new ErrorRecord(error, error.Id, error.Category, pattern));
             }
             return services;
         }
 
-        /// <summary>Starts or stops a service. Only the Cluster service can stop.</summary>
-        public static void Control(PSCmdlet caller, string verb, string host, string service)
+        /// <summary>The services to act on. Each item is a name, or a service, which knows its host.</summary>
+        public static IEnumerable<Service> Select(PSCmdlet caller, object? items, string[]? hosts) =>
+            Lines
+                .Items(items)
+                .SelectMany(item => Find(caller, HostOf(item) ?? hosts, new[] { Lines.NameOf(item) }))
+                .Where(service => caller.ShouldProcess($"{service.Name} on {service.MachineName}"))
+                .ToList();
+
+        private static string[]? HostOf(object item) =>
+            PSObject.AsPSObject(item).Properties is var properties
+            && (properties["MachineName"] ?? properties["ComputerName"])?.Value is object host
+                ? Lines.Items(host).Select(Lines.NameOf).ToArray()
+                : null;
+
+        /// <summary>Runs Start-, Stop- or Set-Service of the scenario language.</summary>
+        public static void Control(PSCmdlet caller, string verb, Service service, string arguments)
         {
-            if (service == ClusterService)
-                HostCommands.Send(caller, verb + "-ClusterNode {0} -Wait 600", host);
-            else if (verb == "Stop")
-                HostCommands.WriteNotModelled(caller, $"Stopping the service {service}");
+            HostCommands.Send(
+                caller,
+                $"{verb}-Service {service.Name} -ComputerName {{0}} {arguments}",
+                service.MachineName
+            );
+            service.Refresh();
         }
     }
 }

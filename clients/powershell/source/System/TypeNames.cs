@@ -2,6 +2,7 @@
 #nullable enable
 using System;
 using System.Collections;
+using System.Linq;
 using System.Management.Automation;
 using System.Reflection;
 
@@ -35,7 +36,7 @@ namespace Wsfcsim.Windows
                 IDictionary? accelerators = Table("TypeAccelerators", "builtinTypeAccelerators");
                 if (accelerators == null || accelerators.Contains(All[0].Name))
                     return;
-                foreach ((string name, Type replacement) in All)
+                foreach ((string name, Type replacement) in All.Concat(FileTypes.Make()))
                     accelerators[name] = accelerators["System." + name] = replacement;
                 accelerators["CimSession"] = typeof(CimSession);
                 accelerators["Microsoft.Management.Infrastructure.CimSession"] = typeof(CimSession);

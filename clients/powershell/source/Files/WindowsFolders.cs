@@ -1,5 +1,6 @@
 // The folders and environment variables that scripts expect on every Windows host.
 #nullable enable
+using System;
 using System.Collections.Generic;
 using System.Linq;
 
@@ -10,30 +11,44 @@ namespace Wsfcsim
         private const string Profile = @"C:\Users\Administrator",
             Temporary = @"C:\Windows\Temp";
 
+        private static readonly string[] TemporaryVariables = { "Temp", "Tmp" };
+
         private static readonly string[] Folders =
         {
             @"C:\Temp",
-            @"C:\temp", // names are case-sensitive here, and scripts use both
             Temporary,
             Profile + @"\Desktop",
             Profile + @"\Documents",
         };
 
-        /// <summary>Creates the folders, with those in which Hyper-V puts VMs, and returns their real paths.</summary>
-        internal static IEnumerable<string?> Show() =>
+        /// <summary>Creates a host's folders, with those for its VMs, and returns their real paths.</summary>
+        internal static IEnumerable<string?> Show(string? host) =>
             Library
                 .Peek("Get-VMHost")
-                .SelectMany(host => new[] { host.Text("VirtualMachinePath"), host.Text("VirtualHardDiskPath") })
-                .Distinct()
+                .Where(one => HostFolders.AreShared || CimSchema.Same(one.Text("Name"), host ?? Library.SessionHost))
+                .SelectMany(one => new[] { one.Text("VirtualMachinePath"), one.Text("VirtualHardDiskPath") })
                 .Concat(Folders)
-                .Select(folder => HostDrives.Show(folder, null, true))
+                .Select(folder => HostDrives.Show(folder, host, true))
                 .ToList();
+
+        /// <summary>The real path of a host's folder for temporary files.  Null on Windows.</summary>
+        internal static string? TemporaryOf(string? host) => HostDrives.Show(Temporary, host, true);
+
+        /// <summary>Points TEMP and TMP to a host's folder, unless the user has chosen their value.</summary>
+        internal static void UseTemporaryOf(string host)
+        {
+            if (TemporaryOf(host) is not string temporary)
+                return;
+            foreach (string name in TemporaryVariables)
+                if (HostFolders.IsIn(Environment.GetEnvironmentVariable(name) ?? "", HostFolders.Root))
+                    HostVariables.Set(name, temporary);
+        }
 
         /// <summary>Sets the variables that the process does not have.</summary>
         internal static void SetVariables()
         {
             // A real path, because scripts also pass it to .NET, which does not know the drive C:.
-            if (HostDrives.Show(Temporary, null, true) is not string temporary)
+            if (TemporaryOf(null) is not string temporary)
                 return;
             var variables = new[]
             {

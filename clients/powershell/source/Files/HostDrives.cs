@@ -1,22 +1,19 @@
-// Shows the simulator's folders and virtual disks on the PowerShell drives C: to F:, as small placeholder files, and
-// tells the simulator when a script has copied, moved or deleted one.  Windows has real drives, which are left alone.
+// Shows the simulator's folders and virtual disks in HostFolders, as small placeholder files, and tells the simulator
+// when a script has copied, moved or deleted one.
 #nullable enable
 using System;
 using System.Collections.Generic;
 using System.IO;
 using System.Linq;
-using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
 using Microsoft.FailoverClusters.PowerShell;
 
 namespace Wsfcsim
 {
-    public static class HostDrives
+    internal static class HostDrives
     {
         private const string Mark = "wsfcsim placeholder ";
         private const int FilesPerRequest = 64;
-        private static readonly bool Enabled = !RuntimeInformation.IsOSPlatform(OSPlatform.Windows);
-        private static readonly Lazy<string> Root = new Lazy<string>(MakeRoot);
         private static readonly Regex DiskName = new Regex(@"\.(a?vhdx?|iso)$", RegexOptions.IgnoreCase);
         private static readonly Regex ChangesFiles = new Regex(
             @"^(?!Get-)(\w+-(VMSnapshot|VMDvdDrive)|(Convert|Merge)-VHD|(Checkpoint|Remove|Move)-VM|Move-VMStorage"
@@ -30,26 +27,12 @@ namespace Wsfcsim
         private static int _requestsToSkip;
         private static bool _importing;
 
-        public const string DataDrives = "DEF";
-
-        /// <summary>Creates the folder that stands for one of DataDrives.</summary>
-        public static string MakeDataDrive(char letter) => Directory.CreateDirectory(RootOf(letter)).FullName;
-
-        private static string RootOf(char letter) => letter == 'C' ? Root.Value : $"{Root.Value}/.{letter}";
-
-        private static string MakeRoot()
-        {
-            AppDomain.CurrentDomain.ProcessExit += (sender, e) =>
-                Try(() =>
-                {
-                    Folders.UnionWith(("C" + DataDrives).Select(RootOf));
-                    Keep(new HashSet<string?>());
-                });
-            return Library.MakeDrive();
-        }
+        // The hosts, other than the session's, whose drives have the usual folders.
+        private static readonly HashSet<string> Prepared = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+        private static string? _exportedFor; // the session's host at the last Export; null before it
 
         // A placeholder that cannot be written must not fail a cmdlet that has succeeded.
-        private static void Try(Action work)
+        internal static void Try(Action work)
         {
             try
             {
@@ -64,49 +47,40 @@ namespace Wsfcsim
 
         // --- paths ---
 
-        private static bool IsIn(string path, string folder) =>
-            (path + "/").StartsWith(folder + "/", StringComparison.Ordinal);
-
-        private static bool IsLink(FileSystemInfo item) =>
-            (int)item.Attributes != -1 && item.Attributes.HasFlag(FileAttributes.ReparsePoint);
-
         /// <summary>Null for other drives, and for a path that would lead out of the folder.</summary>
-        private static string? RealPath(string path)
+        private static string? RealPath(string path, string? host)
         {
-            if (!Enabled || !Regex.IsMatch(path, @"^[C-Fc-f]:[\\/][^\0]*$"))
+            Match match = Regex.Match(path, @"^(?:([C-Fc-f]):|\\\\([^\\/]+))([\\/][^\0]*)$");
+            if (!HostFolders.Enabled || !match.Success)
                 return null;
-            string real = RootOf(char.ToUpperInvariant(path[0]));
-            // Names are case-sensitive here, so give the folders of shared volumes one spelling.
-            path = Regex.Replace(
-                path.Substring(3),
-                @"^ClusterStorage[\\/]Volume",
-                "ClusterStorage/Volume",
-                RegexOptions.IgnoreCase
-            );
-            foreach (string part in path.Split('\\', '/').Where(part => part.Length > 0))
+            string rest = match.Groups[3].Value,
+                real = match.Groups[2].Success
+                    ? HostFolders.Server(match.Groups[2].Value)
+                    : HostFolders.Drive(IsOnSharedVolume(path) ? null : host, path[0]);
+            foreach (string part in HostFolders.MatchCase(real, rest).Split('\\', '/').Where(part => part.Length > 0))
             {
                 real += "/" + part;
-                if (part == ".." || IsLink(new FileInfo(real)))
+                if (part == ".." || HostFolders.IsLink(real))
                     return null;
             }
             return real;
         }
 
+        private static bool IsOnSharedVolume(string path) =>
+            Regex.IsMatch(path, $@"^C:[\\/]{HostFolders.SharedVolumes}([\\/]|$)", RegexOptions.IgnoreCase);
+
         private static string? WindowsPath(string real) =>
-            (DataDrives + "C")
-                .Where(letter => IsIn(real, RootOf(letter)))
-                .Select(letter => letter + ":" + real.Substring(RootOf(letter).Length).Replace('/', '\\'))
-                .FirstOrDefault();
+            HostFolders.WindowsPath(real, Library.Visited ?? Library.SessionHost);
 
         /// <summary>The Windows path of a placeholder, or of a folder for VMs. Null for anything else.</summary>
         internal static string? SimulatedPath(FileSystemInfo item)
         {
-            if (!Enabled || !item.FullName.StartsWith(Root.Value, StringComparison.Ordinal))
+            if (!HostFolders.Enabled || !HostFolders.IsIn(item.FullName, HostFolders.Root))
                 return null;
             bool simulated =
                 item is FileInfo
                     ? DiskName.IsMatch(item.Name) && SourceOf(item.FullName) != null
-                    : IsIn(item.FullName, Root.Value + "/ClusterStorage");
+                    : HostFolders.IsOnSharedVolume(item.FullName);
             return simulated ? WindowsPath(item.FullName) : null;
         }
 
@@ -115,7 +89,7 @@ namespace Wsfcsim
         {
             Try(() =>
             {
-                if (Files.ContainsKey(real))
+                if (Files.ContainsKey(HostFolders.WithoutLink(real)))
                     return;
                 _requestsToSkip = 0;
                 Import();
@@ -124,19 +98,21 @@ namespace Wsfcsim
         }
 
         private static string OnHost(string path, string? host) =>
-            host == null ? path : $@"\\{host}\{path[0]}${path.Substring(2)}";
+            host == null || path[0] == '\\' || IsOnSharedVolume(path)
+                ? path
+                : $@"\\{host}\{path[0]}${path.Substring(2)}";
 
         /// <summary>The simulated path for a file's FullName, or for a relative path on one of the drives.</summary>
         internal static string Translate(ClusterCmdlet cmdlet, string path)
         {
-            if (!Enabled || path.Length == 0)
+            if (!HostFolders.Enabled || path.Length == 0)
                 return path;
             string? here = WindowsPath(cmdlet.SessionState.Path.CurrentFileSystemLocation.ProviderPath);
             path = WindowsPath(path)
                 ?? (here == null || Regex.IsMatch(path, @"^(.:|[\\/])") ? path : $@"{here}\{path}");
             Try(() =>
             {
-                if (RealPath(path) is string real && File.Exists(real) != Files.ContainsKey(real))
+                if (RealPath(path, Library.Visited) is string real && File.Exists(real) != Files.ContainsKey(real))
                     _requestsToSkip = 0;
             });
             return path;
@@ -155,7 +131,9 @@ namespace Wsfcsim
         {
             var file = new FileInfo(real);
             string text =
-                file.Exists && file.Length > 0 && file.Length < 4096 && !IsLink(file) ? File.ReadAllText(real) : "";
+                file.Exists && file.Length > 0 && file.Length < 4096 && !HostFolders.IsLink(real)
+                    ? File.ReadAllText(real)
+                    : "";
             return text.StartsWith(Mark, StringComparison.Ordinal) ? text.Substring(Mark.Length) : null;
         }
 
@@ -165,12 +143,9 @@ namespace Wsfcsim
             string? real = null;
             Try(() =>
             {
-                if ((real = RealPath(path)) == null)
+                if ((real = RealPath(path, host)) == null)
                     return;
-                string source = OnHost(
-                    path,
-                    path.StartsWith(@"C:\ClusterStorage\", StringComparison.OrdinalIgnoreCase) ? null : host
-                );
+                string source = OnHost(path, host);
                 if (Files.TryGetValue(real, out var known) && known.Source == source)
                     return;
                 MakeFolder(isFolder ? real : Path.GetDirectoryName(real)!);
@@ -200,20 +175,36 @@ namespace Wsfcsim
 
         private static void Export()
         {
-            if (Enabled)
-                Try(() =>
-                    Keep(
-                        new HashSet<string?>(
-                            Library
-                                .Peek("Get-ChildItem")
-                                .Select(item =>
-                                    Show(item.Text("FullName"), (string?)item["ComputerName"], item["Length"] == null)
-                                )
-                                .Concat(WindowsFolders.Show())
-                        )
-                    )
-                );
+            if (!HostFolders.Enabled)
+                return;
+            Try(() =>
+            {
+                _exportedFor = Library.SessionHost ?? "";
+                HostFolders.AreShared = Library.IsSwitch("host-drives", "shared");
+                IEnumerable<string?> items = Library
+                    .Peek("Get-ChildItem")
+                    .Select(item => Show(item.Text("FullName"), (string?)item["ComputerName"], item["Length"] == null));
+                Keep(new HashSet<string?>(items.Concat(Prepared.Prepend(null).SelectMany(WindowsFolders.Show))));
+            });
         }
+
+        /// <summary>Runs before a path is used.  The placeholders wait until then, and follow COMPUTERNAME.</summary>
+        internal static void FollowSession()
+        {
+            if (_exportedFor != (Library.SessionHost ?? ""))
+                Synchronize();
+        }
+
+        /// <summary>Creates the drives of a host with their usual folders.  Null is the session's host.</summary>
+        internal static void Prepare(string? host) =>
+            Try(() =>
+            {
+                if (host != null)
+                    FollowSession();
+                HostFolders.MakeDrives(host);
+                if (host != null && Prepared.Add(host))
+                    WindowsFolders.Show(host);
+            });
 
         // New-VM and New-VHD call Show instead, so that their cost does not grow with the number of files.
         internal static void ExportAfter(string cmdlet)
@@ -235,17 +226,26 @@ namespace Wsfcsim
             Export();
         }
 
-        /// <summary>Replaces the placeholders by those of a newly opened cluster.</summary>
-        internal static void Reset()
+        internal static void DeletePlaceholders()
         {
             if (Files.Count > 0)
-                Try(() =>
-                {
-                    foreach (FileInfo file in Disks(new DirectoryInfo(Root.Value)))
-                        Files[file.FullName] = default;
-                    Keep(new HashSet<string?>());
-                });
-            Export();
+                foreach (FileInfo file in Disks(new DirectoryInfo(HostFolders.Root)))
+                    Files[file.FullName] = default;
+            Keep(new HashSet<string?>());
+        }
+
+        /// <summary>Forgets the files of the earlier cluster when another one has been opened.</summary>
+        internal static void Reset()
+        {
+            if (!HostFolders.Enabled)
+                return;
+            Try(() =>
+            {
+                DeletePlaceholders();
+                Prepared.Clear();
+                _exportedFor = null;
+                HostFolders.MakeDrives(null);
+            });
             WindowsFolders.SetVariables();
         }
 
@@ -255,7 +255,9 @@ namespace Wsfcsim
             folder
                 .EnumerateFiles()
                 .Where(file => DiskName.IsMatch(file.Name))
-                .Concat(folder.EnumerateDirectories().Where(inner => !IsLink(inner)).SelectMany(Disks));
+                .Concat(
+                    folder.EnumerateDirectories().Where(inner => !HostFolders.IsLink(inner.FullName)).SelectMany(Disks)
+                );
 
         private static void Request(string line)
         {
@@ -271,7 +273,7 @@ namespace Wsfcsim
 
         private static void ImportChanges()
         {
-            List<FileInfo> found = Disks(new DirectoryInfo(Root.Value)).ToList();
+            List<FileInfo> found = Disks(new DirectoryInfo(HostFolders.Root)).ToList();
             List<string> gone = Files.Keys.Except(found.Select(file => file.FullName)).ToList();
             var deleted = new SortedSet<string>(gone.Select(real => Files[real].Source), StringComparer.Ordinal);
             var copies = found
@@ -290,9 +292,8 @@ namespace Wsfcsim
                     deleted.Contains(source!)
                     && copies.FindLast(copy => copy.Source == source).Real == real
                     && deleted.Remove(source!);
-                Request(
-                    $"{(moved ? "Move" : "Copy")}-Item {Lines.Quote(source!)} {Lines.Quote(WindowsPath(real)!)} -Force"
-                );
+                if (HostFolders.WindowsPath(real, null) is string target)
+                    Request($"{(moved ? "Move" : "Copy")}-Item {Lines.Quote(source!)} {Lines.Quote(target)} -Force");
                 Files[real] = default;
             }
             foreach (string source in deleted)

@@ -1,0 +1,1 @@
+. (Join-Path $PSScriptRoot ../windows_module.ps1)

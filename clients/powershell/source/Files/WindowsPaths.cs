@@ -1,0 +1,240 @@
+// Makes PowerShell's own cmdlets read paths as Windows does: without regard to case, and with \\HOST\C$ and shares.
+#nullable enable
+using System;
+using System.Collections;
+using System.IO;
+using System.Linq;
+using System.Management.Automation;
+using System.Reflection;
+using System.Text.RegularExpressions;
+
+namespace Wsfcsim
+{
+    public static class WindowsPaths
+    {
+        private static readonly Regex Prefix = new Regex(
+            @"^((Microsoft\.PowerShell\.Core\\)?FileSystem::(?=\\\\|[A-Z]:))?(\\\\[?.]\\(?=[A-Z]:))?",
+            RegexOptions.IgnoreCase
+        );
+
+        // On Linux //tmp/x is a local path, so slashes begin a network path only if the share is a drive.
+        private static readonly Regex NetworkPath = new Regex(
+            @"^(?:\\\\(?:\?\\UNC\\)?|//(?=[^\\/]+[\\/]\w+\$))([^\\/]+)[\\/]*([^\\/]*)(.*)$",
+            RegexOptions.Singleline
+        );
+
+        private static bool HasDrive(string path) =>
+            path.Length >= 2 && path[1] == ':' && char.IsLetter(path[0]) && (path.Length == 2 || IsSeparator(path[2]));
+
+        private static bool IsSeparator(char c) => c is '\\' or '/';
+
+        // An existing folder wins, and Windows has no names that differ only in case.
+        private static string Below(string folder, string path) =>
+            folder + HostFolders.MatchCase(folder, path).Replace('\\', '/');
+
+        /// <summary>Removes . and .. as Windows does, for which the parent of a root is the root.</summary>
+        internal static string WithoutDots(string path)
+        {
+            var parts = new System.Collections.Generic.List<string>();
+            foreach (string part in path.Split('\\', '/').Where(one => one is not ("" or ".")))
+                if (part != "..")
+                    parts.Add(part);
+                else if (parts.Count > 0)
+                    parts.RemoveAt(parts.Count - 1);
+            bool isFolder = parts.Count == 0 || IsSeparator(path[path.Length - 1]);
+            return string.Concat(parts.Select(part => '\\' + part)) + (isFolder ? @"\" : "");
+        }
+
+        private static string OfNetwork(Match path)
+        {
+            string server = path.Groups[1].Value,
+                share = path.Groups[2].Value.ToUpperInvariant(),
+                rest = WithoutDots(path.Groups[3].Value);
+            HostFacts? host = HostFacts.Find(server);
+            string? folder = share switch
+            {
+                "ADMIN$" => @"C:\Windows",
+                "CLUSTERSTORAGE$" => @"C:\" + HostFolders.SharedVolumes,
+                _ => Regex.IsMatch(share, @"^[A-Z]\$$") ? share[0] + ":" : null,
+            };
+            if (share is "" or "." or ".." || host?.Answers == false)
+                return HostFolders.NotFound(path.Value);
+            if (folder == null)
+                return OfShare(host?.Name ?? server, path.Groups[2].Value, rest);
+            if (host == null)
+                Gaps.Record(GapKind.Path, $@"\\{server}\{share}");
+            return host == null ? HostFolders.NotFound(path.Value) : OfDrive(host.Name, folder + rest);
+        }
+
+        // The cluster accepts any share for a witness or a VM, so every share exists here, too.
+        private static string OfShare(string server, string share, string rest)
+        {
+            Gaps.Record(GapKind.Path, $@"\\{server}\{share}");
+            string folder = Below(HostFolders.Server(server), "/" + share);
+            HostDrives.Try(() => Directory.CreateDirectory(folder));
+            return Below(folder, rest);
+        }
+
+        private static string OfDrive(string? host, string path)
+        {
+            if (!HostFolders.Letters.Contains(char.ToUpperInvariant(path[0])))
+            {
+                Gaps.Record(GapKind.Path, $@"{char.ToUpperInvariant(path[0])}:\");
+                return HostFolders.NotFound(path);
+            }
+            HostDrives.Prepare(host);
+            return Below(HostFolders.Drive(host, path[0]), WithoutDots(path.Substring(2)));
+        }
+
+        private static string OfRealPath(string path)
+        {
+            string real = path.Replace('\\', '/');
+            return HostFolders.IsIn(real, HostFolders.Root)
+                ? Below(HostFolders.Root, real.Substring(HostFolders.Root.Length))
+                : real;
+        }
+
+        /// <summary>The real path for a method of .NET, which knows no drives.</summary>
+        public static string? ForDotNet(string? path)
+        {
+            if (string.IsNullOrEmpty(path))
+                return path;
+            path = Prefix.Replace(path, "");
+            Match network = NetworkPath.Match(path);
+            if (!network.Success && !HasDrive(path))
+                return OfRealPath(path);
+            HostDrives.FollowSession();
+            return network.Success ? OfNetwork(network) : OfDrive(Library.Visited, path);
+        }
+
+        /// <summary>The path for a cmdlet.  One on a PowerShell drive stays there, with the names that exist.</summary>
+        internal static string ForProvider(SessionState session, string given)
+        {
+            if (!HostFolders.Enabled || given.Length == 0)
+                return given;
+            string path = Prefix.Replace(given, "");
+            if (NetworkPath.IsMatch(path))
+                return ForDotNet(path)!;
+            if (path[0] == '/')
+                return path.StartsWith(HostFolders.Root, StringComparison.Ordinal) ? OfRealPath(path) : given;
+            if (path.IndexOf(':') < 0)
+                return InFolder(session.Path.CurrentLocation.ProviderPath, path) ?? given;
+            if (!HasDrive(path))
+                return given;
+            string letter = path.Substring(0, 1).ToUpperInvariant();
+            PSDriveInfo? drive = session.Drive.GetAll().FirstOrDefault(one => CimSchema.Same(one.Name, letter));
+            if (drive == null)
+                Gaps.Record(GapKind.Path, letter + @":\"); // only some drives of a host have files here
+            return InFolder(drive?.Root, path.Substring(2)) is string rest ? $"{letter}:{rest}" : given;
+        }
+
+        private static string? InFolder(string? folder, string path)
+        {
+            if (folder == null || !HostFolders.IsIn(folder, HostFolders.Root))
+                return null;
+            HostDrives.FollowSession();
+            return HostFolders.MatchCase(folder, path);
+        }
+
+        /// <summary>The real path for a parameter of one of these modules' cmdlets.</summary>
+        internal static string Resolve(PSCmdlet cmdlet, string path) =>
+            cmdlet.GetUnresolvedProviderPathFromPSPath(ForProvider(cmdlet.SessionState, path));
+
+        private sealed class TransformationAttribute : ArgumentTransformationAttribute
+        {
+            public override object? Transform(EngineIntrinsics engineIntrinsics, object? inputData)
+            {
+                object? bare = inputData is PSObject wrapped ? wrapped.BaseObject : inputData;
+                if (bare is string text)
+                    return ForProvider(engineIntrinsics.SessionState, text) is var path && path != text
+                        ? path
+                        : inputData;
+                if (bare is not IList list)
+                    return inputData;
+                object?[] given = list.Cast<object?>().ToArray(),
+                    paths = Array.ConvertAll(given, one => one is IList ? one : Transform(engineIntrinsics, one));
+                return paths.Zip(given, ReferenceEquals).All(same => same) ? inputData : paths;
+            }
+        }
+
+        // --- installing the transformation ---
+
+        private static readonly string[] Assemblies =
+        {
+            "Microsoft.PowerShell.Commands.Management",
+            "Microsoft.PowerShell.Commands.Utility",
+            "Microsoft.PowerShell.ConsoleHost",
+        };
+
+        private static readonly string[] Parameters =
+        {
+            "Path",
+            "LiteralPath",
+            "FilePath",
+            "Destination",
+            "InFile",
+            "OutFile",
+            "OutputAssembly",
+            "OutputDirectory",
+            "RedirectStandardError",
+            "RedirectStandardInput",
+            "RedirectStandardOutput",
+            "WorkingDirectory",
+        };
+
+        // These work on the text of a path.
+        private static readonly string[] Excluded = { "JoinPathCommand", "SplitPathCommand" };
+        private static bool _installed;
+
+        private const BindingFlags Any =
+            BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static | BindingFlags.Instance;
+
+        private static Type? Internal(string name) =>
+            typeof(PSObject).Assembly.GetType("System.Management.Automation." + name);
+
+        /// <summary>
+        /// Adds the transformation to the cmdlets' parameters, for all runspaces.  Functions in front of the cmdlets
+        /// would be slower, and callers that hold the cmdlet itself would bypass them.  PowerShell has no public way to
+        /// do this.  If a later version lacks these members, paths keep their meaning on Linux.
+        /// </summary>
+        public static void Install()
+        {
+            lock (Parameters)
+            {
+                Type? metadata = Internal("InternalParameterMetadata");
+                object? context = Internal("Runspaces.LocalPipeline")
+                    ?.GetMethod("GetExecutionContextFromTLS", Any)
+                    ?.Invoke(null, null);
+                if (_installed || context == null)
+                    return;
+                _installed = true;
+                Type[] signature = { typeof(Type), context.GetType(), typeof(bool) };
+                MethodInfo? read = metadata?.GetMethod("Get", Any, null, signature, null);
+                PropertyInfo? bindable = metadata?.GetProperty("BindableParameters", Any);
+                if (read == null || bindable == null)
+                    return;
+                foreach (Type type in Assemblies.SelectMany(name => Assembly.Load(name).GetExportedTypes()))
+                    if (TakesPaths(type))
+                        AddTo((IDictionary)bindable.GetValue(read.Invoke(null, new[] { type, context, false }))!);
+            }
+        }
+
+        private static bool TakesPaths(Type type) =>
+            type.IsSubclassOf(typeof(Cmdlet))
+            && !Excluded.Contains(type.Name)
+            && Parameters.Any(name => type.GetMember(name).Length > 0)
+            && type.IsDefined(typeof(CmdletAttribute), false);
+
+        private static void AddTo(IDictionary parameters)
+        {
+            foreach (object parameter in Parameters.Select(name => parameters[name]).OfType<object>())
+            {
+                FieldInfo? field = parameter
+                    .GetType()
+                    .GetField("<ArgumentTransformationAttributes>k__BackingField", Any);
+                if (field?.GetValue(parameter) is ArgumentTransformationAttribute[] others)
+                    field.SetValue(parameter, others.Append(new TransformationAttribute()).ToArray());
+            }
+        }
+    }
+}

@@ -1,0 +1,61 @@
+#nullable enable
+using System;
+using System.Linq;
+using System.Management.Automation;
+
+namespace Wsfcsim
+{
+    /// <summary>The session's host, with the values of Win32_ComputerSystem and Win32_OperatingSystem.</summary>
+    [Cmdlet(VerbsCommon.Get, "ComputerInfo")]
+    [Alias("gin")]
+    public sealed class GetComputerInfoCommand : WorldCmdlet
+    {
+        [Parameter(Position = 0, ValueFromPipeline = true, ValueFromPipelineByPropertyName = true)]
+        public string[]? Property { get; set; }
+
+        private static object Facts(HostFacts host, DateTime now) =>
+            new
+            {
+                WindowsProductName = host.Product.Replace("Microsoft ", ""),
+                WindowsEditionId = "ServerDatacenter",
+                CsName = host.Name,
+                CsCaption = host.Name,
+                CsDNSHostName = host.Name,
+                CsDomain = host.Domain,
+                CsDomainRole = "MemberServer",
+                CsPartOfDomain = true,
+                CsNumberOfProcessors = (uint)host.Sockets,
+                CsNumberOfLogicalProcessors = (uint)host.Processors,
+                CsTotalPhysicalMemory = host.Memory,
+                CsHypervisorPresent = true,
+                OsName = host.Product,
+                OsVersion = host.Version.ToString(),
+                OsBuildNumber = $"{host.Version.Build}",
+                OsArchitecture = "64-bit",
+                OsProductType = "Server",
+                OsTotalVisibleMemorySize = host.Memory >> 10,
+                OsFreePhysicalMemory = host.FreeMemory >> 10,
+                OsLastBootUpTime = host.BootTime,
+                OsLocalDateTime = now,
+                OsUptime = now - host.BootTime,
+                HyperVisorPresent = true,
+            };
+
+        protected override void Run()
+        {
+            PSObject info = CustomObject.From(
+                "Microsoft.PowerShell.Commands.ComputerInfo",
+                Facts(HostFacts.Here, HostClock.Now())
+            );
+            if (Property != null)
+            {
+                var wanted = Property.SelectMany(pattern => info.Properties.Match(pattern)).ToList();
+                foreach (string pattern in Property.Where(one => info.Properties.Match(one).Count == 0))
+                    Gaps.Record(GapKind.Property, "ComputerInfo." + pattern);
+                info = new PSObject();
+                wanted.ForEach(property => info.Properties.Add(property));
+            }
+            WriteObject(info);
+        }
+    }
+}

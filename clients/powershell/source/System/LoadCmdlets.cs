@@ -1,0 +1,187 @@
+// Get-Counter and the Storage QoS cmdlets.  The scenario language has their values.
+#nullable enable
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using System.Management.Automation;
+using Microsoft.FailoverClusters.PowerShell;
+
+namespace Wsfcsim
+{
+    public sealed class PerformanceCounterSample
+    {
+        internal PerformanceCounterSample(Record row, DateTime time)
+        {
+            Path = row.Text("Path");
+            InstanceName = row.Get<string?>("InstanceName");
+            CookedValue = row.Get<double>("CookedValue");
+            Timestamp = time;
+        }
+
+        public string Path { get; }
+        public string? InstanceName { get; }
+        public double CookedValue { get; }
+        public DateTime Timestamp { get; }
+        public uint Status { get; }
+    }
+
+    public sealed class PerformanceCounterSampleSet
+    {
+        internal PerformanceCounterSampleSet(IEnumerable<Record> rows)
+        {
+            Timestamp = HostClock.Now();
+            CounterSamples = rows.Select(row => new PerformanceCounterSample(row, Timestamp)).ToArray();
+        }
+
+        public DateTime Timestamp { get; }
+        public PerformanceCounterSample[] CounterSamples { get; }
+
+        public string Readings =>
+            string.Concat(
+                CounterSamples.Select(one => FormattableString.Invariant($"{one.Path} :\n{one.CookedValue}\n\n"))
+            );
+    }
+
+    [Cmdlet(VerbsCommon.Get, "Counter", DefaultParameterSetName = "GetCounterSet")]
+    [OutputType(typeof(PerformanceCounterSampleSet))]
+    public sealed class GetCounterCommand : WorldCmdlet
+    {
+        private readonly List<string> _paths = new List<string>();
+
+        [Parameter(
+            Position = 0,
+            ParameterSetName = "GetCounterSet",
+            ValueFromPipeline = true,
+            ValueFromPipelineByPropertyName = true
+        )]
+        public string[]? Counter { get; set; }
+
+        [Parameter(ParameterSetName = "GetCounterSet")]
+        [ValidateRange(1, int.MaxValue)]
+        public int SampleInterval { get; set; } = 1;
+
+        [Parameter(ParameterSetName = "GetCounterSet")]
+        [ValidateRange(1L, long.MaxValue)]
+        public long MaxSamples { get; set; } = 1;
+
+        [Parameter(ParameterSetName = "GetCounterSet")]
+        public SwitchParameter Continuous { get; set; }
+
+        [Parameter(Position = 0, Mandatory = true, ParameterSetName = "ListSetSet")]
+        public string[]? ListSet { get; set; }
+
+        [Parameter]
+        [Alias("Cn")]
+        public string[]? ComputerName { get; set; }
+
+        // As on Windows, the paths of the whole pipeline make one set.
+        protected override void ProcessRecord() => _paths.AddRange(Counter ?? Array.Empty<string>());
+
+        protected override void EndProcessing() => base.ProcessRecord();
+
+        protected override void Run()
+        {
+            if (_paths.Count == 0)
+            {
+                string what = ListSet != null ? "Get-Counter -ListSet" : "Get-Counter without -Counter";
+                Gaps.Record(GapKind.Parameter, what);
+                HostCommands.WriteNotModelled(this, what);
+                return;
+            }
+            for (long taken = 0; !Stopping && (Continuous || taken < MaxSamples); taken++)
+            {
+                if (taken > 0)
+                    Library.Run($"advance {SampleInterval}s");
+                List<Record> rows = _paths.SelectMany(Sample).ToList();
+                if (rows.Count == 0)
+                    return;
+                WriteObject(new PerformanceCounterSampleSet(rows));
+            }
+        }
+
+        private IEnumerable<Record> Sample(string path)
+        {
+            bool namesComputer = path.StartsWith(@"\\", StringComparison.Ordinal);
+            foreach (string name in namesComputer || !(ComputerName?.Length > 0) ? new[] { "." } : ComputerName)
+            {
+                string host = Lines.Quote(HostCommands.Resolve(name));
+                Answer answer = Library.Run($"Get-Counter -Counter {Lines.Quote(path)} -ComputerName {host}");
+                foreach (ClusterCmdletException error in answer.Errors)
+                    WriteError(new ErrorRecord(error, error.Id, error.Category, path));
+                foreach (Record row in answer.Values)
+                    yield return row;
+            }
+        }
+    }
+
+    /// <summary>Every node gives the same answer. A parameter that is named like a property selects by it.</summary>
+    public abstract class StorageQoSCommand : CimCommand
+    {
+        [Parameter]
+        [Alias("Session")]
+        public object[]? CimSession { get; set; }
+
+        [Parameter]
+        public string[]? Status { get; set; }
+
+        internal abstract string Noun { get; }
+
+        protected override void Run() =>
+            At(
+                CimSession == null
+                    ? null
+                    : Lines.Items(CimSession).Select(one => (one as CimSession)?.ComputerName ?? $"{one}").ToArray(),
+                null,
+                place => WriteObject(Library.Run("Get-" + Noun).Values.Where(IsSelected).Select(Show), true)
+            );
+
+        private bool IsSelected(Record row) =>
+            MyInvocation
+                .BoundParameters.Where(pair => row[pair.Key] != null)
+                .All(pair =>
+                    Lines
+                        .Items(pair.Value)
+                        .Any(value =>
+                            new WildcardPattern($"{value}", WildcardOptions.IgnoreCase).IsMatch($"{row[pair.Key]}")
+                        )
+                );
+
+        private PSObject Show(Record row)
+        {
+            PSObject shown = row.ToCustomObject("Microsoft.Management.Infrastructure.CimInstance#MSFT_" + Noun);
+            foreach (string name in row.Names.Where(name => name.EndsWith("Latency", StringComparison.Ordinal)))
+                shown.Properties[name].Value = row.Get<double>(name);
+            return shown;
+        }
+    }
+
+    [Cmdlet(VerbsCommon.Get, "StorageQoSFlow")]
+    public sealed class GetStorageQoSFlowCommand : StorageQoSCommand
+    {
+        [Parameter]
+        public string[]? InitiatorName { get; set; }
+
+        [Parameter]
+        public Guid[]? InitiatorId { get; set; }
+
+        [Parameter]
+        public string[]? InitiatorNodeName { get; set; }
+
+        [Parameter]
+        public string[]? StorageNodeName { get; set; }
+
+        [Parameter]
+        public string[]? FilePath { get; set; }
+
+        internal override string Noun => "StorageQoSFlow";
+    }
+
+    [Cmdlet(VerbsCommon.Get, "StorageQoSVolume")]
+    public sealed class GetStorageQoSVolumeCommand : StorageQoSCommand
+    {
+        [Parameter]
+        public string[]? Mountpoint { get; set; }
+
+        internal override string Noun => "StorageQoSVolume";
+    }
+}
