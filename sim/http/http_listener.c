@@ -6,6 +6,7 @@
 #include "sim/http/http_library.h"
 #include "sim/http/http_translation.h"
 #include "sim/remote/remote_socket.h"
+#include "sim/scenario/language/gap_record.h"
 #include "sim/text/json_writer.h"
 #include <stdlib.h>
 #include <string.h>
@@ -239,7 +240,22 @@ static void write_state(struct exchange *exchange) {
   server_state_json(options->server, &query, &exchange->reply);
 }
 
-/* Health, state and journal. */
+static void write_gaps(const struct gap_record *record, struct text *json) {
+  struct gap room;
+  const struct gap *gap = NULL;
+  json_begin_array(json, "gaps");
+  for (size_t i = 0; (gap = gap_record_at(record, i, &room)) != NULL; i++) {
+    json_begin_object(json, NULL);
+    json_put_string(json, "kind", gap->kind);
+    json_put_string(json, "name", gap->name);
+    json_put_number(json, "count", gap->count);
+    json_put_string(json, "place", gap->place);
+    json_end_object(json);
+  }
+  json_end_array(json);
+}
+
+/* Health, state, gaps and journal. */
 static void report(struct exchange *exchange) {
   const struct http_options *options = &exchange->http->options;
   const struct http_request *request = &exchange->request;
@@ -247,6 +263,8 @@ static void report(struct exchange *exchange) {
   json_put_bool(&exchange->reply, "ok", true);
   if (request->route->action == HTTP_STATE) {
     write_state(exchange);
+  } else if (request->route->action == HTTP_GAPS) {
+    write_gaps(server_gaps(options->server), &exchange->reply);
   } else if (request->route->action == HTTP_JOURNAL) {
     journal_buffer_json(options->journal, request->has_since ? request->numbers[HTTP_SINCE] + 1 : 0,
                         &exchange->reply);
@@ -270,7 +288,8 @@ static enum MHD_Result start(struct exchange *exchange) {
                  mhd.create_response_from_callback(MHD_SIZE_UNKNOWN, EVENT_BLOCK_SIZE, read_events,
                                                    exchange, NULL));
   }
-  if (action == HTTP_HEALTH || action == HTTP_STATE || action == HTTP_JOURNAL)
+  if (action == HTTP_HEALTH || action == HTTP_STATE || action == HTTP_GAPS ||
+      action == HTTP_JOURNAL)
     report(exchange);
   else
     ask_server(exchange);

@@ -4,14 +4,25 @@
 #include "model/state/status.h"
 #include "sim/resutils/local_memory.h"
 
-static void refuse(void) {
+/* Outside Windows a program may do without libclusapi.so, which keeps the record of gaps. */
+#ifdef _WIN32
+void WINAPI WsfcsimNoteGap(const char *kind, const char *name, const char *place);
+#else
+void WsfcsimNoteGap(const char *kind, const char *name, const char *place) __attribute__((weak));
+#endif
+
+static void refuse(const char *function) {
+#ifndef _WIN32
+  if (WsfcsimNoteGap != NULL)
+#endif
+    WsfcsimNoteGap("function", function, NULL);
   local_last_error(WIN32_CALL_NOT_IMPLEMENTED);
 }
 
 #define ANSWER(name, type, value)                                                                  \
   type WINAPI name(void);                                                                          \
   type WINAPI name(void) {                                                                         \
-    refuse();                                                                                      \
+    refuse(#name);                                                                                 \
     return value;                                                                                  \
   }
 #define UNMODELLED(name, kind, why) UNMODELLED_##kind(name)
@@ -23,7 +34,7 @@ static void refuse(void) {
 #define UNMODELLED_NOTHING(name)                                                                   \
   void WINAPI name(void);                                                                          \
   void WINAPI name(void) {                                                                         \
-    refuse();                                                                                      \
+    refuse(#name);                                                                                 \
   }
 #include "sim/resutils/unmodelled_utilities.def"
 #undef UNMODELLED

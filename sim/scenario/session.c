@@ -1,5 +1,6 @@
 #include "sim/scenario/session.h"
 #include "sim/requests/world_history.h"
+#include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -375,6 +376,8 @@ static bool replay(struct session *session, const struct transcript *transcript)
   uint64_t at = session->at;
   struct world *world = scenario->world != NULL ? scenario->world : scenario->blank;
   size_t first = 0;
+  const struct gap_record gaps = scenario->gaps; /* these lines have been counted before */
+  scenario->gaps = (struct gap_record){.gaps = NULL};
   if (world != NULL)
     world_at_once(world, true);
   bool ok = go_back_for(session, transcript, &first);
@@ -385,8 +388,11 @@ static bool replay(struct session *session, const struct transcript *transcript)
     announce(session, line->command);
     ok = execute(scenario, line->command);
     /* The same commands from the same beginning print the same. */
-    assert(!ok || strcmp(text_get(&scenario->output), line->output) == 0);
+    assert(!ok || strcmp(text_get(&scenario->output), line->output) == 0 ||
+           gap_command_of(line->command) == GAP_COMMAND_SHOW);
   }
+  gap_record_clear(&scenario->gaps);
+  scenario->gaps = gaps;
   if (ok)
     mark(session, transcript->count);
   if (scenario->world != NULL && transcript->count > 0)
@@ -515,7 +521,7 @@ struct session_answer session_run(struct session *session, const char *line, boo
   if (session->failed)
     return broken(session);
   text_clear(&scenario->output);
-  if (is_empty(line))
+  if (is_empty(line) || gap_command_run(line, &scenario->gaps, &scenario->output, NULL))
     return accept(session);
   const char *objection =
       is_observed(session) ? session->observer.objection(session->observer.context, line) : NULL;

@@ -147,19 +147,10 @@ static bool run_own_word(struct server *server, const struct server_client *clie
   return false;
 }
 
-static bool answers_from_gaps(struct server *server, const char *line, struct world_line *answer) {
-  enum gap_command command = gap_command_of(line);
-  if (command == GAP_COMMAND_SHOW)
-    gap_command_show(&server->gaps, &answer->output, &answer->typed);
-  else if (command == GAP_COMMAND_CLEAR)
-    gap_record_clear(&server->gaps);
-  return command != GAP_COMMAND_NONE;
-}
-
 /* A scenario has none of these words, but it cannot get round the rules of a lab either. */
 static bool answers_itself(struct server *server, const struct server_client *client,
                            uint32_t flags, const char *line, struct remote_answer *answer) {
-  if (answers_from_gaps(server, line, &answer->line))
+  if (gap_command_run(line, &server->gaps, &answer->line.output, &answer->line.typed))
     return true;
   if ((flags & REQUEST_SCRIPT) != 0)
     return server_attempt(server) != NULL && server_lab_answers(server, flags, line, answer);

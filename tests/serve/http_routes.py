@@ -88,6 +88,12 @@ class Routes(unittest.TestCase):
         self.assertEqual(ask("PUT", "/api/scenario", {"text": LAB})[0], 200)
         ask("POST", "/api/clock", {"clock": "virtual"})
 
+    def test_gaps(self):
+        for line in ("clear gaps", "Get-VMVideo SQL01", "get-vmvideo SQL01", "reset"):
+            ask("POST", "/api/command", {"line": line})
+        gap = {"kind": "command", "name": "Get-VMVideo", "count": 2, "place": ""}
+        self.assertEqual(ask("GET", "/api/gaps")[1]["gaps"], [gap])
+
     def test_the_description_has_every_route_and_every_refusal(self):
         routes = re.findall(r'^ROUTE\("(\w+)", "([^"]+)"', (ROOT / "sim/http/http_routes.def").read_text(), re.M)
         self.assertEqual(set(routes), {(m.upper(), path) for path, item in API["paths"].items() for m in item})

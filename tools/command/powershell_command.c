@@ -1,6 +1,7 @@
 /* wsfcsim powershell: PowerShell with the modules, on the cluster of a scenario. */
 #include "sim/remote/remote_connection.h"
 #include "sim/scenario/language/scenario_file.h"
+#include "tools/command/common/gap_options.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/program_files.h"
 #include "tools/command/subcommands.h"
@@ -99,12 +100,16 @@ static int run_with_arguments(const char *modules, const char **given, size_t co
 
 struct powershell_options {
   const char *node;
+  bool skips_sleep;
+  struct gap_options gaps;
 };
 
 static const struct command_option option_table[] = {
     {"--node", OPTION_NONEMPTY_TEXT("NAME", struct powershell_options, node),
      .expected = "a host's name",
      .help = "The host on which the session runs (default: the first node)."},
+    {"--skip-sleep", OPTION_FLAG(struct powershell_options, skips_sleep),
+     .help = "Makes Start-Sleep pass simulated time without waiting."},
     {0}};
 
 /* "powershell -- lab.scn" has always named a scenario, and pwsh could not run one. */
@@ -113,13 +118,59 @@ static size_t own_operands(const struct command_line *line) {
   return extension != NULL && strcmp(extension, ".scn") == 0 ? 1 : line->before_separator;
 }
 
+static int run_pwsh(const char *modules, const char **arguments, size_t count) {
+  if (count > 0)
+    return run_with_arguments(modules, arguments, count);
+  return run_session((char *[]){"pwsh", "-NoLogo", "-NoExit", "-Command",
+                                "Import-Module FailoverClusters, Hyper-V, Wsfcsim", NULL});
+}
+
+static bool make_gap_file(char path[PATH_ROOM]) {
+  char folder[PATH_ROOM - 32];
+  size_t size = sizeof folder;
+  uv_fs_t request;
+  if (uv_os_tmpdir(folder, &size) != 0)
+    return false;
+  snprintf(path, PATH_ROOM, "%s/wsfcsim-gaps-XXXXXX", folder);
+  uv_file file = uv_fs_mkstemp(NULL, &request, path, NULL);
+  if (file >= 0)
+    snprintf(path, PATH_ROOM, "%s", request.path);
+  uv_fs_req_cleanup(&request);
+  if (file < 0)
+    return false;
+  (void)uv_fs_close(NULL, &request, file, NULL);
+  uv_fs_req_cleanup(&request);
+  return true;
+}
+
+/* Every process of the session appends its gaps to one file, so none is lost if it is killed. */
+static int run_and_report_gaps(const struct gap_options *options, const char *modules,
+                               const char **arguments, size_t count) {
+  char path[PATH_ROOM];
+  struct gap_record record = {.gaps = NULL};
+  if (!make_gap_file(path)) { /* the library then judges its own process */
+    if (options->strict && uv_os_setenv(GAP_STRICT_VARIABLE, "1") != 0)
+      return complain("out of memory");
+    return run_pwsh(modules, arguments, count);
+  }
+  int status = uv_os_setenv(GAP_FILE_VARIABLE, path) == 0 ? run_pwsh(modules, arguments, count)
+                                                          : complain("out of memory");
+  if (!gap_file_read(path, &record) && options->strict && status == EXIT_AS_EXPECTED)
+    status = complain("powershell: the record of gaps, %s, can no longer be read", path);
+  (void)remove(path);
+  status = gap_options_conclude(options, &record, status);
+  gap_record_clear(&record);
+  return status;
+}
+
 static int powershell_command(const struct command_line *line) {
   char modules[MODULES_ROOM], error[512];
   struct scenario_file file;
   struct powershell_options options = {.node = NULL};
   size_t own = own_operands(line);
   const char *path = own > 0 ? line->operands[0] : NULL;
-  if (command_line_store(line, &options) != EXIT_AS_EXPECTED)
+  int stored = command_line_store(line, &options);
+  if (gap_options_export(&options.gaps) != EXIT_AS_EXPECTED || stored != EXIT_AS_EXPECTED)
     return EXIT_UNUSABLE;
   if (own > 1)
     return complain(
@@ -140,12 +191,12 @@ static int powershell_command(const struct command_line *line) {
     result = set_scenario(path);
   if (result == 0 && options.node != NULL)
     result = uv_os_setenv("WSFCSIM_NODE", options.node);
+  if (result == 0 && options.skips_sleep)
+    result = uv_os_setenv("WSFCSIM_SKIP_SLEEP", "1");
   if (result != 0)
     return complain("powershell: %s", uv_strerror(result));
-  if (line->operand_count > own)
-    return run_with_arguments(modules, line->operands + own, line->operand_count - own);
-  return run_session((char *[]){"pwsh", "-NoLogo", "-NoExit", "-Command",
-                                "Import-Module FailoverClusters, Hyper-V, Wsfcsim", NULL});
+  return run_and_report_gaps(&options.gaps, modules, line->operands + own,
+                             line->operand_count - own);
 }
 
 const struct subcommand powershell_subcommand = {
@@ -155,7 +206,8 @@ const struct subcommand powershell_subcommand = {
     .description = "Starts PowerShell 7.4 or later (pwsh) with the modules FailoverClusters, "
                    "Hyper-V and Wsfcsim, on the cluster that the scenario FILE builds, or on that "
                    "of 'wsfcsim serve'. ARGUMENTS are passed to pwsh.",
-    .groups = {{"Options", option_table, 0}},
+    .groups = {{"Options", option_table, 0},
+               {NULL, gap_option_table, offsetof(struct powershell_options, gaps)}},
     .examples = {{"powershell", "Starts a session on the default cluster."},
                  {"powershell studies/sixteen-hosts.scn",
                   "Starts a session on a cluster of 16 hosts."}},

@@ -1,4 +1,5 @@
 #include "sim/scenario/cmdlets/cmdlet.h"
+#include "sim/scenario/language/scenario_gaps.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -78,6 +79,8 @@ __attribute__((format(printf, 5, 0))) static void report(struct cmdlet *cmdlet, 
   vsnprintf(sentence, sizeof sentence, format, arguments);
   if (cmdlet->turns > 1) /* a run resumed after this object could not repeat the error */
     scenario_keep_together(scenario, true);
+  if (status == WIN32_CALL_NOT_IMPLEMENTED)
+    scenario_note_gap(scenario, "feature", "this use of %s", cmdlet->name);
   if (is_silent(cmdlet))
     return;
   scenario->refused = true;

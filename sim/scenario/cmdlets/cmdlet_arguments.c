@@ -3,6 +3,7 @@
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/cmdlets/parameter_table.h"
 #include "sim/scenario/cmdlets/pipeline/object_cmdlets.h"
+#include "sim/scenario/language/scenario_gaps.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -233,9 +234,11 @@ static bool take_parameter(struct cmdlet *cmdlet, const struct words *words, siz
                            bool bound, char **text) {
   struct scenario *scenario = cmdlet->scenario;
   size_t column = words->word[*i < words->count ? *i : words->count - 1].column;
-  if (parameters[row].use == USE_UNMODELLED)
+  if (parameters[row].use == USE_UNMODELLED) {
+    scenario_note_gap(scenario, "parameter", "%s -%s", cmdlet->name, parameters[row].name);
     return scenario_bad(scenario, column, "%s -%s is not modelled yet", cmdlet->name,
                         parameters[row].name);
+  }
   if (cmdlet_argument(cmdlet, parameters[row].name) != NULL)
     return scenario_bad(scenario, column, "-%s is specified twice", parameters[row].name);
   if (cmdlet->count == CMDLET_PARAMETERS_MAX)

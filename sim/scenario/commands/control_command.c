@@ -1,5 +1,6 @@
 /* control: a control code with any buffer, as a program would send it. */
 #include "model/control/control_codes.h"
+#include "sim/scenario/language/scenario_gaps.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/object_access.h"
 #include <string.h>
@@ -184,6 +185,8 @@ bool command_control(struct scenario *scenario, const struct words *words) {
     status = send(scenario, cluster, &line, &returned);
     (void)scenario->backend.api->CloseCluster(cluster);
   }
+  if (status == WIN32_CALL_NOT_IMPLEMENTED)
+    scenario_note_gap(scenario, "control code", "%s", words->word[2].text);
   scenario_print_status(scenario, status);
   if (status == WIN32_SUCCESS && returned <= line.room)
     print_output(scenario, line.out, returned);

@@ -39,3 +39,13 @@ void gap_command_show(const struct gap_record *record, struct text *output,
   table_print(&table, output);
   text_trim_lines(output);
 }
+
+bool gap_command_run(const char *line, struct gap_record *record, struct text *output,
+                     struct typed_answer *typed) {
+  enum gap_command command = gap_command_of(line);
+  if (command == GAP_COMMAND_SHOW)
+    gap_command_show(record, output, typed);
+  else if (command == GAP_COMMAND_CLEAR)
+    gap_record_clear(record);
+  return command != GAP_COMMAND_NONE;
+}

@@ -1,5 +1,7 @@
 /* move: a group move with flags of one's own, as a program asks for it. */
+#include "model/state/status.h"
 #include "sim/scenario/cmdlets/cluster/group_moving.h"
+#include "sim/scenario/language/scenario_gaps.h"
 #include "sim/scenario/language/scenario_state.h"
 #include <string.h>
 
@@ -48,6 +50,9 @@ bool command_move(struct scenario *scenario, const struct words *words) {
   struct move_line line = {.context = 4};
   if (!parse(scenario, words, &line) || !scenario_need_world(scenario))
     return false;
-  scenario_print_status(scenario, send(scenario, words->word[1].text, &line));
+  uint32_t status = send(scenario, words->word[1].text, &line);
+  if (status == WIN32_CALL_NOT_IMPLEMENTED)
+    scenario_note_gap(scenario, "function", "MoveClusterGroupEx");
+  scenario_print_status(scenario, status);
   return true;
 }

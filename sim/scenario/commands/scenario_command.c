@@ -6,9 +6,11 @@
 #include "sim/scenario/cmdlets/pipeline/object_cmdlets.h"
 #include "sim/scenario/commands/command_table.h"
 #include "sim/scenario/commands/course_check.h"
+#include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/lab_commands.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/language/object_list.h"
+#include "sim/scenario/language/scenario_gaps.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/reading/property_reading.h"
 #include "sim/scenario/reading/read_only_codes.h"
@@ -124,6 +126,8 @@ static bool no_command(struct scenario *scenario, const struct word *word) {
   const struct scenario_host *host = scenario->options->host;
   const char *list =
       host != NULL && host->list_command != NULL ? host->list_command : "wsfcsim help run";
+  if (strchr(word->text, '-') != NULL)
+    scenario_note_gap(scenario, "command", "%s", word->text);
   if (is_powershells(word))
     return powershells(scenario, word);
   struct suggestion similar = {.typed = word->text};
@@ -229,6 +233,7 @@ static const struct giver *giver_for(struct scenario *scenario, const struct wor
                                              givers[i].object != PIPELINE_DISKS) ||
                                             cmdlet_takes_objects(into->text, givers[i].object)))
       return &givers[i];
+  scenario_note_gap(scenario, "feature", "%s | %s", from->text, into->text);
   if (is_powershells(into))
     (void)powershells(scenario, into);
   else
@@ -275,9 +280,11 @@ static bool run_for_devices(struct scenario *scenario, const struct words *words
   const struct object_list *devices = scenario->pipeline.objects;
   struct words command;
   size_t end = segment(words, pipe + 1, &command), typed = command.count;
-  if (end < words->count)
+  if (end < words->count) {
+    scenario_note_gap(scenario, "feature", "piping the result of %s", command.word[0].text);
     return scenario_bad(scenario, words->word[end].column,
                         "piping the result of %s is not modelled yet", command.word[0].text);
+  }
   scenario->pipeline.collects = scenario->pipeline.fed = scenario->pipeline.open = false;
   bool ok = are_whole(scenario, &words->word[pipe]);
   for (size_t i = 0; ok && i < devices->count; i++) {
@@ -409,7 +416,8 @@ bool scenario_execute(struct scenario *scenario, const char *line) {
   scenario->error[0] = '\0';
   scenario->refused = scenario->stopped = false;
   scenario->pipeline.cluster[0] = 0;
-  bool ok = run_line(scenario, line);
+  bool ok = gap_command_run(line, &scenario->gaps, &scenario->output, scenario->answer) ||
+            run_line(scenario, line);
   if (scenario->world != NULL)
     world_look_from(scenario->world, CLUSTER_NONE);
   if (!scenario->stopped)
@@ -467,6 +475,10 @@ bool scenario_reach(struct scenario *scenario, const char *line, enum command_re
   *reach = command != line ? REACH_WORLD : REACH_SETTING;
   if (problem != NULL)
     return scenario_bad(scenario, column, "%s", problem);
+  if (gap_command_of(line) != GAP_COMMAND_NONE) {
+    *reach = REACH_SHOWN;
+    return true;
+  }
   for (size_t at = 0; at < words.count;) {
     size_t end = segment(&words, at, &part);
     if (part.count > 0 && find(part.word[0].text) == TABLE_COUNT && !is_expression(&part.word[0]))

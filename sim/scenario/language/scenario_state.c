@@ -25,6 +25,7 @@ void scenario_free(struct scenario *scenario) {
   world_destroy(scenario->blank);
   text_free(&scenario->output);
   text_free(&scenario->unread);
+  gap_record_clear(&scenario->gaps);
   free(scenario);
 }
 

@@ -8,6 +8,7 @@
 #include "model/control/control_codes.h"
 #include "sim/backends/backend.h"
 #include "sim/requests/world.h"
+#include "sim/scenario/language/gap_record.h"
 #include "sim/scenario/language/member.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/language/scenario_options.h"
@@ -73,6 +74,7 @@ struct scenario {
   bool reads_ahead;   /* a check may name an object that does not exist yet */
   struct table *rows; /* of a cmdlet that works on several objects, one by one; else NULL */
   struct typed_answer *answer; /* NULL unless a program runs the command */
+  struct gap_record gaps;      /* see scenario_gaps.h */
   struct pipeline pipeline;
   char error[512];
   size_t error_column;

@@ -3,6 +3,7 @@
 #include "sim/remote/remote_lines.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/default_cluster.h"
+#include "tools/command/common/gap_options.h"
 #include "tools/command/common/options.h"
 #include "tools/command/lab/lab_page.h"
 #include "tools/command/serve/journal_file.h"
@@ -28,6 +29,7 @@ struct serve {
   struct text first_entry; /* until the journal is opened */
   struct listeners listeners;
   struct text variables;
+  struct gap_options gaps;
 };
 
 /* --- options --- */
@@ -76,6 +78,8 @@ static const struct command_option connection_option_table[] = {
 static int take_options(const struct command_line *line, struct serve *serve) {
   char error[OUTPUT_ERROR_SIZE];
   int result = command_line_store(line, serve);
+  if (gap_options_export(&serve->gaps) != EXIT_AS_EXPECTED)
+    return EXIT_UNUSABLE;
   if (result != EXIT_AS_EXPECTED)
     return result;
   if (line->before_separator > 1)
@@ -290,6 +294,8 @@ static int serve_command(const struct command_line *line) {
   struct server *server = result == EXIT_AS_EXPECTED ? open_server(&serve) : NULL;
   result = server != NULL ? run_server(&serve, server, line->operands + line->before_separator)
                           : EXIT_UNUSABLE;
+  if (server != NULL)
+    result = gap_options_conclude(&serve.gaps, server_gaps(server), result);
   server_close(server);
   if (serve.journal != NULL && serve.journal != stdout && serve.journal != stderr)
     (void)fclose(serve.journal); /* every entry was flushed */
@@ -308,7 +314,9 @@ const struct subcommand serve_subcommand = {
                    "ClusAPI programs, PowerShell, 'shell' and 'capture' use it when WSFCSIM_SERVER "
                    "is set. The server runs COMMAND with that variable and ends with its exit "
                    "code. Without a command it runs until a signal arrives.",
-    .groups = {{"Options", option_table, 0}, {"Connections", connection_option_table, 0}},
+    .groups = {{"Options", option_table, 0},
+               {NULL, gap_option_table, offsetof(struct serve, gaps)},
+               {"Connections", connection_option_table, 0}},
     .examples = {{"serve -- ./run-tests.sh", "Runs a test whose programs share one cluster."},
                  {"serve studies/sixteen-hosts.scn --db lab.db --ready lab.env",
                   "Serves a stored cluster to every shell that reads lab.env."}},

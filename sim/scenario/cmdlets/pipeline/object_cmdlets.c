@@ -2,6 +2,7 @@
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/cmdlets/setting_value.h"
 #include "sim/scenario/language/object_list.h"
+#include "sim/scenario/language/scenario_gaps.h"
 #include "sim/text/text.h"
 #include <stdlib.h>
 #include <string.h>
@@ -60,6 +61,8 @@ static bool add_matching(struct cmdlet *cmdlet, const struct cmdlet_parameter *p
     if (!contains(names, property->name))
       string_list_add(names, property->name);
   }
+  if (!found)
+    scenario_note_gap(cmdlet->scenario, "property", "%s", pattern);
   return found || scenario_bad(cmdlet->scenario, parameter->column,
                                "these objects have no property '%s' in the simulator; "
                                "| Format-List * lists those that they have",
@@ -261,6 +264,7 @@ void cmdlet_select_object(struct cmdlet *cmdlet) {
   const struct cmdlet_parameter *first = cmdlet_argument(cmdlet, "First");
   const struct cmdlet_parameter *last = cmdlet_argument(cmdlet, "Last");
   if (first != NULL && last != NULL) {
+    scenario_note_gap(cmdlet->scenario, "parameter", "Select-Object -First -Last");
     (void)scenario_bad(cmdlet->scenario, last->column, "-First with -Last is not modelled yet");
     return;
   }

@@ -1,0 +1,18 @@
+#include "sim/scenario/language/scenario_gaps.h"
+#include "sim/scenario/language/gap_record.h"
+#include <stdarg.h>
+#include <stdio.h>
+
+void scenario_note_gap(struct scenario *scenario, const char *kind, const char *format, ...) {
+  char name[2 * GAP_TEXT_ROOM]; /* the record cuts it between two characters */
+  struct gap_record one = {.gaps = NULL};
+  va_list arguments;
+  va_start(arguments, format);
+  vsnprintf(name, sizeof name, format, arguments);
+  va_end(arguments);
+  gap_record_add(&scenario->gaps, kind, name, NULL, 1);
+  gap_record_add(&one, kind, name, NULL, 1);
+  if (scenario->answer != NULL)
+    gap_record_write(&one, &scenario->answer->gaps);
+  gap_record_clear(&one);
+}

@@ -1,0 +1,50 @@
+#!/bin/sh
+# The record of gaps and strict mode, for a ClusAPI program with and without a server.
+# Usage: gaps.sh WSFCSIM GAP_PROGRAM
+set -u
+wsfcsim=$1 program=$2 bad=0
+
+# expect EXIT_CODE TEXT COMMAND...: a text that begins with ! must not be printed.
+expect() {
+  code=$1 text=$2
+  shift 2
+  output=$("$@" 2>&1)
+  status=$?
+  case $output in
+  *"${text#!}"*) found=${text#!} ;;
+  *) found=!${text#!} ;;
+  esac
+  [ "$status" = "$code" ] && [ "$found" = "$text" ] && return
+  printf '%s: expected exit code %s and "%s", but got %s:\n%s\n' "$*" "$code" "$text" "$status" "$output"
+  bad=1
+}
+
+record='"values":[{"Kind":"function","Name":"BackupClusterDatabase","Count":2,"Place":null},'
+record=$record'{"Kind":"control code","Name":"CLUSCTL_CLUSTER_GET_CLUSDB_TIMESTAMP","Count":1,"Place":null},'
+record=$record'{"Kind":"command","Name":"Get-VMVideo","Count":1,"Place":null},'
+record=$record'{"Kind":"value","Name":"a?b","Count":1,"Place":"my.c:7"}]'
+most='backup*;control code *;Get-VM?ideo'
+
+expect 0 "$record" "$program" 0
+expect 0 '!not modelled' env WSFCSIM_STRICT=0 "$program" 0
+expect 1 'function BackupClusterDatabase, 2 times' env WSFCSIM_STRICT=1 "$program" 0
+expect 1 'the exit handler ran' env WSFCSIM_STRICT=1 "$program" 0
+expect 1 'Get-VMVideo (allowed)' env WSFCSIM_STRICT=1 WSFCSIM_ALLOW_GAP="$most;v*" "$program" 0
+expect 0 '!fails the run' env WSFCSIM_STRICT=1 WSFCSIM_ALLOW_GAP="$most;a*" "$program" 0
+
+expect 0 "$record" "$wsfcsim" serve -- "$program" 0
+expect 0 'value a?b, at my.c:7' "$wsfcsim" serve -- "$program" 0
+expect 1 'fails the run' "$wsfcsim" serve --strict -- "$program" 0
+expect 7 'fails the run' "$wsfcsim" serve --strict -- "$program" 7
+expect 0 '!fails the run' env WSFCSIM_STRICT=1 "$wsfcsim" serve --allow-gap "$most" --allow-gap 'a*' -- "$program" 0
+expect 0 '!not modelled' "$wsfcsim" serve --strict -- true
+
+# The undo replays the line with the gap.
+name=CLUSCTL_CLUSTER_GET_CLUSDB_TIMESTAMP
+lines="control LAB $name object=cluster\\nadvance 1s\\nSuspend-ClusterNode NODE1\\nundo\\n"
+own="host NODE1 memory=8GiB\\nNew-Cluster -Name LAB -Node NODE1\\n$lines"
+shell="'$wsfcsim' shell"
+expect 0 "$name     1" sh -c "printf '${own}show gaps\\n' | $shell"
+expect 0 'No gaps' sh -c "printf '${own}clear gaps\\nshow gaps\\n' | $shell"
+expect 0 "$name     1" "$wsfcsim" serve -- sh -c "printf '${lines}show gaps\\n' | $shell"
+exit "$bad"

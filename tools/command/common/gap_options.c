@@ -1,0 +1,41 @@
+#include "tools/command/common/gap_options.h"
+#include "tools/command/common/options.h"
+#include "tools/command/subcommands.h"
+#include <stdlib.h>
+#include <uv.h>
+
+static bool add_pattern(const struct command_option *option, const char *text, void *field) {
+  (void)option;
+  text_format(field, "%s;", text);
+  return text[0] != '\0';
+}
+
+const struct command_option gap_option_table[] = {
+    {"--strict", OPTION_FLAG(struct gap_options, strict),
+     .help = "Exits with 1 instead of 0 if anything was used that is not modelled."},
+    {"--allow-gap", "PATTERN", add_pattern, OPTION_FIELD(struct gap_options, allowed, struct text),
+     .expected = "the name of a gap, which may contain * and ?",
+     .help = "Accepts these gaps in strict mode. The option can be repeated."},
+    {0}};
+
+int gap_options_export(struct gap_options *options) {
+  const char *inherited = getenv(GAP_ALLOW_VARIABLE);
+  bool is_given = options->allowed.used > 0 || options->allowed.failed;
+  text_add(&options->allowed, inherited != NULL ? inherited : "");
+  bool ok = !is_given || (!options->allowed.failed &&
+                          uv_os_setenv(GAP_ALLOW_VARIABLE, text_get(&options->allowed)) == 0);
+  text_free(&options->allowed);
+  return ok ? EXIT_AS_EXPECTED : complain("out of memory");
+}
+
+int gap_options_conclude(const struct gap_options *options, const struct gap_record *record,
+                         int status) {
+  char allowed[1 << 15] = "";
+  size_t size = sizeof allowed;
+  /* On Windows, getenv() does not see what uv_os_setenv() has set. */
+  (void)uv_os_getenv(GAP_ALLOW_VARIABLE, allowed, &size);
+  const struct gap_policy policy =
+      gap_policy_of(options->strict ? "1" : getenv(GAP_STRICT_VARIABLE), allowed);
+  gap_summary_print(&policy, record);
+  return status == EXIT_AS_EXPECTED && gap_policy_fails(&policy, record) ? GAP_EXIT_CODE : status;
+}
