@@ -168,7 +168,7 @@ bool browser_resume(struct browser *browser, const char *work, struct text *erro
 
 bool browser_scenario(struct browser *browser, struct text *text) {
   struct text open = {0};
-  transcript_write(&browser->transcript, text);
+  transcript_save(&browser->transcript, world_cluster(browser_world(browser))->defaults, text);
   if (browser_open_line(browser, &open))
     transcript_write_line(text_get(&open),
                           browser->waits ? text_get(&browser->scenario->output) : "", text);

@@ -2,6 +2,7 @@
 #include "sim/requests/world_history.h"
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/scenario_command.h"
+#include "sim/scenario/language/chosen_defaults.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -633,7 +634,11 @@ struct session_answer session_save(struct session *session, struct text *text) {
     return refuse(session, 0, "out of memory: nothing was saved");
   if (session->transcript.count == 0)
     return refuse(session, 0, "there is nothing to save yet");
-  transcript_write(&session->transcript, text);
+  char error[DEFAULTS_ERROR_SIZE];
+  uint32_t defaults = 0;
+  if (!defaults_of_scenario(session->scenario, &defaults, error))
+    return refuse(session, 0, "%s", error);
+  transcript_save(&session->transcript, defaults, text);
   if (text->failed || text->used > SCENARIO_BYTES_MAX)
     return refuse(session, 0, "%s: nothing was saved",
                   text->failed ? "out of memory" : "a scenario has at most 16 MiB");

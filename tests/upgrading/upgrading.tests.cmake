@@ -41,8 +41,11 @@ file(READ ${PROJECT_SOURCE_DIR}/sim/engine/timing.def table)
 string(REPLACE "\"setup\", 3000000" "\"setup\", 3100000" table "${table}")
 program_with_table(wsfcsim_slower sim/engine/timing.def "${table}" sim/engine/engine_memory.c)
 
-foreach(name stored_work)
+foreach(name defaults stored_work)
   add_test(NAME ${name}
     COMMAND sh ${upgrading}/${name}.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/${name})
 endforeach()
-set_tests_properties(stored_work PROPERTIES LABELS "program" TIMEOUT 300)
+add_test(NAME changed_defaults
+  COMMAND sh ${upgrading}/changed_defaults.sh $<TARGET_FILE:wsfcsim> $<TARGET_FILE:wsfcsim_next> $<TARGET_FILE:wsfcsim_slower>
+    ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/changed_defaults)
+set_tests_properties(defaults stored_work changed_defaults PROPERTIES LABELS "program" TIMEOUT 300)

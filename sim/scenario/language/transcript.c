@@ -1,5 +1,7 @@
 #include "sim/scenario/language/transcript.h"
+#include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/language/scenario_file.h"
+#include "sim/scenario/language/words.h"
 #include "sim/text/text.h"
 #include <assert.h>
 #include <stdlib.h>
@@ -58,6 +60,20 @@ void transcript_write(const struct transcript *transcript, struct text *text) {
   text_format(text, "language %d\n", SCENARIO_LANGUAGE);
   for (size_t i = 0; i < transcript->count; i++)
     transcript_write_line(transcript->lines[i].command, transcript->lines[i].output, text);
+}
+
+#define SAVED_BY "# Saved by wsfcsim "
+
+void transcript_save(const struct transcript *transcript, uint32_t defaults, struct text *text) {
+  struct words words;
+  text_format(text, "language %d\n" SAVED_BY "%s\ndefaults %s\n", SCENARIO_LANGUAGE,
+              program_version(), release_defaults_name(defaults));
+  for (size_t i = 0; i < transcript->count; i++) {
+    const struct transcript_line *line = &transcript->lines[i];
+    if (!words_begin(line->command, "defaults", &words) &&
+        strncmp(line->command, SAVED_BY, strlen(SAVED_BY)) != 0)
+      transcript_write_line(line->command, line->output, text);
+  }
 }
 
 void transcript_shorten(struct transcript *transcript, size_t count) {

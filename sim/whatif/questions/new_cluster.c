@@ -2,6 +2,7 @@
 #include "model/hardware/hardware.h"
 #include "model/hardware/vm_memory.h"
 #include "model/machines/virtual_machine.h"
+#include "model/state/release_defaults.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/whatif/questions/capacity.h"
 #include <inttypes.h>
@@ -46,6 +47,8 @@ static void write_hosts(const struct cluster *cluster, const struct size_request
   if (processors == 0 && /* an unknown count must not keep a VM from starting */
       new_cluster_widest_vm(cluster, &widest) > item_definitions[HW_HOST_PROCESSORS].initial)
     processors = processors_of(cluster, widest);
+  if (cluster->defaults != release_defaults_newest())
+    text_format(scenario, "defaults %s\n", release_defaults_name(cluster->defaults));
   text_format(scenario, "level %s\n", functional_level(cluster->level)->name);
   for (uint32_t i = 1; i <= hosts; i++) {
     text_format(scenario, "host HOST%02" PRIu32 " memory=%s", i,
