@@ -194,7 +194,7 @@ done
 if command -v script >/dev/null 2>&1; then
   printf 'host "A\033[2Jb" memory=1GiB\n' >escape.scn
   script -qec "'$wsfcsim' run escape.scn" /dev/null >terminal 2>&1
-  expect 0 "'A<U.001B>.2Jb': an argument" cat terminal
+  expect 0 "'A[?].2Jb': a name must not hold control characters" cat terminal
   mkdir -p state
   (
     export XDG_STATE_HOME="$work/state" TERM=xterm
