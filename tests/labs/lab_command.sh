@@ -98,7 +98,7 @@ submit again.txt' lab start own/pause-B.scn
 expect 0 '' cmp left.txt again.txt
 started=home/.local/state/wsfcsim/started/pause-B.txt
 sed 's/ClusterNode A/ClusterNod A/' left.txt | tee broken.txt >$started
-expect 2 'pause-B.txt does not replay: line 10: ' typed continue lab start own/pause-B.scn
+expect 2 'pause-B.txt does not replay: line 11: ' typed continue lab start own/pause-B.scn
 expect 0 '' cmp broken.txt $started
 sed 's/^digest: ..../digest: 0000/' left.txt >$started
 expect 2 'no unfinished work' typed continue lab start own/pause-B.scn
@@ -134,8 +134,8 @@ expect 1 '' test -e A_cluster.log
 expect 0 '^=1\+1 +pause-A +solved +1 of 1 +1 +shown$' cat table
 expect 0 '^<b>"\?\[2J;=2 +pause-A +not solved +0 of 1 .* not met: A is Paused' cat table
 expect 0 '^Old +pause-A +other version ' cat table
-expect 0 '^Cut +pause-A +damaged .*class/cut.txt: line 10: the file is cut off' cat table
-expect 0 '^Sly +pause-A +does not replay .*line 10: this lab does not permit' cat table
+expect 0 '^Cut +pause-A +damaged .*class/cut.txt: line 11: the file is cut off' cat table
+expect 0 '^Sly +pause-A +does not replay .*line 11: this lab does not permit' cat table
 expect 0 '^- +- +damaged .*class/program: ' cat table
 for _ in first again; do
   expect 1 '' "$wsfcsim" lab grade class --labs own --out class/grades.csv
@@ -151,7 +151,7 @@ expect 2 'cannot be written|is not a table' "$wsfcsim" lab grade class --out $go
 expect 2 'no such file or folder' "$wsfcsim" lab grade missing
 expect 2 'expected table, csv or junit' "$wsfcsim" lab grade class --format xlsx
 sed 's/Suspend-ClusterNode A/fault port A blocked every=1ms for=500us/; s/0.000000  end/864000.000000  end/' $good >endless.txt
-expect 1 'over the limit .*line 11: more than 1000000 simulated steps' "$wsfcsim" lab grade endless.txt --labs own
+expect 1 'over the limit .*line 12: more than 1000000 simulated steps' "$wsfcsim" lab grade endless.txt --labs own
 mkdir empty
 expect 2 'found no submissions' "$wsfcsim" lab grade empty
 expect 2 'contains no lab' "$wsfcsim" lab grade class --labs empty
