@@ -1,4 +1,5 @@
 /* The shell's words for labs. sim/labs does the grading. */
+#include "model/state/release_defaults.h"
 #include "sim/labs/lab_replay.h"
 #include "sim/remote/remote_lines.h"
 #include "sim/server/shared_submission.h"
@@ -151,8 +152,16 @@ static bool begin_on_server(struct shell *shell, struct lab *lab) {
   return note_start(shell, lab);
 }
 
-/* Ends the attempt that is active, without keeping it, and starts one. */
-static bool start_attempt(struct shell *shell, struct lab *lab) {
+static bool choose_defaults(struct shell *shell, uint32_t defaults) {
+  char line[64];
+  snprintf(line, sizeof line, "defaults %s", release_defaults_name(defaults));
+  struct session_answer answer = session_run(shell->session, line, false);
+  return answer.ok || shell_say(shell, false, "lab", "%s", answer.error);
+}
+
+/* Ends the attempt that is active, without keeping it, and starts one. Unless `work` is NULL, the
+ * cluster gets the defaults of that work. */
+static bool start_attempt(struct shell *shell, struct lab *lab, const struct submission *work) {
   char error[LAB_ERROR_SIZE];
   if (shell->lab != NULL) {
     lab_session_end(shell->lab);
@@ -164,6 +173,8 @@ static bool start_attempt(struct shell *shell, struct lab *lab) {
   if (session_world(shell->session) != NULL)
     return shell_say(shell, false, "lab",
                      "lab: start a new session first; this one already has a cluster");
+  if (work != NULL && !choose_defaults(shell, work->defaults))
+    return false;
   /* Released scripts may use any command after `lab FILE`. */
   shell->lab = shell->in_course
                    ? lab_session_start(shell->session, lab_share(lab), error)
@@ -176,7 +187,7 @@ bool shell_begin_lab(struct shell *shell, struct lab *lab) {
     return begin_on_server(shell, lab);
   keep_progress(shell);
   submission_free(&shell->earlier);
-  if (!start_attempt(shell, lab))
+  if (!start_attempt(shell, lab, NULL))
     return false;
   /* It is read now, because `grade` replaces the file with the new attempt. */
   if (lab_progress_unfinished(lab, &shell->earlier) && shared_submission_is(&shell->earlier))
@@ -192,7 +203,7 @@ static bool repeat_earlier_work(struct shell *shell, struct lab *lab) {
     (void)shell_say(shell, true, "continue",
                     "your earlier work was repeated; %zu of %zu checks are met", grade.met,
                     grade.count);
-  } else if (start_attempt(shell, lab)) {
+  } else if (start_attempt(shell, lab, NULL)) {
     (void)shell_say(shell, false, "continue",
                     "continue: the lab starts again, because your saved work in started/%s.txt "
                     "does not replay: %.*s",
@@ -218,7 +229,8 @@ bool shell_continue(struct shell *shell, const struct words *words) {
   struct lab *version = lab_course_open_version(shell->started_lab, shell->earlier.digest);
   if (version == NULL)
     return shell_say(shell, false, "continue", "continue: out of memory");
-  bool ok = start_attempt(shell, version) && repeat_earlier_work(shell, shell->started_lab);
+  bool ok = start_attempt(shell, version, &shell->earlier) &&
+            repeat_earlier_work(shell, shell->started_lab);
   if (ok && version != shell->started_lab)
     ok = shell_say(shell, true, "continue",
                    "this is the earlier version of the lab: 'task' shows its task, and 'lab %s' "
