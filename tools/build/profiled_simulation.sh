@@ -11,14 +11,18 @@ rm -rf "$work/parts"
 mkdir -p "$work/parts"
 cd "$work/parts"
 
-compile() { find "$root/model" "$root/sim/engine" -name '*.c' -print0 | xargs -0 -n 8 -P "$(nproc)" "$@" -c; }
+# The objects keep the folders of their sources, so two sources may have the same name.
+sources=$(cd "$root" && find model sim/engine -name '*.c' | LC_ALL=C sort)
+objects=$(echo "$sources" | sed 's/$/.o/')
+echo "$sources" | xargs dirname | xargs mkdir -p
+compile() { echo "$sources" | xargs -I {} -P "$(nproc)" "$@" -c "$root/{}" -o {}.o; }
 
 compile "$@" -fprofile-generate
-"$@" -fprofile-generate -o training "$root/tools/build/profile_training.c" ./*.o
+echo "$objects" | xargs "$@" -fprofile-generate -o training "$root/tools/build/profile_training.c"
 env -u GCOV_PREFIX -u GCOV_PREFIX_STRIP ./training
 # What did not run there is optimised as usual.
 set -- "$@" -flto -fprofile-use -fprofile-partial-training -Wno-missing-profile
 compile "$@" -ffat-lto-objects
-"$@" -r -flto-partition=one -flinker-output=nolto-rel -o ../simulation.o ./*.o
+echo "$objects" | xargs "$@" -r -flto-partition=one -flinker-output=nolto-rel -o ../simulation.o
 # The parts go into static libraries, and other versions of gcc refuse this version's intermediate code.
-for part in ./*.o; do objcopy -R '.gnu.lto_*' -R '.gnu.debuglto_*' "$part"; done
+echo "$objects" | xargs -n 1 objcopy -R '.gnu.lto_*' -R '.gnu.debuglto_*'
