@@ -316,6 +316,8 @@ static const char *positional(const char *cmdlet, size_t position) {
     return "VMName";
   if (position == 0 && object_cmdlet_name(cmdlet) != NULL)
     return "Property";
+  if (position == 0 && find(cmdlet, "Counter") != PARAMETER_COUNT)
+    return "Counter";
   if (position == 0 && find(cmdlet, "Subnet") != PARAMETER_COUNT)
     return "Subnet";
   if (position == 0 && find(cmdlet, "Name") == PARAMETER_COUNT &&

@@ -7,7 +7,7 @@
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/cmdlets/setting_value.h"
 #include "sim/scenario/language/powershell_table.h"
-#include "sim/scenario/language/scenario_gap.h"
+#include "sim/scenario/language/scenario_gaps.h"
 
 static const struct service {
   const char *name, *display_name;
@@ -57,7 +57,7 @@ static void for_each_service(struct cmdlet *cmdlet, void (*act)(const struct tar
     }
   if (found)
     return;
-  scenario_gap(cmdlet->scenario, "feature", "the service %s", names->values[0]);
+  scenario_note_gap(cmdlet->scenario, "feature", "the service %s", names->values[0]);
   cmdlet_error_as(cmdlet, "NoServiceFoundForGivenName", "ObjectNotFound",
                   "A simulated host has no service '%s'.", names->values[0]);
 }
@@ -99,14 +99,15 @@ static void set_start_type(const struct target *target, void *type) {
     cmdlet_error(target->cmdlet, status, "The service %s could not be configured.",
                  target->service->name);
   else if (!is_cluster_service(target) && value != SERVICE_START_AUTOMATIC)
-    scenario_gap(scenario, "feature", "a host without the service %s", target->service->name);
+    scenario_note_gap(scenario, "feature", "a host without the service %s", target->service->name);
 }
 
 void cmdlet_set_service(struct cmdlet *cmdlet) {
   const char *word = cmdlet_value(cmdlet, "StartupType");
   uint64_t type = SERVICE_START_AUTOMATIC;
   if (object_name_is(word, "AutomaticDelayedStart"))
-    scenario_gap(cmdlet->scenario, "parameter", "Set-Service -StartupType AutomaticDelayedStart");
+    scenario_note_gap(cmdlet->scenario, "parameter",
+                      "Set-Service -StartupType AutomaticDelayedStart");
   else if (!setting_parse(HW_HOST_CLUSTER_START, word, &type)) {
     cmdlet_error_as(cmdlet, "InvalidParameter", "InvalidArgument",
                     "-StartupType '%s': expected Automatic, Manual or Disabled.", word);
@@ -169,8 +170,8 @@ static void stop(const struct target *target, void *context) {
       .kind = EVENT_STOP_NODE, .subject = target->node, .value = STOP_AT_ANY_COST};
   (void)context;
   if (!is_cluster_service(target)) {
-    scenario_gap(target->cmdlet->scenario, "feature", "a host without the service %s",
-                 target->service->name);
+    scenario_note_gap(target->cmdlet->scenario, "feature", "a host without the service %s",
+                      target->service->name);
     cmdlet_error_as(target->cmdlet, "NotModelled", "NotImplemented",
                     "Stopping the service %s is not modelled.", target->service->name);
   } else if (host_service_can_stop(cluster, target->node)) {

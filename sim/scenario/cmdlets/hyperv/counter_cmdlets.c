@@ -6,7 +6,7 @@
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/cmdlets/setting_value.h"
 #include "sim/scenario/language/powershell_table.h"
-#include "sim/scenario/language/scenario_gap.h"
+#include "sim/scenario/language/scenario_gaps.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -141,7 +141,7 @@ static void add_vm_memory(struct query *query, const struct counter *counter) {
 }
 
 static void note_unset(const struct query *query, const struct counter *counter) {
-  scenario_gap(query->cmdlet->scenario, "value", "\\%s\\%s", counter->object, counter->name);
+  scenario_note_gap(query->cmdlet->scenario, "value", "\\%s\\%s", counter->object, counter->name);
 }
 
 static void add_host_load(struct query *query, const struct counter *counter) {
@@ -241,7 +241,7 @@ void cmdlet_get_counter(struct cmdlet *cmdlet) {
   const struct counter_path *wanted = &query.wanted;
   /* Windows has many more counters that a pattern would match. */
   if (!query.is_known || name_pattern_is(wanted->object) || name_pattern_is(wanted->counter))
-    scenario_gap(cmdlet->scenario, "value", "\\%s\\%s", wanted->object, wanted->counter);
+    scenario_note_gap(cmdlet->scenario, "value", "\\%s\\%s", wanted->object, wanted->counter);
   if (!query.is_known)
     cmdlet_error_as(cmdlet, "NotModelled", "NotImplemented",
                     "The counter '%s' is not modelled. The scenario command 'counter' gives it a "

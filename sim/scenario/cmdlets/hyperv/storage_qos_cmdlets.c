@@ -8,10 +8,10 @@
 #include "sim/scenario/cmdlets/hyperv/guest_report.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include "sim/scenario/language/powershell_table.h"
-#include "sim/scenario/language/scenario_gap.h"
+#include "sim/scenario/language/scenario_gaps.h"
 #include <stdio.h>
 
-enum { NUMBER_SIZE = 32 };
+enum { NUMBER_SIZE = 32, IO_BYTES = 8192 }; /* Storage QoS counts IOPS in units of 8 KB */
 
 struct flow {
   uint32_t vm, drive, file, csv;
@@ -27,7 +27,7 @@ static bool next_flow(struct scenario *scenario, struct flow *flow) {
     if (vm->deleted || vm->state != VM_ENABLED)
       continue;
     if (hardware_next(cluster, owner, HW_DRIVE, CLUSTER_NONE) == CLUSTER_NONE)
-      scenario_gap(scenario, "value", "the storage flows of a VM without virtual disks");
+      scenario_note_gap(scenario, "value", "the storage flows of a VM without virtual disks");
     while ((flow->drive = hardware_next(cluster, owner, HW_DRIVE, flow->drive)) != CLUSTER_NONE) {
       flow->file = vm_storage_file_in(cluster, flow->drive);
       if (flow->file == CLUSTER_NONE || hardware_is_set(cluster, flow->drive, HW_DRIVE_IS_DVD))
@@ -43,8 +43,8 @@ static bool next_flow(struct scenario *scenario, struct flow *flow) {
 static uint64_t load_of(struct scenario *scenario, uint32_t vm, enum hardware_item setting) {
   uint64_t load = 0;
   if (!guest_report_load(world_view_of_machine(scenario->world, vm), vm, setting, &load))
-    scenario_gap(scenario, "value", "StorageQoSFlow.Initiator%s",
-                 setting == HW_VM_IOPS ? "IOPS" : "Latency");
+    scenario_note_gap(scenario, "value", "StorageQoSFlow.Initiator%s",
+                      setting == HW_VM_IOPS ? "IOPS" : "Latency");
   return load;
 }
 
@@ -70,6 +70,8 @@ static void add_flow(struct scenario *scenario, struct table *table, const struc
               member_text("StorageNodeName", cluster_name(cluster, OBJECT_NODE, coordinator)),
               member_text("FilePath", disk_file_path(cluster, flow->file)),
               member_number("InitiatorIOPS", iops), member_number("StorageNodeIOPS", iops),
+              member_number("InitiatorBandwidth", iops * IO_BYTES),
+              member_number("StorageNodeBandwidth", iops * IO_BYTES),
               member_text("InitiatorLatency", latency), member_text("StorageNodeLatency", latency),
               member_number("Reservation",
                             hardware_number(cluster, flow->drive, HW_DRIVE_MINIMUM_IOPS)),
@@ -110,6 +112,7 @@ static void add_volume(struct scenario *scenario, struct table *table, uint32_t 
   milliseconds(iops == 0 ? 0 : (uint64_t)(waited / (double)iops), latency);
   scenario_add_row(scenario, table,
                    MEMBERS(member_text("Mountpoint", mount_point), member_number("IOPS", iops),
+                           member_number("Bandwidth", iops * IO_BYTES),
                            member_text("Latency", latency), member_text("Status", "Ok")));
 }
 

@@ -162,6 +162,8 @@ void vm_object_add_row(struct scenario *scenario, struct table *table, uint32_t 
   struct hardware_object object = {0};
   uint64_t load = 0;
   bool has_load = guest_report_load(cluster, index, HW_VM_LOAD, &load);
+  struct member usage = member_number("CPUUsage", load);
+  usage.is_assumed = !has_load;
   char percent[8];
   snprintf(percent, sizeof percent, "%u", (unsigned)load);
   put_uptime(uptime, up);
@@ -170,7 +172,7 @@ void vm_object_add_row(struct scenario *scenario, struct table *table, uint32_t 
       &object,
       MEMBERS(member_text("Name", cluster_name(cluster, OBJECT_VM, index)),
               member_text("State", vm_object_state(cluster, index)),
-              member_shown_as(member_number("CPUUsage", load), "CPUUsage(%)", percent),
+              member_shown_as(usage, "CPUUsage(%)", percent),
               member_number("MemoryAssigned", assigned),
               member_shown_as(member_seconds("Uptime", up), "Uptime", uptime),
               member_text("Status", full ? "Disk(s) encountered critical IO errors"
