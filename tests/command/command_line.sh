@@ -76,7 +76,7 @@ expect 2 "t.scn:1:8: memory='8GB': expected a size such as 8GiB" "$wsfcsim" run 
 scenario 'host A memory=99999999999999999999GiB'
 expect 2 'expected a size' "$wsfcsim" run t.scn
 scenario 'host ABCDEFGHIJKLMNOP memory=1GiB'
-expect 2 't.scn:1:6: .*input buffer is invalid' "$wsfcsim" run t.scn
+expect 2 't.scn:1:6: .*expected 1 to 15 characters' "$wsfcsim" run t.scn
 scenario 'host A' 
 expect 2 'expected memory=SIZE' "$wsfcsim" run t.scn
 scenario 'hots A memory=8GiB'
