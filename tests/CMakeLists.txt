@@ -5,7 +5,9 @@ pkg_check_modules(CRITERION REQUIRED IMPORTED_TARGET criterion)
 include(CheckLinkerFlag)
 check_linker_flag(C -fuse-ld=mold WSFCSIM_HAS_MOLD)
 if(WSFCSIM_HAS_MOLD)
-  string(APPEND CMAKE_EXE_LINKER_FLAGS " -fuse-ld=mold")
+  # When a program's code ends at a page boundary, mold 1.10 starts the RELRO segment in an unmapped page,
+  # and the program cannot be loaded.
+  string(APPEND CMAKE_EXE_LINKER_FLAGS " -fuse-ld=mold -Wl,-z,norelro")
 endif()
 
 # Each test runs in the build that suits it, by its label:
