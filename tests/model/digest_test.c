@@ -27,6 +27,8 @@ Test(digest, every_field_counts) {
     const struct state_fields *table = state_fields((enum object_kind)kind);
     cr_assert_geq(table->count, table->always);
     for (uint32_t i = 0; i < table->count; i++) {
+      if (kind == OBJECT_CLUSTER && strcmp(table->fields[i].column, "defaults") == 0)
+        continue; /* see the next test */
       cluster_copy(changed, c);
       change(state_object(changed, (enum object_kind)kind, 0, &table->fields[i]),
              &table->fields[i]);
@@ -38,11 +40,21 @@ Test(digest, every_field_counts) {
   free(c);
 }
 
+Test(digest, the_choice_of_defaults_does_not_count) {
+  struct cluster_settings settings = {.limits = {2, 2, 2, 2, 2, 16, 2, 2}};
+  size_t size = model_size(&settings.limits);
+  void *memory = malloc(size);
+  uint64_t newest = digest_cluster(model_init(memory, size, &settings));
+  settings.defaults_given = true;
+  cr_assert_eq(digest_cluster(model_init(memory, size, &settings)), newest);
+  free(memory);
+}
+
 Test(digest, switches_count) {
   for (unsigned i = 0; i < SWITCH_COUNT; i++) {
     struct cluster *c = lab();
     uint64_t before = digest_cluster(c);
-    c->switches[i] = 1;
+    c->switches[i] ^= 1;
     cr_assert_neq(digest_cluster(c), before, "switch %u", i);
     free(c);
   }
