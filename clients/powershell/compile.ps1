@@ -62,11 +62,14 @@ function Add-Cmdlet($row) {
     if ($row.output) { Add "[OutputType($(Text $row.output))]" }
     if ($row.aliases) { Add "[Alias($(Texts ($row.aliases -split ';')))]" }
     $class = & $module.class $verb $noun
-    Add "public sealed class $class : Wsfcsim.ClusterCmdlet {"
+    $isGap = -not $row.handler -or $row.handler -eq 'AbsentFeatures.Get'
+    Add "public sealed class $class : Wsfcsim.ClusterCmdlet$($isGap ? ', Wsfcsim.IUnmodelledCommand' : '') {"
+    if ($isGap) { Add 'bool Wsfcsim.IUnmodelledCommand.HasBegun => HasBegun;' }
     Add "internal override string CmdletName => $(Text $row.cmdlet);"
     Add "internal override string OutputName => $($row.output ? (Text $row.output) : 'null');"
     if ($row.impact) { Add 'internal override bool Asks => true;' }
-    $unmodelled = @($module.parameters[$row.cmdlet] | Where-Object modelled -eq no | ForEach-Object parameter)
+    # "no:VALUE" refuses every value but that default.
+    $unmodelled = @($module.parameters[$row.cmdlet] | Where-Object modelled -like no* | ForEach-Object { $_.parameter + $_.modelled.Substring(2) } | Select-Object -Unique)
     if ($unmodelled) { Add "internal override string[] Unmodelled => new[] { $(Texts $unmodelled) };" }
     Add ("protected override void Run() " + ($row.handler ? "=> Wsfcsim.$($row.handler)(this);" :
             "=> $($module.unmodelled);"))
@@ -128,8 +131,9 @@ function Add-Class($class) {
     foreach ($property in $class.Group) {
         $type = PropertyType $property.type
         $quoted = Text $property.property
-        $get = $property.known -eq 'no' ? 'null' : "Get<$type>($quoted)"
-        Add ($class.Name -notin $live ? "public $type $($property.property) { get; internal set; }" :
+        $isGap = $property.known -eq 'no'
+        $get = $isGap ? "Wsfcsim.PropertyGaps.Unknown<$type>($(Text $class.Name), $quoted)" : "Get<$type>($quoted)"
+        Add ($class.Name -notin $live -and -not $isGap ? "public $type $($property.property) { get; internal set; }" :
             $module.writes ? "public $type $($property.property) { get => $get; set => Set($quoted, value); }" :
             "public $type $($property.property) => $get;")
     }
@@ -176,13 +180,17 @@ Add-Module Hyper-V @{
     class = { param($verb, $noun) "$verb$noun" }
 }
 
-# --- the classes of CIM ---
+# --- tables that are read at run time ---
 
-Add 'namespace Wsfcsim { internal static partial class CimSchema {'
-foreach ($table in 'Classes', 'Properties', 'Methods') {
-    Add "private const string ${table}Table = @""$(Get-Content -Raw (Join-Path $PSScriptRoot "data/Cim/$($table.ToLower()).csv"))"";"
+function Add-Tables([string]$class, [string]$folder, [string[]]$tables) {
+    Add "namespace Wsfcsim { internal static partial class $class {"
+    foreach ($table in $tables) {
+        Add "private const string ${table}Table = @""$(Get-Content -Raw (Join-Path $PSScriptRoot "data/$folder/$($table.ToLower()).csv"))"";"
+    }
+    Add '} }'
 }
-Add '} }'
+Add-Tables CimSchema Cim Classes, Properties, Methods
+Add-Tables WindowsCatalog Windows Modules, Classes, Members
 
 # --- the messages of Win32 errors ---
 

@@ -1,8 +1,10 @@
 # Loads the assembly of the modules.  The package includes it.  In a checkout, the first import compiles it into a
 # cache folder that is named after a hash of the sources.
+# With the package, no module may call a cmdlet of PowerShell's modules Management and Utility while it is imported:
+# loading those would double the time.
 $loaded = 'Wsfcsim.Library' -as [type] # set if another of our modules has loaded it
-$ready = $loaded ? $loaded.Assembly.Location : (Join-Path $PSScriptRoot Wsfcsim.PowerShell.dll)
-if (-not (Test-Path $ready)) {
+$ready = $loaded ? $loaded.Assembly.Location : "$PSScriptRoot/Wsfcsim.PowerShell.dll"
+if (-not [System.IO.File]::Exists($ready)) {
     $made_of = Get-Item "$PSScriptRoot/compile.ps1", "$PSScriptRoot/data/*/*.csv", "$PSScriptRoot/source/*/*.cs", "$PSScriptRoot/data/*.def", "$PSScriptRoot/../../model/state/status.def" -ErrorAction Ignore
     $hash = [System.Security.Cryptography.IncrementalHash]::CreateHash('SHA256')
     foreach ($file in $made_of) { $hash.AppendData([System.IO.File]::ReadAllBytes($file.FullName)) }
@@ -16,8 +18,5 @@ if (-not (Test-Path $ready)) {
     }
 }
 Import-Module $ready
-if ($loaded) { return }
-# Look for libclusapi in the checkout's build folders, then in the installation, then on the system's search path.
-$places = 'build/release', 'build/release-tests', '../lib', '../lib/*' | ForEach-Object { "$PSScriptRoot/../../$_/libclusapi.so.0" }
-[Wsfcsim.Library]::Locate($PSScriptRoot, [string[]]@((Resolve-Path $places -ErrorAction Ignore).Path))
-[Wsfcsim.Library]::BeginEarly()
+[Wsfcsim.UserModules]::Watch($ExecutionContext.InvokeCommand)
+if (-not $loaded) { [Wsfcsim.ModuleStart]::OpenLibrary($PSScriptRoot) }

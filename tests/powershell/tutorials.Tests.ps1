@@ -1,8 +1,16 @@
 Describe 'The manual' {
-    It 'has a tutorial for CI that works as it is written' {
+    It 'has a page <_> that works as it is written' -ForEach 'tutorials/ci.md', 'gaps.md' {
         $root = "$PSScriptRoot/../.."
         $programs = "$(Split-Path $env:WSFCSIM_LIBRARY):$(Split-Path $env:WSFCSIM_TEST_PWSH)"
-        $output = sh $root/tests/manual/examples.sh $programs $root $TestDrive/ci $root/docs/tutorials/ci.md
+        $output = sh $root/tests/manual/examples.sh $programs $root "$TestDrive/$($_ -replace '\W')" $root/docs/$_
         $LASTEXITCODE | Should -Be 0 -Because ($output -join "`n")
+    }
+
+    It 'has a test for CI that fails without the modules' {
+        $tutorial = Get-Content -Raw $PSScriptRoot/../../docs/tutorials/ci.md
+        Set-Content $TestDrive/test.ps1 ([regex]::Match($tutorial, '(?s)`test.ps1`:\s+```powershell(.+?)```').Groups[1].Value)
+        $output = env PSModulePath= $env:WSFCSIM_TEST_PWSH -NoProfile -File $TestDrive/test.ps1 2>&1
+        $LASTEXITCODE | Should -Not -Be 0
+        "$output" | Should -BeLike '*FailoverClusters*'
     }
 }

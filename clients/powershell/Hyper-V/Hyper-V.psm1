@@ -1,5 +1,4 @@
-. (Join-Path $PSScriptRoot ../load.ps1)
+. $PSScriptRoot/../load.ps1
 # Wsfcsim redirects Restart-Computer and similar commands from this computer to the simulated hosts.
-Import-Module (Join-Path $PSScriptRoot ../Wsfcsim/Wsfcsim.psd1) -Global
-$manifest = Import-PowerShellDataFile (Join-Path $PSScriptRoot Hyper-V.psd1)
-Export-ModuleMember -Cmdlet $manifest.CmdletsToExport -Alias $manifest.AliasesToExport
+Import-Module $PSScriptRoot/../Wsfcsim/Wsfcsim.psd1 -Global
+Export-ModuleMember -Cmdlet * -Alias * # the manifest selects from them

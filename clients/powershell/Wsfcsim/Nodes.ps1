@@ -47,8 +47,8 @@ foreach ($program in 'shutdown', 'net') {
             elseif (`$ended.Message) { `$ended.Message }
         }
 "@))
-    Set-Alias "$program.exe" $program
-    Set-Alias "C:\Windows\System32\$program.exe" $program
+    & $setAlias "$program.exe" $program
+    & $setAlias "C:\Windows\System32\$program.exe" $program
 }
 
 # --- services ---

@@ -1,13 +1,6 @@
 # Functions that stand in front of PowerShell's own cmdlets. They have the cmdlets' parameters, which completion and
 # Pester's mocks depend on.
 
-# Returns the binding attribute and the parameters of a cmdlet, as the start of a function.
-function Get-ProxyHead([type]$cmdlet) {
-    $metadata = [System.Management.Automation.CommandMetadata]::new($cmdlet)
-    $proxy = [System.Management.Automation.ProxyCommand]
-    "$($proxy::GetCmdletBindingAttribute($metadata)) param($($proxy::GetParamBlock($metadata)))"
-}
-
 # Returns the definition of a function that runs $before, which may change $arguments, then the cmdlet, and then
 # $after, which may change $result.
 function Get-ProxyFunction([string]$module, [string]$name, [scriptblock]$before, [scriptblock]$after) {
@@ -15,7 +8,7 @@ function Get-ProxyFunction([string]$module, [string]$name, [scriptblock]$before,
         function $name {
             # .ForwardHelpTargetName $module\$name
             # .ForwardHelpCategory Cmdlet
-            $(Get-ProxyHead (Get-Command "$module\$name").ImplementingType)
+            $([Wsfcsim.ModuleStart]::ProxyHead($module, $name))
             begin { [Wsfcsim.HostCommands]::InheritPreferences(`$PSCmdlet, `$ExecutionContext) }
             process {
                 `$arguments = @{} + `$PSBoundParameters
@@ -39,6 +32,10 @@ function Get-ProxyFunction([string]$module, [string]$name, [scriptblock]$before,
             return $ended | Where-Object { $PassThru }
         }
         if ([Wsfcsim.HostCommands]::IsRemote) { throw 'A simulated node runs no programs.' }
+    })
+
+. (Get-ProxyFunction Microsoft.PowerShell.Utility Start-Sleep {
+        if ([Wsfcsim.SkippedSleep]::Pass($arguments)) { return }
     })
 
 . (Get-ProxyFunction Microsoft.PowerShell.Utility Get-Date {
@@ -94,7 +91,7 @@ foreach ($name in 'Join-Path', 'Split-Path') {
         if ($others.Count) { $arguments['Session'] = $others } elseif ($simulated.Count) { return }
     })
 
-$invokeHead = (Get-ProxyHead ([Microsoft.PowerShell.Commands.InvokeCommandCommand])).
+$invokeHead = [Wsfcsim.ModuleStart]::ProxyHead('Microsoft.PowerShell.Core', 'Invoke-Command').
     Replace('${ComputerName}', '[Wsfcsim.ComputerNames()]${ComputerName}')
 $invokeBody = {
     begin {

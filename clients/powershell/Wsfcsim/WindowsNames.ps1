@@ -1,28 +1,28 @@
 # Command names that PowerShell has only on Windows. Elsewhere most of them would start a program of this machine.
 
-Set-Alias ac Add-Content
-Set-Alias cat Get-Content
-Set-Alias compare Compare-Object
-Set-Alias cp Copy-Item
-Set-Alias cpp Copy-ItemProperty
-Set-Alias diff Compare-Object
-Set-Alias gsv Get-Service
-Set-Alias hostname.exe hostname
-Set-Alias kill Stop-Process
-Set-Alias ls Get-ChildItem
-Set-Alias man help
-Set-Alias mount New-PSDrive
-Set-Alias mv Move-Item
-Set-Alias ps Get-Process
-Set-Alias rm Remove-Item
-Set-Alias rmdir Remove-Item
-Set-Alias sasv Start-Service
-Set-Alias sleep Start-Sleep
-Set-Alias sort Sort-Object
-Set-Alias spsv Stop-Service
-Set-Alias start Start-Process
-Set-Alias tee Tee-Object
-Set-Alias write Write-Output
+& $setAlias ac Add-Content
+& $setAlias cat Get-Content
+& $setAlias compare Compare-Object
+& $setAlias cp Copy-Item
+& $setAlias cpp Copy-ItemProperty
+& $setAlias diff Compare-Object
+& $setAlias gsv Get-Service
+& $setAlias hostname.exe hostname
+& $setAlias kill Stop-Process
+& $setAlias ls Get-ChildItem
+& $setAlias man help
+& $setAlias mount New-PSDrive
+& $setAlias mv Move-Item
+& $setAlias ps Get-Process
+& $setAlias rm Remove-Item
+& $setAlias rmdir Remove-Item
+& $setAlias sasv Start-Service
+& $setAlias sleep Start-Sleep
+& $setAlias sort Sort-Object
+& $setAlias spsv Stop-Service
+& $setAlias start Start-Process
+& $setAlias tee Tee-Object
+& $setAlias write Write-Output
 
 <#
 .SYNOPSIS

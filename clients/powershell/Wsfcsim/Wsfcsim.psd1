@@ -27,6 +27,7 @@
         'Split-Path'
         'Start-Process'
         'Start-Service'
+        'Start-Sleep'
         'Stop-Computer'
         'Stop-Service'
         'Test-Connection'
@@ -82,6 +83,7 @@
         'write'
     )
     CmdletsToExport = @(
+        'Clear-SimulatedGap'
         'Get-CimAssociatedInstance'
         'Get-CimClass'
         'Get-CimInstance'
@@ -94,6 +96,7 @@
         'Get-Partition'
         'Get-NetAdapter'
         'Get-PhysicalDisk'
+        'Get-SimulatedGap'
         'Get-SimulatedHint'
         'Get-SimulatedTimeline'
         'Get-StorageJob'

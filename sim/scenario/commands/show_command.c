@@ -292,7 +292,7 @@ static void show_switches(struct scenario *scenario) {
 
 static bool show(struct scenario *scenario, const struct words *words) {
   static const char expected[] =
-      "time, cluster, digest, queue, quorum, events, host NAME, node NAME, group NAME, vm NAME, "
+      "time, cluster, digest, gaps, queue, quorum, events, host NAME, node NAME, group NAME, vm NAME, "
       "guest NAME, migration NAME, switches, moves or notifications";
   static const struct {
     const char *what;

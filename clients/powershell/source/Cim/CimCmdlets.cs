@@ -454,7 +454,7 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
                     .Where(one => Fits(ClassName, new[] { one.CimClassName }))
                     .ToList();
                 if (found.Count == 0 && !WildcardPattern.ContainsWildcardCharacters(ClassName))
-                    throw CimError.Missing(ClassName);
+                    throw CimError.AboutClass(Namespace, ClassName, CimError.Missing(ClassName));
                 foreach (
                     CimClass one in found.Where(one =>
                         Fits(MethodName, one.CimClassMethods.Select(method => method.Name))

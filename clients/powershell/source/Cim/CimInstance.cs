@@ -21,6 +21,9 @@ namespace Wsfcsim
         public CimFlags Flags => Declaration.Flags;
         public bool IsValueModified { get; private set; }
 
+        /// <summary>Set if the value comes from a property that is not modelled.</summary>
+        internal PropertyGap Gap { get; set; }
+
         public object Value
         {
             get => _value;
@@ -93,7 +96,7 @@ namespace Wsfcsim
             foreach (DictionaryEntry pair in values ?? new Hashtable())
             {
                 CimProperty property = CimInstanceProperties[pair.Key.ToString()]
-                    ?? throw CimError.NoProperty(pair.Key.ToString(), this);
+                    ?? throw CimError.AboutProperty(Class, $"{pair.Key}", CimError.NoProperty($"{pair.Key}", this));
                 if (!property.Declaration.IsWritable)
                     throw CimError.Unwritable(property.Name, this);
                 try
@@ -161,7 +164,12 @@ namespace Wsfcsim
 
         public override object Value
         {
-            get => CimValues.Shown(_property.Value);
+            get
+            {
+                if (_property.Gap != null)
+                    PropertyGaps.Read(_property.Gap);
+                return CimValues.Shown(_property.Value);
+            }
             set =>
                 _property.Value = _property.Declaration.IsWritable
                     ? value
@@ -258,10 +266,17 @@ namespace Wsfcsim
                     true
                 );
             shown.Properties.Add(new PSNoteProperty("PSComputerName", computer), true);
+            AddUnmodelled(shown, instance.Class);
             return ShowOnly(
                 shown,
                 instance.CimInstanceProperties.Select(one => one.Name).Concat(new[] { "PSComputerName" })
             );
+        }
+
+        internal static void AddUnmodelled(PSObject shown, CimClass type)
+        {
+            foreach (string name in type.UnmodelledProperties)
+                shown.Properties.Add(new GapMember(new PropertyGap(type.CimClassName, name)), true);
         }
 
         /// <summary>Sets the properties that PowerShell displays by default.</summary>

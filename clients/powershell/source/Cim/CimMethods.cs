@@ -25,6 +25,8 @@ namespace Wsfcsim
             CimMethod method = type.Chain.SelectMany(one => one.Methods)
                 .FirstOrDefault(one => CimSchema.Same(one.Name, name))
                 ?? throw CimError.NoMethod(name, type.CimClassName);
+            if (method.Work == "")
+                throw CimError.NotModelled(method.Name, type.CimClassName);
             var arguments = new Dictionary<string, object>(StringComparer.OrdinalIgnoreCase);
             foreach (DictionaryEntry pair in given ?? new Hashtable())
             {
@@ -36,8 +38,6 @@ namespace Wsfcsim
                     );
                 arguments[parameter.Name] = Argument(parameter, pair.Value);
             }
-            if (method.Work == "")
-                throw CimError.NotModelled(method.Name, type.CimClassName);
             if (
                 instance == null
                 && (method.Work.Contains("$") || method.Work.Contains(" = ") || Special.ContainsKey(method.Work))

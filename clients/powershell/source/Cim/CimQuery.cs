@@ -185,11 +185,9 @@ namespace Wsfcsim
 
         private void Check()
         {
-            if (
-                Columns != null
-                && Columns.Any(name => !name.StartsWith("__", StringComparison.Ordinal) && Class.Property(name) == null)
-            )
-                throw CimError.Query();
+            foreach (string name in Columns ?? Enumerable.Empty<string>())
+                if (!name.StartsWith("__", StringComparison.Ordinal) && Class.Property(name) == null)
+                    throw CimError.AboutProperty(Class, name, CimError.Query());
         }
 
         private bool Shows(CimDeclaration property) =>
@@ -383,11 +381,11 @@ namespace Wsfcsim
             string[] parts = name.Split('.');
             Func<CimRow, CimInstance> within = parts.Length > 1 ? Embedded(parts[0]) : null;
             CimDeclaration property = (within == null ? Class : Target).Property(parts.Last())
-                ?? throw CimError.Query();
+                ?? throw CimError.AboutProperty(within == null ? Class : Target, parts.Last(), CimError.Query());
             type = property.CimType;
             if (type >= CimType.BooleanArray || type == CimType.Instance)
                 throw CimError.Query();
-            return row => within == null ? row.Read(row.Class.Property(name)) : within(row)[property.Name];
+            return row => within == null ? row.ReadNamed(row.Class.Property(name)) : within(row)[property.Name];
         }
 
         private Func<CimRow, bool> Compare(string name, string sign, Token constant)

@@ -77,11 +77,27 @@ namespace Wsfcsim
             new CimInstance(
                 Class,
                 this,
-                Class.CimClassProperties.Select(one => new CimProperty(
-                    one,
-                    wanted == null || wanted(one) ? Read(one) : null
-                ))
+                Class.CimClassProperties.Select(one =>
+                    wanted == null || wanted(one) ? Property(one) : new CimProperty(one, null)
+                )
             );
+
+        /// <summary>For a property that the class declares, but that has no source.</summary>
+        protected object Unknown(string property) => PropertyGaps.Unknown<object>(Class.CimClassName, property);
+
+        /// <summary>Reads a property that a query names.</summary>
+        internal object ReadNamed(CimDeclaration declaration)
+        {
+            CimProperty property = Property(declaration);
+            property.Gap?.Record();
+            return property.Value;
+        }
+
+        private CimProperty Property(CimDeclaration declaration)
+        {
+            PropertyGap source = PropertyGaps.Collect(() => Read(declaration), out object value).FirstOrDefault();
+            return new CimProperty(declaration, value) { Gap = source?.As(Class.CimClassName, declaration.Name) };
+        }
     }
 
     /// <summary>An object of the cluster.</summary>
@@ -218,7 +234,7 @@ namespace Wsfcsim
                 return _object.ObjectName; // needs no ClusAPI call
             return _object.Computed(Handle, source, out object value) ? value
                 : Properties.TryGetValue(_object.Source(source), out Property found) ? found.Value
-                : null;
+                : Unknown(source);
         }
 
         private ClusterResource Witness => Quorum(out _);
@@ -451,7 +467,9 @@ namespace Wsfcsim
             _machine != null
                 ? Sources.TryGetValue(property.Source, out Func<VirtualMachine, object> its)
                     ? its(_machine)
-                    : typeof(VirtualMachine).GetProperty(property.Source)?.GetValue(_machine)
+                    : typeof(VirtualMachine).GetProperty(property.Source) is { } source
+                        ? source.GetValue(_machine)
+                        : Unknown(property.Name)
                 : property.Source == "name" || property.Source == "id"
                     ? Place.Host
                     : OfHost.TryGetValue(property.Source, out object value)

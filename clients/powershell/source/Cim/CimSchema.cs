@@ -56,9 +56,6 @@ namespace Wsfcsim
         internal static CimError NoClass(string space, string name) =>
             new CimError("Invalid class ", InvalidClass, ErrorCategory.MetadataError, space + ":" + name);
 
-        internal static CimError NoCounters(string name) =>
-            new CimError("Performance counters are not modelled.", NotSupported, ErrorCategory.NotImplemented, name);
-
         internal static CimError Query() =>
             new CimError("Invalid query ", InvalidQuery, ErrorCategory.InvalidArgument, null);
 
@@ -85,21 +82,35 @@ namespace Wsfcsim
                 null
             );
 
+        /// <summary>Also records the gap.</summary>
+        private static CimError NotModelled(GapKind kind, string name, string subject, string target)
+        {
+            Gaps.Record(kind, name);
+            return new CimError(subject + " is not modelled.", NotSupported, ErrorCategory.NotImplemented, target);
+        }
+
         internal static CimError NotModelled(string method, string type) =>
-            new CimError(
-                $"The method {method} of {type} is not modelled.",
-                NotSupported,
-                ErrorCategory.NotImplemented,
-                type
-            );
+            NotModelled(GapKind.Method, $"{type}.{method}", $"The method {method} of {type}", type);
 
         internal static CimError NotModelled(string keyword) =>
-            new CimError(
-                $"The WQL keyword {keyword} is not modelled.",
-                NotSupported,
-                ErrorCategory.NotImplemented,
-                keyword
-            );
+            NotModelled(GapKind.Feature, "WQL " + keyword, "The WQL keyword " + keyword, keyword);
+
+        /// <summary>"Not modelled" if Windows has the class, and otherwise `unknown`.</summary>
+        internal static CimError AboutClass(string space, string name, CimError unknown) =>
+            WindowsCatalog.HasClass(CimSchema.Plain(space ?? CimSchema.DefaultSpace), name)
+                ? NotModelled(GapKind.Class, name, "The class " + name, name)
+                : unknown;
+
+        /// <summary>"Not modelled" if the class has the property on Windows, and otherwise `unknown`.</summary>
+        internal static CimError AboutProperty(CimClass type, string name, CimError unknown) =>
+            type.UnmodelledProperties.FirstOrDefault(one => CimSchema.Same(one, name)) is string property
+                ? NotModelled(
+                    GapKind.Property,
+                    $"{type.CimClassName}.{property}",
+                    $"The property {property} of {type.CimClassName}",
+                    property
+                )
+                : unknown;
 
         internal static CimError NoSession(string what, string value) =>
             new CimError(
@@ -244,6 +255,12 @@ namespace Wsfcsim
         internal CimDeclaration Property(string name) =>
             CimClassProperties.FirstOrDefault(one => CimSchema.Same(one.Name, name));
 
+        private string[] _unmodelled;
+
+        /// <summary>The further properties that the class has on Windows.</summary>
+        internal string[] UnmodelledProperties =>
+            _unmodelled ??= WindowsCatalog.Properties(CimClassName).Where(name => Property(name) == null).ToArray();
+
         internal bool IsAssociation => Own.Count(one => one.CimType == CimType.Reference && one.IsKey) == 2;
 
         public override string ToString() => Space + ":" + CimClassName;
@@ -310,11 +327,21 @@ namespace Wsfcsim
                     .Values.SelectMany(space => space)
                     .First(one => one.CimClassName == row[0])
                     .Methods.Add(new CimMethod(row[1], row[2], row[3], row[4]));
+            foreach (CimClass type in spaces.Values.SelectMany(space => space))
+            {
+                var known = type.Chain.SelectMany(one => one.Methods).Select(one => one.Name).ToList();
+                foreach (
+                    string name in WindowsCatalog
+                        .Methods(type.CimClassName)
+                        .Except(known, StringComparer.OrdinalIgnoreCase)
+                )
+                    type.Methods.Add(new CimMethod(name, "", "", ""));
+            }
             return spaces;
         }
 
         /// <summary>Normalises a namespace: \\NODE1\root\MSCluster becomes root/MSCluster.</summary>
-        private static string Plain(string space)
+        internal static string Plain(string space)
         {
             string plain = space.Replace('\\', '/');
             if (plain.StartsWith("//", StringComparison.Ordinal))
@@ -325,14 +352,14 @@ namespace Wsfcsim
         internal static IReadOnlyList<CimClass> Classes(string space, string about = "") =>
             Spaces.TryGetValue(Plain(space ?? DefaultSpace), out List<CimClass> all)
                 ? all
-                : throw CimError.NoSpace(space, about);
+                : throw (
+                    WindowsCatalog.HasNamespace(Plain(space))
+                        ? CimError.AboutClass(space, about == "" || about == null ? Plain(space) : about, null)
+                        : CimError.NoSpace(space, about)
+                );
 
         internal static CimClass Find(string space, string name) =>
             Classes(space, name).FirstOrDefault(one => Same(one.CimClassName, name))
-            ?? throw (
-                name.StartsWith("Win32_Perf", StringComparison.OrdinalIgnoreCase)
-                    ? CimError.NoCounters(name)
-                    : CimError.NoClass(space ?? DefaultSpace, name)
-            );
+            ?? throw CimError.AboutClass(space, name, CimError.NoClass(space ?? DefaultSpace, name));
     }
 }

@@ -73,6 +73,7 @@ namespace Wsfcsim
                     _shown.TypeNames.Insert(0, $"System.Management.ManagementObject#{Space}\\{one.CimClassName}");
                 foreach (PSPropertyInfo property in Properties)
                     _shown.Properties.Add(property, true);
+                CimValues.AddUnmodelled(_shown, Class);
                 foreach (CimMethod method in Class.Chain.SelectMany(one => one.Methods))
                     _shown.Methods.Add(
                         new PSScriptMethod(

@@ -68,6 +68,7 @@ namespace Wsfcsim
             Related(property.Source) switch
             {
                 Func<object> read => read(),
+                null when _facts.GetType().GetProperty(property.Source) == null => Unknown(property.Name),
                 var value => value,
             };
 

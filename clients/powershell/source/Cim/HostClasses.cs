@@ -1,5 +1,6 @@
 // The values of the CIM classes that describe a host. Constant values are in data/Cim/properties.csv.
 #nullable enable
+using System;
 using System.Collections.Generic;
 using System.Globalization;
 using System.Linq;
@@ -42,7 +43,11 @@ namespace Wsfcsim
                     NumberOfCores = host.Cores / host.Sockets,
                     NumberOfLogicalProcessors = host.Processors / host.Sockets,
                     SystemName = host.Name,
-                    LoadPercentage = host.Load,
+                    LoadPercentage = (Func<object?>)(
+                        () =>
+                            host.Load
+                            ?? PropertyGaps.Unknown<object?>("Win32_Processor", "LoadPercentage", GapKind.Value)
+                    ),
                 });
         }
 

@@ -18,26 +18,51 @@ namespace Wsfcsim
         internal abstract string CmdletName { get; }
         internal abstract string OutputName { get; }
 
-        /// <summary>Parameters that the real cmdlet has and this one refuses.</summary>
+        /// <summary>Parameters that the real cmdlet has and this one refuses, as NAME or NAME:DEFAULT.</summary>
         internal virtual string[] Unmodelled => Array.Empty<string>();
         internal bool ReturnsVMs => OutputName == nameof(Microsoft.HyperV.PowerShell.VirtualMachine);
         protected abstract void Run();
 
-        protected override void BeginProcessing()
+        internal bool HasBegun { get; private set; }
+
+        // A value that asks for nothing, or for what is the case anyway, is as good as leaving the parameter out.
+        private void RefuseUnmodelledParameters()
         {
-            foreach (
-                string parameter in Unmodelled.Where(name =>
-                    Has(name) && !(Value<object>(name) is SwitchParameter on && !on)
+            foreach (string[] parameter in Unmodelled.Select(one => one.Split(':')).Where(one => Has(one[0])))
+            {
+                string name = parameter[0];
+                object value = Value<object>(name);
+                if (
+                    value is SwitchParameter on
+                        ? !on
+                        : Lines
+                            .Items(value)
+                            .All(item =>
+                                item is "" || (parameter.Length > 1 && ClusterObject.Same($"{item}", parameter[1]))
+                            )
                 )
-            )
+                {
+                    MyInvocation.BoundParameters.Remove(name);
+                    continue;
+                }
+                Gaps.Record(GapKind.Parameter, $"{CmdletName} -{name}");
                 ThrowTerminatingError(
                     new ErrorRecord(
-                        new ClusterCmdletException($"The parameter -{parameter} of {CmdletName} is not modelled."),
+                        new ClusterCmdletException($"The parameter -{name} of {CmdletName} is not modelled."),
                         "NotModelled",
                         ErrorCategory.NotImplemented,
                         null
                     )
                 );
+            }
+        }
+
+        protected override void BeginProcessing()
+        {
+            HasBegun = true;
+            if (this is IUnmodelledCommand)
+                Gaps.Record(GapKind.Command, CmdletName);
+            RefuseUnmodelledParameters();
             Library.Tell(
                 CmdletName
                     + string.Concat(
@@ -52,6 +77,7 @@ namespace Wsfcsim
 
         protected override void ProcessRecord()
         {
+            RefuseUnmodelledParameters(); // the pipeline binds parameters, too
             if (IsOn("AsJob"))
                 FinishedJob.Begin(this, null, MyInvocation.MyCommand.Name);
             RunGuarded();

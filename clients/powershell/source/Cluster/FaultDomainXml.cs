@@ -96,9 +96,12 @@ namespace Wsfcsim
                 );
             }
             if (wanted.Attributes().Any(attribute => !IsName(attribute) && attribute.Value != ""))
+            {
+                Gaps.Record(GapKind.Feature, "descriptions and locations of fault domains");
                 cmdlet.WriteWarning(
                     "Only the names of fault domains are kept: descriptions and locations are not modelled."
                 );
+            }
         }
     }
 }

@@ -125,10 +125,16 @@ namespace Wsfcsim
                 "ENDTIME" => With(As<DateTime>(), (entry, end) => Age(entry.TimeCreated!.Value, end) >= 0),
                 "KEYWORDS" => With(As<object[]>().Any(HasKeyword), (entry, matches) => matches),
                 "SUPPRESSHASHFILTER" => With(FromTable(As<Hashtable>()), (entry, matches) => !matches(entry)),
-                "PATH" or "USERID" => throw new FormatException($"the key '{key}' is not modelled."),
+                "PATH" or "USERID" => throw KeyNotModelled(key),
                 "DATA" => Field(null),
                 _ => Field(key),
             };
+        }
+
+        private static FormatException KeyNotModelled(string key)
+        {
+            Gaps.Record(GapKind.Parameter, $"Get-WinEvent -FilterHashtable {key}");
+            return new FormatException($"the key '{key}' is not modelled.");
         }
     }
 }

@@ -208,7 +208,10 @@ namespace Wsfcsim
                 return logs;
             foreach (string pattern in patterns.Where(one => !logs.SelectMany(names).Any(EventFilters.AnyOf(one))))
                 if (UnmodelledLogs.Contains(pattern, StringComparer.OrdinalIgnoreCase))
+                {
+                    Gaps.Record(GapKind.Feature, $"event {kind} {pattern}");
                     WriteWarning($"The events of the {kind} {pattern} are not modelled.");
+                }
                 else
                 {
                     _unknownName = true;

@@ -304,9 +304,12 @@ namespace Wsfcsim
         {
             string what = cmdlet.Value("For", "Heartbeat");
             if (what != "Heartbeat" && what != "IPAddress")
+            {
+                Gaps.Record(GapKind.Parameter, $"{cmdlet.CmdletName} -For {what}");
                 throw new ClusterCmdletException(
                     $"{cmdlet.CmdletName} -For {what} is not modelled. Heartbeat and IPAddress are."
                 );
+            }
             int seconds = cmdlet.Value("Timeout", LongestWait);
             if (!WaitFor(cmdlet, () => machine.State == VMState.Running && machine.IsHeard, seconds))
                 throw ClusterCmdletException.TimedOut(

@@ -1,7 +1,9 @@
 // Reports answers that are not modelled to the library's record of gaps (docs/gaps.md).
 #nullable enable
+using System;
 using System.Runtime.InteropServices;
 using System.Text;
+using Microsoft.FailoverClusters.PowerShell;
 
 namespace Wsfcsim
 {
@@ -34,13 +36,50 @@ namespace Wsfcsim
 
     public static class Gaps
     {
+        [UnmanagedFunctionPointer(CallingConvention.Cdecl)]
+        private delegate void PlaceFinder(IntPtr place, uint size);
+
         [DllImport(ClusApi.Library)]
-        private static extern void WsfcsimNoteGap(byte[] kind, byte[] name, byte[]? place);
+        private static extern void WsfcsimNoteGap(byte[] kind, byte[] name, byte[] place);
+
+        [DllImport(ClusApi.Library)]
+        private static extern void WsfcsimFindPlacesWith(PlaceFinder finder);
+
+        [DllImport(ClusApi.Library)]
+        private static extern void WsfcsimJudgeGapsBy(byte[] strict, byte[] allowed);
+
+        // A field, so that the delegate lives as long as the library can call it.
+        private static readonly PlaceFinder Finder = WritePlace;
 
         /// <summary>Counts one use of something that is not modelled, at the current place in the script.</summary>
         public static void Record(GapKind kind, string name) =>
-            WsfcsimNoteGap(Utf8(kind.ToString().ToLowerInvariant()), Utf8(name), null);
+            WsfcsimNoteGap(Utf8(kind.ToString().ToLowerInvariant()), Utf8(name), Utf8(ScriptPlace.Current()));
 
-        private static byte[] Utf8(string text) => Encoding.UTF8.GetBytes(text + "\0");
+        /// <summary>Starts to watch the whole process. Call it once, when the library has been located.</summary>
+        internal static void Watch()
+        {
+            try
+            {
+                WsfcsimFindPlacesWith(Finder);
+            }
+            catch (ClusterCmdletException)
+            {
+                return; // the first cmdlet reports that the library cannot be loaded
+            }
+            AppDomain.CurrentDomain.ProcessExit += (sender, e) =>
+                WsfcsimJudgeGapsBy(Variable("WSFCSIM_STRICT"), Variable("WSFCSIM_ALLOW_GAP"));
+            MissingNames.Watch();
+        }
+
+        private static void WritePlace(IntPtr place, uint size)
+        {
+            byte[] text = Utf8(ScriptPlace.Current());
+            if (text.Length <= size)
+                Marshal.Copy(text, 0, place, text.Length);
+        }
+
+        private static byte[] Variable(string name) => Utf8(Environment.GetEnvironmentVariable(name) ?? "");
+
+        private static byte[] Utf8(string text) => Encoding.UTF8.GetBytes(text.Replace('\0', '?') + "\0");
     }
 }

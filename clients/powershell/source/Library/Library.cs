@@ -56,6 +56,7 @@ namespace Wsfcsim
                             ),
                         }
                     );
+                Gaps.Watch();
             }
         }
 
@@ -402,12 +403,15 @@ namespace Wsfcsim
             return Read(ClusApi.WsfcsimCommand(Encoding.UTF8.GetBytes(line + "\0")));
         }
 
+        /// <summary>Runs a line without opening a cluster, and without counting as its first use.</summary>
+        internal static Answer Ask(string line) => Read(ClusApi.WsfcsimCommand(Utf8(line)));
+
         /// <summary>Runs a query without counting as the cluster's first use. Empty if it cannot run.</summary>
         internal static IReadOnlyList<Record> Peek(string line)
         {
             try
             {
-                return Read(ClusApi.WsfcsimCommand(Utf8(line))).Values;
+                return Ask(line).Values;
             }
             catch (ClusterCmdletException)
             {

@@ -72,8 +72,17 @@ namespace Wsfcsim
             var instance = new PSObject();
             foreach (string name in Names)
                 instance.Properties.Add(new PSNoteProperty(name, Get<object>(name)));
-            if (typeName != null)
-                instance.TypeNames.Insert(0, typeName);
+            if (typeName == null)
+                return instance;
+            instance.TypeNames.Insert(0, typeName);
+            string[] lacking = WindowsCatalog
+                .Properties(typeName)
+                .Except(Names, StringComparer.OrdinalIgnoreCase)
+                .ToArray();
+            foreach (string name in lacking)
+                instance.Properties.Add(new GapMember(new PropertyGap(typeName, name)), true);
+            if (lacking.Length > 0)
+                CimValues.ShowOnly(instance, Names);
             return instance;
         }
     }

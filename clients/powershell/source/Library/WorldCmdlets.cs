@@ -56,6 +56,10 @@ namespace Wsfcsim
         [Parameter]
         public string Clock { get; set; }
 
+        /// <summary>Makes Start-Sleep pass simulated time without waiting.</summary>
+        [Parameter]
+        public SwitchParameter SkipSleep { get; set; }
+
         private const int NoClusterYet = 5932;
 
         private string Whole(string file) => string.IsNullOrEmpty(file) ? null : WindowsPaths.Resolve(this, file);
@@ -63,6 +67,9 @@ namespace Wsfcsim
         protected override void Run()
         {
             Warn(Library.Open(Whole(Scenario), Whole(Database), Clock));
+            SkippedSleep.Chosen = MyInvocation.BoundParameters.ContainsKey(nameof(SkipSleep))
+                ? SkipSleep.IsPresent
+                : null;
             try
             {
                 WriteObject(new Cluster(null));

@@ -75,8 +75,12 @@ namespace Wsfcsim
         public static void RefuseParameter(PSCmdlet caller, string parameter)
         {
             string command = caller.MyInvocation.MyCommand.Name;
-            Gaps.Record(GapKind.Parameter, $"{command} -{parameter}");
-            WriteNotModelled(caller, $"The parameter -{parameter} of {command}");
+            WriteNotModelled(
+                caller,
+                GapKind.Parameter,
+                $"{command} -{parameter}",
+                $"The parameter -{parameter} of {command}"
+            );
         }
 
         /// <summary>The named hosts, or this one. Writes an error for each that is unknown or off.</summary>
@@ -133,7 +137,10 @@ namespace Wsfcsim
             return Array.Empty<string>();
         }
 
-        internal static void WriteNotModelled(Cmdlet caller, string subject) =>
+        /// <summary>Records a gap, and writes an error about `subject`.</summary>
+        internal static void WriteNotModelled(Cmdlet caller, GapKind kind, string name, string subject)
+        {
+            Gaps.Record(kind, name);
             caller.WriteError(
                 new ErrorRecord(
                     new NotSupportedException(subject + " is not modelled."),
@@ -142,6 +149,7 @@ namespace Wsfcsim
                     null
                 )
             );
+        }
 
         /// <summary>Runs a block on each host, in a session that ends with the block.</summary>
         public static void Invoke(

@@ -84,7 +84,12 @@ namespace Wsfcsim
         {
             foreach (PSSession handle in handles ?? Array.ConvertAll(Select(caller), one => (PSSession)one.BaseObject))
                 if (Of(handle) is not PersistentSession session)
-                    HostCommands.WriteNotModelled(caller, "Disconnecting a session to a real computer");
+                    HostCommands.WriteNotModelled(
+                        caller,
+                        GapKind.Feature,
+                        "sessions to real computers",
+                        "Disconnecting a session to a real computer"
+                    );
                 else if (session.CurrentState is not (RunspaceState.Opened or RunspaceState.Disconnected))
                     session.WriteStateError(caller);
                 else if (caller.ShouldProcess(handle.Name))

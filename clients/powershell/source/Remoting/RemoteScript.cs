@@ -58,6 +58,7 @@ namespace Wsfcsim
                         .Insert(variable.Extent.StartOffset, variable.Splatted ? "@" + name : "${" + name + "}");
             }
             Text = text.ToString();
+            ScriptPlace.Remember(block, Text);
         }
 
         private static IEnumerable<Ast> Ancestors(Ast node)

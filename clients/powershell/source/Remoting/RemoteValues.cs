@@ -70,7 +70,7 @@ namespace Wsfcsim
         /// <summary>Serializes a result as remoting does. A null host leaves PSComputerName out.</summary>
         internal static PSObject? Receive(PSObject? result, string? host)
         {
-            object? value = PSSerializer.Deserialize(PSSerializer.Serialize(result, 1));
+            object? value = PropertyGaps.Transfer(result);
             if (value == null)
                 return null;
             PSObject copy = PSObject.AsPSObject(value);

@@ -4,18 +4,83 @@ using System.Management.Automation;
 
 namespace Wsfcsim
 {
-    /// <summary>Takes any arguments. The error is not terminating, so that -ErrorAction applies.</summary>
-    public abstract class UnmodelledCommand : PSCmdlet
+    /// <summary>Also takes further arguments. The error is not terminating, so that -ErrorAction applies.</summary>
+    public abstract class UnmodelledCommand : PSCmdlet, IUnmodelledCommand
     {
         [Parameter(ValueFromRemainingArguments = true, ValueFromPipeline = true)]
         public object[]? Arguments { get; set; }
 
-        protected override void EndProcessing() =>
-            HostCommands.WriteNotModelled(this, "The cmdlet " + MyInvocation.MyCommand.Name);
+        public bool HasBegun { get; private set; }
+
+        protected override void BeginProcessing()
+        {
+            HasBegun = true;
+            string name = MyInvocation.MyCommand.Name;
+            HostCommands.WriteNotModelled(this, GapKind.Command, name, "The cmdlet " + name);
+        }
+    }
+
+    /// <summary>The parameters that Windows gives every cmdlet which is made from a CIM class.</summary>
+    public abstract class UnmodelledCimCommand : UnmodelledCommand
+    {
+        [Parameter, Alias("Session")]
+        public object[]? CimSession { get; set; }
+
+        [Parameter]
+        public int ThrottleLimit { get; set; }
+
+        [Parameter]
+        public SwitchParameter AsJob { get; set; }
     }
 
     [Cmdlet(VerbsCommon.Get, "StoragePool")]
-    public sealed class GetStoragePoolCommand : UnmodelledCommand { }
+    public sealed class GetStoragePoolCommand : UnmodelledCimCommand
+    {
+        [Parameter(Position = 0)]
+        public string[]? FriendlyName { get; set; }
+
+        [Parameter]
+        public string[]? Name { get; set; }
+
+        [Parameter]
+        public string[]? UniqueId { get; set; }
+
+        [Parameter]
+        public string[]? Usage { get; set; }
+
+        [Parameter]
+        public string[]? OtherUsageDescription { get; set; }
+
+        [Parameter]
+        public string[]? HealthStatus { get; set; }
+
+        [Parameter]
+        public bool[]? IsPrimordial { get; set; }
+
+        [Parameter]
+        public object? PhysicalDisk { get; set; }
+
+        [Parameter]
+        public object? ResiliencySetting { get; set; }
+
+        [Parameter]
+        public object? StorageJob { get; set; }
+
+        [Parameter]
+        public object? StorageNode { get; set; }
+
+        [Parameter]
+        public object? StorageSubSystem { get; set; }
+
+        [Parameter]
+        public object? StorageTier { get; set; }
+
+        [Parameter]
+        public object? VirtualDisk { get; set; }
+
+        [Parameter]
+        public object? Volume { get; set; }
+    }
 
     [Cmdlet(VerbsCommon.Get, "PhysicalDisk")]
     public sealed class GetPhysicalDiskCommand : CimListCommand

@@ -58,7 +58,7 @@ namespace Wsfcsim
             bool IsOn(string key) => given.TryGetValue(key, out object? value) && LanguagePrimitives.IsTrue(value);
             if (Unmodelled.FirstOrDefault(IsOn) is string parameter)
             {
-                HostCommands.WriteNotModelled(caller, $"The parameter -{parameter} of Test-Connection");
+                HostCommands.RefuseParameter(caller, parameter);
                 return;
             }
             HostFacts? host = HostFacts.Find(name);

@@ -84,8 +84,7 @@ namespace Wsfcsim
             if (_paths.Count == 0)
             {
                 string what = ListSet != null ? "Get-Counter -ListSet" : "Get-Counter without -Counter";
-                Gaps.Record(GapKind.Parameter, what);
-                HostCommands.WriteNotModelled(this, what);
+                HostCommands.WriteNotModelled(this, GapKind.Parameter, what, what);
                 return;
             }
             for (long taken = 0; !Stopping && (Continuous || taken < MaxSamples); taken++)

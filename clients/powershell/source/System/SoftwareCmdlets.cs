@@ -61,7 +61,10 @@ namespace Wsfcsim
             if (!HostAnswers())
                 return;
             foreach (string name in Name.Select(Lines.NameOf).Where(name => !Matching(name).Any()))
+            {
+                Gaps.Record(GapKind.Feature, $"Windows feature {name}");
                 WriteWarning($"The feature {name} is not modelled.");
+            }
             foreach (var feature in Name.Select(Lines.NameOf).SelectMany(Matching).Distinct())
                 WriteObject(
                     CustomObject.From(
@@ -98,7 +101,12 @@ namespace Wsfcsim
             string? missing = Name.Select(Lines.NameOf)
                 .FirstOrDefault(name => Matching(name).DefaultIfEmpty().Any(feature => !feature.Installed));
             if (missing != null)
-                HostCommands.WriteNotModelled(this, $"Installing the feature {missing}");
+                HostCommands.WriteNotModelled(
+                    this,
+                    GapKind.Feature,
+                    $"Windows feature {missing}",
+                    $"Installing the feature {missing}"
+                );
             else
                 WriteObject(
                     CustomObject.From(
@@ -117,7 +125,7 @@ namespace Wsfcsim
 
     /// <summary>A host runs its release without updates.</summary>
     [Cmdlet(VerbsCommon.Get, "HotFix")]
-    public sealed class GetHotFixCommand : PSCmdlet
+    public sealed class GetHotFixCommand : PSCmdlet, IUnmodelledCommand
     {
         [Parameter(Position = 0)]
         [Alias("HFID")]
@@ -133,6 +141,14 @@ namespace Wsfcsim
         [Parameter]
         [Credential]
         public PSCredential? Credential { get; set; }
+
+        public bool HasBegun { get; private set; }
+
+        protected override void BeginProcessing()
+        {
+            HasBegun = true;
+            Gaps.Record(GapKind.Command, "Get-HotFix");
+        }
 
         protected override void ProcessRecord()
         {

@@ -1,0 +1,189 @@
+// Records the commands, parameters, modules and paths that PowerShell does not find, in every runspace of the process.
+// It watches exceptions as they are thrown, because a script can hide the errors that they become.
+#nullable enable
+using System;
+using System.Collections;
+using System.Collections.Generic;
+using System.Diagnostics;
+using System.IO;
+using System.Linq;
+using System.Management.Automation;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Runtime.ExceptionServices;
+using System.Text.RegularExpressions;
+using Microsoft.PowerShell.Commands;
+using DriveNotFoundException = System.Management.Automation.DriveNotFoundException;
+
+namespace Wsfcsim
+{
+    internal static class MissingNames
+    {
+        private static readonly string[] WindowsDrives = { "HKLM", "HKCU", "Cert", "WSMan", "AD", "IIS" };
+        private static readonly string[] WindowsProviders = { "Registry", "Certificate", "WSMan" };
+
+        // One of these is on the stack if the command was to be run. Get-Command and completion only look it up.
+        private static readonly string[] CommandStarts = { "LookupCommandProcessor", "CreateCommand", "AddCommand" };
+
+        // An exception is reported again each time that it is rethrown.
+        private static readonly ConditionalWeakTable<Exception, object> Seen = new();
+
+        private static readonly ConditionalWeakTable<PSCmdlet, HashSet<string>> RecordedPaths = new();
+
+        [ThreadStatic]
+        private static bool _busy;
+
+        internal static void Watch() => AppDomain.CurrentDomain.FirstChanceException += OnException;
+
+        private static void OnException(object? sender, FirstChanceExceptionEventArgs thrown)
+        {
+            Exception exception = thrown.Exception;
+            if (_busy || exception is not (RuntimeException or MissingMemberException))
+                return;
+            _busy = true;
+            try
+            {
+                object mark = new object();
+                if (Seen.GetValue(exception, _ => mark) == mark)
+                    Examine(exception);
+            }
+            finally
+            {
+                _busy = false;
+            }
+        }
+
+        private static void Examine(Exception exception)
+        {
+            switch (exception)
+            {
+                case CommandNotFoundException missing when WasToRun():
+                    Gaps.Record(GapKind.Command, missing.CommandName);
+                    break;
+                case ParameterBindingException binding:
+                    ExamineBinding(binding);
+                    break;
+                case DriveNotFoundException drive when IsAmong(drive.ItemName, WindowsDrives):
+                    RecordPath(drive.ItemName);
+                    break;
+                case ProviderNotFoundException provider when IsAmong(provider.ItemName, WindowsProviders):
+                    RecordPath(provider.ItemName);
+                    break;
+                case ScriptRequiresException or ParseException or MissingMemberException:
+                    // #Requires, "using module" and RequiredModules name the module only in their messages.
+                    foreach (Match quoted in Regex.Matches(exception.Message, @"(?<=[mM]odules?\b[^']*')[\w.]+(?=')"))
+                        RecordModule(quoted.Value);
+                    break;
+                case MethodInvocationException { InnerException: PlatformNotSupportedException cause }:
+                    Gaps.Record(GapKind.Feature, ".NET " + cause.TargetSite?.DeclaringType?.FullName);
+                    break;
+                case RuntimeException
+                    when exception.Message.StartsWith("Unable to find type", StringComparison.Ordinal):
+                    // A script may probe for a type of its own before it defines that.
+                    if (
+                        Regex.Match(exception.Message, @"(?i)(?<=\[)(adsi|wmi|System\.|Microsoft\.|Windows\.)[\w.]*") is
+                        { Success: true } type
+                    )
+                        Gaps.Record(GapKind.Feature, ".NET " + type.Value);
+                    break;
+            }
+        }
+
+        // For a name without a verb, TryNormalSearch also tries Get-NAME.
+        private static bool WasToRun()
+        {
+            string?[] callers = new StackTrace().GetFrames().Select(frame => frame.GetMethod()?.Name).ToArray();
+            string? nearest = callers.FirstOrDefault(name => name == "TryNormalSearch" || CommandStarts.Contains(name));
+            return nearest is not (null or "TryNormalSearch");
+        }
+
+        private static bool IsAmong(string? name, string[] names) =>
+            names.Contains(name?.Split('\\').Last(), StringComparer.OrdinalIgnoreCase);
+
+        // A cmdlet tries to resolve its path several times.
+        private static void RecordPath(string root)
+        {
+            PSCmdlet? cmdlet = RunningScript.Cmdlet;
+            string path = cmdlet
+                ?.MyInvocation.BoundParameters.Values.SelectMany(Lines.Items)
+                .OfType<string>()
+                .FirstOrDefault(one => one.IndexOf(root + ":", StringComparison.OrdinalIgnoreCase) >= 0)
+                ?? root + ":";
+            if (cmdlet == null || RecordedPaths.GetOrCreateValue(cmdlet).Add(path))
+                Gaps.Record(GapKind.Path, path);
+        }
+
+        // FailoverClusters and Hyper-V have all parameters of Windows, so an unknown one is the script's mistake. The
+        // stand-ins for other commands have only some, and PowerShell's own cmdlets lack two outside Windows.
+        private static void ExamineBinding(ParameterBindingException binding)
+        {
+            CommandInfo? command = binding.CommandInvocation?.MyCommand;
+            Type? type = (command as CmdletInfo)?.ImplementingType;
+            bool isUnknown = binding.ErrorId == "NamedParameterNotFound";
+            if (typeof(IUnmodelledCommand).IsAssignableFrom(type))
+            {
+                if (
+                    binding.ErrorId != "InputObjectNotBound"
+                    && RunningScript.Cmdlet is not IUnmodelledCommand { HasBegun: true }
+                )
+                    Gaps.Record(GapKind.Command, command!.Name);
+                return;
+            }
+            if (
+                !isUnknown
+                || command == null
+                || type?.Namespace is "Microsoft.FailoverClusters.PowerShell" or "Microsoft.HyperV.PowerShell.Commands"
+            )
+                return;
+            bool isStandIn =
+                type != null
+                    ? type.Assembly == typeof(Gaps).Assembly && !type.IsSubclassOf(typeof(WorldCmdlet))
+                    : command is FunctionInfo function && function.Definition.Contains("[Wsfcsim.");
+            if (isStandIn || (type != null && IsAmong(binding.ParameterName, new[] { "ComputerName", "ComObject" })))
+                Gaps.Record(GapKind.Parameter, $"{command.Name} -{binding.ParameterName}");
+        }
+
+        // --- modules ---
+
+        private static void RecordModule(string name)
+        {
+            if (
+                WindowsCatalog.HasModule(name)
+                && !UserModules.Folders().Any(folder => IsAmong(Path.GetFileName(folder), new[] { name }))
+            )
+                Gaps.Record(GapKind.Module, name);
+        }
+
+        private sealed class ImportedNames : ValidateArgumentsAttribute
+        {
+            protected override void Validate(object arguments, EngineIntrinsics engineIntrinsics)
+            {
+                foreach (object item in Lines.Items(arguments))
+                    RecordModule((item as ModuleSpecification)?.Name ?? $"{item}");
+            }
+        }
+
+        /// <summary>
+        /// Import-Module reports a missing module without throwing, and a function in its place would import into
+        /// another scope. So its parameters get one more validation, in the metadata that all runspaces share.
+        /// </summary>
+        internal static void WatchImports(CmdletInfo? importModule)
+        {
+            object? metadata = RunningScript.Internal(importModule, "CommandMetadata");
+            object? merged = RunningScript.Internal(metadata, "StaticCommandParameterMetadata");
+            var parameters = RunningScript.Internal(merged, "BindableParameters") as IDictionary;
+            foreach (string name in new[] { "Name", "FullyQualifiedName" })
+            {
+                object? parameter = RunningScript.Internal(parameters?[name], "Parameter");
+                FieldInfo? field = parameter
+                    ?.GetType()
+                    .GetField("<ValidationAttributes>k__BackingField", RunningScript.AnyMember);
+                if (
+                    field?.GetValue(parameter) is ValidateArgumentsAttribute[] all
+                    && !all.Any(one => one is ImportedNames)
+                )
+                    field.SetValue(parameter, all.Append(new ImportedNames()).ToArray());
+            }
+        }
+    }
+}

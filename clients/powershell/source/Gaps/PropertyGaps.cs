@@ -1,0 +1,199 @@
+// Properties that are not modelled. Reading one by its name is a gap; reading a whole object is not.
+#nullable enable
+using System;
+using System.Collections;
+using System.Collections.Generic;
+using System.Linq;
+using System.Management.Automation;
+using System.Text.RegularExpressions;
+
+namespace Wsfcsim
+{
+    /// <summary>What reading a property records.</summary>
+    internal sealed class PropertyGap
+    {
+        internal string Owner { get; }
+        internal string Property { get; }
+        private readonly GapKind _kind;
+
+        internal PropertyGap(string owner, string property, GapKind kind = GapKind.Property)
+        {
+            Owner = owner;
+            Property = property;
+            _kind = kind;
+        }
+
+        internal void Record() => Gaps.Record(_kind, Owner + "." + Property);
+
+        /// <summary>The same gap in another object that shows the value.</summary>
+        internal PropertyGap As(string owner, string property) => new PropertyGap(owner, property, _kind);
+    }
+
+    /// <summary>A property of a custom or deserialized object that is not modelled.</summary>
+    internal sealed class GapMember : PSNoteProperty
+    {
+        private readonly PropertyGap _gap;
+        private readonly PSMemberTypes _type;
+        private bool _assigned;
+
+        internal GapMember(PropertyGap gap, object? value = null, PSMemberTypes type = PSMemberTypes.NoteProperty)
+            : base(gap.Property, value)
+        {
+            _gap = gap;
+            _type = type;
+        }
+
+        public override PSMemberTypes MemberType => _type;
+
+        public override object Value
+        {
+            get
+            {
+                if (!_assigned)
+                    PropertyGaps.Read(_gap);
+                return base.Value;
+            }
+            set
+            {
+                base.Value = value;
+                _assigned = true;
+            }
+        }
+
+        public override PSMemberInfo Copy() => new GapMember(_gap, base.Value, _type) { _assigned = _assigned };
+    }
+
+    internal static class PropertyGaps
+    {
+        private static readonly string[] NamingParameters = { "Property", "ExpandProperty", "MemberName", "GroupBy" };
+
+        [ThreadStatic]
+        private static List<PropertyGap>? _collected;
+
+        /// <summary>For the getter of a property that has no value here.</summary>
+        internal static T Unknown<T>(string owner, string property, GapKind kind = GapKind.Property)
+        {
+            Read(new PropertyGap(owner, property, kind));
+            return default!;
+        }
+
+        /// <summary>A getter calls this. It records the gap if the script has asked for this property.</summary>
+        internal static void Read(PropertyGap gap)
+        {
+            if (_collected != null)
+                _collected.Add(gap);
+            else if (CommandNames(gap.Property) || StatementNames(gap.Property))
+                gap.Record();
+        }
+
+        /// <summary>Runs `read` without recording anything, and returns the gaps that it met.</summary>
+        internal static List<PropertyGap> Collect<T>(Func<T> read, out T result)
+        {
+            List<PropertyGap>? outer = _collected;
+            List<PropertyGap> gaps = _collected = new List<PropertyGap>();
+            try
+            {
+                result = read();
+                return gaps;
+            }
+            finally
+            {
+                _collected = outer;
+            }
+        }
+
+        // PowerShell calls the same getter for $vm.Name and for Format-List *, so only the script tells them apart.
+        // A computed name, as in $vm.$name, counts as naming the property that is being read.
+        private static bool StatementNames(string property) =>
+            RunningScript.Frames.FirstOrDefault()?.Position is { } statement
+            && statement.File?.EndsWith(".ps1xml", StringComparison.OrdinalIgnoreCase) != true
+            && Regex.IsMatch(
+                statement.Text,
+                $@"(\.\s*(get_)?|[.(\[]\s*['""]){property}\b|[\w)\]}}]\.(""?\$|\()|\.(Properties|Members)\[\$",
+                RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+            );
+
+        // Select-Object, Where-Object and the like, and functions that take the property from the pipeline.
+        private static bool CommandNames(string property)
+        {
+            if (RunningScript.Command is FunctionInfo or ExternalScriptInfo)
+                return property != "CimSession" // it only says where the object came from
+                    && RunningScript.Command.Parameters.TryGetValue(property, out ParameterMetadata? parameter)
+                    && parameter.ParameterSets.Values.Any(set => set.ValueFromPipelineByPropertyName)
+                    && RunningScript.Cmdlet?.MyInvocation.BoundParameters.ContainsKey(property) != true;
+            Dictionary<string, object>? given = RunningScript.Cmdlet?.MyInvocation.BoundParameters;
+            return given != null
+                && NamingParameters.Any(name => given.TryGetValue(name, out object? value) && Names(value, property));
+        }
+
+        private static bool Names(object? argument, string property) =>
+            Lines
+                .Items(argument)
+                .Any(item =>
+                    item is IDictionary calculated
+                        ? calculated
+                            .Keys.Cast<object>()
+                            .Any(key => IsExpression(key) && Names(calculated[key], property))
+                        : item is string pattern
+                            && pattern != "*"
+                            && new WildcardPattern(pattern, WildcardOptions.IgnoreCase).IsMatch(property)
+                );
+
+        private static bool IsExpression(object key) =>
+            "Expression".StartsWith($"{key}", StringComparison.OrdinalIgnoreCase);
+
+        // --- results of remote blocks ---
+
+        /// <summary>Serializes and deserializes an object. Its copy has the same gaps.</summary>
+        internal static object? Transfer(PSObject? original)
+        {
+            List<PropertyGap> gaps = Collect(() => PSSerializer.Serialize(original, 1), out string xml);
+            object? copy = PSSerializer.Deserialize(xml);
+            if (gaps.Count > 0)
+                Restore(copy, gaps.ToLookup(gap => gap.Property), new HashSet<object>());
+            return copy;
+        }
+
+        private static void Restore(object? value, ILookup<string, PropertyGap> gaps, HashSet<object> seen)
+        {
+            if (value is not PSObject copy || !seen.Add(copy.Properties))
+                return;
+            IEnumerable? items = (copy.BaseObject as IDictionary)?.Values ?? copy.BaseObject as IList;
+            foreach (object? item in items ?? Array.Empty<object>())
+                Restore(item, gaps, seen);
+            foreach (string kind in new[] { "AdaptedMembers", "InstanceMembers" })
+                switch (RunningScript.Internal(copy, kind))
+                {
+                    case PSMemberInfoCollection<PSPropertyInfo> properties:
+                        Restore(copy, properties, gaps, seen);
+                        break;
+                    case PSMemberInfoCollection<PSMemberInfo> members:
+                        Restore(copy, members, gaps, seen);
+                        break;
+                }
+        }
+
+        // Every member is added again, because their order is that of the columns in Export-Csv.
+        private static void Restore<T>(
+            PSObject copy,
+            PSMemberInfoCollection<T> members,
+            ILookup<string, PropertyGap> gaps,
+            HashSet<object> seen
+        )
+            where T : PSMemberInfo
+        {
+            foreach (T member in members.Where(one => one is PSPropertyInfo).ToList())
+            {
+                Restore(member.Value, gaps, seen);
+                PropertyGap? gap = gaps[member.Name].FirstOrDefault(one => IsOfType(copy, one.Owner));
+                members.Remove(member.Name);
+                members.Add(
+                    gap == null ? member : (T)(PSMemberInfo)new GapMember(gap, member.Value, member.MemberType)
+                );
+            }
+        }
+
+        private static bool IsOfType(PSObject copy, string owner) =>
+            copy.TypeNames.Any(name => name.Split('.', '#', '/', '\\').Last() == owner);
+    }
+}

@@ -1,0 +1,121 @@
+// Lets a module in PSModulePath replace a cmdlet that is not modelled. PowerShell would not look for one, because a
+// command of that name is already loaded.
+#nullable enable
+using System;
+using System.Collections.Generic;
+using System.IO;
+using System.Linq;
+using System.Management.Automation;
+
+namespace Wsfcsim
+{
+    /// <summary>A cmdlet that has Windows' parameters and nothing behind them.</summary>
+    internal interface IUnmodelledCommand
+    {
+        /// <summary>Whether its parameters were bound, and its gap is recorded.</summary>
+        bool HasBegun { get; }
+    }
+
+    public static class UserModules
+    {
+        /// <summary>Takes effect in the runspace of `commands`.</summary>
+        public static void Watch(CommandInvocationIntrinsics commands)
+        {
+            commands.PostCommandLookupAction -= Replace;
+            commands.PostCommandLookupAction += Replace;
+        }
+
+        private static void Replace(object? sender, CommandLookupEventArgs lookup)
+        {
+            if (lookup.Command is not CmdletInfo cmdlet)
+                return;
+            if (cmdlet.ImplementingType == typeof(Microsoft.PowerShell.Commands.ImportModuleCommand))
+                MissingNames.WatchImports(cmdlet);
+            else if (typeof(IUnmodelledCommand).IsAssignableFrom(cmdlet.ImplementingType))
+                lookup.Command = Replacement(cmdlet.Name) ?? cmdlet;
+        }
+
+        /// <summary>The folder of every module in PSModulePath.</summary>
+        internal static IEnumerable<string> Folders() =>
+            (Environment.GetEnvironmentVariable("PSModulePath") ?? "")
+                .Split(Path.PathSeparator)
+                .SelectMany(root => Readable(() => Directory.GetDirectories(root)) ?? Array.Empty<string>());
+
+        private static T? Readable<T>(Func<T> read)
+            where T : class
+        {
+            try
+            {
+                return read();
+            }
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+            {
+                return null;
+            }
+        }
+
+        // The real modules of a Windows computer must never answer for a simulated host.
+        private static bool IsUsers(string folder) =>
+            Path.GetFileName(folder).ToUpperInvariant() is not ("HYPER-V" or "FAILOVERCLUSTERS" or "WSFCSIM")
+            && Path.GetDirectoryName(folder) != Library.Modules
+            && folder.IndexOf(@"\System32\", StringComparison.OrdinalIgnoreCase) < 0;
+
+        // Listing a module's commands is slow, so only those are asked whose files contain the name.
+        private static bool Mentions(string folder, string name) =>
+            (Readable(() => Directory.GetDirectories(folder)) ?? Array.Empty<string>())
+                .Append(folder)
+                .SelectMany(place => Readable(() => Directory.GetFiles(place, "*.ps?1")) ?? Array.Empty<string>())
+                .Any(file =>
+                    Readable(() => File.ReadAllText(file))?.IndexOf(name, StringComparison.OrdinalIgnoreCase) >= 0
+                );
+
+        private static List<PSModuleInfo> Run(string command, Dictionary<string, object> parameters)
+        {
+            using PowerShell shell = PowerShell.Create(RunspaceMode.CurrentRunspace);
+            return shell
+                .AddCommand(@"Microsoft.PowerShell.Core\" + command)
+                .AddParameters(parameters)
+                .Invoke<PSModuleInfo>()
+                .ToList();
+        }
+
+        private static CommandInfo? Replacement(string name)
+        {
+            string[] callers = RunningScript.Frames.Select(frame => frame.ScriptName ?? "").ToArray();
+            foreach (string folder in Folders().Where(one => IsUsers(one) && Mentions(one, name)))
+            {
+                PSModuleInfo? module = Run(
+                        "Get-Module",
+                        new() { ["Name"] = Path.GetFileName(folder), ["ListAvailable"] = true }
+                    )
+                    .Find(one => one.ExportedCommands.ContainsKey(name));
+                // The module's own function may call the cmdlet that it replaces.
+                if (
+                    module == null
+                    || callers.Any(file =>
+                        file.StartsWith(module.ModuleBase + Path.DirectorySeparatorChar, StringComparison.Ordinal)
+                    )
+                )
+                    continue;
+                // Only this command is imported, so that the module's others hide no cmdlet that works.
+                PSModuleInfo imported = Run(
+                        "Import-Module",
+                        new()
+                        {
+                            ["Name"] = module.Path,
+                            ["Function"] = name,
+                            ["Cmdlet"] = name,
+                            ["Global"] = true,
+                            ["PassThru"] = true,
+                            ["DisableNameChecking"] = true,
+                            ["ErrorAction"] = ActionPreference.Stop,
+                        }
+                    )
+                    .Last();
+                if (imported.ExportedCommands.TryGetValue(name, out CommandInfo? command))
+                    return command;
+            }
+            return null;
+        }
+    }
+}

@@ -1,0 +1,50 @@
+// The parts of importing the modules that would otherwise need PowerShell's modules Management and Utility. Loading
+// those takes longer than everything else that an import does.
+#nullable enable
+using System;
+using System.Collections.Generic;
+using System.IO;
+using System.Linq;
+using System.Management.Automation;
+using System.Reflection;
+
+namespace Wsfcsim
+{
+    public static class ModuleStart
+    {
+        private const string LibraryFile = "libclusapi.so.0";
+
+        /// <summary>Opens libclusapi from a checkout's build folders, or else from the installation.</summary>
+        public static void OpenLibrary(string modules)
+        {
+            string root = Path.GetFullPath(Path.Combine(modules, "..", "..")),
+                installed = Path.GetFullPath(Path.Combine(root, "..", "lib"));
+            IEnumerable<string> Folders()
+            {
+                yield return Path.Combine(root, "build", "release");
+                yield return Path.Combine(root, "build", "release-tests");
+                yield return installed;
+                if (Directory.Exists(installed))
+                    foreach (
+                        string folder in Directory.GetDirectories(installed).OrderBy(one => one, StringComparer.Ordinal)
+                    )
+                        yield return folder;
+            }
+            Library.Locate(modules, Folders().Select(folder => Path.Combine(folder, LibraryFile)));
+            Library.BeginEarly();
+        }
+
+        /// <summary>The binding attribute and the parameters of a cmdlet, as the start of a function.</summary>
+        public static string ProxyHead(string module, string cmdlet)
+        {
+            Assembly assembly =
+                module == "Microsoft.PowerShell.Core"
+                    ? typeof(PSObject).Assembly
+                    : Assembly.Load(module.Replace("PowerShell.", "PowerShell.Commands."));
+            var metadata = new CommandMetadata(
+                assembly.GetType($"Microsoft.PowerShell.Commands.{cmdlet.Replace("-", "")}Command", true, true)
+            );
+            return $"{ProxyCommand.GetCmdletBindingAttribute(metadata)} param({ProxyCommand.GetParamBlock(metadata)})";
+        }
+    }
+}

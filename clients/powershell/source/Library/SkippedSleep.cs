@@ -1,0 +1,33 @@
+// Start-Sleep without the wait: it then passes simulated time only.
+#nullable enable
+using System;
+using System.Collections;
+using System.Globalization;
+using System.Management.Automation;
+
+namespace Wsfcsim
+{
+    public static class SkippedSleep
+    {
+        /// <summary>Whether the last Start-SimulatedCluster had -SkipSleep; null if it did not say.</summary>
+        internal static bool? Chosen { get; set; }
+
+        private static bool IsOn =>
+            Chosen ?? Environment.GetEnvironmentVariable("WSFCSIM_SKIP_SLEEP") is not (null or "" or "0");
+
+        /// <summary>Takes the arguments of Start-Sleep. Returns false if the caller has to sleep.</summary>
+        public static bool Pass(IDictionary arguments)
+        {
+            if (!IsOn)
+                return false;
+            double microseconds = arguments["Duration"] is { } span
+                ? LanguagePrimitives.ConvertTo<TimeSpan>(span).Ticks / 10
+                : LanguagePrimitives.ConvertTo<double>(arguments["Seconds"]) * 1e6
+                    + LanguagePrimitives.ConvertTo<double>(arguments["Milliseconds"]) * 1e3;
+            if (microseconds >= 1)
+                Library.Run("advance " + microseconds.ToString("F0", CultureInfo.InvariantCulture) + "us");
+            CimSubscription.Deliver();
+            return true;
+        }
+    }
+}

@@ -1,0 +1,189 @@
+BeforeAll {
+    # Runs a block with all errors hidden, and returns the gaps that it met.
+    function Get-GapOf([scriptblock]$block) {
+        Clear-SimulatedGap
+        try { $null = & $block 2>&1 3>&1 } catch { Write-Verbose "$_" }
+        Get-SimulatedGap
+    }
+    function Get-GapName([scriptblock]$block) { (Get-GapOf $block | ForEach-Object { "$($_.Kind) $($_.Name)" }) -join '; ' }
+    $data = Join-Path $PSScriptRoot ../../clients/powershell/data
+    $null = Start-SimulatedCluster
+    $vm = (Get-VM)[0]
+}
+
+Describe 'The record of gaps' {
+    It 'has "<gap>" after <block>' -ForEach @(
+        @{ block = { Get-ADUser x }; gap = 'command Get-ADUser' }
+        @{ block = { Invoke-Command NODE2 { try { netsh } catch { 1 } } }; gap = 'command netsh' }
+        @{ block = { Get-Command Get-ADUser -ErrorAction Ignore }; gap = '' }
+        @{ block = { Get-VMReplication }; gap = 'command Get-VMReplication' }
+        @{ block = { Set-VMVideo -VMVideo 1 }; gap = 'command Set-VMVideo' }
+        @{ block = { Get-Disk -SerialNumber 1 }; gap = 'parameter Get-Disk -SerialNumber' }
+        @{ block = { Get-VM -Misspelled }; gap = '' }
+        @{ block = { Import-Module ActiveDirectory, NotOfWindows -ErrorAction Ignore }; gap = 'module ActiveDirectory' }
+        @{ block = { Set-Content $TestDrive/a.ps1 '#Requires -Modules DnsServer'; & $TestDrive/a.ps1 }; gap = 'module DnsServer' }
+        @{ block = { Test-Path HKLM:\Cluster }; gap = 'path HKLM:\Cluster' }
+        @{ block = { Get-CimInstance Win32_PageFileUsage }; gap = 'class Win32_PageFileUsage' }
+        @{ block = { Get-CimInstance MSFT_SmbShare -Namespace root/Microsoft/Windows/SMB }; gap = 'class MSFT_SmbShare' }
+        @{ block = { Get-CimInstance Win32_Misspelled }; gap = '' }
+        @{ block = { (Get-WmiObject Win32_OperatingSystem).PAEEnabled }; gap = 'property Win32_OperatingSystem.PAEEnabled' }
+        @{ block = { Get-CimInstance Win32_OperatingSystem -Filter 'Debug = 1' }; gap = 'property Win32_OperatingSystem.Debug' }
+        @{ block = { Invoke-CimMethod Win32_OperatingSystem @{ a = 1 } SetDateTime }; gap = 'method Win32_OperatingSystem.SetDateTime' }
+        @{ block = { Get-VM | Where-Object NumaAligned }; gap = 'property VirtualMachine.NumaAligned' }
+        @{ block = { Get-VM | Format-Table @{ n = 'a'; e = { $_.Groups } } }; gap = 'property VirtualMachine.Groups' }
+        @{ block = { (Invoke-Command NODE1 { Get-VM }).Groups }; gap = 'property VirtualMachine.Groups' }
+        @{ block = { (Invoke-Command NODE1 { @{ a = Get-VMHost } }).a | Select-Object NumaStatus }; gap = 'property VMHost.NumaStatus' }
+        @{ block = { Get-VM | Format-List * | Out-String; Get-VM | Out-String; Get-VM | Get-VMMemory | ConvertTo-Csv }; gap = '' }
+        @{ block = { Invoke-Command NODE1 { Get-VM; Get-Cluster } | Select-Object * }; gap = '' }
+        @{ block = { Invoke-Wsfcsim Get-VMVideo SQL01 }; gap = 'command Get-VMVideo' }
+    ) {
+        Get-GapName $block | Should -Be $gap
+    }
+
+    It 'counts, names the first line in a remote block, and outlives the cluster' {
+        $line = { }.StartPosition.StartLine + 3
+        $gap = Get-GapOf {
+            Invoke-Command NODE1, NODE2 {
+                Get-VMVideo SQL01
+            }
+            Get-VMVideo SQL01
+            Start-SimulatedCluster
+        }
+        $gap.Count | Should -Be 3
+        $gap.Place | Should -Be "${PSCommandPath}:$line"
+    }
+}
+
+Describe 'Everything that the tables of <_> call not modelled' -ForEach 'FailoverClusters', 'Hyper-V' {
+    BeforeAll {
+        $module = $_
+        $cmdlets = Import-Csv $data/$module/cmdlets.csv
+        $parameters = Import-Csv $data/$module/parameters.csv | Group-Object cmdlet -AsHashTable
+
+        function New-Blank([type]$type) { [System.Runtime.CompilerServices.RuntimeHelpers]::GetUninitializedObject($type) }
+
+        # A value that binds to the type and is no default.
+        function New-Value([type]$type) {
+            $type = [Nullable]::GetUnderlyingType($type) ?? $type
+            if ($type.IsArray) { return , @(New-Value $type.GetElementType()) }
+            if ($type.IsEnum) { return [enum]::GetValues($type)[-1] }
+            switch ($type.Name) {
+                { $_ -in 'SwitchParameter', 'Boolean' } { $true; break }
+                { $_ -in 'String', 'StringCollection', 'CimSession', 'Object', 'PSObject' } { 'NODE1' }
+                { $type.IsPrimitive -or $_ -in 'DateTime', 'TimeSpan' } { 7 }
+                Guid { New-Guid }
+                Hashtable { @{ a = 1 } }
+                SecureString { [securestring]::new() }
+                PSCredential { [pscredential]::new('user', [securestring]::new()) }
+                VirtualMachine { $vm }
+                default { New-Blank $type }
+            }
+        }
+
+        # The arguments of a set that has this parameter.
+        function New-Arguments([string]$cmdlet, [string]$parameter) {
+            $set = (Get-Command $cmdlet).ParameterSets | Where-Object { -not $parameter -or $parameter -in $_.Parameters.Name } |
+                Sort-Object { -not $_.IsDefault } -Stable | Select-Object -First 1
+            $arguments = @{}
+            foreach ($one in $set.Parameters | Where-Object { $_.IsMandatory -or $_.Name -eq $parameter }) {
+                $arguments[$one.Name] = New-Value $one.ParameterType
+            }
+            $arguments
+        }
+    }
+
+    It 'is recorded as a cmdlet' {
+        $names = $cmdlets.Where({ $_.handler -in '', 'AbsentFeatures.Get' }).cmdlet
+        $gaps = Get-GapOf {
+            foreach ($name in $names) {
+                $arguments = New-Arguments $name
+                try { & $name @arguments } catch { Write-Verbose "$_" }
+            }
+        }
+        $names.Where({ $_ -notin $gaps.Name }) | Should -BeNullOrEmpty
+    }
+
+    It 'is recorded as a parameter' {
+        $rows = $cmdlets.Where({ $_.handler -notin '', 'AbsentFeatures.Get' }).ForEach({ $parameters[$_.cmdlet] }).Where({ $_.modelled })
+        $missed = foreach ($row in $rows) {
+            $arguments = New-Arguments $row.cmdlet $row.parameter
+            if ($row.modelled -eq 'no:True') { $arguments[$row.parameter] = $false }
+            if (-not (Get-GapOf { & $row.cmdlet @arguments })) { "$($row.cmdlet) -$($row.parameter)" }
+        }
+        $rows.Count | Should -BeGreaterThan 20
+        $missed | Should -BeNullOrEmpty
+    }
+
+    It 'is recorded as a property' {
+        $rows = Import-Csv $data/$module/classes.csv | Where-Object known -eq no
+        $gaps = Get-GapOf {
+            foreach ($row in $rows) {
+                $type = "Microsoft.$($module -replace '-').PowerShell.$($row.class)" -as [type]
+                (New-Blank $type).($row.property)
+            }
+        }
+        $gaps.Name | Should -Be $rows.ForEach({ "$($_.class).$($_.property)" })
+    }
+}
+
+Describe 'CIM' {
+    It 'records classes from every row of the table of Windows' {
+        $modelled = (Import-Csv $data/Cim/classes.csv).class
+        $missed = foreach ($row in Import-Csv $data/Windows/classes.csv) {
+            $name = $row.classes.Split(' ').Where({ $_ -notin $modelled })[0] -replace '\*', 'MSFT_Any'
+            if ((Get-GapName { Get-CimInstance $name -Namespace $row.namespace }) -ne "class $name") { $name }
+        }
+        $missed | Should -BeNullOrEmpty
+    }
+
+    It 'says that a class of Windows is not modelled, and that another is invalid' {
+        { Get-CimInstance Win32_QuickFixEngineering -ErrorAction Stop } | Should -Throw '*not modelled*'
+        { Get-CimInstance Win32_Misspelled -ErrorAction Stop } | Should -Throw 'Invalid class*'
+    }
+}
+
+Describe 'A parameter that is not modelled' {
+    It 'is accepted with its default value' {
+        Get-GapName {
+            New-VMSwitch Test -SwitchType Private | Set-VMSwitch -DefaultQueueVmmqEnabled $false -Notes changed
+        } | Should -Be ''
+        (Get-VMSwitch Test -ResourcePoolName Primordial).Notes | Should -Be changed
+    }
+}
+
+Describe 'Users fill gaps' {
+    It 'with a mock that sees the parameters' {
+        Mock Get-StoragePool { 'pool' } -ParameterFilter { $FriendlyName -eq 'S2D*' -and -not $IsPrimordial[0] }
+        Get-GapName { $script:pool = Get-StoragePool S2D* -IsPrimordial $false } | Should -Be ''
+        $pool | Should -Be pool
+    }
+
+    It 'with a module, which hides no cmdlet that works' {
+        $null = New-Item -ItemType Directory $TestDrive/Mine
+        Set-Content $TestDrive/Mine/Mine.psm1 'function Get-VMFloppyDiskDrive { "mine" }; function Get-VMHost { "wrong" }'
+        $before = $env:PSModulePath
+        try {
+            $env:PSModulePath = "${TestDrive}:$before"
+            $session = New-PSSession NODE2
+            Clear-SimulatedGap
+            Invoke-Command $session { Get-VMFloppyDiskDrive SQL01; (Get-VMHost).Name } | Should -Be mine, NODE2
+            Hyper-V\Get-VMFloppyDiskDrive SQL01 | Should -Be mine
+            Get-SimulatedGap | Should -BeNullOrEmpty
+        }
+        finally {
+            $env:PSModulePath = $before
+            Remove-PSSession $session
+            Remove-Module Mine -ErrorAction Ignore
+        }
+    }
+
+    It 'with -SkipSleep, until the next cluster' {
+        $null = Start-SimulatedCluster -SkipSleep -Clock virtual
+        $start = Get-Date
+        Start-Sleep 600
+        Invoke-Command NODE2 { Start-Sleep -Milliseconds 60000 }
+        [int]((Get-Date) - $start).TotalMinutes | Should -Be 11
+        $null = Start-SimulatedCluster -Clock slept
+        (Measure-Command { Start-Sleep -Milliseconds 100 }).TotalMilliseconds | Should -BeGreaterThan 90
+    }
+}
