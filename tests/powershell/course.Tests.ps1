@@ -27,6 +27,7 @@ Describe 'The solution in PowerShell' {
     It 'solves <_>, and is refused only where the lab expects it' -ForEach $labs {
         $afterTask = ((Get-Content -Raw "$PSScriptRoot/../../scenarios/labs/$_.scn") -split '(?m)^task ')[-1]
         $refusals = [regex]::Matches($afterTask, '(?m)^\w+-\w+ : ').Count
+        Clear-SimulatedGap
         $null = Start-SimulatedLab $_
         $solution = (((Invoke-Wsfcsim solution) -join "`n") -split "`n`n")[0] -split "`n"
 
@@ -35,5 +36,6 @@ Describe 'The solution in PowerShell' {
         $errors | Should -HaveCount $refusals
         $errors -match 'Win32 error \d' | Should -BeNullOrEmpty
         (Test-SimulatedLab | Where-Object Met -EQ $false).Check | Should -BeNullOrEmpty
+        Get-SimulatedGap | Should -BeNullOrEmpty
     }
 }

@@ -33,6 +33,9 @@ Describe 'The record of gaps' {
         @{ block = { Get-VM | Format-Table @{ n = 'a'; e = { $_.Groups } } }; gap = 'property VirtualMachine.Groups' }
         @{ block = { (Invoke-Command NODE1 { Get-VM }).Groups }; gap = 'property VirtualMachine.Groups' }
         @{ block = { (Invoke-Command NODE1 { @{ a = Get-VMHost } }).a | Select-Object NumaStatus }; gap = 'property VMHost.NumaStatus' }
+        @{ block = { (Invoke-Command NODE1 { Get-VM }).CPUUsage }; gap = 'value VirtualMachine.CPUUsage' }
+        @{ block = { (Get-CimInstance Msvm_SummaryInformation -Namespace root/virtualization/v2).ProcessorLoad }; gap = 'value Msvm_SummaryInformation.ProcessorLoad' }
+        @{ block = { (Get-NetAdapter).DriverVersion }; gap = 'property MSFT_NetAdapter.DriverVersion' }
         @{ block = { Get-VM | Format-List * | Out-String; Get-VM | Out-String; Get-VM | Get-VMMemory | ConvertTo-Csv }; gap = '' }
         @{ block = { Invoke-Command NODE1 { Get-VM; Get-Cluster } | Select-Object * }; gap = '' }
         @{ block = { Invoke-Wsfcsim Get-VMVideo SQL01 }; gap = 'command Get-VMVideo' }

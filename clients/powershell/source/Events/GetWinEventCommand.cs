@@ -215,6 +215,7 @@ namespace Wsfcsim
                 else
                 {
                     _unknownName = true;
+                    Gaps.Record(GapKind.Feature, $"event {kind} {pattern}"); // Windows has hundreds more
                     HostCommands.WriteMissing(
                         this,
                         $"There is not an event {kind} on the "

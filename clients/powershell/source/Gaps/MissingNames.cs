@@ -44,7 +44,7 @@ namespace Wsfcsim
             try
             {
                 object mark = new object();
-                if (Seen.GetValue(exception, _ => mark) == mark)
+                if (Seen.GetValue(exception, _ => mark) == mark && !IsPestersOwn())
                     Examine(exception);
             }
             finally
@@ -52,6 +52,10 @@ namespace Wsfcsim
                 _busy = false;
             }
         }
+
+        // Pester looks into the registry to learn where it runs.
+        private static bool IsPestersOwn() =>
+            Path.GetFileName(RunningScript.Frames.FirstOrDefault()?.ScriptName) == "Pester.psm1";
 
         private static void Examine(Exception exception)
         {

@@ -29,8 +29,6 @@ namespace Microsoft.HyperV.PowerShell
                 Row = _deleted ? Row : rows[0];
                 _calls = Library.Calls;
             }
-            if (property == "CPUUsage" && Row["IsCPUUsageSet"] is false && Row.Text("State") == "Running")
-                PropertyGaps.Read(new PropertyGap(GetType().Name, property, GapKind.Value));
             return (property == "IsDeleted" ? _deleted : Compute(property)) is object value
                 ? LanguagePrimitives.ConvertTo<T>(value)
                 : Row.Get<T>(property);

@@ -240,6 +240,9 @@ namespace Wsfcsim
                 }
                 Open(Variable("WSFCSIM_SCENARIO"), Variable("WSFCSIM_DB"), Variable("WSFCSIM_CLOCK"));
                 BeOnNamedNode();
+                // Start-Job starts pwsh with -s. On Windows a job sees the same cluster as its caller.
+                if (_startedByAnother && Environment.GetCommandLineArgs().ElementAtOrDefault(1) == "-s")
+                    Gaps.Record(GapKind.Feature, "the session's cluster in a job");
                 if (_startedByAnother)
                     _warning =
                         "This process has a simulated cluster of its own. "
