@@ -205,7 +205,7 @@ Describe 'A lab' {
 
     It 'can begin without quorum' {
         $null = Start-SimulatedLab the-site-without-votes-takes-over
-        { Get-ClusterNode } | Should -Throw '*(EPT_S_NOT_REGISTERED, 1753)*'
+        { Get-ClusterNode -ErrorAction Stop } | Should -Throw '*(EPT_S_NOT_REGISTERED, 1753)*'
         Start-ClusterNode LYON1 -ForceQuorum | Out-String | Should -Match 'LYON1 +Joining +Node'
         Step-SimulatedTime 5min
         (Test-SimulatedLab).Met | Should -Not -Contain $false

@@ -30,7 +30,7 @@ Describe 'A forced side' {
     It 'is stopped alone' {
         Step-SimulatedTime 1min
         Stop-Cluster -Cluster NODE3 -Force
-        { Get-ClusterNode -Cluster NODE3 } | Should -Throw '*1753*'
+        { Get-ClusterNode -Cluster NODE3 -ErrorAction Stop } | Should -Throw '*1753*'
         (Get-ClusterNode NODE1).State | Should -Be Up
     }
 }

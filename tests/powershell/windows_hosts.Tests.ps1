@@ -162,6 +162,8 @@ Describe 'Names' {
     It 'describe the host, and a role whose VM is off' {
         $info = Get-ComputerInfo
         $info.CsDNSHostName, $info.CsNumberOfLogicalProcessors, $info.OsTotalVisibleMemorySize | Should -Be NODE1, 32, (64MB)
+        $info.CsModel | Should -BeNullOrEmpty
+        Get-GapName | Should -Contain ComputerInfo.CsModel
         (Get-ClusterResource 'Virtual Machine Configuration OFF').State | Should -Be Online
     }
 }
@@ -200,6 +202,22 @@ Describe 'Paths' -Skip:$IsWindows {
         Move-Item '\\NODE2\D$\local.vhdx' E:\
         (Get-VHD E:\local.vhdx).ComputerName | Should -Be NODE1
         Remove-Item C:\Temp\own.txt, '\\NODE2\C$\Windows\Temp\own.txt'
+    }
+
+    It 'to a share can be joined, made a drive, and run' {
+        Join-Path '\\NODE2\C$' Temp Run.ps1 | Should -BeExactly '\\NODE2\C$\Temp\Run.ps1'
+        '$args[0] + 1' > '\\NODE2\C$\Temp\Run.ps1'
+        Join-Path '\\NODE2\C$' Temp -Resolve | Should -Exist
+        & '\\node2\c$\temp\run.ps1' 1 | Should -Be 2
+        Invoke-Command NODE2 { c:\temp\RUN.ps1 2 } | Should -Be 3
+        $null = New-PSDrive X FileSystem '\\NODE2\C$'
+        Remove-Item X:\temp\run.ps1
+        Remove-PSDrive X
+    }
+
+    It "to Windows' own files are gaps" {
+        Test-Path C:\Windows\System32, C:\Windows\Temp\no, C:\Windows\System32\vmms.exe | Should -Be $true, $false, $false
+        Get-GapName | Where-Object { $_ -like 'C:*' } | Should -Be C:\Windows\System32\vmms.exe
     }
 
     It 'find every share, but nothing on a host that is off or unknown' {
@@ -248,6 +266,11 @@ Describe 'Loads and guests' {
         (Get-Counter '\\NODE2\Processor(*)\% Processor Time').CounterSamples | Should -HaveCount 5
         { Get-Counter '\System\Threads' } | Should -Throw '*not modelled*'
         Get-GapName | Should -Be '\Processor\% Processor Time', '\System\Threads'
+    }
+
+    It 'record the load of a VM that nobody has set' {
+        $null = (Get-VM SQL -ComputerName NODE2).CPUUsage
+        Get-GapName | Should -Contain VirtualMachine.CPUUsage
     }
 
     It 'have storage flows' {

@@ -52,7 +52,15 @@ function Get-ProxyFunction([string]$module, [string]$name, [scriptblock]$before,
 
 # Outside Windows these cmdlets turn C:\VMs into C:/VMs, which no longer equals the path that Hyper-V reports.
 foreach ($name in 'Join-Path', 'Split-Path') {
-    . (Get-ProxyFunction Microsoft.PowerShell.Management $name { } {
+    . (Get-ProxyFunction Microsoft.PowerShell.Management $name {
+            # There, Join-Path also fails for a network path that does not name its provider.
+            $isQualified = $arguments.ContainsKey('ChildPath') -and $Path -like '\\*' -and -not $IsWindows
+            if ($isQualified) {
+                $arguments['Path'] = $Resolve ? $Path.ForEach({ [Wsfcsim.WindowsPaths]::ForDotNet($_) }) :
+                ($Path -replace '^(?=\\\\)', 'FileSystem::')
+            }
+        } {
+            if ($isQualified -and -not $Resolve) { $result = $result -replace '^FileSystem::(?=//)' -replace '/', '\' }
             if ("$($arguments['Path'] ?? $arguments['LiteralPath'])" -match '^([A-Z]:|\\\\)') {
                 $result = $result.ForEach({ $_ -is [string] ? $_.Replace('/', '\') : $_ })
             }

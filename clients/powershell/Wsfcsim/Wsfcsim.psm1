@@ -14,6 +14,7 @@ if ($env:PATH -notlike "$programs*") { $env:PATH = $programs + [System.IO.Path]:
 if (-not $IsWindows) {
     $state = $ExecutionContext.SessionState
     [Wsfcsim.HostFolders]::AddDrives($state.Drive, $state.Provider.GetOne('FileSystem'), [NullString]::Value)
+    [Wsfcsim.WindowsPaths]::FindScripts($state.InvokeCommand)
     [Wsfcsim.WSManProvider]::AddDrive($state.Drive, $state.Provider)
     [Wsfcsim.WindowsPaths]::Install()
     & $updateTypeData -TypeData ([Wsfcsim.PlaceholderProperties]::Types()) -Force

@@ -268,6 +268,32 @@ static bool take_parameter(struct cmdlet *cmdlet, const struct words *words, siz
   return true;
 }
 
+static const char *first_positional(const char *cmdlet) {
+  if (find(cmdlet, "VMName") != PARAMETER_COUNT)
+    return "VMName";
+  if (object_cmdlet_name(cmdlet) != NULL)
+    return "Property";
+  if (find(cmdlet, "Counter") != PARAMETER_COUNT)
+    return "Counter";
+  if (find(cmdlet, "Subnet") != PARAMETER_COUNT)
+    return "Subnet";
+  if (object_name_is(cmdlet, "Get-VMHost") || object_name_is(cmdlet, "Set-VMHost"))
+    return "ComputerName";
+  if (object_name_is(cmdlet, "Remove-Cluster"))
+    return "Cluster";
+  if (find(cmdlet, "Name") != PARAMETER_COUNT)
+    return "Name";
+  if (object_name_is(cmdlet, "Get-WinEvent"))
+    return "LogName";
+  if (find(cmdlet, "Path") != PARAMETER_COUNT)
+    return "Path";
+  if (object_name_is(cmdlet, "Start-Sleep"))
+    return "Seconds";
+  if (object_name_is(cmdlet, "Get-ClusterLog") || object_name_is(cmdlet, "Test-Cluster"))
+    return "Node";
+  return "Resource";
+}
+
 /* The parameter a word without a name belongs to: -Name first, then what few cmdlets have behind
  * it; a name no cmdlet has where there is none. */
 static const char *positional(const char *cmdlet, size_t position) {
@@ -312,30 +338,8 @@ static const char *positional(const char *cmdlet, size_t position) {
                 {"Set-ClusterResourceDependency", 1, "Dependency"},
                 {"Add-ClusterResourceType", 1, "Dll"},
                 {"Add-ClusterResourceType", 2, "DisplayName"}};
-  if (position == 0 && find(cmdlet, "VMName") != PARAMETER_COUNT)
-    return "VMName";
-  if (position == 0 && object_cmdlet_name(cmdlet) != NULL)
-    return "Property";
-  if (position == 0 && find(cmdlet, "Counter") != PARAMETER_COUNT)
-    return "Counter";
-  if (position == 0 && find(cmdlet, "Subnet") != PARAMETER_COUNT)
-    return "Subnet";
-  if (position == 0 && find(cmdlet, "Name") == PARAMETER_COUNT &&
-      find(cmdlet, "Path") != PARAMETER_COUNT && !object_name_is(cmdlet, "Get-WinEvent"))
-    return "Path";
-  if (position == 0 &&
-      (object_name_is(cmdlet, "Get-VMHost") || object_name_is(cmdlet, "Set-VMHost")))
-    return "ComputerName";
-  if (position == 0 && object_name_is(cmdlet, "Remove-Cluster"))
-    return "Cluster";
-  if (position == 0 && find(cmdlet, "Name") == PARAMETER_COUNT)
-    return object_name_is(cmdlet, "Get-WinEvent")  ? "LogName"
-           : object_name_is(cmdlet, "Start-Sleep") ? "Seconds"
-           : object_name_is(cmdlet, "Get-ClusterLog") || object_name_is(cmdlet, "Test-Cluster")
-               ? "Node"
-               : "Resource";
   if (position == 0)
-    return "Name";
+    return first_positional(cmdlet);
   for (size_t i = 0; i < sizeof behind / sizeof behind[0]; i++)
     if (position == behind[i].position && object_name_is(cmdlet, behind[i].cmdlet))
       return behind[i].name;

@@ -83,7 +83,7 @@ bool command_shutdown(struct scenario *scenario, const struct words *words) {
     return false;
   if (!shutdown.waits)
     return true;
-  if (!scenario_wait(scenario, shutdown.since + SCENARIO_WAIT_MAX_HOURS * 3600 * SECOND, is_over,
+  if (!scenario_wait(scenario, shutdown.since + SECOND * 3600 * SCENARIO_WAIT_MAX_HOURS, is_over,
                      &shutdown, &met))
     return false;
   if (!met)

@@ -2,7 +2,9 @@
 #nullable enable
 using System;
 using System.Collections.Generic;
+using System.IO;
 using System.Linq;
+using System.Text.RegularExpressions;
 
 namespace Wsfcsim
 {
@@ -16,6 +18,9 @@ namespace Wsfcsim
         private static readonly string[] Folders =
         {
             @"C:\Temp",
+            @"C:\Program Files",
+            @"C:\Windows\Cluster\Reports",
+            @"C:\Windows\System32",
             Temporary,
             Profile + @"\Desktop",
             Profile + @"\Documents",
@@ -30,6 +35,17 @@ namespace Wsfcsim
                 .Concat(Folders)
                 .Select(folder => HostDrives.Show(folder, host, true))
                 .ToList();
+
+        /// <summary>Windows' own files do not exist here, so asking for one is a gap.</summary>
+        internal static void RecordSystemFile(string path, string real)
+        {
+            if (
+                Regex.IsMatch(path, @"^C:[\\/]Windows[\\/](?!Temp\b)", RegexOptions.IgnoreCase)
+                && !File.Exists(real)
+                && !Directory.Exists(real)
+            )
+                Gaps.Record(GapKind.Path, path);
+        }
 
         /// <summary>The real path of a host's folder for temporary files.  Null on Windows.</summary>
         internal static string? TemporaryOf(string? host) => HostDrives.Show(Temporary, host, true);

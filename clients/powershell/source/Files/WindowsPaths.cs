@@ -125,7 +125,10 @@ namespace Wsfcsim
             PSDriveInfo? drive = session.Drive.GetAll().FirstOrDefault(one => CimSchema.Same(one.Name, letter));
             if (drive == null)
                 Gaps.Record(GapKind.Path, letter + @":\"); // only some drives of a host have files here
-            return InFolder(drive?.Root, path.Substring(2)) is string rest ? $"{letter}:{rest}" : given;
+            if (InFolder(drive?.Root, path.Substring(2)) is not string rest)
+                return given;
+            WindowsFolders.RecordSystemFile($"{letter}:{rest}", drive!.Root + rest.Replace('\\', '/'));
+            return $"{letter}:{rest}";
         }
 
         private static string? InFolder(string? folder, string path)
@@ -139,6 +142,24 @@ namespace Wsfcsim
         /// <summary>The real path for a parameter of one of these modules' cmdlets.</summary>
         internal static string Resolve(PSCmdlet cmdlet, string path) =>
             cmdlet.GetUnresolvedProviderPathFromPSPath(ForProvider(cmdlet.SessionState, path));
+
+        /// <summary>Lets the runspace of `commands` run a script by any Windows path to it.</summary>
+        public static void FindScripts(CommandInvocationIntrinsics commands)
+        {
+            if (!HostFolders.Enabled)
+                return;
+            commands.CommandNotFoundAction ??= (sender, lookup) =>
+            {
+                string name = lookup.CommandName;
+                if (
+                    name.EndsWith(".ps1", StringComparison.OrdinalIgnoreCase)
+                    && (HasDrive(name) || NetworkPath.IsMatch(name))
+                    && ForDotNet(name) is string real
+                    && File.Exists(real)
+                )
+                    lookup.Command = commands.GetCommand(real, CommandTypes.ExternalScript);
+            };
+        }
 
         private sealed class TransformationAttribute : ArgumentTransformationAttribute
         {
@@ -179,6 +200,7 @@ namespace Wsfcsim
             "RedirectStandardError",
             "RedirectStandardInput",
             "RedirectStandardOutput",
+            "Root",
             "WorkingDirectory",
         };
 

@@ -33,6 +33,7 @@ namespace Wsfcsim
             state.Applications.Clear(); // a Windows host has none of this machine's programs
             state.SetVariable(RemoteScript.HostVariable, host);
             UserModules.Watch(state.InvokeCommand);
+            WindowsPaths.FindScripts(state.InvokeCommand);
             // Runspaces would share the template's dictionary.
             state.SetVariable("PSDefaultParameterValues", new DefaultParameterDictionary());
             HostFolders.AddDrives(state.Drive, state.Provider.GetOne("FileSystem"), host);

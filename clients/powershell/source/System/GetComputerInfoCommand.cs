@@ -10,6 +10,22 @@ namespace Wsfcsim
     [Alias("gin")]
     public sealed class GetComputerInfoCommand : WorldCmdlet
     {
+        // Those of Windows' other properties that inventory scripts read most.
+        private static readonly string[] Unmodelled =
+        {
+            "BiosManufacturer",
+            "BiosSerialNumber",
+            "BiosSMBIOSBIOSVersion",
+            "CsManufacturer",
+            "CsModel",
+            "CsNetworkAdapters",
+            "CsProcessors",
+            "OsHotFixes",
+            "OsInstallDate",
+            "TimeZone",
+            "WindowsVersion",
+        };
+
         [Parameter(Position = 0, ValueFromPipeline = true, ValueFromPipelineByPropertyName = true)]
         public string[]? Property { get; set; }
 
@@ -55,6 +71,9 @@ namespace Wsfcsim
                 info = new PSObject();
                 wanted.ForEach(property => info.Properties.Add(property));
             }
+            else
+                foreach (string name in Unmodelled)
+                    info.Properties.Add(new GapMember(new PropertyGap("ComputerInfo", name)));
             WriteObject(info);
         }
     }

@@ -23,6 +23,8 @@ namespace Wsfcsim
         public double CookedValue { get; }
         public DateTime Timestamp { get; }
         public uint Status { get; }
+
+        public override string ToString() => Path;
     }
 
     public sealed class PerformanceCounterSampleSet
