@@ -1,7 +1,7 @@
 # Loads the assembly of the modules.  The package includes it.  In a checkout, the first import compiles it into a
 # cache folder that is named after a hash of the sources.
 # With the package, no module may call a cmdlet of PowerShell's modules Management and Utility while it is imported:
-# loading those would double the time.
+# loading those is slow.
 $loaded = 'Wsfcsim.Library' -as [type] # set if another of our modules has loaded it
 $ready = $loaded ? $loaded.Assembly.Location : "$PSScriptRoot/Wsfcsim.PowerShell.dll"
 if (-not [System.IO.File]::Exists($ready)) {

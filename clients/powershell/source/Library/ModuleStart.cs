@@ -1,5 +1,5 @@
 // The parts of importing the modules that would otherwise need PowerShell's modules Management and Utility. Loading
-// those takes longer than everything else that an import does.
+// those is slow.
 #nullable enable
 using System;
 using System.Collections.Generic;
