@@ -51,7 +51,7 @@ struct exchange {
   struct http_request request;
   struct text body, reply;
   struct server_receiver receiver;
-  bool started, gone;
+  bool started, gone, is_head;
   unsigned status; /* of `reply`; 0 until there is one */
   struct event_stream events;
   /* While it is suspended */
@@ -280,6 +280,10 @@ static enum MHD_Result start(struct exchange *exchange) {
   exchange->started = true;
   if (action == HTTP_PAGE)
     return send_page(exchange);
+  /* After a HEAD, libmicrohttpd 0.9.75 would still send the last chunk of a stream. */
+  if (action == HTTP_EVENTS && exchange->is_head)
+    return queue(exchange, 200, "text/event-stream", NO_CONTENT_POLICY,
+                 mhd.create_response_from_buffer(0, NULL, MHD_RESPMEM_PERSISTENT));
   if (action == HTTP_EVENTS) {
     exchange->events = event_stream_begin(
         exchange->http->options.server, request->has_since ? &request->numbers[HTTP_SINCE] : NULL);
@@ -336,7 +340,8 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
     *state = exchange = malloc(sizeof *exchange);
     if (exchange == NULL)
       return MHD_NO;
-    *exchange = (struct exchange){.http = context, .connection = connection};
+    *exchange = (struct exchange){
+        .http = context, .connection = connection, .is_head = strcmp(method, "HEAD") == 0};
     return begin(exchange, method, path);
   }
   if (exchange->gone || exchange->request.status != 0)
