@@ -22,6 +22,7 @@ namespace Wsfcsim
             IEnumerable<string> Folders()
             {
                 yield return Path.Combine(root, "build", "release");
+                yield return Path.Combine(root, "build", "profiled");
                 yield return Path.Combine(root, "build", "release-tests");
                 yield return installed;
                 if (Directory.Exists(installed))
