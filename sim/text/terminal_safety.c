@@ -26,6 +26,10 @@ void terminal_write_safely(FILE *stream, const char *text) {
   const char *unwritten = text; /* stderr has no buffer, so harmless text is written in one piece */
   while (*text != '\0') {
     unsigned number = 0;
+    if (*text >= ' ' && *text <= '~') { /* nearly all text, which need not be decoded */
+      text++;
+      continue;
+    }
     size_t bytes = decode((const unsigned char *)text, &number);
     if (is_obeyed(number)) {
       (void)fprintf(stream, "%.*s?", (int)(text - unwritten), unwritten);

@@ -273,7 +273,7 @@ static const char *first_positional(const char *cmdlet) {
     return "VMName";
   if (object_cmdlet_name(cmdlet) != NULL)
     return "Property";
-  if (find(cmdlet, "Counter") != PARAMETER_COUNT)
+  if (object_name_is(cmdlet, "Get-Counter"))
     return "Counter";
   if (find(cmdlet, "Subnet") != PARAMETER_COUNT)
     return "Subnet";

@@ -4,6 +4,7 @@
 #include "sim/scenario/real_cluster/name_map.h"
 #include "sim/scenario/real_cluster/real_run.h"
 #include "sim/scenario/scenario.h"
+#include "sim/text/terminal_safety.h"
 #include "sim/text/used_files.h"
 #include "tools/command/common/backend_option.h"
 #include "tools/command/common/options.h"
@@ -254,8 +255,8 @@ static int finish(struct run *run, const char *path, const struct scenario_file 
   if (!run->tap && result->end == SCENARIO_NOT_RUN)
     printf("NOT RUN ");
   if (!run->tap)
-    print_format(result->end == SCENARIO_UNUSABLE ? stderr : stdout, "%s",
-                 text_get(&result->report));
+    terminal_write_safely(result->end == SCENARIO_UNUSABLE ? stderr : stdout,
+                          text_get(&result->report));
   if (result->end == SCENARIO_STOPPED && run->options.elsewhere != NULL)
     print_format(stdout, "%s%s: interrupted\n", run->tap ? "Bail out! " : "", path);
   else if (result->end == SCENARIO_STOPPED)
