@@ -55,7 +55,7 @@ judge_at_exit(void) {
   (void)fflush(NULL);
   lock();
   if (getenv(GAP_FILE_VARIABLE) == NULL || gaps.is_unreported)
-    gap_summary_print(&rules, &gaps.record);
+    gap_summary_print_as_client(&rules, &gaps.record);
   if (gap_policy_fails(&rules, &gaps.record) && gaps.exit_status == 0)
     _Exit(GAP_EXIT_CODE);
   unlock();

@@ -3,6 +3,7 @@
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum { SUMMARY_LINES_MAX = 20 };
@@ -29,13 +30,19 @@ static bool is_allowed(const struct gap_policy *policy, const struct gap *gap) {
   return false;
 }
 
+/* The first gap that fails the run, or NULL. */
+static const struct gap *failing_gap(const struct gap_policy *policy,
+                                     const struct gap_record *record, struct gap *room) {
+  const struct gap *gap = NULL;
+  for (size_t i = 0; policy->strict && (gap = gap_record_at(record, i, room)) != NULL; i++)
+    if (!is_allowed(policy, gap))
+      return gap;
+  return NULL;
+}
+
 bool gap_policy_fails(const struct gap_policy *policy, const struct gap_record *record) {
   struct gap room;
-  const struct gap *gap = NULL;
-  for (size_t i = 0; policy->strict && (gap = gap_record_at(record, i, &room)) != NULL; i++)
-    if (!is_allowed(policy, gap))
-      return true;
-  return false;
+  return failing_gap(policy, record, &room) != NULL;
 }
 
 /* Prints the gaps that are allowed, or the others. `count` counts them, printed or not. */
@@ -69,6 +76,17 @@ void gap_summary_print(const struct gap_policy *policy, const struct gap_record 
     fputs("wsfcsim: strict mode fails the run; --allow-gap or " GAP_ALLOW_VARIABLE
           " accepts a known gap\n",
           stderr);
+}
+
+void gap_summary_print_as_client(const struct gap_policy *policy, const struct gap_record *record) {
+  const char *server = getenv("WSFCSIM_SERVER"), *reporter = getenv(GAP_SERVER_VARIABLE);
+  struct gap room;
+  const struct gap *gap = failing_gap(policy, record, &room);
+  if (server == NULL || reporter == NULL || strcmp(server, reporter) != 0)
+    gap_summary_print(policy, record);
+  else if (gap != NULL)
+    fprintf(stderr, "wsfcsim: strict mode fails this program, which used the %s %s\n", gap->kind,
+            gap->name);
 }
 
 bool gap_file_read(const char *path, struct gap_record *record) {

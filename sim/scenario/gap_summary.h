@@ -7,6 +7,8 @@
 #define GAP_ALLOW_VARIABLE  "WSFCSIM_ALLOW_GAP"
 /* A file to which libclusapi appends its gaps, for the program that prints the summary. */
 #define GAP_FILE_VARIABLE "WSFCSIM_GAP_FILE"
+/* The address of the server, for the command of 'wsfcsim serve'. That server prints the summary. */
+#define GAP_SERVER_VARIABLE "WSFCSIM_GAP_SERVER"
 
 enum { GAP_EXIT_CODE = 1 };
 
@@ -23,6 +25,9 @@ bool gap_policy_fails(const struct gap_policy *policy, const struct gap_record *
 
 /* Prints the summary on stderr, unless the record is empty. */
 void gap_summary_print(const struct gap_policy *policy, const struct gap_record *record);
+
+/* The same for a client. If its server prints the summary, this only says why the run fails. */
+void gap_summary_print_as_client(const struct gap_policy *policy, const struct gap_record *record);
 
 /* Adds the gaps of the file that GAP_FILE_VARIABLE names. Returns false if it cannot be read. */
 bool gap_file_read(const char *path, struct gap_record *record);

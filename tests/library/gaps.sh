@@ -38,6 +38,8 @@ expect 1 'fails the run' "$wsfcsim" serve --strict -- "$program" 0
 expect 7 'fails the run' "$wsfcsim" serve --strict -- "$program" 7
 expect 0 '!fails the run' env WSFCSIM_STRICT=1 "$wsfcsim" serve --allow-gap "$most" --allow-gap 'a*' -- "$program" 0
 expect 0 '!not modelled' "$wsfcsim" serve --strict -- true
+expect 1 'fails this program, which used the function Backup' "$wsfcsim" serve -- env WSFCSIM_STRICT=1 "$program" 0
+expect 0 'summaries: 1.' sh -c "echo summaries: \$(WSFCSIM_STRICT=1 '$wsfcsim' serve -- '$program' 0 2>&1 | grep -c 'these were used')."
 
 # The undo replays the line with the gap.
 name=CLUSCTL_CLUSTER_GET_CLUSDB_TIMESTAMP

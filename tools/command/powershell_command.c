@@ -166,7 +166,7 @@ static int run_and_report_gaps(const struct gap_options *options, const char *mo
 static int powershell_command(const struct command_line *line) {
   char modules[MODULES_ROOM], error[512];
   struct scenario_file file;
-  struct powershell_options options = {.node = NULL};
+  struct powershell_options options = {.gaps.is_client = true};
   size_t own = own_operands(line);
   const char *path = own > 0 ? line->operands[0] : NULL;
   int stored = command_line_store(line, &options);

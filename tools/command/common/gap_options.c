@@ -36,6 +36,9 @@ int gap_options_conclude(const struct gap_options *options, const struct gap_rec
   (void)uv_os_getenv(GAP_ALLOW_VARIABLE, allowed, &size);
   const struct gap_policy policy =
       gap_policy_of(options->strict ? "1" : getenv(GAP_STRICT_VARIABLE), allowed);
-  gap_summary_print(&policy, record);
+  if (options->is_client)
+    gap_summary_print_as_client(&policy, record);
+  else
+    gap_summary_print(&policy, record);
   return status == EXIT_AS_EXPECTED && gap_policy_fails(&policy, record) ? GAP_EXIT_CODE : status;
 }

@@ -6,6 +6,7 @@
 
 struct gap_options {
   bool strict;
+  bool is_client;      /* set by the subcommand: its gaps also go to a server, if there is one */
   struct text allowed; /* each pattern, followed by a semicolon */
 };
 

@@ -208,7 +208,10 @@ static int open_listeners(struct serve *serve) {
       return complain("serve: %s", error);
     serve_address_name(&serve->listen, name);
   }
-  export_variable(serve, "WSFCSIM_SERVER", listeners->has_local ? listeners->path : name);
+  const char *address = listeners->has_local ? listeners->path : name;
+  export_variable(serve, "WSFCSIM_SERVER", address);
+  if (uv_os_setenv(GAP_SERVER_VARIABLE, address) != 0) /* not for the ready file */
+    return complain("serve: out of memory");
   if (listeners->has_tcp)
     export_variable(serve, "WSFCSIM_TCP", name);
   if (listeners->has_tcp || serve->http.ss_family != 0)
