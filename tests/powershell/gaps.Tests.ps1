@@ -38,9 +38,37 @@ Describe 'The record of gaps' {
         @{ block = { (Get-NetAdapter).DriverVersion }; gap = 'property MSFT_NetAdapter.DriverVersion' }
         @{ block = { Get-VM | Format-List * | Out-String; Get-VM | Out-String; Get-VM | Get-VMMemory | ConvertTo-Csv }; gap = '' }
         @{ block = { Invoke-Command NODE1 { Get-VM; Get-Cluster } | Select-Object * }; gap = '' }
+        @{ block = { Get-VM | Measure-Object CPUUsage -Maximum }; gap = 'value VirtualMachine.CPUUsage' }
+        @{ block = { $null = @(Get-VM)[0].Groups }; gap = 'property VirtualMachine.Groups' }
+        @{ block = { Get-VM | Select-Object * | Where-Object CPUUsage -gt 80 }; gap = 'value VirtualMachine.CPUUsage' }
+        @{ block = { (Invoke-Command NODE1 { Get-VM | Select-Object * }).Groups }; gap = 'property VirtualMachine.Groups' }
+        @{ block = { Get-VM | Select-Object * | ConvertTo-Csv; Get-Service | Format-List * | Out-String }; gap = '' }
+        @{ block = { (Get-WmiObject Win32_OperatingSystem)['PAEEnabled'] }; gap = 'property Win32_OperatingSystem.PAEEnabled' }
+        @{ block = { (Get-Service ClusSvc).DependentServices }; gap = 'property Service.DependentServices' }
+        @{ block = { (Get-WindowsFeature Hyper-V).SubFeatures }; gap = 'property Feature.SubFeatures' }
+        @{ block = { Get-WinEvent *FailoverClustering/Operational -MaxEvents 1 | Select-Object UserId }; gap = 'property WinEvent.UserId' }
+        @{ block = { Get-Process vmwp }; gap = 'command Get-Process' }
+        @{ block = { Start-Job -NoSuchParameter }; gap = 'command Start-Job' }
+        @{ block = { Get-Process -Id $PID; Get-Command Get-Process }; gap = '' }
+        @{ block = { Invoke-Command NODE2 { Start-Process msiexec.exe } }; gap = 'command msiexec.exe' }
+        @{ block = { $one = New-PSSession NODE2; try { Import-PSSession $one } finally { Remove-PSSession $one } }; gap = 'parameter Import-PSSession -Session' }
+        @{ block = { New-Object Microsoft.Update.Missing }; gap = 'feature .NET Microsoft.Update.Missing' }
+        @{ block = { [Microsoft.Win32.Registry]::LocalMachine.OpenSubKey('Cluster') }; gap = 'feature .NET Microsoft.Win32.Registry' }
+        @{ block = { [IO.StreamReader]::new('C:\Temp\a') }; gap = 'path C:\Temp\a in .NET' }
         @{ block = { Invoke-Wsfcsim Get-VMVideo SQL01 }; gap = 'command Get-VMVideo' }
     ) {
         Get-GapName $block | Should -Be $gap
+    }
+
+    It 'has no gap for the copy of a value that is set' {
+        $null = Invoke-Wsfcsim "guest $($vm.Name) cpu=90%"
+        $other = New-VM Other -NoVHD
+        try {
+            $copies = $vm, $other, $vm | Select-Object *
+            Get-GapName { $copies[0].CPUUsage; $copies[2].CPUUsage } | Should -Be ''
+            Get-GapName { $copies[1].Groups } | Should -Be 'property VirtualMachine.Groups'
+        }
+        finally { $null = Start-SimulatedCluster }
     }
 
     It 'counts, names the first line in a remote block, and outlives the cluster' {

@@ -31,6 +31,11 @@ function Get-ProxyFunction([string]$module, [string]$name, [scriptblock]$before,
             if ($ended.ExitCode) { Write-Warning $ended.Message }
             return $ended | Where-Object { $PassThru }
         }
+        # PowerShell hands a program that it does not find to the desktop, without an error.
+        if ([Wsfcsim.HostCommands]::IsRemote -or -not
+            ((Get-Command $FilePath -CommandType Application -ErrorAction Ignore) -or [System.IO.Path]::Exists($FilePath))) {
+            [Wsfcsim.Gaps]::Record('Command', $FilePath)
+        }
         if ([Wsfcsim.HostCommands]::IsRemote) { throw 'A simulated node runs no programs.' }
     })
 

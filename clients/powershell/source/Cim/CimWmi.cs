@@ -115,6 +115,10 @@ namespace Wsfcsim
                 return (object)shown;
             });
 
+        public object this[string name] => Shown.Properties[name]?.Value;
+
+        public object GetPropertyValue(string name) => this[name];
+
         /// <summary>Writes the modified properties to the cluster.</summary>
         public void Put() =>
             Plainly(() =>

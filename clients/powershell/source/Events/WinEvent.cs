@@ -4,6 +4,7 @@ using System;
 using System.Collections.Generic;
 using System.Globalization;
 using System.Linq;
+using System.Management.Automation;
 using System.Xml.Linq;
 
 namespace Wsfcsim
@@ -31,6 +32,7 @@ namespace Wsfcsim
             RecordCount = record.Get<long>("RecordCount");
             LogName = record.Text("LogName");
             ProviderNames = record.Get<string[]>("ProviderNames");
+            PropertyGaps.AddLacking(new PSObject(this));
         }
     }
 
@@ -55,6 +57,24 @@ namespace Wsfcsim
         public long? Keywords { get; } = KeywordBits;
         public string ContainerLog => LogName;
         public IList<EventProperty> Properties { get; }
+
+        // A log has many entries, so these are not added to each from the table of Windows' members.
+        public object? ActivityId => Unknown(nameof(ActivityId));
+        public object? Bookmark => Unknown(nameof(Bookmark));
+        public object? KeywordsDisplayNames => Unknown(nameof(KeywordsDisplayNames));
+        public object? Opcode => Unknown(nameof(Opcode));
+        public object? OpcodeDisplayName => Unknown(nameof(OpcodeDisplayName));
+        public object? ProcessId => Unknown(nameof(ProcessId));
+        public object? ProviderId => Unknown(nameof(ProviderId));
+        public object? Qualifiers => Unknown(nameof(Qualifiers));
+        public object? RelatedActivityId => Unknown(nameof(RelatedActivityId));
+        public object? Task => Unknown(nameof(Task));
+        public object? TaskDisplayName => Unknown(nameof(TaskDisplayName));
+        public object? ThreadId => Unknown(nameof(ThreadId));
+        public object? UserId => Unknown(nameof(UserId));
+        public object? Version => Unknown(nameof(Version));
+
+        private static object? Unknown(string property) => PropertyGaps.Unknown<object?>(nameof(WinEvent), property);
 
         internal WinEvent(Record record)
         {

@@ -8,6 +8,7 @@ using System.Diagnostics;
 using System.IO;
 using System.Linq;
 using System.Management.Automation;
+using System.Management.Automation.Runspaces;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.ExceptionServices;
@@ -38,7 +39,17 @@ namespace Wsfcsim
         private static void OnException(object? sender, FirstChanceExceptionEventArgs thrown)
         {
             Exception exception = thrown.Exception;
-            if (_busy || exception is not (RuntimeException or MissingMemberException))
+            if (
+                _busy
+                || exception
+                    is not (
+                        RuntimeException
+                        or MissingMemberException
+                        or PSArgumentException
+                        or NullReferenceException
+                        or IOException
+                    )
+            )
                 return;
             _busy = true;
             try
@@ -64,6 +75,15 @@ namespace Wsfcsim
                 case CommandNotFoundException missing when WasToRun():
                     Gaps.Record(GapKind.Command, missing.CommandName);
                     break;
+                case IOException failure when RunningScript.Command is not CmdletInfo { Name: not "New-Object" }:
+                    StrayPaths.Examine(failure);
+                    break;
+                // PowerShell's own cmdlets find no runspace in the session of a simulated host.
+                case NullReferenceException when RunningScript.Cmdlet is { } cmdlet:
+                    foreach (var given in cmdlet.MyInvocation.BoundParameters)
+                        if (Lines.Items(given.Value).Any(one => PersistentSession.Of(one as PSSession) != null))
+                            Gaps.Record(GapKind.Parameter, $"{cmdlet.MyInvocation.MyCommand.Name} -{given.Key}");
+                    break;
                 case ParameterBindingException binding:
                     ExamineBinding(binding);
                     break;
@@ -82,13 +102,17 @@ namespace Wsfcsim
                     Gaps.Record(GapKind.Feature, ".NET " + cause.TargetSite?.DeclaringType?.FullName);
                     break;
                 case RuntimeException
-                    when exception.Message.StartsWith("Unable to find type", StringComparison.Ordinal):
+                or PSArgumentException when Regex.IsMatch(exception.Message, "^(Unable to|Cannot) find type"):
                     // A script may probe for a type of its own before it defines that.
                     if (
                         Regex.Match(exception.Message, @"(?i)(?<=\[)(adsi|wmi|System\.|Microsoft\.|Windows\.)[\w.]*") is
                         { Success: true } type
                     )
                         Gaps.Record(GapKind.Feature, ".NET " + type.Value);
+                    break;
+                // Its keys are null outside Windows, so the first call of a method fails.
+                case RuntimeException when StatementHas(@"Win32\.Registry\]::\w+\."):
+                    Gaps.Record(GapKind.Feature, ".NET Microsoft.Win32.Registry");
                     break;
             }
         }
@@ -100,6 +124,9 @@ namespace Wsfcsim
             string? nearest = callers.FirstOrDefault(name => name == "TryNormalSearch" || CommandStarts.Contains(name));
             return nearest is not (null or "TryNormalSearch");
         }
+
+        private static bool StatementHas(string pattern) =>
+            Regex.IsMatch(RunningScript.Frames.FirstOrDefault()?.Position?.Text ?? "", "(?i)" + pattern);
 
         private static bool IsAmong(string? name, string[] names) =>
             names.Contains(name?.Split('\\').Last(), StringComparer.OrdinalIgnoreCase);
@@ -145,6 +172,21 @@ namespace Wsfcsim
                     : command is FunctionInfo function && function.Definition.Contains("[Wsfcsim.");
             if (isStandIn || (type != null && IsAmong(binding.ParameterName, new[] { "ComputerName", "ComObject" })))
                 Gaps.Record(GapKind.Parameter, $"{command.Name} -{binding.ParameterName}");
+        }
+
+        /// <summary>Records those of PowerShell's own cmdlets whose answers come from outside the simulation.</summary>
+        internal static void NoteLocalAnswer(CmdletInfo cmdlet)
+        {
+            bool isGap = cmdlet.Name switch
+            {
+                "Get-Process" => !StatementHas(@"\s-(Id|PID)\b"), // a script knows the IDs of its own processes
+                "Stop-Process" => StatementHas(@"\s-(Name|ProcessName)\b"),
+                "Get-Uptime" or "Enter-PSSession" => true,
+                "Start-Job" => !Gaps.AreShared, // this process would never learn what the job has met
+                _ => false,
+            };
+            if (isGap && WasToRun())
+                Gaps.Record(GapKind.Command, cmdlet.Name);
         }
 
         // --- modules ---

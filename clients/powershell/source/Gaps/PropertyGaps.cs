@@ -6,6 +6,7 @@ using System.Collections.Generic;
 using System.Linq;
 using System.Management.Automation;
 using System.Text.RegularExpressions;
+using Microsoft.PowerShell.Commands;
 
 namespace Wsfcsim
 {
@@ -67,6 +68,8 @@ namespace Wsfcsim
     {
         private static readonly string[] NamingParameters = { "Property", "ExpandProperty", "MemberName", "GroupBy" };
 
+        private const string ComputedName = @"[\w)\]}]\.(""?\$|\()|(Properties|Members)\[\$|\.ForEach\(\$";
+
         [ThreadStatic]
         private static List<PropertyGap>? _collected;
 
@@ -84,6 +87,8 @@ namespace Wsfcsim
                 _collected.Add(gap);
             else if (CommandNames(gap.Property) || StatementNames(gap.Property))
                 gap.Record();
+            else
+                SelectedCopies.Expect(gap);
         }
 
         /// <summary>Runs `read` without recording anything, and returns the gaps that it met.</summary>
@@ -108,8 +113,8 @@ namespace Wsfcsim
             RunningScript.Frames.FirstOrDefault()?.Position is { } statement
             && statement.File?.EndsWith(".ps1xml", StringComparison.OrdinalIgnoreCase) != true
             && Regex.IsMatch(
-                statement.Text,
-                $@"(\.\s*(get_)?|[.(\[]\s*['""]){property}\b|[\w)\]}}]\.(""?\$|\()|\.(Properties|Members)\[\$",
+                RunningScript.WholeStatement(statement),
+                $@"(\.\s*(get_)?|[.(\[]\s*['""]){property}\b|{ComputedName}",
                 RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
             );
 
@@ -134,8 +139,10 @@ namespace Wsfcsim
                         ? calculated
                             .Keys.Cast<object>()
                             .Any(key => IsExpression(key) && Names(calculated[key], property))
-                        : item is string pattern
-                            && pattern != "*"
+                        : item is string or PSPropertyExpression // Measure-Object takes the second
+                            && $"{item}" is var pattern
+                            && Regex.IsMatch(pattern, @"^[\w*?]+$")
+                            && pattern.Trim('*') != ""
                             && new WildcardPattern(pattern, WildcardOptions.IgnoreCase).IsMatch(property)
                 );
 
@@ -173,7 +180,6 @@ namespace Wsfcsim
                 }
         }
 
-        // Every member is added again, because their order is that of the columns in Export-Csv.
         private static void Restore<T>(
             PSObject copy,
             PSMemberInfoCollection<T> members,
@@ -182,10 +188,18 @@ namespace Wsfcsim
         )
             where T : PSMemberInfo
         {
+            foreach (T member in members.Where(one => one is PSPropertyInfo))
+                Restore(member.Value, gaps, seen);
+            Mark(members, name => gaps[name].FirstOrDefault(one => IsOfType(copy, one.Owner)));
+        }
+
+        /// <summary>Gives plain properties their gaps. All are added again, to keep the order of columns.</summary>
+        internal static void Mark<T>(PSMemberInfoCollection<T> members, Func<string, PropertyGap?> gapOf)
+            where T : PSMemberInfo
+        {
             foreach (T member in members.Where(one => one is PSPropertyInfo).ToList())
             {
-                Restore(member.Value, gaps, seen);
-                PropertyGap? gap = gaps[member.Name].FirstOrDefault(one => IsOfType(copy, one.Owner));
+                PropertyGap? gap = member is GapMember ? null : gapOf(member.Name);
                 members.Remove(member.Name);
                 members.Add(
                     gap == null ? member : (T)(PSMemberInfo)new GapMember(gap, member.Value, member.MemberType)
@@ -193,7 +207,20 @@ namespace Wsfcsim
             }
         }
 
-        private static bool IsOfType(PSObject copy, string owner) =>
-            copy.TypeNames.Any(name => name.Split('.', '#', '/', '\\').Last() == owner);
+        private static bool IsOfType(PSObject copy, string owner) => copy.TypeNames.Any(name => OwnerOf(name) == owner);
+
+        private static string OwnerOf(string typeName) => typeName.Split('.', '#', '/', '\\').Last();
+
+        /// <summary>Adds the properties that the object has only on Windows. They are hidden by default.</summary>
+        internal static PSObject AddLacking(PSObject shown)
+        {
+            string owner = OwnerOf(shown.TypeNames[0]);
+            if (!WindowsCatalog.Properties(owner).Any())
+                return shown;
+            string[] own = shown.Properties.Select(one => one.Name).ToArray();
+            foreach (string name in WindowsCatalog.Properties(owner).Except(own, StringComparer.OrdinalIgnoreCase))
+                shown.Properties.Add(new GapMember(new PropertyGap(owner, name)), true);
+            return CimValues.ShowOnly(shown, own);
+        }
     }
 }

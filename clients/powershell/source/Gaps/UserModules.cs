@@ -33,6 +33,8 @@ namespace Wsfcsim
                 MissingNames.WatchImports(cmdlet);
             else if (typeof(IUnmodelledCommand).IsAssignableFrom(cmdlet.ImplementingType))
                 lookup.Command = Replacement(cmdlet.Name) ?? cmdlet;
+            else
+                MissingNames.NoteLocalAnswer(cmdlet);
         }
 
         /// <summary>The folder of every module in PSModulePath.</summary>

@@ -55,6 +55,11 @@ namespace Wsfcsim
         public static void Record(GapKind kind, string name) =>
             WsfcsimNoteGap(Utf8(kind.ToString().ToLowerInvariant()), Utf8(name), Utf8(ScriptPlace.Current()));
 
+        /// <summary>Whether the processes that this one starts add their gaps to the same record.</summary>
+        internal static bool AreShared =>
+            !string.IsNullOrEmpty(Environment.GetEnvironmentVariable("WSFCSIM_GAP_FILE"))
+            || !string.IsNullOrEmpty(Environment.GetEnvironmentVariable("WSFCSIM_SERVER"));
+
         /// <summary>Starts to watch the whole process. Call it once, when the library has been located.</summary>
         internal static void Watch()
         {
@@ -67,7 +72,11 @@ namespace Wsfcsim
                 return; // the first cmdlet reports that the library cannot be loaded
             }
             AppDomain.CurrentDomain.ProcessExit += (sender, e) =>
+            {
+                StrayPaths.FindWritten();
                 WsfcsimJudgeGapsBy(Variable("WSFCSIM_STRICT"), Variable("WSFCSIM_ALLOW_GAP"));
+            };
+            StrayPaths.Watch();
             MissingNames.Watch();
         }
 

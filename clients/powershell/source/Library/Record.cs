@@ -75,15 +75,7 @@ namespace Wsfcsim
             if (typeName == null)
                 return instance;
             instance.TypeNames.Insert(0, typeName);
-            string[] lacking = WindowsCatalog
-                .Properties(typeName)
-                .Except(Names, StringComparer.OrdinalIgnoreCase)
-                .ToArray();
-            foreach (string name in lacking)
-                instance.Properties.Add(new GapMember(new PropertyGap(typeName, name)), true);
-            if (lacking.Length > 0)
-                CimValues.ShowOnly(instance, Names);
-            return instance;
+            return PropertyGaps.AddLacking(instance);
         }
     }
 }

@@ -11,7 +11,7 @@ namespace Wsfcsim
         {
             PSObject result = Extend(new PSObject(), values);
             result.TypeNames.Insert(0, typeName);
-            return result;
+            return PropertyGaps.AddLacking(result);
         }
 
         internal static PSObject Extend(PSObject target, object values)

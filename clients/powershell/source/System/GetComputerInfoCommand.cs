@@ -10,22 +10,6 @@ namespace Wsfcsim
     [Alias("gin")]
     public sealed class GetComputerInfoCommand : WorldCmdlet
     {
-        // Those of Windows' other properties that inventory scripts read most.
-        private static readonly string[] Unmodelled =
-        {
-            "BiosManufacturer",
-            "BiosSerialNumber",
-            "BiosSMBIOSBIOSVersion",
-            "CsManufacturer",
-            "CsModel",
-            "CsNetworkAdapters",
-            "CsProcessors",
-            "OsHotFixes",
-            "OsInstallDate",
-            "TimeZone",
-            "WindowsVersion",
-        };
-
         [Parameter(Position = 0, ValueFromPipeline = true, ValueFromPipelineByPropertyName = true)]
         public string[]? Property { get; set; }
 
@@ -65,15 +49,17 @@ namespace Wsfcsim
             );
             if (Property != null)
             {
-                var wanted = Property.SelectMany(pattern => info.Properties.Match(pattern)).ToList();
-                foreach (string pattern in Property.Where(one => info.Properties.Match(one).Count == 0))
+                var wanted = Property
+                    .SelectMany(pattern => info.Properties.Match(pattern))
+                    .Where(one => one is not GapMember)
+                    .ToList();
+                foreach (
+                    string pattern in Property.Where(one => info.Properties.Match(one).All(found => found is GapMember))
+                )
                     Gaps.Record(GapKind.Property, "ComputerInfo." + pattern);
                 info = new PSObject();
                 wanted.ForEach(property => info.Properties.Add(property));
             }
-            else
-                foreach (string name in Unmodelled)
-                    info.Properties.Add(new GapMember(new PropertyGap("ComputerInfo", name)));
             WriteObject(info);
         }
     }

@@ -17,6 +17,7 @@ namespace Wsfcsim
         internal Service(Record row)
         {
             _row = row;
+            PropertyGaps.AddLacking(new PSObject(this));
         }
 
         public string Status => _row.Text("Status");

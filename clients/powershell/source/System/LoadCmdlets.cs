@@ -16,6 +16,7 @@ namespace Wsfcsim
             InstanceName = row.Get<string?>("InstanceName");
             CookedValue = row.Get<double>("CookedValue");
             Timestamp = time;
+            PropertyGaps.AddLacking(new PSObject(this));
         }
 
         public string Path { get; }
