@@ -291,9 +291,9 @@ static void show_switches(struct scenario *scenario) {
 }
 
 static bool show(struct scenario *scenario, const struct words *words) {
-  static const char expected[] =
-      "time, cluster, digest, gaps, queue, quorum, events, host NAME, node NAME, group NAME, vm NAME, "
-      "guest NAME, migration NAME, switches, moves or notifications";
+  static const char expected[] = "time, cluster, digest, gaps, queue, quorum, events, host NAME, "
+                                 "node NAME, group NAME, vm NAME, "
+                                 "guest NAME, migration NAME, switches, moves or notifications";
   static const struct {
     const char *what;
     void (*show)(struct scenario *scenario);
