@@ -32,7 +32,7 @@ function compareWithNative(module: WebAssembly.Module, name: string, text: strin
   let bytes = 0;
   const seconds = medianOfThree(() => {
     const start = process.cpuUsage();
-    const engine = new Engine(module, { kind: 'scenario', name, title: name, text });
+    const engine = new Engine(module, { kind: 'scenario', name, title: name, digest: '', text });
     bytes = (Reflect.get(engine, 'memory') as WebAssembly.Memory).buffer.byteLength;
     const { user, system } = process.cpuUsage(start);
     return (user + system) / 1e6;
