@@ -2,12 +2,11 @@ enable_language(CXX) # public headers must compile as C++ too
 pkg_check_modules(CRITERION REQUIRED IMPORTED_TARGET criterion)
 
 # The default linker takes about as long to link the test programs as the compiler takes to compile them.
+# mold is faster still, but for some inputs its version 1.10 hangs, or writes a program that cannot be loaded.
 include(CheckLinkerFlag)
-check_linker_flag(C -fuse-ld=mold WSFCSIM_HAS_MOLD)
-if(WSFCSIM_HAS_MOLD)
-  # When a program's code ends at a page boundary, mold 1.10 starts the RELRO segment in an unmapped page,
-  # and the program cannot be loaded.
-  string(APPEND CMAKE_EXE_LINKER_FLAGS " -fuse-ld=mold -Wl,-z,norelro")
+check_linker_flag(C -fuse-ld=gold WSFCSIM_HAS_GOLD)
+if(WSFCSIM_HAS_GOLD)
+  string(APPEND CMAKE_EXE_LINKER_FLAGS " -fuse-ld=gold")
 endif()
 
 # Each test runs in the build that suits it, by its label:

@@ -76,8 +76,6 @@ missing() {
   command -v shellcheck >/dev/null 2>&1 || printf 'shellcheck '
   command -v clang >/dev/null 2>&1 || printf 'clang '
   command -v xmllint >/dev/null 2>&1 || printf 'libxml2-utils '
-  # Only a faster linker: not worth asking for where it cannot be installed.
-  command -v mold >/dev/null 2>&1 || ! can_install || printf 'mold '
   [ "$1" = test ] && return
   # Without it the checks of JavaScript and for macOS are skipped.
   command -v npm >/dev/null 2>&1 || ! can_install || printf 'npm '
