@@ -139,12 +139,15 @@ namespace Wsfcsim
                         ? calculated
                             .Keys.Cast<object>()
                             .Any(key => IsExpression(key) && Names(calculated[key], property))
-                        : item is string or PSPropertyExpression // Measure-Object takes the second
+                        : IsName(item)
                             && $"{item}" is var pattern
                             && Regex.IsMatch(pattern, @"^[\w*?]+$")
                             && pattern.Trim('*') != ""
                             && new WildcardPattern(pattern, WildcardOptions.IgnoreCase).IsMatch(property)
                 );
+
+        // Measure-Object takes the second type, which the package's reference assembly does not declare.
+        private static bool IsName(object? item) => item is string || item?.GetType().Name == "PSPropertyExpression";
 
         private static bool IsExpression(object key) =>
             "Expression".StartsWith($"{key}", StringComparison.OrdinalIgnoreCase);
