@@ -97,8 +97,14 @@ function Add-Cmdlet($row) {
     Add "internal override string CmdletName => $(Text $row.cmdlet);"
     Add "internal override string OutputName => $($row.output ? (Text $row.output) : 'null');"
     if ($row.impact) { Add 'internal override bool Asks => true;' }
+    $rows = @($module.parameters[$row.cmdlet] ?? @())
+    $parameters = @($rows.Where({ $_.type }))
+    if ('AsInPowerShell' -in $rows.parameter) { Add 'internal override bool DiffersFromScenario => true;' }
+    $piped = foreach ($parameter in $module.writes ? $rows : @()) {
+        foreach ($kind in $parameter.scenario -split ' ' -like 'piped:*' -replace 'piped:|-') { "(""$kind"", ""$($parameter.parameter)"")" }
+    }
+    if ($piped) { Add "internal override (string Kind, string Parameter)[] Piped => new[] { $($piped -join ', ') };" }
     # "no:VALUE" refuses every value but that default.
-    $parameters = @($module.parameters[$row.cmdlet] ?? @())
     $unmodelled = @(foreach ($parameter in $parameters) { if ($parameter.modelled -like 'no*') { $parameter.parameter + $parameter.modelled.Substring(2) } })
     $unmodelled = @([System.Linq.Enumerable]::Distinct([string[]]$unmodelled))
     if ($unmodelled) { Add "internal override string[] Unmodelled => new[] { $(Texts $unmodelled) };" }
@@ -149,7 +155,6 @@ function Add-Class($class) {
     $isComponent = $class.Group.Where({ $_.property -cin 'VMId', 'VMName', 'Id' }).Count -eq 3
     $parents = ($bases[$class.Name], ($isComponent ? 'Wsfcsim.IVMComponent' : $null)).Where({ $_ }) -join ', '
     Add "public sealed partial class $($class.Name)$($parents ? " : $parents" : '') {"
-    if ($isComponent) { Add 'object Wsfcsim.IVMComponent.Id => Id;' }
     foreach ($property in $class.Group) {
         $type = PropertyType $property.type
         $quoted = Text $property.property
@@ -176,7 +181,7 @@ function Enter-Namespace([string]$type) { Add "} namespace $($module.homes[$type
 function Add-Module([string]$name, [hashtable]$traits) {
     $data = Join-Path $PSScriptRoot data $name
     $script:module = $traits + @{
-        parameters = (Import-Csv $data/parameters.csv).Where({ $_.type }) | Group-Object cmdlet -AsHashTable
+        parameters = Import-Csv $data/parameters.csv | Group-Object cmdlet -AsHashTable
         attributes = [hashtable]::new(); fields = [hashtable]::new() # C# by the cells that it is made of, case-sensitive
         enums = $traits.isPartial ? @() : (Import-Csv $data/enums.csv | Group-Object enum)
         classes = $traits.isPartial ? @() : (Import-Csv $data/classes.csv | Group-Object class)

@@ -5,7 +5,6 @@
 #include "sim/console/object_arguments.h"
 #include "sim/console/remote_block.h"
 #include "sim/console/typed_values.h"
-#include "sim/console/vm_power.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/cmdlets/parameter_lookup.h"
@@ -100,7 +99,7 @@ static bool take_own_switch(struct binding *binding, const char *name, bool is_l
     bool *value;
   } switches[] = {{"WhatIf", "wi", &binding->what_if},
                   {"Confirm", "cf", &ignored},
-                  {"AsJob", "AsJob", &binding->as_job},
+                  {"AsJob", "AsJob", &ignored},
                   {"Passthru", "Passthru", &binding->passes_through}};
   for (size_t i = 0; i < sizeof switches / sizeof switches[0]; i++)
     if ((object_name_is(name, switches[i].name) || object_name_is(name, switches[i].alias)) &&
@@ -160,16 +159,14 @@ static void take_named(struct console *console, const struct ps_request *request
   const struct ps_argument *typed = &request->arguments[*at];
   bool value_follows = *at + 1 < request->argument_count && typed[1].name == NULL;
   struct ps_value value = typed->has_value || !value_follows ? typed->value : typed[1].value;
-  /* These are parameters of their own, and not the beginnings of -VMName and -Force. */
-  bool is_whole = (object_name_is(typed->name, "VM") && holds_objects(value)) ||
-                  (object_name_is(typed->name, "For") && vm_power_bound_as(request->name) != NULL);
+  /* This is a parameter of its own, and not the beginning of -VMName. */
+  bool is_whole = object_name_is(typed->name, "VM") && holds_objects(value);
   struct parameter_facts facts = is_whole ? (struct parameter_facts){.name = NULL}
                                           : parameter_lookup(binding->cmdlet, typed->name);
   struct bound_argument argument = {.name = facts.name != NULL ? facts.name : typed->name,
                                     .value = typed->value};
   bool is_on = !typed->has_value || ps_is_true(typed->value);
-  if ((!facts.modelled || vm_power_steps(binding->cmdlet) != NULL ||
-       passes_vm(binding->cmdlet, argument.name)) &&
+  if ((!facts.modelled || passes_vm(binding->cmdlet, argument.name)) &&
       take_own_switch(binding, argument.name, facts.name != NULL, is_on))
     return;
   argument.is_switch = facts.flag || (!typed->has_value && !value_follows);
@@ -377,18 +374,14 @@ bool binding_make(struct console *console, const struct ps_request *request, con
   return find_targets(console, request, binding);
 }
 
-static struct ps_value objects_named(struct console *console, struct binding *binding,
-                                     const struct catalog_class *of, struct ps_value name) {
-  const char *where = of->life == LIFE_CLUSTER_OBJECT ? "Cluster" : "ComputerName";
-  const struct bound_argument *hosts = find(binding, where);
+static struct ps_value vms_named(struct console *console, struct binding *binding,
+                                 struct ps_value name) {
+  const struct bound_argument *hosts = find(binding, "ComputerName");
   struct text line = {0};
-  /* The cmdlets that change cluster objects take no wildcards. */
-  if (of->life == LIFE_CLUSTER_OBJECT && strpbrk(ps_chars(name), PATTERN_CHARACTERS) != NULL)
-    return name;
-  text_format(&line, "%s -Name ", of->getter);
+  text_add(&line, "Get-VM -Name ");
   bool is_valid = argument_write(name, true, &line) == NULL;
   if (hosts != NULL || binding->place != NULL) {
-    text_format(&line, " -%s ", where);
+    text_add(&line, " -ComputerName ");
     is_valid = is_valid && argument_write(hosts != NULL ? hosts->value
                                                         : ps_string(console->heap, binding->place),
                                           false, &line) == NULL;
@@ -399,10 +392,8 @@ static struct ps_value objects_named(struct console *console, struct binding *bi
   return ps_count(found) > 0 ? found : name;
 }
 
-void binding_find_objects(struct console *console, struct binding *binding,
-                          const char *class_name) {
-  const struct catalog_class *of = catalog_class_find(class_name);
-  const char *parameter = parameter_for_objects(binding->cmdlet, of->piped);
+void binding_find_vms(struct console *console, struct binding *binding) {
+  const char *parameter = parameter_for_objects(binding->cmdlet, PIPELINE_MACHINES);
   const char *first = parameter_at_position(binding->cmdlet, 0);
   if (parameter == NULL || first == NULL || strcmp(parameter, first) != 0)
     return;
@@ -414,8 +405,7 @@ void binding_find_objects(struct console *console, struct binding *binding,
   binding->targets = ps_array(console->heap);
   for (size_t i = 0; i < ps_count(names); i++) {
     struct ps_value name = ps_item(names, i);
-    struct ps_value found =
-        name.type == PS_OBJECT ? name : objects_named(console, binding, of, name);
+    struct ps_value found = name.type == PS_OBJECT ? name : vms_named(console, binding, name);
     for (size_t k = 0; k < ps_count(found); k++)
       ps_append(console->heap, binding->targets, ps_item(found, k));
   }

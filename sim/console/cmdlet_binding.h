@@ -26,7 +26,7 @@ struct binding {
   struct ps_value targets;
 
   /* Parameters that the console carries out itself. */
-  bool what_if, as_job, passes_through, hides_warnings;
+  bool what_if, passes_through, hides_warnings;
   struct ps_value out_variable, error_variable; /* their names */
 
   bool is_as_typed;   /* nothing had to be added or removed */
@@ -41,9 +41,9 @@ bool binding_make(struct console *console, const struct ps_request *request, con
 bool binding_write(struct console *console, struct binding *binding, struct ps_value target,
                    struct text *line);
 
-/* Makes the objects that the first parameter names the targets, if it takes this class.  A name
+/* Makes the VMs that the first parameter names the targets, if it takes VMs.  A name
  * that finds none stays a string. */
-void binding_find_objects(struct console *console, struct binding *binding, const char *class_name);
+void binding_find_vms(struct console *console, struct binding *binding);
 
 /* The argument of this parameter, also if it is the first one and has no name; or NULL. */
 const struct bound_argument *binding_argument(const struct binding *binding, const char *name);

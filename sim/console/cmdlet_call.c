@@ -7,7 +7,6 @@
 #include "sim/console/object_members.h"
 #include "sim/console/typed_line.h"
 #include "sim/console/typed_values.h"
-#include "sim/console/vm_power.h"
 #include "sim/scenario/cmdlets/parameter_lookup.h"
 #include "sim/scenario/language/quoting.h"
 #include <stdio.h>
@@ -116,6 +115,8 @@ bool cmdlet_call_act(struct console *console, struct cmdlet_call *call, struct t
     text_clear(line);
     text_add(line, piece);
   }
+  if (call->is_as_in_powershell)
+    text_add(line, " -AsInPowerShell");
   call->acts = !call->has_failed;
   return call->acts;
 }
@@ -184,14 +185,12 @@ void cmdlet_call_begin(struct console *console, const struct ps_request *request
   text_clear(&console->refusals.items);
   if (request->kind == PS_SET_MEMBER)
     return;
-  const char *bound_as = vm_power_bound_as(request->name);
   const struct scenario_word *word = command_lookup(request->name);
-  if (bound_as == NULL && !word->cmdlet)
+  if (!word->cmdlet)
     return;
-  call->name = bound_as != NULL ? module_cmdlet_find(request->name)->name : word->name;
+  call->name = word->name;
   call->steps = module_steps(call->name);
-  if (!binding_make(console, request, bound_as != NULL ? bound_as : call->name, binding) ||
-      (bound_as != NULL && !vm_power_take_options(console, call))) {
+  if (!binding_make(console, request, call->name, binding)) {
     call->turns = 0;
     return;
   }

@@ -1,8 +1,8 @@
 #ifndef SIM_CONSOLE_CMDLET_CALL_H
 #define SIM_CONSOLE_CMDLET_CALL_H
 /* Serves a request of the language with lines of the scenario language.  A cmdlet takes its
- * targets one by one.  Where our PowerShell modules do more than the scenario cmdlet, such as wait
- * for a VM to stop, that is a line of its own. */
+ * targets one by one.  Where our PowerShell modules do more than the scenario cmdlet, such as move
+ * the role of a VM, that is a line of its own. */
 #include "sim/console/cmdlet_binding.h"
 #include "sim/scenario/world_line.h"
 
@@ -21,9 +21,9 @@ struct cmdlet_call {
   struct ps_value target;   /* the one that has its turn, or $null */
   struct ps_value before;   /* for -Passthru: its group sets or the like, before the cmdlet ran */
   bool is_done, has_failed; /* either leaves out the target's other steps */
-  bool is_prepared;      /* an earlier step for this target has found that the later ones apply */
-  bool acts;             /* the open line is the cmdlet itself, and not one that accompanies it */
-  int64_t guest_seconds; /* how long to wait for a heartbeat; 0: not at all */
+  bool is_prepared; /* an earlier step for this target has found that the later ones apply */
+  bool acts;        /* the open line is the cmdlet itself, and not one that accompanies it */
+  bool is_as_in_powershell; /* its line gets -AsInPowerShell */
 };
 
 /* The step that runs the cmdlet itself, or says what it would do. */

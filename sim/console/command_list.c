@@ -18,13 +18,6 @@ static const struct ps_builtin own_cmdlets[] = {
     {"Invoke-Command", "icm", "ComputerName= ScriptBlock= ArgumentList=",
      "Runs a script block on other hosts. It reads your variables as $using:NAME.",
      "Invoke-Command HV02 { Get-VM }"},
-    {"Restart-VM", "", "Name= ComputerName= Type= Force Wait For= Timeout=",
-     "Turns a virtual machine off and starts it again. With -Type Reboot, its guest shuts down "
-     "first.",
-     "Restart-VM WEB01 -Type Reboot -Wait -For Heartbeat"},
-    {"Wait-VM", "", "Name= ComputerName= For= Timeout=",
-     "Waits until the guest of a virtual machine sends heartbeats, and with them its addresses.",
-     "Wait-VM WEB01 -Timeout 120"},
     {"Clear-Host", "cls", "", "Clears the screen.", "Clear-Host"},
     {"Get-Date", "", "Format=", "Returns the simulated date and time.",
      "(Get-Date).AddMinutes(-5)"},

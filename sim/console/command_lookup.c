@@ -4,7 +4,6 @@
 #include "sim/console/console_state.h"
 #include "sim/console/language/ps_members.h"
 #include "sim/console/module_catalog.h"
-#include "sim/console/vm_power.h"
 #include "sim/text/characters.h"
 #include "sim/text/suggestion.h"
 #include <stdio.h>
@@ -207,7 +206,7 @@ enum ps_intake command_lookup_intake(void *context, const char *name, struct tex
   static const char *const take_all[] = {"Test-Cluster", "Set-ClusterOwnerNode", "Invoke-CauRun",
                                          "Remove-VMScsiController"};
   const struct scenario_word *word = command_lookup(name);
-  if (word == NULL && command_lookup_own(name) == NULL && vm_power_bound_as(name) == NULL) {
+  if (word == NULL && command_lookup_own(name) == NULL) {
     explain(context, name, refusal);
     return PS_REFUSED;
   }

@@ -1,11 +1,10 @@
 #include "sim/console/module_steps.h"
-#include "model/state/status.h"
 #include "sim/console/argument_text.h"
 #include "sim/console/cmdlet_results.h"
 #include "sim/console/console_state.h"
 #include "sim/console/object_members.h"
 #include "sim/console/typed_values.h"
-#include "sim/console/vm_power.h"
+#include "sim/scenario/cmdlets/parameter_lookup.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/text/characters.h"
 #include <stdio.h>
@@ -24,119 +23,8 @@ static const char *member_as_text(struct console *console, struct ps_value objec
 }
 
 /* A name that has found no object is left to the cmdlet, which refuses it. */
-static bool acts_on(const struct cmdlet_call *call, const char *class_name) {
-  return object_is(call->target, class_name) && !call->binding.what_if;
-}
-
-/* --- FailoverClusters --- */
-
-static bool add_disks(struct console *console, struct cmdlet_call *call, struct text *line) {
-  call->is_done = binding_argument(&call->binding, "NoStorage") != NULL ||
-                  ps_count(result_objects_read(console, "Get-ClusterAvailableDisk")) == 0;
-  text_add(line, "Get-ClusterAvailableDisk | Add-ClusterDisk");
-  return !call->is_done;
-}
-
-static bool await_disks(struct console *console, struct cmdlet_call *call, struct text *line) {
-  (void)console;
-  (void)call;
-  text_format(line, "await group %s State Online within 2min", AS_NAME("Available Storage"));
-  return true;
-}
-
-/* A scenario may add a core group again, and continues with the one that is there. */
-static bool refuse_core_group(struct console *console, struct cmdlet_call *call,
-                              struct text *line) {
-  const uint32_t status = WIN32_OBJECT_ALREADY_EXISTS;
-  const struct bound_argument *named = binding_argument(&call->binding, "Name");
-  const char *name = ps_chars(named != NULL ? named->value : call->target);
-  char message[PS_MESSAGE_SIZE];
-  (void)line;
-  if (call->binding.what_if ||
-      !ps_is_true(object_member(console, cluster_object_named(console, "ClusterGroup", name, ""),
-                                "IsCoreGroup")))
-    return false;
-  (void)snprintf(message, sizeof message, "The group '%s' could not be created.\n    %s (%s, %u)",
-                 name, win32_status_sentence(status), win32_status_name(status), (unsigned)status);
-  cmdlet_call_refuse(console, PS_ENDS_NOTHING, message);
-  call->has_failed = true;
-  return false;
-}
-
-static bool return_disk(struct console *console, struct cmdlet_call *call, struct text *line) {
-  (void)line;
-  if (call->target.type == PS_OBJECT)
-    cmdlet_results_output(console, cluster_object_named(console, "ClusterResource",
-                                                        typed_text(call->target, "Name"),
-                                                        typed_text(call->target, OBJECT_SIDE)));
-  return false;
-}
-
-/* --- Remove-ClusterResource takes a disk or an address offline first --- */
-
-static bool is_released_first(struct console *console, const struct cmdlet_call *call) {
-  struct text line = {0};
-  if (!acts_on(call, "ClusterResource") ||
-      ps_is_true(object_member(console, call->target, "IsCoreResource")))
-    return false;
-  const char *type = member_as_text(console, call->target, "ResourceType");
-  text_format(&line, "Get-ClusterSharedVolume %s", AS_PATTERN(typed_text(call->target, "Name")));
-  return ps_count(objects_of_line(console, &line)) == 0 &&
-         (strcmp(type, "Physical Disk") == 0 || strcmp(type, "IP Address") == 0);
-}
-
-/* Copies a dependency expression without `term`.  Returns false if that is needed, and not one of
- * several alternatives. */
-static bool remove_alternative(const char *expression, const char *term, struct text *rest) {
-  static const char between[] = " or ";
-  const size_t gap = strlen(between);
-  const char *at = strstr(expression, term), *end = at + strlen(term);
-  if (strncmp(end, between, gap) == 0)
-    end += gap;
-  else if ((size_t)(at - expression) >= gap && strncmp(at - gap, between, gap) == 0)
-    at -= gap;
-  else
-    return false;
-  text_add_n(rest, expression, (size_t)(at - expression));
-  text_add(rest, end);
-  return true;
-}
-
-/* Writes the line that frees one dependent, and then has its turn again.  It changes nothing if any
- * dependent needs the resource, and leaves the refusal to the cmdlet. */
-static bool release_dependent(struct console *console, struct cmdlet_call *call,
-                              struct text *line) {
-  struct text query = {0}, term = {0};
-  call->is_prepared = is_released_first(console, call);
-  if (!call->is_prepared)
-    return false;
-  text_format(&term, "[%s]", typed_text(call->target, "Name"));
-  text_format(&query, "Get-ClusterGroup %s | Get-ClusterResource | Get-ClusterResourceDependency",
-              AS_PATTERN(member_as_text(console, call->target, "OwnerGroup")));
-  struct ps_value dependencies = objects_of_line(console, &query);
-  for (size_t i = 0; i < ps_count(dependencies) && call->is_prepared; i++) {
-    const char *expression = typed_text(ps_item(dependencies, i), "DependencyExpression");
-    struct text rest = {0};
-    if (strstr(expression, text_get(&term)) == NULL)
-      continue;
-    call->is_prepared = remove_alternative(expression, text_get(&term), &rest);
-    text_clear(line);
-    text_format(line, "Set-ClusterResourceDependency -Resource %s -Dependency ",
-                AS_NAME(member_as_text(console, ps_item(dependencies, i), "Resource")));
-    quoting_add(line, text_get(&rest), QUOTE_STRING);
-    line->failed = line->failed || rest.failed || term.failed;
-    text_free(&rest);
-  }
-  text_free(&term);
-  bool releases = call->is_prepared && line->used > 0;
-  call->step -= releases;
-  return releases;
-}
-
-static bool take_offline(struct console *console, struct cmdlet_call *call, struct text *line) {
-  text_format(line, "Stop-ClusterResource -Name %s", AS_NAME(typed_text(call->target, "Name")));
-  return call->is_prepared &&
-         !utf8_is_listed(member_as_text(console, call->target, "State"), "Offline Failed");
+static bool acts_on_vm(const struct cmdlet_call *call) {
+  return object_is(call->target, "VirtualMachine") && !call->binding.what_if;
 }
 
 /* --- Move-VM --- */
@@ -149,7 +37,7 @@ static bool move_role(struct console *console, struct cmdlet_call *call, struct 
       call->binding.arguments[i].name = "DestinationHost";
       host = &call->binding.arguments[i];
     }
-  call->is_prepared = acts_on(call, "VirtualMachine") && host != NULL &&
+  call->is_prepared = acts_on_vm(call) && host != NULL &&
                       ps_is_true(object_member(console, call->target, "IsClustered")) &&
                       strcmp(member_as_text(console, call->target, "State"), "Running") != 0;
   if (!call->is_prepared)
@@ -180,8 +68,7 @@ static bool move_files(struct console *console, struct cmdlet_call *call, struct
 static bool move_from_source(struct console *console, struct cmdlet_call *call, struct text *line) {
   const struct binding typed = call->binding;
   const char *here = typed.place != NULL ? typed.place : remote_block_this_computer(console);
-  if (acts_on(call, "VirtualMachine") &&
-      object_name_is(here, typed_text(call->target, "ComputerName"))) {
+  if (acts_on_vm(call) && object_name_is(here, typed_text(call->target, "ComputerName"))) {
     bool names_computer = binding_take(&call->binding, "ComputerName").type != PS_NULL;
     call->binding.is_as_typed = typed.is_as_typed && !names_computer;
     call->binding.place = NULL;
@@ -266,7 +153,6 @@ static void take_report_name(struct console *console, struct binding *binding) {
 
 /* --- Restart-Computer --- */
 
-/* Without the switch, the line would wait, as those of stored transcripts do. */
 static void restart_as_typed(struct console *console, struct binding *binding) {
   const struct bound_argument *timeout = binding_argument(binding, "Timeout");
   int64_t seconds = 0;
@@ -277,21 +163,21 @@ static void restart_as_typed(struct console *console, struct binding *binding) {
         (struct bound_argument){.name = "ComputerName", .value = binding->targets};
     binding->targets = ps_null();
   }
-  (void)binding_take_switch(binding, "AsInPowerShell");
-  binding->arguments[binding->count++] =
-      (struct bound_argument){.name = "AsInPowerShell", .is_switch = true};
   binding->is_as_typed = false;
 }
 
-/* --- Storage --- */
+/* --- -AsInPowerShell --- */
 
-static void include_host_disks(struct console *console, struct binding *binding) {
-  if (binding->targets.type != PS_NULL || binding_argument(binding, "AsInPowerShell") != NULL ||
-      ps_count(result_objects_read(console, "Get-StoragePool -IsPrimordial 0")) > 0)
-    return;
-  binding->arguments[binding->count++] =
-      (struct bound_argument){.name = "AsInPowerShell", .is_switch = true};
-  binding->is_as_typed = false;
+/* Trainees read their lines in reports, so the most common ones get it only if it has an effect. */
+static bool needs_powershell_switch(struct console *console, const struct binding *binding) {
+  if (!parameter_exists(binding->cmdlet, "AsInPowerShell") ||
+      binding_argument(binding, "AsInPowerShell") != NULL)
+    return false;
+  if (strcmp(binding->cmdlet, "Get-PhysicalDisk") == 0)
+    return binding->targets.type == PS_NULL &&
+           ps_count(result_objects_read(console, "Get-StoragePool -IsPrimordial 0")) == 0;
+  return strcmp(binding->cmdlet, "Move-ClusterVirtualMachineRole") != 0 ||
+         binding_argument(binding, "Cancel") != NULL;
 }
 
 /* --- the table --- */
@@ -300,21 +186,14 @@ enum { MODULE_STEPS_MAX = 4 };
 
 static const struct module_cmdlet_steps {
   const char *name;
-  const char *class_name; /* names of such objects become the targets, or NULL */
-  const char *parameter;  /* that `prepare` takes, or NULL */
+  const char *parameter; /* that `prepare` takes, or NULL */
   void (*prepare)(struct console *console, struct binding *binding);
   call_step *steps[MODULE_STEPS_MAX];
 } cmdlet_steps[] = {
-    {"New-Cluster", .steps = {cmdlet_call_act, add_disks, await_disks}},
     {"Test-Cluster", .parameter = "ReportName", take_report_name, {cmdlet_call_act}},
-    {"Add-ClusterGroup", .steps = {refuse_core_group, cmdlet_call_act}},
-    {"Remove-ClusterResource", "ClusterResource",
-     .steps = {release_dependent, take_offline, cmdlet_call_act}},
-    {"Remove-ClusterSharedVolume", "ClusterSharedVolume", .steps = {cmdlet_call_act, return_disk}},
-    {"Move-VM", "VirtualMachine", .steps = {move_role, move_files, move_from_source}},
+    {"Move-VM", .steps = {move_role, move_files, move_from_source}},
     {"Get-VHD", .parameter = "VMId", find_disks_of_vms, {cmdlet_call_act}},
     {"Get-VMNetworkAdapter", .parameter = "All", find_all_adapters, {cmdlet_call_act}},
-    {"Get-PhysicalDisk", .prepare = include_host_disks, {cmdlet_call_act}},
     {"Restart-Computer", .prepare = restart_as_typed, {cmdlet_call_act}},
 };
 
@@ -327,7 +206,7 @@ static const struct module_cmdlet_steps *row_of_cmdlet(const char *cmdlet) {
 }
 
 call_step *const *module_steps(const char *cmdlet) {
-  return vm_power_steps(cmdlet) != NULL ? vm_power_steps(cmdlet) : row_of_cmdlet(cmdlet)->steps;
+  return row_of_cmdlet(cmdlet)->steps;
 }
 
 void module_steps_prepare(struct console *console, struct cmdlet_call *call) {
@@ -335,10 +214,12 @@ void module_steps_prepare(struct console *console, struct cmdlet_call *call) {
   struct binding *binding = &call->binding;
   if (row->prepare != NULL)
     row->prepare(console, binding);
-  if (row->class_name != NULL)
-    binding_find_objects(console, binding, row->class_name);
-  else if (vm_power_steps(call->name) != NULL || binding->what_if || binding->passes_through)
-    binding_find_objects(console, binding, "VirtualMachine");
+  call->is_as_in_powershell = needs_powershell_switch(console, binding);
+  /* In a scenario, the -Name of these cmdlets takes no wildcards. */
+  if (utf8_is_listed(call->name,
+                     "Move-VM Start-VM Stop-VM Save-VM Suspend-VM Resume-VM Restart-VM Wait-VM") ||
+      binding->what_if || binding->passes_through)
+    binding_find_vms(console, binding);
 }
 
 bool module_steps_take(const char *cmdlet, const char *parameter) {

@@ -1,8 +1,7 @@
 #ifndef SIM_CONSOLE_MODULE_STEPS_H
 #define SIM_CONSOLE_MODULE_STEPS_H
 /* What our PowerShell modules do beyond the cmdlet of the scenario language, as further lines
- * ("Differences from scenarios" in docs/testing/powershell.md).  vm_power.h has the same for the
- * cmdlets that start and stop VMs. */
+ * ("Differences from scenarios" in docs/testing/powershell.md). */
 #include "sim/console/cmdlet_call.h"
 
 /* The steps of any cmdlet.  They end with NULL. */

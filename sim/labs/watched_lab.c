@@ -49,7 +49,7 @@ void watched_lab_free(struct watched_lab *lab) {
 }
 
 void watched_lab_line(struct watched_lab *lab, struct world *world, const char *line,
-                      struct world_line *answer) {
+                      const struct scenario_host *host, struct world_line *answer) {
   struct words words;
   bool starts = words_begin(line, "lab", &words); /* the caller has set the cluster up already */
   if (starts && words.count != 2) {
@@ -59,7 +59,7 @@ void watched_lab_line(struct watched_lab *lab, struct world *world, const char *
   }
   if (lab_attempt_answer_program(lab != NULL ? lab->attempt : NULL, starts ? "task" : line, answer))
     return;
-  world_line_run(world, line, answer);
+  world_line_run_with(world, line, host, answer);
   if (lab == NULL || !answer->ok)
     return;
   const char *command = line + strspn(line, " \t#");

@@ -18,6 +18,6 @@ void watched_lab_free(struct watched_lab *lab);
  * A program reports its own commands as comments: "# Move-ClusterGroup SQL01" counts for `check
  * commands`. `lab` may be NULL. */
 void watched_lab_line(struct watched_lab *lab, struct world *world, const char *line,
-                      struct world_line *answer);
+                      const struct scenario_host *host, struct world_line *answer);
 
 #endif

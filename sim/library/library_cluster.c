@@ -9,7 +9,10 @@
 #include "sim/library/process_forks.h"
 #include "sim/library/slept_time.h"
 #include "sim/requests/world_history.h"
+#include "sim/requests/world_steps.h"
+#include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/scenario_gaps.h"
+#include "sim/scenario/language/scenario_host.h"
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -33,6 +36,7 @@ static struct {
   bool sleeps;           /* virtual time, and the time that the program slept */
   uint64_t call_cost;    /* microseconds of virtual time */
   uint64_t last_call;    /* when one ended, on the wall clock, nanoseconds */
+  unsigned paused_lines; /* lines that use the world, but have released the lock for a callback */
   bool ended;            /* the process ends */
   uint64_t started;      /* on the wall clock, nanoseconds */
   uint64_t started_here; /* the cluster's time then, microseconds */
@@ -101,7 +105,7 @@ static void close_cluster(void) {
 
 /* Where the process ends; one that was forked leaves the database to the process it came from. */
 static void close_at_exit(void) {
-  if (!library.orphan)
+  if (!library.orphan && library.paused_lines == 0)
     close_cluster();
 }
 
@@ -132,12 +136,22 @@ static void start(void) {
   (void)atexit(close_at_exit);
 }
 
+static bool refuses_replacement(void) {
+  if (library.paused_lines > 0)
+    library_say("the cluster cannot be replaced while a command waits");
+  return library.paused_lines > 0;
+}
+
 /* The cluster so far is over, with every handle to it. */
 uint32_t library_start(const char *scenario) {
   uv_once(&library.once, start);
   if (library.unusable)
     return WIN32_NOT_ENOUGH_MEMORY;
   uv_mutex_lock(&library.lock);
+  if (refuses_replacement()) {
+    uv_mutex_unlock(&library.lock);
+    return WIN32_BUSY;
+  }
   close_at_exit();
   library.orphan = false;
   library.status = library_open_text(scenario, &library.cluster);
@@ -183,6 +197,8 @@ static bool is_open(const char *database) {
  * again by the next call. */
 static uint32_t change_cluster(const struct library_choice *choice) {
   struct library_opened next;
+  if (refuses_replacement())
+    return WIN32_BUSY;
   if (is_open(choice->database)) {
     close_cluster();
     library.cluster.later = true;
@@ -271,26 +287,19 @@ void library_sentences(struct text *sentences, struct text *last) {
   uv_mutex_unlock(&library.lock);
 }
 
-/* --- lines of the language --- */
+/* --- time --- */
 
 uint64_t library_time(void) {
   return world_now(library.cluster.world);
 }
 
-/* Whatever it waited for has taken its time: a real clock goes on from there. */
-void library_command(const char *line, struct world_line *answer) {
-  watched_lab_line(library.cluster.lab, library.cluster.world, line, answer);
-  if (!answer->ok)
-    simulated_clusapi_take_back();
-  start_clock();
+static uint64_t time_by_wall_clock(void) {
+  return library.started_here + (uv_hrtime() - library.started) / 1000 * library.speed / 100;
 }
-
-/* --- time --- */
 
 /* A clock that is real, or a multiple of it, has gone on since the last call. */
 static void keep_up(void) {
-  uint64_t passed = (uv_hrtime() - library.started) / 1000 * library.speed / 100;
-  (void)world_run(library.cluster.world, library.started_here + passed, NULL, NULL);
+  (void)world_run(library.cluster.world, time_by_wall_clock(), NULL, NULL);
 }
 
 static void catch_up_with_sleep(void) {
@@ -362,15 +371,15 @@ static uint32_t keep(void) {
     return library.refusal;
   }
   library_say(error);
-  close_cluster();
-  library.cluster.later = true;
+  if (library.paused_lines == 0) { /* otherwise the last of those lines gets here again */
+    close_cluster();
+    library.cluster.later = true;
+  }
   return library.status = library.refusal;
 }
 
-uint32_t library_leave(void) {
+static uint32_t commit_and_unlock(void) {
   struct world *world = library.cluster.world;
-  if (library.speed == 0)
-    (void)world_run(world, world_now(world) + library.call_cost, NULL, NULL);
   int number = errno; /* the call's, for runtimes that read that */
   world_line_mark(world);
   if (quorum_lacks_witness(world_cluster(world)))
@@ -390,6 +399,72 @@ uint32_t library_leave(void) {
     text_free(&gaps);
   }
   return status;
+}
+
+uint32_t library_leave(void) {
+  if (library.speed == 0)
+    (void)world_run(library.cluster.world, library_time() + library.call_cost, NULL, NULL);
+  return commit_and_unlock();
+}
+
+/* --- lines of the language --- */
+
+struct watched_line {
+  const struct line_watcher *watcher;
+  char progress[SCENARIO_PROGRESS_SIZE];
+  const char *why_stopped; /* NULL while the line goes on */
+};
+
+/* The callback and other threads may use the cluster, so the lock is released as after a call. */
+static void call_back(struct watched_line *line, struct world *world) {
+  uint32_t standpoint = world_standpoint(world);
+  world_look_from(world, CLUSTER_NONE);
+  library.paused_lines++;
+  uint32_t status = commit_and_unlock();
+  if (status == WIN32_SUCCESS && !line->watcher->goes_on(line->watcher->context, line->progress))
+    line->why_stopped = LINE_ABANDONED;
+  uv_mutex_lock(&library.lock);
+  if (library.speed > 0)
+    (void)uv_cond_timedwait(&library.changed, &library.lock, WAIT_SLICE_NS);
+  library.paused_lines--;
+  assert(library.cluster.world == world);
+  status = status != WIN32_SUCCESS ? status : library.status;
+  if (status != WIN32_SUCCESS)
+    line->why_stopped = win32_status_sentence(status);
+  simulated_clusapi_begin_call();
+  world_look_from(world, standpoint);
+}
+
+static enum world_run wait_and_call_back(void *context, struct world *world, uint64_t deadline,
+                                         world_condition *condition, void *condition_context) {
+  struct watched_line *line = context;
+  for (uint64_t until = 0; line->why_stopped == NULL;) {
+    until = until < deadline ? until : deadline;
+    until = until > world_now(world) ? until : world_now(world);
+    enum world_run end = world_run(world, until, condition, condition_context);
+    if (end != WORLD_TIME_UP || until >= deadline)
+      return end;
+    call_back(line, world);
+    until = library.speed > 0 ? time_by_wall_clock() : world_next_time(world);
+  }
+  world_keep_together(world, false);
+  return WORLD_STOPPED;
+}
+
+/* Whatever it waited for has taken its time: a real clock goes on from there. */
+void library_command(const char *text, const struct line_watcher *watcher,
+                     struct world_line *answer) {
+  struct watched_line line = {.watcher = watcher};
+  const struct scenario_host host = {
+      .context = &line, .wait = wait_and_call_back, .progress = line.progress, .is_local = true};
+  bool is_watched = watcher != NULL && scenario_line_effect(text) == LINE_CHANGES;
+  watched_lab_line(library.cluster.lab, library.cluster.world, text, is_watched ? &host : NULL,
+                   answer);
+  if (line.why_stopped != NULL)
+    (void)snprintf(answer->error, sizeof answer->error, "%s", line.why_stopped);
+  else if (!answer->ok)
+    simulated_clusapi_take_back();
+  start_clock();
 }
 
 /* --- time while nobody calls --- */

@@ -45,8 +45,10 @@ void library_sentences(struct text *sentences, struct text *last);
 void library_tell(const char *sentence);
 void library_tell_of_mixed_handles(const char *function);
 
-/* Between enter and leave: a line of the scenario language, and the time in microseconds. */
-void library_command(const char *line, struct world_line *answer);
+/* Between enter and leave: a line of the scenario language, and the time in microseconds.
+ * `watcher` may be NULL. */
+void library_command(const char *line, const struct line_watcher *watcher,
+                     struct world_line *answer);
 uint64_t library_time(void);
 
 /* While nobody calls: time goes on for those who wait for an event.  False when the process ends,

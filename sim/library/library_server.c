@@ -53,12 +53,13 @@ void library_server_open(const char *scenario, const char *database, const char 
     remote_request(REQUEST_LOAD, 0, DEFAULT_CLUSTER_SCENARIO, answer);
 }
 
-void library_server_command(const char *line, struct remote_answer *answer) {
+void library_server_command(const char *line, const struct line_watcher *watcher,
+                            struct remote_answer *answer) {
   char error[LAB_ERROR_SIZE] = "lab: expected a scenario file";
   struct words words;
   *answer = (struct remote_answer){0};
   if (!words_begin(line, "lab", &words)) {
-    remote_request(REQUEST_LINE, REQUEST_PROGRAM, line, answer);
+    remote_request_watched(REQUEST_LINE, REQUEST_PROGRAM, line, watcher, answer);
     return;
   }
   struct lab *lab = words.count == 2 ? lab_read(words.word[1].text, error) : NULL;

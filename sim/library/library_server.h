@@ -12,7 +12,8 @@ void library_server_open(const char *scenario, const char *database, const char 
                          struct remote_answer *answer);
 
 /* WsfcsimCommand().  The file of "lab FILE" is read here, and its text is sent. */
-void library_server_command(const char *line, struct remote_answer *answer);
+void library_server_command(const char *line, const struct line_watcher *watcher,
+                            struct remote_answer *answer);
 uint32_t library_server_start(const char *scenario);
 uint32_t library_server_computer_name(LPWSTR name, DWORD units);
 

@@ -59,10 +59,10 @@ static char *end(struct text *json, uint32_t status) {
   return answer;
 }
 
-static char *command_on_server(const char *line) {
+static char *command_on_server(const char *line, const struct line_watcher *watcher) {
   struct text json = {.bytes = NULL};
   struct remote_answer answer;
-  library_server_command(line, &answer);
+  library_server_command(line, watcher, &answer);
   library_gaps_of_lines(text_get(&answer.line.typed.gaps));
   if ((answer.flags & ANSWER_NO_WITNESS) != 0)
     library_tell(QUORUM_WITHOUT_WITNESS);
@@ -101,7 +101,7 @@ static uint32_t begin_lab(const char *line) {
                         NULL);
 }
 
-char *WINAPI WsfcsimCommand(const char *line) {
+static char *run_command(const char *line, const struct line_watcher *watcher) {
   struct text json = {.bytes = NULL};
   struct world_line answer = {.ok = false};
   library_be_silent();
@@ -116,19 +116,38 @@ char *WINAPI WsfcsimCommand(const char *line) {
     return end(&json, WIN32_SUCCESS);
   }
   if (library_server_table() != NULL)
-    return command_on_server(line);
+    return command_on_server(line, watcher);
   uint32_t status = begin_lab(line);
   if (status == WIN32_SUCCESS)
     status = library_enter();
   if (status != WIN32_SUCCESS)
     return end(&json, status);
-  library_command(line, &answer);
+  library_command(line, watcher, &answer);
   json_begin_object(&json, NULL);
   world_line_json(&answer, library_time(), WIN32_SUCCESS, &json);
   status = library_leave();
   library_gaps_of_lines(text_get(&answer.typed.gaps));
   world_line_free(&answer);
   return end(&json, status);
+}
+
+char *WINAPI WsfcsimCommand(const char *line) {
+  return run_command(line, NULL);
+}
+
+struct program_callback {
+  WSFCSIM_WAIT_CALLBACK function;
+  void *context;
+};
+
+static bool ask_program(void *context, const char *progress) {
+  const struct program_callback *callback = context;
+  return callback->function(callback->context, progress) != 0;
+}
+
+char *WINAPI WsfcsimCommandEx(const char *line, WSFCSIM_WAIT_CALLBACK callback, void *context) {
+  const struct line_watcher watcher = {ask_program, &(struct program_callback){callback, context}};
+  return run_command(line, callback != NULL ? &watcher : NULL);
 }
 
 char *WINAPI WsfcsimGaps(void) {

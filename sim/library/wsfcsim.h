@@ -39,6 +39,16 @@ extern "C" {
  * tells the lab what the program did by other means: "# Move-ClusterGroup SQL01". */
 char *WINAPI WsfcsimCommand(const char *line);
 
+/* `progress` is a text such as "Moving SQL01: 40 %", or empty.  Returning FALSE abandons the wait:
+ * the answer is then not ok, and what the command has begun goes on. */
+typedef BOOL(WINAPI *WSFCSIM_WAIT_CALLBACK)(void *context, const char *progress);
+
+/* Like WsfcsimCommand().  While a command that changes the cluster waits, the calling thread is
+ * called back: after each event if the clock jumps, and otherwise several times a second.  Such a
+ * wait follows a real clock.  The callback and other threads may use the cluster meanwhile, but
+ * without a server they cannot replace it. */
+char *WINAPI WsfcsimCommandEx(const char *line, WSFCSIM_WAIT_CALLBACK callback, void *context);
+
 /* Another cluster for this process, instead of the one that the environment describes: from the
  * file of a scenario, from a database, or from a new database that the scenario begins
  * (docs/testing/clusapi.md); NULL and NULL: the small lab.  `clock` is as WSFCSIM_CLOCK has it;

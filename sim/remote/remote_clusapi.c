@@ -105,8 +105,8 @@ static void exchange(struct call *call, uint32_t flags) {
   if (!put_request(call, flags, &request)) {
     call->outcome.status = WIN32_INVALID_PARAMETER;
   } else {
-    call->outcome.status =
-        remote_exchange(&request, !call->function.changes && call->lease == 0, &answer, error);
+    call->outcome.status = remote_exchange(&request, !call->function.changes && call->lease == 0,
+                                           NULL, &answer, error);
     if (call->outcome.status == WIN32_SUCCESS)
       get_answer(call, &answer);
     else if (!closes(call) && (flags & REQUEST_PEEKS) == 0)

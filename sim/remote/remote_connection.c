@@ -153,7 +153,28 @@ static void give_back(struct connection *connection, bool lost) {
   remote_unlock();
 }
 
-uint32_t remote_exchange(const struct text *request, bool repeatable, struct text *answer,
+static bool receive_answer(intptr_t socket, const struct line_watcher *watcher,
+                           struct text *frame) {
+  while (remote_socket_receive(socket, frame)) {
+    struct frame_reader reader =
+        frame_reader_of(frame->bytes + FRAME_HEADER_SIZE, frame->used - FRAME_HEADER_SIZE);
+    struct text progress = {0};
+    if (watcher == NULL || frame_get_u32(&reader) != FRAME_PROGRESS)
+      return true;
+    frame_get_string(&reader, &progress);
+    frame_begin(frame);
+    frame_put_u32(frame, FRAME_PROGRESS);
+    frame_put_u32(frame, watcher->goes_on(watcher->context, text_get(&progress)));
+    frame_end(frame);
+    text_free(&progress);
+    if (frame->failed || !remote_socket_send(socket, frame))
+      break;
+  }
+  return false;
+}
+
+uint32_t remote_exchange(const struct text *request, bool repeatable,
+                         const struct line_watcher *watcher, struct text *answer,
                          char error[REMOTE_ERROR_SIZE]) {
   if (request->failed)
     return fail(WIN32_NOT_ENOUGH_MEMORY, "out of memory", error);
@@ -165,7 +186,7 @@ uint32_t remote_exchange(const struct text *request, bool repeatable, struct tex
     if (status != WIN32_SUCCESS)
       return status;
     bool sent = remote_socket_send(connection->socket, request);
-    bool answered = sent && remote_socket_receive(connection->socket, answer);
+    bool answered = sent && receive_answer(connection->socket, watcher, answer);
     give_back(connection, !answered);
     if (answered)
       return WIN32_SUCCESS;

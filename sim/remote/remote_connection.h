@@ -3,6 +3,7 @@
 /* This process as a client of the server that WSFCSIM_SERVER names.  Threads that wait at the same
  * time each have a connection; the server knows them as one client. */
 #include "sim/remote/remote_frame.h"
+#include "sim/scenario/world_line.h"
 
 enum { REMOTE_ERROR_SIZE = 512 };
 
@@ -10,8 +11,10 @@ enum { REMOTE_ERROR_SIZE = 512 };
 bool remote_is_named(void);
 
 /* Sends a request and replaces `answer` with the reply.  Returns 0, or a Win32 code with a message.
- * A `repeatable` request is sent again if an old connection turns out to be dead. */
-uint32_t remote_exchange(const struct text *request, bool repeatable, struct text *answer,
+ * A `repeatable` request is sent again if an old connection turns out to be dead.  `watcher` is
+ * NULL unless the request has REQUEST_WATCHED. */
+uint32_t remote_exchange(const struct text *request, bool repeatable,
+                         const struct line_watcher *watcher, struct text *answer,
                          char error[REMOTE_ERROR_SIZE]);
 
 /* One lock protects the connections and the handles.  It is never held while waiting. */

@@ -37,6 +37,11 @@ enum remote_request {
   REQUEST_KIND_END
 };
 
+/* A line with REQUEST_WATCHED may be answered by FRAME_PROGRESS and a string.  The client replies
+ * with FRAME_PROGRESS and 1 to wait on, or 0 to abandon the wait, and then gets the next answer.
+ * No other request or answer begins with this number. */
+#define FRAME_PROGRESS UINT32_MAX
+
 /* Flags of a request. */
 enum {
   REQUEST_DRIVES = 1,       /* a waiting call waits for the client's own work */
@@ -49,6 +54,7 @@ enum {
   REQUEST_FILE_ERRORS = 32,
   REQUEST_JUMPS = 64,    /* `advance` and `await` make any clock jump */
   REQUEST_PROGRAM = 128, /* a lab answers as it does in libclusapi without a server */
+  REQUEST_WATCHED = 256, /* see FRAME_PROGRESS */
 };
 
 /* Flags of an answer. */

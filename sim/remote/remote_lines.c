@@ -39,16 +39,16 @@ static bool write_files(struct remote_answer *answer, struct text *reasons) {
 }
 
 static void exchange_line(enum remote_request kind, uint32_t flags, const char *text,
-                          struct remote_answer *answer) {
+                          const struct line_watcher *watcher, struct remote_answer *answer) {
   struct text request = {0}, reply = {0};
   char error[REMOTE_ERROR_SIZE];
   *answer = (struct remote_answer){0};
   frame_begin(&request);
   frame_put_u32(&request, kind);
-  frame_put_u32(&request, flags | REQUEST_TAKES_FILES);
+  frame_put_u32(&request, flags | REQUEST_TAKES_FILES | (watcher != NULL ? REQUEST_WATCHED : 0));
   frame_put_string(&request, text);
   frame_end(&request);
-  uint32_t status = remote_exchange(&request, kind != REQUEST_LINE, &reply, error);
+  uint32_t status = remote_exchange(&request, kind != REQUEST_LINE, watcher, &reply, error);
   if (status != WIN32_SUCCESS) {
     remote_answer_fail(answer, status, "%s", error);
   } else {
@@ -63,12 +63,18 @@ static void exchange_line(enum remote_request kind, uint32_t flags, const char *
 
 void remote_request(enum remote_request kind, uint32_t flags, const char *text,
                     struct remote_answer *answer) {
+  remote_request_watched(kind, flags, text, NULL, answer);
+}
+
+void remote_request_watched(enum remote_request kind, uint32_t flags, const char *text,
+                            const struct line_watcher *watcher, struct remote_answer *answer) {
   struct text again = {0};
-  exchange_line(kind, flags, text, answer);
+  exchange_line(kind, flags, text, watcher, answer);
   if (!write_files(answer, &again)) {
     text_format(&again, "\n%s", text);
     remote_answer_free(answer);
-    exchange_line(kind, flags | REQUEST_FILE_ERRORS, again.failed ? text : again.bytes, answer);
+    exchange_line(kind, flags | REQUEST_FILE_ERRORS, again.failed ? text : again.bytes, watcher,
+                  answer);
   }
   text_free(&again);
 }

@@ -12,6 +12,10 @@ struct lab;
 void remote_request(enum remote_request kind, uint32_t flags, const char *text,
                     struct remote_answer *answer);
 
+/* The same, and calls `watcher` back while a line waits, unless it is NULL. */
+void remote_request_watched(enum remote_request kind, uint32_t flags, const char *text,
+                            const struct line_watcher *watcher, struct remote_answer *answer);
+
 /* Adds one use to the server's record of what is not modelled. */
 void remote_add_gap(const char *kind, const char *name);
 void remote_add_gaps(const char *lines); /* of gap_record.h */

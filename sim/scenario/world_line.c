@@ -85,6 +85,11 @@ void world_line_mark(struct world *world) {
 }
 
 void world_line_run(struct world *world, const char *line, struct world_line *answer) {
+  world_line_run_with(world, line, NULL, answer);
+}
+
+void world_line_run_with(struct world *world, const char *line, const struct scenario_host *host,
+                         struct world_line *answer) {
   bool changes = scenario_line_effect(line) == LINE_CHANGES;
   if (changes && !(world_has_history(world) ? world_history_mark(world, BEFORE_LINE)
                                             : world_line_begin_history(world, NULL))) {
@@ -92,7 +97,7 @@ void world_line_run(struct world *world, const char *line, struct world_line *an
     refuse(answer, 0, "out of memory");
     return;
   }
-  world_line_run_hosted(world, line, NULL, NULL, answer);
+  world_line_run_hosted(world, line, host, NULL, answer);
   if (!answer->ok && changes && world_history_go_back(world, BEFORE_LINE) != BEFORE_LINE)
     refuse(answer, 0, "out of memory; the command's changes could not be rolled back");
 }

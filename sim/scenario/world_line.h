@@ -30,6 +30,19 @@ void world_line_run(struct world *world, const char *line, struct world_line *an
 struct scenario_course;
 struct scenario_host;
 
+/* Like world_line_run().  If the host marks the world during a wait, only what the command does
+ * after that is taken back. */
+void world_line_run_with(struct world *world, const char *line, const struct scenario_host *host,
+                         struct world_line *answer);
+
+/* A client that is called back while its line waits.  It returns false to abandon the wait. */
+struct line_watcher {
+  bool (*goes_on)(void *context, const char *progress);
+  void *context;
+};
+
+#define LINE_ABANDONED "the wait was abandoned; what the command has begun goes on"
+
 /* For a server: runs a line and takes nothing back.  `course` may be NULL. */
 void world_line_run_hosted(struct world *world, const char *line, const struct scenario_host *host,
                            const struct scenario_course *course, struct world_line *answer);

@@ -111,12 +111,17 @@ struct server_receiver {
   void *context;
   void (*on_answer)(void *context, const struct remote_answer *answer);
   void (*on_call_answer)(void *context, const struct text *frame);
+  /* Needed for REQUEST_WATCHED.  The line then makes the clock jump no further, and reports nothing
+   * more, until server_wait_on() is called.  Its answer may still come before that. */
+  void (*on_progress)(void *context, const char *progress);
   struct server_wait *wait; /* set by the server while the request waits */
   bool reports_gaps; /* set by the server: libclusapi sends the gaps of its lines, with places */
   /* Set by the server for each request; see dll_hold_answer() */
   struct server_client *client;
   uint64_t records_if_busy;
 };
+
+void server_wait_on(struct server *server, struct server_receiver *receiver);
 
 /* Any request but a greeting or a call. */
 void server_request(struct server *server, struct server_client *client, enum remote_request kind,

@@ -100,8 +100,9 @@ static void update_plan(struct server *server) {
   for (const struct server_wait *wait = server->waits; wait != NULL; wait = wait->next) {
     server->plan.deadline = least(server->plan.deadline, wait->deadline);
     if (!server->plan.has_driver)
-      server->plan.has_driver = server_wait_drives(server, wait) && makes_clock_jump(server, wait);
-    if (times_out_by_wall_clock(server, wait))
+      server->plan.has_driver =
+          !wait->is_reported && server_wait_drives(server, wait) && makes_clock_jump(server, wait);
+    if (wait->progress != NULL || times_out_by_wall_clock(server, wait))
       server->plan.wall_deadline = least(server->plan.wall_deadline, wait->wall_deadline);
   }
   for (const struct server_client *client = server->clients;
@@ -242,8 +243,14 @@ void server_follow_wall_clock(struct server *server) {
 static void time_out_by_wall_clock(struct server *server, uint64_t wall) {
   for (struct server_wait *wait = server->waits, *next = NULL; wait != NULL; wait = next) {
     next = wait->next;
-    if (wait->wall_deadline <= wall && times_out_by_wall_clock(server, wait))
+    if (wait->wall_deadline > wall)
+      continue;
+    if (wait->progress != NULL) {
+      (void)wait->is_met(server, wait); /* updates the progress, which also grows between events */
+      server_report_progress(server, wait);
+    } else if (times_out_by_wall_clock(server, wait)) {
       server_end_wait(server, wait, WAIT_TIMED_OUT);
+    }
   }
 }
 

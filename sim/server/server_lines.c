@@ -24,6 +24,7 @@ struct server_line {
   void *context;
   uint32_t standpoint;
   enum wait_end end;
+  char progress[SCENARIO_PROGRESS_SIZE];
   const char *text;
   char *file_errors; /* the rest of those of REQUEST_FILE_ERRORS, or NULL */
   char request[];
@@ -88,6 +89,7 @@ static void execute(void *context) {
       .context = line,
       .wait = wait_for,
       .give_file = (line->flags & REQUEST_TAKES_FILES) != 0 ? give_file : NULL,
+      .progress = line->wait.progress != NULL ? line->progress : NULL,
       .others_act = (!of_script && !line->wait.jumps) || line->server->dlls != NULL};
   world_line_run_hosted(line->server->world, line->text, &host, of_script ? &course : NULL,
                         &line->answer.line);
@@ -234,6 +236,8 @@ void server_line(struct server *server, struct server_client *client, uint32_t f
                            .entry = entry,
                            .is_met = is_met,
                            .end = resume};
+  if ((flags & REQUEST_WATCHED) != 0 && line->effect == LINE_CHANGES)
+    line->wait.progress = line->progress;
   bool changed = start_or_take_back(server, line, &waits);
   record(server, line, changed, waits);
   if (changed)

@@ -22,13 +22,44 @@ bool server_token_matches(const char *token, const char *given) {
   return difference == 0;
 }
 
+static void send_kept_frame(struct server_link *link) {
+  link->send(link->context, &link->answer);
+  recycle(&link->answer);
+}
+
 static void send_answer(void *context, const struct remote_answer *answer) {
   struct server_link *link = context;
   frame_begin(&link->answer);
   remote_answer_put(&link->answer, answer);
   frame_end(&link->answer);
-  link->send(link->context, &link->answer);
-  recycle(&link->answer);
+  if (!link->awaits_reply)
+    send_kept_frame(link);
+}
+
+static void send_progress(void *context, const char *progress) {
+  struct server_link *link = context;
+  frame_begin(&link->answer);
+  frame_put_u32(&link->answer, FRAME_PROGRESS);
+  frame_put_string(&link->answer, progress);
+  frame_end(&link->answer);
+  link->awaits_reply = true;
+  send_kept_frame(link);
+}
+
+static bool take_reply_to_progress(struct server_link *link, struct frame_reader *reply) {
+  bool waits_on = frame_get_u32(reply) != 0;
+  link->awaits_reply = false;
+  if (link->receiver.wait == NULL) {
+    send_kept_frame(link);
+  } else if (waits_on) {
+    server_wait_on(link->server, &link->receiver);
+  } else {
+    struct remote_answer answer = {0};
+    server_abandon(link->server, &link->receiver);
+    remote_answer_fail(&answer, WIN32_SUCCESS, LINE_ABANDONED);
+    server_answer(link->server, &link->receiver, &answer);
+  }
+  return frame_is_consumed(reply);
 }
 
 static void send_call_answer(void *context, const struct text *frame) {
@@ -63,8 +94,10 @@ static bool greet(struct server_link *link, struct frame_reader *request) {
   if (!allowed)
     return answer_greeting(link, WIN32_ACCESS_DENIED, "WSFCSIM_TOKEN is missing or wrong");
   link->client = server_client_open(link->server, id);
-  link->receiver = (struct server_receiver){
-      .context = link, .on_answer = send_answer, .on_call_answer = send_call_answer};
+  link->receiver = (struct server_receiver){.context = link,
+                                            .on_answer = send_answer,
+                                            .on_call_answer = send_call_answer,
+                                            .on_progress = send_progress};
   return link->client != NULL && answer_greeting(link, WIN32_SUCCESS, "");
 }
 
@@ -73,6 +106,8 @@ static bool handle(struct server_link *link, struct frame_reader *request) {
   uint32_t kind = frame_get_u32(request);
   if (link->client == NULL)
     return kind == REQUEST_GREETING && greet(link, request);
+  if (link->awaits_reply)
+    return kind == FRAME_PROGRESS && take_reply_to_progress(link, request);
   if (kind == REQUEST_CALL)
     return server_call(link->server, link->client, request, &link->receiver);
   uint32_t flags = frame_get_u32(request);
@@ -87,7 +122,7 @@ static bool handle(struct server_link *link, struct frame_reader *request) {
 
 /* A client must wait for each answer, so that none can pile up work or answers. */
 bool server_link_receive(struct server_link *link, const void *bytes, size_t size) {
-  if (link->receiver.wait != NULL)
+  if (link->receiver.wait != NULL && !link->awaits_reply)
     return false;
   text_add_n(&link->received, bytes, size);
   struct frame_reader request = frame_reader_of(link->received.bytes, link->received.used);

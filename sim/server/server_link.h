@@ -14,6 +14,7 @@ struct server_link {
   struct server_client *client; /* NULL before the greeting */
   struct server_receiver receiver;
   struct text received, answer;
+  bool awaits_reply; /* to FRAME_PROGRESS; until it comes, the line's answer is kept in `answer` */
 };
 
 /* Returns false if the connection must be closed. */

@@ -35,9 +35,11 @@ struct server_wait {
   struct server_client *client;
   struct server_receiver *receiver; /* NULL in a replay */
   bool is_line;
-  bool follows_steps; /* is_met() is asked after every step, as for a line */
-  bool only_waits;    /* `advance` or `await` */
-  bool jumps;         /* with any clock */
+  bool follows_steps;   /* is_met() is asked after every step, as for a line */
+  bool only_waits;      /* `advance` or `await` */
+  bool jumps;           /* with any clock */
+  const char *progress; /* of a line whose client is called back; else NULL */
+  bool is_reported;     /* that client has not replied to the last report yet */
   enum wait_drive drive;
   uint64_t deadline;      /* simulated time, or NEVER */
   uint64_t wall_deadline; /* counts while the clock stands and the wait does not drive it */
@@ -148,6 +150,7 @@ void server_retry_calls(struct server *server, const struct server_client *clien
 void server_note_change(struct server *server, struct server_client *client);
 bool server_has_own_change(const struct server *server, const struct server_client *client);
 bool server_wait_drives(const struct server *server, const struct server_wait *wait);
+void server_report_progress(struct server *server, struct server_wait *wait);
 void server_hold_clock(struct server *server, struct server_client *client);
 
 /* --- server_clock.c --- */

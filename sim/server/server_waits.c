@@ -59,6 +59,32 @@ void server_abandon(struct server *server, struct server_receiver *receiver) {
     server_settle(server, true);
 }
 
+/* --- lines whose client is called back --- */
+
+/* Without events, a client is called back after so many microseconds, to notice Ctrl-C. */
+enum { REPORT_INTERVAL = 200000 };
+
+void server_report_progress(struct server *server, struct server_wait *wait) {
+  assert(wait->progress != NULL && wait->receiver != NULL);
+  wait->wall_deadline = NEVER;
+  server->plan.is_current = false;
+  if (wait->is_reported || server_keep(server) != WIN32_SUCCESS)
+    return;
+  wait->is_reported = true;
+  server_hold_clock(server, wait->client);
+  wait->receiver->on_progress(wait->receiver->context, wait->progress);
+}
+
+void server_wait_on(struct server *server, struct server_receiver *receiver) {
+  struct server_wait *wait = receiver->wait;
+  if (wait == NULL || !wait->is_reported)
+    return;
+  wait->is_reported = false;
+  wait->wall_deadline = server_wall_time(server) + REPORT_INTERVAL;
+  wait->client->held_until = 0;
+  server->plan.is_current = false;
+}
+
 /* --- who drives --- */
 
 void server_note_change(struct server *server, struct server_client *client) {
@@ -135,6 +161,9 @@ void server_settle(struct server *server, bool changed) {
   }
   world_notice_range(server->world, &first_notice, &notices);
   end_calls(server, NULL, changed || notices != server->notices_seen);
+  for (struct server_wait *wait = server->waits; wait != NULL; wait = wait->next)
+    if (wait->progress != NULL)
+      server_report_progress(server, wait);
   server->notices_seen = notices;
   server->plan.is_current = false;
 }

@@ -59,9 +59,9 @@ TestSuite(console_hosts, .init = open_hosts, .fini = close_all);
 
 Test(console_cluster, the_transcript_has_single_commands_that_are_undone_together) {
   static const char *const rows[][2] = {
-      {"Stop-VM WEB", "Stop-VM WEB\nawait vm WEB VmState Disabled within 10min\n"},
-      {"Stop-VM WEB -AsJob", "Stop-VM -Name WEB\n"},
-      {"save-vm W*", "Save-VM -Name WEB\nawait vm WEB VmState Suspended within 10min\n"},
+      {"Stop-VM WEB", "Stop-VM WEB -AsInPowerShell\n"},
+      {"Stop-VM WEB -AsJob", "Stop-VM WEB -AsJob -AsInPowerShell\n"},
+      {"save-vm W*", "Save-VM -Name WEB -AsInPowerShell\n"},
       {"Get-VM WEB | Move-ClusterVirtualMachineRole -Node N2",
        "Get-VM -Name WEB\nGet-VM WEB | Move-ClusterVirtualMachineRole -Node N2\n"},
       {"Get-ClusterNode | % { $_.NodeWeight = $true }",
@@ -88,8 +88,7 @@ Test(console_cluster, the_transcript_has_single_commands_that_are_undone_togethe
 Test(console_hosts, new_cluster_adds_the_eligible_disks) {
   uint64_t digest = world_digest(session_world(session));
   cr_assert_str_eq(lines_of("New-Cluster LAB -Node N1,N2"),
-                   "New-Cluster LAB -Node N1,N2\nGet-ClusterAvailableDisk | Add-ClusterDisk\n"
-                   "await group \"Available Storage\" State Online within 2min\n");
+                   "New-Cluster LAB -Node N1,N2 -AsInPowerShell\n");
   cr_assert_str_eq(text_get(&console.output), "Name\n----\nLAB\n");
   undo_to(digest, "New-Cluster");
   type("New-Cluster LAB -Node N1,N2");

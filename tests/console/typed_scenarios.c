@@ -47,32 +47,20 @@ static uint64_t digest_of(const struct session *session) {
   return session_world(session) != NULL ? world_digest(session_world(session)) : 0;
 }
 
-/* What the console adds to Stop-VM or New-Cluster would change the rest of the scenario. */
-static bool is_added(const char *line, const char *typed) {
-  static const char *const added[] = {"await ", "Get-ClusterAvailableDisk",
-                                      "Start-ClusterResource"};
-  for (size_t i = 0; i < sizeof added / sizeof added[0]; i++)
-    if (strncmp(line, added[i], strlen(added[i])) == 0 && strstr(typed, added[i]) == NULL)
-      return true;
-  return false;
-}
-
-/* Returns false if the console has added a line. */
-static bool type(struct session_console *console, const char *text) {
+/* What -AsInPowerShell does for Stop-VM or New-Cluster would change the rest of the scenario, so
+ * the switch is removed where the console has added it. */
+static void type(struct session_console *console, const char *text) {
+  static const char added[] = " -AsInPowerShell";
   enum console_step step = CONSOLE_BUSY;
-  bool is_alone = true;
   session_console_begin(console, text);
   while ((step = console_step(console->console)) != CONSOLE_DONE && step != CONSOLE_FAILED) {
     if (step != CONSOLE_LINE)
       continue;
-    if (is_added(console_line(console->console)->text, text)) {
-      console_answer(console->console, &(struct world_line){.ok = true});
-      is_alone = false;
-    } else {
-      session_console_run_line(console);
-    }
+    char *found = strstr(console_line(console->console)->text, added);
+    if (found != NULL && strstr(text, added) == NULL)
+      memset(found, ' ', strlen(added));
+    session_console_run_line(console);
   }
-  return is_alone;
 }
 
 /* Expressions give values and not their text, Select-Object and the like know more properties,
@@ -117,19 +105,16 @@ static bool is_same_output(const char *output, const char *scenario_output) {
  * others are in "Differences from scenarios" of docs/testing/powershell.md. */
 static bool has_another_effect(const char *text, const char *scenario_output) {
   return strstr(text, "| Get-VM | Stop-VM") != NULL ||
-         (strstr(text, "Restart-Computer ") == text && strstr(text, " -Wait") == NULL &&
-          strstr(text, " -AsInPowerShell") == NULL) ||
-         strcmp(text, "Add-ClusterGroup -Name \"Available Storage\"") == 0 ||
          (strncmp(text, "Move-VM ", strlen("Move-VM ")) == 0 &&
           strstr(scenario_output, "was not started on the source") != NULL);
 }
 
 static bool check_line(struct session_console *console, const char *path,
                        const struct scenario_command *command, const struct result *plain) {
-  bool is_alone = type(console, command->text);
+  type(console, command->text);
   const char *output = text_get(&console->output);
-  bool may_differ = !is_alone || prints_differently(command->text, output) ||
-                    has_another_view(command->text, plain->output);
+  bool may_differ =
+      prints_differently(command->text, output) || has_another_view(command->text, plain->output);
   bool is_same = is_same_output(output, plain->output);
   const char *problem = console->errors.used > 0                       ? text_get(&console->errors)
                         : digest_of(console->session) != plain->digest ? "another world\n"

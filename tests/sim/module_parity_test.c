@@ -77,13 +77,10 @@ static void expect_all_seen(const struct difference *differences) {
 /* --- the tests --- */
 
 Test(module_parity, cmdlets) {
-  struct difference differences[] = {
-      {.pattern = "Restart-VM"}, /* the console makes these two of other commands */
-      {.pattern = "Wait-VM"},
-      {.pattern = "*-ClusterCheckpoint"},
-      {.pattern = "*-ClusterFaultDomainXML"},
-      {.pattern = "Get-ClusterGroupSetDependency"},
-      {.pattern = NULL}};
+  struct difference differences[] = {{.pattern = "*-ClusterCheckpoint"},
+                                     {.pattern = "*-ClusterFaultDomainXML"},
+                                     {.pattern = "Get-ClusterGroupSetDependency"},
+                                     {.pattern = NULL}};
   struct row row;
   for (size_t i = 0; i < sizeof modules / sizeof modules[0]; i++) {
     FILE *file = open_table(modules[i], "cmdlets");

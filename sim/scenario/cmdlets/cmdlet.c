@@ -45,6 +45,9 @@ bool cmdlet_begin(struct cmdlet *cmdlet, struct scenario *scenario, const struct
   if (!cmdlet_take_parameters(cmdlet, words) || !scenario_need_world(scenario))
     return false;
   cmdlet->api = scenario->backend.api;
+  if (cmdlet_is_as_in_powershell(
+          cmdlet)) /* it may make several requests, with waits between them */
+    scenario_keep_together(scenario, true);
   if (cmdlet_argument(cmdlet, "IgnoreNetwork") != NULL)
     world_meet_difference(scenario->world, DIFFERENCE_IGNORE_NETWORK);
   const struct cmdlet_parameter *named = cmdlet_cluster_argument(cmdlet, &has);
@@ -84,6 +87,18 @@ static bool is_silent(const struct cmdlet *cmdlet) {
   return false;
 }
 
+static void add_typed_error(const struct cmdlet *cmdlet, uint32_t status, const char *reason,
+                            const char *id, const char *category, const char *sentence) {
+  struct scenario *scenario = cmdlet->scenario;
+  struct error_record record = error_record_of(scenario, cmdlet->name, status);
+  members_to_json(MEMBERS(member_text("message", sentence), member_number("status", status),
+                          member_text("reason", reason),
+                          member_text("id", id != NULL ? id : record.id),
+                          member_text("category", id != NULL ? category : record.category),
+                          member_text("exception", record.exception)),
+                  &scenario->answer->errors);
+}
+
 __attribute__((format(printf, 5, 0))) static void
 report_outcome(struct cmdlet *cmdlet, uint32_t status, const char *id, const char *category,
                const char *format, va_list arguments) {
@@ -103,15 +118,16 @@ report_outcome(struct cmdlet *cmdlet, uint32_t status, const char *id, const cha
   const char *reason = status == WIN32_SUCCESS ? NULL : scenario_reason(scenario, status);
   if (reason != NULL)
     text_format(&scenario->output, "    %s (%s, %u)\n", reason, win32_status_name(status), status);
-  if (scenario->answer == NULL)
+  if (scenario->answer != NULL)
+    add_typed_error(cmdlet, status, reason, id, category, sentence);
+}
+
+void cmdlet_return_error(struct cmdlet *cmdlet, const char *id, const char *category,
+                         const char *sentence) {
+  if (cmdlet->scenario->answer == NULL || is_silent(cmdlet))
     return;
-  struct error_record record = error_record_of(scenario, cmdlet->name, status);
-  members_to_json(MEMBERS(member_text("message", sentence), member_number("status", status),
-                          member_text("reason", reason),
-                          member_text("id", id != NULL ? id : record.id),
-                          member_text("category", id != NULL ? category : record.category),
-                          member_text("exception", record.exception)),
-                  &scenario->answer->errors);
+  cmdlet->scenario->refused = true;
+  add_typed_error(cmdlet, WIN32_SUCCESS, NULL, id, category, sentence);
 }
 
 void cmdlet_error(struct cmdlet *cmdlet, uint32_t status, const char *format, ...) {

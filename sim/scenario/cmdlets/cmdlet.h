@@ -67,6 +67,12 @@ bool cmdlet_takes_objects(const char *cmdlet, enum control_object object);
 /* NULL if the parameter was not given. */
 const struct cmdlet_parameter *cmdlet_argument(const struct cmdlet *cmdlet, const char *name);
 
+/* Whether the line has -AsInPowerShell.  The console and the modules add it where they need more
+ * than a scenario gets ("Differences from scenarios" in docs/testing/powershell.md). */
+static inline bool cmdlet_is_as_in_powershell(const struct cmdlet *cmdlet) {
+  return cmdlet_argument(cmdlet, "AsInPowerShell") != NULL;
+}
+
 /* Its first value, NULL if it was not given. */
 const char *cmdlet_value(const struct cmdlet *cmdlet, const char *name);
 
@@ -112,5 +118,9 @@ void cmdlet_error(struct cmdlet *cmdlet, uint32_t status, const char *format, ..
  * is a name of PowerShell's ErrorCategory, such as "ObjectNotFound". */
 void cmdlet_error_as(struct cmdlet *cmdlet, const char *id, const char *category,
                      const char *format, ...) __attribute__((format(printf, 4, 5)));
+
+/* Like cmdlet_error_as(), but it prints nothing: only a program or the console gets the error. */
+void cmdlet_return_error(struct cmdlet *cmdlet, const char *id, const char *category,
+                         const char *sentence);
 
 #endif

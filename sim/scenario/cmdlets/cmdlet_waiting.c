@@ -24,6 +24,11 @@ bool cmdlet_resource_settled(const struct world *world, void *context) {
          (reading.state != RESOURCE_ONLINE_PENDING && reading.state != RESOURCE_OFFLINE_PENDING);
 }
 
+char *cmdlet_progress(const struct cmdlet_waiting *waiting) {
+  const struct scenario_host *host = waiting->scenario->options->host;
+  return host != NULL ? host->progress : NULL;
+}
+
 bool cmdlet_waits(const struct cmdlet *cmdlet) {
   const struct cmdlet_parameter *wait = cmdlet_argument(cmdlet, "Wait");
   return wait == NULL || wait->value_count == 0 || wait->number > 0;
@@ -60,7 +65,15 @@ static bool wait_until(struct cmdlet *cmdlet, world_condition *condition,
     return false;
   if (!met && cmdlet->turns > 1) /* a continued run would print a later state of this object */
     scenario_keep_together(cmdlet->scenario, true);
-  return met || duration < SCENARIO_WAIT_MAX_HOURS * HOUR || !report_hung_migration(cmdlet);
+  if (met || duration < SCENARIO_WAIT_MAX_HOURS * HOUR)
+    return true;
+  if (report_hung_migration(cmdlet))
+    return false;
+  /* A scenario prints the object, which shows that it is still pending. */
+  cmdlet->scenario->result.has_failed = true;
+  cmdlet_return_error(cmdlet, "OperationTimeout", "OperationTimeout",
+                      "The operation has not ended within 24 hours.");
+  return true;
 }
 
 bool cmdlet_wait(struct cmdlet *cmdlet, world_condition *settled, const char *name) {

@@ -2,6 +2,7 @@
 #define SIM_SCENARIO_CMDLETS_CMDLET_WAITING_H
 /* Cmdlets wait for what they asked for: -Wait, and what it waits for. */
 #include "sim/scenario/cmdlets/cmdlet.h"
+#include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/reading/cluster_reader.h"
 
 /* What a cmdlet waits for; read through ClusAPI like everything else it knows. */
@@ -18,6 +19,9 @@ struct cmdlet_waiting {
 
 /* The group is neither Pending nor in the move queue; the resource is not pending. */
 world_condition cmdlet_group_settled, cmdlet_resource_settled;
+
+/* Where a condition writes how far the work is; see scenario_host.h.  NULL if nobody watches. */
+char *cmdlet_progress(const struct cmdlet_waiting *waiting);
 
 /* Whether the cmdlet waits at all: not with -Wait 0. */
 bool cmdlet_waits(const struct cmdlet *cmdlet);

@@ -232,7 +232,7 @@ void cmdlet_restart_computer(struct cmdlet *cmdlet) {
       !object_name_is(service->values[0], "PowerShell"))
     (void)scenario_bad(cmdlet->scenario, service->column,
                        "-For '%s': expected WinRM, Wmi or PowerShell", service->values[0]);
-  else if (cmdlet_argument(cmdlet, "AsInPowerShell") != NULL)
+  else if (cmdlet_is_as_in_powershell(cmdlet))
     restart_as_in_powershell(cmdlet);
   else
     shut_down(cmdlet, true);

@@ -14,6 +14,8 @@ struct written_log {
 
 typedef void written_log_visit(void *context, const struct written_log *log);
 
+enum { SCENARIO_PROGRESS_SIZE = NAME_BYTES_MAX + 32 };
+
 struct scenario_host {
   void *context;
   /* Replaces world_run().  Other clients may change the world before it returns. */
@@ -23,7 +25,10 @@ struct scenario_host {
   const char *(*give_file)(void *context, const char *path, const struct text *content);
   /* Optional.  Receives the logs of Get-ClusterLog, which then writes no file. */
   written_log_visit *keep_log;
-  bool others_act;          /* `await` goes on waiting when the cluster is idle */
+  /* Optional, of SCENARIO_PROGRESS_SIZE.  The condition of a wait writes how far the work is. */
+  char *progress;
+  bool is_local;   /* the client is this process, so commands write their files themselves */
+  bool others_act; /* `await` goes on waiting when the cluster is idle */
   const char *list_command; /* what the user types to list the commands; NULL: "wsfcsim help run" */
 };
 

@@ -367,6 +367,20 @@ uint32_t reader_possible_owners(struct scenario *scenario, HCLUSTER cluster, con
   return status;
 }
 
+uint32_t reader_set_dependency(struct scenario *scenario, HCLUSTER cluster, const char *resource,
+                               const char *text) {
+  static WCHAR wide[DEPENDENCY_TEXT_MAX];
+  const struct clusapi_table *api = scenario->backend.api;
+  HRESOURCE handle = scenario_wide(resource, wide) ? api->OpenClusterResource(cluster, wide) : NULL;
+  if (handle == NULL)
+    return WIN32_RESOURCE_NOT_FOUND;
+  uint32_t status = scenario_wide_text(text, wide, DEPENDENCY_TEXT_MAX)
+                        ? api->SetClusterResourceDependencyExpression(handle, wide)
+                        : (uint32_t)WIN32_INVALID_PARAMETER;
+  (void)api->CloseClusterResource(handle);
+  return status;
+}
+
 uint32_t reader_dependency(struct scenario *scenario, HCLUSTER cluster, const char *resource,
                            char text[DEPENDENCY_TEXT_MAX]) {
   static WCHAR expression[WORDS_TEXT_MAX];

@@ -78,6 +78,8 @@ uint32_t reader_group_resources(struct scenario *scenario, HCLUSTER cluster, con
 /* What a resource needs, as an expression; "" for nothing. */
 uint32_t reader_dependency(struct scenario *scenario, HCLUSTER cluster, const char *resource,
                            char text[DEPENDENCY_TEXT_MAX]);
+uint32_t reader_set_dependency(struct scenario *scenario, HCLUSTER cluster, const char *resource,
+                               const char *text);
 
 /* A group's first resource of a type, or of the type "Virtual Machine"; false where it has none. */
 bool reader_resource_of_type(struct scenario *scenario, HCLUSTER cluster, const char *group,

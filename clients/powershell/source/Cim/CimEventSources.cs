@@ -146,9 +146,9 @@ namespace Wsfcsim
             try
             {
                 if (row.Class.Property("EventGroup") != null)
-                    row["EventGroup"] = name = Resources.Make(name, _place.Cluster).OwnerGroup.ObjectName;
+                    row["EventGroup"] = name = new ClusterResource(name, _place.Cluster).OwnerGroup.ObjectName;
                 if (row.Class.Property("EventNode") != null)
-                    row["EventNode"] = Groups.Make(name, _place.Cluster).OwnerNode.ObjectName;
+                    row["EventNode"] = new ClusterGroup(name, _place.Cluster).OwnerNode.ObjectName;
             }
             catch (ClusterCmdletException)
             {

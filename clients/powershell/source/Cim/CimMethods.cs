@@ -112,8 +112,14 @@ namespace Wsfcsim
             .Where(one => one.Its != null)
             .ToDictionary(one => one.Its.VerbName + "-" + one.Its.NounName, one => one.Type);
 
+        // CIM reports only the status of a refusal, and not the category that the cmdlet gives it.
         private static Exception Own(Exception e) =>
-            (e as Microsoft.HyperV.PowerShell.VirtualizationException)?.Error ?? e;
+            (e as VirtualizationException)?.Error
+            ?? (
+                e is ClusterCmdletException { ErrorCode: not 0, EndsCommand: false } refusal
+                    ? ClusterCmdletException.Said(e.Message, refusal.ErrorCode)
+                    : e
+            );
 
         /// <summary>Runs a cmdlet of these modules, whether it is imported or not; its first error is thrown.</summary>
         private static object Run(CimPlace place, string name, Dictionary<string, object> parameters)
@@ -244,14 +250,19 @@ namespace Wsfcsim
             arguments.TryGetValue("NodeName", out object node);
             arguments.TryGetValue("Parameters", out object parameters);
             ClusterCmdlet.Ask(group, $"The role '{group}' could not be moved.", handle =>
-                Groups.MoveTo(
-                    handle,
-                    (string)node,
-                    group.ClusterName,
-                    arguments.TryGetValue("Flags", out object flags) ? (uint)flags : 0,
-                    (byte[])parameters
-                )
-            );
+            {
+                using ClusterHandle to =
+                    node == null ? null : ClusterHandle.Open(Kind.Node, (string)node, group.ClusterName);
+                uint flags = arguments.TryGetValue("Flags", out object given) ? (uint)given : 0;
+                var buffer = (byte[])parameters;
+                return ClusApi.MoveClusterGroupEx(
+                    handle.Value,
+                    to?.Value ?? IntPtr.Zero,
+                    flags,
+                    buffer,
+                    (uint)(buffer?.Length ?? 0)
+                );
+            });
             return null;
         }
     }

@@ -36,7 +36,7 @@ namespace Wsfcsim
             ["Get-NetIPAddress"] = place => CimCall.Read("Get-NetIPAddress", place),
             ["drive"] = place => CimCall.Read("Get-Volume", place).Where(volume => volume["Drive"] != null),
             ["physical disk"] = place =>
-                OfPool(place).Concat(CimCall.Read("Get-PhysicalDisk", place).Where(CimCall.IsOfHost)),
+                OfPool(place).Concat(CimCall.Read("Get-PhysicalDisk -AsInPowerShell", place).Where(CimCall.IsOfHost)),
             ["of a pool"] = OfPool,
         };
 

@@ -76,15 +76,14 @@ namespace Wsfcsim
         internal static void Get(ClusterCmdlet cmdlet) =>
             cmdlet.Each(
                 cmdlet.Has("ResourceName") || cmdlet.HasTarget
-                    ? cmdlet.Targets(Resources.Make, "ResourceName")
+                    ? cmdlet.Resources("ResourceName")
                     : ClusterHandle
                         .NamesOf(cmdlet.ClusterName, ClusApi.EnumResource)
-                        .Select(name => Resources.Make(name, cmdlet.ClusterName)),
+                        .Select(name => new ClusterResource(name, cmdlet.ClusterName)),
                 resource => cmdlet.WriteObject(Chosen(cmdlet, resource), true)
             );
 
-        internal static void Add(ClusterCmdlet cmdlet) =>
-            cmdlet.Each(cmdlet.Targets(Resources.Make, "ResourceName"), resource =>
+        internal static void Add(ClusterCmdlet cmdlet) => cmdlet.Each(cmdlet.Resources("ResourceName"), resource =>
             {
                 if (cmdlet.Has("RegistryCheckpoint") == cmdlet.Has("CryptoCheckpointName"))
                     throw new ClusterCmdletException(
@@ -120,7 +119,7 @@ namespace Wsfcsim
                 return;
             }
             string name = cmdlet.Value("CheckpointName", "*");
-            cmdlet.Each(cmdlet.Targets(Resources.Make, "ResourceName"), resource =>
+            cmdlet.Each(cmdlet.Resources("ResourceName"), resource =>
             {
                 List<object> chosen = Chosen(cmdlet, resource);
                 if (chosen.Count == 0 && !WildcardPattern.ContainsWildcardCharacters(name))

@@ -1,4 +1,4 @@
-// Base class of the FailoverClusters and Hyper-V cmdlets: parameter access, pipeline input, errors and waiting.
+// Base class of the FailoverClusters and Hyper-V cmdlets: parameter access, pipeline input and errors.
 using System;
 using System.Collections;
 using System.Collections.Generic;
@@ -12,14 +12,17 @@ namespace Wsfcsim
     /// <summary>compile.ps1 generates the subclasses from cmdlets.csv and parameters.csv in data/MODULE.</summary>
     public abstract class ClusterCmdlet : PSCmdlet
     {
-        private static readonly IntPtr NewPort = new IntPtr(-1);
-        private const uint ChangesOfState = 0x1 | 0x2 | 0x8 | 0x100 | 0x1000 | 0x2000 | 0x8000 | 0x800;
-
         internal abstract string CmdletName { get; }
         internal abstract string OutputName { get; }
 
         /// <summary>Parameters that the real cmdlet has and this one refuses, as NAME or NAME:DEFAULT.</summary>
         internal virtual string[] Unmodelled => Array.Empty<string>();
+
+        /// <summary>The parameters of the C function that take piped cluster objects.</summary>
+        internal virtual (string Kind, string Parameter)[] Piped => Array.Empty<(string, string)>();
+
+        /// <summary>Whether the C function has -AsInPowerShell.</summary>
+        internal virtual bool DiffersFromScenario => false;
         internal bool ReturnsVMs => OutputName == nameof(Microsoft.HyperV.PowerShell.VirtualMachine);
         protected abstract void Run();
 
@@ -190,6 +193,9 @@ namespace Wsfcsim
         /// <summary>-Cluster, or the node of a remote script block; null for the session's cluster.</summary>
         internal string ClusterName => Value<string>("Cluster") ?? Library.Visited;
 
+        /// <summary>Like ClusterName, but an input object brings the one that it was read with.</summary>
+        internal string Side => (Input as ClusterObject)?.ClusterName ?? ClusterName;
+
         /// <summary>The pipeline input or -InputObject, or null.</summary>
         internal object Input => Value<PSObject>("InputObject")?.BaseObject;
 
@@ -199,29 +205,18 @@ namespace Wsfcsim
         /// <summary>Whether the real cmdlet has -WhatIf and -Confirm.</summary>
         internal virtual bool Asks => false;
 
-        /// <summary>The piped or named objects to act on, without those that -WhatIf or -Confirm excludes.</summary>
-        internal IEnumerable<T> Targets<T>(Func<string, string, T> make, string parameter = "Name")
-            where T : ClusterObject =>
-            AllTargets(make, parameter).Where(target => !Asks || ShouldProcess(target.ObjectName));
-
-        private IEnumerable<T> AllTargets<T>(Func<string, string, T> make, string parameter)
-            where T : ClusterObject
+        /// <summary>The piped or named resources, without those that -WhatIf or -Confirm excludes.</summary>
+        internal IEnumerable<ClusterResource> Resources(string parameter)
         {
-            if (HasTarget)
-            {
-                if (Input is T given)
-                    return new[] { given };
-                if (Input is string || (Input is ClusterSharedVolume && typeof(T) == typeof(ClusterResource)))
-                    return new[] { make(Input.ToString(), ClusterName) };
+            if (HasTarget && Input is not (ClusterResource or ClusterSharedVolume or string))
                 throw new ClusterCmdletException(
-                    $"A {typeof(T).Name} is expected, not a {Input?.GetType().Name ?? "null"}.",
+                    $"A ClusterResource is expected, not a {Input?.GetType().Name ?? "null"}.",
                     ClusApi.InvalidParameter
                 );
-            }
-            List<string> names = Texts(parameter);
+            List<string> names = HasTarget ? new List<string> { Input.ToString() } : Texts(parameter);
             if (names == null || names.Count == 0)
                 throw new ClusterCmdletException($"{CmdletName} needs a name: -{parameter}.", ClusApi.InvalidParameter);
-            return names.Select(name => make(name, ClusterName));
+            return names.Where(name => !Asks || ShouldProcess(name)).Select(name => new ClusterResource(name, Side));
         }
 
         // --- ClusAPI calls ---
@@ -246,58 +241,6 @@ namespace Wsfcsim
             {
                 throw e.About(sentence);
             }
-        }
-
-        // --- waiting ---
-
-        /// <summary>The value of -Wait. Null means waiting until the operation ends, and 0 not waiting.</summary>
-        internal int? Seconds => Has("Wait") ? Value<int>("Wait") : (int?)null;
-
-        /// <summary>
-        /// Waits until `settled` is true, or returns false after `seconds`. With null it throws after a day, because
-        /// some operations never end. It waits on a notification port, which works in every clock mode.
-        /// </summary>
-        internal bool WaitFor(Func<bool> settled, int? seconds, Func<string> progress = null)
-        {
-            TimeSpan end = Library.Time + TimeSpan.FromSeconds(seconds ?? 24 * 3600);
-            IntPtr port = ClusApi.CreateClusterNotifyPort(
-                NewPort,
-                ClusterHandle.Connect(ClusterName),
-                ChangesOfState,
-                IntPtr.Zero
-            );
-            if (port == IntPtr.Zero)
-                throw new ClusterCmdletException("A notification port could not be created.", ClusApi.GetLastError());
-            var shown = new ProgressRecord(1, CmdletName, "...");
-            var name = new char[1024];
-            bool done;
-            while (!(done = settled()) && !Stopping && Library.Time < end)
-            {
-                uint length = (uint)name.Length;
-                ClusApi.WsfcsimDriveClock(true);
-                int status = ClusApi.GetClusterNotify(port, out _, out _, name, ref length, 1000);
-                ClusApi.WsfcsimDriveClock(false);
-                if (status == ClusterHandle.ServerUnavailable)
-                {
-                    _ = ClusApi.CloseClusterNotifyPort(port);
-                    throw ClusterCmdletException.NoConnection(ClusterName, status);
-                }
-                CimSubscription.Deliver();
-                if (progress != null)
-                {
-                    shown.StatusDescription = progress();
-                    WriteProgress(shown);
-                }
-            }
-            _ = ClusApi.CloseClusterNotifyPort(port);
-            if (progress != null)
-            {
-                shown.RecordType = ProgressRecordType.Completed;
-                WriteProgress(shown);
-            }
-            if (!done && seconds == null && !Stopping)
-                throw ClusterCmdletException.TimedOut("The operation has not ended within 24 hours.");
-            return done;
         }
     }
 }

@@ -118,9 +118,6 @@ namespace Microsoft.FailoverClusters.PowerShell
                 CountsAs = BadArguments,
             };
 
-        internal static ClusterCmdletException TimedOut(string sentence) =>
-            new ClusterCmdletException(sentence) { Id = "OperationTimeout", Category = ErrorCategory.OperationTimeout };
-
         internal static ClusterCmdletException NoEvents() =>
             new ClusterCmdletException("No events were found that match the specified selection criteria.")
             {

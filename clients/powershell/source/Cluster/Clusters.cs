@@ -13,57 +13,19 @@ namespace Wsfcsim
 
         internal static void New(ClusterCmdlet cmdlet)
         {
-            List<string> arguments = new List<string> { "-Name", cmdlet.Value<string>("Name") };
-            if (cmdlet.Has("AdministrativeAccessPoint"))
-                arguments.AddRange(
-                    new[] { "-AdministrativeAccessPoint", cmdlet.Value<string>("AdministrativeAccessPoint") }
-                );
-            string nodes = string.Join(
-                ",",
-                (cmdlet.Texts("Node") ?? new List<string> { Library.Computer }).Select(Lines.Quote)
+            string node = cmdlet.Has("Node") ? "" : " -Node " + Lines.Quote(Library.Computer);
+            // Scripts pass empty variables for the lists that they do not need.
+            string[] empty = Array.FindAll(new[] { "StaticAddress", "IgnoreNetwork" }, name =>
+                !(cmdlet.Texts(name)?.Count > 0)
             );
-            string addresses = string.Join(
-                ",",
-                (cmdlet.Texts("StaticAddress") ?? new List<string>()).Select(Lines.Quote)
-            );
-            if (cmdlet.Has("IgnoreNetwork"))
-                Gaps.Record(GapKind.Behaviour, "-IgnoreNetwork");
-            Lines.Send(
-                cmdlet,
-                "New-Cluster"
-                    + (nodes.Length > 0 ? " -Node " + nodes : "")
-                    + (addresses.Length > 0 ? " -StaticAddress " + addresses : ""),
-                arguments.ToArray()
-            );
+            Lines.Send(cmdlet, "New-Cluster" + node + Lines.Arguments(cmdlet, empty));
             ClusterHandle.Forget();
-            if (!cmdlet.IsOn("NoStorage") && Library.IsSwitch("new-cluster-disks", "added"))
-                AddEligibleDisks();
             cmdlet.WriteObject(new Cluster(null));
-        }
-
-        private static void AddEligibleDisks()
-        {
-            if (Library.Run("Get-ClusterAvailableDisk | Add-ClusterDisk").OrThrow().Values.Count > 0)
-                Library.Run("await group 'Available Storage' State Online within 2min");
-        }
-
-        internal static void UpdateFunctionalLevel(ClusterCmdlet cmdlet)
-        {
-            string name = (cmdlet.Input as ClusterObject)?.ClusterName ?? cmdlet.ClusterName;
-            int status = ClusApi.ClusterUpgradeFunctionalLevel(
-                ClusterHandle.Connect(name),
-                cmdlet.IsOn("WhatIf") ? 0 : 1,
-                IntPtr.Zero,
-                IntPtr.Zero
-            );
-            if (status != ClusApi.Success)
-                throw new ClusterCmdletException("The functional level of the cluster could not be updated.", status);
-            cmdlet.WriteObject(new Cluster(name));
         }
 
         internal static void GetQuorum(ClusterCmdlet cmdlet)
         {
-            string name = (cmdlet.Input as ClusterObject)?.ClusterName ?? cmdlet.ClusterName;
+            string name = cmdlet.Side;
             char[] resource = new char[1024],
                 device = new char[1024];
             uint length = (uint)resource.Length,
@@ -83,7 +45,8 @@ namespace Wsfcsim
                 {
                     Cluster = new Cluster(name),
                     QuorumType = type == DiskAlone ? ClusterQuorumType.DiskOnly : ClusterQuorumType.Majority,
-                    QuorumResource = length == 0 ? null : Resources.Make(new string(resource, 0, (int)length), name),
+                    QuorumResource =
+                        length == 0 ? null : new ClusterResource(new string(resource, 0, (int)length), name),
                 }
             );
         }
@@ -92,25 +55,6 @@ namespace Wsfcsim
         {
             Lines.Send(cmdlet, "Set-ClusterQuorum" + Lines.Arguments(cmdlet) + Lines.Side(cmdlet));
             GetQuorum(cmdlet);
-        }
-
-        internal static void SetLog(ClusterCmdlet cmdlet)
-        {
-            Cluster cluster = cmdlet.Input as Cluster ?? new Cluster(cmdlet.ClusterName);
-            Property[] changes = new[] { "Size", "Level" }
-                .Where(cmdlet.Has)
-                .Select(name => new Property
-                {
-                    Name = "ClusterLog" + name,
-                    Type = ClusterParameterType.UInt32,
-                    Value = unchecked((uint)cmdlet.Value<int>(name)),
-                })
-                .ToArray();
-            if (changes.Length > 0)
-                ClusterCmdlet.Ask(cluster, "The size and level of the cluster log could not be set.", handle =>
-                    handle.Set(false, changes)
-                );
-            cmdlet.WriteObject(cluster);
         }
 
         /// <summary>

@@ -28,7 +28,7 @@ namespace Wsfcsim
             )
                 throw ClusterCmdletException.NoInstance(missing);
             foreach (string group in new[] { member, needed }.Where(one => one != null))
-                ClusterCmdlet.Ask(Groups.Make(group, null), $"The group '{group}' could not be read.", handle =>
+                ClusterCmdlet.Ask(new ClusterGroup(group, null), $"The group '{group}' could not be read.", handle =>
                     ClusApi.Success
                 );
             string holder = all.Find(set => Names(set, "GroupNames", needed))?.Properties["Name"].Value.ToString();

@@ -48,7 +48,7 @@ namespace Wsfcsim
         )
             where T : ClusterObject
         {
-            string cluster = (cmdlet.Input as ClusterObject)?.ClusterName ?? cmdlet.ClusterName;
+            string cluster = cmdlet.Side;
             if (
                 cmdlet.Input != null
                 && !cmdlet.Has("VMId")
@@ -97,7 +97,9 @@ namespace Wsfcsim
                     ClusterHandle
                         .NamesOf(cluster, ClusApi.EnumSharedVolume)
                         .Select(volume =>
-                            kind == ClusApi.EnumGroup ? Resources.Make(volume, cluster).OwnerGroup.ObjectName : volume
+                            kind == ClusApi.EnumGroup
+                                ? new ClusterResource(volume, cluster).OwnerGroup.ObjectName
+                                : volume
                         )
                 )
                 .ToList();

@@ -145,7 +145,7 @@ namespace Wsfcsim
             if (cmdlet.Input is ClusterGroup || cmdlet.Input is ClusterResource)
                 return (ClusterObject)cmdlet.Input;
             if (cmdlet.Input is ClusterSharedVolume volume)
-                return Resources.Make(volume.ObjectName, volume.ClusterName);
+                return new ClusterResource(volume.ObjectName, volume.ClusterName);
             string group = cmdlet.Value<string>("Group"),
                 resource = cmdlet.Value<string>("Resource");
             if ((group == null) == (resource == null))
@@ -181,66 +181,12 @@ namespace Wsfcsim
                 throw e.About($"The owners of '{target}' could not be read.");
             }
         }
-
-        internal static void Set(ClusterCmdlet cmdlet)
-        {
-            ClusterObject target = Target(cmdlet);
-            List<string> owners = cmdlet.Texts("Owners") ?? new List<string>();
-            var nodes = new List<ClusterHandle>();
-            ClusterCmdlet.Ask(target, $"The owners of '{target}' could not be set.", handle =>
-            {
-                try
-                {
-                    nodes.AddRange(owners.Select(name => ClusterHandle.Open(Kind.Node, name, target.ClusterName)));
-                    return target is ClusterGroup
-                        ? ClusApi.SetClusterGroupNodeList(
-                            handle.Value,
-                            (uint)nodes.Count,
-                            nodes.Select(node => node.Value).ToArray()
-                        )
-                        : SetPossible(handle, (ClusterResource)target, owners, nodes);
-                }
-                finally
-                {
-                    nodes.ForEach(node => node.Dispose());
-                }
-            });
-        }
-
-        // Adds the new owners before removing the old ones, so that the list is never empty in between.
-        private static int SetPossible(
-            ClusterHandle resource,
-            ClusterResource target,
-            List<string> owners,
-            List<ClusterHandle> nodes
-        )
-        {
-            List<string> before = target.PossibleOwners();
-            for (int i = 0; i < owners.Count; i++)
-                if (!before.Any(name => ClusterObject.Same(name, owners[i])))
-                {
-                    int status = ClusApi.AddClusterResourceNode(resource.Value, nodes[i].Value);
-                    if (status != ClusApi.Success)
-                        return status;
-                }
-            foreach (string name in before.Where(name => !owners.Any(owner => ClusterObject.Same(owner, name))))
-                using (ClusterHandle node = ClusterHandle.Open(Kind.Node, name, target.ClusterName))
-                {
-                    int status = ClusApi.RemoveClusterResourceNode(resource.Value, node.Value);
-                    if (status != ClusApi.Success)
-                        return status;
-                }
-            return ClusApi.Success;
-        }
     }
 
     /// <summary>The dependencies of a resource on other resources.</summary>
     internal static class Dependencies
     {
-        private static IEnumerable<ClusterResource> Targets(ClusterCmdlet cmdlet) =>
-            cmdlet.Targets(Resources.Make, "Resource");
-
-        internal static void Get(ClusterCmdlet cmdlet) => cmdlet.Each(Targets(cmdlet), resource =>
+        internal static void Get(ClusterCmdlet cmdlet) => cmdlet.Each(cmdlet.Resources("Resource"), resource =>
             {
                 string expression = null;
                 ClusterCmdlet.Ask(resource, $"The dependencies of '{resource}' could not be read.", handle =>
@@ -253,40 +199,19 @@ namespace Wsfcsim
                 });
                 if (cmdlet.IsOn("Guid"))
                     expression = Regex.Replace(expression, @"(?<=\[)[^\]]+", name =>
-                        Resources.Make(name.Value, resource.ClusterName).Id
+                        new ClusterResource(name.Value, resource.ClusterName).Id
                     );
                 cmdlet.WriteObject(
                     new ClusterResourceDependency { Resource = resource, DependencyExpression = expression }
                 );
             });
 
+        // An expression can be longer than a line of the scenario language.
         internal static void Set(ClusterCmdlet cmdlet) =>
-            cmdlet.Each(Targets(cmdlet), resource =>
+            cmdlet.Each(cmdlet.Resources("Resource"), resource =>
                 ClusterCmdlet.Ask(resource, $"The dependencies of '{resource}' could not be set.", handle =>
                     ClusApi.SetClusterResourceDependencyExpression(handle.Value, cmdlet.Value("Dependency", ""))
                 )
             );
-
-        private static void Change(ClusterCmdlet cmdlet, Func<IntPtr, IntPtr, int> change)
-        {
-            string provider = cmdlet.Value<string>("Provider");
-            cmdlet.Each(Targets(cmdlet), resource =>
-            {
-                ClusterCmdlet.Ask(
-                    resource,
-                    $"The dependency of '{resource}' on '{provider}' could not be changed.",
-                    handle =>
-                    {
-                        using (ClusterHandle needed = ClusterHandle.Open(Kind.Resource, provider, resource.ClusterName))
-                            return change(handle.Value, needed.Value);
-                    }
-                );
-                cmdlet.WriteObject(resource);
-            });
-        }
-
-        internal static void Add(ClusterCmdlet cmdlet) => Change(cmdlet, ClusApi.AddClusterResourceDependency);
-
-        internal static void Remove(ClusterCmdlet cmdlet) => Change(cmdlet, ClusApi.RemoveClusterResourceDependency);
     }
 }

@@ -21,11 +21,7 @@ namespace Wsfcsim
             }
             if (!cmdlet.ShouldProcess(cmdlet.ClusterName ?? "the cluster"))
                 return;
-            string lists = string.Concat(
-                new[] { "Node", "Include", "Ignore" }
-                    .Where(cmdlet.Has)
-                    .Select(name => $" -{name} {string.Join(",", cmdlet.Texts(name).Select(Lines.Quote))}")
-            );
+            string lists = Lines.Arguments(cmdlet, "ReportName");
             Answer answer = Lines.Send(cmdlet, "Test-Cluster" + lists + (cmdlet.Has("Node") ? "" : Lines.Side(cmdlet)));
             List<string> findings = answer.Notices.ToList();
             string result = answer.Values[0].Text("Result");

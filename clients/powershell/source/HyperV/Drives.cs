@@ -12,16 +12,6 @@ namespace Wsfcsim
 {
     internal static class Drives
     {
-        private static readonly string[] Targets =
-        {
-            "VM",
-            "VMHardDiskDrive",
-            "VMDvdDrive",
-            "VMDriveController",
-            "VMScsiController",
-            "VMSnapshot",
-        };
-
         private static T[] Read<T>(string cmdlet, string owner) =>
             Library.Run(cmdlet + owner).Values.Select(row => row.ToInstance<T>()).ToArray();
 
@@ -39,7 +29,7 @@ namespace Wsfcsim
                 .ToArray();
 
         /// <summary>Adds the properties that need further requests.</summary>
-        private static object Complete(object item, VirtualMachine vm)
+        internal static object Complete(object item, VirtualMachine vm)
         {
             if (item is VMIdeController ide)
                 ide.Drives = DrivesOn(ide);
@@ -63,48 +53,16 @@ namespace Wsfcsim
             return item;
         }
 
-        private static void RunOn(ClusterCmdlet cmdlet, VirtualMachine vm, string selection)
-        {
-            string key = cmdlet.CmdletName == "Checkpoint-VM" ? "Name" : "VMName";
-            Answer answer = Lines.Send(
-                cmdlet,
-                cmdlet.CmdletName + selection + Lines.Arguments(cmdlet, Targets.Append(key).ToArray())
-            );
-            cmdlet.Each(answer.Notices, cmdlet.WriteWarning);
-            if (cmdlet.CmdletName == "Restore-VMSnapshot")
-                VirtualMachines.WaitFor(cmdlet, () => vm.State != VMState.Starting, 600);
-            cmdlet.WriteObject(answer.Values.Select(row => Complete(row.ToObject(), vm)).ToList(), true);
-        }
-
-        private static void RunOnPart(ClusterCmdlet cmdlet, IVMComponent part)
-        {
-            VirtualMachine owner = VirtualMachines.OwnerOf(part);
-            object? Read(string property) =>
-                property == "VMName" ? owner.MachineName : part.GetType().GetProperty(property)!.GetValue(part);
-            string selection = ObjectKeys.Of(part.GetType().Name, cmdlet.CmdletName, Read);
-            VirtualMachines.Each(cmdlet, vm => RunOn(cmdlet, vm, selection), new[] { owner });
-        }
-
-        /// <summary>Runs the cmdlet for each VM, drive, controller or checkpoint that is given.</summary>
-        internal static void Run(ClusterCmdlet cmdlet)
-        {
-            List<IVMComponent> parts = Targets
-                .SelectMany(name => Lines.Items(cmdlet.Value<object>(name)))
-                .OfType<IVMComponent>()
-                .ToList();
-            if (parts.Count == 0)
-                VirtualMachines.Each(cmdlet, vm => RunOn(cmdlet, vm, OfVM(vm.MachineName)));
-            cmdlet.Each(parts, part => RunOnPart(cmdlet, part));
-        }
-
         /// <summary>Controllers are renumbered when one is removed, so the last one goes first.</summary>
         internal static void RemoveControllers(ClusterCmdlet cmdlet)
         {
             if (!cmdlet.Has("VMScsiController"))
-                Run(cmdlet);
+                Forward.ToVMs(cmdlet);
             foreach (VMScsiController controller in cmdlet.Value("VMScsiController", Array.Empty<VMScsiController>()))
                 cmdlet.Collect(controller, all =>
-                    cmdlet.Each(all.OrderByDescending(one => one.ControllerNumber), one => RunOnPart(cmdlet, one))
+                    cmdlet.Each(all.OrderByDescending(one => one.ControllerNumber), one =>
+                        Forward.ToComponent(cmdlet, "VMScsiController", one)
+                    )
                 );
         }
 
@@ -114,7 +72,7 @@ namespace Wsfcsim
             {
                 string time = HostClock.Now().ToString("M/d/yyyy - h:mm:ss tt", CultureInfo.InvariantCulture);
                 string name = cmdlet.Has("SnapshotName") ? "" : " -SnapshotName " + Lines.Quote($"{vm} - ({time})");
-                RunOn(cmdlet, vm, " -Name " + Lines.Exact(vm.MachineName) + name);
+                Forward.ToVM(cmdlet, vm, name);
             });
 
         internal static void GetCheckpoints(ClusterCmdlet cmdlet)

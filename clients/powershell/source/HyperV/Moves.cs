@@ -1,6 +1,5 @@
 // Move-VM and Move-VMStorage.  The library carries out the move and waits for it.
 #nullable enable
-using System.Collections;
 using System.Linq;
 using Microsoft.FailoverClusters.PowerShell;
 using Microsoft.HyperV.PowerShell;
@@ -14,7 +13,6 @@ namespace Wsfcsim
             "Name",
             "VM",
             "CompatibilityReport",
-            "Vhds",
             "Passthru",
             "IncludeStorage",
             "DestinationHost",
@@ -46,7 +44,8 @@ namespace Wsfcsim
             if (vm.IsClustered == true && !(withStorage && vm.State == VMState.Running && vm.HasDisks()))
             {
                 // The files follow the role, so that they stay if its move fails.
-                Machines.MoveOne(cmdlet, Groups.Make(Machines.GroupOf(vm.Id!.Value, null), null), host);
+                string role = Lines.Quote(Machines.GroupOf(vm.Id!.Value, null));
+                ObjectCall.Send(cmdlet, $"Move-ClusterVirtualMachineRole -Name {role} -Node {Lines.Quote(host)}");
                 if (hasPaths)
                     Lines.Send(cmdlet, "Move-VMStorage" + arguments);
                 return;
@@ -66,18 +65,9 @@ namespace Wsfcsim
         private static bool HasDisks(this VirtualMachine vm) =>
             Library.Run("Get-VMHardDiskDrive -VMName " + Lines.Exact(vm.MachineName)).Values.Count > 0;
 
-        private static string Arguments(ClusterCmdlet cmdlet, VirtualMachine vm)
-        {
-            string disks = string.Join(",", cmdlet.Value("Vhds", System.Array.Empty<Hashtable>()).Select(Literal));
-            return " -Name "
-                + Lines.Exact(vm.MachineName)
-                + Lines.Arguments(cmdlet, NotForwarded)
-                + (disks.Length == 0 ? "" : " -Vhds " + disks);
-        }
-
-        private static string Literal(Hashtable table) =>
-            Lines.Quote(
-                "@{" + string.Join(";", table.Cast<DictionaryEntry>().Select(pair => $"{pair.Key}={pair.Value}")) + "}"
-            );
+        private static string Arguments(ClusterCmdlet cmdlet, VirtualMachine vm) =>
+            " -Name "
+            + Lines.Exact(vm.MachineName)
+            + Lines.Arguments(cmdlet, NotForwarded.Append(cmdlet.Texts("Vhds")?.Count > 0 ? null : "Vhds").ToArray());
     }
 }

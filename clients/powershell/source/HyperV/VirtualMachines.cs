@@ -40,10 +40,6 @@ namespace Microsoft.HyperV.PowerShell
 
         public override int GetHashCode() => StringComparer.OrdinalIgnoreCase.GetHashCode(MachineName);
 
-        internal bool IsHeard =>
-            Heartbeat == VMHeartbeatStatus.OkApplicationsHealthy
-            || Heartbeat == VMHeartbeatStatus.OkApplicationsCritical;
-
         private bool IsAmong(string arguments)
         {
             _reading = new MachineReading(arguments);
@@ -160,7 +156,7 @@ namespace Wsfcsim
                 Cluster _ => Read("ClusterObject", "*"),
                 VirtualMachine machine => new[] { machine },
                 string name when cmdlet.MyInvocation.ExpectingInput => Find(cmdlet, new[] { name }),
-                string name => Of(cmdlet, Groups.Make(name, cmdlet.ClusterName)),
+                string name => Of(cmdlet, new ClusterGroup(name, cmdlet.ClusterName)),
                 _ => throw new ClusterCmdletException(
                     $"-ClusterObject: a cluster group or resource is expected, not a {item.GetType().Name}.",
                     ClusApi.InvalidParameter
@@ -211,132 +207,6 @@ namespace Wsfcsim
                 machine.Refresh();
                 cmdlet.WriteObject(machine);
             });
-        }
-
-        /// <summary>Waits on cluster notifications, or advances the clock if there is no cluster.</summary>
-        internal static bool WaitFor(ClusterCmdlet cmdlet, Func<bool> settled, int seconds)
-        {
-            try
-            {
-                return cmdlet.WaitFor(settled, seconds);
-            }
-            catch (ClusterCmdletException)
-            {
-                for (; seconds > 0 && !settled() && !cmdlet.Stopping; seconds--)
-                    Library.Run("advance 1s");
-                return settled();
-            }
-        }
-
-        // A role that a scenario made for a VM that is off has its configuration offline.
-        private static void Register(ClusterCmdlet cmdlet, VirtualMachine machine)
-        {
-            try
-            {
-                string host = machine.ComputerName;
-                if (Machines.Register(cmdlet, Groups.Make(Machines.GroupOf(machine.Id.Value, host), host)))
-                    Gaps.Record(GapKind.Behaviour, "Start-VM while the configuration resource is offline");
-            }
-            catch (ClusterCmdletException)
-            {
-                // The cluster does not answer. Start-VM itself reports whether the VM can start.
-            }
-        }
-
-        /// <summary>Runs a scenario command for each VM and waits until the VM is in one of `ends`.</summary>
-        private static void Act(ClusterCmdlet cmdlet, string line, params VMState[] ends) => Each(cmdlet, machine =>
-            {
-                if (cmdlet.CmdletName is "Start-VM" or "Stop-VM" && ends.Contains(machine.State ?? VMState.Other))
-                {
-                    cmdlet.WriteWarning("The virtual machine is already in the specified state.");
-                    return;
-                }
-                try
-                {
-                    Lines.Send(cmdlet, line, "-Name", Lines.Escape(machine.MachineName));
-                }
-                catch (ClusterCmdletException) when (line == "Start-VM" && machine.IsClustered == true)
-                {
-                    Register(cmdlet, machine); // only now, because finding the role reads every resource
-                    Lines.Send(cmdlet, line, "-Name", Lines.Escape(machine.MachineName));
-                }
-                bool done = WaitFor(cmdlet, () => ends.Contains(machine.State ?? VMState.Other), 600);
-                if (done)
-                    return;
-                ThrowIfStuck(machine);
-                if (line == "Start-VM" && machine.State == VMState.Off)
-                    Failures.ThrowIfNotStarted(machine.MachineName);
-                if (line == "Save-VM" && machine.State == VMState.Off)
-                    throw new ClusterCmdletException($"'{machine.MachineName}' failed to save.");
-            });
-
-        // On Windows the cmdlet would still be waiting, so it must not look as if it had succeeded.
-        private static void ThrowIfStuck(VirtualMachine machine)
-        {
-            if (machine.State is VMState.Starting or VMState.Saving or VMState.Stopping)
-                throw ClusterCmdletException.TimedOut(
-                    $"'{machine.MachineName}' is still {machine.State} after 10 minutes."
-                );
-        }
-
-        internal static void Start(ClusterCmdlet cmdlet) => Act(cmdlet, "Start-VM", VMState.Running);
-
-        internal static void Save(ClusterCmdlet cmdlet) => Act(cmdlet, "Save-VM", VMState.Saved);
-
-        internal static void Suspend(ClusterCmdlet cmdlet) => Act(cmdlet, "Suspend-VM", VMState.Paused);
-
-        internal static void Resume(ClusterCmdlet cmdlet) => Act(cmdlet, "Resume-VM", VMState.Running);
-
-        internal static void Stop(ClusterCmdlet cmdlet)
-        {
-            if (cmdlet.IsOn("Save"))
-                Save(cmdlet);
-            else
-                Act(cmdlet, cmdlet.IsOn("TurnOff") ? "Stop-VM -TurnOff" : "Stop-VM", VMState.Off);
-        }
-
-        /// <summary>Turns the power off and on again. With -Type Reboot, the guest shuts down first.</summary>
-        internal static void Restart(ClusterCmdlet cmdlet) => Each(cmdlet, machine =>
-            {
-                bool reboots = cmdlet.Value("Type", "Reset") == "Reboot";
-                Lines.Send(
-                    cmdlet,
-                    reboots ? "Stop-VM" : "Stop-VM -TurnOff",
-                    "-Name",
-                    Lines.Escape(machine.MachineName)
-                );
-                if (reboots)
-                    WaitFor(cmdlet, () => machine.State != VMState.Stopping, 600);
-                if (machine.State == VMState.Off) // the cluster may have started it already
-                    Lines.Send(cmdlet, "Start-VM", "-Name", Lines.Escape(machine.MachineName));
-                if (!WaitFor(cmdlet, () => machine.State == VMState.Running, 600))
-                    ThrowIfStuck(machine);
-                if (cmdlet.IsOn("Wait"))
-                    WaitForGuest(cmdlet, machine);
-            });
-
-        internal static void Wait(ClusterCmdlet cmdlet) => Each(cmdlet, machine => WaitForGuest(cmdlet, machine));
-
-        private const int LongestWait = 24 * 3600;
-
-        // A guest reports its addresses with its first heartbeat. One without a connected adapter never would.
-        private static void WaitForGuest(ClusterCmdlet cmdlet, VirtualMachine machine)
-        {
-            string what = cmdlet.Value("For", "Heartbeat");
-            if (what != "Heartbeat" && what != "IPAddress")
-            {
-                Gaps.Record(GapKind.Parameter, $"{cmdlet.CmdletName} -For {what}");
-                throw new ClusterCmdletException(
-                    $"{cmdlet.CmdletName} -For {what} is not modelled. Heartbeat and IPAddress are."
-                );
-            }
-            int seconds = cmdlet.Value("Timeout", LongestWait);
-            if (!WaitFor(cmdlet, () => machine.State == VMState.Running && machine.IsHeard, seconds))
-                throw ClusterCmdletException.TimedOut(
-                    $"The guest of '{machine}' sent no heartbeat within {seconds} seconds."
-                );
-            if (what == "IPAddress" && GuestFacts.Find(machine.MachineName)?.Addresses.Length == 0)
-                Gaps.Record(GapKind.Value, "the address of a guest without a connected adapter");
         }
     }
 }

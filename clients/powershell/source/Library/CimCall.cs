@@ -31,14 +31,8 @@ namespace Wsfcsim
         internal static string SessionAt(string? computer) =>
             (computer ?? Library.Visited) is string name ? " -CimSession " + Lines.Quote(name) : "";
 
-        // These two cmdlets give a scenario less.
-        private static string Begin(string cmdlet) =>
-            cmdlet switch
-            {
-                "Get-Volume" => "Get-Volume -ForCim",
-                "Get-PhysicalDisk" => "Get-PhysicalDisk -AsInPowerShell",
-                _ => cmdlet,
-            };
+        // This cmdlet gives a scenario less.
+        private static string Begin(string cmdlet) => cmdlet == "Get-Volume" ? "Get-Volume -ForCim" : cmdlet;
 
         private static IEnumerable<Record> ByDisk(Answer answer) =>
             answer.Values.OrderBy(row => row.Get<uint?>("DiskNumber"));

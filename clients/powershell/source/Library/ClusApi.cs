@@ -10,10 +10,8 @@ namespace Wsfcsim
         internal const int Success = 0,
             NotFound = 2,
             InvalidHandle = 6,
-            InvalidData = 13,
             InvalidParameter = 87,
             MoreData = 234,
-            WaitTimeout = 258,
             NoMoreItems = 259,
             IoPending = 997,
             PropertiesStored = 5024;
@@ -59,14 +57,6 @@ namespace Wsfcsim
             out uint returned
         );
 
-        [DllImport(Library)]
-        internal static extern int ClusterUpgradeFunctionalLevel(
-            IntPtr cluster,
-            int perform,
-            IntPtr progress,
-            IntPtr context
-        );
-
         [DllImport(Library, CharSet = CharSet.Unicode)]
         internal static extern int GetClusterQuorumResource(
             IntPtr cluster,
@@ -105,18 +95,6 @@ namespace Wsfcsim
         internal static extern int GetClusterNodeId(IntPtr node, [Out] char[] id, ref uint length);
 
         [DllImport(Library)]
-        internal static extern int PauseClusterNodeEx(IntPtr node, int drain, uint flags, IntPtr target);
-
-        [DllImport(Library)]
-        internal static extern int ResumeClusterNodeEx(IntPtr node, int failback, uint flags);
-
-        [DllImport(Library)]
-        internal static extern int EvictClusterNode(IntPtr node);
-
-        [DllImport(Library, CharSet = CharSet.Unicode)]
-        internal static extern IntPtr AddClusterNode(IntPtr cluster, string name, IntPtr progress, IntPtr context);
-
-        [DllImport(Library)]
         internal static extern int ClusterNodeControl(
             IntPtr node,
             IntPtr host,
@@ -138,28 +116,10 @@ namespace Wsfcsim
         internal static extern int GetClusterGroupState(IntPtr group, [Out] char[] node, ref uint length);
 
         [DllImport(Library, CharSet = CharSet.Unicode)]
-        internal static extern IntPtr CreateClusterGroupEx(IntPtr cluster, string name, ref CreateGroupInfo info);
-
-        [DllImport(Library, CharSet = CharSet.Unicode)]
         internal static extern int SetClusterGroupName(IntPtr group, string name);
 
         [DllImport(Library)]
-        internal static extern int DeleteClusterGroup(IntPtr group);
-
-        [DllImport(Library)]
-        internal static extern int OnlineClusterGroupEx(IntPtr group, IntPtr node, uint flags, byte[] input, uint size);
-
-        [DllImport(Library)]
-        internal static extern int OfflineClusterGroupEx(IntPtr group, uint flags, byte[] input, uint size);
-
-        [DllImport(Library)]
         internal static extern int MoveClusterGroupEx(IntPtr group, IntPtr node, uint flags, byte[] input, uint size);
-
-        [DllImport(Library)]
-        internal static extern int CancelClusterGroupOperation(IntPtr group, uint flags);
-
-        [DllImport(Library)]
-        internal static extern int SetClusterGroupNodeList(IntPtr group, uint count, IntPtr[] nodes);
 
         [DllImport(Library)]
         internal static extern int ClusterGroupControl(
@@ -204,31 +164,7 @@ namespace Wsfcsim
         );
 
         [DllImport(Library, CharSet = CharSet.Unicode)]
-        internal static extern IntPtr CreateClusterResource(IntPtr group, string name, string type, uint flags);
-
-        [DllImport(Library, CharSet = CharSet.Unicode)]
         internal static extern int SetClusterResourceName(IntPtr resource, string name);
-
-        [DllImport(Library)]
-        internal static extern int DeleteClusterResource(IntPtr resource);
-
-        [DllImport(Library)]
-        internal static extern int OnlineClusterResourceEx(IntPtr resource, uint flags, byte[] input, uint size);
-
-        [DllImport(Library)]
-        internal static extern int OfflineClusterResourceEx(IntPtr resource, uint flags, byte[] input, uint size);
-
-        [DllImport(Library)]
-        internal static extern int FailClusterResource(IntPtr resource);
-
-        [DllImport(Library)]
-        internal static extern int ChangeClusterResourceGroup(IntPtr resource, IntPtr group);
-
-        [DllImport(Library)]
-        internal static extern int AddClusterResourceDependency(IntPtr resource, IntPtr provider);
-
-        [DllImport(Library)]
-        internal static extern int RemoveClusterResourceDependency(IntPtr resource, IntPtr provider);
 
         [DllImport(Library, CharSet = CharSet.Unicode)]
         internal static extern int SetClusterResourceDependencyExpression(IntPtr resource, string expression);
@@ -278,19 +214,6 @@ namespace Wsfcsim
 
         [DllImport(Library)]
         internal static extern int ClusterResourceCloseEnum(IntPtr list);
-
-        [DllImport(Library, CharSet = CharSet.Unicode)]
-        internal static extern int CreateClusterResourceType(
-            IntPtr cluster,
-            string name,
-            string displayName,
-            string dll,
-            uint looksAlive,
-            uint isAlive
-        );
-
-        [DllImport(Library, CharSet = CharSet.Unicode)]
-        internal static extern int DeleteClusterResourceType(IntPtr cluster, string name);
 
         [DllImport(Library, CharSet = CharSet.Unicode)]
         internal static extern int ClusterResourceTypeControl(
@@ -366,19 +289,6 @@ namespace Wsfcsim
         );
 
         [DllImport(Library)]
-        internal static extern IntPtr CreateClusterNotifyPort(IntPtr port, IntPtr cluster, uint filter, IntPtr key);
-
-        [DllImport(Library, CharSet = CharSet.Unicode)]
-        internal static extern int GetClusterNotify(
-            IntPtr port,
-            out IntPtr key,
-            out uint filter,
-            [Out] char[] name,
-            ref uint length,
-            uint milliseconds
-        );
-
-        [DllImport(Library)]
         internal static extern IntPtr CreateClusterNotifyPortV2(
             IntPtr port,
             IntPtr cluster,
@@ -411,6 +321,11 @@ namespace Wsfcsim
         [DllImport(Library)]
         internal static extern IntPtr WsfcsimCommand(byte[] line);
 
+        internal delegate bool WaitCallback(IntPtr context, IntPtr progress);
+
+        [DllImport(Library)]
+        internal static extern IntPtr WsfcsimCommandEx(byte[] line, WaitCallback callback, IntPtr context);
+
         [DllImport(Library)]
         internal static extern IntPtr WsfcsimOpen(byte[] scenario, byte[] database, byte[] clock);
 
@@ -419,9 +334,6 @@ namespace Wsfcsim
 
         [DllImport(Library)]
         internal static extern bool WsfcsimIsAttached();
-
-        [DllImport(Library)]
-        internal static extern void WsfcsimDriveClock(bool drives);
 
         [DllImport(Library)]
         internal static extern bool WsfcsimWriteValidationReport(
@@ -437,14 +349,6 @@ namespace Wsfcsim
         {
             internal uint Type;
             internal long Flags;
-        }
-
-        // CLUSTER_CREATE_GROUP_INFO
-        [StructLayout(LayoutKind.Sequential)]
-        internal struct CreateGroupInfo
-        {
-            internal uint Version,
-                GroupType;
         }
     }
 }

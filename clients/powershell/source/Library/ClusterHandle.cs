@@ -34,11 +34,8 @@ namespace Wsfcsim
             GetReadOnlyPrivate = 0x7D,
             GetPrivate = 0x81,
             SetPrivate = 0x400086,
-            SetMaintenanceMode = 0x4001E6,
             SharedVolumeInfo = 0x225,
-            DiskInfo = 0x1F1,
-            DirectOn = 0x40028A,
-            DirectOff = 0x40028E;
+            DiskInfo = 0x1F1;
 
         private static readonly Dictionary<string, IntPtr> Clusters = new Dictionary<string, IntPtr>(
             StringComparer.OrdinalIgnoreCase

@@ -37,35 +37,44 @@ namespace Wsfcsim
                     Run(cmdlet, " -ComputerName " + Lines.Quote(host) + Lines.Arguments(cmdlet));
             });
 
+        /// <summary>Runs the cmdlet once for each node, group or resource that is named or given.</summary>
+        internal static void ToObjects(ClusterCmdlet cmdlet) =>
+            ObjectCall.Each(cmdlet, (_, line) => cmdlet.WriteObject(ObjectCall.Send(cmdlet, line), true));
+
         /// <summary>Runs the cmdlet once for each VM that is named or given, or whose component is given.</summary>
         internal static void ToVMs(ClusterCmdlet cmdlet)
         {
-            string key = cmdlet.GetType().GetField("VMName") != null ? "VMName" : "Name";
             var (parameter, components) = cmdlet
                 .MyInvocation.BoundParameters.Select(pair =>
                     (pair.Key, Components: Lines.Items(pair.Value).OfType<IVMComponent>().ToList())
                 )
                 .FirstOrDefault(pair => pair.Components.Count > 0);
-            // For -Passthru, VirtualMachines.Each returns the VM itself.
-            string arguments = Lines.Arguments(cmdlet, key, "VM", parameter, cmdlet.ReturnsVMs ? "Passthru" : null);
-            void RunOn(VirtualMachine vm, string? id) =>
-                Run(
-                    cmdlet,
-                    $" -{key} {Lines.Exact(vm.MachineName)}"
-                        + (id == null ? "" : $" -{parameter} {Lines.Quote(id)}")
-                        + arguments
-                );
-
             if (components == null)
-                VirtualMachines.Each(cmdlet, vm => RunOn(vm, null));
+                VirtualMachines.Each(cmdlet, vm => ToVM(cmdlet, vm));
             else
-                cmdlet.Each(components, component =>
-                    VirtualMachines.Each(
-                        cmdlet,
-                        vm => RunOn(vm, component is VMMemory or VMProcessor ? null : component.Id?.ToString()),
-                        new[] { VirtualMachines.OwnerOf(component) }
-                    )
-                );
+                cmdlet.Each(components, component => ToComponent(cmdlet, parameter, component));
+        }
+
+        internal static void ToComponent(ClusterCmdlet cmdlet, string parameter, IVMComponent component)
+        {
+            // The component's name for its VM is out of date after a rename, so ToVM supplies that.
+            string keys = ObjectKeys.Of(component, cmdlet.CmdletName, except: "VMName");
+            VirtualMachines.Each(
+                cmdlet,
+                vm => ToVM(cmdlet, vm, keys, parameter),
+                new[] { VirtualMachines.OwnerOf(component) }
+            );
+        }
+
+        internal static void ToVM(ClusterCmdlet cmdlet, VirtualMachine vm, string added = "", string? except = null)
+        {
+            string key = cmdlet.GetType().GetField("VMName") != null ? "VMName" : "Name";
+            // For -Passthru, VirtualMachines.Each returns the VM itself.
+            string arguments = Lines.Arguments(cmdlet, key, "VM", except, cmdlet.ReturnsVMs ? "Passthru" : null);
+            string line = $"{cmdlet.CmdletName} -{key} {Lines.Exact(vm.MachineName)}{added}{arguments}";
+            Write(cmdlet, WaitingLine.Run(cmdlet, line, followsClock: true), rows =>
+                rows.Select(row => Drives.Complete(row.ToObject(), vm))
+            );
         }
 
         /// <summary>Runs a cmdlet of the module Storage once for each input object and each -CimSession.</summary>
@@ -82,7 +91,7 @@ namespace Wsfcsim
 
         internal static void Run(ClusterCmdlet cmdlet, string arguments)
         {
-            Answer answer = Library.Run(cmdlet.CmdletName + arguments);
+            Answer answer = WaitingLine.Run(cmdlet, cmdlet.CmdletName + arguments);
             Write(cmdlet, answer, _ => Objects(cmdlet, answer));
         }
 
@@ -123,8 +132,5 @@ namespace Wsfcsim
     {
         Guid? VMId { get; }
         string VMName { get; }
-
-        /// <summary>Identifies the component. C needs it only if a VM can have several of its kind.</summary>
-        object? Id { get; }
     }
 }

@@ -78,16 +78,6 @@ namespace Wsfcsim
         internal static void Warn(string text) =>
             _warning = _warning == null || _warning == text ? text : _warning + "\n" + text;
 
-        private static readonly HashSet<string> Warned = new HashSet<string>();
-
-        /// <summary>Warns unless this cluster has given the warning before.</summary>
-        internal static void WarnOnce(string text)
-        {
-            lock (Lock)
-                if (Warned.Add(text))
-                    Warn(text);
-        }
-
         private static MethodInfo _load;
         private static IntPtr _library;
 
@@ -317,6 +307,8 @@ namespace Wsfcsim
         /// <summary>Replaces the cluster. Without a scenario or database, opens the default cluster.</summary>
         public static Answer Open(string scenario, string database, string clock)
         {
+            if (_open)
+                WaitingLine.EndAll();
             lock (Lock)
                 return Adopt(ClusApi.WsfcsimOpen(Utf8(scenario), Utf8(database), Utf8(clock)));
         }
@@ -335,7 +327,6 @@ namespace Wsfcsim
                 HostClock.Reset(read.Time);
                 HostDrives.Reset(); // first, so that changes to the old cluster's files are not applied to this one
                 BeOnFirstNode();
-                Warned.Clear();
                 WSManProvider.Lists.Clear();
                 return read;
             }
@@ -349,21 +340,12 @@ namespace Wsfcsim
         /// <summary>Replaces the cluster with that of a lab. The answer's output is the lab's task.</summary>
         internal static Answer OpenLab(string file)
         {
+            WaitingLine.EndAll();
             lock (Lock)
             {
                 Calls++;
-                IntPtr answer = ClusApi.WsfcsimCommand(Utf8("lab " + Lines.Quote(file)));
-                ClusterHandle.Forget(); // even if opening failed
-                CimSubscription.Forget();
-                Answer read = Read(answer);
-                _open = _inLab = true;
-                _loads = read.Loads;
-                _early = null;
-                HostClock.Reset(read.Time);
-                HostDrives.Reset();
-                BeOnFirstNode();
-                Warned.Clear();
-                WSManProvider.Lists.Clear();
+                Answer read = Adopt(ClusApi.WsfcsimCommand(Utf8("lab " + Lines.Quote(file))));
+                _inLab = true;
                 return read;
             }
         }
@@ -414,7 +396,6 @@ namespace Wsfcsim
                 _loads = answer.Loads;
                 HostClock.Reset(answer.Time);
                 HostDrives.Reset();
-                Warned.Clear();
                 WSManProvider.Lists.Clear();
                 if (Visits.Count == 0 && Variable("WSFCSIM_NODE") == null && HostFacts.Find(Computer) == null)
                     BeOnFirstNode();
@@ -422,12 +403,24 @@ namespace Wsfcsim
         }
 
         /// <summary>Runs a line of the scenario language.</summary>
-        public static Answer Run(string line)
+        public static Answer Run(string line) => Run(line, null);
+
+        /// <summary>While the line waits, `goesOn` receives its progress. It returns false to end the wait.</summary>
+        internal static Answer Run(string line, Func<string, bool> goesOn)
         {
+            bool CallBack(IntPtr context, IntPtr progress)
+            {
+                Calls++; // time has passed
+                bool result = goesOn(TextAt(progress));
+                Calls++; // and more will pass
+                return result;
+            }
+
             Begin();
             HostDrives.Import();
             TellPlace();
-            return Read(ClusApi.WsfcsimCommand(Encoding.UTF8.GetBytes(line + "\0")));
+            byte[] text = Encoding.UTF8.GetBytes(line + "\0");
+            return Read(ClusApi.WsfcsimCommandEx(text, goesOn == null ? null : CallBack, IntPtr.Zero));
         }
 
         /// <summary>Runs a line without opening a cluster, and without counting as its first use.</summary>
@@ -467,19 +460,23 @@ namespace Wsfcsim
         private static byte[] Utf8(string text) =>
             string.IsNullOrEmpty(text) ? null : Encoding.UTF8.GetBytes(text + "\0");
 
-        private static string TakeText(IntPtr answer)
+        private static string TextAt(IntPtr text)
         {
-            if (answer == IntPtr.Zero)
-                throw new InsufficientMemoryException("The simulator ran out of memory.");
             int length = 0;
-            while (Marshal.ReadByte(answer, length) != 0)
+            while (Marshal.ReadByte(text, length) != 0)
                 length++;
             var bytes = new byte[length];
-            Marshal.Copy(answer, bytes, 0, length);
-            ClusApi.WsfcsimFree(answer);
+            Marshal.Copy(text, bytes, 0, length);
             return Encoding.UTF8.GetString(bytes);
         }
 
-        private static Answer Read(IntPtr answer) => new Answer(Json.Read(TakeText(answer)));
+        private static Answer Read(IntPtr answer)
+        {
+            if (answer == IntPtr.Zero)
+                throw new InsufficientMemoryException("The simulator ran out of memory.");
+            string json = TextAt(answer);
+            ClusApi.WsfcsimFree(answer);
+            return new Answer(Json.Read(json));
+        }
     }
 }

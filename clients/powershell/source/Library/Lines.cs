@@ -1,7 +1,9 @@
 // Builds lines of the scenario language from the parameters of a cmdlet.
 #nullable enable
 using System;
+using System.Collections;
 using System.Collections.Generic;
+using System.Globalization;
 using System.Linq;
 using System.Management.Automation;
 using System.Management.Automation.Language;
@@ -25,7 +27,7 @@ namespace Wsfcsim
         internal static Answer Send(ClusterCmdlet cmdlet, string name, params string[] arguments)
         {
             string line = name + string.Concat(arguments.Select((text, i) => " " + (i % 2 == 0 ? text : Quote(text))));
-            Answer answer = Library.Run(line).OrThrow();
+            Answer answer = WaitingLine.Run(cmdlet, line).OrThrow();
             foreach (string warning in answer.Warnings)
                 cmdlet.WriteWarning(warning);
             return answer;
@@ -41,7 +43,6 @@ namespace Wsfcsim
             "ComputerName",
             "Credential",
             "InputObject",
-            "WhatIf",
             "Confirm",
         };
 
@@ -61,14 +62,35 @@ namespace Wsfcsim
         }
 
         private static string Word(ClusterCmdlet cmdlet, string parameter, object value) =>
-            value is string path && parameter.EndsWith("Path", StringComparison.Ordinal)
-                ? Quote(HostDrives.Translate(cmdlet, path))
-                : Word(value ?? "");
+            value switch
+            {
+                string path when parameter.EndsWith("Path", StringComparison.Ordinal) => Quote(
+                    HostDrives.Translate(cmdlet, path)
+                ),
+                int and < 0 when parameter is "Wait" or "Timeout" => "0",
+                TimeSpan span => Quote(
+                    (span < TimeSpan.Zero ? "-" : "") + span.ToString(@"d\.hh\:mm\:ss", CultureInfo.InvariantCulture)
+                ),
+                _ => List(Items(value).Select(TextOf).DefaultIfEmpty("").ToList()),
+            };
 
-        private static string Word(object value) =>
+        private static string TextOf(object item) =>
+            item switch
+            {
+                bool truth => truth ? "1" : "0",
+                Hashtable table => "@{"
+                    + string.Join(";", table.Cast<DictionaryEntry>().Select(pair => $"{pair.Key}={pair.Value}"))
+                    + "}",
+                _ => NameOf(item),
+            };
+
+        // A line has at most 64 words, and a list of plain names counts as one.
+        private static string List(List<string> items) =>
             string.Join(
                 ",",
-                Items(value).Select(item => item is bool truth ? (truth ? "1" : "0") : Quote(NameOf(item)))
+                items.TrueForAll(item => Regex.IsMatch(item, @"^[A-Za-z0-9][-.A-Za-z0-9]*\z"))
+                    ? items
+                    : items.Select(Quote)
             );
 
         /// <summary>Formats the bound parameters, without the common ones, Ignored and `except`.</summary>
@@ -79,6 +101,7 @@ namespace Wsfcsim
                         !Ignored.Contains(pair.Key)
                         && !Cmdlet.CommonParameters.Contains(pair.Key)
                         && !except.Contains(pair.Key)
+                        && !(pair.Key == "WhatIf" && cmdlet.Asks)
                     )
                     .Where(pair => !(pair.Value is SwitchParameter off && !off))
                     .Select(pair =>
@@ -86,7 +109,7 @@ namespace Wsfcsim
                             ? $" -{pair.Key}"
                             : $" -{pair.Key} {Word(cmdlet, pair.Key, pair.Value)}"
                     )
-            );
+            ) + (cmdlet.DiffersFromScenario ? " -AsInPowerShell" : "");
 
         /// <summary>The -Cluster argument, which sends a command to the named node's side of a partition.</summary>
         internal static string Side(ClusterCmdlet cmdlet)

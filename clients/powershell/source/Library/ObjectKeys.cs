@@ -19,8 +19,10 @@ namespace Wsfcsim
             .ToLookup(cells => cells[Class]);
 
         /// <summary>The arguments for an object of a generated class.</summary>
-        internal static string Of(object item, string cmdlet) =>
-            Of(item.GetType().Name, cmdlet, property => item.GetType().GetProperty(property)!.GetValue(item));
+        internal static string Of(object item, string cmdlet, string? except = null) =>
+            Of(item.GetType().Name, cmdlet, property =>
+                property == except ? null : item.GetType().GetProperty(property)!.GetValue(item)
+            );
 
         /// <summary>The arguments for an object whose properties `read` returns.</summary>
         internal static string Of(string className, string cmdlet, Func<string, object?> read) =>

@@ -3,7 +3,6 @@
 #nullable enable
 using System;
 using System.Collections.Generic;
-using System.Globalization;
 using System.Linq;
 using Microsoft.ClusterAwareUpdating;
 
@@ -15,10 +14,8 @@ namespace Wsfcsim
 
         internal static void Invoke(ClusterCmdlet cmdlet)
         {
-            string line =
-                Line(cmdlet, "StopAfter", "WarnAfter") + Span(cmdlet, "StopAfter") + Span(cmdlet, "WarnAfter");
             if (IsConfirmed(cmdlet, "Update the nodes of the cluster, and restart them if necessary?"))
-                Forward.Write(cmdlet, Library.Run(line), nodes =>
+                Forward.Write(cmdlet, WaitingLine.Run(cmdlet, Line(cmdlet)), nodes =>
                     nodes.SelectMany(node => Notify(node, "Waiting", "RunStartTime")).Concat(nodes.SelectMany(TurnOf))
                 );
         }
@@ -26,7 +23,7 @@ namespace Wsfcsim
         internal static void Stop(ClusterCmdlet cmdlet)
         {
             if (IsConfirmed(cmdlet, "Cancel the updating run?"))
-                Forward.Write(cmdlet, Library.Run(Line(cmdlet)), _ => Array.Empty<object>());
+                Forward.Write(cmdlet, WaitingLine.Run(cmdlet, Line(cmdlet)), _ => Array.Empty<object>());
         }
 
         internal static void Scan(ClusterCmdlet cmdlet) =>
@@ -72,14 +69,6 @@ namespace Wsfcsim
             return cmdlet.CmdletName
                 + (name == null ? "" : " -ClusterName " + Lines.Quote(name))
                 + Lines.Arguments(cmdlet, except.Append("ClusterName").ToArray());
-        }
-
-        private static string Span(ClusterCmdlet cmdlet, string parameter)
-        {
-            TimeSpan span = cmdlet.Value<TimeSpan>(parameter);
-            string text =
-                (span < TimeSpan.Zero ? "-" : "") + span.ToString(@"d\.hh\:mm\:ss", CultureInfo.InvariantCulture);
-            return cmdlet.Has(parameter) ? $" -{parameter} {Lines.Quote(text)}" : "";
         }
 
         private static bool IsWithin(DateTime time, DateTime first, DateTime last) => first <= time && time <= last;

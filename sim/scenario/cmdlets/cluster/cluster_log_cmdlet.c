@@ -42,7 +42,7 @@ static void print_write_error(struct cmdlet *cmdlet, const char *path, const cha
 static bool write_or_give(const struct scenario *scenario, const char *path,
                           const struct text *file, char error[OUTPUT_ERROR_SIZE]) {
   const struct scenario_host *host = scenario->options->host;
-  if (host == NULL)
+  if (host == NULL || host->is_local)
     return output_write(path, &cluster_log_output, file, error);
   const char *reason = host->give_file != NULL ? host->give_file(host->context, path, file)
                                                : "the server writes no files";
@@ -51,7 +51,7 @@ static bool write_or_give(const struct scenario *scenario, const char *path,
 
 /* Whether the file also leaves the simulation. */
 static bool is_exported(const struct scenario *scenario, const char *folder) {
-  if (folder == NULL || scenario->options->host != NULL)
+  if (folder == NULL || (scenario->options->host != NULL && !scenario->options->host->is_local))
     return folder != NULL;
 #ifndef _WIN32
   if (strchr(folder, '\\') != NULL || (folder[0] != '\0' && folder[1] == ':'))

@@ -1,5 +1,6 @@
 /* Get-ClusterAvailableDisk and Add-ClusterDisk: disks that the cluster does not own yet. */
-#include "sim/scenario/cmdlets/cmdlet.h"
+#include "sim/scenario/cmdlets/cluster/disk_cmdlets.h"
+#include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/disk_reading.h"
@@ -126,8 +127,10 @@ static bool is_given(const struct pipeline_objects *given, const char *id) {
   return false;
 }
 
-/* Each disk gets the name under which Get-ClusterAvailableDisk lists it. */
-static void add_given(struct cmdlet *cmdlet, HGROUP group) {
+/* Each disk gets the name under which Get-ClusterAvailableDisk lists it.  If `given` is NULL,
+ * all are added, and none is printed. */
+static void add_given(struct cmdlet *cmdlet, const struct pipeline_objects *given) {
+  HGROUP group = NULL;
   static struct disk_reading disk;
   struct object_answer list = {.bytes = NULL};
   char name[NAME_BYTES_MAX];
@@ -135,35 +138,40 @@ static void add_given(struct cmdlet *cmdlet, HGROUP group) {
   bool ok = read_available(cmdlet, &list);
   for (size_t at = 0; ok && disk_reading_next(&list, &at, &disk);) {
     next_name(cmdlet, &number, name);
-    if (!is_given(scenario_given(cmdlet->scenario), disk.id))
+    if (given != NULL && !is_given(given, disk.id))
       continue;
-    uint32_t status = add(cmdlet, group, name, disk.id);
+    uint32_t status = group == NULL ? open_storage(cmdlet, &group) : (uint32_t)WIN32_SUCCESS;
+    if (status != WIN32_SUCCESS) {
+      cmdlet_error(cmdlet, status, "The group '%s' could not be opened.", storage);
+      break;
+    }
+    status = add(cmdlet, group, name, disk.id);
     if (status != WIN32_SUCCESS)
       cmdlet_error(cmdlet, status, "The disk '%s' could not be added.", disk.id);
-    else
+    else if (given != NULL)
       reader_print_resource(cmdlet->scenario, cmdlet->cluster, name);
   }
+  if (group != NULL)
+    (void)cmdlet->api->CloseClusterGroup(group);
   free(list.bytes);
+}
+
+bool cmdlet_add_available_disks(struct cmdlet *cmdlet) {
+  add_given(cmdlet, NULL);
+  return cmdlet_wait(cmdlet, cmdlet_group_settled, storage);
 }
 
 void cmdlet_add_disk(struct cmdlet *cmdlet) {
   struct scenario *scenario = cmdlet->scenario;
   struct table rows = {.column_count = 0}, *before = scenario->rows;
-  HGROUP group = NULL;
   if (!scenario->pipeline.fed) {
     (void)scenario_bad(scenario, cmdlet->column,
                        "expected disks from a pipeline: Get-ClusterAvailableDisk | %s",
                        cmdlet->name);
     return;
   }
-  uint32_t status = open_storage(cmdlet, &group);
-  if (status != WIN32_SUCCESS) {
-    cmdlet_error(cmdlet, status, "The group '%s' could not be opened.", storage);
-    return;
-  }
   scenario->rows = &rows; /* one table for all of them */
-  add_given(cmdlet, group);
+  add_given(cmdlet, scenario_given(scenario));
   scenario->rows = before;
   scenario_print_table(scenario, &rows);
-  (void)cmdlet->api->CloseClusterGroup(group);
 }

@@ -21,10 +21,14 @@ static bool machine_number(struct scenario *scenario, HCLUSTER cluster, const ch
 static bool migration_settled(const struct world *world, void *context) {
   const struct cmdlet_waiting *waiting = context;
   char resource[NAME_BYTES_MAX];
-  uint64_t state = 0;
+  uint64_t state = 0, percent = 0;
   if (!reader_vm_resource(waiting->scenario, waiting->cluster, waiting->name, resource) ||
       !machine_number(waiting->scenario, waiting->cluster, resource, "MigrationState", &state))
     return true;
+  if (cmdlet_progress(waiting) != NULL &&
+      machine_number(waiting->scenario, waiting->cluster, resource, "MigrationProgress", &percent))
+    (void)snprintf(cmdlet_progress(waiting), SCENARIO_PROGRESS_SIZE, "Moving %s: %u %%",
+                   waiting->name, (unsigned)percent);
   return (state < 1 || state > 3) && cmdlet_group_settled(world, context);
 }
 
@@ -185,14 +189,15 @@ static void move_live(struct cmdlet *cmdlet, const char *name, const char *node)
 
 static void cancel_live(struct cmdlet *cmdlet, const char *name) {
   static const char *const others[] = {"Node", "MigrationType", "Wait"};
+  bool is_strict = !cmdlet_is_as_in_powershell(cmdlet);
   struct scenario *scenario = cmdlet->scenario;
   for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
-    if (cmdlet_argument(cmdlet, others[i]) != NULL) {
+    if (is_strict && cmdlet_argument(cmdlet, others[i]) != NULL) {
       (void)scenario_bad(scenario, cmdlet_argument(cmdlet, others[i])->column,
                          "-Cancel cannot be combined with -%s", others[i]);
       return;
     }
-  if (!functional_level(scenario->level)->moves_with_context) {
+  if (is_strict && !functional_level(scenario->level)->moves_with_context) {
     (void)scenario_bad(
         scenario, cmdlet->column,
         "-Cancel requires level 2012; at level 2008 R2 send CLUSCTL_RESOURCE_VM_CANCEL_MIGRATION "

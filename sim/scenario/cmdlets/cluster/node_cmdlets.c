@@ -11,6 +11,7 @@
 #include "sim/scenario/language/scenario_gaps.h"
 #include "sim/scenario/reading/logged_failure.h"
 #include "sim/scenario/reading/object_access.h"
+#include <stdio.h>
 
 static HNODE open_node(struct scenario *scenario, HCLUSTER cluster, const char *name,
                        uint32_t *status) {
@@ -62,6 +63,8 @@ static bool surely_drains(const struct cluster *cluster, const char *name) {
 
 static bool drain_settled(const struct world *world, void *context) {
   const struct cmdlet_waiting *waiting = context;
+  if (cmdlet_progress(waiting) != NULL)
+    (void)snprintf(cmdlet_progress(waiting), SCENARIO_PROGRESS_SIZE, "Draining %s", waiting->name);
   if (world != NULL && surely_drains(world_cluster(world), waiting->name))
     return false;
   return drain_status(waiting->scenario, waiting->cluster, waiting->name) != DRAIN_IN_PROGRESS;
@@ -97,10 +100,11 @@ static void report_failed_drain(struct cmdlet *cmdlet, const char *name) {
     return;
   reader_stored_name(scenario, cmdlet->cluster, CLUSTER_ENUM_NODE, name, stored);
   const char *cause = logged_failure_of_drain(scenario, stored, scenario->started_at, buffer);
-  scenario->result.has_failed = failed || cause[0] != '\0';
-  if (scenario->result.has_failed)
-    cmdlet_error(cmdlet, WIN32_SUCCESS, "The drain of node '%s' has failed.%s%s", name,
-                 cause[0] != '\0' ? "\n    " : "", cause);
+  if (!failed && cause[0] == '\0')
+    return;
+  scenario->result.has_failed = true;
+  cmdlet_error(cmdlet, WIN32_SUCCESS, "The drain of node '%s' has failed.%s%s", name,
+               cause[0] != '\0' ? "\n    " : "", cause);
 }
 
 void cmdlet_suspend_node(struct cmdlet *cmdlet) {

@@ -1,5 +1,6 @@
 /* Remove-Cluster, Remove-ClusterResource and Remove-ClusterGroup: they print nothing. */
 #include "model/groups/deletion.h"
+#include "sim/scenario/cmdlets/cluster/resource_release.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/cmdlets/error_record.h"
 
@@ -69,6 +70,13 @@ void cmdlet_remove_resource(struct cmdlet *cmdlet) {
   uint32_t status = scenario_wide(name, wide) ? reader_ask_resource(api, cmdlet->cluster, wide,
                                                                     api->DeleteClusterResource)
                                               : (uint32_t)WIN32_RESOURCE_NOT_FOUND;
+  if ((status == WIN32_INVALID_STATE || status == WIN32_DEPENDENT_RESOURCE_EXISTS) &&
+      cmdlet_is_as_in_powershell(cmdlet) && resource_release(cmdlet, name)) {
+    (void)reader_ask_resource(api, cmdlet->cluster, wide, api->OfflineClusterResource);
+    if (!cmdlet_wait(cmdlet, cmdlet_resource_settled, name))
+      return;
+    status = reader_ask_resource(api, cmdlet->cluster, wide, api->DeleteClusterResource);
+  }
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The resource '%s' could not be removed.", name);
 }

@@ -31,7 +31,7 @@ void cmdlet_add_group(struct cmdlet *cmdlet) {
                      : NULL;
   uint32_t status = group == NULL ? cmdlet->api->GetLastError() : (uint32_t)WIN32_SUCCESS;
   /* Scenarios that make "Available Storage" themselves go on with the one that is there. */
-  if (status == WIN32_OBJECT_ALREADY_EXISTS &&
+  if (status == WIN32_OBJECT_ALREADY_EXISTS && !cmdlet_is_as_in_powershell(cmdlet) &&
       reader_is_core_group(cmdlet->api, cmdlet->cluster, wide))
     status = WIN32_SUCCESS;
   if (status != WIN32_SUCCESS)
@@ -43,7 +43,7 @@ void cmdlet_add_group(struct cmdlet *cmdlet) {
 }
 
 static uint32_t create_resource(struct scenario *scenario, HCLUSTER cluster, const char *name,
-                                const char *group_name, const char *type) {
+                                const char *group_name, const char *type, DWORD flags) {
   const struct clusapi_table *api = scenario->backend.api;
   WCHAR wide_name[SCENARIO_NAME_UNITS], wide_group[SCENARIO_NAME_UNITS],
       wide_type[SCENARIO_NAME_UNITS];
@@ -53,7 +53,7 @@ static uint32_t create_resource(struct scenario *scenario, HCLUSTER cluster, con
   HGROUP group = api->OpenClusterGroup(cluster, wide_group);
   if (group == NULL)
     return api->GetLastError();
-  HRESOURCE resource = api->CreateClusterResource(group, wide_name, wide_type, 0);
+  HRESOURCE resource = api->CreateClusterResource(group, wide_name, wide_type, flags);
   uint32_t status = resource == NULL ? api->GetLastError() : (uint32_t)WIN32_SUCCESS;
   if (resource != NULL)
     (void)api->CloseClusterResource(resource);
@@ -63,9 +63,11 @@ static uint32_t create_resource(struct scenario *scenario, HCLUSTER cluster, con
 
 void cmdlet_add_resource(struct cmdlet *cmdlet) {
   const char *name = cmdlet_value(cmdlet, "Name");
-  uint32_t status =
-      create_resource(cmdlet->scenario, cmdlet->cluster, name, cmdlet_value(cmdlet, "Group"),
-                      cmdlet_value(cmdlet, "ResourceType"));
+  bool is_separate =
+      cmdlet_is_as_in_powershell(cmdlet) && cmdlet_argument(cmdlet, "SeparateMonitor") != NULL;
+  uint32_t status = create_resource(
+      cmdlet->scenario, cmdlet->cluster, name, cmdlet_value(cmdlet, "Group"),
+      cmdlet_value(cmdlet, "ResourceType"), is_separate ? CLUSTER_RESOURCE_SEPARATE_MONITOR : 0);
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The resource '%s' could not be created.", name);
   else
@@ -106,16 +108,9 @@ void cmdlet_remove_dependency(struct cmdlet *cmdlet) {
 }
 
 void cmdlet_set_dependency(struct cmdlet *cmdlet) {
-  static WCHAR wide[WORDS_TEXT_MAX];
   const char *name = cmdlet_value(cmdlet, "Resource");
-  HRESOURCE resource = open_resource(cmdlet, name);
-  uint32_t status = WIN32_RESOURCE_NOT_FOUND;
-  if (resource != NULL) {
-    status = scenario_wide_text(cmdlet_value(cmdlet, "Dependency"), wide, WORDS_TEXT_MAX)
-                 ? cmdlet->api->SetClusterResourceDependencyExpression(resource, wide)
-                 : (uint32_t)WIN32_INVALID_PARAMETER;
-    (void)cmdlet->api->CloseClusterResource(resource);
-  }
+  uint32_t status = reader_set_dependency(cmdlet->scenario, cmdlet->cluster, name,
+                                          cmdlet_value(cmdlet, "Dependency"));
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The dependencies of '%s' could not be set.", name);
 }

@@ -56,6 +56,8 @@ static void ask(struct cmdlet *cmdlet, volume_request *request, bool shown) {
     cmdlet_error(cmdlet, status, "The request for the volume '%s' was refused.", name);
   else if (shown)
     (void)print_rows(cmdlet->scenario, cmdlet->cluster, cmdlet_argument(cmdlet, "Name"));
+  else if (cmdlet_is_as_in_powershell(cmdlet))
+    reader_print_resource(cmdlet->scenario, cmdlet->cluster, name);
 }
 
 static uint32_t ask_disk(const struct cmdlet *cmdlet, const char *name,

@@ -7,6 +7,7 @@
 #include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/hyperv/disk_file_edit.h"
 #include "sim/scenario/cmdlets/hyperv/vm_drive.h"
+#include "sim/scenario/cmdlets/hyperv/vm_power_cmdlets.h"
 #include "sim/scenario/language/powershell_table.h"
 #include <stdio.h>
 #include <string.h>
@@ -402,6 +403,8 @@ void cmdlet_restore_vm_snapshot(struct cmdlet *cmdlet) {
   if (hardware_is_set(cluster, checkpoint, HW_CHECKPOINT_STATE))
     world_meet_difference(cmdlet->scenario->world, DIFFERENCE_RESTORED_MEMORY);
   if (apply_and_tidy(cmdlet, &branching.edit, vm) &&
-      (!restarts || switch_power(cmdlet, selection.vm, EVENT_GUEST_START)))
+      (!restarts || switch_power(cmdlet, selection.vm, EVENT_GUEST_START)) &&
+      (!restarts || !cmdlet_is_as_in_powershell(cmdlet) ||
+       cmdlet_await_vm(cmdlet, selection.vm, "Running")))
     pass_on(cmdlet, &selection);
 }

@@ -33,7 +33,7 @@ static void list(struct cmdlet *cmdlet, enum storage_kind kind) {
   struct listing listing = {cmdlet, storage_table(kind)};
   struct session session;
   bool is_connected = storage_connect(cmdlet, storage_has_input(cmdlet), &session);
-  if (cmdlet_argument(cmdlet, "AsInPowerShell") != NULL)
+  if (cmdlet_is_as_in_powershell(cmdlet))
     add_disks_of_host(&listing, is_connected);
   if (is_connected)
     storage_select(cmdlet, kind, "", add_object, &listing);

@@ -1,0 +1,94 @@
+// A cmdlet that changes nodes, groups or resources.  C makes the request, waits and judges the result.
+#nullable enable
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using System.Management.Automation;
+using Microsoft.FailoverClusters.PowerShell;
+
+namespace Wsfcsim
+{
+    internal static class ObjectCall
+    {
+        /// <summary>The parameter of the C function that takes the input, or the one that names the objects.</summary>
+        private static string KeyOf(ClusterCmdlet cmdlet)
+        {
+            if (!TakesInput(cmdlet) || cmdlet.Input is string)
+                return cmdlet.Piped.Select(one => one.Parameter).FirstOrDefault() ?? "Name";
+            string? kind = (cmdlet.Input as ClusterObject)?.Kind.ToString();
+            if (Array.Find(cmdlet.Piped, one => ClusterObject.Same(one.Kind, kind)).Parameter is string key)
+                return key;
+            if (cmdlet.Input != null)
+                Gaps.RecordInput(cmdlet.Value<PSObject>("InputObject"), cmdlet.CmdletName);
+            throw new ClusterCmdletException(
+                $"A cluster {cmdlet.Piped.Last().Kind} is expected, not a {cmdlet.Input?.GetType().Name ?? "null"}.",
+                ClusApi.InvalidParameter
+            );
+        }
+
+        // PowerShell binds a piped VM to both -VMId and -InputObject.
+        private static bool TakesInput(ClusterCmdlet cmdlet) =>
+            cmdlet.HasTarget && cmdlet.Piped.Length > 0 && !cmdlet.Has("VMId");
+
+        /// <summary>Calls `run` with the name, if there is one, and the line of each object.</summary>
+        internal static void Each(ClusterCmdlet cmdlet, Action<string?, string> run)
+        {
+            string key = KeyOf(cmdlet);
+            bool isLocal =
+                cmdlet.CmdletName.EndsWith("-ClusterNode", StringComparison.Ordinal)
+                && cmdlet.CmdletName != "Remove-ClusterNode";
+            IEnumerable<string?>? names =
+                cmdlet.Has("VMId") ? new[] { Machines.GroupOf(cmdlet) }
+                : TakesInput(cmdlet) ? new[] { cmdlet.Input.ToString() }
+                : cmdlet.Texts(key);
+            string arguments = Lines.Arguments(cmdlet, key, "VMId", "Reason");
+            cmdlet.Each((names ?? new[] { isLocal ? Library.Computer : null }).DefaultIfEmpty(), name =>
+            {
+                if (name == null && cmdlet.Piped.Length > 0 && !cmdlet.Has("Group"))
+                    throw new ClusterCmdletException(
+                        $"{cmdlet.CmdletName} needs a name: -{key}.",
+                        ClusApi.InvalidParameter
+                    );
+                if (name == null || !cmdlet.Asks || cmdlet.ShouldProcess(name))
+                    run(name, cmdlet.CmdletName + (name == null ? "" : $" -{key} {Lines.Quote(name)}") + arguments);
+            });
+        }
+
+        /// <summary>The side that answers.  A piped object outlives the node that it came from.</summary>
+        private static string? Connect(ClusterCmdlet cmdlet)
+        {
+            try
+            {
+                ClusterHandle.Greet(cmdlet.Side);
+                return cmdlet.Side;
+            }
+            catch (ClusterCmdletException) when (cmdlet.Input is ClusterObject piped)
+            {
+                piped.Update();
+                return null;
+            }
+        }
+
+        /// <summary>Throws the line's first error, or returns its results as live objects.</summary>
+        internal static List<object> Send(ClusterCmdlet cmdlet, string line)
+        {
+            string? side = Connect(cmdlet);
+            line += side == null ? "" : " -Cluster " + Lines.Quote(side);
+            Answer answer;
+            try
+            {
+                answer = WaitingLine.Run(cmdlet, line, followsClock: !cmdlet.IsOn("CleanupDisks")); // that takes hours
+            }
+            catch (ClusterCmdletException e) when (e.ErrorCode == ClusterHandle.ServerUnavailable)
+            {
+                throw ClusterCmdletException.NoConnection(side, e.ErrorCode);
+            }
+            cmdlet.Each(answer.Warnings.Concat(answer.Notices), cmdlet.WriteWarning);
+            return answer
+                .OrThrow()
+                .Values.Where(_ => cmdlet.OutputName != null)
+                .Select(row => row.ToObject(side))
+                .ToList();
+        }
+    }
+}

@@ -1,0 +1,69 @@
+// Runs a cmdlet's line.  While it waits, the library calls back for progress, CIM events and Ctrl-C.
+#nullable enable
+using System;
+using System.Management.Automation;
+using System.Runtime.ExceptionServices;
+using System.Threading;
+using Microsoft.FailoverClusters.PowerShell;
+
+namespace Wsfcsim
+{
+    internal static class WaitingLine
+    {
+        private static int _running,
+            _replacements;
+
+        /// <summary>Ends the waits of other runspaces: the library replaces no cluster that is in use.</summary>
+        internal static void EndAll()
+        {
+            Interlocked.Increment(ref _replacements);
+            SpinWait.SpinUntil(() => Volatile.Read(ref _running) == 0, TimeSpan.FromSeconds(10));
+        }
+
+        /// <summary>Unless it `followsClock`, a line skips its wait, which only a server's clock can prevent.</summary>
+        internal static Answer Run(ClusterCmdlet cmdlet, string line, bool followsClock = false)
+        {
+            if (!followsClock && !ClusApi.WsfcsimIsAttached())
+                return Library.Run(line);
+            int replacements = Volatile.Read(ref _replacements);
+            ProgressRecord? shown = null;
+            ExceptionDispatchInfo? thrown = null;
+            bool GoesOn(string progress)
+            {
+                try
+                {
+                    CimSubscription.Deliver();
+                    if (progress.Length > 0 && progress != shown?.StatusDescription)
+                        cmdlet.WriteProgress(shown = new ProgressRecord(1, cmdlet.CmdletName, progress));
+                }
+                catch (Exception e)
+                {
+                    thrown = ExceptionDispatchInfo.Capture(e); // it must not unwind the library's frames
+                }
+                return thrown == null && !cmdlet.Stopping && replacements == Volatile.Read(ref _replacements);
+            }
+
+            Interlocked.Increment(ref _running);
+            try
+            {
+                return Library.Run(line, GoesOn);
+            }
+            catch (ClusterCmdletException) when (thrown != null || cmdlet.Stopping)
+            {
+                thrown?.Throw();
+                throw new PipelineStoppedException();
+            }
+            finally
+            {
+                Interlocked.Decrement(ref _running);
+                if (shown != null && thrown == null && !cmdlet.Stopping)
+                    cmdlet.WriteProgress(
+                        new ProgressRecord(1, cmdlet.CmdletName, shown.StatusDescription)
+                        {
+                            RecordType = ProgressRecordType.Completed,
+                        }
+                    );
+            }
+        }
+    }
+}
