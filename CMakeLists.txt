@@ -179,7 +179,6 @@ add_custom_command(OUTPUT ${generated}/tools/command/scenario_of_code.def
   COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUT=${generated}/tools/command/scenario_of_code.def -P ${PROJECT_SOURCE_DIR}/tools/build/scenarios_of_codes.cmake
   DEPENDS tools/build/scenarios_of_codes.cmake ${scenario_files} VERBATIM)
 target_sources(wsfcsim PRIVATE ${generated}/tools/command/scenario_of_code.def)
-target_include_directories(wsfcsim PRIVATE ${generated})
 # The course of `wsfcsim lab`, and the earlier versions of its labs.
 file(GLOB earlier_labs CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/command/lab/earlier/*/*)
 add_custom_command(OUTPUT ${generated}/tools/command/built_in_labs.c

@@ -102,9 +102,11 @@ AfterAll { $null = Start-SimulatedCluster -Clock slept }
 Describe 'The scenario language and PowerShell' {
     It 'have a row that succeeds and one that fails for every shared cmdlet' {
         $root = "$PSScriptRoot/../.."
-        $modelled = Import-Csv (Get-Item "$root/clients/powershell/data/*/cmdlets.csv") | Where-Object handler
-        $shared = Select-String '^CMDLET\("(.+?)"' "$root/sim/scenario/language/commands.def" |
-            ForEach-Object { $_.Matches[0].Groups[1].Value } | Where-Object { $_ -in $modelled.cmdlet }
+        # agreement.Tests.ps1 covers the cmdlets for settings and storage.
+        $shared = (Import-Csv "$root/clients/powershell/data/FailoverClusters/cmdlets.csv" |
+                Where-Object { $_.handler -and $_.function -and $_.cmdlet -notmatch 'SpacesDirect|HealthFault' }).cmdlet +
+            ('Get', 'Start', 'Stop', 'Save', 'Suspend', 'Resume', 'Restart', 'Wait', 'Move', 'Remove').ForEach({ "$_-VM" }) +
+            'Move-VMStorage', 'Get-VMHost'
         $shared | Should -Contain Move-ClusterGroup
         foreach ($part in $rows.Where({ $_.Outcome -eq 'ok' }, 'Split')) {
             $covered = $part.Cmdlet

@@ -47,8 +47,8 @@ static FILE *open_table(const char *module, const char *table) {
   return file;
 }
 
-/* Columns of parameters.csv and classes.csv. */
-enum { TYPE = 2, ALIASES = 7, MODELLED = 8, KNOWN = 3 };
+/* Columns of parameters.csv, classes.csv and cmdlets.csv. */
+enum { TYPE = 2, ALIASES = 7, MODELLED = 8, KNOWN = 3, HANDLER = 5 };
 
 static bool is_refused(const char *cell) {
   return strncmp(cell, "no", 2) == 0;
@@ -85,7 +85,7 @@ Test(module_parity, cmdlets) {
   for (size_t i = 0; i < sizeof modules / sizeof modules[0]; i++) {
     FILE *file = open_table(modules[i], "cmdlets");
     while (read_row(file, &row)) {
-      const char *handler = row.field[row.count - 1];
+      const char *handler = row.field[HANDLER];
       /* Those of absent features only ever return nothing. */
       if (handler[0] != '\0' && strcmp(handler, "AbsentFeatures.Get") != 0 &&
           scenario_word_find(row.field[0]) == NULL)

@@ -77,10 +77,8 @@ Test(session, every_cmdlet_takes_the_name_of_a_cluster) {
   static const struct {
     const char *name, *reach;
   } cmdlets[] = {
-#define COMMAND(word, handler, reach, usage, help)
 #define CMDLET(word, handler, reach, usage, help) {word, #reach},
-#include "sim/scenario/language/commands.def"
-#undef COMMAND
+#include "sim/scenario/cmdlets/cmdlets.def"
 #undef CMDLET
   };
   struct session *session = open_session(NULL, false);

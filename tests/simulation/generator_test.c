@@ -21,6 +21,7 @@ static struct requirement {
 } requirements[] = {
 #define COMMAND(word, handler, reach, usage, help) {.name = word},
 #define CMDLET                                     COMMAND
+#include "sim/scenario/cmdlets/cmdlets.def"
 #include "sim/scenario/language/commands.def"
 #undef CMDLET
 #undef COMMAND

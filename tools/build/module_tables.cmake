@@ -2,33 +2,25 @@
 # (sim/console/module_catalog.h), and sets module_tables to that source.  Include catalog_tables.cmake first.
 set(module_tables ${PROJECT_BINARY_DIR}/generated/module_tables.c)
 
-# Sets `rows` to the lines of a module's table, without its header.
-function(module_rows module table)
-  set(path ${PROJECT_SOURCE_DIR}/clients/powershell/data/${module}/${table}.csv)
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${path})
-  file(STRINGS ${path} rows)
-  list(POP_FRONT rows)
-  set(rows "${rows}" PARENT_SCOPE)
-endfunction()
-
 function(write_module_tables)
   set(modules FailoverClusters Hyper-V ClusterAwareUpdating System)
   set(namespaces Microsoft.FailoverClusters.PowerShell Microsoft.HyperV.PowerShell Microsoft.ClusterAwareUpdating
     System.ServiceProcess)
+  set(data ${PROJECT_SOURCE_DIR}/clients/powershell/data)
   set(cell "([^,]*)")
   foreach(module namespace IN ZIP_LISTS modules namespaces)
-    module_rows(${module} cmdlets)
-    list(TRANSFORM rows REPLACE "^${cell},${cell},${cell},[^,]*,${cell},${cell}$"
+    catalog_rows(${data}/${module}/cmdlets.csv " ")
+    list(TRANSFORM rows REPLACE "^${cell},${cell},${cell},[^,]*,${cell},${cell},.*$"
       [[{"\1", "\2", "\4", sizeof "\3" > 1, sizeof "\5" > 1},]])
     if(NOT module STREQUAL System) # its cmdlets are written by hand in the modules
       list(APPEND cmdlets ${rows})
     endif()
 
-    module_rows(${module} classes)
+    catalog_rows(${data}/${module}/classes.csv " ")
     list(TRANSFORM rows REPLACE "^${cell},${cell},${cell},${cell}$" "{\"${namespace}\", \"\\1\", \"\\2\", \"\\3\", \"\\4\"},")
     list(APPEND properties ${rows})
 
-    module_rows(${module} enums)
+    catalog_rows(${data}/${module}/enums.csv " ")
     foreach(row IN LISTS rows)
       string(REGEX MATCH "^${cell},[^,]*,${cell},${cell}$" row "${row}")
       list(APPEND types ${namespace}.${CMAKE_MATCH_1})
@@ -36,8 +28,8 @@ function(write_module_tables)
     endforeach()
   endforeach()
   foreach(module IN LISTS modules ITEMS Storage)
-    set(path ${PROJECT_SOURCE_DIR}/clients/powershell/data/${module}/views.csv)
-    catalog_rows(${path})
+    set(path ${data}/${module}/views.csv)
+    catalog_rows(${path} " ")
     foreach(row IN LISTS rows)
       if(NOT row MATCHES "^([A-Za-z_ ]+),[^,]*,(table|list),${cell}$")
         catalog_refuse("expected class,types,layout,columns, where layout is table or list")

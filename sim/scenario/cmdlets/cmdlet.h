@@ -40,10 +40,8 @@ struct cmdlet {
 
 typedef void cmdlet_handler(struct cmdlet *cmdlet);
 
-#define COMMAND(word, handler, reach, usage, help)
 #define CMDLET(word, handler, reach, usage, help) cmdlet_handler handler;
-#include "sim/scenario/language/commands.def"
-#undef COMMAND
+#include "sim/scenario/cmdlets/cmdlets.def"
 #undef CMDLET
 
 /* Parses the parameters and opens the cluster. With `beside`, the cluster need not be running.

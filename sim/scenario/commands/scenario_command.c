@@ -39,10 +39,11 @@ static const struct {
 } table[] = {
 #define COMMAND(word, handler, reach, usage, help)                                                 \
   {{word, usage, help, false}, REACH_##reach, handler, NULL},
-#define CMDLET(word, handler, reach, usage, help)                                                  \
-  {{word, usage, help, true}, REACH_##reach, NULL, handler},
 #include "sim/scenario/language/commands.def"
 #undef COMMAND
+#define CMDLET(word, handler, reach, usage, help)                                                  \
+  {{word, usage, help, true}, REACH_##reach, NULL, handler},
+#include "sim/scenario/cmdlets/cmdlets.def"
 #undef CMDLET
 };
 
@@ -65,16 +66,14 @@ bool scenario_word_is_typed(size_t index) {
 
 /* --- one command --- */
 
+/* PowerShell does not mind case; our own words do.  The cmdlets are in the catalogue's order. */
 static size_t find_exactly(const char *name) {
   size_t i = 0;
-  for (; i < TABLE_COUNT; i++) {
-    const struct scenario_word *word = &table[i].word;
-    /* PowerShell does not mind case; our own words do. */
-    bool same = word->cmdlet ? object_name_is(name, word->name) : strcmp(word->name, name) == 0;
-    if (same)
-      break;
-  }
-  return i;
+  for (; !table[i].word.cmdlet; i++)
+    if (strcmp(table[i].word.name, name) == 0)
+      return i;
+  const struct catalog_cmdlet *listed = catalog_cmdlet_find(name);
+  return listed->name[0] == '\0' ? TABLE_COUNT : i + (size_t)(listed - &catalog_cmdlets[1]);
 }
 
 static size_t find(const char *name) {

@@ -108,10 +108,8 @@ struct scenario {
 typedef bool scenario_handler(struct scenario *scenario, const struct words *words);
 
 #define COMMAND(word, handler, reach, usage, help) scenario_handler handler;
-#define CMDLET(word, handler, reach, usage, help)
 #include "sim/scenario/language/commands.def"
 #undef COMMAND
-#undef CMDLET
 
 /* One that has run nothing yet; NULL when memory is short.  With it goes its world. */
 struct scenario *scenario_new(const struct scenario_options *options);
