@@ -5,7 +5,6 @@
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/reading/enumeration.h"
 #include "sim/scenario/reading/object_access.h"
-#include "sim/scenario/reading/object_opening.h"
 #include "sim/scenario/reading/unread.h"
 #include <string.h>
 
@@ -24,34 +23,23 @@ HCLUSTER reader_open(struct scenario *scenario, uint32_t *status) {
   return cluster;
 }
 
-uint32_t reader_ask_group(const struct clusapi_table *api, HCLUSTER cluster, const WCHAR *name,
-                          DWORD(WINAPI *request)(HGROUP)) {
-  HGROUP group = api->OpenClusterGroup(cluster, name);
-  uint32_t status = group == NULL ? api->GetLastError() : request(group);
-  if (group != NULL)
-    (void)api->CloseClusterGroup(group);
+uint32_t reader_cluster_name(const struct scenario *scenario, HCLUSTER cluster,
+                             char name[NAME_BYTES_MAX]) {
+  WCHAR wide[SCENARIO_NAME_UNITS];
+  DWORD units = SCENARIO_NAME_UNITS;
+  uint32_t status = scenario->backend.api->GetClusterInformation(cluster, wide, &units, NULL);
+  name[0] = '\0';
+  if (status == WIN32_SUCCESS)
+    scenario_narrow(wide, name);
   return status;
 }
 
-bool reader_is_core_group(const struct clusapi_table *api, HCLUSTER cluster, const WCHAR *name) {
-  HGROUP group = object_open_group(api, cluster, name);
-  DWORD flags = 0, size = 0;
-  bool core = group != NULL &&
-              api->ClusterGroupControl(group, NULL, CLUSCTL_GROUP_GET_FLAGS, NULL, 0, &flags,
-                                       sizeof flags, &size) == WIN32_SUCCESS &&
-              (flags & CLUS_FLAG_CORE) != 0;
-  if (group != NULL)
-    (void)api->CloseClusterGroup(group);
-  return core;
-}
-
-uint32_t reader_ask_resource(const struct clusapi_table *api, HCLUSTER cluster, const WCHAR *name,
-                             DWORD(WINAPI *request)(HRESOURCE)) {
-  HRESOURCE resource = api->OpenClusterResource(cluster, name);
-  uint32_t status = resource == NULL ? api->GetLastError() : request(resource);
-  if (resource != NULL)
-    (void)api->CloseClusterResource(resource);
-  return status;
+bool reader_is_core_group(struct scenario *scenario, HCLUSTER cluster, const char *name) {
+  DWORD flags = 0;
+  struct object_buffers buffers = {.out = (uint8_t *)&flags, .out_room = sizeof flags};
+  return object_control(scenario, cluster, &(struct object_name){CONTROL_OBJECT_GROUP, name}, NULL,
+                        CLUSCTL_GROUP_GET_FLAGS, &buffers) == WIN32_SUCCESS &&
+         (flags & CLUS_FLAG_CORE) != 0;
 }
 
 /* --- lists of the cluster --- */
@@ -119,36 +107,38 @@ uint32_t reader_state_status(const struct clusapi_table *api, int64_t state) {
   return state == -1 && status == WIN32_SUCCESS ? (uint32_t)WIN32_INVALID_DATA : status;
 }
 
+uint32_t reader_state(struct scenario *scenario, HCLUSTER cluster, enum control_object kind,
+                      const char *name, int64_t *state) {
+  struct handles handles = handles_to_read(scenario, cluster);
+  void *handle = handles_open(&handles, kind, name);
+  if (handle != NULL) {
+    *state = kind == CONTROL_OBJECT_NODE ? (int64_t)handles.api->GetClusterNodeState(handle)
+             : kind == CONTROL_OBJECT_NETWORK
+                 ? (int64_t)handles.api->GetClusterNetworkState(handle)
+                 : (int64_t)handles.api->GetClusterNetInterfaceState(handle);
+    handles.status = reader_state_status(handles.api, *state);
+  }
+  return handles_close(&handles);
+}
+
 uint32_t reader_node_state(struct scenario *scenario, HCLUSTER cluster, const char *name,
                            int64_t *state) {
-  const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  if (!scenario_wide(name, wide))
-    return WIN32_CLUSTER_NODE_NOT_FOUND;
-  HNODE node = object_open_node(api, cluster, wide);
-  if (node == NULL)
-    return unread_status(scenario, api->GetLastError(), "node", name);
-  *state = api->GetClusterNodeState(node);
-  uint32_t status = reader_state_status(api, *state);
-  (void)api->CloseClusterNode(node);
-  return unread_status(scenario, status, "node", name);
+  return unread_status(scenario, reader_state(scenario, cluster, CONTROL_OBJECT_NODE, name, state),
+                       "node", name);
 }
 
 uint32_t reader_group(struct scenario *scenario, HCLUSTER cluster, const char *name,
                       struct role *role) {
-  const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide[SCENARIO_NAME_UNITS], owner[SCENARIO_NAME_UNITS];
+  struct handles handles = handles_to_read(scenario, cluster);
+  WCHAR owner[SCENARIO_NAME_UNITS];
   DWORD units = SCENARIO_NAME_UNITS;
-  if (!scenario_wide(name, wide))
-    return WIN32_GROUP_NOT_FOUND;
-  HGROUP group = object_open_group(api, cluster, wide);
-  if (group == NULL)
-    return unread_status(scenario, api->GetLastError(), "group", name);
-  role->state = api->GetClusterGroupState(group, owner, &units);
-  uint32_t status = reader_state_status(api, role->state);
-  (void)api->CloseClusterGroup(group);
-  if (status != WIN32_SUCCESS)
-    return unread_status(scenario, status, "group", name);
+  HGROUP group = handles_open(&handles, CONTROL_OBJECT_GROUP, name);
+  if (group != NULL) {
+    role->state = handles.api->GetClusterGroupState(group, owner, &units);
+    handles.status = reader_state_status(handles.api, role->state);
+  }
+  if (handles_close(&handles) != WIN32_SUCCESS || group == NULL)
+    return unread_status(scenario, handles.status, "group", name);
   scenario_narrow(owner, role->owner);
   role->status_information = 0; /* 2008 R2 has no such property */
   (void)object_number(scenario, cluster, &(struct object_name){CONTROL_OBJECT_GROUP, name}, false,
@@ -168,40 +158,28 @@ void reader_print_group(struct scenario *scenario, HCLUSTER cluster, const char 
   scenario_print_table(scenario, &table);
 }
 
-uint32_t reader_control(struct scenario *scenario, HRESOURCE resource, uint32_t code, uint8_t *out,
-                        size_t room, size_t *size) {
-  DWORD returned = 0;
-  uint32_t status = scenario->backend.api->ClusterResourceControl(resource, NULL, code, NULL, 0,
-                                                                  out, (DWORD)room, &returned);
-  *size = returned;
-  return status;
-}
-
 uint32_t reader_resource(struct scenario *scenario, HCLUSTER cluster, const char *name,
                          struct resource_reading *reading) {
-  const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide[SCENARIO_NAME_UNITS], owner[SCENARIO_NAME_UNITS], group[SCENARIO_NAME_UNITS];
-  DWORD owner_units = SCENARIO_NAME_UNITS, group_units = SCENARIO_NAME_UNITS;
+  struct handles handles = handles_to_read(scenario, cluster);
+  WCHAR owner[SCENARIO_NAME_UNITS], group[SCENARIO_NAME_UNITS];
+  DWORD owner_units = SCENARIO_NAME_UNITS, group_units = SCENARIO_NAME_UNITS, size = 0;
   uint8_t type[2 * SCENARIO_NAME_UNITS];
-  size_t size = 0;
-  if (!scenario_wide(name, wide))
-    return WIN32_RESOURCE_NOT_FOUND;
-  HRESOURCE resource = object_open_resource(api, cluster, wide);
+  HRESOURCE resource = handles_open(&handles, CONTROL_OBJECT_RESOURCE, name);
   if (resource == NULL)
-    return unread_status(scenario, api->GetLastError(), "resource", name);
-  reading->state = api->GetClusterResourceState(resource, owner, &owner_units, group, &group_units);
-  uint32_t status = reader_state_status(api, reading->state);
-  if (status == WIN32_SUCCESS) {
+    return unread_status(scenario, handles.status, "resource", name);
+  reading->state =
+      handles.api->GetClusterResourceState(resource, owner, &owner_units, group, &group_units);
+  handles.status = reader_state_status(handles.api, reading->state);
+  if (handles.status == WIN32_SUCCESS) {
     scenario_narrow(owner, reading->owner);
     scenario_narrow(group, reading->group);
-    status = reader_control(scenario, resource, CLUSCTL_RESOURCE_GET_RESOURCE_TYPE, type,
-                            sizeof type, &size);
   }
-  if (status == WIN32_SUCCESS &&
+  HANDLES_CALL(handles, ClusterResourceControl(resource, NULL, CLUSCTL_RESOURCE_GET_RESOURCE_TYPE,
+                                               NULL, 0, type, sizeof type, &size));
+  if (handles.status == WIN32_SUCCESS &&
       !object_name_from_utf16le(type, size, reading->type, sizeof reading->type))
-    status = WIN32_INVALID_DATA;
-  (void)api->CloseClusterResource(resource);
-  return unread_status(scenario, status, "resource", name);
+    handles.status = WIN32_INVALID_DATA;
+  return unread_status(scenario, handles_close(&handles), "resource", name);
 }
 
 /* A resource in maintenance mode is shown so (Suspend-ClusterResource's page); what has no such
@@ -291,12 +269,10 @@ void reader_stored_name(struct scenario *scenario, HCLUSTER cluster, DWORD kind,
 static uint32_t visit_group(struct scenario *scenario, HCLUSTER cluster, const char *group,
                             DWORD members, reader_visit *visit, void *context) {
   const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  if (!scenario_wide(group, wide))
-    return WIN32_INVALID_PARAMETER;
-  HGROUP handle = object_open_group(api, cluster, wide);
+  struct handles handles = handles_to_read(scenario, cluster);
+  HGROUP handle = handles_open(&handles, CONTROL_OBJECT_GROUP, group);
   if (handle == NULL)
-    return unread_status(scenario, api->GetLastError(), "group", group);
+    return unread_status(scenario, handles.status, "group", group);
   HGROUPENUM list = api->ClusterGroupOpenEnum(handle, members);
   const char *kind = members == CLUSTER_GROUP_ENUM_NODES ? "preferred owners of" : "resources of";
   uint32_t status = enumeration_visit(
@@ -304,7 +280,7 @@ static uint32_t visit_group(struct scenario *scenario, HCLUSTER cluster, const c
       context);
   if (list != NULL)
     (void)api->ClusterGroupCloseEnum(list);
-  (void)api->CloseClusterGroup(handle);
+  (void)handles_close(&handles);
   return status;
 }
 
@@ -350,12 +326,10 @@ bool reader_vm_resource(struct scenario *scenario, HCLUSTER cluster, const char 
 uint32_t reader_possible_owners(struct scenario *scenario, HCLUSTER cluster, const char *resource,
                                 reader_visit *visit, void *context) {
   const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  if (!scenario_wide(resource, wide))
-    return WIN32_INVALID_PARAMETER;
-  HRESOURCE handle = object_open_resource(api, cluster, wide);
+  struct handles handles = handles_to_read(scenario, cluster);
+  HRESOURCE handle = handles_open(&handles, CONTROL_OBJECT_RESOURCE, resource);
   if (handle == NULL)
-    return unread_status(scenario, api->GetLastError(), "resource", resource);
+    return unread_status(scenario, handles.status, "resource", resource);
   HRESENUM list = api->ClusterResourceOpenEnum(handle, CLUSTER_RESOURCE_ENUM_NODES);
   uint32_t status = enumeration_visit(
       scenario, cluster,
@@ -363,39 +337,20 @@ uint32_t reader_possible_owners(struct scenario *scenario, HCLUSTER cluster, con
       visit, context);
   if (list != NULL)
     (void)api->ClusterResourceCloseEnum(list);
-  (void)api->CloseClusterResource(handle);
-  return status;
-}
-
-uint32_t reader_set_dependency(struct scenario *scenario, HCLUSTER cluster, const char *resource,
-                               const char *text) {
-  static WCHAR wide[DEPENDENCY_TEXT_MAX];
-  const struct clusapi_table *api = scenario->backend.api;
-  HRESOURCE handle = scenario_wide(resource, wide) ? api->OpenClusterResource(cluster, wide) : NULL;
-  if (handle == NULL)
-    return WIN32_RESOURCE_NOT_FOUND;
-  uint32_t status = scenario_wide_text(text, wide, DEPENDENCY_TEXT_MAX)
-                        ? api->SetClusterResourceDependencyExpression(handle, wide)
-                        : (uint32_t)WIN32_INVALID_PARAMETER;
-  (void)api->CloseClusterResource(handle);
+  (void)handles_close(&handles);
   return status;
 }
 
 uint32_t reader_dependency(struct scenario *scenario, HCLUSTER cluster, const char *resource,
                            char text[DEPENDENCY_TEXT_MAX]) {
   static WCHAR expression[WORDS_TEXT_MAX];
-  const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide[SCENARIO_NAME_UNITS];
+  struct handles handles = handles_to_read(scenario, cluster);
   DWORD units = WORDS_TEXT_MAX;
   text[0] = '\0';
-  if (!scenario_wide(resource, wide))
-    return WIN32_RESOURCE_NOT_FOUND;
-  HRESOURCE handle = object_open_resource(api, cluster, wide);
-  if (handle == NULL)
-    return unread_status(scenario, api->GetLastError(), "resource", resource);
-  uint32_t status = api->GetClusterResourceDependencyExpression(handle, expression, &units);
-  (void)api->CloseClusterResource(handle);
-  if (status == WIN32_SUCCESS)
+  HRESOURCE handle = handles_open(&handles, CONTROL_OBJECT_RESOURCE, resource);
+  HANDLES_CALL(handles, GetClusterResourceDependencyExpression(handle, expression, &units));
+  if (handles_close(&handles) == WIN32_SUCCESS)
     scenario_narrow_text(expression, units, text, DEPENDENCY_TEXT_MAX);
-  return unread_status(scenario, status, "dependency of", resource);
+  return unread_status(scenario, handles.status, handle == NULL ? "resource" : "dependency of",
+                       resource);
 }

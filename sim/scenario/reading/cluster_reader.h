@@ -3,7 +3,7 @@
 /* What cmdlets read of a cluster, through ClusAPI alone, so that they read any cluster. */
 #include "model/properties/property_list.h"
 #include "model/resources/dependency.h"
-#include "sim/scenario/language/scenario_state.h"
+#include "sim/scenario/reading/named_handles.h"
 
 struct role {
   char owner[NAME_BYTES_MAX];
@@ -15,15 +15,12 @@ struct role {
  * read can do so.  Close it with api->CloseCluster. */
 HCLUSTER reader_open(struct scenario *scenario, uint32_t *status);
 
-/* A request that needs nothing but the object, by its name; its answer, or why there is no such
- * object. */
-uint32_t reader_ask_group(const struct clusapi_table *api, HCLUSTER cluster, const WCHAR *name,
-                          DWORD(WINAPI *request)(HGROUP));
-uint32_t reader_ask_resource(const struct clusapi_table *api, HCLUSTER cluster, const WCHAR *name,
-                             DWORD(WINAPI *request)(HRESOURCE));
+/* The name is empty on failure. */
+uint32_t reader_cluster_name(const struct scenario *scenario, HCLUSTER cluster,
+                             char name[NAME_BYTES_MAX]);
 
 /* One of the groups that the cluster was made with. */
-bool reader_is_core_group(const struct clusapi_table *api, HCLUSTER cluster, const WCHAR *name);
+bool reader_is_core_group(struct scenario *scenario, HCLUSTER cluster, const char *name);
 
 /* Calls back with the name of every object of a kind; stops when the callback says so. */
 typedef bool reader_visit(struct scenario *scenario, HCLUSTER cluster, const char *name,
@@ -44,6 +41,8 @@ uint32_t reader_state_status(const struct clusapi_table *api, int64_t state);
 /* 0, or why the object cannot be read. */
 uint32_t reader_node_state(struct scenario *scenario, HCLUSTER cluster, const char *name,
                            int64_t *state);
+uint32_t reader_state(struct scenario *scenario, HCLUSTER cluster, enum control_object kind,
+                      const char *name, int64_t *state); /* of a node, network or interface */
 uint32_t reader_group(struct scenario *scenario, HCLUSTER cluster, const char *name,
                       struct role *role);
 
@@ -78,17 +77,11 @@ uint32_t reader_group_resources(struct scenario *scenario, HCLUSTER cluster, con
 /* What a resource needs, as an expression; "" for nothing. */
 uint32_t reader_dependency(struct scenario *scenario, HCLUSTER cluster, const char *resource,
                            char text[DEPENDENCY_TEXT_MAX]);
-uint32_t reader_set_dependency(struct scenario *scenario, HCLUSTER cluster, const char *resource,
-                               const char *text);
 
 /* A group's first resource of a type, or of the type "Virtual Machine"; false where it has none. */
 bool reader_resource_of_type(struct scenario *scenario, HCLUSTER cluster, const char *group,
                              const char *type, char resource[NAME_BYTES_MAX]);
 bool reader_vm_resource(struct scenario *scenario, HCLUSTER cluster, const char *group,
                         char resource[NAME_BYTES_MAX]);
-
-/* A control code without input whose whole output fits into `room`. */
-uint32_t reader_control(struct scenario *scenario, HRESOURCE resource, uint32_t code, uint8_t *out,
-                        size_t room, size_t *size);
 
 #endif

@@ -1,78 +1,60 @@
 #include "sim/scenario/reading/object_access.h"
 #include "model/properties/property_schema.h"
 #include "sim/scenario/reading/cluster_reader.h"
-#include "sim/scenario/reading/object_opening.h"
 #include "sim/scenario/reading/unread.h"
 #include "sim/text/text.h"
 #include <stdlib.h>
 #include <string.h>
 
-#define SEND(function, handle)                                                                     \
-  function(handle, called, code, (LPVOID)(uintptr_t)buffers->in, (DWORD)buffers->in_size,          \
-           buffers->out, (DWORD)buffers->out_room, &returned)
-
-#define OPEN_AND_SEND(type, open, close, control)                                                  \
-  do {                                                                                             \
-    type handle = open(api, cluster, wide);                                                        \
-    if (handle == NULL)                                                                            \
-      return api->GetLastError();                                                                  \
-    status = SEND(api->control, handle);                                                           \
-    (void)api->close(handle);                                                                      \
-  } while (0)
-
-/* This function has no form with Ex. */
-static HGROUPSET open_group_set(const struct clusapi_table *api, HCLUSTER cluster,
-                                const WCHAR *name) {
-  return api->OpenClusterGroupSet(cluster, name);
-}
+#define SEND(function, ...)                                                                        \
+  HANDLES_CALL(handles, function(__VA_ARGS__, called, code, (LPVOID)(uintptr_t)buffers->in,        \
+                                 (DWORD)buffers->in_size, buffers->out, (DWORD)buffers->out_room,  \
+                                 &returned))
 
 uint32_t object_control(struct scenario *scenario, HCLUSTER cluster,
                         const struct object_name *object, HNODE called, uint32_t code,
                         struct object_buffers *buffers) {
-  const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide[SCENARIO_NAME_UNITS] = {0};
+  struct handles handles = handles_to_read(scenario, cluster);
+  enum control_object kind = object->object;
+  WCHAR wide[SCENARIO_NAME_UNITS];
   DWORD returned = 0;
-  uint32_t status = WIN32_INVALID_PARAMETER;
-  if (object->object != CONTROL_OBJECT_CLUSTER && !scenario_wide(object->name, wide))
-    wide[0] = 0; /* nothing has an empty name */
-  switch (object->object) {
+  void *handle = NULL;
+  if (kind == CONTROL_OBJECT_RESOURCE_TYPE || kind == CONTROL_OBJECT_AFFINITYRULE)
+    (void)scenario_wide(object->name, wide); /* these have no handles */
+  else if (kind != CONTROL_OBJECT_CLUSTER)
+    handle = handles_open(&handles, kind, object->name);
+  switch (kind) {
   case CONTROL_OBJECT_RESOURCE:
-    OPEN_AND_SEND(HRESOURCE, object_open_resource, CloseClusterResource, ClusterResourceControl);
+    SEND(ClusterResourceControl, handle);
     break;
   case CONTROL_OBJECT_GROUP:
-    OPEN_AND_SEND(HGROUP, object_open_group, CloseClusterGroup, ClusterGroupControl);
+    SEND(ClusterGroupControl, handle);
     break;
   case CONTROL_OBJECT_NODE:
-    OPEN_AND_SEND(HNODE, object_open_node, CloseClusterNode, ClusterNodeControl);
+    SEND(ClusterNodeControl, handle);
     break;
   case CONTROL_OBJECT_GROUPSET:
-    OPEN_AND_SEND(HGROUPSET, open_group_set, CloseClusterGroupSet, ClusterGroupSetControl);
+    SEND(ClusterGroupSetControl, handle);
     break;
   case CONTROL_OBJECT_NETWORK:
-    OPEN_AND_SEND(HNETWORK, object_open_network, CloseClusterNetwork, ClusterNetworkControl);
+    SEND(ClusterNetworkControl, handle);
     break;
   case CONTROL_OBJECT_NETINTERFACE:
-    OPEN_AND_SEND(HNETINTERFACE, object_open_interface, CloseClusterNetInterface,
-                  ClusterNetInterfaceControl);
+    SEND(ClusterNetInterfaceControl, handle);
     break;
   case CONTROL_OBJECT_RESOURCE_TYPE:
-    status = api->ClusterResourceTypeControl(
-        cluster, wide, called, code, (LPVOID)(uintptr_t)buffers->in, (DWORD)buffers->in_size,
-        buffers->out, (DWORD)buffers->out_room, &returned);
+    SEND(ClusterResourceTypeControl, cluster, wide);
     break;
   case CONTROL_OBJECT_AFFINITYRULE:
-    status = api->ClusterAffinityRuleControl(
-        cluster, wide, called, code, (LPVOID)(uintptr_t)buffers->in, (DWORD)buffers->in_size,
-        buffers->out, (DWORD)buffers->out_room, &returned);
-    break;
-  case CONTROL_OBJECT_CLUSTER:
-    status = SEND(api->ClusterControl, cluster);
+    SEND(ClusterAffinityRuleControl, cluster, wide);
     break;
   default:
-    assert(false && "an object with a control function");
+    assert(kind == CONTROL_OBJECT_CLUSTER);
+    SEND(ClusterControl, cluster);
   }
   buffers->returned = returned;
-  return status;
+  (void)handles_close(&handles);
+  return handles.status;
 }
 
 static bool grow(struct object_answer *answer, size_t room) {

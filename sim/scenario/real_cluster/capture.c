@@ -4,7 +4,6 @@
 #include "model/resources/resource.h"
 #include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/reading/cluster_reader.h"
-#include "sim/scenario/reading/object_opening.h"
 #include "sim/scenario/reading/unread.h"
 #include "sim/scenario/real_cluster/capture_state.h"
 #include "sim/scenario/real_cluster/real_cluster.h"
@@ -121,15 +120,9 @@ static bool put_machine(struct scenario *scenario, HCLUSTER cluster, const char 
 /* --- the cluster --- */
 
 static bool has_name(const struct capture *capture) {
-  const struct clusapi_table *api = capture->real.backend.api;
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  HRESOURCE name = scenario_wide("Cluster Name", wide)
-                       ? object_open_resource(api, capture->cluster, wide)
-                       : NULL;
-  if (name == NULL)
-    return api->GetLastError() != WIN32_RESOURCE_NOT_FOUND;
-  (void)api->CloseClusterResource(name);
-  return true;
+  struct handles handles = handles_to_read(&capture->real, capture->cluster);
+  (void)handles_open(&handles, CONTROL_OBJECT_RESOURCE, "Cluster Name");
+  return handles_close(&handles) != WIN32_RESOURCE_NOT_FOUND;
 }
 
 /* Clusters before 2012 R2 have a name on the network in any case. */

@@ -8,84 +8,6 @@
 
 #define NO_WAY_BACK ((uint32_t)WIN32_CALL_NOT_IMPLEMENTED)
 
-/* --- handles --- */
-
-/* The handles of one step, opened by name and closed together. `status` is the first failure. */
-struct handles {
-  const struct clusapi_table *api;
-  HCLUSTER cluster;
-  uint32_t status;
-  size_t count;
-  struct {
-    enum control_object kind;
-    void *handle;
-  } open[NODES_MAX + 1];
-};
-
-static struct handles handles_of(const struct scenario *scenario, HCLUSTER cluster) {
-  return (struct handles){.api = scenario->backend.api, .cluster = cluster};
-}
-
-static void *open_object(struct handles *handles, enum control_object kind, const char *name) {
-  const struct clusapi_table *api = handles->api;
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  void *handle = NULL;
-  if (handles->count == sizeof handles->open / sizeof handles->open[0] ||
-      !scenario_wide(name, wide))
-    handles->status = WIN32_INVALID_PARAMETER;
-  if (handles->status != WIN32_SUCCESS)
-    return NULL;
-  if (kind == CONTROL_OBJECT_NODE)
-    handle = api->OpenClusterNode(handles->cluster, wide);
-  else if (kind == CONTROL_OBJECT_NETWORK)
-    handle = api->OpenClusterNetwork(handles->cluster, wide);
-  else if (kind == CONTROL_OBJECT_GROUP)
-    handle = api->OpenClusterGroup(handles->cluster, wide);
-  else if (kind == CONTROL_OBJECT_GROUPSET)
-    handle = api->OpenClusterGroupSet(handles->cluster, wide);
-  else
-    handle = api->OpenClusterResource(handles->cluster, wide);
-  if (handle == NULL) {
-    handles->status = api->GetLastError();
-    return NULL;
-  }
-  handles->open[handles->count].kind = kind;
-  handles->open[handles->count++].handle = handle;
-  return handle;
-}
-
-/* Takes over the handle of an object that was just created. */
-static void adopt(struct handles *handles, enum control_object kind, void *handle) {
-  if (handle == NULL) {
-    handles->status = handles->api->GetLastError();
-    return;
-  }
-  handles->open[handles->count].kind = kind;
-  handles->open[handles->count++].handle = handle;
-}
-
-/* Returns the status of the step. A request that was accepted counts as a success. */
-static uint32_t close_all(struct handles *handles) {
-  const struct clusapi_table *api = handles->api;
-  for (size_t i = 0; i < handles->count; i++) {
-    enum control_object kind = handles->open[i].kind;
-    void *handle = handles->open[i].handle;
-    (void)(kind == CONTROL_OBJECT_NODE       ? api->CloseClusterNode(handle)
-           : kind == CONTROL_OBJECT_NETWORK  ? api->CloseClusterNetwork(handle)
-           : kind == CONTROL_OBJECT_GROUP    ? api->CloseClusterGroup(handle)
-           : kind == CONTROL_OBJECT_GROUPSET ? api->CloseClusterGroupSet(handle)
-                                             : api->CloseClusterResource(handle));
-  }
-  handles->count = 0;
-  bool accepted =
-      handles->status == WIN32_IO_PENDING || handles->status == WIN32_RESOURCE_PROPERTIES_STORED;
-  return accepted ? (uint32_t)WIN32_SUCCESS : handles->status;
-}
-
-/* Makes the call if all handles could be opened. */
-#define CALL(handles, call)                                                                        \
-  ((handles).status = (handles).status == WIN32_SUCCESS ? (handles).api->call : (handles).status)
-
 static bool was(const struct snapshot_object *object, enum object_fact fact, const char *text) {
   return strcmp(snapshot_fact(object, fact), text) == 0;
 }
@@ -128,14 +50,14 @@ uint32_t undo_set_state(struct scenario *scenario, HCLUSTER cluster, const char 
                         bool online) {
   struct handles handles = handles_of(scenario, cluster);
   struct resource_reading reading;
-  HRESOURCE handle = open_object(&handles, CONTROL_OBJECT_RESOURCE, resource);
+  HRESOURCE handle = handles_open(&handles, CONTROL_OBJECT_RESOURCE, resource);
   if (online)
-    CALL(handles, OnlineClusterResource(handle));
+    HANDLES_CALL(handles, OnlineClusterResource(handle));
   else
-    CALL(handles, OfflineClusterResource(handle));
+    HANDLES_CALL(handles, OfflineClusterResource(handle));
   if (reader_resource(scenario, cluster, resource, &reading) == WIN32_SUCCESS)
     cluster_rest_of_group(scenario, cluster, reading.group);
-  return close_all(&handles);
+  return handles_close(&handles);
 }
 
 static uint32_t set_next_offline_action(const struct undoing *u, const char *vm, uint32_t action) {
@@ -170,12 +92,12 @@ static uint32_t undo_state(const struct undoing *u, const struct cluster_change 
 
 static uint32_t set_paused(const struct undoing *u, const char *node, bool paused) {
   struct handles handles = handles_of(u->scenario, u->cluster);
-  HNODE handle = open_object(&handles, CONTROL_OBJECT_NODE, node);
+  HNODE handle = handles_open(&handles, CONTROL_OBJECT_NODE, node);
   if (paused)
-    CALL(handles, PauseClusterNode(handle));
+    HANDLES_CALL(handles, PauseClusterNode(handle));
   else
-    CALL(handles, ResumeClusterNode(handle));
-  return close_all(&handles);
+    HANDLES_CALL(handles, ResumeClusterNode(handle));
+  return handles_close(&handles);
 }
 
 static uint32_t undo_node_state(const struct undoing *u, const struct cluster_change *change) {
@@ -202,27 +124,28 @@ static uint32_t set_item(const struct undoing *u, const struct cluster_change *c
                      codes[change->fact == FACT_CRYPTO_CHECKPOINTS][add], item);
   if (object->kind == CONTROL_OBJECT_AFFINITYRULE) {
     WCHAR rule[SCENARIO_NAME_UNITS] = {0};
-    HGROUP group = open_object(&handles, CONTROL_OBJECT_GROUP, item);
+    HGROUP group = handles_open(&handles, CONTROL_OBJECT_GROUP, item);
     (void)scenario_wide(object->name, rule);
-    (void)(add ? CALL(handles, ClusterAddGroupToAffinityRule(u->cluster, rule, group))
-               : CALL(handles, ClusterRemoveGroupFromAffinityRule(u->cluster, rule, group)));
-    return close_all(&handles);
+    (void)(add ? HANDLES_CALL(handles, ClusterAddGroupToAffinityRule(u->cluster, rule, group))
+               : HANDLES_CALL(handles,
+                              ClusterRemoveGroupFromAffinityRule(u->cluster, rule, group)));
+    return handles_close(&handles);
   }
-  void *handle = open_object(&handles, object->kind, object->name);
+  void *handle = handles_open(&handles, object->kind, object->name);
   if (change->fact == FACT_POSSIBLE_OWNERS) {
-    HNODE node = open_object(&handles, CONTROL_OBJECT_NODE, item);
-    (void)(add ? CALL(handles, AddClusterResourceNode(handle, node))
-               : CALL(handles, RemoveClusterResourceNode(handle, node)));
+    HNODE node = handles_open(&handles, CONTROL_OBJECT_NODE, item);
+    (void)(add ? HANDLES_CALL(handles, AddClusterResourceNode(handle, node))
+               : HANDLES_CALL(handles, RemoveClusterResourceNode(handle, node)));
   } else if (change->fact == FACT_MEMBERS) {
-    HGROUP group = open_object(&handles, CONTROL_OBJECT_GROUP, item);
-    (void)(add ? CALL(handles, ClusterAddGroupToGroupSet(handle, group))
-               : CALL(handles, ClusterRemoveGroupFromGroupSet(group)));
+    HGROUP group = handles_open(&handles, CONTROL_OBJECT_GROUP, item);
+    (void)(add ? HANDLES_CALL(handles, ClusterAddGroupToGroupSet(handle, group))
+               : HANDLES_CALL(handles, ClusterRemoveGroupFromGroupSet(group)));
   } else {
-    HGROUPSET provider = open_object(&handles, CONTROL_OBJECT_GROUPSET, item);
-    (void)(add ? CALL(handles, AddClusterGroupSetDependency(handle, provider))
-               : CALL(handles, RemoveClusterGroupSetDependency(handle, provider)));
+    HGROUPSET provider = handles_open(&handles, CONTROL_OBJECT_GROUPSET, item);
+    (void)(add ? HANDLES_CALL(handles, AddClusterGroupSetDependency(handle, provider))
+               : HANDLES_CALL(handles, RemoveClusterGroupSetDependency(handle, provider)));
   }
-  return close_all(&handles);
+  return handles_close(&handles);
 }
 
 /* Adds before it removes, so that a resource always has a possible owner. */
@@ -244,37 +167,26 @@ static uint32_t undo_preferred_owners(const struct undoing *u,
                                       const struct cluster_change *change) {
   const struct string_list *names = &change->before->facts[FACT_PREFERRED_OWNERS];
   struct handles handles = handles_of(u->scenario, u->cluster);
-  HGROUP group = open_object(&handles, CONTROL_OBJECT_GROUP, change->now->name);
+  HGROUP group = handles_open(&handles, CONTROL_OBJECT_GROUP, change->now->name);
   HNODE nodes[NODES_MAX];
   DWORD count = 0;
   for (const char *name = NULL;
        count < NODES_MAX && (name = string_list_next(names, name)) != NULL;)
-    nodes[count++] = open_object(&handles, CONTROL_OBJECT_NODE, name);
-  CALL(handles, SetClusterGroupNodeList(group, count, count > 0 ? nodes : NULL));
-  return close_all(&handles);
+    nodes[count++] = handles_open(&handles, CONTROL_OBJECT_NODE, name);
+  HANDLES_CALL(handles, SetClusterGroupNodeList(group, count, count > 0 ? nodes : NULL));
+  return handles_close(&handles);
 }
 
 /* --- other facts --- */
 
-static uint32_t set_dependency(const struct undoing *u, const char *resource, const char *text) {
-  static WCHAR expression[DEPENDENCY_TEXT_MAX];
-  struct handles handles = handles_of(u->scenario, u->cluster);
-  expression[0] = 0;
-  if (text[0] != '\0' && !scenario_wide_text(text, expression, DEPENDENCY_TEXT_MAX))
-    return WIN32_INVALID_PARAMETER;
-  HRESOURCE handle = open_object(&handles, CONTROL_OBJECT_RESOURCE, resource);
-  CALL(handles, SetClusterResourceDependencyExpression(handle, expression));
-  return close_all(&handles);
-}
-
 static uint32_t set_shared(const struct undoing *u, const char *resource, bool shared) {
   struct handles handles = handles_of(u->scenario, u->cluster);
-  HRESOURCE handle = open_object(&handles, CONTROL_OBJECT_RESOURCE, resource);
+  HRESOURCE handle = handles_open(&handles, CONTROL_OBJECT_RESOURCE, resource);
   if (shared)
-    CALL(handles, AddResourceToClusterSharedVolumes(handle));
+    HANDLES_CALL(handles, AddResourceToClusterSharedVolumes(handle));
   else
-    CALL(handles, RemoveResourceFromClusterSharedVolumes(handle));
-  return close_all(&handles);
+    HANDLES_CALL(handles, RemoveResourceFromClusterSharedVolumes(handle));
+  return handles_close(&handles);
 }
 
 static uint32_t undo_quorum(const struct undoing *u, const struct cluster_change *change) {
@@ -284,10 +196,10 @@ static uint32_t undo_quorum(const struct undoing *u, const struct cluster_change
                                                                     : CLUS_HYBRID_QUORUM;
   struct handles handles = handles_of(u->scenario, u->cluster);
   HRESOURCE resource =
-      open_object(&handles, CONTROL_OBJECT_RESOURCE,
-                  witness[0] != '\0' ? witness : snapshot_fact(change->now, FACT_WITNESS));
-  CALL(handles, SetClusterQuorumResource(resource, NULL, type));
-  return close_all(&handles);
+      handles_open(&handles, CONTROL_OBJECT_RESOURCE,
+                   witness[0] != '\0' ? witness : snapshot_fact(change->now, FACT_WITNESS));
+  HANDLES_CALL(handles, SetClusterQuorumResource(resource, NULL, type));
+  return handles_close(&handles);
 }
 
 /* A resource can change only between groups on the same node. */
@@ -302,33 +214,16 @@ static uint32_t undo_group(const struct undoing *u, const struct cluster_change 
     if (!object_name_equal(resource.owner, to.owner))
       (void)undo_move(u->scenario, u->cluster, resource.group, to.owner);
   }
-  struct handles handles = handles_of(u->scenario, u->cluster);
-  HRESOURCE handle = open_object(&handles, CONTROL_OBJECT_RESOURCE, change->now->name);
-  HGROUP group = open_object(&handles, CONTROL_OBJECT_GROUP, name);
-  CALL(handles, ChangeClusterResourceGroup(handle, group));
-  return close_all(&handles);
+  return handles_move_resource(u->scenario, u->cluster, change->now->name, name);
 }
 
 static uint32_t set_name(const struct undoing *u, const struct snapshot_object *object,
                          const char *name) {
-  struct handles handles = handles_of(u->scenario, u->cluster);
-  WCHAR wide[SCENARIO_NAME_UNITS] = {0};
-  (void)scenario_wide(name, wide);
-  if (object->kind == CONTROL_OBJECT_CLUSTER) {
-    CALL(handles, SetClusterName(u->cluster, wide));
-    return close_all(&handles);
-  }
-  void *handle = open_object(&handles, object->kind, object->name);
-  if (object->kind == CONTROL_OBJECT_GROUP)
-    CALL(handles, SetClusterGroupName(handle, wide));
-  else if (object->kind == CONTROL_OBJECT_RESOURCE)
-    CALL(handles, SetClusterResourceName(handle, wide));
-  else
-    CALL(handles, SetClusterNetworkName(handle, wide));
+  uint32_t status = handles_rename(u->scenario, u->cluster, object->kind, object->name, name);
   struct journal_entry *entry = journal_find(u->journal, object->kind, object->name);
-  if (handles.status == WIN32_SUCCESS && entry != NULL)
+  if (status == WIN32_SUCCESS && entry != NULL && object->kind != CONTROL_OBJECT_CLUSTER)
     memcpy(entry->name, entry->original, sizeof entry->name);
-  return close_all(&handles);
+  return status;
 }
 
 static uint32_t undo_fact(const struct undoing *u, const struct cluster_change *change) {
@@ -339,7 +234,7 @@ static uint32_t undo_fact(const struct undoing *u, const struct cluster_change *
   case FACT_NODE_STATE:
     return undo_node_state(u, change);
   case FACT_DEPENDENCY:
-    return set_dependency(u, name, value);
+    return handles_set_dependency(u->scenario, u->cluster, name, value);
   case FACT_PREFERRED_OWNERS:
     return undo_preferred_owners(u, change);
   case FACT_POSSIBLE_OWNERS:
@@ -405,7 +300,7 @@ static uint32_t delete_resource(const struct undoing *u, const struct snapshot_o
   struct handles handles = handles_of(u->scenario, u->cluster);
   if (snapshot_fact_has(&u->now->objects[0], FACT_WITNESS, object->name))
     return WIN32_CORE_RESOURCE;
-  HRESOURCE resource = open_object(&handles, CONTROL_OBJECT_RESOURCE, object->name);
+  HRESOURCE resource = handles_open(&handles, CONTROL_OBJECT_RESOURCE, object->name);
   if (resource != NULL && has_dependents(u, resource))
     handles.status = WIN32_DEPENDENT_RESOURCE_EXISTS;
   if (handles.status == WIN32_SUCCESS) {
@@ -413,8 +308,8 @@ static uint32_t delete_resource(const struct undoing *u, const struct snapshot_o
       (void)set_shared(u, object->name, false);
     (void)undo_set_state(u->scenario, u->cluster, object->name, false);
   }
-  CALL(handles, DeleteClusterResource(resource));
-  return close_all(&handles);
+  HANDLES_CALL(handles, DeleteClusterResource(resource));
+  return handles_close(&handles);
 }
 
 /* DeleteClusterGroup refuses a group that still has resources, which may be the owner's. */
@@ -428,14 +323,14 @@ static uint32_t delete_object(const struct undoing *u, const struct snapshot_obj
     return handles.api->DeleteClusterResourceType(u->cluster, wide);
   if (object->kind == CONTROL_OBJECT_AFFINITYRULE)
     return handles.api->ClusterRemoveAffinityRule(u->cluster, wide);
-  void *handle = open_object(&handles, object->kind, object->name);
+  void *handle = handles_open(&handles, object->kind, object->name);
   if (object->kind == CONTROL_OBJECT_GROUP)
-    CALL(handles, DeleteClusterGroup(handle));
+    HANDLES_CALL(handles, DeleteClusterGroup(handle));
   else if (object->kind == CONTROL_OBJECT_GROUPSET)
-    CALL(handles, DeleteClusterGroupSet(handle));
+    HANDLES_CALL(handles, DeleteClusterGroupSet(handle));
   else
-    CALL(handles, EvictClusterNode(handle));
-  return close_all(&handles);
+    HANDLES_CALL(handles, EvictClusterNode(handle));
+  return handles_close(&handles);
 }
 
 static void create_group(const struct snapshot_object *object, const WCHAR *name,
@@ -443,10 +338,10 @@ static void create_group(const struct snapshot_object *object, const WCHAR *name
   CLUSTER_CREATE_GROUP_INFO info = {
       .dwVersion = CLUSTER_CREATE_GROUP_INFO_VERSION_1,
       .groupType = (CLUSGROUP_TYPE)strtoul(snapshot_fact(object, FACT_TYPE), NULL, 10)};
-  adopt(handles, object->kind,
-        object->has_fact[FACT_TYPE]
-            ? handles->api->CreateClusterGroupEx(handles->cluster, name, &info)
-            : handles->api->CreateClusterGroup(handles->cluster, name));
+  (void)handles_adopt(handles, object->kind,
+                      object->has_fact[FACT_TYPE]
+                          ? handles->api->CreateClusterGroupEx(handles->cluster, name, &info)
+                          : handles->api->CreateClusterGroup(handles->cluster, name));
 }
 
 /* Creates an empty object. The next round gives it its properties, owners and state. */
@@ -457,18 +352,19 @@ static uint32_t create_object(const struct undoing *u, const struct snapshot_obj
   WCHAR wide[SCENARIO_NAME_UNITS] = {0}, wide_type[SCENARIO_NAME_UNITS] = {0};
   (void)scenario_wide(object->name, wide);
   if (object->kind == CONTROL_OBJECT_NODE) {
-    adopt(&handles, object->kind, api->AddClusterNode(u->cluster, wide, NULL, NULL));
+    (void)handles_adopt(&handles, object->kind, api->AddClusterNode(u->cluster, wide, NULL, NULL));
   } else if (object->kind == CONTROL_OBJECT_GROUP) {
     create_group(object, wide, &handles);
   } else if (object->kind == CONTROL_OBJECT_GROUPSET) {
-    adopt(&handles, object->kind, api->CreateClusterGroupSet(u->cluster, wide));
+    (void)handles_adopt(&handles, object->kind, api->CreateClusterGroupSet(u->cluster, wide));
   } else if (object->kind == CONTROL_OBJECT_AFFINITYRULE) {
-    CALL(handles, ClusterCreateAffinityRule(u->cluster, wide,
-                                            (CLUS_AFFINITY_RULE_TYPE)strtoul(type, NULL, 10)));
+    HANDLES_CALL(handles, ClusterCreateAffinityRule(
+                              u->cluster, wide, (CLUS_AFFINITY_RULE_TYPE)strtoul(type, NULL, 10)));
   } else if (object->kind == CONTROL_OBJECT_RESOURCE && scenario_wide(type, wide_type)) {
-    HGROUP group = open_object(&handles, CONTROL_OBJECT_GROUP, snapshot_fact(object, FACT_GROUP));
+    HGROUP group = handles_open(&handles, CONTROL_OBJECT_GROUP, snapshot_fact(object, FACT_GROUP));
     if (group != NULL)
-      adopt(&handles, object->kind, api->CreateClusterResource(group, wide, wide_type, 0));
+      (void)handles_adopt(&handles, object->kind,
+                          api->CreateClusterResource(group, wide, wide_type, 0));
   } else {
     return NO_WAY_BACK;
   }
@@ -477,7 +373,7 @@ static uint32_t create_object(const struct undoing *u, const struct snapshot_obj
     entry->deleted = false;
     memcpy(entry->name, entry->original, sizeof entry->name);
   }
-  return close_all(&handles);
+  return handles_close(&handles);
 }
 
 /* --- the order --- */
@@ -560,7 +456,7 @@ static uint32_t undo(const struct undoing *u, const struct cluster_change *chang
 static void detach(const struct undoing *u, const struct snapshot_object *object) {
   const struct cluster_change providers = {.now = object, .fact = FACT_PROVIDERS};
   if (snapshot_fact(object, FACT_DEPENDENCY)[0] != '\0')
-    (void)set_dependency(u, object->name, "");
+    (void)handles_set_dependency(u->scenario, u->cluster, object->name, "");
   for (const char *set = NULL;
        (set = string_list_next(&object->facts[FACT_PROVIDERS], set)) != NULL;)
     (void)set_item(u, &providers, set, false);

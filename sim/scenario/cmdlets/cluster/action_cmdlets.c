@@ -7,134 +7,113 @@
 
 /* --- online and offline --- */
 
-/* With the flags of the parameters that were given; most requests have none. */
-typedef uint32_t request_for(const struct clusapi_table *api, HCLUSTER cluster, const WCHAR *name,
-                             DWORD flags);
-
-/* -IgnoreLocked: what is locked as well. */
-enum { IGNORE_LOCKED = 1 };
-
-#define ON_OBJECT(name, TYPE, open, close, plain, flagged)                                         \
-  static uint32_t name(const struct clusapi_table *api, HCLUSTER cluster, const WCHAR *wide,       \
-                       DWORD flags) {                                                              \
-    TYPE object = api->open(cluster, wide);                                                        \
-    uint32_t status = object == NULL ? api->GetLastError()                                         \
-                      : flags == 0   ? api->plain                                                  \
-                                     : api->flagged;                                                 \
-    if (object != NULL)                                                                            \
-      (void)api->close(object);                                                                    \
-    return status;                                                                                 \
-  }
-#define ON_GROUP(name, plain, flagged)                                                             \
-  ON_OBJECT(name, HGROUP, OpenClusterGroup, CloseClusterGroup, plain, flagged)
-#define ON_RESOURCE(name, plain, flagged)                                                          \
-  ON_OBJECT(name, HRESOURCE, OpenClusterResource, CloseClusterResource, plain, flagged)
-
-ON_GROUP(online_group, OnlineClusterGroup(object, NULL),
-         OnlineClusterGroupEx(object, NULL, flags, NULL, 0))
-ON_GROUP(offline_group, OfflineClusterGroup(object), OfflineClusterGroupEx(object, flags, NULL, 0))
-ON_RESOURCE(online_resource, OnlineClusterResource(object),
-            OnlineClusterResourceEx(object, flags, NULL, 0))
-ON_RESOURCE(offline_resource, OfflineClusterResource(object),
-            OfflineClusterResourceEx(object, flags, NULL, 0))
-
-static uint32_t fail_resource(const struct clusapi_table *api, HCLUSTER cluster, const WCHAR *name,
-                              DWORD flags) {
-  assert(flags == 0);
-  return reader_ask_resource(api, cluster, name, api->FailClusterResource);
-}
-
-/* Suspend-ClusterResource, Resume-ClusterResource: CLUS_MAINTENANCE_MODE_INFO, 1 or 0. */
-static uint32_t set_maintenance(const struct clusapi_table *api, HCLUSTER cluster,
-                                const WCHAR *name, DWORD in_maintenance) {
-  HRESOURCE resource = api->OpenClusterResource(cluster, name);
-  uint32_t status =
-      resource == NULL
-          ? api->GetLastError()
-          : api->ClusterResourceControl(resource, NULL, CLUSCTL_RESOURCE_SET_MAINTENANCE_MODE,
-                                        &in_maintenance, sizeof in_maintenance, NULL, 0, NULL);
-  if (resource != NULL)
-    (void)api->CloseClusterResource(resource);
-  return status;
-}
-
-static uint32_t suspend_resource(const struct clusapi_table *api, HCLUSTER cluster,
-                                 const WCHAR *name, DWORD flags) {
-  assert(flags == 0);
-  return set_maintenance(api, cluster, name, 1);
-}
-
-static uint32_t resume_resource(const struct clusapi_table *api, HCLUSTER cluster,
-                                const WCHAR *name, DWORD flags) {
-  assert(flags == 0);
-  return set_maintenance(api, cluster, name, 0);
-}
-
-struct act {
-  request_for *request;
-  DWORD ignored_rules;      /* flag of -IgnoreAffinityRule */
-  world_condition *settled; /* NULL: done at once */
-  void (*print)(struct scenario *scenario, HCLUSTER cluster, const char *name);
-};
-
-/* A request about one object, the wait for its end, and the object's row. */
-static void act_on(struct cmdlet *cmdlet, const struct act *act) {
-  struct scenario *scenario = cmdlet->scenario;
-  WCHAR wide[SCENARIO_NAME_UNITS];
+/* Reports a refusal, or waits until the object has `settled`, unless that is NULL.  Returns whether
+ * to go on. */
+static bool conclude(struct cmdlet *cmdlet, uint32_t status, world_condition *settled) {
   const char *name = cmdlet_value(cmdlet, "Name");
-  uint32_t status = WIN32_SUCCESS;
-  DWORD flags = (cmdlet_argument(cmdlet, "IgnoreLocked") != NULL ? (DWORD)IGNORE_LOCKED : 0) |
-                (cmdlet_argument(cmdlet, "IgnoreAffinityRule") != NULL ? act->ignored_rules : 0);
-  if (!scenario->issued)
-    status = scenario_wide(name, wide) ? act->request(cmdlet->api, cmdlet->cluster, wide, flags)
-                                       : (uint32_t)WIN32_INVALID_PARAMETER;
-  if (status != WIN32_SUCCESS && status != WIN32_IO_PENDING) {
+  if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The request for '%s' was refused.", name);
-  } else if (act->settled == NULL || !cmdlet_waits(cmdlet) ||
-             cmdlet_wait(cmdlet, act->settled, name)) {
-    if (act->request == online_group)
-      cmdlet_report_failed_start(cmdlet, name);
-    else if (act->request == online_resource)
-      cmdlet_report_failed_resource(cmdlet, name);
-    act->print(scenario, cmdlet->cluster, name);
+  return status == WIN32_SUCCESS &&
+         (settled == NULL || !cmdlet_waits(cmdlet) || cmdlet_wait(cmdlet, settled, name));
+}
+
+/* -IgnoreLocked has the same flag in all requests, but -IgnoreAffinityRule has not. */
+static DWORD request_flags(const struct cmdlet *cmdlet, DWORD ignored_rules) {
+  enum { IGNORE_LOCKED = 1 };
+  return (cmdlet_argument(cmdlet, "IgnoreLocked") != NULL ? (DWORD)IGNORE_LOCKED : 0) |
+         (cmdlet_argument(cmdlet, "IgnoreAffinityRule") != NULL ? ignored_rules : 0);
+}
+
+static void switch_group(struct cmdlet *cmdlet, bool online) {
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
+  const char *name = cmdlet_value(cmdlet, "Name");
+  DWORD flags = request_flags(cmdlet, GROUP_ONLINE_IGNORE_AFFINITY_RULE);
+  if (!cmdlet->scenario->issued) {
+    HGROUP group = handles_open(&handles, CONTROL_OBJECT_GROUP, name);
+    if (flags == 0) /* older versions of Windows lack the functions with Ex */
+      (void)(online ? HANDLES_CALL(handles, OnlineClusterGroup(group, NULL))
+                    : HANDLES_CALL(handles, OfflineClusterGroup(group)));
+    else
+      (void)(online ? HANDLES_CALL(handles, OnlineClusterGroupEx(group, NULL, flags, NULL, 0))
+                    : HANDLES_CALL(handles, OfflineClusterGroupEx(group, flags, NULL, 0)));
   }
+  if (!conclude(cmdlet, handles_close(&handles), cmdlet_group_settled))
+    return;
+  if (online)
+    cmdlet_report_failed_start(cmdlet, name);
+  reader_print_group(cmdlet->scenario, cmdlet->cluster, name);
 }
 
 void cmdlet_start_group(struct cmdlet *cmdlet) {
-  act_on(cmdlet, &(struct act){online_group, GROUP_ONLINE_IGNORE_AFFINITY_RULE,
-                               cmdlet_group_settled, reader_print_group});
+  switch_group(cmdlet, true);
 }
 
 void cmdlet_stop_group(struct cmdlet *cmdlet) {
-  act_on(cmdlet, &(struct act){offline_group, 0, cmdlet_group_settled, reader_print_group});
+  switch_group(cmdlet, false);
+}
+
+static void switch_resource(struct cmdlet *cmdlet, bool online) {
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
+  const char *name = cmdlet_value(cmdlet, "Name");
+  DWORD flags = request_flags(cmdlet, CLUSAPI_RESOURCE_ONLINE_IGNORE_AFFINITY_RULE);
+  if (!cmdlet->scenario->issued) {
+    HRESOURCE resource = handles_open(&handles, CONTROL_OBJECT_RESOURCE, name);
+    if (flags == 0) /* older versions of Windows lack the functions with Ex */
+      (void)(online ? HANDLES_CALL(handles, OnlineClusterResource(resource))
+                    : HANDLES_CALL(handles, OfflineClusterResource(resource)));
+    else
+      (void)(online ? HANDLES_CALL(handles, OnlineClusterResourceEx(resource, flags, NULL, 0))
+                    : HANDLES_CALL(handles, OfflineClusterResourceEx(resource, flags, NULL, 0)));
+  }
+  if (!conclude(cmdlet, handles_close(&handles), cmdlet_resource_settled))
+    return;
+  if (online)
+    cmdlet_report_failed_resource(cmdlet, name);
+  reader_print_resource(cmdlet->scenario, cmdlet->cluster, name);
 }
 
 void cmdlet_start_resource(struct cmdlet *cmdlet) {
-  act_on(cmdlet, &(struct act){online_resource, CLUSAPI_RESOURCE_ONLINE_IGNORE_AFFINITY_RULE,
-                               cmdlet_resource_settled, reader_print_resource});
+  switch_resource(cmdlet, true);
+}
+
+void cmdlet_stop_resource(struct cmdlet *cmdlet) {
+  switch_resource(cmdlet, false);
+}
+
+/* --- maintenance and failures --- */
+
+/* CLUS_MAINTENANCE_MODE_INFO is 1 or 0. */
+static void set_maintenance(struct cmdlet *cmdlet, DWORD mode) {
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
+  HRESOURCE resource =
+      handles_open(&handles, CONTROL_OBJECT_RESOURCE, cmdlet_value(cmdlet, "Name"));
+  HANDLES_CALL(handles,
+               ClusterResourceControl(resource, NULL, CLUSCTL_RESOURCE_SET_MAINTENANCE_MODE, &mode,
+                                      sizeof mode, NULL, 0, NULL));
+  if (conclude(cmdlet, handles_close(&handles), NULL))
+    reader_print_resource(cmdlet->scenario, cmdlet->cluster, cmdlet_value(cmdlet, "Name"));
 }
 
 void cmdlet_suspend_resource(struct cmdlet *cmdlet) {
   if (cmdlet_argument(cmdlet, "RedirectedAccess") != NULL)
     redirected_access_turn(cmdlet, true);
   else
-    act_on(cmdlet, &(struct act){suspend_resource, 0, NULL, reader_print_resource});
+    set_maintenance(cmdlet, 1);
 }
 
 void cmdlet_resume_resource(struct cmdlet *cmdlet) {
   if (redirected_access_is_on(cmdlet))
     redirected_access_turn(cmdlet, false);
   else
-    act_on(cmdlet, &(struct act){resume_resource, 0, NULL, reader_print_resource});
-}
-
-void cmdlet_stop_resource(struct cmdlet *cmdlet) {
-  act_on(cmdlet,
-         &(struct act){offline_resource, 0, cmdlet_resource_settled, reader_print_resource});
+    set_maintenance(cmdlet, 0);
 }
 
 void cmdlet_test_resource_failure(struct cmdlet *cmdlet) {
-  act_on(cmdlet, &(struct act){fail_resource, 0, NULL, reader_print_resource});
+  const char *name = cmdlet_value(cmdlet, "Name");
+  uint32_t status = handles_ask_resource(cmdlet->scenario, cmdlet->cluster, name,
+                                         cmdlet->api->FailClusterResource);
+  if (conclude(cmdlet, status, NULL))
+    reader_print_resource(cmdlet->scenario, cmdlet->cluster, name);
 }
 
 void cmdlet_reset_vm_monitored_state(struct cmdlet *cmdlet) {

@@ -130,22 +130,18 @@ void cmdlet_remove_affinity_rule(struct cmdlet *cmdlet) {
 }
 
 static uint32_t change_groups(struct cmdlet *cmdlet, const char *rule, bool add) {
-  const struct clusapi_table *api = cmdlet->api;
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
   const struct cmdlet_parameter *groups = cmdlet_argument(cmdlet, "Groups");
-  WCHAR wide[SCENARIO_NAME_UNITS], group_wide[SCENARIO_NAME_UNITS];
-  uint32_t status =
-      scenario_wide(rule, wide) ? (uint32_t)WIN32_SUCCESS : (uint32_t)WIN32_INVALID_PARAMETER;
-  for (size_t i = 0; status == WIN32_SUCCESS && i < groups->value_count; i++) {
-    HGROUP group = scenario_wide(groups->values[i], group_wide)
-                       ? api->OpenClusterGroup(cmdlet->cluster, group_wide)
-                       : NULL;
-    status = group == NULL ? (uint32_t)WIN32_GROUP_NOT_FOUND
-             : add         ? api->ClusterAddGroupToAffinityRule(cmdlet->cluster, wide, group)
-                           : api->ClusterRemoveGroupFromAffinityRule(cmdlet->cluster, wide, group);
-    if (group != NULL)
-      (void)api->CloseClusterGroup(group);
+  WCHAR wide[SCENARIO_NAME_UNITS];
+  if (!scenario_wide(rule, wide))
+    return WIN32_INVALID_PARAMETER;
+  for (size_t i = 0; i < groups->value_count; i++) {
+    HGROUP group = handles_open(&handles, CONTROL_OBJECT_GROUP, groups->values[i]);
+    (void)(add ? HANDLES_CALL(handles, ClusterAddGroupToAffinityRule(cmdlet->cluster, wide, group))
+               : HANDLES_CALL(handles,
+                              ClusterRemoveGroupFromAffinityRule(cmdlet->cluster, wide, group)));
   }
-  return status;
+  return handles_close(&handles);
 }
 
 static uint32_t add_groups(struct cmdlet *cmdlet, const char *rule) {

@@ -131,44 +131,30 @@ static bool role_resource_name(const char *vm_name, size_t i, char name[NAME_BYT
 /* Windows does this for a VM that is not running: its host knows it only while it is online. */
 static uint32_t start_configuration(struct scenario *scenario, HCLUSTER cluster,
                                     const char *vm_name) {
-  const struct clusapi_table *api = scenario->backend.api;
   char name[NAME_BYTES_MAX];
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  if (!role_resource_name(vm_name, 0, name) || !scenario_wide(name, wide))
+  if (!role_resource_name(vm_name, 0, name))
     return WIN32_INVALID_PARAMETER;
-  HRESOURCE resource = api->OpenClusterResource(cluster, wide);
-  if (resource == NULL)
-    return api->GetLastError();
-  uint32_t status = api->OnlineClusterResource(resource);
-  (void)api->CloseClusterResource(resource);
-  return status;
+  return handles_ask_resource(scenario, cluster, name,
+                              scenario->backend.api->OnlineClusterResource);
 }
 
 /* A role is made of ClusAPI's own pieces: a group, two resources, their VmId, online. */
 static uint32_t add_resources(struct scenario *scenario, HCLUSTER cluster, HGROUP group,
                               const char *vm_name, uint32_t vm) {
-  const struct clusapi_table *api = scenario->backend.api;
+  struct handles handles = handles_of(scenario, cluster);
   for (size_t i = 0; i < ROLE_RESOURCES; i++) {
     char name[NAME_BYTES_MAX];
-    WCHAR wide_name[SCENARIO_NAME_UNITS], wide_type[SCENARIO_NAME_UNITS];
-    if (!role_resource_name(vm_name, i, name) || !scenario_wide(name, wide_name) ||
-        !scenario_wide(role_types[i], wide_type))
-      return WIN32_INVALID_PARAMETER;
-    HRESOURCE resource = api->CreateClusterResource(group, wide_name, wide_type, 0);
-    if (resource == NULL)
-      return api->GetLastError();
-    uint32_t status = set_vm_id(scenario, resource, vm);
-    (void)api->CloseClusterResource(resource);
-    if (status != WIN32_SUCCESS)
-      return status;
+    (void)role_resource_name(vm_name, i, name); /* names_are_free() has checked it */
+    HRESOURCE resource = handles_new_resource(&handles, group, name, role_types[i], 0);
+    if (resource != NULL)
+      handles.status = set_vm_id(scenario, resource, vm);
   }
-  uint32_t status = WIN32_SUCCESS;
   const struct cluster *state = world_cluster(scenario->world);
   if (cluster_vm(state, vm)->state == VM_ENABLED)
-    status = api->OnlineClusterGroup(group, NULL);
-  else if (state->switches[SWITCH_NEW_ROLE_CONFIGURATION] != 0)
-    status = start_configuration(scenario, cluster, vm_name);
-  return status == WIN32_IO_PENDING ? (uint32_t)WIN32_SUCCESS : status;
+    HANDLES_CALL(handles, OnlineClusterGroup(group, NULL));
+  else if (handles.status == WIN32_SUCCESS && state->switches[SWITCH_NEW_ROLE_CONFIGURATION] != 0)
+    handles.status = start_configuration(scenario, cluster, vm_name);
+  return handles_close(&handles);
 }
 
 /* 5010 when a resource of the role would have a name that is taken: found out before anything is

@@ -84,14 +84,10 @@ static uint32_t type_name(const struct question *question) {
 }
 
 static uint32_t asked_cluster(const struct question *question) {
-  WCHAR wide[SCENARIO_NAME_UNITS] = {0};
-  DWORD units = SCENARIO_NAME_UNITS;
-  char name[NAME_BYTES_MAX];
+  char name[NAME_BYTES_MAX] = "";
   uint32_t status = check_existence(question);
   if (status == WIN32_SUCCESS)
-    status = question->scenario->backend.api->GetClusterInformation(question->cluster, wide, &units,
-                                                                    NULL);
-  scenario_narrow(wide, name);
+    status = reader_cluster_name(question->scenario, question->cluster, name);
   return put(question, status, name);
 }
 

@@ -24,11 +24,8 @@ static void next_name(const struct cmdlet *cmdlet, unsigned *number, char name[N
 static void print_disk(const struct cmdlet *cmdlet, const struct disk_reading *disk,
                        const char *name) {
   struct string_list partitions = {0};
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  char cluster[NAME_BYTES_MAX] = "";
-  DWORD units = SCENARIO_NAME_UNITS;
-  if (cmdlet->api->GetClusterInformation(cmdlet->cluster, wide, &units, NULL) == WIN32_SUCCESS)
-    scenario_narrow(wide, cluster);
+  char cluster[NAME_BYTES_MAX];
+  (void)reader_cluster_name(cmdlet->scenario, cmdlet->cluster, cluster);
   for (size_t i = 0; i < disk->partition_count; i++) {
     char path[80];
     snprintf(path, sizeof path, "\\\\?\\GLOBALROOT\\Device\\Harddisk%u\\Partition%u\\",
@@ -73,15 +70,12 @@ void cmdlet_get_available_disk(struct cmdlet *cmdlet) {
 static const char storage[] = "Available Storage";
 
 /* Opens Available Storage. Creates it in a cluster without core groups. */
-static uint32_t open_storage(const struct cmdlet *cmdlet, HGROUP *group) {
-  CLUSTER_CREATE_GROUP_INFO info = {.dwVersion = CLUSTER_CREATE_GROUP_INFO_VERSION_1,
-                                    .groupType = ClusGroupTypeAvailableStorage};
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  (void)scenario_wide(storage, wide);
-  *group = cmdlet->api->OpenClusterGroup(cmdlet->cluster, wide);
-  if (*group == NULL && cmdlet->api->GetLastError() == WIN32_GROUP_NOT_FOUND)
-    *group = cmdlet->api->CreateClusterGroupEx(cmdlet->cluster, wide, &info);
-  return *group == NULL ? cmdlet->api->GetLastError() : (uint32_t)WIN32_SUCCESS;
+static HGROUP open_storage(struct handles *handles) {
+  HGROUP group = handles_open(handles, CONTROL_OBJECT_GROUP, storage);
+  if (handles->status != WIN32_GROUP_NOT_FOUND)
+    return group;
+  handles->status = WIN32_SUCCESS;
+  return handles_new_group(handles, storage, ClusGroupTypeAvailableStorage);
 }
 
 /* The resource stands for the disk whose signature or GUID it has. */
@@ -103,21 +97,14 @@ static uint32_t set_id(const struct cmdlet *cmdlet, const char *name, const char
 }
 
 /* Creates the disk's resource, and deletes it again on failure. */
-static uint32_t add(const struct cmdlet *cmdlet, HGROUP group, const char *name, const char *id) {
-  const struct clusapi_table *api = cmdlet->api;
-  WCHAR wide[SCENARIO_NAME_UNITS], type[SCENARIO_NAME_UNITS];
-  if (!scenario_wide(name, wide) || !scenario_wide(disk_type.name, type))
-    return WIN32_INVALID_PARAMETER;
-  HRESOURCE resource = api->CreateClusterResource(group, wide, type, 0);
-  if (resource == NULL)
-    return api->GetLastError();
-  uint32_t status = set_id(cmdlet, name, id);
-  if (status != WIN32_SUCCESS)
-    (void)api->DeleteClusterResource(resource);
-  else
-    status = api->OnlineClusterResource(resource);
-  (void)api->CloseClusterResource(resource);
-  return status == WIN32_IO_PENDING ? (uint32_t)WIN32_SUCCESS : status;
+static uint32_t add(const struct cmdlet *cmdlet, const char *name, const char *id) {
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
+  HRESOURCE resource =
+      handles_new_resource(&handles, open_storage(&handles), name, disk_type.name, 0);
+  if (resource != NULL && (handles.status = set_id(cmdlet, name, id)) != WIN32_SUCCESS)
+    (void)cmdlet->api->DeleteClusterResource(resource);
+  HANDLES_CALL(handles, OnlineClusterResource(resource));
+  return handles_close(&handles);
 }
 
 static bool is_given(const struct pipeline_objects *given, const char *id) {
@@ -130,7 +117,6 @@ static bool is_given(const struct pipeline_objects *given, const char *id) {
 /* Each disk gets the name under which Get-ClusterAvailableDisk lists it.  If `given` is NULL,
  * all are added, and none is printed. */
 static void add_given(struct cmdlet *cmdlet, const struct pipeline_objects *given) {
-  HGROUP group = NULL;
   static struct disk_reading disk;
   struct object_answer list = {.bytes = NULL};
   char name[NAME_BYTES_MAX];
@@ -140,19 +126,12 @@ static void add_given(struct cmdlet *cmdlet, const struct pipeline_objects *give
     next_name(cmdlet, &number, name);
     if (given != NULL && !is_given(given, disk.id))
       continue;
-    uint32_t status = group == NULL ? open_storage(cmdlet, &group) : (uint32_t)WIN32_SUCCESS;
-    if (status != WIN32_SUCCESS) {
-      cmdlet_error(cmdlet, status, "The group '%s' could not be opened.", storage);
-      break;
-    }
-    status = add(cmdlet, group, name, disk.id);
+    uint32_t status = add(cmdlet, name, disk.id);
     if (status != WIN32_SUCCESS)
       cmdlet_error(cmdlet, status, "The disk '%s' could not be added.", disk.id);
     else if (given != NULL)
       reader_print_resource(cmdlet->scenario, cmdlet->cluster, name);
   }
-  if (group != NULL)
-    (void)cmdlet->api->CloseClusterGroup(group);
   free(list.bytes);
 }
 

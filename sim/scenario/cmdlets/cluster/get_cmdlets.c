@@ -23,15 +23,12 @@ static bool is_on_given(struct scenario *scenario, enum control_object object, c
 void cmdlet_get_cluster(struct cmdlet *cmdlet) {
   struct scenario *scenario = cmdlet->scenario;
   struct table table = {.column_count = 1, .columns = {{"Name", false}}};
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  DWORD units = SCENARIO_NAME_UNITS;
   char name[NAME_BYTES_MAX];
-  uint32_t status = cmdlet->api->GetClusterInformation(cmdlet->cluster, wide, &units, NULL);
+  uint32_t status = reader_cluster_name(scenario, cmdlet->cluster, name);
   if (status != WIN32_SUCCESS) {
     cmdlet_error(cmdlet, status, "The Cluster service is not running.");
     return;
   }
-  scenario_narrow(wide, name);
   if (scenario->pipeline.open) {
     (void)cmdlet_hand_on(scenario, CONTROL_OBJECT_CLUSTER, name);
     return;
@@ -122,19 +119,11 @@ static const char *role_name(uint64_t role) {
 
 static bool add_network(struct scenario *scenario, HCLUSTER cluster, const char *name,
                         void *context) {
-  const struct clusapi_table *api = scenario->backend.api;
   struct listing *listing = context;
   struct object_name object = {CONTROL_OBJECT_NETWORK, name};
-  WCHAR wide[SCENARIO_NAME_UNITS];
   uint64_t metric = 0, role = 0;
-  HNETWORK network = scenario_wide(name, wide) ? api->OpenClusterNetwork(cluster, wide) : NULL;
-  uint32_t status =
-      network != NULL ? (uint32_t)WIN32_SUCCESS : (uint32_t)WIN32_CLUSTER_NETWORK_NOT_FOUND;
-  int64_t state = network != NULL ? api->GetClusterNetworkState(network) : -1;
-  if (network != NULL) {
-    status = reader_state_status(api, state);
-    (void)api->CloseClusterNetwork(network);
-  }
+  int64_t state = -1;
+  uint32_t status = reader_state(scenario, cluster, object.object, name, &state);
   bool has_metric = listing->table.column_count > 2;
   if (status == WIN32_SUCCESS && has_metric)
     status = object_number(scenario, cluster, &object, false, "Metric", &metric);
@@ -156,20 +145,11 @@ static bool add_network(struct scenario *scenario, HCLUSTER cluster, const char 
 
 static bool add_interface(struct scenario *scenario, HCLUSTER cluster, const char *name,
                           void *context) {
-  const struct clusapi_table *api = scenario->backend.api;
   struct listing *listing = context;
   struct object_name object = {CONTROL_OBJECT_NETINTERFACE, name};
-  WCHAR wide[SCENARIO_NAME_UNITS];
   struct text node = {0}, network = {0};
-  HNETINTERFACE interface =
-      scenario_wide(name, wide) ? api->OpenClusterNetInterface(cluster, wide) : NULL;
-  uint32_t status =
-      interface != NULL ? (uint32_t)WIN32_SUCCESS : (uint32_t)WIN32_CLUSTER_NETINTERFACE_NOT_FOUND;
-  int64_t state = interface != NULL ? api->GetClusterNetInterfaceState(interface) : -1;
-  if (interface != NULL) {
-    status = reader_state_status(api, state);
-    (void)api->CloseClusterNetInterface(interface);
-  }
+  int64_t state = -1;
+  uint32_t status = reader_state(scenario, cluster, object.object, name, &state);
   if (status == WIN32_SUCCESS)
     status = object_text(scenario, cluster, &object, "Node", &node);
   if (status == WIN32_SUCCESS)

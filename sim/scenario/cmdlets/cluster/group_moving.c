@@ -24,22 +24,13 @@ static uint32_t move(const struct clusapi_table *api, HGROUP group, HNODE node, 
 
 uint32_t group_moving_ask(struct scenario *scenario, HCLUSTER cluster, const char *name,
                           const char *node_name, uint32_t flags, uint32_t context) {
-  const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide_group[SCENARIO_NAME_UNITS], wide_node[SCENARIO_NAME_UNITS];
-  if (!scenario_wide(name, wide_group))
-    return WIN32_GROUP_NOT_FOUND;
-  if (node_name != NULL && !scenario_wide(node_name, wide_node))
-    return WIN32_CLUSTER_NODE_NOT_FOUND;
-  HGROUP group = api->OpenClusterGroup(cluster, wide_group);
-  if (group == NULL)
-    return api->GetLastError();
-  HNODE node = node_name == NULL ? NULL : api->OpenClusterNode(cluster, wide_node);
-  uint32_t status = node_name != NULL && node == NULL ? api->GetLastError()
-                                                      : move(api, group, node, flags, context);
-  if (node != NULL)
-    (void)api->CloseClusterNode(node);
-  (void)api->CloseClusterGroup(group);
-  return status;
+  struct handles handles = handles_of(scenario, cluster);
+  HGROUP group = handles_open(&handles, CONTROL_OBJECT_GROUP, name);
+  HNODE node = node_name == NULL ? NULL : handles_open(&handles, CONTROL_OBJECT_NODE, node_name);
+  if (handles.status == WIN32_SUCCESS)
+    handles.status = move(handles.api, group, node, flags, context);
+  (void)handles_close(&handles);
+  return handles.status;
 }
 
 uint32_t group_moving_ask_live(struct scenario *scenario, HCLUSTER cluster, const char *group,

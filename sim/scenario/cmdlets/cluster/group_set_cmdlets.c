@@ -7,61 +7,32 @@
 
 /* --- through ClusAPI --- */
 
-static HGROUPSET open_set(struct scenario *scenario, HCLUSTER cluster, const char *name,
-                          uint32_t *status) {
-  const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  HGROUPSET set = scenario_wide(name, wide) ? api->OpenClusterGroupSet(cluster, wide) : NULL;
-  *status = set == NULL ? api->GetLastError() : (uint32_t)WIN32_SUCCESS;
-  return set;
-}
+enum set_change {
+  SET_REMOVE,
+  SET_ADD_GROUP,
+  SET_REMOVE_GROUP,
+  SET_ADD_PROVIDER,
+  SET_REMOVE_PROVIDER
+};
 
-/* One thing that is asked of a set: with another object, added or taken away. */
-typedef uint32_t set_request(struct scenario *scenario, HCLUSTER cluster, HGROUPSET set,
-                             const char *other, bool add);
-
-static uint32_t ask(struct scenario *scenario, HCLUSTER cluster, const char *name,
-                    const char *other, set_request *request, bool add) {
-  uint32_t status = WIN32_SUCCESS;
-  HGROUPSET set = open_set(scenario, cluster, name, &status);
-  if (set == NULL)
-    return status;
-  status = request(scenario, cluster, set, other, add);
-  (void)scenario->backend.api->CloseClusterGroupSet(set);
-  return status;
-}
-
-static uint32_t remove_set(struct scenario *scenario, HCLUSTER cluster, HGROUPSET set,
-                           const char *other, bool add) {
-  (void)cluster;
-  assert(other == NULL && !add);
-  return scenario->backend.api->DeleteClusterGroupSet(set);
-}
-
-static uint32_t change_group(struct scenario *scenario, HCLUSTER cluster, HGROUPSET set,
-                             const char *name, bool add) {
-  const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  HGROUP group = scenario_wide(name, wide) ? api->OpenClusterGroup(cluster, wide) : NULL;
-  if (group == NULL)
-    return WIN32_GROUP_NOT_FOUND;
-  uint32_t status =
-      add ? api->ClusterAddGroupToGroupSet(set, group) : api->ClusterRemoveGroupFromGroupSet(group);
-  (void)api->CloseClusterGroup(group);
-  return status;
-}
-
-static uint32_t change_provider(struct scenario *scenario, HCLUSTER cluster, HGROUPSET set,
-                                const char *name, bool add) {
-  const struct clusapi_table *api = scenario->backend.api;
-  uint32_t status = WIN32_SUCCESS;
-  HGROUPSET provider = open_set(scenario, cluster, name, &status);
-  if (provider == NULL)
-    return status;
-  status = add ? api->AddClusterGroupSetDependency(set, provider)
-               : api->RemoveClusterGroupSetDependency(set, provider);
-  (void)api->CloseClusterGroupSet(provider);
-  return status;
+/* `name` is that of the group or provider. */
+static uint32_t ask_set(const struct cmdlet *cmdlet, enum set_change change, const char *name) {
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
+  HGROUPSET set = handles_open(&handles, CONTROL_OBJECT_GROUPSET, cmdlet_value(cmdlet, "Name"));
+  enum control_object kind =
+      change >= SET_ADD_PROVIDER ? CONTROL_OBJECT_GROUPSET : CONTROL_OBJECT_GROUP;
+  void *other = change == SET_REMOVE ? NULL : handles_open(&handles, kind, name);
+  if (change == SET_REMOVE)
+    HANDLES_CALL(handles, DeleteClusterGroupSet(set));
+  else if (change == SET_ADD_GROUP)
+    HANDLES_CALL(handles, ClusterAddGroupToGroupSet(set, other));
+  else if (change == SET_REMOVE_GROUP)
+    HANDLES_CALL(handles, ClusterRemoveGroupFromGroupSet(other));
+  else if (change == SET_ADD_PROVIDER)
+    HANDLES_CALL(handles, AddClusterGroupSetDependency(set, other));
+  else
+    HANDLES_CALL(handles, RemoveClusterGroupSetDependency(set, other));
+  return handles_close(&handles);
 }
 
 /* --- printing: a list, as the cmdlet's page shows it, without empty lines --- */
@@ -150,11 +121,10 @@ static bool set_settings(struct cmdlet *cmdlet, const char *name) {
 }
 
 /* What a new set begins with. */
-static void add_all(struct cmdlet *cmdlet, HGROUPSET set, const char *parameter,
-                    set_request *request) {
+static void add_all(struct cmdlet *cmdlet, const char *parameter, enum set_change change) {
   const struct cmdlet_parameter *names = cmdlet_argument(cmdlet, parameter);
   for (size_t i = 0; names != NULL && i < names->value_count; i++) {
-    uint32_t status = request(cmdlet->scenario, cmdlet->cluster, set, names->values[i], true);
+    uint32_t status = ask_set(cmdlet, change, names->values[i]);
     if (status != WIN32_SUCCESS)
       cmdlet_error(cmdlet, status, "'%s' could not be added to the group set.", names->values[i]);
   }
@@ -171,8 +141,8 @@ void cmdlet_new_group_set(struct cmdlet *cmdlet) {
     return;
   }
   if (set_settings(cmdlet, name)) {
-    add_all(cmdlet, set, "Group", change_group);
-    add_all(cmdlet, set, "Providers", change_provider);
+    add_all(cmdlet, "Group", SET_ADD_GROUP);
+    add_all(cmdlet, "Providers", SET_ADD_PROVIDER);
   }
   (void)print_set(cmdlet->scenario, cmdlet->cluster, name);
   (void)cmdlet->api->CloseClusterGroupSet(set);
@@ -199,17 +169,16 @@ void cmdlet_get_group_set(struct cmdlet *cmdlet) {
 }
 
 /* What the other cmdlets have in common: a set, at most one other name, and no output. */
-static void change_set(struct cmdlet *cmdlet, const char *parameter, set_request *request,
-                       bool add) {
+static void change_set(struct cmdlet *cmdlet, const char *parameter, enum set_change change) {
   const char *name = cmdlet_value(cmdlet, "Name");
   const char *other = parameter == NULL ? NULL : cmdlet_value(cmdlet, parameter);
-  uint32_t status = ask(cmdlet->scenario, cmdlet->cluster, name, other, request, add);
+  uint32_t status = ask_set(cmdlet, change, other);
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The group set '%s' could not be changed.", name);
 }
 
 void cmdlet_remove_group_set(struct cmdlet *cmdlet) {
-  change_set(cmdlet, NULL, remove_set, false);
+  change_set(cmdlet, NULL, SET_REMOVE);
 }
 
 void cmdlet_set_group_set(struct cmdlet *cmdlet) {
@@ -217,17 +186,17 @@ void cmdlet_set_group_set(struct cmdlet *cmdlet) {
 }
 
 void cmdlet_add_group_to_set(struct cmdlet *cmdlet) {
-  change_set(cmdlet, "Group", change_group, true);
+  change_set(cmdlet, "Group", SET_ADD_GROUP);
 }
 
 void cmdlet_remove_group_from_set(struct cmdlet *cmdlet) {
-  change_set(cmdlet, "Group", change_group, false);
+  change_set(cmdlet, "Group", SET_REMOVE_GROUP);
 }
 
 void cmdlet_add_set_dependency(struct cmdlet *cmdlet) {
-  change_set(cmdlet, "Provider", change_provider, true);
+  change_set(cmdlet, "Provider", SET_ADD_PROVIDER);
 }
 
 void cmdlet_remove_set_dependency(struct cmdlet *cmdlet) {
-  change_set(cmdlet, "Provider", change_provider, false);
+  change_set(cmdlet, "Provider", SET_REMOVE_PROVIDER);
 }

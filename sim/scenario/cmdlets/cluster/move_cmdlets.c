@@ -51,17 +51,15 @@ static bool try_destination(struct scenario *scenario, HCLUSTER cluster, const c
 /* 2008 R2: the control code on the machine's resource, with the destination's name (M-CC7). */
 static uint32_t start_by_control_code(struct scenario *scenario, HCLUSTER cluster, const char *name,
                                       const char *node) {
-  const struct clusapi_table *api = scenario->backend.api;
+  struct handles handles = handles_of(scenario, cluster);
   char resource_name[NAME_BYTES_MAX];
   uint8_t buffer[2 * SCENARIO_NAME_UNITS];
-  WCHAR wide[SCENARIO_NAME_UNITS];
   struct role role;
   struct destination destination = {.owner = role.owner};
   uint32_t status = reader_group(scenario, cluster, name, &role);
   if (status != WIN32_SUCCESS)
     return status;
-  if (!reader_vm_resource(scenario, cluster, name, resource_name) ||
-      !scenario_wide(resource_name, wide))
+  if (!reader_vm_resource(scenario, cluster, name, resource_name))
     return WIN32_RESOURCE_NOT_FOUND;
   if (node == NULL) { /* docs/fidelity/cmdlets.md, "move-vm-role" */
     status =
@@ -70,32 +68,21 @@ static uint32_t start_by_control_code(struct scenario *scenario, HCLUSTER cluste
       return status != WIN32_SUCCESS ? status : (uint32_t)WIN32_HOST_NODE_NOT_AVAILABLE;
     node = destination.name;
   }
-  HRESOURCE resource = api->OpenClusterResource(cluster, wide);
-  if (resource == NULL)
-    return api->GetLastError();
-  size_t size = object_name_check(node, NODE_NAME_UNITS_MAX) == NULL
-                    ? object_name_to_utf16le(node, buffer, sizeof buffer)
-                    : 0;
-  status = size == 0
-               ? (uint32_t)WIN32_CLUSTER_NODE_NOT_FOUND
-               : api->ClusterResourceControl(resource, NULL, CLUSCTL_RESOURCE_VM_START_MIGRATION,
-                                             buffer, (DWORD)size, NULL, 0, NULL);
-  (void)api->CloseClusterResource(resource);
-  return status;
+  if (object_name_check(node, NODE_NAME_UNITS_MAX) != NULL)
+    return WIN32_CLUSTER_NODE_NOT_FOUND;
+  DWORD size = (DWORD)object_name_to_utf16le(node, buffer, sizeof buffer);
+  HRESOURCE resource = handles_open(&handles, CONTROL_OBJECT_RESOURCE, resource_name);
+  HANDLES_CALL(handles, ClusterResourceControl(resource, NULL, CLUSCTL_RESOURCE_VM_START_MIGRATION,
+                                               buffer, size, NULL, 0, NULL));
+  return handles_close(&handles);
 }
 
 /* Takes the role out of the move queue, or cancels its live migration. */
 static uint32_t cancel_move(struct scenario *scenario, HCLUSTER cluster, const char *name) {
-  const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  if (!scenario_wide(name, wide))
-    return WIN32_GROUP_NOT_FOUND;
-  HGROUP group = api->OpenClusterGroup(cluster, wide);
-  if (group == NULL)
-    return api->GetLastError();
-  uint32_t status = api->CancelClusterGroupOperation(group, 0);
-  (void)api->CloseClusterGroup(group);
-  return status;
+  struct handles handles = handles_of(scenario, cluster);
+  HGROUP group = handles_open(&handles, CONTROL_OBJECT_GROUP, name);
+  HANDLES_CALL(handles, CancelClusterGroupOperation(group, 0));
+  return handles_close(&handles);
 }
 
 /* -IgnoreLocked and -IgnoreAffinityRule. */
@@ -289,24 +276,11 @@ void cmdlet_move_vm_role(struct cmdlet *cmdlet) {
 
 /* A resource goes to another group, and takes what it depends on with it. */
 void cmdlet_move_resource(struct cmdlet *cmdlet) {
-  const struct clusapi_table *api = cmdlet->api;
-  WCHAR wide[SCENARIO_NAME_UNITS], wide_group[SCENARIO_NAME_UNITS];
-  const char *name = cmdlet_value(cmdlet, "Name"), *group_name = cmdlet_value(cmdlet, "Group");
-  HRESOURCE resource =
-      scenario_wide(name, wide) ? api->OpenClusterResource(cmdlet->cluster, wide) : NULL;
-  HGROUP group = scenario_wide(group_name, wide_group)
-                     ? api->OpenClusterGroup(cmdlet->cluster, wide_group)
-                     : NULL;
-  uint32_t status = resource == NULL ? (uint32_t)WIN32_RESOURCE_NOT_FOUND
-                    : group == NULL  ? (uint32_t)WIN32_GROUP_NOT_FOUND
-                                     : api->ChangeClusterResourceGroup(resource, group);
+  const char *name = cmdlet_value(cmdlet, "Name"), *group = cmdlet_value(cmdlet, "Group");
+  uint32_t status = handles_move_resource(cmdlet->scenario, cmdlet->cluster, name, group);
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The resource '%s' could not be moved to the group '%s'.", name,
-                 group_name);
+                 group);
   else
     reader_print_resource(cmdlet->scenario, cmdlet->cluster, name);
-  if (resource != NULL)
-    (void)api->CloseClusterResource(resource);
-  if (group != NULL)
-    (void)api->CloseClusterGroup(group);
 }

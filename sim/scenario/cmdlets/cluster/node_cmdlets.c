@@ -13,15 +13,6 @@
 #include "sim/scenario/reading/object_access.h"
 #include <stdio.h>
 
-static HNODE open_node(struct scenario *scenario, HCLUSTER cluster, const char *name,
-                       uint32_t *status) {
-  const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  HNODE node = scenario_wide(name, wide) ? api->OpenClusterNode(cluster, wide) : NULL;
-  *status = node != NULL ? (uint32_t)WIN32_SUCCESS : (uint32_t)WIN32_CLUSTER_NODE_NOT_FOUND;
-  return node;
-}
-
 static void print_row(struct scenario *scenario, const char *name, int64_t state) {
   struct table table = {.column_count = 3,
                         .columns = {{"Name", false}, {"State", false}, {"Type", false}}};
@@ -73,22 +64,15 @@ static bool drain_settled(const struct world *world, void *context) {
 /* Suspend-ClusterNode -Drain leaves on the node what cannot move, -ForceDrain does not (DRN-010,
  * DRN-013). */
 static uint32_t suspend(struct cmdlet *cmdlet, const char *name) {
-  const struct clusapi_table *api = cmdlet->api;
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
   const char *target = cmdlet_value(cmdlet, "TargetNode");
   bool forced = cmdlet_argument(cmdlet, "ForceDrain") != NULL;
   bool drain = forced || cmdlet_argument(cmdlet, "Drain") != NULL || target != NULL;
-  uint32_t status = WIN32_SUCCESS;
-  HNODE node = open_node(cmdlet->scenario, cmdlet->cluster, name, &status), to = NULL;
-  if (node != NULL && target != NULL)
-    to = open_node(cmdlet->scenario, cmdlet->cluster, target, &status);
-  if (status == WIN32_SUCCESS)
-    status = api->PauseClusterNodeEx(
-        node, drain, drain && !forced ? PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR : 0, to);
-  if (to != NULL)
-    (void)api->CloseClusterNode(to);
-  if (node != NULL)
-    (void)api->CloseClusterNode(node);
-  return status;
+  HNODE node = handles_open(&handles, CONTROL_OBJECT_NODE, name);
+  HNODE to = target == NULL ? NULL : handles_open(&handles, CONTROL_OBJECT_NODE, target);
+  DWORD flags = drain && !forced ? PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR : 0;
+  HANDLES_CALL(handles, PauseClusterNodeEx(node, drain, flags, to));
+  return handles_close(&handles);
 }
 
 /* A drain also ends, without a status, when its node is lost. */
@@ -135,7 +119,7 @@ static const struct {
 enum { FAILBACK_COUNT = sizeof failbacks / sizeof failbacks[0] };
 
 void cmdlet_resume_node(struct cmdlet *cmdlet) {
-  uint32_t status = WIN32_SUCCESS;
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
   size_t row = 0;
   const char *name = cmdlet_value(cmdlet, "Name");
   const struct cmdlet_parameter *failback = cmdlet_argument(cmdlet, "Failback");
@@ -147,13 +131,10 @@ void cmdlet_resume_node(struct cmdlet *cmdlet) {
                        "-Failback: expected NoFailback, Immediate or Policy");
     return;
   }
-  HNODE node = open_node(cmdlet->scenario, cmdlet->cluster, name, &status);
-  if (node != NULL) {
-    status = cmdlet->api->ResumeClusterNodeEx(node, failbacks[row].type, 0);
-    (void)cmdlet->api->CloseClusterNode(node);
-  }
-  if (status != WIN32_SUCCESS)
-    cmdlet_error(cmdlet, status, "The request for '%s' was refused.", name);
+  HNODE node = handles_open(&handles, CONTROL_OBJECT_NODE, name);
+  HANDLES_CALL(handles, ResumeClusterNodeEx(node, failbacks[row].type, 0));
+  if (handles_close(&handles) != WIN32_SUCCESS)
+    cmdlet_error(cmdlet, handles.status, "The request for '%s' was refused.", name);
   else
     print_node(cmdlet->scenario, cmdlet->cluster, name);
 }
@@ -180,12 +161,10 @@ void cmdlet_add_node(struct cmdlet *cmdlet) {
 
 static bool node_is_gone(const struct world *world, void *context) {
   const struct cmdlet_waiting *waiting = context;
-  uint32_t status = WIN32_SUCCESS;
-  HNODE node = open_node(waiting->scenario, waiting->cluster, waiting->name, &status);
+  struct handles handles = handles_of(waiting->scenario, waiting->cluster);
   (void)world;
-  if (node != NULL)
-    (void)waiting->scenario->backend.api->CloseClusterNode(node);
-  return node == NULL;
+  (void)handles_open(&handles, CONTROL_OBJECT_NODE, waiting->name);
+  return handles_close(&handles) != WIN32_SUCCESS;
 }
 
 static bool node_and_data_are_gone(const struct world *world, void *context) {
@@ -230,20 +209,19 @@ static void remove_node_with_drives(struct cmdlet *cmdlet, const char *name) {
 
 void cmdlet_remove_node(struct cmdlet *cmdlet) {
   struct scenario *scenario = cmdlet->scenario;
-  uint32_t status = WIN32_SUCCESS;
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
   const char *name = cmdlet_value(cmdlet, "Name");
   if (cmdlet_argument(cmdlet, "CleanupDisks") != NULL &&
       (scenario->world == NULL || pool_exists(world_cluster(scenario->world)))) {
     remove_node_with_drives(cmdlet, name);
     return;
   }
-  HNODE node = scenario->issued ? NULL : open_node(scenario, cmdlet->cluster, name, &status);
-  if (node != NULL) {
-    status = cmdlet->api->EvictClusterNode(node);
-    (void)cmdlet->api->CloseClusterNode(node);
+  if (!scenario->issued) {
+    HNODE node = handles_open(&handles, CONTROL_OBJECT_NODE, name);
+    HANDLES_CALL(handles, EvictClusterNode(node));
   }
-  if (status != WIN32_SUCCESS)
-    cmdlet_error(cmdlet, status, "The node '%s' could not be evicted.", name);
+  if (handles_close(&handles) != WIN32_SUCCESS)
+    cmdlet_error(cmdlet, handles.status, "The node '%s' could not be evicted.", name);
   else if (cmdlet_waits(cmdlet))
     (void)cmdlet_wait(cmdlet, node_is_gone, name);
 }

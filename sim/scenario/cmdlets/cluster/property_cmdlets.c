@@ -151,14 +151,10 @@ static const char *id_of(struct scenario *scenario, HCLUSTER cluster,
 static const char *name_of(struct scenario *scenario, HCLUSTER cluster,
                            const struct object_name *object) {
   static char name[NAME_BYTES_MAX];
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  DWORD units = SCENARIO_NAME_UNITS;
   int64_t state = 0;
   if (object->object == CONTROL_OBJECT_CLUSTER &&
-      scenario->backend.api->GetClusterInformation(cluster, wide, &units, NULL) == WIN32_SUCCESS) {
-    scenario_narrow(wide, name);
+      reader_cluster_name(scenario, cluster, name) == WIN32_SUCCESS)
     return name;
-  }
   if (object->object != CONTROL_OBJECT_NODE ||
       reader_node_state(scenario, cluster, object->name, &state) != WIN32_SUCCESS)
     return NULL;
@@ -169,29 +165,18 @@ static const char *name_of(struct scenario *scenario, HCLUSTER cluster,
 /* Of nodes, networks and interfaces; NULL where there is no such object. */
 static const char *state_of(struct scenario *scenario, HCLUSTER cluster,
                             const struct object_name *object) {
-  const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide[SCENARIO_NAME_UNITS];
+  enum control_object kind = object->object;
   int64_t state = -1;
-  if (object->object == CONTROL_OBJECT_NODE)
+  if (kind == CONTROL_OBJECT_NODE)
     return reader_node_state(scenario, cluster, object->name, &state) == WIN32_SUCCESS
                ? describe_node_state(state)
                : NULL;
-  if (object->name == NULL || !scenario_wide(object->name, wide))
+  if (object->name == NULL ||
+      (kind != CONTROL_OBJECT_NETWORK && kind != CONTROL_OBJECT_NETINTERFACE) ||
+      reader_state(scenario, cluster, kind, object->name, &state) != WIN32_SUCCESS)
     return NULL;
-  if (object->object == CONTROL_OBJECT_NETWORK) {
-    HNETWORK network = api->OpenClusterNetwork(cluster, wide);
-    state = network == NULL ? -1 : api->GetClusterNetworkState(network);
-    if (network != NULL)
-      (void)api->CloseClusterNetwork(network);
-    return network == NULL ? NULL : describe_network_state(state);
-  }
-  if (object->object != CONTROL_OBJECT_NETINTERFACE)
-    return NULL;
-  HNETINTERFACE interface = api->OpenClusterNetInterface(cluster, wide);
-  state = interface == NULL ? -1 : api->GetClusterNetInterfaceState(interface);
-  if (interface != NULL)
-    (void)api->CloseClusterNetInterface(interface);
-  return interface == NULL ? NULL : describe_interface_state(state);
+  return kind == CONTROL_OBJECT_NETWORK ? describe_network_state(state)
+                                        : describe_interface_state(state);
 }
 
 /* What is no property of the object's lists: its word. */
@@ -293,33 +278,10 @@ static uint32_t write_value(struct scenario *scenario, HCLUSTER cluster,
 /* Name is read-only as a property; PowerShell calls the function that sets it. */
 static uint32_t rename_object(struct scenario *scenario, HCLUSTER cluster,
                               const struct expression *expression) {
-  const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide[SCENARIO_NAME_UNITS], name[SCENARIO_NAME_UNITS];
-  uint32_t status = WIN32_INVALID_PARAMETER;
-  if (expression->value_count != 1 || !scenario_wide(expression->values[0], name) ||
-      (expression->object.name != NULL && !scenario_wide(expression->object.name, wide)))
+  if (expression->value_count != 1)
     return WIN32_INVALID_PARAMETER;
-#define RENAME(kind, TYPE, open, close, set)                                                       \
-  case kind: {                                                                                     \
-    TYPE object = api->open(cluster, wide);                                                        \
-    status = object == NULL ? api->GetLastError() : api->set(object, name);                        \
-    if (object != NULL)                                                                            \
-      (void)api->close(object);                                                                    \
-    return status;                                                                                 \
-  }
-  switch (expression->object.object) {
-    RENAME(CONTROL_OBJECT_GROUP, HGROUP, OpenClusterGroup, CloseClusterGroup, SetClusterGroupName)
-    RENAME(CONTROL_OBJECT_RESOURCE, HRESOURCE, OpenClusterResource, CloseClusterResource,
-           SetClusterResourceName)
-    RENAME(CONTROL_OBJECT_NETWORK, HNETWORK, OpenClusterNetwork, CloseClusterNetwork,
-           SetClusterNetworkName)
-  case CONTROL_OBJECT_CLUSTER: /* it is stored, and holds when the name is next online */
-    status = api->SetClusterName(cluster, name);
-    return status == WIN32_RESOURCE_PROPERTIES_STORED ? (uint32_t)WIN32_SUCCESS : status;
-  default:
-    return status;
-  }
-#undef RENAME
+  return handles_rename(scenario, cluster, expression->object.object, expression->object.name,
+                        expression->values[0]);
 }
 
 static uint32_t carry_out(struct scenario *scenario, HCLUSTER cluster,

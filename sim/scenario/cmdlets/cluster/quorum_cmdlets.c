@@ -1,5 +1,6 @@
 /* Get-ClusterQuorum and Set-ClusterQuorum. */
 #include "model/state/cluster.h"
+#include "sim/scenario/cmdlets/cluster/group_moving.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/reading/object_access.h"
@@ -54,29 +55,23 @@ static const char *quorum_type(const struct cmdlet *cmdlet, const char *witness,
                                          : "NodeAndDiskMajority";
 }
 
-static void print_quorum(struct cmdlet *cmdlet) {
+void cmdlet_get_quorum(struct cmdlet *cmdlet) {
   struct table table = {
       .column_count = 3,
       .unprinted = cmdlet->scenario->level < LEVEL_WS2016 ? 0 : 1,
       .columns = {{"Cluster", false}, {"QuorumResource", false}, {"QuorumType", true}}};
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  DWORD units = SCENARIO_NAME_UNITS, type = 0;
+  DWORD type = 0;
   char cluster[NAME_BYTES_MAX], witness[NAME_BYTES_MAX];
   uint32_t status = read_witness(cmdlet, witness, &type);
   if (status == WIN32_SUCCESS)
-    status = cmdlet->api->GetClusterInformation(cmdlet->cluster, wide, &units, NULL);
+    status = reader_cluster_name(cmdlet->scenario, cmdlet->cluster, cluster);
   if (status != WIN32_SUCCESS) {
     cmdlet_error(cmdlet, status, "The quorum configuration could not be read.");
     return;
   }
-  scenario_narrow(wide, cluster);
   table_add_row(&table,
                 (const char *const[]){cluster, witness, quorum_type(cmdlet, witness, type)});
   scenario_print_table(cmdlet->scenario, &table);
-}
-
-void cmdlet_get_quorum(struct cmdlet *cmdlet) {
-  print_quorum(cmdlet);
 }
 
 /* --- the groups of a witness --- */
@@ -111,22 +106,6 @@ static bool find_group(const struct cmdlet *cmdlet, enum group_type type,
   return reader_group(cmdlet->scenario, cmdlet->cluster, name, &role) == WIN32_SUCCESS;
 }
 
-static uint32_t regroup(const struct cmdlet *cmdlet, const char *resource, const char *group) {
-  const struct clusapi_table *api = cmdlet->api;
-  WCHAR wide[SCENARIO_NAME_UNITS], wide_group[SCENARIO_NAME_UNITS];
-  if (!scenario_wide(resource, wide) || !scenario_wide(group, wide_group))
-    return WIN32_INVALID_PARAMETER;
-  HRESOURCE member = api->OpenClusterResource(cmdlet->cluster, wide);
-  if (member == NULL)
-    return api->GetLastError();
-  HGROUP to = api->OpenClusterGroup(cmdlet->cluster, wide_group);
-  uint32_t status = to == NULL ? api->GetLastError() : api->ChangeClusterResourceGroup(member, to);
-  if (to != NULL)
-    (void)api->CloseClusterGroup(to);
-  (void)api->CloseClusterResource(member);
-  return status;
-}
-
 /* Disks that were just added are still coming online, and until then neither they nor their group
  * can move.  Returns false if the run was stopped. */
 static bool await_witness_disks(struct cmdlet *cmdlet) {
@@ -138,25 +117,16 @@ static bool await_witness_disks(struct cmdlet *cmdlet) {
 /* Brings Available Storage to the node of Cluster Group: disks change between the two.  False if
  * the run was stopped. */
 static bool bring_together(struct cmdlet *cmdlet) {
-  const struct clusapi_table *api = cmdlet->api;
   char storage[NAME_BYTES_MAX], core[NAME_BYTES_MAX];
-  WCHAR wide[SCENARIO_NAME_UNITS], wide_node[SCENARIO_NAME_UNITS];
   struct role from, to;
   if (!find_group(cmdlet, GROUP_TYPE_AVAILABLE_STORAGE, storage) ||
       !find_group(cmdlet, GROUP_TYPE_CORE_CLUSTER, core) ||
       reader_group(cmdlet->scenario, cmdlet->cluster, storage, &from) != WIN32_SUCCESS ||
       reader_group(cmdlet->scenario, cmdlet->cluster, core, &to) != WIN32_SUCCESS ||
-      strcmp(from.owner, to.owner) == 0 || !scenario_wide(storage, wide) ||
-      !scenario_wide(to.owner, wide_node))
+      strcmp(from.owner, to.owner) == 0)
     return true;
-  HGROUP group = api->OpenClusterGroup(cmdlet->cluster, wide);
-  HNODE node = api->OpenClusterNode(cmdlet->cluster, wide_node);
-  if (group != NULL && node != NULL)
-    (void)api->MoveClusterGroup(group, node);
-  if (node != NULL)
-    (void)api->CloseClusterNode(node);
-  if (group != NULL)
-    (void)api->CloseClusterGroup(group);
+  (void)group_moving_ask(cmdlet->scenario, cmdlet->cluster, storage, to.owner, 0,
+                         MOVE_CONTEXT_NONE);
   return cmdlet_wait(cmdlet, cmdlet_group_settled, storage);
 }
 
@@ -172,9 +142,10 @@ static uint32_t put_disk(const struct cmdlet *cmdlet, const char *disk, enum gro
     return WIN32_NOT_QUORUM_CAPABLE;
   if (!find_group(cmdlet, from, old) || !find_group(cmdlet, to, new))
     return WIN32_GROUP_NOT_FOUND;
-  return strcmp(reading.group, new) == 0   ? (uint32_t)WIN32_SUCCESS
-         : strcmp(reading.group, old) == 0 ? regroup(cmdlet, disk, new)
-                                           : (uint32_t)WIN32_INVALID_STATE;
+  return strcmp(reading.group, new) == 0 ? (uint32_t)WIN32_SUCCESS
+         : strcmp(reading.group, old) == 0
+             ? handles_move_resource(cmdlet->scenario, cmdlet->cluster, disk, new)
+             : (uint32_t)WIN32_INVALID_STATE;
 }
 
 /* --- file share and cloud witnesses --- */
@@ -235,49 +206,25 @@ static uint32_t set_properties(const struct cmdlet *cmdlet, const struct remote 
 
 /* Creates the witness resource, and deletes it again if its properties cannot be set. */
 static uint32_t create_remote(const struct cmdlet *cmdlet, struct remote *remote) {
-  const struct clusapi_table *api = cmdlet->api;
-  WCHAR wide[SCENARIO_NAME_UNITS], wide_type[SCENARIO_NAME_UNITS];
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
   char core[NAME_BYTES_MAX];
   next_witness_name(cmdlet, remote->place->type, remote->name);
   if (!find_group(cmdlet, GROUP_TYPE_CORE_CLUSTER, core))
     return WIN32_GROUP_NOT_FOUND;
-  (void)scenario_wide(core, wide);
-  HGROUP group = api->OpenClusterGroup(cmdlet->cluster, wide);
-  if (group == NULL)
-    return api->GetLastError();
-  (void)scenario_wide(remote->name, wide);
-  (void)scenario_wide(remote->place->type, wide_type);
-  HRESOURCE resource = api->CreateClusterResource(group, wide, wide_type, 0);
-  uint32_t status = resource == NULL ? api->GetLastError() : set_properties(cmdlet, remote);
-  if (resource != NULL) {
-    if (status != WIN32_SUCCESS)
-      (void)api->DeleteClusterResource(resource);
-    (void)api->CloseClusterResource(resource);
-  }
-  (void)api->CloseClusterGroup(group);
-  return status;
+  HGROUP group = handles_open(&handles, CONTROL_OBJECT_GROUP, core);
+  HRESOURCE resource = handles_new_resource(&handles, group, remote->name, remote->place->type, 0);
+  if (resource != NULL && (handles.status = set_properties(cmdlet, remote)) != WIN32_SUCCESS)
+    (void)cmdlet->api->DeleteClusterResource(resource);
+  return handles_close(&handles);
 }
 
 /* --- Set-ClusterQuorum --- */
 
-static uint32_t ask_quorum(const struct cmdlet *cmdlet, const char *name,
-                           DWORD(WINAPI *request)(HRESOURCE)) {
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  uint32_t status = scenario_wide(name, wide)
-                        ? reader_ask_resource(cmdlet->api, cmdlet->cluster, wide, request)
-                        : (uint32_t)WIN32_RESOURCE_NOT_FOUND;
-  return status == WIN32_IO_PENDING ? (uint32_t)WIN32_SUCCESS : status;
-}
-
 static uint32_t set_witness(const struct cmdlet *cmdlet, const char *name, DWORD type) {
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  HRESOURCE resource =
-      scenario_wide(name, wide) ? cmdlet->api->OpenClusterResource(cmdlet->cluster, wide) : NULL;
-  if (resource == NULL)
-    return WIN32_RESOURCE_NOT_FOUND;
-  uint32_t status = cmdlet->api->SetClusterQuorumResource(resource, NULL, type);
-  (void)cmdlet->api->CloseClusterResource(resource);
-  return status;
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
+  HRESOURCE resource = handles_open(&handles, CONTROL_OBJECT_RESOURCE, name);
+  HANDLES_CALL(handles, SetClusterQuorumResource(resource, NULL, type));
+  return handles_close(&handles);
 }
 
 /* Returns a disk witness to Available Storage, or deletes a share or cloud witness. False if the
@@ -287,11 +234,13 @@ static bool retire(struct cmdlet *cmdlet, const char *name, uint32_t *status) {
     *status = put_disk(cmdlet, name, GROUP_TYPE_CORE_CLUSTER, GROUP_TYPE_AVAILABLE_STORAGE);
     return true;
   }
-  *status = ask_quorum(cmdlet, name, cmdlet->api->OfflineClusterResource);
+  *status = handles_ask_resource(cmdlet->scenario, cmdlet->cluster, name,
+                                 cmdlet->api->OfflineClusterResource);
   if (*status == WIN32_SUCCESS && !cmdlet_wait(cmdlet, cmdlet_resource_settled, name))
     return false;
   if (*status == WIN32_SUCCESS)
-    *status = ask_quorum(cmdlet, name, cmdlet->api->DeleteClusterResource);
+    *status = handles_ask_resource(cmdlet->scenario, cmdlet->cluster, name,
+                                   cmdlet->api->DeleteClusterResource);
   return true;
 }
 
@@ -299,7 +248,8 @@ static bool retire(struct cmdlet *cmdlet, const char *name, uint32_t *status) {
  * stopped. */
 static bool appoint(struct cmdlet *cmdlet, const char *name, DWORD type, uint32_t *status) {
   uint32_t ignored = WIN32_SUCCESS;
-  *status = ask_quorum(cmdlet, name, cmdlet->api->OnlineClusterResource);
+  *status = handles_ask_resource(cmdlet->scenario, cmdlet->cluster, name,
+                                 cmdlet->api->OnlineClusterResource);
   if (*status == WIN32_SUCCESS && !cmdlet_wait(cmdlet, cmdlet_resource_settled, name))
     return false;
   if (*status == WIN32_SUCCESS)
@@ -406,5 +356,5 @@ void cmdlet_set_quorum(struct cmdlet *cmdlet) {
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The quorum configuration could not be changed.");
   else
-    print_quorum(cmdlet);
+    cmdlet_get_quorum(cmdlet);
 }

@@ -6,76 +6,49 @@
 
 /* --- through ClusAPI --- */
 
-/* The first resource of the group that can go: others may depend on the rest.  259 when the group
- * is empty. */
-static uint32_t delete_one_resource(const struct clusapi_table *api, HCLUSTER cluster,
-                                    HGROUP group) {
-  HGROUPENUM members = api->ClusterGroupOpenEnum(group, CLUSTER_GROUP_ENUM_CONTAINS);
-  uint32_t status = members == NULL ? api->GetLastError() : WIN32_SUCCESS;
-  uint32_t deleted = WIN32_NO_MORE_ITEMS;
-  for (DWORD place = 0; status == WIN32_SUCCESS && deleted != WIN32_SUCCESS; place++) {
-    WCHAR name[SCENARIO_NAME_UNITS];
-    DWORD type = 0, units = SCENARIO_NAME_UNITS;
-    status = api->ClusterGroupEnum(members, place, &type, name, &units);
-    if (status == WIN32_SUCCESS)
-      deleted = reader_ask_resource(api, cluster, name, api->DeleteClusterResource);
+/* Stops at the first resource that can go: others may depend on the rest. */
+static bool delete_member(struct scenario *scenario, HCLUSTER cluster, const char *name,
+                          void *context) {
+  uint32_t *status = context;
+  *status =
+      handles_ask_resource(scenario, cluster, name, scenario->backend.api->DeleteClusterResource);
+  return *status != WIN32_SUCCESS;
+}
+
+/* A Cluster Shared Volume is the only resource of its group, so this looks at the first one. */
+static bool look_for_volume(struct scenario *scenario, HCLUSTER cluster, const char *name,
+                            void *context) {
+  *(bool *)context = resource_is_shared_volume(scenario, cluster, name);
+  return false;
+}
+
+static uint32_t delete_group(const struct cmdlet *cmdlet, const char *name, bool with_resources) {
+  uint32_t status = with_resources ? (uint32_t)WIN32_SUCCESS : (uint32_t)WIN32_NO_MORE_ITEMS;
+  while (status == WIN32_SUCCESS) {
+    status = WIN32_NO_MORE_ITEMS;
+    (void)reader_group_resources(cmdlet->scenario, cmdlet->cluster, name, delete_member, &status);
   }
-  if (members != NULL)
-    (void)api->ClusterGroupCloseEnum(members);
-  return status == WIN32_SUCCESS || status == WIN32_NO_MORE_ITEMS ? deleted : status;
-}
-
-/* Whether the group is that of a Cluster Shared Volume, which is its only resource. */
-static bool holds_shared_volume(const struct clusapi_table *api, HCLUSTER cluster,
-                                const WCHAR *name) {
-  WCHAR first[SCENARIO_NAME_UNITS];
-  DWORD type = 0, units = SCENARIO_NAME_UNITS;
-  HGROUP group = api->OpenClusterGroup(cluster, name);
-  if (group == NULL)
-    return false;
-  HGROUPENUM members = api->ClusterGroupOpenEnum(group, CLUSTER_GROUP_ENUM_CONTAINS);
-  bool found =
-      members != NULL && api->ClusterGroupEnum(members, 0, &type, first, &units) == WIN32_SUCCESS;
-  if (members != NULL)
-    (void)api->ClusterGroupCloseEnum(members);
-  (void)api->CloseClusterGroup(group);
-  HRESOURCE resource = found ? api->OpenClusterResource(cluster, first) : NULL;
-  if (resource == NULL)
-    return false;
-  uint32_t status = api->ClusterResourceControl(
-      resource, NULL, CLUSCTL_RESOURCE_STORAGE_IS_SHARED_VOLUME, NULL, 0, NULL, 0, NULL);
-  (void)api->CloseClusterResource(resource);
-  return status == WIN32_SUCCESS;
-}
-
-static uint32_t delete_group(const struct clusapi_table *api, HCLUSTER cluster, const WCHAR *name,
-                             bool with_resources) {
-  HGROUP group = api->OpenClusterGroup(cluster, name);
-  uint32_t status = group == NULL ? api->GetLastError() : WIN32_SUCCESS;
-  while (status == WIN32_SUCCESS && with_resources)
-    status = delete_one_resource(api, cluster, group);
-  if (status == WIN32_SUCCESS || (status == WIN32_NO_MORE_ITEMS && with_resources))
-    status = api->DeleteClusterGroup(group);
-  if (group != NULL)
-    (void)api->CloseClusterGroup(group);
-  return status;
+  if (status != WIN32_NO_MORE_ITEMS)
+    return status;
+  return handles_ask_group(cmdlet->scenario, cmdlet->cluster, name,
+                           cmdlet->api->DeleteClusterGroup);
 }
 
 /* --- cmdlets --- */
 
 void cmdlet_remove_resource(struct cmdlet *cmdlet) {
   const struct clusapi_table *api = cmdlet->api;
-  WCHAR wide[SCENARIO_NAME_UNITS];
   const char *name = cmdlet_value(cmdlet, "Name");
-  uint32_t status = scenario_wide(name, wide) ? reader_ask_resource(api, cmdlet->cluster, wide,
-                                                                    api->DeleteClusterResource)
-                                              : (uint32_t)WIN32_RESOURCE_NOT_FOUND;
+  uint32_t status =
+      handles_ask_resource(cmdlet->scenario, cmdlet->cluster, name, api->DeleteClusterResource);
   if ((status == WIN32_INVALID_STATE || status == WIN32_DEPENDENT_RESOURCE_EXISTS) &&
       cmdlet_is_as_in_powershell(cmdlet) && resource_release(cmdlet, name)) {
-    (void)reader_ask_resource(api, cmdlet->cluster, wide, api->OfflineClusterResource);
+    (void)handles_ask_resource(cmdlet->scenario, cmdlet->cluster, name,
+                               api->OfflineClusterResource);
     if (!cmdlet_wait(cmdlet, cmdlet_resource_settled, name))
       return;
-    status = reader_ask_resource(api, cmdlet->cluster, wide, api->DeleteClusterResource);
+    status =
+        handles_ask_resource(cmdlet->scenario, cmdlet->cluster, name, api->DeleteClusterResource);
   }
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The resource '%s' could not be removed.", name);
@@ -104,27 +77,28 @@ static bool group_is_gone(const struct world *world, void *context) {
  * running VM. */
 void cmdlet_remove_group(struct cmdlet *cmdlet) {
   const struct clusapi_table *api = cmdlet->api;
-  WCHAR wide[SCENARIO_NAME_UNITS];
   const char *name = cmdlet_value(cmdlet, "Name");
   bool with_resources = cmdlet_argument(cmdlet, "RemoveResources") != NULL;
-  uint32_t status =
-      scenario_wide(name, wide) ? (uint32_t)WIN32_SUCCESS : (uint32_t)WIN32_GROUP_NOT_FOUND;
-  if (status == WIN32_SUCCESS && reader_is_core_group(api, cmdlet->cluster, wide))
+  bool holds_volume = false;
+  uint32_t status = WIN32_SUCCESS;
+  if (reader_is_core_group(cmdlet->scenario, cmdlet->cluster, name))
     status = WIN32_CORE_RESOURCE; /* and stays online */
-  if (status == WIN32_SUCCESS && with_resources && holds_shared_volume(api, cmdlet->cluster, wide))
+  else if (with_resources)
+    (void)reader_group_resources(cmdlet->scenario, cmdlet->cluster, name, look_for_volume,
+                                 &holds_volume);
+  if (holds_volume)
     status = WIN32_INVALID_STATE; /* refused before its VMs lose their storage */
   if (status == WIN32_SUCCESS && with_resources) {
     bool destroys = needs_destroying(cmdlet->scenario, name);
     if (!cmdlet->scenario->issued)
-      status = reader_ask_group(api, cmdlet->cluster, wide,
-                                destroys ? api->DestroyClusterGroup : api->OfflineClusterGroup);
-    status = status == WIN32_IO_PENDING ? (uint32_t)WIN32_SUCCESS : status;
+      status = handles_ask_group(cmdlet->scenario, cmdlet->cluster, name,
+                                 destroys ? api->DestroyClusterGroup : api->OfflineClusterGroup);
     if (status == WIN32_SUCCESS &&
         (!cmdlet_wait(cmdlet, destroys ? group_is_gone : cmdlet_group_settled, name) || destroys))
       return;
   }
   if (status == WIN32_SUCCESS)
-    status = delete_group(api, cmdlet->cluster, wide, with_resources);
+    status = delete_group(cmdlet, name, with_resources);
   bool has_remedy =
       status == WIN32_DIR_NOT_EMPTY && !with_resources && errors_are_recorded(cmdlet->scenario);
   if (status != WIN32_SUCCESS)

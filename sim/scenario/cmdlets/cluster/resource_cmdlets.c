@@ -21,53 +21,32 @@ static bool group_type(const struct cmdlet *cmdlet, CLUSGROUP_TYPE *type) {
 }
 
 void cmdlet_add_group(struct cmdlet *cmdlet) {
-  CLUSTER_CREATE_GROUP_INFO info = {.dwVersion = CLUSTER_CREATE_GROUP_INFO_VERSION_1};
-  WCHAR wide[SCENARIO_NAME_UNITS];
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
+  CLUSGROUP_TYPE type = ClusGroupTypeUnknown;
   const char *name = cmdlet_value(cmdlet, "Name");
-  if (!group_type(cmdlet, &info.groupType))
+  if (!group_type(cmdlet, &type))
     return;
-  HGROUP group = scenario_wide(name, wide)
-                     ? cmdlet->api->CreateClusterGroupEx(cmdlet->cluster, wide, &info)
-                     : NULL;
-  uint32_t status = group == NULL ? cmdlet->api->GetLastError() : (uint32_t)WIN32_SUCCESS;
+  (void)handles_new_group(&handles, name, type);
+  uint32_t status = handles_close(&handles);
   /* Scenarios that make "Available Storage" themselves go on with the one that is there. */
   if (status == WIN32_OBJECT_ALREADY_EXISTS && !cmdlet_is_as_in_powershell(cmdlet) &&
-      reader_is_core_group(cmdlet->api, cmdlet->cluster, wide))
+      reader_is_core_group(cmdlet->scenario, cmdlet->cluster, name))
     status = WIN32_SUCCESS;
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The group '%s' could not be created.", name);
   else
     reader_print_group(cmdlet->scenario, cmdlet->cluster, name);
-  if (group != NULL)
-    (void)cmdlet->api->CloseClusterGroup(group);
-}
-
-static uint32_t create_resource(struct scenario *scenario, HCLUSTER cluster, const char *name,
-                                const char *group_name, const char *type, DWORD flags) {
-  const struct clusapi_table *api = scenario->backend.api;
-  WCHAR wide_name[SCENARIO_NAME_UNITS], wide_group[SCENARIO_NAME_UNITS],
-      wide_type[SCENARIO_NAME_UNITS];
-  if (!scenario_wide(name, wide_name) || !scenario_wide(group_name, wide_group) ||
-      !scenario_wide(type, wide_type))
-    return WIN32_INVALID_PARAMETER;
-  HGROUP group = api->OpenClusterGroup(cluster, wide_group);
-  if (group == NULL)
-    return api->GetLastError();
-  HRESOURCE resource = api->CreateClusterResource(group, wide_name, wide_type, flags);
-  uint32_t status = resource == NULL ? api->GetLastError() : (uint32_t)WIN32_SUCCESS;
-  if (resource != NULL)
-    (void)api->CloseClusterResource(resource);
-  (void)api->CloseClusterGroup(group);
-  return status;
 }
 
 void cmdlet_add_resource(struct cmdlet *cmdlet) {
   const char *name = cmdlet_value(cmdlet, "Name");
   bool is_separate =
       cmdlet_is_as_in_powershell(cmdlet) && cmdlet_argument(cmdlet, "SeparateMonitor") != NULL;
-  uint32_t status = create_resource(
-      cmdlet->scenario, cmdlet->cluster, name, cmdlet_value(cmdlet, "Group"),
-      cmdlet_value(cmdlet, "ResourceType"), is_separate ? CLUSTER_RESOURCE_SEPARATE_MONITOR : 0);
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
+  HGROUP group = handles_open(&handles, CONTROL_OBJECT_GROUP, cmdlet_value(cmdlet, "Group"));
+  (void)handles_new_resource(&handles, group, name, cmdlet_value(cmdlet, "ResourceType"),
+                             is_separate ? CLUSTER_RESOURCE_SEPARATE_MONITOR : 0);
+  uint32_t status = handles_close(&handles);
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The resource '%s' could not be created.", name);
   else
@@ -76,27 +55,19 @@ void cmdlet_add_resource(struct cmdlet *cmdlet) {
 
 /* --- dependencies --- */
 
-static HRESOURCE open_resource(const struct cmdlet *cmdlet, const char *name) {
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  return scenario_wide(name, wide) ? cmdlet->api->OpenClusterResource(cmdlet->cluster, wide) : NULL;
-}
-
 static void change_dependency(struct cmdlet *cmdlet, bool adds) {
-  const struct clusapi_table *api = cmdlet->api;
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
   const char *name = cmdlet_value(cmdlet, "Resource"), *needed = cmdlet_value(cmdlet, "Provider");
-  HRESOURCE resource = open_resource(cmdlet, name), provider = open_resource(cmdlet, needed);
-  uint32_t status = resource == NULL || provider == NULL ? (uint32_t)WIN32_RESOURCE_NOT_FOUND
-                    : adds ? api->AddClusterResourceDependency(resource, provider)
-                           : api->RemoveClusterResourceDependency(resource, provider);
+  HRESOURCE resource = handles_open(&handles, CONTROL_OBJECT_RESOURCE, name);
+  HRESOURCE provider = handles_open(&handles, CONTROL_OBJECT_RESOURCE, needed);
+  (void)(adds ? HANDLES_CALL(handles, AddClusterResourceDependency(resource, provider))
+              : HANDLES_CALL(handles, RemoveClusterResourceDependency(resource, provider)));
+  uint32_t status = handles_close(&handles);
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The dependency of '%s' on '%s' could not be changed.", name,
                  needed);
   else
     reader_print_resource(cmdlet->scenario, cmdlet->cluster, name);
-  if (provider != NULL)
-    (void)api->CloseClusterResource(provider);
-  if (resource != NULL)
-    (void)api->CloseClusterResource(resource);
 }
 
 void cmdlet_add_dependency(struct cmdlet *cmdlet) {
@@ -109,8 +80,8 @@ void cmdlet_remove_dependency(struct cmdlet *cmdlet) {
 
 void cmdlet_set_dependency(struct cmdlet *cmdlet) {
   const char *name = cmdlet_value(cmdlet, "Resource");
-  uint32_t status = reader_set_dependency(cmdlet->scenario, cmdlet->cluster, name,
-                                          cmdlet_value(cmdlet, "Dependency"));
+  uint32_t status = handles_set_dependency(cmdlet->scenario, cmdlet->cluster, name,
+                                           cmdlet_value(cmdlet, "Dependency"));
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The dependencies of '%s' could not be set.", name);
 }

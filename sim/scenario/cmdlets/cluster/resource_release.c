@@ -34,9 +34,15 @@ static bool release_dependent(struct scenario *scenario, HCLUSTER cluster, const
       strstr(expression, release->term) == NULL)
     return true;
   release->is_refused = !remove_alternative(expression, release->term) ||
-                        (release->changes && reader_set_dependency(scenario, cluster, name,
-                                                                   expression) != WIN32_SUCCESS);
+                        (release->changes && handles_set_dependency(scenario, cluster, name,
+                                                                    expression) != WIN32_SUCCESS);
   return !release->is_refused;
+}
+
+bool resource_is_shared_volume(struct scenario *scenario, HCLUSTER cluster, const char *name) {
+  return object_control(scenario, cluster, &(struct object_name){CONTROL_OBJECT_RESOURCE, name},
+                        NULL, CLUSCTL_RESOURCE_STORAGE_IS_SHARED_VOLUME,
+                        &(struct object_buffers){.in = NULL}) == WIN32_SUCCESS;
 }
 
 bool resource_release(struct cmdlet *cmdlet, const char *name) {
@@ -46,10 +52,7 @@ bool resource_release(struct cmdlet *cmdlet, const char *name) {
   char stored[NAME_BYTES_MAX];
   if (reader_resource(scenario, cmdlet->cluster, name, &reading) != WIN32_SUCCESS ||
       (strcmp(reading.type, "Physical Disk") != 0 && strcmp(reading.type, "IP Address") != 0) ||
-      object_control(scenario, cmdlet->cluster,
-                     &(struct object_name){CONTROL_OBJECT_RESOURCE, name}, NULL,
-                     CLUSCTL_RESOURCE_STORAGE_IS_SHARED_VOLUME,
-                     &(struct object_buffers){.in = NULL}) == WIN32_SUCCESS)
+      resource_is_shared_volume(scenario, cmdlet->cluster, name))
     return false;
   reader_stored_name(scenario, cmdlet->cluster, CLUSTER_ENUM_RESOURCE, name, stored);
   (void)snprintf(release.term, sizeof release.term, "[%s]", stored);

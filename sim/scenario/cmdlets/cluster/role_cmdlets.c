@@ -22,14 +22,10 @@ static const struct generic_role {
 /* A role while it is made. */
 struct making {
   struct cmdlet *cmdlet;
+  const char *name;
   HGROUP group;
   struct text needs; /* the dependencies of what runs */
 };
-
-static HRESOURCE open_role_resource(const struct cmdlet *cmdlet, const char *name) {
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  return scenario_wide(name, wide) ? cmdlet->api->OpenClusterResource(cmdlet->cluster, wide) : NULL;
-}
 
 static void need(struct making *making, const char *name) {
   text_format(&making->needs, "%s[%s]", making->needs.used > 0 ? " and " : "", name);
@@ -38,23 +34,18 @@ static void need(struct making *making, const char *name) {
 /* A resource with one private text, and what it depends on. */
 static uint32_t add_to_role(struct making *making, const char *name, const char *type,
                             const char *property, const char *value, const char *needs) {
-  const struct clusapi_table *api = making->cmdlet->api;
-  WCHAR wide_name[SCENARIO_NAME_UNITS], wide_type[SCENARIO_NAME_UNITS], wide_needs[2048];
+  const struct cmdlet *cmdlet = making->cmdlet;
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
   uint8_t list[2 * WORDS_TEXT_MAX];
   struct property_writer writer = property_writer_begin(list, sizeof list);
-  if (!scenario_wide(name, wide_name) || !scenario_wide(type, wide_type) ||
-      !scenario_wide_text(needs, wide_needs, sizeof wide_needs / sizeof wide_needs[0]))
-    return WIN32_INVALID_PARAMETER;
-  HRESOURCE resource = api->CreateClusterResource(making->group, wide_name, wide_type, 0);
-  if (resource == NULL)
-    return api->GetLastError();
   property_value_typed(&writer, property, value);
-  uint32_t status = object_set(making->cmdlet->scenario, making->cmdlet->cluster,
-                               &(struct object_name){CONTROL_OBJECT_RESOURCE, name}, true, &writer);
-  if (status == WIN32_SUCCESS && needs[0] != '\0')
-    status = api->SetClusterResourceDependencyExpression(resource, wide_needs);
-  (void)api->CloseClusterResource(resource);
-  return status;
+  if (handles_new_resource(&handles, making->group, name, type, 0) != NULL)
+    handles.status =
+        object_set(cmdlet->scenario, cmdlet->cluster,
+                   &(struct object_name){CONTROL_OBJECT_RESOURCE, name}, true, &writer);
+  if (handles.status == WIN32_SUCCESS && needs[0] != '\0')
+    handles.status = handles_set_dependency(cmdlet->scenario, cmdlet->cluster, name, needs);
+  return handles_close(&handles);
 }
 
 /* Adds the Network Name with its static addresses, or with one DHCP address. */
@@ -78,15 +69,12 @@ static uint32_t add_access_point(struct making *making, const char *name) {
 }
 
 static uint32_t take_disks(struct making *making) {
-  const struct clusapi_table *api = making->cmdlet->api;
+  const struct cmdlet *cmdlet = making->cmdlet;
   const struct cmdlet_parameter *disks = cmdlet_argument(making->cmdlet, "Storage");
   uint32_t status = WIN32_SUCCESS;
   for (size_t i = 0; disks != NULL && i < disks->value_count && status == WIN32_SUCCESS; i++) {
-    HRESOURCE disk = open_role_resource(making->cmdlet, disks->values[i]);
-    status = disk == NULL ? (uint32_t)WIN32_RESOURCE_NOT_FOUND
-                          : api->ChangeClusterResourceGroup(disk, making->group);
-    if (disk != NULL)
-      (void)api->CloseClusterResource(disk);
+    status =
+        handles_move_resource(cmdlet->scenario, cmdlet->cluster, disks->values[i], making->name);
     need(making, disks->values[i]);
   }
   return status;
@@ -113,32 +101,19 @@ static uint32_t make(struct making *making, const struct generic_role *role, con
 
 /* The disks go back to Available Storage, and the rest is deleted. */
 static void undo(struct making *making) {
-  const struct clusapi_table *api = making->cmdlet->api;
-  const struct cmdlet_parameter *disks = cmdlet_argument(making->cmdlet, "Storage");
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  static const WCHAR none[1];
-  HGROUP storage = scenario_wide("Available Storage", wide)
-                       ? api->OpenClusterGroup(making->cmdlet->cluster, wide)
-                       : NULL;
+  const struct cmdlet *cmdlet = making->cmdlet;
+  const struct cmdlet_parameter *disks = cmdlet_argument(cmdlet, "Storage");
   for (size_t i = 0; disks != NULL && i < disks->value_count; i++) {
-    HRESOURCE disk = open_role_resource(making->cmdlet, disks->values[i]);
-    if (disk != NULL) {
-      (void)api->SetClusterResourceDependencyExpression(disk, none);
-      (void)api->ChangeClusterResourceGroup(disk, storage);
-      (void)api->CloseClusterResource(disk);
-    }
+    (void)handles_set_dependency(cmdlet->scenario, cmdlet->cluster, disks->values[i], "");
+    (void)handles_move_resource(cmdlet->scenario, cmdlet->cluster, disks->values[i],
+                                "Available Storage");
   }
-  if (storage != NULL)
-    (void)api->CloseClusterGroup(storage);
-  (void)api->DestroyClusterGroup(making->group);
+  (void)cmdlet->api->DestroyClusterGroup(making->group);
 }
 
 static bool default_name(struct cmdlet *cmdlet, const char *suffix, char name[NAME_BYTES_MAX]) {
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  DWORD units = SCENARIO_NAME_UNITS;
-  if (cmdlet->api->GetClusterInformation(cmdlet->cluster, wide, &units, NULL) != WIN32_SUCCESS)
+  if (reader_cluster_name(cmdlet->scenario, cmdlet->cluster, name) != WIN32_SUCCESS)
     return false;
-  scenario_narrow(wide, name);
   size_t used = strlen(name);
   snprintf(name + used, NAME_BYTES_MAX - used, "%s", suffix);
   return true;
@@ -163,9 +138,6 @@ void cmdlet_add_generic_role(struct cmdlet *cmdlet) {
     role++;
   struct scenario *scenario = cmdlet->scenario;
   struct making making = {.cmdlet = cmdlet};
-  CLUSTER_CREATE_GROUP_INFO info = {.dwVersion = CLUSTER_CREATE_GROUP_INFO_VERSION_1,
-                                    .groupType = role->group};
-  WCHAR wide[SCENARIO_NAME_UNITS];
   char own[NAME_BYTES_MAX];
   const char *name = cmdlet_value(cmdlet, "Name");
   if (name == NULL && default_name(cmdlet, role->suffix, own))
@@ -178,15 +150,14 @@ void cmdlet_add_generic_role(struct cmdlet *cmdlet) {
   if (!goes_on && !await_disks(cmdlet))
     return;
   if (!goes_on) {
-    making.group = name != NULL && scenario_wide(name, wide)
-                       ? cmdlet->api->CreateClusterGroupEx(cmdlet->cluster, wide, &info)
-                       : NULL;
-    status = making.group == NULL ? cmdlet->api->GetLastError() : make(&making, role, name);
+    struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
+    making.name = name != NULL ? name : "";
+    making.group = handles_new_group(&handles, making.name, role->group);
+    status = making.group == NULL ? handles.status : make(&making, role, name);
     if (status != WIN32_SUCCESS && making.group != NULL)
       undo(&making);
     text_free(&making.needs);
-    if (making.group != NULL)
-      (void)cmdlet->api->CloseClusterGroup(making.group);
+    (void)handles_close(&handles);
   }
   if (status != WIN32_SUCCESS) {
     cmdlet_error(cmdlet, status, "The role '%s' could not be created.", name == NULL ? "" : name);

@@ -46,12 +46,9 @@ static bool print_rows(struct scenario *scenario, HCLUSTER cluster,
 
 /* --- cmdlets about one volume --- */
 
-typedef uint32_t volume_request(const struct cmdlet *cmdlet, const char *name);
-
-/* A request, and the volume's row where it is to be shown. */
-static void ask(struct cmdlet *cmdlet, volume_request *request, bool shown) {
+/* The refusal of a request, or the volume's row where it is to be shown. */
+static void answer_for_volume(struct cmdlet *cmdlet, uint32_t status, bool shown) {
   const char *name = cmdlet_value(cmdlet, "Name");
-  uint32_t status = request(cmdlet, name);
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The request for the volume '%s' was refused.", name);
   else if (shown)
@@ -60,31 +57,22 @@ static void ask(struct cmdlet *cmdlet, volume_request *request, bool shown) {
     reader_print_resource(cmdlet->scenario, cmdlet->cluster, name);
 }
 
-static uint32_t ask_disk(const struct cmdlet *cmdlet, const char *name,
-                         DWORD(WINAPI *request)(HRESOURCE)) {
-  WCHAR wide[SCENARIO_NAME_UNITS];
-  return scenario_wide(name, wide)
-             ? reader_ask_resource(cmdlet->api, cmdlet->cluster, wide, request)
-             : (uint32_t)WIN32_RESOURCE_NOT_FOUND;
-}
-
-static uint32_t add(const struct cmdlet *cmdlet, const char *name) {
-  return ask_disk(cmdlet, name, cmdlet->api->AddResourceToClusterSharedVolumes);
-}
-
-static uint32_t take_away(const struct cmdlet *cmdlet, const char *name) {
-  return ask_disk(cmdlet, name, cmdlet->api->RemoveResourceFromClusterSharedVolumes);
-}
-
 /* A disk that the line before has added still comes online. */
 void cmdlet_add_shared_volume(struct cmdlet *cmdlet) {
-  if (cmdlet_wait(cmdlet, cmdlet_resource_settled, cmdlet_value(cmdlet, "Name")))
-    ask(cmdlet, add, true);
+  const char *name = cmdlet_value(cmdlet, "Name");
+  if (!cmdlet_wait(cmdlet, cmdlet_resource_settled, name))
+    return;
+  uint32_t status = handles_ask_resource(cmdlet->scenario, cmdlet->cluster, name,
+                                         cmdlet->api->AddResourceToClusterSharedVolumes);
+  answer_for_volume(cmdlet, status, true);
 }
 
 /* It is a disk again, and its row is the resource's. */
 void cmdlet_remove_shared_volume(struct cmdlet *cmdlet) {
-  ask(cmdlet, take_away, false);
+  uint32_t status =
+      handles_ask_resource(cmdlet->scenario, cmdlet->cluster, cmdlet_value(cmdlet, "Name"),
+                           cmdlet->api->RemoveResourceFromClusterSharedVolumes);
+  answer_for_volume(cmdlet, status, false);
 }
 
 void cmdlet_get_shared_volume(struct cmdlet *cmdlet) {
@@ -259,14 +247,8 @@ uint32_t redirected_access_set(struct scenario *scenario, HCLUSTER cluster, cons
                         &buffers);
 }
 
-static uint32_t turn_on(const struct cmdlet *cmdlet, const char *name) {
-  return redirected_access_set(cmdlet->scenario, cmdlet->cluster, name, true);
-}
-
-static uint32_t turn_off(const struct cmdlet *cmdlet, const char *name) {
-  return redirected_access_set(cmdlet->scenario, cmdlet->cluster, name, false);
-}
-
 void redirected_access_turn(struct cmdlet *cmdlet, bool on) {
-  ask(cmdlet, on ? turn_on : turn_off, true);
+  uint32_t status =
+      redirected_access_set(cmdlet->scenario, cmdlet->cluster, cmdlet_value(cmdlet, "Name"), on);
+  answer_for_volume(cmdlet, status, true);
 }

@@ -131,16 +131,15 @@ static bool wait_at_most(struct cmdlet *cmdlet, uint64_t seconds, world_conditio
 static bool register_vm(struct cmdlet *cmdlet, uint32_t vm) {
   const struct clusapi_table *api = cmdlet->api;
   const struct cluster *cluster = world_view_of_machine(cmdlet->scenario->world, vm);
-  WCHAR host[SCENARIO_NAME_UNITS], name[SCENARIO_NAME_UNITS];
+  WCHAR host[SCENARIO_NAME_UNITS];
   if (configuration_state(cmdlet->scenario->world, vm) != RESOURCE_OFFLINE)
     return true;
   (void)scenario_wide(cluster_name(cluster, OBJECT_NODE, cluster_vm(cluster, vm)->host), host);
-  (void)scenario_wide(
-      cluster_name(cluster, OBJECT_RESOURCE, cluster_vm(cluster, vm)->configuration), name);
+  const char *name = cluster_name(cluster, OBJECT_RESOURCE, cluster_vm(cluster, vm)->configuration);
   HCLUSTER side = api->OpenCluster(host);
   if (side != NULL) { /* otherwise the start reports that the VM is not registered */
     world_meet_difference(cmdlet->scenario->world, DIFFERENCE_UNREGISTERED_VM);
-    (void)reader_ask_resource(api, side, name, api->OnlineClusterResource);
+    (void)handles_ask_resource(cmdlet->scenario, side, name, api->OnlineClusterResource);
     (void)api->CloseCluster(side);
   }
   return wait_at_most(cmdlet, UINT64_C(60) * STATE_WAIT_MINUTES, configuration_has_settled, &vm);
