@@ -73,7 +73,8 @@ function AttributesOf($parameter) {
 function FieldOf($parameter) {
     $type, $values = $parameter.type -split '='
     -join @(
-        if ($values) { "[ValidateSet($(Texts ($values -split ';')))]`n" }
+        if ($values -match '^(\d+)\.\.(\d+)?$') { "[ValidateRange(($type)$($Matches[1]), $($Matches[2] ?? "$type.MaxValue"))]`n" }
+        elseif ($values) { "[ValidateSet($(Texts ($values -split ';')))]`n" }
         if ($parameter.aliases) { "[Alias($(Texts ($parameter.aliases -split ';')))]`n" }
         if ($parameter.type -match 'CredentialAttribute') { "[Credential]`n" }
         if ($parameter.type -match 'StringCollection') { "[Wsfcsim.Names]`n" }
@@ -82,34 +83,39 @@ function FieldOf($parameter) {
     )
 }
 
-function Add-Cmdlet($row) {
-    $verb, $noun = $row.cmdlet -split '-', 2
-    $traits = @((Text $verb), (Text $noun))
-    if ($row.default_set) { $traits += "DefaultParameterSetName = $(Text $row.default_set)" }
-    if ($row.impact) { $traits += 'SupportsShouldProcess = true', "ConfirmImpact = ConfirmImpact.$($row.impact)" }
-    Add "[Cmdlet($($traits -join ', '))]"
-    if ($row.output) { Add "[OutputType($(Text $row.output))]" }
-    if ($row.aliases) { Add "[Alias($(Texts ($row.aliases -split ';')))]" }
-    $class = & $module.class $verb $noun
+# Begins a class that runs a handler.
+function Add-Handler($row, [string]$class, $rows) {
     $isGap = -not $row.handler -or $row.handler -eq 'AbsentFeatures.Get'
+    if ($row.output) { Add "[OutputType($(Text $row.output))]" }
     Add "public sealed class $class : Wsfcsim.ClusterCmdlet$($isGap ? ', Wsfcsim.IUnmodelledCommand' : '') {"
     if ($isGap) { Add 'bool Wsfcsim.IUnmodelledCommand.HasBegun => HasBegun;' }
     Add "internal override string CmdletName => $(Text $row.cmdlet);"
     Add "internal override string OutputName => $($row.output ? (Text $row.output) : 'null');"
     if ($row.impact) { Add 'internal override bool Asks => true;' }
-    $rows = @($module.parameters[$row.cmdlet] ?? @())
-    $parameters = @($rows.Where({ $_.type }))
     if ('AsInPowerShell' -in $rows.parameter) { Add 'internal override bool DiffersFromScenario => true;' }
     $piped = foreach ($parameter in $module.writes ? $rows : @()) {
         foreach ($kind in $parameter.scenario -split ' ' -like 'piped:*' -replace 'piped:|-') { "(""$kind"", ""$($parameter.parameter)"")" }
     }
     if ($piped) { Add "internal override (string Kind, string Parameter)[] Piped => new[] { $($piped -join ', ') };" }
     # "no:VALUE" refuses every value but that default.
-    $unmodelled = @(foreach ($parameter in $parameters) { if ($parameter.modelled -like 'no*') { $parameter.parameter + $parameter.modelled.Substring(2) } })
+    $unmodelled = @(foreach ($parameter in $rows) { if ($parameter.modelled -like 'no*') { $parameter.parameter + $parameter.modelled.Substring(2) } })
     $unmodelled = @([System.Linq.Enumerable]::Distinct([string[]]$unmodelled))
     if ($unmodelled) { Add "internal override string[] Unmodelled => new[] { $(Texts $unmodelled) };" }
     Add ("protected override void Run() " + ($row.handler ? "=> Wsfcsim.$($row.handler)(this);" :
             "=> $($module.unmodelled);"))
+}
+
+function Add-Cmdlet($row) {
+    $verb, $noun = $row.cmdlet -split '-', 2
+    $traits = @((Text $verb), (Text $noun))
+    if ($row.default_set) { $traits += "DefaultParameterSetName = $(Text $row.default_set)" }
+    if ($row.impact) { $traits += 'SupportsShouldProcess = true', "ConfirmImpact = ConfirmImpact.$($row.impact)" }
+    Add "[Cmdlet($($traits -join ', '))]"
+    if ($row.aliases) { Add "[Alias($(Texts ($row.aliases -split ';')))]" }
+    $class = & $module.class $verb $noun
+    $rows = @($module.parameters[$row.cmdlet] ?? @())
+    $parameters = @($rows.Where({ $_.type }))
+    if ($row.handler -eq 'partial') { Add "public sealed partial class $class {" } else { Add-Handler $row $class $rows }
     foreach ($nested in @($parameters.type) -like "*$class+*" -replace '.*\+') {
         Add (EnumOf $module.enums.Where({ $_.Name -eq $nested })[0])
     }

@@ -1,4 +1,5 @@
 #include "sim/dashboard/mark_list.h"
+#include "sim/text/growing_array.h"
 #include "sim/text/json_writer.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -93,14 +94,10 @@ static bool reserve_mark(struct mark_list *list) {
   uint32_t objects = list->objects[OBJECT_GROUP] + list->objects[OBJECT_VM];
   if (list->count >= MARKS_KEPT + MARKS_KEPT_PER_OBJECT * objects)
     keep_between(list, list->count / 2, list->count);
-  if (list->count < list->room)
-    return true;
-  uint32_t room = 2 * list->room + 64;
-  struct listed_mark *grown = realloc(list->marks, room * sizeof *grown);
+  struct listed_mark *grown = array_with_one_more(list->marks, list->count, sizeof *grown);
   if (grown == NULL)
     return false;
   list->marks = grown;
-  list->room = room;
   return true;
 }
 

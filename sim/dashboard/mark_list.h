@@ -34,7 +34,7 @@ struct listed_mark;
 /* Initialize it with {0}. */
 struct mark_list {
   struct listed_mark *marks;
-  uint32_t count, room;
+  uint32_t count;
   uint32_t *latest[OBJECT_VM + 1]; /* for each object, 1 + the position of its last mark, or 0 */
   uint32_t objects[OBJECT_VM + 1]; /* the lengths of these arrays */
   bool renumbered;                 /* marks were dropped: readers have to begin again */

@@ -1,4 +1,5 @@
 #include "sim/remote/remote_handles.h"
+#include "sim/text/growing_array.h"
 #include <stdbool.h>
 #include <stdlib.h>
 
@@ -11,16 +12,14 @@ struct remote_memory {
 };
 
 static struct remote_handle *slots;
-static uint32_t slot_count, slot_capacity, first_free = UINT32_MAX;
+static uint32_t slot_count, first_free = UINT32_MAX;
 
 static bool grow(void) {
-  uint32_t capacity = slot_capacity == 0 ? 64 : 2 * slot_capacity;
   struct remote_handle *grown =
-      capacity < SLOTS_MAX ? realloc(slots, capacity * sizeof *grown) : NULL;
+      slot_count < SLOTS_MAX / 2 ? array_with_one_more(slots, slot_count, sizeof *grown) : NULL;
   if (grown == NULL)
     return false;
   slots = grown;
-  slot_capacity = capacity;
   return true;
 }
 
@@ -29,7 +28,7 @@ void *remote_handle_open(uint32_t number, uint64_t lease) {
   if (index != UINT32_MAX) {
     first_free = slots[index].next_free;
     generation = (slots[index].generation + 1) & GENERATION_MASK;
-  } else if (slot_count < slot_capacity || grow()) {
+  } else if (grow()) {
     index = slot_count++;
   } else {
     return NULL;

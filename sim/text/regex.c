@@ -93,11 +93,10 @@ static int32_t since(const struct regex *regex, size_t start) {
 /* Reads a character, or a class such as \d.  `escape` is a backslash, a backtick or NUL. */
 static struct instruction read_character(struct regex *regex, char escape) {
   static const char letters[] = "tnrfvae", controls[] = "\t\n\r\f\v\a\033";
-  bool is_escaped =
-      escape != '\0' && *regex->pattern == escape && (escape == '\\' || regex->pattern[1] != '\0');
+  bool is_escaped = escape != '\0' && *regex->pattern == escape;
   regex->pattern += is_escaped;
   int32_t c = (int32_t)utf8_take(&regex->pattern);
-  if (is_escaped && escape == '\\') {
+  if (is_escaped) {
     if (c == 0)
       fail(regex, "it ends with a backslash; write \\\\ for one");
     else if (c < 0x80 && strchr("dwsDWS", c) != NULL)
@@ -110,19 +109,19 @@ static struct instruction read_character(struct regex *regex, char escape) {
   return (struct instruction){OP_RANGE, c, c};
 }
 
-static void compile_set(struct regex *regex, char escape) {
+static void compile_set(struct regex *regex) {
   size_t start = regex->count;
-  bool is_negated = escape == '\\' && accept_text(regex, "^");
+  bool is_negated = accept_text(regex, "^");
   do {
     if (*regex->pattern == '\0')
       fail(regex, "a ] is missing");
-    if (escape == '\\' && regex->count > start && accept_text(regex, "-["))
+    if (regex->count > start && accept_text(regex, "-["))
       refuse(regex, "the console cannot subtract a class from another");
-    struct instruction item = read_character(regex, escape);
+    struct instruction item = read_character(regex, '\\');
     if (item.opcode == OP_RANGE && regex->pattern[0] == '-' &&
         strchr("[]", regex->pattern[1]) == NULL) {
       regex->pattern++;
-      item.y = read_character(regex, escape).y;
+      item.y = read_character(regex, '\\').y;
       if (item.y < item.x)
         fail(regex, "a range of characters ends before it begins");
     }
@@ -215,7 +214,7 @@ static void compile_piece(struct regex *regex, int depth) {
   } else if (accept_text(regex, "(")) {
     compile_group(regex, depth);
   } else if (accept_text(regex, "[")) {
-    compile_set(regex, '\\');
+    compile_set(regex);
   } else if (accept_text(regex, ".")) {
     emit(regex, OP_CLASS, '.', 0);
   } else if (accept_text(regex, "^") || accept_text(regex, "$")) {
@@ -242,23 +241,6 @@ static void compile_alternatives(struct regex *regex, int depth) {
     insert(regex, start, branch(1, since(regex, start) + 2, false));
     emit(regex, OP_JUMP, 0, 0);
   }
-}
-
-static void compile_wildcard(struct regex *regex) {
-  emit(regex, OP_ASSERT, 'A', 0);
-  while (*regex->pattern != '\0') {
-    size_t start = regex->count;
-    bool is_star = accept_text(regex, "*");
-    if (is_star || accept_text(regex, "?"))
-      emit(regex, OP_RANGE, 1, INT32_MAX);
-    else if (accept_text(regex, "["))
-      compile_set(regex, '`');
-    else
-      insert(regex, regex->count, read_character(regex, '`'));
-    if (is_star)
-      repeat(regex, start, 0, -1, true);
-  }
-  emit(regex, OP_ASSERT, 'z', 0);
 }
 
 /* Gives the named groups the highest numbers. */
@@ -288,8 +270,6 @@ struct regex *regex_compile(const char *pattern, enum regex_syntax syntax, bool 
     regex->with_case = false;
   if (syntax == REGEX_EXPRESSION)
     compile_alternatives(regex, 0);
-  else if (syntax == REGEX_WILDCARD)
-    compile_wildcard(regex);
   while (syntax == REGEX_LITERAL && *regex->pattern != '\0')
     insert(regex, regex->count, read_character(regex, '\0'));
   if (*regex->pattern != '\0')

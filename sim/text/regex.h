@@ -1,6 +1,6 @@
 #ifndef SIM_TEXT_REGEX_H
 #define SIM_TEXT_REGEX_H
-/* The common part of .NET's regular expressions, and PowerShell's wildcards.  It has classes, \d \w
+/* The common part of .NET's regular expressions.  It has classes, \d \w
  * \s \b, anchors, alternatives, greedy and lazy repetition, and numbered and named groups.
  * Lookarounds and backreferences are refused, so the work is at most pattern times text. */
 #include <stdbool.h>
@@ -8,11 +8,7 @@
 
 enum { REGEX_GROUPS_MAX = 24 };
 
-enum regex_syntax {
-  REGEX_EXPRESSION,
-  REGEX_LITERAL,
-  REGEX_WILDCARD /* *, ?, [a-c] and the backtick; it must match the whole text */
-};
+enum regex_syntax { REGEX_EXPRESSION, REGEX_LITERAL };
 
 struct regex;
 

@@ -1,5 +1,6 @@
 #include "sim/text/regex.h"
 #include "sim/text/text.h"
+#include "sim/text/wildcard.h"
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -57,9 +58,6 @@ Test(regex, finds_matches_and_groups_or_names_the_problem) {
       {REGEX_EXPRESSION, "()()()()()()()()()()()()()()()()()()()()()()()()", "",
        "unsupported: it has too many groups for the console"},
       {REGEX_LITERAL, "a.(", "abc A.(", "[A.(]"},
-      {REGEX_WILDCARD, "n*[1-3]?", "NODE2x", "[NODE2x]"},
-      {REGEX_WILDCARD, "n", "NODE", ""},
-      {REGEX_WILDCARD, "a`*", "a*", "[a*]"},
   };
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
     struct text found = {0};
@@ -68,4 +66,34 @@ Test(regex, finds_matches_and_groups_or_names_the_problem) {
                      text_get(&found));
     text_free(&found);
   }
+}
+
+Test(wildcard, matches_whole_texts_or_names_the_problem) {
+  static const char *const rows[][3] = {
+      {"n*[1-3]?", "NODE2x", "yes"},
+      {"n*[1-3]?", "NODE4x", "no"},
+      {"n", "NODE", "no"},
+      {"a`*", "a*", "yes"},
+      {"a`*", "ab", "no"},
+      {"a`", "a`", "yes"},
+      {"*ab", "aab", "yes"},
+      {"**", "", "yes"},
+      {"?", "", "no"},
+      {"?\u00c4", "\u00f6\u00e4", "yes"},
+      {"[]a-]", "-", "yes"},
+      {"[?*]", "a", "no"},
+      {"[a`]]", "]", "yes"},
+      {"a[b", "a[b", "a ] is missing"},
+      {"[a-", "a", "a ] is missing"},
+      {"[z-a]", "a", "a range of characters ends before it begins"}};
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+    const char *problem = wildcard_problem(rows[i][0]);
+    bool matches = wildcard_matches(&(struct wildcard){.pattern = rows[i][0]}, rows[i][1]);
+    cr_expect_str_eq(matches           ? "yes"
+                     : problem != NULL ? problem
+                                       : "no",
+                     rows[i][2], "%s", rows[i][0]);
+  }
+  cr_expect_not(wildcard_matches(&(struct wildcard){.pattern = "[a]", .with_case = true}, "A"));
+  cr_expect_not(wildcard_matches(&(struct wildcard){.pattern = "*ab", .most_work = 5}, "aaaaab"));
 }

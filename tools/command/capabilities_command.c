@@ -3,7 +3,7 @@
 #include "model/control/control_codes.h"
 #include "sim/engine/engine.h"
 #include "sim/scenario/scenario.h"
-#include "sim/text/quoted.h"
+#include "sim/text/json_writer.h"
 #include "tools/command/common/options.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
@@ -23,31 +23,29 @@ enum { NOT_MODELLED_COUNT = sizeof not_modelled / sizeof not_modelled[0] };
 /* One section of the answer: items with a text each, in both forms. */
 struct section {
   struct text *out;
-  bool json, first;
+  bool json;
 };
 
 static struct section begin(struct text *out, bool json, const char *key, const char *title) {
   if (json)
-    text_format(out, ",\n  \"%s\": [", key);
+    json_begin_array(out, key);
   else
     text_format(out, "\n%s\n", title);
-  return (struct section){.out = out, .json = json, .first = true};
+  return (struct section){.out = out, .json = json};
 }
 
 static void end(struct section *section) {
   if (section->json)
-    text_add(section->out, section->first ? "]" : "\n  ]");
+    json_end_array(section->out);
 }
 
 /* An item with up to three named texts; a NULL one is left out. */
 static void item(struct section *section, const char *const names[3], const char *const texts[3]) {
   if (section->json) {
-    text_add(section->out, section->first ? "\n    {" : ",\n    {");
-    for (int i = 0; i < 3 && names[i] != NULL; i++) {
-      text_format(section->out, "%s\"%s\": ", i > 0 ? ", " : "", names[i]);
-      quoted_json(section->out, texts[i]);
-    }
-    text_add(section->out, "}");
+    json_begin_object(section->out, NULL);
+    for (int i = 0; i < 3 && names[i] != NULL; i++)
+      json_put_string(section->out, names[i], texts[i]);
+    json_end_object(section->out);
   } else {
     text_format(section->out, "  %s", texts[0]);
     for (int i = 1; i < 3 && names[i] != NULL; i++)
@@ -55,7 +53,6 @@ static void item(struct section *section, const char *const names[3], const char
         text_format(section->out, "%s%s", i == 1 ? ": " : "; ", texts[i]);
     text_add(section->out, "\n");
   }
-  section->first = false;
 }
 
 static void list_levels(struct text *out, bool json) {
@@ -122,14 +119,15 @@ static void list_control_codes(struct text *out, bool json) {
     item(&section, (const char *const[3]){"name"}, (const char *const[3]){code->name});
   }
   end(&section);
-  if (json)
-    text_format(out, ",\n  \"control_codes_numbered\": %zu,\n  \"control_codes_modelled\": %zu",
-                numbered, modelled);
-  else
+  if (json) {
+    json_put_number(out, "control_codes_numbered", numbered);
+    json_put_number(out, "control_codes_modelled", modelled);
+  } else {
     text_format(out,
                 "  %zu of %zu; the others return 120 if they belong to the object and its type, "
                 "otherwise 1\n",
                 modelled, numbered);
+  }
 }
 
 static void list_choices(struct text *out, bool json) {
@@ -162,20 +160,27 @@ static int capabilities_command(const struct command_line *line) {
   int result = command_line_store(line, &json);
   if (result != EXIT_AS_EXPECTED)
     return result;
-  if (json)
-    text_format(&out, "{\n  \"version\": \"%s\",\n  \"language\": %d", WSFCSIM_VERSION,
-                SCENARIO_LANGUAGE);
-  else
+  if (json) {
+    json_begin_object(&out, NULL);
+    json_put_string(&out, "version", WSFCSIM_VERSION);
+    json_put_number(&out, "language", SCENARIO_LANGUAGE);
+  } else {
     text_format(&out, "wsfcsim %s, version %d of the scenario language\n", WSFCSIM_VERSION,
                 SCENARIO_LANGUAGE);
+  }
   list_levels(&out, json);
   list_world_commands(&out, json);
   list_cmdlets(&out, json);
   list_control_codes(&out, json);
   list_choices(&out, json);
   list_not_modelled(&out, json);
-  if (json)
-    text_add(&out, "\n}\n");
+  if (json) {
+    struct text compact = out;
+    out = (struct text){0};
+    json_end_object(&compact);
+    json_lay_out(&compact, 1, &out);
+    text_free(&compact);
+  }
   bool ok = !out.failed;
   fputs(ok ? text_get(&out) : "", stdout);
   text_free(&out);

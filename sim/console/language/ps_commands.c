@@ -250,17 +250,14 @@ void ps_add_keys(struct ps_stage *stage, struct ps_value properties, const char 
 static void read_matching(struct ps_heap *heap, struct ps_value object, struct ps_value pattern,
                           struct ps_value row) {
   struct ps_value properties = ps_list_properties(heap, object), value;
-  struct regex *regex = ps_compile(heap, pattern, REGEX_WILDCARD, false);
-  struct regex_match match;
   const struct ps_entry *entry = NULL;
   for (size_t i = 0; (entry = ps_entry_at(properties, i)) != NULL && heap->fault == 0; i++) {
     struct ps_value name = ps_to_string(heap, entry->key);
-    if (!entry->is_column && ps_search(heap, regex, name, &match)) {
+    if (!entry->is_column && ps_is_like(heap, name, pattern)) {
       ps_read_property(heap, object, ps_chars(name), PS_READ_FOR_VIEW, &value);
       ps_store(heap, row, name, value);
     }
   }
-  regex_free(regex);
 }
 
 void ps_read_key(struct ps_stage *stage, struct ps_value object, struct ps_entry key,

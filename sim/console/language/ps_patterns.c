@@ -2,6 +2,7 @@
 #include "sim/console/language/ps_convert.h"
 #include "sim/console/language/ps_operators.h"
 #include "sim/text/characters.h"
+#include "sim/text/wildcard.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -18,9 +19,8 @@ struct regex *ps_compile(struct ps_heap *heap, struct ps_value pattern, enum reg
     ps_raise(heap, PS_ENDS_TEXT, "The pattern '%.200s' is not supported: %s.", ps_chars(pattern),
              problem.clause);
   else if (regex == NULL)
-    ps_raise(heap, PS_ENDS_STATEMENT, "The %s '%.200s' is not valid: %s.",
-             syntax == REGEX_EXPRESSION ? "regular expression" : "pattern", ps_chars(pattern),
-             problem.clause);
+    ps_raise(heap, PS_ENDS_STATEMENT, "The regular expression '%.200s' is not valid: %s.",
+             ps_chars(pattern), problem.clause);
   return regex;
 }
 
@@ -42,12 +42,39 @@ static bool search_again(struct ps_heap *heap, struct regex *regex, struct regex
   return has_found(heap, result, regex_work(regex) - before);
 }
 
+static bool is_like(struct ps_heap *heap, struct ps_value name, struct ps_value pattern,
+                    bool with_case) {
+  enum { MOST_WORK = 50000000 };
+  struct wildcard wildcard = {.pattern = ps_chars(ps_to_string(heap, pattern)),
+                              .with_case = with_case,
+                              .most_work = MOST_WORK};
+  const char *problem = wildcard_problem(wildcard.pattern);
+  if (problem != NULL)
+    ps_raise(heap, PS_ENDS_STATEMENT, "The pattern '%.200s' is not valid: %s.", wildcard.pattern,
+             problem);
+  bool matches = problem == NULL && wildcard_matches(&wildcard, ps_chars(name));
+  return ps_spend(heap, wildcard.work > MOST_WORK
+                            ? SIZE_MAX
+                            : 16 + strlen(wildcard.pattern) + wildcard.work) &&
+         matches;
+}
+
 bool ps_is_like(struct ps_heap *heap, struct ps_value name, struct ps_value pattern) {
-  struct regex_match match;
-  struct regex *regex = ps_compile(heap, pattern, REGEX_WILDCARD, false);
-  bool found = ps_search(heap, regex, name, &match);
-  regex_free(regex);
-  return found;
+  return is_like(heap, name, pattern, false);
+}
+
+static struct ps_value select_like(struct ps_heap *heap, int operation, struct ps_value left,
+                                   struct ps_value pattern) {
+  bool wanted = operation % PS_WITH_CASE == PS_LIKE, with_case = operation >= PS_WITH_CASE;
+  if (left.type != PS_ARRAY)
+    return ps_bool(is_like(heap, ps_to_string(heap, left), pattern, with_case) == wanted);
+  struct ps_value selected = ps_array(heap);
+  for (size_t i = 0; i < ps_count(left) && heap->fault == 0; i++) {
+    struct ps_value string = ps_to_string(heap, ps_item(left, i));
+    if (is_like(heap, string, pattern, with_case) == wanted)
+      ps_append(heap, selected, string);
+  }
+  return selected;
 }
 
 static struct ps_value table_of_groups(struct ps_heap *heap, const struct regex *regex,
@@ -176,13 +203,13 @@ static struct ps_value edit_each(struct ps_heap *heap, bool is_split, struct reg
 struct ps_value ps_apply_pattern(struct ps_heap *heap, int operation, struct ps_value left,
                                  struct ps_value right, struct ps_value *matches) {
   int plain = operation % PS_WITH_CASE;
-  bool is_like = plain == PS_LIKE || plain == PS_NOTLIKE, edits = plain <= PS_REPLACE;
-  struct regex *regex = ps_compile(heap, edits ? ps_item(right, 0) : right,
-                                   is_like ? REGEX_WILDCARD : REGEX_EXPRESSION, operation != plain);
-  struct ps_value result = edits
-                               ? edit_each(heap, plain == PS_SPLIT, regex, left, right)
-                               : select_matching(heap, regex, plain == PS_LIKE || plain == PS_MATCH,
-                                                 left, is_like ? NULL : matches);
+  if (plain == PS_LIKE || plain == PS_NOTLIKE)
+    return select_like(heap, operation, left, right);
+  bool edits = plain <= PS_REPLACE;
+  struct regex *regex =
+      ps_compile(heap, edits ? ps_item(right, 0) : right, REGEX_EXPRESSION, operation != plain);
+  struct ps_value result = edits ? edit_each(heap, plain == PS_SPLIT, regex, left, right)
+                                 : select_matching(heap, regex, plain == PS_MATCH, left, matches);
   regex_free(regex);
   return result;
 }

@@ -1,19 +1,12 @@
 #include "sim/scenario/cmdlets/member_filter.h"
 #include "sim/text/characters.h"
-#include "sim/text/regex.h"
+#include "sim/text/wildcard.h"
 #include <stdio.h>
 #include <string.h>
 
 static bool matches_range(const char *pattern, const char *text) {
-  struct regex_problem problem;
-  struct regex_match match;
-  struct regex *regex =
-      strchr(pattern, '[') != NULL ? regex_compile(pattern, REGEX_WILDCARD, false, &problem) : NULL;
-  if (regex == NULL)
-    return false;
-  bool matches = regex_find(regex, text, &match) == REGEX_MATCH;
-  regex_free(regex);
-  return matches;
+  return strchr(pattern, '[') != NULL &&
+         wildcard_matches(&(struct wildcard){.pattern = pattern}, text);
 }
 
 static bool is_other_spelling(const struct member *member, const char *text, const char *value) {

@@ -1,6 +1,7 @@
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "model/state/object_name.h"
 #include "sim/scenario/language/quoting.h"
+#include "sim/text/wildcard.h"
 #include <assert.h>
 #include <string.h>
 
@@ -24,45 +25,11 @@ void name_pattern_unescape(char *pattern) {
   *out = '\0';
 }
 
-/* Copies one character of UTF-8; returns what follows it. */
-static const char *take_character(const char *p, char character[5]) {
-  size_t size = 1;
-  while (size < 4 && ((unsigned char)p[size] & 0xC0) == 0x80)
-    size++;
-  memcpy(character, p, size);
-  character[size] = '\0';
-  return p + size;
-}
-
-static bool same_character(const char **pattern, const char **name) {
-  char wanted[5], found[5];
-  const char *next = take_character(*pattern + is_escape(*pattern), wanted);
-  const char *after = take_character(*name, found);
-  if (**pattern != '?' && !object_name_is(wanted, found))
-    return false;
-  *pattern = next;
-  *name = after;
-  return true;
-}
-
-/* A star takes nothing at first, and one character more each time the rest does not fit. */
 bool name_pattern_matches(const char *pattern, const char *name) {
-  const char *star = NULL, *taken = name;
-  char character[5];
-  if (strpbrk(pattern, "*?`") == NULL)
-    return object_name_is(pattern, name);
-  while (*name != '\0') {
-    if (*pattern == '*') {
-      star = ++pattern;
-      taken = name;
-    } else if (*pattern == '\0' || !same_character(&pattern, &name)) {
-      if (star == NULL)
-        return false;
-      pattern = star;
-      name = taken = take_character(taken, character);
-    }
-  }
-  return pattern[strspn(pattern, "*")] == '\0';
+  struct wildcard wildcard = {
+      .pattern = pattern, .is_same = object_name_is, .escapable = PATTERN_CHARACTERS};
+  return strpbrk(pattern, "*?`") == NULL ? object_name_is(pattern, name)
+                                         : wildcard_matches(&wildcard, name);
 }
 
 bool name_pattern_matches_any(const char *patterns, const char *name) {

@@ -1,4 +1,5 @@
 #include "sim/scenario/language/powershell_table.h"
+#include "sim/text/growing_array.h"
 #include "sim/text/json_writer.h"
 #include "sim/text/text.h"
 #include <assert.h>
@@ -7,16 +8,12 @@
 
 void table_add_row(struct table *table, const char *const *cells) {
   assert(table->column_count <= TABLE_COLUMNS_MAX);
-  if (table->row_count == table->room) {
-    size_t room = table->room == 0 ? 16 : table->room * 2;
-    void *grown = realloc(table->rows, room * sizeof *table->rows);
-    if (grown == NULL) {
-      table->failed = true;
-      return;
-    }
-    table->rows = grown;
-    table->room = room;
+  void *grown = array_with_one_more(table->rows, table->row_count, sizeof *table->rows);
+  if (grown == NULL) {
+    table->failed = true;
+    return;
   }
+  table->rows = grown;
   for (size_t i = 0; i < table->column_count; i++) {
     char *cell = text_duplicate(cells[i] == NULL ? "" : cells[i]);
     table->failed = table->failed || cell == NULL;

@@ -13,7 +13,7 @@ struct table_column {
 };
 
 struct table {
-  size_t column_count, row_count, room;
+  size_t column_count, row_count;
   size_t unprinted; /* how many of the last columns are only members of objects */
   struct table_column columns[TABLE_COLUMNS_MAX];
   char *(*rows)[TABLE_COLUMNS_MAX];

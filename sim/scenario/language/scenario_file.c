@@ -2,6 +2,7 @@
 #include "model/state/digest.h"
 #include "model/state/status.h"
 #include "sim/scenario/language/words.h"
+#include "sim/text/growing_array.h"
 #include "sim/text/utf16_file.h"
 #include "sim/text/whole_file.h"
 #include <assert.h>
@@ -192,7 +193,8 @@ static bool include(const char *path, struct scenario_file *file, size_t line,
     return wrong(error, room, path, line, "expected include FILE");
   if (deep == INCLUDED_DEEP)
     return wrong(error, room, path, line, "the file includes itself, or files more than 8 deep");
-  struct scenario_file *grown = realloc(file->included, (file->included_count + 1) * sizeof *grown);
+  struct scenario_file *grown =
+      array_with_one_more(file->included, file->included_count, sizeof *grown);
   if (grown == NULL)
     return wrong(error, room, path, line, "out of memory");
   file->included = grown;

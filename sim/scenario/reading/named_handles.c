@@ -4,7 +4,8 @@
 void *handles_adopt(struct handles *handles, enum control_object kind, void *handle) {
   assert(handles->count < sizeof handles->kinds);
   if (handle == NULL) {
-    handles->status = handles->api->GetLastError();
+    DWORD error = handles->api->GetLastError();
+    handles->status = error != WIN32_SUCCESS ? error : (uint32_t)WIN32_INVALID_DATA;
     return NULL;
   }
   handles->kinds[handles->count] = (uint8_t)kind;

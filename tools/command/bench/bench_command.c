@@ -1,5 +1,5 @@
 /* wsfcsim bench: takes every measurement several times and says what came out. */
-#include "sim/text/quoted.h"
+#include "sim/text/json_writer.h"
 #include "tools/command/bench/bench.h"
 #include "tools/command/common/options.h"
 #include "tools/command/subcommands.h"
@@ -117,28 +117,42 @@ static void print_row(const struct row *row, const struct result *result) {
   (void)fflush(stdout);
 }
 
-static void print_json(const struct row *row, const struct result *result, bool last) {
-  struct text line = {0};
-  text_add(&line, "    {\"name\":");
-  quoted_json(&line, row->name);
-  text_add(&line, ",\"unit\":");
-  quoted_json(&line, row->unit);
-  text_format(&line, ",\"median\":%.9g,\"min\":%.9g,\"max\":%.9g", result->median, result->least,
-              result->most);
+static void add_json_row(struct text *json, const struct row *row, const struct result *result) {
+  json_begin_object(json, NULL);
+  json_put_string(json, "name", row->name);
+  json_put_string(json, "unit", row->unit);
+  json_put_real(json, "median", result->median);
+  json_put_real(json, "min", result->least);
+  json_put_real(json, "max", result->most);
   if (row->yardstick[0] != '\0') {
-    text_add(&line, ",\"yardstick\":");
-    quoted_json(&line, row->yardstick);
-    text_format(&line, ",\"yardstick_median\":%.9g,\"times_the_yardstick\":%.4g", result->yardstick,
-                result->slower);
+    json_put_string(json, "yardstick", row->yardstick);
+    json_put_real(json, "yardstick_median", result->yardstick);
+    json_put_real(json, "times_the_yardstick", result->slower);
   }
   if (result->has_target) {
-    text_add(&line, ",\"target\":");
-    quoted_json(&line, row->target);
-    text_format(&line, ",\"met\":%s", result->met ? "true" : "false");
+    json_put_string(json, "target", row->target);
+    json_put_bool(json, "met", result->met);
   }
-  text_format(&line, "}%s\n", last ? "" : ",");
-  fputs(text_get(&line), stdout);
-  text_free(&line);
+  json_end_object(json);
+}
+
+/* Frees `measured`. */
+static int print_json(struct text *measured, size_t missed) {
+  struct text json = {0}, out = {0};
+  json_begin_object(&json, NULL);
+  json_put_string(&json, "version", WSFCSIM_VERSION);
+  json_put_string(&json, "build", WSFCSIM_BUILD);
+  json_put_number(&json, "repeats", (uint64_t)repeats);
+  json_put_sequence(&json, "rows", measured);
+  json_put_number(&json, "targets_missed", missed);
+  json_end_object(&json);
+  json_lay_out(&json, 1, &out);
+  bool ok = !out.failed;
+  fputs(ok ? text_get(&out) : "", stdout);
+  text_free(measured);
+  text_free(&json);
+  text_free(&out);
+  return ok ? EXIT_AS_EXPECTED : complain("bench: out of memory");
 }
 
 /* The next row from `i` on whose name contains the text; ROW_COUNT where there is none. */
@@ -149,12 +163,7 @@ static size_t next_row(size_t i, const char *text) {
 }
 
 /* WSFCSIM_BUILD comes from tools/build/optimisation.cmake. */
-static void print_heading(bool json) {
-  if (json) {
-    printf("{\n  \"version\": \"%s\",\n  \"build\": \"%s\",\n  \"repeats\": %d,\n  \"rows\": [\n",
-           WSFCSIM_VERSION, WSFCSIM_BUILD, repeats);
-    return;
-  }
+static void print_heading(void) {
   printf("Measuring the %s build of wsfcsim %s.\n", WSFCSIM_BUILD, WSFCSIM_VERSION);
   if (strcmp(WSFCSIM_BUILD, "profiled") != 0)
     printf("The targets are for the profiled build, which needs gcc on Linux.\n");
@@ -179,22 +188,25 @@ static int bench_command(const struct command_line *line) {
   }
   if (next_row(0, only) == ROW_COUNT)
     return complain("bench: no measurement has '%s' in its name", only);
-  print_heading(json);
+  struct text measured = {0};
+  if (!json)
+    print_heading();
   for (size_t i = next_row(0, only); i < ROW_COUNT; i = next_row(i + 1, only)) {
     struct result result;
-    if (!measure(&rows[i], &result))
+    if (!measure(&rows[i], &result)) {
+      text_free(&measured);
       return EXIT_UNUSABLE;
+    }
     missed += result.has_target && !result.met;
     if (json)
-      print_json(&rows[i], &result, next_row(i + 1, only) == ROW_COUNT);
+      add_json_row(&measured, &rows[i], &result);
     else
       print_row(&rows[i], &result);
   }
   if (json)
-    printf("  ],\n  \"targets_missed\": %zu\n}\n", missed);
-  else
-    printf("medians of %d, with minimum and maximum; %zu target%s missed\n", repeats, missed,
-           missed == 1 ? "" : "s");
+    return print_json(&measured, missed);
+  printf("medians of %d, with minimum and maximum; %zu target%s missed\n", repeats, missed,
+         missed == 1 ? "" : "s");
   return EXIT_AS_EXPECTED;
 }
 

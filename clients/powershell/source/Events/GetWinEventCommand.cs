@@ -12,9 +12,8 @@ using Microsoft.FailoverClusters.PowerShell;
 
 namespace Wsfcsim
 {
-    [Cmdlet(VerbsCommon.Get, "WinEvent", DefaultParameterSetName = "GetLogSet")]
     [OutputType(typeof(WinEvent), typeof(WinEventLog))]
-    public sealed class GetWinEventCommand : WorldCmdlet
+    public sealed partial class GetWinEventCommand : WorldCmdlet
     {
         private const int MostIds = 32; // in one query of the scenario language
         private static readonly string[] UnmodelledLogs =
@@ -32,51 +31,7 @@ namespace Wsfcsim
         private readonly HashSet<string> _selected = new HashSet<string>();
         private bool _unknownName;
 
-        [Parameter(
-            Position = 0,
-            ParameterSetName = "GetLogSet",
-            ValueFromPipeline = true,
-            ValueFromPipelineByPropertyName = true
-        )]
-        public string[]? LogName { get; set; }
-
-        [Parameter(
-            Mandatory = true,
-            Position = 0,
-            ParameterSetName = "GetProviderSet",
-            ValueFromPipelineByPropertyName = true
-        )]
-        public string[]? ProviderName { get; set; }
-
-        [Parameter(Mandatory = true, Position = 0, ParameterSetName = "HashQuerySet")]
-        public Hashtable[]? FilterHashtable { get; set; }
-
-        [Parameter(Mandatory = true, Position = 0, ParameterSetName = "XmlQuerySet")]
-        public XmlDocument? FilterXml { get; set; }
-
-        [Parameter(Mandatory = true, ParameterSetName = "ListLogSet")]
-        public string[]? ListLog { get; set; }
-
-        [Parameter(ParameterSetName = "GetLogSet")]
-        [Parameter(ParameterSetName = "GetProviderSet")]
-        public string? FilterXPath { get; set; }
-
-        [Parameter]
-        [Alias("Cn")]
-        public string? ComputerName { get; set; }
-
-        [Parameter]
-        [ValidateRange(1L, long.MaxValue)]
-        public long MaxEvents { get; set; } = long.MaxValue;
-
-        [Parameter]
-        public SwitchParameter Oldest { get; set; }
-
-        [Parameter]
-        public PSCredential? Credential { get; set; }
-
-        [Parameter]
-        public SwitchParameter Force { get; set; }
+        public GetWinEventCommand() => MaxEvents = long.MaxValue;
 
         protected override void Run()
         {

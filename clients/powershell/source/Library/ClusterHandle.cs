@@ -41,6 +41,38 @@ namespace Wsfcsim
             StringComparer.OrdinalIgnoreCase
         );
 
+        private delegate int Control(
+            IntPtr handle,
+            IntPtr host,
+            uint code,
+            byte[] input,
+            uint inputSize,
+            byte[] output,
+            uint outputSize,
+            out uint returned
+        );
+
+        // The cluster and resource types have no handles of their own.
+        private static readonly Dictionary<
+            Kind,
+            (Func<IntPtr, string, IntPtr> Open, Func<IntPtr, int> Close, Control Send)
+        > Functions = new()
+        {
+            [Kind.Node] = (ClusApi.OpenClusterNode, ClusApi.CloseClusterNode, ClusApi.ClusterNodeControl),
+            [Kind.Group] = (ClusApi.OpenClusterGroup, ClusApi.CloseClusterGroup, ClusApi.ClusterGroupControl),
+            [Kind.Resource] = (
+                ClusApi.OpenClusterResource,
+                ClusApi.CloseClusterResource,
+                ClusApi.ClusterResourceControl
+            ),
+            [Kind.Network] = (ClusApi.OpenClusterNetwork, ClusApi.CloseClusterNetwork, ClusApi.ClusterNetworkControl),
+            [Kind.NetworkInterface] = (
+                ClusApi.OpenClusterNetInterface,
+                ClusApi.CloseClusterNetInterface,
+                ClusApi.ClusterNetInterfaceControl
+            ),
+        };
+
         internal readonly IntPtr Value,
             Cluster;
         private readonly Kind _kind;
@@ -118,25 +150,7 @@ namespace Wsfcsim
         internal static ClusterHandle Open(Kind kind, string name, string clusterName)
         {
             IntPtr cluster = Connect(clusterName),
-                value = cluster;
-            switch (kind)
-            {
-                case Kind.Node:
-                    value = ClusApi.OpenClusterNode(cluster, name);
-                    break;
-                case Kind.Group:
-                    value = ClusApi.OpenClusterGroup(cluster, name);
-                    break;
-                case Kind.Resource:
-                    value = ClusApi.OpenClusterResource(cluster, name);
-                    break;
-                case Kind.Network:
-                    value = ClusApi.OpenClusterNetwork(cluster, name);
-                    break;
-                case Kind.NetworkInterface:
-                    value = ClusApi.OpenClusterNetInterface(cluster, name);
-                    break;
-            }
+                value = Functions.TryGetValue(kind, out var its) ? its.Open(cluster, name) : cluster;
             if (value != IntPtr.Zero)
                 return new ClusterHandle(kind, name, cluster, value);
             int status = ClusApi.GetLastError();
@@ -147,24 +161,8 @@ namespace Wsfcsim
 
         public void Dispose()
         {
-            switch (_kind)
-            {
-                case Kind.Node:
-                    _ = ClusApi.CloseClusterNode(Value);
-                    break;
-                case Kind.Group:
-                    _ = ClusApi.CloseClusterGroup(Value);
-                    break;
-                case Kind.Resource:
-                    _ = ClusApi.CloseClusterResource(Value);
-                    break;
-                case Kind.Network:
-                    _ = ClusApi.CloseClusterNetwork(Value);
-                    break;
-                case Kind.NetworkInterface:
-                    _ = ClusApi.CloseClusterNetInterface(Value);
-                    break;
-            }
+            if (Functions.TryGetValue(_kind, out var its))
+                _ = its.Close(Value);
         }
 
         private int Send(uint code, byte[] input, byte[] output, out uint returned)
@@ -172,78 +170,20 @@ namespace Wsfcsim
             uint size = (uint)(input?.Length ?? 0),
                 room = (uint)(output?.Length ?? 0);
             code |= (uint)_kind << 24;
-            switch (_kind)
-            {
-                case Kind.Node:
-                    return ClusApi.ClusterNodeControl(
-                        Value,
-                        IntPtr.Zero,
-                        code,
-                        input,
-                        size,
-                        output,
-                        room,
-                        out returned
-                    );
-                case Kind.Group:
-                    return ClusApi.ClusterGroupControl(
-                        Value,
-                        IntPtr.Zero,
-                        code,
-                        input,
-                        size,
-                        output,
-                        room,
-                        out returned
-                    );
-                case Kind.Resource:
-                    return ClusApi.ClusterResourceControl(
-                        Value,
-                        IntPtr.Zero,
-                        code,
-                        input,
-                        size,
-                        output,
-                        room,
-                        out returned
-                    );
-                case Kind.Network:
-                    return ClusApi.ClusterNetworkControl(
-                        Value,
-                        IntPtr.Zero,
-                        code,
-                        input,
-                        size,
-                        output,
-                        room,
-                        out returned
-                    );
-                case Kind.NetworkInterface:
-                    return ClusApi.ClusterNetInterfaceControl(
-                        Value,
-                        IntPtr.Zero,
-                        code,
-                        input,
-                        size,
-                        output,
-                        room,
-                        out returned
-                    );
-                case Kind.ResourceType:
-                    return ClusApi.ClusterResourceTypeControl(
-                        Cluster,
-                        _name,
-                        IntPtr.Zero,
-                        code,
-                        input,
-                        size,
-                        output,
-                        room,
-                        out returned
-                    );
-                default:
-                    return ClusApi.ClusterControl(Cluster, IntPtr.Zero, code, input, size, output, room, out returned);
-            }
+            Control send = Functions.TryGetValue(_kind, out var its) ? its.Send : ClusApi.ClusterControl;
+            return _kind == Kind.ResourceType
+                ? ClusApi.ClusterResourceTypeControl(
+                    Cluster,
+                    _name,
+                    IntPtr.Zero,
+                    code,
+                    input,
+                    size,
+                    output,
+                    room,
+                    out returned
+                )
+                : send(Value, IntPtr.Zero, code, input, size, output, room, out returned);
         }
 
         /// <summary>Sends a control code that changes something; returns its status.</summary>

@@ -105,9 +105,7 @@ namespace Wsfcsim
         }
     }
 
-    [Cmdlet(VerbsDiagnostic.Test, "NetConnection", DefaultParameterSetName = "ICMP")]
-    [Alias("tnc")]
-    public sealed class TestNetConnectionCommand : PSCmdlet
+    public sealed partial class TestNetConnectionCommand : PSCmdlet
     {
         public enum CommonPort
         {
@@ -116,22 +114,6 @@ namespace Wsfcsim
             RDP = 3389,
             WINRM = 5985,
         }
-
-        [Parameter(Position = 0, Mandatory = true, ValueFromPipeline = true, ValueFromPipelineByPropertyName = true)]
-        [Alias("RemoteAddress", "cn")]
-        public string ComputerName { get; set; } = "";
-
-        [Parameter(Position = 1, Mandatory = true, ParameterSetName = "CommonTCPPort")]
-        public CommonPort? CommonTCPPort { get; set; }
-
-        [Parameter(Mandatory = true, ParameterSetName = "RemotePort")]
-        [Alias("RemotePort")]
-        [ValidateRange(1, 65535)]
-        public int Port { get; set; }
-
-        [Parameter]
-        [ValidateSet("Quiet", "Detailed")]
-        public string? InformationLevel { get; set; }
 
         protected override void ProcessRecord()
         {

@@ -45,37 +45,12 @@ namespace Wsfcsim
             );
     }
 
-    [Cmdlet(VerbsCommon.Get, "Counter", DefaultParameterSetName = "GetCounterSet")]
     [OutputType(typeof(PerformanceCounterSampleSet))]
-    public sealed class GetCounterCommand : WorldCmdlet
+    public sealed partial class GetCounterCommand : WorldCmdlet
     {
         private readonly List<string> _paths = new List<string>();
 
-        [Parameter(
-            Position = 0,
-            ParameterSetName = "GetCounterSet",
-            ValueFromPipeline = true,
-            ValueFromPipelineByPropertyName = true
-        )]
-        public string[]? Counter { get; set; }
-
-        [Parameter(ParameterSetName = "GetCounterSet")]
-        [ValidateRange(1, int.MaxValue)]
-        public int SampleInterval { get; set; } = 1;
-
-        [Parameter(ParameterSetName = "GetCounterSet")]
-        [ValidateRange(1L, long.MaxValue)]
-        public long MaxSamples { get; set; } = 1;
-
-        [Parameter(ParameterSetName = "GetCounterSet")]
-        public SwitchParameter Continuous { get; set; }
-
-        [Parameter(Position = 0, Mandatory = true, ParameterSetName = "ListSetSet")]
-        public string[]? ListSet { get; set; }
-
-        [Parameter]
-        [Alias("Cn")]
-        public string[]? ComputerName { get; set; }
+        public GetCounterCommand() => (SampleInterval, MaxSamples) = (1, 1);
 
         // As on Windows, the paths of the whole pipeline make one set.
         protected override void ProcessRecord() => _paths.AddRange(Counter ?? Array.Empty<string>());
