@@ -11,7 +11,7 @@ cd "$work" || exit 1
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
 mkdir tree
-(cd "$root" && tar cf - CMakeLists.txt CMakePresets.json LICENSE clients/powershell/data docs model packaging \
+(cd "$root" && tar cf - CMakeLists.txt CMakePresets.json LICENSE clients/powershell docs model packaging \
   scenarios sim tests tools) |
   tar xf - -C tree
 
@@ -53,7 +53,7 @@ sed -n '/^#include "sim.scenario.cmdlets.hyperv.hardware_cmdlet.h"$/,/^}$/p' "$p
 
 if ! { cmake -S tree -B build -G Ninja -DCMAKE_C_COMPILER=gcc -DCMAKE_BUILD_TYPE=None -DCMAKE_C_FLAGS=-O0 \
   -DWSFCSIM_UNITS=ON &&
-  cmake --build build --target wsfcsim; } >log 2>&1; then
+  cmake --build build --target wsfcsim libclusapi; } >log 2>&1; then
   tail -n 40 log
   exit 1
 fi
@@ -76,6 +76,14 @@ expect 0 ' 0 differences' "$added" run piped.scn
 printf '%s\n' 'Get-VMLargest A | Get-VMMemory | % { "$($_.VMName) has $($_.Startup / 1GB)" }' >typed.txt
 expect 0 '^BIG has 2$' sh -c "'$added' shell cmdlet.scn <typed.txt"
 
+where='scenarios and the console'
+if pwsh=$(sh "$root/tools/build/pwsh" "$root/build/powershell"); then
+  where='scenarios, the console and PowerShell'
+  expect 0 '' tree/tools/powershell_tables --accept
+  expect 0 '^BIG has 2$' env WSFCSIM_LIBRARY="$work/build/libclusapi.so.0" WSFCSIM_SCENARIO=cmdlet.scn \
+    PSModulePath="$work/tree/clients/powershell" XDG_CACHE_HOME="$work/cache" "$pwsh" -NoProfile -Command "$(cat typed.txt)"
+fi
+
 # shellcheck disable=SC2154 # of expect.sh
 [ "$bad" = 0 ] || exit 1
-echo "13 additions leave digests and databases as they were"
+echo "13 additions leave digests and databases as they were; the cmdlet works in $where"

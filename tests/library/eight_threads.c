@@ -4,6 +4,7 @@
 #include <pthread.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <wsfcsim.h>
 
 enum { THREADS = 8, ROUNDS = 200, UNITS = 64 };
 
@@ -13,6 +14,12 @@ static HCHANGE port;
 static uint32_t next(uint32_t *state) {
   *state = *state * 1664525u + 1013904223u;
   return *state >> 16;
+}
+
+/* Other threads come in while this runs, and so does its own call. */
+static BOOL WINAPI while_waiting(void *node, const char *progress) {
+  (void)progress;
+  return GetClusterNodeState(node) == ClusterNodeUp;
 }
 
 static void ask(HCLUSTER cluster, uint32_t what) {
@@ -47,6 +54,9 @@ static void ask(HCLUSTER cluster, uint32_t what) {
     break;
   default:
     (void)GetClusterNodeState(node);
+    if (what % 64 == 7)
+      WsfcsimFree(
+          WsfcsimCommandEx("Move-ClusterVirtualMachineRole SQL01 -Wait 5", while_waiting, node));
     break;
   }
   (void)CloseClusterGroup(group);

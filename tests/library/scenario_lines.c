@@ -144,6 +144,33 @@ static void exercises(void) {
   run("hint", "no lab is active");
 }
 
+static BOOL WINAPI count_down(void *context, const char *progress) {
+  int *left = context;
+  expect("the progress names the role", strstr(progress, "Moving SQL01: ") == progress);
+  run("show time", "\"ok\":true");
+  run("Suspend-VM SQL01 nonsense", "\"ok\":false"); /* taking this back must not undo the move */
+  look("a replacement during a wait", WsfcsimOpen(NULL, NULL, NULL), "\"status\":170");
+  return --*left > 0;
+}
+
+static void callbacks(void) {
+  int left = 2;
+  look("the small lab", WsfcsimOpen(NULL, NULL, "virtual"), "\"ok\":true");
+  run("advance 1min", "\"ok\":true");
+  look("an abandoned wait",
+       WsfcsimCommandEx("Move-ClusterVirtualMachineRole SQL01 NODE2", count_down, &left),
+       "the wait was abandoned");
+  run("Get-ClusterGroup SQL01", "\"OwnerNode\":\"NODE1\"");
+  look("a sleep", WsfcsimCommandEx("advance 5min", count_down, &left), "\"ok\":true");
+  expect("only the move has called back", left == 0);
+  run("Get-ClusterGroup SQL01", "\"OwnerNode\":\"NODE2\"");
+  left = 1000;
+  look("a whole wait",
+       WsfcsimCommandEx("Move-ClusterVirtualMachineRole SQL01 NODE1", count_down, &left),
+       "\"OwnerNode\":\"NODE1\"");
+  expect("it has called back several times", left < 998);
+}
+
 int main(void) {
   char said[4];
   FILE *errors = freopen("scenario_lines.stderr", "w+", stderr);
@@ -151,6 +178,7 @@ int main(void) {
   typed_answers();
   lines_and_calls();
   other_clusters();
+  callbacks();
   exercises();
   rewind(errors);
   expect("nothing is said on stderr", fread(said, 1, sizeof said, errors) == 0);

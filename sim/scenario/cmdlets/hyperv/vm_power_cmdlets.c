@@ -127,7 +127,7 @@ static bool wait_at_most(struct cmdlet *cmdlet, uint64_t seconds, world_conditio
                        &met);
 }
 
-/* A host cannot start a VM whose configuration is offline.  False if the wait was stopped. */
+/* A host cannot start a VM whose configuration is offline.  Returns whether to go on. */
 static bool register_vm(struct cmdlet *cmdlet, uint32_t vm) {
   const struct clusapi_table *api = cmdlet->api;
   const struct cluster *cluster = world_view_of_machine(cmdlet->scenario->world, vm);
@@ -137,12 +137,17 @@ static bool register_vm(struct cmdlet *cmdlet, uint32_t vm) {
   (void)scenario_wide(cluster_name(cluster, OBJECT_NODE, cluster_vm(cluster, vm)->host), host);
   const char *name = cluster_name(cluster, OBJECT_RESOURCE, cluster_vm(cluster, vm)->configuration);
   HCLUSTER side = api->OpenCluster(host);
-  if (side != NULL) { /* otherwise the start reports that the VM is not registered */
-    world_meet_difference(cmdlet->scenario->world, DIFFERENCE_UNREGISTERED_VM);
-    (void)handles_ask_resource(cmdlet->scenario, side, name, api->OnlineClusterResource);
-    (void)api->CloseCluster(side);
-  }
-  return wait_at_most(cmdlet, UINT64_C(60) * STATE_WAIT_MINUTES, configuration_has_settled, &vm);
+  if (side == NULL)
+    return true; /* the start reports that the VM is not registered */
+  world_meet_difference(cmdlet->scenario->world, DIFFERENCE_UNREGISTERED_VM);
+  uint32_t status = handles_ask_resource(cmdlet->scenario, side, name, api->OnlineClusterResource);
+  (void)api->CloseCluster(side);
+  if (status != WIN32_SUCCESS)
+    cmdlet_error(cmdlet, WIN32_INVALID_STATE,
+                 "'%s' failed to start because its configuration resource is not online: %s.",
+                 given_name(cmdlet), scenario_reason(cmdlet->scenario, status));
+  return status == WIN32_SUCCESS &&
+         wait_at_most(cmdlet, UINT64_C(60) * STATE_WAIT_MINUTES, configuration_has_settled, &vm);
 }
 
 bool cmdlet_await_vm(struct cmdlet *cmdlet, uint32_t vm, const char *state) {
@@ -201,16 +206,19 @@ static void await_guest(struct cmdlet *cmdlet, uint32_t vm) {
 
 /* --- cmdlets; they print nothing --- */
 
+static bool has_running_host(const struct world *world, uint32_t vm) {
+  const struct cluster *cluster = world_view_of_machine(world, vm);
+  return cluster_host(cluster, cluster_vm(cluster, vm)->host)->powered;
+}
+
 /* A scenario only makes the request. */
 static void change_state(struct cmdlet *cmdlet, enum event_kind kind, const char *state) {
   struct world *world = cmdlet->scenario->world;
-  if (!cmdlet_is_as_in_powershell(cmdlet)) {
+  uint32_t vm = cluster_find(world_cluster(world), OBJECT_VM, given_name(cmdlet));
+  if (!cmdlet_is_as_in_powershell(cmdlet) || vm == CLUSTER_NONE || !has_running_host(world, vm)) {
     (void)on_vm(cmdlet, kind);
     return;
   }
-  uint32_t vm = cmdlet_vm(cmdlet);
-  if (vm == CLUSTER_NONE)
-    return;
   if (utf8_is_listed(cmdlet->name, "Start-VM Stop-VM") &&
       strcmp(power_state(world, vm), state) == 0) {
     scenario_warn(cmdlet->scenario, "The virtual machine is already in the specified state.");
