@@ -409,6 +409,8 @@ uint32_t library_leave(void) {
 
 /* --- lines of the language --- */
 
+enum { CALLBACK_PAUSE_MS = 10 };
+
 struct watched_line {
   const struct line_watcher *watcher;
   char progress[SCENARIO_PROGRESS_SIZE];
@@ -418,14 +420,15 @@ struct watched_line {
 /* The callback and other threads may use the cluster, so the lock is released as after a call. */
 static void call_back(struct watched_line *line, struct world *world) {
   uint32_t standpoint = world_standpoint(world);
+  bool follows_wall_clock = library.speed > 0;
   world_look_from(world, CLUSTER_NONE);
   library.paused_lines++;
   uint32_t status = commit_and_unlock();
   if (status == WIN32_SUCCESS && !line->watcher->goes_on(line->watcher->context, line->progress))
     line->why_stopped = LINE_ABANDONED;
+  if (follows_wall_clock)
+    uv_sleep(CALLBACK_PAUSE_MS);
   uv_mutex_lock(&library.lock);
-  if (library.speed > 0)
-    (void)uv_cond_timedwait(&library.changed, &library.lock, WAIT_SLICE_NS);
   library.paused_lines--;
   assert(library.cluster.world == world);
   status = status != WIN32_SUCCESS ? status : library.status;

@@ -5,6 +5,7 @@
 #include "model/machines/vm_hang.h"
 #include "model/nodes/node.h"
 #include "model/resources/dependency.h"
+#include "model/resources/resource.h"
 #include "model/state/node_set.h"
 #include "sim/engine/engine.h"
 #include "tests/guarantees/conditions.h"
@@ -248,6 +249,11 @@ static void note_change(struct run *run, const struct record *record, const stru
   case PROPERTY_RESOURCE_PERSISTENT_STATE:
     if (writes_properties(record->event->kind))
       persistent_state_was_written(run, cluster_resource(seen(run), change->subject)->group);
+    break;
+  case PROPERTY_RESOURCE_DEPENDENCIES: /* docs/fidelity/groups.md, "changed-dependencies" */
+    if (resource_is_down(cluster_resource(seen(run), change->subject)->state) &&
+        cluster_resource(seen(run), change->subject)->persistent_online)
+      history->held[cluster_resource(seen(run), change->subject)->group] = true;
     break;
   case PROPERTY_RESOURCE_POSSIBLE_OWNERS:
     history->owners_changed_late |=

@@ -80,6 +80,16 @@ Describe 'A cmdlet that waits' {
         { Start-ClusterGroup Files -ErrorAction Stop } | Should -Throw -ErrorId OperationTimeout*
     }
 
+    It 'names the object that was refused' {
+        Start-ClusterGroup Nothing -ErrorAction SilentlyContinue -ErrorVariable refusals
+        $refusals[0].TargetObject | Should -BeOfType Microsoft.FailoverClusters.PowerShell.ClusterGroup
+        "$($refusals[0].TargetObject)" | Should -Be Nothing
+    }
+
+    It 'takes -1 as no limit' {
+        (Restart-VM SQL01 -Force -Wait -Timeout -1 -Passthru -ErrorAction Stop).Heartbeat | Should -BeLike Ok*
+    }
+
     It 'takes an object whose node has stopped since it was read' {
         $role = Get-ClusterGroup SQL01 -Cluster NODE3
         $null = Stop-ClusterNode NODE3

@@ -67,7 +67,7 @@ namespace Wsfcsim
                 string path when parameter.EndsWith("Path", StringComparison.Ordinal) => Quote(
                     HostDrives.Translate(cmdlet, path)
                 ),
-                int and < 0 when parameter is "Wait" or "Timeout" => "0",
+                int and < 0 when parameter == "Wait" => "0",
                 TimeSpan span => Quote(
                     (span < TimeSpan.Zero ? "-" : "") + span.ToString(@"d\.hh\:mm\:ss", CultureInfo.InvariantCulture)
                 ),
@@ -104,6 +104,7 @@ namespace Wsfcsim
                         && !(pair.Key == "WhatIf" && cmdlet.Asks)
                     )
                     .Where(pair => !(pair.Value is SwitchParameter off && !off))
+                    .Where(pair => !(pair.Key == "Timeout" && pair.Value is null or < 0)) // no limit
                     .Select(pair =>
                         pair.Value is SwitchParameter
                             ? $" -{pair.Key}"

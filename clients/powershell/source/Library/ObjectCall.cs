@@ -30,6 +30,19 @@ namespace Wsfcsim
         private static bool TakesInput(ClusterCmdlet cmdlet) =>
             cmdlet.HasTarget && cmdlet.Piped.Length > 0 && !cmdlet.Has("VMId");
 
+        /// <summary>The TargetObject of the errors about a name.</summary>
+        private static object? TargetOf(ClusterCmdlet cmdlet, string key, string? name)
+        {
+            string? kind = Array.FindLast(cmdlet.Piped, one => one.Parameter == key).Kind;
+            return kind == null || name == null
+                ? name
+                : ClusterObject.Create(
+                    Type.GetType(typeof(Cluster).FullName + kind, true, ignoreCase: true),
+                    name,
+                    cmdlet.Side
+                );
+        }
+
         /// <summary>Calls `run` with the name, if there is one, and the line of each object.</summary>
         internal static void Each(ClusterCmdlet cmdlet, Action<string?, string> run)
         {
@@ -42,8 +55,10 @@ namespace Wsfcsim
                 : TakesInput(cmdlet) ? new[] { cmdlet.Input.ToString() }
                 : cmdlet.Texts(key);
             string arguments = Lines.Arguments(cmdlet, key, "VMId", "Reason");
-            cmdlet.Each((names ?? new[] { isLocal ? Library.Computer : null }).DefaultIfEmpty(), name =>
+            names = (names ?? new[] { isLocal ? Library.Computer : null }).DefaultIfEmpty();
+            cmdlet.Each(names.Select(name => TargetOf(cmdlet, key, name)), target =>
             {
+                string? name = target?.ToString();
                 if (name == null && cmdlet.Piped.Length > 0 && !cmdlet.Has("Group"))
                     throw new ClusterCmdletException(
                         $"{cmdlet.CmdletName} needs a name: -{key}.",

@@ -117,6 +117,11 @@ namespace Wsfcsim
 
         protected override void ProcessRecord()
         {
+            if (TraceRoute || DiagnoseRouting)
+            {
+                HostCommands.RefuseParameter(this, TraceRoute ? nameof(TraceRoute) : nameof(DiagnoseRouting));
+                return;
+            }
             int port = (int?)CommonTCPPort ?? Port;
             Answer answer = Connections
                 .Send(
