@@ -1,6 +1,7 @@
 #include "sim/server/server_link.h"
 #include "model/state/status.h"
 #include "sim/remote/remote_functions.h"
+#include "sim/server/server_state.h"
 #include <string.h>
 
 /* Larger buffers are freed after use, so that idle connections stay small. */
