@@ -151,13 +151,21 @@ static void take_report_name(struct console *console, struct binding *binding) {
   cmdlet_results_warn(console, "The console prints the result, and writes no report file.");
 }
 
-/* --- Restart-Computer --- */
+/* --- restarts --- */
 
-static void restart_as_typed(struct console *console, struct binding *binding) {
+/* -1 is the default: no limit. */
+static void take_endless_timeout(struct console *console, struct binding *binding) {
   const struct bound_argument *timeout = binding_argument(binding, "Timeout");
   int64_t seconds = 0;
-  if (timeout != NULL && ps_to_integer(timeout->value, &seconds) && seconds == -1)
-    (void)binding_take(binding, "Timeout"); /* the default: no limit */
+  (void)console;
+  if (timeout == NULL || !ps_to_integer(timeout->value, &seconds) || seconds != -1)
+    return;
+  (void)binding_take(binding, "Timeout");
+  binding->is_as_typed = false;
+}
+
+static void restart_as_typed(struct console *console, struct binding *binding) {
+  take_endless_timeout(console, binding);
   if (binding->targets.type != PS_NULL && !console->call.request->is_piped) {
     binding->arguments[binding->count++] = /* one line, so that the hosts restart together */
         (struct bound_argument){.name = "ComputerName", .value = binding->targets};
@@ -195,6 +203,8 @@ static const struct module_cmdlet_steps {
     {"Get-VHD", .parameter = "VMId", find_disks_of_vms, {cmdlet_call_act}},
     {"Get-VMNetworkAdapter", .parameter = "All", find_all_adapters, {cmdlet_call_act}},
     {"Restart-Computer", .prepare = restart_as_typed, {cmdlet_call_act}},
+    {"Restart-VM", .prepare = take_endless_timeout, {cmdlet_call_act}},
+    {"Wait-VM", .prepare = take_endless_timeout, {cmdlet_call_act}},
 };
 
 static const struct module_cmdlet_steps *row_of_cmdlet(const char *cmdlet) {

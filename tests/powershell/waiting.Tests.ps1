@@ -96,3 +96,31 @@ Describe 'A cmdlet that waits' {
         ($role | Move-ClusterVirtualMachineRole -Node NODE2).OwnerNode | Should -Be NODE2
     }
 }
+
+Describe 'The arguments of a cmdlet that waits' {
+    BeforeEach { $null = Start-SimulatedCluster $scenario -Clock virtual }
+
+    It 'does not take the local node for <_>' -ForEach 'Suspend-ClusterNode -Name $null', 'Get-Cluster | Suspend-ClusterNode' {
+        { & ([scriptblock]::Create("$_ -ErrorAction Stop")) } | Should -Throw '*needs a name*'
+        Get-ClusterNode | Where-Object State -NE Up | Should -BeNullOrEmpty
+    }
+
+    It 'takes $null as not given' {
+        $owner = (Get-ClusterGroup Files).OwnerNode.Name
+        (Move-ClusterGroup Files -Node $null -ErrorAction Stop).OwnerNode.Name | Should -Not -Be $owner
+        (Suspend-ClusterNode NODE1 -TargetNode $null -ErrorAction Stop).State | Should -Be Paused
+    }
+
+    It 'adds no node for an empty list' {
+        Add-ClusterNode -Name @() -ErrorAction Stop | Should -BeNullOrEmpty
+    }
+
+    It 'takes a host for a node that has left' {
+        Remove-ClusterNode NODE3 -Force
+        { Get-VMHost NODE3 | Clear-ClusterNode -Force -ErrorAction Stop } | Should -Not -Throw
+    }
+
+    It 'saves a VM rather than turning it off' {
+        (Stop-VM SQL01 -Save -TurnOff -Passthru).State | Should -Be Saved
+    }
+}

@@ -13,12 +13,12 @@ namespace Wsfcsim
 
         internal static void New(ClusterCmdlet cmdlet)
         {
-            string node = cmdlet.Has("Node") ? "" : " -Node " + Lines.Quote(Library.Computer);
+            string node = cmdlet.Texts("Node") != null ? "" : " -Node " + Lines.Quote(Library.Computer);
             // Scripts pass empty variables for the lists that they do not need.
             string[] empty = Array.FindAll(new[] { "StaticAddress", "IgnoreNetwork" }, name =>
                 !(cmdlet.Texts(name)?.Count > 0)
             );
-            Lines.Send(cmdlet, "New-Cluster" + node + Lines.Arguments(cmdlet, empty));
+            Lines.Send(cmdlet, "New-Cluster" + node + Lines.ArgumentsWithValues(cmdlet, empty));
             ClusterHandle.Forget();
             cmdlet.WriteObject(new Cluster(null));
         }

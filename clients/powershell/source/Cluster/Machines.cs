@@ -41,7 +41,7 @@ namespace Wsfcsim
             // A piped VM is bound to several of these.
             string key = Array.Find(new[] { "VMName", "VirtualMachine", "VMId" }, cmdlet.Has);
             string vm = key == null ? "" : $" -{key} {Lines.Quote(cmdlet.Value<string>(key))}";
-            string others = Lines.Arguments(cmdlet, "VMName", "VirtualMachine", "VMId");
+            string others = Lines.ArgumentsWithValues(cmdlet, "VMName", "VirtualMachine", "VMId");
             cmdlet.WriteObject(ObjectCall.Send(cmdlet, cmdlet.CmdletName + vm + others), true);
         }
     }

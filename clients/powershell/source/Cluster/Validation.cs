@@ -21,7 +21,7 @@ namespace Wsfcsim
             }
             if (!cmdlet.ShouldProcess(cmdlet.ClusterName ?? "the cluster"))
                 return;
-            string lists = Lines.Arguments(cmdlet, "ReportName");
+            string lists = Lines.ArgumentsWithValues(cmdlet, "ReportName");
             Answer answer = Lines.Send(cmdlet, "Test-Cluster" + lists + (cmdlet.Has("Node") ? "" : Lines.Side(cmdlet)));
             List<string> findings = answer.Notices.ToList();
             string result = answer.Values[0].Text("Result");

@@ -112,6 +112,17 @@ namespace Wsfcsim
                     )
             ) + (cmdlet.DiffersFromScenario ? " -AsInPowerShell" : "");
 
+        /// <summary>Like Arguments, for the cmdlets that take $null as not given. -Owners $null clears.</summary>
+        internal static string ArgumentsWithValues(ClusterCmdlet cmdlet, params string[] except) =>
+            Arguments(
+                cmdlet,
+                cmdlet
+                    .MyInvocation.BoundParameters.Where(pair => pair.Value == null && pair.Key != "Owners")
+                    .Select(pair => pair.Key)
+                    .Concat(except)
+                    .ToArray()
+            );
+
         /// <summary>The -Cluster argument, which sends a command to the named node's side of a partition.</summary>
         internal static string Side(ClusterCmdlet cmdlet)
         {

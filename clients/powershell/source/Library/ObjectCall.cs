@@ -13,7 +13,7 @@ namespace Wsfcsim
         /// <summary>The parameter of the C function that takes the input, or the one that names the objects.</summary>
         private static string KeyOf(ClusterCmdlet cmdlet)
         {
-            if (!TakesInput(cmdlet) || cmdlet.Input is string)
+            if (!TakesInput(cmdlet) || cmdlet.Input is string || TakesComputers(cmdlet))
                 return cmdlet.Piped.Select(one => one.Parameter).FirstOrDefault() ?? "Name";
             string? kind = (cmdlet.Input as ClusterObject)?.Kind.ToString();
             if (Array.Find(cmdlet.Piped, one => ClusterObject.Same(one.Kind, kind)).Parameter is string key)
@@ -26,9 +26,16 @@ namespace Wsfcsim
             );
         }
 
+        // These also act on computers outside the cluster, so they take any object that has a name.
+        private static bool TakesComputers(ClusterCmdlet cmdlet) =>
+            cmdlet.CmdletName is "Add-ClusterNode" or "Clear-ClusterNode";
+
         // PowerShell binds a piped VM to both -VMId and -InputObject.
         private static bool TakesInput(ClusterCmdlet cmdlet) =>
-            cmdlet.HasTarget && cmdlet.Piped.Length > 0 && !cmdlet.Has("VMId");
+            cmdlet.HasTarget
+            && cmdlet.Piped.Length > 0
+            && !cmdlet.Has("VMId")
+            && !(TakesComputers(cmdlet) && (cmdlet.Input == null || cmdlet.Has("Name")));
 
         /// <summary>The TargetObject of the errors about a name.</summary>
         private static object? TargetOf(ClusterCmdlet cmdlet, string key, string? name)
@@ -47,15 +54,19 @@ namespace Wsfcsim
         internal static void Each(ClusterCmdlet cmdlet, Action<string?, string> run)
         {
             string key = KeyOf(cmdlet);
+            // An empty variable must not pause or stop the local node.
             bool isLocal =
                 cmdlet.CmdletName.EndsWith("-ClusterNode", StringComparison.Ordinal)
-                && cmdlet.CmdletName != "Remove-ClusterNode";
+                && cmdlet.CmdletName != "Remove-ClusterNode"
+                && (TakesComputers(cmdlet) || !(cmdlet.Has(key) || cmdlet.Has("InputObject")));
             IEnumerable<string?>? names =
                 cmdlet.Has("VMId") ? new[] { Machines.GroupOf(cmdlet) }
-                : TakesInput(cmdlet) ? new[] { cmdlet.Input.ToString() }
+                : TakesInput(cmdlet) ? new[] { Lines.NameOf(cmdlet.Input) }
                 : cmdlet.Texts(key);
-            string arguments = Lines.Arguments(cmdlet, key, "VMId", "Reason");
-            names = (names ?? new[] { isLocal ? Library.Computer : null }).DefaultIfEmpty();
+            string arguments = Lines.ArgumentsWithValues(cmdlet, key, "VMId", "Reason");
+            names ??= new[] { isLocal ? Library.Computer : null };
+            if (!TakesComputers(cmdlet)) // there may be no computer left to add
+                names = names.DefaultIfEmpty();
             cmdlet.Each(names.Select(name => TargetOf(cmdlet, key, name)), target =>
             {
                 string? name = target?.ToString();

@@ -7,14 +7,14 @@ namespace Wsfcsim
     {
         internal static void Start(ClusterCmdlet cmdlet)
         {
-            Lines.Send(cmdlet, "Start-Cluster" + Lines.Arguments(cmdlet));
+            Lines.Send(cmdlet, "Start-Cluster" + Lines.ArgumentsWithValues(cmdlet));
             cmdlet.WriteObject(new Cluster(cmdlet.Value<string>("Name")));
         }
 
         internal static void End(ClusterCmdlet cmdlet)
         {
             if (cmdlet.ShouldProcess(cmdlet.ClusterName ?? "the cluster"))
-                Lines.Send(cmdlet, cmdlet.CmdletName + Lines.Arguments(cmdlet) + Lines.Side(cmdlet));
+                Lines.Send(cmdlet, cmdlet.CmdletName + Lines.ArgumentsWithValues(cmdlet) + Lines.Side(cmdlet));
         }
 
         internal static void OnNodes(ClusterCmdlet cmdlet) => ObjectCall.Each(cmdlet, (name, line) =>

@@ -249,6 +249,8 @@ void cmdlet_stop_vm(struct cmdlet *cmdlet) {
   enum event_kind kind = cmdlet_argument(cmdlet, "TurnOff") != NULL ? EVENT_GUEST_TURN_OFF
                          : cmdlet_argument(cmdlet, "Save") != NULL  ? EVENT_GUEST_SAVE
                                                                     : EVENT_GUEST_SHUT_DOWN;
+  if (cmdlet_is_as_in_powershell(cmdlet) && cmdlet_argument(cmdlet, "Save") != NULL)
+    kind = EVENT_GUEST_SAVE; /* there it wins over -TurnOff */
   change_state(cmdlet, kind, kind == EVENT_GUEST_SAVE ? "Saved" : "Off");
 }
 
