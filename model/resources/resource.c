@@ -375,9 +375,9 @@ static struct member_set members_that_stop(const struct cluster *cluster, uint32
                             dependency_in_state(cluster, resource->group, resource_is_down));
 }
 
-/* The next restart of a failed dependent would bring the resource online again. */
-static void stop_failed_dependents(struct cluster *cluster, uint32_t index,
-                                   struct effects *effects) {
+/* The next restart of a failed dependent would bring the resource online again.  An offline one,
+ * such as on a paused node, loses its persistent state as it would if it were online. */
+static void keep_dependents_down(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct group *group = cluster_group(cluster, cluster_resource(cluster, index)->group);
   struct member_set dependents = dependency_all_dependents(cluster, index);
   struct member_set others =
@@ -385,10 +385,11 @@ static void stop_failed_dependents(struct cluster *cluster, uint32_t index,
   for (uint32_t i = 0; i < group->resource_count; i++) {
     uint32_t member = group->resources[i];
     if (!member_set_has(dependents, i) || dependency_holds(cluster, member, others) ||
-        cluster_resource(cluster, member)->state != RESOURCE_FAILED)
+        !resource_is_down(cluster_resource(cluster, member)->state))
       continue;
     resource_set_persistent(cluster, member, false, effects);
-    resource_offline_now(cluster, member, effects);
+    if (cluster_resource(cluster, member)->state == RESOURCE_FAILED)
+      resource_offline_now(cluster, member, effects);
   }
 }
 
@@ -421,7 +422,7 @@ bool resource_take_offline(struct cluster *cluster, const struct event *event,
   if (resource->state == RESOURCE_FAILED) /* STA-010 */
     resource_offline_now(cluster, event->subject, effects);
   if (rule_is_corrected(cluster, RULE_STOPPED_PROVIDER))
-    stop_failed_dependents(cluster, event->subject, effects);
+    keep_dependents_down(cluster, event->subject, effects);
   group_work_offline(cluster, event->subject, effects);
   return true;
 }
