@@ -37,7 +37,7 @@ static const struct {
     {"*-NetIP* Test-NetConnection", "NetTCPIP"},
     {"*-WindowsFeature", "ServerManager"},
     {"*-WinEvent *-Counter", "Microsoft.PowerShell.Diagnostics"},
-    {"*-Service *-Computer *-Item *-ChildItem *-Content Test-Path Test-Connection",
+    {"*-Service *-Computer *-Item *-ChildItem *-Content Test-Path Test-Connection mkdir",
      "Microsoft.PowerShell.Management"},
     {"Where-Object ForEach-Object *-Command Get-Help Out-Null Out-Host *-Module Clear-Host",
      "Microsoft.PowerShell.Core"},

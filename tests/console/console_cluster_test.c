@@ -96,12 +96,21 @@ Test(console_hosts, new_cluster_adds_the_eligible_disks) {
   cr_assert_str_eq(type("Get-ClusterAvailableDisk"), "");
 }
 
+Test(console_cluster, a_new_folder_exists_until_it_is_removed_or_undone) {
+  uint64_t digest = world_digest(session_world(session));
+  cr_assert_str_eq(type("$null = New-Item D:/VMs -ItemType Directory; Test-Path D:/VMs"), "True\n");
+  undo_to(digest, "New-Item");
+  cr_assert_str_eq(type("md D:/VMs/Old | rmdir; Test-Path D:/VMs,D:/VMs/Old"), "True\nFalse\n");
+}
+
 Test(console_cluster, what_if_changes_nothing) {
   static const char *const rows[][2] = {
       {"Stop-VM WEB -WhatIf", "\"Stop-VM\" on target \"WEB\""},
       {"Get-VM L* | Remove-VM -Force -WhatIf", "\"Remove-VM\" on target \"LOCAL\""},
       {"Restart-VM W* -WhatIf", "\"Restart-VM\" on target \"WEB\""},
       {"Suspend-ClusterNode N1 -Drain -WhatIf", "\"Suspend-ClusterNode\" on target \"N1\""},
+      {"md VMs -WhatIf", "\"mkdir\" on target \"VMs\""},
+      {"Stop-Service ClusSvc -WhatIf", "\"Stop-Service\" on target \"ClusSvc\""},
       {"Stop-Cluster -wi", "\"Stop-Cluster\" on target \"the cluster\""},
   };
   uint64_t digest = world_digest(session_world(session));
@@ -186,6 +195,8 @@ Test(console_cluster, refusals_name_their_cause_and_change_nothing) {
       {"Get-ClusterNod", "did you mean 'Get-ClusterNode'?", "Get-ClusterNod"},
       {"Get-VMSan", "the console does not have the cmdlet 'Get-VMSan'", "Get-VMSan"},
       {"Get-ClusterNode -Nome N1", "1:17: Get-ClusterNode has no parameter '-Nome'", NULL},
+      {"Get-ClusterLog -Netft", "-Netft is not modelled", "Get-ClusterLog -Netft"},
+      {"Test-Path x -IsValid", "-IsValid is not modelled", "Test-Path -IsValid"},
       {"Stop-VM WEB -Fast -WhatIf", "there is no parameter '-Fast'", NULL},
       {"Move-ClusterGroup WEB -WhatIf", "has no parameter '-WhatIf'", NULL},
       {"Stop-VM -Name $null", "the argument is null or empty", NULL},

@@ -13,6 +13,11 @@ Describe 'A shared volume' -Skip:$IsWindows {
         Get-ChildItem $folder | Should -BeNullOrEmpty
     }
 
+    It 'has the folders that a scenario creates' {
+        $null = Invoke-Wsfcsim "mkdir $folder\VMs\Old"
+        Test-Path $folder\VMs\Old -PathType Container | Should -BeTrue
+    }
+
     It 'does not apply a deletion to the next cluster' {
         Remove-Item (New-VHD $folder\a.vhdx 1GB).Path
         Start-SimulatedCluster (Join-Path $PSScriptRoot cluster.scn) -Clock virtual -WarningVariable early | Out-Null

@@ -1,9 +1,10 @@
-/* dir, Test-Path, Get-Content and Select-String, for the files of simulated hosts. */
+/* PowerShell's own cmdlets for the files and folders of simulated hosts. */
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/commands/host_files.h"
 #include "sim/scenario/language/calendar.h"
 #include "sim/scenario/language/object_list.h"
 #include "sim/scenario/language/scenario_gaps.h"
+#include "sim/text/characters.h"
 #include "sim/text/regex.h"
 #include <string.h>
 
@@ -42,13 +43,16 @@ static void add_file(struct scenario *scenario, struct table *table, const struc
               member_bool("PSIsContainer", file->is_folder)));
 }
 
+static struct table table_of_files(const char *name_column) {
+  return (struct table){
+      .column_count = 4,
+      .columns = {
+          {"Mode", false}, {"LastWriteTime", true}, {"Length", true}, {name_column, false}}};
+}
+
 void cmdlet_dir(struct cmdlet *cmdlet) {
   const char *path = cmdlet_value(cmdlet, "Path");
-  struct table table = {.column_count = 4,
-                        .columns = {{"Mode", false},
-                                    {"LastWriteTime", true},
-                                    {"Length", true},
-                                    {has(cmdlet, "Recurse") ? "FullName" : "Name", false}}};
+  struct table table = table_of_files(has(cmdlet, "Recurse") ? "FullName" : "Name");
   struct host_files files;
   if (host_files_find(&files, cmdlet, path != NULL ? path : ".")) {
     if (files.count == 0)
@@ -59,6 +63,80 @@ void cmdlet_dir(struct cmdlet *cmdlet) {
     scenario_print_table(cmdlet->scenario, &table);
   }
   host_files_free(&files);
+}
+
+/* --- New-Item and Remove-Item --- */
+
+/* The item itself and everything below it. */
+static size_t count_items(struct cmdlet *cmdlet, const struct file_name *name) {
+  struct host_files files = {.cmdlet = cmdlet, .wanted = *name};
+  size_t count = host_files_collect(&files) ? files.count : 0;
+  host_files_free(&files);
+  return count;
+}
+
+/* Missing parents get rows of their own, so that they stay when the folder is removed. */
+static bool make_folder(struct cmdlet *cmdlet, struct file_name name) {
+  struct hardware_edit edit;
+  hardware_edit_begin(&edit, CLUSTER_NONE);
+  while (strlen(name.path) > file_path_root(name.path) && count_items(cmdlet, &name) == 0) {
+    uint32_t folder = hardware_edit_add(&edit, HARDWARE_CLUSTER, HW_FOLDER);
+    hardware_edit_set_text(&edit, folder, HW_FOLDER_PATH, name.path);
+    hardware_edit_set(&edit, folder, HW_FOLDER_VOLUME, name.volume);
+    name.path[file_path_name(name.path) - name.path - 1] = '\0';
+  }
+  name.file = disk_file_find(name.cluster, name.volume, name.path);
+  return file_check_new(cmdlet, &name) && cmdlet_apply_edit(cmdlet, &edit, NULL);
+}
+
+static void refuse_as_gap(struct cmdlet *cmdlet, const char *what) {
+  scenario_note_gap(cmdlet->scenario, "feature", "%s", what);
+  cmdlet_error_as(cmdlet, "NotModelled", "NotImplemented", "%s is not modelled.", what);
+}
+
+void cmdlet_mkdir(struct cmdlet *cmdlet) {
+  struct table table = table_of_files("Name");
+  struct file_name parent, name;
+  const char *child = has(cmdlet, "Name") ? cmdlet_value(cmdlet, "Name") : ".";
+  if (!file_name_read(cmdlet, "Path", &parent) ||
+      !file_name_parse(cmdlet, parent.host, parent.path, child, &name) ||
+      !file_check_volume(cmdlet, &name))
+    return;
+  if (!has(cmdlet, "Force") && count_items(cmdlet, &name) > 0)
+    cmdlet_error_as(cmdlet, "DirectoryExist", "ResourceExists", "'%s' already exists.", name.path);
+  else if (make_folder(cmdlet, name))
+    add_file(cmdlet->scenario, &table, &(struct host_file){.path = name.path, .is_folder = true});
+  scenario_print_table(cmdlet->scenario, &table);
+}
+
+void cmdlet_new_item(struct cmdlet *cmdlet) {
+  const char *type = cmdlet_value(cmdlet, "ItemType"); /* PowerShell takes its beginning too */
+  if (type != NULL && type[0] != '\0' && utf8_after_prefix("Directory", type, false) != NULL)
+    cmdlet_mkdir(cmdlet);
+  else
+    refuse_as_gap(cmdlet, "New-Item without -ItemType Directory");
+}
+
+void cmdlet_remove_item(struct cmdlet *cmdlet) {
+  struct hardware_edit edit;
+  struct file_name name;
+  uint32_t folder = CLUSTER_NONE;
+  if (!file_name_read(cmdlet, "Path", &name) || !file_check_volume(cmdlet, &name))
+    return;
+  do
+    folder = hardware_next_with_text(name.cluster, HW_FOLDER_PATH, name.path, folder);
+  while (folder != CLUSTER_NONE &&
+         hardware_number(name.cluster, folder, HW_FOLDER_VOLUME) != name.volume);
+  disk_edit_begin(&edit, &name);
+  size_t removable = folder != CLUSTER_NONE ? 1 : 0;
+  if (!disk_file_exists(name.cluster, name.file) && count_items(cmdlet, &name) > removable)
+    refuse_as_gap(cmdlet, "Removing a log, a system folder or a folder with content");
+  else if (folder != CLUSTER_NONE)
+    hardware_edit_remove(&edit, folder);
+  else if (file_name_open(cmdlet, "Path", &name) && file_check_closed(cmdlet, &name))
+    disk_edit_delete(&edit, name.cluster, name.file);
+  if (edit.size > 0)
+    (void)cmdlet_apply_edit(cmdlet, &edit, NULL);
 }
 
 /* --- Test-Path --- */

@@ -123,20 +123,22 @@ static bool read_path(struct host_files *files, const char *path) {
 }
 
 bool host_files_find(struct host_files *files, struct cmdlet *cmdlet, const char *path) {
+  *files = (struct host_files){.cmdlet = cmdlet};
+  return read_path(files, path) && host_files_collect(files);
+}
+
+bool host_files_collect(struct host_files *files) {
   static const char *const folders[] = {"C:\\ClusterStorage", "C:\\Temp", REPORTS_FOLDER,
                                         WORKING_FOLDER};
-  *files = (struct host_files){.cmdlet = cmdlet};
-  if (!read_path(files, path))
-    return false;
   if (!cluster_host(files->wanted.cluster, files->wanted.host)->powered)
     return true; /* the path is on a share of that host */
   for (size_t i = 0; i < sizeof folders / sizeof folders[0]; i++)
     (void)add_with_parents(files, folders[i], file_volume_local(files->wanted.host, 'C'));
   file_items_each(files->wanted.cluster, add_item, files);
-  if (!course_repeat_logs(cmdlet->scenario, add_log, files))
+  if (!course_repeat_logs(files->cmdlet->scenario, add_log, files))
     return false;
   sort_without_duplicates(files);
-  return !files->failed || scenario_bad(cmdlet->scenario, 0, "out of memory");
+  return !files->failed || scenario_bad(files->cmdlet->scenario, 0, "out of memory");
 }
 
 bool host_files_is_child(const struct host_files *files, const struct host_file *file) {

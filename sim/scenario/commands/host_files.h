@@ -32,6 +32,9 @@ struct host_files {
  * Call host_files_free() in either case. */
 bool host_files_find(struct host_files *files, struct cmdlet *cmdlet, const char *path);
 
+/* The same, if `cmdlet` and `wanted` are set already. */
+bool host_files_collect(struct host_files *files);
+
 /* Whether the path names this file: it is the file, or its wildcards match it. */
 bool host_files_name(const struct host_files *files, const struct host_file *file);
 

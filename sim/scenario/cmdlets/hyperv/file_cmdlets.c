@@ -1,4 +1,4 @@
-/* Lists, copies, moves and deletes the virtual disks and ISO images of simulated hosts. */
+/* Lists, copies and moves the virtual disks and ISO images of simulated hosts. */
 #include "sim/scenario/cmdlets/hyperv/file_cmdlets.h"
 #include "model/resources/disk.h"
 #include "model/resources/shared_volume.h"
@@ -25,6 +25,10 @@ void file_items_each(const struct cluster *cluster, file_item_visit *visit, void
     if (hardware_text(cluster, hardware_of_vm(vm), HW_VM_PATH)[0] != '\0')
       visit(context, hardware_text(cluster, hardware_of_vm(vm), HW_VM_PATH),
             (uint32_t)hardware_number(cluster, hardware_of_vm(vm), HW_VM_VOLUME), CLUSTER_NONE);
+  for (uint32_t folder = CLUSTER_NONE;
+       (folder = hardware_next_of_kind(cluster, HW_FOLDER, folder)) != CLUSTER_NONE;)
+    visit(context, hardware_text(cluster, folder, HW_FOLDER_PATH),
+          (uint32_t)hardware_number(cluster, folder, HW_FOLDER_VOLUME), CLUSTER_NONE);
   for (uint32_t file = CLUSTER_NONE;
        (file = hardware_next_of_kind(cluster, HW_DISK_FILE, file)) != CLUSTER_NONE;)
     if (disk_file_exists(cluster, file))
@@ -59,16 +63,6 @@ void cmdlet_get_child_item(struct cmdlet *cmdlet) {
     return;
   file_items_each(world_cluster(cmdlet->scenario->world), add_item, &listing);
   scenario_print_table(cmdlet->scenario, &listing.table);
-}
-
-void cmdlet_remove_item(struct cmdlet *cmdlet) {
-  struct hardware_edit edit;
-  struct file_name name;
-  if (!file_name_open(cmdlet, "Path", &name) || !file_check_closed(cmdlet, &name))
-    return;
-  disk_edit_begin(&edit, &name);
-  disk_edit_delete(&edit, name.cluster, name.file);
-  (void)cmdlet_apply_edit(cmdlet, &edit, NULL);
 }
 
 /* A destination without the extension of a disk or image is a folder. */
