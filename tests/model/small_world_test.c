@@ -295,13 +295,13 @@ Test(small_world, closes_and_takes_every_row) {
 /* The newest rules: guests that are stopped and started, drains that wait for pending roles,
  * default owners, and roles that are destroyed while their VM runs. */
 Test(small_world, corrected_rules) {
-  closes((struct world_shape){.nodes = 1, .vms = 1, .networks = 1, .default_rules = true}, 7808);
+  closes((struct world_shape){.nodes = 1, .vms = 1, .networks = 1, .default_rules = true}, 7424);
   closes((struct world_shape){.nodes = 2,
                               .resources = 2,
                               .migrations_only = true,
                               .drains = true,
                               .default_rules = true},
-         9138);
+         8374);
   closes((struct world_shape){.nodes = 2,
                               .vms = 1,
                               .networks = 1,

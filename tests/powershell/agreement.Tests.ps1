@@ -8,7 +8,7 @@ BeforeAll {
     $script:parameters = Import-Csv (Get-Item "$PSScriptRoot/../../clients/powershell/data/*/parameters.csv") |
         Where-Object scenario | Group-Object cmdlet -AsHashTable
     # PowerShell's own cmdlets: console_language.Tests.ps1 compares those for objects, and the others work on real files.
-    $script:cmdlets = $parameters.Keys -notmatch '^(Common|dir|Start-Sleep|Import-Module|Test-Path|Select-String|Format-.*|.*-(Object|Item|ChildItem|Content))$' | Sort-Object
+    $script:cmdlets = $parameters.Keys -notmatch '^(Common|dir|mkdir|Start-Sleep|Import-Module|Test-Path|Select-String|Format-.*|.*-(Object|Item|ChildItem|Content))$' | Sort-Object
     $script:values = @{}
     foreach ($row in $text -match '^= ') { $null, $name, $value = $row -split ' ', 3; $values[$name] = $value }
     $script:written = $text -notmatch '^([=~!]|\w+:) ' |
