@@ -12,6 +12,7 @@ cd "$work" || exit 1
 export WSFCSIM_STATE="$work/state"
 old=$root/tests/vectors/release-0.2.0
 lab=$old/move.scn
+newest=$("$wsfcsim" --version | sed 's/.* \([0-9]*\.[0-9]*\)\..*/\1/')
 move='Move-ClusterVirtualMachineRole SQL01 -Node NODE2'
 cluster=$(sed -n '/^task/q; /^[a-z]* .*=\|^New-\|^Add-/p' "$lab")
 
@@ -37,7 +38,9 @@ before='500 3 1' after='700 5 2 next Next Service'
 shows "$wsfcsim" "$before" "$cluster"
 shows "$next" "$after" "$cluster"
 shows "$next" '700 3 2 next Next Service' 'level 2019' "$cluster"
-shows "$next" "$before" 'defaults 0.2' "$cluster"
+for record in "$root"/tests/vectors/release-*; do # a new row never belongs to a release that is recorded
+  shows "$next" "$before" "defaults ${record##*-}" "$cluster"
+done
 shows "$next" "$after" 'defaults 0.2' undo "$cluster"
 shows "$next" "$after" "$cluster" 'Remove-ClusterGroup SQL01 -RemoveResources -Force' 'Remove-Cluster -Force' \
   'New-Cluster -Name AGAIN -Node NODE1,NODE2'
@@ -45,7 +48,7 @@ shows "$next" "$before" 'defaults 0.2' "$cluster" 'Remove-ClusterGroup SQL01 -Re
   'Remove-Cluster -Force' 'New-Cluster -Name AGAIN -Node NODE1,NODE2'
 export WSFCSIM_DEFAULTS=0.2
 shows "$next" "$before" "$cluster"
-shows "$next" "$after" 'defaults 0.4' "$cluster"
+shows "$next" "$after" "defaults $newest" "$cluster"
 expect 0 '^Total *: 11.210583 s' say "$next" "$cluster" "$move" 'show migration SQL01'
 unset WSFCSIM_DEFAULTS
 expect 0 '^Total *: 11.310583 s' say "$next" "$cluster" "$move" 'show migration SQL01'
