@@ -1,11 +1,13 @@
 /* What a release's cmdlets made of each abbreviation, alias, position and piped object.
- *   abbreviations record [ALIAS...]   prints a line for each cmdlet of this build
- *   abbreviations check FILE          fails if this build gives a recorded word another meaning
+ *   abbreviations record       prints a line for each cmdlet of this build
+ *   abbreviations check FILE   fails if this build gives a recorded word another meaning
  * The words of a line follow the cmdlet's name:
- *   Na[me]    -Na, -Nam and -Name mean -Name
- *   CN=Name   -CN means -Name
- *   0=Name    the first argument without a name is -Name
- *   |7=Name   piped objects of the enum control_object 7 are -Name */
+ *   Na[me]        -Na, -Nam and -Name mean -Name
+ *   No[de]=Name   -No, -Nod and -Node mean -Name
+ *   CN=Name       -CN means -Name
+ *   0=Name        the first argument without a name is -Name
+ *   |7=Name       piped objects of the enum control_object 7 are -Name */
+#include "sim/scenario/cmdlets/parameter_catalog.h"
 #include "sim/scenario/cmdlets/parameter_lookup.h"
 #include "sim/scenario/cmdlets/parameter_table.h"
 #include "sim/scenario/commands/command_table.h"
@@ -32,14 +34,36 @@ static bool means(const char *cmdlet, const char *word, size_t length, const cha
 
 /* --- recording --- */
 
-static void record_prefixes(const char *cmdlet, const char *name) {
-  size_t shortest = strlen(name);
-  while (shortest > 1 && means(cmdlet, name, shortest - 1, name))
+/* `word` is a name or an alias. */
+static void record_prefixes(const char *cmdlet, const char *word, size_t length) {
+  const char *name = meaning(cmdlet, word, length);
+  size_t shortest = length;
+  if (name == NULL)
+    return;
+  while (shortest > 1 && means(cmdlet, word, shortest - 1, name))
     shortest--;
-  printf(" %.*s[%s]", (int)shortest, name, name + shortest);
-  for (size_t length = 1; length < shortest; length++)
-    if (means(cmdlet, name, length, name))
-      printf(" %.*s=%s", (int)length, name, name);
+  printf(" %.*s[%.*s]", (int)shortest, word, (int)(length - shortest), word + shortest);
+  if (strlen(name) != length || strncmp(name, word, length) != 0)
+    printf("=%s", name);
+  for (size_t i = 1; i < shortest; i++)
+    if (means(cmdlet, word, i, name))
+      printf(" %.*s=%s", (int)i, word, name);
+}
+
+static void record_parameters(const char *cmdlet, const struct catalog_cmdlet *rows) {
+  for (const struct catalog_parameter *row = rows->first; row != rows->end; row++) {
+    record_prefixes(cmdlet, row->name, strlen(row->name));
+    for (const char *alias = row->aliases; alias != NULL && *alias != '\0';) {
+      size_t length = strcspn(alias, " ");
+      record_prefixes(cmdlet, alias, length);
+      alias += length + (alias[length] == ' ');
+    }
+  }
+}
+
+static void record_released_alias(const char *cmdlet, const char *alias, const char *name) {
+  if (means(cmdlet, alias, strlen(alias), name))
+    printf(" %s=%s", alias, name);
 }
 
 static void record_numbers(const char *cmdlet, const char *sign, int count) {
@@ -52,18 +76,13 @@ static void record_numbers(const char *cmdlet, const char *sign, int count) {
   }
 }
 
-static void record_cmdlet(const char *cmdlet, char **aliases) {
+static void record_cmdlet(const char *cmdlet) {
   printf("%s", cmdlet);
-  for (size_t i = 0; i < scenario_parameter_count(); i++) {
-    struct scenario_parameter parameter = scenario_parameter_at(i);
-    if (parameter.cmdlet[0] == '\0' || strcmp(parameter.cmdlet, cmdlet) == 0)
-      record_prefixes(cmdlet, parameter.name);
-  }
-  for (; *aliases != NULL; aliases++) {
-    const char *name = scenario_parameter_meant(cmdlet, *aliases);
-    if (name != NULL && strncmp(name, *aliases, strlen(*aliases)) != 0)
-      printf(" %s=%s", *aliases, name);
-  }
+  record_parameters(cmdlet, catalog_cmdlet_find(cmdlet));
+  record_parameters(cmdlet, &catalog_cmdlets[0]); /* the common parameters */
+#define ALIAS(cmdlets, alias, name) record_released_alias(cmdlet, alias, name);
+#include "sim/scenario/cmdlets/released_aliases.def"
+#undef ALIAS
   record_numbers(cmdlet, "", POSITIONS);
   record_numbers(cmdlet, "|", OBJECTS);
   putchar('\n');
@@ -92,8 +111,9 @@ static void check_word(const char *cmdlet, const char *word) {
     return;
   }
   (void)snprintf(name, sizeof name, "%.*s%.*s", (int)length, word, (int)strcspn(rest, "]"), rest);
+  const char *other = strchr(rest, '=');
   for (; length <= strlen(name); length++)
-    expect(cmdlet, name, length, name);
+    expect(cmdlet, name, length, other != NULL ? other + 1 : name);
 }
 
 static int check(const char *path) {
@@ -116,12 +136,12 @@ static int check(const char *path) {
 int main(int count, char **arguments) {
   if (count == 3 && strcmp(arguments[1], "check") == 0)
     return check(arguments[2]);
-  if (count < 2 || strcmp(arguments[1], "record") != 0) {
-    (void)fputs("usage: abbreviations record [ALIAS...] | check FILE\n", stderr);
+  if (count != 2 || strcmp(arguments[1], "record") != 0) {
+    (void)fputs("usage: abbreviations record | check FILE\n", stderr);
     return EXIT_FAILURE;
   }
   for (size_t i = 0; i < scenario_word_count(); i++)
     if (scenario_word_at(i).cmdlet)
-      record_cmdlet(scenario_word_at(i).name, arguments + 2);
+      record_cmdlet(scenario_word_at(i).name);
   return EXIT_SUCCESS;
 }

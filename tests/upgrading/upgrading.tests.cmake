@@ -9,15 +9,31 @@ only_for(unit baseline)
 add_executable(browser_work upgrading/released_browser_work.c)
 target_link_libraries(browser_work PRIVATE browser)
 add_dependencies(browser_work wsfcsim) # its build writes the earlier labs
-add_test(NAME browser_work COMMAND browser_work ${PROJECT_SOURCE_DIR} 0.3.0 ${PROJECT_BINARY_DIR}/released_labs)
-set_tests_properties(browser_work PROPERTIES LABELS "program" TIMEOUT 300)
 only_for(program browser_work)
+
+add_executable(record_labs upgrading/record_labs.c) # for docs/development/releasing.md
+target_link_libraries(record_labs PRIVATE browser)
+only_for(program record_labs)
 
 add_executable(abbreviations upgrading/abbreviations.c)
 target_link_libraries(abbreviations PRIVATE wsfcsim-scenario)
-add_test(NAME abbreviations COMMAND abbreviations check ${PROJECT_SOURCE_DIR}/tests/vectors/release-0.3.0/abbreviations.txt)
-set_tests_properties(abbreviations PROPERTIES LABELS "quick")
 only_for(unit abbreviations)
+
+# The releases whose folders in tests/vectors have all kinds of data.  stored_work has those of 0.2.0.
+foreach(release 0.3.0 0.4.0)
+  string(REGEX REPLACE "^([0-9]+)[.]([0-9]+).*" "\\1_\\2" suffix ${release})
+  add_test(NAME browser_work_${suffix}
+    COMMAND browser_work ${PROJECT_SOURCE_DIR} ${release} ${PROJECT_BINARY_DIR}/released_labs)
+  set_tests_properties(browser_work_${suffix} PROPERTIES LABELS "program" TIMEOUT 300)
+  add_test(NAME abbreviations_${suffix}
+    COMMAND abbreviations check ${PROJECT_SOURCE_DIR}/tests/vectors/release-${release}/abbreviations.txt)
+  set_tests_properties(abbreviations_${suffix} PROPERTIES LABELS "quick")
+  if(JANSSON_FOUND)
+    add_test(NAME release_${suffix} COMMAND sh ${upgrading}/released_data.sh
+      ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/release_${suffix} ${release})
+    set_tests_properties(release_${suffix} PROPERTIES LABELS "program" TIMEOUT 300)
+  endif()
+endforeach()
 
 if(NOT JANSSON_FOUND) # the other tests replay journals
   return()
@@ -61,9 +77,6 @@ endforeach()
 add_test(NAME changed_defaults
   COMMAND sh ${upgrading}/changed_defaults.sh $<TARGET_FILE:wsfcsim> $<TARGET_FILE:wsfcsim_next> $<TARGET_FILE:wsfcsim_slower>
     ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/changed_defaults)
-foreach(name release_0_3 written_scenarios)
-  add_test(NAME ${name}
-    COMMAND sh ${upgrading}/${name}.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/${name})
-endforeach()
-set_tests_properties(defaults stored_work changed_defaults release_0_3 written_scenarios
-  PROPERTIES LABELS "program" TIMEOUT 300)
+add_test(NAME written_scenarios
+  COMMAND sh ${upgrading}/written_scenarios.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/written_scenarios)
+set_tests_properties(defaults stored_work changed_defaults written_scenarios PROPERTIES LABELS "program" TIMEOUT 300)

@@ -1,0 +1,147 @@
+#!/bin/sh
+# What a release stored in tests/vectors/release-RELEASE opens, continues and keeps its results.
+# Usage: released_data.sh BUILD ROOT WORK RELEASE
+# shellcheck disable=SC2317 # the functions are called by name, or through expect
+set -u
+build=$1 root=$2 work=$3 release=$4
+rm -rf "$work" && mkdir -p "$work/answers" && cd "$work" || exit 2
+# shellcheck source=tests/support/expect.sh
+. "$root/tests/support/expect.sh"
+wsfcsim=$build/wsfcsim old=$root/tests/vectors/release-$release
+export WSFCSIM_STATE="$work/state"
+
+# The variable must not decide for data that has defaults of its own.
+export WSFCSIM_DEFAULTS=0.2
+
+unpack() {
+  rm -f t.db*
+  gzip -dc "$old/databases/$1.db.gz" >t.db
+}
+
+# say LINE...: types the lines at the cluster that was unpacked last.
+say() {
+  printf '%s\n' "$@" | "$wsfcsim" shell --db t.db
+}
+
+continue_lab() {
+  rm -rf state && cp -R "$old/labs/progress" state
+  echo continue | "$wsfcsim" lab start drain-before-a-reboot
+}
+
+# --- what only one release has ---
+only_in_0_3_0() {
+  # These hold states that only the rules of 0.3.0 produce.
+  unpack roles
+  expect 0 '^STARTED +N3 +Online' say 'advance 1d' Get-ClusterGroup
+  expect 0 '^WEB +N2 +Online' say 'Resume-ClusterNode N2' 'Move-ClusterVirtualMachineRole WEB -Node N2'
+  expect 0 '^STARTED .* Online' say 'fault host N3 crash for=10min' 'advance 1h' 'Start-ClusterGroup STARTED'
+  unpack retired-drive
+  expect 0 '^Retired$' say 'advance 1d' '(Get-PhysicalDisk -SerialNumber NODE1-1).Usage'
+  expect 0 '' say 'Suspend-ClusterNode NODE2 -Drain -Wait' 'Restart-Computer NODE2 -Force' 'advance 1h'
+  for name in forced-free-space forced-memory-file; do
+    unpack $name
+    expect 0 '^Running$' say 'Start-VM Web' 'Stop-VM Web -TurnOff' 'Start-VM Web' '(Get-VM Web).State'
+    expect 0 '' say 'Stop-VM Web -TurnOff' 'Remove-VM Web -Force'
+  done
+  unpack forced-eviction
+  expect 0 '^N3 +Up' say 'advance 1d' Get-ClusterNode
+  unpack forced-eviction-two-sides
+  expect 0 '^N3 +Up' say 'fault partition N3 N1,N2 mended' 'advance 1d' Get-ClusterNode
+  expect 0 'repeated; 6 of 8 checks' continue_lab
+}
+
+only_in_0_4_0() {
+  while read -r name digest; do
+    unpack "$name"
+    expect 0 "^$digest\$" say 'show digest'
+  done <"$old/databases/digests.txt"
+  expect 0 '^f6fe1ad1a21a1c5b$' "$wsfcsim" replay "$old/server.journal"
+
+  unpack hung-vms
+  expect 0 '^STARTING +N2 +Online' say 'advance 1h' Get-ClusterGroup
+  expect 0 '^InProgress$' say '(Get-ClusterNode N1).DrainStatus'
+  expect 0 '^Completed$' say 'fault vm MOVING return' 'advance 10min' '(Get-ClusterNode N1).DrainStatus'
+  expect 0 '^2$' say '(Get-ClusterGroup STOPPED).DefaultOwner'
+  expect 0 ' Exports$' say 'dir C:\ClusterStorage\Volume1'
+  expect 0 '^N3 +Down' say 'Restart-Computer N3 -Force' 'advance 1h' Get-ClusterNode
+  unpack two-sides
+  expect 0 '^SQL01 +Starting' say 'fault partition N1 N2,N3 mended' 'advance 1h' Get-VM
+  expect 0 '^SQL01 +Running' say 'fault vm SQL01 return' 'advance 1min' Get-VM
+  unpack replaced-drives
+  expect 0 '^NODE1-2$' say "(Get-PhysicalDisk -CanPool \$true).SerialNumber"
+  expect 0 '^Data-Repair .* Running' say Get-StorageJob
+  expect 0 '^Healthy$' say 'advance 1d' '(Get-VirtualDisk Data).HealthStatus'
+  expect 0 '^NODE2-1,NODE3-1$' say "(Get-PhysicalDisk -Usage Retired).SerialNumber -join ','"
+  expect 0 '^15$' say '(Get-PhysicalDisk -SerialNumber NODE*).Count'
+
+  expect 0 'repeated; 7 of 10 checks' continue_lab
+  expect 0 '^1 submission: 1 solved' "$wsfcsim" lab grade "$old/labs/counting.txt"
+
+  expect 0 ' 0 differences' "$wsfcsim" run "$old/scenarios/calibrated.scn"
+  expect 0 '^N\+1: ' "$wsfcsim" whatif "$old/scenarios/sized.scn" --lose each
+  expect 0 '^N\+1: .* within 296.0 s' "$wsfcsim" whatif "$old/scenarios/study-lose.scn"
+  expect 0 'no downtime, and takes 21.8 min' "$wsfcsim" whatif "$old/scenarios/study-patch.scn" --no-guesses
+  expect 0 '^In the next year' "$wsfcsim" whatif "$old/scenarios/study-year.scn" --no-guesses --trials 4
+
+  # The release's folders can be replaced, and the new results have every figure of the earlier ones.
+  mkdir kept && tar -xzf "$old/whatif-folders.tar.gz" -C kept && cp -R kept/results kept/overview .
+  expect 0 '' "$wsfcsim" whatif "$old/scenarios/imported.scn" --all --out overview
+  expect 0 '^Sensitivity' "$wsfcsim" whatif --merge "$old/part1" "$old/part2" --out results
+  for name in trials.csv outages.csv; do
+    expect 0 '' cmp kept/results/$name results/$name
+  done
+  for table in study arm trial outage; do
+    expect 0 '^0$' sqlite3 results/results.db "ATTACH 'kept/results/results.db' AS old;
+      SELECT count(*) FROM (SELECT * FROM old.$table EXCEPT SELECT * FROM main.$table)"
+  done
+  expect 0 '^0$' sqlite3 :memory: "SELECT count(*) FROM (
+    SELECT fullkey, atom FROM json_tree(CAST(readfile('kept/results/summary.json') AS TEXT)) WHERE path <> '\$.answer'
+    EXCEPT SELECT fullkey, atom FROM json_tree(CAST(readfile('results/summary.json') AS TEXT)))"
+}
+
+"only_in_$(echo "$release" | tr . _)" || bad=$((bad + 1))
+
+# --- databases ---
+unpack updating
+expect 0 '^NODE4 +Paused' say Get-ClusterNode
+unpack updating
+expect 0 ' 0 differences' "$wsfcsim" run "$old/databases/updating.scn" --db t.db --continue
+while read -r view columns; do
+  expect 0 '' sqlite3 t.db "SELECT $(echo "$columns" | sed 's/[^ ]*/v."&"/g; s/ /,/g') FROM $view v"
+done <"$old/databases/views.txt"
+for file in "$old"/databases/*.db.gz; do
+  gzip -dc "$file" >"each-$(basename "$file" .gz)"
+done
+expect 0 ' 0 failures' "$build/tests/continue_databases" each-*.db
+
+# --- a restore file, a journal and shards ---
+unpack restore
+gzip -dc "$old/LAB.restore.gz" >LAB.restore
+expect 0 'All of this was restored' env WSFCSIM_DB=t.db WSFCSIM_CLOCK=virtual \
+  "$wsfcsim" restore LAB.restore --library "$build/libclusapi.so" --allow-changes
+expect 0 '^2000$' say '(Get-ClusterGroup APP).Priority'
+expect 0 "wsfcsim $release.* replayed by its times" "$wsfcsim" replay "$old/server.journal"
+expect 0 'total VM downtime averages 12.0 h' "$wsfcsim" whatif --merge "$old/part1" "$old/part2" --out merged
+expect 0 "\"defaults\": \"${release%.*}\"" cat merged/summary.json
+
+# --- labs ---
+labs=$(grep -vc '^#' "$old/labs/digests.txt")
+expect 0 "^$labs submissions: $labs solved" "$wsfcsim" lab grade "$old/labs/course.txt"
+awk '/^wsfcsim submission/ { close(file); file = sprintf("answers/%03d.txt", ++count) } { print >file }' \
+  "$old/labs/answers.txt"
+"$wsfcsim" lab grade answers --format csv 2>notes | cut -d , -f 1-5 | tr -d '"' >grades.csv
+expect 0 '' diff "$old/labs/grades.csv" grades.csv
+expect 0 '^1 submission: 1 solved' \
+  "$wsfcsim" lab grade "$old/labs/exam-submission.txt" --labs "$old/../release-0.2.0/move.scn"
+expect 0 'Move SQL01 to NODE2' sh -c "'$wsfcsim' lab start '$old/labs/exam.scn' </dev/null"
+rm -rf state && cp -R "$old/labs/progress" state
+expect 0 ' solved +start-an-offline-role ' "$wsfcsim" lab list
+
+# --- scenarios ---
+expect 0 ' 0 differences' "$wsfcsim" run "$old/scenarios/saved.scn"
+for name in captured imported collected; do
+  expect 0 ' 0 differences' env -u WSFCSIM_DEFAULTS "$wsfcsim" run "$old/scenarios/$name.scn"
+done
+
+echo "$bad failed"
+[ "$bad" = 0 ]
