@@ -58,7 +58,8 @@ if ! { cmake -S tree -B build -G Ninja -DCMAKE_C_COMPILER=gcc -DCMAKE_BUILD_TYPE
   exit 1
 fi
 added=$work/build/wsfcsim
-expect 0 'the listed digests' env WSFCSIM="$added" sh "$root/tools/digests"
+(cd "$root" && "$added" run --digests scenarios) >printed # some outputs list the additions
+expect 0 'the listed digests' sh "$root/tools/digests" --read printed
 expect 0 'databases of older formats' sh "$root/tests/command/formats.sh" "$added" "$root" "$work/formats"
 
 # A database of the program without the additions, cut off and gone on with; and the other way round.

@@ -16,8 +16,14 @@ cp scenarios/a/one.scn scenarios/two.scn
 expect 1 '^a/one.scn: [0-9a-f]{16} has no line yet' digests
 expect 0 '^2 scenarios, their digests are written' digests --accept
 expect 0 '^2 scenarios, the listed digests' digests
+in_one_process() { "$wsfcsim" run --digests scenarios >printed; digests --read printed; }
+expect 0 '^2 scenarios, the listed digests' in_one_process
+expect 2 'cannot be combined' "$wsfcsim" run --digests --tap scenarios
 echo 'host B memory=8GiB' >>scenarios/two.scn
 expect 1 '^two.scn: [0-9a-f]{16} instead of [0-9a-f]{16}' digests
+expect 1 '^two.scn: [0-9a-f]{16} instead of [0-9a-f]{16}' in_one_process
+echo 'hots B' >>scenarios/two.scn
+expect 1 '^two.scn: there is no such scenario' in_one_process
 rm scenarios/two.scn
 expect 1 '^two.scn: there is no such scenario' digests
 expect 0 '^1 scenarios' digests --accept

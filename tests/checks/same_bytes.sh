@@ -6,11 +6,9 @@ set -eu
 root=$1
 shift
 [ $# -gt 0 ] || set -- -O0 -O2
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-make_targets() { cmake --build "$folder" --target "$@" >"$work/log" || { cat "$work/log"; exit 1; }; }
+make_targets() { cmake --build "$folder" --target "$@" >"$folder/log" || { cat "$folder/log"; exit 1; }; }
 for level; do
-  folder=$work/clang$level
+  folder=$root/build/clang$level
   cmake -S "$root" -B "$folder" -G Ninja -DCMAKE_C_COMPILER=clang -DCMAKE_BUILD_TYPE=None \
     -DCMAKE_C_FLAGS="$level" -DWSFCSIM_UNITS=ON -DCMAKE_COMPILE_WARNING_AS_ERROR=ON >/dev/null
   make_targets programs
@@ -19,6 +17,5 @@ for level; do
     cmake -DROOT="$root" -DBUILT="$folder" -DCOMPILERS=clang -P "$root/tools/checks/check_symbols.cmake"
   fi
   echo "clang $level:"
-  WSFCSIM=$folder/wsfcsim sh "$root/tools/digests"
-  rm -rf "$folder"
+  sh "$root/tests/checks/all_scenarios.sh" "$root" "$folder/wsfcsim"
 done

@@ -14,8 +14,4 @@ fi
 cd "$root"
 cmake --preset arm64 -DCMAKE_COMPILE_WARNING_AS_ERROR=ON -DWSFCSIM_UNITS=ON -DWSFCSIM_QUICK_BUILD=ON >/dev/null
 cmake --build --preset arm64 --target wsfcsim
-program=$root/build/arm64/wsfcsim-by-qemu
-printf '#!/bin/sh\nexec qemu-aarch64-static -L "%s" "%s" "$@"\n' "$libraries" "$root/build/arm64/wsfcsim" >"$program"
-chmod +x "$program"
-"$program" run scenarios
-WSFCSIM=$program tools/digests
+sh tests/checks/all_scenarios.sh "$root" qemu-aarch64-static -L "$libraries" build/arm64/wsfcsim

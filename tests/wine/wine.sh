@@ -1,7 +1,6 @@
 #!/bin/sh
 # Windows programs under Wine: wsfcsim.exe runs every scenario with the digests it has on Linux, and
 # programs linked with mingw's own import library find our clusapi.dll and do what they do on Linux.
-# With WSFCSIM_SCENARIOS_PART=N/OF it compares the digests of one scenario in OF, and the outputs of all.
 # Usage: wine.sh ROOT BUILD (of the release preset).  77: it cannot run here, the last line says why.
 set -eu
 root=$1 build=$2
@@ -142,20 +141,5 @@ done
 wait "$owner" || true
 grep -q ' 0 differences' owner || fail "a database under Wine: $(cat owner)"
 
-run "$windows/wsfcsim.exe" run "$root/scenarios"
-grep -q ' 0 differences' here || fail "scenarios: $(tail -n 20 here)"
-part=${WSFCSIM_SCENARIOS_PART-1/1}
-find "$root/scenarios" -name '*.scn' | LC_ALL=C sort | awk -v n="${part%/*}" -v of="${part#*/}" 'NR % of == n % of' >files
-while read -r scenario; do
-  "$build/wsfcsim" run "$scenario" | sed -n "s/.*digest/${scenario##*/}/p" >>digests
-  run "$windows/wsfcsim.exe" run "$scenario"
-  # Rarely, one of these hundreds of starts prints no result.  A wrong digest is not tried again.
-  if ! grep -q digest here; then
-    echo "no result for $scenario, trying once more: $(cat here errors)"
-    run "$windows/wsfcsim.exe" run "$scenario"
-  fi
-  sed -n "s/.*digest/${scenario##*/}/p" here >>digests_here
-done <files
-cmp -s digests digests_here || fail "digests: $(diff digests digests_here | head -n 10)"
-[ "$bad" = 0 ] || exit 1
-echo "$(wc -l <digests) scenarios, the same digests as on Linux"
+sh "$root/tests/checks/all_scenarios.sh" "$root" "$wine" "$windows/wsfcsim.exe" || fail scenarios
+[ "$bad" = 0 ]

@@ -34,7 +34,7 @@ struct paths {
 struct run {
   struct scenario_options options;
   struct paths paths;
-  bool explain, show, rewrite, connect, tap;
+  bool explain, show, rewrite, connect, tap, digests;
   const char *junit; /* a file; NULL: none */
   struct report report;
   size_t files, commands, differences, unusable;
@@ -134,6 +134,8 @@ static const struct command_option option_table[] = {
      .help = "Writes a JUnit XML report."},
     {"--tap", OPTION_FLAG(struct run, tap),
      .help = "Prints the results in the Test Anything Protocol."},
+    {"--digests", OPTION_FLAG(struct run, digests),
+     .help = "Prints the last line of each scenario, with its digest, also if there are several."},
     {"--known-differences", OPTION_TEXT("FILE", struct run, known_file), .expected = "a file",
      .help = "Reads a list of scenarios that are expected to differ."},
     {0}};
@@ -206,6 +208,10 @@ static int check_options(const struct run *run) {
     return complain("run: --rewrite and --continue cannot be combined");
   if (run->tap && (run->show || run->rewrite))
     return complain("run: --tap cannot be combined with --show or --rewrite");
+  if (run->digests &&
+      (run->tap || run->rewrite || run->explain || backend_option_is_win32(&run->backend)))
+    return complain("run: --digests cannot be combined with --tap, --rewrite, --explain or "
+                    "--backend win32");
   if (run->explain && (run->show || run->tap))
     return complain("run: --explain cannot be combined with --show or --tap");
   if (run->explain && (run->connect || backend_option_is_win32(&run->backend)))
@@ -342,8 +348,8 @@ static int run_file(struct run *run, const char *path) {
   run->unusable += end == EXIT_UNUSABLE;
   if (run->explain && run->paths.count > 1)
     printf("\n");
-  if (run->paths.count == 1 && end != EXIT_UNUSABLE && !run->rewrite && !run->tap &&
-      !run->explain && run->options.elsewhere == NULL)
+  if ((run->paths.count == 1 || run->digests) && end != EXIT_UNUSABLE && !run->rewrite &&
+      !run->tap && !run->explain && run->options.elsewhere == NULL)
     print_format(stdout,
                  "%s: %zu commands, %zu difference%s, %" PRIu64 ".%06" PRIu64
                  " s, digest %016" PRIx64 "\n",
