@@ -6,6 +6,8 @@
 set -eu
 where=$1
 [ ! -e "$where/complete" ] || exit 0
+# shellcheck source=tools/build/cache.sh
+. "$(dirname "$0")/../tools/build/cache.sh"
 mkdir -p "$where/apt/lists/partial" "$where/apt/cache/archives/partial"
 where=$(cd "$where" && pwd)
 apt=$where/apt
@@ -15,7 +17,14 @@ arm64_apt() {
     -o Dir::State::Lists="$apt/lists" -o Dir::State::status="$apt/status" -o Dir::Cache="$apt/cache" "$@"
 }
 arm64_apt update || exit 77
-arm64_apt install --download-only --no-install-recommends -y libuv1-dev libsqlite3-dev libedit-dev || exit 77
+set -- install --download-only --no-install-recommends -y libuv1-dev libsqlite3-dev libedit-dev
+rm -f "$apt"/cache/archives/*.deb
+packages=$(arm64_apt "$@" --print-uris) || exit 77 # their versions and checksums
+key=$(echo "$packages" | cache_key)
+if ! cache_restore "$key" "$apt/cache"; then
+  arm64_apt "$@" || exit 77
+  cache_store "$key" "$apt/cache" archives
+fi
 for package in "$apt"/cache/archives/*.deb; do
   dpkg -x "$package" "$where"
 done

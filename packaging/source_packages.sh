@@ -1,6 +1,11 @@
 # shellcheck shell=sh
 # Fetches and unpacks Debian's source packages; sourced by windows_libraries.sh and web_libraries.sh.
 
+# The scripts also work outside the project, where there is no cache.
+scripts=$(cd "$(dirname "$0")" && pwd)
+# shellcheck source=tools/build/cache.sh
+[ -z "${WSFCSIM_TEST_CACHE-}" ] || . "$scripts/../tools/build/cache.sh"
+
 # enter_libraries WHERE: creates its folders, sets $where, and changes to WHERE/source.
 enter_libraries() {
   mkdir -p "$1/source" "$1/include" "$1/lib" "$1/licenses"
@@ -31,9 +36,23 @@ fetch() {
   exit 77
 }
 
+# Prints what the libraries depend on.  A .dsc file has the checksums of its sources.
+list_inputs() {
+  cat ./*.dsc
+  (cd "$scripts" && cat "${0##*/}" source_packages.sh libcsv_module.sh wasm32-wasi.cmake)
+  dpkg-query -W '*mingw-w64*' 'clang*' 'libclang-rt*' 'lld*' 'llvm*' wasi-libc cmake tcl || true
+  clang --version || true
+}
+
 # build_packages PACKAGE...: runs the caller's function build_PACKAGE in each unpacked package, unless that
 # was done before.  The licence is copied last, so it also marks a library as complete.
 build_packages() {
+  key=
+  if [ -n "${WSFCSIM_TEST_CACHE-}" ] && [ -z "$(ls "$where/licenses")" ]; then
+    for package; do fetch "$package"; done
+    key=$(list_inputs | cache_key)
+    ! cache_restore "$key" "$where" || return 0
+  fi
   for package; do
     [ ! -e "$where/licenses/$package.txt" ] || continue
     ls "$package"_*.dsc >/dev/null 2>&1 || fetch "$package"
@@ -50,4 +69,5 @@ build_packages() {
     [ $code = 0 ] || { tail -n 30 "$package.log" >&2; exit 1; }
     cp "$package/debian/copyright" "$where/licenses/$package.txt"
   done
+  [ -z "$key" ] || cache_store "$key" "$where" include lib licenses
 }

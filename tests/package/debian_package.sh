@@ -4,6 +4,8 @@
 # Usage: debian_package.sh BUILD (of the preset profiled) ROOT
 set -eu
 build=$1 root=$2
+# shellcheck source=tools/build/cache.sh
+. "$root/tools/build/cache.sh"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 # The manual makes the packages in build/release, which takes their files from BUILD.
@@ -36,10 +38,16 @@ command -v debootstrap >/dev/null 2>&1 || { echo 'there is no debootstrap'; exit
 mirror=$(apt-get indextargets --format '$(REPO_URI) $(CODENAME) $(COMPONENT)' 'Identifier: Packages' |
   sed -n 's/ bookworm main$//p' | head -n 1)
 [ -n "$mirror" ] || { echo 'this system has no Debian 12 packages to make it from'; exit 77; }
-if ! debootstrap --variant=minbase bookworm "$work/system" "$mirror" >"$work/log" 2>&1; then
-  tail -n 3 "$work/log"
-  echo 'debootstrap could not make the system'
-  exit 77
+set -- --variant=minbase bookworm
+key=$({ echo "$* $mirror" && debootstrap --version && cat /var/lib/apt/lists/*_bookworm_*Release; } | cache_key)
+if ! cache_restore "$key" "$work/system"; then
+  rm -rf "$work/system"
+  if ! debootstrap "$@" "$work/system" "$mirror" >"$work/log" 2>&1; then
+    tail -n 3 "$work/log"
+    echo 'debootstrap could not make the system'
+    exit 77
+  fi
+  cache_store "$key" "$work/system" .
 fi
 cp "$work"/packages/*.deb "$work/system/tmp/"
 cp "$root"/tests/package/*.c "$root/tests/package/CMakeLists.txt" "$work/system/tmp/"
