@@ -23,6 +23,17 @@ function(only_for kind)
   endif()
 endfunction()
 
+string(COMPARE EQUAL ${WSFCSIM_TESTS} UNIT has_sanitizers) # they make tests slow, so some take smaller samples
+
+# Tests find the checkout and their own folder by paths from that folder, in which CTest starts them.
+# With absolute paths, two clones could not share objects in ccache.
+file(REAL_PATH ${PROJECT_SOURCE_DIR} source_folder)
+file(REAL_PATH ${CMAKE_CURRENT_BINARY_DIR} work_folder)
+file(RELATIVE_PATH to_source ${work_folder} ${source_folder})
+file(RELATIVE_PATH to_work ${source_folder} ${work_folder})
+string(REGEX REPLACE "/$" "" to_source ${to_source})
+add_compile_definitions(WSFCSIM_SOURCE="${to_source}" WSFCSIM_WORK="${to_source}/${to_work}")
+
 add_library(test_support STATIC support/explore.c support/explore_events.c
                                 support/explore_world.c)
 target_link_libraries(test_support PUBLIC wsfcsim-explore)
@@ -44,7 +55,6 @@ foreach(source IN LISTS test_sources)
     set(label program)
   endif()
   add_executable(${name} ${source})
-  target_compile_definitions(${name} PRIVATE WSFCSIM_SOURCE="${PROJECT_SOURCE_DIR}" WSFCSIM_WORK="${CMAKE_CURRENT_BINARY_DIR}")
   target_link_libraries(${name} PRIVATE test_support wsfcsim-calibrate wsfcsim-whatif wsfcsim-labs PkgConfig::CRITERION m)
   add_test(NAME ${name} COMMAND ${name})
   set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 600)
@@ -63,7 +73,8 @@ target_link_options(explore_test PRIVATE -Wl,--wrap=votes_assign,--wrap=votes_ar
 
 # --- scenarios: all of them, as expected, and each with the digest it always had ---
 add_test(NAME scenarios
-  COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/checks/scenario_sample.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR})
+  COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/checks/scenario_sample.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR}
+    $<IF:${has_sanitizers},4,1>)
 set_tests_properties(scenarios PROPERTIES LABELS "quick")
 add_test(NAME digests
   COMMAND ${CMAKE_COMMAND} -E env WSFCSIM=$<TARGET_FILE:wsfcsim> sh ${PROJECT_SOURCE_DIR}/tools/digests)
@@ -116,7 +127,7 @@ add_test(NAME install
   COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/package/install.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/installed)
 set_tests_properties(install PROPERTIES LABELS "program" TIMEOUT 300)
 
-# --- sweeps: what fails, fails at every place; here with a stride, without one in tools/test --full ---
+# --- sweeps: what fails, fails at every place; here with a stride, without one in tools/test --release ---
 add_library(sweep_run STATIC sweeps/sweep_run.c)
 target_link_libraries(sweep_run PUBLIC wsfcsim-scenario PkgConfig::SQLITE3)
 add_executable(allocation_sweep sweeps/allocation_sweep.c)

@@ -79,7 +79,7 @@ for tool in clang-format clang-tidy; do
   ln -s /bin/false newer/$tool-14
   chmod +x newer/$tool
 done
-with_newer() { PATH=$work/newer:$PATH WSFCSIM_ROOT=$work/tree WSFCSIM_BUILD=$work WSFCSIM_LINT_PART=1/1 WSFCSIM_LINT_SINCE='' "$@"; }
+with_newer() { PATH=$work/newer:$PATH WSFCSIM_ROOT=$work/tree WSFCSIM_BUILD=$work "$@"; }
 # shellcheck disable=SC2016
 printf '#!/bin/sh\necho $1\n' >tree/unquoted
 expect 77 '^clang-format 14 is not installed' with_newer sh "$root/tools/checks/check_format.sh" "$root"

@@ -11,8 +11,9 @@ cd "$work" || exit 1
 . "$root/tests/support/expect.sh"
 cp "$root/.clang-tidy" .
 echo '-std=c11' >compile_flags.txt
-part=1/1 since=''
-lint() { WSFCSIM_LINT_PART=$part WSFCSIM_LINT_SINCE=$since WSFCSIM_ROOT=$work WSFCSIM_BUILD=$work "$root/tools/lint" "$@"; }
+echo HEAD >tools/lint_passed.txt
+level='' cache=''
+lint() { WSFCSIM_TEST_LEVEL=$level WSFCSIM_SAMPLE=2 WSFCSIM_TEST_CACHE=$cache WSFCSIM_ROOT=$work WSFCSIM_BUILD=$work "$root/tools/lint" "$@"; }
 
 export GIT_DIR="$work/none" # a tree without history, wherever it lies
 
@@ -40,7 +41,7 @@ printf '#!/bin/sh\necho $1\n' >tools/say
 # A sample that misses half.c still checks it if it has changed, or if that is unknown.
 if command -v git >/dev/null 2>&1; then
   echo say >tools/lint_exempt.txt
-  part=2/2 since=HEAD
+  level=full
   expect 1 'half.c:1:' lint
   export GIT_DIR="$work/.git"
   git init -q .
@@ -48,8 +49,33 @@ if command -v git >/dev/null 2>&1; then
   expect 0 '^0 C files' lint
   echo '/* changed */' >>model/half.c
   expect 1 'half.c:1:' lint
-  part=1/1 since='' GIT_DIR=$work/none
+  level='' GIT_DIR=$work/none
 fi
+
+# The cache spares only what has passed with the same source, headers, options and configuration.
+cache=$work/build/cache
+printf '#include "stop.h"\nint quarter(int a) { if (a > 1) STOP; return a / 4; }\n' >model/quarter.c
+echo '#define STOP return 0' >model/stop.h
+is_analysed_once() {
+  expect 0 'no warning$' lint model/quarter.c
+  expect 0 '1 of the C files were in the cache' lint model/quarter.c
+}
+is_analysed_once
+echo '/* changed */' >>model/stop.h
+is_analysed_once
+echo -DOTHER >>compile_flags.txt
+is_analysed_once
+sed -i 's/^  performance-\*,$//' .clang-tidy
+is_analysed_once
+for file in "$cache"/results/*.tar; do echo damaged >"$file"; done
+is_analysed_once
+echo 'int eighth(int a) { if (a > 1); return a / 8; } // NOLINT' >>model/quarter.c
+is_analysed_once
+sed -i 's| // NOLINT||' model/quarter.c
+expect 1 'quarter.c:3:.*bugprone-suspicious-semicolon' lint model/quarter.c
+expect 1 'quarter.c:3:.*bugprone-suspicious-semicolon' lint model/quarter.c
+rm model/quarter.c model/stop.h
+cache=''
 
 printf 'half.c\nsay\n' >tools/lint_exempt.txt
 expect 0 '^0 C files and 0 scripts' lint

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Runs the scenarios.  With WSFCSIM_SCENARIOS_PART=N/OF it runs one in OF, and N selects which; the test
-# "reports" always runs all.  Usage: scenario_sample.sh WSFCSIM ROOT
+# Runs the scenarios, or a sample of one in OF; the test "reports" always runs all.
+# Usage: scenario_sample.sh WSFCSIM ROOT OF
 set -eu
-part=${WSFCSIM_SCENARIOS_PART-1/1}
-find "$2/scenarios" -name '*.scn' | LC_ALL=C sort | awk -v n="${part%/*}" -v of="${part#*/}" 'NR % of == n % of' |
-  tr '\n' '\0' | xargs -0 "$1" run
+# shellcheck source=tests/support/sample.sh
+. "$2/tests/support/sample.sh"
+find "$2/scenarios" -name '*.scn' | LC_ALL=C sort | sampled_lines "$(one_in "$3" "$3")" | tr '\n' '\0' | xargs -0 "$1" run

@@ -159,7 +159,7 @@ int main(int count, char **paths) {
   for (int i = 1 + verbose; i < count; i++) {
     struct scenario_file file;
     char error[512];
-    if (!is_sampled("WSFCSIM_SCENARIOS_PART", (unsigned long)i))
+    if (!is_sampled((uint64_t)i, one_in(4, 4)))
       continue;
     bool is_read = scenario_file_read(paths[i], &file, error, sizeof error);
     if (!is_read)

@@ -6,7 +6,6 @@ endif()
 
 add_executable(dashboard_test dashboard/dashboard_test.c dashboard/forms_test.c dashboard/menus_test.c dashboard/pool_test.c
                dashboard/typed_twin.c dashboard/watched_scenario.c)
-target_compile_definitions(dashboard_test PRIVATE WSFCSIM_SOURCE="${PROJECT_SOURCE_DIR}")
 target_link_libraries(dashboard_test PRIVATE wsfcsim-dashboard wsfcsim-console PkgConfig::JANSSON PkgConfig::CRITERION)
 add_test(NAME dashboard_test COMMAND dashboard_test)
 set_tests_properties(dashboard_test PROPERTIES LABELS "quick" TIMEOUT 600)

@@ -1,5 +1,4 @@
 add_executable(differences_test ${CMAKE_CURRENT_LIST_DIR}/differences_test.c ${CMAKE_CURRENT_LIST_DIR}/page_test.c)
-target_compile_definitions(differences_test PRIVATE WSFCSIM_SOURCE="${PROJECT_SOURCE_DIR}" WSFCSIM_WORK="${CMAKE_CURRENT_BINARY_DIR}")
 target_link_libraries(differences_test PRIVATE wsfcsim-scenario PkgConfig::CRITERION)
 add_test(NAME differences_test COMMAND differences_test)
 set_tests_properties(differences_test PROPERTIES LABELS "optimised" TIMEOUT 600)

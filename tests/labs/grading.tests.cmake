@@ -18,7 +18,6 @@ set_tests_properties(lab_command PROPERTIES LABELS "program" TIMEOUT 300)
 
 add_executable(same_grade labs/same_grade.c)
 target_link_libraries(same_grade PRIVATE browser)
-target_compile_definitions(same_grade PRIVATE WSFCSIM_SOURCE="${PROJECT_SOURCE_DIR}")
 file(GLOB all_labs CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/labs/*.scn)
 add_test(NAME same_grade COMMAND same_grade ${all_labs})
 set_tests_properties(same_grade PROPERTIES LABELS "optimised" TIMEOUT 600)

@@ -1,12 +1,13 @@
 /* The page, the shell and the grader give the same grade for the same commands, in every lab.
  * Usage: same_grade LAB...
- * With WSFCSIM_WORLDS_SAMPLE, four labs in five are only tried with their solution. */
+ * In a short run, four labs in five are only tried with their solution. */
 #include "sim/browser/browser.h"
 #include "sim/labs/lab_replay.h"
 #include "sim/labs/lab_session.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/language/words.h"
 #include "sim/text/string_list.h"
+#include "tests/support/sample.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -221,17 +222,16 @@ static void compare_lab(struct lab *lab, uint32_t seed, bool thoroughly) {
 
 int main(int count, char **arguments) {
   char error[LAB_ERROR_SIZE];
-  const char *sample = getenv("WSFCSIM_WORLDS_SAMPLE");
   for (int i = 1; i < count; i++) {
     struct lab *lab = lab_read(arguments[i], error);
     if (lab == NULL) {
       puts(error);
       return 1;
     }
-    compare_lab(lab, (uint32_t)i, sample == NULL || (strtol(sample, NULL, 10) + i) % 5 == 0);
+    compare_lab(lab, (uint32_t)i, is_sampled((uint64_t)i, one_in(5, 1)));
     lab_free(lab);
   }
-  printf("sample %s: %zu attempts, %zu solved, %zu with an interrupted wait; %zu differ\n",
-         sample != NULL ? sample : "none", compared, solved, interrupted, failed);
+  printf("sample %u: %zu attempts, %zu solved, %zu with an interrupted wait; %zu differ\n",
+         (unsigned)sample_number(), compared, solved, interrupted, failed);
   return failed > 0 || solved < (size_t)count - 1 || solved == compared || interrupted == 0;
 }

@@ -10,9 +10,9 @@
 
 static struct coverage coverage;
 
-/* WSFCSIM_WORLDS_PART=N/OF selects one in OF of the worlds that have more than LARGE states.  It
- * selects by the number of states, so OF should be an odd prime.  Of the others, only the first
- * states are visited, which is enough to take every row. */
+/* The worlds that have more than LARGE states are sampled by their number of states, so the size of
+ * a sample should be an odd prime.  Of those outside the sample, only the first states are visited,
+ * which is enough to take every row. */
 enum { LARGE = 50000, FIRST_STATES = 20000 };
 
 static struct walk_result walk_up_to(struct world_shape shape, uint8_t switches, uint32_t depth,
@@ -28,7 +28,7 @@ static struct walk_result walk(struct world_shape shape, uint8_t switches, uint3
 
 /* Every state can be listed, and there are so many. */
 static void closes(struct world_shape shape, uint64_t states) {
-  if (states > LARGE && !is_sampled("WSFCSIM_WORLDS_PART", states)) {
+  if (states > LARGE && !is_sampled(states, one_in(13, 7))) {
     cr_expect_eq(walk_up_to(shape, 0, 1000, FIRST_STATES).end, WALK_TOO_MANY);
     return;
   }

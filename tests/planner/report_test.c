@@ -1,6 +1,6 @@
-/* The reports on 200 seeded clusters near their limit.  With WSFCSIM_WORLDS_SAMPLE, a twentieth of
- * them. */
+/* The reports on 200 seeded clusters near their limit.  A short run takes a twentieth of them. */
 #include "sim/planner/question_overview.h"
+#include "tests/support/sample.h"
 #include "tests/support/test.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -138,10 +138,10 @@ static bool check_report(unsigned seed, const struct sums *sums,
 }
 
 Test(report, answers_agree_with_each_other_and_with_the_sum_of_the_demand) {
-  const char *sample = getenv("WSFCSIM_WORLDS_SAMPLE");
+  uint64_t parts = one_in(PARTS, 1);
   unsigned seen[2] = {0};
   for (unsigned seed = 1; seed <= CLUSTERS; seed++) {
-    if (sample != NULL && seed % PARTS != strtoul(sample, NULL, 10) % PARTS)
+    if (!is_sampled(seed, parts))
       continue;
     struct sums sums = {.random = seed * UINT64_C(0x9E3779B97F4A7C15)};
     const struct short_question asked = make_question(&sums);
@@ -154,6 +154,6 @@ Test(report, answers_agree_with_each_other_and_with_the_sum_of_the_demand) {
     seen[check_report(seed, &sums, overview.reports)]++;
     overview_free(&overview);
   }
-  cr_expect(sample != NULL || (seen[0] >= 50 && seen[1] >= 50), "%u are N+1, and %u are not",
-            seen[1], seen[0]);
+  cr_expect(parts > 1 || (seen[0] >= 50 && seen[1] >= 50), "%u are N+1, and %u are not", seen[1],
+            seen[0]);
 }

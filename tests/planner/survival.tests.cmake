@@ -1,7 +1,6 @@
 if(CSV_LIBRARY)
   foreach(name survival_test report_test)
     add_executable(${name} ${CMAKE_CURRENT_LIST_DIR}/${name}.c)
-    target_compile_definitions(${name} PRIVATE WSFCSIM_WORK="${CMAKE_CURRENT_BINARY_DIR}")
     target_link_libraries(${name} PRIVATE wsfcsim-planner PkgConfig::CRITERION m)
     add_test(NAME ${name} COMMAND ${name})
     set_tests_properties(${name} PROPERTIES LABELS "optimised" TIMEOUT 900)

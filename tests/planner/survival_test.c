@@ -1,5 +1,6 @@
-/* 200 seeded clusters near their limit.  With WSFCSIM_WORLDS_SAMPLE, a twentieth of them. */
+/* 200 seeded clusters near their limit.  A short run takes a twentieth of them. */
 #include "sim/planner/planning_question.h"
+#include "tests/support/sample.h"
 #include "tests/support/test.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -55,11 +56,6 @@ static struct lab make_lab(unsigned seed, const char *test) {
   snprintf(lab.hosts_path, PATH_SIZE, WSFCSIM_WORK "/survival-%s-hosts.csv", test);
   snprintf(lab.scenario_path, PATH_SIZE, WSFCSIM_WORK "/survival-%s.scn", test);
   return lab;
-}
-
-static bool is_sampled(unsigned seed) {
-  const char *sample = getenv("WSFCSIM_WORLDS_SAMPLE");
-  return sample == NULL || seed % PARTS == strtoul(sample, NULL, 10) % PARTS;
 }
 
 static void write_file(const char *path, struct text *text) {
@@ -170,7 +166,7 @@ static struct answers ask_all(struct lab *lab, unsigned seed, bool confirm) {
 
 Test(survival, rows_and_names_change_nothing_and_lose_confirms_the_plans) {
   for (unsigned seed = 1; seed <= CLUSTERS; seed++) {
-    if (!is_sampled(seed))
+    if (!is_sampled(seed, one_in(PARTS, 1)))
       continue;
     struct lab lab = make_lab(seed, "plans");
     const struct answers first = ask_all(&lab, seed, true), second = ask_all(&lab, seed, false);
@@ -343,10 +339,10 @@ Test(survival, the_verdict_equals_that_of_trying_every_order) {
   cr_assert(empty != NULL && sandbox_open(&sandbox, empty, NULL));
   for (unsigned seed = 1; seed <= CLUSTERS; seed++) {
     struct lab lab = make_lab(seed, "orders");
-    if (is_sampled(seed))
+    if (is_sampled(seed, one_in(PARTS, 1)))
       compare_with_oracles(&lab, seed, &sandbox, empty, seen);
   }
-  for (size_t i = 0; getenv("WSFCSIM_WORLDS_SAMPLE") == NULL && i <= SURVIVAL_NEVER; i++)
+  for (size_t i = 0; one_in(PARTS, 1) == 1 && i <= SURVIVAL_NEVER; i++)
     check_row(i, seen[i] >= 20);
   sandbox_close(&sandbox);
   world_destroy(empty);

@@ -1,6 +1,7 @@
 # Calls every cmdlet of the catalogue in the console and in the modules, so that it works and so that it fails, and
 # compares errors, objects, default views and the cluster.  tests/console/agreement.txt has what the catalogue lacks.
 # WSFCSIM_SAMPLE selects a part of the cmdlets.  WSFCSIM_CMDLETS=PATTERN selects those that match instead.
+# With the pattern *, which tools/test --release sets, an exception that is no longer needed is an error.
 BeforeAll {
     Push-Location $TestDrive # some cmdlets write reports into the current folder
     $text = (Get-Content "$PSScriptRoot/../console/agreement.txt") -match '^[^#]'

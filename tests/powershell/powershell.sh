@@ -1,17 +1,19 @@
 #!/bin/sh
 # The PowerShell modules, with Pester in one PowerShell.  Exits with 77 and a reason where there is none.
-# Usage: powershell.sh ROOT LIBRARY WORK [TEST_FILE]
+# Usage: powershell.sh ROOT LIBRARY WORK [TEST_FILE | N/OF]
 #   LIBRARY  libclusapi.so.0 of the build to test
 #   WORK     where PowerShell and Pester are installed if a .NET SDK can do it
+#   N/OF     runs one test file in OF, and N selects which
 # WSFCSIM_TEST_MODULES names a folder of installed modules to test instead of the checkout's.
-# WSFCSIM_PESTER_PART=N/OF runs one test file in OF, and N selects which.
 set -u
 root=$1 library=$2 work=$3 tests=${4:-$1/tests/powershell}
 tested=${WSFCSIM_TEST_MODULES:-$root/clients/powershell}
-if [ -n "${WSFCSIM_PESTER_PART-}" ] && [ -d "$tests" ]; then
-  tests=$(find "$tests" -name '*.Tests.ps1' | LC_ALL=C sort |
-    awk -v n="${WSFCSIM_PESTER_PART%/*}" -v of="${WSFCSIM_PESTER_PART#*/}" 'NR % of == n % of')
-fi
+# shellcheck source=tests/support/sample.sh
+. "$root/tests/support/sample.sh"
+case $tests in
+*[!0-9/]*) ;;
+*) tests=$(find "$root/tests/powershell" -name '*.Tests.ps1' | LC_ALL=C sort | sampled_lines "${4#*/}" "${4%/*}") ;;
+esac
 mkdir -p "$work"
 
 skip() {

@@ -1,6 +1,6 @@
 #!/bin/sh
 # wsfcsim verify: on the simulator, on a standing cluster, and on a library that misbehaves.
-# Usage: conformance_kit.sh BUILD ROOT WORK [full]
+# Usage: conformance_kit.sh BUILD ROOT WORK
 # shellcheck disable=SC2317 # functions are called through expect
 set -u
 . "$2/tests/real_cluster/standing_cluster.sh"
@@ -94,7 +94,7 @@ also '^All changes were restored.$'
 printf '%s\n' 'Move-ClusterVirtualMachineRole BIG -Node NODE3 -Wait 0' >>standing.scn
 expect 0 "$everything" in_memory all
 
-[ "${4-}" = full ] || finish 'the kit finds deviations'
+! is_short_run || finish 'the kit finds deviations'
 
 # --- other clusters ---
 for level in '2008 R2' 2012 2025; do

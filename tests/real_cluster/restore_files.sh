@@ -1,6 +1,6 @@
 #!/bin/sh
 # Restore files: what a run that is cut off leaves, and what `wsfcsim restore` makes of it.
-# Usage: restore_files.sh BUILD ROOT WORK [full]
+# Usage: restore_files.sh BUILD ROOT WORK
 # shellcheck disable=SC2317 # functions are called through expect
 set -u
 . "$2/tests/real_cluster/standing_cluster.sh"
@@ -151,7 +151,7 @@ expect 137 '' with AFTER=OnlineClusterGroup -- run --restore-file mine mine.scn
 expect 0 "^  resource 'Virtual Machine Files': state Online -> Offline$" restore mine --allow-changes
 but_not '^Other changes'
 is_as_before
-[ "${4-}" = full ] || finish 'a run that is cut off can be undone later'
+! is_short_run || finish 'a run that is cut off can be undone later'
 
 # --- a lost connection; the run tries for ten seconds to get it back ---
 stand "$production"

@@ -1,6 +1,6 @@
 #!/bin/sh
 # run --backend win32 on a cluster that belongs to somebody: permissions, dry run, restoring, names.
-# Usage: safe_runs.sh BUILD ROOT WORK [full]
+# Usage: safe_runs.sh BUILD ROOT WORK
 # shellcheck disable=SC2317 # functions are called through expect
 set -u
 . "$2/tests/real_cluster/standing_cluster.sh"
@@ -152,7 +152,7 @@ expect 2 "'node1' is mapped twice" run --map NODE1=a,node1=b reads.scn
 expect 2 "two names are mapped to 'A'" run --map NODE1=a --map NODE2=A reads.scn
 expect 2 'require --backend win32' "$wsfcsim" run --dry-run reads.scn
 expect 2 'requires --allow-changes' run --restore reads.scn
-[ "${4-}" = full ] || finish "the owner's cluster is safe"
+! is_short_run || finish "the owner's cluster is safe"
 
 # --- with that permission it is done; --restore undoes it ---
 stand "$production"

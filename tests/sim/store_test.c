@@ -3,6 +3,7 @@
 #include "sim/requests/requests.h"
 #include "sim/requests/world_state.h"
 #include "sim/store/store_state.h"
+#include "tests/support/sample.h"
 #include "tests/support/test.h"
 #include <stdio.h>
 #include <string.h>
@@ -252,8 +253,7 @@ Test(store, damaged_anywhere) {
   size_t size = fread(bytes, 1, sizeof bytes, file);
   fclose(file);
   unsigned refused = 0, accepted = 0;
-  const char *sample = getenv("WSFCSIM_WORLDS_SAMPLE"); /* the quick run takes one place in five */
-  size_t parts = sample != NULL ? 5 : 1, part = sample != NULL ? strtoul(sample, NULL, 10) % 5 : 0;
+  size_t parts = one_in(5, 1), part = sample_number() % parts;
   for (size_t at = 331 * part; at < size; at += 331 * parts) {
     file = fopen(path, "r+b");
     fseek(file, (long)at, SEEK_SET);

@@ -119,6 +119,9 @@ int main(int count, char **arguments) {
   isolation->without_guarantees = plan.guarantees == 0;
   while (kind_count < KINDS_MAX && !is_finished(&plan, isolation->seed) &&
          !isolation_run(isolation, run_sessions, &plan)) {
+    printf("seed %" PRIu64 " failed: %.*s\n", isolation->seed,
+           (int)strcspn(isolation->message, "\n"), isolation->message);
+    (void)fflush(stdout); /* the next session's process must not print it again */
     if (count_failure(isolation) <= plan.examples) {
       shrink_failure(isolation);
       print_scenario(isolation);

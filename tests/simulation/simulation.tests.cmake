@@ -12,11 +12,11 @@ include(${CMAKE_CURRENT_LIST_DIR}/world_fields.cmake)
 add_executable(random_sessions simulation/random_sessions.c)
 target_link_libraries(random_sessions PRIVATE session_generator)
 add_executable(generator_test simulation/generator_test.c)
-target_compile_definitions(generator_test PRIVATE WSFCSIM_SOURCE="${PROJECT_SOURCE_DIR}")
 target_link_libraries(generator_test PRIVATE session_generator PkgConfig::CRITERION)
 only_for(program session_generator random_sessions generator_test)
 
-add_test(NAME random_sessions COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/fixed_sessions.sh $<TARGET_FILE:random_sessions>)
+add_test(NAME random_sessions COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/fixed_sessions.sh $<TARGET_FILE:random_sessions>
+  ${PROJECT_SOURCE_DIR} $<IF:${has_sanitizers},40,4>)
 add_test(NAME generator_test COMMAND generator_test)
 set_tests_properties(random_sessions generator_test PROPERTIES LABELS "program" TIMEOUT 600)
 set_tests_properties(random_sessions PROPERTIES COST 100) # long tests start first

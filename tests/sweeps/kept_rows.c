@@ -1,6 +1,6 @@
 /* Whatever an instant changed is in the database when it is committed, whoever changed it.
  * Usage: kept_rows DATABASE SCENARIO...
- * With WSFCSIM_SCENARIOS_PART=N/OF it takes one scenario in OF; N selects which. */
+ * Its sample is one scenario in four. */
 #include "sim/requests/world_state.h"
 #include "sim/store/store_state.h"
 #include "tests/support/sample.h"
@@ -61,7 +61,7 @@ static void on_command(void *context, uint64_t now, const char *command) {
 int main(int count, char **arguments) {
   unsigned instants = 0, violations = 0, scenarios = 0;
   for (int i = 2; i < count; i++) {
-    if (!is_sampled("WSFCSIM_SCENARIOS_PART", (uint64_t)i))
+    if (!is_sampled((uint64_t)i, one_in(4, 4)))
       continue;
     scenarios++;
     struct scenario_file file;

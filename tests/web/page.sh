@@ -1,10 +1,10 @@
 #!/bin/sh
-# Works the lab page, the planner page or the site in headless Chromium.  Usage: page.sh ROOT BUILD [FILE.ts...]
-# Without a FILE it runs the tests of clients/web/tests.  Those of server.test.ts need PowerShell,
-# and those of site.test.ts the result of tools/site.
+# Works the lab page, the planner page or the site in headless Chromium.  Usage: page.sh ROOT BUILD FILE.ts...
+# The files are in clients/web/tests.  server.test.ts needs PowerShell, and site.test.ts the result of tools/site.
 set -u
 root=$1 build=$2
 shift 2
+[ $# -gt 0 ] || { echo 'usage: page.sh ROOT BUILD FILE.ts...' >&2; exit 2; }
 CHROMIUM=$(command -v chromium || command -v chromium-browser) || { echo 'there is no chromium'; exit 77; }
 case $* in planner* | site*) pages=--planner ;; *) pages=--labs ;; esac
 "$root/tools/build_web" $pages && "$root/tools/web_tools" || exit
@@ -13,11 +13,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export CHROMIUM WSFCSIM="$build/wsfcsim" WSFCSIM_SOURCE="$root" NODE_PATH="$root/clients/web/node_modules"
 
-if [ $# = 0 ]; then
-  set -- course.test.ts class.test.ts dialogs.test.ts first_day.test.ts \
-    bad_input.test.ts earlier_work.test.ts appearance.test.ts console.test.ts large.test.ts spaces_direct.test.ts \
-    updating.test.ts
-elif [ "$*" = server.test.ts ]; then
+if [ "$*" = server.test.ts ]; then
   "$WSFCSIM" serve --http 127.0.0.1:0 -- true 2>&1 | grep 'has no HTTP' && exit 77
   pwsh=$(sh "$root/tools/build/pwsh" "$root/build/powershell") || { echo "$pwsh"; exit 77; }
   PATH=$(dirname "$pwsh"):$PATH
