@@ -66,6 +66,9 @@ namespace Wsfcsim
             if (cmdlet.Input is T || cmdlet.Input is string)
                 asked = new List<string> { cmdlet.Input as string ?? Lines.Escape(cmdlet.Input.ToString()) };
             ClusterHandle.Greet(cluster);
+            // A node that no longer exists would otherwise look like one that owns nothing.
+            if (cmdlet.Input is ClusterObject relative and not T)
+                ClusterCmdlet.Ask(relative, $"The object '{relative}' could not be read.", _ => ClusApi.Success);
             cmdlet.Each(asked ?? new List<string> { "*" }, name =>
             {
                 bool pattern = WildcardPattern.ContainsWildcardCharacters(name);

@@ -154,7 +154,7 @@ namespace Wsfcsim
                 ClusterResource resource => Read("ClusterObject", resource.Name),
                 ClusterNode node => Read("ComputerName", node.Name),
                 Cluster _ => Read("ClusterObject", "*"),
-                VirtualMachine machine => new[] { machine },
+                VirtualMachine machine => machine.Refresh() ? new[] { machine } : throw Missing(machine.MachineName),
                 string name when cmdlet.MyInvocation.ExpectingInput => Find(cmdlet, new[] { name }),
                 string name => Of(cmdlet, new ClusterGroup(name, cmdlet.ClusterName)),
                 _ => throw new ClusterCmdletException(

@@ -56,6 +56,9 @@ namespace Wsfcsim
         /// <summary>The item's Name, the ObjectId of a storage object without one, or the item as a string.</summary>
         internal static string NameOf(object item)
         {
+            // Reading Name would throw if the object no longer exists.  The cmdlet that gets the name reports that.
+            if (Unwrapped(item) is ClusterObject live)
+                return live.ObjectName;
             PSMemberInfoCollection<PSPropertyInfo> properties = PSObject.AsPSObject(item).Properties;
             PSPropertyInfo? name = properties["Name"] is { } own and not GapMember ? own : properties["ObjectId"];
             return LanguagePrimitives.ConvertTo<string>(name?.Value ?? item);

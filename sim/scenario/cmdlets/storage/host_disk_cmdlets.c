@@ -29,6 +29,7 @@ struct disk_listing {
   volume_visit *add;
   bool of_volumes;     /* `add` gets each mounted volume instead of each disk */
   const char *input;   /* the ObjectId of a disk, partition or volume; or NULL */
+  bool input_exists;   /* one of the visited disks has the input */
   uint32_t resource;   /* only the disk of this resource is wanted, unless it is CLUSTER_NONE */
   bool only_clustered; /* the input is the cluster's subsystem */
   size_t longest_root; /* of the volumes that contain -FilePath */
@@ -161,6 +162,7 @@ static void visit_disk(struct disk_listing *listing, struct volume *volume) {
         is_input(listing, volume) && is_mounted_here(listing, volume))
       listing->add(listing, volume);
   } while (++volume->partition < volume->disk.partition_count);
+  listing->input_exists = listing->input_exists || has_input;
   if (has_input && !listing->of_volumes)
     listing->add(listing, volume);
 }
@@ -217,7 +219,10 @@ static void visit_selected(struct disk_listing *listing) {
   }
   for (size_t i = 0; i < (ids != NULL ? ids->value_count : 1); i++) {
     listing->input = ids != NULL ? ids->values[i] : NULL;
+    listing->input_exists = false;
     visit_disks(listing);
+    if (!listing->input_exists)
+      storage_report_missing(cmdlet, listing->input);
   }
 }
 

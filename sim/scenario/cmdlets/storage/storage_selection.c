@@ -54,14 +54,18 @@ static bool has_other_id(const struct storage_object *object, void *context) {
   return strcmp(storage_object_id(search->cluster, object, id), search->id) != 0;
 }
 
+void storage_report_missing(struct cmdlet *cmdlet, const char *id) {
+  cmdlet_error_as(cmdlet, "ObjectNotFound", "ObjectNotFound",
+                  "The storage object '%s' was not found.", id);
+}
+
 static bool visit_id(struct cmdlet *cmdlet, const char *id, storage_visit *visit, void *context) {
   const struct world *world = cmdlet->scenario->world;
   struct search search = {.cluster = world_cluster(world), .id = id};
   for (unsigned kind = 0; kind < STORAGE_KIND_COUNT; kind++)
     if (!storage_objects_each(world, (enum storage_kind)kind, has_other_id, &search))
       return visit(&search.found, context);
-  cmdlet_error_as(cmdlet, "ObjectNotFound", "ObjectNotFound",
-                  "The storage object '%s' was not found.", id);
+  storage_report_missing(cmdlet, id);
   return true;
 }
 

@@ -12,6 +12,9 @@ bool storage_connect(struct cmdlet *cmdlet, bool required, struct session *sessi
 
 bool storage_has_input(const struct cmdlet *cmdlet);
 
+/* The error for an input object that no longer exists. */
+void storage_report_missing(struct cmdlet *cmdlet, const char *id);
+
 /* Visits the input objects themselves.  Reports an error for one that no longer exists. */
 void storage_each_input(struct cmdlet *cmdlet, storage_visit *visit, void *context);
 
