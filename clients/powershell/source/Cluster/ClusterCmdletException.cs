@@ -100,6 +100,14 @@ namespace Microsoft.FailoverClusters.PowerShell
                 Category = ErrorCategory.ObjectNotFound,
             };
 
+        /// <summary>The same for a list that has no value that an object could have.</summary>
+        internal static ClusterCmdletException NoValue(string parameter) =>
+            new ClusterCmdletException($"-{parameter}: $null, an empty list and the character 0 match no object.")
+            {
+                Id = "CmdletizationQuery_NotFound_" + parameter,
+                Category = ErrorCategory.ObjectNotFound,
+            };
+
         internal static ClusterCmdletException NoMachine(string name) => NoMachine("name", name, NotFound);
 
         internal static ClusterCmdletException NoMachine(Guid id) => NoMachine("id", id.ToString(), FileNotFound);

@@ -44,8 +44,32 @@ namespace Wsfcsim
         /// <summary>The ObjectIds of a pool's objects have a colon, and those of a host have none.</summary>
         internal static bool IsOfHost(Record row) => !row.Text("ObjectId").Contains(':');
 
+        /// <summary>
+        /// The lists of these cmdlets select objects.  $null, and the character 0 that it becomes in a list of drive
+        /// letters, select none.  C would take $null for an empty text, which a volume without a letter has.
+        /// </summary>
+        private bool KeepValuesThatCanMatch()
+        {
+            Dictionary<string, object> bound = _cmdlet.MyInvocation.BoundParameters;
+            foreach (string name in bound.Keys.Except(_piped.Select(field => field.Name)).ToList())
+            {
+                if (name == "CimSession" || _cmdlet.GetType().GetField(name)?.FieldType.IsArray != true)
+                    continue;
+                object[] values = Lines.Items(bound[name]).Where(value => !$"{value}".Contains('\0')).ToArray();
+                if (values.Length == 0)
+                {
+                    Report(ClusterCmdletException.NoValue(name));
+                    return false;
+                }
+                bound[name] = values;
+            }
+            return true;
+        }
+
         internal void Run()
         {
+            if (!KeepValuesThatCanMatch())
+                return;
             if (Array.Find(_piped, field => _cmdlet.Has(field.Name)) is not FieldInfo given)
                 RunFor(null);
             else

@@ -359,7 +359,7 @@ namespace Wsfcsim
         /// <summary>Reports a cmdlet to the running lab, which may forbid it but cannot see ClusAPI calls.</summary>
         internal static void Tell(string command)
         {
-            string line = "# " + command.Replace('\n', ' ');
+            string line = "# " + command.Replace('\n', ' ').Replace('\0', ' ');
             TellPlace();
             if (ClusApi.WsfcsimIsAttached()) // any client of the server may have started a lab
                 TellServer(line);
@@ -419,7 +419,7 @@ namespace Wsfcsim
             Begin();
             HostDrives.Import();
             TellPlace();
-            byte[] text = Encoding.UTF8.GetBytes(line + "\0");
+            byte[] text = Terminated(line);
             return Read(ClusApi.WsfcsimCommandEx(text, goesOn == null ? null : CallBack, IntPtr.Zero));
         }
 
@@ -457,8 +457,16 @@ namespace Wsfcsim
         }
 
         // PowerShell passes $null to a string parameter as "", so both mean no value.
-        private static byte[] Utf8(string text) =>
-            string.IsNullOrEmpty(text) ? null : Encoding.UTF8.GetBytes(text + "\0");
+        private static byte[] Utf8(string text) => string.IsNullOrEmpty(text) ? null : Terminated(text);
+
+        // The library would read only up to a character 0, and run a command that nobody gave.
+        private static byte[] Terminated(string text) =>
+            text?.Contains('\0') == true
+                ? throw new ClusterCmdletException(
+                    "A text with the character 0 cannot be passed to the cluster.",
+                    ClusApi.InvalidParameter
+                )
+                : Encoding.UTF8.GetBytes(text + "\0");
 
         private static string TextAt(IntPtr text)
         {
