@@ -3,6 +3,7 @@
 #include "sim/console/console_state.h"
 #include "sim/console/language/ps_operators.h"
 #include "sim/console/object_arguments.h"
+#include "sim/console/object_members.h"
 #include "sim/console/remote_block.h"
 #include "sim/console/typed_values.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
@@ -322,6 +323,19 @@ static void expand_ranges(struct console *console, struct binding *binding,
   binding->finds_nothing = binding->finds_nothing || ps_count(found) == 0;
 }
 
+/* In a list for a storage cmdlet, $null matches no object, and the other values still count. */
+static void drop_nulls(struct console *console, struct binding *binding,
+                       struct bound_argument *argument) {
+  if (argument->value.type != PS_ARRAY || !parameter_exists(binding->cmdlet, "StorageObject"))
+    return;
+  struct ps_value kept = ps_array(console->heap);
+  for (size_t i = 0; i < ps_count(argument->value); i++)
+    if (ps_item(argument->value, i).type != PS_NULL)
+      ps_append(console->heap, kept, ps_item(argument->value, i));
+  binding->is_as_typed = binding->is_as_typed && ps_count(kept) == ps_count(argument->value);
+  argument->value = kept;
+}
+
 /* The scenario language takes these arguments, but does not do what PowerShell does with them. */
 static bool is_supported(struct console *console, const char *cmdlet,
                          const struct bound_argument *argument) {
@@ -361,6 +375,7 @@ bool binding_make(struct console *console, const struct ps_request *request, con
       take_named(console, request, &i, binding);
   }
   for (size_t i = 0; i < binding->count; i++) {
+    drop_nulls(console, binding, &binding->arguments[i]);
     expand_ranges(console, binding, &binding->arguments[i]);
     if (!is_supported(console, cmdlet, &binding->arguments[i]))
       return false;
@@ -421,7 +436,14 @@ static bool select_object(struct console *console, const char *cmdlet, struct ps
                           struct selection *selection) {
   const char *type_name = catalog_short_name(ps_type_name(object));
   char gap[PS_MESSAGE_SIZE];
-  if (object_select(console, cmdlet, object, selection))
+  bool is_taken = object_select(console, cmdlet, object, selection);
+  /* A missing object has no relative to select, and as a filter it would only match nothing.  The
+   * host of a node remains. */
+  bool is_filter = utf8_after_prefix(cmdlet, "Get-", true) != NULL &&
+                   !selection_supplies(selection, "ComputerName");
+  if ((!is_taken || is_filter) && object_report_missing(console, object))
+    return false;
+  if (is_taken)
     return true;
   if (object.type == PS_OBJECT && !holds_objects(object))
     return fail(console, PS_ENDS_TEXT, "selected properties cannot be piped into %s", cmdlet);

@@ -1,5 +1,6 @@
 #include "sim/console/object_members.h"
 #include "sim/console/argument_text.h"
+#include "sim/console/cmdlet_results.h"
 #include "sim/console/console_state.h"
 #include "sim/console/object_arguments.h"
 #include "sim/console/object_views.h"
@@ -39,6 +40,24 @@ void object_write_getter(struct ps_value object, struct text *line) {
     text_add(line, is_cluster ? " " : " -Cluster ");
     quoting_add(line, side, QUOTE_NAME);
   }
+}
+
+bool object_report_missing(struct console *console, struct ps_value object) {
+  const struct catalog_class *of = object_class_of(object);
+  struct world_line answer = {.ok = false};
+  struct text line = {0};
+  if (of == NULL || of->life != LIFE_CLUSTER_OBJECT || is_current(console, object))
+    return false;
+  object_write_getter(object, &line);
+  if (!line.failed)
+    console->host.read(console->host.context, text_get(&line), &answer);
+  struct ps_value error = ps_item(typed_values_read(console->heap, &answer.typed.errors), 0);
+  bool is_missing = strcmp(typed_text(error, "category"), "ObjectNotFound") == 0;
+  if (is_missing)
+    cmdlet_results_pass_errors(console, &answer);
+  world_line_free(&answer);
+  text_free(&line);
+  return is_missing;
 }
 
 /* Returns false if the cluster does not tell.  Call world_line_free() in either case. */

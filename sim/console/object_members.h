@@ -17,4 +17,7 @@ struct ps_value object_member(struct console *console, struct ps_value object, c
 /* Appends a command that gets exactly this cluster object. */
 void object_write_getter(struct ps_value object, struct text *line);
 
+/* Writes a non-terminating error, and returns true, if a cluster object was removed or renamed. */
+bool object_report_missing(struct console *console, struct ps_value object);
+
 #endif
