@@ -44,6 +44,14 @@ Describe 'The Storage cmdlets' {
     }
 }
 
+Describe 'Other lists' {
+    It 'take $null for an empty text' {
+        Get-StorageQoSFlow -InitiatorName $null -ErrorAction Stop | Should -BeNullOrEmpty
+        { Get-NetIPAddress -InterfaceAlias $null -ErrorAction Stop } | Should -Throw "*'InterfaceAlias' equal to ''*"
+        { New-Volume -FriendlyName A -Size 1GB -StorageTierFriendlyNames $null -ErrorAction Stop } | Should -Throw '*not modelled*'
+    }
+}
+
 Describe 'The character 0' {
     It 'does not cut the line of <_>' -ForEach @(
         { Set-VM APP -Notes "a`0b" }, { Stop-ClusterGroup "WEB`0" }, { New-Volume -FriendlyName "a`0b" -Size 1GB },

@@ -44,9 +44,13 @@ namespace Wsfcsim
         /// <summary>The ObjectIds of a pool's objects have a colon, and those of a host have none.</summary>
         internal static bool IsOfHost(Record row) => !row.Text("ObjectId").Contains(':');
 
+        /// <summary>Only the Storage cmdlets take piped objects.  The lists of New-Volume are settings.</summary>
+        private bool SelectsStorageObjects =>
+            _piped.Length > 0 && !_cmdlet.CmdletName.StartsWith("New-", StringComparison.Ordinal);
+
         /// <summary>
-        /// The lists of these cmdlets select objects.  $null, and the character 0 that it becomes in a list of drive
-        /// letters, select none.  C would take $null for an empty text, which a volume without a letter has.
+        /// $null, and the character 0 that it becomes in a list of drive letters, select no storage object.
+        /// C would take $null for an empty text, which a volume without a letter has.
         /// </summary>
         private bool KeepValuesThatCanMatch()
         {
@@ -68,7 +72,7 @@ namespace Wsfcsim
 
         internal void Run()
         {
-            if (!KeepValuesThatCanMatch())
+            if (SelectsStorageObjects && !KeepValuesThatCanMatch())
                 return;
             if (Array.Find(_piped, field => _cmdlet.Has(field.Name)) is not FieldInfo given)
                 RunFor(null);
