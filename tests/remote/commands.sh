@@ -69,6 +69,11 @@ expect 0 '^1$' sh -c "echo 'show gaps' | wsfcsim shell | grep -c 'variable %.*% 
 expect 1 'delayed expansion' on NODE1 'cmd /v:on /c echo !OS!'
 expect 0 '^\[NODE1\]\[-e\]\[a "b  c"\]$' on NODE1 'pwsh -e "a ""b  c"""'
 expect 0 '^3000000$' sh -c "head -c 3000000 /dev/zero | wsfcsim remote NODE1 -- 'powershell cat' | wc -c"
+echo 'for n in $(seq 1 2 999); do echo $n; echo $((n + 1)) >&2; done' >both_streams.sh
+on NODE1 "powershell sh '$work/both_streams.sh'" >joined 2>&1
+expect 0 '' sh -c 'seq 1000 | cmp - joined'
+on NODE1 "powershell sh '$work/both_streams.sh'" >odd 2>even
+expect 0 '' sh -c 'seq 1 2 999 | cmp - odd && seq 2 2 1000 | cmp - even'
 
 # --- wsfcsim-ssh and wsfcsim-pwsh ---
 cr=$(printf '\r')

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #include <uv.h>
@@ -148,6 +149,12 @@ void host_process_stop_inheritance(void) {
   string_list_free(&descriptors);
 }
 
+static bool errors_join_output(void) {
+  struct stat output, errors;
+  return fstat(STDOUT_FILENO, &output) == 0 && fstat(STDERR_FILENO, &errors) == 0 &&
+         output.st_dev == errors.st_dev && output.st_ino == errors.st_ino;
+}
+
 /* `own` receives this process's end of each pipe. */
 static bool spawn(uv_loop_t *loop, const struct host_launch *launch, int own[PIPE_COUNT]) {
   uv_stdio_container_t streams[PIPE_COUNT + 1] = {
@@ -160,6 +167,10 @@ static bool spawn(uv_loop_t *loop, const struct host_launch *launch, int own[PIP
     own[i] = ends[i == STDIN_FILENO];
     streams[i] = (uv_stdio_container_t){.flags = UV_INHERIT_FD, .data.fd = ends[i != STDIN_FILENO]};
   }
+  /* Two relays to one file or terminal would change the order of the lines. */
+  if (errors_join_output() &&
+      dup3(streams[STDOUT_FILENO].data.fd, streams[STDERR_FILENO].data.fd, O_CLOEXEC) < 0)
+    return false;
   char **arguments = string_list_vector(&launch->arguments),
        **environment = string_list_vector(&launch->environment);
   const uv_process_options_t options = {.exit_cb = on_exit_of_child,
