@@ -1,15 +1,22 @@
 #include "model/groups/failback.h"
 #include "model/groups/group_move.h"
 #include "model/groups/move_queue.h"
+#include "model/nodes/node.h"
 #include "model/placement/anti_affinity.h"
 #include "model/placement/placement.h"
+#include "model/state/corrected_rule.h"
+
+static bool may_fail_back_to(const struct cluster *cluster, uint32_t index, uint32_t node) {
+  const struct group *group = cluster_group(cluster, index);
+  return group->auto_failback && cluster_node(cluster, node)->state == NODE_UP &&
+         placement_possible(cluster, index, node) &&
+         anti_affinity_move_refusal(cluster, index, node, false) == WIN32_SUCCESS;
+}
 
 static bool would_fail_back(const struct cluster *cluster, uint32_t index, uint32_t node) {
   const struct group *group = cluster_group(cluster, index);
-  return group->auto_failback && cluster_node(cluster, node)->state == NODE_UP &&
-         placement_rank(group, node) < placement_rank(group, group->owner) &&
-         placement_possible(cluster, index, node) &&
-         anti_affinity_move_refusal(cluster, index, node, false) == WIN32_SUCCESS;
+  return may_fail_back_to(cluster, index, node) &&
+         placement_rank(group, node) < placement_rank(group, group->owner);
 }
 
 /* FOV-029: both ends of a window make one. */
@@ -24,9 +31,33 @@ static void fail_back(struct cluster *cluster, uint32_t index, uint32_t node,
   group_move_away(cluster, index, node, effects);
 }
 
+/* Resume-ClusterNode: Policy fails back "only during specific hours". */
+bool failback_await_return(const struct cluster *cluster, uint32_t index, struct effects *effects) {
+  const struct group *group = cluster_group(cluster, index);
+  assert(group->drained_from != CLUSTER_NONE);
+  if (!group->auto_failback || !has_failback_window(group) ||
+      !rule_is_corrected(cluster, RULE_POLICY_FAILBACK))
+    return false;
+  effects_order(effects, ORDER_AWAIT_RETURN, index);
+  return true;
+}
+
+/* Hours may have passed since the node was resumed. */
+static bool can_still_return(const struct cluster *cluster, uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  return group->drained_from != CLUSTER_NONE && !group->draining &&
+         node_takes_part(cluster, group->owner) &&
+         may_fail_back_to(cluster, index, group->drained_from);
+}
+
 bool failback_in_window(struct cluster *cluster, const struct event *event,
                         struct effects *effects) {
   const struct group *group = cluster_group(cluster, event->subject);
+  if (event->argument == FAILBACK_AFTER_DRAIN && can_still_return(cluster, event->subject)) {
+    group_move_away(cluster, event->subject, group->drained_from, effects);
+    move_queue_wake(cluster, effects);
+    return true;
+  }
   for (uint32_t n = 0; placement_preferred(group, n) != CLUSTER_NONE; n++) {
     uint32_t node = placement_preferred(group, n);
     if (would_fail_back(cluster, event->subject, node)) {

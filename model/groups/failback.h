@@ -8,6 +8,12 @@
 bool failback_begin(struct cluster *cluster, uint32_t group, uint32_t node,
                     struct effects *effects);
 
+/* The node that drained the group is resumed with -Failback Policy.  Returns true if the group
+ * returns in its failback window, for which it has to remember that node. */
+bool failback_await_return(const struct cluster *cluster, uint32_t group, struct effects *effects);
+
+enum { FAILBACK_AFTER_DRAIN = 1 }; /* the argument of FAIL_BACK_GROUP for such a return */
+
 /* Event handler: the failback window has begun, or what waits for it is inside. */
 bool failback_in_window(struct cluster *cluster, const struct event *event,
                         struct effects *effects);

@@ -33,6 +33,17 @@ bool subnet_parse(const char *text, struct subnet *subnet) {
          read_number(&text, 32, '\0', &subnet->prefix_length);
 }
 
+bool ipv4_is_listed(const char *list, uint32_t address) {
+  uint32_t listed = 0;
+  while (!ipv4_parse(list, &listed)) {
+    if (!read_address(&list, ',', &listed))
+      return false;
+    if (listed == address)
+      return true;
+  }
+  return listed == address;
+}
+
 static char *write_byte(char *at, uint32_t byte) {
   for (uint32_t unit = 100; unit > 0; unit /= 10)
     if (byte >= unit || unit == 1)

@@ -14,6 +14,9 @@ struct subnet {
 bool ipv4_parse(const char *text, uint32_t *address);
 bool subnet_parse(const char *text, struct subnet *subnet);
 
+/* Whether a list of addresses, separated by commas, has this one. */
+bool ipv4_is_listed(const char *list, uint32_t address);
+
 /* These return `text`. */
 const char *ipv4_format(uint32_t address, char text[IPV4_TEXT_SIZE]);
 const char *subnet_format_length(struct subnet subnet, char text[IPV4_TEXT_SIZE]);

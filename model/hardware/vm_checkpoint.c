@@ -1,4 +1,5 @@
 #include "model/hardware/vm_checkpoint.h"
+#include "model/hardware/network_adapter.h"
 #include "model/state/digest.h"
 
 static uint64_t serial_of(const struct cluster *cluster, uint32_t checkpoint) {
@@ -66,4 +67,30 @@ void vm_checkpoint_copy_settings(struct hardware_edit *edit, const struct cluste
     else if (is_kept(item))
       hardware_edit_set(edit, to, item, hardware_number(cluster, from, item));
   }
+}
+
+/* A dynamic MAC address is left out, because a start assigns it. */
+static uint64_t digest_adapter(uint64_t digest, const struct cluster *cluster, uint32_t adapter) {
+  bool is_dynamic = hardware_number(cluster, adapter, HW_ADAPTER_DYNAMIC_MAC) != 0;
+  for (uint32_t i = 0; i < item_count(); i++) {
+    enum hardware_item item = item_at(i);
+    if (item_definition(item)->owner != HW_ADAPTER || (item == HW_ADAPTER_MAC && is_dynamic) ||
+        !hardware_is_set(cluster, adapter, item))
+      continue;
+    digest = digest_number(digest, item);
+    digest = item_definition(item)->type == ITEM_TEXT
+                 ? digest_text(digest, hardware_text(cluster, adapter, item))
+                 : digest_number(digest, hardware_number(cluster, adapter, item));
+  }
+  return digest_number(digest, HW_ADAPTER);
+}
+
+uint64_t vm_checkpoint_adapters(const struct cluster *cluster, uint32_t vm) {
+  uint64_t digest = DIGEST_START;
+  if (network_adapter_has_default(cluster, vm))
+    return 0;
+  for (uint32_t adapter = CLUSTER_NONE;
+       (adapter = hardware_next(cluster, hardware_of_vm(vm), HW_ADAPTER, adapter)) != CLUSTER_NONE;)
+    digest = digest_adapter(digest, cluster, adapter);
+  return digest ^ digest_adapter(DIGEST_START, cluster, CLUSTER_NONE);
 }

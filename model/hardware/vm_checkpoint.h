@@ -26,4 +26,8 @@ void vm_checkpoint_guid(const struct cluster *cluster, uint32_t vm, uint64_t ser
 void vm_checkpoint_copy_settings(struct hardware_edit *edit, const struct cluster *cluster,
                                  uint32_t from, uint32_t to);
 
+/* A digest of the VM's network adapters, which is 0 for the default adapter.  A checkpoint does not
+ * keep the adapters, but this number tells whether they have changed. */
+uint64_t vm_checkpoint_adapters(const struct cluster *cluster, uint32_t vm);
+
 #endif

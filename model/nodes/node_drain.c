@@ -1,4 +1,5 @@
 #include "model/nodes/node_drain.h"
+#include "model/groups/failback.h"
 #include "model/groups/group.h"
 #include "model/groups/group_move.h"
 #include "model/groups/group_work.h"
@@ -484,6 +485,8 @@ static bool take_back(struct cluster *cluster, const struct event *event, uint32
   }
   if (group->drained_from != event->subject)
     return false;
+  if (event->value == RESUME_FAILBACK_PER_POLICY && failback_await_return(cluster, index, effects))
+    return true;
   set_drained_from(cluster, index, CLUSTER_NONE, effects);
   if (event->value == RESUME_FAILBACK_IMMEDIATELY ||
       (event->value == RESUME_FAILBACK_PER_POLICY && group->auto_failback))

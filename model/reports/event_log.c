@@ -307,14 +307,28 @@ static void add_failed_start(struct collector *collector, uint32_t vm, uint32_t 
             (struct logged){.id = id, .subject = vm, .from = host, .to = host, .cause = cause}, at);
 }
 
+static void add_address_failure(struct collector *collector, const struct change *change,
+                                uint32_t cause, uint32_t at) {
+  enum log_id id = LOG_ID_ADDRESS_FAILED;
+  if (cause == CAUSE_ADDRESS_IN_USE)
+    id = LOG_ID_ADDRESS_IN_USE;
+  else if (cause == CAUSE_ADDRESS_NOT_FOR_CLIENTS)
+    id = LOG_ID_ADDRESS_NOT_FOR_CLIENTS;
+  else if (cause == CAUSE_ADDRESS_IN_NO_NETWORK)
+    id = LOG_ID_ADDRESS_IN_NO_NETWORK;
+  else if (change->before != RESOURCE_ONLINE ||
+           !ip_address_is_lost(collector->cluster, change->subject))
+    return;
+  add(collector, id, change->subject, CLUSTER_NONE, CLUSTER_NONE, at);
+}
+
 static void add_resource_failure(struct collector *collector, const struct change *change,
                                  uint32_t at) {
   const struct cluster *cluster = collector->cluster;
   uint32_t cause = failure_log_of_resource(cluster, collector->event, collector->effects, change);
   if (failure_log_is_failed_start(cluster, collector->effects, change))
     add_failed_start(collector, cluster_resource(cluster, change->subject)->vm, cause, at);
-  if (change->before == RESOURCE_ONLINE && ip_address_is_lost(cluster, change->subject))
-    add(collector, LOG_ID_ADDRESS_FAILED, change->subject, CLUSTER_NONE, CLUSTER_NONE, at);
+  add_address_failure(collector, change, cause, at);
   add_entry(collector, failure(LOG_ID_RESOURCE_FAILED, change->subject, cause), at);
   if (change->subject == cluster->witness)
     add_witness_failure(collector, change, at);

@@ -173,6 +173,9 @@ uint32_t failure_log_of_resource(const struct cluster *cluster, const struct eve
     return CAUSE_DEADLOCK;
   case EVENT_RESOURCE_HOST_ENDED:
     return event->argument != 0 ? CAUSE_DEADLOCK : CAUSE_HOST_ENDED;
+  case EVENT_RESOURCE_STARTED:
+    return resource->type == TYPE_IP_ADDRESS ? ip_address_obstacle(cluster, change->subject)
+                                             : of_provider(cluster, change);
   default:
     return of_provider(cluster, change);
   }

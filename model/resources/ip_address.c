@@ -1,8 +1,11 @@
 #include "model/resources/ip_address.h"
+#include "model/hardware/hardware.h"
 #include "model/hardware/network_address.h"
 #include "model/nodes/network.h"
 #include "model/nodes/node.h"
 #include "model/properties/property_number.h"
+#include "model/state/corrected_rule.h"
+#include "model/state/failure_cause.h"
 #include "model/state/node_set.h"
 #include "model/state/object_guid.h"
 #include "model/state/sweep.h"
@@ -57,6 +60,11 @@ bool ip_address_is(const struct cluster *cluster, uint32_t resource, const char 
   return read_text(cluster, slots_of(cluster, resource).address, own) && strcmp(own, address) == 0;
 }
 
+static bool is_open_to_clients(const struct cluster *cluster, uint32_t network) {
+  struct property_holder holder = {CONTROL_OBJECT_NETWORK, network};
+  return (property_configured(cluster, holder, SCHEMA_NETWORK_ROLE) & NETWORK_ROLE_CLIENTS) != 0;
+}
+
 uint32_t ip_address_network_in_use(const struct cluster *cluster, uint32_t resource) {
   char address[NAME_BYTES_MAX];
   struct address_slots slots = slots_of(cluster, resource);
@@ -67,11 +75,9 @@ uint32_t ip_address_network_in_use(const struct cluster *cluster, uint32_t resou
   uint32_t declared = network_declared_for(cluster, address);
   if (declared != CLUSTER_NONE)
     return declared;
-  for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++) {
-    struct property_holder holder = {CONTROL_OBJECT_NETWORK, i};
-    if ((property_configured(cluster, holder, SCHEMA_NETWORK_ROLE) & NETWORK_ROLE_CLIENTS) != 0)
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++)
+    if (is_open_to_clients(cluster, i))
       return i;
-  }
   return CLUSTER_NONE;
 }
 
@@ -86,6 +92,63 @@ bool ip_address_is_lost_on(const struct cluster *cluster, uint32_t resource, uin
 
 bool ip_address_is_lost(const struct cluster *cluster, uint32_t resource) {
   return ip_address_is_lost_on(cluster, resource, owner_of(cluster, resource));
+}
+
+/* Returns 0 if the resource has none. */
+static uint32_t static_address_of(const struct cluster *cluster, uint32_t resource) {
+  struct property_holder holder = {CONTROL_OBJECT_RESOURCE, resource};
+  char text[NAME_BYTES_MAX];
+  uint32_t address = 0;
+  bool is_static = read_text(cluster, slots_of(cluster, resource).address, text) &&
+                   ipv4_parse(text, &address) &&
+                   property_configured(cluster, holder, SCHEMA_IP_ADDRESS_ENABLE_DHCP) == 0;
+  return is_static ? address : 0;
+}
+
+/* The addresses that wsfcsim gives to hosts and guests would conflict only by chance. */
+static bool address_is_in_use(const struct cluster *cluster, uint32_t address) {
+  for (uint32_t i = 0; i < cluster->count[OBJECT_RESOURCE]; i++) {
+    const struct resource *resource = cluster_resource(cluster, i);
+    if (resource->type == TYPE_IP_ADDRESS && resource->state == RESOURCE_ONLINE &&
+        static_address_of(cluster, i) == address)
+      return true;
+  }
+  bool any_given = hardware_rows_exist(cluster, HW_VM_GUEST_ADDRESSES);
+  for (uint32_t i = 0; any_given && i < cluster->count[OBJECT_VM]; i++)
+    if (cluster_vm(cluster, i)->state == VM_ENABLED &&
+        ipv4_is_listed(hardware_text(cluster, hardware_of_vm(i), HW_VM_GUEST_ADDRESSES), address))
+      return true;
+  return false;
+}
+
+/* A client network whose subnet the scenario does not name may contain any address. */
+static uint32_t network_obstacle(const struct cluster *cluster, uint32_t address) {
+  bool any_declared = false, may_be_elsewhere = false;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++) {
+    bool is_declared = hardware_is_set(cluster, hardware_of_network(i), HW_NETWORK_ADDRESS);
+    if (is_declared && subnet_contains(network_subnet(cluster, i), address))
+      return is_open_to_clients(cluster, i) ? CAUSE_NONE : CAUSE_ADDRESS_NOT_FOR_CLIENTS;
+    any_declared = any_declared || is_declared;
+    may_be_elsewhere = may_be_elsewhere || (!is_declared && is_open_to_clients(cluster, i));
+  }
+  return any_declared && !may_be_elsewhere ? CAUSE_ADDRESS_IN_NO_NETWORK : CAUSE_NONE;
+}
+
+/* SupportArticles troubleshoot-cannot-bring-ip-address-online */
+uint32_t ip_address_obstacle_of(const struct cluster *cluster, uint32_t address) {
+  if (address == 0 || !rule_is_corrected(cluster, RULE_USABLE_ADDRESSES))
+    return CAUSE_NONE;
+  return address_is_in_use(cluster, address) ? CAUSE_ADDRESS_IN_USE
+                                             : network_obstacle(cluster, address);
+}
+
+uint32_t ip_address_obstacle(const struct cluster *cluster, uint32_t resource) {
+  struct property_holder holder = {CONTROL_OBJECT_RESOURCE, resource};
+  uint32_t cause = ip_address_obstacle_of(cluster, static_address_of(cluster, resource));
+  bool is_overridden =
+      cause == CAUSE_ADDRESS_IN_NO_NETWORK &&
+      property_configured(cluster, holder, SCHEMA_IP_ADDRESS_OVERRIDE_ADDRESS_MATCH) != 0;
+  return is_overridden ? CAUSE_NONE : cause;
 }
 
 static bool address_is_polled(const struct cluster *cluster, uint32_t index) {

@@ -18,6 +18,12 @@ bool ip_address_is(const struct cluster *cluster, uint32_t resource, const char 
 bool ip_address_is_lost_on(const struct cluster *cluster, uint32_t resource, uint32_t node);
 bool ip_address_is_lost(const struct cluster *cluster, uint32_t resource);
 
+/* Why no node can bring this static address online (failure_cause.h), or CAUSE_NONE. */
+uint32_t ip_address_obstacle_of(const struct cluster *cluster, uint32_t address);
+
+/* The same for a resource that is not online. */
+uint32_t ip_address_obstacle(const struct cluster *cluster, uint32_t resource);
+
 /* Its state has changed.  If it is online without an interface, the next poll fails it. */
 void ip_address_changed(const struct cluster *cluster, uint32_t resource, struct effects *effects);
 

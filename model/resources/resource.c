@@ -31,6 +31,7 @@
 #include "model/resources/storage.h"
 #include "model/resources/witness.h"
 #include "model/state/corrected_rule.h"
+#include "model/state/failure_cause.h"
 #include "model/storage/pool_volume.h"
 #include <string.h>
 
@@ -435,10 +436,13 @@ bool resource_report(struct cluster *cluster, const struct event *event, struct 
   if (resource_provider_of(resource->type) != PROVIDER_SIMULATED || resource->state != pending ||
       !node_answers(cluster, cluster_group(cluster, resource->group)->owner))
     return effects_refuse(effects, WIN32_INVALID_STATE);
+  bool is_online = starts && pool_allows(cluster, event->subject) &&
+                   (resource->type != TYPE_IP_ADDRESS ||
+                    ip_address_obstacle(cluster, event->subject) == CAUSE_NONE);
   resource_move_to(cluster, event->subject,
-                   !starts                                ? RESOURCE_TRIGGER_OFFLINE_DONE
-                   : pool_allows(cluster, event->subject) ? RESOURCE_TRIGGER_ONLINE_DONE
-                                                          : RESOURCE_TRIGGER_FAULTED,
+                   !starts     ? RESOURCE_TRIGGER_OFFLINE_DONE
+                   : is_online ? RESOURCE_TRIGGER_ONLINE_DONE
+                               : RESOURCE_TRIGGER_FAULTED,
                    effects);
   return true;
 }

@@ -105,7 +105,8 @@ static HCLUSTER open_session(LPCWSTR wide, bool all_access, bool inspects) {
   const struct clusapi_client *client = cluster_handles_client();
   clusapi_begin_session(all_access);
   uint32_t node = CLUSTER_NONE, status = request_connect(&clusapi_session);
-  if (status == WIN32_SUCCESS && wide != NULL && !is_this_machine(wide)) {
+  bool is_named = status == WIN32_SUCCESS && wide != NULL && !is_this_machine(wide);
+  if (is_named) {
     status =
         clusapi_utf8(wide, name) ? find_server(name, &node) : (uint32_t)WIN32_INVALID_PARAMETER;
   } else if (client != NULL && client->has_node &&
@@ -119,6 +120,8 @@ static HCLUSTER open_session(LPCWSTR wide, bool all_access, bool inspects) {
     clusapi_fail(status);
     return NULL;
   }
+  if (is_named && node == CLUSTER_NONE && !inspects)
+    (void)world_meet_server_name(clusapi_session.world, name);
   clusapi_session.node = node;
   clusapi_session.inspects = inspects;
   clusapi_transport.local = wide == NULL;

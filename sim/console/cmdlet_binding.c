@@ -393,7 +393,7 @@ static struct ps_value vms_named(struct console *console, struct binding *bindin
                                  struct ps_value name) {
   const struct bound_argument *hosts = find(binding, "ComputerName");
   struct text line = {0};
-  text_add(&line, "Get-VM -Name ");
+  text_add(&line, "Get-VM -AsLookup -Name ");
   bool is_valid = argument_write(name, true, &line) == NULL;
   if (hosts != NULL || binding->place != NULL) {
     text_add(&line, " -ComputerName ");

@@ -1,5 +1,6 @@
 #include "sim/engine/group_timers.h"
 #include "model/control/object_property.h"
+#include "model/groups/failback.h"
 
 static const uint64_t one_second = 1000000, one_hour = UINT64_C(3600) * 1000000;
 
@@ -31,6 +32,13 @@ void group_timers_carry_out(struct engine *engine, const struct order *order) {
     engine_arm(engine, engine_failback_timer(engine, subject),
                failback_time(engine, cluster_group(cluster, subject)), EVENT_FAIL_BACK_GROUP,
                subject);
+    return;
+  case ORDER_AWAIT_RETURN:
+    event_queue_arm(&engine->queue, engine_failback_timer(engine, subject),
+                    failback_time(engine, cluster_group(cluster, subject)), engine->sequence++,
+                    &(struct event){.kind = EVENT_FAIL_BACK_GROUP,
+                                    .subject = subject,
+                                    .argument = FAILBACK_AFTER_DRAIN});
     return;
   case ORDER_AWAIT_PROVIDERS:
     engine_arm(engine, engine_providers_timer(engine, subject),

@@ -45,15 +45,19 @@ static bool has_name(const struct cluster *cluster, uint32_t index, const char *
 }
 
 struct named_host server_names_find_host(const struct cluster *cluster, const char *name) {
-  struct named_host host = {server_names_find(cluster, OBJECT_NODE, name), CLUSTER_NONE, false};
+  struct named_host host = {.node = server_names_find(cluster, OBJECT_NODE, name),
+                            .network = CLUSTER_NONE};
   uint32_t address = 0;
   if (ipv4_parse(name, &address))
     host.network = network_with_address(cluster, address);
-  for (uint32_t i = 0; host.node == CLUSTER_NONE && i < cluster->count[OBJECT_RESOURCE]; i++)
+  /* Of several resources with one address, the one that is online answers. */
+  for (uint32_t i = 0;
+       (host.node == CLUSTER_NONE || host.offline) && i < cluster->count[OBJECT_RESOURCE]; i++)
     if (has_name(cluster, i, name)) {
       const struct resource *resource = cluster_resource(cluster, i);
       host.node = cluster_group(cluster, resource->group)->owner;
       host.offline = resource->state != RESOURCE_ONLINE;
+      host.resource = i;
     }
   return host;
 }

@@ -9,9 +9,10 @@
 uint32_t server_names_find(const struct cluster *cluster, enum object_kind kind, const char *name);
 
 struct named_host {
-  uint32_t node;    /* CLUSTER_NONE: no host has the name */
-  uint32_t network; /* of an address; otherwise CLUSTER_NONE */
-  bool offline;     /* the name or address belongs to a resource that is not online */
+  uint32_t node;     /* CLUSTER_NONE: no host has the name */
+  uint32_t network;  /* of an address; otherwise CLUSTER_NONE */
+  bool offline;      /* the name or address belongs to a resource that is not online */
+  uint32_t resource; /* that resource, if `offline` */
 };
 
 /* Finds a host by its names and addresses, or by those of a cluster resource that it owns. */

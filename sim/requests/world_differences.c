@@ -2,7 +2,10 @@
 #include "model/control/property_setting.h"
 #include "model/hardware/file_volume.h"
 #include "model/hardware/hardware_edit.h"
+#include "model/machines/virtual_machine.h"
 #include "model/state/node_set.h"
+#include "sim/requests/placement_differences.h"
+#include "sim/requests/server_names.h"
 #include "sim/requests/world_history.h"
 #include "sim/requests/world_state.h"
 #include <stdio.h>
@@ -125,6 +128,35 @@ enum difference world_take_difference(struct world *world) {
   return world == NULL ? DIFFERENCE_COUNT : difference_set_take(&world->differences);
 }
 
+/* A resource is also Offline for some seconds of every move, which scripts are expected to survive.
+ */
+static bool stays_offline(const struct cluster *cluster, uint32_t index) {
+  if (index == CLUSTER_NONE)
+    return false;
+  const struct resource *resource = cluster_resource(cluster, index);
+  return resource->state == RESOURCE_FAILED ||
+         (resource->state == RESOURCE_OFFLINE &&
+          cluster_group(cluster, resource->group)->state != GROUP_PENDING);
+}
+
+bool world_vm_is_unregistered(const struct world *world, uint32_t vm) {
+  const struct cluster *cluster = world_view_of_machine(world, vm);
+  return !virtual_machine_has_partition(cluster_vm(cluster, vm)->state) &&
+         stays_offline(cluster, cluster_vm(cluster, vm)->configuration);
+}
+
+void world_meet_vm(struct world *world, uint32_t vm) {
+  if (world_vm_is_unregistered(world, vm))
+    world_meet_difference(world, DIFFERENCE_OFFLINE_CONFIGURATION);
+}
+
+uint32_t world_meet_server_name(struct world *world, const char *name) {
+  struct named_host host = server_names_find_host(world_cluster(world), name);
+  if (host.offline && stays_offline(world_cluster(world), host.resource))
+    world_meet_difference(world, DIFFERENCE_OFFLINE_NAME);
+  return host.node;
+}
+
 void world_meet_limit(struct world *world, enum limit limit) {
   /* Windows limits nodes and the depth of dependencies in the same way, and has no faults. */
   if (limit != LIMIT_NONE && limit != LIMIT_HOSTS && limit != LIMIT_DEPTH && limit != LIMIT_FAULTS)
@@ -147,7 +179,9 @@ bool world_apply_and_compare(struct world *world, const struct event *event,
     difference_set_add(&met, DIFFERENCE_CLUSTER_NAME);
   if (event->kind == EVENT_ADD_CHECKPOINT)
     difference_set_add(&met, DIFFERENCE_REGISTRY_CHECKPOINT);
+  uint64_t logged = world->engine->logged;
   bool legal = world_apply_request(world, event, effects);
+  placement_differences_in_log(world, logged);
   while (legal && met.count > 0)
     world_meet_difference(world, difference_set_take(&met));
   world_meet_limit(world, effects->limit);

@@ -34,6 +34,16 @@ struct difference_set differences_in_cluster(const struct cluster *cluster);
 /* `world` is NULL on a real cluster, which has no differences. */
 void world_meet_difference(struct world *world, enum difference difference);
 
+/* Whether Windows would not find the VM, because its configuration resource is Offline or Failed.
+ */
+bool world_vm_is_unregistered(const struct world *world, uint32_t vm);
+
+/* A cmdlet of Hyper-V uses the VM. */
+void world_meet_vm(struct world *world, uint32_t vm);
+
+/* A client connects to a name or address.  Returns the host that has it, or CLUSTER_NONE. */
+uint32_t world_meet_server_name(struct world *world, const char *name);
+
 /* Removes one of the differences that were met.  Returns DIFFERENCE_COUNT if there is none. */
 enum difference world_take_difference(struct world *world);
 

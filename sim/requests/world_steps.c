@@ -4,6 +4,7 @@
 #include "model/storage/pool_repair.h"
 #include "model/updating/updating_run.h"
 #include "sim/engine/view_blocks.h"
+#include "sim/requests/placement_differences.h"
 #include "sim/requests/world_state.h"
 
 uint64_t world_next_time(const struct world *world) {
@@ -12,10 +13,18 @@ uint64_t world_next_time(const struct world *world) {
 }
 
 void world_step(struct world *world) {
-  engine_run_next(world->engine);
+  struct engine *engine = world->engine;
+  uint64_t logged = engine->logged;
+  if (engine->cluster->count[OBJECT_FAULT_DOMAIN] > 0)
+    placement_differences_of_sites(world, world_next_time(world));
+  engine_run_next(engine);
+  if (engine->logged != logged)
+    placement_differences_in_log(world, logged);
 }
 
 void world_set_clock(struct world *world, uint64_t time) {
+  if (world->engine->cluster->count[OBJECT_FAULT_DOMAIN] > 0)
+    placement_differences_of_sites(world, time);
   engine_advance_clock(world->engine, time);
 }
 

@@ -1,5 +1,6 @@
 /* Advances simulated time, at once or at the pace of the wall clock. */
 #include "sim/requests/world_state.h"
+#include "sim/requests/world_steps.h"
 
 /* How often a paced world that waits is looked at, in wall time. */
 enum { GLANCE_MS = 250 };
@@ -33,7 +34,7 @@ static bool wait_until(struct world *world, uint64_t at) {
        waited && engine->now + step < at;) {
     waited = pace_wait(world->pace, engine->now + step);
     if (waited) {
-      engine_advance_clock(engine, engine->now + step);
+      world_set_clock(world, engine->now + step);
       waited = glance(world);
     }
   }
@@ -57,11 +58,11 @@ static enum world_run run_until(struct world *world, uint64_t deadline, world_co
       return store_refusal(world->store) != WIN32_SUCCESS ? WORLD_REFUSED : WORLD_STOPPED;
     if (!more)
       break;
-    engine_run_next(engine);
+    world_step(world);
     if (store_refusal(world->store) != WIN32_SUCCESS)
       return WORLD_REFUSED;
   }
-  engine_advance_clock(engine, deadline);
+  world_set_clock(world, deadline);
   return condition != NULL && condition(world, context) ? WORLD_MET : WORLD_TIME_UP;
 }
 

@@ -1,5 +1,6 @@
 /* The one clock of a server: it follows the wall clock, or jumps while a wait drives it. */
 #include "sim/labs/lab_attempt.h"
+#include "sim/scenario/language/scenario_gaps.h"
 #include "sim/server/dll_state.h"
 #include <stdlib.h>
 #include <string.h>
@@ -111,9 +112,27 @@ static void update_plan(struct server *server) {
       server->plan.held_until = client->held_until;
 }
 
+/* A client that waits takes the differences that are met meanwhile, and knows their place in its
+ * script.  Without one, there may be no further request that takes them. */
+static void record_differences(struct server *server) {
+  struct text lines = {0};
+  if (server->waits != NULL && !server->replaying)
+    return;
+  gap_lines_of_differences(server->world, &lines);
+  if (lines.used > 0 && !server->replaying)
+    gap_record_read(&server->gaps, text_get(&lines));
+  text_free(&lines);
+}
+
+static void set_time(struct server *server, uint64_t time) {
+  world_set_clock(server->world, time);
+  record_differences(server);
+}
+
 static void step(struct server *server) {
   world_look_from(server->world, CLUSTER_NONE);
   world_step(server->world);
+  record_differences(server);
   server->steps++;
   server->uncommitted = true;
   server_settle(server, false);
@@ -132,7 +151,7 @@ static bool move(struct server *server, uint64_t limit) {
     return true;
   }
   if (stop > world_now(server->world))
-    world_set_clock(server->world, stop);
+    set_time(server, stop);
   if (deadline > stop)
     return false;
   server_settle(server, false);
@@ -177,7 +196,7 @@ bool server_run_to(struct server *server, uint64_t time, uint64_t steps) {
     uint64_t stop = least(time, server->plan.deadline), next = world_next_time(server->world);
     if (next < stop || (next == stop && stop < time))
       return false;
-    world_set_clock(server->world, stop);
+    set_time(server, stop);
     server_settle(server, false);
   }
   return server->steps == steps;

@@ -4,6 +4,7 @@
 #include "sim/engine/engine.h"
 #include "sim/requests/world_differences.h"
 #include "sim/requests/world_hardware.h"
+#include "sim/scenario/language/gap_record.h"
 #include "sim/scenario/scenario.h"
 #include "tests/support/settings_lab.h"
 #include <string.h>
@@ -233,7 +234,7 @@ Test(differences, every_setting_is_accounted_for) {
 static struct {
   const struct world *world;
   bool properties[SCHEMA_COUNT], settings[HW_ITEM_LIMIT];
-  bool has_gap[DIFFERENCE_COUNT];
+  char gap[2 * GAP_TEXT_ROOM]; /* the name of the first one, of any kind */
 } seen;
 
 static void see_properties(const struct cluster *cluster, const struct event *event) {
@@ -287,13 +288,10 @@ static void watch(void *context, struct world *world) {
 }
 
 static bool execute(void *context, struct scenario *scenario, const char *line) {
-  char name[DIFFERENCE_NAME_SIZE];
   bool ok = scenario_execute(scenario, line);
   (void)context;
-  for (size_t i = 0; i < scenario->gaps.count; i++)
-    for (unsigned which = 0; which < DIFFERENCE_COUNT; which++)
-      if (strcmp(scenario->gaps.gaps[i].name, difference_name((enum difference)which, name)) == 0)
-        seen.has_gap[which] = true;
+  if (scenario->gaps.count > 0)
+    (void)snprintf(seen.gap, sizeof seen.gap, "%s", scenario->gaps.gaps[0].name);
   scenario->started_at = scenario->world == NULL ? 0 : world_now(scenario->world);
   return ok;
 }
@@ -324,16 +322,15 @@ Test(differences, the_named_scenarios_set_what_they_test) {
   }
 }
 
-Test(differences, no_lab_meets_one) {
-  char name[256], path[300], buffer[DIFFERENCE_NAME_SIZE];
+Test(differences, no_lab_records_a_gap) {
+  char name[256], path[300];
   FILE *course = fopen(WSFCSIM_SOURCE "/scenarios/labs/course.txt", "r");
   unsigned labs = 0;
   cr_assert_not_null(course);
   for (; fscanf(course, "%255s", name) == 1; labs++) {
     (void)snprintf(path, sizeof path, "labs/%s", name);
     run_scenario(path);
-    for (unsigned i = 0; i < DIFFERENCE_COUNT; i++)
-      cr_expect(!seen.has_gap[i], "%s: %s", name, difference_name((enum difference)i, buffer));
+    cr_expect_str_empty(seen.gap, "%s: %s", name, seen.gap);
   }
   (void)fclose(course);
   cr_assert_gt(labs, 0);

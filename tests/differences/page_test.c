@@ -102,6 +102,10 @@ Test(page, every_recorded_request_has_a_test) {
   struct text tests = {0};
   append_file(&tests, WSFCSIM_SOURCE
               "/scenarios/differences/requests-that-windows-answers-differently.scn");
+  append_file(&tests,
+              WSFCSIM_SOURCE "/scenarios/differences/offline-resources-and-checkpoints.scn");
+  append_file(&tests,
+              WSFCSIM_SOURCE "/scenarios/differences/roles-that-windows-places-elsewhere.scn");
   append_file(&tests, WSFCSIM_SOURCE "/tests/differences/differences.sh");
   append_file(&tests, WSFCSIM_SOURCE "/tests/powershell/differences.Tests.ps1");
   for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)

@@ -6,7 +6,9 @@
 #include "model/nodes/node.h"
 #include "model/nodes/quorum_loss.h"
 #include "model/resources/dependency.h"
+#include "model/resources/ip_address.h"
 #include "model/resources/resource.h"
+#include "model/state/failure_cause.h"
 #include "model/state/node_set.h"
 #include "model/storage/pool_health.h"
 #include "tests/guarantees/conditions.h"
@@ -29,6 +31,15 @@ static bool is_not_online(const struct cluster *cluster, const struct vm *vm, ui
   return csv != CLUSTER_NONE && cluster_resource(cluster, csv)->state != RESOURCE_ONLINE;
 }
 
+/* Such a role keeps failing over, which also stops its other resources. */
+static bool has_unusable_address(const struct cluster *cluster, const struct group *group) {
+  for (uint32_t i = 0; i < group->resource_count; i++)
+    if (cluster_resource(cluster, group->resources[i])->state != RESOURCE_ONLINE &&
+        ip_address_obstacle(cluster, group->resources[i]) != CAUSE_NONE)
+      return true;
+  return false;
+}
+
 static bool is_meant_to_run(const struct run *run, const struct cluster *cluster, uint32_t index) {
   const struct resource *resource = cluster_resource(cluster, index);
   uint32_t vm = group_machine(cluster, resource->group);
@@ -47,7 +58,8 @@ static void check_resource(struct run *run, const struct cluster *cluster, uint3
   const struct resource *resource = cluster_resource(cluster, index);
   if (resource->deleted || run->history.held[resource->group] ||
       !is_meant_to_run(run, cluster, index) || !dependency_is_met(cluster, index) ||
-      !pool_allows(cluster, index) || group_migrates(cluster, resource->group))
+      !pool_allows(cluster, index) || group_migrates(cluster, resource->group) ||
+      has_unusable_address(cluster, cluster_group(cluster, resource->group)))
     return;
   guarantee_check(
       run, GUARANTEE_RECOVERY,

@@ -1,4 +1,5 @@
 /* Statuses: Windows' numbers, names and a sentence each. */
+#include "model/machines/migration_cause.h"
 #include "model/state/status.h"
 #include "tests/support/test.h"
 #include <string.h>
@@ -30,4 +31,15 @@ Test(status, sentences) {
 #include "model/state/status.def"
 #undef STATUS
   cr_assert_not_null(win32_status_sentence(4711));
+}
+
+/* These codes become a DrainErrorCode, which an updating run explains unless it is an HRESULT.  The
+ * other codes of a drain are constants of status.def. */
+Test(status, every_status_of_a_failed_migration_has_a_sentence) {
+  for (unsigned cause = 0; cause <= UINT8_MAX; cause++) {
+    uint32_t code = migration_cause_code((uint8_t)cause);
+    cr_expect(code > UINT16_MAX ||
+                  strcmp(win32_status_sentence(code), win32_status_sentence(4711)) != 0,
+              "%u", code);
+  }
 }

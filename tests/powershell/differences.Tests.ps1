@@ -36,6 +36,23 @@ Describe 'A difference from Windows' {
             Name = 'Start-VM while the configuration resource is offline'
             Deed = { Stop-ClusterGroup SQL01; Start-VM SQL01 }
         }
+        @{ Name = 'a VM whose configuration resource is offline'; Deed = { Stop-ClusterGroup SQL01; Get-VM SQL* } }
+        @{ Name = 'a VM whose configuration resource is offline'; Deed = { Stop-ClusterGroup SQL01; Set-VM SQL01 -Notes x } }
+        @{
+            Name = 'a connection through a cluster name that is offline'
+            Deed = { Stop-ClusterResource 'Cluster Name'; Get-ClusterNode -Cluster (Get-Cluster).Name }
+        }
+        @{
+            Name = 'a failback window in PowerShell'
+            Deed = { $role = Get-ClusterGroup SQL01; $role.FailbackWindowStart = 1; $role.FailbackWindowEnd = 2 }
+        }
+        @{
+            Name = 'a failback window in PowerShell'
+            Deed = {
+                Get-CimInstance -Namespace root/MSCluster MSCluster_ResourceGroup -Filter "Name = 'SQL01'" |
+                    Set-CimInstance -Property @{ FailbackWindowStart = 1; FailbackWindowEnd = 2 }
+            }
+        }
         @{
             Name = 'fault domains that Set-ClusterFaultDomainXML does not name'
             Deed = {
@@ -53,6 +70,16 @@ Describe 'A difference from Windows' {
         $gap.Kind | Should -Be 'behaviour'
         $gap.Place | Should -BeLike '*differences.Tests.ps1:*'
         (Get-SimulatedGap | Where-Object Name -NE $Name) | Should -BeNullOrEmpty
+    }
+
+    It 'is not met by a script that needs none of the offline resources' {
+        $null = New-VM OTHER 1GB
+        $null = Stop-ClusterGroup SQL01
+        $null = Stop-ClusterResource 'Cluster Name'
+        Get-VM OTH* | Set-VM -Notes x
+        Get-Cluster | Get-ClusterGroup | Get-ClusterResource | Should -Not -BeNullOrEmpty
+        Get-ClusterNode -Cluster NODE2 | Should -Not -BeNullOrEmpty
+        Get-SimulatedGap | Should -BeNullOrEmpty
     }
 
     It 'is not met by writing every property back' {

@@ -1,5 +1,7 @@
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "model/groups/group.h"
+#include "model/resources/ip_address.h"
+#include "model/state/failure_cause.h"
 #include "sim/scenario/reading/logged_failure.h"
 #include "sim/scenario/reading/scenario_wait.h"
 #include <string.h>
@@ -119,11 +121,30 @@ bool cmdlet_wait_for_move(struct cmdlet *cmdlet, world_condition *settled, const
   return wait_until(cmdlet, cmdlet->scenario->world != NULL ? settled : move_settled, &waiting);
 }
 
-static bool report(struct cmdlet *cmdlet, const char *cause) {
+bool cmdlet_role_has_unusable_address(const struct cmdlet *cmdlet, const char *role) {
+  if (cmdlet->scenario->world == NULL)
+    return false;
+  const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
+  uint32_t group = cluster_find(cluster, OBJECT_GROUP, role);
+  for (uint32_t i = 0; group != CLUSTER_NONE && i < cluster_group(cluster, group)->resource_count;
+       i++) {
+    uint32_t resource = cluster_group(cluster, group)->resources[i];
+    if (cluster_resource(cluster, resource)->state == RESOURCE_FAILED &&
+        ip_address_obstacle(cluster, resource) != CAUSE_NONE)
+      return true;
+  }
+  return false;
+}
+
+static bool report(struct cmdlet *cmdlet, const char *role, const char *cause) {
+  bool was_refused = cmdlet->scenario->refused;
   if (cause[0] == '\0')
     return false;
   cmdlet_error(cmdlet, WIN32_SUCCESS, "%s", cause);
   cmdlet->scenario->result.has_failed = true;
+  /* A refusal would end the setup of a study or lab that an earlier release could build. */
+  if (cmdlet->scenario->answer == NULL && cmdlet_role_has_unusable_address(cmdlet, role))
+    cmdlet->scenario->refused = was_refused;
   return true;
 }
 
@@ -131,14 +152,14 @@ void cmdlet_report_failed_start(struct cmdlet *cmdlet, const char *role) {
   const struct scenario *scenario = cmdlet->scenario;
   char text[MIGRATION_FAILURE_SIZE];
   if (cmdlet_waits(cmdlet))
-    (void)report(cmdlet, logged_failure_to_start(scenario, role, scenario->started_at, text));
+    (void)report(cmdlet, role, logged_failure_to_start(scenario, role, scenario->started_at, text));
 }
 
 void cmdlet_report_failed_move(struct cmdlet *cmdlet, const char *role) {
   const struct scenario *scenario = cmdlet->scenario;
   char text[MIGRATION_FAILURE_SIZE];
   if (cmdlet_waits(cmdlet) &&
-      !report(cmdlet, logged_failure_to_arrive(scenario, role, scenario->started_at, text)))
+      !report(cmdlet, role, logged_failure_to_arrive(scenario, role, scenario->started_at, text)))
     cmdlet_report_failed_start(cmdlet, role);
 }
 
@@ -149,6 +170,6 @@ void cmdlet_report_failed_resource(struct cmdlet *cmdlet, const char *name) {
   if (cmdlet_waits(cmdlet) && logged_failures_are_errors(scenario) &&
       reader_resource(scenario, cmdlet->cluster, name, &reading) == WIN32_SUCCESS &&
       (reading.state == RESOURCE_FAILED || reading.state == RESOURCE_OFFLINE))
-    (void)report(cmdlet,
+    (void)report(cmdlet, reading.group,
                  logged_failure_of_role(scenario, reading.group, scenario->started_at, text));
 }

@@ -20,6 +20,8 @@ namespace Microsoft.HyperV.PowerShell
         /// <summary>The cached name, read without a refresh.</summary>
         internal string MachineName => _row.Text("Name");
 
+        internal bool IsUnregistered => _row["IsUnregistered"] is true;
+
         internal VirtualMachine(MachineReading reading, Record row)
         {
             _reading = reading;
@@ -89,7 +91,7 @@ namespace Wsfcsim
         internal MachineReading(string arguments)
         {
             Stopwatch reading = Stopwatch.StartNew();
-            Answer answer = Library.Run("Get-VM" + arguments);
+            Answer answer = Library.Run("Get-VM -AsLookup" + arguments);
             Rows = answer.Values;
             Refusals = answer.Errors.ToList();
             _calls = Library.Calls;
@@ -163,6 +165,16 @@ namespace Wsfcsim
                 ),
             };
 
+        private static void Write(ClusterCmdlet cmdlet, IEnumerable<VirtualMachine> machines)
+        {
+            foreach (VirtualMachine machine in machines)
+            {
+                if (machine.IsUnregistered)
+                    Gaps.Record(GapKind.Behaviour, "a VM whose configuration resource is offline");
+                cmdlet.WriteObject(machine);
+            }
+        }
+
         internal static void Get(ClusterCmdlet cmdlet)
         {
             List<object> items = Lines.Items(cmdlet.Value<object>("ClusterObject")).ToList();
@@ -171,19 +183,17 @@ namespace Wsfcsim
                 || (cmdlet.Has("ClusterObject") && !cmdlet.Has("Id") && !cmdlet.Has("Name"))
             )
             {
-                cmdlet.Each(items, item => cmdlet.WriteObject(Of(cmdlet, item), true));
+                cmdlet.Each(items, item => Write(cmdlet, Of(cmdlet, item)));
                 return;
             }
             if (cmdlet.Has("Id"))
             {
                 Guid id = cmdlet.Value<Guid>("Id");
-                cmdlet.WriteObject(
-                    new MachineReading("").Machines.FirstOrDefault(one => one.Id == id)
-                        ?? throw ClusterCmdletException.NoMachine(id)
-                );
+                VirtualMachine found = new MachineReading("").Machines.FirstOrDefault(one => one.Id == id);
+                Write(cmdlet, new[] { found ?? throw ClusterCmdletException.NoMachine(id) });
                 return;
             }
-            cmdlet.WriteObject(Find(cmdlet, cmdlet.Texts("Name") ?? new List<string> { "*" }), true);
+            Write(cmdlet, Find(cmdlet, cmdlet.Texts("Name") ?? new List<string> { "*" }));
         }
 
         /// <summary>Runs the action for each named or piped VM. With -Passthru, also outputs the VM.</summary>

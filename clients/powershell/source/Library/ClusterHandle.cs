@@ -214,8 +214,22 @@ namespace Wsfcsim
                 .Concat(PropertyList.Read(fixedList, fixedList.Length, true));
         }
 
-        internal int Set(bool ofType, params Property[] properties) =>
-            Change(ofType ? SetPrivate : SetCommon, PropertyList.Write(properties));
+        internal int Set(bool ofType, params Property[] properties)
+        {
+            object[] before = _kind == Kind.Group && properties.Any(IsFailbackHour) ? FailbackHours() : null;
+            int status = Change(ofType ? SetPrivate : SetCommon, PropertyList.Write(properties));
+            // The window cannot follow Get-Date: the real time would then decide what a seed gives.
+            if (before != null && FailbackHours() is { Length: 2 } after && !after.SequenceEqual(before))
+                Gaps.Record(GapKind.Behaviour, "a failback window in PowerShell");
+            return status;
+        }
+
+        private static bool IsFailbackHour(Property property) =>
+            property.Name.StartsWith("FailbackWindow", StringComparison.OrdinalIgnoreCase);
+
+        /// <summary>The ends of a group's failback window that are set.</summary>
+        private object[] FailbackHours() =>
+            Properties(false).Where(IsFailbackHour).Select(end => end.Value).Where(hour => hour is < 24u).ToArray();
 
         internal delegate int Enumerate(IntPtr list, uint index, out uint type, char[] name, ref uint length);
 

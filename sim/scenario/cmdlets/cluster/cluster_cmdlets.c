@@ -3,6 +3,8 @@
 #include "model/hardware/network_address.h"
 #include "model/properties/property_list.h"
 #include "model/reports/describe.h"
+#include "model/reports/failure_log.h"
+#include "model/resources/ip_address.h"
 #include "model/state/object_guid.h"
 #include "sim/requests/requests.h"
 #include "sim/scenario/cmdlets/cluster/disk_cmdlets.h"
@@ -42,8 +44,21 @@ static bool access_point(const struct cmdlet *cmdlet, CLUSTER_MGMT_POINT_TYPE *t
       asked->values[0]);
 }
 
+/* Scenario files of earlier releases have such addresses, and must still build their cluster. */
+static bool check_static_address(struct cmdlet *cmdlet, const char *text, uint32_t address) {
+  const struct world *world = cmdlet->scenario->world;
+  if (!cmdlet_is_as_in_powershell(cmdlet) || world == NULL || world_cluster(world)->created)
+    return true;
+  uint32_t cause = ip_address_obstacle_of(world_cluster(world), address);
+  if (cause != CAUSE_NONE)
+    cmdlet_error(cmdlet, WIN32_SUCCESS,
+                 "The static address '%s' cannot be used because %s (0x%08X).", text,
+                 failure_log_clause(cause), failure_log_code(cause));
+  return cause == CAUSE_NONE;
+}
+
 /* Without -StaticAddress the address is one of DHCP: that of a network, as its entry has it. */
-static bool read_addresses(const struct cmdlet *cmdlet, CREATE_CLUSTER_CONFIG *config) {
+static bool read_addresses(struct cmdlet *cmdlet, CREATE_CLUSTER_CONFIG *config) {
   static WCHAR texts[CMDLET_VALUES_MAX][SCENARIO_NAME_UNITS];
   static CLUSTER_IP_ENTRY entries[CMDLET_VALUES_MAX];
   const struct cmdlet_parameter *asked = cmdlet_argument(cmdlet, "StaticAddress");
@@ -58,6 +73,8 @@ static bool read_addresses(const struct cmdlet *cmdlet, CREATE_CLUSTER_CONFIG *c
       return scenario_bad(cmdlet->scenario, asked->column,
                           "-StaticAddress '%s': expected an IPv4 address such as 10.0.0.20",
                           address);
+    if (!check_static_address(cmdlet, address, subnet.address))
+      return false;
     entries[i] =
         (CLUSTER_IP_ENTRY){.lpszIpAddress = texts[i], .dwPrefixLength = subnet.prefix_length};
   }

@@ -2,7 +2,7 @@
 #include "model/hardware/hardware.h"
 #include "model/nodes/node.h"
 #include "model/reports/event_log.h"
-#include "sim/requests/server_names.h"
+#include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/cluster/event_fields.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/cmdlets/hash_table.h"
@@ -167,7 +167,7 @@ static bool parse(const struct cmdlet *cmdlet, struct event_filter *filter) {
   filter->most = most != NULL ? most->number : UINT64_MAX;
   filter->oldest_first = cmdlet_argument(cmdlet, "Oldest") != NULL;
   filter->node = computer == NULL ? first_node(cluster)
-                                  : server_names_find_host(cluster, computer->values[0]).node;
+                                  : world_meet_server_name(scenario->world, computer->values[0]);
   return true;
 }
 

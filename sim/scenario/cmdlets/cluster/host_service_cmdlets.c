@@ -3,7 +3,7 @@
 #include "model/nodes/host_service.h"
 #include "model/nodes/node.h"
 #include "model/nodes/node_drain.h"
-#include "sim/requests/server_names.h"
+#include "sim/requests/world_differences.h"
 #include "sim/requests/world_hardware.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/cmdlets/setting_value.h"
@@ -56,7 +56,7 @@ static void for_each_service_of(struct cmdlet *cmdlet, const char *computer, ser
   const struct cmdlet_parameter *names = cmdlet_argument(cmdlet, "Name");
   struct target target = {.cmdlet = cmdlet};
   bool found = false;
-  target.node = computer == NULL ? 0 : server_names_find_host(cluster, computer).node;
+  target.node = computer == NULL ? 0 : world_meet_server_name(cmdlet->scenario->world, computer);
   if (target.node >= cluster->count[OBJECT_NODE] || !cluster_host(cluster, target.node)->powered) {
     cmdlet_error(cmdlet, WIN32_RPC_S_SERVER_UNAVAILABLE, "The host '%s' does not answer.",
                  computer == NULL ? "localhost" : computer);

@@ -1,6 +1,6 @@
 /* Get-Counter, and the command "counter", which sets the value of a performance counter. */
 #include "model/machines/virtual_machine.h"
-#include "sim/requests/server_names.h"
+#include "sim/requests/world_differences.h"
 #include "sim/requests/world_hardware.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
@@ -213,7 +213,7 @@ static bool find_host(struct query *query) {
   const char *name = query->wanted.computer;
   if (name == NULL || object_name_is(name, "localhost") || object_name_is(name, "."))
     name = cmdlet_value(query->cmdlet, "ComputerName");
-  query->node = name == NULL ? 0 : server_names_find_host(cluster, name).node;
+  query->node = name == NULL ? 0 : world_meet_server_name(query->cmdlet->scenario->world, name);
   if (query->node >= cluster->count[OBJECT_NODE] || !cluster_host(cluster, query->node)->powered) {
     cmdlet_error_as(query->cmdlet, "CounterApiError", "InvalidResult",
                     "The computer '%s' does not answer.", name == NULL ? "localhost" : name);

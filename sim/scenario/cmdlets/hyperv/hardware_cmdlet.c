@@ -26,8 +26,10 @@ uint32_t cmdlet_vm(struct cmdlet *cmdlet) {
   }
   const struct cluster *cluster = world_view_of_machine(world, vm);
   uint32_t host = cluster_vm(cluster, vm)->host;
-  if (cluster_host(cluster, host)->powered)
+  if (cluster_host(cluster, host)->powered) {
+    world_meet_vm(cmdlet->scenario->world, vm);
     return vm;
+  }
   cmdlet_no_host(cmdlet, cluster_name(cluster, OBJECT_NODE, host));
   return CLUSTER_NONE;
 }

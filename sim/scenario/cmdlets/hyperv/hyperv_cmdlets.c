@@ -1,4 +1,5 @@
 /* Get-VM.  It asks the hosts directly, not the cluster. */
+#include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include "sim/scenario/cmdlets/hyperv/vm_object.h"
 
@@ -31,6 +32,9 @@ void cmdlet_get_vm(struct cmdlet *cmdlet) {
   const struct cmdlet_parameter *objects = cmdlet_argument(cmdlet, "ClusterObject");
   const struct cmdlet_parameter *hosts = cmdlet_computers(cmdlet);
   struct table table = vm_object_table(scenario->world);
+  /* With -AsLookup, a client reads VMs for its own needs, and not because a script asked for them.
+   */
+  bool is_lookup = cmdlet_argument(cmdlet, "AsLookup") != NULL;
   uint64_t matched = 0;
   /* A loop that reads each VM by its name must not visit all others each time. */
   uint32_t only = names != NULL && names->value_count == 1 && !cmdlet_is_pattern(names, 0)
@@ -45,6 +49,8 @@ void cmdlet_get_vm(struct cmdlet *cmdlet) {
         !is_of_objects(cluster, vm, objects) || !is_of_given(scenario, vm) ||
         !cmdlet_match(names, name, &matched))
       continue;
+    if (!is_lookup)
+      world_meet_vm(scenario->world, i);
     if (!scenario->pipeline.open)
       vm_object_add_row(scenario, &table, i);
     else if (!cmdlet_hand_on(scenario, PIPELINE_MACHINES, name))

@@ -4,6 +4,7 @@
 #include "model/hardware/vm_memory.h"
 #include "model/hardware/vm_storage.h"
 #include "model/machines/virtual_machine.h"
+#include "model/state/corrected_rule.h"
 #include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/hyperv/disk_file_edit.h"
 #include "sim/scenario/cmdlets/hyperv/vm_drive.h"
@@ -305,6 +306,9 @@ void cmdlet_checkpoint_vm(struct cmdlet *cmdlet) {
   hardware_edit_set(edit, checkpoint, HW_CHECKPOINT_STATE,
                     hardware_number(cluster, vm, HW_VM_CHECKPOINT_TYPE) == TYPE_STANDARD &&
                         virtual_machine_has_guest(cluster_vm(cluster, made.vm)->state));
+  if (rule_is_corrected(cluster, RULE_CHECKPOINT_ADAPTERS))
+    hardware_edit_set(edit, checkpoint, HW_CHECKPOINT_ADAPTERS,
+                      vm_checkpoint_adapters(cluster, made.vm));
   if (!copy_state(cmdlet, &branching, vm, checkpoint))
     return;
   hardware_edit_set(edit, checkpoint, HW_VM_MEMORY_STARTUP, vm_memory_startup(cluster, made.vm));
@@ -402,6 +406,9 @@ void cmdlet_restore_vm_snapshot(struct cmdlet *cmdlet) {
   branching.edit.defines = false;
   if (hardware_is_set(cluster, checkpoint, HW_CHECKPOINT_STATE))
     world_meet_difference(cmdlet->scenario->world, DIFFERENCE_RESTORED_MEMORY);
+  if (hardware_number(cluster, checkpoint, HW_CHECKPOINT_ADAPTERS) !=
+      vm_checkpoint_adapters(cluster, selection.vm))
+    world_meet_difference(cmdlet->scenario->world, DIFFERENCE_RESTORED_ADAPTERS);
   if (apply_and_tidy(cmdlet, &branching.edit, vm) &&
       (!restarts || switch_power(cmdlet, selection.vm, EVENT_GUEST_START)) &&
       (!restarts || !cmdlet_is_as_in_powershell(cmdlet) ||

@@ -9,6 +9,7 @@
 #include "model/machines/vm_move.h"
 #include "model/reports/describe.h"
 #include "model/resources/shared_volume.h"
+#include "sim/requests/world_differences.h"
 #include "sim/requests/world_hardware.h"
 #include "sim/scenario/cmdlets/hyperv/guest_report.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
@@ -183,6 +184,9 @@ void vm_object_add_row(struct scenario *scenario, struct table *table, uint32_t 
   if (scenario->answer != NULL || scenario->pipeline.collects)
     add_details(&object, scenario->world, index, path);
   if (scenario->answer != NULL && !scenario->pipeline.collects)
-    hardware_object_add(&object, MEMBERS(member_bool("IsCPUUsageSet", has_load)));
+    hardware_object_add(
+        &object,
+        MEMBERS(member_bool("IsCPUUsageSet", has_load),
+                member_bool("IsUnregistered", world_vm_is_unregistered(scenario->world, index))));
   scenario_add_row(scenario, table, object.members);
 }

@@ -67,6 +67,8 @@ static bool report_refusal(struct cmdlet *cmdlet, enum event_kind kind, uint32_t
 static bool on_vm(struct cmdlet *cmdlet, enum event_kind kind) {
   struct world *world = cmdlet->scenario->world;
   uint32_t vm = cluster_find(world_cluster(world), OBJECT_VM, given_name(cmdlet));
+  if (vm != CLUSTER_NONE && kind != EVENT_GUEST_START) /* such a start fails here too */
+    world_meet_vm(world, vm);
   if (vm == CLUSTER_NONE)
     cmdlet_no_vm(cmdlet, given_name(cmdlet));
   else if (kind == EVENT_GUEST_SHUT_DOWN &&
@@ -221,6 +223,7 @@ static void change_state(struct cmdlet *cmdlet, enum event_kind kind, const char
   }
   if (utf8_is_listed(cmdlet->name, "Start-VM Stop-VM") &&
       strcmp(power_state(world, vm), state) == 0) {
+    world_meet_vm(world, vm);
     scenario_warn(cmdlet->scenario, "The virtual machine is already in the specified state.");
     return;
   }

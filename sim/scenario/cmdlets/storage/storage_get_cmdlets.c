@@ -1,5 +1,5 @@
 /* The cmdlets that list the objects of Storage Spaces Direct. */
-#include "sim/requests/server_names.h"
+#include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/storage/host_disk_cmdlets.h"
 #include "sim/scenario/cmdlets/storage/storage_selection.h"
 
@@ -18,7 +18,8 @@ static void add_disks_of_host(struct listing *listing, bool is_connected) {
   struct cmdlet *cmdlet = listing->cmdlet;
   const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
   const char *name = cmdlet_value(cmdlet, "CimSession");
-  uint32_t host = name != NULL ? server_names_find_host(cluster, name).node : CLUSTER_NONE;
+  uint32_t host =
+      name != NULL ? world_meet_server_name(cmdlet->scenario->world, name) : CLUSTER_NONE;
   if (name == NULL || object_name_is(name, ".") || object_name_is(name, "localhost"))
     host = world_standpoint(cmdlet->scenario->world) != CLUSTER_NONE
                ? world_standpoint(cmdlet->scenario->world)

@@ -1,6 +1,7 @@
 #include "sim/scenario/cmdlets/storage/storage_selection.h"
 #include "model/nodes/node.h"
 #include "sim/requests/server_names.h"
+#include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/member_filter.h"
 #include <stdio.h>
 #include <string.h>
@@ -16,7 +17,7 @@ bool storage_connect(struct cmdlet *cmdlet, bool required, struct session *sessi
   *session = (struct session){.world = world, .node = world_standpoint(world), .all_access = true};
   if (name != NULL && !object_name_is(name, ".") && !object_name_is(name, "localhost")) {
     const struct cluster *cluster = world_cluster(world);
-    session->node = server_names_find_host(cluster, name).node;
+    session->node = world_meet_server_name(world, name);
     bool of_cluster = server_names_find(cluster, OBJECT_CLUSTER, name) != CLUSTER_NONE;
     bool answers = of_cluster ? !cluster->quorum_lost : has_power(world, session->node);
     if (!answers) {
