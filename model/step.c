@@ -13,6 +13,7 @@
 #include "model/groups/owner_list.h"
 #include "model/groups/regrouping.h"
 #include "model/groups/renaming.h"
+#include "model/groups/vm_disks.h"
 #include "model/hardware/hardware_edit.h"
 #include "model/hardware/virtual_switch.h"
 #include "model/invariant.h"

@@ -1,5 +1,6 @@
 /* The codes of virtual machines. */
 #include "model/control/control_handlers.h"
+#include "model/groups/vm_disks.h"
 
 static struct control_answer act(enum event_kind kind, uint32_t subject, uint32_t argument) {
   return (struct control_answer){.acts = true,
@@ -54,11 +55,14 @@ struct control_answer control_vm_set_next_offline_action(const struct cluster *c
   return act(EVENT_SET_NEXT_OFFLINE_ACTION, resource->vm, action);
 }
 
-/* mscs/clusctl-resource-vm-config-update: refreshes what the cluster stores of the configuration;
- * nothing of that is modelled beyond the machine itself, so nothing changes. */
+/* mscs/clusctl-resource-vm-config-update: refreshes what the cluster stores of the configuration.
+ * Of that, only the disks of the role are modelled. */
 struct control_answer control_vm_config_update(const struct cluster *cluster,
                                                const struct control_request *request) {
   if (control_called_elsewhere(cluster, request))
     return control_refused(WIN32_HOST_NODE_NOT_RESOURCE_OWNER);
+  uint32_t vm = cluster_resource(cluster, request->holder.index)->vm;
+  if (vm != CLUSTER_NONE && vm_disks_next(cluster, vm, 0) != CLUSTER_NONE)
+    return act(EVENT_UPDATE_VM_DISKS, vm, 0);
   return (struct control_answer){.status = WIN32_SUCCESS};
 }

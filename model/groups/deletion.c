@@ -5,6 +5,7 @@
 #include "model/groups/group_set.h"
 #include "model/groups/group_work.h"
 #include "model/groups/move_queue.h"
+#include "model/groups/vm_disks.h"
 #include "model/machines/application_monitoring.h"
 #include "model/machines/virtual_machine.h"
 #include "model/nodes/node_drain.h"
@@ -259,7 +260,8 @@ void deletion_go_on(struct cluster *cluster, uint32_t index, struct effects *eff
     return; /* its owner is gone; another one goes on with it */
   for (uint32_t i = group->resource_count; i > 0; i--)
     if (member_set_is_empty(dependency_dependents(cluster, group->resources[i - 1]))) {
-      effects_follow_up(effects, EVENT_DELETE_RESOURCE, group->resources[i - 1], 0);
+      if (!vm_disks_spare(cluster, group->resources[i - 1], effects))
+        effects_follow_up(effects, EVENT_DELETE_RESOURCE, group->resources[i - 1], 0);
       return;
     }
   assert(group->resource_count == 0);

@@ -7,8 +7,7 @@
 #include "model/resources/resource.h"
 #include "model/resources/shared_volume.h"
 
-/* A group under another operation keeps its members. */
-static bool is_busy(const struct cluster *cluster, uint32_t index) {
+bool regrouping_is_busy(const struct cluster *cluster, uint32_t index) {
   const struct group *group = cluster_group(cluster, index);
   return group->moving_to != CLUSTER_NONE || group->move_order != 0 || group->draining ||
          group->destroyed || group->waits_for_set || group->kept_apart || group->preempted ||
@@ -57,7 +56,7 @@ static uint32_t refusal(const struct cluster *cluster, const struct event *event
   const struct group *old = cluster_group(cluster, from), *new = cluster_group(cluster, to);
   if (old->owner != new->owner)
     return WIN32_HOST_NODE_NOT_GROUP_OWNER;
-  if (is_busy(cluster, from) || is_busy(cluster, to))
+  if (regrouping_is_busy(cluster, from) || regrouping_is_busy(cluster, to))
     return WIN32_CLUSTER_GROUP_BUSY;
   if (shared_volume_occupies(cluster, to))
     return WIN32_INVALID_STATE;
@@ -129,13 +128,20 @@ static void settle(struct cluster *cluster, uint32_t index, const struct group *
 }
 
 bool regrouping_apply(struct cluster *cluster, const struct event *event, struct effects *effects) {
-  uint32_t from = cluster_resource(cluster, event->subject)->group, to = event->argument;
-  struct member_set tree = tree_of(cluster, event->subject);
-  uint32_t status = refusal(cluster, event, tree);
+  uint32_t status = refusal(cluster, event, tree_of(cluster, event->subject));
   if (status == WIN32_NOT_ENOUGH_MEMORY)
     return effects_refuse_beyond(effects, LIMIT_MEMBERS);
   if (status != WIN32_SUCCESS)
     return effects_refuse(effects, status);
+  regrouping_move(cluster, event->subject, event->argument, effects);
+  return true;
+}
+
+void regrouping_move(struct cluster *cluster, uint32_t index, uint32_t to,
+                     struct effects *effects) {
+  uint32_t from = cluster_resource(cluster, index)->group;
+  struct member_set tree = tree_of(cluster, index);
+  assert(from != to);
   const struct group old = *cluster_group(cluster, from), new = *cluster_group(cluster, to);
   const struct member_set nobody = {{0}};
   struct layout stays = {.count = 0}, joined = {.count = 0};
@@ -160,5 +166,4 @@ bool regrouping_apply(struct cluster *cluster, const struct event *event, struct
   group_derive_state(cluster, to, effects);
   group_work_wake(cluster, from, effects);
   group_work_wake(cluster, to, effects);
-  return true;
 }

@@ -6,4 +6,10 @@
 
 bool regrouping_apply(struct cluster *cluster, const struct event *event, struct effects *effects);
 
+/* The same without the checks. */
+void regrouping_move(struct cluster *cluster, uint32_t index, uint32_t to, struct effects *effects);
+
+/* A group under another operation keeps its members. */
+bool regrouping_is_busy(const struct cluster *cluster, uint32_t index);
+
 #endif

@@ -2,6 +2,7 @@
  * text with its NUL.  The item says what to do: set it, add such a device, or, if it is HW_NOTHING,
  * remove the owner. */
 #include "model/hardware/hardware_edit.h"
+#include "model/groups/vm_disks.h"
 #include "model/hardware/disk_file.h"
 #include "model/hardware/disk_growth.h"
 #include "model/hardware/network_adapter.h"
@@ -302,6 +303,9 @@ bool hardware_edit_apply(struct cluster *cluster, const struct event *event,
   uint32_t status = hardware_edit_check(cluster, event).status;
   if (status != WIN32_SUCCESS)
     return effects_refuse(effects, status);
+  struct member_set disks = {{0}};
+  if (event->kind == EVENT_EDIT_VM_HARDWARE)
+    disks = vm_disks_in_role(cluster, event->subject);
   for (size_t at = 0; next_entry(event, &at, &entry);)
     if (entry.item != HW_NOTHING)
       write_entry(cluster, &entry, &added, effects);
@@ -311,6 +315,7 @@ bool hardware_edit_apply(struct cluster *cluster, const struct event *event,
   if (event->kind == EVENT_EDIT_VM_HARDWARE) {
     vm_memory_follow(cluster, event->subject, effects);
     vm_storage_follow(cluster, event->subject, effects);
+    vm_disks_follow(cluster, event->subject, disks, effects);
     disk_growth_follow(cluster, event->subject, effects);
     guest_heartbeat_look_again(cluster, event->subject, effects);
     protected_network_look_soon(cluster, event->subject, effects);

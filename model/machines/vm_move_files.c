@@ -1,4 +1,5 @@
 #include "model/machines/vm_move_files.h"
+#include "model/groups/vm_disks.h"
 #include "model/hardware/disk_file.h"
 #include "model/hardware/vm_storage.h"
 #include <string.h>
@@ -69,6 +70,7 @@ void vm_move_files_commit(struct cluster *cluster, const struct vm_move *move,
   char buffer[FILE_PATH_SIZE];
   if (!hardware_is_set(cluster, move->device, HW_MOVE_WITH_STORAGE))
     return;
+  struct member_set disks = vm_disks_in_role(cluster, move->vm);
   while (vm_move_files_next(cluster, move, &file))
     link_to_parent(cluster, move, &file, effects);
   for (; vm_move_files_next(cluster, move, &file); file.device = CLUSTER_NONE) {
@@ -83,4 +85,5 @@ void vm_move_files_commit(struct cluster *cluster, const struct vm_move *move,
   hardware_set(cluster, owner, HW_VM_VOLUME, hardware_number(cluster, move->device, HW_MOVE_VOLUME),
                effects);
   vm_storage_follow(cluster, move->vm, effects);
+  vm_disks_follow(cluster, move->vm, disks, effects);
 }

@@ -12,10 +12,12 @@
 #include "model/resources/maintenance_mode.h"
 #include "model/resources/resource.h"
 #include "model/resources/storage.h"
+#include "model/resources/volume_folder.h"
 #include "model/state/failure_cause.h"
 #include "model/state/release_defaults.h"
 #include "model/state/sweep.h"
 #include "model/storage/pool_volume.h"
+#include <string.h>
 
 /* --- how a node sees a volume --- */
 
@@ -101,6 +103,12 @@ static const char *numbered_path(uint32_t number, char room[SHARED_VOLUME_NAME_M
 
 const char *shared_volume_path(const struct cluster *cluster, uint32_t resource, uint32_t place,
                                char room[SHARED_VOLUME_NAME_MAX]) {
+  static const char parent[] = "C:\\ClusterStorage\\";
+  const char *renamed =
+      hardware_text(cluster, volume_folder_of(cluster, resource, place), HW_VOLUME_FOLDER_PATH);
+  if (strncmp(renamed, parent, sizeof parent - 1) == 0 &&
+      strlen(renamed) <= VOLUME_FOLDER_LENGTH_MAX)
+    return renamed;
   const char *named = pool_volume_path(cluster, resource);
   return named != NULL
              ? named
@@ -256,12 +264,13 @@ bool shared_volume_occupies(const struct cluster *cluster, uint32_t index) {
          shared_volume_exists(cluster, group->resources[0]);
 }
 
-/* The first volume of some disk from this number on; CLUSTER_NONE where none has so many. */
+/* The first volume of some disk from this number on; CLUSTER_NONE where none has so many.  A
+ * renamed folder has given up its number. */
 static uint32_t next_disk(const struct cluster *cluster, uint32_t number) {
   uint32_t next = CLUSTER_NONE;
   for (uint32_t i = 0; i < cluster->count[OBJECT_RESOURCE]; i++) {
     uint32_t its = cluster_resource(cluster, i)->shared_volume;
-    if (its >= number &&
+    if (its >= number && volume_folder_of(cluster, i, 0) == CLUSTER_NONE &&
         (next == CLUSTER_NONE || its < cluster_resource(cluster, next)->shared_volume))
       next = i;
   }
@@ -277,12 +286,18 @@ static uint32_t free_number_from(const struct cluster *cluster, uint32_t number,
   return number;
 }
 
-/* A virtual disk of the pool can be called Volume2, and then has that folder. */
+/* A virtual disk of the pool or a renamed folder can be called Volume2. */
+static bool folder_is_taken(const struct cluster *cluster, const char *path) {
+  struct volume other;
+  return pool_volume_has_folder(cluster, path) ||
+         (hardware_rows_exist(cluster, HW_VOLUME_FOLDER) && volume_find_any(cluster, path, &other));
+}
+
 static uint32_t free_number(const struct cluster *cluster, uint32_t volumes) {
   char path[SHARED_VOLUME_NAME_MAX];
   uint32_t number = free_number_from(cluster, 1, volumes);
   for (uint32_t place = 0; place < volumes;)
-    if (pool_volume_has_folder(cluster, numbered_path(number + place++, path))) {
+    if (folder_is_taken(cluster, numbered_path(number + place++, path))) {
       number = free_number_from(cluster, number + place, volumes);
       place = 0;
     }
@@ -350,6 +365,9 @@ bool shared_volume_remove(struct cluster *cluster, const struct event *event,
     if (vm_storage_uses_csv(cluster, cluster_vm(cluster, i), event->subject))
       return effects_refuse(effects, WIN32_DEPENDENT_RESOURCE_EXISTS);
   set_number(cluster, event->subject, 0, effects);
+  for (uint32_t place = 0; place < DISK_PARTITIONS_MAX; place++)
+    if (volume_folder_of(cluster, event->subject, place) != CLUSTER_NONE)
+      hardware_remove(cluster, volume_folder_of(cluster, event->subject, place), effects);
   return true;
 }
 

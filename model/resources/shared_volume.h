@@ -43,7 +43,7 @@ enum shared_volume_state shared_volume_state_at(const struct cluster *cluster, u
                                                 uint32_t place, uint32_t node);
 
 /* "C:\ClusterStorage\Volume1", of the first volume of the disk, or the ones behind it.
- * A volume of the pool can have a longer path, which is not in `room`. */
+ * A renamed folder or a volume of the pool can have a longer path, which is not in `room`. */
 const char *shared_volume_path(const struct cluster *cluster, uint32_t resource, uint32_t place,
                                char room[SHARED_VOLUME_NAME_MAX]);
 

@@ -4,8 +4,9 @@
 #include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 #include "model/storage/pool_drive.h"
+#include "model/storage/pool_volume.h"
 
-enum { POOL_SETTINGS = 2 };
+enum { POOL_SETTINGS = 3 };
 
 uint32_t pool_linked(const struct cluster *cluster, uint64_t link, enum resource_type type) {
   uint32_t index = (uint32_t)link;
@@ -210,6 +211,9 @@ bool pool_enable(struct cluster *cluster, const struct event *event, struct effe
   hardware_set(cluster, pool, HW_POOL_RESOURCE, pool_link(cluster, event->subject), effects);
   for (uint64_t left = all_nodes(cluster); left != 0; left &= left - 1)
     pool_drives_claim(cluster, node_set_first(left), effects);
+  if (rule_is_corrected(cluster, RULE_DEFAULT_MIRROR))
+    hardware_set(cluster, pool, HW_POOL_TWO_WAY,
+                 resiliency_default(cluster) == RESILIENCY_TWO_WAY_MIRROR, effects);
   resource_set_persistent(cluster, event->subject, true, effects);
   resource_online_now(cluster, event->subject, effects);
   return true;

@@ -1,4 +1,5 @@
 #include "model/storage/pool_health.h"
+#include "model/state/node_set.h"
 #include "model/storage/pool_repair.h"
 
 /* The conditions of pool_state.def. */
@@ -86,6 +87,15 @@ const struct pool_health *pool_drive_health(enum pool_drive_state state) {
   };
   assert((unsigned)state < POOL_DRIVE_STATE_COUNT);
   return &rows[state];
+}
+
+bool pool_lacks_reserve(const struct cluster *cluster, const struct pool_survey *survey) {
+  enum { RESERVE_DRIVES_MAX = 4 };
+  uint64_t reserve = 0, nodes = survey->nodes;
+  for (uint32_t i = 0; i < RESERVE_DRIVES_MAX && nodes != 0; i++, nodes &= nodes - 1)
+    reserve +=
+        hardware_number(cluster, hardware_of_host(node_set_first(nodes)), HW_HOST_POOL_DRIVE_SIZE);
+  return pool_allocated(cluster) + reserve > pool_capacity(cluster);
 }
 
 bool pool_volumes_are_healthy(const struct cluster *cluster) {

@@ -29,6 +29,9 @@ const struct pool_health *pool_health(enum pool_state state);
 const struct pool_health *pool_volume_health(enum pool_volume_state state);
 const struct pool_health *pool_drive_health(enum pool_drive_state state);
 
+/* Whether less is unallocated than one drive for each node, up to four drives. */
+bool pool_lacks_reserve(const struct cluster *cluster, const struct pool_survey *survey);
+
 /* Whether every virtual disk is Healthy.  True without a pool. */
 bool pool_volumes_are_healthy(const struct cluster *cluster);
 

@@ -314,6 +314,18 @@ static uint32_t drives_in_use(const struct cluster *cluster) {
   return count;
 }
 
+/* Many lost drives point to a cable or an enclosure, so the Health Service retires none of them
+ * (docs/fidelity/spaces-direct.md, "health-service"). */
+static bool many_drives_are_lost(const struct cluster *cluster) {
+  enum { MANY = 3 };
+  uint32_t count = 0;
+  for (uint32_t at = CLUSTER_NONE;
+       count < MANY && (at = hardware_next_with_key(cluster, HW_POOL_DRIVE_STATE, POOL_DRIVE_LOST,
+                                                    at)) != CLUSTER_NONE;)
+    count++;
+  return count == MANY && rule_is_corrected(cluster, RULE_MANY_LOST_DRIVES);
+}
+
 /* Only the drives of `unwell` nodes can be lost or empty now; others may have been so before. */
 static void account_drives(struct cluster *cluster, uint64_t unwell, uint64_t now,
                            struct effects *effects) {
@@ -325,7 +337,8 @@ static void account_drives(struct cluster *cluster, uint64_t unwell, uint64_t no
     if (!node_set_has(nodes, node))
       continue;
     for (struct pool_drive drive = {.node = node}; pool_drive_next(cluster, &drive);) {
-      bool waits = (drive.state == POOL_DRIVE_LOST || drive.state == POOL_DRIVE_UNPOOLED) &&
+      bool will_retire = drive.state == POOL_DRIVE_LOST && !many_drives_are_lost(cluster);
+      bool waits = (will_retire || drive.state == POOL_DRIVE_UNPOOLED) &&
                    pool_drive_host_is_present(cluster, node);
       bool empty = pool_drive_is_empty(drive.state);
       if (waits != (hardware_number(cluster, drive.device, HW_POOL_DRIVE_LOST_AT) != 0))

@@ -20,6 +20,8 @@ const struct resiliency_row *resiliency_row(enum resiliency type) {
 }
 
 enum resiliency resiliency_default(const struct cluster *cluster) {
+  if (hardware_is_set(cluster, pool_device(cluster), HW_POOL_TWO_WAY))
+    return RESILIENCY_TWO_WAY_MIRROR;
   return node_set_count(pool_survey(cluster).nodes) <
                  resiliency_row(RESILIENCY_THREE_WAY_MIRROR)->least_nodes
              ? RESILIENCY_TWO_WAY_MIRROR

@@ -29,6 +29,8 @@ static const char *const aliases[][2] = {
     {"cpi", "Copy-Item"},
     {"mv", "Move-Item"},
     {"mi", "Move-Item"},
+    {"ren", "Rename-Item"},
+    {"rni", "Rename-Item"},
     {"ni", "New-Item"},
     {"md", "mkdir"},
     {"rmdir", "Remove-Item"},

@@ -184,6 +184,9 @@ static bool needs_powershell_switch(struct console *console, const struct bindin
   if (strcmp(binding->cmdlet, "Get-PhysicalDisk") == 0)
     return binding->targets.type == PS_NULL &&
            ps_count(result_objects_read(console, "Get-StoragePool -IsPrimordial 0")) == 0;
+  if (strcmp(binding->cmdlet, "Set-VM") == 0)
+    return binding_argument(binding, "SnapshotFileLocation") != NULL ||
+           binding_argument(binding, "SmartPagingFilePath") != NULL;
   return strcmp(binding->cmdlet, "Move-ClusterVirtualMachineRole") != 0 ||
          binding_argument(binding, "Cancel") != NULL;
 }

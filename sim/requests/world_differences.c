@@ -1,5 +1,8 @@
 #include "sim/requests/world_differences.h"
 #include "model/control/property_setting.h"
+#include "model/groups/deletion.h"
+#include "model/groups/group.h"
+#include "model/groups/vm_disks.h"
 #include "model/hardware/file_volume.h"
 #include "model/hardware/hardware_edit.h"
 #include "model/machines/virtual_machine.h"
@@ -167,6 +170,24 @@ static bool edits_hardware(enum event_kind kind) {
   return kind == EVENT_EDIT_HARDWARE || kind == EVENT_EDIT_VM_HARDWARE || kind == EVENT_EDIT_SWITCH;
 }
 
+static void note_disks_of_vm(struct difference_set *set, const struct cluster *cluster,
+                             uint32_t vm) {
+  for (uint32_t disk = 0; (disk = vm_disks_next(cluster, vm, disk)) != CLUSTER_NONE; disk++)
+    if (vm_disks_is_contested(cluster, vm, disk))
+      difference_set_add(set, DIFFERENCE_CONTESTED_DISK);
+    else if (cluster_vm(cluster, vm)->group != CLUSTER_NONE &&
+             !vm_disks_is_taken(cluster, vm, disk))
+      difference_set_add(set, DIFFERENCE_DISK_OUTSIDE_ROLE);
+}
+
+/* Whether destroying the role sends a disk of its running VM to another node. */
+static bool strands_vm(const struct cluster *cluster, uint32_t role) {
+  uint32_t storage = vm_disks_available_storage(cluster);
+  return storage != CLUSTER_NONE && deletion_keeps_vm_running(cluster, role) &&
+         cluster_group(cluster, storage)->owner != cluster_group(cluster, role)->owner &&
+         !member_set_is_empty(vm_disks_in_role(cluster, group_machine(cluster, role)));
+}
+
 bool world_apply_and_compare(struct world *world, const struct event *event,
                              struct effects *effects) {
   struct difference_set met = {0};
@@ -179,9 +200,13 @@ bool world_apply_and_compare(struct world *world, const struct event *event,
     difference_set_add(&met, DIFFERENCE_CLUSTER_NAME);
   if (event->kind == EVENT_ADD_CHECKPOINT)
     difference_set_add(&met, DIFFERENCE_REGISTRY_CHECKPOINT);
+  if (event->kind == EVENT_DESTROY_GROUP && strands_vm(world_cluster(world), event->subject))
+    difference_set_add(&met, DIFFERENCE_DISK_OUTSIDE_ROLE);
   uint64_t logged = world->engine->logged;
   bool legal = world_apply_request(world, event, effects);
   placement_differences_in_log(world, logged);
+  if (legal && (event->kind == EVENT_EDIT_VM_HARDWARE || event->kind == EVENT_UPDATE_VM_DISKS))
+    note_disks_of_vm(&met, world_cluster(world), event->subject);
   while (legal && met.count > 0)
     world_meet_difference(world, difference_set_take(&met));
   world_meet_limit(world, effects->limit);

@@ -59,10 +59,10 @@ static void write_page(struct text *page) {
   text_add(page, introduction);
   write_stored(page);
   text_add(page, "\n## Requests that are answered differently\n\n"
-                 "| name of the gap | Windows | wsfcsim |\n|---|---|---|\n"
-#define RECORDED(id, name, windows, here) "| `" name "` | " windows " | " here " |\n"
+                 "| name of the gap | Windows | wsfcsim |\n|---|---|---|\n");
+#define RECORDED(id, name, windows, here)                                                          \
+  text_add(page, "| `" name "` | " windows " | " here " |\n");
 #include "sim/requests/differences.def"
-  );
   text_add(page, "\n## Differences that are not recorded\n\n"
                  "Nearly every run would meet these, or no single request does.\n\n"
                  "| subject | Windows | wsfcsim |\n|---|---|---|\n");
@@ -106,6 +106,10 @@ Test(page, every_recorded_request_has_a_test) {
               WSFCSIM_SOURCE "/scenarios/differences/offline-resources-and-checkpoints.scn");
   append_file(&tests,
               WSFCSIM_SOURCE "/scenarios/differences/roles-that-windows-places-elsewhere.scn");
+  append_file(&tests, WSFCSIM_SOURCE "/scenarios/shared-volumes/a-folder-is-renamed.scn");
+  append_file(&tests,
+              WSFCSIM_SOURCE "/scenarios/virtual-disks/a-removed-role-returns-its-disk.scn");
+  append_file(&tests, WSFCSIM_SOURCE "/scenarios/virtual-disks/two-vms-on-an-ordinary-disk.scn");
   append_file(&tests, WSFCSIM_SOURCE "/tests/differences/differences.sh");
   append_file(&tests, WSFCSIM_SOURCE "/tests/powershell/differences.Tests.ps1");
   for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)

@@ -36,6 +36,27 @@ Describe 'A shared volume' -Skip:$IsWindows {
         Get-FreeSpace | Should -Be $free
     }
 
+    It 'is renamed with its files by <_>' -ForEach @(
+        'Rename-Item $folder Gold', 'Rename-Item $folder C:\ClusterStorage\Gold', 'Move-Item $folder C:\ClusterStorage\Gold'
+        'Get-Item $folder | Rename-Item -NewName Gold', 'Rename-Item $folder Iron; Rename-Item C:\ClusterStorage\Iron Gold'
+        'Invoke-Command NODE2 { Rename-Item C:\ClusterStorage\Volume1 Gold }'
+    ) {
+        $null = New-VHD $folder\a.vhdx 1GB
+        Set-Content $folder\notes.txt mine
+        & ([scriptblock]::Create($_))
+        (Get-ClusterSharedVolume).SharedVolumeInfo.FriendlyVolumeName | Should -Be C:\ClusterStorage\Gold
+        (Get-VHD C:\ClusterStorage\Gold\a.vhdx).Size | Should -Be 1GB
+        (Get-ChildItem C:\ClusterStorage -Recurse).Name | Should -Be Gold, a.vhdx, notes.txt
+        Remove-Item C:\ClusterStorage\Gold\notes.txt
+    }
+
+    It 'keeps its name while it holds a VM' {
+        $null = New-VM A -NewVHDPath $folder\a.vhdx -NewVHDSizeBytes 1GB
+        Rename-Item $folder Gold
+        "$(Get-VM A 3>&1)" | Should -BeLike '*undone*not modelled*'
+        Test-Path $folder\a.vhdx | Should -BeTrue
+    }
+
     It 'keeps a disk that is in use' {
         New-VM A -NewVHDPath $folder\a.vhdx -NewVHDSizeBytes 1GB | Start-VM
         Remove-Item $folder\a.vhdx

@@ -17,7 +17,7 @@ namespace Wsfcsim
         private static readonly Regex DiskName = new Regex(@"\.(a?vhdx?|iso)$", RegexOptions.IgnoreCase);
         private static readonly Regex ChangesFiles = new Regex(
             @"^(?!Get-)(\w+-(VMSnapshot|VMDvdDrive)|(Convert|Merge)-VHD|(Checkpoint|Remove|Move)-VM|Move-VMStorage"
-                + "|(Add|Remove)-ClusterSharedVolume|Set-VMHost)$"
+                + "|(Add|Remove)-ClusterSharedVolume|New-Volume|Set-VMHost)$"
         );
 
         // For each placeholder: the simulated path, as \\HOST\D$\... if it is local, and when it was written.
@@ -191,6 +191,7 @@ namespace Wsfcsim
                     .Select(item => Show(item.Text("FullName"), (string?)item["ComputerName"], item["Length"] == null));
                 Keep(new HashSet<string?>(items.Concat(Prepared.Prepend(null).SelectMany(WindowsFolders.Show))));
                 HostFolders.MakeDrives(null); // there may be a first Cluster Shared Volume to link to
+                VolumeFolders.Remember();
             });
         }
 
@@ -221,7 +222,7 @@ namespace Wsfcsim
 
         internal static void ExportAfterLine(string line)
         {
-            if (HasPlaceholders || Regex.IsMatch(line, "-(VHD|VM|Item|ClusterSharedVolume)", RegexOptions.IgnoreCase))
+            if (HasPlaceholders || Regex.IsMatch(line, @"-(VHD|VM|Item|\w*Volume)", RegexOptions.IgnoreCase))
                 Synchronize();
         }
 
@@ -253,6 +254,7 @@ namespace Wsfcsim
                 if (!HostFolders.IsBorrowed)
                     DeletePlaceholders();
                 Prepared.Clear();
+                VolumeFolders.Forget();
                 _exportedFor = null;
                 HostFolders.MakeDrives(null);
             });
@@ -274,17 +276,31 @@ namespace Wsfcsim
                     folder.EnumerateDirectories().Where(inner => !HostFolders.IsLink(inner.FullName)).SelectMany(Disks)
                 );
 
-        private static void Request(string line)
+        internal static bool Request(string line)
         {
             try
             {
                 Library.Run($"{line} -ComputerName {Lines.Quote(Library.Computer)}").OrThrow();
+                return true;
             }
             catch (ClusterCmdletException e)
             {
                 Library.Warn($"An earlier {line.Split(' ')[0]} was undone. {e.Message}");
+                return false;
             }
         }
+
+        /// <summary>Moves a script's own files with a folder that the simulator has renamed.</summary>
+        internal static void MoveFolder(string from, string to) =>
+            Change(() =>
+            {
+                foreach (string real in Files.Keys.Where(real => HostFolders.IsIn(real, from)).ToList())
+                    if (Files.Remove(real) && SourceOf(real) != null)
+                        File.Delete(real);
+                Directory.Move(from, to);
+                Folders.Add(to);
+                Export();
+            });
 
         private static void ImportChanges()
         {
@@ -322,6 +338,7 @@ namespace Wsfcsim
         internal static void Import() =>
             Try(() =>
             {
+                VolumeFolders.ImportRename();
                 if (!HasPlaceholders || _importing || _requestsToSkip-- > 0)
                     return;
                 _requestsToSkip = Files.Count / FilesPerRequest;
@@ -339,6 +356,7 @@ namespace Wsfcsim
         /// <summary>A server's cluster outlasts this process, so it must learn what the last statements did.</summary>
         internal static void ImportAtExit()
         {
+            VolumeFolders.ImportRename(); // it may be a gap
             if (!HasPlaceholders || !ClusApi.WsfcsimIsAttached())
                 return;
             _ = Library.TakeWarning();

@@ -112,6 +112,7 @@ namespace Wsfcsim
         {
             if (!HostFolders.Enabled || given.Length == 0)
                 return given;
+            VolumeFolders.ImportRename();
             string path = Prefix.Replace(given, "");
             if (NetworkPath.IsMatch(path))
                 return ForDotNet(path)!;
@@ -176,6 +177,13 @@ namespace Wsfcsim
                     paths = Array.ConvertAll(given, one => one is IList ? one : Transform(engineIntrinsics, one));
                 return paths.Zip(given, ReferenceEquals).All(same => same) ? inputData : paths;
             }
+        }
+
+        // Rename-Item accepts a full path in the item's own folder, but only in its real form.
+        private sealed class NewNameAttribute : ArgumentTransformationAttribute
+        {
+            public override object? Transform(EngineIntrinsics engineIntrinsics, object? inputData) =>
+                HostFolders.Enabled && HasDrive($"{inputData}") ? ForDotNet($"{inputData}") : inputData;
         }
 
         // --- installing the transformation ---
@@ -251,13 +259,16 @@ namespace Wsfcsim
         private static void AddTo(IDictionary parameters)
         {
             foreach (object parameter in Parameters.Select(name => parameters[name]).OfType<object>())
-            {
-                FieldInfo? field = parameter
-                    .GetType()
-                    .GetField("<ArgumentTransformationAttributes>k__BackingField", Any);
-                if (field?.GetValue(parameter) is ArgumentTransformationAttribute[] others)
-                    field.SetValue(parameter, others.Append(new TransformationAttribute()).ToArray());
-            }
+                AddTo(parameter, new TransformationAttribute());
+            if (parameters["NewName"] is object newName && !parameters.Contains("Name")) // not Rename-ItemProperty
+                AddTo(newName, new NewNameAttribute());
+        }
+
+        private static void AddTo(object parameter, ArgumentTransformationAttribute transformation)
+        {
+            FieldInfo? field = parameter.GetType().GetField("<ArgumentTransformationAttributes>k__BackingField", Any);
+            if (field?.GetValue(parameter) is ArgumentTransformationAttribute[] others)
+                field.SetValue(parameter, others.Append(transformation).ToArray());
         }
     }
 }

@@ -1,5 +1,6 @@
 /* Cmdlets that create the cluster, and make a machine a role. */
 #include "model/control/control_codes.h"
+#include "model/groups/vm_disks.h"
 #include "model/hardware/network_address.h"
 #include "model/properties/property_list.h"
 #include "model/reports/describe.h"
@@ -159,14 +160,20 @@ static uint32_t start_configuration(struct scenario *scenario, HCLUSTER cluster,
 static uint32_t add_resources(struct scenario *scenario, HCLUSTER cluster, HGROUP group,
                               const char *vm_name, uint32_t vm) {
   struct handles handles = handles_of(scenario, cluster);
+  HRESOURCE configuration = NULL;
   for (size_t i = 0; i < ROLE_RESOURCES; i++) {
     char name[NAME_BYTES_MAX];
     (void)role_resource_name(vm_name, i, name); /* names_are_free() has checked it */
     HRESOURCE resource = handles_new_resource(&handles, group, name, role_types[i], 0);
     if (resource != NULL)
       handles.status = set_vm_id(scenario, resource, vm);
+    configuration = i == 0 ? resource : configuration;
   }
   const struct cluster *state = world_cluster(scenario->world);
+  if (vm_disks_next(state, vm, 0) != CLUSTER_NONE)
+    HANDLES_CALL(handles,
+                 ClusterResourceControl(configuration, NULL, CLUSCTL_RESOURCE_VM_CONFIG_UPDATE,
+                                        NULL, 0, NULL, 0, NULL));
   if (cluster_vm(state, vm)->state == VM_ENABLED)
     HANDLES_CALL(handles, OnlineClusterGroup(group, NULL));
   else if (handles.status == WIN32_SUCCESS && state->switches[SWITCH_NEW_ROLE_CONFIGURATION] != 0)

@@ -4,6 +4,7 @@
 #include "model/placement/affinity_rule.h"
 #include "model/reports/describe.h"
 #include "sim/scenario/cmdlets/cluster/group_moving.h"
+#include "sim/scenario/cmdlets/cluster/taken_disks.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/reading/logged_failure.h"
 #include "sim/scenario/reading/migration_failure.h"
@@ -278,6 +279,8 @@ void cmdlet_move_vm_role(struct cmdlet *cmdlet) {
 void cmdlet_move_resource(struct cmdlet *cmdlet) {
   const char *name = cmdlet_value(cmdlet, "Name"), *group = cmdlet_value(cmdlet, "Group");
   uint32_t status = handles_move_resource(cmdlet->scenario, cmdlet->cluster, name, group);
+  if (status == WIN32_ALREADY_EXISTS && taken_disk_is_tolerated(cmdlet, name))
+    status = WIN32_SUCCESS;
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The resource '%s' could not be moved to the group '%s'.", name,
                  group);

@@ -6,6 +6,7 @@
 #include "model/storage/pool_repair.h"
 #include "sim/requests/pool_requests.h"
 #include "sim/requests/world_hardware.h"
+#include "sim/scenario/cmdlets/cluster/disk_cmdlets.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/language/scenario_gaps.h"
@@ -146,6 +147,10 @@ void cmdlet_add_node(struct cmdlet *cmdlet) {
   const struct clusapi_table *api = cmdlet->api;
   WCHAR wide[SCENARIO_NAME_UNITS];
   const char *name = cmdlet_value(cmdlet, "Name");
+  if (cmdlet->scenario->issued) { /* the line was interrupted while the disks came online */
+    (void)cmdlet_wait(cmdlet, cmdlet_group_settled, "Available Storage");
+    return;
+  }
   HNODE node =
       scenario_wide(name, wide) ? api->AddClusterNode(cmdlet->cluster, wide, NULL, NULL) : NULL;
   if (node == NULL) {
@@ -157,6 +162,8 @@ void cmdlet_add_node(struct cmdlet *cmdlet) {
   if (!functional_level(cmdlet->scenario->level)->resilient)
     print_node(cmdlet->scenario, cmdlet->cluster, name);
   (void)api->CloseClusterNode(node);
+  if (cmdlet_is_as_in_powershell(cmdlet) && cmdlet_argument(cmdlet, "NoStorage") == NULL)
+    (void)cmdlet_add_available_disks(cmdlet);
 }
 
 static bool node_is_gone(const struct world *world, void *context) {

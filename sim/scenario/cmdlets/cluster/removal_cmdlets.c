@@ -1,5 +1,7 @@
 /* Remove-Cluster, Remove-ClusterResource and Remove-ClusterGroup: they print nothing. */
 #include "model/groups/deletion.h"
+#include "model/groups/group.h"
+#include "model/groups/vm_disks.h"
 #include "sim/scenario/cmdlets/cluster/resource_release.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/cmdlets/error_record.h"
@@ -54,8 +56,9 @@ void cmdlet_remove_resource(struct cmdlet *cmdlet) {
     cmdlet_error(cmdlet, status, "The resource '%s' could not be removed.", name);
 }
 
-/* A running VM must not go offline with its role, and only DestroyClusterGroup spares it.  A line
- * that was interrupted has made that call already, and the group may be gone. */
+/* A running VM must not go offline with its role, nor may a VM's disk be deleted, and only
+ * DestroyClusterGroup spares them.  A line that was interrupted has made that call already, and the
+ * group may be gone. */
 static bool needs_destroying(const struct scenario *scenario, const char *name) {
   if (scenario->world == NULL)
     return false;
@@ -63,7 +66,9 @@ static bool needs_destroying(const struct scenario *scenario, const char *name) 
   uint32_t group = cluster_find(cluster, OBJECT_GROUP, name);
   if (scenario->issued)
     return group == CLUSTER_NONE || cluster_group(cluster, group)->destroyed;
-  return group != CLUSTER_NONE && deletion_keeps_vm_running(cluster, group);
+  uint32_t vm = group == CLUSTER_NONE ? CLUSTER_NONE : group_machine(cluster, group);
+  return vm != CLUSTER_NONE && (deletion_keeps_vm_running(cluster, group) ||
+                                !member_set_is_empty(vm_disks_in_role(cluster, vm)));
 }
 
 static bool group_is_gone(const struct world *world, void *context) {

@@ -1,5 +1,6 @@
 /* Cmdlets that make groups and resources, and say what they depend on. */
 #include "model/resources/dependency.h"
+#include "sim/scenario/cmdlets/cluster/taken_disks.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/reading/class_enum.h"
@@ -63,6 +64,8 @@ static void change_dependency(struct cmdlet *cmdlet, bool adds) {
   (void)(adds ? HANDLES_CALL(handles, AddClusterResourceDependency(resource, provider))
               : HANDLES_CALL(handles, RemoveClusterResourceDependency(resource, provider)));
   uint32_t status = handles_close(&handles);
+  if (status == WIN32_DEPENDENCY_ALREADY_EXISTS && taken_disk_is_tolerated(cmdlet, needed))
+    status = WIN32_SUCCESS;
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The dependency of '%s' on '%s' could not be changed.", name,
                  needed);

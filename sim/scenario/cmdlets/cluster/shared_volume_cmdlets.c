@@ -4,6 +4,7 @@
 #include "model/resources/shared_volume.h"
 #include "sim/scenario/cmdlets/cluster/group_moving.h"
 #include "sim/scenario/cmdlets/cluster/redirected_access.h"
+#include "sim/scenario/cmdlets/cluster/taken_disks.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/reading/object_access.h"
@@ -62,6 +63,7 @@ void cmdlet_add_shared_volume(struct cmdlet *cmdlet) {
   const char *name = cmdlet_value(cmdlet, "Name");
   if (!cmdlet_wait(cmdlet, cmdlet_resource_settled, name))
     return;
+  taken_disk_return(cmdlet, name);
   uint32_t status = handles_ask_resource(cmdlet->scenario, cmdlet->cluster, name,
                                          cmdlet->api->AddResourceToClusterSharedVolumes);
   answer_for_volume(cmdlet, status, true);

@@ -102,6 +102,19 @@ bool file_check_volume(struct cmdlet *cmdlet, const struct file_name *name) {
   return false;
 }
 
+bool file_check_verified(struct cmdlet *cmdlet, uint32_t vm, uint32_t volume, const char *path) {
+  const struct cluster *cluster = world_view_of_machine(cmdlet->scenario->world, vm);
+  if (file_volume_kind(volume) != FILE_VOLUME_LOCAL ||
+      cluster_vm(cluster, vm)->group == CLUSTER_NONE || !cmdlet_is_as_in_powershell(cmdlet) ||
+      cmdlet_argument(cmdlet, "AllowUnverifiedPaths") != NULL)
+    return true;
+  cmdlet_error_as(cmdlet, "OperationFailed", "NotSpecified",
+                  "'%s' is clustered, and the other nodes cannot reach the local path '%s'. Use "
+                  "storage of the cluster, or add -AllowUnverifiedPaths.",
+                  cluster_name(cluster, OBJECT_VM, vm), path);
+  return false;
+}
+
 bool file_check_new(struct cmdlet *cmdlet, const struct file_name *name) {
   if (!disk_file_exists(name->cluster, name->file))
     return true;

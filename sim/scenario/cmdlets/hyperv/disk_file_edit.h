@@ -41,6 +41,10 @@ bool file_check_space(struct cmdlet *cmdlet, const struct file_name *name, uint6
 bool file_check_closed(struct cmdlet *cmdlet, const struct file_name *name);
 bool file_check_chain(struct cmdlet *cmdlet, const struct file_name *name);
 
+/* In PowerShell, fails for a local path of a clustered VM, unless -AllowUnverifiedPaths is given.
+ */
+bool file_check_verified(struct cmdlet *cmdlet, uint32_t vm, uint32_t volume, const char *path);
+
 enum file_format { FORMAT_OTHER, FORMAT_VHD, FORMAT_VHDX, FORMAT_ISO };
 
 enum file_format file_format_of(const char *path);

@@ -1,9 +1,11 @@
 #include "sim/scenario/cmdlets/hyperv/move_destinations.h"
+#include "model/groups/vm_disks.h"
 #include "model/hardware/disk_file.h"
 #include "model/hardware/vm_storage.h"
 #include "model/machines/vm_move_files.h"
 #include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/hash_table.h"
+#include "sim/scenario/cmdlets/hyperv/disk_file_edit.h"
 #include <stdio.h>
 
 struct destination {
@@ -48,6 +50,11 @@ static bool resolve(const struct planner *planner, const char *path, struct dest
     return refuse_destination(planner, WIN32_BAD_PATHNAME, "Expected a valid full path instead of",
                               path);
   to->volume = file_volume_of_path(planner->cluster, planner->move->destination, to->path);
+  if (!file_check_verified(planner->cmdlet, planner->move->vm, to->volume, to->path))
+    return false;
+  uint32_t disk = file_volume_resource(planner->cluster, to->volume);
+  if (disk != CLUSTER_NONE && vm_disks_is_contested(planner->cluster, planner->move->vm, disk))
+    world_meet_difference(planner->cmdlet->scenario->world, DIFFERENCE_CONTESTED_DISK);
   if (to->volume != CLUSTER_NONE && file_volume_kind(to->volume) == FILE_VOLUME_LOCAL &&
       cluster_vm(planner->cluster, planner->move->vm)->group != CLUSTER_NONE &&
       cmdlet_argument(planner->cmdlet, "AllowUnverifiedPaths") == NULL)

@@ -117,7 +117,7 @@ static bool find_image(struct cmdlet *cmdlet, struct hardware_edit *edit, uint32
     return false;
   file_name_share_local(cmdlet, &name);
   *file = disk_edit_write(edit, &name, &image);
-  return true;
+  return file_check_verified(cmdlet, edit->vm, name.volume, name.path);
 }
 
 bool vm_drive_read_file(struct cmdlet *cmdlet, struct hardware_edit *edit,
@@ -131,6 +131,8 @@ bool vm_drive_read_file(struct cmdlet *cmdlet, struct hardware_edit *edit,
   if (content == SLOT_DVD)
     return find_image(cmdlet, edit, drives->host, text, file);
   if (!find_disk(cmdlet, drives->host, drives->generation, text, &name))
+    return false;
+  if (name.file != CLUSTER_NONE && !file_check_verified(cmdlet, drives->vm, name.volume, name.path))
     return false;
   *file = name.file;
   for (uint32_t i = 0; i < DRIVE_SLOTS; i++)

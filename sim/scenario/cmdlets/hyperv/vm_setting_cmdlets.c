@@ -4,7 +4,7 @@
 #include "model/machines/vm_settings.h"
 #include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/hyperv/device_id.h"
-#include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
+#include "sim/scenario/cmdlets/hyperv/disk_file_edit.h"
 #include "sim/scenario/language/powershell_table.h"
 
 static bool memory_refused(struct cmdlet *cmdlet, uint32_t vm, uint32_t status) {
@@ -42,11 +42,21 @@ static bool apply_with_memory(struct cmdlet *cmdlet, struct hardware_edit *edit,
   return edit->size == 0 || cmdlet_apply_edit(cmdlet, edit, NULL);
 }
 
+static bool check_vm_folder(struct cmdlet *cmdlet, uint32_t vm, const char *parameter) {
+  const struct cluster *cluster = world_view_of_machine(cmdlet->scenario->world, vm);
+  const char *given = cmdlet_value(cmdlet, parameter);
+  char path[FILE_PATH_SIZE];
+  return given == NULL || !file_path_join("", given, path) ||
+         file_check_verified(
+             cmdlet, vm, file_volume_of_path(cluster, cluster_vm(cluster, vm)->host, path), path);
+}
+
 static void set_vm(struct cmdlet *cmdlet, const char *new_name) {
   struct world *world = cmdlet->scenario->world;
   struct hardware_edit edit;
   hardware_edit_begin(&edit, cmdlet_vm(cmdlet));
-  if (edit.vm == CLUSTER_NONE ||
+  if (edit.vm == CLUSTER_NONE || !check_vm_folder(cmdlet, edit.vm, "SnapshotFileLocation") ||
+      !check_vm_folder(cmdlet, edit.vm, "SmartPagingFilePath") ||
       !cmdlet_read_settings(cmdlet, &edit, HW_VM, hardware_of_vm(edit.vm)) ||
       !cmdlet_read_flags(cmdlet, &edit, HW_VM_DYNAMIC_MEMORY, "DynamicMemory", "StaticMemory"))
     return;

@@ -22,6 +22,10 @@ static const struct health_fault needs_repair = {
 static const struct health_fault detached = {"VirtualDisks.Detached", "Critical",
                                              "The volume is not accessible.",
                                              "Bring the missing servers and drives back."};
+static const struct health_fault no_reserve = {
+    "StoragePool.InsufficientReserveCapacityFault", "Minor",
+    "The pool has less unallocated space than is recommended for repairs.",
+    "Add drives or servers, or remove a volume."};
 
 static void print_fault(struct cmdlet *cmdlet, const struct health_fault *fault, const char *kind,
                         const char *name, const char *location) {
@@ -79,6 +83,9 @@ static bool print_faults(const struct storage_object *subsystem, void *context) 
                   pool_volume_is_attached(cluster, &volume, &survey) ? &needs_repair : &detached,
                   "Volume", hardware_text(cluster, volume.device, HW_POOL_VOLUME_NAME), NULL);
   }
+  if (pool_lacks_reserve(cluster, &survey))
+    print_fault(cmdlet, &no_reserve, "Storage Pool",
+                hardware_text(cluster, pool_device(cluster), HW_POOL_NAME), NULL);
   return true;
 }
 
