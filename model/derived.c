@@ -2,6 +2,7 @@
 #include "model/groups/group.h"
 #include "model/hardware/hardware_rows.h"
 #include "model/placement/host_usage.h"
+#include "model/placement/memory_promise.h"
 #include "model/properties/stored_property.h"
 #include "model/state/group_index.h"
 
@@ -12,7 +13,7 @@ void cluster_derive(struct cluster *cluster) {
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
     struct host *host = cluster_host(cluster, i);
     struct node *node = cluster_node(cluster, i);
-    host->memory_used = 0;
+    host->memory_used = host->memory_promised = 0;
     host->machines = 0;
     host->migrations = 0;
     node->groups = 0;
@@ -24,10 +25,14 @@ void cluster_derive(struct cluster *cluster) {
       cluster->groups_short = cluster->machines_short = 0;
   cluster->deleted[OBJECT_GROUP] = cluster->deleted[OBJECT_RESOURCE] = 0;
   cluster->queue_swept = cluster->queue_woken = cluster->preempted_woken = false;
-  cluster->preempted_sweeps = 0;
+  cluster->preempted_sweeps = cluster->storage_reviews = 0;
+  cluster->groups_awaiting_storage = 0;
   cluster->adapters = 0;
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
     host_usage_count(cluster, i);
+    cluster_vm(cluster, i)->promising_host = 0;
+    cluster_vm(cluster, i)->memory_promised = 0;
+    memory_promise_update(cluster, i);
     cluster->adapters += cluster_vm(cluster, i)->adapter != CLUSTER_NONE;
   }
   for (uint32_t i = 0; i < cluster->count[OBJECT_GROUP]; i++) {
@@ -40,6 +45,7 @@ void cluster_derive(struct cluster *cluster) {
     cluster->groups_waiting += group->move_order != 0;
     cluster->groups_preempted += group->preempted;
     cluster->groups_short += group->waits_for_memory;
+    cluster->groups_awaiting_storage += group->waits_for_storage;
   }
   cluster->deleted[OBJECT_GROUP_SET] = cluster->deleted[OBJECT_AFFINITY_RULE] = 0;
   cluster->deleted[OBJECT_FAULT_DOMAIN] = 0;

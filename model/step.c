@@ -22,6 +22,7 @@
 #include "model/machines/failed_start.h"
 #include "model/machines/guest_boot.h"
 #include "model/machines/guest_heartbeat.h"
+#include "model/machines/start_storage.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_hang.h"
 #include "model/machines/vm_migration.h"
@@ -44,6 +45,7 @@
 #include "model/nodes/quorum_loss.h"
 #include "model/nodes/service_hang.h"
 #include "model/placement/affinity_rule.h"
+#include "model/placement/anti_affinity.h"
 #include "model/placement/balancer.h"
 #include "model/placement/fault_domain.h"
 #include "model/placement/preemption.h"
@@ -126,6 +128,8 @@ bool model_step_unchecked(struct cluster *cluster, const struct event *event,
     follow_members(cluster, event, effects);
   if (legal && pool_exists(cluster))
     pool_review_step(cluster, event, effects);
+  if (legal && cluster->groups_awaiting_storage > 0)
+    start_storage_follow_step(cluster, event, effects);
   if (!legal)
     assert(effects->change_count == 0 && effects->order_count == 0 &&
            effects->follow_up_count == 0);

@@ -11,6 +11,7 @@
 #include "model/nodes/node_drain.h"
 #include "model/nodes/protected_network.h"
 #include "model/placement/affinity_rule.h"
+#include "model/placement/memory_promise.h"
 #include "model/placement/memory_shortage.h"
 #include "model/placement/preemption.h"
 #include "model/properties/stored_property.h"
@@ -126,6 +127,7 @@ static void release_machine(struct cluster *cluster, uint32_t index, struct effe
   uint32_t *place = vm->resource == index ? &vm->resource : &vm->configuration;
   assert(*place == index);
   *place = CLUSTER_NONE;
+  memory_promise_update(cluster, machine);
   effects->tied_vm = machine;
   if (vm->resource == CLUSTER_NONE && vm->configuration == CLUSTER_NONE)
     vm->group = CLUSTER_NONE;

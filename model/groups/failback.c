@@ -1,15 +1,36 @@
 #include "model/groups/failback.h"
+#include "model/groups/group.h"
 #include "model/groups/group_move.h"
 #include "model/groups/move_queue.h"
+#include "model/hardware/vm_memory.h"
+#include "model/machines/virtual_machine.h"
 #include "model/nodes/node.h"
 #include "model/placement/anti_affinity.h"
+#include "model/placement/host_usage.h"
+#include "model/placement/memory_promise.h"
 #include "model/placement/placement.h"
 #include "model/state/corrected_rule.h"
+
+bool failback_lacks_memory(const struct cluster *cluster, uint32_t group, uint32_t node) {
+  uint32_t index = group_machine(cluster, group);
+  if (index == CLUSTER_NONE || !rule_is_corrected(cluster, RULE_PROMISED_MEMORY))
+    return false;
+  const struct vm *vm = cluster_vm(cluster, index);
+  struct group_move_type type = group_move_type_of(cluster, group);
+  bool runs = virtual_machine_has_partition(vm->state);
+  if ((runs && type.live) || vm->resource == CLUSTER_NONE ||
+      !cluster_resource(cluster, vm->resource)->persistent_online)
+    return false;
+  uint64_t needed =
+      runs && type.asked != 1 + OFFLINE_SAVE ? vm_memory_startup(cluster, index) : vm->memory;
+  return needed + memory_promised_to_others(cluster, vm, node) >
+         host_usage_free_memory(cluster, node);
+}
 
 static bool may_fail_back_to(const struct cluster *cluster, uint32_t index, uint32_t node) {
   const struct group *group = cluster_group(cluster, index);
   return group->auto_failback && cluster_node(cluster, node)->state == NODE_UP &&
-         placement_possible(cluster, index, node) &&
+         placement_possible(cluster, index, node) && !failback_lacks_memory(cluster, index, node) &&
          anti_affinity_move_refusal(cluster, index, node, false) == WIN32_SUCCESS;
 }
 

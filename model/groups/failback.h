@@ -3,6 +3,10 @@
 /* A group goes back to a node it prefers (mscs/failback; FOV-027 to FOV-030). */
 #include "model/state/effects.h"
 
+/* Whether the role's VM would move offline, and then lack the memory to start on the node.  A live
+ * migration finds that out without stopping the VM. */
+bool failback_lacks_memory(const struct cluster *cluster, uint32_t group, uint32_t node);
+
 /* A node has joined: a group that prefers it to its owner goes there where AutoFailbackType allows
  * that (FOV-027, FOV-030), within its failback window where it has one; false where it stays. */
 bool failback_begin(struct cluster *cluster, uint32_t group, uint32_t node,

@@ -183,6 +183,7 @@ void group_set_owner(struct cluster *cluster, uint32_t index, uint32_t node,
   failure_policy_new_owner(cluster, index, effects);
   node_drain_group_left(cluster, index, before, effects);
   affinity_rule_call_along(cluster, index, effects);
+  anti_affinity_group_left(cluster, index, before, effects);
 }
 
 void group_found_running(struct cluster *cluster, uint32_t index, struct effects *effects) {

@@ -13,13 +13,13 @@
 #include "model/nodes/node_drain.h"
 #include "model/nodes/protected_network.h"
 #include "model/placement/affinity_rule.h"
-#include "model/placement/default_owner.h"
 #include "model/placement/placement.h"
 #include "model/placement/volume_balancer.h"
 #include "model/resources/failure_policy.h"
 #include "model/resources/ip_address.h"
 #include "model/resources/resource.h"
 #include "model/resources/storage.h"
+#include "model/state/corrected_rule.h"
 
 /* Whether its machine was online, or on its way there, when nobody said otherwise. */
 static bool is_meant_to_be_online(const struct cluster *cluster, uint32_t index) {
@@ -52,24 +52,13 @@ void group_lose_monitor(struct cluster *cluster, uint32_t index, struct effects 
   set_unmonitored(cluster, index, true, effects);
 }
 
-/* The node that a group waited for while the cluster started, or CLUSTER_NONE.  A default owner
- * must also be the best node, because it may lack the memory by now. */
-static uint32_t cold_start_destination(const struct cluster *cluster, uint32_t index) {
-  const struct group *group = cluster_group(cluster, index);
-  uint32_t node = group->cold ? default_owner_awaited(cluster, index) : CLUSTER_NONE;
-  if (node == CLUSTER_NONE || node == group->owner || node == placement_preferred(group, 0))
-    return node;
-  return node == placement_choose(cluster, index, PLACEMENT_NODE_FAILURE) ? node : CLUSTER_NONE;
-}
-
 /* It waited on a node of its own: the one it waited for takes it, where that is up now. */
 static void hand_to_awaited(struct cluster *cluster, uint32_t index, uint32_t node,
                             struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
-  if (node != CLUSTER_NONE && node != group->owner &&
-      cluster_node(cluster, node)->state == NODE_UP && node_takes_part(cluster, node) &&
-      placement_possible(cluster, index, node) && group_move_runs_nothing(cluster, index) &&
-      !group_work_goes_on(cluster, index))
+  if (node != group->owner && cluster_node(cluster, node)->state == NODE_UP &&
+      node_takes_part(cluster, node) && placement_possible(cluster, index, node) &&
+      group_move_runs_nothing(cluster, index) && !group_work_goes_on(cluster, index))
     group_move_hand_over(cluster, index, node, effects);
 }
 
@@ -114,7 +103,9 @@ static bool has_abandoned_move(const struct cluster *cluster, uint32_t index) {
 
 void group_regain_monitor(struct cluster *cluster, uint32_t index, struct effects *effects) {
   uint32_t machine = group_machine(cluster, index);
-  uint32_t awaited = cold_start_destination(cluster, index);
+  uint32_t awaited = cold_start_node(cluster, index);
+  bool was_postponed =
+      cluster_group(cluster, index)->cold && rule_is_corrected(cluster, RULE_POSTPONED_STARTS);
   /* A node that joins brings nothing online until the next start of the cluster (Start-Cluster). */
   bool starts = cold_start_take_group(cluster, index, effects) && !cluster->starts_idle;
   if (cluster_group(cluster, index)->unmonitored) /* EVT-021 */
@@ -136,7 +127,7 @@ void group_regain_monitor(struct cluster *cluster, uint32_t index, struct effect
   if (!starts)
     return;
   if (virtual_machine_has_partition(cluster_vm(cluster, machine)->state)) {
-    if (has_abandoned_move(cluster, index))
+    if (was_postponed || has_abandoned_move(cluster, index))
       group_work_restore(cluster, index, effects);
     return;
   }

@@ -9,6 +9,7 @@
 #include "model/nodes/node_drain.h"
 #include "model/placement/affinity_rule.h"
 #include "model/placement/anti_affinity.h"
+#include "model/placement/memory_promise.h"
 #include "model/placement/placement.h"
 #include "model/properties/property_number.h"
 #include "model/resources/locked_mode.h"
@@ -99,6 +100,7 @@ void group_move_send(struct cluster *cluster, uint32_t index, uint32_t node,
       has_volume_among_others(cluster, group))
     shared_volume_look_at_all(cluster, effects);
   group->moving_to = node;
+  memory_promise_update(cluster, group_machine(cluster, index));
   if (node == CLUSTER_NONE)
     group->offline_asked = 0;
 }
@@ -183,7 +185,8 @@ void group_move_away(struct cluster *cluster, uint32_t index, uint32_t node,
                placement_possible(cluster, index, node) &&
                anti_affinity_move_refusal(cluster, index, node, false) == WIN32_SUCCESS;
   uint32_t target = named ? node : placement_choose(cluster, index, PLACEMENT_MOVE);
-  if (group->unmonitored || group->moving_to != CLUSTER_NONE || group_migrates(cluster, index))
+  if (group->unmonitored || group->moving_to != CLUSTER_NONE || group_migrates(cluster, index) ||
+      cold_start_forbids_moves(cluster))
     return; /* nobody sends it; or it is sent */
   affinity_rule_ignore(cluster, index, false, effects);
   if (locked_mode_holds(cluster, index)) {
@@ -293,6 +296,22 @@ static uint32_t final_destination(const struct cluster *cluster, uint32_t index,
   return best;
 }
 
+/* A VM that was shut down needs its startup memory now, and others may have taken what it was
+ * promised.  A drain without a target is free to choose again. */
+static void reconsider_destination(struct cluster *cluster, uint32_t index,
+                                   struct effects *effects) {
+  const struct group *group = cluster_group(cluster, index);
+  if (!group->draining || cluster_node(cluster, group->owner)->drain_target == group->moving_to ||
+      node_usable(cluster, group->moving_to) != WIN32_SUCCESS ||
+      !rule_is_corrected(cluster, RULE_PROMISED_MEMORY))
+    return;
+  uint32_t node = placement_confirm(cluster, index, PLACEMENT_MOVE, group->moving_to);
+  if (node == group->moving_to)
+    return;
+  effects_log(effects, LOG_ID_GROUP_MOVES, index, group->owner, node);
+  group_move_send(cluster, index, node, effects);
+}
+
 /* A paused node starts nothing, but a move that failed does not leave its group offline there. */
 static void restore_on_paused_node(struct cluster *cluster, uint32_t index,
                                    struct effects *effects) {
@@ -311,13 +330,15 @@ bool group_move_finish(struct cluster *cluster, const struct event *event,
   struct group *group = cluster_group(cluster, event->subject);
   uint32_t node = group->moving_to;
   bool in_place = node == CLUSTER_NONE && stops_in_place(cluster, group);
-  if ((node == CLUSTER_NONE && !in_place) || !group_move_runs_nothing(cluster, event->subject))
+  if ((node == CLUSTER_NONE && !in_place) || !group_move_runs_nothing(cluster, event->subject) ||
+      (!in_place && cold_start_forbids_moves(cluster)))
     return effects_refuse(effects, WIN32_INVALID_STATE);
   if (in_place) { /* it stays, offline, on a node that leaves */
     node_drain_group_stays(cluster, event->subject, effects);
     group_work_wake(cluster, event->subject, effects); /* a preemption or deletion waited too */
     return true;
   }
+  reconsider_destination(cluster, event->subject, effects);
   node = final_destination(cluster, event->subject, effects);
   group_move_send(cluster, event->subject, CLUSTER_NONE, effects);
   uint32_t status = node_usable(cluster, node);

@@ -5,10 +5,13 @@
 #include "model/groups/group_move.h"
 #include "model/groups/group_set.h"
 #include "model/groups/move_return.h"
+#include "model/machines/failed_start.h"
+#include "model/machines/start_storage.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/node.h"
 #include "model/placement/anti_affinity.h"
+#include "model/placement/memory_promise.h"
 #include "model/placement/placement.h"
 #include "model/placement/preemption.h"
 #include "model/resources/dependency.h"
@@ -71,11 +74,14 @@ void group_work_set_goal(struct cluster *cluster, uint32_t index, enum resource_
   effects_change(effects, PROPERTY_RESOURCE_GOAL, index, resource->goal, goal);
   bool was_starting = resource->goal == GOAL_ONLINE;
   resource->goal = goal;
+  if (resource->type == TYPE_VIRTUAL_MACHINE)
+    memory_promise_update(cluster, resource->vm);
   if (was_starting)
     shared_volume_look_if_given_up(cluster, index, effects);
   if (goal != GOAL_ONLINE && !comes_up(cluster, resource->group)) {
     group_set_end_wait(cluster, resource->group, effects);
     preemption_end_wait(cluster, resource->group, effects);
+    start_storage_set_wait(cluster, resource->group, false, effects);
   }
   group_derive_state(cluster, resource->group, effects);
 }
@@ -177,7 +183,7 @@ bool group_work_is_pending(const struct cluster *cluster, uint32_t index) {
 bool group_work_is_not_stuck(const struct cluster *cluster, uint32_t index) {
   const struct group *group = cluster_group(cluster, index);
   if (!group_work_goes_on(cluster, index) || group->waits_for_set || group->waits_for_memory ||
-      group->move_order != 0 || group_work_is_pending(cluster, index))
+      group->waits_for_storage || group->move_order != 0 || group_work_is_pending(cluster, index))
     return true;
   for (uint32_t i = 0; i < group->resource_count; i++)
     if (cluster_resource(cluster, group->resources[i])->wait != WAIT_NONE)
@@ -216,6 +222,26 @@ static void call_online(struct cluster *cluster, uint32_t index, struct effects 
     return;
   }
   assert(false && "a provider");
+}
+
+/* For a resource whose providers are online.  Returns false if it waits for storage or memory. */
+static bool try_online(struct cluster *cluster, uint32_t index, struct effects *effects) {
+  const struct resource *resource = cluster_resource(cluster, index);
+  enum start_storage storage = start_storage_of(cluster, index);
+  bool is_vm = resource_provider_of(resource->type) == PROVIDER_MACHINE;
+  if (is_vm && storage != START_STORAGE_READY) /* no other VM is stopped for it yet */
+    preemption_end_wait(cluster, resource->group, effects);
+  else if (is_vm && preemption_waits(cluster, resource->group, effects))
+    return false;
+  if (storage == START_STORAGE_COMING) {
+    start_storage_set_wait(cluster, resource->group, true, effects);
+    return false;
+  }
+  if (is_vm || storage == START_STORAGE_READY)
+    call_online(cluster, index, effects);
+  else
+    failed_start_of_configuration(cluster, index, effects);
+  return true;
 }
 
 /* Adds the members that went offline for a hopeful provider, because they come back with it. */
@@ -266,13 +292,8 @@ static bool go_up(struct cluster *cluster, uint32_t index, struct effects *effec
   struct member_set online = dependency_in_state(cluster, resource->group, resource_is_online);
   if (!resource_is_down(resource->state) || a_dependent_stops(cluster, index))
     return false;
-  if (dependency_holds(cluster, index, online)) {
-    if (resource_provider_of(resource->type) == PROVIDER_MACHINE &&
-        preemption_waits(cluster, resource->group, effects))
-      return false;
-    call_online(cluster, index, effects);
-    return true;
-  }
+  if (dependency_holds(cluster, index, online))
+    return try_online(cluster, index, effects);
   if (may_come(cluster, index))
     return false;
   if (failure_policy_retries_for_ever(cluster) && group_awaits_retry(cluster, resource->group))

@@ -5,6 +5,7 @@
 #include "model/hardware/hardware_rows.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/node_drain.h"
+#include "model/placement/memory_promise.h"
 #include "model/placement/placement.h"
 #include "model/placement/preemption.h"
 #include "model/state/group_index.h"
@@ -29,6 +30,7 @@ static void set_place(struct cluster *cluster, uint32_t index, uint64_t order, u
   uint64_t before = group_status_information(cluster, index);
   group->move_order = order;
   group->move_destination = node;
+  memory_promise_update(cluster, group_machine(cluster, index));
   group_index_put(cluster, GROUPS_QUEUED, index, order != 0);
   if (order != 0)
     cluster->groups_waiting++;

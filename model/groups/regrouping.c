@@ -11,7 +11,8 @@ bool regrouping_is_busy(const struct cluster *cluster, uint32_t index) {
   const struct group *group = cluster_group(cluster, index);
   return group->moving_to != CLUSTER_NONE || group->move_order != 0 || group->draining ||
          group->destroyed || group->waits_for_set || group->kept_apart || group->preempted ||
-         group->waits_for_memory || group->wait_over || group_migrates(cluster, index);
+         group->waits_for_memory || group->waits_for_storage || group->wait_over ||
+         group_migrates(cluster, index);
 }
 
 /* The two resources of a VM stay together even if the dependency between them was removed. */

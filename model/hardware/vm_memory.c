@@ -8,6 +8,7 @@
 #include "model/nodes/node.h"
 #include "model/placement/balancer.h"
 #include "model/placement/host_usage.h"
+#include "model/placement/memory_promise.h"
 
 enum { GRANULE = 2 << 20 };
 
@@ -72,6 +73,7 @@ void vm_memory_assign(struct cluster *cluster, uint32_t index, uint64_t bytes,
   vm->memory = bytes;
   balancer_memory_changed(cluster);
   host_usage_adjust(cluster, index, true);
+  memory_promise_update(cluster, index);
   if (node_takes_part(cluster, vm->host))
     move_queue_wake(cluster, effects);
 }

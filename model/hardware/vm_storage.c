@@ -196,6 +196,20 @@ bool vm_storage_has_file_on(const struct cluster *cluster, const struct vm *vm, 
   return vm_storage_any(cluster, vm, is_csv, csv);
 }
 
+unsigned vm_storage_rate_disks(const struct cluster *cluster, uint32_t vm,
+                               vm_storage_rating *rate) {
+  uint32_t host = cluster_vm(cluster, vm)->host, only = only_volume(cluster, vm);
+  unsigned highest = 0;
+  if (only != 0)
+    return rate(cluster, only, host);
+  for (struct walk walk = walk_of(hardware_of_vm(vm)); walk_on(cluster, &walk);) {
+    unsigned rating = rate(cluster, disk_file_volume(cluster, walk.file), host);
+    if (rating > highest && !is_dvd(cluster, walk.drive) && !has_copy(cluster, &walk, host))
+      highest = rating;
+  }
+  return highest;
+}
+
 static uint32_t find_only_volume(const struct cluster *cluster, uint32_t vm) {
   uint32_t only = configuration_volume(cluster, vm);
   bool has_disks = false;

@@ -47,6 +47,11 @@ bool vm_storage_any(const struct cluster *cluster, const struct vm *vm, vm_stora
 
 bool vm_storage_has_file_on(const struct cluster *cluster, const struct vm *vm, uint32_t csv);
 
+/* Rates the volume of each virtual hard disk of the VM, and of their parents, as its host sees it.
+ * Returns the highest rating, or 0 if the VM has no disk. */
+typedef unsigned vm_storage_rating(const struct cluster *cluster, uint32_t volume, uint32_t host);
+unsigned vm_storage_rate_disks(const struct cluster *cluster, uint32_t vm, vm_storage_rating *rate);
+
 /* Inline, because each change of a volume asks this for every VM. */
 static inline bool vm_storage_uses_csv(const struct cluster *cluster, const struct vm *vm,
                                        uint32_t csv) {

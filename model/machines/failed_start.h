@@ -8,6 +8,10 @@
  * can start the VM. */
 bool failed_start_begin(struct cluster *cluster, uint32_t vm, struct effects *effects);
 
+/* Fails the start of a configuration resource whose node cannot open the VM's files. */
+void failed_start_of_configuration(struct cluster *cluster, uint32_t resource,
+                                   struct effects *effects);
+
 bool failed_start_is_under_way(const struct cluster *cluster, const struct vm *vm);
 
 /* Event handler, see event.def. */

@@ -15,16 +15,19 @@
 #include "model/machines/guest_heartbeat.h"
 #include "model/machines/memory_file.h"
 #include "model/machines/migration_cause.h"
+#include "model/machines/start_storage.h"
 #include "model/machines/vm_hang.h"
 #include "model/machines/vm_migration.h"
 #include "model/machines/vm_persistence.h"
 #include "model/nodes/node.h"
 #include "model/nodes/protected_network.h"
 #include "model/placement/host_usage.h"
+#include "model/placement/memory_promise.h"
 #include "model/placement/preemption.h"
 #include "model/resources/dependency.h"
 #include "model/resources/resource.h"
 #include "model/resources/storage.h"
+#include "model/state/corrected_rule.h"
 
 static const struct {
   enum vm_state from;
@@ -61,6 +64,8 @@ void virtual_machine_set_host(struct cluster *cluster, uint32_t index, uint32_t 
   host_usage_machine_is(cluster, index, vm->state, node);
   effects_change(effects, PROPERTY_VM_HOST, index, vm->host, node);
   vm->host = node;
+  if (vm->memory_promised != 0)
+    memory_promise_update(cluster, index);
 }
 
 static void set_critical(struct vm *vm, uint32_t index, bool critical, struct effects *effects) {
@@ -79,6 +84,7 @@ void virtual_machine_put(struct cluster *cluster, uint32_t index, enum vm_state 
     vm->executing = (uint64_t)1 << host;
   vm->state = state;
   vm->host = host;
+  memory_promise_update(cluster, index);
 }
 
 static void set_state(struct cluster *cluster, uint32_t index, enum vm_state state,
@@ -221,6 +227,7 @@ void virtual_machine_find_again(struct cluster *cluster, uint32_t index, struct 
   assert(node_takes_part(cluster, vm->host));
   if (virtual_machine_is_mirrored(cluster, index))
     return;
+  bool was_offline = resource_is_down(cluster_resource(cluster, vm->resource)->state);
   if (resource_can(cluster, vm->resource, RESOURCE_TRIGGER_OWNER_LOST))
     resource_move_to(cluster, vm->resource, RESOURCE_TRIGGER_OWNER_LOST, effects);
   if (!virtual_machine_has_partition(vm->state))
@@ -231,6 +238,10 @@ void virtual_machine_find_again(struct cluster *cluster, uint32_t index, struct 
   if (vm->state != VM_STARTING)
     resource_move_to(cluster, vm->resource, RESOURCE_TRIGGER_ONLINE_DONE, effects);
   virtual_machine_reflect(cluster, index, effects);
+  /* After a forced start, the cluster may have missed the request that started it. */
+  if (was_offline && vm->state != VM_SAVING && vm->state != VM_STOPPING &&
+      rule_is_corrected(cluster, RULE_POSTPONED_STARTS))
+    vm_persistence_keep_running(cluster, index, effects);
 }
 
 void virtual_machine_come_online(struct cluster *cluster, uint32_t index, struct effects *effects) {
@@ -389,7 +400,8 @@ bool virtual_machine_act(struct cluster *cluster, const struct event *event,
   if (event->kind == EVENT_GUEST_START && !start_is_possible(cluster, vm, effects))
     return false;
   if (event->kind == EVENT_GUEST_START &&
-      compatibility_of_host(cluster, event->subject, vm->host) != MIGRATION_CAUSE_NONE)
+      (compatibility_of_host(cluster, event->subject, vm->host) != MIGRATION_CAUSE_NONE ||
+       start_storage_of_vm(cluster, event->subject) != START_STORAGE_READY))
     return effects_refuse(effects, WIN32_INVALID_STATE);
   if (needs_storage(event->kind) && !storage_reached_by(cluster, vm, vm->host))
     return effects_refuse(effects, WIN32_INVALID_STATE);

@@ -14,6 +14,7 @@
 #include "model/nodes/node_drain.h"
 #include "model/nodes/protected_network.h"
 #include "model/placement/host_usage.h"
+#include "model/placement/memory_promise.h"
 #include "model/resources/resource.h"
 #include "model/resources/storage.h"
 
@@ -142,6 +143,8 @@ static void enter(struct cluster *cluster, uint32_t index, enum vm_migration_pha
   effects_change(effects, PROPERTY_MIGRATION_STATE, index, vm_migration_state(before),
                  vm_migration_state(phase));
   vm->migration.phase = phase;
+  if (before == MIGRATION_SETUP || phase == MIGRATION_SETUP)
+    memory_promise_update(cluster, index);
   if (vm_migration_active(before) && !vm_migration_active(phase)) {
     move_queue_wake(cluster, effects); /* two slots are free again */
     node_drain_migration_over(cluster, vm->migration.source, false, effects);

@@ -7,6 +7,7 @@
 #include "model/machines/vm_migration.h"
 #include "model/machines/vm_move.h"
 #include "model/placement/host_usage.h"
+#include "model/placement/memory_promise.h"
 #include "model/state/corrected_rule.h"
 #include "model/state/digest.h"
 
@@ -102,6 +103,7 @@ bool vm_settings_set_memory(struct cluster *cluster, const struct event *event,
     hardware_set(cluster, owner, HW_VM_MEMORY_STARTUP, event->value, effects);
   effects_change(effects, PROPERTY_VM_MEMORY, event->subject, vm->memory, event->value);
   vm->memory = event->value;
+  memory_promise_update(cluster, event->subject);
   return true;
 }
 

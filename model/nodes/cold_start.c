@@ -3,7 +3,10 @@
 #include "model/machines/virtual_machine.h"
 #include "model/nodes/node.h"
 #include "model/placement/default_owner.h"
+#include "model/placement/placement.h"
 #include "model/properties/property_number.h"
+#include "model/state/corrected_rule.h"
+#include "model/storage/pool_volume.h"
 
 enum { DO_NOT_START = 1 }; /* CLUS_GROUP_START_SETTING (mscs/groups-coldstartsetting) */
 
@@ -23,6 +26,10 @@ static bool nobody_left(const struct cluster *cluster) {
     if (node_takes_part(cluster, i))
       return false;
   return true;
+}
+
+bool cold_start_forbids_moves(const struct cluster *cluster) {
+  return nobody_left(cluster) && rule_is_corrected(cluster, RULE_CLUSTER_START);
 }
 
 void cold_start_begin(struct cluster *cluster, bool idle, struct effects *effects) {
@@ -52,12 +59,59 @@ static bool machine_runs(const struct cluster *cluster, uint32_t group) {
   return vm != CLUSTER_NONE && virtual_machine_has_partition(cluster_vm(cluster, vm)->state);
 }
 
+static bool is_meant_to_start(const struct cluster *cluster, uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  for (uint32_t i = 0; i < group->resource_count; i++) {
+    const struct resource *resource = cluster_resource(cluster, group->resources[i]);
+    if (resource->persistent_online && resource->type != TYPE_VIRTUAL_MACHINE_CONFIGURATION)
+      return rule_is_corrected(cluster, RULE_CLUSTER_START) && cold_start_allows(cluster, index);
+  }
+  return false;
+}
+
+/* A default owner must also be the best node, because it may lack the memory by now. */
+static uint32_t wanted_node(const struct cluster *cluster, uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  uint32_t node = default_owner_awaited(cluster, index);
+  if (node == CLUSTER_NONE || node == group->owner || !node_takes_part(cluster, node))
+    return group->owner;
+  return node == placement_preferred(group, 0) ||
+                 node == placement_choose(cluster, index, PLACEMENT_NODE_FAILURE)
+             ? node
+             : group->owner;
+}
+
+uint32_t cold_start_node(const struct cluster *cluster, uint32_t index) {
+  if (!cluster_group(cluster, index)->cold)
+    return cluster_group(cluster, index)->owner;
+  uint32_t node = wanted_node(cluster, index);
+  return is_meant_to_start(cluster, index)
+             ? placement_confirm(cluster, index, PLACEMENT_NODE_FAILURE, node)
+             : node;
+}
+
+/* The group would fail on the nodes that have joined, and others may still bring the memory or the
+ * drives that it needs.  The core groups do not wait, because the witness is in one of them. */
+static bool needs_more_nodes(const struct cluster *cluster, uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  if (cluster_is_core(cluster, OBJECT_GROUP, index) || !is_meant_to_start(cluster, index))
+    return false;
+  bool can_start = placement_fit(cluster, index, PLACEMENT_NODE_FAILURE,
+                                 cold_start_node(cluster, index)) == PLACEMENT_FITS;
+  for (uint32_t i = 0; i < group->resource_count; i++)
+    can_start = can_start && pool_allows(cluster, group->resources[i]);
+  return !can_start && nodes_taking_part(cluster) != nodes_in_cluster(cluster);
+}
+
 /* GRP-004 */
 bool cold_start_waits(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
-  uint32_t preferred = group->cold ? default_owner_awaited(cluster, index) : CLUSTER_NONE;
-  if (group->unmonitored || preferred == CLUSTER_NONE || machine_runs(cluster, index) ||
-      node_takes_part(cluster, preferred) || cluster->preferred_wait == PREFERRED_WAIT_OVER ||
+  if (!group->cold || group->unmonitored || machine_runs(cluster, index) ||
+      cluster->preferred_wait == PREFERRED_WAIT_OVER)
+    return false;
+  uint32_t preferred = default_owner_awaited(cluster, index);
+  bool awaits_owner = preferred != CLUSTER_NONE && !node_takes_part(cluster, preferred);
+  if ((!awaits_owner && !needs_more_nodes(cluster, index)) ||
       property_in_force(cluster, SCHEMA_CLUSTER_CLUSTER_GROUP_WAIT_DELAY) == 0)
     return false;
   if (cluster->preferred_wait == PREFERRED_WAIT_NONE) {

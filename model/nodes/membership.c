@@ -70,6 +70,26 @@ void membership_set_volumes_lost(struct cluster *cluster, uint32_t index, bool l
 
 /* --- a node goes --- */
 
+/* Nothing is left of the cluster: no node remembers an isolation, and no VM runs unmonitored. */
+static bool is_without_power(const struct cluster *cluster) {
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    if (cluster_host(cluster, i)->powered && cluster_node(cluster, i)->state != NODE_NONE)
+      return false;
+  return rule_is_corrected(cluster, RULE_CLUSTER_START);
+}
+
+/* Ends one isolation.  The sweep of that node's groups calls this again. */
+static void end_isolation_without_power(const struct cluster *cluster, struct effects *effects) {
+  if (!is_without_power(cluster))
+    return;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    if (cluster_node(cluster, i)->isolated) {
+      effects_order(effects, ORDER_FORGET_JOIN, i); /* the same timer ends an isolation */
+      effects_follow_up(effects, EVENT_ISOLATION_ENDED, i, 0);
+      return;
+    }
+}
+
 bool membership_crash(struct cluster *cluster, const struct event *event, struct effects *effects) {
   const struct host *host = cluster_host(cluster, event->subject);
   enum node_state state = cluster_node(cluster, event->subject)->state;
@@ -114,6 +134,11 @@ bool membership_lose(struct cluster *cluster, const struct event *event, struct 
     return true;
   if (!node_move(cluster, event, effects))
     return effects_refuse(effects, WIN32_INVALID_STATE);
+  /* Nobody asked a quarantined node to stop, so a pending restart of its service is not canceled.
+   */
+  if (cluster_node(cluster, event->subject)->quarantine_drain &&
+      rule_is_corrected(cluster, RULE_POSTPONED_STARTS))
+    cluster_node(cluster, event->subject)->stops = false;
   node_drain_forget(cluster, event->subject, effects);
   quorum_loss_look(cluster, &votes, effects);
   quorum_loss_release_votes(cluster, effects);
@@ -121,7 +146,8 @@ bool membership_lose(struct cluster *cluster, const struct event *event, struct 
   /* A quarantined node that fails during its drain is not waited for again. */
   bool quarantined = cluster_node(cluster, event->subject)->quarantined;
   bool isolated = functional_level(cluster->level)->resilient && event->value == 0 && /* RSL-004 */
-                  !quarantined && !ends_vms && !cluster_node(cluster, event->subject)->evicted;
+                  !quarantined && !ends_vms && !cluster_node(cluster, event->subject)->evicted &&
+                  !is_without_power(cluster);
   effects_follow_up_with(effects, EVENT_SWEEP_MIGRATIONS, event->subject, 0, isolated);
   if (cluster->quorum_lost) /* model/reports/missed_nodes.h logs 1135 then */
     return true;
@@ -345,7 +371,8 @@ bool membership_sweep_guests(struct cluster *cluster, const struct event *event,
                              struct effects *effects) {
   if (cluster_host(cluster, event->subject)->powered)
     return effects_refuse(effects, WIN32_INVALID_STATE);
-  (void)sweep_vms(cluster, event, vanish, effects);
+  if (sweep_vms(cluster, event, vanish, effects))
+    end_isolation_without_power(cluster, effects);
   return true;
 }
 
@@ -450,6 +477,7 @@ bool membership_sweep_groups(struct cluster *cluster, const struct event *event,
   }
   move_queue_wake(cluster, effects); /* who waited to move to it */
   eviction_go_on(cluster, event->subject, effects);
+  end_isolation_without_power(cluster, effects);
   return true;
 }
 

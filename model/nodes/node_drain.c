@@ -5,6 +5,7 @@
 #include "model/groups/group_work.h"
 #include "model/groups/move_failure.h"
 #include "model/groups/move_queue.h"
+#include "model/machines/migration_cause.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/cluster_stop.h"
@@ -192,8 +193,10 @@ static void stay(struct cluster *cluster, uint32_t index, uint32_t status,
   const struct group *group = cluster_group(cluster, index);
   if (!group->draining)
     return;
+  /* A cluster that stops takes its groups offline where they are, so no move has failed. */
+  bool is_intended = cluster->stops && rule_is_corrected(cluster, RULE_CLUSTER_START);
   if (cluster_node(cluster, group->owner)->drain == DRAIN_IN_PROGRESS &&
-      node_takes_part(cluster, group->owner))
+      node_takes_part(cluster, group->owner) && !is_intended)
     effects_log_failure(effects, LOG_ID_DRAIN_MOVE_FAILED, index, CLUSTER_NONE, CLUSTER_NONE,
                         move_failure_of_status(cluster, index, status));
   set_draining(cluster, index, group->owner, false, effects);
@@ -209,14 +212,26 @@ static void wait_until_settled(struct cluster *cluster, uint32_t group, struct e
   group_work_wake(cluster, group, effects);
 }
 
+/* The memory of the destination was taken during the set-up, and another node has enough. */
+static bool can_migrate_elsewhere(const struct cluster *cluster, uint32_t group, uint32_t status) {
+  return status == migration_cause_code(LOG_ID_MIGRATION_NO_MEMORY) &&
+         rule_is_corrected(cluster, RULE_PROMISED_MEMORY) &&
+         cluster_node(cluster, cluster_group(cluster, group)->owner)->drain_target ==
+             CLUSTER_NONE &&
+         placement_fit(cluster, group, PLACEMENT_MOVE,
+                       placement_choose(cluster, group, PLACEMENT_MOVE)) != PLACEMENT_UNFIT;
+}
+
 void node_drain_move_failed(struct cluster *cluster, uint32_t index, uint32_t status,
                             struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
   const struct node *node = cluster_node(cluster, group->owner);
   bool drains = group->draining && node->drain == DRAIN_IN_PROGRESS;
   /* A group that is starting or stopping, or has stopped in the queue, can still be moved. */
-  if (drains && status == WIN32_INVALID_STATE && is_thorough(cluster) &&
-      (group_work_is_pending(cluster, index) || group_move_runs_nothing(cluster, index))) {
+  bool was_busy =
+      drains && status == WIN32_INVALID_STATE && is_thorough(cluster) &&
+      (group_work_is_pending(cluster, index) || group_move_runs_nothing(cluster, index));
+  if (was_busy || (drains && can_migrate_elsewhere(cluster, index, status))) {
     wait_until_settled(cluster, index, effects);
     return;
   }
@@ -488,8 +503,9 @@ static bool take_back(struct cluster *cluster, const struct event *event, uint32
   if (event->value == RESUME_FAILBACK_PER_POLICY && failback_await_return(cluster, index, effects))
     return true;
   set_drained_from(cluster, index, CLUSTER_NONE, effects);
-  if (event->value == RESUME_FAILBACK_IMMEDIATELY ||
-      (event->value == RESUME_FAILBACK_PER_POLICY && group->auto_failback))
+  bool is_asked_back = event->value == RESUME_FAILBACK_IMMEDIATELY ||
+                       (event->value == RESUME_FAILBACK_PER_POLICY && group->auto_failback);
+  if (is_asked_back && !failback_lacks_memory(cluster, index, event->subject))
     group_move_away(cluster, index, event->subject, effects);
   return true;
 }

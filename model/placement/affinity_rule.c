@@ -35,6 +35,11 @@ static uint64_t rules_of_type(const struct cluster *cluster, enum affinity_rule_
   return rules;
 }
 
+bool affinity_rule_binds(const struct cluster *cluster, uint32_t group) {
+  return (cluster_group(cluster, group)->rules & rules_of_type(cluster, AFFINITY_RULE_SAME_NODE)) !=
+         0;
+}
+
 static uint64_t bit(uint32_t node) {
   assert(node < NODES_MAX);
   return UINT64_C(1) << node;
@@ -126,8 +131,7 @@ void affinity_rule_ignore(struct cluster *cluster, uint32_t index, bool ignored,
 
 void affinity_rule_call_along(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
-  if (!group->rules_ignored &&
-      (group->rules & rules_of_type(cluster, AFFINITY_RULE_SAME_NODE)) != 0)
+  if (!group->rules_ignored && group->rules != 0 && affinity_rule_binds(cluster, index))
     effects_follow_up(effects, EVENT_SWEEP_AFFINITY, index, 0);
 }
 

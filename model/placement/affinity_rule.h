@@ -47,6 +47,9 @@ void affinity_rule_call_along(struct cluster *cluster, uint32_t group, struct ef
 /* A group leaves its rules: it is deleted. */
 void affinity_rule_lose(struct cluster *cluster, uint32_t group, struct effects *effects);
 
+/* Whether the group is in an enabled rule of the type SameNode. */
+bool affinity_rule_binds(const struct cluster *cluster, uint32_t group);
+
 /* Event handlers, see event.def. */
 bool affinity_rule_create(struct cluster *cluster, const struct event *event,
                           struct effects *effects);

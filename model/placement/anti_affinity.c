@@ -3,12 +3,14 @@
 #include "model/groups/group_move.h"
 #include "model/groups/group_work.h"
 #include "model/groups/move_queue.h"
+#include "model/nodes/node.h"
 #include "model/placement/affinity_rule.h"
 #include "model/placement/placement.h"
 #include "model/properties/property_number.h"
 #include "model/resources/resource.h"
 #include "model/state/corrected_rule.h"
 #include "model/state/failure_cause.h"
+#include "model/state/group_index.h"
 #include <string.h>
 
 /* --- classes: a MULTI_SZ --- */
@@ -136,5 +138,38 @@ bool anti_affinity_try_again(struct cluster *cluster, uint32_t index, uint32_t n
     return false;
   effects_log(effects, LOG_ID_GROUP_MOVES, index, group->owner, node);
   group_move_hand_over(cluster, index, node, effects);
+  return true;
+}
+
+void anti_affinity_group_left(const struct cluster *cluster, uint32_t index, uint32_t node,
+                              struct effects *effects) {
+  if ((cluster_group(cluster, index)->rules != 0 ||
+       (classes_of(cluster, index).size > 0 && is_enforced(cluster))) &&
+      !cluster_group(cluster, index)->kept_apart &&
+      rule_is_corrected(cluster, RULE_POSTPONED_STARTS))
+    effects_follow_up(effects, EVENT_SWEEP_KEPT_APART, node, 0);
+}
+
+static bool start_on_vacated_node(struct cluster *cluster, const struct event *event,
+                                  uint32_t index, struct effects *effects) {
+  const struct group *group = cluster_group(cluster, index);
+  if (!group->kept_apart || group->cold || group_unattended(cluster, index) != WIN32_SUCCESS ||
+      group_move_waits(cluster, index))
+    return false;
+  if (group->owner != event->subject) /* roles that must stay together would chase each other */
+    return !affinity_rule_binds(cluster, index) &&
+           anti_affinity_try_again(cluster, index, event->subject, effects);
+  if (is_kept(cluster, index))
+    return false;
+  group_work_restore(cluster, index, effects);
+  return true;
+}
+
+bool anti_affinity_sweep(struct cluster *cluster, const struct event *event,
+                         struct effects *effects) {
+  if (cluster_node(cluster, event->subject)->state == NODE_UP &&
+      node_answers(cluster, event->subject))
+    (void)group_index_sweep(cluster, event, (struct group_selection){.not_online = true},
+                            start_on_vacated_node, effects);
   return true;
 }

@@ -37,4 +37,12 @@ void anti_affinity_forget(struct cluster *cluster, uint32_t group, struct effect
 bool anti_affinity_try_again(struct cluster *cluster, uint32_t group, uint32_t node,
                              struct effects *effects);
 
+/* A group has left the node, so the groups that were kept apart from it may start there. */
+void anti_affinity_group_left(const struct cluster *cluster, uint32_t group, uint32_t node,
+                              struct effects *effects);
+
+/* The handler of SWEEP_KEPT_APART. */
+bool anti_affinity_sweep(struct cluster *cluster, const struct event *event,
+                         struct effects *effects);
+
 #endif

@@ -1,5 +1,6 @@
 #include "model/placement/memory_shortage.h"
 #include "model/groups/group.h"
+#include "model/placement/memory_promise.h"
 #include "model/resources/resource.h"
 
 void memory_shortage_set(struct cluster *cluster, uint32_t index, bool is_short,
@@ -9,6 +10,7 @@ void memory_shortage_set(struct cluster *cluster, uint32_t index, bool is_short,
     return;
   resource_change_status(cluster, index, &resource->short_of_memory, is_short, effects);
   cluster->machines_short = is_short ? cluster->machines_short + 1 : cluster->machines_short - 1;
+  memory_promise_update(cluster, resource->vm);
 }
 
 bool memory_shortage_waits(const struct cluster *cluster, uint32_t index) {

@@ -4,13 +4,16 @@
 #include "model/machines/compatibility.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
+#include "model/nodes/cold_start.h"
 #include "model/nodes/protected_network.h"
 #include "model/placement/anti_affinity.h"
 #include "model/placement/default_owner.h"
 #include "model/placement/fault_domain.h"
 #include "model/placement/host_usage.h"
+#include "model/placement/memory_promise.h"
 #include "model/placement/volume_balancer.h"
 #include "model/resources/resource.h"
+#include "model/state/corrected_rule.h"
 
 uint32_t placement_preferred(const struct group *group, uint32_t n) {
   if (n >= NODES_MAX)
@@ -86,11 +89,11 @@ static uint32_t steps_behind(const struct group *group, uint32_t node) {
 }
 
 /* From the best: nodes that are Up and hold the machine's memory, those where nothing runs that it
- * is kept apart from (PLC-007); the others of these; nodes that are Up, where it lacks memory;
- * those whose hardware does not suit it.  After a node failure, because a group has an owner that
- * is there: one where it may not come online (PLC-008), a paused one, where it stays offline
- * (PLC-012), and at last one that is no possible owner.  A move prefers nodes with a free migration
- * slot. */
+ * is kept apart from (PLC-007); the others of these; those that have promised the memory to other
+ * VMs; nodes that are Up, where it lacks memory; those whose hardware does not suit it.  After a
+ * node failure, because a group has an owner that is there: one where it may not come online
+ * (PLC-008), a paused one, where it stays offline (PLC-012), and at last one that is no possible
+ * owner.  A move prefers nodes with a free migration slot. */
 enum {
   NOWHERE,
   NOT_POSSIBLE,
@@ -98,7 +101,8 @@ enum {
   FORBIDDEN,
   INCOMPATIBLE,
   TOO_SMALL = INCOMPATIBLE + 2,
-  TOGETHER = TOO_SMALL + 2,
+  PROMISED = TOO_SMALL + 2,
+  TOGETHER = PROMISED + 2,
   APART = TOGETHER + 2
 };
 
@@ -108,6 +112,7 @@ struct wish {
   enum placement_cause cause;
   uint32_t awaited; /* the node that it waited for while the cluster started, or CLUSTER_NONE */
   uint64_t memory;  /* bytes */
+  const struct vm *counted;              /* the VM, if promised memory counts; else NULL */
   uint64_t possible, avoided, forbidden; /* bit per node */
   const uint32_t *volumes; /* per node, for a Cluster Shared Volume that is balanced; else NULL */
 };
@@ -141,10 +146,14 @@ static uint32_t class_of(const struct cluster *cluster, const struct wish *wish,
     return PAUSED;
   if (((wish->forbidden >> node) & 1) != 0)
     return after_failure ? FORBIDDEN : NOWHERE;
-  bool fails = host_usage_free_memory(cluster, node) < wish->memory ||
-               (cluster->adapters > 0 && wish->cause == PLACEMENT_MOVE &&
-                !has_network(cluster, wish->group, node));
+  uint64_t free = host_usage_free_memory(cluster, node);
+  bool fails = free < wish->memory || (cluster->adapters > 0 && wish->cause == PLACEMENT_MOVE &&
+                                       !has_network(cluster, wish->group, node));
   uint32_t class = fails ? TOO_SMALL : avoided ? TOGETHER : APART;
+  if (!fails && free - wish->memory < cluster_host(cluster, node)->memory_promised &&
+      wish->counted != NULL &&
+      free - wish->memory < memory_promised_to_others(cluster, wish->counted, node))
+    class = PROMISED;
   return class + slot_bonus(cluster, wish->cause, node);
 }
 
@@ -196,6 +205,8 @@ static inline struct wish wish_of(const struct cluster *cluster, uint32_t index,
                       .possible = possible_owners(cluster, index),
                       .avoided = anti_affinity_nodes(cluster, index),
                       .forbidden = anti_affinity_forbidden(cluster, index)};
+  if (machine != CLUSTER_NONE && rule_is_corrected(cluster, RULE_PROMISED_MEMORY))
+    wish.counted = cluster_vm(cluster, machine);
   if (machine == CLUSTER_NONE && volume_balancer_manages(cluster, index)) {
     volume_balancer_count(cluster, volumes);
     wish.volumes = volumes;
@@ -231,7 +242,31 @@ static uint32_t choose(const struct cluster *cluster, uint32_t index, enum place
 
 uint32_t placement_choose(const struct cluster *cluster, uint32_t index,
                           enum placement_cause cause) {
+  if (cause == PLACEMENT_NODE_FAILURE && cold_start_forbids_moves(cluster))
+    return CLUSTER_NONE;
   return choose(cluster, index, cause, compatibility_matters(cluster));
+}
+
+enum placement_fit placement_fit(const struct cluster *cluster, uint32_t index,
+                                 enum placement_cause cause, uint32_t node) {
+  uint32_t machine = group_machine(cluster, index), volumes[NODES_MAX];
+  if (node == CLUSTER_NONE)
+    return PLACEMENT_UNFIT;
+  const struct wish wish = wish_of(cluster, index, cause, volumes);
+  uint32_t class = class_of(cluster, &wish, node);
+  if (class < PROMISED || (machine != CLUSTER_NONE && compatibility_matters(cluster) &&
+                           !is_compatible(cluster, machine, cause, node)))
+    return PLACEMENT_UNFIT;
+  return class < TOGETHER ? PLACEMENT_FITS_IF_FIRST : PLACEMENT_FITS;
+}
+
+uint32_t placement_confirm(const struct cluster *cluster, uint32_t index,
+                           enum placement_cause cause, uint32_t node) {
+  enum placement_fit fit = placement_fit(cluster, index, cause, node);
+  if (fit == PLACEMENT_FITS)
+    return node;
+  uint32_t best = placement_choose(cluster, index, cause);
+  return placement_fit(cluster, index, cause, best) > fit ? best : node;
 }
 
 uint64_t placement_failover_nodes(const struct cluster *cluster, uint32_t index) {

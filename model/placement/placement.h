@@ -14,6 +14,20 @@ enum placement_cause {
 uint32_t placement_choose(const struct cluster *cluster, uint32_t group,
                           enum placement_cause cause);
 
+enum placement_fit {
+  PLACEMENT_UNFIT,         /* the node's state, memory or hardware, or a rule, is against it */
+  PLACEMENT_FITS_IF_FIRST, /* the memory is free, but VMs that are on their way will need it */
+  PLACEMENT_FITS,
+};
+
+/* Whether the group could run on the node, which may be CLUSTER_NONE. */
+enum placement_fit placement_fit(const struct cluster *cluster, uint32_t group,
+                                 enum placement_cause cause, uint32_t node);
+
+/* Returns `node`, unless the group does not fit there and fits better on the best node. */
+uint32_t placement_confirm(const struct cluster *cluster, uint32_t group,
+                           enum placement_cause cause, uint32_t node);
+
 /* Bit per node: the choice after a node failure, and the nodes that lose against it only because
  * their ID is higher. */
 uint64_t placement_failover_nodes(const struct cluster *cluster, uint32_t group);

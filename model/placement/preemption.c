@@ -10,6 +10,7 @@
 #include "model/placement/placement.h"
 #include "model/properties/property_number.h"
 #include "model/resources/locked_mode.h"
+#include "model/state/corrected_rule.h"
 #include "model/state/group_index.h"
 #include "model/state/node_set.h"
 
@@ -178,20 +179,6 @@ void preemption_wake(const struct cluster *cluster, struct effects *effects) {
   effects_follow_up(effects, EVENT_SWEEP_PREEMPTED, 0, 0);
 }
 
-/* What those need whose machines are about to start on this node, or wait for memory there. */
-static uint64_t wanted_on(const struct cluster *cluster, uint32_t node) {
-  uint64_t bytes = 0;
-  uint32_t count = cluster->count[OBJECT_GROUP];
-  struct group_selection owned = {.owners = node_set_of(node)};
-  for (uint32_t i = 0; (i = group_index_next(cluster, i, count, owned)) < count; i++) {
-    const struct vm *vm = machine_of(cluster, i);
-    if (vm != NULL && vm->resource != CLUSTER_NONE && !virtual_machine_has_partition(vm->state) &&
-        cluster_resource(cluster, vm->resource)->goal == GOAL_ONLINE)
-      bytes += vm->memory;
-  }
-  return bytes;
-}
-
 /* Another try would only be stopped by the same rule, and that would ask for the next try. */
 static bool stays_apart(const struct cluster *cluster, uint32_t index, uint32_t node) {
   return cluster_group(cluster, index)->kept_apart &&
@@ -203,7 +190,16 @@ static bool has_room(const struct cluster *cluster, uint32_t index, uint32_t nod
            needed = machine_of(cluster, index)->memory;
   return cluster_node(cluster, node)->state == NODE_UP && node_answers(cluster, node) &&
          placement_possible(cluster, index, node) && needed <= free &&
-         wanted_on(cluster, node) <= free - needed && !stays_apart(cluster, index, node);
+         cluster_host(cluster, node)->memory_promised <= free - needed &&
+         !stays_apart(cluster, index, node);
+}
+
+/* The other resources of a role whose VM has failed, such as its disk, may still be online. */
+static bool can_start_again(const struct cluster *cluster, uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  return group_move_runs_nothing(cluster, index) ||
+         (rule_is_corrected(cluster, RULE_PROMISED_MEMORY) && !group->preempted &&
+          !group->destroyed && group_move_is_free(cluster, index));
 }
 
 static bool come_back(struct cluster *cluster, const struct event *event, uint32_t index,
@@ -211,7 +207,7 @@ static bool come_back(struct cluster *cluster, const struct event *event, uint32
   const struct group *group = cluster_group(cluster, index);
   if (group_tier(cluster, index) != event->value ||
       (!group->preempted && !memory_shortage_waits(cluster, index)) ||
-      group->preemptor != CLUSTER_NONE || !group_move_runs_nothing(cluster, index) ||
+      group->preemptor != CLUSTER_NONE || !can_start_again(cluster, index) ||
       group->moving_to != CLUSTER_NONE || group->move_order != 0 ||
       machine_of(cluster, index) == NULL || group_unattended(cluster, index) != WIN32_SUCCESS)
     return false;
@@ -222,6 +218,10 @@ static bool come_back(struct cluster *cluster, const struct event *event, uint32
     return false;
   if (node != group->owner) {
     effects_log(effects, LOG_ID_GROUP_MOVES, index, group->owner, node);
+    if (!group_move_runs_nothing(cluster, index)) {
+      group_move_begin(cluster, index, node, 0, effects);
+      return true;
+    }
     group_move_hand_over(cluster, index, node, effects);
   }
   group_work_restore(cluster, index, effects);

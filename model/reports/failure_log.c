@@ -1,6 +1,7 @@
 #include "model/reports/failure_log.h"
 #include "model/machines/compatibility.h"
 #include "model/machines/migration_cause.h"
+#include "model/machines/start_storage.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/placement/host_usage.h"
@@ -97,7 +98,9 @@ uint32_t failure_log_start_obstacle(const struct cluster *cluster, uint32_t inde
     return CAUSE_VM_RUNS_ELSEWHERE;
   if (vm->memory > host_usage_free_memory(cluster, vm->host))
     return CAUSE_VM_NO_MEMORY;
-  return storage_reached_by(cluster, vm, vm->host) ? CAUSE_NONE : CAUSE_VM_NO_STORAGE;
+  bool has_files = storage_reached_by(cluster, vm, vm->host) &&
+                   start_storage_of_vm(cluster, index) == START_STORAGE_READY;
+  return has_files ? CAUSE_NONE : CAUSE_VM_NO_STORAGE;
 }
 
 uint32_t failure_log_of_guest(const struct cluster *cluster, const struct event *event,
@@ -121,8 +124,13 @@ uint32_t failure_log_of_guest(const struct cluster *cluster, const struct event 
 bool failure_log_is_failed_start(const struct cluster *cluster, const struct effects *effects,
                                  const struct change *change) {
   const struct resource *resource = cluster_resource(cluster, change->subject);
-  if (resource_provider_of(resource->type) != PROVIDER_MACHINE || resource->vm == CLUSTER_NONE)
+  if (resource->vm == CLUSTER_NONE)
     return false;
+  if (resource_provider_of(resource->type) == PROVIDER_CONFIGURATION) { /* the VM waited for it */
+    uint32_t own = cluster_vm(cluster, resource->vm)->resource;
+    return change->before == RESOURCE_ONLINE_PENDING && own != CLUSTER_NONE &&
+           cluster_resource(cluster, own)->persistent_online;
+  }
   for (uint32_t i = 0; i < effects->change_count; i++)
     if (effects->changes[i].property == PROPERTY_VM_STATE &&
         effects->changes[i].subject == resource->vm)
@@ -160,6 +168,11 @@ uint32_t failure_log_of_resource(const struct cluster *cluster, const struct eve
   const struct resource *resource = cluster_resource(cluster, change->subject);
   if (!resource_can_be_online(cluster, change->subject))
     return CAUSE_VM_MISSING;
+  if (resource_provider_of(resource->type) == PROVIDER_CONFIGURATION &&
+      change->before == RESOURCE_ONLINE_PENDING)
+    return start_storage_of(cluster, change->subject) == START_STORAGE_ELSEWHERE
+               ? (uint32_t)LOG_ID_MIGRATION_LOCAL_FILES
+               : (uint32_t)CAUSE_VM_NO_STORAGE;
   if (failure_log_is_failed_start(cluster, effects, change))
     return failure_log_start_obstacle(cluster, resource->vm);
   if (resource_provider_of(resource->type) == PROVIDER_MACHINE)

@@ -6,6 +6,7 @@
 #include "model/groups/group_work.h"
 #include "model/hardware/hardware_rows.h"
 #include "model/machines/guest_heartbeat.h"
+#include "model/machines/start_storage.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_hang.h"
 #include "model/machines/vm_migration.h"
@@ -17,6 +18,7 @@
 #include "model/placement/affinity_rule.h"
 #include "model/placement/anti_affinity.h"
 #include "model/placement/default_owner.h"
+#include "model/placement/memory_promise.h"
 #include "model/placement/memory_shortage.h"
 #include "model/placement/placement.h"
 #include "model/placement/preemption.h"
@@ -283,6 +285,7 @@ bool resource_attach_vm(struct cluster *cluster, const struct event *event,
   resource->vm = event->argument;
   *place = event->subject;
   vm->group = resource->group;
+  memory_promise_update(cluster, event->argument);
   effects->tied_vm = event->argument;
   if (virtual_machine_has_partition(vm->state))
     group_found_running(cluster, resource->group, effects);
@@ -314,7 +317,7 @@ bool resource_takes_time(const struct cluster *cluster, uint32_t index, bool to_
   case PROVIDER_MACHINE:
     return !is_there && (to_start || !virtual_machine_goes_off_at_once(cluster, resource->vm));
   case PROVIDER_CONFIGURATION:
-    return false;
+    return !is_there && to_start && start_storage_of(cluster, index) != START_STORAGE_READY;
   case PROVIDER_SIMULATED:
     return !is_there;
   }
@@ -327,6 +330,12 @@ bool resource_can_stop(const struct cluster *cluster, uint32_t index) {
   return resource_provider_of(resource->type) != PROVIDER_MACHINE ||
          resource_is_down(resource->state) ||
          virtual_machine_can_go_offline(cluster, resource->vm, 0);
+}
+
+/* The resources that a preemption has stopped would otherwise never be started again. */
+static void end_preemption(struct cluster *cluster, uint32_t group, struct effects *effects) {
+  if (cluster_group(cluster, group)->preempted && rule_is_corrected(cluster, RULE_POSTPONED_STARTS))
+    group_work_restore(cluster, group, effects);
 }
 
 bool resource_bring_online(struct cluster *cluster, const struct event *event,
@@ -355,6 +364,7 @@ bool resource_bring_online(struct cluster *cluster, const struct event *event,
     return true;
   if (group_move_runs_nothing(cluster, resource->group))
     affinity_rule_ignore(cluster, resource->group, ignored, effects);
+  end_preemption(cluster, resource->group, effects);
   preemption_forget(cluster, resource->group, effects);
   default_owner_follow(cluster, resource->group);
   for (uint32_t i = 0; i < group->resource_count; i++) {
@@ -425,6 +435,8 @@ bool resource_take_offline(struct cluster *cluster, const struct event *event,
   if (rule_is_corrected(cluster, RULE_STOPPED_PROVIDER))
     keep_dependents_down(cluster, event->subject, effects);
   group_work_offline(cluster, event->subject, effects);
+  if (resource->vm != CLUSTER_NONE) /* the rest of the role needs no memory */
+    end_preemption(cluster, resource->group, effects);
   return true;
 }
 

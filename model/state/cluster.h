@@ -231,6 +231,9 @@ struct vm {
 #define VM_FIELD(number, type, name, column, initial) type name;
 #include "model/state/fields.def"
   struct vm_migration migration;
+  /* Derived: the VM's share of a host's memory_promised.  Both are 0 without a promise. */
+  uint32_t promising_host;
+  uint64_t memory_promised;
 };
 
 /* What a resource takes with it from node to node (model/properties/checkpoint.h). */

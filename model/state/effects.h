@@ -91,7 +91,7 @@ enum limit {
 enum {
   CHANGES_MAX = 8 * RESOURCES_PER_GROUP_MAX, /* a request may concern every member of a group */
   ORDERS_MAX = 3 * RESOURCES_PER_GROUP_MAX,
-  FOLLOW_UPS_MAX = 8,
+  FOLLOW_UPS_MAX = 10,
   LOGS_MAX = RESOURCES_PER_GROUP_MAX + 8, /* an entry for each member, and some for the group */
 };
 

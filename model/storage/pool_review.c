@@ -1,8 +1,10 @@
 #include "model/storage/pool_review.h"
 #include "model/groups/group.h"
 #include "model/groups/group_work.h"
+#include "model/machines/start_storage.h"
 #include "model/nodes/node.h"
 #include "model/resources/failure_policy.h"
+#include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 #include "model/state/sweep.h"
 #include "model/storage/pool_drive.h"
@@ -13,6 +15,11 @@
 /* The value of REVIEW_POOL when another side has changed the pool.  If this side answered with its
  * own account, the two would never agree. */
 enum { REVIEW_FOR_OTHER_SIDE = 1 };
+
+/* The values of START_POOL_VOLUMES.  A node that is late for the start of the cluster brings its
+ * drives, so the volumes and then the VMs that failed without them need not wait for
+ * RetryPeriodOnFailure. */
+enum { START_ONLY_VOLUMES, START_VOLUMES_THEN_VMS, START_VMS };
 
 /* --- the review --- */
 
@@ -98,10 +105,25 @@ static bool start_volume(struct cluster *cluster, const struct event *event, uin
   return true;
 }
 
+static bool retry_vm(struct cluster *cluster, const struct event *event, uint32_t index,
+                     struct effects *effects) {
+  const struct resource *resource = cluster_resource(cluster, index);
+  (void)event;
+  if (resource->wait != WAIT_RETRY || start_storage_of(cluster, index) != START_STORAGE_COMING ||
+      group_unattended(cluster, resource->group) != WIN32_SUCCESS)
+    return false;
+  effects_order(effects, ORDER_FORGET_RESOURCE, index);
+  return failure_policy_restart(
+      cluster, &(struct event){.kind = EVENT_RESTART_RESOURCE, .subject = index}, effects);
+}
+
 /* The pool has come online, and attaches the virtual disks that failed without it (POOL-023). */
 bool pool_review_start_volumes(struct cluster *cluster, const struct event *event,
                                struct effects *effects) {
-  (void)sweep(cluster, OBJECT_RESOURCE, event, start_volume, effects);
+  if (sweep(cluster, OBJECT_RESOURCE, event, event->value == START_VMS ? retry_vm : start_volume,
+            effects) &&
+      event->value == START_VOLUMES_THEN_VMS)
+    effects_follow_up_with(effects, event->kind, 0, 0, START_VMS);
   return true;
 }
 
@@ -122,6 +144,16 @@ static void follow_guest(const struct cluster *cluster, uint32_t vm, struct effe
     effects_order(effects, ORDER_TIME_VOLUME, resource);
 }
 
+static void follow_join(struct cluster *cluster, uint32_t node, struct effects *effects) {
+  if (!node_takes_part(cluster, node) || !rule_is_corrected(cluster, RULE_CLUSTER_START))
+    return;
+  if (nodes_taking_part(cluster) == node_set_of(node))
+    cluster->late_nodes = nodes_in_cluster(cluster);
+  else if (node_set_has(cluster->late_nodes, node))
+    effects_follow_up_with(effects, EVENT_START_POOL_VOLUMES, 0, 0, START_VOLUMES_THEN_VMS);
+  cluster->late_nodes &= ~node_set_of(node);
+}
+
 /* These two return whether the pool needs a review. */
 static bool follow_change(struct cluster *cluster, const struct change *change,
                           struct effects *effects) {
@@ -139,7 +171,7 @@ static bool follow_change(struct cluster *cluster, const struct change *change,
   case PROPERTY_RESOURCE_STATE:
     if (change->after == RESOURCE_ONLINE &&
         cluster_resource(cluster, change->subject)->type == TYPE_STORAGE_POOL)
-      effects_follow_up(effects, EVENT_START_POOL_VOLUMES, 0, 0);
+      effects_follow_up_with(effects, EVENT_START_POOL_VOLUMES, 0, 0, START_ONLY_VOLUMES);
     return pool_has_resource(cluster, change->subject);
   case PROPERTY_RESOURCE_PERSISTENT_STATE:
   case PROPERTY_RESOURCE_WAIT:
@@ -165,6 +197,9 @@ static bool follow_event(struct cluster *cluster, const struct event *event,
   case EVENT_ADD_NODE:
     pool_drives_claim(cluster, event->subject, effects);
     return true;
+  case EVENT_NODE_JOINED:
+    follow_join(cluster, event->subject, effects);
+    return false;
   case EVENT_EVICT_NODE:
   case EVENT_NODE_EVICTED:
     return pool_removal_follow_eviction(cluster, event, effects);

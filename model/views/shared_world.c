@@ -3,6 +3,7 @@
 #include "model/machines/virtual_machine.h"
 #include "model/nodes/link.h"
 #include "model/placement/host_usage.h"
+#include "model/placement/memory_promise.h"
 #include "model/resources/disk.h"
 #include "model/resources/shared_volume.h"
 #include "model/state/node_set.h"
@@ -71,6 +72,7 @@ static bool follow_machine(struct cluster *to, const struct cluster *from, uint3
   vm->deleted = known->deleted;
   if (vm->deleted)
     untie(to, vm);
+  memory_promise_update(to, index);
   return reservation_follow_machine(to, from, index);
 }
 

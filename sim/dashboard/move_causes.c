@@ -85,6 +85,10 @@ static bool explain_purpose(const struct cause_step *step, uint32_t group, struc
   case EVENT_SWEEP_PREEMPTED:
     cause_add(cause, NULL, "It was waiting for memory, and that node now has enough.");
     return false;
+  case EVENT_SWEEP_KEPT_APART:
+    cause_add(cause, NULL, "Anti-affinity kept it offline, and the other role has left %s.",
+              name_of_node(cluster, subject));
+    return false;
   case EVENT_LOOK_AT_ADAPTER:
   case EVENT_SWEEP_ADAPTERS:
     cause_add(cause, "EVT-005", "A protected network of the VM is disconnected on %s.",

@@ -37,6 +37,16 @@ static void wait_for_poll(struct engine *engine, uint32_t resource, uint64_t the
     wait_for(engine, resource, poll + then, kind);
 }
 
+/* The start of a configuration fails in no time.  Without a delay, its restarts would stop the
+ * clock. */
+static uint64_t restart_delay(const struct engine *engine, uint32_t index) {
+  const struct resource *resource = cluster_resource(engine->cluster, index);
+  return resource->restart_delay == 0 && resource->failures > 1 &&
+                 resource->type == TYPE_VIRTUAL_MACHINE_CONFIGURATION
+             ? engine->timings[TIMING_VM_START]
+             : resource->restart_delay * millisecond;
+}
+
 void resource_timers_carry_out(struct engine *engine, const struct order *order) {
   const struct cluster *cluster = engine->cluster;
   uint32_t subject = order->subject;
@@ -64,8 +74,7 @@ void resource_timers_carry_out(struct engine *engine, const struct order *order)
              EVENT_RESOURCE_SILENT);
     return;
   case ORDER_AWAIT_RESTART:
-    wait_for(engine, subject, cluster_resource(cluster, subject)->restart_delay * millisecond,
-             EVENT_RESTART_RESOURCE);
+    wait_for(engine, subject, restart_delay(engine, subject), EVENT_RESTART_RESOURCE);
     return;
   case ORDER_AWAIT_RETRY:
     wait_for(engine, subject, retry_period(engine, subject), EVENT_RESTART_RESOURCE);

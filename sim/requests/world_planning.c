@@ -4,6 +4,7 @@
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/placement/host_usage.h"
+#include "model/placement/memory_promise.h"
 #include "model/state/release_defaults.h"
 #include "sim/requests/world_state.h"
 #include <stddef.h>
@@ -44,6 +45,7 @@ static void fix_at_demand(struct cluster *cluster, uint32_t index, uint64_t dema
   host_usage_adjust(cluster, index, false);
   vm->memory = demand < possible ? demand : possible;
   host_usage_adjust(cluster, index, true);
+  memory_promise_update(cluster, index);
 }
 
 /* The VMs that give memory back come first, so that the others can take it. */

@@ -2,6 +2,7 @@
 #include "model/groups/deletion.h"
 #include "model/groups/group.h"
 #include "model/groups/vm_disks.h"
+#include "model/state/corrected_rule.h"
 #include "sim/scenario/cmdlets/cluster/resource_release.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/cmdlets/error_record.h"
@@ -67,8 +68,13 @@ static bool needs_destroying(const struct scenario *scenario, const char *name) 
   if (scenario->issued)
     return group == CLUSTER_NONE || cluster_group(cluster, group)->destroyed;
   uint32_t vm = group == CLUSTER_NONE ? CLUSTER_NONE : group_machine(cluster, group);
-  return vm != CLUSTER_NONE && (deletion_keeps_vm_running(cluster, group) ||
-                                !member_set_is_empty(vm_disks_in_role(cluster, vm)));
+  if (vm == CLUSTER_NONE)
+    return false;
+  /* A role cannot be removed without its owner, and that call refuses before it stops anything. */
+  bool is_refused = group_unattended(cluster, group) != WIN32_SUCCESS &&
+                    rule_is_corrected(cluster, RULE_POSTPONED_STARTS);
+  return is_refused || deletion_keeps_vm_running(cluster, group) ||
+         !member_set_is_empty(vm_disks_in_role(cluster, vm));
 }
 
 static bool group_is_gone(const struct world *world, void *context) {

@@ -375,6 +375,8 @@ bool cmdlet_merge_before_removal(struct cmdlet *cmdlet) {
 }
 
 static bool switch_power(struct cmdlet *cmdlet, uint32_t vm, enum event_kind kind) {
+  if (kind == EVENT_GUEST_START && !cmdlet_await_storage(cmdlet, vm))
+    return false;
   uint32_t status =
       world_happens(cmdlet->scenario->world, &(struct event){.kind = kind, .subject = vm});
   if (status != WIN32_SUCCESS)

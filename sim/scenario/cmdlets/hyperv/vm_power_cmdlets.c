@@ -1,5 +1,7 @@
 #include "sim/scenario/cmdlets/hyperv/vm_power_cmdlets.h"
+#include "model/machines/start_storage.h"
 #include "model/machines/virtual_machine.h"
+#include "model/nodes/node.h"
 #include "model/reports/describe.h"
 #include "model/reports/failure_log.h"
 #include "sim/requests/world_differences.h"
@@ -129,6 +131,18 @@ static bool wait_at_most(struct cmdlet *cmdlet, uint64_t seconds, world_conditio
                        &met);
 }
 
+static bool storage_has_settled(const struct world *world, void *context) {
+  uint32_t vm = *(const uint32_t *)context;
+  const struct cluster *cluster = world_view_of_machine(world, vm);
+  return start_storage_of_vm(cluster, vm) != START_STORAGE_COMING ||
+         !node_takes_part(cluster, cluster_vm(cluster, vm)->host);
+}
+
+bool cmdlet_await_storage(struct cmdlet *cmdlet, uint32_t vm) {
+  return storage_has_settled(cmdlet->scenario->world, &vm) ||
+         wait_at_most(cmdlet, UINT64_C(60) * STATE_WAIT_MINUTES, storage_has_settled, &vm);
+}
+
 /* A host cannot start a VM whose configuration is offline.  Returns whether to go on. */
 static bool register_vm(struct cmdlet *cmdlet, uint32_t vm) {
   const struct clusapi_table *api = cmdlet->api;
@@ -213,11 +227,14 @@ static bool has_running_host(const struct world *world, uint32_t vm) {
   return cluster_host(cluster, cluster_vm(cluster, vm)->host)->powered;
 }
 
-/* A scenario only makes the request. */
+/* A scenario does not wait for the new state. */
 static void change_state(struct cmdlet *cmdlet, enum event_kind kind, const char *state) {
   struct world *world = cmdlet->scenario->world;
   uint32_t vm = cluster_find(world_cluster(world), OBJECT_VM, given_name(cmdlet));
-  if (!cmdlet_is_as_in_powershell(cmdlet) || vm == CLUSTER_NONE || !has_running_host(world, vm)) {
+  bool is_reached = vm != CLUSTER_NONE && has_running_host(world, vm);
+  if (kind == EVENT_GUEST_START && is_reached && !cmdlet_await_storage(cmdlet, vm))
+    return;
+  if (!cmdlet_is_as_in_powershell(cmdlet) || !is_reached) {
     (void)on_vm(cmdlet, kind);
     return;
   }
@@ -269,7 +286,8 @@ void cmdlet_restart_vm(struct cmdlet *cmdlet) {
   uint32_t vm = check_awaited_sign(cmdlet) ? cmdlet_vm(cmdlet) : CLUSTER_NONE;
   if (vm == CLUSTER_NONE ||
       !on_vm(cmdlet, reboots ? EVENT_GUEST_SHUT_DOWN : EVENT_GUEST_TURN_OFF) ||
-      !wait_at_most(cmdlet, UINT64_C(60) * STATE_WAIT_MINUTES, is_no_longer_stopping, &vm))
+      !wait_at_most(cmdlet, UINT64_C(60) * STATE_WAIT_MINUTES, is_no_longer_stopping, &vm) ||
+      !cmdlet_await_storage(cmdlet, vm))
     return;
   bool is_off =
       strcmp(power_state(world, vm), "Off") == 0; /* or the cluster has started it already */

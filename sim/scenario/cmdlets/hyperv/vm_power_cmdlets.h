@@ -7,4 +7,8 @@
  * stopped. */
 bool cmdlet_await_vm(struct cmdlet *cmdlet, uint32_t vm, const char *state);
 
+/* Before a start: waits while the VM's storage is starting or moving.  Returns false if the wait
+ * was stopped. */
+bool cmdlet_await_storage(struct cmdlet *cmdlet, uint32_t vm);
+
 #endif
