@@ -1,16 +1,17 @@
 #include "tests/guarantees/conditions.h"
 #include "model/groups/group.h"
 #include "model/hardware/hardware.h"
-#include "model/hardware/vm_memory.h"
 #include "model/hardware/vm_storage.h"
 #include "model/machines/compatibility.h"
 #include "model/machines/virtual_machine.h"
 #include "model/nodes/node.h"
 #include "model/properties/property_number.h"
 #include "model/quorum/quorum.h"
+#include "model/resources/ip_address.h"
 #include "model/resources/locked_mode.h"
 #include "model/state/node_set.h"
 #include "model/storage/pool_health.h"
+#include "tests/guarantees/capacity.h"
 
 enum { COLD_START_DO_NOT_START = 1 };
 
@@ -36,7 +37,8 @@ bool is_healthy(const struct world *world) {
       return false;
     bool stops_at_next_move =
         resource->state == RESOURCE_ONLINE && !wanted && resource->vm == CLUSTER_NONE;
-    if (!resource->deleted && (resource->maintenance != 0 || stops_at_next_move))
+    if (!resource->deleted && (resource->maintenance != 0 || stops_at_next_move ||
+                               (wanted && ip_address_obstacle(cluster, i) != 0)))
       return false;
   }
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
@@ -48,20 +50,10 @@ bool is_healthy(const struct world *world) {
   return true;
 }
 
-static uint64_t larger(uint64_t a, uint64_t b) {
-  return a > b ? a : b;
-}
-
 bool all_vms_fit(const struct cluster *cluster, unsigned percent) {
   uint64_t needed = 0;
-  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
-    const struct vm *vm = cluster_vm(cluster, i);
-    bool may_start =
-        vm->resource != CLUSTER_NONE && cluster_resource(cluster, vm->resource)->persistent_online;
-    if (may_start || virtual_machine_has_partition(vm->state))
-      needed +=
-          larger(vm->memory, larger(vm_memory_startup(cluster, i), vm_memory_wanted(cluster, i)));
-  }
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
+    needed += capacity_peak_of(cluster, i);
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
     if (is_node(cluster, i) && needed * 100 > cluster_host(cluster, i)->memory * percent)
       return false;

@@ -3,11 +3,12 @@
 #include "model/hardware/automatic_action.h"
 #include "model/machines/compatibility.h"
 #include "model/placement/placement.h"
+#include "model/reports/event_log.h"
+#include "tests/guarantees/capacity.h"
 #include "tests/guarantees/conditions.h"
 #include "tests/simulation/template.h"
-#include <string.h>
 
-enum { DRILLS_PER_SESSION = 3, ATTEMPTS_MAX = 8 };
+enum { DRILLS_PER_SESSION = 3, ATTEMPTS_AS_FOUND = 4, ATTEMPTS_MAX = 10 };
 
 static bool (*const drills[])(struct drill *drill) = {
 #define DRILL(function) function,
@@ -22,11 +23,17 @@ static bool is_unrestricted(const struct drill *drill, uint32_t vm) {
          drill->run->history.intents[vm] != INTENT_OVERRIDDEN;
 }
 
+void drill_forget_incidents(struct drill *drill) {
+  uint64_t oldest = 0;
+  drill->run->history.incidents = (struct incidents){.left = 0};
+  world_log_range(drill->world, &oldest, &drill->log_begin);
+}
+
 /* Returns false if no VM runs that a drill could use. */
 static bool begin(struct drill *drill, struct run *run) {
   const struct cluster *cluster = world_cluster(run->scenario->world);
   uint32_t candidates = 0;
-  *drill = (struct drill){.run = run, .cluster = cluster};
+  *drill = (struct drill){.run = run, .world = run->scenario->world, .cluster = cluster};
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
     const struct vm *vm = cluster_vm(cluster, i);
     drill->ran[i] = vm->state == VM_ENABLED;
@@ -47,9 +54,7 @@ static bool begin(struct drill *drill, struct run *run) {
   drill->role_name = cluster_name(cluster, OBJECT_GROUP, cluster_vm(cluster, drill->vm)->group);
   drill->node_name = cluster_name(cluster, OBJECT_NODE, drill->node);
   drill->other_name = cluster_name(cluster, OBJECT_NODE, drill->other);
-  memset(run->history.interrupted, 0, sizeof run->history.interrupted);
-  run->history.left = 0;
-  run->history.quorum_was_lost = false;
+  drill_forget_incidents(drill);
   return true;
 }
 
@@ -74,11 +79,11 @@ static void lift_restrictions(struct run *run) {
   }
 }
 
-/* Stops the largest VMs until the others fit on every node, and the roles that have failed. */
+/* Stops the largest VMs until the cluster can lose any node, which more drills then need. */
 static void make_room(struct run *run) {
   const struct cluster *cluster = world_cluster(run->scenario->world);
   bool tried[SESSION_VMS_MAX] = {false};
-  for (uint32_t left = cluster->count[OBJECT_VM]; left > 0 && !all_vms_fit(cluster, ALL_MEMORY);
+  for (uint32_t left = cluster->count[OBJECT_VM]; left > 0 && !capacity_allows_any_loss(cluster);
        left--) {
     uint32_t largest = CLUSTER_NONE;
     for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
@@ -88,6 +93,10 @@ static void make_room(struct run *run) {
     tried[largest] = true;
     template_run_for(run, "{Stop-ClusterGroup <each>|Stop-VM <each> -TurnOff}", OBJECT_VM, largest);
   }
+}
+
+static void stop_failed_roles(struct run *run) {
+  const struct cluster *cluster = world_cluster(run->scenario->world);
   for (uint32_t i = 0; i < cluster->count[OBJECT_GROUP]; i++)
     if (!cluster_group(cluster, i)->deleted && cluster_group(cluster, i)->state == GROUP_FAILED)
       template_run_for(run, "Stop-ClusterGroup <each>", OBJECT_GROUP, i);
@@ -100,14 +109,16 @@ void drills_run(struct run *run) {
     return;
   if (run_random(run, 4) != 0)
     lift_restrictions(run);
-  make_room(run);
+  stop_failed_roles(run);
   for (unsigned attempt = 0; attempt < ATTEMPTS_MAX && done < DRILLS_PER_SESSION; attempt++) {
     struct drill drill;
+    if (attempt == ATTEMPTS_AS_FOUND || (attempt == 0 && !is_healthy(world)))
+      make_room(run);
     /* Two hours end the periods in which earlier failures count towards a quarantine. */
     template_run(run, "{||<stop_vm>\nadvance 10min\n{|<start_vm>|<start_vm>}\n}advance 2h");
     if (!is_healthy(world) || !infrastructure_is_unrestricted(world_cluster(world)))
       return;
-    if (all_vms_fit(world_cluster(world), ALL_MEMORY) && begin(&drill, run))
+    if (begin(&drill, run))
       done += drills[run_random(run, sizeof drills / sizeof drills[0])](&drill);
   }
 }
@@ -119,8 +130,37 @@ void drill_expect_running(struct drill *drill, enum guarantee guarantee, const c
                       problem, OBJECT_VM, i);
 }
 
+void drill_expect_outages_within(struct drill *drill, enum guarantee guarantee, uint64_t limit) {
+  for (uint32_t i = 0; i < drill->cluster->count[OBJECT_VM]; i++)
+    if (drill->ran[i] && is_unrestricted(drill, i))
+      guarantee_check(drill->run, guarantee,
+                      drill->run->history.incidents.longest_outage[i] <= limit,
+                      "a VM was down for too long", OBJECT_VM, i);
+}
+
+void drill_expect_no_failed_vm(struct drill *drill, enum guarantee guarantee) {
+  for (uint32_t i = 0; i < drill->cluster->count[OBJECT_VM]; i++)
+    if (drill->ran[i] && is_unrestricted(drill, i))
+      guarantee_check(drill->run, guarantee, !drill->run->history.incidents.failed[i],
+                      "a VM was Failed on the way", OBJECT_VM, i);
+}
+
+void drill_expect_clean_log(struct drill *drill, bool no_error) {
+  uint64_t oldest = 0, end = 0;
+  world_log_range(drill->world, &oldest, &end);
+  for (uint64_t i = oldest > drill->log_begin ? oldest : drill->log_begin; i < end; i++) {
+    struct logged entry = world_log_line(drill->world, i).logged;
+    bool has_failed = entry.id == LOG_ID_DRAIN_MOVE_FAILED || entry.id == LOG_ID_DRAIN_FAILED ||
+                      entry.id == LOG_ID_RESOURCE_FAILED;
+    bool is_error = no_error && entry.writers != 0 && event_log_level(entry.id) <= LOG_ERROR;
+    guarantee_check(drill->run, GUARANTEE_PLANNED_IS_CLEAN, !has_failed && !is_error,
+                    has_failed ? "a drain or a resource fails" : "an error is logged",
+                    event_log_subject(entry.id), entry.subject);
+  }
+}
+
 void drill_expect_uninterrupted(struct drill *drill, enum guarantee guarantee, uint32_t vm) {
-  guarantee_check(drill->run, guarantee, !drill->run->history.interrupted[vm],
+  guarantee_check(drill->run, guarantee, !drill->run->history.incidents.interrupted[vm],
                   "a VM was interrupted", OBJECT_VM, vm);
 }
 
@@ -153,6 +193,9 @@ void drill_expect_host(struct drill *drill, enum guarantee guarantee, uint32_t i
 
 bool drill_move_role(struct drill *drill) {
   static const char *const types[] = {"Quick", "Shutdown", "ShutdownForce", "TurnOff", "Live"};
+  if (capacity_left_for(drill->cluster, drill->vm, drill->other) <
+      capacity_peak_of(drill->cluster, drill->vm))
+    return false;
   uint32_t way = run_random(drill->run, sizeof types / sizeof types[0] + 1);
   if (way < sizeof types / sizeof types[0])
     (void)guarantee_say(drill->run,

@@ -6,7 +6,9 @@
 
 struct drill {
   struct run *run;
+  const struct world *world;
   const struct cluster *cluster;
+  uint64_t log_begin;   /* the number of its first entry in the event log */
   uint32_t vm;          /* a random clustered VM that runs, and that nothing restricts */
   uint32_t node, other; /* its host, and another random node */
   const char *vm_name, *role_name, *node_name, *other_name;
@@ -27,6 +29,18 @@ void drills_run(struct run *run);
 /* Every clustered VM that ran, and that no policy restricts, runs. */
 void drill_expect_running(struct drill *drill, enum guarantee guarantee, const char *problem);
 
+/* None of these VMs was down for longer than `limit` microseconds at a time. */
+void drill_expect_outages_within(struct drill *drill, enum guarantee guarantee, uint64_t limit);
+
+/* None of them was Failed. */
+void drill_expect_no_failed_vm(struct drill *drill, enum guarantee guarantee);
+
+/* The event log has no failed drain or resource.  With `no_error`, it has no error at all. */
+void drill_expect_clean_log(struct drill *drill, bool no_error);
+
+/* Makes the checks above ignore what the drill has done so far. */
+void drill_forget_incidents(struct drill *drill);
+
 /* The VM has been Running all the time. */
 void drill_expect_uninterrupted(struct drill *drill, enum guarantee guarantee, uint32_t vm);
 
@@ -36,8 +50,8 @@ void drill_expect_local_vms(struct drill *drill, uint32_t host);
 /* The VM is on this node, unless load balancing or a preferred owner may have moved it. */
 void drill_expect_host(struct drill *drill, enum guarantee guarantee, uint32_t vm, uint32_t node);
 
-/* Moves the drill's VM to the other node in one of the ways that an administrator has.  Returns
- * whether it is there afterwards. */
+/* Moves the drill's VM to the other node in one of the ways that an administrator has, if that node
+ * has room.  Returns whether it is there afterwards. */
 bool drill_move_role(struct drill *drill);
 
 #endif

@@ -1,14 +1,16 @@
 /* One failure at a time, of the kinds that a failover cluster is built to survive. */
 #include "model/groups/group.h"
+#include "model/hardware/hardware.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/network.h"
 #include "model/nodes/node.h"
 #include "model/properties/property_number.h"
 #include "model/quorum/quorum.h"
 #include "model/state/node_set.h"
-#include "model/storage/pool.h"
+#include "tests/guarantees/capacity.h"
 #include "tests/guarantees/conditions.h"
 #include "tests/guarantees/drill.h"
+#include "tests/guarantees/time_limits.h"
 #include "tests/simulation/template.h"
 
 static const struct vm *vm_of(const struct drill *drill) {
@@ -20,8 +22,8 @@ static void on_node(struct drill *drill, const char *pattern) {
 }
 
 static void expect_quorum(struct drill *drill, const char *problem) {
-  guarantee_check(drill->run, GUARANTEE_QUORUM_SURVIVES, !drill->run->history.quorum_was_lost,
-                  problem, OBJECT_CLUSTER, 0);
+  guarantee_check(drill->run, GUARANTEE_QUORUM_SURVIVES,
+                  !drill->run->history.incidents.quorum_was_lost, problem, OBJECT_CLUSTER, 0);
 }
 
 /* A role of a rule for the same node follows the one that fails over. */
@@ -35,37 +37,34 @@ static void expect_others_unharmed(struct drill *drill) {
 }
 
 bool drill_host_crash(struct drill *drill) {
+  bool fits = capacity_allows_loss_of(drill->cluster, drill->node);
   if (!majority_survives_crash(drill->cluster, drill->node))
     return false;
   on_node(drill, "fault host <each> crash\nadvance 1h");
   expect_quorum(drill, "the crash of one node costs quorum");
-  drill_expect_running(drill, GUARANTEE_VM_RUNS_AGAIN, "a VM does not run after its host crashed");
-  expect_others_unharmed(drill);
+  if (fits) {
+    drill_expect_running(drill, GUARANTEE_VM_RUNS_AGAIN,
+                         "a VM does not run after its host crashed");
+    drill_expect_outages_within(drill, GUARANTEE_VM_RUNS_AGAIN, time_to_fail_over(drill->world));
+    expect_others_unharmed(drill);
+  }
   on_node(drill, "fault host <each> return\nadvance 3h");
   drill_expect_local_vms(drill, drill->node);
   return true;
 }
 
-/* The hosts come back within a minute of each other. */
-bool drill_power_cut(struct drill *drill) {
-  const struct cluster *cluster = drill->cluster;
-  bool moved = run_random(drill->run, 2) == 0 && drill_move_role(drill);
-  for (uint64_t left = nodes_in_cluster(cluster); left != 0; left &= left - 1)
-    template_run_for(drill->run, "fault host <each> crash for={1800|1810|1830|1850}s", OBJECT_NODE,
-                     node_set_first(left));
-  (void)run_line(drill->run, "advance 4h");
-  drill_expect_running(drill, GUARANTEE_VM_RUNS_AGAIN, "a VM does not run after a power cut");
-  drill_expect_local_vms(drill, drill->node);
-  /* A VM that starts before enough drives of the pool are back fails, and may fail over. */
-  if (moved && property_in_force(cluster, SCHEMA_CLUSTER_CLUSTER_GROUP_WAIT_DELAY) != 0 &&
-      !pool_exists(cluster))
-    drill_expect_host(drill, GUARANTEE_SAME_OWNERS, drill->vm, drill->other);
-  return true;
-}
-
 bool drill_vm_crash(struct drill *drill) {
+  const struct resource *resource = cluster_resource(drill->cluster, vm_of(drill)->resource);
+  bool restarts_at_once = resource->failures < resource->restart_threshold;
+  if (capacity_left_for(drill->cluster, drill->vm, drill->node) <
+      capacity_peak_of(drill->cluster, drill->vm))
+    return false;
   template_run_for(drill->run, "fault vm <each> crash\nadvance 2h", OBJECT_VM, drill->vm);
   drill_expect_running(drill, GUARANTEE_VM_RESTARTS, "a VM that crashed is not restarted");
+  if (restarts_at_once)
+    drill_expect_outages_within(drill, GUARANTEE_VM_RESTARTS,
+                                resource->restart_delay * UINT64_C(1000) +
+                                    time_to_start(drill->world));
   return true;
 }
 
@@ -78,7 +77,8 @@ bool drill_failed_migration(struct drill *drill) {
                       drill->role_name, drill->other_name);
   template_run(run, "advance {100ms|1s|3100ms|4s}");
   enum vm_migration_phase phase = vm_of(drill)->migration.phase;
-  bool crashes = run_random(run, 2) == 0 && majority_survives_crash(drill->cluster, drill->other);
+  bool crashes = run_random(run, 2) == 0 && majority_survives_crash(drill->cluster, drill->other) &&
+                 capacity_allows_loss_of(drill->cluster, drill->other);
   bool copies = phase == MIGRATION_SETUP || phase == MIGRATION_DATA_TRANSFER;
   if (copies && crashes)
     (void)guarantee_say(run, "fault host %s crash for=30min", drill->other_name);
@@ -101,11 +101,13 @@ bool drill_short_outage(struct drill *drill) {
   const struct cluster *cluster = drill->cluster;
   const struct world *world = drill->run->scenario->world;
   struct property_holder role = {CONTROL_OBJECT_GROUP, vm_of(drill)->group};
+  bool fails_back_offline = cluster_group(cluster, vm_of(drill)->group)->auto_failback &&
+                            !drill->migrates_live[drill->vm];
   if (cluster->level < LEVEL_WS2016 || !majority_survives_crash(cluster, drill->node) ||
       property_in_force(cluster, SCHEMA_CLUSTER_RESILIENCY_LEVEL) != RESILIENCY_ALWAYS_ISOLATE ||
       property_in_force(cluster, SCHEMA_CLUSTER_RESILIENCY_DEFAULT_PERIOD) < 240 ||
       property_configured(cluster, role, SCHEMA_GROUP_RESILIENCY_PERIOD) == 0 ||
-      cluster->quarantine_threshold == 1 ||
+      cluster->quarantine_threshold == 1 || fails_back_offline ||
       hardware_is_set(cluster, hardware_of_vm(drill->vm), HW_VM_CRITICAL_ACTION))
     return false;
   uint64_t uptime = world_uptime(world, drill->vm);
@@ -128,7 +130,7 @@ bool drill_lost_network(struct drill *drill) {
       !carries_heartbeats(cluster, 1))
     return false;
   on_node(drill, "fault {network <network>|interface <network> <each>} down for=20min\nadvance 3h");
-  guarantee_check(drill->run, GUARANTEE_SPARE_NETWORK, drill->run->history.left == 0,
+  guarantee_check(drill->run, GUARANTEE_SPARE_NETWORK, drill->run->history.incidents.left == 0,
                   "a node has left the cluster", OBJECT_CLUSTER, 0);
   if (cluster_group(cluster, vm_of(drill)->group)->resource_count == 2) /* it has no address */
     drill_expect_uninterrupted(drill, GUARANTEE_SPARE_NETWORK, drill->vm);
@@ -162,7 +164,14 @@ bool drill_lost_witness(struct drill *drill) {
       cluster_resource(cluster, cluster->witness)->type == TYPE_PHYSICAL_DISK ||
       node_set_count(quorum_weighted_nodes(cluster) & nodes_in_cluster(cluster)) < 2)
     return false;
-  template_run(drill->run, "fault witness * {lost|denied} for=1h\nadvance 4h");
+  template_run(drill->run, "fault witness * {lost|denied} for=1h\nadvance 62min");
+  uint32_t minutes =
+      cluster_resource(cluster, cluster->witness)->type == TYPE_FILE_SHARE_WITNESS
+          ? (uint32_t)property_in_force(cluster, SCHEMA_CLUSTER_WITNESS_RESTART_INTERVAL)
+          : 0;
+  (void)guarantee_say(
+      drill->run, "advance %umin",
+      minutes != 0 ? minutes : cluster_resource(cluster, cluster->witness)->retry_period / 60000);
   expect_quorum(drill, "the loss of the witness costs quorum");
   guarantee_check(drill->run, GUARANTEE_RECOVERY,
                   cluster_resource(cluster, cluster->witness)->state == RESOURCE_ONLINE,
@@ -179,8 +188,12 @@ bool drill_failback(struct drill *drill) {
                       drill->node_name);
   (void)guarantee_say(run, "(Get-ClusterGroup \"%s\").AutoFailbackType = 1", drill->role_name);
   /* Within a day, a failback window has opened and a quarantine has ended. */
-  on_node(drill, "{fault host <each> crash for=1h|Restart-Computer <each> -Force -Wait}\n"
-                 "advance 28h");
+  bool may_wait =
+      cluster_group(drill->cluster, vm_of(drill)->group)->failback_start != UINT32_MAX ||
+      drill->cluster->quarantine_threshold == 1;
+  on_node(drill,
+          "{fault host <each> crash for=1h\nadvance 1h|Restart-Computer <each> -Force -Wait}");
+  template_run(run, may_wait ? "advance 27h" : "advance 1min\nawait quiet within 2h");
   guarantee_check(run, GUARANTEE_FAILBACK,
                   vm_of(drill)->host == drill->node && vm_of(drill)->state == VM_ENABLED,
                   "a role has not returned to its preferred owner", OBJECT_VM, drill->vm);
@@ -209,7 +222,7 @@ bool drill_anti_affinity(struct drill *drill) {
   struct run *run = drill->run;
   uint32_t second = vm_to_keep_apart(drill);
   if (second == CLUSTER_NONE || cluster->level < LEVEL_WS2012 ||
-      !majority_survives_crash(cluster, drill->node))
+      !all_vms_fit(cluster, ALL_MEMORY) || !majority_survives_crash(cluster, drill->node))
     return false;
   const char *second_role = cluster_name(cluster, OBJECT_GROUP, cluster_vm(cluster, second)->group);
   if (cluster->level >= LEVEL_WS2022 && run_random(run, 2) == 0) {

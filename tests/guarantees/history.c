@@ -9,6 +9,8 @@
 #include "model/state/node_set.h"
 #include "sim/engine/engine.h"
 #include "tests/guarantees/conditions.h"
+#include "tests/guarantees/memory_watch.h"
+#include "tests/guarantees/storage_watch.h"
 #include "tests/simulation/run.h"
 #include <string.h>
 
@@ -112,9 +114,19 @@ static void note_request(struct run *run, const struct event *event) {
 
 /* --- what happened --- */
 
+static void note_outage(struct incidents *incidents, const struct change *change, uint64_t now) {
+  uint32_t vm = change->subject;
+  if (change->before == VM_ENABLED) {
+    incidents->interrupted[vm] = true;
+    incidents->down_since[vm] = now;
+  } else if (change->after == VM_ENABLED && incidents->interrupted[vm] &&
+             now - incidents->down_since[vm] > incidents->longest_outage[vm]) {
+    incidents->longest_outage[vm] = now - incidents->down_since[vm];
+  }
+}
+
 static void vm_changed(struct run *run, const struct record *record, const struct change *change) {
-  if (change->before == VM_ENABLED)
-    run->history.interrupted[change->subject] = true;
+  note_outage(&run->history.incidents, change, record->at);
   if (change->after == VM_STARTING && run->history.intents[change->subject] == INTENT_STAY_OFF)
     guarantee_check(run, GUARANTEE_VM_STAYS_OFF, false, "a VM starts that nobody asked to",
                     OBJECT_VM, change->subject);
@@ -163,6 +175,11 @@ static void owner_changed(struct run *run, const struct record *record,
   /* A live migration was checked when it began. */
   bool migrated =
       vm != CLUSTER_NONE && virtual_machine_has_partition(cluster_vm(cluster, vm)->state);
+  /* An eviction only writes another owner into the database. */
+  if (nodes_taking_part(cluster) == 0 && !group_migrates(cluster, change->subject) &&
+      !cluster_node(cluster, source)->evicted)
+    guarantee_check(run, GUARANTEE_NO_NODE_NO_MOVE, false, "a role moves while no node runs",
+                    OBJECT_GROUP, change->subject);
   bool last_resort =
       cluster_node(cluster, source)->state == NODE_DOWN && !has_node_that_is_up(cluster, group);
   if (has_paused_node(cluster) && !migrated && !last_resort)
@@ -203,7 +220,8 @@ static void resource_starts(struct run *run, uint32_t index) {
   bool found =
       resource->vm != CLUSTER_NONE && (resource->type != TYPE_VIRTUAL_MACHINE ||
                                        cluster_vm(cluster, resource->vm)->state != VM_STARTING);
-  if ((resource->possible_owners & nodes) != nodes && !found && !run->history.owners_changed_late &&
+  if ((resource->possible_owners & nodes) != nodes && !found &&
+      !run->history.owners_changed_late[resource->group] &&
       !group_migrates(cluster, resource->group))
     guarantee_check(
         run, GUARANTEE_POSSIBLE_OWNERS,
@@ -223,14 +241,31 @@ static bool writes_properties(enum event_kind kind) {
   return kind == EVENT_SET_GROUP_PROPERTIES || kind == EVENT_SET_RESOURCE_PROPERTIES;
 }
 
-/* The value takes effect at the next move or start of the cluster. */
-static void persistent_state_was_written(struct run *run, uint32_t group) {
-  intend(run, group_machine(seen(run), group), INTENT_OVERRIDDEN);
-  run->history.held[group] = true;
+static bool is_starting_or_moving(const struct cluster *cluster, uint32_t group) {
+  return group_work_goes_on(cluster, group) || group_migrates(cluster, group) ||
+         cluster_group(cluster, group)->moving_to != CLUSTER_NONE;
+}
+
+/* A forced start may keep these settings, so they are noted on every side. */
+static void note_setting(struct run *run, const struct record *record,
+                         const struct change *change) {
+  const struct cluster *cluster = seen(run);
+  if (property_owner(change->property) != OBJECT_RESOURCE)
+    return;
+  uint32_t group = cluster_resource(cluster, change->subject)->group;
+  if (change->property == PROPERTY_RESOURCE_POSSIBLE_OWNERS)
+    run->history.owners_changed_late[group] |= is_starting_or_moving(cluster, group);
+  /* The value takes effect at the next move or start of the cluster. */
+  if (change->property == PROPERTY_RESOURCE_PERSISTENT_STATE &&
+      writes_properties(record->event->kind)) {
+    intend(run, group_machine(cluster, group), INTENT_OVERRIDDEN);
+    run->history.held[group] = true;
+  }
 }
 
 static void note_change(struct run *run, const struct record *record, const struct change *change) {
   struct history *history = &run->history;
+  storage_watch_change(run, change);
   switch (change->property) {
   case PROPERTY_VM_STATE:
     vm_changed(run, record, change);
@@ -245,20 +280,14 @@ static void note_change(struct run *run, const struct record *record, const stru
   case PROPERTY_RESOURCE_STATE:
     if (change->after == RESOURCE_ONLINE_PENDING && record->event->kind != EVENT_GUEST_START)
       resource_starts(run, change->subject);
-    break;
-  case PROPERTY_RESOURCE_PERSISTENT_STATE:
-    if (writes_properties(record->event->kind))
-      persistent_state_was_written(run, cluster_resource(seen(run), change->subject)->group);
+    if (change->after == RESOURCE_FAILED &&
+        cluster_resource(seen(run), change->subject)->vm != CLUSTER_NONE)
+      history->incidents.failed[cluster_resource(seen(run), change->subject)->vm] = true;
     break;
   case PROPERTY_RESOURCE_DEPENDENCIES: /* docs/fidelity/groups.md, "changed-dependencies" */
     if (resource_is_down(cluster_resource(seen(run), change->subject)->state) &&
         cluster_resource(seen(run), change->subject)->persistent_online)
       history->held[cluster_resource(seen(run), change->subject)->group] = true;
-    break;
-  case PROPERTY_RESOURCE_POSSIBLE_OWNERS:
-    history->owners_changed_late |=
-        group_work_goes_on(seen(run), cluster_resource(seen(run), change->subject)->group) ||
-        group_migrates(seen(run), cluster_resource(seen(run), change->subject)->group);
     break;
   case PROPERTY_GROUP_PREEMPTOR:
     if (change->before == CLUSTER_NONE)
@@ -269,7 +298,9 @@ static void note_change(struct run *run, const struct record *record, const stru
       history->drained[i] &= ~node_set_of(change->subject);
     break;
   case PROPERTY_NODE_STATE:
-    history->left |= change->after == NODE_DOWN ? node_set_of(change->subject) : 0;
+    history->incidents.left |= change->after == NODE_DOWN ? node_set_of(change->subject) : 0;
+    run->conditions_met[GUARANTEE_NO_NODE_NO_MOVE] |=
+        change->after == NODE_DOWN && nodes_taking_part(seen(run)) == 0;
     break;
   default:
     break;
@@ -284,6 +315,8 @@ static void review_groups(struct run *run) {
     const struct node *owner = cluster_node(cluster, group->owner);
     if (group->state != GROUP_PENDING && !group->draining)
       run->history.drained[i] = 0;
+    if (run->history.owners_changed_late[i] && !is_starting_or_moving(cluster, i))
+      run->history.owners_changed_late[i] = false;
     if (group->state != GROUP_ONLINE && group->moving_to == CLUSTER_NONE &&
         !group_migrates(cluster, i) && (owner->stays_paused || cluster->starts_idle))
       run->history.held[i] = true;
@@ -308,7 +341,9 @@ static void review_hangs(struct run *run) {
 }
 
 static void forget_requests(struct history *history) {
-  memset(history->intents, 0, sizeof history->intents);
+  for (uint32_t i = 0; i < SESSION_VMS_MAX; i++)
+    if (history->intents[i] != INTENT_OVERRIDDEN)
+      history->intents[i] = INTENT_UNKNOWN;
   memset(history->held, true, sizeof history->held);
   memset(history->stuck_until, 0, sizeof history->stuck_until);
 }
@@ -319,6 +354,8 @@ static void on_step(void *context, const struct record *record) {
   if (!record->legal || !run->guaranteed)
     return;
   note_services(run, record);
+  for (uint32_t i = 0; i < effects->change_count; i++)
+    note_setting(run, record, &effects->changes[i]);
   if (!has_one_configuration(run) || seen(run)->epoch != run->history.epoch) {
     run->history.epoch = seen(run)->epoch;
     forget_requests(&run->history);
@@ -333,10 +370,11 @@ static void on_step(void *context, const struct record *record) {
     if (change->property == PROPERTY_NODE_DRAIN_STATUS && change->after == DRAIN_COMPLETED)
       drain_completed(run, change->subject);
   }
+  memory_watch_step(run, record);
   if (effects->change_count > 0)
     review_groups(run);
   review_hangs(run);
-  run->history.quorum_was_lost |= seen(run)->quorum_lost;
+  run->history.incidents.quorum_was_lost |= seen(run)->quorum_lost;
 }
 
 void history_begin(struct run *run) {
@@ -415,4 +453,5 @@ void history_after_line(struct run *run, const char *line) {
     else if (group->state == GROUP_ONLINE && node_takes_part(cluster, group->owner))
       run->history.held[i] = false;
   }
+  memory_watch_line(run);
 }

@@ -7,7 +7,7 @@
 
 struct run;
 
-enum { SESSION_GROUPS_MAX = 40, SESSION_VMS_MAX = 24 };
+enum { SESSION_GROUPS_MAX = 64, SESSION_VMS_MAX = 48 };
 
 enum intent {
   INTENT_UNKNOWN,    /* it becomes INTENT_RUN when the VM is seen running in its role */
@@ -16,16 +16,25 @@ enum intent {
   INTENT_STAY_OFF,
 };
 
+/* What has happened since the present drill began. */
+struct incidents {
+  bool interrupted[SESSION_VMS_MAX]; /* the VM has left Running */
+  bool failed[SESSION_VMS_MAX];      /* one of its two resources became Failed */
+  uint64_t down_since[SESSION_VMS_MAX], longest_outage[SESSION_VMS_MAX]; /* in microseconds */
+  uint64_t left; /* the nodes that went Down */
+  bool quorum_was_lost;
+};
+
 struct history {
   enum intent intents[SESSION_VMS_MAX];
-  bool interrupted[SESSION_VMS_MAX];     /* it has left Running since a drill cleared this */
   uint64_t stuck_until[SESSION_VMS_MAX]; /* when PendingTimeout must end its hang; 0: it has none */
   bool held[SESSION_GROUPS_MAX]; /* since it was last Online, a policy may have kept it down */
   uint64_t drained[SESSION_GROUPS_MAX]; /* the nodes whose drains wait for it to come online */
   uint64_t stopped, crashed;            /* Cluster services: by a command, and by a fault */
-  uint64_t left;                        /* the nodes that went Down since a drill cleared this */
-  bool quorum_was_lost;                 /* the same */
-  bool owners_changed_late; /* possible owners were changed while a start or move was under way */
+  bool left_behind[SESSION_VMS_MAX];    /* in this line, its failover has ended without memory */
+  /* Its possible owners were changed during the start or move that is under way. */
+  bool owners_changed_late[SESSION_GROUPS_MAX];
+  struct incidents incidents;
   uint32_t epoch;
   uint64_t digest; /* before a line that only reads */
 };

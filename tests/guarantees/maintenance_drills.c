@@ -5,8 +5,10 @@
 #include "model/state/node_set.h"
 #include "model/storage/pool_health.h"
 #include "model/updating/updating_run.h"
+#include "tests/guarantees/capacity.h"
 #include "tests/guarantees/conditions.h"
 #include "tests/guarantees/drill.h"
+#include "tests/guarantees/time_limits.h"
 #include "tests/simulation/template.h"
 
 /* Every role can leave every node, and any one node can be stopped. */
@@ -29,11 +31,13 @@ static bool can_be_patched(const struct drill *drill) {
 
 static void expect_no_outage(struct drill *drill, enum guarantee guarantee) {
   drill_expect_running(drill, guarantee, "a VM does not run afterwards");
+  drill_expect_outages_within(drill, guarantee, time_to_move_offline(drill->world));
+  drill_expect_clean_log(drill, false);
   for (uint32_t i = 0; i < drill->cluster->count[OBJECT_VM]; i++)
     if (drill->migrates_live[i])
       drill_expect_uninterrupted(drill, guarantee, i);
-  guarantee_check(drill->run, guarantee, !drill->run->history.quorum_was_lost, "quorum was lost",
-                  OBJECT_CLUSTER, 0);
+  guarantee_check(drill->run, guarantee, !drill->run->history.incidents.quorum_was_lost,
+                  "quorum was lost", OBJECT_CLUSTER, 0);
 }
 
 static void expect_roles_back(struct drill *drill) {
@@ -69,9 +73,23 @@ static void patch_node(struct drill *drill, uint32_t node, bool fails_back) {
     patch_step(drill, "await repaired within 7d", node);
 }
 
+/* If the VMs do not fit in every order, the drain is left to the guarantee `memory-is-found`. */
+bool drill_drain(struct drill *drill) {
+  bool fits = capacity_allows_loss_of(drill->cluster, drill->node);
+  if (!can_be_patched(drill))
+    return false;
+  template_run_for(drill->run,
+                   "Suspend-ClusterNode <each> -Drain -Wait\n"
+                   "Resume-ClusterNode <each>{| -Failback Immediate}\nadvance 1h",
+                   OBJECT_NODE, drill->node);
+  if (fits)
+    expect_no_outage(drill, GUARANTEE_PLANNED_IS_CLEAN);
+  return true;
+}
+
 bool drill_patch_procedure(struct drill *drill) {
   bool fails_back = run_random(drill->run, 2) == 0;
-  if (!can_be_patched(drill))
+  if (!can_be_patched(drill) || !capacity_allows_any_loss(drill->cluster))
     return false;
   for (uint64_t left = nodes_in_cluster(drill->cluster); left != 0; left &= left - 1)
     patch_node(drill, node_set_first(left), fails_back);
@@ -84,7 +102,7 @@ bool drill_patch_procedure(struct drill *drill) {
 
 bool drill_updating_run(struct drill *drill) {
   const struct cluster *cluster = drill->cluster;
-  if (!can_be_patched(drill))
+  if (!can_be_patched(drill) || !capacity_allows_any_loss(drill->cluster))
     return false;
   /* A host that takes longer to restart than RebootTimeoutMinutes fails by design. */
   template_run(drill->run, "updates * 1\nInvoke-CauRun -Force -RebootTimeoutMinutes 180");
@@ -101,7 +119,7 @@ bool drill_updating_run(struct drill *drill) {
 }
 
 bool drill_restart_without_drain(struct drill *drill) {
-  if (!can_be_patched(drill) ||
+  if (!can_be_patched(drill) || !capacity_allows_loss_of(drill->cluster, drill->node) ||
       property_in_force(drill->cluster, SCHEMA_CLUSTER_DRAIN_ON_SHUTDOWN) == 0)
     return false;
   template_run_for(drill->run,
@@ -117,16 +135,7 @@ bool drill_restart_without_drain(struct drill *drill) {
 bool drill_move(struct drill *drill) {
   (void)drill_move_role(drill);
   drill_expect_running(drill, GUARANTEE_VM_RUNS_AGAIN, "a VM does not run after a move");
-  return true;
-}
-
-bool drill_cluster_restart(struct drill *drill) {
-  bool moved = run_random(drill->run, 2) == 0 && drill_move_role(drill);
-  template_run(drill->run, "Stop-Cluster -Force\nadvance <duration>\nStart-Cluster\nadvance 1h");
-  drill_expect_running(drill, GUARANTEE_VM_RUNS_AGAIN,
-                       "a VM does not run after a restart of the cluster");
-  if (moved && property_in_force(drill->cluster, SCHEMA_CLUSTER_CLUSTER_GROUP_WAIT_DELAY) != 0)
-    drill_expect_host(drill, GUARANTEE_SAME_OWNERS, drill->vm, drill->other);
+  drill_expect_outages_within(drill, GUARANTEE_VM_RUNS_AGAIN, time_to_move_offline(drill->world));
   return true;
 }
 
@@ -137,15 +146,20 @@ bool drill_stop_one_by_one(struct drill *drill) {
   if (pool_exists(cluster) || property_in_force(cluster, SCHEMA_CLUSTER_DYNAMIC_QUORUM) == 0 ||
       property_configured(cluster, last, SCHEMA_NODE_NODE_WEIGHT) == 0)
     return false;
+  bool fits = all_vms_fit(cluster, ALL_MEMORY);
   uint64_t stopped = nodes_in_cluster(cluster) & ~node_set_of(drill->other);
   for (uint64_t left = stopped; left != 0; left &= left - 1)
     template_run_for(drill->run, "Stop-ClusterNode <each>\nadvance 20min", OBJECT_NODE,
                      node_set_first(left));
   guarantee_check(drill->run, GUARANTEE_QUORUM_SURVIVES,
-                  !drill->run->history.quorum_was_lost &&
+                  !drill->run->history.incidents.quorum_was_lost &&
                       nodes_taking_part(cluster) == node_set_of(drill->other),
                   "the last node does not run alone", OBJECT_NODE, drill->other);
-  drill_expect_running(drill, GUARANTEE_VM_RUNS_AGAIN, "a VM does not run on the last node");
+  if (fits)
+    drill_expect_running(drill, GUARANTEE_VM_RUNS_AGAIN, "a VM does not run on the last node");
   template_run(drill->run, "Start-Cluster\nadvance 1h");
+  if (capacity_allows_start(cluster) && cluster->level >= LEVEL_WS2012)
+    drill_expect_running(drill, GUARANTEE_VM_RUNS_AGAIN,
+                         "a VM does not run when the nodes are back");
   return true;
 }

@@ -11,6 +11,7 @@
 #include "model/state/failure_cause.h"
 #include "model/state/node_set.h"
 #include "model/storage/pool_health.h"
+#include "tests/guarantees/capacity.h"
 #include "tests/guarantees/conditions.h"
 
 /* An administrator has stopped the node or told it not to form a cluster, or HangRecoveryAction
@@ -28,7 +29,8 @@ static bool is_not_online(const struct cluster *cluster, const struct vm *vm, ui
                           uint32_t unused) {
   (void)vm;
   (void)unused;
-  return csv != CLUSTER_NONE && cluster_resource(cluster, csv)->state != RESOURCE_ONLINE;
+  return csv != CLUSTER_NONE && (cluster_resource(cluster, csv)->state != RESOURCE_ONLINE ||
+                                 cluster_resource(cluster, csv)->maintenance != 0);
 }
 
 /* Such a role keeps failing over, which also stops its other resources. */
@@ -44,7 +46,7 @@ static bool is_meant_to_run(const struct run *run, const struct cluster *cluster
   const struct resource *resource = cluster_resource(cluster, index);
   uint32_t vm = group_machine(cluster, resource->group);
   /* A VM without memory or storage keeps failing over, which also stops its other resources. */
-  if (vm != CLUSTER_NONE && (!all_vms_fit(cluster, ALL_MEMORY) ||
+  if (vm != CLUSTER_NONE && (!capacity_allows_start(cluster) ||
                              vm_storage_any(cluster, cluster_vm(cluster, vm), is_not_online, 0)))
     return false;
   if (resource->type != TYPE_VIRTUAL_MACHINE || resource->vm == CLUSTER_NONE)

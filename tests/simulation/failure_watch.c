@@ -217,8 +217,10 @@ void failure_watch_check_line(struct run *run, const char *line) {
 
 /* --- the cluster log --- */
 
-static bool has_line(const struct text *log, const char *time, const char *message) {
-  for (const char *p = strstr(text_get(log), time); p != NULL; p = strstr(p + 1, time)) {
+/* Advances `rest` to the first line of that time, because later entries have no earlier one. */
+static bool has_line(const char **rest, const char *time, const char *message) {
+  *rest = strstr(*rest, time);
+  for (const char *p = *rest; p != NULL; p = strstr(p + 1, time)) {
     const char *found = strstr(p, message);
     if (found != NULL && found < strchr(p, '\n'))
       return true;
@@ -232,6 +234,7 @@ static void check_log_of(const struct world *world, uint32_t node) {
   cluster_log_lines(&wide, world, node, 0);
   for (size_t i = 0; i < wide.used; i += 2) /* sessions use ASCII names */
     text_add_n(&log, text_get(&wide) + i, 1);
+  const char *rest = text_get(&log);
   world_log_range(world, &begin, &end);
   for (uint64_t i = begin; i < end; i++) {
     struct world_log_line line = world_log_line(world, i);
@@ -240,7 +243,7 @@ static void check_log_of(const struct world *world, uint32_t node) {
       continue;
     (void)event_log_text(world_cluster(world), &line.logged, message, sizeof message);
     if (strstr(message, " (0x") == NULL ||
-        !has_line(&log, cluster_log_time(line.at, time), message))
+        !has_line(&rest, cluster_log_time(line.at, time), message))
       run_fail("causes: a code is missing in an event or in the cluster log\n%s", message);
   }
   text_free(&wide);

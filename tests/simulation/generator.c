@@ -1,10 +1,11 @@
 #include "tests/simulation/generator.h"
+#include "tests/simulation/full_cluster.h"
 #include "tests/simulation/liveness.h"
 #include "tests/simulation/reopening.h"
 #include "tests/simulation/template.h"
 #include <string.h>
 
-enum { STEPS_MIN = 20, STEPS_MAX = 100 };
+enum { STEPS_MIN = 20, STEPS_MAX = 100, FIRST_HOSTS_MAX = 8 };
 
 enum feature {
 #define FEATURE(id, percentage) FEATURE_##id,
@@ -43,11 +44,20 @@ static uint32_t between(struct run *run, uint32_t minimum, uint32_t maximum) {
   return minimum + run_random(run, maximum - minimum + 1);
 }
 
+static bool adds_too_many_hosts(const struct run *run, const char *pattern) {
+  return strncmp(pattern, "host ", strlen("host ")) == 0 && run->scenario->world != NULL &&
+         world_cluster(run->scenario->world)->count[OBJECT_NODE] == FIRST_HOSTS_MAX;
+}
+
 static void build_cluster(struct run *run, const uint32_t emphasis[FEATURE_COUNT]) {
-  for (size_t i = 0; i < sizeof setup / sizeof setup[0]; i++)
-    if (emphasis[setup[i].feature] > 0)
-      for (uint32_t left = between(run, setup[i].minimum, setup[i].maximum); left > 0; left--)
-        template_run(run, setup[i].pattern);
+  for (size_t i = 0; i < sizeof setup / sizeof setup[0]; i++) {
+    uint32_t left =
+        emphasis[setup[i].feature] > 0 ? between(run, setup[i].minimum, setup[i].maximum) : 0;
+    for (; left > 0 && !adds_too_many_hosts(run, setup[i].pattern); left--)
+      template_run(run, setup[i].pattern);
+  }
+  if (emphasis[FEATURE_FULL_CLUSTER] > 0)
+    full_cluster_fill(run);
 }
 
 static const char *choose_action(struct run *run, const uint32_t emphasis[FEATURE_COUNT]) {

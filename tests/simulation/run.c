@@ -14,7 +14,7 @@
 static const struct cluster_limits limits = {.nodes = 12,
                                              .networks = 4,
                                              .groups = SESSION_GROUPS_MAX,
-                                             .resources = 96,
+                                             .resources = 144,
                                              .vms = SESSION_VMS_MAX,
                                              .properties = 256,
                                              .group_sets = 12,
