@@ -13,4 +13,6 @@ list(APPEND pages README.md)
 list(TRANSFORM pages PREPEND ${PROJECT_SOURCE_DIR}/)
 add_test(NAME manual_examples COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/examples.sh $<TARGET_FILE_DIR:wsfcsim>
   ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/manual_examples ${pages})
-set_tests_properties(manual_pages manual_examples PROPERTIES LABELS "optimised" TIMEOUT 300)
+add_test(NAME manual_scenario_lines
+  COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/scenario_lines.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR})
+set_tests_properties(manual_pages manual_examples manual_scenario_lines PROPERTIES LABELS "optimised" TIMEOUT 300)

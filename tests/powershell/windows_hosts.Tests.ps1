@@ -110,6 +110,18 @@ Describe 'Without a cluster' {
     }
 }
 
+Describe 'The switch host-drives' {
+    It 'decides whether another host has a file: <Value>' -ForEach @(
+        @{ Value = 'shared'; Found = $true }, @{ Value = 'own'; Found = $false }
+    ) {
+        Set-Content TestDrive:/drives.scn "host NODE1 memory=8GiB`nhost NODE2 memory=8GiB`nswitch host-drives=$Value"
+        $null = Start-SimulatedCluster TestDrive:/drives.scn
+        Set-Content C:\switch.txt x
+        Invoke-Command NODE2 { Test-Path C:\switch.txt } | Should -Be $Found
+        Remove-Item C:\switch.txt
+    }
+}
+
 Describe 'Names' {
     BeforeAll { Start-Lab }
 
