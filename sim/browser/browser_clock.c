@@ -3,6 +3,7 @@
 #include "model/updating/updating_run.h"
 #include "sim/browser/browser_state.h"
 #include "sim/requests/world_steps.h"
+#include "sim/scenario/language/scenario_gaps.h"
 
 #define SECOND UINT64_C(1000000)
 #define MINUTE (60 * SECOND)
@@ -67,6 +68,7 @@ static void pass_time(struct browser *browser, uint64_t until) {
 static void run_until(struct browser *browser, uint64_t until) {
   if (!browser->waits) {
     pass_time(browser, until < WORLD_TIME_MAX ? until : WORLD_TIME_MAX);
+    scenario_note_differences(browser->scenario);
     return;
   }
   const struct slice slice = {until, browser->wall_clock, BROWSER_TICK_BUDGET};

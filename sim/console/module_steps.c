@@ -42,6 +42,9 @@ static bool move_role(struct console *console, struct cmdlet_call *call, struct 
                       strcmp(member_as_text(console, call->target, "State"), "Running") != 0;
   if (!call->is_prepared)
     return false;
+  if (ps_is_true(typed_value(call->target, "IsUnregistered")))
+    console->host.note_gap(console->host.context, "behaviour",
+                           "a VM whose configuration resource is offline");
   text_format(line, "Move-ClusterVirtualMachineRole -VMId %s -Node %s",
               typed_text(call->target, "Id"),
               AS_NAME(ps_chars(ps_to_string(console->heap, host->value))));

@@ -82,31 +82,35 @@ void placement_differences_in_log(struct world *world, uint64_t first) {
 
 enum { AFFINITY_DELAY = 60 * 1000 * 1000, AFFINITY_INTERVAL = 10 * 1000 * 1000 }; /* microseconds */
 
-static bool would_follow_volume(const struct engine *engine, const struct vm *vm, uint64_t at) {
+/* When Windows would move the VM to the site of its volume, or TIME_NEVER. */
+static uint64_t time_to_follow_volume(const struct engine *engine, const struct vm *vm) {
   const struct cluster *cluster = engine->cluster;
   if (vm->state != VM_ENABLED || vm->group == CLUSTER_NONE || vm->volume == CLUSTER_NONE ||
       !shared_volume_exists(cluster, vm->volume) || group_migrates(cluster, vm->group))
-    return false;
+    return TIME_NEVER;
   uint32_t of_volume = cluster_resource(cluster, vm->volume)->group;
   uint32_t site = fault_domain_site(cluster, cluster_group(cluster, of_volume)->owner);
-  if (site == CLUSTER_NONE || site == fault_domain_site(cluster, vm->host) ||
-      at < engine->moved_at[of_volume] + AFFINITY_DELAY ||
-      at < engine->moved_at[vm->group] + AFFINITY_DELAY)
-    return false;
+  if (site == CLUSTER_NONE || site == fault_domain_site(cluster, vm->host))
+    return TIME_NEVER;
+  uint64_t vm_moved = engine->moved_at[vm->group], volume_moved = engine->moved_at[of_volume];
   for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++)
     if (fault_domain_site(cluster, node) == site && could_run_on(cluster, vm->group, node, 0))
-      return true;
-  return false;
+      return (vm_moved > volume_moved ? vm_moved : volume_moved) + AFFINITY_DELAY;
+  return TIME_NEVER;
 }
 
+/* The sum of the overdue times grows with each new case.  So a case is met once, however the time
+ * is divided into waits. */
 void placement_differences_of_sites(struct world *world, uint64_t until) {
   const struct engine *engine = world->engine;
-  if (engine->unreported || engine->cluster->shared_volumes == 0 ||
-      until / AFFINITY_INTERVAL == engine->now / AFFINITY_INTERVAL)
+  uint64_t look = until - until % AFFINITY_INTERVAL, sum = 0;
+  if (engine->unreported || world->muted || look <= engine->now)
     return;
-  for (uint32_t vm = 0; vm < engine->cluster->count[OBJECT_VM]; vm++)
-    if (would_follow_volume(engine, cluster_vm(engine->cluster, vm), until)) {
-      world_meet_difference(world, DIFFERENCE_STORAGE_AFFINITY);
-      return;
-    }
+  for (uint32_t vm = 0; vm < engine->cluster->count[OBJECT_VM]; vm++) {
+    uint64_t due = time_to_follow_volume(engine, cluster_vm(engine->cluster, vm));
+    sum += due <= look ? due : 0;
+  }
+  if (sum > world->overdue_moves)
+    world_meet_difference(world, DIFFERENCE_STORAGE_AFFINITY);
+  world->overdue_moves = sum;
 }

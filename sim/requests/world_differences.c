@@ -2,13 +2,14 @@
 #include "model/control/property_setting.h"
 #include "model/groups/deletion.h"
 #include "model/groups/group.h"
+#include "model/groups/group_work.h"
 #include "model/groups/vm_disks.h"
 #include "model/hardware/file_volume.h"
 #include "model/hardware/hardware_edit.h"
 #include "model/machines/virtual_machine.h"
+#include "model/nodes/node.h"
 #include "model/state/node_set.h"
 #include "sim/requests/placement_differences.h"
-#include "sim/requests/server_names.h"
 #include "sim/requests/world_history.h"
 #include "sim/requests/world_state.h"
 #include <stdio.h>
@@ -131,15 +132,19 @@ enum difference world_take_difference(struct world *world) {
   return world == NULL ? DIFFERENCE_COUNT : difference_set_take(&world->differences);
 }
 
-/* A resource is also Offline for some seconds of every move, which scripts are expected to survive.
- */
+/* A resource is also Offline for a moment in every move and in every start of the cluster.  That
+ * is not recorded, because nearly every script that polls would meet it. */
 static bool stays_offline(const struct cluster *cluster, uint32_t index) {
   if (index == CLUSTER_NONE)
     return false;
   const struct resource *resource = cluster_resource(cluster, index);
-  return resource->state == RESOURCE_FAILED ||
-         (resource->state == RESOURCE_OFFLINE &&
-          cluster_group(cluster, resource->group)->state != GROUP_PENDING);
+  if (resource->state != RESOURCE_OFFLINE)
+    return resource->state == RESOURCE_FAILED;
+  const struct group *group = cluster_group(cluster, resource->group);
+  bool is_on_its_way = group->moving_to != CLUSTER_NONE ||
+                       group_work_is_pending(cluster, resource->group) ||
+                       (group->cold && nodes_taking_part(cluster) != 0);
+  return !resource->persistent_online || !is_on_its_way;
 }
 
 bool world_vm_is_unregistered(const struct world *world, uint32_t vm) {
@@ -153,9 +158,13 @@ void world_meet_vm(struct world *world, uint32_t vm) {
     world_meet_difference(world, DIFFERENCE_OFFLINE_CONFIGURATION);
 }
 
+bool world_name_is_offline(const struct world *world, struct named_host host) {
+  return host.offline && stays_offline(world_cluster(world), host.resource);
+}
+
 uint32_t world_meet_server_name(struct world *world, const char *name) {
   struct named_host host = server_names_find_host(world_cluster(world), name);
-  if (host.offline && stays_offline(world_cluster(world), host.resource))
+  if (world_name_is_offline(world, host))
     world_meet_difference(world, DIFFERENCE_OFFLINE_NAME);
   return host.node;
 }
@@ -204,7 +213,8 @@ bool world_apply_and_compare(struct world *world, const struct event *event,
     difference_set_add(&met, DIFFERENCE_DISK_OUTSIDE_ROLE);
   uint64_t logged = world->engine->logged;
   bool legal = world_apply_request(world, event, effects);
-  placement_differences_in_log(world, logged);
+  if (world->engine->logged != logged)
+    placement_differences_in_log(world, logged);
   if (legal && (event->kind == EVENT_EDIT_VM_HARDWARE || event->kind == EVENT_UPDATE_VM_DISKS))
     note_disks_of_vm(&met, world_cluster(world), event->subject);
   while (legal && met.count > 0)

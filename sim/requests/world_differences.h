@@ -3,6 +3,7 @@
 /* The known differences from Windows (differences.def) that requests have met.  A world only holds
  * them until the interface that made the request takes them for its record of gaps.  They are not
  * part of its state, so they change no digest, and a replay meets none. */
+#include "sim/requests/server_names.h"
 #include "sim/requests/world.h"
 
 enum difference {
@@ -40,6 +41,9 @@ bool world_vm_is_unregistered(const struct world *world, uint32_t vm);
 
 /* A cmdlet of Hyper-V uses the VM. */
 void world_meet_vm(struct world *world, uint32_t vm);
+
+/* Whether the host was found through a name or address whose resource is Offline or Failed. */
+bool world_name_is_offline(const struct world *world, struct named_host host);
 
 /* A client connects to a name or address.  Returns the host that has it, or CLUSTER_NONE. */
 uint32_t world_meet_server_name(struct world *world, const char *name);

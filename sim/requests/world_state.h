@@ -25,6 +25,7 @@ struct world {
   uint64_t new_values;               /* see world_apply_request() */
   struct world_history *history;     /* NULL: no change can be taken back */
   struct difference_set differences; /* met, and not taken yet */
+  uint64_t overdue_moves;            /* see placement_differences_of_sites() */
 };
 
 /* Returns a world that owns `engine`. Returns NULL, and destroys the engine, if memory runs out. */

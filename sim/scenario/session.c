@@ -3,6 +3,7 @@
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/chosen_defaults.h"
+#include "sim/scenario/language/scenario_gaps.h"
 #include "sim/scenario/world_line.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -466,8 +467,10 @@ struct session_answer session_clear(struct session *session) {
 
 void session_keep_up(struct session *session) {
   if (!session->failed && session->scenario->world != NULL &&
-      world_keep_up(session->scenario->world))
+      world_keep_up(session->scenario->world)) {
+    scenario_note_differences(session->scenario);
     (void)commit(session);
+  }
 }
 
 bool session_terminated(const struct session *session) {

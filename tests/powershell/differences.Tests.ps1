@@ -38,6 +38,15 @@ Describe 'A difference from Windows' {
         }
         @{ Name = 'a VM whose configuration resource is offline'; Deed = { Stop-ClusterGroup SQL01; Get-VM SQL* } }
         @{ Name = 'a VM whose configuration resource is offline'; Deed = { Stop-ClusterGroup SQL01; Set-VM SQL01 -Notes x } }
+        @{ Name = 'a VM whose configuration resource is offline'; Deed = { Stop-ClusterGroup SQL01; Move-VM SQL01 NODE2 } }
+        @{
+            Name = 'a connection through a cluster name that is offline'
+            Deed = { Stop-ClusterResource 'Cluster Name'; Invoke-Command (Get-Cluster).Name { 1 } }
+        }
+        @{
+            Name = 'a connection through a cluster name that is offline'
+            Deed = { $lab = (Get-Cluster).Name; Stop-ClusterResource 'Cluster Name' -Cluster $lab; Get-ClusterQuorum -Cluster $lab }
+        }
         @{
             Name = 'a connection through a cluster name that is offline'
             Deed = { Stop-ClusterResource 'Cluster Name'; Get-ClusterNode -Cluster (Get-Cluster).Name }
@@ -75,7 +84,8 @@ Describe 'A difference from Windows' {
     It 'is not met by a script that needs none of the offline resources' {
         $null = New-VM OTHER 1GB
         $null = Stop-ClusterGroup SQL01
-        $null = Stop-ClusterResource 'Cluster Name'
+        (Stop-ClusterResource 'Cluster Name' -Cluster (Get-Cluster).Name).State | Should -Be Offline
+        Wsfcsim\Test-Connection (Get-Cluster).Name -Quiet | Should -BeFalse
         Get-VM OTH* | Set-VM -Notes x
         Get-Cluster | Get-ClusterGroup | Get-ClusterResource | Should -Not -BeNullOrEmpty
         Get-ClusterNode -Cluster NODE2 | Should -Not -BeNullOrEmpty

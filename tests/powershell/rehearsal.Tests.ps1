@@ -26,10 +26,12 @@ Describe 'wsfcsim rehearse' {
         $LASTEXITCODE | Should -Be $Code
     }
 
-    It 'prints what the README shows' {
+    It 'prints what the README shows, without a gap' {
         $shown = [regex]::Match((Get-Content -Raw $folder/../../README.md), '(?s)trusts-the-drain.ps1 PROD\n(.+?)\n```').Groups[1].Value
         $shown | Should -BeLike '*FINDING*'
-        Invoke-Rehearsal '--' pwsh -NoProfile -File $folder/trusts-the-drain.ps1 PROD | Should -BeLike "$($shown -replace '\n', '*')*"
+        $output = Invoke-Rehearsal --strict '--' pwsh -NoProfile -File $folder/trusts-the-drain.ps1 PROD
+        $output | Should -Not -BeLike '*not modelled*'
+        $output | Should -BeLike "$($shown -replace '\n', '*')*"
     }
 
     It 'gives the modules to every pwsh before its first line' {

@@ -8,6 +8,14 @@ Describe 'The manual' {
         $LASTEXITCODE | Should -Be 0 -Because ($output -join "`n")
     }
 
+    It 'has lines in the README that record no gap' {
+        $lines = @(Get-Content $PSScriptRoot/../../README.md) -match '^PS> ' -replace '^PS> '
+        $lines | Should -Not -BeNullOrEmpty
+        $script = "`$ErrorActionPreference = 'Stop'; Import-Module Wsfcsim; $($lines -join '; ')"
+        $output = env WSFCSIM_STRICT=1 $env:WSFCSIM_TEST_PWSH -NoProfile -Command $script 2>&1
+        $LASTEXITCODE | Should -Be 0 -Because ($output -join "`n")
+    }
+
     It 'has a test for CI that fails without the modules' {
         $tutorial = Get-Content -Raw $PSScriptRoot/../../docs/testing/tutorial.md
         Set-Content $TestDrive/test.ps1 ([regex]::Match($tutorial, '(?s)`test.ps1`:\s+```powershell(.+?)```').Groups[1].Value)

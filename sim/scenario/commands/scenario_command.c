@@ -414,7 +414,6 @@ bool scenario_execute(struct scenario *scenario, const char *line) {
   scenario->refused = scenario->stopped = false;
   scenario->pipeline.cluster[0] = 0;
   scenario->result = (struct result_type){.count = 0};
-  scenario_note_differences(scenario); /* time may have passed since the last line */
   bool ok = gap_command_run(line, &scenario->gaps, &scenario->output, scenario->answer) ||
             run_line(scenario, line);
   scenario_note_differences(scenario);

@@ -3,6 +3,7 @@
 #include "model/hardware/network_address.h"
 #include "model/hardware/vm_version.h"
 #include "model/nodes/network.h"
+#include "sim/requests/world_differences.h"
 #include "sim/requests/world_hardware.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include <stdio.h>
@@ -85,6 +86,9 @@ bool show_host(struct scenario *scenario, const struct word *name) {
                                        member_list("ReachedFrom", &peers)));
   members_print(object.members, &scenario->output);
   add_state(&object, cluster, target.node);
+  hardware_object_add(
+      &object,
+      MEMBERS(member_bool("IsOfflineName", world_name_is_offline(scenario->world, target))));
   scenario_return(scenario, object.members);
   string_list_free(&networks);
   string_list_free(&addresses);

@@ -98,6 +98,8 @@ namespace Wsfcsim
                         ?.ForEach(name =>
                             ClusterHandle.Connect(name == "." || ClusterObject.Same(name, "localhost") ? null : name)
                         );
+                if (Value<object>("Cluster") is string { Length: > 0 } cluster)
+                    ClusterHandle.TryConnect(cluster);
                 HostNames.Shorten(this);
                 Run();
             });

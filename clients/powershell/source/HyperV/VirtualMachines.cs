@@ -20,7 +20,12 @@ namespace Microsoft.HyperV.PowerShell
         /// <summary>The cached name, read without a refresh.</summary>
         internal string MachineName => _row.Text("Name");
 
-        internal bool IsUnregistered => _row["IsUnregistered"] is true;
+        /// <summary>Records a gap if Hyper-V on Windows would not find the VM.</summary>
+        internal void RecordIfUnregistered()
+        {
+            if (_row["IsUnregistered"] is true)
+                Gaps.Record(GapKind.Behaviour, "a VM whose configuration resource is offline");
+        }
 
         internal VirtualMachine(MachineReading reading, Record row)
         {
@@ -57,6 +62,8 @@ namespace Microsoft.HyperV.PowerShell
         private T Get<T>(string property)
         {
             bool found = Refresh();
+            if (found && property is not (nameof(Name) or nameof(Id) or nameof(ComputerName)))
+                RecordIfUnregistered();
             if (property == "IsDeleted")
                 return (T)(object)(!found && Hosts.Find(_row.Text("ComputerName")) != null);
             if (found && ComputedProperties.TryGetValue(property, out Func<VirtualMachine, object> compute))
@@ -169,8 +176,7 @@ namespace Wsfcsim
         {
             foreach (VirtualMachine machine in machines)
             {
-                if (machine.IsUnregistered)
-                    Gaps.Record(GapKind.Behaviour, "a VM whose configuration resource is offline");
+                machine.RecordIfUnregistered();
                 cmdlet.WriteObject(machine);
             }
         }

@@ -146,6 +146,23 @@ namespace Wsfcsim
             _ = ClusApi.CloseCluster(cluster);
         }
 
+        /// <summary>
+        /// Connects at the start of a cmdlet, as Windows does, so that the name is a gap if it is offline at that
+        /// moment. The cmdlet itself reports a failure.
+        /// </summary>
+        internal static void TryConnect(string name)
+        {
+            Library.Begin();
+            IntPtr cluster = ClusApi.OpenCluster(name);
+            if (cluster == IntPtr.Zero)
+                return;
+            lock (Clusters)
+                if (Clusters.ContainsKey(name))
+                    _ = ClusApi.CloseCluster(cluster);
+                else
+                    Clusters[name] = cluster;
+        }
+
         /// <summary>Opens an object or throws the Win32 status. Callers add a message with About.</summary>
         internal static ClusterHandle Open(Kind kind, string name, string clusterName)
         {

@@ -35,7 +35,7 @@ namespace Wsfcsim
             name is null or "" or "." || ClusterObject.Same(name, "localhost") ? Library.Computer : name;
 
         public static bool IsAnySimulated(string[]? names) =>
-            names != null && names.Any(name => HostFacts.Find(name) != null);
+            names != null && names.Any(name => HostFacts.Resolve(name) != null);
 
         /// <summary>
         /// Whether the simulation answers a remote command. Outside Windows, PowerShell's own cmdlets reach a computer

@@ -19,7 +19,7 @@ namespace Wsfcsim
         /// <summary>Whether the simulation answers for this name, even if no host has it.</summary>
         public static bool IsSimulated(string name) =>
             HostCommands.IsRemote
-            || HostFacts.Find(name) != null
+            || HostFacts.Resolve(name) != null
             || GuestFacts.Find(name) != null
             || name.TrimEnd('.').EndsWith("." + HostFacts.Here.Domain, StringComparison.OrdinalIgnoreCase);
 

@@ -18,7 +18,7 @@ namespace Wsfcsim.Windows
         /// <summary>The entry of a simulated host, a guest or the cluster, or null.</summary>
         internal static IPHostEntry? Find(string name)
         {
-            if (HostFacts.Find(name) is not { } host)
+            if (HostFacts.Resolve(name) is not { } host)
                 return GuestFacts.Find(name) is { Addresses.Length: > 0 } guest
                     ? Entry(guest.FullName, guest.Addresses.ToList())
                     : null;

@@ -19,6 +19,15 @@ namespace Wsfcsim
         /// <summary>Finds a host by a name or an address, also the cluster's. Null if there is none.</summary>
         internal static HostFacts? Find(string? name)
         {
+            HostFacts? host = Resolve(name);
+            if (host?._record["IsOfflineName"] is true)
+                Gaps.Record(GapKind.Behaviour, "a connection through a cluster name that is offline");
+            return host;
+        }
+
+        /// <summary>Like Find, for a caller that does not connect to the host.</summary>
+        internal static HostFacts? Resolve(string? name)
+        {
             bool isLocal = name is null or "" or "." or "127.0.0.1" || ClusterObject.Same(name, "localhost");
             try
             {
