@@ -130,6 +130,7 @@ static void follow(struct engine *engine, const struct change *change) {
     return;
   case PROPERTY_GROUP_OWNER:
     engine->moved_at[change->subject] = engine->now;
+    engine->owner_changed = true;
     return;
   case PROPERTY_NODE_POWER:
     if (change->after != 0)

@@ -106,6 +106,7 @@ struct engine {
   bool unsettled;              /* within an instant: it needs sides_settle() */
   bool starved;                /* a view begins or ends later than it should, for want of memory */
   bool rewritten;              /* views were added, removed or exchanged: store them whole */
+  bool owner_changed;          /* a group has moved since sim/requests last looked; not state */
   const struct event *request; /* that engine_apply() carries out; NULL at other times */
   const struct record *reported; /* that observers are hearing of; NULL at other times */
   /* How often hosts were validated, and the last validation of each.  Only labs ask for them, so

@@ -65,6 +65,7 @@ static bool skipped_next_node(const struct world *world, const struct world_log_
 void placement_differences_in_log(struct world *world, uint64_t first) {
   const struct engine *engine = world->engine;
   assert(first <= engine->logged);
+  world->engine->owner_changed = false;
   if (engine->logged - first > ENGINE_LOG_MAX)
     first = engine->logged - ENGINE_LOG_MAX;
   for (uint64_t number = first; number < engine->logged; number++) {

@@ -213,7 +213,7 @@ bool world_apply_and_compare(struct world *world, const struct event *event,
     difference_set_add(&met, DIFFERENCE_DISK_OUTSIDE_ROLE);
   uint64_t logged = world->engine->logged;
   bool legal = world_apply_request(world, event, effects);
-  if (world->engine->logged != logged)
+  if (world->engine->owner_changed)
     placement_differences_in_log(world, logged);
   if (legal && (event->kind == EVENT_EDIT_VM_HARDWARE || event->kind == EVENT_UPDATE_VM_DISKS))
     note_disks_of_vm(&met, world_cluster(world), event->subject);

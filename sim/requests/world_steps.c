@@ -18,7 +18,7 @@ void world_step(struct world *world) {
   if (engine->cluster->count[OBJECT_FAULT_DOMAIN] > 0)
     placement_differences_of_sites(world, world_next_time(world));
   engine_run_next(engine);
-  if (engine->logged != logged)
+  if (engine->owner_changed)
     placement_differences_in_log(world, logged);
 }
 
