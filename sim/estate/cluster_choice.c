@@ -19,7 +19,9 @@ struct choice {
   bool keeps_hosts; /* the hosts are new ones for the chosen VMs */
 };
 
-/* The hosts that rows assign to the chosen cluster, or to something else. */
+enum membership { IN_CHOSEN, IN_OTHER, IN_NONE, MEMBERSHIPS };
+
+/* The hosts to which rows give one membership. */
 struct host_set {
   struct string_list names;
   struct name_index index;
@@ -133,8 +135,12 @@ static bool host_set_finish(struct host_set *set) {
   return !set->names.items.failed;
 }
 
+static enum membership membership_by_name(const struct choice *choice, const char *cluster) {
+  return cluster[0] == '\0' ? IN_NONE : is_chosen(choice, cluster) ? IN_CHOSEN : IN_OTHER;
+}
+
 /* A host with an empty cell is a standalone one, if the column has clusters in other rows. */
-static void sort_hosts(const struct choice *choice, struct host_set sets[2]) {
+static void sort_hosts(const struct choice *choice, struct host_set sets[MEMBERSHIPS]) {
   bool hosts_name_clusters = false;
   for (size_t i = 0; i < choice->count; i++)
     hosts_name_clusters = hosts_name_clusters || choice->clusters[i].rows[ROWS_HOSTS] > 0;
@@ -147,56 +153,80 @@ static void sort_hosts(const struct choice *choice, struct host_set sets[2]) {
       bool standalone =
           rows == ROWS_HOSTS && hosts_name_clusters && estate_has(&row, FIELD_CLUSTER);
       if (host[0] != '\0' && (cluster[0] != '\0' || standalone))
-        host_set_add(&sets[is_chosen(choice, cluster)], host);
+        host_set_add(&sets[membership_by_name(choice, cluster)], host);
     }
 }
 
-static bool belongs(const struct choice *choice, const struct host_set sets[2],
-                    const struct estate_row *row) {
+static enum membership membership_of(const struct choice *choice,
+                                     const struct host_set sets[MEMBERSHIPS],
+                                     const struct estate_row *row) {
   char name[PLANNER_VALUE_ROOM];
   bool is_host = row->source->columns.rows == ROWS_HOSTS;
   if (is_host && choice->keeps_hosts)
-    return true;
+    return IN_CHOSEN;
   estate_field(row, FIELD_CLUSTER, name);
   if (name[0] != '\0')
-    return is_chosen(choice, name);
+    return membership_by_name(choice, name);
   host_of(row, name);
   for (int attempt = 0; attempt < 2; attempt++, host_name_shorten(name))
-    for (int inside = 1; inside >= 0; inside--)
-      if (name_index_find(&sets[inside].index, name) != NAME_INDEX_NONE)
-        return inside != 0;
+    for (enum membership i = 0; i < MEMBERSHIPS; i++)
+      if (name_index_find(&sets[i].index, name) != NAME_INDEX_NONE)
+        return i;
   if (!estate_has(row, FIELD_CLUSTER) || choice->reading->estate->options->clusters.count == 0)
-    return true;
+    return IN_CHOSEN;
   choice->reading->estate->guesses[GUESSED_NO_CLUSTER] +=
       row->source->columns.rows == ROWS_MACHINES;
-  return false;
+  return IN_NONE;
 }
 
-static void skip_rows(const struct choice *choice, const struct host_set sets[2],
-                      enum estate_rows rows, const char *note) {
-  struct string_list names = {0};
+/* A row that is left out cannot be wrong, so a size that is not valid counts as 0. */
+static void count_standalone(const struct estate_row *row, struct estate_standalone *standalone) {
+  enum estate_field field = estate_has(row, FIELD_MEMORY) ? FIELD_MEMORY : FIELD_ASSIGNED;
+  bool is_machine = row->source->columns.rows == ROWS_MACHINES;
+  char value[PLANNER_VALUE_ROOM];
+  uint64_t memory = 0;
+  estate_field(row, field, value);
+  standalone->hosts += row->source->columns.rows == ROWS_HOSTS;
+  standalone->machines += is_machine;
+  if (is_machine && size_read(value, &row->source->sizes[field], &memory) == NULL)
+    standalone->memory += memory;
+}
+
+static void skip_rows(const struct choice *choice, const struct host_set sets[MEMBERSHIPS],
+                      enum estate_rows rows, const char *note, const char *standalone_note) {
+  struct estate *estate = choice->reading->estate;
+  struct string_list names = {0}, standalone = {0};
   for (struct estate_row row = {.reading = choice->reading}; estate_next_row(&row, rows);) {
     char name[PLANNER_VALUE_ROOM];
-    if (belongs(choice, sets, &row))
+    enum membership membership = membership_of(choice, sets, &row);
+    if (membership == IN_CHOSEN)
       continue;
     estate_field(&row, FIELD_NAME, name);
     string_list_add(&names, name);
     row.source->skipped[row.index] = true;
+    if (membership == IN_NONE) {
+      string_list_add(&standalone, name);
+      count_standalone(&row, &estate->standalone);
+    }
   }
-  estate_note_names(choice->reading->estate, note, &names);
+  estate_note_names(estate, note, &names);
+  estate_note_names(estate, standalone_note, &standalone);
   string_list_free(&names);
+  string_list_free(&standalone);
 }
 
 static bool skip_others(const struct choice *choice) {
-  struct host_set sets[2] = {0}; /* outside and inside the cluster */
+  struct host_set sets[MEMBERSHIPS] = {0};
   sort_hosts(choice, sets);
-  bool ok = host_set_finish(&sets[0]) && host_set_finish(&sets[1]);
+  bool ok = host_set_finish(&sets[IN_CHOSEN]) && host_set_finish(&sets[IN_OTHER]) &&
+            host_set_finish(&sets[IN_NONE]);
   if (ok) {
-    skip_rows(choice, sets, ROWS_HOSTS, "skipped hosts outside the cluster");
-    skip_rows(choice, sets, ROWS_MACHINES, "skipped VMs outside the cluster");
-    skip_rows(choice, sets, ROWS_GROUPS, "skipped roles outside the cluster");
+    skip_rows(choice, sets, ROWS_HOSTS, "skipped hosts outside the cluster", "hosts in no cluster");
+    skip_rows(choice, sets, ROWS_MACHINES, "skipped VMs outside the cluster", "VMs in no cluster");
+    skip_rows(choice, sets, ROWS_GROUPS, "skipped roles outside the cluster",
+              "roles in no cluster");
   }
-  for (size_t i = 0; i < 2; i++) {
+  for (size_t i = 0; i < MEMBERSHIPS; i++) {
     name_index_free(&sets[i].index);
     string_list_free(&sets[i].names);
   }

@@ -87,11 +87,9 @@ static bool take_meaning(const struct given_names *meanings, const struct header
   for (size_t i = 0; meanings != NULL && i < meanings->count; i++) {
     const char *text = meanings->name[i];
     enum estate_field field = FIELD_NONE;
-    uint64_t unit = 0;
     if (!estate_meaning_applies(text, header->letters) || !estate_meaning_read(text, &field))
       continue;
-    for (const char *end = header->letters; unit == 0 && strlen(end) > 1; end++)
-      unit = header_unit(end, HEADER_BYTES);
+    uint64_t unit = header_last_unit(header);
     for (size_t rows = 0; field != FIELD_NONE && rows < ROWS_COUNT; rows++) {
       all[rows].field[field] = (struct estate_column){column, size_unit_of(unit), UNIT_NONE};
       rank[rows][field] = 0;
@@ -164,6 +162,15 @@ static void match_columns(const struct planner_file *file, size_t ignored,
         !take_meaning(file->meanings, &header, column, all, rank) &&
         !is_other_than_counts(file, &header, column))
       take_header(&header, column, all, rank);
+    /* In Proxmox VE, "mem" is the present use.  Rank 0 is the user's own choice. */
+    if (strcmp(file->format->column(file, column), "maxmem") == 0 &&
+        all[ROWS_MACHINES].field[FIELD_MAXIMUM].column == column)
+      for (size_t rows = ROWS_MACHINES; rows <= ROWS_HOSTS && rank[rows][FIELD_MEMORY] > 0;
+           rows++) {
+        all[rows].field[FIELD_MEMORY] = (struct estate_column){column, UNIT_NONE, UNIT_BYTES};
+        all[rows].field[FIELD_MAXIMUM].column = COLUMN_NONE;
+        rank[rows][FIELD_MEMORY] = 0;
+      }
     for (size_t i = 0; i < sizeof tools / sizeof tools[0]; i++)
       if (strcmp(tools[i].name, header.letters) == 0)
         tool = tools[i].unit;

@@ -50,6 +50,9 @@ static bool take_rows(struct estate_reading *reading) {
     guess_unread_column(reading, ROWS_MACHINES, FIELD_RULES);
     guess_unread_column(reading, ROWS_GROUPS, FIELD_RULES);
     guess_unread_column(reading, ROWS_MACHINES, FIELD_RESTART_PRIORITY);
+    if (reading->estate->options->converts)
+      estate_convert(reading);
+    estate_doubt_unused_columns(reading);
   }
   estate_list_tables(reading->estate, reading->sources);
   return estate_report_faults(reading) && ok;

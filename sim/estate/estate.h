@@ -26,6 +26,7 @@ struct estate_host {
   char used_as[NAME_BYTES_MAX]; /* another name by which VMs refer to it, or "" */
   uint64_t memory, taken;       /* taken: used by running VMs */
   uint64_t reserve, processors, slots;
+  uint64_t cores;                      /* physical ones; 0 if unknown */
   char model_name[PLANNER_VALUE_ROOM]; /* of the processor, or "" */
   struct processor_model model;
   size_t machine_count;
@@ -44,7 +45,7 @@ struct estate_domain {
 
 struct estate_machine {
   char name[NAME_BYTES_MAX];
-  size_t host;     /* NAME_INDEX_NONE if unknown */
+  size_t host;     /* NAME_INDEX_NONE if unknown; at the end, if a converted VM fits nowhere */
   uint64_t memory; /* assigned; of a VM that is off, the startup memory */
   uint64_t demand; /* 0 if unknown; may exceed `memory` */
   uint64_t disk;   /* the space that it uses; ESTATE_UNSAID if unknown */
@@ -80,7 +81,14 @@ struct estate_options {
   bool sorted;   /* order hosts and VMs by their sizes and settings, not by their rows */
   bool vms_only; /* for sizing: replace the hosts with ones that are large enough for all VMs */
   bool same_processors; /* ignore the models, for questions in which VMs may restart to move */
+  bool converts;        /* plan the move of another hypervisor's VMs; see estate_conversion.c */
   bool unchecked;       /* write the scenario without running it, and so without its output */
+};
+
+/* The hosts and VMs of the files that belong to no cluster. */
+struct estate_standalone {
+  size_t hosts, machines;
+  uint64_t memory; /* of those VMs */
 };
 
 struct estate {
@@ -103,6 +111,10 @@ struct estate {
   char cluster[NAME_BYTES_MAX];
   struct string_list clusters; /* all that the files list: a name, then "3 VMs, 2 hosts" */
   bool has_more_clusters;      /* than ESTATE_CLUSTERS_LISTED */
+  struct estate_standalone standalone;
+  const char *hypervisor; /* with options->converts, today's if it is not Hyper-V; else NULL */
+  size_t agents;          /* VMs of that hypervisor itself, which are left out */
+  bool overcommitted;     /* under Hyper-V, some host cannot hold the VMs that it has today */
   struct planner_file *files;
   size_t file_count;
   /* The collector's inventory is converted as it is read; for other files these stay empty. */

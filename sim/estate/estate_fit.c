@@ -2,6 +2,8 @@
 #include "sim/estate/estate_rows.h"
 #include <stdlib.h>
 
+#define GIB 1073741824.0
+
 static bool has_processors(const struct estate_host *host, const struct estate_machine *machine) {
   return machine->processors == ESTATE_UNSAID || machine->processors <= host->processors;
 }
@@ -24,13 +26,20 @@ static size_t emptiest_host(const struct estate *estate, const struct estate_mac
   return best;
 }
 
-/* A host can be fuller than the assumed reserve allows. */
-static bool fits(const struct estate *estate, const struct estate_machine *machine) {
-  const struct estate_host *host = &estate->hosts[machine->host];
-  return machine->memory <= host->memory - host->taken && has_processors(host, machine);
+/* Whether VMs leave a host that is too full.  Other hypervisors overcommit memory. */
+static bool spreads(const struct estate *estate) {
+  return estate->hypervisor != NULL && !estate->options->anyway;
 }
 
-/* Gives host memory to running VMs, and turns off those that do not fit. */
+/* A host that runs Hyper-V today can be fuller than the assumed reserve allows. */
+static bool fits(const struct estate *estate, const struct estate_machine *machine) {
+  const struct estate_host *host = &estate->hosts[machine->host];
+  return machine->memory + (spreads(estate) ? host->reserve : 0) <= host->memory - host->taken &&
+         has_processors(host, machine);
+}
+
+/* Gives host memory to running VMs, and turns off those that do not fit or takes them off their
+ * host. */
 static void take_places(struct estate *estate, bool hosted, size_t *without, size_t *first) {
   for (size_t i = 0; i < estate->machine_count; i++) {
     struct estate_machine *machine = &estate->machines[i];
@@ -45,11 +54,76 @@ static void take_places(struct estate *estate, bool hosted, size_t *without, siz
       estate->hosts[machine->host].taken += machine->memory;
       continue;
     }
-    machine->power = MACHINE_OFF;
-    string_list_add(&estate->turned_off, machine->name);
+    if (spreads(estate)) {
+      estate->hosts[machine->host].machine_count--;
+      machine->host = NAME_INDEX_NONE;
+    } else {
+      machine->power = MACHINE_OFF;
+      string_list_add(&estate->turned_off, machine->name);
+    }
     if ((*without)++ == 0)
       *first = i;
   }
+}
+
+/* Appends "esx1 has 288 GiB of VMs on 256 GiB today, " for the host that lacks the most. */
+static void describe_overcommitment(const struct estate *estate, struct text *text) {
+  uint64_t used[NODES_MAX] = {0}, most = 0;
+  size_t worst = 0, count = 0;
+  for (size_t i = 0; i < estate->machine_count; i++)
+    if (estate->machines[i].host != NAME_INDEX_NONE && estate->machines[i].power != MACHINE_OFF)
+      used[estate->machines[i].host] += estate->machines[i].memory;
+  for (size_t i = 0; i < estate->host_count; i++) {
+    uint64_t usable = estate->hosts[i].memory - estate->hosts[i].reserve;
+    count += used[i] > usable;
+    if (used[i] > usable + most) {
+      most = used[i] - usable;
+      worst = i;
+    }
+  }
+  if (count > 0)
+    text_format(text, "%s has %.0f GiB of VMs on %.0f GiB today%s, ", estate->hosts[worst].name,
+                (double)used[worst] / GIB, (double)estate->hosts[worst].memory / GIB,
+                used[worst] <= estate->hosts[worst].memory ? ", of which Windows needs a part"
+                                                           : "");
+  if (count > 1)
+    text_format(text, "%zu more %s too full, ", count - 1, count == 2 ? "host is" : "hosts are");
+}
+
+/* Moves only the VMs that their hosts cannot hold, or all VMs if that fails.  Those that still do
+ * not fit are left without a host. */
+static bool spread(struct estate *estate, uint64_t needed) {
+  struct text clause = {0};
+  struct string_list names = {0};
+  size_t moved = 0, without = 0, first = 0;
+  describe_overcommitment(estate, &clause);
+  /* Every question must move the same VMs: the smallest ones. */
+  bool ok = clause.used == 0 || estate->options->sorted || estate_sort(estate);
+  take_places(estate, true, &moved, &first);
+  for (size_t i = 0; moved > 0 && i < estate->machine_count; i++)
+    if (estate->machines[i].host == NAME_INDEX_NONE)
+      string_list_add(&names, estate->machines[i].name);
+  take_places(estate, false, &without, &first);
+  estate->overcommitted = moved + without > 0;
+  if (without > 0) {
+    for (size_t i = 0; i < estate->host_count; i++)
+      estate->hosts[i].taken = estate->hosts[i].machine_count = 0;
+    for (size_t i = 0; i < estate->machine_count; i++)
+      estate->machines[i].host = NAME_INDEX_NONE;
+    without = 0;
+    take_places(estate, false, &without, &first);
+    estate->guesses[GUESSED_PLACEMENT] = estate->machine_count;
+  } else {
+    estate_note_names(estate, "VMs moved to the hosts with the most free memory", &names);
+  }
+  string_list_free(&names);
+  if (clause.used > 0)
+    estate_guess_about(estate, GUESSED_OVERCOMMITTED, "%sand the %.0f GiB of all VMs %s",
+                       text_get(&clause), (double)needed / GIB,
+                       without > 0 ? "do not fit on today's hosts"
+                                   : "fit once VMs move to other hosts");
+  text_free(&clause);
+  return ok;
 }
 
 static void explain_misfit(const struct estate *estate, const struct estate_machine *machine,
@@ -148,9 +222,9 @@ static bool limit_startup_memory(struct estate *estate) {
     return estate_fail(estate, "out of memory");
   for (size_t i = 0; i < estate->machine_count; i++) {
     struct estate_machine *machine = &estate->machines[order[i]];
-    const struct estate_host *host = &estate->hosts[machine->host];
-    if (machine->power == MACHINE_OFF)
+    if (machine->power == MACHINE_OFF || machine->host == NAME_INDEX_NONE)
       continue;
+    const struct estate_host *host = &estate->hosts[machine->host];
     uint64_t available = host->memory - host->reserve - taken[machine->host];
     if (machine->startup > available) {
       machine->startup = available;
@@ -180,8 +254,13 @@ bool estate_fit(struct estate *estate) {
         !estate->machines[i].power_said && estate->machines[i].power == MACHINE_RUNNING;
     needed += estate->machines[i].power == MACHINE_OFF ? 0 : estate->machines[i].memory;
   }
-  take_places(estate, true, &without, &first);
-  take_places(estate, false, &without, &first);
+  if (spreads(estate)) {
+    if (!spread(estate, needed))
+      return false;
+  } else {
+    take_places(estate, true, &without, &first);
+    take_places(estate, false, &without, &first);
+  }
   if (hostless > 0 && !estate->options->vms_only)
     text_format(&estate->notes, "%zu VM%s placed on the hosts with the most free memory\n",
                 hostless, hostless == 1 ? " was" : "s were");

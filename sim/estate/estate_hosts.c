@@ -58,14 +58,14 @@ static void take_processors(const struct estate_row *row, struct estate_host *ho
   uint64_t most = item_definition(HW_HOST_PROCESSORS)->maximum, logical = 0, cores = 0;
   bool threading = false;
   char model[PLANNER_VALUE_ROOM];
+  host->cores = estate_optional_count(row, FIELD_CORES);
+  if (host->cores == 0)
+    host->cores = estate_optional_count(row, FIELD_SOCKETS) *
+                  estate_optional_count(row, FIELD_CORES_PER_SOCKET);
   (void)estate_count(row, FIELD_PROCESSORS, most, &logical);
   if (logical == 0 && estate_boolean(row, FIELD_THREADING, &threading) &&
-      estate_count(row, FIELD_CORES, threading ? most / 2 : most, &cores)) {
-    if (cores == 0)
-      cores = estate_optional_count(row, FIELD_SOCKETS) *
-              estate_optional_count(row, FIELD_CORES_PER_SOCKET);
-    logical = threading ? 2 * cores : cores;
-  }
+      estate_count(row, FIELD_CORES, threading ? most / 2 : most, &cores))
+    logical = threading ? 2 * host->cores : host->cores;
   if (logical > 0 && logical <= most)
     host->processors = logical;
   estate_field(row, FIELD_MODEL, model);
@@ -332,6 +332,7 @@ static void complete_processors(struct estate *estate) {
       continue;
     estate->processors_known = estate->processors_known && given > 0;
     estate->host_processors_used = true;
+    host->cores = 0;
     host->processors =
         widest > item_definition(HW_HOST_PROCESSORS)->initial ? widest : ESTATE_UNSAID;
     if (given > 0)

@@ -95,6 +95,12 @@ void estate_take_hosts(struct estate_reading *reading);
 bool estate_take_machines(struct estate_reading *reading);
 void estate_take_groups(struct estate_reading *reading);
 
+/* Adds a doubt for each unused column that suggests more or larger VMs than were read. */
+void estate_doubt_unused_columns(struct estate_reading *reading);
+
+/* Sets estate->hypervisor and leaves out its agents, which invalidates estate->machine_names. */
+void estate_convert(struct estate_reading *reading);
+
 /* Adds the hosts for sizing, and gives all hosts node names, reserves and processors. */
 bool estate_complete_hosts(struct estate *estate);
 
@@ -104,7 +110,7 @@ bool estate_sort(struct estate *estate);
 /* Puts the hosts into the sites, racks and chassis that their rows name. */
 bool estate_take_domains(struct estate_reading *reading);
 
-/* Ensures that every VM has a host on which it can run. */
+/* Ensures that every VM has a host on which it can run, except converted ones that fit nowhere. */
 bool estate_fit(struct estate *estate);
 
 /* --- what the steps share --- */

@@ -6,6 +6,7 @@
 #include "sim/scenario/language/default_pool.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/scenario.h"
+#include <assert.h>
 #include <stdlib.h>
 
 static void put_count(const char *option, uint64_t count, struct text *out) {
@@ -57,6 +58,7 @@ static void put_dynamic_memory(const struct estate_machine *machine, struct text
 
 static void put_machine(const struct estate *estate, const struct estate_machine *machine,
                         struct text *out) {
+  assert(machine->host != NAME_INDEX_NONE);
   text_format(out, "vm %s", AS_NAME(machine->name));
   text_format(out, " on %s", AS_NAME(estate->hosts[machine->host].name));
   put_size("memory", machine->startup, out);
@@ -172,6 +174,11 @@ void estate_write_assumptions(const struct estate *estate, struct text *study) {
     wide = wide || machine->processors != ESTATE_UNSAID;
     starts = starts || (!machine->clustered && machine->start_action == ESTATE_UNSAID);
   }
+  if (estate->hypervisor != NULL)
+    text_format(
+        study,
+        "doubt \"the VMs run on %s, and are judged as if they ran on Hyper-V%s\" converted\n",
+        estate->hypervisor, estate->agents > 0 ? ", without vSphere's agent VMs" : "");
   bool counts = wide && estate->processors_known;
   if (!estate->options->vms_only)
     text_format(study, "doubt \"the files allow only memory%s to be checked\" %s\n",

@@ -30,14 +30,34 @@ static const char *say_nothing(const struct cluster_report *report) {
   if (negative)
     return "Look into the problems in the summary: no command and no number of hosts was found "
            "that ends them.";
+  if (report->hypervisor != NULL) /* a move is never nothing */
+    return NULL;
   if (report->answers[QUESTION_HEADROOM].verdict.negative)
     return "Nothing, as long as no VM is added.";
   return doubtful ? "Nothing, but read the cautions." : "Nothing.";
 }
 
+/* What the simulated cluster has, and the converted one therefore needs. */
+static const char conversion_settings[] =
+    " The answers assume that the Hyper-V cluster gets a witness, a network for live migration and "
+    "the same virtual switches on every host. Make each VM a clustered role with static memory, "
+    "and put its files on a Cluster Shared Volume.";
+
+static void say_that_vms_fit(const struct cluster_report *report, struct string_list *lines) {
+  const struct report_answer *lose = &report->answers[QUESTION_LOSE];
+  if (report->hypervisor != NULL && lose->state == ANSWER_FOUND && !lose->verdict.negative &&
+      report->answers[QUESTION_SIZE].verdict.actions[ACTION_HOSTS].items.used == 0)
+    verdict_add(lines, "Use these hosts%s.",
+                report->overcommitted
+                    ? ", but spread the VMs so that no host's memory is overcommitted"
+                    : ": the VMs fit without overcommitted memory");
+}
+
 void cluster_report_actions(const struct cluster_report *report, struct string_list *lines) {
   struct text before = {0};
   bool has_alternative = false;
+  say_that_vms_fit(report, lines);
+  size_t introduction = lines->items.used;
   for (size_t i = 0; i < QUESTION_COUNT; i++) {
     const struct string_list *actions = report->answers[i].verdict.actions;
     bool has_first = actions[ACTION_FIRST].items.used > 0;
@@ -55,8 +75,13 @@ void cluster_report_actions(const struct cluster_report *report, struct string_l
   if (lines->items.used > 0 && report->answers[QUESTION_HEADROOM].verdict.negative &&
       !report->answers[QUESTION_LOSE].verdict.negative)
     string_list_add(lines, " That leaves no headroom, so plan for growth if you expect any.");
-  if (lines->items.used == 0)
+  if (lines->items.used == introduction && say_nothing(report) != NULL)
     string_list_add(lines, say_nothing(report));
+  if (report->overcommitted && introduction == 0)
+    string_list_add(lines,
+                    "In any case, spread the VMs so that no host's memory is overcommitted.");
+  if (report->hypervisor != NULL && report->hosts > 0)
+    string_list_add(lines, conversion_settings);
   text_free(&before);
 }
 
@@ -68,6 +93,17 @@ void cluster_report_assumptions(const struct cluster_report *report, struct stri
 }
 
 /* --- several clusters --- */
+
+void cluster_report_say_standalone(const struct cluster_report *report, const char *before,
+                                   struct text *text) {
+  const struct estate_standalone *standalone = &report->standalone;
+  if (standalone->hosts + standalone->machines > 0)
+    text_format(text, "%sIn no cluster, and left out: %s%s%s with %s.", before,
+                standalone->hosts > 0 ? wording_count(standalone->hosts, "host").text : "",
+                standalone->hosts > 0 ? " and " : "",
+                wording_count(standalone->machines, "VM").text,
+                wording_size(standalone->memory).text);
+}
 
 /* Not surviving a loss is worse than an unknown result, and that than any other problem. */
 static double badness(const struct cluster_report *report) {
@@ -84,6 +120,7 @@ static void add_comparison(const struct cluster_report *report, struct string_li
   const struct verdict *size = &report->answers[QUESTION_SIZE].verdict;
   const struct verdict *headroom = &report->answers[QUESTION_HEADROOM].verdict;
   uint64_t needed = verdict_find_value(size, "hosts", 0),
+           cores = verdict_find_value(size, "cores_after_loss", 0),
            more = verdict_find_value(headroom, "more_vms", UINT64_MAX);
   string_list_add(cells, report->name);
   if (report->hosts > 0) {
@@ -101,6 +138,9 @@ static void add_comparison(const struct cluster_report *report, struct string_li
   if (needed > report->hosts &&
       verdict_find_value(size, "hosts_after_migrations", needed) <= report->hosts)
     verdict_add(cells, "%" PRIu32 ", after live migrations", report->hosts);
+  else if (cores > 0)
+    verdict_add(cells, "%" PRIu64 " (%.1f vCPUs per core)", needed,
+                (double)verdict_find_value(size, "virtual_processors", 0) / (double)cores);
   else if (needed > 0)
     verdict_add(cells, "%" PRIu64, needed);
   else
@@ -132,6 +172,15 @@ void cluster_report_compare(const struct cluster_report *reports, size_t count, 
   text_free(&header);
   for (size_t i = 0; i < count; i++)
     add_comparison(&reports[order[i]], &table->cells);
+  struct text sentence = {0};
+  cluster_report_say_standalone(reports, "", &sentence);
+  if (sentence.used == 0)
+    return;
+  string_list_add(&table->cells, "(none)");
+  verdict_add(&table->cells, "%zu", reports->standalone.hosts);
+  for (size_t column = 2; column + 1 < table->columns; column++)
+    string_list_add(&table->cells, "-");
+  verdict_take(&table->cells, &sentence);
 }
 
 void cluster_report_free(struct cluster_report *report) {

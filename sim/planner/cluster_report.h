@@ -5,13 +5,16 @@
 #include "sim/planner/short_question.h"
 
 struct cluster_report {
-  const char *name;     /* in files that list several clusters; otherwise NULL */
-  struct text heading;  /* which cluster the answers are about */
-  struct text premises; /* its VMs, growth and limits */
-  struct text notes;    /* how the files were read, one note per line */
-  double load;          /* of its memory, with all hosts up */
-  uint32_t tolerate;    /* hosts that fail at once */
-  uint32_t hosts;       /* 0 until it has been built */
+  const char *name;       /* in files that list several clusters; otherwise NULL */
+  struct text heading;    /* which cluster the answers are about */
+  struct text premises;   /* its VMs, growth and limits */
+  struct text notes;      /* how the files were read, one note per line */
+  double load;            /* of its memory, with all hosts up */
+  uint32_t tolerate;      /* hosts that fail at once */
+  uint32_t hosts;         /* 0 until it has been built */
+  const char *hypervisor; /* these three are those of struct estate */
+  bool overcommitted;
+  struct estate_standalone standalone;
   struct report_answer answers[QUESTION_COUNT];
 };
 
@@ -21,6 +24,10 @@ void cluster_report_actions(const struct cluster_report *report, struct string_l
 
 /* Adds the assumptions of all answers that `rows` lacks.  See struct report_answer. */
 void cluster_report_assumptions(const struct cluster_report *report, struct string_list *rows);
+
+/* Appends a sentence about the hosts and VMs that belong to no cluster, if there are any. */
+void cluster_report_say_standalone(const struct cluster_report *report, const char *before,
+                                   struct text *text);
 
 /* Fills `order` with the indices of the reports, the worst first, and `table` with a row for each.
  */

@@ -13,6 +13,9 @@ struct size_request planning_question_request(const struct short_question *asked
                  .include_off = asked->include_off,
                  .knows_processors = cluster->knows_processors &&
                                      capacity_has_processors(world_cluster(cluster->world))},
+      .waiting = cluster->waiting,
+      .cores =
+          cluster->hypervisor != NULL && asked->estate.host_processors == 0 ? cluster->cores : NULL,
       .placeholder_hosts = cluster->placeholder_hosts,
       .spaces_direct = cluster->spaces_direct,
       .assumes_pool = cluster->spaces_direct && (cluster->pool_assumed || cluster->new_hosts),
@@ -119,7 +122,7 @@ static bool answer_with_hosts(struct planning *planning, const char *hosts) {
 
 static bool find_verdict(struct planning *planning, uint64_t seed, bool (*stop)(void *context)) {
   struct inquiry *inquiry = &planning->inquiry;
-  const char *list = planning->asked->question.hosts;
+  const char *list = planning->cluster->has_changed_hosts ? NULL : planning->asked->question.hosts;
   bool starts_off_vms = planning->asked->include_off && !planning->asked->mobility;
   char item[QUESTION_ITEM_SIZE], error[SANDBOX_ERROR_SIZE];
   struct text text = {0};

@@ -66,11 +66,12 @@ static void write_settings(const struct short_question *question, const struct e
 }
 
 /* In the report of all questions, a host size completes the hosts that the files name without one.
- * If the files leave nothing to complete, it describes new hosts. */
+ * If the files leave nothing to complete, or those hosts are too small, it describes new hosts. */
 static bool describes_new_hosts(const struct short_question *question,
                                 const struct estate *estate) {
   const struct estate_options *options = &question->estate;
-  return !short_question_adds_hosts(question) && !estate->host_memory_used &&
+  return !short_question_adds_hosts(question) &&
+         (!estate->host_memory_used || estate->overcommitted) &&
          (options->host_memory > 0 ||
           (options->host_processors > 0 && !estate->host_processors_used));
 }
@@ -90,6 +91,9 @@ static bool read_estate(struct question_cluster *cluster, struct estate *estate,
     text_add(&cluster->not_working, text_get(&estate->error));
     cluster->needs = estate->needs;
   }
+  if (estate->domain_count > 0 && estate->domains[0].type == 0)
+    text_add(&cluster->settings,
+             "doubt \"the new hosts have no sites, so the loss of a site is not checked\"\n");
   estate_free(estate);
   options->vms_only = true;
   ok = estate_read(estate, question->files, question->file_count, options);
@@ -128,6 +132,30 @@ static void warn_of_unused(const struct short_question *question, const struct e
     text_add(notes, "warning: --bandwidth applies only to networks whose speed the file lacks\n");
 }
 
+/* Takes the VMs that fit on no host out of the estate. */
+static bool take_waiting_vms(struct waiting_vms *waiting, struct estate *estate) {
+  size_t kept = 0;
+  waiting->items = calloc(estate->machine_count, sizeof *waiting->items);
+  for (size_t i = 0; waiting->items != NULL && i < estate->machine_count; i++) {
+    const struct estate_machine *machine = &estate->machines[i];
+    if (machine->host != NAME_INDEX_NONE) {
+      estate->machines[kept++] = *machine;
+      continue;
+    }
+    struct waiting_vm *vm = &waiting->items[waiting->sum.vms++];
+    memcpy(vm->name, machine->name, sizeof vm->name);
+    vm->memory = machine->memory;
+    vm->processors = machine->processors == ESTATE_UNSAID ? 1 : machine->processors;
+    waiting->sum.used += vm->memory;
+    waiting->sum.virtual_processors += vm->processors;
+  }
+  estate->machine_count = kept;
+  if (waiting->items != NULL && kept == 0)
+    text_add(&estate->error,
+             "on Hyper-V, no VM fits on any of the hosts: give larger ones with --host-memory");
+  return kept > 0;
+}
+
 static bool import(struct question_cluster *cluster, const struct short_question *question) {
   struct estate *estate = calloc(1, sizeof *estate);
   struct estate_options options = question->estate;
@@ -136,6 +164,7 @@ static bool import(struct question_cluster *cluster, const struct short_question
   options.sorted =
       question->question.lose != NULL || question->size || question->headroom > 0 || question->all;
   options.unchecked = question->all;
+  options.converts = true;
   options.same_processors =
       question->all ? options.same_processors : !question->mobility && !question->question.patch;
   bool ok = read_estate(cluster, estate, question, &options);
@@ -144,7 +173,9 @@ static bool import(struct question_cluster *cluster, const struct short_question
   cluster->clusters = estate->clusters;
   cluster->has_more_clusters = estate->has_more_clusters;
   estate->clusters = (struct string_list){0};
-  ok = ok && estate_write_scenario(estate, &cluster->commands);
+  cluster->disk_space = estate_disk_space(estate);
+  ok = ok && (!estate->overcommitted || take_waiting_vms(&cluster->waiting, estate)) &&
+       estate_write_scenario(estate, &cluster->commands);
   if (!ok)
     text_add(&cluster->error, estate->error.used > 0 ? text_get(&estate->error) : "out of memory");
   text_add(&cluster->commands, "\n");
@@ -160,7 +191,12 @@ static bool import(struct question_cluster *cluster, const struct short_question
   cluster->spaces_direct = cluster->pool_assumed = estate->pool_assumed;
   cluster->placeholder_hosts = options.vms_only;
   cluster->largest_host = estate->largest_host;
-  cluster->disk_space = estate_disk_space(estate);
+  cluster->hypervisor = estate->hypervisor;
+  cluster->agents = estate->agents;
+  cluster->overcommitted = estate->overcommitted;
+  cluster->standalone = estate->standalone;
+  for (size_t i = 0; i < estate->host_count; i++)
+    cluster->cores[i] = options.vms_only ? estate->largest_host.cores : estate->hosts[i].cores;
   cluster->ignores_models = options.same_processors && estate->scenario.used == 0 &&
                             estate->guesses[GUESSED_FEATURES] > 0;
   estate_free(estate);
@@ -343,6 +379,21 @@ static bool start_off_vms(struct question_cluster *cluster) {
                                  &(struct size_request){.limits.include_off = true}, 1, NULL);
 }
 
+/* Which of the waiting VMs run depends on the hosts, so those change first. */
+static bool start_waiting_vms(struct question_cluster *cluster) {
+  struct size_request request = {.waiting = cluster->waiting, .added = cluster->question.added};
+  const char *hosts = cluster->question.hosts != NULL ? cluster->question.hosts : "+0";
+  char error[ERROR_SIZE] =
+      "--hosts: expected a single value, because the VMs do not fit today's hosts";
+  if (strchr(hosts, ',') != NULL ||
+      !changes_parse_hosts(world_cluster(cluster->world), hosts, &request.hosts_changed, error,
+                           sizeof error))
+    return fail(cluster, "%s", error);
+  cluster->question.hosts = NULL;
+  cluster->has_changed_hosts = true;
+  return question_cluster_change(cluster, cluster->world, &request, 1, NULL);
+}
+
 bool question_cluster_read(struct question_cluster *cluster,
                            const struct short_question *question) {
   *cluster = (struct question_cluster){.question = question->question};
@@ -375,10 +426,12 @@ bool question_cluster_read(struct question_cluster *cluster,
   if (question->processor_ratio > 0 && !capacity_has_processors(model))
     text_add(&cluster->settings, "doubt \"each VM is taken to have one virtual processor\"\n");
   return (cluster->new_hosts || question_cluster_check_ratio(cluster, cluster->knows_processors)) &&
-         (question->all || question->question.lose == NULL || !question->include_off ||
-          start_off_vms(cluster)) &&
          (question->size || !short_question_adds_hosts(question) ||
-          describe_added_hosts(cluster, &question->estate));
+          describe_added_hosts(cluster, &question->estate)) &&
+         (question->all || question->size || cluster->waiting.sum.vms == 0 ||
+          start_waiting_vms(cluster)) &&
+         (question->all || question->question.lose == NULL || !question->include_off ||
+          start_off_vms(cluster));
 }
 
 bool question_cluster_study(struct question_cluster *cluster, struct study *study) {
@@ -394,6 +447,7 @@ bool question_cluster_study(struct question_cluster *cluster, struct study *stud
 }
 
 void question_cluster_free(struct question_cluster *cluster) {
+  free(cluster->waiting.items);
   text_free(&cluster->commands);
   text_free(&cluster->settings);
   text_free(&cluster->study);

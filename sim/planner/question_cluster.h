@@ -21,8 +21,15 @@ struct question_cluster {
   bool omits;          /* question_cluster_change() has left out VMs that do not fit */
   uint64_t disk_space; /* see estate_disk_space() */
   struct estate_host largest_host; /* of an inventory; its memory is 0 if there is none */
-  struct text notes;               /* how the inventory files were interpreted, one note per line */
-  struct string_list clusters;     /* see struct estate */
+  const char *hypervisor;          /* these four are those of struct estate */
+  size_t agents;
+  bool overcommitted;
+  struct estate_standalone standalone;
+  uint64_t cores[NODES_MAX]; /* see struct size_request */
+  struct waiting_vms waiting;
+  bool has_changed_hosts;      /* `world` has the hosts of --hosts already */
+  struct text notes;           /* how the inventory files were interpreted, one note per line */
+  struct string_list clusters; /* see struct estate */
   bool has_more_clusters;
   struct text tables; /* see struct estate */
   struct text error;

@@ -80,6 +80,20 @@ static void give_up(struct cluster_report *report, enum question_id question,
            error->used > 0 ? text_get(error) : "out of memory");
 }
 
+/* An answer is OK only if the one that it depends on is. */
+static void inherit_caution(const struct turn *turn, enum question_id question,
+                            struct verdict *verdict) {
+  const struct report_answer *answers = turn->report->answers;
+  if (verdict_mark(verdict) != MARK_OK || question == QUESTION_MOBILITY)
+    return;
+  if (question == QUESTION_PATCH && verdict_mark(&answers[QUESTION_MOBILITY].verdict) != MARK_OK)
+    verdict_doubt(verdict, "patching needs live migration, which is not certain for every VM");
+  else if (question != QUESTION_PATCH && verdict_mark(&answers[QUESTION_LOSE].verdict) != MARK_OK)
+    verdict_doubt(
+        verdict,
+        "the cautions about the loss of hosts also apply to hosts needed, headroom and downtime");
+}
+
 static bool keep_findings(const struct turn *turn, enum question_id question,
                           const struct findings *findings) {
   struct overview *overview = turn->overview;
@@ -99,6 +113,7 @@ static bool search(const struct turn *turn, struct planning *planning) {
     string_list_free(&planning->verdict.actions[ACTION_HOSTS]);
     planning->verdict.actions[ACTION_HOSTS] = (struct string_list){0};
   }
+  inherit_caution(turn, short_question_id(planning->asked), &planning->verdict);
   return ok && keep_findings(turn, short_question_id(planning->asked), &planning->findings);
 }
 
@@ -140,6 +155,7 @@ static bool simulate(const struct turn *turn, const struct short_question *asked
   if (question.year && !verdict.negative && turn->report->answers[QUESTION_LOSE].verdict.negative)
     verdict_doubt(&verdict,
                   "the simulated years do not show every risk that the first answer has found");
+  inherit_caution(turn, short_question_id(asked), &verdict);
   findings.verdict = &verdict;
   ok = ok && keep_findings(turn, short_question_id(asked), &findings);
   findings_free(&findings);
@@ -230,6 +246,9 @@ static bool prepare(struct turn *turn) {
   }
   text_clear(&turn->report->notes);
   text_add(&turn->report->notes, text_get(&input->notes));
+  turn->report->hypervisor = input->hypervisor;
+  turn->report->overcommitted = input->overcommitted;
+  turn->report->standalone = input->standalone;
   ok = ok && (input->new_hosts
                   ? size_and_build(turn)
                   : report_subject_build(&overview->subject, &turn->asked, NULL, turn->report));

@@ -184,9 +184,21 @@ static void write_clusters(const struct report *report, struct text *html) {
   struct verdict table = {0};
   size_t order[ESTATE_CLUSTERS_LISTED];
   cluster_report_compare(report->clusters, report->cluster_count, order, &table);
-  write_header(report, wording_count(report->cluster_count, "cluster").text,
+  const char *hypervisor = report->clusters->hypervisor;
+  struct text title = {0};
+  text_add(&title, wording_count(report->cluster_count, "cluster").text);
+  if (hypervisor != NULL)
+    text_format(&title, ": the move from %s to Hyper-V", hypervisor);
+  write_header(report, text_get(&title),
                "The worst comes first. A report on each cluster follows, in this order.", html);
+  text_free(&title);
   report_table(html, &table);
+  if (hypervisor != NULL)
+    report_element(html, "p",
+                   "Hyper-V does not overcommit memory, so each running VM counts with all of its "
+                   "configured memory. Above a memory load of 100 %, some VMs cannot start. The "
+                   "hosts needed include the spare ones with which every VM runs again after a "
+                   "failure, and the vCPUs per physical core are those after that failure.");
   for (size_t i = 0; i < report->cluster_count; i++) {
     text_add(html, "<div class=\"part\">");
     write_cluster(NULL, &report->clusters[order[i]], i * QUESTION_COUNT + 1, html);

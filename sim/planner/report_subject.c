@@ -42,29 +42,45 @@ static void write_heading(const struct cluster *cluster, const struct planning *
   if (change != 0)
     text_format(text, ", %d %s than %s", change > 0 ? change : -change,
                 change > 0 ? "more" : "fewer", sized != NULL ? "needed" : "today");
+  if (report->hypervisor != NULL)
+    text_format(text,
+                sized != NULL        ? ", moved from %s to Hyper-V"
+                : report->hosts == 1 ? ", judged as if it ran Hyper-V instead of %s"
+                                     : ", judged as if they ran Hyper-V instead of %s",
+                report->hypervisor);
 }
 
 static struct phrase round_size(uint64_t bytes) {
   return wording_size(bytes >> 30 < 10 ? bytes : (bytes + (1 << 29)) >> 30 << 30);
 }
 
-static void write_premises(struct capacity capacity, const struct size_request *request,
-                           struct text *text) {
+/* `planned` has the memory of the report's hosts, and what the VMs need of it. */
+static void write_premises(const struct question_cluster *input, struct capacity planned,
+                           const struct size_request *request, struct text *text) {
   const struct load_limits *limits = &request->limits;
+  const struct capacity today = planning_demand(world_cluster(input->world),
+                                                &(struct size_request){.waiting = input->waiting});
   struct string_list items = {0};
   text_clear(text);
-  text_format(text, "%s %s %s of the %s that the hosts have for VMs (%s).",
-              wording_count(capacity.vms, "running VM").text, capacity.vms == 1 ? "needs" : "need",
-              round_size(capacity.used).text, round_size(capacity.memory).text,
-              capacity_load(capacity).text);
+  text_format(text, "%s %s %s", wording_count(today.vms, "running VM").text,
+              today.vms == 1 ? "needs" : "need", round_size(today.used).text);
   if (request->growth > 0)
     verdict_add(&items, "%.4g %% growth", 100 * (double)request->growth / ONE);
   if (limits->include_off)
-    string_list_add(&items, "the VMs that are off today");
-  text_add(text, items.items.used > 0 ? " That includes " : "");
-  wording_names(text, &items, 2);
-  text_format(text, "%s N+%" PRIu32 " means that every VM runs again after the loss of any %s",
-              items.items.used > 0 ? "." : "", limits->tolerate,
+    string_list_add(&items, "the VMs that are off");
+  if (items.items.used > 0) {
+    text_add(text, " today. With ");
+    wording_names(text, &items, 2);
+    text_format(text, ", that is %s", round_size(planned.used).text);
+  }
+  text_format(text, "%s the %s that the hosts have for VMs (%s).",
+              planned.used > planned.memory ? ", more than" : " of",
+              round_size(planned.memory).text, capacity_load(planned).text);
+  if (input->agents > 0)
+    text_format(text, " Left out: %s of vSphere (vCLS), which Hyper-V does not need.",
+                wording_count(input->agents, "agent VM").text);
+  text_format(text, " N+%" PRIu32 " means that every VM runs again after the loss of any %s",
+              limits->tolerate,
               limits->tolerate == 1 ? "one host" : wording_count(limits->tolerate, "host").text);
   if (limits->memory_load > 0)
     text_format(text, ", with at most %.4g %% of the memory in use",
@@ -97,7 +113,8 @@ static bool apply_changes(struct report_subject *subject, const struct short_que
     return false;
   }
   request.hosts_changed = *change;
-  if (*change == 0 && request.growth == 0 && !request.limits.include_off)
+  if (*change == 0 && request.growth == 0 && !request.limits.include_off &&
+      request.waiting.sum.vms == 0)
     return true;
   text_add(&changed->commands, sized != NULL ? "" : text_get(&input->commands));
   return question_cluster_change(changed, base, &request, subject->seed, subject->stop);
@@ -112,12 +129,16 @@ bool report_subject_build(struct report_subject *subject, const struct short_que
   }
   subject->cluster = subject->changed.world != NULL ? &subject->changed : &subject->input;
   const struct cluster *cluster = world_cluster(subject->cluster->world);
-  const struct capacity capacity = capacity_of(cluster, capacity_nodes(cluster));
   const struct size_request request = planning_question_request(asked, &subject->input);
+  struct capacity capacity = planning_demand(world_cluster(subject->input.world), &request);
+  capacity.used += fixed_point_multiply_divide(capacity.used, request.growth, UINT64_C(1) << 32);
+  capacity.memory = capacity_of(cluster, capacity_nodes(cluster)).memory;
   report->hosts = node_set_count(capacity_nodes(cluster));
   report->load = capacity.memory > 0 ? (double)capacity.used / (double)capacity.memory : 0;
   write_heading(cluster, sized, change, report);
-  write_premises(capacity, &request, &report->premises);
+  write_premises(&subject->input, capacity, &request, &report->premises);
+  if (report->name == NULL) /* else the table of clusters has them */
+    cluster_report_say_standalone(report, " ", &report->premises);
   return true;
 }
 

@@ -1,5 +1,6 @@
 #include "sim/tables/header.h"
 #include <assert.h>
+#include <stdio.h>
 #include <string.h>
 
 enum { PATTERN_WORDS_MAX = 8 };
@@ -99,6 +100,25 @@ uint64_t header_unit(const char *text, enum header_quantity quantity) {
     if (units[i].quantity == quantity && strcmp(units[i].word, header.letters) == 0)
       return units[i].value;
   return 0;
+}
+
+uint64_t header_last_unit(const struct header *header) {
+  uint64_t unit = 0;
+  for (const char *end = header->letters; unit == 0 && strlen(end) > 1; end++)
+    unit = header_unit(end, HEADER_BYTES);
+  return unit;
+}
+
+bool header_contains(const char *text, const char *parts) {
+  char marked[HEADER_SIZE + 2];
+  (void)snprintf(marked, sizeof marked, "^%s$", header_letters(text).letters);
+  for (size_t length = 0; *parts != '\0'; parts += length + (parts[length] == ' ')) {
+    length = strcspn(parts, " ");
+    for (const char *rest = marked; *rest != '\0'; rest++)
+      if (strncmp(rest, parts, length) == 0)
+        return true;
+  }
+  return false;
 }
 
 /* --- patterns --- */

@@ -33,6 +33,13 @@ struct header header_letters(const char *text);
 struct header_match header_match(const struct header *header, const char *pattern,
                                  enum header_quantity quantity);
 
+/* Whether the letters of `text` contain one of `parts`, which are separated by spaces.  In a part,
+ * ^ and $ stand for the beginning and the end. */
+bool header_contains(const char *text, const char *parts);
+
+/* The size unit at the end of a header, in bytes; 0 if there is none. */
+uint64_t header_last_unit(const struct header *header);
+
 /* The value of a unit that follows a number, such as " GB" or "ms"; 0 if it is not a unit. */
 uint64_t header_unit(const char *text, enum header_quantity quantity);
 

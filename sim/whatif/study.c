@@ -227,14 +227,14 @@ static bool add_omission(struct reader *reader, const struct words *words) {
 
 static bool add_doubt(struct reader *reader, const struct words *words) {
   struct study *study = reader->study;
-  static const char *const kinds[DOUBT_KINDS] = {"",       "migration", "placement",
-                                                 "memory", "counts",    "models"};
+  static const char *const kinds[DOUBT_KINDS] = {"",       "migration", "placement", "memory",
+                                                 "counts", "models",    "converted"};
   enum doubt_kind kind = DOUBT_KINDS - 1;
   while (kind > DOUBT_GENERAL && !words_is(words, 2, kinds[kind]))
     kind--;
   if (words->count != (kind == DOUBT_GENERAL ? 2 : 3) || words->word[1].text[0] == '\0')
-    return bad(reader,
-               "expected doubt \"WHAT IS NOT KNOWN\" [migration|placement|memory|counts|models]");
+    return bad(reader, "expected doubt \"WHAT IS NOT KNOWN\" "
+                       "[migration|placement|memory|counts|models|converted]");
   struct study_doubt *grown = array_with_one_more(study->doubts, study->doubt_count, sizeof *grown);
   if (grown == NULL)
     return bad(reader, "out of memory");

@@ -48,6 +48,7 @@ enum doubt_kind {
   DOUBT_MEMORY,    /* the input has nothing else; this is its limit, not a guess */
   DOUBT_COUNTS,    /* the same with processor counts */
   DOUBT_MODELS,    /* and with processor models */
+  DOUBT_CONVERTED, /* the hosts do not run Hyper-V yet, so the advice has no commands */
   DOUBT_KINDS
 };
 

@@ -52,11 +52,13 @@ void verdict_explain(struct verdict *verdict, const char *sentence) {
 }
 
 void verdict_commands(struct verdict *verdict, const char *commands) {
-  while (*commands != '\0') {
+  while (*commands != '\0' && !verdict->converted) {
     size_t length = strcspn(commands, "\n");
-    verdict_add(&verdict->advice, "\t%.*s", (int)length, commands);
+    struct text line = {0}; /* a pipeline with many names is too long for verdict_add() */
+    text_format(&line, "\t%.*s", (int)length, commands);
     if (verdict->last_action != NULL)
-      verdict_add(verdict->last_action, "\t%.*s", (int)length, commands);
+      string_list_add(verdict->last_action, text_get(&line));
+    verdict_take(&verdict->advice, &line);
     commands += length + (commands[length] == '\n');
   }
 }

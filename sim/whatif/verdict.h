@@ -27,6 +27,8 @@ struct verdict {
   bool doubtful;             /* it rests on a guess */
   bool unchecked;            /* the input has nothing that could have made it negative */
   bool placement_made_up;    /* so no live migration is a remedy */
+  bool converted;            /* see DOUBT_CONVERTED */
+  bool overfull;             /* some converted VMs fit on no host */
   bool incomplete_input;     /* it leaves something unknown that a simulation would need */
   struct text question;      /* "What happens if a host fails?" */
   struct text cluster;       /* its name, size and load */
@@ -69,7 +71,7 @@ void verdict_action(struct verdict *verdict, enum action_kind kind, const char *
 /* Adds a sentence to the advice, and to the last action. */
 void verdict_explain(struct verdict *verdict, const char *sentence);
 
-/* Adds each line of `commands` to the advice, and to the last action. */
+/* Adds each line of `commands` to the advice and the last action, unless `converted` is set. */
 void verdict_commands(struct verdict *verdict, const char *commands);
 
 /* `key` must be a constant. */

@@ -39,6 +39,9 @@ input_for() {
   STARTUP_LOWERED) vms MemoryStartupGB,MemoryAssignedGB A,H1,100,50 B,H1,100,50 ;;
   PRIORITY) vms MemoryGB,Priority A,H1,4,5 ;;
   RESTART_PRIORITY | RULES | FEATURES) echo rv-vinfo.csv rv-vhost.csv ;;
+  QUANTITY) vms MemoryGB,Qty A,H1,4,2 ;;
+  LARGER) vms 'MemoryGB,Target RAM' A,H1,4,8 ;;
+  OVERCOMMITTED) vms MemoryGB,Powerstate A,H1,100,poweredOn B,H1,100,poweredOn ;;
   OWNER) table groups.csv Name,OwnerNode A,H2 && echo one-off.csv hosts-2.csv groups.csv ;;
   HOST_NAME) table hosts.csv Host,MemoryGB old-hyperv1,64 H2,64 && vms MemoryGB A,hyperv1,4 | sed 's/hosts-2/hosts/' ;;
   HOST_ADDED) vms MemoryGB A,H9,4 && echo --host-memory 64GiB ;;

@@ -109,7 +109,7 @@ expect 1 '^The 6 hosts are enough after 1 live migration\. Otherwise 7 ' all "$r
 expect 0 'live-migrate 1 VM' json sample 'actions[0].text'
 expect 0 '^Move-ClusterVirtualMachineRole' json sample 'actions[0].commands[0]'
 expect 0 '^Or add 1 host' json sample 'actions[#-1].text'
-expect 0 '^Nothing\.$' all row-per-disk.csv hosts-3.csv --column DiskPath=name --headroom 1GiB
+expect 0 '^Nothing, but read the cautions\.$' all row-per-disk.csv hosts-3.csv --column DiskPath=name --headroom 1GiB
 
 # --- several clusters ---
 table vms.csv VM,Host,Cluster,State,MemoryGB A,H1,Light,Running,8 B,H3,Full,Running,80 C,H4,Full,Running,80 \
@@ -117,7 +117,7 @@ table vms.csv VM,Host,Cluster,State,MemoryGB A,H1,Light,Running,8 B,H3,Full,Runn
 table hosts.csv Host,Cluster,MemoryGB H1,Light,128 H2,Light,128 H3,Full,128 H4,Full,128 'H5,Test Cluster,128' 'H6,Test Cluster,128'
 expect 1 '^# Test Cluster with' all vms.csv hosts.csv --out several
 cp out answer
-expect 0 '^Full 2 65 % no 3 none To .*;Test Cluster 2 16 % yes 2 1 VM of 64 GiB Nothing\.;Light 2 3 % yes ' \
+expect 0 '^Full 2 65 % no 3 none To .*;Test Cluster 2 16 % yes 2 1 VM of 64 GiB Nothing, but read the cautions\.;Light 2 3 % yes ' \
   sh -c 'sed -n 2,4p answer | tr -s " \n" " ;"'
 expect 0 '^Full$' json several 'clusters[0].name'
 expect 0 '^2$' json several 'clusters[2].size.verdict.values.hosts'

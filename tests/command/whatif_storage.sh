@@ -75,8 +75,8 @@ expect 1 'Storage is a cause: volumes went offline in [1-9]' \
 # Patching waits for the repair: 10 minutes of 100 MiB/s take 24 minutes for each of three nodes.
 for level in 2016 2022; do
   cluster $level 3 Enable-ClusterS2D 'New-Volume Data -Size 1TB' "$holds" 'guest WEB write-rate=100MiB/s' >busy.scn
-  expect 0 '^Patching causes no downtime, and takes 10[3-6]\.[0-9] min' ask busy.scn --patch
-  expect 0 '^Patching causes no downtime, and takes 10[3-6]\.[0-9] min' ask busy.scn --patch --cau
+  expect 0 '^Patching causes no downtime, and takes 3[01]\.[0-9] min .*repair .* 7[3-5]\.[0-9] min' ask busy.scn --patch
+  expect 0 '^Patching causes no downtime, and takes 3[01]\.[0-9] min .*repair .* 7[3-5]\.[0-9] min' ask busy.scn --patch --cau
   expect 0 '^Patching causes no downtime, and takes 3[3-5]\.[0-9] min' ask busy.scn --patch --resync 1min
 done
 cluster 2022 4 "$witness" Enable-ClusterS2D 'New-Volume Data -Size 1TB' "$holds" 'Stop-ClusterNode NODE4' >down.scn

@@ -16,19 +16,51 @@ BeforeAll {
 }
 
 Describe 'Names in generated commands' {
-    It 'lets each fix of whatif --mobility stop its own VM only' {
+    It 'lets the pipeline of whatif --mobility change its own VMs only' {
         $answer = & $wsfcsim whatif $TestDrive/names.scn --mobility
         $answer -match 'Confirmed by simulation' | Should -Not -BeNullOrEmpty
-        $stops = ($answer -match '\| Stop-VM$').Trim()
-        $stops | Should -HaveCount $names.Count
+        $pipelines = $answer -match 'Stop-VM'
+        $pipelines | Should -HaveCount 1
         $null = Start-SimulatedCluster $TestDrive/names.scn -Clock virtual
-        for ($i = 0; $i -lt $names.Count; $i++) {
-            $get = $stops[$i] -replace ' \| Stop-VM$'
-            (& ([scriptblock]::Create($get))).Name | Should -BeExactly $names[$i]
-            Invoke-Wsfcsim "$get | Format-List Name" | Should -BeExactly "Name : $($names[$i])"
-            & ([scriptblock]::Create($stops[$i]))
+        $chosen = & ([scriptblock]::Create(($pipelines[0] -replace ' \| ForEach-Object .*')))
+        $chosen.Name | Sort-Object | Should -BeExactly ($names | Sort-Object)
+        & ([scriptblock]::Create($pipelines[0]))
+        Get-VM | Where-Object State -NE Running | Should -BeNullOrEmpty
+        (Get-VM | Get-VMProcessor).CompatibilityForMigrationEnabled | Should -Not -Contain $false
+    }
+
+    It 'lets the fix for a single VM stop that VM only' {
+        $null = Start-SimulatedCluster $TestDrive/names.scn -Clock virtual
+        foreach ($name in $names) {
+            $own = "vm $(Get-Quoted $name) on H1 memory=1GiB"
+            Set-Content $TestDrive/one.scn ($lines | Where-Object { $_ -notlike 'vm *' -or $_ -ceq $own })
+            $stop = ((& $wsfcsim whatif $TestDrive/one.scn --mobility) -match '\| Stop-VM$').Trim()
+            $get = $stop -replace ' \| Stop-VM$'
+            (& ([scriptblock]::Create($get))).Name | Should -BeExactly $name
+            Invoke-Wsfcsim "$get | Format-List Name" | Should -BeExactly "Name : $name"
+            & ([scriptblock]::Create($stop))
         }
         (Get-VM | Where-Object State -EQ Running).Name | Sort-Object | Should -Be ($bystanders | Sort-Object)
+    }
+
+    It 'prints pipelines after which the VMs can live-migrate' {
+        $vms = 1, 2 | ForEach-Object {
+            "New-VM LOCAL$_ 1GB -ComputerName H1 -Path D:\VMs -NewVHDPath D:\VMs\$_.vhdx -NewVHDSizeBytes 1GB"
+            "Start-VM LOCAL$_", "vm ISO$_ on H1 memory=1GiB", "vm ALONE$_ on H1 memory=1GiB", 'advance 1min'
+            "Add-ClusterVirtualMachineRole -VMName LOCAL$_", "Add-ClusterVirtualMachineRole -VMName ISO$_"
+            "Set-VMDvdDrive ISO$_ -Path D:\setup.iso", "Set-ClusterOwnerNode -Resource 'Virtual Machine ISO$_' -Owners H1"
+        }
+        Set-Content $TestDrive/tied.scn @(
+            'host H1 memory=64GiB', 'host H2 memory=64GiB', 'network LAN bandwidth=10Gbit', 'disk 1 size=1TiB gpt'
+            'New-Cluster -Name C -Node H1,H2', 'Get-ClusterAvailableDisk | Add-ClusterDisk', 'advance 1min'
+            'Add-ClusterSharedVolume "Cluster Disk 1"'
+            $vms)
+        $pipelines = (& $wsfcsim whatif $TestDrive/tied.scn --mobility) -cmatch '^  [A-Z][a-z]+-'
+        $pipelines | Should -HaveCount 4
+        $null = Start-SimulatedCluster $TestDrive/tied.scn -Clock virtual
+        $null = $pipelines | ForEach-Object { & ([scriptblock]::Create($_)) }
+        $null = Suspend-ClusterNode H1 -Drain -Wait
+        Get-VM -ComputerName H2 | Where-Object State -EQ Running | Should -HaveCount 6
     }
 
     It 'forwards the name of a VM to the library as a name' {

@@ -93,6 +93,22 @@ void test('a workbook gives the report of the command line, for all clusters or 
   );
 });
 
+void test('an overcommitted workbook is planned as a move to Hyper-V', () =>
+  open(async (planner, lab) => {
+    const book = rvtools('overcommitted.xlsx', [
+      { name: 'Prod', hosts: 3, vms: 28, hostGib: 96 },
+      { name: 'Test', hosts: 7, vms: 21, hostGib: 80 },
+      { name: 'DMZ', hosts: 2, vms: 4, hostGib: 64 },
+    ]);
+    await planner.choose(book);
+    assert.equal(comparable(await saveReport(planner, lab)), commandReport(book));
+    const report = await planner.page.locator('.report').innerText();
+    assert.match(report, /^3 clusters: the move from VMware to Hyper-V/);
+    assert.match(report, /Not N\+1: \d+ VMs cannot start[^]*fit once VMs move/);
+    assert.doesNotMatch(report, /No answer|Correct the|Get-VM|Move-Cluster/);
+    await assertAccessible(planner.page);
+  }));
+
 void test("the sample, the collector's file and every field of the form work", () =>
   open(async (planner, lab) => {
     const { page } = planner;

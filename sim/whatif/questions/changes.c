@@ -153,22 +153,31 @@ static uint32_t emptiest_of(const struct new_vms *vms, uint64_t nodes) {
   return best;
 }
 
-bool changes_write_vm(struct new_vms *vms, uint64_t memory, uint64_t processors,
-                      struct text *commands) {
+static bool write_named_vm(struct new_vms *vms, const char *name, uint64_t memory,
+                           uint64_t processors, struct text *commands) {
   const struct cluster *cluster = vms->cluster;
-  uint32_t best = emptiest_of(vms, node_set_all(cluster));
+  uint64_t wide_enough = 0;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    if (hardware_number(cluster, hardware_of_host(i), HW_HOST_PROCESSORS) >= processors)
+      wide_enough |= node_set_of(i);
+  uint32_t best = emptiest_of(vms, wide_enough);
   if (cluster->count[OBJECT_VM] - cluster->deleted[OBJECT_VM] + vms->added >= VMS_MAX ||
       !take_memory(vms, best, memory))
     return false;
   vms->added++;
-  struct phrase name = new_name(cluster, "NEW", &vms->number);
-  text_format(commands, "vm %s on %s memory=%s", name.text,
+  text_format(commands, "vm %s on %s memory=%s", AS_NAME(name),
               AS_NAME(cluster_name(cluster, OBJECT_NODE, best)), wording_exact_size(memory).text);
   if (processors > 1)
     text_format(commands, " processors=%" PRIu64, processors);
-  text_format(commands, "\nAdd-ClusterVirtualMachineRole -VMName %s\n", name.text);
-  spaces_direct_write_vm(cluster, name.text, commands);
+  text_format(commands, "\nAdd-ClusterVirtualMachineRole -VMName %s\n", AS_NAME(name));
+  spaces_direct_write_vm(cluster, name, commands);
   return true;
+}
+
+bool changes_write_vm(struct new_vms *vms, uint64_t memory, uint64_t processors,
+                      struct text *commands) {
+  return write_named_vm(vms, new_name(vms->cluster, "NEW", &vms->number).text, memory, processors,
+                        commands);
 }
 
 static int largest_first(const void *a, const void *b) {
@@ -230,37 +239,42 @@ bool changes_write_off_vms(const struct cluster *cluster, struct text *commands)
   return fits;
 }
 
-static bool write_grown_vm(struct new_vms *vms, uint64_t memory, uint64_t processors,
+bool changes_write_waiting(const struct cluster *cluster, const struct waiting_vms *waiting,
                            struct text *commands) {
-  bool fits = changes_write_vm(vms, memory, processors, commands);
-  if (!fits)
-    changes_write_omitted(new_name(vms->cluster, "NEW", &vms->number).text,
-                          "growth that does not fit, even with all hosts up", false, commands);
-  return fits;
+  struct new_vms vms;
+  changes_begin_vms(&vms, cluster);
+  for (size_t i = 0; i < waiting->sum.vms; i++) {
+    const struct waiting_vm *vm = &waiting->items[i];
+    if (!write_named_vm(&vms, vm->name, vm->memory, vm->processors, commands))
+      changes_write_omitted(vm->name, CHANGES_NO_PLACE, false, commands);
+  }
+  return vms.added == waiting->sum.vms;
 }
 
-/* Each running VM earns its share of the growth, and is copied whenever enough has accumulated.
- * What is left at the end becomes one smaller VM. */
-bool changes_write_growth(const struct cluster *cluster, uint64_t bytes, bool omits,
-                          struct text *commands) {
-  enum { GRANULE = 2 << 20 };
-  size_t count = 0;
-  struct vm_size *sizes = changes_list_vms(cluster, capacity_vm_runs, &count);
+/* With average VMs, their number, processors and memory grow by the same share.  More growth only
+ * enlarges the last VM and appends others, so the earlier ones keep their hosts. */
+bool changes_write_growth(const struct cluster *cluster, struct capacity now, uint64_t bytes,
+                          bool omits, struct text *commands) {
+  const uint64_t granule = UINT64_C(2) << 20, count = now.vms > 0 ? now.vms : 1;
+  uint64_t average = (now.used / count + granule - 1) / granule * granule, processors = 0;
   struct new_vms vms;
-  uint64_t total = 0, seen = 0, added = 0;
-  bool fits = sizes != NULL;
-  commands->failed = commands->failed || sizes == NULL;
-  for (size_t i = 0; fits && i < count; i++)
-    total += sizes[i].memory;
+  bool fits = true;
+  assert(bytes == 0 || average > 0);
   changes_begin_vms(&vms, cluster);
-  for (size_t i = 0; (fits || omits) && i < count; i++) {
-    seen += sizes[i].memory;
-    uint64_t due = fixed_point_multiply_divide(seen, bytes, total);
-    for (; (fits || omits) && added + sizes[i].memory <= due; added += sizes[i].memory)
-      fits = write_grown_vm(&vms, sizes[i].memory, sizes[i].processors, commands) && fits;
+  for (uint64_t added = 0; (fits || omits) && added + granule <= bytes; added += average) {
+    uint64_t memory = added + average <= bytes ? average : (bytes - added) / granule * granule;
+    uint64_t due =
+        (fixed_point_multiply_divide(added + memory, 2 * now.virtual_processors, average * count) +
+         1) /
+        2;
+    uint64_t own = due > processors ? due - processors : 1;
+    struct phrase name = new_name(cluster, "NEW", &vms.number);
+    processors += own;
+    if (write_named_vm(&vms, name.text, memory, own, commands))
+      continue;
+    changes_write_omitted(name.text, "growth that does not fit, even with all hosts up", false,
+                          commands);
+    fits = false;
   }
-  if ((fits || omits) && added + GRANULE <= bytes)
-    fits = write_grown_vm(&vms, (bytes - added) / GRANULE * GRANULE, 1, commands) && fits;
-  free(sizes);
   return fits;
 }

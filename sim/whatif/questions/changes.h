@@ -4,9 +4,13 @@
 #include "model/state/cluster.h"
 #include "sim/text/text.h"
 #include "sim/whatif/question.h"
+#include "sim/whatif/questions/capacity.h"
 
 /* Lets the load balancer finish what a change of hosts has started. */
 #define CHANGES_SETTLE "advance 10min\nawait quiet within 12h\n"
+
+/* The reason in the `omitted` line of a struct waiting_vm. */
+#define CHANGES_NO_PLACE "no place on Hyper-V, even with all hosts up"
 
 /* Parses a value of --hosts such as "+1".  Returns false and sets `error` if it is invalid. */
 bool changes_parse_hosts(const struct cluster *cluster, const char *text, int *change, char *error,
@@ -52,9 +56,23 @@ struct vm_size *changes_list_vms(const struct cluster *cluster,
                                  bool (*test)(const struct cluster *cluster, uint32_t vm),
                                  size_t *count);
 
-/* Adds VMs of the same sizes as the running ones, with `bytes` of memory in total.  Returns false
- * if they do not fit; with `omits`, the rest then gets `omitted` lines. */
-bool changes_write_growth(const struct cluster *cluster, uint64_t bytes, bool omits,
-                          struct text *commands);
+/* The VMs that run today only because their hypervisor overcommits memory.  The cluster lacks them.
+ */
+struct waiting_vms {
+  struct waiting_vm {
+    char name[NAME_BYTES_MAX];
+    uint64_t memory, processors;
+  } * items; /* the largest first */
+  struct capacity sum;
+};
+
+/* Returns false if some do not fit; these get an `omitted` line. */
+bool changes_write_waiting(const struct cluster *cluster, const struct waiting_vms *waiting,
+                           struct text *commands);
+
+/* Adds VMs of the average size in `now`, with `bytes` of memory in total.  Returns false if they do
+ * not fit; with `omits`, the rest then gets `omitted` lines. */
+bool changes_write_growth(const struct cluster *cluster, struct capacity now, uint64_t bytes,
+                          bool omits, struct text *commands);
 
 #endif

@@ -4,6 +4,7 @@
 #include "model/state/node_set.h"
 #include "sim/whatif/arm_world.h"
 #include "sim/whatif/questions/capacity.h"
+#include "sim/whatif/questions/changes.h"
 #include "sim/whatif/questions/loss.h"
 #include "sim/whatif/questions/obstacle.h"
 #include "sim/whatif/questions/spaces_direct.h"
@@ -29,9 +30,23 @@ static size_t report_omitted(const struct study *study, size_t first, struct ver
        end++)
     string_list_add(&names, omitted[end].name);
   struct text *text = omitted[first].off ? &warning : verdict_sentence(verdict);
-  text_format(text, "%s %s left out (%s): ", wording_count(end - first, "VM").text,
-              end - first == 1 ? "is" : "are", omitted[first].reason);
-  wording_names(text, &names, verdict_names(verdict, OMITTED_NAMED));
+  struct phrase vms = wording_count(end - first, "VM");
+  bool no_place = strcmp(omitted[first].reason, CHANGES_NO_PLACE) == 0;
+  if (no_place && study->lost_together > 0)
+    text_format(text, "Not N+%u: ", (unsigned)study->lost_together);
+  if (no_place) {
+    verdict->without_remedy = verdict->overfull = true;
+    verdict_add(&verdict->hints, "--size finds the number of hosts that are needed.");
+    text_format(text, "%s cannot start", vms.text);
+  } else {
+    text_format(text, "%s %s left out (%s)", vms.text, end - first == 1 ? "is" : "are",
+                omitted[first].reason);
+  }
+  if (!no_place || !verdict->of_all ||
+      study->question == STUDY_LOSE) { /* a report names them once */
+    text_add(text, no_place ? " on Hyper-V, even with all hosts up: " : ": ");
+    wording_names(text, &names, verdict_names(verdict, OMITTED_NAMED));
+  }
   text_add(text, ".");
   if (omitted[first].off)
     verdict_take(&verdict->warnings, &warning);
@@ -44,7 +59,8 @@ static size_t report_omitted(const struct study *study, size_t first, struct ver
 static void add_doubts(const struct study *study, bool of_migration, struct verdict *verdict) {
   for (size_t i = 0; i < study->doubt_count; i++) {
     const struct study_doubt *doubt = &study->doubts[i];
-    if ((doubt->kind == DOUBT_MIGRATION) != of_migration)
+    if ((doubt->kind == DOUBT_MIGRATION) != of_migration ||
+        (doubt->kind == DOUBT_CONVERTED && verdict->of_all)) /* that report's heading says it */
       continue;
     wording_add_once(&verdict->doubts, doubt->clause);
     verdict->incomplete_input = true;
@@ -88,7 +104,15 @@ bool inquiry_knows_processors(const struct inquiry *inquiry) {
 }
 
 void inquiry_doubt_migration(struct inquiry *inquiry) {
-  add_doubts(inquiry->study, true, inquiry->verdict);
+  const struct study *study = inquiry->study;
+  add_doubts(study, true, inquiry->verdict);
+  if (study_has_doubt(study, DOUBT_MODELS))
+    verdict_doubt(
+        inquiry->verdict,
+        "switches and local files can prevent a live migration, and are not in the files");
+  else if (study->question == STUDY_PATCH &&
+           (study_has_doubt(study, DOUBT_MEMORY) || study_has_doubt(study, DOUBT_COUNTS)))
+    verdict_doubt(inquiry->verdict, "patching needs live migration, which is not checked");
 }
 
 bool inquiry_open(struct inquiry *inquiry, const struct study *study, const char *preparation,
@@ -114,6 +138,7 @@ bool inquiry_open(struct inquiry *inquiry, const struct study *study, const char
     verdict_action(verdict, ACTION_FIRST, "correct the files, so that no running VM is left out");
   verdict->last_action = NULL;
   text_add(&verdict->headline, verdict->negative ? " For the other VMs:" : "");
+  verdict->converted = study_has_doubt(study, DOUBT_CONVERTED);
   add_doubts(study, false, verdict);
   struct sandbox *sandbox = &inquiry->sandbox;
   if (!sandbox_open(sandbox, inquiry->base, stop) || !sandbox_begin(sandbox, inquiry->base) ||

@@ -248,10 +248,10 @@ static void say_never(const struct variant *variant, struct text *text) {
       variant->results[SURVIVAL_NEVER] - variant->without_quorum - variant->without_storage;
   size_t without_storage = variant->without_storage;
   size_t in_some_orders = variant->results[SURVIVAL_SOME_ORDERS];
-  if (variant->sets.any > 0)
-    text_format(text, "Not N+%" PRIu32 ": ", variant->sets.any);
-  else
+  if (variant->sets.any == 0)
     text_add(text, "Not survived: ");
+  else if (!variant->inquiry->verdict->overfull) /* else the headline begins with that */
+    text_format(text, "Not N+%" PRIu32 ": ", variant->sets.any);
   if (variant->without_quorum > 0) {
     say_losses(variant, variant->without_quorum, text);
     text_add(text, " ends quorum, so the cluster stops");
@@ -580,6 +580,8 @@ static bool judge_variant(struct inquiry *inquiry, bool compared, size_t *arm) {
                                         &variant->sets, variant->failures == 0);
     sort_rows(variant);
     say_verdict(variant, hosts);
+    if (inquiry->verdict->of_all)
+      survival_say_sites(&variant->test, inquiry->verdict);
     fill_table(variant, hosts);
     draw_charts(variant, hosts);
     advise(variant, layout.used > 0, hosts);

@@ -179,9 +179,7 @@ static void say_mobility_verdict(const struct scan *scan, const struct study *st
   verdict_value(verdict, "vms_without_destination", scan->total[IMMOBILE]);
   verdict_value(verdict, "vms_with_incompatible_nodes", scan->total[MISCONFIGURED]);
   verdict->unchecked = study_has_doubt(study, DOUBT_MEMORY) || study_has_doubt(study, DOUBT_COUNTS);
-  if (study_has_doubt(study, DOUBT_MODELS))
-    verdict_doubt(
-        verdict, "switches and local files can prevent a live migration, and are not in the files");
+  text_add(text, verdict->converted && has_problems(scan) ? "On Hyper-V, " : "");
   if (has_problems(scan))
     say_problems(scan, verdict, text);
   else if (scan->nodes == 0)
@@ -241,6 +239,23 @@ static void confirm(struct inquiry *inquiry, const struct world *ready, const ch
   free_scan(&after);
 }
 
+static void advise_on_conversion(unsigned obstacle, struct verdict *verdict) {
+  const char *action =
+      obstacle == LOG_ID_MIGRATION_PROCESSOR_FEATURES
+          ? "turn on processor compatibility for each VM when you convert it to Hyper-V"
+      : obstacle == LOG_ID_MIGRATION_PROCESSOR_VENDOR
+          ? "build separate clusters for Intel and AMD hosts"
+      : obstacle == LOG_ID_MIGRATION_PROCESSOR_COUNT
+          ? "give no VM more vCPUs than the smallest host has logical processors"
+          : NULL;
+  if (action == NULL) {
+    string_list_add(&verdict->advice, mobility_fix_text(obstacle));
+    return;
+  }
+  verdict_action(verdict, ACTION_COMMANDS, "%s", action);
+  verdict_add(&verdict->advice, "Remedy: %s.", action);
+}
+
 /* Gives the fixes obstacle by obstacle, and tries them all together. */
 static void advise_on_mobility(struct inquiry *inquiry, const struct world *ready,
                                const struct scan *scan) {
@@ -252,9 +267,14 @@ static void advise_on_mobility(struct inquiry *inquiry, const struct world *read
     if (advised[obstacle] || !is_problem(scan, &scan->blocked[first]))
       continue;
     advised[obstacle] = true;
+    if (inquiry->verdict->converted) {
+      advise_on_conversion(obstacle, inquiry->verdict);
+      continue;
+    }
     for (size_t i = first; i < scan->count; i++)
       if (scan->blocked[i].obstacle == obstacle)
         mobility_fix(scan->cluster, &scan->blocked[i], &fixes);
+    mobility_fixes_finish(scan->cluster, &fixes);
     if (inquiry->verdict->last_action == NULL && fixes.printed.items.used > 0)
       verdict_action(inquiry->verdict, ACTION_COMMANDS, "remove what ties VMs to their hosts");
     verdict_explain(inquiry->verdict, mobility_fix_text(obstacle));

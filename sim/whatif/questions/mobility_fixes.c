@@ -24,7 +24,7 @@ struct fixer {
   const char *vm, *host; /* as arguments: a pattern for the VM alone, and the source */
 };
 
-enum audience { PRINTED = 1, SIMULATED = 2, BOTH = PRINTED | SIMULATED };
+enum audience { PRINTED = 1, SIMULATED = 2, BOTH = PRINTED | SIMULATED, PRINTED_IF_ALONE = 4 };
 
 static void add(const struct fixer *fixer, enum audience audience, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
@@ -37,6 +37,8 @@ static void add(const struct fixer *fixer, enum audience audience, const char *f
   va_end(arguments);
   if ((audience & PRINTED) != 0)
     wording_add_once(&fixer->fixes->printed, fix);
+  if ((audience & PRINTED_IF_ALONE) != 0)
+    wording_add_once(&fixer->fixes->separate, fix);
   if ((audience & SIMULATED) != 0)
     wording_add_once(&fixer->fixes->simulated, fix);
 }
@@ -137,12 +139,28 @@ static void fix_networks(const struct fixer *fixer) {
 
 /* --- settings of VMs --- */
 
+/* Adds the VM to the pipeline, unless that has other commands than these three parts.  Returns the
+ * audience of the VM's own commands. */
+static enum audience share(const struct fixer *fixer, const char *before, const char *value,
+                           const char *after) {
+  struct mobility_fixes *fixes = fixer->fixes;
+  char commands[FIX_SIZE];
+  (void)snprintf(commands, sizeof commands, "%s%s%s", before, value, after);
+  text_add(&fixes->shared, fixes->shared.used == 0 ? commands : "");
+  if (strcmp(text_get(&fixes->shared), commands) != 0)
+    return PRINTED;
+  wording_add_once(&fixes->vms, cluster_name(fixer->cluster, OBJECT_VM, fixer->blocked->vm));
+  fixes->hosts |= node_set_of(fixer->source);
+  return PRINTED_IF_ALONE;
+}
+
 /* In a scenario, Stop-VM and Start-VM do not wait. */
 static void change_while_off(const struct fixer *fixer, const char *command) {
   struct text get = {0};
   text_format(&get, "Get-VM -Name %s -ComputerName %s", fixer->vm, fixer->host);
   const char *vm = text_get(&get), *wait = "await quiet within 1h\n";
-  add(fixer, PRINTED, "%s | Stop-VM\n%s | %s\n%s | Start-VM\n", vm, vm, command, vm);
+  add(fixer, share(fixer, "$_ | Stop-VM; $_ | ", command, "; $_ | Start-VM"),
+      "%s | Stop-VM\n%s | %s\n%s | Start-VM\n", vm, vm, command, vm);
   add(fixer, SIMULATED, "%s | Stop-VM\n%s%s | %s\n%s | Start-VM\n%s", vm, wait, vm, command, vm,
       wait);
   text_free(&get);
@@ -179,8 +197,14 @@ static void fix_files(const struct fixer *fixer) {
     (void)snprintf(folder, sizeof folder, "C:\\ClusterStorage\\Volume%u\\%.300s", i, name);
     if (file_volume_of_path(fixer->cluster, fixer->source, folder) == CLUSTER_NONE)
       continue;
-    add(fixer, BOTH, "Move-VMStorage -Name %s -ComputerName %s -DestinationStoragePath %s\n",
-        fixer->vm, fixer->host, AS_NAME(folder));
+    bool is_plain = strcmp(name, cluster_name(fixer->cluster, OBJECT_VM, fixer->blocked->vm)) == 0;
+    (void)snprintf(name, sizeof name, "\"C:\\ClusterStorage\\Volume%u\\$($_.Name)\"", i);
+    add(fixer,
+        is_plain
+            ? SIMULATED | share(fixer, "$_ | Move-VMStorage -DestinationStoragePath ", name, "")
+            : BOTH,
+        "Move-VMStorage -Name %s -ComputerName %s -DestinationStoragePath %s\n", fixer->vm,
+        fixer->host, AS_NAME(folder));
     return;
   }
 }
@@ -193,9 +217,12 @@ static void fix_owners(const struct fixer *fixer) {
   struct text owners = {0};
   for (uint64_t rest = nodes; rest != 0; rest &= rest - 1)
     text_format(&owners, "%s%s", rest == nodes ? "" : ",", HOST(cluster, node_set_first(rest)));
+  enum audience audience = share(
+      fixer, "Get-ClusterGroup -VMId $_.VMId | Get-ClusterResource | Set-ClusterOwnerNode -Owners ",
+      text_get(&owners), "");
   for (uint32_t i = 0; i < group->resource_count; i++)
     if ((nodes & ~cluster_resource(cluster, group->resources[i])->possible_owners) != 0)
-      add(fixer, BOTH, "Set-ClusterOwnerNode -Resource %s -Owners %s\n",
+      add(fixer, SIMULATED | audience, "Set-ClusterOwnerNode -Resource %s -Owners %s\n",
           AS_NAME(cluster_name(cluster, OBJECT_RESOURCE, group->resources[i])), text_get(&owners));
   text_free(&owners);
 }
@@ -216,7 +243,8 @@ static void fix_vm(const struct fixer *fixer) {
     fix_processor_count(fixer);
     break;
   case LOG_ID_MIGRATION_SWITCH_DISCONNECTED:
-    add(fixer, BOTH,
+    add(fixer,
+        SIMULATED | share(fixer, "$_ | Set-VMNetworkAdapter -NotMonitoredInCluster $true", "", ""),
         "Set-VMNetworkAdapter -VMName %s -ComputerName %s -NotMonitoredInCluster $true\n", vm,
         host);
     break;
@@ -224,14 +252,16 @@ static void fix_vm(const struct fixer *fixer) {
     fix_files(fixer);
     break;
   case LOG_ID_MIGRATION_NO_ISO:
-    add(fixer, PRINTED, "Set-VMDvdDrive -VMName %s -ComputerName %s -Path $null\n", vm, host);
+    add(fixer, share(fixer, "$_ | Get-VMDvdDrive | Set-VMDvdDrive -Path $null", "", ""),
+        "Set-VMDvdDrive -VMName %s -ComputerName %s -Path $null\n", vm, host);
     add(fixer, SIMULATED, "Set-VMDvdDrive -VMName %s -Path $null\n", vm);
     break;
   case OBSTACLE_OWNERS:
     fix_owners(fixer);
     break;
   case OBSTACLE_NOT_CLUSTERED:
-    add(fixer, BOTH, "Add-ClusterVirtualMachineRole -VMName %s\n",
+    add(fixer, SIMULATED | share(fixer, "Add-ClusterVirtualMachineRole -VMName $_.Name", "", ""),
+        "Add-ClusterVirtualMachineRole -VMName %s\n",
         AS_NAME(cluster_name(fixer->cluster, OBJECT_VM, fixer->blocked->vm)));
     break;
   default:
@@ -251,6 +281,26 @@ void mobility_fix(const struct cluster *cluster, const struct blocked_vm *blocke
   for (uint64_t rest = blocked->hosts | node_set_of(source); rest != 0; rest &= rest - 1)
     fix_host(&fixer, node_set_first(rest));
   fix_vm(&fixer);
+}
+
+/* Unlike -Name, -In takes no wildcards, and does not expect every VM on every host. */
+void mobility_fixes_finish(const struct cluster *cluster, struct mobility_fixes *fixes) {
+  struct text line = {.failed = fixes->vms.items.failed || fixes->shared.failed};
+  if (wording_list_length(&fixes->vms) > 1) {
+    for (uint64_t rest = fixes->hosts; rest != 0; rest &= rest - 1)
+      text_format(&line, "%s%s", rest == fixes->hosts ? "Get-VM -ComputerName " : ",",
+                  HOST(cluster, node_set_first(rest)));
+    text_add(&line, " | Where-Object Name -In ");
+    quoting_add_strings(&line, &fixes->vms);
+    text_format(&line, " | ForEach-Object { %s }\n", text_get(&fixes->shared));
+    verdict_take(&fixes->printed, &line);
+  } else {
+    for (const char *fix = NULL; (fix = string_list_next(&fixes->separate, fix)) != NULL;)
+      string_list_add(&fixes->printed, fix);
+  }
+  string_list_free(&fixes->vms);
+  string_list_free(&fixes->separate);
+  text_free(&fixes->shared);
 }
 
 const char *mobility_fix_text(unsigned obstacle) {

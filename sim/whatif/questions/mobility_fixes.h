@@ -17,10 +17,17 @@ struct blocked_vm {
 struct mobility_fixes {
   struct string_list printed;
   struct string_list simulated; /* the same in the scenario language */
+  /* The VMs that get the same fix, until mobility_fixes_finish() prints it. */
+  struct string_list vms, separate; /* their names, and the commands for each VM alone */
+  struct text shared;               /* the commands for the VM $_ of a pipeline */
+  uint64_t hosts;
 };
 
 void mobility_fix(const struct cluster *cluster, const struct blocked_vm *blocked,
                   struct mobility_fixes *fixes);
+
+/* Completes `printed`, with one pipeline if several VMs get the same fix. */
+void mobility_fixes_finish(const struct cluster *cluster, struct mobility_fixes *fixes);
 
 /* A sentence that introduces the commands, or replaces them where there are none. */
 const char *mobility_fix_text(unsigned obstacle);

@@ -1,6 +1,4 @@
 #include "sim/whatif/questions/patch_remedy.h"
-#include "model/state/node_set.h"
-#include "sim/scenario/language/quoting.h"
 #include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/changes.h"
 #include "sim/whatif/questions/patch_night.h"
@@ -19,25 +17,6 @@ struct patch_case {
   size_t move_count;
 };
 
-struct patch_change {
-  bool moves, one_at_a_time;
-  int hosts;
-};
-
-/* Simultaneous migrations can choose the same destination, whose memory is enough for only one. */
-static void write_one_at_a_time(const struct cluster *cluster, struct text *commands) {
-  uint64_t nodes = capacity_nodes(cluster);
-  if (cluster->parallel_migrations != 0) {
-    text_add(commands, "(Get-Cluster).MaximumParallelMigrations = 1\n");
-    return;
-  }
-  text_add(commands, "Set-VMHost -MaximumVirtualMachineMigrations 1 -ComputerName ");
-  for (uint64_t rest = nodes; rest != 0; rest &= rest - 1)
-    text_format(commands, "%s%s", rest == nodes ? "" : ",",
-                AS_NAME(cluster_name(cluster, OBJECT_NODE, node_set_first(rest))));
-  text_add(commands, "\n");
-}
-
 static bool drains_succeed(struct sandbox *sandbox, const struct world *ready, const char *trial) {
   struct patch_night *night = calloc(1, sizeof *night);
   if (night == NULL)
@@ -48,21 +27,16 @@ static bool drains_succeed(struct sandbox *sandbox, const struct world *ready, c
   return succeed;
 }
 
-static bool helps(const struct patch_case *problem, struct patch_change change) {
+/* Tries so many more hosts, or for 0 the moves. */
+static bool helps(const struct patch_case *problem, int hosts) {
   struct sandbox *sandbox = &problem->inquiry->sandbox;
   const struct cluster *before = world_cluster(problem->ready);
   struct text commands = {0};
-  struct world *ready = NULL;
-  text_format(&commands, "%s%s", change.moves ? text_get(&problem->moves) : "",
+  text_format(&commands, "%s%s", hosts == 0 ? text_get(&problem->moves) : "",
               text_get(&problem->layout));
-  changes_write_hosts(before, change.hosts, &commands);
-  text_add(&commands, change.hosts > 0 ? CHANGES_SETTLE : "");
-  if (sandbox_begin(sandbox, problem->inquiry->base) && sandbox_run(sandbox, text_get(&commands))) {
-    text_clear(&commands);
-    if (change.one_at_a_time)
-      write_one_at_a_time(world_cluster(sandbox->world), &commands);
-    ready = sandbox_run(sandbox, text_get(&commands)) ? world_copy(sandbox->world) : NULL;
-  }
+  changes_write_hosts(before, hosts, &commands);
+  text_add(&commands, hosts > 0 ? CHANGES_SETTLE : "");
+  struct world *ready = sandbox_derive(sandbox, problem->inquiry->base, text_get(&commands));
   text_clear(&commands);
   text_add(&commands, text_get(&problem->trial));
   if (ready != NULL && !patch_updating_is(text_get(&problem->trial)))
@@ -84,60 +58,45 @@ static void find_moves(struct patch_case *problem) {
       false, &problem->moves);
 }
 
-static bool find_change(struct patch_case *problem, struct patch_change *change) {
-  *change = (struct patch_change){.one_at_a_time = true};
-  if (helps(problem, *change))
-    return true;
+static bool find_change(struct patch_case *problem, int *hosts) {
   if (!problem->inquiry->verdict->placement_made_up)
     find_moves(problem);
-  for (int hosts = problem->move_count > 0 ? 0 : 1; hosts <= HOSTS_TRIED; hosts++)
-    for (int slow = 0; slow < 2; slow++) {
-      *change = (struct patch_change){hosts == 0, slow == 1, hosts};
-      if (helps(problem, *change))
-        return true;
-    }
+  for (*hosts = problem->move_count > 0 ? 0 : 1; *hosts <= HOSTS_TRIED; ++*hosts)
+    if (helps(problem, *hosts))
+      return true;
   return false;
 }
 
-static void say_change(const struct patch_case *problem, struct patch_change change) {
-  struct verdict *verdict = problem->inquiry->verdict;
-  struct text text = {0};
-
-  if (change.moves)
-    text_format(&text, "%s beforehand", wording_count(problem->move_count, "live migration").text);
-  if (change.hosts > 0)
-    text_add(&text, wording_count((uint64_t)change.hosts, "more host").text);
-  if (change.one_at_a_time)
-    text_format(&text, "%sone migration at a time",
-                change.moves || change.hosts > 0 ? " and " : "");
-  verdict_add(&verdict->advice, "Remedy, %s: every drain succeeds with %s.", verdict_basis(verdict),
-              text_get(&text));
-  verdict_action(verdict, change.hosts > 0 ? ACTION_HOSTS : ACTION_COMMANDS, "%s %s",
-                 change.moves       ? "make"
-                 : change.hosts > 0 ? "plan for"
-                                    : "allow only",
-                 text_get(&text));
-  text_clear(&text);
-  text_add(&text, change.moves ? text_get(&problem->moves) : "");
-  if (change.one_at_a_time)
-    write_one_at_a_time(world_cluster(problem->ready), &text);
-  verdict_commands(verdict, text_get(&text));
-  text_free(&text);
+static void say_change(const struct patch_case *problem, int hosts) {
+  struct inquiry *inquiry = problem->inquiry;
+  struct verdict *verdict = inquiry->verdict;
+  struct phrase change = hosts > 0 ? wording_count((uint64_t)hosts, "more host")
+                                   : wording_count(problem->move_count, "live migration");
+  verdict_add(&verdict->advice, "Remedy, %s: every drain succeeds with %s%s.",
+              verdict_basis(verdict), change.text, hosts > 0 ? "" : " beforehand");
+  if (hosts > 0) {
+    verdict_action(verdict, ACTION_HOSTS, "plan for %s", change.text);
+    return;
+  }
+  verdict_action(verdict, ACTION_COMMANDS, "make %s beforehand", change.text);
+  remedy_say_migrations(&inquiry->sandbox, inquiry->base, text_get(&problem->moves), verdict);
 }
 
 void patch_remedy_advise(struct inquiry *inquiry, size_t arm) {
   const struct study *study = inquiry->study;
   struct patch_case problem = {.inquiry = inquiry};
-  struct patch_change change;
+  int hosts = 0;
   text_add(&problem.layout, text_get(&inquiry->preparation));
   inquiry_commands(study, study->arms[arm].layout, &problem.layout);
   inquiry_commands(study, study->arms[arm].trial, &problem.trial);
   problem.ready = sandbox_derive(&inquiry->sandbox, inquiry->base, text_get(&problem.layout));
-  if (problem.ready != NULL && find_change(&problem, &change)) {
-    say_change(&problem, change);
+  if (problem.ready != NULL && find_change(&problem, &hosts)) {
+    say_change(&problem, hosts);
   } else {
-    verdict_add(&inquiry->verdict->advice, "No remedy was found, even with %d more hosts.",
-                HOSTS_TRIED);
+    verdict_add(
+        &inquiry->verdict->advice, "No remedy was found, even with %d more hosts.%s", HOSTS_TRIED,
+        study_has_doubt(study, DOUBT_MIGRATION) ? " First make sure that every VM can live-migrate."
+                                                : "");
     verdict_add(&inquiry->verdict->hints, "--size finds the number of hosts that are needed.");
   }
   world_destroy(problem.ready);

@@ -6,6 +6,7 @@
 #include "sim/whatif/questions/obstacle.h"
 #include "sim/whatif/questions/patch_night.h"
 #include "sim/whatif/questions/patch_remedy.h"
+#include "sim/whatif/questions/spaces_direct.h"
 #include "sim/whatif/wording.h"
 #include <inttypes.h>
 #include <stdlib.h>
@@ -22,6 +23,7 @@ struct patching {
   struct patch_night *nights; /* one per arm */
   size_t count;
   bool calibrated;
+  bool repairs; /* the model repairs the storage, in place of a wait that the user has given */
 };
 
 /* `wsfcsim calibrate` always writes the set-up time. */
@@ -58,6 +60,15 @@ static void say_time(const struct patching *patching, uint64_t time, uint64_t mi
   if (strcmp(least.text + number, most.text + strcspn(most.text, " ")) == 0)
     least.text[number] = '\0';
   text_format(text, " (%s to %s)", least.text, most.text);
+}
+
+/* It rests on assumed rates and can exceed all the rest, so it is stated apart. */
+static uint64_t repair_time(const struct patching *patching, const struct patch_night *night) {
+  uint64_t sum = 0;
+  for (size_t i = 0; patching->repairs && i < night->node_count; i++)
+    sum += night->nodes[i].lasted[PATCH_RESYNC];
+  assert(sum <= night->outcome.lasted);
+  return sum;
 }
 
 static const char *option_name(const struct patching *patching, size_t arm) {
@@ -143,17 +154,23 @@ static void say_patch_verdict(const struct patching *patching, size_t worst, siz
   if (harmful == 0) {
     night = &patching->nights[fastest];
     text_format(text, "Patching causes no downtime, and takes %s", verdict->of_all ? "about " : "");
-    say_time(patching, night->outcome.lasted, patch_night_migrating(night), text);
+    say_time(patching, night->outcome.lasted - repair_time(patching, night),
+             patch_night_migrating(night), text);
     if (patching->count > 1)
       text_format(text, " with the fastest option, \"%s\"", option_name(patching, fastest));
     if (verdict->of_all)
       text_format(text, ", with %s on each node to install the updates",
                   verdict_duration(verdict, install_time(patching, fastest)).text);
+    if (repair_time(patching, night) > 0)
+      text_format(text, ", plus a storage repair that is assumed to take %s in all",
+                  verdict_duration(verdict, repair_time(patching, night)).text);
     text_add(text, ".");
     return;
   }
   verdict->negative = true;
   text_add(text, night->down.items.used > 0 ? "Patching causes downtime" : "Patching fails");
+  if (verdict->converted && night->obstacle == LOG_ID_MIGRATION_PROCESSOR_FEATURES)
+    text_add(text, " without processor compatibility");
   if (patching->count > 1 && harmful == patching->count)
     text_add(text, " with every option");
   else if (patching->count > 1)
@@ -168,9 +185,11 @@ static void say_patch_verdict(const struct patching *patching, size_t worst, siz
                 "simulation tries every node; by default a run ends when more than a third have "
                 "failed.");
   else if (night->failed_drains > 0)
-    verdict_add(&verdict->warnings,
-                "The simulation restarts such a node anyway, as Invoke-CauRun does only with "
-                "-ForcePauseDrainAndReboot.");
+    verdict_add(
+        &verdict->warnings, "The simulation restarts %s.",
+        verdict->converted
+            ? "a node even if its drain has failed"
+            : "such a node anyway, as Invoke-CauRun does only with -ForcePauseDrainAndReboot");
   warn_of_patching(verdict, "Still down at the end: ", &night->left_down);
 }
 
@@ -184,7 +203,11 @@ static void fill_patch_row(const struct patching *patching, size_t arm) {
   uint64_t drain = patch_night_mean_drain(night);
   if (has_options(patching))
     string_list_add(cells, option_name(patching, arm));
-  say_time(patching, night->outcome.lasted, patch_night_migrating(night), &cell);
+  say_time(patching, night->outcome.lasted - repair_time(patching, night),
+           patch_night_migrating(night), &cell);
+  if (repair_time(patching, night) > 0)
+    text_format(&cell, " + %s of repair",
+                verdict_duration(verdict, repair_time(patching, night)).text);
   verdict_take(cells, &cell);
   say_time(patching, drain, drain, &cell);
   verdict_take(cells, &cell);
@@ -285,7 +308,8 @@ static void advise_on_patching(const struct patching *patching, size_t worst) {
   struct string_list *advice = &patching->inquiry->verdict->advice;
   struct string_list *hints = &patching->inquiry->verdict->hints;
   if (night->obstacle == OBSTACLE_MEMORY || night->obstacle == OBSTACLE_NO_NODE) {
-    patch_remedy_advise(patching->inquiry, worst);
+    if (!patching->inquiry->verdict->without_remedy)
+      patch_remedy_advise(patching->inquiry, worst);
   } else if (night->stuck.items.used > 0) {
     verdict_add(hints, "--mobility lists the VMs that cannot live-migrate, with the fixes.");
   }
@@ -347,6 +371,8 @@ bool inquiry_patching(struct inquiry *inquiry) {
     struct world *ready = inquiry_prepare(inquiry, text_get(&layout));
     ok = ready != NULL &&
          patch_night_run(&inquiry->sandbox, ready, text_get(&trial), &patching.nights[arm]);
+    patching.repairs =
+        ok && spaces_direct_is_used(world_cluster(ready)) && world_timing(ready, "repair") > 0;
     if (ok)
       inquiry_doubt_demand(inquiry, ready);
     world_destroy(ready);

@@ -2,7 +2,7 @@
 #define SIM_WHATIF_QUESTIONS_PLANNING_H
 /* The questions that are answered by a search or a check, not by trials.  Each returns false if the
  * inquiry's sandbox has failed. */
-#include "sim/whatif/question.h"
+#include "sim/whatif/questions/changes.h"
 #include "sim/whatif/questions/inquiry.h"
 #include "sim/whatif/questions/load_limits.h"
 
@@ -16,6 +16,8 @@ struct planned_cluster {
 struct size_request {
   struct load_limits limits;
   uint64_t growth; /* of the VMs' memory, as a Q32.32 fraction */
+  struct waiting_vms waiting;
+  const uint64_t *cores; /* of each of today's nodes, or of one new host; 0 or NULL: unknown */
   /* New hosts, on which the VMs are placed anew.  If `memory` is 0, the cluster keeps its hosts and
    * placement, and grows or shrinks as with --hosts. */
   uint64_t memory, reserve;
@@ -32,6 +34,9 @@ struct size_request {
   uint64_t migrations; /* that make that cluster survive; 0: none are needed or known */
   const char *bandwidth, *vm_options; /* of new hosts and their VMs, for its other questions */
 };
+
+/* The VMs that the request counts, before its growth. */
+struct capacity planning_demand(const struct cluster *cluster, const struct size_request *request);
 
 bool planning_size(struct inquiry *inquiry, const struct size_request *request,
                    struct planned_cluster *planned);

@@ -79,7 +79,7 @@ void remedy_advise_on_balancing(const struct remedy_case *problem, const char *m
   } ways[] = {{"", "Automatic load balancing does not undo this within a simulated day."},
               {"(Get-Cluster).AutoBalancerMode = 1\n",
                "Within a day, automatic load balancing undoes this. To keep it, first limit "
-               "balancing to nodes that join:"}};
+               "balancing to nodes that join."}};
   for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
     struct text kept = {0};
     text_format(&kept, "%s%s", ways[i].command, moves);
@@ -95,6 +95,23 @@ void remedy_advise_on_balancing(const struct remedy_case *problem, const char *m
                            "periodic load balancing. Check the roles' failback settings.");
 }
 
+void remedy_say_migrations(struct sandbox *sandbox, const struct world *start, const char *moves,
+                           struct verdict *verdict) {
+  struct text line = {0};
+  verdict_commands(verdict, moves);
+  if (!verdict->converted || !sandbox_begin(sandbox, start) || !sandbox_run(sandbox, moves))
+    return;
+  const struct cluster *after = world_cluster(sandbox->world);
+  for (uint32_t i = 0; i < after->count[OBJECT_VM]; i++)
+    if (cluster_vm(after, i)->host != cluster_vm(world_cluster(start), i)->host)
+      text_format(&line, "%s%s on %s", line.used == 0 ? "On Hyper-V, run " : ", ",
+                  cluster_name(after, OBJECT_VM, i),
+                  cluster_name(after, OBJECT_NODE, cluster_vm(after, i)->host));
+  text_add(&line, ".");
+  verdict_explain(verdict, text_get(&line));
+  text_free(&line);
+}
+
 static bool advise_migrations(const struct remedy_case *problem, struct verdict *verdict) {
   struct text commands = {0};
   if (lacks_total_memory(problem, verdict) || verdict->placement_made_up)
@@ -104,7 +121,7 @@ static bool advise_migrations(const struct remedy_case *problem, struct verdict 
     verdict_action(verdict, ACTION_COMMANDS, "live-migrate %s", wording_count(count, "VM").text);
     verdict_add(&verdict->advice, "Remedy, %s: %s.", verdict_basis(verdict),
                 wording_count(count, "live migration").text);
-    verdict_commands(verdict, text_get(&commands));
+    remedy_say_migrations(problem->sandbox, problem->start, text_get(&commands), verdict);
     verdict_value(verdict, "remedy_migrations", count);
     remedy_advise_on_balancing(problem, text_get(&commands), verdict);
   } else {
@@ -177,11 +194,12 @@ static bool advise_hosts(const struct remedy_case *problem, bool alternative,
   if (count > most)
     return false;
   verdict_add(
-      &verdict->advice,
-      "%s, %s: %s like %s. Add %s with:", alternative ? "Another remedy" : "Remedy",
+      &verdict->advice, "%s, %s: %s like %s.%s", alternative ? "Another remedy" : "Remedy",
       verdict_basis(verdict), wording_count(count, "more host").text,
       cluster_name(cluster, OBJECT_NODE, capacity_largest_node(cluster, capacity_nodes(cluster))),
-      count == 1 ? "it" : "each");
+      verdict->converted ? ""
+      : count == 1       ? " Add it with:"
+                         : " Add each with:");
   verdict_action(verdict, ACTION_HOSTS, "add %s", wording_count(count, "host").text);
   verdict_commands(verdict, "Add-ClusterNode -Name NEWHOST");
   verdict_value(verdict, "remedy_hosts", count);

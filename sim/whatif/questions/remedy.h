@@ -24,6 +24,10 @@ struct loss_survey remedy_try(const struct remedy_case *problem, const char *com
  * `brief` search gives up sooner. */
 size_t remedy_find_migrations(const struct remedy_case *problem, bool brief, struct text *commands);
 
+/* Adds the commands of these live migrations to the advice, or for converted VMs a sentence. */
+void remedy_say_migrations(struct sandbox *sandbox, const struct world *start, const char *moves,
+                           struct verdict *verdict);
+
 /* Advises what keeps load balancing from undoing a placement that survives the losses. */
 void remedy_advise_on_balancing(const struct remedy_case *problem, const char *moves,
                                 struct verdict *verdict);

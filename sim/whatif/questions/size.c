@@ -129,6 +129,36 @@ static void say_disk_space(const struct sizing *sizing, uint32_t hosts) {
   text_free(&line);
 }
 
+/* The hosts with the most cores fail.  Added hosts are like the largest one. */
+static void say_cores(const struct sizing *sizing, const struct cluster *sized) {
+  const struct size_request *request = sizing->request;
+  struct verdict *verdict = sizing->inquiry->verdict;
+  uint64_t today = capacity_nodes(sizing->cluster), cores[NODES_MAX] = {0}, left = 0;
+  uint32_t like = capacity_largest_node(sizing->cluster, today);
+  for (uint64_t rest = capacity_nodes(sized); rest != 0; rest &= rest - 1) {
+    uint32_t node = node_set_first(rest);
+    cores[node] = request->cores[sizing_is_new(sizing)       ? 0
+                                 : node_set_has(today, node) ? node
+                                                             : like];
+    left += cores[node];
+    if (cores[node] == 0)
+      return;
+  }
+  for (uint32_t lost = 0, most = 0; lost < request->limits.tolerate; lost++) {
+    for (uint32_t node = 0; node < NODES_MAX; node++)
+      most = cores[node] > cores[most] ? node : most;
+    left -= cores[most];
+    cores[most] = 0;
+  }
+  const struct capacity all = capacity_of(sized, capacity_nodes(sized));
+  assert(left > 0);
+  verdict_value(verdict, "virtual_processors", all.virtual_processors);
+  verdict_value(verdict, "cores_after_loss", left);
+  text_format(verdict_sentence(verdict),
+              "With %s, there are %.1f vCPUs for each physical core after a failure.",
+              wording_count(all.hosts, "host").text, (double)all.virtual_processors / (double)left);
+}
+
 static void show_cluster(struct sizing *sizing, uint32_t hosts) {
   struct verdict *verdict = sizing->inquiry->verdict;
   uint32_t tolerate = sizing->request->limits.tolerate;
@@ -137,6 +167,8 @@ static void show_cluster(struct sizing *sizing, uint32_t hosts) {
   if (candidate.ready != NULL) {
     const struct cluster *cluster = world_cluster(candidate.ready);
     loss_warn_of_sample(cluster, tolerate, verdict);
+    if (sizing->request->cores != NULL && sizing->request->limits.knows_processors)
+      say_cores(sizing, cluster);
     if (!verdict->of_all)
       loss_chart_memory(candidate.problem.sandbox, candidate.ready,
                         loss_chart_fullest(cluster, tolerate), NULL, &verdict->charts);
@@ -283,17 +315,22 @@ static void draw_counts(const struct sizing *sizing, uint32_t hosts) {
   chart_end(charts);
 }
 
-/* Says so if one VM alone is too large for the new hosts. */
+/* Says so if one VM alone is too large for the new hosts, or a waiting one for any host. */
 static bool has_oversized_vm(const struct sizing *sizing) {
   struct verdict *verdict = sizing->inquiry->verdict;
   uint32_t large = 0, wide = 0;
   uint64_t memory = new_cluster_largest_vm(sizing->cluster, sizing->request, &large);
   uint64_t processors = new_cluster_widest_vm(sizing->cluster, sizing->request, &wide);
-  if (memory > sizing->host.memory)
+  const char *name = cluster_name(sizing->cluster, OBJECT_VM, large);
+  if (!sizing_is_new(sizing)) {
+    name = sizing->request->waiting.items->name;
+    memory = sizing->request->waiting.items->memory;
+  }
+  if (memory > sizing->host.memory &&
+      memory + sizing->request->added.reserve > sizing->request->added.memory)
     text_format(verdict_sentence(verdict),
-                "No number of these hosts is enough: %s needs %s, and a host has %s for VMs.",
-                cluster_name(sizing->cluster, OBJECT_VM, large), wording_size(memory).text,
-                wording_size(sizing->host.memory).text);
+                "No number of these hosts is enough: %s needs %s, and a host has %s for VMs.", name,
+                wording_size(memory).text, wording_size(sizing->host.memory).text);
   else if (sizing->request->processors > 0 && processors > sizing->request->processors)
     text_format(verdict_sentence(verdict),
                 "No number of these hosts is enough: %s has %" PRIu64
@@ -312,7 +349,7 @@ static void describe(const struct sizing *sizing) {
   const struct size_request *request = sizing->request;
   text_format(&verdict->question, "How many hosts are needed to survive the loss of %s?",
               wording_count(request->limits.tolerate, "host").text);
-  if (request->placeholder_hosts) {
+  if (request->placeholder_hosts || request->waiting.sum.vms > 0) {
     text_clear(&verdict->cluster);
     text_clear(&verdict->idle);
     text_format(
@@ -326,7 +363,7 @@ static void describe(const struct sizing *sizing) {
   if (sizing_is_new(sizing) && request->processors == 0)
     verdict_add(&verdict->hints, "--host-processors adds the processor ratio.");
   if (sizing->growth > 0)
-    verdict_add(&verdict->notes, "Growth is included: %s in more VMs of the same sizes.",
+    verdict_add(&verdict->notes, "Growth is included: %s in more VMs of the average size.",
                 wording_size(sizing->growth).text);
   if (sizing_is_new(sizing))
     verdict_add(&verdict->notes,
@@ -335,8 +372,9 @@ static void describe(const struct sizing *sizing) {
                 wording_size(request->reserve).text);
   else
     verdict_add(&verdict->notes,
-                "The VMs start from today's placement. The largest hosts are removed first, and "
+                "The VMs start from today's placement%s. The largest hosts are removed first, and "
                 "added hosts %s%s.",
+                verdict->converted ? ", if their hosts can hold them" : "",
                 request->added.memory > 0 ? "have " : "are like the largest one",
                 request->added.memory > 0 ? wording_size(request->added.memory).text : "");
 }
@@ -346,7 +384,7 @@ bool planning_size(struct inquiry *inquiry, const struct size_request *request,
   struct sizing sizing;
   sizing_open(&sizing, inquiry, request);
   describe(&sizing);
-  if (sizing_is_new(&sizing) && has_oversized_vm(&sizing))
+  if ((sizing_is_new(&sizing) || request->waiting.sum.vms > 0) && has_oversized_vm(&sizing))
     return true;
   uint32_t hosts = sizing_search(&sizing);
   planned->replaces = sizing_is_new(&sizing);

@@ -5,19 +5,24 @@
 #include "sim/whatif/questions/spaces_direct.h"
 #include <string.h>
 
+struct capacity planning_demand(const struct cluster *cluster, const struct size_request *request) {
+  struct capacity now = capacity_of(cluster, capacity_nodes(cluster));
+  struct capacity off =
+      request->limits.include_off ? capacity_of_off_vms(cluster) : (struct capacity){0};
+  now.vms += off.vms + request->waiting.sum.vms;
+  now.used += off.used + request->waiting.sum.used;
+  now.virtual_processors += off.virtual_processors + request->waiting.sum.virtual_processors;
+  return now;
+}
+
 void sizing_open(struct sizing *sizing, struct inquiry *inquiry,
                  const struct size_request *request) {
   const struct cluster *cluster = world_cluster(inquiry->base);
   uint64_t nodes = capacity_nodes(cluster);
-  struct capacity off =
-      request->limits.include_off ? capacity_of_off_vms(cluster) : (struct capacity){0};
   *sizing = (struct sizing){.inquiry = inquiry,
                             .request = request,
                             .cluster = cluster,
-                            .now = capacity_of(cluster, nodes)};
-  sizing->now.vms += off.vms;
-  sizing->now.used += off.used;
-  sizing->now.virtual_processors += off.virtual_processors;
+                            .now = planning_demand(cluster, request)};
   sizing->growth =
       fixed_point_multiply_divide(sizing->now.used, request->growth, UINT64_C(1) << 32);
   sizing->host.memory = sizing_is_new(sizing)
@@ -65,8 +70,8 @@ static void change_hosts(struct size_candidate *candidate, struct sizing *sizing
   struct string_list stopped = {0};
   struct text all = {0};
   int change = (int)hosts - (int)node_set_count(capacity_nodes(sizing->cluster));
-  bool settles =
-      sizing->growth > 0 || sizing->request->limits.include_off || sizing->request->of_all;
+  bool settles = sizing->growth > 0 || sizing->request->limits.include_off ||
+                 sizing->request->of_all || sizing->request->waiting.sum.vms > 0;
   if (change != 0) {
     text_add(&candidate->commands, text_get(&inquiry->preparation));
     changes_write_hosts_as(sizing->cluster, change, &sizing->request->added, &candidate->commands);
@@ -120,8 +125,14 @@ static void begin_candidate(struct size_candidate *candidate, struct sizing *siz
   candidate->may_omit = omits;
   (sizing_is_new(sizing) ? build_new : change_hosts)(candidate, sizing, hosts);
   if (candidate->start != NULL)
+    extend(
+        candidate,
+        changes_write_waiting(world_cluster(candidate->start), &sizing->request->waiting, &growth),
+        &growth);
+  if (candidate->start != NULL)
     extend(candidate,
-           changes_write_growth(world_cluster(candidate->start), sizing->growth, omits, &growth),
+           changes_write_growth(world_cluster(candidate->start), sizing->now, sizing->growth, omits,
+                                &growth),
            &growth);
   if (candidate->commands.failed)
     (void)sandbox_fail(problem->sandbox, "out of memory");
@@ -192,10 +203,8 @@ static void try_placement(struct sizing *sizing, uint32_t hosts) {
   size_candidate_close(&candidate, sizing);
 }
 
-static bool passes(struct sizing *sizing, uint32_t hosts) {
+static void try_hosts(struct sizing *sizing, uint32_t hosts) {
   struct size_attempt *attempt = &sizing->attempts[hosts];
-  if (attempt->tried || sizing->inquiry->sandbox.failed)
-    return attempt->outcome.passes;
   attempt->tried = true;
   try_placement(sizing, hosts);
   /* Evenly filled hosts can have enough memory in total, and none of them enough for a large VM. */
@@ -205,7 +214,39 @@ static bool passes(struct sizing *sizing, uint32_t hosts) {
     try_placement(sizing, hosts);
     attempt->with_spare = attempt->outcome.passes;
   }
-  return attempt->outcome.passes;
+}
+
+/* Without a proof, a cluster can pass only because an added VM changes where others fail over.  It
+ * must also survive while it grows, so each smaller whole percentage is tried, until one is proved.
+ */
+static void try_less_growth(struct sizing *sizing, uint32_t hosts) {
+  struct size_attempt *attempt = &sizing->attempts[hosts];
+  struct size_request request = *sizing->request;
+  uint64_t percent = (request.growth * 100 + (UINT64_C(1) << 31)) >> 32;
+  for (bool unproved = attempt->outcome.survey.unproved;
+       unproved && attempt->outcome.passes && percent-- > 0;) {
+    struct sizing less;
+    request.growth = ((percent << 32) + 50) / 100;
+    sizing_open(&less, sizing->inquiry, &request);
+    try_hosts(&less, hosts);
+    unproved = less.attempts[hosts].outcome.survey.unproved;
+    if (!less.attempts[hosts].outcome.passes) {
+      attempt->outcome.passes = false;
+      attempt->outcome.survey = less.attempts[hosts].outcome.survey;
+      text_clear(&attempt->result);
+      text_format(&attempt->result, "at %u %% growth, %s", (unsigned)percent,
+                  text_get(&less.attempts[hosts].result));
+    }
+    sizing_close(&less);
+  }
+}
+
+static bool passes(struct sizing *sizing, uint32_t hosts) {
+  if (!sizing->attempts[hosts].tried && !sizing->inquiry->sandbox.failed) {
+    try_hosts(sizing, hosts);
+    try_less_growth(sizing, hosts);
+  }
+  return sizing->attempts[hosts].outcome.passes;
 }
 
 uint64_t sizing_hosts_by_sum(const struct sizing *sizing) {

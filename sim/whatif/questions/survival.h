@@ -29,6 +29,9 @@ struct loss survival_judge_quickly(struct survival_test *test, uint64_t hosts);
 /* Appends "WEB1 to H2, WEB2 to H3" for the last loss, which must have failed in some order. */
 void survival_write_order(const struct survival_test *test, struct text *text);
 
+/* Says whether the loss of each site is survived.  That never makes the verdict negative. */
+void survival_say_sites(struct survival_test *test, struct verdict *verdict);
+
 struct loss_survey {
   size_t failures;          /* losses that are not survived in every order */
   uint64_t stranded_memory; /* added up over them */

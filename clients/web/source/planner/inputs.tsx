@@ -86,7 +86,10 @@ export function Welcome() {
       <div class="sources">
         <section>
           <h2>From VMware</h2>
-          <p>An RVTools workbook (.xlsx), or its vInfo and vHost sheets as CSV files.</p>
+          <p>
+            An RVTools workbook (.xlsx), or its vInfo and vHost sheets as CSV files. The report plans the move
+            to Hyper-V.
+          </p>
         </section>
         <section>
           <h2>From Hyper-V</h2>

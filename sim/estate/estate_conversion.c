@@ -1,0 +1,76 @@
+/* Recognizes the inventory of another hypervisor, whose VMs are to be converted to Hyper-V. */
+#include "sim/estate/estate_rows.h"
+#include "sim/tables/header.h"
+
+#define PRODUCT "^hypervisor$ ^hypervisortype$ platform$"
+
+/* A header, and a cell below it, as for header_contains().  The first sign that is found decides.
+ */
+static const struct sign {
+  const char *hypervisor; /* NULL: Hyper-V */
+  const char *header, *cell;
+} signs[] = {
+    {NULL, PRODUCT, "hyperv$ hyperv2"},
+    {"VMware", PRODUCT, "vmware ^esx vsphere"},
+    {"Proxmox VE", PRODUCT, "proxmox"},
+    {"Nutanix AHV", PRODUCT, "^ahv nutanix"},
+    {"KVM", PRODUCT, "kvm"},
+    {"Xen", PRODUCT, "^xen ^xcp citrix"},
+    {NULL, "memorystartup startupmem startupram dynamicmem ^minmem hypervhost", "^"},
+    {"VMware", "visdk ^vinfo ^esx ^vcenter currentevc ^numcpu$", "^"},
+    {NULL, "computername ownernode", "^"},
+    {"Proxmox VE", "^maxmem$", "^"},
+    {"VMware", "^#memory$", "^"},
+    {"VMware", "state status power", "^poweredon$ ^poweredoff$"},
+};
+
+static bool find_sign(struct estate *estate, const struct estate_source *source,
+                      const struct sign *sign) {
+  const struct planner_file *file = source->file;
+  for (size_t column = 0; column < file->column_count; column++) {
+    const char *header = file->format->column(file, column);
+    size_t rows = header_contains(header, sign->header) ? file->row_count : 0;
+    for (size_t row = 0; row < rows; row++) {
+      char value[PLANNER_VALUE_ROOM];
+      planner_file_value(file, row, column, value);
+      if (source->skipped[row] || cell_is_missing(value) || !header_contains(value, sign->cell))
+        continue;
+      estate->hypervisor = sign->hypervisor;
+      if (sign->hypervisor != NULL)
+        text_format(&estate->notes, "%s: taken for an inventory of %s, because of the column %s\n",
+                    file->path, sign->hypervisor, header);
+      return true;
+    }
+  }
+  return false;
+}
+
+/* The agents of vSphere Cluster Services have names such as "vCLS (1)", and little memory. */
+static bool is_agent(const struct estate_machine *machine) {
+  return header_contains(machine->name, "^vcls") && machine->memory < UINT64_C(512) << 20;
+}
+
+static void leave_out_agents(struct estate *estate) {
+  struct string_list agents = {0};
+  size_t kept = 0;
+  for (size_t i = 0; i < estate->machine_count; i++)
+    if (is_agent(&estate->machines[i]))
+      string_list_add(&agents, estate->machines[i].name);
+    else
+      estate->machines[kept++] = estate->machines[i];
+  if (kept > 0) { /* without any VM, no question would have an answer */
+    estate->machine_count = kept;
+    estate->agents = estate_note_names(estate, "agent VMs of vSphere, left out", &agents);
+  }
+  string_list_free(&agents);
+}
+
+void estate_convert(struct estate_reading *reading) {
+  struct estate *estate = reading->estate;
+  bool found = false;
+  for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
+    for (size_t file = 0; !found && file < estate->file_count; file++)
+      found = find_sign(estate, &reading->sources[file], &signs[i]);
+  if (estate->hypervisor != NULL)
+    leave_out_agents(estate);
+}
