@@ -101,10 +101,10 @@ sed 's/crash in 1min/& for=1min/' study.scn >edited.scn
 expect 2 'there is no verdict' ask edited.scn
 
 # --- patching ---
-expect 1 '^Patching causes downtime: 13 of the 16 nodes .* sql34.* \(not enough memory\)' ask "$sixteen" --patch
+expect 1 '^Patching causes downtime: 9 of the 16 nodes .* sql34.* \(not enough memory\)' ask "$sixteen" --patch
 cp out answer
 follow "$sixteen"
-expect 0 ' 100\.9 s \(80\.7 to 161\.5 s\) +13 of 16 ' cat answer
+expect 0 ' 99\.9 s \(79\.9 to 159\.9 s\) +9 of 16 ' cat answer
 expect 0 '^Patching causes no downtime' ask fixed.scn --patch
 cluster 2 128 32 | sed 's/10Gbit/1Gbit/' >slow.scn
 expect 0 '^baseline .* 150\.[0-9] s \(' ask slow.scn --patch
