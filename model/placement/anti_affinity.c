@@ -141,19 +141,29 @@ bool anti_affinity_try_again(struct cluster *cluster, uint32_t index, uint32_t n
   return true;
 }
 
+/* The first group from `index` on that is kept offline, or CLUSTER_NONE. */
+static uint32_t next_kept_apart(const struct cluster *cluster, uint32_t index) {
+  const struct group_selection not_online = {.not_online = true};
+  uint32_t count = cluster->count[OBJECT_GROUP];
+  for (; (index = group_index_next(cluster, index, count, not_online)) < count; index++)
+    if (cluster_group(cluster, index)->kept_apart)
+      return index;
+  return CLUSTER_NONE;
+}
+
 void anti_affinity_group_left(const struct cluster *cluster, uint32_t index, uint32_t node,
                               struct effects *effects) {
-  if ((cluster_group(cluster, index)->rules != 0 ||
-       (classes_of(cluster, index).size > 0 && is_enforced(cluster))) &&
-      !cluster_group(cluster, index)->kept_apart &&
-      rule_is_corrected(cluster, RULE_POSTPONED_STARTS))
+  const struct group *group = cluster_group(cluster, index);
+  if ((group->rules != 0 || classes_of(cluster, index).size > 0) && !group->kept_apart &&
+      rule_is_corrected(cluster, RULE_POSTPONED_STARTS) &&
+      next_kept_apart(cluster, 0) != CLUSTER_NONE)
     effects_follow_up(effects, EVENT_SWEEP_KEPT_APART, node, 0);
 }
 
 static bool start_on_vacated_node(struct cluster *cluster, const struct event *event,
                                   uint32_t index, struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
-  if (!group->kept_apart || group->cold || group_unattended(cluster, index) != WIN32_SUCCESS ||
+  if (group->cold || group_unattended(cluster, index) != WIN32_SUCCESS ||
       group_move_waits(cluster, index))
     return false;
   if (group->owner != event->subject) /* roles that must stay together would chase each other */
@@ -167,9 +177,13 @@ static bool start_on_vacated_node(struct cluster *cluster, const struct event *e
 
 bool anti_affinity_sweep(struct cluster *cluster, const struct event *event,
                          struct effects *effects) {
-  if (cluster_node(cluster, event->subject)->state == NODE_UP &&
-      node_answers(cluster, event->subject))
-    (void)group_index_sweep(cluster, event, (struct group_selection){.not_online = true},
-                            start_on_vacated_node, effects);
+  if (cluster_node(cluster, event->subject)->state != NODE_UP ||
+      !node_answers(cluster, event->subject))
+    return true;
+  uint32_t index = next_kept_apart(cluster, event->argument);
+  while (index != CLUSTER_NONE && !start_on_vacated_node(cluster, event, index, effects))
+    index = next_kept_apart(cluster, index + 1);
+  if (index != CLUSTER_NONE)
+    effects_follow_up(effects, event->kind, event->subject, index + 1);
   return true;
 }

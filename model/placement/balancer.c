@@ -3,6 +3,7 @@
 #include "model/groups/group_move.h"
 #include "model/groups/move_queue.h"
 #include "model/machines/compatibility.h"
+#include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/protected_network.h"
 #include "model/placement/affinity_rule.h"
@@ -10,6 +11,7 @@
 #include "model/placement/host_usage.h"
 #include "model/placement/placement.h"
 #include "model/properties/property_number.h"
+#include "model/state/corrected_rule.h"
 #include "model/state/fixed_point.h"
 #include "model/state/group_index.h"
 #include "model/state/node_set.h"
@@ -111,8 +113,12 @@ bool balancer_begin(struct cluster *cluster, const struct event *event, struct e
     return true;
   uint64_t most = threshold_of(level_of(cluster));
   cluster->balance_smallest = smallest_memory(cluster);
-  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
-    set_planned(cluster, i, bytes_now(cluster_host(cluster, i)), most);
+  /* A node that has just joined looks empty while its VMs wait for a volume or a group set. */
+  bool counts_promises = rule_is_corrected(cluster, RULE_PROMISED_MEMORY);
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
+    const struct host *host = cluster_host(cluster, i);
+    set_planned(cluster, i, bytes_now(host) + (counts_promises ? host->memory_promised : 0), most);
+  }
   effects_follow_up(effects, EVENT_SWEEP_LOADS, 0, 0);
   return true;
 }
@@ -133,7 +139,10 @@ static void plan_group(struct cluster *cluster, uint32_t index) {
   if (machine == CLUSTER_NONE)
     return;
   const struct vm *vm = cluster_vm(cluster, machine);
-  if (group->move_order != 0)
+  if (vm->memory_promised != 0 && vm->promising_host != group->owner) /* counted there already */
+    plan_move(cluster, group->owner, CLUSTER_NONE,
+              virtual_machine_has_partition(vm->state) ? vm->memory : 0);
+  else if (group->move_order != 0)
     plan_move(cluster, group->owner, group->move_destination, vm->memory);
   else if (vm->migration.phase == MIGRATION_SETUP) /* nothing is reserved yet */
     plan_move(cluster, vm->migration.source, vm->migration.destination, vm->memory);

@@ -10,7 +10,9 @@
 #include "model/placement/host_usage.h"
 #include "model/placement/placement.h"
 #include "model/properties/property_number.h"
+#include "model/reports/describe.h"
 #include "model/resources/failure_policy.h"
+#include "model/resources/resource.h"
 #include "sim/dashboard/amount_text.h"
 #include "sim/requests/world_questions.h"
 #include "sim/scenario/cmdlets/hyperv/vm_object.h"
@@ -64,6 +66,14 @@ static void explain_memory(const struct cluster *cluster, uint32_t vm, uint32_t 
 
 /* --- a resource fails --- */
 
+static void explain_missing_volume(const struct cluster *cluster, uint32_t disk,
+                                   struct cause *cause) {
+  if (disk != CLUSTER_NONE && resource_is_down(cluster_resource(cluster, disk)->state))
+    cause_add(cause, NULL, "The VM's files are on %s, which is %s.",
+              cluster_name(cluster, OBJECT_RESOURCE, disk),
+              describe_resource_state(cluster_resource(cluster, disk)->state));
+}
+
 static void explain_failure(const struct cause_step *step, uint32_t index, struct cause *cause) {
   const struct cluster *cluster = step->cluster;
   const struct resource *resource = cluster_resource(cluster, index);
@@ -83,6 +93,8 @@ static void explain_failure(const struct cause_step *step, uint32_t index, struc
     cause_add(cause, NULL, "The guest sent no heartbeat, and CheckHeartbeat is 1.");
   else if (resource->short_of_memory)
     explain_memory(cluster, resource->vm, cluster_vm(cluster, resource->vm)->host, cause);
+  else if (resource->vm != CLUSTER_NONE)
+    explain_missing_volume(cluster, cluster_vm(cluster, resource->vm)->volume, cause);
 }
 
 static void explain_restart(const struct cause_step *step, uint32_t index, struct cause *cause) {

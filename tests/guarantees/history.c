@@ -71,7 +71,8 @@ static void note_services(struct run *run, const struct record *record) {
     history->crashed |= node_set_of(event->subject);
   for (uint32_t i = 0; i < record->effects->change_count; i++) {
     const struct change *change = &record->effects->changes[i];
-    if (change->property == PROPERTY_NODE_SERVICE && node_answers(seen(run), change->subject)) {
+    if (change->property == PROPERTY_NODE_SERVICE && node_answers(seen(run), change->subject) &&
+        cluster_node(seen(run), change->subject)->state != NODE_NONE) {
       history->stopped &= ~node_set_of(change->subject);
       history->crashed &= ~node_set_of(change->subject);
     }

@@ -98,7 +98,8 @@ bool drill_cluster_restart(struct drill *drill) {
   return true;
 }
 
-/* The hosts lose power at once, or one by one as their batteries run out. */
+/* The hosts lose power at once, or one by one as their batteries run out.  They may be shut down
+ * first. */
 bool drill_power_cut(struct drill *drill) {
   static const uint32_t spreads[] = {0, 0, 4, 90};
   if (!has_memory_to_start(drill->cluster))
@@ -108,14 +109,20 @@ bool drill_power_cut(struct drill *drill) {
     spread = 0;
   bool moved = may_move_first(drill);
   uint64_t stopped_at = world_now(drill->world);
-  on_all_nodes(drill, "fault host <each> crash", spread);
+  bool is_orderly = run_random(drill->run, 3) == 0;
+  if (is_orderly) {
+    on_all_nodes(drill, "shutdown <each>", spread * 10);
+    (void)run_line(drill->run, "advance 3h");
+  } else {
+    on_all_nodes(drill, "fault host <each> crash", spread);
+  }
   stay_off(drill);
   for (uint32_t i = 0; i < SESSION_VMS_MAX; i++) /* the last hosts could not run all VMs */
     drill->run->history.incidents.failed[i] = false;
   bool in_time = start_nodes(drill, "fault host <each> return");
   expect_start(drill, stopped_at, in_time);
   drill_expect_local_vms(drill, drill->node);
-  if (moved && in_time && spread == 0)
+  if (moved && in_time && spread == 0 && !is_orderly)
     drill_expect_host(drill, GUARANTEE_SAME_OWNERS, drill->vm, drill->other);
   return true;
 }
