@@ -11,7 +11,7 @@
 #include "model/resources/locked_mode.h"
 #include "model/state/node_set.h"
 #include "model/storage/pool_health.h"
-#include "tests/guarantees/capacity.h"
+#include "tests/guarantees/memory_sums.h"
 
 enum { COLD_START_DO_NOT_START = 1 };
 

@@ -1,11 +1,12 @@
 #include "tests/guarantees/drill.h"
 #include "model/groups/group_move.h"
+#include "model/groups/vm_disks.h"
 #include "model/hardware/automatic_action.h"
 #include "model/machines/compatibility.h"
 #include "model/placement/placement.h"
 #include "model/reports/event_log.h"
-#include "tests/guarantees/capacity.h"
 #include "tests/guarantees/conditions.h"
+#include "tests/guarantees/memory_sums.h"
 #include "tests/simulation/template.h"
 
 enum { DRILLS_PER_SESSION = 3, ATTEMPTS_AS_FOUND = 4, ATTEMPTS_MAX = 10 };
@@ -164,14 +165,15 @@ void drill_expect_uninterrupted(struct drill *drill, enum guarantee guarantee, u
                   "a VM was interrupted", OBJECT_VM, vm);
 }
 
-/* A shared volume is not there yet when the host starts its own VMs. */
+/* A cluster disk is not there yet when the host starts its own VMs. */
 void drill_expect_local_vms(struct drill *drill, uint32_t host) {
   const struct cluster *cluster = drill->cluster;
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
     const struct vm *vm = cluster_vm(cluster, i);
     if (drill->ran[i] && vm->group == CLUSTER_NONE && vm->host == host &&
         automatic_start_action(cluster, i) != AUTOMATIC_NOTHING &&
-        !uses_shared_volume(cluster, i) && compatibility_of_host(cluster, i, host) == 0)
+        !uses_shared_volume(cluster, i) && vm_disks_next(cluster, i, 0) == CLUSTER_NONE &&
+        compatibility_of_host(cluster, i, host) == 0)
       guarantee_check(drill->run, GUARANTEE_LOCAL_VM_RETURNS, vm->state == VM_ENABLED,
                       "a VM has not started with its host", OBJECT_VM, i);
   }

@@ -5,9 +5,9 @@
 #include "model/state/node_set.h"
 #include "model/storage/pool_health.h"
 #include "model/updating/updating_run.h"
-#include "tests/guarantees/capacity.h"
 #include "tests/guarantees/conditions.h"
 #include "tests/guarantees/drill.h"
+#include "tests/guarantees/memory_sums.h"
 #include "tests/guarantees/time_limits.h"
 #include "tests/simulation/template.h"
 

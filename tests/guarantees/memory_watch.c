@@ -7,7 +7,7 @@
 #include "model/nodes/protected_network.h"
 #include "model/placement/anti_affinity.h"
 #include "model/state/node_set.h"
-#include "tests/guarantees/capacity.h"
+#include "tests/guarantees/memory_sums.h"
 
 /* The nodes that are Up, and that the role's owners, affinity and hardware allow. */
 static uint64_t allowed_nodes(const struct cluster *cluster, uint32_t index) {

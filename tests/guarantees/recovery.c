@@ -11,8 +11,8 @@
 #include "model/state/failure_cause.h"
 #include "model/state/node_set.h"
 #include "model/storage/pool_health.h"
-#include "tests/guarantees/capacity.h"
 #include "tests/guarantees/conditions.h"
+#include "tests/guarantees/memory_sums.h"
 
 /* An administrator has stopped the node or told it not to form a cluster, or HangRecoveryAction
  * leaves its hung service alone. */

@@ -2,9 +2,9 @@
 #include "model/nodes/node.h"
 #include "model/properties/property_number.h"
 #include "model/state/node_set.h"
-#include "tests/guarantees/capacity.h"
 #include "tests/guarantees/conditions.h"
 #include "tests/guarantees/drill.h"
+#include "tests/guarantees/memory_sums.h"
 #include "tests/guarantees/time_limits.h"
 #include "tests/simulation/template.h"
 

@@ -1,5 +1,5 @@
 #include "tests/simulation/full_cluster.h"
-#include "tests/guarantees/capacity.h"
+#include "tests/guarantees/memory_sums.h"
 #include "tests/simulation/template.h"
 
 enum { VMS_FOR_ACTIONS = 8 };

@@ -1,5 +1,5 @@
-#ifndef TESTS_GUARANTEES_CAPACITY_H
-#define TESTS_GUARANTEES_CAPACITY_H
+#ifndef TESTS_GUARANTEES_MEMORY_SUMS_H
+#define TESTS_GUARANTEES_MEMORY_SUMS_H
 /* The sums of memory that the guarantees need.  They add up the VMs themselves, and use neither the
  * model's accounts nor its placement. */
 #include "model/state/cluster.h"

@@ -1,4 +1,4 @@
-#include "tests/guarantees/capacity.h"
+#include "tests/guarantees/memory_sums.h"
 #include "model/hardware/vm_memory.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
