@@ -15,6 +15,12 @@ if (-not [System.IO.File]::Exists($assembly)) {
     $null = New-Item -ItemType Directory -Force "$cache/wsfcsim/powershell/$name"
     # A warning or other record of PowerShell would end up in the output of the user's script.
     [System.Console]::Error.WriteLine('wsfcsim: compiling the PowerShell modules for their first use...')
-    & "$PSScriptRoot/compile_apart.ps1" -Output $assembly
+    try { & "$PSScriptRoot/compile_apart.ps1" -Output $assembly }
+    catch {
+        # A PowerShell that wsfcsim has started must not go on, or wait for input, without the modules.
+        if (-not $env:WSFCSIM_PROGRAM) { throw }
+        [System.Console]::Error.WriteLine("wsfcsim: $_")
+        [System.Environment]::Exit(2)
+    }
 }
 $assembly

@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* A line has at most 64 words, so a longer list of names is spread over several lines. */
+/* A longer list of names is spread over several lines, so that it can have any length. */
 enum { LISTED_MAX = 16 };
 
 __attribute__((format(printf, 3, 4))) static bool fail(struct console *console, enum ps_reach reach,

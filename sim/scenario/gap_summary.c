@@ -99,8 +99,25 @@ static void print_options(const struct gap_policy *policy, const struct gap_reco
   }
 }
 
+static void print_stand_ins(const struct gap_record *entries) {
+  const struct gap *end = entries->gaps + entries->count;
+  size_t used = 0;
+  for (const struct gap *one = entries->gaps; one < end; one++)
+    used += strcmp(one->kind, GAP_USED_STAND_IN) == 0;
+  fprintf(stderr, "wsfcsim: stand-ins used: %zu of %zu\n", used, entries->count - used);
+  for (const struct gap *one = entries->gaps; one < end; one++) {
+    bool is_used = false;
+    for (const struct gap *use = one; use < end && !is_used; use++)
+      is_used = strcmp(use->kind, GAP_USED_STAND_IN) == 0 && object_name_is(use->name, one->name);
+    if (!is_used)
+      fprintf(stderr, "  never used: %s, at %s\n", one->name, one->place);
+  }
+}
+
 void gap_summary_print(const struct gap_policy *policy, const struct gap_record *record) {
   size_t count = 0;
+  if (record->stand_ins != NULL && record->stand_ins->count > 0)
+    print_stand_ins(record->stand_ins);
   if (record->count == 0 && record->unlisted == 0)
     return;
   fputs("wsfcsim: these were used, but are not modelled:\n", stderr);

@@ -9,6 +9,8 @@
 #define GAP_FILE_VARIABLE "WSFCSIM_GAP_FILE"
 /* The address of the server, for the command of 'wsfcsim serve'. That server prints the summary. */
 #define GAP_SERVER_VARIABLE "WSFCSIM_GAP_SERVER"
+/* The user's PowerShell file that fills gaps. */
+#define GAP_STAND_INS_VARIABLE "WSFCSIM_STAND_INS"
 
 enum { GAP_EXIT_CODE = 1 };
 

@@ -96,7 +96,7 @@ part(whatif/slurm full COST 60 ${program} sh tests/command/slurm.sh ${wsfcsim} $
 part(server/labs full ${program} ${wsfcsim} serve -- sh ${root}/tests/serve/every_lab.sh ${root} ${wsfcsim})
 part(server/scenarios full ${program} ${wsfcsim} serve --clock virtual -- ${wsfcsim} run --connect ${root}/scenarios)
 part(server/page-connection full ${program} sh tests/serve/page_connection.sh ${root} ${wsfcsim})
-foreach(script serve/serve_powershell remote/sandbox remote/kept remote/ansible remote/winrm_clients)
+foreach(script serve/serve_powershell remote/sandbox remote/kept remote/stand_ins remote/ansible remote/winrm_clients)
   cmake_path(GET script FILENAME name)
   part(remote/${name} full COST 120 NEEDS build/profiled build/powershell
     RUN sh ${root}/tests/${script}.sh ${profiled} ${root} ${powershell} ${root}/build/${name})

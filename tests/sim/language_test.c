@@ -235,3 +235,22 @@ Test(language, every_word_has_a_usage_and_help) {
     check_row(i, strstr(word.usage, word.name) != NULL);
   }
 }
+
+Test(language, only_a_cmdlet_can_have_a_long_list) {
+  static char line[8 * 1000 + 32] = "Get-VM -Name ", item[sizeof line];
+  struct words words;
+  size_t column = 0, names = 0;
+  for (size_t i = 0; i < 1000; i++)
+    memcpy(line + strlen(line), "'a, ''',", 9);
+  memcpy(line + strlen(line) - 1, " -Next", 7);
+  cr_assert_null(words_split(line, &words, &column));
+  cr_assert(words.count == 4 && words_is(&words, 3, "-Next"));
+  for (const char *list = words.word[2].long_list; list != NULL;) {
+    struct word word;
+    list = words_take_listed(list, item, &word);
+    names += strcmp(item, "a, '") == 0;
+  }
+  cr_assert_eq(names, 1000);
+  line[3] = 'x';
+  cr_assert(words_is_limit(words_split(line, &words, &column)));
+}

@@ -135,6 +135,7 @@
         'Resolve-DnsName'
         'Set-CimInstance'
         'Set-PhysicalDisk'
+        'Set-StandIn'
         'Start-SimulatedCluster'
         'Start-SimulatedLab'
         'Step-SimulatedTime'

@@ -6,6 +6,7 @@
 #include "sim/text/characters.h"
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* Once connected, a cmdlet can report its result even if quorum is lost while it waits. */
@@ -41,7 +42,8 @@ static bool open_cluster(struct cmdlet *cmdlet, const char *name, bool beside) {
 bool cmdlet_begin(struct cmdlet *cmdlet, struct scenario *scenario, const struct words *words,
                   bool beside) {
   bool has = false;
-  *cmdlet = (struct cmdlet){.scenario = scenario};
+  memset(cmdlet, 0, offsetof(struct cmdlet, values));
+  cmdlet->scenario = scenario;
   if (!cmdlet_take_parameters(cmdlet, words) || !scenario_need_world(scenario))
     return false;
   cmdlet->api = scenario->backend.api;
@@ -56,6 +58,7 @@ bool cmdlet_begin(struct cmdlet *cmdlet, struct scenario *scenario, const struct
 }
 
 bool cmdlet_end(struct cmdlet *cmdlet) {
+  free(cmdlet->long_lists);
   if (cmdlet->cluster != NULL)
     (void)cmdlet->api->CloseCluster(cmdlet->cluster);
   return cmdlet->scenario->error[0] == '\0' && !cmdlet->scenario->stopped;

@@ -5,7 +5,8 @@
  * and reports usage errors with scenario_bad(). */
 #include "sim/scenario/language/scenario_state.h"
 
-enum { CMDLET_VALUES_MAX = 64, CMDLET_PARAMETERS_MAX = 24 };
+/* CMDLET_VALUES_MAX is for one parameter, and CMDLET_ALL_VALUES_MAX for all together. */
+enum { CMDLET_VALUES_MAX = 1024, CMDLET_ALL_VALUES_MAX = 2100, CMDLET_PARAMETERS_MAX = 24 };
 
 /* Where relative paths are, unless the cmdlet has a folder for them. */
 #define WORKING_FOLDER "C:\\Users\\Administrator"
@@ -14,9 +15,9 @@ struct cmdlet_parameter {
   const char *name; /* as the catalogue writes it */
   size_t column;
   size_t value_count; /* 0 for a flag */
-  const char *values[CMDLET_VALUES_MAX];
-  uint64_t literal; /* a bit for each value that is a name, even if it has * or ? */
-  uint64_t number;  /* for a NUMBER */
+  const char **values;
+  bool *literal;   /* for each value, whether it is a name even if it has * or ? */
+  uint64_t number; /* for a NUMBER */
 };
 
 struct catalog_cmdlet;
@@ -36,6 +37,17 @@ struct cmdlet {
   char text[WORDS_TEXT_MAX];  /* storage for the items of lists */
   char names[WORDS_TEXT_MAX]; /* of objects that were given by an address, an ID or the like */
   size_t names_used;
+  char *long_lists; /* storage for the items of long lists, or NULL */
+  char *long_lists_end;
+  size_t values_used;
+  /* The values of all parameters.  These come last, because cmdlet_begin() does not clear them. */
+  const char *values[CMDLET_ALL_VALUES_MAX];
+  bool literal[CMDLET_ALL_VALUES_MAX];
+};
+
+/* The values of a parameter that have matched a name. */
+struct matched_values {
+  bool has[CMDLET_VALUES_MAX];
 };
 
 typedef void cmdlet_handler(struct cmdlet *cmdlet);
@@ -94,10 +106,11 @@ bool cmdlet_takes_patterns(const char *cmdlet, const char *parameter);
 bool cmdlet_names(const struct cmdlet_parameter *names, const char *name);
 
 /* Like cmdlet_names(); also sets a bit in `matched` for each of the names that matches. */
-bool cmdlet_match(const struct cmdlet_parameter *names, const char *name, uint64_t *matched);
+bool cmdlet_match(const struct cmdlet_parameter *names, const char *name,
+                  struct matched_values *matched);
 
 /* Returns the next name without wildcards that has matched nothing, or NULL. */
-const char *cmdlet_unmatched(const struct cmdlet_parameter *names, uint64_t *matched);
+const char *cmdlet_unmatched(const struct cmdlet_parameter *names, struct matched_values *matched);
 
 /* Writes the full form of a path that may be relative to WORKING_FOLDER.  Returns `full`, or NULL
  * if the path is not valid on Windows. */

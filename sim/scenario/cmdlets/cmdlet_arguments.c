@@ -9,6 +9,7 @@
 #include "sim/text/characters.h"
 #include "sim/text/string_list.h"
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* --- names and patterns --- */
@@ -50,19 +51,81 @@ static bool make_literal(const struct cmdlet *cmdlet, const struct catalog_param
   return true;
 }
 
-static void add_typed(const struct cmdlet *cmdlet, const struct catalog_parameter *row,
-                      struct cmdlet_parameter *parameter, char *value) {
-  parameter->literal |= (uint64_t)make_literal(cmdlet, row, value) << parameter->value_count;
+/* Empties a parameter.  Values can be added to it until this is called for another one. */
+static void begin_values(struct cmdlet *cmdlet, struct cmdlet_parameter *parameter) {
+  parameter->value_count = 0;
+  parameter->values = &cmdlet->values[cmdlet->values_used];
+  parameter->literal = &cmdlet->literal[cmdlet->values_used];
+}
+
+static struct cmdlet_parameter *add_parameter(struct cmdlet *cmdlet, const char *name,
+                                              size_t column) {
+  assert(cmdlet->count < CMDLET_PARAMETERS_MAX);
+  struct cmdlet_parameter *parameter = &cmdlet->parameters[cmdlet->count++];
+  *parameter = (struct cmdlet_parameter){.name = name, .column = column};
+  begin_values(cmdlet, parameter);
+  return parameter;
+}
+
+static bool exceed_limit(struct cmdlet *cmdlet, const struct cmdlet_parameter *parameter,
+                         const char *limit) {
+  scenario_note_gap(cmdlet->scenario, "feature", "%s -%s with more than %s", cmdlet->name,
+                    parameter->name, limit);
+  return scenario_bad(cmdlet->scenario, parameter->column, "-%s: at most %s", parameter->name,
+                      limit);
+}
+
+static bool add_value(struct cmdlet *cmdlet, struct cmdlet_parameter *parameter, const char *value,
+                      bool is_literal) {
+  assert(parameter->values + parameter->value_count == cmdlet->values + cmdlet->values_used);
+  if (parameter->value_count == CMDLET_VALUES_MAX || cmdlet->values_used == CMDLET_ALL_VALUES_MAX)
+    return exceed_limit(cmdlet, parameter, "1024 values");
+  cmdlet->values_used++;
+  parameter->literal[parameter->value_count] = is_literal;
   parameter->values[parameter->value_count++] = value;
+  return true;
+}
+
+/* Adds the text of a word: one value if it was quoted, and otherwise those between its commas. */
+static bool add_typed(struct cmdlet *cmdlet, const struct catalog_parameter *row,
+                      struct cmdlet_parameter *parameter, char *text, bool quoted) {
+  for (char *value = quoted ? text : string_list_cut(&text); value != NULL;
+       value = quoted ? NULL : string_list_cut(&text)) {
+    if (strlen(value) > WORDS_TEXT_MAX / 2) /* the buffers of the handlers rely on this */
+      return exceed_limit(cmdlet, parameter, "2048 bytes in a value");
+    if (!add_value(cmdlet, parameter, value, make_literal(cmdlet, row, value)))
+      return false;
+  }
+  return true;
+}
+
+static bool add_long_list(struct cmdlet *cmdlet, const struct catalog_parameter *row,
+                          struct cmdlet_parameter *parameter, const char *list) {
+  /* The checks that protect a real cluster read the words of a line, and would miss these. */
+  if (cmdlet->scenario->world == NULL)
+    return exceed_limit(cmdlet, parameter,
+                        "64 words or 2048 characters without a simulated cluster");
+  if (cmdlet->long_lists == NULL) /* for the rest of the line; every word adds at most its NUL */
+    cmdlet->long_lists = cmdlet->long_lists_end = malloc(2 * strlen(list) + 1);
+  bool ok = cmdlet->long_lists != NULL;
+  if (!ok)
+    return scenario_bad(cmdlet->scenario, 0, "out of memory");
+  for (struct word word; ok && list != NULL;) {
+    char *text = cmdlet->long_lists_end;
+    list = words_take_listed(list, text, &word);
+    cmdlet->long_lists_end += strlen(text) + 1;
+    ok = add_typed(cmdlet, row, parameter, text, word.quoted);
+  }
+  return ok;
 }
 
 bool cmdlet_is_pattern(const struct cmdlet_parameter *names, size_t value) {
-  return (names->literal >> value & 1) == 0 && name_pattern_is(names->values[value]);
+  return !names->literal[value] && name_pattern_is(names->values[value]);
 }
 
 static bool value_matches(const struct cmdlet_parameter *names, size_t value, const char *name) {
-  return (names->literal >> value & 1) != 0 ? object_name_is(names->values[value], name)
-                                            : name_pattern_matches(names->values[value], name);
+  return names->literal[value] ? object_name_is(names->values[value], name)
+                               : name_pattern_matches(names->values[value], name);
 }
 
 static bool is_local_name(const char *name) {
@@ -76,32 +139,22 @@ static bool is_local_name(const char *name) {
 static bool take_values(struct cmdlet *cmdlet, const struct words *words, size_t *i,
                         const struct catalog_parameter *row, struct cmdlet_parameter *parameter,
                         char **text) {
-  struct scenario *scenario = cmdlet->scenario;
   bool more = true;
   while (more && *i < words->count) {
     const struct word *word = &words->word[*i];
     size_t length = strlen(word->text);
-    if (word->piped) {
-      parameter->literal |= UINT64_C(1) << parameter->value_count;
-      parameter->values[parameter->value_count++] = word->text;
-    } else if (word->quoted) {
-      add_typed(cmdlet, row, parameter, memcpy(*text, word->text, length + 1));
-      *text += length + 1;
-    } else {
-      memcpy(*text, word->text, length + 1);
-      for (char *rest = *text, *piece = NULL; (piece = string_list_cut(&rest)) != NULL;) {
-        if (parameter->value_count == CMDLET_VALUES_MAX)
-          return scenario_bad(scenario, word->column, "-%s: at most 64 values", parameter->name);
-        add_typed(cmdlet, row, parameter, piece);
-      }
-      *text += length + 1;
-    }
+    bool ok = word->piped ? add_value(cmdlet, parameter, word->text, true)
+              : word->long_list != NULL
+                  ? add_long_list(cmdlet, row, parameter, word->long_list)
+                  : add_typed(cmdlet, row, parameter, memcpy(*text, word->text, length + 1),
+                              word->quoted);
+    if (!ok)
+      return false;
+    *text += word->piped ? 0 : length + 1;
     ++*i;
     bool ends = !word->quoted && length > 0 && word->text[length - 1] == ',';
     bool begins = *i < words->count && !words->word[*i].quoted && words->word[*i].text[0] == ',';
     more = ends || begins;
-    if (more && parameter->value_count == CMDLET_VALUES_MAX)
-      return scenario_bad(scenario, word->column, "-%s: at most 64 values", parameter->name);
   }
   return true;
 }
@@ -138,7 +191,7 @@ static void shorten_host_names(struct cmdlet *cmdlet, const struct catalog_param
     const char *name = cluster_name(cluster, OBJECT_NODE, host);
     if (!object_name_is(name, parameter->values[i]) && (name = keep(cmdlet, name)) != NULL) {
       parameter->values[i] = name;
-      parameter->literal |= UINT64_C(1) << i;
+      parameter->literal[i] = true;
     }
   }
 }
@@ -169,8 +222,7 @@ static bool take_parameter(struct cmdlet *cmdlet, const struct words *words, siz
     return scenario_bad(scenario, column, "-%s is specified twice", row->name);
   if (cmdlet->count == CMDLET_PARAMETERS_MAX)
     return scenario_bad(scenario, column, "too many parameters");
-  struct cmdlet_parameter *parameter = &cmdlet->parameters[cmdlet->count++];
-  *parameter = (struct cmdlet_parameter){.name = row->name, .column = column};
+  struct cmdlet_parameter *parameter = add_parameter(cmdlet, row->name, column);
   if (row->kind == PARAMETER_FLAG)
     return !bound || take_flag(cmdlet, words, i);
   bool missing =
@@ -274,7 +326,7 @@ static bool take_vm_id(struct cmdlet *cmdlet) {
     uint32_t vm = cluster_of_guid(world_cluster(scenario->world), OBJECT_VM, id->values[0]);
     id->values[0] = name_for_vm(cmdlet, row, vm, id->values[0]);
     id->name = row->name;
-    id->literal = 1;
+    id->literal[0] = true;
   }
   return true;
 }
@@ -314,18 +366,15 @@ static bool take_objects(struct cmdlet *cmdlet) {
     return scenario_bad(scenario, cmdlet->column,
                         "%s takes %zu object%s from a pipeline, and got %zu: use one line for each",
                         cmdlet->name, most, most == 1 ? "" : "s", given->count);
-  struct cmdlet_parameter *parameter = &cmdlet->parameters[cmdlet->count++];
-  *parameter = (struct cmdlet_parameter){.name = row->name,
-                                         .column = cmdlet->column,
-                                         .value_count = given->count,
-                                         .literal = UINT64_MAX};
+  struct cmdlet_parameter *parameter = add_parameter(cmdlet, row->name, cmdlet->column);
   bool of_roles = given->object == PIPELINE_MACHINES && row->names != OBJECT_VM;
   for (size_t i = 0; i < given->count; i++) {
     const char *name = given->names[i];
-    parameter->values[i] =
-        of_roles ? name_for_vm(cmdlet, row,
-                               cluster_find(world_cluster(scenario->world), OBJECT_VM, name), name)
-                 : name;
+    if (of_roles)
+      name = name_for_vm(cmdlet, row, cluster_find(world_cluster(scenario->world), OBJECT_VM, name),
+                         name);
+    if (!add_value(cmdlet, parameter, name, true))
+      return false;
   }
   if (each)
     cmdlet->each = parameter;
@@ -346,23 +395,10 @@ static void take_this_node(struct cmdlet *cmdlet, char *text) {
     return;
   snprintf(text, sizeof cmdlet->text - (size_t)(text - cmdlet->text), "%s",
            cluster_name(cluster, OBJECT_NODE, 0));
-  cmdlet->parameters[cmdlet->count++] = (struct cmdlet_parameter){.name = row->name,
-                                                                  .column = cmdlet->column,
-                                                                  .value_count = 1,
-                                                                  .values = {text},
-                                                                  .literal = 1};
+  (void)add_value(cmdlet, add_parameter(cmdlet, row->name, cmdlet->column), text, true);
 }
 
 /* --- one value after the other --- */
-
-static bool add_value(struct cmdlet *cmdlet, struct cmdlet_parameter *parameter,
-                      const char *value) {
-  if (parameter->value_count == CMDLET_VALUES_MAX)
-    return scenario_bad(cmdlet->scenario, parameter->column, "-%s: at most 64 virtual machines",
-                        parameter->name);
-  parameter->values[parameter->value_count++] = value;
-  return true;
-}
 
 /* Hyper-V's cmdlets accept wildcards in -VMName.  A pattern without a match is reported by the
  * cmdlet, like any unknown name. */
@@ -373,8 +409,7 @@ static bool expand_vm_names(struct cmdlet *cmdlet) {
     return true;
   const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
   const struct cmdlet_parameter typed = *each, *hosts = cmdlet_named_computers(cmdlet);
-  each->value_count = 0;
-  each->literal = UINT64_MAX;
+  begin_values(cmdlet, each);
   for (size_t i = 0; i < typed.value_count; i++) {
     const char *pattern = typed.values[i];
     bool expands =
@@ -384,9 +419,9 @@ static bool expand_vm_names(struct cmdlet *cmdlet) {
       if (!cluster_is_deleted(cluster, OBJECT_VM, vm) &&
           name_pattern_matches(pattern, cluster_name(cluster, OBJECT_VM, vm)) &&
           cmdlet_names(hosts, cluster_name(cluster, OBJECT_NODE, cluster_vm(cluster, vm)->host)) &&
-          !add_value(cmdlet, each, cluster_name(cluster, OBJECT_VM, vm)))
+          !add_value(cmdlet, each, cluster_name(cluster, OBJECT_VM, vm), true))
         return false;
-    if (each->value_count == before && !add_value(cmdlet, each, pattern))
+    if (each->value_count == before && !add_value(cmdlet, each, pattern, true))
       return false;
   }
   return true;
@@ -403,8 +438,7 @@ bool cmdlet_next(struct cmdlet *cmdlet) {
               !cmdlet->scenario->stopped;
   if (more) {
     cmdlet->each->values[0] = cmdlet->each->values[cmdlet->turn];
-    cmdlet->each->literal &= ~UINT64_C(1);
-    cmdlet->each->literal |= cmdlet->each->literal >> cmdlet->turn & 1;
+    cmdlet->each->literal[0] = cmdlet->each->literal[cmdlet->turn];
     scenario_take_turn(cmdlet->scenario, cmdlet->turn);
   }
   return more;
@@ -459,7 +493,7 @@ const struct cmdlet_parameter *cmdlet_argument(const struct cmdlet *cmdlet, cons
 
 const char *cmdlet_value(const struct cmdlet *cmdlet, const char *name) {
   const struct cmdlet_parameter *parameter = cmdlet_argument(cmdlet, name);
-  return parameter != NULL ? parameter->values[0] : NULL;
+  return parameter != NULL && parameter->value_count > 0 ? parameter->values[0] : NULL;
 }
 
 const char *cmdlet_required(struct cmdlet *cmdlet, const char *name) {
@@ -492,19 +526,19 @@ bool cmdlet_names(const struct cmdlet_parameter *names, const char *name) {
   return names == NULL;
 }
 
-bool cmdlet_match(const struct cmdlet_parameter *names, const char *name, uint64_t *matched) {
-  _Static_assert(CMDLET_VALUES_MAX <= 64, "a bit for each value");
-  uint64_t bits = 0;
+bool cmdlet_match(const struct cmdlet_parameter *names, const char *name,
+                  struct matched_values *matched) {
+  bool found = names == NULL;
   for (size_t i = 0; names != NULL && i < names->value_count; i++)
-    bits |= (uint64_t)value_matches(names, i, name) << i;
-  *matched |= bits;
-  return names == NULL || bits != 0;
+    if (value_matches(names, i, name))
+      found = matched->has[i] = true;
+  return found;
 }
 
-const char *cmdlet_unmatched(const struct cmdlet_parameter *names, uint64_t *matched) {
+const char *cmdlet_unmatched(const struct cmdlet_parameter *names, struct matched_values *matched) {
   for (size_t i = 0; names != NULL && i < names->value_count; i++)
-    if ((*matched >> i & 1) == 0 && !cmdlet_is_pattern(names, i)) {
-      *matched |= UINT64_C(1) << i;
+    if (!matched->has[i] && !cmdlet_is_pattern(names, i)) {
+      matched->has[i] = true;
       return names->values[i];
     }
   return NULL;

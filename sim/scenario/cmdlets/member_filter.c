@@ -17,23 +17,22 @@ static bool is_other_spelling(const struct member *member, const char *text, con
          (strcmp(text, "Auto-Select") == 0 && object_name_is(value, "AutoSelect"));
 }
 
-/* Returns a bit for each value of the parameter that the member has. */
-static uint64_t values_had(const struct member_filter *filter, const struct member *member,
-                           const struct cmdlet_parameter *parameter) {
+/* Marks each value of the parameter that the member has. Returns whether there is one. */
+static bool mark_values(const struct member_filter *filter, const struct member *member,
+                        const struct cmdlet_parameter *parameter, struct matched_values *matched) {
   char number[24];
-  uint64_t bits = 0;
   if (member->type == MEMBER_LIST)
-    return 0;
+    return false;
   (void)snprintf(number, sizeof number, "%llu", (unsigned long long)member->number);
   const char *text = member->type != MEMBER_TEXT ? number
                      : member->text != NULL      ? member->text
                                                  : "";
-  (void)cmdlet_match(parameter, text, &bits);
+  bool found = cmdlet_match(parameter, text, matched);
   for (size_t i = 0; i < parameter->value_count; i++)
     if (is_other_spelling(member, text, parameter->values[i]) ||
         (!filter->brackets_are_literal && matches_range(parameter->values[i], text)))
-      bits |= UINT64_C(1) << i;
-  return bits;
+      found = matched->has[i] = true;
+  return found;
 }
 
 /* The property that a parameter selects by, or NULL. */
@@ -51,9 +50,7 @@ bool member_filter_passes(struct member_filter *filter, const struct member *mem
       member++;
     if (property == NULL || member->name == NULL)
       continue;
-    uint64_t bits = values_had(filter, member, &filter->cmdlet->parameters[i]);
-    filter->matched[i] |= bits;
-    all = all && bits != 0;
+    all = mark_values(filter, member, &filter->cmdlet->parameters[i], &filter->matched[i]) && all;
   }
   return all;
 }

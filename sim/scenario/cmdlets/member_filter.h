@@ -8,8 +8,8 @@
 struct member_filter {
   struct cmdlet *cmdlet;
   const char *prefix; /* before the property's name, as in -StoragePoolFriendlyName; or NULL */
-  bool brackets_are_literal;               /* otherwise Data[12] also matches Data1 and Data2 */
-  uint64_t matched[CMDLET_PARAMETERS_MAX]; /* a bit for each value of a parameter */
+  bool brackets_are_literal; /* otherwise Data[12] also matches Data1 and Data2 */
+  struct matched_values matched[CMDLET_PARAMETERS_MAX];
 };
 
 bool member_filter_passes(struct member_filter *filter, const struct member *members);

@@ -46,6 +46,6 @@ bool gap_command_run(const char *line, struct gap_record *record, struct text *o
   if (command == GAP_COMMAND_SHOW)
     gap_command_show(record, output, typed);
   else if (command == GAP_COMMAND_CLEAR)
-    gap_record_clear(record);
+    gap_record_read(record, GAP_LINE_CLEAR);
   return command != GAP_COMMAND_NONE;
 }

@@ -79,7 +79,7 @@ void cmdlet_get_windows_feature(struct cmdlet *cmdlet) {
   struct table table = {
       .column_count = 3,
       .columns = {{"DisplayName", false}, {"Name", false}, {"InstallState", false}}};
-  uint64_t matched = 0;
+  struct matched_values matched = {0};
   if (cmdlet_host(cmdlet) == CLUSTER_NONE)
     return;
   for (const struct feature *feature = features; feature < features + FEATURE_COUNT; feature++)
@@ -90,7 +90,7 @@ void cmdlet_get_windows_feature(struct cmdlet *cmdlet) {
                   member_text("Name", feature->name), member_bool("Installed", feature->installed),
                   member_text("InstallState", feature->installed ? "Installed" : "Available")));
   for (size_t i = 0; names != NULL && i < names->value_count; i++)
-    if ((matched >> i & 1) == 0) {
+    if (!matched.has[i]) {
       scenario_note_gap(cmdlet->scenario, "feature", "Windows feature %s", names->values[i]);
       scenario_warn(cmdlet->scenario, "The feature %s is not modelled.", names->values[i]);
     }

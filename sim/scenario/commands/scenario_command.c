@@ -368,6 +368,8 @@ static bool run_commands(struct scenario *scenario, const struct words *words, s
 static bool split_command(struct scenario *scenario, const char *line, struct words *words) {
   size_t column = 1;
   const char *problem = words_split(line, words, &column);
+  if (words_is_limit(problem))
+    scenario_note_gap(scenario, "feature", "a command of more than 64 words or 2048 characters");
   if (problem != NULL)
     return scenario_bad(scenario, column, "%s", problem);
   return words->count > 0 || scenario_bad(scenario, 1, "expected a command");

@@ -36,7 +36,7 @@ static bool same_text(const char *a, const char *b) {
   return *a == *b;
 }
 
-static void add(struct gap_record *record, const struct gap *gap) {
+static void add_entry(struct gap_record *record, const struct gap *gap) {
   for (size_t i = 0; i < record->count; i++) {
     struct gap *known = &record->gaps[i];
     if (!same_text(known->name, gap->name) || !same_text(known->kind, gap->kind))
@@ -55,6 +55,13 @@ static void add(struct gap_record *record, const struct gap *gap) {
   }
   record->gaps = gaps;
   gaps[record->count++] = *gap;
+}
+
+static void add(struct gap_record *record, const struct gap *gap) {
+  if (strcmp(gap->kind, GAP_STAND_IN) != 0 && strcmp(gap->kind, GAP_USED_STAND_IN) != 0)
+    add_entry(record, gap);
+  else if (record->stand_ins != NULL || (record->stand_ins = calloc(1, sizeof *record)) != NULL)
+    add_entry(record->stand_ins, gap);
 }
 
 void gap_record_add(struct gap_record *record, const char *kind, const char *name,
@@ -77,6 +84,9 @@ const struct gap *gap_record_at(const struct gap_record *record, size_t index, s
 }
 
 void gap_record_clear(struct gap_record *record) {
+  if (record->stand_ins != NULL)
+    free(record->stand_ins->gaps);
+  free(record->stand_ins);
   free(record->gaps);
   *record = (struct gap_record){.gaps = NULL};
 }
@@ -84,8 +94,9 @@ void gap_record_clear(struct gap_record *record) {
 void gap_record_write(const struct gap_record *record, struct text *lines) {
   struct gap room;
   const struct gap *gap = NULL;
-  for (size_t i = 0; (gap = gap_record_at(record, i, &room)) != NULL; i++)
-    text_format(lines, "%" PRIu64 "\t%s\t%s\t%s\n", gap->count, gap->kind, gap->name, gap->place);
+  for (; record != NULL; record = record->stand_ins)
+    for (size_t i = 0; (gap = gap_record_at(record, i, &room)) != NULL; i++)
+      text_format(lines, "%" PRIu64 "\t%s\t%s\t%s\n", gap->count, gap->kind, gap->name, gap->place);
 }
 
 /* Reads a tab and the field after it. Returns the end of the field, or NULL without a tab. */
@@ -108,11 +119,16 @@ static bool read_gap(const char *line, struct gap *gap) {
   return at != NULL && *at == '\n';
 }
 
+static void erase_gaps(struct gap_record *record) {
+  free(record->gaps);
+  *record = (struct gap_record){.stand_ins = record->stand_ins};
+}
+
 void gap_record_read(struct gap_record *record, const char *lines) {
   while (*lines != '\0') {
     struct gap gap = {.count = 0};
     if (strncmp(lines, GAP_LINE_CLEAR, strlen(GAP_LINE_CLEAR)) == 0)
-      gap_record_clear(record);
+      erase_gaps(record);
     else if (read_gap(lines, &gap))
       add(record, &gap);
     else

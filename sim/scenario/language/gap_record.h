@@ -15,10 +15,15 @@ struct gap {
   uint64_t count;
 };
 
+/* Entries of these kinds are no gaps. They say that a stand-in was defined, or was used. */
+#define GAP_STAND_IN      "stand-in"
+#define GAP_USED_STAND_IN "used stand-in"
+
 struct gap_record {
   struct gap *gaps; /* in the order in which they were first met */
   size_t count;
-  uint64_t unlisted; /* uses that found no room */
+  uint64_t unlisted;            /* uses that found no room */
+  struct gap_record *stand_ins; /* the entries about stand-ins, or NULL */
 };
 
 /* Counts `count` uses. Names are compared without regard to case. `place` may be NULL. */
@@ -32,7 +37,7 @@ const struct gap *gap_record_at(const struct gap_record *record, size_t index, s
 void gap_record_clear(struct gap_record *record);
 
 /* Between processes a record travels as lines: a count, a kind, a name and a place, separated by
- * tabs. The line GAP_LINE_CLEAR erases what came before it. */
+ * tabs. The line GAP_LINE_CLEAR erases the gaps before it. */
 #define GAP_LINE_CLEAR "clear\n"
 void gap_record_write(const struct gap_record *record, struct text *lines);
 

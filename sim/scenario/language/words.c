@@ -52,6 +52,7 @@ size_t words_quote_size(const char *p, char mark) {
 struct reading {
   const char *p; /* the next character */
   char *out;
+  size_t room;         /* bytes left at `out` before the NUL; further ones are dropped */
   enum character open; /* the quote that is, else PLAIN */
   bool straight;       /* that quote: curly ones within it are text */
   bool closed;         /* the last character closed one */
@@ -68,8 +69,10 @@ static bool closes(const struct reading *reading, enum character is, size_t size
 }
 
 static void copy(struct reading *reading, size_t size) {
-  memcpy(reading->out, reading->p, size);
-  reading->out += size;
+  size_t kept = size < reading->room ? size : reading->room;
+  memcpy(reading->out, reading->p, kept);
+  reading->out += kept;
+  reading->room -= kept;
   reading->p += size;
 }
 
@@ -113,11 +116,14 @@ static bool skip_bracket(struct reading *reading, const char *start, bool *in_li
 /* Copies one word to `out`; returns where it ends, or NULL when a quote stays open.  Between "A"
  * and "B" of a list the comma is a word of its own, so that those in the quotes are not taken for
  * it. */
-static const char *take_word(const char *start, char *out, struct word *word, bool *in_list) {
-  struct reading reading = {.p = start, .out = out, .open = PLAIN};
+static const char *take_word(const char *start, char *out, size_t room, struct word *word,
+                             bool *in_list) {
+  struct reading reading = {.p = start, .out = out, .room = room, .open = PLAIN};
   size_t size = 0;
+  out[0] = '\0';
   if (look(start, &size) == DASH && size > 1) { /* -Name, with a dash of a web page */
     *reading.out++ = '-';
+    reading.room--;
     reading.p += size;
   }
   if (*start == '|') /* a word of its own, with blanks around it or not */
@@ -154,8 +160,8 @@ static const char *take_word(const char *start, char *out, struct word *word, bo
 
 /* @{LogName='System'; Id=1069} is one word, without the blanks and quotes that it need not have.
  * NULL where it stays open. */
-static const char *take_hash_table(const char *start, char *out) {
-  struct reading reading = {.p = start, .out = out, .open = PLAIN};
+static const char *take_hash_table(const char *start, char *out, size_t room) {
+  struct reading reading = {.p = start, .out = out, .room = room, .open = PLAIN};
   while (*reading.p != '\0') {
     size_t size = 0;
     enum character is = look(reading.p, &size);
@@ -178,14 +184,45 @@ static const char *take_hash_table(const char *start, char *out) {
   return NULL;
 }
 
-const char *words_split(const char *line, struct words *words, size_t *column) {
+/* --- lines --- */
+
+enum { LINE_BYTES_MAX = WORDS_TEXT_MAX / 2, SHORT_LIST_BYTES = 32 };
+static const char too_long[] = "a command line has at most 2048 characters",
+                  too_many[] = "a command has at most 64 words";
+
+bool words_is_limit(const char *problem) {
+  return problem == too_long || problem == too_many;
+}
+
+static bool ends_list(const char *p) {
+  size_t size = 0;
+  return strchr(";|", *p) != NULL || look(p, &size) == BLANK;
+}
+
+const char *words_take_listed(const char *list, char *out, struct word *word) {
+  bool in_list = false;
+  *word = (struct word){.text = out};
+  const char *end = take_word(list, out, SIZE_MAX, word, &in_list);
+  assert(end != NULL); /* end_of_long_list() has read it */
+  return ends_list(end) ? NULL : end;
+}
+
+/* Returns the end of the values that begin at `start`, or NULL if they are short or malformed. */
+static const char *end_of_long_list(const char *start) {
+  char head[2] = "";
+  const char *p = start;
+  bool in_list = false;
+  while (p != NULL && !ends_list(p) && !in_list)
+    p = take_word(p, head, 1, &(struct word){.text = head}, &in_list);
+  return p != NULL && ends_list(p) && !in_list && p - start > SHORT_LIST_BYTES ? p : NULL;
+}
+
+/* With `leaves_lists`, long lists stay in the line and count as one word. */
+static const char *split_line(const char *line, struct words *words, size_t *column,
+                              bool leaves_lists) {
   char *out = words->text;
   bool in_list = false;
-  assert(line != NULL && column != NULL);
   words->count = 0;
-  *column = 1;
-  if (strlen(line) > WORDS_TEXT_MAX / 2) /* every word adds at most its NUL */
-    return "a command line has at most 2048 characters";
   for (const char *p = line;;) {
     size_t size = 0;
     bool ended = false; /* by a semicolon, which stands behind the last command of a line */
@@ -201,19 +238,41 @@ const char *words_split(const char *line, struct words *words, size_t *column) {
     if (ended)
       return "expected one command on a line: write what follows the ; on a line of its own";
     if (words->count == WORDS_MAX)
-      return "a command has at most 64 words";
+      return too_many;
     struct word *word = &words->word[words->count++];
     *word = (struct word){.text = out, .column = *column};
+    bool is_value = leaves_lists && !in_list && words->count > 1 && strchr("-@,", *p) == NULL &&
+                    !words_is(words, words->count - 2, "|");
+    const char *end = is_value ? end_of_long_list(p) : NULL;
+    if (end != NULL) {
+      *word = (struct word){.text = "...", .column = *column, .quoted = true, .long_list = p};
+      p = end;
+      continue;
+    }
     bool table = strncmp(p, "@{", 2) == 0;
-    const char *end = table ? take_hash_table(p, out) : take_word(p, out, word, &in_list);
+    size_t room = (size_t)(words->text + WORDS_TEXT_MAX - 1 - out);
+    end = table ? take_hash_table(p, out, room) : take_word(p, out, room, word, &in_list);
     if (end == NULL)
       return table ? "a { is not closed" : "a quotation mark is not closed";
     words->count -= *out == '\0' && !word->quoted; /* a list's bracket between blanks */
-    while (*out != '\0')
-      out++;
-    out++;
+    out += strlen(out) + 1;
+    if (leaves_lists && out - words->text > LINE_BYTES_MAX)
+      return too_long;
     p = end;
   }
+}
+
+const char *words_split(const char *line, struct words *words, size_t *column) {
+  assert(line != NULL && column != NULL);
+  words->count = 0;
+  *column = 1;
+  /* Every word adds at most its NUL, so a line of this length fits. */
+  const char *problem =
+      strlen(line) > LINE_BYTES_MAX ? too_long : split_line(line, words, column, false);
+  /* Only cmdlets can read long lists. */
+  if (words_is_limit(problem) && *line >= 'A' && *line <= 'Z' && line[strcspn(line, " -")] == '-')
+    return split_line(line, words, column, true);
+  return problem;
 }
 
 bool words_is(const struct words *words, size_t at, const char *text) {

@@ -18,6 +18,8 @@ struct word {
   bool piped;    /* it is the name of an object from a pipeline, and never a pattern */
   size_t
       member; /* where the text continues after its first ")." outside quotes; 0 if it has none */
+  /* A cmdlet's list that is too long for `struct words` stays in the line, and begins here. */
+  const char *long_list;
 };
 
 struct words {
@@ -28,6 +30,13 @@ struct words {
 
 /* NULL, or what is wrong; *column says where. */
 const char *words_split(const char *line, struct words *words, size_t *column);
+
+/* The problems that are limits of wsfcsim, and not mistakes. */
+bool words_is_limit(const char *problem);
+
+/* Reads the next word of a long list into `out`, which needs as many bytes as the rest of the line.
+ * Returns where the list continues, or NULL after its last word. */
+const char *words_take_listed(const char *list, char *out, struct word *word);
 
 /* Whether there is a word at this place, from 0, and it is this one. */
 bool words_is(const struct words *words, size_t at, const char *text);

@@ -16,6 +16,12 @@ const struct command_option gap_option_table[] = {
     {"--allow-gap", "PATTERN", add_pattern, OPTION_FIELD(struct gap_options, allowed, struct text),
      .expected = "the name of a gap, which may contain * and ?",
      .help = "Accepts these gaps in strict mode. The option can be repeated."},
+    {"--stand-ins", OPTION_NONEMPTY_TEXT("FILE", struct gap_options, stand_ins),
+     .expected = "a file",
+     .help = "Runs this PowerShell file at the start of every runspace, to fill gaps."},
+    {"--write-stand-ins", OPTION_NONEMPTY_TEXT("FILE", struct gap_options, stand_ins_to_write),
+     .expected = "a file",
+     .help = "Writes a new file with a line to fill in for each gap of the run."},
     {0}};
 
 int gap_options_export(struct gap_options *options) {
@@ -25,6 +31,11 @@ int gap_options_export(struct gap_options *options) {
   bool ok = !is_given || (!options->allowed.failed &&
                           uv_os_setenv(GAP_ALLOW_VARIABLE, text_get(&options->allowed)) == 0);
   text_free(&options->allowed);
+  if (!stand_in_file_find(options->stand_ins, options->stand_ins_path) ||
+      (options->stand_ins_to_write != NULL && !stand_in_file_is_new(options->stand_ins_to_write)))
+    return EXIT_UNUSABLE;
+  if (ok && options->stand_ins_path[0] != '\0')
+    ok = uv_os_setenv(GAP_STAND_INS_VARIABLE, options->stand_ins_path) == 0;
   return ok ? EXIT_AS_EXPECTED : complain("out of memory");
 }
 
@@ -40,5 +51,8 @@ int gap_options_conclude(const struct gap_options *options, const struct gap_rec
     gap_summary_print_as_client(&policy, record);
   else
     gap_summary_print(&policy, record);
+  if (options->stand_ins_to_write != NULL &&
+      !stand_in_file_write(options->stand_ins_to_write, record))
+    return EXIT_UNUSABLE;
   return status == EXIT_AS_EXPECTED && gap_policy_fails(&policy, record) ? GAP_EXIT_CODE : status;
 }

@@ -1,19 +1,22 @@
 #ifndef TOOLS_COMMAND_COMMON_GAP_OPTIONS_H
 #define TOOLS_COMMAND_COMMON_GAP_OPTIONS_H
-/* --strict and --allow-gap, for the subcommands that run other programs (docs/gaps.md). */
+/* The options about gaps, for the subcommands that run other programs (docs/gaps.md). */
 #include "sim/scenario/gap_summary.h"
 #include "tools/command/common/command_line.h"
+#include "tools/command/common/stand_in_file.h"
 
 struct gap_options {
   bool strict;
   bool is_client;      /* set by the subcommand: its gaps also go to a server, if there is one */
   struct text allowed; /* each pattern, followed by a semicolon */
+  const char *stand_ins, *stand_ins_to_write;
+  char stand_ins_path[FILE_PATH_SIZE]; /* of the option or the variable, in full; may be empty */
 };
 
 extern const struct command_option gap_option_table[];
 
 /* Adds the patterns to the environment, so that a child in strict mode accepts them too, and frees
- * them. Returns an exit code. */
+ * them. Checks the files of stand-ins, and exports the one to run. Returns an exit code. */
 int gap_options_export(struct gap_options *options);
 
 /* Prints the summary, and returns the exit code for a program that would end with `status`. */

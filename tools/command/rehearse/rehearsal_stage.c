@@ -203,8 +203,9 @@ static void serve_run(struct stage *stage) {
 static void add_gaps(const struct gap_record *from, struct gap_record *to) {
   struct gap room;
   const struct gap *gap = NULL;
-  for (size_t i = 0; (gap = gap_record_at(from, i, &room)) != NULL; i++)
-    gap_record_add(to, gap->kind, gap->name, gap->place, gap->count);
+  for (; from != NULL; from = from->stand_ins)
+    for (size_t i = 0; (gap = gap_record_at(from, i, &room)) != NULL; i++)
+      gap_record_add(to, gap->kind, gap->name, gap->place, gap->count);
 }
 
 void rehearsal_stage_run(const struct rehearsal_order *order, const struct world *world,

@@ -125,7 +125,8 @@ static void print_repetition(const struct rehearsal *rehearsal) {
   text_add(&text, "  wsfcsim rehearse");
   for (size_t i = 0; i < line->option_count; i++) {
     const struct given_option *given = &line->options[i];
-    if (given->group->options == rehearse_option_table)
+    if (given->group->options == rehearse_option_table ||
+        strcmp(given->option->name, "--write-stand-ins") == 0)
       continue;
     text_format(&text, " %s%s", given->option->name, given->value != NULL ? " " : "");
     if (given->value != NULL)

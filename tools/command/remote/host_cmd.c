@@ -162,6 +162,7 @@ static const char *client_variable(const struct string_list *variables, const ch
 static const char *windows_variable(const char *name) {
   static const char *const values[][2] = {{"ComSpec", "C:\\Windows\\System32\\cmd.exe"},
                                           {"OS", "Windows_NT"},
+                                          {"PROCESSOR_ARCHITECTURE", "AMD64"},
                                           {"ProgramData", "C:\\ProgramData"},
                                           {"ProgramFiles", "C:\\Program Files"},
                                           {"SystemDrive", "C:"},

@@ -3,6 +3,7 @@
 #ifdef __linux__
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/program_files.h"
+#include "tools/command/common/stand_in_file.h"
 #include "tools/command/remote/host_session.h"
 #include "tools/command/remote/pwsh_installation.h"
 #include "tools/command/subcommands.h"
@@ -18,7 +19,7 @@
 #define STARTUP_PROFILE "powershell/StartupProfileData-NonInteractive"
 
 struct places {
-  char program[FILE_PATH_SIZE], modules[FILE_PATH_SIZE];
+  char program[FILE_PATH_SIZE], modules[FILE_PATH_SIZE], stand_ins[FILE_PATH_SIZE];
   struct string_list user_modules;
 };
 
@@ -84,14 +85,18 @@ static bool find_places(struct places *places) {
     snprintf(library, sizeof library, "%s/libclusapi.so.0", modules);
     (void)setenv("WSFCSIM_LIBRARY", library, 0);
   }
-  return find_user_modules(&places->user_modules);
+  return find_user_modules(&places->user_modules) && stand_in_file_find(NULL, places->stand_ins);
 }
 
 /* Strict mode is not passed on: the server judges the gaps, so a client's output has none. */
 static void add_session(const struct remote_host *host, const struct places *places,
                         const char *path, struct string_list *environment) {
-  static const char *const passed[] = {"TZ", "WSFCSIM_SKIP_SLEEP", "WSFCSIM_DEFAULTS",
-                                       "DOTNET_SYSTEM_GLOBALIZATION_INVARIANT", NULL};
+  static const char *const passed[] = {"TZ",
+                                       "WSFCSIM_SKIP_SLEEP",
+                                       "WSFCSIM_DEFAULTS",
+                                       "WSFCSIM_STAND_INS_TIMEOUT",
+                                       "DOTNET_SYSTEM_GLOBALIZATION_INVARIANT",
+                                       NULL};
   struct text drives = {0}, modules = {0};
   pass_variables(environment, passed);
   session_add_host_folder(host->name, strlen(host->name), &drives);
@@ -103,6 +108,11 @@ static void add_session(const struct remote_host *host, const struct places *pla
                 places->modules, places->modules, path);
   add_formatted(environment, POWERSHELL_PROGRAM_VARIABLE "=%s", places->program);
   add_formatted(environment, "WSFCSIM_NODE=%s", host->name);
+  add_formatted(environment, GAP_STAND_INS_VARIABLE "=%s", places->stand_ins);
+  /* A kept sandbox would still see a file that an editor has replaced. This selects a new one. */
+  add_formatted(environment, "WSFCSIM_STAND_INS_ID=%ju",
+                (uintmax_t)file_identify(places->stand_ins).inode);
+  ADD(environment, "OS=Windows_NT", "PROCESSOR_ARCHITECTURE=AMD64");
   ADD(environment, "LANG=en_US.UTF-8", "NO_COLOR=1", "TERM=dumb", "POWERSHELL_TELEMETRY_OPTOUT=1",
       "POWERSHELL_UPDATECHECK=Off", "DOTNET_EnableDiagnostics=0");
   environment->items.failed = environment->items.failed || drives.failed || modules.failed;
@@ -164,6 +174,8 @@ static bool prepare_sandbox(const struct remote_host *host, const struct places 
   add_system(arguments, places);
   show(arguments, places->program);
   show(arguments, places->modules);
+  if (places->stand_ins[0] != '\0')
+    show(arguments, places->stand_ins);
   for (const char *path = NULL; (path = string_list_next(&pwsh.paths, path)) != NULL;)
     show(arguments, path);
   for (const char *path = NULL; (path = string_list_next(&places->user_modules, path)) != NULL;)

@@ -233,6 +233,8 @@ static int open_listeners(struct serve *serve) {
   const char *address = listeners->has_local ? listeners->path : name;
   serve->resource_hosts.address = listeners->has_tcp ? name : address; /* Wine needs TCP */
   export_variable(serve, "WSFCSIM_SERVER", address);
+  if (serve->gaps.stand_ins_path[0] != '\0')
+    export_variable(serve, GAP_STAND_INS_VARIABLE, serve->gaps.stand_ins_path);
   if (uv_os_setenv(GAP_SERVER_VARIABLE, address) != 0) /* not for the ready file */
     return complain("serve: out of memory");
   if (listeners->has_tcp)

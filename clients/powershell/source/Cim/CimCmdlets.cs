@@ -453,10 +453,12 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
 
         protected override void Run() => At(ComputerName, CimSession, place =>
             {
-                List<CimClass> found = CimSchema
-                    .Classes(Namespace, ClassName)
-                    .Where(one => Fits(ClassName, new[] { one.CimClassName }))
-                    .ToList();
+                List<CimClass> found = Wsfcsim.StandIn.All(Wsfcsim.StandInKind.Class, ClassName).Any()
+                    ? new() { CimSchema.Find(Namespace, ClassName) }
+                    : CimSchema
+                        .Classes(Namespace, ClassName)
+                        .Where(one => Fits(ClassName, new[] { one.CimClassName }))
+                        .ToList();
                 if (found.Count == 0 && !WildcardPattern.ContainsWildcardCharacters(ClassName))
                     throw CimError.AboutClass(Namespace, ClassName, CimError.Missing(ClassName));
                 foreach (

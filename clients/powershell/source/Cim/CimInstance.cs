@@ -155,17 +155,24 @@ namespace Wsfcsim
     internal sealed class CimMember : PSNoteProperty
     {
         private readonly CimProperty _property;
+        private readonly CimInstance _of;
 
-        internal CimMember(CimProperty property)
+        internal CimMember(CimProperty property, CimInstance of)
             : base(property.Name, null)
         {
-            _property = property;
+            (_property, _of) = (property, of);
         }
 
         public override object Value
         {
             get
             {
+                if (
+                    _property.Gap != null
+                        ? StandInProperties.TryFill(_of.Shown, _property.Gap, out object supplied)
+                        : StandInProperties.TryGet(_of.Shown, _of.Class.CimClassName, Name, out supplied)
+                )
+                    return supplied;
                 if (_property.Gap != null)
                     PropertyGaps.Read(_property.Gap);
                 return CimValues.Shown(_property.Value);
@@ -178,7 +185,7 @@ namespace Wsfcsim
 
         public override bool IsSettable => _property.Declaration.IsWritable;
 
-        public override PSMemberInfo Copy() => new CimMember(_property);
+        public override PSMemberInfo Copy() => new CimMember(_property, _of);
     }
 
     internal static class CimValues
@@ -192,6 +199,7 @@ namespace Wsfcsim
             [CimType.UInt64] = typeof(ulong),
             [CimType.SInt32] = typeof(int),
             [CimType.SInt64] = typeof(long),
+            [CimType.Real64] = typeof(double),
             [CimType.Char16] = typeof(char),
             [CimType.String] = typeof(string),
             [CimType.DateTime] = typeof(DateTime),
@@ -262,21 +270,35 @@ namespace Wsfcsim
                 shown.Properties.Add(
                     CimValueNames.Of(instance.Class, property) is string word
                         ? new PSNoteProperty(property.Name, word)
-                        : new CimMember(property),
+                        : new CimMember(property, instance),
                     true
                 );
             shown.Properties.Add(new PSNoteProperty("PSComputerName", computer), true);
-            AddUnmodelled(shown, instance.Class);
+            AddUnmodelled(shown, instance);
             return ShowOnly(
                 shown,
                 instance.CimInstanceProperties.Select(one => one.Name).Concat(new[] { "PSComputerName" })
             );
         }
 
-        internal static void AddUnmodelled(PSObject shown, CimClass type)
+        internal static void AddUnmodelled(PSObject shown, CimInstance instance)
         {
-            foreach (string name in type.UnmodelledProperties)
-                shown.Properties.Add(new GapMember(new PropertyGap(type.CimClassName, name)), true);
+            string owner = instance.Class.CimClassName;
+            var supplied = (instance.Row as StandInRow)?.Values;
+            foreach (
+                string name in instance.Class.UnmodelledProperties.Union(
+                    StandInProperties.Names(owner).Where(one => instance.Class.Property(one) == null),
+                    StandIn.AnyCase
+                )
+            )
+                shown.Properties.Add(
+                    supplied?.ContainsKey(name) == true
+                        ? new PSNoteProperty(name, supplied[name])
+                        : new GapMember(new PropertyGap(owner, name)) { Of = shown },
+                    true
+                );
+            if (supplied != null)
+                StandInProperties.AddUnsupplied(shown, owner, GapKind.Property, supplied.ContainsKey);
         }
 
         /// <summary>Sets the properties that PowerShell displays by default.</summary>

@@ -186,8 +186,12 @@ namespace Wsfcsim
         private void Check()
         {
             foreach (string name in Columns ?? Enumerable.Empty<string>())
-                if (!name.StartsWith("__", StringComparison.Ordinal) && Class.Property(name) == null)
-                    throw CimError.AboutProperty(Class, name, CimError.Query());
+                if (
+                    !name.StartsWith("__", StringComparison.Ordinal)
+                    && Class.Property(name) == null
+                    && !Class.Lacks(name)
+                )
+                    throw CimError.Query();
         }
 
         private bool Shows(CimDeclaration property) =>
@@ -213,9 +217,16 @@ namespace Wsfcsim
                         if (_condition(row))
                         {
                             isEmpty = false;
+                            Columns
+                                ?.FindAll(name => !name.StartsWith("__", StringComparison.Ordinal) && Class.Lacks(name))
+                                .ForEach(name => row.ReadSupplied(name));
                             yield return row.Instance(one => keyOnly ? one.IsKey : Shows(one));
                         }
-                if (isEmpty && PartlyKnown.Contains(Class.CimClassName))
+                if (
+                    isEmpty
+                    && PartlyKnown.Contains(Class.CimClassName)
+                    && StandIn.Find(StandInKind.Class, Class.CimClassName, place.Host) == null
+                )
                     Gaps.Record(GapKind.Value, "other instances of " + Class.CimClassName);
                 yield break;
             }
@@ -393,6 +404,9 @@ namespace Wsfcsim
             name.StartsWith("PrivateProperties.", StringComparison.OrdinalIgnoreCase)
             && Class.Property("PrivateProperties") != null;
 
+        private bool IsUntyped(string name) =>
+            Class.Lacks(name) || StandInProperties.Names(Class.CimClassName).Contains(name, StandIn.AnyCase);
+
         private Func<CimRow, object> Reader(string name, out CimType type)
         {
             type = CimType.String;
@@ -405,6 +419,8 @@ namespace Wsfcsim
                     && !(value is Array or DateTime)
                         ? value
                         : null;
+            if (parts.Length == 1 && IsUntyped(name))
+                return row => row.ReadSupplied(name);
             Func<CimRow, CimInstance> within = parts.Length > 1 ? Embedded(parts[0]) : null;
             CimDeclaration property = (within == null ? Class : Target).Property(parts.Last())
                 ?? throw CimError.AboutProperty(within == null ? Class : Target, parts.Last(), CimError.Query());
@@ -426,7 +442,11 @@ namespace Wsfcsim
                 object value = read(row);
                 if (value == null)
                     return false;
-                object wanted = IsPrivate(name) && !(value is string) ? Constant(CimType.UInt64, constant) : declared;
+                object wanted =
+                    value is string || !(IsPrivate(name) || IsUntyped(name)) ? declared
+                    : value is DateTime ? Time(constant.Text)
+                    : value is IConvertible ? Constant(value is bool ? CimType.Boolean : CimType.UInt64, constant)
+                    : throw CimError.Query();
                 int order =
                     value is CimInstance reference
                         ? string.Compare(reference.Path, (string)wanted, StringComparison.OrdinalIgnoreCase)

@@ -95,6 +95,17 @@ namespace Wsfcsim
             return property.Value;
         }
 
+        /// <summary>The same for a property that is not declared, or that may have a stand-in.</summary>
+        internal object ReadSupplied(string name)
+        {
+            System.Management.Automation.PSPropertyInfo member = Instance().Shown.Properties[name];
+            PropertyGaps
+                .Collect(() => member != null ? member.Value : Unknown(name), out object value)
+                .FirstOrDefault()
+                ?.Record();
+            return value;
+        }
+
         private CimProperty Property(CimDeclaration declaration)
         {
             PropertyGap source = PropertyGaps.Collect(() => Read(declaration), out object value).FirstOrDefault();
@@ -545,12 +556,14 @@ namespace Wsfcsim
 
         /// <summary>The instances of the class and, unless `shallow` is set, of its subclasses.</summary>
         internal static IEnumerable<CimRow> Below(CimPlace place, CimClass type, bool shallow) =>
-            shallow
-                ? Of(place, type)
+            (
+                type.Instances == StandInRow.Instances ? Array.Empty<CimRow>()
+                : shallow ? Of(place, type)
                 : CimSchema
                     .Classes(type.Space)
                     .Where(one => one.Is(type.CimClassName))
-                    .SelectMany(one => Of(place, one));
+                    .SelectMany(one => Of(place, one))
+            ).Concat(StandInRow.Rows(place, type));
 
         private static bool CanBe(CimClass declared, string result) =>
             declared.Is(result) || CimSchema.Find(declared.Space, result).Is(declared.CimClassName);

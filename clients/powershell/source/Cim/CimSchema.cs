@@ -98,8 +98,11 @@ namespace Wsfcsim
         /// <summary>"Not modelled" if Windows has the class, and otherwise `unknown`.</summary>
         internal static CimError AboutClass(string space, string name, CimError unknown) =>
             WindowsCatalog.HasClass(CimSchema.Plain(space ?? CimSchema.DefaultSpace), name)
-                ? NotModelled(GapKind.Class, name, "The class " + name, name)
+                ? UnmodelledClass(name)
                 : unknown;
+
+        internal static CimError UnmodelledClass(string name) =>
+            NotModelled(GapKind.Class, name, "The class " + name, name);
 
         /// <summary>"Not modelled" if the class has the property on Windows, and otherwise `unknown`.</summary>
         internal static CimError AboutProperty(CimClass type, string name, CimError unknown) =>
@@ -261,6 +264,14 @@ namespace Wsfcsim
         internal string[] UnmodelledProperties =>
             _unmodelled ??= WindowsCatalog.Properties(CimClassName).Where(name => Property(name) == null).ToArray();
 
+        /// <summary>Whether Windows may have this property, although the class does not declare it here.</summary>
+        internal bool Lacks(string name) =>
+            Property(name) == null
+            && (
+                Instances == StandInRow.Instances
+                || UnmodelledProperties.Concat(StandInProperties.Names(CimClassName)).Contains(name, StandIn.AnyCase)
+            );
+
         internal bool IsAssociation => Own.Count(one => one.CimType == CimType.Reference && one.IsKey) == 2;
 
         public override string ToString() => Space + ":" + CimClassName;
@@ -359,7 +370,13 @@ namespace Wsfcsim
                 );
 
         internal static CimClass Find(string space, string name) =>
-            Classes(space, name).FirstOrDefault(one => Same(one.CimClassName, name))
+            (
+                Spaces.TryGetValue(Plain(space ?? DefaultSpace), out List<CimClass> all)
+                    ? all.Find(one => Same(one.CimClassName, name))
+                    : null
+            )
+            ?? StandInRow.ClassOf(Plain(space ?? DefaultSpace), name)
+            ?? Classes(space, name).FirstOrDefault(one => Same(one.CimClassName, name)) // checks the namespace
             ?? throw CimError.AboutClass(space, name, CimError.NoClass(space ?? DefaultSpace, name));
     }
 }

@@ -54,9 +54,9 @@ namespace Wsfcsim
                     yield return property.Value is CimInstance other
                         // WMI shows a reference as a path.
                         ? new PSNoteProperty(property.Name, other.Row == null ? other.Shown : (object)other.Path)
-                    : property.Value is DateTime date && _instance.Row is FactRow
+                    : property.Value is DateTime date && _instance.Row is FactRow or StandInRow
                         ? new PSNoteProperty(property.Name, ConvertFromDateTime(date))
-                    : new CimMember(property);
+                    : new CimMember(property, _instance);
                 yield return new PSNoteProperty("PSComputerName", _instance.CimSystemProperties.ServerName);
             }
         }
@@ -73,7 +73,7 @@ namespace Wsfcsim
                     _shown.TypeNames.Insert(0, $"System.Management.ManagementObject#{Space}\\{one.CimClassName}");
                 foreach (PSPropertyInfo property in Properties)
                     _shown.Properties.Add(property, true);
-                CimValues.AddUnmodelled(_shown, Class);
+                CimValues.AddUnmodelled(_shown, _instance);
                 foreach (CimMethod method in Class.Chain.SelectMany(one => one.Methods))
                     _shown.Methods.Add(
                         new PSScriptMethod(

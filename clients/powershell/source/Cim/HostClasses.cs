@@ -52,7 +52,7 @@ namespace Wsfcsim
         }
 
         internal static IEnumerable<object> Services(CimPlace place) =>
-            from row in HostServices.Read(place.Host, "*").Values
+            from row in StandInServices.Read(place.Host, "*") ?? HostServices.Read(place.Host, "*").Values
             let service = new Service(row)
             select new
             {

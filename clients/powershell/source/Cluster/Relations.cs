@@ -42,15 +42,13 @@ namespace Wsfcsim
                 List<Property> found = all.Where(property => pattern.IsMatch(property.Name)).ToList();
                 if (found.Count == 0 && !WildcardPattern.ContainsWildcardCharacters(name))
                     throw new ClusterCmdletException($"'{target}' has no property '{name}'.", ClusApi.InvalidParameter);
-                if (name != "*")
-                    found.ForEach(property => UnfilledProperties.Record(target, property, all));
                 foreach (Property property in found)
                     cmdlet.WriteObject(
                         new ClusterParameter
                         {
                             ClusterObject = target,
                             Name = property.Name,
-                            Value = property.Value,
+                            Value = name == "*" ? property.Value : UnfilledProperties.Read(target, property, all),
                             ParameterType = property.Type,
                             IsReadOnly = property.ReadOnly,
                         }

@@ -58,10 +58,20 @@ namespace Wsfcsim
             }
             if (found.Count == 0 && _selected.Count > 0)
                 AskForIds();
+            if (found.Count == 0 && _selected.Contains("System") && IsUnfiltered)
+                Gaps.Record(GapKind.Value, "other events of the System log");
             if (found.Count == 0 && (_selected.Count > 0 || !_unknownName))
                 throw ClusterCmdletException.NoEvents();
             WriteObject(found, true);
         }
+
+        private bool IsUnfiltered =>
+            ProviderName == null
+            && FilterXml == null
+            && FilterXPath is null or "*"
+            && FilterHashtable?.All(table =>
+                table.Keys.Cast<object>().All(key => Regex.IsMatch($"{key}", "(?i)^LogName$|Time$"))
+            ) != false;
 
         private IReadOnlyList<Record> Ask(string arguments)
         {

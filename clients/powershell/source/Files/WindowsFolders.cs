@@ -10,6 +10,7 @@ namespace Wsfcsim
 {
     internal static class WindowsFolders
     {
+        internal const string ConfigurationFiles = "the configuration files of VMs";
         private const string Profile = @"C:\Users\Administrator",
             Temporary = @"C:\Windows\Temp";
 
@@ -36,15 +37,20 @@ namespace Wsfcsim
                 .Select(folder => HostDrives.Show(folder, host, true))
                 .ToList();
 
-        /// <summary>Windows' own files do not exist here, so asking for one is a gap.</summary>
+        /// <summary>Windows' own files and those of VMs do not exist here, so asking for one is a gap.</summary>
         internal static void RecordSystemFile(string path, string real)
         {
+            bool isOfVM = Regex.IsMatch(path, @"(?i)[\\/]Virtual Machines([\\/]\*?)?$|\.(vmcx|vmrs|vmgs)$");
             if (
-                Regex.IsMatch(path, @"^C:[\\/]Windows[\\/](?!Temp\b)", RegexOptions.IgnoreCase)
+                (
+                    isOfVM
+                        ? RunningScript.Command?.Name != "New-Item"
+                        : Regex.IsMatch(path, @"(?i)^C:[\\/]Windows[\\/](?!Temp\b)")
+                )
                 && !File.Exists(real)
                 && !Directory.Exists(real)
             )
-                Gaps.Record(GapKind.Path, path);
+                Gaps.Record(isOfVM ? GapKind.Feature : GapKind.Path, isOfVM ? ConfigurationFiles : path);
         }
 
         /// <summary>

@@ -83,7 +83,9 @@ namespace Wsfcsim
                 return HostFolders.NotFound(path);
             }
             HostDrives.Prepare(host);
-            return Below(HostFolders.Drive(host, path[0]), WithoutDots(path.Substring(2)));
+            string real = Below(HostFolders.Drive(host, path[0]), WithoutDots(path.Substring(2)));
+            WindowsFolders.RecordSystemFile(path.Substring(2), real); // without the drive, only files of VMs count
+            return real;
         }
 
         private static string OfRealPath(string path)
@@ -112,6 +114,8 @@ namespace Wsfcsim
         {
             if (!HostFolders.Enabled || given.Length == 0)
                 return given;
+            if (StandIn.Exist && Regex.IsMatch(given, @"(?i)(^|\\)Registry::HK(LM|CU|EY_LOCAL_M|EY_CURRENT_U)"))
+                return new RegistryKey(given).Path;
             VolumeFolders.ImportRename();
             string path = Prefix.Replace(given, "");
             if (NetworkPath.IsMatch(path))

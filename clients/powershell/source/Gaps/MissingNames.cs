@@ -59,6 +59,7 @@ namespace Wsfcsim
                         RuntimeException
                         or MissingMemberException
                         or PSArgumentException
+                        or PSNotSupportedException
                         or NullReferenceException
                         or IOException
                     )
@@ -86,7 +87,14 @@ namespace Wsfcsim
             switch (exception)
             {
                 case CommandNotFoundException missing when WasToRun():
-                    Gaps.Record(GapKind.Command, missing.CommandName);
+                    // FailoverClusters and Hyper-V have all their cmdlets, so another is the script's mistake.
+                    if (
+                        !Regex.IsMatch(
+                            missing.CommandName,
+                            @"(?i)^\w+-(Cluster(?!ed|Set)|VM(?!ware|Direct|M[^aei]))\w*$"
+                        )
+                    )
+                        Gaps.Record(GapKind.Command, missing.CommandName);
                     break;
                 case IOException failure when RunningScript.Command is not CmdletInfo { Name: not "New-Object" }:
                     StrayPaths.Examine(failure);
@@ -96,6 +104,14 @@ namespace Wsfcsim
                     foreach (var given in cmdlet.MyInvocation.BoundParameters)
                         if (Lines.Items(given.Value).Any(one => PersistentSession.Of(one as PSSession) != null))
                             Gaps.Record(GapKind.Parameter, $"{cmdlet.MyInvocation.MyCommand.Name} -{given.Key}");
+                    break;
+                case PSNotSupportedException when StandIn.Exist && RunningScript.Cmdlet is { } writer:
+                    if (
+                        writer
+                            .MyInvocation.BoundParameters.Values.SelectMany(Lines.Items)
+                            .Any(one => Regex.IsMatch($"{one}", "(?i)^HK..:|Registry::"))
+                    )
+                        Gaps.Record(GapKind.Feature, "changing the registry");
                     break;
                 case ParameterBindingException binding:
                     ExamineBinding(binding);
@@ -215,6 +231,8 @@ namespace Wsfcsim
                 "Start-Job" => !Gaps.AreShared, // this process would never learn what the job has met
                 _ => false,
             };
+            if (cmdlet.Name == "Get-ChildItem" && StatementHas(@"\.(vmcx|vmrs|vmgs)\b"))
+                Gaps.Record(GapKind.Feature, WindowsFolders.ConfigurationFiles);
             if (isGap && WasToRun())
                 Gaps.Record(GapKind.Command, cmdlet.Name);
         }
@@ -246,21 +264,22 @@ namespace Wsfcsim
         /// </summary>
         internal static void WatchImports(CmdletInfo? importModule)
         {
-            object? metadata = RunningScript.Internal(importModule, "CommandMetadata");
+            foreach (string name in new[] { "Name", "FullyQualifiedName" })
+                AddAttribute<ValidateArgumentsAttribute>(importModule, name, "Validation", new ImportedNames());
+        }
+
+        internal static void AddAttribute<T>(CmdletInfo? cmdlet, string name, string list, T added)
+            where T : Attribute
+        {
+            object? metadata = RunningScript.Internal(cmdlet, "CommandMetadata");
             object? merged = RunningScript.Internal(metadata, "StaticCommandParameterMetadata");
             var parameters = RunningScript.Internal(merged, "BindableParameters") as IDictionary;
-            foreach (string name in new[] { "Name", "FullyQualifiedName" })
-            {
-                object? parameter = RunningScript.Internal(parameters?[name], "Parameter");
-                FieldInfo? field = parameter
-                    ?.GetType()
-                    .GetField("<ValidationAttributes>k__BackingField", RunningScript.AnyMember);
-                if (
-                    field?.GetValue(parameter) is ValidateArgumentsAttribute[] all
-                    && !all.Any(one => one is ImportedNames)
-                )
-                    field.SetValue(parameter, all.Append(new ImportedNames()).ToArray());
-            }
+            object? parameter = RunningScript.Internal(parameters?[name], "Parameter");
+            FieldInfo? field = parameter
+                ?.GetType()
+                .GetField($"<{list}Attributes>k__BackingField", RunningScript.AnyMember);
+            if (field?.GetValue(parameter) is T[] all && !all.Any(one => one.GetType() == added.GetType()))
+                field.SetValue(parameter, all.Append(added).ToArray());
         }
     }
 }

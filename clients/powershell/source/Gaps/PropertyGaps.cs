@@ -24,7 +24,7 @@ namespace Wsfcsim
             _kind = kind;
         }
 
-        internal void Record() => Gaps.Record(_kind, Owner + "." + Property);
+        internal void Record() => Gaps.Record(_kind, Owner + (_kind == GapKind.Path ? ", value " : ".") + Property);
 
         /// <summary>The same gap in another object that shows the value.</summary>
         internal PropertyGap As(string owner, string property) => new PropertyGap(owner, property, _kind);
@@ -44,12 +44,17 @@ namespace Wsfcsim
             _type = type;
         }
 
+        /// <summary>The object that has the member, if a stand-in can fill it.</summary>
+        internal PSObject? Of { get; set; }
+
         public override PSMemberTypes MemberType => _type;
 
         public override object Value
         {
             get
             {
+                if (!_assigned && Of != null && StandInProperties.TryFill(Of, _gap, out object? supplied))
+                    return supplied!;
                 if (!_assigned)
                     PropertyGaps.Read(_gap);
                 return base.Value;
@@ -61,7 +66,13 @@ namespace Wsfcsim
             }
         }
 
-        public override PSMemberInfo Copy() => new GapMember(_gap, base.Value, _type) { _assigned = _assigned };
+        public override PSMemberInfo Copy()
+        {
+            var copy = new GapMember(_gap, base.Value, _type) { _assigned = _assigned, Of = Of };
+            if (StandIn.Exist)
+                RunningScript.SetInternal(copy, "IsHidden", RunningScript.Internal(this, "IsHidden"));
+            return copy;
+        }
     }
 
     internal static class PropertyGaps
@@ -114,7 +125,10 @@ namespace Wsfcsim
         {
             const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
             if (
-                RunningScript.Frames.FirstOrDefault()?.Position is not { } position
+                RunningScript
+                    .Frames.FirstOrDefault(one => one.Position?.Text.Contains(StandInProperties.Getter) != true)
+                    ?.Position
+                    is not { } position
                 || position.File?.EndsWith(".ps1xml", StringComparison.OrdinalIgnoreCase) == true
             )
                 return false;
@@ -164,6 +178,10 @@ namespace Wsfcsim
         {
             List<PropertyGap> gaps = Collect(() => PSSerializer.Serialize(original, 1), out string xml);
             object? copy = PSSerializer.Deserialize(xml);
+            // The serializer also reads a property that a stand-in hides.
+            gaps.RemoveAll(gap =>
+                StandIn.Find(StandInKind.Property, $"{gap.Owner}.{gap.Property}", StandIn.Here) != null
+            );
             if (gaps.Count > 0)
                 Restore(copy, gaps.ToLookup(gap => gap.Property), new HashSet<object>());
             return copy;
@@ -223,11 +241,16 @@ namespace Wsfcsim
         internal static PSObject AddLacking(PSObject shown)
         {
             string owner = OwnerOf(shown.TypeNames[0]);
+            foreach (string name in StandInProperties.Names(owner))
+                if (shown.Properties[name] is not PSScriptProperty)
+                    shown.Properties.Add(
+                        new GapMember(new PropertyGap(owner, name), shown.Properties[name]?.Value) { Of = shown }
+                    );
             if (!WindowsCatalog.Properties(owner).Any())
                 return shown;
             string[] own = shown.Properties.Select(one => one.Name).ToArray();
             foreach (string name in WindowsCatalog.Properties(owner).Except(own, StringComparer.OrdinalIgnoreCase))
-                shown.Properties.Add(new GapMember(new PropertyGap(owner, name)), true);
+                shown.Properties.Add(new GapMember(new PropertyGap(owner, name)) { Of = shown }, true);
             return CimValues.ShowOnly(shown, own);
         }
     }

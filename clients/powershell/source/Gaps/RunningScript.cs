@@ -91,6 +91,28 @@ namespace Wsfcsim
             return whole.Text;
         }
 
+        /// <summary>Runs an action as if at the prompt, although a module or a function may be running.</summary>
+        internal static void InGlobalScope(Action action)
+        {
+            object? top = Internal(Context, "TopLevelSessionState"),
+                state = Internal(Context, "EngineSessionState"),
+                scope = Internal(top, "CurrentScope");
+            SetInternal(Context, "EngineSessionState", top);
+            SetInternal(top, "CurrentScope", Internal(top, "GlobalScope"));
+            try
+            {
+                action();
+            }
+            finally
+            {
+                SetInternal(top, "CurrentScope", scope);
+                SetInternal(Context, "EngineSessionState", state);
+            }
+        }
+
+        internal static void SetInternal(object? owner, string property, object? value) =>
+            owner?.GetType().GetProperty(property, AnyMember)?.SetValue(owner, value);
+
         /// <summary>Reads a property that PowerShell does not publish. Null if this version lacks it.</summary>
         internal static object? Internal(object? owner, string property)
         {

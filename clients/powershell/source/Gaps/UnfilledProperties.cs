@@ -44,13 +44,17 @@ namespace Wsfcsim
                 _ => its.GetType().Name,
             };
 
-        /// <summary>Records the gap of a private property that a script has asked for, if it has one.</summary>
-        internal static void Record(ClusterObject its, Property property, IEnumerable<Property> list)
+        /// <summary>Reads a private property that a script has asked for, and records its gap if it has one.</summary>
+        internal static object? Read(ClusterObject its, Property property, IEnumerable<Property> list)
         {
             // The type of a resource costs ClusAPI calls, which take simulated time.
-            GapOf(Owners.Contains(property.Name) ? OwnerOf(its) : "", property, list)?.Record();
+            PropertyGap? gap = GapOf(Owners.Contains(property.Name) ? OwnerOf(its) : "", property, list);
+            if (gap != null && StandInProperties.TryGet(new(its), gap.Owner, gap.Property, out object? supplied))
+                return supplied;
+            gap?.Record();
             if (property.Name == "DiskSignature") // see docs/fidelity/storage.md
                 Gaps.Record(GapKind.Feature, "DiskSignature as hexadecimal text");
+            return property.Value;
         }
 
         /// <summary>The gap of one property in the list of an object, or null if its value is modelled.</summary>

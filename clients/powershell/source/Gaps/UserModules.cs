@@ -18,6 +18,9 @@ namespace Wsfcsim
 
     public static class UserModules
     {
+        /// <summary>Whether a script has used Update-TypeData. Looking for its members is slow.</summary>
+        internal static bool MayHaveTypeData { get; private set; }
+
         /// <summary>Takes effect in the runspace of `commands`.</summary>
         public static void Watch(CommandInvocationIntrinsics commands)
         {
@@ -27,6 +30,8 @@ namespace Wsfcsim
 
         private static void Replace(object? sender, CommandLookupEventArgs lookup)
         {
+            if (StandIn.Exist)
+                StandInFile.Redirect(lookup);
             if (AnsibleModules.StandIn(lookup.Command) is ScriptBlock standIn)
                 lookup.CommandScriptBlock = standIn;
             if (
@@ -41,6 +46,10 @@ namespace Wsfcsim
                 lookup.Command = Replacement(meant.Name) ?? lookup.Command;
             if (lookup.Command is not CmdletInfo cmdlet)
                 return;
+            if (cmdlet.Name == "Update-TypeData")
+                MayHaveTypeData = true;
+            if (cmdlet.Name == "Start-Job" && StandInFile.Name != "")
+                StandInFile.PrepareJob(cmdlet);
             if (cmdlet.ImplementingType == typeof(Microsoft.PowerShell.Commands.ImportModuleCommand))
                 MissingNames.WatchImports(cmdlet);
             else if (typeof(IUnmodelledCommand).IsAssignableFrom(cmdlet.ImplementingType))

@@ -45,12 +45,16 @@ namespace Wsfcsim
                 .ToList();
         }
 
+        private static IEnumerable<string> Omitted(Record firmware) =>
+            firmware.Text("BootOrder").Split(' ').SkipWhile(key => key != "Omit");
+
         private static void Write(ClusterCmdlet cmdlet, VirtualMachine vm)
         {
             Record record = Read(cmdlet, vm);
             VMFirmware firmware = record.Without("BootOrder").ToInstance<VMFirmware>();
             firmware.SecureBootTemplateId = Templates[firmware.SecureBootTemplate];
             firmware.BootOrder = Devices(vm, record)
+                .Where(entry => !Omitted(record).Contains(entry.Key))
                 .Select(entry =>
                 {
                     bool network = entry.Key.StartsWith("NetworkAdapter", StringComparison.Ordinal);
@@ -79,16 +83,19 @@ namespace Wsfcsim
                 .ToList();
             if (given.Count == 0)
                 return "";
-            var devices = Devices(vm, Read(cmdlet, vm));
+            Record firmware = Read(cmdlet, vm);
+            var devices = Devices(vm, firmware);
             string KeyOf(object device) =>
                 devices.Find(entry => Equals(Property(entry.Device, "Id"), Property(device, "Id"))).Key
                 ?? throw new ClusterCmdletException(
                     $"'{device}' is not a drive or network adapter of '{vm}'.",
                     ClusApi.InvalidParameter
                 );
-            List<string> present = devices.ConvertAll(entry => entry.Key);
-            List<string> order = given.Select(KeyOf).Union(present).ToList();
-            return order.SequenceEqual(present) ? "" : " -BootOrder " + string.Join(",", order);
+            List<string> all = devices.ConvertAll(entry => entry.Key),
+                present = all.Except(Omitted(firmware)).ToList(),
+                order = given.Select(KeyOf).Union(cmdlet.Has("BootOrder") ? new List<string>() : present).ToList();
+            IEnumerable<string> keys = order.Count < all.Count ? order.Append("Omit").Union(all) : order;
+            return order.SequenceEqual(present) ? "" : " -BootOrder " + string.Join(",", keys);
         }
 
         private static string TemplateArgument(ClusterCmdlet cmdlet)

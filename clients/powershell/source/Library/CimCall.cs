@@ -153,6 +153,14 @@ namespace Wsfcsim
                     shown.Properties[name].Value = row.Get<TimeSpan>(name);
                 else if (name.EndsWith("Latency", StringComparison.Ordinal))
                     shown.Properties[name].Value = row.Get<double>(name);
+            if (row["IsPrimordial"] is true && row.Get<ulong>("Size") == 0) // it counts only the drives for a pool
+                foreach (string name in new[] { "Size", "AllocatedSize" })
+                    shown.Properties.Add(
+                        new GapMember(new PropertyGap("MSFT_StoragePool", name, GapKind.Value), row[name])
+                        {
+                            Of = shown,
+                        }
+                    );
             shown.Properties.Add(new PSNoteProperty("PSComputerName", computer));
             return shown;
         }

@@ -58,7 +58,10 @@ namespace Wsfcsim
 
         /// <summary>Counts one use of something that is not modelled, at the current place in the script.</summary>
         public static void Record(GapKind kind, string name) =>
-            WsfcsimNoteGap(Utf8(kind.ToString().ToLowerInvariant()), Utf8(name), Utf8(ScriptPlace.Current()));
+            Note(kind.ToString().ToLowerInvariant(), name, ScriptPlace.Current());
+
+        internal static void Note(string kind, string name, string place) =>
+            WsfcsimNoteGap(Utf8(kind), Utf8(name), Utf8(place));
 
         /// <summary>Whether the processes that this one starts add their gaps to the same record.</summary>
         internal static bool AreShared =>

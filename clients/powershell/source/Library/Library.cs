@@ -217,6 +217,7 @@ namespace Wsfcsim
             lock (Lock)
             {
                 Calls++;
+                RecordJob();
                 if (_early != null && _early != Described)
                     _open = false;
                 _early = null;
@@ -231,13 +232,23 @@ namespace Wsfcsim
                 Open(Variable("WSFCSIM_SCENARIO"), Variable("WSFCSIM_DB"), Variable("WSFCSIM_CLOCK"));
                 BeOnNamedNode();
                 // Start-Job starts pwsh with -s. On Windows a job sees the same cluster as its caller.
-                if (_startedByAnother && Environment.GetCommandLineArgs().ElementAtOrDefault(1) == "-s")
-                    Gaps.Record(GapKind.Feature, "the session's cluster in a job");
+                _isNewJob = _startedByAnother && Environment.GetCommandLineArgs().ElementAtOrDefault(1) == "-s";
+                if (StandInFile.Name == "") // otherwise every job imports the modules, and only a use counts
+                    RecordJob();
                 if (_startedByAnother)
                     _warning =
                         "This process has a simulated cluster of its own. "
                         + "Changes made here are not visible in the session that started it.";
             }
+        }
+
+        private static bool _isNewJob;
+
+        private static void RecordJob()
+        {
+            if (_isNewJob)
+                Gaps.Record(GapKind.Feature, "the session's cluster in a job");
+            _isNewJob = false;
         }
 
         // `wsfcsim powershell --node` sets this variable. With a wrong name no cmdlet may run on another host.
@@ -367,7 +378,7 @@ namespace Wsfcsim
                 Run(line);
         }
 
-        private static readonly bool IsRehearsal = Variable("WSFCSIM_REHEARSAL") != null;
+        internal static readonly bool IsRehearsal = Variable("WSFCSIM_REHEARSAL") != null;
 
         // The findings of `wsfcsim rehearse` name the line of the script.
         private static void TellPlace()

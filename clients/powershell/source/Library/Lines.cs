@@ -87,7 +87,7 @@ namespace Wsfcsim
                 _ => NameOf(item),
             };
 
-        // A line has at most 64 words, and a list of plain names counts as one.
+        // Plain names need no quotes, which keeps a journal readable.
         private static string List(List<string> items) =>
             string.Join(
                 ",",

@@ -44,7 +44,7 @@ namespace Wsfcsim
         }
 
         /// <summary>Defines them in the module that is being imported.</summary>
-        internal static void Define(SessionState state)
+        internal static void Define(SessionState state, string scope = "script:")
         {
             lock (Lock)
                 _commands ??= IsCompiledFor(state) ? Compiled() : Generate(state);
@@ -53,7 +53,12 @@ namespace Wsfcsim
                 object value = command.Value is ScriptBlock body
                     ? state.Module.NewBoundScriptBlock(body)
                     : command.Value;
-                state.InvokeProvider.Item.Set(new[] { command.Path }, value, force: true, literalPath: true);
+                state.InvokeProvider.Item.Set(
+                    new[] { command.Path.Replace("Function::", "Function::" + scope) },
+                    value,
+                    force: true,
+                    literalPath: true
+                );
             }
         }
 

@@ -36,14 +36,22 @@ namespace Wsfcsim
             SessionState state = context.SessionState;
             ModuleCommands.Define(state);
             PutOurProgramsFirst();
-            if (RuntimeInformation.IsOSPlatform(OSPlatform.Windows))
-                return;
+            if (!RuntimeInformation.IsOSPlatform(OSPlatform.Windows))
+                ImitateWindows(state);
+            if (StandInFile.Name != "")
+                StandInFile.Run(state);
+        }
+
+        private static void ImitateWindows(SessionState state)
+        {
+            if (Library.IsRehearsal || Environment.GetEnvironmentVariable("OS") == "Windows_NT")
+                HostVariables.SetPlatform();
             Windows.TypeNames.Replace();
             HostFolders.AddDrives(state.Drive, state.Provider.GetOne("FileSystem"), null);
             WindowsPaths.FindScripts(state.InvokeCommand);
             WSManProvider.AddDrive(state.Drive, state.Provider);
             WindowsPaths.Install();
-            UpdateTypes();
+            UpdateTypes(PlaceholderProperties.Types());
         }
 
         // Jobs and other runspaces have PowerShell's own Restart-Computer, which runs the program shutdown. Put a
@@ -62,7 +70,7 @@ namespace Wsfcsim
         }
 
         // Calling Update-TypeData by its name would import its module.
-        private static void UpdateTypes()
+        internal static void UpdateTypes(object types)
         {
             Type? cmdlet = Assembly
                 .Load("Microsoft.PowerShell.Commands.Utility")
@@ -70,7 +78,7 @@ namespace Wsfcsim
             using var shell = PowerShell.Create(RunspaceMode.CurrentRunspace);
             shell
                 .AddCommand(new CmdletInfo("Update-TypeData", cmdlet))
-                .AddParameter("TypeData", PlaceholderProperties.Types())
+                .AddParameter("TypeData", types)
                 .AddParameter("Force")
                 .AddParameter("ErrorAction", ActionPreference.Stop)
                 .Invoke();
@@ -98,7 +106,7 @@ namespace Wsfcsim
             Library.BeginEarly();
             if (HostFolders.IsBorrowed)
                 AppDomain.CurrentDomain.ProcessExit += (sender, e) => HostDrives.Try(ReportAtExit);
-            if (Environment.GetEnvironmentVariable("WSFCSIM_PROGRAM") != null)
+            if (Environment.GetEnvironmentVariable("WSFCSIM_PROGRAM") != null || StandInFile.Name != "")
                 NewRunspaces.Watch();
         }
 

@@ -27,6 +27,7 @@ namespace Wsfcsim
                 Open.Add(this);
                 Library.Visit(runspace, host);
                 WindowsFolders.UseTemporaryOf(host);
+                HostVariables.SetPlatform();
             }
         }
 

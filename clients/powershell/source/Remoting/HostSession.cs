@@ -24,6 +24,7 @@ namespace Wsfcsim
         /// <summary>Opens a session that has the functions and aliases of the module Wsfcsim.</summary>
         internal HostSession(string host, PSModuleInfo module)
         {
+            StandInFile.RefuseSession();
             _host = host;
             _runspace = RunspaceFactory.CreateRunspace(
                 LazyInitializer.EnsureInitialized(ref _template, () => MakeTemplate(module))
@@ -61,6 +62,9 @@ namespace Wsfcsim
                         template.Commands.Add(new SessionStateAliasEntry(alias, name));
                 }
             template.Providers.Add(new SessionStateProviderEntry(WSManProvider.Name, typeof(WSManProvider), null));
+            template.Providers.Add(
+                new SessionStateProviderEntry(RegistryProvider.Name, typeof(RegistryProvider), null)
+            );
             foreach (FunctionInfo function in module.ExportedFunctions.Values)
                 template.Commands.Add(new SessionStateFunctionEntry(function.Name, function.Definition));
             foreach (AliasInfo alias in module.ExportedAliases.Values)
@@ -99,8 +103,6 @@ namespace Wsfcsim
             string? computerName
         )
         {
-            if (script.NeedsModules)
-                ImportModules();
             var values = new RemoteValues();
             foreach (KeyValuePair<string, object?> variable in script.Variables)
                 _runspace.SessionStateProxy.SetVariable(variable.Key, values.Send(variable.Value));
@@ -126,6 +128,11 @@ namespace Wsfcsim
             try
             {
                 using var environment = new EnvironmentScope(_runspace, _host);
+                if (script.NeedsModules)
+                    ImportModules();
+                if (StandInFile.Name != "")
+                    using (PowerShell first = NewShell())
+                        first.AddScript("[Wsfcsim.StandInFile]::Run($null)").Invoke();
                 IAsyncResult running = shell.BeginInvoke(sent, output);
                 while (!running.AsyncWaitHandle.WaitOne(StopCheckMilliseconds))
                     if (caller.Stopping)

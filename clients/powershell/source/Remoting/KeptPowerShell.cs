@@ -19,11 +19,16 @@ namespace Wsfcsim
         private const int CommandsMax = 200;
         private const int StackBytes = 16 << 20;
 
+        /// <summary>True in the runspace that only calls Serve, where nobody would see an error.</summary>
+        internal static bool IsStarting { get; private set; } =
+            Environment.GetCommandLineArgs().Last() == "[Wsfcsim.KeptPowerShell]::Serve()";
+
         /// <summary>Takes commands from the socket that is the standard input.</summary>
         public static void Serve()
         {
             // At its end a host closes all runspaces that it finds, and must not find this one.
             ((IDictionary)FieldOfRunspaces("s_runspaceDictionary").GetValue(null)!).Remove(Runspace.DefaultRunspace.Id);
+            IsStarting = false;
             int channel = Descriptors.TakeInput();
             IDictionary variables = Environment.GetEnvironmentVariables();
             for (int count = 1; Descriptors.ReceiveStreams(channel) is string[] message; count++)

@@ -35,8 +35,8 @@ namespace Wsfcsim
         /// <summary>The values of the variables that replace $using: variables.</summary>
         internal Dictionary<string, object?> Variables { get; } = new Dictionary<string, object?>();
 
-        /// <summary>Whether the block can tell imported modules from their bare commands.</summary>
-        internal bool NeedsModules => UsesModules.IsMatch(Text);
+        /// <summary>Whether the block, or a stand-in, can tell imported modules from their bare commands.</summary>
+        internal bool NeedsModules => UsesModules.IsMatch(Text) || UsesModules.IsMatch(StandInFile.Text);
 
         internal RemoteScript(ScriptBlock block, PSCmdlet caller)
         {

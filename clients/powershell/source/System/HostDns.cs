@@ -55,8 +55,7 @@ namespace Wsfcsim.Windows
             using ClusterHandle handle = resource.Open();
             List<Property> all = handle.Properties(true).ToList();
             Property address = all.First(property => property.Name == "Address");
-            UnfilledProperties.Record(resource, address, all);
-            return $"{address.Value}";
+            return $"{UnfilledProperties.Read(resource, address, all)}";
         }
 
         private static bool IsLoopback(string name) => name == "127.0.0.1" || CimSchema.Same(name, "localhost");

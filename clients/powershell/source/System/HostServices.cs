@@ -25,7 +25,8 @@ namespace Wsfcsim
             (Enum)
                 Enum.Parse(
                     Type.GetType($"System.ServiceProcess.{type}, System.ServiceProcess.ServiceController", true)!,
-                    _row.Text(member)
+                    _row.Text(member),
+                    true
                 );
 
         public Enum Status => ValueOf("Status", "ServiceControllerStatus");
@@ -34,17 +35,23 @@ namespace Wsfcsim
         public string DisplayName => _row.Text("DisplayName");
         public string MachineName => _row.Text("MachineName");
         public Enum StartType => ValueOf("StartType", "ServiceStartMode");
-        public string StartupType => _row.Text("StartType");
-        public bool CanStop => _row.Text("Status") == "Running";
+        public string StartupType => $"{StartType}";
+        public bool CanStop => $"{Status}" == "Running";
 
-        public void Refresh() => _row = HostServices.Read(MachineName, Name).OrThrow().Values[0];
+        public void Refresh() =>
+            _row = (StandInServices.Read(MachineName, Name) ?? HostServices.Read(MachineName, Name).OrThrow().Values)[
+                0
+            ];
 
         public void Start() => Control("Start");
 
         public void Stop() => Control("Stop");
 
-        private void Control(string verb) =>
-            Library.Run($"{verb}-Service {Name} -ComputerName {Lines.Quote(MachineName)}").OrThrow();
+        private void Control(string verb)
+        {
+            if (!StandInServices.Control(this, verb, ""))
+                Library.Run($"{verb}-Service {Name} -ComputerName {Lines.Quote(MachineName)}").OrThrow();
+        }
 
         public void WaitForStatus(string status) => WaitForStatus(status, LongestWait);
 
@@ -69,8 +76,21 @@ namespace Wsfcsim
         {
             var services = new List<Service>();
             foreach (string pattern in patterns ?? Array.Empty<string>())
-            foreach (Answer answer in HostCommands.Targets(caller, hosts).Select(host => Read(host, pattern)))
+            foreach (string host in HostCommands.Targets(caller, hosts))
             {
+                if (StandInServices.Read(host, pattern) is List<Record> rows)
+                {
+                    services.AddRange(rows.Select(row => new Service(row)));
+                    if (rows.Count == 0 && !WildcardPattern.ContainsWildcardCharacters(pattern))
+                        HostCommands.WriteMissing(
+                            caller,
+                            $"{host} has no service '{pattern}'.",
+                            "NoServiceFoundForGivenName",
+                            pattern
+                        );
+                    continue;
+                }
+                Answer answer = Read(host, pattern);
                 services.AddRange(answer.Values.Select(row => new Service(row)));
                 foreach (var error in answer.Errors)
                     caller.WriteError(new ErrorRecord(error, error.Id, error.Category, pattern));
@@ -95,11 +115,12 @@ namespace Wsfcsim
         /// <summary>Runs Start-, Stop- or Set-Service of the scenario language.</summary>
         public static void Control(PSCmdlet caller, string verb, Service service, string arguments)
         {
-            HostCommands.Send(
-                caller,
-                $"{verb}-Service {service.Name} -ComputerName {{0}} {arguments}",
-                service.MachineName
-            );
+            if (!StandInServices.Control(service, verb, arguments))
+                HostCommands.Send(
+                    caller,
+                    $"{verb}-Service {service.Name} -ComputerName {{0}} {arguments}",
+                    service.MachineName
+                );
             service.Refresh();
         }
     }

@@ -26,6 +26,12 @@ namespace Wsfcsim
                 Environment.SetEnvironmentVariable(spelling, value);
         }
 
+        internal static void SetPlatform()
+        {
+            SetMissing("OS", "Windows_NT");
+            SetMissing("Processor_Architecture", "AMD64");
+        }
+
         /// <summary>Keeps the values that the process has. One in upper case is used for the other spellings.</summary>
         internal static void SetMissing(string name, string value)
         {

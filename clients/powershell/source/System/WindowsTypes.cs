@@ -12,7 +12,7 @@ namespace Wsfcsim.Windows
         internal const string AdministratorsSid = "S-1-5-32-544",
             UsersSid = "S-1-5-32-545";
 
-        private WindowsIdentity() { }
+        private WindowsIdentity() => PropertyGaps.AddLacking(new(this));
 
         public static WindowsIdentity GetCurrent() => new WindowsIdentity();
 
@@ -42,6 +42,7 @@ namespace Wsfcsim.Windows
         public WindowsPrincipal(WindowsIdentity identity)
         {
             Identity = identity;
+            PropertyGaps.AddLacking(new(this));
         }
 
         public WindowsIdentity Identity { get; }

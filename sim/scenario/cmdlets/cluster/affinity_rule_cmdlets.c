@@ -13,7 +13,7 @@ struct rule_rows {
   HCLUSTER cluster;
   const struct cmdlet_parameter *names; /* NULL: all */
   struct table table;
-  uint64_t matched;
+  struct matched_values matched;
 };
 
 static void add_row(const char *name, void *context) {
@@ -140,6 +140,7 @@ static uint32_t change_groups(struct cmdlet *cmdlet, const char *rule, bool add)
     (void)(add ? HANDLES_CALL(handles, ClusterAddGroupToAffinityRule(cmdlet->cluster, wide, group))
                : HANDLES_CALL(handles,
                               ClusterRemoveGroupFromAffinityRule(cmdlet->cluster, wide, group)));
+    (void)handles_close(&handles); /* it has no room for a long list */
   }
   return handles_close(&handles);
 }

@@ -48,7 +48,7 @@ static void add_row(struct scenario *scenario, struct table *table, struct place
 }
 
 static bool is_asked_for(const struct cmdlet *cmdlet, const char *name, enum fault_domain_type type,
-                         uint64_t *matched) {
+                         struct matched_values *matched) {
   const struct cmdlet_parameter *asked = cmdlet_argument(cmdlet, "Type");
   return cmdlet_names(asked, fault_domain_type_name(type)) &&
          cmdlet_match(cmdlet_argument(cmdlet, "Name"), name, matched);
@@ -71,7 +71,7 @@ static void print(struct cmdlet *cmdlet) {
       .column_count = 4,
       .columns = {
           {"Name", false}, {"Type", false}, {"ParentName", false}, {"ChildrenNames", false}}};
-  uint64_t matched = 0;
+  struct matched_values matched = {0};
   for (unsigned type = FAULT_DOMAIN_SITE; type > FAULT_DOMAIN_NODE; type--)
     for (uint32_t i = 0; i < cluster->count[OBJECT_FAULT_DOMAIN]; i++)
       if (!cluster_fault_domain(cluster, i)->deleted &&

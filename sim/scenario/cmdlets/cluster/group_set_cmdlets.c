@@ -150,7 +150,7 @@ void cmdlet_new_group_set(struct cmdlet *cmdlet) {
 
 struct set_listing {
   const struct cmdlet_parameter *names;
-  uint64_t matched;
+  struct matched_values matched;
 };
 
 static bool print_one(struct scenario *scenario, HCLUSTER cluster, const char *name,

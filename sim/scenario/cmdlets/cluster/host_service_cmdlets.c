@@ -36,15 +36,11 @@ static bool is_cluster_service(const struct target *target) {
   return target->service->start_type == HW_HOST_CLUSTER_START;
 }
 
-/* Scripts ask for vmcompute to detect Hyper-V, which has it from Windows Server 2016 on.  Only its
- * name finds it, so that lists of services stay as they are. */
+/* Scripts ask for vmcompute to detect Hyper-V, which has it from Windows Server 2016 on. */
 static bool is_named_service(const struct cmdlet_parameter *names, const struct service *service,
                              enum functional_level os) {
-  if (service->start_type != HW_NOTHING)
-    return cmdlet_names(names, service->name) || cmdlet_names(names, service->display_name);
-  return os >= LEVEL_WS2016 && names != NULL &&
-         (object_name_is(names->values[0], service->name) ||
-          object_name_is(names->values[0], service->display_name));
+  return (service->start_type != HW_NOTHING || os >= LEVEL_WS2016) &&
+         (cmdlet_names(names, service->name) || cmdlet_names(names, service->display_name));
 }
 
 typedef void service_action(const struct target *target, void *context);

@@ -21,7 +21,7 @@ struct parameter_listing {
   struct scenario *scenario;
   const char *object;
   const struct cmdlet_parameter *names;
-  uint64_t matched;
+  struct matched_values matched;
   struct table *table;
 };
 

@@ -15,7 +15,7 @@
 struct volume_rows {
   const struct cmdlet_parameter *names; /* NULL: all */
   struct table table;
-  uint64_t matched;
+  struct matched_values matched;
 };
 
 static bool add_row(struct scenario *scenario, HCLUSTER cluster, const char *name, void *context) {
@@ -143,7 +143,8 @@ static const char *const state_names[] = {"Unavailable", "Paused", "Direct", "Fi
 
 struct state_list {
   const struct cmdlet_parameter *names, *nodes;
-  uint64_t matched;
+  bool has_guid_paths; /* as on Windows; a scenario shows the folder as VolumeName */
+  struct matched_values matched;
 };
 
 /* CLUS_CSV_VOLUME_INFO behind the head of the value list: what it says, and the path. */
@@ -168,14 +169,31 @@ bool redirected_access_is_requested(struct scenario *scenario, HCLUSTER cluster,
          (info[FAULTS_AT] & NO_DIRECT_IO) != 0;
 }
 
+/* Replaces a volume's folder by its GUID path, which follows the folder in CLUS_CSV_VOLUME_INFO. */
+static void find_guid_path(const uint8_t volumes[INFO_ROOM], char path[NAME_BYTES_MAX]) {
+  enum { GUID_PATH_BYTES = 100, ENTRY_BYTES = PATH_AT + PATH_BYTES + GUID_PATH_BYTES };
+  char folder[NAME_BYTES_MAX];
+  for (size_t i = 0; i < VOLUMES_MAX; i++) {
+    const uint8_t *at = volumes + i * ENTRY_BYTES + PATH_AT;
+    if (object_name_from_utf16le(at, PATH_BYTES, folder, sizeof folder) &&
+        strcmp(folder, path) == 0)
+      (void)object_name_from_utf16le(at + PATH_BYTES, GUID_PATH_BYTES, path, NAME_BYTES_MAX);
+  }
+}
+
 static void put_state(struct scenario *scenario, const char *name, const uint8_t *info,
-                      const struct state_list *list, const char *reason) {
-  char volume[NAME_BYTES_MAX], node[NAME_BYTES_MAX];
+                      const struct state_list *list, const uint8_t volumes[INFO_ROOM]) {
+  /* The states have no reasons.  Without a request, the only one modelled is ReFS. */
+  const char *reason = (volumes[FAULTS_AT] & NO_DIRECT_IO) != 0 ? "UserRequest" : "FileSystemReFs";
+  char volume[NAME_BYTES_MAX], path[NAME_BYTES_MAX], node[NAME_BYTES_MAX];
   uint32_t state = info[STATE_INFO_BYTES - 4];
   if (!object_name_from_utf16le(info, 520, volume, sizeof volume) ||
       !object_name_from_utf16le(info + 520, 520, node, sizeof node) ||
       !cmdlet_names(list->nodes, node))
     return;
+  memcpy(path, volume, sizeof path);
+  if (list->has_guid_paths)
+    find_guid_path(volumes, path);
   const char *last = strrchr(volume, '\\');
   const char *block_reason =
       state == SHARED_VOLUME_BLOCK_REDIRECTED ? "NoDiskConnectivity" : "NotBlockRedirected";
@@ -189,7 +207,7 @@ static void put_state(struct scenario *scenario, const char *name, const uint8_t
                               member_text("Name", name), member_text("Node", node),
                               member_text("StateInfo", state_name),
                               member_text("VolumeFriendlyName", last == NULL ? volume : last + 1),
-                              member_text("VolumeName", volume)));
+                              member_text("VolumeName", path)));
 }
 
 static bool put_states(struct scenario *scenario, HCLUSTER cluster, const char *name,
@@ -203,17 +221,17 @@ static bool put_states(struct scenario *scenario, HCLUSTER cluster, const char *
   if (object_control(scenario, cluster, &object, NULL,
                      CLUSCTL_RESOURCE_STORAGE_GET_SHARED_VOLUME_STATES, &buffers) != WIN32_SUCCESS)
     return true;
-  /* The states have no reasons.  Without a request, the only one modelled is ReFS. */
-  const char *reason =
-      redirected_access_is_requested(scenario, cluster, name) ? "UserRequest" : "FileSystemReFs";
+  uint8_t volumes[INFO_ROOM] = {0};
+  (void)read_info(scenario, cluster, name, volumes);
   for (size_t at = 0; at + STATE_INFO_BYTES <= buffers.returned; at += STATE_INFO_BYTES)
-    put_state(scenario, name, bytes + at, list, reason);
+    put_state(scenario, name, bytes + at, list, volumes);
   return true;
 }
 
 void cmdlet_get_shared_volume_state(struct cmdlet *cmdlet) {
   struct state_list list = {.names = cmdlet_argument(cmdlet, "Name"),
-                            .nodes = cmdlet_argument(cmdlet, "Node")};
+                            .nodes = cmdlet_argument(cmdlet, "Node"),
+                            .has_guid_paths = cmdlet_is_as_in_powershell(cmdlet)};
   reader_each(cmdlet->scenario, cmdlet->cluster, CLUSTER_ENUM_SHARED_VOLUME_RESOURCE, put_states,
               &list);
   if (cmdlet_unmatched(list.names, &list.matched) != NULL)

@@ -175,7 +175,7 @@ static bool is_selected(const struct cmdlet *cmdlet, const struct test *test) {
 
 static bool includes_other_tests(const struct cmdlet *cmdlet) {
   const struct cmdlet_parameter *included = cmdlet_argument(cmdlet, "Include");
-  uint64_t matched = 0;
+  struct matched_values matched = {0};
   for (size_t i = 0; included != NULL && i < TEST_COUNT; i++) {
     (void)cmdlet_match(included, tests[i].category, &matched);
     (void)cmdlet_match(included, tests[i].name, &matched);

@@ -79,7 +79,7 @@ bool adapters_select(struct cmdlet *cmdlet, struct adapter_selection *selection)
   const struct cmdlet_parameter *ids = cmdlet_argument(cmdlet, "VMNetworkAdapter");
   const struct cmdlet_parameter *names = ids != NULL ? ids : cmdlet_argument(cmdlet, "Name");
   char id[ADAPTER_ID_SIZE];
-  uint64_t matched = 0;
+  struct matched_values matched = {0};
   size_t kept = 0;
   if (names == NULL)
     names = cmdlet_argument(cmdlet, "VMNetworkAdapterName");

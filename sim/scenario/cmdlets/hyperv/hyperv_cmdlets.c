@@ -35,7 +35,7 @@ void cmdlet_get_vm(struct cmdlet *cmdlet) {
   /* With -AsLookup, a client reads VMs for its own needs, and not because a script asked for them.
    */
   bool is_lookup = cmdlet_argument(cmdlet, "AsLookup") != NULL;
-  uint64_t matched = 0;
+  struct matched_values matched = {0};
   /* A loop that reads each VM by its name must not visit all others each time. */
   uint32_t only = names != NULL && names->value_count == 1 && !cmdlet_is_pattern(names, 0)
                       ? cluster_find(cluster, OBJECT_VM, names->values[0])

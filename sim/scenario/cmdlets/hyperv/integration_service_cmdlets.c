@@ -25,7 +25,7 @@ static unsigned select_services(struct cmdlet *cmdlet, uint32_t vm) {
   const struct cmdlet_parameter *names = cmdlet_argument(cmdlet, "Name");
   const char *given = cmdlet_value(cmdlet, "VMIntegrationService");
   const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
-  uint64_t matched = 0;
+  struct matched_values matched = {0};
   unsigned selected = 0;
   char id[DEVICE_ID_SIZE];
   if (vm == CLUSTER_NONE)

@@ -105,7 +105,7 @@ static uint32_t read_entry(const struct planner *planner, const char *text,
                            struct destination *to) {
   struct hash_table table;
   char path[FILE_PATH_SIZE];
-  if (!hash_table_read(&(struct cmdlet_parameter){.value_count = 1, .values = {text}}, &table))
+  if (!hash_table_read(&(struct cmdlet_parameter){.value_count = 1, .values = &text}, &table))
     table.count = 0;
   const char *source = value_of(&table, "SourceFilePath");
   const char *target = value_of(&table, "DestinationFilePath");

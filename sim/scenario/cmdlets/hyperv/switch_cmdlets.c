@@ -55,7 +55,7 @@ static bool select_physical(struct cmdlet *cmdlet, const char *by_name, const ch
   const struct cmdlet_parameter *given =
       descriptions != NULL ? descriptions : cmdlet_argument(cmdlet, by_name);
   char text[DESCRIPTION_SIZE];
-  uint64_t matched = 0;
+  struct matched_values matched = {0};
   *networks = 0;
   for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++)
     if (cmdlet_match(given,
@@ -167,7 +167,7 @@ static void list_switches(struct cmdlet *cmdlet, bool teams) {
                                 *ids = cmdlet_argument(cmdlet, "Id");
   const struct cmdlet_parameter *names = ids != NULL ? ids : cmdlet_argument(cmdlet, "Name");
   struct table table = table_of(teams);
-  uint64_t matched = 0;
+  struct matched_values matched = {0};
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
     if (!cluster_host(cluster, i)->powered ||
         !cmdlet_names(hosts, cluster_name(cluster, OBJECT_NODE, i)))

@@ -40,7 +40,7 @@ static bool select_checkpoints(struct cmdlet *cmdlet, struct selection *selectio
   const struct cmdlet_parameter *names = cmdlet_argument(cmdlet, "Name");
   const char *id = cmdlet_value(cmdlet, "VMSnapshot");
   bool children = cmdlet_argument(cmdlet, "IncludeAllChildSnapshots") != NULL;
-  uint64_t matched = 0;
+  struct matched_values matched = {0};
   *selection = (struct selection){.vm = cmdlet_vm(cmdlet)};
   if (selection->vm == CLUSTER_NONE)
     return false;

@@ -82,9 +82,10 @@ void cmdlet_get_vm_firmware(struct cmdlet *cmdlet) {
                    MEMBERS(member_text("BootOrder", boot_order(cmdlet, vm))));
 }
 
-/* VHD, CD or NetworkAdapter; numbers after it select one device, as in VHD:0:1. */
+/* VHD, CD or NetworkAdapter; numbers after it select one device, as in VHD:0:1.  The devices after
+ * the key Omit are not in the order. */
 static bool is_boot_key(const char *key) {
-  static const char *const kinds[] = {"VHD", "CD", "NetworkAdapter"};
+  static const char *const kinds[] = {"VHD", "CD", "NetworkAdapter", "Omit"};
   size_t length = strcspn(key, ":");
   for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
     if (strlen(kinds[i]) == length && strncmp(key, kinds[i], length) == 0)

@@ -1,0 +1,57 @@
+#!/bin/sh
+# One file of stand-ins in every kind of runspace, the summary, and the file that the record writes.
+# Usage: stand_ins.sh BUILD ROOT POWERSHELL WORK
+# shellcheck disable=SC2016,SC2317 # the lines are for PowerShell, and expect calls the functions
+set -u
+# shellcheck source=tests/remote/real_hosts.sh
+. "$2/tests/remote/real_hosts.sh"
+cp "$2/tests/remote/stand_ins.ps1" mine.ps1
+export WSFCSIM_STAND_INS=mine.ps1 WSFCSIM_SSH_SHELL=powershell
+session() { wsfcsim powershell -- -NoProfile -Command "$1"; }
+kept() { WSFCSIM_KEEP_POWERSHELL=1 wsfcsim-ssh NODE1 "$1"; }
+
+# --- the same answers ---
+ask='@(Get-Site; Get-Rack; Get-EventLog; (Get-VM SQL01).SizeOfSystemFiles; (gcim Win32_ComputerSystem).BootupState
+  (gwmi Win32_PageFileUsage).Name; (gsv W32Time).Status; (gp HKLM:/SOFTWARE/Vendor).Build) -join 0'
+answer='Oslo0A0wrapped vmms050Normal boot0C0D0Stopped07'
+expect 0 '' sh -c 'wsfcsim powershell --strict -- -NoProfile -Command "$1" >answers 2>&1' sh "\$ask = { $ask }"'
+  & $ask; Invoke-Command NODE1 $ask; Invoke-Command (New-PSSession NODE1) $ask; 1 | ForEach-Object -Parallel $ask
+  (Start-Job $ask), (Start-Job $ask -InitializationScript { $a = 1 }) | Receive-Job -Wait'
+expect 0 '^6$' grep -c "^$answer\$" answers
+expect 0 "^$answer" wsfcsim-ssh NODE1 "$ask"
+expect 0 "^$answer" kept "$ask"
+expect 0 '^B Windows_NT AMD64' wsfcsim-ssh NODE2 '"$(Get-Rack) $env:OS $env:PROCESSOR_ARCHITECTURE"'
+if command -v ansible >/dev/null; then
+  export ANSIBLE_HOME="$work/home" ANSIBLE_LOCAL_TEMP="$work/home" LC_ALL=C.UTF-8
+  printf '#!powershell\n#Requires -Module Ansible.ModuleUtils.Legacy\nExit-Json @{ answer = %s }\n' "$ask" >ask.ps1
+  expect 0 "$answer" wsfcsim winrm -- sh -c 'ansible NODE1 -i "$WSFCSIM_WINRM_INVENTORY" -M . -m ask'
+fi
+[ "$WSFCSIM_UNCONFINED" = 1 ] || expect 0 '^mine.ps1.$' kept '(Get-ChildItem (Split-Path $env:WSFCSIM_STAND_INS)).Name -join 0'
+
+# --- bad files ---
+bad() { printf '\n%s\n' "$1" >new.ps1 && mv new.ps1 mine.ps1; }
+for line in 'if (' 'throw 1' 'Write-Host 1' 'Set-StandIn -Service a b' 'Invoke-Command NODE2 { }'; do
+  bad "$line"
+  expect 2 'mine.ps1:2: ' session 1
+done
+bad '"printed"'
+expect 2 'mine.ps1:2: expected no output' kept 1
+bad 'if ($env:COMPUTERNAME -eq "NODE2") { Write-Error wrong }'
+expect 2 'mine.ps1:2: wrong' session 'try { Invoke-Command NODE2 { } } catch { }'
+bad 'while (1) { }'
+expect 2 'mine.ps1: timed out after 1 s' env WSFCSIM_STAND_INS_TIMEOUT=1 wsfcsim-ssh NODE1 1
+expect 2 'missing.ps1: expected an existing' wsfcsim serve --stand-ins missing.ps1 -- true
+
+# --- the summary, and the written file ---
+unset WSFCSIM_SERVER
+bad 'function Get-A { }; function Get-B { }'
+expect 0 'never used: command Get-B, at .*mine.ps1:2' wsfcsim powershell --strict -- -NoProfile -Command 'Start-Job { Get-A } | Receive-Job -Wait; Clear-SimulatedGap'
+cat >script.ps1 <<'END'
+& 'a''; exit 9 #$(exit 9)'
+(Get-VM).SizeOfSystemFiles; Get-CimInstance Win32_Share; Get-Service W32Time; Test-Path 'HKLM:\A b'
+END
+expect 0 '' wsfcsim powershell --write-stand-ins written.ps1 -- -NoProfile -File script.ps1
+expect 2 'already exists' wsfcsim powershell --write-stand-ins written.ps1
+sed 's/^# //; s/<PROPERTY>/Name/; s/<VALUE>/1/; s/<[^>]*null[^>]*>/$null/' written.ps1 >mine.ps1
+expect 0 'stand-ins used: 5 of 5' wsfcsim powershell --strict -- -NoProfile -File script.ps1
+[ "$bad" = 0 ]

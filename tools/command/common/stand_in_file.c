@@ -1,0 +1,102 @@
+#include "tools/command/common/stand_in_file.h"
+#include "sim/console/module_catalog.h"
+#include "sim/scenario/cmdlets/name_pattern.h"
+#include "sim/scenario/language/quoting.h"
+#include "tools/command/subcommands.h"
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <uv.h>
+
+bool stand_in_file_find(const char *given, char path[FILE_PATH_SIZE]) {
+  const char *name = given != NULL ? given : getenv(GAP_STAND_INS_VARIABLE);
+  path[0] = '\0';
+  return name == NULL || name[0] == '\0' ||
+         (file_identify(name).type == FILE_IS_REGULAR && file_resolve(name, path) == 0) ||
+         complain("stand-ins: %s: expected an existing PowerShell file", name) == EXIT_AS_EXPECTED;
+}
+
+bool stand_in_file_is_new(const char *path) {
+  char resolved[FILE_PATH_SIZE];
+  int result =
+      file_identify(path).type != FILE_IS_MISSING ? UV_EEXIST : file_resolve(path, resolved);
+  return result == 0 ||
+         complain("--write-stand-ins: %s: %s", path, uv_strerror(result)) == EXIT_AS_EXPECTED;
+}
+
+/* The first row that matches a gap's kind and name gives its line. `skipped` begins the name. */
+static const struct stand_in_form {
+  const char *kind, *pattern, *skipped, *parameter, *value;
+} stand_in_forms[] = {
+    {"command", "*", "", "Command", "{ <VALUE> }"},
+    {"class", "*", "", "Class", "@{ <PROPERTY> = <VALUE> }"},
+    {"value", "other instances of *", "other instances of ", "Class", "@{ <PROPERTY> = <VALUE> }"},
+    {"property", "*.*", "", "Property", "<VALUE>"},
+    {"value", "*.*", "", "Property", "<VALUE>"},
+    {"feature", "the service *", "the service ", "Service", "<Running, Stopped or $null>"},
+    {"path", "HK??:*", "", "Registry", "<@{ NAME = VALUE }, or $null for no key>"},
+    {"path", "*Registry::HK*", "", "Registry", "<@{ NAME = VALUE }, or $null for no key>"},
+    {NULL, NULL, NULL, NULL, NULL}};
+
+static void add_stand_in(struct text *file, const struct stand_in_form *form,
+                         const struct gap *gap) {
+  static const char before_value[] = ", value ";
+  char name[GAP_TEXT_ROOM];
+  snprintf(name, sizeof name, "%s", gap->name + strlen(form->skipped));
+  char *value = strcmp(gap->kind, "path") == 0 ? strstr(name, before_value) : NULL;
+  if (value != NULL)
+    *value = '\0';
+  text_format(file, "Set-StandIn -%s ", form->parameter);
+  quoting_add(file, name, QUOTE_NAME);
+  text_format(file, " %s", value != NULL ? "@{ " : form->value);
+  if (value != NULL) {
+    quoting_add(file, value + strlen(before_value), QUOTE_STRING);
+    text_add(file, " = <VALUE> }");
+  }
+  text_add(file, " # ");
+  char *dot = strchr(name, '.');
+  if (dot == NULL)
+    return;
+  *dot = '\0';
+  const struct module_property *property = module_property_find(module_class_find(name), dot + 1);
+  if (property != NULL)
+    text_format(file, "%s, ", property->type);
+}
+
+/* The texts of a record have no control characters, so none can end its comment. */
+static void add_line_for_gap(struct text *file, const struct gap *gap) {
+  const struct stand_in_form *form = stand_in_forms;
+  while (form->kind != NULL &&
+         (strcmp(form->kind, gap->kind) != 0 || !name_pattern_matches(form->pattern, gap->name)))
+    form++;
+  text_add(file, "# ");
+  if (form->kind != NULL)
+    add_stand_in(file, form, gap);
+  else
+    text_format(file, "# Wrap the command that uses %s, or allow this ", gap->name);
+  text_format(file, "%s%s%s\n", gap->kind, gap->place[0] != '\0' ? " at " : "", gap->place);
+}
+
+bool stand_in_file_write(const char *path, const struct gap_record *record) {
+  struct text text = {0};
+  uv_fs_t request;
+  text_add(&text, "# # To fill a gap, remove the first # of its line and replace each <...>.\n");
+  for (size_t i = 0; i < record->count; i++)
+    add_line_for_gap(&text, &record->gaps[i]);
+  int file = text.failed ? UV_ENOMEM
+                         : uv_fs_open(NULL, &request, path,
+                                      UV_FS_O_WRONLY | UV_FS_O_CREAT | UV_FS_O_EXCL, 0666, NULL);
+  int result = file;
+  if (file >= 0) {
+    uv_buf_t buffer = uv_buf_init(text.bytes, (unsigned)text.used);
+    uv_fs_req_cleanup(&request);
+    result = uv_fs_write(NULL, &request, file, &buffer, 1, 0, NULL) == (int)text.used ? 0 : UV_EIO;
+    uv_fs_req_cleanup(&request);
+    (void)uv_fs_close(NULL, &request, file, NULL);
+    if (result != 0)
+      (void)remove(path);
+  }
+  text_free(&text);
+  return result == 0 ||
+         complain("--write-stand-ins: %s: %s", path, uv_strerror(result)) == EXIT_AS_EXPECTED;
+}
