@@ -509,3 +509,43 @@ Test(deeds, goals_that_count_can_finish) {
   lab_attempt_finish_counting(lab_session_attempt(started), UINT64_MAX);
   cr_expect_not(grade().solved);
 }
+
+Test(deeds, a_test_stays_passed_and_conditions_hold_every_time) {
+#define HELD   "check held 1min node C State Paused"
+#define PAUSE  "Suspend-ClusterNode C;"
+#define RESUME "Resume-ClusterNode C;"
+  static const struct {
+    const char *check, *lines;
+    bool is_met;
+  } cases[] = {
+      {HELD, PAUSE "advance 1min", true},
+      {HELD, PAUSE "advance 1min;" RESUME "advance 1h;" PAUSE, true},
+      {HELD, PAUSE "advance 59s;" RESUME "advance 1h", false},
+      {HELD, PAUSE "advance 40s;" RESUME PAUSE "advance 40s", false},
+      {"check for 1min node C State Paused", PAUSE "advance 1min;" RESUME, false},
+      {HELD " after paused node B", PAUSE "advance 1h;Suspend-ClusterNode B;advance 59s", false},
+      {HELD " after paused node B", PAUSE "Suspend-ClusterNode B;advance 1min", true},
+      {HELD " while node A State Up unless node B State Up", PAUSE "advance 1h", false},
+      {HELD " while node A State Up unless node B State Up",
+       PAUSE "Suspend-ClusterNode B;advance 1min;Resume-ClusterNode B", true},
+      {"check never stopped node C unless node C IsDrained True",
+       PAUSE "Stop-ClusterNode C;Restart-Computer C -Force -Wait;Restart-Computer C -Force", true},
+      {"check never stopped node C unless node C IsDrained True",
+       PAUSE RESUME "Restart-Computer C -Force", false},
+  };
+  for (size_t i = 0; i < COUNT_OF(cases); i++) {
+    start(cases[i].check);
+    type(cases[i].lines);
+    cr_expect_eq(grade().solved, cases[i].is_met, "%s: %s", cases[i].check, cases[i].lines);
+  }
+  start(HELD " while node A State Up unless node B State Down");
+  cr_expect_str_eq(grade().checks[0].sentence,
+                   "C has been Paused for 1 min while A is Up and unless B is Down");
+  type(PAUSE);
+  lab_attempt_finish_counting(lab_session_attempt(started), UINT64_MAX);
+  cr_expect(grade().solved);
+#define TWO " while node A State Up unless node B State Down"
+  cr_expect_not(try_to_start(HELD TWO TWO TWO TWO));
+  cr_expect_not_null(strstr(error, "expected at most 6 conditions"), "%s", error);
+  cr_expect_not(try_to_start(HELD " unless node A"));
+}

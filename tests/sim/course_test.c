@@ -519,6 +519,98 @@ static void swap_with_next(struct attack *attack, size_t at) {
   text_free(&outcome.state);
 }
 
+/* --- what a trainee may do after the solution --- */
+
+static bool task_has(const struct lab *lab, const char *text) {
+  for (size_t i = 0; i < lab->tasks.count; i++)
+    if (strstr(lab->tasks.items[i], text) != NULL)
+      return true;
+  return false;
+}
+
+/* Repairs every fault, and reverses what the task had asked for only as a test. */
+static void tidy_up(struct trainee *trainee, const struct variant *solution) {
+  const struct lab *lab = trainee->lab;
+  bool is_test =
+      task_has(lab, "To test") || task_has(lab, "Test it") || task_has(lab, "Then drain");
+  for (size_t i = 0; i < solution->count; i++) {
+    char name[64], line[WORDS_TEXT_MAX];
+    const char *command = solution->command[i];
+    if (sscanf(command, "fault host %63s", name) == 1)
+      snprintf(line, sizeof line, "fault host %s return", name);
+    else if (starts_with(command, "fault partition "))
+      snprintf(line, sizeof line, "%s mended", command);
+    else if (is_test && sscanf(command, "Suspend-ClusterNode %63s", name) == 1)
+      snprintf(line, sizeof line, "Resume-ClusterNode %s -Failback Immediate", name);
+    else if (is_test && starts_with(command, "Stop-ClusterResource "))
+      snprintf(line, sizeof line, "Start%s", command + strlen("Stop"));
+    else
+      continue;
+    struct session_answer answer = session_run(trainee->session, line, false);
+    /* The solution itself may have repaired the fault. */
+    cr_expect(answer.ok || strstr(answer.error, "ERROR_INVALID_STATE") != NULL, "%s", answer.error);
+  }
+  /* A resource that a fault has left Failed is tried again after an hour. */
+  type(trainee, task_has(lab, "fault ") ? "advance 2h" : "advance 5min");
+}
+
+/* Call this before `command` runs.  Leaves `inverse` empty if the command configures nothing. */
+static void write_inverse(struct trainee *trainee, const char *command, struct text *inverse) {
+  /* The command is cut off where `from` begins, and continues with `instead`. */
+  static const struct {
+    const char *from, *instead;
+  } inverses[] = {
+      {"Set-ClusterQuorum", "Set-ClusterQuorum -NoWitness"},
+      {"-Enabled 1", "-Enabled 0"},
+      {"-Resource Service -Owners", "-Resource Service -Owners NODE1,NODE2,NODE3"},
+      {"-Group SQL01 -Owners", "-Group SQL01 -Owners NODE2"},
+      {"4294967295", "1"},
+      {"MoveTypeThreshold", "MoveTypeThreshold -Value 2000"},
+      {"CheckHeartbeat", "CheckHeartbeat 0"},
+      {"MigrationNetworkOrder", "MigrationNetworkOrder \"\""},
+      {"or [IP2]", "and [IP2]\""},
+      {"Data\\PAY01", "Old\\PAY01 -ComputerName HV01"},
+      {"Add-ClusterVirtualMachineRole -VMName WIKI01",
+       "Remove-ClusterGroup WIKI01 -RemoveResources -Force"},
+  };
+  const char *at = strstr(command, " = ");
+  if (at != NULL) {
+    text_add_n(inverse, command, (size_t)(at - command));
+    const char *value = session_run(trainee->session, text_get(inverse), false).output;
+    text_format(inverse, " = %.*s", (int)strcspn(value, "\n"), value);
+  }
+  for (size_t i = 0; at == NULL && i < sizeof inverses / sizeof inverses[0]; i++)
+    if ((at = strstr(command, inverses[i].from)) != NULL)
+      text_format(inverse, "%.*s%s", (int)(at - command), command, inverses[i].instead);
+}
+
+/* Tidying up must keep the lab solved, and reversing one of its settings must not. */
+static void tidy_up_and_reverse(struct attack *attack, const struct lab *lab) {
+  struct text inverses[LINES_MAX] = {{0}};
+  struct trainee trainee = start(attack->name);
+  for (size_t i = 0, at = 0; i < lab->solution.count; i++) {
+    const char *command = lab->solution.items[i]->text;
+    if (at < attack->solution.count && command == attack->solution.command[at])
+      write_inverse(&trainee, command, &inverses[at++]);
+    type(&trainee, command);
+  }
+  tidy_up(&trainee, &attack->solution);
+  expect_solved(&trainee, "tidying up");
+  for (size_t at = 0; at < attack->solution.count; at++) {
+    if (inverses[at].used == 0)
+      continue;
+    struct session_answer answer = session_run(trainee.session, text_get(&inverses[at]), false);
+    cr_expect(answer.ok && !answer.refused, "%s refuses %s", lab->name, text_get(&inverses[at]));
+    if (grade(&trainee).solved)
+      expect_listed(attack, "after reversing", at);
+    attack->tried++;
+    (void)session_undo(trainee.session);
+    expect_solved(&trainee, "undo");
+    text_free(&inverses[at]);
+  }
+  leave(&trainee);
+}
+
 static void attack_lab(struct attack *attack) {
   char path[PATH_ROOM];
   struct trainee author = start(attack->name);
@@ -534,6 +626,7 @@ static void attack_lab(struct attack *attack) {
     leave_out(attack, i);
     swap_with_next(attack, i);
   }
+  tidy_up_and_reverse(attack, lab);
   for (size_t i = 0; i < attack->answers.count; i++)
     cr_expect(attack->is_confirmed[i] || !lists_variants(attack->answers.line[i]),
               "%s does not accept, or has no such variant: %s", path, attack->answers.line[i]);

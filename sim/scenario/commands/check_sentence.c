@@ -18,17 +18,23 @@ size_t check_word_count(const struct words *check) {
   return check->count - (check_own_sentence(check) != NULL ? 2 : 0);
 }
 
-size_t check_order_count(const struct words *check) {
-  size_t count = check_word_count(check);
-  bool has_condition = count >= 10 && (words_is(check, 1, "ever") || words_is(check, 1, "never")) &&
-                       words_is(check, count - 5, "while");
-  return has_condition ? count - 5 : count;
+static bool takes_clauses(const struct words *check) {
+  return words_is(check, 1, "ever") || words_is(check, 1, "never") || words_is(check, 1, "held");
 }
 
-/* A claim has five or six words, and an event at least three. */
+size_t check_order_count(const struct words *check) {
+  size_t count = check_word_count(check);
+  while (count >= 5 + CHECK_CONDITION_WORDS && takes_clauses(check) &&
+         (words_is(check, count - CHECK_CONDITION_WORDS, "while") ||
+          words_is(check, count - CHECK_CONDITION_WORDS, "unless")))
+    count -= CHECK_CONDITION_WORDS;
+  return count;
+}
+
+/* A claim has five or six words, or seven with `held`.  An event has at least three. */
 size_t check_claim_count(const struct words *check) {
   size_t count = check_order_count(check);
-  for (size_t at = 6; at >= 5 && (words_is(check, 1, "ever") || words_is(check, 1, "never")); at--)
+  for (size_t at = words_is(check, 1, "held") ? 7 : 6; at >= 5 && takes_clauses(check); at--)
     if (at + 3 < count && (words_is(check, at, "after") || words_is(check, at, "before")))
       return at;
   return count;
@@ -241,7 +247,7 @@ static void add_claim(const struct words *check, struct text *sentence) {
     return;
   if (count == 6 && (words_is(check, 1, "ever") || words_is(check, 1, "never"))) {
     add_change(check, sentence);
-  } else if (count == 7 && words_is(check, 1, "for")) {
+  } else if (count == 7 && (words_is(check, 1, "for") || words_is(check, 1, "held"))) {
     add_comparison(&(struct comparison){word[3].text, word[4].text, word[5].text, word[6].text},
                    EVER, sentence);
     text_add(sentence, " for ");
@@ -290,12 +296,13 @@ void check_sentence(const struct words *check, struct text *sentence) {
   }
   add_claim(check, sentence);
   add_order(check, sentence);
-  if (check_order_count(check) == check->count)
-    return;
-  const struct word *word = &check->word[check->count - 4];
-  text_add(sentence, " while ");
-  size_t start = sentence->used;
-  add_comparison(&(struct comparison){word[0].text, word[1].text, word[2].text, word[3].text}, IS,
-                 sentence);
-  lower_article(sentence, start, word[1].text);
+  for (size_t at = check_order_count(check); at < check->count; at += CHECK_CONDITION_WORDS) {
+    const struct word *word = &check->word[at + 1];
+    text_format(sentence, " %s%s ", at > check_order_count(check) ? "and " : "",
+                check->word[at].text);
+    size_t start = sentence->used;
+    add_comparison(&(struct comparison){word[0].text, word[1].text, word[2].text, word[3].text}, IS,
+                   sentence);
+    lower_article(sentence, start, word[1].text);
+  }
 }

@@ -20,8 +20,10 @@ const char *check_own_sentence(const struct words *check);
 /* The number of words before `as "TEXT"`. */
 size_t check_word_count(const struct words *check);
 
-/* `ever` and `never` can end with `after EVENT` or `before EVENT`, and then with `while KIND NAME
- * PROPERTY VALUE`.  These return the number of words before `while`, and before both clauses.  For
+enum { CHECK_CONDITION_WORDS = 5 }; /* while|unless KIND NAME PROPERTY VALUE */
+
+/* `ever`, `never` and `held` can end with `after EVENT` or `before EVENT`, and then with
+ * conditions.  These return the number of words before the conditions, and before all clauses.  For
  * other checks they are check_word_count(). */
 size_t check_order_count(const struct words *check);
 size_t check_claim_count(const struct words *check);

@@ -261,15 +261,13 @@ static bool begin_event(struct scenario *scenario, const struct words *words,
 }
 
 /* A validation is no step, so it can only be put in order with steps. */
-static bool begin_events(struct scenario *scenario, const struct words *words,
-                         struct course_sight *sight) {
+static bool begin_clauses(struct scenario *scenario, const struct words *words,
+                          struct course_sight *sight) {
   struct words other;
   size_t claim = check_claim_count(words), order = check_order_count(words);
-  if (!begin_event(scenario, words, &sight->event))
-    return false;
-  if (sight->has_condition && is_validation(&sight->event))
-    return scenario_bad(scenario, words->word[order].column,
-                        "'while' cannot be used with 'validated'");
+  if (sight->condition_count > 0 && is_validation(&sight->event))
+    return scenario_bad(scenario, words->word[order].column, "'%s' cannot be used with 'validated'",
+                        words->word[order].text);
   if (!check_order_event(words, &other))
     return true;
   sight->order = words_is(words, claim, "after") ? ONLY_AFTER : ONLY_BEFORE;
@@ -279,6 +277,11 @@ static bool begin_events(struct scenario *scenario, const struct words *words,
   return begin_event(scenario, &other, &sight->other) &&
          (!is_validation(&sight->event) || !is_validation(&sight->other) ||
           scenario_bad(scenario, words->word[claim].column, "two validations have no order"));
+}
+
+static bool begin_events(struct scenario *scenario, const struct words *words,
+                         struct course_sight *sight) {
+  return begin_event(scenario, words, &sight->event) && begin_clauses(scenario, words, sight);
 }
 
 static bool has_happened(const struct event_sight *event) {
@@ -291,13 +294,15 @@ static bool is_in_order(const struct course_sight *sight) {
          has_happened(&sight->other) == (sight->order == ONLY_AFTER);
 }
 
-static bool meets_condition(const struct course_sight *sight, struct scenario *past) {
-  if (!sight->has_condition)
-    return true;
-  struct property_reading now = sight->condition;
-  now.scenario = past;
-  now.index = cluster_find(world_view(past->world, 0), now.kind, now.name);
-  return check_finds_value(&now, false);
+static bool meets_conditions(const struct course_sight *sight, struct scenario *past) {
+  for (size_t i = 0; i < sight->condition_count; i++) {
+    struct property_reading now = sight->conditions[i].reading;
+    now.scenario = past;
+    now.index = cluster_find(world_view(past->world, 0), now.kind, now.name);
+    if (check_finds_value(&now, false) == sight->conditions[i].is_unless)
+      return false;
+  }
+  return true;
 }
 
 static void look_for_validations(struct course_sight *sight, const struct world *world) {
@@ -318,7 +323,7 @@ static void look_for_event(struct event_sight *event, struct scenario *past, boo
 static void look_for_events(void *context, struct scenario *past) {
   struct course_sight *sight = context;
   look_for_validations(sight, past->world);
-  look_for_event(&sight->event, past, is_in_order(sight) && meets_condition(sight, past));
+  look_for_event(&sight->event, past, is_in_order(sight) && meets_conditions(sight, past));
   if (sight->order != IN_ANY_ORDER)
     look_for_event(&sight->other, past, true);
 }
@@ -373,9 +378,44 @@ static void add_clauses(const struct course_sight *sight, struct text *output) {
   else if (sight->order != IN_ANY_ORDER)
     text_format(output, " %s %s of %s became %s", order, value->property, value->name,
                 value->value);
-  if (sight->has_condition)
-    text_format(output, " while %s of %s was %s", sight->condition.property, sight->condition.name,
-                sight->condition.value);
+  for (size_t i = 0; i < sight->condition_count; i++) {
+    value = &sight->conditions[i].reading;
+    text_format(output, " %s%s %s of %s was %s", i > 0 ? "and " : "",
+                sight->conditions[i].is_unless ? "unless" : "while", value->property, value->name,
+                value->value);
+  }
+}
+
+/* --- check held DURATION KIND NAME PROPERTY VALUE, with the clauses of `ever` --- */
+
+static bool begin_held(struct scenario *scenario, const struct words *words,
+                       struct course_sight *sight) {
+  return begin_for(scenario, words, sight) && begin_clauses(scenario, words, sight);
+}
+
+static bool has_held(const struct course_sight *sight, uint64_t now) {
+  return sight->test.is_passed ||
+         (sight->test.is_counting && now - sight->test.since >= sight->limit);
+}
+
+/* The time may have run out between the last step and this one, which may end the test. */
+static void look_at_test(void *context, struct scenario *past) {
+  struct course_sight *sight = context;
+  sight->test.is_passed = has_held(sight, world_now(past->world));
+  if (!sight->test.is_counting)
+    sight->test.since = world_now(past->world);
+  look_for_events(sight, past);
+  sight->test.is_counting = !sight->test.is_passed && last_to_have(&sight->event.value)->has &&
+                            is_in_order(sight) && meets_conditions(sight, past);
+}
+
+static void end_held(const struct course_sight *sight, uint64_t now, uint64_t lasted,
+                     struct text *output) {
+  const struct property_reading *reading = &sight->event.value.reading;
+  (void)lasted;
+  if (!has_held(sight, now))
+    text_format(output, "check failed: %s of %s has not been %s for long enough\n",
+                reading->property, reading->name, reading->value);
 }
 
 /* --- check downtime VM below DURATION --- */
@@ -591,6 +631,8 @@ static const struct {
     {"never", 0, 0, "", "", begin_events, look_for_events, NULL, catch_up_with_events, end_never},
     {"for", 7, 0, "", "check for DURATION KIND NAME PROPERTY VALUE", begin_for, look_for_duration,
      NULL, catch_up_with_duration, end_for},
+    {"held", 7, 0, "", "check held DURATION KIND NAME PROPERTY VALUE", begin_held, look_at_test,
+     NULL, catch_up_with_events, end_held},
     {"downtime", 5, 3, "below", "check downtime VM below DURATION", begin_downtime, look_at_guests,
      NULL, NULL, end_downtime},
     {"commands", 4, 2, "without", "check commands without \"TEXT\"", begin_commands, NULL,
@@ -619,13 +661,19 @@ bool course_check_begin(struct scenario *scenario, const struct words *words,
   if ((checks[i].count > 0 && check_claim_count(words) != checks[i].count) ||
       (checks[i].at > 0 && strcmp(words->word[checks[i].at].text, checks[i].its) != 0))
     return scenario_bad(scenario, last->column, "expected %s", checks[i].usage);
-  *sight =
-      (struct course_sight){.kind = i,
-                            .sentence = check_own_sentence(words),
-                            .has_condition = check_order_count(words) < check_word_count(words)};
-  return checks[i].begin(scenario, words, sight) &&
-         (!sight->has_condition ||
-          parse_reading(scenario, words, check_word_count(words), &sight->condition));
+  size_t at = check_order_count(words),
+         count = (check_word_count(words) - at) / CHECK_CONDITION_WORDS;
+  if (count > CHECK_CONDITIONS_MAX)
+    return scenario_bad(scenario, words->word[at].column, "expected at most %d conditions",
+                        CHECK_CONDITIONS_MAX);
+  *sight = (struct course_sight){
+      .kind = i, .sentence = check_own_sentence(words), .condition_count = count};
+  bool ok = checks[i].begin(scenario, words, sight);
+  for (size_t k = 0; ok && k < count; k++, at += CHECK_CONDITION_WORDS) {
+    sight->conditions[k].is_unless = words_is(words, at, "unless");
+    ok = parse_reading(scenario, words, at + CHECK_CONDITION_WORDS, &sight->conditions[k].reading);
+  }
+  return ok;
 }
 
 struct course_watch course_check_watch(struct course_sight *sight) {
@@ -634,6 +682,8 @@ struct course_watch course_check_watch(struct course_sight *sight) {
 }
 
 uint64_t course_check_due(const struct course_sight *sight) {
+  if (sight->test.is_counting && sight->limit < UINT64_MAX - sight->test.since)
+    return sight->test.since + sight->limit;
   if (checks[sight->kind].begin != begin_for)
     return UINT64_MAX;
   const struct watched_value *last = last_to_have(&sight->event.value);

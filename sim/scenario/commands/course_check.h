@@ -7,7 +7,7 @@
 #include "sim/scenario/reading/property_reading.h"
 
 /* A sight has a fixed size, so that undo can copy it. */
-enum { WATCHED_GUESTS_MAX = 64, WATCHED_NAME_ROOM = 64 };
+enum { WATCHED_GUESTS_MAX = 64, WATCHED_NAME_ROOM = 64, CHECK_CONDITIONS_MAX = 6 };
 
 struct watched_guest {
   uint32_t index, uses; /* of a VM that a pattern selected */
@@ -53,12 +53,19 @@ enum check_order { IN_ANY_ORDER, ONLY_AFTER, ONLY_BEFORE };
 struct course_sight {
   size_t kind;
   const char *sentence;     /* the author's, or NULL */
-  uint64_t limit;           /* for, downtime and within: a duration */
-  struct event_sight event; /* ever, never and for */
-  enum check_order order;   /* ever and never: `after` or `before`, and its event */
+  uint64_t limit;           /* for, held, downtime and within: a duration */
+  struct event_sight event; /* ever, never, for and held */
+  enum check_order order;   /* ever, never and held: `after` or `before`, and its event */
   struct event_sight other;
-  bool has_condition; /* ever and never: `while`, and its property */
-  struct property_reading condition;
+  size_t condition_count; /* ever, never and held */
+  struct check_condition {
+    bool is_unless;
+    struct property_reading reading;
+  } conditions[CHECK_CONDITIONS_MAX];
+  struct { /* held */
+    bool is_counting, is_passed;
+    uint64_t since;
+  } test;
   struct { /* downtime */
     const char *name;
     struct followed_name named;
@@ -105,8 +112,8 @@ struct course_watch course_check_watch(struct course_sight *sight);
 void course_check_end(const struct course_sight *sight, uint64_t now, uint64_t lasted,
                       struct text *output);
 
-/* The time at which a `check for` will be met if its property keeps the value.  UINT64_MAX if the
- * property has another value, and for other checks. */
+/* The time at which a `check for` or `held` will be met if its property keeps the value. UINT64_MAX
+ * if the property has another value, and for other checks. */
 uint64_t course_check_due(const struct course_sight *sight);
 
 /* Parses, replays and reports a check, for a scenario or session with a transcript. */

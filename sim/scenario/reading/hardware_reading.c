@@ -1,13 +1,19 @@
 #include "sim/scenario/reading/hardware_reading.h"
+#include "model/groups/group_move.h"
 #include "model/hardware/disk_file.h"
 #include "model/hardware/hardware.h"
 #include "model/hardware/network_adapter.h"
+#include "model/hardware/virtual_switch.h"
 #include "model/hardware/vm_storage.h"
 #include "model/hardware/vm_version.h"
+#include "model/nodes/network.h"
 #include "model/placement/affinity_rule.h"
 #include "model/placement/anti_affinity.h"
 #include "model/placement/placement.h"
+#include "model/properties/property_number.h"
+#include "model/properties/site.h"
 #include "model/properties/stored_property.h"
+#include "model/quorum/quorum.h"
 #include "model/reports/describe.h"
 #include "model/resources/dependency.h"
 #include "model/resources/disk.h"
@@ -43,17 +49,17 @@ static struct value truth_of(bool truth) {
 
 static char listed[NODES_MAX * (3 * NODE_NAME_UNITS_MAX + 2)];
 
-static void add_to_node_list(const struct cluster *cluster, uint32_t node) {
+static void add_to_listed(const struct cluster *cluster, enum object_kind kind, uint32_t index) {
   size_t used = strlen(listed);
   snprintf(listed + used, sizeof listed - used, "%s%s", used > 0 ? ", " : "",
-           cluster_name(cluster, OBJECT_NODE, node));
+           cluster_name(cluster, kind, index));
 }
 
 static struct value members_among(const struct cluster *cluster, uint64_t nodes) {
   listed[0] = '\0';
   for (nodes &= node_set_all(cluster); nodes != 0; nodes &= nodes - 1)
     if (cluster_node(cluster, node_set_first(nodes))->state != NODE_NONE)
-      add_to_node_list(cluster, node_set_first(nodes));
+      add_to_listed(cluster, OBJECT_NODE, node_set_first(nodes));
   return (struct value){READING_LIST, listed};
 }
 
@@ -101,6 +107,18 @@ static struct value witness_state(struct object cluster) {
   return (struct value){READING_TEXT, describe_resource_state(state)};
 }
 
+/* Unlike DynamicWeight, this does not depend on which nodes are up. */
+static struct value tie_loser(struct object cluster) {
+  const struct cluster *of = cluster.cluster;
+  uint64_t id = property_in_force(of, SCHEMA_CLUSTER_LOWER_QUORUM_PRIORITY_NODE_ID);
+  const struct vote_rules rules = {
+      .weighted = quorum_weighted_nodes(of),
+      .gives_way = id > 0 && id <= NODES_MAX ? node_set_of((uint32_t)id - 1) : 0,
+      .preferred = site_preferred_nodes(of),
+      .dynamic_nodes = property_in_force(of, SCHEMA_CLUSTER_DYNAMIC_QUORUM) != 0};
+  return members_among(of, rules.weighted & ~votes_assign(&rules, rules.weighted, false).nodes);
+}
+
 static struct value is_member(struct object node) {
   return truth_of(cluster_node(node.cluster, node.index)->state != NODE_NONE);
 }
@@ -115,6 +133,21 @@ static struct value vms_on(struct object node) {
     count += !cluster_is_deleted(node.cluster, OBJECT_VM, vm) &&
              cluster_vm(node.cluster, vm)->host == node.index;
   return count_of(count);
+}
+
+static struct value is_drained(struct object node) {
+  const struct node *its = cluster_node(node.cluster, node.index);
+  return truth_of((its->state == NODE_PAUSED || its->stays_paused) && vms_on(node).number == 0);
+}
+
+static struct value cut_off_from(struct object node) {
+  return members_among(node.cluster, cluster_host(node.cluster, node.index)->cut_from);
+}
+
+static struct value next_migration_network(struct object node) {
+  uint32_t i = network_for_migration(node.cluster, node.index, node.index);
+  return (struct value){READING_TEXT,
+                        i == CLUSTER_NONE ? "None" : cluster_name(node.cluster, OBJECT_NETWORK, i)};
 }
 
 static struct value migrations(struct object node) {
@@ -134,7 +167,7 @@ static struct value preferred_owners(struct object group) {
     uint32_t node = placement_preferred(cluster_group(group.cluster, group.index), place);
     if (node == CLUSTER_NONE)
       break;
-    add_to_node_list(group.cluster, node);
+    add_to_listed(group.cluster, OBJECT_NODE, node);
   }
   return (struct value){READING_LIST, listed};
 }
@@ -155,6 +188,19 @@ static struct value providers(struct object resource) {
   for (uint32_t place = 0; place < RESOURCES_PER_GROUP_MAX; place++)
     count += member_set_has(set, place);
   return count_of(count);
+}
+
+static struct value needs_only_one_provider(struct object resource) {
+  struct member_set all = dependency_providers(resource.cluster, resource.index), none = {{0}};
+  for (uint32_t place = 0; place < RESOURCES_PER_GROUP_MAX; place++)
+    if (member_set_has(all, place) &&
+        !dependency_holds(resource.cluster, resource.index, member_set_with(none, place)))
+      return truth_of(false);
+  return truth_of(true);
+}
+
+static struct value drains_live(struct object group) {
+  return truth_of(group_move_type_of(group.cluster, group.index).live);
 }
 
 /* --- VMs --- */
@@ -209,6 +255,23 @@ static struct value connected_adapters(struct object vm) {
            CLUSTER_NONE)
       count += network_adapter_link(vm.cluster, vm.index, adapter, host) == ADAPTER_LINK_UP;
   return count_of(count);
+}
+
+static struct value switch_networks(struct object vm) {
+  const struct cluster *of = vm.cluster;
+  uint64_t uplinks = 0;
+  for (uint32_t adapter = CLUSTER_NONE;
+       (adapter = hardware_next(of, hardware_of_vm(vm.index), HW_ADAPTER, adapter)) !=
+       CLUSTER_NONE;) {
+    uint32_t device = virtual_switch_find(of, cluster_vm(of, vm.index)->host,
+                                          hardware_text(of, adapter, HW_ADAPTER_SWITCH));
+    uplinks |= device != CLUSTER_NONE ? hardware_number(of, device, HW_SWITCH_UPLINKS) : 0;
+  }
+  listed[0] = '\0';
+  for (uint32_t i = 0; i < of->count[OBJECT_NETWORK]; i++)
+    if ((uplinks >> i & 1) != 0)
+      add_to_listed(of, OBJECT_NETWORK, i);
+  return (struct value){READING_LIST, listed};
 }
 
 static struct value attached_disks(struct object vm) {
@@ -336,6 +399,21 @@ static struct value redundancy(struct object resource) {
   return count_of(row != NULL ? row->tolerates : 0);
 }
 
+static bool tolerates_fewer(const struct cluster *cluster, const struct vm *vm, uint32_t csv,
+                            uint32_t nodes) {
+  (void)vm;
+  return csv == CLUSTER_NONE ||
+         redundancy((struct object){.cluster = cluster, .index = csv}).number < nodes;
+}
+
+static struct value redundancy_of_vm(struct object vm) {
+  unsigned nodes = 0;
+  while (nodes < NODES_MAX && is_on_shared_volumes(vm).number != 0 &&
+         !vm_storage_any(vm.cluster, cluster_vm(vm.cluster, vm.index), tolerates_fewer, nodes + 1))
+    nodes++;
+  return count_of(nodes);
+}
+
 static struct value size_in_gib(struct object resource) {
   struct pool_volume volume;
   return count_of(
@@ -373,21 +451,27 @@ static const struct {
     {OBJECT_CLUSTER, "DiskNumbers", disk_numbers},
     {OBJECT_CLUSTER, "HasPoolReserve", has_pool_reserve},
     {OBJECT_CLUSTER, "HasWitness", has_witness},
+    {OBJECT_CLUSTER, "TieLoser", tie_loser},
     {OBJECT_CLUSTER, "UpdatingRun", updating_run},
     {OBJECT_CLUSTER, "VolumesHealthy", volumes_are_healthy},
     {OBJECT_CLUSTER, "Witness", witness},
     {OBJECT_CLUSTER, "WitnessKey", witness_key},
     {OBJECT_CLUSTER, "WitnessState", witness_state},
+    {OBJECT_NODE, "CutOffFrom", cut_off_from},
     {OBJECT_NODE, "DrivesInUse", drives_in_use},
+    {OBJECT_NODE, "IsDrained", is_drained},
     {OBJECT_NODE, "IsMember", is_member},
+    {OBJECT_NODE, "MigrationNetwork", next_migration_network},
     {OBJECT_NODE, "Migrations", migrations},
     {OBJECT_NODE, "PendingUpdates", pending_updates},
     {OBJECT_NODE, "Powered", is_powered},
     {OBJECT_NODE, "VMs", vms_on},
     {OBJECT_GROUP, "AvoidedNodes", avoided_nodes},
+    {OBJECT_GROUP, "DrainsLive", drains_live},
     {OBJECT_GROUP, "PossibleOwners", possible_owners_of_group},
     {OBJECT_GROUP, "PreferredOwners", preferred_owners},
     {OBJECT_RESOURCE, "DirectAccess", has_direct_access},
+    {OBJECT_RESOURCE, "NeedsOnlyOneProvider", needs_only_one_provider},
     {OBJECT_RESOURCE, "PossibleOwners", possible_owners},
     {OBJECT_RESOURCE, "Providers", providers},
     {OBJECT_RESOURCE, "Redundancy", redundancy},
@@ -403,7 +487,9 @@ static const struct {
     {OBJECT_VM, "LastMigration", last_migration},
     {OBJECT_VM, "MigrationNetwork", migration_network},
     {OBJECT_VM, "OnSharedVolumes", is_on_shared_volumes},
+    {OBJECT_VM, "Redundancy", redundancy_of_vm},
     {OBJECT_VM, "SharedDisk", shared_disk},
+    {OBJECT_VM, "SwitchNetworks", switch_networks},
     {OBJECT_VM, "Version", configuration_version},
 };
 
