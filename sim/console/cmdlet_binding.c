@@ -475,7 +475,7 @@ static const char *next_position(const struct binding *binding, struct selection
 
 static bool write_argument(struct console *console, const char *cmdlet, const char *name,
                            const struct bound_argument *argument, struct text *line) {
-  bool may_be_empty = name != NULL && (strcmp(name, "Owners") == 0 || strcmp(name, "Value") == 0);
+  bool may_be_empty = name != NULL && strcmp(name, "Value") == 0;
   const char *problem = NULL;
   if (name != NULL && !argument_is_name(name))
     return fail(console, PS_ENDS_TEXT, "there is no parameter '-%s'", name);

@@ -129,7 +129,11 @@ static bool select_named(struct selection *selection, const char *cmdlet, struct
 }
 
 static bool select_disk(struct selection *selection, const char *cmdlet, struct ps_value object) {
-  if (!object_is(object, "ClusterDiskInfo") || strcmp(cmdlet, "Add-ClusterDisk") != 0)
+  bool is_available = object_is(object, "ClusterDiskInfo") ||
+                      (name_pattern_matches("*MSFT_Disk", ps_type_name(object)) &&
+                       !ps_is_true(typed_value(object, "IsClustered")) &&
+                       !ps_is_true(typed_value(object, "IsBoot")));
+  if (!is_available || strcmp(cmdlet, "Add-ClusterDisk") != 0)
     return false;
   text_format(&selection->before, "Get-ClusterAvailableDisk | Where-Object Number -eq %lld | ",
               (long long)typed_value(object, "Number").integer);

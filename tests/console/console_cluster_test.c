@@ -301,3 +301,18 @@ Test(console_cluster, a_loop_ends_at_the_limit_or_when_it_is_stopped) {
   cr_assert_eq(console_step(console.console), CONSOLE_DONE);
   cr_assert_str_eq(type("$g.Name"), "WEB\n");
 }
+
+Test(console_cluster, a_disk_of_get_disk_is_added_once) {
+  cr_assert_str_eq(type("(Get-Disk -Number 1 | Add-ClusterDisk).Name"), "Cluster Disk 1\n");
+  cr_assert_not(session_console_run(&console, "Get-Disk -Number 1 | Add-ClusterDisk"));
+  cr_assert_not(session_console_run(&console, "Get-Disk -Number 0 | Add-ClusterDisk"));
+}
+
+Test(console_cluster, only_an_empty_text_clears_the_owners) {
+  static const char count[] = "(Get-ClusterOwnerNode -Group WEB).OwnerNodes.Count";
+  (void)type("Set-ClusterOwnerNode -Group WEB -Owners (Get-ClusterNode)[0]");
+  cr_assert_not(session_console_run(&console, "Set-ClusterOwnerNode -Group WEB -Owners @()"));
+  cr_assert_str_eq(type(count), "1\n");
+  (void)type("Set-ClusterOwnerNode -Group WEB -Owners ''");
+  cr_assert_str_eq(type(count), "0\n");
+}
