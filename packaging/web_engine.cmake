@@ -26,7 +26,12 @@ add_library(simulator OBJECT ${sources} ${catalog_tables} sim/backends/sim_backe
 wsfcsim_sources(sources sim/console sim/dashboard sim/labs sim/browser)
 list(FILTER sources EXCLUDE REGEX "/sim/browser/(wasm/|planner/|growing_limits)")
 include(tools/build/module_tables.cmake)
-add_executable(engine ${sources} ${module_tables} sim/browser/wasm/exports.c)
+# The page grades a class with the sources of `wsfcsim lab grade`, and reads files as the planner does.
+file(GLOB grader CONFIGURE_DEPENDS tools/page_grader/*.c tools/command/lab/class_*.c)
+list(APPEND grader tools/command/lab/lab_course.c tools/command/common/path_names.c sim/browser/planner/page_files.c)
+set_source_files_properties(${grader} PROPERTIES COMPILE_OPTIONS -Os COMPILE_DEFINITIONS _GNU_SOURCE)
+add_executable(engine ${sources} ${module_tables} ${grader} sim/text/whole_file.c sim/browser/wasm/exports.c)
+target_link_options(engine PRIVATE LINKER:--wrap=fopen)
 target_link_libraries(engine PRIVATE simulator)
 
 # tools/build_web --planner builds it, after web_libraries.sh.

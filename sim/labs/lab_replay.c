@@ -114,7 +114,18 @@ void lab_replay_grade(struct lab_attempt *attempt, const struct submission *subm
       lab_check_print(&found.checks[i], found.checks[i].sentence, &verdict->details);
 }
 
+bool shared_submission_is(const struct submission *submission) {
+  return submission->count > 0 &&
+         strncmp(submission->commands[0].text, SHARED_PREFIX, strlen(SHARED_PREFIX)) == 0;
+}
+
 struct lab_verdict lab_replay(struct lab *lab, const struct submission *submission) {
+  return lab_replay_within(lab, submission, NULL, NULL);
+}
+
+struct lab_verdict lab_replay_within(struct lab *lab, const struct submission *submission,
+                                     struct cluster_limits *limits,
+                                     lab_limits_raiser *raise_limits) {
   char error[LAB_ERROR_SIZE];
   struct replay replay = {.verdict = {.result = LAB_NOT_REPLAYED, .checks = lab->checks.count}};
   const struct scenario_host host = {
@@ -127,6 +138,7 @@ struct lab_verdict lab_replay(struct lab *lab, const struct submission *submissi
     return replay.verdict;
   }
   replay.session = session_open(&(struct scenario_options){.host = &host,
+                                                           .limits = limits,
                                                            .defaults_given = true,
                                                            .defaults = submission->defaults},
                                 error, sizeof error);
@@ -136,6 +148,8 @@ struct lab_verdict lab_replay(struct lab *lab, const struct submission *submissi
     text_format(&replay.verdict.details, "%s\n", error);
   else if (run_all(&replay, submission))
     lab_replay_grade(lab_session_attempt(replay.lab), submission, &replay.verdict);
+  if (limits != NULL && replay.lab != NULL)
+    (void)raise_limits(limits, session_world(replay.session));
   lab_session_end(replay.lab);
   session_close(replay.session);
   return replay.verdict;

@@ -26,6 +26,17 @@ struct lab_verdict {
 /* The caller frees `details`. */
 struct lab_verdict lab_replay(struct lab *lab, const struct submission *submission);
 
+/* The same in a world with smaller limits than those of Windows, unless `limits` is NULL.  If
+ * `raise_limits` changes them at the end, they may have decided the verdict. */
+typedef bool lab_limits_raiser(struct cluster_limits *limits, const struct world *world);
+struct lab_verdict lab_replay_within(struct lab *lab, const struct submission *submission,
+                                     struct cluster_limits *limits,
+                                     lab_limits_raiser *raise_limits);
+
+/* Whether only a server can replay it (sim/server/shared_submission.h). */
+#define SHARED_PREFIX "shared "
+bool shared_submission_is(const struct submission *submission);
+
 /* Runs the commands in a session whose lab has just started, so that a trainee can go on. Files and
  * waits are those of the session's host. Returns false and appends the reason to `problem`. */
 bool lab_replay_in(struct session *session, struct lab_session *lab,

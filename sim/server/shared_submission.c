@@ -7,8 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PREFIX "shared "
-
 /* Each waiting line has a thread, and is tested after every step. */
 enum { WAITS_MAX = 64 };
 
@@ -32,7 +30,7 @@ static size_t command_of(const struct writer *writer, uint64_t entry) {
 /* PowerShell asks the same things again and again, and a check needs to hear each only once. */
 static bool was_read(const struct writer *writer, const char *line) {
   for (size_t i = 0; i < writer->count; i++) {
-    const char *kind = strchr(writer->commands[i].text + strlen(PREFIX), ' ');
+    const char *kind = strchr(writer->commands[i].text + strlen(SHARED_PREFIX), ' ');
     if (strncmp(kind, " read ", 6) == 0 && strcmp(kind + 6, line) == 0)
       return true;
   }
@@ -43,7 +41,7 @@ static bool was_read(const struct writer *writer, const char *line) {
 static bool describe(const struct writer *writer, const struct journal_entry *entry,
                      struct text *text) {
   const char *line = entry->text + strspn(entry->text, " \t#");
-  text_format(text, PREFIX "%" PRIu64 " ", entry->steps);
+  text_format(text, SHARED_PREFIX "%" PRIu64 " ", entry->steps);
   switch (entry->kind) {
   case ENTRY_LINE:
     text_format(text, "line %s", line);
@@ -130,7 +128,7 @@ static bool read_call(const char *text, struct journal_entry *entry, struct text
 
 /* The entry points into `text` or `bytes`. */
 static bool read_entry(const char *text, struct journal_entry *entry, struct text *bytes) {
-  if (!take(&text, PREFIX) || !take_number(&text, &entry->steps) || !take(&text, " "))
+  if (!take(&text, SHARED_PREFIX) || !take_number(&text, &entry->steps) || !take(&text, " "))
     return false;
   entry->kind = take(&text, "line ")      ? ENTRY_LINE
                 : take(&text, "read ")    ? ENTRY_READ
@@ -145,11 +143,6 @@ static bool read_entry(const char *text, struct journal_entry *entry, struct tex
   if (entry->kind == ENTRY_UNDONE)
     return strcmp(text, "end") == 0;
   return entry->kind == ENTRY_READ || lab_line_is_work(text);
-}
-
-bool shared_submission_is(const struct submission *submission) {
-  return submission->count > 0 &&
-         strncmp(submission->commands[0].text, PREFIX, strlen(PREFIX)) == 0;
 }
 
 /* --- replaying --- */

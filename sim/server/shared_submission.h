@@ -11,8 +11,6 @@
  */
 #include "sim/labs/lab_replay.h"
 
-bool shared_submission_is(const struct submission *submission);
-
 /* As lab_replay(), with its limits.  No other server may be open in the process. */
 struct lab_verdict shared_submission_replay(struct lab *lab, const struct submission *submission);
 

@@ -7,7 +7,8 @@ only_for(program sliced_scenarios)
 
 # The preset `web` is the only user of sim/browser.  It is also built here, for the sanitizers and clang-tidy.
 file(GLOB browser_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/browser/*.c)
-file(GLOB wasm_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/browser/wasm/*.c ${PROJECT_SOURCE_DIR}/sim/browser/planner/*.c)
+file(GLOB wasm_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/browser/wasm/*.c ${PROJECT_SOURCE_DIR}/sim/browser/planner/*.c
+  ${PROJECT_SOURCE_DIR}/tools/page_grader/*.c)
 add_library(browser STATIC EXCLUDE_FROM_ALL ${browser_sources})
 target_link_libraries(browser PUBLIC wsfcsim-console wsfcsim-labs wsfcsim-dashboard)
 add_library(browser_wasm_parts OBJECT EXCLUDE_FROM_ALL ${wasm_sources})

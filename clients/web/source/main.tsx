@@ -4,6 +4,7 @@ import type { Contents, Source } from './connection';
 import { errorText } from './format';
 import { Page } from './parts/page';
 import { connectToServer } from './server/connection';
+import { acceptDroppedFiles } from './state/grading';
 import { problem } from './state/picture';
 import { begin, loading } from './state/session';
 import { followTheme } from './state/theme';
@@ -26,6 +27,7 @@ async function start(): Promise<void> {
 }
 
 followTheme();
+acceptDroppedFiles();
 render(<Page />, document.getElementById('page') ?? document.body);
 start().catch((error: unknown) => {
   loading.value = false;

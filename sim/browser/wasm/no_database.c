@@ -38,6 +38,10 @@ bool store_commit(struct store *store, char *error, size_t room) {
   return refuse(error, room) != NULL;
 }
 
+bool store_go_back(struct store *store, char *error, size_t room) {
+  return store_commit(store, error, room);
+}
+
 uint32_t store_refusal(const struct store *store) {
   assert(store == NULL);
   return WIN32_SUCCESS;

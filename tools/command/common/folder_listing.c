@@ -1,15 +1,5 @@
 #include "tools/command/common/folder_listing.h"
-#include "model/state/object_name.h"
-#include <string.h>
 #include <uv.h>
-
-const char *path_base_name(const char *path) {
-  const char *base = path;
-  for (; *path != '\0'; path++)
-    if (*path == '/' || *path == '\\')
-      base = path + 1;
-  return base;
-}
 
 const char *folder_list(const char *folder, struct string_list *paths) {
   uv_fs_t request;
@@ -28,9 +18,4 @@ const char *folder_list(const char *folder, struct string_list *paths) {
     result = UV_ENOMEM;
   text_free(&path);
   return result >= 0 ? NULL : uv_strerror(result);
-}
-
-bool path_has_scenario_suffix(const char *path) {
-  size_t length = strlen(path);
-  return length > 4 && object_name_is(path + length - 4, ".scn");
 }

@@ -19,8 +19,7 @@ static bool out_of_memory(char error[LAB_ERROR_SIZE]) {
   return false;
 }
 
-/* `lab` is NULL after an error. */
-static bool add(struct lab_course *course, struct lab *lab, char error[LAB_ERROR_SIZE]) {
+bool lab_course_add(struct lab_course *course, struct lab *lab, char error[LAB_ERROR_SIZE]) {
   if (lab == NULL)
     return false;
   struct lab **grown =
@@ -69,14 +68,14 @@ static struct lab *open_built_in(const struct built_in_lab *lab, char error[LAB_
 bool lab_course_add_built_in(struct lab_course *course, char error[LAB_ERROR_SIZE]) {
   bool ok = true;
   for (size_t i = 0; ok && i < built_in_lab_count; i++)
-    ok = add(course, open_built_in(&built_in_labs[i], error), error);
+    ok = lab_course_add(course, open_built_in(&built_in_labs[i], error), error);
   return ok;
 }
 
 bool lab_course_add_earlier(struct lab_course *course, char error[LAB_ERROR_SIZE]) {
   bool ok = true;
   for (const struct built_in_lab *lab = earlier_labs; ok && lab->name != NULL; lab++)
-    ok = add(course, open_built_in(lab, error), error);
+    ok = lab_course_add(course, open_built_in(lab, error), error);
   return ok;
 }
 
@@ -123,10 +122,12 @@ struct lab *lab_course_open(const char *wanted, char error[LAB_ERROR_SIZE]) {
 
 /* --- a trainer's folder --- */
 
-static bool add_if_lab(struct lab_course *course, const char *path, char error[LAB_ERROR_SIZE]) {
+bool lab_course_add_if_lab(struct lab_course *course, const char *path,
+                           char error[LAB_ERROR_SIZE]) {
   struct scenario_file file = {0};
-  bool ok = scenario_file_read(path, &file, error, LAB_ERROR_SIZE) &&
-            (!lab_has_task(&file) || add(course, lab_from_file(path, &file, error), error));
+  bool ok =
+      scenario_file_read(path, &file, error, LAB_ERROR_SIZE) &&
+      (!lab_has_task(&file) || lab_course_add(course, lab_from_file(path, &file, error), error));
   scenario_file_free(&file);
   return ok;
 }
@@ -166,8 +167,8 @@ static bool take_title(struct lab_course *folder, const char *line, const char *
   return false;
 }
 
-/* Moves the named labs to the front, in the order of the file. */
-static bool put_in_order(struct lab_course *folder, const char *path, char error[LAB_ERROR_SIZE]) {
+bool lab_course_put_in_order(struct lab_course *folder, const char *path,
+                             char error[LAB_ERROR_SIZE]) {
   char *text = read_order(path, error);
   if (text == NULL)
     return false;
@@ -213,10 +214,10 @@ static bool add_folder(struct lab_course *course, const char *path, char error[L
     if (strcmp(path_base_name(file), "course.txt") == 0)
       order = file;
     else if (path_has_scenario_suffix(file) && file_identify(file).type == FILE_IS_REGULAR)
-      ok = add_if_lab(&folder, file, error);
-  ok = ok && (order == NULL || put_in_order(&folder, order, error));
+      ok = lab_course_add_if_lab(&folder, file, error);
+  ok = ok && (order == NULL || lab_course_put_in_order(&folder, order, error));
   for (size_t i = 0; ok && i < folder.count; i++)
-    ok = add(course, lab_share(folder.labs[i]), error);
+    ok = lab_course_add(course, lab_share(folder.labs[i]), error);
   if (course->title[0] == '\0')
     memcpy(course->title, folder.title, sizeof course->title);
   lab_course_free(&folder);
@@ -225,8 +226,9 @@ static bool add_folder(struct lab_course *course, const char *path, char error[L
 }
 
 bool lab_course_add_path(struct lab_course *course, const char *path, char error[LAB_ERROR_SIZE]) {
-  return file_identify(path).type == FILE_IS_FOLDER ? add_folder(course, path, error)
-                                                    : add(course, lab_read(path, error), error);
+  return file_identify(path).type == FILE_IS_FOLDER
+             ? add_folder(course, path, error)
+             : lab_course_add(course, lab_read(path, error), error);
 }
 
 bool lab_course_add_around(struct lab_course *course, const struct lab *lab,

@@ -14,6 +14,9 @@ struct lab_course {
 /* These append labs to a course that starts as {0}. They return false and set `error` on failure.
  * Call lab_course_free() in either case. */
 
+/* Takes over `lab`, which is NULL after an error. */
+bool lab_course_add(struct lab_course *course, struct lab *lab, char error[LAB_ERROR_SIZE]);
+
 /* The labs of scenarios/labs, in the order of course.txt. They are part of the program. */
 bool lab_course_add_built_in(struct lab_course *course, char error[LAB_ERROR_SIZE]);
 
@@ -24,9 +27,16 @@ bool lab_course_add_earlier(struct lab_course *course, char error[LAB_ERROR_SIZE
  * Scenarios in the folder that have no task are left out. */
 bool lab_course_add_path(struct lab_course *course, const char *path, char error[LAB_ERROR_SIZE]);
 
+/* A scenario's file, if it has a task. */
+bool lab_course_add_if_lab(struct lab_course *course, const char *path, char error[LAB_ERROR_SIZE]);
+
 /* The course that a lab belongs to: the built-in one, or the folder of its file. */
 bool lab_course_add_around(struct lab_course *course, const struct lab *lab,
                            char error[LAB_ERROR_SIZE]);
+
+/* Moves the labs that a course.txt names to the front, in its order. */
+bool lab_course_put_in_order(struct lab_course *folder, const char *path,
+                             char error[LAB_ERROR_SIZE]);
 
 void lab_course_free(struct lab_course *course);
 

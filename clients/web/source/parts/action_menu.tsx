@@ -146,7 +146,9 @@ function List({ label, items, anchor, takesFocus, onBack }: ListProps): JSX.Elem
             aria-haspopup={item.actions.length > 1 ? 'menu' : undefined}
             aria-expanded={item.actions.length > 1 ? sub?.at === at : undefined}
             onClick={(event) => choose(at, event.currentTarget)}
-            onPointerEnter={({ currentTarget: button }) => {
+            onPointerEnter={({ currentTarget: button, pointerType }) => {
+              // A submenu that opened under a finger would receive the click of the same tap.
+              if (pointerType !== 'mouse') return;
               button.focus();
               setSub(item.actions.length > 1 ? { at, button, takesFocus: false } : undefined);
             }}

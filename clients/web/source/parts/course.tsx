@@ -3,10 +3,12 @@ import type { JSX } from 'preact';
 import type { Source } from '../connection';
 import { attemptsToSubmit } from '../state/course_file';
 import { isExam } from '../state/exam';
+import { canGrade } from '../state/grading';
 import { isSolved as isSolvedAmong, otherWork } from '../state/progress';
 import { contents, dialog, downloadWork, labs, open, workIn } from '../state/session';
 import { Dialog } from './dialog';
 import { Icon } from './icon';
+import { ManualLink } from './manual_link';
 import { labFacts } from './task';
 
 function isSolved(source: Source): boolean {
@@ -97,6 +99,8 @@ export function Course(): JSX.Element {
           {solved} of {labs.value.length} {isExam ? 'started' : 'solved'}
           <progress value={solved} max={Math.max(1, labs.value.length)} />
         </label>
+        <ManualLink />
+        {canGrade.value && <button onClick={() => (dialog.value = 'grading')}>Grade a class</button>}
         {hasWork && (
           <button onClick={() => (dialog.value = 'submit')}>
             <Icon name="download" />

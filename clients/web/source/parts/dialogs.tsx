@@ -3,6 +3,8 @@ import type { JSX } from 'preact';
 import { contents, currentLab, dialog, open, opened, reveal } from '../state/session';
 import { Course } from './course';
 import { closeDialog, Dialog } from './dialog';
+import { Grading } from './grading';
+import { ManualLink } from './manual_link';
 import { Submit } from './submit';
 
 interface QuestionProps {
@@ -98,13 +100,20 @@ function Help(): JSX.Element {
         </div>
       ))}
       <p class="summary">
-        wsfcsim {contents.value.version}. This is a simulation: no real cluster is changed.
+        wsfcsim {contents.value.version}. This is a simulation: no real cluster is changed. <ManualLink />
       </p>
     </Dialog>
   );
 }
 
-const dialogs = { course: Course, submit: Submit, restart: Restart, solution: Solution, help: Help };
+const dialogs = {
+  course: Course,
+  submit: Submit,
+  restart: Restart,
+  solution: Solution,
+  help: Help,
+  grading: Grading,
+};
 
 export function Dialogs(): JSX.Element | null {
   const Shown = dialog.value && dialogs[dialog.value];

@@ -1,6 +1,7 @@
 // The planner page. The simulator writes the report; this page has no rule and no calculation.
 import { render } from 'preact';
 import '../../../../sim/planner/report.css';
+import { ManualLink } from '../parts/manual_link';
 import { download } from '../state/download';
 import '../style/colours.css';
 import { withLabels } from './fields';
@@ -26,6 +27,7 @@ function Toolbar() {
     <header class="bar">
       <b>wsfcsim planner</b>
       <span class="hint">This page makes no network request. Your files stay on this computer.</span>
+      <ManualLink />
       {files.value.length > 0 && (
         <>
           <button

@@ -17,7 +17,7 @@ export function indexOfByte(text: string, byte: number): number {
 
 export class Engine extends WasmModule {
   constructor(module: WebAssembly.Module, source: Source, work?: string) {
-    super(module, { page: { milliseconds: () => performance.now() } });
+    super(module, { page: { milliseconds: () => performance.now(), read: () => 0, guard: () => 0 } });
     this.call('load', Number(source.kind === 'lab'), source.name, source.text, work);
   }
 

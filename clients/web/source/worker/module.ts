@@ -12,7 +12,7 @@ const WASI_NOT_SUPPORTED = 52;
 type Argument = number | string | undefined;
 
 const encoder = new TextEncoder();
-const decoder = new TextDecoder();
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true }); // a CSV file keeps its mark for Excel
 
 export class WasmModule {
   protected readonly exports: WebAssembly.Exports;
