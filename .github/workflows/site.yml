@@ -21,7 +21,7 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v5
-      - run: tools/site
+      - run: tools/site "$GITHUB_REPOSITORY"
       - run: python3 tests/manual/site_links.py build/site
       - uses: actions/upload-pages-artifact@v5
         with:

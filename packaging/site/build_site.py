@@ -1,4 +1,4 @@
-"""Builds the site with MkDocs.  Usage: build_site.py ROOT PAGES SITE
+"""Builds the site with MkDocs.  Usage: build_site.py ROOT PAGES SITE [OWNER/NAME]
 
 PAGES receives the sources of the site in the layout of the repository, so that the manual's relative
 links stay valid.  Files and folders outside docs/ that the manual links to are copied, and get a page.
@@ -111,13 +111,50 @@ def narrow_search(site, unsearched):
     file.write_text(json.dumps(index), encoding="utf-8")
 
 
-def main(root, pages, site):
+def rewrite(file, pattern, replacement, count=0):
+    text, found = re.subn(pattern, replacement, file.read_text(encoding="utf-8"), count=count, flags=re.M)
+    if not found:
+        sys.exit(f"{file}: expected a text that matches {pattern}")
+    file.write_text(text, encoding="utf-8")
+
+
+def add_button(file, label, address):
+    rewrite(file, r"^# .*\n", rf"\g<0>\n[{label}]({address}){{ .md-button }}\n", 1)
+
+
+def link_programs(pages):
+    """The lab page and the planner page exist only in the site, so the manual's own text cannot link to them."""
+    docs = pages / "docs"
+    for name, folder in ("labs", "training"), ("planner", "planning"):
+        rewrite(pages / f"{name}.html", "<title>", f'<link rel="help" href="docs/{folder}/{name}.html" /><title>', 1)
+        rewrite(docs / "install.md", rf"\[{name}\]\({folder}/{name}.md\)", f"[{name}](../{name}.html)")
+        for file in (docs / folder).glob("*.md"):
+            add_button(file, f"Open the {name}", f"../../{name}.html")
+    rewrite(docs / "generated/labs.md", r"^\| (.+?) \| \[(.+?)\]", r"| [\1](../../labs.html#lab=\2) | [\2]")
+
+
+def link_repository(docs, repository):
+    """Returns further tabs.  With the setting repo_url, the theme would send requests to GitHub."""
+    address = f"https://github.com/{repository}"
+    add_button(docs / "install.md", "Download the latest release", f"{address}/releases/latest")
+    clone = f"git clone {address}.git wsfcsim && cd wsfcsim\n"
+    rewrite(docs / "install.md", "^(?=tools/wsfcsim --version)", clone, 1)
+    rewrite(docs / "testing/tutorial.md", r" Replace\s`OWNER/wsfcsim`.*", "")
+    for page in "install.md", "testing/tutorial.md":
+        rewrite(docs / page, "ghcr.io/OWNER/wsfcsim", f"ghcr.io/{repository.lower()}")
+    rewrite(docs / "testing/tutorial.md", "OWNER/wsfcsim", repository)
+    return [{"Download": f"{address}/releases/latest"}, {"Source": address}]
+
+
+def main(root, pages, site, repository=None):
     sources = Sources(root, pages)
     for file in [*(root / "docs").rglob("*.md"), *(root / "docs/pictures").iterdir()]:
         sources.add(file.relative_to(root))
     for name in "index.md", "site.css":
         shutil.copyfile(HERE / name, pages / name)
-    settings = {"docs_dir": str(pages), "site_dir": str(site), "nav": navigation(pages), "strict": True}
+    link_programs(pages)
+    tabs = navigation(pages) + (link_repository(pages / "docs", repository) if repository else [])
+    settings = {"docs_dir": str(pages), "site_dir": str(site), "nav": tabs, "strict": True}
     try:
         build(load_config(str(HERE / "mkdocs.yml"), **settings))
     except MkDocsException as error:
@@ -129,6 +166,6 @@ def main(root, pages, site):
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 4:
+    if len(sys.argv) not in (4, 5):
         sys.exit(__doc__.splitlines()[0])
-    main(*(Path(argument).resolve() for argument in sys.argv[1:]))
+    main(*(Path(argument).resolve() for argument in sys.argv[1:4]), *sys.argv[4:])

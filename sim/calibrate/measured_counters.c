@@ -202,7 +202,7 @@ bool measured_counters_read(struct measured_file *file) {
     good = measured_file_bad(file, file->sheet.head,
                              "no counter of \"Hyper-V VM Live Migration\" was found; the counter "
                              "names must be in English, or be exported with Get-CimInstance as "
-                             "docs/calibrate.md shows");
+                             "docs/planning/calibrate.md shows");
   if (good)
     counter_samples_measure(&samples, file);
   if (good && samples.failed)

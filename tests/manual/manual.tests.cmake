@@ -2,7 +2,7 @@ add_test(NAME manual_pages COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/pages.sh ${PROJE
 # Pages that need PowerShell are followed by tests/powershell/tutorials.Tests.ps1.
 set(pages scenarios database output-files
   testing/explore testing/real-cluster testing/serve
-  training/console training/grading training/tutorial training/writing-labs
+  training/console training/grading training/tutorial-terminal training/writing-labs
   model/hardware model/migration-failures model/rolling-upgrade model/spaces-direct model/storage-migration
   model/updating model/virtual-disks planning/studies)
 if(CSV_LIBRARY)

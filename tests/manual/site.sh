@@ -3,6 +3,9 @@
 set -u
 root=$1
 "$root/tools/build_web" --labs && "$root/tools/build_web" --planner && WSFCSIM=$2/wsfcsim "$root/tools/site" || exit
+! grep -E 'href="https://github.com' "$root/build/site/index.html" "$root/build/site/docs/install.html" ||
+  { echo 'a site without a repository has invented an address'; exit 1; }
+WSFCSIM=$2/wsfcsim "$root/tools/site" Example/Cluster-Sim || exit # site.test.ts expects this name
 check() { python3 -B "$root/tests/manual/site_links.py" "$1"; }
 
 # The check must find each kind of problem.

@@ -17,7 +17,7 @@ class Page(HTMLParser):
         super().__init__()
         self.anchors = set()
         self.addresses = []  # (line, address, whether the browser loads it without a click)
-        text = file.read_text(encoding="utf-8")
+        self.text = text = file.read_text(encoding="utf-8")
         if file.suffix == ".css":
             self.add_style(text)
         else:
@@ -51,6 +51,8 @@ def problem_of(address, is_loaded, file, site, pages):
         target /= "index.html"
     if not target.is_file():
         return "does not exist"
+    if target.name == "labs.html" and parts.fragment.startswith("lab="):
+        return None if f'"name":"{parts.fragment[4:]}"' in pages[target].text else "has no such lab"
     if parts.fragment and target in pages and unquote(parts.fragment) not in pages[target].anchors:
         return "has no such anchor"
     return None

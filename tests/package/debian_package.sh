@@ -78,7 +78,7 @@ if "$root/tools/build_web"; then
 fi
 cp -r "$root/tests/manual" "$work/system/tmp/"
 docs=/usr/share/doc/wsfcsim/docs
-inside sh /tmp/manual/examples.sh /usr/bin /usr/share/wsfcsim /tmp/tutorial $docs/training/tutorial.md $docs/planning/tutorial.md
+inside sh /tmp/manual/examples.sh /usr/bin /usr/share/wsfcsim /tmp/tutorial $docs/training/tutorial-terminal.md $docs/planning/tutorial.md
 inside sh -c 'apt-get install -y --no-install-recommends /tmp/wsfcsim-dev_*.deb gcc libc6-dev pkg-config' >"$work/log" 2>&1 ||
   { tail -n 20 "$work/log"; exit 1; }
 inside sh -c 'cc /tmp/cluster_user.c $(pkg-config --cflags --libs wsfcsim) -o /tmp/user && /tmp/user'

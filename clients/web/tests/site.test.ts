@@ -1,5 +1,6 @@
 // Follows the site of tools/site, served below a path as on GitHub Pages. If PICTURES names a folder, it
 // receives a picture of each step.
+import axe from 'axe-core';
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
@@ -70,6 +71,9 @@ void test("the front page leads to the planner's sample", () =>
     await planner.finished();
     assert.equal(await page.locator('.summary :is(.good, .doubtful, .unchecked, .bad)').count(), 6);
     await picture(page, 'planner');
+    await page.getByRole('link', { name: 'Manual' }).click();
+    await page.getByRole('heading', { name: 'The planner page' }).waitFor();
+    await page.getByRole('link', { name: 'Open the planner' }).waitFor();
   }));
 
 void test('a search leads to the manual, and that to a scenario', () =>
@@ -93,3 +97,29 @@ void test('the front page fits a phone', () =>
     assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= PHONE.width);
     await picture(page, 'phone');
   }, PHONE));
+
+void test('the second click is the download, and the jobs name the repository', () =>
+  open(async ({ page }) => {
+    await page.getByRole('link', { name: 'Install wsfcsim' }).click();
+    const download = page.getByRole('link', { name: 'Download the latest release' });
+    assert.equal(
+      await download.getAttribute('href'),
+      'https://github.com/Example/Cluster-Sim/releases/latest',
+    );
+    await picture(page, 'install');
+    await page.evaluate(axe.source);
+    const found = await page.evaluate<axe.AxeResults>(`axe.run('.md-tabs', { runOnly: 'color-contrast' })`);
+    assert.deepEqual([found.violations, found.passes.length], [[], 1]);
+    await page.getByRole('link', { name: 'CI tutorial' }).click();
+    const text = await page.locator('article', { hasText: 'Run it in CI' }).innerText();
+    assert.match(text, /uses: Example\/Cluster-Sim@v.*image: ghcr.io\/example\/cluster-sim:/s);
+    assert.doesNotMatch(text, /OWNER/);
+  }));
+
+void test('the labs lead to the manual, and its table of the course opens a lab', () =>
+  open(async (lab) => {
+    for (const name of ['Run a class', 'Open the labs', 'Manual', 'the course', 'Watch a failover'])
+      await lab.page.getByRole('link', { name, exact: true }).first().click();
+    await lab.loaded();
+    await lab.page.getByRole('heading', { name: 'Watch a failover' }).waitFor();
+  }));
