@@ -51,7 +51,9 @@ function Commands({ work }: { work: Work[] }): JSX.Element {
 function copyOf(node: Node): ComponentChild {
   if (!(node instanceof HTMLElement) || !node.matches('p, h2, table, thead, tbody, tfoot, tr, th, td, small'))
     return node.textContent;
-  const kept = ['class', 'scope', 'title'].map((name) => [name, node.getAttribute(name)] as const);
+  const kept = ['class', 'scope', 'title'].map(
+    (name) => [name, node.getAttribute(name) ?? undefined] as const,
+  );
   return h(node.localName, Object.fromEntries(kept), [...node.childNodes].map(copyOf));
 }
 
