@@ -66,7 +66,7 @@ async function solveFailureInConsole(lab: LabPage): Promise<void> {
   await lab.settled();
   await reloadLosesNothing(lab);
   await lab.panel('Console').getByText('Compare-VM WEB01').waitFor();
-  assert.equal(await checkCounts(lab), '3 of 4');
+  assert.equal(await checkCounts(lab), '5 of 6');
   await lab.submit('=1+1', submissions);
 
   await lab.setSpeed(60);
@@ -95,8 +95,8 @@ void test('the trainer gets the results that the page showed', () =>
     await lab.submit('Zoë', submissions);
     const rows = grades().replaceAll('"', '');
     assert.match(rows, /^Ann Lee,drain-before-a-reboot,solved,10,10,0,/m);
-    assert.match(rows, /^Zoë,migration-to-a-reinstalled-node,solved,4,4,1,/m);
-    assert.match(rows, /^'=1\+1,migration-to-a-reinstalled-node,not solved,3,4,1,/m);
+    assert.match(rows, /^Zoë,migration-to-a-reinstalled-node,solved,6,6,1,/m);
+    assert.match(rows, /^'=1\+1,migration-to-a-reinstalled-node,not solved,5,6,1,/m);
 
     await lab.page.reload();
     await lab.button('Course').click();
