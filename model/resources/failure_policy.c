@@ -231,6 +231,19 @@ bool failure_policy_fail(struct cluster *cluster, const struct event *event,
 
 /* --- what follows --- */
 
+/* The possible owners of a failed resource, and of those that come back with it. */
+static uint64_t owners_for_restart(const struct cluster *cluster, const struct resource *resource) {
+  const struct group *group = cluster_group(cluster, resource->group);
+  uint64_t owners = resource->possible_owners;
+  for (uint32_t i = 0; i < group->resource_count; i++) {
+    const struct resource *other = cluster_resource(cluster, group->resources[i]);
+    if (other->released && other->persistent_online &&
+        rule_is_corrected(cluster, RULE_POSTPONED_STARTS))
+      owners &= other->possible_owners;
+  }
+  return owners;
+}
+
 /* RestartDelay or RetryPeriodOnFailure is over: it starts again where it is. */
 bool failure_policy_restart(struct cluster *cluster, const struct event *event,
                             struct effects *effects) {
@@ -246,7 +259,8 @@ bool failure_policy_restart(struct cluster *cluster, const struct event *event,
     set_failures(cluster, event->subject, 0, effects);
   }
   set_wait(cluster, event->subject, WAIT_NONE, effects);
-  if (node_set_has(resource->possible_owners, cluster_group(cluster, resource->group)->owner) ||
+  if (node_set_has(owners_for_restart(cluster, resource),
+                   cluster_group(cluster, resource->group)->owner) ||
       !rule_is_corrected(cluster, RULE_RESTART_OWNER))
     group_work_online(cluster, event->subject, effects);
   else /* its node was removed from its possible owners while it was Failed (PLC-004) */

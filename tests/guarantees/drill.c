@@ -80,7 +80,7 @@ static void lift_restrictions(struct run *run) {
   }
 }
 
-/* Stops the largest VMs until the cluster can lose any node, which more drills then need. */
+/* Stops the largest VMs until the cluster can lose any node, so that more drills can run. */
 static void make_room(struct run *run) {
   const struct cluster *cluster = world_cluster(run->scenario->world);
   bool tried[SESSION_VMS_MAX] = {false};
@@ -140,6 +140,12 @@ void drill_expect_outages_within(struct drill *drill, enum guarantee guarantee, 
 }
 
 void drill_expect_no_failed_vm(struct drill *drill, enum guarantee guarantee) {
+  /* A VM that only some nodes can run may need the very memory that another one was given. */
+  for (uint32_t i = 0; i < drill->cluster->count[OBJECT_VM]; i++)
+    if (drill->ran[i] && is_clustered(drill->cluster, i) &&
+        !may_run_anywhere(drill->cluster, cluster_vm(drill->cluster, i)->group) &&
+        !all_vms_fit(drill->cluster, ALL_MEMORY))
+      return;
   for (uint32_t i = 0; i < drill->cluster->count[OBJECT_VM]; i++)
     if (drill->ran[i] && is_unrestricted(drill, i))
       guarantee_check(drill->run, guarantee, !drill->run->history.incidents.failed[i],

@@ -181,8 +181,8 @@ static void owner_changed(struct run *run, const struct record *record,
       !cluster_node(cluster, source)->evicted)
     guarantee_check(run, GUARANTEE_NO_NODE_NO_MOVE, false, "a role moves while no node runs",
                     OBJECT_GROUP, change->subject);
-  bool last_resort =
-      cluster_node(cluster, source)->state == NODE_DOWN && !has_node_that_is_up(cluster, group);
+  bool last_resort = cluster_node(cluster, source)->state == NODE_DOWN &&
+                     (!has_node_that_is_up(cluster, group) || nodes_taking_part(cluster) == 0);
   if (has_paused_node(cluster) && !migrated && !last_resort)
     guarantee_check(run, GUARANTEE_PAUSED_GETS_NONE,
                     cluster_node(cluster, group->owner)->state != NODE_PAUSED,

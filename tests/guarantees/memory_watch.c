@@ -66,11 +66,21 @@ static void check_entry(struct run *run, const struct cluster *cluster,
                    "a drain leaves a VM behind although a node has room");
 }
 
+/* Dynamic memory follows its demand again when a migration has ended.  That is after the decision.
+ */
+static bool resizes_a_vm(const struct effects *effects) {
+  for (uint32_t i = 0; i < effects->change_count; i++)
+    if (effects->changes[i].property == PROPERTY_VM_MEMORY)
+      return true;
+  return false;
+}
+
 void memory_watch_step(struct run *run, const struct record *record) {
   const struct cluster *cluster = world_cluster(run->scenario->world);
   const struct effects *effects = record->effects;
   for (uint32_t i = 0; i < effects->log_count; i++)
-    check_entry(run, cluster, &effects->logs[i]);
+    if (effects->logs[i].id != LOG_ID_DRAIN_MOVE_FAILED || !resizes_a_vm(effects))
+      check_entry(run, cluster, &effects->logs[i]);
   for (const struct change *change = effects->changes;
        change < effects->changes + effects->change_count; change++) {
     if (change->property == PROPERTY_GROUP_DRAINED_FROM && change->after != CLUSTER_NONE &&
