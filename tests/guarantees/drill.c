@@ -9,7 +9,7 @@
 #include "tests/guarantees/memory_sums.h"
 #include "tests/simulation/template.h"
 
-enum { DRILLS_PER_SESSION = 3, ATTEMPTS_AS_FOUND = 4, ATTEMPTS_MAX = 10 };
+enum { DRILLS_PER_SESSION = 4, ATTEMPTS_AS_FOUND = 3, ATTEMPTS_MAX = 10 };
 
 static bool (*const drills[])(struct drill *drill) = {
 #define DRILL(function) function,
@@ -22,6 +22,11 @@ static bool is_unrestricted(const struct drill *drill, uint32_t vm) {
   return is_clustered(drill->cluster, vm) && may_run_anywhere(drill->cluster, group) &&
          starts_by_itself(drill->cluster, group) &&
          drill->run->history.intents[vm] != INTENT_OVERRIDDEN;
+}
+
+void drill_advance(struct drill *drill, uint64_t microseconds) {
+  if (microseconds >= 1000)
+    (void)guarantee_say(drill->run, "advance %llums", (unsigned long long)microseconds / 1000);
 }
 
 void drill_forget_incidents(struct drill *drill) {
@@ -80,11 +85,14 @@ static void lift_restrictions(struct run *run) {
   }
 }
 
-/* Stops the largest VMs until the cluster can lose any node, so that more drills can run. */
+/* Stops the largest VMs until the cluster can lose any node, so that more drills can run.  A few
+ * drills need all VMs to fit on one node. */
 static void make_room(struct run *run) {
   const struct cluster *cluster = world_cluster(run->scenario->world);
-  bool tried[SESSION_VMS_MAX] = {false};
-  for (uint32_t left = cluster->count[OBJECT_VM]; left > 0 && !capacity_allows_any_loss(cluster);
+  bool tried[SESSION_VMS_MAX] = {false}, on_one_node = run_random(run, 2) == 0;
+  for (uint32_t left = cluster->count[OBJECT_VM];
+       left > 0 &&
+       !(on_one_node ? all_vms_fit(cluster, ALL_MEMORY) : capacity_allows_any_loss(cluster));
        left--) {
     uint32_t largest = CLUSTER_NONE;
     for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)

@@ -38,6 +38,8 @@ void drill_expect_no_failed_vm(struct drill *drill, enum guarantee guarantee);
 /* The event log has no failed drain or resource.  With `no_error`, it has no error at all. */
 void drill_expect_clean_log(struct drill *drill, bool no_error);
 
+void drill_advance(struct drill *drill, uint64_t microseconds);
+
 /* Makes the checks above ignore what the drill has done so far. */
 void drill_forget_incidents(struct drill *drill);
 

@@ -36,6 +36,15 @@ static void expect_others_unharmed(struct drill *drill) {
   }
 }
 
+/* A host has its power again.  Waits until it has joined, and the moves that this causes are over.
+ */
+static void await_return(struct drill *drill) {
+  if (drill->cluster->quarantine_threshold == 1)
+    drill_advance(drill, world_timing(drill->world, "quarantine"));
+  drill_advance(drill, world_timing(drill->world, "join") + time_to_move_offline(drill->world));
+  (void)run_line(drill->run, "await quiet within 2h");
+}
+
 bool drill_host_crash(struct drill *drill) {
   bool fits = capacity_allows_loss_of(drill->cluster, drill->node);
   if (!majority_survives_crash(drill->cluster, drill->node))
@@ -87,7 +96,8 @@ bool drill_failed_migration(struct drill *drill) {
   /* When the destination returns, the role may fail back to it with a quick migration. */
   (void)run_line(run, "advance 25min");
   drill_expect_uninterrupted(drill, GUARANTEE_MIGRATION_IS_SAFE, drill->vm);
-  (void)run_line(run, "advance 155min");
+  (void)run_line(run, "advance 5min");
+  await_return(drill);
   guarantee_check(run, GUARANTEE_MIGRATION_IS_SAFE,
                   cluster_group(drill->cluster, vm_of(drill)->group)->state != GROUP_PENDING &&
                       cluster_resource(drill->cluster, vm_of(drill)->resource)->state ==
@@ -187,13 +197,11 @@ bool drill_failback(struct drill *drill) {
   (void)guarantee_say(run, "Set-ClusterOwnerNode -Group \"%s\" -Owners %s", drill->role_name,
                       drill->node_name);
   (void)guarantee_say(run, "(Get-ClusterGroup \"%s\").AutoFailbackType = 1", drill->role_name);
-  /* Within a day, a failback window has opened and a quarantine has ended. */
-  bool may_wait =
-      cluster_group(drill->cluster, vm_of(drill)->group)->failback_start != UINT32_MAX ||
-      drill->cluster->quarantine_threshold == 1;
   on_node(drill,
           "{fault host <each> crash for=1h\nadvance 1h|Restart-Computer <each> -Force -Wait}");
-  template_run(run, may_wait ? "advance 27h" : "advance 1min\nawait quiet within 2h");
+  if (cluster_group(drill->cluster, vm_of(drill)->group)->failback_start != UINT32_MAX)
+    (void)run_line(run, "advance 27h"); /* its window has opened by then */
+  await_return(drill);
   guarantee_check(run, GUARANTEE_FAILBACK,
                   vm_of(drill)->host == drill->node && vm_of(drill)->state == VM_ENABLED,
                   "a role has not returned to its preferred owner", OBJECT_VM, drill->vm);
@@ -236,9 +244,11 @@ bool drill_anti_affinity(struct drill *drill) {
                           i == 0 ? drill->role_name : second_role, drill->vm, second);
     (void)run_line(run, "(Get-Cluster).ClusterEnforcedAntiAffinity = 1");
   }
-  on_node(drill, "fault host <each> crash\nadvance 1h");
+  on_node(drill, "fault host <each> crash");
+  drill_advance(drill, time_to_fail_over(drill->world));
   expect_apart(drill, second, node_set_count(nodes_in_cluster(cluster)) > 2);
-  on_node(drill, "fault host <each> return\nadvance 4h");
+  on_node(drill, "fault host <each> return");
+  await_return(drill);
   expect_apart(drill, second, true);
   template_run(
       run, "Remove-ClusterAffinityRule -Name Apart\n(Get-Cluster).ClusterEnforcedAntiAffinity = 0");

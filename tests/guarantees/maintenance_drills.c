@@ -155,8 +155,10 @@ bool drill_stop_one_by_one(struct drill *drill) {
                   !drill->run->history.incidents.quorum_was_lost &&
                       nodes_taking_part(cluster) == node_set_of(drill->other),
                   "the last node does not run alone", OBJECT_NODE, drill->other);
-  if (fits)
+  if (fits) {
     drill_expect_running(drill, GUARANTEE_VM_RUNS_AGAIN, "a VM does not run on the last node");
+    drill_expect_outages_within(drill, GUARANTEE_VM_RUNS_AGAIN, time_to_move_offline(drill->world));
+  }
   template_run(drill->run, "Start-Cluster\nadvance 1h");
   if (capacity_allows_start(cluster) && cluster->level >= LEVEL_WS2012)
     drill_expect_running(drill, GUARANTEE_VM_RUNS_AGAIN,

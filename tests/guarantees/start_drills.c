@@ -8,11 +8,6 @@
 #include "tests/guarantees/time_limits.h"
 #include "tests/simulation/template.h"
 
-static void advance(struct drill *drill, uint64_t microseconds) {
-  if (microseconds >= 1000)
-    (void)guarantee_say(drill->run, "advance %llums", (unsigned long long)microseconds / 1000);
-}
-
 /* Runs the template for every node, in a random order and at random times within `seconds`. */
 static void on_all_nodes(struct drill *drill, const char *pattern, uint32_t seconds) {
   uint64_t left = nodes_in_cluster(drill->cluster);
@@ -24,7 +19,7 @@ static void on_all_nodes(struct drill *drill, const char *pattern, uint32_t seco
     left &= ~node_set_of(node);
     template_run_for(drill->run, pattern, OBJECT_NODE, node);
     if (left != 0)
-      advance(drill, run_random(drill->run, longest_gap + 1) * UINT64_C(1000));
+      drill_advance(drill, run_random(drill->run, longest_gap + 1) * UINT64_C(1000));
   }
 }
 
@@ -62,7 +57,7 @@ static bool has_memory_to_start(const struct cluster *cluster) {
 
 /* A host cannot return before its crash would have been noticed. */
 static void stay_off(struct drill *drill) {
-  advance(drill, time_to_miss_a_node(drill->world));
+  drill_advance(drill, time_to_miss_a_node(drill->world));
   template_run(drill->run, "advance {1s|3min|30min}");
 }
 
@@ -140,7 +135,7 @@ bool drill_start_without_volume(struct drill *drill) {
     return true;
   template_run_for(run, "Stop-ClusterResource <each>", OBJECT_RESOURCE, vm->volume);
   template_run_for(run, "Start-ClusterGroup <each> -Wait 0", OBJECT_GROUP, vm->group);
-  advance(drill, time_to_start(drill->world));
+  drill_advance(drill, time_to_start(drill->world));
   guarantee_check(run, GUARANTEE_START_AWAITS_DISK,
                   cluster_resource(cluster, vm->configuration)->state == RESOURCE_FAILED,
                   "a configuration does not fail without its volume", OBJECT_VM, drill->vm);
@@ -150,7 +145,7 @@ bool drill_start_without_volume(struct drill *drill) {
                    OBJECT_RESOURCE, vm->volume);
   bool has_room = capacity_left_for(cluster, drill->vm, vm->host) >= vm->memory;
   template_run_for(run, "Start-ClusterGroup <each> -Wait 0", OBJECT_GROUP, vm->group);
-  advance(drill, 45 * ONE_SECOND + time_to_start(drill->world));
+  drill_advance(drill, 45 * ONE_SECOND + time_to_start(drill->world));
   if (has_room)
     guarantee_check(run, GUARANTEE_START_AWAITS_DISK,
                     vm->state == VM_ENABLED && !run->history.incidents.failed[drill->vm],
