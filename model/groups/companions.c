@@ -8,6 +8,7 @@
 #include "model/resources/resource.h"
 #include "model/state/corrected_rule.h"
 #include "model/state/failure_cause.h"
+#include "model/state/node_set.h"
 
 static bool is_simulated(const struct cluster *cluster, uint32_t resource) {
   return resource_provider_of(cluster_resource(cluster, resource)->type) == PROVIDER_SIMULATED;
@@ -87,6 +88,12 @@ static bool is_configuration_left_behind(const struct cluster *cluster, uint32_t
          !dependency_is_met(cluster, index) && rule_is_corrected(cluster, RULE_FAILED_DEPENDENT);
 }
 
+/* Its node was removed from its possible owners while it was Failed.  Its restart fails over. */
+static bool must_fail_over(const struct cluster *cluster, const struct resource *resource) {
+  return resource->state == RESOURCE_FAILED && rule_is_corrected(cluster, RULE_POSTPONED_STARTS) &&
+         !node_set_has(resource->possible_owners, cluster_group(cluster, resource->group)->owner);
+}
+
 /* On a paused node too: a drain that left it behind does not leave it offline. */
 void companions_restore(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
@@ -95,7 +102,8 @@ void companions_restore(struct cluster *cluster, uint32_t index, struct effects 
   for (uint32_t i = 0; i < group->resource_count; i++) {
     uint32_t member = group->resources[i];
     if (attended && cluster_resource(cluster, member)->persistent_online &&
-        (is_simulated(cluster, member) || is_configuration_left_behind(cluster, member)))
+        (is_simulated(cluster, member) || is_configuration_left_behind(cluster, member)) &&
+        !must_fail_over(cluster, cluster_resource(cluster, member)))
       group_work_set_goal(cluster, member, GOAL_ONLINE, effects);
   }
   group_work_wake(cluster, index, effects);

@@ -1,5 +1,6 @@
 #include "tests/guarantees/conditions.h"
 #include "model/groups/group.h"
+#include "model/hardware/file_volume.h"
 #include "model/hardware/hardware.h"
 #include "model/hardware/vm_storage.h"
 #include "model/machines/compatibility.h"
@@ -17,6 +18,15 @@ enum { COLD_START_DO_NOT_START = 1 };
 
 static bool is_node(const struct cluster *cluster, uint32_t host) {
   return cluster_node(cluster, host)->state != NODE_NONE;
+}
+
+/* A VM that was shut down needs a new memory file, which may be larger than its present one. */
+static bool has_space_for_restarts(const struct cluster *cluster, uint32_t disk) {
+  uint64_t growth = 0;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
+    if (cluster_vm(cluster, i)->volume == disk && cluster_vm(cluster, i)->state == VM_ENABLED)
+      growth += capacity_peak_of(cluster, i) - cluster_vm(cluster, i)->memory;
+  return growth < file_volume_free(cluster, file_volume_of_disk(disk, 0));
 }
 
 bool is_healthy(const struct world *world) {
@@ -45,6 +55,9 @@ bool is_healthy(const struct world *world) {
     const struct vm *vm = cluster_vm(cluster, i);
     if (vm->group != CLUSTER_NONE && virtual_machine_has_partition(vm->state) &&
         (vm->state != VM_ENABLED || !is_clustered(cluster, i)))
+      return false;
+    if (vm->state == VM_ENABLED && vm->volume != CLUSTER_NONE &&
+        !has_space_for_restarts(cluster, vm->volume))
       return false;
   }
   return true;

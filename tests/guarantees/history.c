@@ -286,7 +286,8 @@ static void note_change(struct run *run, const struct record *record, const stru
       history->incidents.failed[cluster_resource(seen(run), change->subject)->vm] = true;
     break;
   case PROPERTY_RESOURCE_DEPENDENCIES: /* docs/fidelity/groups.md, "changed-dependencies" */
-    if (resource_is_down(cluster_resource(seen(run), change->subject)->state) &&
+    if ((resource_is_down(cluster_resource(seen(run), change->subject)->state) ||
+         cluster_resource(seen(run), change->subject)->released) &&
         cluster_resource(seen(run), change->subject)->persistent_online)
       history->held[cluster_resource(seen(run), change->subject)->group] = true;
     break;

@@ -11,6 +11,13 @@
 #include "tests/guarantees/time_limits.h"
 #include "tests/simulation/template.h"
 
+/* A VM with dynamic memory may have less than it needs to start beside the others of its node. */
+static bool can_fail_back_offline(const struct cluster *cluster, uint32_t vm) {
+  uint64_t home = node_set_of(cluster_vm(cluster, vm)->host);
+  return capacity_peak_of(cluster, vm) == cluster_vm(cluster, vm)->memory ||
+         capacity_fits_in_every_order(cluster, home, home);
+}
+
 /* Every role can leave every node, and any one node can be stopped. */
 static bool can_be_patched(const struct drill *drill) {
   const struct cluster *cluster = drill->cluster;
@@ -21,7 +28,8 @@ static bool can_be_patched(const struct drill *drill) {
       return false;
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
     if (drill->ran[i] && is_clustered(cluster, i) && !drill->migrates_live[i] &&
-        group_move_type_of(cluster, cluster_vm(cluster, i)->group).live)
+        (group_move_type_of(cluster, cluster_vm(cluster, i)->group).live ||
+         !can_fail_back_offline(cluster, i)))
       return false;
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
     if (cluster_node(cluster, i)->state != NODE_NONE && !majority_survives_stop(cluster, i))

@@ -2,6 +2,7 @@
 #include "model/nodes/node.h"
 #include "model/properties/property_number.h"
 #include "model/state/node_set.h"
+#include "model/storage/pool.h"
 #include "tests/guarantees/conditions.h"
 #include "tests/guarantees/drill.h"
 #include "tests/guarantees/memory_sums.h"
@@ -62,7 +63,7 @@ static void stay_off(struct drill *drill) {
 }
 
 static bool may_move_first(struct drill *drill) {
-  bool moved = run_random(drill->run, 2) == 0 && drill_move_role(drill);
+  bool moved = run_random(drill->run, 4) != 0 && drill_move_role(drill);
   drill_forget_incidents(drill);
   return moved;
 }
@@ -117,7 +118,8 @@ bool drill_power_cut(struct drill *drill) {
   bool in_time = start_nodes(drill, "fault host <each> return");
   expect_start(drill, stopped_at, in_time);
   drill_expect_local_vms(drill, drill->node);
-  if (moved && in_time && spread == 0 && !is_orderly)
+  /* VMs fail over when a pool loses its drives one by one, and that changes their DefaultOwner. */
+  if (moved && in_time && ((spread == 0 && !is_orderly) || !pool_exists(drill->cluster)))
     drill_expect_host(drill, GUARANTEE_SAME_OWNERS, drill->vm, drill->other);
   return true;
 }
