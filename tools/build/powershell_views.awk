@@ -13,6 +13,8 @@ function read_column(column,    parts, property, unit) {
     cell = "<ScriptBlock>if ($null -ne $_." property ") { $_." property "/1MB }</ScriptBlock>"
   else if (unit == "size")
     cell = "<ScriptBlock>[Wsfcsim.Sizes]::Text($_." property ")</ScriptBlock>"
+  else if ($1 == "ClusterResource" && property == "State")
+    cell = "<ScriptBlock>if ($_.State -eq 'Online' -and $_.MaintenanceMode) { 'Online(Maintenance)' } else { $_.State }</ScriptBlock>"
   else if (property ~ /^'/)
     cell = "<ScriptBlock>" property "</ScriptBlock>"
   else

@@ -42,22 +42,27 @@ namespace Wsfcsim
             return $"Cluster Disk {number}";
         }
 
+        private static object NumberOfStorageDisk(object item) =>
+            item is CimInstance disk && disk.Class.CimClassName == "MSFT_Disk" ? disk["Number"] : null;
+
         // The C function takes its disks only from a pipeline.
         internal static void Add(ClusterCmdlet cmdlet) =>
             cmdlet.Each(Lines.Items(cmdlet.Value<object>("InputObject")), item =>
             {
-                ClusterDiskInfo disk =
-                    item as ClusterDiskInfo
+                object number =
+                    (item as ClusterDiskInfo)?.Number
+                    ?? NumberOfStorageDisk(item)
                     ?? throw new ClusterCmdletException(
-                        "A disk of Get-ClusterAvailableDisk is expected.",
+                        "A disk of Get-ClusterAvailableDisk or Get-Disk is expected.",
                         ClusApi.InvalidParameter
                     );
+                object id = (item as ClusterDiskInfo)?.Id ?? number;
                 string line =
                     $"Get-ClusterAvailableDisk{Lines.Side(cmdlet)}"
-                    + $" | Where-Object Number -eq {disk.Number} | Add-ClusterDisk";
+                    + $" | Where-Object Number -eq {number} | Add-ClusterDisk";
                 cmdlet.WriteObject(
                     ObjectCall.Send(cmdlet, line).FirstOrDefault()
-                        ?? throw new ClusterCmdletException($"The disk '{disk.Id}' could not be added.", AlreadyExists)
+                        ?? throw new ClusterCmdletException($"The disk '{id}' could not be added.", AlreadyExists)
                 );
             });
     }
