@@ -72,6 +72,7 @@
 #include "model/storage/pool_replacement.h"
 #include "model/storage/pool_review.h"
 #include "model/switch.h"
+#include "model/updating/host_updates.h"
 #include "model/updating/updating_run.h"
 #include "model/updating/updating_steps.h"
 #include "model/views/configuration.h"

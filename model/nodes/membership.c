@@ -52,6 +52,8 @@ static void set_power(struct cluster *cluster, uint32_t index, bool powered,
   struct host *host = cluster_host(cluster, index);
   effects_change(effects, PROPERTY_NODE_POWER, index, host->powered, powered);
   host->powered = powered;
+  if (powered && hardware_is_set(cluster, hardware_of_host(index), HW_HOST_RESTART_PENDING))
+    hardware_set(cluster, hardware_of_host(index), HW_HOST_RESTART_PENDING, false, effects);
 }
 
 void membership_set_service(struct cluster *cluster, uint32_t index, bool runs,

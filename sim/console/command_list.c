@@ -36,6 +36,7 @@ static const struct {
     {"*-NetAdapter*", "NetAdapter"},
     {"*-NetIP* Test-NetConnection", "NetTCPIP"},
     {"*-WindowsFeature", "ServerManager"},
+    {"*-WindowsUpdate Get-WU*", "PSWindowsUpdate"},
     {"*-WinEvent *-Counter", "Microsoft.PowerShell.Diagnostics"},
     {"*-Service *-Computer *-Item *-ChildItem *-Content Test-Path Test-Connection mkdir",
      "Microsoft.PowerShell.Management"},

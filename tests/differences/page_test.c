@@ -112,6 +112,7 @@ Test(page, every_recorded_request_has_a_test) {
   append_file(&tests, WSFCSIM_SOURCE "/scenarios/virtual-disks/two-vms-on-an-ordinary-disk.scn");
   append_file(&tests, WSFCSIM_SOURCE "/tests/differences/differences.sh");
   append_file(&tests, WSFCSIM_SOURCE "/tests/powershell/differences.Tests.ps1");
+  append_file(&tests, WSFCSIM_SOURCE "/tests/powershell/windows_update.Tests.ps1");
   for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
     cr_expect_not_null(strstr(text_get(&tests), names[i]), "no test meets '%s'", names[i]);
   text_free(&tests);

@@ -44,8 +44,8 @@ Describe 'A stand-in' {
         @{ block = { Test-Path HKLM:\A\Other }; value = 'False'; gap = 'HKLM:\A\Other' }
         @{ block = { (Get-ItemProperty HKLM:\A\B).Other }; gap = 'HKLM:\A\B, value Other' }
         @{ block = { (Get-ChildItem HKLM:\A).Name }; value = 'HKEY_LOCAL_MACHINE\A\B'; gap = 'HKLM:\A' }
-        @{ block = { try { Set-ItemProperty HKLM:\A\B X 1 -ErrorAction Stop } catch { 1 } }; value = '1'; gap = 'changing the registry' }
-        @{ block = { try { New-ItemProperty HKLM:\A\B W -Value 1 -ErrorAction Stop } catch { 1 } }; value = '1'; gap = 'changing the registry' }
+        @{ block = { Set-ItemProperty HKLM:\A\B X 9; Get-ItemPropertyValue HKLM:\A\B X, Y }; value = '9 2' }
+        @{ block = { try { Rename-ItemProperty HKLM:\A\B X W -ErrorAction Stop } catch { 1 } }; value = '1'; gap = 'changing the registry' }
     ) {
         $keys = {
             Set-StandIn -Registry HKLM:\A\B @{ X = 3 } -ComputerName NODE1

@@ -493,11 +493,13 @@ bool scenario_reach(struct scenario *scenario, const char *line, enum command_re
   return true;
 }
 
-static bool waits_for_updating_run(const struct words *words) {
-  for (size_t i = 1; is_cmdlet(&words->word[0], "Get-CauRun") && i < words->count; i++) {
+/* Whether the line is this cmdlet, with a parameter whose name begins so. */
+static bool is_cmdlet_with(const struct words *words, const char *cmdlet, const char *prefix) {
+  for (size_t i = 1; is_cmdlet(&words->word[0], cmdlet) && i < words->count; i++) {
     char begin[sizeof "-WaitFor"];
-    snprintf(begin, sizeof begin, "%s", words->word[i].text);
-    if (object_name_is(begin, "-WaitFor"))
+    assert(strlen(prefix) < sizeof begin);
+    snprintf(begin, sizeof begin, "%.*s", (int)strlen(prefix), words->word[i].text);
+    if (object_name_is(begin, prefix))
       return true;
   }
   return false;
@@ -508,8 +510,12 @@ static enum line_effect effect_of(const struct words *words) {
   char verb[5];
   if (find(first->text) == TABLE_COUNT && !is_expression(first))
     return LINE_READS; /* the line stops here with an error */
-  if (words_is(words, 0, "await") || waits_for_updating_run(words))
+  if (words_is(words, 0, "await") || is_cmdlet_with(words, "Get-CauRun", "-WaitFor"))
     return LINE_AWAITS;
+  if (is_cmdlet_with(words, "Get-WindowsUpdate", "-In") ||
+      is_cmdlet_with(words, "Get-WUList", "-In") || is_cmdlet(first, "Get-WUInstall") ||
+      is_cmdlet_with(words, "Get-WURebootStatus", "-A"))
+    return LINE_CHANGES; /* -Install and -AutoReboot, however they are abbreviated */
   if (words_is(words, 0, "advance") || is_cmdlet(first, "Start-Sleep"))
     return LINE_SLEEPS;
   enum command_reach reach = reach_of(words);

@@ -3,11 +3,13 @@
 #include "sim/scenario/commands/hardware_options.h"
 
 bool command_updates(struct scenario *scenario, const struct words *words) {
-  static const char usage[] = "updates HOST|* COUNT [no-restart]";
+  static const char usage[] =
+      "updates HOST|* COUNT [no-restart], or updates HOST|* restart-pending";
   struct hardware_edit edit;
   uint32_t node = 0;
   uint64_t count = 0;
-  bool restarts = !words_is(words, 3, "no-restart");
+  bool is_pending = words_is(words, 2, "restart-pending");
+  bool restarts = is_pending || !words_is(words, 3, "no-restart");
   size_t length = restarts ? 3 : 4;
   if (words->count != length)
     return scenario_expected(scenario, words, words->count < length ? words->count : length, usage);
@@ -15,12 +17,17 @@ bool command_updates(struct scenario *scenario, const struct words *words) {
   if (all ? !scenario_need_world(scenario)
           : !scenario_find(scenario, &words->word[1], OBJECT_NODE, &node))
     return false;
-  if (!quantity_parse(words->word[2].text, QUANTITY_COUNT, &count) ||
-      !item_accepts(HW_HOST_UPDATES, count))
-    return scenario_expected(scenario, words, 2, "a number of updates from 0 to 1000");
+  if (!is_pending && (!quantity_parse(words->word[2].text, QUANTITY_COUNT, &count) ||
+                      !item_accepts(HW_HOST_UPDATES, count)))
+    return scenario_expected(scenario, words, 2,
+                             "a number of updates from 0 to 1000, or restart-pending");
   hardware_edit_begin(&edit, CLUSTER_NONE);
   uint32_t end = all ? world_cluster(scenario->world)->count[OBJECT_NODE] : node + 1;
   for (; node < end; node++) {
+    if (is_pending) {
+      hardware_edit_set(&edit, hardware_of_host(node), HW_HOST_RESTART_PENDING, true);
+      continue;
+    }
     hardware_edit_set(&edit, hardware_of_host(node), HW_HOST_UPDATES, count);
     hardware_edit_set(&edit, hardware_of_host(node), HW_HOST_UPDATES_RESTART, restarts);
   }

@@ -6,7 +6,7 @@ using System.Management.Automation;
 
 namespace Microsoft.Management.Infrastructure.CimCmdlets
 {
-    /// <summary>Supports only -ClientOnly, which tests use for mocks. CIM methods create cluster objects.</summary>
+    /// <summary>Creates a session of Windows Update, or with -ClientOnly a mock. Methods create the rest.</summary>
     [Cmdlet(VerbsCommon.New, "CimInstance", SupportsShouldProcess = true)]
     [Alias("ncim")]
     [OutputType("Microsoft.Management.Infrastructure.CimInstance")]
@@ -29,6 +29,13 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
         [Alias("Local")]
         public SwitchParameter ClientOnly { get; set; }
 
+        [Parameter]
+        [Alias("CN", "ServerName")]
+        public string[] ComputerName { get; set; }
+
+        [Parameter]
+        public Wsfcsim.CimSession[] CimSession { get; set; }
+
         private Wsfcsim.CimProperty PropertyOf(object name)
         {
             object value = Property[name] is PSObject wrapped ? wrapped.BaseObject : Property[name];
@@ -46,6 +53,14 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
 
         protected override void Run()
         {
+            if (!ClientOnly && Wsfcsim.CimSchema.Same(ClassName, Wsfcsim.HostUpdates.SessionClass))
+            {
+                Wsfcsim.CimClass session = Wsfcsim.CimSchema.Find(Namespace, ClassName);
+                At(ComputerName, CimSession, place =>
+                    WriteObject(new Wsfcsim.FactRow(place, session, place).Instance().Shown)
+                );
+                return;
+            }
             if (!ClientOnly)
                 throw Wsfcsim.CimError.NotModelled(
                     "CreateInstance",

@@ -46,6 +46,8 @@ namespace Wsfcsim
             if (Special.TryGetValue(method.Work, out Func<CimInstance, Dictionary<string, object>, object> special))
                 return Results(method, special(instance, arguments));
             string[] words = method.Work.Split(' ');
+            if (words[0] == "WindowsUpdate")
+                return HostUpdates.Invoke(words[1], place.Host, arguments);
             if (words[1] != "=")
                 return Results(method, Run(place, words[0], Parameters(words, instance, arguments)));
             // The form "Property = Argument" assigns an argument to a property.

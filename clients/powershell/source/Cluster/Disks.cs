@@ -49,8 +49,7 @@ namespace Wsfcsim
         internal static void Add(ClusterCmdlet cmdlet) =>
             cmdlet.Each(Lines.Items(cmdlet.Value<object>("InputObject")), item =>
             {
-                object number =
-                    (item as ClusterDiskInfo)?.Number
+                object number = (item as ClusterDiskInfo)?.Number
                     ?? NumberOfStorageDisk(item)
                     ?? throw new ClusterCmdletException(
                         "A disk of Get-ClusterAvailableDisk or Get-Disk is expected.",

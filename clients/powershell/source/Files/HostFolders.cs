@@ -69,6 +69,7 @@ namespace Wsfcsim
                 {
                     HostDrives.ImportAtExit();
                     HostDrives.DeletePlaceholders();
+                    HostStore.Clear();
                     IEnumerable<string> links = root.GetDirectories(HostPrefix + "*")
                         .Select(host => $"{host.FullName}/C/{SharedVolumes}")
                         .Where(IsLink);

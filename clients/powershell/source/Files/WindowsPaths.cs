@@ -114,7 +114,7 @@ namespace Wsfcsim
         {
             if (!HostFolders.Enabled || given.Length == 0)
                 return given;
-            if (StandIn.Exist && Regex.IsMatch(given, @"(?i)(^|\\)Registry::HK(LM|CU|EY_LOCAL_M|EY_CURRENT_U)"))
+            if (given.Contains("::") && Regex.IsMatch(given, @"(?i)(^|\\)Registry::HK(LM|CU|EY_LOCAL_M|EY_CURRENT_U)"))
                 return new RegistryKey(given).Path;
             VolumeFolders.ImportRename();
             string path = Prefix.Replace(given, "");

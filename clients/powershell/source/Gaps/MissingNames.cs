@@ -79,7 +79,7 @@ namespace Wsfcsim
         }
 
         // Pester looks into the registry to learn where it runs.
-        private static bool IsPestersOwn() =>
+        internal static bool IsPestersOwn() =>
             Path.GetFileName(RunningScript.Frames.FirstOrDefault()?.ScriptName) == "Pester.psm1";
 
         private static void Examine(Exception exception)
@@ -105,13 +105,16 @@ namespace Wsfcsim
                         if (Lines.Items(given.Value).Any(one => PersistentSession.Of(one as PSSession) != null))
                             Gaps.Record(GapKind.Parameter, $"{cmdlet.MyInvocation.MyCommand.Name} -{given.Key}");
                     break;
-                case PSNotSupportedException when StandIn.Exist && RunningScript.Cmdlet is { } writer:
+                case PSNotSupportedException when RunningScript.Cmdlet is { } writer:
                     if (
                         writer
                             .MyInvocation.BoundParameters.Values.SelectMany(Lines.Items)
                             .Any(one => Regex.IsMatch($"{one}", "(?i)^HK..:|Registry::"))
                     )
                         Gaps.Record(GapKind.Feature, "changing the registry");
+                    break;
+                case ParameterBindingException or MethodException when UpdateAgentClass() is { Success: true } agent:
+                    Gaps.Record(GapKind.Feature, "COM object " + agent.Value);
                     break;
                 case ParameterBindingException binding:
                     ExamineBinding(binding);
@@ -162,6 +165,9 @@ namespace Wsfcsim
             return nearest is not (null or "TryNormalSearch");
         }
 
+        private static Match UpdateAgentClass() =>
+            Regex.Match(RunningScript.Frames.FirstOrDefault()?.Position?.Text ?? "", @"(?i)\bMicrosoft\.Update\.\w+");
+
         private static bool StatementHas(string pattern) =>
             Regex.IsMatch(RunningScript.Frames.FirstOrDefault()?.Position?.Text ?? "", "(?i)" + pattern);
 
@@ -174,7 +180,6 @@ namespace Wsfcsim
         private static bool IsAmong(string? name, string[] names) =>
             names.Contains(name?.Split('\\').Last(), StringComparer.OrdinalIgnoreCase);
 
-        // A cmdlet tries to resolve its path several times.
         private static void RecordPath(string root)
         {
             PSCmdlet? cmdlet = RunningScript.Cmdlet;
@@ -183,6 +188,13 @@ namespace Wsfcsim
                 .OfType<string>()
                 .FirstOrDefault(one => one.IndexOf(root + ":", StringComparison.OrdinalIgnoreCase) >= 0)
                 ?? root + ":";
+            RecordOnce(path);
+        }
+
+        // A cmdlet tries to resolve its path several times.
+        internal static void RecordOnce(string path)
+        {
+            PSCmdlet? cmdlet = RunningScript.Cmdlet;
             if (cmdlet == null || RecordedPaths.GetOrCreateValue(cmdlet).Add(path))
                 Gaps.Record(GapKind.Path, path);
         }

@@ -44,6 +44,8 @@ namespace Wsfcsim
                 && typeof(IUnmodelledCommand).IsAssignableFrom(meant.ImplementingType)
             )
                 lookup.Command = Replacement(meant.Name) ?? lookup.Command;
+            if (lookup.Command is { ModuleName: "PSWindowsUpdate" or "ScheduledTasks" or "WsfcsimEventLog" })
+                PreferUsers(lookup);
             if (lookup.Command is not CmdletInfo cmdlet)
                 return;
             if (cmdlet.Name == "Update-TypeData")
@@ -57,6 +59,31 @@ namespace Wsfcsim
             else
                 MissingNames.NoteLocalAnswer(cmdlet);
         }
+
+        // For the commands of replaceable_module.ps1. With its module's name, a command is always the original.
+        private static void PreferUsers(CommandLookupEventArgs lookup)
+        {
+            string name = lookup.Command.Name;
+            if (
+                !name.Contains('-')
+                || lookup.CommandName.Contains('\\')
+                || Path.GetDirectoryName(lookup.Command.Module?.ModuleBase) != Library.Modules
+            )
+                return;
+            if (StandIn.Find(StandInKind.Command, name, StandIn.Here) is StandIn standIn)
+                lookup.CommandScriptBlock = (ScriptBlock)standIn.Use()!;
+            else
+                lookup.Command = Replacement(name) ?? lookup.Command;
+        }
+
+        public static bool HasStandIn(string name) => StandIn.All(StandInKind.Command, name).Any();
+
+        /// <summary>The folder of a user's module that has the name of one of ours, or null.</summary>
+        public static string? Namesake(string ours) =>
+            Folders()
+                .FirstOrDefault(one =>
+                    StandIn.AnyCase.Equals(Path.GetFileName(one), Path.GetFileName(ours)) && IsUsers(one)
+                );
 
         /// <summary>The folder of every module in PSModulePath.</summary>
         internal static IEnumerable<string> Folders() =>
@@ -80,7 +107,7 @@ namespace Wsfcsim
         // The real modules of a Windows computer must never answer for a simulated host.
         private static bool IsUsers(string folder) =>
             Path.GetFileName(folder).ToUpperInvariant() is not ("HYPER-V" or "FAILOVERCLUSTERS" or "WSFCSIM")
-            && Path.GetDirectoryName(folder) != Library.Modules
+            && !File.Exists($"{folder}/../windows_module.ps1") // ours, or those of another installation
             && folder.IndexOf(@"\System32\", StringComparison.OrdinalIgnoreCase) < 0;
 
         // Listing a module's commands is slow, so only those are asked whose files contain the name.

@@ -339,6 +339,7 @@ namespace Wsfcsim
                 HostDrives.Reset(); // first, so that changes to the old cluster's files are not applied to this one
                 BeOnFirstNode();
                 WSManProvider.Lists.Clear();
+                HostStore.Clear();
                 return read;
             }
         }
@@ -408,6 +409,7 @@ namespace Wsfcsim
                 HostClock.Reset(answer.Time);
                 HostDrives.Reset();
                 WSManProvider.Lists.Clear();
+                HostStore.Clear();
                 if (Visits.Count == 0 && Variable("WSFCSIM_NODE") == null && HostFacts.Find(Computer) == null)
                     BeOnFirstNode();
             }

@@ -50,6 +50,7 @@ namespace Wsfcsim
             HostFolders.AddDrives(state.Drive, state.Provider.GetOne("FileSystem"), null);
             WindowsPaths.FindScripts(state.InvokeCommand);
             WSManProvider.AddDrive(state.Drive, state.Provider);
+            RegistryProvider.AddDrive(state.Drive, state.Provider);
             WindowsPaths.Install();
             UpdateTypes(PlaceholderProperties.Types());
         }

@@ -53,7 +53,11 @@ namespace Wsfcsim
                 && PSObject.AsPSObject(given).BaseObject is IDictionary arguments
                 && arguments["_ansible_module_name"] is object name
             )
+            {
                 Names.Add(Runspace.DefaultRunspace, $"{name}".Split('.').Last());
+                if (Current == "win_updates")
+                    Gaps.Record(GapKind.Module, "Ansible's win_updates");
+            }
         }
 
         /// <summary>Call it for every command that is looked up. Null if the command stays.</summary>

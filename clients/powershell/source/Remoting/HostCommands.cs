@@ -72,6 +72,12 @@ namespace Wsfcsim
             return parameter != null;
         }
 
+        public static void RefuseCommand(PSCmdlet caller)
+        {
+            string command = caller.MyInvocation.MyCommand.Name;
+            WriteNotModelled(caller, GapKind.Command, command, command);
+        }
+
         public static void RefuseParameter(PSCmdlet caller, string parameter)
         {
             string command = caller.MyInvocation.MyCommand.Name;

@@ -40,6 +40,7 @@ namespace Wsfcsim
             state.SetVariable("PSDefaultParameterValues", new DefaultParameterDictionary());
             HostFolders.AddDrives(state.Drive, state.Provider.GetOne("FileSystem"), host);
             WSManProvider.AddDrive(state.Drive, state.Provider);
+            RegistryProvider.AddDrive(state.Drive, state.Provider);
         }
 
         public void Dispose() => _runspace.Dispose();

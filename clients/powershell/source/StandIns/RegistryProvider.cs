@@ -1,4 +1,4 @@
-// The drives HKLM: and HKCU:, once a user has supplied a key. They are read-only, and every other key is a gap.
+// The drive HKLM:, and HKCU: once a user has supplied a key there. A key without a RegistryEntry is a gap.
 #nullable enable
 using System;
 using System.Collections.Generic;
@@ -29,67 +29,83 @@ namespace Wsfcsim
         public int ValueCount => GetValueNames().Length;
         public int SubKeyCount => GetSubKeyNames().Length;
 
-        private static IEnumerable<StandIn> Keys =>
-            StandIn.All(StandInKind.Registry).Where(one => one.IsFor(StandIn.Here));
-        private IEnumerable<StandIn> Own => Keys.Where(one => CimSchema.Same(one.Name, Path));
-        internal bool IsSupplied => Own.Any();
+        internal RegistryKey Parent => new(Regex.Replace(Path, @"\\[^\\]*$", ""));
+        private IEnumerable<RegistryEntry> Keys => RegistryEntry.All().TakeWhile(one => !IsEmptiedBy(one));
+        private IEnumerable<RegistryEntry> Own => Keys.Where(one => CimSchema.Same(one.Name, Path));
+        internal bool IsOfWindows => Own.Any(one => one.IsOfWindows);
 
-        private static bool IsIn(string path, string key) =>
+        /// <summary>A script has made the key or one above it, so what it lacks is no gap.</summary>
+        internal bool IsNew => RegistryEntry.All().Any(IsEmptiedBy);
+
+        private bool IsEmptiedBy(RegistryEntry entry) => entry.IsRemoval && IsIn(Path, entry.Name);
+
+        internal static bool IsIn(string path, string key) =>
             (path + '\\').StartsWith(key + '\\', StringComparison.OrdinalIgnoreCase);
 
         // A key exists if it or one below it is supplied, and is absent if it or one above it is supplied as $null.
-        private StandIn? Decision =>
-            Keys.FirstOrDefault(one => one.Value != null ? IsIn(one.Name, Path) : IsIn(Path, one.Name));
+        private RegistryEntry? Decision =>
+            RegistryEntry
+                .All()
+                .FirstOrDefault(one =>
+                    (IsIn(one.Name, Path) && one.Value != null) || (IsIn(Path, one.Name) && one.Value == null)
+                );
+
+        internal bool IsPresent => !Path.Contains('\\') || Decision?.Value != null;
 
         internal bool Exists()
         {
-            if (Decision == null && Path.Contains('\\'))
-                Gaps.Record(GapKind.Path, Path);
-            if (Decision?.Value == null || IsSupplied)
-                Decision?.Use();
-            return Decision?.Value != null || !Path.Contains('\\');
+            if (!Path.Contains('\\'))
+                return true;
+            if (MissingNames.IsPestersOwn())
+                return false;
+            RegistryEntry? decision = Decision;
+            if (decision == null)
+                MissingNames.RecordOnce(Path);
+            else if (decision.Value == null || Own.Any())
+                decision.StandIn?.Use();
+            return decision?.Value != null;
         }
 
         internal ILookup<string, object?> Values =>
-            Own.Select(one => one.Use())
+            Own.Select(one => one.StandIn?.Use() ?? one.Value)
                 .OfType<Dictionary<string, object?>>()
                 .SelectMany(table => table)
                 .ToLookup(pair => pair.Key, pair => pair.Value, StandIn.AnyCase);
 
         public object? GetValue(string name, object? defaultValue = null)
         {
-            if (!Values.Contains(name))
+            ILookup<string, object?> values = Values;
+            if (!values.Contains(name) && !IsNew)
                 new PropertyGap(Path, name, GapKind.Path).Record();
-            return Values[name].FirstOrDefault() ?? defaultValue;
+            return values[name].FirstOrDefault() ?? defaultValue;
         }
 
-        // Only a key that was itself supplied counts as complete.
-        private string[] Listed(IEnumerable<string> names)
+        private string[] Listed(bool isComplete, IEnumerable<string> names)
         {
-            if (!IsSupplied)
+            if (!isComplete && !IsNew)
                 Gaps.Record(GapKind.Path, Path);
             return names.Distinct(StandIn.AnyCase).OrderBy(name => name, StandIn.AnyCase).ToArray();
         }
 
-        public string[] GetValueNames() => Listed(Values.Where(one => one.First() != null).Select(one => one.Key));
+        public string[] GetValueNames() =>
+            Listed(Own.Any(), Values.Where(one => one.First() != null).Select(one => one.Key));
 
         public string[] GetSubKeyNames() =>
             Listed(
+                Own.Any(one => one.StandIn != null || one.IsLeaf),
                 from one in Keys
-                where
-                    one.Name.Length > Path.Length
-                    && IsIn(one.Name, Path)
-                    && new RegistryKey(one.Name).Decision?.Value != null
+                where one.Name.Length > Path.Length && IsIn(one.Name, Path) && new RegistryKey(one.Name).IsPresent
                 select one.Name.Substring(Path.Length + 1).Split('\\')[0]
             );
 
         public override string ToString() => Name;
     }
 
-    [CmdletProvider(Name, ProviderCapabilities.None)]
-    public sealed class RegistryProvider : NavigationCmdletProvider, IPropertyCmdletProvider
+    [CmdletProvider(Name, ProviderCapabilities.ShouldProcess)]
+    public sealed partial class RegistryProvider : NavigationCmdletProvider
     {
         internal const string Name = "SimulatedRegistry";
+        private const string Machine = "HKEY_LOCAL_MACHINE";
 
         /// <summary>Gives the session the drive of a key, and returns the key's path.</summary>
         internal static string Prepare(SessionState session, string path)
@@ -98,17 +114,26 @@ namespace Wsfcsim
                 hive = key.Split(':')[0];
             if (hive is not ("HKLM" or "HKCU"))
                 throw new PSArgumentException($"Expected a key below HKLM: or HKCU:, not '{path}'.");
-            if (!session.Drive.GetAll().Any(drive => drive.Name == hive))
-                session.Drive.New(
-                    new PSDriveInfo(hive, session.Provider.GetOne(Name), new RegistryKey(hive).Name, "", null),
-                    "global"
-                );
+            AddDrive(session.Drive, session.Provider, hive);
             return key;
+        }
+
+        /// <summary>Gives a session the drive, unless it has the real one.</summary>
+        internal static void AddDrive(
+            DriveManagementIntrinsics drives,
+            CmdletProviderManagementIntrinsics providers,
+            string hive = "HKLM"
+        )
+        {
+            string root = hive == "HKLM" ? Machine : "HKEY_CURRENT_USER";
+            if (!drives.GetAll().Any(drive => drive.Name == hive))
+                drives.New(new PSDriveInfo(hive, providers.GetOne(Name), root, "", null), "global");
         }
 
         protected override bool IsValidPath(string path) => true;
 
-        protected override bool ItemExists(string path) => new RegistryKey(path).Exists();
+        // Every import adds the drive, and should not pay for parsing its root.
+        protected override bool ItemExists(string path) => path == Machine || new RegistryKey(path).Exists();
 
         // The base class asks whether each parent of a key exists, which would be a gap.
         protected override string GetChildName(string path) => path.TrimEnd('\\', '/').Split('\\', '/').Last();
@@ -147,22 +172,13 @@ namespace Wsfcsim
                     result.Properties.Add(new PSNoteProperty(name, value));
                 else
                     WriteError(new PSArgumentException($"Property {name} does not exist at path {key}.").ErrorRecord);
-            if (!result.Properties.Any())
+            if (!result.Properties.Any() && (providerSpecificPickList?.Count > 0 || !key.IsOfWindows))
                 return;
-            StandInProperties.AddUnsupplied(result, key.Path, GapKind.Path, key.Values.Contains);
+            if (!key.IsNew)
+                StandInProperties.AddUnsupplied(result, key.Path, GapKind.Path, key.Values.Contains);
             WritePropertyObject(result, path);
         }
 
-        // MissingNames records this exception, which PowerShell itself throws for all other changes.
-        public void SetProperty(string path, PSObject propertyValue) =>
-            throw new PSNotSupportedException("Changing the registry is not modelled.");
-
-        public void ClearProperty(string path, Collection<string> propertyToClear) => SetProperty(path, new());
-
         public object? GetPropertyDynamicParameters(string path, Collection<string>? providerSpecificPickList) => null;
-
-        public object? SetPropertyDynamicParameters(string path, PSObject propertyValue) => null;
-
-        public object? ClearPropertyDynamicParameters(string path, Collection<string> propertyToClear) => null;
     }
 }

@@ -13,6 +13,7 @@ namespace Wsfcsim.Windows
         private static readonly (string Name, Type Replacement)[] All =
         {
             ("Environment", typeof(HostEnvironment)),
+            ("Diagnostics.EventLog", typeof(HostEventLog)),
             ("Management.ManagementDateTimeConverter", typeof(ManagementDateTimeConverter)),
             ("Management.ManagementObject", typeof(ManagementObject)),
             ("Net.Dns", typeof(HostDns)),

@@ -31,6 +31,9 @@ namespace Wsfcsim
                 values.Select(one => WithOldName(one.ToInstance<UpdateInfo>()))
             );
 
+        internal static void Test(ClusterCmdlet cmdlet) =>
+            Forward.Write(cmdlet, Library.Run(Line(cmdlet)), values => values.Select(one => one.Text("Message")));
+
         internal static void Get(ClusterCmdlet cmdlet)
         {
             Answer answer = Library.Run(Line(cmdlet)).OrThrow();

@@ -3,7 +3,8 @@
 #include "sim/scenario/reading/scenario_wait.h"
 
 void cmdlet_import_module(struct cmdlet *cmdlet) {
-  static const char *const modules[] = {"FailoverClusters", "Hyper-V", "ClusterAwareUpdating"};
+  static const char *const modules[] = {"FailoverClusters", "Hyper-V", "ClusterAwareUpdating",
+                                        "PSWindowsUpdate"};
   const char *name = cmdlet_value(cmdlet, "Name");
   for (size_t i = 0; i < sizeof modules / sizeof modules[0]; i++)
     if (object_name_is(name, modules[i]))

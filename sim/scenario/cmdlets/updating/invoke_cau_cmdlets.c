@@ -1,4 +1,4 @@
-/* Invoke-CauRun and Invoke-CauScan. */
+/* Invoke-CauRun, Invoke-CauScan and Test-CauSetup. */
 #include "model/nodes/node.h"
 #include "model/state/node_set.h"
 #include "sim/requests/world_updating.h"
@@ -9,6 +9,7 @@
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/language/scenario_gaps.h"
 #include <stdio.h>
+#include <string.h>
 
 /* --- parameters --- */
 
@@ -16,6 +17,25 @@ static bool expected(struct cmdlet *cmdlet, const struct cmdlet_parameter *param
                      const char *value, const char *what) {
   return scenario_bad(cmdlet->scenario, parameter->column, "-%s '%s': expected %s", parameter->name,
                       value, what);
+}
+
+/* No simulated update is merely recommended.  Any other argument might select other updates. */
+static bool check_plugin_arguments(struct cmdlet *cmdlet) {
+  const struct cmdlet_parameter *tables = cmdlet_argument(cmdlet, "CauPluginArguments");
+  for (size_t i = 0; tables != NULL && i < tables->value_count; i++) {
+    const char *at = tables->values[i];
+    if (at[0] != '\0' && strncmp(at, "@{", 2) != 0)
+      return expected(cmdlet, tables, at,
+                      "a hash table such as @{IncludeRecommendedUpdates='True'}");
+    for (; *at != '\0'; at += strcspn(at, ";")) {
+      char key[64];
+      at += strspn(at, "@{}; '\"");
+      (void)snprintf(key, sizeof key, "%.*s", (int)strcspn(at, "=; '\""), at);
+      if (key[0] != '\0' && !object_name_is(key, "IncludeRecommendedUpdates"))
+        scenario_note_gap(cmdlet->scenario, "feature", "CAU plug-in argument %s", key);
+    }
+  }
+  return true;
 }
 
 static bool check_plugin(struct cmdlet *cmdlet) {
@@ -27,7 +47,7 @@ static bool check_plugin(struct cmdlet *cmdlet) {
                           "the plug-in '%s' is not modelled; only " RUN_REPORT_PLUGIN " is",
                           plugins->values[i]);
     }
-  return true;
+  return check_plugin_arguments(cmdlet);
 }
 
 static bool read_span(struct cmdlet *cmdlet, const char *name, uint64_t *span) {
@@ -186,4 +206,18 @@ void cmdlet_invoke_cau_scan(struct cmdlet *cmdlet) {
     }
   }
   scenario_print_table(cmdlet->scenario, &table);
+}
+
+/* --- Test-CauSetup --- */
+
+/* Simulated hosts have remote management and no firewall, so only a node that is down can fail. */
+void cmdlet_test_cau_setup(struct cmdlet *cmdlet) {
+  static const char message[] = "Test-CauSetup completed successfully.";
+  const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
+  for (uint64_t down = nodes_in_cluster(cluster) & ~nodes_taking_part(cluster); down != 0;
+       down &= down - 1)
+    scenario_warn(cmdlet->scenario, "The Cluster service is not running on node '%s'.",
+                  cluster_name(cluster, OBJECT_NODE, node_set_first(down)));
+  scenario_return(cmdlet->scenario, MEMBERS(member_text("Message", message)));
+  text_format(&cmdlet->scenario->output, "%s\n", message);
 }

@@ -1,0 +1,96 @@
+# PSWindowsUpdate for simulated hosts (docs/model/updating.md). The work is done by windows_update_cmdlets.c.
+
+# The property of an update that each parameter is matched with. "Not" before its name reverses a parameter.
+$filters = @{
+    KBArticleID = 'KB'; UpdateID = 'UpdateID'; Title = 'Title'; Severity = 'MsrcSeverity'; UpdateType = 'Type'
+    Category = 'Categories'; RootCategories = 'Categories'
+}
+
+# Real updates have other titles and categories, so a parameter that leaves an update out is a gap.
+function IsWanted($Update, $Given) {
+    foreach ($parameter in $Given.Keys) {
+        $property = $filters[$parameter -replace '^Not']
+        if (-not $property -or -not $Given[$parameter]) { continue }
+        $text = $property -eq 'Categories' ? $Update.Categories.Name : $property -eq 'Type' ? 'Software' : $Update.$property
+        if (($text -match ($Given[$parameter] -join '|')) -eq $parameter.StartsWith('Not')) {
+            [Wsfcsim.Gaps]::Record('Parameter', "Get-WindowsUpdate -$parameter")
+            return $false
+        }
+    }
+    -not ($Given['IgnoreRebootRequired'] -and $Update.RebootRequired)
+}
+
+function Get-WindowsUpdate {
+    # .SYNOPSIS
+    # Lists, downloads or installs the updates of simulated hosts.
+    [CmdletBinding(SupportsShouldProcess, ConfirmImpact = 'High', PositionalBinding = $false)]
+    [Alias('Get-WUList', 'Get-WUInstall', 'Install-WindowsUpdate', 'Download-WindowsUpdate')]
+    param(
+        [Parameter(Position = 0, ValueFromPipeline, ValueFromPipelineByPropertyName)][object[]]$ComputerName,
+        [switch]$Install, [switch]$Download, [switch]$AcceptAll, [switch]$AutoReboot, [switch]$IgnoreReboot,
+        [string[]]$KBArticleID, [string[]]$UpdateID, [string]$Title, [string[]]$Category, [string[]]$Severity,
+        [string[]]$NotKBArticleID, [string[]]$NotUpdateID, [string]$NotTitle, [string[]]$NotCategory, [string[]]$NotSeverity,
+        [string[]]$RootCategories, [ValidateSet('Driver', 'Software')][string]$UpdateType, [string]$Criteria,
+        [switch]$IgnoreRebootRequired,
+        # These cannot change the result here.
+        [switch]$MicrosoftUpdate, [switch]$WindowsUpdate, [string]$ServiceID, [switch]$ForceDownload, [switch]$ForceInstall,
+        [Alias('Silent')][switch]$IgnoreUserInput, [switch]$WithHidden, [switch]$AutoSelectOnly, [int]$RecurseCycle
+    )
+    begin {
+        [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext)
+        $installs = $Install -or $MyInvocation.InvocationName -match '(Install-WindowsUpdate|Get-WUInstall)$'
+        $downloads = $installs -or $Download -or $MyInvocation.InvocationName -like '*Download-WindowsUpdate'
+        if ($AcceptAll) { $ConfirmPreference = 'None' }
+        elseif (-not $PSBoundParameters.ContainsKey('Confirm')) { $ConfirmPreference = $PSCmdlet.GetVariableValue('ConfirmPreference') }
+        $line = -not $installs ? 'Get-WindowsUpdate -Download' : $AutoReboot ? 'Install-WindowsUpdate -AutoReboot' : 'Install-WindowsUpdate'
+    }
+    process {
+        if (-not [Wsfcsim.HostUpdates]::FindsPending($Criteria)) { return }
+        foreach ($name in [Wsfcsim.HostUpdates]::Targets($PSCmdlet, $ComputerName)) {
+            $offered = [Wsfcsim.HostUpdates]::Send($PSCmdlet, 'Get-WindowsUpdate', $name)
+            $wanted = @(foreach ($update in $offered) { if (IsWanted $update $PSBoundParameters) { $update } })
+            if (-not $downloads) { $wanted; continue }
+            $accepted = @($wanted.Where({ $PSCmdlet.ShouldProcess($name, $_.Title) }))
+            if (-not $accepted) { continue }
+            if ($installs -and $accepted.Count -lt $offered.Count) {
+                [Wsfcsim.Gaps]::Record('Feature', 'installing only some of the updates of a host')
+            }
+            if ($installs -and $name -ne [Wsfcsim.Library]::Computer) {
+                [Wsfcsim.Gaps]::Record('Behaviour', 'waiting for PSWindowsUpdate to install on another computer')
+            }
+            [Wsfcsim.HostUpdates]::Send($PSCmdlet, $line, $name).Where({ $_.KB -in $accepted.KB })
+        }
+    }
+}
+
+function Get-WURebootStatus {
+    # .SYNOPSIS
+    # Returns whether simulated hosts wait for a restart.
+    [CmdletBinding(SupportsShouldProcess)]
+    param(
+        [Parameter(Position = 0, ValueFromPipeline, ValueFromPipelineByPropertyName)][object[]]$ComputerName,
+        [switch]$Silent, [switch]$AutoReboot
+    )
+    begin { [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext) }
+    process {
+        foreach ($name in [Wsfcsim.HostUpdates]::Targets($PSCmdlet, $ComputerName)) {
+            $line = 'Get-WURebootStatus'
+            if ($Silent) { $line += ' -Silent' }
+            if ($AutoReboot -and $PSCmdlet.ShouldProcess($name, 'Restart')) { $line += ' -AutoReboot' }
+            [Wsfcsim.HostUpdates]::Send($PSCmdlet, $line, $name)
+        }
+    }
+}
+
+# The other commands of the manifest are gaps, whatever their arguments.
+foreach ($command in (Import-PowerShellDataFile $PSScriptRoot/PSWindowsUpdate.psd1).FunctionsToExport) {
+    if ($command -in 'Get-WindowsUpdate', 'Get-WURebootStatus') { continue }
+    $null = New-Item Function:script:$command -WhatIf:$false -Confirm:$false -Value {
+        [CmdletBinding(PositionalBinding = $false)]
+        param([Parameter(ValueFromRemainingArguments)]$Arguments, [Parameter(ValueFromPipeline)]$InputObject)
+        [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext)
+        [Wsfcsim.HostCommands]::RefuseCommand($PSCmdlet)
+    }
+}
+# As an alias, its unapproved verb causes no warning at the import.
+Set-Alias UnHide-WindowsUpdate Show-WindowsUpdate -WhatIf:$false -Confirm:$false

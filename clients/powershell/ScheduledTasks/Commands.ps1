@@ -1,0 +1,110 @@
+# Scheduled tasks of simulated hosts. They are registered, listed and removed, and never run (docs/model/updating.md).
+
+# A part of a task only keeps its arguments. These are the parameters of each New-ScheduledTask* command, and then the
+# further properties that scripts assign.
+$parts = @{
+    '' = '$Action, $Trigger, $Settings, $Principal, $Description', 'Author'
+    Action = '[Parameter(Mandatory)][string]$Execute, [Alias("Argument")][string]$Arguments, $WorkingDirectory, $Id', ''
+    Principal = '$UserId, $LogonType, $RunLevel, $ProcessTokenSidType, $RequiredPrivilege, $Id, $GroupId', 'DisplayName'
+    Trigger = '[switch]$AtStartup, [switch]$AtLogOn, [switch]$Once, [switch]$Daily, [switch]$Weekly, [datetime]$At, $User,
+        $RandomDelay, $DaysInterval, $WeeksInterval, $DaysOfWeek, $RepetitionInterval, $RepetitionDuration',
+        'Delay Enabled StartBoundary EndBoundary ExecutionTimeLimit Repetition'
+    SettingsSet = '[switch]$AllowStartIfOnBatteries, [switch]$DontStopIfGoingOnBatteries, [switch]$StartWhenAvailable,
+        [switch]$DontStopOnIdleEnd, [switch]$RunOnlyIfNetworkAvailable, [switch]$WakeToRun, [switch]$Hidden, $Priority,
+        $ExecutionTimeLimit, $MultipleInstances, $RestartCount, $RestartInterval, $Compatibility, $DeleteExpiredTaskAfter',
+        'DisallowStartIfOnBatteries StopIfGoingOnBatteries'
+}
+foreach ($part in $parts.Keys) {
+    . ([scriptblock]::Create("function New-ScheduledTask$part {
+        [CmdletBinding()] param($($parts[$part][0]), `$CimSession)
+        [Wsfcsim.HostCommands]::InheritPreferences(`$PSCmdlet, `$ExecutionContext)
+        PartOf `$MyInvocation '$($parts[$part][1])'
+    }"))
+}
+
+function PartOf($Call, [string]$Further) {
+    $properties = [ordered]@{}
+    foreach ($name in @($Call.MyCommand.Parameters.Keys) + -split $Further) {
+        if ($name -and $name -notin [Management.Automation.Cmdlet]::CommonParameters + 'CimSession') { $properties[$name] = $Call.BoundParameters[$name] }
+    }
+    [pscustomobject]$properties
+}
+
+function FolderOf([string]$Path) { "\$Path\" -replace '\\+', '\' }
+
+function TasksOf([string]$Computer) { [Wsfcsim.HostStore]::new($Computer, 'tasks') }
+
+function FindTask($Caller, $Computers, [string[]]$Names, [string[]]$Paths) {
+    foreach ($computer in [Wsfcsim.HostUpdates]::Targets($Caller, $Computers)) {
+        foreach ($name in $Names) {
+            $found = foreach ($task in (TasksOf $computer).Read().Values) {
+                if (($task.TaskName -eq $name -or $task.TaskName -like $name) -and
+                    $Paths.Where({ $task.TaskPath -like $_ -or $task.TaskPath -like (FolderOf $_) })) { $task }
+            }
+            if ($found) { $found }
+            elseif (-not [WildcardPattern]::ContainsWildcardCharacters($name)) {
+                $message = "No MSFT_ScheduledTask objects found with property 'TaskName' equal to '$name'."
+                $Caller.WriteError([Management.Automation.ErrorRecord]::new($message, 'CmdletizationQuery_NotFound_TaskName', 'ObjectNotFound', $name))
+            }
+        }
+    }
+}
+
+function Register-ScheduledTask {
+    # .SYNOPSIS
+    # Registers a task on simulated hosts. That is a gap, because it never runs.
+    [CmdletBinding()]
+    param(
+        [Parameter(Mandatory)][string]$TaskName, [string]$TaskPath, $Action, $Trigger, $Settings, [string]$User, $Password,
+        $RunLevel, [string]$Description, $Principal, [string]$Xml, [Parameter(ValueFromPipeline)]$InputObject,
+        [object[]]$CimSession, [switch]$Force
+    )
+    begin { [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext) }
+    process {
+        $given = $InputObject ?? @{ Action = $Action; Trigger = $Trigger; Settings = $Settings; Principal = $Principal; Description = $Description }
+        $uri = (FolderOf $TaskPath) + $TaskName
+        foreach ($computer in [Wsfcsim.HostUpdates]::Targets($PSCmdlet, $CimSession)) {
+            if (-not $Force -and (TasksOf $computer).Read().ContainsKey($uri)) {
+                $message = 'Cannot create a file when that file already exists.'
+                $PSCmdlet.WriteError([Management.Automation.ErrorRecord]::new($message, 'HRESULT 0x800700b7', 'ResourceExists', $uri))
+                continue
+            }
+            $task = [pscustomobject]@{
+                TaskPath = FolderOf $TaskPath; TaskName = $TaskName; State = 'Ready'; URI = $uri; ComputerName = $computer
+                Actions = @($given.Action); Triggers = @($given.Trigger); Settings = $given.Settings; Description = $given.Description
+                Principal = $given.Principal ?? [pscustomobject]@{ UserId = $User; RunLevel = $RunLevel }
+            }
+            (TasksOf $computer).Write($uri, $task)
+            [Wsfcsim.Gaps]::Record('Behaviour', 'a scheduled task that never runs')
+            $task
+        }
+    }
+}
+
+function Get-ScheduledTask {
+    # .SYNOPSIS
+    # Returns the tasks that scripts have registered on simulated hosts.
+    [CmdletBinding()]
+    param([string[]]$TaskName = '*', [string[]]$TaskPath = '*', [object[]]$CimSession)
+    [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext)
+    if ($TaskPath -like '*Microsoft*' -or ($TaskName -eq '*' -and $TaskPath -eq '*')) {
+        [Wsfcsim.Gaps]::Record('Value', "Windows' own scheduled tasks")
+    }
+    FindTask -Caller $PSCmdlet -Computers $CimSession -Names $TaskName -Paths $TaskPath
+}
+
+function Unregister-ScheduledTask {
+    # .SYNOPSIS
+    # Removes tasks of simulated hosts.
+    [CmdletBinding(SupportsShouldProcess, ConfirmImpact = 'High')]
+    param([string[]]$TaskName = '*', [string[]]$TaskPath = '*', [Parameter(ValueFromPipeline)][ValidateNotNull()]$InputObject, [object[]]$CimSession)
+    begin {
+        [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext)
+        if (-not $PSBoundParameters.ContainsKey('Confirm')) { $ConfirmPreference = $PSCmdlet.GetVariableValue('ConfirmPreference') }
+    }
+    process {
+        foreach ($task in $InputObject ?? (FindTask -Caller $PSCmdlet -Computers $CimSession -Names $TaskName -Paths $TaskPath)) {
+            if ($PSCmdlet.ShouldProcess($task.URI)) { (TasksOf $task.ComputerName).Remove($task.URI) }
+        }
+    }
+}

@@ -1,0 +1,1 @@
+. $PSScriptRoot/../replaceable_module.ps1 $PSScriptRoot

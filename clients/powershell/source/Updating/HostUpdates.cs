@@ -1,0 +1,124 @@
+// Windows Update of one host, as the module PSWindowsUpdate and the CIM classes MSFT_WU* show it.
+#nullable enable
+using System.Collections.Generic;
+using System.Linq;
+using System.Management.Automation;
+using System.Text.RegularExpressions;
+
+namespace Wsfcsim
+{
+    public static class HostUpdates
+    {
+        internal const string SessionClass = "MSFT_WUOperationsSession";
+        private const string Severity = "Critical";
+        private const int AllUpdatesFailed = unchecked((int)0x80240022); // WU_E_ALL_UPDATES_FAILED
+
+        private static Answer Run(string line, string host)
+        {
+            Answer answer = Library.Run($"{line} -ComputerName {Lines.Quote(host)}");
+            CimSubscription.Deliver();
+            return answer;
+        }
+
+        internal static bool IsRestartPending(string host) =>
+            Run("Get-WURebootStatus", host).Values.Any(status => status.Get<bool>("RebootRequired"));
+
+        /// <summary>Whether search criteria find the pending updates. A term that is not known is a gap.</summary>
+        public static bool FindsPending(string? criteria)
+        {
+            const string Known =
+                @"(?i)Is(Installed|Hidden)=0|IsAssigned=1|Type='Software'|DeploymentAction='Installation'|and|or|[()]";
+            string terms = Regex.Replace(criteria ?? "", @"\s", "");
+            if (Regex.Replace(terms, Known, "") != "")
+                Gaps.Record(GapKind.Feature, "search criteria of Windows Update");
+            return Regex.IsMatch(terms, "(?i)IsInstalled=0") || !Regex.IsMatch(terms, "(?i)IsInstalled=1");
+        }
+
+        private static string Article(Record update) => update.Text("KB").Substring("KB".Length);
+
+        // --- PSWindowsUpdate ---
+
+        /// <summary>The hosts that answer, of names, nodes and objects that have a ComputerName.</summary>
+        public static IReadOnlyList<string> Targets(PSCmdlet caller, object? computers) =>
+            HostCommands.Targets(
+                caller,
+                Lines
+                    .Items(computers)
+                    .Select(one => $"{PSObject.AsPSObject(one).Properties["ComputerName"]?.Value ?? one}")
+                    .ToArray()
+            );
+
+        /// <summary>Runs a cmdlet of windows_update_cmdlets.c, writes its errors and returns its objects.</summary>
+        public static object[] Send(PSCmdlet caller, string line, string host)
+        {
+            Answer answer = Run(line, host);
+            foreach (var error in answer.Errors)
+                caller.WriteError(new ErrorRecord(error, error.Id ?? "Refused", error.Category, host));
+            return answer.Values.Select(one => one["KB"] == null ? one.ToObject() : Nested(one)).ToArray();
+        }
+
+        private static PSObject Nested(Record update) =>
+            CustomObject.Extend(
+                update.ToCustomObject(update.ClassName),
+                new
+                {
+                    KBArticleIDs = new[] { Article(update) },
+                    Identity = CustomObject.Extend(new PSObject(), new { UpdateID = update["UpdateID"] }),
+                    Categories = new[] { CustomObject.Extend(new PSObject(), new { Name = "Security Updates" }) },
+                    MsrcSeverity = Severity,
+                    IsDownloaded = update.Get<int>("X") > 1,
+                    IsInstalled = update.Text("Result") == "Installed",
+                    IsHidden = false,
+                }
+            );
+
+        // --- CIM ---
+
+        /// <summary>`work` is the word after "WindowsUpdate" in methods.csv.</summary>
+        internal static Dictionary<string, object> Invoke(string work, string host, Dictionary<string, object> given)
+        {
+            if (work == "pending")
+                return new() { ["PendingReboot"] = IsRestartPending(host), ["ReturnValue"] = 0u };
+            var results = new Dictionary<string, object> { ["HResult"] = 0, ["ReturnValue"] = 0u };
+            IReadOnlyList<Record> offered = Run("Get-WindowsUpdate", host).OrThrow().Values;
+            given.TryGetValue("SearchCriteria", out object? criteria);
+            given.TryGetValue("Updates", out object? updates);
+            given.TryGetValue("DownloadOnly", out object? downloadsOnly);
+            if (work == "scan")
+                results["Updates"] = offered
+                    .Take(FindsPending($"{criteria}") ? offered.Count : 0)
+                    .Select(Instance)
+                    .ToArray();
+            else if (work != "download" && downloadsOnly is not true)
+            {
+                int wanted = work == "apply" ? offered.Count : Lines.Items(updates).Count();
+                if (wanted > 0 && wanted < offered.Count)
+                    Gaps.Record(GapKind.Feature, "installing only some of the updates of a host");
+                if (
+                    wanted > 0
+                    && Run("Install-WindowsUpdate", host).OrThrow().Values.Any(one => one.Text("Result") == "Failed")
+                )
+                    (results["HResult"], results["ReturnValue"]) = (
+                        AllUpdatesFailed,
+                        unchecked((uint)AllUpdatesFailed)
+                    );
+                results["RebootRequired"] = IsRestartPending(host);
+            }
+            return results;
+        }
+
+        private static PSObject Instance(Record update) =>
+            CustomObject.From(
+                "Microsoft.Management.Infrastructure.CimInstance#MSFT_WUUpdate",
+                new
+                {
+                    Description = update["Description"],
+                    KBArticleID = Article(update),
+                    MsrcSeverity = Severity,
+                    RevisionNumber = 1u,
+                    Title = update["Title"],
+                    UpdateID = update["UpdateID"],
+                }
+            );
+    }
+}
