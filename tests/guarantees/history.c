@@ -388,6 +388,8 @@ void history_begin(struct run *run) {
 /* Every command of the line has the verb Get, or only filters and formats. */
 static bool only_reads(const char *line) {
   static const char *const harmless[] = {"Get-", "Where-", "Sort-", "Select-", "Format-", "Debug-"};
+  if (strstr(line, " -Install") != NULL || strstr(line, " -AutoReboot") != NULL)
+    return false; /* PSWindowsUpdate's Get- cmdlets act with these */
   for (const char *command = line; command != NULL; command = strchr(command, '|')) {
     size_t i = 0;
     command += strspn(command, "| ");

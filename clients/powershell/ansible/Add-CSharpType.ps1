@@ -6,6 +6,8 @@ param(
 )
 $console = '\[DllImport\([^\]]*\]\s*public static extern (\w+) ((?:Alloc|Free)Console|GetConsoleWindow|[GS]etStdHandle)'
 $PSBoundParameters['References'] = @($References) -replace "$console(\([^)]*\));", 'public static $1 $2$3 { return default($1); }'
+# Ansible finds an assembly by one of its types, and scripts get a replacement for this one.
+$PSBoundParameters['References'] = $PSBoundParameters['References'] -replace '-Type System\.Diagnostics\.EventLog\b', '$&Entry'
 $source = -join ($References + $CompileSymbols)
 if ($source -cmatch '(?m)^namespace Ansible\.Become\b') { [Wsfcsim.Gaps]::Record('Feature', "Ansible's become") }
 if ([Wsfcsim.AnsibleModules]::Compiled.Contains($source) -and -not $PassThru) { return }
