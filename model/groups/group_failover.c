@@ -101,13 +101,21 @@ static bool has_abandoned_move(const struct cluster *cluster, uint32_t index) {
   return false;
 }
 
+/* Every node that joins visits the roles.  When several join at once, another node's visit may have
+ * ended this role's cold start already, and its owner must not overrule that decision. */
+static bool is_kept_offline(const struct cluster *cluster, uint32_t index) {
+  return !cluster_group(cluster, index)->unmonitored && group_move_runs_nothing(cluster, index) &&
+         !cold_start_allows(cluster, index) && rule_is_corrected(cluster, RULE_CLUSTER_START);
+}
+
 void group_regain_monitor(struct cluster *cluster, uint32_t index, struct effects *effects) {
   uint32_t machine = group_machine(cluster, index);
   uint32_t awaited = cold_start_node(cluster, index);
   bool was_postponed =
       cluster_group(cluster, index)->cold && rule_is_corrected(cluster, RULE_POSTPONED_STARTS);
   /* A node that joins brings nothing online until the next start of the cluster (Start-Cluster). */
-  bool starts = cold_start_take_group(cluster, index, effects) && !cluster->starts_idle;
+  bool starts = cold_start_take_group(cluster, index, effects) && !cluster->starts_idle &&
+                !is_kept_offline(cluster, index);
   if (cluster_group(cluster, index)->unmonitored) /* EVT-021 */
     effects_log(effects, LOG_ID_MONITORED_AGAIN, index, cluster_group(cluster, index)->owner,
                 CLUSTER_NONE);
