@@ -144,13 +144,14 @@ bool can_migrate_anywhere(const struct cluster *cluster, uint32_t vm) {
   return true;
 }
 
-/* The pool's resource has a vote besides the drives, so half of them is enough. */
+/* The pool's resource has a vote besides the drives, so half of them is enough.  The drives of an
+ * evicted node keep their votes, but are absent. */
 static bool pool_survives_without(const struct cluster *cluster, uint32_t lost) {
   uint32_t drives = 0, left = 0;
   for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++)
     for (struct pool_drive drive = {.node = node}; pool_drive_next(cluster, &drive);) {
       drives++;
-      left += node != lost;
+      left += node != lost && is_node(cluster, node);
     }
   return 2 * left >= drives;
 }

@@ -7,6 +7,7 @@
 #include "model/reports/event_log.h"
 #include "tests/guarantees/conditions.h"
 #include "tests/guarantees/memory_sums.h"
+#include "tests/guarantees/time_limits.h"
 #include "tests/simulation/template.h"
 
 enum { DRILLS_PER_SESSION = 4, ATTEMPTS_AS_FOUND = 3, ATTEMPTS_MAX = 10 };
@@ -139,11 +140,21 @@ void drill_expect_running(struct drill *drill, enum guarantee guarantee, const c
                       problem, OBJECT_VM, i);
 }
 
+/* A failback window may open during any drill, and then stops a VM that does not move live. */
+static uint64_t time_to_fail_back(const struct drill *drill, uint32_t vm) {
+  const struct group *role = cluster_group(drill->cluster, cluster_vm(drill->cluster, vm)->group);
+  bool has_window = role->failback_start != UINT32_MAX && role->failback_end != UINT32_MAX;
+  return role->auto_failback && has_window && !drill->migrates_live[vm]
+             ? time_to_move_offline(drill->world)
+             : 0;
+}
+
 void drill_expect_outages_within(struct drill *drill, enum guarantee guarantee, uint64_t limit) {
   for (uint32_t i = 0; i < drill->cluster->count[OBJECT_VM]; i++)
     if (drill->ran[i] && is_unrestricted(drill, i))
       guarantee_check(drill->run, guarantee,
-                      drill->run->history.incidents.longest_outage[i] <= limit,
+                      drill->run->history.incidents.longest_outage[i] <=
+                          limit + time_to_fail_back(drill, i),
                       "a VM was down for too long", OBJECT_VM, i);
 }
 

@@ -12,7 +12,9 @@
 /* Runs the template for every node, in a random order and at random times within `seconds`. */
 static void on_all_nodes(struct drill *drill, const char *pattern, uint32_t seconds) {
   uint64_t left = nodes_in_cluster(drill->cluster);
-  uint32_t longest_gap = seconds * 1000 / (node_set_count(left) - 1);
+  uint32_t gaps = node_set_count(left) - 1;
+  assert(gaps > 0); /* drills need a healthy cluster, which has at least two nodes */
+  uint32_t longest_gap = seconds * 1000 / gaps;
   while (left != 0) {
     uint32_t node = run_random(drill->run, drill->cluster->count[OBJECT_NODE]);
     if (!node_set_has(left, node))
