@@ -76,15 +76,15 @@ struct rating {
   uint32_t load;  /* the smaller the better */
 };
 
-/* Its place in the node list: preferred owners, then the others by ID (PLC-001). */
-static uint32_t list_place(const struct group *group, uint32_t node) {
+uint32_t placement_list_place(const struct group *group, uint32_t node) {
   uint32_t rank = placement_rank(group, node);
   return rank < NODES_MAX ? rank : NODES_MAX + node;
 }
 
 /* How far behind the owner in the node list, wrapping round (PLC-002). */
 static uint32_t steps_behind(const struct group *group, uint32_t node) {
-  uint32_t mine = list_place(group, group->owner), place = list_place(group, node);
+  uint32_t mine = placement_list_place(group, group->owner),
+           place = placement_list_place(group, node);
   return place > mine ? place - mine : place + 2 * NODES_MAX - mine;
 }
 
@@ -258,6 +258,14 @@ enum placement_fit placement_fit(const struct cluster *cluster, uint32_t index,
                            !is_compatible(cluster, machine, cause, node)))
     return PLACEMENT_UNFIT;
   return class < TOGETHER ? PLACEMENT_FITS_IF_FIRST : PLACEMENT_FITS;
+}
+
+bool placement_suits(const struct cluster *cluster, uint32_t index, uint32_t node, uint64_t freed) {
+  uint32_t volumes[NODES_MAX];
+  struct wish wish = wish_of(cluster, index, PLACEMENT_NODE_FAILURE, volumes);
+  wish.memory -= freed < wish.memory ? freed : wish.memory;
+  wish.counted = NULL;
+  return class_of(cluster, &wish, node) >= APART;
 }
 
 uint32_t placement_confirm(const struct cluster *cluster, uint32_t index,

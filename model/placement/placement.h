@@ -24,6 +24,11 @@ enum placement_fit {
 enum placement_fit placement_fit(const struct cluster *cluster, uint32_t group,
                                  enum placement_cause cause, uint32_t node);
 
+/* Whether the node is Up, may own the group, has its memory, and runs nothing that it is kept apart
+ * from.  `freed` bytes count as free although they are in use.  Promises and hardware are ignored.
+ */
+bool placement_suits(const struct cluster *cluster, uint32_t group, uint32_t node, uint64_t freed);
+
 /* Returns `node`, unless the group does not fit there and fits better on the best node. */
 uint32_t placement_confirm(const struct cluster *cluster, uint32_t group,
                            enum placement_cause cause, uint32_t node);
@@ -45,6 +50,9 @@ uint64_t placement_hosts(const struct cluster *cluster, uint32_t group);
  * NODES_MAX. */
 uint32_t placement_preferred(const struct group *group, uint32_t n);
 uint32_t placement_rank(const struct group *group, uint32_t node);
+
+/* A node's place in the node list: the preferred owners, then the others by ID (PLC-001). */
+uint32_t placement_list_place(const struct group *group, uint32_t node);
 
 /* Like placement_choose() with PLACEMENT_MOVE, but without the compatibility check.  It is for a
  * move that cannot begin yet: it finds a node whenever that function does. */

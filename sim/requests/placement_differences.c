@@ -1,32 +1,11 @@
 #include "sim/requests/placement_differences.h"
 #include "model/groups/group.h"
 #include "model/machines/virtual_machine.h"
-#include "model/placement/anti_affinity.h"
-#include "model/placement/host_usage.h"
 #include "model/placement/placement.h"
 #include "model/properties/site.h"
 #include "model/resources/shared_volume.h"
-#include "model/state/node_set.h"
-
-/* `freed` is memory of the node that counts as free although it is in use. */
-static bool could_run_on(const struct cluster *cluster, uint32_t group, uint32_t node,
-                         uint64_t freed) {
-  uint32_t vm = group_machine(cluster, group);
-  return cluster_node(cluster, node)->state == NODE_UP &&
-         placement_possible(cluster, group, node) &&
-         (vm == CLUSTER_NONE ||
-          cluster_vm(cluster, vm)->memory <= host_usage_free_memory(cluster, node) + freed) &&
-         !node_set_has(
-             anti_affinity_nodes(cluster, group) | anti_affinity_forbidden(cluster, group), node);
-}
 
 /* --- the next preferred owner (KB 299631, scenario 1) --- */
-
-/* The node list has the preferred owners, and then the other nodes by ID (PLC-001). */
-static uint32_t place_in_node_list(const struct group *group, uint32_t node) {
-  uint32_t rank = placement_rank(group, node);
-  return rank < NODES_MAX ? rank : NODES_MAX + node;
-}
 
 /* The memory that VMs took on a node by failing over after the log entry `number`. */
 static uint64_t memory_taken_later(const struct engine *engine, const struct cluster *cluster,
@@ -53,11 +32,11 @@ static bool skipped_next_node(const struct world *world, const struct world_log_
   uint32_t chosen = placement_rank(group, failover->to);
   if (chosen == NODES_MAX)
     return false;
-  uint32_t failed = place_in_node_list(group, failover->from);
+  uint32_t failed = placement_list_place(group, failover->from);
   for (uint32_t node = 0; chosen < failed && node < cluster->count[OBJECT_NODE]; node++)
-    if (place_in_node_list(group, node) > failed &&
-        could_run_on(cluster, failover->subject, node,
-                     memory_taken_later(world->engine, cluster, line->number, node)))
+    if (placement_list_place(group, node) > failed &&
+        placement_suits(cluster, failover->subject, node,
+                        memory_taken_later(world->engine, cluster, line->number, node)))
       return true;
   return false;
 }
@@ -95,7 +74,7 @@ static uint64_t time_to_follow_volume(const struct engine *engine, const struct 
     return TIME_NEVER;
   uint64_t vm_moved = engine->moved_at[vm->group], volume_moved = engine->moved_at[of_volume];
   for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++)
-    if (fault_domain_site(cluster, node) == site && could_run_on(cluster, vm->group, node, 0))
+    if (fault_domain_site(cluster, node) == site && placement_suits(cluster, vm->group, node, 0))
       return (vm_moved > volume_moved ? vm_moved : volume_moved) + AFFINITY_DELAY;
   return TIME_NEVER;
 }
