@@ -2,7 +2,8 @@
  * nodes are drained, and hosts crash and return. It reads no clock, so every build gets the same
  * profile. For the last days the VMs have devices; the compiler would otherwise take every look at
  * a device for a rare case. A second cluster is large and nearly full, so that load balancing and
- * long sweeps are trained too. A third has Storage Spaces Direct. */
+ * long sweeps are trained too. A third has Storage Spaces Direct, and in a fourth a network adapter
+ * keeps failing. */
 #include "model/hardware/disk_file.h"
 #include "model/hardware/hardware_edit.h"
 #include "model/state/digest.h"
@@ -206,7 +207,20 @@ static void crash_hosts(struct engine *engine, uint32_t count) {
   engine_destroy(engine);
 }
 
+/* A second network keeps the node in the cluster. */
+static void disturb_network(struct engine *engine) {
+  uint32_t network = require(engine, (struct event){.kind = EVENT_DEFINE_NETWORK, .name = "Spare"});
+  const struct event fault = {.kind = EVENT_INTERFACE_DOWN, .subject = network};
+  const struct world_recurrence again = {
+      .delay = SECOND, .every = UINT64_C(10) * SECOND, .lasts = SECOND};
+  if (!engine_queue_fault_again(engine, &fault, &again))
+    exit(EXIT_FAILURE);
+  pass(engine, UINT64_C(48) * 3600 * SECOND);
+  engine_destroy(engine);
+}
+
 int main(void) {
+  disturb_network(make_cluster(512, HOSTS));
   crash_hosts(make_cluster(720, MACHINES_WHEN_FULL), 6);
   crash_hosts(make_cluster_with_pool(), 16 * HOSTS);
   struct engine *engine = make_cluster(512, MACHINES);
