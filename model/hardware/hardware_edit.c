@@ -32,24 +32,33 @@ void hardware_edit_begin(struct hardware_edit *edit, uint32_t vm) {
   edit->vm = vm;
   edit->defines = edit->overflowed = false;
   edit->added = edit->size = 0;
+  edit->capacity = sizeof edit->bytes;
+  edit->moved = NULL;
 }
 
-static void append_number(struct hardware_edit *edit, uint64_t number, unsigned size) {
+void hardware_edit_move(struct hardware_edit *edit, uint8_t *storage, uint32_t capacity) {
+  assert(edit->moved == NULL && capacity >= edit->capacity);
+  edit->moved = memcpy(storage, edit->bytes, edit->size);
+  edit->capacity = capacity;
+}
+
+static void put_number(uint8_t *bytes, uint64_t number, unsigned size) {
   for (unsigned i = 0; i < size; i++)
-    edit->bytes[edit->size++] = (uint8_t)(number >> 8 * i);
+    bytes[i] = (uint8_t)(number >> 8 * i);
 }
 
 static void append(struct hardware_edit *edit, struct entry entry) {
   size_t size = strlen(entry.text) + 1;
-  if (ENTRY_HEADER_SIZE + size > sizeof edit->bytes - edit->size) {
+  if (ENTRY_HEADER_SIZE + size > edit->capacity - edit->size) {
     edit->overflowed = true;
     return;
   }
-  append_number(edit, entry.item, 2);
-  append_number(edit, entry.owner, 4);
-  append_number(edit, entry.value, 8);
-  memcpy(edit->bytes + edit->size, entry.text, size);
-  edit->size += (uint32_t)size;
+  uint8_t *bytes = (edit->moved != NULL ? edit->moved : edit->bytes) + edit->size;
+  put_number(bytes, entry.item, 2);
+  put_number(bytes + 2, entry.owner, 4);
+  put_number(bytes + 6, entry.value, 8);
+  memcpy(bytes + ENTRY_HEADER_SIZE, entry.text, size);
+  edit->size += ENTRY_HEADER_SIZE + (uint32_t)size;
 }
 
 void hardware_edit_set(struct hardware_edit *edit, uint32_t owner, enum hardware_item setting,
@@ -92,7 +101,7 @@ struct event hardware_edit_event(const struct hardware_edit *edit) {
                         .argument = edit->overflowed ? EDIT_OVERFLOWED
                                     : edit->defines  ? EDIT_DEFINES
                                                      : 0,
-                        .list = edit->bytes,
+                        .list = edit->moved != NULL ? edit->moved : edit->bytes,
                         .list_size = edit->size};
 }
 

@@ -10,10 +10,15 @@ struct hardware_edit {
   bool defines; /* OFF and FIXED do not apply, nor do the VM's state and its host's power */
   bool overflowed;
   uint32_t added, size;
+  uint32_t capacity;
+  uint8_t *moved; /* the storage that hardware_edit_move() has put in place of `bytes`, or NULL */
   uint8_t bytes[HARDWARE_EDIT_SIZE];
 };
 
 void hardware_edit_begin(struct hardware_edit *edit, uint32_t vm);
+
+/* Continues the edit in larger storage, which must last as long as the edit. */
+void hardware_edit_move(struct hardware_edit *edit, uint8_t *storage, uint32_t capacity);
 
 void hardware_edit_set(struct hardware_edit *edit, uint32_t owner, enum hardware_item setting,
                        uint64_t value);

@@ -373,5 +373,9 @@ uint32_t request_control(const struct session *session, struct request_control *
   if (!answer.acts)
     return answer.status;
   status = request_reach(session, CLUSTER_NONE);
-  return status == WIN32_SUCCESS ? request_apply(session, &answer.event, &effects) : status;
+  if (status == WIN32_SUCCESS)
+    status = request_apply(session, &answer.event, &effects);
+  if (status == WIN32_NOT_ENOUGH_MEMORY)
+    world_meet_limit(session->world, limit_of_list(session, control));
+  return status;
 }

@@ -26,7 +26,7 @@ Describe 'A difference from Windows' {
         @{ Name = 'Set-VMProcessor -Maximum'; Deed = { Set-VMProcessor SQL01 -Maximum 50 } }
         @{ Name = 'equal names of VMs'; Deed = { New-VM SQL01 -ComputerName NODE2 -ErrorAction Ignore } }
         @{ Name = 'files of VMs on an SMB share'; Deed = { New-VM FAR 1GB -Path \\NOWHERE\VMs } }
-        @{ Name = 'a limit of wsfcsim'; Deed = { Set-VM SQL01 -Notes ('x' * 1100) -ErrorAction Ignore } }
+        @{ Name = 'a limit of wsfcsim'; Deed = { try { (Get-ClusterGroup SQL01).Description = 'x' * 512 } catch { $null } } }
         @{ Name = 'a limit of wsfcsim'; Deed = { 1..65 | ForEach-Object { New-ClusterGroupSet "Set$_" -ErrorAction Ignore } } }
         @{
             Name = 'registry and crypto checkpoints'

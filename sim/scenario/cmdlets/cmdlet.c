@@ -59,6 +59,7 @@ bool cmdlet_begin(struct cmdlet *cmdlet, struct scenario *scenario, const struct
 
 bool cmdlet_end(struct cmdlet *cmdlet) {
   free(cmdlet->long_lists);
+  free(cmdlet->large_edit);
   if (cmdlet->cluster != NULL)
     (void)cmdlet->api->CloseCluster(cmdlet->cluster);
   return cmdlet->scenario->error[0] == '\0' && !cmdlet->scenario->stopped;

@@ -11,6 +11,8 @@ enum { CMDLET_VALUES_MAX = 1024, CMDLET_ALL_VALUES_MAX = 2100, CMDLET_PARAMETERS
 /* Where relative paths are, unless the cmdlet has a folder for them. */
 #define WORKING_FOLDER "C:\\Users\\Administrator"
 
+enum { CMDLET_NOTES_MAX = 256 * 1024 }; /* bytes; 65,536 characters of any script fit */
+
 struct cmdlet_parameter {
   const char *name; /* as the catalogue writes it */
   size_t column;
@@ -39,6 +41,7 @@ struct cmdlet {
   size_t names_used;
   char *long_lists; /* storage for the items of long lists, or NULL */
   char *long_lists_end;
+  uint8_t *large_edit; /* storage for a change of hardware with long notes, or NULL */
   size_t values_used;
   /* The values of all parameters.  These come last, because cmdlet_begin() does not clear them. */
   const char *values[CMDLET_ALL_VALUES_MAX];

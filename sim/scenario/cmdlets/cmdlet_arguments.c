@@ -91,8 +91,12 @@ static bool add_typed(struct cmdlet *cmdlet, const struct catalog_parameter *row
                       struct cmdlet_parameter *parameter, char *text, bool quoted) {
   for (char *value = quoted ? text : string_list_cut(&text); value != NULL;
        value = quoted ? NULL : string_list_cut(&text)) {
-    if (strlen(value) > WORDS_TEXT_MAX / 2) /* the buffers of the handlers rely on this */
+    size_t length = strlen(value);
+    /* Handlers copy other values than notes into buffers. */
+    if (length > WORDS_TEXT_MAX / 2 && strcmp(row->name, "Notes") != 0)
       return exceed_limit(cmdlet, parameter, "2048 bytes in a value");
+    if (length > CMDLET_NOTES_MAX)
+      return exceed_limit(cmdlet, parameter, "256 KiB");
     if (!add_value(cmdlet, parameter, value, make_literal(cmdlet, row, value)))
       return false;
   }

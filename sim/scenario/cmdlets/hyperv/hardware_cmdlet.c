@@ -3,6 +3,7 @@
 #include "model/state/object_guid.h"
 #include "sim/requests/world_differences.h"
 #include "sim/requests/world_hardware.h"
+#include "sim/scenario/cmdlets/hyperv/long_notes.h"
 #include "sim/scenario/cmdlets/hyperv/vm_object.h"
 #include "sim/scenario/cmdlets/setting_value.h"
 #include <stdio.h>
@@ -111,7 +112,10 @@ bool cmdlet_read_settings(struct cmdlet *cmdlet, struct hardware_edit *edit,
     uint64_t value = 0;
     if (text == NULL || is_present_folder(cmdlet, edit->vm, item, text))
       continue;
-    if (definition->type == ITEM_TEXT) {
+    if (item == HW_VM_NOTES || item == HW_SWITCH_NOTES) {
+      if (!long_notes_set(cmdlet, edit, owner, item, text))
+        return false;
+    } else if (definition->type == ITEM_TEXT) {
       hardware_edit_set_text(edit, owner, item, text);
     } else if (setting_parse(item, text, &value)) {
       hardware_edit_set(edit, owner, item, value);

@@ -7,6 +7,7 @@
 #include "model/state/object_guid.h"
 #include "sim/requests/world_differences.h"
 #include "sim/requests/world_hardware.h"
+#include "sim/scenario/cmdlets/hyperv/long_notes.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/language/scenario_gaps.h"
 #include <stdio.h>
@@ -151,7 +152,7 @@ static void add_switch(struct cmdlet *cmdlet, struct table *table, uint32_t devi
                 member_bool("AllowManagementOS", hardware_next(cluster, device, HW_ADAPTER,
                                                                CLUSTER_NONE) != CLUSTER_NONE)));
   scenario_name_class(cmdlet->scenario, as_team ? "VMSwitchTeam" : "VMSwitch");
-  scenario_add_row(cmdlet->scenario, table, object.members);
+  long_notes_add_row(cmdlet->scenario, table, &object, device);
   string_list_free(&uplinks);
 }
 

@@ -7,6 +7,7 @@
 #include "model/state/corrected_rule.h"
 #include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/hyperv/disk_file_edit.h"
+#include "sim/scenario/cmdlets/hyperv/long_notes.h"
 #include "sim/scenario/cmdlets/hyperv/vm_drive.h"
 #include "sim/scenario/cmdlets/hyperv/vm_power_cmdlets.h"
 #include "sim/scenario/language/powershell_table.h"
@@ -101,7 +102,7 @@ static void show_checkpoint(struct cmdlet *cmdlet, const struct selection *selec
                             hardware_is_set(cluster, checkpoint, HW_VM_DYNAMIC_MEMORY)),
                 member_text("Notes", hardware_text(cluster, checkpoint, HW_VM_NOTES)),
                 member_bool("IsAutomaticCheckpoint", false), member_bool("IsDeleted", false)));
-    scenario_add_row(cmdlet->scenario, &table, object.members);
+    long_notes_add_row(cmdlet->scenario, &table, &object, checkpoint);
   }
   scenario_print_table(cmdlet->scenario, &table);
 }
@@ -186,6 +187,8 @@ static bool copy_state(struct cmdlet *cmdlet, struct branching *branching, uint3
   const struct cluster *cluster = view_of(cmdlet, edit->vm);
   uint32_t vm = hardware_of_vm(edit->vm), files[VM_FILES_MAX];
   vm_checkpoint_copy_settings(edit, cluster, from, to);
+  if (!long_notes_copy_rest(cmdlet, edit, from, to))
+    return false;
   for (uint32_t drive = CLUSTER_NONE;
        (drive = hardware_next(cluster, from, HW_DRIVE, drive)) != CLUSTER_NONE;) {
     uint32_t copy = hardware_edit_add(edit, to, HW_DRIVE);

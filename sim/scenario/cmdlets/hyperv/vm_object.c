@@ -13,6 +13,7 @@
 #include "sim/requests/world_hardware.h"
 #include "sim/scenario/cmdlets/hyperv/guest_report.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
+#include "sim/scenario/cmdlets/hyperv/long_notes.h"
 #include "sim/scenario/cmdlets/setting_value.h"
 #include "sim/scenario/language/calendar.h"
 #include <stdio.h>
@@ -188,5 +189,5 @@ void vm_object_add_row(struct scenario *scenario, struct table *table, uint32_t 
         &object,
         MEMBERS(member_bool("IsCPUUsageSet", has_load),
                 member_bool("IsUnregistered", world_vm_is_unregistered(scenario->world, index))));
-  scenario_add_row(scenario, table, object.members);
+  long_notes_add_row(scenario, table, &object, hardware_of_vm(index));
 }
