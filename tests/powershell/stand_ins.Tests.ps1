@@ -22,6 +22,10 @@ Describe 'A stand-in' {
         @{ block = { Update-TypeData -TypeName Win32_ComputerSystem -MemberType ScriptProperty -MemberName BootupState -Value { $this.Name }; (Get-CimInstance Win32_ComputerSystem).BootupState }; value = 'NODE1' }
         @{ block = { Set-StandIn -Class Fan @{ Id = 1; Size = 1 }, @{ Id = 2; Size = 8GB }; (Get-WmiObject -Namespace root/vendor -Query 'SELECT * FROM Fan WHERE Size > 5').Id }; value = '2' }
         @{ block = { Set-StandIn -Class Win32_Share @{ Name = 'a' }; (Get-CimInstance Win32_Share).Path }; gap = 'Win32_Share.Path' }
+        @{ block = { Set-StandIn -Class Win32_Share @{ Name = 'a' }; $null = Get-CimInstance Win32_Share | Select-Object Name, Caption }; gap = 'Win32_Share.Caption' }
+        @{ block = { Set-StandIn -Class Win32_Share @{ Name = 'a' }; Get-CimInstance Win32_Share | Where-Object AllowMaximum }; gap = 'Win32_Share.AllowMaximum' }
+        @{ block = { Set-StandIn -Class Fan @{ Id = 1 } -ComputerName node1.wsfcsim.test; (Get-CimInstance Fan).Id; (Get-WmiObject -List Fa*).Name; (Get-CimClass Fa*).CimClassName }; value = '1 Fan Fan' }
+        @{ block = { Set-StandIn -Service Off @{ Status = 'Stopped'; StartType = 'Disabled' }; try { Start-Service Off -ErrorAction Stop } catch { "$((Get-Service Off).Status)" } }; value = 'Stopped' }
         @{ block = { Set-StandIn -Class Win32_Share @(); Get-CimInstance Win32_Share -Filter 'Type = 0' } }
         @{ block = { Set-StandIn -Class Win32_Share @() -ComputerName NODE2; Get-CimInstance Win32_Share -ErrorAction Ignore }; gap = 'Win32_Share' }
         @{ block = { Set-StandIn -Service Wa @{ DisplayName = 'A b' }; (Get-Service W*).Name; Stop-Service 'A b'; (Get-CimInstance Win32_Service -Filter "Name = 'Wa'").State }; value = 'Winmgmt WinRM Wa Stopped' }
@@ -62,6 +66,10 @@ Describe 'Without a stand-in' {
         @{ block = { (Get-WmiObject Win32_ComputerSystem -Property Name, BootupState).Name }; value = 'NODE1'; gap = 'Win32_ComputerSystem.BootupState' }
         @{ block = { $env:OS; $env:PROCESSOR_ARCHITECTURE; (Get-Service vm*).Name }; value = 'Windows_NT AMD64 vmms vmcompute' }
         @{ block = { try { Get-ClusterGroupProperty } catch { 1 } }; value = '1' }
+        foreach ($name in 'Get-ClusterlessCauRun', 'Get-ClusterSet', 'Get-ClusteredScheduledTask', 'Get-VMHostPartitionableGpu', 'Get-VMDirectVirtualDisk',
+            'Get-VMSwitchExternalPortId', 'Initialize-VMShieldingHelperVHD', 'Get-VMAdaptersConnectedToEnabledIntentSwitch') {
+            @{ block = [scriptblock]::Create("try { $name } catch { 1 }"); value = '1'; gap = $name }
+        }
         @{ block = { Test-Path C:\VMs\a.vmcx }; value = 'False'; gap = 'the configuration files of VMs' }
         @{ block = { Get-WinEvent System -ErrorAction Ignore }; gap = 'other events of the System log' }
         @{ block = { (Get-StoragePool).Size }; value = '0'; gap = 'MSFT_StoragePool.Size' }
@@ -79,7 +87,7 @@ Describe 'Without a stand-in' {
                 $null = Remove-ClusterGroup $names -Force
             }; value = '1000 100' }
         @{ block = { try { New-ClusterGroupSet More -Group (1..1025) -ErrorAction Stop } catch { 1 } }; value = '1'; gap = 'New-ClusterGroupSet -Group with more than 1024 values' }
-        @{ block = { try { Set-VM SQL01 -Notes ('x' * 1KB) -ErrorAction Stop } catch { 1 } }; value = '1'; gap = 'a limit of wsfcsim' }
-        @{ block = { try { Set-VM SQL01 -Notes ('x' * 64KB) -ErrorAction Stop } catch { 1 } }; value = '1'; gap = 'Set-VM -Notes with more than 2048 bytes in a value' }
+        @{ block = { try { Set-VM SQL01 -Notes ('x' * (256KB + 1)) -ErrorAction Stop } catch { 1 } }; value = '1'; gap = 'Set-VM -Notes with more than 256 KiB' }
+        @{ block = { try { Set-VM SQL01 -NewVMName ('x' * 64KB) -ErrorAction Stop } catch { 1 } }; value = '1'; gap = 'Set-VM -NewVMName with more than 2048 bytes in a value' }
     ) { Test-Block $block $value $gap }
 }

@@ -46,6 +46,9 @@ static void add_stand_in(struct text *file, const struct stand_in_form *form,
   char *value = strcmp(gap->kind, "path") == 0 ? strstr(name, before_value) : NULL;
   if (value != NULL)
     *value = '\0';
+  size_t length = strlen(name);
+  if (strcmp(gap->kind, "path") == 0 && length > 2 && strcmp(name + length - 2, "\\*") == 0)
+    name[length - 2] = '\0'; /* a script that reads KEY\* needs the key */
   text_format(file, "Set-StandIn -%s ", form->parameter);
   quoting_add(file, name, QUOTE_NAME);
   text_format(file, " %s", value != NULL ? "@{ " : form->value);
@@ -72,6 +75,8 @@ static void add_line_for_gap(struct text *file, const struct gap *gap) {
   text_add(file, "# ");
   if (form->kind != NULL)
     add_stand_in(file, form, gap);
+  else if (strcmp(gap->kind, "module") == 0)
+    text_format(file, "# Put a module named %s into PSModulePath, or allow this ", gap->name);
   else
     text_format(file, "# Wrap the command that uses %s, or allow this ", gap->name);
   text_format(file, "%s%s%s\n", gap->kind, gap->place[0] != '\0' ? " at " : "", gap->place);

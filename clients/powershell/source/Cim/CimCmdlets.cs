@@ -457,6 +457,7 @@ namespace Microsoft.Management.Infrastructure.CimCmdlets
                     ? new() { CimSchema.Find(Namespace, ClassName) }
                     : CimSchema
                         .Classes(Namespace, ClassName)
+                        .Concat(Wsfcsim.StandInRow.NewClasses(Namespace))
                         .Where(one => Fits(ClassName, new[] { one.CimClassName }))
                         .ToList();
                 if (found.Count == 0 && !WildcardPattern.ContainsWildcardCharacters(ClassName))

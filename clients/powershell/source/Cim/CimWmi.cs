@@ -272,7 +272,10 @@ namespace Microsoft.PowerShell.Commands
             if (List)
             {
                 var pattern = new WildcardPattern(Class ?? "*", WildcardOptions.IgnoreCase);
-                foreach (CimClass one in CimSchema.Classes(Namespace).Where(one => pattern.IsMatch(one.CimClassName)))
+                IEnumerable<CimClass> classes = CimSchema
+                    .Classes(Namespace)
+                    .Concat(Wsfcsim.StandInRow.NewClasses(Namespace));
+                foreach (CimClass one in classes.Where(one => pattern.IsMatch(one.CimClassName)))
                 {
                     var shown = new PSObject();
                     shown.Properties.Add(new PSNoteProperty("Name", one.CimClassName));

@@ -87,13 +87,7 @@ namespace Wsfcsim
             switch (exception)
             {
                 case CommandNotFoundException missing when WasToRun():
-                    // FailoverClusters and Hyper-V have all their cmdlets, so another is the script's mistake.
-                    if (
-                        !Regex.IsMatch(
-                            missing.CommandName,
-                            @"(?i)^\w+-(Cluster(?!ed|Set)|VM(?!ware|Direct|M[^aei]))\w*$"
-                        )
-                    )
+                    if (!IsMistake(missing.CommandName))
                         Gaps.Record(GapKind.Command, missing.CommandName);
                     break;
                 case IOException failure when RunningScript.Command is not CmdletInfo { Name: not "New-Object" }:
@@ -157,8 +151,19 @@ namespace Wsfcsim
             }
         }
 
+        // The catalogue lists FailoverClusters and Hyper-V, so another cmdlet with their nouns is the script's mistake.
+        // The exceptions are the nouns in Microsoft's reference for Windows Server 2016 to 2025 that the catalogue
+        // lacks, and those that name VMware or Virtual Machine Manager.
+        private static bool IsMistake(string command) =>
+            Regex.IsMatch(command, @"(?i)^\w+-(Cluster|VM)\w*$")
+            && !Regex.IsMatch(
+                command,
+                @"(?i)-(Cluster(ed|less|Set)|VM(AdaptersConnected|Direct|HostPartitionableGpu|Shielding|\w+PortId$"
+                    + "|ware|M[^aei]))"
+            );
+
         // For a name without a verb, TryNormalSearch also tries Get-NAME.
-        private static bool WasToRun()
+        internal static bool WasToRun()
         {
             string?[] callers = new StackTrace().GetFrames().Select(frame => frame.GetMethod()?.Name).ToArray();
             string? nearest = callers.FirstOrDefault(name => name == "TryNormalSearch" || CommandStarts.Contains(name));

@@ -50,8 +50,8 @@ namespace Wsfcsim
                 return;
             if (cmdlet.Name == "Update-TypeData")
                 MayHaveTypeData = true;
-            if (cmdlet.Name == "Start-Job" && StandInFile.Name != "")
-                StandInFile.PrepareJob(cmdlet);
+            if (StandInFile.Name != "")
+                StandInFile.Watch(cmdlet);
             if (cmdlet.ImplementingType == typeof(Microsoft.PowerShell.Commands.ImportModuleCommand))
                 MissingNames.WatchImports(cmdlet);
             else if (typeof(IUnmodelledCommand).IsAssignableFrom(cmdlet.ImplementingType))

@@ -231,8 +231,8 @@ namespace Wsfcsim
                 }
                 Open(Variable("WSFCSIM_SCENARIO"), Variable("WSFCSIM_DB"), Variable("WSFCSIM_CLOCK"));
                 BeOnNamedNode();
-                // Start-Job starts pwsh with -s. On Windows a job sees the same cluster as its caller.
-                _isNewJob = _startedByAnother && Environment.GetCommandLineArgs().ElementAtOrDefault(1) == "-s";
+                // On Windows a job sees the same cluster as its caller.
+                _isNewJob = _startedByAnother && IsJob;
                 if (StandInFile.Name == "") // otherwise every job imports the modules, and only a use counts
                     RecordJob();
                 if (_startedByAnother)
@@ -241,6 +241,9 @@ namespace Wsfcsim
                         + "Changes made here are not visible in the session that started it.";
             }
         }
+
+        /// <summary>Start-Job starts pwsh with -s.</summary>
+        internal static bool IsJob => Environment.GetCommandLineArgs().ElementAtOrDefault(1) == "-s";
 
         private static bool _isNewJob;
 

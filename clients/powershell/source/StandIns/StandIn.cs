@@ -56,7 +56,9 @@ namespace Wsfcsim
             return Value;
         }
 
-        internal bool IsFor(string? host) => _hosts?.Any(pattern => EventFilters.AnyOf(pattern)(host ?? "")) != false;
+        /// <summary>The domain of a name such as NODE2.contoso.com does not matter.</summary>
+        internal bool IsFor(string? host) =>
+            _hosts?.Any(pattern => EventFilters.AnyOf(pattern.Split('.')[0])(host ?? "")) != false;
 
         /// <summary>In the order of precedence: those for named hosts first, and then the latest.</summary>
         internal static IEnumerable<StandIn> All(StandInKind kind, string? name = null) =>

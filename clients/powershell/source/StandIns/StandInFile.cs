@@ -8,6 +8,7 @@ using System.Management.Automation;
 using System.Management.Automation.Language;
 using System.Management.Automation.Runspaces;
 using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
 using System.Threading;
 
 namespace Wsfcsim
@@ -15,7 +16,11 @@ namespace Wsfcsim
     public static class StandInFile
     {
         private const string Variable = "WSFCSIM_STAND_INS";
-        private static readonly ConditionalWeakTable<Runspace, StrongBox<bool>> IsRunningIn = new();
+        private static readonly ConditionalWeakTable<Runspace, object> Started = new();
+
+        /// <summary>Whether this thread is running the file.</summary>
+        [field: ThreadStatic]
+        internal static bool IsRunning { get; private set; }
 
         internal static string Name => Environment.GetEnvironmentVariable(Variable) ?? "";
         internal static string Text { get; private set; } = "";
@@ -30,7 +35,12 @@ namespace Wsfcsim
         // A script could hide an error and go on with half of its stand-ins, or even without the modules.
         private static void Fail(string? place, string message)
         {
-            Console.Error.WriteLine($"wsfcsim: stand-ins: {place ?? Name}: {message}");
+            IsRunning = false;
+            if (Library.IsJob) // the session goes on, and may never look at the job
+                Gaps.Note("feature", "a job whose stand-ins failed", place ?? Name);
+            // In a job, Console.Error leads nowhere. A line on the stream itself becomes the job's error.
+            using (var errors = new StreamWriter(Console.OpenStandardError()) { NewLine = Console.Error.NewLine })
+                errors.WriteLine($"wsfcsim: stand-ins: {place ?? Name}: {message}");
             Environment.Exit(2);
         }
 
@@ -40,15 +50,28 @@ namespace Wsfcsim
 
         internal static void RefuseSession()
         {
-            if (IsRunningIn.TryGetValue(Runspace.DefaultRunspace, out StrongBox<bool>? running) && running.Value)
+            if (IsRunning)
                 Fail(Place, "a remote block or a job would run this file again, without end");
+        }
+
+        /// <summary>Hears of each cmdlet that PowerShell looks up.</summary>
+        internal static void Watch(CmdletInfo cmdlet)
+        {
+            if (cmdlet.Name == "Start-Job")
+                PrepareJobs(); // the script may have replaced $PSDefaultParameterValues
+            if (!IsRunning || !MissingNames.WasToRun())
+                return;
+            if (cmdlet.Name is "Start-Job" or "Start-ThreadJob")
+                RefuseSession();
+            if (cmdlet.Name is "Out-Host" or "Out-Default" or "Read-Host")
+                Fail(Place, $"expected no input or output, but got {cmdlet.Name}");
         }
 
         /// <summary>`module` is the module Wsfcsim if it is being imported, and has exported nothing yet.</summary>
         public static void Run(SessionState? module)
         {
-            var running = new StrongBox<bool>(true);
-            if (KeptPowerShell.IsStarting || IsRunningIn.GetValue(Runspace.DefaultRunspace, _ => running) != running)
+            object mark = new();
+            if (KeptPowerShell.IsStarting || Started.GetValue(Runspace.DefaultRunspace, _ => mark) != mark)
                 return;
             Environment.SetEnvironmentVariable(Variable, Path.GetFullPath(Name)); // a job may start in another folder
             ScriptBlockAst file = Parser.ParseFile(Name, out _, out ParseError[] errors);
@@ -62,18 +85,30 @@ namespace Wsfcsim
                 ModuleCommands.Define(module, "global:");
                 module.InvokeCommand.InvokeScript("Import-Module -Global ([Wsfcsim.Library].Assembly.Location)");
             }
+            ConsoleGuard.Install();
+            IsRunning = true;
             using (new Timer(_ => Fail(null, $"timed out after {seconds} s"), null, seconds * 1000, Timeout.Infinite))
                 RunningScript.InGlobalScope(() => DotSource(file.GetScriptBlock()));
-            running.Value = false;
+            IsRunning = false;
+            RunningScript.InGlobalScope(PrepareJobs); // the operator & starts one without looking up Start-Job
         }
+
+        // The error's own position can be inside a command that the file has called.
+        private static string? PlaceOf(ErrorRecord error) =>
+            Regex.Match(error.ScriptStackTrace ?? "", Regex.Escape(Name) + @": \D*(\d+)") is { Success: true } frame
+                ? $"{Name}:{frame.Groups[1]}"
+                : null;
 
         private static void DotSource(ScriptBlock file)
         {
             const string Script =
-                "try { . $args[0] *>&1 | & { process { [Wsfcsim.StandInFile]::Reject($_) } } } catch { $_ }";
+                "try { . $args[0] *>&1 | & { process { [Wsfcsim.StandInFile]::Reject($_) } }; $true } catch { $_ }";
             using var shell = PowerShell.Create(RunspaceMode.CurrentRunspace);
-            foreach (ErrorRecord error in shell.AddScript(Script, false).AddArgument(file).Invoke<ErrorRecord>())
-                Fail($"{error.InvocationInfo.ScriptName}:{error.InvocationInfo.ScriptLineNumber}", $"{error}");
+            object? result = shell.AddScript(Script, false).AddArgument(file).Invoke().FirstOrDefault()?.BaseObject;
+            if (result is ErrorRecord error)
+                Fail(PlaceOf(error), $"{error}");
+            if (result == null)
+                Fail(null, "exit, break or continue has ended it; expected return, or the end of the file");
             foreach (PSObject item in RunningScript.Session!.InvokeProvider.ChildItem.Get("Function:", false))
                 if (
                     item.BaseObject is FunctionInfo { ScriptBlock: { Ast: FunctionDefinitionAst } body } function
@@ -89,7 +124,7 @@ namespace Wsfcsim
         {
             if (
                 ((lookup.Command as AliasInfo)?.ResolvedCommand ?? lookup.Command) is not FunctionInfo function
-                || lookup.CommandName.Contains('\\')
+                || (lookup.CommandName.Contains('\\') && !function.Name.Contains('\\')) // MODULE\NAME is the original
                 || StandIn.Find(StandInKind.Command, function.Name, StandIn.Here) is not StandIn standIn
             )
                 return;
@@ -100,23 +135,25 @@ namespace Wsfcsim
         }
 
         /// <summary>A job is a new process, which would import the modules only for one of their commands.</summary>
-        internal static void PrepareJob(CmdletInfo startJob)
+        private static void PrepareJobs()
         {
-            RefuseSession();
             MissingNames.AddAttribute<ArgumentTransformationAttribute>(
-                startJob,
+                RunningScript.Session?.InvokeCommand.GetCmdlet("Start-Job"),
                 "InitializationScript",
                 "ArgumentTransformation",
                 new ImportFirstAttribute()
             );
             if (RunningScript.Session?.PSVariable.GetValue("PSDefaultParameterValues") is IDictionary defaults)
-                defaults["Start-Job:InitializationScript"] ??= ScriptBlock.Create("{}"); // it is run for its value
+                // PowerShell runs a default that is a block, and takes its result.
+                defaults["Start-Job:InitializationScript"] ??= ScriptBlock.Create($"{{ {Import} }}");
         }
+
+        private static string Import => "Import-Module " + Lines.Quote(Library.Modules + "/Wsfcsim");
 
         private sealed class ImportFirstAttribute : ArgumentTransformationAttribute
         {
             public override object Transform(EngineIntrinsics engineIntrinsics, object inputData) =>
-                ScriptBlock.Create($"Import-Module {Lines.Quote(Library.Modules + "/Wsfcsim")}; . {{{inputData}\n}}");
+                ScriptBlock.Create($"{Import}; . {{{inputData}\n}}");
         }
     }
 }

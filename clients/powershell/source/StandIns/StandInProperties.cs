@@ -5,6 +5,7 @@ using System.Collections.Generic;
 using System.Linq;
 using System.Management.Automation;
 using System.Management.Automation.Runspaces;
+using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 
 namespace Wsfcsim
@@ -101,6 +102,24 @@ namespace Wsfcsim
             where CimSchema.Same(parts[0], owner)
             select parts[1];
 
+        private static readonly ConditionalWeakTable<string, string[]> NamedMembers = new();
+
+        // The names after a dot, and the words after a cmdlet that takes names of properties.
+        private static string[] FindMembers(string script)
+        {
+            const string Cmdlets = @"\|\s*((select|where|sort|group|measure|foreach)(-object)?|format-\w+|f[lt]|[?%])";
+            static IEnumerable<string> All(string text, string pattern) =>
+                Regex.Matches(text, "(?i)" + pattern).Cast<Match>().Select(one => one.Value);
+            return All(script, @"(?<=[\w)\]]\.)[a-z]\w*\b(?![({])")
+                .Concat(
+                    All(script, Cmdlets + @"\s([,`]\s*|\{[^}]*\}+|[^|;\n])*")
+                        .SelectMany(call => All(call, @"(?<=[^|\s][\s,'""]+)[a-z]\w*"))
+                )
+                .Where(name => !Regex.IsMatch(name, "(?i)^(ps|(Count|Length|Where|ForEach)$)"))
+                .Distinct(StandIn.AnyCase)
+                .ToArray();
+        }
+
         /// <summary>
         /// Nobody knows all members of a supplied class or key. So each member that the script names anywhere, and
         /// that was not supplied, becomes a hidden one with a gap.
@@ -108,12 +127,10 @@ namespace Wsfcsim
         internal static void AddUnsupplied(PSObject shown, string owner, GapKind kind, Func<string, bool> isAbsent)
         {
             string script = RunningScript.Frames.FirstOrDefault()?.Position?.StartScriptPosition.GetFullScript() ?? "";
-            foreach (
-                Match name in Regex.Matches(script, @"(?i)(?<=[\w)\]]\.)(?!ps|(Count|Length)\b)[a-z]\w*\b(?![({])")
-            )
-                if (shown.Members[name.Value] == null && !isAbsent(name.Value))
+            foreach (string name in NamedMembers.GetValue(script, FindMembers))
+                if (shown.Members[name] == null && !isAbsent(name))
                 {
-                    var member = new GapMember(new PropertyGap(owner, name.Value, kind)) { Of = shown };
+                    var member = new GapMember(new PropertyGap(owner, name, kind)) { Of = shown };
                     RunningScript.SetInternal(member, "IsHidden", true);
                     shown.Properties.Add(member, true);
                 }

@@ -45,6 +45,15 @@ namespace Wsfcsim
             return type;
         }
 
+        /// <summary>The supplied classes that are not modelled.</summary>
+        internal static IEnumerable<CimClass> NewClasses(string space) =>
+            StandIn
+                .All(StandInKind.Class)
+                .Select(one => one.Name)
+                .Distinct(StandIn.AnyCase)
+                .Select(name => CimSchema.Find(space, name))
+                .Where(type => type.Instances == Instances);
+
         internal static IEnumerable<CimRow> Rows(CimPlace place, CimClass type) =>
             StandIn.Find(StandInKind.Class, type.CimClassName, place.Host)?.Use() is Tables tables
                 ? tables.Select(table => new StandInRow(place, type, table))

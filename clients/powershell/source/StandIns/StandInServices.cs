@@ -72,6 +72,8 @@ namespace Wsfcsim
         {
             if (!Has(service.MachineName, service.Name))
                 return false;
+            if (verb == "Start" && $"{service.Status} {service.StartType}" == "Stopped Disabled")
+                throw new PSInvalidOperationException($"The service {service.Name} cannot be started: it is disabled.");
             if (HostFolders.IsBorrowed) // the next remote command is another process
                 Gaps.Record(GapKind.Feature, "a lasting change of the service " + service.Name);
             Changes[(service.MachineName, service.Name, verb == "Set" ? "StartType" : "Status")] =
