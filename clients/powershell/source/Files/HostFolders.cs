@@ -145,9 +145,13 @@ namespace Wsfcsim
             if (!Enabled)
                 return;
             HostDrives.Prepare(host);
-            var taken = new HashSet<string>(drives.GetAll().Select(one => one.Name), StringComparer.OrdinalIgnoreCase);
-            foreach (char letter in Letters.Where(one => !taken.Contains($"{one}")))
-                drives.New(new PSDriveInfo($"{letter}", fileSystem, Drive(host, letter), "", null), "global");
+            var taken = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+            if (host == null) // listing the drives is slow, and the runspace of a host is new
+                foreach (PSDriveInfo drive in drives.GetAll())
+                    taken.Add(drive.Name);
+            foreach (char letter in Letters)
+                if (!taken.Contains($"{letter}"))
+                    drives.New(new PSDriveInfo($"{letter}", fileSystem, Drive(host, letter), "", null), "global");
         }
 
         /// <summary>The same file, not reached through another host's link to C:\ClusterStorage.</summary>

@@ -39,7 +39,7 @@ namespace Wsfcsim
             // Runspaces would share the template's dictionary.
             state.SetVariable("PSDefaultParameterValues", new DefaultParameterDictionary());
             HostFolders.AddDrives(state.Drive, state.Provider.GetOne("FileSystem"), host);
-            WSManProvider.AddDrive(state.Drive, state.Provider);
+            state.Drive.New(WSManProvider.MakeDrive(state.Provider), "global");
             RegistryProvider.AddDrive(state.Drive, state.Provider);
         }
 
@@ -67,7 +67,7 @@ namespace Wsfcsim
                 new SessionStateProviderEntry(RegistryProvider.Name, typeof(RegistryProvider), null)
             );
             foreach (FunctionInfo function in module.ExportedFunctions.Values)
-                template.Commands.Add(new SessionStateFunctionEntry(function.Name, function.Definition));
+                template.Commands.Add(EntryOf(function));
             foreach (AliasInfo alias in module.ExportedAliases.Values)
                 template.Commands.Add(new SessionStateAliasEntry(alias.Name, alias.Definition));
             foreach (string name in Modules)
@@ -76,6 +76,19 @@ namespace Wsfcsim
                 template.Types.Add(new SessionStateTypeEntry(type, false));
             return template;
         }
+
+        // The public constructor parses the function at once, although a block calls few of them.
+        private static SessionStateFunctionEntry EntryOf(FunctionInfo function) =>
+            typeof(SessionStateFunctionEntry)
+                .GetMethod(
+                    "GetDelayParsedFunctionEntry",
+                    BindingFlags.NonPublic | BindingFlags.Static,
+                    null,
+                    new[] { typeof(string), typeof(string), typeof(bool) },
+                    null
+                )
+                ?.Invoke(null, new object[] { function.Name, function.Definition, false }) as SessionStateFunctionEntry
+            ?? new SessionStateFunctionEntry(function.Name, function.Definition);
 
         private PowerShell NewShell()
         {

@@ -34,8 +34,11 @@ namespace Wsfcsim
         public static void AddDrive(DriveManagementIntrinsics drives, CmdletProviderManagementIntrinsics providers)
         {
             if (!drives.GetAll().Any(drive => drive.Name == "WSMan"))
-                drives.New(new PSDriveInfo("WSMan", providers.GetOne(Name), "", "", null), "global");
+                drives.New(MakeDrive(providers), "global");
         }
+
+        internal static PSDriveInfo MakeDrive(CmdletProviderManagementIntrinsics providers) =>
+            new("WSMan", providers.GetOne(Name), "", "", null);
 
         protected override bool IsValidPath(string path) => true;
 
