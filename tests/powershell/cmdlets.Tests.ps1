@@ -74,6 +74,7 @@ BeforeDiscovery {
         , ('Get-CauRun', 'Get-CauRun -WaitForCompletion', 'RunNotInProgress', 'Get-CauRun X', 'spelling')
         , ('Stop-CauRun', 'Stop-CauRun -Force 3>&1', 'No updating run is in progress on the cluster.', 'Stop-CauRun X -Force', 'spelling')
         , ('Get-CauReport', '$null = Invoke-CauRun -Force; (Get-CauReport).Status', 'Succeeded', 'Get-CauReport X', 'spelling')
+        , ('Test-CauSetup', 'Test-CauSetup LAB', 'Test-CauSetup completed successfully.', 'Test-CauSetup X', 'spelling')
         , ('Update-ClusterFunctionalLevel', '(Update-ClusterFunctionalLevel -Force).Name', 'LAB', 'Update-ClusterFunctionalLevel -Cluster X', 'does not answer')
         , ('Get-ClusterQuorum', '(Get-ClusterQuorum).QuorumType', 'Majority', 'Get-ClusterQuorum X', 'does not answer')
         , ('Get-ClusterLog', '(Get-ClusterLog NODE2 -Destination $TestDrive).Name', 'NODE2_cluster.log', 'Get-ClusterLog X -Destination $TestDrive', "'X'")

@@ -29,6 +29,11 @@ if command -v ansible >/dev/null; then
 fi
 [ "$WSFCSIM_UNCONFINED" = 1 ] || expect 0 '^mine.ps1.$' kept '(Get-ChildItem (Split-Path $env:WSFCSIM_STAND_INS)).Name -join 0'
 
+# --- what one command leaves on a host, the next one finds ---
+tell 'timing install=1s'
+expect 0 '' wsfcsim-ssh NODE1 'New-Item HKLM:/SOFTWARE/Mine; Register-ScheduledTask Resume; Install-WindowsUpdate -AcceptAll'
+expect 0 '^True0Ready0True' kept '@(Test-Path HKLM:/SOFTWARE/Mine; (Get-ScheduledTask Resume).State; Get-WURebootStatus -Silent) -join 0'
+
 # --- bad files ---
 bad() { printf '\n%s\n' "$1" >new.ps1 && mv new.ps1 mine.ps1; }
 for line in 'if (' 'throw 1' 'Write-Host 1' '[Console]::Write(1)' '/bin/echo 1' '1 | Out-Host' \

@@ -24,6 +24,8 @@ expect 7 '^NODE1.$' go_client NODE2 '' "$(move NODE1)"
 expect 0 '^SQL01 NODE1 +Online' tell 'Get-ClusterGroup SQL01'
 
 expect 0 '^NODE2.?$' wsfcsim winrm NODE2 -- sh -c '/usr/bin/ansible windows -i "$WSFCSIM_WINRM_INVENTORY_INI" -m raw -a hostname'
+expect 2 FAILED wsfcsim winrm NODE2 -- sh -c '/usr/bin/ansible windows -i "$WSFCSIM_WINRM_INVENTORY" -m ansible.windows.win_updates'
+expect 0 "module +Ansible's win_updates" tell 'show gaps'
 
 printf %032d 0 >wrong
 expect 1 'credentials were rejected' python_client NODE1 wrong exit

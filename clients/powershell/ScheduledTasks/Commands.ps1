@@ -53,6 +53,8 @@ function FindTask($Caller, $Computers, [string[]]$Names, [string[]]$Paths) {
 function Register-ScheduledTask {
     # .SYNOPSIS
     # Registers a task on simulated hosts. That is a gap, because it never runs.
+    [Diagnostics.CodeAnalysis.SuppressMessageAttribute('PSAvoidUsingPlainTextForPassword', '')]
+    [Diagnostics.CodeAnalysis.SuppressMessageAttribute('PSAvoidUsingUsernameAndPasswordParams', '')]
     [CmdletBinding()]
     param(
         [Parameter(Mandatory)][string]$TaskName, [string]$TaskPath, $Action, $Trigger, $Settings, [string]$User, $Password,
