@@ -246,7 +246,7 @@ function Add-Tables([string]$class, [string]$folder, [string[]]$tables) {
 }
 Add-Tables CimSchema Cim Classes, Properties, Methods
 Add-Tables ObjectKeys Hyper-V Objects
-Add-Tables WindowsCatalog Windows Modules, Classes, Members
+Add-Tables WindowsCatalog Windows Modules, Commands, Classes, Members
 
 # --- the functions and aliases of the module Wsfcsim ---
 

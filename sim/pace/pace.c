@@ -32,7 +32,7 @@ static bool watch(struct pace *pace, uv_signal_t *handle, int number) {
 }
 
 /* nohup, and a shell whose jobs outlive it, have said that a hang-up is nobody's business. */
-static bool hang_up_is_ignored(void) {
+bool pace_hang_up_is_ignored(void) {
 #ifdef _WIN32
   return false;
 #else
@@ -53,7 +53,7 @@ struct pace *pace_create(uint64_t now, uint64_t speed_percent) {
   pace->timer.data = pace;
   (void)uv_timer_init(&pace->loop, &pace->timer);
   if (!watch(pace, &pace->interrupt, SIGINT) || !watch(pace, &pace->terminate, SIGTERM) ||
-      (!hang_up_is_ignored() && !watch(pace, &pace->hang_up, SIGHUP))) {
+      (!pace_hang_up_is_ignored() && !watch(pace, &pace->hang_up, SIGHUP))) {
     pace_destroy(pace);
     return NULL;
   }

@@ -18,6 +18,9 @@ void pace_restart(struct pace *pace, uint64_t now);
 /* Ctrl-C so far is forgotten; a wish to end is not. */
 void pace_forget_interrupt(struct pace *pace);
 
+/* Whether SIGHUP is ignored, as under nohup.  To watch the signal would undo that. */
+bool pace_hang_up_is_ignored(void);
+
 /* Whether the process was asked to end. */
 bool pace_terminated(struct pace *pace);
 

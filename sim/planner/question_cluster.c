@@ -275,6 +275,10 @@ static bool build(struct question_cluster *cluster) {
   return true;
 }
 
+bool question_cluster_build(struct question_cluster *cluster) {
+  return cluster->commands.failed ? fail(cluster, "out of memory") : build(cluster);
+}
+
 /* A scenario or database can have S2DEnabled and no volume.  Returns false if memory runs out. */
 static bool assume_pool(struct question_cluster *cluster) {
   const struct cluster *model = world_cluster(cluster->world);

@@ -42,6 +42,9 @@ struct question_cluster {
  * cluster->error on failure.  Free the cluster in both cases. */
 bool question_cluster_read(struct question_cluster *cluster, const struct short_question *question);
 
+/* The same for a cluster that is empty but for its commands. */
+bool question_cluster_build(struct question_cluster *cluster);
+
 /* Whether the files list several clusters, and the options take neither one nor all together. */
 bool question_cluster_must_choose(const struct short_question *question,
                                   const struct string_list *clusters);

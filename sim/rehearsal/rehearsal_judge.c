@@ -1,39 +1,17 @@
 #include "sim/rehearsal/rehearsal_judge.h"
-#include "model/machines/virtual_machine.h"
 #include "model/nodes/host_shutdown.h"
 #include "model/quorum/quorum.h"
 #include "model/resources/shared_volume.h"
 #include "model/state/node_set.h"
+#include "model/state/status.h"
+#include "model/updating/updating_run.h"
+#include "sim/rehearsal/rehearsal_finding.h"
+#include "sim/rehearsal/rehearsal_vms.h"
 #include "sim/requests/world_deeds.h"
 #include "sim/requests/world_history.h"
 #include "sim/whatif/wording.h"
 #include <stdlib.h>
 #include <string.h>
-
-enum { VM_NAMES_MAX = 4 };
-
-/* --- the lines of a finding --- */
-
-static void add_time(const struct rehearsal_judge *judge, uint64_t at, struct text *text) {
-  unsigned long long seconds = (at - judge->began) / 1000000;
-  if (seconds >= 3600)
-    text_format(text, "%llu:%02llu:%02llu  ", seconds / 3600, seconds / 60 % 60, seconds % 60);
-  else
-    text_format(text, "%llu:%02llu  ", seconds / 60, seconds % 60);
-}
-
-static void end_sentence(struct text *text, const char *place) {
-  text_format(text, place[0] != '\0' ? " (%s).\n" : "%s.\n", place);
-}
-
-/* Returns NULL if the run has a finding already, because later ones mostly follow from it. */
-static struct text *begin_finding(struct rehearsal_judge *judge, uint64_t at) {
-  if (judge->finding.used > 0)
-    return NULL;
-  text_add(&judge->finding, text_get(&judge->failed_drain));
-  add_time(judge, at, &judge->finding);
-  return &judge->finding;
-}
 
 /* Appends the names of the clustered VMs that a host runs, and returns whether there are any. */
 static bool name_clustered_vms(const struct cluster *cluster, uint32_t node, struct text *text) {
@@ -44,7 +22,7 @@ static bool name_clustered_vms(const struct cluster *cluster, uint32_t node, str
       string_list_add(&names, cluster_name(cluster, OBJECT_VM, i));
   }
   bool any = names.items.used > 0;
-  wording_names(text, &names, VM_NAMES_MAX);
+  wording_names(text, &names, FINDING_NAMES_MAX);
   string_list_free(&names);
   return any;
 }
@@ -55,6 +33,9 @@ static void touch(struct rehearsal_judge *judge, uint32_t node) {
   judge->touched |= node_set_of(node);
   if (judge->first_node == CLUSTER_NONE)
     judge->first_node = node;
+  if (judge->first_with_vms == CLUSTER_NONE && node_set_has(judge->ran_vms, node))
+    judge->first_with_vms = node;
+  judge->nodes[node].resume.happened = false; /* it counts only as the last request */
 }
 
 static void take_down(struct rehearsal_judge *judge, uint32_t node, const char *verb) {
@@ -73,12 +54,12 @@ static void hear_shutdown(struct rehearsal_judge *judge, const struct heard_step
   if (restarts && judge->first_restarted == CLUSTER_NONE)
     judge->first_restarted = node;
   if (name_clustered_vms(step->cluster, node, &vms) && !judge->cluster_stopped)
-    finding = begin_finding(judge, world_now(judge->world));
+    finding = finding_begin(judge, node, world_now(judge->world));
   if (finding != NULL) {
     text_format(finding, "%s was %s while it ran %s",
                 cluster_name(step->cluster, OBJECT_NODE, node), judge->last_takedown.verb,
                 text_get(&vms));
-    end_sentence(finding, judge->place);
+    finding_end_sentence(finding, judge->place);
     text_add(finding, "A careful script waits for the drain, and goes on only if it has completed "
                       "and the node runs no VM.\n");
   }
@@ -97,7 +78,8 @@ static bool hear_request(struct rehearsal_judge *judge, const struct heard_step 
     return !node_set_has(judge->failed_drains, node);
   case EVENT_RESUME_NODE:
     judge->paused &= ~node_set_of(node);
-    text_clear(&judge->failed_drain);
+    judge->nodes[node].is_drain_past = true;
+    judge->nodes[node].resume.happened = false;
     return !node_set_has(judge->failed_drains, node);
   case EVENT_SHUT_DOWN_HOST:
     hear_shutdown(judge, step);
@@ -107,14 +89,45 @@ static bool hear_request(struct rehearsal_judge *judge, const struct heard_step 
       take_down(judge, node, "stopped");
     return step->is_request;
   case EVENT_STOP_CLUSTER:
-    judge->cluster_stopped = true;
+    judge->cluster_stopped = judge->has_stopped_cluster = true;
     return true;
+  case EVENT_HOST_RETURNED:
+    judge->returned |= judge->has_ended ? 0 : node_set_of(node);
+    return step->is_request;
   case EVENT_START_UPDATING_RUN:
     judge->has_updating_run = true;
     return true;
   default:
     return step->is_request;
   }
+}
+
+/* The status for a node that is away says that it is not paused, which would mislead. */
+static const char *reason_of_refusal(const struct heard_step *step) {
+  enum node_state state = cluster_node(step->cluster, step->event->subject)->state;
+  if (state == NODE_JOINING)
+    return "the node is still joining";
+  return win32_status_sentence(state == NODE_DOWN ? WIN32_CLUSTER_NODE_DOWN
+                                                  : step->effects->status);
+}
+
+static void hear_refusal(struct rehearsal_judge *judge, const struct heard_step *step) {
+  uint32_t subject = step->event->subject;
+  struct setback *setback = NULL;
+  if (step->event->kind == EVENT_GUEST_START)
+    rehearsal_vms_hear_failure(judge, subject);
+  if (subject >= step->cluster->count[OBJECT_NODE])
+    return;
+  if (step->event->kind == EVENT_DRAIN_NODE && !node_set_has(judge->failed_drains, subject)) {
+    setback = &judge->nodes[subject].drain;
+    judge->nodes[subject].is_drain_past = false;
+  } else if (step->event->kind == EVENT_RESUME_NODE && node_set_has(judge->paused, subject)) {
+    setback = &judge->nodes[subject].resume;
+  } else {
+    return;
+  }
+  *setback = (struct setback){true, world_now(judge->world), reason_of_refusal(step), ""};
+  memcpy(setback->place, judge->place, sizeof judge->place);
 }
 
 /* --- what follows from it --- */
@@ -124,7 +137,7 @@ static struct text *begin_loss(struct rehearsal_judge *judge, const struct clust
   const struct takedown *cause = &judge->last_takedown;
   if (cause->node == CLUSTER_NONE || judge->cluster_stopped)
     return NULL;
-  struct text *finding = begin_finding(judge, cause->at);
+  struct text *finding = finding_begin(judge, cause->node, cause->at);
   if (finding != NULL)
     text_format(finding, "%s was %s, and ", cluster_name(cluster, OBJECT_NODE, cause->node),
                 cause->verb);
@@ -142,7 +155,7 @@ static void watch_quorum(struct rehearsal_judge *judge, const struct cluster *cl
   if (finding == NULL)
     return;
   text_add(finding, "the cluster lost quorum");
-  end_sentence(finding, judge->last_takedown.place);
+  finding_end_sentence(finding, judge->last_takedown.place);
   text_add(finding, "A careful script first checks that all other nodes are Up, and that the "
                     "witness is Online.\n");
   if (judge->witness_failed)
@@ -153,66 +166,42 @@ static void watch_quorum(struct rehearsal_judge *judge, const struct cluster *cl
 static void hear_failed_resource(struct rehearsal_judge *judge, const struct cluster *cluster,
                                  uint32_t resource) {
   char room[SHARED_VOLUME_NAME_MAX];
+  rehearsal_vms_hear_failure(judge, cluster_resource(cluster, resource)->vm);
   struct text *finding =
       shared_volume_exists(cluster, resource) ? begin_loss(judge, cluster) : NULL;
   if (finding == NULL)
     return;
   text_format(finding, "the volume %s went offline",
               shared_volume_path(cluster, resource, 0, room));
-  end_sentence(finding, judge->last_takedown.place);
+  finding_end_sentence(finding, judge->last_takedown.place);
   text_add(finding, "A careful script first checks that all other nodes are Up, and waits until "
                     "every virtual disk is Healthy.\n");
 }
 
-static void hear_drain_status(struct rehearsal_judge *judge, const struct cluster *cluster,
-                              const struct change *change) {
-  if (change->after == DRAIN_COMPLETED)
-    judge->failed_drains &= ~node_set_of(change->subject);
-  if (change->after != DRAIN_FAILED)
-    return;
-  judge->failed_drains |= node_set_of(change->subject);
-  text_clear(&judge->failed_drain);
-  add_time(judge, world_now(judge->world), &judge->failed_drain);
-  text_format(&judge->failed_drain, "The drain of %s failed.\n",
-              cluster_name(cluster, OBJECT_NODE, change->subject));
-}
-
-/* A drain saves a VM of low priority to move it. That is the administrator's policy, and a fault
- * may have put such a VM on a node that ran none in the healthy run. */
-static bool is_saved_by_policy(const struct cluster *cluster, const struct vm *vm) {
-  if (vm->group == CLUSTER_NONE || vm->state != VM_SUSPENDED)
-    return false;
-  const struct group *group = cluster_group(cluster, vm->group);
-  return group->draining && !cluster_node(cluster, group->owner)->drain_offline;
-}
-
-static void hear_vm_state(struct rehearsal_judge *judge, const struct cluster *cluster,
-                          uint32_t index) {
-  const struct vm *vm = cluster_vm(cluster, index);
-  if (index >= judge->vm_count || !judge->vms[index].ran || vm->executing != 0 ||
-      virtual_machine_has_partition(vm->state))
-    return;
-  judge->vms[index].stopped = true;
-  if (judge->healthy == NULL || judge->healthy->vms[index].stopped ||
-      is_saved_by_policy(cluster, vm))
-    return;
-  struct text *finding = begin_finding(judge, world_now(judge->world));
-  if (finding == NULL)
-    return;
-  text_format(finding, "%s was %s on %s, although it keeps running on a healthy cluster",
-              cluster_name(cluster, OBJECT_VM, index),
-              vm->state == VM_SUSPENDED ? "saved" : "turned off",
-              cluster_name(cluster, OBJECT_NODE, vm->host));
-  end_sentence(finding, judge->place);
-  text_add(finding, "A careful script stops if a VM cannot be live-migrated, instead of forcing "
-                    "it off the node.\n");
+static void hear_drain_status(struct rehearsal_judge *judge, const struct change *change) {
+  uint32_t node = change->subject;
+  struct setback *setback = &judge->nodes[node].drain;
+  if (change->after == DRAIN_FAILED) {
+    judge->failed_drains |= node_set_of(node);
+    judge->nodes[node].is_drain_past = false;
+    *setback = (struct setback){.happened = true, .at = world_now(judge->world)};
+  } else if (change->after == DRAIN_COMPLETED && node_set_has(judge->paused, node)) {
+    judge->failed_drains &= ~node_set_of(node);
+    judge->nodes[node].is_drain_past = true;
+    /* Asking until the drain is accepted is a way to wait for the storage. */
+    setback->happened = setback->happened && setback->refusal == NULL;
+  }
 }
 
 static void hear_step(void *context, const struct record *record) {
   struct rehearsal_judge *judge = context;
   struct heard_step step;
   (void)record;
-  if (world_history_replays(judge->world) || !world_heard_step(judge->world, &step))
+  if (world_history_replays(judge->world))
+    return;
+  if (world_heard_refusal(judge->world, &step))
+    hear_refusal(judge, &step);
+  if (!world_heard_step(judge->world, &step))
     return;
   if (hear_request(judge, &step))
     judge->last_change = world_now(judge->world);
@@ -220,11 +209,11 @@ static void hear_step(void *context, const struct record *record) {
   for (uint32_t i = 0; i < step.effects->change_count; i++) {
     const struct change *change = &step.effects->changes[i];
     if (change->property == PROPERTY_NODE_DRAIN_STATUS)
-      hear_drain_status(judge, step.cluster, change);
+      hear_drain_status(judge, change);
     else if (change->property == PROPERTY_RESOURCE_STATE && change->after == RESOURCE_FAILED)
       hear_failed_resource(judge, step.cluster, change->subject);
     else if (change->property == PROPERTY_VM_STATE)
-      hear_vm_state(judge, step.cluster, change->subject);
+      rehearsal_vms_hear_state(judge, &step, change);
   }
 }
 
@@ -241,18 +230,28 @@ bool rehearsal_judge_begin(struct rehearsal_judge *judge, struct world *world,
                                     .last_change = world_now(world),
                                     .first_node = CLUSTER_NONE,
                                     .first_restarted = CLUSTER_NONE,
+                                    .first_with_vms = CLUSTER_NONE,
                                     .last_takedown.node = CLUSTER_NONE,
                                     .had_quorum = !cluster->quorum_lost,
                                     .witness_failed = cluster->witness != CLUSTER_NONE &&
                                                       !quorum_has_witness(cluster),
-                                    .vms = calloc((size_t)count + 1, sizeof *judge->vms),
                                     .vm_count = count};
-  if (judge->vms == NULL)
+  if (!rehearsal_vms_begin(judge))
     return false;
-  for (uint32_t i = 0; i < count; i++)
-    judge->vms[i].ran = cluster_vm(cluster, i)->state == VM_ENABLED;
   world_watch(world, &(struct world_watcher){.context = judge, .on_record = hear_step});
   return true;
+}
+
+static void advise_on_updating_run(const struct cluster *cluster, struct text *finding) {
+  uint32_t run = updating_run_by_number(cluster, updating_run_count(cluster));
+  if (run == CLUSTER_NONE || updating_run_active(cluster) != CLUSTER_NONE)
+    return;
+  if (hardware_number(cluster, run, HW_RUN_STATUS) >= UPDATE_FAILED)
+    text_add(finding, "The updating run has failed, and the command ignored its error; "
+                      "-ErrorAction Stop prevents that.\n");
+  else
+    text_add(finding, "By default an updating run goes on although a third of the nodes fail; "
+                      "-MaxFailedNodes 0 prevents that.\n");
 }
 
 /* A node that a fault has stopped, or that the command is meant to leave paused, is no finding. */
@@ -264,7 +263,7 @@ static void check_success(struct rehearsal_judge *judge, const struct cluster *c
   bool is_missing =
       judge->healthy != NULL && node_set_has(judge->healthy->up_at_end & ~judge->up_at_end, node);
   if (keeps_vms || is_missing)
-    finding = begin_finding(judge, judge->ended);
+    finding = finding_begin(judge, node, judge->ended);
   if (finding != NULL && keeps_vms)
     text_format(finding,
                 "The command reported success (exit code 0), but %s is paused and still runs %s.\n"
@@ -276,21 +275,59 @@ static void check_success(struct rehearsal_judge *judge, const struct cluster *c
                 "A careful script checks that the node is Up again, and fails otherwise.\n",
                 name, cluster_node(cluster, node)->state == NODE_PAUSED ? "Paused" : "Down");
   if (finding != NULL && judge->has_updating_run)
-    text_add(finding, "By default an updating run goes on although a third of the nodes fail; "
-                      "-MaxFailedNodes 0 prevents that.\n");
+    advise_on_updating_run(cluster, finding);
   text_free(&vms);
 }
 
-void rehearsal_judge_end(struct rehearsal_judge *judge, bool succeeded) {
+void rehearsal_judge_end(struct rehearsal_judge *judge, enum command_end end) {
   const struct cluster *cluster = world_view(judge->world, 0);
   judge->ended = world_now(judge->world);
+  judge->end = end;
+  judge->has_ended = true;
   for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++) {
     enum node_state state = cluster_node(cluster, node)->state;
     judge->up_at_end |= state == NODE_UP ? node_set_of(node) : 0;
     judge->paused_at_end |= state == NODE_PAUSED ? node_set_of(node) : 0;
   }
-  for (uint64_t left = succeeded ? judge->touched : 0; left != 0; left &= left - 1)
+  for (uint64_t left = end == COMMAND_SUCCEEDED ? judge->touched : 0; left != 0; left &= left - 1)
     check_success(judge, cluster, node_set_first(left));
+}
+
+static void check_refused_resume(struct rehearsal_judge *judge, const struct cluster *cluster,
+                                 uint32_t node) {
+  struct text *finding =
+      judge->nodes[node].resume.happened ? finding_begin(judge, node, judge->ended) : NULL;
+  if (finding != NULL)
+    text_format(finding,
+                "The command reported success (exit code 0), but %s stays paused.\n"
+                "A careful script waits until the node has joined, and fails if it cannot be "
+                "resumed.\n",
+                cluster_name(cluster, OBJECT_NODE, node));
+}
+
+static void conclude_success(struct rehearsal_judge *judge, const struct cluster *cluster) {
+  uint64_t left_paused = 0;
+  for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++) {
+    finding_add_setback(judge, "drain", node, &judge->nodes[node].drain, &judge->notes);
+    if (cluster_node(cluster, node)->state != NODE_PAUSED)
+      continue;
+    check_refused_resume(judge, cluster, node);
+    left_paused |= node_set_of(node) & judge->paused & judge->restarted;
+  }
+  if (judge->notes.used > 0)
+    text_add(&judge->notes, "The command reported success all the same (exit code 0).\n");
+  if (left_paused == 0)
+    return;
+  wording_hosts(&judge->notes, cluster, left_paused, FINDING_NAMES_MAX);
+  text_format(&judge->notes, " %s restarted and left paused.\n",
+              node_set_count(left_paused) > 1 ? "were" : "was");
+}
+
+void rehearsal_judge_conclude(struct rehearsal_judge *judge) {
+  assert(judge->has_ended);
+  if (judge->end == COMMAND_SUCCEEDED)
+    conclude_success(judge, world_view(judge->world, 0));
+  rehearsal_vms_conclude(judge);
 }
 
 bool rehearsal_judge_sees_shutdown(const struct rehearsal_judge *judge) {
@@ -309,6 +346,6 @@ bool rehearsal_judge_sees_restart(const struct rehearsal_judge *judge) {
 
 void rehearsal_judge_free(struct rehearsal_judge *judge) {
   free(judge->vms);
-  text_free(&judge->failed_drain);
+  text_free(&judge->notes);
   text_free(&judge->finding);
 }

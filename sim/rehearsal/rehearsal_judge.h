@@ -1,7 +1,8 @@
 #ifndef SIM_REHEARSAL_REHEARSAL_JUDGE_H
 #define SIM_REHEARSAL_REHEARSAL_JUDGE_H
-/* Watches one run of a rehearsal, and keeps its first finding (docs/testing/rehearsal.md). It sees
- * only the steps of the world, so every kind of client is judged alike. */
+/* Watches one run of a rehearsal, and keeps its first finding and its notes
+ * (docs/testing/rehearsal.md). It sees only the steps of the world, so every kind of client is
+ * judged alike. */
 #include "sim/requests/world.h"
 #include "sim/text/text.h"
 
@@ -15,28 +16,44 @@ struct takedown {
   char place[REHEARSAL_PLACE_SIZE];
 };
 
+/* A request that has failed, or was refused. */
+struct setback {
+  bool happened;
+  uint64_t at;
+  const char *refusal; /* its reason; NULL for a failure */
+  char place[REHEARSAL_PLACE_SIZE];
+};
+
+enum command_end { COMMAND_SUCCEEDED, COMMAND_FAILED, COMMAND_CUT_SHORT };
+
 struct rehearsal_judge {
   const struct world *world;
   const struct rehearsal_judge *healthy; /* NULL in the healthy run itself */
   uint64_t began, last_change, ended;    /* simulated times */
   char place[REHEARSAL_PLACE_SIZE];      /* "patch.ps1:12" of the present request, or "" */
 
-  uint32_t first_node, first_restarted; /* or CLUSTER_NONE */
+  enum command_end end;
+
+  /* Nodes, or CLUSTER_NONE */
+  uint32_t first_node, first_restarted;
+  uint32_t first_with_vms; /* of the touched nodes that ran a clustered VM at the start */
   /* Sets of nodes */
-  uint64_t touched; /* paused, stopped or restarted by the command */
-  uint64_t paused;  /* by the command, and not resumed */
-  uint64_t restarted, failed_drains, up_at_end, paused_at_end;
+  uint64_t touched;  /* paused, stopped or restarted by the command */
+  uint64_t paused;   /* by the command, and not resumed */
+  uint64_t returned; /* hosts that came back while the command ran */
+  uint64_t ran_vms, restarted, failed_drains, up_at_end, paused_at_end;
 
   struct takedown last_takedown;
-  bool cluster_stopped, had_quorum, has_updating_run;
-  bool witness_failed; /* at the start */
-  struct watched_vm {
-    bool ran, stopped;
-  } * vms;
-  uint32_t vm_count; /* at the start */
+  struct {
+    struct setback drain, resume;
+    bool is_drain_past; /* the node has been resumed or emptied since that setback */
+  } nodes[NODES_MAX];
+  bool cluster_stopped, has_stopped_cluster, had_quorum, has_updating_run, has_ended;
+  bool witness_failed;    /* at the start */
+  struct watched_vm *vms; /* see rehearsal_vms.h */
+  uint32_t vm_count;      /* at the start */
 
-  struct text failed_drain; /* a line about the latest one, until its node is resumed */
-  struct text finding;      /* lines; empty if there is none */
+  struct text finding, notes; /* lines; empty if there are none */
 };
 
 /* Begins to watch the world, which must outlive every call but rehearsal_judge_free(). Returns
@@ -45,7 +62,10 @@ bool rehearsal_judge_begin(struct rehearsal_judge *judge, struct world *world,
                            const struct rehearsal_judge *healthy);
 
 /* Call this as soon as the command has ended, before a shutdown that it has requested goes on. */
-void rehearsal_judge_end(struct rehearsal_judge *judge, bool succeeded);
+void rehearsal_judge_end(struct rehearsal_judge *judge, enum command_end end);
+
+/* Call this after that, once the pending shutdowns and starts have finished. */
+void rehearsal_judge_conclude(struct rehearsal_judge *judge);
 
 /* Whether a shutdown is scheduled or under way on any host. */
 bool rehearsal_judge_sees_shutdown(const struct rehearsal_judge *judge);

@@ -68,17 +68,22 @@ static uint32_t largest_clustered_vm(const struct cluster *cluster, uint32_t nod
 /* Half of the VM's memory stays free, so that smaller VMs move and the drain fails only in part. */
 static bool plan_full(struct rehearsal_setup *setup, const struct cluster *cluster,
                       const struct rehearsal_judge *healthy) {
-  uint32_t vm = largest_clustered_vm(cluster, healthy->first_node);
-  uint64_t others = all_nodes(cluster) & ~node_set_of(healthy->first_node);
-  if (others == 0)
+  if (node_set_count(all_nodes(cluster)) == 1)
     return skip_because(setup, "There is only one node.");
-  if (vm == CLUSTER_NONE) {
-    text_format(&setup->sentence, "%s runs no clustered VM.",
-                cluster_name(cluster, OBJECT_NODE, healthy->first_node));
+  if (healthy->first_with_vms == CLUSTER_NONE) {
+    uint64_t touched = healthy->touched & node_set_all(cluster);
+    wording_hosts(&setup->sentence, cluster, touched, HOST_NAMES_MAX);
+    text_format(&setup->sentence, " %s no clustered VM.",
+                node_set_count(touched) > 1 ? "run" : "runs");
     return false;
   }
+  uint32_t vm = largest_clustered_vm(cluster, healthy->first_with_vms);
+  uint64_t others = all_nodes(cluster) & ~node_set_of(healthy->first_with_vms);
+  assert(vm != CLUSTER_NONE);
   uint64_t left_free = cluster_vm(cluster, vm)->memory / 2;
-  for (uint64_t left = others; left != 0; left &= left - 1) {
+  /* When an earlier node joins again, the load balancer would move VMs here and so make room. */
+  uint64_t filled = healthy->first_with_vms == healthy->first_node ? others : all_nodes(cluster);
+  for (uint64_t left = filled; left != 0; left &= left - 1) {
     uint32_t node = node_set_first(left);
     uint64_t room = host_usage_free_memory(cluster, node);
     if (room > left_free)
@@ -133,6 +138,10 @@ static bool plan_stays_off(struct rehearsal_setup *setup, const struct cluster *
   if (healthy->first_restarted == CLUSTER_NONE)
     return skip_because(setup, "The command restarts no host.");
   const char *name = cluster_name(cluster, OBJECT_NODE, healthy->first_restarted);
+  if (!node_set_has(healthy->returned, healthy->first_restarted)) {
+    text_format(&setup->sentence, "The command ends before %s is due back.", name);
+    return false;
+  }
   text_format(&setup->lines, "fault restart %s fails\n", AS_NAME(name));
   text_format(&setup->sentence, "%s does not come back.", name);
   return true;
@@ -196,8 +205,12 @@ bool rehearsal_set_up(struct rehearsal_setup *setup, enum rehearsal_run run,
                       const struct world *base, const struct rehearsal_judge *healthy) {
   uint32_t busy = 0;
   assert((run == REHEARSAL_HEALTHY) == (healthy == NULL));
-  assert(healthy == NULL || healthy->first_node != CLUSTER_NONE);
-  *setup = (struct rehearsal_setup){.world = world_copy(base)};
+  *setup = (struct rehearsal_setup){0};
+  if (healthy != NULL && healthy->touched == 0) {
+    text_add(&setup->sentence, "The command pauses, stops and restarts no node.");
+    return !setup->sentence.failed;
+  }
+  setup->world = world_copy(base);
   if (setup->world == NULL)
     return false;
   if (!world_is_quiet(base, &busy)) /* a scenario may end while its roles start */

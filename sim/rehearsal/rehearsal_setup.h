@@ -23,8 +23,8 @@ struct rehearsal_setup {
  * `warnings` for each way in which the cluster is not healthy. */
 const char *rehearsal_examine(const struct world *world, struct text *warnings);
 
-/* Sets a run up in a copy of `base`. `healthy` is the judge of the healthy run, which has seen a
- * first node; it is NULL for that run itself. Returns false if memory runs out. Free the setup in
+/* Sets a run up in a copy of `base`. `healthy` is the judge of the healthy run; it is
+ * NULL for that run itself. Returns false if memory runs out. Free the setup in
  * both cases. */
 bool rehearsal_set_up(struct rehearsal_setup *setup, enum rehearsal_run run,
                       const struct world *base, const struct rehearsal_judge *healthy);

@@ -105,6 +105,15 @@ bool world_heard_step(const struct world *world, struct heard_step *step) {
   return true;
 }
 
+bool world_heard_refusal(const struct world *world, struct heard_step *step) {
+  const struct record *record = world->engine->reported;
+  if (record == NULL || !is_refusal(record->effects->status))
+    return false;
+  *step = (struct heard_step){
+      .cluster = world->engine->cluster, .event = record->event, .effects = record->effects};
+  return true;
+}
+
 /* --- validations --- */
 
 static bool count_validation(struct world *world, const void *arguments) {

@@ -21,6 +21,9 @@ bool heard_step_sets(const struct heard_step *step, const char *property);
  * it, and outside a watcher. */
 bool world_heard_step(const struct world *world, struct heard_step *step);
 
+/* The same for a step that the model refused.  Only `cluster`, `event` and `effects` are set. */
+bool world_heard_refusal(const struct world *world, struct heard_step *step);
+
 /* Notes that Test-Cluster has validated the hosts, a bit each.  A validation changes nothing in the
  * cluster, so it is no step and watchers do not hear of it. */
 void world_note_validation(struct world *world, uint64_t hosts);

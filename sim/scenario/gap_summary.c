@@ -45,14 +45,36 @@ bool gap_policy_fails(const struct gap_policy *policy, const struct gap_record *
   return failing_gap(policy, record, &room) != NULL;
 }
 
+void gap_policy_list_failures(const struct gap_policy *policy, const struct gap_record *record,
+                              struct text *lines) {
+  struct gap room;
+  const struct gap *gap = NULL;
+  for (size_t i = 0; policy->strict && (gap = gap_record_at(record, i, &room)) != NULL; i++)
+    if (!is_allowed(policy, gap))
+      text_format(lines, "Strict mode does not allow the %s %s.\n", gap->kind, gap->name);
+}
+
+static bool is_not_found(const struct gap_policy *policy, const struct gap *gap) {
+  if (policy->not_found == NULL || strcmp(gap->kind, "command") != 0)
+    return false;
+  for (const char *name = NULL; (name = string_list_next(policy->not_found, name)) != NULL;)
+    if (object_name_is(name, gap->name))
+      return true;
+  return false;
+}
+
 /* Prints the gaps that are allowed, or the others. `count` counts them, printed or not. */
 static void print_gaps(const struct gap_policy *policy, const struct gap_record *record,
-                       bool allowed, size_t *count) {
+                       bool not_found, bool allowed, size_t *count) {
   struct gap room;
   const struct gap *gap = NULL;
   for (size_t i = 0; (gap = gap_record_at(record, i, &room)) != NULL; i++) {
-    if (is_allowed(policy, gap) != allowed || ++*count > SUMMARY_LINES_MAX)
+    if (is_allowed(policy, gap) != allowed || is_not_found(policy, gap) != not_found ||
+        ++*count > SUMMARY_LINES_MAX)
       continue;
+    if (*count == 1)
+      fprintf(stderr, "wsfcsim: these were used, but %s:\n",
+              not_found ? "not found" : "are not modelled");
     fprintf(stderr, "  %s %s", gap->kind, gap->name);
     if (gap->count > 1)
       fprintf(stderr, ", %" PRIu64 " times", gap->count);
@@ -115,17 +137,16 @@ static void print_stand_ins(const struct gap_record *entries) {
 }
 
 void gap_summary_print(const struct gap_policy *policy, const struct gap_record *record) {
-  size_t count = 0;
   if (record->stand_ins != NULL && record->stand_ins->count > 0)
     print_stand_ins(record->stand_ins);
-  if (record->count == 0 && record->unlisted == 0)
-    return;
-  fputs("wsfcsim: these were used, but are not modelled:\n", stderr);
-  print_gaps(policy, record, false, &count);
-  print_gaps(policy, record, true, &count);
-  if (count > SUMMARY_LINES_MAX)
-    fprintf(stderr, "  and %zu more; Get-SimulatedGap and 'show gaps' list them all\n",
-            count - SUMMARY_LINES_MAX);
+  for (int not_found = 0; not_found <= 1; not_found++) {
+    size_t count = 0;
+    print_gaps(policy, record, not_found, false, &count);
+    print_gaps(policy, record, not_found, true, &count);
+    if (count > SUMMARY_LINES_MAX)
+      fprintf(stderr, "  and %zu more; Get-SimulatedGap and 'show gaps' list them all\n",
+              count - SUMMARY_LINES_MAX);
+  }
   if (!gap_policy_fails(policy, record))
     return;
   fputs(

@@ -2,6 +2,7 @@
 #define SIM_SCENARIO_GAP_SUMMARY_H
 /* What a process says about its gaps when it ends, and whether strict mode fails it. */
 #include "sim/scenario/language/gap_record.h"
+#include "sim/text/string_list.h"
 
 #define GAP_STRICT_VARIABLE "WSFCSIM_STRICT"
 #define GAP_ALLOW_VARIABLE  "WSFCSIM_ALLOW_GAP"
@@ -17,6 +18,7 @@ enum { GAP_EXIT_CODE = 1 };
 struct gap_policy {
   bool strict;
   const char *allowed; /* patterns with * and ?, separated by semicolons; may be NULL */
+  const struct string_list *not_found; /* commands that Windows lacks too; may be NULL */
 };
 
 /* The policy for these values of the two variables. Either may be NULL. */
@@ -24,6 +26,10 @@ struct gap_policy gap_policy_of(const char *strict, const char *allowed);
 
 /* Whether the policy is strict and the record has a gap that no pattern allows. */
 bool gap_policy_fails(const struct gap_policy *policy, const struct gap_record *record);
+
+/* Appends a line for each gap that fails the run. */
+void gap_policy_list_failures(const struct gap_policy *policy, const struct gap_record *record,
+                              struct text *lines);
 
 /* Prints the summary on stderr, unless the record is empty. */
 void gap_summary_print(const struct gap_policy *policy, const struct gap_record *record);

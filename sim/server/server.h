@@ -79,6 +79,9 @@ uint64_t server_run(struct server *server);
 /* Lets simulated time pass now, with any clock. */
 void server_advance(struct server *server, uint64_t duration);
 
+/* From now on the clock jumps only while at least so many requests wait. */
+void server_require_waits(struct server *server, size_t count);
+
 /* As seen from the side that has quorum. */
 const struct world *server_world(struct server *server);
 

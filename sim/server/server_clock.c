@@ -98,7 +98,9 @@ static void update_plan(struct server *server) {
   server->plan.has_driver = false;
   server->plan.deadline = server->plan.wall_deadline = NEVER;
   server->plan.held_until = 0;
+  size_t waits = 0;
   for (const struct server_wait *wait = server->waits; wait != NULL; wait = wait->next) {
+    waits++;
     server->plan.deadline = least(server->plan.deadline, wait->deadline);
     if (!server->plan.has_driver)
       server->plan.has_driver =
@@ -106,6 +108,8 @@ static void update_plan(struct server *server) {
     if (wait->progress != NULL || times_out_by_wall_clock(server, wait))
       server->plan.wall_deadline = least(server->plan.wall_deadline, wait->wall_deadline);
   }
+  if (waits < server->required_waits)
+    server->plan.has_driver = false;
   for (const struct server_client *client = server->clients;
        server->plan.has_driver && client != NULL; client = client->next)
     if (client->held_until > server->plan.held_until)
@@ -167,6 +171,11 @@ void server_let_pass(struct server *server, uint64_t duration) {
 void server_advance(struct server *server, uint64_t duration) {
   server_let_pass(server, duration);
   server_anchor_clock(server);
+}
+
+void server_require_waits(struct server *server, size_t count) {
+  server->required_waits = count;
+  server->plan.is_current = false;
 }
 
 void server_step(struct server *server) {

@@ -101,6 +101,7 @@ struct server {
   bool period_has_change;
   bool has_acted; /* a client has, since the cluster was replaced */
   uint32_t busy_group;
+  size_t required_waits; /* see server_require_waits() */
   struct {
     bool is_current; /* else the rest must be derived from the waits again */
     bool has_driver;

@@ -20,3 +20,4 @@ target_sources(dll_host_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/sim/resource_host/log
 target_sources(cmd_line_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/tools/command/remote/cmd_syntax.c
   ${PROJECT_SOURCE_DIR}/tools/command/remote/pwsh_arguments.c)
 target_sources(powershell_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/tests/console/language_host.c)
+target_link_libraries(script_facts_fuzz PRIVATE wsfcsim-rehearsal)

@@ -1,10 +1,13 @@
 Describe 'wsfcsim rehearse' {
     BeforeAll {
         $folder = "$PSScriptRoot/../rehearsal"
-        function Invoke-Rehearsal {
-            $programs = "$(Split-Path $env:WSFCSIM_LIBRARY):$(Split-Path $env:WSFCSIM_TEST_PWSH)"
-            (env "PATH=${programs}:$env:PATH" wsfcsim rehearse $folder/cluster.scn @args 2>&1) -join "`n"
-        }
+        $path = "PATH=$(Split-Path $env:WSFCSIM_LIBRARY):$(Split-Path $env:WSFCSIM_TEST_PWSH):$env:PATH"
+        function Invoke-OnBuiltIn { (env $path wsfcsim rehearse @args 2>&1) -join "`n" }
+        function Invoke-Rehearsal { Invoke-OnBuiltIn $folder/cluster.scn @args }
+    }
+
+    It 'finds the mistakes that are planted in a careful script' {
+        (env $path sh $folder/mistakes.sh $TestDrive/planted 2>&1) -join "`n" | Should -Match '^[1-9]\d* trials, 0 failed$'
     }
 
     It 'judges <Script>' -ForEach @(
@@ -27,9 +30,9 @@ Describe 'wsfcsim rehearse' {
     }
 
     It 'prints what the README shows, without a gap' {
-        $shown = [regex]::Match((Get-Content -Raw $folder/../../README.md), '(?s)trusts-the-drain.ps1 PROD\n(.+?)\n```').Groups[1].Value
+        $shown = [regex]::Match((Get-Content -Raw $folder/../../README.md), '(?s)rehearsal/Update-Nodes.ps1\n(.+?)\n```').Groups[1].Value
         $shown | Should -BeLike '*FINDING*'
-        $output = Invoke-Rehearsal --strict '--' pwsh -NoProfile -File $folder/trusts-the-drain.ps1 PROD
+        $output = Invoke-OnBuiltIn --strict '--' pwsh -NoProfile -File $folder/Update-Nodes.ps1
         $output | Should -Not -BeLike '*not modelled*'
         $output | Should -BeLike "$($shown -replace '\n', '*')*"
     }

@@ -7,3 +7,10 @@ only_for(unit rehearsal_test)
 add_test(NAME rehearse
   COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/rehearse.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/rehearse)
 set_tests_properties(rehearse PROPERTIES LABELS "program" TIMEOUT 600)
+
+add_executable(script_facts_fuzz_replay fuzz/script_facts_fuzz.c fuzz/replay.c)
+target_link_libraries(script_facts_fuzz_replay PRIVATE wsfcsim-rehearsal)
+file(GLOB corpus CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus/script_facts_fuzz/*)
+add_test(NAME script_facts_fuzz_replay COMMAND script_facts_fuzz_replay ${corpus})
+set_tests_properties(script_facts_fuzz_replay PROPERTIES LABELS "quick")
+only_for(unit script_facts_fuzz_replay)

@@ -1,5 +1,6 @@
 /* The set-up and the findings of a rehearsal. Scenario lines stand in for the user's command. */
 #include "sim/clusapi/simulated_clusapi.h"
+#include "sim/rehearsal/rehearsal_polling.h"
 #include "sim/rehearsal/rehearsal_setup.h"
 #include "sim/scenario/world_line.h"
 #include "tests/support/small_limits.h"
@@ -19,6 +20,8 @@
 #define DRAIN(node) "Suspend-ClusterNode " node " -Drain -Wait\n"
 #define PATCH(node)                                                                                \
   DRAIN(node) "shutdown " node " restart\nadvance 10min\nResume-ClusterNode " node "\n"
+
+#define NOTE "note: "
 
 static void run_lines(struct world *world, const char *lines) {
   (void)simulated_clusapi_attach(world);
@@ -43,7 +46,7 @@ static struct world *build(const char *lines) {
 
 struct trial {
   const char *cluster, *command;
-  const char *expected; /* part of the finding or of the reason to skip; "" if there is neither */
+  const char *expected; /* part of the finding, the reason to skip or a NOTE; "" if there is none */
   enum rehearsal_run run;
   bool fails; /* the command's exit code is not 0 */
 };
@@ -55,13 +58,18 @@ static void play(const struct trial *trial, const struct world *base, enum rehea
   if (setup.world != NULL) {
     cr_assert(rehearsal_judge_begin(judge, setup.world, healthy));
     run_lines(setup.world, trial->command);
-    rehearsal_judge_end(judge, !trial->fails);
+    rehearsal_judge_end(judge, trial->fails ? COMMAND_FAILED : COMMAND_SUCCEEDED);
     run_lines(setup.world, "advance 20min\n");
+    rehearsal_judge_conclude(judge);
   }
   const char *found = text_get(setup.world != NULL ? &judge->finding : &setup.sentence);
+  const char *expected = trial->expected;
+  if (found[0] == '\0' && (expected[0] == '\0' || strncmp(expected, NOTE, strlen(NOTE)) == 0)) {
+    found = text_get(&judge->notes);
+    expected += expected[0] != '\0' ? strlen(NOTE) : 0;
+  }
   if (run == trial->run)
-    cr_expect(trial->expected[0] == '\0' ? found[0] == '\0'
-                                         : strstr(found, trial->expected) != NULL,
+    cr_expect(expected[0] == '\0' ? found[0] == '\0' : strstr(found, expected) != NULL,
               "%s in the run %s: expected '%s', found '%s'", trial->command,
               rehearsal_run_name(run), trial->expected, found);
   rehearsal_setup_free(&setup);
@@ -102,6 +110,19 @@ Test(rehearsal, finds_each_kind_of_mistake) {
       {TWO, "Suspend-ClusterNode A -Drain -Wait -ForceDrain\n", "SQL was saved", REHEARSAL_FULL,
        false},
       {TWO, DRAIN("A"), "but A is paused and still runs SQL.", REHEARSAL_FULL, false},
+      {FOUR, PATCH("B") PATCH("A"), "A was restarted while it ran SQL.", REHEARSAL_FULL, false},
+      {TWO, "Stop-VM SQL,WEB -TurnOff\n", "SQL and WEB were turned off, and stay off",
+       REHEARSAL_HEALTHY, true},
+      {TWO, "Save-VM SQL\n" DRAIN("A") "Start-VM SQL\n", "SQL failed to start again",
+       REHEARSAL_FULL, false},
+      {TWO, "Stop-ClusterGroup SQL\n" DRAIN("A") "Start-ClusterGroup SQL\n",
+       "SQL failed to start again", REHEARSAL_FULL, false},
+      {TWO, DRAIN("A") "shutdown A restart\nadvance 30s\nResume-ClusterNode A\n",
+       "The resume of A was refused: the node is down", REHEARSAL_HEALTHY, false},
+      {POOL, DRAIN("B") "shutdown B\nadvance 5min\n" PATCH("A"),
+       "The drain of A was refused: a clustered space", REHEARSAL_HEALTHY, false},
+      {THREE, "Invoke-CauRun L -Force -MaxFailedNodes 0\n", "ignored its error",
+       REHEARSAL_STAYS_OFF, false},
       {THREE, PATCH("A"), "but A is Down.", REHEARSAL_STAYS_OFF, false},
       {THREE, "Invoke-CauRun L -Force\n", "-MaxFailedNodes 0", REHEARSAL_STAYS_OFF, false}};
   try_all(trials, sizeof trials / sizeof trials[0]);
@@ -116,7 +137,13 @@ Test(rehearsal, raises_no_false_alarm) {
       {THREE, "Invoke-CauRun L -Force\n", "", REHEARSAL_LAST_VOTE, true},
       /* It is meant to leave the node paused, or off. */
       {THREE, DRAIN("A"), "", REHEARSAL_LAST_VOTE, false},
-      {THREE, DRAIN("A") "shutdown A restart\nadvance 30s\n", "", REHEARSAL_STAYS_OFF, false},
+      {THREE, DRAIN("A") "shutdown A\n", "", REHEARSAL_HEALTHY, false},
+      /* It tries the resume again. */
+      {THREE,
+       DRAIN("A") "shutdown A restart\nadvance 30s\nResume-ClusterNode A\nadvance "
+                  "10min\nResume-ClusterNode A\n",
+       "", REHEARSAL_HEALTHY, false},
+      {TWO, "Stop-VM SQL -TurnOff\nStop-Cluster -Force\n", "", REHEARSAL_HEALTHY, false},
       /* It gives up. */
       {TWO, DRAIN("A"), "", REHEARSAL_FULL, true},
       {THREE, PATCH("A"), "", REHEARSAL_STAYS_OFF, true},
@@ -126,7 +153,8 @@ Test(rehearsal, raises_no_false_alarm) {
       /* The cluster is still stopping when the drained host goes down. */
       {TWO, DRAIN("A") "Stop-Cluster -Force -Wait 0\nshutdown A\nadvance 10min\n", "",
        REHEARSAL_HEALTHY, false},
-      {TWO, "Stop-VM SQL,WEB\nadvance 2min\nshutdown A restart\n", "", REHEARSAL_FULL, false},
+      {TWO, "Stop-VM SQL,WEB\nadvance 2min\nshutdown A restart\n",
+       NOTE "SQL and WEB were shut down", REHEARSAL_FULL, false},
       {TWO "vm ALONE on A memory=1GiB\n", PATCH("A"), "", REHEARSAL_HEALTHY, false},
       /* The crash of C brings a VM that moves by saving to the node that is drained. */
       {THREE
@@ -145,6 +173,43 @@ Test(rehearsal, skips_what_cannot_be_set_up) {
       {THREE "vm HUGE on C memory=64GiB\nAdd-ClusterVirtualMachineRole HUGE\n"
              "fault memory B taken=1GiB\n",
        DRAIN("A"), "That alone leaves HUGE down.", REHEARSAL_LAST_VOTE, false},
+      {THREE, DRAIN("A") "shutdown A restart\nadvance 30s\n", "ends before A is due back",
+       REHEARSAL_STAYS_OFF, false},
+      {THREE, "Stop-VM SQL -TurnOff\n", "restarts no node", REHEARSAL_LAST_VOTE, false},
       {THREE, DRAIN("A"), "restarts no host", REHEARSAL_STAYS_OFF, false}};
   try_all(trials, sizeof trials / sizeof trials[0]);
+}
+
+Test(rehearsal, notes_what_a_script_may_mean) {
+  static const struct trial trials[] = {
+      {TWO, "Save-VM SQL\n", NOTE "SQL was saved, and stays saved", REHEARSAL_HEALTHY, false},
+      {TWO, "Suspend-VM SQL\n", NOTE "SQL was paused", REHEARSAL_HEALTHY, false},
+      {TWO "Get-ClusterResource 'Virtual Machine SQL' | Set-ClusterParameter OfflineAction 0\n",
+       "Stop-ClusterGroup SQL\n", NOTE "SQL was taken offline", REHEARSAL_HEALTHY, false},
+      {TWO,
+       "Stop-VM SQL -TurnOff\nRemove-ClusterGroup SQL -RemoveResources -Force\nRemove-VM SQL "
+       "-Force\n",
+       NOTE "SQL was removed", REHEARSAL_HEALTHY, false},
+      {TWO, "Stop-VM SQL -TurnOff\nadvance 7min\nStart-VM SQL -AsJob\n",
+       NOTE "SQL was off for 7 min", REHEARSAL_HEALTHY, false},
+      {TWO, DRAIN("A") "shutdown A restart\n", NOTE "A was restarted and left paused",
+       REHEARSAL_HEALTHY, false},
+      {TWO, DRAIN("A") "Resume-ClusterNode A\n", NOTE "The drain of A failed", REHEARSAL_FULL,
+       false},
+      {POOL, DRAIN("A"), NOTE "The drain of A was refused", REHEARSAL_LAST_VOTE, false}};
+  try_all(trials, sizeof trials / sizeof trials[0]);
+}
+
+Test(rehearsal, lets_time_pass_for_a_loop_but_not_for_an_inventory) {
+  enum { OBJECTS = 20, REQUESTS = 3000 };
+  struct polling loop = {0}, inventory = {0};
+  uint64_t for_loop = 0, for_inventory = 0;
+  for (int i = 0; i < REQUESTS; i++) {
+    char line[32];
+    (void)snprintf(line, sizeof line, "Get-VHD disk%d.vhdx", i);
+    for_inventory += polling_hear(&inventory, line, OBJECTS);
+    for_loop += polling_hear(&loop, "Get-ClusterNode", OBJECTS);
+  }
+  cr_expect_eq(for_inventory, 0);
+  cr_expect_gt(for_loop, UINT64_C(3600) * 1000000);
 }

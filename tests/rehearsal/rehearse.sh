@@ -25,7 +25,7 @@ drain='tell "Suspend-ClusterNode HV1 -Drain -Wait"'
 expect 1 '^full +FINDING +HV2 and HV3 have no room for SQL01\.$' rehearse "$drain; true" --junit report.xml
 has '^healthy +ok +Paused or stopped HV1 in '
 has '^stays-off +skipped +The command restarts no host\.$'
-has '^1 finding in 3 runs\. To see the first'
+has '^1 finding in 3 runs\. 1 run was skipped\. To see the first'
 has '^  wsfcsim rehearse cluster\.scn --only full -- sh -c '
 expect 0 '<testsuites name="wsfcsim" tests="4" failures="1" errors="0" skipped="1"' cat report.xml
 expect 1 '^fault memory HV2 taken=72GiB$' rehearse "$drain; echo its output" --only full
@@ -44,7 +44,7 @@ expect 2 'fails on the healthy cluster \(exit code 7\)' rehearse "$drain; echo l
 has '^last words$'
 expect 2 'replaced the cluster' rehearse "$drain; tell reset"
 expect 2 'no-such-program cannot be started' "$wsfcsim" rehearse cluster.scn -- no-such-program
-expect 2 'expected the cluster.s file, then --, then a command' "$wsfcsim" rehearse cluster.scn
+expect 2 'expected --, then a command' "$wsfcsim" rehearse cluster.scn
 expect 2 'expected healthy, full, last-vote or stays-off' rehearse true --only crash
 expect 2 'cluster\.scn cannot be written' rehearse true --junit cluster.scn
 
@@ -65,6 +65,30 @@ unset file
 expect 1 'Get-VMVideo' rehearse "$drain; tell Get-VMVideo; true" --only healthy --strict
 expect 0 '' rehearse "$drain; tell Get-VMVideo; true" --only healthy --strict --allow-gap Get-VMVideo
 
+# The built-in cluster.
+expect 0 '^domain corp\.example$' "$wsfcsim" rehearse --print-scenario --cluster LAB --nodes N1.corp.example,N2
+has '^New-Cluster -Name LAB -Node "N1","N2"'
+expect 2 'cannot have these names' "$wsfcsim" rehearse --nodes A,a -- true
+expect 2 'expected no FILE' rehearse true --nodes A,B
+expect 2 'expected a FILE' "$wsfcsim" rehearse --place -- true
+expect 2 'expected either' rehearse true --send --no-send
+expect 2 'then = and its answer' rehearse true --answer yes
+
+# The output is plain, and says a thing once.
+expect 2 '^red$' rehearse 'printf "\033[31;1mred\033[0m"'
+expect 0 '^healthy +ok' rehearse "$drain; printf prompt" --only healthy
+expect 1 'The same finding as in the run healthy' rehearse 'tell "shutdown HV1 restart"'
+
+# The report is never greener than the exit code.
+expect 1 '' rehearse "$drain; tell Get-VMVideo; true" --only healthy --strict --junit report.xml
+expect 0 '<failure .*Get-VMVideo' cat report.xml
+has '<system-out>Paused or stopped HV1'
+expect 2 '' rehearse "$drain" --only stays-off --junit report.xml
+expect 0 ' errors="1"' cat report.xml
+expect 0 '' rehearse "$drain" --only healthy --junit report.xml
+expect 2 '' "$wsfcsim" rehearse missing.scn --junit report.xml -- true
+expect 0 ' errors="1"' cat report.xml
+
 # Commands that do not end.
 expect 0 'HV1 does not come back\. Still waiting after 3 h' rehearse "$drain"'; tell "shutdown HV1 restart wait"' --only stays-off
 expect 2 'asks a question' rehearse 'while read -r answer; do :; done'
@@ -73,7 +97,7 @@ expect 2 'Still running at the --time-limit' rehearse 'trap "" TERM; echo $$ >de
 expect 0 '' is_gone deaf
 
 # A client that sleeps in real time sees its host come back.
-expect 0 '^healthy +ok +Restarted HV1 ' rehearse "$drain"'; tell "shutdown HV1 restart"
+expect 0 '^healthy +note +Restarted HV1 ' rehearse "$drain"'; tell "shutdown HV1 restart"
   until tell "Get-ClusterNode HV1" | grep -q Down; do sleep 1; done
   until tell "Get-ClusterNode HV1" | grep -q Paused; do sleep 1; done' --only healthy
 
@@ -84,5 +108,19 @@ expect 0 '' is_gone child
 [ "$(uname)" != Linux ] || expect 0 '' is_gone daemon
 expect 130 'interrupted' rehearse 'echo $$ >interrupted; kill -INT $PPID; sleep 600'
 expect 0 '' is_gone interrupted
+eventually() { for _ in $(seq 200); do "$@" && return; sleep 0.1; done; false; }
+"$wsfcsim" rehearse --junit killed.xml -- sh -c 'echo $$ >orphan; exec sleep 600' >/dev/null 2>&1 &
+eventually test -s orphan
+kill -KILL $!
+expect 0 '' eventually is_gone orphan
+expect 0 '' eventually grep -qs 'type="stopped"' killed.xml
+
+# A child that the process had before is not the command's.
+expect 2 '' sh -c 'sleep 600 >/dev/null 2>&1 & echo $! >earlier; exec "$wsfcsim" rehearse -- true'
+expect 0 '' kill "$(cat earlier)"
+
+# Under nohup, a hang-up ends no server.
+expect 0 '^healthy +ok' nohup "$wsfcsim" rehearse --only healthy -- sh -c 'kill -HUP $PPID
+  echo "Suspend-ClusterNode HV1 -Drain -Wait" | "$wsfcsim" shell'
 
 [ "$bad" = 0 ]

@@ -45,8 +45,11 @@ int gap_options_conclude(const struct gap_options *options, const struct gap_rec
   size_t size = sizeof allowed;
   /* On Windows, getenv() does not see what uv_os_setenv() has set. */
   (void)uv_os_getenv(GAP_ALLOW_VARIABLE, allowed, &size);
-  const struct gap_policy policy =
+  struct gap_policy policy =
       gap_policy_of(options->strict ? "1" : getenv(GAP_STRICT_VARIABLE), allowed);
+  policy.not_found = options->not_found;
+  if (options->failures != NULL)
+    gap_policy_list_failures(&policy, record, options->failures);
   if (options->is_client)
     gap_summary_print_as_client(&policy, record);
   else

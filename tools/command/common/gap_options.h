@@ -11,6 +11,9 @@ struct gap_options {
   struct text allowed; /* each pattern, followed by a semicolon */
   const char *stand_ins, *stand_ins_to_write;
   char stand_ins_path[FILE_PATH_SIZE]; /* of the option or the variable, in full; may be empty */
+  /* Set by the subcommand, or NULL */
+  const struct string_list *not_found; /* see struct gap_policy */
+  struct text *failures;               /* receives those of gap_policy_list_failures() */
 };
 
 extern const struct command_option gap_option_table[];

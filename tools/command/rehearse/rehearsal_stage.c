@@ -1,14 +1,17 @@
 #include "tools/command/rehearse/rehearsal_stage.h"
 
 #ifndef _WIN32
+#include "sim/rehearsal/rehearsal_polling.h"
 #include "sim/scenario/gap_summary.h"
 #include "tools/command/common/folder_listing.h"
+#include "tools/command/rehearse/rehearsal_worker.h"
 #include "tools/command/rehearse/rehearsed_process.h"
 #include "tools/command/serve/host_folders.h"
 #include "tools/command/serve/listeners.h"
 #include "tools/command/serve/serve_loop.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* All times are microseconds. */
@@ -31,9 +34,6 @@
 
 enum { SETTLING_ROUNDS = 1000, LOOK_MILLISECONDS = 200 };
 
-/* The modules send this before a request, with the place in the script. */
-static const char place_prefix[] = "#at ";
-
 struct stage {
   const struct rehearsal_order *order;
   const struct rehearsal_judge *healthy;
@@ -41,7 +41,9 @@ struct stage {
   struct server *server;
   struct host_folders host_folders;
   struct rehearsed_process process;
-  bool is_watched, has_called, has_ended;
+  struct polling polling;
+  uint64_t polls_since; /* the simulated time of the change before that */
+  bool is_watched, has_called, has_ended, awaits_jobs;
   uint64_t client; /* that made the last request */
   /* Real times */
   uint64_t started, last_call, last_nudge, read_input, clock_stands_since;
@@ -65,11 +67,48 @@ static void begin_judging(void *context, struct world *world) {
   stage->is_watched = rehearsal_judge_begin(&stage->outcome->judge, world, stage->healthy);
 }
 
+static void serve_polling(struct stage *stage, const char *line) {
+  static const char sleep[] = "advance ";
+  const struct rehearsal_judge *judge = &stage->outcome->judge;
+  const struct cluster *cluster = world_view(judge->world, 0);
+  if (strncmp(line, sleep, strlen(sleep)) == 0 || stage->polls_since != judge->last_change)
+    stage->polling = (struct polling){0};
+  stage->polls_since = judge->last_change;
+  uint64_t step = polling_hear(&stage->polling, line,
+                               cluster->count[OBJECT_NODE] + cluster->count[OBJECT_RESOURCE]);
+  if (step > 0 && world_now(judge->world) < judge->last_change + WAIT_LIMIT)
+    server_advance(stage->server, step);
+}
+
+/* A script that sleeps says how many jobs it has. Time passes once each of them waits too. */
+static void hear_jobs(struct stage *stage, const char *count) {
+  size_t jobs = strtoul(count, NULL, 10);
+  stage->awaits_jobs = jobs > 0;
+  server_require_waits(stage->server, jobs + 1);
+}
+
+/* What the script misses after a finding cannot have caused it. */
+static void count_causes(struct stage *stage) {
+  struct rehearsal_outcome *outcome = stage->outcome;
+  if (outcome->judge.finding.used > 0)
+    return;
+  outcome->gaps_before_finding = server_gaps(stage->server)->count;
+  for (enum script_fact fact = 0; fact < FACT_COUNT; fact++)
+    outcome->precedes_finding[fact] = script_facts_first(&outcome->facts, fact) != NULL;
+}
+
 static void hear_client(void *context, uint64_t client, const char *line) {
   struct stage *stage = context;
   char *place = stage->outcome->judge.place;
-  if (strncmp(line, place_prefix, strlen(place_prefix)) == 0)
-    snprintf(place, REHEARSAL_PLACE_SIZE, "%s", path_base_name(line + strlen(place_prefix)));
+  const char *path = script_fact_text(line, "at"), *jobs = script_fact_text(line, "jobs");
+  script_facts_hear(&stage->outcome->facts, line);
+  count_causes(stage);
+  if (server_generation(stage->server) == 0)
+    serve_polling(stage, line);
+  if (jobs != NULL)
+    hear_jobs(stage, jobs);
+  if (path != NULL)
+    snprintf(place, REHEARSAL_PLACE_SIZE, "%s", path_base_name(path));
   else if (client != stage->client)
     place[0] = '\0';
   if (stage->read_input != 0 && stage->process.runs && !stage->has_ended)
@@ -96,7 +135,8 @@ static void nudge_clock(struct stage *stage, uint64_t now) {
     stage->standing_clock = clock;
     stage->clock_stands_since = now;
   }
-  uint64_t patience = rehearsal_judge_sees_restart(judge) ? ONE_SECOND : NUDGE_AT_LATEST;
+  uint64_t patience =
+      rehearsal_judge_sees_restart(judge) && !stage->awaits_jobs ? ONE_SECOND : NUDGE_AT_LATEST;
   if (now - stage->clock_stands_since < patience || now - stage->last_nudge < ONE_SECOND)
     return;
   server_advance(stage->server, NUDGE);
@@ -112,7 +152,9 @@ static bool find_ending(struct stage *stage, uint64_t now, enum rehearsal_ending
     *ending = ENDING_REPLACED_CLUSTER;
   else if (!stage->process.runs)
     *ending = ENDING_EXITED;
-  else if (stage->read_input != 0 && now - stage->read_input >= PROMPT_SILENCE)
+  else if (stage->read_input != 0 &&
+           (now - stage->read_input >= PROMPT_SILENCE ||
+            script_facts_first(&stage->outcome->facts, FACT_ASKS) != NULL))
     *ending = ENDING_ASKS;
   else if (world_now(stage->outcome->judge.world) >= waiting_ends(stage))
     *ending = ENDING_WAITS;
@@ -135,7 +177,7 @@ static enum rehearsal_ending serve_command_to_end(struct stage *stage, struct se
   while (!find_ending(stage, real_time(NULL), &ending)) {
     nudge_clock(stage, real_time(NULL));
     serve_loop_take_turn(serving);
-    if (serving->over)
+    if (serving->over || rehearsal_worker_is_orphan())
       return ENDING_INTERRUPTED;
     if (server_failure(stage->server) != NULL) {
       (void)complain("rehearse: %s", server_failure(stage->server));
@@ -154,11 +196,15 @@ static void conclude_run(struct stage *stage) {
   outcome->exit_code = stage->process.exit_code;
   if (outcome->ending >= ENDING_REPLACED_CLUSTER)
     return;
-  rehearsal_judge_end(&outcome->judge, outcome->ending == ENDING_EXITED && outcome->exit_code == 0);
+  count_causes(stage);
+  rehearsal_judge_end(&outcome->judge, outcome->ending != ENDING_EXITED ? COMMAND_CUT_SHORT
+                                       : outcome->exit_code == 0        ? COMMAND_SUCCEEDED
+                                                                        : COMMAND_FAILED);
   for (int round = 0; was_shutting_down && round < SETTLING_ROUNDS; round++) {
     was_shutting_down = rehearsal_judge_sees_shutdown(&outcome->judge);
     server_advance(stage->server, SETTLING_TIME);
   }
+  rehearsal_judge_conclude(&outcome->judge);
 }
 
 static bool announce_server(struct listeners *listeners) {
@@ -230,8 +276,10 @@ void rehearsal_stage_run(const struct rehearsal_order *order, const struct world
   } else {
     serve_run(&stage);
     add_gaps(server_gaps(stage.server), order->gaps);
+    add_gaps(server_gaps(stage.server), &outcome->gaps);
   }
-  outcome->tail = stage.process.tail;
+  script_output_add_plain(&outcome->tail, text_get(&stage.process.tail));
+  text_free(&stage.process.tail);
   outcome->judge.world = NULL;
   server_close(stage.server);
   host_folders_remove(&stage.host_folders);
@@ -241,5 +289,7 @@ void rehearsal_stage_run(const struct rehearsal_order *order, const struct world
 void rehearsal_outcome_free(struct rehearsal_outcome *outcome) {
   rehearsal_judge_free(&outcome->judge);
   text_free(&outcome->tail);
+  script_facts_free(&outcome->facts);
+  gap_record_clear(&outcome->gaps);
 }
 #endif

@@ -3,6 +3,7 @@
 /* Carries out one run of a rehearsal: a new server, the user's command, and the limits that end a
  * command which does not end by itself. */
 #include "sim/rehearsal/rehearsal_judge.h"
+#include "sim/rehearsal/script_facts.h"
 #include "sim/scenario/language/gap_record.h"
 
 enum rehearsal_ending {
@@ -30,6 +31,10 @@ struct rehearsal_outcome {
   enum rehearsal_ending ending;
   int exit_code;    /* with ENDING_EXITED */
   struct text tail; /* of the command's output */
+  struct script_facts facts;
+  struct gap_record gaps;
+  size_t gaps_before_finding;
+  bool precedes_finding[FACT_COUNT];
 };
 
 /* Runs the command on a copy of `world`. `healthy` is as for rehearsal_judge_begin(). */

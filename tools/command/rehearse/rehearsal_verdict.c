@@ -2,9 +2,10 @@
 #include "model/state/node_set.h"
 #include "sim/whatif/wording.h"
 #include "tools/command/common/terminal_text.h"
+#include "tools/command/rehearse/rehearsal_advice.h"
 #include <string.h>
 
-enum { LISTED_HOSTS_MAX = 6 };
+enum { LISTED_HOSTS_MAX = 6, LISTED_MESSAGES_MAX = 12 };
 
 /* A command may have added nodes that the cluster did not have at first. */
 static void add_hosts(struct text *text, const struct cluster *cluster, uint64_t hosts) {
@@ -48,6 +49,7 @@ static enum rehearsal_grade describe_exit(const struct rehearsal_outcome *outcom
 }
 
 static void describe_ending(const struct rehearsal_outcome *outcome, struct text *text) {
+  const char *question = script_facts_first(&outcome->facts, FACT_ASKS);
   if (outcome->ending == ENDING_WAITS)
     text_format(text, "Still waiting after %d h", REHEARSAL_WAIT_HOURS);
   else if (outcome->ending == ENDING_SILENT)
@@ -55,6 +57,8 @@ static void describe_ending(const struct rehearsal_outcome *outcome, struct text
                 REHEARSAL_SILENT_MINUTES);
   else if (outcome->ending == ENDING_TOO_LONG)
     text_add(text, "Still running at the --time-limit");
+  else if (outcome->ending == ENDING_ASKS && question != NULL)
+    text_format(text, "The command asks a question, which nobody answers: %s", question);
   else if (outcome->ending == ENDING_ASKS)
     text_add(text, "The command asks a question, which nobody answers");
   else
@@ -62,36 +66,145 @@ static void describe_ending(const struct rehearsal_outcome *outcome, struct text
   if (outcome->ending == ENDING_WAITS && outcome->judge.place[0] != '\0')
     text_format(text, " (%s)", outcome->judge.place);
   text_add(text, ".");
+  if (question != NULL && outcome->judge.healthy != NULL &&
+      script_facts_first(&outcome->facts, FACT_REAL_CMDLET) == NULL)
+    text_add(text, " It needs --answer, because --yes answers only those of the healthy run.");
 }
 
-enum rehearsal_grade rehearsal_describe(const struct rehearsal_outcome *outcome,
-                                        const struct cluster *cluster, struct text *text) {
-  const struct text *finding = &outcome->judge.finding;
-  assert(outcome->ending <= ENDING_REPLACED_CLUSTER);
-  if (finding->used > 0 && outcome->ending != ENDING_REPLACED_CLUSTER) {
-    text_format(text, "%s%s", text->used > 0 ? "\n" : "", text_get(finding));
-    return GRADE_FINDING;
-  }
-  text_add(text, text->used > 0 ? " " : "");
+/* What the rehearsal could not do for the script, so that the verdict may not hold on Windows. */
+static void add_reservations(const struct rehearsal_outcome *outcome, struct text *text) {
+  static const char task[] = "a scheduled task";
+  const char *real_clock = script_facts_first(&outcome->facts, FACT_REAL_CLOCK);
+  const char *real_cmdlet = script_facts_first(&outcome->facts, FACT_REAL_CMDLET);
+  if (real_clock != NULL && outcome->ending >= ENDING_WAITS && outcome->ending <= ENDING_TOO_LONG)
+    text_format(text,
+                "The script contains %s, which does not follow the simulated time, so its own time "
+                "limit may not have worked.\n",
+                real_clock);
+  if (real_cmdlet != NULL)
+    text_format(text, "%s is not simulated, so no option answers it.\n", real_cmdlet);
+  for (size_t i = 0; i < outcome->gaps.count; i++)
+    if (strncmp(outcome->gaps.gaps[i].name, task, strlen(task)) == 0) {
+      text_add(
+          text,
+          "Scheduled tasks never run here, so what the command leaves to one is not judged.\n");
+      break;
+    }
+}
+
+/* Appends one line. */
+static enum rehearsal_grade describe_course(const struct rehearsal_outcome *outcome,
+                                            const struct cluster *cluster, struct text *text) {
+  enum rehearsal_grade grade =
+      outcome->judge.healthy == NULL || outcome->ending == ENDING_REPLACED_CLUSTER ? GRADE_UNJUDGED
+                                                                                   : GRADE_NOTE;
   if (outcome->ending == ENDING_EXITED)
-    return describe_exit(outcome, cluster, text);
-  describe_ending(outcome, text);
-  return outcome->judge.healthy == NULL || outcome->ending == ENDING_REPLACED_CLUSTER
-             ? GRADE_UNJUDGED
-             : GRADE_NOTE;
+    grade = describe_exit(outcome, cluster, text);
+  else
+    describe_ending(outcome, text);
+  text_add(text, "\n");
+  return grade;
 }
 
-void rehearsal_print(const char *run, enum rehearsal_grade grade, const char *lines) {
+/* A script that cannot reach its cluster does other things than it would at home. */
+static bool finding_counts(const struct rehearsal_outcome *outcome) {
+  return outcome->ending != ENDING_REPLACED_CLUSTER &&
+         !(outcome->judge.healthy == NULL && outcome->precedes_finding[FACT_NO_CLUSTER] &&
+           outcome->judge.paused == 0);
+}
+
+enum rehearsal_grade rehearsal_describe(const struct rehearse_settings *settings,
+                                        const struct rehearsal_outcome *outcome,
+                                        const struct cluster *cluster, struct text *text) {
+  const struct rehearsal_judge *judge = &outcome->judge;
+  struct text course = {0};
+  assert(outcome->ending <= ENDING_REPLACED_CLUSTER);
+  enum rehearsal_grade grade = describe_course(outcome, cluster, &course);
+  if (judge->finding.used > 0)
+    grade = finding_counts(outcome) ? GRADE_FINDING : GRADE_UNJUDGED;
+  if (text->used > 0)
+    text_add(text, grade == GRADE_FINDING ? "\n" : " ");
+  if (grade == GRADE_UNJUDGED)
+    rehearsal_add_missing_name(settings, outcome, cluster, text);
+  text_add(text, text_get(grade == GRADE_FINDING ? &judge->finding : &course));
+  text_free(&course);
+  size_t without_notes = text->used;
+  if (grade != GRADE_FINDING)
+    text_add(text, text_get(&judge->notes));
+  add_reservations(outcome, text);
+  if (grade == GRADE_FINDING ||
+      (grade == GRADE_UNJUDGED && !outcome->precedes_finding[FACT_NO_CLUSTER]))
+    rehearsal_add_possible_cause(outcome, text);
+  if (grade == GRADE_UNJUDGED)
+    rehearsal_add_next_step(settings, outcome, text);
+  return grade == GRADE_OK && text->used > without_notes ? GRADE_NOTE : grade;
+}
+
+/* --- printing --- */
+
+#define VERDICT_COLUMNS "%-10s %-8s "
+
+static const char *after_line(const char *at) {
+  at += strcspn(at, "\n");
+  return at + (*at == '\n');
+}
+
+/* Returns the first run that had these details, apart from their times. */
+static enum rehearsal_run remember_details(struct rehearsal_printer *printer,
+                                           enum rehearsal_run run, const char *details) {
+  struct text *own = &printer->details[run];
+  for (const char *at = details; *at != '\0'; at = after_line(at)) {
+    at += strspn(at, "0123456789:");
+    text_add_n(own, at, (size_t)(after_line(at) - at));
+  }
+  for (enum rehearsal_run earlier = REHEARSAL_HEALTHY; own->used > 0 && earlier < run; earlier++)
+    if (strcmp(text_get(own), text_get(&printer->details[earlier])) == 0)
+      return earlier;
+  return run;
+}
+
+void rehearsal_print(struct rehearsal_printer *printer, enum rehearsal_run run,
+                     enum rehearsal_grade grade, const char *lines) {
   static const char *const words[] = {[GRADE_OK] = "ok",
                                       [GRADE_NOTE] = "note",
                                       [GRADE_FINDING] = "FINDING",
                                       [GRADE_SKIPPED] = "skipped",
                                       [GRADE_UNJUDGED] = "ERROR"};
-  for (const char *at = lines; *at != '\0';) {
-    int length = (int)strcspn(at, "\n");
-    print_format(stdout, "%-10s %-8s %.*s\n", at == lines ? run : "",
-                 at == lines ? words[grade] : "", length, at);
-    at += length + (at[length] == '\n');
-  }
+  /* The first line has the faults and the course of the run, unless it has neither. */
+  const char *details =
+      run == REHEARSAL_HEALTHY && grade == GRADE_FINDING ? lines : after_line(lines);
+  enum rehearsal_run first = remember_details(printer, run, details);
+  for (const char *at = lines; *at != '\0' && (first == run || at < details); at = after_line(at))
+    print_format(stdout, VERDICT_COLUMNS "%.*s\n", at == lines ? rehearsal_run_name(run) : "",
+                 at == lines ? words[grade] : "", (int)strcspn(at, "\n"), at);
+  if (first != run)
+    printf(VERDICT_COLUMNS "The same %s as in the run %s.\n", "", "",
+           grade == GRADE_FINDING ? "finding" : "note", rehearsal_run_name(first));
   (void)fflush(stdout);
+}
+
+static void print_new_facts(struct string_list *printed, const struct string_list *facts,
+                            const char *label, size_t most) {
+  size_t count = 0;
+  for (const char *fact = NULL; (fact = string_list_next(facts, fact)) != NULL;) {
+    if (!wording_list_has(printed, fact) && ++count <= most)
+      print_format(stdout, VERDICT_COLUMNS "%s: %s\n", "", "", label, fact);
+    wording_add_once(printed, fact);
+  }
+  if (count > most)
+    printf(VERDICT_COLUMNS "%s: %zu more\n", "", "", label, count - most);
+}
+
+void rehearsal_print_facts(struct rehearsal_printer *printer, const struct script_facts *facts) {
+  struct string_list *printed = printer->facts.lists;
+  print_new_facts(&printed[FACT_ANSWERED], &facts->lists[FACT_ANSWERED], "Answered", SIZE_MAX);
+  print_new_facts(&printed[FACT_SENT], &facts->lists[FACT_SENT], "Sent", LISTED_MESSAGES_MAX);
+  print_new_facts(&printed[FACT_UNSENT], &facts->lists[FACT_UNSENT], "Not sent",
+                  LISTED_MESSAGES_MAX);
+}
+
+void rehearsal_printer_free(struct rehearsal_printer *printer) {
+  for (size_t i = 0; i < REHEARSAL_RUN_COUNT; i++)
+    text_free(&printer->details[i]);
+  script_facts_free(&printer->facts);
 }

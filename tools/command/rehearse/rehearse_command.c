@@ -1,25 +1,15 @@
 /* wsfcsim rehearse: runs a maintenance script under standard faults, and says what it risks. */
 #include "sim/planner/question_cluster.h"
-#include "sim/rehearsal/rehearsal_setup.h"
-#include "sim/scenario/language/quoting.h"
-#include "sim/whatif/wording.h"
-#include "tools/command/common/gap_options.h"
-#include "tools/command/common/options.h"
+#include "sim/rehearsal/rehearsal_cluster.h"
+#include "sim/scenario/world_line.h"
 #include "tools/command/common/terminal_text.h"
-#include "tools/command/rehearse/rehearsal_verdict.h"
-#include "tools/command/rehearse/rehearsed_process.h"
+#include "tools/command/rehearse/rehearsal_runs.h"
 #include "tools/command/run/report.h"
 #include "tools/command/subcommands.h"
-#include <stdlib.h>
 #include <string.h>
+#include <uv.h>
 
-struct rehearse_settings {
-  enum rehearsal_run only; /* REHEARSAL_RUN_COUNT: all */
-  const char *junit;
-  uint64_t time_limit;
-  struct gap_options gaps;
-  struct short_question asked;
-};
+#define RESTART_PENDING_LINE "updates * restart-pending"
 
 static bool read_run_name(const struct command_option *option, const char *text, void *field) {
   enum rehearsal_run *run = field;
@@ -29,6 +19,22 @@ static bool read_run_name(const struct command_option *option, const char *text,
       return true;
   return false;
 }
+
+static bool read_answer(const struct command_option *option, const char *text, void *field) {
+  (void)option;
+  text_format(field, "%s\n", text);
+  return text[0] != '=' && strchr(text, '=') != NULL && strchr(text, '\n') == NULL;
+}
+
+static const struct command_option built_in_option_table[] = {
+    {"--nodes", OPTION_NONEMPTY_TEXT("NAME,...", struct rehearse_settings, nodes),
+     .expected = "the names of nodes, separated by commas",
+     .help =
+         "Names its nodes (default " REHEARSAL_USUAL_NODES "). --cluster names the cluster "
+         "(default " REHEARSAL_USUAL_NAME "), and --storage s2d gives it Storage Spaces Direct."},
+    {"--print-scenario", OPTION_FLAG(struct rehearse_settings, print_scenario),
+     .help = "Prints it as a scenario, which you can change and pass as FILE. Runs nothing."},
+    {0}};
 
 static const struct command_option rehearse_option_table[] = {
     {"--only", "RUN", read_run_name,
@@ -41,219 +47,145 @@ static const struct command_option rehearse_option_table[] = {
     {"--time-limit", OPTION_QUANTITY("DURATION", struct rehearse_settings, time_limit),
      .quantity = QUANTITY_DURATION, .least = 1,
      .help = "Ends a run after so much real time (default 30min)."},
+    {"--yes", OPTION_FLAG(struct rehearse_settings, yes),
+     .help =
+         "Agrees to the questions that a PowerShell script asks in the healthy run, and to the "
+         "same ones in the other runs. After an answer the script goes on with your real rights."},
+    {"--answer", "PATTERN=TEXT", read_answer,
+     OPTION_FIELD(struct rehearse_settings, answers, struct text),
+     .expected = "a part of a question, then = and its answer, on one line",
+     .help = "Answers the questions that contain PATTERN, in every run. * stands for any text. It "
+             "comes before --yes, and can be repeated."},
+    {"--no-send", OPTION_FLAG(struct rehearse_settings, no_send),
+     .help = "Lets Send-MailMessage, Invoke-RestMethod and Invoke-WebRequest succeed without "
+             "sending (default without FILE). SmtpClient, WebClient, curl and Ansible still send."},
+    {"--send", OPTION_FLAG(struct rehearse_settings, send),
+     .help = "Lets these three cmdlets send (default with FILE)."},
+    {"--restart-pending", OPTION_FLAG(struct rehearse_settings, restart_pending),
+     .help = "Begins with a restart pending on every host, as after installing updates."},
     {0}};
 
-#ifndef _WIN32
-struct rehearsal {
-  const struct command_line *line;
-  const struct rehearse_settings *settings;
-  const struct world *world;
-  char **command;
-  struct rehearsal_outcome healthy;
-  struct gap_record gaps;
-  struct report report;
-  unsigned runs, findings;
-  enum rehearsal_run first_finding;
-};
-
-/* Returns the exit code of a rehearsal that ends with this run, or EXIT_AS_EXPECTED. */
-static int record_run(struct rehearsal *rehearsal, enum rehearsal_run run,
-                      enum rehearsal_grade grade, const struct text *text, uint64_t began) {
-  static const enum scenario_end ends[] = {[GRADE_OK] = SCENARIO_AS_EXPECTED,
-                                           [GRADE_NOTE] = SCENARIO_AS_EXPECTED,
-                                           [GRADE_FINDING] = SCENARIO_DIFFERS,
-                                           [GRADE_SKIPPED] = SCENARIO_NOT_RUN,
-                                           [GRADE_UNJUDGED] = SCENARIO_UNUSABLE};
-  char test[32];
-  rehearsal_print(rehearsal_run_name(run), grade, text_get(text));
-  rehearsal->runs += grade != GRADE_SKIPPED;
-  if (grade == GRADE_FINDING && rehearsal->findings++ == 0)
-    rehearsal->first_finding = run;
-  snprintf(test, sizeof test, "rehearsal/%s", rehearsal_run_name(run));
-  if (text->failed || !report_add(&rehearsal->report, test, ends[grade], text_get(text), 0,
-                                  (double)(uv_hrtime() - began) / 1e9))
-    return complain("out of memory");
-  return grade == GRADE_UNJUDGED ? EXIT_UNUSABLE : EXIT_AS_EXPECTED;
+static int check_rehearse_options(const struct rehearse_settings *settings) {
+  const struct command_line *line = settings->line;
+  bool is_built_in = settings->asked.file_count == 0;
+  for (const struct given_option *given = line->options; given < line->options + line->option_count;
+       given++) {
+    const char *name = given->option->name;
+    if (!is_built_in && given->group->options == built_in_option_table)
+      return complain("rehearse: %s is for the built-in cluster: expected no FILE", name);
+    if (is_built_in && given->group->options == estate_option_table &&
+        strcmp(name, "--cluster") != 0 && strcmp(name, "--storage") != 0)
+      return complain("rehearse: %s is for inventory files: expected a FILE", name);
+  }
+  if (is_built_in && settings->asked.estate.clusters.count > 1)
+    return complain("rehearse: expected one --cluster for the built-in cluster");
+  if (settings->send && settings->no_send)
+    return complain("rehearse: expected either --send or --no-send");
+  if (line->before_separator >= line->operand_count && !settings->print_scenario)
+    return complain(
+        "rehearse: expected --, then a command, as in: rehearse -- pwsh -File patch.ps1");
+  return EXIT_AS_EXPECTED;
 }
 
-/* Sets the setup's sentence to all that there is to say. Returns an exit code, as above. */
-static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
-                       struct rehearsal_setup *setup, struct rehearsal_outcome *outcome) {
-  const struct rehearse_settings *settings = rehearsal->settings;
-  const struct rehearsal_order order = {rehearsal->command, settings->time_limit,
-                                        settings->only == run, &rehearsal->gaps};
-  uint64_t began = uv_hrtime();
-  if (order.shows_output && setup->lines.used > 0)
-    print_format(stdout, "The run %s adds these lines to the scenario:\n%s\n",
-                 rehearsal_run_name(run), text_get(&setup->lines));
-  (void)fflush(stdout);
-  rehearsal_stage_run(&order, setup->world,
-                      run == REHEARSAL_HEALTHY ? NULL : &rehearsal->healthy.judge, outcome);
-  if (outcome->ending > ENDING_REPLACED_CLUSTER)
-    return outcome->ending == ENDING_INTERRUPTED ? EXIT_STOPPED : EXIT_UNUSABLE;
-  enum rehearsal_grade grade =
-      rehearsal_describe(outcome, world_view(setup->world, 0), &setup->sentence);
-  if (settings->only != REHEARSAL_RUN_COUNT && settings->only != run && grade != GRADE_UNJUDGED)
-    return EXIT_AS_EXPECTED;
-  int result = record_run(rehearsal, run, grade, &setup->sentence, began);
-  if (grade == GRADE_UNJUDGED && !order.shows_output && outcome->tail.used > 0)
-    print_format(stdout, "The command's output ended with:\n%s\n", text_get(&outcome->tail));
-  return result;
+/* An earlier report must not pass for this one, even if the process is killed. */
+static int withdraw_earlier_report(const char *path) {
+  char error[OUTPUT_ERROR_SIZE] = "out of memory";
+  struct report report = {0};
+  uv_fs_t file;
+  bool exists = uv_fs_stat(NULL, &file, path, NULL) == 0 && file.statbuf.st_size > 0;
+  uv_fs_req_cleanup(&file);
+  bool ok = output_check(path, &report_junit_output, NULL, error) &&
+            (!exists || (report_add(&report, "rehearsal/complete", SCENARIO_STOPPED, "", 0, 0) &&
+                         report_write_junit(&report, path, error)));
+  report_free(&report);
+  return ok ? EXIT_AS_EXPECTED : complain("rehearse: --junit: %s", error);
 }
 
-static int rehearse_run(struct rehearsal *rehearsal, enum rehearsal_run run) {
-  struct rehearsal_setup setup;
-  struct rehearsal_outcome outcome = {0};
-  bool is_healthy = run == REHEARSAL_HEALTHY;
+/* Prints the cluster's names, or its scenario. Otherwise it is like question_cluster_read(). */
+static bool build_built_in(struct question_cluster *cluster,
+                           const struct rehearse_settings *settings) {
+  const struct estate_options *estate = &settings->asked.estate;
+  const struct rehearsal_cluster wanted = {
+      .name = estate->clusters.count > 0 ? estate->clusters.name[0] : REHEARSAL_USUAL_NAME,
+      .nodes = settings->nodes,
+      .spaces_direct = estate->storage != NULL && strcmp(estate->storage, "s2d") == 0};
+  struct text sentence = {0};
+  *cluster = (struct question_cluster){0};
+  rehearsal_cluster_write(&wanted, &cluster->commands, &sentence);
+  bool ok = question_cluster_build(cluster);
+  if (settings->restart_pending)
+    text_add(&cluster->commands, RESTART_PENDING_LINE "\n");
+  if (ok)
+    print_text(stdout, text_get(settings->print_scenario ? &cluster->commands : &sentence));
+  text_free(&sentence);
+  return ok;
+}
+
+static int rehearse_on_cluster(const struct rehearse_settings *settings) {
+  struct question_cluster cluster;
+  struct world_line pending = {.ok = true};
+  bool is_built_in = settings->asked.file_count == 0;
+  bool is_read = is_built_in ? build_built_in(&cluster, settings)
+                             : question_cluster_read(&cluster, &settings->asked);
+  const char *problem =
+      is_read ? rehearsal_examine(cluster.world, &cluster.notes) : text_get(&cluster.error);
   int result = EXIT_AS_EXPECTED;
-  if (!rehearsal_set_up(&setup, run, rehearsal->world,
-                        is_healthy ? NULL : &rehearsal->healthy.judge))
-    result = complain("out of memory");
-  else if (setup.world == NULL)
-    result = record_run(rehearsal, run, is_healthy ? GRADE_UNJUDGED : GRADE_SKIPPED,
-                        &setup.sentence, uv_hrtime());
-  else
-    result = perform_run(rehearsal, run, &setup, is_healthy ? &rehearsal->healthy : &outcome);
-  rehearsal_outcome_free(&outcome);
-  rehearsal_setup_free(&setup);
+  print_format(stderr, "%s", text_get(&cluster.notes));
+  if (problem == NULL && settings->restart_pending)
+    world_line_run(cluster.world, RESTART_PENDING_LINE, &pending);
+  if (problem != NULL)
+    result = complain("rehearse: %s%s",
+                      is_built_in ? "the built-in cluster cannot have these names: " : "", problem);
+  else if (!pending.ok)
+    result = complain("rehearse: --restart-pending: %s", pending.error);
+  else if (!settings->print_scenario)
+    result = rehearsal_runs_perform(settings, cluster.world);
+  world_line_free(&pending);
+  question_cluster_free(&cluster);
   return result;
 }
-
-static void print_repetition(const struct rehearsal *rehearsal) {
-  const struct command_line *line = rehearsal->line;
-  struct text text = {0};
-  text_add(&text, "  wsfcsim rehearse");
-  for (size_t i = 0; i < line->option_count; i++) {
-    const struct given_option *given = &line->options[i];
-    if (given->group->options == rehearse_option_table ||
-        strcmp(given->option->name, "--write-stand-ins") == 0)
-      continue;
-    text_format(&text, " %s%s", given->option->name, given->value != NULL ? " " : "");
-    if (given->value != NULL)
-      quoting_add(&text, given->value, QUOTE_SHELL);
-  }
-  for (size_t i = 0; i < line->operand_count; i++) {
-    if (i == line->before_separator)
-      text_format(&text, " --only %s --", rehearsal_run_name(rehearsal->first_finding));
-    size_t dashes = strspn(line->operands[i], "-"); /* they need no quotes */
-    text_format(&text, " %.*s", (int)dashes, line->operands[i]);
-    if (dashes == 0 || line->operands[i][dashes] != '\0')
-      quoting_add(&text, line->operands[i] + dashes, QUOTE_SHELL);
-  }
-  print_format(stdout, " To see the first, with the command's output:\n%s", text_get(&text));
-  text_free(&text);
-}
-
-static void print_conclusion(const struct rehearsal *rehearsal) {
-  printf("%s in %s.",
-         rehearsal->findings == 0 ? "No finding"
-                                  : wording_count(rehearsal->findings, "finding").text,
-         wording_count(rehearsal->runs, "run").text);
-  if (rehearsal->findings > 0)
-    print_repetition(rehearsal);
-  else if (rehearsal->gaps.count > 0)
-    printf(" That proves little if the command relies on the gaps below.");
-  printf("\n");
-  (void)fflush(stdout);
-}
-
-static int rehearse_runs(struct rehearsal *rehearsal) {
-  char error[OUTPUT_ERROR_SIZE];
-  const struct rehearse_settings *settings = rehearsal->settings;
-  bool runs_all = settings->only == REHEARSAL_RUN_COUNT;
-  int result = rehearse_run(rehearsal, REHEARSAL_HEALTHY);
-  for (enum rehearsal_run run = REHEARSAL_FULL; run < REHEARSAL_RUN_COUNT; run++)
-    if (result == EXIT_AS_EXPECTED && (runs_all || settings->only == run))
-      result = rehearse_run(rehearsal, run);
-  if (result == EXIT_STOPPED) {
-    (void)complain("rehearse: interrupted");
-    return result;
-  }
-  if (result == EXIT_AS_EXPECTED && runs_all)
-    print_conclusion(rehearsal);
-  if (rehearsal->findings > 0)
-    result = EXIT_DIFFERENCE;
-  else if (result == EXIT_AS_EXPECTED && rehearsal->runs == 0)
-    result = EXIT_UNUSABLE;
-  if (settings->junit != NULL && rehearsal->report.count > 0 &&
-      !report_write_junit(&rehearsal->report, settings->junit, error))
-    result = complain("rehearse: --junit: %s", error);
-  return gap_options_conclude(&settings->gaps, &rehearsal->gaps, result);
-}
-
-static int rehearse_on(const struct command_line *line, const struct rehearse_settings *settings,
-                       const struct world *world) {
-  struct rehearsal rehearsal = {.line = line, .settings = settings, .world = world};
-  struct string_list words = {0};
-  int result = rehearsed_process_prepare(line->operands + line->before_separator, &words);
-  rehearsal.command = string_list_vector(&words);
-  if (result == EXIT_AS_EXPECTED)
-    result = rehearsal.command != NULL ? rehearse_runs(&rehearsal) : complain("out of memory");
-  free(rehearsal.command);
-  string_list_free(&words);
-  rehearsal_outcome_free(&rehearsal.healthy);
-  gap_record_clear(&rehearsal.gaps);
-  report_free(&rehearsal.report);
-  return result;
-}
-#else
-static int rehearse_on(const struct command_line *line, const struct rehearse_settings *settings,
-                       const struct world *world) {
-  (void)line;
-  (void)settings;
-  (void)world;
-  return complain("rehearse: not available on Windows, where a script could reach real hosts");
-}
-#endif
 
 static int rehearse_command(const struct command_line *line) {
-  char error[OUTPUT_ERROR_SIZE];
-  struct question_cluster cluster;
   /* The question about patching reads what decides whether a VM can be live-migrated. */
-  struct rehearse_settings settings = {.only = REHEARSAL_RUN_COUNT,
+  struct rehearse_settings settings = {.line = line,
+                                       .only = REHEARSAL_RUN_COUNT,
+                                       .nodes = REHEARSAL_USUAL_NODES,
                                        .time_limit = UINT64_C(30) * 60 * 1000000,
                                        .asked = {.question.patch = true,
                                                  .estate = ESTATE_OPTIONS_USUAL,
                                                  .files = line->operands,
                                                  .file_count = line->before_separator}};
   int result = command_line_store(line, &settings);
-  if (gap_options_export(&settings.gaps) != EXIT_AS_EXPECTED || result != EXIT_AS_EXPECTED)
-    return EXIT_UNUSABLE;
-  if (line->before_separator == 0 || line->before_separator >= line->operand_count)
-    return complain("rehearse: expected the cluster's file, then --, then a command");
-  bool is_read = question_cluster_read(&cluster, &settings.asked);
-  const char *problem =
-      is_read ? rehearsal_examine(cluster.world, &cluster.notes) : text_get(&cluster.error);
-  print_format(stderr, "%s", text_get(&cluster.notes));
-  if (problem != NULL)
-    result = complain("rehearse: %s", problem);
-  else if (settings.junit != NULL &&
-           !output_check(settings.junit, &report_junit_output, NULL, error))
-    result = complain("rehearse: --junit: %s", error);
-  else
-    result = rehearse_on(line, &settings, cluster.world);
-  question_cluster_free(&cluster);
+  if (settings.junit != NULL && withdraw_earlier_report(settings.junit) != EXIT_AS_EXPECTED)
+    result = EXIT_UNUSABLE;
+  if (gap_options_export(&settings.gaps) != EXIT_AS_EXPECTED)
+    result = EXIT_UNUSABLE;
+  if (result == EXIT_AS_EXPECTED)
+    result = check_rehearse_options(&settings);
+  if (result == EXIT_AS_EXPECTED)
+    result = rehearse_on_cluster(&settings);
+  text_free(&settings.answers);
   return result;
 }
 
 const struct subcommand rehearse_subcommand = {
     .name = "rehearse",
     .summary = "Find the bugs of a maintenance script",
-    .usages = {"FILE... [OPTIONS] -- COMMAND..."},
+    .usages = {"[FILE...] [OPTIONS] -- COMMAND...", "--print-scenario [OPTIONS]"},
     .description =
         "Runs COMMAND four times, each time on a new copy of the cluster: healthy, with no room "
-        "for "
-        "a VM, on its last vote, and with a host that does not come back. Exits with 1 if the "
+        "for a VM, on its last vote, and with a host that does not come back. Exits with 1 if the "
         "command risks an outage or reports a false success, and with 2 if it cannot be judged. "
-        "The "
-        "cluster is any that 'wsfcsim whatif' reads. pwsh starts with the modules, and Start-Sleep "
-        "passes simulated time. WARNING: COMMAND keeps your rights and your network, so its own "
-        "ssh, inventory, mail and files are real.",
+        "The cluster is a built-in one, or any FILE that 'wsfcsim whatif' reads. pwsh starts with "
+        "the modules, and Start-Sleep passes simulated time. WARNING: COMMAND keeps your rights "
+        "and your network, so its own ssh, inventory, mail and files are real.",
     .groups = {{"Options", rehearse_option_table, 0},
                {NULL, gap_option_table, offsetof(struct rehearse_settings, gaps)},
+               {"The built-in cluster", built_in_option_table, 0},
                {"Inventory files", estate_option_table,
                 offsetof(struct rehearse_settings, asked.estate)}},
-    .examples = {{"rehearse cluster.scn -- pwsh -File patch.ps1", "Rehearses a PowerShell script."},
+    .examples = {{"rehearse -- pwsh -File patch.ps1",
+                  "Rehearses a PowerShell script on the built-in cluster."},
                  {"rehearse cluster.json -- wsfcsim winrm -- sh -c 'ansible-playbook -i "
                   "$WSFCSIM_WINRM_INVENTORY patch.yml'",
                   "Rehearses an Ansible play on the collector's copy of a real cluster."}},

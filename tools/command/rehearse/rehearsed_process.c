@@ -73,8 +73,12 @@ static void take_output(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffe
   if (process->shows_output && fwrite(buffer->base, 1, (size_t)size, stdout) > 0)
     (void)fflush(stdout);
   text_add_n(&process->tail, buffer->base, (size_t)size);
-  if (process->tail.used > TAIL_SIZE)
-    text_skip(&process->tail, process->tail.used - TAIL_SIZE);
+  if (process->tail.used <= TAIL_SIZE)
+    return;
+  text_skip(&process->tail, process->tail.used - TAIL_SIZE);
+  size_t part_of_line = strcspn(text_get(&process->tail), "\n") + 1;
+  if (part_of_line < process->tail.used)
+    text_skip(&process->tail, part_of_line);
 }
 
 /* The standard input holds one blank and never a line end. A prompt therefore waits, instead of
@@ -152,5 +156,10 @@ void rehearsed_process_end(struct rehearsed_process *process, uv_loop_t *loop) {
   for (size_t i = 0; i < 2; i++)
     if (process->input[i] >= 0)
       (void)close(process->input[i]);
+  if (process->tail.used == 0 || process->tail.bytes[process->tail.used - 1] == '\n')
+    return;
+  text_add(&process->tail, "\n"); /* after a prompt, so that the verdict starts a new line */
+  if (process->shows_output)
+    (void)putchar('\n');
 }
 #endif

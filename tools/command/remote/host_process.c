@@ -1,6 +1,7 @@
 #include "tools/command/remote/host_process.h"
 
 #ifdef __linux__
+#include "sim/pace/pace.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/remote/host_session.h"
 #include <errno.h>
@@ -217,7 +218,8 @@ struct host_outcome host_process_run(const struct remote_host *host,
       uv_async_init(loop, &running.reader_gone, on_reader_gone) != 0 || !spawn(loop, launch, own))
     return (struct host_outcome){.end = HOST_COMMAND_NOT_STARTED};
   for (int i = 0; i < SIGNAL_COUNT; i++)
-    if (uv_signal_init(loop, &running.signals[i]) == 0)
+    if (uv_signal_init(loop, &running.signals[i]) == 0 &&
+        (numbers[i] != SIGHUP || !pace_hang_up_is_ignored()))
       (void)uv_signal_start(&running.signals[i], on_signal, numbers[i]);
   bool relays = start_threads(own);
   if (!relays)

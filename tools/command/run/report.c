@@ -89,7 +89,7 @@ static void put_problem(struct text *out, const struct report_case *result) {
   free(first);
 }
 
-static void put_case(struct text *out, const struct report_case *result) {
+static void put_case(struct text *out, const struct report_case *result, bool shows_passed) {
   size_t folder = folder_length(result->path);
   char *where = text_duplicate(result->path);
   if (where != NULL)
@@ -108,6 +108,10 @@ static void put_case(struct text *out, const struct report_case *result) {
     text_add(out, ">\n");
     put_problem(out, result);
     text_add(out, "    </testcase>\n");
+  } else if (shows_passed) {
+    text_add(out, ">\n      <system-out>");
+    quoted_xml(out, result->text);
+    text_add(out, "</system-out>\n    </testcase>\n");
   } else {
     text_add(out, "/>\n");
   }
@@ -130,7 +134,7 @@ static void put_suite(struct text *out, const struct report *report, size_t firs
     text_add(out, "\"/></properties>\n");
   }
   for (size_t i = first; i < end; i++)
-    put_case(out, &report->cases[i]);
+    put_case(out, &report->cases[i], report->shows_passed);
   text_add(out, "  </testsuite>\n");
   free(folder);
 }

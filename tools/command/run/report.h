@@ -15,6 +15,7 @@ struct report {
   struct report_case *cases;
   size_t count;
   const char *library; /* the ClusAPI that was tested, or NULL */
+  bool shows_passed;   /* the text of a passed case is its output */
 };
 
 /* Adds copies; false when memory is short. */

@@ -1,4 +1,5 @@
 #include "tools/command/serve/serve_loop.h"
+#include "sim/pace/pace.h"
 #include "sim/server/server_dlls.h"
 #include "tools/command/subcommands.h"
 #include <signal.h>
@@ -70,7 +71,8 @@ void serve_loop_begin(struct serve_loop *serving) {
   for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
     (void)uv_signal_init(serving->loop, &serving->signals[i]);
     serving->signals[i].data = serving;
-    (void)uv_signal_start(&serving->signals[i], on_signal, numbers[i]);
+    if (numbers[i] != SIGHUP || !pace_hang_up_is_ignored())
+      (void)uv_signal_start(&serving->signals[i], on_signal, numbers[i]);
   }
 }
 

@@ -87,6 +87,11 @@ namespace Wsfcsim
             switch (exception)
             {
                 case CommandNotFoundException missing when WasToRun():
+                    if (
+                        Library.IsRehearsal
+                        && (IsMistake(missing.CommandName) || !WindowsCatalog.HasCommand(missing.CommandName))
+                    )
+                        Rehearsal.Tell("not-found", missing.CommandName);
                     if (!IsMistake(missing.CommandName))
                         Gaps.Record(GapKind.Command, missing.CommandName);
                     break;

@@ -29,7 +29,7 @@ namespace Wsfcsim
 
         internal static SessionState? Session => Internal(Context, "SessionState") as SessionState;
 
-        private static object? Context => Internal(Runspace.DefaultRunspace, "ExecutionContext");
+        internal static object? Context => Internal(Runspace.DefaultRunspace, "ExecutionContext");
 
         private static object? Processor => Internal(Context, "CurrentCommandProcessor");
 

@@ -32,6 +32,8 @@ namespace Wsfcsim
         {
             if (StandIn.Exist)
                 StandInFile.Redirect(lookup);
+            if (Library.IsRehearsal)
+                Rehearsal.Prepare(lookup);
             if (AnsibleModules.StandIn(lookup.Command) is ScriptBlock standIn)
                 lookup.CommandScriptBlock = standIn;
             if (
@@ -50,7 +52,7 @@ namespace Wsfcsim
                 return;
             if (cmdlet.Name == "Update-TypeData")
                 MayHaveTypeData = true;
-            if (StandInFile.Name != "")
+            if (StandInFile.Name != "" || Library.IsRehearsal)
                 StandInFile.Watch(cmdlet);
             if (cmdlet.ImplementingType == typeof(Microsoft.PowerShell.Commands.ImportModuleCommand))
                 MissingNames.WatchImports(cmdlet);

@@ -1,4 +1,4 @@
-// The names of the modules, CIM classes and CIM members that Windows Server has (docs/fidelity/interfaces.md).
+// The names of the modules, commands, CIM classes and CIM members of Windows Server (docs/fidelity/interfaces.md).
 #nullable enable
 using System;
 using System.Collections.Generic;
@@ -10,6 +10,7 @@ namespace Wsfcsim
     internal static partial class WindowsCatalog
     {
         private static readonly Lazy<ILookup<string, string>> Modules = Lazily(ModulesTable),
+            Commands = Lazily(CommandsTable),
             Classes = Lazily(ClassesTable),
             Members = Lazily(MembersTable);
 
@@ -27,6 +28,11 @@ namespace Wsfcsim
             names.Contains(name, StringComparer.OrdinalIgnoreCase);
 
         internal static bool HasModule(string name) => Has(Modules.Value[""], name);
+
+        /// <summary>A cmdlet is known by its noun.</summary>
+        internal static bool HasCommand(string name) =>
+            Has(Commands.Value["noun"], name.Substring(name.LastIndexOf('-') + 1))
+            || Has(Commands.Value["program"], name.Split('\\', '/').Last().Split('.')[0]);
 
         internal static bool HasNamespace(string space) => Classes.Value.Contains(space);
 

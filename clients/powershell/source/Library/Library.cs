@@ -388,7 +388,7 @@ namespace Wsfcsim
         private static void TellPlace()
         {
             if (IsRehearsal && ClusApi.WsfcsimIsAttached())
-                Peek("#at " + ScriptPlace.Current().Replace('\n', ' '));
+                Rehearsal.Observe();
         }
 
         private static void TellServer(string line)

@@ -40,6 +40,8 @@ namespace Wsfcsim
                 ImitateWindows(state);
             if (StandInFile.Name != "")
                 StandInFile.Run(state);
+            if (Library.IsRehearsal)
+                RunningScript.InGlobalScope(StandInFile.PrepareJobs);
         }
 
         private static void ImitateWindows(SessionState state)
@@ -53,6 +55,8 @@ namespace Wsfcsim
             RegistryProvider.AddDrive(state.Drive, state.Provider);
             WindowsPaths.Install();
             UpdateTypes(PlaceholderProperties.Types());
+            if (Library.IsRehearsal && Question.AreAnswered)
+                UpdateTypes(QuestioningHost.KeyReading());
         }
 
         // Jobs and other runspaces have PowerShell's own Restart-Computer, which runs the program shutdown. Put a
@@ -107,8 +111,14 @@ namespace Wsfcsim
             Library.BeginEarly();
             if (HostFolders.IsBorrowed)
                 AppDomain.CurrentDomain.ProcessExit += (sender, e) => HostDrives.Try(ReportAtExit);
-            if (Environment.GetEnvironmentVariable("WSFCSIM_PROGRAM") != null || StandInFile.Name != "")
+            if (
+                Environment.GetEnvironmentVariable("WSFCSIM_PROGRAM") != null
+                || StandInFile.Name != ""
+                || Library.IsRehearsal
+            )
                 NewRunspaces.Watch();
+            if (Library.IsRehearsal)
+                Messages.Watch();
         }
 
         // Linux keeps only 8 bits of an exit code, so `wsfcsim remote` reads it from a file.

@@ -28,7 +28,8 @@ namespace Wsfcsim
                 : LanguagePrimitives.ConvertTo<double>(arguments["Seconds"]) * 1e6
                     + LanguagePrimitives.ConvertTo<double>(arguments["Milliseconds"]) * 1e3;
             if (microseconds >= 1)
-                Library.Run("advance " + microseconds.ToString("F0", CultureInfo.InvariantCulture) + "us");
+                using (RunningJobs.Watch())
+                    Library.Run("advance " + microseconds.ToString("F0", CultureInfo.InvariantCulture) + "us");
             CimSubscription.Deliver();
             return true;
         }

@@ -135,7 +135,7 @@ namespace Wsfcsim
         }
 
         /// <summary>A job is a new process, which would import the modules only for one of their commands.</summary>
-        private static void PrepareJobs()
+        internal static void PrepareJobs()
         {
             MissingNames.AddAttribute<ArgumentTransformationAttribute>(
                 RunningScript.Session?.InvokeCommand.GetCmdlet("Start-Job"),

@@ -39,6 +39,11 @@ namespace Wsfcsim.Windows
                     return;
                 foreach ((string name, Type replacement) in All.Concat(FileTypes.Make()))
                     accelerators[name] = accelerators["System." + name] = replacement;
+                if (Library.IsRehearsal)
+                    accelerators["Diagnostics.Stopwatch"] =
+                        accelerators["System.Diagnostics.Stopwatch"] =
+                        accelerators["Stopwatch"] =
+                            typeof(HostStopwatch);
                 accelerators["CimSession"] = typeof(CimSession);
                 accelerators["Microsoft.Management.Infrastructure.CimSession"] = typeof(CimSession);
                 accelerators["Microsoft.PowerShell.Commands.RestartComputerTimeoutException"] =

@@ -1,0 +1,123 @@
+// Prepares PowerShell for `wsfcsim rehearse`, and tells that program what only PowerShell can know
+// (sim/rehearsal/script_facts.h).
+#nullable enable
+using System;
+using System.Collections.Concurrent;
+using System.IO;
+using System.Linq;
+using System.Management.Automation;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+
+namespace Wsfcsim
+{
+    internal static class Rehearsal
+    {
+        private const int FactLength = 400;
+        private static readonly ConcurrentDictionary<string, bool> Names = new(StringComparer.OrdinalIgnoreCase);
+        private static readonly ConditionalWeakTable<string, object> Scripts = new();
+
+        /// <summary>Such as " (patch.ps1:12)". Empty before the script has begun.</summary>
+        internal static string Place =>
+            Path.GetFileName(ScriptPlace.Current()) is { Length: > 0 } place ? $" ({place})" : "";
+
+        internal static string Setting(string name) =>
+            Environment.GetEnvironmentVariable("WSFCSIM_REHEARSAL_" + name) ?? "";
+
+        internal static string OneLine(string text) =>
+            Regex.Replace(Regex.Replace(text, @"\e\[[0-?]*[@-~]", ""), @"[\s\p{C}]+", " ").Trim();
+
+        internal static void Tell(string word, string text)
+        {
+            text = OneLine(text);
+            if (Library.IsRehearsal)
+                Library.Peek($"#{word} {(text.Length > FactLength ? text.Substring(0, FactLength) + "..." : text)}");
+        }
+
+        /// <summary>Called whenever a runspace with the modules has found a command.</summary>
+        internal static void Prepare(CommandLookupEventArgs lookup)
+        {
+            QuestioningHost.Install();
+            if (lookup.Command is ExternalScriptInfo script)
+                KeepExitCode(script);
+            else if (lookup.Command?.Name == "Start-ThreadJob")
+                RunningJobs.HasThreadJobs = true;
+            else
+                Messages.Redirect(lookup);
+        }
+
+        /// <summary>Called before each request of a command.</summary>
+        internal static void Observe()
+        {
+            if (RunningScript.Cmdlet?.MyInvocation is InvocationInfo call)
+                CheckNames(call);
+            foreach (CallStackFrame frame in RunningScript.Frames)
+                if (frame.Position?.StartScriptPosition.GetFullScript() is string script)
+                    Scripts.GetValue(script, FindRealClock);
+            Library.Peek("#at " + ScriptPlace.Current().Replace('\n', ' '));
+        }
+
+        // `pwsh -File` lets the first script that starts set the exit code. With #Requires, that would be a module's.
+        private static void KeepExitCode(ExternalScriptInfo script)
+        {
+            const string SetsExitCode = "ScriptCommandProcessorShouldRethrowExit";
+            object? context = RunningScript.Context;
+            if (RunningScript.Internal(context, SetsExitCode) is not true)
+                return;
+            RunningScript.SetInternal(context, SetsExitCode, false);
+            try
+            {
+                MethodInfo? import = RunningScript
+                    .Internal(context, "CommandDiscovery")
+                    ?.GetType()
+                    .GetMethod("VerifyRequiredModules", BindingFlags.NonPublic | BindingFlags.Static);
+                object?[] arguments = { script, context };
+                Array.Resize(ref arguments, import?.GetParameters().Length ?? 0); // later versions have options
+                import?.Invoke(null, arguments);
+            }
+            catch (TargetInvocationException)
+            {
+                // PowerShell meets the error again, and reports it in its own way.
+            }
+            finally
+            {
+                RunningScript.SetInternal(context, SetsExitCode, true);
+            }
+        }
+
+        private static object FindRealClock(string script)
+        {
+            Match use = Regex.Match(script, @"(?i)\[[\w.]+\]::(Now|UtcNow|TickCount|GetTimestamp)");
+            if (use.Success)
+                Tell("real-clock", use.Value);
+            return use.Success;
+        }
+
+        private static void CheckNames(InvocationInfo call)
+        {
+            string command = call.MyCommand?.Name ?? "";
+            foreach (var given in call.BoundParameters.ToArray())
+            {
+                bool isCluster =
+                    given.Key is "Cluster" or "ClusterName" || (given.Key, command) is ("Name", "Get-Cluster");
+                bool isHost =
+                    given.Key is "ComputerName" or "CimSession" or "TargetName" or "Node" or "TargetNode"
+                    || (given.Key == "Name" && command.EndsWith("-ClusterNode", StringComparison.Ordinal));
+                if (isCluster || isHost)
+                    foreach (string name in Lines.Items(given.Value).OfType<string>())
+                        if (!WildcardPattern.ContainsWildcardCharacters(name) && Names.TryAdd($"{isHost} {name}", true))
+                            CheckName(name, isHost);
+            }
+        }
+
+        private static void CheckName(string name, bool isHost)
+        {
+            HostFacts? host = HostFacts.Resolve(name);
+            if (host == null)
+                Tell(isHost ? "no-host" : "no-cluster", name);
+            if (isHost && (host == null || host.Name.Equals(name.Split('.')[0], StringComparison.OrdinalIgnoreCase)))
+                Tell("host", name);
+        }
+    }
+}

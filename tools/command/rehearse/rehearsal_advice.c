@@ -1,0 +1,161 @@
+#include "tools/command/rehearse/rehearsal_advice.h"
+#include "model/state/node_set.h"
+#include "sim/scenario/language/quoting.h"
+#include "sim/whatif/wording.h"
+#include <string.h>
+
+enum { ADVISED_NAMES_MAX = 6, ADVISED_NODES_LEAST = 3 };
+
+/* --- command lines --- */
+
+static void add_option(const char *option, const char *value, struct text *text) {
+  text_format(text, " %s%s", option, value != NULL ? " " : "");
+  if (value != NULL)
+    quoting_add(text, value, QUOTE_SHELL);
+}
+
+/* Another try must not replace the files of this one. */
+static bool is_repeated(const char *given, const char *added) {
+  return strcmp(given, "--junit") != 0 && strcmp(given, "--write-stand-ins") != 0 &&
+         (strcmp(given, added) != 0 || strcmp(given, "--answer") == 0);
+}
+
+void rehearsal_add_command(const struct command_line *line, const char *option, const char *value,
+                           struct text *text) {
+  text_add(text, "  wsfcsim rehearse");
+  for (size_t i = 0; i < line->option_count; i++)
+    if (is_repeated(line->options[i].option->name, option))
+      add_option(line->options[i].option->name, line->options[i].value, text);
+  for (size_t i = 0; i < line->operand_count; i++) {
+    if (i == line->before_separator) {
+      add_option(option, value, text);
+      text_add(text, " --");
+    }
+    size_t dashes = strspn(line->operands[i], "-"); /* they need no quotes */
+    text_format(text, " %.*s", (int)dashes, line->operands[i]);
+    if (dashes == 0 || line->operands[i][dashes] != '\0')
+      quoting_add(text, line->operands[i] + dashes, QUOTE_SHELL);
+  }
+}
+
+/* --- what was missing --- */
+
+/* The hosts that the script names, and enough others to take their VMs. */
+static void list_wanted_nodes(const struct script_facts *facts, struct text *text) {
+  struct string_list nodes = {0};
+  for (const char *name = NULL; (name = string_list_next(&facts->lists[FACT_HOST], name)) != NULL;)
+    string_list_add(&nodes, name);
+  for (char other[] = "HV1";
+       wording_list_length(&nodes) < ADVISED_NODES_LEAST && !nodes.items.failed; other[2]++)
+    wording_add_once(&nodes, other);
+  for (const char *name = NULL; (name = string_list_next(&nodes, name)) != NULL;)
+    text_format(text, "%s%s", text->used > 0 ? "," : "", name);
+  string_list_free(&nodes);
+}
+
+void rehearsal_add_missing_name(const struct rehearse_settings *settings,
+                                const struct rehearsal_outcome *outcome,
+                                const struct cluster *cluster, struct text *text) {
+  const char *wanted = script_facts_first(&outcome->facts, FACT_NO_CLUSTER);
+  if (wanted != NULL) {
+    text_format(text, "The cluster is called %s, but the command asks for %s",
+                cluster_name(cluster, OBJECT_CLUSTER, 0), wanted);
+  } else if (script_facts_first(&outcome->facts, FACT_NO_HOST) != NULL) {
+    text_add(text, "The hosts are called ");
+    wording_hosts(text, cluster, node_set_all(cluster), ADVISED_NAMES_MAX);
+    text_add(text, ", but the command asks for ");
+    wording_names(text, &outcome->facts.lists[FACT_NO_HOST], ADVISED_NAMES_MAX);
+  } else {
+    return;
+  }
+  text_format(text, ". %s%s supplies that.\n",
+              settings->asked.file_count > 0 ? "Without a file, " : "",
+              wanted != NULL ? "--cluster" : "--nodes");
+}
+
+/* Other gaps return an empty or a usual value, and rarely change the course of a script. */
+static bool fails_a_command(const struct gap *gap) {
+  static const char *const kinds[] = {"command", "module", "parameter",
+                                      "class",   "method", "feature"};
+  for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
+    if (strcmp(gap->kind, kinds[i]) == 0)
+      return true;
+  return false;
+}
+
+static void add_cause(const char *label, const struct string_list *names, struct text *text) {
+  if (names->items.used == 0)
+    return;
+  text_format(text, "%s, which may be the cause: ", label);
+  wording_names(text, names, ADVISED_NAMES_MAX);
+  text_add(text, ".\n");
+}
+
+void rehearsal_add_possible_cause(const struct rehearsal_outcome *outcome, struct text *text) {
+  const struct string_list *not_found = &outcome->facts.lists[FACT_NOT_FOUND];
+  struct string_list not_modelled = {0};
+  for (size_t i = 0; i < outcome->gaps_before_finding && i < outcome->gaps.count; i++) {
+    const struct gap *gap = &outcome->gaps.gaps[i];
+    if (fails_a_command(gap) && !wording_list_has(not_found, gap->name))
+      string_list_add(&not_modelled, gap->name);
+  }
+  add_cause("Something was not modelled", &not_modelled, text);
+  if (outcome->precedes_finding[FACT_NOT_FOUND])
+    add_cause("A command was not found", not_found, text);
+  if (outcome->precedes_finding[FACT_NO_HOST] && outcome->judge.finding.used > 0)
+    add_cause("A host does not exist", &outcome->facts.lists[FACT_NO_HOST], text);
+  string_list_free(&not_modelled);
+}
+
+/* --- what to try next --- */
+
+/* Returns the option to add, or NULL. Appends its value to `value`, and its purpose to `text`. */
+static const char *choose_next_option(const struct rehearse_settings *settings,
+                                      const struct rehearsal_outcome *outcome, struct text *value,
+                                      struct text *text) {
+  const struct script_facts *facts = &outcome->facts;
+  bool is_built_in = settings->asked.file_count == 0;
+  if (is_built_in && script_facts_first(facts, FACT_NO_CLUSTER) != NULL) {
+    text_add(text, "To give the cluster that name:\n");
+    text_add(value, script_facts_first(facts, FACT_NO_CLUSTER));
+    return "--cluster";
+  }
+  if (script_facts_first(facts, FACT_PATTERN) != NULL) {
+    text_add(text, "To answer it, with your answer in place of TEXT:\n");
+    text_format(value, "%s=TEXT", script_facts_first(facts, FACT_PATTERN));
+    return "--answer";
+  }
+  if (script_facts_first(facts, FACT_ASKS) != NULL && !settings->yes &&
+      script_facts_first(facts, FACT_REAL_CMDLET) == NULL) {
+    text_add(text, "To agree, after which the script goes on with your real rights:\n");
+    return "--yes";
+  }
+  if (is_built_in && script_facts_first(facts, FACT_NO_HOST) != NULL) {
+    text_add(text, "To give the nodes those names:\n");
+    list_wanted_nodes(facts, value);
+    return "--nodes";
+  }
+  if (facts->reads_pending_restart && outcome->judge.touched == 0 && !settings->restart_pending) {
+    text_add(text, "It looked for a pending restart. To give every host one:\n");
+    return "--restart-pending";
+  }
+  if (outcome->gaps.count > 0 && settings->gaps.stand_ins_to_write == NULL) {
+    text_add(text, "To write a file in which you can supply what is missing:\n");
+    text_add(value, settings->gaps.stand_ins != NULL ? "more-stand-ins.ps1" : "stand-ins.ps1");
+    return "--write-stand-ins";
+  }
+  if (settings->only == REHEARSAL_HEALTHY)
+    return NULL;
+  text_add(text, "To see all of the command's output:\n");
+  text_add(value, rehearsal_run_name(REHEARSAL_HEALTHY));
+  return "--only";
+}
+
+void rehearsal_add_next_step(const struct rehearse_settings *settings,
+                             const struct rehearsal_outcome *outcome, struct text *text) {
+  struct text value = {0};
+  const char *option = choose_next_option(settings, outcome, &value, text);
+  if (option != NULL)
+    rehearsal_add_command(settings->line, option, value.bytes, text);
+  text_free(&value);
+}

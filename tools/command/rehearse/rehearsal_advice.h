@@ -1,0 +1,24 @@
+#ifndef TOOLS_COMMAND_REHEARSE_REHEARSAL_ADVICE_H
+#define TOOLS_COMMAND_REHEARSE_REHEARSAL_ADVICE_H
+/* Says what a command has missed, and how to rehearse it next. The functions append to `text`. */
+#include "tools/command/rehearse/rehearsal_runs.h"
+#include "tools/command/rehearse/rehearsal_stage.h"
+
+/* The user's command line with one more option, indented and without a line end. `value` may be
+ * NULL. */
+void rehearsal_add_command(const struct command_line *line, const char *option, const char *value,
+                           struct text *text);
+
+/* A line about a cluster or hosts that the command asked for in vain, if it did. */
+void rehearsal_add_missing_name(const struct rehearse_settings *settings,
+                                const struct rehearsal_outcome *outcome,
+                                const struct cluster *cluster, struct text *text);
+
+/* Lines about the commands and hosts that were missing before the finding or the end. */
+void rehearsal_add_possible_cause(const struct rehearsal_outcome *outcome, struct text *text);
+
+/* Lines with the command to try after a run that could not be judged. */
+void rehearsal_add_next_step(const struct rehearse_settings *settings,
+                             const struct rehearsal_outcome *outcome, struct text *text);
+
+#endif

@@ -1,0 +1,216 @@
+#include "tools/command/rehearse/rehearsal_runs.h"
+#include "tools/command/subcommands.h"
+
+#ifndef _WIN32
+#include "sim/whatif/wording.h"
+#include "tools/command/common/terminal_text.h"
+#include "tools/command/rehearse/rehearsal_advice.h"
+#include "tools/command/rehearse/rehearsal_verdict.h"
+#include "tools/command/rehearse/rehearsal_worker.h"
+#include "tools/command/rehearse/rehearsed_process.h"
+#include "tools/command/run/report.h"
+#include <stdlib.h>
+
+struct rehearsal {
+  const struct rehearse_settings *settings;
+  const struct world *world;
+  char **command;
+  struct rehearsal_outcome healthy;
+  struct rehearsal_printer printer;
+  struct gap_record gaps;
+  struct string_list not_found;
+  struct report report;
+  unsigned runs, skipped, findings;
+  enum rehearsal_run first_finding;
+  bool has_sent;
+};
+
+/* clients/powershell/source/Rehearsal reads these variables. */
+static bool instruct_modules(const struct rehearsal *rehearsal, enum rehearsal_run run) {
+  const struct rehearse_settings *settings = rehearsal->settings;
+  bool sends = settings->send || (settings->asked.file_count > 0 && !settings->no_send);
+  struct text questions = {0};
+  if (settings->yes) {
+    text_add(&questions, run == REHEARSAL_HEALTHY ? "all" : "only ");
+    string_list_join(&rehearsal->healthy.facts.lists[FACT_KNOWN], &questions);
+  }
+  bool ok = !questions.failed && !settings->answers.failed &&
+            uv_os_setenv("WSFCSIM_REHEARSAL_YES", text_get(&questions)) == 0 &&
+            uv_os_setenv("WSFCSIM_REHEARSAL_ANSWERS", text_get(&settings->answers)) == 0 &&
+            uv_os_setenv("WSFCSIM_REHEARSAL_SENDS", sends ? "1" : "") == 0;
+  text_free(&questions);
+  return ok;
+}
+
+/* Returns the exit code of a rehearsal that ends with this run, or EXIT_AS_EXPECTED. */
+static int record_run(struct rehearsal *rehearsal, enum rehearsal_run run,
+                      enum rehearsal_grade grade, const struct text *text, uint64_t began) {
+  static const enum scenario_end ends[] = {[GRADE_OK] = SCENARIO_AS_EXPECTED,
+                                           [GRADE_NOTE] = SCENARIO_AS_EXPECTED,
+                                           [GRADE_FINDING] = SCENARIO_DIFFERS,
+                                           [GRADE_SKIPPED] = SCENARIO_NOT_RUN,
+                                           [GRADE_UNJUDGED] = SCENARIO_UNUSABLE};
+  char test[32];
+  rehearsal_print(&rehearsal->printer, run, grade, text_get(text));
+  rehearsal->runs += grade != GRADE_SKIPPED;
+  rehearsal->skipped += grade == GRADE_SKIPPED;
+  if (grade == GRADE_FINDING && rehearsal->findings++ == 0)
+    rehearsal->first_finding = run;
+  snprintf(test, sizeof test, "rehearsal/%s", rehearsal_run_name(run));
+  if (text->failed || !report_add(&rehearsal->report, test, ends[grade], text_get(text), 0,
+                                  (double)(uv_hrtime() - began) / 1e9))
+    return complain("out of memory");
+  return grade == GRADE_UNJUDGED ? EXIT_UNUSABLE : EXIT_AS_EXPECTED;
+}
+
+static void keep_for_summary(struct rehearsal *rehearsal, const struct script_facts *facts) {
+  rehearsal->has_sent = rehearsal->has_sent || script_facts_first(facts, FACT_SENT) != NULL;
+  for (const char *name = NULL;
+       (name = string_list_next(&facts->lists[FACT_NOT_FOUND], name)) != NULL;)
+    wording_add_once(&rehearsal->not_found, name);
+}
+
+/* Sets the setup's sentence to all that there is to say. Returns an exit code, as above. */
+static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
+                       struct rehearsal_setup *setup, struct rehearsal_outcome *outcome) {
+  const struct rehearse_settings *settings = rehearsal->settings;
+  const struct rehearsal_order order = {rehearsal->command, settings->time_limit,
+                                        settings->only == run, &rehearsal->gaps};
+  uint64_t began = uv_hrtime();
+  if (!instruct_modules(rehearsal, run))
+    return complain("out of memory");
+  if (order.shows_output && setup->lines.used > 0)
+    print_format(stdout, "The run %s adds these lines to the scenario:\n%s\n",
+                 rehearsal_run_name(run), text_get(&setup->lines));
+  (void)fflush(stdout);
+  rehearsal_stage_run(&order, setup->world,
+                      run == REHEARSAL_HEALTHY ? NULL : &rehearsal->healthy.judge, outcome);
+  keep_for_summary(rehearsal, &outcome->facts);
+  if (outcome->ending > ENDING_REPLACED_CLUSTER)
+    return outcome->ending == ENDING_INTERRUPTED ? EXIT_STOPPED : EXIT_UNUSABLE;
+  enum rehearsal_grade grade =
+      rehearsal_describe(settings, outcome, world_view(setup->world, 0), &setup->sentence);
+  if (settings->only != REHEARSAL_RUN_COUNT && settings->only != run && grade != GRADE_UNJUDGED)
+    return EXIT_AS_EXPECTED;
+  int result = record_run(rehearsal, run, grade, &setup->sentence, began);
+  rehearsal_print_facts(&rehearsal->printer, &outcome->facts);
+  if (grade == GRADE_UNJUDGED && !order.shows_output && outcome->tail.used > 0)
+    print_format(stdout, "The command's output ended with:\n%s", text_get(&outcome->tail));
+  return result;
+}
+
+static int rehearse_run(struct rehearsal *rehearsal, enum rehearsal_run run) {
+  struct rehearsal_setup setup;
+  struct rehearsal_outcome outcome = {0};
+  bool is_healthy = run == REHEARSAL_HEALTHY;
+  int result = EXIT_AS_EXPECTED;
+  if (!rehearsal_set_up(&setup, run, rehearsal->world,
+                        is_healthy ? NULL : &rehearsal->healthy.judge))
+    result = complain("out of memory");
+  else if (setup.world == NULL)
+    result = record_run(rehearsal, run, is_healthy ? GRADE_UNJUDGED : GRADE_SKIPPED,
+                        &setup.sentence, uv_hrtime());
+  else
+    result = perform_run(rehearsal, run, &setup, is_healthy ? &rehearsal->healthy : &outcome);
+  rehearsal_outcome_free(&outcome);
+  rehearsal_setup_free(&setup);
+  return result;
+}
+
+static void print_conclusion(const struct rehearsal *rehearsal) {
+  struct text text = {0};
+  text_format(&text, "%s in %s",
+              rehearsal->findings == 0 ? "No finding"
+                                       : wording_count(rehearsal->findings, "finding").text,
+              wording_count(rehearsal->runs, "run").text);
+  if (rehearsal->skipped > 0)
+    text_format(&text, ". %s %s skipped", wording_count(rehearsal->skipped, "run").text,
+                rehearsal->skipped > 1 ? "were" : "was");
+  text_add(&text, ".");
+  if (rehearsal->findings > 0) {
+    text_add(&text, " To see the first finding, with the command's output:\n");
+    rehearsal_add_command(rehearsal->settings->line, "--only",
+                          rehearsal_run_name(rehearsal->first_finding), &text);
+  } else if (rehearsal->gaps.count > 0) {
+    text_add(&text, " That proves little if the command relies on the gaps below.");
+  }
+  print_format(stdout, "%s\n", text_get(&text));
+  text_free(&text);
+}
+
+static int rehearse_runs(struct rehearsal *rehearsal) {
+  const struct rehearse_settings *settings = rehearsal->settings;
+  bool runs_all = settings->only == REHEARSAL_RUN_COUNT;
+  int result = rehearse_run(rehearsal, REHEARSAL_HEALTHY);
+  for (enum rehearsal_run run = REHEARSAL_FULL; run < REHEARSAL_RUN_COUNT; run++)
+    if (result == EXIT_AS_EXPECTED && (runs_all || settings->only == run))
+      result = rehearse_run(rehearsal, run);
+  if (rehearsal->has_sent)
+    printf("The command's mail and web requests were really sent. --no-send prevents that.\n");
+  if (result == EXIT_AS_EXPECTED && runs_all)
+    print_conclusion(rehearsal);
+  (void)fflush(stdout);
+  if (result != EXIT_STOPPED && rehearsal->findings > 0)
+    return EXIT_DIFFERENCE;
+  return result == EXIT_AS_EXPECTED && rehearsal->runs == 0 ? EXIT_UNUSABLE : result;
+}
+
+/* The report must never be greener than the exit code, which this returns. */
+static int write_rehearsal_report(struct report *report, const char *path,
+                                  const struct text *gap_failures, int result) {
+  char error[OUTPUT_ERROR_SIZE] = "out of memory";
+  bool has_error = report->count > 0 && report->cases[report->count - 1].end == SCENARIO_UNUSABLE;
+  bool ok = !gap_failures->failed;
+  if (gap_failures->used > 0)
+    ok = report_add(report, "rehearsal/gaps", SCENARIO_DIFFERS, text_get(gap_failures), 0, 0);
+  if (result != EXIT_AS_EXPECTED && result != EXIT_DIFFERENCE && !has_error)
+    ok = ok && report_add(report, "rehearsal/complete",
+                          result == EXIT_STOPPED ? SCENARIO_STOPPED : SCENARIO_UNUSABLE,
+                          "The rehearsal could not be completed; its output says why.", 0, 0);
+  return ok && report_write_junit(report, path, error) ? result
+                                                       : complain("rehearse: --junit: %s", error);
+}
+
+static int conclude_rehearsal(struct rehearsal *rehearsal, int result) {
+  const struct rehearse_settings *settings = rehearsal->settings;
+  struct text gap_failures = {0};
+  struct gap_options gaps = settings->gaps;
+  gaps.not_found = &rehearsal->not_found;
+  gaps.failures = &gap_failures;
+  if (result == EXIT_STOPPED)
+    (void)complain("rehearse: interrupted");
+  else
+    result = gap_options_conclude(&gaps, &rehearsal->gaps, result);
+  if (settings->junit != NULL)
+    result = write_rehearsal_report(&rehearsal->report, settings->junit, &gap_failures, result);
+  text_free(&gap_failures);
+  return result;
+}
+
+int rehearsal_runs_perform(const struct rehearse_settings *settings, const struct world *world) {
+  const struct command_line *line = settings->line;
+  struct rehearsal rehearsal = {.settings = settings, .world = world, .report.shows_passed = true};
+  struct string_list words = {0};
+  if (!rehearsal_worker_begin())
+    return complain("rehearse: no further process can be started");
+  int result = rehearsed_process_prepare(line->operands + line->before_separator, &words);
+  rehearsal.command = string_list_vector(&words);
+  if (result == EXIT_AS_EXPECTED)
+    result = rehearsal.command != NULL ? rehearse_runs(&rehearsal) : complain("out of memory");
+  result = conclude_rehearsal(&rehearsal, result);
+  free(rehearsal.command);
+  string_list_free(&words);
+  string_list_free(&rehearsal.not_found);
+  rehearsal_outcome_free(&rehearsal.healthy);
+  rehearsal_printer_free(&rehearsal.printer);
+  gap_record_clear(&rehearsal.gaps);
+  report_free(&rehearsal.report);
+  return result;
+}
+#else
+int rehearsal_runs_perform(const struct rehearse_settings *settings, const struct world *world) {
+  (void)settings;
+  (void)world;
+  return complain("rehearse: not available on Windows, where a script could reach real hosts");
+}
+#endif

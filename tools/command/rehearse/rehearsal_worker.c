@@ -1,0 +1,47 @@
+#include "tools/command/rehearse/rehearsal_worker.h"
+
+#ifndef _WIN32
+#include "tools/command/subcommands.h"
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+static pid_t parent_of_worker, worker;
+
+static void pass_to_worker(int number) {
+  (void)kill(worker, number);
+}
+
+static int await_worker(void) {
+  static const int numbers[] = {SIGINT, SIGTERM, SIGHUP};
+  const struct sigaction passing = {.sa_handler = pass_to_worker};
+  int status = 0;
+  for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++)
+    (void)sigaction(numbers[i], &passing, NULL);
+  while (waitpid(worker, &status, 0) < 0)
+    if (errno != EINTR)
+      return EXIT_UNUSABLE;
+  if (WIFSIGNALED(status)) {
+    (void)signal(WTERMSIG(status), SIG_DFL);
+    (void)raise(WTERMSIG(status));
+  }
+  return WIFEXITED(status) ? WEXITSTATUS(status) : EXIT_UNUSABLE;
+}
+
+bool rehearsal_worker_begin(void) {
+  (void)fflush(NULL);
+  (void)signal(SIGCHLD, SIG_DFL); /* if it were ignored, the worker's exit code would be lost */
+  parent_of_worker = getpid();
+  worker = fork();
+  if (worker > 0)
+    _exit(await_worker());
+  /* A program such as timeout kills a whole process group. */
+  return worker == 0 && setsid() > 0;
+}
+
+bool rehearsal_worker_is_orphan(void) {
+  return getppid() != parent_of_worker;
+}
+#endif

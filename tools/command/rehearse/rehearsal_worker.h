@@ -1,0 +1,14 @@
+#ifndef TOOLS_COMMAND_REHEARSE_REHEARSAL_WORKER_H
+#define TOOLS_COMMAND_REHEARSE_REHEARSAL_WORKER_H
+/* A rehearsal runs in a child of the process that the user started. The worker has no children but
+ * the command's, whereas a shell can give its parent others, as in `> >(tee log)`. It also outlives
+ * a parent that is killed, and can then end the command. */
+#include <stdbool.h>
+
+/* Returns true in the worker, and false if there can be none. The parent passes signals on, and
+ * exits as the worker does. Call it before libuv's loop is used. */
+bool rehearsal_worker_begin(void);
+
+bool rehearsal_worker_is_orphan(void);
+
+#endif
