@@ -44,26 +44,35 @@ static void take_down(struct rehearsal_judge *judge, uint32_t node, const char *
   memcpy(judge->last_takedown.place, judge->place, sizeof judge->place);
 }
 
-/* The request is judged, because the shutdown drains the host and so hides the mistake. */
-static void hear_shutdown(struct rehearsal_judge *judge, const struct heard_step *step) {
-  uint32_t node = step->event->subject;
-  bool restarts = step->event->argument != 0;
+static void judge_shutdown(struct rehearsal_judge *judge, const struct cluster *cluster,
+                           const struct takedown *request) {
   struct text vms = {0}, *finding = NULL;
-  take_down(judge, node, restarts ? "restarted" : "shut down");
-  judge->restarted |= restarts ? node_set_of(node) : 0;
-  if (restarts && judge->first_restarted == CLUSTER_NONE)
-    judge->first_restarted = node;
-  if (name_clustered_vms(step->cluster, node, &vms) && !judge->cluster_stopped)
-    finding = finding_begin(judge, node, world_now(judge->world));
+  if (name_clustered_vms(cluster, request->node, &vms) && !judge->cluster_stopped)
+    finding = finding_begin(judge, request->node, world_now(judge->world));
   if (finding != NULL) {
     text_format(finding, "%s was %s while it ran %s",
-                cluster_name(step->cluster, OBJECT_NODE, node), judge->last_takedown.verb,
-                text_get(&vms));
-    finding_end_sentence(finding, judge->place);
+                cluster_name(cluster, OBJECT_NODE, request->node), request->verb, text_get(&vms));
+    finding_end_sentence(finding, request->place);
     text_add(finding, "A careful script waits for the drain, and goes on only if it has completed "
                       "and the node runs no VM.\n");
   }
   text_free(&vms);
+}
+
+/* The request is judged, because the shutdown drains the host and so hides the mistake. A delay
+ * that is meant for a drain puts that off, and VMs can also come back during one. */
+static void hear_shutdown(struct rehearsal_judge *judge, const struct heard_step *step) {
+  enum { SHORT_DELAY_SECONDS = 300 };
+  uint32_t node = step->event->subject;
+  bool restarts = step->event->argument != 0;
+  take_down(judge, node, restarts ? "restarted" : "shut down");
+  judge->nodes[node].shutdown = judge->last_takedown;
+  judge->delayed |= step->event->value > 0 ? node_set_of(node) : 0;
+  judge->restarted |= restarts ? node_set_of(node) : 0;
+  if (restarts && judge->first_restarted == CLUSTER_NONE)
+    judge->first_restarted = node;
+  if (step->event->value <= SHORT_DELAY_SECONDS)
+    judge_shutdown(judge, step->cluster, &judge->last_takedown);
 }
 
 /* An updating run sends the same events as a client, so they count too. Returns whether the step is
@@ -84,6 +93,11 @@ static bool hear_request(struct rehearsal_judge *judge, const struct heard_step 
   case EVENT_SHUT_DOWN_HOST:
     hear_shutdown(judge, step);
     return true;
+  case EVENT_SHUTDOWN_PROCEEDS:
+    if (node_set_has(judge->delayed, node))
+      judge_shutdown(judge, step->cluster, &judge->nodes[node].shutdown);
+    judge->delayed &= ~node_set_of(node);
+    return false;
   case EVENT_STOP_NODE:
     if (step->is_request)
       take_down(judge, node, "stopped");
@@ -254,14 +268,22 @@ static void advise_on_updating_run(const struct cluster *cluster, struct text *f
                       "-MaxFailedNodes 0 prevents that.\n");
 }
 
+/* Those that are worse off than at the end of the healthy run. */
+static uint64_t missing_nodes(const struct rehearsal_judge *judge) {
+  const struct rehearsal_judge *healthy = judge->healthy;
+  if (healthy == NULL)
+    return 0;
+  uint64_t came_back_paused = healthy->paused_at_end & healthy->returned;
+  return (healthy->up_at_end | (came_back_paused & ~judge->paused_at_end)) & ~judge->up_at_end;
+}
+
 /* A node that a fault has stopped, or that the command is meant to leave paused, is no finding. */
 static void check_success(struct rehearsal_judge *judge, const struct cluster *cluster,
                           uint32_t node) {
   struct text vms = {0}, *finding = NULL;
   const char *name = cluster_name(cluster, OBJECT_NODE, node);
   bool keeps_vms = node_set_has(judge->paused, node) && name_clustered_vms(cluster, node, &vms);
-  bool is_missing =
-      judge->healthy != NULL && node_set_has(judge->healthy->up_at_end & ~judge->up_at_end, node);
+  bool is_missing = node_set_has(missing_nodes(judge), node);
   if (keeps_vms || is_missing)
     finding = finding_begin(judge, node, judge->ended);
   if (finding != NULL && keeps_vms)

@@ -40,12 +40,14 @@ struct rehearsal_judge {
   /* Sets of nodes */
   uint64_t touched;  /* paused, stopped or restarted by the command */
   uint64_t paused;   /* by the command, and not resumed */
+  uint64_t delayed;  /* hosts whose shutdown has not begun yet */
   uint64_t returned; /* hosts that came back while the command ran */
   uint64_t ran_vms, restarted, failed_drains, up_at_end, paused_at_end;
 
   struct takedown last_takedown;
   struct {
     struct setback drain, resume;
+    struct takedown shutdown;
     bool is_drain_past; /* the node has been resumed or emptied since that setback */
   } nodes[NODES_MAX];
   bool cluster_stopped, has_stopped_cluster, had_quorum, has_updating_run, has_ended;

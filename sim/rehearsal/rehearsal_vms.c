@@ -39,6 +39,7 @@ static const struct {
 struct watched_vm {
   char name[NAME_BYTES_MAX]; /* a removed VM has none */
   bool ran, is_clustered;    /* at the start */
+  uint32_t host;             /* the same */
   bool stopped;              /* at some time */
   bool is_off, by_policy;
   enum vm_fate fate;
@@ -54,6 +55,7 @@ bool rehearsal_vms_begin(struct rehearsal_judge *judge) {
     const char *name = cluster_name(cluster, OBJECT_VM, i);
     memcpy(judge->vms[i].name, name, strlen(name) + 1);
     judge->vms[i].ran = vm->state == VM_ENABLED;
+    judge->vms[i].host = vm->host;
     judge->vms[i].is_clustered = vm->group != CLUSTER_NONE;
     if (judge->vms[i].ran && judge->vms[i].is_clustered)
       judge->ran_vms |= node_set_of(vm->host);
@@ -84,11 +86,22 @@ static enum vm_fate fate_after(const struct heard_step *step, const struct chang
   return change->before == VM_STOPPING ? FATE_SHUT_DOWN : FATE_OFFLINE;
 }
 
+/* A script that stops the VMs of a node also stops those that a fault has moved there. */
+static bool is_stopped_as_planned(const struct rehearsal_judge *judge, uint32_t index) {
+  const struct watched_vm *healthy = judge->healthy->vms;
+  uint32_t host = judge->vms[index].host;
+  for (uint32_t i = 0; host != healthy[index].host && i < judge->vm_count; i++)
+    if (healthy[i].host == host && healthy[i].is_clustered && healthy[i].stopped &&
+        !healthy[i].by_policy)
+      return true;
+  return healthy[index].stopped;
+}
+
 static void compare_with_healthy_run(struct rehearsal_judge *judge, const struct cluster *cluster,
                                      uint32_t index) {
   const struct vm *vm = cluster_vm(cluster, index);
   judge->vms[index].stopped = true;
-  if (judge->healthy == NULL || judge->healthy->vms[index].stopped || judge->vms[index].by_policy)
+  if (judge->healthy == NULL || is_stopped_as_planned(judge, index) || judge->vms[index].by_policy)
     return;
   struct text *finding = finding_begin(judge, vm->host, world_now(judge->world));
   if (finding == NULL)

@@ -42,13 +42,13 @@ while ((Get-ClusterNode HV2).State -ne 'Up' -and [datetime]::Now -lt $end) { }
     }
 
     It 'is told what to try after <Text>' -ForEach @(
-        @{ Text = 'Suspend-ClusterNode HV1 -Cluster LAB -Drain -Wait; Restart-Computer HV1'; Advice = 'ERROR    The cluster is called PROD*--cluster LAB -- ' }
+        @{ Text = 'Suspend-ClusterNode HV1 -Cluster LAB -Drain -Wait; Wsfcsim\Restart-Computer HV1'; Advice = 'ERROR    The cluster is called PROD*--cluster LAB -- ' }
         @{ Text = 'Invoke-Command N7 { 1 }; Get-CimInstance Win32_BIOS -ComputerName N8'; Advice = 'ERROR    The hosts*N7 and N8*--nodes *N7,N8,HV1' }
         @{ Text = 'Read-Host "Go on? (y/n)"'; Advice = '"Go on? (y/n)" (s.ps1:1)*--yes -- ' }
         @{ Text = 'Read-Host "Ticket number"'; Advice = "--answer 'Ticket number=TEXT' -- " }
         @{ Text = 'Get-WURebootStatus -Silent'; Advice = '--restart-pending -- ' }
         @{
-            Text = 'Invoke-OwnDrain; Get-DnsServerZone; Restart-Computer HV1; Get-VMVideo'
+            Text = 'Invoke-OwnDrain; Get-DnsServerZone; Wsfcsim\Restart-Computer HV1; Get-VMVideo'
             Advice = 'FINDING*not modelled, which may be the cause: Get-DnsServerZone.*not found, which may be the cause: Invoke-OwnDrain.*but not found:?  command Invoke-OwnDrain'
         }
     ) {
@@ -67,13 +67,8 @@ Describe 'The questions of a rehearsed script' {
     It 'are answered in every form' {
         $answers = [ordered]@{
             'Read-Host "Restart HV2? [y/N]"' = 'y'
-            'Read-Host "Continue (Yes or No)"' = 'Yes'
-            'Read-Host "Do you want to restart all nodes? [N]"' = 'y'
-            'Read-Host "Type REBOOT HV1 to go on"' = 'REBOOT HV1'
-            'Read-Host "Type ''go on'' to confirm"' = 'go on'
-            'Read-Host "Type ''q'' to quit, or press Enter"' = ''
-            'Read-Host "Type the cluster name to confirm"' = 'PROD'
-            'Read-Host "Which node of the cluster?"' = 'HV1'
+            'Read-Host "Cluster name"' = 'PROD'
+            'Write-Warning Careful -WarningAction Inquire; 1' = '1'
             'Read-Host "Ticket [new]"' = 'a=b'
             'Read-Host "Send a report? (y/n)"' = 'n'
             'Write-Host "Sure? (Y/N)" -NoNewline; Read-Host' = 'Y'
@@ -92,12 +87,42 @@ Describe 'The questions of a rehearsed script' {
         $output | Should -BeLike '*Answered: "Restart HV2? ?y/N?" (s.ps1:1) with "y"*'
     }
 
+    It 'get the answer that lets the script go on, or none' {
+        $null = Start-SimulatedCluster $PSScriptRoot/../rehearsal/cluster.scn
+        $questions = [ordered]@{
+            y = 'Do you want to restart all nodes? [N]', 'Host restarted?', 'Cancelled jobs exist. Go on? (y/n)'
+            Yes = 'Continue (Yes or No)', "Type 'no' if you want to stop, or 'Yes' to go on", 'Type Yes, or press Enter to cancel'
+            'REBOOT HV1' = 'Type REBOOT HV1 to go on', 'Type the word REBOOT HV1', "Enter 'REBOOT HV1' to confirm"
+            go = 'Please type in go to reboot the node'
+            C = 'Press C to continue with the next node'
+            '' = "Type 'q' to quit, or press Enter", "Press Enter to continue or type 'exit' to leave", 'Press any key to exit'
+            PROD = 'Type the cluster name to confirm', 'Cluster to patch?', 'Type name of cluster', 'Enter the host cluster'
+            HV1 = 'Which node of the cluster?', 'Node to drain?', 'Type hostname', "Enter the node name (or type 'q' for quit)"
+            none = 'Skip the drain? [y/N]', 'Do you want to abort? (y/n)', 'Select a node [1-3]', 'SMTP server',
+            'Seconds to wait between nodes', 'Are you sure? Enter CONFIRM', 'Continue? (J/N)'
+        }
+        $wrong = foreach ($answer in $questions.Keys) {
+            $questions[$answer] | Where-Object { ([Wsfcsim.Consent]::To($_) ?? 'none') -cne $answer }
+        }
+        $wrong | Should -BeNullOrEmpty
+    }
+
+    It 'are not confirmed before the drain has ended or the host is back' {
+        Invoke-Script @'
+Suspend-ClusterNode HV2 -Drain
+Read-Host 'Press Enter once the drain has completed'
+Wsfcsim\Restart-Computer HV2
+Read-Host 'Press Enter when HV2 is back'
+Resume-ClusterNode HV2
+'@ --yes | Should -BeLike '*healthy    ok*full       note*last-vote  FINDING*stays-off  note*2 runs ended at a question*'
+    }
+
     It 'get no answer from --yes if the healthy run did not ask them' {
         $script = @"
 function Confirm-Step { if ((Read-Host 'Continue? (y/n)') -ne 'y') { exit 1 } }
 Confirm-Step
 try { $drain -ErrorAction Stop } catch { Confirm-Step }
-Restart-Computer HV2
+Wsfcsim\Restart-Computer HV2
 "@
         Invoke-Script $script --only full --yes | Should -BeLike '*note *asks a question*Answered*'
         Invoke-Script $script --only full --answer continue=y | Should -BeLike '*FINDING*HV2 was restarted while*'
@@ -138,6 +163,14 @@ $drain
         $listener.Pending() | Should -BeFalse
         $output | Should -BeLike '*healthy    ok*Not sent: mail "Done" to b@wsfcsim.invalid (s.ps1:3)*POST to 127.0.0.1*unsent GET*'
         $output | Should -Not -BeLike '*secret*'
+    }
+
+    It 'can be mocked' {
+        Invoke-Script @"
+Invoke-Pester -Container (New-PesterContainer -ScriptBlock {
+    Describe Chat { It posts { Mock Invoke-RestMethod { 5 }; Invoke-RestMethod -Uri $post | Should -Be 5 } }
+})
+"@ | Should -BeLike '*Passed: 1*'
     }
 
     It 'are sent with a cluster file, unless it has --no-send' {

@@ -123,6 +123,10 @@ Test(rehearsal, finds_each_kind_of_mistake) {
        "The drain of A was refused: a clustered space", REHEARSAL_HEALTHY, false},
       {THREE, "Invoke-CauRun L -Force -MaxFailedNodes 0\n", "ignored its error",
        REHEARSAL_STAYS_OFF, false},
+      {TWO, DRAIN("A") "shutdown A restart in 5min\nResume-ClusterNode A -Failback Immediate\n",
+       "A was restarted while it ran SQL and WEB", REHEARSAL_HEALTHY, false},
+      {THREE, DRAIN("A") "shutdown A restart\nadvance 10min\n", "but A is Down.",
+       REHEARSAL_STAYS_OFF, false},
       {THREE, PATCH("A"), "but A is Down.", REHEARSAL_STAYS_OFF, false},
       {THREE, "Invoke-CauRun L -Force\n", "-MaxFailedNodes 0", REHEARSAL_STAYS_OFF, false}};
   try_all(trials, sizeof trials / sizeof trials[0]);
@@ -138,6 +142,12 @@ Test(rehearsal, raises_no_false_alarm) {
       /* It is meant to leave the node paused, or off. */
       {THREE, DRAIN("A"), "", REHEARSAL_LAST_VOTE, false},
       {THREE, DRAIN("A") "shutdown A\n", "", REHEARSAL_HEALTHY, false},
+      {THREE, "shutdown A in 10min\n" DRAIN("A"), "", REHEARSAL_HEALTHY, false},
+      /* The crash of C brings a VM to the node whose VMs are shut down. */
+      {THREE "vm APP on C memory=1GiB\nAdd-ClusterVirtualMachineRole APP\nSet-ClusterOwnerNode "
+             "-Group APP -Owners C,A\n",
+       "Suspend-ClusterNode A\nGet-VM -ComputerName A | Stop-VM\nadvance 2min\n",
+       NOTE "APP were shut down", REHEARSAL_LAST_VOTE, false},
       /* It tries the resume again. */
       {THREE,
        DRAIN("A") "shutdown A restart\nadvance 30s\nResume-ClusterNode A\nadvance "

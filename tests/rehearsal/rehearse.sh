@@ -42,6 +42,7 @@ expect 1 'HV1 was restarted, and the cluster lost quorum' rehearse "$drain"'; te
 expect 2 '^healthy +ERROR +The command paused, stopped and restarted no node\.$' rehearse true
 expect 2 'fails on the healthy cluster \(exit code 7\)' rehearse "$drain; echo last words; exit 7"
 has '^last words$'
+expect 2 'If it remembers the healthy run' rehearse "mkdir patched || exit 0; $drain"'; tell "shutdown HV1 restart wait"' --only stays-off
 expect 2 'replaced the cluster' rehearse "$drain; tell reset"
 expect 2 'no-such-program cannot be started' "$wsfcsim" rehearse cluster.scn -- no-such-program
 expect 2 'expected --, then a command' "$wsfcsim" rehearse cluster.scn
@@ -68,6 +69,7 @@ expect 0 '' rehearse "$drain; tell Get-VMVideo; true" --only healthy --strict --
 # The built-in cluster.
 expect 0 '^domain corp\.example$' "$wsfcsim" rehearse --print-scenario --cluster LAB --nodes N1.corp.example,N2
 has '^New-Cluster -Name LAB -Node "N1","N2"'
+expect 0 '^Enable-ClusterS2D$' "$wsfcsim" rehearse --print-scenario --storage S2D
 expect 2 'cannot have these names' "$wsfcsim" rehearse --nodes A,a -- true
 expect 2 'expected no FILE' rehearse true --nodes A,B
 expect 2 'expected a FILE' "$wsfcsim" rehearse --place -- true

@@ -30,7 +30,7 @@ function Test-Drain { (Get-ClusterNode $name).DrainStatus -eq 'Completed' }
 
 function Invoke-Restart([int] $Minutes) {
     $options = $polls -or $Minutes -eq 0 ? @{} : @{ Wait = $true; Timeout = 60 * $Minutes }
-    Invoke-Step { param($node, $options) Restart-Computer $node -Force @options } $options
+    Invoke-Step { param($node, $options) Wsfcsim\Restart-Computer $node -Force @options } $options
     if ($Minutes -eq 0) { return }
     if ($polls) { Wait-Until 5 { (Get-ClusterNode $name).State -eq 'Down' } }
     Wait-Until $Minutes { (Get-ClusterNode $name).State -in 'Paused', 'Up' }

@@ -20,7 +20,7 @@ struct rehearsal {
   struct gap_record gaps;
   struct string_list not_found;
   struct report report;
-  unsigned runs, skipped, findings;
+  unsigned runs, skipped, unanswered, findings;
   enum rehearsal_run first_finding;
   bool has_sent;
 };
@@ -90,6 +90,12 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
     return outcome->ending == ENDING_INTERRUPTED ? EXIT_STOPPED : EXIT_UNUSABLE;
   enum rehearsal_grade grade =
       rehearsal_describe(settings, outcome, world_view(setup->world, 0), &setup->sentence);
+  if (run == REHEARSAL_STAYS_OFF && grade == GRADE_OK && outcome->judge.restarted == 0) {
+    grade = GRADE_SKIPPED; /* until a restart, the cluster is that of the healthy run */
+    text_add(&setup->sentence, "The command restarted no host this time. If it remembers the "
+                               "healthy run, as in a file, the other runs prove nothing.");
+  }
+  rehearsal->unanswered += grade == GRADE_NOTE && outcome->ending == ENDING_ASKS;
   if (settings->only != REHEARSAL_RUN_COUNT && settings->only != run && grade != GRADE_UNJUDGED)
     return EXIT_AS_EXPECTED;
   int result = record_run(rehearsal, run, grade, &setup->sentence, began);
@@ -126,6 +132,9 @@ static void print_conclusion(const struct rehearsal *rehearsal) {
   if (rehearsal->skipped > 0)
     text_format(&text, ". %s %s skipped", wording_count(rehearsal->skipped, "run").text,
                 rehearsal->skipped > 1 ? "were" : "was");
+  if (rehearsal->unanswered > 0)
+    text_format(&text, ". %s ended at a question",
+                wording_count(rehearsal->unanswered, "run").text);
   text_add(&text, ".");
   if (rehearsal->findings > 0) {
     text_add(&text, " To see the first finding, with the command's output:\n");

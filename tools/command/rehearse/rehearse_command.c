@@ -108,11 +108,14 @@ static bool build_built_in(struct question_cluster *cluster,
   const struct rehearsal_cluster wanted = {
       .name = estate->clusters.count > 0 ? estate->clusters.name[0] : REHEARSAL_USUAL_NAME,
       .nodes = settings->nodes,
-      .spaces_direct = estate->storage != NULL && strcmp(estate->storage, "s2d") == 0};
+      .spaces_direct = estate->storage != NULL && object_name_is(estate->storage, "s2d")};
   struct text sentence = {0};
   *cluster = (struct question_cluster){0};
   rehearsal_cluster_write(&wanted, &cluster->commands, &sentence);
   bool ok = question_cluster_build(cluster);
+  const char *reason = strstr(text_get(&cluster->error), ": ");
+  if (reason != NULL) /* the line before it is in no file of the user's */
+    text_skip(&cluster->error, (size_t)(reason - cluster->error.bytes) + strlen(": "));
   if (settings->restart_pending)
     text_add(&cluster->commands, RESTART_PENDING_LINE "\n");
   if (ok)

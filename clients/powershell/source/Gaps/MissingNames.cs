@@ -178,7 +178,7 @@ namespace Wsfcsim
         private static Match UpdateAgentClass() =>
             Regex.Match(RunningScript.Frames.FirstOrDefault()?.Position?.Text ?? "", @"(?i)\bMicrosoft\.Update\.\w+");
 
-        private static bool StatementHas(string pattern) =>
+        internal static bool StatementHas(string pattern) =>
             Regex.IsMatch(RunningScript.Frames.FirstOrDefault()?.Position?.Text ?? "", "(?i)" + pattern);
 
         private static bool ScriptHas(string pattern) =>

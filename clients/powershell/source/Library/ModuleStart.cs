@@ -56,7 +56,10 @@ namespace Wsfcsim
             WindowsPaths.Install();
             UpdateTypes(PlaceholderProperties.Types());
             if (Library.IsRehearsal && Question.AreAnswered)
+            {
                 UpdateTypes(QuestioningHost.KeyReading());
+                Question.LookAtCluster();
+            }
         }
 
         // Jobs and other runspaces have PowerShell's own Restart-Computer, which runs the program shutdown. Put a

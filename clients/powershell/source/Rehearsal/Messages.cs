@@ -49,6 +49,7 @@ namespace Wsfcsim
                 AreSent
                 || ((lookup.Command as AliasInfo)?.ResolvedCommand ?? lookup.Command) is not CmdletInfo cmdlet
                 || !Senders.TryGetValue(cmdlet.Name, out var sender)
+                || !MissingNames.WasToRun() // Pester reads the real parameters for its mocks
             )
                 return;
             lookup.Command = new CmdletInfo(cmdlet.Name, sender.Unsent);

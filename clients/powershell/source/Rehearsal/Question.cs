@@ -12,34 +12,16 @@ namespace Wsfcsim
     /// <summary>`agreement` is the answer of --yes, or null if it has none.</summary>
     internal sealed class Question(string text, string? agreement)
     {
-        internal const string User = "rehearsal@wsfcsim.invalid",
-            Password = "rehearsal";
         private const int ShownLength = 200,
-            PatternLength = 60;
-        private const string NotToGiveUp = @"(?!\W*\s+to\s+(quit|cancel|abort|exit|stop|skip))";
-        private const string WordsOfConsent =
-            "you|is|are|should|shall|ready|sure|ok|continue|proceed|apply|run|start|stop|restart|reboot|shut|"
-            + "drain|pause|suspend|resume|move|install|patch|update";
+            PatternLength = 60,
+            PatienceInMinutes = 30;
+        private const string TimesAndIds = @"\b\d+(:\d+)+(\.\d+)?|\b\d+([/.-]\d+){2}|\b\w{8}(-\w{4}){3}-\w{12}";
 
-        // The first rule that matches decides. A question that asks for anything else gets no answer.
-        private static readonly (string Pattern, Func<Match, string?> Answer)[] Agreements =
-        {
-            (@"\b(?:type|enter)\s+['""]([^'""]+)['""]" + NotToGiveUp, Quoted),
-            (@"\b(yes|y)\b\W*(?:/|\||,|or)\W*no?\b", Quoted),
-            (@"(?:[\[(]|\bno?\s*/\s*|\b(?:press|enter)\s+\W?)(yes|y)\b", Quoted),
-            (
-                @"\btype\s+(?!(?:the|in|an?|your|of|cluster|node)\b)((?>\w[\w-]*(?: (?-i:[A-Z0-9][A-Z0-9-]+)\b)*))"
-                    + NotToGiveUp,
-                Quoted
-            ),
-            (@"\b(press|hit)\W+(the\W+)?(enter|return|(any|a) key)", _ => ""),
-            (@"^(?!.*\b(which|what|how|who|where|when|name)\b).*\b(" + WordsOfConsent + @")\b.*\?", _ => "y"),
-            (@"password", _ => Password),
-            (@"user\s*name", _ => User),
-            (@"smtp|mail|vmm|wsus|number|how many|path|file|\b(vm|role|group)\s*name", _ => null),
-            (@"cluster\s*name|^(?!.*(node|host).*cluster).*cluster(?!\s*(node|host|server))", _ => ClusterName),
-            (@"node|host|server|computer", _ => ClusterHandle.NamesOf(null, ClusApi.EnumNode).FirstOrDefault()),
-        };
+        // As in "Press Enter when HV2 is back".
+        private const string AwaitsSomething =
+            @"(?i)\b(when|once|after|until)\b|\b(back|up|online|rebooted|restarted|drained|finished|completed?)\s*\?";
+
+        private static string[]? _troublesAtFirst;
 
         // These cmdlets ask for the script, or only run a part of it.
         private static readonly string[] ScriptCmdlets =
@@ -51,6 +33,8 @@ namespace Wsfcsim
             "Invoke-Command",
             "Invoke-Expression",
             "Measure-Command",
+            "Write-Warning",
+            "Write-Error",
         };
 
         private readonly string _text = Rehearsal.OneLine(text).TrimEnd(':', ' ');
@@ -60,7 +44,18 @@ namespace Wsfcsim
 
         internal bool IsSecret { get; set; }
 
-        private static string? ClusterName => Library.Peek("Get-Cluster").FirstOrDefault()?.Text("Name");
+        /// <summary>The nodes that are away, or whose drain has not completed.</summary>
+        private static string[] Troubles =>
+            Library
+                .Peek("Get-ClusterNode | Format-List Name,State,DrainStatus")
+                .Where(node =>
+                    node.Text("State") is "Down" or "Joining" || node.Text("DrainStatus") is "InProgress" or "Failed"
+                )
+                .Select(node => node.Text("Name"))
+                .ToArray();
+
+        private string Awaited =>
+            Regex.IsMatch(_text, AwaitsSomething) ? string.Concat(Troubles.Except(_troublesAtFirst ?? Troubles)) : "";
 
         /// <summary>The cmdlet that asks, if it is not simulated. Its question may guard something real.</summary>
         private static string? RealCmdlet =>
@@ -84,38 +79,34 @@ namespace Wsfcsim
         private string Shown =>
             $"\"{(_text.Length > ShownLength ? "..." + End(_text, ShownLength) : _text)}\"{Rehearsal.Place}";
 
-        /// <summary>A question is the same if the calling lines and its words are, apart from times.</summary>
+        /// <summary>A question is the same if the calling lines, its words and what it still waits for are.</summary>
         private string Key =>
             string.Concat(RunningScript.Frames.Select(frame => $"{frame.ScriptLineNumber} "))
-                .Concat(Regex.Replace(_text, @"\b\d+([:/.-]\d+)+", ""))
+                .Concat(Regex.Replace(_text, TimesAndIds, "") + Awaited)
                 .Aggregate(0UL, (hash, letter) => unchecked(hash * 1099511628211 + letter))
                 .ToString("x16", CultureInfo.InvariantCulture);
 
         private static string End(string whole, int length) => whole.Substring(Math.Max(0, whole.Length - length));
 
-        private static string Quoted(Match match) => match.Groups[1].Value;
+        /// <summary>An operator does not wait for a node that was away before the script began.</summary>
+        internal static void LookAtCluster() => _troublesAtFirst ??= Troubles;
 
-        /// <summary>What an operator who agrees would type, or null.</summary>
-        internal static string? AgreementTo(string question)
-        {
-            foreach ((string pattern, Func<Match, string?> answer) in Agreements)
-                if (Regex.Match(Rehearsal.OneLine(question), "(?i)" + pattern) is { Success: true } match)
-                    return answer(match);
-            return null;
-        }
-
-        /// <summary>Returns the answer, or null. The operator takes a minute for it.</summary>
+        /// <summary>Returns the answer, or null. The operator takes a minute, or waits as the question says.</summary>
         internal string? Answer(Func<string, bool>? isPossible = null)
         {
             string known = Rehearsal.Setting("YES");
-            string? answer = ChosenAnswer() ?? (known == "all" || known.Contains(Key) ? Agreement : null);
+            string? chosen = ChosenAnswer(),
+                answer = chosen ?? (known != "" ? Agreement : null);
             if (answer == null || RealCmdlet != null || isPossible?.Invoke(answer) == false)
+                return null;
+            using (RunningJobs.Watch())
+                for (int minute = 0; minute == 0 || (minute < PatienceInMinutes && Awaited != ""); minute++)
+                    Library.Run("advance 1min");
+            if (chosen == null && known != "all" && !known.Contains(Key))
                 return null;
             string typed = answer == "" ? "Enter" : $"\"{answer}\"";
             Rehearsal.Tell("answered", $"{Shown} with {(IsSecret ? "a password" : typed)}");
             Rehearsal.Tell("known", Key);
-            using (RunningJobs.Watch())
-                Library.Run("advance 1min");
             return answer;
         }
 
@@ -126,7 +117,8 @@ namespace Wsfcsim
                 .Split('\n')
                 .Select(line => Regex.Match(line, "^(.+?)[: ]*=(.*)"))
                 .FirstOrDefault(rule =>
-                    rule.Success && Regex.IsMatch(_text, "(?i)" + Regex.Escape(Quoted(rule)).Replace(@"\*", ".*"))
+                    rule.Success
+                    && Regex.IsMatch(_text, "(?i)" + Regex.Escape(rule.Groups[1].Value).Replace(@"\*", ".*"))
                 )
                 ?.Groups[2]
                 .Value;

@@ -80,13 +80,13 @@ namespace Wsfcsim
 
         public override string ReadLine()
         {
-            var question = new Question(LastLine, Question.AgreementTo(LastLine));
+            var question = new Question(LastLine, Consent.To(LastLine));
             return question.Answer() ?? question.LeaveTo(() => Real.ReadLine());
         }
 
         public override SecureString ReadLineAsSecureString()
         {
-            var question = new Question(LastLine, Question.Password) { IsSecret = true };
+            var question = new Question(LastLine, Consent.Password) { IsSecret = true };
             return question.Answer() is string answer
                 ? Secure(answer)
                 : question.LeaveTo(() => Real.ReadLineAsSecureString());
@@ -106,9 +106,9 @@ namespace Wsfcsim
                     isCredential = field.ParameterTypeName == nameof(PSCredential);
                 string text = field.Name.Any(char.IsLetter) ? field.Name : LastLine;
                 string? agreement =
-                    isSecret ? Question.Password
-                    : isCredential ? Question.User
-                    : Question.AgreementTo(text);
+                    isSecret ? Consent.Password
+                    : isCredential ? Consent.User
+                    : Consent.To(text);
                 var question = new Question(text, agreement) { IsSecret = isSecret };
                 if (question.Answer() is not string answer)
                     return question.LeaveTo(() => Real.Prompt(caption, message, descriptions));
@@ -142,7 +142,7 @@ namespace Wsfcsim
                 : question.LeaveTo(() => Real.PromptForChoice(caption, message, choices, defaultChoice));
         }
 
-        private static PSCredential CredentialOf(string user) => new(user, Secure(Question.Password));
+        private static PSCredential CredentialOf(string user) => new(user, Secure(Consent.Password));
 
         public override PSCredential PromptForCredential(
             string caption,
@@ -152,7 +152,7 @@ namespace Wsfcsim
         )
         {
             // With the name of a real account, the wrong password could lock that out.
-            var question = new Question(message ?? "Credential", Question.User);
+            var question = new Question(message ?? "Credential", Consent.User);
             return question.Answer() is string user
                 ? CredentialOf(user)
                 : question.LeaveTo(() => Real.PromptForCredential(caption, message, userName, targetName));

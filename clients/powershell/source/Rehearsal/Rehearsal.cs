@@ -43,6 +43,11 @@ namespace Wsfcsim
                 KeepExitCode(script);
             else if (lookup.Command?.Name == "Start-ThreadJob")
                 RunningJobs.HasThreadJobs = true;
+            else if (
+                lookup.Command is { Name: "Install-Module" or "Get-InstalledModule", ModuleName: "PowerShellGet" }
+                && MissingNames.StatementHas("PSWindowsUpdate")
+            )
+                Gaps.Record(GapKind.Feature, lookup.Command.Name + " PSWindowsUpdate");
             else
                 Messages.Redirect(lookup);
         }

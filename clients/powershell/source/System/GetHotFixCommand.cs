@@ -41,7 +41,7 @@ namespace Wsfcsim
                         host
                     );
                 else
-                    WriteWarning($"Updates are not modelled: {host} has none.");
+                    WriteWarning($"The list of installed updates is not modelled: that of {host} is empty.");
         }
     }
 }
