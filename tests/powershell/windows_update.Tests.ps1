@@ -31,7 +31,7 @@ Describe 'A host' {
         (Invoke-CauScan).NodeName | Should -Be NODE1, NODE3
         "$(& $probes)" | Should -Be 'False False False False'
         "$(Invoke-Command NODE2 $probes)" | Should -Be 'True True True True'
-        Restart-Computer NODE2 -Wait
+        Wsfcsim\Restart-Computer NODE2 -Wait
         "$(Invoke-Command NODE2 $probes)" | Should -Be 'False False False False'
         Get-SimulatedGap | Should -BeNullOrEmpty
     }
