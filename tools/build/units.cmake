@@ -28,6 +28,7 @@ set(wsfcsim_sources_apart
   model/machines/vm_move.c
   # On Windows, uv.h defines PS_NULL, which is also a name of the console.
   tools/command/shell/session_journal.c tools/command/shell/shell_command.c tools/command/shell/typed_text.c
+  tools/command/common/stand_in_file.c
 )
 
 function(wsfcsim_add_parts target)
