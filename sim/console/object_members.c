@@ -152,6 +152,16 @@ static struct ps_value read_from_cluster(struct console *console, struct ps_valu
   return cluster_value_as(console, property->type, raw, typed_text(object, OBJECT_SIDE));
 }
 
+/* The table of a resource has the mode that a disk is in now: Online(Maintenance). */
+static void refresh_shown_state(struct console *console, struct ps_value resource) {
+  struct text line = {0};
+  object_write_getter(resource, &line);
+  struct ps_value now = ps_item(read_objects(console, &line), 0);
+  struct ps_value shown = typed_value(now, "State" SHOWN_SUFFIX);
+  ps_put_column(console->heap, resource, "State" SHOWN_SUFFIX,
+                shown.type != PS_NULL ? shown : typed_value(now, "State"));
+}
+
 /* ClusAPI has properties that the classes lack, or call differently: NodeDrainStatus. */
 static bool read_unlisted(struct console *console, struct ps_value object, const char *name,
                           struct ps_value *value) {
@@ -323,11 +333,6 @@ static bool read_of_cluster_object(struct console *console, struct ps_value obje
   if (strcmp(property->name, "Name") != 0 &&
       (value->type == PS_NULL || !is_current(console, object)))
     *value = read_from_cluster(console, object, property);
-  if (!is_current(console, object) && typed_value(object, "State" SHOWN_SUFFIX).type != PS_NULL)
-    ps_put_column(
-        console->heap, object, "State" SHOWN_SUFFIX,
-        read_from_cluster(console, object,
-                          module_property_find(module_class_find("ClusterResource"), "State")));
   return true;
 }
 
@@ -339,6 +344,10 @@ bool object_member_read(void *context, struct ps_value object, const char *name,
   enum object_life life = known != NULL ? known->life : LIFE_SNAPSHOT;
   if (life == LIFE_FOLLOWS && !is_current(console, object))
     refresh(console, object, known);
+  /* The view reads Name before it looks for the text of State. */
+  if (!by_name && object_is(object, "ClusterResource") && object_name_is(name, "Name") &&
+      !is_current(console, object))
+    refresh_shown_state(console, object);
   if (known != NULL && life != LIFE_CLUSTER_OBJECT &&
       (read_part(console, object, name, value) ||
        read_repeated(console->heap, object, name, value)))
