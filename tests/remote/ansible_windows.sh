@@ -4,8 +4,11 @@
 collections=/usr/lib/python3/dist-packages
 if [ ! -e "$collections/ansible_collections/ansible/windows" ]; then
   unpacked=$tools/ansible-windows
-  [ -e "$unpacked/complete" ] || (
-    mkdir -p "$unpacked" && cd "$unpacked" && apt-get download ansible >/dev/null 2>&1 &&
+  (
+    # Two tests may begin at the same time.
+    mkdir -p "$unpacked" && cd "$unpacked" && exec 9>unpack.lock && flock 9 || exit 1
+    [ ! -e complete ] || exit 0
+    apt-get download ansible >/dev/null 2>&1 &&
       dpkg-deb --fsys-tarfile ansible_*.deb | tar x ".$collections/ansible_collections/ansible/windows" &&
       rm ansible_*.deb && : >complete
   ) || skip 'install the package ansible'
