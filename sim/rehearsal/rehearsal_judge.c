@@ -10,6 +10,7 @@
 #include "sim/requests/world_deeds.h"
 #include "sim/requests/world_history.h"
 #include "sim/whatif/wording.h"
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -36,6 +37,12 @@ static void touch(struct rehearsal_judge *judge, uint32_t node) {
   if (judge->first_with_vms == CLUSTER_NONE && node_set_has(judge->ran_vms, node))
     judge->first_with_vms = node;
   judge->nodes[node].resume.happened = false; /* it counts only as the last request */
+  judge->missed_resume.happened = false;
+}
+
+void rehearsal_judge_expect_resume(struct rehearsal_judge *judge, const char *place) {
+  judge->missed_resume.happened = true;
+  (void)snprintf(judge->missed_resume.place, sizeof judge->missed_resume.place, "%s", place);
 }
 
 static void take_down(struct rehearsal_judge *judge, uint32_t node, const char *verb) {
@@ -89,6 +96,7 @@ static bool hear_request(struct rehearsal_judge *judge, const struct heard_step 
     judge->paused &= ~node_set_of(node);
     judge->nodes[node].is_drain_past = true;
     judge->nodes[node].resume.happened = false;
+    judge->missed_resume.happened = false;
     return !node_set_has(judge->failed_drains, node);
   case EVENT_SHUT_DOWN_HOST:
     hear_shutdown(judge, step);
@@ -327,6 +335,23 @@ static void check_refused_resume(struct rehearsal_judge *judge, const struct clu
                 cluster_name(cluster, OBJECT_NODE, node));
 }
 
+/* A script that only drains a node means to leave it paused. */
+static void note_paused_nodes(struct rehearsal_judge *judge, const struct cluster *cluster,
+                              uint64_t paused) {
+  uint64_t noted = judge->missed_resume.happened ? paused : paused & judge->restarted;
+  bool are_several = node_set_count(noted) > 1;
+  if (noted == 0)
+    return;
+  wording_hosts(&judge->notes, cluster, noted, FINDING_NAMES_MAX);
+  if (judge->missed_resume.happened) {
+    text_format(&judge->notes, " %s paused, although the script called Resume-ClusterNode",
+                are_several ? "stay" : "stays");
+    finding_end_sentence(&judge->notes, judge->missed_resume.place);
+  } else {
+    text_format(&judge->notes, " %s restarted and left paused.\n", are_several ? "were" : "was");
+  }
+}
+
 static void conclude_success(struct rehearsal_judge *judge, const struct cluster *cluster) {
   uint64_t left_paused = 0;
   for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++) {
@@ -334,15 +359,11 @@ static void conclude_success(struct rehearsal_judge *judge, const struct cluster
     if (cluster_node(cluster, node)->state != NODE_PAUSED)
       continue;
     check_refused_resume(judge, cluster, node);
-    left_paused |= node_set_of(node) & judge->paused & judge->restarted;
+    left_paused |= node_set_of(node) & judge->paused;
   }
   if (judge->notes.used > 0)
     text_add(&judge->notes, "The command reported success all the same (exit code 0).\n");
-  if (left_paused == 0)
-    return;
-  wording_hosts(&judge->notes, cluster, left_paused, FINDING_NAMES_MAX);
-  text_format(&judge->notes, " %s restarted and left paused.\n",
-              node_set_count(left_paused) > 1 ? "were" : "was");
+  note_paused_nodes(judge, cluster, left_paused);
 }
 
 void rehearsal_judge_conclude(struct rehearsal_judge *judge) {

@@ -45,6 +45,7 @@ struct rehearsal_judge {
   uint64_t ran_vms, restarted, failed_drains, up_at_end, paused_at_end;
 
   struct takedown last_takedown;
+  struct setback missed_resume; /* a call that has resumed no node, if none was touched since */
   struct {
     struct setback drain, resume;
     struct takedown shutdown;
@@ -62,6 +63,9 @@ struct rehearsal_judge {
  * false if memory runs out. */
 bool rehearsal_judge_begin(struct rehearsal_judge *judge, struct world *world,
                            const struct rehearsal_judge *healthy);
+
+/* The script begins a Resume-ClusterNode at this place, which may be "". */
+void rehearsal_judge_expect_resume(struct rehearsal_judge *judge, const char *place);
 
 /* Call this as soon as the command has ended, before a shutdown that it has requested goes on. */
 void rehearsal_judge_end(struct rehearsal_judge *judge, enum command_end end);

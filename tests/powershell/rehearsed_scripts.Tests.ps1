@@ -50,6 +50,17 @@ while ((Get-ClusterNode HV2).State -ne 'Up' -and [datetime]::Now -lt $end) { }
         Invoke-Script $Text --only healthy | Should -BeLike "*$Advice*"
     }
 
+    It 'learns whether its resume had no effect: <Text>' -ForEach @(
+        @{ Text = 'Resume-ClusterNode -TargetNode HV2'; IsInVain = $true }
+        @{ Text = 'Resume-ClusterNode HV3'; IsInVain = $true }
+        @{ Text = 'Invoke-Command HV1 { Resume-ClusterNode -Name $node }'; IsInVain = $true }
+        @{ Text = 'Resume-ClusterNode HV3; Suspend-ClusterNode HV3 -Drain -Wait'; IsInVain = $false }
+        @{ Text = 'Suspend-ClusterNode HV3; Resume-ClusterNode HV3; Get-Command Resume-ClusterNode'; IsInVain = $false }
+    ) {
+        $verdict = $IsInVain ? 'note  *HV2 stays paused, although the script called Resume-ClusterNode (s.ps1:2).' : 'ok  '
+        Invoke-Script "$drain`n$Text" --only healthy | Should -BeLike "*healthy    $verdict*"
+    }
+
     It 'finds a restart pending, and is told that its task does not run' {
         Invoke-Script @"
 if (Get-WURebootStatus -ComputerName HV2 -Silent) { $drain }

@@ -101,12 +101,15 @@ static void hear_client(void *context, uint64_t client, const char *line) {
   struct stage *stage = context;
   char *place = stage->outcome->judge.place;
   const char *path = script_fact_text(line, "at"), *jobs = script_fact_text(line, "jobs");
+  const char *resume = script_fact_text(line, "resumes");
   script_facts_hear(&stage->outcome->facts, line);
   count_causes(stage);
   if (server_generation(stage->server) == 0)
     serve_polling(stage, line);
   if (jobs != NULL)
     hear_jobs(stage, jobs);
+  if (resume != NULL)
+    rehearsal_judge_expect_resume(&stage->outcome->judge, path_base_name(resume));
   if (path != NULL)
     snprintf(place, REHEARSAL_PLACE_SIZE, "%s", path_base_name(path));
   else if (client != stage->client)

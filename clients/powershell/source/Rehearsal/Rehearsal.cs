@@ -43,6 +43,8 @@ namespace Wsfcsim
                 KeepExitCode(script);
             else if (lookup.Command?.Name == "Start-ThreadJob")
                 RunningJobs.HasThreadJobs = true;
+            else if (lookup.Command?.Name == "Resume-ClusterNode" && MissingNames.WasToRun())
+                Tell("resumes", ScriptPlace.Current()); // with wrong arguments, the cluster never sees it
             else if (
                 lookup.Command is { Name: "Install-Module" or "Get-InstalledModule", ModuleName: "PowerShellGet" }
                 && MissingNames.StatementHas("PSWindowsUpdate")
