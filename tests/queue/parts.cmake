@@ -66,6 +66,8 @@ else()
     part(pester/${slice} thorough COST 400 ${for_pester} RUN ${pester} ${slice}/3)
   endforeach()
 endif()
+part(released-stand-ins thorough ${for_pester}
+  RUN sh tests/upgrading/released_stand_ins.sh ${quick} ${root} ${powershell} ${root}/build/released_stand_ins)
 part(pester/server-tutorial full ${for_pester} RUN sh tests/serve/tutorial.sh ${quick} ${root} ${powershell})
 foreach(slice RANGE 1 8)
   part(pester/packaged-${slice} full SAMPLE ${slice}/8 COST 50 LOCK packages NEEDS build/profiled build/powershell build/planner-page

@@ -28,7 +28,7 @@ continue_lab() {
   echo continue | "$wsfcsim" lab start drain-before-a-reboot
 }
 
-# --- what only one release has ---
+# --- what only some releases have ---
 only_in_0_3_0() {
   # These hold states that only the rules of 0.3.0 produce.
   unpack roles
@@ -50,12 +50,11 @@ only_in_0_3_0() {
   expect 0 'repeated; 6 of 8 checks' continue_lab
 }
 
-only_in_0_4_0() {
+since_0_4_0() {
   while read -r name digest; do
     unpack "$name"
     expect 0 "^$digest\$" say 'show digest'
   done <"$old/databases/digests.txt"
-  expect 0 '^f6fe1ad1a21a1c5b$' "$wsfcsim" replay "$old/server.journal"
 
   unpack hung-vms
   expect 0 '^STARTING +N2 +Online' say 'advance 1h' Get-ClusterGroup
@@ -97,6 +96,43 @@ only_in_0_4_0() {
   expect 0 '^0$' sqlite3 :memory: "SELECT count(*) FROM (
     SELECT fullkey, atom FROM json_tree(CAST(readfile('kept/results/summary.json') AS TEXT)) WHERE path <> '\$.answer'
     EXCEPT SELECT fullkey, atom FROM json_tree(CAST(readfile('results/summary.json') AS TEXT)))"
+}
+
+only_in_0_4_0() {
+  since_0_4_0
+  expect 0 '^f6fe1ad1a21a1c5b$' "$wsfcsim" replay "$old/server.journal"
+}
+
+# The stand-ins need PowerShell, so released_stand_ins.sh checks them.
+only_in_0_5_0() {
+  since_0_4_0
+  expect 0 '^c6cdb02b23098e7a$' "$wsfcsim" replay "$old/server.journal"
+
+  unpack pending-restarts
+  restarts="(Get-WURebootStatus N1,N2,N3 -Silent) -join ','"
+  expect 0 '^True,True,False$' say "$restarts"
+  expect 0 '^N2,N3,N3$' say 'advance 5min' "(Get-ClusterGroup A,B,LATER).OwnerNode.Name -join ','"
+  expect 0 '^False,True,False$' say 'Restart-Computer N1 -Force -Wait' "$restarts"
+  expect 0 '^LATER +N4 +Online' say 'advance 2h' Get-ClusterGroup
+  unpack disks-and-addresses
+  expect 0 '^True$' say 'Test-Path C:\ClusterStorage\Gold'
+  expect 0 '^OLD$' say '(Get-ClusterResource "Cluster Disk 2").OwnerGroup.Name'
+  expect 0 '^1-2-.*-350-.*-700$' say 'Set-VM OLD -Notes short' \
+    "Restore-VMSnapshot -VMName OLD -Name Before -Confirm:\$false" '(Get-VM OLD).Notes'
+  for id in 1049 1223 1360; do
+    expect 0 'cannot come online' say "(Get-WinEvent -FilterHashtable @{LogName='System';Id=$id}).Message"
+  done
+  expect 0 '^BACK .* Online' say '(Get-ClusterNetwork Back).Role = 3' 'Start-ClusterGroup BACK'
+  unpack cold-start
+  expect 0 '^WEB +N2 +Pending' say Get-ClusterGroup
+  expect 0 '^WEB +N2 +Online' say 'advance 1min' Get-ClusterGroup
+  expect 0 '^2$' say 'New-Volume -FriendlyName More -Size 100GB' '(Get-VirtualDisk More).NumberOfDataCopies'
+
+  expect 0 '^1 submission: 1 solved' "$wsfcsim" lab grade "$old/labs/own-right.txt" --labs "$old/labs/own-lab.scn"
+  expect 1 ' not solved +2 of 2 ' "$wsfcsim" lab grade "$old/labs/own-wrong.txt" --labs "$old/labs/own-lab.scn"
+  expect 0 'as if they ran on Hyper-V' "$wsfcsim" whatif "$old/scenarios/study-converted.scn"
+  echo 'Get-WURebootStatus HV3 -Silent' >question
+  expect 0 '^True$' "$wsfcsim" serve "$old/scenarios/rehearsal.scn" -- "$wsfcsim" shell <question
 }
 
 "only_in_$(echo "$release" | tr . _)" || bad=$((bad + 1))
