@@ -289,6 +289,11 @@ if(TARGET clusapi-win32)
     only_for(unit windows_program_${language})
   endforeach()
   only_for(program take_offline_cpp)
+  if(NOT CMAKE_C_FLAGS MATCHES "sanitize|coverage") # both compilers must be able to link the library
+    add_test(NAME replaced_functions COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/library/replaced_functions.sh
+      $<TARGET_FILE:clusapi-win32> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/replaced_functions)
+    set_tests_properties(replaced_functions PROPERTIES LABELS "optimised;thorough" TIMEOUT 300)
+  endif()
 endif()
 
 # What the Windows SDK's headers declare, <clusapi.h> and <resapi.h> declare.

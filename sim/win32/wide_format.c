@@ -1,5 +1,7 @@
 /* The printf() family with Windows semantics. %s is a string of the format's width and %S of the
  * other width; %hs is narrow and %ls wide. A long has 32 bits, like a DWORD. Streams get UTF-8. */
+#undef _FORTIFY_SOURCE /* glibc's headers would wrap the functions that are defined here */
+#include "sim/win32/buffer_check.h"
 #include "sim/win32/secure_crt.h"
 #include "sim/win32/strsafe.h"
 #include "sim/win32/wide_text.h"
@@ -175,8 +177,14 @@ static void convert(struct output *output, const struct conversion *is, bool wid
     struct conversion digits = {.width = is->width, .precision = 16, .letter = 'X'};
     print(output, &digits, "ll", is->width < 0 ? 0 : is->width, 16,
           (long long)(intptr_t)va_arg(*arguments, void *));
-  } else if (is->letter != '\0' && strchr("aAeEfFgG", is->letter) != NULL)
-    print(output, is, "", is->width < 0 ? 0 : is->width, is->precision, va_arg(*arguments, double));
+  } else if (is->letter != '\0' && strchr("aAeEfFgG", is->letter) != NULL) {
+    if (is_size(is, "L"))
+      print(output, is, "L", is->width < 0 ? 0 : is->width, is->precision,
+            va_arg(*arguments, long double));
+    else
+      print(output, is, "", is->width < 0 ? 0 : is->width, is->precision,
+            va_arg(*arguments, double));
+  }
 }
 
 /* --- a whole format --- */
@@ -292,6 +300,14 @@ int _putws(const wchar_t *text) {
   return wprintf(L"%s\n", text);
 }
 
+int vfprintf(FILE *stream, const char *format, va_list arguments) {
+  return write_out(stream, format_text(format, false, arguments));
+}
+
+int vprintf(const char *format, va_list arguments) {
+  return vfprintf(stdout, format, arguments);
+}
+
 int fprintf(FILE *stream, const char *format, ...) {
   WITH_ARGUMENTS(format, write_out(stream, format_text(format, false, arguments)));
 }
@@ -321,6 +337,10 @@ int snprintf(char *text, size_t room, const char *format, ...) {
   WITH_ARGUMENTS(format, vsnprintf(text, room, format, arguments));
 }
 
+int vsprintf(char *text, const char *format, va_list arguments) {
+  return vsnprintf(text, INT_MAX, format, arguments);
+}
+
 int sprintf(char *text, const char *format, ...) {
   WITH_ARGUMENTS(format, vsnprintf(text, INT_MAX, format, arguments));
 }
@@ -333,6 +353,37 @@ int sprintf_s(char *text, size_t room, const char *format, ...) {
 int wsprintfW(LPWSTR text, LPCWSTR format, ...) {
   WITH_ARGUMENTS(format, vswprintf(text, 1024, format, arguments));
 }
+
+/* --- what programs with _FORTIFY_SOURCE call instead --- */
+
+static int print_within(char *text, size_t capacity, const char *format, va_list arguments) {
+  int length = vsnprintf(text, capacity, format, arguments);
+  buffer_check(length < 0 ? 0 : (size_t)length + 1, capacity);
+  return length;
+}
+
+/* Defines __NAME_chk and __vNAME_chk. In glibc, `flag` restricts %n and %1$, which are not
+ * supported here. */
+#define CHECKED(name, expression, ...)                                                             \
+  int __v##name##_chk(__VA_ARGS__, va_list arguments) {                                            \
+    (void)flag;                                                                                    \
+    return expression;                                                                             \
+  }                                                                                                \
+  int __##name##_chk(__VA_ARGS__, ...) {                                                           \
+    (void)flag;                                                                                    \
+    WITH_ARGUMENTS(format, expression);                                                            \
+  }
+CHECKED(printf, vprintf(format, arguments), int flag, const char *format)
+CHECKED(wprintf, vwprintf(format, arguments), int flag, const wchar_t *format)
+CHECKED(fprintf, vfprintf(stream, format, arguments), FILE *stream, int flag, const char *format)
+CHECKED(fwprintf, vfwprintf(stream, format, arguments), FILE *stream, int flag,
+        const wchar_t *format)
+CHECKED(sprintf, print_within(text, capacity, format, arguments), char *text, int flag,
+        size_t capacity, const char *format)
+CHECKED(snprintf, (buffer_check(count, capacity), vsnprintf(text, count, format, arguments)),
+        char *text, size_t count, int flag, size_t capacity, const char *format)
+CHECKED(swprintf, (buffer_check(count, capacity), vswprintf(text, count, format, arguments)),
+        wchar_t *text, size_t count, int flag, size_t capacity, const wchar_t *format)
 
 /* --- strsafe.h --- */
 

@@ -1,5 +1,12 @@
 /* The <wchar.h> functions for a 16-bit wchar_t. Hidden visibility makes the program use these,
  * while its shared libraries keep glibc's 32-bit versions. */
+
+/* With these two macros, glibc's headers would rename or wrap the functions that are defined here,
+ * and strtol() would accept the prefix 0b, depending on where the library is built. */
+#undef _FORTIFY_SOURCE
+#undef _GNU_SOURCE
+#define _DEFAULT_SOURCE 1
+#include "sim/win32/buffer_check.h"
 #include "sim/win32/wide_text.h"
 #include "sim/win32/windows.h"
 #include <errno.h>
@@ -192,9 +199,13 @@ static void copy_number(const wchar_t *text, char digits[DIGITS_MAX]) {
       *end = (wchar_t *)text + (stop - digits);                                                    \
     return number;                                                                                 \
   }
+/* Since glibc 2.38, programs in C23, in C++ or with _GNU_SOURCE call these as __isoc23_NAME. */
 #define READS_INTEGER(type, name, narrow)                                                          \
   READS_NUMBER(type, name, narrow, (const wchar_t *text, wchar_t **end, int base),                 \
-               (digits, &stop, base))
+               (digits, &stop, base))                                                              \
+  type __isoc23_##name(const wchar_t *text, wchar_t **end, int base) {                             \
+    return name(text, end, base);                                                                  \
+  }
 READS_INTEGER(long, wcstol, strtol)
 READS_INTEGER(unsigned long, wcstoul, strtoul)
 READS_INTEGER(long long, wcstoll, strtoll)
@@ -228,4 +239,28 @@ size_t mbstowcs(wchar_t *to, const char *from, size_t room) {
   if (to != NULL && units < room)
     to[units] = 0;
   return to != NULL && units > room ? room : units;
+}
+
+/* --- what programs with _FORTIFY_SOURCE call instead --- */
+
+#define CHECKED(type, name, to_type, from_type, needed)                                            \
+  type __##name##_chk(to_type to, from_type from, size_t count, size_t capacity) {                 \
+    buffer_check(needed, capacity);                                                                \
+    return name(to, from, count);                                                                  \
+  }
+CHECKED(wchar_t *, wmemcpy, wchar_t *, const wchar_t *, count)
+CHECKED(wchar_t *, wmemmove, wchar_t *, const wchar_t *, count)
+CHECKED(wchar_t *, wmemset, wchar_t *, wchar_t, count)
+CHECKED(wchar_t *, wcsncpy, wchar_t *, const wchar_t *, count)
+CHECKED(wchar_t *, wcsncat, wchar_t *, const wchar_t *,
+        wcsnlen(to, capacity) + wcsnlen(from, count) + 1)
+CHECKED(size_t, wcstombs, char *, const wchar_t *, count)
+CHECKED(size_t, mbstowcs, wchar_t *, const char *, count)
+
+wchar_t *__wcscpy_chk(wchar_t *to, const wchar_t *from, size_t capacity) {
+  return __wmemcpy_chk(to, from, wcslen(from) + 1, capacity);
+}
+
+wchar_t *__wcscat_chk(wchar_t *to, const wchar_t *from, size_t capacity) {
+  return __wcsncat_chk(to, from, SIZE_MAX, capacity);
 }
