@@ -165,7 +165,7 @@ set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_DESCRIPTION "This package contains the modul
 ClusterAwareUpdating for PowerShell 7.4 and later, which is not in Debian.
 The command 'wsfcsim powershell' starts a session with them. wsfcsim-ssh and wsfcsim-pwsh
 let Ansible and other remote tools run commands on simulated hosts.")
-set(CPACK_INSTALL_SCRIPTS ${PROJECT_SOURCE_DIR}/packaging/package_web.cmake)
+set(CPACK_INSTALL_SCRIPTS ${PROJECT_SOURCE_DIR}/packaging/package_tools.cmake ${PROJECT_SOURCE_DIR}/packaging/package_web.cmake)
 if(wsfcsim_build STREQUAL quick) # packages are always fully optimised
   list(APPEND CPACK_INSTALL_SCRIPTS ${PROJECT_SOURCE_DIR}/packaging/package_profiled.cmake)
   set(CPACK_INSTALL_CMAKE_PROJECTS ${PROJECT_SOURCE_DIR}/build/profiled ${PROJECT_NAME} ALL /)

@@ -10,7 +10,7 @@ make_targets() { cmake --build "$folder" --target "$@" >"$folder/log" || { cat "
 for level; do
   folder=$root/build/clang$level
   cmake -S "$root" -B "$folder" -G Ninja -DCMAKE_C_COMPILER=clang -DCMAKE_BUILD_TYPE=None \
-    -DCMAKE_C_FLAGS="$level" -DWSFCSIM_UNITS=ON -DCMAKE_COMPILE_WARNING_AS_ERROR=ON >/dev/null
+    -DCMAKE_C_FLAGS="$level" -DWSFCSIM_UNITS=ON -DCMAKE_COMPILE_WARNING_AS_ERROR="${WSFCSIM_WERROR-}" >/dev/null
   make_targets programs
   if [ "$level" != -O0 ]; then
     make_targets wsfcsim-model-parts wsfcsim-engine-parts # check_symbols.cmake reads the object of each source

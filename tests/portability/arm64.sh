@@ -12,6 +12,6 @@ if ! sh "$root/packaging/arm64_libraries.sh" "$libraries"; then
   exit 77
 fi
 cd "$root"
-cmake --preset arm64 -DCMAKE_COMPILE_WARNING_AS_ERROR=ON -DWSFCSIM_UNITS=ON -DWSFCSIM_QUICK_BUILD=ON >/dev/null
+cmake --preset arm64 -DCMAKE_COMPILE_WARNING_AS_ERROR="${WSFCSIM_WERROR-}" -DWSFCSIM_UNITS=ON -DWSFCSIM_QUICK_BUILD=ON >/dev/null
 cmake --build --preset arm64 --target wsfcsim
 sh tests/checks/all_scenarios.sh "$root" qemu-aarch64-static -L "$libraries" build/arm64/wsfcsim

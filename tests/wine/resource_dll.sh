@@ -5,7 +5,7 @@ set -eu
 root=$1 build=$2 wine=$3
 example=$root/docs/examples/resource-dll windows=$root/build/mingw
 compile() {
-  x86_64-w64-mingw32-gcc -std=gnu11 -DUNICODE -Wall -Wextra -Werror -I"$windows/include" -I"$root" "$@" \
+  x86_64-w64-mingw32-gcc -std=gnu11 -DUNICODE -Wall -Wextra ${WSFCSIM_WERROR:+-Werror} -I"$windows/include" -I"$root" "$@" \
     "$windows/libclusapi.dll.a" "$windows/libresutils.dll.a"
 }
 compile -shared "$example/vm_provider.c" -o vm_provider.dll

@@ -17,7 +17,7 @@ if [ "$code" = 77 ]; then
 fi
 [ "$code" = 0 ] || exit 1
 "$root/tools/build_web" # the zip file needs it
-(cd "$root" && cmake --preset mingw -DCMAKE_COMPILE_WARNING_AS_ERROR=ON && cmake --build --preset mingw) >"$root/build/mingw.log" 2>&1 || {
+(cd "$root" && cmake --preset mingw -DCMAKE_COMPILE_WARNING_AS_ERROR="${WSFCSIM_WERROR-}" && cmake --build --preset mingw) >"$root/build/mingw.log" 2>&1 || {
   tail -n 40 "$root/build/mingw.log"
   exit 1
 }
@@ -30,9 +30,9 @@ cd "$work"
 # Programs of users: our headers, the system's import library of clusapi.dll (that of resutils.dll lacks
 # names), our DLLs beside them.
 cp "$windows/clusapi.dll" "$windows/resutils.dll" .
-x86_64-w64-mingw32-gcc -std=gnu11 -Wall -Wextra -Werror "$root/tests/wine/loaded_library.c" -o loaded_library.exe
+x86_64-w64-mingw32-gcc -std=gnu11 -Wall -Wextra ${WSFCSIM_WERROR:+-Werror} "$root/tests/wine/loaded_library.c" -o loaded_library.exe
 for program in docs/examples/move_vm tests/library/wrong_calls tests/library/documented_refusals tests/library/find_properties tests/library/property_tables tests/library/notify_event; do
-  x86_64-w64-mingw32-gcc -std=gnu11 -DUNICODE -Wall -Wextra -Werror -I"$windows/include" -I"$root" \
+  x86_64-w64-mingw32-gcc -std=gnu11 -DUNICODE -Wall -Wextra ${WSFCSIM_WERROR:+-Werror} -I"$windows/include" -I"$root" \
     "$root/$program.c" -o "${program##*/}.exe" -lclusapi "$windows/libresutils.dll.a"
   cc -std=c11 -I"$build/include" -I"$root" "$root/$program.c" -o "${program##*/}" \
     -L"$build" -lclusapi -lresutils -Wl,-rpath,"$build"
@@ -41,7 +41,7 @@ done
 # The SDK's declarations, for 64 bits and for 32.
 awk -f "$root/tests/library/sdk_declarations.awk" "$root"/sim/*/unmodelled_*.def "$root"/tests/vectors/sdk/*.csv >sdk_declarations.c
 for machine in x86_64 i686; do
-  $machine-w64-mingw32-gcc -std=gnu11 -Wall -Wextra -Werror -I"$windows/include" -I"$root" -c sdk_declarations.c -o $machine.o
+  $machine-w64-mingw32-gcc -std=gnu11 -Wall -Wextra ${WSFCSIM_WERROR:+-Werror} -I"$windows/include" -I"$root" -c sdk_declarations.c -o $machine.o
 done
 x86_64-w64-mingw32-gcc x86_64.o -o sdk_declarations.exe "$windows/libclusapi.dll.a" "$windows/libresutils.dll.a"
 

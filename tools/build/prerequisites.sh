@@ -1,5 +1,5 @@
 # Installs what a ring needs; sourced by the launchers.
-#   need run | scripts | web | planner | site | test | full | mingw | windows | instructions | peer | tasks
+#   need run | scripts | web | planner | site | package | test | full | mingw | windows | instructions | peer | tasks
 # Debian and Ubuntu: as root, or through sudo.  Elsewhere it says what is missing.
 
 say() { printf '%s\n' "$*" >&2; }
@@ -15,8 +15,18 @@ clang_infix() {
   printf '%s' "${version:+${version%%.*}-}"
 }
 
+# The PATH of WSL may have the npm of Windows, which cannot install packages for Linux.
+has_npm() {
+  case $(command -v npm) in '' | /mnt/?/*) return 1 ;; esac
+}
+
 # missing RING: the Debian packages of what is not there yet.
 missing() {
+  if [ "$1" = package ] || [ "$1" = full ]; then
+    command -v dpkg-shlibdeps >/dev/null 2>&1 || printf 'dpkg-dev '
+    command -v file >/dev/null 2>&1 || printf 'file '
+    [ "$1" = full ] || return 0
+  fi
   command -v cc >/dev/null 2>&1 || printf 'gcc libc6-dev '
   command -v cmake >/dev/null 2>&1 || printf 'cmake '
   command -v ninja >/dev/null 2>&1 || printf 'ninja-build '
@@ -63,7 +73,7 @@ missing() {
   fi
   if [ "$1" = web ] || [ "$1" = planner ] || [ "$1" = scripts ]; then
     command -v node >/dev/null 2>&1 || printf 'nodejs '
-    command -v npm >/dev/null 2>&1 || printf 'npm ca-certificates '
+    has_npm || printf 'npm ca-certificates '
     return
   fi
   if [ "$1" = peer ]; then
@@ -89,10 +99,8 @@ missing() {
   command -v xmllint >/dev/null 2>&1 || printf 'libxml2-utils '
   [ "$1" = test ] && return
   # Without it the checks of JavaScript and for macOS are skipped.
-  command -v npm >/dev/null 2>&1 || ! can_install || printf 'npm '
+  has_npm || ! can_install || printf 'npm '
   command -v gcc >/dev/null 2>&1 || printf 'gcc '
-  command -v dpkg-shlibdeps >/dev/null 2>&1 || printf 'dpkg-dev '
-  command -v file >/dev/null 2>&1 || printf 'file '
   command -v chromium >/dev/null 2>&1 || printf 'chromium '
   command -v bwrap >/dev/null 2>&1 || printf 'bubblewrap '
   command -v ansible >/dev/null 2>&1 || printf 'ansible-core '
@@ -122,27 +130,37 @@ optional() {
   [ -e /usr/share/javascript/vega ] || printf 'libjs-vega '
 }
 
-# apt_install PACKAGE...: as root, or behind $as_root.
-apt_install() {
-  # A system that is updating itself holds apt's lock for minutes.
-  apt="$as_root env DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=600"
+# available 'PACKAGE...': prints those that this system has, or all while apt has no lists of packages.
+available() {
+  [ -n "$1" ] || return 0
   # shellcheck disable=SC2086 # a list of words
-  $apt update && $apt install -y --no-install-recommends "$@"
+  listed=$(apt-cache madison dpkg $1 2>/dev/null | awk '{ printf " %s ", $1 }')
+  for package in $1; do
+    case $listed in '' | *" $package "*) printf '%s ' "$package" ;; esac
+  done
 }
 
-# try_to_install 'PACKAGE...': fails quietly if that needs a password, or apt does not have them.
+# apt_install 'PACKAGE...' 'OPTIONAL...': as root, or through sudo.  Fails if it installs nothing.
+apt_install() {
+  # A system that is updating itself holds apt's lock for minutes.
+  apt='env DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=600'
+  [ "$(id -u)" = 0 ] || apt="sudo $apt"
+  $apt update || true # one broken repository does not keep apt from using the others
+  # shellcheck disable=SC2046,SC2086 # lists of words
+  set -- $1 $(available "$2")
+  [ $# -gt 0 ] && $apt install -y --no-install-recommends "$@"
+}
+
+# try_to_install 'PACKAGE...': installs those that this system has.  Fails quietly if that needs a password.
 try_to_install() {
-  can_install || return 1
-  [ "$(id -u)" = 0 ] || as_root=sudo
+  can_install && set -- "$(available "$1")" && [ -n "$1" ] || return 1
   say "installing $1..."
-  # shellcheck disable=SC2086 # a list of words
-  apt_install $1 >/dev/null 2>&1 </dev/null
+  apt_install '' "$1" >/dev/null 2>&1 </dev/null
 }
 
 # Before the first build: installs the optional packages, or names them.
 install_optional() {
-  packages=$(optional)
-  [ -n "$packages" ] && [ ! -e "$root/build" ] || return 0
+  [ ! -e "$root/build" ] && packages=$(available "$(optional)") && [ -n "$packages" ] || return 0
   try_to_install "$packages" && return 0
   say "Optional packages for CSV, JSON or charts are missing. On Debian or Ubuntu: sudo apt-get install ${packages% }"
 }
@@ -172,7 +190,6 @@ install_pinned_tools() {
 }
 
 need() {
-  as_root=
   packages=$(missing "$1")
   [ -n "$packages" ] || { install_optional; check_cmake; return; }
   if ! command -v apt-get >/dev/null 2>&1; then
@@ -185,18 +202,13 @@ libedit-devel libcsv-devel jansson-devel libmicrohttpd-devel gnutls-devel libzip
     fi
     return 2
   fi
-  if [ "$(id -u)" != 0 ]; then
-    command -v sudo >/dev/null 2>&1 || {
-      say "These packages are missing, and only root can install them: $packages"
-      return 2
-    }
-    as_root=sudo
+  if [ "$(id -u)" != 0 ] && ! command -v sudo >/dev/null 2>&1; then
+    say "These packages are missing, and only root can install them: $packages"
+    return 2
   fi
-  packages="$packages$(optional)"
-  say "installing $packages..."
+  say "installing $packages$(available "$(optional)")..."
   log=$(mktemp)
-  # shellcheck disable=SC2086 # a list of words
-  if ! apt_install $packages >"$log" 2>&1 </dev/null; then
+  if ! apt_install "$packages" "$(optional)" >"$log" 2>&1 </dev/null; then
     tail -n 20 "$log" >&2
     say "the packages could not be installed; the whole log is in $log"
     return 2
@@ -221,7 +233,7 @@ npm_install() (
   lock=$root/clients/web/package-lock.json
   mkdir -p "$1" && cd "$1" && exec 9>install.lock && flock 9 || exit 1
   ! cmp -s "$lock" node_modules/installed-lock.json || exit 0
-  command -v npm >/dev/null 2>&1 || { say 'npm is not installed'; exit 77; }
+  has_npm || { say 'npm is not installed'; exit 77; }
   say 'installing packages with npm...'
   cp "$root/clients/web/package.json" "$lock" . || exit 1
   if ! npm ci "$2" --engine-strict --ignore-scripts --no-audit --no-fund >install.log 2>&1 </dev/null; then
@@ -278,8 +290,9 @@ build() {
       if ! grep -q "^CMAKE_HOME_DIRECTORY:INTERNAL=$root\$" "$folder/CMakeCache.txt" 2>/dev/null ||
         [ ! -e "$folder/build.ninja" ]; then
         cmake --fresh --preset "$preset"
-      elif ! cmp -s CMakePresets.json "$folder/applied-presets.json"; then
-        cmake --preset "$preset" # Ninja does not know the presets
+      elif ! cmp -s CMakePresets.json "$folder/applied-presets.json" ||
+        sed -n 's/^CMAKE_COMPILE_WARNING_AS_ERROR:.*=//p' "$folder/CMakeCache.txt" | grep -qvxF "${WSFCSIM_WERROR-}"; then
+        cmake --preset "$preset" # Ninja knows neither the presets nor the variable that they read
       fi && cat CMakePresets.json >"$folder/applied-presets.json" &&
         NINJA_STATUS='[%f/%t] ' cmake --build --preset "$preset" ${2:+--target "$2"}
     } >"$log" 2>&1 </dev/null || ok=$?
