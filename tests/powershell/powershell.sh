@@ -2,7 +2,7 @@
 # The PowerShell modules, with Pester in one PowerShell.  Exits with 77 and a reason where there is none.
 # Usage: powershell.sh ROOT LIBRARY WORK [TEST_FILE | N/OF]
 #   LIBRARY  libclusapi.so.0 of the build to test
-#   WORK     where PowerShell and Pester are installed if a .NET SDK can do it
+#   WORK     the folder of tools/build/pwsh and tools/build/pester
 #   N/OF     runs one test file in OF, and N selects which
 # WSFCSIM_TEST_MODULES names a folder of installed modules to test instead of the checkout's.
 set -u
@@ -24,14 +24,12 @@ skip() {
 pwsh=$(sh "$root/tools/build/pwsh" "$work") || skip "$pwsh"
 export WSFCSIM_TEST_PWSH="$pwsh" # for tests that start another PowerShell
 
-# Runners have Pester; elsewhere its NuGet package has the module.
-modules=$(sh "$root/tools/build/pester" "$work") || modules=$work/modules
+modules=$(sh "$root/tools/build/pester" "$work") || skip "$modules"
 
 WSFCSIM_LIBRARY=$library LD_LIBRARY_PATH=$(dirname "$library") PSModulePath=$tested:$modules XDG_CACHE_HOME=$work/cache NO_COLOR=1 \
   "$pwsh" -NoProfile -NonInteractive -Command "
-    if (-not (Get-Module -ListAvailable Pester | Where-Object Version -ge ([version]'5.0'))) { 'there is no Pester 5'; exit 77 }
     \$ErrorActionPreference = 'Stop'
-    Import-Module Pester -MinimumVersion 5.0
+    Import-Module Pester -MinimumVersion 5.0 -MaximumVersion 5.99
     Import-Module FailoverClusters, Hyper-V, Wsfcsim
     \$ErrorActionPreference = 'Continue'
     \$result = Invoke-Pester ('$tests' -split '\\n') -PassThru -Output Normal

@@ -4,5 +4,5 @@
 set -u
 root=$1 work=$2
 pwsh=$(sh "$root/tools/build/pwsh" "$work") || { echo "$pwsh"; exit 77; }
-sh "$root/tools/build/pester" "$work" # powershell.sh knows whether it can do without
+sh "$root/tools/build/pester" "$work" # without it, only the Pester tests are skipped
 XDG_CACHE_HOME=$work/cache exec "$pwsh" -NoProfile -NonInteractive -File "$root/clients/powershell/cached_assembly.ps1"
