@@ -4,8 +4,8 @@
 # Usage: debian_package.sh BUILD (of the preset profiled) ROOT
 set -eu
 build=$1 root=$2
-# shellcheck source=tools/build/cache.sh
-. "$root/tools/build/cache.sh"
+# shellcheck source=tests/package/bare_system.sh
+. "$root/tests/package/bare_system.sh"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 # The manual makes the packages in build/release, which takes their files from BUILD.
@@ -32,26 +32,9 @@ fi
 if command -v lintian >/dev/null 2>&1; then
   LC_ALL=C.UTF-8 lintian --allow-root --fail-on error "$work"/packages/*.deb
 fi
-[ "$(id -u)" = 0 ] || { echo 'only root can make the folder of a bare system'; exit 77; }
-command -v debootstrap >/dev/null 2>&1 || { echo 'there is no debootstrap'; exit 77; }
-# Where this system has its packages from; bookworm is Debian 12.
-mirror=$(apt-get indextargets --format '$(REPO_URI) $(CODENAME) $(COMPONENT)' 'Identifier: Packages' |
-  sed -n 's/ bookworm main$//p' | head -n 1)
-[ -n "$mirror" ] || { echo 'this system has no Debian 12 packages to make it from'; exit 77; }
-set -- --variant=minbase bookworm
-key=$({ echo "$* $mirror" && debootstrap --version && cat /var/lib/apt/lists/*_bookworm_*Release; } | cache_key)
-if ! cache_restore "$key" "$work/system"; then
-  rm -rf "$work/system"
-  if ! debootstrap "$@" "$work/system" "$mirror" >"$work/log" 2>&1; then
-    tail -n 3 "$work/log"
-    echo 'debootstrap could not make the system'
-    exit 77
-  fi
-  cache_store "$key" "$work/system" .
-fi
+make_bare_system bookworm "$work/system"
 cp "$work"/packages/*.deb "$work/system/tmp/"
 cp "$root"/tests/package/*.c "$root/tests/package/CMakeLists.txt" "$work/system/tmp/"
-[ ! -d /etc/apt/apt.conf.d ] || cp -r /etc/apt/apt.conf.d "$work/system/etc/apt/"
 tar -C "$work/system" --exclude './tmp/*' --exclude './var/cache/apt/archives/*.deb' -cf "$kept/system.tar" .
 inside() { chroot "$work/system" env DEBIAN_FRONTEND=noninteractive LC_ALL=C.UTF-8 "$@"; }
 inside apt-get update >"$work/log" 2>&1 || { tail "$work/log"; exit 77; }

@@ -121,6 +121,8 @@ endforeach()
 part(package/debian full COST 200 LOCK packages NEEDS first-run build/profiled build/planner-page
   RUN sh tests/package/debian_package.sh ${profiled} ${root})
 part(package/image full COST 120 NEEDS package/debian build/powershell RUN sh tests/package/image.sh ${profiled} ${root})
+part(readme/debian-12 release COST 700 NEEDS build/powershell RUN sh tests/manual/bare_readme.sh ${root} bookworm)
+part(readme/debian-13 release COST 700 NEEDS build/powershell RUN sh tests/manual/bare_readme.sh ${root} trixie)
 part(platform/windows full COST 500 NEEDS build/profiled build/planner-page RUN sh tests/wine/wine.sh ${root} ${profiled})
 part(platform/arm64 full COST 300 RUN sh tests/portability/arm64.sh ${root})
 part(platform/macos full COST 40 LOCK packages NEEDS first-run RUN sh tests/portability/macos.sh ${root} ${root}/build/release)

@@ -1,0 +1,42 @@
+#!/bin/sh
+# Follows the README of the last commit on a bare Debian, as a user with sudo.  PowerShell comes from a mirror on the
+# loopback, which has this computer's PowerShell packed again.  Usage: bare_readme.sh ROOT CODENAME
+# Exits with 77 and the reason where no such system can be made.
+set -eu
+root=$1 codename=$2
+
+if [ $# = 2 ]; then
+  # shellcheck source=tests/package/bare_system.sh
+  . "$root/tests/package/bare_system.sh"
+  unshare --mount true || { echo 'no mount namespace can be made'; exit 77; }
+  pwsh=$(sh "$root/tools/build/pwsh" "$root/build/powershell") || { echo "$pwsh"; exit 77; }
+  # shellcheck disable=SC2016 # a variable of PowerShell
+  home=$("$pwsh" -NoProfile -NonInteractive -Command '$PSHOME')
+  [ -e "$home/libcoreclr.so" ] || { echo 'this PowerShell needs .NET, which the bare system does not have'; exit 77; }
+  work=$(mktemp -d)
+  trap 'rm -rf "$work"' EXIT
+  make_bare_system "$codename" "$work/system"
+  mkdir "$work/mirror"
+  tar -C "$home" -c . | gzip -1 >"$work/mirror/powershell.tar.gz"
+  git -C "$root" bundle create --quiet "$work/system/tmp/wsfcsim.bundle" HEAD
+  # The mounts and all processes end with the namespaces, before the folder is removed.
+  python3 "$root/tests/support/mirror.py" "$work/mirror" unshare --mount --pid --kill-child sh "$0" "$@" "$work"
+  exit
+fi
+
+work=$3 system=$3/system
+mount --bind "$system" "$system" # PowerShell finds no drive unless the root is a mount point
+mount -t proc proc "$system/proc"
+mount --rbind /dev "$system/dev"
+cp /etc/hosts "$system/etc/"
+# npm must trust what this computer trusts, such as a company's proxy.
+cp /etc/ssl/certs/ca-certificates.crt "$system/etc/trusted.crt"
+inside() { chroot "$system" env -i PATH=/usr/bin:/usr/sbin DEBIAN_FRONTEND=noninteractive "$@"; }
+inside sh -c 'apt-get update && apt-get install -y --no-install-recommends git sudo' >"$work/log" 2>&1 ||
+  { tail "$work/log"; exit 77; }
+inside useradd --create-home ann
+echo 'ann ALL=(ALL) NOPASSWD: ALL' >"$system/etc/sudoers.d/ann"
+inside sudo -u ann env PATH=/usr/bin LANG=C.UTF-8 NODE_EXTRA_CA_CERTS=/etc/trusted.crt WSFCSIM_SAMPLE="${WSFCSIM_SAMPLE-}" \
+  POWERSHELL_TELEMETRY_OPTOUT=1 POWERSHELL_UPDATECHECK=Off WSFCSIM_POWERSHELL_URL="$MIRROR/powershell.tar.gz" \
+  WSFCSIM_POWERSHELL_SHA256="$(sha256sum <"$work/mirror/powershell.tar.gz" | cut -c 1-64)" \
+  sh -c 'cd && git -c advice.detachedHead=false clone --quiet /tmp/wsfcsim.bundle && cd wsfcsim && sh tests/manual/follow_readme.sh'
