@@ -15,6 +15,7 @@ root=$PWD
 id() { echo 1000; }
 optional() { printf 'libcsv-dev '; }
 apt-get() { return 1; }
+apt-cache() { for one in ${LISTED-}; do echo " $one | 1.0 | main"; done; }
 sudo() { [ "$SUDO" = works ] && echo "$*" >>sudo_calls; }
 # The build lasts until its progress has been shown.
 cmake() {
@@ -32,6 +33,16 @@ expect 0 '' env SUDO=works bash launcher eval 'pinned_tool() { false; }; install
 expect 0 'apt-get .* install .* clang-format-14 clang-tidy-14$' cat sudo_calls
 expect 0 '' env SUDO=asks bash launcher eval 'pinned_tool() { false; }; install_pinned_tools'
 
+# A package that the system does not have is not asked for, and does not keep the others from being installed.
+rm sudo_calls
+expect 0 '' env SUDO=works LISTED=dpkg bash launcher eval 'pinned_tool() { false; }; install_pinned_tools; install_optional'
+expect 1 '' grep apt-get sudo_calls
+expect 0 '^installing ccache \.' env SUDO=works LISTED='dpkg ccache' bash launcher try_to_install 'gone ccache '
+expect 0 'recommends ccache$' cat sudo_calls
+expect 0 '^installing gcc \.' env SUDO=works LISTED='dpkg gcc' bash launcher eval 'missing() { echo "gcc "; }; check_cmake() { :; }; need run'
+expect 0 'recommends gcc$' cat sudo_calls
+expect 0 '^dpkg-dev file $' bash launcher eval 'PATH=; missing package'
+
 echo old >CMakePresets.json
 expect 0 'building \(release\): step 7 of 9, [0-9]+ s' env TERM=xterm script -qefc 'bash launcher build release' terminal </dev/null
 expect 1 '' sh -c 'bash launcher build release 2>&1 | grep step'
@@ -45,6 +56,22 @@ echo new >CMakePresets.json
 touch -t 200001010000 CMakePresets.json
 expect 0 '^1$' configurations
 expect 1 '^0$' configurations
+echo 'CMAKE_COMPILE_WARNING_AS_ERROR:UNINITIALIZED=1' >>build/release/CMakeCache.txt
+export WSFCSIM_WERROR=1
+expect 1 '^0$' configurations
+unset WSFCSIM_WERROR
+expect 0 '^1$' configurations
+
+# A warning stops the build of the tests only in .ci/run.
+mkdir -p warns/.ci warns/tools
+cp "$root/CMakePresets.json" warns && cp "$root/.ci/run" warns/.ci
+printf '%s\n' 'cmake_minimum_required(VERSION 3.25)' 'project(warns C)' 'add_library(warns warns.c)' >warns/CMakeLists.txt
+echo '#warning deprecated' >warns/warns.c
+printf '%s\n' '#!/bin/sh' "root='$work/warns' && . '$root/tools/build/prerequisites.sh' && build release-tests" >warns/tools/test
+chmod +x warns/tools/test
+expect 0 '' warns/tools/test
+expect 1 'error: .*deprecated' bash warns/.ci/run
+expect 0 '' warns/tools/test
 
 # tools/wsfcsim builds the page only for the commands that use it.
 mkdir -p tools/build build/release build/profiled

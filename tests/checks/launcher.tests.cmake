@@ -1,2 +1,6 @@
 add_test(NAME launcher COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/launcher.sh ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/launcher)
 set_tests_properties(launcher PROPERTIES LABELS "optimised" TIMEOUT 300)
+
+add_test(NAME fetch_powershell
+  COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/fetch_powershell.sh ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/fetch_powershell)
+set_tests_properties(fetch_powershell PROPERTIES LABELS "thorough" TIMEOUT 300 SKIP_RETURN_CODE 77)

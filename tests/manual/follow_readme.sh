@@ -33,8 +33,8 @@ for file in "$work"/*.command; do
   *' --sandbox'* | *'wsfcsim remote'* | *'wsfcsim winrm'*) echo "SKIPPED $command: it needs namespaces" && continue ;;
   esac
   ! grep -q FINDING "$step.shown" || expected=1
-  # shellcheck disable=SC2016 # PowerShell's prompt goes on after an error
-  [ ! -s "$step.input" ] || echo 'exit $Error.Count' >>"$step.input"
+  # shellcheck disable=SC2016 # PowerShell's prompt goes on after an error, and ReadLine fails without a terminal
+  [ ! -s "$step.input" ] || echo 'exit @($Error -notmatch "ReadLine").Count' >>"$step.input"
   sh -c "$command" <"$step.input" >"$work/output" 2>&1
   code=$?
   lacking=$(while IFS= read -r line; do grep -qF -e "$line" "$work/output" || printf '%s\n' "$line"; done <"$step.shown")

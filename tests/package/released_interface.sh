@@ -16,7 +16,7 @@ done
 include=$work/usr/include/wsfcsim
 pc=$(find "$work/usr" -name wsfcsim.pc)
 export PKG_CONFIG_PATH="${pc%/*}:${PKG_CONFIG_PATH-}"
-flags="$(sed -n 's/^CMAKE_C_FLAGS:STRING=//p' "$build/CMakeCache.txt") -O0 -std=c11 -Wall -Wextra -Wpedantic ${WSFCSIM_WERROR:+-Werror}"
+flags="$(sed -n 's/^CMAKE_C_FLAGS:STRING=//p' "$build/CMakeCache.txt") -O0 -std=c11 -Wall -Wextra -pedantic-errors ${WSFCSIM_WERROR:+-Werror}"
 
 # link_program SOURCE PACKAGE...: builds ./program
 link_program() {

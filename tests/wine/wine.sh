@@ -41,7 +41,8 @@ done
 # The SDK's declarations, for 64 bits and for 32.
 awk -f "$root/tests/library/sdk_declarations.awk" "$root"/sim/*/unmodelled_*.def "$root"/tests/vectors/sdk/*.csv >sdk_declarations.c
 for machine in x86_64 i686; do
-  $machine-w64-mingw32-gcc -std=gnu11 -Wall -Wextra ${WSFCSIM_WERROR:+-Werror} -I"$windows/include" -I"$root" -c sdk_declarations.c -o $machine.o
+  $machine-w64-mingw32-gcc -std=gnu11 -Wall -Wextra -Werror=incompatible-pointer-types ${WSFCSIM_WERROR:+-Werror} \
+    -I"$windows/include" -I"$root" -c sdk_declarations.c -o $machine.o
 done
 x86_64-w64-mingw32-gcc x86_64.o -o sdk_declarations.exe "$windows/libclusapi.dll.a" "$windows/libresutils.dll.a"
 
