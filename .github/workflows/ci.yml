@@ -21,13 +21,36 @@ jobs:
         with:
           dotnet-version: 10.0.x
       - run: pipx install ruff==0.16.9 # the version in tools/lint_python
+      - uses: mamba-org/setup-micromamba@v3
+      - name: The PowerShell that the tests were written with, instead of the runner's
+        run: |
+          micromamba create --yes --prefix "$RUNNER_TEMP/conda" --override-channels --channel conda-forge powershell=7.6.6
+          echo "$RUNNER_TEMP/conda/powershell" >>"$GITHUB_PATH"
       - name: Tests, sanitizers and linters
         run: tools/test --thorough
+      - name: PSScriptAnalyzer, whose findings do not fail the job
+        if: ${{ !cancelled() }}
+        continue-on-error: true
+        run: tools/lint_powershell
+
+  # The only test that fetches PowerShell from its makers.
+  readme:
+    runs-on: ubuntu-24.04
+    container:
+      image: debian:13
+      options: --init # some tests wait for the end of orphaned processes
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - run: sh tests/manual/follow_readme.sh
+      - run: build/powershell/archive/pwsh --version
 
   windows-package:
     runs-on: ubuntu-24.04
+    container: debian:12 # the libraries are built from source packages, and only those of Debian 12 are tested
     timeout-minutes: 45
     steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v5
       - run: packaging/windows_package.sh
       - uses: actions/upload-artifact@v6

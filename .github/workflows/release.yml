@@ -36,8 +36,10 @@ jobs:
 
   windows:
     runs-on: ubuntu-24.04
+    container: debian:12 # the libraries are built from source packages, and only those of Debian 12 are tested
     timeout-minutes: 45
     steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v5
       - run: packaging/windows_package.sh
       - uses: actions/upload-artifact@v6

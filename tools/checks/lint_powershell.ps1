@@ -22,7 +22,7 @@ $excludedInTests = @(
 )
 
 $files = Get-ChildItem clients, docs, tests, tools -Recurse -Include *.ps1, *.psm1, *.psd1 |
-    Where-Object FullName -NotMatch '/clients/web/node_modules/'
+    Where-Object FullName -NotMatch '/clients/web/node_modules/|/tests/vectors/release-'
 $findings = foreach ($file in $files) {
     $rules = $file.FullName.StartsWith((Join-Path $PWD tests)) ? $excluded + $excludedInTests : $excluded
     Invoke-ScriptAnalyzer -Path $file.FullName -ExcludeRule $rules -Severity Warning, Error, ParseError
