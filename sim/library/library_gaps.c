@@ -5,6 +5,7 @@
 #include "sim/library/process_forks.h"
 #include "sim/library/wsfcsim.h"
 #include "sim/remote/remote_lines.h"
+#include "sim/remote/windows_programs.h"
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/gap_summary.h"
 #include "sim/text/shared_library.h"
@@ -236,4 +237,10 @@ void WINAPI WsfcsimJudgeGapsBy(const char *strict, const char *allowed) {
   gaps.allowed = text_duplicate(allowed);
   unlock();
   watch_exit_if_strict();
+}
+
+/* Whether this is a real program of Windows, which is to be a gap instead of being started. */
+BOOL WINAPI WsfcsimRefusesProgram(const char *path);
+BOOL WINAPI WsfcsimRefusesProgram(const char *path) {
+  return windows_program_is_refused_at(path);
 }

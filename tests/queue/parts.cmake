@@ -68,6 +68,7 @@ else()
 endif()
 part(released-stand-ins thorough ${for_pester}
   RUN sh tests/upgrading/released_stand_ins.sh ${quick} ${root} ${powershell} ${root}/build/released_stand_ins)
+part(rehearsal/guards thorough COST 60 ${for_pester} RUN sh tests/rehearsal/guards.sh ${quick} ${root} ${powershell})
 part(pester/server-tutorial full ${for_pester} RUN sh tests/serve/tutorial.sh ${quick} ${root} ${powershell})
 foreach(slice RANGE 1 8)
   part(pester/packaged-${slice} full SAMPLE ${slice}/8 COST 50 LOCK packages NEEDS build/profiled build/powershell build/planner-page
@@ -78,9 +79,8 @@ endforeach()
 foreach(language javascript python)
   part(lint/${language} thorough COST 50 RUN tools/lint_${language})
 endforeach()
-foreach(language csharp powershell)
-  part(lint/${language} thorough COST 100 NEEDS build/powershell RUN tools/lint_${language})
-endforeach()
+part(lint/csharp thorough COST 100 NEEDS build/powershell RUN tools/lint_csharp)
+part(lint/powershell thorough COST 100 NEEDS build/powershell RUN tools/lint_powershell --report)
 
 # --- the program as users get it ---
 part(first-run full NEEDS build/release-tests # which leaves its objects in the cache

@@ -4,6 +4,7 @@
 #include "tools/command/common/gap_options.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/powershell_modules.h"
+#include "tools/command/common/wsl_guard.h"
 #include "tools/command/subcommands.h"
 #include <signal.h>
 #include <stdio.h>
@@ -152,7 +153,9 @@ static int powershell_command(const struct command_line *line) {
   }
   if (!powershell_modules_find(modules))
     return complain("powershell: " POWERSHELL_MODULES_MISSING);
-  int result = powershell_modules_export(modules);
+  int result = wsl_guard_export(WSL_GUARD_MANAGEMENT);
+  if (result == 0)
+    result = powershell_modules_export(modules);
   if (result == 0 && path != NULL)
     result = set_scenario(path);
   if (result == 0 && options.node != NULL)

@@ -3,8 +3,12 @@
 /* For the subcommands that start PowerShell with the modules. */
 #include "sim/text/file_identity.h"
 
-#define POWERSHELL_MISSING         "there is no pwsh in PATH; install PowerShell 7.4 or later"
-#define POWERSHELL_MODULES_MISSING "the modules are missing; install the package wsfcsim-powershell"
+#define POWERSHELL_MISSING                                                                         \
+  "there is no pwsh in PATH; install PowerShell 7.4 or later "                                     \
+  "(https://learn.microsoft.com/powershell/scripting/install/installing-powershell)"
+#define POWERSHELL_MODULES_MISSING                                                                 \
+  "the modules are missing; install the package wsfcsim-powershell, or run tools/wsfcsim in a "    \
+  "checkout"
 
 /* The path of wsfcsim, in a session that it has started. */
 #define POWERSHELL_PROGRAM_VARIABLE "WSFCSIM_PROGRAM"

@@ -1,5 +1,6 @@
 #include "tools/command/common/program_files.h"
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <uv.h>
 
@@ -20,5 +21,29 @@ bool program_folder_with(const char *const *folders, const char *name, char foun
     if (file_identify(path).type != FILE_IS_MISSING)
       return true;
   }
+  return false;
+}
+
+bool search_path_next(const char **rest, char folder[FILE_PATH_SIZE]) {
+  *rest += strspn(*rest, ":");
+  size_t length = strcspn(*rest, ":");
+  snprintf(folder, FILE_PATH_SIZE, "%.*s", (int)length, *rest);
+  *rest += length;
+  return length > 0;
+}
+
+bool program_is_executable(const char *path) {
+  uv_fs_t request;
+  int result = uv_fs_access(NULL, &request, path, X_OK, NULL);
+  uv_fs_req_cleanup(&request);
+  return result == 0 && file_identify(path).type == FILE_IS_REGULAR;
+}
+
+bool program_in_path(const char *name, char path[FILE_PATH_SIZE]) {
+  char folder[FILE_PATH_SIZE];
+  for (const char *rest = getenv("PATH"); rest != NULL && search_path_next(&rest, folder);)
+    if (snprintf(path, FILE_PATH_SIZE, "%s/%s", folder, name) < FILE_PATH_SIZE &&
+        program_is_executable(path))
+      return true;
   return false;
 }

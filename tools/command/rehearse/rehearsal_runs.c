@@ -3,6 +3,7 @@
 
 #ifndef _WIN32
 #include "sim/whatif/wording.h"
+#include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/rehearse/rehearsal_advice.h"
 #include "tools/command/rehearse/rehearsal_verdict.h"
@@ -10,6 +11,7 @@
 #include "tools/command/rehearse/rehearsed_process.h"
 #include "tools/command/run/report.h"
 #include <stdlib.h>
+#include <string.h>
 
 struct rehearsal {
   const struct rehearse_settings *settings;
@@ -88,6 +90,10 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   keep_for_summary(rehearsal, &outcome->facts);
   if (outcome->ending > ENDING_REPLACED_CLUSTER)
     return outcome->ending == ENDING_INTERRUPTED ? EXIT_STOPPED : EXIT_UNUSABLE;
+  /* programs/rehearsal/pwsh prints this, however the command has tried to start PowerShell. */
+  if (strstr(text_get(&outcome->tail), POWERSHELL_MISSING) != NULL && outcome->judge.touched == 0 &&
+      run == REHEARSAL_HEALTHY)
+    return order.shows_output ? EXIT_UNUSABLE : complain("rehearse: " POWERSHELL_MISSING);
   enum rehearsal_grade grade =
       rehearsal_describe(settings, outcome, world_view(setup->world, 0), &setup->sentence);
   if (run == REHEARSAL_STAYS_OFF && grade == GRADE_OK && outcome->judge.restarted == 0) {

@@ -2,6 +2,7 @@
 
 #ifndef _WIN32
 #include "tools/command/common/powershell_modules.h"
+#include "tools/command/rehearse/rehearsal_guards.h"
 #include "tools/command/remote/command_remains.h"
 #include "tools/command/subcommands.h"
 #include <assert.h>
@@ -35,13 +36,9 @@ int rehearsed_process_prepare(const char *const *command, struct string_list *wo
   char modules[FILE_PATH_SIZE];
   if (!powershell_modules_find(modules))
     return complain("rehearse: " POWERSHELL_MODULES_MISSING);
-  int result = powershell_modules_export(modules);
-  if (result == 0)
-    result = powershell_modules_prepend("PATH", modules, "/programs");
-  if (result == 0)
-    result = powershell_modules_prepend("PATH", modules, "/programs/rehearsal");
-  if (result == 0)
-    result = uv_os_setenv("WSFCSIM_REHEARSAL", "1");
+  if (rehearsal_guards_export(modules, command[0]) != EXIT_AS_EXPECTED)
+    return EXIT_UNUSABLE;
+  int result = uv_os_setenv("WSFCSIM_REHEARSAL", "1");
   if (result == 0)
     result = uv_os_setenv("WSFCSIM_SKIP_SLEEP", "1");
   if (result == 0)

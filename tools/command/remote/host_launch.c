@@ -4,6 +4,7 @@
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/program_files.h"
 #include "tools/command/common/stand_in_file.h"
+#include "tools/command/common/wsl_guard.h"
 #include "tools/command/remote/host_session.h"
 #include "tools/command/remote/pwsh_installation.h"
 #include "tools/command/subcommands.h"
@@ -57,13 +58,9 @@ static void show(struct string_list *arguments, const char *path) {
 /* --- with and without the sandbox --- */
 
 static bool find_user_modules(struct string_list *folders) {
-  for (const char *at = session_variable("WSFCSIM_MODULE_PATH"); *at != '\0';) {
-    char given[FILE_PATH_SIZE], folder[FILE_PATH_SIZE];
-    size_t length = strcspn(at, ":");
-    snprintf(given, sizeof given, "%.*s", (int)length, at);
-    at += length + (at[length] == ':');
-    if (length == 0)
-      continue;
+  char given[FILE_PATH_SIZE], folder[FILE_PATH_SIZE];
+  for (const char *rest = session_variable("WSFCSIM_MODULE_PATH");
+       search_path_next(&rest, given);) {
     if (realpath(given, folder) == NULL || file_identify(folder).type != FILE_IS_FOLDER)
       return complain("remote: WSFCSIM_MODULE_PATH: '%s' is not a folder", given) ==
              EXIT_AS_EXPECTED;
@@ -122,9 +119,18 @@ static void add_session(const struct remote_host *host, const struct places *pla
 
 static void prepare_unconfined(const struct remote_host *host, const struct places *places,
                                struct host_launch *launch) {
-  static const char *const passed[] = {
-      "WSFCSIM_SERVER", "WSFCSIM_LIBRARY", "HOME", "XDG_CACHE_HOME", "TMPDIR",
-      "DOTNET_ROOT",    "LD_LIBRARY_PATH", NULL};
+  static const char *const passed[] = {"WSFCSIM_SERVER",
+                                       "WSFCSIM_LIBRARY",
+                                       "HOME",
+                                       "XDG_CACHE_HOME",
+                                       "TMPDIR",
+                                       "DOTNET_ROOT",
+                                       "LD_LIBRARY_PATH",
+                                       WSL_GUARD_VARIABLE,
+                                       WSL_PATH_VARIABLE,
+                                       NULL};
+  if (wsl_guard_export(WSL_GUARD_MANAGEMENT) != 0)
+    launch->environment.items.failed = true;
   pass_variables(&launch->environment, passed);
   add_session(host, places, session_variable("PATH"), &launch->environment);
 }

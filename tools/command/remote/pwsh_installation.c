@@ -3,6 +3,7 @@
 #ifdef __linux__
 #include "tools/command/common/file_lock.h"
 #include "tools/command/common/folder_listing.h"
+#include "tools/command/common/program_files.h"
 #include "tools/command/common/state_folder.h"
 #include "tools/command/remote/host_session.h"
 #include "tools/command/subcommands.h"
@@ -17,17 +18,6 @@
 #include <uv.h>
 
 enum { LOCK_PAUSE_MILLISECONDS = 50, FOLDER_DEPTH_MAX = 4 };
-
-bool program_in_path(const char *name, char path[FILE_PATH_SIZE]) {
-  for (const char *at = session_variable("PATH"); *at != '\0';) {
-    size_t length = strcspn(at, ":");
-    snprintf(path, FILE_PATH_SIZE, "%.*s/%s", (int)length, at, name);
-    if (length > 0 && access(path, X_OK) == 0 && file_identify(path).type == FILE_IS_REGULAR)
-      return true;
-    at += length + (at[length] == ':');
-  }
-  return false;
-}
 
 /* --- noticing a change --- */
 

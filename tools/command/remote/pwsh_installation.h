@@ -14,9 +14,6 @@ struct pwsh_installation {
   char cache[FILE_PATH_SIZE];   /* the value of XDG_CACHE_HOME with which it was asked */
 };
 
-/* Finds the program `name` in PATH. */
-bool program_in_path(const char *name, char path[FILE_PATH_SIZE]);
-
 /* `fallback` is a folder to use if the user has no cache. Prints an error and returns false on
  * failure. Call pwsh_installation_free() in either case. */
 bool pwsh_installation_find(const char *modules, const char *fallback,

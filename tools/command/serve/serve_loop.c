@@ -1,8 +1,11 @@
 #include "tools/command/serve/serve_loop.h"
 #include "sim/pace/pace.h"
 #include "sim/server/server_dlls.h"
+#include "tools/command/common/folder_listing.h"
+#include "tools/command/common/wsl_guard.h"
 #include "tools/command/subcommands.h"
 #include <signal.h>
+#include <string.h>
 #ifndef _WIN32
 #include <sys/resource.h>
 #endif
@@ -53,7 +56,10 @@ static void start_child(struct serve_loop *serving, const char *subcommand) {
                                         .stdio_count = 3,
                                         .stdio = streams};
   serving->child.data = serving;
-  int result = uv_spawn(serving->loop, &serving->child, &options);
+  bool is_pwsh = strcmp(path_base_name(serving->command[0]), "pwsh") == 0;
+  int result = is_pwsh ? wsl_guard_export(WSL_GUARD_MANAGEMENT) : 0;
+  if (result == 0)
+    result = uv_spawn(serving->loop, &serving->child, &options);
   serving->child_runs = result == 0;
   if (result == 0)
     return;

@@ -30,6 +30,8 @@ namespace Wsfcsim
 
         private static void Replace(object? sender, CommandLookupEventArgs lookup)
         {
+            if (WslGuard.IsOn)
+                WslGuard.Examine(lookup);
             if (StandIn.Exist)
                 StandInFile.Redirect(lookup);
             if (Library.IsRehearsal)
@@ -52,7 +54,7 @@ namespace Wsfcsim
                 return;
             if (cmdlet.Name == "Update-TypeData")
                 MayHaveTypeData = true;
-            if (StandInFile.Name != "" || Library.IsRehearsal)
+            if (ModuleStart.IsNeededInJobs)
                 StandInFile.Watch(cmdlet);
             if (cmdlet.ImplementingType == typeof(Microsoft.PowerShell.Commands.ImportModuleCommand))
                 MissingNames.WatchImports(cmdlet);

@@ -106,7 +106,7 @@ namespace Wsfcsim
 
         private static byte[] Variable(string name) => Utf8(Environment.GetEnvironmentVariable(name) ?? "");
 
-        private static byte[] Utf8(string text) => Encoding.UTF8.GetBytes(text.Replace('\0', '?') + "\0");
+        internal static byte[] Utf8(string text) => Encoding.UTF8.GetBytes(text.Replace('\0', '?') + "\0");
 
         /// <summary>Windows' cmdlets take many CIM instances as input that ours do not.</summary>
         internal static void RecordInput(PSObject input, string cmdlet)

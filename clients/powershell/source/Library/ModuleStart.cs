@@ -18,6 +18,9 @@ namespace Wsfcsim
         private static readonly object Lock = new();
         private static bool _hasLibrary;
 
+        /// <summary>Whether jobs and new runspaces must have the module Wsfcsim before their first line.</summary>
+        internal static bool IsNeededInJobs => StandInFile.Name != "" || Library.IsRehearsal || WslGuard.IsOn;
+
         /// <summary>What the import of each module begins with. `modules` is their folder.</summary>
         public static void Begin(EngineIntrinsics context, string modules)
         {
@@ -40,7 +43,7 @@ namespace Wsfcsim
                 ImitateWindows(state);
             if (StandInFile.Name != "")
                 StandInFile.Run(state);
-            if (Library.IsRehearsal)
+            if (Library.IsRehearsal || WslGuard.IsOn)
                 RunningScript.InGlobalScope(StandInFile.PrepareJobs);
         }
 
@@ -114,11 +117,7 @@ namespace Wsfcsim
             Library.BeginEarly();
             if (HostFolders.IsBorrowed)
                 AppDomain.CurrentDomain.ProcessExit += (sender, e) => HostDrives.Try(ReportAtExit);
-            if (
-                Environment.GetEnvironmentVariable("WSFCSIM_PROGRAM") != null
-                || StandInFile.Name != ""
-                || Library.IsRehearsal
-            )
+            if (Environment.GetEnvironmentVariable("WSFCSIM_PROGRAM") != null || IsNeededInJobs)
                 NewRunspaces.Watch();
             if (Library.IsRehearsal)
                 Messages.Watch();
