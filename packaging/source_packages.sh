@@ -13,19 +13,26 @@ enter_libraries() {
   cd "$where/source" || exit
 }
 
-# fetch PACKAGE: from the servers that this computer has its packages from.
+# fetch PACKAGE: this system's version, or else that of Debian 12, from the servers that it has its packages from.
 fetch() {
+  own=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
+  fetch_of_release "$1" "$own" && return
+  [ "$own" != bookworm ] && grep -qx ID=debian /etc/os-release && fetch_of_release "$1" bookworm || exit 77
+}
+
+# fetch_of_release PACKAGE CODENAME
+fetch_of_release() {
   options="-o Dir::Etc::SourceList=/dev/null -o Dir::Etc::SourceParts=$PWD/parts"
   options="$options -o Dir::State::Lists=$PWD/lists -o APT::Sandbox::User=root"
-  if [ -z "${listed-}" ]; then
+  if [ "${listed-none}" != "$2" ]; then
     mkdir -p parts lists/partial
     for list in /etc/apt/sources.list /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources; do
-      [ ! -e "$list" ] || sed 's/^deb /deb-src /; s/^Types:.*/Types: deb-src/' "$list" >"parts/${list##*/}"
+      [ ! -e "$list" ] || sed "s/^deb /deb-src /; s/^Types:.*/Types: deb-src/; s/ $own/ $2/g" "$list" >"parts/${list##*/}"
     done
     [ ! -e parts/sources.list ] || mv parts/sources.list parts/machine.list
     # shellcheck disable=SC2086 # a list of words
     apt-get $options update -qq || exit 77
-    listed=yes
+    listed=$2
   fi
   # A mirror may list a version whose files it does not have, so the newest one that it has is taken.
   # shellcheck disable=SC2086
@@ -33,7 +40,7 @@ fetch() {
     apt-get $options source -qq --download-only "$1=$version" && return
     echo "$1 $version cannot be fetched" >&2
   done
-  exit 77
+  return 1
 }
 
 # Prints what the libraries depend on.  A .dsc file has the checksums of its sources.

@@ -3,7 +3,8 @@
 # objects: those of a build, or else compiled by every compiler there is.
 # Usage: cmake -DROOT=source (-DBUILT=build -DCOMPILERS=its-compiler | -DWORK=scratch) -P check_symbols.cmake
 cmake_minimum_required(VERSION 3.25)
-set(everyone "mem(cpy|set|cmp|move|chr)|bcmp|str(len|cmp|ncmp|chr|str)|__assert_fail|abort|__stack_chk_fail|_GLOBAL_OFFSET_TABLE_")
+# With _FORTIFY_SOURCE, which Ubuntu turns on, the compiler calls __memcpy_chk for memcpy.
+set(everyone "__mem(cpy|set|move)_chk|mem(cpy|set|cmp|move|chr)|bcmp|str(len|cmp|ncmp|chr|str)|__assert_fail|abort|__stack_chk_fail|_GLOBAL_OFFSET_TABLE_")
 
 # The floors from the lowest up: folders, and what they may call of the outside.
 set(floors
