@@ -34,7 +34,18 @@ function Get-WindowsUpdate {
         [switch]$IgnoreRebootRequired,
         # These cannot change the result here.
         [switch]$MicrosoftUpdate, [switch]$WindowsUpdate, [string]$ServiceID, [switch]$ForceDownload, [switch]$ForceInstall,
-        [Alias('Silent')][switch]$IgnoreUserInput, [switch]$WithHidden, [switch]$AutoSelectOnly, [int]$RecurseCycle
+        [Alias('Silent')][switch]$IgnoreUserInput, [switch]$WithHidden, [switch]$AutoSelectOnly, [int]$RecurseCycle,
+        # These exist for mocks.
+        [Wsfcsim.NotModelled()][switch]$SendReport, [Wsfcsim.NotModelled()][hashtable]$PSWUSettings,
+        [Wsfcsim.NotModelled()][switch]$SendHistory, [Wsfcsim.NotModelled()][datetime]$ScheduleJob,
+        [Wsfcsim.NotModelled()][switch]$Hide, [Wsfcsim.NotModelled()][datetime]$ScheduleReboot,
+        [Wsfcsim.NotModelled()][string]$DeploymentAction, [Wsfcsim.NotModelled()][switch]$IsAssigned,
+        [Wsfcsim.NotModelled()][switch]$IsPresent, [Wsfcsim.NotModelled()][switch]$BrowseOnly,
+        [Wsfcsim.NotModelled()][switch]$AutoSelectOnWebSites, [Wsfcsim.NotModelled()][int]$RevisionNumber,
+        [Wsfcsim.NotModelled()][string[]]$CategoryIDs, [Wsfcsim.NotModelled()][switch]$IsInstalled,
+        [Wsfcsim.NotModelled()][switch]$IsHidden, [Wsfcsim.NotModelled()][switch]$ShowPreSearchCriteria,
+        [Wsfcsim.NotModelled()][long]$MaxSize, [Wsfcsim.NotModelled()][long]$MinSize,
+        [Wsfcsim.NotModelled()][switch]$Debuger
     )
     begin {
         [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext)
@@ -69,7 +80,10 @@ function Get-WURebootStatus {
     [CmdletBinding(SupportsShouldProcess)]
     param(
         [Parameter(Position = 0, ValueFromPipeline, ValueFromPipelineByPropertyName)][object[]]$ComputerName,
-        [switch]$Silent, [switch]$AutoReboot
+        [switch]$Silent, [switch]$AutoReboot,
+        [Wsfcsim.NotModelled()][switch]$SendReport, [Wsfcsim.NotModelled()][hashtable]$PSWUSettings,
+        [Wsfcsim.NotModelled()][datetime]$ScheduleReboot, [Wsfcsim.NotModelled()][switch]$CancelReboot,
+        [Wsfcsim.NotModelled()][switch]$Debuger
     )
     begin { [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext) }
     process {
@@ -82,15 +96,17 @@ function Get-WURebootStatus {
     }
 }
 
-# The other commands of the manifest are gaps, whatever their arguments.
-foreach ($command in (Import-PowerShellDataFile $PSScriptRoot/PSWindowsUpdate.psd1).FunctionsToExport) {
-    if ($command -in 'Get-WindowsUpdate', 'Get-WURebootStatus') { continue }
-    $null = New-Item Function:script:$command -WhatIf:$false -Confirm:$false -Value {
-        [CmdletBinding(PositionalBinding = $false)]
-        param([Parameter(ValueFromRemainingArguments)]$Arguments, [Parameter(ValueFromPipeline)]$InputObject)
-        [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext)
-        [Wsfcsim.HostCommands]::RefuseCommand($PSCmdlet)
-    }
+# The other commands of the manifest are gaps. Their parameters exist for mocks.
+$parameters = & $PSScriptRoot/Parameters.ps1
+$parameters['Hide-WindowsUpdate'] = $parameters['Show-WindowsUpdate'] =
+    (${function:Get-WindowsUpdate}.Ast.Body.ParamBlock.Parameters -join ', ').Replace('[Wsfcsim.NotModelled()]', '')
+$definitions = foreach ($command in $parameters.Keys) {
+    "function $command {
+        [CmdletBinding(SupportsShouldProcess)] param($($parameters[$command]))
+        [Wsfcsim.HostCommands]::InheritPreferences(`$PSCmdlet, `$ExecutionContext)
+        [Wsfcsim.HostCommands]::RefuseCommand(`$PSCmdlet)
+    }"
 }
+. ([scriptblock]::Create($definitions -join "`n"))
 # As an alias, its unapproved verb causes no warning at the import.
 Set-Alias UnHide-WindowsUpdate Show-WindowsUpdate -WhatIf:$false -Confirm:$false

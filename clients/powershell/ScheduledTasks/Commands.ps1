@@ -4,19 +4,27 @@
 # further properties that scripts assign.
 $parts = @{
     '' = '$Action, $Trigger, $Settings, $Principal, $Description', 'Author'
-    Action = '[Parameter(Mandatory)][string]$Execute, [Alias("Argument")][string]$Arguments, $WorkingDirectory, $Id', ''
+    Action = '[Parameter(Mandatory)][string]$Execute, [Alias("Arguments")][string]$Argument, $WorkingDirectory, $Id', ''
     Principal = '$UserId, $LogonType, $RunLevel, $ProcessTokenSidType, $RequiredPrivilege, $Id, $GroupId', 'DisplayName'
     Trigger = '[switch]$AtStartup, [switch]$AtLogOn, [switch]$Once, [switch]$Daily, [switch]$Weekly, [datetime]$At, $User,
         $RandomDelay, $DaysInterval, $WeeksInterval, $DaysOfWeek, $RepetitionInterval, $RepetitionDuration',
         'Delay Enabled StartBoundary EndBoundary ExecutionTimeLimit Repetition'
     SettingsSet = '[switch]$AllowStartIfOnBatteries, [switch]$DontStopIfGoingOnBatteries, [switch]$StartWhenAvailable,
         [switch]$DontStopOnIdleEnd, [switch]$RunOnlyIfNetworkAvailable, [switch]$WakeToRun, [switch]$Hidden, $Priority,
-        $ExecutionTimeLimit, $MultipleInstances, $RestartCount, $RestartInterval, $Compatibility, $DeleteExpiredTaskAfter',
+        $ExecutionTimeLimit, $MultipleInstances, $RestartCount, $RestartInterval, $Compatibility, $DeleteExpiredTaskAfter,
+        [Wsfcsim.NotModelled()][switch]$Disable, [Wsfcsim.NotModelled()][switch]$DisallowDemandStart,
+        [Wsfcsim.NotModelled()][switch]$DisallowHardTerminate,
+        [Wsfcsim.NotModelled()][switch]$DisallowStartOnRemoteAppSession,
+        [Wsfcsim.NotModelled()][switch]$MaintenanceExclusive, [Wsfcsim.NotModelled()][switch]$RestartOnIdle,
+        [Wsfcsim.NotModelled()][switch]$RunOnlyIfIdle, [Wsfcsim.NotModelled()]$IdleDuration,
+        [Wsfcsim.NotModelled()]$IdleWaitTimeout, [Wsfcsim.NotModelled()]$MaintenanceDeadline,
+        [Wsfcsim.NotModelled()]$MaintenancePeriod, [Wsfcsim.NotModelled()]$NetworkId, [Wsfcsim.NotModelled()]$NetworkName',
         'DisallowStartIfOnBatteries StopIfGoingOnBatteries'
 }
 foreach ($part in $parts.Keys) {
     . ([scriptblock]::Create("function New-ScheduledTask$part {
-        [CmdletBinding()] param($($parts[$part][0]), `$CimSession)
+        [CmdletBinding()] param($($parts[$part][0]), [Alias('Session')]`$CimSession,
+            [Wsfcsim.NotModelled()][switch]`$AsJob, [Wsfcsim.NotModelled()][int]`$ThrottleLimit)
         [Wsfcsim.HostCommands]::InheritPreferences(`$PSCmdlet, `$ExecutionContext)
         PartOf `$MyInvocation '$($parts[$part][1])'
     }"))
@@ -24,8 +32,11 @@ foreach ($part in $parts.Keys) {
 
 function PartOf($Call, [string]$Further) {
     $properties = [ordered]@{}
-    foreach ($name in @($Call.MyCommand.Parameters.Keys) + -split $Further) {
-        if ($name -and $name -notin [Management.Automation.Cmdlet]::CommonParameters + 'CimSession') { $properties[$name] = $Call.BoundParameters[$name] }
+    $modelled = $Call.MyCommand.Parameters.Values.Where({ $_.Attributes.TypeId -notcontains [Wsfcsim.NotModelledAttribute] })
+    foreach ($name in @($modelled.Name) + -split $Further) {
+        if ($name -and $name -notin [Management.Automation.Cmdlet]::CommonParameters + 'CimSession') {
+            $properties[$name -eq 'Argument' ? 'Arguments' : $name] = $Call.BoundParameters[$name]
+        }
     }
     [pscustomobject]$properties
 }
@@ -59,7 +70,8 @@ function Register-ScheduledTask {
     param(
         [Parameter(Mandatory)][string]$TaskName, [string]$TaskPath, $Action, $Trigger, $Settings, [string]$User, $Password,
         $RunLevel, [string]$Description, $Principal, [string]$Xml, [Parameter(ValueFromPipeline)]$InputObject,
-        [object[]]$CimSession, [switch]$Force
+        [Alias('Session')][object[]]$CimSession, [switch]$Force,
+        [Wsfcsim.NotModelled()][switch]$AsJob, [Wsfcsim.NotModelled()][int]$ThrottleLimit
     )
     begin { [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext) }
     process {
@@ -87,19 +99,30 @@ function Get-ScheduledTask {
     # .SYNOPSIS
     # Returns the tasks that scripts have registered on simulated hosts.
     [CmdletBinding()]
-    param([string[]]$TaskName = '*', [string[]]$TaskPath = '*', [object[]]$CimSession)
-    [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext)
-    if ($TaskPath -like '*Microsoft*' -or ($TaskName -eq '*' -and $TaskPath -eq '*')) {
-        [Wsfcsim.Gaps]::Record('Value', "Windows' own scheduled tasks")
+    param(
+        [Parameter(ValueFromPipelineByPropertyName)][string[]]$TaskName = '*',
+        [Parameter(ValueFromPipelineByPropertyName)][string[]]$TaskPath = '*', [Alias('Session')][object[]]$CimSession,
+        [Wsfcsim.NotModelled()][switch]$AsJob, [Wsfcsim.NotModelled()][int]$ThrottleLimit
+    )
+    begin { [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext) }
+    process {
+        if ($TaskPath -like '*Microsoft*' -or ($TaskName -eq '*' -and $TaskPath -eq '*')) {
+            [Wsfcsim.Gaps]::Record('Value', "Windows' own scheduled tasks")
+        }
+        FindTask -Caller $PSCmdlet -Computers $CimSession -Names $TaskName -Paths $TaskPath
     }
-    FindTask -Caller $PSCmdlet -Computers $CimSession -Names $TaskName -Paths $TaskPath
 }
 
 function Unregister-ScheduledTask {
     # .SYNOPSIS
     # Removes tasks of simulated hosts.
     [CmdletBinding(SupportsShouldProcess, ConfirmImpact = 'High')]
-    param([string[]]$TaskName = '*', [string[]]$TaskPath = '*', [Parameter(ValueFromPipeline)][ValidateNotNull()]$InputObject, [object[]]$CimSession)
+    param(
+        [Parameter(ValueFromPipelineByPropertyName)][string[]]$TaskName = '*',
+        [Parameter(ValueFromPipelineByPropertyName)][string[]]$TaskPath = '*',
+        [Parameter(ValueFromPipeline)][ValidateNotNull()]$InputObject, [Alias('Session')][object[]]$CimSession,
+        [Wsfcsim.NotModelled()][switch]$PassThru, [Wsfcsim.NotModelled()][switch]$AsJob, [Wsfcsim.NotModelled()][int]$ThrottleLimit
+    )
     begin {
         [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext)
         if (-not $PSBoundParameters.ContainsKey('Confirm')) { $ConfirmPreference = $PSCmdlet.GetVariableValue('ConfirmPreference') }

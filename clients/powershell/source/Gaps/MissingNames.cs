@@ -215,8 +215,12 @@ namespace Wsfcsim
         {
             CommandInfo? command = binding.CommandInvocation?.MyCommand;
             Type? type = (command as CmdletInfo)?.ImplementingType;
-            bool isUnknown = binding.ErrorId == "NamedParameterNotFound";
-            if (typeof(IUnmodelledCommand).IsAssignableFrom(type))
+            bool isUnknown =
+                binding.ErrorId == "NamedParameterNotFound" || binding.InnerException is PSNotImplementedException;
+            if (
+                typeof(IUnmodelledCommand).IsAssignableFrom(type)
+                || (command is FunctionInfo && command.Definition.Contains("[Wsfcsim.HostCommands]::RefuseCommand"))
+            )
             {
                 if (
                     binding.ErrorId != "InputObjectNotBound"
