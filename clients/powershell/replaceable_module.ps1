@@ -4,13 +4,12 @@ param([string]$Folder)
 if (-not ('Wsfcsim.HostCommands' -as [type]) -or -not [Wsfcsim.HostCommands]::IsRemote) {
     Import-Module $PSScriptRoot/Wsfcsim/Wsfcsim.psd1 -Global
 }
+[Wsfcsim.ReplaceableModules]::WasImported = $true
 $namesake = [Wsfcsim.UserModules]::Namesake($Folder)
 if ($namesake) {
     Import-Module $namesake -Global -DisableNameChecking -ErrorAction Stop
-    return
+    return # ReplaceableModules.cs unloads this empty module
 }
-# A user's function stays. UserModules.cs puts stand-ins first, which can then call ours with the module's name.
-$taken = (Get-ChildItem Function:*-*).Name.Where({ -not [Wsfcsim.UserModules]::HasStandIn($_) })
 . $Folder/Commands.ps1
-$free = @((Get-ChildItem Function:*-*, Alias:*-*).Name.Where({ $_ -notin $taken }))
+$free = [Wsfcsim.ReplaceableModules]::Register($ExecutionContext.SessionState)
 Export-ModuleMember -Function $free -Alias $free # the manifest selects from them

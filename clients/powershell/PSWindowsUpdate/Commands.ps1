@@ -24,7 +24,6 @@ function Get-WindowsUpdate {
     # .SYNOPSIS
     # Lists, downloads or installs the updates of simulated hosts.
     [CmdletBinding(SupportsShouldProcess, ConfirmImpact = 'High', PositionalBinding = $false)]
-    [Alias('Get-WUList', 'Get-WUInstall', 'Install-WindowsUpdate', 'Download-WindowsUpdate')]
     param(
         [Parameter(Position = 0, ValueFromPipeline, ValueFromPipelineByPropertyName)][object[]]$ComputerName,
         [switch]$Install, [switch]$Download, [switch]$AcceptAll, [switch]$AutoReboot, [switch]$IgnoreReboot,
@@ -49,8 +48,9 @@ function Get-WindowsUpdate {
     )
     begin {
         [Wsfcsim.HostCommands]::InheritPreferences($PSCmdlet, $ExecutionContext)
-        $installs = $Install -or $MyInvocation.InvocationName -match '(Install-WindowsUpdate|Get-WUInstall)$'
-        $downloads = $installs -or $Download -or $MyInvocation.InvocationName -like '*Download-WindowsUpdate'
+        $calledAs = $MyInvocation.InvocationName -like '*-*' ? $MyInvocation.InvocationName : $MyInvocation.MyCommand.Name
+        $installs = $Install -or $calledAs -match '(Install-WindowsUpdate|Get-WUInstall)$'
+        $downloads = $installs -or $Download -or $calledAs -like '*Download-WindowsUpdate'
         if ($AcceptAll) { $ConfirmPreference = 'None' }
         elseif (-not $PSBoundParameters.ContainsKey('Confirm')) { $ConfirmPreference = $PSCmdlet.GetVariableValue('ConfirmPreference') }
         $line = -not $installs ? 'Get-WindowsUpdate -Download' : $AutoReboot ? 'Install-WindowsUpdate -AutoReboot' : 'Install-WindowsUpdate'
@@ -108,5 +108,9 @@ $definitions = foreach ($command in $parameters.Keys) {
     }"
 }
 . ([scriptblock]::Create($definitions -join "`n"))
-# As an alias, its unapproved verb causes no warning at the import.
-Set-Alias UnHide-WindowsUpdate Show-WindowsUpdate -WhatIf:$false -Confirm:$false
+
+# Each alias also has a private function of its name, which ReplaceableModules.cs gives to Pester's Mock.
+foreach ($alias in 'Get-WUList', 'Get-WUInstall', 'Install-WindowsUpdate', 'Download-WindowsUpdate', 'UnHide-WindowsUpdate') {
+    $command = $alias -like 'UnHide-*' ? 'Show-WindowsUpdate' : 'Get-WindowsUpdate'
+    [Wsfcsim.ReplaceableModules]::AddAlias($ExecutionContext.SessionState, $alias, $command)
+}

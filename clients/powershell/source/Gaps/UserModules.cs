@@ -30,6 +30,8 @@ namespace Wsfcsim
 
         private static void Replace(object? sender, CommandLookupEventArgs lookup)
         {
+            if (ReplaceableModules.WasImported)
+                ReplaceableModules.GiveWay(lookup);
             if (WslGuard.IsOn)
                 WslGuard.Examine(lookup);
             if (StandIn.Exist)
@@ -48,8 +50,6 @@ namespace Wsfcsim
                 && typeof(IUnmodelledCommand).IsAssignableFrom(meant.ImplementingType)
             )
                 lookup.Command = Replacement(meant.Name) ?? lookup.Command;
-            if (lookup.Command is { ModuleName: "PSWindowsUpdate" or "ScheduledTasks" or "WsfcsimEventLog" })
-                PreferUsers(lookup);
             if (lookup.Command is not CmdletInfo cmdlet)
                 return;
             if (cmdlet.Name == "Update-TypeData")
@@ -57,30 +57,15 @@ namespace Wsfcsim
             if (ModuleStart.IsNeededInJobs)
                 StandInFile.Watch(cmdlet);
             if (cmdlet.ImplementingType == typeof(Microsoft.PowerShell.Commands.ImportModuleCommand))
+            {
                 MissingNames.WatchImports(cmdlet);
+                ReplaceableModules.WatchImports(cmdlet);
+            }
             else if (typeof(IUnmodelledCommand).IsAssignableFrom(cmdlet.ImplementingType))
                 lookup.Command = Replacement(cmdlet.Name) ?? cmdlet;
             else
                 MissingNames.NoteLocalAnswer(cmdlet);
         }
-
-        // For the commands of replaceable_module.ps1. With its module's name, a command is always the original.
-        private static void PreferUsers(CommandLookupEventArgs lookup)
-        {
-            string name = lookup.Command.Name;
-            if (
-                !name.Contains('-')
-                || lookup.CommandName.Contains('\\')
-                || Path.GetDirectoryName(lookup.Command.Module?.ModuleBase) != Library.Modules
-            )
-                return;
-            if (StandIn.Find(StandInKind.Command, name, StandIn.Here) is StandIn standIn)
-                lookup.CommandScriptBlock = (ScriptBlock)standIn.Use()!;
-            else
-                lookup.Command = Replacement(name) ?? lookup.Command;
-        }
-
-        public static bool HasStandIn(string name) => StandIn.All(StandInKind.Command, name).Any();
 
         /// <summary>The folder of a user's module that has the name of one of ours, or null.</summary>
         public static string? Namesake(string ours) =>
@@ -123,7 +108,7 @@ namespace Wsfcsim
                     Readable(() => File.ReadAllText(file))?.IndexOf(name, StringComparison.OrdinalIgnoreCase) >= 0
                 );
 
-        private static List<PSModuleInfo> Run(string command, Dictionary<string, object> parameters)
+        internal static List<PSModuleInfo> Run(string command, Dictionary<string, object> parameters)
         {
             using PowerShell shell = PowerShell.Create(RunspaceMode.CurrentRunspace);
             return shell
@@ -133,7 +118,7 @@ namespace Wsfcsim
                 .ToList();
         }
 
-        private static CommandInfo? Replacement(string name)
+        internal static CommandInfo? Replacement(string name)
         {
             string[] callers = RunningScript.Frames.Select(frame => frame.ScriptName ?? "").ToArray();
             foreach (string folder in Folders().Where(one => IsUsers(one) && Mentions(one, name)))
@@ -167,7 +152,12 @@ namespace Wsfcsim
                     )
                     .Last();
                 if (imported.ExportedCommands.TryGetValue(name, out CommandInfo? command))
-                    return command;
+                    // Outside its module, an alias could lead to our command.
+                    return
+                        command is AliasInfo
+                        && imported.ExportedCommands.TryGetValue(command.Definition, out CommandInfo? meant)
+                        ? meant
+                        : command;
             }
             return null;
         }
