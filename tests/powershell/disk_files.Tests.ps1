@@ -71,3 +71,39 @@ Describe 'A shared volume' -Skip:$IsWindows {
         Get-ChildItem $TestDrive | Should -BeNullOrEmpty
     }
 }
+
+Describe 'A clustered VM without declared storage' -Skip:$IsWindows {
+    BeforeEach {
+        $null = Start-SimulatedCluster (Join-Path $PSScriptRoot cluster.scn) -Clock virtual
+        Clear-SimulatedGap
+        $ErrorActionPreference = 'Stop'
+        $folder = (Get-VM SQL01).Path
+    }
+
+    It 'still migrates after <_>' -ForEach @(
+        { Add-VMHardDiskDrive SQL01 -Path (New-VHD (Join-Path $folder data.vhdx) 10GB).Path }
+        { Add-VMHardDiskDrive SQL01 -Path (New-VHD $folder\Disks\a.vhdx 1GB -ComputerName NODE2).Path.ToLower() }
+        { Add-VMHardDiskDrive SQL01 -Path (New-VHD "$((Get-VMHost).VirtualHardDiskPath)\a.vhdx" 1GB).Path }
+        { Add-VMHardDiskDrive SQL01 -Path (New-VHD $folder\b.vhdx -ParentPath (New-VHD $folder\a.vhdx 1GB).Path).Path }
+        { Add-VMHardDiskDrive SQL01 -Passthru | Set-VMHardDiskDrive -Path (New-VHD $folder\a.vhdx 1GB).Path }
+        { Add-VMHardDiskDrive SQL01 -Path (New-VHD $folder\a.vhdx 1GB).Path; Checkpoint-VM SQL01 }
+        { Add-VMHardDiskDrive SQL01 -Path (New-VHD $folder\a.vhdx 1GB).Path; Move-VMStorage SQL01 $folder\SQL01 }
+        { Stop-VM SQL01; Add-VMDvdDrive SQL01 -Path $folder\a.iso; Start-VM SQL01 }
+        { Set-VMDvdDrive SQL01 -Path $folder\a.iso }
+        { Stop-VM SQL01; Set-VM SQL01 -SnapshotFileLocation $folder -SmartPagingFilePath $folder\Paging; Start-VM SQL01 }
+    ) {
+        & $_
+        (Move-ClusterVirtualMachineRole SQL01 -Node NODE3).OwnerNode.Name | Should -Be NODE3
+        Get-VMHardDiskDrive SQL01 -ComputerName NODE3 | ForEach-Object { $_.Path | Should -Exist }
+        (Get-SimulatedGap).Name -like 'local files*' | Should -Not -BeTrue
+    }
+
+    It 'refuses <_>' -ForEach @(
+        { Add-VMHardDiskDrive SQL01 -Path (New-VHD D:\data.vhdx 1GB).Path }
+        { Set-VMDvdDrive SQL01 -Path "${folder}2\a.iso" }
+        { Set-VMDvdDrive SQL01 -Path $folder\..\a.iso }
+        { Move-VMStorage SQL01 C:\ClusterStorage\Volume1; Set-VMDvdDrive SQL01 -Path $folder\a.iso }
+    ) {
+        $_ | Should -Throw '*cannot reach the local path*'
+    }
+}

@@ -1,5 +1,6 @@
 #include "sim/scenario/cmdlets/hyperv/disk_file_edit.h"
 #include "model/hardware/vm_storage.h"
+#include "model/resources/volume_path.h"
 #include "model/state/digest.h"
 #include <stdio.h>
 #include <string.h>
@@ -102,11 +103,28 @@ bool file_check_volume(struct cmdlet *cmdlet, const struct file_name *name) {
   return false;
 }
 
+bool file_is_beside_vm(struct cmdlet *cmdlet, uint32_t vm, uint32_t volume, const char *path) {
+  const struct cluster *cluster = world_view_of_machine(cmdlet->scenario->world, vm);
+  const char *folders[] = {hardware_text(cluster, hardware_of_vm(vm), HW_VM_PATH),
+                           hardware_text(cluster, CLUSTER_NONE, HW_HOST_VM_PATH),
+                           hardware_text(cluster, CLUSTER_NONE, HW_HOST_DISK_PATH)};
+  if (!cmdlet_is_as_in_powershell(cmdlet) || file_volume_kind(volume) != FILE_VOLUME_LOCAL ||
+      cluster_vm(cluster, vm)->group == CLUSTER_NONE ||
+      cluster_vm(cluster, vm)->volume != CLUSTER_NONE ||
+      hardware_number(cluster, hardware_of_vm(vm), HW_VM_VOLUME) != FILE_VOLUME_DEFAULT)
+    return false;
+  for (size_t i = 0; i < sizeof folders / sizeof folders[0]; i++)
+    if (folders[i][0] != '\0' && volume_path_part(path, folders[i]) != 0)
+      return true;
+  return false;
+}
+
 bool file_check_verified(struct cmdlet *cmdlet, uint32_t vm, uint32_t volume, const char *path) {
   const struct cluster *cluster = world_view_of_machine(cmdlet->scenario->world, vm);
   if (file_volume_kind(volume) != FILE_VOLUME_LOCAL ||
       cluster_vm(cluster, vm)->group == CLUSTER_NONE || !cmdlet_is_as_in_powershell(cmdlet) ||
-      cmdlet_argument(cmdlet, "AllowUnverifiedPaths") != NULL)
+      cmdlet_argument(cmdlet, "AllowUnverifiedPaths") != NULL ||
+      file_is_beside_vm(cmdlet, vm, volume, path))
     return true;
   cmdlet_error_as(cmdlet, "OperationFailed", "NotSpecified",
                   "'%s' is clustered, and the other nodes cannot reach the local path '%s'. Use "

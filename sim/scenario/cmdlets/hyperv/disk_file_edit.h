@@ -41,6 +41,11 @@ bool file_check_space(struct cmdlet *cmdlet, const struct file_name *name, uint6
 bool file_check_closed(struct cmdlet *cmdlet, const struct file_name *name);
 bool file_check_chain(struct cmdlet *cmdlet, const struct file_name *name);
 
+/* Whether a path on a local drive stands for the unnamed shared storage: a clustered VM
+ * on that storage shows such folders.  False in a scenario, where `import` uses the same folders
+ * for files that really are local. */
+bool file_is_beside_vm(struct cmdlet *cmdlet, uint32_t vm, uint32_t volume, const char *path);
+
 /* In PowerShell, fails for a local path of a clustered VM, unless -AllowUnverifiedPaths is given.
  */
 bool file_check_verified(struct cmdlet *cmdlet, uint32_t vm, uint32_t volume, const char *path);

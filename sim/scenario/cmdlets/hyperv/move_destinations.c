@@ -50,6 +50,8 @@ static bool resolve(const struct planner *planner, const char *path, struct dest
     return refuse_destination(planner, WIN32_BAD_PATHNAME, "Expected a valid full path instead of",
                               path);
   to->volume = file_volume_of_path(planner->cluster, planner->move->destination, to->path);
+  if (file_is_beside_vm(planner->cmdlet, planner->move->vm, to->volume, to->path))
+    to->volume = FILE_VOLUME_DEFAULT;
   if (!file_check_verified(planner->cmdlet, planner->move->vm, to->volume, to->path))
     return false;
   uint32_t disk = file_volume_resource(planner->cluster, to->volume);

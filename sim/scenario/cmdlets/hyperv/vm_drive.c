@@ -82,14 +82,18 @@ static const char *disk_folder(const struct cmdlet *cmdlet, uint32_t host) {
                        HW_HOST_DISK_PATH);
 }
 
-/* A relative path is in the working folder, or else in the host's folder for disks. */
-static bool find_disk(struct cmdlet *cmdlet, uint32_t host, uint32_t generation, const char *text,
-                      struct file_name *name) {
+/* A relative path is in the working folder, or else in the host's folder for disks.  `vm` is
+ * CLUSTER_NONE for a new VM. */
+static bool find_disk(struct cmdlet *cmdlet, uint32_t vm, uint32_t host, uint32_t generation,
+                      const char *text, struct file_name *name) {
   if (!file_name_parse(cmdlet, host, WORKING_FOLDER, text, name) ||
       (name->file == CLUSTER_NONE &&
        !file_name_parse(cmdlet, host, disk_folder(cmdlet, host), text, name)))
     return false;
   name->host = host;
+  if (vm != CLUSTER_NONE && !disk_file_exists(name->cluster, name->file) &&
+      file_is_beside_vm(cmdlet, vm, name->volume, name->path)) /* any host may have created it */
+    name->file = disk_file_find(name->cluster, FILE_VOLUME_DEFAULT, name->path);
   if (disk_file_exists(name->cluster, name->file))
     return file_check_volume(cmdlet, name) && file_check_chain(cmdlet, name) &&
            check_generation(cmdlet, name, generation);
@@ -115,9 +119,22 @@ static bool find_image(struct cmdlet *cmdlet, struct hardware_edit *edit, uint32
   name.host = host;
   if (!disk_shape_check(cmdlet, &name, &image) || !file_check_volume(cmdlet, &name))
     return false;
+  if (file_is_beside_vm(cmdlet, edit->vm, name.volume, name.path))
+    name.volume = FILE_VOLUME_DEFAULT;
   file_name_share_local(cmdlet, &name);
   *file = disk_edit_write(edit, &name, &image);
   return file_check_verified(cmdlet, edit->vm, name.volume, name.path);
+}
+
+/* New-VHD knows no VM, and so takes the VM's folder for local.  That would keep the VM on its host.
+ */
+static void share_disks_beside_vm(struct cmdlet *cmdlet, struct hardware_edit *edit,
+                                  const struct file_name *disk) {
+  const struct cluster *cluster = disk->cluster;
+  for (uint32_t file = disk->file; file != CLUSTER_NONE; file = disk_file_parent(cluster, file))
+    if (file_is_beside_vm(cmdlet, edit->vm, disk_file_volume(cluster, file),
+                          disk_file_path(cluster, file)))
+      hardware_edit_set(edit, file, HW_DISK_FILE_VOLUME, FILE_VOLUME_DEFAULT);
 }
 
 bool vm_drive_read_file(struct cmdlet *cmdlet, struct hardware_edit *edit,
@@ -130,10 +147,11 @@ bool vm_drive_read_file(struct cmdlet *cmdlet, struct hardware_edit *edit,
     return true;
   if (content == SLOT_DVD)
     return find_image(cmdlet, edit, drives->host, text, file);
-  if (!find_disk(cmdlet, drives->host, drives->generation, text, &name))
+  if (!find_disk(cmdlet, drives->vm, drives->host, drives->generation, text, &name))
     return false;
   if (name.file != CLUSTER_NONE && !file_check_verified(cmdlet, drives->vm, name.volume, name.path))
     return false;
+  share_disks_beside_vm(cmdlet, edit, &name);
   *file = name.file;
   for (uint32_t i = 0; i < DRIVE_SLOTS; i++)
     if (i != slot && drives->contents[i] == SLOT_DISK && name.file != CLUSTER_NONE &&
@@ -205,7 +223,7 @@ bool new_vm_add_disks(struct cmdlet *cmdlet, struct hardware_edit *edit, uint32_
   if (creates + (existing != NULL) + (cmdlet_argument(cmdlet, "NoVHD") != NULL) > 1)
     return CMDLET_INVALID(cmdlet, "-NewVHDPath, -VHDPath and -NoVHD exclude each other.");
   if (!add_folder(cmdlet, edit, host, vm_name, &folder) ||
-      (existing != NULL && !find_disk(cmdlet, host, generation, existing, &disk)))
+      (existing != NULL && !find_disk(cmdlet, CLUSTER_NONE, host, generation, existing, &disk)))
     return false;
   if (creates && (!create_disk(cmdlet, edit, host, folder.path, &disk) ||
                   !check_generation(cmdlet, &disk, generation)))
