@@ -56,7 +56,7 @@ BeforeAll {
     # and each of their ClusAPI calls takes a little simulated time.
     function Join-Line([string[]]$Lines) {
         $Lines = @($Lines -split '\r?\n') -notmatch '^[- ]*$' -replace '\d+/\d+/\d+ [\d:]+(\s[AP]M)?|\b\d\d:\d\d:[\d.]+', 'TIME'
-        $Lines -replace '\s+', ' ' -replace '^ | $' -replace '…', '...' -join "`n"
+        $Lines -replace '\s+', ' ' -replace '^ | $' -replace '\u2026', '...' -join "`n"
     }
 
     function Invoke-InPowerShell([string]$Cluster, [string[]]$Setup, [string]$Command) {
