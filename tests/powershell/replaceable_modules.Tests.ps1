@@ -165,6 +165,15 @@ Describe 'A mock' {
         Should -Invoke Install-WindowsUpdate -Exactly 1
     }
 
+    It 'answers <answers> in a file with <mocks>' -ForEach @(
+        @{ mocks = 'Mock Install-WindowsUpdate { 2 }'; answers = 2, 2 }
+        @{ mocks = 'Mock Get-WindowsUpdate { 1 }; Mock Install-WindowsUpdate { 2 }'; answers = 1, 2 }
+        @{ mocks = 'Mock Install-WindowsUpdate { 2 }; Mock -CommandName "Get-WindowsUpdate" { 1 }'; answers = 1, 2 }
+    ) {
+        . ([scriptblock]::Create($mocks))
+        (Get-WindowsUpdate), (Install-WindowsUpdate) | Should -Be $answers
+    }
+
     It 'of an alias leaves other calls to the host' {
         Mock Install-WindowsUpdate { } -ParameterFilter { $AutoReboot }
         (Install-WindowsUpdate -AcceptAll)[-1].Result | Should -Be Installed

@@ -6,6 +6,7 @@ using System.Collections.Generic;
 using System.IO;
 using System.Linq;
 using System.Management.Automation;
+using System.Text.RegularExpressions;
 
 namespace Wsfcsim
 {
@@ -159,9 +160,25 @@ namespace Wsfcsim
                 Define(RunningScript.Session!, "Function::global:" + name, standIn.Value); // our import has replaced it
             if ((UsersFunction(name) ?? UserModules.Replacement(name)) is CommandInfo users)
                 lookup.Command = users;
-            // Pester would mock the alias's target, so a mock of Install-WindowsUpdate would hide Get-WindowsUpdate's.
-            else if (lookup.Command is AliasInfo && RunningScript.Frames.Any(frame => frame.FunctionName == "Mock"))
+            else if (lookup.Command is AliasInfo alias && NeedsOwnMock(alias))
                 lookup.Command = OwnFunctions(lookup.Command.Module).First(one => one.Name == name);
+        }
+
+        // Pester mocks the target of an alias, as with the real module. But a test that was written for stubs mocks
+        // both Get-WindowsUpdate and Install-WindowsUpdate, perhaps in a loop, and expects two answers.
+        private static bool NeedsOwnMock(AliasInfo alias)
+        {
+            CallStackFrame? test = RunningScript
+                .Frames.SkipWhile(frame => frame.FunctionName != "Mock")
+                .ElementAtOrDefault(1);
+            if (test?.Position?.StartScriptPosition.GetFullScript() is not string file)
+                return false;
+            bool IsMocked(string name) => Regex.IsMatch(file, $@"(?i)\bMock\s[^{{;\n]*\b{name}\b");
+            return !IsMocked(alias.Name)
+                || IsMocked(alias.Definition)
+                || alias.Module.ExportedAliases.Values.Any(other =>
+                    other.Name != alias.Name && other.Definition == alias.Definition && IsMocked(other.Name)
+                );
         }
     }
 }
