@@ -54,8 +54,9 @@ build_libzip() {
 build_expat() {
   # Debian builds it with "configure", and its patches rely on the value that this gives to XML_DTD.
   sed -i 's/^#cmakedefine XML_DTD$/& 1/' expat/expat_config.h.cmake
+  # Newer versions choose a source of random numbers by themselves only on systems that they know.
   with_cmake expat expat -DEXPAT_SHARED_LIBS=OFF -DEXPAT_BUILD_TOOLS=OFF -DEXPAT_BUILD_EXAMPLES=OFF \
-    -DEXPAT_BUILD_TESTS=OFF -DEXPAT_BUILD_DOCS=OFF
+    -DEXPAT_BUILD_TESTS=OFF -DEXPAT_BUILD_DOCS=OFF -DEXPAT_WITH_ARC4RANDOM_BUF=ON
   cp out/libexpat.a "$where/lib/"
   cp expat/lib/expat.h expat/lib/expat_external.h "$where/include/"
 }
