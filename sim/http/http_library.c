@@ -1,5 +1,6 @@
 #include "sim/http/http_library.h"
 #include "sim/text/shared_library.h"
+#include <uv.h>
 
 #if defined _WIN32
 #define FILES  "libmicrohttpd-12.dll"
@@ -20,4 +21,21 @@ const char *http_library_load(struct http_library *library) {
   return shared_library_load(files, functions, sizeof functions / sizeof functions[0])
              ? NULL
              : "this computer has no HTTP library; " REMEDY;
+}
+
+/* libmicrohttpd 1.0 overwrites errno after a failed bind, so the address is tried again. */
+const char *http_library_start_problem(const struct sockaddr_storage *address) {
+  uv_loop_t loop;
+  uv_tcp_t probe;
+  int result = uv_loop_init(&loop);
+  if (result != 0)
+    return uv_strerror(result);
+  (void)uv_tcp_init(&loop, &probe);
+  result = uv_tcp_bind(&probe, (const struct sockaddr *)address, 0);
+  if (result == 0) /* libuv reports an address in use only here */
+    result = uv_listen((uv_stream_t *)&probe, 1, NULL);
+  uv_close((uv_handle_t *)&probe, NULL);
+  (void)uv_run(&loop, UV_RUN_DEFAULT);
+  (void)uv_loop_close(&loop);
+  return result != 0 ? uv_strerror(result) : "libmicrohttpd does not start";
 }

@@ -30,4 +30,7 @@ struct http_library {
 /* Returns NULL, or a sentence if the library is not installed.  It stays loaded. */
 const char *http_library_load(struct http_library *library);
 
+/* Why start_daemon() has failed for this address. */
+const char *http_library_start_problem(const struct sockaddr_storage *address);
+
 #endif

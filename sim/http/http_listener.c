@@ -464,7 +464,7 @@ struct http_listener *http_open(const struct http_options *options,
       uv_random(NULL, NULL, &http->instance, sizeof http->instance, 0, NULL) == 0)
     http->client = server_client_open(options->server, id);
   if (http->client != NULL && (http->daemon = start_daemon(http, address)) == NULL) {
-    *problem = uv_strerror(remote_socket_error());
+    *problem = http_library_start_problem(address);
     server_client_close(options->server, http->client);
   }
   if (http->daemon == NULL) {

@@ -2,7 +2,6 @@
  * connection, and is tried again whenever a process changes, and at every tick. */
 #include "sim/winrm/winrm_listener.h"
 #include "sim/http/http_library.h"
-#include "sim/remote/remote_socket.h"
 #include "sim/winrm/winrm_shells.h"
 #include "sim/winrm/wsman_reply.h"
 #include <poll.h>
@@ -329,16 +328,16 @@ const char *winrm_listener_add(struct winrm_listener *listener, const char *host
       MHD_OPTION_NOTIFY_COMPLETED, on_completed, NULL, MHD_OPTION_CONNECTION_LIMIT,
       (unsigned)CONNECTIONS_MAX, MHD_OPTION_CONNECTION_TIMEOUT, (unsigned)IDLE_SECONDS,
       MHD_OPTION_ARRAY, has_tls ? tls : plain, MHD_OPTION_END);
-  int result =
-      port->daemon == NULL
-          ? remote_socket_error()
-          : uv_poll_init(listener->options.launcher.loop, &port->poll,
-                         mhd.get_daemon_info(port->daemon, MHD_DAEMON_INFO_EPOLL_FD)->epoll_fd);
-  if (port->daemon == NULL || result != 0) {
-    if (port->daemon != NULL)
-      mhd.stop_daemon(port->daemon);
+  if (port->daemon == NULL) {
     free(port);
-    return result != 0 ? uv_strerror(result) : "libmicrohttpd does not start";
+    return http_library_start_problem(address);
+  }
+  int result = uv_poll_init(listener->options.launcher.loop, &port->poll,
+                            mhd.get_daemon_info(port->daemon, MHD_DAEMON_INFO_EPOLL_FD)->epoll_fd);
+  if (result != 0) {
+    mhd.stop_daemon(port->daemon);
+    free(port);
+    return uv_strerror(result);
   }
   *number = htons(mhd.get_daemon_info(port->daemon, MHD_DAEMON_INFO_BIND_PORT)->port);
   port->poll.data = listener->ports = port;
