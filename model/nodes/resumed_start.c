@@ -1,6 +1,7 @@
 #include "model/nodes/resumed_start.h"
 #include "model/groups/group.h"
 #include "model/groups/group_work.h"
+#include "model/placement/anti_affinity.h"
 #include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 #include "model/state/sweep.h"
@@ -28,11 +29,6 @@ static bool awaits_resume_of(const struct group *group, uint64_t nodes) {
   return group->awaits_resume && sweep_is_owned_by(group, nodes);
 }
 
-static bool is_kept_apart(const struct group *group, uint64_t nodes) {
-  (void)nodes;
-  return group->kept_apart;
-}
-
 void resumed_start_begin(const struct cluster *cluster, uint32_t node, struct effects *effects) {
   uint32_t count = cluster->count[OBJECT_GROUP];
   if (!rule_is_corrected(cluster, RULE_RESUMED_START))
@@ -40,8 +36,7 @@ void resumed_start_begin(const struct cluster *cluster, uint32_t node, struct ef
   if (sweep_next_group(cluster, 0, count, awaits_resume_of, node_set_of(node)) < count)
     effects_follow_up(effects, EVENT_SWEEP_AWAITED_RESUME, node, 0);
   /* Roles that wait for a node of their own could not use this one so far. */
-  if (sweep_next_group(cluster, 0, count, is_kept_apart, 0) < count)
-    effects_follow_up(effects, EVENT_SWEEP_KEPT_APART, node, 0);
+  anti_affinity_offer_node(cluster, node, effects);
 }
 
 static bool start_after_resume(struct cluster *cluster, const struct event *event, uint32_t group,

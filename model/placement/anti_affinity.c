@@ -151,13 +151,18 @@ static uint32_t next_kept_apart(const struct cluster *cluster, uint32_t index) {
   return CLUSTER_NONE;
 }
 
+void anti_affinity_offer_node(const struct cluster *cluster, uint32_t node,
+                              struct effects *effects) {
+  if (next_kept_apart(cluster, 0) != CLUSTER_NONE)
+    effects_follow_up(effects, EVENT_SWEEP_KEPT_APART, node, 0);
+}
+
 void anti_affinity_group_left(const struct cluster *cluster, uint32_t index, uint32_t node,
                               struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
   if ((group->rules != 0 || classes_of(cluster, index).size > 0) && !group->kept_apart &&
-      rule_is_corrected(cluster, RULE_POSTPONED_STARTS) &&
-      next_kept_apart(cluster, 0) != CLUSTER_NONE)
-    effects_follow_up(effects, EVENT_SWEEP_KEPT_APART, node, 0);
+      rule_is_corrected(cluster, RULE_POSTPONED_STARTS))
+    anti_affinity_offer_node(cluster, node, effects);
 }
 
 static bool start_on_vacated_node(struct cluster *cluster, const struct event *event,

@@ -37,6 +37,10 @@ void anti_affinity_forget(struct cluster *cluster, uint32_t group, struct effect
 bool anti_affinity_try_again(struct cluster *cluster, uint32_t group, uint32_t node,
                              struct effects *effects);
 
+/* Lets the groups that are kept offline try this node. */
+void anti_affinity_offer_node(const struct cluster *cluster, uint32_t node,
+                              struct effects *effects);
+
 /* A group has left the node, so the groups that were kept apart from it may start there. */
 void anti_affinity_group_left(const struct cluster *cluster, uint32_t group, uint32_t node,
                               struct effects *effects);

@@ -8,11 +8,17 @@ uint32_t cmdlet_host(struct cmdlet *cmdlet) {
   return cmdlet_host_of(cmdlet, "ComputerName");
 }
 
-uint32_t cmdlet_host_of(struct cmdlet *cmdlet, const char *parameter) {
+const char *cmdlet_host_name(struct cmdlet *cmdlet, const char *parameter) {
   const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
   const char *name = cmdlet_value(cmdlet, parameter);
-  if (name == NULL)
-    name = cluster->count[OBJECT_NODE] > 0 ? cluster_name(cluster, OBJECT_NODE, 0) : "localhost";
+  if (name != NULL)
+    return name;
+  return cluster->count[OBJECT_NODE] > 0 ? cluster_name(cluster, OBJECT_NODE, 0) : "localhost";
+}
+
+uint32_t cmdlet_host_of(struct cmdlet *cmdlet, const char *parameter) {
+  const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
+  const char *name = cmdlet_host_name(cmdlet, parameter);
   uint32_t node = cluster_find(cluster, OBJECT_NODE, name);
   if (node != CLUSTER_NONE && cluster_host(cluster, node)->powered)
     return node;

@@ -5,6 +5,9 @@
 
 void cmdlet_no_host(struct cmdlet *cmdlet, const char *name);
 
+/* The value of the parameter, or else the name of the first host.  That host may not exist. */
+const char *cmdlet_host_name(struct cmdlet *cmdlet, const char *parameter);
+
 /* The host of -ComputerName, or else the first host.  CLUSTER_NONE if it is unknown or down. */
 uint32_t cmdlet_host(struct cmdlet *cmdlet);
 

@@ -89,11 +89,11 @@ static bool has_gone_off(const struct world *world, void *context) {
  */
 static bool find_installing_host(struct cmdlet *cmdlet, struct updated_host *host) {
   const struct world *world = cmdlet->scenario->world;
-  const char *name = cmdlet_value(cmdlet, "ComputerName");
-  uint32_t node = name == NULL ? 0 : cluster_find(world_cluster(world), OBJECT_NODE, name);
+  uint32_t node =
+      cluster_find(world_cluster(world), OBJECT_NODE, cmdlet_host_name(cmdlet, "ComputerName"));
   *host = (struct updated_host){.cmdlet = cmdlet, .node = node};
-  if (world_now(world) > cmdlet->scenario->started_at &&
-      node < world_cluster(world)->count[OBJECT_NODE] && has_gone_off(world, host))
+  if (world_now(world) > cmdlet->scenario->started_at && node != CLUSTER_NONE &&
+      has_gone_off(world, host))
     return true;
   return find_updated_host(cmdlet, host) && host->updates > 0;
 }
