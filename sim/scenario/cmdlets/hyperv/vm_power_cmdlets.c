@@ -2,6 +2,7 @@
 #include "model/machines/start_storage.h"
 #include "model/machines/virtual_machine.h"
 #include "model/nodes/node.h"
+#include "model/nodes/resumed_start.h"
 #include "model/reports/describe.h"
 #include "model/reports/failure_log.h"
 #include "sim/requests/world_differences.h"
@@ -227,6 +228,15 @@ static bool has_running_host(const struct world *world, uint32_t vm) {
   return cluster_host(cluster, cluster_vm(cluster, vm)->host)->powered;
 }
 
+/* That a resume starts roles is our choice, so it must not fail a script that starts their VMs. */
+static bool is_started_by_resume(const struct world *world, uint32_t index) {
+  const struct cluster *cluster = world_view_of_machine(world, index);
+  const struct vm *vm = cluster_vm(cluster, index);
+  return vm->resource != CLUSTER_NONE &&
+         resumed_start_is_under_way(cluster, cluster_group(cluster, vm->group)) &&
+         cluster_resource(cluster, vm->resource)->goal == GOAL_ONLINE;
+}
+
 /* A scenario does not wait for the new state. */
 static void change_state(struct cmdlet *cmdlet, enum event_kind kind, const char *state) {
   struct world *world = cmdlet->scenario->world;
@@ -234,8 +244,10 @@ static void change_state(struct cmdlet *cmdlet, enum event_kind kind, const char
   bool is_reached = vm != CLUSTER_NONE && has_running_host(world, vm);
   if (kind == EVENT_GUEST_START && is_reached && !cmdlet_await_storage(cmdlet, vm))
     return;
+  bool is_under_way = kind == EVENT_GUEST_START && is_reached && is_started_by_resume(world, vm);
   if (!cmdlet_is_as_in_powershell(cmdlet) || !is_reached) {
-    (void)on_vm(cmdlet, kind);
+    if (!is_under_way)
+      (void)on_vm(cmdlet, kind);
     return;
   }
   if (utf8_is_listed(cmdlet->name, "Start-VM Stop-VM") &&
@@ -244,8 +256,9 @@ static void change_state(struct cmdlet *cmdlet, enum event_kind kind, const char
     scenario_warn(cmdlet->scenario, "The virtual machine is already in the specified state.");
     return;
   }
-  if ((kind != EVENT_GUEST_START || register_vm(cmdlet, vm)) && on_vm(cmdlet, kind) &&
-      cmdlet_argument(cmdlet, "AsJob") == NULL)
+  bool is_accepted = is_under_way || ((kind != EVENT_GUEST_START || register_vm(cmdlet, vm)) &&
+                                      on_vm(cmdlet, kind));
+  if (is_accepted && cmdlet_argument(cmdlet, "AsJob") == NULL)
     (void)cmdlet_await_vm(cmdlet, vm, state);
 }
 
