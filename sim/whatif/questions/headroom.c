@@ -5,6 +5,7 @@
 #include "sim/whatif/questions/loss_charts.h"
 #include "sim/whatif/questions/planning.h"
 #include "sim/whatif/questions/processor_load.h"
+#include "sim/whatif/questions/remedy.h"
 #include <inttypes.h>
 
 struct headroom {
@@ -97,6 +98,20 @@ static void say_none(const struct headroom *headroom, const struct attempt *now,
   text_add(text, ".");
 }
 
+/* Adds the cautions about a cluster that survives its losses with `count` more VMs.  A report fills
+ * even an idle cluster to its limit, so it warns only of what balancing does to today's VMs. */
+static void doubt_filled_cluster(const struct headroom *headroom, const struct world *ready,
+                                 uint32_t count) {
+  struct inquiry *inquiry = headroom->inquiry;
+  struct loss_sets sets;
+  loss_sets_any(&sets, world_cluster(ready), headroom->limits->tolerate);
+  processor_load_doubt(inquiry, world_cluster(ready), &sets);
+  if (count > 0 && !inquiry->verdict->of_all)
+    idle_day_doubt(
+        &(struct idle_day){&inquiry->sandbox, ready, "", "", remedy_survives_later, &sets},
+        " once the new VMs run", inquiry->verdict);
+}
+
 /* `next` has one VM more than `last`, if that passes. */
 static void say_count(const struct headroom *headroom, uint32_t count, const struct attempt *last,
                       const struct attempt *next) {
@@ -124,7 +139,7 @@ static void say_count(const struct headroom *headroom, uint32_t count, const str
   if (verdict->value_count == 0)
     verdict_value(verdict, "more_vms", count);
   if (last->outcome.passes)
-    processor_load_doubt(headroom->inquiry, cluster, &(struct loss_sets){.any = tolerate});
+    doubt_filled_cluster(headroom, last->ready, count);
   if (!verdict->of_all)
     loss_chart_memory(&headroom->inquiry->sandbox, last->ready,
                       last->outcome.survey.failures == 0 ? loss_chart_fullest(cluster, tolerate)

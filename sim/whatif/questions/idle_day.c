@@ -68,20 +68,34 @@ void idle_day_advise(const struct idle_day *day, struct verdict *verdict) {
   text_free(&line);
 }
 
-void idle_day_caution(const struct idle_day *day, const char *variant, struct verdict *verdict) {
-  struct text harm = {0};
-  bool lasts = verdict->without_remedy || lasts_a_day(day, "", &harm);
+/* Returns the setting that the doubt advises, or NULL. */
+static const struct balancer_setting *doubt_unless_lasting(const struct idle_day *day,
+                                                           const char *variant, struct text *harm,
+                                                           struct verdict *verdict) {
+  bool lasts = verdict->without_remedy || lasts_a_day(day, "", harm);
   const struct balancer_setting *setting = lasts ? NULL : find_balancer_setting(day);
   if (setting != NULL)
     verdict_doubt(verdict,
                   "within a day, automatic load balancing moves VMs so that %s%s (set "
                   "AutoBalancerMode to %u to prevent that)",
-                  text_get(&harm), variant, setting->mode);
+                  text_get(harm), variant, setting->mode);
   else if (!lasts)
     verdict_doubt(verdict,
                   "within a day, load balancing or failback moves VMs so that %s%s (no value of "
                   "AutoBalancerMode keeps the result)",
-                  text_get(&harm), variant);
+                  text_get(harm), variant);
+  return setting;
+}
+
+void idle_day_doubt(const struct idle_day *day, const char *variant, struct verdict *verdict) {
+  struct text harm = {0};
+  (void)doubt_unless_lasting(day, variant, &harm, verdict);
+  text_free(&harm);
+}
+
+void idle_day_caution(const struct idle_day *day, const char *variant, struct verdict *verdict) {
+  struct text harm = {0};
+  const struct balancer_setting *setting = doubt_unless_lasting(day, variant, &harm, verdict);
   struct string_list *action = &verdict->actions[ACTION_FIRST];
   if (setting != NULL && action->items.used == 0) {
     verdict->undone_by_balancing = true;

@@ -17,8 +17,11 @@ struct idle_day {
 /* For a remedy: says whether it lasts, and which setting it needs for that. */
 void idle_day_advise(const struct idle_day *day, struct verdict *verdict);
 
-/* For a verdict: adds a caution and an action if it does not last.  `variant` is empty, or a phrase
- * such as " with 5 hosts". */
+/* For a cluster that is only planned: adds a caution if its result does not last.  `variant` is
+ * empty, or a phrase such as " with 5 hosts". */
+void idle_day_doubt(const struct idle_day *day, const char *variant, struct verdict *verdict);
+
+/* For the cluster that the user has asked about: also makes the setting an action. */
 void idle_day_caution(const struct idle_day *day, const char *variant, struct verdict *verdict);
 
 #endif

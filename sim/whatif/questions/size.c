@@ -8,6 +8,7 @@
 #include "sim/whatif/questions/size_search.h"
 #include "sim/whatif/questions/spaces_direct.h"
 #include <inttypes.h>
+#include <stdio.h>
 
 static unsigned obstacle_with(const struct sizing *sizing, uint32_t hosts) {
   return sizing->attempts[hosts].outcome.survey.first.obstacle;
@@ -160,6 +161,20 @@ static void say_cores(const struct sizing *sizing, const struct cluster *sized) 
               wording_count(all.hosts, "host").text, (double)all.virtual_processors / (double)left);
 }
 
+/* In a report, the answer about losses has tested today's hosts already. */
+static void doubt_balancing(const struct sizing *sizing, const struct size_candidate *candidate,
+                            uint32_t hosts) {
+  struct verdict *verdict = sizing->inquiry->verdict;
+  char with[32] = "";
+  if (!sizing_is_new(sizing) && hosts != sizing_hosts_today(sizing))
+    (void)snprintf(with, sizeof with, " with %" PRIu32 " hosts", hosts);
+  else if (!sizing_is_new(sizing) && verdict->of_all)
+    return;
+  idle_day_doubt(&(struct idle_day){candidate->problem.sandbox, candidate->ready, "", "",
+                                    remedy_survives_later, &candidate->sets},
+                 with, verdict);
+}
+
 static void show_cluster(struct sizing *sizing, uint32_t hosts) {
   struct verdict *verdict = sizing->inquiry->verdict;
   uint32_t tolerate = sizing->request->limits.tolerate;
@@ -169,6 +184,7 @@ static void show_cluster(struct sizing *sizing, uint32_t hosts) {
     const struct cluster *cluster = world_cluster(candidate.ready);
     loss_warn_of_sample(cluster, tolerate, verdict);
     processor_load_doubt(sizing->inquiry, cluster, &candidate.sets);
+    doubt_balancing(sizing, &candidate, hosts);
     if (sizing->request->cores != NULL && sizing->request->limits.knows_processors)
       say_cores(sizing, cluster);
     if (!verdict->of_all)
