@@ -168,6 +168,10 @@ uint64_t estate_disk_space(const struct estate *estate);
  * not state. */
 void estate_write_assumptions(const struct estate *estate, struct text *study);
 
+/* Appends the line `processor-load`, if the load and the hosts' processors can be compared.
+ * `growth` is the share of VMs that will be added, as Q32.32. */
+void estate_write_load(const struct estate *estate, uint64_t growth, struct text *study);
+
 /* Whether the cluster has Storage Spaces Direct: as options->storage says, or else as `stated`. */
 bool estate_has_spaces_direct(const struct estate_options *options, bool stated);
 

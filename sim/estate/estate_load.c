@@ -97,7 +97,7 @@ void estate_take_load(struct estate_reading *reading) {
   }
 }
 
-void estate_write_load(const struct estate *estate, struct text *study) {
+void estate_write_load(const struct estate *estate, uint64_t growth, struct text *study) {
   const struct estate_load *load = &estate->load;
   const struct estate_options *options = estate->options;
   bool is_own_share = load->is_own_share || load->host_percent > 100 * (double)load->hosts;
@@ -112,5 +112,7 @@ void estate_write_load(const struct estate *estate, struct text *study) {
   text_format(study, "processor-load %.3f", busy);
   for (size_t i = 0; load->of_hosts > 0 && !options->vms_only && i < estate->host_count; i++)
     text_format(study, "%s%.3f", i == 0 ? " speeds=" : ",", speed_of(estate, &estate->hosts[i]));
+  if (growth > 0)
+    text_format(study, " growth=%.2f%%", 100 * (double)growth / (double)(UINT64_C(1) << 32));
   text_add(study, "\n");
 }

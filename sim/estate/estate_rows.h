@@ -137,9 +137,6 @@ size_t estate_find_host(const struct estate *estate, const char *name);
 
 void estate_take_processors(const struct estate_row *row, struct estate_host *host);
 
-/* Appends the line `processor-load`, if the load and the hosts' processors can be compared. */
-void estate_write_load(const struct estate *estate, struct text *study);
-
 /* Appends a `doubt` line for each guess that was made. */
 void estate_write_guesses(const struct estate *estate, struct text *study);
 

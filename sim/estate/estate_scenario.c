@@ -165,7 +165,6 @@ static void put_pool(const struct estate *estate, struct text *out) {
 void estate_write_assumptions(const struct estate *estate, struct text *study) {
   bool wide = false, starts = false;
   estate_write_guesses(estate, study);
-  estate_write_load(estate, study);
   if (estate->scenario.used > 0) {
     text_add(study, text_get(&estate->assumptions));
     return;

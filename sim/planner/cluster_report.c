@@ -67,9 +67,9 @@ static bool say_processor_load(const struct report_answer *answer, struct string
   uint64_t percent = verdict_find_value(&answer->verdict, PROCESSOR_LOAD_KEY, 0);
   if (percent > 0)
     verdict_add(lines,
-                "Measure the processor load before you rely on these hosts: when the files were "
-                "written, it was %.0f %% of what the hosts can carry after a failure. If that is "
-                "usual, plan for more hosts or cores.",
+                "Measure the processor load before you rely on these hosts. By the load in the "
+                "files, the VMs would need %.0f %% of the processors that a failure leaves. If "
+                "that load is usual, plan for more hosts or cores.",
                 (double)percent);
   return percent > 0;
 }

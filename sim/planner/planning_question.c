@@ -1,18 +1,18 @@
 #include "sim/planner/planning_question.h"
 #include "model/hardware/hardware.h"
-#include "sim/scenario/language/quantity.h"
 #include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/changes.h"
 
 struct size_request planning_question_request(const struct short_question *asked,
                                               const struct question_cluster *cluster) {
-  struct size_request request = {
+  return (struct size_request){
       .limits = {.tolerate = asked->tolerate > 0 ? (uint32_t)asked->tolerate : 1,
                  .processor_ratio = asked->processor_ratio,
                  .memory_load = asked->max_load,
                  .include_off = asked->include_off,
                  .knows_processors = cluster->knows_processors &&
                                      capacity_has_processors(world_cluster(cluster->world))},
+      .growth = short_question_growth(asked),
       .waiting = cluster->waiting,
       .cores =
           cluster->hypervisor != NULL && asked->estate.host_processors == 0 ? cluster->cores : NULL,
@@ -24,9 +24,6 @@ struct size_request planning_question_request(const struct short_question *asked
       .added = cluster->question.added,
       .bandwidth = asked->estate.bandwidth,
       .vm_options = " dirty-curve=" LIGHT_DIRTY_CURVE};
-  if (asked->growth != NULL)
-    (void)quantity_parse(asked->growth, QUANTITY_PERCENT, &request.growth);
-  return request;
 }
 
 static struct estate_host largest_host(const struct planning *planning) {

@@ -51,6 +51,7 @@ static void write_settings(const struct short_question *question, const struct e
                            struct text *settings) {
   write_omissions(estate, settings);
   estate_write_assumptions(estate, settings);
+  estate_write_load(estate, short_question_growth(question), settings);
   if (estate->scenario.used > 0) /* the collector's inventory states the rest */
     return;
   text_add(settings,

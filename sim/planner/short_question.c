@@ -1,4 +1,5 @@
 #include "sim/planner/short_question.h"
+#include "sim/scenario/language/quantity.h"
 #include <assert.h>
 #include <string.h>
 
@@ -136,4 +137,11 @@ void short_question_narrow(struct short_question *question, enum question_id id)
     else if (i != id)
       *(const char **)field = NULL;
   }
+}
+
+uint64_t short_question_growth(const struct short_question *question) {
+  uint64_t growth = 0;
+  if (question->growth != NULL)
+    (void)quantity_parse(question->growth, QUANTITY_PERCENT, &growth);
+  return growth;
 }

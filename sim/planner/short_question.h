@@ -54,6 +54,9 @@ bool short_question_is_scenario(const char *path);
 /* Whether the cluster is a scenario or a database, which describes its own hosts. */
 bool short_question_has_own_hosts(const struct short_question *question);
 
+/* The share of --growth, as Q32.32; 0 without that option. */
+uint64_t short_question_growth(const struct short_question *question);
+
 /* Whether --hosts adds a host in some arm. */
 bool short_question_adds_hosts(const struct short_question *question);
 

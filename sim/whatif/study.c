@@ -247,13 +247,18 @@ static bool add_doubt(struct reader *reader, const struct words *words) {
 
 static bool set_processor_load(struct reader *reader, const struct words *words) {
   const char *speeds = value_of(words, 2, "speeds=");
-  bool ok = words->count == (speeds != NULL ? 3 : 2) &&
-            quantity_parse(words->word[1].text, QUANTITY_FACTOR, &reader->study->busy_processors);
+  size_t next = speeds != NULL ? 3 : 2;
+  const char *growth = value_of(words, next, "growth=");
+  bool ok = words->count == next + (growth != NULL) &&
+            quantity_parse(words->word[1].text, QUANTITY_FACTOR, &reader->study->busy_processors) &&
+            (growth == NULL ||
+             quantity_parse(growth, QUANTITY_PERCENT, &reader->study->processor_growth));
   char item[QUESTION_ITEM_SIZE];
   for (size_t i = 0; ok && speeds != NULL && question_next_item(&speeds, item); i++)
     ok =
         i < NODES_MAX && quantity_parse(item, QUANTITY_FACTOR, &reader->study->processor_speeds[i]);
-  return ok || bad(reader, "expected processor-load PROCESSORS [speeds=FACTOR,...]");
+  return ok ||
+         bad(reader, "expected processor-load PROCESSORS [speeds=FACTOR,...] [growth=PERCENT]");
 }
 
 static const struct {

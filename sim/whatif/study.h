@@ -87,9 +87,9 @@ struct study {
   size_t omission_count;
   struct study_doubt *doubts;
   size_t doubt_count;
-  /* From `processor-load`, as Q32.32: busy logical processors, and their speed on each host or 0.
-   */
-  uint64_t busy_processors, processor_speeds[NODES_MAX];
+  /* From `processor-load`, as Q32.32: busy logical processors, the share by which they will grow,
+   * and their speed on each host or 0. */
+  uint64_t busy_processors, processor_growth, processor_speeds[NODES_MAX];
 };
 
 /* Returns false and sets `error` ("FILE:3: ...") if the file is unreadable or not a valid study. */

@@ -35,6 +35,10 @@ first_advice '^Use these hosts'
 expect 0 '^2 hosts .* 220 %' ask four-vinfo.csv four-vhost.csv --size --host-memory 1TB
 expect 0 '^Buy 2 hosts' all four-vinfo.csv four-vhost.csv --host-memory 1TB --host-processors 80
 first_advice ' 110 %'
+# Four hosts at 55 %, with half as many VMs again, are 330 % of one host.
+expect 0 'with 2 hosts and 50 % growth, .* 330 %' ask four-vinfo.csv four-vhost.csv --size --growth 50%
+expect 0 '^N\+1: .*with 4 hosts and 50 % growth, .* 110 %' all four-vinfo.csv four-vhost.csv --growth 50%
+first_advice '^Measure the processor load.* 110 %'
 expect 0 'need 110 %' ask four-vinfo.csv four-vhost.csv --lose any:2
 expect 0 'need 110 %' ask four-vinfo.csv four-vhost.csv --lose esx1+esx2
 expect 0 'with 2 hosts, .* 150 %' lose busy-vinfo.csv busy-vhost.csv --hosts +0,+1
@@ -42,6 +46,10 @@ never 'with 3 hosts, the processor'
 "$wsfcsim" whatif busy-vinfo.csv busy-vhost.csv --lose each --study >study.scn 2>notes
 expect 0 'need 150 %' ask study.scn
 sed 's/speeds=.*/speeds=1,fast/' study.scn >wrong.scn
+expect 2 'expected processor-load' ask wrong.scn
+sed 's/speeds=.*/growth=20%/' study.scn >grown.scn
+expect 0 'need 180 %' ask grown.scn
+sed 's/speeds=.*/& growth=much/' study.scn >wrong.scn
 expect 2 'expected processor-load' ask wrong.scn
 sed '1s/$/,Site/; 2,3s/$/,East/; 4,5s/$/,West/' four-vhost.csv >hosts.csv
 expect 0 'need 110 % .* of a site' all four-vinfo.csv hosts.csv

@@ -3,6 +3,7 @@
 #include "model/state/node_set.h"
 #include "sim/whatif/questions/load_limits.h"
 #include <inttypes.h>
+#include <stdio.h>
 
 /* `shares` has the part of the load that each node can carry.  Returns 0 if no node is left. */
 static uint64_t percent_after(const double shares[NODES_MAX], uint64_t lost) {
@@ -40,6 +41,8 @@ void processor_load_doubt(struct inquiry *inquiry, const struct cluster *cluster
   const struct cluster *today = world_cluster(inquiry->base);
   uint64_t nodes = capacity_nodes(cluster), worst = 0;
   double shares[NODES_MAX] = {0};
+  double growth = (double)study->processor_growth / (double)(UINT64_C(1) << 32);
+  char grown[64] = "";
   if (study->busy_processors == 0)
     return;
   for (uint64_t rest = nodes; rest != 0; rest &= rest - 1) {
@@ -51,7 +54,7 @@ void processor_load_doubt(struct inquiry *inquiry, const struct cluster *cluster
         study->processor_speeds[like] > 0 ? study->processor_speeds[like] : UINT64_C(1) << 32;
     shares[node] =
         (double)load_limits_after(cluster, nodes & ~node_set_of(node)).logical_processors *
-        (double)speed / (double)study->busy_processors;
+        (double)speed / ((double)study->busy_processors * (1 + growth));
   }
   for (size_t i = 0; i < (sets->any > 0 ? 1 : sets->count); i++) {
     uint64_t percent =
@@ -63,11 +66,13 @@ void processor_load_doubt(struct inquiry *inquiry, const struct cluster *cluster
   worst = of_site ? percent_after_site(cluster, shares) : worst;
   if (worst <= 100)
     return;
+  if (growth > 0)
+    (void)snprintf(grown, sizeof grown, " and %.4g %% growth", 100 * growth);
   verdict_doubt(
       inquiry->verdict,
-      "with %s, the processor load in the files, which is that of one moment, would need %" PRIu64
+      "with %s%s, the processor load in the files, which is that of one moment, would need %" PRIu64
       " %% of the processors that are left after the loss%s",
-      wording_count(node_set_count(nodes), "host").text, worst, of_site ? " of a site" : "");
+      wording_count(node_set_count(nodes), "host").text, grown, worst, of_site ? " of a site" : "");
   if (verdict_find_value(inquiry->verdict, PROCESSOR_LOAD_KEY, 0) == 0)
     verdict_value(inquiry->verdict, PROCESSOR_LOAD_KEY, worst);
 }
