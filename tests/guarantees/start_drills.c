@@ -154,6 +154,7 @@ bool drill_start_without_volume(struct drill *drill) {
     guarantee_check(run, GUARANTEE_START_AWAITS_DISK,
                     vm->state == VM_ENABLED && !run->history.incidents.failed[drill->vm],
                     "a VM does not wait for its volume", OBJECT_VM, drill->vm);
-  template_run_for(run, "provider <each> online=1s", OBJECT_RESOURCE, vm->volume);
+  /* The limits of later drills assume these times, and the command sets both. */
+  template_run_for(run, "provider <each> online=1s offline=1s", OBJECT_RESOURCE, vm->volume);
   return true;
 }
