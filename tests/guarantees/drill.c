@@ -188,7 +188,11 @@ void drill_expect_clean_log(struct drill *drill, bool no_error) {
 }
 
 void drill_expect_uninterrupted(struct drill *drill, enum guarantee guarantee, uint32_t vm) {
-  guarantee_check(drill->run, guarantee, !drill->run->history.incidents.interrupted[vm],
+  const struct incidents *incidents = &drill->run->history.incidents;
+  uint64_t failback = time_to_fail_back(drill, vm);
+  bool may_have_failed_back = failback > 0 && incidents->longest_outage[vm] <= failback &&
+                              cluster_vm(drill->cluster, vm)->state == VM_ENABLED;
+  guarantee_check(drill->run, guarantee, !incidents->interrupted[vm] || may_have_failed_back,
                   "a VM was interrupted", OBJECT_VM, vm);
 }
 
