@@ -223,6 +223,12 @@ static uint32_t find_only_volume(const struct cluster *cluster, uint32_t vm) {
   return has_disks ? only : 0;
 }
 
+uint32_t vm_storage_configuration_csv(const struct cluster *cluster, uint32_t vm) {
+  uint32_t volume = configuration_volume(cluster, vm);
+  return volume == FILE_VOLUME_DEFAULT ? cluster_vm(cluster, vm)->volume
+                                       : file_volume_csv(cluster, volume);
+}
+
 void vm_storage_follow(struct cluster *cluster, uint32_t index, struct effects *effects) {
   struct vm *vm = cluster_vm(cluster, index);
   uint32_t volume = configuration_volume(cluster, index);

@@ -59,6 +59,10 @@ static inline bool vm_storage_uses_csv(const struct cluster *cluster, const stru
          (vm_storage_is_named(cluster) && vm_storage_has_file_on(cluster, vm, csv));
 }
 
+/* The Cluster Shared Volume of the VM's configuration, or CLUSTER_NONE.  Unlike vm->volume, it is
+ * also right when the disk has become one after the VM was put there. */
+uint32_t vm_storage_configuration_csv(const struct cluster *cluster, uint32_t vm);
+
 /* Call this after a VM's files have changed their volumes.  It updates vm->volume, and pauses or
  * resumes the VM. */
 void vm_storage_follow(struct cluster *cluster, uint32_t vm, struct effects *effects);

@@ -69,9 +69,9 @@ static void add_devices(struct inspection *sheet, uint32_t vm) {
   const char *path = hardware_text(cluster, owner, HW_VM_PATH);
   if (path[0] != '\0')
     inspection_value(sheet, "Configuration", "%s", path);
-  if (inspected_vm(sheet, vm)->volume != CLUSTER_NONE)
-    inspection_value(sheet, "Volume", "%s",
-                     cluster_name(cluster, OBJECT_RESOURCE, inspected_vm(sheet, vm)->volume));
+  uint32_t csv = vm_storage_configuration_csv(world_view_of_machine(sheet->world, vm), vm);
+  if (csv != CLUSTER_NONE)
+    inspection_value(sheet, "Volume", "%s", cluster_name(cluster, OBJECT_RESOURCE, csv));
   while ((device = hardware_next(cluster, owner, HW_DRIVE, device)) != CLUSTER_NONE) {
     uint32_t file = vm_storage_file_in(cluster, device);
     inspection_value(

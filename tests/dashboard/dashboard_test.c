@@ -250,6 +250,26 @@ Test(dashboard, a_long_run_keeps_the_recent_history) {
   cr_assert_str_eq(text_at(last_with(lab.marks, "name", "A"), "state"), "up");
 }
 
+Test(dashboard, a_vm_shows_a_disk_that_has_become_a_shared_volume) {
+  watched_close(&lab);
+  watched_open(&lab, NULL);
+  watched_play(&lab, "host N1 memory=64GiB\ndisk 1 size=200GiB letter=S\n"
+                     "New-Cluster -Name LAB -Node N1\nGet-ClusterAvailableDisk | Add-ClusterDisk\n"
+                     "advance 5s\nNew-VM OLD -ComputerName N1 -Path S:\\\n"
+                     "Add-ClusterSharedVolume \"Cluster Disk 1\"\n"
+                     "Add-ClusterVirtualMachineRole -VMName OLD");
+  json_t *snapshot = watched_read(&lab, "role", "OLD"), *section = NULL;
+  const json_t *volume = NULL;
+  size_t i = 0;
+  json_array_foreach(json_object_get(json_object_get(snapshot, "inspection"), "sections"), i,
+                     section) {
+    if (volume == NULL)
+      volume = last_with(json_object_get(section, "properties"), "name", "Volume");
+  }
+  cr_expect_str_eq(text_at(volume, "value"), "Cluster Disk 1");
+  json_decref(snapshot);
+}
+
 Test(dashboard, what_does_not_exist_has_no_inspection) {
   static const char *const rows[][2] = {{"node", "N9"},   {"vm", "A"},
                                         {"role", "\xFF"}, {"volume", "Virtual Machine A"},
