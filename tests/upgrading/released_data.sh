@@ -104,9 +104,8 @@ only_in_0_4_0() {
 }
 
 # The stand-ins need PowerShell, so released_stand_ins.sh checks them.
-only_in_0_5_0() {
+since_0_5_0() {
   since_0_4_0
-  expect 0 '^c6cdb02b23098e7a$' "$wsfcsim" replay "$old/server.journal"
 
   unpack pending-restarts
   restarts="(Get-WURebootStatus N1,N2,N3 -Silent) -join ','"
@@ -133,6 +132,75 @@ only_in_0_5_0() {
   expect 0 'as if they ran on Hyper-V' "$wsfcsim" whatif "$old/scenarios/study-converted.scn"
   echo 'Get-WURebootStatus HV3 -Silent' >question
   expect 0 '^True$' "$wsfcsim" serve "$old/scenarios/rehearsal.scn" -- "$wsfcsim" shell <question
+}
+
+only_in_0_5_0() {
+  since_0_5_0
+  expect 0 '^c6cdb02b23098e7a$' "$wsfcsim" replay "$old/server.journal"
+}
+
+# ask_about_namesakes OPTION...: asks the question that wrote a folder for two clusters of the same name.
+ask_about_namesakes() {
+  WSFCSIM_DEFAULTS=$release "$wsfcsim" whatif "$old/../refuted/same-name-vinfo.csv" "$old/../refuted/same-name-vhost.csv" "$@"
+}
+
+only_in_0_6_0() {
+  since_0_5_0
+  expect 0 '^b5db9c32b0f282c1$' "$wsfcsim" replay "$old/server.journal"
+
+  unpack staged-failures
+  failures="(Get-WinEvent -ComputerName N1 -FilterHashtable @{LogName='System';Id=21502}).Message"
+  expect 0 "APP' failed at migration source.*0x80070569" say "$failures"
+  expect 0 "WEB' failed at migration destination.*0x0000139F" say "$failures"
+  expect 0 'source.*0x80070569' say 'Move-ClusterVirtualMachineRole APP -Node N3'
+  expect 0 'destination.*0x0000139F' say 'Move-ClusterVirtualMachineRole WEB -Node N2'
+  expect 0 '^WEB +N2 +Online' say 'advance 1h' 'Move-ClusterVirtualMachineRole WEB -Node N2'
+  expect 0 'source.*0x8007000E' say 'advance 1h' 'Move-ClusterVirtualMachineRole WEB -Node N3'
+  unpack ended-drain
+  expect 0 '^WEB +N1 +Online' say 'advance 1d' Get-ClusterGroup
+
+  # Each rule that 0.6.0 corrected gives another result here with the defaults of 0.5.
+  unpack paused-nodes
+  expect 0 '^Online,Offline$' say 'advance 1min' "(Get-ClusterGroup SQL,WEB).State -join ','"
+  expect 0 '^WEB +N2 +Online' say 'Resume-ClusterNode N2' 'advance 1min' Get-ClusterGroup
+  unpack average-load
+  expect 0 '^NODE2,NODE3,NODE2,NODE3,NODE2,NODE1,NODE1,NODE1$' \
+    say 'advance 25min' "(Get-ClusterGroup WEB*).OwnerNode.Name -join ','"
+  unpack failed-disk
+  expect 0 '^Cluster Disk 1 +Online +Available Storage' \
+    say 'Remove-ClusterGroup V10 -RemoveResources -Force' 'fault storage N1 return' 'advance 1d' Get-ClusterResource
+  unpack full-fault-domain
+  expect 0 '' say 'advance 1h'
+  expect 0 '^11$' sqlite3 t.db "SELECT count(*) FROM v_change WHERE property = 'OwnerNode' AND object IN ('F19', 'F21')"
+  unpack migration-networks
+  expect 0 '^Total +: 50\.692386 s' say 'Move-ClusterVirtualMachineRole SQL -Node N2' 'show migration SQL'
+  expect 0 '^False$' say 'Test-Connection N3 -TcpPort 6600'
+
+  # RESTARTED was once turned on outside the range of its MAC address, and MOVED is now on a host with another range.
+  unpack migration-networks
+  expect 0 'a renewed dynamic MAC address' say 'Get-VMNetworkAdapter -VMName RESTARTED' 'show gaps'
+  expect 0 '^No gaps' say 'Get-VMNetworkAdapter -VMName MOVED' 'show gaps'
+  expect 0 'a renewed dynamic MAC address' \
+    say 'Stop-VM MOVED -TurnOff' 'Start-VM MOVED' 'Get-VMNetworkAdapter -VMName MOVED' 'show gaps'
+
+  # These contain checks and waits that fail, and values that can never match.
+  expect 0 '^ac363f96dce79948$' "$wsfcsim" replay "$old/checks.journal"
+  expect 0 '^5 of 5 checks are met: lab solved' "$wsfcsim" replay "$old/checks.journal"
+  expect 0 ' 0 differences.* ac363f96dce79948$' "$wsfcsim" run "$old/scenarios/saved-checks.scn"
+  expect 0 '^"Ann","misspelt-lab",solved,5,5,' \
+    "$wsfcsim" lab grade "$old/labs/misspelt-submission.txt" --labs "$old/labs/misspelt-lab.scn" --format csv
+
+  expect 0 'would need 150 % of the processors' "$wsfcsim" whatif "$old/scenarios/study-load.scn"
+  cp -R kept/namesakes-results kept/namesakes-overview .
+  expect 0 '^# Lima/Cluster01' ask_about_namesakes --lose each --out namesakes-results
+  for name in cluster-1/trials.csv cluster-1/outages.csv cluster-2/trials.csv cluster-2/outages.csv; do
+    expect 0 '' cmp kept/namesakes-results/$name namesakes-results/$name
+  done
+  expect 0 '^# Lima/Cluster01' ask_about_namesakes --all --out namesakes-overview
+  expect 0 '^0$' sqlite3 :memory: "SELECT count(*) FROM (
+    SELECT fullkey, atom FROM json_tree(CAST(readfile('kept/namesakes-overview/summary.json') AS TEXT))
+      WHERE type <> 'text' OR key = 'name'
+    EXCEPT SELECT fullkey, atom FROM json_tree(CAST(readfile('namesakes-overview/summary.json') AS TEXT)))"
 }
 
 "only_in_$(echo "$release" | tr . _)" || bad=$((bad + 1))

@@ -1,0 +1,7 @@
+"command: $(Get-Tpm)"
+"program: $(C:\Tools\agent.exe)"
+"property: $((Get-VM SQL01).SizeOfSystemFiles)"
+"class: $((Get-CimInstance Win32_Share).Name)"
+"service: $((Get-Service W32Time).Status)"
+"key: $(Test-Path 'HKLM:\SOFTWARE\A vendor')"
+"value: $(Get-ItemPropertyValue 'HKLM:\SOFTWARE\Microsoft\Windows NT\CurrentVersion' UBR)"
