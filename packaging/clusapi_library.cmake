@@ -133,6 +133,7 @@ if(NOT WIN32 AND NOT APPLE)
     file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/include/win32/${CMAKE_MATCH_1} CONTENT
       "#ifdef _WIN32\n#include_next <${CMAKE_MATCH_1}>\n#else\n#include \"sim/${CMAKE_MATCH_2}\"\n#endif\n" @ONLY)
   endforeach()
+  configure_file(${CMAKE_CURRENT_LIST_DIR}/win32_inttypes.h ${PROJECT_BINARY_DIR}/include/win32/inttypes.h COPYONLY)
 endif()
 
 # What find_package(clusapi) calls them, for projects that build this one with their own.

@@ -21,7 +21,7 @@ $known = @{
     'byte' = 'byte'; 'char' = 'char'; 'object' = 'object'; 'datetime' = 'System.DateTime'
     'guid' = 'System.Guid'; 'timespan' = 'System.TimeSpan'; 'version' = 'System.Version'; 'hashtable' = 'System.Collections.Hashtable'
     'switch' = 'SwitchParameter'; 'psobject' = 'PSObject'; 'pscredential' = 'PSCredential'; 'securestring' = 'System.Security.SecureString'
-    'ciminstance' = 'Microsoft.Management.Infrastructure.CimInstance'
+    'ciminstance' = 'Wsfcsim.CimInstance'
     'CimSession' = 'Wsfcsim.CimSession'
     'System.Management.Automation.CredentialAttribute()' = 'PSCredential'
 }

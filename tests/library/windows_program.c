@@ -4,6 +4,7 @@
 #include <ResApi.h>
 #include <StrSafe.h>
 #include <Windows.h>
+#include <inttypes.h>
 #include <tchar.h>
 
 static int bad;
@@ -39,6 +40,20 @@ static void check_formats(void) {
       StringCchCat(small, ARRAYSIZE(small), L"S") != STRSAFE_E_INSUFFICIENT_BUFFER)
     bad++;
   expect(small, L"CLUSTER");
+}
+
+/* C11 7.8.1: these macros fit their types on every system. */
+static void check_format_macros(void) {
+  char text[100];
+  uint64_t read = 0;
+  snprintf(text, sizeof text, "%" PRIu64 " %" PRId64 " %" PRIxPTR " %" PRIuMAX " %" PRIuFAST32,
+           UINT64_C(8) << 30, -(INT64_C(1) << 40), (uintptr_t)1 << 31, UINTMAX_C(1) << 33,
+           (uint_fast32_t)7);
+  if (strcmp(text, "8589934592 -1099511627776 80000000 8589934592 7") != 0 ||
+      sscanf(text, "%" SCNu64, &read) != 1 || read != UINT64_C(8) << 30) {
+    fprintf(stderr, "the macros of <inttypes.h> gave %s\n", text);
+    bad++;
+  }
 }
 
 static void check_texts(void) {
@@ -138,6 +153,7 @@ int _tmain(int argc, TCHAR *argv[]) {
   HCLUSTER cluster = OpenCluster(NULL);
   HGROUP group = OpenClusterGroup(cluster, argc > 1 ? argv[1] : L"SQL01");
   check_formats();
+  check_format_macros();
   check_texts();
   check_events();
   check_loading();

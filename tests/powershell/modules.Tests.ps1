@@ -21,7 +21,7 @@ Describe 'The module FailoverClusters' {
             $its = (Get-Command $row.cmdlet).Parameters[$row.parameter]
             $sets = $row.sets ? $row.sets -split ';' : '__AllParameterSets'
             $type = $row.type -replace 'ciminstance', 'CimInstance' -replace '^.*CredentialAttribute.*$', 'pscredential'
-            $known = $type -like 'CimInstance*' ? $null : $type -as [type] # in scripts, that name is the simulated type
+            $known = $type -as [type]
             $ok = $its -and ($known ? $its.ParameterType -eq $known : $its.ParameterType.FullName.Replace('+', '.').EndsWith($type.Replace('+', '.'))) -and
                 -not (Compare-Object $sets @($its.ParameterSets.Keys)) -and
                 -not (Compare-Object @($row.aliases -split ';' -ne '') @($its.Aliases))
