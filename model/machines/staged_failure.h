@@ -16,6 +16,12 @@ static inline bool migration_cause_is_staged(uint32_t cause) {
   return cause == LOG_ID_MIGRATION_STAGED_FOR_VM || cause == LOG_ID_MIGRATION_STAGED_FOR_HOST;
 }
 
+/* The event sets such a failure, and does not remove one. */
+static inline bool event_stages_failure(const struct event *event) {
+  return (event->kind == EVENT_FAIL_MIGRATIONS_OF || event->kind == EVENT_FAIL_MIGRATIONS_TO) &&
+         event->value != 0;
+}
+
 /* The event log keeps the code in an entry's cause.  These two convert between them. */
 static inline uint32_t staged_failure_log_cause(uint32_t code) {
   return code > INT32_MAX ? code : CAUSES_STAGED + code;

@@ -17,7 +17,10 @@ static const char *default_library(void) {
   strcpy(path + (length < MAX_PATH ? length : 0), "\\clusapi.dll");
   return path;
 }
+#define WITHOUT_DEFAULT_LIBRARY ""
 #else
+#define WITHOUT_DEFAULT_LIBRARY                                                                    \
+  "a real cluster needs Windows; elsewhere, name a ClusAPI library with --library FILE. "
 static const char *default_library(void) {
   return "libclusapi.so";
 }
@@ -112,7 +115,8 @@ bool win32_backend_open(const char *file, struct backend *backend, char *error, 
   version_function *version = NULL;
   assert(!loaded.open && backend != NULL);
   if (uv_dlopen(name, &loaded.library) != 0) {
-    snprintf(error, room, "%s cannot be loaded: %s", name, uv_dlerror(&loaded.library));
+    snprintf(error, room, "%s%s cannot be loaded: %s", file == NULL ? WITHOUT_DEFAULT_LIBRARY : "",
+             name, uv_dlerror(&loaded.library));
     uv_dlclose(&loaded.library);
     return false;
   }

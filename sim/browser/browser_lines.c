@@ -91,6 +91,7 @@ static void answer_console(struct browser *browser, bool ok) {
   const struct scenario *scenario = browser->scenario;
   struct world_line answer = {.ok = ok,
                               .refused = scenario->refused,
+                              .failed = scenario->failed,
                               .typed = browser->typed,
                               .column = scenario->error_column};
   browser->typed = (struct typed_answer){0};

@@ -1,6 +1,7 @@
 #include "sim/engine/engine.h"
 #include "model/groups/move_queue.h"
 #include "model/invariant.h"
+#include "model/machines/staged_failure.h"
 #include "model/machines/vm_migration.h"
 #include "model/machines/vm_move.h"
 #include "model/placement/balancer.h"
@@ -145,6 +146,8 @@ static void follow(struct engine *engine, const struct change *change) {
     return;
   case PROPERTY_MIGRATION_PHASE:
     engine_wake_faults(engine, change);
+    if (engine->unmet.count > 0)
+      unmet_faults_note_phase(engine, change->subject);
     return;
   case PROPERTY_CLUSTER_COMMON:
     migration_bandwidth_follow(engine, change);
@@ -334,6 +337,8 @@ bool engine_apply(struct engine *engine, const struct event *event, struct effec
   engine->request = event;
   bool legal = event_routing_bring(engine, &placed, effects);
   engine->request = NULL;
+  if (legal && event_stages_failure(event))
+    unmet_faults_note_staging(engine, event, ++engine->unmet.numbered);
   if (legal && effects->created_kind == OBJECT_GROUP)
     engine->moved_at[effects->created] = 0;
   if (legal && effects->created_kind == OBJECT_VM) {
@@ -382,9 +387,10 @@ void engine_run_next(struct engine *engine) {
   /* What the world answers to an order is always legal; a fault or an automatic start may not be.
    */
   assert(legal || !answers_order || timer >= engine_fault_timer(engine, 0));
-  (void)legal;
-  if (fault != CLUSTER_NONE)
+  if (fault != CLUSTER_NONE) {
+    unmet_faults_note_timer(engine, fault, &event, legal);
     engine_fault_again(engine, fault, &event);
+  }
   end_instant(engine);
 }
 

@@ -13,6 +13,7 @@
 #include "sim/engine/guest_uptime.h"
 #include "sim/engine/link_sharing.h"
 #include "sim/engine/transfer.h"
+#include "sim/engine/unmet_faults.h"
 #include "sim/engine/world_data.h"
 
 enum timing {
@@ -34,6 +35,9 @@ struct fault {
   struct world_recurrence again;
   uint64_t drawn;  /* random times so far */
   uint64_t stream; /* they come from; 0: the fault's place, as in databases that have none */
+  /* For unmet_faults.h; a database has neither. */
+  uint32_t number;
+  bool awaits_first; /* it recurs, and has not happened yet */
 };
 
 /* How many lines of the event log, and notifications, are kept: the oldest are overwritten. */
@@ -115,6 +119,7 @@ struct engine {
   uint64_t validations, validated_by[NODES_MAX];
   struct configuration_copies copies;
   struct view views[VIEWS_MAX];
+  struct unmet_faults unmet;
   struct fault faults[FAULTS_MAX]; /* last: the columns of databases are near the beginning */
 };
 
@@ -184,6 +189,9 @@ bool engine_queue_fault_again(struct engine *engine, const struct event *event,
 
 /* What ends a fault: the host returns, the interface is up.  False where nothing does. */
 bool engine_repair_of(const struct event *fault, struct event *repair);
+
+/* Whether two events for one object are the same fault, and not a fault and its repair. */
+bool engine_is_same_fault(const struct event *a, const struct event *b);
 
 /* For the loop: a machine has entered a phase. */
 void engine_wake_faults(struct engine *engine, const struct change *change);

@@ -227,6 +227,8 @@ bool engine_copy(struct engine *to, const struct engine *from) {
   memcpy(to->validated_by, from->validated_by, sizeof to->validated_by);
   copy_used(to->faults, to->fault_count, from->faults, from->fault_count, sizeof *to->faults);
   to->fault_count = from->fault_count;
+  memcpy(&to->unmet, &from->unmet,
+         offsetof(struct unmet_faults, listed) + from->unmet.count * sizeof *from->unmet.listed);
   touch_list_clear(&to->touched_transfers);
   touch_list_clear(&to->touched_timers);
   touch_list_clear(&to->touched_log);

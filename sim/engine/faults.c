@@ -32,11 +32,12 @@ uint32_t engine_room_for_faults(const struct engine *engine) {
   return room;
 }
 
-static struct fault *take(struct engine *engine, uint32_t fault) {
+static void take(struct engine *engine, uint32_t fault, struct fault queued) {
   assert(fault < FAULTS_MAX && !engine->faults[fault].waiting);
   if (fault >= engine->fault_count)
     engine->fault_count = fault + 1;
-  return &engine->faults[fault];
+  queued.number = ++engine->unmet.numbered;
+  engine->faults[fault] = queued;
 }
 
 bool engine_queue_fault_at(struct engine *engine, uint64_t at, const struct event *event) {
@@ -44,7 +45,7 @@ bool engine_queue_fault_at(struct engine *engine, uint64_t at, const struct even
   assert(at >= engine->now && event->name == NULL);
   if (fault == CLUSTER_NONE)
     return false;
-  *take(engine, fault) = (struct fault){.event = *event};
+  take(engine, fault, (struct fault){.event = *event});
   arm(engine, fault, at, event);
   return true;
 }
@@ -55,8 +56,8 @@ bool engine_queue_fault_in_phase(struct engine *engine, uint32_t vm, enum vm_mig
   assert(phase < MIGRATION_PHASE_COUNT && event->name == NULL);
   if (fault == CLUSTER_NONE)
     return false;
-  *take(engine, fault) =
-      (struct fault){.waiting = true, .vm = vm, .phase = phase, .delay = delay, .event = *event};
+  take(engine, fault,
+       (struct fault){.waiting = true, .vm = vm, .phase = phase, .delay = delay, .event = *event});
   return true;
 }
 
@@ -72,7 +73,7 @@ void engine_wake_faults(struct engine *engine, const struct change *change) {
 
 /* --- again and again --- */
 
-static bool is_event(const struct event *a, const struct event *b) {
+bool engine_is_same_fault(const struct event *a, const struct event *b) {
   return a->kind == b->kind && a->argument == b->argument && a->value == b->value;
 }
 
@@ -100,7 +101,7 @@ bool engine_repair_of(const struct event *fault, struct event *repair) {
       }
       if (repair->kind == EVENT_DRIVE_RETURNED) /* the same drive */
         repair->value = fault->value;
-      return !is_event(repair, fault);
+      return !engine_is_same_fault(repair, fault);
     }
   return false;
 }
@@ -164,7 +165,7 @@ void engine_fault_again(struct engine *engine, uint32_t index, const struct even
   struct fault *fault = &engine->faults[index];
   const struct world_recurrence *again = &fault->again;
   struct event repair;
-  bool begins = is_event(event, &fault->event);
+  bool begins = engine_is_same_fault(event, &fault->event);
   assert(index < FAULTS_MAX);
   if (begins && again->lasts > 0 && engine_repair_of(&fault->event, &repair)) {
     arm(engine, index, engine->now + repair_time(engine, index), &repair);
@@ -203,7 +204,11 @@ bool engine_queue_fault_again(struct engine *engine, const struct event *event,
   if (fault == CLUSTER_NONE)
     return false;
   uint64_t stream = again->mean > 0 ? stream_of(engine, event) : 0;
-  *take(engine, fault) = (struct fault){.event = *event, .again = *again, .stream = stream};
+  take(engine, fault,
+       (struct fault){.event = *event,
+                      .again = *again,
+                      .stream = stream,
+                      .awaits_first = again->delay > 0 || again->mean > 0});
   engine->faults[fault].again.delay = 0; /* to the first alone */
   if (again->delay > 0)
     arm(engine, fault, engine->now + again->delay, event);
@@ -222,7 +227,7 @@ void engine_end_recurrence(struct engine *engine) {
       continue;
     fault->again.every = fault->again.mean = 0;
     if (event_queue_armed(view_blocks_queue(engine, 0), timer) &&
-        is_event(&view_blocks_queue(engine, 0)->timers[timer].event, &fault->event))
+        engine_is_same_fault(&view_blocks_queue(engine, 0)->timers[timer].event, &fault->event))
       event_queue_cancel(view_blocks_queue(engine, 0), timer);
   }
 }

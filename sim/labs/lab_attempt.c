@@ -5,6 +5,7 @@
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/commands/check_sentence.h"
 #include "sim/scenario/commands/course_check.h"
+#include "sim/scenario/commands/impossible_value.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include <stdio.h>
@@ -153,6 +154,8 @@ bool lab_attempt_begin(struct lab_attempt *attempt, struct world *world,
     return false;
   }
   reader->world = world;
+  reader->file = &attempt->lab->file;
+  reader->accepts_any_value = true; /* see lab_attempt_warnings() */
   reader->backend = sim_backend_again(world);
   reader->level = world_cluster(world)->level;
   attempt->defaults = world_cluster(world)->defaults;
@@ -177,6 +180,16 @@ bool lab_attempt_begin(struct lab_attempt *attempt, struct world *world,
   for (size_t i = 0; i < attempt->count; i++)
     attempt->checks[i].condition = !attempt->checks[i].limit && failure_of(attempt, i)[0] == '\0';
   return true;
+}
+
+void lab_attempt_warnings(struct lab_attempt *attempt, struct text *lines) {
+  char warning[LAB_ERROR_SIZE];
+  for (size_t i = 0; i < attempt->count; i++) {
+    if (impossible_value_is_absent(attempt->reader, &attempt->parsed[i].words))
+      continue;
+    lab_error_at(attempt->lab, attempt->lab->checks.items[i], attempt->reader->error, warning);
+    text_format(lines, "wsfcsim: warning: %s\n", warning);
+  }
 }
 
 void lab_attempt_suspend(struct lab_attempt *attempt) {
@@ -292,8 +305,8 @@ static const char *failure_of(struct lab_attempt *attempt, size_t i) {
   if (watch.on_report != NULL)
     watch.on_report(watch.context, reader);
   if (attempt->parsed[i].historic)
-    course_check_end(&attempt->history->sights[i], now, now - attempt->history->began,
-                     &reader->output);
+    (void)course_check_end(&attempt->history->sights[i], now, now - attempt->history->began,
+                           &reader->output);
   else if (!command_check(reader, &attempt->parsed[i].words))
     return reader->error;
   if (reader->output.failed) {

@@ -30,6 +30,10 @@ uint32_t lab_attempt_defaults(const struct lab_attempt *attempt);
 bool lab_attempt_begin(struct lab_attempt *attempt, struct world *world,
                        char error[LAB_ERROR_SIZE]);
 
+/* Appends a line for the lab's author about each check that can never fail.  Call it after
+ * lab_attempt_begin(). */
+void lab_attempt_warnings(struct lab_attempt *attempt, struct text *lines);
+
 /* Ignores the world until the next lab_attempt_begin() or lab_attempt_recall(). */
 void lab_attempt_suspend(struct lab_attempt *attempt);
 

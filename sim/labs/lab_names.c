@@ -75,10 +75,15 @@ bool lab_names_add(struct lab_names *names, const struct cluster *cluster,
     const char *word; /* that precedes a name */
     enum object_kind kind;
     bool is_value;
-  } places[] = {{"group", OBJECT_GROUP, false},          {"resource", OBJECT_RESOURCE, false},
-                {"network", OBJECT_NETWORK, false},      {"vm", OBJECT_VM, false},
-                {"downtime", OBJECT_VM, false},          {"OwnerGroup", OBJECT_GROUP, true},
-                {"Witness", OBJECT_RESOURCE, true},      {"MigrationNetwork", OBJECT_NETWORK, true},
+  } places[] = {{"group", OBJECT_GROUP, false},
+                {"role", OBJECT_GROUP, false},
+                {"resource", OBJECT_RESOURCE, false},
+                {"network", OBJECT_NETWORK, false},
+                {"vm", OBJECT_VM, false},
+                {"downtime", OBJECT_VM, false},
+                {"OwnerGroup", OBJECT_GROUP, true},
+                {"Witness", OBJECT_RESOURCE, true},
+                {"MigrationNetwork", OBJECT_NETWORK, true},
                 {"SwitchNetworks", OBJECT_NETWORK, true}};
   size_t count = check_word_count(check);
   for (size_t i = 1; i + 1 < count; i++)

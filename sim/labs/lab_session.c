@@ -1,6 +1,7 @@
 #include "sim/labs/lab_session.h"
 #include "sim/labs/lab_rules.h"
 #include "sim/requests/world.h"
+#include "sim/scenario/session_file.h"
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -59,7 +60,8 @@ static bool observe(struct lab_session *lab, char error[LAB_ERROR_SIZE]) {
 /* The lines form one group, which a single undo takes back. */
 static bool set_up(struct session *session, const struct lab *lab, char error[LAB_ERROR_SIZE]) {
   for (size_t i = 0; i < lab->setup.count; i++) {
-    struct session_answer answer = session_run(session, lab->setup.items[i]->text, i > 0);
+    struct session_answer answer =
+        session_run_of_file(session, &lab->file, lab->setup.items[i]->text, i > 0);
     if (!answer.ok) {
       lab_error_at(lab, lab->setup.items[i], answer.error, error);
       return false;

@@ -88,12 +88,19 @@ static void start_clock(void) {
   library.started_here = world_now(library.cluster.world);
 }
 
+/* A test may ask later what has happened since now.  Without memory for that, it gets an error. */
+static void begin_cluster(void) {
+  if (!world_has_history(library.cluster.world))
+    (void)world_line_begin_history(library.cluster.world, NULL);
+  start_clock();
+}
+
 static void open_cluster(void) {
   struct library_choice choice = library.chosen ? library.choice : library_choice_of_environment();
   library.refusal = WIN32_SUCCESS;
   library.status = library_open(&choice, &library.cluster);
   if (library.status == WIN32_SUCCESS)
-    start_clock();
+    begin_cluster();
 }
 
 static void close_cluster(void) {
@@ -156,7 +163,7 @@ uint32_t library_start(const char *scenario) {
   library.orphan = false;
   library.status = library_open_text(scenario, &library.cluster);
   if (library.status == WIN32_SUCCESS)
-    start_clock();
+    begin_cluster();
   uint32_t status = library.status;
   uv_mutex_unlock(&library.lock);
   return status;
@@ -218,9 +225,7 @@ static uint32_t change_cluster(const struct library_choice *choice) {
   library.orphan = false;
   library.cluster = next;
   library.status = library.refusal = WIN32_SUCCESS;
-  if (!world_has_history(next.world)) /* so that the first command costs no more than the others */
-    (void)world_line_begin_history(next.world, NULL);
-  start_clock();
+  begin_cluster();
   return status;
 }
 

@@ -6,7 +6,7 @@
 #include "sim/scenario/language/assumed_defaults.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/words.h"
-#include "sim/scenario/session.h"
+#include "sim/scenario/session_file.h"
 #include "sim/text/terminal_safety.h"
 #include <errno.h>
 #include <stdio.h>
@@ -73,14 +73,14 @@ static uint32_t fail_opening(struct library_opened *opened, uint32_t status, con
   return status;
 }
 
-/* Warns of a command that the cluster rejected, unless the scenario expects that output. */
+/* Warns of a refused command or a failed check, unless the scenario expects that output. */
 static void tell_of_refusal(const char *name, const struct scenario_command *command,
                             const char *output) {
   char sentence[SENTENCE_ROOM];
   if (strcmp(output, command->expected) == 0)
     return;
-  snprintf(sentence, sizeof sentence, "%s:%zu: %.*s", name, command->line,
-           (int)strcspn(output, "\n"), output);
+  snprintf(sentence, sizeof sentence, "%s:%zu: %.*s", command->path != NULL ? command->path : name,
+           command->line, (int)strcspn(output, "\n"), output);
   library_say(sentence);
 }
 
@@ -108,8 +108,9 @@ static uint32_t run(struct library_opened *opened, const char *name,
   for (size_t i = 0; i < file->count; i++) {
     if (lab && words_begin(file->commands[i].text, "task", &words))
       return begin_opened_lab(opened, name);
-    struct session_answer answer = session_run(opened->session, file->commands[i].text, false);
-    if (answer.ok && answer.refused)
+    struct session_answer answer =
+        session_run_of_file(opened->session, file, file->commands[i].text, false);
+    if (answer.ok && (answer.refused || answer.failed))
       tell_of_refusal(name, &file->commands[i], answer.output);
     if (answer.ok)
       continue;
@@ -117,7 +118,9 @@ static uint32_t run(struct library_opened *opened, const char *name,
     opened->later = refusal != WIN32_SUCCESS;
     if (opened->later)
       return fail_opening(opened, refusal, answer.error);
-    snprintf(sentence, sizeof sentence, "%s:%zu: %s", name, file->commands[i].line, answer.error);
+    const struct scenario_command *command = &file->commands[i];
+    snprintf(sentence, sizeof sentence, "%s:%zu: %s", command->path != NULL ? command->path : name,
+             command->line, answer.error);
     return fail_opening(opened, WIN32_INVALID_DATA, sentence);
   }
   if (lab) {

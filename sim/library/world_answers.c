@@ -1,13 +1,11 @@
 /* The simulated world for programs: a line of the scenario language, and its answer as JSON. */
-#include "model/quorum/quorum.h"
 #include "model/state/status.h"
 #include "sim/library/library_cluster.h"
-#include "sim/library/library_gaps.h"
 #include "sim/library/library_server.h"
+#include "sim/library/program_line.h"
 #include "sim/library/wsfcsim.h"
 #include "sim/remote/remote_clusapi.h"
 #include "sim/remote/remote_lines.h"
-#include "sim/scenario/language/words.h"
 #include "sim/text/json_writer.h"
 #include <assert.h>
 #include <stdlib.h>
@@ -59,20 +57,6 @@ static char *end(struct text *json, uint32_t status) {
   return answer;
 }
 
-static char *command_on_server(const char *line, const struct line_watcher *watcher) {
-  struct text json = {.bytes = NULL};
-  struct remote_answer answer;
-  library_server_command(line, watcher, &answer);
-  library_gaps_of_lines(text_get(&answer.line.typed.gaps));
-  if ((answer.flags & ANSWER_NO_WITNESS) != 0)
-    library_tell(QUORUM_WITHOUT_WITNESS);
-  json_begin_object(&json, NULL);
-  world_line_json(&answer.line, answer.time, answer.status, &json);
-  json_put_number(&json, "loads", answer.loads);
-  remote_answer_free(&answer);
-  return end(&json, WIN32_SUCCESS);
-}
-
 /* The output of a load is its warnings, one on each line. */
 static char *open_on_server(const char *scenario, const char *database, const char *clock) {
   struct text json = {.bytes = NULL};
@@ -92,42 +76,16 @@ static char *open_on_server(const char *scenario, const char *database, const ch
   return end(&json, WIN32_SUCCESS);
 }
 
-/* "lab FILE" replaces the cluster, so it is opened before the line runs. */
-static uint32_t begin_lab(const char *line) {
-  struct words words;
-  if (!words_begin(line, "lab", &words) || words.count != 2)
-    return WIN32_SUCCESS;
-  return library_choose(&(struct library_choice){.scenario = words.word[1].text, .lab = true},
-                        NULL);
-}
-
 static char *run_command(const char *line, const struct line_watcher *watcher) {
   struct text json = {.bytes = NULL};
-  struct world_line answer = {.ok = false};
+  struct remote_answer answer;
   library_be_silent();
-  if (line == NULL) {
-    add_error(&json, "expected a command", 0, WIN32_INVALID_PARAMETER);
-    return end(&json, WIN32_SUCCESS);
-  }
-  if (library_gaps_answer(line, &answer)) {
-    json_begin_object(&json, NULL);
-    world_line_json(&answer, 0, WIN32_SUCCESS, &json);
-    world_line_free(&answer);
-    return end(&json, WIN32_SUCCESS);
-  }
-  if (library_server_table() != NULL)
-    return command_on_server(line, watcher);
-  uint32_t status = begin_lab(line);
-  if (status == WIN32_SUCCESS)
-    status = library_enter();
-  if (status != WIN32_SUCCESS)
-    return end(&json, status);
-  library_command(line, watcher, &answer);
+  uint32_t status = program_line_run(line, watcher, &answer);
   json_begin_object(&json, NULL);
-  world_line_json(&answer, library_time(), WIN32_SUCCESS, &json);
-  status = library_leave();
-  library_gaps_of_lines(text_get(&answer.typed.gaps));
-  world_line_free(&answer);
+  world_line_json(&answer.line, answer.time, answer.status, &json);
+  if (line != NULL && library_server_table() != NULL)
+    json_put_number(&json, "loads", answer.loads);
+  remote_answer_free(&answer);
   return end(&json, status);
 }
 

@@ -5,7 +5,8 @@
  *
  *   {"ok":true,"time":12.288176,"values":[{"Name":"SQL01","IsClustered":true}],"errors":[],
  *    "notices":[],"types":[{"first":0,"class":"VirtualMachine",...}],"refused":false,
- *    "output":"...","objects":[{"Name":"SQL01","IsClustered":"True"}]}
+ *    "output":"...","objects":[{"Name":"SQL01","IsClustered":"True"}],"failed":false,
+ *    "succeeded":true}
  *   {"ok":false,"error":"there is no host 'NODE9'","column":12,"status":0}
  *
  * time      The cluster's clock in seconds.
@@ -22,6 +23,8 @@
  * refused   True if there are errors.
  * output    What the command prints.  Its wording can change between versions.
  * objects   The rows of the tables in the output, with every cell as a string.
+ * failed    True if the line is a `check` or `await` that does not hold.
+ * succeeded True if WsfcsimRun() would return 0 for the line.
  * status    Why there is no cluster, as a Win32 code.
  * warnings  Present if there are any: messages that the library prints on stderr for programs that
  *           only call ClusAPI. */
@@ -30,6 +33,24 @@
 #ifdef __cplusplus
 extern "C" {
 #endif
+
+/* Runs a line of the scenario language, for a test:
+ *
+ *   if (WsfcsimRun("check group SQL01 OwnerNode NODE2") != 0)
+ *     puts(WsfcsimReason());
+ *
+ * Returns 0 only if the line is valid, nothing was refused, and what it asserts holds.  A refused
+ * request returns its Win32 status, as does a `control` line whose status is neither 0 nor
+ * ERROR_IO_PENDING.  A text of several lines runs up to the first that does not return 0. */
+DWORD WINAPI WsfcsimRun(const char *line);
+
+#define WSFCSIM_INVALID_LINE     22   /* ERROR_BAD_COMMAND */
+#define WSFCSIM_ASSERTION_FAILED 668  /* ERROR_ASSERTION_FAILURE */
+#define WSFCSIM_REFUSED          4320 /* ERROR_REQUEST_REFUSED: a refusal without a Win32 status */
+
+/* Why this thread's last WsfcsimRun() did not return 0, or "".  The text is valid until the
+ * thread's next WsfcsimRun(), and must not be freed. */
+const char *WINAPI WsfcsimReason(void);
 
 /* Runs a line of the scenario language on the cluster of this process.  A line that is no command
  * changes nothing.

@@ -36,6 +36,8 @@ void remote_answer_put(struct text *frame, const struct remote_answer *answer) {
   frame_put_u32(frame, answer->command);
   frame_put_u32(frame, answer->line.ok);
   frame_put_u32(frame, answer->line.refused);
+  frame_put_u32(frame, answer->line.failed);
+  frame_put_u32(frame, answer->line.error_status);
   frame_put_u32(frame, (uint32_t)answer->line.column);
   frame_put_string(frame, answer->line.error);
   for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
@@ -53,6 +55,8 @@ bool remote_answer_get(struct frame_reader *reader, struct remote_answer *answer
   answer->command = frame_get_u32(reader);
   answer->line.ok = frame_get_u32(reader) != 0;
   answer->line.refused = frame_get_u32(reader) != 0;
+  answer->line.failed = frame_get_u32(reader) != 0;
+  answer->line.error_status = frame_get_u32(reader);
   answer->line.column = frame_get_u32(reader);
   const char *error = frame_get_bytes(reader, &size);
   snprintf(answer->line.error, sizeof answer->line.error, "%.*s", (int)size, error);

@@ -52,9 +52,10 @@ enum {
   /* The line is sent again, so that it prints why a file could not be written.  It is preceded by
    * a reason and a tab for each file (an empty reason if it was written), and a line end. */
   REQUEST_FILE_ERRORS = 32,
-  REQUEST_JUMPS = 64,    /* `advance` and `await` make any clock jump */
-  REQUEST_PROGRAM = 128, /* a lab answers as it does in libclusapi without a server */
-  REQUEST_WATCHED = 256, /* see FRAME_PROGRESS */
+  REQUEST_JUMPS = 64,         /* `advance` and `await` make any clock jump */
+  REQUEST_PROGRAM = 128,      /* a lab answers as it does in libclusapi without a server */
+  REQUEST_WATCHED = 256,      /* see FRAME_PROGRESS */
+  REQUEST_HOSTS_FOLLOW = 512, /* see scenario_host.hosts_follow */
 };
 
 /* Flags of an answer. */

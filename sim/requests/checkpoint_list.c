@@ -78,6 +78,16 @@ void checkpoint_list_cut(struct checkpoint_list *list, struct history_point poin
     list->count--;
 }
 
+void checkpoint_list_keep_last(struct checkpoint_list *list) {
+  struct checkpoint_list kept = {.items = {*checkpoint_list_last(list)},
+                                 .count = 1,
+                                 .capacity = 1,
+                                 .companion = list->companion};
+  list->items[list->count - 1] = (struct world_checkpoint){.engine = NULL};
+  checkpoint_list_free(list);
+  *list = kept;
+}
+
 void checkpoint_list_free(struct checkpoint_list *list) {
   for (unsigned i = 0; i < list->capacity; i++) {
     engine_destroy(list->items[i].engine);

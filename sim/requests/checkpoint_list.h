@@ -37,6 +37,9 @@ bool checkpoint_list_add(struct checkpoint_list *list, struct engine *engine,
 /* Drops the checkpoints that are later than `point`. */
 void checkpoint_list_cut(struct checkpoint_list *list, struct history_point point);
 
+/* Frees all checkpoints but the last one, and reduces the capacity to one. */
+void checkpoint_list_keep_last(struct checkpoint_list *list);
+
 void checkpoint_list_free(struct checkpoint_list *list);
 
 #endif

@@ -1,4 +1,5 @@
 /* Injects events into a world: at once, later, repeatedly, or in a phase of a migration. */
+#include "sim/requests/world_faults.h"
 #include "sim/requests/world_state.h"
 
 static bool queue_at_time(struct world *world, const void *arguments) {
@@ -69,4 +70,17 @@ uint32_t world_happens_in_phase(struct world *world, uint32_t vm, enum vm_migrat
                                 uint64_t delay, const struct event *event) {
   return queue(world, queue_in_phase,
                (struct fault){.vm = vm, .phase = phase, .delay = delay, .event = *event});
+}
+
+uint32_t world_faults_numbered(const struct world *world) {
+  return world->engine->unmet.numbered;
+}
+
+bool world_next_unmet_fault(const struct world *world, uint32_t *position,
+                            struct unmet_fault *found) {
+  return unmet_faults_next(world->engine, position, found);
+}
+
+uint32_t world_unlisted_faults(const struct world *world) {
+  return world->engine->unmet.unlisted;
 }

@@ -33,7 +33,8 @@ struct world_history {
   struct mark *marks; /* their positions ascend */
   size_t mark_count, mark_capacity;
   uint64_t change_work;
-  bool incomplete; /* the log does not lead to the present, only to the marks */
+  size_t change_limit; /* see world_history_limit(); 0: none */
+  bool incomplete;     /* the log does not lead to the present, only to the marks */
   bool replays;
 };
 
@@ -121,10 +122,9 @@ bool world_do_event(struct world *world, const struct event *event, struct effec
   return world_apply_and_compare(world, event, effects);
 }
 
-/* The address stays valid, because a world keeps its engine for life. */
+/* An engine is one block of memory, which has the same layout in every copy of the world. */
 struct logged_write {
-  void *field;
-  size_t size;
+  size_t offset, size;
   enum object_kind kind;
   uint32_t index;
   uint8_t value[];
@@ -132,7 +132,7 @@ struct logged_write {
 
 static bool write_again(struct world *world, const void *arguments) {
   const struct logged_write *logged = arguments;
-  memcpy(logged->field, logged->value, logged->size);
+  memcpy((char *)world->engine + logged->offset, logged->value, logged->size);
   store_mark(world->store, logged->kind, logged->index);
   return true;
 }
@@ -141,7 +141,8 @@ void world_wrote(struct world *world, void *field, size_t size, enum object_kind
                  uint32_t index) {
   struct logged_write *logged = log_change(world, write_again, sizeof *logged + size);
   if (logged != NULL) {
-    *logged = (struct logged_write){.field = field, .size = size, .kind = kind, .index = index};
+    size_t offset = (size_t)((char *)field - (char *)world->engine);
+    *logged = (struct logged_write){.offset = offset, .size = size, .kind = kind, .index = index};
     memcpy(logged->value, field, size);
   }
   store_mark(world->store, kind, index);
@@ -176,6 +177,9 @@ static const struct mark *find_mark(const struct world_history *history, size_t 
 static void take_checkpoint_if_due(struct world *world) {
   struct world_history *history = world->history;
   struct checkpoint_list *checkpoints = &history->checkpoints;
+  if (history->change_limit > 0 &&
+      (history->incomplete || history->change_count > history->change_limit))
+    checkpoint_list_keep_last(checkpoints);
   bool starts_over = checkpoints->capacity == 1;
   struct history_point point = point_after(world, starts_over ? 0 : history->change_count);
   uint64_t gap = point.work - checkpoint_list_last(checkpoints)->point.work;
@@ -237,6 +241,11 @@ bool world_history_begin(struct world *world, size_t position, unsigned checkpoi
   return false;
 }
 
+void world_history_limit(struct world *world, size_t changes) {
+  assert(world->history != NULL && changes > 0);
+  world->history->change_limit = changes;
+}
+
 void world_history_end(struct world *world) {
   struct world_history *history = world->history;
   if (history == NULL)
@@ -266,7 +275,8 @@ static bool run_to(struct world *world, struct history_point point) {
       (engine_next_time(engine, &next) && next < point.time))
     return false;
   engine_advance_clock(engine, point.time);
-  world->history->change_work = point.work - engine->records;
+  if (world->history != NULL)
+    world->history->change_work = point.work - engine->records;
   return true;
 }
 
@@ -338,4 +348,32 @@ size_t world_history_go_back(struct world *world, size_t position) {
 
 bool world_history_replays(const struct world *world) {
   return world->history != NULL && world->history->replays;
+}
+
+/* --- repeating it in another world --- */
+
+bool world_history_is_whole(const struct world *world) {
+  const struct world_history *history = world->history;
+  return history != NULL && history->checkpoints.capacity > 1 && !history->incomplete;
+}
+
+struct world *world_history_beginning(const struct world *world) {
+  assert(world_history_is_whole(world));
+  return world_copy(&(struct world){.engine = world->history->checkpoints.items[0].engine});
+}
+
+bool world_history_repeat(const struct world *world, struct world *past) {
+  const struct world_history *history = world->history;
+  assert(world_history_is_whole(world) && past->history == NULL);
+  for (size_t i = 0; i < history->change_count; i++) {
+    const struct logged_change *change = &history->changes[i];
+    if (!run_to(past, change->before))
+      return false;
+    engine_look_from(past->engine, change->standpoint);
+    if (change->action != NULL && change->action != note_again)
+      (void)change->action(past, change->arguments);
+  }
+  bool arrived = run_to(past, point_after(world, history->change_count));
+  engine_look_from(past->engine, CLUSTER_NONE);
+  return arrived;
 }

@@ -26,6 +26,11 @@ enum { WORLD_CHECKPOINTS_MAX = 8 };
  * short.  `companion` may be NULL.  Returns false, and leaves no history, if memory runs out. */
 bool world_history_begin(struct world *world, size_t position, unsigned checkpoints,
                          const struct world_companion *companion);
+
+/* When its log has more changes than this, or memory runs out, the history gives up its beginning
+ * and goes on with one checkpoint. */
+void world_history_limit(struct world *world, size_t changes);
+
 void world_history_end(struct world *world);
 bool world_has_history(const struct world *world);
 
@@ -46,6 +51,17 @@ size_t world_history_go_back(struct world *world, size_t position);
 /* True while world_history_go_back() replays.  A watcher that counts something outside the world
  * and its companion has seen these steps before. */
 bool world_history_replays(const struct world *world);
+
+/* Whether the history leads from its beginning to the present.  The next two functions need that.
+ */
+bool world_history_is_whole(const struct world *world);
+
+/* Returns a new world in the state in which the history began, or NULL if memory runs out. */
+struct world *world_history_beginning(const struct world *world);
+
+/* Brings that world to the present, so that its watchers hear every step.  `world` is not changed.
+ * Returns false if memory runs out. */
+bool world_history_repeat(const struct world *world, struct world *past);
 
 /* Logs something that the companion was told.  Does nothing if there is no companion. */
 void world_history_note(struct world *world, const char *note);

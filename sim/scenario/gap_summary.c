@@ -47,9 +47,13 @@ static const struct gap *failing_gap(const struct gap_policy *policy,
   return NULL;
 }
 
+static bool fails_for_errors(const struct gap_policy *policy, const struct gap_record *record) {
+  return policy->strict && record->errors != NULL;
+}
+
 bool gap_policy_fails(const struct gap_policy *policy, const struct gap_record *record) {
   struct gap room;
-  return failing_gap(policy, record, &room) != NULL;
+  return failing_gap(policy, record, &room) != NULL || fails_for_errors(policy, record);
 }
 
 void gap_policy_list_failures(const struct gap_policy *policy, const struct gap_record *record,
@@ -59,6 +63,8 @@ void gap_policy_list_failures(const struct gap_policy *policy, const struct gap_
   for (size_t i = 0; policy->strict && (gap = gap_record_at(record, i, &room)) != NULL; i++)
     if (!is_allowed(policy, gap))
       text_format(lines, "Strict mode does not allow the %s %s.\n", gap->kind, gap->name);
+  if (fails_for_errors(policy, record))
+    text_add(lines, "Strict mode does not allow a displayed error of the simulator's commands.\n");
 }
 
 static bool is_not_found(const struct gap_policy *policy, const struct gap *gap) {
@@ -143,6 +149,14 @@ static void print_stand_ins(const struct gap_record *entries) {
   }
 }
 
+static void print_errors(const struct gap_record *errors) {
+  fputs("wsfcsim: strict mode fails the run, because these errors were displayed:\n", stderr);
+  for (size_t i = 0; i < errors->count && i < SUMMARY_LINES_MAX; i++) {
+    const struct gap *error = &errors->gaps[i];
+    fprintf(stderr, "  %s%s%s\n", error->place, error->place[0] != '\0' ? ": " : "", error->name);
+  }
+}
+
 void gap_summary_print(const struct gap_policy *policy, const struct gap_record *record) {
   if (record->stand_ins != NULL && record->stand_ins->count > 0)
     print_stand_ins(record->stand_ins);
@@ -154,7 +168,9 @@ void gap_summary_print(const struct gap_policy *policy, const struct gap_record 
       fprintf(stderr, "  and %zu more; Get-SimulatedGap and 'show gaps' list them all\n",
               count - SUMMARY_LINES_MAX);
   }
-  if (!gap_policy_fails(policy, record))
+  if (fails_for_errors(policy, record))
+    print_errors(record->errors);
+  if (failing_gap(policy, record, &(struct gap){.count = 0}) == NULL)
     return;
   fputs(
       "wsfcsim: strict mode fails the run; these options, or their patterns in " GAP_ALLOW_VARIABLE

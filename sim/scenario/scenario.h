@@ -25,6 +25,8 @@ struct scenario_result {
   struct text changes; /* elsewhere: what the run changed and restored, or would change */
   bool changed;        /* elsewhere: it made changes, or would make them */
   bool not_restored;   /* elsewhere: some of them could not be undone */
+  bool *failed;        /* for each command: it is a `check` or `await` that does not hold */
+  struct text notes;   /* lines about what is no difference, but may not be what the author meant */
 };
 
 /* Runs a file from its first command, or from where the database says. */
@@ -33,7 +35,7 @@ struct scenario_result scenario_run(const char *path, const struct scenario_file
 void scenario_result_free(struct scenario_result *result);
 
 /* A file may be included only for the cluster that it builds. The output of its commands is
- * therefore compared only where it states an output, and for checks. */
+ * therefore compared only where it states an output, and for `check` and `await`. */
 bool scenario_output_is_compared(const struct scenario_command *command);
 
 #endif

@@ -1,9 +1,12 @@
 #include "model/quorum/quorum.h"
 #include "sim/backends/interruption.h"
 #include "sim/scenario/language/assumed_defaults.h"
+#include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/real_cluster/name_map.h"
 #include "sim/scenario/real_cluster/real_run.h"
+#include "sim/scenario/run_notes.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/swallowed_commands.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -55,6 +58,7 @@ static void report_difference(struct scenario_result *result, const char *path,
   report_lines(&result->report, "-", want + head, want_size - tail);
   report_lines(&result->report, "+", got + head, got_size - tail);
   report_lines(&result->report, " ", want + head + want_size - tail, tail);
+  (void)swallowed_commands_report(path, command, got, &result->report);
 }
 
 /* Opens the database and finds the command to go on with. */
@@ -105,8 +109,10 @@ static const char *line_of_file(const void *from, size_t index) {
 
 bool scenario_output_is_compared(const struct scenario_command *command) {
   struct words words;
+  size_t column = 0;
   return command->path == NULL || command->expected[0] != '\0' ||
-         words_begin(command->text, "check", &words);
+         (words_split(scenario_line_command(command->text), &words, &column) == NULL &&
+          (words_is(&words, 0, "check") || words_is(&words, 0, "await")));
 }
 
 static bool is_as_expected(const struct scenario *scenario,
@@ -153,6 +159,7 @@ static bool run_command(struct scenario *scenario, const char *path,
     return false;
   }
   result->commands++;
+  result->failed[i] = scenario->failed;
   if (!is_as_expected(scenario, command)) {
     result->differences++;
     report_difference(result, path, scenario, command);
@@ -193,9 +200,13 @@ static bool find_elsewhere(struct scenario *scenario, const char *path,
 static bool run_commands(struct scenario *scenario, const char *path,
                          const struct scenario_file *file, size_t i, const struct real_run *real,
                          struct scenario_result *result) {
+  struct run_notes notes = {.path = path, .lines = &result->notes};
   bool ok = true, lacks_witness = false;
   for (; ok && i < file->count; i++) {
+    scenario->refused = scenario->failed = false; /* also for a line that is left out */
     ok = run_command(scenario, path, file, i, real, result);
+    if (ok && result->outputs[i] != NULL)
+      run_notes_after_command(&notes, scenario, &file->commands[i]);
     lacks_witness = lacks_witness || (scenario->world != NULL &&
                                       quorum_lacks_witness(world_cluster(scenario->world)));
     if (ok && real->changes && result->differences > 0 && i + 1 < file->count) {
@@ -205,6 +216,7 @@ static bool run_commands(struct scenario *scenario, const char *path,
       break;
     }
   }
+  run_notes_end(&notes, ok ? scenario->world : NULL);
   if (lacks_witness && (!ok || result->differences > 0))
     text_format(&result->report, "%s: %s\n", path, QUORUM_WITHOUT_WITNESS);
   return ok;
@@ -225,12 +237,14 @@ static struct scenario_result run_file(const char *path, const struct scenario_f
   struct scenario_result result = {.output_count = file->count};
   struct scenario *scenario = scenario_new(options);
   result.outputs = calloc(file->count + 1, sizeof(char *));
-  if (scenario == NULL || result.outputs == NULL) {
+  result.failed = calloc(file->count + 1, sizeof(bool));
+  if (scenario == NULL || result.outputs == NULL || result.failed == NULL) {
     scenario_free(scenario);
     text_add(&result.report, "out of memory\n");
     result.end = SCENARIO_UNUSABLE;
     return result;
   }
+  scenario->file = file;
   scenario->file_digest = file->digest;
   size_t i = 0;
   bool ok = options->resume ? resume(scenario, file, &i, &result) : assume_defaults(scenario, file);
@@ -303,6 +317,8 @@ void scenario_result_free(struct scenario_result *result) {
   for (size_t i = 0; i < result->output_count && result->outputs != NULL; i++)
     free(result->outputs[i]);
   free(result->outputs);
+  free(result->failed);
+  text_free(&result->notes);
   text_free(&result->report);
   text_free(&result->changes);
   *result = (struct scenario_result){0};

@@ -4,6 +4,7 @@
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/language/scenario_gaps.h"
+#include "sim/scenario/session_file.h"
 #include "sim/scenario/world_line.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -65,7 +66,8 @@ static struct session_answer accept(const struct session *session) {
   return (struct session_answer){.ok = true,
                                  .hurried = world != NULL && world_hurried(world),
                                  .output = text_get(&session->scenario->output),
-                                 .refused = session->scenario->refused};
+                                 .refused = session->scenario->refused,
+                                 .failed = session->scenario->failed};
 }
 
 static struct session_answer broken(struct session *session) {
@@ -389,6 +391,7 @@ static bool replay(struct session *session, const struct transcript *transcript)
   if (world != NULL)
     world_at_once(world, true);
   bool ok = go_back_for(session, transcript, &first);
+  scenario->accepts_any_value = true; /* the files that these lines came from are not known now */
   for (size_t i = first; ok && i < transcript->count; i++) {
     const struct transcript_line *line = &transcript->lines[i];
     mark(session, i);
@@ -399,6 +402,7 @@ static bool replay(struct session *session, const struct transcript *transcript)
     assert(!ok || strcmp(text_get(&scenario->output), line->output) == 0 ||
            gap_command_of(line->command) == GAP_COMMAND_SHOW);
   }
+  scenario->accepts_any_value = scenario->failed = false;
   gap_record_clear(&scenario->gaps);
   scenario->gaps = gaps;
   if (ok)
@@ -541,6 +545,8 @@ static struct session_answer run(struct session *session, const char *line, bool
   if (session->failed)
     return broken(session);
   text_clear(&scenario->output);
+  scenario->refused = scenario->failed = false; /* also for a line that is not executed */
+  scenario->error_status = WIN32_SUCCESS;
   if (is_empty(line) || gap_command_run(line, &scenario->gaps, &scenario->output, typed))
     return accept(session);
   const char *objection =
@@ -590,6 +596,17 @@ struct session_answer session_run(struct session *session, const char *line, boo
   return run(session, line, with_previous, NULL);
 }
 
+struct session_answer session_run_of_file(struct session *session, const struct scenario_file *file,
+                                          const char *line, bool with_previous) {
+  if (session->failed)
+    return broken(session);
+  session->scenario->file = file;
+  struct session_answer answer = run(session, line, with_previous, NULL);
+  if (session->scenario != NULL)
+    session->scenario->file = NULL;
+  return answer;
+}
+
 struct session_answer session_run_typed(struct session *session, const char *line,
                                         bool with_previous, struct world_line *typed) {
   *typed = (struct world_line){.ok = false};
@@ -597,6 +614,8 @@ struct session_answer session_run_typed(struct session *session, const char *lin
   text_add(&typed->output, answer.output);
   typed->ok = answer.ok && !typed->output.failed;
   typed->refused = answer.refused;
+  typed->failed = answer.failed;
+  typed->error_status = answer.ok ? session->scenario->error_status : (uint32_t)WIN32_SUCCESS;
   typed->column = answer.column;
   if (!typed->ok)
     snprintf(typed->error, sizeof typed->error, "%s", answer.ok ? "out of memory" : answer.error);
@@ -629,6 +648,7 @@ static struct snapshot *find(const struct session *session, const char *name) {
 struct session_answer session_snapshot(struct session *session, const char *name) {
   assert(name != NULL);
   text_clear(&session->scenario->output);
+  session->scenario->failed = false;
   if (session->failed)
     return broken(session);
   if (find(session, name) != NULL)

@@ -1,6 +1,7 @@
 #include "sim/scenario/world_line.h"
 #include "sim/requests/world_history.h"
 #include "sim/scenario/commands/scenario_command.h"
+#include "sim/scenario/language/scenario_host.h"
 #include "sim/text/json_writer.h"
 #include <stdio.h>
 #include <string.h>
@@ -24,6 +25,8 @@ static void run(struct scenario *scenario, const char *line, struct world_line *
     return;
   }
   answer->refused = scenario->refused;
+  answer->failed = scenario->failed;
+  answer->error_status = scenario->error_status;
   answer->output = scenario->output;
   scenario->output = (struct text){.bytes = NULL};
 }
@@ -49,6 +52,7 @@ void world_line_run_hosted(struct world *world, const char *line, const struct s
   scenario->backend = sim_backend_again(world);
   if (course != NULL)
     scenario->course = *course;
+  scenario->accepts_any_node = host != NULL && host->hosts_follow;
   run(scenario, line, answer);
   scenario->world = NULL; /* it stays, with the handles that programs have */
   scenario_free(scenario);
@@ -73,11 +77,20 @@ void world_line_read(struct scenario *scenario, const char *line, struct world_l
   scenario->level = former_level;
 }
 
-/* Only the present line is ever taken back, so one checkpoint and one mark are enough. */
-enum { CHECKPOINTS = 1, BEFORE_LINE = 0 };
+bool world_line_succeeded(const struct world_line *answer) {
+  return answer->ok && !answer->refused && !answer->failed && answer->error_status == WIN32_SUCCESS;
+}
+
+/* Only the present line is ever taken back, so one checkpoint and one mark are enough for that.
+ * Checks of the history need the first checkpoint too, and a log of some 100 bytes for each change.
+ */
+enum { BEFORE_LINE = 0, CHANGES_KEPT = 250000 };
 
 bool world_line_begin_history(struct world *world, const struct world_companion *companion) {
-  return world_history_begin(world, BEFORE_LINE, CHECKPOINTS, companion);
+  if (!world_history_begin(world, BEFORE_LINE, 2, companion))
+    return false;
+  world_history_limit(world, CHANGES_KEPT);
+  return true;
 }
 
 void world_line_mark(struct world *world) {
@@ -92,7 +105,7 @@ void world_line_run_with(struct world *world, const char *line, const struct sce
                          struct world_line *answer) {
   bool changes = scenario_line_effect(line) == LINE_CHANGES;
   if (changes && !(world_has_history(world) ? world_history_mark(world, BEFORE_LINE)
-                                            : world_line_begin_history(world, NULL))) {
+                                            : world_history_begin(world, BEFORE_LINE, 1, NULL))) {
     *answer = (struct world_line){.ok = false};
     refuse(answer, 0, "out of memory");
     return;
@@ -119,6 +132,8 @@ void world_line_json(const struct world_line *answer, uint64_t time, uint32_t st
   json_put_bool(json, "refused", answer->refused);
   json_put_string(json, "output", text_get(&answer->output));
   json_put_sequence(json, "objects", &answer->typed.objects);
+  json_put_bool(json, "failed", answer->failed);
+  json_put_bool(json, "succeeded", world_line_succeeded(answer));
 }
 
 void world_line_free(struct world_line *answer) {

@@ -10,15 +10,20 @@ struct world_companion;
 
 struct world_line {
   bool ok;
-  bool refused;       /* the command was valid but the cluster rejected it; see `output` */
-  struct text output; /* what the command printed */
+  bool refused;          /* the command was valid but the cluster rejected it; see `output` */
+  bool failed;           /* it is a `check` or `await` that does not hold; see `output` */
+  uint32_t error_status; /* as in struct scenario */
+  struct text output;    /* what the command printed */
   struct typed_answer typed;
   char error[512]; /* the message if `ok` is false */
   size_t column;   /* of the line, from 1; 0: the line as a whole */
 };
 
-/* Gives the world the history that world_line_run() needs, which takes one copy of it.  `companion`
- * may be NULL.  Returns false if memory runs out. */
+/* Whether the line was valid, the cluster did what it asked for, and what it asserts holds. */
+bool world_line_succeeded(const struct world_line *answer);
+
+/* Gives the world the history that world_line_run() needs, which takes one copy of it.  Checks such
+ * as `never` count from now on.  `companion` may be NULL.  Returns false if memory runs out. */
 bool world_line_begin_history(struct world *world, const struct world_companion *companion);
 
 /* Call this after other changes of the world, so that its history stays short. */

@@ -4,7 +4,7 @@
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/language/quantity.h"
-#include "sim/scenario/session.h"
+#include "sim/scenario/session_file.h"
 #include "sim/server/dll_state.h"
 #include <string.h>
 
@@ -53,7 +53,7 @@ static bool repeat(struct server *server, const struct server_entries *work,
   const struct scenario_file *file = server_origin_file(server->base->origin, &count);
   bool ok = true;
   for (size_t i = 0; ok && i < count; i++)
-    ok = run_saved(session, file->commands[i].text);
+    ok = session_run_of_file(session, file, file->commands[i].text, false).ok;
   ok = ok && session_world(session) != NULL;
   for (size_t i = 0; ok && i < work->count; i++)
     if (work->items[i].kind == ENTRY_LINE)

@@ -106,12 +106,12 @@ static const char *line_of_file(const void *from, size_t index) {
   return file->commands[index].text;
 }
 
-/* Commands that the cluster refuses become warnings, unless the scenario expects that output.  In a
- * lab they could give the fault away. */
+/* Refused commands and failed checks become warnings, unless the scenario expects that output.  In
+ * a lab they could give the fault away. */
 static bool run_commands(struct scenario *scenario, const struct server_origin *origin,
                          struct remote_answer *answer) {
   size_t count = 0;
-  const struct scenario_file *file = server_origin_file(origin, &count);
+  const struct scenario_file *file = scenario->file = server_origin_file(origin, &count);
   for (size_t i = 0; i < count; i++) {
     const struct scenario_command *command = &file->commands[i];
     text_clear(&scenario->output);
@@ -126,7 +126,8 @@ static bool run_commands(struct scenario *scenario, const struct server_origin *
                  : false;
     }
     const char *output = text_get(&scenario->output);
-    if (scenario->refused && origin->attempt == NULL && strcmp(output, command->expected) != 0)
+    if ((scenario->refused || scenario->failed) && origin->attempt == NULL &&
+        strcmp(output, command->expected) != 0)
       text_format(&answer->line.output, "%s: %.*s\n", command->text, (int)strcspn(output, "\n"),
                   output);
   }

@@ -71,8 +71,8 @@ scenario 'level 2023'
 expect 2 't.scn:1:7: .*expected a level' "$wsfcsim" run t.scn
 scenario 'host A memory=8GiB' '' 'host A memory=8GiB'
 expect 2 't.scn:3:6: .*already has this name' "$wsfcsim" run t.scn
-scenario 'host A memory=8GB'
-expect 2 "t.scn:1:8: memory='8GB': expected a size such as 8GiB" "$wsfcsim" run t.scn
+scenario 'host A memory=8G'
+expect 2 "t.scn:1:8: memory='8G': expected a size such as 8GiB" "$wsfcsim" run t.scn
 scenario 'host A memory=99999999999999999999GiB'
 expect 2 'expected a size' "$wsfcsim" run t.scn
 scenario 'host ABCDEFGHIJKLMNOP memory=1GiB'

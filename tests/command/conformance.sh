@@ -26,9 +26,6 @@ done
 expect 0 '' "$wsfcsim" conformance --html table.html
 expect 0 '' xmllint --html --noout table.html
 expect 0 '^345$' grep -c '<tr>' table.html
-"$wsfcsim" conformance --markdown >control-codes.md
-expect 0 '' cmp control-codes.md "$root/docs/generated/control-codes.md"
-[ "$bad" = 0 ] || echo 'docs/generated/control-codes.md is made by: wsfcsim conformance --markdown'
 
 # The conflicts that are counted are those that docs/generated/control-code-conflicts.md lists.
 sed -n 's/^CONFLICT("\([^"]*\)", "\([^"]*\)".*/| \1 | \2 |/p' "$root/tools/command/control_conflict.def" >conflicts

@@ -11,15 +11,15 @@ cd "$work" || exit 1
 
 # --- what is no check, and what was undone or came before ---
 typed() { printf '%s\n' "$1" | "$wsfcsim" shell --db lab.db; }
-expect 2 'column 1: there is no task before this check' typed 'host A memory=8GiB
+expect 0 '' typed 'host A memory=8GiB
 vm SQL01 on A memory=1GiB
 check within 1h'
-expect 0 '^check failed: VmState of SQL01 became Paused at 0.100000 s$' typed 'task "Leave it alone."
+expect 1 '^check failed: VmState of SQL01 became Paused at 0.100000 s$' typed 'task "Leave it alone."
 Suspend-VM SQL01
 advance 10s
 Resume-VM SQL01
 check never vm SQL01 VmState Paused'
-expect 0 '^check failed: it took 3600.000000 s$' typed 'task "Be quick."
+expect 1 '^check failed: it took 3600.000000 s$' typed 'task "Be quick."
 Suspend-VM SQL01
 undo
 check never vm SQL01 VmState Paused
@@ -33,7 +33,7 @@ expect 2 'expected a part of a command' typed 'check commands without ""'
 
 # --- a database of an earlier version, whose cluster is of another size ---
 cp "$root/tests/vectors/format-1/finished.db" earlier.db
-expect 0 '^check failed: it took 2.000000 s$' sh -c "printf 'task x\nadvance 2s\ncheck within 1s\n' |
+expect 1 '^check failed: it took 2.000000 s$' sh -c "printf 'task x\nadvance 2s\ncheck within 1s\n' |
   '$wsfcsim' shell --db earlier.db"
 
 [ "$bad" = 0 ]

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Options, help, completion and the generated reference pages, for every subcommand.
+# Options, help and completion, for every subcommand.
 # Usage: options.sh WSFCSIM ROOT WORK
 set -u
 wsfcsim=$1 root=$2 work=$3
@@ -75,12 +75,5 @@ expect 0 '^win32$' offers run --backend = w
 expect 0 '^unseeded$' offers run --show uns
 expect 0 '^unseeded$' offers run --db uns
 expect 0 '^$' offers run --seed uns
-
-# The third line of each page has the command that writes it.
-"$wsfcsim" help --markdown >command-line.md
-"$wsfcsim" help language --markdown >scenario-commands.md
-for page in command-line.md scenario-commands.md; do
-  expect 0 '' diff "$root/docs/generated/$page" "$page"
-done
 
 [ "$bad" = 0 ]

@@ -69,9 +69,11 @@ static void lines_and_calls(void) {
       "{\"ok\":false,\"error\":\"there is no host 'NODE9'\",\"column\":12");
   run("nonsense \"\\", "\"ok\":false");
   run("", "{\"ok\":true,\"time\":");
-  run("# a comment", "\"output\":\"\",\"objects\":[]}");
+  run("# a comment", "\"output\":\"\",\"objects\":[],");
   look("no line", WsfcsimCommand(NULL), "\"status\":87}");
-  run("check never vm SQL01 VmState 3", "not known here");
+  run("check never vm SQL01 VmState 3", "\"failed\":false,\"succeeded\":true");
+  run("check never node NODE1 State Paused", "\"failed\":true,\"succeeded\":false");
+  run("check commands without Stop-VM", "known only in a scenario or a shell");
   /* Setup takes 3 seconds: half a line changes nothing. */
   run("timing setup=9s nonsense=1s", "\"ok\":false");
   run("move SQL01 node=NODE2", "ERROR_IO_PENDING (997)");

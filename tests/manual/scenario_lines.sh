@@ -31,7 +31,8 @@ awk -F '`' 'function example(text) {
 bad=0
 while read -r line; do
   { cat cluster && echo "$line"; } >example.scn
-  "$wsfcsim" run example.scn --rewrite >output 2>&1 && continue
+  "$wsfcsim" run example.scn >output 2>&1
+  [ $? -gt 1 ] || continue # its output may differ, and a check need not hold on this cluster
   echo "$page: $line: $(tail -n 1 output)"
   bad=$((bad + 1))
 done <lines

@@ -26,6 +26,14 @@ has_the_same_lines() {
   expect 0 '' diff before.txt after.txt
 }
 
+# --- dropping the result of a command does not hide that it changes the cluster ---
+stand "$production"
+for line in "\$null = Stop-ClusterGroup APP" 'Stop-ClusterGroup APP | Out-Null'; do
+  echo "$line" >mine.scn
+  expect 2 'changes the cluster; --allow-changes permits it' run mine.scn
+done
+is_as_before
+
 # --- all shipped scenarios ---
 stand "$production"
 expect 1 '; (1[5-9]|[2-9][0-9]) changed the cluster' run --allow-changes --restore "$scenarios"

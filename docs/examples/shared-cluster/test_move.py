@@ -40,7 +40,7 @@ class MoveTest(unittest.TestCase):
 
     def command(self, line):
         answer = self.request("/api/command", {"line": line})
-        self.assertFalse(answer["refused"], answer["output"])
+        self.assertTrue(answer["succeeded"], answer["output"])
         return answer["values"]
 
     def move(self):

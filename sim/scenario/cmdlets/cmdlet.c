@@ -118,10 +118,13 @@ report_outcome(struct cmdlet *cmdlet, uint32_t status, const char *id, const cha
   if (is_silent(cmdlet))
     return;
   scenario->refused = true;
+  scenario_note_status(scenario, status);
+  size_t begin = scenario->output.used;
   text_format(&scenario->output, "%s : %s\n", cmdlet->name, sentence);
   const char *reason = status == WIN32_SUCCESS ? NULL : scenario_reason(scenario, status);
   if (reason != NULL)
     text_format(&scenario->output, "    %s (%s, %u)\n", reason, win32_status_name(status), status);
+  scenario_keep_error(scenario, begin);
   if (scenario->answer != NULL)
     add_typed_error(cmdlet, status, reason, id, category, sentence);
 }

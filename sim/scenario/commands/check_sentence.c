@@ -3,6 +3,8 @@
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/commands/deed_check.h"
 #include "sim/scenario/language/quantity.h"
+#include "sim/scenario/reading/property_reading.h"
+#include "sim/scenario/reading/value_names.h"
 #include "sim/text/characters.h"
 #include <stdio.h>
 #include <string.h>
@@ -67,7 +69,8 @@ struct comparison {
 /* A check may give a state as its number. */
 static const char *value_in_words(const struct comparison *of) {
   uint64_t number = 0;
-  bool node = strcmp(of->kind, "node") == 0, group = strcmp(of->kind, "group") == 0;
+  enum object_kind kind = property_reading_kind(of->kind);
+  bool node = kind == OBJECT_NODE, group = kind == OBJECT_GROUP;
   if (!quantity_parse(of->value, QUANTITY_COUNT, &number) || number > UINT32_MAX)
     return of->value;
   if (strcmp(of->property, "State") == 0)
@@ -83,17 +86,6 @@ static const char *value_in_words(const struct comparison *of) {
   if (strcmp(of->property, "Heartbeat") == 0)
     return number == 0 ? "OK" : "Lost";
   return of->value;
-}
-
-/* VmState has the words of WMI; administrators know those of Get-VM. */
-static const char *as_hyper_v_says(const char *state) {
-  static const struct {
-    const char *wmi, *hyper_v;
-  } states[] = {{"Enabled", "Running"}, {"Disabled", "Off"}, {"Suspended", "Saved"}};
-  for (size_t i = 0; i < sizeof states / sizeof states[0]; i++)
-    if (object_name_is(state, states[i].wmi))
-      return states[i].hyper_v;
-  return state;
 }
 
 static bool names_a_list(const char *property) {
@@ -174,7 +166,7 @@ static void add_named_comparison(const struct comparison *of, enum claim claim,
                 (const char *const[]){"is on", "is not on", "has been on", "never moves to"}[claim],
                 value);
   else if (strcmp(of->property, "VmState") == 0)
-    text_format(sentence, "%s %s %s", of->name, verb, as_hyper_v_says(value));
+    text_format(sentence, "%s %s %s", of->name, verb, value_name_in_hyper_v(value));
   else if (strcmp(of->property, "State") == 0)
     text_format(sentence, "%s%s %s %s", strcmp(of->kind, "resource") == 0 ? "The resource " : "",
                 of->name, verb, value);
@@ -219,7 +211,7 @@ static void add_change(const struct words *check, struct text *sentence) {
               all ? "" : of.name);
   if (is_vm_state || strcmp(of.property, "State") == 0)
     text_format(sentence, " becomes %s",
-                is_vm_state ? as_hyper_v_says(value_in_words(&of)) : value_in_words(&of));
+                is_vm_state ? value_name_in_hyper_v(value_in_words(&of)) : value_in_words(&of));
   else
     text_format(sentence, " gets the %s %s", of.property, value_in_words(&of));
 }
@@ -258,6 +250,8 @@ static void add_claim(const struct words *check, struct text *sentence) {
     add_duration(word[4].text, sentence);
   } else if (count == 4 && words_is(check, 1, "commands")) {
     text_format(sentence, "No command contains \"%s\"", word[3].text);
+  } else if (count == 3 && words_is(check, 1, "faults")) {
+    text_add(sentence, "Every injected fault has happened");
   } else if (count == 3 && words_is(check, 1, "within")) {
     text_add(sentence, "The task takes at most ");
     add_duration(word[2].text, sentence);

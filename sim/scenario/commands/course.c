@@ -1,4 +1,5 @@
 #include "sim/scenario/commands/course.h"
+#include "sim/requests/world_history.h"
 #include "sim/scenario/commands/lab_commands.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include <string.h>
@@ -6,7 +7,7 @@
 struct play {
   const struct course_watch *watch;
   struct scenario *past;
-  bool begun; /* the task was given */
+  bool begun; /* the task was given, or there is none */
 };
 
 static void look(const struct play *play) {
@@ -93,6 +94,10 @@ static bool repeat(struct scenario *scenario, struct play *play, const struct sc
   if (past == NULL)
     return scenario_bad(scenario, 0, "out of memory");
   bool ok = begin(past, course->beginning);
+  if (past->world != NULL) {
+    began = world_now(past->world);
+    look(play);
+  }
   for (size_t i = 0; ok && i < count; i++)
     ok = play_line(play, course->line(course->from, i), &began);
   if (ok && play->begun && past->world != NULL && play->watch->on_report != NULL)
@@ -106,13 +111,52 @@ static bool repeat(struct scenario *scenario, struct play *play, const struct sc
   return ok;
 }
 
+/* The past world gets no backend, so the handles of the program stay open. */
+static bool repeat_history(struct scenario *scenario, struct play *play, uint64_t *lasted) {
+  static const struct scenario_options in_memory = {.database = NULL};
+  if (play->watch->on_command != NULL)
+    return scenario_bad(scenario, 1, "the commands so far are known only in a scenario or a shell");
+  if (!world_history_is_whole(scenario->world))
+    return scenario_bad(scenario, 1,
+                        "the history of this cluster is not known: it has become too long, or a "
+                        "change could not be saved");
+  struct world *world = world_history_beginning(scenario->world);
+  play->past = scenario_new(&in_memory);
+  bool ok = world != NULL && play->past != NULL;
+  if (ok) {
+    play->past->world = world;
+    *lasted = world_now(scenario->world) - world_now(world);
+    on_world(play, world);
+    look(play);
+    ok = world_history_repeat(scenario->world, world);
+    if (ok && play->watch->on_report != NULL)
+      play->watch->on_report(play->watch->context, play->past);
+    play->past->world = NULL;
+  }
+  scenario_free(play->past);
+  world_destroy(world);
+  return ok || scenario_bad(scenario, 0, "out of memory");
+}
+
+bool course_has_task(const struct scenario *scenario) {
+  const struct scenario_course *course = &scenario->course;
+  struct words words;
+  for (size_t i = 0; i < course->count; i++) {
+    const char *line = course->line(course->from, i);
+    if (strstr(line, "task") != NULL && words_begin(line, "task", &words))
+      return true;
+  }
+  return false;
+}
+
 bool course_watch(struct scenario *scenario, const struct course_watch *watch, uint64_t *lasted) {
   static const struct scenario_host alone = {.wait = run_alone};
-  struct play play = {.watch = watch};
-  if (scenario->course.line == NULL)
-    return scenario_bad(scenario, 1, "the commands since the task are not known here");
-  return repeat(scenario, &play, &alone, scenario->course.count, lasted) &&
-         (play.begun || scenario_bad(scenario, 1, "there is no task before this check"));
+  struct play play = {.watch = watch, .begun = !course_has_task(scenario)};
+  if (!scenario_need_world(scenario))
+    return false;
+  return scenario->course.line != NULL
+             ? repeat(scenario, &play, &alone, scenario->course.count, lasted)
+             : repeat_history(scenario, &play, lasted);
 }
 
 bool course_repeat_logs(struct scenario *scenario, written_log_visit *visit, void *context) {

@@ -148,13 +148,38 @@ static void select_objects(struct value_sight *value, const struct cluster *clus
           (struct watched_value){.index = i, .uses = cluster_uses(cluster, kind, i)};
 }
 
+static void count_value(struct value_sight *value, struct watched_value *object, const char *name) {
+  if (object->took)
+    return;
+  object->took = true;
+  if (value->taken++ > 0)
+    return;
+  value->at = object->since;
+  snprintf(value->shown, sizeof value->shown, "%s", name);
+}
+
+/* Without a task, `never` also counts the value that an object appeared with.  It must have lasted:
+ * a new role is Offline for no time before it starts. */
+static void count_first_values(struct value_sight *value, const struct world *world, bool is_end) {
+  const struct cluster *cluster = world_view(world, 0);
+  for (size_t i = 0; i < value->count; i++) {
+    struct watched_value *object = &value->object[i];
+    if (object->began_so && (is_end || world_now(world) > object->since))
+      count_value(value, object,
+                  value->is_pattern ? cluster_name(cluster, value->reading.kind, object->index)
+                                    : "");
+  }
+}
+
 /* Only a change to the value counts, not the value at the time of the task. */
 static void look_for_value(struct value_sight *value, struct scenario *past, bool counts) {
   const struct cluster *cluster = world_view(past->world, 0);
   struct property_reading now = value->reading;
   now.scenario = past;
-  if (value->is_pattern && !value->begun)
+  if (value->is_pattern && !value->begun && !value->from_start)
     select_objects(value, cluster);
+  if (value->is_forbidden)
+    count_first_values(value, past->world, false);
   for (struct watched_value *object = value->object; object < value->object + value->count;
        object++) {
     now.index = !value->is_pattern ? find_object(&value->named, cluster, now.kind, now.name)
@@ -163,16 +188,14 @@ static void look_for_value(struct value_sight *value, struct scenario *past, boo
                     : CLUSTER_NONE;
     bool had = object->has;
     object->has = now.index != CLUSTER_NONE && has_checked_value(&now);
+    bool is_first = value->from_start ? !object->existed : !value->begun;
+    object->existed = object->existed || now.index != CLUSTER_NONE;
+    object->began_so = object->has && (is_first || object->began_so) && counts;
     if (had || !object->has)
       continue;
     object->since = world_now(past->world);
-    if (!value->begun || !counts || object->took)
-      continue;
-    object->took = true;
-    if (value->taken++ > 0)
-      continue;
-    value->at = object->since;
-    snprintf(value->shown, sizeof value->shown, "%s", cluster_name(cluster, now.kind, now.index));
+    if (!is_first && counts)
+      count_value(value, object, cluster_name(cluster, now.kind, now.index));
   }
   value->begun = true;
 }
@@ -331,6 +354,8 @@ static void look_for_events(void *context, struct scenario *past) {
 static void catch_up_with_events(void *context, struct scenario *past) {
   struct course_sight *sight = context;
   look_for_validations(sight, past->world);
+  if (sight->event.value.is_forbidden)
+    count_first_values(&sight->event.value, past->world, true);
   if (sight->event.is_deed)
     deed_check_catch_up(&sight->event.deed, past->world);
   if (sight->other.is_deed)
@@ -445,13 +470,13 @@ static uint64_t rest_of_outage(const struct world *world, uint32_t index) {
   return done < needed ? needed - done : 0;
 }
 
-/* A pattern selects the VMs that run at the time of the task. */
+/* A pattern selects the VMs that run at the time of the task, or without one all that match. */
 static void select_guests(struct course_sight *sight, const struct world *world) {
   const struct cluster *cluster = world_view(world, 0);
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
     if (sight->guests.count == WATCHED_GUESTS_MAX ||
         !check_selects(cluster, OBJECT_VM, i, sight->guests.name) ||
-        is_down(world, i, &(bool){false}))
+        (!sight->guests.from_start && is_down(world, i, &(bool){false})))
       continue;
     struct watched_guest *guest = &sight->guests.guest[sight->guests.count++];
     *guest = (struct watched_guest){.index = i, .uses = cluster_uses(cluster, OBJECT_VM, i)};
@@ -473,14 +498,16 @@ static uint32_t find_guest(struct course_sight *sight, const struct watched_gues
 static void look_at_guests(void *context, struct scenario *past) {
   struct course_sight *sight = context;
   uint64_t now = world_now(past->world);
-  if (sight->guests.is_pattern && !sight->guests.begun)
+  if (sight->guests.is_pattern && !sight->guests.begun && !sight->guests.from_start)
     select_guests(sight, past->world);
   sight->guests.begun = true;
   for (size_t i = 0; i < sight->guests.count; i++) {
     struct watched_guest *guest = &sight->guests.guest[i];
     guest->total += guest->down ? now - sight->guests.since : 0;
     uint32_t index = find_guest(sight, guest, world_view(past->world, 0));
-    guest->down = is_down(past->world, index, &guest->boot_counts);
+    bool is_up = !is_down(past->world, index, &guest->boot_counts);
+    guest->has_run = guest->has_run || is_up;
+    guest->down = !is_up && (guest->has_run || !sight->guests.from_start);
     guest->rest = guest->down ? rest_of_outage(past->world, index) : 0;
   }
   sight->guests.since = now;
@@ -506,10 +533,11 @@ static void end_downtime(const struct course_sight *sight, uint64_t now, uint64_
                          struct text *output) {
   const char *name = sight->guests.name;
   uint64_t longest = 0;
-  bool foreseen = false;
+  bool foreseen = false, has_run = false;
   (void)lasted;
   for (size_t i = 0; i < sight->guests.count; i++) {
     const struct watched_guest *guest = &sight->guests.guest[i];
+    has_run = has_run || guest->has_run;
     uint64_t total = guest->total + (guest->down ? now - sight->guests.since : 0);
     bool will_exceed = total < sight->limit && guest->total + guest->rest >= sight->limit;
     if (will_exceed)
@@ -520,7 +548,9 @@ static void end_downtime(const struct course_sight *sight, uint64_t now, uint64_
     longest = total;
     foreseen = will_exceed;
   }
-  if (longest >= sight->limit) {
+  if (sight->guests.from_start && !has_run) {
+    text_format(output, "check failed: %s has never run\n", name);
+  } else if (longest >= sight->limit) {
     text_format(output, "check failed: %s %s ", name,
                 foreseen ? "will be down for at least" : "did not run for");
     print_time(output, longest);
@@ -691,7 +721,7 @@ uint64_t course_check_due(const struct course_sight *sight) {
                                                               : UINT64_MAX;
 }
 
-void course_check_end(const struct course_sight *sight, uint64_t now, uint64_t lasted,
+bool course_check_end(const struct course_sight *sight, uint64_t now, uint64_t lasted,
                       struct text *output) {
   struct text found = {.bytes = NULL};
   bool is_misspelt = sight->other.is_deed && deed_check_lacks_object(&sight->other.deed, &found);
@@ -705,8 +735,10 @@ void course_check_end(const struct course_sight *sight, uint64_t now, uint64_t l
       add_clauses(sight, output);
     text_add(output, "\n");
   }
+  bool holds = found.used == 0 && !found.failed;
   output->failed = output->failed || found.failed;
   text_free(&found);
+  return holds;
 }
 
 static bool lacks_object(struct scenario *scenario, const struct words *words) {
@@ -720,19 +752,36 @@ static bool lacks_object(struct scenario *scenario, const struct words *words) {
   return is_valid_otherwise;
 }
 
+/* At the start there may be no objects yet, so a pattern selects those that match now. */
+static void watch_from_start(struct course_sight *sight, const struct world *world) {
+  struct value_sight *values[] = {&sight->event.value, &sight->other.value};
+  for (size_t i = 0; i < sizeof values / sizeof values[0]; i++) {
+    values[i]->from_start = true;
+    if (values[i]->is_pattern)
+      select_objects(values[i], world_view(world, 0));
+  }
+  sight->event.value.is_forbidden = checks[sight->kind].end == end_never;
+  sight->guests.from_start = true;
+  if (sight->guests.is_pattern)
+    select_guests(sight, world);
+}
+
 bool course_check(struct scenario *scenario, const struct words *words) {
   struct course_sight sight = {.kind = 0};
   uint64_t lasted = 0;
   /* As with a current value, a sentence says that the trainee may have to create the object. */
   if (check_own_sentence(words) != NULL && lacks_object(scenario, words)) {
-    text_format(&scenario->output, "check failed: %s\n", check_own_sentence(words));
+    scenario_fail(scenario, "check failed: %s", check_own_sentence(words));
     return true;
   }
   if (!course_check_begin(scenario, words, &sight))
     return false;
+  if (!course_has_task(scenario))
+    watch_from_start(&sight, scenario->world);
   struct course_watch watch = course_check_watch(&sight);
   if (!course_watch(scenario, &watch, &lasted))
     return false;
-  course_check_end(&sight, world_now(scenario->world), lasted, &scenario->output);
+  scenario->failed =
+      !course_check_end(&sight, world_now(scenario->world), lasted, &scenario->output);
   return true;
 }

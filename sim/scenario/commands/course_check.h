@@ -1,7 +1,8 @@
 #ifndef SIM_SCENARIO_COMMANDS_COURSE_CHECK_H
 #define SIM_SCENARIO_COMMANDS_COURSE_CHECK_H
-/* Checks on a lab's history rather than its final state, such as "check never vm SQL01 VmState
- * Off". A check observes the world from the task on and reports at the end. */
+/* Checks on the history rather than the final state, such as "check never vm SQL01 VmState Off".
+ * A check observes the world from a lab's task on, or else from the start, and reports at the end.
+ */
 #include "sim/scenario/commands/course.h"
 #include "sim/scenario/commands/deed_check.h"
 #include "sim/scenario/reading/property_reading.h"
@@ -12,6 +13,7 @@ enum { WATCHED_GUESTS_MAX = 64, WATCHED_NAME_ROOM = 64, CHECK_CONDITIONS_MAX = 6
 struct watched_guest {
   uint32_t index, uses; /* of a VM that a pattern selected */
   bool down;
+  bool has_run;     /* without a task, downtime counts only from then on */
   bool boot_counts; /* see guest_counts_as_up() */
   uint64_t total;
   uint64_t rest;                /* how long it must still be down, counted from `since` */
@@ -28,11 +30,15 @@ struct followed_name {
 struct value_sight {
   struct property_reading reading;
   bool is_pattern, begun;
+  bool from_start;   /* there is no task, so objects appear while the check watches */
+  bool is_forbidden; /* by `never` */
   struct followed_name named;
   size_t count;
   struct watched_value {
     uint32_t index, uses;
     bool has, took; /* it has the value now; it has changed to it */
+    bool existed;   /* at an earlier step */
+    bool began_so;  /* it has had the value since it appeared */
     uint64_t since; /* the latest change to the value */
   } object[WATCHED_GUESTS_MAX];
   size_t taken;               /* how many have changed to it */
@@ -69,7 +75,7 @@ struct course_sight {
   struct { /* downtime */
     const char *name;
     struct followed_name named;
-    bool is_pattern, begun;
+    bool is_pattern, begun, from_start;
     uint64_t since;
     size_t count;
     struct watched_guest guest[WATCHED_GUESTS_MAX];
@@ -108,8 +114,8 @@ bool course_check_begin(struct scenario *scenario, const struct words *words,
 /* The check's callbacks. Those that it does not need are NULL. */
 struct course_watch course_check_watch(struct course_sight *sight);
 
-/* Prints a message if the check failed, as command_check() does. */
-void course_check_end(const struct course_sight *sight, uint64_t now, uint64_t lasted,
+/* Prints a message if the check failed, as command_check() does.  Returns whether it holds. */
+bool course_check_end(const struct course_sight *sight, uint64_t now, uint64_t lasted,
                       struct text *output);
 
 /* The time at which a `check for` or `held` will be met if its property keeps the value. UINT64_MAX

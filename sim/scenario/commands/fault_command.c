@@ -195,22 +195,38 @@ static bool set_bandwidth(struct scenario *scenario, const struct words *words,
          scenario_expected(scenario, words, 3, "a speed of at least 1kbit");
 }
 
+/* A phase has the name of its state machine, those of `run --explain` and the lab page, and that of
+ * its MigrationState.  Two words may stand with or without quotes. */
 static bool phase_by_name(const struct words *words, size_t at, enum vm_migration_phase *phase,
                           size_t *used) {
   static const struct {
-    const char *first, *second;
+    const char *name;
     enum vm_migration_phase phase;
-  } phases[] = {{"setup", NULL, MIGRATION_SETUP},     {"data", "transfer", MIGRATION_DATA_TRANSFER},
-                {"stopped", NULL, MIGRATION_STOPPED}, {"sent", NULL, MIGRATION_SENT},
-                {"resumed", NULL, MIGRATION_RESUMED}, {"canceled", NULL, MIGRATION_CANCELED},
-                {"failure", NULL, MIGRATION_FAILURE}};
-  for (size_t i = 0; i < sizeof phases / sizeof phases[0]; i++)
-    if (words_is(words, at, phases[i].first) &&
-        (phases[i].second == NULL || words_is(words, at + 1, phases[i].second))) {
-      *phase = phases[i].phase;
-      *used = phases[i].second == NULL ? 1 : 2;
-      return true;
-    }
+  } phases[] = {{"setup", MIGRATION_SETUP},
+                {"set-up", MIGRATION_SETUP},
+                {"setting up", MIGRATION_SETUP},
+                {"data transfer", MIGRATION_DATA_TRANSFER},
+                {"copying memory", MIGRATION_DATA_TRANSFER},
+                {"memory copy", MIGRATION_DATA_TRANSFER},
+                {"stopped", MIGRATION_STOPPED},
+                {"blackout", MIGRATION_STOPPED},
+                {"move", MIGRATION_STOPPED},
+                {"sent", MIGRATION_SENT},
+                {"resumed", MIGRATION_RESUMED},
+                {"finishing", MIGRATION_RESUMED},
+                {"canceled", MIGRATION_CANCELED},
+                {"failure", MIGRATION_FAILURE}};
+  char name[32];
+  for (*used = 1; *used <= 2 && at + *used <= words->count; ++*used) {
+    (void)snprintf(name, sizeof name, "%s%s%s", words->word[at].text, *used == 2 ? " " : "",
+                   *used == 2 ? words->word[at + 1].text : "");
+    for (size_t i = 0; i < sizeof phases / sizeof phases[0]; i++)
+      if (object_name_is(name, phases[i].name) ||
+          object_name_is(name, vm_migration_phase_name(phases[i].phase))) {
+        *phase = phases[i].phase;
+        return true;
+      }
+  }
   return false;
 }
 
@@ -226,9 +242,9 @@ static bool in_phase(struct scenario *scenario, const struct words *words, size_
   if (!scenario_find(scenario, &words->word[at + 1], OBJECT_VM, &vm))
     return false;
   if (!phase_by_name(words, at + 3, &phase, &used))
-    return scenario_expected(
-        scenario, words, at + 3,
-        "a phase: setup, data transfer, stopped, sent, resumed, canceled, failure");
+    return scenario_expected(scenario, words, at + 3,
+                             "a phase: setup, data transfer or copying memory, stopped or "
+                             "blackout, sent, resumed or finishing, canceled, failure");
   at += 3 + used;
   if (at < words->count && (!words_is(words, at, "after") || at + 2 != words->count ||
                             !quantity_parse(words->word[at + 1].text, QUANTITY_DURATION, &delay)))

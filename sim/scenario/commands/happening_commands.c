@@ -23,6 +23,7 @@ bool command_guest(struct scenario *scenario, const struct words *words) {
     return hardware_options_set_guest(scenario, words, vm);
   uint32_t status =
       world_happens(scenario->world, &(struct event){.kind = EVENT_GUEST_SHUT_DOWN, .subject = vm});
+  scenario_note_status(scenario, status);
   if (status != WIN32_SUCCESS)
     text_format(&scenario->output, "%s (%u): %s\n", win32_status_name(status), status,
                 win32_status_sentence(status));
@@ -64,8 +65,8 @@ static bool await_quiet(struct scenario *scenario, const struct words *words) {
     return false;
   busy = 0; /* names the first busy group, however the wait was divided */
   if (!met && !world_is_quiet(scenario->world, &busy))
-    text_format(&scenario->output, "not within %s: group '%s' is on its way\n", words->word[3].text,
-                cluster_name(world_cluster(scenario->world), OBJECT_GROUP, busy));
+    scenario_fail(scenario, "not within %s: group '%s' is on its way", words->word[3].text,
+                  cluster_name(world_cluster(scenario->world), OBJECT_GROUP, busy));
   return true;
 }
 
@@ -84,9 +85,8 @@ static bool await_repaired(struct scenario *scenario, const struct words *words)
       !scenario_wait(scenario, scenario->started_at + within, no_repair_runs, NULL, &met))
     return false;
   if (!pool_volumes_are_healthy(world_cluster(scenario->world)))
-    text_format(&scenario->output, "not within %s: a virtual disk is not healthy%s\n",
-                words->word[3].text,
-                no_repair_runs(scenario->world, NULL) ? ", and no repair is running" : "");
+    scenario_fail(scenario, "not within %s: a virtual disk is not healthy%s", words->word[3].text,
+                  no_repair_runs(scenario->world, NULL) ? ", and no repair is running" : "");
   return true;
 }
 
@@ -107,8 +107,8 @@ bool command_await(struct scenario *scenario, const struct words *words) {
   if (!scenario_wait(scenario, scenario->started_at + within, await_is_over, &reading, &met))
     return false;
   if (!met || !property_reading_has_value(scenario->world, &reading))
-    text_format(&scenario->output, "not within %s: %s is %s%s\n", words->word[6].text,
-                reading.property, property_reading_word(&reading),
-                property_reading_is_final(&reading) ? ": the drain has ended" : "");
+    scenario_fail(scenario, "not within %s: %s is %s%s", words->word[6].text, reading.property,
+                  property_reading_word(&reading),
+                  property_reading_is_final(&reading) ? ": the drain has ended" : "");
   return true;
 }

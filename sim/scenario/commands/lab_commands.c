@@ -4,6 +4,8 @@
 #include "sim/scenario/commands/check_sentence.h"
 #include "sim/scenario/commands/command_table.h"
 #include "sim/scenario/commands/course_check.h"
+#include "sim/scenario/commands/fault_check.h"
+#include "sim/scenario/commands/impossible_value.h"
 #include "sim/scenario/reading/property_reading.h"
 #include <string.h>
 
@@ -183,16 +185,20 @@ static bool check_present_value(struct scenario *scenario, const struct words *w
   if (!absent && check_finds_value(&reading, negated))
     return true;
   if (own != NULL)
-    text_format(&scenario->output, "check failed: %s\n", own);
+    scenario_fail(scenario, "check failed: %s", own);
   else
-    text_format(&scenario->output, "check failed: %s of %s is %s\n", reading.property, reading.name,
-                property_reading_word(&reading)[0] != '\0' ? property_reading_word(&reading)
-                                                           : "empty");
+    scenario_fail(scenario, "check failed: %s of %s is %s", reading.property, reading.name,
+                  property_reading_word(&reading)[0] != '\0' ? property_reading_word(&reading)
+                                                             : "empty");
   return true;
 }
 
 bool command_check(struct scenario *scenario, const struct words *words) {
   if (check_own_sentence(words) != NULL && !is_not_blank(scenario, &words->word[words->count - 1]))
+    return false;
+  if (is_fault_check(words))
+    return fault_check(scenario, words);
+  if (!scenario->accepts_any_value && !impossible_value_refuse(scenario, words))
     return false;
   return is_course_check(words) ? course_check(scenario, words)
                                 : check_present_value(scenario, words);

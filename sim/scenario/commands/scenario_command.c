@@ -7,6 +7,7 @@
 #include "sim/scenario/cmdlets/pipeline/object_cmdlets.h"
 #include "sim/scenario/commands/command_table.h"
 #include "sim/scenario/commands/course_check.h"
+#include "sim/scenario/commands/fault_check.h"
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/lab_commands.h"
 #include "sim/scenario/language/interrupted_line.h"
@@ -16,6 +17,7 @@
 #include "sim/scenario/reading/property_reading.h"
 #include "sim/scenario/reading/read_only_codes.h"
 #include "sim/scenario/reading/unread.h"
+#include "sim/text/characters.h"
 #include "sim/text/suggestion.h"
 #include <stdio.h>
 #include <string.h>
@@ -122,6 +124,23 @@ static bool powershells(struct scenario *scenario, const struct word *word) {
                       word->text);
 }
 
+/* The simulator's command that a word probably means, or NULL. */
+static const char *own_word_meant(const char *typed) {
+  static const char *const synonyms[][2] = {{"assert", "check"},
+                                            {"expect", "check"},
+                                            {"verify", "check"},
+                                            {"wait", "advance"},
+                                            {"sleep", "advance"}};
+  struct suggestion similar = {.typed = typed};
+  for (size_t i = 0; i < sizeof synonyms / sizeof synonyms[0]; i++)
+    if (object_name_is(typed, synonyms[i][0]))
+      return synonyms[i][1];
+  for (size_t i = 0; !table[i].word.cmdlet; i++)
+    if (scenario_word_is_typed(i))
+      suggestion_consider(&similar, table[i].word.name);
+  return similar.best;
+}
+
 static bool no_command(struct scenario *scenario, const struct word *word) {
   const struct scenario_host *host = scenario->options->host;
   const char *list =
@@ -142,6 +161,11 @@ static bool no_command(struct scenario *scenario, const struct word *word) {
     return scenario_bad(scenario, word->column,
                         "the cmdlet '%s' is not modelled yet; '%s' lists the modelled ones",
                         word->text, list);
+  const char *meant = own_word_meant(word->text);
+  if (meant != NULL)
+    return scenario_bad(scenario, word->column, "unknown command '%s'; did you mean '%s'%s?",
+                        word->text, meant,
+                        object_name_is(word->text, "wait") ? ", or 'await' for a condition" : "");
   return scenario_bad(scenario, word->column, "unknown command '%s'; '%s' lists the commands",
                       word->text, list);
 }
@@ -185,7 +209,27 @@ static bool run_cmdlet(struct scenario *scenario, const struct words *words, siz
   return cmdlet_end(&cmdlet);
 }
 
+/* The properties of a VM are no properties of ClusAPI, so they come from the objects of Get-VM. */
+static bool is_vm_expression(const struct word *word) {
+  const char *rest = utf8_after_prefix(word->text, "(Get-VM", false);
+  return rest != NULL && (*rest == '\0' || *rest == ')');
+}
+
+static bool print_vm_property(struct scenario *scenario, const struct words *words) {
+  const char *property = NULL;
+  const struct words *command = cmdlet_property_command(scenario, words, &property);
+  if (command == NULL)
+    return false;
+  scenario->pipeline.collects = true;
+  bool ok = run_cmdlet(scenario, command, find("Get-VM"));
+  scenario->pipeline.collects = false;
+  return ok &&
+         object_cmdlets_print_property(scenario, property, words->word[words->count - 1].column);
+}
+
 static bool dispatch(struct scenario *scenario, const struct words *words) {
+  if (is_expression(&words->word[0]) && is_vm_expression(&words->word[0]))
+    return are_values(scenario, words) && print_vm_property(scenario, words);
   if (is_expression(&words->word[0]))
     return are_values(scenario, words) && cmdlet_property(scenario, words);
   size_t row = find(words->word[0].text);
@@ -375,6 +419,29 @@ static bool split_command(struct scenario *scenario, const char *line, struct wo
   return words->count > 0 || scenario_bad(scenario, 1, "expected a command");
 }
 
+/* As in PowerShell, errors and warnings are not a part of the result.  The simulator's own commands
+ * print nothing else if they fail. */
+static bool run_and_drop_result(struct scenario *scenario, const struct words *words,
+                                size_t line_length) {
+  struct text errors = {.bytes = NULL};
+  scenario->errors = &errors;
+  bool ok = run_commands(scenario, words, line_length);
+  scenario->errors = NULL;
+  if (errors.used > 0 ||
+      !(scenario->failed || scenario->refused || scenario->error_status != WIN32_SUCCESS)) {
+    text_clear(&scenario->output);
+    text_add(&scenario->output, text_get(&errors));
+  }
+  scenario->output.failed = scenario->output.failed || errors.failed;
+  text_free(&errors);
+  if (scenario->answer != NULL) {
+    text_clear(&scenario->answer->values);
+    text_clear(&scenario->answer->types);
+    text_clear(&scenario->answer->objects);
+  }
+  return ok;
+}
+
 static bool run_pipeline(struct scenario *scenario, const char *line) {
   struct object_list objects = {0};
   struct words words;
@@ -382,7 +449,8 @@ static bool run_pipeline(struct scenario *scenario, const char *line) {
     return false;
   scenario_keep_together(scenario, scenario->interrupts || happens_as_a_whole(&words));
   scenario->pipeline.objects = &objects;
-  bool ok = run_commands(scenario, &words, strlen(line));
+  bool ok =
+      (words.drops_result ? run_and_drop_result : run_commands)(scenario, &words, strlen(line));
   scenario->output.failed = scenario->output.failed || objects.failed || objects.shown.items.failed;
   scenario->pipeline.objects = NULL;
   scenario->pipeline.collects = false;
@@ -412,8 +480,9 @@ static bool run_line(struct scenario *scenario, const char *line) {
 }
 
 bool scenario_execute(struct scenario *scenario, const char *line) {
-  scenario->error[0] = '\0';
-  scenario->refused = scenario->stopped = false;
+  scenario->error[0] = scenario->warning[0] = '\0';
+  scenario->refused = scenario->failed = scenario->stopped = false;
+  scenario->error_status = WIN32_SUCCESS;
   scenario->pipeline.cluster[0] = 0;
   scenario->result = (struct result_type){.count = 0};
   bool ok = gap_command_run(line, &scenario->gaps, &scenario->output, scenario->answer) ||
@@ -458,11 +527,13 @@ static enum command_reach reach_of(const struct words *words) {
        property_reading_needs_world(words)))
     return REACH_WORLD;
   const struct word *first = &words->word[0];
+  if (is_vm_expression(first))
+    return table[find("Get-VM")].reach;
   if (is_expression(first))
     return assigns(words) ? REACH_CHANGES : REACH_READS;
   size_t row = find(first->text);
   if (table[row].handler == command_check &&
-      (is_course_check(words) || property_reading_needs_world(words)))
+      (is_course_check(words) || is_fault_check(words) || property_reading_needs_world(words)))
     return REACH_SHOWN;
   bool reads = table[row].handler == command_control && words->count >= 3 &&
                !code_changes(words->word[2].text);
@@ -521,7 +592,8 @@ static enum line_effect effect_of(const struct words *words) {
   enum command_reach reach = reach_of(words);
   snprintf(verb, sizeof verb, "%s", first->text);
   bool reads = reach == REACH_READS || reach == REACH_SHOWN || reach == REACH_SILENT;
-  return reads || object_name_is(verb, "Get-") ? LINE_READS : LINE_CHANGES;
+  return reads || object_name_is(verb, "Get-") || is_vm_expression(first) ? LINE_READS
+                                                                          : LINE_CHANGES;
 }
 
 enum line_effect scenario_line_effect(const char *line) {

@@ -321,6 +321,7 @@ static bool show(struct scenario *scenario, const struct words *words) {
     void (*show)(struct scenario *scenario, uint32_t index);
   } of_objects[] = {{"node", OBJECT_NODE, show_node},
                     {"group", OBJECT_GROUP, show_group},
+                    {"role", OBJECT_GROUP, show_group},
                     {"vm", OBJECT_VM, show_vm},
                     {"migration", OBJECT_VM, show_migration}};
   const struct word *last = &words->word[words->count - 1];

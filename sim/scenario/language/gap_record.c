@@ -58,10 +58,15 @@ static void add_entry(struct gap_record *record, const struct gap *gap) {
 }
 
 static void add(struct gap_record *record, const struct gap *gap) {
-  if (strcmp(gap->kind, GAP_STAND_IN) != 0 && strcmp(gap->kind, GAP_USED_STAND_IN) != 0)
+  bool is_error = strcmp(gap->kind, GAP_DISPLAYED_ERROR) == 0;
+  struct gap_record **part = is_error ? &record->errors : &record->stand_ins;
+  if (!is_error && strcmp(gap->kind, GAP_STAND_IN) != 0 &&
+      strcmp(gap->kind, GAP_USED_STAND_IN) != 0)
     add_entry(record, gap);
-  else if (record->stand_ins != NULL || (record->stand_ins = calloc(1, sizeof *record)) != NULL)
-    add_entry(record->stand_ins, gap);
+  else if (*part != NULL || (*part = calloc(1, sizeof *record)) != NULL)
+    add_entry(*part, gap);
+  else if (is_error)
+    record->unlisted = sum(record->unlisted, gap->count);
 }
 
 void gap_record_add(struct gap_record *record, const char *kind, const char *name,
@@ -86,7 +91,10 @@ const struct gap *gap_record_at(const struct gap_record *record, size_t index, s
 void gap_record_clear(struct gap_record *record) {
   if (record->stand_ins != NULL)
     free(record->stand_ins->gaps);
+  if (record->errors != NULL)
+    free(record->errors->gaps);
   free(record->stand_ins);
+  free(record->errors);
   free(record->gaps);
   *record = (struct gap_record){.gaps = NULL};
 }
@@ -94,8 +102,10 @@ void gap_record_clear(struct gap_record *record) {
 void gap_record_write(const struct gap_record *record, struct text *lines) {
   struct gap room;
   const struct gap *gap = NULL;
-  for (; record != NULL; record = record->stand_ins)
-    for (size_t i = 0; (gap = gap_record_at(record, i, &room)) != NULL; i++)
+  const struct gap_record *parts[] = {record, record->stand_ins, record->errors};
+  for (size_t part = 0; part < sizeof parts / sizeof parts[0]; part++)
+    for (size_t i = 0; parts[part] != NULL && (gap = gap_record_at(parts[part], i, &room)) != NULL;
+         i++)
       text_format(lines, "%" PRIu64 "\t%s\t%s\t%s\n", gap->count, gap->kind, gap->name, gap->place);
 }
 
@@ -121,7 +131,7 @@ static bool read_gap(const char *line, struct gap *gap) {
 
 static void erase_gaps(struct gap_record *record) {
   free(record->gaps);
-  *record = (struct gap_record){.stand_ins = record->stand_ins};
+  *record = (struct gap_record){.stand_ins = record->stand_ins, .errors = record->errors};
 }
 
 void gap_record_read(struct gap_record *record, const char *lines) {

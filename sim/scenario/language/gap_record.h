@@ -19,11 +19,16 @@ struct gap {
 #define GAP_STAND_IN      "stand-in"
 #define GAP_USED_STAND_IN "used stand-in"
 
+/* Nor is this: an error of a simulator's command that a script has displayed, and so not handled.
+ */
+#define GAP_DISPLAYED_ERROR "displayed error"
+
 struct gap_record {
   struct gap *gaps; /* in the order in which they were first met */
   size_t count;
   uint64_t unlisted;            /* uses that found no room */
   struct gap_record *stand_ins; /* the entries about stand-ins, or NULL */
+  struct gap_record *errors;    /* the displayed errors, or NULL */
 };
 
 /* Counts `count` uses. Names are compared without regard to case. `place` may be NULL. */

@@ -38,6 +38,14 @@ static const struct {
     {QUANTITY_DURATION, "d", UINT64_C(86400000000)},
     {QUANTITY_PERCENT, "%", UINT64_C(42949673)}, /* 2^32 / 100 */
     {QUANTITY_FACTOR, "", UINT64_C(1) << 32},
+    /* As in PowerShell, these are powers of 1024 too. */
+    {QUANTITY_BYTES, "KB", KIB},
+    {QUANTITY_BYTES, "MB", KIB *KIB},
+    {QUANTITY_BYTES, "GB", KIB *KIB *KIB},
+    {QUANTITY_BYTES, "TB", KIB *KIB *KIB *KIB},
+    {QUANTITY_BYTE_RATE, "KB/s", KIB},
+    {QUANTITY_BYTE_RATE, "MB/s", KIB *KIB},
+    {QUANTITY_BYTE_RATE, "GB/s", KIB *KIB *KIB},
 };
 
 const char *quantity_expected(enum quantity quantity) {

@@ -276,9 +276,19 @@ void scenario_file_free(struct scenario_file *file) {
   *file = (struct scenario_file){0};
 }
 
+static void add_with_line_ends(struct text *text, const char *lines, const char *line_end) {
+  while (*lines != '\0') {
+    size_t length = strcspn(lines, "\n");
+    text_add_n(text, lines, length);
+    text_add(text, line_end);
+    lines += length + (lines[length] == '\n');
+  }
+}
+
 void scenario_file_rewrite(const struct scenario_file *file, const char *const *outputs,
                            struct text *text) {
   size_t at = 0;
+  const char *line_end = strstr(file->bytes, "\r\n") != NULL ? "\r\n" : "\n";
   assert(text != NULL);
   for (size_t i = 0; i < file->count; i++) {
     const struct scenario_command *command = &file->commands[i];
@@ -286,15 +296,15 @@ void scenario_file_rewrite(const struct scenario_file *file, const char *const *
       continue;
     text_add_n(text, file->bytes + at, command->command_end - at);
     if (command->command_end > 0 && file->bytes[command->command_end - 1] != '\n')
-      text_add(text, "\n");
+      text_add(text, line_end);
     if (outputs[i][0] != '\0') {
-      text_add(text, "----\n");
-      text_add(text, outputs[i]);
+      add_with_line_ends(text, "----\n", line_end);
+      add_with_line_ends(text, outputs[i], line_end);
       bool blank_follows = command->block_end >= file->size ||
                            file->bytes[command->block_end] == '\n' ||
                            file->bytes[command->block_end] == '\r';
       if (!blank_follows)
-        text_add(text, "\n");
+        text_add(text, line_end);
     }
     at = command->block_end;
   }

@@ -27,8 +27,9 @@ struct scenario_host {
   written_log_visit *keep_log;
   /* Optional, of SCENARIO_PROGRESS_SIZE.  The condition of a wait writes how far the work is. */
   char *progress;
-  bool is_local;   /* the client is this process, so commands write their files themselves */
-  bool others_act; /* `await` goes on waiting when the cluster is idle */
+  bool is_local;     /* the client is this process, so commands write their files themselves */
+  bool others_act;   /* `await` goes on waiting when the cluster is idle */
+  bool hosts_follow; /* later lines of the client's scenario declare hosts, which checks may name */
   const char *list_command; /* what the user types to list the commands; NULL: "wsfcsim help run" */
 };
 

@@ -109,7 +109,9 @@ void scenario_warn(struct scenario *scenario, const char *format, ...) {
   va_start(arguments, format);
   vsnprintf(message, sizeof message, format, arguments);
   va_end(arguments);
+  size_t begin = scenario->output.used;
   text_format(&scenario->output, "WARNING: %s\n", message);
+  scenario_keep_error(scenario, begin);
   if (scenario->answer != NULL)
     json_put_string(&scenario->answer->notices, NULL, message);
 }

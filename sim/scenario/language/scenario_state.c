@@ -43,6 +43,26 @@ bool scenario_bad(struct scenario *scenario, size_t column, const char *format, 
   return false;
 }
 
+void scenario_fail(struct scenario *scenario, const char *format, ...) {
+  char reason[2 * WORDS_TEXT_MAX];
+  va_list arguments;
+  va_start(arguments, format);
+  (void)vsnprintf(reason, sizeof reason, format, arguments);
+  va_end(arguments);
+  text_format(&scenario->output, "%s\n", reason);
+  scenario->failed = true;
+}
+
+void scenario_note_status(struct scenario *scenario, uint32_t status) {
+  if (scenario->error_status == WIN32_SUCCESS && status != WIN32_IO_PENDING)
+    scenario->error_status = status;
+}
+
+void scenario_keep_error(struct scenario *scenario, size_t begin) {
+  if (scenario->errors != NULL && !scenario->output.failed)
+    text_add(scenario->errors, text_get(&scenario->output) + begin);
+}
+
 bool scenario_expected(struct scenario *scenario, const struct words *words, size_t at,
                        const char *what) {
   const struct word *last = &words->word[words->count - 1];
@@ -171,6 +191,7 @@ bool scenario_refused(struct scenario *scenario, const struct word *word, uint32
 }
 
 void scenario_print_status(struct scenario *scenario, uint32_t status) {
+  scenario_note_status(scenario, status);
   scenario_return(scenario, MEMBERS(member_number("Status", status)));
   if (status == WIN32_SUCCESS)
     text_add(&scenario->output, "ERROR_SUCCESS (0)\n");

@@ -55,6 +55,7 @@ struct scenario_course {
   const struct world *beginning; /* NULL: nothing */
 };
 
+struct scenario_file;
 struct table;
 
 /* What the answer says about the objects that the running cmdlet returns next. */
@@ -91,6 +92,15 @@ struct scenario {
   uint32_t refusal; /* why there is no database for the world, as a Win32 status */
   bool stopped;     /* by Ctrl-C */
   bool refused;     /* the cluster did not do what the command asked for */
+  bool failed;      /* what a `check` or `await` asserts does not hold */
+  /* The first status of the line that is neither success nor ERROR_IO_PENDING, or 0.  A `control`
+   * line can have one without being `refused`, because its purpose may be to print that status. */
+  uint32_t error_status;
+  struct text *errors; /* while a line's result is dropped, its errors and warnings; else NULL */
+  /* See impossible_value.h. */
+  const struct scenario_file *file; /* that the running line is a part of, or NULL */
+  bool accepts_any_value, accepts_any_node;
+  char warning[512]; /* about the last line, for its author; usually empty */
   /* A command that waits can be interrupted and gone on with: `issued` says that its request was
    * made before, `started_at` when the command began.  Of a cmdlet that works on several objects
    * both are those of the object that has its turn. */
@@ -121,7 +131,18 @@ void scenario_release(struct scenario *scenario);
 bool scenario_bad(struct scenario *scenario, size_t column, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* The same at a word, or behind the last one where there is none: "'WORD': expected WHAT". */
+/* Prints why a `check` or `await` does not hold, and sets `failed`. */
+void scenario_fail(struct scenario *scenario, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Keeps the status of a request in `error_status`, if it is the first error of the line. */
+void scenario_note_status(struct scenario *scenario, uint32_t status);
+
+/* Marks the output from offset `begin` on as an error or a warning, which Out-Null does not drop.
+ */
+void scenario_keep_error(struct scenario *scenario, size_t begin);
+
+/* scenario_bad() at a word, or behind the last one where there is none: "'WORD': expected WHAT". */
 bool scenario_expected(struct scenario *scenario, const struct words *words, size_t at,
                        const char *what);
 

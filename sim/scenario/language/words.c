@@ -1,4 +1,6 @@
 #include "sim/scenario/language/words.h"
+#include "model/state/object_name.h"
+#include "sim/text/characters.h"
 #include <assert.h>
 #include <string.h>
 
@@ -217,13 +219,30 @@ static const char *end_of_long_list(const char *start) {
   return p != NULL && ends_list(p) && !in_list && p - start > SHORT_LIST_BYTES ? p : NULL;
 }
 
+/* Returns the command of "$null = COMMAND", or else the whole line. */
+static const char *after_null_assignment(const char *line) {
+  const char *p = line + strspn(line, " \t");
+  p = *p == '$' ? utf8_after_prefix(p, "$null", false) : NULL;
+  p = p != NULL ? p + strspn(p, " \t") : line;
+  return p != line && *p == '=' ? p + 1 + strspn(p + 1, " \t") : line;
+}
+
+static void take_out_null(struct words *words) {
+  size_t count = words->count;
+  if (count < 3 || words->word[count - 2].text[0] != '|' || words->word[count - 2].quoted ||
+      !object_name_is(words->word[count - 1].text, "Out-Null"))
+    return;
+  words->count -= 2;
+  words->drops_result = true;
+}
+
 /* With `leaves_lists`, long lists stay in the line and count as one word. */
-static const char *split_line(const char *line, struct words *words, size_t *column,
-                              bool leaves_lists) {
+static const char *split_line(const char *line, const char *command, struct words *words,
+                              size_t *column, bool leaves_lists) {
   char *out = words->text;
   bool in_list = false;
   words->count = 0;
-  for (const char *p = line;;) {
+  for (const char *p = command;;) {
     size_t size = 0;
     bool ended = false; /* by a semicolon, which stands behind the last command of a line */
     while (look(p, &size) == BLANK || *p == ';') {
@@ -266,12 +285,17 @@ const char *words_split(const char *line, struct words *words, size_t *column) {
   assert(line != NULL && column != NULL);
   words->count = 0;
   *column = 1;
+  const char *command = after_null_assignment(line);
+  words->drops_result = command != line;
   /* Every word adds at most its NUL, so a line of this length fits. */
   const char *problem =
-      strlen(line) > LINE_BYTES_MAX ? too_long : split_line(line, words, column, false);
+      strlen(line) > LINE_BYTES_MAX ? too_long : split_line(line, command, words, column, false);
   /* Only cmdlets can read long lists. */
-  if (words_is_limit(problem) && *line >= 'A' && *line <= 'Z' && line[strcspn(line, " -")] == '-')
-    return split_line(line, words, column, true);
+  if (words_is_limit(problem) && *command >= 'A' && *command <= 'Z' &&
+      command[strcspn(command, " -")] == '-')
+    problem = split_line(line, command, words, column, true);
+  if (problem == NULL)
+    take_out_null(words);
   return problem;
 }
 

@@ -25,6 +25,7 @@ struct word {
 struct words {
   struct word word[WORDS_MAX];
   size_t count;
+  bool drops_result; /* the line has "$null =" or "| Out-Null", which are none of its words */
   char text[WORDS_TEXT_MAX];
 };
 

@@ -73,3 +73,12 @@ bool class_enum_number(enum control_object object, const char *property, const c
     }
   return false;
 }
+
+bool class_enum_each(enum control_object object, const char *property,
+                     bool (*visit)(void *context, const char *name, uint64_t number),
+                     void *context) {
+  for (size_t i = 0; i < ROWS; i++)
+    if (is_of(&rows[i], object, property) && !visit(context, rows[i].word, rows[i].number))
+      return false;
+  return true;
+}

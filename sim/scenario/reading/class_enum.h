@@ -18,4 +18,9 @@ void class_enum_text(enum control_object object, const char *property, uint64_t 
 bool class_enum_number(enum control_object object, const char *property, const char *word,
                        uint64_t *number);
 
+/* Visits each name until `visit` returns false, and returns false then. */
+bool class_enum_each(enum control_object object, const char *property,
+                     bool (*visit)(void *context, const char *name, uint64_t number),
+                     void *context);
+
 #endif

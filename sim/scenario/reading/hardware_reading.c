@@ -19,6 +19,7 @@
 #include "model/resources/disk.h"
 #include "model/resources/resource.h"
 #include "model/resources/shared_volume.h"
+#include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 #include "model/storage/pool_health.h"
 #include "model/updating/updating_run.h"
@@ -211,8 +212,10 @@ static struct value computer_name(struct object vm) {
 }
 
 static struct value heartbeat(struct object vm) {
-  bool lost = cluster_vm(vm.cluster, vm.index)->heartbeat_lost;
-  if (cluster_vm(vm.cluster, vm.index)->booting)
+  const struct vm *its = cluster_vm(vm.cluster, vm.index);
+  bool lost = its->heartbeat_lost;
+  if (its->booting ||
+      (its->state != VM_ENABLED && rule_is_corrected(vm.cluster, RULE_CHECKED_VALUES)))
     return (struct value){2, "NoContact"};
   return (struct value){lost, lost ? "Lost" : "OK"};
 }

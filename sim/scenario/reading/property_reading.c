@@ -5,10 +5,12 @@
 #include "model/nodes/membership.h"
 #include "model/reports/describe.h"
 #include "model/resources/resource.h"
+#include "model/state/corrected_rule.h"
 #include "sim/requests/world_questions.h"
 #include "sim/scenario/reading/hardware_reading.h"
 #include "sim/scenario/reading/object_access.h"
 #include "sim/scenario/reading/real_cluster_property.h"
+#include "sim/scenario/reading/value_names.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -156,6 +158,27 @@ static bool has_item(const char *list, const char *value, text_comparison *fits)
   return false;
 }
 
+struct named_value {
+  const char *value;
+  uint64_t number; /* that the property has */
+  text_comparison *fits;
+};
+
+static bool is_other_name(void *context, const char *name, uint64_t number) {
+  const struct named_value *named = context;
+  return number != named->number ||
+         !(is_same_text(named->value, name) || named->fits(named->value, name));
+}
+
+/* Whether the value is any name of the property's number.  Earlier releases knew only one. */
+static bool names_number(const struct property_reading *reading, uint64_t number,
+                         text_comparison *fits) {
+  const struct world *world = reading->scenario->world;
+  return (world == NULL || rule_is_corrected(world_view(world, 0), RULE_CHECKED_VALUES)) &&
+         !value_names_each(reading->kind, reading->property, is_other_name,
+                           &(struct named_value){reading->value, number, fits});
+}
+
 bool property_reading_matches(const struct property_reading *reading, text_comparison *fits) {
   uint64_t number = 0, wanted = 0;
   const char *word = NULL;
@@ -167,7 +190,16 @@ bool property_reading_matches(const struct property_reading *reading, text_compa
     return fits(reading->value, word);
   if (number == READING_LIST)
     return has_item(word, reading->value, fits);
-  return quantity_parse(reading->value, QUANTITY_COUNT, &wanted) && wanted == number;
+  return quantity_parse(reading->value, QUANTITY_COUNT, &wanted)
+             ? wanted == number
+             : names_number(reading, number, fits);
+}
+
+bool property_reading_is_text(const struct property_reading *reading) {
+  uint64_t number = 0;
+  const char *word = NULL;
+  return read_property(reading, &number, &word) != WIN32_SUCCESS || number == READING_TEXT ||
+         number == READING_LIST;
 }
 
 bool property_reading_has_value(const struct world *world, void *context) {
@@ -202,7 +234,8 @@ enum object_kind property_reading_kind(const char *word) {
   while (kind < OBJECT_KIND_COUNT &&
          (kind_words[kind] == NULL || strcmp(word, kind_words[kind]) != 0))
     kind++;
-  return (enum object_kind)kind;
+  return kind == OBJECT_KIND_COUNT && strcmp(word, "role") == 0 ? OBJECT_GROUP
+                                                                : (enum object_kind)kind;
 }
 
 const char *property_reading_kind_word(enum object_kind kind) {
@@ -250,7 +283,7 @@ bool property_reading_parse(struct scenario *scenario, const struct words *words
                                        .value = words->word[4].text};
   if (reading->kind == OBJECT_KIND_COUNT)
     return scenario_bad(scenario, words->word[1].column,
-                        "'%s': expected node, group, resource, vm, network or cluster",
+                        "'%s': expected node, group or role, resource, vm, network or cluster",
                         words->word[1].text);
   if (scenario->options->elsewhere != NULL)
     return true; /* what the cluster does not have is a difference, not a mistake */

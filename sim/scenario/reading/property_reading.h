@@ -41,6 +41,9 @@ bool property_reading_has_value(const struct world *world, void *context);
 typedef bool text_comparison(const char *value, const char *text);
 bool property_reading_matches(const struct property_reading *reading, text_comparison *fits);
 
+/* Whether the property is a text or a list now, or cannot be read.  Otherwise it is a number. */
+bool property_reading_is_text(const struct property_reading *reading);
+
 /* It has another value, and does not get this one whatever time passes: a drain that is over. */
 bool property_reading_is_final(const struct property_reading *reading);
 

@@ -3,6 +3,7 @@
 #include "sim/scenario/language/assumed_defaults.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/language/words.h"
+#include "sim/scenario/session_file.h"
 #include "sim/text/json_writer.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/common/saved_scenario.h"
@@ -69,9 +70,9 @@ static struct session *open_trial(char error[LAB_ERROR_SIZE]) {
   return session_open(&(struct scenario_options){.host = &host}, error, LAB_ERROR_SIZE);
 }
 
-static bool try_command(struct session *session, const char *path,
+static bool try_command(struct session *session, const char *path, const struct scenario_file *file,
                         const struct scenario_command *command, char error[LAB_ERROR_SIZE]) {
-  struct session_answer answer = session_run(session, command->text, false);
+  struct session_answer answer = session_run_of_file(session, file, command->text, false);
   path = command->path != NULL ? command->path : path;
   if (!answer.ok)
     snprintf(error, LAB_ERROR_SIZE, "%s:%zu: %s", path, command->line, answer.error);
@@ -86,7 +87,7 @@ static bool try_scenario(const char *path, const struct scenario_file *file,
   struct session *session = open_trial(error);
   bool ok = session != NULL;
   for (size_t i = 0; ok && i < file->count; i++)
-    ok = try_command(session, path, &file->commands[i], error);
+    ok = try_command(session, path, file, &file->commands[i], error);
   if (session != NULL)
     session_close(session);
   return ok;
@@ -100,7 +101,12 @@ static bool try_lab(struct lab *lab, char error[LAB_ERROR_SIZE]) {
     return false;
   }
   struct lab_session *started = lab_session_start(session, lab, error);
+  struct text warnings = {0};
   bool ok = started != NULL;
+  if (ok)
+    lab_attempt_warnings(lab_session_attempt(started), &warnings);
+  print_text(stderr, text_get(&warnings));
+  text_free(&warnings);
   lab_session_end(started);
   session_close(session);
   return ok;

@@ -24,9 +24,24 @@ int connected_run_check(const struct scenario_options *options, bool shows_or_us
   return result;
 }
 
+/* The server sees one line at a time, so it cannot know which hosts a check may name. */
+static bool hosts_follow(const struct scenario *scenario, const char *line) {
+  struct words words;
+  if (!words_begin(line, "check", &words))
+    return false;
+  for (size_t i = scenario->current; i < scenario->file->count; i++)
+    if (words_begin(scenario->file->commands[i].text, "host", &words))
+      return true;
+  return false;
+}
+
 static bool ask(struct scenario *scenario, enum remote_request kind, const char *text) {
   struct remote_answer answer;
-  remote_request(kind, REQUEST_SCRIPT, text, &answer);
+  remote_request(kind, REQUEST_SCRIPT | (hosts_follow(scenario, text) ? REQUEST_HOSTS_FOLLOW : 0U),
+                 text, &answer);
+  scenario->refused = answer.line.refused;
+  scenario->failed = answer.line.failed;
+  scenario->error_status = answer.line.error_status;
   text_add(&scenario->output, text_get(&answer.line.output));
   scenario->started_at = answer.time;
   bool ok = answer.line.ok || scenario_bad(scenario, answer.line.column, "%s", answer.line.error);

@@ -16,6 +16,7 @@
 #include "tools/command/run/explain/explained_run.h"
 #include "tools/command/run/known_differences.h"
 #include "tools/command/run/report.h"
+#include "tools/command/run/rewrite.h"
 #include "tools/command/run/timeline.h"
 #include "tools/command/subcommands.h"
 #include <inttypes.h>
@@ -125,7 +126,8 @@ static const struct command_option option_table[] = {
     {"--show", OPTION_FLAG(struct run, show),
      .help = "Prints each command, its output, and every change of a state or a property."},
     {"--rewrite", OPTION_FLAG(struct run, rewrite),
-     .help = "Replaces the expected output in the files with the actual output."},
+     .help = "Replaces the expected output in the files with the actual output. A check or await "
+             "that fails is reported and not recorded, unless the file already expects a failure."},
     {"--seed", "N", read_seed, OPTION_FIELD(struct run, options, struct scenario_options),
      .help = "Uses this seed for random values instead of the scenario's."},
     {"--connect", OPTION_FLAG(struct run, connect),
@@ -222,17 +224,6 @@ static int check_options(const struct run *run) {
 
 /* --- one file --- */
 
-static int rewrite(const char *path, const struct scenario_file *file,
-                   const struct scenario_result *result) {
-  struct text text = {0};
-  char error[OUTPUT_ERROR_SIZE] = "out of memory";
-  scenario_file_rewrite(file, (const char *const *)result->outputs, &text);
-  bool ok = used_files_add(path, FILE_USED_AS_MAIN_SCENARIO) &&
-            output_write(path, &scenario_output, &text, error);
-  text_free(&text);
-  return ok ? EXIT_AS_EXPECTED : complain("%s", error);
-}
-
 /* What is known to differ and does is no news; what no longer does is an error of the list. */
 static int finish_known(struct run *run, const char *path, const struct known_difference *known,
                         const struct scenario_result *result) {
@@ -248,13 +239,15 @@ static int finish_known(struct run *run, const char *path, const struct known_di
 }
 
 static int finish(struct run *run, const char *path, const struct scenario_file *file,
-                  const struct scenario_result *result) {
+                  struct scenario_result *result) {
   bool changed = result->end == SCENARIO_DIFFERS && run->rewrite;
   run->files++;
   run->commands += result->commands;
   if (changed) {
-    print_format(stdout, "%s: %zu rewritten\n", path, result->differences);
-    return rewrite(path, file, result);
+    size_t left = 0;
+    int end = rewrite_scenario(path, file, result, &left);
+    run->differences += left;
+    return end;
   }
   run->left_out += result->left_out;
   run->not_run += result->end == SCENARIO_NOT_RUN;
@@ -323,6 +316,13 @@ static void print_changes(struct run *run, const struct scenario_result *result)
     (void)fflush(stdout); /* the list must survive if the process is killed later */
 }
 
+static void print_notes(const struct scenario_result *result) {
+  if (result->notes.used == 0)
+    return;
+  (void)fflush(stdout);
+  terminal_write_safely(stderr, text_get(&result->notes));
+}
+
 /* A database or a server has a cluster of its own, whatever WSFCSIM_SCENARIO says. */
 static bool is_scenario_of_library(const char *path) {
   const char *named = getenv("WSFCSIM_SCENARIO");
@@ -344,6 +344,7 @@ static int run_file(struct run *run, const char *path) {
     tell_assumed_defaults(path, &file);
   run->real.is_scenario_of_library = is_scenario_of_library(path);
   struct scenario_result result = play(run, path, &file);
+  print_notes(&result);
   int end = finish(run, path, &file, &result);
   run->unusable += end == EXIT_UNUSABLE;
   if (run->explain && run->paths.count > 1)

@@ -6,6 +6,7 @@
 #include "sim/scenario/command_help.h"
 #include "sim/scenario/language/assumed_defaults.h"
 #include "sim/scenario/language/quoting.h"
+#include "sim/scenario/session_file.h"
 #include "sim/text/json_writer.h"
 #include "sim/text/used_files.h"
 #include "tools/command/common/saved_scenario.h"
@@ -64,7 +65,8 @@ struct session_answer shell_ask_server(struct shell *shell, enum remote_request 
                                  .output = text_get(&answer->output),
                                  .error = answer->ok ? NULL : answer->error,
                                  .column = answer->column,
-                                 .refused = answer->refused};
+                                 .refused = answer->refused,
+                                 .failed = answer->failed};
 }
 
 /* --- answers --- */
@@ -78,6 +80,8 @@ static void print_json(const struct shell *shell, const char *command,
   json_put_bool(&line, "ok", answer->ok);
   json_put_number(&line, "time_us", shell_time(shell));
   json_put_string(&line, "output", answer->output);
+  if (answer->failed)
+    json_put_bool(&line, "failed", true);
   if (shell->expected != NULL)
     json_put_string(&line, "expected", shell->expected);
   if (!answer->ok) {
@@ -236,8 +240,18 @@ bool shell_help(struct shell *shell, const struct words *words) {
 
 /* --- lines --- */
 
+/* In a lab, the grade is the result, and a trainee's checks are only a way to look. */
+void shell_count_failure(struct shell *shell) {
+  struct remote_standing standing;
+  if (!shell->json && shell->lab == NULL &&
+      (shell->session != NULL || !remote_lab_standing(&standing)))
+    shell->failures++;
+}
+
 static bool run_command(struct shell *shell, const char *line, bool with_previous) {
   struct session_answer answer = shell_execute(shell, line, with_previous);
+  if (answer.failed)
+    shell_count_failure(shell);
   if (answer.hurried && shell->terminal)
     puts("\nthe rest of the wait was skipped");
   bool silent = answer.ok && line[strspn(line, " \t")] == '\0';
@@ -297,7 +311,10 @@ static bool run_commands(struct shell *shell, const struct scenario_file *file, 
     const struct scenario_command *command = &file->commands[i];
     if (shell->terminal)
       print_format(stdout, "> %s\n", command->text);
-    struct session_answer answer = shell_execute(shell, command->text, i > 0 || assumed);
+    struct session_answer answer =
+        shell->session != NULL
+            ? session_run_of_file(shell->session, file, command->text, i > 0 || assumed)
+            : shell_ask_server(shell, REQUEST_LINE, REQUEST_HOSTS_FOLLOW, command->text);
     if (!answer.ok) {
       char error[SENTENCE_ROOM];
       snprintf(error, sizeof error, "%s", answer.error);

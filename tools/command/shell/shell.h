@@ -18,6 +18,7 @@ struct shell {
   bool over;                   /* exit was typed */
   size_t line;                 /* of the input, from 1; for messages */
   size_t differences;          /* between what a scenario expects and what its commands printed */
+  size_t failures;             /* lines of the input that are a false `check` or `await` */
   const char *expected;        /* what a command that differs should have printed; NULL */
   struct lab_session *lab;     /* NULL unless a lab is active in the session */
   size_t lab_setup_count;      /* the lines of the transcript that came before the trainee's */
@@ -39,6 +40,9 @@ typedef bool shell_handler(struct shell *shell, const struct words *words);
 
 /* Runs one line of input, the shell's own or the scenario language's, and prints its answer. */
 bool shell_line(struct shell *shell, const char *line);
+
+/* Call this if a line of the input has `failed`. */
+void shell_count_failure(struct shell *shell);
 
 /* Whether the line is one of the shell's own.  Help about PowerShell is the console's. */
 bool shell_is_own_line(const char *line);

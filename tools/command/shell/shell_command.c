@@ -154,7 +154,9 @@ static int run_pipe(struct shell *shell) {
   text_free(&line);
   if (failed)
     return complain("shell: the input could not be read");
-  return !ok ? EXIT_UNUSABLE : shell->differences > 0 ? EXIT_DIFFERENCE : EXIT_AS_EXPECTED;
+  return !ok                                        ? EXIT_UNUSABLE
+         : shell->differences + shell->failures > 0 ? EXIT_DIFFERENCE
+                                                    : EXIT_AS_EXPECTED;
 }
 
 static void greet(const struct shell_options *options) {
@@ -242,7 +244,9 @@ const struct subcommand shell_subcommand = {
         "Runs the scenario FILE, then reads everyday PowerShell and the simulator's commands from "
         "the terminal or a pipe. The shell has "
         "completion, undo, snapshots and labs, and can save the session as a scenario. Input from "
-        "a pipe stops at its first error. An existing database is continued. If WSFCSIM_SERVER is "
+        "a pipe stops at its first error, with exit code 2. If one of its check or await lines "
+        "fails, the rest runs and the exit code is 1. An existing database is continued. If "
+        "WSFCSIM_SERVER is "
         "set, the shell uses the cluster of 'wsfcsim serve'.",
     .groups = {{"Options", option_table, 0},
                {NULL, simulation_option_table, offsetof(struct shell_options, scenario)}},

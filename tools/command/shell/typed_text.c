@@ -177,6 +177,8 @@ static void run_line(struct typed_text *typed, const struct console_line *line) 
     if (shell->terminal)
       puts("\nthe rest of the wait was skipped");
   }
+  if (answer.failed)
+    shell_count_failure(shell);
   console_answer(typed->console, &answer);
   world_line_free(&answer);
 }

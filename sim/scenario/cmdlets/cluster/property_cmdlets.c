@@ -73,8 +73,22 @@ static bool parse_command(struct scenario *scenario, const struct words *words,
       expression->object.object = givers[i].object;
       expression->objects = givers[i].objects;
     }
-  return (expression->property != NULL && expression->object.object != CONTROL_OBJECT_INVALID) ||
-         misread(scenario, words, expression->property == NULL ? *at : 0);
+  return expression->property != NULL || misread(scenario, words, *at);
+}
+
+const struct words *cmdlet_property_command(struct scenario *scenario, const struct words *words,
+                                            const char **property) {
+  static struct expression expression;
+  size_t at = 0;
+  expression = (struct expression){0};
+  if (!parse_command(scenario, words, &expression, &at))
+    return NULL;
+  *property = expression.property;
+  if (at == words->count && strchr(*property, '=') == NULL)
+    return &expression.command;
+  (void)scenario_bad(scenario, words->word[words->count - 1].column,
+                     "expected (Get-VM NAME).PROPERTY; Set-VM changes a virtual machine");
+  return NULL;
 }
 
 /* Values are cut by commas, within words and between them; a text takes its commas back.  A
@@ -112,6 +126,8 @@ static bool parse(struct scenario *scenario, const struct words *words,
   values.count = 0;
   if (!parse_command(scenario, words, expression, &at))
     return false;
+  if (expression->object.object == CONTROL_OBJECT_INVALID)
+    return misread(scenario, words, 0);
   size_t length = strcspn(expression->property, "=.");
   const char *rest = expression->property + length;
   memcpy(expression->name, expression->property, length);

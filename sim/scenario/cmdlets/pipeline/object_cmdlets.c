@@ -269,6 +269,23 @@ void object_cmdlets_print(struct scenario *scenario) {
     print_as_table(scenario, list);
 }
 
+bool object_cmdlets_print_property(struct scenario *scenario, const char *name, size_t column) {
+  struct object_list *list = scenario->pipeline.objects;
+  if (object_name_is(name, "Count")) {
+    scenario_print_line(scenario, MEMBERS(member_number("Count", list->count)));
+    return true;
+  }
+  if (list->count == 0)
+    return true;
+  if (!has_property(&(struct cmdlet){.scenario = scenario},
+                    &(struct cmdlet_parameter){.column = column}, name))
+    return false;
+  for (size_t row = 0; row < list->count; row++)
+    scenario_print_line(scenario,
+                        MEMBERS(member_text(name, property_of(&list->objects[row], name)->text)));
+  return true;
+}
+
 /* --- Select-Object, Format-List and Format-Table --- */
 
 static void keep_range(struct object_list *list, size_t from, size_t count) {

@@ -10,6 +10,13 @@ const char *object_cmdlet_name(const char *typed);
 /* Prints the objects that reach the end of a pipeline. */
 void object_cmdlets_print(struct scenario *scenario);
 
+/* Prints one property of each collected object.  Returns false with an error if they lack it. */
+bool object_cmdlets_print_property(struct scenario *scenario, const char *name, size_t column);
+
+/* Splits "(COMMAND).PROPERTY".  The results are valid until the next call.  NULL with an error. */
+const struct words *cmdlet_property_command(struct scenario *scenario, const struct words *words,
+                                            const char **property);
+
 /* Gives the objects of Get-ClusterNode and the like their common properties. */
 void cmdlet_add_common_properties(struct cmdlet *cmdlet);
 

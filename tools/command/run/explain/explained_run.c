@@ -112,7 +112,7 @@ static enum story_sign select_output(const struct scenario *scenario, const char
       text_format(text, "The request returned %s", output);
     return STORY_PLAIN;
   }
-  if (scenario->refused || words_begin(line, "check", &words) || words_begin(line, "await", &words))
+  if (scenario->refused || scenario->failed)
     text_add_n(text, output, length_before_table(output));
   else if (is_told && strncmp(output, warning, strlen(warning)) == 0)
     text_add_n(text, output, strcspn(output, "\n"));

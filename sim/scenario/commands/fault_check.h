@@ -1,0 +1,14 @@
+#ifndef SIM_SCENARIO_COMMANDS_FAULT_CHECK_H
+#define SIM_SCENARIO_COMMANDS_FAULT_CHECK_H
+/* check faults happened: fails while a fault that was injected has had no effect. */
+#include "sim/requests/world_faults.h"
+#include "sim/scenario/language/scenario_state.h"
+
+bool is_fault_check(const struct words *check);
+bool fault_check(struct scenario *scenario, const struct words *check);
+
+/* Appends "the fault 'host B crash' has not happened: " and the reason, without a line end. */
+void fault_check_describe(const struct world *world, const struct unmet_fault *fault,
+                          struct text *text);
+
+#endif

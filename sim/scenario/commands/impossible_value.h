@@ -1,0 +1,16 @@
+#ifndef SIM_SCENARIO_COMMANDS_IMPOSSIBLE_VALUE_H
+#define SIM_SCENARIO_COMMANDS_IMPOSSIBLE_VALUE_H
+/* Finds a value after `not` or `never` that its property can never have, as in "check group web
+ * State not Faild".  Such a check would always pass.  Elsewhere a misspelt value fails the check.
+ *
+ * A host that a later line of scenario->file declares is a possible value. */
+#include "sim/scenario/language/scenario_state.h"
+
+/* Returns false, and sets the scenario's error, if the check has such a value. */
+bool impossible_value_is_absent(struct scenario *scenario, const struct words *check);
+
+/* The same, but labs and the defaults of earlier releases keep their results: there the error
+ * becomes scenario->warning, and the function returns true. */
+bool impossible_value_refuse(struct scenario *scenario, const struct words *check);
+
+#endif

@@ -1,0 +1,14 @@
+add_executable(run_lines ${CMAKE_CURRENT_LIST_DIR}/run_lines.c)
+target_link_libraries(run_lines PRIVATE libclusapi)
+only_for(program run_lines)
+foreach(name assertions every_interface)
+  add_test(NAME ${name}
+    COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/${name}.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/${name})
+  set_tests_properties(${name} PROPERTIES LABELS "program" TIMEOUT 600)
+endforeach()
+
+add_executable(library_history ${CMAKE_CURRENT_LIST_DIR}/history_test.c)
+target_link_libraries(library_history PRIVATE libclusapi PkgConfig::CRITERION)
+add_test(NAME library_history COMMAND library_history)
+set_tests_properties(library_history PROPERTIES LABELS "program" TIMEOUT 300)
+only_for(program library_history)
