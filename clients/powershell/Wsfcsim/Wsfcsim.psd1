@@ -85,6 +85,7 @@
     )
     CmdletsToExport = @(
         'Add-PhysicalDisk'
+        'Assert-Wsfcsim'
         'Clear-SimulatedGap'
         'Debug-StorageSubSystem'
         'Disable-StorageMaintenanceMode'

@@ -72,14 +72,17 @@ namespace Wsfcsim
             return Regex.IsMatch(text, @"(?i)\.psobject\.Properties(?!\s*\[)|\b(Get-Member|gm)\b");
         }
 
-        private static Ast? AstAt(IScriptExtent position)
-        {
-            Ast script = Scripts.GetValue(position.StartScriptPosition.GetFullScript() ?? "", text =>
+        /// <summary>The whole script that has this position.</summary>
+        internal static Ast ScriptAt(IScriptExtent position) =>
+            Scripts.GetValue(position.StartScriptPosition.GetFullScript() ?? "", text =>
                 Parser.ParseInput(text, out _, out _)
             );
+
+        private static Ast? AstAt(IScriptExtent position)
+        {
             bool IsThere(Ast one) =>
                 one.Extent.StartOffset == position.StartOffset && one.Extent.EndOffset == position.EndOffset;
-            return script.Find(IsThere, true);
+            return ScriptAt(position).Find(IsThere, true);
         }
 
         private static string Widen(IScriptExtent position)

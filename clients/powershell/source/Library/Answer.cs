@@ -39,6 +39,12 @@ namespace Wsfcsim
 
         public bool Refused => Errors.Count > 0;
 
+        /// <summary>The line is a check or an await that does not hold.  Output says why.</summary>
+        public bool Failed => _json["failed"] is true;
+
+        /// <summary>Nothing was refused, a control code had no error status, and what the line asserts holds.</summary>
+        public bool Succeeded => _json["succeeded"] is true;
+
         /// <summary>The command's warnings.  They are also a part of Output.</summary>
         public IReadOnlyList<string> Notices => Items<string>("notices");
 

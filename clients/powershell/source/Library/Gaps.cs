@@ -62,7 +62,7 @@ namespace Wsfcsim
 
         internal static void Note(string kind, string name, string place)
         {
-            if (Library.IsRehearsal && kind is not ("behaviour" or "used stand-in"))
+            if (Library.IsRehearsal && kind is not ("behaviour" or "used stand-in" or "displayed error"))
                 ShownErrors.ExcuseLine(place);
             WsfcsimNoteGap(Utf8(kind), Utf8(name), Utf8(place));
         }

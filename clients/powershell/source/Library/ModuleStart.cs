@@ -25,6 +25,7 @@ namespace Wsfcsim
         public static void Begin(EngineIntrinsics context, string modules)
         {
             UserModules.Watch(context.InvokeCommand);
+            DisplayedErrors.RememberDisplay(context.Host.UI);
             lock (Lock)
             {
                 if (!_hasLibrary)

@@ -62,6 +62,8 @@ namespace Wsfcsim
 
         private const int NoClusterYet = 5932;
 
+        public StartSimulatedClusterCommand() => DisplayedErrors.Watch();
+
         private string Whole(string file) => string.IsNullOrEmpty(file) ? null : WindowsPaths.Resolve(this, file);
 
         protected override void Run()
@@ -89,15 +91,20 @@ namespace Wsfcsim
         [Parameter(Mandatory = true, Position = 0, ValueFromPipeline = true, ValueFromRemainingArguments = true)]
         public string[] Command { get; set; }
 
+        public InvokeWsfcsimCommand() => DisplayedErrors.Watch();
+
         protected override void Run()
         {
-            Answer answer = Library.Run(string.Join(" ", Command));
-            HostDrives.ExportAfterLine(string.Join(" ", Command));
+            string line = string.Join(" ", Command);
+            Answer answer = Library.Run(line);
+            HostDrives.ExportAfterLine(line);
             Warn(answer);
             foreach (ClusterCmdletException refusal in answer.Errors)
                 WriteError(new ErrorRecord(refusal, "Refused", ErrorCategory.NotSpecified, null));
             if (answer.Output.Length > 0 && !answer.Refused)
                 WriteObject(answer.Output.TrimEnd('\n').Split('\n'), true);
+            if (answer.Failed && !ResultUse.IsUsed(MyInvocation))
+                WriteError(AssertWsfcsimCommand.ErrorOf(line, answer));
         }
     }
 

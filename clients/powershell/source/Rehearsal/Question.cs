@@ -126,6 +126,8 @@ namespace Wsfcsim
         /// <summary>Lets PowerShell ask. If that reads the rehearsal's standard input, the run ends.</summary>
         internal T LeaveTo<T>(Func<T> ask)
         {
+            if (!Library.IsRehearsal)
+                return ask();
             if (RealCmdlet is string cmdlet)
                 Rehearsal.Tell("real-cmdlet", cmdlet);
             else if (Agreement == null)

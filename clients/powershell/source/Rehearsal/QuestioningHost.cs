@@ -1,4 +1,4 @@
-// Stands between a rehearsed script and PowerShell's user interface, through which every kind of prompt passes.
+// Stands between a script and PowerShell's user interface, through which every prompt and displayed error passes.
 #nullable enable
 using System;
 using System.Collections.Generic;
@@ -46,9 +46,11 @@ namespace Wsfcsim
         }
 
         /// <summary>Takes effect in the current runspace.</summary>
-        internal static void Install()
+        internal static void Install() => Install(OfRunspace);
+
+        internal static void Install(PSHostUserInterface? outer)
         {
-            if (OfRunspace is not PSHostUserInterface outer)
+            if (outer == null)
                 return;
             var real = External?.GetValue(outer) as PSHostUserInterface;
             if (real is not QuestioningHost && (real != null || Question.AreAnswered))
@@ -187,7 +189,9 @@ namespace Wsfcsim
 
         public override void WriteErrorLine(string value)
         {
-            ShownErrors.Hear();
+            if (Library.IsRehearsal)
+                ShownErrors.Hear();
+            DisplayedErrors.Hear();
             _real?.WriteErrorLine(value);
         }
 

@@ -1,0 +1,125 @@
+# A false check or await fails in PowerShell (docs/testing/assertions.md).
+BeforeDiscovery {
+    $pairs = Get-Content $PSScriptRoot/../assertions/pairs.txt | Where-Object { $_ -notlike '#*' } |
+        ConvertFrom-Csv -Delimiter ';' -Header Before, Holds, Fails |
+        ForEach-Object { @{ Before = $_.Before -replace '^-$', '# nothing'; Holds = $_.Holds; Fails = $_.Fails } }
+}
+
+BeforeAll {
+    $cluster = "$PSScriptRoot/../assertions/cluster.scn"
+    $false_ = 'check group web OwnerNode B'
+
+    # Returns the exit code and the output of a script under --strict.
+    function Invoke-Strict([string] $Script) {
+        Set-Content $TestDrive/script.ps1 $Script
+        $program = Join-Path (Split-Path $env:WSFCSIM_LIBRARY) wsfcsim
+        $path = "PATH=$(Split-Path $env:WSFCSIM_TEST_PWSH):$env:PATH"
+        $output = env $path $program powershell $cluster --strict -- -NoProfile -File $TestDrive/script.ps1 2>&1
+        [pscustomobject]@{ Code = $LASTEXITCODE; Text = $output -join "`n" }
+    }
+}
+
+Describe 'Assertions' {
+    BeforeEach { $null = Start-SimulatedCluster $cluster }
+
+    It 'tell <Holds> from <Fails>' -ForEach $pairs {
+        Assert-Wsfcsim $Before
+        { Assert-Wsfcsim $Fails } | Should -Throw -ErrorId 'AssertionFailed*'
+        { Invoke-Wsfcsim $Fails -ErrorAction Stop } | Should -Throw -ErrorId 'AssertionFailed*'
+        $null = Start-SimulatedCluster $cluster
+        Assert-Wsfcsim $Before
+        Assert-Wsfcsim $Holds | Should -BeNullOrEmpty
+        Invoke-Wsfcsim $Holds -ErrorAction Stop
+    }
+
+    It 'of Assert-Wsfcsim throw for <Line>' -ForEach @(
+        @{ Line = 'fault host NODE9 crash'; Reason = "*there is no host 'NODE9'*" }
+        @{ Line = 'Suspend-ClusterNode NODE9'; Reason = '*ERROR_CLUSTER_NODE_NOT_FOUND*' }
+        @{ Line = 'control "Virtual Machine web" 0x01600004 text=Z'; Reason = '*ERROR_CLUSTER_NODE_NOT_FOUND*' }
+        @{ Line = "# two lines`ncheck node A State Down"; Reason = 'check node A State Down: check failed: *' }
+    ) {
+        { Assert-Wsfcsim $Line } | Should -Throw $Reason
+    }
+
+    It 'of Assert-Wsfcsim take words, and ERROR_IO_PENDING' {
+        Assert-Wsfcsim check resource 'Virtual Machine web' State Online
+        Assert-Wsfcsim move web node=B
+        Assert-Wsfcsim await group web OwnerNode B within 1min
+    }
+
+    It 'leave the status of a control line to the script that uses Invoke-Wsfcsim' {
+        Invoke-Wsfcsim 'move nothing' -ErrorAction Stop | Should -BeLike 'ERROR_GROUP_NOT_FOUND*'
+    }
+
+    It 'write an error for <_>' -ForEach @(
+        'Invoke-Wsfcsim $false_', '$null = Invoke-Wsfcsim $false_', 'Invoke-Wsfcsim $false_ | Out-Null'
+        '[void](Invoke-Wsfcsim $false_)', 'Invoke-Wsfcsim $false_ > $null', '$false_ | Invoke-Wsfcsim'
+        'if ($true) { Invoke-Wsfcsim $false_ }', '1 | ForEach-Object { Invoke-Wsfcsim $false_ }'
+        'function Test-Owner { Invoke-Wsfcsim $false_ }; Test-Owner', 'function Test-Owner { Invoke-Wsfcsim $false_ }; $null = Test-Owner'
+    ) {
+        $ErrorActionPreference = 'Stop'
+        $script = [scriptblock]::Create($_)
+        { & $script } | Should -Throw '*check failed: OwnerNode of web is A'
+    }
+
+    It 'only return their text for <_>' -ForEach @(
+        '$text = Invoke-Wsfcsim $false_; $text', 'Invoke-Wsfcsim $false_ | Select-Object -First 5'
+        'if (Invoke-Wsfcsim $false_) { "check failed" }', '"$(Invoke-Wsfcsim $false_)"', '@(Invoke-Wsfcsim $false_)[0]'
+        '$all = foreach ($i in 1) { Invoke-Wsfcsim $false_ }; $all', 'while (Invoke-Wsfcsim $false_) { "check failed"; break }'
+        'function Test-Owner { Invoke-Wsfcsim $false_ }; $text = Test-Owner; $text'
+        '"check failed" | Where-Object { Invoke-Wsfcsim $false_ }'
+    ) {
+        $ErrorActionPreference = 'Stop'
+        & ([scriptblock]::Create($_)) | Should -BeLike 'check failed*'
+    }
+}
+
+Describe 'Strict mode' {
+    It 'fails for each error of the simulator that is displayed' {
+        $run = Invoke-Strict @'
+Invoke-Wsfcsim check group web OwnerNode B
+$null = Invoke-Wsfcsim await group web OwnerNode B within 1min
+Invoke-Wsfcsim fault host NODE9 crash
+Start-SimulatedCluster nope.scn
+Invoke-Wsfcsim Suspend-ClusterNode NODE9
+1 | ForEach-Object -Parallel { Import-Module Wsfcsim; Invoke-Wsfcsim check node A State Down }
+Clear-SimulatedGap
+'@
+        $run.Code | Should -Be 1
+        $summary = ($run.Text -split 'strict mode fails the run')[1]
+        foreach ($line in 1..5) { $summary | Should -Match "script.ps1:${line}: " }
+        $summary | Should -Match 'State of A is Up'
+    }
+
+    It 'passes if they are caught, silenced or redirected' {
+        $run = Invoke-Strict @'
+try { Invoke-Wsfcsim fault host NODE9 crash -ErrorAction Stop } catch { "caught $_" }
+try { Assert-Wsfcsim check node A State Down } catch { $_ | Out-String }
+Invoke-Wsfcsim fault host NODE9 crash -ErrorAction SilentlyContinue
+Start-SimulatedCluster nope.scn 2>$null
+$all = Invoke-Wsfcsim fault host NODE9 crash 2>&1
+Invoke-Wsfcsim check node A State Down 2>&1
+& { Invoke-Wsfcsim fault host NODE9 crash } *>&1
+try { Assert-Wsfcsim check node A State Down } catch { $_ }
+try { Assert-Wsfcsim check node A State Down } catch { Write-Error $_ }
+Write-Error 'the script''s own'
+'@
+        $run.Code | Should -Be 0 -Because $run.Text
+    }
+
+    It 'is not needed for Assert-Wsfcsim to end a script' {
+        $run = Invoke-Strict 'Assert-Wsfcsim check node A State Down; "went" + " on"'
+        $run.Code | Should -Be 1
+        $run.Text | Should -Not -Match 'went on'
+    }
+}
+
+Describe 'A mock object of the type CimInstance' {
+    It 'binds to the parameters of that type' {
+        Mock Get-ClusterGroupSet { New-MockObject -Type Microsoft.Management.Infrastructure.CimInstance }
+        Mock Remove-ClusterGroupSet
+        Remove-ClusterGroupSet -InputObject (Get-ClusterGroupSet)
+        Get-ClusterGroupSet | Remove-ClusterGroupSet
+        Should -Invoke Remove-ClusterGroupSet -Times 2 -Exactly
+    }
+}
