@@ -1,6 +1,7 @@
 name: Install wsfcsim
 description: >-
-  Installs a release of wsfcsim, the simulator of Windows failover clusters, with its PowerShell modules.
+  Installs a release of wsfcsim, the simulator of Windows failover clusters, with its PowerShell modules,
+  and the headers and libraries for C programs.
   For Ubuntu 24.04 and Debian 12 on x86-64. GitHub's runners already have PowerShell and Pester.
 
 inputs:

@@ -44,7 +44,8 @@ endfunction()
 
 set(clusapi_names WsfcsimVersion WsfcsimStart WsfcsimComputerName WsfcsimCommand WsfcsimOpen WsfcsimFree
   WsfcsimWriteValidationReport WsfcsimIsAttached WsfcsimDriveClock WsfcsimGaps WsfcsimNoteGap
-  WsfcsimFindPlacesWith WsfcsimJudgeGapsBy WsfcsimObserveCalls WsfcsimCommandEx WsfcsimRefusesProgram)
+  WsfcsimFindPlacesWith WsfcsimJudgeGapsBy WsfcsimObserveCalls WsfcsimCommandEx WsfcsimRefusesProgram
+  WsfcsimRun WsfcsimReason)
 set(resutils_names "")
 if(NOT WIN32)
   list(APPEND clusapi_names GetLastError SetLastError) # kernel32's on Windows

@@ -39,6 +39,24 @@ endforeach()
 install(DIRECTORY ${PROJECT_BINARY_DIR}/doc_links/ DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT wsfcsim)
 
 # --- libraries and headers, for programs that use the model or the simulated cluster ---
+# Writes NAME.pc twice: for the build folder itself, and for an installation, which may be moved.
+function(wsfcsim_pkg_config name)
+  set(pc_prefix ${PROJECT_BINARY_DIR})
+  set(pc_headers include)
+  set(pc_compile_flags " -I${PROJECT_SOURCE_DIR}")
+  set(pc_link_flags " -Wl,-rpath,\${libdir}")
+  configure_file(packaging/${name}.pc.in ${PROJECT_BINARY_DIR}/${name}.pc @ONLY)
+  file(RELATIVE_PATH to_prefix /prefix/${CMAKE_INSTALL_LIBDIR}/pkgconfig /prefix)
+  set(pc_prefix "\${pcfiledir}/${to_prefix}")
+  set(pc_libraries /${CMAKE_INSTALL_LIBDIR})
+  set(pc_headers ${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim)
+  set(pc_compile_flags "")
+  set(pc_link_flags "")
+  configure_file(packaging/${name}.pc.in ${to_install}/${name}.pc @ONLY)
+  install(FILES ${to_install}/${name}.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig COMPONENT wsfcsim-dev)
+endfunction()
+set(to_install ${PROJECT_BINARY_DIR}/to_install) # files that work only once they are installed
+
 set(libraries ${wsfcsim_installed_libraries})
 if(WSFCSIM_UNITS)
   list(TRANSFORM libraries APPEND -parts) # one object for each source
@@ -55,14 +73,12 @@ install(DIRECTORY ${PROJECT_BINARY_DIR}/include/model ${PROJECT_BINARY_DIR}/incl
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim COMPONENT wsfcsim-dev)
 set(package ${CMAKE_INSTALL_LIBDIR}/cmake/wsfcsim)
 install(EXPORT wsfcsim NAMESPACE wsfcsim:: FILE wsfcsim-targets.cmake DESTINATION ${package} COMPONENT wsfcsim-dev)
-configure_package_config_file(packaging/wsfcsim-config.cmake.in ${PROJECT_BINARY_DIR}/wsfcsim-config.cmake
+configure_package_config_file(packaging/wsfcsim-config.cmake.in ${to_install}/wsfcsim-config.cmake
   INSTALL_DESTINATION ${package})
-write_basic_package_version_file(${PROJECT_BINARY_DIR}/wsfcsim-config-version.cmake COMPATIBILITY SameMajorVersion)
-install(FILES ${PROJECT_BINARY_DIR}/wsfcsim-config.cmake ${PROJECT_BINARY_DIR}/wsfcsim-config-version.cmake
+write_basic_package_version_file(${to_install}/wsfcsim-config-version.cmake COMPATIBILITY SameMajorVersion)
+install(FILES ${to_install}/wsfcsim-config.cmake ${to_install}/wsfcsim-config-version.cmake
   DESTINATION ${package} COMPONENT wsfcsim-dev)
-file(RELATIVE_PATH prefix_from_pc /prefix/${CMAKE_INSTALL_LIBDIR}/pkgconfig /prefix) # may be moved
-configure_file(packaging/wsfcsim.pc.in ${PROJECT_BINARY_DIR}/wsfcsim.pc @ONLY)
-install(FILES ${PROJECT_BINARY_DIR}/wsfcsim.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig COMPONENT wsfcsim-dev)
+wsfcsim_pkg_config(wsfcsim)
 install(FILES packaging/copyright ${PROJECT_BINARY_DIR}/changelog.gz
   DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/wsfcsim-dev COMPONENT wsfcsim-dev)
 
@@ -100,16 +116,21 @@ if(TARGET clusapi-win32)
   install(TARGETS clusapi-win32 EXPORT clusapi ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT wsfcsim-dev)
   install(DIRECTORY ${PROJECT_BINARY_DIR}/include/win32 DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim COMPONENT wsfcsim-dev)
   list(JOIN win32_flags " " win32_flags)
-  configure_file(packaging/clusapi-win32.pc.in ${PROJECT_BINARY_DIR}/clusapi-win32.pc @ONLY)
-  install(FILES ${PROJECT_BINARY_DIR}/clusapi-win32.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig COMPONENT wsfcsim-dev)
+  wsfcsim_pkg_config(clusapi-win32)
 endif()
 install(EXPORT clusapi NAMESPACE clusapi:: FILE clusapi-config.cmake
   DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/clusapi COMPONENT wsfcsim-dev)
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/clusapi-config-version.cmake COMPATIBILITY SameMajorVersion)
 install(FILES ${PROJECT_BINARY_DIR}/clusapi-config-version.cmake
   DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/clusapi COMPONENT wsfcsim-dev)
-configure_file(packaging/clusapi.pc.in ${PROJECT_BINARY_DIR}/clusapi.pc @ONLY)
-install(FILES ${PROJECT_BINARY_DIR}/clusapi.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig COMPONENT wsfcsim-dev)
+wsfcsim_pkg_config(clusapi)
+# tools/environment builds this target, and points other projects at the build folder.
+export(EXPORT clusapi NAMESPACE clusapi:: FILE ${PROJECT_BINARY_DIR}/clusapi-config.cmake)
+add_custom_target(developer-libraries)
+add_dependencies(developer-libraries clusapi-libraries)
+if(TARGET clusapi-win32)
+  add_dependencies(developer-libraries clusapi-win32)
+endif()
 install(DIRECTORY docs/examples DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT wsfcsim-dev)
 
 # --- PowerShell modules: the package brings their assembly, or the first import compiles it ---

@@ -20,7 +20,7 @@ download() {
 }
 
 download SHA256SUMS
-grep -E '  wsfcsim(-powershell)?_[A-Za-z0-9._+-]+\.deb$' "$work/SHA256SUMS" >"$work/wanted" ||
+grep -E '  wsfcsim(-dev|-powershell)?_[A-Za-z0-9._+-]+\.deb$' "$work/SHA256SUMS" >"$work/wanted" ||
   { echo "$url/SHA256SUMS: expected the Debian packages of wsfcsim" >&2 && exit 1; }
 while read -r _ name; do download "$name"; done <"$work/wanted"
 (cd "$work" && sha256sum --check --quiet wanted)

@@ -82,7 +82,8 @@ class Sources:
 
     def write_listing(self, folder):
         lines = [f"# {folder}\n"]
-        for name in sorted(os.listdir(self.root / folder)):
+        # MkDocs leaves out hidden folders, such as .github.
+        for name in sorted(one for one in os.listdir(self.root / folder) if not one.startswith(".")):
             lines.append(f"* [{name}]({self.add(folder / name).relative_to(folder)})")
         self.write(self.added[folder], "\n".join(lines) + "\n")
         self.unsearched.add(self.added[folder])
@@ -142,6 +143,7 @@ def link_repository(docs, repository):
     rewrite(docs / "testing/tutorial.md", r" Replace\s`OWNER/wsfcsim`.*", "")
     for page in "install.md", "testing/tutorial.md":
         rewrite(docs / page, "ghcr.io/OWNER/wsfcsim", f"ghcr.io/{repository.lower()}")
+    rewrite(docs / "testing/tutorial-c.md", r"(?<=uses: )OWNER/wsfcsim", repository)
     rewrite(docs / "testing/tutorial.md", "OWNER/wsfcsim", repository)
     return [{"Download": f"{address}/releases/latest"}, {"Source": address}]
 

@@ -1,7 +1,7 @@
 add_test(NAME manual_pages COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/pages.sh ${PROJECT_SOURCE_DIR})
 # Pages that need PowerShell are followed by tests/powershell/tutorials.Tests.ps1.
 set(pages scenarios database output-files
-  testing/explore testing/real-cluster testing/serve
+  testing/assertions testing/explore testing/real-cluster testing/serve
   training/console training/grading training/tutorial-terminal training/writing-labs
   model/hardware model/migration-failures model/rolling-upgrade model/spaces-direct model/storage-migration
   model/updating model/virtual-disks planning/studies)
@@ -30,3 +30,19 @@ endforeach()
 foreach(part picture tables c csharp python)
   set_tests_properties(manual_migration_${part} PROPERTIES LABELS "optimised" TIMEOUT 300 SKIP_RETURN_CODE 77)
 endforeach()
+
+# docs/testing/tutorial-c.md.  Its project is also compiled here, for our warnings and the linter.
+file(GLOB tutorial_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/examples/migration-test/*.c)
+add_library(tutorial_sources OBJECT EXCLUDE_FROM_ALL ${tutorial_sources})
+target_link_libraries(tutorial_sources PRIVATE libclusapi PkgConfig::CRITERION)
+target_compile_definitions(tutorial_sources PRIVATE _GNU_SOURCE CLUSTER_FILE="cluster.scn")
+if(TARGET clusapi-win32 AND NOT CMAKE_C_FLAGS MATCHES "sanitize|coverage") # other projects must be able to link
+  add_test(NAME manual_c_tutorial COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/build_folder.sh ${PROJECT_BINARY_DIR}
+    ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/manual_c_tutorial)
+  set_tests_properties(manual_c_tutorial PROPERTIES LABELS "optimised" TIMEOUT 300)
+endif()
+
+add_test(NAME generated_pages COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/generated_pages.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR})
+add_test(NAME generated_course COMMAND course_test --filter course/the_manual_lists_it)
+add_test(NAME generated_differences COMMAND differences_test --filter page/is_current)
+set_tests_properties(generated_pages generated_course generated_differences PROPERTIES LABELS "optimised")

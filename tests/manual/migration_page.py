@@ -172,4 +172,8 @@ class Tables(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1])
+    if not unittest.main(argv=sys.argv[:1], exit=False).result.wasSuccessful():
+        sys.exit(
+            "The tables of docs/model/live-migration.md are written by hand, so tools/renew does not change them.\n"
+            f"Correct the table, and add a new check to CONDITIONS in {Path(__file__).relative_to(ROOT)}."
+        )

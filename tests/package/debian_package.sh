@@ -65,6 +65,13 @@ inside sh /tmp/manual/examples.sh /usr/bin /usr/share/wsfcsim /tmp/tutorial $doc
 inside sh -c 'apt-get install -y --no-install-recommends /tmp/wsfcsim-dev_*.deb gcc libc6-dev pkg-config' >"$work/log" 2>&1 ||
   { tail -n 20 "$work/log"; exit 1; }
 inside sh -c 'cc /tmp/cluster_user.c $(pkg-config --cflags --libs wsfcsim) -o /tmp/user && /tmp/user'
+# The C tutorial, as a user without rights and without this run's variables.
+inside apt-get install -y --no-install-recommends cmake make libcriterion-dev >"$work/log" 2>&1 ||
+  { tail -n 20 "$work/log"; exit 1; }
+chmod -R a+rX "$work/system/tmp/manual"
+chroot --userspec=nobody:nogroup "$work/system" env -i PATH=/usr/bin:/bin HOME=/tmp/nobody \
+  sh /tmp/manual/c_tutorial.sh $docs /tmp/nobody
+inside test -e /usr/share/doc/wsfcsim/examples/migration-test/.github/workflows/test.yml
 inside apt-get remove -y wsfcsim wsfcsim-dev >"$work/log" 2>&1 || { tail -n 20 "$work/log"; exit 1; }
 left=$(cd "$work/system" && find usr -path '*wsfcsim*' -not -path 'usr/share/doc/*')
 [ -z "$left" ] || { echo "after removal these are left: $left"; exit 1; }

@@ -1,0 +1,71 @@
+/* Criterion runs each test in a process of its own, so each gets a new cluster. */
+#include "migrate.h"
+#include <criterion/criterion.h>
+#include <stdlib.h>
+#include <wsfcsim.h>
+
+/* Runs a line of the scenario language.  The test fails unless the line succeeds. */
+#define CLUSTER(line) cr_assert(WsfcsimRun(line) == 0, "%s", WsfcsimReason())
+
+/* Calls migrate() with a time limit of ten minutes, and compares its status. */
+#define MIGRATE(name, node, expected)                                                              \
+  do {                                                                                             \
+    DWORD status = migrate(name, node, 600);                                                       \
+    cr_assert(status == (expected), "migrate() returned %u, not %s", (unsigned)status, #expected); \
+  } while (0)
+
+static void choose_cluster(void) {
+  setenv("WSFCSIM_SCENARIO", CLUSTER_FILE, 1);
+}
+
+TestSuite(migrate, .init = choose_cluster);
+
+Test(migrate, moves_the_vm) {
+  MIGRATE("SQL01", "NODE2", ERROR_SUCCESS);
+  CLUSTER("check group SQL01 OwnerNode NODE2");
+  CLUSTER("check vm SQL01 VmState Running");
+}
+
+Test(migrate, keeps_the_downtime_short) {
+  MIGRATE("SQL01", "NODE2", ERROR_SUCCESS);
+  CLUSTER("check downtime SQL01 below 1s");
+  CLUSTER("check never vm SQL01 VmState Off");
+}
+
+Test(migrate, refuses_a_vm_that_is_off) {
+  CLUSTER("Stop-VM SQL01");
+  MIGRATE("SQL01", "NODE2", ERROR_INVALID_STATE);
+}
+
+Test(migrate, refuses_a_wrong_node) {
+  MIGRATE("SQL01", "NODE9", ERROR_CLUSTER_NODE_NOT_FOUND);
+  CLUSTER("check never vm SQL01 MigrationState Setup");
+}
+
+Test(migrate, asks_the_node_that_hosts_the_vm) {
+  CLUSTER("Move-ClusterVirtualMachineRole SQL01 -Node NODE2");
+  cr_assert(WsfcsimRun("control 'Virtual Machine SQL01' CLUSCTL_RESOURCE_VM_START_MIGRATION "
+                       "text=NODE3 node=NODE1") == ERROR_HOST_NODE_NOT_RESOURCE_OWNER);
+  MIGRATE("SQL01", "NODE3", ERROR_SUCCESS);
+}
+
+Test(migrate, cancels_a_migration_that_hangs) {
+  CLUSTER("fault vm SQL01 hangs when SQL01 enters copying memory");
+  MIGRATE("SQL01", "NODE2", WAIT_TIMEOUT);
+  CLUSTER("check faults happened");
+  CLUSTER("await vm SQL01 MigrationState Canceled within 1min");
+  CLUSTER("check group SQL01 OwnerNode NODE1");
+}
+
+Test(migrate, reports_a_staged_failure) {
+  CLUSTER("fault migration SQL01 fails=0x80070569");
+  MIGRATE("SQL01", "NODE2", ERROR_OPERATION_ABORTED);
+  CLUSTER("check faults happened");
+  CLUSTER("check group SQL01 OwnerNode NODE1");
+}
+
+Test(migrate, reports_a_crash_of_the_source) {
+  CLUSTER("fault host NODE1 crash when SQL01 enters copying memory");
+  MIGRATE("SQL01", "NODE2", ERROR_OPERATION_ABORTED);
+  CLUSTER("check faults happened");
+}
