@@ -318,7 +318,7 @@ set_tests_properties(library backend capture PROPERTIES LABELS "program" TIMEOUT
 add_test(NAME powershell_tables COMMAND sh ${PROJECT_SOURCE_DIR}/tools/powershell_tables)
 set_tests_properties(powershell_tables PROPERTIES LABELS "optimised")
 add_test(NAME functions_table COMMAND sh -c
-  "${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUT=functions.md -P ${PROJECT_SOURCE_DIR}/tools/functions_table.cmake && cmp functions.md ${PROJECT_SOURCE_DIR}/docs/generated/clusapi-functions.md")
+  "${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUT=functions.md -P ${PROJECT_SOURCE_DIR}/tools/functions_table.cmake && cmp functions.md ${PROJECT_SOURCE_DIR}/docs/generated/clusapi-functions.md || ! echo 'tools/renew writes it again'")
 set_tests_properties(functions_table PROPERTIES LABELS "optimised")
 
 # Long tests start first, so that none of them runs alone at the end.

@@ -163,7 +163,7 @@ def main(arguments):
     if arguments == ["--check"]:
         for file, current in (DOT, DOT.read_text() == source), (SVG, SVG.read_text().endswith(stamp)):
             if not current:
-                sys.exit(f"{file.relative_to(ROOT)} is out of date; run tools/migration_picture.py")
+                sys.exit(f"{file.relative_to(ROOT)} is out of date; tools/renew writes it again")
     elif arguments:
         sys.exit("usage: tools/migration_picture.py [--check]")
     elif shutil.which("neato") is None:

@@ -65,6 +65,10 @@ cp out quick
 expect 0 '^SKIPPED long: no tool$' cat quick
 expect 0 '^ +[0-9]+ +[0-9]+  short$' cat quick
 expect 0 '^quick,,$' cat settings
+expect 0 '^3 parts were left out: --thorough runs 1 of them, --full 2 and --release all$' sh -c 'tail -n 2 quick | head -n 1'
+expect 0 '^2 parts were left out: --full runs 1 of them and --release all$' tools/test --thorough
+expect 0 '^1 part was left out: --release runs all$' tools/test --full
+expect 0 '^5 parts were left out: --release without --only runs all$' tools/test --only short
 expect 0 '^4 passed, 0 failed, 1 skipped$' tools/test --full
 expect 0 "^full,$work/cache/wsfcsim-tests,\$" cat settings
 expect 0 '' env WSFCSIM_TEST_CACHE= tools/test --full
@@ -74,6 +78,22 @@ expect 0 '^release,,\*$' cat settings
 : >broken
 expect 1 '^0 passed, 2 failed, 0 skipped$' tools/test --only user
 rm broken
+
+# A quick run also has the tests for files that are changed, new, or not yet in the upstream branch.
+if command -v git >/dev/null; then
+  echo 'subject("src/|other/" PARTS us.* sample)' >tests/queue/subjects.cmake
+  mkdir src && : >src/old.c
+  commit() { git add src && git -c user.name=Test -c user.email=test@example.invalid commit -qm "$1"; }
+  git init -q . && commit first && git branch upstream
+  expect 0 '^2 passed' tools/test
+  : >src/new.c
+  expect 0 '^added for the files that you have changed: user$' tools/test
+  commit second
+  expect 0 '^2 passed' tools/test
+  git branch -q --set-upstream-to upstream
+  expect 0 '^3 passed' tools/test
+  rm -rf .git
+fi
 
 # With no core there is one part at a time, so the log has the order in which they started.
 printf '#!/bin/sh\necho 0\n' >bin/getconf

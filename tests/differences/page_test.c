@@ -88,7 +88,7 @@ Test(page, is_current) {
   cr_assert_eq(fclose(file), 0);
   append_file(&committed, WSFCSIM_SOURCE "/docs/generated/differences.md");
   cr_expect(strcmp(text_get(&page), text_get(&committed)) == 0,
-            "the page is out of date: copy " WSFCSIM_WORK "/differences.md to docs/generated");
+            "docs/generated/differences.md is out of date; tools/renew writes it again");
   text_free(&page);
   text_free(&committed);
 }

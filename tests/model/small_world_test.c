@@ -47,7 +47,8 @@ static void expect_states(const struct small_world *world, uint64_t most) {
   cr_assert(result.end == WALK_CLOSED || result.end == WALK_TOO_MANY);
   uint64_t found = result.end == WALK_CLOSED ? result.found.states : OPEN;
   cr_expect(world->states == OPEN || found == world->states,
-            "small_worlds.def:%d: found %lu states (0: open)", world->line, (unsigned long)found);
+            "small_worlds.def:%d: found %lu states (0: open); tools/renew writes this number",
+            world->line, (unsigned long)found);
 }
 
 static void every_row_was_taken(void) {

@@ -17,10 +17,14 @@ part(build/lab-page full COST 700 RUN tools/build_web --labs)
 part(build/planner-page full NEEDS build/lab-page COST 600 RUN tools/build_web --planner)
 
 # --- the tests of tests/CMakeLists.txt, which describes their labels ---
+# Every run has the cheap checks of generated files, and a test for each promise of the README.
+set(always "generated_.*|powershell_tables|functions_table|calibration_report|requirements|manual_pages"
+  "manual_migration_(picture|tables|c)|promises|promised_sandbox|assertions|gaps")
+list(JOIN always | always)
 read_tests(release-tests)
 set(number 0)
 foreach(test IN LISTS tests)
-  if("quick" IN_LIST ${test}_LABELS)
+  if("quick" IN_LIST ${test}_LABELS OR test MATCHES "^(${always})$")
     test_part(${test} ${test} quick NEEDS build/release-tests)
   elseif("thorough" IN_LIST ${test}_LABELS)
     test_part(${test} ${test} thorough NEEDS build/installed-libraries)
@@ -35,8 +39,10 @@ foreach(test IN LISTS tests)
   endif()
 endforeach()
 
-if(NOT level STREQUAL "quick")
-  read_tests(dev)
+block()
+  if(NOT level STREQUAL "quick") # that level does not configure this folder, and only counts its parts
+    read_tests(dev)
+  endif()
   list(REMOVE_ITEM tests digests) # "reports" also runs every scenario with the sanitizers
   set(number 0)
   # Within a test that the sample has selected, the same number would always select the same cases.
@@ -54,18 +60,17 @@ if(NOT level STREQUAL "quick")
   endforeach()
   # These install the web pages if they are there, so they must not see them half built.
   set_tests_properties(install released_interface asan/install PROPERTIES DEPENDS build/planner-page)
-endif()
+endblock()
 
 # --- PowerShell.  Each process costs seconds, so a part has many files. ---
 set(pester sh tests/powershell/powershell.sh ${root} ${quick}/libclusapi.so.0 ${powershell})
 set(for_pester NEEDS build/release-tests build/powershell)
 if(level STREQUAL "quick")
-  part(pester quick COST 500 ${for_pester} RUN ${pester} ${sample}/12)
-else()
-  foreach(slice RANGE 1 3)
-    part(pester/${slice} thorough COST 400 ${for_pester} RUN ${pester} ${slice}/3)
-  endforeach()
+  part(pester quick COST 500 ${for_pester} RUN ${pester} ${sample}/12 "promises|${changed_pester_files}")
 endif()
+foreach(slice RANGE 1 3)
+  part(pester/${slice} thorough COST 400 ${for_pester} RUN ${pester} ${slice}/3)
+endforeach()
 part(released-stand-ins thorough ${for_pester}
   RUN sh tests/upgrading/released_stand_ins.sh ${quick} ${root} ${powershell} ${root}/build/released_stand_ins)
 part(dll-imports thorough ${for_pester} RUN sh tests/library/dll_imports.sh ${quick} ${root} ${powershell})

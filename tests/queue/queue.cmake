@@ -1,5 +1,5 @@
 # The functions with which parts.cmake fills the queue of tools/test.  CTest itself reads both files.
-# tools/test sets root, work, level, sample, deadline and cores.
+# tools/test sets root, work, level, sample, deadline, cores and changed_files.
 cmake_policy(VERSION 3.25)
 set(levels quick thorough full release)
 
@@ -28,6 +28,13 @@ function(part name lowest)
   set(labels "")
   if(part_rank LESS_EQUAL run_rank AND is_in_sample)
     list(APPEND labels in-this-run)
+  elseif(lowest STREQUAL "thorough" AND name MATCHES "^(${changed_parts})$")
+    list(APPEND labels in-this-run for-changed-files)
+  endif()
+  if(lowest STREQUAL "thorough")
+    list(APPEND labels thorough)
+  elseif(lowest STREQUAL "full" AND is_in_sample)
+    list(APPEND labels full)
   endif()
   if(lowest MATCHES "full|release")
     list(APPEND labels needs-all-packages)
@@ -36,6 +43,20 @@ function(part name lowest)
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" COST ${priority} SKIP_RETURN_CODE 77
     WORKING_DIRECTORY ${root} FIXTURES_SETUP ${name} FIXTURES_REQUIRED "${part_NEEDS}" RESOURCE_LOCK "${part_LOCK}")
   limit_time(${name} 1800)
+endfunction()
+
+# subject(PATHS [PARTS NAME...] [PESTER NAME...]) adds these parts of the level "thorough", and these Pester files, to a
+# quick run in which a changed file begins with PATHS.  All arguments are regular expressions.
+set(changed_parts none)
+set(changed_pester_files none)
+function(subject paths)
+  cmake_parse_arguments(PARSE_ARGV 1 subject "" "" "PARTS;PESTER")
+  if("\n${changed_files}" MATCHES "\n(${paths})")
+    string(JOIN | parts ${changed_parts} ${subject_PARTS})
+    string(JOIN | files ${changed_pester_files} ${subject_PESTER})
+    set(changed_parts ${parts} PARENT_SCOPE)
+    set(changed_pester_files ${files} PARENT_SCOPE)
+  endif()
 endfunction()
 
 function(is_sampled result fraction)

@@ -49,19 +49,40 @@ report_costs() {
 results() { xmllint --xpath "$1" "$work/results.xml" 2>/dev/null; }
 names_where() { results "//testcase[$1]/@name" | grep -o 'name="[^"]*"' | cut -d '"' -f 2; }
 
-# Prints the totals, and the parts that were skipped or failed.  Fails if a part failed, or none passed.
+# labelled PATTERN: the names of all parts that have such a label, also of those that are not in this run.
+labelled() { ctest --test-dir "$work" -N ${1:+-L "^($1)\$"} </dev/null | sed -n 's/^ *Test *#[0-9]*: //p'; }
+count_left_out() { labelled "${1-}" | grep -cvxFf "$work/names"; }
+
+report_added_parts() {
+  added=$(labelled for-changed-files | grep -v '^build/' | grep -xFf "$work/names" | xargs)
+  [ -z "$added" ] || printf 'added for the files that you have changed: %s\n' "$added"
+}
+
+report_left_out() {
+  left_out=$(count_left_out)
+  if [ "$left_out" = 1 ]; then printf '1 part was left out'; else printf '%s parts were left out' "$left_out"; fi
+  case $left_out:${only:+only}:$level in
+  0:*) echo ;;
+  *::quick) echo ": --thorough runs $(count_left_out thorough) of them, --full $(count_left_out 'thorough|full') and --release all" ;;
+  *::thorough) echo ": --full runs $(count_left_out full) of them and --release all" ;;
+  *) echo ": --release${only:+ without --only} runs all" ;;
+  esac
+}
+
+# Prints the parts that were skipped, failed or left out, and the totals.  Fails if a part failed, or none passed.
 report_results() {
   cat "$work"/notes/* 2>/dev/null
   # CTest also calls a part skipped whose build failed.
   is_skipped='starts-with(skipped/@message, "SKIP_")'
   passed=$(results 'count(//testcase[@status="run"])') skipped=$(results "count(//testcase[$is_skipped])")
   failed=$(($(wc -l <"$work/names") - ${passed:=0} - ${skipped:=0}))
-  printf '%s passed, %s failed, %s skipped\n' "$passed" "$failed" "$skipped"
   for name in $(names_where "$is_skipped"); do
     printf 'SKIPPED %s: %s\n' "$name" "$(results "string(//testcase[@name='$name']/system-out)" | grep . | tail -n 1)"
   done
   names_where '@status="fail"' | sed 's/^/FAILED /'
   blocked=$(names_where "skipped and not($is_skipped)" | grep -c .)
   [ "$blocked" = 0 ] || echo "$blocked of the failed parts did not run, because a part that they need failed"
+  report_left_out
+  printf '%s passed, %s failed, %s skipped\n' "$passed" "$failed" "$skipped"
   [ "$failed" = 0 ] && [ "$passed" -gt 0 ]
 }

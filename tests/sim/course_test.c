@@ -143,7 +143,7 @@ Test(course, the_manual_lists_it) {
   cr_assert_eq(fclose(file), 0);
   read_text(WSFCSIM_SOURCE "/docs/generated/labs.md", &committed);
   cr_expect(strcmp(text_get(&page), text_get(&committed)) == 0,
-            "the list is out of date: copy " WSFCSIM_WORK "/labs.md to docs/generated");
+            "docs/generated/labs.md is out of date; tools/renew writes it again");
   text_free(&page);
   text_free(&committed);
 }
