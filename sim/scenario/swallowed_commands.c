@@ -1,7 +1,6 @@
 #include "sim/scenario/swallowed_commands.h"
 #include "sim/scenario/commands/command_table.h"
 #include "sim/scenario/language/words.h"
-#include "sim/scenario/reading/property_reading.h"
 #include "sim/text/suggestion.h"
 #include <stdio.h>
 #include <string.h>
@@ -23,27 +22,46 @@ static bool prints_first_word(const char *output, const char *line) {
   return false;
 }
 
-static bool is_misspelt_assertion(const struct words *words) {
-  struct suggestion similar = {.typed = words->word[0].text};
-  suggestion_consider(&similar, "check");
-  suggestion_consider(&similar, "await");
-  return words->count > 2 && (similar.best != NULL ||
-                              (words_is(words, 0, "assert") &&
-                               property_reading_kind(words->word[1].text) != OBJECT_KIND_COUNT));
+static bool begins_with(const char *text, const char *start) {
+  return strncmp(text, start, strlen(start)) == 0;
 }
 
+/* A misspelt cmdlet, or one that scenarios lack but whose verb they have. */
+static bool resembles_cmdlet(const char *word) {
+  struct suggestion similar = {.typed = word};
+  size_t verb = strcspn(word, "-");
+  if (word[verb] != '-' || strpbrk(word, "0123456789") != NULL)
+    return false;
+  for (size_t i = 0; i < scenario_word_count(); i++) {
+    if (strncmp(scenario_word_at(i).name, word, verb + 1) == 0)
+      return true;
+    suggestion_consider(&similar, scenario_word_at(i).name);
+  }
+  return similar.best != NULL || strstr(word, "-Wsfcsim") != NULL;
+}
+
+/* The second word of these is in lower case, unlike the second column of most tables. */
+static bool resembles_assertion_or_fault(const char *word, const char *rest) {
+  struct suggestion similar = {.typed = word};
+  suggestion_consider(&similar, "check");
+  suggestion_consider(&similar, "await");
+  suggestion_consider(&similar, "fault");
+  return *rest >= 'a' && *rest <= 'z' && (similar.best != NULL || strcmp(word, "assert") == 0);
+}
+
+/* The line is not split into words, because it may lack a closing quote. */
 static bool looks_like_command(const char *line) {
-  struct words words;
-  size_t column = 0;
-  if (line[0] == '#' || strncmp(line, "(Get-", strlen("(Get-")) == 0)
+  char word[64];
+  size_t length = strcspn(line, " \t");
+  const char *rest = line + length + strspn(line + length, " \t");
+  if (line[0] == '#' || line[0] == '$' || begins_with(line, "(Get-"))
     return true;
-  if (words_split(line, &words, &column) != NULL || words.count == 0)
-    return false;
   /* These are output: "Start-VM : ...", "check failed: ..." and "needs 24 bytes". */
-  if (words_is(&words, 1, ":") || words_is(&words, 1, "failed:") ||
-      (words_is(&words, 0, "needs") && words.count > 2))
+  if (*rest == ':' || begins_with(rest, "failed:") || begins_with(line, "needs "))
     return false;
-  return scenario_word_find(words.word[0].text) != NULL || is_misspelt_assertion(&words);
+  (void)snprintf(word, sizeof word, "%.*s", (int)length, line);
+  return scenario_word_find(word) != NULL || resembles_cmdlet(word) ||
+         resembles_assertion_or_fault(word, rest);
 }
 
 bool swallowed_commands_report(const char *path, const struct scenario_command *command,
@@ -53,7 +71,7 @@ bool swallowed_commands_report(const char *path, const struct scenario_command *
   for (const char *at = command->expected; *at != '\0'; at = next_text_line(at), number++) {
     at += strspn(at, " \t");
     (void)snprintf(line, sizeof line, "%.*s", (int)strcspn(at, "\n"), at);
-    bool is_assertion = strncmp(line, "check ", strlen("check ")) == 0;
+    bool is_assertion = begins_with(line, "check ");
     if (!looks_like_command(line) || (!is_assertion && prints_first_word(output, line)))
       continue;
     text_format(report,

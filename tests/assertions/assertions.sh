@@ -27,7 +27,9 @@ write 'check group web OwnerNode B' ---- 'it fails'
 expect 0 '1 rewritten$' wsfcsim run t.scn --rewrite
 expect 0 ', 0 differences' wsfcsim run t.scn
 for line in 'check downtime web below 1s' 'await quiet within 1h' 'Stop-VM web' '# a comment' 'chekc vm web VmState 2' \
-  '$null = Stop-VM web' '(Get-Cluster).Name' 'include other.scn'; do
+  '$null = Stop-VM web' '(Get-Cluster).Name' 'include other.scn' 'check resource "Virtual Machine web State Offline' \
+  'fualt host B crash' 'Assert-Wsfcsim check node A State Up' 'Suspend-ClusterNod B' 'Stop-WM web' 'Stop-VM "web' \
+  'Get-ADComputer A' '$vm = Get-VM'; do
   write 'Get-ClusterNode A' "$start" ---- 'ERROR_SUCCESS (0)' "$line"
   cp t.scn before.scn
   expect 1 '^t.scn:6: .* are commands .* an empty line must end the output' wsfcsim run t.scn
@@ -36,6 +38,8 @@ for line in 'check downtime web below 1s' 'await quiet within 1h' 'Stop-VM web' 
 done
 write 'check group web OwnerNode B' ---- 'check failed: OwnerNode of web is A' 'check node A State Up'
 expect 1 '^t.scn:5: .* an empty line must end' wsfcsim run t.scn --rewrite
+write "$start" ---- 'ERROR_SUCCESS (0)' 'web-2 A Online' 'no such command'
+expect 0 '^t.scn:6: removed from the expected output: no such command$' wsfcsim run t.scn --rewrite
 write 'Stop-VM web' ---- 'Stop-VM : an earlier error' '' 'show vm web' ---- 'an earlier text'
 expect 0 '2 rewritten$' wsfcsim run t.scn --rewrite
 printf 'Get-ClusterNode A\n----\nold\n' >part.scn
@@ -122,6 +126,12 @@ expect 0 '"refused":false.*"failed":false,"succeeded":false' \
   sh -c "'$build/tests/run_lines' json 'move nothing' || true"
 expect 0 'ERROR_GROUP_NOT_FOUND' typed 'move nothing'
 expect 1 '^0.000000 s' typed 'check node A State Down' 'show time'
+expect 1 '^wsfcsim: line 2: check failed: State of A is Up$' typed 'show time' '$text = check node A State Down'
+expect 1 '^check failed' typed 'check node A State Down'
+lacks wsfcsim:
+expect 2 'expected await KIND NAME PROPERTY VALUE within' run 'await vm web VmState Off'
+lacks "'vm'"
+expect 2 'in quotes' run 'check never vm web MigrationState Data Transfer'
 expect 2 'unknown command' typed 'check node A State Down' nonsense
 write 'check node A State Down' ---- 'check failed: State of A is Up'
 expect 0 '' sh -c 'echo "check node A State Up" | wsfcsim shell t.scn'

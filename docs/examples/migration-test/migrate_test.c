@@ -14,11 +14,10 @@
     cr_assert(status == (expected), "migrate() returned %u, not %s", (unsigned)status, #expected); \
   } while (0)
 
-static void choose_cluster(void) {
+/* This runs before every suite.  Without the variable, wsfcsim has a built-in cluster. */
+__attribute__((constructor)) static void choose_cluster(void) {
   setenv("WSFCSIM_SCENARIO", CLUSTER_FILE, 1);
 }
-
-TestSuite(migrate, .init = choose_cluster);
 
 Test(migrate, moves_the_vm) {
   MIGRATE("SQL01", "NODE2", ERROR_SUCCESS);
@@ -29,7 +28,7 @@ Test(migrate, moves_the_vm) {
 Test(migrate, keeps_the_downtime_short) {
   MIGRATE("SQL01", "NODE2", ERROR_SUCCESS);
   CLUSTER("check downtime SQL01 below 1s");
-  CLUSTER("check never vm SQL01 VmState Off");
+  CLUSTER("check never group SQL01 State Failed");
 }
 
 Test(migrate, refuses_a_vm_that_is_off) {

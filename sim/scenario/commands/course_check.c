@@ -280,7 +280,10 @@ static bool begin_event(struct scenario *scenario, const struct words *words,
   return check_claim_count(words) == 6
              ? begin_value(scenario, words, &event->value)
              : scenario_bad(scenario, words->word[words->count - 1].column,
-                            "expected check %s KIND NAME PROPERTY VALUE", words->word[1].text);
+                            "expected check %s KIND NAME PROPERTY VALUE%s", words->word[1].text,
+                            check_claim_count(words) > 6
+                                ? "; put a name or value with spaces in quotes"
+                                : "");
 }
 
 /* A validation is no step, so it can only be put in order with steps. */

@@ -99,7 +99,8 @@ bool command_await(struct scenario *scenario, const struct words *words) {
   if (words_is(words, 1, "repaired"))
     return await_repaired(scenario, words);
   if (words->count != 7 || !words_is(words, 5, "within"))
-    return scenario_expected(scenario, words, 1, "await KIND NAME PROPERTY VALUE within DURATION");
+    return scenario_expected(scenario, words, words->count < 5 ? words->count : 5,
+                             "await KIND NAME PROPERTY VALUE within DURATION");
   if (!property_reading_parse(scenario, words, &reading))
     return false;
   if (!quantity_parse(words->word[6].text, QUANTITY_DURATION, &within))

@@ -23,6 +23,21 @@ static bool has_swallowed_commands(const char *path, const struct scenario_file 
   return has;
 }
 
+/* These lines may be commands that swallowed_commands.h cannot recognise, so the user sees them. */
+static void name_removed_lines(const char *path, const struct scenario_command *command,
+                               const char *output, struct text *messages) {
+  size_t length = strlen(output), number = command->line + 2; /* after the command and its ---- */
+  if (strncmp(command->expected, output, length) != 0)
+    return;
+  for (const char *line = command->expected; *line != '\0'; number++) {
+    size_t size = strcspn(line, "\n");
+    if (line >= command->expected + length)
+      text_format(messages, "%s:%zu: removed from the expected output: %.*s\n", path, number,
+                  (int)size, line);
+    line += size + (line[size] == '\n');
+  }
+}
+
 /* Removes the outputs that must not be recorded from `result`, and returns their number. */
 static size_t withhold_outputs(const char *path, const struct scenario_file *file,
                                struct scenario_result *result, struct text *messages) {
@@ -31,8 +46,12 @@ static size_t withhold_outputs(const char *path, const struct scenario_file *fil
     const struct scenario_command *command = &file->commands[i];
     char *output = result->outputs[i];
     bool is_new_failure = result->failed[i] && command->expected[0] == '\0';
-    if (!output_differs(command, output) || (!is_new_failure && command->path == NULL))
+    if (!output_differs(command, output))
       continue;
+    if (!is_new_failure && command->path == NULL) {
+      name_removed_lines(path, command, output, messages);
+      continue;
+    }
     text_format(messages, "%s:%zu: not recorded: ", command->path != NULL ? command->path : path,
                 command->line);
     text_add(messages, is_new_failure ? output : "the output differs, but the file is included\n");

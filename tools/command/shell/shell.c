@@ -241,17 +241,18 @@ bool shell_help(struct shell *shell, const struct words *words) {
 /* --- lines --- */
 
 /* In a lab, the grade is the result, and a trainee's checks are only a way to look. */
-void shell_count_failure(struct shell *shell) {
+bool shell_count_failure(struct shell *shell) {
   struct remote_standing standing;
-  if (!shell->json && shell->lab == NULL &&
-      (shell->session != NULL || !remote_lab_standing(&standing)))
-    shell->failures++;
+  bool counts = !shell->json && shell->lab == NULL &&
+                (shell->session != NULL || !remote_lab_standing(&standing));
+  shell->failures += counts;
+  return counts;
 }
 
 static bool run_command(struct shell *shell, const char *line, bool with_previous) {
   struct session_answer answer = shell_execute(shell, line, with_previous);
   if (answer.failed)
-    shell_count_failure(shell);
+    (void)shell_count_failure(shell);
   if (answer.hurried && shell->terminal)
     puts("\nthe rest of the wait was skipped");
   bool silent = answer.ok && line[strspn(line, " \t")] == '\0';

@@ -6,6 +6,7 @@
 #include "sim/requests/world.h"
 #include "sim/scenario/language/chosen_defaults.h"
 #include "tools/command/common/terminal_text.h"
+#include "tools/command/subcommands.h"
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,6 +23,7 @@ struct typed_text {
   bool awaits_else;  /* `lines` are a complete `if` statement */
   bool failed;       /* an error of the running text was printed */
   bool interrupted;  /* by Ctrl-C */
+  char unshown[200]; /* the text of a failed assertion, until it is printed */
   const char *own_words[OWN_WORDS_MAX];
   uv_loop_t loop;
   uv_signal_t interrupt;
@@ -50,7 +52,9 @@ bool typed_text_takes_powershell(const struct shell *shell) {
 /* --- what the console asks --- */
 
 static void write_output(void *context, const char *text) {
-  (void)context;
+  struct typed_text *typed = context;
+  if (strstr(text, typed->unshown) != NULL)
+    typed->unshown[0] = '\0';
   print_text(stdout, text);
 }
 
@@ -177,8 +181,11 @@ static void run_line(struct typed_text *typed, const struct console_line *line) 
     if (shell->terminal)
       puts("\nthe rest of the wait was skipped");
   }
-  if (answer.failed)
-    shell_count_failure(shell);
+  if (answer.failed && shell_count_failure(shell)) {
+    const char *output = text_get(&answer.output);
+    (void)snprintf(typed->unshown, sizeof typed->unshown, "%.*s", (int)strcspn(output, "\n"),
+                   output);
+  }
   console_answer(typed->console, &answer);
   world_line_free(&answer);
 }
@@ -210,6 +217,10 @@ static bool run(struct typed_text *typed) {
   }
   (void)uv_signal_stop(&typed->interrupt);
   (void)fflush(stdout);
+  /* The line may have assigned or dropped the text that explains the exit code. */
+  if (typed->unshown[0] != '\0' && !shell->terminal)
+    (void)complain("line %zu: %s", typed->first_line, typed->unshown);
+  typed->unshown[0] = '\0';
   shell_keep_journal(shell);
   return !typed->failed;
 }
