@@ -57,7 +57,7 @@ rows() {
   sed 1,2d all | sampled_lines $(($(wc -l <all) - 2))
 }
 
-rows >rows
+rows >chosen
 count=0
 while IFS=';' read -r before holds fails real; do
   count=$((count + 1))
@@ -68,5 +68,5 @@ while IFS=';' read -r before holds fails real; do
     expect 0 '' "$interface" "$before" "$holds" </dev/null
     expect 1 'check failed: |not within ' "$interface" "$before" "$fails" </dev/null
   done
-done <rows
+done <chosen
 [ "$count" -ge 3 ] && [ "$bad" = 0 ]

@@ -6,6 +6,7 @@ docs=$1 work=$2
 here=$(cd "$(dirname "$0")" && pwd)
 page=$docs/testing/tutorial-c.md project=$docs/examples/migration-test
 rm -rf "$work" && mkdir -p "$work"
+# shellcheck disable=SC2016 # the backticks are Markdown
 { printf '```console\n$ cp -r "%s/." .\n```\n' "$project" && cat "$page"; } >"$work/page.md"
 sh "$here/examples.sh" "$(dirname "$(command -v wsfcsim)")" "$docs/.." "$work/reader" "$work/page.md"
 

@@ -39,7 +39,7 @@ namespace Wsfcsim
         private static bool IsUnquotedName(string word) =>
             word.Length == 0 || (word.Contains(' ') && word.IndexOfAny(new[] { '"', '\'', '=' }) < 0);
 
-        private Answer Ask(string line)
+        private static Answer Ask(string line)
         {
             try
             {

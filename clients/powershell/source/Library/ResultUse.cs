@@ -16,8 +16,8 @@ namespace Wsfcsim
             Returned, // to the caller of the function or script
         }
 
-        private static readonly string[] Filters = { "Where-Object", "where", "?" },
-            BlockRunners = { "ForEach-Object", "foreach", "%", "Invoke-Command", "icm" };
+        private static readonly string[] Filters =  { "Where-Object", "where", "?" },
+            BlockRunners =  { "ForEach-Object", "foreach", "%", "Invoke-Command", "icm" };
 
         /// <summary>False if the output is displayed or dropped, and if its way cannot be followed.</summary>
         internal static bool IsUsed(InvocationInfo call)
