@@ -93,6 +93,10 @@ expect 0 '' typed 'Stop-VM web' undo 'check never vm web VmState Off'
 expect 0 '' program 'timing setup=1s' 'migration rounds=3' "$start" 'await quiet within 1h' 'check within 20s' \
   'check downtime web below 1s' 'check ever moved group web'
 
+# Each call of a program takes WSFCSIM_CALL milliseconds.
+expect 1 '^668 check within 1500ms' env WSFCSIM_CLOCK=virtual WSFCSIM_CALL=1000 "$build/tests/run_lines" status \
+  'check within 500ms' 'check within 1500ms' 'check within 1500ms'
+
 # --- faults that have not happened ---
 expect 0 "^t.scn:2: note: the fault 'host B crash' has not happened: .* web enters the phase 'stopped'" \
   run 'fault host B crash when web enters stopped' 'fault host A crash in 5min' 'advance 1min'

@@ -23,6 +23,8 @@ expect 0 '' typed 'host A memory=8GiB' 'host B memory=8GiB' 'host C memory=8GiB'
 after 'New-Cluster LAB -Node A,B,C,D' "$votes" 'A,1,1,1;B,1,1,1;C,1,1,1;D,1,0,1'
 after 'Set-ClusterQuorum -FileShareWitness \\FS1\W' "$quorum" 'LAB,Held,File Share Witness,5,3,5'
 after '(Get-ClusterNode D).NodeWeight = 0' "$votes" 'A,1,1,1;B,1,1,1;C,1,1,1;D,0,0,1;File Share Witness,1,0,1'
+after 'Suspend-ClusterNode B' 'SELECT Active FROM v_vote WHERE name = '"'B'" 1 # a paused node still votes
+expect 0 '' typed 'Resume-ClusterNode B'
 after 'fault link A B on SAN for=1min' 'SELECT StateName FROM v_network' 'Up;Partitioned'
 after 'advance 1min' 'SELECT StateName FROM v_network' 'Up;Up'
 

@@ -20,6 +20,12 @@ expect 1 'A \(starts with 4 GiB, demands 40 GiB\)' ask dynamic-grown.csv hosts.c
 expect 1 ' 4.00:1 +A \(.*fewer logical processors' ask wide-machine.csv wide-machine-hosts.csv --lose H1
 expect 1 '^2 hosts .* [5-8]\.[0-9] h \([0-9. to]*\)$' ask not-clustered.csv hosts.csv --year --jobs 1
 expect 0 '^No failover .*: DC\.$' ask not-clustered.csv hosts.csv --lose each
+# The VM L2 is not clustered, so it is lost with H2 and needs no processors of H1: (4 + 4 + 8) / 8.
+printf '%s\n' 'host H1 memory=64GiB processors=8' 'host H2 memory=64GiB processors=8' 'network LAN bandwidth=10Gbit' \
+  'vm A on H1 memory=4GiB processors=4' 'vm B on H2 memory=4GiB processors=4' 'vm L1 on H1 memory=4GiB processors=8' \
+  'vm L2 on H2 memory=4GiB processors=8' 'New-Cluster LAB -Node H1,H2' 'Set-ClusterQuorum -FileShareWitness \\fs1\w' \
+  'Get-VM A,B | Add-ClusterVirtualMachineRole' >local.scn
+expect 0 ' 2\.00:1 ' ask local.scn --lose H2 --processor-ratio 2.5
 
 # What matters comes first.
 expect 0 'H1 and H2 cannot be drained, because of A and B \(not enough memory\)' first_line too-full.csv hosts.csv --patch

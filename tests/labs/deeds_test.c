@@ -430,6 +430,18 @@ Test(deeds, a_lab_offers_the_faults_and_shares_that_it_names) {
   lab_free(open);
 }
 
+Test(deeds, each_kind_of_offer_also_limits_alone) {
+  static const char *const rows[][2] = {
+      {"permit faults host A\n", "fault host B crash"},
+      {"permit shares \\\\fs\\witness\n", "Set-ClusterQuorum -FileShareWitness \\\\fs\\other"},
+      {"permit accounts ours\n", "Set-ClusterQuorum -CloudWitness -AccountName x -AccessKey eA=="}};
+  for (size_t i = 0; i < COUNT_OF(rows); i++) {
+    struct lab *lab = parse(rows[i][0]);
+    cr_expect_not(lab_permits(lab, rows[i][1], error), "%s", rows[i][1]);
+    lab_free(lab);
+  }
+}
+
 Test(deeds, what_could_not_be_refused_fails_the_lab) {
   start(OFFERS "check node A State Up");
   type("fault network LAN bandwidth=1Gbit");

@@ -39,7 +39,7 @@ target_compile_definitions(tutorial_sources PRIVATE _GNU_SOURCE CLUSTER_FILE="cl
 if(TARGET clusapi-win32 AND NOT CMAKE_C_FLAGS MATCHES "sanitize|coverage") # other projects must be able to link
   add_test(NAME manual_c_tutorial COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/build_folder.sh ${PROJECT_BINARY_DIR}
     ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/manual_c_tutorial)
-  set_tests_properties(manual_c_tutorial PROPERTIES LABELS "optimised" TIMEOUT 300)
+  set_tests_properties(manual_c_tutorial PROPERTIES LABELS "optimised;thorough" TIMEOUT 300)
 endif()
 
 add_test(NAME generated_pages COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/generated_pages.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR})

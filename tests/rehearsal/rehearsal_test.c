@@ -125,6 +125,11 @@ Test(rehearsal, finds_each_kind_of_mistake) {
        REHEARSAL_STAYS_OFF, false},
       {TWO, DRAIN("A") "shutdown A restart in 5min\nResume-ClusterNode A -Failback Immediate\n",
        "A was restarted while it ran SQL and WEB", REHEARSAL_HEALTHY, false},
+      /* A delay of up to five minutes is judged at once, and a longer one when it ends. */
+      {THREE, "shutdown A restart in 300s\n" DRAIN("A"), "A was restarted while it ran SQL and WEB",
+       REHEARSAL_HEALTHY, false},
+      {THREE, "shutdown A restart in 301s\n" DRAIN("A") "advance 20min\nResume-ClusterNode A\n", "",
+       REHEARSAL_HEALTHY, false},
       {THREE, DRAIN("A") "shutdown A restart\nadvance 10min\n", "but A is Down.",
        REHEARSAL_STAYS_OFF, false},
       {THREE, PATCH("A"), "but A is Down.", REHEARSAL_STAYS_OFF, false},

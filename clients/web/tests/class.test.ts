@@ -132,6 +132,19 @@ void test('a link opens one lab, and the address follows the trainee', () =>
     await lab.page.getByText('The link names "<i>x", but this page has no such lab.').waitFor();
   }));
 
+void test('labs that are solved in two tabs both stay solved', () =>
+  visit(`${course}#lab=pause-A`, {}, async (first) => {
+    await first.loaded();
+    const second = await newTab(first, `${course}#lab=pause-B`);
+    await solve(first, 'A');
+    const hasSolved = (name: string): boolean =>
+      Object.entries(localStorage).some(([key, value]) => key.includes('solved') && String(value).includes(name));
+    await second.page.waitForFunction(hasSolved, 'pause-A');
+    await solve(second, 'B');
+    await second.page.waitForFunction(hasSolved, 'pause-B');
+    assert.ok(await second.page.evaluate(hasSolved, 'pause-A'));
+  }));
+
 void test('a second tab warns, and does not replace the solving attempt', () =>
   visit(`${course}#lab=pause-A`, {}, async (first) => {
     await first.loaded();
