@@ -138,7 +138,9 @@ void test('labs that are solved in two tabs both stay solved', () =>
     const second = await newTab(first, `${course}#lab=pause-B`);
     await solve(first, 'A');
     const hasSolved = (name: string): boolean =>
-      Object.entries(localStorage).some(([key, value]) => key.includes('solved') && String(value).includes(name));
+      Object.entries(localStorage).some(
+        ([key, value]) => key.includes('solved') && String(value).includes(name),
+      );
     await second.page.waitForFunction(hasSolved, 'pause-A');
     await solve(second, 'B');
     await second.page.waitForFunction(hasSolved, 'pause-B');
