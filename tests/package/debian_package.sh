@@ -69,10 +69,16 @@ inside sh -c 'cc /tmp/cluster_user.c $(pkg-config --cflags --libs wsfcsim) -o /t
 inside apt-get install -y --no-install-recommends cmake make libcriterion-dev >"$work/log" 2>&1 ||
   { tail -n 20 "$work/log"; exit 1; }
 chmod -R a+rX "$work/system/tmp/manual"
-chroot --userspec=nobody:nogroup "$work/system" env -i PATH=/usr/bin:/bin HOME=/tmp/nobody \
-  sh /tmp/manual/c_tutorial.sh $docs /tmp/nobody
+# Criterion needs /dev/shm, and finds its tests through /proc/self/exe.  The mount ends with the command.
+chmod 1777 "$work/system/dev/shm"
+with_proc() { unshare --pid --fork --mount-proc="$work/system/proc" "$@"; }
+left_out=
+with_proc true 2>/dev/null || left_out='the C tutorial is left out, because /proc cannot be mounted here; the rest has passed'
+[ -n "$left_out" ] || with_proc chroot --userspec=nobody:nogroup "$work/system" \
+  env -i PATH=/usr/bin:/bin HOME=/tmp/nobody sh /tmp/manual/c_tutorial.sh $docs /tmp/nobody
 inside test -e /usr/share/doc/wsfcsim/examples/migration-test/.github/workflows/test.yml
 inside apt-get remove -y wsfcsim wsfcsim-dev >"$work/log" 2>&1 || { tail -n 20 "$work/log"; exit 1; }
 left=$(cd "$work/system" && find usr -path '*wsfcsim*' -not -path 'usr/share/doc/*')
 [ -z "$left" ] || { echo "after removal these are left: $left"; exit 1; }
 echo '2 packages installed, run and removed on a bare Debian 12'
+[ -z "$left_out" ] || { echo "$left_out" && exit 77; }

@@ -23,5 +23,7 @@ target_link_libraries(migrate_test PRIVATE migration PkgConfig::CRITERION)
 enable_testing()
 add_test(NAME cluster COMMAND ${WSFCSIM} run ${cluster}) # fails if a line of the set-up is refused
 add_test(NAME migrate COMMAND migrate_test)
+# Criterion also succeeds if it finds no test, as in a chroot without /proc.
+set_tests_properties(migrate PROPERTIES FAIL_REGULAR_EXPRESSION "Tested: 0 ")
 add_test(NAME program COMMAND migrate SQL01 NODE2)
 set_tests_properties(program PROPERTIES ENVIRONMENT WSFCSIM_SCENARIO=${cluster})
