@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
@@ -40,6 +41,7 @@ static struct {
   struct relay relays[STREAM_COUNT];
   int lifeline;
   uv_thread_t host_watcher, lifeline_watcher;
+  atomic_bool has_host_stopped;
 } running;
 
 /* --- streams --- */
@@ -104,7 +106,20 @@ static void on_host_stopped(uv_async_t *handle) {
 static void watch_host(void *context) {
   (void)context;
   remote_host_await_stop(&running.host);
+  running.has_host_stopped = true;
   (void)uv_async_send(&running.host_stopped);
+}
+
+/* A keeper watches the host too, and can kill its PowerShell before our own watcher has heard why.
+ */
+static bool was_killed_with_host(void) {
+  enum { PAUSES = 200, PAUSE_MILLISECONDS = 10 };
+  if (running.outcome.end != HOST_COMMAND_EXITED ||
+      running.outcome.code != PROCESS_EXIT_SIGNAL + SIGKILL)
+    return false;
+  for (int i = 0; i < PAUSES && !running.has_host_stopped; i++)
+    uv_sleep(PAUSE_MILLISECONDS);
+  return running.has_host_stopped;
 }
 
 static void watch_lifeline(void *context) {
@@ -233,6 +248,8 @@ struct host_outcome host_process_run(const struct remote_host *host,
       (void)uv_thread_join(&running.relays[i].thread);
   if (running.outcome.end == HOST_COMMAND_EXITED)
     read_report(own[SESSION_REPORT_DESCRIPTOR]);
+  if (launch->channel >= 0 && was_killed_with_host())
+    running.outcome = (struct host_outcome){.end = HOST_COMMAND_LOST};
   return running.outcome;
 }
 #endif
