@@ -28,5 +28,9 @@ func main() {
 	// A short operation timeout makes the client repeat its Receive while PowerShell starts.
 	parameters := winrm.NewParameters("PT0.1S", "en-US", 153600)
 	client := must(winrm.NewClientWithParameters(endpoint, os.Getenv("WSFCSIM_WINRM_USER"), string(password), parameters))
-	os.Exit(must(client.Run(winrm.Powershell(os.Args[2]), os.Stdout, os.Stderr)))
+	// The streams arrive in any order, and a record of progress has no line end.
+	var errors strings.Builder
+	status := must(client.Run(winrm.Powershell(os.Args[2]), os.Stdout, &errors))
+	must(os.Stderr.WriteString(errors.String()))
+	os.Exit(status)
 }
