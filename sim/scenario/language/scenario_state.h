@@ -107,8 +107,8 @@ struct scenario {
   bool issued;
   size_t turn, issued_turns; /* the object; how many requests were made before the interruption */
   uint64_t started_at;
-  bool together;   /* the line happens as a whole or not at all */
   uint64_t waited; /* how long the wait for a real cluster has lasted, in microseconds */
+  bool together;   /* the line happens as a whole or not at all */
   /* Of a line that starts with "interrupt after": when its wait is abandoned, and whether it was.
    */
   bool interrupts, interrupted;
