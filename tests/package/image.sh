@@ -51,7 +51,7 @@ on_base sh /release/install_release.sh file:///release /tmp/variables || fail 't
 # shellcheck disable=SC2016 # expanded in the container
 on_base sh -c '. /tmp/variables && ls "$PSModulePath/FailoverClusters" && wsfcsim --version' ||
   fail 'the action has not installed the program and the modules'
-on_base sh -c 'ls /usr/include/wsfcsim/clusapi.h /usr/lib/*/pkgconfig/clusapi.pc /usr/lib/*/libclusapi.so' ||
+on_base ls /usr/include/wsfcsim/clusapi.h /usr/lib/pkgconfig/clusapi.pc /usr/lib/libclusapi.so ||
   fail 'the action has not installed the headers and libraries'
 on_base test ! -e /usr/share/doc/wsfcsim/README.md || fail 'the base installs documentation, unlike a slim image'
 echo '1 image built and used, 1 release installed'
