@@ -19,7 +19,7 @@ part(build/planner-page full NEEDS build/lab-page COST 600 RUN tools/build_web -
 # --- the tests of tests/CMakeLists.txt, which describes their labels ---
 # Every run has the cheap checks of generated files, and a test for each promise of the README.
 set(always "generated_.*|powershell_tables|functions_table|calibration_report|requirements|manual_pages"
-  "manual_migration_(picture|tables|c)|promises|promised_sandbox|assertions|gaps")
+  "manual_migration_(picture|tables|c)|promises|promised_sandbox|assertions|gaps|layers")
 list(JOIN always | always)
 read_tests(release-tests)
 set(number 0)

@@ -8,7 +8,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
@@ -41,7 +40,7 @@ static struct {
   struct relay relays[STREAM_COUNT];
   int lifeline;
   uv_thread_t host_watcher, lifeline_watcher;
-  atomic_bool has_host_stopped;
+  uv_sem_t host_has_stopped; /* posted once, by the watcher */
 } running;
 
 /* --- streams --- */
@@ -106,7 +105,7 @@ static void on_host_stopped(uv_async_t *handle) {
 static void watch_host(void *context) {
   (void)context;
   remote_host_await_stop(&running.host);
-  running.has_host_stopped = true;
+  uv_sem_post(&running.host_has_stopped);
   (void)uv_async_send(&running.host_stopped);
 }
 
@@ -117,9 +116,12 @@ static bool was_killed_with_host(void) {
   if (running.outcome.end != HOST_COMMAND_EXITED ||
       running.outcome.code != PROCESS_EXIT_SIGNAL + SIGKILL)
     return false;
-  for (int i = 0; i < PAUSES && !running.has_host_stopped; i++)
+  for (int i = 0; i < PAUSES; i++) {
+    if (uv_sem_trywait(&running.host_has_stopped) == 0)
+      return true;
     uv_sleep(PAUSE_MILLISECONDS);
-  return running.has_host_stopped;
+  }
+  return false;
 }
 
 static void watch_lifeline(void *context) {
@@ -229,7 +231,8 @@ struct host_outcome host_process_run(const struct remote_host *host,
   running.lifeline = launch->lifeline;
   (void)signal(SIGPIPE, SIG_IGN);
   (void)signal(SIGTTIN, SIG_IGN); /* in the background of a terminal, the command has no input */
-  if (loop == NULL || uv_async_init(loop, &running.host_stopped, on_host_stopped) != 0 ||
+  if (loop == NULL || uv_sem_init(&running.host_has_stopped, 0) != 0 ||
+      uv_async_init(loop, &running.host_stopped, on_host_stopped) != 0 ||
       uv_async_init(loop, &running.reader_gone, on_reader_gone) != 0 || !spawn(loop, launch, own))
     return (struct host_outcome){.end = HOST_COMMAND_NOT_STARTED};
   for (int i = 0; i < SIGNAL_COUNT; i++)
