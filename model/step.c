@@ -25,6 +25,7 @@
 #include "model/machines/staged_failure.h"
 #include "model/machines/start_storage.h"
 #include "model/machines/virtual_machine.h"
+#include "model/machines/visible_move.h"
 #include "model/machines/vm_hang.h"
 #include "model/machines/vm_migration.h"
 #include "model/machines/vm_move.h"

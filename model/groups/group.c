@@ -375,6 +375,7 @@ static uint64_t status_of_machine(const struct cluster *cluster, uint32_t index)
   bool lacks =
       vm->resource != CLUSTER_NONE && cluster_resource(cluster, vm->resource)->short_of_memory;
   return (lacks ? GROUP_PHYSICAL_RESOURCES_LACKING : 0u) |
+         (vm->migration.shows_queued ? GROUP_WAITING_IN_QUEUE_FOR_MOVE : 0u) |
          (vm->application_failed ? GROUP_EMBEDDED_FAILURE : 0u) |
          (vm->adapter_lost ? GROUP_NETWORK_FAILURE : 0u);
 }

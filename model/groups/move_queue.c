@@ -3,6 +3,7 @@
 #include "model/groups/group.h"
 #include "model/groups/move_failure.h"
 #include "model/hardware/hardware_rows.h"
+#include "model/machines/visible_move.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/node_drain.h"
 #include "model/placement/memory_promise.h"
@@ -145,9 +146,12 @@ static void let_go(struct cluster *cluster, uint32_t index, struct effects *effe
   uint32_t node = move_queue_destination(cluster, index), status = refusal(cluster, index, node);
   if (waits_on(status)) /* between two strides another move took the slot */
     return;
-  set_place(cluster, index, 0, CLUSTER_NONE, effects);
   /* A migration beside the queue may have brought it to where it wants to be. */
-  if (status == WIN32_SUCCESS && node != cluster_group(cluster, index)->owner) {
+  bool moves = status == WIN32_SUCCESS && node != cluster_group(cluster, index)->owner;
+  if (moves)
+    visible_move_keep_queued(cluster, index, effects);
+  set_place(cluster, index, 0, CLUSTER_NONE, effects);
+  if (moves) {
     vm_migration_begin_move(cluster, index, node, effects);
     return;
   }

@@ -8,6 +8,7 @@
 #include "model/machines/migration_cause.h"
 #include "model/machines/staged_failure.h"
 #include "model/machines/virtual_machine.h"
+#include "model/machines/visible_move.h"
 #include "model/machines/vm_migration_table.h"
 #include "model/machines/vm_move.h"
 #include "model/nodes/network.h"
@@ -148,6 +149,7 @@ static void enter(struct cluster *cluster, uint32_t index, enum vm_migration_pha
   if (before == MIGRATION_SETUP || phase == MIGRATION_SETUP)
     memory_promise_update(cluster, index);
   if (vm_migration_active(before) && !vm_migration_active(phase)) {
+    visible_move_end(cluster, index, effects);
     move_queue_wake(cluster, effects); /* two slots are free again */
     node_drain_migration_over(cluster, vm->migration.source, false, effects);
     if (vm->group != CLUSTER_NONE && before == MIGRATION_OWNED)
@@ -185,10 +187,8 @@ static void action_REPORT_BUSY(struct cluster *cluster, uint32_t index, struct e
 static void action_TRANSFER(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct vm *vm = cluster_vm(cluster, index);
   assert(vm->migration.network != CLUSTER_NONE);
-  /* Inside a group move the copy is part of the resource's Offline (MIG-047).  Right after the call
-   * the group still reads Online; from here on it is Pending (switch group-move-shows-pending). */
-  if (vm->migration.by_group_move && cluster->switches[SWITCH_GROUP_MOVE_SHOWS_PENDING] == 0)
-    resource_move_to(cluster, vm->resource, RESOURCE_TRIGGER_OFFLINE_CALLED, effects);
+  if (vm->migration.by_group_move) /* after a very short set-up, or with earlier defaults */
+    visible_move_show_pending(cluster, index, effects);
   effects_order(effects, ORDER_TRANSFER_MEMORY, index);
 }
 

@@ -3,14 +3,14 @@
 #include "model/groups/companions.h"
 #include "model/groups/group.h"
 #include "model/groups/move_queue.h"
+#include "model/machines/live_move_rules.h"
 #include "model/machines/migration_cause.h"
+#include "model/machines/visible_move.h"
 #include "model/machines/vm_migration_table.h"
 #include "model/machines/vm_move.h"
 #include "model/nodes/node.h"
 #include "model/placement/affinity_rule.h"
-#include "model/placement/anti_affinity.h"
 #include "model/placement/placement.h"
-#include "model/resources/locked_mode.h"
 #include "model/resources/resource.h"
 
 /* What both ways to start have in common; 0 where the machine may migrate. */
@@ -35,8 +35,11 @@ uint32_t vm_migration_start_refusal(const struct cluster *cluster, uint32_t inde
                                     uint32_t destination) {
   const struct vm *vm = cluster_vm(cluster, index);
   uint32_t status = refusal(cluster, vm, destination);
-  return status != WIN32_SUCCESS ? status
-                                 : affinity_rule_refusal(cluster, vm->group, destination, false);
+  if (status == WIN32_SUCCESS)
+    status = affinity_rule_refusal(cluster, vm->group, destination, false);
+  return status != WIN32_SUCCESS || destination == vm->host
+             ? status
+             : live_move_refusal_without_flags(cluster, vm->group, destination);
 }
 
 bool vm_migration_start(struct cluster *cluster, const struct event *event,
@@ -65,6 +68,9 @@ bool vm_migration_start(struct cluster *cluster, const struct event *event,
       !(vm_migration_slot_free(cluster, request.source) &&
         vm_migration_slot_free(cluster, request.destination)))
     return effects_refuse(effects, WIN32_BUSY);
+  status = live_move_refusal_without_flags(cluster, vm->group, event->argument);
+  if (status != WIN32_SUCCESS)
+    return effects_refuse(effects, status);
   vm_migration_fire_start(cluster, event->subject, &request, effects);
   return true;
 }
@@ -80,8 +86,11 @@ uint32_t vm_migration_move_refusal(const struct cluster *cluster, uint32_t group
   if (node == CLUSTER_NONE) /* nobody could take it */
     return WIN32_HOST_NODE_NOT_AVAILABLE;
   uint32_t status = refusal(cluster, vm, node);
+  /* Locks are looked at when the move is asked for, and a new one takes it out of the queue. */
   if (status == WIN32_SUCCESS)
-    status = anti_affinity_move_refusal(cluster, group, node, ignored);
+    status = live_move_refusal(cluster, group, node,
+                               MOVE_IGNORE_RESOURCE_STATUS |
+                                   (ignored ? GROUP_MOVE_IGNORE_AFFINITY_RULE : 0u));
   if (status != WIN32_SUCCESS)
     return status;
   if (vm_move_is_active(cluster, index))
@@ -99,12 +108,21 @@ void vm_migration_begin_move(struct cluster *cluster, uint32_t group, uint32_t n
   assert(vm_migration_move_refusal(cluster, group, node, true) == WIN32_SUCCESS);
   struct migration_request request = {
       .source = cluster_group(cluster, group)->owner, .destination = node, .by_group_move = true};
-  vm_migration_fire_start(cluster, group_machine(cluster, group), &request, effects);
+  uint32_t vm = group_machine(cluster, group);
+  vm_migration_fire_start(cluster, vm, &request, effects);
+  visible_move_begin(cluster, vm, effects);
 }
 
 bool vm_migration_cancel_move(struct cluster *cluster, uint32_t vm, struct effects *effects) {
   return cluster_vm(cluster, vm)->migration.by_group_move &&
          vm_migration_fire(cluster, vm, TRIGGER_CANCEL, effects);
+}
+
+static void begin_requested_move(struct cluster *cluster, const struct event *event, uint32_t node,
+                                 struct effects *effects) {
+  if ((event->value & MOVE_QUEUE_ENABLED) != 0)
+    visible_move_keep_queued(cluster, event->subject, effects);
+  vm_migration_begin_move(cluster, event->subject, node, effects);
 }
 
 /* MoveClusterGroupEx with context 4, VmResdllContextLiveMigration (MIG-028, MIG-029). */
@@ -127,8 +145,8 @@ bool vm_migration_move_group(struct cluster *cluster, const struct event *event,
   bool migrates = vm_migration_active(cluster_vm(cluster, machine)->migration.phase);
   if (node == group->owner && !migrates) /* MS-CMRP ApiMoveGroupToNode: already there */
     return true;
-  if (locked_mode_refuses(cluster, event->subject, member_set_all(), LOCKED_MOVE, event->value,
-                          effects))
+  effects->status = live_move_refusal(cluster, event->subject, CLUSTER_NONE, event->value);
+  if (effects->status != WIN32_SUCCESS)
     return true;
   bool ignored = (event->value & GROUP_MOVE_IGNORE_AFFINITY_RULE) != 0;
   uint32_t status = vm_migration_move_refusal(cluster, event->subject, node, ignored);
@@ -145,7 +163,7 @@ bool vm_migration_move_group(struct cluster *cluster, const struct event *event,
   else if (status != WIN32_SUCCESS)
     return effects_refuse(effects, status);
   else
-    vm_migration_begin_move(cluster, event->subject, node, effects);
+    begin_requested_move(cluster, event, node, effects);
   affinity_rule_ignore(cluster, event->subject, ignored, effects);
   effects->status = WIN32_IO_PENDING;
   return true;

@@ -3,6 +3,7 @@
 #include "model/hardware/hardware.h"
 #include "model/machines/migration_cause.h"
 #include "model/machines/virtual_machine.h"
+#include "model/machines/visible_move.h"
 #include "model/machines/vm_migration_table.h"
 #include "model/machines/vm_move_checks.h"
 #include "model/machines/vm_move_files.h"
@@ -229,6 +230,8 @@ static void action_MIGRATE(struct cluster *cluster, const struct situation *now,
   struct migration_request request = {.source = now->move.source,
                                       .destination = now->move.destination};
   vm_migration_fire_start(cluster, now->move.vm, &request, effects);
+  if (cluster_vm(cluster, now->move.vm)->migration.phase == MIGRATION_SETUP)
+    visible_move_begin(cluster, now->move.vm, effects);
 }
 
 static void action_USE_COPIES(struct cluster *cluster, const struct situation *now,

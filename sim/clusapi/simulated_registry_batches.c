@@ -1,7 +1,7 @@
 /* ClusAPI of the simulated cluster: changes of the registry that are made together or not at all
  * (sdk-api clusterregcreatebatch; MS-CMRP 3.1.4.2.112 ApiExecuteBatch). */
 #include "sim/clusapi/registry_batches.h"
-#include "sim/requests/world.h"
+#include "sim/requests/world_differences.h"
 
 LONG WINAPI simulated_ClusterRegCreateBatch(HKEY handle, HREGBATCH *opened) {
   struct registry_key key;
@@ -27,6 +27,8 @@ LONG WINAPI simulated_ClusterRegBatchAddCommand(HREGBATCH handle, CLUSTER_REG_CO
       .kind = kind, .type = type, .size = size, .data = (BYTE *)data, .name = (WCHAR *)name};
   if (batch == NULL)
     return (LONG)clusapi_fail(WIN32_INVALID_HANDLE);
+  if (kind >= CLUSREG_CONDITION_EXISTS && kind <= CLUSREG_CONDITION_KEY_NOT_EXISTS)
+    world_meet_difference(clusapi_session.world, DIFFERENCE_BATCH_CONDITION);
   if (kind < CLUSREG_SET_VALUE || kind > CLUSREG_DELETE_VALUE)
     return (LONG)clusapi_fail(WIN32_INVALID_FUNCTION);
   return (LONG)clusapi_fail(registry_commands_add(&batch->commands, &command)

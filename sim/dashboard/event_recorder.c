@@ -201,7 +201,8 @@ void event_recorder_step(struct event_recorder *recorder, const struct world *wo
   for (uint32_t i = 0; i < record->effects->change_count; i++) {
     const struct change *change = &record->effects->changes[i];
     if (change->property == PROPERTY_GROUP_STATUS_INFORMATION &&
-        (change->after & ~change->before & GROUP_WAITING_IN_QUEUE_FOR_MOVE) != 0)
+        (change->after & ~change->before & GROUP_WAITING_IN_QUEUE_FOR_MOVE) != 0 &&
+        cluster_group(step.cluster, change->subject)->move_order != 0)
       remember_move(recorder, &step, change->subject);
     add_unlogged(recorder, &step, change);
   }

@@ -1,5 +1,6 @@
 #include "sim/engine/migration_transfer.h"
 #include "model/hardware/hardware.h"
+#include "model/machines/visible_move.h"
 #include "model/machines/vm_migration.h"
 #include "model/resources/storage.h"
 #include "sim/engine/disk_copies.h"
@@ -173,6 +174,22 @@ static void wait_for(struct engine *engine, uint32_t vm, uint64_t time, enum eve
   engine_arm(engine, engine_migration_timer(vm), engine->now + time, kind, vm);
 }
 
+/* A role turns Pending once its caller has had the time to read Online.  It stays marked as queued
+ * for another second, because clients read the state first and the mark second.  The set-up takes
+ * no longer for that: a step that does not fit into it is left out. */
+static void continue_set_up(struct engine *engine, uint32_t vm) {
+  enum { PENDING_AFTER = 100000, QUEUED_UNTIL = PENDING_AFTER + 1000000 };
+  uint64_t whole = engine->timings[TIMING_SETUP];
+  uint64_t passed = engine->now - transfer_of(engine, vm)->requested_at;
+  enum event_kind next = visible_move_next_event(engine->cluster, vm);
+  uint64_t due = next == EVENT_MOVE_TURNS_PENDING ? PENDING_AFTER : QUEUED_UNTIL;
+  if (next == EVENT_SETUP_FINISHED || due > whole) {
+    next = EVENT_SETUP_FINISHED;
+    due = whole;
+  }
+  wait_for(engine, vm, due > passed ? due - passed : 0, next);
+}
+
 /* OnlinePending is a part of the timing group-move, so it does not change a calibrated duration. */
 static uint64_t online_time(const struct engine *engine, uint32_t vm) {
   uint64_t online = engine->timings[TIMING_MIGRATION_ONLINE];
@@ -204,7 +221,10 @@ void migration_transfer_carry_out(struct engine *engine, const struct order *ord
   switch (order->kind) {
   case ORDER_SET_UP_MIGRATION:
     set_up(engine, vm);
-    wait_for(engine, vm, engine->timings[TIMING_SETUP], EVENT_SETUP_FINISHED);
+    continue_set_up(engine, vm);
+    break;
+  case ORDER_CONTINUE_SET_UP:
+    continue_set_up(engine, vm);
     break;
   case ORDER_TRANSFER_MEMORY:
     start_copy(engine, vm);

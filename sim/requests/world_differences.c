@@ -6,6 +6,7 @@
 #include "model/groups/vm_disks.h"
 #include "model/hardware/file_volume.h"
 #include "model/hardware/hardware_edit.h"
+#include "model/hardware/vm_storage.h"
 #include "model/machines/virtual_machine.h"
 #include "model/nodes/node.h"
 #include "model/state/node_set.h"
@@ -216,6 +217,16 @@ static bool strands_vm(const struct cluster *cluster, uint32_t role) {
          !member_set_is_empty(vm_disks_in_role(cluster, group_machine(cluster, role)));
 }
 
+/* A VM that already has the disk as its volume has its paths below C:\ClusterStorage. */
+static bool has_files_at_old_path(const struct cluster *cluster, uint32_t disk) {
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
+    const struct vm *vm = cluster_vm(cluster, i);
+    if (!vm->deleted && vm->volume != disk && vm_storage_uses_csv(cluster, vm, disk))
+      return true;
+  }
+  return false;
+}
+
 bool world_apply_and_compare(struct world *world, const struct event *event,
                              struct effects *effects) {
   struct difference_set met = {0};
@@ -236,6 +247,9 @@ bool world_apply_and_compare(struct world *world, const struct event *event,
     placement_differences_in_log(world, logged);
   if (legal && (event->kind == EVENT_EDIT_VM_HARDWARE || event->kind == EVENT_UPDATE_VM_DISKS))
     note_disks_of_vm(&met, world_cluster(world), event->subject);
+  if (legal && event->kind == EVENT_ADD_SHARED_VOLUME &&
+      has_files_at_old_path(world_cluster(world), event->subject))
+    difference_set_add(&met, DIFFERENCE_CONVERTED_DISK);
   while (legal && met.count > 0)
     world_meet_difference(world, difference_set_take(&met));
   world_meet_limit(world, effects->limit);

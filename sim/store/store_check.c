@@ -207,6 +207,7 @@ static bool migration_is_sound(const struct cluster *c, const struct vm *vm) {
          index_or_none(m->destination, c->count[OBJECT_NODE]) &&
          index_or_none(m->network, c->count[OBJECT_NETWORK]) &&
          (m->source == CLUSTER_NONE) == (m->destination == CLUSTER_NONE) &&
+         (!m->shows_queued || (active && m->by_group_move)) &&
          (!active ||
           (m->source != m->destination &&
            (vm->resource != CLUSTER_NONE || (vm->group == CLUSTER_NONE && !m->by_group_move))));

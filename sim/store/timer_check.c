@@ -1,4 +1,5 @@
 /* What the timers of a database and its faults say, before they are believed. */
+#include "model/machines/visible_move.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/cold_start.h"
 #include "model/nodes/node.h"
@@ -38,7 +39,10 @@ static bool migration_timer_is_sound(const struct engine *engine, uint32_t vm,
     return event->subject == vm && !vm_migration_active(migration->phase);
   if (migration->phase == MIGRATION_OWNED) /* it ends even if a host no longer answers */
     return event->subject == vm && event->kind == EVENT_COMPLETED;
-  bool answer = event->subject == vm && answers[migration->phase] == event->kind;
+  bool answer =
+      event->subject == vm && (answers[migration->phase] == event->kind ||
+                               (migration->phase == MIGRATION_SETUP &&
+                                visible_move_next_event(engine->cluster, vm) == event->kind));
   bool fails = migration->phase == MIGRATION_SENT && event->kind == EVENT_PROVIDER_FAILED &&
                event->subject < engine->cluster->count[OBJECT_RESOURCE] &&
                cluster_resource(engine->cluster, event->subject)->group ==

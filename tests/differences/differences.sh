@@ -13,7 +13,7 @@ trap 'rm -rf "$work"' EXIT
 "$wsfcsim" serve -- "$program" >served 2>/dev/null
 for name in 'cluster property AutoAssignNodeSite' 'local and remote handles in one call' \
   'GetNodeClusterState of an unknown computer' 'a path in SetClusterQuorumResource' \
-  'an IPv6 address for a new cluster' 'a second cluster' 'renaming the cluster'; do
+  'an IPv6 address for a new cluster' 'a second cluster' 'renaming the cluster' 'a condition in a registry batch'; do
   for record in alone served; do
     expect 0 '' grep -F "{\"Kind\":\"behaviour\",\"Name\":\"$name\",\"Count\":1," "$record"
   done

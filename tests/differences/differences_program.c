@@ -40,6 +40,9 @@ int main(void) {
   (void)SetClusterGroupNodeList(group, 1, &node);
   (void)GetNodeClusterState(u"NOBODY", &state);
   (void)SetClusterQuorumResource(name, u"Q:\\Cluster", CLUS_NODE_MAJORITY_QUORUM);
+  HREGBATCH batch = NULL;
+  (void)ClusterRegCreateBatch(GetClusterKey(local, KEY_ALL_ACCESS), &batch);
+  (void)ClusterRegBatchAddCommand(batch, CLUSREG_CONDITION_NOT_EXISTS, u"Leader", 0, NULL, 0);
   create_second_cluster();
   (void)SetClusterName(local, u"RENAMED");
   WsfcsimFree(WsfcsimCommand("Suspend-ClusterNode NODE1"));

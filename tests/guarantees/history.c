@@ -3,6 +3,7 @@
 #include "model/groups/group_work.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_hang.h"
+#include "model/machines/vm_migration.h"
 #include "model/nodes/node.h"
 #include "model/resources/dependency.h"
 #include "model/resources/resource.h"
@@ -346,6 +347,48 @@ static void review_hangs(struct run *run) {
   }
 }
 
+/* Clients hear of the state and of the bit separately.  They must not hear that the bit is gone if
+ * it comes back, or if the role turns Pending only in the same step. */
+static bool has_lost_queued_bit_early(const struct effects *effects, uint32_t group,
+                                      bool is_queued) {
+  bool has_lost = false;
+  bool was_online = false;
+  for (uint32_t i = 0; i < effects->change_count; i++) {
+    const struct change *change = &effects->changes[i];
+    if (change->subject != group)
+      continue;
+    was_online |= change->property == PROPERTY_GROUP_STATE && change->before == GROUP_ONLINE;
+    has_lost |= change->property == PROPERTY_GROUP_STATUS_INFORMATION &&
+                (change->before & ~change->after & GROUP_WAITING_IN_QUEUE_FOR_MOVE) != 0;
+  }
+  return has_lost && (is_queued || was_online);
+}
+
+/* A client takes a role that is Online and not queued for one whose move is over (MIG-038). */
+static void review_moves(struct run *run, const struct record *record) {
+  const struct cluster *cluster = seen(run);
+  for (uint32_t i = 0; i < record->effects->change_count; i++) {
+    const struct change *change = &record->effects->changes[i];
+    if (change->property == PROPERTY_MIGRATION_PHASE && change->after == MIGRATION_SETUP)
+      run->history.sent_control_code[change->subject] =
+          record->event->kind == EVENT_START_MIGRATION;
+  }
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
+    const struct vm *vm = cluster_vm(cluster, i);
+    if (vm_migration_active(vm->migration.phase) && vm->group != CLUSTER_NONE &&
+        !run->history.sent_control_code[i]) {
+      bool is_queued =
+          (group_status_information(cluster, vm->group) & GROUP_WAITING_IN_QUEUE_FOR_MOVE) != 0;
+      guarantee_check(run, GUARANTEE_MOVE_IS_VISIBLE,
+                      is_queued || cluster_group(cluster, vm->group)->state != GROUP_ONLINE,
+                      "a role that moves is Online and not queued", OBJECT_GROUP, vm->group);
+      guarantee_check(run, GUARANTEE_MOVE_IS_VISIBLE,
+                      !has_lost_queued_bit_early(record->effects, vm->group, is_queued),
+                      "a role that moves loses its bit too early", OBJECT_GROUP, vm->group);
+    }
+  }
+}
+
 static void forget_requests(struct history *history) {
   for (uint32_t i = 0; i < SESSION_VMS_MAX; i++)
     if (history->intents[i] != INTENT_OVERRIDDEN)
@@ -360,6 +403,7 @@ static void on_step(void *context, const struct record *record) {
   if (!record->legal || !run->guaranteed)
     return;
   note_services(run, record);
+  review_moves(run, record);
   for (uint32_t i = 0; i < effects->change_count; i++)
     note_setting(run, record, &effects->changes[i]);
   if (!has_one_configuration(run) || seen(run)->epoch != run->history.epoch) {

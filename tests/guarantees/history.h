@@ -29,9 +29,10 @@ struct history {
   enum intent intents[SESSION_VMS_MAX];
   uint64_t stuck_until[SESSION_VMS_MAX]; /* when PendingTimeout must end its hang; 0: it has none */
   bool held[SESSION_GROUPS_MAX]; /* since it was last Online, a policy may have kept it down */
-  uint64_t drained[SESSION_GROUPS_MAX]; /* the nodes whose drains wait for it to come online */
-  uint64_t stopped, crashed;            /* Cluster services: by a command, and by a fault */
-  bool left_behind[SESSION_VMS_MAX];    /* in this line, its failover has ended without memory */
+  uint64_t drained[SESSION_GROUPS_MAX];    /* the nodes whose drains wait for it to come online */
+  uint64_t stopped, crashed;               /* Cluster services: by a command, and by a fault */
+  bool left_behind[SESSION_VMS_MAX];       /* in this line, its failover has ended without memory */
+  bool sent_control_code[SESSION_VMS_MAX]; /* VM_START_MIGRATION began its last migration */
   /* Its possible owners were changed during the start or move that is under way. */
   bool owners_changed_late[SESSION_GROUPS_MAX];
   struct incidents incidents;

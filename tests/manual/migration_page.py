@@ -48,6 +48,15 @@ CONDITIONS = {
         ],
         {"text": "NODE2"},
     ),
+    "the VM or its role is locked": ([f"fault resource {RESOURCE} lock"], {"movable": "no"}),
+    "enforced anti-affinity forbids the move": (
+        [
+            '(Get-ClusterGroup SQL01).AntiAffinityClassNames = "Database"',
+            '(Get-ClusterGroup RIVAL).AntiAffinityClassNames = "Database"',
+            "(Get-Cluster).ClusterEnforcedAntiAffinity = 1",
+        ],
+        {"text": "NODE2"},
+    ),
     "the VM is not running and Online": (["Suspend-VM SQL01"], {"vm": "paused"}),
     "the destination is down": (["Stop-ClusterNode NODE2"], {"text": "NODE2", "destination": "down"}),
     "the destination is paused": (["Suspend-ClusterNode NODE2"], {"text": "NODE2", "destination": "paused"}),
@@ -61,7 +70,7 @@ CONDITIONS = {
     ),
     "the VM or its storage is migrating": (
         [f"control {RESOURCE} {CODE} text=NODE3"],
-        {"vm": "migrating", "source": "member"},
+        {"vm": "migrating", "source": "member", "movable": "yes"},
     ),
     "the source's service has just crashed": (["fault service NODE1 crash"], {"source": "crashed"}),
 }
@@ -70,6 +79,8 @@ CHECKING_FUNCTIONS = {
     "model/control/control.c": ["control_dispatch"],
     "model/control/machine_control.c": ["control_vm_start_migration"],
     "model/machines/vm_migration_requests.c": ["vm_migration_start", "refusal"],
+    "model/machines/live_move_rules.c": ["live_move_refusal"],
+    "model/placement/anti_affinity.c": ["anti_affinity_refusal"],
     "model/nodes/node.c": ["node_usable"],
     "model/placement/affinity_rule.c": ["affinity_rule_refusal"],
 }

@@ -25,7 +25,8 @@ static bool migrates(const struct cluster *c, uint32_t vm) {
 }
 
 static bool waits(const struct cluster *c, uint32_t group) {
-  return group_status_information(c, group) == GROUP_WAITING_IN_QUEUE_FOR_MOVE;
+  return group_status_information(c, group) == GROUP_WAITING_IN_QUEUE_FOR_MOVE &&
+         cluster_group(c, group)->move_order != 0; /* a move keeps the bit in its first second */
 }
 
 /* Over more groups than a sweep looks at in one step. MIG-054 */
