@@ -234,7 +234,7 @@ set_tests_properties(format lint lint_must_fail PROPERTIES SKIP_RETURN_CODE 77) 
 
 # --- libclusapi.so: programs that know nothing of this project ---
 find_package(Threads REQUIRED)
-foreach(source ${PROJECT_SOURCE_DIR}/docs/examples/move_vm.c library/wrong_calls.c library/documented_refusals.c library/find_properties.c library/property_tables.c library/parameter_blocks.c library/database_values.c library/notify_event.c library/batch_notifications.c library/eight_threads.c library/scenario_lines.c library/full_disk.c library/forked.c library/never_sleeps.c)
+foreach(source ${PROJECT_SOURCE_DIR}/docs/examples/move_vm.c library/wrong_calls.c library/documented_refusals.c library/find_properties.c library/property_tables.c library/parameter_blocks.c library/database_values.c library/notify_event.c library/batch_notifications.c library/eight_threads.c library/scenario_lines.c library/full_disk.c library/forked.c library/never_sleeps.c library/listening_threads.c ${PROJECT_SOURCE_DIR}/docs/examples/cancel_migration.c)
   get_filename_component(name ${source} NAME_WE)
   add_executable(${name} ${source})
   target_include_directories(${name} PRIVATE ${PROJECT_BINARY_DIR}/include)
@@ -253,7 +253,10 @@ add_executable(earlier_program library/earlier_program.c)
 target_link_libraries(earlier_program PRIVATE earlier_library)
 set_target_properties(earlier_program PROPERTIES SKIP_BUILD_RPATH ON)
 add_dependencies(earlier_program libclusapi)
-only_for(program earlier_library earlier_program move_vm full_disk forked never_sleeps)
+only_for(program earlier_library earlier_program move_vm full_disk forked never_sleeps listening_threads cancel_migration)
+foreach(name listening_threads cancel_migration)
+  target_compile_definitions(${name} PRIVATE _GNU_SOURCE)
+endforeach()
 
 # Programs that read the cluster of the scenario beside them.
 foreach(name disks paths_on_volumes)

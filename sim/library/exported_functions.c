@@ -6,6 +6,7 @@
 #include "sim/library/library_gaps.h"
 #include "sim/library/library_opening.h"
 #include "sim/library/library_server.h"
+#include "sim/library/program_threads.h"
 #include <errno.h>
 
 /* The lock is not held where there is no cluster. */
@@ -55,6 +56,7 @@ static const DWORD dwControlCode = 0;
   }                                                                                                \
   result WINAPI name parameters {                                                                  \
     result answer = call_##name arguments;                                                         \
+    program_threads_note_call();                                                                   \
     if (IS_GAP_##failure(answer))                                                                  \
       library_gap_of_call(#name, dwControlCode);                                                   \
     return answer;                                                                                 \
@@ -88,18 +90,25 @@ static const DWORD dwControlCode = 0;
   } while (library_wait_again(&wait, &status));                                                    \
   return (result)(status == WIN32_SUCCESS ? status : fail(status));
 
-#define WAITING(result, name, parameters, arguments)                                               \
+#define EXPORTED_WAIT(result, name, parameters, arguments)                                         \
   result WINAPI name parameters {                                                                  \
-    FORWARD(name, arguments)                                                                       \
-    WAIT(result, name, arguments)                                                                  \
+    program_threads_begin_wait();                                                                  \
+    result answer = call_##name arguments;                                                         \
+    program_threads_end_wait();                                                                    \
+    return answer;                                                                                 \
   }
 
+#define WAITING(result, name, parameters, arguments)                                               \
+  static result call_##name parameters{FORWARD(name, arguments) WAIT(                              \
+      result, name, arguments)} EXPORTED_WAIT(result, name, parameters, arguments)
+
 #define BLOCKING(result, name, parameters, arguments)                                              \
-  result WINAPI name parameters {                                                                  \
+  static result call_##name parameters {                                                           \
     FORWARD(name, arguments)                                                                       \
     DWORD dwMilliseconds = INFINITE;                                                               \
     WAIT(result, name, arguments)                                                                  \
-  }
+  }                                                                                                \
+  EXPORTED_WAIT(result, name, parameters, arguments)
 
 #define FUNCTION(failure, ...)       FUNCTION_##failure(failure, __VA_ARGS__)
 #define FUNCTION_STATUS              ORDINARY

@@ -7,6 +7,7 @@
 #include "sim/library/library_opening.h"
 #include "sim/library/notify_events.h"
 #include "sim/library/process_forks.h"
+#include "sim/library/program_threads.h"
 #include "sim/library/slept_time.h"
 #include "sim/requests/world_history.h"
 #include "sim/requests/world_steps.h"
@@ -523,7 +524,8 @@ struct library_wait library_wait_begin(uint32_t milliseconds) {
   return (struct library_wait){.milliseconds = milliseconds, .began = uv_hrtime()};
 }
 
-uint32_t library_wait_slice(const struct library_wait *wait) {
+uint32_t library_wait_slice(struct library_wait *wait) {
+  wait->tried_at = library_time();
   return library.speed == 0 ? wait->milliseconds : 0;
 }
 
@@ -533,6 +535,8 @@ bool library_wait_again(const struct library_wait *wait, uint32_t *status) {
   bool for_ever = wait->milliseconds == INFINITE;
   bool waits = *status == WAIT_TIMEOUT && world_refusal(library.cluster.world) == WIN32_SUCCESS;
   bool again = waits && for_ever;
+  if (library.speed == 0 && library_time() > wait->tried_at)
+    program_threads_note_jump();
   if (library.speed > 0 && waits && !for_ever) {
     uint64_t waited = (uv_hrtime() - wait->began) / 1000000 * library.speed / 100;
     again = waited < wait->milliseconds;

@@ -62,9 +62,10 @@ void library_end_idling(void);
 struct library_wait {
   uint32_t milliseconds; /* INFINITE: for ever */
   uint64_t began;        /* on the wall clock, nanoseconds */
+  uint64_t tried_at;     /* the cluster's time before the last try */
 };
 struct library_wait library_wait_begin(uint32_t milliseconds);
-uint32_t library_wait_slice(const struct library_wait *wait);
+uint32_t library_wait_slice(struct library_wait *wait);
 bool library_wait_again(const struct library_wait *wait, uint32_t *status);
 
 #endif

@@ -5,6 +5,7 @@
 #include "sim/library/library_gaps.h"
 #include "sim/library/notify_events.h"
 #include "sim/library/process_forks.h"
+#include "sim/library/program_threads.h"
 #include "sim/remote/remote_clusapi.h"
 #include "sim/remote/remote_connection.h"
 #include "sim/remote/remote_lines.h"
@@ -19,7 +20,8 @@ static atomic_bool is_decided; /* spares every call of a program without a serve
 static void decide(void) {
   static struct remote_listener listener = {.say = library_tell,
                                             .warn_of_mixed_handles = library_tell_of_mixed_handles,
-                                            .note_gaps = library_gaps_of_lines};
+                                            .note_gaps = library_gaps_of_lines,
+                                            .note_jump = program_threads_note_jump};
   if (remote_is_named()) {
     listener.events = notify_events_unpumped();
     table = remote_clusapi_table(&listener);

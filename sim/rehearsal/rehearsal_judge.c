@@ -7,6 +7,7 @@
 #include "model/updating/updating_run.h"
 #include "sim/rehearsal/rehearsal_finding.h"
 #include "sim/rehearsal/rehearsal_hosts.h"
+#include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/rehearsal/rehearsal_roles.h"
 #include "sim/rehearsal/rehearsal_vms.h"
 #include "sim/requests/world_deeds.h"
@@ -139,6 +140,9 @@ static bool hear_request(struct rehearsal_judge *judge, const struct heard_step 
   case EVENT_HOST_RETURNED:
     judge->returned |= judge->has_ended ? 0 : node_set_of(node);
     return step->is_request;
+  case EVENT_SERVICE_STOPPED:
+    judge->moves.has_lost_service = true;
+    return step->is_request;
   case EVENT_START_UPDATING_RUN:
     judge->has_updating_run = true;
     return true;
@@ -253,17 +257,24 @@ static void hear_step(void *context, const struct record *record) {
   (void)record;
   if (world_history_replays(judge->world))
     return;
-  if (world_heard_refusal(judge->world, &step))
+  if (world_heard_refusal(judge->world, &step)) {
     hear_refusal(judge, &step);
+    if (!step.is_follow_up)
+      (void)rehearsal_moves_hear_request(judge, &step);
+  }
   if (!world_heard_step(judge->world, &step))
     return;
-  bool is_progress = hear_request(judge, &step);
+  bool is_retry = step.is_request && rehearsal_moves_hear_request(judge, &step);
+  bool is_progress = hear_request(judge, &step) && !is_retry;
+  judge->has_changed = judge->has_changed || step.is_request;
   if (is_progress)
     judge->last_change = world_now(judge->world);
   rehearsal_hosts_hear_step(judge, is_progress);
   watch_quorum(judge, world_view(judge->world, 0));
   for (uint32_t i = 0; i < step.effects->change_count; i++) {
     const struct change *change = &step.effects->changes[i];
+    if (change->property == PROPERTY_MIGRATION_PHASE || change->property == PROPERTY_VM_STATE)
+      rehearsal_moves_hear_change(judge, &step, change);
     if (change->property == PROPERTY_NODE_DRAIN_STATUS)
       hear_drain_status(judge, change);
     else if (change->property == PROPERTY_RESOURCE_STATE && change->after == RESOURCE_FAILED)
@@ -295,7 +306,7 @@ bool rehearsal_judge_begin(struct rehearsal_judge *judge, struct world *world,
                                     .witness_failed = cluster->witness != CLUSTER_NONE &&
                                                       !quorum_has_witness(cluster),
                                     .vm_count = count};
-  if (!rehearsal_vms_begin(judge) || !rehearsal_roles_begin(judge))
+  if (!rehearsal_vms_begin(judge) || !rehearsal_roles_begin(judge) || !rehearsal_moves_begin(judge))
     return false;
   world_watch(world, &(struct world_watcher){.context = judge, .on_record = hear_step});
   return true;
@@ -358,6 +369,8 @@ void rehearsal_judge_end(struct rehearsal_judge *judge, enum command_end end) {
   }
   for (uint64_t left = end == COMMAND_SUCCEEDED ? judge->touched : 0; left != 0; left &= left - 1)
     check_success(judge, cluster, node_set_first(left));
+  if (end == COMMAND_SUCCEEDED)
+    rehearsal_moves_judge_success(judge);
 }
 
 static void check_refused_resume(struct rehearsal_judge *judge, const struct cluster *cluster,
@@ -433,6 +446,7 @@ bool rehearsal_judge_sees_restart(const struct rehearsal_judge *judge) {
 
 void rehearsal_judge_free(struct rehearsal_judge *judge) {
   free(judge->vms);
+  rehearsal_moves_free(judge);
   string_list_free(&judge->online_roles);
   text_free(&judge->notes);
   text_free(&judge->finding);

@@ -40,6 +40,16 @@ enum rehearsal_act {
   ACT_COUNT
 };
 
+/* The migrations that the command has asked for; see rehearsal_moves.h. */
+struct requested_moves {
+  struct watched_move *vms;
+  bool has_request, has_canceled;
+  bool has_lost_service;           /* a Cluster service has crashed */
+  uint64_t last_request;           /* its simulated time */
+  uint32_t first_vm, first_source; /* of the first live one that copied memory, or CLUSTER_NONE */
+  struct string_list arrived, only_started; /* names of VMs, when the command exited with 0 */
+};
+
 enum command_end { COMMAND_SUCCEEDED, COMMAND_FAILED, COMMAND_CUT_SHORT };
 
 struct rehearsal_judge {
@@ -51,6 +61,8 @@ struct rehearsal_judge {
 
   enum command_end end;
   bool has_done[ACT_COUNT];
+  bool has_changed; /* the command has changed anything */
+  struct requested_moves moves;
 
   /* Nodes, or CLUSTER_NONE */
   uint32_t first_node, first_restarted;

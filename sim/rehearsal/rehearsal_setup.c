@@ -2,6 +2,7 @@
 #include "model/placement/host_usage.h"
 #include "model/quorum/quorum.h"
 #include "model/state/node_set.h"
+#include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/world_line.h"
@@ -9,7 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SETTLING_LINE "advance 10min\n"
+#define SETTLING_LINE     "advance 10min\n"
+#define NO_LIVE_MIGRATION "The healthy run copied no VM in a live migration."
 
 enum { HOST_NAMES_MAX = 4, LAST_VOTE_NODES_MAX = 3 };
 
@@ -147,14 +149,52 @@ static bool plan_stays_off(struct rehearsal_setup *setup, const struct cluster *
   return true;
 }
 
+/* The code is that of a logon failure, which no check before the migration can foresee. */
+static bool plan_stuck(struct rehearsal_setup *setup, const struct cluster *cluster,
+                       const struct rehearsal_judge *healthy) {
+  if (healthy->moves.first_vm == CLUSTER_NONE)
+    return skip_because(setup, NO_LIVE_MIGRATION);
+  const char *name = cluster_name(cluster, OBJECT_VM, healthy->moves.first_vm);
+  text_format(&setup->lines, "fault migration %s fails=0x80070569\n", AS_NAME(name));
+  text_format(&setup->sentence, "Every live migration of %s fails.", name);
+  return true;
+}
+
+/* The host stays on, because the command may run on it. */
+static bool plan_source_lost(struct rehearsal_setup *setup, const struct cluster *cluster,
+                             const struct rehearsal_judge *healthy) {
+  uint32_t index = healthy->moves.first_vm;
+  if (index == CLUSTER_NONE)
+    return skip_because(setup, NO_LIVE_MIGRATION);
+  const char *name = cluster_name(cluster, OBJECT_VM, index);
+  const char *source = cluster_name(cluster, OBJECT_NODE, healthy->moves.first_source);
+  if (cluster_vm(cluster, index)->group == CLUSTER_NONE) {
+    text_format(&setup->sentence, "%s is not clustered, so it needs no Cluster service.", name);
+    return false;
+  }
+  text_format(&setup->lines, "fault service %s crash when %s enters data transfer\n",
+              AS_NAME(source), AS_NAME(name));
+  text_format(&setup->sentence,
+              "The Cluster service of %s crashes while %s is copied.\n"
+              "The run shows what a program on another computer sees.",
+              source, name);
+  return true;
+}
+
 static const struct {
   const char *name;
   bool (*plan)(struct rehearsal_setup *setup, const struct cluster *cluster,
                const struct rehearsal_judge *healthy);
-} run_table[REHEARSAL_RUN_COUNT] = {{"healthy", plan_healthy},
-                                    {"full", plan_full},
-                                    {"last-vote", plan_last_vote},
-                                    {"stays-off", plan_stays_off}};
+  bool is_for_movers;
+} run_table[REHEARSAL_RUN_COUNT] = {
+    {"healthy", plan_healthy, false},     {"full", plan_full, false},
+    {"last-vote", plan_last_vote, false}, {"stays-off", plan_stays_off, false},
+    {"stuck", plan_stuck, true},          {"source-lost", plan_source_lost, true}};
+
+bool rehearsal_run_applies(enum rehearsal_run run, const struct rehearsal_judge *healthy) {
+  assert(run > REHEARSAL_HEALTHY && run < REHEARSAL_RUN_COUNT);
+  return run_table[run].is_for_movers == rehearsal_is_mover(healthy);
+}
 
 const char *rehearsal_run_name(enum rehearsal_run run) {
   assert(run < REHEARSAL_RUN_COUNT);
@@ -206,8 +246,12 @@ bool rehearsal_set_up(struct rehearsal_setup *setup, enum rehearsal_run run,
   uint32_t busy = 0;
   assert((run == REHEARSAL_HEALTHY) == (healthy == NULL));
   *setup = (struct rehearsal_setup){0};
-  if (healthy != NULL && healthy->touched == 0) {
+  if (healthy != NULL && !run_table[run].is_for_movers && healthy->touched == 0) {
     text_add(&setup->sentence, "The command pauses, stops and restarts no node.");
+    return !setup->sentence.failed;
+  }
+  if (healthy != NULL && !rehearsal_run_applies(run, healthy)) {
+    text_add(&setup->sentence, "This run is for a command that only migrates VMs.");
     return !setup->sentence.failed;
   }
   setup->world = world_copy(base);

@@ -1,6 +1,6 @@
 #ifndef SIM_REHEARSAL_REHEARSAL_SETUP_H
 #define SIM_REHEARSAL_REHEARSAL_SETUP_H
-/* The four runs of a rehearsal, and the faults that each sets up before the command starts. */
+/* The runs of a rehearsal, and the faults that each sets up before the command starts. */
 #include "sim/rehearsal/rehearsal_judge.h"
 
 enum rehearsal_run {
@@ -8,10 +8,15 @@ enum rehearsal_run {
   REHEARSAL_FULL,
   REHEARSAL_LAST_VOTE,
   REHEARSAL_STAYS_OFF,
+  REHEARSAL_STUCK,
+  REHEARSAL_SOURCE_LOST,
   REHEARSAL_RUN_COUNT
 };
 
 const char *rehearsal_run_name(enum rehearsal_run run);
+
+/* Whether a run with a fault is meant for the kind of command that the healthy run has shown. */
+bool rehearsal_run_applies(enum rehearsal_run run, const struct rehearsal_judge *healthy);
 
 struct rehearsal_setup {
   struct world *world;  /* NULL if the run is skipped */

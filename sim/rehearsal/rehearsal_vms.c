@@ -2,6 +2,7 @@
 #include "model/machines/virtual_machine.h"
 #include "model/state/node_set.h"
 #include "sim/rehearsal/rehearsal_finding.h"
+#include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/whatif/wording.h"
 #include <stdlib.h>
 #include <string.h>
@@ -102,11 +103,17 @@ static bool is_stopped_as_planned(const struct rehearsal_judge *judge, uint32_t 
   return healthy[index].stopped;
 }
 
+/* A mover may fall back on a quick migration, whose outage is only a note. */
+static bool is_mover_under_fault(const struct rehearsal_judge *judge) {
+  return judge->healthy != NULL && rehearsal_is_mover(judge);
+}
+
 static void compare_with_healthy_run(struct rehearsal_judge *judge, const struct cluster *cluster,
                                      uint32_t index) {
   const struct vm *vm = cluster_vm(cluster, index);
   judge->vms[index].stopped = true;
-  if (judge->healthy == NULL || is_stopped_as_planned(judge, index) || judge->vms[index].by_policy)
+  if (judge->healthy == NULL || is_stopped_as_planned(judge, index) ||
+      judge->vms[index].by_policy || is_mover_under_fault(judge))
     return;
   struct text *finding = finding_begin(judge, vm->host, world_now(judge->world));
   if (finding == NULL)
@@ -189,7 +196,8 @@ static void report_fate(struct rehearsal_judge *judge, enum vm_fate fate) {
   struct text sentence = {0}, *finding = NULL;
   const struct watched_vm *first = describe_fate(judge, fate, &sentence);
   /* A command that the rehearsal has ended might still have started the VMs. */
-  bool is_excused = fate == FATE_TURNED_OFF && judge->end == COMMAND_CUT_SHORT;
+  bool is_excused =
+      (fate == FATE_TURNED_OFF && judge->end == COMMAND_CUT_SHORT) || is_mover_under_fault(judge);
   if (first != NULL) {
     finding_end_sentence(&sentence, first->place);
     if (fate_table[fate].advice != NULL && !is_excused)
@@ -204,7 +212,8 @@ static void report_fate(struct rehearsal_judge *judge, enum vm_fate fate) {
 
 void rehearsal_vms_conclude(struct rehearsal_judge *judge) {
   const struct cluster *cluster = world_view(judge->world, 0);
-  if (judge->has_stopped_cluster)
+  /* The VMs of a node that has lost its service go down whatever the command does. */
+  if (judge->has_stopped_cluster || (is_mover_under_fault(judge) && judge->moves.has_lost_service))
     return;
   for (uint32_t i = 0; i < judge->vm_count; i++)
     if (judge->vms[i].is_off &&

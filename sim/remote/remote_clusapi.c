@@ -141,10 +141,24 @@ static uint64_t failure_of(enum remote_result result, uint32_t status) {
   return result <= RESULT_END ? status : result == RESULT_STATE ? UINT32_MAX : 0;
 }
 
+static bool has_several_callers(void) {
+  static const bool *first_caller; /* the address of its own thread_drives */
+  static bool has_several;
+  remote_lock();
+  first_caller = first_caller != NULL ? first_caller : &thread_drives;
+  has_several = has_several || first_caller != &thread_drives;
+  bool result = has_several;
+  remote_unlock();
+  return result;
+}
+
 static uint64_t forward(enum remote_function_id id, const union remote_value *values) {
   struct call call = {.function = remote_function(id), .values = values};
-  exchange(&call, thread_drives ? REQUEST_DRIVES : 0);
+  exchange(&call, (thread_drives ? REQUEST_DRIVES : 0) |
+                      (has_several_callers() ? REQUEST_BESIDE_THREADS : 0));
   update_first_handle(&call);
+  if ((call.outcome.flags & ANSWER_JUMPED) != 0 && listener->note_jump != NULL)
+    listener->note_jump();
   if ((call.outcome.flags & ANSWER_MIXED_HANDLES) != 0 && listener->warn_of_mixed_handles != NULL)
     listener->warn_of_mixed_handles(call.function.name);
   if ((call.outcome.flags & ANSWER_NO_WITNESS) != 0)

@@ -8,6 +8,7 @@ struct remote_listener {
   void (*warn_of_mixed_handles)(const char *function); /* may be NULL */
   const struct notify_events *events;                  /* NULL: ports have no events */
   void (*note_gaps)(const char *lines); /* of gap_record.h; NULL: only the server records them */
+  void (*note_jump)(void); /* this thread's wait has made the clock jump; may be NULL */
 };
 
 /* Call this once, before the table is used.  The listener must outlive the table's use. */

@@ -52,10 +52,11 @@ enum {
   /* The line is sent again, so that it prints why a file could not be written.  It is preceded by
    * a reason and a tab for each file (an empty reason if it was written), and a line end. */
   REQUEST_FILE_ERRORS = 32,
-  REQUEST_JUMPS = 64,         /* `advance` and `await` make any clock jump */
-  REQUEST_PROGRAM = 128,      /* a lab answers as it does in libclusapi without a server */
-  REQUEST_WATCHED = 256,      /* see FRAME_PROGRESS */
-  REQUEST_HOSTS_FOLLOW = 512, /* see scenario_host.hosts_follow */
+  REQUEST_JUMPS = 64,            /* `advance` and `await` make any clock jump */
+  REQUEST_PROGRAM = 128,         /* a lab answers as it does in libclusapi without a server */
+  REQUEST_WATCHED = 256,         /* see FRAME_PROGRESS */
+  REQUEST_HOSTS_FOLLOW = 512,    /* see scenario_host.hosts_follow */
+  REQUEST_BESIDE_THREADS = 1024, /* more than one thread of the client has made calls */
 };
 
 /* Flags of an answer. */
@@ -66,6 +67,7 @@ enum {
   ANSWER_NO_WITNESS = 8,
   ANSWER_DEFAULTS_0_2 = 16, /* the cluster has them; only in a struct remote_answer */
   ANSWER_GAPS = 32,         /* lines of gap_record.h come before the outputs of the call */
+  ANSWER_JUMPED = 64,       /* the call's wait has made the clock jump, without REQUEST_DRIVES */
 };
 
 /* Writing marks the text as failed if memory runs out. */

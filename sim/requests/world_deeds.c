@@ -109,8 +109,10 @@ bool world_heard_refusal(const struct world *world, struct heard_step *step) {
   const struct record *record = world->engine->reported;
   if (record == NULL || !is_refusal(record->effects->status))
     return false;
-  *step = (struct heard_step){
-      .cluster = world->engine->cluster, .event = record->event, .effects = record->effects};
+  *step = (struct heard_step){.cluster = world->engine->cluster,
+                              .event = record->event,
+                              .effects = record->effects,
+                              .is_follow_up = record->follow_up};
   return true;
 }
 

@@ -21,7 +21,7 @@ bool heard_step_sets(const struct heard_step *step, const char *property);
  * it, and outside a watcher. */
 bool world_heard_step(const struct world *world, struct heard_step *step);
 
-/* The same for a step that the model refused.  Only `cluster`, `event` and `effects` are set. */
+/* The same for a step that the model refused.  Only the first four members are set. */
 bool world_heard_refusal(const struct world *world, struct heard_step *step);
 
 /* Notes that Test-Cluster has validated the hosts, a bit each.  A validation changes nothing in the

@@ -85,6 +85,16 @@ void server_advance(struct server *server, uint64_t duration);
  * calls take no time either. */
 void server_require_waits(struct server *server, size_t count);
 
+/* Changes between the clock `virtual` and one for a program that may sleep or count in real time.
+ * That is `slept`, with two differences for waits on a port.  If the program has other threads, the
+ * wait never drives.  If it has none, and no time-out, the wait drives up to the `jump_limit`. */
+void server_keep_real_time(struct server *server, bool keeps);
+
+/* Whether a program is in the second kind of wait. */
+bool server_has_endless_wait(const struct server *server);
+
+bool server_has_wait(const struct server *server);
+
 enum server_client_state { SERVER_CLIENT_GONE, SERVER_CLIENT_WORKS, SERVER_CLIENT_WAITS };
 
 /* `number` is the one that `hear` has been given. */

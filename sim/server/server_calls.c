@@ -19,6 +19,7 @@ struct server_call {
   struct server_wait wait;
   struct callee_call arguments;
   uint32_t flags;
+  uint64_t drives_since; /* when its wait began to make the clock jump, or NEVER */
   union remote_value result;
   struct remote_outcome outcome;
   struct dll_control control;
@@ -94,6 +95,8 @@ static void answer(struct server *server, struct server_call *call, uint32_t sta
     call->outcome = (struct remote_outcome){.status = status};
   call->outcome.lease = call->wait.client->lease;
   call->outcome.flags |= server_warnings(server);
+  if (call->drives_since < world_now(server->world))
+    call->outcome.flags |= ANSWER_JUMPED;
   if (status == WIN32_SUCCESS && call->gaps.used > 0)
     call->outcome.flags |= ANSWER_GAPS;
   frame_begin(&frame);
@@ -205,6 +208,9 @@ static void run_call(struct server *server, struct server_call *call, const void
     wait_for_dll(server, call, arguments, size);
   if (!answered && call->wait.deadline > world_now(server->world)) {
     server_park(server, &call->wait);
+    if (server->clock.jumps && call->wait.drive == DRIVES_AFTER_OWN_CHANGE &&
+        server_wait_drives(server, &call->wait))
+      call->drives_since = world_now(server->world);
     return;
   }
   /* A watcher that works through queued notifications keeps the clock waiting for it. */
@@ -232,9 +238,11 @@ bool server_call(struct server *server, struct server_client *client, struct fra
     return false;
   }
   call->flags = flags;
+  call->drives_since = NEVER;
   call->wait = (struct server_wait){
       .client = client,
       .receiver = receiver,
+      .blocks_client = (flags & (REQUEST_BESIDE_THREADS | REQUEST_PEEKS)) == 0,
       .drive = (flags & REQUEST_DRIVES) != 0 ? DRIVES_ALWAYS : DRIVES_AFTER_OWN_CHANGE,
       .is_met = attempt,
       .end = end_wait};

@@ -178,6 +178,15 @@ void server_require_waits(struct server *server, size_t count) {
   server->required_waits = count;
 }
 
+void server_keep_real_time(struct server *server, bool keeps) {
+  if (keeps == server->keeps_real_time)
+    return;
+  server->keeps_real_time = keeps;
+  server->clock = (struct server_clock){.speed = keeps ? 1 : 0, .jumps = true};
+  server->plan.is_current = false;
+  server_anchor_clock(server);
+}
+
 void server_step(struct server *server) {
   uint64_t now = world_now(server->world), next = world_next_time(server->world);
   bool busy =

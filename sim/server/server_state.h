@@ -38,6 +38,7 @@ struct server_wait {
   bool follows_steps;   /* is_met() is asked after every step, as for a line */
   bool only_waits;      /* `advance` or `await` */
   bool jumps;           /* with any clock */
+  bool blocks_client;   /* a call that waits in the only thread of its client that makes calls */
   const char *progress; /* of a line whose client is called back; else NULL */
   bool is_reported;     /* that client has not replied to the last report yet */
   enum wait_drive drive;
@@ -102,6 +103,7 @@ struct server {
   bool has_acted; /* a client has, since the cluster was replaced */
   uint32_t busy_group;
   size_t required_waits; /* see server_require_waits() */
+  bool keeps_real_time;  /* see server_keep_real_time() */
   struct {
     bool is_current; /* else the rest must be derived from the waits again */
     bool has_driver;

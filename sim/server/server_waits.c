@@ -97,8 +97,29 @@ bool server_has_own_change(const struct server *server, const struct server_clie
   return client->changed_in == server->busy_period;
 }
 
+/* A client that has never changed anything only watches another one. */
+static bool is_endless(const struct server *server, const struct server_wait *wait) {
+  return server->keeps_real_time && wait->blocks_client && wait->deadline == NEVER &&
+         wait->client->changed_in != 0;
+}
+
+bool server_has_endless_wait(const struct server *server) {
+  const struct server_wait *wait = server->waits;
+  while (wait != NULL && !is_endless(server, wait))
+    wait = wait->next;
+  return wait != NULL;
+}
+
+bool server_has_wait(const struct server *server) {
+  return server->waits != NULL;
+}
+
 bool server_wait_drives(const struct server *server, const struct server_wait *wait) {
   if (wait->drive == DRIVES_NEVER)
+    return false;
+  if (is_endless(server, wait))
+    return true;
+  if (server->keeps_real_time && !wait->is_line && !wait->blocks_client)
     return false;
   bool idle = world_next_time(server->world) > WORLD_TIME_MAX;
   bool polls = server_dlls_next_stop(server) != NEVER; /* one may find a failure */

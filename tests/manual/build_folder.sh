@@ -20,4 +20,8 @@ cc "$root/tests/library/windows_program.c" $(pkg-config --cflags --libs clusapi-
 # shellcheck disable=SC2046 # words
 cc "$root/tests/package/cluster_user.c" $(pkg-config --cflags --libs wsfcsim) -o cluster_user
 ./cluster_user
+# The example with a listener, as the manual types it.
+# shellcheck disable=SC2016 # the backticks are Markdown
+{ printf '```console\n$ cp "%s" .\n```\n' "$root/docs/examples/cancel_migration.c" && cat "$root/docs/testing/clusapi.md"; } >page.md
+sh "$root/tests/manual/examples.sh" "$build" "$root" "$work/reader" "$work/page.md"
 sh "$root/tests/manual/c_tutorial.sh" "$root/docs" "$work/tutorial"

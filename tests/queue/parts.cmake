@@ -82,6 +82,8 @@ part(rehearsal/sandbox thorough COST 30 ${for_pester} RUN sh tests/rehearsal/san
 foreach(test verdicts missing_commands)
   part(rehearsal/${test} thorough COST 60 ${for_pester} RUN sh tests/rehearsal/${test}.sh ${quick} ${root} ${powershell})
 endforeach()
+part(rehearsal/real-minute full COST 100 NEEDS build/release-tests
+  RUN sh tests/rehearsal/movers.sh ${quick}/wsfcsim ${quick}/tests/mover ${root} ${root}/build/real-minute real-minute)
 part(pester/server-tutorial full ${for_pester} RUN sh tests/serve/tutorial.sh ${quick} ${root} ${powershell})
 foreach(slice RANGE 1 8)
   part(pester/packaged-${slice} full SAMPLE ${slice}/8 COST 50 LOCK packages NEEDS build/profiled build/powershell build/planner-page
@@ -111,6 +113,7 @@ part(whatif/slurm full COST 60 ${program} sh tests/command/slurm.sh ${wsfcsim} $
 part(server/labs full ${program} ${wsfcsim} serve -- sh ${root}/tests/serve/every_lab.sh ${root} ${wsfcsim})
 part(server/scenarios full ${program} ${wsfcsim} serve --clock virtual -- ${wsfcsim} run --connect ${root}/scenarios)
 part(server/page-connection full ${program} sh tests/serve/page_connection.sh ${root} ${wsfcsim})
+part(server/os-win full COST 60 ${program} sh tests/serve/os_win.sh ${profiled} ${root})
 foreach(script serve/serve_powershell remote/sandbox remote/kept remote/stand_ins remote/ansible remote/winrm_clients)
   cmake_path(GET script FILENAME name)
   part(remote/${name} full COST 120 NEEDS build/profiled build/powershell

@@ -29,7 +29,7 @@ subject("sim/win32/|packaging/" PARTS replaced_functions install released_declar
 subject("sim/(server|remote|http|pace)/|tools/command/serve/" PARTS serve serve_.* journal_files class_files every_interface)
 subject("sim/winrm/|tools/command/remote/" PARTS winrm remote_commands)
 subject("sim/rehearsal/|tools/command/rehearse/|clients/powershell/(source/Rehearsal|programs)/"
-  PARTS rehearse rehearsal/sandbox rehearsal/verdicts PESTER rehearsed_messages rehearsed_questions)
+  PARTS rehearse rehearse_movers rehearsal/sandbox rehearsal/verdicts PESTER rehearsed_messages rehearsed_questions)
 
 # --- labs ---
 subject("sim/labs/|scenarios/labs/|tools/command/lab/" PARTS labs lab_page lab_command course_test deeds_test attempt_test

@@ -41,7 +41,7 @@ expect 0 'gave up \(exit code 3\) and left HV1 paused' rehearse "$drain"' | grep
 expect 1 'HV1 was restarted, and the cluster lost quorum' rehearse "$drain"'; tell "shutdown HV1 restart in 2h"' --only last-vote
 
 # Nothing can be judged.
-expect 2 '^healthy +ERROR +The command paused, stopped and restarted no node\.$' rehearse true
+expect 2 '^healthy +ERROR +The command paused, stopped and restarted no node, and migrated no VM\.$' rehearse true
 expect 2 'fails on the healthy cluster \(exit code 7\)' rehearse "$drain; echo last words; exit 7"
 has '^last words$'
 expect 2 'remembers earlier runs' rehearse "mkdir patched || exit 0; $drain"
@@ -52,7 +52,7 @@ expect 0 '^last-vote +ok .* no node' rehearse "tell Get-ClusterNode | grep -q Do
 expect 2 'replaced the cluster' rehearse "$drain; tell reset"
 expect 2 'no-such-program cannot be started' "$wsfcsim" rehearse cluster.scn -- no-such-program
 expect 2 'expected --, then a command' "$wsfcsim" rehearse cluster.scn
-expect 2 'expected healthy, full, last-vote or stays-off' rehearse true --only crash
+expect 2 'expected healthy, full, last-vote, stays-off, stuck or source-lost' rehearse true --only crash
 expect 2 'cluster\.scn cannot be written' rehearse true --junit cluster.scn
 
 # Clusters that are not healthy, and other kinds of file.

@@ -105,6 +105,7 @@ missing() {
   command -v bwrap >/dev/null 2>&1 || printf 'bubblewrap '
   command -v ansible >/dev/null 2>&1 || printf 'ansible-core '
   [ -e /usr/lib/python3/dist-packages/winrm ] || printf 'python3-winrm '
+  [ -e /usr/lib/python3/dist-packages/os_win ] || [ -z "$(available python3-os-win)" ] || printf 'python3-os-win '
   [ -e /usr/bin/go ] || printf 'golang-go '
   [ -e /usr/share/gocode/src/github.com/masterzen/winrm ] || printf 'golang-github-masterzen-winrm-dev '
   [ "$(id -u)" != 0 ] || command -v slurmctld >/dev/null 2>&1 || printf 'slurm-wlm munge '

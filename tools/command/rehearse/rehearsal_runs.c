@@ -2,6 +2,7 @@
 #include "tools/command/subcommands.h"
 
 #ifndef _WIN32
+#include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/whatif/wording.h"
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/terminal_text.h"
@@ -109,6 +110,10 @@ static int stage_run(struct rehearsal *rehearsal, enum rehearsal_run run, const 
   return EXIT_AS_EXPECTED;
 }
 
+static bool has_done_nothing(const struct rehearsal_judge *judge) {
+  return judge->touched == 0 && !(rehearsal_is_mover(judge) && judge->moves.has_request);
+}
+
 /* A command that has done nothing may have declined because of the fault, or because it remembers
  * its work. A second healthy run tells which. Returns an exit code, as above. */
 static int check_memory(struct rehearsal *rehearsal, struct rehearsal_verdict *verdict) {
@@ -118,7 +123,8 @@ static int check_memory(struct rehearsal *rehearsal, struct rehearsal_verdict *v
       rehearsal_set_up(&setup, REHEARSAL_HEALTHY, rehearsal->world, NULL) && setup.world != NULL
           ? stage_run(rehearsal, REHEARSAL_HEALTHY, setup.world, &again)
           : complain("out of memory");
-  if (again.judge.touched == 0) {
+  if (again.judge.touched == 0 &&
+      !(rehearsal_is_mover(&rehearsal->healthy.judge) && again.judge.moves.has_request)) {
     verdict->grade = GRADE_UNJUDGED;
     verdict->stops = true;
     verdict->summary = verdict->text->used;
@@ -138,13 +144,18 @@ static int examine_idle_run(struct rehearsal *rehearsal, enum rehearsal_run run,
                             struct rehearsal_verdict *verdict) {
   bool saw_no_fault = run == REHEARSAL_STAYS_OFF && outcome->judge.restarted == 0;
   int result = EXIT_AS_EXPECTED;
-  if (outcome->judge.touched == 0 && !rehearsal->settings->sandbox &&
+  if (has_done_nothing(&outcome->judge) && !rehearsal->settings->sandbox &&
       (outcome->judge.end == COMMAND_SUCCEEDED || saw_no_fault))
     result = check_memory(rehearsal, verdict);
   if (saw_no_fault && verdict->grade == GRADE_OK) {
     verdict->grade = GRADE_SKIPPED;
     text_add(verdict->text, "The command restarted no host this time. If it remembers the "
                             "healthy run, as in a file, the other runs prove nothing.");
+  } else if (rehearsal_is_mover(&outcome->judge) && verdict->grade <= GRADE_NOTE &&
+             !rehearsal_moves_met_fault(&outcome->judge)) {
+    verdict->grade = GRADE_SKIPPED;
+    text_add(verdict->text, "The fault never happened, because the command did not get so far "
+                            "with that VM this time.");
   }
   return result;
 }
@@ -161,6 +172,7 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   int result = stage_run(rehearsal, run, setup->world, outcome);
   if (result != EXIT_AS_EXPECTED)
     return result;
+  rehearsal->printer.has_long_names = rehearsal_is_mover(&rehearsal->healthy.judge);
   rehearsal_describe(settings, outcome, world_view(setup->world, 0), &rehearsal->evidence,
                      &verdict);
   if (run != REHEARSAL_HEALTHY && verdict.grade <= GRADE_NOTE)
@@ -242,7 +254,8 @@ static int rehearse_runs(struct rehearsal *rehearsal) {
   bool runs_all = settings->only == REHEARSAL_RUN_COUNT;
   int result = rehearse_run(rehearsal, REHEARSAL_HEALTHY);
   for (enum rehearsal_run run = REHEARSAL_FULL; run < REHEARSAL_RUN_COUNT; run++)
-    if (result == EXIT_AS_EXPECTED && (runs_all || settings->only == run))
+    if (result == EXIT_AS_EXPECTED &&
+        (runs_all ? rehearsal_run_applies(run, &rehearsal->healthy.judge) : settings->only == run))
       result = rehearse_run(rehearsal, run);
   if (rehearsal->has_sent)
     printf("The command's mail and web requests were really sent. --no-send prevents that.\n");

@@ -2,9 +2,11 @@
 
 #ifndef _WIN32
 #include "sim/rehearsal/rehearsal_hosts.h"
+#include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/rehearsal/rehearsal_polling.h"
 #include "sim/scenario/gap_summary.h"
 #include "tools/command/common/folder_listing.h"
+#include "tools/command/rehearse/rehearsal_real_time.h"
 #include "tools/command/rehearse/rehearsal_tasks.h"
 #include "tools/command/rehearse/rehearsal_worker.h"
 #include "tools/command/rehearse/rehearsed_process.h"
@@ -46,6 +48,7 @@ struct stage {
   struct rehearsal_tasks tasks;
   size_t jobs; /* of a script that sleeps */
   struct polling polling;
+  struct real_time real_time;
   uint64_t polls_since; /* the simulated time of the change before that */
   bool is_watched, has_called, has_ended;
   uint64_t client; /* that made the last request */
@@ -85,7 +88,7 @@ static void serve_polling(struct stage *stage, const char *line) {
   if (strncmp(line, sleep, strlen(sleep)) == 0 || stage->polls_since != judge->last_change)
     stage->polling = (struct polling){0};
   stage->polls_since = judge->last_change;
-  if (count_waiters(stage).working > (judge->hears_task ? 1 : 0))
+  if (count_waiters(stage).working > (judge->hears_task ? 1 : 0) || stage->real_time.is_only_clock)
     return;
   uint64_t step = polling_hear(&stage->polling, line,
                                cluster->count[OBJECT_NODE] + cluster->count[OBJECT_RESOURCE]);
@@ -113,8 +116,11 @@ static void hear_client(void *context, uint64_t client, const char *line) {
   stage->outcome->judge.hears_task = rehearsal_tasks_have_client(&stage->tasks, client);
   if (jobs != NULL)
     stage->jobs = strtoul(jobs, NULL, 10);
-  if (server_generation(stage->server) == 0)
+  real_time_hear(&stage->real_time, client, line);
+  if (server_generation(stage->server) == 0) {
+    real_time_update(&stage->real_time, stage->server, &stage->outcome->judge, real_time(NULL));
     serve_polling(stage, line);
+  }
   if (resume != NULL)
     rehearsal_judge_expect_resume(&stage->outcome->judge, path_base_name(resume));
   if (path != NULL)
@@ -157,9 +163,10 @@ static uint64_t limit_of_jump(void *context) {
 static void nudge_clock(struct stage *stage, uint64_t now) {
   const struct rehearsal_judge *judge = &stage->outcome->judge;
   uint64_t clock = world_now(judge->world);
-  /* Calls take a millisecond each, which does not count as driving the clock. */
-  if (count_waiters(stage).working > 0 || !stage->has_called ||
-      clock >= stage->standing_clock + ONE_SECOND || judge->last_change > stage->standing_clock) {
+  /* Neither the millisecond of each call nor the wall clock counts as driving the clock. */
+  uint64_t undriven = ONE_SECOND + (stage->real_time.follows ? now - stage->clock_stands_since : 0);
+  if (count_waiters(stage).working > 0 || !stage->has_called || stage->real_time.is_only_clock ||
+      clock >= stage->standing_clock + undriven || judge->last_change > stage->standing_clock) {
     stage->standing_clock = clock;
     stage->clock_stands_since = now;
   }
@@ -187,13 +194,23 @@ static bool find_ending(struct stage *stage, uint64_t now, enum rehearsal_ending
     *ending = ENDING_ASKS;
   else if (world_now(stage->outcome->judge.world) >= waiting_ends(stage))
     *ending = ENDING_WAITS;
-  else if (now - stage->last_call >= REHEARSAL_SILENT_MINUTES * ONE_MINUTE)
+  else if (real_time_is_up(&stage->real_time, stage->server, stage->last_call, now))
+    *ending = ENDING_POLLS;
+  else if (now - stage->last_call >= REHEARSAL_SILENT_MINUTES * ONE_MINUTE &&
+           !(stage->real_time.follows && rehearsal_moves_are_under_way(&stage->outcome->judge)))
     *ending = ENDING_SILENT;
   else if (now - stage->started >= stage->order->time_limit)
     *ending = ENDING_TOO_LONG;
   else
     return false;
   return true;
+}
+
+/* Simulated hours prove nothing about a command that may count real ones. */
+static bool has_no_time_limit(const struct stage *stage) {
+  if (real_time_has_script(&stage->real_time, stage->server))
+    return script_facts_first(&stage->outcome->facts, FACT_REAL_CLOCK) == NULL;
+  return server_has_endless_wait(stage->server);
 }
 
 static void wake_loop(uv_timer_t *timer) {
@@ -204,6 +221,7 @@ static enum rehearsal_ending serve_command_to_end(struct stage *stage, struct se
   enum rehearsal_ending ending = ENDING_EXITED;
   stage->started = stage->last_call = real_time(NULL);
   while (!find_ending(stage, real_time(NULL), &ending)) {
+    real_time_update(&stage->real_time, stage->server, &stage->outcome->judge, real_time(NULL));
     nudge_clock(stage, real_time(NULL));
     serve_loop_take_turn(serving);
     if (serving->over || rehearsal_worker_is_orphan())
@@ -213,6 +231,8 @@ static enum rehearsal_ending serve_command_to_end(struct stage *stage, struct se
       return ENDING_BROKEN;
     }
   }
+  if (ending == ENDING_WAITS && has_no_time_limit(stage))
+    rehearsal_moves_judge_wait(&stage->outcome->judge);
   return ending;
 }
 
@@ -293,6 +313,7 @@ void rehearsal_stage_run(const struct rehearsal_order *order, const struct world
   struct stage stage = {.order = order,
                         .healthy = healthy,
                         .outcome = outcome,
+                        .real_time.is_off = strcmp(order->command[0], "pwsh") == 0,
                         .process.shows_output = order->shows_output};
   struct remote_answer answer = {0};
   struct server_options options = {.world = world,

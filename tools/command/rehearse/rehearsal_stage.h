@@ -11,6 +11,7 @@ enum rehearsal_ending {
   ENDING_EXITED,
   ENDING_WAITS,    /* REHEARSAL_WAIT_HOURS of simulated time without a change by the command */
   ENDING_SILENT,   /* REHEARSAL_SILENT_MINUTES of real time without a call */
+  ENDING_POLLS,    /* a real minute after its migrations have ended */
   ENDING_TOO_LONG, /* the time limit */
   ENDING_ASKS,
   ENDING_REPLACED_CLUSTER,

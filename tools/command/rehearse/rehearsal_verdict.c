@@ -1,11 +1,12 @@
 #include "tools/command/rehearse/rehearsal_verdict.h"
 #include "model/state/node_set.h"
+#include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/whatif/wording.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/rehearse/rehearsal_advice.h"
 #include <string.h>
 
-enum { LISTED_HOSTS_MAX = 6, LISTED_MESSAGES_MAX = 12 };
+enum { LISTED_HOSTS_MAX = 6, LISTED_VMS_MAX = 4, LISTED_MESSAGES_MAX = 12 };
 
 /* A command may have added nodes that the cluster did not have at first. */
 static void add_hosts(struct text *text, const struct cluster *cluster, uint64_t hosts) {
@@ -19,6 +20,26 @@ static void describe_work(const struct rehearsal_judge *judge, const struct clus
   text_format(text, " in %s.", wording_round_duration(judge->ended - judge->began).text);
 }
 
+static enum rehearsal_grade describe_migrations(const struct rehearsal_outcome *outcome,
+                                                struct text *text) {
+  const struct rehearsal_judge *judge = &outcome->judge;
+  if (outcome->exit_code != 0) {
+    text_format(text, "The command reported a failure (exit code %d).", outcome->exit_code);
+  } else if (judge->moves.only_started.items.used > 0) {
+    text_add(text, "The command only starts a migration: it exits with 0 before the arrival of ");
+    wording_names(text, &judge->moves.only_started, LISTED_VMS_MAX);
+    text_add(text, ".\nSo it is not judged. Rehearse it together with what waits for the result.");
+    return GRADE_UNJUDGED;
+  } else if (judge->moves.arrived.items.used > 0) {
+    wording_names(text, &judge->moves.arrived, LISTED_VMS_MAX);
+    text_format(text, " arrived after %s.",
+                wording_round_duration(judge->ended - judge->began).text);
+  } else {
+    text_add(text, "The command exited with 0.");
+  }
+  return GRADE_OK;
+}
+
 static enum rehearsal_grade describe_exit(const struct rehearsal_outcome *outcome,
                                           const struct cluster *cluster, struct text *text) {
   const struct rehearsal_judge *judge = &outcome->judge;
@@ -28,8 +49,11 @@ static enum rehearsal_grade describe_exit(const struct rehearsal_outcome *outcom
                 outcome->exit_code);
     return GRADE_UNJUDGED;
   }
+  if (judge->touched == 0 && rehearsal_is_mover(judge))
+    return describe_migrations(outcome, text);
   if (judge->touched == 0 && outcome->exit_code == 0) {
-    text_add(text, "The command paused, stopped and restarted no node.");
+    text_format(text, "The command paused, stopped and restarted no node%s.",
+                is_healthy ? ", and migrated no VM" : "");
     return is_healthy ? GRADE_UNJUDGED : GRADE_OK;
   }
   if (outcome->exit_code == 0) {
@@ -55,6 +79,8 @@ static void describe_ending(const struct rehearsal_outcome *outcome, struct text
   else if (outcome->ending == ENDING_SILENT)
     text_format(text, "Still waiting: no call of the cluster for %d real minutes",
                 REHEARSAL_SILENT_MINUTES);
+  else if (outcome->ending == ENDING_POLLS)
+    text_add(text, "Still waiting a real minute after the migration has ended or first failed");
   else if (outcome->ending == ENDING_TOO_LONG)
     text_add(text, "Still running at the --time-limit");
   else if (outcome->ending == ENDING_ASKS && question != NULL)
@@ -152,7 +178,8 @@ void rehearsal_describe(const struct rehearse_settings *settings,
     verdict->grade = GRADE_UNJUDGED;
     if (!outcome->precedes_finding[FACT_NO_CLUSTER])
       rehearsal_add_possible_cause(outcome, text);
-    rehearsal_add_next_step(settings, outcome, text);
+    if (outcome->judge.moves.only_started.items.used == 0 || rehearsal_missed_something(outcome))
+      rehearsal_add_next_step(settings, outcome, text);
   } else if (text->used > verdict->remarks) {
     verdict->grade = GRADE_NOTE;
   }
@@ -164,7 +191,11 @@ void rehearsal_describe(const struct rehearse_settings *settings,
 
 /* --- printing --- */
 
-#define VERDICT_COLUMNS "%-10s %-8s "
+#define VERDICT_COLUMNS "%-*s %-8s "
+
+static int name_width(const struct rehearsal_printer *printer) {
+  return printer->has_long_names ? (int)strlen("source-lost ") : (int)strlen("last-vote ");
+}
 
 static const char *after_line(const char *at) {
   at += strcspn(at, "\n");
@@ -200,32 +231,33 @@ void rehearsal_print(struct rehearsal_printer *printer, enum rehearsal_run run,
   enum rehearsal_run first = remember_details(printer, run, details, remarks);
   for (const char *at = lines; *at != '\0'; at = after_line(at))
     if (first == run || at < details || at >= remarks)
-      print_format(stdout, VERDICT_COLUMNS "%.*s\n", at == lines ? rehearsal_run_name(run) : "",
+      print_format(stdout, VERDICT_COLUMNS "%.*s\n", name_width(printer),
+                   at == lines ? rehearsal_run_name(run) : "",
                    at == lines ? words[verdict->grade] : "", (int)strcspn(at, "\n"), at);
     else if (at == details)
-      printf(VERDICT_COLUMNS "The same %s as in the run %s.\n", "", "",
+      printf(VERDICT_COLUMNS "The same %s as in the run %s.\n", name_width(printer), "", "",
              harms_cluster ? "finding" : "note", rehearsal_run_name(first));
   (void)fflush(stdout);
 }
 
-static void print_new_facts(struct string_list *printed, const struct string_list *facts,
-                            const char *label, size_t most) {
+static void print_new_facts(struct rehearsal_printer *printer, const struct script_facts *all,
+                            enum script_fact kind, const char *label, size_t most) {
+  struct string_list *printed = &printer->facts.lists[kind];
+  const struct string_list *facts = &all->lists[kind];
   size_t count = 0;
   for (const char *fact = NULL; (fact = string_list_next(facts, fact)) != NULL;) {
     if (!wording_list_has(printed, fact) && ++count <= most)
-      print_format(stdout, VERDICT_COLUMNS "%s: %s\n", "", "", label, fact);
+      print_format(stdout, VERDICT_COLUMNS "%s: %s\n", name_width(printer), "", "", label, fact);
     wording_add_once(printed, fact);
   }
   if (count > most)
-    printf(VERDICT_COLUMNS "%s: %zu more\n", "", "", label, count - most);
+    printf(VERDICT_COLUMNS "%s: %zu more\n", name_width(printer), "", "", label, count - most);
 }
 
 void rehearsal_print_facts(struct rehearsal_printer *printer, const struct script_facts *facts) {
-  struct string_list *printed = printer->facts.lists;
-  print_new_facts(&printed[FACT_ANSWERED], &facts->lists[FACT_ANSWERED], "Answered", SIZE_MAX);
-  print_new_facts(&printed[FACT_SENT], &facts->lists[FACT_SENT], "Sent", LISTED_MESSAGES_MAX);
-  print_new_facts(&printed[FACT_UNSENT], &facts->lists[FACT_UNSENT], "Not sent",
-                  LISTED_MESSAGES_MAX);
+  print_new_facts(printer, facts, FACT_ANSWERED, "Answered", SIZE_MAX);
+  print_new_facts(printer, facts, FACT_SENT, "Sent", LISTED_MESSAGES_MAX);
+  print_new_facts(printer, facts, FACT_UNSENT, "Not sent", LISTED_MESSAGES_MAX);
 }
 
 void rehearsal_printer_free(struct rehearsal_printer *printer) {

@@ -25,6 +25,7 @@ void rehearsal_describe(const struct rehearse_settings *settings,
 struct rehearsal_printer {
   struct text details[REHEARSAL_RUN_COUNT];
   struct script_facts facts;
+  bool has_long_names; /* of the runs for a mover */
 };
 
 /* Prints the name of the run, its grade and the lines, in three columns. */

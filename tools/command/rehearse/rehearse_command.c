@@ -49,7 +49,7 @@ static const struct command_option rehearse_option_table[] = {
              "node. Its cluster cmdlets then need -Cluster."},
     {"--only", "RUN", read_run_name,
      OPTION_FIELD(struct rehearse_settings, only, enum rehearsal_run),
-     .expected = "healthy, full, last-vote or stays-off",
+     .expected = "healthy, full, last-vote, stays-off, stuck or source-lost",
      .help = "Shows one run, with its faults as scenario lines and the command's output. The "
              "healthy run still comes first, because the faults depend on it."},
     {"--junit", OPTION_NONEMPTY_TEXT("FILE", struct rehearse_settings, junit), .expected = "a file",
@@ -208,12 +208,16 @@ static int rehearse_command(const struct command_line *line) {
 
 const struct subcommand rehearse_subcommand = {
     .name = "rehearse",
-    .summary = "Find the bugs of a maintenance script",
+    .summary = "Find the bugs of a maintenance or migration script",
     .usages = {"[FILE...] [OPTIONS] -- COMMAND...", "--print-scenario [OPTIONS]"},
     .description =
-        "Runs COMMAND four times, each time on a new copy of the cluster: healthy, with no room "
-        "for a VM, on its last vote, and with a host that does not come back. Exits with 1 if the "
-        "command risks an outage or reports a false success, and with 2 if it cannot be judged. "
+        "Runs COMMAND several times, each time on a new copy of the cluster, and first on a "
+        "healthy "
+        "one. A command that pauses or restarts nodes then finds no room for a VM, the last vote, "
+        "and a host that does not come back. One that only migrates VMs meets a migration that "
+        "fails, and one that loses its source. Exits with 1 if the command risks an outage, "
+        "reports "
+        "a false success or waits for ever for a migration, and with 2 if it cannot be judged. "
         "The cluster is a built-in one, or any FILE that 'wsfcsim whatif' reads. pwsh starts with "
         "the modules, and Start-Sleep passes simulated time. WARNING: Without --sandbox, "
         "COMMAND keeps your rights and your network, so its own ssh, inventory, mail and files are "

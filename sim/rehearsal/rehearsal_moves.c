@@ -1,0 +1,216 @@
+#include "sim/rehearsal/rehearsal_moves.h"
+#include "model/groups/group.h"
+#include "model/machines/virtual_machine.h"
+#include "model/machines/vm_migration.h"
+#include "model/machines/vm_move.h"
+#include "sim/rehearsal/rehearsal_finding.h"
+#include <stdlib.h>
+#include <string.h>
+
+/* A command that has asked for a migration so recently is trying again, and not waiting. */
+#define RECENT_MICROSECONDS (UINT64_C(3600) * 1000000)
+
+/* What the command last asked for one VM. */
+struct watched_move {
+  bool is_asked;
+  uint32_t source;
+  uint32_t destination; /* CLUSTER_NONE: any node but the source */
+  bool has_failed;      /* in this run */
+  bool is_stuck;        /* it has not arrived anywhere since */
+  char place[REHEARSAL_PLACE_SIZE];
+};
+
+bool rehearsal_moves_begin(struct rehearsal_judge *judge) {
+  judge->moves.first_vm = CLUSTER_NONE;
+  judge->moves.vms = calloc((size_t)judge->vm_count + 1, sizeof *judge->moves.vms);
+  return judge->moves.vms != NULL;
+}
+
+bool rehearsal_is_mover(const struct rehearsal_judge *judge) {
+  const struct rehearsal_judge *healthy = judge->healthy != NULL ? judge->healthy : judge;
+  return healthy->moves.has_request && healthy->touched == 0;
+}
+
+/* --- what the command asks for --- */
+
+/* To move a VM that does not run is no migration. */
+static bool hear_migration(struct rehearsal_judge *judge, const struct cluster *cluster,
+                           uint32_t index, uint32_t destination) {
+  if (index >= judge->vm_count)
+    return false;
+  const struct vm *vm = cluster_vm(cluster, index);
+  struct watched_move *move = &judge->moves.vms[index];
+  bool runs = virtual_machine_has_partition(vm->state) && vm->state != VM_PAUSED;
+  if (!move->is_asked && (!runs || destination == vm->host))
+    return false;
+  move->is_asked = judge->moves.has_request = true;
+  move->source = vm->host;
+  move->destination = destination < cluster->count[OBJECT_NODE] ? destination : CLUSTER_NONE;
+  memcpy(move->place, judge->place, sizeof judge->place);
+  judge->moves.last_request = world_now(judge->world);
+  return move->is_stuck;
+}
+
+/* A command that cancels on a healthy cluster means the VM to stay. One that cancels only after a
+ * fault has given up, and must say so. */
+static void hear_cancellation(struct rehearsal_judge *judge, uint32_t vm) {
+  judge->moves.has_canceled = true;
+  if (vm < judge->vm_count && (judge->healthy == NULL || judge->healthy->moves.has_canceled))
+    judge->moves.vms[vm].is_asked = false;
+}
+
+/* Move-VM has no event of its own: it adds a move to the VM's hardware. */
+static bool hear_moves_of_hyper_v(struct rehearsal_judge *judge, const struct cluster *cluster) {
+  bool is_retry = false;
+  for (struct vm_move move = {.device = CLUSTER_NONE}; vm_move_next(cluster, &move);)
+    if (move.phase == VM_MOVE_REQUESTED && move.source != move.destination)
+      is_retry = hear_migration(judge, cluster, move.vm, move.destination);
+  return is_retry;
+}
+
+static uint32_t vm_of_role(const struct cluster *cluster, uint32_t group) {
+  return cluster_is_deleted(cluster, OBJECT_GROUP, group) ? CLUSTER_NONE
+                                                          : group_machine(cluster, group);
+}
+
+bool rehearsal_moves_hear_request(struct rehearsal_judge *judge, const struct heard_step *step) {
+  const struct event *event = step->event;
+  bool is_accepted = step->is_request;
+  switch (event->kind) {
+  case EVENT_START_MIGRATION:
+    return hear_migration(judge, step->cluster, event->subject, event->argument);
+  case EVENT_MOVE_GROUP:
+  case EVENT_MOVE_GROUP_LIVE:
+    return hear_migration(judge, step->cluster, vm_of_role(step->cluster, event->subject),
+                          event->argument);
+  case EVENT_CANCEL_MIGRATION:
+    if (is_accepted)
+      hear_cancellation(judge, event->subject);
+    return false;
+  case EVENT_CANCEL_GROUP_OPERATION:
+    if (is_accepted)
+      hear_cancellation(judge, vm_of_role(step->cluster, event->subject));
+    return false;
+  default:
+    return is_accepted && hear_moves_of_hyper_v(judge, step->cluster);
+  }
+}
+
+/* --- what follows from it --- */
+
+static bool is_on_destination(const struct watched_move *move, const struct vm *vm) {
+  return move->destination != CLUSTER_NONE ? vm->host == move->destination
+                                           : vm->host != move->source;
+}
+
+static void hear_phase(struct rehearsal_judge *judge, const struct cluster *cluster,
+                       const struct change *change) {
+  struct watched_move *move = &judge->moves.vms[change->subject];
+  bool was_active = vm_migration_active((enum vm_migration_phase)change->before);
+  if (change->after == MIGRATION_DATA_TRANSFER && judge->moves.first_vm == CLUSTER_NONE) {
+    judge->moves.first_vm = change->subject;
+    judge->moves.first_source = cluster_vm(cluster, change->subject)->migration.source;
+  }
+  if (change->after == MIGRATION_OWNED)
+    move->is_stuck = false;
+  else if (change->after == MIGRATION_FAILURE ||
+           (change->after == MIGRATION_NONE && was_active && change->before != MIGRATION_OWNED))
+    move->has_failed = move->is_stuck = true;
+}
+
+static bool is_move_request(enum event_kind kind) {
+  return kind == EVENT_MOVE_GROUP || kind == EVENT_MOVE_GROUP_LIVE;
+}
+
+void rehearsal_moves_hear_change(struct rehearsal_judge *judge, const struct heard_step *step,
+                                 const struct change *change) {
+  if (change->subject >= judge->vm_count || !judge->moves.vms[change->subject].is_asked)
+    return;
+  struct watched_move *move = &judge->moves.vms[change->subject];
+  if (change->property == PROPERTY_MIGRATION_PHASE)
+    hear_phase(judge, step->cluster, change);
+  /* A command may stop a VM on purpose once it has arrived. */
+  else if (change->property == PROPERTY_VM_STATE && change->before == VM_ENABLED &&
+           step->follows_request && !is_move_request(step->event->kind) &&
+           is_on_destination(move, cluster_vm(step->cluster, change->subject)))
+    move->is_asked = false;
+}
+
+static bool is_under_way(const struct cluster *cluster, uint32_t index) {
+  const struct vm *vm = cluster_vm(cluster, index);
+  if (vm_migration_active(vm->migration.phase) || vm_move_is_active(cluster, index))
+    return true;
+  if (vm->group == CLUSTER_NONE)
+    return false;
+  const struct group *group = cluster_group(cluster, vm->group);
+  return group->move_order != 0 || group->state == GROUP_PENDING;
+}
+
+bool rehearsal_moves_are_under_way(const struct rehearsal_judge *judge) {
+  const struct cluster *cluster = world_view(judge->world, 0);
+  for (uint32_t i = 0; i < judge->vm_count; i++)
+    if (judge->moves.vms[i].is_asked && is_under_way(cluster, i))
+      return true;
+  return false;
+}
+
+bool rehearsal_moves_met_fault(const struct rehearsal_judge *judge) {
+  assert(judge->healthy != NULL && judge->healthy->moves.first_vm < judge->vm_count);
+  return judge->moves.vms[judge->healthy->moves.first_vm].has_failed;
+}
+
+/* --- the findings --- */
+
+void rehearsal_moves_judge_wait(struct rehearsal_judge *judge) {
+  if (!rehearsal_is_mover(judge) || rehearsal_moves_are_under_way(judge) ||
+      world_now(judge->world) - judge->moves.last_request < RECENT_MICROSECONDS)
+    return;
+  struct text *finding = finding_begin(judge, CLUSTER_NONE, world_now(judge->world));
+  if (finding == NULL)
+    return;
+  text_add(finding, "No migration is under way any more, but the command still waits");
+  finding_end_sentence(finding, judge->place);
+  text_add(finding, "A careful program stops waiting when the migration has ended in any way, and "
+                    "has a time limit.\n");
+}
+
+static void report_false_success(struct rehearsal_judge *judge, const struct cluster *cluster,
+                                 uint32_t index) {
+  const struct vm *vm = cluster_vm(cluster, index);
+  const struct watched_move *move = &judge->moves.vms[index];
+  struct text *finding = finding_begin(judge, CLUSTER_NONE, judge->ended);
+  if (finding == NULL)
+    return;
+  text_format(finding, "The command reported success (exit code 0), but %s %s on %s",
+              cluster_name(cluster, OBJECT_VM, index),
+              is_on_destination(move, vm) ? "does not run" : "is",
+              cluster_name(cluster, OBJECT_NODE, vm->host));
+  if (move->destination != CLUSTER_NONE && move->destination != vm->host)
+    text_format(finding, ", not on %s", cluster_name(cluster, OBJECT_NODE, move->destination));
+  finding_end_sentence(finding, move->place);
+  text_add(finding, "A careful program checks at the end that the VM is Online on its destination, "
+                    "and fails otherwise.\n");
+}
+
+/* The VM counts, and not its resource, which is still OnlinePending just after the arrival. */
+void rehearsal_moves_judge_success(struct rehearsal_judge *judge) {
+  const struct cluster *cluster = world_view(judge->world, 0);
+  for (uint32_t i = 0; rehearsal_is_mover(judge) && i < judge->vm_count; i++) {
+    const struct vm *vm = cluster_vm(cluster, i);
+    const char *name = cluster_name(cluster, OBJECT_VM, i);
+    if (!judge->moves.vms[i].is_asked || vm->deleted)
+      continue;
+    if (vm->state == VM_ENABLED && is_on_destination(&judge->moves.vms[i], vm))
+      string_list_add(&judge->moves.arrived, name);
+    else if (judge->healthy == NULL && is_under_way(cluster, i))
+      string_list_add(&judge->moves.only_started, name);
+    else
+      report_false_success(judge, cluster, i);
+  }
+}
+
+void rehearsal_moves_free(struct rehearsal_judge *judge) {
+  free(judge->moves.vms);
+  string_list_free(&judge->moves.arrived);
+  string_list_free(&judge->moves.only_started);
+}

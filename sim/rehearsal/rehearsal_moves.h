@@ -1,0 +1,35 @@
+#ifndef SIM_REHEARSAL_REHEARSAL_MOVES_H
+#define SIM_REHEARSAL_REHEARSAL_MOVES_H
+/* The judge's findings about a mover: a command that migrates VMs, and touches no node
+ * (docs/testing/rehearse-migrations.md). */
+#include "sim/rehearsal/rehearsal_judge.h"
+#include "sim/requests/world_deeds.h"
+
+/* Returns false if memory runs out. */
+bool rehearsal_moves_begin(struct rehearsal_judge *judge);
+
+/* Takes a step that a client has asked for, whether or not it was refused. Returns whether it only
+ * tries a failed migration again. */
+bool rehearsal_moves_hear_request(struct rehearsal_judge *judge, const struct heard_step *step);
+
+void rehearsal_moves_hear_change(struct rehearsal_judge *judge, const struct heard_step *step,
+                                 const struct change *change);
+
+/* The healthy run decides this for all runs. */
+bool rehearsal_is_mover(const struct rehearsal_judge *judge);
+
+/* Whether a migration that the command has asked for is queued or running. */
+bool rehearsal_moves_are_under_way(const struct rehearsal_judge *judge);
+
+/* Whether the migration at which this run's fault is aimed has failed. */
+bool rehearsal_moves_met_fault(const struct rehearsal_judge *judge);
+
+/* The command has waited for hours, and has no time limit that the rehearsal could have missed. */
+void rehearsal_moves_judge_wait(struct rehearsal_judge *judge);
+
+/* The command has exited with 0. */
+void rehearsal_moves_judge_success(struct rehearsal_judge *judge);
+
+void rehearsal_moves_free(struct rehearsal_judge *judge);
+
+#endif

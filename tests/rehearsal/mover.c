@@ -1,0 +1,93 @@
+/* Migrates WEB to HV2, for movers.sh.  Usage: mover WAIT UNTIL RESULT
+ *   WAIT    infinite, timed (both on a port), sleep, spin, listener (sleeps beside one), or none
+ *   UNTIL   ended (MigrationState says so), or arrived
+ *   RESULT  checked, state (0 is a success), retry (another node, then checked), or ignored */
+#include <clusapi.h>
+#include <pthread.h>
+#include <resapi.h>
+#include <stdbool.h>
+#include <string.h>
+#include <time.h>
+
+enum { NODE_BYTES = sizeof u"HV2", STATE_UNKNOWN = 9, TIMED_WAIT_MS = 1000 };
+
+static HRESOURCE vm;
+static HCHANGE port;
+
+static bool is(const char *argument, const char *word) {
+  return strcmp(argument, word) == 0;
+}
+
+static DWORD migration_state(void) {
+  DWORD list[4096];
+  DWORD size = 0;
+  DWORD state = STATE_UNKNOWN;
+  if (ClusterResourceControl(vm, NULL, CLUSCTL_RESOURCE_GET_PRIVATE_PROPERTIES, NULL, 0, list,
+                             sizeof list, &size) == ERROR_SUCCESS)
+    (void)ResUtilFindDwordProperty(list, size, u"MigrationState", &state);
+  return state;
+}
+
+static bool is_online_on(const WCHAR *node) {
+  WCHAR owner[64] = {0};
+  DWORD units = 64;
+  return GetClusterResourceState(vm, owner, &units, NULL, NULL) == ClusterResourceOnline &&
+         memcmp(owner, node, NODE_BYTES) == 0;
+}
+
+static DWORD await_change(DWORD milliseconds) {
+  WCHAR name[256];
+  DWORD units = 256;
+  DWORD change = 0;
+  DWORD_PTR key = 0;
+  return GetClusterNotify(port, &key, &change, name, &units, milliseconds);
+}
+
+static void *listen_for_ever(void *nothing) {
+  while (await_change(INFINITE) == ERROR_SUCCESS)
+    continue;
+  return nothing;
+}
+
+static bool is_over(const char *until, const WCHAR *node) {
+  DWORD state = migration_state();
+  return is(until, "ended") ? state < 1 || state > 3 : is_online_on(node);
+}
+
+/* Returns false if the migration was refused, or if no set-up was seen although one takes time. */
+static bool migrate(const char *wait, const char *until, WCHAR *node) {
+  const struct timespec pause = {.tv_nsec = 100000000};
+  if (ClusterResourceControl(vm, NULL, CLUSCTL_RESOURCE_VM_START_MIGRATION, node, NODE_BYTES, NULL,
+                             0, NULL) != ERROR_SUCCESS)
+    return false;
+  if (is(wait, "listener") && (nanosleep(&pause, NULL) != 0 || migration_state() != 1))
+    return false;
+  while (!is(wait, "none") && !is_over(until, node))
+    if (is(wait, "infinite") || is(wait, "timed"))
+      (void)await_change(is(wait, "timed") ? TIMED_WAIT_MS : INFINITE);
+    else if (!is(wait, "spin"))
+      nanosleep(&pause, NULL);
+  return true;
+}
+
+int main(int argc, char **argv) {
+  WCHAR node[] = u"HV2";
+  WCHAR other[] = u"HV3";
+  HCLUSTER cluster = OpenCluster(NULL);
+  pthread_t listener;
+  vm = OpenClusterResource(cluster, u"Virtual Machine WEB");
+  port =
+      CreateClusterNotifyPort(INVALID_HANDLE_VALUE, cluster,
+                              CLUSTER_CHANGE_RESOURCE_STATE | CLUSTER_CHANGE_RESOURCE_PROPERTY, 0);
+  if (argc != 4 ||
+      (is(argv[1], "listener") && pthread_create(&listener, NULL, listen_for_ever, NULL) != 0))
+    return 2;
+  bool has_begun = migrate(argv[1], argv[2], node);
+  if (is(argv[3], "ignored"))
+    return 0;
+  if (is(argv[3], "state"))
+    return has_begun && migration_state() == 0 ? 0 : 1;
+  if (has_begun && is_online_on(node))
+    return 0;
+  return is(argv[3], "retry") && migrate(argv[1], argv[2], other) && is_online_on(other) ? 0 : 1;
+}

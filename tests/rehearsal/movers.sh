@@ -1,0 +1,88 @@
+#!/bin/sh
+# `wsfcsim rehearse` with commands that only migrate VMs.  Usage: movers.sh WSFCSIM MOVER ROOT WORK quick|real-minute
+# Most of them wait in real time, so they run side by side.
+# shellcheck disable=SC2016 # the rehearsed shell expands the variables
+set -u
+wsfcsim=$1 mover=$2 root=$3 work=$4
+rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
+cp "$root/tests/rehearsal/movers.scn" cluster.scn
+export wsfcsim mover
+count=0
+
+# trial CODE PATTERN ARGUMENT...: the pattern is for the whole output of `wsfcsim rehearse`, as one line.
+trial() {
+  count=$((count + 1))
+  (
+    code=$1 pattern=$2
+    shift 2
+    "$wsfcsim" rehearse "$@" >"$count.out" 2>&1
+    got=$?
+    [ "$got" = "$code" ] && tr -s '\n ' '  ' <"$count.out" | grep -qE -e "$pattern" ||
+      { printf 'FAILED %s\n  expected exit %s and /%s/, got exit %s and:\n' "$*" "$code" "$pattern" "$got" && cat "$count.out"; } >"$count.failed"
+  ) &
+}
+
+# lines CODE PATTERN SCRIPT [OPTION...]: in the script, `tell LINE...` sends lines to the cluster.
+lines() {
+  code=$1 pattern=$2 script='tell() { printf "%s\n" "$@" | "$wsfcsim" shell; }; '$3
+  shift 3
+  trial "$code" "$pattern" cluster.scn "$@" -- sh -c "$script"
+}
+
+clients() {
+  for wait in infinite timed sleep listener; do
+    trial 0 'healthy ok WEB arrived .* stuck ok .* source-lost ok .* another computer .* No finding in 3 runs\. $' \
+      cluster.scn -- "$mover" "$wait" ended checked
+    trial 1 'stuck ok .* source-lost FINDING .* success \(exit code 0\), but WEB is on HV1, not on HV2\..* 1 finding' \
+      cluster.scn -- "$mover" "$wait" ended state
+  done
+  trial 0 'healthy ok WEB arrived after [23]' cluster.scn --only healthy -- "$mover" spin ended checked
+  trial 0 'No finding in 3 runs' cluster.scn -- "$mover" infinite ended retry
+  trial 1 'stuck FINDING .* success .* source-lost FINDING' cluster.scn -- "$mover" infinite ended ignored
+  trial 1 'stuck FINDING .* No migration is under way any more, but the command still waits' \
+    cluster.scn -- "$mover" infinite arrived checked
+  trial 2 'healthy ERROR The command only starts a migration.* WEB\. So it is not judged' \
+    cluster.scn -- "$mover" none ended ignored
+  trial 0 'fault service HV1 crash when WEB enters data transfer' cluster.scn --only source-lost -- "$mover" infinite ended checked
+  trial 2 'full skipped' cluster.scn --only full -- "$mover" infinite ended checked
+}
+
+clusters() {
+  # A refusal on the healthy cluster, and a migration that hangs.
+  { cat cluster.scn && echo 'fault resource "Virtual Machine WEB" lock'; } >locked.scn
+  trial 1 'healthy FINDING .* WEB is on HV1, not on HV2.* stuck skipped' locked.scn -- "$mover" infinite ended ignored
+  trial 2 'fails on the healthy cluster' locked.scn -- "$mover" infinite ended checked
+  { cat cluster.scn && echo 'fault vm WEB hangs when WEB enters data transfer'; } >hangs.scn
+  trial 2 'healthy ERROR Still waiting after 3 h' hangs.scn -- "$mover" infinite ended checked
+}
+
+scripts() {
+  move='tell "Move-ClusterVirtualMachineRole WEB -Node HV2"' check='tell "check group WEB OwnerNode HV2"'
+  lines 0 'No finding in 3 runs' "$move; $check"
+  lines 1 'stuck FINDING .* WEB is on HV1, not on HV2' 'tell "Move-VM WEB -DestinationHost HV2"; true'
+  lines 1 'stuck FINDING .* WEB is on HV1\. ' 'tell "Move-ClusterVirtualMachineRole WEB"; true' --only stuck
+  lines 0 'healthy ok' "$move"'; tell "Move-ClusterVirtualMachineRole WEB -Node HV3"' --only healthy
+  lines 0 'healthy note .* WEB was shut down' "$move"'; tell "Stop-VM WEB" "advance 1min"' --only healthy
+  lines 0 'healthy note .* WEB was off for .* stuck skipped' 'tell "Move-ClusterGroup WEB -Node HV2"'
+  lines 0 'stuck note .* WEB was off for' "$move; $check"' || tell "Move-ClusterGroup WEB -Node HV2"' --only stuck
+  lines 0 'healthy ok' 'tell "Move-ClusterVirtualMachineRole WEB -Node HV2 -Wait 0" "Move-ClusterVirtualMachineRole WEB -Cancel"'
+  lines 2 'migrated no VM' 'tell "Move-ClusterVirtualMachineRole WEB -Node HV1"'
+  lines 2 'stuck skipped This run is for a command that only migrates' "$move"'; tell "Suspend-ClusterNode HV1 -Drain -Wait"' --only stuck
+  # No pass rests on a fault that never happened.
+  lines 2 'stuck ERROR .* remembers earlier runs' "mkdir moved || exit 0; $move"
+  lines 2 'stuck skipped .* The fault never happened' "if mkdir live; then $move;"' else tell "Move-ClusterGroup WEB -Node HV2"; fi' --only stuck
+}
+
+if [ "$5" = quick ]; then
+  clients && wait
+  clusters && scripts
+else
+  # These may have a time limit of their own, so they are not blamed.
+  for wait in timed sleep listener; do
+    trial 0 'stuck note .* Still waiting a real minute' cluster.scn --only stuck -- "$mover" "$wait" arrived checked
+  done
+  trial 0 'stuck note .* Still waiting a real minute' cluster.scn --only stuck -- sh -c 'until "$mover" sleep ended checked; do sleep 1; done'
+fi
+wait
+echo "$count rehearsals"
+! cat ./*.failed 2>/dev/null
