@@ -26,6 +26,10 @@ jobs:
         run: |
           micromamba create --yes --prefix "$RUNNER_TEMP/conda" --override-channels --channel conda-forge powershell=7.6.6
           echo "$RUNNER_TEMP/conda/powershell" >>"$GITHUB_PATH"
+      - name: Let bubblewrap make sandboxes, as docs/install.md says
+        run: |
+          sudo apt-get update && sudo apt-get install -y bubblewrap
+          sed -n '/^sudo tee .*apparmor/,/^sudo apparmor_parser/p' docs/install.md | sh -e
       - name: Tests, sanitizers and linters
         run: tools/test --thorough
       - name: PSScriptAnalyzer, whose findings do not fail the job

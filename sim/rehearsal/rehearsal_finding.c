@@ -1,11 +1,21 @@
 #include "sim/rehearsal/rehearsal_finding.h"
+#include <stdio.h>
 
-static void add_time(const struct rehearsal_judge *judge, uint64_t at, struct text *text) {
+struct phrase finding_time(const struct rehearsal_judge *judge, uint64_t at) {
+  struct phrase time;
   unsigned long long seconds = (at - judge->began) / 1000000;
   if (seconds >= 3600)
-    text_format(text, "%llu:%02llu:%02llu  ", seconds / 3600, seconds / 60 % 60, seconds % 60);
+    (void)snprintf(time.text, sizeof time.text, "+%llu h %llu min %llu s", seconds / 3600,
+                   seconds / 60 % 60, seconds % 60);
+  else if (seconds >= 60)
+    (void)snprintf(time.text, sizeof time.text, "+%llu min %llu s", seconds / 60, seconds % 60);
   else
-    text_format(text, "%llu:%02llu  ", seconds / 60, seconds % 60);
+    (void)snprintf(time.text, sizeof time.text, "+%llu s", seconds);
+  return time;
+}
+
+static void add_time(const struct rehearsal_judge *judge, uint64_t at, struct text *text) {
+  text_format(text, "%s  ", finding_time(judge, at).text);
 }
 
 void finding_end_sentence(struct text *text, const char *place) {

@@ -5,13 +5,17 @@
 #include "model/state/node_set.h"
 #include "model/state/status.h"
 #include "model/updating/updating_run.h"
+#include "sim/rehearsal/rehearsal_act_list.h"
 #include "sim/rehearsal/rehearsal_finding.h"
 #include "sim/rehearsal/rehearsal_hosts.h"
 #include "sim/rehearsal/rehearsal_moves.h"
+#include "sim/rehearsal/rehearsal_others.h"
 #include "sim/rehearsal/rehearsal_roles.h"
+#include "sim/rehearsal/rehearsal_steps.h"
 #include "sim/rehearsal/rehearsal_vms.h"
 #include "sim/requests/world_deeds.h"
 #include "sim/requests/world_history.h"
+#include "sim/scenario/commands/fault_check.h"
 #include "sim/whatif/wording.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -44,6 +48,7 @@ static void give_up_on_resume(struct rehearsal_judge *judge) {
 static void touch(struct rehearsal_judge *judge, uint32_t node) {
   give_up_on_resume(judge);
   judge->touched |= node_set_of(node);
+  judge->resume_tried &= ~node_set_of(node);
   if (judge->first_node == CLUSTER_NONE)
     judge->first_node = node;
   if (judge->first_with_vms == CLUSTER_NONE && node_set_has(judge->ran_vms, node))
@@ -60,6 +65,7 @@ void rehearsal_judge_expect_resume(struct rehearsal_judge *judge, const char *pl
 
 static void take_down(struct rehearsal_judge *judge, uint32_t node, const char *verb) {
   touch(judge, node);
+  judge->may_find_loss = false;
   judge->is_emptied = judge->was_in_use && !rehearsal_roles_are_in_use(world_view(judge->world, 0));
   rehearsal_vms_hear_takedown(judge);
   judge->last_takedown = (struct takedown){node, world_now(judge->world), verb, ""};
@@ -79,6 +85,7 @@ static void judge_shutdown(struct rehearsal_judge *judge, const struct cluster *
                       "and the node runs no VM.\n");
   }
   text_free(&vms);
+  rehearsal_others_judge(judge, cluster, request);
 }
 
 /* The request is judged, because the shutdown drains the host and so hides the mistake. A delay
@@ -90,6 +97,7 @@ static void hear_shutdown(struct rehearsal_judge *judge, const struct heard_step
   take_down(judge, node, restarts ? "restarted" : "shut down");
   judge->has_done[restarts ? ACT_RESTART : ACT_SHUT_DOWN] = true;
   judge->nodes[node].shutdown = judge->last_takedown;
+  rehearsal_steps_hear_shutdown(judge);
   judge->delayed |= step->event->value > 0 ? node_set_of(node) : 0;
   judge->restarted |= restarts ? node_set_of(node) : 0;
   if (restarts && judge->first_restarted == CLUSTER_NONE)
@@ -111,6 +119,8 @@ static bool hear_request(struct rehearsal_judge *judge, const struct heard_step 
     return !node_set_has(judge->failed_drains, node);
   case EVENT_RESUME_NODE:
     judge->paused &= ~node_set_of(node);
+    judge->resume_tried |= node_set_of(node);
+    rehearsal_steps_hear_resume(judge, node);
     judge->nodes[node].is_drain_past = true;
     judge->nodes[node].resume.happened = false;
     judge->expected_resume.happened = false;
@@ -131,9 +141,11 @@ static bool hear_request(struct rehearsal_judge *judge, const struct heard_step 
     return step->is_request;
   case EVENT_STOP_NODE:
     judge->has_done[ACT_STOP] = judge->has_done[ACT_STOP] || step->is_request;
-    if (step->is_request)
-      take_down(judge, node, "stopped");
-    return step->is_request;
+    if (!step->is_request)
+      return false;
+    take_down(judge, node, "stopped");
+    rehearsal_others_judge(judge, step->cluster, &judge->last_takedown);
+    return true;
   case EVENT_STOP_CLUSTER:
     judge->cluster_stopped = judge->has_stopped_cluster = judge->has_done[ACT_STOP] = true;
     return true;
@@ -167,6 +179,8 @@ static void hear_refusal(struct rehearsal_judge *judge, const struct heard_step 
     rehearsal_vms_hear_failure(judge, subject);
   if (subject >= step->cluster->count[OBJECT_NODE])
     return;
+  if (step->event->kind == EVENT_RESUME_NODE)
+    judge->resume_tried |= node_set_of(subject);
   if (step->event->kind == EVENT_DRAIN_NODE && !node_set_has(judge->failed_drains, subject)) {
     setback = &judge->nodes[subject].drain;
     judge->nodes[subject].is_drain_past = false;
@@ -186,6 +200,10 @@ static struct text *begin_loss(struct rehearsal_judge *judge, const struct clust
   const struct takedown *cause = &judge->last_takedown;
   if (cause->node == CLUSTER_NONE || judge->cluster_stopped || judge->is_emptied)
     return NULL;
+  if (judge->may_find_loss) /* the loss says more than that another node was missing */
+    text_clear(&judge->finding);
+  judge->finds_missing_node = judge->finds_missing_node && !judge->may_find_loss;
+  judge->may_find_loss = false;
   struct text *finding = finding_begin(judge, cause->node, cause->at);
   if (finding != NULL)
     text_format(finding, "%s was %s, and ", cluster_name(cluster, OBJECT_NODE, cause->node),
@@ -259,6 +277,7 @@ static void hear_step(void *context, const struct record *record) {
     return;
   if (world_heard_refusal(judge->world, &step)) {
     hear_refusal(judge, &step);
+    rehearsal_act_list_hear(judge, &step, true);
     if (!step.is_follow_up)
       (void)rehearsal_moves_hear_request(judge, &step);
   }
@@ -266,6 +285,7 @@ static void hear_step(void *context, const struct record *record) {
     return;
   bool is_retry = step.is_request && rehearsal_moves_hear_request(judge, &step);
   bool is_progress = hear_request(judge, &step) && !is_retry;
+  rehearsal_act_list_hear(judge, &step, false);
   judge->has_changed = judge->has_changed || step.is_request;
   if (is_progress)
     judge->last_change = world_now(judge->world);
@@ -305,7 +325,10 @@ bool rehearsal_judge_begin(struct rehearsal_judge *judge, struct world *world,
                                     .had_quorum = !cluster->quorum_lost,
                                     .witness_failed = cluster->witness != CLUSTER_NONE &&
                                                       !quorum_has_witness(cluster),
+                                    .has_late_fault = world_room_for_faults(world) < FAULTS_MAX,
                                     .vm_count = count};
+  for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++)
+    judge->up_at_start |= cluster_node(cluster, node)->state == NODE_UP ? node_set_of(node) : 0;
   if (!rehearsal_vms_begin(judge) || !rehearsal_roles_begin(judge) || !rehearsal_moves_begin(judge))
     return false;
   world_watch(world, &(struct world_watcher){.context = judge, .on_record = hear_step});
@@ -357,11 +380,22 @@ static void check_success(struct rehearsal_judge *judge, const struct cluster *c
   text_free(&vms);
 }
 
+static void list_unmet_faults(struct rehearsal_judge *judge) {
+  struct unmet_fault fault;
+  for (uint32_t position = 0; world_next_unmet_fault(judge->world, &position, &fault);) {
+    text_add(&judge->unmet_faults, "At the end of the command, ");
+    fault_check_describe(judge->world, &fault, &judge->unmet_faults);
+    text_add(&judge->unmet_faults, ".\n");
+  }
+}
+
 void rehearsal_judge_end(struct rehearsal_judge *judge, enum command_end end) {
   const struct cluster *cluster = world_view(judge->world, 0);
   judge->ended = world_now(judge->world);
   judge->end = end;
   judge->has_ended = true;
+  rehearsal_act_list_end(judge);
+  list_unmet_faults(judge);
   for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++) {
     enum node_state state = cluster_node(cluster, node)->state;
     judge->up_at_end |= state == NODE_UP ? node_set_of(node) : 0;
@@ -448,6 +482,8 @@ void rehearsal_judge_free(struct rehearsal_judge *judge) {
   free(judge->vms);
   rehearsal_moves_free(judge);
   string_list_free(&judge->online_roles);
+  text_free(&judge->acts);
+  text_free(&judge->unmet_faults);
   text_free(&judge->notes);
   text_free(&judge->finding);
 }

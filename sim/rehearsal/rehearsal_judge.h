@@ -44,10 +44,16 @@ enum rehearsal_act {
 struct requested_moves {
   struct watched_move *vms;
   bool has_request, has_canceled;
-  bool has_lost_service;           /* a Cluster service has crashed */
-  uint64_t last_request;           /* its simulated time */
-  uint32_t first_vm, first_source; /* of the first live one that copied memory, or CLUSTER_NONE */
+  bool has_lost_service; /* a Cluster service has crashed */
+  uint64_t last_request; /* its simulated time */
+  uint32_t copies;       /* live ones, also of drains, that began to copy memory */
   struct string_list arrived, only_started; /* names of VMs, when the command exited with 0 */
+};
+
+/* A step of the script that did not run as it would on Windows; see rehearsal_steps.h. */
+struct lost_step {
+  char name[REHEARSAL_PLACE_SIZE]; /* empty if there is none */
+  char place[REHEARSAL_PLACE_SIZE];
 };
 
 enum command_end { COMMAND_SUCCEEDED, COMMAND_FAILED, COMMAND_CUT_SHORT };
@@ -68,11 +74,14 @@ struct rehearsal_judge {
   uint32_t first_node, first_restarted;
   uint32_t first_with_vms; /* of the touched nodes that ran a clustered VM at the start */
   /* Sets of nodes */
-  uint64_t touched;  /* paused, stopped or restarted by the command */
-  uint64_t paused;   /* by the command, and not resumed */
-  uint64_t delayed;  /* hosts whose shutdown has not begun yet */
-  uint64_t returned; /* hosts that came back while the command ran */
-  uint64_t ran_vms, restarted, failed_drains, up_at_end, paused_at_end;
+  uint64_t touched;              /* paused, stopped or restarted by the command */
+  uint64_t paused;               /* by the command, and not resumed */
+  uint64_t delayed;              /* hosts whose shutdown has not begun yet */
+  uint64_t returned;             /* hosts that came back while the command ran */
+  uint64_t resume_tried;         /* since they were last touched */
+  uint64_t serviced;             /* hosts that were restarted, shut down or updated */
+  uint64_t resumed_without_step; /* although something was missing while they were paused */
+  uint64_t ran_vms, restarted, failed_drains, up_at_start, up_at_end, paused_at_end;
 
   struct takedown last_takedown;
   struct setback expected_resume; /* the last call, until it has resumed a node */
@@ -82,10 +91,14 @@ struct rehearsal_judge {
     uint64_t installs_until;
     char installation_place[REHEARSAL_PLACE_SIZE];
     struct takedown shutdown;
-    bool is_drain_past; /* the node has been resumed or emptied since that setback */
+    uint64_t down_with;       /* the nodes that were down on purpose when it was taken down */
+    struct lost_step missing; /* the first command that was not found while it was paused */
+    bool is_drain_past;       /* the node has been resumed or emptied since that setback */
   } nodes[NODES_MAX];
   bool cluster_stopped, has_stopped_cluster, had_quorum, has_updating_run, has_ended;
   bool witness_failed;    /* at the start */
+  bool has_late_fault;    /* one was still to come then */
+  bool has_noted_others;  /* see rehearsal_others.h */
   struct watched_vm *vms; /* see rehearsal_vms.h */
   uint32_t vm_count;      /* at the start */
 
@@ -100,6 +113,15 @@ struct rehearsal_judge {
     char place[REHEARSAL_PLACE_SIZE];
   } survival; /* the first act after one of these hosts went off */
 
+  struct lost_step open_job;      /* the first that the script has not waited for */
+  struct lost_step overtaken_job; /* the one that was open at `early_takedown` */
+  struct takedown early_takedown;
+
+  struct text acts; /* see rehearsal_act_list.h */
+  size_t act_count;
+  struct text unmet_faults;   /* a line for each that had not happened when the command ended */
+  bool finds_missing_node;    /* the finding is that of rehearsal_others.h */
+  bool may_find_loss;         /* and gives way to what the same takedown costs */
   struct text finding, notes; /* lines; empty if there are none */
   size_t finding_sentence;    /* where it begins in `finding`, after the setbacks and the time */
 };

@@ -3,7 +3,10 @@
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
 #include "model/machines/vm_move.h"
+#include "model/state/node_set.h"
+#include "sim/rehearsal/rehearsal_act_list.h"
 #include "sim/rehearsal/rehearsal_finding.h"
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,11 +20,12 @@ struct watched_move {
   uint32_t destination; /* CLUSTER_NONE: any node but the source */
   bool has_failed;      /* in this run */
   bool is_stuck;        /* it has not arrived anywhere since */
+  uint32_t first_copy;  /* its number among the run's, from 1; 0 if there was none */
+  uint32_t first_source;
   char place[REHEARSAL_PLACE_SIZE];
 };
 
 bool rehearsal_moves_begin(struct rehearsal_judge *judge) {
-  judge->moves.first_vm = CLUSTER_NONE;
   judge->moves.vms = calloc((size_t)judge->vm_count + 1, sizeof *judge->moves.vms);
   return judge->moves.vms != NULL;
 }
@@ -48,6 +52,10 @@ static bool hear_migration(struct rehearsal_judge *judge, const struct cluster *
   move->destination = destination < cluster->count[OBJECT_NODE] ? destination : CLUSTER_NONE;
   memcpy(move->place, judge->place, sizeof judge->place);
   judge->moves.last_request = world_now(judge->world);
+  char act[NAME_BYTES_MAX + sizeof "move of  to it"];
+  (void)snprintf(act, sizeof act, "move of %s%s", cluster_name(cluster, OBJECT_VM, index),
+                 move->destination != CLUSTER_NONE ? " to it" : "");
+  rehearsal_act_list_add(judge, move->destination, act);
   return move->is_stuck;
 }
 
@@ -107,9 +115,12 @@ static void hear_phase(struct rehearsal_judge *judge, const struct cluster *clus
                        const struct change *change) {
   struct watched_move *move = &judge->moves.vms[change->subject];
   bool was_active = vm_migration_active((enum vm_migration_phase)change->before);
-  if (change->after == MIGRATION_DATA_TRANSFER && judge->moves.first_vm == CLUSTER_NONE) {
-    judge->moves.first_vm = change->subject;
-    judge->moves.first_source = cluster_vm(cluster, change->subject)->migration.source;
+  const struct vm *vm = cluster_vm(cluster, change->subject);
+  bool is_drained = vm->group != CLUSTER_NONE && cluster_group(cluster, vm->group)->draining;
+  if (change->after == MIGRATION_DATA_TRANSFER && move->first_copy == 0 &&
+      (move->is_asked || is_drained)) {
+    move->first_copy = ++judge->moves.copies;
+    move->first_source = vm->migration.source;
   }
   if (change->after == MIGRATION_OWNED)
     move->is_stuck = false;
@@ -124,14 +135,15 @@ static bool is_move_request(enum event_kind kind) {
 
 void rehearsal_moves_hear_change(struct rehearsal_judge *judge, const struct heard_step *step,
                                  const struct change *change) {
-  if (change->subject >= judge->vm_count || !judge->moves.vms[change->subject].is_asked)
+  if (change->subject >= judge->vm_count)
     return;
   struct watched_move *move = &judge->moves.vms[change->subject];
   if (change->property == PROPERTY_MIGRATION_PHASE)
     hear_phase(judge, step->cluster, change);
   /* A command may stop a VM on purpose once it has arrived. */
-  else if (change->property == PROPERTY_VM_STATE && change->before == VM_ENABLED &&
-           step->follows_request && !is_move_request(step->event->kind) &&
+  else if (move->is_asked && change->property == PROPERTY_VM_STATE &&
+           change->before == VM_ENABLED && step->follows_request &&
+           !is_move_request(step->event->kind) &&
            is_on_destination(move, cluster_vm(step->cluster, change->subject)))
     move->is_asked = false;
 }
@@ -154,9 +166,22 @@ bool rehearsal_moves_are_under_way(const struct rehearsal_judge *judge) {
   return false;
 }
 
+uint32_t rehearsal_moves_target(const struct rehearsal_judge *healthy, uint32_t *source) {
+  const struct watched_move *moves = healthy->moves.vms;
+  uint32_t target = CLUSTER_NONE;
+  for (uint32_t i = 0; i < healthy->vm_count; i++)
+    if (moves[i].first_copy != 0 &&
+        (healthy->touched == 0 || node_set_has(healthy->touched, moves[i].first_source)) &&
+        (target == CLUSTER_NONE || moves[i].first_copy < moves[target].first_copy))
+      target = i;
+  if (target != CLUSTER_NONE && source != NULL)
+    *source = moves[target].first_source;
+  return target;
+}
+
 bool rehearsal_moves_met_fault(const struct rehearsal_judge *judge) {
-  assert(judge->healthy != NULL && judge->healthy->moves.first_vm < judge->vm_count);
-  return judge->moves.vms[judge->healthy->moves.first_vm].has_failed;
+  uint32_t target = rehearsal_moves_target(judge->healthy, NULL);
+  return target != CLUSTER_NONE && judge->moves.vms[target].has_failed;
 }
 
 /* --- the findings --- */

@@ -21,7 +21,12 @@ bool rehearsal_is_mover(const struct rehearsal_judge *judge);
 /* Whether a migration that the command has asked for is queued or running. */
 bool rehearsal_moves_are_under_way(const struct rehearsal_judge *judge);
 
-/* Whether the migration at which this run's fault is aimed has failed. */
+/* The VM at which the faults of a migration are aimed: the first that the healthy run has begun to
+ * copy, and of a command that touches nodes, the first that it moved off one of them. Returns
+ * CLUSTER_NONE if there is none. Otherwise sets `source`, unless that is NULL. */
+uint32_t rehearsal_moves_target(const struct rehearsal_judge *healthy, uint32_t *source);
+
+/* Whether a migration of that VM has failed in this run. */
 bool rehearsal_moves_met_fault(const struct rehearsal_judge *judge);
 
 /* The command has waited for hours, and has no time limit that the rehearsal could have missed. */

@@ -11,7 +11,7 @@
 #include <string.h>
 
 #define SETTLING_LINE     "advance 10min\n"
-#define NO_LIVE_MIGRATION "The healthy run copied no VM in a live migration."
+#define NO_LIVE_MIGRATION "The command live-migrates no VM."
 
 enum { HOST_NAMES_MAX = 4, LAST_VOTE_NODES_MAX = 3 };
 
@@ -114,12 +114,12 @@ static bool plan_last_vote(struct rehearsal_setup *setup, const struct cluster *
                            const struct rehearsal_judge *healthy) {
   uint64_t members = node_set_members(cluster);
   uint32_t count = node_set_count(members), crashed = CLUSTER_NONE;
-  bool has_witness = cluster->witness != CLUSTER_NONE;
-  if (node_set_count(all_nodes(cluster)) > LAST_VOTE_NODES_MAX)
-    return skip_because(setup, "There are more than three nodes.");
+  /* A larger cluster is not on its last vote, but a script must still notice the missing node. */
+  bool is_large = node_set_count(all_nodes(cluster)) > LAST_VOTE_NODES_MAX;
+  bool has_witness = cluster->witness != CLUSTER_NONE && (!is_large || count < LAST_VOTE_NODES_MAX);
   if (count == 1 || (count == 2 && !has_witness))
     return skip_because(setup, "There is neither a witness nor a third node to lose.");
-  for (uint64_t left = members; count == LAST_VOTE_NODES_MAX && left != 0; left &= left - 1)
+  for (uint64_t left = members; count >= LAST_VOTE_NODES_MAX && left != 0; left &= left - 1)
     crashed = node_set_first(left) != healthy->first_node ? node_set_first(left) : crashed;
   if (has_witness) {
     lose_witness(cluster, &setup->lines);
@@ -152,9 +152,10 @@ static bool plan_stays_off(struct rehearsal_setup *setup, const struct cluster *
 /* The code is that of a logon failure, which no check before the migration can foresee. */
 static bool plan_stuck(struct rehearsal_setup *setup, const struct cluster *cluster,
                        const struct rehearsal_judge *healthy) {
-  if (healthy->moves.first_vm == CLUSTER_NONE)
+  uint32_t index = rehearsal_moves_target(healthy, NULL);
+  if (index == CLUSTER_NONE)
     return skip_because(setup, NO_LIVE_MIGRATION);
-  const char *name = cluster_name(cluster, OBJECT_VM, healthy->moves.first_vm);
+  const char *name = cluster_name(cluster, OBJECT_VM, index);
   text_format(&setup->lines, "fault migration %s fails=0x80070569\n", AS_NAME(name));
   text_format(&setup->sentence, "Every live migration of %s fails.", name);
   return true;
@@ -163,11 +164,12 @@ static bool plan_stuck(struct rehearsal_setup *setup, const struct cluster *clus
 /* The host stays on, because the command may run on it. */
 static bool plan_source_lost(struct rehearsal_setup *setup, const struct cluster *cluster,
                              const struct rehearsal_judge *healthy) {
-  uint32_t index = healthy->moves.first_vm;
+  uint32_t node = 0;
+  uint32_t index = rehearsal_moves_target(healthy, &node);
   if (index == CLUSTER_NONE)
     return skip_because(setup, NO_LIVE_MIGRATION);
   const char *name = cluster_name(cluster, OBJECT_VM, index);
-  const char *source = cluster_name(cluster, OBJECT_NODE, healthy->moves.first_source);
+  const char *source = cluster_name(cluster, OBJECT_NODE, node);
   if (cluster_vm(cluster, index)->group == CLUSTER_NONE) {
     text_format(&setup->sentence, "%s is not clustered, so it needs no Cluster service.", name);
     return false;
@@ -185,15 +187,19 @@ static const struct {
   const char *name;
   bool (*plan)(struct rehearsal_setup *setup, const struct cluster *cluster,
                const struct rehearsal_judge *healthy);
-  bool is_for_movers;
+  bool is_for_nodes, is_for_movers;
 } run_table[REHEARSAL_RUN_COUNT] = {
-    {"healthy", plan_healthy, false},     {"full", plan_full, false},
-    {"last-vote", plan_last_vote, false}, {"stays-off", plan_stays_off, false},
-    {"stuck", plan_stuck, true},          {"source-lost", plan_source_lost, true}};
+    [REHEARSAL_HEALTHY] = {"healthy", plan_healthy, true, true},
+    [REHEARSAL_FULL] = {"full", plan_full, true, false},
+    [REHEARSAL_STUCK] = {"stuck", plan_stuck, true, true},
+    [REHEARSAL_LAST_VOTE] = {"last-vote", plan_last_vote, true, false},
+    [REHEARSAL_STAYS_OFF] = {"stays-off", plan_stays_off, true, false},
+    [REHEARSAL_SOURCE_LOST] = {"source-lost", plan_source_lost, false, true},
+    [REHEARSAL_OWN] = {"own", NULL, true, true}};
 
 bool rehearsal_run_applies(enum rehearsal_run run, const struct rehearsal_judge *healthy) {
-  assert(run > REHEARSAL_HEALTHY && run < REHEARSAL_RUN_COUNT);
-  return run_table[run].is_for_movers == rehearsal_is_mover(healthy);
+  assert(run < REHEARSAL_RUN_COUNT);
+  return rehearsal_is_mover(healthy) ? run_table[run].is_for_movers : run_table[run].is_for_nodes;
 }
 
 const char *rehearsal_run_name(enum rehearsal_run run) {
@@ -241,33 +247,64 @@ static bool is_harmless(struct rehearsal_setup *setup, const struct cluster *bef
   return true;
 }
 
-bool rehearsal_set_up(struct rehearsal_setup *setup, enum rehearsal_run run,
-                      const struct world *base, const struct rehearsal_judge *healthy) {
+/* A scenario may end while its roles start. */
+static bool settle(struct rehearsal_setup *setup) {
   uint32_t busy = 0;
-  assert((run == REHEARSAL_HEALTHY) == (healthy == NULL));
-  *setup = (struct rehearsal_setup){0};
-  if (healthy != NULL && !run_table[run].is_for_movers && healthy->touched == 0) {
-    text_add(&setup->sentence, "The command pauses, stops and restarts no node.");
-    return !setup->sentence.failed;
-  }
-  if (healthy != NULL && !rehearsal_run_applies(run, healthy)) {
-    text_add(&setup->sentence, "This run is for a command that only migrates VMs.");
-    return !setup->sentence.failed;
-  }
-  setup->world = world_copy(base);
-  if (setup->world == NULL)
-    return false;
-  if (!world_is_quiet(base, &busy)) /* a scenario may end while its roles start */
+  if (!world_is_quiet(setup->world, &busy))
     text_add(&setup->lines, SETTLING_LINE);
-  size_t settled = setup->lines.used;
-  if (!run_setup_lines(setup, 0) ||
-      !run_table[run].plan(setup, world_view(setup->world, 0), healthy) ||
-      !run_setup_lines(setup, settled) ||
-      (healthy != NULL && !is_harmless(setup, world_view(base, 0)))) {
+  return run_setup_lines(setup, 0);
+}
+
+static bool end_set_up(struct rehearsal_setup *setup, bool is_possible) {
+  if (!is_possible) {
     world_destroy(setup->world);
     setup->world = NULL;
   }
   return !setup->lines.failed && !setup->sentence.failed;
+}
+
+bool rehearsal_set_up(struct rehearsal_setup *setup, enum rehearsal_run run,
+                      const struct world *base, const struct rehearsal_judge *healthy) {
+  assert((run == REHEARSAL_HEALTHY) == (healthy == NULL) && run != REHEARSAL_OWN);
+  *setup = (struct rehearsal_setup){0};
+  if (healthy != NULL && healthy->touched == 0 &&
+      !(rehearsal_is_mover(healthy) && rehearsal_run_applies(run, healthy)))
+    return end_set_up(setup,
+                      skip_because(setup, "The command pauses, stops and restarts no node."));
+  if (healthy != NULL && !rehearsal_run_applies(run, healthy))
+    return end_set_up(setup,
+                      skip_because(setup, "This run is for a command that only migrates VMs."));
+  setup->world = world_copy(base);
+  if (setup->world == NULL)
+    return false;
+  if (!settle(setup))
+    return end_set_up(setup, false);
+  size_t settled = setup->lines.used;
+  return end_set_up(setup, run_table[run].plan(setup, world_view(setup->world, 0), healthy) &&
+                               run_setup_lines(setup, settled) &&
+                               (healthy == NULL || is_harmless(setup, world_view(base, 0))));
+}
+
+/* The cluster needs time to notice a fault, but one that is still to come must not be used up. */
+bool rehearsal_set_up_own(struct rehearsal_setup *setup, const struct world *base,
+                          const char *lines) {
+  *setup = (struct rehearsal_setup){.world = world_copy(base)};
+  if (setup->world == NULL)
+    return false;
+  if (!settle(setup))
+    return end_set_up(setup, false);
+  size_t done = setup->lines.used;
+  text_add(&setup->lines, lines);
+  for (const char *at = lines; *at != '\0'; at += strcspn(at, "\n") + 1)
+    text_format(&setup->sentence, "%s%.*s", at == lines ? "After '" : "', '",
+                (int)strcspn(at, "\n"), at);
+  text_add(&setup->sentence, "':");
+  if (!run_setup_lines(setup, done))
+    return end_set_up(setup, false);
+  done = setup->lines.used;
+  if (world_room_for_faults(setup->world) == world_room_for_faults(base))
+    text_add(&setup->lines, SETTLING_LINE);
+  return end_set_up(setup, run_setup_lines(setup, done) && is_harmless(setup, world_view(base, 0)));
 }
 
 void rehearsal_setup_free(struct rehearsal_setup *setup) {

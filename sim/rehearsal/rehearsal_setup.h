@@ -6,10 +6,11 @@
 enum rehearsal_run {
   REHEARSAL_HEALTHY,
   REHEARSAL_FULL,
+  REHEARSAL_STUCK,
   REHEARSAL_LAST_VOTE,
   REHEARSAL_STAYS_OFF,
-  REHEARSAL_STUCK,
   REHEARSAL_SOURCE_LOST,
+  REHEARSAL_OWN,
   REHEARSAL_RUN_COUNT
 };
 
@@ -33,6 +34,10 @@ const char *rehearsal_examine(const struct world *world, struct text *warnings);
  * both cases. */
 bool rehearsal_set_up(struct rehearsal_setup *setup, enum rehearsal_run run,
                       const struct world *base, const struct rehearsal_judge *healthy);
+
+/* The same for the run `own`, whose faults are the user's lines. Each ends with a line end. */
+bool rehearsal_set_up_own(struct rehearsal_setup *setup, const struct world *base,
+                          const char *lines);
 
 void rehearsal_setup_free(struct rehearsal_setup *setup);
 

@@ -133,6 +133,10 @@ void rehearsal_vms_hear_state(struct rehearsal_judge *judge, const struct heard_
     return;
   const struct vm *vm = cluster_vm(step->cluster, change->subject);
   struct watched_vm *watched = &judge->vms[change->subject];
+  /* The user's own fault may stop the VMs of a node that the command has left alone. */
+  if (judge->has_late_fault && judge->healthy != NULL && !watched->is_off &&
+      !step->follows_request && !node_set_has(judge->touched, vm->host))
+    return;
   bool is_gone = vm->executing == 0 && !virtual_machine_has_partition(vm->state);
   if (change->before == VM_ENABLED) {
     watched->off_since = world_now(judge->world);

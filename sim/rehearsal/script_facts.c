@@ -23,13 +23,20 @@ static const char *const fact_words[FACT_COUNT] = {[FACT_ANSWERED] = "answered",
                                                    [FACT_WANTS_TASKS] = "wants-tasks",
                                                    [FACT_TASK_PROBLEM] = "task-problem",
                                                    [FACT_LOCAL_CLUSTER] = "local-cluster",
-                                                   [FACT_COMPARES_OWN_NAME] = "compares-own-name"};
+                                                   [FACT_COMPARES_OWN_NAME] = "compares-own-name",
+                                                   [FACT_ABSENT_FILE] = "absent",
+                                                   [FACT_RESTART_QUESTION] = "restart-question"};
 
 const char *script_fact_text(const char *line, const char *word) {
   size_t length = strlen(word);
   return line[0] == '#' && strncmp(line + 1, word, length) == 0 && line[length + 1] == ' '
              ? line + length + 2
              : NULL;
+}
+
+void script_facts_add(struct script_facts *facts, enum script_fact fact, const char *text) {
+  if (facts->lists[fact].items.used + strlen(text) < FACT_BYTES_MAX)
+    wording_add_once(&facts->lists[fact], text);
 }
 
 void script_facts_hear(struct script_facts *facts, const char *line) {
@@ -40,9 +47,9 @@ void script_facts_hear(struct script_facts *facts, const char *line) {
     for (size_t i = FACT_ASKS; i <= FACT_REAL_CMDLET; i++)
       text_clear(&facts->lists[i].items);
   for (size_t i = 0; i < FACT_COUNT; i++) {
-    const char *text = script_fact_text(line, fact_words[i]);
-    if (text != NULL && facts->lists[i].items.used + strlen(text) < FACT_BYTES_MAX)
-      wording_add_once(&facts->lists[i], text);
+    const char *text = fact_words[i] != NULL ? script_fact_text(line, fact_words[i]) : NULL;
+    if (text != NULL)
+      script_facts_add(facts, (enum script_fact)i, text);
   }
 }
 

@@ -16,14 +16,17 @@ enum script_fact {
   FACT_NO_HOST,
   FACT_HOST,              /* one that it asked for, in vain or not */
   FACT_NOT_FOUND,         /* a command that Windows does not have either */
+  FACT_UNEXCUSED,         /* the same, unless --allow-gap accepts it; no module sends this one */
   FACT_REAL_CLOCK,        /* an expression that reads it */
   FACT_ACT,               /* an acting command in its text, as "restart patch.ps1:4" */
-  FACT_OPTIONAL_ACT,      /* the same, behind a parameter that nobody has set */
+  FACT_OPTIONAL_ACT,      /* the same, if the script's own arguments leave it out */
   FACT_ERROR,             /* one that it has displayed, after its place */
   FACT_WANTS_TASKS,       /* a command that needs --run-tasks */
   FACT_TASK_PROBLEM,      /* a sentence about a task that did not run, or has failed */
   FACT_LOCAL_CLUSTER,     /* a cmdlet on the management computer that names no cluster */
   FACT_COMPARES_OWN_NAME, /* as a script does that refuses to run on a node */
+  FACT_ABSENT_FILE,       /* the full path of one that it did not find */
+  FACT_RESTART_QUESTION,  /* the place at which PSWindowsUpdate would ask whether to restart */
   FACT_COUNT
 };
 
@@ -37,6 +40,8 @@ const char *script_fact_text(const char *line, const char *word);
 
 /* Takes any request's line. */
 void script_facts_hear(struct script_facts *facts, const char *line);
+
+void script_facts_add(struct script_facts *facts, enum script_fact fact, const char *text);
 
 /* Returns the first fact of a kind, or NULL. */
 const char *script_facts_first(const struct script_facts *facts, enum script_fact fact);

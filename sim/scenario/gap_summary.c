@@ -31,10 +31,14 @@ static bool allows_name(const struct gap_policy *policy, const char *kind, const
 }
 
 /* Up to 0.5.0 all limits had one name, whose patterns still allow each of them. */
-static bool is_allowed(const struct gap_policy *policy, const struct gap *gap) {
+bool gap_policy_allows(const struct gap_policy *policy, const char *kind, const char *name) {
   static const char limit[] = "a limit of wsfcsim";
-  return allows_name(policy, gap->kind, gap->name) ||
-         (strncmp(gap->name, limit, strlen(limit)) == 0 && allows_name(policy, gap->kind, limit));
+  return allows_name(policy, kind, name) ||
+         (strncmp(name, limit, strlen(limit)) == 0 && allows_name(policy, kind, limit));
+}
+
+static bool is_allowed(const struct gap_policy *policy, const struct gap *gap) {
+  return gap_policy_allows(policy, gap->kind, gap->name);
 }
 
 /* The first gap that fails the run, or NULL. */

@@ -24,6 +24,9 @@ struct gap_policy {
 /* The policy for these values of the two variables. Either may be NULL. */
 struct gap_policy gap_policy_of(const char *strict, const char *allowed);
 
+/* Whether a pattern of the policy allows a gap of this kind and name. */
+bool gap_policy_allows(const struct gap_policy *policy, const char *kind, const char *name);
+
 /* Whether the policy is strict and the record has a gap that no pattern allows. */
 bool gap_policy_fails(const struct gap_policy *policy, const struct gap_record *record);
 

@@ -66,7 +66,7 @@ inside sh -c 'apt-get install -y --no-install-recommends /tmp/wsfcsim-dev_*.deb 
   { tail -n 20 "$work/log"; exit 1; }
 inside sh -c 'cc /tmp/cluster_user.c $(pkg-config --cflags --libs wsfcsim) -o /tmp/user && /tmp/user'
 # The C tutorial, as a user without rights and without this run's variables.
-inside apt-get install -y --no-install-recommends cmake make libcriterion-dev >"$work/log" 2>&1 ||
+inside sh -c 'apt-get install -y --no-install-recommends /tmp/wsfcsim-powershell_*.deb cmake make libcriterion-dev' >"$work/log" 2>&1 ||
   { tail -n 20 "$work/log"; exit 1; }
 chmod -R a+rX "$work/system/tmp/manual"
 # Criterion needs /dev/shm, and finds its tests through /proc/self/exe.  The mount ends with the command.
@@ -77,8 +77,8 @@ with_proc true 2>/dev/null || left_out='the C tutorial is left out, because /pro
 [ -n "$left_out" ] || with_proc chroot --userspec=nobody:nogroup "$work/system" \
   env -i PATH=/usr/bin:/bin HOME=/tmp/nobody sh /tmp/manual/c_tutorial.sh $docs /tmp/nobody
 inside test -e /usr/share/doc/wsfcsim/examples/migration-test/.github/workflows/test.yml
-inside apt-get remove -y wsfcsim wsfcsim-dev >"$work/log" 2>&1 || { tail -n 20 "$work/log"; exit 1; }
+inside apt-get remove -y wsfcsim wsfcsim-dev wsfcsim-powershell >"$work/log" 2>&1 || { tail -n 20 "$work/log"; exit 1; }
 left=$(cd "$work/system" && find usr -path '*wsfcsim*' -not -path 'usr/share/doc/*')
 [ -z "$left" ] || { echo "after removal these are left: $left"; exit 1; }
-echo '2 packages installed, run and removed on a bare Debian 12'
+echo '3 packages installed, run and removed on a bare Debian 12'
 [ -z "$left_out" ] || { echo "$left_out" && exit 77; }

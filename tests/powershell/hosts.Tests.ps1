@@ -73,6 +73,20 @@ advance 1min
         (Test-NetConnection NODE3 WINRM).TcpTestSucceeded | Should -BeTrue
     }
 
+    It 'lists the updates that a script has installed' {
+        Clear-SimulatedGap
+        (Get-HotFix -ComputerName NODE2).HotFixID | Should -Be KB9000000
+        $null = Invoke-Wsfcsim updates NODE2 2
+        $null = Install-WindowsUpdate -ComputerName NODE2 -AcceptAll -IgnoreReboot
+        Clear-SimulatedGap
+        (Get-HotFix -ComputerName NODE2 -Description Security*).HotFixID | Should -Be KB9000000, KB9000001, KB9000002
+        (Invoke-Command NODE2 { Get-HotFix 9000002 }).InstalledOn | Should -BeIn (Get-Date).Date, (Get-Date).Date.AddDays(-1)
+        { Get-HotFix KB9000001 -ComputerName NODE1 } | Should -Throw '*Cannot find*'
+        Get-SimulatedGap | Should -BeNullOrEmpty
+        { Get-HotFix KB5005565 } | Should -Throw '*Cannot find*'
+        (Get-SimulatedGap).Name | Should -Be Get-HotFix
+    }
+
     It 'has the features and services of a Hyper-V node' {
         (Get-WindowsFeature Hyper-V, Multipath-IO).Installed | Should -Be $true, $false
         (Install-WindowsFeature Failover-Clustering).ExitCode | Should -Be NoChangeNeeded

@@ -13,7 +13,7 @@ Describe 'wsfcsim rehearse' {
     It 'judges <Script>' -ForEach @(
         @{
             Script = 'careful.ps1'; Code = 0
-            Output = 'healthy *ok*full *ok*gave up*last-vote *ok*refused*stays-off *ok*gave up*No finding in 4 runs.'
+            Output = 'healthy *ok*full *ok*gave up*stuck *ok*gave up*last-vote *ok*refused*stays-off *ok*gave up*No finding in 5 runs.'
         }
         @{
             Script = 'trusts-the-drain.ps1'; Code = 1

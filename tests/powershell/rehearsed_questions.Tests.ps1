@@ -54,7 +54,7 @@ Read-Host 'Press Enter once the drain has completed'
 Wsfcsim\Restart-Computer HV2
 Read-Host 'Press Enter when HV2 is back'
 Resume-ClusterNode HV2
-'@ --yes | Should -BeLike '*healthy    ok*full       note*last-vote  FINDING*stays-off  note*2 runs ended at a question*'
+'@ --yes | Should -BeLike '*healthy    ok*full       note*last-vote  FINDING*stays-off  note*3 runs ended at a question*'
     }
 
     It 'get no answer from --yes if the healthy run did not ask them' {

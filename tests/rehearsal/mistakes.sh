@@ -1,5 +1,6 @@
 #!/bin/sh
 # Judges the judge: plants each mistake of mistakes.txt in a careful script, in three styles and on five clusters.
+# The careful script itself also runs on two larger ones.
 # Usage: mistakes.sh WORK, with wsfcsim and pwsh in PATH.
 set -u
 here=$(cd "$(dirname "$0")" && pwd)
@@ -14,11 +15,13 @@ wsfcsim rehearse --print-scenario --nodes HV1,HV2 >two.scn
 wsfcsim rehearse --print-scenario >three.scn
 wsfcsim rehearse --print-scenario --nodes HV1,HV2,HV3,HV4 >four.scn
 wsfcsim rehearse --print-scenario --storage s2d >s2d.scn
+wsfcsim rehearse --print-scenario --nodes HV1,HV2,HV3,HV4,HV5 >five.scn
+wsfcsim rehearse --print-scenario --nodes HV1,HV2,HV3,HV4,HV5 --storage s2d >pool5.scn
 grep -v VM1 three.scn >spare.scn
 
 awk -F % '!/^#/ {
-  split("Wait Polling Remote", styles, " "); split("two three four spare s2d", clusters, " ")
-  for (s = 1; s <= 3; s++) for (c = 1; c <= 5; c++) if (clusters[c] ~ $2) print styles[s] FS clusters[c] FS $0
+  split("Wait Polling Remote", styles, " "); split("two three four spare s2d five pool5", clusters, " ")
+  for (s = 1; s <= 3; s++) for (c = 1; c <= ($1 == "none" ? 7 : 5); c++) if (clusters[c] ~ $2) print styles[s] FS clusters[c] FS $0
 }' "$here/mistakes.txt" | sampled_lines "$(one_in 79 13)" >trials
 
 bad=0

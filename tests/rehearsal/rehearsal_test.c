@@ -90,7 +90,7 @@ static void try_all(const struct trial *trials, size_t count) {
 
 Test(rehearsal, finds_each_kind_of_mistake) {
   static const struct trial trials[] = {
-      {THREE, "shutdown A restart wait\n", "0:00  A was restarted while it ran SQL and WEB.",
+      {THREE, "shutdown A restart wait\n", "+0 s  A was restarted while it ran SQL and WEB.",
        REHEARSAL_HEALTHY, false},
       {THREE, "Suspend-ClusterNode A -Drain\nshutdown A in 60s\n",
        "A was shut down while it ran SQL and WEB.", REHEARSAL_HEALTHY, false},
@@ -162,8 +162,6 @@ Test(rehearsal, raises_no_false_alarm) {
       /* It gives up. */
       {TWO, DRAIN("A"), "", REHEARSAL_FULL, true},
       {THREE, PATCH("A"), "", REHEARSAL_STAYS_OFF, true},
-      /* Quorum and the volumes hold while a second node is away. */
-      {FOUR, PATCH("A") PATCH("B"), "", REHEARSAL_STAYS_OFF, true},
       {TWO, "Stop-Cluster -Force\nshutdown A\nshutdown B\n", "", REHEARSAL_HEALTHY, false},
       /* The cluster is still stopping when the drained host goes down. */
       {TWO, DRAIN("A") "Stop-Cluster -Force -Wait 0\nshutdown A\nadvance 10min\n", "",
@@ -179,10 +177,54 @@ Test(rehearsal, raises_no_false_alarm) {
   try_all(trials, sizeof trials / sizeof trials[0]);
 }
 
+Test(rehearsal, judges_the_act_and_not_the_luck) {
+#define BOTH(a, b)                                                                                 \
+  DRAIN(a)                                                                                         \
+  DRAIN(b)                                                                                         \
+  "shutdown " a " restart\nshutdown " b " restart\nadvance 10min\nResume-ClusterNode " a           \
+  "\nResume-ClusterNode " b "\n"
+  static const struct trial trials[] = {
+      /* Quorum and the volumes hold while a second node is away. */
+      {FOUR, PATCH("A") PATCH("B"), "B was restarted while A was down.", REHEARSAL_STAYS_OFF, true},
+      {FOUR, PATCH("A"), "A was restarted while D was down.", REHEARSAL_LAST_VOTE, false},
+      {FOUR, DRAIN("A") "Stop-ClusterNode A\n", "A was stopped while D was down.",
+       REHEARSAL_LAST_VOTE, false},
+      {FOUR, DRAIN("A") "shutdown A restart in 20min\n", "while D was down.", REHEARSAL_LAST_VOTE,
+       false},
+      {THREE, PATCH("A"), "A was restarted while it ran SQL.", REHEARSAL_STUCK, false},
+      /* It has tried to resume the first node, so it does not mean to have two away. */
+      {FOUR, DRAIN("B") "shutdown B restart\nadvance 30s\nResume-ClusterNode B\n" PATCH("C"),
+       "C was restarted while B was down.", REHEARSAL_HEALTHY, true},
+      {FOUR,
+       DRAIN("B") "shutdown B restart\nadvance 30s\nResume-ClusterNode B\nadvance 10min\n" PATCH(
+           "C"),
+       "C was restarted while B was still paused.", REHEARSAL_HEALTHY, true},
+      {FOUR, DRAIN("B") "shutdown B restart\nResume-ClusterNode B\nshutdown C restart\n",
+       "C was restarted while B was going down.", REHEARSAL_HEALTHY, true},
+      /* Two at a time are meant, but not a third. */
+      {FOUR, BOTH("B", "C"), NOTE "together on purpose", REHEARSAL_HEALTHY, false},
+      {FOUR, BOTH("B", "C"), NOTE "together on purpose", REHEARSAL_STAYS_OFF, true},
+      {FOUR, BOTH("B", "C") PATCH("D"), "D was restarted while B was down.", REHEARSAL_STAYS_OFF,
+       true},
+      /* These are no findings. */
+      {FOUR, DRAIN("B") PATCH("C"), "", REHEARSAL_HEALTHY, false},
+      {FOUR "Stop-ClusterNode D\n", PATCH("A"), "", REHEARSAL_HEALTHY, false},
+      {FOUR, "Stop-VM SQL,WEB\nadvance 2min\n" PATCH("A"), NOTE "were shut down",
+       REHEARSAL_LAST_VOTE, false},
+      {FOUR,
+       DRAIN("B") "Stop-ClusterNode B\nshutdown B restart\nadvance 10min\nResume-ClusterNode B\n",
+       "", REHEARSAL_HEALTHY, false},
+      {FOUR, "Invoke-CauRun L -Force\n", NOTE "unless it has -RequireAllNodesOnline",
+       REHEARSAL_LAST_VOTE, true},
+      {FOUR, "Invoke-CauRun L -Force\n", NOTE "unless it has -MaxFailedNodes 0",
+       REHEARSAL_STAYS_OFF, true}};
+  try_all(trials, sizeof trials / sizeof trials[0]);
+}
+
 Test(rehearsal, skips_what_cannot_be_set_up) {
   static const struct trial trials[] = {
       {THREE, DRAIN("B"), "B runs no clustered VM.", REHEARSAL_FULL, false},
-      {FOUR, DRAIN("A"), "more than three nodes", REHEARSAL_LAST_VOTE, false},
+      {THREE, DRAIN("B"), "live-migrates no VM", REHEARSAL_STUCK, false},
       {HOSTS "New-Cluster L -Node A,B\n" ROLES, DRAIN("A"), "neither a witness nor a third node",
        REHEARSAL_LAST_VOTE, false},
       {THREE "vm HUGE on C memory=64GiB\nAdd-ClusterVirtualMachineRole HUGE\n"

@@ -25,9 +25,9 @@ drain='tell "Suspend-ClusterNode HV1 -Drain -Wait"'
 expect 1 '^full +FINDING +HV2 and HV3 have no room for SQL01\.$' rehearse "$drain; true" --junit report.xml
 has '^healthy +ok +Paused or stopped HV1 in '
 has '^stays-off +skipped +The command restarts no host\.$'
-has '^1 finding in 3 runs\. 1 run was skipped\. To see the first'
+has '^2 findings in 4 runs\. 1 run was skipped\. To see the first'
 has '^  wsfcsim rehearse cluster\.scn --only full -- sh -c '
-expect 0 '<testsuites name="wsfcsim" tests="4" failures="1" errors="0" time=' cat report.xml
+expect 0 '<testsuites name="wsfcsim" tests="5" failures="2" errors="0" time=' cat report.xml
 has '<testsuite name="rehearsal" .* skipped="1"'
 has '<failure type="difference" message="The command reported success \(exit code 0\), but HV1 is paused'
 expect 1 '^fault memory HV2 taken=72GiB$' rehearse "$drain; echo its output" --only full
@@ -39,6 +39,25 @@ expect 0 'gave up \(exit code 3\) and left HV1 paused' rehearse "$drain"' | grep
 
 # A shutdown that is still to come when the command ends is judged too.
 expect 1 'HV1 was restarted, and the cluster lost quorum' rehearse "$drain"'; tell "shutdown HV1 restart in 2h"' --only last-vote
+
+# The acts of a run, the user's own faults, and runs that are left out.
+expect 0 '^  \+0 s +HV1 +drain$' rehearse "$drain"'; tell "advance 1h" "Resume-ClusterNode HV1" "Resume-ClusterNode HV1"; true' --only healthy
+has '^  \+1 h 0 min [0-9]+ s +HV1 +resume$'
+has ' HV1 +resume, refused$'
+restart=$drain'; tell "shutdown HV1 restart wait" "Resume-ClusterNode HV1"'
+expect 1 'HV1 was restarted while HV4 was down' "$wsfcsim" rehearse --nodes HV1,HV2,HV3,HV4 --only last-vote -- \
+  sh -c 'printf "Suspend-ClusterNode HV1 -Drain -Wait\nshutdown HV1 restart\n" | "$wsfcsim" shell'
+has 'add --skip last-vote\.$'
+expect 0 '^last-vote +skipped +--skip leaves it out' rehearse "$restart" --skip full --skip stuck --skip last-vote --skip stays-off
+expect 2 'expected full, stuck' rehearse true --skip healthy
+expect 1 '^own +FINDING' rehearse "$restart" --only own --fault 'fault host HV3 crash'
+has 'HV1 was restarted while HV3 was down'
+expect 0 '^own +ok .*refused to begin' rehearse '! tell Get-ClusterNode | grep -q Down || exit 1; '"$restart" --only own --fault 'fault host HV3 crash'
+# The command is not blamed for the VMs that a later fault stops, and does not pass a fault that never came.
+expect 0 '^own +ok' rehearse 'tell "Suspend-ClusterNode HV3 -Drain -Wait" "advance 20min"' --only own --fault 'fault host HV1 crash in 5min'
+expect 2 "'host HV3 crash' has not happened" rehearse "$restart" --only own --fault 'fault host HV3 crash in 1d'
+expect 2 '^own +ERROR .*HV9' rehearse "$drain" --skip full --skip stuck --fault 'fault host HV9 crash'
+expect 2 'It needs --fault' rehearse "$drain" --only own
 
 # Nothing can be judged.
 expect 2 '^healthy +ERROR +The command paused, stopped and restarted no node, and migrated no VM\.$' rehearse true
@@ -52,7 +71,7 @@ expect 0 '^last-vote +ok .* no node' rehearse "tell Get-ClusterNode | grep -q Do
 expect 2 'replaced the cluster' rehearse "$drain; tell reset"
 expect 2 'no-such-program cannot be started' "$wsfcsim" rehearse cluster.scn -- no-such-program
 expect 2 'expected --, then a command' "$wsfcsim" rehearse cluster.scn
-expect 2 'expected healthy, full, last-vote, stays-off, stuck or source-lost' rehearse true --only crash
+expect 2 'expected healthy, full, stuck, last-vote, stays-off, source-lost or own' rehearse true --only crash
 expect 2 'cluster\.scn cannot be written' rehearse true --junit cluster.scn
 
 # Clusters that are not healthy, and other kinds of file.

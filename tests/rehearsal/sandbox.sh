@@ -85,5 +85,22 @@ Restart-Computer -ComputerName (Get-MyNode) -Force
 END
 expect 1 '^4 findings in 4 runs|^3 findings in 3 runs' wsfcsim rehearse --sandbox --junit report.xml -- pwsh -File "$work/my scripts/once.ps1"
 expect 0 '<failure' cat report.xml
+
+# --- it says what it hides, needs no file of a wrapper, and adds the options that a script needs ---
+mkdir -p "$work/project/scripts" "$work/project/lib" "$work/wrapper" "$work/hidden"
+echo "exec '$pwsh' \"\$@\"" >"$work/hidden/start"
+printf '#!/bin/sh\n. "%s"\n' "$work/hidden/start" >"$work/wrapper/pwsh" && chmod +x "$work/wrapper/pwsh"
+echo HV2 >"$work/project/lib/nodes.txt"
+cat >"$work/project/scripts/list.ps1" <<'END'
+$ErrorActionPreference = 'Stop'
+if ([Environment]::MachineName -in (Get-ClusterNode -Cluster PROD).Name) { throw 'Not on a node.' }
+$name = Get-Content $PSScriptRoot/../lib/nodes.txt
+if (Get-WURebootStatus $name -Silent) { $null = Suspend-ClusterNode $name -Cluster PROD -Drain -Wait }
+END
+cd "$work/project/scripts" || exit 2
+expect 2 'lib/nodes.txt, because that is outside the sandbox' wsfcsim rehearse --sandbox -- pwsh -File list.ps1
+cd .. || exit 2
+expect 0 'need --restart-pending, so' env PATH="$work/wrapper:$PATH" wsfcsim rehearse --sandbox --only healthy -- pwsh -File scripts/list.ps1
+expect 2 '--management-computer -- pwsh' wsfcsim rehearse -- pwsh -File scripts/list.ps1
 expect 0 '^$' echo "$(find "$TMPDIR" -name 'wsfcsim-*')"
 [ "$bad" = 0 ]

@@ -75,6 +75,7 @@ function Get-WindowsUpdate {
                 [Wsfcsim.Gaps]::Record('Behaviour', 'waiting for PSWindowsUpdate to install on another computer')
             }
             [Wsfcsim.HostUpdates]::Send($PSCmdlet, $line, $name).Where({ $_.KB -in $accepted.KB })
+            if ($installs -and -not ($AutoReboot -or $IgnoreReboot)) { [Wsfcsim.HostUpdates]::NoteRestartQuestion($name) }
         }
     }
 }
@@ -97,6 +98,7 @@ function Get-WURebootStatus {
             if ($Silent) { $line += ' -Silent' }
             if ($AutoReboot -and $PSCmdlet.ShouldProcess($name, 'Restart')) { $line += ' -AutoReboot' }
             [Wsfcsim.HostUpdates]::Send($PSCmdlet, $line, $name)
+            if (-not ($Silent -or $AutoReboot)) { [Wsfcsim.HostUpdates]::NoteRestartQuestion($name) }
         }
     }
 }

@@ -16,7 +16,8 @@ const struct command_option gap_option_table[] = {
              "of Invoke-Wsfcsim or Start-SimulatedCluster was displayed."},
     {"--allow-gap", "PATTERN", add_pattern, OPTION_FIELD(struct gap_options, allowed, struct text),
      .expected = "the name of a gap, which may contain * and ?",
-     .help = "Accepts these gaps in strict mode. The option can be repeated."},
+     .help = "Accepts these gaps in strict mode, and in the verdicts of a rehearsal. The option "
+             "can be repeated."},
     {"--stand-ins", OPTION_NONEMPTY_TEXT("FILE", struct gap_options, stand_ins),
      .expected = "a file",
      .help = "Runs this PowerShell file at the start of every runspace, to fill gaps."},

@@ -3,6 +3,7 @@
 #include "sim/scenario/language/quoting.h"
 #include "sim/whatif/wording.h"
 #include "tools/command/rehearse/rehearsal_evidence.h"
+#include <stdio.h>
 #include <string.h>
 
 enum { ADVISED_NAMES_MAX = 6, ADVISED_NODES_LEAST = 3 };
@@ -18,7 +19,8 @@ static void add_option(const char *option, const char *value, struct text *text)
 /* Another try must not replace the files of this one. */
 static bool is_repeated(const char *given, const char *added) {
   return strcmp(given, "--junit") != 0 && strcmp(given, "--write-stand-ins") != 0 &&
-         (strcmp(given, added) != 0 || strcmp(given, "--answer") == 0);
+         (strcmp(given, added) != 0 || strcmp(given, "--answer") == 0 ||
+          strcmp(given, "--skip") == 0);
 }
 
 void rehearsal_add_command(const struct command_line *line, const char *option, const char *value,
@@ -41,14 +43,22 @@ void rehearsal_add_command(const struct command_line *line, const char *option, 
 
 /* --- what was missing --- */
 
-/* The hosts that the script names, and enough others to take their VMs. */
-static void list_wanted_nodes(const struct script_facts *facts, struct text *text) {
+/* The hosts that the script names, and enough others to take their VMs. `given` is the user's list,
+ * or NULL; the script may need that many. */
+static void list_wanted_nodes(const struct script_facts *facts, const char *given,
+                              struct text *text) {
   struct string_list nodes = {0};
+  size_t least = 1;
+  for (const char *at = given; at != NULL && *at != '\0'; at++)
+    least += *at == ',';
+  least = least > ADVISED_NODES_LEAST ? least : ADVISED_NODES_LEAST;
   for (const char *name = NULL; (name = string_list_next(&facts->lists[FACT_HOST], name)) != NULL;)
     string_list_add(&nodes, name);
-  for (char other[] = "HV1";
-       wording_list_length(&nodes) < ADVISED_NODES_LEAST && !nodes.items.failed; other[2]++)
-    wording_add_once(&nodes, other);
+  for (unsigned i = 1; wording_list_length(&nodes) < least && !nodes.items.failed; i++) {
+    struct phrase other;
+    (void)snprintf(other.text, sizeof other.text, "HV%u", i);
+    wording_add_once(&nodes, other.text);
+  }
   for (const char *name = NULL; (name = string_list_next(&nodes, name)) != NULL;)
     text_format(text, "%s%s", text->used > 0 ? "," : "", name);
   string_list_free(&nodes);
@@ -97,7 +107,7 @@ static void add_cause(const struct rehearsal_outcome *outcome, const char *label
 }
 
 void rehearsal_add_possible_cause(const struct rehearsal_outcome *outcome, struct text *text) {
-  const struct string_list *not_found = &outcome->facts.lists[FACT_NOT_FOUND];
+  const struct string_list *not_found = &outcome->facts.lists[FACT_UNEXCUSED];
   struct string_list not_modelled = {0};
   for (size_t i = 0; i < outcome->gaps_before_finding && i < outcome->gaps.count; i++) {
     const struct gap *gap = &outcome->gaps.gaps[i];
@@ -105,7 +115,7 @@ void rehearsal_add_possible_cause(const struct rehearsal_outcome *outcome, struc
       string_list_add(&not_modelled, gap->name);
   }
   add_cause(outcome, "Something was not modelled", &not_modelled, text);
-  if (outcome->precedes_finding[FACT_NOT_FOUND])
+  if (outcome->precedes_finding[FACT_UNEXCUSED])
     add_cause(outcome, "A command was not found", not_found, text);
   if (outcome->precedes_finding[FACT_NO_HOST] && outcome->judge.finding.used > 0)
     add_cause(outcome, "A host does not exist", &outcome->facts.lists[FACT_NO_HOST], text);
@@ -114,10 +124,9 @@ void rehearsal_add_possible_cause(const struct rehearsal_outcome *outcome, struc
 
 /* --- what to try next --- */
 
-/* Returns the option to add, or NULL. Appends its value to `value`, and its purpose to `text`. */
-static const char *choose_next_option(const struct rehearse_settings *settings,
-                                      const struct rehearsal_outcome *outcome, struct text *value,
-                                      struct text *text) {
+const char *rehearsal_choose_next_option(const struct rehearse_settings *settings,
+                                         const struct rehearsal_outcome *outcome,
+                                         struct text *value, struct text *text) {
   const struct script_facts *facts = &outcome->facts;
   bool is_built_in = settings->asked.file_count == 0;
   if (is_built_in && script_facts_first(facts, FACT_NO_CLUSTER) != NULL) {
@@ -139,7 +148,7 @@ static const char *choose_next_option(const struct rehearse_settings *settings,
   }
   if (is_built_in && script_facts_first(facts, FACT_NO_HOST) != NULL) {
     text_add(text, "To give the nodes those names:\n");
-    list_wanted_nodes(facts, value);
+    list_wanted_nodes(facts, settings->nodes, value);
     return "--nodes";
   }
   if (script_facts_first(facts, FACT_WANTS_TASKS) != NULL) {
@@ -152,7 +161,7 @@ static const char *choose_next_option(const struct rehearse_settings *settings,
     return "--management-computer";
   }
   if (facts->reads_pending_restart && !settings->restart_pending &&
-      (outcome->judge.touched == 0 || rehearsal_lacks_evidence(outcome))) {
+      (outcome->judge.touched == 0 || rehearsal_misses_restart(outcome))) {
     text_add(text, "It looked for a pending restart. To give every host one:\n");
     return "--restart-pending";
   }
@@ -171,7 +180,7 @@ static const char *choose_next_option(const struct rehearse_settings *settings,
 void rehearsal_add_next_step(const struct rehearse_settings *settings,
                              const struct rehearsal_outcome *outcome, struct text *text) {
   struct text value = {0};
-  const char *option = choose_next_option(settings, outcome, &value, text);
+  const char *option = rehearsal_choose_next_option(settings, outcome, &value, text);
   if (option != NULL)
     rehearsal_add_command(settings->line, option, value.bytes, text);
   text_free(&value);

@@ -17,6 +17,12 @@ void rehearsal_add_missing_name(const struct rehearse_settings *settings,
 /* Lines about the commands and hosts that were missing before the finding or the end. */
 void rehearsal_add_possible_cause(const struct rehearsal_outcome *outcome, struct text *text);
 
+/* Returns the option that would help a run that could not be judged, or NULL. Appends its value to
+ * `value`, and its purpose to `text`. */
+const char *rehearsal_choose_next_option(const struct rehearse_settings *settings,
+                                         const struct rehearsal_outcome *outcome,
+                                         struct text *value, struct text *text);
+
 /* Lines with the command to try after a run that could not be judged. */
 void rehearsal_add_next_step(const struct rehearse_settings *settings,
                              const struct rehearsal_outcome *outcome, struct text *text);

@@ -1,8 +1,11 @@
 #include "tools/command/rehearse/rehearsal_evidence.h"
 #include "sim/rehearsal/rehearsal_acts.h"
 #include "sim/rehearsal/rehearsal_finding.h"
+#include "sim/rehearsal/rehearsal_steps.h"
+#include "sim/scenario/gap_summary.h"
 #include "sim/whatif/wording.h"
 #include "tools/command/common/folder_listing.h"
+#include <stdlib.h>
 #include <string.h>
 
 enum { SHOWN_ERRORS_MAX = 3 };
@@ -16,7 +19,7 @@ static const struct gap_remark refused_installation = {
     "installing updates in a remote session",
     "Windows refuses to download or install updates in a remote session, with 0x80070005",
     "It works in a scheduled task, as Invoke-WUJob -RunNow starts one, and through an endpoint "
-    "with a virtual account.\n"};
+    "with a virtual account.\nIf it does work on your hosts, add --allow-gap '*remote session'.\n"};
 
 static const struct gap_remark wait_for_own_computer = {
     "waiting for the restart of the own computer",
@@ -40,6 +43,11 @@ const char *rehearsal_gap_place(const struct gap_record *gaps, const char *name)
     if (strcmp(gaps->gaps[i].name, name) == 0)
       return path_base_name(gaps->gaps[i].place);
   return NULL;
+}
+
+bool rehearsal_allows_gap(const char *kind, const char *name) {
+  const struct gap_policy policy = gap_policy_of(NULL, getenv(GAP_ALLOW_VARIABLE));
+  return gap_policy_allows(&policy, kind, name);
 }
 
 static bool is_new_remark(struct rehearsal_evidence *evidence, const char *key) {
@@ -80,14 +88,64 @@ bool rehearsal_missed_something(const struct rehearsal_outcome *outcome) {
   for (size_t i = 0; i < outcome->gaps.count; i++)
     if (rehearsal_gap_fails_command(&outcome->gaps.gaps[i]))
       return true;
-  return script_facts_first(&outcome->facts, FACT_NOT_FOUND) != NULL ||
-         script_facts_first(&outcome->facts, FACT_TASK_PROBLEM) != NULL;
+  return script_facts_first(&outcome->facts, FACT_UNEXCUSED) != NULL ||
+         (script_facts_first(&outcome->facts, FACT_TASK_PROBLEM) != NULL &&
+          !rehearsal_allows_gap("behaviour", "a scheduled task that never runs"));
 }
 
-bool rehearsal_lacks_evidence(const struct rehearsal_outcome *outcome) {
+bool rehearsal_misses_restart(const struct rehearsal_outcome *outcome) {
   return outcome->judge.healthy == NULL &&
          rehearsal_acts_miss_restart(&outcome->judge, &outcome->facts) &&
          rehearsal_missed_something(outcome);
+}
+
+static bool misses_step(const struct rehearsal_outcome *outcome) {
+  return outcome->judge.healthy == NULL &&
+         rehearsal_steps_unserviced_host(&outcome->judge) != CLUSTER_NONE;
+}
+
+static bool has_overtaken_job(const struct rehearsal_outcome *outcome) {
+  return rehearsal_gap_place(&outcome->gaps, REHEARSAL_JOB_GAP) != NULL;
+}
+
+const char *rehearsal_lacking_evidence(const struct rehearsal_outcome *outcome) {
+  if (rehearsal_misses_restart(outcome))
+    return "the command never reached its restart or shutdown";
+  if (misses_step(outcome))
+    return "a step between a pause and its resume was missing";
+  return has_overtaken_job(outcome) ? "a host went down before a job was awaited" : NULL;
+}
+
+static const char *host_name(const struct cluster *cluster, uint32_t node) {
+  return node < cluster->count[OBJECT_NODE] ? cluster_name(cluster, OBJECT_NODE, node)
+                                            : "a new node";
+}
+
+static void add_step(const struct lost_step *step, struct text *text) {
+  text_format(text, step->place[0] != '\0' ? "%s (%s)" : "%s%s", step->name, step->place);
+}
+
+void rehearsal_add_lost_steps(const struct rehearsal_outcome *outcome,
+                              const struct cluster *cluster, struct text *text) {
+  const struct rehearsal_judge *judge = &outcome->judge;
+  if (misses_step(outcome)) {
+    uint32_t node = rehearsal_steps_unserviced_host(judge);
+    add_step(&judge->nodes[node].missing, text);
+    text_format(
+        text,
+        " was not found while %s was paused, and that host was neither restarted nor updated.\n",
+        host_name(cluster, node));
+  }
+  if (misses_step(outcome) || rehearsal_misses_restart(outcome))
+    text_add(text,
+             "If the command does not need what is missing, --allow-gap NAME accepts that.\n");
+  if (!has_overtaken_job(outcome))
+    return;
+  text_format(text, "%s was %s although nothing had waited for the job of ",
+              host_name(cluster, judge->early_takedown.node), judge->early_takedown.verb);
+  add_step(&judge->overtaken_job, text);
+  text_add(text, ".\nHere that job was finished at once, but Windows may still run it. Wait-Job "
+                 "waits for it; --allow-gap '*job was awaited' accepts it as it is.\n");
 }
 
 /* Begins a sentence with them, unless there are none. Returns their number. */
@@ -123,6 +181,7 @@ static void add_first_facts(const char *before, const struct string_list *facts,
 static void add_doubts_of_healthy_run(const struct rehearsal_outcome *outcome, struct text *text) {
   const struct script_facts *facts = &outcome->facts;
   const char *needs_tasks = script_facts_first(facts, FACT_WANTS_TASKS);
+  const char *question = script_facts_first(facts, FACT_RESTART_QUESTION);
   const char *needs_name = script_facts_first(facts, FACT_LOCAL_CLUSTER);
   if (outcome->judge.end == COMMAND_SUCCEEDED &&
       name_missed_acts(outcome->judge.has_done, facts, "", text) > 0)
@@ -131,6 +190,14 @@ static void add_doubts_of_healthy_run(const struct rehearsal_outcome *outcome, s
     text_format(text, "On a management computer, %s.\n", needs_name);
   if (needs_tasks != NULL)
     text_format(text, "%s works only with --sandbox or --run-tasks.\n", needs_tasks);
+  if (question != NULL)
+    text_format(
+        text,
+        "With a restart pending, PSWindowsUpdate asks whether to restart, and an unattended "
+        "script waits there (%s).\n-IgnoreReboot or -AutoReboot prevents that, and for "
+        "Get-WURebootStatus so does -Silent.\n",
+        path_base_name(question));
+  text_add(text, text_get(&outcome->hidden_files));
   add_first_facts("", &facts->lists[FACT_TASK_PROBLEM], text);
   add_first_facts("Error at ", &facts->lists[FACT_ERROR], text);
 }
@@ -158,7 +225,8 @@ void rehearsal_add_doubts(struct rehearsal_evidence *evidence,
     add_doubts_of_healthy_run(outcome, text);
   if (add_gap_remark(evidence, &outcome->gaps, &wait_for_own_computer, text))
     evidence->needs_other_computer = true;
-  add_survival(evidence, &outcome->judge, cluster, text);
+  if (rehearsal_gap_place(&outcome->gaps, REHEARSAL_SURVIVAL_GAP) != NULL)
+    add_survival(evidence, &outcome->judge, cluster, text);
   for (size_t i = 0; i < sizeof other_gap_remarks / sizeof other_gap_remarks[0]; i++)
     (void)add_gap_remark(evidence, &outcome->gaps, &other_gap_remarks[i], text);
 }

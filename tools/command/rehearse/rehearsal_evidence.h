@@ -14,6 +14,9 @@ struct rehearsal_evidence {
 /* Where the run first met this gap, as "patch.ps1:4" or "". NULL if it did not. */
 const char *rehearsal_gap_place(const struct gap_record *gaps, const char *name);
 
+/* Whether --allow-gap accepts this gap, which is then no ground for a verdict. */
+bool rehearsal_allows_gap(const char *kind, const char *name);
+
 /* Other gaps return an empty or a usual value, and rarely change the course of a script. */
 bool rehearsal_gap_fails_command(const struct gap *gap);
 
@@ -21,7 +24,14 @@ bool rehearsal_gap_fails_command(const struct gap *gap);
 bool rehearsal_missed_something(const struct rehearsal_outcome *outcome);
 
 /* Whether this is the healthy run, and something missing may have kept it from its restart. */
-bool rehearsal_lacks_evidence(const struct rehearsal_outcome *outcome);
+bool rehearsal_misses_restart(const struct rehearsal_outcome *outcome);
+
+/* Why the run cannot pass although it has no finding, for the last line; or NULL. */
+const char *rehearsal_lacking_evidence(const struct rehearsal_outcome *outcome);
+
+/* The details of that reason, and how to overrule it. `cluster` supplies the names of nodes. */
+void rehearsal_add_lost_steps(const struct rehearsal_outcome *outcome,
+                              const struct cluster *cluster, struct text *text);
 
 /* The finding about a line that Windows refuses, if there is a new one. */
 void rehearsal_add_refusal(struct rehearsal_evidence *evidence,

@@ -9,14 +9,21 @@
 #include "tools/command/rehearse/rehearsal_advice.h"
 #include "tools/command/rehearse/rehearsal_verdict.h"
 #include "tools/command/rehearse/rehearsal_worker.h"
+#include "tools/command/rehearse/rehearsed_cluster.h"
 #include "tools/command/rehearse/rehearsed_process.h"
 #include "tools/command/run/report.h"
 #include <stdlib.h>
 #include <string.h>
 
+/* A script that names its nodes one by one needs a repetition for each. */
+enum { ADAPTATIONS_MAX = 10 };
+
 struct rehearsal {
-  const struct rehearse_settings *settings;
-  const struct world *world;
+  struct rehearse_settings *settings;
+  struct question_cluster *cluster;
+  unsigned adaptations;
+  bool is_adapted;              /* the healthy run must be repeated on the new cluster */
+  const char *lacking_evidence; /* of the first run that was not judged */
   char **command;
   struct rehearsal_sandbox *sandbox;
   struct rehearsal_outcome healthy;
@@ -119,10 +126,10 @@ static bool has_done_nothing(const struct rehearsal_judge *judge) {
 static int check_memory(struct rehearsal *rehearsal, struct rehearsal_verdict *verdict) {
   struct rehearsal_setup setup;
   struct rehearsal_outcome again = {0};
-  int result =
-      rehearsal_set_up(&setup, REHEARSAL_HEALTHY, rehearsal->world, NULL) && setup.world != NULL
-          ? stage_run(rehearsal, REHEARSAL_HEALTHY, setup.world, &again)
-          : complain("out of memory");
+  int result = rehearsal_set_up(&setup, REHEARSAL_HEALTHY, rehearsal->cluster->world, NULL) &&
+                       setup.world != NULL
+                   ? stage_run(rehearsal, REHEARSAL_HEALTHY, setup.world, &again)
+                   : complain("out of memory");
   if (again.judge.touched == 0 &&
       !(rehearsal_is_mover(&rehearsal->healthy.judge) && again.judge.moves.has_request)) {
     verdict->grade = GRADE_UNJUDGED;
@@ -138,6 +145,20 @@ static int check_memory(struct rehearsal *rehearsal, struct rehearsal_verdict *v
   return result;
 }
 
+/* No pass may rest on a fault that never happened. */
+static void skip_without_fault(enum rehearsal_run run, const struct rehearsal_judge *judge,
+                               struct rehearsal_verdict *verdict) {
+  size_t before = verdict->text->used;
+  if (run == REHEARSAL_OWN)
+    text_add(verdict->text, text_get(&judge->unmet_faults));
+  else if ((run == REHEARSAL_STUCK || run == REHEARSAL_SOURCE_LOST) &&
+           !rehearsal_moves_met_fault(judge))
+    text_add(verdict->text, "The fault never happened, because the command did not get so far "
+                            "with that VM this time.");
+  if (verdict->text->used > before)
+    verdict->grade = GRADE_SKIPPED;
+}
+
 /* Until a restart, the cluster of the run stays-off is that of the healthy run. */
 static int examine_idle_run(struct rehearsal *rehearsal, enum rehearsal_run run,
                             const struct rehearsal_outcome *outcome,
@@ -151,11 +172,8 @@ static int examine_idle_run(struct rehearsal *rehearsal, enum rehearsal_run run,
     verdict->grade = GRADE_SKIPPED;
     text_add(verdict->text, "The command restarted no host this time. If it remembers the "
                             "healthy run, as in a file, the other runs prove nothing.");
-  } else if (rehearsal_is_mover(&outcome->judge) && verdict->grade <= GRADE_NOTE &&
-             !rehearsal_moves_met_fault(&outcome->judge)) {
-    verdict->grade = GRADE_SKIPPED;
-    text_add(verdict->text, "The fault never happened, because the command did not get so far "
-                            "with that VM this time.");
+  } else if (verdict->grade <= GRADE_NOTE) {
+    skip_without_fault(run, &outcome->judge, verdict);
   }
   return result;
 }
@@ -175,6 +193,18 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   rehearsal->printer.has_long_names = rehearsal_is_mover(&rehearsal->healthy.judge);
   rehearsal_describe(settings, outcome, world_view(setup->world, 0), &rehearsal->evidence,
                      &verdict);
+  if (run == REHEARSAL_HEALTHY && verdict.grade == GRADE_UNJUDGED &&
+      rehearsal->adaptations++ < ADAPTATIONS_MAX)
+    rehearsal->is_adapted =
+        rehearsed_cluster_adapt(rehearsal->settings, rehearsal->cluster, outcome);
+  if (rehearsal->is_adapted)
+    return EXIT_AS_EXPECTED;
+  if (verdict.grade == GRADE_UNJUDGED && rehearsal->lacking_evidence == NULL)
+    rehearsal->lacking_evidence = rehearsal_lacking_evidence(outcome);
+  if (verdict.grade == GRADE_FINDING && outcome->judge.finds_missing_node &&
+      run != REHEARSAL_HEALTHY)
+    text_format(verdict.text, "If it tolerates a missing node on purpose, add --skip %s.\n",
+                rehearsal_run_name(run));
   if (run != REHEARSAL_HEALTHY && verdict.grade <= GRADE_NOTE)
     result = examine_idle_run(rehearsal, run, outcome, &verdict);
   rehearsal->unanswered += verdict.grade == GRADE_NOTE && outcome->ending == ENDING_ASKS;
@@ -184,6 +214,8 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
     text_clear(&rehearsal->evidence.said.items);
     return result;
   }
+  if (settings->only == run && outcome->judge.acts.used > 0)
+    print_format(stdout, "The command's acts:\n%s", text_get(&outcome->judge.acts));
   result = record_run(rehearsal, run, &verdict, began);
   rehearsal_print_facts(&rehearsal->printer, &outcome->facts);
   if (verdict.stops && settings->only != run && outcome->tail.used > 0)
@@ -191,23 +223,58 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   return result;
 }
 
+/* Leaves setup->world NULL, with the reason, if the run does not take place. */
+static bool set_run_up(const struct rehearsal *rehearsal, enum rehearsal_run run,
+                       struct rehearsal_setup *setup) {
+  const struct rehearse_settings *settings = rehearsal->settings;
+  bool is_skipped = (settings->skipped_runs >> run & 1) != 0;
+  if (is_skipped || (run == REHEARSAL_OWN && settings->faults.used == 0)) {
+    *setup = (struct rehearsal_setup){0};
+    text_add(&setup->sentence, is_skipped ? "--skip leaves it out." : "It needs --fault.");
+    return true;
+  }
+  if (run == REHEARSAL_OWN)
+    return rehearsal_set_up_own(setup, rehearsal->cluster->world, text_get(&settings->faults));
+  return rehearsal_set_up(setup, run, rehearsal->cluster->world,
+                          run == REHEARSAL_HEALTHY ? NULL : &rehearsal->healthy.judge);
+}
+
 static int rehearse_run(struct rehearsal *rehearsal, enum rehearsal_run run) {
+  const struct rehearse_settings *settings = rehearsal->settings;
   struct rehearsal_setup setup;
   struct rehearsal_outcome outcome = {0};
-  bool is_healthy = run == REHEARSAL_HEALTHY;
-  const struct rehearsal_verdict impossible = {.grade = is_healthy ? GRADE_UNJUDGED : GRADE_SKIPPED,
-                                               .stops = is_healthy,
+  /* A fault of the user's that cannot be set up must not end as a skipped run beside a pass. */
+  bool is_needed = run == REHEARSAL_HEALTHY || (run == REHEARSAL_OWN && settings->faults.used > 0 &&
+                                                (settings->skipped_runs >> run & 1) == 0);
+  const struct rehearsal_verdict impossible = {.grade = is_needed ? GRADE_UNJUDGED : GRADE_SKIPPED,
+                                               .stops = is_needed,
                                                .text = &setup.sentence};
   int result = EXIT_AS_EXPECTED;
-  if (!rehearsal_set_up(&setup, run, rehearsal->world,
-                        is_healthy ? NULL : &rehearsal->healthy.judge))
+  if (!set_run_up(rehearsal, run, &setup))
     result = complain("out of memory");
   else if (setup.world == NULL)
     result = record_run(rehearsal, run, &impossible, uv_hrtime());
   else
-    result = perform_run(rehearsal, run, &setup, is_healthy ? &rehearsal->healthy : &outcome);
+    result = perform_run(rehearsal, run, &setup,
+                         run == REHEARSAL_HEALTHY ? &rehearsal->healthy : &outcome);
   rehearsal_outcome_free(&outcome);
   rehearsal_setup_free(&setup);
+  return result;
+}
+
+/* What an attempt on another cluster has met says nothing about this one. */
+static int rehearse_healthy_run(struct rehearsal *rehearsal) {
+  int result = rehearse_run(rehearsal, REHEARSAL_HEALTHY);
+  while (rehearsal->is_adapted) {
+    rehearsal->is_adapted = false;
+    rehearsal_outcome_free(&rehearsal->healthy);
+    rehearsal->healthy = (struct rehearsal_outcome){0};
+    string_list_free(&rehearsal->evidence.said);
+    rehearsal->evidence = (struct rehearsal_evidence){0};
+    string_list_free(&rehearsal->not_found);
+    gap_record_clear(&rehearsal->gaps);
+    result = rehearse_run(rehearsal, REHEARSAL_HEALTHY);
+  }
   return result;
 }
 
@@ -226,7 +293,7 @@ static void print_conclusion(const struct rehearsal *rehearsal) {
     text_format(&text, "%s in %s", wording_count(rehearsal->findings, "finding").text,
                 wording_count(rehearsal->runs, "run").text);
   else if (!passes)
-    text_add(&text, "Not judged: the command never reached its restart or shutdown");
+    text_format(&text, "Not judged: %s", rehearsal->lacking_evidence);
   else if (rehearsal->evidence.needs_other_computer)
     text_add(&text, "No finding only if run from another computer");
   else
@@ -249,13 +316,18 @@ static void print_conclusion(const struct rehearsal *rehearsal) {
   text_free(&text);
 }
 
+static bool is_listed(const struct rehearsal *rehearsal, enum rehearsal_run run) {
+  return rehearsal_run_applies(run, &rehearsal->healthy.judge) &&
+         (run != REHEARSAL_OWN || rehearsal->settings->faults.used > 0);
+}
+
 static int rehearse_runs(struct rehearsal *rehearsal) {
   const struct rehearse_settings *settings = rehearsal->settings;
   bool runs_all = settings->only == REHEARSAL_RUN_COUNT;
-  int result = rehearse_run(rehearsal, REHEARSAL_HEALTHY);
+  int result = rehearse_healthy_run(rehearsal);
   for (enum rehearsal_run run = REHEARSAL_FULL; run < REHEARSAL_RUN_COUNT; run++)
     if (result == EXIT_AS_EXPECTED &&
-        (runs_all ? rehearsal_run_applies(run, &rehearsal->healthy.judge) : settings->only == run))
+        (runs_all ? is_listed(rehearsal, run) : settings->only == run))
       result = rehearse_run(rehearsal, run);
   if (rehearsal->has_sent)
     printf("The command's mail and web requests were really sent. --no-send prevents that.\n");
@@ -310,9 +382,10 @@ static int confine_or_warn(struct rehearsal *rehearsal) {
   return EXIT_AS_EXPECTED;
 }
 
-int rehearsal_runs_perform(const struct rehearse_settings *settings, const struct world *world) {
+int rehearsal_runs_perform(struct rehearse_settings *settings, struct question_cluster *cluster) {
   const struct command_line *line = settings->line;
-  struct rehearsal rehearsal = {.settings = settings, .world = world, .report.shows_passed = true};
+  struct rehearsal rehearsal = {
+      .settings = settings, .cluster = cluster, .report.shows_passed = true};
   struct string_list words = {0};
   if (!rehearsal_worker_begin())
     return complain("rehearse: no further process can be started");
@@ -335,9 +408,9 @@ int rehearsal_runs_perform(const struct rehearse_settings *settings, const struc
   return result;
 }
 #else
-int rehearsal_runs_perform(const struct rehearse_settings *settings, const struct world *world) {
+int rehearsal_runs_perform(struct rehearse_settings *settings, struct question_cluster *cluster) {
   (void)settings;
-  (void)world;
+  (void)cluster;
   return complain("rehearse: not available on Windows, where a script could reach real hosts");
 }
 #endif

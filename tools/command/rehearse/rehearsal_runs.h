@@ -1,23 +1,29 @@
 #ifndef TOOLS_COMMAND_REHEARSE_REHEARSAL_RUNS_H
 #define TOOLS_COMMAND_REHEARSE_REHEARSAL_RUNS_H
 /* Carries out the runs of a rehearsal, and reports on them. */
-#include "sim/planner/short_question.h"
+#include "sim/planner/question_cluster.h"
 #include "sim/rehearsal/rehearsal_setup.h"
 #include "tools/command/common/gap_options.h"
 
 struct rehearse_settings {
   const struct command_line *line;
   enum rehearsal_run only; /* REHEARSAL_RUN_COUNT: all */
-  const char *junit, *nodes;
+  unsigned skipped_runs;   /* a bit for each */
+  const char *junit;
+  const char *nodes; /* of the built-in cluster; NULL for the usual ones */
   uint64_t time_limit;
   bool yes, send, no_send, restart_pending, print_scenario, sandbox, run_tasks, from_outside;
   char management_computer[16]; /* its name, with `from_outside`; else empty */
   struct text answers;          /* lines of PATTERN=TEXT */
+  struct text faults;           /* lines of a scenario */
+  /* The names that the command has asked for, where the user has given none */
+  struct text wanted_cluster, wanted_nodes;
   struct gap_options gaps;
   struct short_question asked;
 };
 
-/* Returns the exit code. */
-int rehearsal_runs_perform(const struct rehearse_settings *settings, const struct world *world);
+/* Returns the exit code. It may replace the cluster, and its settings, with what the command needs.
+ */
+int rehearsal_runs_perform(struct rehearse_settings *settings, struct question_cluster *cluster);
 
 #endif

@@ -76,6 +76,9 @@ static bool provide_powershell(struct rehearsal_sandbox *sandbox, const char *mo
   snprintf(path, sizeof path, "%s/powershell", pwsh.cache); /* PowerShell starts faster with it */
   sandbox_view_add(&sandbox->view, path, SIGHT_COPY);
   ok = ok && setenv("XDG_CACHE_HOME", pwsh.cache, 1) == 0;
+  /* The pwsh in PATH may be a wrapper, whose own files the sandbox does not show. */
+  snprintf(path, sizeof path, "%s/programs/sandbox/pwsh", modules);
+  ok = ok && setenv("WSFCSIM_REHEARSAL_PWSH", path, 1) == 0;
   pwsh_installation_free(&pwsh);
   return ok;
 }
@@ -110,7 +113,8 @@ int rehearsal_sandbox_open(char *const *command, struct rehearsal_sandbox **open
         "rehearse: --sandbox: there is no bwrap in PATH; install the package bubblewrap");
   if (!bubblewrap_works(sandbox->bubblewrap))
     return complain("rehearse: --sandbox: bubblewrap cannot make a sandbox here. It needs user "
-                    "namespaces, which most containers and Ubuntu's AppArmor deny. Allow them, or "
+                    "namespaces, which most containers and Ubuntu's AppArmor deny. docs/install.md "
+                    "says how to allow them. Or "
                     "rehearse without --sandbox in a throw-away container that has no network");
   if (realpath(".", sandbox->current_folder) == NULL || host_folders_get(&sandbox->files) == NULL)
     return complain("rehearse: --sandbox: the current or the temporary folder cannot be used: %s",
@@ -210,6 +214,25 @@ void rehearsal_sandbox_end_run(struct rehearsal_sandbox *sandbox) {
   host_folders_empty(&sandbox->files);
   string_list_free(&sandbox->wrapper);
 }
+
+void rehearsal_sandbox_list_hidden(const struct rehearsal_sandbox *sandbox,
+                                   const struct string_list *paths, struct text *lines) {
+  enum { LISTED_FILES_MAX = 3 };
+  char path[FILE_PATH_SIZE], folder[FILE_PATH_SIZE];
+  int count = 0;
+  for (const char *given = NULL; sandbox != NULL && count < LISTED_FILES_MAX &&
+                                 (given = string_list_next(paths, given)) != NULL;) {
+    if (realpath(given, path) == NULL || sandbox_view_shows(&sandbox->view, path))
+      continue;
+    count++;
+    memcpy(folder, sandbox->current_folder, sizeof folder);
+    text_format(lines, "The command did not find %s, because that is outside the sandbox. ", path);
+    if (sandbox_view_widen(folder, path))
+      text_format(lines, "Start the rehearsal in %s.\n", folder);
+    else
+      text_add(lines, "Put it and the script into one folder, and start there.\n");
+  }
+}
 #else
 
 struct rehearsal_sandbox {
@@ -235,6 +258,13 @@ bool rehearsal_sandbox_begin_run(struct rehearsal_sandbox *sandbox, const char *
 
 void rehearsal_sandbox_end_run(struct rehearsal_sandbox *sandbox) {
   (void)sandbox;
+}
+
+void rehearsal_sandbox_list_hidden(const struct rehearsal_sandbox *sandbox,
+                                   const struct string_list *paths, struct text *lines) {
+  (void)sandbox;
+  (void)paths;
+  (void)lines;
 }
 #endif
 

@@ -20,6 +20,10 @@ bool rehearsal_sandbox_begin_run(struct rehearsal_sandbox *sandbox, const char *
 void rehearsal_sandbox_wrap(const struct rehearsal_sandbox *sandbox, char *const *command,
                             struct string_list *words);
 
+/* Appends a line for each of these paths that exists, but not in the sandbox. */
+void rehearsal_sandbox_list_hidden(const struct rehearsal_sandbox *sandbox,
+                                   const struct string_list *paths, struct text *lines);
+
 /* Removes the files of the run. Its processes must have ended. */
 void rehearsal_sandbox_end_run(struct rehearsal_sandbox *sandbox);
 

@@ -4,8 +4,10 @@
 #include "sim/rehearsal/rehearsal_hosts.h"
 #include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/rehearsal/rehearsal_polling.h"
+#include "sim/rehearsal/rehearsal_steps.h"
 #include "sim/scenario/gap_summary.h"
 #include "tools/command/common/folder_listing.h"
+#include "tools/command/rehearse/rehearsal_evidence.h"
 #include "tools/command/rehearse/rehearsal_real_time.h"
 #include "tools/command/rehearse/rehearsal_tasks.h"
 #include "tools/command/rehearse/rehearsal_worker.h"
@@ -106,12 +108,28 @@ static void count_causes(struct stage *stage) {
     outcome->precedes_finding[fact] = script_facts_first(&outcome->facts, fact) != NULL;
 }
 
+/* The judge's place must be that of the line. */
+static void hear_steps(struct rehearsal_judge *judge, const char *line) {
+  const char *command = script_fact_text(line, "lacks-command");
+  const char *module = script_fact_text(line, "lacks-module");
+  const char *job = script_fact_text(line, "open-job");
+  if (command != NULL && !rehearsal_allows_gap("command", command))
+    rehearsal_steps_hear_missing(judge, command);
+  if (module != NULL && !rehearsal_allows_gap("module", module))
+    rehearsal_steps_hear_missing(judge, module);
+  if (job != NULL && !judge->hears_task)
+    rehearsal_steps_hear_job(judge, job);
+}
+
 static void hear_client(void *context, uint64_t client, const char *line) {
   struct stage *stage = context;
   char *place = stage->outcome->judge.place;
   const char *path = script_fact_text(line, "at"), *jobs = script_fact_text(line, "jobs");
   const char *resume = script_fact_text(line, "resumes");
+  const char *unknown = script_fact_text(line, "not-found");
   script_facts_hear(&stage->outcome->facts, line);
+  if (unknown != NULL && !rehearsal_allows_gap("command", unknown))
+    script_facts_add(&stage->outcome->facts, FACT_UNEXCUSED, unknown);
   count_causes(stage);
   stage->outcome->judge.hears_task = rehearsal_tasks_have_client(&stage->tasks, client);
   if (jobs != NULL)
@@ -129,6 +147,7 @@ static void hear_client(void *context, uint64_t client, const char *line) {
     place[0] = '\0';
   if (server_generation(stage->server) == 0)
     rehearsal_hosts_hear_line(&stage->outcome->judge, line);
+  hear_steps(&stage->outcome->judge, line);
   if (stage->read_input != 0 && stage->process.runs && !stage->has_ended)
     rehearsed_process_forget_read(&stage->process);
   stage->read_input = 0;
@@ -308,6 +327,28 @@ static void add_gaps(const struct gap_record *from, struct gap_record *to) {
       gap_record_add(to, gap->kind, gap->name, gap->place, gap->count);
 }
 
+/* The summary has all gaps, but a verdict sees only those that the user has not accepted. */
+static void collect_gaps(struct stage *stage) {
+  struct rehearsal_outcome *outcome = stage->outcome;
+  const struct rehearsal_judge *judge = &outcome->judge;
+  struct gap_record all = {0};
+  size_t before_finding = outcome->gaps_before_finding;
+  add_gaps(server_gaps(stage->server), &all);
+  if (judge->survival.node != CLUSTER_NONE)
+    gap_record_add(&all, "behaviour", REHEARSAL_SURVIVAL_GAP, judge->survival.place, 1);
+  if (judge->overtaken_job.name[0] != '\0')
+    gap_record_add(&all, "behaviour", REHEARSAL_JOB_GAP, judge->overtaken_job.place, 1);
+  add_gaps(&all, stage->order->gaps);
+  for (size_t i = 0; i < all.count; i++) {
+    const struct gap *gap = &all.gaps[i];
+    if (!rehearsal_allows_gap(gap->kind, gap->name))
+      gap_record_add(&outcome->gaps, gap->kind, gap->name, gap->place, gap->count);
+    else if (i < before_finding)
+      outcome->gaps_before_finding--;
+  }
+  gap_record_clear(&all);
+}
+
 void rehearsal_stage_run(const struct rehearsal_order *order, const struct world *world,
                          const struct rehearsal_judge *healthy, struct rehearsal_outcome *outcome) {
   struct stage stage = {.order = order,
@@ -335,11 +376,9 @@ void rehearsal_stage_run(const struct rehearsal_order *order, const struct world
                                            .problems = &outcome->facts.lists[FACT_TASK_PROBLEM],
                                            .shows_output = order->shows_output};
     serve_run(&stage);
-    add_gaps(server_gaps(stage.server), &outcome->gaps);
-    if (outcome->judge.survival.node != CLUSTER_NONE)
-      gap_record_add(&outcome->gaps, "behaviour", REHEARSAL_SURVIVAL_GAP,
-                     outcome->judge.survival.place, 1);
-    add_gaps(&outcome->gaps, order->gaps);
+    collect_gaps(&stage);
+    rehearsal_sandbox_list_hidden(order->sandbox, &outcome->facts.lists[FACT_ABSENT_FILE],
+                                  &outcome->hidden_files);
   }
   script_output_add_plain(&outcome->tail, text_get(&stage.process.tail));
   text_free(&stage.process.tail);
@@ -352,6 +391,7 @@ void rehearsal_stage_run(const struct rehearsal_order *order, const struct world
 void rehearsal_outcome_free(struct rehearsal_outcome *outcome) {
   rehearsal_judge_free(&outcome->judge);
   text_free(&outcome->tail);
+  text_free(&outcome->hidden_files);
   script_facts_free(&outcome->facts);
   gap_record_clear(&outcome->gaps);
 }

@@ -21,7 +21,8 @@ enum rehearsal_ending {
 
 enum { REHEARSAL_WAIT_HOURS = 3, REHEARSAL_SILENT_MINUTES = 2 };
 
-/* Only a rehearsal records this row of differences.def. */
+/* Only a rehearsal records these rows of differences.def. */
+#define REHEARSAL_JOB_GAP      "a host that goes down before a job was awaited"
 #define REHEARSAL_SURVIVAL_GAP "going on after the restart of the own computer"
 
 struct rehearsal_order {
@@ -35,10 +36,11 @@ struct rehearsal_order {
 struct rehearsal_outcome {
   struct rehearsal_judge judge; /* its world is gone */
   enum rehearsal_ending ending;
-  int exit_code;    /* with ENDING_EXITED */
-  struct text tail; /* of the command's output */
+  int exit_code;            /* with ENDING_EXITED */
+  struct text tail;         /* of the command's output */
+  struct text hidden_files; /* lines about those that it missed because of the sandbox */
   struct script_facts facts;
-  struct gap_record gaps;
+  struct gap_record gaps; /* without those that --allow-gap accepts */
   size_t gaps_before_finding;
   bool precedes_finding[FACT_COUNT];
 };

@@ -28,7 +28,8 @@ static enum rehearsal_grade describe_migrations(const struct rehearsal_outcome *
   } else if (judge->moves.only_started.items.used > 0) {
     text_add(text, "The command only starts a migration: it exits with 0 before the arrival of ");
     wording_names(text, &judge->moves.only_started, LISTED_VMS_MAX);
-    text_add(text, ".\nSo it is not judged. Rehearse it together with what waits for the result.");
+    text_add(text, ".\nSo it is not judged. If it is meant to wait for the result, it stops "
+                   "waiting too early.");
     return GRADE_UNJUDGED;
   } else if (judge->moves.arrived.items.used > 0) {
     wording_names(text, &judge->moves.arrived, LISTED_VMS_MAX);
@@ -161,6 +162,20 @@ static void describe_run(const struct rehearse_settings *settings,
   verdict->grade = grade == GRADE_OK && text->used > without_notes ? GRADE_NOTE : grade;
 }
 
+/* A run that has only ended too early, or has overtaken a job, needs no further option. */
+static void explain_unjudged_run(const struct rehearse_settings *settings,
+                                 const struct rehearsal_outcome *outcome,
+                                 const struct cluster *cluster, struct rehearsal_verdict *verdict) {
+  if (!outcome->precedes_finding[FACT_NO_CLUSTER])
+    rehearsal_add_possible_cause(outcome, verdict->text);
+  if (!verdict->stops)
+    rehearsal_add_lost_steps(outcome, cluster, verdict->text);
+  if (outcome->hidden_files.used == 0 &&
+      ((verdict->stops && outcome->judge.moves.only_started.items.used == 0) ||
+       (outcome->judge.healthy == NULL && rehearsal_missed_something(outcome))))
+    rehearsal_add_next_step(settings, outcome, verdict->text);
+}
+
 void rehearsal_describe(const struct rehearse_settings *settings,
                         const struct rehearsal_outcome *outcome, const struct cluster *cluster,
                         struct rehearsal_evidence *evidence, struct rehearsal_verdict *verdict) {
@@ -174,12 +189,9 @@ void rehearsal_describe(const struct rehearse_settings *settings,
   rehearsal_add_doubts(evidence, outcome, cluster, text);
   if (verdict->grade == GRADE_FINDING)
     return;
-  if (verdict->stops || rehearsal_lacks_evidence(outcome)) {
+  if (verdict->stops || rehearsal_lacking_evidence(outcome) != NULL) {
     verdict->grade = GRADE_UNJUDGED;
-    if (!outcome->precedes_finding[FACT_NO_CLUSTER])
-      rehearsal_add_possible_cause(outcome, text);
-    if (outcome->judge.moves.only_started.items.used == 0 || rehearsal_missed_something(outcome))
-      rehearsal_add_next_step(settings, outcome, text);
+    explain_unjudged_run(settings, outcome, cluster, verdict);
   } else if (text->used > verdict->remarks) {
     verdict->grade = GRADE_NOTE;
   }
@@ -208,7 +220,8 @@ static enum rehearsal_run remember_details(struct rehearsal_printer *printer,
                                            const char *end) {
   struct text *own = &printer->details[run];
   for (const char *at = details; at < end; at = after_line(at)) {
-    at += strspn(at, "0123456789:");
+    if (*at == '+' && strstr(at, "  ") != NULL) /* see finding_time() */
+      at = strstr(at, "  ");
     text_add_n(own, at, (size_t)(after_line(at) - at));
   }
   for (enum rehearsal_run earlier = REHEARSAL_HEALTHY; own->used > 0 && earlier < run; earlier++)

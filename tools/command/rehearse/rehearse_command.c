@@ -1,15 +1,12 @@
 /* wsfcsim rehearse: runs a maintenance script under standard faults, and says what it risks. */
-#include "sim/planner/question_cluster.h"
 #include "sim/rehearsal/rehearsal_cluster.h"
-#include "sim/scenario/world_line.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/rehearse/rehearsal_runs.h"
+#include "tools/command/rehearse/rehearsed_cluster.h"
 #include "tools/command/run/report.h"
 #include "tools/command/subcommands.h"
 #include <string.h>
 #include <uv.h>
-
-#define RESTART_PENDING_LINE "updates * restart-pending"
 
 static bool read_run_name(const struct command_option *option, const char *text, void *field) {
   enum rehearsal_run *run = field;
@@ -18,6 +15,20 @@ static bool read_run_name(const struct command_option *option, const char *text,
     if (strcmp(text, rehearsal_run_name(*run)) == 0)
       return true;
   return false;
+}
+
+static bool read_skipped_run(const struct command_option *option, const char *text, void *field) {
+  enum rehearsal_run run = REHEARSAL_HEALTHY;
+  if (!read_run_name(option, text, &run) || run == REHEARSAL_HEALTHY)
+    return false;
+  *(unsigned *)field |= 1U << run;
+  return true;
+}
+
+static bool read_fault(const struct command_option *option, const char *text, void *field) {
+  (void)option;
+  text_format(field, "%s\n", text);
+  return text[0] != '\0' && strchr(text, '\n') == NULL;
 }
 
 static bool read_answer(const struct command_option *option, const char *text, void *field) {
@@ -49,9 +60,19 @@ static const struct command_option rehearse_option_table[] = {
              "node. Its cluster cmdlets then need -Cluster."},
     {"--only", "RUN", read_run_name,
      OPTION_FIELD(struct rehearse_settings, only, enum rehearsal_run),
-     .expected = "healthy, full, last-vote, stays-off, stuck or source-lost",
-     .help = "Shows one run, with its faults as scenario lines and the command's output. The "
-             "healthy run still comes first, because the faults depend on it."},
+     .expected = "healthy, full, stuck, last-vote, stays-off, source-lost or own",
+     .help =
+         "Shows one run, with its faults as scenario lines, the command's output and its acts. The "
+         "healthy run still comes first, because the faults depend on it."},
+    {"--skip", "RUN", read_skipped_run,
+     OPTION_FIELD(struct rehearse_settings, skipped_runs, unsigned),
+     .expected = "full, stuck, last-vote, stays-off, source-lost or own",
+     .help = "Leaves out a run, as for a script that tolerates a missing node on purpose. The "
+             "option can be repeated."},
+    {"--fault", "LINE", read_fault, OPTION_FIELD(struct rehearse_settings, faults, struct text),
+     .expected = "a line of a scenario, such as 'fault host HV3 crash in 10min'",
+     .help = "Adds the run own, which begins with this line of a scenario. A script that stops "
+             "there has done right. The option can be repeated, for more lines in that run."},
     {"--junit", OPTION_NONEMPTY_TEXT("FILE", struct rehearse_settings, junit), .expected = "a file",
      .help = "Writes a JUnit report with a test for each run."},
     {"--time-limit", OPTION_QUANTITY("DURATION", struct rehearse_settings, time_limit),
@@ -114,69 +135,17 @@ static int withdraw_earlier_report(const char *path) {
   return ok ? EXIT_AS_EXPECTED : complain("rehearse: --junit: %s", error);
 }
 
-/* Prints the cluster's names, or its scenario. Otherwise it is like question_cluster_read(). */
-static bool build_built_in(struct question_cluster *cluster,
-                           const struct rehearse_settings *settings) {
-  const struct estate_options *estate = &settings->asked.estate;
-  const struct rehearsal_cluster wanted = {
-      .name = estate->clusters.count > 0 ? estate->clusters.name[0] : REHEARSAL_USUAL_NAME,
-      .nodes = settings->nodes,
-      .spaces_direct = estate->storage != NULL && object_name_is(estate->storage, "s2d")};
-  struct text sentence = {0};
-  *cluster = (struct question_cluster){0};
-  rehearsal_cluster_write(&wanted, &cluster->commands, &sentence);
-  bool ok = question_cluster_build(cluster);
-  const char *reason = strstr(text_get(&cluster->error), ": ");
-  if (reason != NULL) /* the line before it is in no file of the user's */
-    text_skip(&cluster->error, (size_t)(reason - cluster->error.bytes) + strlen(": "));
-  if (settings->restart_pending)
-    text_add(&cluster->commands, RESTART_PENDING_LINE "\n");
-  if (ok)
-    print_text(stdout, text_get(settings->print_scenario ? &cluster->commands : &sentence));
-  text_free(&sentence);
-  return ok;
-}
-
-static int add_management_computer(struct rehearse_settings *settings, struct world *world) {
-  char *name = settings->management_computer, line[64];
-  struct world_line answer;
-  snprintf(name, sizeof settings->management_computer, "MGMT");
-  for (unsigned i = 2; cluster_find(world_cluster(world), OBJECT_NODE, name) != CLUSTER_NONE ||
-                       object_name_is(cluster_name(world_cluster(world), OBJECT_CLUSTER, 0), name);
-       i++)
-    snprintf(name, sizeof settings->management_computer, "MGMT%u", i);
-  snprintf(line, sizeof line, "host %s memory=16GiB", name);
-  world_line_run(world, line, &answer);
-  int result = answer.ok && !answer.refused
-                   ? EXIT_AS_EXPECTED
-                   : complain("rehearse: --management-computer: %s",
-                              answer.ok ? text_get(&answer.output) : answer.error);
-  world_line_free(&answer);
-  return result;
-}
-
 static int rehearse_on_cluster(struct rehearse_settings *settings) {
   struct question_cluster cluster;
-  struct world_line pending = {.ok = true};
-  bool is_built_in = settings->asked.file_count == 0;
-  bool is_read = is_built_in ? build_built_in(&cluster, settings)
-                             : question_cluster_read(&cluster, &settings->asked);
-  const char *problem =
-      is_read ? rehearsal_examine(cluster.world, &cluster.notes) : text_get(&cluster.error);
-  int result = EXIT_AS_EXPECTED;
+  struct text sentence = {0};
+  bool is_built = rehearsed_cluster_build(settings, &cluster, &sentence);
   print_format(stderr, "%s", text_get(&cluster.notes));
-  if (problem == NULL && settings->restart_pending)
-    world_line_run(cluster.world, RESTART_PENDING_LINE, &pending);
-  if (problem != NULL)
-    result = complain("rehearse: %s%s",
-                      is_built_in ? "the built-in cluster cannot have these names: " : "", problem);
-  else if (!pending.ok)
-    result = complain("rehearse: --restart-pending: %s", pending.error);
-  else if (settings->from_outside)
-    result = add_management_computer(settings, cluster.world);
-  if (result == EXIT_AS_EXPECTED && !settings->print_scenario)
-    result = rehearsal_runs_perform(settings, cluster.world);
-  world_line_free(&pending);
+  int result = is_built ? EXIT_AS_EXPECTED : complain("rehearse: %s", text_get(&cluster.error));
+  if (is_built)
+    print_text(stdout, text_get(settings->print_scenario ? &cluster.commands : &sentence));
+  if (is_built && !settings->print_scenario)
+    result = rehearsal_runs_perform(settings, &cluster);
+  text_free(&sentence);
   question_cluster_free(&cluster);
   return result;
 }
@@ -185,7 +154,6 @@ static int rehearse_command(const struct command_line *line) {
   /* The question about patching reads what decides whether a VM can be live-migrated. */
   struct rehearse_settings settings = {.line = line,
                                        .only = REHEARSAL_RUN_COUNT,
-                                       .nodes = REHEARSAL_USUAL_NODES,
                                        .time_limit = UINT64_C(30) * 60 * 1000000,
                                        .asked = {.question.patch = true,
                                                  .may_lack_vms = true,
@@ -203,6 +171,9 @@ static int rehearse_command(const struct command_line *line) {
   if (result == EXIT_AS_EXPECTED)
     result = rehearse_on_cluster(&settings);
   text_free(&settings.answers);
+  text_free(&settings.faults);
+  text_free(&settings.wanted_cluster);
+  text_free(&settings.wanted_nodes);
   return result;
 }
 
@@ -213,15 +184,15 @@ const struct subcommand rehearse_subcommand = {
     .description =
         "Runs COMMAND several times, each time on a new copy of the cluster, and first on a "
         "healthy "
-        "one. A command that pauses or restarts nodes then finds no room for a VM, the last vote, "
-        "and a host that does not come back. One that only migrates VMs meets a migration that "
-        "fails, and one that loses its source. Exits with 1 if the command risks an outage, "
-        "reports "
-        "a false success or waits for ever for a migration, and with 2 if it cannot be judged. "
-        "The cluster is a built-in one, or any FILE that 'wsfcsim whatif' reads. pwsh starts with "
-        "the modules, and Start-Sleep passes simulated time. WARNING: Without --sandbox, "
-        "COMMAND keeps your rights and your network, so its own ssh, inventory, mail and files are "
-        "real.",
+        "one. A command that pauses or restarts nodes then finds no room for a VM, a migration "
+        "that "
+        "fails, a node or witness that is down, and a host that does not come back. One that only "
+        "migrates VMs meets a migration that fails, and one that loses its source. Exits with 1 if "
+        "the command risks an outage, reports a false success or waits for ever for a migration, "
+        "and with 2 if it cannot be judged. The cluster is a built-in one, or any FILE that "
+        "'wsfcsim whatif' reads. pwsh starts with the modules, and Start-Sleep passes simulated "
+        "time. WARNING: Without --sandbox, COMMAND keeps your rights and your network, so its own "
+        "ssh, inventory, mail and files are real.",
     .groups = {{"Options", rehearse_option_table, 0},
                {NULL, gap_option_table, offsetof(struct rehearse_settings, gaps)},
                {"The built-in cluster", built_in_option_table, 0},

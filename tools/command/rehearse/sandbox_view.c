@@ -191,6 +191,18 @@ void sandbox_view_complete(struct sandbox_view *view, const char *modules, char 
       view->paths[view->count++] = view->paths[i];
 }
 
+bool sandbox_view_shows(const struct sandbox_view *view, const char *path) {
+  return is_already_seen(view, &(struct seen_path){(char *)path, SIGHT_READ});
+}
+
+bool sandbox_view_widen(char *folder, const char *path) {
+  while (!lies_within(path, folder)) {
+    char *slash = strrchr(folder, '/');
+    slash[slash == folder] = '\0';
+  }
+  return !is_general_folder(folder);
+}
+
 void sandbox_view_free(struct sandbox_view *view) {
   while (view->count > 0)
     free(view->paths[--view->count].path);

@@ -33,6 +33,13 @@ void sandbox_view_add(struct sandbox_view *view, const char *given, enum sight s
 /* Adds the system, wsfcsim, the user's programs and modules, and the files of `command`. */
 void sandbox_view_complete(struct sandbox_view *view, const char *modules, char *const *command);
 
+/* Whether a complete view shows this file. The path must lead through no link. */
+bool sandbox_view_shows(const struct sandbox_view *view, const char *path);
+
+/* Cuts `folder` down to the nearest folder that also contains `path`. Returns false if that is one
+ * whose subfolders the sandbox leaves out, as the home folder is. */
+bool sandbox_view_widen(char *folder, const char *path);
+
 void sandbox_view_free(struct sandbox_view *view);
 
 #endif

@@ -184,6 +184,9 @@ namespace Wsfcsim
                         ["SummaryInformation"] = SummaryInformation.Get(instance, arguments),
                     },
                 ["MoveWithParameters"] = MoveWithParameters,
+                ["Reboot"] = (instance, arguments) => ShutDown(instance, "/r", 0),
+                ["Shutdown"] = (instance, arguments) => ShutDown(instance, "/s", 0),
+                ["Win32Shutdown"] = ShutDownByFlags,
                 ["AddPossibleOwner"] = (instance, arguments) =>
                     ChangeOwner(instance, arguments, ClusApi.AddClusterResourceNode),
                 ["RemovePossibleOwner"] = (instance, arguments) =>
@@ -230,6 +233,23 @@ namespace Wsfcsim
                 parameters["TurnOff"] = true; // the CIM state Disabled means turning the power off
             Run(instance.Row.Place, cmdlet, parameters);
             return Completed;
+        }
+
+        /// <summary>Returns 0, or the error number with which shutdown.exe would end.</summary>
+        private static object ShutDown(CimInstance instance, string option, object seconds) =>
+            HostPrograms.Run("shutdown", [option, "/t", seconds, "/m", instance.Row.Place.Host]).ExitCode;
+
+        // The flags are those of Microsoft's page on Win32Shutdown. 4 only adds force, and 0 logs the user off.
+        private static object ShutDownByFlags(CimInstance instance, Dictionary<string, object> arguments)
+        {
+            const int Force = 4;
+            string option = ((arguments.GetValueOrDefault("Flags") as int? ?? 0) & ~Force) switch
+            {
+                1 or 8 => "/s",
+                2 => "/r",
+                _ => throw CimError.NotModelled("Win32Shutdown with these flags", "Win32_OperatingSystem"),
+            };
+            return ShutDown(instance, option, arguments.GetValueOrDefault("Timeout") ?? 0);
         }
 
         private static object ChangeOwner(

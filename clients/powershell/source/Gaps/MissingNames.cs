@@ -86,6 +86,8 @@ namespace Wsfcsim
 
         private static void Examine(Exception exception)
         {
+            if (Library.IsRehearsal)
+                MissingSteps.HearException(exception);
             switch (exception)
             {
                 case CommandNotFoundException missing when WasToRun():
@@ -96,6 +98,8 @@ namespace Wsfcsim
                         Rehearsal.Tell("not-found", missing.CommandName);
                     if (!IsMistake(missing.CommandName))
                         Gaps.Record(GapKind.Command, missing.CommandName);
+                    if (Library.IsRehearsal)
+                        MissingSteps.HearCommand(missing.CommandName);
                     break;
                 case IOException failure when RunningScript.Command is not CmdletInfo { Name: not "New-Object" }:
                     StrayPaths.Examine(failure);

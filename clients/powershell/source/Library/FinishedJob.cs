@@ -30,6 +30,16 @@ namespace Wsfcsim
             ChildJobs.Count == 0 ? _location : string.Join(",", Children.Select(one => one.Location));
         public override string StatusMessage => "";
 
+        /// <summary>PowerShell finds this property before that of Job, also for a job's State.</summary>
+        public new JobStateInfo JobStateInfo
+        {
+            get
+            {
+                OpenJobs.HearLookAtState();
+                return base.JobStateInfo;
+            }
+        }
+
         public override void StopJob() { }
 
         /// <summary>Until End is called, the job receives what is written through Write.</summary>
@@ -51,7 +61,7 @@ namespace Wsfcsim
                 child.Finish();
             bool failed =
                 (Error.Count > 0 && Output.Count == 0)
-                || Children.Any(one => one.JobStateInfo.State == JobState.Failed);
+                || Children.Any(one => ((Job)one).JobStateInfo.State == JobState.Failed);
             SetJobState(failed ? JobState.Failed : JobState.Completed);
         }
 
@@ -62,6 +72,7 @@ namespace Wsfcsim
                 return;
             Running.Remove(caller);
             job.Finish();
+            OpenJobs.HearStart(caller);
             caller.JobRepository.Add(job);
             caller.WriteObject(job);
         }

@@ -93,6 +93,7 @@ namespace Wsfcsim
         internal static void Prepare(CommandLookupEventArgs lookup)
         {
             QuestioningHost.Install();
+            OpenJobs.HearCommand(lookup.Command?.Name ?? "");
             if (lookup.Command is ExternalScriptInfo or FunctionInfo { ModuleName: not ("" or "Wsfcsim") })
                 ScriptActs.Expect((lookup.Command as FunctionInfo)?.ScriptBlock.File ?? lookup.Command.Source);
             if (lookup.Command is ExternalScriptInfo script)
@@ -158,7 +159,8 @@ namespace Wsfcsim
             bool isTyped = isOutermost && !HostCommands.IsRemote && !Library.IsJob;
             if (frame.ScriptName is string file ? ScriptPlace.IsUsers(file) : isTyped)
                 ScriptActs.Read(script, frame.ScriptName, frame.InvocationInfo?.BoundParameters);
-            if (Regex.IsMatch(script, @"(?i)-(in|eq|contains)\s+\$env:ComputerName|\$env:ComputerName\s+-(in|eq)\b"))
+            const string OwnName = @"(\$env:ComputerName|\[(System\.)?Environment\]::MachineName|\(hostname\))";
+            if (Regex.IsMatch(script, $@"(?i)-(in|eq|contains)\s+{OwnName}|{OwnName}\s+-(in|eq)\b"))
                 Tell("compares-own-name", "yes");
             Match use = Regex.Match(script, @"(?i)\[(?!Wsfcsim\.)[\w.]+\]::(Now|UtcNow|TickCount|GetTimestamp)");
             if (use.Success)

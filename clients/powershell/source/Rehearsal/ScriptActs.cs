@@ -49,7 +49,7 @@ namespace Wsfcsim
         private static readonly List<(string Name, Ast Body, Source Source)> Functions = new();
         private static readonly HashSet<(Ast Body, bool IsOptional)> Examined = new();
 
-        /// <summary>One text of the script. Optional code is behind a parameter that nobody has set.</summary>
+        /// <summary>One text of the script. Optional code is left out by the script's own arguments.</summary>
         private record struct Source(
             Func<Ast, string> PlaceOf,
             Func<Ast, bool> IsOptional,
@@ -88,7 +88,7 @@ namespace Wsfcsim
                     return;
                 ScriptBlockAst script = Parser.ParseInput(text, out _, out _);
                 Func<Ast, bool> isOptional =
-                    arguments != null ? new UnsetParameters(script, arguments).Guard : _ => false;
+                    arguments != null ? new ParameterGuards(script, arguments).LeaveOut : _ => false;
                 Examine(script, new Source(PlaceOf, isOptional, Path.GetDirectoryName(file), RunsText.IsMatch(text)));
                 ExamineNamedFunctions();
             }

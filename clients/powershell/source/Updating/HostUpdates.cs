@@ -18,9 +18,15 @@ namespace Wsfcsim
         private static Answer Run(string line, string host)
         {
             Answer answer = Library.Run($"{line} -ComputerName {Lines.Quote(host)}");
+            if (line.StartsWith("Install-", System.StringComparison.Ordinal))
+                foreach (Record update in answer.Values.Where(one => one.Text("Result") == "Installed"))
+                    Installed(host).Write(update.Text("KB"), HostClock.Now());
             CimSubscription.Deliver();
             return answer;
         }
+
+        /// <summary>When each update was installed, by its KB number. The model keeps only those that are pending.</summary>
+        internal static HostStore Installed(string host) => new(host, "updates");
 
         internal static IReadOnlyList<Record> Pending(string host) => Run("Get-WindowsUpdate", host).OrThrow().Values;
 
@@ -71,6 +77,18 @@ namespace Wsfcsim
                     .Select(one => $"{PSObject.AsPSObject(one).Properties["ComputerName"]?.Value ?? one}")
                     .ToArray()
             );
+
+        /// <summary>With a restart pending on its own computer, the real module asks whether to restart now.</summary>
+        public static void NoteRestartQuestion(string host)
+        {
+            if (
+                Library.IsRehearsal
+                && HostTasks.Origin == null
+                && CimSchema.Same(host, Library.Computer)
+                && IsRestartPending(host)
+            )
+                Rehearsal.Tell("restart-question", ScriptPlace.Current());
+        }
 
         /// <summary>Runs a cmdlet of windows_update_cmdlets.c, writes its errors and returns its objects.</summary>
         public static object[] Send(PSCmdlet caller, string line, string host)

@@ -1,0 +1,55 @@
+// Tells a rehearsal whether a script has waited for the jobs of -AsJob. Here they are finished at once, which hides the
+// mistake of a script that does not wait (sim/rehearsal/rehearsal_steps.h).
+#nullable enable
+using System.Linq;
+using System.Management.Automation;
+using System.Text.RegularExpressions;
+
+namespace Wsfcsim
+{
+    internal static class OpenJobs
+    {
+        private const string Waits = @"(?i)\b(Wait-Job|Receive-Job|wjb|rcjb)\b";
+
+        private static bool _isAnyOpen;
+
+        /// <summary>The commands of a pipeline are looked up before it runs, so one that waits is seen in its text.</summary>
+        internal static void HearStart(PSCmdlet caller)
+        {
+            if (!Library.IsRehearsal || IsRunning(Waits))
+                return;
+            _isAnyOpen = true;
+            Rehearsal.Tell("at", ScriptPlace.Current());
+            Rehearsal.Tell("open-job", caller.MyInvocation.MyCommand.Name);
+        }
+
+        /// <summary>Called whenever a command has been found.</summary>
+        internal static void HearCommand(string name)
+        {
+            if (
+                _isAnyOpen
+                && (
+                    Regex.IsMatch(name, Waits)
+                    || (name is "Get-Job" or "gjb" && MissingNames.StatementHas(@"\bState\b"))
+                )
+            )
+                Close();
+        }
+
+        /// <summary>A script may poll the state of a job. PowerShell also reads it, through $this, to display the job.</summary>
+        internal static void HearLookAtState()
+        {
+            if (_isAnyOpen && IsRunning(@"(?is)^(?!.*\$this\b).*State") && !IsRunning(@"(?i)\s-AsJob\b"))
+                Close();
+        }
+
+        private static bool IsRunning(string statement) =>
+            RunningScript.Frames.Any(frame => Regex.IsMatch(frame.Position?.Text ?? "", statement));
+
+        private static void Close()
+        {
+            _isAnyOpen = false;
+            Rehearsal.Tell("open-job", "");
+        }
+    }
+}
