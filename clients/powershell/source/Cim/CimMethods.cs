@@ -243,13 +243,15 @@ namespace Wsfcsim
         private static object ShutDownByFlags(CimInstance instance, Dictionary<string, object> arguments)
         {
             const int Force = 4;
-            string option = ((arguments.GetValueOrDefault("Flags") as int? ?? 0) & ~Force) switch
+            arguments.TryGetValue("Flags", out object flags);
+            arguments.TryGetValue("Timeout", out object seconds);
+            string option = ((flags as int? ?? 0) & ~Force) switch
             {
                 1 or 8 => "/s",
                 2 => "/r",
                 _ => throw CimError.NotModelled("Win32Shutdown with these flags", "Win32_OperatingSystem"),
             };
-            return ShutDown(instance, option, arguments.GetValueOrDefault("Timeout") ?? 0);
+            return ShutDown(instance, option, seconds ?? 0);
         }
 
         private static object ChangeOwner(

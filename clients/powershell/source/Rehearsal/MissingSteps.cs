@@ -61,8 +61,9 @@ namespace Wsfcsim
                     .ScriptAt(position)
                     .Find(
                         node =>
-                            node is TryStatementAst { Body.Statements: [PipelineAst or AssignmentStatementAst] } attempt
-                            && attempt.Body.Statements[0].Extent is var only
+                            node is TryStatementAst { Body.Statements: { Count: 1 } statements }
+                            && statements[0] is PipelineAst or AssignmentStatementAst
+                            && statements[0].Extent is var only
                             && (only.StartOffset, only.EndOffset) == (position.StartOffset, position.EndOffset),
                         true
                     ) != null;

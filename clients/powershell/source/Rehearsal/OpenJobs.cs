@@ -13,7 +13,7 @@ namespace Wsfcsim
 
         private static bool _isAnyOpen;
 
-        /// <summary>The commands of a pipeline are looked up before it runs, so one that waits is seen in its text.</summary>
+        /// <summary>A pipeline's commands are looked up before it runs, so only its text shows a wait.</summary>
         internal static void HearStart(PSCmdlet caller)
         {
             if (!Library.IsRehearsal || IsRunning(Waits))
@@ -36,7 +36,7 @@ namespace Wsfcsim
                 Close();
         }
 
-        /// <summary>A script may poll the state of a job. PowerShell also reads it, through $this, to display the job.</summary>
+        /// <summary>A script may poll a job's state. PowerShell also reads it, through $this, for display.</summary>
         internal static void HearLookAtState()
         {
             if (_isAnyOpen && IsRunning(@"(?is)^(?!.*\$this\b).*State") && !IsRunning(@"(?i)\s-AsJob\b"))

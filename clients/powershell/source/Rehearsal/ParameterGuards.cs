@@ -15,7 +15,13 @@ namespace Wsfcsim
         private const string Bound = "PSBoundParameters",
             BoundCopy = "wsfcsimBoundParameters";
 
-        private static readonly string[] PureMethods = ["ContainsKey", "Contains", "IsNullOrEmpty", "IsNullOrWhiteSpace"];
+        private static readonly string[] PureMethods =
+        [
+            "ContainsKey",
+            "Contains",
+            "IsNullOrEmpty",
+            "IsNullOrWhiteSpace",
+        ];
 
         // The parameters whose values are known, and never change.
         private readonly Dictionary<string, object?> _values = new(StringComparer.OrdinalIgnoreCase);
@@ -37,7 +43,7 @@ namespace Wsfcsim
             _values[Bound] = given;
         }
 
-        /// <summary>Whether the arguments keep the node from running, or switch it off, as in -AutoReboot:$Reboot.</summary>
+        /// <summary>Whether the arguments skip the node, or switch it off as in -AutoReboot:$Reboot.</summary>
         internal bool LeaveOut(Ast node) =>
             Truth((node as CommandParameterAst)?.Argument) == false
             || RemoteScript.Ancestors(node).Prepend(node).Any(one => IsNotChosen(one) || FollowsReturn(one));
@@ -84,7 +90,9 @@ namespace Wsfcsim
                     .Create(Regex.Replace(text, $@"(?i)(?<=\$){Bound}\b", BoundCopy))
                     .InvokeWithContext(
                         null,
-                        _values.Select(one => new PSVariable(one.Key == Bound ? BoundCopy : one.Key, one.Value)).ToList()
+                        _values
+                            .Select(one => new PSVariable(one.Key == Bound ? BoundCopy : one.Key, one.Value))
+                            .ToList()
                     );
             }
             catch (RuntimeException)

@@ -37,8 +37,8 @@ namespace Wsfcsim
             foreach (string host in HostCommands.Targets(this, ComputerName))
             {
                 var found = Installed(host).Where(update => IsWanted(update.Key)).ToList();
-                foreach ((string id, DateTime installed) in found)
-                    WriteObject(Describe(host, id, installed));
+                foreach (KeyValuePair<string, DateTime> update in found)
+                    WriteObject(Describe(host, update.Key, update.Value));
                 if (found.Count == 0 && Id != null)
                     HostCommands.WriteMissing(
                         this,
@@ -57,8 +57,8 @@ namespace Wsfcsim
         private static Dictionary<string, DateTime> Installed(string host)
         {
             var updates = new Dictionary<string, DateTime> { [FirstUpdate] = HostClock.At(TimeSpan.Zero) };
-            foreach ((string id, object? installed) in HostUpdates.Installed(host).Read())
-                updates[id] = (DateTime)installed!;
+            foreach (KeyValuePair<string, object?> update in HostUpdates.Installed(host).Read())
+                updates[update.Key] = (DateTime)update.Value!;
             // An updating run or a scenario may have installed some, and nothing has kept their names.
             if (updates.Count == 1 && HostUpdates.Pending(host).Count == 0)
                 Gaps.Record(GapKind.Command, "Get-HotFix");

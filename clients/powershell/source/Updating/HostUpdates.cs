@@ -25,7 +25,7 @@ namespace Wsfcsim
             return answer;
         }
 
-        /// <summary>When each update was installed, by its KB number. The model keeps only those that are pending.</summary>
+        /// <summary>When each update was installed, by its KB number. The model keeps only pending ones.</summary>
         internal static HostStore Installed(string host) => new(host, "updates");
 
         internal static IReadOnlyList<Record> Pending(string host) => Run("Get-WindowsUpdate", host).OrThrow().Values;
