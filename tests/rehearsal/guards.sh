@@ -37,9 +37,10 @@ in_wsl() {
 reached() { expect 0 "^$*\$" sh -c 'LC_ALL=C sort reached | xargs'; }
 
 # --- every way to start a program ---
-for subcommand in 'rehearse --strict --only healthy -- pwsh' 'powershell --strict --'; do
+# The rehearsal is not judged, because the programs are missing between a pause and its resume.
+for trial in '2 rehearse --strict --only healthy -- pwsh' '1 powershell --strict --'; do
   # shellcheck disable=SC2086 # a list of words
-  expect 1 '' in_wsl wsfcsim $subcommand -NoProfile -File "$ways" "$system"
+  expect "${trial%% *}" '' in_wsl wsfcsim ${trial#* } -NoProfile -File "$ways" "$system"
   cp out gaps
   reached
   for name in $(echo "$names" | grep -i '^gap'); do
@@ -47,7 +48,7 @@ for subcommand in 'rehearse --strict --only healthy -- pwsh' 'powershell --stric
   done
 done
 # Each of these ways does start its program if that is allowed, except that a remote block never starts one.
-expect 0 '' in_wsl env WSFCSIM_ALLOW_WINDOWS_PROGRAMS=1 wsfcsim rehearse --only healthy -- pwsh -NoProfile -File "$ways" "$system"
+expect 0 '' in_wsl env WSFCSIM_ALLOW_WINDOWS_PROGRAMS=1 wsfcsim rehearse --only healthy --allow-gap gap-remote.exe -- pwsh -NoProfile -File "$ways" "$system"
 reached "$(echo "$names" | grep -v remote | xargs)"
 
 # --- which programs are refused ---

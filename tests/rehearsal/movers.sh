@@ -17,8 +17,8 @@ trial() {
     shift 2
     "$wsfcsim" rehearse "$@" >"$count.out" 2>&1
     got=$?
-    [ "$got" = "$code" ] && tr -s '\n ' '  ' <"$count.out" | grep -qE -e "$pattern" ||
-      { printf 'FAILED %s\n  expected exit %s and /%s/, got exit %s and:\n' "$*" "$code" "$pattern" "$got" && cat "$count.out"; } >"$count.failed"
+    [ "$got" = "$code" ] && tr -s '\n ' '  ' <"$count.out" | grep -qE -e "$pattern" && exit
+    { printf 'FAILED %s\n  expected exit %s and /%s/, got exit %s and:\n' "$*" "$code" "$pattern" "$got" && cat "$count.out"; } >"$count.failed"
   ) &
 }
 
