@@ -44,9 +44,9 @@ enum rehearsal_act {
 struct requested_moves {
   struct watched_move *vms;
   bool has_request, has_canceled;
-  bool has_lost_service; /* a Cluster service has crashed */
-  uint64_t last_request; /* its simulated time */
-  uint32_t copies;       /* live ones, also of drains, that began to copy memory */
+  bool has_lost_service;               /* a Cluster service has crashed */
+  uint64_t last_request, last_arrival; /* simulated times */
+  uint32_t copies;                     /* live ones, also of drains, that began to copy memory */
   struct string_list arrived, only_started; /* names of VMs, when the command exited with 0 */
 };
 

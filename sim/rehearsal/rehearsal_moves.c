@@ -133,11 +133,19 @@ static bool is_move_request(enum event_kind kind) {
   return kind == EVENT_MOVE_GROUP || kind == EVENT_MOVE_GROUP_LIVE;
 }
 
+/* After a quick migration, the guest is started again. */
+static bool is_arrival(const struct change *change) {
+  return (change->property == PROPERTY_MIGRATION_PHASE && change->after == MIGRATION_OWNED) ||
+         (change->property == PROPERTY_VM_STATE && change->after == VM_ENABLED);
+}
+
 void rehearsal_moves_hear_change(struct rehearsal_judge *judge, const struct heard_step *step,
                                  const struct change *change) {
   if (change->subject >= judge->vm_count)
     return;
   struct watched_move *move = &judge->moves.vms[change->subject];
+  if (move->is_asked && is_arrival(change))
+    judge->moves.last_arrival = world_now(judge->world);
   if (change->property == PROPERTY_MIGRATION_PHASE)
     hear_phase(judge, step->cluster, change);
   /* A command may stop a VM on purpose once it has arrived. */

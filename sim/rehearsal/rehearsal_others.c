@@ -71,8 +71,13 @@ static void report_overlap(struct rehearsal_judge *judge, const struct cluster *
     return;
   judge->finds_missing_node = judge->may_find_loss = true;
   describe_overlap(judge, cluster, request, other, finding);
-  text_add(finding, "A careful script checks before each node that all other nodes are Up, and "
-                    "stops otherwise.\n");
+  bool is_leaving =
+      cluster_node(cluster, other)->state != NODE_DOWN && is_going_down(judge, cluster, other);
+  text_add(finding,
+           is_leaving ? "A node is still Up just after the request. A careful script waits until "
+                        "it has been down, and is Up again.\n"
+                      : "A careful script checks before each node that all other nodes are Up, and "
+                        "stops otherwise.\n");
 }
 
 void rehearsal_others_judge(struct rehearsal_judge *judge, const struct cluster *cluster,

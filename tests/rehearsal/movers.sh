@@ -37,6 +37,7 @@ clients() {
       cluster.scn -- "$mover" "$wait" ended state
   done
   trial 0 'healthy ok WEB arrived after [23]' cluster.scn --only healthy -- "$mover" spin ended checked
+  lines 0 'healthy ok WEB arrived after [23][.0-9]* s' 'tell "Move-ClusterVirtualMachineRole WEB HV2 -Wait 0" "advance 2min"' --only healthy
   trial 0 'No finding in 3 runs' cluster.scn -- "$mover" infinite ended retry
   trial 1 'stuck FINDING .* success .* source-lost FINDING' cluster.scn -- "$mover" infinite ended ignored
   trial 1 'stuck FINDING .* No migration is under way any more, but the command still waits' \

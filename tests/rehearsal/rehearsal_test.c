@@ -200,7 +200,7 @@ Test(rehearsal, judges_the_act_and_not_the_luck) {
            "C"),
        "C was restarted while B was still paused.", REHEARSAL_HEALTHY, true},
       {FOUR, DRAIN("B") "shutdown B restart\nResume-ClusterNode B\nshutdown C restart\n",
-       "C was restarted while B was going down.", REHEARSAL_HEALTHY, true},
+       "C was restarted while B was going down.\nA node is still Up", REHEARSAL_HEALTHY, true},
       /* Two at a time are meant, but not a third. */
       {FOUR, BOTH("B", "C"), NOTE "together on purpose", REHEARSAL_HEALTHY, false},
       {FOUR, BOTH("B", "C"), NOTE "together on purpose", REHEARSAL_STAYS_OFF, true},

@@ -52,6 +52,7 @@ expect 0 '^last-vote +skipped +--skip leaves it out' rehearse "$restart" --skip 
 expect 2 'expected full, stuck' rehearse true --skip healthy
 expect 1 '^own +FINDING' rehearse "$restart" --only own --fault 'fault host HV3 crash'
 has 'HV1 was restarted while HV3 was down'
+cp out own && expect 1 '' grep -e 'add --skip' own
 expect 0 '^own +ok .*refused to begin' rehearse '! tell Get-ClusterNode | grep -q Down || exit 1; '"$restart" --only own --fault 'fault host HV3 crash'
 # The command is not blamed for the VMs that a later fault stops, and does not pass a fault that never came.
 expect 0 '^own +ok' rehearse 'tell "Suspend-ClusterNode HV3 -Drain -Wait" "advance 20min"' --only own --fault 'fault host HV1 crash in 5min'

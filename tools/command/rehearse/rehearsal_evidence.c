@@ -144,8 +144,10 @@ void rehearsal_add_lost_steps(const struct rehearsal_outcome *outcome,
   text_format(text, "%s was %s although nothing had waited for the job of ",
               host_name(cluster, judge->early_takedown.node), judge->early_takedown.verb);
   add_step(&judge->overtaken_job, text);
-  text_add(text, ".\nHere that job was finished at once, but Windows may still run it. Wait-Job "
-                 "waits for it; --allow-gap '*job was awaited' accepts it as it is.\n");
+  text_add(text, ".\nHere the script was held until that job had ended, but Windows may still run "
+                 "it.\nWait-Job "
+                 "waits for it, unless its -Timeout is too short; --allow-gap '*job was awaited' "
+                 "accepts it as it is.\n");
 }
 
 /* Begins a sentence with them, unless there are none. Returns their number. */

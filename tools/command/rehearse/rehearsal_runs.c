@@ -202,7 +202,8 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   if (verdict.grade == GRADE_UNJUDGED && rehearsal->lacking_evidence == NULL)
     rehearsal->lacking_evidence = rehearsal_lacking_evidence(outcome);
   if (verdict.grade == GRADE_FINDING && outcome->judge.finds_missing_node &&
-      run != REHEARSAL_HEALTHY)
+      run != REHEARSAL_HEALTHY && run != REHEARSAL_OWN &&
+      !rehearsal->healthy.judge.finds_missing_node)
     text_format(verdict.text, "If it tolerates a missing node on purpose, add --skip %s.\n",
                 rehearsal_run_name(run));
   if (run != REHEARSAL_HEALTHY && verdict.grade <= GRADE_NOTE)

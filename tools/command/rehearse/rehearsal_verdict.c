@@ -33,8 +33,10 @@ static enum rehearsal_grade describe_migrations(const struct rehearsal_outcome *
     return GRADE_UNJUDGED;
   } else if (judge->moves.arrived.items.used > 0) {
     wording_names(text, &judge->moves.arrived, LISTED_VMS_MAX);
-    text_format(text, " arrived after %s.",
-                wording_round_duration(judge->ended - judge->began).text);
+    uint64_t arrival = judge->moves.last_arrival;
+    if (arrival <= judge->began || arrival > judge->ended)
+      arrival = judge->ended;
+    text_format(text, " arrived after %s.", wording_round_duration(arrival - judge->began).text);
   } else {
     text_add(text, "The command exited with 0.");
   }

@@ -1,5 +1,6 @@
 // The job that -AsJob returns. The work is done before the command returns, because all runspaces share one clock.
 #nullable enable
+using System;
 using System.Collections.Generic;
 using System.Linq;
 using System.Management.Automation;
@@ -13,6 +14,7 @@ namespace Wsfcsim
             new ConditionalWeakTable<Cmdlet, FinishedJob>();
 
         private readonly string _location;
+        private readonly TimeSpan _began = OpenJobs.Now();
 
         private FinishedJob(string command, string? name, string location)
             : base(command, name)
@@ -72,7 +74,7 @@ namespace Wsfcsim
                 return;
             Running.Remove(caller);
             job.Finish();
-            OpenJobs.HearStart(caller);
+            OpenJobs.HearStart(caller, OpenJobs.Now() - job._began);
             caller.JobRepository.Add(job);
             caller.WriteObject(job);
         }
