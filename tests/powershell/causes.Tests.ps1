@@ -75,6 +75,7 @@ Describe 'A failure' {
         @{ Command = 'Move-ClusterGroup Files -Node NODE3'; Fault = 'fault storage NODE3 lost'; Cause = 'reach the disk' }
         @{ Command = 'Move-ClusterSharedVolume "Cluster Disk 1" -Node NODE3'; Fault = 'fault storage NODE3 lost'; Cause = 'reach the disk' }
         @{ Command = 'Move-ClusterVirtualMachineRole WEB01 -Node NODE3'; Fault = 'fault host NODE2 crash in 1s'; Cause = 'left the cluster' }
+        @{ Command = 'Move-ClusterVirtualMachineRole WEB01 -Node NODE3'; Fault = 'fault host NODE2 crash in 5s'; Cause = 'left the cluster' }
         @{ Command = 'Move-ClusterVirtualMachineRole WEB01 -Node NODE3 -MigrationType Quick'; Fault = 'fault memory NODE3 taken=62GiB'; Cause = 'memory' }
     ) {
         Invoke-Wsfcsim $Fault

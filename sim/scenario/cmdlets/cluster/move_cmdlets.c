@@ -3,6 +3,7 @@
 #include "model/machines/vm_migration.h"
 #include "model/placement/affinity_rule.h"
 #include "model/reports/describe.h"
+#include "model/state/corrected_rule.h"
 #include "sim/scenario/cmdlets/cluster/group_moving.h"
 #include "sim/scenario/cmdlets/cluster/taken_disks.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
@@ -100,6 +101,15 @@ static uint32_t start_by_group_move(struct scenario *scenario, HCLUSTER cluster,
   return status == WIN32_IO_PENDING ? (uint32_t)WIN32_SUCCESS : status;
 }
 
+/* A role that loses its source stays Pending until it fails over, perhaps to its destination. */
+static bool has_arrived_by_failover(const struct scenario *scenario, const char *name) {
+  char text[MIGRATION_FAILURE_SIZE];
+  return scenario->world != NULL &&
+         rule_is_corrected(world_view(scenario->world, 0), RULE_VISIBLE_MOVES) &&
+         logged_failure_of_migration(scenario, name, scenario->started_at, text)[0] != '\0' &&
+         !logged_migration_succeeded(scenario, name, scenario->started_at);
+}
+
 /* Success is the group Online on the destination (os-win's completion test, MIG-039); PartialOnline
  * where another member was offline before.  Without a node, any owner but `from` is the
  * destination. */
@@ -111,7 +121,8 @@ static void judge_move(struct cmdlet *cmdlet, const char *name, const char *node
   uint64_t state = 0, reason = 0;
   (void)reader_group(scenario, cmdlet->cluster, name, &role);
   bool there = node == NULL ? !object_name_is(from, role.owner) : object_name_is(node, role.owner);
-  if (there && (role.state == GROUP_ONLINE || role.state == GROUP_PARTIAL_ONLINE))
+  if (there && (role.state == GROUP_ONLINE || role.state == GROUP_PARTIAL_ONLINE) &&
+      !has_arrived_by_failover(scenario, name))
     return;
   if (reader_vm_resource(scenario, cmdlet->cluster, name, resource)) {
     (void)machine_number(scenario, cmdlet->cluster, resource, "MigrationState", &state);
