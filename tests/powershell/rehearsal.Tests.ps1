@@ -22,7 +22,7 @@ Describe 'wsfcsim rehearse' {
         }
         @{
             Script = 'ignores-the-others.ps1'; Code = 1
-            Output = 'healthy *ok*full *note*left HV1 paused*last-vote *FINDING*lost quorum*stays-off *FINDING*HV1 is Down*'
+            Output = 'healthy *ok*full *note*left HV1 paused*last-vote *FINDING*lost quorum*stays-off *FINDING*HV2 was restarted while HV1 was down*'
         }
     ) {
         Invoke-Rehearsal --management-computer '--' pwsh -NoProfile -File $folder/$Script PROD | Should -BeLike "The command's files*$Output"

@@ -37,8 +37,8 @@ while ((Get-ClusterNode HV2).State -ne 'Up' -and [datetime]::Now -lt $end) { }
     }
 
     It 'is told what to try after <Text>' -ForEach @(
-        @{ Text = 'Suspend-ClusterNode HV1 -Cluster LAB -Drain -Wait; Wsfcsim\Restart-Computer HV1'; Advice = 'ERROR    The cluster is called PROD*--cluster LAB -- ' }
-        @{ Text = 'Invoke-Command N7 { 1 }; Get-CimInstance Win32_BIOS -ComputerName N8'; Advice = 'ERROR    The hosts*N7 and N8*--nodes *N7,N8,HV1' }
+        @{ Text = 'Suspend-ClusterNode HV1 -Cluster LAB -Drain -Wait; Wsfcsim\Restart-Computer HV1'; Advice = 'seems to need --cluster LAB, so the healthy run is repeated*Restarted HV1' }
+        @{ Text = 'Invoke-Command N7 { 1 }; Get-CimInstance Win32_BIOS -ComputerName N8'; Advice = 'seems to need --nodes N7,N8,HV1, so the healthy run is repeated*SerialNumber*N8' }
         @{ Text = 'Read-Host "Go on? (y/n)"'; Advice = '"Go on? (y/n)" (s.ps1:1)*--yes -- ' }
         @{ Text = 'Read-Host "Ticket number"'; Advice = "--answer 'Ticket number=TEXT' -- " }
         @{ Text = 'Get-WURebootStatus -Silent'; Advice = '--restart-pending -- ' }
