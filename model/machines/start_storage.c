@@ -28,6 +28,12 @@ static bool disk_is_coming(const struct cluster *cluster, uint32_t index) {
            !node_takes_part(cluster, group->owner)));
 }
 
+/* The wait for a set can outlast RestartPeriod, and then the restarts never end (FOV-013). */
+static bool restart_waits_for_set(const struct cluster *cluster, const struct resource *disk) {
+  return disk->state == RESOURCE_FAILED && cluster_group(cluster, disk->group)->waits_for_set &&
+         rule_is_corrected(cluster, RULE_HELD_DISKS);
+}
+
 static unsigned rate_cluster_disk(const struct cluster *cluster, uint32_t volume, uint32_t host) {
   if (file_volume_kind(volume) != FILE_VOLUME_DISK)
     return START_STORAGE_READY;
@@ -36,6 +42,8 @@ static unsigned rate_cluster_disk(const struct cluster *cluster, uint32_t volume
     return START_STORAGE_ELSEWHERE;
   const struct resource *disk = cluster_resource(cluster, index);
   bool is_shared = disk->shared_volume != 0;
+  if (restart_waits_for_set(cluster, disk))
+    return START_STORAGE_OFFLINE;
   if (is_shared && shared_volume_state(cluster, index, host) == SHARED_VOLUME_PAUSED)
     return START_STORAGE_COMING;
   if (file_volume_is_mounted(cluster, volume, host))
