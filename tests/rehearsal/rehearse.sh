@@ -58,6 +58,8 @@ expect 0 '^own +ok .*refused to begin' rehearse '! tell Get-ClusterNode | grep -
 expect 0 '^own +ok' rehearse 'tell "Suspend-ClusterNode HV3 -Drain -Wait" "advance 20min"' --only own --fault 'fault host HV1 crash in 5min'
 expect 2 "'host HV3 crash' has not happened" rehearse "$restart" --only own --fault 'fault host HV3 crash in 1d'
 expect 2 '^own +ERROR .*HV9' rehearse "$drain" --skip full --skip stuck --fault 'fault host HV9 crash'
+# It is reported before the standard runs, whose findings would make the exit code 1.
+expect 2 '^own +ERROR .*HV9' rehearse "$drain; true" --fault 'fault host HV9 crash'
 expect 2 'It needs --fault' rehearse "$drain" --only own
 
 # Nothing can be judged.

@@ -224,6 +224,10 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   return result;
 }
 
+static bool has_own_run(const struct rehearse_settings *settings) {
+  return settings->faults.used > 0 && (settings->skipped_runs >> REHEARSAL_OWN & 1) == 0;
+}
+
 /* Leaves setup->world NULL, with the reason, if the run does not take place. */
 static bool set_run_up(const struct rehearsal *rehearsal, enum rehearsal_run run,
                        struct rehearsal_setup *setup) {
@@ -245,8 +249,7 @@ static int rehearse_run(struct rehearsal *rehearsal, enum rehearsal_run run) {
   struct rehearsal_setup setup;
   struct rehearsal_outcome outcome = {0};
   /* A fault of the user's that cannot be set up must not end as a skipped run beside a pass. */
-  bool is_needed = run == REHEARSAL_HEALTHY || (run == REHEARSAL_OWN && settings->faults.used > 0 &&
-                                                (settings->skipped_runs >> run & 1) == 0);
+  bool is_needed = run == REHEARSAL_HEALTHY || (run == REHEARSAL_OWN && has_own_run(settings));
   const struct rehearsal_verdict impossible = {.grade = is_needed ? GRADE_UNJUDGED : GRADE_SKIPPED,
                                                .stops = is_needed,
                                                .text = &setup.sentence};
@@ -322,10 +325,22 @@ static bool is_listed(const struct rehearsal *rehearsal, enum rehearsal_run run)
          (run != REHEARSAL_OWN || rehearsal->settings->faults.used > 0);
 }
 
+/* Only after the healthy run does the cluster have the names that the user's fault may use. */
+static bool has_impossible_fault(const struct rehearsal *rehearsal) {
+  struct rehearsal_setup setup;
+  if (!has_own_run(rehearsal->settings))
+    return false;
+  bool is_impossible = set_run_up(rehearsal, REHEARSAL_OWN, &setup) && setup.world == NULL;
+  rehearsal_setup_free(&setup);
+  return is_impossible;
+}
+
 static int rehearse_runs(struct rehearsal *rehearsal) {
   const struct rehearse_settings *settings = rehearsal->settings;
   bool runs_all = settings->only == REHEARSAL_RUN_COUNT;
   int result = rehearse_healthy_run(rehearsal);
+  if (result == EXIT_AS_EXPECTED && runs_all && has_impossible_fault(rehearsal))
+    result = rehearse_run(rehearsal, REHEARSAL_OWN);
   for (enum rehearsal_run run = REHEARSAL_FULL; run < REHEARSAL_RUN_COUNT; run++)
     if (result == EXIT_AS_EXPECTED &&
         (runs_all ? is_listed(rehearsal, run) : settings->only == run))
