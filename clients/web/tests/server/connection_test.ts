@@ -87,9 +87,10 @@ withServer('a command waits while the clock is paused, and a hint leaves it alon
   const move = connection.run(MOVE);
   const before = await until(connection, migrates);
   assert.equal((await connection.run('hint')).output, 'Live.\n');
+  // The next event is that the role turns Pending.
   await connection.step();
   const stepped = await connection.frame({});
-  assert.deepEqual([stepped.time - before.time, stepped.ticking], [1_000_000, false]);
+  assert.deepEqual([stepped.time - before.time, stepped.ticking], [100_000, false]);
   await connection.setClock({ mode: 'auto', speed: 600 });
   assert.equal((await move).result, 'done');
   await connection.setClock({ mode: 'paused', speed: 600 });
