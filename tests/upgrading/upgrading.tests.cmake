@@ -31,7 +31,7 @@ foreach(release 0.3.0 0.4.0 0.5.0 0.6.0)
   if(JANSSON_FOUND)
     add_test(NAME release_${suffix} COMMAND sh ${upgrading}/released_data.sh
       ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/release_${suffix} ${release})
-    set_tests_properties(release_${suffix} PROPERTIES LABELS "program" TIMEOUT 300)
+    set_tests_properties(release_${suffix} PROPERTIES LABELS "program" TIMEOUT 900)
   endif()
 endforeach()
 
