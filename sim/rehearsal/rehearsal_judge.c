@@ -200,10 +200,10 @@ static struct text *begin_loss(struct rehearsal_judge *judge, const struct clust
   const struct takedown *cause = &judge->last_takedown;
   if (cause->node == CLUSTER_NONE || judge->cluster_stopped || judge->is_emptied)
     return NULL;
-  if (judge->may_find_loss) /* the loss says more than that another node was missing */
+  if (judge->may_find_loss) { /* the loss says more than that another node was missing */
     text_clear(&judge->finding);
-  judge->finds_missing_node = judge->finds_missing_node && !judge->may_find_loss;
-  judge->may_find_loss = false;
+    judge->finds_missing_node = judge->may_find_loss = false;
+  }
   struct text *finding = finding_begin(judge, cause->node, cause->at);
   if (finding != NULL)
     text_format(finding, "%s was %s, and ", cluster_name(cluster, OBJECT_NODE, cause->node),

@@ -43,8 +43,9 @@ static uint64_t absent_others(const struct rehearsal_judge *judge, const struct 
 static uint64_t absent_on_purpose(struct rehearsal_judge *judge, uint32_t node, uint64_t absent) {
   if (judge->healthy != NULL)
     return absent & judge->healthy->nodes[node].down_with;
-  judge->nodes[node].down_with |= absent & judge->touched & ~judge->resume_tried;
-  return absent & judge->touched & ~judge->resume_tried;
+  uint64_t meant = absent & judge->touched & ~judge->resume_tried;
+  judge->nodes[node].down_with |= meant;
+  return meant;
 }
 
 static void describe_overlap(const struct rehearsal_judge *judge, const struct cluster *cluster,
