@@ -35,10 +35,15 @@ static bool wrong_format(char *problem, size_t room, const char *what) {
   return false;
 }
 
+const char *store_problem_text(int result) {
+  return result == SQLITE_CORRUPT ? "the database cannot be read: it is damaged"
+                                  : sqlite3_errstr(result);
+}
+
 bool store_format_check(struct store *store, char *problem, size_t room) {
   int64_t id = 0, version = 0, size = 0;
   if (!store_query_number(store->db, "PRAGMA application_id", &id))
-    return wrong_format(problem, room, sqlite3_errmsg(store->db));
+    return wrong_format(problem, room, store_problem_text(sqlite3_errcode(store->db)));
   if (id != STORE_APPLICATION_ID)
     return wrong_format(problem, room, "this is not a wsfcsim database");
   if (!store_query_number(store->db, "PRAGMA user_version", &version) || version < 1)
@@ -81,11 +86,11 @@ static bool run_sql(struct store *store, char *sql) {
   return ok;
 }
 
-static bool has_column(struct store *store, enum store_table table, const char *column) {
+static bool has_column(struct store *store, const char *table, const char *column) {
   char sql[160];
   int64_t found = 0;
-  snprintf(sql, sizeof sql, "SELECT count(*) FROM pragma_table_info('%s') WHERE name = '%s'",
-           store_table_shape(table)->name, column);
+  snprintf(sql, sizeof sql, "SELECT count(*) FROM pragma_table_info('%s') WHERE name = '%s'", table,
+           column);
   return store_query_number(store->db, sql, &found) && found == 1;
 }
 
@@ -94,11 +99,14 @@ static bool add_columns(struct store *store) {
     const struct state_field *columns[STORE_COLUMNS_MAX];
     uint32_t count = store_table_columns((enum store_table)table, columns);
     for (uint32_t i = 0; i < count; i++)
-      if (!has_column(store, (enum store_table)table, columns[i]->column) &&
+      if (!has_column(store, store_table_shape((enum store_table)table)->name,
+                      columns[i]->column) &&
           !run_sql(store, store_schema_column((enum store_table)table, columns[i])))
         return false;
   }
-  return true;
+  return has_column(store, "change_log", "subject") ||
+         sqlite3_exec(store->db, "ALTER TABLE change_log ADD COLUMN subject INTEGER", NULL, NULL,
+                      NULL) == SQLITE_OK;
 }
 
 static bool set_version(struct store *store) {

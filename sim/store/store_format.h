@@ -20,6 +20,9 @@ void store_format_write(struct store *store);
 /* Verifies the checksum of a format 1 database. Returns an error message, or NULL. */
 const char *store_format_1_check(sqlite3 *db);
 
+/* Why a database cannot be read, for a result code of SQLite. */
+const char *store_problem_text(int result);
+
 /* Runs a query for one number. Returns false if it yields no row. */
 bool store_query_number(sqlite3 *db, const char *sql, int64_t *number);
 bool store_setting(sqlite3 *db, const char *name, int64_t *value);

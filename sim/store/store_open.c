@@ -7,6 +7,7 @@
 #include "sim/engine/disk_copies.h"
 #include "sim/engine/migration_bandwidth.h"
 #include "sim/engine/view_blocks.h"
+#include "sim/store/store_copy.h"
 #include "sim/store/store_format.h"
 #include "sim/store/store_repair.h"
 #include "sim/store/store_schema.h"
@@ -375,20 +376,8 @@ struct store *store_open(const char *path, bool durable, struct engine **engine,
 
 /* All of it, so that an older format can be renewed there. */
 static bool copy_in_memory(struct loader *loader) {
-  sqlite3 *from = NULL, **to = &loader->store->db;
-  bool ok = sqlite3_open_v2(loader->path, &from, SQLITE_OPEN_READONLY, NULL) == SQLITE_OK;
-  if (ok) {
-    (void)sqlite3_busy_timeout(from, STORE_BUSY_MS);
-    ok = sqlite3_open(":memory:", to) == SQLITE_OK;
-    sqlite3_backup *copy = ok ? sqlite3_backup_init(*to, "main", from, "main") : NULL;
-    ok = copy != NULL && sqlite3_backup_step(copy, -1) == SQLITE_DONE;
-    ok = sqlite3_backup_finish(copy) == SQLITE_OK && ok;
-    store_set_up_connection(*to);
-  }
-  if (!ok)
-    (void)wrong(loader, *to != NULL ? sqlite3_errmsg(*to) : sqlite3_errmsg(from));
-  (void)sqlite3_close(from);
-  return ok;
+  const char *problem = store_copy_to_memory(loader->store);
+  return problem == NULL || wrong(loader, problem);
 }
 
 struct engine *store_read(const char *path, char *error, size_t room) {

@@ -34,6 +34,9 @@ static bool lock_name(const struct store *store, const char *path, sqlite3 **loc
   }
   if (result == SQLITE_BUSY)
     snprintf(error, room, "%s is in use by another process", store->path);
+  else if (result == SQLITE_CANTOPEN)
+    snprintf(error, room, "%s cannot be locked: its folder must be writable, for the file %s",
+             store->path, name);
   else if (result != SQLITE_OK)
     snprintf(error, room, "%s cannot be locked: %s", name, sqlite3_errmsg(*lock));
   return result == SQLITE_OK;

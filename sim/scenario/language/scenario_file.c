@@ -120,8 +120,8 @@ bool scenario_file_parse(const char *path, const char *bytes, size_t size,
     return ok || (text == NULL && wrong(error, room, path, 0, "out of memory"));
   }
   *file = (struct scenario_file){.bytes = malloc(size + 1), .size = size, .digest = DIGEST_START};
-  /* Every line gets at most two NULs and a line end of its own. */
-  file->pieces = malloc(size * 3 + 16);
+  /* A command has at least two bytes, and grows by one: two NULs take the place of its line end. */
+  file->pieces = malloc(size + size / 2 + 16);
   if (file->bytes == NULL || file->pieces == NULL)
     return wrong(error, room, path, 0, "out of memory");
   memcpy(file->bytes, bytes, size);
@@ -169,7 +169,13 @@ static bool read_one(const char *path, struct scenario_file *file, char *error, 
 
 /* --- files that are included --- */
 
-enum { INCLUDED_DEEP = 8 };
+enum { INCLUDED_DEEP = 8, INCLUDES_MAX = 20000, INCLUDED_BYTES_MAX = 256 << 20 };
+
+/* A few small files that include each other many times would fill any memory. */
+struct inclusion {
+  unsigned deep;
+  size_t count, bytes; /* so far; a file counts each time that it is included */
+};
 
 char *scenario_file_beside(const char *path, const char *name) {
   const char *slash = strrchr(path, '/');
@@ -183,16 +189,19 @@ char *scenario_file_beside(const char *path, const char *name) {
   return joined;
 }
 
-static bool read_deep(const char *path, struct scenario_file *file, unsigned deep, char *error,
-                      size_t room);
+static bool include_all(const char *path, struct scenario_file *file, struct inclusion *inclusion,
+                        char *error, size_t room);
 
 /* Reads the file that a line names; its commands take the line's place. */
 static bool include(const char *path, struct scenario_file *file, size_t line,
-                    const struct words *words, unsigned deep, char *error, size_t room) {
+                    const struct words *words, struct inclusion *inclusion, char *error,
+                    size_t room) {
   if (words->count != 2)
     return wrong(error, room, path, line, "expected include FILE");
-  if (deep == INCLUDED_DEEP)
+  if (inclusion->deep == INCLUDED_DEEP)
     return wrong(error, room, path, line, "the file includes itself, or files more than 8 deep");
+  if (++inclusion->count > INCLUDES_MAX)
+    return wrong(error, room, path, line, "expected at most 20,000 includes in all");
   struct scenario_file *grown =
       array_with_one_more(file->included, file->included_count, sizeof *grown);
   if (grown == NULL)
@@ -203,8 +212,14 @@ static bool include(const char *path, struct scenario_file *file, size_t line,
   *other = (struct scenario_file){0};
   if (name == NULL)
     return wrong(error, room, path, line, "out of memory");
-  bool ok = read_deep(name, other, deep + 1, error, room);
+  bool ok = read_one(name, other, error, room);
   other->path = name;
+  inclusion->bytes += other->size;
+  if (ok && inclusion->bytes > INCLUDED_BYTES_MAX)
+    return wrong(error, room, path, line, "expected at most 256 MiB of included files in all");
+  inclusion->deep++;
+  ok = ok && include_all(name, other, inclusion, error, room);
+  inclusion->deep--;
   return ok;
 }
 
@@ -218,8 +233,8 @@ static bool append(struct scenario_file *file, size_t *capacity,
 }
 
 /* Puts the commands of included files in the place of the lines that name them. */
-static bool include_all(const char *path, struct scenario_file *file, unsigned deep, char *error,
-                        size_t room) {
+static bool include_all(const char *path, struct scenario_file *file, struct inclusion *inclusion,
+                        char *error, size_t room) {
   struct words words;
   size_t lines = 0, capacity = 0, count = file->count;
   for (size_t i = 0; i < count; i++)
@@ -236,8 +251,8 @@ static bool include_all(const char *path, struct scenario_file *file, unsigned d
       ok = append(file, &capacity, &own[i]) || wrong(error, room, path, 0, "out of memory");
       continue;
     }
-    ok = include(path, file, own[i].line, &words, deep, error, room);
-    const struct scenario_file *other = &file->included[file->included_count - 1];
+    ok = include(path, file, own[i].line, &words, inclusion, error, room);
+    const struct scenario_file *other = ok ? &file->included[file->included_count - 1] : NULL;
     for (size_t k = 0; ok && k < other->count; k++) {
       struct scenario_command command = other->commands[k];
       command.path = command.path != NULL ? command.path : other->path;
@@ -248,20 +263,16 @@ static bool include_all(const char *path, struct scenario_file *file, unsigned d
   return ok;
 }
 
-static bool read_deep(const char *path, struct scenario_file *file, unsigned deep, char *error,
-                      size_t room) {
-  return read_one(path, file, error, room) && include_all(path, file, deep, error, room);
-}
-
 bool scenario_file_read(const char *path, struct scenario_file *file, char *error, size_t room) {
   assert(path != NULL && file != NULL);
-  return read_deep(path, file, 0, error, room);
+  return read_one(path, file, error, room) &&
+         include_all(path, file, &(struct inclusion){0}, error, room);
 }
 
 bool scenario_file_take(const char *path, const char *bytes, size_t size,
                         struct scenario_file *file, char *error, size_t room) {
   return scenario_file_parse(path, bytes, size, file, error, room) &&
-         include_all(path, file, 0, error, room);
+         include_all(path, file, &(struct inclusion){0}, error, room);
 }
 
 void scenario_file_free(struct scenario_file *file) {

@@ -1,6 +1,7 @@
 /* wsfcsim shell: a session at a terminal, or from a pipe. */
 #include "sim/remote/remote_connection.h"
 #include "sim/requests/world.h"
+#include "sim/scenario/language/scenario_file.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/shell/line_editor.h"
@@ -121,13 +122,13 @@ static int run_terminal(struct shell *shell) {
   return end == LINE_LOST ? EXIT_UNUSABLE : EXIT_AS_EXPECTED;
 }
 
-/* A line of any length; false at the end. */
+/* Returns false at the end.  It stops reading a line that is longer than a scenario may be. */
 static bool read_line(struct text *line) {
   int c = getchar();
   text_clear(line);
   if (c == EOF)
     return false;
-  for (; c != EOF && c != '\n'; c = getchar()) {
+  for (; c != EOF && c != '\n' && line->used <= SCENARIO_BYTES_MAX; c = getchar()) {
     char byte = (char)c;
     text_add_n(line, &byte, 1);
   }
@@ -139,6 +140,7 @@ static int run_pipe(struct shell *shell) {
   struct text line = {0};
   bool ok = true;
   while (ok && !shell->over && read_line(&line)) {
+    bool is_too_long = line.used > SCENARIO_BYTES_MAX;
     shell->line++;
     if (line.used > 0 && line.bytes[line.used - 1] == '\r')
       line.bytes[--line.used] = '\0';
@@ -146,6 +148,8 @@ static int run_pipe(struct shell *shell) {
       text_skip(&line, 3);
     if (strlen(text_get(&line)) != line.used)
       ok = shell_say(shell, false, "", "a NUL byte: a script is plain text");
+    else if (is_too_long)
+      ok = shell_say(shell, false, "", "expected a line of at most 16 MiB");
     else
       ok = typed_text_add(shell->typed, text_get(&line), true);
   }
