@@ -13,8 +13,9 @@ static struct amount_text in_largest(uint64_t value, const struct unit *unit) {
     unit++;
   unsigned long long whole = value / unit->size;
   unsigned tenths = (unsigned)((value % unit->size * 10 + unit->size / 2) / unit->size);
+  bool rounds_up = value % unit->size * 2 >= unit->size;
   if (tenths % 10 == 0 || whole >= 100)
-    (void)snprintf(amount.text, sizeof amount.text, "%llu %s", whole + (tenths >= 5), unit->name);
+    (void)snprintf(amount.text, sizeof amount.text, "%llu %s", whole + rounds_up, unit->name);
   else
     (void)snprintf(amount.text, sizeof amount.text, "%llu.%u %s", whole, tenths, unit->name);
   return amount;

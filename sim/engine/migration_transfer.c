@@ -2,6 +2,8 @@
 #include "model/hardware/hardware.h"
 #include "model/machines/visible_move.h"
 #include "model/machines/vm_migration.h"
+#include "model/reports/event_log.h"
+#include "model/reports/failure_log.h"
 #include "model/resources/storage.h"
 #include "sim/engine/disk_copies.h"
 #include "sim/engine/migration_bandwidth.h"
@@ -214,6 +216,16 @@ static void hand_over_storage(struct engine *engine, uint32_t vm) {
              fails ? EVENT_PROVIDER_FAILED : EVENT_GUEST_RESUMED, fails ? providers.failed : vm);
 }
 
+/* The cause that the event log gives for the attempt that has just ended. */
+static uint32_t cause_of_end(const struct engine *engine, uint32_t vm) {
+  const struct transfer *transfer = &engine->transfers[vm];
+  if (transfer->phase != MIGRATION_FAILURE)
+    return transfer->phase == MIGRATION_NONE && !transfer->succeeded ? CAUSE_SOURCE_LOST
+                                                                     : CAUSE_NONE;
+  struct logged entry = event_log_migration_failure(engine->cluster, vm);
+  return failure_log_cause(&entry);
+}
+
 void migration_transfer_carry_out(struct engine *engine, const struct order *order) {
   uint32_t vm = order->subject;
   touch_list_add(&engine->touched_transfers, vm);
@@ -265,6 +277,8 @@ void migration_transfer_carry_out(struct engine *engine, const struct order *ord
   transfer->failure_reason = machine->migration.failure_reason;
   transfer->succeeded = transfer->ended && transfer->resumed_at != 0 &&
                         machine->migration.phase == MIGRATION_NONE && machine->executing != 0;
+  if (order->kind == ORDER_END_MIGRATION)
+    transfer->cause = cause_of_end(engine, vm);
 }
 
 void migration_transfer_freeze(struct engine *engine, uint32_t node) {

@@ -42,6 +42,7 @@ struct transfer {
   /* the attempt's story, for people; times are 0 where it has not come so far */
   uint32_t attempt;
   uint32_t phase, failure_reason; /* of this attempt, also after the machine forgot it */
+  uint32_t cause;                 /* of its failure (model/state/failure_cause.h), or 0 */
   bool ended, succeeded;
   bool live_pass_required; /* the switch live-pass, renewed with every rate */
   uint64_t requested_at, stopped_at, resumed_at, ended_at;

@@ -1,4 +1,5 @@
 #include "sim/store/store.h"
+#include "model/hardware/disk_growth.h"
 #include "model/hardware/hardware_rows.h"
 #include "model/machines/vm_migration.h"
 #include "model/reports/describe.h"
@@ -386,8 +387,12 @@ static void log_change(struct store *store, const struct record *record,
   if (effects->migration_row != 0)
     (void)sqlite3_bind_text(store->event, 12, vm_migration_row_rule(effects->migration_row - 1), -1,
                             SQLITE_STATIC);
+  else if (change->property == PROPERTY_VM_STATE &&
+           disk_growth_has_paused(store->engine->cluster, change->subject))
+    (void)sqlite3_bind_text(store->event, 12, STORE_RULE_FULL_VOLUME, -1, SQLITE_STATIC);
   else
     (void)sqlite3_bind_null(store->event, 12);
+  (void)sqlite3_bind_int64(store->event, 13, change->subject);
   store_run(store, store->event);
 }
 

@@ -119,6 +119,7 @@ bool store_prepare(struct store *store) {
          prepare(store, "DELETE FROM migration_round WHERE migration = ?1",
                  &store->forget_rounds) &&
          prepare(store,
-                 "INSERT INTO change_log VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12)",
+                 "INSERT INTO change_log VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, "
+                 "?13)",
                  &store->event);
 }

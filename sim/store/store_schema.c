@@ -27,7 +27,7 @@ static const char other_tables[] =
     "CREATE TABLE change_log(id INTEGER PRIMARY KEY, record INTEGER NOT NULL,"
     " at INTEGER NOT NULL, event TEXT NOT NULL, object_kind TEXT NOT NULL, object TEXT NOT NULL,"
     " property TEXT NOT NULL, before INTEGER, after INTEGER, before_name TEXT, after_name TEXT,"
-    " rule TEXT) STRICT;";
+    " rule TEXT, subject INTEGER) STRICT;";
 
 /* Databases of before get them when they are renewed. */
 static const char later_tables[] =

@@ -7,6 +7,10 @@
 /* "WSFC": PRAGMA application_id of a database of ours. */
 #define STORE_APPLICATION_ID 0x57534643
 
+/* In v_change, the rule of a pause that a full volume has caused (docs/fidelity/virtual-disks.md).
+ */
+#define STORE_RULE_FULL_VOLUME "full-volume"
+
 /* The tables, as one script.  The caller frees it with free(), like the others; NULL when memory is
  * short. */
 char *store_schema_tables(void);

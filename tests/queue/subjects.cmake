@@ -11,7 +11,7 @@ subject("model/(hardware|storage|views|reports)/" PARTS .*_views disk_view stora
 subject("model/updating/" PARTS updating_run PESTER updating windows_update)
 subject("sim/explore/" PARTS explore quorum)
 subject("sim/store/" PARTS formats owner continue_databases continued_deadlines .*_sweep kill_and_continue pool_database
-  quorum reports .*_views disk_view stored_work release_0_6)
+  quorum reports .*_views disk_view outage_view unbounded_inputs stored_work release_0_6)
 
 # --- scenarios and the shell ---
 subject("sim/(scenario|requests|text)/" PARTS command_line options messages shell every_interface library_history explain
