@@ -5,6 +5,9 @@
 #include "sim/estate/host_names.h"
 #include "sim/tables/header.h"
 
+/* VMware measures a load against the base frequency, so turbo frequencies give more than 100 %. */
+enum { LOAD_PERCENT_MAX = 200 };
+
 /* The speed of a logical processor, relative to one of the largest host, which new hosts are like.
  * Two threads share their core. */
 static double speed_of(const struct estate *estate, const struct estate_host *host) {
@@ -22,7 +25,7 @@ static bool read_load(const struct estate_row *row, double *percent) {
   char value[PLANNER_VALUE_ROOM];
   bool is_share = estate_has(row, FIELD_LOAD_SHARE);
   estate_field(row, is_share ? FIELD_LOAD_SHARE : FIELD_LOAD, value);
-  bool ok = percent_read(value, percent);
+  bool ok = percent_read(value, is_share ? 100 : LOAD_PERCENT_MAX, percent);
   *percent *= is_share ? 100 : 1;
   return ok || value[0] == '\0';
 }
@@ -82,9 +85,10 @@ void estate_take_load(struct estate_reading *reading) {
     uint64_t total = estate_optional_number(&row, FIELD_TOTAL_MHZ);
     total = total > 0 ? total : host.cores * host.megahertz;
     if (used > 0 && total > 0)
-      percent = used < total ? 100 * (double)used / (double)total : 100;
+      percent = 100 * (double)used / (double)total;
     else if (!read_load(&row, &percent))
       estate->guesses[GUESSED_HOST_LOAD]++;
+    percent = percent < LOAD_PERCENT_MAX ? percent : LOAD_PERCENT_MAX;
     if (host.processors > 0)
       estate->load.of_hosts += percent / 100 * (double)host.processors * speed_of(estate, &host);
     estate->load.hosts++;

@@ -31,7 +31,7 @@ static void take_demand(const struct estate_row *row, struct estate_machine *mac
   double percent = 0;
   (void)estate_size(row, FIELD_DEMAND, &machine->demand);
   estate_field(row, FIELD_DEMAND_PERCENT, value);
-  if (machine->demand == 0 && value[0] != '\0' && !percent_read(value, &percent))
+  if (machine->demand == 0 && value[0] != '\0' && !percent_read(value, 100, &percent))
     (void)estate_wrong(row, FIELD_DEMAND_PERCENT, "expected 0 to 100");
   if (machine->demand == 0)
     machine->demand = (machine->memory >> 20) * (uint64_t)percent / 100 << 20;

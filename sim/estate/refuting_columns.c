@@ -19,7 +19,22 @@ static const struct refuting_column {
     {ROWS_HOSTS, GUESSED_VSAN_DOMAINS, "vsanfaultdomainname$", "^"},
 };
 
-static size_t count_refuting(const struct estate_source *source, size_t column, const char *cell) {
+static bool other_row_has(const struct estate_source *source, size_t column, size_t own,
+                          const char *wanted) {
+  for (size_t row = 0; row < source->file->row_count; row++) {
+    char value[PLANNER_VALUE_ROOM];
+    if (row == own || source->skipped[row])
+      continue;
+    planner_file_value(source->file, row, column, value);
+    if (object_name_is(value, wanted))
+      return true;
+  }
+  return false;
+}
+
+static size_t count_refuting(const struct estate_source *source, size_t column,
+                             const struct refuting_column *rule) {
+  const char *cell = rule->cell;
   size_t count = 0;
   for (size_t row = 0; row < source->file->row_count; row++) {
     char value[PLANNER_VALUE_ROOM];
@@ -27,6 +42,9 @@ static size_t count_refuting(const struct estate_source *source, size_t column, 
     if (source->skipped[row])
       continue;
     planner_file_value(source->file, row, column, value);
+    /* The loss of a domain with one host is checked as the loss of that host. */
+    if (rule->guess == GUESSED_VSAN_DOMAINS && !other_row_has(source, column, row, value))
+      continue;
     count += cell == NULL ? cell_word_find(WORD_BOOLEAN, value, &flag) && flag == 1
                           : header_contains(value, cell) && !cell_is_missing(value);
   }
@@ -46,7 +64,7 @@ static void doubt_missing_vms(struct estate_reading *reading) {
     vms += (double)estate_optional_number(&row, FIELD_VM_COUNT);
     assigned += (double)estate_optional_number(&row, FIELD_VM_MEBIBYTES);
     estate_field(&row, FIELD_DEMAND_PERCENT, value);
-    if (percent_read(value, &percent) && estate_size(&row, FIELD_MEMORY, &memory))
+    if (percent_read(value, 100, &percent) && estate_size(&row, FIELD_MEMORY, &memory))
       used += (percent - 25) / 100 * (double)(memory >> 20);
   }
   const char *sign = assigned > 1.1 * listed                                      ? "vRAM"
@@ -70,7 +88,7 @@ void estate_doubt_refuting_columns(struct estate_reading *reading) {
         const char *header = source->file->format->column(source->file, column);
         if (header_contains(header, rule->header) &&
             !estate_meaning_is_given(&estate->options->columns, header))
-          estate->guesses[rule->guess] += count_refuting(source, column, rule->cell);
+          estate->guesses[rule->guess] += count_refuting(source, column, rule);
       }
     }
   if (reading->bad_count == 0)

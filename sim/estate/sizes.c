@@ -98,7 +98,7 @@ bool count_read(const char *value, uint64_t *count) {
   return false;
 }
 
-bool percent_read(const char *value, double *percent) {
+bool percent_read(const char *value, unsigned most, double *percent) {
   static const char signs[] = " %\xC2\xA0\xE2\x80\xAF"; /* with both no-break spaces */
   char digits[PLANNER_VALUE_ROOM];
   struct number number;
@@ -107,7 +107,7 @@ bool percent_read(const char *value, double *percent) {
   digits[length] = '\0';
   bool ok = read_number(digits, strchr(digits, ',') != NULL ? ',' : '.', &number) &&
             number.unit == UNIT_NONE && strspn(value + length, signs) == strlen(value + length) &&
-            (number.whole < 100 || (number.whole == 100 && number.fraction == 0));
+            (number.whole < most || (number.whole == most && number.fraction == 0));
   *percent = ok ? (double)number.whole + (double)number.fraction / FRACTION : 0;
   return ok;
 }

@@ -35,8 +35,8 @@ bool size_is_sum(const struct size_column *sizes, size_t last);
 /* Parses a whole number such as "1,024".  Returns false if it is invalid. */
 bool count_read(const char *value, uint64_t *count);
 
-/* Parses 0 to 100 with an optional % sign.  Returns false if it is invalid. */
-bool percent_read(const char *value, double *percent);
+/* Parses 0 to `most` with an optional % sign.  Returns false if it is invalid. */
+bool percent_read(const char *value, unsigned most, double *percent);
 
 /* "8GiB", as the scenario language writes it. */
 void size_write(uint64_t bytes, struct text *text);

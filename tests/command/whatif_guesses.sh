@@ -56,7 +56,7 @@ input_for() {
   DISCONNECTED) vms 'MemoryGB,Connection state' A,H1,4,disconnected ;;
   QUARANTINE) hosts 'Host,MemoryGB,in Quarantine Mode' H1,128,True H2,128,False ;;
   TIERED_MEMORY) hosts 'Host,MemoryGB,Memory Tiering Type' H1,128,softwareTiering H2,128,noTiering ;;
-  VSAN_DOMAINS) hosts 'Host,MemoryGB,vSAN Fault Domain Name' H1,128,East H2,128,West ;;
+  VSAN_DOMAINS) hosts 'Host,MemoryGB,vSAN Fault Domain Name' H1,128,East H2,128,East ;;
   MISSING_VMS) hosts 'Host,MemoryGB,# VMs' H1,128,20 H2,128,20 ;;
   UNHEALTHY) collected 'resources[2].state' '"Failed"' ;;
   PLACED_ANEW) collected version 1 && echo --place --anyway ;;

@@ -64,11 +64,23 @@ done <<'END'
 CPU utilization|80 %|70%|150
 vHostOverallCpuUsage|"60,500"|60.5|121
 NumCpu,CpuTotalMhz,CpuUsageMhz|40,100000,80000|40,100000,70000|150
+CPU usage %|104|70|174
+NumCpu,CpuTotalMhz,CpuUsageMhz|40,100000,113000|40,100000,70000|183
 maxcpu,cpu|40,0.805|40,0.695|150
 # Cores,CPU usage %|40,50|20,10|110
 # Cores,Speed,CPU usage %|20,3000,50|20,2000,40|115
 # Cores,HT Active,CPU usage %|20,True,60|20,False,60|120
 END
+
+table hosts.csv 'Host,MemoryGB,CPU usage %' esx1,768,4400 esx2,768,10
+expect 0 'of 1 host is not a percentage' lose busy-vinfo.csv hosts.csv
+
+# The loss of a vSAN fault domain is checked if the domain has only one host.
+table hosts.csv 'Host,MemoryGB,vSAN Fault Domain Name' esx1,768,first esx2,768,second
+expect 0 '^N\+1' lose busy-vinfo.csv hosts.csv
+never 'whole domain'
+echo esx3,768,Second >>hosts.csv
+expect 0 'domains of 2 hosts are not read' lose busy-vinfo.csv hosts.csv
 
 # Hyper-V's CPUUsage is a share of the host, unless a VM is too small for that.
 table hosts.csv Name,MemoryCapacityGB,LogicalProcessorCount H1,128,16 H2,128,16

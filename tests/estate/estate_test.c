@@ -167,7 +167,7 @@ Test(estate, whole_numbers_and_percentages) {
     double percent = 0;
     check_row(i, count_read(rows[i].text, &count) == (rows[i].count >= 0));
     check_row(i, rows[i].count < 0 || count == (uint64_t)rows[i].count);
-    check_row(i, percent_read(rows[i].text, &percent) == (rows[i].percent >= 0));
+    check_row(i, percent_read(rows[i].text, 100, &percent) == (rows[i].percent >= 0));
     check_row(i, rows[i].percent < 0 || (uint64_t)percent == (uint64_t)rows[i].percent);
   }
 }
