@@ -72,7 +72,8 @@ static bool is_still_queued(const struct engine *engine, uint32_t index,
                                 .reason = UNMET_AWAITS_PHASE,
                                 .event = fault->event,
                                 .vm = fault->vm,
-                                .phase = fault->phase};
+                                .phase = fault->phase,
+                                .is_random = fault->again.mean > 0};
   if (fault->waiting || !event_queue_armed(queue, timer))
     return fault->waiting;
   found->reason = UNMET_AWAITS_TIME;

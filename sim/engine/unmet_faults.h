@@ -20,6 +20,7 @@ struct unmet_fault {
   uint32_t vm;                   /* with UNMET_AWAITS_PHASE */
   enum vm_migration_phase phase; /* the same */
   uint64_t at;                   /* when it is due, or was refused */
+  bool is_random;                /* it has mean= */
 };
 
 enum { UNMET_LISTED_MAX = 64 };

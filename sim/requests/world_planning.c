@@ -62,3 +62,8 @@ void world_fix_memory_at_demand(struct world *world) {
       }
   }
 }
+
+void world_set_reported(struct world *world, bool reported) {
+  assert(world->store == NULL);
+  world->engine->unreported = !reported;
+}

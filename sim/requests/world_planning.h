@@ -14,4 +14,7 @@ void world_add_host_memory(struct world *world, uint32_t node, uint64_t bytes);
  * is free.  A VM keeps a larger startup memory. */
 void world_fix_memory_at_demand(struct world *world);
 
+/* Turns the event log and the notifications on or off; see world_leave_unreported(). */
+void world_set_reported(struct world *world, bool reported);
+
 #endif

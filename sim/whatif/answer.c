@@ -1,4 +1,6 @@
 #include "sim/whatif/answer.h"
+#include "sim/whatif/caveats.h"
+#include "sim/whatif/conclusion.h"
 #include "sim/whatif/guess_answer.h"
 #include "sim/whatif/verdict.h"
 #include "sim/whatif/wording.h"
@@ -49,14 +51,11 @@ static void print_longest(const struct estimate *estimate, struct text *text) {
   }
 }
 
-static bool print_measure(const struct study_result *result, enum measure measure, size_t arm,
-                          struct text *text) {
+bool answer_measure(const struct study_result *result, enum measure measure, size_t arm,
+                    struct text *text) {
   struct estimate estimate;
   if (!measure_arm(result, arm, measure, &estimate))
     return false;
-  if (estimate.samples == 0)
-    return true;
-  text_format(text, "%s: ", study_arm_label(result->study, arm));
   if (measure_form(measure) == MEASURE_SHARE) {
     print_share(result->study, measure, &estimate, text);
   } else if (measure_form(measure) == MEASURE_DURATION) {
@@ -68,8 +67,17 @@ static bool print_measure(const struct study_result *result, enum measure measur
     else
       text_add(text, " (too few long outages for a confidence interval)");
   }
-  text_add(text, "\n");
   return true;
+}
+
+static bool print_measure(const struct study_result *result, enum measure measure, size_t arm,
+                          struct text *text) {
+  if (study_arm_completed(result, arm) == 0)
+    return true;
+  text_format(text, "%s: ", study_arm_label(result->study, arm));
+  bool ok = answer_measure(result, measure, arm, text);
+  text_add(text, "\n");
+  return ok;
 }
 
 /* Prints the paired difference between an arm and the first arm. */
@@ -159,7 +167,21 @@ static void name_machines(const struct study_result *result, size_t arm, bool la
     text_format(text, " and %zu more", all - named);
 }
 
-static void print_arm(const struct study_result *result, size_t arm, struct text *text) {
+void answer_obstacles(const struct findings *findings, size_t arm, struct text *text) {
+  const struct string_list *obstacles = &findings_account(findings, arm)->obstacles;
+  for (const char *one = NULL; (one = string_list_next(obstacles, one)) != NULL;)
+    text_format(text, "%s%s", one == obstacles->items.bytes ? " (" : "; ", one);
+  text_add(text, obstacles->items.used > 0 ? ")" : "");
+}
+
+static void print_each(const char *before, const struct string_list *lines, struct text *text) {
+  for (const char *line = NULL; (line = string_list_next(lines, line)) != NULL;)
+    text_format(text, "%s%s\n", before, line);
+  text->failed |= lines->items.failed;
+}
+
+static void print_arm(const struct findings *findings, size_t arm, struct text *text) {
+  const struct study_result *result = &findings->asked;
   const struct outcome *outcome = study_outcome(result, arm, 0);
   text_format(text, "%s: ", study_arm_label(result->study, arm));
   if (!study_trial_completed(result, arm, 0)) {
@@ -173,10 +195,20 @@ static void print_arm(const struct study_result *result, size_t arm, struct text
     text_add(text, " (");
     name_machines(result, arm, false, text);
     text_add(text, ")");
-  } else {
-    text_add(text, outcome->unplaced > 0  ? "no VM outage that ends"
-                   : outcome->outages > 0 ? "no VM outage except live migration blackouts"
-                                          : "no VM outage");
+  } else if (outcome->unplaced == 0) {
+    text_add(text, outcome->outages > 0 ? "no VM outage except live migration blackouts"
+                                        : "no VM outage");
+  }
+  if (outcome->unplaced > 0) {
+    text_format(text,
+                "%s%" PRIu64 " %s still down when the trial ends: ", ended.count > 0 ? ". " : "",
+                outcome->unplaced, outcome->unplaced == 1 ? "VM is" : "VMs are");
+    name_machines(result, arm, true, text);
+    answer_obstacles(findings, arm, text);
+  }
+  if (caveats_first_trial(result, arm) == 0) {
+    text_add(text, ", but ");
+    caveats_clause(result, arm, text);
   }
   if (outcome->migrations + outcome->migrations_failed > 0) {
     text_format(text, ". Live migrations: %" PRIu64 " succeeded, %" PRIu64 " failed",
@@ -186,18 +218,15 @@ static void print_arm(const struct study_result *result, size_t arm, struct text
   }
   if (outcome->drains > 0)
     say_duration(text, ". Average drain time: ", outcome->drained / outcome->drains);
-  if (outcome->unplaced > 0) {
-    text_format(text, ". %" PRIu64 " %s still down when the trial ends: ", outcome->unplaced,
-                outcome->unplaced == 1 ? "VM is" : "VMs are");
-    name_machines(result, arm, true, text);
-  }
   say_duration(text, result->study->horizon > 0 ? ". Simulated time: " : ". Total duration: ",
                outcome->lasted);
   text_add(text, ".\n");
+  print_each("  ", &findings_account(findings, arm)->warnings, text);
 }
 
 /* Summarizes many arms.  Beyond ARMS_LISTED, lists only those that end with VMs down. */
-static void print_range(const struct study_result *result, struct text *text) {
+static void print_range(const struct findings *findings, struct text *text) {
+  const struct study_result *result = &findings->asked;
   size_t arms = result->study->arm_count;
   uint64_t least = UINT64_MAX, most = 0, longest = 0, all_placed = 0;
   for (size_t arm = 0; arm < arms; arm++) {
@@ -221,7 +250,7 @@ static void print_range(const struct study_result *result, struct text *text) {
   text_add(text, ".\n");
   for (size_t arm = 0; arm < arms; arm++)
     if (arms <= ARMS_LISTED || study_outcome(result, arm, 0)->unplaced > 0)
-      print_arm(result, arm, text);
+      print_arm(findings, arm, text);
 }
 
 /* --- assumptions and warnings --- */
@@ -234,6 +263,40 @@ static void print_assumptions(const struct findings *findings, struct text *text
   for (size_t i = 0; i < study->assumption_count; i++)
     text_format(text, "%s  %s: %s\n", i == 0 ? "Assumptions:\n" : "", study->assumptions[i].what,
                 study->assumptions[i].value);
+}
+
+static void print_caveats(const struct findings *findings, const char *before,
+                          void (*list)(const struct findings *, struct string_list *),
+                          struct text *text) {
+  struct string_list sentences = {0};
+  list(findings, &sentences);
+  print_each(before, &sentences, text);
+  string_list_free(&sentences);
+}
+
+/* The warnings of a study that has no random faults, but was given several trials. */
+static void print_stories(const struct findings *findings, struct text *text) {
+  for (size_t arm = 0; arm < findings->study->arm_count; arm++) {
+    const struct trial_account *account = findings_account(findings, arm);
+    if (account->warnings.items.used > 0)
+      text_format(text, "%s, trial %zu:\n", study_arm_label(findings->study, arm), account->trial);
+    print_each("  ", &account->warnings, text);
+  }
+}
+
+static bool print_single_trials(const struct findings *findings, struct text *text) {
+  size_t arms = findings->study->arm_count;
+  if (arms > ACCOUNTS_MAX) {
+    print_range(findings, text);
+    return true;
+  }
+  for (size_t arm = 0; arm < arms; arm++)
+    print_arm(findings, arm, text);
+  if (arms == 1)
+    return true;
+  bool ok = conclusion_write(findings, text);
+  text_add(text, "\n");
+  return ok;
 }
 
 static void print_incomplete(const struct findings *findings, struct text *text) {
@@ -252,8 +315,8 @@ static void print_incomplete(const struct findings *findings, struct text *text)
 
 bool answer_print(const struct findings *findings, struct text *text) {
   const struct study_result *result = &findings->asked;
-  size_t arms = findings->study->arm_count;
   print_incomplete(findings, text);
+  print_caveats(findings, "Warning: ", caveats_warnings, text);
   if (findings->verdict != NULL)
     verdict_print(findings->verdict, text);
   if (study_result_completed(result) == 0) {
@@ -272,11 +335,11 @@ bool answer_print(const struct findings *findings, struct text *text) {
     ok = !findings->study->random || print_measures(result, true, text);
   else if (random)
     ok = print_measures(result, false, text);
-  else if (arms > 12)
-    print_range(result, text);
   else
-    for (size_t arm = 0; arm < arms; arm++)
-      print_arm(result, arm, text);
+    ok = print_single_trials(findings, text);
+  if (random)
+    print_stories(findings, text);
+  print_caveats(findings, "Note: ", caveats_assumptions, text);
   print_assumptions(findings, text);
   return ok && guess_answer_print(findings, text) && !text->failed;
 }

@@ -6,6 +6,13 @@
 /* Returns false if memory runs out. */
 bool answer_print(const struct findings *findings, struct text *text);
 
+/* Appends an arm's measure as a clause.  Returns false if memory runs out. */
+bool answer_measure(const struct study_result *result, enum measure measure, size_t arm,
+                    struct text *text);
+
+/* Appends why VMs of the arm are still down, as " (quorum is lost)", if that is known. */
+void answer_obstacles(const struct findings *findings, size_t arm, struct text *text);
+
 /* Appends a duration in a suitable unit: "290.0 s", "12.5 min", "4.0 h". */
 void answer_duration(struct text *text, uint64_t microseconds);
 

@@ -2,14 +2,15 @@
 #include "model/groups/group.h"
 #include "model/placement/placement.h"
 #include "sim/requests/requests.h"
+#include "sim/requests/world_history.h"
 #include "sim/requests/world_planning.h"
+#include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/assumed_defaults.h"
 #include <stdio.h>
 #include <stdlib.h>
 
 static const struct scenario_options in_memory;
-static const struct guess as_it_is;
 
 struct arm_world {
   const struct study *study;
@@ -18,6 +19,9 @@ struct arm_world {
   struct world *ready;       /* as it is when a trial begins */
   struct outage_watch watch;
   bool watched;
+  struct trial_problems of_layout;
+  struct string_list layout_sentences;
+  struct arm_listener listener;
 };
 
 static bool say(char *error, size_t room, const struct study *study,
@@ -43,26 +47,53 @@ static bool execute(struct scenario *scenario, const char *line, struct guess gu
   return ok;
 }
 
-/* Runs a range of the study's commands.  `refused` counts those that the cluster refuses; if it
- * is NULL, a refusal is an error. */
+struct lines_to_run {
+  struct study_part part;
+  struct guess guess;
+  const struct arm_listener *trial; /* NULL for lines that build the cluster */
+  struct trial_problems *problems;
+};
+
+/* A cmdlet finds out in the event log whether it has failed.  While time only passes, the log would
+ * just slow the trial down. */
+static void keep_log_for(struct world *world, const struct study *study,
+                         const struct arm_listener *listener, const char *line) {
+  world_set_reported(world, listener->on_begin != NULL ||
+                                (line != NULL && study->question == STUDY_NO_QUESTION &&
+                                 scenario_line_effect(line) != LINE_SLEEPS));
+}
+
+static bool run_study_line(struct scenario *scenario, const struct study *study,
+                           const struct lines_to_run *lines, const char *line) {
+  const struct arm_listener *trial = lines->trial;
+  struct text errors = {0};
+  text_clear(&scenario->output);
+  scenario->issued = false;
+  scenario->started_at = scenario->world == NULL ? 0 : world_now(scenario->world);
+  scenario->errors = lines->problems->sentences != NULL ? &errors : NULL;
+  if (trial != NULL)
+    keep_log_for(scenario->world, study, trial, line);
+  bool ok = trial != NULL && trial->execute != NULL ? trial->execute(trial->context, scenario, line)
+                                                    : execute(scenario, line, lines->guess);
+  if (ok)
+    trial_problems_of_line(lines->problems, study, scenario, &errors);
+  scenario->errors = NULL;
+  text_free(&errors);
+  return ok;
+}
+
+/* Runs a range of the study's commands.  Outside a trial, a refusal is an error. */
 static bool carry_out(struct scenario *scenario, const struct study *study,
-                      const struct study_part *part, struct guess guess, uint64_t *refused,
-                      char *error, size_t room) {
-  for (size_t i = part->first; i < part->first + part->count; i++) {
+                      const struct lines_to_run *lines, char *error, size_t room) {
+  for (size_t i = lines->part.first; i < lines->part.first + lines->part.count; i++) {
     const struct scenario_command *command = &study->file.commands[i];
     if (study_is_setting(command->text))
       continue;
-    text_clear(&scenario->output);
     scenario->current = i;
-    scenario->issued = false;
-    scenario->started_at = scenario->world == NULL ? 0 : world_now(scenario->world);
-    if (!execute(scenario, command->text, guess))
+    if (!run_study_line(scenario, study, lines, command->text))
       return say(error, room, study, command, scenario->error);
-    if (!scenario->refused)
-      continue;
-    if (refused == NULL)
+    if (scenario->refused && lines->trial == NULL)
       return say(error, room, study, command, text_get(&scenario->output));
-    ++*refused;
   }
   return true;
 }
@@ -90,6 +121,11 @@ static struct scenario *new_scenario(const struct study *study) {
 }
 
 bool arm_world_common(const struct study *study, struct world **world, char *error, size_t room) {
+  return arm_world_common_checked(study, world, &(struct trial_problems){0}, error, room);
+}
+
+bool arm_world_common_checked(const struct study *study, struct world **world,
+                              struct trial_problems *problems, char *error, size_t room) {
   struct study_part rest = study->common;
   *world = NULL;
   if (study->built != NULL) {
@@ -109,7 +145,8 @@ bool arm_world_common(const struct study *study, struct world **world, char *err
     return out_of_memory(error, room);
   bool ok = (study->database == NULL || study->built != NULL ||
              take_database(scenario, study, error, room)) &&
-            carry_out(scenario, study, &rest, as_it_is, NULL, error, room);
+            carry_out(scenario, study, &(struct lines_to_run){.part = rest, .problems = problems},
+                      error, room);
   if (ok && scenario->world != NULL) {
     *world = world_copy(scenario->world);
     ok = *world != NULL || out_of_memory(error, room);
@@ -119,6 +156,8 @@ bool arm_world_common(const struct study *study, struct world **world, char *err
 }
 
 static bool lay_out(struct arm_world *arm, const struct world *common, char *error, size_t room) {
+  struct lines_to_run lines = {.part = arm->study->common, .problems = &arm->of_layout};
+  arm->of_layout.sentences = &arm->layout_sentences;
   if (common != NULL) {
     struct world *world = world_copy(common);
     if (world == NULL)
@@ -126,11 +165,12 @@ static bool lay_out(struct arm_world *arm, const struct world *common, char *err
     adopt(arm->scenario, world);
     if (arm->study->question != STUDY_NO_QUESTION)
       world_require_live_pass(world);
-  } else if (!carry_out(arm->scenario, arm->study, &arm->study->common, as_it_is, NULL, error,
-                        room)) {
+  } else if (!carry_out(arm->scenario, arm->study, &lines, error, room)) {
     return false; /* the common lines built no cluster, but they may set its level or defaults */
   }
-  if (!carry_out(arm->scenario, arm->study, &arm->arm->layout, arm->arm->guess, NULL, error, room))
+  lines.part = arm->arm->layout;
+  lines.guess = arm->arm->guess;
+  if (!carry_out(arm->scenario, arm->study, &lines, error, room))
     return false;
   struct world *world = arm->scenario->world;
   if (world == NULL) {
@@ -178,12 +218,19 @@ void arm_world_close(struct arm_world *arm) {
     outage_watch_close(&arm->watch);
   scenario_free(arm->scenario);
   world_destroy(arm->ready);
+  string_list_free(&arm->layout_sentences);
   free(arm);
 }
 
 void arm_world_tell(struct arm_world *arm, outage_handler *on_outage, void *context) {
   arm->watch.on_outage = on_outage;
   arm->watch.context = context;
+}
+
+void arm_world_listen(struct arm_world *arm, const struct arm_listener *listener) {
+  arm->listener = *listener;
+  for (const char *one = NULL; (one = string_list_next(&arm->layout_sentences, one)) != NULL;)
+    string_list_add(listener->problems, one);
 }
 
 const struct outage_watch *arm_world_watch(const struct arm_world *arm) {
@@ -247,17 +294,31 @@ static void finish(struct arm_world *arm, uint64_t seed, struct outcome *outcome
   outcome->seed = seed;
 }
 
+/* A check such as `never` or `downtime` replays the trial from its beginning. */
+static bool needs_history(const struct arm_world *arm) {
+  struct study_part trial = arm->arm->trial;
+  struct words words;
+  for (size_t i = trial.first; i < trial.first + trial.count; i++)
+    if (words_begin(arm->study->file.commands[i].text, "check", &words) && is_course_check(&words))
+      return true;
+  return false;
+}
+
 bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome, char *error,
                    size_t room) {
   struct scenario *scenario = arm->scenario;
-  uint64_t refused = 0;
-  if (!begin(arm, seed)) {
-    snprintf(error, room, "out of memory");
-    return false;
-  }
+  struct trial_problems problems = arm->of_layout;
+  const struct lines_to_run lines = {arm->arm->trial, arm->arm->guess, &arm->listener, &problems};
+  problems.sentences = arm->listener.problems;
+  if (!begin(arm, seed) ||
+      (needs_history(arm) && !world_history_begin(scenario->world, 0, 2, NULL)))
+    return out_of_memory(error, room);
+  if (arm->listener.on_begin != NULL)
+    arm->listener.on_begin(arm->listener.context, scenario->world);
   uint64_t horizon = world_now(scenario->world) + arm->study->horizon;
-  if (!carry_out(scenario, arm->study, &arm->arm->trial, arm->arm->guess, &refused, error, room))
+  if (!carry_out(scenario, arm->study, &lines, error, room))
     return false;
+  keep_log_for(scenario->world, arm->study, &arm->listener, NULL);
   if (horizon > world_now(scenario->world))
     pass_time(arm, horizon);
   if (arm->arm->guess.kind == GUESS_SECOND_YEAR) {
@@ -265,7 +326,10 @@ bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome
     pass_time(arm, horizon + arm->study->horizon);
   }
   finish(arm, seed, outcome);
-  outcome->refused = refused;
+  trial_problems_of_faults(&problems, arm->study, scenario->world);
+  outcome->refused = problems.refused;
+  outcome->checks_failed = problems.checks_failed;
+  outcome->faults_unmet = problems.faults_unmet;
   outcome->digest = world_digest(scenario->world); /* reads the whole cluster, so only here */
   return true;
 }

@@ -2,13 +2,17 @@
 #define SIM_WHATIF_ARM_WORLD_H
 /* The simulated world of an arm.  It is built once, and each trial starts from a copy. */
 #include "sim/whatif/outage_watch.h"
-#include "sim/whatif/study.h"
+#include "sim/whatif/trial_problems.h"
 
 struct arm_world;
 
 /* Builds the world that all arms share; *world is NULL if they share nothing.  Returns false and
  * sets `error` if a command is invalid or refused. */
 bool arm_world_common(const struct study *study, struct world **world, char *error, size_t room);
+
+/* The same, and adds the failed checks among the commands to `problems`. */
+bool arm_world_common_checked(const struct study *study, struct world **world,
+                              struct trial_problems *problems, char *error, size_t room);
 
 /* Applies the arm's commands to a copy of `common`.  On failure, returns NULL and sets `error`. */
 struct arm_world *arm_world_open(const struct study *study, const struct world *common, size_t arm,
@@ -32,5 +36,16 @@ const struct outage_watch *arm_world_watch(const struct arm_world *arm);
 
 /* Sets a callback for every outage of later trials. */
 void arm_world_tell(struct arm_world *arm, outage_handler *on_outage, void *context);
+
+/* Follows a trial that is run again to explain it.  The callbacks are optional. */
+struct arm_listener {
+  struct string_list *problems; /* gets the sentences of trial_problems.h */
+  void *context;
+  void (*on_begin)(void *context, struct world *world); /* the world then keeps its event log */
+  bool (*execute)(void *context, struct scenario *scenario, const char *line);
+};
+
+/* Sets the listener of the next trial, which must be the last one of this world. */
+void arm_world_listen(struct arm_world *arm, const struct arm_listener *listener);
 
 #endif

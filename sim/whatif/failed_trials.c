@@ -69,7 +69,8 @@ void failed_trial_describe(const struct failed_trial *row, const struct study *s
   struct guess guess = study->arms[row->arm].guess;
   text_format(text, " \"%s\"", study_arm_label(original, row->arm % original->arm_count));
   if (guess.kind != GUESS_NONE)
-    text_format(text, " at %u %% of the assumed %s", guess.percent, guess_label(guess.kind));
+    text_format(text, " at %u %% of the assumed %s", guess.percent,
+                guess_label(study, guess.kind).text);
   text_format(text, " failed: %s\n", row->reason);
 }
 

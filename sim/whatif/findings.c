@@ -104,6 +104,11 @@ bool findings_allow_verdict(const struct findings *findings) {
          (study->random || completed == findings->asked.trials * study->arm_count);
 }
 
+const struct trial_account *findings_account(const struct findings *findings, size_t arm) {
+  static const struct trial_account none;
+  return findings->accounts != NULL ? &findings->accounts[arm] : &none;
+}
+
 size_t findings_failure_count(const struct findings *findings) {
   return findings->asked.failures.count + findings->guessed.failures.count;
 }
@@ -120,6 +125,13 @@ const struct failed_trial *findings_failure(const struct findings *findings, siz
 }
 
 void findings_free(struct findings *findings) {
+  for (size_t i = 0; findings->accounts != NULL && i < findings->study->arm_count; i++) {
+    string_list_free(&findings->accounts[i].problems);
+    string_list_free(&findings->accounts[i].warnings);
+    string_list_free(&findings->accounts[i].obstacles);
+  }
+  free(findings->accounts);
+  findings->accounts = NULL;
   study_result_free(&findings->asked);
   study_result_free(&findings->guessed);
   study_free(&findings->guesses);

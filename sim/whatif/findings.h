@@ -1,11 +1,22 @@
 #ifndef SIM_WHATIF_FINDINGS_H
 #define SIM_WHATIF_FINDINGS_H
 /* The complete results of a study: its own trials and the sensitivity trials (guess.h). */
+#include "sim/text/string_list.h"
 #include "sim/whatif/study_result.h"
 
 enum { GUESS_TRIALS_MAX = 50 }; /* sensitivity trials per arm: enough to show a large effect */
 
+enum { ACCOUNTS_MAX = 12 }; /* the most arms that are explained one by one */
+
 struct verdict;
+
+/* What one trial of an arm showed when it was run again. */
+struct trial_account {
+  size_t trial;
+  struct string_list problems;  /* the sentences of trial_problems.h */
+  struct string_list warnings;  /* a few lines of its story */
+  struct string_list obstacles; /* why VMs were still down at the end */
+};
 
 struct findings {
   const struct study *study;
@@ -15,7 +26,8 @@ struct findings {
   char version[64];                   /* of the program that ran merged shards; otherwise empty */
   bool has_gaps;                      /* a job died, so trials may be missing anywhere */
   enum guess_set guess_set;
-  const struct verdict *verdict; /* of the study's question, or NULL; not owned */
+  const struct verdict *verdict;  /* of the study's question, or NULL; not owned */
+  struct trial_account *accounts; /* one for each arm, or NULL */
 };
 
 /* Initializes empty findings.  They contain pointers to themselves and must not be moved.  Returns
@@ -40,6 +52,9 @@ void findings_cut(struct findings *findings);
 
 /* Whether the study has a question, and enough trials were completed to answer it. */
 bool findings_allow_verdict(const struct findings *findings);
+
+/* The account of an arm; it is empty if no trial was run again. */
+const struct trial_account *findings_account(const struct findings *findings, size_t arm);
 
 /* Counts the failed trials of all arms, including sensitivity trials. */
 size_t findings_failure_count(const struct findings *findings);

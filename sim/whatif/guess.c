@@ -3,6 +3,7 @@
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/language/words.h"
 #include "sim/whatif/study.h"
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -22,15 +23,6 @@ const char *guess_name(enum guess_kind kind) {
   return names[kind];
 }
 
-const char *guess_label(enum guess_kind kind) {
-  static const char *const labels[GUESS_KINDS] = {[GUESS_DIRTY_MEMORY] = "VM memory write rate",
-                                                  [GUESS_REPAIR] = "host repair time",
-                                                  [GUESS_BOOT] = "VM boot time",
-                                                  [GUESS_FAILURE_RATE] = "failure rate",
-                                                  [GUESS_SECOND_YEAR] = "second year"};
-  return labels[kind];
-}
-
 /* --- the repair time and the failure rate are options of a fault --- */
 
 /* Returns the value of the option that the guess changes, or NULL. */
@@ -39,6 +31,43 @@ static const char *find_duration(enum guess_kind kind, const char *line) {
   const char *found = key == NULL ? NULL : strstr(line, key);
   struct words words;
   return found != NULL && words_begin(line, "fault", &words) ? found + strlen(key) : NULL;
+}
+
+/* The words of a fault before those on its time. */
+static void name_fault(const struct words *words, char *name, size_t size) {
+  name[0] = '\0';
+  for (size_t i = 1; i < words->count && !words_is(words, i, "in") && !words_is(words, i, "when") &&
+                     (i < 4 || strchr(words->word[i].text, '=') == NULL);
+       i++)
+    (void)snprintf(name + strlen(name), size - strlen(name), "%s%s", i > 1 ? " " : "",
+                   words->word[i].text);
+}
+
+struct guess_label guess_label(const struct study *study, enum guess_kind kind) {
+  static const struct guess_label labels[GUESS_KINDS] = {
+      [GUESS_DIRTY_MEMORY] = {.text = "VM memory write rate"},
+      [GUESS_REPAIR] = {.text = "host repair time"},
+      [GUESS_BOOT] = {.text = "VM boot time"},
+      [GUESS_FAILURE_RATE] = {.text = "failure rate"},
+      [GUESS_SECOND_YEAR] = {.text = "second year"}};
+  struct guess_label label = {.is_own = false};
+  char first[100] = "", name[sizeof first];
+  bool has_others = false;
+  for (size_t i = 0; i < study->file.count; i++) {
+    const char *line = study->file.commands[i].text;
+    struct words words;
+    if (find_duration(kind, line) == NULL || !words_begin(line, "fault", &words))
+      continue;
+    name_fault(&words, name, sizeof name);
+    if (first[0] == '\0')
+      memcpy(first, name, sizeof first);
+    has_others |= strcmp(first, name) != 0;
+    label.is_own |= !words_is(&words, 1, "host") || strstr(line, " mean=") == NULL;
+  }
+  (void)snprintf(label.text, sizeof label.text, "%s of the fault '%s'%s",
+                 kind == GUESS_REPAIR ? "duration" : "rate", first,
+                 has_others ? " and the others" : "");
+  return label.is_own && study->question == STUDY_NO_QUESTION ? label : labels[kind];
 }
 
 char *guess_change_line(struct guess guess, const char *line) {

@@ -34,8 +34,14 @@ enum { GUESS_HALF = 50, GUESS_DOUBLE = 200 };
 /* The identifier in result files and shards.  It must not change between versions. */
 const char *guess_name(enum guess_kind kind);
 
-/* The wording in printed text and in the report: "host repair time". */
-const char *guess_label(enum guess_kind kind);
+/* The wording in printed text and in the report: "host repair time", or "duration of the fault
+ * 'network LAN down'". */
+struct guess_label {
+  char text[160];
+  bool is_own; /* it names faults that the user has written, and no assumption */
+};
+
+struct guess_label guess_label(const struct study *study, enum guess_kind kind);
 
 /* Builds the sensitivity study, with two arms per assumption for each original arm.  Free it
  * before `study`, whose data it shares.  Returns false if memory runs out. */

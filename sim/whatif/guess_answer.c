@@ -1,10 +1,11 @@
 #include "sim/whatif/guess_answer.h"
-#include "sim/whatif/answer.h"
 #include "sim/whatif/wording.h"
 #include <inttypes.h>
 #include <math.h>
 
 #define HOUR 3600e6
+
+enum { CHANGED_ARMS_NAMED = 3 };
 
 static const unsigned percents[] = {GUESS_HALF, GUESS_DOUBLE};
 
@@ -75,18 +76,31 @@ bool guess_answer_find(const struct findings *findings, struct guess guess, size
 
 /* --- in words --- */
 
-static void print_value(const struct findings *findings, size_t arm,
+/* Says what compare_outcomes() has found to differ. */
+static void print_single_trial(const struct outcome *guessed, const struct outcome *asked,
+                               const char *arm, struct text *text) {
+  if (guessed->unplaced > 0 && guessed->unplaced != asked->unplaced)
+    text_format(text, "\"%s\" ends with %s down", arm, wording_count(guessed->unplaced, "VM").text);
+  else if (is_near(asked->longest, guessed->longest) && !is_near(asked->lasted, guessed->lasted))
+    text_format(text, "\"%s\" takes %s", arm, wording_duration(guessed->lasted).text);
+  else if (guessed->longest == 0)
+    text_format(text, "\"%s\" has no VM outage", arm);
+  else
+    text_format(text, "the longest %s of \"%s\" is %s",
+                guessed->longest == guessed->worst_blackout ? "live migration blackout" : "outage",
+                arm, wording_duration(guessed->longest).text);
+}
+
+static void print_value(const struct findings *findings, struct guess guess, size_t arm,
                         const struct guess_effect *effect, struct text *text) {
   const struct study *study = findings->study;
   bool share = measure_form(study->measures[0]) == MEASURE_SHARE;
   const struct estimate *said = arm == 0 ? &effect->value : &effect->more;
   double unit = share ? 100 : 1;
   if (!study->random && findings->asked.trials == 1) {
-    const struct outcome *asked = study_outcome(&findings->asked, arm, 0);
-    text_format(text, "the longest %s of \"%s\" is ",
-                asked->longest == asked->worst_blackout ? "live migration blackout" : "outage",
-                study_arm_label(study, arm));
-    answer_duration(text, (uint64_t)(effect->value.value * HOUR + 0.5));
+    print_single_trial(
+        study_outcome(&findings->guessed, guess_find_arm(&findings->guesses, guess, arm), 0),
+        study_outcome(&findings->asked, arm, 0), study_arm_label(study, arm), text);
     return;
   }
   if (arm == 0)
@@ -99,10 +113,16 @@ static void print_value(const struct findings *findings, size_t arm,
     text_format(text, " (%.1f to %.1f)", unit * said->low, unit * said->high);
 }
 
-/* Reports only the first arm whose result changes. */
+/* Reports the first arm whose result changes.  In a study of the user's own with one trial, a
+ * change of another arm can turn the conclusion, so there it reports several. */
 static bool print_change(const struct findings *findings, struct guess guess, bool *tried,
                          bool *changes, struct text *text) {
-  for (size_t arm = 0; arm < findings->study->arm_count; arm++) {
+  const struct study *study = findings->study;
+  struct guess_label label = guess_label(study, guess.kind);
+  bool is_single = !study->random && findings->asked.trials == 1;
+  size_t most = is_single && study->question == STUDY_NO_QUESTION ? CHANGED_ARMS_NAMED : 1,
+         said = 0;
+  for (size_t arm = 0; arm < study->arm_count && said < most; arm++) {
     struct guess_effect effect;
     bool arm_tried = false;
     if (!guess_answer_find(findings, guess, arm, &arm_tried, &effect))
@@ -110,13 +130,15 @@ static bool print_change(const struct findings *findings, struct guess guess, bo
     *tried = *tried || arm_tried;
     if (!effect.changes)
       continue;
-    text_format(text, "Sensitivity: the result depends on the %s. At %s the assumed value, ",
-                guess_label(guess.kind), factor_word(guess.percent));
-    print_value(findings, arm, &effect, text);
-    text_add(text, ".\n");
-    *changes = true;
-    return true;
+    if (said++ == 0)
+      text_format(text, "Sensitivity: the result depends on the %s. At %s the %s value, ",
+                  label.text, factor_word(guess.percent), label.is_own ? "given" : "assumed");
+    else
+      text_add(text, ", and ");
+    print_value(findings, guess, arm, &effect, text);
   }
+  text_add(text, said > 0 ? ".\n" : "");
+  *changes = *changes || said > 0;
   return true;
 }
 
@@ -140,7 +162,8 @@ static bool print_order(const struct findings *findings, enum guess_kind kind, b
     text_format(text,
                 "Sensitivity: the order of the arms stays at half and double the assumed %s, but "
                 "\"%s\" ranges from %.1f to %.1f %s (%zu trials each).\n",
-                guess_label(kind), study->arms[0].name, (share ? 100 : 1) * effects[0].value.value,
+                guess_label(study, kind).text, study->arms[0].name,
+                (share ? 100 : 1) * effects[0].value.value,
                 (share ? 100 : 1) * effects[1].value.value, share ? "%" : "h",
                 findings->guessed.trials);
   return true;
@@ -157,7 +180,7 @@ bool guess_answer_print(const struct findings *findings, struct text *text) {
     if (ok && tried && !changes)
       ok = print_order(findings, (enum guess_kind)kind, &changes, text);
     if (tried && !changes)
-      string_list_add(&same, guess_label((enum guess_kind)kind));
+      string_list_add(&same, guess_label(findings->study, (enum guess_kind)kind).text);
   }
   if (same.items.used > 0) {
     bool random = findings->study->random || findings->asked.trials > 1;

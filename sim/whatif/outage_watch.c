@@ -1,6 +1,8 @@
 #include "sim/whatif/outage_watch.h"
 #include "model/groups/group.h"
+#include "model/hardware/vm_storage.h"
 #include "model/machines/guest_boot.h"
+#include "model/resources/shared_volume.h"
 #include "model/storage/pool_repair.h"
 #include "sim/engine/engine.h"
 #include <stdlib.h>
@@ -136,6 +138,30 @@ static void look_at_power(struct outage_watch *watch, const struct change *chang
                         .since = now};
 }
 
+static bool is_on_csv(const struct cluster *cluster, const struct vm *vm, uint32_t csv,
+                      uint32_t unused) {
+  (void)cluster;
+  (void)vm;
+  (void)unused;
+  return csv != CLUSTER_NONE;
+}
+
+/* A VM on a Cluster Shared Volume could lose its storage now: on this node, or with CLUSTER_NONE on
+ * any.  Notes if a VM runs on because nobody has said where its files are. */
+static void look_for_vms_on_no_volume(struct outage_watch *watch, uint32_t node) {
+  const struct cluster *cluster = world_cluster(watch->world);
+  if (node != CLUSTER_NONE &&
+      (!cluster_host(cluster, node)->powered || !functional_level(cluster->level)->resilient))
+    return;
+  for (uint32_t i = 0; watch->outcome.storage_assumed == 0 && i < cluster->count[OBJECT_VM]; i++) {
+    const struct vm *vm = cluster_vm(cluster, i);
+    watch->outcome.storage_assumed = (node == CLUSTER_NONE || vm->host == node) &&
+                                     vm->state == VM_ENABLED && vm->group != CLUSTER_NONE &&
+                                     !hardware_is_set(cluster, hardware_of_vm(i), HW_VM_VOLUME) &&
+                                     !vm_storage_any(cluster, vm, is_on_csv, 0);
+  }
+}
+
 static void look_at_change(struct outage_watch *watch, const struct change *change,
                            const struct record *record) {
   switch (change->property) {
@@ -161,6 +187,15 @@ static void look_at_change(struct outage_watch *watch, const struct change *chan
     watch->lost_volumes += pool_exists(world_cluster(watch->world)) &&
                            change->before == RESOURCE_ONLINE &&
                            is_lost_volume(world_cluster(watch->world), change->subject);
+    break;
+  case PROPERTY_RESOURCE_VOLUME_STATE:
+    if (change->after == SHARED_VOLUME_UNAVAILABLE)
+      look_for_vms_on_no_volume(watch, CLUSTER_NONE);
+    break;
+  case PROPERTY_NODE_ISOLATED:
+  case PROPERTY_NODE_AWAITS_QUORUM:
+    if (change->after != 0)
+      look_for_vms_on_no_volume(watch, change->subject);
     break;
   case PROPERTY_NODE_POWER:
     look_at_power(watch, change, record->at);

@@ -108,12 +108,14 @@ static void put_arms(struct maker *maker, const struct study *study, size_t firs
 
 static void put_outcome(struct maker *maker, const char *column, uint64_t value) {
   char digest[24];
-  if (strcmp(column, "digest") != 0) {
+  if (strcmp(column, "digest") == 0) {
+    snprintf(digest, sizeof digest, "%" PRIu64, value);
+    bind_text(maker, digest);
+  } else if (value == OUTCOME_UNKNOWN) {
+    maker->at++;
+  } else {
     bind_whole(maker, value);
-    return;
   }
-  snprintf(digest, sizeof digest, "%" PRIu64, value);
-  bind_text(maker, digest);
 }
 
 static void put_trials(struct maker *maker, const struct study_result *result, size_t first) {

@@ -116,6 +116,7 @@ struct merge {
   char *common;               /* the COMMON lines of the first manifest */
   bool *seen;                 /* per shard */
   bool found;                 /* the current folder has a manifest */
+  bool has_earlier_columns;   /* the current table is one of trials from 0.6.0 or before */
   struct outage_list outages; /* of the worst trial of each part */
   size_t shard, shards;
   char *error;
@@ -253,13 +254,25 @@ static bool find_arm(const struct study *study, const char *name, size_t *arm) {
   return false;
 }
 
+/* An earlier version had no such cell, and a shard that was made from its shards has an empty one.
+ */
+static bool take_later_number(const struct merge *merge, char **line, uint64_t *value) {
+  *value = OUTCOME_UNKNOWN;
+  if (merge->has_earlier_columns || table_take_number(line, value))
+    return true;
+  bool is_empty = **line == ',';
+  *line += is_empty;
+  return is_empty;
+}
+
 static bool read_trial(struct merge *merge, struct study_result *result, char *line) {
   struct outcome outcome;
   uint64_t trial = 0;
   size_t arm = 0;
   const char *name = table_take_name(&line);
   bool ok = find_arm(result->study, name, &arm) && table_take_number(&line, &trial);
-#define OUTCOME(name, meaning) ok = ok && table_take_number(&line, &outcome.name);
+#define OUTCOME(name, meaning)       ok = ok && table_take_number(&line, &outcome.name);
+#define LATER_OUTCOME(name, meaning) ok = ok && take_later_number(merge, &line, &outcome.name);
 #include "sim/whatif/outcome.def"
   if (!ok || *line != '\0' || trial >= result->trials || outcome.seed == 0 ||
       trial % merge->shards != merge->shard)
@@ -321,12 +334,22 @@ static bool read_failure(struct merge *merge, char *line) {
          failed_trials_add(&result->failures, arm, (size_t)trial, lost_host, reason);
 }
 
-static bool read_table(struct merge *merge, size_t file, const char *header,
+static bool is_earlier_header(enum shard_file file, const char *line) {
+  static const char trials[] = "arm,trial"
+#define OUTCOME(name, meaning) "," #name
+#define LATER_OUTCOME(name, meaning)
+#include "sim/whatif/outcome.def"
+      ;
+  return (file == SHARD_TRIALS || file == SHARD_GUESSES) && strcmp(line, trials) == 0;
+}
+
+static bool read_table(struct merge *merge, enum shard_file file, const char *header,
                        bool (*read)(struct merge *merge, char *line)) {
   const char *name = shard_files[file];
   char *text = read_file(merge, name), *rest = text;
   char *line = text == NULL ? NULL : table_next_line(&rest);
-  bool ok = line != NULL && strcmp(line, header) == 0;
+  merge->has_earlier_columns = line != NULL && is_earlier_header(file, line);
+  bool ok = line != NULL && (merge->has_earlier_columns || strcmp(line, header) == 0);
   if (text != NULL && !ok)
     (void)bad_shard(merge, "%s does not have the expected columns", name);
   size_t number = 2;

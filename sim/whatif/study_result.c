@@ -19,6 +19,7 @@ struct run {
   const struct study *study;
   struct study_result *result;
   struct world *common;
+  struct trial_problems of_common;
   struct arm_world **arms; /* built on first use */
   const struct study_trials *trials;
   const struct study_progress *progress;
@@ -90,6 +91,8 @@ static void simulate_trial(void *context) {
   attempt->completed =
       arm_world_try(run->arms[attempt->place.arm], run->trials->seed + attempt->place.trial,
                     &attempt->outcome, run->error, run->room);
+  attempt->outcome.refused += run->of_common.refused;
+  attempt->outcome.checks_failed += run->of_common.checks_failed;
 }
 
 static void simulate_loss(void *context) {
@@ -244,7 +247,7 @@ bool study_run(const struct study *study, const struct study_trials *trials,
   if (!ok || run.arms == NULL || run.valid == NULL)
     ok = out_of_memory(&run);
   if (ok && trials->shard < trials->count && study->arm_count > 0) {
-    ok = arm_world_common(study, &run.common, error, room);
+    ok = arm_world_common_checked(study, &run.common, &run.of_common, error, room);
     result->cluster = ok && run.common != NULL ? world_digest(run.common) : 0;
     ok = ok && run_trials(&run);
   }
@@ -325,6 +328,12 @@ struct study_place study_result_slowest(const struct study_result *result) {
   return find_most(result, events);
 }
 
+static void add_cell_if_known(struct text *text, uint64_t value) {
+  text_add(text, ",");
+  if (value != OUTCOME_UNKNOWN)
+    text_format(text, "%" PRIu64, value);
+}
+
 void study_result_csv(const struct study_result *result, struct text *text) {
   text_add(text, "arm,trial");
 #define OUTCOME(name, meaning) text_add(text, "," #name);
@@ -337,7 +346,8 @@ void study_result_csv(const struct study_result *result, struct text *text) {
         continue;
       quoted_csv(text, result->study->arms[arm].name);
       text_format(text, ",%zu", trial);
-#define OUTCOME(name, meaning) text_format(text, ",%" PRIu64, outcome->name);
+#define OUTCOME(name, meaning)       text_format(text, ",%" PRIu64, outcome->name);
+#define LATER_OUTCOME(name, meaning) add_cell_if_known(text, outcome->name);
 #include "sim/whatif/outcome.def"
       text_add(text, "\n");
     }

@@ -1,7 +1,11 @@
 #include "sim/whatif/summary.h"
 #include "model/state/release_defaults.h"
+#include "sim/scenario/cmdlets/name_pattern.h"
+#include "sim/scenario/language/words.h"
 #include "sim/text/json_writer.h"
 #include "sim/whatif/answer.h"
+#include "sim/whatif/caveats.h"
+#include "sim/whatif/conclusion.h"
 #include "sim/whatif/guess_answer.h"
 #include "sim/whatif/verdict.h"
 #include <assert.h>
@@ -134,6 +138,28 @@ static void put_outcomes(const struct study_result *result, size_t arm, struct t
   json_put_real(json, "lasted_hours", (double)only->lasted / HOUR);
 }
 
+static void put_sentences(struct text *json, const char *key, const struct string_list *list) {
+  json_begin_array(json, key);
+  for (const char *one = NULL; (one = string_list_next(list, one)) != NULL;)
+    json_put_string(json, NULL, one);
+  json_end_array(json);
+  json->failed |= list->items.failed;
+}
+
+static void put_account(const struct findings *findings, size_t arm, struct text *json) {
+  static const char *const keys[] = {[CAVEAT_REFUSED] = "trials_with_refused_lines",
+                                     [CAVEAT_CHECK_FAILED] = "trials_with_failed_checks",
+                                     [CAVEAT_FAULT_UNMET] = "trials_with_unmet_faults"};
+  for (enum caveat kind = 0; kind < sizeof keys / sizeof keys[0]; kind++) {
+    uint64_t count = caveats_count(&findings->asked, arm, kind);
+    if (count == OUTCOME_UNKNOWN)
+      json_put_string(json, keys[kind], NULL);
+    else
+      json_put_number(json, keys[kind], count);
+  }
+  put_sentences(json, "story", &findings_account(findings, arm)->warnings);
+}
+
 static bool put_arm(const struct findings *findings, size_t arm, struct text *json) {
   const struct study_result *result = &findings->asked;
   struct estimate estimate;
@@ -150,6 +176,8 @@ static bool put_arm(const struct findings *findings, size_t arm, struct text *js
   json_end_object(json);
   put_outcomes(result, arm, json);
   bool ok = (arm == 0 || put_differences(result, arm, json)) && put_curve(result, arm, json);
+  if (findings->study->question == STUDY_NO_QUESTION)
+    put_account(findings, arm, json);
   json_end_object(json);
   return ok;
 }
@@ -166,7 +194,7 @@ static bool put_guess(const struct findings *findings, struct guess guess, size_
     return true;
   json_begin_object(json, NULL);
   json_put_string(json, "guess", guess_name(guess.kind));
-  json_put_string(json, "label", guess_label(guess.kind));
+  json_put_string(json, "label", guess_label(findings->study, guess.kind).text);
   json_put_real(json, "times", guess.percent / 100.0);
   json_put_string(json, "arm", findings->study->arms[arm].name);
   put_estimate(json, "headline", &effect.value);
@@ -220,6 +248,21 @@ static void put_failures(const struct findings *findings, struct text *json) {
   json_end_array(json);
 }
 
+static bool put_conclusion(const struct findings *findings, struct text *json) {
+  struct text conclusion = {0};
+  struct string_list warnings = {0}, notes = {0};
+  bool ok = conclusion_write(findings, &conclusion);
+  caveats_warnings(findings, &warnings);
+  caveats_assumptions(findings, &notes);
+  json_put_string(json, "conclusion", text_get(&conclusion));
+  put_sentences(json, "warnings", &warnings);
+  put_sentences(json, "notes", &notes);
+  text_free(&conclusion);
+  string_list_free(&warnings);
+  string_list_free(&notes);
+  return ok;
+}
+
 static bool put_all(const struct findings *findings, const char *version, struct text *json) {
   put_study(findings, version, json);
   bool ok = put_answer(findings, json);
@@ -236,7 +279,7 @@ static bool put_all(const struct findings *findings, const char *version, struct
   ok = ok && put_guesses(findings, json);
   put_place(findings, "worst_trial", study_result_worst(&findings->asked), json);
   put_place(findings, "slowest_trial", study_result_slowest(&findings->asked), json);
-  return ok;
+  return ok && (findings->verdict != NULL || put_conclusion(findings, json));
 }
 
 bool summary_write_compact(const struct findings *findings, const char *version,
@@ -257,11 +300,29 @@ bool summary_write(const struct findings *findings, const char *version, struct 
 
 /* --- for the report --- */
 
+/* Every host's crash is simulated, but the report shows only those that the study asks about. */
+static bool crashes_at_random(const struct study *study, const char *host) {
+  struct words words;
+  for (size_t i = 0; i < study->file.count; i++) {
+    const char *line = study->file.commands[i].text;
+    if (strstr(line, " mean=") != NULL && words_begin(line, "fault", &words) &&
+        words_is(&words, 1, "host") && words_is(&words, 3, "crash") &&
+        name_pattern_matches(words.word[2].text, host))
+      return true;
+  }
+  return false;
+}
+
 static void put_outages(const struct findings *findings, const char *name,
                         const struct outage_list *list, struct text *json) {
+  bool is_shown = true;
   json_begin_array(json, name);
   for (size_t i = 0; i < list->count; i++) {
     const struct listed_outage *row = &list->rows[i];
+    if (row->lost != NULL && (i == 0 || strcmp(row->lost, row[-1].lost) != 0))
+      is_shown = crashes_at_random(findings->study, row->lost);
+    if (!is_shown)
+      continue;
     json_begin_object(json, NULL);
     json_put_string(json, "arm", findings->study->arms[row->arm].name);
     if (row->lost != NULL)

@@ -9,6 +9,8 @@ cd "$work" || exit 2
 export TMPDIR="$work/temporary"
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
+# shellcheck source=tests/support/earlier_results.sh
+. "$root/tests/support/earlier_results.sh"
 cp "$root/studies/one-more-host.scn" study.scn
 cp "$root/studies/one-machine.inc" .
 cp one-machine.inc included.scn
@@ -117,13 +119,8 @@ expect 0 '' diff -r direct results
 old=$root/tests/vectors/whatif-0.1.0
 cp -R "$old" old
 expect 0 '^Sensitivity' "$wsfcsim" whatif --merge old/part1 old/part2 --out old/results
-for name in trials.csv outages.csv; do
-  expect 0 '' cmp "$old/results/$name" old/results/$name
-done
-for table in study arm trial outage; do
-  expect 0 '^0$' sqlite3 old/results/results.db "ATTACH '$old/results/results.db' AS old;
-    SELECT count(*) FROM (SELECT * FROM old.$table EXCEPT SELECT * FROM main.$table)"
-done
+same_tables "$old/results" old/results
+same_database "$old/results" old/results
 expect 0 '^0$' sqlite3 :memory: "SELECT count(*) FROM (
   SELECT fullkey, atom FROM json_tree(CAST(readfile('$old/results/summary.json') AS TEXT)) WHERE path <> '\$.answer'
   EXCEPT SELECT fullkey, atom FROM json_tree(CAST(readfile('old/results/summary.json') AS TEXT)))"

@@ -44,4 +44,11 @@ pictures "$work/year/report.html" | tee "$work/marks"
 sed 's/"kind":"machine"/"kind":"nothing"/g' "$work/year/report.html" >"$work/empty.html"
 pictures "$work/empty.html" >"$work/marks"
 [ "$(awk '$2 >= 1' "$work/marks" | wc -l)" = 4 ]
+
+# A study of one crash has no chart of the other hosts' crashes, and begins with its answer and the reason.
+"$wsfcsim" whatif "$root/studies/witness-site.scn" --out "$work/witness" >/dev/null
+pictures "$work/witness/report.html" >"$work/marks"
+[ "$(awk '$1 == "losses" { print $2 }' "$work/marks")" = 0 ]
+grep -q '<h1 id="sentence">"witness in a third site" is better .*(quorum is lost)' "$work/page"
+grep -q '<pre> *Why: .*They did not get the vote of the witness' "$work/page"
 echo 'the pictures of a study'

@@ -31,7 +31,7 @@ same merged
 
 # The worst trial is named with a command that shows it again: the same digest.
 trial=$(sed -n 's/^Most downtime: trial \([0-9]*\) of "2 hosts".*/\1/p' answer)
-digest=$(awk -F, -v trial="$trial" '$1 == "\"2 hosts\"" && $2 == trial {print $NF}' one/trials.csv)
+digest=$(awk -F, -v trial="$trial" '$1 == "\"2 hosts\"" && $2 == trial {print $23}' one/trials.csv)
 again=$(sed -n "s|^To replay the worst trial: wsfcsim|'$wsfcsim'|p" answer)
 sh -c "$again" >replay
 grep -q "^2 hosts, trial $trial .*digest $digest)" replay

@@ -1,4 +1,4 @@
-set(question_tests whatif_questions)
+set(question_tests whatif_questions whatif_causes)
 if(CSV_LIBRARY)
   list(APPEND question_tests whatif_balancing whatif_cases whatif_storage whatif_safety whatif_guesses whatif_conversion
     whatif_refuted)

@@ -7,6 +7,8 @@ build=$1 root=$2 work=$3 release=$4
 rm -rf "$work" && mkdir -p "$work/answers" && cd "$work" || exit 2
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
+# shellcheck source=tests/support/earlier_results.sh
+. "$root/tests/support/earlier_results.sh"
 wsfcsim=$build/wsfcsim old=$root/tests/vectors/release-$release
 export WSFCSIM_STATE="$work/state"
 
@@ -86,13 +88,8 @@ since_0_4_0() {
   mkdir kept && tar -xzf "$old/whatif-folders.tar.gz" -C kept && cp -R kept/results kept/overview .
   expect 0 '' "$wsfcsim" whatif "$old/scenarios/imported.scn" --all --out overview
   expect 0 '^Sensitivity' "$wsfcsim" whatif --merge "$old/part1" "$old/part2" --out results
-  for name in trials.csv outages.csv; do
-    expect 0 '' cmp kept/results/$name results/$name
-  done
-  for table in study arm trial outage; do
-    expect 0 '^0$' sqlite3 results/results.db "ATTACH 'kept/results/results.db' AS old;
-      SELECT count(*) FROM (SELECT * FROM old.$table EXCEPT SELECT * FROM main.$table)"
-  done
+  same_tables kept/results results
+  same_database kept/results results
   expect 0 '^0$' sqlite3 :memory: "SELECT count(*) FROM (
     SELECT fullkey, atom FROM json_tree(CAST(readfile('kept/results/summary.json') AS TEXT)) WHERE path <> '\$.answer'
     EXCEPT SELECT fullkey, atom FROM json_tree(CAST(readfile('results/summary.json') AS TEXT)))"
@@ -148,6 +145,16 @@ only_in_0_6_0() {
   since_0_5_0
   expect 0 '^b5db9c32b0f282c1$' "$wsfcsim" replay "$old/server.journal"
 
+  # The release stored no causes, but a later failure gets one.
+  unpack staged-failures
+  expect 0 '' say 'Move-ClusterVirtualMachineRole APP -Node N3'
+  expect 0 '^NULL$' sqlite3 t.db "SELECT quote(cause) FROM v_migration WHERE vm = 'APP' AND attempt = 1"
+  expect 0 '^0x80070569$' sqlite3 t.db "SELECT error_code FROM v_migration WHERE vm = 'APP' AND attempt > 1"
+  unpack updating
+  expect 0 '' say 'advance 1d'
+  expect 0 '^1$' sqlite3 t.db "SELECT count(*) > 0 AND count(*) = count(*) FILTER (WHERE EXISTS (SELECT 1 FROM v_outage o
+    WHERE o.vm = m.vm AND o.length_s = m.blackout_s AND o.started_s BETWEEN m.requested_s AND m.ended_s)) FROM v_migration m"
+
   unpack staged-failures
   failures="(Get-WinEvent -ComputerName N1 -FilterHashtable @{LogName='System';Id=21502}).Message"
   expect 0 "APP' failed at migration source.*0x80070569" say "$failures"
@@ -193,9 +200,8 @@ only_in_0_6_0() {
   expect 0 'would need 150 % of the processors' "$wsfcsim" whatif "$old/scenarios/study-load.scn"
   cp -R kept/namesakes-results kept/namesakes-overview .
   expect 0 '^# Lima/Cluster01' ask_about_namesakes --lose each --out namesakes-results
-  for name in cluster-1/trials.csv cluster-1/outages.csv cluster-2/trials.csv cluster-2/outages.csv; do
-    expect 0 '' cmp kept/namesakes-results/$name namesakes-results/$name
-  done
+  same_tables kept/namesakes-results/cluster-1 namesakes-results/cluster-1
+  same_tables kept/namesakes-results/cluster-2 namesakes-results/cluster-2
   expect 0 '^# Lima/Cluster01' ask_about_namesakes --all --out namesakes-overview
   expect 0 '^0$' sqlite3 :memory: "SELECT count(*) FROM (
     SELECT fullkey, atom FROM json_tree(CAST(readfile('kept/namesakes-overview/summary.json') AS TEXT))
@@ -227,6 +233,12 @@ expect 0 '^2000$' say '(Get-ClusterGroup APP).Priority'
 expect 0 "wsfcsim $release.* replayed by its times" "$wsfcsim" replay "$old/server.journal"
 expect 0 'total VM downtime averages 12.0 h' "$wsfcsim" whatif --merge "$old/part1" "$old/part2" --out merged
 expect 0 "\"defaults\": \"${release%.*}\"" cat merged/summary.json
+if [ "$release" != "${release#0.[0-6].}" ]; then # these did not count failed checks or unmet faults
+  expect 0 '^Warning: it is not known whether checks failed' "$wsfcsim" whatif --merge "$old/part1" "$old/part2"
+  expect 0 '"trials_with_unmet_faults": ?null' cat merged/summary.json
+  expect 1 '' grep -v -e ',,,$' -e '^arm,' merged/trials.csv
+  expect 0 '^0$' sqlite3 merged/results.db 'SELECT count(checks_failed) + count(faults_unmet) FROM trial'
+fi
 
 # --- labs ---
 labs=$(grep -vc '^#' "$old/labs/digests.txt")

@@ -8,11 +8,14 @@
 #include "sim/whatif/wording.h"
 
 unsigned loss_obstacle(const struct sandbox *sandbox, uint32_t vm) {
-  const struct cluster *cluster = world_cluster(sandbox->world);
   const struct watched_machine *watched = &sandbox->watch.machines[vm];
+  return watched->down && watched->cause != OUTAGE_BLACKOUT
+             ? loss_obstacle_to_start(world_cluster(sandbox->world), vm)
+             : OBSTACLE_NONE;
+}
+
+unsigned loss_obstacle_to_start(const struct cluster *cluster, uint32_t vm) {
   uint32_t group = cluster_vm(cluster, vm)->group;
-  if (!watched->down || watched->cause == OUTAGE_BLACKOUT)
-    return OBSTACLE_NONE;
   unsigned of_storage = pool_exists(cluster) && !cluster->quorum_lost
                             ? spaces_direct_obstacle(cluster, pool_repair_volume_of(cluster, vm))
                             : OBSTACLE_NONE;

@@ -53,6 +53,9 @@ bool loss_simulate_order(struct sandbox *sandbox, const struct world *ready, uin
 /* Why a VM is down after loss_simulate(); OBSTACLE_NONE if it is not. */
 unsigned loss_obstacle(const struct sandbox *sandbox, uint32_t vm);
 
+/* The same for any VM that does not run. */
+unsigned loss_obstacle_to_start(const struct cluster *cluster, uint32_t vm);
+
 /* The cluster is not meant to restart such a VM, so it does not count against N+1. */
 static inline bool loss_is_exempt(unsigned obstacle) {
   return obstacle == OBSTACLE_NOT_CLUSTERED || obstacle == OBSTACLE_NO_AUTO_START;

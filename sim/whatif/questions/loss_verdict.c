@@ -1,6 +1,8 @@
 /* The verdict of --lose.  Consecutive arms with the same hosts form a variant of the cluster, and
  * each variant gets a sentence. */
 #include "model/hardware/vm_memory.h"
+#include "model/nodes/node.h"
+#include "model/quorum/quorum.h"
 #include "model/state/node_set.h"
 #include "sim/scenario/language/words.h"
 #include "sim/whatif/chart.h"
@@ -294,6 +296,17 @@ static void say_some_orders(const struct variant *variant, struct text *text) {
   text_add(text, ".");
 }
 
+/* Whether after some loss the hosts that are left have no majority of their own. */
+static bool needs_witness(const struct variant *variant) {
+  const struct cluster *cluster = world_cluster(variant->ready);
+  struct votes votes = quorum_votes(cluster);
+  for (size_t i = 0; quorum_has_witness(cluster) && i < variant->row_count; i++)
+    if (!votes_are_majority(&votes, nodes_taking_part(cluster) & ~variant->rows[i].loss.hosts,
+                            false))
+      return true;
+  return false;
+}
+
 static void say_survival(const struct variant *variant, struct text *text) {
   const struct loss_sets *sets = &variant->sets;
   if (variant->tested < sets->combinations) {
@@ -313,12 +326,13 @@ static void say_survival(const struct variant *variant, struct text *text) {
   const char *which = variant->exempt.items.used > 0 ? "highly available " : "";
   uint64_t minutes = (variant->longest + MINUTE / 2) / MINUTE;
   if (variant->longest == 0)
-    text_add(text, "no VM fails over.");
+    text_add(text, "no VM fails over");
   else if (variant->inquiry->verdict->of_all && minutes > 1)
-    text_format(text, "every %sVM runs again within about %" PRIu64 " minutes.", which, minutes);
+    text_format(text, "every %sVM runs again within about %" PRIu64 " minutes", which, minutes);
   else
-    text_format(text, "every %sVM runs again within %s.", which,
+    text_format(text, "every %sVM runs again within %s", which,
                 verdict_duration(variant->inquiry->verdict, variant->longest).text);
+  text_add(text, needs_witness(variant) ? ", if the witness stays available." : ".");
   loss_say_unproved(variant->results[SURVIVAL_UNPROVED] > 0, variant->inquiry->verdict);
 }
 

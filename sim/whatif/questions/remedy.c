@@ -226,16 +226,24 @@ void remedy_advise(const struct remedy_case *problem, struct verdict *verdict) {
   if (exceeds_limits(problem,
                      problem->start)) /* memory is tried first, and more hosts after that */
     survey = (struct loss_survey){.failures = 1, .first.obstacle = OBSTACLE_MEMORY};
-  if (survey.first.quorum_lost && !quorum_has_witness(world_cluster(problem->start))) {
+  const struct cluster *cluster = world_cluster(problem->start);
+  uint32_t server =
+      quorum_has_witness(cluster) ? quorum_server_of(cluster, cluster->witness) : CLUSTER_NONE;
+  bool loses_share = server != CLUSTER_NONE && node_set_has(survey.first.hosts, server);
+  if (survey.first.quorum_lost && (loses_share || !quorum_has_witness(cluster))) {
     struct loss_survey then = remedy_try(problem, WITNESS, 0);
     if (then.failures == 0 || (then.failures == 1 && !then.first.quorum_lost))
       with_witness = sandbox_derive(problem->sandbox, problem->start, WITNESS);
     if (with_witness != NULL) {
+      if (loses_share)
+        verdict_add(&verdict->advice, "The share of the witness is on %s, and is lost with it.",
+                    cluster_name(cluster, OBJECT_NODE, server));
       verdict_add(&verdict->advice, "%s%s: a witness outside the hosts that fail together.",
                   then.failures == 0 ? "Remedy, " : "First keep quorum",
                   then.failures == 0 ? verdict_basis(verdict) : "");
       verdict_action(verdict, then.failures == 0 ? ACTION_COMMANDS : ACTION_FIRST,
-                     "add a witness outside the hosts that fail together");
+                     "%s witness outside the hosts that fail together",
+                     loses_share ? "move the" : "add a");
       verdict_commands(verdict, WITNESS);
       rest.start = with_witness;
       survey = then;

@@ -1,9 +1,11 @@
 #include "tools/command/whatif/study_replay.h"
 #include "sim/whatif/answer.h"
+#include "sim/whatif/caveats.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/study_report.h"
 #include "tools/command/whatif/trial_guard.h"
+#include "tools/command/whatif/trial_story.h"
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -88,7 +90,11 @@ int study_replay(const struct study_order *order, const struct study *study) {
   if (end == EXIT_AS_EXPECTED) {
     print_text(stdout, text_get(&text));
     end = study_report_failures(order, &findings, (size_t)order->replayed);
+    if (!trial_story_print(&findings))
+      end = complain("whatif: out of memory");
   }
+  if (end == EXIT_AS_EXPECTED && caveats_fail_study(result))
+    end = EXIT_DIFFERENCE;
   text_free(&text);
   findings_free(&findings);
   return end;

@@ -1,6 +1,7 @@
 #include "tools/command/whatif/study_report.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/whatif/answer.h"
+#include "sim/whatif/caveats.h"
 #include "sim/whatif/questions/inquiry.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
@@ -8,6 +9,7 @@
 #include "tools/command/whatif/study_precision.h"
 #include "tools/command/whatif/study_progress.h"
 #include "tools/command/whatif/trial_guard.h"
+#include "tools/command/whatif/trial_story.h"
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -166,12 +168,16 @@ static void judge(struct findings *findings, struct judgement *judgement) {
     (void)complain("whatif: there is no verdict: %s", crash != NULL ? crash : judgement->error);
 }
 
-int study_report(const struct study_order *order, struct findings *findings) {
+int study_report(const struct study_order *order, const struct study *study,
+                 struct findings *findings) {
   struct judgement judgement = {.findings = findings};
   size_t wanted = findings->asked.trials;
   findings_cut(findings);
   judge(findings, &judgement);
+  trial_story_find_accounts(study, findings);
   int end = write_study_report(order, findings, wanted);
+  if (end == EXIT_AS_EXPECTED && caveats_fail_study(&findings->asked))
+    end = EXIT_DIFFERENCE;
   if (end == EXIT_AS_EXPECTED && order->check)
     end = findings->verdict == NULL
               ? complain("whatif: --check: this study has no verdict to check")

@@ -4,8 +4,10 @@
 #include "sim/whatif/findings.h"
 #include "tools/command/whatif/study_runner.h"
 
-/* After an interruption, reports only the trials that every arm has run. */
-int study_report(const struct study_order *order, struct findings *findings);
+/* After an interruption, reports only the trials that every arm has run.  `study` is the user's own
+ * file where that is known; the findings of jobs have a copy. */
+int study_report(const struct study_order *order, const struct study *study,
+                 struct findings *findings);
 
 /* Prints the failed trials with their replay commands, and returns EXIT_PARTIAL if there are any.
  * `first_trial` is the number that the first trial of `findings` has in the whole study. */

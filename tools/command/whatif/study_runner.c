@@ -185,7 +185,7 @@ int study_runner_run(const struct study_order *order, const struct study *study)
   int end = order->precision > 0 ? run_until_precise(order, study, &line, &run)
                                  : run_trials(order, study, &trials, &line, &run);
   if (end == EXIT_AS_EXPECTED)
-    end = study_report(order, &run.findings);
+    end = study_report(order, study, &run.findings);
   free_run(&run);
   return end;
 }
@@ -196,7 +196,7 @@ int study_runner_merge(const struct study_order *order, const char *const *folde
   if (end == EXIT_AS_EXPECTED && order->out != NULL)
     end = study_folder_check(order->out, 0);
   if (end == EXIT_AS_EXPECTED)
-    end = study_report(order, &run.findings);
+    end = study_report(order, &run.merged, &run.findings);
   free_run(&run);
   return end;
 }

@@ -52,7 +52,8 @@ void story_end_moment(struct story *story) {
       story->lines.count - story->chapter_start < STORY_CHAPTER_LINES)
     return;
   struct text text = {0};
-  text_add(&text, "... Further events are only counted until the next command; --show prints all.");
+  text_format(&text, "... Further events are only counted until the next command%s.",
+              story->is_of_trial ? " or day" : "; --show prints all");
   story_tell(story, STORY_PLAIN, &text);
   story->is_cut_short = true;
 }

@@ -22,6 +22,7 @@ struct story_status {
   bool is_bad;
 };
 
+struct story_brief;
 struct story_event_kind;
 
 struct story {
@@ -29,6 +30,8 @@ struct story {
   struct story_lines lines;
   uint64_t time;                      /* of the present moment */
   bool is_paced;                      /* somebody watches, so chapters have no limit */
+  bool is_of_trial;                   /* of a study */
+  struct story_brief *brief;          /* if not NULL, it gets the warnings, and nothing is told */
   uint64_t chapter_start;             /* the number of lines before the chapter */
   bool is_cut_short;                  /* the chapter has reached its limit */
   struct string_list followed;        /* the names of the chapter's roles */

@@ -4,6 +4,7 @@
 #include "sim/dashboard/object_status.h"
 #include "sim/text/growing_array.h"
 #include "tools/command/run/explain/story.h"
+#include "tools/command/run/explain/story_brief.h"
 #include "tools/command/run/explain/story_terms.h"
 #include <inttypes.h>
 #include <string.h>
@@ -151,6 +152,10 @@ void story_take_event(struct story *story, const struct shown_event *event) {
   if ((event->entry != NULL && tells_nothing_new(story, event->entry)) ||
       repeats_last(story, &story->last_event, event->text))
     return;
+  if (story->brief != NULL) {
+    story_brief_add(story->brief, story->time, event);
+    return;
+  }
   struct story_event_kind *kind = kind_of_event(story, event);
   if (kind == NULL) {
     story->lines.failed = true;

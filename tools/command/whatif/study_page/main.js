@@ -23,7 +23,25 @@ function showTrials() {
   }
 }
 
+/** @type {(id: string, tag: string, text: string) => void} */
+function append(id, tag, text) {
+  byId(id).hidden = false;
+  byId(id).appendChild(document.createElement(tag)).textContent = text;
+}
+
+// The arms that end worst come first, because their stories explain the headline.
+function showReasons() {
+  for (const warning of study.warnings) append('warnings', 'p', `Warning: ${warning}`);
+  for (const note of study.notes) append('notes', 'p', note);
+  const told = study.arms.filter((arm) => arm.story?.length);
+  for (const arm of told.sort((a, b) => b.unplaced - a.unplaced || b.longest_hours - a.longest_hours)) {
+    append('stories', 'h2', study.arms.length > 1 ? `What happened with "${arm.label}"` : 'What happened');
+    for (const line of arm.story ?? []) append('stories', 'pre', line);
+  }
+}
+
 const charts = showStudy();
+showReasons();
 showIncomplete();
 showTrials();
 if (study.assumptions.length > 0) {

@@ -156,7 +156,7 @@ function drawLosses() {
   const seen = (arm) => JSON.stringify(of(arm).map(({ lost, name, lasting }) => [lost, name, lasting]).sort());
   const arms = armNames.filter((arm, i) => i === 0 || (of(arm).length > 0 && seen(arm) !== seen(armNames[0])));
   const hosts = [...new Set(study.losses.map((outage) => outage.lost))];
-  if (down.length === 0 || study.arms.every((arm) => arm.crashes === 0)) return undefined;
+  if (down.length === 0) return undefined;
   const ends = { 'fail over': '#0072B2', 'stay down': '#D55E00' };
   const most = Math.max(...arms.flatMap((arm) => hosts.map((host) => of(arm).filter((row) => row.lost === host).length)));
   const width = (WIDTH - 30 * (arms.length - 1)) / arms.length;
@@ -328,39 +328,6 @@ function drawGuesses() {
 /** @param {number} value */
 const percent = (value) => `${+(100 * value).toFixed(1)} %`;
 
-// "291 s", "3.3 to 4.9 h"
-/** @param {number[]} values */
-function range(values) {
-  const [least, most] = [duration(Math.min(...values)), duration(Math.max(...values))];
-  return least === most ? least : `${least} to ${most}`;
-}
-
-// The headline of a study with one trial per arm.
-function sentenceOfOne() {
-  /** @param {'crashes' | 'unplaced' | 'longest_hours'} key */
-  const sum = (key) => Math.max(...study.arms.map((arm) => arm[key]));
-  if (sum('crashes') === 0) {
-    const longest = longestOf(machines.map((outage) => outage.until - outage.since));
-    return `The procedure takes ${range(study.arms.map((arm) => arm.lasted_hours))}; `
-      + (machines.length === 0 ? 'no VM has an outage.' : `the longest VM outage is ${longest}.`);
-  }
-  const down = Math.max(...armNames.map((arm) => new Set(machines
-    .filter((outage) => outage.arm === arm).map((outage) => outage.name)).size));
-  return sum('unplaced') === 0
-    ? `Up to ${down} ${down === 1 ? 'VM goes' : 'VMs go'} down. All VMs recover within ${duration(sum('longest_hours'))}.`
-    : `Up to ${down} ${down === 1 ? 'VM goes' : 'VMs go'} down, and up to ${sum('unplaced')} cannot be restarted.`;
-}
-
-function sentence() {
-  if (!study.random) return sentenceOfOne();
-  const [first, ...others] = study.arms.slice(0, 4);
-  /** @param {Arm} arm */
-  const share = (arm) => percent(arm.measures.outages.value);
-  const start = `${share(first)} of the trials have a VM outage longer than ${above}`;
-  return others.length === 0 ? `${start}.`
-    : `${start} with ${first.name}, ${others.map((arm) => `${share(arm)} with ${arm.name}`).join(', ')}.`;
-}
-
 /** @type {(measure: Estimate, format: (value: number) => string) => string} */
 function estimate(measure, format) {
   const range = measure.low === null ? '' : ` (${format(measure.low)} to ${format(measure.high)})`;
@@ -388,7 +355,7 @@ function fillNumbers() {
 
 // Fills the page, and returns the functions that draw its charts.
 function showStudy() {
-  byId('sentence').textContent = sentence();
+  byId('sentence').textContent = study.conclusion;
   fillNumbers();
   return [drawArms, drawLosses, drawCurves, drawWorst, drawGuesses];
 }

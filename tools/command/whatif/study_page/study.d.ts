@@ -23,6 +23,8 @@ interface Arm {
   longest_hours: number;
   lasted_hours: number;
   unplaced: number;
+  /** Lines with the warnings of one trial, and their causes. */
+  story?: string[];
 }
 
 interface Outage {
@@ -45,6 +47,9 @@ interface Study {
   outages_above_hours: number;
   headline: Measure;
   answer: string[];
+  conclusion: string;
+  warnings: string[];
+  notes: string[];
   assumptions: { what: string; value: string; source: string }[];
   arms: Arm[];
   guesses: { guess: string; label: string; times: number; arm: string; headline: Estimate; another_answer: boolean }[];

@@ -1,0 +1,161 @@
+#include "sim/whatif/caveats.h"
+#include "sim/scenario/language/words.h"
+#include "sim/whatif/trial_problems.h"
+#include "sim/whatif/verdict.h"
+#include "sim/whatif/wording.h"
+#include <inttypes.h>
+
+enum { PROBLEMS_LISTED = 5, ARMS_NAMED = 4 };
+
+static const char *const caveat_clauses[CAVEAT_KINDS] = {[CAVEAT_REFUSED] = "a line was refused",
+                                                         [CAVEAT_CHECK_FAILED] = "a check failed",
+                                                         [CAVEAT_FAULT_UNMET] =
+                                                             "a fault did not happen",
+                                                         [CAVEAT_NO_TIME] = "no time passed"};
+
+static uint64_t caveats_in(const struct outcome *outcome, enum caveat kind) {
+  if (kind == CAVEAT_NO_TIME) /* a fault that is still to come says the same */
+    return outcome->seed != 0 && outcome->lasted == 0 && outcome->faults_unmet == 0;
+  return kind == CAVEAT_REFUSED        ? outcome->refused
+         : kind == CAVEAT_CHECK_FAILED ? outcome->checks_failed
+                                       : outcome->faults_unmet;
+}
+
+static bool is_counted(uint64_t count) {
+  return count > 0 && count != OUTCOME_UNKNOWN;
+}
+
+uint64_t caveats_count(const struct study_result *result, size_t arm, enum caveat kind) {
+  uint64_t trials = 0;
+  for (size_t i = 0; i < result->trials; i++) {
+    uint64_t count = caveats_in(study_outcome(result, arm, i), kind);
+    if (count == OUTCOME_UNKNOWN)
+      return OUTCOME_UNKNOWN;
+    trials += count > 0;
+  }
+  return trials;
+}
+
+size_t caveats_first_trial(const struct study_result *result, size_t arm) {
+  for (size_t i = 0; result->study->question == STUDY_NO_QUESTION && i < result->trials; i++)
+    for (enum caveat kind = 0; kind < CAVEAT_KINDS; kind++)
+      if (is_counted(caveats_in(study_outcome(result, arm, i), kind)))
+        return i;
+  return result->trials;
+}
+
+void caveats_clause(const struct study_result *result, size_t arm, struct text *text) {
+  struct string_list clauses = {0};
+  for (enum caveat kind = 0; kind < CAVEAT_KINDS; kind++)
+    if (is_counted(caveats_count(result, arm, kind)))
+      string_list_add(&clauses, caveat_clauses[kind]);
+  wording_names(text, &clauses, CAVEAT_KINDS);
+  string_list_free(&clauses);
+}
+
+bool caveats_fail_study(const struct study_result *result) {
+  for (size_t arm = 0; !result->study->random && arm < result->study->arm_count; arm++)
+    if (is_counted(caveats_count(result, arm, CAVEAT_CHECK_FAILED)))
+      return true;
+  return false;
+}
+
+/* --- warnings --- */
+
+static void warn_of_shares(const struct study_result *result, size_t arm,
+                           struct string_list *sentences) {
+  const char *label = study_arm_label(result->study, arm);
+  size_t trials = study_arm_completed(result, arm);
+  for (enum caveat kind = 0; kind < CAVEAT_KINDS; kind++) {
+    uint64_t count = caveats_count(result, arm, kind);
+    if (is_counted(count) && kind == CAVEAT_NO_TIME)
+      verdict_add(sentences,
+                  "%s: no time passed, so the cluster could not react. " HORIZON_ADVICE ".", label);
+    else if (is_counted(count) && result->trials == 1)
+      verdict_add(sentences, "%s: %s.", label, caveat_clauses[kind]);
+    else if (is_counted(count))
+      verdict_add(sentences, "%s: in %" PRIu64 " of %zu trials (%.1f %%), %s.", label, count,
+                  trials, 100 * (double)count / (double)trials, caveat_clauses[kind]);
+  }
+}
+
+static void warn_of_arm(const struct findings *findings, size_t arm,
+                        struct string_list *sentences) {
+  const struct trial_account *account = findings_account(findings, arm);
+  const char *label = study_arm_label(findings->study, arm), *problem = NULL;
+  size_t count = wording_list_length(&account->problems);
+  bool is_example = findings->asked.trials > 1;
+  if (is_example || count == 0)
+    warn_of_shares(&findings->asked, arm, sentences);
+  for (size_t i = 0; i < count && i < PROBLEMS_LISTED; i++) {
+    problem = string_list_next(&account->problems, problem);
+    if (is_example)
+      verdict_add(sentences, "%s, trial %zu: %s", label, account->trial, problem);
+    else
+      verdict_add(sentences, "%s: %s", label, problem);
+  }
+  if (count > PROBLEMS_LISTED)
+    verdict_add(sentences, "%s: %zu more like these; --replay %zu lists all.", label,
+                count - PROBLEMS_LISTED, account->trial);
+}
+
+void caveats_warnings(const struct findings *findings, struct string_list *sentences) {
+  bool is_unknown = false;
+  for (size_t arm = 0;
+       findings->study->question == STUDY_NO_QUESTION && arm < findings->study->arm_count; arm++) {
+    warn_of_arm(findings, arm, sentences);
+    is_unknown |= caveats_count(&findings->asked, arm, CAVEAT_FAULT_UNMET) == OUTCOME_UNKNOWN;
+  }
+  if (is_unknown)
+    verdict_add(sentences,
+                "it is not known whether checks failed or faults did not happen, because version "
+                "%s did not count that.",
+                findings->version);
+}
+
+/* --- assumptions --- */
+
+static bool assumes_storage(const struct study_result *result, size_t arm) {
+  for (size_t i = 0; i < result->trials; i++)
+    if (is_counted(study_outcome(result, arm, i)->storage_assumed))
+      return true;
+  return false;
+}
+
+static bool loses_storage(const struct study *study) {
+  struct words words;
+  for (size_t i = 0; i < study->file.count; i++)
+    if (words_begin(study->file.commands[i].text, "fault", &words) &&
+        words_is(&words, 1, "storage") && words_is(&words, 3, "lost"))
+      return true;
+  return false;
+}
+
+void caveats_assumptions(const struct findings *findings, struct string_list *sentences) {
+  const struct study *study = findings->study;
+  struct string_list arms = {0};
+  struct text sentence = {0};
+  if (study->question != STUDY_NO_QUESTION)
+    return;
+  for (size_t arm = 0; arm < study->arm_count; arm++)
+    if (assumes_storage(&findings->asked, arm))
+      verdict_add(&arms, "\"%s\"", study_arm_label(study, arm));
+  if (arms.items.used > 0) {
+    text_add(&sentence, "VMs whose files are on no volume were assumed to keep their storage");
+    if (wording_list_length(&arms) < study->arm_count) {
+      text_add(&sentence, " in ");
+      wording_names(&sentence, &arms, ARMS_NAMED);
+    }
+    text_add(&sentence,
+             ". A VM on a Cluster Shared Volume is paused when its node is isolated or "
+             "loses quorum, or when the volume fails. To put a VM on a volume, use "
+             "Add-ClusterSharedVolume and then the line: volume \"Cluster Disk 1\" holds VM");
+    verdict_take(sentences, &sentence);
+  }
+  string_list_free(&arms);
+  if (loses_storage(study))
+    string_list_add(sentences,
+                    "'fault storage' begins when MPIO gives up. Windows first holds I/O for "
+                    "PDORemovePeriod, 20 s by default, and the cluster does not notice a shorter "
+                    "loss of all paths. Subtract that time from the length of a real outage.");
+}

@@ -1,0 +1,152 @@
+#!/bin/sh
+# A study says what did not happen, why VMs went down, and which assumptions decide its answer.
+# Usage: whatif_causes.sh WSFCSIM ROOT WORK
+set -u
+wsfcsim=$1 root=$2 work=$3
+rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
+# shellcheck source=tests/support/expect.sh
+. "$root/tests/support/expect.sh"
+cp "$root"/tests/vectors/studies/* .
+
+# ask CODE ARGUMENT...: runs whatif, and keeps its output for the next three functions.
+ask() { wanted=$1 && shift && expect "$wanted" '' "$wsfcsim" whatif "$@" && cp out answer; }
+begins() { expect 0 "$1" head -n 1 answer; }
+says() { expect 0 "$1" cat answer; }
+never() { expect 1 '' grep -E -e "$1" answer; }
+study() { printf '%s\n' 'include three.inc' "$@" >s.scn; }
+headline() { expect 0 "$1" sqlite3 :memory: "SELECT json_extract(readfile('results/summary.json'), '\$.conclusion')"; }
+
+# --- what did not happen ---
+ask 0 refused.scn --out results
+begins "^Warning: baseline: refused.scn:3: the line 'Suspend-ClusterNode HV4 -Drain -Wait' was refused: .*5042"
+says '^baseline: no VM outage, but a line was refused\.'
+headline '^Caution: a line was refused\.'
+ask 0 never-fires.scn
+begins "^Warning: baseline: the fault 'host HV1 crash' has not happened: .*horizon"
+ask 1 failed-check.scn --out results
+begins "^Warning: baseline: failed-check.scn:5: the line 'check node HV1 State Up' does not hold: .*Down"
+expect 0 '^0\|1\|0$' sqlite3 results/results.db 'SELECT refused, checks_failed, faults_unmet FROM trial WHERE arm = 0'
+ask 1 failed-check.scn --replay 0
+ask 1 failed-check.scn --trials 4 --jobs 2
+begins 'in 4 of 4 trials'
+ask 0 failed-check.scn --shard 1/1 --out shard
+ask 1 --merge shard
+
+# Each row has the lines of a trial, the exit code, and the first line of the answer.
+while IFS='|' read -r lines code first; do
+  study trial "$(echo "$lines" | tr ';' '\n')"
+  ask "$code" s.scn --no-guesses
+  begins "$first"
+done <<'END'
+fault network LAN down|0|no time passed, .*horizon
+fault host HV1 crash in 2h;horizon 1h|0|due in .* Set a longer horizon
+fault host HV1 crash in 2h every=1d for=1h;horizon 1h|0|'host HV1 crash' has not happened
+fault host HV2 crash when A enters blackout;horizon 1h|0|still waits until A enters
+fault migration A fails=5;horizon 1h|0|no live migration has failed because of it
+fault host HV1 crash;fault service HV1 crash in 1min;horizon 1h|0|it was not possible when its time came
+control "Virtual Machine A" CLUSCTL_RESOURCE_VM_START_MIGRATION text=HV9;horizon 1h|0|the line 'control .* was refused: .*ERROR_
+fault port HV2 blocked;Move-ClusterVirtualMachineRole A -Node HV2|0|was refused: .*port 6600
+Stop-ClusterGroup A;fault storage * lost;Start-ClusterGroup A|0|the line 'Start-ClusterGroup A' was refused
+fault host HV1 crash;await group A OwnerNode HV2 within 1min|1|the line 'await .* does not hold
+fault host HV1 crash;advance 1h;check downtime A below 1min|1|A did not run for 290
+fault host HV1 crash;advance 1h;check downtime A below 5min;check never vm B VmState Unknown|0|^baseline: 1 VM outage of 290.0 s \(A\)\. T
+fault host HV1 crash for=2h;horizon 1h|0|^baseline: 1 VM outage of 290.0 s \(A\)\. S
+END
+
+# A check before the trial counts too, in the arms that it belongs to.  One that the file expects to fail does not.
+study 'check node HV1 State Down' 'arm a' 'arm b' 'check node HV2 State Down' trial 'advance 1h'
+ask 1 s.scn --out results
+expect 0 '^1,2$' sqlite3 results/results.db 'SELECT group_concat(checks_failed) FROM trial WHERE arm < 2'
+says "^Warning: b: s.scn:5: "
+study trial 'check node HV1 State Down' ---- 'check failed: State of HV1 is Up' '' 'advance 1h'
+ask 0 s.scn
+
+# With random faults, the share is given, and the answer is the same for any number of jobs and shards.
+study trial 'fault host HV1 crash mean=1d for=1d' 'advance 1d' 'check node HV1 State Up' 'fault host HV2 crash in 1h'
+ask 0 s.scn --trials 40 --jobs 1 --out one
+failed=$(sqlite3 one/results.db 'SELECT count(*) FROM trial WHERE arm = 0 AND checks_failed')
+expect 0 '' test "$failed" -gt 15 -a "$failed" -lt 35 # 1 - exp(-1) of 40
+begins "^Warning: baseline: in $failed of 40 trials \([0-9.]+ %\), a check failed\.$"
+says 'in 40 of 40 trials \(100.0 %\), a fault did not happen'
+never "'host HV1 crash' has not|Why:"
+ask 0 s.scn --trials 40 --jobs 3 --out three
+expect 0 '' diff -r one three
+
+# --- why VMs went down ---
+ask 0 no-cause.scn --out results
+begins '^baseline: 3 VMs are still down when the trial ends: A, B, C \(quorum is lost\)\.'
+says '^ +Why: This node and the nodes that it reaches have 1 of 3 votes\. Quorum needs 2\.$'
+expect 0 '"losses":\[\]' cat results/report.html
+expect 0 '^"as it is",0,"HV3",' cat results/outages.csv
+ask 0 no-cause.scn --replay 0
+begins '^baseline, trial 0 .* 3 VM outages'
+says '^00:01:20\.000 ! Node HV1 was removed'
+says '^ +C on HV3: Off\.'
+ask 0 switch.scn --replay 0
+says '^00:04:51\.000 ' # the trial's own time; the volume took a second to come online before it
+expect 0 '^3$' grep -c ' 3\.2 min  Running on' answer
+
+while IFS='|' read -r lines first; do
+  study "$(echo "$lines" | tr ';' '\n')"
+  ask 0 s.scn --no-guesses
+  begins "$first"
+done <<'END'
+vm BIG on HV1 memory=112GiB;vm D on HV2 memory=8GiB;vm E on HV3 memory=8GiB;Add-ClusterVirtualMachineRole BIG;trial;fault host HV1 crash;horizon 1h|: BIG \(not enough memory\)\.
+vm D on HV1 memory=8GiB;trial;fault host HV1 crash;horizon 1h|: D \(not clustered\)\.
+trial;Stop-VM A;horizon 1h|: A \(stopped by a command\)\.
+trial;fault storage HV1 lost;horizon 10min|: A \(paused without storage\)\.
+trial;fault host HV1 crash;horizon 1min|still down when the trial ends: A\. Sim
+END
+
+# However much happens, an arm has ten lines, and the last cause is among them.
+study 'include volume.inc' trial 'fault service * crash every=20min for=1min' 'fault storage * lost in 5h for=1h' \
+  'fault host HV1 crash in 9h' 'fault host HV2 crash in 9h' 'advance 8h' 'fault none' 'horizon 1d'
+ask 0 s.scn --no-guesses
+expect 0 '^(9|10)$' grep -c '^  ' answer
+says '^  Warnings that are left out: [0-9]+\. --replay 0'
+
+# --- which arm is better ---
+while IFS='|' read -r lines sentence; do
+  study "$(echo "$lines" | tr ';' '\n')"
+  ask 0 s.scn --no-guesses --out results
+  headline "$sentence"
+done <<'END'
+arm a;arm b;trial;fault host HV1 crash;horizon 1h|^There is no difference between the arms: every VM runs again within 290.0 s\.$
+arm a;arm b;timing boot=10s;arm c;timing boot=10s;trial;fault host HV1 crash;horizon 1h|^"b" and "c" are better than "a": the total VM downtime is 270.0 s instead of 290.0 s
+arm a;arm b;fault network LAN bandwidth=25Gbit;trial;Suspend-ClusterNode HV1 -Drain -Wait|^"b" is better than "a": the duration of the trial is
+arm a;trial;fault host HV1 crash;arm b;trial;fault host HV1 crash in 2h;horizon 1h|^Caution: a fault did not happen in "b"\. "b" is better
+arm a;arm b;trial;fault host * crash mean=30d for=4h;horizon 30d|^The trials show no significant difference
+arm a;arm b;timing boot=20min;trial;fault host HV1 crash mean=1d for=1h;horizon 30d|^"a" is better than "b" by 100.0 percentage points: 0.0 %
+END
+
+# --- assumptions ---
+ask 0 switch.scn
+says '^Note: VMs whose files are on no volume were assumed to keep their storage in "as imported"\. .*volume "Cluster Disk 1" holds'
+says "^Sensitivity: the result depends on the duration of the fault 'network LAN down'\..* outage of \"as imported\" is 30"
+never 'host repair time|blackout'
+ask 0 san.scn
+says "^Note: 'fault storage' begins when MPIO gives up.* 20 s"
+never 'on no volume'
+ask 1 failed-check.scn
+never '^Note' # a crashed host runs no VM, wherever its files are
+study 'Get-ClusterAvailableDisk | Add-ClusterDisk' 'Add-ClusterSharedVolume "Cluster Disk 1"' trial \
+  'Stop-ClusterResource "Cluster Disk 1"' 'horizon 1h'
+ask 0 s.scn
+says '^Note: VMs whose files are on no volume'
+study trial 'fault service * crash mean=10d for=5min' 'horizon 30d'
+ask 0 s.scn --trials 20
+says '^Note: VMs whose files are on no volume'
+says "rate of the fault 'service \* crash'"
+
+ask 0 sites.scn --lose site:North
+begins '^Survived: .*, if the witness stays available\.$'
+study
+ask 0 s.scn --lose each
+never 'witness'
+ask 0 sites.scn --lose N1+FILES
+says '^The share of the witness is on FILES'
+says '^Remedy, confirmed by simulation: a witness outside the hosts that fail together'
+never 'more host'
+
+echo "$bad failed"
+[ "$bad" = 0 ]
