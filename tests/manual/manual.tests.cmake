@@ -4,7 +4,7 @@ set(pages scenarios database output-files
   testing/assertions testing/explore testing/real-cluster testing/serve
   training/console training/grading training/tutorial-terminal training/writing-labs
   model/hardware model/migration-failures model/rolling-upgrade model/spaces-direct model/storage-migration
-  model/updating model/virtual-disks planning/studies)
+  model/updating model/virtual-disks planning/recipes planning/studies)
 if(CSV_LIBRARY)
   list(APPEND pages planning/calibrate planning/tutorial planning/what-if)
 endif()
