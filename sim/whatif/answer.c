@@ -5,6 +5,8 @@
 #include "sim/whatif/verdict.h"
 #include "sim/whatif/wording.h"
 #include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
 
 enum { ARMS_LISTED = 64, NAMED_MAX = 40 };
 
@@ -152,19 +154,39 @@ static struct ended_outages ended_outages(const struct study_result *result, siz
   return ended;
 }
 
-/* Lists the VMs that recovered, or with `lasting` those still down: "VM310, VM311 and 3 more". */
-static void name_machines(const struct study_result *result, size_t arm, bool lasting,
-                          struct text *text) {
-  size_t named = 0, all = 0;
-  for (size_t i = 0; i < result->outages.count; i++) {
+static int by_name(const void *a, const void *b) {
+  return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+static size_t count_different(const char **names, size_t count) {
+  size_t different = 0;
+  qsort(names, count, sizeof *names, by_name);
+  for (size_t i = 0; i < count; i++)
+    different += i == 0 || strcmp(names[i - 1], names[i]) != 0;
+  return different;
+}
+
+void answer_machines(const struct study_result *result, size_t arm, bool lasting,
+                     struct text *text) {
+  struct string_list named = {0};
+  const char **all = calloc(result->outages.count + 1, sizeof *all);
+  size_t count = 0, named_count = 0;
+  for (size_t i = 0; all != NULL && i < result->outages.count; i++) {
     const struct listed_outage *row = &result->outages.rows[i];
     if (!is_down(row, arm, lasting))
       continue;
-    if (all++ < NAMED_MAX)
-      text_format(text, "%s%s", named++ > 0 ? ", " : "", row->name);
+    all[count++] = row->name;
+    if (named_count == NAMED_MAX || wording_list_has(&named, row->name))
+      continue;
+    string_list_add(&named, row->name);
+    text_format(text, "%s%s", named_count++ > 0 ? ", " : "", row->name);
   }
-  if (all > named)
-    text_format(text, " and %zu more", all - named);
+  size_t different = all == NULL ? 0 : count_different(all, count);
+  if (different > named_count)
+    text_format(text, " and %zu more", different - named_count);
+  text->failed |= all == NULL || named.items.failed;
+  string_list_free(&named);
+  free(all);
 }
 
 void answer_obstacles(const struct findings *findings, size_t arm, struct text *text) {
@@ -193,7 +215,7 @@ static void print_arm(const struct findings *findings, size_t arm, struct text *
     text_format(text, "%" PRIu64 " VM outage%s", ended.count, ended.count == 1 ? "" : "s");
     say_duration(text, ended.count == 1 ? " of " : " of up to ", ended.longest);
     text_add(text, " (");
-    name_machines(result, arm, false, text);
+    answer_machines(result, arm, false, text);
     text_add(text, ")");
   } else if (outcome->unplaced == 0) {
     text_add(text, outcome->outages > 0 ? "no VM outage except live migration blackouts"
@@ -203,7 +225,7 @@ static void print_arm(const struct findings *findings, size_t arm, struct text *
     text_format(text,
                 "%s%" PRIu64 " %s still down when the trial ends: ", ended.count > 0 ? ". " : "",
                 outcome->unplaced, outcome->unplaced == 1 ? "VM is" : "VMs are");
-    name_machines(result, arm, true, text);
+    answer_machines(result, arm, true, text);
     answer_obstacles(findings, arm, text);
   }
   if (caveats_first_trial(result, arm) == 0) {

@@ -10,6 +10,10 @@ bool answer_print(const struct findings *findings, struct text *text);
 bool answer_measure(const struct study_result *result, enum measure measure, size_t arm,
                     struct text *text);
 
+/* Lists the VMs that recovered, or with `lasting` those still down: "VM310, VM311 and 3 more". */
+void answer_machines(const struct study_result *result, size_t arm, bool lasting,
+                     struct text *text);
+
 /* Appends why VMs of the arm are still down, as " (quorum is lost)", if that is known. */
 void answer_obstacles(const struct findings *findings, size_t arm, struct text *text);
 

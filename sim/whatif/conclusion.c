@@ -5,7 +5,7 @@
 #include "sim/whatif/wording.h"
 #include <string.h>
 
-enum { BEST_ARMS_NAMED = 3 };
+enum { BEST_ARMS_NAMED = 3, STRANDED_NAMED = 3 };
 
 /* With one trial, the first of these in which two arms differ decides between them. */
 enum criterion { BY_VMS_DOWN, BY_DOWNTIME, BY_DURATION, BY_DRAINS, BY_BLACKOUT, CRITERIA };
@@ -31,8 +31,24 @@ static uint64_t criterion_value(const struct findings *findings, size_t arm,
   return values[criterion];
 }
 
-/* Durations that are printed alike are no difference.  Returns CRITERIA if there is none. */
+/* Only the reader can say which VM matters more. */
+static bool strand_other_vms(const struct findings *findings, size_t a, size_t b) {
+  struct text of_a = {0}, of_b = {0};
+  uint64_t count = criterion_value(findings, a, BY_VMS_DOWN);
+  if (count == 0 || count != criterion_value(findings, b, BY_VMS_DOWN))
+    return false;
+  answer_machines(&findings->asked, a, true, &of_a);
+  answer_machines(&findings->asked, b, true, &of_b);
+  bool differ = strcmp(text_get(&of_a), text_get(&of_b)) != 0;
+  text_free(&of_a);
+  text_free(&of_b);
+  return differ;
+}
+
+/* Durations that are printed alike are no difference.  Returns CRITERIA if nothing decides. */
 static enum criterion deciding_criterion(const struct findings *findings, size_t a, size_t b) {
+  if (strand_other_vms(findings, a, b))
+    return CRITERIA;
   for (enum criterion criterion = 0; criterion < CRITERIA; criterion++) {
     uint64_t x = criterion_value(findings, a, criterion);
     uint64_t y = criterion_value(findings, b, criterion);
@@ -81,12 +97,22 @@ static void say_state_of_arm(struct ranking *ranking, size_t arm, struct text *t
   } else if (outcome->unplaced > 0) {
     text_format(text, "%s %s still down at the end", wording_count(outcome->unplaced, "VM").text,
                 outcome->unplaced == 1 ? "is" : "are");
+    if (outcome->unplaced <= STRANDED_NAMED) {
+      text_add(text, ": ");
+      answer_machines(&findings->asked, arm, true, text);
+    }
     answer_obstacles(findings, arm, text);
   } else if (criterion_value(findings, arm, BY_DOWNTIME) > 0) {
     text_format(text, "every VM runs again within %s", wording_duration(outcome->longest).text);
   } else {
     text_add(text, "no VM has an outage");
   }
+}
+
+static void say_other_arm(struct ranking *ranking, size_t arm, struct text *text) {
+  text_format(text, " With \"%s\", ", study_arm_label(ranking->findings->study, arm));
+  say_state_of_arm(ranking, arm, text);
+  text_add(text, ".");
 }
 
 /* Continues the sentence "A is better than B". */
@@ -110,9 +136,18 @@ static void say_advantage(struct ranking *ranking, size_t best, size_t other, st
     text_add(text, ": ");
   }
   say_state_of_arm(ranking, best, text);
-  text_format(text, ". With \"%s\", ", study_arm_label(findings->study, other));
-  say_state_of_arm(ranking, other, text);
   text_add(text, ".");
+  say_other_arm(ranking, other, text);
+}
+
+static bool ends_clearly_worse(struct ranking *ranking, size_t a, size_t b) {
+  struct text of_a = {0}, of_b = {0};
+  say_state_of_arm(ranking, a, &of_a);
+  say_state_of_arm(ranking, b, &of_b);
+  bool differ = strcmp(text_get(&of_a), text_get(&of_b)) != 0;
+  text_free(&of_a);
+  text_free(&of_b);
+  return differ && is_worse_arm(ranking, a, b, true);
 }
 
 /* The arms that are not clearly worse than the best one are compared with the best of the others.
@@ -120,11 +155,15 @@ static void say_advantage(struct ranking *ranking, size_t best, size_t other, st
 static void say_comparison(struct ranking *ranking, size_t best, struct text *text) {
   const struct study *study = ranking->findings->study;
   struct string_list equals = {0};
-  size_t other = SIZE_MAX, compared = 0;
+  size_t other = SIZE_MAX, worst = best, rival = SIZE_MAX, compared = 0;
   for (size_t arm = 0; arm < study->arm_count; arm++) {
     if (study_arm_completed(&ranking->findings->asked, arm) == 0)
       continue;
     compared++;
+    worst = is_worse_arm(ranking, arm, worst, false) ? arm : worst;
+    if (rival == SIZE_MAX && !has_many_trials(ranking->findings) &&
+        strand_other_vms(ranking->findings, best, arm))
+      rival = arm;
     if (arm == best || !is_worse_arm(ranking, arm, best, true))
       verdict_add(&equals, "\"%s\"", study_arm_label(study, arm));
     else if (other == SIZE_MAX || is_worse_arm(ranking, other, arm, false))
@@ -135,6 +174,12 @@ static void say_comparison(struct ranking *ranking, size_t best, struct text *te
     text_format(text, " %s better than \"%s\"", wording_list_length(&equals) == 1 ? "is" : "are",
                 study_arm_label(study, other));
     say_advantage(ranking, best, other, text);
+    if (ends_clearly_worse(ranking, worst, other))
+      say_other_arm(ranking, worst, text);
+  } else if (rival != SIZE_MAX) {
+    text_add(text, "No arm is better for every VM.");
+    say_other_arm(ranking, best, text);
+    say_other_arm(ranking, rival, text);
   } else {
     if (compared == 1)
       text_add(text, "Result: ");

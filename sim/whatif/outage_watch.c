@@ -3,8 +3,10 @@
 #include "model/hardware/vm_storage.h"
 #include "model/machines/guest_boot.h"
 #include "model/resources/shared_volume.h"
+#include "model/resources/storage.h"
 #include "model/storage/pool_repair.h"
 #include "sim/engine/engine.h"
+#include "sim/whatif/questions/obstacle.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -85,14 +87,23 @@ static bool is_lost_volume(const struct cluster *cluster, uint32_t resource) {
          !pool_allows(cluster, resource);
 }
 
+/* Whether something other than memory has kept the VM from running on its host. */
+static bool fails_despite_memory(const struct cluster *cluster, uint32_t vm) {
+  uint32_t host = cluster_vm(cluster, vm)->host;
+  return cluster_node(cluster, host)->state == NODE_UP &&
+         (!storage_reached_by(cluster, cluster_vm(cluster, vm), host) ||
+          obstacle_at_node(cluster, vm, host, MOVE_KIND_COLD) != OBSTACLE_MEMORY);
+}
+
 /* Detects that no host has enough memory for a VM: its group has failed or is waiting for
  * memory. */
-static void look_at_group(struct outage_watch *watch, uint32_t group) {
+static void look_at_group(struct outage_watch *watch, uint32_t group, bool has_failed) {
   const struct cluster *cluster = world_cluster(watch->world);
   uint32_t vm = group_machine(cluster, group);
   if (vm != CLUSTER_NONE && watch->machines[vm].down &&
       watch->machines[vm].cause == OUTAGE_FAILOVER &&
-      !(pool_exists(cluster) && is_lost_volume(cluster, pool_repair_volume_of(cluster, vm))))
+      !(pool_exists(cluster) && is_lost_volume(cluster, pool_repair_volume_of(cluster, vm))) &&
+      !(has_failed && fails_despite_memory(cluster, vm)))
     watch->machines[vm].cause = OUTAGE_NO_ROOM;
 }
 
@@ -177,11 +188,11 @@ static void look_at_change(struct outage_watch *watch, const struct change *chan
     break;
   case PROPERTY_GROUP_STATE:
     if (change->after == GROUP_FAILED)
-      look_at_group(watch, change->subject);
+      look_at_group(watch, change->subject, true);
     break;
   case PROPERTY_GROUP_WAITS_FOR_MEMORY:
     if (change->after != 0)
-      look_at_group(watch, change->subject);
+      look_at_group(watch, change->subject, false);
     break;
   case PROPERTY_RESOURCE_STATE:
     watch->lost_volumes += pool_exists(world_cluster(watch->world)) &&

@@ -105,6 +105,31 @@ ask 0 s.scn --no-guesses
 expect 0 '^(9|10)$' grep -c '^  ' answer
 says '^  Warnings that are left out: [0-9]+\. --replay 0'
 
+# A role that fails without its storage does not lack memory, and the story tells why its VM was turned off.
+study 'include volume.inc' trial 'fault storage * lost for=40min' 'horizon 45min'
+ask 0 s.scn --no-guesses --out results
+begins ': A, B, C \(its role has failed, and the cluster has not tried again\)'
+says 'Why: The VM was without storage for AutomaticCriticalErrorActionTimeout'
+expect 0 '^0\|1$' sqlite3 results/results.db 'SELECT down_no_room, down_failover = down FROM trial'
+ask 0 s.scn --replay 0
+never 'not enough memory|only counted'
+study 'include volume.inc' trial 'fault storage * lost' 'horizon 45min'
+ask 0 s.scn --no-guesses
+begins 'cannot reach the storage'
+
+# The story of a flapping node names that node, the first pause of its VM, and the quarantine.
+study 'include volume.inc' trial 'fault interface LAN HV1 down every=10min for=1min' 'horizon 1h'
+ask 0 s.scn --no-guesses
+begins '3 VM outages of up to [0-9.]+ s \(A\)'
+says '^  00:00:20  A was paused'
+says '^  00:20:20  Node HV1 was quarantined'
+ask 0 s.scn --no-guesses --shard 1/1 --out flapping
+ask 0 --merge flapping
+begins ' s \(A\)'
+study trial 'fault interface LAN HV1 down for=1min' 'horizon 1h'
+ask 0 s.scn --no-guesses
+says 'Node HV1 was removed'
+
 # --- which arm is better ---
 while IFS='|' read -r lines sentence; do
   study "$(echo "$lines" | tr ';' '\n')"
@@ -115,6 +140,8 @@ arm a;arm b;trial;fault host HV1 crash;horizon 1h|^There is no difference betwee
 arm a;arm b;timing boot=10s;arm c;timing boot=10s;trial;fault host HV1 crash;horizon 1h|^"b" and "c" are better than "a": the total VM downtime is 270.0 s instead of 290.0 s
 arm a;arm b;fault network LAN bandwidth=25Gbit;trial;Suspend-ClusterNode HV1 -Drain -Wait|^"b" is better than "a": the duration of the trial is
 arm a;trial;fault host HV1 crash;arm b;trial;fault host HV1 crash in 2h;horizon 1h|^Caution: a fault did not happen in "b"\. "b" is better
+arm a;trial;Stop-VM A;arm b;trial;advance 1min;Stop-VM B;horizon 1h|^No arm is better for every VM\. With "a", .*: A .* With "b", .*: B \(
+arm a;arm b;timing boot=40s;arm c;timing boot=50s;trial;fault host HV1 crash;horizon 1h|^"a" is better than "b": .* With "c", every VM runs again within 310.0 s\.$
 arm a;arm b;trial;fault host * crash mean=30d for=4h;horizon 30d|^The trials show no significant difference
 arm a;arm b;timing boot=20min;trial;fault host HV1 crash mean=1d for=1h;horizon 30d|^"a" is better than "b" by 100.0 percentage points: 0.0 %
 END

@@ -80,7 +80,9 @@ static const char *why_still_down(const struct outage_watch *watch, uint32_t ind
   unsigned obstacle = loss_obstacle_to_start(cluster, index);
   bool may_fail_over =
       vm->group != CLUSTER_NONE && cluster_group(cluster, vm->group)->state != GROUP_FAILED;
-  return obstacle == OBSTACLE_POLICY && may_fail_over ? NULL : obstacle_text(obstacle);
+  if (obstacle != OBSTACLE_POLICY)
+    return obstacle_text(obstacle);
+  return may_fail_over ? NULL : "its role has failed, and the cluster has not tried again";
 }
 
 static void find_obstacles(const struct outage_watch *watch, struct string_list *obstacles) {
@@ -133,7 +135,8 @@ void trial_story_find_accounts(const struct study *study, struct findings *findi
 static bool print_story(struct retrial *retrial, const struct study_result *result, size_t arm) {
   struct string_list problems = {0};
   struct text ending = {0};
-  struct narrator *narrator = narrator_new(&(struct narrator_options){.file = NULL});
+  struct narrator *narrator =
+      narrator_new(&(struct narrator_options){.is_told_whole = !result->study->random});
   if (narrator == NULL)
     return false;
   print_format(stdout, "\nWhat happened in \"%s\":\n", study_arm_label(result->study, arm));

@@ -21,7 +21,7 @@ struct scenario_result explained_run(const char *path, const struct scenario_fil
   struct scenario_options watched = *options;
   struct text ending = {0};
   struct narrator *narrator = narrator_new(&(struct narrator_options){
-      .file = file, .continues = options->resume, .is_paced = options->speed_percent != 0});
+      .file = file, .continues = options->resume, .is_told_whole = options->speed_percent != 0});
   if (narrator != NULL) {
     watched.context = narrator;
     watched.on_world = narrator_watch;

@@ -260,7 +260,7 @@ struct narrator *narrator_new(const struct narrator_options *options) {
   if (run == NULL)
     return NULL;
   run->options = *options;
-  run->story.is_paced = options->is_paced;
+  run->story.is_told_whole = options->is_told_whole;
   run->story.is_of_trial = options->file == NULL;
   run->story.brief = options->brief;
   run->story.before_line = end_alike_commands;

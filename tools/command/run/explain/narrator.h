@@ -11,8 +11,8 @@ struct story_brief;
 struct narrator_options {
   /* It has the expected outputs.  NULL for a trial, whose time is told from its beginning. */
   const struct scenario_file *file;
-  bool continues; /* an earlier run, from its database */
-  bool is_paced;
+  bool continues;     /* an earlier run, from its database */
+  bool is_told_whole; /* a chapter may have any length */
   /* Optional.  It collects the warnings, and nothing is printed.  Only narrator_watch() is used. */
   struct story_brief *brief;
 };

@@ -48,7 +48,7 @@ bool story_follows(struct story *story, const char *name) {
 void story_end_moment(struct story *story) {
   story_tell_left_out(story, false);
   story_tell_states(story);
-  if (story->is_paced || story->is_cut_short ||
+  if (story->is_told_whole || story->is_cut_short ||
       story->lines.count - story->chapter_start < STORY_CHAPTER_LINES)
     return;
   struct text text = {0};

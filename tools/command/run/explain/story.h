@@ -29,7 +29,7 @@ struct story {
   const struct world *world;
   struct story_lines lines;
   uint64_t time;                      /* of the present moment */
-  bool is_paced;                      /* somebody watches, so chapters have no limit */
+  bool is_told_whole;                 /* chapters have no limit */
   bool is_of_trial;                   /* of a study */
   struct story_brief *brief;          /* if not NULL, it gets the warnings, and nothing is told */
   uint64_t chapter_start;             /* the number of lines before the chapter */

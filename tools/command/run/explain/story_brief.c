@@ -1,10 +1,12 @@
 #include "tools/command/run/explain/story_brief.h"
+#include "model/state/node_set.h"
 #include "tools/command/run/explain/story_lines.h"
 #include <inttypes.h>
 #include <string.h>
 
 static bool are_of_one_kind(const struct brief_warning *a, const struct brief_warning *b) {
-  return a->id == b->id && (a->id != LOG_ID_COUNT || a->rule == b->rule);
+  return a->id == b->id && a->is_of_volume == b->is_of_volume &&
+         (a->id != LOG_ID_COUNT || a->rule == b->rule);
 }
 
 static size_t count_brief_lines(const struct story_brief *brief) {
@@ -24,40 +26,81 @@ static void fold_warning(struct story_brief *brief, size_t index, uint64_t *coun
   memmove(warning, warning + 1, (--brief->count - index) * sizeof *warning);
 }
 
-/* A repeat goes first, and then a warning without a cause.  The first warnings say how the trouble
- * began and the last ones how it ended, so otherwise the one in the middle goes. */
+/* The reader asks why VMs went down.  Lost quorum and what happened to a VM say that best. */
+static unsigned weigh_warning(const struct shown_event *event) {
+  const char *kind = event->object_kind != NULL ? event->object_kind : "";
+  if (event->cause[0] == '\0')
+    return 0;
+  if (event->entry != NULL && event->entry->id == LOG_ID_QUORUM_LOST)
+    return 4;
+  if (strcmp(kind, "vm") == 0 ||
+      (strcmp(kind, "role") == 0 &&
+       (event->entry == NULL || event_log_subject(event->entry->id) != OBJECT_GROUP)))
+    return 3;
+  return strcmp(kind, "node") == 0 ? 2 : 1;
+}
+
+/* A repeat goes first, and then the lightest warning.  The first warning says how the trouble began
+ * and the last ones how it ended, so among equals the earliest after the first goes. */
 static void shorten_brief(struct story_brief *brief) {
-  size_t least = brief->count / 2;
+  size_t least = brief->count - 1;
   for (size_t i = brief->count; i-- > 1;) {
     for (size_t earlier = 0; earlier < i; earlier++)
       if (are_of_one_kind(&brief->warnings[earlier], &brief->warnings[i])) {
         fold_warning(brief, i, &brief->warnings[earlier].alike);
         return;
       }
-    if (brief->warnings[i].cause.used == 0 && i + 1 < brief->count)
+    if (brief->warnings[i].weight <= brief->warnings[least].weight)
       least = i;
   }
+  if (brief->warnings[least].id != LOG_ID_COUNT)
+    brief->is_left_out[brief->warnings[least].id] = true;
   fold_warning(brief, least, &brief->left_out);
+}
+
+static void word_warning(struct brief_warning *warning, const struct shown_event *event) {
+  text_clear(&warning->object);
+  text_clear(&warning->text);
+  text_clear(&warning->cause);
+  text_add(&warning->object, event->object_kind != NULL ? event->object_name : "");
+  text_add(&warning->text, event->text);
+  text_add(&warning->cause, event->cause);
+  warning->nodes = node_set_count(event->nodes);
+}
+
+/* Returns the warning that can stand for `added`, or NULL. */
+static struct brief_warning *find_alike(struct story_brief *brief,
+                                        const struct brief_warning *added, const char *object) {
+  for (struct brief_warning *other = brief->warnings; other < brief->warnings + brief->count;
+       other++)
+    if (are_of_one_kind(other, added) &&
+        (other->time == added->time || strcmp(text_get(&other->object), object) == 0))
+      return other;
+  return NULL;
 }
 
 void story_brief_add(struct story_brief *brief, uint64_t time, const struct shown_event *event) {
   struct brief_warning added = {.time = time,
                                 .id = event->entry != NULL ? event->entry->id : LOG_ID_COUNT,
-                                .rule = event->rule};
-  const char *object = event->object_kind != NULL ? event->object_name : "";
+                                .rule = event->rule,
+                                .is_of_volume = event->object_kind != NULL &&
+                                                strcmp(event->object_kind, "volume") == 0,
+                                .weight = weigh_warning(event)};
   if (event->level == LOG_INFORMATION)
     return;
-  for (struct brief_warning *other = brief->warnings; other < brief->warnings + brief->count;
-       other++)
-    if (are_of_one_kind(other, &added) &&
-        (other->time == time || strcmp(text_get(&other->object), object) == 0)) {
-      other->alike++;
-      return;
-    }
-  text_add(&added.object, object);
-  text_add(&added.text, event->text);
-  text_add(&added.cause, event->cause);
-  brief->warnings[brief->count++] = added;
+  struct brief_warning *alike =
+      find_alike(brief, &added, event->object_kind != NULL ? event->object_name : "");
+  if (alike != NULL) {
+    alike->alike++;
+    /* A node that is cut off logs that all others were removed.  The majority's view is told. */
+    if (alike->time == time && node_set_count(event->nodes) > alike->nodes)
+      word_warning(alike, event);
+  } else if (added.id != LOG_ID_COUNT && brief->is_left_out[added.id]) {
+    brief->left_out++;
+  } else {
+    word_warning(&added, event);
+    brief->warnings[brief->count++] = added;
+  }
   while (count_brief_lines(brief) > BRIEF_LINES_MAX)
     shorten_brief(brief);
 }

@@ -8,8 +8,11 @@ enum { BRIEF_LINES_MAX = 10 };
 
 struct brief_warning {
   uint64_t time;
-  uint32_t id;      /* of the log entry */
-  const char *rule; /* it tells the actions without a log entry apart */
+  uint32_t id;       /* of the log entry */
+  const char *rule;  /* it tells the actions without a log entry apart */
+  bool is_of_volume; /* a failed disk does not stand for the VMs that fail later */
+  unsigned weight;   /* the lightest warning is left out first */
+  unsigned nodes;    /* how many logged it */
   struct text object, text, cause;
   uint64_t alike; /* further warnings of the same kind that this one stands for */
 };
@@ -19,6 +22,7 @@ struct story_brief {
   struct brief_warning warnings[BRIEF_LINES_MAX + 1];
   size_t count;
   uint64_t left_out;
+  bool is_left_out[LOG_ID_COUNT]; /* a later one of that kind would pass for the first */
 };
 
 /* Ignores an event that is only an information. */

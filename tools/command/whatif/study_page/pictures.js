@@ -212,7 +212,8 @@ function drawLosses() {
 /** @param {number[]} values */
 const percentiles = (values) => {
   const sorted = [...values].sort((a, b) => a - b);
-  return sorted.length === 0 ? [] : Array.from({ length: 101 }, (_, i) => sorted[Math.floor(i * (sorted.length - 1) / 100)]);
+  const rank = (/** @type {number} */ share) => Math.max(1, Math.ceil(share * sorted.length / 100));
+  return sorted.length === 0 ? [] : Array.from({ length: 101 }, (_, share) => sorted[rank(share) - 1]);
 };
 
 function drawCurves() {
