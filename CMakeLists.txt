@@ -5,6 +5,7 @@ option(WSFCSIM_TESTS "Build the tests (needs Criterion)" OFF)
 option(WSFCSIM_FUZZ "Build the fuzz entries for libFuzzer (needs clang)" OFF)
 option(WSFCSIM_PGO "Optimise the model and the engine with a profile (gcc on Linux)" OFF)
 option(WSFCSIM_QUICK_BUILD "Optimise fully only the code that users wait for; WSFCSIM_PGO overrides it" OFF)
+set(WSFCSIM_UNOPTIMISED "" CACHE STRING "What a quick build leaves unoptimised: all, front-ends, or nothing; tools/wsfcsim sets it")
 option(WSFCSIM_UNITS "Compile the sources of each folder as one unit, which is faster" OFF)
 
 set(CMAKE_C_STANDARD 11)
@@ -183,7 +184,7 @@ target_sources(wsfcsim PRIVATE ${generated}/tools/command/scenario_of_code.def)
 file(GLOB earlier_labs CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/command/lab/earlier/*/*)
 add_custom_command(OUTPUT ${generated}/tools/command/built_in_labs.c
   COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DTEXTS=${PROJECT_BINARY_DIR}/released_labs -DOUT=${generated}/tools/command/built_in_labs.c -P ${PROJECT_SOURCE_DIR}/tools/build/built_in_labs.cmake
-  DEPENDS tools/build/built_in_labs.cmake scenarios/labs/course.txt ${scenario_files} ${earlier_labs} VERBATIM)
+  DEPENDS tools/build/built_in_labs.cmake tools/build/c_string.cmake scenarios/labs/course.txt ${scenario_files} ${earlier_labs} VERBATIM)
 target_sources(wsfcsim PRIVATE ${generated}/tools/command/built_in_labs.c)
 target_link_libraries(wsfcsim PRIVATE wsfcsim-console wsfcsim-labs)
 # The report page of studies; its pictures are drawn by Vega, which is looked for again, too.
@@ -197,7 +198,7 @@ endif()
 file(GLOB page_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/command/whatif/study_page/*)
 add_custom_command(OUTPUT ${generated}/tools/command/study_page.c
   COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DVEGA=${vega} -DOUT=${generated}/tools/command/study_page.c -P ${PROJECT_SOURCE_DIR}/tools/build/study_page.cmake
-  DEPENDS tools/build/study_page.cmake ${page_files} VERBATIM)
+  DEPENDS tools/build/study_page.cmake tools/build/c_string.cmake ${page_files} VERBATIM)
 target_sources(wsfcsim PRIVATE ${generated}/tools/command/study_page.c)
 target_link_libraries(wsfcsim PRIVATE wsfcsim-calibrate wsfcsim-dashboard wsfcsim-explore wsfcsim-verify wsfcsim-whatif PkgConfig::LIBUV PkgConfig::SQLITE3)
 if(NOT WIN32)

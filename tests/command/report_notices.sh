@@ -6,7 +6,6 @@ cmake=$1 root=$2 work=$3
 mkdir -p "$work/vega"
 echo '// placeholder' >"$work/vega/vega.min.js"
 "$cmake" -DROOT="$root" -DVEGA="$work/vega" -DOUT="$work/page.c" -P "$root/tools/build/study_page.cmake"
-sed 's/0x//g' "$work/page.c" | tr -d ',\n' >"$work/page.hex"
 for text in 'Interactive Data Lab' 'Mike Bostock' 'Redistribution and use' 'Permission to use'; do
-  grep -q "$(printf %s "$text" | od -An -tx1 | tr -d ' \n')" "$work/page.hex"
+  grep -q "$text" "$work/page.c"
 done

@@ -3,6 +3,7 @@
 # With TEXTS, the earlier labs are also written to TEXTS/RELEASE/NAME.scn.
 # Usage: cmake -DROOT=source [-DCOURSE=folder -DEARLIER=folder] [-DTEXTS=folder] -DOUT=built_in_labs.c -P built_in_labs.cmake
 cmake_minimum_required(VERSION 3.25)
+include(${CMAKE_CURRENT_LIST_DIR}/c_string.cmake)
 if(NOT COURSE)
   set(COURSE ${ROOT}/scenarios/labs)
   set(EARLIER ${ROOT}/tools/command/lab/earlier)
@@ -65,12 +66,10 @@ endfunction()
 
 # Appends the text of a lab to `arrays`, and its row to the variable named `rows`.
 function(add_lab name release text rows)
-  string(HEX "${text}" hex)
-  string(REGEX REPLACE "(................................)" "\\1\n" hex "${hex}")
-  string(REGEX REPLACE "([0-9a-f][0-9a-f])" "0x\\1," hex "${hex}")
+  c_string("${text}" literal)
   string(MAKE_C_IDENTIFIER "text_of_${name}${release}" array)
-  string(APPEND arrays "static const unsigned char ${array}[] = {\n${hex}};\n")
-  string(APPEND ${rows} "{\"${name}\", ${array}, sizeof ${array}},\n")
+  string(APPEND arrays "static const unsigned char ${array}[] =\n${literal};\n")
+  string(APPEND ${rows} "{\"${name}\", ${array}, sizeof ${array} - 1},\n")
   return(PROPAGATE arrays ${rows})
 endfunction()
 
@@ -97,7 +96,7 @@ foreach(lab IN LISTS kept)
   endif()
 endforeach()
 
-file(WRITE ${OUT} "#include \"tools/command/lab/built_in_labs.h\"\n${arrays}"
+file(WRITE ${OUT} "#include \"tools/command/lab/built_in_labs.h\"\n${allow_long_strings}${arrays}"
   "const struct built_in_lab built_in_labs[] = {\n${course_rows}};\n"
   "const size_t built_in_lab_count = sizeof built_in_labs / sizeof built_in_labs[0];\n"
   "const struct built_in_lab earlier_labs[] = {\n${earlier_rows}{NULL, NULL, 0}};\n")

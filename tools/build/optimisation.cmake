@@ -24,14 +24,20 @@ if(WSFCSIM_PGO AND CMAKE_C_COMPILER_ID STREQUAL GNU AND LINUX AND NOT CMAKE_CROS
   target_sources(libclusapi PRIVATE ${profiled}/simulation.o)
 elseif(WSFCSIM_QUICK_BUILD AND NOT WSFCSIM_PGO AND CMAKE_BUILD_TYPE STREQUAL Release)
   set(wsfcsim_build quick)
-  set(CMAKE_C_FLAGS_RELEASE -Og) # it compiles as fast as -O0, in half the time of -O2
-  foreach(library model engine) # simulations spend nearly all their time here
-    target_compile_options(wsfcsim-${library} PRIVATE -O2)
-  endforeach()
-  # Databases, ClusAPI calls, imports, fits, searches and studies.
-  foreach(library store requests clusapi tables calibrate explore whatif)
-    target_compile_options(wsfcsim-${library} PRIVATE -O1)
-  endforeach()
+  set(CMAKE_C_FLAGS_RELEASE -Og) # it compiles in half the time of -O2
+  # tools/wsfcsim goes from "all" to "front-ends", which compiles only the libraries below again.
+  if(WSFCSIM_UNOPTIMISED)
+    set(CMAKE_C_FLAGS_RELEASE -O0)
+  endif()
+  if(NOT WSFCSIM_UNOPTIMISED STREQUAL all)
+    foreach(library model engine) # simulations spend nearly all their time here
+      target_compile_options(wsfcsim-${library} PRIVATE -O2)
+    endforeach()
+    # Databases, ClusAPI calls, imports, fits, searches and studies.
+    foreach(library store requests clusapi tables calibrate explore whatif)
+      target_compile_options(wsfcsim-${library} PRIVATE -O1)
+    endforeach()
+  endif()
 else()
   foreach(library model engine)
     target_compile_options(wsfcsim-${library} PRIVATE $<$<CONFIG:Release>:-O3>)

@@ -252,7 +252,7 @@ build_step() {
   echo "${step:-configuring}"
 }
 
-# show_progress PRESET LOG: runs until it gets SIGTERM, or its launcher ends.  On a terminal it keeps one
+# show_progress WHAT LOG: runs until it gets SIGTERM, or its launcher ends.  On a terminal it keeps one
 # line up to date; elsewhere it prints a line after five seconds, and then every twenty.
 show_progress() {
   exec 9>&- >/dev/null # holds neither the build lock nor the caller's pipe
@@ -261,11 +261,11 @@ show_progress() {
   while kill -0 $$ 2>/dev/null; do
     if [ "$seconds" -gt 0 ] && [ -t 2 ] && [ "${TERM-dumb}" != dumb ]; then
       erase='\r\033[K'
-      printf '%bbuilding (%s): %s, %s s' "$erase" "$1" "$(build_step "$2")" "$seconds" >&2
+      printf '%bbuilding %s: %s, %s s' "$erase" "$1" "$(build_step "$2")" "$seconds" >&2
     elif [ "$seconds" = 5 ]; then
-      say "building ($1)..."
+      say "building $1..."
     elif [ $((seconds % 20)) = 5 ]; then
-      say "building ($1): $(build_step "$2")"
+      say "building $1: $(build_step "$2")"
     fi
     sleep 1 2>/dev/null &
     nap=$!
@@ -274,15 +274,37 @@ show_progress() {
   done
 }
 
-# build PRESET [TARGET]: configures and builds, quietly unless it fails or takes long.  One at a
-# time: launchers may be started side by side.
+# unoptimised_part FOLDER WANTED: prints what a build in FOLDER leaves unoptimised: "all", "front-ends" or nothing.
+# That is WANTED, unless the folder is optimised further already.
+unoptimised_part() {
+  present=all
+  [ ! -e "$1/CMakeCache.txt" ] || present=$(sed -n 's/^WSFCSIM_UNOPTIMISED:.*=//p' "$1/CMakeCache.txt")
+  if [ "$present" = all ] || [ -z "$2" ]; then printf '%s' "$2"; else printf '%s' "$present"; fi
+}
+
+# build_subject PRESET TARGET UNOPTIMISED: names a build in the progress line.
+build_subject() {
+  case $1:$2:$3 in
+  release:wsfcsim:all) echo 'wsfcsim without optimisation' ;;
+  release:wsfcsim:front-ends) echo 'the optimised simulator' ;;
+  release:wsfcsim:) echo wsfcsim ;;
+  *:*-libraries:* | *:libclusapi:*) echo "the libraries ($1)" ;;
+  web:*) echo 'the simulator for the browser' ;;
+  *:build.ninja:* | *::*) echo "the preset $1" ;;
+  *) echo "$2 ($1)" ;;
+  esac
+}
+
+# build PRESET [TARGET [UNOPTIMISED]]: configures and builds, quietly unless it fails or takes long.  One at a
+# time: launchers may be started side by side.  Only tools/wsfcsim gives UNOPTIMISED, for the preset "release".
 build() {
   preset=$1 folder=$root/build/$1
   mkdir -p "$folder"
   log=$folder/build.log
   (
     flock 9
-    show_progress "$preset" "$log" &
+    part=$(unoptimised_part "$folder" "${3-}")
+    show_progress "$(build_subject "$preset" "${2-}" "$part")" "$log" &
     notice=$!
     ok=0
     cd "$root" || exit 2
@@ -290,10 +312,12 @@ build() {
       # A folder that was moved, or whose configuration was cut short, is configured anew.
       if ! grep -q "^CMAKE_HOME_DIRECTORY:INTERNAL=$root\$" "$folder/CMakeCache.txt" 2>/dev/null ||
         [ ! -e "$folder/build.ninja" ]; then
-        cmake --fresh --preset "$preset"
+        cmake --fresh --preset "$preset" ${part:+"-DWSFCSIM_UNOPTIMISED=$part"}
       elif ! cmp -s CMakePresets.json "$folder/applied-presets.json" ||
+        [ "$part" != "$(unoptimised_part "$folder" all)" ] ||
         sed -n 's/^CMAKE_COMPILE_WARNING_AS_ERROR:.*=//p' "$folder/CMakeCache.txt" | grep -qvxF "${WSFCSIM_WERROR-}"; then
-        cmake --preset "$preset" # Ninja knows neither the presets nor the variable that they read
+        # Ninja knows neither the presets nor the variable that they read.
+        cmake --preset "$preset" ${part:+"-DWSFCSIM_UNOPTIMISED=$part"}
       fi && cat CMakePresets.json >"$folder/applied-presets.json" &&
         NINJA_STATUS='[%f/%t] ' cmake --build --preset "$preset" ${2:+--target "$2"}
     } >"$log" 2>&1 </dev/null || ok=$?

@@ -3,6 +3,7 @@
 #   VEGA: Debian's /usr/share/javascript/vega, or the folder with vega.min.js of npm's package vega;
 #   empty: the page has tables only
 cmake_minimum_required(VERSION 3.25)
+include(${CMAKE_CURRENT_LIST_DIR}/c_string.cmake)
 set(source ${ROOT}/tools/command/whatif/study_page)
 
 # What the pictures use, in the order in which one needs the other.
@@ -10,22 +11,20 @@ set(parts util time format loader statistics expression event-selector canvas sc
   scenegraph selection functions runtime view parser transforms view-transforms encode)
 
 function(add_text text)
-  string(HEX "${text}" hex)
-  set(page "${page}${hex}" PARENT_SCOPE)
+  set(page "${page}${text}" PARENT_SCOPE)
 endfunction()
 
 function(add_file path)
-  file(READ "${path}" hex HEX)
-  set(page "${page}${hex}" PARENT_SCOPE)
+  file(READ "${path}" text)
+  set(page "${page}${text}" PARENT_SCOPE)
 endfunction()
 
-function(write_array name hex)
-  string(REGEX REPLACE "(................................)" "\\1\n" hex "${hex}")
-  string(REGEX REPLACE "([0-9a-f][0-9a-f])" "0x\\1," hex "${hex}")
-  file(APPEND ${OUT} "const unsigned char ${name}[] = {\n${hex}};\nconst size_t ${name}_size = sizeof ${name};\n")
+function(write_array name text)
+  c_string("${text}" literal)
+  file(APPEND ${OUT} "const unsigned char ${name}[] =\n${literal};\nconst size_t ${name}_size = sizeof ${name} - 1;\n")
 endfunction()
 
-file(WRITE ${OUT} "#include \"tools/command/whatif/study_page.h\"\n")
+file(WRITE ${OUT} "#include \"tools/command/whatif/study_page.h\"\n${allow_long_strings}")
 
 set(page "")
 add_file(${source}/page.html)
