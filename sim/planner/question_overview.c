@@ -99,7 +99,8 @@ static bool keep_findings(const struct turn *turn, enum question_id question,
   struct overview *overview = turn->overview;
   struct report_answer *answer = &turn->report->answers[question];
   report_answer_free(answer);
-  overview->has_failed_trials = overview->has_failed_trials || findings_failure_count(findings) > 0;
+  overview->has_failed_trials =
+      overview->has_failed_trials || findings->has_gaps || findings_failure_count(findings) > 0;
   return report_answer_take(answer, findings) &&
          summary_write_compact(findings, overview->request.version, &answer->summary);
 }
@@ -145,7 +146,10 @@ static bool simulate(const struct turn *turn, const struct short_question *asked
     ok = false;
   }
   ok = ok && findings_open(&findings, &study, request->seed, false) &&
-       findings_run(&findings, &trials, &request->progress, error, sizeof error) &&
+       (question.year && request->run_year != NULL
+            ? request->run_year(request->runner, &findings, &trials, &request->progress, error,
+                                sizeof error)
+            : findings_run(&findings, &trials, &request->progress, error, sizeof error)) &&
        !is_stopped(turn->overview);
   if (ok && !findings_allow_verdict(&findings))
     (void)snprintf(error, sizeof error, "there is no verdict, because trials failed");

@@ -11,6 +11,11 @@ struct overview_request {
   uint64_t trials; /* of the year; 0: the default */
 
   struct study_progress progress; /* its `stop` is also called without a context */
+
+  /* Optional.  It replaces findings_run() for the year, and gets `runner` as its context. */
+  bool (*run_year)(const void *runner, struct findings *findings, const struct study_trials *trials,
+                   const struct study_progress *progress, char *error, size_t room);
+  const void *runner;
 };
 
 struct overview {

@@ -37,6 +37,13 @@ expect 0 '^6$' sqlite3 :memory: "SELECT count(*) FROM json_each(readfile('every/
 expect 0 'more VMs of 32 GiB fit' all "$@" --check --tolerate 1 --hosts +1
 expect 1 '^Not N\+2' all "$@" --check --tolerate 2
 
+# The jobs simulate the changed cluster too, and their number changes nothing.
+for jobs in 1 3; do
+  expect 0 '' all "$@" --growth 50% --hosts +1 --mtbf 30d --seed 7 --jobs $jobs --out jobs$jobs
+  grep -v '^Wrote' out >jobs$jobs/answers
+done
+expect 0 '' diff -r jobs1 jobs3
+
 # The report says what it is about, and stands without the command line.
 read_by_customer every >page
 expect 0 '<dd>1970-01-02</dd>.*<dd>vms.csv, hosts.csv</dd>' cat page
@@ -89,7 +96,7 @@ expect 0 '^1$' grep -c damaged.xlsx complaint
 expect 1 '' test -e none/report.html
 expect 2 'excludes --all' "$wsfcsim" whatif "$@" --all --study
 expect 2 'single value with --all' "$wsfcsim" whatif "$@" --all --hosts +1,+2
-expect 2 '--all excludes .*--jobs' "$wsfcsim" whatif "$@" --all --jobs 2
+expect 2 '--all excludes .*--replay' "$wsfcsim" whatif "$@" --all --replay 0
 
 # The page is found beside the program, and replaces only an earlier page.
 cp "$wsfcsim" bin/

@@ -3,6 +3,8 @@
 #include "tools/command/remote/host_session.h"
 #include <stddef.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <uv.h>
 
 bool powershell_modules_find(char folder[FILE_PATH_SIZE]) {
@@ -54,7 +56,29 @@ static int set_session(void) {
   return result;
 }
 
+const struct dotnet_setting powershell_dotnet_settings[] = {
+    {"DOTNET_TieredPGO", "0"},
+    {"DOTNET_TC_CallCountThreshold", "2000"},
+    {"DOTNET_gcConcurrent", "0"},
+    {"DOTNET_GCgen0size", "4000000"}, /* hexadecimal: 64 MiB */
+    {NULL, NULL}};
+
+/* .NET also reads each setting with the older prefix COMPlus_. */
+static int set_dotnet_settings(void) {
+  int result = 0;
+  for (const struct dotnet_setting *one = powershell_dotnet_settings;
+       result == 0 && one->name != NULL; one++) {
+    char older[64];
+    (void)snprintf(older, sizeof older, "COMPlus%s", strchr(one->name, '_'));
+    if (getenv(one->name) == NULL && getenv(older) == NULL)
+      result = uv_os_setenv(one->name, one->value);
+  }
+  return result;
+}
+
 int powershell_modules_export(const char *modules) {
   int result = set_search_paths(modules);
+  if (result == 0)
+    result = set_dotnet_settings();
   return result != 0 ? result : set_session();
 }

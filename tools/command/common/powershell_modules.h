@@ -16,8 +16,13 @@
 /* Finds the folder of the modules in a checkout or an installation. */
 bool powershell_modules_find(char folder[FILE_PATH_SIZE]);
 
-/* Sets the variables with which child processes find the modules, and the stand-ins for the
- * programs of Windows. Returns 0 or an error of libuv. */
+/* Scripts are new code each time, and .NET would spend more on optimising them than that saves.
+ * These variables make it optimise less.  The last row has no name. */
+extern const struct dotnet_setting { const char *name, *value; } powershell_dotnet_settings[];
+
+/* Sets the variables with which child processes find the modules and the stand-ins for the
+ * programs of Windows, and those settings that the user has not made. Returns 0 or an error of
+ * libuv. */
 int powershell_modules_export(const char *modules);
 
 /* Puts a folder below that of the modules at the front of a search path. Returns the same. */

@@ -90,6 +90,8 @@ static void add_session(const struct remote_host *host, const struct places *pla
                                        NULL};
   struct text drives = {0}, modules = {0};
   pass_variables(environment, passed);
+  for (const struct dotnet_setting *one = powershell_dotnet_settings; one->name != NULL; one++)
+    pass_variables(environment, (const char *const[]){one->name, NULL});
   session_add_host_folder(host->name, strlen(host->name), &drives);
   for (const char *one = NULL; (one = string_list_next(&places->user_modules, one)) != NULL;)
     text_format(&modules, ":%s", one);

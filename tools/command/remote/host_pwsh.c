@@ -107,18 +107,18 @@ int host_pwsh_kept(void) {
   return kept_pwsh.process;
 }
 
-/* The channel is its standard input at first. It has no variable of any client. Scripts are new
- * code each time, and .NET would spend more on optimising them than that saves. */
+/* The channel is its standard input at first. It has no variable of any client. */
 static bool start_kept_pwsh(const struct pwsh_dialect *dialect) {
   struct string_list arguments = {0};
   struct string_list variables = {0};
   int ends[2];
   if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends) != 0)
     return false;
-  string_list_add(&variables, "DOTNET_TieredPGO=0");
-  string_list_add(&variables, "DOTNET_TC_CallCountThreshold=2000");
-  string_list_add(&variables, "DOTNET_gcConcurrent=0");
-  string_list_add(&variables, "DOTNET_GCgen0size=4000000"); /* 64 MiB */
+  for (const struct dotnet_setting *one = powershell_dotnet_settings; one->name != NULL; one++) {
+    char variable[64];
+    (void)snprintf(variable, sizeof variable, "%s=%s", one->name, one->value);
+    string_list_add(&variables, variable);
+  }
   string_list_add(&arguments, "-NoProfile");
   string_list_add(&arguments, "-Command");
   string_list_add(&arguments, "[Wsfcsim.KeptPowerShell]::Serve()");

@@ -104,8 +104,8 @@ static int exit_code(const struct overview *overview, bool check) {
 int overview_output_all(const struct short_question *question, struct study_order *order) {
   struct study_progress_line line;
   struct overview overview;
-  if (order->precision > 0 || order->shards > 0 || order->replays || order->jobs > 0)
-    return complain("whatif: --all excludes --precision, --shard, --replay and --jobs: use them "
+  if (order->precision > 0 || order->shards > 0 || order->replays)
+    return complain("whatif: --all excludes --precision, --shard and --replay: use them "
                     "with a single question");
   if (order->out != NULL && study_folder_check(order->out, 0) != EXIT_AS_EXPECTED)
     return EXIT_UNUSABLE;
@@ -114,7 +114,8 @@ int overview_output_all(const struct short_question *question, struct study_orde
                                             .version = WSFCSIM_VERSION,
                                             .seed = order->seed,
                                             .trials = order->trials,
-
+                                            .run_year = study_runner_share,
+                                            .runner = order,
                                             .progress = {.protect = trial_guard_run,
                                                          .tell = study_progress_tell,
                                                          .stop = study_progress_is_stopped,

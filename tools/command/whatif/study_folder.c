@@ -231,6 +231,16 @@ int study_folder_write_part(const char *folder, const struct findings *findings,
   return write_set(&set);
 }
 
+int study_folder_write_study(const char *path, const struct findings *findings) {
+  static const struct output_kind kind = {.name = "a study"};
+  char error[OUTPUT_ERROR_SIZE];
+  struct text text = {0};
+  shard_write(SHARD_STUDY, findings, NULL, WSFCSIM_VERSION, &text);
+  bool ok = output_write(path, &kind, &text, error);
+  text_free(&text);
+  return ok ? EXIT_AS_EXPECTED : complain("whatif: %s", error);
+}
+
 int study_folder_make_temporary(char *path) {
   char pattern[STUDY_PATH_ROOM + 32];
   size_t size = STUDY_PATH_ROOM;

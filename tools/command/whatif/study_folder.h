@@ -20,6 +20,9 @@ int study_folder_write_overview(const struct study_order *order, const struct ov
 int study_folder_write_part(const char *folder, const struct findings *findings,
                             const struct study_trials *trials);
 
+/* Writes only the study of a shard, into a temporary folder. */
+int study_folder_write_study(const char *path, const struct findings *findings);
+
 /* Creates a temporary folder.  `path` is a buffer of STUDY_PATH_ROOM bytes. */
 int study_folder_make_temporary(char *path);
 void study_folder_remove_part(const char *folder);

@@ -1,4 +1,5 @@
 #include "tools/command/whatif/study_runner.h"
+#include "sim/requests/world.h"
 #include "sim/whatif/shard.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/study_folder.h"
@@ -199,4 +200,45 @@ int study_runner_merge(const struct study_order *order, const char *const *folde
     end = study_report(order, &run.merged, &run.findings);
   free_run(&run);
   return end;
+}
+
+/* --- a part of a larger report --- */
+
+/* The study exists only in memory, so the jobs read a copy of it in `folder`. */
+static int run_copy(const struct study_order *order, const struct findings *findings,
+                    const struct study_trials *trials, const char *folder,
+                    struct study_progress_line *line, struct run *run) {
+  char path[STUDY_PATH_ROOM + 32];
+  char *arguments[] = {path};
+  struct study_order of_copy = {.passed_on = arguments, .passed_on_count = 1, .no_guesses = true};
+  (void)snprintf(path, sizeof path, "%s/%s", folder, shard_files[SHARD_STUDY]);
+  int end = study_folder_write_study(path, findings);
+  if (end == EXIT_AS_EXPECTED)
+    end = run_parts(&of_copy, trials, folder, jobs_worth(order, findings->study, trials->count),
+                    line, run);
+  study_folder_remove_part(folder);
+  return end;
+}
+
+bool study_runner_share(const void *runner, struct findings *findings,
+                        const struct study_trials *trials, const struct study_progress *progress,
+                        char *error, size_t room) {
+  const struct study *study = findings->study;
+  struct run run = {0};
+  char folder[STUDY_PATH_ROOM];
+  if (jobs_worth(runner, study, trials->count) <= 1 || study_progress_is_stopped(NULL))
+    return findings_run(findings, trials, progress, error, room);
+  findings->asked.defaults = world_cluster(study->built)->defaults;
+  bool ok = study_folder_make_temporary(folder) == EXIT_AS_EXPECTED &&
+            run_copy(runner, findings, trials, folder, progress->context, &run) == EXIT_AS_EXPECTED;
+  if (ok) {
+    findings->asked = run.findings.asked;
+    findings->asked.study = study;
+    findings->has_gaps = run.findings.has_gaps;
+    run.findings.asked = (struct study_result){0};
+  } else {
+    (void)snprintf(error, room, "the jobs could not run the trials");
+  }
+  free_run(&run);
+  return ok;
 }

@@ -2,7 +2,7 @@
 #define TOOLS_COMMAND_WHATIF_STUDY_RUNNER_H
 /* Runs a study, in this process or in parallel jobs, and reports its results. */
 #include "sim/text/string_list.h"
-#include "sim/whatif/study.h"
+#include "sim/whatif/findings.h"
 
 struct study_order {
   char **passed_on; /* arguments that define the study, for jobs and replay commands */
@@ -26,5 +26,12 @@ struct study_order {
 /* Both return an exit code. */
 int study_runner_run(const struct study_order *order, const struct study *study);
 int study_runner_merge(const struct study_order *order, const char *const *folders, size_t count);
+
+/* Does what findings_run() does without a sensitivity check, with the jobs of the study_order in
+ * `runner`.  The study has a built cluster, and the context of `progress` is a study_progress_line.
+ */
+bool study_runner_share(const void *runner, struct findings *findings,
+                        const struct study_trials *trials, const struct study_progress *progress,
+                        char *error, size_t room);
 
 #endif
