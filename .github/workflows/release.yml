@@ -24,6 +24,7 @@ jobs:
       - name: Debian packages and pages
         run: |
           mkdir release
+          cmake --preset release
           cmake --build build/release --target package
           cp build/release/*.deb release/
           tools/wsfcsim lab page --out release/labs.html

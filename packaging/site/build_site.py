@@ -131,6 +131,8 @@ def link_programs(pages):
         rewrite(docs / "install.md", rf"\[{name}\]\({folder}/{name}.md\)", f"[{name}](../{name}.html)")
         for file in (docs / folder).glob("*.md"):
             add_button(file, f"Open the {name}", f"../../{name}.html")
+    sandbox = "../../labs.html#lab=watch-a-migration"
+    add_button(docs / "model/live-migration.md", "Watch a live migration", sandbox)
     rewrite(docs / "generated/labs.md", r"^\| (.+?) \| \[(.+?)\]", r"| [\1](../../labs.html#lab=\2) | [\2]")
 
 

@@ -1,4 +1,5 @@
 #include "sim/dashboard/amount_text.h"
+#include <stdbool.h>
 #include <stdio.h>
 
 struct unit {
@@ -25,6 +26,13 @@ struct amount_text amount_of_bytes(uint64_t bytes) {
   static const struct unit units[] = {
       {UINT64_C(1) << 40, "TiB"}, {1 << 30, "GiB"}, {1 << 20, "MiB"}, {1 << 10, "KiB"}, {1, "B"}};
   return in_largest(bytes, units);
+}
+
+struct amount_text amount_of_rate(uint64_t bytes_per_second) {
+  struct amount_text amount;
+  (void)snprintf(amount.text, sizeof amount.text, "%.29s/s",
+                 amount_of_bytes(bytes_per_second).text);
+  return amount;
 }
 
 struct amount_text amount_of_bits(uint64_t per_second) {

@@ -7,8 +7,9 @@ struct amount_text {
   char text[32];
 };
 
-struct amount_text amount_of_bytes(uint64_t bytes);       /* "7.5 GiB" */
-struct amount_text amount_of_bits(uint64_t per_second);   /* "10 Gbit/s" */
-struct amount_text amount_of_time(uint64_t microseconds); /* "218 ms", "4 min" */
+struct amount_text amount_of_bytes(uint64_t bytes);           /* "7.5 GiB" */
+struct amount_text amount_of_rate(uint64_t bytes_per_second); /* "1.1 GiB/s" */
+struct amount_text amount_of_bits(uint64_t per_second);       /* "10 Gbit/s" */
+struct amount_text amount_of_time(uint64_t microseconds);     /* "218 ms", "4 min" */
 
 #endif

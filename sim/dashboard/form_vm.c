@@ -6,6 +6,7 @@
 #include "model/hardware/vm_storage.h"
 #include "model/state/node_set.h"
 #include "sim/dashboard/form.h"
+#include "sim/requests/world_load.h"
 #include "sim/scenario/cmdlets/hyperv/vm_drive.h"
 #include <stdio.h>
 #include <string.h>
@@ -90,4 +91,14 @@ void form_compare_vm(struct form *form) {
   if (host != CLUSTER_NONE)
     form_command(form, "Compare-VM -Name %s -DestinationHost %s", AS_PATTERN(vm_name(form)),
                  AS_NAME(cluster_name(form->cluster, OBJECT_NODE, host)));
+}
+
+void form_vm_load(struct form *form) {
+  uint64_t mebibytes = (world_load(form->world, form->link.index) + (1 << 19)) >> 20;
+  uint32_t present = mebibytes < UINT32_MAX ? (uint32_t)mebibytes : UINT32_MAX;
+  form_title(form, "Memory load of %s", vm_name(form));
+  form_help(form, "This changes the simulated guest. A real cluster has no such command.");
+  uint32_t rate = form_number(form, "rate", "Memory that it changes, in MiB/s", present);
+  if (rate != present)
+    form_command(form, "guest %s dirty-rate=%uMiB/s", AS_NAME(vm_name(form)), (unsigned)rate);
 }

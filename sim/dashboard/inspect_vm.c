@@ -11,10 +11,13 @@
 #include "model/nodes/node.h"
 #include "sim/dashboard/amount_text.h"
 #include "sim/dashboard/inspection_sheet.h"
+#include "sim/dashboard/migration_panel.h"
+#include "sim/requests/world_load.h"
 #include "sim/requests/world_moves.h"
 #include "sim/scenario/cmdlets/hyperv/vm_drive.h"
 #include "sim/scenario/cmdlets/hyperv/vm_object.h"
 #include "sim/scenario/cmdlets/setting_value.h"
+#include "sim/scenario/commands/guest_load.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -41,6 +44,16 @@ static void add_vm_memory(struct inspection *sheet, uint32_t index, const char *
     inspection_value(
         sheet, "Dynamic memory", "%s assigned",
         amount_of_bytes(virtual_machine_has_partition(vm->state) ? vm->memory : 0).text);
+}
+
+static void add_memory_load(struct inspection *sheet, uint32_t vm) {
+  struct world_vm load;
+  world_get_load(sheet->world, vm, &load);
+  text_clear(&sheet->line);
+  guest_load_write(&load, &sheet->line);
+  inspection_setting(sheet, "Memory load", amount_of_rate(world_load(sheet->world, vm)).text,
+                     form_about(FORM_VM_LOAD, vm), "guest %s %s",
+                     inspection_name(sheet, OBJECT_VM, vm).text, text_get(&sheet->line));
 }
 
 static void add_processors(struct inspection *sheet, uint32_t vm, const char *name) {
@@ -126,7 +139,7 @@ static void add_last_migration(struct inspection *sheet, uint32_t vm) {
   if (end >= report.requested_at)
     inspection_value(sheet, "Duration", "%s", amount_of_time(end - report.requested_at).text);
   inspection_value(sheet, "Memory sent", "%s", amount_of_bytes(report.bytes).text);
-  inspection_value(sheet, "Memory passes", "%u", (unsigned)report.round_count);
+  inspection_value(sheet, "Memory passes", "%u", (unsigned)migration_panel_passes(&report));
   if (report.resumed_at != 0)
     inspection_value(sheet, "Blackout", "%s",
                      amount_of_time(report.resumed_at - report.stopped_at).text);
@@ -145,18 +158,22 @@ void inspect_vm_properties(struct inspection *sheet, uint32_t vm) {
     inspection_value(sheet, "Result", "%s", move.error);
   }
   inspection_section(sheet, "Virtual machine");
+  inspection_value(sheet, "VmState", "%s", migration_panel_vm_state(sheet, vm).text);
+  inspection_value(sheet, "MigrationState", "%s", migration_panel_state(sheet, vm).text);
   if (heartbeat != NULL) {
     inspection_value(sheet, "Heartbeat", "%s", heartbeat);
     inspection_value(sheet, "Uptime", "%s",
                      amount_of_time(world_uptime(sheet->world, vm) / 1000000 * 1000000).text);
   }
   add_vm_memory(sheet, vm, name);
+  add_memory_load(sheet, vm);
   add_processors(sheet, vm, name);
   inspection_value(sheet, "Generation", "%u",
                    (unsigned)hardware_number(side, hardware_of_vm(vm), HW_VM_GENERATION));
   if (version != NULL)
     inspection_value(sheet, "Version", "%s", version);
   add_devices(sheet, vm);
+  migration_panel_add(sheet, vm);
 }
 
 /* --- actions --- */

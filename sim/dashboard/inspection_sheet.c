@@ -32,6 +32,7 @@ void inspection_free(struct inspection *sheet) {
   text_free(&sheet->sections);
   text_free(&sheet->actions);
   text_free(&sheet->dialogs);
+  text_free(&sheet->migration);
   text_free(&sheet->value);
   text_free(&sheet->line);
 }

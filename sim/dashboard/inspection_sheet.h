@@ -21,6 +21,7 @@ struct inspection {
   const char *menu;                       /* of the next actions */
   bool faults;                            /* whether they act on the hardware */
   struct text sections, actions, dialogs; /* sequences of JSON objects */
+  struct text migration;                  /* a JSON object, or empty */
   struct text value, line;                /* for whoever builds a list */
   bool has_form;                          /* the query's form has been offered */
   struct form_link form;

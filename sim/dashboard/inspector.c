@@ -72,6 +72,8 @@ void inspector_put(const struct world *world, const struct dashboard_query *quer
     json_put_sequence(json, "sections", &sheet.sections);
     json_put_sequence(json, "actions", &sheet.actions);
     json_put_sequence(json, "dialogs", &sheet.dialogs);
+    if (sheet.migration.used > 0 || sheet.migration.failed)
+      json_put_value(json, "migration", &sheet.migration);
     json_end_object(json);
   }
   if (sheet.has_form)

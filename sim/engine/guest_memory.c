@@ -55,6 +55,10 @@ static uint64_t curve(const struct guest_memory *guest, uint64_t window) {
   return bytes + fixed_point_multiply_divide(slope_bytes, window - from, slope_window);
 }
 
+uint64_t guest_memory_load(const struct guest_memory *guest) {
+  return curve(guest, SECOND);
+}
+
 uint64_t guest_memory_dirtied(const struct guest_memory *guest, uint64_t window, uint64_t factor) {
   assert(guest->point_count <= DIRTY_CURVE_POINTS_MAX);
   uint64_t bytes = curve(guest, window);

@@ -26,6 +26,9 @@ struct guest_memory {
 /* A guest that dirties so many distinct bytes a second, whatever the window. */
 void guest_memory_constant_rate(struct guest_memory *guest, uint64_t bytes_per_second);
 
+/* D(1 s), without noise, headers or ceiling. */
+uint64_t guest_memory_load(const struct guest_memory *guest);
+
 /* V_0: bytes of the first pass. */
 uint64_t guest_memory_first_pass(const struct guest_memory *guest);
 

@@ -62,6 +62,22 @@ void migration_transfer_share(struct engine *engine, uint32_t link_a, uint32_t l
                 link_sharing_share(&engine->sharing, link_a, link_b, LINK_REPORT_CONNECTED));
 }
 
+void migration_transfer_change_guest(struct engine *engine, uint32_t vm,
+                                     const struct guest_memory *changed) {
+  struct transfer *transfer = transfer_of(engine, vm);
+  if ((transfer->ended || transfer->stopped_at != 0) && !transfer->has_earlier_load) {
+    transfer->has_earlier_load = true;
+    transfer->earlier_load = guest_memory_load(&engine->guests[vm]);
+    touch_list_add(&engine->touched_transfers, vm);
+  }
+  engine->guests[vm] = *changed;
+  /* A copy that stands still is planned again when it continues. */
+  if (transfer->stage != TRANSFER_COPIES || !engine->sharing.flows[vm].running)
+    return;
+  transfer_set_rate(transfer, changed, engine->now, transfer->rate);
+  arm_arrival(engine, vm);
+}
+
 /* After a change of one flow.  What compression gains depends on all that a host sends. */
 static void share_around(struct engine *engine, const struct flow *flow) {
   enum link_report report = engine->compresses || hardware_is_used(engine->cluster)

@@ -45,6 +45,8 @@ struct transfer {
   uint32_t cause;                 /* of its failure (model/state/failure_cause.h), or 0 */
   bool ended, succeeded;
   bool live_pass_required; /* the switch live-pass, renewed with every rate */
+  bool has_earlier_load;   /* the guest's load was changed after the rounds of this attempt */
+  uint64_t earlier_load;   /* then: what it dirtied in a second before that */
   uint64_t requested_at, stopped_at, resumed_at, ended_at;
   /* the schedule; rounds[round_count] is the rest, sent with the guest stopped, and nothing behind
    * it means anything.  No rounds: all of it fits into the blackout. */

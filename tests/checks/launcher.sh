@@ -44,7 +44,8 @@ expect 0 'recommends gcc$' cat sudo_calls
 expect 0 '^dpkg-dev file $' bash launcher eval 'PATH=; missing package'
 
 echo old >CMakePresets.json
-expect 0 'building \(release\): step 7 of 9, [0-9]+ s' env TERM=xterm script -qefc 'bash launcher build release' terminal </dev/null
+expect 0 'building wsfcsim without optimisation: step 7 of 9, [0-9]+ s' \
+  env TERM=xterm script -qefc 'bash launcher build release wsfcsim all' terminal </dev/null
 expect 1 '' sh -c 'bash launcher build release 2>&1 | grep step'
 
 # Changed presets reach an existing folder, even if Ninja has configured it again since the change.
@@ -72,6 +73,45 @@ chmod +x warns/tools/test
 expect 0 '' warns/tools/test
 expect 1 'error: .*deprecated' bash warns/.ci/run
 expect 0 '' warns/tools/test
+
+# The launcher optimises before a heavy job, and never takes that back.  The real CMake compiles two sources.
+mkdir -p levels/tools/build
+cp "$root/CMakePresets.json" levels && cp "$root/tools/wsfcsim" levels/tools
+echo 'need() { :; }' | cat "$root/tools/build/prerequisites.sh" - >levels/tools/build/prerequisites.sh
+cat >levels/CMakeLists.txt <<END
+cmake_minimum_required(VERSION 3.25)
+project(levels C)
+foreach(library model engine store requests clusapi tables calibrate explore whatif)
+  add_library(wsfcsim-\${library} STATIC model.c)
+endforeach()
+add_executable(wsfcsim main.c)
+target_link_libraries(wsfcsim wsfcsim-model)
+include("$root/tools/build/optimisation.cmake")
+END
+level='#ifdef __OPTIMIZE__
+#define LEVEL "optimised"
+#else
+#define LEVEL "plain"
+#endif'
+printf '%s\n' "$level" 'const char *model(void) { return LEVEL; }' >levels/model.c
+printf '%s\n' "$level" '#include <stdio.h>' 'const char *model(void);' \
+  'int main(void) { return printf("%s model, %s program\n", model(), LEVEL) < 0; }' >levels/main.c
+seq 100000 >large.scn
+expect 0 '^plain model, plain program$' levels/tools/wsfcsim run small.scn
+expect 0 '^plain model, plain program$' levels/tools/wsfcsim whatif --help
+echo >>levels/CMakePresets.json
+expect 0 '^plain model, plain program$' levels/tools/wsfcsim run small.scn
+expect 0 '^optimised model, plain program$' levels/tools/wsfcsim whatif study.scn
+expect 0 '^optimised model, plain program$' levels/tools/wsfcsim run small.scn
+expect 0 '' sh -c 'cd levels && cmake --preset release'
+expect 0 '^optimised model, optimised program$' levels/tools/wsfcsim whatif study.scn
+mv levels moved
+expect 0 '^optimised model, optimised program$' moved/tools/wsfcsim run small.scn
+rm -r moved/build
+expect 0 '^optimised model, plain program$' moved/tools/wsfcsim serve large.scn
+# shellcheck disable=SC2016 # for the inner shell
+expect 0 '' sh -c 'root=$PWD/moved && . moved/tools/build/prerequisites.sh && build release wsfcsim'
+expect 0 '^optimised model, optimised program$' moved/build/release/wsfcsim
 
 # tools/wsfcsim builds the page only for the commands that use it.
 mkdir -p tools/build build/release build/profiled

@@ -226,6 +226,46 @@ export interface Property {
   form?: string;
 }
 
+/** A pass of the copy, or the rest that is sent in the blackout. Times count from the request. */
+export interface Pass {
+  label: string;
+  size: string;
+  duration: string;
+  /** The memory that it has left to send: at its start, where its rate last changed, and at its end or now. */
+  left: { time: Microseconds; bytes: number }[];
+  /** The bytes that the guest has changed meanwhile, which the next pass sends. */
+  changed?: number;
+  isRest?: true;
+}
+
+export interface Attempt {
+  /** "HV01 to HV02" */
+  route: string;
+  passes: Pass[];
+  /** The bytes of the largest pass, and the time so far. */
+  highest: number;
+  highestText: string;
+  length: Microseconds;
+  lengthText: string;
+  blackout?: { time: Microseconds; length: Microseconds; text: string };
+  /** The part of the blackout after the rest has arrived. */
+  handover?: string;
+}
+
+/** The present or last live migration of a VM. */
+export interface Migration {
+  phase: Status;
+  vmState: string;
+  migrationState: string;
+  /** Why the copy ended when it did, or when it will. */
+  reason: string;
+  /** Bytes a second. */
+  rates: { label: string; value: number; text: string }[];
+  /** Absent if the VM has never been live-migrated. */
+  attempt?: Attempt;
+  controls: { label: string; actions: Action[]; dialogs: DialogEntry[] }[];
+}
+
 export interface Inspection extends ObjectName {
   /** "Virtual machine role", "Node". */
   type: string;
@@ -235,6 +275,8 @@ export interface Inspection extends ObjectName {
   sections: { title: string; properties: Property[] }[];
   actions: Action[];
   dialogs: DialogEntry[];
+  /** Of a VM. */
+  migration?: Migration;
 }
 
 export interface Check {

@@ -101,8 +101,13 @@ export class LabPage {
 
   /** Right-clicks an object and follows the entries of its menu. Returns the command that was shown. */
   async choose(object: Locator, ...entries: (string | RegExp)[]): Promise<string> {
-    const count = await this.page.locator('.entry').count();
     await object.click({ button: 'right' });
+    return this.follow(...entries);
+  }
+
+  /** The same for a menu that is open. */
+  async follow(...entries: (string | RegExp)[]): Promise<string> {
+    const count = await this.page.locator('.entry').count();
     let command = '';
     for (const [depth, name] of entries.entries()) {
       const entry = this.page.getByRole('menu').nth(depth).getByRole('menuitem', { name }).first();

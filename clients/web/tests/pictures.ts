@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { animationsEnd } from './appearance';
 import { setting, visit, writePage } from './lab_page';
-import { drainScene, failureScene } from './scenes';
+import { drainScene, failureScene, migrate, pick } from './scenes';
 
 void visit(writePage('labs.html'), {}, async (lab) => {
   for (const [name, scene, colorScheme] of [
@@ -14,4 +14,10 @@ void visit(writePage('labs.html'), {}, async (lab) => {
     await animationsEnd(lab.page);
     await lab.page.screenshot({ path: join(setting('PICTURES'), `${name}.png`) });
   }
+  await lab.page.emulateMedia({ colorScheme: 'light' });
+  await lab.open(/Watch a live migration/);
+  await pick(lab, 'Load', 'Almost as fast');
+  await migrate(lab);
+  await animationsEnd(lab.page);
+  await lab.panel('Live migration').screenshot({ path: join(setting('PICTURES'), 'migration-panel.png') });
 });

@@ -54,3 +54,20 @@ export async function gridScene(lab: LabPage): Promise<void> {
   for (const line of ['fault host HV02 crash', 'Suspend-ClusterNode HV01 -Drain', 'advance 60s'])
     await lab.run(line);
 }
+
+/** Follows the entries of a menu of the migration panel. Returns the command that was shown. */
+export async function pick(lab: LabPage, menu: string, ...entries: (string | RegExp)[]): Promise<string> {
+  await lab.panel('Live migration').getByRole('button', { name: menu, exact: true }).click();
+  return lab.follow(...entries);
+}
+
+/** Migrates the VM of the sandbox "Watch a live migration" to the other node. */
+export async function migrate(lab: LabPage): Promise<void> {
+  await lab.setSpeed(60);
+  await pick(lab, 'Control code', 'Start the migration');
+  await lab.settled();
+  await lab
+    .panel('Live migration')
+    .getByText(/^(Succeeded|Failed)$/)
+    .waitFor();
+}

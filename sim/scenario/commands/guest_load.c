@@ -1,5 +1,6 @@
 #include "sim/scenario/commands/guest_load.h"
 #include "model/state/fixed_point.h"
+#include <inttypes.h>
 #include <string.h>
 
 enum { SECOND = 1000000, MEGABYTE = 1000000 };
@@ -43,4 +44,90 @@ bool guest_load_set(struct world_vm *vm, const char *name) {
       add_point(vm, load, steps[k] * decade);
   add_point(vm, load, 10 * decade);
   return true;
+}
+
+void guest_load_write(const struct world_vm *vm, struct text *text) {
+  if (vm->point_count == 0 || (vm->point_count == 1 && vm->points[0].window == SECOND)) {
+    text_format(text, "dirty-rate=%" PRIu64 "B/s", vm->point_count == 0 ? 0 : vm->points[0].bytes);
+    return;
+  }
+  for (size_t i = 0; i < sizeof loads / sizeof loads[0]; i++) {
+    struct world_vm named = {.point_count = 0};
+    if (guest_load_set(&named, loads[i].name) && named.point_count == vm->point_count &&
+        memcmp(named.points, vm->points, vm->point_count * sizeof vm->points[0]) == 0) {
+      text_format(text, "load=%s", loads[i].name);
+      return;
+    }
+  }
+  for (uint32_t i = 0; i < vm->point_count; i++)
+    text_format(text, "%s%" PRIu64 "us:%" PRIu64 "B", i == 0 ? "dirty-curve=" : ",",
+                vm->points[i].window, vm->points[i].bytes);
+}
+
+static bool unknown_load(struct scenario *scenario, const struct word *word, const char *expected) {
+  return scenario_bad(scenario, word->column, "'%s': expected %s", word->text, expected);
+}
+
+/* dirty-curve=1s:100MiB,5s:300MiB - windows ascend, bytes do not fall. */
+static bool parse_curve(struct scenario *scenario, const struct word *word, const char *text,
+                        struct world_vm *vm) {
+  static const char expected[] =
+      "points such as 1s:100MiB,5s:300MiB, windows ascending, sizes not falling, at most 32";
+  char piece[64];
+  vm->point_count = 0;
+  while (*text != '\0') {
+    size_t length = strcspn(text, ",");
+    uint64_t window = 0, bytes = 0;
+    if (length >= sizeof piece || vm->point_count == WORLD_CURVE_POINTS_MAX)
+      return unknown_load(scenario, word, expected);
+    memcpy(piece, text, length);
+    piece[length] = '\0';
+    char *colon = strchr(piece, ':');
+    if (colon == NULL)
+      return unknown_load(scenario, word, expected);
+    *colon = '\0';
+    uint32_t n = vm->point_count;
+    if (!quantity_parse(piece, QUANTITY_DURATION, &window) ||
+        !quantity_parse(colon + 1, QUANTITY_BYTES, &bytes) ||
+        window <= (n > 0 ? vm->points[n - 1].window : 0) ||
+        bytes < (n > 0 ? vm->points[n - 1].bytes : 0))
+      return unknown_load(scenario, word, expected);
+    vm->points[n].window = window;
+    vm->points[n].bytes = bytes;
+    vm->point_count++;
+    text += length + (text[length] == ',');
+  }
+  return vm->point_count > 0 || unknown_load(scenario, word, expected);
+}
+
+bool guest_load_is_option(const struct word *word) {
+  return scenario_value(word, "load") != NULL || scenario_value(word, "dirty-rate") != NULL ||
+         scenario_value(word, "dirty-curve") != NULL;
+}
+
+bool guest_load_read(struct scenario *scenario, const struct word *word, struct world_vm *vm) {
+  bool taken = false;
+  if (scenario_value(word, "load") != NULL)
+    return guest_load_set(vm, scenario_value(word, "load")) ||
+           unknown_load(scenario, word, GUEST_LOADS);
+  if (scenario_value(word, "dirty-curve") != NULL)
+    return parse_curve(scenario, word, scenario_value(word, "dirty-curve"), vm);
+  vm->point_count = 1;
+  vm->points[0].window = SECOND;
+  return scenario_quantity(scenario, word, "dirty-rate", QUANTITY_BYTE_RATE, &vm->points[0].bytes,
+                           &taken);
+}
+
+bool guest_load_check_line(struct scenario *scenario, const struct words *words, size_t first,
+                           bool *is_named) {
+  const struct word *load = NULL, *other = NULL;
+  for (const struct word *word = words->word + first; word < words->word + words->count; word++)
+    if (scenario_value(word, "load") != NULL)
+      load = word;
+    else if (guest_load_is_option(word))
+      other = word;
+  *is_named = load != NULL;
+  return load == NULL || other == NULL ||
+         scenario_bad(scenario, other->column, "'%s' and '%s' exclude each other", load->text,
+                      other->text);
 }

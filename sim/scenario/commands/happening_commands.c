@@ -1,26 +1,46 @@
 /* Commands in which something happens: guest, advance, await. */
 #include "model/storage/pool_health.h"
 #include "model/storage/pool_repair.h"
+#include "sim/requests/world_load.h"
 #include "sim/requests/world_steps.h"
+#include "sim/scenario/commands/guest_load.h"
 #include "sim/scenario/commands/hardware_options.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/reading/property_reading.h"
 #include "sim/scenario/reading/scenario_wait.h"
 #include <string.h>
 
+/* Nothing changes unless the whole line is valid. */
+static bool set_guest_options(struct scenario *scenario, const struct words *words, uint32_t vm) {
+  struct world_vm load = {.point_count = 0};
+  bool is_named = false;
+  if (!guest_load_check_line(scenario, words, 2, &is_named))
+    return false;
+  for (size_t i = 2; i < words->count; i++)
+    if (guest_load_is_option(&words->word[i]) && !guest_load_read(scenario, &words->word[i], &load))
+      return false;
+  if (!hardware_options_set_guest(scenario, words, vm))
+    return false;
+  if (load.point_count > 0)
+    world_set_load(scenario->world, vm, &load);
+  return true;
+}
+
 bool command_guest(struct scenario *scenario, const struct words *words) {
   uint32_t vm = 0;
   size_t at = words->count == 3 && words_is(words, 2, "shutdown") ? 3 : 2;
-  while (at < words->count && hardware_option_is("guest", &words->word[at]))
+  while (at < words->count &&
+         (hardware_option_is("guest", &words->word[at]) || guest_load_is_option(&words->word[at])))
     at++;
   if (words->count < 3 || at < words->count)
     return scenario_expected(scenario, words, at,
                              "guest NAME shutdown, or guest NAME demand=SIZE or writes=SIZE, or "
-                             "write-rate=, cpu=, iops=, latency=, hostname=, os= or address=");
+                             "load=, dirty-rate=, dirty-curve=, write-rate=, cpu=, iops=, "
+                             "latency=, hostname=, os= or address=");
   if (!scenario_find(scenario, &words->word[1], OBJECT_VM, &vm))
     return false;
   if (!words_is(words, 2, "shutdown"))
-    return hardware_options_set_guest(scenario, words, vm);
+    return set_guest_options(scenario, words, vm);
   uint32_t status =
       world_happens(scenario->world, &(struct event){.kind = EVENT_GUEST_SHUT_DOWN, .subject = vm});
   scenario_note_status(scenario, status);

@@ -145,6 +145,8 @@ bool hardware_options_set_guest(struct scenario *scenario, const struct words *w
   edit.defines = true; /* a guest does not ask its host, even during a migration */
   for (size_t i = 2; i < words->count; i++) {
     const struct word *word = &words->word[i];
+    if (!hardware_option_is("guest", word))
+      continue;
     if (!read_option(scenario, word, item_of("guest", word), &edit, hardware_of_vm(vm)))
       return false;
     if (item_of("guest", word) == HW_VM_MEMORY_DEMAND &&

@@ -163,41 +163,9 @@ bool command_network(struct scenario *scenario, const struct words *words) {
                                  : scenario_refused(scenario, &words->word[1], status);
 }
 
-/* dirty-curve=1s:100MiB,5s:300MiB - windows ascend, bytes do not fall. */
-static bool parse_curve(struct scenario *scenario, const struct word *word, const char *text,
-                        struct world_vm *vm) {
-  static const char expected[] =
-      "points such as 1s:100MiB,5s:300MiB, windows ascending, sizes not falling, at most 32";
-  char piece[64];
-  vm->point_count = 0;
-  while (*text != '\0') {
-    size_t length = strcspn(text, ",");
-    uint64_t window = 0, bytes = 0;
-    if (length >= sizeof piece || vm->point_count == WORLD_CURVE_POINTS_MAX)
-      return unknown(scenario, word, expected);
-    memcpy(piece, text, length);
-    piece[length] = '\0';
-    char *colon = strchr(piece, ':');
-    if (colon == NULL)
-      return unknown(scenario, word, expected);
-    *colon = '\0';
-    uint32_t n = vm->point_count;
-    if (!quantity_parse(piece, QUANTITY_DURATION, &window) ||
-        !quantity_parse(colon + 1, QUANTITY_BYTES, &bytes) ||
-        window <= (n > 0 ? vm->points[n - 1].window : 0) ||
-        bytes < (n > 0 ? vm->points[n - 1].bytes : 0))
-      return unknown(scenario, word, expected);
-    vm->points[n].window = window;
-    vm->points[n].bytes = bytes;
-    vm->point_count++;
-    text += length + (text[length] == ',');
-  }
-  return vm->point_count > 0 || unknown(scenario, word, expected);
-}
-
 /* One key=value of a vm line. */
 static bool vm_option(struct scenario *scenario, const struct word *word, struct world_vm *vm) {
-  uint64_t rate = 0, noise = 0;
+  uint64_t noise = 0;
   const struct {
     const char *key;
     enum quantity quantity;
@@ -205,15 +173,12 @@ static bool vm_option(struct scenario *scenario, const struct word *word, struct
   } keys[] = {{"memory", QUANTITY_BYTES, &vm->memory},
               {"used", QUANTITY_BYTES, &vm->used},
               {"working-set", QUANTITY_BYTES, &vm->working_set},
-              {"dirty-rate", QUANTITY_BYTE_RATE, &rate},
               {"noise", QUANTITY_PERCENT, &noise}};
   bool taken = strcmp(word->text, "off") == 0;
   if (taken)
     vm->running = false;
-  if (scenario_value(word, "load") != NULL)
-    return guest_load_set(vm, scenario_value(word, "load")) || unknown(scenario, word, GUEST_LOADS);
-  if (scenario_value(word, "dirty-curve") != NULL)
-    return parse_curve(scenario, word, scenario_value(word, "dirty-curve"), vm);
+  if (guest_load_is_option(word))
+    return guest_load_read(scenario, word, vm);
   for (size_t i = 0; !taken && i < sizeof keys / sizeof keys[0]; i++)
     if (!scenario_quantity(scenario, word, keys[i].key, keys[i].quantity, keys[i].value, &taken))
       return false;
@@ -223,31 +188,9 @@ static bool vm_option(struct scenario *scenario, const struct word *word, struct
     return unknown(scenario, word,
                    "memory=, used=, load=, dirty-rate=, dirty-curve=, working-set=, noise=0..100% "
                    "or off, or a hardware option that 'help vm' lists");
-  if (scenario_value(word, "dirty-rate") != NULL) {
-    vm->point_count = 1;
-    vm->points[0].window = 1000000;
-    vm->points[0].bytes = rate;
-  }
   if (scenario_value(word, "noise") != NULL)
     vm->noise = (int64_t)noise;
   return true;
-}
-
-/* Whether the line has load=; false in `ok` where it says otherwise what the guest dirties. */
-static bool has_load(struct scenario *scenario, const struct words *words, bool *ok) {
-  const struct word *load = NULL, *other = NULL;
-  for (size_t i = 4; i < words->count; i++) {
-    const struct word *word = &words->word[i];
-    if (scenario_value(word, "load") != NULL)
-      load = word;
-    else if (scenario_value(word, "dirty-rate") != NULL ||
-             scenario_value(word, "dirty-curve") != NULL)
-      other = word;
-  }
-  *ok = load == NULL || other == NULL ||
-        scenario_bad(scenario, other->column, "'%s' and '%s' exclude each other", load->text,
-                     other->text);
-  return load != NULL;
 }
 
 bool command_vm(struct scenario *scenario, const struct words *words) {
@@ -259,7 +202,7 @@ bool command_vm(struct scenario *scenario, const struct words *words) {
   vm.name = words->word[1].text;
   if (!check_name(scenario, &words->word[1], GROUP_NAME_UNITS_MAX))
     return false;
-  bool ok = true, loaded = has_load(scenario, words, &ok);
+  bool loaded = false, ok = guest_load_check_line(scenario, words, 4, &loaded);
   for (size_t i = 4; ok && i < words->count; i++)
     ok = vm_option(scenario, &words->word[i], &vm);
   if (!ok)

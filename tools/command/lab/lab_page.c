@@ -17,7 +17,8 @@ static const char sandbox_name[] = "sandbox";
 /* Built parts, which follow the sandbox on the page of the built-in course. */
 static const struct {
   const char *part, *title;
-} larger_sandboxes[] = {{"sandboxes/four-nodes.scn", NULL},
+} larger_sandboxes[] = {{"sandboxes/watch-a-migration.scn", NULL},
+                        {"sandboxes/four-nodes.scn", NULL},
                         {"sandboxes/two-sites.scn", NULL},
                         {"sandboxes/spaces-direct.scn", NULL},
                         {"sandboxes/bare-hosts.scn", NULL},

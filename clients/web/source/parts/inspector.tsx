@@ -6,7 +6,7 @@ import { type MenuEntry, openMenu } from './action_menu';
 import { Icon, StatusText } from './icon';
 import { Panel, Scroller } from './panel';
 
-function MenuButton({ label, actions }: { label: string; actions: MenuEntry[] }): JSX.Element {
+export function MenuButton({ label, actions }: { label: string; actions: MenuEntry[] }): JSX.Element {
   const show = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
     const box = currentTarget.getBoundingClientRect();
     openMenu(label, actions, { left: box.right, right: box.left, top: box.bottom + 2 });

@@ -14,6 +14,7 @@ import {
   workInOtherVersions,
 } from '../state/session';
 import { storageWorks } from '../state/storage';
+import { isMigrationSandbox } from '../state/watched_migration';
 import { ActionMenu } from './action_menu';
 import { Console } from './console';
 import { Dialogs } from './dialogs';
@@ -22,6 +23,7 @@ import { FormDialog } from './form_dialog';
 import { Icon } from './icon';
 import { Networks, Volumes } from './infrastructure';
 import { Inspector } from './inspector';
+import { MigrationPanel } from './migration';
 import { Nodes } from './nodes';
 import { ClosedPanels } from './panel';
 import { bottomHeight, Splitter } from './splitter';
@@ -112,6 +114,13 @@ function Notices({ readOnly }: { readOnly: boolean }): JSX.Element {
   );
 }
 
+function SelectedMigration({ shown }: { shown: Frame }): JSX.Element | null {
+  const { name = '', migration } = shown.inspection ?? {};
+  if (migration === undefined || (migration.attempt === undefined && !isMigrationSandbox.value)) return null;
+  const hasControls = shown.lab === undefined && shown.readOnly !== true;
+  return <MigrationPanel name={name} migration={migration} hasControls={hasControls} />;
+}
+
 function Panels({ shown }: { shown: Frame }): JSX.Element {
   const height = bottomHeight.value;
   return (
@@ -125,6 +134,7 @@ function Panels({ shown }: { shown: Frame }): JSX.Element {
               {shown.networks.length > 0 && <Networks frame={shown} />}
               {(shown.volumes.length > 0 || shown.pool !== undefined) && <Volumes frame={shown} />}
             </div>
+            <SelectedMigration shown={shown} />
             <Timeline frame={shown} />
           </div>
           <div class="side">

@@ -6,6 +6,7 @@ import type { Check, LabState } from '../snapshot';
 import { isExam } from '../state/exam';
 import { contents, currentLab, dialog, labs, nextLab, open, opened, reveal } from '../state/session';
 import { focusConsole } from '../state/typed_lines';
+import { isMigrationSandbox } from '../state/watched_migration';
 import { Icon } from './icon';
 import { Panel, Scroller } from './panel';
 
@@ -245,6 +246,35 @@ function LabTask({ lab }: { lab: LabState }): JSX.Element {
   );
 }
 
+function Ideas({ hasPool }: { hasPool: boolean }): JSX.Element {
+  return (
+    <ol class="ideas">
+      <li>Right-click a VM and live-migrate it. The timeline shows its blackout.</li>
+      <li>Right-click a node, pause it and drain its roles.</li>
+      <li>Select a node and cut its power under Faults. The events say why the cluster acts.</li>
+      <li>Quorum says which failure would stop the cluster. Cause it, and undo it.</li>
+      {hasPool && (
+        <>
+          <li>Drain a node and resume it. Watch the repair, and try to drain a second node meanwhile.</li>
+          <li>Fail a drive in one node after the other. When a volume fails, select it to see why.</li>
+        </>
+      )}
+    </ol>
+  );
+}
+
+function MigrationIdeas(): JSX.Element {
+  return (
+    <ol class="ideas">
+      <li>In the panel Live migration, open Control code and start the migration of SQL01.</li>
+      <li>Under Load, let SQL01 write almost as fast as the network. Migrate it back, and compare the blackouts.</li>
+      <li>Keep that load, and choose a faster network.</li>
+      <li>Cancel a migration while it copies, and another one in its blackout.</li>
+      <li>Under Fault, crash a host in a phase of your choice. Then start a migration.</li>
+    </ol>
+  );
+}
+
 function Sandbox({ hasPool }: { hasPool: boolean }): JSX.Element {
   const { server } = contents.value;
   return (
@@ -257,18 +287,7 @@ function Sandbox({ hasPool }: { hasPool: boolean }): JSX.Element {
             : 'There is no task here, and nothing is graded. Undo takes back any change.'}
         </p>
         <h4>Things to try</h4>
-        <ol class="ideas">
-          <li>Right-click a VM and live-migrate it. The timeline shows its blackout.</li>
-          <li>Right-click a node, pause it and drain its roles.</li>
-          <li>Select a node and cut its power under Faults. The events say why the cluster acts.</li>
-          <li>Quorum says which failure would stop the cluster. Cause it, and undo it.</li>
-          {hasPool && (
-            <>
-              <li>Drain a node and resume it. Watch the repair, and try to drain a second node meanwhile.</li>
-              <li>Fail a drive in one node after the other. When a volume fails, select it to see why.</li>
-            </>
-          )}
-        </ol>
+        {isMigrationSandbox.value ? <MigrationIdeas /> : <Ideas hasPool={hasPool} />}
       </Scroller>
       <div class="task-foot">
         <div class="button-row">

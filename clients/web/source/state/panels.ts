@@ -7,7 +7,10 @@ const lowWindow = matchMedia('(min-width: 1001px) and (min-height: 481px) and (m
 const isLow = signal(lowWindow.matches);
 lowWindow.addEventListener('change', () => (isLow.value = lowWindow.matches));
 
-/** The user's choices. Without one, every panel is open, except the timeline in a low window. */
+/** The panels that the open lab or sandbox does not need. */
+export const closedAtFirst = signal<string[]>([]);
+
+/** The user's choices. Without one, the other panels are open, except the timeline in a low window. */
 const opened = signal(recallList('opened-panels', isText));
 const closed = signal(recallList('closed-panels', isText));
 
@@ -15,7 +18,8 @@ const closed = signal(recallList('closed-panels', isText));
 export const enlarged = signal<string | undefined>(undefined);
 
 export function isOpen(id: string): boolean {
-  return opened.value.includes(id) || !(closed.value.includes(id) || (id === 'timeline' && isLow.value));
+  const isUnneeded = closedAtFirst.value.includes(id) || (id === 'timeline' && isLow.value);
+  return opened.value.includes(id) || !(closed.value.includes(id) || isUnneeded);
 }
 
 export function isShown(id: string): boolean {

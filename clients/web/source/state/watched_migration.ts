@@ -1,0 +1,26 @@
+// Where the page shows the migration panel.
+import { computed, effect, untracked } from '@preact/signals';
+import { closedAtFirst } from './panels';
+import { frame, select, selection } from './picture';
+import { currentLab, loading, opened } from './session';
+
+/** The sandbox that is about the panel. It shows the panel before the first migration. */
+export const isMigrationSandbox = computed(
+  () => opened.value?.kind === 'scenario' && opened.value.name === 'watch-a-migration',
+);
+
+const isInOtherLab = computed(() => {
+  const lab = frame.value?.lab;
+  return lab !== undefined && !/migration/i.test(`${lab.name} ${currentLab.value?.module ?? ''}`);
+});
+
+effect(() => {
+  closedAtFirst.value = isInOtherLab.value ? ['migration'] : isMigrationSandbox.value ? ['timeline'] : [];
+});
+
+effect(() => {
+  if (!isMigrationSandbox.value || loading.value) return;
+  untracked(() => {
+    if (selection.value === undefined) select(frame.value?.workloads.find(({ name }) => name === 'SQL01'));
+  });
+});
