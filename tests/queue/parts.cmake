@@ -98,7 +98,7 @@ part(lint/csharp thorough COST 100 NEEDS build/powershell RUN tools/lint_csharp)
 part(lint/powershell thorough COST 100 NEEDS build/powershell RUN tools/lint_powershell --report)
 
 # --- the program as users get it ---
-part(first-run full NEEDS build/release-tests # which leaves its objects in the cache
+part(first-run full NEEDS build/release-tests
   RUN tools/wsfcsim run scenarios/start-here/live-migration.scn --explain --db ${work}/lab.db)
 set(program NEEDS build/profiled RUN)
 part(profiled/digests full ${program} sh tests/checks/all_scenarios.sh ${root} ${wsfcsim})

@@ -8,7 +8,15 @@ import { migrate, pick } from './scenes';
 
 const page = writePage('labs.html');
 const sandbox = `${page}#lab=watch-a-migration`;
-const UNITS: Record<string, number> = { KiB: 2 ** 10, MiB: 2 ** 20, GiB: 2 ** 30, us: 1e-6, ms: 1e-3, s: 1, min: 60 };
+const UNITS: Record<string, number> = {
+  KiB: 2 ** 10,
+  MiB: 2 ** 20,
+  GiB: 2 ** 30,
+  us: 1e-6,
+  ms: 1e-3,
+  s: 1,
+  min: 60,
+};
 
 async function picture(lab: LabPage, name: string): Promise<void> {
   await animationsEnd(lab.page);
@@ -34,7 +42,10 @@ async function assertSameAsCommand(lab: LabPage): Promise<void> {
     assertRounded(size, rounds[at]?.[1]);
     assertRounded(duration, rounds[at]?.[2]);
   }
-  assertRounded(await lab.page.locator('.copy-chart b').innerText(), /^Blackout +: ([\d.]+)/m.exec(report)?.[1]);
+  assertRounded(
+    await lab.page.locator('.copy-chart b').innerText(),
+    /^Blackout +: ([\d.]+)/m.exec(report)?.[1],
+  );
 }
 
 void test('three loads give three blackouts, and the panel says why', () =>
@@ -54,7 +65,11 @@ void test('three loads give three blackouts, and the panel says why', () =>
     }
     const figures = await lab.page.locator('.figures').innerText();
     await pick(lab, 'Load', 'Idle');
-    assert.equal(await lab.page.locator('.figures').innerText(), figures, 'a new load changed the last migration');
+    assert.equal(
+      await lab.page.locator('.figures').innerText(),
+      figures,
+      'a new load changed the last migration',
+    );
     for (const colorScheme of ['light', 'dark'] as const) {
       await lab.page.emulateMedia({ colorScheme });
       await assertAccessible(lab.page);
@@ -101,11 +116,12 @@ void test('the keyboard works the sandbox on a phone', () =>
 void test('only labs about live migration open the panel by themselves, and none has its menus', () =>
   visit(`${page}#lab=first-live-migration`, {}, async (lab) => {
     for (const isOpen of [true, false]) {
-      if (!isOpen) await lab.open(/^Drain/);
+      if (!isOpen) await lab.open(/Drain a node before a restart/);
       await lab.loaded();
       await lab.setSpeed(60);
       await lab.choose(lab.page.locator('[data-key^="role:"]').first(), 'Live migration', /Best/);
       await lab.settled();
+      await lab.button(isOpen ? 'Show Timeline' : 'Hide Timeline').waitFor();
       if (!isOpen) await lab.button('Show Live migration').click();
       await lab.panel('Live migration').getByText('Succeeded').waitFor();
       assert.equal(await lab.button('Control code').count(), 0);

@@ -3,6 +3,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import type { Frame } from '../connection';
 import { events, frame, outage, problem } from '../state/picture';
 import { otherTabs } from '../state/other_tabs';
+import { migrationPanel } from '../state/panels';
 import { markNoticed, type OtherWork } from '../state/progress';
 import { conflict } from '../state/saving';
 import {
@@ -14,7 +15,6 @@ import {
   workInOtherVersions,
 } from '../state/session';
 import { storageWorks } from '../state/storage';
-import { isMigrationSandbox } from '../state/watched_migration';
 import { ActionMenu } from './action_menu';
 import { Console } from './console';
 import { Dialogs } from './dialogs';
@@ -116,7 +116,7 @@ function Notices({ readOnly }: { readOnly: boolean }): JSX.Element {
 
 function SelectedMigration({ shown }: { shown: Frame }): JSX.Element | null {
   const { name = '', migration } = shown.inspection ?? {};
-  if (migration === undefined || (migration.attempt === undefined && !isMigrationSandbox.value)) return null;
+  if (migration === undefined || migrationPanel.value === 'absent') return null;
   const hasControls = shown.lab === undefined && shown.readOnly !== true;
   return <MigrationPanel name={name} migration={migration} hasControls={hasControls} />;
 }

@@ -249,7 +249,7 @@ function LabTask({ lab }: { lab: LabState }): JSX.Element {
 function Ideas({ hasPool }: { hasPool: boolean }): JSX.Element {
   return (
     <ol class="ideas">
-      <li>Right-click a VM and live-migrate it. The timeline shows its blackout.</li>
+      <li>Right-click a VM and live-migrate it. A panel draws its passes and its blackout.</li>
       <li>Right-click a node, pause it and drain its roles.</li>
       <li>Select a node and cut its power under Faults. The events say why the cluster acts.</li>
       <li>Quorum says which failure would stop the cluster. Cause it, and undo it.</li>
@@ -267,7 +267,9 @@ function MigrationIdeas(): JSX.Element {
   return (
     <ol class="ideas">
       <li>In the panel Live migration, open Control code and start the migration of SQL01.</li>
-      <li>Under Load, let SQL01 write almost as fast as the network. Migrate it back, and compare the blackouts.</li>
+      <li>
+        Under Load, let SQL01 write almost as fast as the network. Migrate it back, and compare the blackouts.
+      </li>
       <li>Keep that load, and choose a faster network.</li>
       <li>Cancel a migration while it copies, and another one in its blackout.</li>
       <li>Under Fault, crash a host in a phase of your choice. Then start a migration.</li>

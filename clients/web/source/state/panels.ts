@@ -1,16 +1,28 @@
 // Which panels are open, and which one is enlarged.
-import { batch, effect, signal } from '@preact/signals';
+import { batch, effect, type ReadonlySignal, signal } from '@preact/signals';
 import { entries } from './console_log';
 import { isText, keep, recallList } from './storage';
 
-const lowWindow = matchMedia('(min-width: 1001px) and (min-height: 481px) and (max-height: 699px)');
-const isLow = signal(lowWindow.matches);
-lowWindow.addEventListener('change', () => (isLow.value = lowWindow.matches));
+function lowerThan(pixels: number): ReadonlySignal<boolean> {
+  const query = matchMedia(`(min-width: 1001px) and (min-height: 481px) and (max-height: ${pixels - 1}px)`);
+  const matches = signal(query.matches);
+  query.addEventListener('change', () => (matches.value = query.matches));
+  return matches;
+}
 
-/** The panels that the open lab or sandbox does not need. */
-export const closedAtFirst = signal<string[]>([]);
+const lacksRoomForTimeline = lowerThan(700);
+const lacksRoomForBoth = lowerThan(900);
 
-/** The user's choices. Without one, the other panels are open, except the timeline in a low window. */
+/** Whether there is a migration to draw, and whether the open lab or sandbox is a place for that. */
+export const migrationPanel = signal<'absent' | 'unwanted' | 'wanted'>('absent');
+
+function isOpenAtFirst(id: string): boolean {
+  if (id === 'migration') return migrationPanel.value !== 'unwanted';
+  const showsMigration = (): boolean => migrationPanel.value !== 'absent' && isOpen('migration');
+  return id !== 'timeline' || !(lacksRoomForTimeline.value || (lacksRoomForBoth.value && showsMigration()));
+}
+
+/** The user's choices. */
 const opened = signal(recallList('opened-panels', isText));
 const closed = signal(recallList('closed-panels', isText));
 
@@ -18,8 +30,7 @@ const closed = signal(recallList('closed-panels', isText));
 export const enlarged = signal<string | undefined>(undefined);
 
 export function isOpen(id: string): boolean {
-  const isUnneeded = closedAtFirst.value.includes(id) || (id === 'timeline' && isLow.value);
-  return opened.value.includes(id) || !(closed.value.includes(id) || isUnneeded);
+  return opened.value.includes(id) || (!closed.value.includes(id) && isOpenAtFirst(id));
 }
 
 export function isShown(id: string): boolean {

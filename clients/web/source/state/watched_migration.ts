@@ -1,6 +1,6 @@
 // Where the page shows the migration panel.
 import { computed, effect, untracked } from '@preact/signals';
-import { closedAtFirst } from './panels';
+import { migrationPanel } from './panels';
 import { frame, select, selection } from './picture';
 import { currentLab, loading, opened } from './session';
 
@@ -15,7 +15,9 @@ const isInOtherLab = computed(() => {
 });
 
 effect(() => {
-  closedAtFirst.value = isInOtherLab.value ? ['migration'] : isMigrationSandbox.value ? ['timeline'] : [];
+  const migration = frame.value?.inspection?.migration;
+  const isDrawn = migration !== undefined && (migration.attempt !== undefined || isMigrationSandbox.value);
+  migrationPanel.value = !isDrawn ? 'absent' : isInOtherLab.value ? 'unwanted' : 'wanted';
 });
 
 effect(() => {
