@@ -1,6 +1,6 @@
 #ifndef SIM_DASHBOARD_MIGRATION_PANEL_H
 #define SIM_DASHBOARD_MIGRATION_PANEL_H
-/* The panel of a VM's present or last live migration: Migration in snapshot.ts. */
+/* The panel of a VM's present or last live migration: WatchedMigration in snapshot.ts. */
 #include "sim/dashboard/inspection_sheet.h"
 
 /* Writes sheet->migration. */

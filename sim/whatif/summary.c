@@ -319,7 +319,8 @@ static void put_outages(const struct findings *findings, const char *name,
   json_begin_array(json, name);
   for (size_t i = 0; i < list->count; i++) {
     const struct listed_outage *row = &list->rows[i];
-    if (row->lost != NULL && (i == 0 || strcmp(row->lost, row[-1].lost) != 0))
+    if (row->lost != NULL &&
+        (i == 0 || row[-1].lost == NULL || strcmp(row->lost, row[-1].lost) != 0))
       is_shown = crashes_at_random(findings->study, row->lost);
     if (!is_shown)
       continue;

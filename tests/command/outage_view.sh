@@ -24,9 +24,9 @@ compare() {
   "$wsfcsim" run --explain --db each.db "$1" >story 2>notes
   [ -s each.db ] || return 0
   ! grep -q 'another side' story || return 0
-  sqlite3 -tabs each.db "$totals" >totals
+  sqlite3 -tabs each.db "$totals" >view
   awk -v file="$1" -F '\t' 'BEGIN { seconds["us"] = 1e-6; seconds["ms"] = 1e-3; seconds["s"] = 1; seconds["min"] = 60; seconds["h"] = 3600 }
-    FILENAME == "totals" { view[$1] = $2; next }
+    FILENAME == "view" { view[$1] = $2; next }
     /^Key: / { inside = 0 }
     inside && match($0, / (none|[0-9.]+ (us|ms|s|min|h))  [A-Z]/) {
       split(substr($0, RSTART + 1, RLENGTH - 4), amount, " ")
@@ -38,7 +38,7 @@ compare() {
     END { for (name in chart) if (!(name in view)) { print "unmatched", file, name } else {
       gap = view[name] - chart[name]
       print (gap <= rounding[name] && -gap <= rounding[name] ? "same" : "different"), file, name, chart[name], view[name] } }
-  ' totals story
+  ' view story
 }
 
 find "$root/scenarios" -name '*.scn' | LC_ALL=C sort | sampled_lines "$(one_in 8 2)" |

@@ -253,7 +253,7 @@ export interface Attempt {
 }
 
 /** The present or last live migration of a VM. */
-export interface Migration {
+export interface WatchedMigration {
   phase: Status;
   vmState: string;
   migrationState: string;
@@ -276,7 +276,7 @@ export interface Inspection extends ObjectName {
   actions: Action[];
   dialogs: DialogEntry[];
   /** Of a VM. */
-  migration?: Migration;
+  migration?: WatchedMigration;
 }
 
 export interface Check {

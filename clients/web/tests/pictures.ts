@@ -15,6 +15,7 @@ void visit(writePage('labs.html'), {}, async (lab) => {
     await lab.page.screenshot({ path: join(setting('PICTURES'), `${name}.png`) });
   }
   await lab.page.emulateMedia({ colorScheme: 'light' });
+  await lab.page.keyboard.press('Tab'); // closes the menu of the last scene
   await lab.open(/Watch a live migration/);
   await pick(lab, 'Load', 'Almost as fast');
   await migrate(lab);

@@ -61,8 +61,8 @@ function pageOf(scenario: string): string {
   return writePage('sandbox.html', 'sandbox.scn');
 }
 
-/** Opens a page. If nodes are given, it drains them at that speed. */
-function watch(name: string, url: string, drained: string[] = [], speed = 1): Promise<void> {
+/** Opens a page. If nodes are given, it drains them at that speed, with `role` selected. */
+function watch(name: string, url: string, drained: string[] = [], speed = 1, role?: string): Promise<void> {
   return visit(url, {}, async (lab) => {
     await lab.page.locator('main[aria-busy=false] .node').first().waitFor();
     const opened = await lab.page.evaluate(() => performance.now());
@@ -70,9 +70,11 @@ function watch(name: string, url: string, drained: string[] = [], speed = 1): Pr
     console.log(`${name}: first picture of ${nodes} nodes after ${(opened / 1000).toFixed(2)} s`);
     if (drained.length === 0) return;
     await lab.setSpeed(speed);
+    if (role !== undefined) await lab.page.locator(`[data-key="role:${role}"]`).click();
     for (const node of drained) await lab.run(`Suspend-ClusterNode ${node} -Drain`);
     const time = await lab.page.getByRole('timer').innerText();
     const times = await frameTimes(lab);
+    assert.equal(await lab.panel('Live migration').isVisible(), role !== undefined);
     assert.notEqual(await lab.page.getByRole('timer').innerText(), time, 'the clock stood');
     console.log(`${name}: ${times.length / 5} frames a second, longest ${Math.max(...times).toFixed(0)} ms`);
   });
@@ -90,6 +92,7 @@ async function main(): Promise<void> {
   console.log(`the course: ${(statSync(join(folder, 'course.html')).size / 1e6).toFixed(1)} MB`);
   await watch('the course', course);
   await watch('400 VMs', pageOf(SMALL), ['NODE1', 'NODE2'], 60);
+  await watch('400 VMs with the migration panel', pageOf(SMALL), ['NODE1', 'NODE2'], 60, 'VM1');
   await watch('8,000 VMs', pageOf(LARGE), ['NODE1'], 5);
 }
 

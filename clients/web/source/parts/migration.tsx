@@ -1,6 +1,6 @@
 // The present or last live migration of the selected VM, pass by pass.
 import type { JSX } from 'preact';
-import type { Attempt, Migration, Pass } from '../snapshot';
+import type { Attempt, Pass, WatchedMigration } from '../snapshot';
 import { StatusText } from './icon';
 import { MenuButton } from './inspector';
 import { Panel, Scroller } from './panel';
@@ -64,7 +64,7 @@ function Chart({ attempt }: { attempt: Attempt }): JSX.Element {
   );
 }
 
-function Rates({ rates }: Pick<Migration, 'rates'>): JSX.Element {
+function Rates({ rates }: Pick<WatchedMigration, 'rates'>): JSX.Element {
   const highest = Math.max(1, ...rates.map(({ value }) => value));
   return (
     <dl class="rates">
@@ -109,7 +109,7 @@ function Passes({ attempt: { passes, handover } }: { attempt: Attempt }): JSX.El
 
 interface MigrationProps {
   name: string;
-  migration: Migration;
+  migration: WatchedMigration;
   hasControls: boolean;
 }
 

@@ -12,8 +12,8 @@ import { Panel, Scroller } from './panel';
 const ROWS_MAX = 40;
 const SPANS = { All: Infinity, '1 hour': 3600, '10 min': 600, '1 min': 60 };
 const TICK_SECONDS = [5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21600, 43200, 86400];
-/** The part of the axis that a character of a label needs, in percent, on the smallest screen. */
-const PERCENT_PER_CHARACTER = 1.2;
+/** The part of the axis that a character of a label needs, in percent, on a phone and on a small laptop. */
+const PERCENT_PER_CHARACTER = innerWidth < 700 ? 4 : 1.2;
 
 interface Axis {
   from: Microseconds;

@@ -19,6 +19,7 @@ export const migrationPanel = signal<'absent' | 'unwanted' | 'wanted'>('absent')
 function isOpenAtFirst(id: string): boolean {
   if (id === 'migration') return migrationPanel.value !== 'unwanted';
   const showsMigration = (): boolean => migrationPanel.value !== 'absent' && isOpen('migration');
+  if (id === 'networks') return !(lacksRoomForTimeline.value && showsMigration());
   return id !== 'timeline' || !(lacksRoomForTimeline.value || (lacksRoomForBoth.value && showsMigration()));
 }
 
