@@ -7,6 +7,7 @@
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/interrupted_line.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/run/explain/story.h"
 #include "tools/command/run/explain/vm_chart.h"
 #include <stdio.h>
