@@ -66,7 +66,9 @@ grep -vE '^"[23] hosts",(1|4|7|10),' healthy/trials.csv >others.csv
 expect 0 '' cmp others.csv killed/trials.csv
 
 # The report of all questions survives the same, with any number of jobs.
-all() { "$wsfcsim" whatif "$root/studies/sixteen-hosts.scn" --all "$@"; }
+printf 'VM,Host,State,MemoryGB\nA,H1,Running,30\nB,H2,Running,50\n' >vms.csv
+printf 'Host,MemoryGB\nH1,100\nH2,100\nH3,100\n' >hosts.csv
+all() { "$wsfcsim" whatif vms.csv hosts.csv --all "$@"; }
 FAIL_TRIALS='a3 s6'
 for jobs in 1 3; do
   expect 3 'Warning: 2 trials failed' all --trials 12 --jobs $jobs --out all$jobs
@@ -91,12 +93,12 @@ for jobs in 1 2; do
   expect 0 '^Stopped after [1-9][0-9]* of 1000000 trials' cat answer
   expect 0 '^"3 hosts",0,' cat stopped$jobs/trials.csv
 done
-"$wsfcsim" whatif "$root/studies/sixteen-hosts.scn" --all --trials 1000000 --jobs 2 --out stopped >answer &
+"$wsfcsim" whatif vms.csv hosts.csv --all --trials 1000000 --jobs 2 --out stopped >answer &
 # shellcheck disable=SC2016 # for the inner shell
 timeout 120 sh -c 'until [ -n "$(ls temporary/*/2 -d 2>/dev/null)" ]; do sleep 0.1; done'
 kill -TERM $!
 expect 130 '' wait $!
 expect 0 '"error": *"stopped"' cat stopped/summary.json
-expect 0 '^Not N\+1' cat answer
+expect 0 '^N\+1' cat answer
 expect 0 '' rmdir temporary
 [ "$bad" = 0 ]
