@@ -54,10 +54,10 @@ expect 2 'damaged' page class --out new.html
 install_parts "$version"
 
 # The built-in course.  Its labs and sandboxes run without a warning.
-expect 0 '^Wrote course.html: [0-9]+ labs and 6 sandboxes' page --out course.html
+expect 0 '^Wrote course.html: [0-9]+ labs and 7 sandboxes' page --out course.html
 cp out message
 expect 1 '' grep warning message
-expect 0 "^$(xargs <"$root/scenarios/labs/course.txt") sandbox four-nodes two-sites spaces-direct bare-hosts sixteen-hosts\$" sources course.html name
+expect 0 "^$(xargs <"$root/scenarios/labs/course.txt") sandbox watch-a-migration four-nodes two-sites spaces-direct bare-hosts sixteen-hosts\$" sources course.html name
 
 # A trainer's folder, with files from Windows.
 printf 'zz-first\r\nmove\r\n' >class/course.txt
