@@ -28,6 +28,30 @@ expect 1 'is no fate' check 'A-01,DOCUMENTED,One,page,done,' 'A-01'
 expect 1 'twice' check 'A-01,DOCUMENTED,One,page,tested,
 A-01,DOCUMENTED,Two,page,tested,' 'A-01'
 expect 1 'six columns' check 'A-01,DOCUMENTED,One,page,tested' 'A-01'
+cite() {
+  rm -rf model sim docs/generated a.md scenarios/a.scn tests/vectors
+  mkdir -p docs/generated "$(dirname "$1")"
+  echo '| T1 | A start is accepted. | documented |' >docs/generated/fault-matrix.md
+  printf '%s\n' "$2" >"$1"
+  check 'A-01,DOCUMENTED,One,page,tested,
+M-CC1,DOCUMENTED,Two,page,label,
+R1,INFERRED,Three,page,label,
+failover.md 4,INFERRED,Four,page,label,' 'A-01'
+}
+expect 0 '^1 requirements: .*; 3 labels$' cite model/a.c '/* A-01, M-CC1, R1, T1 (failover.md 4) */'
+for label in A-02 M-CC2 M-Q5b S-G T2 F3b I1 R2 XYZ-001 'failover.md 5'; do
+  expect 1 "^model/a.c:1: docs/requirements has no $label\$" cite model/a.c "/* M-CC1, $label. */"
+done
+expect 1 'has no A-02' cite sim/a.c 'const char *rule = "A-01..02";'
+expect 1 'has no T2' cite sim/a.cs 'Start(); // T1 and T2'
+expect 1 'has no T2' cite sim/a.h ' * the second line of a comment (T2)'
+expect 1 'has no T2' cite model/a.def 'MIGRATION(T2, NONE)'
+expect 1 'has no T2' cite scenarios/a.scn '# The start is refused (T2).'
+expect 1 'has no T2' cite a.md 'The start is refused (T2).'
+expect 0 '' cite scenarios/a.scn 'vm T2 on WEB-001 # in rack R7'
+expect 0 '' cite sim/a.c '/* UTF-16, SHA-256, S-1-5-18, [A-Z0-9], I64 and 2012 R2 */'
+expect 0 '' cite tests/vectors/release-0.1.0/a.scn '# M-CC2'
+expect 1 'is no id' check 'M-CC1,INFERRED,One,page,modelled,' 'nothing'
 expect 1 'expected id,status' sh -c "sed -i 1d $csv; WSFCSIM_ROOT=$work $root/tools/requirements"
 [ "$bad" = 0 ] && echo 'the checker finds what is wrong'
 [ "$bad" = 0 ]
