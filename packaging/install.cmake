@@ -136,7 +136,7 @@ install(DIRECTORY docs/examples DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT ws
 # --- PowerShell modules: the package brings their assembly, or the first import compiles it ---
 set(modules ${CMAKE_INSTALL_DATADIR}/wsfcsim/powershell)
 install(DIRECTORY clients/powershell/ DESTINATION ${modules} COMPONENT wsfcsim-powershell PATTERN programs EXCLUDE
-  PATTERN *.csproj EXCLUDE)
+  PATTERN *.csproj EXCLUDE PATTERN README.md EXCLUDE)
 install(DIRECTORY clients/powershell/programs DESTINATION ${modules} COMPONENT wsfcsim-powershell
   FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 install(CODE "

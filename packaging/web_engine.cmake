@@ -1,4 +1,4 @@
-# The preset `web`: engine.wasm, the simulator of the lab page, and planner.wasm (docs/development/architecture.md).
+# The preset `web`: engine.wasm, the simulator of the lab page, and planner.wasm (sim/browser/README.md).
 set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
 add_compile_definitions(WSFCSIM_VERSION="${PROJECT_VERSION}")
 # Inlining across files makes up for WebAssembly's slow calls.
