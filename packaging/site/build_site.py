@@ -68,8 +68,6 @@ class Sources:
             return f"]({os.path.relpath(self.add(target), page.parent)}{link['anchor'] or ''})"
 
         self.write(page, CODE_OR_LINK.sub(follow, text))
-        if text.startswith("Moved to "):
-            self.unsearched.add(page)
 
     def copy_file(self, path):
         (self.pages / path).parent.mkdir(parents=True, exist_ok=True)

@@ -1,6 +1,7 @@
 #!/bin/sh
-# Checks the pages of the manual: relative links and their anchors, the length of hand-written pages,
-# that every page is linked from another one, and that the pages which sources name exist.  Usage: pages.sh ROOT
+# Checks the relative links and anchors of all Markdown files, and the length of those that are not generated.
+# Also checks that every page in docs is linked from another one, and that the pages which sources name exist.
+# Usage: pages.sh ROOT
 set -u
 cd "$1" || exit 2
 # Kept files of releases name the pages of their time.
@@ -9,16 +10,18 @@ for page in $(grep -rIohE --exclude-dir='release*' --exclude-dir=node_modules --
   '\bdocs/[a-z0-9/._-]+\.md' clients model packaging scenarios sim studies tests tools .github | sort -u); do
   [ -e "$page" ] || { echo "a source names $page, which does not exist"; exit 1; }
 done
-find README.md docs -name '*.md' -exec awk '
+find . \( -path ./build -o -name .git -o -name node_modules \) -prune -o -name '*.md' -exec awk '
   function resolve(folder, path) {
+    # These two pages are read elsewhere: in the top folder of the site, and beside the installed manual.
+    if (FILENAME == "./packaging/site/index.md") folder = "./"
+    if (FILENAME == "./packaging/powershell.md" && sub(/^\.\.\/wsfcsim\//, "", path)) folder = "./"
     path = folder path
-    while (sub(/[^\/.]+\/\.\.\//, "", path)) continue
+    while (sub(/\/[^\/]*[^\/.]\/\.\.\//, "/", path)) continue
     return path
   }
   function fail(message) { print message; bad++ }
   FNR == 1 { code = 0; pages[FILENAME]; folder = FILENAME; sub(/[^\/]*$/, "", folder) }
   FNR == 521 && FILENAME !~ /generated/ { fail(FILENAME ": longer than about 500 lines; split it") }
-  FNR == 1 && /^Moved to / { linked[FILENAME] } # a released file or message names this path
   /^ *```/ { code = !code }
   code { next }
   /^#+ / {
@@ -29,6 +32,7 @@ find README.md docs -name '*.md' -exec awk '
     gsub(/`[^`]*`/, "")
     for (rest = $0; match(rest, /\]\([^) ]+\)/); rest = substr(rest, RSTART + RLENGTH)) {
       target = substr(rest, RSTART + 2, RLENGTH - 3)
+      if (FILENAME == "./packaging/site/index.md" && target ~ /^(labs|planner)\.html/) continue # tools/site builds them
       if (target !~ /^[a-z]+:/) links[target ~ /^#/ ? FILENAME target : resolve(folder, target)] = FILENAME ":" FNR
     }
   }
@@ -41,7 +45,7 @@ find README.md docs -name '*.md' -exec awk '
     }
     for (page in pages) {
       folder = page; sub(/[^\/]*$/, "", folder)
-      if (folder != "" && !(page in linked) && !(folder in linked)) fail(page ": no page links to it")
+      if (page ~ /^\.\/docs\// && !(page in linked) && !(folder in linked)) fail(page ": no page links to it")
     }
     print count " links, " bad + 0 " problems"
     exit bad > 0
