@@ -14,6 +14,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGE = (ROOT / "docs/model/live-migration.md").read_text()
+CHECKS = 'the table "The checks" in docs/model/live-migration.md'
 CODE = "CLUSCTL_RESOURCE_VM_START_MIGRATION"
 RESOURCE = '"Virtual Machine SQL01"'
 START = f"control {RESOURCE} {CODE} text=NODE2"
@@ -133,15 +134,22 @@ class Tables(unittest.TestCase):
 
     def test_status_of_each_check(self):
         self.assertEqual(status_under([]), "0 `ERROR_SUCCESS`")
-        self.assertCountEqual([row[0] for row in table("The checks")], CONDITIONS)
+        listed = {row[0] for row in table("The checks")}
+        if unknown := sorted(listed - set(CONDITIONS)):
+            self.fail(f"Add {unknown} to CONDITIONS in tests/manual/migration_page.py, with the lines that cause it.")
+        if unlisted := sorted(set(CONDITIONS) - listed):
+            self.fail(f"Add {unlisted} to {CHECKS}, or remove it from CONDITIONS.")
+        self.assertEqual(len(table("The checks")), len(listed), f"Remove the repeated condition from {CHECKS}.")
         for condition, status, _ in table("The checks"):
             with self.subTest(condition):
-                self.assertEqual(status_under([condition]), status)
+                self.assertEqual(status_under([condition]), status, f"Correct the status in {CHECKS}.")
 
     def test_the_earlier_of_two_checks_decides(self):
-        for (first, status, _), (second, _, _) in itertools.combinations(table("The checks"), 2):
+        rows = [row for row in table("The checks") if row[0] in CONDITIONS]  # the test above reports the others
+        for (first, status, _), (second, _, _) in itertools.combinations(rows, 2):
             with self.subTest(first=first, second=second):
-                self.assertIn(status_under([first, second]), (status, None))
+                remedy = f"Put the rows of {CHECKS} in the order of the code."
+                self.assertIn(status_under([first, second]), (status, None), remedy)
 
     def test_no_status_is_missing(self):
         used = set()
@@ -150,7 +158,11 @@ class Tables(unittest.TestCase):
                 body = re.search(rf"^\w[\w ]* {function}\(.*?^}}", (ROOT / file).read_text(), re.M | re.S)[0]
                 used.update(re.findall(r"WIN32_(\w+)", body))
         listed = {re.search(r"ERROR_(\w+)", row[1])[1] for row in table("The checks")}
-        self.assertEqual(listed, used - {"SUCCESS", "CALL_NOT_IMPLEMENTED"})  # the latter is for other codes
+        used -= {"SUCCESS", "CALL_NOT_IMPLEMENTED"}  # the latter is for other codes
+        if unlisted := sorted(used - listed):
+            self.fail(f"The code can return {unlisted}. Add a row for each to {CHECKS}.")
+        if unused := sorted(listed - used):
+            self.fail(f"Remove {unused} from {CHECKS}, or add the function that returns it to CHECKING_FUNCTIONS.")
 
     def test_phases(self):
         run([START, "advance 1min"], "--db", "lab.db")
