@@ -1,6 +1,6 @@
 # Returns the path of the assembly in a cache folder that is named after a hash of its sources. The first import
 # compiles it there.
-$files = [System.IO.Directory]::GetFiles($PSScriptRoot, '*', 'AllDirectories') -match '\.(cs|csv|def|ps1)$'
+$files = [System.IO.Directory]::GetFiles($PSScriptRoot, '*', 'AllDirectories') -match '\.(cs|csv|def|ps1|txt)$'
 $statuses = "$PSScriptRoot/../../model/state/status.def"
 if ([System.IO.File]::Exists($statuses)) { $files += $statuses }
 [array]::Sort($files, [System.StringComparer]::Ordinal)

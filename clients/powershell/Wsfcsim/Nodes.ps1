@@ -1,8 +1,6 @@
 # Restarts and services of simulated hosts. PowerShell's own cmdlets of these names are never called from here.
 
 function Restart-Computer {
-    # .SYNOPSIS
-    # Restarts simulated hosts. -Wait waits until their nodes have joined the cluster again or are waiting for quorum.
     [CmdletBinding(SupportsShouldProcess)]
     param(
         [Parameter(Position = 0, ValueFromPipeline, ValueFromPipelineByPropertyName)][Alias('CN', 'Server')]
@@ -28,8 +26,6 @@ function Restart-Computer {
 }
 
 function Stop-Computer {
-    # .SYNOPSIS
-    # Shuts simulated hosts down: the Cluster service stops in order, then the host is off.
     [CmdletBinding(SupportsShouldProcess)]
     param(
         [Parameter(Position = 0, ValueFromPipeline, ValueFromPipelineByPropertyName)][Alias('CN', 'Server')]
@@ -61,8 +57,6 @@ foreach ($program in 'shutdown', 'net') {
 # --- services ---
 
 function Get-Service {
-    # .SYNOPSIS
-    # Returns the services of simulated hosts.
     [CmdletBinding()]
     param(
         [Parameter(Position = 0, ValueFromPipelineByPropertyName)][Alias('DisplayName', 'ServiceName')]
@@ -95,8 +89,6 @@ foreach ($verb in 'Start', 'Stop', 'Restart') {
 }
 
 function Set-Service {
-    # .SYNOPSIS
-    # Sets the start type of a service of simulated hosts, and starts or stops it.
     [CmdletBinding(SupportsShouldProcess)]
     param(
         [Parameter(Position = 0)][Alias('ServiceName', 'SN')][ValidateNotNullOrEmpty()][object[]]$Name,
@@ -126,8 +118,6 @@ function Set-Service {
 # --- event logs ---
 
 function Get-EventLog {
-    # .SYNOPSIS
-    # Returns the entries of a classic event log of simulated hosts, with the properties that Windows PowerShell gives them.
     [CmdletBinding()]
     param(
         [Parameter(Position = 0, Mandatory)][ValidateSet('Application', 'Security', 'System')][string]$LogName,

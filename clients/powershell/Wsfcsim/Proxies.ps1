@@ -18,8 +18,6 @@ $getProxy = {
     param([string]$module, [string]$name, [scriptblock]$before, [scriptblock]$after)
     [scriptblock]::Create(@"
         function $name {
-            # .ForwardHelpTargetName $module\$name
-            # .ForwardHelpCategory Cmdlet
             $(& $getHead $module $name)
             begin { [Wsfcsim.HostCommands]::InheritPreferences(`$PSCmdlet, `$ExecutionContext) }
             process {

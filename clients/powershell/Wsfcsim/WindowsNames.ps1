@@ -25,8 +25,6 @@
 & $setAlias write Write-Output
 
 function hostname {
-    # .SYNOPSIS
-    # Returns the name of the simulated host that this session stands for.
     [CmdletBinding()]
     [OutputType([string])]
     param()
@@ -34,8 +32,6 @@ function hostname {
 }
 
 function mkdir {
-    # .SYNOPSIS
-    # Creates folders with their parents, also on PowerShell drives such as C:.
     [CmdletBinding(SupportsShouldProcess)]
     [OutputType([System.IO.DirectoryInfo])]
     param(
@@ -53,8 +49,6 @@ function mkdir {
 }
 
 function New-PSSessionOption {
-    # .SYNOPSIS
-    # Returns options for a remote session, with all parameters of Windows. They have no effect on a simulated host.
     [Diagnostics.CodeAnalysis.SuppressMessageAttribute('PSUseShouldProcessForStateChangingFunctions', '')]
     [CmdletBinding()]
     param(
