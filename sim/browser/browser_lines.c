@@ -17,7 +17,7 @@ static const struct own_command own_commands[] = {
     {"grade", "grade", "Lists the checks of the lab, and whether they are met."},
     {"solution", "solution", "Prints the solution of the lab. A submission records that."},
     {"undo", "undo", "Reverses the last change, and the time that has passed since."},
-    {"help", "help [COMMAND]", "Lists the commands, or explains one."},
+    {"help", "help [COMMAND [TOPIC]]", "Lists the commands, or explains one."},
 };
 
 enum { OWN_COUNT = sizeof own_commands / sizeof own_commands[0] };
@@ -244,12 +244,10 @@ static void undo(struct browser *browser, uint32_t ticket) {
 static void help(struct browser *browser, uint32_t ticket, const struct words *words) {
   const struct own_commands own = {"Console", own_commands, OWN_COUNT, true};
   struct text text = {0};
-  if (words->count == 1)
-    command_help_list(&own, &text);
+  bool found = command_help_answer(&own, words, &text);
   if (words->count == 1)
     text_add(&text, CONSOLE_HELP_REMARK);
-  if (words->count == 1 ||
-      (words->count == 2 && command_help_explain(&own, words->word[1].text, &text)))
+  if (found)
     answer_done(browser, ticket, text_get(&text));
   else
     answer_invalid(browser, ticket, COMMAND_HELP_UNKNOWN, words->word[1].column);

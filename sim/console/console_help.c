@@ -6,6 +6,7 @@
 #include "sim/scenario/cmdlets/parameter_table.h"
 #include "sim/scenario/command_help.h"
 #include "sim/scenario/commands/command_table.h"
+#include "sim/scenario/help_topics.h"
 #include "sim/scenario/language/words.h"
 #include "sim/text/help_text.h"
 #include <stdarg.h>
@@ -339,9 +340,13 @@ static void get_command(struct ps_session *session, const struct ps_value values
 }
 
 bool console_help_takes(const struct words *words, const char *const *own_words) {
-  if (words->count != 2)
-    return words->count > 2;
+  if (words->count < 2)
+    return false;
   const char *name = words->word[1].text;
+  if (words->count > 2)
+    return help_topic_name(name, 0) == NULL || words->word[2].text[0] == '-' || words->count > 3;
+  if (strcmp(name, COMMAND_HELP_ALL) == 0)
+    return false;
   for (; *own_words != NULL; own_words++)
     if (strcmp(*own_words, name) == 0)
       return false;

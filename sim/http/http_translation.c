@@ -18,7 +18,7 @@ static const struct own_command own_table[] = {
     {"snapshot", "snapshot NAME", "Saves the current state under a name until the server ends."},
     {"restore", "restore NAME", "Returns to a snapshot, for all clients."},
     {"reset", "reset", "Returns to the cluster that was loaded last, for all clients."},
-    {"help", "help [COMMAND]", "Lists the commands, or explains one."}};
+    {"help", "help [COMMAND [TOPIC]]", "Lists the commands, or explains one."}};
 
 static const struct own_commands own = {"Server", own_table, sizeof own_table / sizeof own_table[0],
                                         true};
@@ -31,9 +31,7 @@ static bool answer_help(struct server *server, const char *line, struct server_r
   struct remote_answer answer = {.line.ok = true, .time = world_now(server_world(server))};
   if (!words_begin(line, "help", &words))
     return false;
-  if (words.count == 1)
-    command_help_list(&own, &answer.line.output);
-  else if (words.count > 2 || !command_help_explain(&own, words.word[1].text, &answer.line.output))
+  if (!command_help_answer(&own, &words, &answer.line.output))
     remote_answer_fail(&answer, WIN32_SUCCESS, COMMAND_HELP_UNKNOWN);
   receiver->on_answer(receiver->context, &answer);
   remote_answer_free(&answer);

@@ -235,7 +235,7 @@ static void watch_quorum(struct rehearsal_judge *judge, const struct cluster *cl
   text_add(finding, "A careful script first checks that all other nodes are Up, and that the "
                     "witness is Online.\n");
   if (judge->witness_failed)
-    text_add(finding, "That an orderly stop costs quorum beside a failed witness is inferred "
+    text_add(finding, "The loss of quorum while the witness has failed is inferred, not documented "
                       "(docs/fidelity/quorum.md).\n");
 }
 

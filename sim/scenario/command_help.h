@@ -15,10 +15,20 @@ struct own_commands {
   bool only_typed; /* the list leaves out the words that only describe a file */
 };
 
-#define COMMAND_HELP_UNKNOWN "help: unknown command; 'help' lists the commands"
+#define COMMAND_HELP_UNKNOWN "help: unknown command or topic; 'help' lists the commands"
 
-/* Appends the list of all commands. */
-void command_help_list(const struct own_commands *own, struct text *text);
+/* The topic that lists every command and cmdlet with its summary. */
+#define COMMAND_HELP_ALL "commands"
+
+struct words;
+
+/* Appends the answer to `help`, `help COMMAND` or `help COMMAND TOPIC`.  Returns false if there is
+ * no such command or topic. */
+bool command_help_answer(const struct own_commands *own, const struct words *line,
+                         struct text *text);
+
+/* Appends the commands by group, which fit one screen. */
+void command_help_overview(const struct own_commands *own, struct text *text);
 
 /* Appends the help of one command.  Returns false if there is no such command. */
 bool command_help_explain(const struct own_commands *own, const char *name, struct text *text);

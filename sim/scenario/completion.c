@@ -1,4 +1,5 @@
 #include "sim/scenario/completion.h"
+#include "sim/scenario/argument_completion.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/cmdlets/parameter_lookup.h"
 #include "sim/scenario/language/quoting.h"
@@ -14,6 +15,7 @@ struct typed {
   char command[64];   /* "" while the command itself is typed */
   char parameter[64]; /* the -Parameter just before the last word; "" where there is none */
   const char *last;   /* the word that is typed; it may be empty */
+  const char *start;  /* where that word begins, or the list whose last item it is */
   bool quoted;        /* it began with a quote, which `last` is without */
 };
 
@@ -46,6 +48,7 @@ static void look_at(const char *line, struct typed *typed, size_t *from) {
     if (*p == '\0') { /* nothing behind it: it is being typed */
       typed->quoted = *item == '"' || *item == '\'';
       typed->last = item + typed->quoted;
+      typed->start = start;
       *from = (size_t)(item - line);
       return;
     }
@@ -60,7 +63,7 @@ static void look_at(const char *line, struct typed *typed, size_t *from) {
       typed->parameter[0] = '\0';
   }
   *from = strlen(line);
-  typed->last = line + *from;
+  typed->last = typed->start = line + *from;
 }
 
 static void add_text(struct completion *completion, const char *text) {
@@ -90,19 +93,46 @@ static void add(struct completion *completion, const struct typed *typed, const 
     add_text(completion, typed->quoted ? AS_STRING(word) : word);
 }
 
+static void add_name(struct completion *completion, const struct typed *typed, const char *name,
+                     enum quoting how) {
+  char buffer[QUOTED_SIZE];
+  const char *word = quoting_write(name, how, buffer);
+  if (typed->quoted && strcmp(word, name) == 0)
+    word = quoting_write(name, QUOTE_STRING, buffer);
+  /* An earlier completion may have left the beginning of the name with its escapes. */
+  if (begins(name, typed->last) || (typed->quoted && begins(word + 1, typed->last)))
+    add_text(completion, word);
+}
+
 static void add_names(struct completion *completion, const struct typed *typed,
                       const struct cluster *cluster, enum object_kind kind, enum quoting how) {
-  for (uint32_t i = 0; cluster != NULL && i < cluster->count[kind]; i++) {
-    if (cluster_is_deleted(cluster, kind, i))
-      continue;
-    char buffer[QUOTED_SIZE];
-    const char *name = cluster_name(cluster, kind, i), *word = quoting_write(name, how, buffer);
-    if (typed->quoted && strcmp(word, name) == 0)
-      word = quoting_write(name, QUOTE_STRING, buffer);
-    /* An earlier completion may have left the beginning of the name with its escapes. */
-    if (begins(name, typed->last) || (typed->quoted && begins(word + 1, typed->last)))
-      add_text(completion, word);
-  }
+  for (uint32_t i = 0; cluster != NULL && i < cluster->count[kind]; i++)
+    if (!cluster_is_deleted(cluster, kind, i))
+      add_name(completion, typed, cluster_name(cluster, kind, i), how);
+}
+
+struct argument_receiver {
+  struct completion *completion;
+  const struct typed *typed;
+};
+
+static void add_argument(void *context, const char *text, bool is_name) {
+  const struct argument_receiver *receiver = context;
+  if (is_name)
+    add_name(receiver->completion, receiver->typed, text, QUOTE_NAME);
+  else
+    add(receiver->completion, receiver->typed, text);
+}
+
+/* Returns false unless the command has forms that say what is valid at each place. */
+static bool add_arguments(struct completion *completion, const struct typed *typed,
+                          const char *line, const struct cluster *cluster) {
+  char finished[WORDS_TEXT_MAX];
+  struct words words;
+  (void)snprintf(finished, sizeof finished, "%.*s", (int)(typed->start - line), line);
+  return words_split(finished, &words, &(size_t){0}) == NULL &&
+         argument_completion_find(&words, cluster, add_argument,
+                                  &(struct argument_receiver){completion, typed});
 }
 
 static void add_commands(struct completion *completion, const struct typed *typed,
@@ -181,7 +211,7 @@ void completion_find(const char *line, const struct cluster *cluster, const char
     add_commands(completion, &typed, more);
   } else if (word != NULL && word->cmdlet) {
     add_for_cmdlet(completion, &typed, cluster);
-  } else if (word != NULL) {
+  } else if (word != NULL && !add_arguments(completion, &typed, line, cluster)) {
     add_usage(completion, &typed, word->usage);
     for (int kind = OBJECT_NODE; kind < OBJECT_HARDWARE; kind++)
       add_names(completion, &typed, cluster, (enum object_kind)kind, QUOTE_NAME);

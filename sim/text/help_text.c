@@ -22,6 +22,17 @@ void help_text_wrap(struct text *out, const char *text, size_t column, size_t in
   text_add(out, "\n");
 }
 
+void help_text_pair(struct text *out, const char *term, const char *meaning, size_t column) {
+  size_t used = 2 + strlen(term);
+  text_format(out, "  %s", term);
+  if (meaning[0] != '\0') {
+    bool fits = used + 2 <= column;
+    text_add(out, fits ? "" : "\n");
+    text_pad(out, ' ', fits ? column - used : column);
+  }
+  help_text_wrap(out, meaning, column, column);
+}
+
 void help_text_add(struct text *out, const char *usage, const char *help) {
   text_pad(out, ' ', 2);
   help_text_wrap(out, usage, 2, 10);

@@ -8,6 +8,10 @@
  * indented by `indent`. */
 void help_text_wrap(struct text *out, const char *text, size_t column, size_t indent);
 
+/* Appends an indented term, and its meaning from `column` on.  The meaning of a long term begins in
+ * the next line. */
+void help_text_pair(struct text *out, const char *term, const char *meaning, size_t column);
+
 void help_text_add(struct text *out, const char *usage, const char *help);
 
 /* The length of the first sentence: what a list of commands shows. */

@@ -358,7 +358,9 @@ Test(browser, a_line_that_fails_half_way_is_taken_back) {
 
 Test(browser, help_completion_and_files) {
   assert_has(run("help undo"), "Reverses");
-  assert_has(run("help"), "Move-ClusterGroup");
+  assert_has(run("help"), "task hint grade");
+  assert_has(run("help commands"), "Move-ClusterGroup");
+  assert_has(type("help check vm"), "LastMigration");
   browser_complete(page, "Suspend-ClusterNode N", fresh());
   cr_assert_str_eq(text_get(&said), "{\"from\":20,\"candidates\":[\"N1\",\"N2\",\"N3\"]}");
   assert_has(run("Get-ClusterLog -Node N2 -Destination logs"),

@@ -65,6 +65,10 @@ expect 2 '--show takes no value' "$wsfcsim" run --show=no "$live"
 expect 2 "--seed: expected a whole number .*, not ''" "$wsfcsim" run --seed= "$live"
 expect 2 "unknown argument 'all'" "$wsfcsim" codes all
 expect 0 'host NODE crash' "$wsfcsim" help fault
+expect 0 '^  LastMigration ' "$wsfcsim" help check vm
+expect 0 '^  Get-ClusterNode  ' "$wsfcsim" help commands
+expect 2 "check has no topic 'disk'" "$wsfcsim" help check disk
+expect 2 "expected one topic, not 'vm'" "$wsfcsim" help run vm
 
 # Completion
 expect 0 '^whatif$' offers wh

@@ -74,6 +74,11 @@ printf 'host A memory=1GiB\nNew-Cluster C -Node A\n' >silent.inc
 echo 'include silent.inc' >including.scn
 expect 0 '^A +Up' shell Get-ClusterNode including.scn
 expect 0 'help COMMAND' shell help
+[ "$(wc -l <out)" -le 40 ] || { bad=$((bad + 1)) && echo 'help is longer than 40 lines'; }
+expect 0 '^  undo  ' shell 'help commands'
+expect 0 '^  LastMigration ' shell 'help check vm'
+expect 0 'MPIO' shell 'help fault storage'
+expect 2 'unknown command or topic' shell 'help check nonsense'
 expect 0 'Not modelled yet: -ContainerName' shell 'help Set-ClusterQuorum'
 expect 2 'unknown command' shell 'help nonsense'
 expect 0 '^0.000000 s$' shell 'show time

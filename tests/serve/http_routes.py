@@ -198,7 +198,8 @@ class Routes(unittest.TestCase):
     def test_a_console_gets_help_completion_and_files(self):
         idle = ask("POST", "/api/command", {"line": "await node A State Down within 1h", "jump": True})[1]
         self.assertIn("not within", idle["output"])  # it does not wait for another client
-        self.assertIn("snapshot NAME", command("help")["output"])
+        self.assertIn("snapshot", command("help")["output"])
+        self.assertIn("snapshot NAME", command("help commands")["output"])
         answer = ask("POST", "/api/completion", {"line": "Get-ClusterNode "})[1]
         self.assertEqual((answer["from"], answer["candidates"]), (16, ["A", "B"]))
         self.assertEqual(ask("POST", "/api/completion", {"line": "hin"})[1]["candidates"], ["hint"])

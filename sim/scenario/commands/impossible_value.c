@@ -11,16 +11,6 @@
 
 /* --- nodes --- */
 
-static bool has_nodes_as_values(const char *property) {
-  static const char *const properties[] = {"OwnerNode",    "ComputerName", "PossibleOwners",
-                                           "AvoidedNodes", "CutOffFrom",   "PreferredOwners",
-                                           "TieLoser"};
-  for (size_t i = 0; i < sizeof properties / sizeof properties[0]; i++)
-    if (strcmp(property, properties[i]) == 0)
-      return true;
-  return false;
-}
-
 /* Whether the scenario's file has a line with this first word, and with `name` unless it is NULL.
  */
 static bool file_has_line(const struct scenario *scenario, const char *first, const char *name) {
@@ -117,7 +107,7 @@ static bool is_possible(struct scenario *scenario, const struct word *subject,
     scenario->error[0] = '\0';
     return true;
   }
-  if (has_nodes_as_values(reading.property))
+  if (value_names_are_nodes(reading.property))
     return is_possible_node(scenario, value);
   struct value_search search = {.value = value->text};
   bool is_found = search_value(&reading, &search) || search.names.failed;

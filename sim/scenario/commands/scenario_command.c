@@ -144,7 +144,7 @@ static const char *own_word_meant(const char *typed) {
 static bool no_command(struct scenario *scenario, const struct word *word) {
   const struct scenario_host *host = scenario->options->host;
   const char *list =
-      host != NULL && host->list_command != NULL ? host->list_command : "wsfcsim help run";
+      host != NULL && host->list_command != NULL ? host->list_command : "wsfcsim help commands";
   if (strchr(word->text, '-') != NULL)
     scenario_note_gap(scenario, "command", "%s", word->text);
   if (is_powershells(word))

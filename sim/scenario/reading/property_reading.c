@@ -54,16 +54,20 @@ static const struct property_schema *find_row(const struct cluster *cluster,
              : property_schema_find_in(cluster, of_type, SCOPE_PRIVATE, name);
 }
 
-/* A common property, or a resource's private property. */
-static bool read_listed(const struct cluster *cluster, const struct property_reading *reading,
-                        uint64_t *number, const char **word) {
+static struct property_holder holder_of_reading(enum object_kind kind, uint32_t index) {
   static const enum control_object objects[OBJECT_KIND_COUNT] = {
       [OBJECT_CLUSTER] = CONTROL_OBJECT_CLUSTER,
       [OBJECT_NODE] = CONTROL_OBJECT_NODE,
       [OBJECT_NETWORK] = CONTROL_OBJECT_NETWORK,
       [OBJECT_GROUP] = CONTROL_OBJECT_GROUP,
       [OBJECT_RESOURCE] = CONTROL_OBJECT_RESOURCE};
-  struct property_holder holder = {objects[reading->kind], reading->index};
+  return (struct property_holder){objects[kind], index};
+}
+
+/* A common property, or a resource's private property. */
+static bool read_listed(const struct cluster *cluster, const struct property_reading *reading,
+                        uint64_t *number, const char **word) {
+  struct property_holder holder = holder_of_reading(reading->kind, reading->index);
   if (holder.object == CONTROL_OBJECT_INVALID)
     return false;
   const struct property_schema *row = find_row(cluster, holder, reading->property);
@@ -252,16 +256,39 @@ bool property_reading_lacks_object(const struct scenario *scenario, const struct
          cluster_find(world_cluster(scenario->world), kind, words->word[2].text) == CLUSTER_NONE;
 }
 
-static bool expect_property(struct scenario *scenario, const struct words *words,
-                            enum object_kind kind) {
+static void list_simulated_properties(enum object_kind kind, struct text *list) {
   static const char *const states[OBJECT_KIND_COUNT] = {
       [OBJECT_NODE] = "State, DrainStatus, StatusInformation",
       [OBJECT_GROUP] = "State, OwnerNode, StatusInformation",
       [OBJECT_RESOURCE] = "State, OwnerNode, OwnerGroup",
       [OBJECT_VM] = "VmState, MigrationState"};
+  text_add(list, states[kind] != NULL ? states[kind] : "");
+  hardware_reading_list(kind, list);
+}
+
+void property_reading_list(const struct cluster *cluster, enum object_kind kind, const char *name,
+                           struct text *list) {
+  list_simulated_properties(kind, list);
+  struct property_holder holder =
+      holder_of_reading(kind, cluster != NULL ? cluster_find(cluster, kind, name) : CLUSTER_NONE);
+  if (holder.object == CONTROL_OBJECT_INVALID || holder.index == CLUSTER_NONE)
+    return;
+  for (int is_private = 0; is_private < 2; is_private++) {
+    enum property_set set = property_set_of(cluster, holder, is_private);
+    const struct property_schema *row = NULL;
+    for (uint32_t place = 0;
+         set != SCHEMA_SET_COUNT && (row = property_schema_next(cluster, set, &place)) != NULL;)
+      if (find_row(cluster, holder, row->name) == row &&
+          (row->format == FORMAT_SZ || row->format == FORMAT_MULTI_SZ ||
+           row->format == FORMAT_DWORD || row->format == FORMAT_ULARGE_INTEGER))
+        text_format(list, "%s%s", list->used > 0 ? ", " : "", row->name);
+  }
+}
+
+static bool expect_property(struct scenario *scenario, const struct words *words,
+                            enum object_kind kind) {
   struct text expected = {.bytes = NULL};
-  text_add(&expected, states[kind] != NULL ? states[kind] : "");
-  hardware_reading_list(kind, &expected);
+  list_simulated_properties(kind, &expected);
   if (kind != OBJECT_VM)
     text_format(&expected, "%sa common%s property of this %s that is a number or a text",
                 expected.used > 0 ? ", or " : "", kind == OBJECT_RESOURCE ? " or private" : "",

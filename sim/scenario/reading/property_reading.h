@@ -22,6 +22,11 @@ struct property_reading {
 enum object_kind property_reading_kind(const char *word);
 const char *property_reading_kind_word(enum object_kind kind);
 
+/* Writes the names of an object's properties into an empty list, with ", " between them.  Without
+ * a cluster or such an object, its common and private properties are left out. */
+void property_reading_list(const struct cluster *cluster, enum object_kind kind, const char *name,
+                           struct text *list);
+
 /* Converts a common or private property.  *word is valid until the next call.  Returns false
  * unless it is a number, a text or a list of texts. */
 bool property_reading_of_item(const struct property_item *item, uint64_t *number,

@@ -14,6 +14,16 @@ const char *value_name_in_hyper_v(const char *state) {
   return state;
 }
 
+bool value_names_are_nodes(const char *property) {
+  static const char *const properties[] = {"OwnerNode",    "ComputerName", "PossibleOwners",
+                                           "AvoidedNodes", "CutOffFrom",   "PreferredOwners",
+                                           "TieLoser"};
+  for (size_t i = 0; i < sizeof properties / sizeof properties[0]; i++)
+    if (strcmp(property, properties[i]) == 0)
+      return true;
+  return false;
+}
+
 static const char *node_status_name(int64_t number) {
   return describe_node_status((uint32_t)number);
 }

@@ -11,6 +11,9 @@ typedef bool value_name_visit(void *context, const char *name, uint64_t number);
 bool value_names_each(enum object_kind kind, const char *property, value_name_visit *visit,
                       void *context);
 
+/* Whether the values of a property are the names of nodes. */
+bool value_names_are_nodes(const char *property);
+
 /* VmState has the names of WMI, such as Enabled.  Returns that of Get-VM, such as Running. */
 const char *value_name_in_hyper_v(const char *state);
 

@@ -65,7 +65,7 @@ void bash_completion_print(void) {
   puts("' ;;");
   for (size_t i = 0; subcommands[i] != NULL; i++)
     print_cases(subcommands[i]);
-  puts("  'help '*) words=\"$commands language man completion\" ;;\n"
+  puts("  'help '*) words=\"$commands commands language man completion\" ;;\n"
        "  esac\n"
        "  mapfile -t COMPREPLY < <(compgen ${paths:+\"$paths\"} -W \"$words\" -- \"$word\")\n"
        "  [[ -z $paths ]] || compopt -o filenames 2>/dev/null\n"

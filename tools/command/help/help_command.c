@@ -1,4 +1,6 @@
 /* wsfcsim help: selects the topic and the format. */
+#include "sim/scenario/command_help.h"
+#include "sim/scenario/help_topics.h"
 #include "sim/text/suggestion.h"
 #include "tools/command/common/options.h"
 #include "tools/command/help/bash_completion.h"
@@ -14,7 +16,7 @@ static int explain_subcommand(const struct subcommand *command) {
   if (command != &run_subcommand || result != EXIT_AS_EXPECTED)
     return result;
   putchar('\n'); /* released versions document "help run" as the list of the language */
-  return terminal_help_language();
+  return terminal_help_groups();
 }
 
 static int explain_command(const char *topic) {
@@ -24,9 +26,8 @@ static int explain_command(const char *topic) {
       return explain_subcommand(subcommands[i]);
     suggestion_consider(&suggestion, subcommands[i]->name);
   }
-  const struct scenario_word *word = scenario_word_find(topic);
-  if (word != NULL)
-    return terminal_help_word(word);
+  if (scenario_word_find(topic) != NULL || strcmp(topic, COMMAND_HELP_ALL) == 0)
+    return terminal_help_command(topic);
   for (size_t i = 0; i < scenario_word_count(); i++)
     suggestion_consider(&suggestion, scenario_word_at(i).name);
   if (suggestion.best != NULL)
@@ -40,6 +41,10 @@ static int help_command(const struct command_line *line) {
   int result = command_line_store(line, &markdown);
   if (result != EXIT_AS_EXPECTED)
     return result;
+  const struct scenario_word *word = topic != NULL ? scenario_word_find(topic) : NULL;
+  if (line->operand_count == 2 && !markdown && word != NULL &&
+      help_topic_name(word->name, 0) != NULL)
+    return terminal_help_topic(word, line->operands[1]);
   if (line->operand_count > 1)
     return complain("help: expected one topic, not '%s' too", line->operands[1]);
   bool language = topic != NULL && strcmp(topic, "language") == 0;
@@ -68,10 +73,11 @@ static const struct command_option option_table[] = {
 const struct subcommand help_subcommand = {
     .name = "help",
     .summary = "Explain a command or the scenario language",
-    .usages = {"[COMMAND | language | man | completion] [--markdown]"},
-    .description = "Explains a command of wsfcsim or of the scenario language. 'language' lists "
-                   "the whole scenario language, 'man' prints the manual page, and 'completion' "
-                   "prints the completion script for bash.",
+    .usages = {"[COMMAND [TOPIC] | commands | language | man | completion] [--markdown]"},
+    .description = "Explains a command of wsfcsim or of the scenario language. Long entries have "
+                   "topics, as in 'help check vm'. 'commands' lists the scenario language with "
+                   "one sentence for each command, and 'language' explains all of it. 'man' prints "
+                   "the manual page, and 'completion' prints the completion script for bash.",
     .groups = {{"Options", option_table, 0}},
     .examples = {{"help whatif", "Shows the options of whatif."},
                  {"help fault", "Lists the faults that a scenario can inject."}},

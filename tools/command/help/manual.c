@@ -1,8 +1,10 @@
 #include "tools/command/help/manual.h"
 #include "sim/scenario/scenario.h"
 #include "tools/command/help/help_sentences.h"
+#include "tools/command/help/terminal_help.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
+#include <string.h>
 
 static const struct {
   const char *usage, *help;
@@ -33,6 +35,23 @@ static void put_entry(const char *before, const char *usage, const char *help) {
   putchar('\n');
   put(help);
   putchar('\n');
+}
+
+static void put_word(struct scenario_word word) {
+  struct text topics = {0};
+  terminal_help_add_topics(&topics, &word);
+  put_entry("", word.usage, word.help);
+  if (topics.used > 0) {
+    puts(".PP\n.nf");
+    for (char *line = topics.bytes, *end = NULL; (end = strchr(line, '\n')) != NULL;
+         line = end + 1) {
+      *end = '\0';
+      put(line);
+      putchar('\n');
+    }
+    puts(".fi");
+  }
+  text_free(&topics);
 }
 
 static void put_subcommand(const struct subcommand *command) {
@@ -73,7 +92,7 @@ void manual_print(void) {
     put_subcommand(subcommands[i]);
   puts(".SH THE SCENARIO LANGUAGE");
   for (size_t i = 0; i < scenario_word_count(); i++)
-    put_entry("", scenario_word_at(i).usage, scenario_word_at(i).help);
+    put_word(scenario_word_at(i));
   puts(".SH THE SHELL\nThe shell accepts the scenario language and these commands:");
   for (size_t i = 0; i < sizeof shell_words / sizeof shell_words[0]; i++)
     put_entry("", shell_words[i].usage, shell_words[i].help);

@@ -1,6 +1,7 @@
 #include "tools/command/help/markdown_reference.h"
 #include "sim/scenario/commands/command_table.h"
 #include "tools/command/help/help_sentences.h"
+#include "tools/command/help/terminal_help.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <string.h>
@@ -51,7 +52,13 @@ void markdown_reference_language(void) {
   print_line(HELP_TEXT_LANGUAGE);
   for (size_t i = 0; i < scenario_word_count(); i++) {
     struct scenario_word word = scenario_word_at(i);
+    struct text topics = {0};
     printf("\n## %s\n\n`%s`\n\n", word.name, word.usage);
-    print_line(word.help);
+    terminal_help_add_topics(&topics, &word);
+    if (topics.used > 0)
+      printf("```text\n%s```\n", text_get(&topics));
+    else
+      print_line(word.help);
+    text_free(&topics);
   }
 }

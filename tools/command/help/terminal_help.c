@@ -1,4 +1,6 @@
 #include "tools/command/help/terminal_help.h"
+#include "sim/scenario/command_help.h"
+#include "sim/scenario/help_topics.h"
 #include "sim/text/help_text.h"
 #include "tools/command/help/help_sentences.h"
 #include "tools/command/subcommands.h"
@@ -22,17 +24,13 @@ int terminal_help_overview(void) {
 }
 
 static void add_option(struct text *out, const struct command_option *option) {
-  size_t start = out->used;
-  text_format(out, "  %s", option->name);
+  struct text term = {0};
+  text_add(&term, option->name);
   if (option->value != NULL)
-    text_format(out, " %s", option->value);
-  size_t column = out->used - start;
-  if (column + 2 > HELP_COLUMN) {
-    text_add(out, "\n");
-    column = 0;
-  }
-  text_pad(out, ' ', HELP_COLUMN - column);
-  help_text_wrap(out, option->help, HELP_COLUMN, HELP_COLUMN);
+    text_format(&term, " %s", option->value);
+  help_text_pair(out, text_get(&term), option->help, HELP_COLUMN);
+  out->failed = out->failed || term.failed;
+  text_free(&term);
 }
 
 int terminal_help_subcommand(const struct subcommand *command) {
@@ -56,17 +54,46 @@ int terminal_help_subcommand(const struct subcommand *command) {
   return print_and_free(&out);
 }
 
+void terminal_help_add_topics(struct text *out, const struct scenario_word *word) {
+  const char *topic = NULL;
+  for (size_t i = 0; (topic = help_topic_name(word->name, i)) != NULL; i++) {
+    text_add(out, i > 0 ? "\n" : "");
+    (void)help_topic_add(out, word, topic);
+  }
+}
+
+int terminal_help_groups(void) {
+  struct text out = {0};
+  command_help_overview(&(struct own_commands){0}, &out);
+  return print_and_free(&out);
+}
+
 int terminal_help_language(void) {
   struct text out = {0};
   help_text_wrap(&out, "The scenario language. " HELP_TEXT_LANGUAGE, 0, 0);
   text_add(&out, "\n");
-  for (size_t i = 0; i < scenario_word_count(); i++)
-    help_text_add(&out, scenario_word_at(i).usage, scenario_word_at(i).help);
+  for (size_t i = 0; i < scenario_word_count(); i++) {
+    struct scenario_word word = scenario_word_at(i);
+    help_text_add(&out, word.usage, word.help);
+    if (help_topic_name(word.name, 0) != NULL) {
+      text_add(&out, "\n");
+      terminal_help_add_topics(&out, &word);
+      text_add(&out, "\n");
+    }
+  }
   return print_and_free(&out);
 }
 
-int terminal_help_word(const struct scenario_word *word) {
+int terminal_help_command(const char *name) {
   struct text out = {0};
-  help_text_add(&out, word->usage, word->help);
+  (void)command_help_explain(&(struct own_commands){0}, name, &out);
+  return print_and_free(&out);
+}
+
+int terminal_help_topic(const struct scenario_word *word, const char *topic) {
+  struct text out = {0};
+  if (!help_topic_add(&out, word, topic))
+    return complain("help: %s has no topic '%s'; 'wsfcsim help %s' lists its topics", word->name,
+                    topic, word->name);
   return print_and_free(&out);
 }

@@ -71,8 +71,9 @@ static const struct command_option rehearse_option_table[] = {
              "option can be repeated."},
     {"--fault", "LINE", read_fault, OPTION_FIELD(struct rehearse_settings, faults, struct text),
      .expected = "a line of a scenario, such as 'fault host HV3 crash in 10min'",
-     .help = "Adds the run own, which begins with this line of a scenario. A script that stops "
-             "there has done right. The option can be repeated, for more lines in that run."},
+     .help =
+         "Adds a run named 'own', which begins with this line of a scenario. A script that stops "
+         "there has done right. The option can be repeated, for more lines in that run."},
     {"--junit", OPTION_NONEMPTY_TEXT("FILE", struct rehearse_settings, junit), .expected = "a file",
      .help = "Writes a JUnit report with a test for each run."},
     {"--time-limit", OPTION_QUANTITY("DURATION", struct rehearse_settings, time_limit),
@@ -182,12 +183,12 @@ const struct subcommand rehearse_subcommand = {
     .summary = "Find the bugs of a maintenance or migration script",
     .usages = {"[FILE...] [OPTIONS] -- COMMAND...", "--print-scenario [OPTIONS]"},
     .description =
-        "Runs COMMAND several times, each time on a new copy of the cluster, and first on a "
-        "healthy "
-        "one. A command that pauses or restarts nodes then finds no room for a VM, a migration "
-        "that "
-        "fails, a node or witness that is down, and a host that does not come back. One that only "
-        "migrates VMs meets a migration that fails, and one that loses its source. Exits with 1 if "
+        "Runs COMMAND several times, each time on a new copy of the cluster. The first run has no "
+        "fault. "
+        "For a command that pauses or restarts nodes, each further run has one of these faults: no "
+        "node has memory for a VM, a migration "
+        "fails, a node or witness is down, or a host does not come back. For a command that only "
+        "migrates VMs, a migration fails, or its source crashes. Exits with 1 if "
         "the command risks an outage, reports a false success or waits for ever for a migration, "
         "and with 2 if it cannot be judged. The cluster is a built-in one, or any FILE that "
         "'wsfcsim whatif' reads. pwsh starts with the modules, and Start-Sleep passes simulated "

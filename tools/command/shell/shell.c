@@ -224,12 +224,9 @@ bool shell_help(struct shell *shell, const struct words *words) {
   };
   const struct own_commands own = {"Shell", commands, TABLE_COUNT, false};
   struct text text = {0};
-  if (words->count == 1)
-    command_help_list(&own, &text);
+  bool found = command_help_answer(&own, words, &text);
   if (words->count == 1 && typed_text_takes_powershell(shell))
     text_add(&text, CONSOLE_HELP_REMARK);
-  bool found = words->count == 1 ||
-               (words->count == 2 && command_help_explain(&own, words->word[1].text, &text));
   if (found)
     shell_print(shell, "help", &(struct session_answer){.ok = true, .output = text_get(&text)});
   else

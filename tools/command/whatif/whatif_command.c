@@ -67,7 +67,8 @@ static const struct command_option trial_option_table[] = {
      .help = "Number of trials (default 200 for a study with random faults)."},
     {"--precision", "POINTS", read_precision, OPTION_FIELD(struct whatif, order.precision, double),
      .quantity = QUANTITY_FACTOR, .expected = "percentage points from 0.01 to below 50, such as 1",
-     .help = "Adds trials until the first measure is known to within so many percentage points."},
+     .help = "Adds trials until the study's first measure, by default the chance of a long outage, "
+             "is known to within so many percentage points."},
     {"--seed", OPTION_QUANTITY("N", struct whatif, order.seed), .least = 1,
      .help = "Seed of the random faults (default 1)."},
     {"--jobs", OPTION_QUANTITY("N", struct whatif, order.jobs), .least = 1, .most = JOBS_MAX,

@@ -12,7 +12,7 @@
       <c:syntaxItem><name>Start-SimulatedCluster</name><c:parameter required="false" position="0"><name>Scenario</name><c:parameterValue required="true">string</c:parameterValue></c:parameter><c:parameter required="false" position="named"><name>Database</name><c:parameterValue required="true">string</c:parameterValue></c:parameter><c:parameter required="false" position="named"><name>Clock</name><c:parameterValue required="true">string</c:parameterValue></c:parameter><c:parameter required="false" position="named"><name>SkipSleep</name></c:parameter></c:syntaxItem>
     </c:syntax>
     <c:parameters>
-      <c:parameter required="false" position="0"><name>Scenario</name><c:parameterValue required="true">string</c:parameterValue><description><para>The scenario file whose lines set up the cluster. "wsfcsim help run" lists the commands of such a file.</para></description></c:parameter>
+      <c:parameter required="false" position="0"><name>Scenario</name><c:parameterValue required="true">string</c:parameterValue><description><para>The scenario file whose lines set up the cluster. "wsfcsim help commands" lists the commands of such a file.</para></description></c:parameter>
       <c:parameter required="false" position="named"><name>Database</name><c:parameterValue required="true">string</c:parameterValue><description><para>The file that stores the cluster. If the file exists, the cluster continues from its saved state.</para></description></c:parameter>
       <c:parameter required="false" position="named"><name>Clock</name><c:parameterValue required="true">string</c:parameterValue><description><para>How simulated time passes. With "virtual", time jumps ahead when a cmdlet waits for the cluster. With "slept", which is the default, time also passes while the script sleeps. "real" follows the wall clock, and "20x" runs twenty times as fast.</para></description></c:parameter>
       <c:parameter required="false" position="named"><name>SkipSleep</name><description><para>Makes Start-Sleep advance simulated time without waiting.</para></description></c:parameter>
@@ -29,7 +29,7 @@ New-Cluster -Name HVC01 -Node HV01, HV02</dev:code>
   <c:command xmlns="http://schemas.microsoft.com/maml/2004/10">
     <c:details><c:name>Invoke-Wsfcsim</c:name><description><para>Runs one line of the scenario language, and returns its output as lines of text.</para></description></c:details>
     <description>
-      <para>Runs one line of the scenario language, and returns its output as lines of text. The scenario language can do what Windows has no cmdlet for, such as crashing a host. "wsfcsim help run" lists its commands.</para>
+      <para>Runs one line of the scenario language, and returns its output as lines of text. The scenario language can do what Windows has no cmdlet for, such as crashing a host. "wsfcsim help commands" lists its commands.</para>
       <para>The cmdlet writes an error if the line is invalid, or if the cluster refuses it. A check that fails is an error too, unless the script assigns, pipes or tests the output. In a test, use Assert-Wsfcsim instead.</para>
     </description>
     <c:syntax>
@@ -51,7 +51,7 @@ Get-ClusterNode</dev:code>
     <c:details><c:name>Assert-Wsfcsim</c:name><description><para>Runs lines of the scenario language, and throws an exception unless each line succeeds.</para></description></c:details>
     <description>
       <para>Runs lines of the scenario language, and throws an exception unless each line succeeds. A line fails if it is invalid, if the cluster refuses it, or if it is a check or an await whose condition does not hold.</para>
-      <para>The cmdlet returns nothing. "wsfcsim help run" lists the commands of the scenario language.</para>
+      <para>The cmdlet returns nothing. "wsfcsim help commands" lists the commands of the scenario language.</para>
     </description>
     <c:syntax>
       <c:syntaxItem><name>Assert-Wsfcsim</name><c:parameter required="true" position="0"><name>Command</name><c:parameterValue required="true">string[]</c:parameterValue></c:parameter></c:syntaxItem>
