@@ -26,8 +26,8 @@ at_most() { [ "$(wc -l <out)" -le "$1" ] || fail "expected at most $1 lines, not
 fits() { ! LC_ALL=C grep -E '^[ -~]{101,}$' out || fail 'a line has more than 100 columns'; }
 
 # --- the README shows the whole output of its first command ---
-awk '/^\$ tools\/wsfcsim run .*--explain/ { inside = 1; next } /^(\$ |```)/ && inside { exit } inside' \
-  "$root/README.md" >readme
+expect 0 '' grep -qx 'tools/wsfcsim run scenarios/start-here/live-migration.scn --explain --db lab.db' "$root/README.md"
+awk '/^```text/ { inside = 1; next } /^(\$ |```)/ && inside { exit } inside' "$root/README.md" >readme
 tells 0 "$live" --db lab.db <<'END'
 CLUSCTL_RESOURCE_VM_START_MIGRATION
 [VmState 2 Enabled, MigrationState 1 Setup]

@@ -56,7 +56,7 @@ expect_found() {
 for file in "$here"/releases/*.txt; do
   grep -q '^member ' "$file" || continue
   prepare "$file"
-  compare || fail "programs of ${file##*/} would break: see \"Changing a header\" in docs/testing/libraries.md"
+  compare || fail "programs of ${file##*/} would break: see \"Changing a header\" in docs/development/releasing.md"
 done
 
 prepare "$here/releases/0.2.0.txt"
