@@ -2,7 +2,7 @@
 #include "model/machines/vm_migration.h"
 #include "model/nodes/network.h"
 #include "sim/dashboard/migration_panel.h"
-#include "sim/requests/world_load.h"
+#include "sim/requests/world_hardware.h"
 #include "sim/text/json_writer.h"
 
 struct controlled_vm {

@@ -52,6 +52,10 @@ uint64_t world_network_bits_per_second(const struct world *world, uint32_t netwo
   return (bits + 500) / 1000 * 1000;
 }
 
+uint64_t world_network_rate(const struct world *world, uint32_t network) {
+  return world->engine->bandwidth[network];
+}
+
 uint64_t world_vm_created_at(const struct world *world, uint32_t vm) {
   return world->engine->uptimes[vm].created;
 }

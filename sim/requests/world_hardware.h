@@ -37,6 +37,9 @@ uint64_t world_network_megabits(const struct world *world, uint32_t network);
 /* The same in bits a second, rounded to whole kbit/s. */
 uint64_t world_network_bits_per_second(const struct world *world, uint32_t network);
 
+/* The bytes a second that a network carries for migrations. */
+uint64_t world_network_rate(const struct world *world, uint32_t network);
+
 /* A host's choice of HW_HOST_PERFORMANCE: its own, or else that of the whole simulation. */
 uint64_t world_host_performance(const struct world *world, uint32_t node);
 

@@ -2,6 +2,7 @@
 #include "model/hardware/hardware.h"
 #include "model/resources/resource.h"
 #include "model/state/digest.h"
+#include "sim/requests/world_load.h"
 #include "sim/requests/world_state.h"
 #include <string.h>
 
@@ -101,12 +102,8 @@ uint32_t world_define_vm(struct world *world, const struct world_vm *vm) {
                                  .zero = vm->memory - used,
                                  .working_set = vm->working_set,
                                  .noise = vm->noise,
-                                 .stream = digest_text(DIGEST_START, vm->name),
-                                 .point_count = vm->point_count};
-  for (uint32_t i = 0; i < vm->point_count; i++) {
-    guest->points[i].window = vm->points[i].window;
-    guest->points[i].bytes = vm->points[i].bytes;
-  }
+                                 .stream = digest_text(DIGEST_START, vm->name)};
+  world_copy_curve(vm, guest);
   WROTE(world, *guest, OBJECT_VM, created);
   return WIN32_SUCCESS;
 }

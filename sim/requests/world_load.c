@@ -15,14 +15,18 @@ static bool change_load(struct world *world, const void *arguments) {
   return true;
 }
 
+void world_copy_curve(const struct world_vm *load, struct guest_memory *guest) {
+  assert(load->point_count <= WORLD_CURVE_POINTS_MAX);
+  guest->point_count = load->point_count;
+  for (uint32_t i = 0; i < load->point_count; i++) {
+    guest->points[i].window = load->points[i].window;
+    guest->points[i].bytes = load->points[i].bytes;
+  }
+}
+
 void world_set_load(struct world *world, uint32_t vm, const struct world_vm *load) {
   struct load_change change = {.vm = vm, .guest = world->engine->guests[vm]};
-  assert(load->point_count <= WORLD_CURVE_POINTS_MAX);
-  change.guest.point_count = load->point_count;
-  for (uint32_t i = 0; i < load->point_count; i++) {
-    change.guest.points[i].window = load->points[i].window;
-    change.guest.points[i].bytes = load->points[i].bytes;
-  }
+  world_copy_curve(load, &change.guest);
   (void)world_do(world, change_load, &change, sizeof change);
 }
 
@@ -61,8 +65,4 @@ struct copy_report world_report_copy(const struct world *world, uint32_t vm) {
                               .bend_round = transfer->segment_round,
                               .bend_at = transfer->segment_at,
                               .bend_sent = transfer->segment_done};
-}
-
-uint64_t world_network_rate(const struct world *world, uint32_t network) {
-  return world->engine->bandwidth[network];
 }

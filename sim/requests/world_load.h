@@ -3,6 +3,11 @@
 /* The memory that a guest changes, and what that means for its live migration. */
 #include "sim/requests/world.h"
 
+struct guest_memory;
+
+/* Copies the dirty curve of `load` into the form that the engine keeps. */
+void world_copy_curve(const struct world_vm *load, struct guest_memory *guest);
+
 /* Gives the VM the dirty curve of `load`, whose other members are ignored. */
 void world_set_load(struct world *world, uint32_t vm, const struct world_vm *load);
 
@@ -26,8 +31,5 @@ struct copy_report {
 };
 
 struct copy_report world_report_copy(const struct world *world, uint32_t vm);
-
-/* The bytes a second that a network carries for migrations. */
-uint64_t world_network_rate(const struct world *world, uint32_t network);
 
 #endif

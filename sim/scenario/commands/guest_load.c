@@ -29,7 +29,8 @@ static void add_point(struct world_vm *vm, size_t load, uint64_t window) {
       (uint64_t)loads[load].megabytes * MEGABYTE, power, (uint64_t)FIXED_ONE);
 }
 
-bool guest_load_set(struct world_vm *vm, const char *name) {
+/* Gives the VM the dirty curve of this load.  Returns false if no load has this name. */
+static bool guest_load_set(struct world_vm *vm, const char *name) {
   size_t load = 0;
   while (load < sizeof loads / sizeof loads[0] && strcmp(loads[load].name, name) != 0)
     load++;

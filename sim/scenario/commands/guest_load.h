@@ -7,9 +7,6 @@
 
 #define GUEST_LOADS "light, heavy or idle"
 
-/* Gives the VM the dirty curve of this load; false if there is none of this name. */
-bool guest_load_set(struct world_vm *vm, const char *name);
-
 /* Appends the option that gives a VM the dirty curve of `vm`. */
 void guest_load_write(const struct world_vm *vm, struct text *text);
 
