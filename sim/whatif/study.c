@@ -95,7 +95,7 @@ static bool begin_trial(struct reader *reader, const struct words *words) {
 
 static bool set_duration(struct reader *reader, const char *text, uint64_t *value, bool *said) {
   if (*said)
-    return bad(reader, "this setting is given twice");
+    return bad(reader, "this setting is given twice; it applies to all arms, so give it once");
   *said = true;
   if (quantity_parse(text, QUANTITY_DURATION, value) && *value > 0)
     return true;
@@ -133,7 +133,7 @@ static bool set_measure(struct reader *reader, const struct words *words) {
   if (words->count < 2)
     return bad(reader, "expected measure outages|downtime|longest|unplaced ... [above=DURATION]");
   if (reader->measure)
-    return bad(reader, "this setting is given twice");
+    return bad(reader, "this setting is given twice; it applies to all arms, so give it once");
   reader->measure = true;
   for (size_t i = 1; i < words->count; i++) {
     const char *above = value_of(words, i, "above=");

@@ -114,6 +114,9 @@ host A crash every=1h soon|every=, mean=
 host A crash soon|in DURATION, when VM
 host A crash in|a duration such as
 host A crash when V enters setup for=1h|after DURATION
+host A crash when V enters setup after 2s for=1h|'for=1h': expected the end of the line; 'when' excludes
+host A crash for=1h when V enters setup|'when' excludes
+host A crash when V enters setup after|after DURATION
 none of these|the end of the line
 ROWS
 while IFS='|' read -r line what; do

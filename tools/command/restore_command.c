@@ -86,7 +86,8 @@ static int ask_for_file(void) {
   struct string_list paths = {0};
   restore_file_store_list(&paths);
   int result = complain("restore: expected one restore file%s",
-                        paths.items.used > 0 ? "; the state folder has these:" : "");
+                        paths.items.used > 0 ? "; the state folder has these:"
+                                             : "; the state folder has none");
   for (const char *path = NULL; (path = string_list_next(&paths, path)) != NULL;)
     print_format(stderr, "  %s\n", path);
   string_list_free(&paths);

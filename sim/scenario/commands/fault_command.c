@@ -230,6 +230,9 @@ static bool phase_by_name(const struct words *words, size_t at, enum vm_migratio
   return false;
 }
 
+#define ONCE_IN_A_PHASE                                                                            \
+  "; 'when' excludes in, every=, mean= and for=, so repair it with a second line"
+
 /* "when VM enters PHASE [after DURATION]" */
 static bool in_phase(struct scenario *scenario, const struct words *words, size_t at,
                      const struct event *event) {
@@ -246,9 +249,15 @@ static bool in_phase(struct scenario *scenario, const struct words *words, size_
                              "a phase: setup, data transfer or copying memory, stopped or "
                              "blackout, sent, resumed or finishing, canceled, failure");
   at += 3 + used;
-  if (at < words->count && (!words_is(words, at, "after") || at + 2 != words->count ||
-                            !quantity_parse(words->word[at + 1].text, QUANTITY_DURATION, &delay)))
+  bool is_delayed = words_is(words, at, "after");
+  if (is_delayed && (at + 2 > words->count ||
+                     !quantity_parse(words->word[at + 1].text, QUANTITY_DURATION, &delay)))
     return scenario_expected(scenario, words, at, "after DURATION");
+  at += is_delayed ? 2 : 0;
+  if (at < words->count)
+    return scenario_expected(scenario, words, at,
+                             is_delayed ? "the end of the line" ONCE_IN_A_PHASE
+                                        : "after DURATION" ONCE_IN_A_PHASE);
   uint32_t status = world_happens_in_phase(scenario->world, vm, phase, delay, event);
   return status == WIN32_SUCCESS || scenario_refused(scenario, &words->word[2], status);
 }
@@ -284,6 +293,8 @@ static bool recurrence(struct scenario *scenario, const struct words *words, siz
     int option = 0;
     while (option < OPTIONS && scenario_value(&words->word[i], names[option]) == NULL)
       option++;
+    if (words_is(words, i, "when"))
+      return scenario_expected(scenario, words, i, "the end of the line" ONCE_IN_A_PHASE);
     if (option == OPTIONS)
       return scenario_expected(
           scenario, words, i,

@@ -87,7 +87,7 @@ static const struct command_option rehearse_option_table[] = {
      OPTION_FIELD(struct rehearse_settings, answers, struct text),
      .expected = "a part of a question, then = and its answer, on one line",
      .help = "Answers the questions that contain PATTERN, in every run. * stands for any text. It "
-             "comes before --yes, and can be repeated."},
+             "takes precedence over --yes, and can be repeated."},
     {"--no-send", OPTION_FLAG(struct rehearse_settings, no_send),
      .help = "Lets Send-MailMessage, Invoke-RestMethod and Invoke-WebRequest succeed without "
              "sending (default without FILE, and with --sandbox). Outside the sandbox, SmtpClient, "

@@ -81,7 +81,8 @@ static const struct command_option trial_option_table[] = {
      .help = "Shows what happened in one trial."},
     {"--shard", "I/N", read_shard, OPTION_FIELD(struct whatif, order, struct study_order),
      .least = 1, .most = TRIALS_MAX, .expected = "which part of how many, such as 2/4",
-     .help = "Runs part I of N, to spread a study over several computers. Requires --out."},
+     .help = "Runs part I of N, to spread a study over several computers. Requires --out. A shard "
+             "is one process, so it takes no --jobs."},
     {"--merge", OPTION_FLAG(struct whatif, merge),
      .help = "Combines the folders that --shard wrote."},
     {0}};

@@ -179,7 +179,7 @@ Get-SimulatedGap</dev:code>
     <c:details><c:name>Remove-StandIn</c:name><description><para>Removes stand-ins, the answers that Set-StandIn has supplied, from the current runspace.</para></description></c:details>
     <description>
       <para>Removes stand-ins, the answers that Set-StandIn has supplied, from the current runspace.</para>
-      <para>Without a name, the cmdlet removes all stand-ins except those from the file of the option --stand-ins. A stand-in from that file is removed only if you name it and no other stand-in matches. A name that matches nothing is an error.</para>
+      <para>Without a name, the cmdlet removes all stand-ins except those from the file of the option --stand-ins. To remove a stand-in of that file, name it. If a test has set one of the same name, that one is removed first. A name that matches nothing is an error.</para>
     </description>
     <c:syntax>
       <c:syntaxItem><name>Remove-StandIn</name><c:parameter required="false" position="named"><name>ComputerName</name><c:parameterValue required="true">string[]</c:parameterValue></c:parameter></c:syntaxItem>
