@@ -12,6 +12,8 @@ Describe 'The manual' {
         $lines = @(Get-Content $PSScriptRoot/../../README.md) -match '^PS> ' -replace '^PS> '
         $lines | Should -Not -BeNullOrEmpty
         $script = "`$ErrorActionPreference = 'Stop'; Import-Module Wsfcsim; $($lines -join '; ')"
+        # What the lines assert must still hold after the cluster has noticed their fault.
+        $script += '; Step-SimulatedTime 10min; Assert-Wsfcsim check role SQL01 State Online'
         $output = env WSFCSIM_STRICT=1 $env:WSFCSIM_TEST_PWSH -NoProfile -Command $script 2>&1
         $LASTEXITCODE | Should -Be 0 -Because ($output -join "`n")
     }
