@@ -35,6 +35,9 @@ END
 diff readme out || fail 'the README differs from the output'
 at_most 30
 fits
+sed -n 's/^\$ \(sqlite3 \)/\1/p' "$root/README.md" | sh >queried
+[ -s queried ] || fail "the README's query prints nothing"
+sed -n '/^\$ sqlite3 /{n;p;}' "$root/README.md" | diff - queried || fail "the README's query prints something else"
 
 # --- three incidents ---
 tells 0 "$stories/crash.scn" <<'END'

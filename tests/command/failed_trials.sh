@@ -66,9 +66,18 @@ grep -vE '^"[23] hosts",(1|4|7|10),' healthy/trials.csv >others.csv
 expect 0 '' cmp others.csv killed/trials.csv
 
 # The report of all questions survives the same, with any number of jobs.
-printf 'VM,Host,State,MemoryGB\nA,H1,Running,30\nB,H2,Running,50\n' >vms.csv
-printf 'Host,MemoryGB\nH1,100\nH2,100\nH3,100\n' >hosts.csv
-all() { "$wsfcsim" whatif vms.csv hosts.csv --all "$@"; }
+cat >small.scn <<'END'
+host H1 memory=100GiB
+host H2 memory=100GiB
+host H3 memory=100GiB
+network LAN bandwidth=10Gbit
+vm A on H1 memory=30GiB
+vm B on H2 memory=50GiB
+New-Cluster -Name LAB -Node H1,H2,H3
+Add-ClusterVirtualMachineRole A
+Add-ClusterVirtualMachineRole B
+END
+all() { "$wsfcsim" whatif small.scn --all "$@"; }
 FAIL_TRIALS='a3 s6'
 for jobs in 1 3; do
   expect 3 'Warning: 2 trials failed' all --trials 12 --jobs $jobs --out all$jobs
@@ -93,7 +102,7 @@ for jobs in 1 2; do
   expect 0 '^Stopped after [1-9][0-9]* of 1000000 trials' cat answer
   expect 0 '^"3 hosts",0,' cat stopped$jobs/trials.csv
 done
-"$wsfcsim" whatif vms.csv hosts.csv --all --trials 1000000 --jobs 2 --out stopped >answer &
+"$wsfcsim" whatif small.scn --all --trials 1000000 --jobs 2 --out stopped >answer &
 # shellcheck disable=SC2016 # for the inner shell
 timeout 120 sh -c 'until [ -n "$(ls temporary/*/2 -d 2>/dev/null)" ]; do sleep 0.1; done'
 kill -TERM $!
