@@ -66,10 +66,8 @@ const struct command_option question_option_table[] = {
      .help = "Which VMs cannot live-migrate to which hosts, why, and what fixes it?"},
     {"--all", OPTION_FLAG(struct short_question, all),
      .help = "Answers all six questions about the same cluster, after new hosts, growth and the "
-             "other options "
-             "have been applied. --out writes them into one report. If the files list several "
-             "clusters, "
-             "each gets its answers, unless --cluster selects one."},
+             "other options have been applied. --out writes them into one report. If the files "
+             "list several clusters, each gets its answers, unless --cluster selects one."},
     {"--hosts", OPTION_NONEMPTY_TEXT("+N|-N,...", struct short_question, question.hosts),
      .expected = "changes of the number of hosts, such as -1,+0,+1",
      .help = "Asks the question with more hosts like the largest one, or without the largest ones. "

@@ -6,6 +6,7 @@
 #include "sim/scenario/commands/deed.h"
 #include "sim/scenario/reading/property_reading.h"
 #include "sim/scenario/reading/value_names.h"
+#include "sim/text/string_list.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -99,14 +100,10 @@ static bool offer_value(void *context, const char *name, uint64_t number) {
 
 static void offer_property_names(const struct argument_walk *walk) {
   struct text list = {0};
-  char name[TOKEN_SIZE];
   property_reading_list(walk->cluster, walk->kind, walk->name, &list);
-  for (const char *at = text_get(&list); *at != '\0'; at += strspn(at, ", ")) {
-    size_t length = strcspn(at, ",");
-    (void)snprintf(name, sizeof name, "%.*s", (int)length, at);
-    walk->offer(walk->context, name, true);
-    at += length;
-  }
+  for (char *rest = list.bytes, *name = NULL;
+       rest != NULL && (name = string_list_cut(&rest)) != NULL;)
+    walk->offer(walk->context, name + strspn(name, " "), true);
   text_free(&list);
 }
 

@@ -30,8 +30,8 @@ struct scenario_host {
   bool is_local;     /* the client is this process, so commands write their files themselves */
   bool others_act;   /* `await` goes on waiting when the cluster is idle */
   bool hosts_follow; /* later lines of the client's scenario declare hosts, which checks may name */
-  const char
-      *list_command; /* what the user types to list the commands; NULL: "wsfcsim help commands" */
+  /* What the user types to list the commands; NULL: "wsfcsim help commands". */
+  const char *list_command;
 };
 
 #endif

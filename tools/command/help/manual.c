@@ -4,7 +4,6 @@
 #include "tools/command/help/terminal_help.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
-#include <string.h>
 
 static const struct {
   const char *usage, *help;
@@ -16,15 +15,16 @@ static const struct {
 
 /* Text in roff: a line must not begin with a dot or a quote, a hyphen is a minus sign. */
 static void put(const char *text) {
-  if (*text == '.' || *text == '\'')
-    fputs("\\&", stdout);
-  for (; *text != '\0'; text++)
+  for (const char *first = text; *text != '\0'; text++) {
+    if ((text == first || text[-1] == '\n') && (*text == '.' || *text == '\''))
+      fputs("\\&", stdout);
     if (*text == '\\')
       fputs("\\e", stdout);
     else if (*text == '-')
       fputs("\\-", stdout);
     else
       putchar(*text);
+  }
 }
 
 static void put_entry(const char *before, const char *usage, const char *help) {
@@ -43,12 +43,7 @@ static void put_word(struct scenario_word word) {
   put_entry("", word.usage, word.help);
   if (topics.used > 0) {
     puts(".PP\n.nf");
-    for (char *line = topics.bytes, *end = NULL; (end = strchr(line, '\n')) != NULL;
-         line = end + 1) {
-      *end = '\0';
-      put(line);
-      putchar('\n');
-    }
+    put(text_get(&topics));
     puts(".fi");
   }
   text_free(&topics);

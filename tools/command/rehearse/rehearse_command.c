@@ -183,17 +183,15 @@ const struct subcommand rehearse_subcommand = {
     .summary = "Find the bugs of a maintenance or migration script",
     .usages = {"[FILE...] [OPTIONS] -- COMMAND...", "--print-scenario [OPTIONS]"},
     .description =
-        "Runs COMMAND several times, each time on a new copy of the cluster. The first run has no "
-        "fault. "
-        "For a command that pauses or restarts nodes, each further run has one of these faults: no "
-        "node has memory for a VM, a migration "
-        "fails, a node or witness is down, or a host does not come back. For a command that only "
-        "migrates VMs, a migration fails, or its source crashes. Exits with 1 if "
-        "the command risks an outage, reports a false success or waits for ever for a migration, "
-        "and with 2 if it cannot be judged. The cluster is a built-in one, or any FILE that "
-        "'wsfcsim whatif' reads. pwsh starts with the modules, and Start-Sleep passes simulated "
-        "time. WARNING: Without --sandbox, COMMAND keeps your rights and your network, so its own "
-        "ssh, inventory, mail and files are real.",
+        "Runs COMMAND several times, each time on a new copy of the cluster. The first run has "
+        "no fault. For a command that pauses or restarts nodes, each further run has one of "
+        "these faults: no node has memory for a VM, a migration fails, a node or witness is "
+        "down, or a host does not come back. For a command that only migrates VMs, a migration "
+        "fails, or its source crashes. Exits with 1 if the command risks an outage, reports a "
+        "false success or waits for ever for a migration, and with 2 if it cannot be judged. The "
+        "cluster is a built-in one, or any FILE that 'wsfcsim whatif' reads. pwsh starts with "
+        "the modules, and Start-Sleep passes simulated time. WARNING: Without --sandbox, COMMAND "
+        "keeps your rights and your network, so its own ssh, inventory, mail and files are real.",
     .groups = {{"Options", rehearse_option_table, 0},
                {NULL, gap_option_table, offsetof(struct rehearse_settings, gaps)},
                {"The built-in cluster", built_in_option_table, 0},

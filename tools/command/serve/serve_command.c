@@ -58,9 +58,9 @@ static const struct command_option option_table[] = {
     {"--clock", "NAME", read_clock, OPTION_FIELD(struct serve, clock, struct server_clock),
      .expected = SERVER_CLOCK_NAMES,
      .help = "'slept' (the default) follows the wall clock, and jumps to the next event while a "
-             "client waits for its "
-             "own work. 'virtual' only jumps. 'real' and '20x' never jump. 'watch' runs at 5x, or "
-             "'watch:20x' at 20x, while something happens. 'paused' stands still."},
+             "client waits for its own work. 'virtual' only jumps. 'real' and '20x' never jump. "
+             "'watch' runs at 5x, or 'watch:20x' at 20x, while something happens. 'paused' "
+             "stands still."},
     {"--journal", OPTION_NONEMPTY_TEXT("FILE", struct serve, journal_path), .expected = "a file",
      .help = "Writes every change to this file, for 'wsfcsim replay'. An earlier journal is "
              "renamed to FILE.1, FILE.2 and so on."},
@@ -361,11 +361,10 @@ const struct subcommand serve_subcommand = {
     .summary = "Run one cluster for many programs",
     .usages = {"[FILE] [OPTIONS] [-- COMMAND...]"},
     .description =
-        "Runs the cluster that the scenario FILE builds, or the default cluster. If FILE is a lab, "
-        "only its set-up runs. "
-        "ClusAPI programs, PowerShell, 'shell' and 'capture' use it when WSFCSIM_SERVER "
-        "is set. The server runs COMMAND with that variable and ends with its exit "
-        "code. Without a command it runs until a signal arrives.",
+        "Runs the cluster that the scenario FILE builds, or the default cluster. If FILE is a "
+        "lab, only its set-up runs. ClusAPI programs, PowerShell, 'shell' and 'capture' use it "
+        "when WSFCSIM_SERVER is set. The server runs COMMAND with that variable and ends with "
+        "its exit code. Without a command it runs until a signal arrives.",
     .groups = {{"Options", option_table, 0},
                {NULL, gap_option_table, offsetof(struct serve, gaps)},
                {"Connections", connection_option_table, 0},
