@@ -1,6 +1,6 @@
 /* Types the solution and the answers of tests/labs into the lab page's simulator, and writes the
  * work and the submissions for tests/vectors/release-VERSION/labs (docs/development/releasing.md).
- * Usage: record_labs ROOT, in the folder that gets the files. */
+ * Usage: record_labs ROOT [LAB...], in the folder that gets the files.  The default is all labs. */
 #include "sim/browser/browser.h"
 #include "sim/labs/lab_description.h"
 #include "sim/text/string_list.h"
@@ -90,15 +90,22 @@ static void write_file(const char *name, const char *heading, struct text *text)
   text_free(text);
 }
 
+static bool is_selected(const char *name, char **names) {
+  for (char **each = names; *each != NULL; each++)
+    if (strcmp(*each, name) == 0)
+      return true;
+  return *names == NULL;
+}
+
 int main(int count, char **arguments) {
   char name[LINE_SIZE], path[2 * LINE_SIZE], error[LAB_ERROR_SIZE];
-  require(count == 2, "usage", "record_labs ROOT");
+  require(count >= 2, "usage", "record_labs ROOT [LAB...]");
   (void)snprintf(path, sizeof path, "%s/scenarios/labs/course.txt", arguments[1]);
   FILE *course = fopen(path, "r");
   require(course != NULL, path, "it cannot be read");
   while (fgets(name, sizeof name, course) != NULL) {
     name[strcspn(name, "#\n")] = '\0';
-    if (name[0] == '\0')
+    if (name[0] == '\0' || !is_selected(name, arguments + 2))
       continue;
     (void)snprintf(path, sizeof path, "%s/scenarios/labs/%s.scn", arguments[1], name);
     struct lab *lab = lab_read(path, error);
@@ -109,6 +116,7 @@ int main(int count, char **arguments) {
     lab_count++;
   }
   (void)fclose(course);
+  require(lab_count >= (size_t)count - 2, "record_labs", "a lab is unknown, or named twice");
   (void)snprintf(name, sizeof name, "wsfcsim course 1\ntrainee: Ann Lee\nlabs: %zu\n", lab_count);
   write_file("course.txt", name, &solutions);
   write_file("answers.txt", "", &answers);

@@ -30,6 +30,25 @@ continue_lab() {
   echo continue | "$wsfcsim" lab start drain-before-a-reboot
 }
 
+check_digests() {
+  while read -r name digest; do
+    unpack "$name"
+    expect 0 "^$digest\$" say 'show digest'
+  done <"$old/databases/digests.txt"
+}
+
+# The release's folders can be replaced, and the new results have every figure of the earlier ones.
+check_whatif_folders() {
+  mkdir kept && tar -xzf "$old/whatif-folders.tar.gz" -C kept && cp -R kept/results kept/overview .
+  expect 0 '' "$wsfcsim" whatif "$old/scenarios/imported.scn" --all --out overview
+  expect 0 '^Sensitivity' "$wsfcsim" whatif --merge "$old/part1" "$old/part2" --out results
+  same_tables kept/results results
+  same_database kept/results results
+  expect 0 '^0$' sqlite3 :memory: "SELECT count(*) FROM (
+    SELECT fullkey, atom FROM json_tree(CAST(readfile('kept/results/summary.json') AS TEXT)) WHERE path <> '\$.answer'
+    EXCEPT SELECT fullkey, atom FROM json_tree(CAST(readfile('results/summary.json') AS TEXT)))"
+}
+
 # --- what only some releases have ---
 only_in_0_3_0() {
   # These hold states that only the rules of 0.3.0 produce.
@@ -53,10 +72,7 @@ only_in_0_3_0() {
 }
 
 since_0_4_0() {
-  while read -r name digest; do
-    unpack "$name"
-    expect 0 "^$digest\$" say 'show digest'
-  done <"$old/databases/digests.txt"
+  check_digests
 
   unpack hung-vms
   expect 0 '^STARTING +N2 +Online' say 'advance 1h' Get-ClusterGroup
@@ -83,16 +99,7 @@ since_0_4_0() {
   expect 0 '^N\+1: .* within 296.0 s' "$wsfcsim" whatif "$old/scenarios/study-lose.scn"
   expect 0 'no downtime, and takes 21.8 min' "$wsfcsim" whatif "$old/scenarios/study-patch.scn" --no-guesses
   expect 0 '^In the next year' "$wsfcsim" whatif "$old/scenarios/study-year.scn" --no-guesses --trials 4
-
-  # The release's folders can be replaced, and the new results have every figure of the earlier ones.
-  mkdir kept && tar -xzf "$old/whatif-folders.tar.gz" -C kept && cp -R kept/results kept/overview .
-  expect 0 '' "$wsfcsim" whatif "$old/scenarios/imported.scn" --all --out overview
-  expect 0 '^Sensitivity' "$wsfcsim" whatif --merge "$old/part1" "$old/part2" --out results
-  same_tables kept/results results
-  same_database kept/results results
-  expect 0 '^0$' sqlite3 :memory: "SELECT count(*) FROM (
-    SELECT fullkey, atom FROM json_tree(CAST(readfile('kept/results/summary.json') AS TEXT)) WHERE path <> '\$.answer'
-    EXCEPT SELECT fullkey, atom FROM json_tree(CAST(readfile('results/summary.json') AS TEXT)))"
+  check_whatif_folders
 }
 
 only_in_0_4_0() {
@@ -209,6 +216,37 @@ only_in_0_6_0() {
     EXCEPT SELECT fullkey, atom FROM json_tree(CAST(readfile('namesakes-overview/summary.json') AS TEXT)))"
 }
 
+only_in_0_7_0() {
+  check_digests
+  check_whatif_folders
+  expect 0 '^5d36da80cfbd0bfb$' "$wsfcsim" replay "$old/server.journal"
+  expect 0 'repeated; 7 of 10 checks' continue_lab
+  expect 0 ' 0 differences.* 72602081f860ab9a$' "$wsfcsim" run "$old/scenarios/saved.scn"
+  expect 0 'would need 280 % of the processors' "$wsfcsim" whatif "$old/scenarios/study-load.scn"
+
+  unpack visible-moves
+  states="(Get-ClusterGroup A,B,C).State -join ','" bits="(Get-ClusterGroup A,B,C).StatusInformation -join ','"
+  expect 0 '^Pending,Pending,Online$' say "$states"
+  expect 0 '^0,Queued,Queued$' say "$bits"
+  expect 0 '^Pending,Pending,Pending$' say 'advance 500ms' "$states"
+  expect 0 '^0,0,Queued$' say "$bits"
+  expect 0 '^N2,N2,N2$' say 'advance 1min' "(Get-ClusterGroup A,B,C).OwnerNode.Name -join ','"
+  expect 0 'ERROR_CLUSTER_RESOURCE_LOCKED_STATUS' say 'Move-VM D -DestinationHost N2'
+  unpack held-disk
+  expect 0 '^Failed$' say 'Start-ClusterGroup WEB -Wait 0' 'advance 1min' '(Get-ClusterGroup WEB).State'
+
+  unpack outages
+  expect 0 '^Sent +: 4410736232 bytes' say 'advance 1min' 'show migration A'
+  expect 0 '^0x8007274C\|.*port 6600' sqlite3 t.db "SELECT error_code, cause FROM v_migration WHERE vm = 'A'"
+  expect 0 '^0x80070569$' sqlite3 t.db "SELECT error_code FROM v_migration WHERE vm = 'B'"
+  for outage in 'A,0.498527,blackout' 'RENAMED,185.0,turned off' 'D,120.0,volume full'; do
+    expect 0 "^$outage\$" sqlite3 -separator , t.db 'SELECT vm, length_s, cause FROM v_outage'
+  done
+
+  expect 1 'a check failed and a fault did not happen' "$wsfcsim" whatif --merge "$old/failed-check" --out failed
+  expect 0 '^1\|1\|1$' sqlite3 failed/results.db 'SELECT checks_failed, faults_unmet, storage_assumed FROM trial'
+}
+
 "only_in_$(echo "$release" | tr . _)" || bad=$((bad + 1))
 
 # --- databases ---
@@ -241,7 +279,7 @@ if [ "$release" != "${release#0.[0-6].}" ]; then # these did not count failed ch
 fi
 
 # --- labs ---
-labs=$(grep -vc '^#' "$old/labs/digests.txt")
+labs=$(grep -c '^wsfcsim submission' "$old/labs/course.txt")
 expect 0 "^$labs submissions: $labs solved" "$wsfcsim" lab grade "$old/labs/course.txt"
 awk '/^wsfcsim submission/ { close(file); file = sprintf("answers/%03d.txt", ++count) } { print >file }' \
   "$old/labs/answers.txt"
