@@ -5,17 +5,16 @@
 set -eu
 build=$1 root=$2 work=$3
 here=$root/tests/package
+record=$here/releases/since-0.2.0.txt
 rm -rf "$work"
 mkdir -p "$work"
 cd "$work"
 
-prepare() {
-  record=$1
-  awk -v part=0/1000000 -v functions=no -f "$here/released_interface.awk" "$record"
-  awk '$1 == "file" { table = $2 }
-    $1 == "row" && !seen[table, $2]++ { macros[table] = macros[table] " " $2 }
-    END { for (table in macros) print table macros[table] }' "$record" >tables
-}
+awk -v part=0/1000000 -v functions=no -f "$here/released_interface.awk" "$record"
+
+# An older program does not define a table's later macros, so each released set of macros is tried.
+awk '$1 == "file" { table = $2; sets = 0 }
+  $1 == "macros" { $1 = table; sets++; print >("tables." sets) }' "$record"
 
 # run_program SOURCE FLAG...
 run_program() {
@@ -28,7 +27,10 @@ compare() {
   status=0
   run_program forward.c "$@" || status=1
   run_program windows.c "$@" -I"$build/include/win32" -fshort-wchar -DUNICODE -D_UNICODE || status=1
-  sh "$here/table_rows.sh" "$@" <tables >rows && awk -f "$here/released_tables.awk" "$record" rows || status=1
+  for tables in tables.*; do
+    sh "$here/table_rows.sh" "$@" <"$tables" >rows &&
+      awk -f "$here/released_tables.awk" "$tables" rows "$record" || status=1
+  done
   return $status
 }
 
@@ -53,13 +55,8 @@ expect_found() {
   rm -r altered
 }
 
-for file in "$here"/releases/*.txt; do
-  grep -q '^member ' "$file" || continue
-  prepare "$file"
-  compare || fail "programs of ${file##*/} would break: see \"Changing a header\" in docs/development/releasing.md"
-done
+compare || fail 'programs of a release would break: see "Changing a header" in docs/development/releasing.md'
 
-prepare "$here/releases/0.2.0.txt"
 alter model/state/fields.def '/^HOST_FIELD\(1, /d; s/^(HOST_FIELD\(11,) bool/\1 uint32_t/'
 alter model/state/cluster.h 's/DRAIN_FAILED = 3/DRAIN_FAILED = 4/; s/VMS_MAX = 8000/VMS_MAX = 7999/'
 alter model/control/value_list.h 's/(define VALUE_DISK_SIZE +)/\1 1 + /'

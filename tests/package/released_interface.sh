@@ -1,9 +1,9 @@
 #!/bin/sh
 # Every header of every release is still installed, and its functions compile and link with their
-# released types.  tests/package/releases has the records, so no git history is needed.  From 0.2.0 on
-# they also have members and constants; released_declarations.sh checks those and the tables faster.
+# released types.  tests/package/releases has the records, so no git history is needed.  The one since
+# 0.2.0 also has members and constants; released_declarations.sh checks those and the tables faster.
 # Usage: released_interface.sh BUILD ROOT WORK
-# A sample of the headers is compiled alone; all are always compiled together.
+# The headers are compiled together, and each alone.  The level quick compiles only a tenth of them alone.
 set -eu
 build=$1 root=$2 work=$3
 # shellcheck source=tests/support/sample.sh
@@ -34,7 +34,7 @@ for record in "$root"/tests/package/releases/*.txt; do
   grep '^file ' "$record" | while read -r _ file _; do
     [ -e "$include/$file" ] || { echo "$file is no longer installed: see packaging/moved_headers.txt"; exit 1; }
   done
-  awk -v part="${WSFCSIM_SAMPLE:-0}/$(one_in 10 3)" -f "$root/tests/package/released_interface.awk" "$record"
+  awk -v part="${WSFCSIM_SAMPLE:-0}/$(one_in 10 1)" -f "$root/tests/package/released_interface.awk" "$record"
   link_program forward.c wsfcsim clusapi
   link_program windows.c clusapi-win32
   # shellcheck disable=SC2086 # a list of words
