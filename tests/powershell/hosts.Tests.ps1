@@ -87,6 +87,12 @@ advance 1min
         (Get-SimulatedGap).Name | Should -Be Get-HotFix
     }
 
+    It 'was installed and last patched 45 days before the start' {
+        $system = Get-CimInstance Win32_OperatingSystem -ComputerName NODE2
+        $system.InstallDate | Should -Be $system.LastBootUpTime.AddDays(-45)
+        (Get-HotFix -ComputerName NODE2).InstalledOn | Should -Be $system.InstallDate.Date
+    }
+
     It 'has the features and services of a Hyper-V node' {
         (Get-WindowsFeature Hyper-V, Multipath-IO).Installed | Should -Be $true, $false
         (Install-WindowsFeature Failover-Clustering).ExitCode | Should -Be NoChangeNeeded

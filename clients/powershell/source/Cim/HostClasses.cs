@@ -20,7 +20,7 @@ namespace Wsfcsim
                 host.Version,
                 host.Version.Build,
                 host.BootTime,
-                InstallDate = HostClock.At(System.TimeSpan.Zero),
+                HostFacts.InstallDate,
                 Now = HostClock.Now(),
                 host.Memory,
                 MemoryKilobytes = host.Memory >> 10,

@@ -56,7 +56,7 @@ namespace Wsfcsim
 
         private static Dictionary<string, DateTime> Installed(string host)
         {
-            var updates = new Dictionary<string, DateTime> { [FirstUpdate] = HostClock.At(TimeSpan.Zero) };
+            var updates = new Dictionary<string, DateTime> { [FirstUpdate] = HostFacts.InstallDate };
             foreach (KeyValuePair<string, object?> update in HostUpdates.Installed(host).Read())
                 updates[update.Key] = (DateTime)update.Value!;
             // An updating run or a scenario may have installed some, and nothing has kept their names.

@@ -54,6 +54,13 @@ namespace Wsfcsim
         internal Version Version => _record.Get<Version>("Version");
         internal bool Powered => _record.Get<bool>("Powered");
         internal DateTime BootTime => _record.Get<DateTime>("BootTime");
+
+        /// <summary>
+        /// When Windows and its first update were installed. The date is invented. It is more than a month ago, so
+        /// that a script does not skip a host as new or recently patched.
+        /// </summary>
+        internal static DateTime InstallDate => HostClock.At(TimeSpan.Zero).AddDays(-45);
+
         internal string Shutdown => _record.Text("Shutdown");
 
         /// <summary>In percent. Null if nobody has set it.</summary>
