@@ -56,6 +56,8 @@ Describe 'Assertions' {
         '[void](Invoke-Wsfcsim $false_)', 'Invoke-Wsfcsim $false_ > $null', '$false_ | Invoke-Wsfcsim'
         'if ($true) { Invoke-Wsfcsim $false_ }', '1 | ForEach-Object { Invoke-Wsfcsim $false_ }'
         'function Test-Owner { Invoke-Wsfcsim $false_ }; Test-Owner', 'function Test-Owner { Invoke-Wsfcsim $false_ }; $null = Test-Owner'
+        '(1, 2).ForEach({ Invoke-Wsfcsim $false_ })', '$steps = @{ Last = { Invoke-Wsfcsim $false_ } }; & $steps.Last'
+        'class Dropping { static [string] Test($line) { Invoke-Wsfcsim $line; return "" } }; $text = [Dropping]::Test($false_)'
     ) {
         $ErrorActionPreference = 'Stop'
         $script = [scriptblock]::Create($_)
@@ -68,6 +70,10 @@ Describe 'Assertions' {
         '$all = foreach ($i in 1) { Invoke-Wsfcsim $false_ }; $all', 'while (Invoke-Wsfcsim $false_) { "check failed"; break }'
         'function Test-Owner { Invoke-Wsfcsim $false_ }; $text = Test-Owner; $text'
         '"check failed" | Where-Object { Invoke-Wsfcsim $false_ }'
+        '@("check failed").Where({ Invoke-Wsfcsim $false_ })', '$all = @(1).ForEach{ Invoke-Wsfcsim $false_ }; $all'
+        '(1 | Select-Object @{ Name = "Text"; Expression = { Invoke-Wsfcsim $false_ } }).Text'
+        'class Returning { static [string] Test($line) { return Invoke-Wsfcsim $line } }; $text = [Returning]::Test($false_); $text'
+        'Invoke-Wsfcsim $false_ -ErrorAction Ignore'
     ) {
         $ErrorActionPreference = 'Stop'
         & ([scriptblock]::Create($_)) | Should -BeLike 'check failed*'

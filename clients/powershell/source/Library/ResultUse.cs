@@ -63,6 +63,18 @@ namespace Wsfcsim
         private static bool IsNamed(Ast command, params string[] names) =>
             names.Contains((command as CommandAst)?.GetCommandName(), StringComparer.OrdinalIgnoreCase);
 
+        private static bool IsWord(Ast name, params string[] words) =>
+            words.Contains((name as StringConstantExpressionAst)?.Value, StringComparer.OrdinalIgnoreCase);
+
+        private static bool IsCalculatedProperty(Ast value) =>
+            value.Parent is HashtableAst table
+            && table.KeyValuePairs.Any(pair =>
+                pair.Item2 == value && IsWord(pair.Item1, "Expression", "Expr", "Exp", "Ex", "E")
+            );
+
+        private static bool IsInMethod(Ast part) =>
+            part is ScriptBlockAst ? part.Parent?.Parent is FunctionMemberAst : IsInMethod(part.Parent);
+
         private static bool IsNull(Ast target) =>
             target is VariableExpressionAst variable
             && variable.VariablePath.UserPath.Equals("null", StringComparison.OrdinalIgnoreCase);
@@ -87,6 +99,7 @@ namespace Wsfcsim
                 AssignmentStatementAst assignment => UsedUnless(IsNull(assignment.Left)),
                 ConvertExpressionAst cast => UsedUnless(cast.StaticType == typeof(void)),
                 IfStatementAst or LabeledStatementAst when part is PipelineBaseAst => Fate.Used,
+                ReturnStatementAst when IsInMethod(part) => Fate.Used, // a method drops all other output
                 ScriptBlockAst block => FateOfBlock(block),
                 ParenExpressionAst or SubExpressionAst or ArrayExpressionAst => FateOf(part.Parent),
                 ExpressionAst or CommandAst or CommandParameterAst or ThrowStatementAst => Fate.Used,
@@ -100,6 +113,9 @@ namespace Wsfcsim
             {
                 CommandAst command when IsNamed(command, Filters) => Fate.Used,
                 CommandAst command when IsNamed(command, BlockRunners) => FateOf(command),
+                InvokeMemberExpressionAst call when IsWord(call.Member, "Where") => Fate.Used,
+                InvokeMemberExpressionAst call when IsWord(call.Member, "ForEach") => FateOf(call),
+                CommandExpressionAst value when IsCalculatedProperty(value.Parent) => Fate.Used,
                 _ => Fate.Returned,
             };
     }
