@@ -58,9 +58,12 @@ static bool say(struct text *error, const char *sentence) {
   return false;
 }
 
-static bool set_up(struct browser *browser, const char *name,
+static bool set_up(struct browser *browser, const char *name, const struct scenario_file *file,
                    const struct scenario_command *command, struct text *error) {
-  if (browser_play(browser, command->text, true))
+  browser->scenario->file = file;
+  bool ok = browser_play(browser, command->text, true);
+  browser->scenario->file = NULL;
+  if (ok)
     return true;
   text_format(error, "%s:%zu: %s", name, command->line, browser->scenario->error);
   return false;
@@ -77,7 +80,7 @@ static bool set_up_lab(struct browser *browser, const struct browser_source *sou
     return say(error, "out of memory");
   browser->source_digest = lab->digest;
   for (size_t i = 0; i < lab->setup.count; i++)
-    if (!set_up(browser, source->name, lab->setup.items[i], error))
+    if (!set_up(browser, source->name, &lab->file, lab->setup.items[i], error))
       return false;
   return true;
 }
@@ -94,7 +97,7 @@ static bool set_up_scenario(struct browser *browser, const struct browser_source
     browser->options.defaults_given =
         release_defaults_find(assumed->release, &browser->options.defaults);
   for (size_t i = 0; ok && i < file.count; i++)
-    ok = set_up(browser, source->name, &file.commands[i], error);
+    ok = set_up(browser, source->name, &file, &file.commands[i], error);
   browser->source_digest = file.digest;
   scenario_file_free(&file);
   return ok;

@@ -98,7 +98,10 @@ static bool replay(struct browser *browser, size_t from, size_t to) {
   reach(browser, from);
   for (size_t i = from; i < to; i++) {
     const char *line = browser->transcript.lines[i].command;
-    if (!execute(browser, line))
+    browser->scenario->accepts_any_value = true; /* the line's file is not known now */
+    bool ok = execute(browser, line);
+    browser->scenario->accepts_any_value = false;
+    if (!ok)
       return false;
     announce(browser, line);
     reach(browser, i + 1);

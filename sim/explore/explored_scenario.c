@@ -22,6 +22,7 @@ static struct scenario *carry_out(const char *path, const struct scenario_file *
     snprintf(error, room, "out of memory");
     return NULL;
   }
+  scenario->file = file;
   for (size_t i = 0; i < file->count; i++) {
     const struct scenario_command *command = &file->commands[i];
     text_clear(&scenario->output);

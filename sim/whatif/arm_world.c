@@ -85,6 +85,7 @@ static bool run_study_line(struct scenario *scenario, const struct study *study,
 /* Runs a range of the study's commands.  Outside a trial, a refusal is an error. */
 static bool carry_out(struct scenario *scenario, const struct study *study,
                       const struct lines_to_run *lines, char *error, size_t room) {
+  scenario->file = &study->file;
   for (size_t i = lines->part.first; i < lines->part.first + lines->part.count; i++) {
     const struct scenario_command *command = &study->file.commands[i];
     if (study_is_setting(command->text))

@@ -487,6 +487,20 @@ Test(browser, the_cluster_outgrows_the_first_limits) {
   assert_scenario_repeats();
 }
 
+Test(browser, a_check_may_name_a_later_host_also_when_the_limits_grow) {
+  struct text lines = {0};
+  text_add(&lines, "host A memory=64GiB\nNew-Cluster -Name LAB -Node A\n"
+                   "check group \"Cluster Group\" OwnerNode not SPARE\n");
+  cr_assert_not(try_open(text_get(&lines), NULL));
+  assert_has(text_get(&said), "there is no host 'SPARE'");
+  text_add(&lines, "host SPARE memory=64GiB\n");
+  for (int i = 0; i < 140; i++)
+    text_format(&lines, "New-VM VM%d -ComputerName A -NoVHD\n", i);
+  cr_assert(try_open(text_get(&lines), NULL), "%s", text_get(&said));
+  assert_has(run("check group \"Cluster Group\" OwnerNode not TYPO"), "there is no host");
+  text_free(&lines);
+}
+
 /* The frame without its cursor, which comes first. */
 static char *picture(void) {
   struct text text = {0};

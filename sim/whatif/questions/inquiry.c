@@ -141,7 +141,10 @@ bool inquiry_open(struct inquiry *inquiry, const struct study *study, const char
   verdict->converted = study_has_doubt(study, DOUBT_CONVERTED);
   add_doubts(study, false, verdict);
   struct sandbox *sandbox = &inquiry->sandbox;
-  if (!sandbox_open(sandbox, inquiry->base, stop) || !sandbox_begin(sandbox, inquiry->base) ||
+  if (!sandbox_open(sandbox, inquiry->base, stop))
+    return false;
+  sandbox->scenario->file = &study->file; /* the sandbox repeats lines of the study */
+  if (!sandbox_begin(sandbox, inquiry->base) ||
       !sandbox_run(sandbox, text_get(&inquiry->preparation)))
     return sandbox_fail(sandbox, sandbox->error);
   capacity_describe(world_cluster(sandbox->world), starts_off_vms,
