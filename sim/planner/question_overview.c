@@ -141,10 +141,6 @@ static bool simulate(const struct turn *turn, const struct short_question *asked
       .seed = request->seed,
       .shards = 1};
   study.built = cluster->world;
-  if (ok && study.question == STUDY_NO_QUESTION) {
-    text_add(&cluster->error, "there is no cluster: expected New-Cluster");
-    ok = false;
-  }
   ok = ok && findings_open(&findings, &study, request->seed, false) &&
        (question.year && request->run_year != NULL
             ? request->run_year(request->runner, &findings, &trials, &request->progress, error,
@@ -254,6 +250,10 @@ static bool prepare(struct turn *turn) {
   turn->report->hypervisor = input->hypervisor;
   turn->report->overcommitted = input->overcommitted;
   turn->report->standalone = input->standalone;
+  if (ok && capacity_nodes(world_cluster(input->world)) == 0) {
+    text_add(&input->error, "there is no cluster: expected New-Cluster");
+    ok = false;
+  }
   ok = ok && (input->new_hosts
                   ? size_and_build(turn)
                   : report_subject_build(&overview->subject, &turn->asked, NULL, turn->report));

@@ -324,7 +324,8 @@ bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome
     pass_time(arm, horizon);
   if (arm->arm->guess.kind == GUESS_SECOND_YEAR) {
     outage_watch_restart(&arm->watch);
-    pass_time(arm, horizon + arm->study->horizon);
+    if (horizon + arm->study->horizon >= world_now(scenario->world))
+      pass_time(arm, horizon + arm->study->horizon);
   }
   finish(arm, seed, outcome);
   trial_problems_of_faults(&problems, arm->study, scenario->world);

@@ -241,8 +241,13 @@ bool loss_sets_parse(struct loss_sets *sets, const struct cluster *cluster, cons
   bool ok = true;
   sets->any = 0;
   sets->count = 0;
-  if (strncmp(text, "any:", 4) == 0 && cluster_find(cluster, OBJECT_NODE, text) == CLUSTER_NONE &&
-      (!quantity_parse(text + 4, QUANTITY_COUNT, &any) || any == 0 || any > nodes)) {
+  bool has_count =
+      strncmp(text, "any:", 4) == 0 && cluster_find(cluster, OBJECT_NODE, text) == CLUSTER_NONE;
+  if (nodes == 0 && (has_count || any > 0)) {
+    (void)snprintf(error, size, "--lose: there is no cluster: expected New-Cluster");
+    return false;
+  }
+  if (has_count && (!quantity_parse(text + 4, QUANTITY_COUNT, &any) || any == 0 || any > nodes)) {
     (void)snprintf(error, size, "--lose: '%s': expected any:1 to any:%u", text, nodes);
     return false;
   }
