@@ -17,6 +17,20 @@
 #endif
 
 #ifdef __cplusplus
+/* libstdc++'s std::to_wstring() passes a long of 64 bits to __to_xstring() with %ld or %lu, which
+ * read 32 bits here, as on Windows.  For integers it prefers this overload, which must precede
+ * <string>.  A macro would also rename a program's own to_wstring(). */
+namespace __gnu_cxx {
+template <class String, class Print, class Char, class Integer, class = decltype(Integer() % 2)>
+String __to_xstring(Print, size_t, const Char *, Integer number) {
+  char digits[sizeof "18446744073709551615"];
+  int count = number > 0
+                  ? snprintf(digits, sizeof digits, "%llu", static_cast<unsigned long long>(number))
+                  : snprintf(digits, sizeof digits, "%lld", static_cast<long long>(number));
+  return String(digits, digits + count);
+}
+} // namespace __gnu_cxx
+
 #include <string>
 /* libstdc++.so instantiates std::wstring for a 32-bit wchar_t, so instantiate it again here. */
 template class std::basic_string<wchar_t>;

@@ -1,0 +1,10 @@
+if(TARGET clusapi-win32)
+  separate_arguments(flags UNIX_COMMAND "${CMAKE_C_FLAGS}") # the library's sanitizers, in C++ too
+  add_executable(windows_numbers library/windows_numbers.cpp)
+  target_link_libraries(windows_numbers PRIVATE clusapi-win32)
+  target_compile_options(windows_numbers PRIVATE ${flags})
+  target_link_options(windows_numbers PRIVATE ${flags})
+  add_test(NAME windows_numbers COMMAND windows_numbers)
+  set_tests_properties(windows_numbers PROPERTIES LABELS "quick" TIMEOUT 120)
+  only_for(unit windows_numbers)
+endif()
