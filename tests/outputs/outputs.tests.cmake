@@ -1,0 +1,7 @@
+file(GLOB transcripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*.txt)
+foreach(transcript IN LISTS transcripts)
+  get_filename_component(name ${transcript} NAME_WE)
+  add_test(NAME outputs_${name}
+    COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/compare.sh $<TARGET_FILE:wsfcsim> ${PROJECT_BINARY_DIR}/outputs ${transcript})
+  set_tests_properties(outputs_${name} PROPERTIES LABELS "program" TIMEOUT 600 SKIP_RETURN_CODE 77)
+endforeach()
