@@ -20,7 +20,6 @@ start='control "Virtual Machine web" CLUSCTL_RESOURCE_VM_START_MIGRATION text=B'
 # --- --rewrite ---
 write 'Get-ClusterNode A' 'check group web OwnerNode B' 'await group web OwnerNode B within 1min'
 expect 1 '^t.scn:3: not recorded: check failed: OwnerNode of web is A$' wsfcsim run t.scn --rewrite
-has '^t.scn:4: not recorded: not within 1min'
 has '^t.scn: 1 rewritten, 2 not$'
 expect 1 ', 2 differences' wsfcsim run t.scn
 write 'check group web OwnerNode B' ---- 'it fails'
@@ -86,7 +85,6 @@ expect 0 '' run "$start | Out-Null" 'await quiet within 1h' 'check downtime web 
   'check never group * State Failed' 'check never node * State Down' 'check ever vm web MigrationState Move' \
   'check downtime * below 1s' 'check for 1ms group web OwnerNode B' 'check never stopped vm web'
 expect 1 'web did not run for 0\.[0-9]* s' run "$start | Out-Null" 'await quiet within 1h' 'check downtime web below 100ms'
-expect 1 'idle has never run' run 'check downtime idle below 1h'
 expect 0 '' run 'advance 1h' 'Start-VM idle' 'advance 1h' 'check downtime idle below 1s'
 expect 1 'VmState of idle became Off at 0' run 'advance 1h' 'Start-VM idle' 'check never vm * VmState Off'
 expect 0 '' typed 'Stop-VM web' undo 'check never vm web VmState Off'

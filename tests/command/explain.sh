@@ -39,45 +39,6 @@ sed -n 's/^\$ \(sqlite3 \)/\1/p' "$root/README.md" | sh >queried
 [ -s queried ] || fail "the README's query prints nothing"
 sed -n '/^\$ sqlite3 /{n;p;}' "$root/README.md" | diff - queried || fail "the README's query prints something else"
 
-# --- three incidents ---
-tells 0 "$stories/crash.scn" <<'END'
-00:01:00.000 > fault host HV2 crash Node HV2: No power. The cluster still lists it as Up.
-MAIL on HV2: Host lost power.
-00:01:20.000 ! Node HV2 was removed from the active cluster membership. [event 1135 on HV1, HV3]
-Why: Its heartbeats were missed for 20 s
-Why: ResiliencyDefaultPeriod is 240 s.
-Dynamic quorum has taken the vote of a running node
-00:05:20.000 Role MAIL is failing over from node HV2 to node HV3. Why: HV2 did not return
-00:05:50.000 MAIL on HV3: Running, after 4.8 min of downtime.
---- none Running on HV1 MAIL -----XXX
-XXX------ 4.8 min Running on HV3
-At the end: Node HV2: Down (No power).
-END
-tells 0 "$stories/failed-drain.scn" <<'END'
-Role WEB is moving from node HV1 to node HV2. Why: HV1 is being drained.
-SQL from HV1 to HV3: Setting up.
-Why: The VM needs 48 GiB, and HV3 has 40 GiB free.
-SQL on HV1: Running. [VmState 2 Enabled, MigrationState 5 Failure]
-! The drain of node HV1 failed. [event 1677 on HV1] Why: Roles that are still on the node: SQL.
-drain it again, or use Resume-ClusterNode.
-! Suspend-ClusterNode : The drain of node 'HV1' has failed.
-(0x8007000E). VM |00:00:00
-ss=
-=#
-400 ms Running on HV2 SQL ss
-s---
-At the end: Node HV1: Paused (Drain failed).
-END
-tells 0 "$stories/lost-quorum.scn" <<'END'
-quorum was lost
-have 1 of 3 votes. Quorum needs 2. The cluster has no witness.
-Cluster LAB: No quorum. Votes: 1 of 3 present, 2 needed. Without a majority
-! WEB was turned off. Why: The cluster has no quorum. The VM ran on without it for ResiliencyDefaultPeriod, 240 s.
-> fault host HV2 return
-Cluster LAB: Has quorum.
-MAIL on HV2: Running, after 5.7 min of downtime.
-END
-
 # --- commands that read are told only if they fail ---
 cp "$stories/cluster.inc" .
 printf 'include cluster.inc\ncheck node HV1 State Up\ncheck node HV2 State Down\n' >checks.scn

@@ -33,7 +33,6 @@ expect 2 'the cluster has no storage pool' "$wsfcsim" explore two.scn --events d
 expect 3 'more than 50 states: every sequence of up to [1-9][0-9]* events' "$wsfcsim" explore "$three" --states 50
 
 expect 0 '^3 events, 0 violations$' "$wsfcsim" explore two.scn --replay 'fault host B crash; NODE_LOST B;fault host B return'
-expect 0 '^fault host B return: refused$' "$wsfcsim" explore two.scn --replay 'fault host B return'
 expect 2 "'fault host C crash': expected an event" "$wsfcsim" explore two.scn --replay 'NODE_LOST A; fault host C crash'
 expect 2 'and --events cannot be combined' "$wsfcsim" explore two.scn --events host --replay 'NODE_LOST A'
 

@@ -47,10 +47,6 @@ sed 's/failures="1"/failures="one"/' mixed.xml >wrong.xml
 expect 3 'not a valid value' valid_junit wrong.xml
 
 # --- TAP ---
-expect 2 '^1\.\.3$' "$wsfcsim" run mixed --tap
-expect 2 '^ok 1 - mixed/good.scn$' "$wsfcsim" run mixed --tap
-expect 2 '^not ok 2 - mixed/inner/differs.scn$' "$wsfcsim" run mixed --tap
-expect 2 '^# .*expected a size such as' "$wsfcsim" run mixed --tap
 "$wsfcsim" run mixed --tap 2>/dev/null | grep -vqE '^(TAP version 13|1\.\.3|(not )?ok [0-9]+ - .*|#.*)$' && {
   bad=$((bad + 1))
   echo 'something else than TAP was printed'

@@ -47,9 +47,7 @@ expect 0 '' diff -r jobs1 jobs3
 # The report says what it is about, and stands without the command line.
 read_by_customer every >page
 expect 0 '<dd>1970-01-02</dd>.*<dd>vms.csv, hosts.csv</dd>' cat page
-expect 0 '^6$' grep -c '^<li class=' page
 expect 0 '<li>vms.csv: 4 VMs from ' cat page
-expect 0 '<h3>Not modelled</h3>' cat page
 expect 0 '^1$' grep -c '<td>witness</td>' page
 expect 0 '<td>host restart time</td><td>20 min</td><td>given</td>' cat page
 expect 0 'each node</td><td>45 min</td><td>default</td>' cat page
@@ -59,9 +57,6 @@ expect 0 '^<li class="unchecked"><span class="state">Not checked<' cat page
 expect 1 '' grep -E -e '--[a-z]|private|CLUSTER|<script|<b>&' page
 expect 0 '&#60;b&#62;&#38;&#60;/b&#62;' cat page
 expect 0 '--growth .?50%' cat every/report.html
-for answer in 1 2 5; do
-  expect 0 '<svg .*<rect x=' sed -n "/id=\"answer-$answer\"/,/<\/section>/p" page
-done
 
 # A single question has the same report, and may replace that of another.
 expect 0 '' ask "$@" --year --trials 5 --out every

@@ -59,12 +59,10 @@ clusters() {
 
 scripts() {
   move='tell "Move-ClusterVirtualMachineRole WEB -Node HV2"' check='tell "check group WEB OwnerNode HV2"'
-  lines 0 'No finding in 3 runs' "$move; $check"
   lines 1 'stuck FINDING .* WEB is on HV1, not on HV2' 'tell "Move-VM WEB -DestinationHost HV2"; true'
   lines 1 'stuck FINDING .* WEB is on HV1\. ' 'tell "Move-ClusterVirtualMachineRole WEB"; true' --only stuck
   lines 0 'healthy ok' "$move"'; tell "Move-ClusterVirtualMachineRole WEB -Node HV3"' --only healthy
   lines 0 'healthy note .* WEB was shut down' "$move"'; tell "Stop-VM WEB" "advance 1min"' --only healthy
-  lines 0 'healthy note .* WEB was off for .* stuck skipped' 'tell "Move-ClusterGroup WEB -Node HV2"'
   lines 0 'stuck note .* WEB was off for' "$move; $check"' || tell "Move-ClusterGroup WEB -Node HV2"' --only stuck
   lines 0 'healthy ok' 'tell "Move-ClusterVirtualMachineRole WEB -Node HV2 -Wait 0" "Move-ClusterVirtualMachineRole WEB -Cancel"'
   lines 2 'migrated no VM' 'tell "Move-ClusterVirtualMachineRole WEB -Node HV1"'

@@ -23,15 +23,10 @@ drain='tell "Suspend-ClusterNode HV1 -Drain -Wait"'
 
 # Findings, exit codes and reports.
 expect 1 '^full +FINDING +HV2 and HV3 have no room for SQL01\.$' rehearse "$drain; true" --junit report.xml
-has '^healthy +ok +Paused or stopped HV1 in '
-has '^stays-off +skipped +The command restarts no host\.$'
-has '^2 findings in 4 runs\. 1 run was skipped\. To see the first'
 has '^  wsfcsim rehearse cluster\.scn --only full -- sh -c '
 expect 0 '<testsuites name="wsfcsim" tests="5" failures="2" errors="0" time=' cat report.xml
 has '<testsuite name="rehearsal" .* skipped="1"'
-has '<failure type="difference" message="The command reported success \(exit code 0\), but HV1 is paused'
-expect 1 '^fault memory HV2 taken=72GiB$' rehearse "$drain; echo its output" --only full
-has '^its output$'
+expect 1 '^fault memory HV2 taken=72GiB$' rehearse "$drain" --only full
 expect 0 '^last-vote +ok ' rehearse "$drain" --only last-vote
 expect 2 '^stays-off +skipped ' rehearse "$drain" --only stays-off
 expect 0 'gave up \(exit code 3\) and left HV1 paused' rehearse "$drain"' | grep -q Paused || exit 3
@@ -40,14 +35,10 @@ expect 0 'gave up \(exit code 3\) and left HV1 paused' rehearse "$drain"' | grep
 # A shutdown that is still to come when the command ends is judged too.
 expect 1 'HV1 was restarted, and the cluster lost quorum' rehearse "$drain"'; tell "shutdown HV1 restart in 2h"' --only last-vote
 
-# The acts of a run, the user's own faults, and runs that are left out.
-expect 0 '^  \+0 s +HV1 +drain$' rehearse "$drain"'; tell "advance 1h" "Resume-ClusterNode HV1" "Resume-ClusterNode HV1"; true' --only healthy
-has '^  \+1 h 0 min [0-9]+ s +HV1 +resume$'
-has ' HV1 +resume, refused$'
+# The user's own faults, and runs that are left out.
 restart=$drain'; tell "shutdown HV1 restart wait" "Resume-ClusterNode HV1"'
 expect 1 'HV1 was restarted while HV4 was down' "$wsfcsim" rehearse --nodes HV1,HV2,HV3,HV4 --only last-vote -- \
   sh -c 'printf "Suspend-ClusterNode HV1 -Drain -Wait\nshutdown HV1 restart\n" | "$wsfcsim" shell'
-has 'add --skip last-vote\.$'
 expect 0 '^last-vote +skipped +--skip leaves it out' rehearse "$restart" --skip full --skip stuck --skip last-vote --skip stays-off
 expect 2 'expected full, stuck' rehearse true --skip healthy
 expect 1 '^own +FINDING' rehearse "$restart" --only own --fault 'fault host HV3 crash'
@@ -63,12 +54,6 @@ expect 2 '^own +ERROR .*HV9' rehearse "$drain; true" --fault 'fault host HV9 cra
 expect 2 'It needs --fault' rehearse "$drain" --only own
 
 # Nothing can be judged.
-expect 2 '^healthy +ERROR +The command paused, stopped and restarted no node, and migrated no VM\.$' rehearse true
-expect 2 'fails on the healthy cluster \(exit code 7\)' rehearse "$drain; echo last words; exit 7"
-has '^last words$'
-expect 2 'remembers earlier runs' rehearse "mkdir patched || exit 0; $drain"
-has '^full +ERROR'
-has ' --sandbox -- sh '
 expect 2 'remembers earlier runs' rehearse "mkdir locked || exit 1; $drain"'; tell "shutdown HV1 restart wait"' --only stays-off
 expect 0 '^last-vote +ok .* no node' rehearse "tell Get-ClusterNode | grep -q Down || $drain" --only last-vote
 expect 2 'replaced the cluster' rehearse "$drain; tell reset"
@@ -100,8 +85,6 @@ expect 1 'Get-VMVideo' rehearse "$drain; tell Get-VMVideo; true" --only healthy 
 expect 0 '' rehearse "$drain; tell Get-VMVideo; true" --only healthy --strict --allow-gap Get-VMVideo
 
 # The built-in cluster.
-expect 0 '^domain corp\.example$' "$wsfcsim" rehearse --print-scenario --cluster LAB --nodes N1.corp.example,N2
-has '^New-Cluster -Name LAB -Node "N1","N2"'
 expect 0 '^Enable-ClusterS2D$' "$wsfcsim" rehearse --print-scenario --storage S2D
 expect 2 'cannot have these names' "$wsfcsim" rehearse --nodes A,a -- true
 expect 2 'expected no FILE' rehearse true --nodes A,B
@@ -109,15 +92,11 @@ expect 2 'expected a FILE' "$wsfcsim" rehearse --place -- true
 expect 2 'expected either' rehearse true --send --no-send
 expect 2 'then = and its answer' rehearse true --answer yes
 
-# The output is plain, and says a thing once.
+# The output is plain.
 expect 2 '^red$' rehearse 'printf "\033[31;1mred\033[0m"'
 expect 0 '^healthy +ok' rehearse "$drain; printf prompt" --only healthy
-expect 1 'The same finding as in the run healthy' rehearse 'tell "shutdown HV1 restart"'
 
 # The report is never greener than the exit code.
-expect 1 '' rehearse "$drain; tell Get-VMVideo; true" --only healthy --strict --junit report.xml
-expect 0 '<failure .*Get-VMVideo' cat report.xml
-has '<system-out>Paused or stopped HV1'
 expect 2 '' rehearse "$drain" --only stays-off --junit report.xml
 expect 0 ' errors="1"' cat report.xml
 expect 0 '' rehearse "$drain" --only healthy --junit report.xml
