@@ -9,10 +9,13 @@ if(WSFCSIM_HAS_GOLD)
   string(APPEND CMAKE_EXE_LINKER_FLAGS " -fuse-ld=gold")
 endif()
 
-# The preset release-tests has every test.  A test's label says where else it runs:
-#   quick      a unit test: also in the preset dev, with the sanitizers
-#   program    starts programs over and over: with the sanitizers only in tools/test --full
-#   optimised  nowhere else: long walks, and checks of the sources
+# The preset release-tests has every test.  One label says whether a test also runs in the preset dev, with the sanitizers:
+#   quick      a unit test: yes, in tools/test --full
+#   program    it starts programs over and over: in tools/test --release, and some in --full (queue/parts.cmake)
+#   optimised  never: long walks, and checks of the sources
+# Two further labels are set at the end of this file:
+#   slow              tools/test leaves it to --full
+#   static-libraries  it needs the libraries as they are installed, with one object for each source
 # WSFCSIM_TESTS=UNIT builds the programs of the label "program" only for the target program_tests.
 add_custom_target(unit_tests)
 add_custom_target(program_tests)
@@ -76,9 +79,6 @@ add_test(NAME scenarios
   COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/checks/scenario_sample.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR}
     $<IF:${has_sanitizers},4,1>)
 set_tests_properties(scenarios PROPERTIES LABELS "quick")
-add_test(NAME digests
-  COMMAND ${CMAKE_COMMAND} -E env WSFCSIM=$<TARGET_FILE:wsfcsim> sh ${PROJECT_SOURCE_DIR}/tools/digests)
-set_tests_properties(digests PROPERTIES LABELS "program")
 add_test(NAME calibration_report
   COMMAND ${CMAKE_COMMAND} -E env WSFCSIM=$<TARGET_FILE:wsfcsim> sh ${PROJECT_SOURCE_DIR}/tools/calibration_report)
 set_tests_properties(calibration_report PROPERTIES LABELS "program")
@@ -165,7 +165,7 @@ endif()
 
 # --- fuzz corpus, replayed without libFuzzer ---
 foreach(name scenario_fuzz control_buffer_fuzz dispatcher_fuzz hardware_edit_fuzz file_path_fuzz loss_sets_fuzz shard_fuzz database_fuzz
-    inventory_fuzz workbook_fuzz name_map_fuzz collector_fuzz measured_fuzz)
+    inventory_fuzz workbook_fuzz name_map_fuzz collector_fuzz measured_fuzz gap_lines_fuzz)
   add_executable(${name}_replay fuzz/${name}.c fuzz/replay.c)
   target_link_libraries(${name}_replay PRIVATE wsfcsim-whatif wsfcsim-estate wsfcsim-calibrate)
   file(GLOB corpus CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus/${name}/*)
@@ -295,7 +295,7 @@ if(TARGET clusapi-win32)
   if(NOT CMAKE_C_FLAGS MATCHES "sanitize|coverage") # both compilers must be able to link the library
     add_test(NAME replaced_functions COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/library/replaced_functions.sh
       $<TARGET_FILE:clusapi-win32> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/replaced_functions)
-    set_tests_properties(replaced_functions PROPERTIES LABELS "optimised;thorough" TIMEOUT 300)
+    set_tests_properties(replaced_functions PROPERTIES LABELS "optimised" TIMEOUT 300)
   endif()
 endif()
 
@@ -333,6 +333,24 @@ foreach(registration IN LISTS registrations)
   include(${registration})
 endforeach()
 
-# tools/test leaves these to --thorough: they need one object for each source, are linters, or take long.
-set_property(TEST install released_interface symbols format lint lint_must_fail safe_runs conformance_kit
-  restore_files APPEND PROPERTY LABELS thorough)
+set(slow_tests
+  # They compile programs, or are linters.
+  install released_interface symbols replaced_functions manual_c_tutorial manual_migration_csharp format lint
+  # They have many cases.
+  safe_runs conformance_kit restore_files small_world_test random_sessions generator_test write_back_test formats fault_matrix
+  allocation_sweep storage_sweep refusal_sweep commit_sweep
+  # They play the scenarios once more.
+  kept_rows dashboard_scenarios reports outage_view sliced_scenarios logged_changes
+  # They test the tools.
+  queue build_cache launcher fetch_powershell units
+  digests_must_fail layers_must_fail lint_must_fail requirements_must_fail symbols_must_fail)
+
+function(add_label label)
+  foreach(name IN LISTS ARGN)
+    if(TEST ${name}) # some tests exist only in some builds
+      set_property(TEST ${name} APPEND PROPERTY LABELS ${label})
+    endif()
+  endforeach()
+endfunction()
+add_label(slow ${slow_tests} ${tests_of_older_releases})
+add_label(static-libraries install released_interface symbols manual_c_tutorial)

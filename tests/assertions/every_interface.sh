@@ -7,7 +7,6 @@ build=$1 root=$2 work=$3
 here=$root/tests/assertions
 rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
 . "$root/tests/support/expect.sh"
-. "$root/tests/support/sample.sh"
 cp "$here/cluster.scn" .
 PATH=$build:$PATH
 run_lines=$build/tests/run_lines
@@ -49,15 +48,7 @@ else
   echo 'HTTP is left out: it needs python3 and libmicrohttpd'
 fi
 
-# The quick level takes the plain check and await, and one more row.
-rows() {
-  grep -v '^#' "$here/pairs.txt" >all
-  [ "${WSFCSIM_TEST_LEVEL-}" = quick ] || { cat all && return; }
-  head -n 2 all
-  sed 1,2d all | sampled_lines $(($(wc -l <all) - 2))
-}
-
-rows >chosen
+grep -v '^#' "$here/pairs.txt" >pairs
 count=0
 while IFS=';' read -r before holds fails real; do
   count=$((count + 1))
@@ -68,5 +59,5 @@ while IFS=';' read -r before holds fails real; do
     expect 0 '' "$interface" "$before" "$holds" </dev/null
     expect 1 'check failed: |not within ' "$interface" "$before" "$fails" </dev/null
   done
-done <chosen
+done <pairs
 [ "$count" -ge 3 ] && [ "$bad" = 0 ]

@@ -13,7 +13,7 @@ cp "$root/.clang-tidy" .
 echo '-std=c11' >compile_flags.txt
 echo HEAD >tools/lint_passed.txt
 level='' cache=''
-lint() { WSFCSIM_TEST_LEVEL=$level WSFCSIM_SAMPLE=2 WSFCSIM_TEST_CACHE=$cache WSFCSIM_ROOT=$work WSFCSIM_BUILD=$work "$root/tools/lint" "$@"; }
+lint() { WSFCSIM_TEST_LEVEL=$level WSFCSIM_TEST_CACHE=$cache WSFCSIM_ROOT=$work WSFCSIM_BUILD=$work "$root/tools/lint" "$@"; }
 
 export GIT_DIR="$work/none" # a tree without history, wherever it lies
 
@@ -38,7 +38,7 @@ rm model/third.h
 # shellcheck disable=SC2016
 printf '#!/bin/sh\necho $1\n' >tools/say
 
-# A sample that misses half.c still checks it if it has changed, or if that is unknown.
+# The level full checks half.c only if it has changed, or if that is unknown.
 if command -v git >/dev/null 2>&1; then
   echo say >tools/lint_exempt.txt
   level=full
@@ -47,6 +47,9 @@ if command -v git >/dev/null 2>&1; then
   git init -q .
   git add . && git -c user.name=Test -c user.email=test@example.org -c commit.gpgsign=false commit -qm Start
   expect 0 '^0 C files' lint
+  level=release
+  expect 1 'half.c:1:' lint
+  level=full
   echo '/* changed */' >>model/half.c
   expect 1 'half.c:1:' lint
   level='' GIT_DIR=$work/none

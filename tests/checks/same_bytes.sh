@@ -1,6 +1,6 @@
 #!/bin/sh
 # Built by clang, every scenario has the listed digest.  Other parts of the tests check that for gcc: the test
-# "digests" with optimisation, and additions.sh at -O0.
+# "scenarios" with optimisation, and additions.sh at -O0.
 # Usage: same_bytes.sh ROOT [LEVEL...]; the default is -O0 -O2.
 set -eu
 root=$1

@@ -4,5 +4,5 @@
 set -eu
 # shellcheck source=tests/support/sample.sh
 . "$2/tests/support/sample.sh"
-[ "$(one_in "$3" "$3")" != 1 ] || exec sh "$2/tests/checks/all_scenarios.sh" "$2" "$1"
-find "$2/scenarios" -name '*.scn' | LC_ALL=C sort | sampled_lines "$(one_in "$3" "$3")" | tr '\n' '\0' | xargs -0 "$1" run
+[ "$(one_in "$3")" != 1 ] || exec sh "$2/tests/checks/all_scenarios.sh" "$2" "$1"
+find "$2/scenarios" -name '*.scn' | LC_ALL=C sort | sampled_lines "$3" | tr '\n' '\0' | xargs -0 "$1" run

@@ -41,7 +41,7 @@ compare() {
   ' view story
 }
 
-find "$root/scenarios" -name '*.scn' | LC_ALL=C sort | sampled_lines "$(one_in 8 2)" |
+find "$root/scenarios" -name '*.scn' | LC_ALL=C sort | sampled_lines 2 |
   while read -r scenario; do compare "$scenario"; done >compared
 expect 1 '' grep '^different' compared
 expect 0 '' test "$(grep -c '^same .* [1-9][0-9.]*$' compared)" -ge 20

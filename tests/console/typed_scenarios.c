@@ -6,7 +6,6 @@
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/scenario_host.h"
-#include "tests/support/sample.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -159,8 +158,6 @@ int main(int count, char **paths) {
   for (int i = 1 + verbose; i < count; i++) {
     struct scenario_file file;
     char error[512];
-    if (!is_sampled((uint64_t)i, one_in(4, 4)))
-      continue;
     bool is_read = scenario_file_read(paths[i], &file, error, sizeof error);
     if (!is_read)
       puts(error);

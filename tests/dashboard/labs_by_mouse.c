@@ -3,8 +3,7 @@
  *
  * For each command of a solution that changes something, the test takes the menu entry or fills in
  * the dialog that resembles it most, and runs that in its place.  There must be one with the same
- * cmdlet, and the lab must be solved in the end.  WSFCSIM_VERBOSE prints the replacements.
- * A short run tries one lab in four. */
+ * cmdlet, and the lab must be solved in the end.  WSFCSIM_VERBOSE prints the replacements. */
 #include "sim/browser/browser.h"
 #include "sim/labs/lab_description.h"
 #include "sim/requests/world.h"
@@ -12,7 +11,6 @@
 #include "sim/scenario/language/words.h"
 #include "tests/dashboard/line_likeness.h"
 #include "tests/dashboard/watched_scenario.h"
-#include "tests/support/sample.h"
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -366,8 +364,6 @@ static bool solve(const struct lab *lab) {
 int main(int argc, char **argv) {
   unsigned solved = 0, failed = 0, need_console = 0;
   for (int i = 1; i < argc; i++) {
-    if (!is_sampled((uint64_t)i - 1, one_in(4, 1)))
-      continue;
     char error[LAB_ERROR_SIZE];
     struct lab *lab = lab_read(argv[i], error);
     if (lab == NULL) {

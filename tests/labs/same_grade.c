@@ -228,7 +228,7 @@ int main(int count, char **arguments) {
       puts(error);
       return 1;
     }
-    compare_lab(lab, (uint32_t)i, is_sampled((uint64_t)i, one_in(5, 1)));
+    compare_lab(lab, (uint32_t)i, is_sampled((uint64_t)i, one_in(5)));
     lab_free(lab);
   }
   printf("sample %u: %zu attempts, %zu solved, %zu with an interrupted wait; %zu differ\n",

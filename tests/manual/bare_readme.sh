@@ -36,7 +36,7 @@ inside sh -c 'apt-get update && apt-get install -y --no-install-recommends git s
   { tail "$work/log"; exit 77; }
 inside useradd --create-home ann
 echo 'ann ALL=(ALL) NOPASSWD: ALL' >"$system/etc/sudoers.d/ann"
-inside sudo -u ann env PATH=/usr/bin LANG=C.UTF-8 NODE_EXTRA_CA_CERTS=/etc/trusted.crt WSFCSIM_SAMPLE="${WSFCSIM_SAMPLE-}" \
+inside sudo -u ann env PATH=/usr/bin LANG=C.UTF-8 NODE_EXTRA_CA_CERTS=/etc/trusted.crt \
   POWERSHELL_TELEMETRY_OPTOUT=1 POWERSHELL_UPDATECHECK=Off WSFCSIM_POWERSHELL_URL="${MIRROR:?}/powershell.tar.gz" \
   WSFCSIM_POWERSHELL_SHA256="$(sha256sum <"$work/mirror/powershell.tar.gz" | cut -c 1-64)" \
   sh -c 'cd && git clone /tmp/wsfcsim.bundle 2>/dev/null && cd wsfcsim && sh tests/manual/follow_readme.sh'

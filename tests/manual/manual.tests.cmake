@@ -39,11 +39,9 @@ target_compile_definitions(tutorial_sources PRIVATE _GNU_SOURCE CLUSTER_FILE="cl
 if(TARGET clusapi-win32 AND NOT CMAKE_C_FLAGS MATCHES "sanitize|coverage") # other projects must be able to link
   add_test(NAME manual_c_tutorial COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/build_folder.sh ${PROJECT_BINARY_DIR}
     ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/manual_c_tutorial)
-  set_tests_properties(manual_c_tutorial PROPERTIES LABELS "optimised;thorough" TIMEOUT 300)
+  set_tests_properties(manual_c_tutorial PROPERTIES LABELS "optimised" TIMEOUT 300)
 endif()
 
 add_test(NAME generated_pages COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/generated_pages.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR})
-add_test(NAME generated_course COMMAND course_test --filter course/the_manual_lists_it)
-add_test(NAME generated_differences COMMAND differences_test --filter page/is_current)
 add_test(NAME fault_matrix COMMAND ${PROJECT_SOURCE_DIR}/tools/fault_matrix $<TARGET_FILE:wsfcsim>)
-set_tests_properties(fault_matrix generated_pages generated_course generated_differences PROPERTIES LABELS "optimised")
+set_tests_properties(fault_matrix generated_pages PROPERTIES LABELS "optimised")

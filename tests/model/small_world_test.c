@@ -38,7 +38,7 @@ static struct walk_result walk(struct world_shape shape, uint8_t switches, uint3
 
 static bool is_walked_whole(const struct small_world *world) {
   return (world->states != OPEN && world->states <= FIRST_STATES) ||
-         is_sampled((uint64_t)(world - worlds), one_in(13, 7));
+         is_sampled((uint64_t)(world - worlds), one_in(7));
 }
 
 /* renew_small_worlds.sh reads the message. */

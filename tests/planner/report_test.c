@@ -1,4 +1,4 @@
-/* The reports on 200 seeded clusters near their limit.  A short run takes a twentieth of them. */
+/* The reports on 200 seeded clusters near their limit.  The sample is a twentieth of them. */
 #include "model/placement/host_usage.h"
 #include "sim/planner/question_overview.h"
 #include "tests/support/sample.h"
@@ -242,7 +242,7 @@ static bool check_report(unsigned seed, const struct sums *sums,
 }
 
 Test(report, answers_agree_with_each_other_and_with_the_sum_of_the_demand) {
-  uint64_t parts = one_in(PARTS, 1);
+  uint64_t parts = one_in(PARTS);
   unsigned seen[2] = {0};
   for (unsigned seed = 1; seed <= CLUSTERS; seed++) {
     if (!is_sampled(seed, parts))

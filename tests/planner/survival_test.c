@@ -1,4 +1,4 @@
-/* 200 seeded clusters near their limit.  A short run takes a twentieth of them. */
+/* 200 seeded clusters near their limit.  The sample is a twentieth of them. */
 #include "sim/planner/planning_question.h"
 #include "tests/support/sample.h"
 #include "tests/support/test.h"
@@ -172,7 +172,7 @@ static struct answers ask_all(struct lab *lab, unsigned seed, bool confirm) {
 
 Test(survival, rows_and_names_change_nothing_and_lose_confirms_the_plans) {
   for (unsigned seed = 1; seed <= CLUSTERS; seed++) {
-    if (!is_sampled(seed, one_in(PARTS, 1)))
+    if (!is_sampled(seed, one_in(PARTS)))
       continue;
     struct lab lab = make_lab(seed, "plans");
     const struct answers first = ask_all(&lab, seed, true), second = ask_all(&lab, seed, false);
@@ -229,7 +229,7 @@ Test(survival, a_verdict_has_a_caution_exactly_if_an_idle_day_undoes_it) {
   unsigned undone[2] = {0}, in_some_orders = 0;
   for (unsigned seed = 1; seed <= CLUSTERS; seed++) {
     const struct lab lab = make_lab(seed, "day");
-    for (unsigned asked = 0; asked < 2 && is_sampled(seed, one_in(PARTS, 1)); asked++) {
+    for (unsigned asked = 0; asked < 2 && is_sampled(seed, one_in(PARTS)); asked++) {
       unsigned level = 1 + seed % 3;
       const struct reply now = ask_after(&lab, questions[asked], level, "", "");
       if (!now.passes)
@@ -243,7 +243,7 @@ Test(survival, a_verdict_has_a_caution_exactly_if_an_idle_day_undoes_it) {
       in_some_orders += later.survival == SURVIVAL_SOME_ORDERS;
     }
   }
-  cr_expect(one_in(PARTS, 1) > 1 || (undone[0] >= 5 && undone[1] >= 5 && in_some_orders >= 5));
+  cr_expect(one_in(PARTS) > 1 || (undone[0] >= 5 && undone[1] >= 5 && in_some_orders >= 5));
 }
 
 /* --- the oracles --- */
@@ -410,10 +410,10 @@ Test(survival, the_verdict_equals_that_of_trying_every_order) {
   cr_assert(empty != NULL && sandbox_open(&sandbox, empty, NULL));
   for (unsigned seed = 1; seed <= CLUSTERS; seed++) {
     struct lab lab = make_lab(seed, "orders");
-    if (is_sampled(seed, one_in(PARTS, 1)))
+    if (is_sampled(seed, one_in(PARTS)))
       compare_with_oracles(&lab, seed, &sandbox, empty, seen);
   }
-  for (size_t i = 0; one_in(PARTS, 1) == 1 && i <= SURVIVAL_NEVER; i++)
+  for (size_t i = 0; one_in(PARTS) == 1 && i <= SURVIVAL_NEVER; i++)
     check_row(i, seen[i] >= 20);
   sandbox_close(&sandbox);
   world_destroy(empty);

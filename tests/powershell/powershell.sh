@@ -1,21 +1,15 @@
 #!/bin/sh
 # The PowerShell modules, with Pester in one PowerShell.  Exits with 77 and a reason where there is none.
-# Usage: powershell.sh ROOT LIBRARY WORK [TEST_FILE | N/OF [NAMES]]
+# Usage: powershell.sh ROOT LIBRARY WORK [TEST_FILE...]
 #   LIBRARY  libclusapi.so.0 of the build to test
 #   WORK     the folder of tools/build/pwsh and tools/build/pester
-#   N/OF     runs one test file in OF, and N selects which
-#   NAMES    a regular expression for further files, without .Tests.ps1
 # WSFCSIM_TEST_MODULES names a folder of installed modules to test instead of the checkout's.
 set -u
-root=$1 library=$2 work=$3 tests=${4:-$1/tests/powershell}
+root=$1 library=$2 work=$3
+shift 3
+[ $# -gt 0 ] || set -- "$root/tests/powershell"
+tests=$(printf '%s\n' "$@")
 tested=${WSFCSIM_TEST_MODULES:-$root/clients/powershell}
-# shellcheck source=tests/support/sample.sh
-. "$root/tests/support/sample.sh"
-all_files() { find "$root/tests/powershell" -name '*.Tests.ps1' | LC_ALL=C sort; }
-case $tests in
-*[!0-9/]*) ;;
-*) tests=$({ all_files | sampled_lines "${4#*/}" "${4%/*}"; all_files | grep -E "/(${5:-/})\.Tests\.ps1\$"; } | LC_ALL=C sort -u) ;;
-esac
 mkdir -p "$work"
 
 skip() {

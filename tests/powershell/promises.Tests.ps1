@@ -1,4 +1,4 @@
-# One cheap test for each promise of the README that needs PowerShell.  tools/test always runs this file.
+# One cheap test for each promise of the README that needs PowerShell.
 BeforeAll { . $PSScriptRoot/../rehearsal/Invoke-Script.ps1 }
 AfterAll { $null = Start-SimulatedCluster -Clock slept }
 

@@ -4,8 +4,6 @@ BeforeDiscovery {
         $manifest = Import-PowerShellDataFile ($body.Path -replace 'psm1$', 'psd1')
         @{ module = $body.Filename -replace '.psm1$'; commands = $manifest.FunctionsToExport + $manifest.AliasesToExport }
     }
-    # The remainder of a division by 12 has selected this file.
-    if ($env:WSFCSIM_TEST_LEVEL -eq 'quick') { $modules = @($modules[[math]::Floor($env:WSFCSIM_SAMPLE / 12) % $modules.Count]) }
 }
 
 BeforeAll {

@@ -1,13 +1,8 @@
 #!/bin/sh
-# Runs one part of tools/test, and records its times for report.sh.  Usage: part.sh WORK NAME DEADLINE COMMAND...
-# DEADLINE is the time, in seconds since 1970, after which the part does not start; 0 if it always does.
-file=$1/parts/$(echo "$2" | tr / _) name=$2 deadline=$3
-shift 3
+# Runs one part of tools/test, and records its times for report.sh.  Usage: part.sh WORK NAME COMMAND...
+file=$1/parts/$(echo "$2" | tr / _) name=$2
+shift 2
 began=$(date +%s)
-if [ "$deadline" != 0 ] && [ "$began" -ge "$deadline" ]; then
-  echo 'no sample starts after 75 minutes'
-  exit 77
-fi
 echo "$$ $name" >"$file.running"
 "$@"
 status=$?

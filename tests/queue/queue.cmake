@@ -1,75 +1,37 @@
 # The functions with which parts.cmake fills the queue of tools/test.  CTest itself reads both files.
-# tools/test sets root, work, level, sample, deadline, cores and changed_files.
+# tools/test sets root, work, level, sample and cores.
 cmake_policy(VERSION 3.25)
-set(levels quick thorough full release)
+set(levels quick full release)
 
 # part(NAME LEVEL [OPTION...] RUN COMMAND...) adds a part that runs at LEVEL and at the higher levels.
 # It exits with 77 if it cannot run here, and its last line says why.
-#   SAMPLE N/OF    It is a rotating sample, which runs if the sample number modulo OF is N.  The level
-#                  "release" runs all of them.  Samples start after the fixed checks, and not after the deadline.
 #   COST SECONDS   Its approximate duration.  Long parts start first, so that none runs alone at the end.
 #   NEEDS PART...  These run before it, also with --only.  If one fails, it does not run.
 #   LOCK NAME      Parts with the same lock never run at the same time.
+#   PACKAGES RING  It needs fewer packages than its level installs: only those of the ring "test" or "lint" in
+#                  prerequisites.sh.  This spares --only the installation of browsers and cross-compilers.
 function(part name lowest)
-  cmake_parse_arguments(PARSE_ARGV 2 part "" "SAMPLE;COST;LOCK" "NEEDS;RUN")
+  cmake_parse_arguments(PARSE_ARGV 2 part "" "COST;LOCK;PACKAGES" "NEEDS;RUN")
   list(FIND levels ${level} run_rank)
   list(FIND levels ${lowest} part_rank)
   if(part_rank EQUAL -1 OR part_UNPARSED_ARGUMENTS)
     message(FATAL_ERROR "${name}: expected a level, options and RUN")
   endif()
-  set(is_in_sample TRUE)
-  set(part_deadline 0)
-  math(EXPR priority "100000 + 0${part_COST}")
-  if(part_SAMPLE)
-    is_sampled(is_in_sample ${part_SAMPLE})
-    set(part_deadline ${deadline})
-    math(EXPR priority "1 + 0${part_COST}")
+  if(NOT part_PACKAGES)
+    set(part_PACKAGES ${lowest})
   endif()
-  set(labels "")
-  if(part_rank LESS_EQUAL run_rank AND is_in_sample)
+  set(labels ${lowest} needs-${part_PACKAGES})
+  if(part_rank LESS_EQUAL run_rank)
     list(APPEND labels in-this-run)
-  elseif(lowest STREQUAL "thorough" AND name MATCHES "^(${changed_parts})$")
-    list(APPEND labels in-this-run for-changed-files)
   endif()
-  if(lowest STREQUAL "thorough")
-    list(APPEND labels thorough)
-  elseif(lowest STREQUAL "full" AND is_in_sample)
-    list(APPEND labels full)
-  endif()
-  if(lowest MATCHES "full|release")
-    list(APPEND labels needs-all-packages)
-  endif()
-  add_test(${name} sh ${root}/tests/queue/part.sh ${work} ${name} ${part_deadline} ${part_RUN})
+  math(EXPR priority "1 + 0${part_COST}")
+  add_test(${name} sh ${root}/tests/queue/part.sh ${work} ${name} ${part_RUN})
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" COST ${priority} SKIP_RETURN_CODE 77
     WORKING_DIRECTORY ${root} FIXTURES_SETUP ${name} FIXTURES_REQUIRED "${part_NEEDS}" RESOURCE_LOCK "${part_LOCK}")
   limit_time(${name} 1800)
 endfunction()
 
-# subject(PATHS [PARTS NAME...] [PESTER NAME...]) adds these parts of the level "thorough", and these Pester files, to a
-# quick run in which a changed file begins with PATHS.  All arguments are regular expressions.
-set(changed_parts none)
-set(changed_pester_files none)
-function(subject paths)
-  cmake_parse_arguments(PARSE_ARGV 1 subject "" "" "PARTS;PESTER")
-  if("\n${changed_files}" MATCHES "\n(${paths})")
-    string(JOIN | parts ${changed_parts} ${subject_PARTS})
-    string(JOIN | files ${changed_pester_files} ${subject_PESTER})
-    set(changed_parts ${parts} PARENT_SCOPE)
-    set(changed_pester_files ${files} PARENT_SCOPE)
-  endif()
-endfunction()
-
-function(is_sampled result fraction)
-  string(REGEX MATCH "^([0-9]+)/([0-9]+)$" fraction ${fraction})
-  math(EXPR distance "${sample} % ${CMAKE_MATCH_2} - ${CMAKE_MATCH_1} % ${CMAKE_MATCH_2}")
-  if(distance EQUAL 0 OR level STREQUAL "release")
-    set(${result} TRUE PARENT_SCOPE)
-  else()
-    set(${result} FALSE PARENT_SCOPE)
-  endif()
-endfunction()
-
-# Without samples a part can take forty times as long.
+# With every case a part can take forty times as long.
 function(limit_time name seconds)
   if(level STREQUAL "release")
     math(EXPR seconds "${seconds} * 40")
@@ -116,9 +78,7 @@ endfunction()
 # test_part(NAME TEST LEVEL [OPTION...]) adds a test of the last read_tests() as a part.
 function(test_part name test lowest)
   part(${name} ${lowest} COST 0${${test}_COST} ${ARGN} RUN ${${test}_command})
-  if(NOT "SAMPLE" IN_LIST ARGN) # the test's own properties say whether it may be skipped
-    set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE -1)
-  endif()
+  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE -1) # the test's own properties say whether it may be skipped
   # ASan marks all the memory that a world reserves, which takes half as long in huge pages.
   set_tests_properties(${name} PROPERTIES WORKING_DIRECTORY ${tests_folder} ${${test}_properties}
     ENVIRONMENT "ASAN_OPTIONS=no_huge_pages_for_shadow=0:$ENV{ASAN_OPTIONS}")

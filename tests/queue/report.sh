@@ -53,18 +53,12 @@ names_where() { results "//testcase[$1]/@name" | grep -o 'name="[^"]*"' | cut -d
 labelled() { ctest --test-dir "$work" -N ${1:+-L "^($1)\$"} </dev/null | sed -n 's/^ *Test *#[0-9]*: //p'; }
 count_left_out() { labelled "${1-}" | grep -cvxFf "$work/names"; }
 
-report_added_parts() {
-  added=$(labelled for-changed-files | grep -v '^build/' | grep -xFf "$work/names" | xargs)
-  [ -z "$added" ] || printf 'added for the files that you have changed: %s\n' "$added"
-}
-
 report_left_out() {
   left_out=$(count_left_out)
   if [ "$left_out" = 1 ]; then printf '1 part was left out'; else printf '%s parts were left out' "$left_out"; fi
   case $left_out:${only:+only}:$level in
   0:*) echo ;;
-  *::quick) echo ": --thorough runs $(count_left_out thorough) of them, --full $(count_left_out 'thorough|full') and --release all" ;;
-  *::thorough) echo ": --full runs $(count_left_out full) of them and --release all" ;;
+  *::quick) echo ": --full runs $(count_left_out full) of them and --release all" ;;
   *) echo ": --release${only:+ without --only} runs all" ;;
   esac
 }
@@ -82,6 +76,10 @@ report_results() {
   names_where '@status="fail"' | sed 's/^/FAILED /'
   blocked=$(names_where "skipped and not($is_skipped)" | grep -c .)
   [ "$blocked" = 0 ] || echo "$blocked of the failed parts did not run, because a part that they need failed"
+  case $(names_where "$is_skipped" | xargs) in
+  *build/powershell*) echo 'The PowerShell modules were not tested, because there is no PowerShell.' ;;
+  *pester/light*) echo 'The Pester tests of the PowerShell modules did not run, because there is no Pester.' ;;
+  esac
   report_left_out
   printf '%s passed, %s failed, %s skipped\n' "$passed" "$failed" "$skipped"
   [ "$failed" = 0 ] && [ "$passed" -gt 0 ]

@@ -94,8 +94,6 @@ also '^All changes were restored.$'
 printf '%s\n' 'Move-ClusterVirtualMachineRole BIG -Node NODE3 -Wait 0' >>standing.scn
 expect 0 "$everything" in_memory all
 
-! is_short_run || finish 'the kit finds deviations'
-
 # --- other clusters ---
 for level in '2008 R2' 2012 2025; do
   echo "level $level" | cat - "$production" >standing.scn

@@ -151,7 +151,6 @@ expect 137 '' with AFTER=OnlineClusterGroup -- run --restore-file mine mine.scn
 expect 0 "^  resource 'Virtual Machine Files': state Online -> Offline$" restore mine --allow-changes
 but_not '^Other changes'
 is_as_before
-! is_short_run || finish 'a run that is cut off can be undone later'
 
 # --- a lost connection; the run tries for ten seconds to get it back ---
 stand "$production"

@@ -160,7 +160,6 @@ expect 2 "'node1' is mapped twice" run --map NODE1=a,node1=b reads.scn
 expect 2 "two names are mapped to 'A'" run --map NODE1=a --map NODE2=A reads.scn
 expect 2 'require --backend win32' "$wsfcsim" run --dry-run reads.scn
 expect 2 'requires --allow-changes' run --restore reads.scn
-! is_short_run || finish "the owner's cluster is safe"
 
 # --- with that permission it is done; --restore undoes it ---
 stand "$production"

@@ -6,7 +6,6 @@ rm -rf "$work"
 mkdir -p "$work"
 cd "$work" || exit 1
 . "$root/tests/support/expect.sh"
-. "$root/tests/support/sample.sh"
 wsfcsim=$build/wsfcsim
 library=$build/tests/libdeviant_clusapi.so
 production=$root/tests/real_cluster/production.scn

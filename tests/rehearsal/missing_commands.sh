@@ -21,7 +21,7 @@ grep -vE '^(#|none%)' "$root/tests/rehearsal/mistakes.txt" | while IFS=% read -r
   set -- "$2" "$3" "$1"
 done >all
 # The first trial is one that the rule must catch, so that no sample passes without it.
-{ echo '4.ps1 Wait Invoke-Restart' && sampled_lines "$(one_in 97 37)" <all; } >trials
+{ echo '4.ps1 Wait Invoke-Restart' && sampled_lines 37 <all; } >trials
 
 bad=0 caught=0
 while read -r script style command; do

@@ -22,7 +22,7 @@ grep -v VM1 three.scn >spare.scn
 awk -F % '!/^#/ {
   split("Wait Polling Remote", styles, " "); split("two three four spare s2d five pool5", clusters, " ")
   for (s = 1; s <= 3; s++) for (c = 1; c <= ($1 == "none" ? 7 : 5); c++) if (clusters[c] ~ $2) print styles[s] FS clusters[c] FS $0
-}' "$here/mistakes.txt" | sampled_lines "$(one_in 79 13)" >trials
+}' "$here/mistakes.txt" | sampled_lines 13 >trials
 
 bad=0
 while IFS=% read -r style cluster mistake _ run verdict steps code; do

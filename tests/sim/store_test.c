@@ -253,7 +253,7 @@ Test(store, damaged_anywhere) {
   size_t size = fread(bytes, 1, sizeof bytes, file);
   fclose(file);
   unsigned refused = 0, accepted = 0;
-  size_t parts = one_in(5, 1), part = sample_number() % parts;
+  size_t parts = one_in(5), part = sample_number() % parts;
   for (size_t at = 331 * part; at < size; at += 331 * parts) {
     file = fopen(path, "r+b");
     fseek(file, (long)at, SEEK_SET);

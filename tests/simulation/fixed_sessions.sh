@@ -3,6 +3,6 @@
 set -eu
 # shellcheck source=tests/support/sample.sh
 . "$2/tests/support/sample.sh"
-of=$(one_in "$3" "$3")
+of=$(one_in "$3")
 count=$(((2000 + of - 1) / of))
 exec "$1" --seed "$((${WSFCSIM_SAMPLE:-0} % of * count + 1))" --sessions "$count" --database-every 10

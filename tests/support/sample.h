@@ -1,6 +1,6 @@
-/* Long tests check a sample of their cases.  tools/test sets WSFCSIM_TEST_LEVEL, which decides the
- * size of the sample, and WSFCSIM_SAMPLE, which selects its cases.  sample.sh does the same for
- * scripts. */
+/* A test with many cases has two sizes: a fixed sample, and every case.  tools/test sets
+ * WSFCSIM_TEST_LEVEL, which decides between them.  WSFCSIM_SAMPLE selects the cases of the sample,
+ * and is 0 by default.  sample.sh does the same for scripts. */
 #ifndef TESTS_SUPPORT_SAMPLE_H
 #define TESTS_SUPPORT_SAMPLE_H
 
@@ -14,15 +14,10 @@ static inline uint64_t sample_number(void) {
   return sample != NULL ? strtoull(sample, NULL, 10) : 0;
 }
 
-/* Returns `quick` at the levels quick and thorough, and `full` at the level full.  At the level
- * release, and without a level, it returns 1: every case is checked. */
-static inline uint64_t one_in(uint64_t quick, uint64_t full) {
+/* Returns `of`.  At the level release, and without a level, it returns 1 for every case. */
+static inline uint64_t one_in(uint64_t of) {
   const char *level = getenv("WSFCSIM_TEST_LEVEL");
-  if (level == NULL)
-    return 1;
-  if (strcmp(level, "quick") == 0 || strcmp(level, "thorough") == 0)
-    return quick;
-  return strcmp(level, "full") == 0 ? full : 1;
+  return level == NULL || strcmp(level, "release") == 0 ? 1 : of;
 }
 
 /* Whether the case with this number is in a sample of one in `of`. */

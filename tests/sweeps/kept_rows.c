@@ -61,7 +61,7 @@ static void on_command(void *context, uint64_t now, const char *command) {
 int main(int count, char **arguments) {
   unsigned instants = 0, violations = 0, scenarios = 0;
   for (int i = 2; i < count; i++) {
-    if (!is_sampled((uint64_t)i, one_in(4, 4)))
+    if (!is_sampled((uint64_t)i, one_in(4)))
       continue;
     scenarios++;
     struct scenario_file file;

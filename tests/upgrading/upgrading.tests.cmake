@@ -33,6 +33,8 @@ foreach(release 0.3.0 0.4.0 0.5.0 0.6.0 0.7.0)
       ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/release_${suffix} ${release})
     set_tests_properties(release_${suffix} PROPERTIES LABELS "program" TIMEOUT 900)
   endif()
+  list(APPEND tests_of_older_releases ${tests_of_last_release}) # they get the label "slow"
+  set(tests_of_last_release browser_work_${suffix} release_${suffix})
 endforeach()
 
 if(NOT JANSSON_FOUND) # the other tests replay journals

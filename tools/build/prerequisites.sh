@@ -1,5 +1,5 @@
 # Installs what a ring needs; sourced by the launchers.
-#   need run | scripts | web | planner | site | package | test | full | mingw | windows | instructions | peer | tasks
+#   need run | scripts | web | planner | site | package | test | lint | full | release | mingw | windows | instructions | peer | tasks
 # Debian and Ubuntu: as root, or through sudo.  Elsewhere it says what is missing.
 
 say() { printf '%s\n' "$*" >&2; }
@@ -90,14 +90,24 @@ missing() {
     command -v git >/dev/null 2>&1 || printf 'git '
     return
   fi
+  if [ "$1" = release ]; then
+    [ "$(id -u)" != 0 ] || command -v slurmctld >/dev/null 2>&1 || printf 'slurm-wlm munge '
+    [ "$(id -u)" != 0 ] || command -v buildah >/dev/null 2>&1 || printf 'buildah '
+    command -v aarch64-linux-gnu-gcc >/dev/null 2>&1 || printf 'gcc-aarch64-linux-gnu '
+    command -v qemu-aarch64-static >/dev/null 2>&1 || printf 'qemu-user-static '
+    return
+  fi
   [ "$1" = run ] && return
   command -v c++ >/dev/null 2>&1 || printf 'g++ '
   [ -e /usr/include/criterion/criterion.h ] || pkg-config --exists criterion 2>/dev/null ||
     printf 'libcriterion-dev '
+  command -v xmllint >/dev/null 2>&1 || printf 'libxml2-utils '
+  # Without it the tests of HTTP and WinRM are skipped.
+  command -v python3 >/dev/null 2>&1 || ! can_install || printf 'python3 '
+  [ "$1" = test ] && return
   command -v shellcheck >/dev/null 2>&1 || printf 'shellcheck '
   command -v clang >/dev/null 2>&1 || printf 'clang '
-  command -v xmllint >/dev/null 2>&1 || printf 'libxml2-utils '
-  [ "$1" = test ] && return
+  [ "$1" = lint ] && return
   # Without it the checks of JavaScript and for macOS are skipped.
   has_npm || ! can_install || printf 'npm '
   command -v gcc >/dev/null 2>&1 || printf 'gcc '
@@ -108,13 +118,9 @@ missing() {
   [ -e /usr/lib/python3/dist-packages/os_win ] || [ -z "$(available python3-os-win)" ] || printf 'python3-os-win '
   [ -e /usr/bin/go ] || printf 'golang-go '
   [ -e /usr/share/gocode/src/github.com/masterzen/winrm ] || printf 'golang-github-masterzen-winrm-dev '
-  [ "$(id -u)" != 0 ] || command -v slurmctld >/dev/null 2>&1 || printf 'slurm-wlm munge '
-  command -v aarch64-linux-gnu-gcc >/dev/null 2>&1 || printf 'gcc-aarch64-linux-gnu '
-  command -v qemu-aarch64-static >/dev/null 2>&1 || printf 'qemu-user-static '
   # Only root can make a bare system with it; for others that part is skipped.
   [ "$(id -u)" != 0 ] || command -v debootstrap >/dev/null 2>&1 || [ -x /usr/sbin/debootstrap ] ||
     printf 'debootstrap '
-  [ "$(id -u)" != 0 ] || command -v buildah >/dev/null 2>&1 || printf 'buildah '
   # clang's sanitizer and fuzzer runtimes, of the clang that is there or will be
   ls /usr/lib/llvm-*/lib/clang/*/lib/linux/libclang_rt.fuzzer-*.a >/dev/null 2>&1 ||
     printf 'libclang-rt-%sdev ' "$(clang_infix)"
