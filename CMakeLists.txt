@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 project(wsfcsim VERSION 0.8.0 LANGUAGES C DESCRIPTION "Simulator and reference model of Windows failover clusters")
 
-option(WSFCSIM_TESTS "Build the tests (needs Criterion)" OFF)
+option(WSFCSIM_TESTS "Build all tests (needs Criterion); without it, ctest runs only the scenarios" OFF)
 option(WSFCSIM_FUZZ "Build the fuzz entries for libFuzzer (needs clang)" OFF)
 option(WSFCSIM_PGO "Optimise the model and the engine with a profile (gcc on Linux)" OFF)
 option(WSFCSIM_QUICK_BUILD "Optimise fully only the code that users wait for; WSFCSIM_PGO overrides it" OFF)
@@ -255,6 +255,8 @@ endif()
 enable_testing()
 if(WSFCSIM_TESTS)
   add_subdirectory(tests)
+else() # the scenarios need nothing but the program
+  add_test(NAME scenarios COMMAND wsfcsim run scenarios WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endif()
 if(WSFCSIM_FUZZ)
   add_subdirectory(tests/fuzz)

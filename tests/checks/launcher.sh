@@ -113,6 +113,21 @@ expect 0 '^optimised model, plain program$' moved/tools/wsfcsim serve large.scn
 expect 0 '' sh -c 'root=$PWD/moved && . moved/tools/build/prerequisites.sh && build release wsfcsim'
 expect 0 '^optimised model, optimised program$' moved/build/release/wsfcsim
 
+# tools/environment and the tests share one build, in either order.
+cp "$root/tools/environment" moved/tools && cp "$root/tools/build/cached_compiler" moved/tools/build
+echo 'add_custom_target(developer-libraries)' >>moved/CMakeLists.txt
+build_tests() { bash -c 'root=$PWD/moved && . moved/tools/build/prerequisites.sh && use_cached_compiler && build release-tests'; }
+unset CMAKE_C_COMPILER_LAUNCHER
+for order in 'moved/tools/environment build_tests' 'build_tests moved/tools/environment'; do
+  rm -r moved/build
+  expect 0 '' "${order% *}"
+  : >first-build
+  expect 0 '' "${order#* }"
+  expect 0 '^optimised model, optimised program$' moved/tools/wsfcsim run small.scn
+  expect 0 '^$' echo "$(find moved/build -name '*.c.o' -newer first-build)"
+  expect 0 '^WSFCSIM_TESTS:.*=ON$' cat moved/build/release/CMakeCache.txt
+done
+
 # tools/wsfcsim builds the page only for the commands that use it.
 mkdir -p tools/build build/release build/profiled
 cp "$root/tools/wsfcsim" tools

@@ -6,7 +6,7 @@
 set -u
 root=$1 work=$2
 rm -rf "$work"
-mkdir -p "$work/tools/build" "$work/tests" "$work/build/release-tests/tests" "$work/build/dev/tests" "$work/bin"
+mkdir -p "$work/tools/build" "$work/tests" "$work/build/release/tests" "$work/build/dev/tests" "$work/bin"
 cd "$work" || exit 1
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
@@ -23,7 +23,7 @@ unset WSFCSIM_TEST_CACHE WSFCSIM_CMDLETS WSFCSIM_SAMPLE
 export XDG_CACHE_HOME="$work/cache"
 
 # As CMake writes it.
-cat <<'END' | tee build/dev/tests/CTestTestfile.cmake >build/release-tests/tests/CTestTestfile.cmake
+cat <<'END' | tee build/dev/tests/CTestTestfile.cmake >build/release/tests/CTestTestfile.cmake
 # CMake generated Testfile
 add_test([=[unit]=] "sh" "-c" "test -e CTestTestfile.cmake; echo \"$? $OWN\"")
 set_tests_properties([=[unit]=] PROPERTIES  ENVIRONMENT "OWN=own" LABELS "quick" PASS_REGULAR_EXPRESSION "other;0 own" _BACKTRACE_TRIPLES "a;1;b")

@@ -7,7 +7,7 @@ trap 'rm -rf "$work"' EXIT
 corpus=$root/tests/fuzz/corpus/$entry
 if [ "$entry" = database_fuzz ]; then
   corpus=$work/seeds
-  sh "$root/tests/fuzz/database_corpus.sh" "$root/build/release-tests/wsfcsim" "$root" "$corpus"
+  sh "$root/tests/fuzz/database_corpus.sh" "$root/build/release/wsfcsim" "$root" "$corpus"
 fi
 mkdir "$work/found"
 cd "$work"

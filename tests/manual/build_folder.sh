@@ -7,7 +7,7 @@ rm -rf "$work" && mkdir -p "$work/it's a clone/tools/build" "$work/it's a clone/
 
 # tools/environment in a clone whose build is this one.
 cp "$root/tools/environment" "it's a clone/tools"
-printf 'need() { :; }\nbuild() { :; }\n' >"it's a clone/tools/build/prerequisites.sh"
+printf '%s() { :; }\n' need use_cached_compiler build >"it's a clone/tools/build/prerequisites.sh"
 ln -s "$build" "it's a clone/build/release"
 eval "$("it's a clone/tools/environment")"
 

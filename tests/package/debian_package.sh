@@ -8,8 +8,9 @@ build=$1 root=$2
 . "$root/tests/package/bare_system.sh"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-# The manual makes the packages in build/release, which takes their files from BUILD.
-(cd "$root" && cmake --preset release && cd build/release && cpack -B "$work/packages") >"$work/log" 2>&1 ||
+# The manual makes the packages with the preset release, which takes their files from BUILD.  Other tests are
+# running in build/release, so this one configures a folder of its own.
+(cd "$root" && cmake --preset release -B "$work/release" && cd "$work/release" && cpack -B "$work/packages") >"$work/log" 2>&1 ||
   { cat "$work/log"; exit 1; }
 kept=$build/bare # for image.sh
 rm -rf "$kept" && mkdir "$kept" && cp "$work"/packages/*.deb "$kept/"

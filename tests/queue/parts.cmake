@@ -1,12 +1,12 @@
 # The parts of tools/test.  queue.cmake describes the functions, and docs/development/testing.md the levels.
-set(quick ${root}/build/release-tests)
+set(quick ${root}/build/release)
 set(profiled ${root}/build/profiled)
 set(wsfcsim ${profiled}/wsfcsim)
 set(powershell ${root}/build/powershell)
 
 # --- builds that several parts need ---
-build_part(release-tests quick release-tests programs COST 900)
-build_part(installed-libraries full release-tests all PACKAGES test NEEDS build/release-tests COST 100)
+build_part(release quick release-tests programs COST 900)
+build_part(installed-libraries full release-tests all PACKAGES test NEEDS build/release COST 100)
 build_part(dev full dev all PACKAGES test COST 300)
 build_part(dev-programs full dev program_tests PACKAGES test NEEDS build/dev COST 50)
 build_part(profiled full profiled all COST 800)
@@ -17,9 +17,9 @@ part(build/lab-page full COST 700 RUN tools/build_web --labs)
 part(build/planner-page full NEEDS build/lab-page COST 600 RUN tools/build_web --planner)
 
 # --- the tests of tests/CMakeLists.txt, which describes their labels ---
-read_tests(release-tests)
+read_tests(release)
 foreach(test IN LISTS tests)
-  set(needs NEEDS build/release-tests)
+  set(needs NEEDS build/release)
   if("static-libraries" IN_LIST ${test}_LABELS)
     list(APPEND needs build/installed-libraries)
   endif()
@@ -69,7 +69,7 @@ foreach(file IN LISTS pester_files)
   endif()
 endforeach()
 set(pester sh tests/powershell/powershell.sh ${root} ${quick}/libclusapi.so.0 ${powershell})
-set(for_pester PACKAGES test NEEDS build/release-tests build/powershell)
+set(for_pester PACKAGES test NEEDS build/release build/powershell)
 part(pester/light quick COST 500 ${for_pester} RUN ${pester} ${light_files})
 foreach(slice RANGE 1 3)
   part(pester/${slice} full COST 400 ${for_pester} RUN ${pester} ${slow_files_${slice}})
@@ -85,7 +85,7 @@ part(rehearsal/sandbox full COST 30 ${for_pester} RUN sh tests/rehearsal/sandbox
 foreach(test verdicts missing_commands)
   part(rehearsal/${test} full COST 60 ${for_pester} RUN sh tests/rehearsal/${test}.sh ${quick} ${root} ${powershell})
 endforeach()
-part(rehearsal/real-minute full COST 100 NEEDS build/release-tests
+part(rehearsal/real-minute full COST 100 NEEDS build/release
   RUN sh tests/rehearsal/movers.sh ${quick}/wsfcsim ${quick}/tests/mover ${root} ${root}/build/real-minute real-minute)
 part(pester/server-tutorial full ${for_pester} RUN sh tests/serve/tutorial.sh ${quick} ${root} ${powershell})
 part(pester/packaged release COST 500 LOCK packages NEEDS build/profiled build/powershell build/planner-page
@@ -99,8 +99,7 @@ part(lint/csharp full PACKAGES lint COST 100 NEEDS build/powershell RUN tools/li
 part(lint/powershell full PACKAGES lint COST 100 NEEDS build/powershell RUN tools/lint_powershell --report)
 
 # --- the program as users get it ---
-part(first-run full NEEDS build/release-tests
-  RUN tools/wsfcsim run scenarios/start-here/live-migration.scn --explain --db ${work}/lab.db)
+part(first-run full PACKAGES test COST 60 RUN sh tests/checks/first_run.sh ${root} ${root}/build/first-run)
 set(program NEEDS build/profiled RUN)
 part(profiled/digests full ${program} sh tests/checks/all_scenarios.sh ${root} ${wsfcsim})
 part(profiled/instruction-counts full COST 60 ${program} env WSFCSIM=${wsfcsim} tools/instructions --check)
@@ -135,14 +134,14 @@ foreach(file IN LISTS page_tests)
 endforeach()
 
 # --- packages and other platforms ---
-part(package/debian full COST 200 LOCK packages NEEDS first-run build/profiled build/planner-page
+part(package/debian full COST 200 LOCK packages NEEDS build/profiled build/planner-page
   RUN sh tests/package/debian_package.sh ${profiled} ${root})
 part(package/image release COST 120 NEEDS package/debian build/powershell RUN sh tests/package/image.sh ${profiled} ${root})
 part(readme/debian-12 release COST 700 NEEDS build/powershell RUN sh tests/manual/bare_readme.sh ${root} bookworm)
 part(readme/debian-13 release COST 700 NEEDS build/powershell RUN sh tests/manual/bare_readme.sh ${root} trixie)
 part(platform/windows full COST 500 NEEDS build/profiled build/planner-page RUN sh tests/wine/wine.sh ${root} ${profiled})
 part(platform/arm64 release COST 300 RUN sh tests/portability/arm64.sh ${root})
-part(platform/macos release COST 40 LOCK packages NEEDS first-run RUN sh tests/portability/macos.sh ${root} ${root}/build/release)
+part(platform/macos release COST 40 NEEDS first-run RUN sh tests/portability/macos.sh ${root} ${root}/build/first-run/build/release)
 part(platform/clang-O0 release COST 60 RUN sh tests/checks/same_bytes.sh ${root} -O0)
 part(platform/clang-O2 release COST 150 RUN sh tests/checks/same_bytes.sh ${root} -O2)
 part(tsan/library release COST 100 NEEDS build/tsan RUN sh tests/library/thread_sanitizer.sh ${root}/build/tsan ${root})
@@ -152,11 +151,11 @@ part(tsan/scenarios release COST 90 NEEDS build/tsan RUN sh tests/checks/scenari
 file(GLOB fuzz_targets RELATIVE ${root}/tests/fuzz ${root}/tests/fuzz/*_fuzz.c)
 list(TRANSFORM fuzz_targets REPLACE "_fuzz\\.c$" "")
 foreach(name IN LISTS fuzz_targets)
-  part(fuzz/${name} release COST 45 NEEDS build/fuzz build/release-tests RUN sh tests/fuzz/one_minute.sh ${root} ${name}_fuzz 45)
+  part(fuzz/${name} release COST 45 NEEDS build/fuzz build/release RUN sh tests/fuzz/one_minute.sh ${root} ${name}_fuzz 45)
 endforeach()
 
 # --- random sessions ---
-set(quick_program PACKAGES test NEEDS build/release-tests RUN)
+set(quick_program PACKAGES test NEEDS build/release RUN)
 set(sessions ${quick}/tests/random_sessions)
 math(EXPR new_seeds "(${sample} + 1) * 1000000")
 # Guarantees still fail in a few of 10,000 new sessions, which says nothing about the change under test.

@@ -47,11 +47,11 @@ function(build_part name lowest preset target)
   set_tests_properties(build/${name} PROPERTIES PROCESSORS ${slots})
 endfunction()
 
-# read_tests(PRESET) sets `tests` to the names of the tests that this build folder registers.  CTest does not
+# read_tests(FOLDER) sets `tests` to the names of the tests that this build folder registers.  CTest does not
 # tell the command of a test whose program is not built yet, so its file is evaluated with two other functions.
-macro(read_tests preset)
+macro(read_tests folder)
   set(tests "")
-  set(tests_folder ${root}/build/${preset}/tests)
+  set(tests_folder ${root}/build/${folder}/tests)
   file(READ ${tests_folder}/CTestTestfile.cmake registrations)
   string(REGEX REPLACE "\n *(add_test|set_tests_properties)\\(" "\nread_\\1(" registrations "${registrations}")
   cmake_language(EVAL CODE "${registrations}")

@@ -301,10 +301,16 @@ build_subject() {
   esac
 }
 
+# Lets the following builds use the cache of tools/test.  Without a cache, the launcher only runs the compiler.
+# A folder that gets the launcher later compiles everything again, so each script that shares the tests' build calls this.
+use_cached_compiler() {
+  export CMAKE_C_COMPILER_LAUNCHER="$root/tools/build/cached_compiler" CMAKE_CXX_COMPILER_LAUNCHER="$root/tools/build/cached_compiler"
+}
+
 # build PRESET [TARGET [UNOPTIMISED]]: configures and builds, quietly unless it fails or takes long.  One at a
 # time: launchers may be started side by side.  Only tools/wsfcsim gives UNOPTIMISED, for the preset "release".
 build() {
-  preset=$1 folder=$root/build/$1
+  preset=$1 folder=$root/build/${1%-tests} # release-tests turns the tests on in build/release, and they stay on
   mkdir -p "$folder"
   log=$folder/build.log
   (
@@ -321,6 +327,7 @@ build() {
         cmake --fresh --preset "$preset" ${part:+"-DWSFCSIM_UNOPTIMISED=$part"}
       elif ! cmp -s CMakePresets.json "$folder/applied-presets.json" ||
         [ "$part" != "$(unoptimised_part "$folder" all)" ] ||
+        { [ "$preset" = release-tests ] && ! grep -q '^WSFCSIM_TESTS:.*=ON$' "$folder/CMakeCache.txt"; } ||
         sed -n 's/^CMAKE_COMPILE_WARNING_AS_ERROR:.*=//p' "$folder/CMakeCache.txt" | grep -qvxF "${WSFCSIM_WERROR-}"; then
         # Ninja knows neither the presets nor the variable that they read.
         cmake --preset "$preset" ${part:+"-DWSFCSIM_UNOPTIMISED=$part"}

@@ -105,7 +105,6 @@ namespace Wsfcsim
             {
                 yield return Path.Combine(root, "build", "release");
                 yield return Path.Combine(root, "build", "profiled");
-                yield return Path.Combine(root, "build", "release-tests");
                 yield return installed;
                 if (Directory.Exists(installed))
                     foreach (
