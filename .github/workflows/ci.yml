@@ -5,22 +5,53 @@ on:
     branches: [main]
   pull_request:
   workflow_dispatch:
+  workflow_call: # from weekly.yml
+    inputs:
+      level:
+        description: The level of tools/test, full or release
+        type: string
+        required: true
 
 permissions:
   contents: read
 
 jobs:
-  linux:
+  debian:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    container:
+      image: debian:12 # the tests build libraries from its source packages
+      options: --init --privileged # they wait for orphaned processes, and make sandboxes and bare systems
+    timeout-minutes: ${{ inputs.level == 'release' && 360 || 90 }}
     steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git libicu72
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # some tests compare with released versions
+      - run: git config --global --add safe.directory "$PWD" # the checkout belongs to the runner's user
       - uses: actions/setup-dotnet@v5 # for Pester and the linters of C#
         with:
           dotnet-version: 10.0.x
-      - run: pipx install ruff==0.16.9 # the version in tools/lint_python
+      - uses: mamba-org/setup-micromamba@v3 # for PowerShell and ruff
+      - run: tools/test --${{ inputs.level || 'full' }}
+        env:
+          WSFCSIM_WERROR: 1
+      - uses: actions/upload-artifact@v6
+        if: ${{ failure() }}
+        with:
+          name: failures
+          path: |
+            build/test.log
+            build/fuzz/*_fuzz-*
+
+  # As a user with sudo, on a system that restricts namespaces.
+  ubuntu:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-dotnet@v5 # for Pester
+        with:
+          dotnet-version: 10.0.x
       - uses: mamba-org/setup-micromamba@v3
       - name: The PowerShell that the tests were written with, instead of the runner's
         run: |
@@ -30,8 +61,8 @@ jobs:
         run: |
           sudo apt-get update && sudo apt-get install -y bubblewrap
           sed -n '/^sudo tee .*apparmor/,/^sudo apparmor_parser/p' docs/install.md | sh -e
-      - name: Tests, sanitizers and linters
-        run: tools/test --thorough
+      - run: tools/test
+      - run: tools/test --only '^rehearsal/sandbox$'
       - name: PSScriptAnalyzer, whose findings do not fail the job
         if: ${{ !cancelled() }}
         continue-on-error: true
