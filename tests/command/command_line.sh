@@ -305,7 +305,7 @@ done
 # Somebody else owns it.
 "$wsfcsim" run "$live" --db busy.db --pace real >/dev/null 2>&1 &
 owner=$!
-sleep 1
+eventually has_begun busy.db
 expect 2 'in use by another process' "$wsfcsim" run "$live" --db busy.db --continue
 expect 0 'NODE' sqlite3 busy.db 'select name from v_node'
 kill -INT "$owner"
@@ -319,7 +319,7 @@ got=$(sed -n 's/.*digest //p' out)
 scenario 'advance 20s'
 "$wsfcsim" run t.scn --db first.db --pace real >/dev/null 2>&1 &
 owner=$!
-sleep 0.5
+eventually has_begun first.db
 kill -INT "$owner"
 wait "$owner"
 expect 0 'digest' "$wsfcsim" run t.scn --db first.db --continue

@@ -29,16 +29,16 @@ expect 0 'name="un&#34;usable.scn"' cat mixed.xml
 expect 0 '&#60;NODE2&#62; &#38; Online' cat mixed.xml
 expect 2 'cannot be written' "$wsfcsim" run "$live" --junit missing/out.xml
 expect 2 'expected a file' "$wsfcsim" run "$live" --junit
-"$wsfcsim" run "$live" --pace real --junit stopped.xml >/dev/null 2>&1 &
-sleep 1
+"$wsfcsim" run "$live" --pace real --junit stopped.xml --db stopped.db >/dev/null 2>&1 &
+eventually has_begun stopped.db
 kill -TERM $!
 wait
 expect 0 'stopped.xml validates' valid_junit stopped.xml
 expect 0 'tests="1" failures="0" errors="1"' sed -n 2p stopped.xml
 expect 0 'message="stopped before its end"' cat stopped.xml
 # nohup: a terminal that goes away does not stop the run.
-(trap '' HUP && exec "$wsfcsim" run "$live" --pace 4x >hung_up 2>&1) &
-sleep 1
+(trap '' HUP && exec "$wsfcsim" run "$live" --pace 4x --db hung_up.db >hung_up 2>&1) &
+eventually has_begun hung_up.db
 kill -HUP $!
 wait $! || true
 expect 0 ', 0 differences, ' cat hung_up

@@ -203,14 +203,16 @@ if command -v script >/dev/null 2>&1; then
   mkdir -p state
   (
     export XDG_STATE_HOME="$work/state" TERM=xterm
-    { printf 'host A memory=8GiB\r'; sleep 2; } |
-      script -qec "'$wsfcsim' shell 2>lost" /dev/null >terminal 2>&1 &
-    sleep 1
+    mkfifo keyboard
+    script -qec "'$wsfcsim' shell 2>lost" /dev/null <keyboard >terminal 2>&1 &
+    exec 3>keyboard
+    printf 'host A memory=8GiB\r' >&3
+    eventually grep -qs '^host A' state/wsfcsim/session-1.scn
     kill -9 $!
     wait
   ) 2>/dev/null
-  sleep 0.5
-  expect 0 'the terminal was closed; the session is saved in' cat lost
+  eventually grep -q 'the terminal was closed; the session is saved in' lost
+  eventually test ! -e state/wsfcsim/session-1.lock
   expect 0 '^host A memory=8GiB$' cat state/wsfcsim/session-1.scn
   printf 'exit\r' | XDG_STATE_HOME="$work/state" TERM=xterm script -qec "'$wsfcsim' shell" /dev/null >terminal 2>&1
   expect 0 'A session was interrupted; to continue it, run: wsfcsim shell .*session-1.scn' cat terminal

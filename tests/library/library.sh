@@ -30,9 +30,10 @@ expect 0 '^V|A|2$' sqlite3 two.db 'select name, owner, VmState from v_vm'
 
 # --- a second process on the same database is told that it cannot be had ---
 mkfifo held
-"$wsfcsim" shell --db two.db <held >/dev/null 2>&1 &
+"$wsfcsim" shell --db two.db <held >answers 2>&1 &
 exec 3>held
-sleep 1
+echo Get-ClusterGroup V >&3
+eventually grep -qs Online answers
 expect 1 'V: error 32' env WSFCSIM_DB=two.db "$move_vm" V B
 expect 1 'in use by another process' env WSFCSIM_DB=two.db "$move_vm" V B
 exec 3>&-

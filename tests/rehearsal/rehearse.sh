@@ -122,12 +122,11 @@ expect 0 '' is_gone child
 [ "$(uname)" != Linux ] || expect 0 '' is_gone daemon
 expect 130 'interrupted' rehearse 'echo $$ >interrupted; kill -INT $PPID; sleep 600'
 expect 0 '' is_gone interrupted
-eventually() { for _ in $(seq 200); do "$@" && return; sleep 0.1; done; false; }
 "$wsfcsim" rehearse --junit killed.xml -- sh -c 'echo $$ >orphan; exec sleep 600' >/dev/null 2>&1 &
 eventually test -s orphan
 kill -KILL $!
-expect 0 '' eventually is_gone orphan
-expect 0 '' eventually grep -qs 'type="stopped"' killed.xml
+eventually is_gone orphan
+eventually grep -qs 'type="stopped"' killed.xml
 
 # A child that the process had before is not the command's.
 expect 2 '' sh -c 'sleep 600 >/dev/null 2>&1 & echo $! >earlier; exec "$wsfcsim" rehearse -- true'

@@ -14,3 +14,17 @@ expect() {
     sed 's/^/  | /' out | head -n 12
   fi
 }
+
+# eventually COMMAND...: waits until the command succeeds.  A fixed sleep would be too short on a busy computer.
+eventually() {
+  for _ in $(seq 1200); do
+    "$@" && return
+    sleep 0.1
+  done
+  bad=$((bad + 1))
+  printf 'FAILED %s\n  it did not succeed within two minutes\n' "$*"
+  return 1
+}
+
+# has_begun DATABASE: simulated time has passed in the run that writes this database.
+has_begun() { [ "$(sqlite3 -readonly "$1" 'SELECT now > 0 FROM cluster' 2>/dev/null)" = 1 ]; }
