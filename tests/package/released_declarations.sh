@@ -10,7 +10,7 @@ rm -rf "$work"
 mkdir -p "$work"
 cd "$work"
 
-awk -v part=0/1000000 -v functions=no -f "$here/released_interface.awk" "$record"
+awk -v functions=no -f "$here/released_interface.awk" "$record"
 
 # An older program does not define a table's later macros, so each released set of macros is tried.
 awk '$1 == "file" { table = $2; sets = 0 }

@@ -5,11 +5,10 @@
 #   windows.c            the same for the headers that need a 16-bit wchar_t
 # A function is assigned to a pointer of its released type.  The compiler checks members and numbers.
 # The program compares texts and pointers, and fails if one differs.
-# Variables: part=N/OF selects the headers that are checked alone.  functions=no leaves the functions
-# out, so that the programs need no library.
+# The variable functions=no leaves the functions out, so that the programs need no library.
+# With alone=yes, it also writes a source for each header alone.
 
 BEGIN {
-  split(part, sample, "/")
   # These have another type today, but accept the released calls.  released_calls.c makes the calls.
   called["  void host_usage_count (struct cluster *, uint32_t, _Bool)"]
   called["  const char *shared_volume_path (const struct cluster *, uint32_t, char *)"]
@@ -119,7 +118,7 @@ END {
       continue
     if (headers[i] ~ /^model\/compat\//)
       continue
-    if (i % sample[2] == sample[1] % sample[2])
+    if (alone == "yes")
       write_source("alone_" i ".c", headers[i])
   }
   write_source("forward.c", forward)

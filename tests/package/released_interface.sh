@@ -3,11 +3,9 @@
 # released types.  tests/package/releases has the records, so no git history is needed.  The one since
 # 0.2.0 also has members and constants; released_declarations.sh checks those and the tables faster.
 # Usage: released_interface.sh BUILD ROOT WORK
-# The headers are compiled together, and each alone.  The level quick compiles only a tenth of them alone.
+# The headers are compiled together, and each alone.
 set -eu
 build=$1 root=$2 work=$3
-# shellcheck source=tests/support/sample.sh
-. "$root/tests/support/sample.sh"
 rm -rf "$work"
 mkdir -p "$work"
 for component in wsfcsim wsfcsim-dev; do
@@ -34,7 +32,7 @@ for record in "$root"/tests/package/releases/*.txt; do
   grep '^file ' "$record" | while read -r _ file _; do
     [ -e "$include/$file" ] || { echo "$file is no longer installed: see packaging/moved_headers.txt"; exit 1; }
   done
-  awk -v part="${WSFCSIM_SAMPLE:-0}/$(one_in 10 1)" -f "$root/tests/package/released_interface.awk" "$record"
+  awk -v alone=yes -f "$root/tests/package/released_interface.awk" "$record"
   link_program forward.c wsfcsim clusapi
   link_program windows.c clusapi-win32
   # shellcheck disable=SC2086 # a list of words
