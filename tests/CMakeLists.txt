@@ -324,9 +324,6 @@ add_test(NAME functions_table COMMAND sh -c
   "${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUT=functions.md -P ${PROJECT_SOURCE_DIR}/tools/functions_table.cmake && cmp functions.md ${PROJECT_SOURCE_DIR}/docs/generated/clusapi-functions.md || ! echo 'tools/renew writes it again'")
 set_tests_properties(functions_table PROPERTIES LABELS "optimised")
 
-# Long tests start first, so that none of them runs alone at the end.
-set_tests_properties(lint reports whatif scenarios store_test study_test PROPERTIES COST 100)
-
 # --- subjects that register their own tests ---
 file(GLOB registrations CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*/*.tests.cmake)
 foreach(registration IN LISTS registrations)
@@ -345,12 +342,14 @@ set(slow_tests
   queue build_cache launcher fetch_powershell units
   digests_must_fail layers_must_fail lint_must_fail requirements_must_fail symbols_must_fail)
 
-function(add_label label)
+function(add_to_tests property value)
   foreach(name IN LISTS ARGN)
     if(TEST ${name}) # some tests exist only in some builds
-      set_property(TEST ${name} APPEND PROPERTY LABELS ${label})
+      set_property(TEST ${name} APPEND PROPERTY ${property} ${value})
     endif()
   endforeach()
 endfunction()
-add_label(slow ${slow_tests} ${tests_of_older_releases})
-add_label(static-libraries install released_interface symbols manual_c_tutorial)
+add_to_tests(LABELS slow ${slow_tests} ${tests_of_older_releases})
+add_to_tests(LABELS static-libraries install released_interface symbols manual_c_tutorial)
+# Long tests start first, so that none of them runs alone at the end.
+add_to_tests(COST 100 lint reports whatif scenarios store_test study_test labs_by_mouse every_interface rehearse safe_runs)
