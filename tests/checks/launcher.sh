@@ -116,7 +116,7 @@ expect 0 '^optimised model, optimised program$' moved/build/release/wsfcsim
 # tools/environment and the tests share one build, in either order.
 cp "$root/tools/environment" moved/tools && cp "$root/tools/build/cached_compiler" moved/tools/build
 echo 'add_custom_target(developer-libraries)' >>moved/CMakeLists.txt
-build_tests() { bash -c 'root=$PWD/moved && . moved/tools/build/prerequisites.sh && use_cached_compiler && build release-tests'; }
+build_tests() { bash -c 'root=$PWD/moved && . moved/tools/build/prerequisites.sh && use_cached_compiler && build release-tests wsfcsim'; }
 unset CMAKE_C_COMPILER_LAUNCHER
 for order in 'moved/tools/environment build_tests' 'build_tests moved/tools/environment'; do
   rm -r moved/build
