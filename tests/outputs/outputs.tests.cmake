@@ -1,3 +1,7 @@
+add_executable(note_gap ${CMAKE_CURRENT_LIST_DIR}/note_gap.c)
+target_link_libraries(note_gap PRIVATE libclusapi)
+only_for(program note_gap)
+
 file(GLOB transcripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*.txt)
 foreach(transcript IN LISTS transcripts)
   get_filename_component(name ${transcript} NAME_WE)
