@@ -100,6 +100,14 @@ host C memory=8GiB|no free address
 domain a..b|expected one DNS name
 domain 1.2|expected one DNS name
 show host 10.1.0.3|expected the name or address
+migration limit=fast|limit='fast': expected
+migration rounds=few|rounds='few': expected
+network M bandwidth=fast|bandwidth='fast': expected
+network M bandwidth=1Gbit metric=low|metric='low': expected
+vm V on A memory=1GiB dirty-rate=high|dirty-rate='high': expected
+disk 1 size=large|size='large': expected
+timing setup=long|'setup=long': expected
+reboot A for=long|for='long': expected
 ROWS
 while IFS='|' read -r line what; do
   printf 'level 2022\nhost A memory=8GiB\nvm V on A memory=1GiB\nfault %s\n' "$line" >t.scn

@@ -155,6 +155,8 @@ Test(forms, configure_hosts_and_vms) {
            "Compare-VM -Name DB -DestinationHost C"),
       STEP("node", "A", "Virtual switch Test net", "remove=1",
            "Remove-VMSwitch -Name \"Test net\" -ComputerName A -Force"),
+      STEP("role", "WEB", "Memory load", "rate=300", "guest WEB dirty-rate=300MiB/s"),
+      STEP("role", "WEB", "Memory load", "rate=300", ""),
       STEP("network", "LAN", "Speed", "speed=100", "fault network LAN bandwidth=100Mbit")};
   build_cluster();
   TAKE(steps);

@@ -49,4 +49,15 @@ $null = Resume-ClusterNode HV2
         $output | Should -Match 'healthy +ERROR'
         $output | Should -Match 'The restart \(s.ps1:2\) never ran'
     }
+
+    It 'a rehearsal also finds that restart in a function of the script' {
+        $output = Invoke-Script --only healthy -Text @'
+function Restart-Node { Restart-Computer HV2 -Force }
+$null = Suspend-ClusterNode HV2 -Drain -Wait
+if (Get-PendingReboot HV2) { Restart-Node }
+$null = Resume-ClusterNode HV2
+'@
+        $LASTEXITCODE | Should -Be 2
+        $output | Should -Match 'The restart \(s.ps1:1\) never ran'
+    }
 }

@@ -154,6 +154,10 @@ class Routes(unittest.TestCase):
         command("reset")
         while next_event(stream)["event"] != "replaced":
             pass
+        # The notifications of the new cluster's set-up are not sent.
+        command("Suspend-ClusterNode B")
+        data = json.loads(next_event(stream)["data"])
+        self.assertEqual((data["change"], data["name"], data["value"]), ("NODE_STATE_V2", "B", 2))
 
     def test_a_scenario_is_taken_whole_or_not_at_all(self):
         status, answer = ask("PUT", "/api/scenario", {"text": "# hosts\nhost X memory=1GiB\nhots Y\n"})
