@@ -86,7 +86,7 @@ part(rehearsal/sandbox full COST 30 ${for_pester} RUN sh tests/rehearsal/sandbox
 foreach(test verdicts missing_commands)
   part(rehearsal/${test} full COST 60 ${for_pester} RUN sh tests/rehearsal/${test}.sh ${quick} ${root} ${powershell})
 endforeach()
-part(rehearsal/real-minute full COST 100 NEEDS build/release
+part(rehearsal/real-minute full COST 100 PACKAGES test NEEDS build/release
   RUN sh tests/rehearsal/movers.sh ${quick}/wsfcsim ${quick}/tests/mover ${root} ${root}/build/real-minute real-minute)
 part(pester/server-tutorial full ${for_pester} RUN sh tests/serve/tutorial.sh ${quick} ${root} ${powershell})
 part(pester/packaged release COST 500 LOCK packages NEEDS build/profiled build/powershell build/planner-page
