@@ -14,6 +14,6 @@ tools/wsfcsim run scenarios/start-here/live-migration.scn --explain --db lab.db 
 expect 0 '^SQL01.NODE2.Enabled$' sqlite3 lab.db 'select name, owner, VmStateName from v_vm'
 
 expect 0 'scenarios .* Passed' ctest --test-dir build/release
-echo 'check group SQL01 OwnerNode NODE1' >>scenarios/start-here/live-migration.scn
+printf '\ncheck group SQL01 OwnerNode NODE1\n' >>scenarios/start-here/live-migration.scn
 expect 8 'check failed' ctest --test-dir build/release --output-on-failure
 [ "$bad" = 0 ]
