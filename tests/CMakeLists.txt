@@ -158,6 +158,11 @@ add_test(NAME commit_sweep
     ${PROJECT_SOURCE_DIR}/scenarios/partition/the-majority-returns-and-knows-of-no-force.scn
     ${PROJECT_SOURCE_DIR}/scenarios/nodes/an-eviction-that-is-refused-or-takes-a-dead-node.scn)
 set_tests_properties(commit_sweep PROPERTIES LABELS "program" TIMEOUT 300)
+add_executable(openable_states sweeps/openable_states.c)
+target_link_libraries(openable_states PRIVATE sweep_run)
+only_for(program openable_states)
+add_test(NAME openable_states COMMAND openable_states ${twin_scenarios})
+set_tests_properties(openable_states PROPERTIES LABELS "program" TIMEOUT 300)
 if(CMAKE_BUILD_TYPE STREQUAL "Release") # every scenario, every instant
   add_test(NAME kept_rows COMMAND kept_rows ${CMAKE_CURRENT_BINARY_DIR}/kept_rows.db ${twin_scenarios})
   set_tests_properties(kept_rows PROPERTIES LABELS "optimised" TIMEOUT 900)

@@ -179,6 +179,56 @@ Test(menus, an_edited_line_sets_and_clears_the_preferred_owners) {
   watched_close(&lab);
 }
 
+/* --- repairs --- */
+
+/* Appends the commands of the faults and repairs in the menus of host A, one on each line. */
+static void list_faults(struct watched *lab, struct text *lines) {
+  json_t *snapshot = watched_read(lab, "node", "A"), *action = NULL;
+  size_t i = 0;
+  json_array_foreach(json_object_get(json_object_get(snapshot, "inspection"), "actions"), i,
+                     action) {
+    if (strncmp(text_at(action, "line"), "fault ", 6) == 0)
+      text_format(lines, "%s\n", text_at(action, "line"));
+  }
+  json_decref(snapshot);
+}
+
+Test(menus, offer_a_repair_only_while_its_fault_lasts) {
+  static const char *const rows[][2] = {
+      {"fault storage A slow=4", "fault storage A slow=1"},
+      {"fault storage A lost", "fault storage A return"},
+      {"fault memory A taken=1GiB", "fault memory A taken=0B"},
+      {"fault port A blocked", "fault port A open"},
+      {"fault restart A fails", "fault restart A works"},
+      {"fault delegation A denied", "fault delegation A granted"},
+      {"fault migration-to A fails=5", "fault migration-to A works"},
+      {"fault update A fails", "fault update A works"},
+      {"fault witness A lost", "fault witness A return"},
+      {"fault interface LAN A down", "fault interface LAN A up"},
+      {"fault link A B cut", "fault link A B mended"}};
+  struct watched lab;
+  struct text healthy = {0}, now = {0};
+  watched_open(&lab, &small_limits);
+  watched_play(&lab, "host A memory=32GiB\nhost B memory=32GiB\nnetwork LAN bandwidth=10Gbit\n"
+                     "New-Cluster -Name LAB -Node A, B\n"
+                     "Set-ClusterQuorum -FileShareWitness \\\\fs\\witness");
+  list_faults(&lab, &healthy);
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+    check_row(i, strstr(text_get(&healthy), rows[i][1]) == NULL);
+    watched_play(&lab, rows[i][0]);
+    text_clear(&now);
+    list_faults(&lab, &now);
+    check_row(i, strstr(text_get(&now), rows[i][1]) != NULL);
+    watched_play(&lab, rows[i][1]);
+    text_clear(&now);
+    list_faults(&lab, &now);
+    cr_expect_str_eq(text_get(&now), text_get(&healthy), "after %s", rows[i][1]);
+  }
+  text_free(&healthy);
+  text_free(&now);
+  watched_close(&lab);
+}
+
 /* --- a trainee who clicks at random --- */
 
 static uint64_t next_random(uint64_t *state, uint64_t limit) {

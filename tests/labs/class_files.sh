@@ -51,6 +51,7 @@ iconv -f UTF-8 -t LATIN1 $zoe | tr '\n' '\r' >saved.2
 { printf '\357\273\277Dear trainer,\n\n' && sed 's/$/ \n/' $zoe && printf -- '-- \nZ.\n'; } >saved.3
 sed "s/  /$(printf '\302\240') /g" $zoe >saved.4
 sed 's/  */ /g; s/^ //; /^$/d' $zoe >saved.5
+printf '%s' "$(cat $zoe)" >saved.6 # without the last line end
 for file in $zoe saved.*; do
   expect 0 "$right$file," table "$file"
 done

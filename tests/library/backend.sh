@@ -29,6 +29,8 @@ expect 0 '<skipped message=".*requires a simulated cluster' cat out.xml
 # --- a cluster of somebody else's is changed only where that is allowed ---
 move=$root/scenarios/start-here/live-migration-by-cmdlet.scn
 sed '/^# /d; /^Move-Cl/,$d' "$move" >theirs.scn
+# theirs.scn only declares a cluster, so no command follows its opening.
+expect 0 ': 1 passed' run theirs.scn
 expect 2 ':28: Move-ClusterVirtualMachineRole changes the cluster; --allow-changes permits it$' \
   env WSFCSIM_SCENARIO=theirs.scn "$wsfcsim" run --backend win32 --library "$library" "$move"
 expect 0 ': 1 passed' env WSFCSIM_SCENARIO=theirs.scn "$wsfcsim" run --backend win32 --library "$library" --allow-changes "$move"

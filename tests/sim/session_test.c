@@ -4,6 +4,7 @@
 #include "sim/scenario/cmdlets/parameter_catalog.h"
 #include "sim/scenario/completion.h"
 #include "sim/scenario/session.h"
+#include "sim/scenario/world_line.h"
 #include "tests/support/test.h"
 #include <stdio.h>
 #include <string.h>
@@ -61,6 +62,22 @@ static void remove_database(const char *path) {
 
 static const char start[] = "control \"Virtual Machine V\" CLUSCTL_RESOURCE_VM_START_MIGRATION "
                             "text=B";
+
+Test(session, a_line_does_not_inherit_the_failure_of_the_one_before) {
+  static const char *const lines[] = {"", "# a comment", "show gaps", "Get-ClusterNode"};
+  struct session *session = open_session(NULL, false);
+  lay_out(session);
+  for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
+    struct world_line answer;
+    (void)session_run_typed(session, "move V node=NOWHERE", false, &answer);
+    check_row(i, answer.ok && answer.error_status == WIN32_CLUSTER_NODE_NOT_FOUND);
+    world_line_free(&answer);
+    (void)session_run_typed(session, lines[i], false, &answer);
+    check_row(i, world_line_succeeded(&answer));
+    world_line_free(&answer);
+  }
+  session_close(session);
+}
 
 /* --- -Cluster --- */
 
