@@ -14,8 +14,8 @@ static bool is_about(const struct notify_filter *filter, const struct world *wor
                              filter->name);
   if (filter->kind == OBJECT_CLUSTER || subject == filter->kind)
     return filter->kind == OBJECT_CLUSTER || notification->object == filter->object;
-  return notification->id == NOTIFICATION_RESOURCE_ADDED && filter->kind == OBJECT_GROUP &&
-         notification->parent == filter->object;
+  return notification_type(notification->id) == CLUSTER_OBJECT_TYPE_GROUP &&
+         filter->kind == OBJECT_GROUP && notification->parent == filter->object;
 }
 
 /* A place is used again when no notification is kept of the object that was there. */
@@ -69,26 +69,45 @@ static bool wants_key(const struct notify_filter *filter, const struct notificat
                            wants_registry(filter, CLUSTER_CHANGE_REGISTRY_SUBTREE), told);
 }
 
-static bool wants_to_know_of_loss(const struct notify_filter *filter) {
-  return filter->type == 0 ? (filter->bits & NOTIFY_CLUSTER_RECONNECT) != 0
-                           : filter->type == CLUSTER_OBJECT_TYPE_CLUSTER &&
-                                 (filter->bits & NOTIFY_LOST_NOTIFICATIONS_V2) != 0;
+/* A group also gains a resource that is created, and loses one that is deleted (MS-CMRP
+ * 3.1.4.2.138).  Returns false if the notification is about neither. */
+static bool change_of_members(const struct world *world, struct notification *notification) {
+  if (notification->id == NOTIFICATION_RESOURCE_ADDED) {
+    notification->id = NOTIFICATION_GROUP_GAINED;
+    return true;
+  }
+  if (notification->id != NOTIFICATION_RESOURCE_DELETED)
+    return false;
+  notification->id = NOTIFICATION_GROUP_LOST;
+  notification->parent = cluster_resource(world_cluster(world), notification->object)->group;
+  return true;
+}
+
+static bool wants_news(const struct notify_filter *filter, DWORD news) {
+  return filter->type == 0
+             ? (filter->bits & port_connection_change_v1(news)) != 0
+             : filter->type == CLUSTER_OBJECT_TYPE_CLUSTER && (filter->bits & news) != 0;
 }
 
 /* --- what is told next --- */
 
-/* NTF-008: a port that is read too late has lost what the cluster no longer keeps. */
-static bool tell_of_loss(struct notify_port *port, struct notify_indication *indication) {
-  for (; port->lost && port->next_question < port->filter_count; port->next_question++) {
-    struct notify_filter *filter = &port->filters[port->next_question];
-    if (wants_to_know_of_loss(filter)) {
-      *indication = (struct notify_indication){.filter = filter, .lost = true};
-      return true;
+enum question { OF_OBJECT, OF_MEMBERS, OF_KEY, QUESTIONS };
+
+/* Each flag goes to every filter that asked for it before it happened. */
+static bool tell_news(struct notify_port *port, struct notify_indication *indication) {
+  struct port_connection *connection = &port->connection;
+  while (connection->news != 0) {
+    DWORD news = connection->news & ~(connection->news - 1);
+    for (; port->next_listener < port->filter_count; port->next_listener++) {
+      struct notify_filter *filter = &port->filters[port->next_listener];
+      if (filter->since <= connection->known_until && wants_news(filter, news)) {
+        *indication = (struct notify_indication){.filter = filter, .news = news};
+        return true;
+      }
     }
+    connection->news &= ~news;
+    port->next_listener = 0;
   }
-  if (port->lost)
-    port->next_question = 0;
-  port->lost = false;
   return false;
 }
 
@@ -134,20 +153,33 @@ static bool tell_of_closing(struct notify_port *port, struct notify_indication *
   return false;
 }
 
+static bool answers_yes(enum question question, const struct world *world,
+                        struct notify_indication *indication) {
+  struct notification *told = &indication->notification;
+  if (question == OF_KEY)
+    return wants_key(indication->filter, told, &indication->registry);
+  return (question == OF_OBJECT || change_of_members(world, told)) &&
+         wants(indication->filter, world, told);
+}
+
 /* Asks on about the notification that the port has reached. */
 static bool tell_notification(struct notify_port *port, const struct world *world, uint32_t server,
                               struct notify_indication *indication) {
   struct world_notice notice = world_notice(world, port->next);
-  struct notification told = notice.notification;
   if (!world_notice_reaches(&notice, server))
     return false;
-  for (; port->next_question < 2 * port->filter_count; port->next_question++) {
-    struct notify_filter *filter = &port->filters[port->next_question / 2];
-    bool of_key = port->next_question % 2 != 0;
+  if (notice.notification.id == NOTIFICATION_MEMBERSHIP) {
+    port_connection_follow(&port->connection, (struct earlier_moment){world, port->next, server});
+    if (tell_news(port, indication))
+      return true;
+  }
+  for (; port->next_question < QUESTIONS * port->filter_count; port->next_question++) {
+    struct notify_filter *filter = &port->filters[port->next_question / QUESTIONS];
     if (port->next < filter->since || !is_there(filter, world))
       continue;
-    *indication = (struct notify_indication){.filter = filter, .notification = told};
-    if (of_key ? wants_key(filter, &told, &indication->registry) : wants(filter, world, &told))
+    *indication = (struct notify_indication){
+        .filter = filter, .number = port->next, .notification = notice.notification};
+    if (answers_yes((enum question)(port->next_question % QUESTIONS), world, indication))
       return true;
   }
   return false;
@@ -159,25 +191,42 @@ static bool is_cut_off(const struct cluster *side, uint32_t server) {
          nodes_taking_part(side) != 0;
 }
 
+/* NTF-008: a port that is read too late has lost what the cluster no longer keeps.  On another
+ * side of the cluster, anything may be different. */
+static void note_losses(struct notify_port *port, const struct cluster *side, uint64_t begin,
+                        uint64_t end) {
+  bool other_side = port->epoch != side->epoch;
+  if (!other_side && port->next >= begin)
+    return;
+  port_connection_check(&port->connection, side, end);
+  if (other_side) {
+    port->connection.news |= CLUSTER_CHANGE_CLUSTER_RECONNECT_V2;
+    port->epoch = side->epoch;
+  }
+  port->connection.news |= port->second_interface ? CLUSTER_CHANGE_CLUSTER_LOST_NOTIFICATIONS_V2
+                                                  : CLUSTER_CHANGE_CLUSTER_RECONNECT_V2;
+  if (port->next < begin) {
+    port->next = begin;
+    port->next_question = 0;
+  }
+}
+
 bool notify_port_next(struct notify_port *port, const struct world *world,
                       struct notify_indication *indication) {
   uint64_t begin = 0, end = 0;
   world_notice_range(world, &begin, &end);
   uint32_t server = request_server_of(world, port->node);
   const struct cluster *side = world_view_of_host(world, server);
-  if (is_cut_off(side, server))
-    return false;
-  if (port->epoch != side->epoch &&
-      port->next_question == 0) { /* anything may be otherwise there */
-    port->lost = true;
-    port->epoch = side->epoch;
+  if (tell_news(port, indication))
+    return true;
+  if (is_cut_off(side, server)) {
+    port_connection_cut(&port->connection, end);
+    return tell_news(port, indication);
   }
-  if (port->next < begin) {
-    port->lost = true;
-    port->next = begin;
-    port->next_question = 0;
-  }
-  if (tell_of_loss(port, indication))
+  note_losses(port, side, begin, end);
+  if (port->connection.is_cut)
+    port_connection_check(&port->connection, side, end);
+  if (tell_news(port, indication))
     return true;
   for (; port->next < end; port->next++, port->next_question = 0) {
     if (port->next_question == 0 && tell_of_closing(port, indication))
@@ -185,13 +234,16 @@ bool notify_port_next(struct notify_port *port, const struct world *world,
     if (tell_notification(port, world, server, indication))
       return true;
   }
-  return tell_of_closing(port, indication);
+  port_connection_check(&port->connection, side, end);
+  return tell_of_closing(port, indication) || tell_news(port, indication);
 }
 
 void notify_port_told(struct notify_port *port, const struct notify_indication *indication) {
-  assert(indication->closed || port->next_question < 2 * port->filter_count);
+  assert(port->next_question <= QUESTIONS * port->filter_count);
   if (indication->closed)
     indication->filter->closed = false;
+  else if (indication->news != 0)
+    port->next_listener++;
   else
     port->next_question++;
 }
@@ -199,13 +251,19 @@ void notify_port_told(struct notify_port *port, const struct notify_indication *
 void notify_port_untold(struct notify_port *port, const struct notify_indication *indication) {
   if (indication->closed)
     indication->filter->closed = true;
-  else
+  else if (indication->news == 0)
     port->next_question--;
+  else {
+    port->connection.news |= indication->news;
+    port->next_listener = (uint32_t)(indication->filter - port->filters);
+  }
 }
 
 void notify_port_go_back(struct notify_port *port, const struct world *world) {
   uint64_t begin = 0, end = 0;
   world_notice_range(world, &begin, &end);
+  if (port->connection.known_until > end)
+    port->connection.known_until = end;
   if (port->next <= end)
     return;
   port->next = end;
@@ -248,6 +306,7 @@ bool notify_port_add(struct notify_port *port, const struct session *session,
     port->next = end;
     port->node = session->node;
     port->epoch = world_cluster(world)->epoch;
+    port->connection = port_connection_open(session);
   }
   struct notify_filter *added = &port->filters[port->filter_count++];
   *added = *filter;

@@ -3,6 +3,7 @@
 /* A notification port: a place in the cluster's notifications and the filters that choose among
  * them (MS-CMRP 3.1.1.8).  What no filter wants is passed over, what two want comes twice (NTF-001,
  * NTF-003). */
+#include "sim/clusapi/port_connection.h"
 #include "sim/clusapi/registry_notifications.h"
 #include "sim/requests/requests.h"
 #include "sim/requests/world.h"
@@ -20,22 +21,26 @@ struct notify_filter {
   uint64_t closed_at; /* the first notification after that */
 };
 
-/* Where a port reads: the notification, and what is asked next about it.  A filter is asked twice:
- * what happens to an object may happen to a key of the registry as well. */
+/* Where a port reads: the notification, and what is asked next about it.  A filter is asked three
+ * times, because a change of an object can also change its group and a key of the registry. */
 struct notify_port {
-  bool open, second_interface, lost;
+  bool open, second_interface;
   uint32_t node, epoch; /* of the session of its first filter, and of the side that told it last */
+  struct port_connection connection;
+  uint32_t next_listener; /* the filter that is asked next about the connection's news */
   uint64_t next;
   uint32_t next_question, filter_count, filter_room;
   HANDLE event;                  /* NULL: nobody asked for one */
   struct notify_filter *filters; /* the port's own memory; NULL before the first one */
 };
 
-/* What one call of GetClusterNotify tells; `lost`: that notifications were lost, and nothing else;
- * `closed`: that the filter's handle was closed; with registry.change: of a key. */
+/* What one call of GetClusterNotify tells.  With `news`, it is about the port's connection.  With
+ * `closed`, the filter's handle was closed.  With registry.change, it is about a key. */
 struct notify_indication {
   struct notify_filter *filter;
-  bool lost, closed;
+  DWORD news; /* one flag of port_connection.news */
+  bool closed;
+  uint64_t number; /* of the notification */
   struct notification notification;
   struct registry_told registry;
 };

@@ -8,6 +8,7 @@
 struct registry_told {
   DWORD change;              /* CLUSTER_CHANGE_REGISTRY_NAME or _VALUE */
   char path[NAME_BYTES_MAX]; /* of the key, from the root on */
+  const char *value;         /* the name of the value that changed, or "" */
 };
 
 /* Returns false if the notification affects no key. */

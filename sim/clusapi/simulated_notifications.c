@@ -1,11 +1,7 @@
 /* Reads notifications from a port of the simulated cluster (sdk-api getclusternotify and
  * getclusternotifyv2). */
-#include "model/resources/resource_types.h"
-#include "model/state/object_guid.h"
 #include "sim/clusapi/clusapi_session.h"
-#include "sim/clusapi/notify_ports.h"
-#include <inttypes.h>
-#include <stdio.h>
+#include "sim/clusapi/notify_fields.h"
 
 struct waiting {
   struct notify_port *port;
@@ -36,27 +32,10 @@ static DWORD wait_for(struct notify_port *port, DWORD milliseconds,
                                                                    : (DWORD)WAIT_TIMEOUT;
 }
 
-/* `room` is a buffer for names that have to be composed. */
-static const char *name_of(const struct notify_indication *indication, char room[NAME_BYTES_MAX]) {
-  const struct cluster *cluster = clusapi_cluster();
-  const struct notify_filter *filter = indication->filter;
-  if (indication->closed && filter->name != NULL)
-    return filter->name;
-  if (indication->closed) {
-    bool there = filter->kind == OBJECT_CLUSTER ||
-                 filter->uses == cluster_uses(cluster, filter->kind, filter->object);
-    return there ? cluster_name(cluster, filter->kind, filter->object) : "";
-  }
-  if (indication->registry.change != 0)
-    return indication->registry.path;
-  return indication->lost ? cluster_name(cluster, OBJECT_CLUSTER, 0)
-                          : notification_object_name(cluster, &indication->notification, room);
-}
-
 /* The change as a version 1 filter. */
 static DWORD change_of(const struct notify_indication *indication) {
   return indication->closed                 ? (DWORD)CLUSTER_CHANGE_HANDLE_CLOSE
-         : indication->lost                 ? NOTIFY_CLUSTER_RECONNECT
+         : indication->news != 0            ? port_connection_change_v1(indication->news)
          : indication->registry.change != 0 ? indication->registry.change
                                             : notification_v1(indication->notification.id);
 }
@@ -67,8 +46,8 @@ static NOTIFY_FILTER_AND_TYPE notified_type_of(const struct notify_indication *i
   if (indication->closed)
     return (NOTIFY_FILTER_AND_TYPE){indication->filter->type,
                                     (LONGLONG)notify_handle_close(indication->filter->type)};
-  if (indication->lost)
-    return (NOTIFY_FILTER_AND_TYPE){CLUSTER_OBJECT_TYPE_CLUSTER, NOTIFY_LOST_NOTIFICATIONS_V2};
+  if (indication->news != 0)
+    return (NOTIFY_FILTER_AND_TYPE){CLUSTER_OBJECT_TYPE_CLUSTER, indication->news};
   if (indication->registry.change != 0)
     return (NOTIFY_FILTER_AND_TYPE){CLUSTER_OBJECT_TYPE_REGISTRY,
                                     (LONGLONG)notify_registry_v2(indication->registry.change)};
@@ -86,7 +65,7 @@ DWORD WINAPI simulated_GetClusterNotify(HCHANGE change, DWORD_PTR *key, LPDWORD 
     return clusapi_fail(WIN32_INVALID_PARAMETER);
   DWORD status = wait_for(port, milliseconds, &indication);
   if (status == WIN32_SUCCESS)
-    status = clusapi_utf16(name_of(&indication, room), name, units);
+    status = clusapi_utf16(notify_fields_name(&indication, room), name, units);
   if (status != WIN32_SUCCESS)
     return clusapi_fail(status);
   *key = indication.filter->key;
@@ -95,55 +74,11 @@ DWORD WINAPI simulated_GetClusterNotify(HCHANGE change, DWORD_PTR *key, LPDWORD 
   return WIN32_SUCCESS;
 }
 
-/* A node's number, another object's GUID. */
-static void put_id(enum object_kind kind, uint32_t object, char text[GUID_TEXT]) {
-  if (object == CLUSTER_NONE)
-    text[0] = '\0';
-  else if (kind == OBJECT_NODE)
-    (void)snprintf(text, GUID_TEXT, "%" PRIu32, object + 1);
-  else
-    cluster_guid(clusapi_cluster(), kind, object, text);
-}
-
-/* The texts of the second interface (NTF-013: a change of owner has the new owner as parent). */
-struct notify_texts {
-  char object[GUID_TEXT], parent[GUID_TEXT], room[NAME_BYTES_MAX];
-  const char *name, *type;
-};
-
-/* Keys and resource types have no id but their name, and no parent (MS-CMRP 2.2.2.15, 2.2.2.19). */
-static bool is_without_object(const struct notify_indication *indication) {
-  enum notification_id id = indication->notification.id;
-  return indication->lost || indication->closed || indication->registry.change != 0 ||
-         notification_subject(id) == OBJECT_PROPERTY || id == NOTIFICATION_TYPE_PROPERTY ||
-         id == NOTIFICATION_TYPE_PRIVATE;
-}
-
-static void put_texts(const struct notify_indication *indication, struct notify_texts *texts) {
-  const struct cluster *cluster = clusapi_cluster();
-  const struct notification *told = &indication->notification;
-  *texts = (struct notify_texts){.type = ""};
-  texts->name = name_of(indication, texts->room);
-  if (indication->closed && indication->filter->name == NULL)
-    put_id(indication->filter->kind, indication->filter->object, texts->object);
-  if (is_without_object(indication))
-    return;
-  enum object_kind subject = notification_subject(told->id);
-  put_id(subject, told->object, texts->object);
-  put_id(told->id == NOTIFICATION_GROUP_OWNER ? OBJECT_NODE : OBJECT_GROUP, told->parent,
-         texts->parent);
-  if (subject == OBJECT_RESOURCE)
-    texts->type = cluster_type_name(cluster, cluster_resource(cluster, told->object)->type);
-}
-
 static DWORD put_payload(const struct notify_indication *indication, BYTE *buffer, LPDWORD size) {
   if (size == NULL)
     return buffer == NULL ? (DWORD)WIN32_SUCCESS : (DWORD)WIN32_INVALID_PARAMETER;
   size_t room = buffer == NULL ? 0 : *size;
-  size_t needed =
-      indication->lost || indication->closed || indication->registry.change != 0
-          ? 0
-          : notification_payload(clusapi_cluster(), &indication->notification, buffer, room);
+  size_t needed = notify_fields_buffer(indication, buffer, room);
   *size = (DWORD)needed;
   return buffer != NULL && needed > room ? (DWORD)WIN32_MORE_DATA : (DWORD)WIN32_SUCCESS;
 }
@@ -165,7 +100,7 @@ DWORD WINAPI simulated_GetClusterNotifyV2(HCHANGE change, DWORD_PTR *key,
   DWORD status = wait_for(port, milliseconds, &indication);
   if (status != WIN32_SUCCESS)
     return clusapi_fail(status);
-  put_texts(&indication, &texts);
+  notify_fields_texts(&indication, &texts);
   const DWORD told[] = {
       put_payload(&indication, buffer, size), clusapi_utf16(texts.object, object, object_units),
       clusapi_utf16(texts.parent, parent, parent_units),

@@ -31,6 +31,7 @@ Describe 'A CIM event' {
         @{ Class = 'StateChange'; Command = 'Suspend-ClusterNode NODE2'; Told = 'NODE2 2' }
         @{ Class = 'GroupStateChange'; Command = 'Start-SimulatedCluster; Stop-ClusterGroup SQL01'; Told = 'SQL01 3' }
         @{ Class = 'PropertyChange'; Command = '(Get-ClusterGroup Files).Priority = 1000'; Told = 'Files 3' } # no cmdlet follows: the timer finds it
+        @{ Class = 'PropertyChange'; Command = '(Get-Cluster).Description = "new"'; Told = 'LAB 1' }
     ) {
         Register-CimIndicationEvent @cluster "MSCluster_Event$Class" -SourceIdentifier watched
         $null = & ([scriptblock]::Create($Command))

@@ -158,13 +158,13 @@ Test(notify_ports, waiting, .init = machine_runs, .fini = clusapi_lab_close) {
 struct told {
   NOTIFY_FILTER_AND_TYPE kind;
   DWORD_PTR key;
-  BYTE payload[64];
+  BYTE payload[128];
   DWORD size, object_units, parent_units, name_units, type_units;
   WCHAR object[64], parent[64], name[64], type[64];
 };
 
 static DWORD next_told(HCHANGE port, struct told *told, DWORD room) {
-  told->size = 64;
+  told->size = sizeof told->payload;
   told->object_units = told->parent_units = told->type_units = 64;
   told->name_units = room;
   return backend.api->GetClusterNotifyV2(port, &told->key, &told->kind, told->payload, &told->size,
@@ -196,10 +196,11 @@ Test(notify_ports, second_interface, .init = machine_runs, .fini = clusapi_lab_c
     heard++;
     cr_assert_eq(told.key, 9);
     if (told.kind.dwObjectType == CLUSTER_OBJECT_TYPE_NODE) {
-      gained = told.name[4] == '2' && told.object_units == 1 && told.parent_units == 36;
+      gained = told.name[4] == '2' && told.object_units == 1 && told.parent_units == 0 &&
+               told.size == 2 * 37;
     } else if (told.kind.FilterFlags == 0x10) {
       owner = told.parent_units == 1 && told.parent[0] == '2' && told.object_units == 36 &&
-              told.size == 0;
+              told.size == 4 && told.payload[0] == '2';
     } else {
       cr_assert(told.kind.FilterFlags == 0x8 && told.size == 4);
       offline = offline || told.payload[0] == ClusterGroupOffline;

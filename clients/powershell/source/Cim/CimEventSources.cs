@@ -122,7 +122,8 @@ namespace Wsfcsim
                     ) != ClusApi.Success
                 )
                     yield break;
-                string name = new string(_name, 0, (int)length);
+                // A notification about the cluster's own properties has no name.
+                string name = length > 0 ? new string(_name, 0, (int)length) : new Cluster(_place.Cluster).ObjectName;
                 foreach (var kind in Table.Where(row => row.Type == told.Type && (row.Filter & told.Flags) != 0))
                     yield return Located(
                         name,
@@ -135,7 +136,9 @@ namespace Wsfcsim
                             ["EventObjectPath"] =
                                 $"MSCluster_{Subjects[kind.Subject]}.Name="
                                 + $"\"{name.Replace("\\", "\\\\").Replace("\"", "\\\"")}\"",
-                            ["EventNewState"] = BitConverter.ToUInt32(_value, 0),
+                            ["EventNewState"] = kind.Class.EndsWith("StateChange", StringComparison.Ordinal)
+                                ? (object)BitConverter.ToUInt32(_value, 0)
+                                : null,
                         }
                     );
             }
