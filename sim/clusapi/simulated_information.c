@@ -1,9 +1,12 @@
 /* What a program asks to know where it is: versions, states, ids, and the cluster behind a handle.
  */
 #include "model/control/object_property.h"
+#include "model/hardware/vm_version.h"
 #include "model/nodes/network_state.h"
+#include "model/nodes/node.h"
 #include "model/resources/dependency.h"
 #include "model/resources/resource.h"
+#include "model/state/node_set.h"
 #include "model/state/object_guid.h"
 #include "sim/clusapi/clusapi_session.h"
 #include "sim/clusapi/simulated_clusapi.h"
@@ -22,6 +25,15 @@ static void put_vendor(WCHAR vendor[64]) {
     vendor[i] = (WCHAR)text[i];
 }
 
+/* MS-CMRP 2.2.3.3.  The functional level does not count: it can be older than every node. */
+static bool has_nodes_of_two_releases(const struct cluster *cluster) {
+  uint64_t nodes = nodes_in_cluster(cluster);
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    if (node_set_has(nodes, i) && host_os(cluster, i) != host_os(cluster, node_set_first(nodes)))
+      return true;
+  return false;
+}
+
 DWORD WINAPI simulated_GetClusterInformation(HCLUSTER cluster, LPWSTR name, LPDWORD units,
                                              LPCLUSTERVERSIONINFO info) {
   uint32_t session = 0;
@@ -36,7 +48,9 @@ DWORD WINAPI simulated_GetClusterInformation(HCLUSTER cluster, LPWSTR name, LPDW
         .MinorVersion = (WORD)number_of_node(SCHEMA_NODE_MINOR_VERSION),
         .BuildNumber = (WORD)number_of_node(SCHEMA_NODE_BUILD_NUMBER),
         .dwClusterHighestVersion = number_of_node(SCHEMA_NODE_NODE_HIGHEST_VERSION),
-        .dwClusterLowestVersion = number_of_node(SCHEMA_NODE_NODE_LOWEST_VERSION)};
+        .dwClusterLowestVersion = number_of_node(SCHEMA_NODE_NODE_LOWEST_VERSION),
+        .dwFlags =
+            has_nodes_of_two_releases(clusapi_cluster()) ? CLUSTER_VERSION_FLAG_MIXED_MODE : 0};
     put_vendor(info->szVendorId);
   }
   return clusapi_fail(
