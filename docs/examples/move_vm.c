@@ -5,7 +5,13 @@
  *
  *   cc move_vm.c $(pkg-config --cflags --libs clusapi) -o move_vm
  *   x86_64-w64-mingw32-gcc -DUNICODE move_vm.c -I<include>/wsfcsim -lclusapi -lresutils -o move_vm
+ *
+ * According to MS-CMRP, servers after Windows Server 2008 R2 answer the control code with
+ * ERROR_INVALID_FUNCTION.  migration-test/vm.c then falls back on MoveClusterGroupEx.
  */
+#ifdef _WIN32
+#include <windows.h> /* the SDK's <clusapi.h> needs it first */
+#endif
 #include <clusapi.h>
 #include <ctype.h>
 #include <resapi.h>
@@ -13,6 +19,10 @@
 #include <string.h>
 #ifndef _WIN32
 #include <wsfcsim.h>
+#endif
+
+#ifndef CLUSCTL_RESOURCE_VM_START_MIGRATION /* the Windows SDK lacks it */
+#define CLUSCTL_RESOURCE_VM_START_MIGRATION 0x01600004
 #endif
 
 enum { NAME_UNITS = 128, VM_RESOURCE_UNITS = 16, LIST_DWORDS = 4096, SILENT_SECONDS_MAX = 3600 };
@@ -36,7 +46,7 @@ static int failed(const char *what, DWORD status) {
 
 /* The role's resource of type "Virtual Machine": its type begins so and ends there. */
 static HRESOURCE find_vm(HCLUSTER cluster, HGROUP group) {
-  static const WCHAR wanted[VM_RESOURCE_UNITS] = TEXT("Virtual Machine");
+  static const WCHAR wanted[VM_RESOURCE_UNITS] = u"Virtual Machine";
   HGROUPENUM members = ClusterGroupOpenEnum(group, CLUSTER_GROUP_ENUM_CONTAINS);
   HRESOURCE found = NULL;
   WCHAR name[NAME_UNITS], type[NAME_UNITS];
@@ -88,7 +98,7 @@ static DWORD read_property(HRESOURCE vm, DWORD code, const WCHAR *name, DWORD *v
 static DWORD follow(HRESOURCE vm, HCHANGE port, DWORD *state) {
   for (DWORD printed = NONE, silent_seconds = 0; silent_seconds < SILENT_SECONDS_MAX;) {
     DWORD status =
-        read_property(vm, CLUSCTL_RESOURCE_GET_PRIVATE_PROPERTIES, TEXT("MigrationState"), state);
+        read_property(vm, CLUSCTL_RESOURCE_GET_PRIVATE_PROPERTIES, u"MigrationState", state);
     if (status != ERROR_SUCCESS)
       return status;
     if (*state != printed && *state <= FAILURE)
@@ -152,8 +162,8 @@ static int migrate(HRESOURCE vm, HCHANGE port, const char *role, const char *nod
     printf("%s is on %s\n", role, node);
     return 0;
   }
-  status = read_property(vm, CLUSCTL_RESOURCE_GET_RO_PRIVATE_PROPERTIES,
-                         TEXT("MigrationFailureReason"), &reason);
+  status = read_property(vm, CLUSCTL_RESOURCE_GET_RO_PRIVATE_PROPERTIES, u"MigrationFailureReason",
+                         &reason);
   if (status != ERROR_SUCCESS)
     return failed("MigrationFailureReason", status);
   fprintf(stderr, "%s was not migrated: MigrationFailureReason 0x%08X\n", role, (unsigned)reason);

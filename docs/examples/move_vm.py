@@ -3,6 +3,8 @@
 
 On Linux it runs on a simulated cluster, on Windows on the one this node belongs to.
 The VM's resource must have its default name; move_vm.c finds it by its type.
+According to MS-CMRP, servers after Windows Server 2008 R2 answer the control code with
+ERROR_INVALID_FUNCTION. migration-test/vm.c then falls back on MoveClusterGroupEx.
 """
 import contextlib
 import ctypes

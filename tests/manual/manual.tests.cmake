@@ -35,7 +35,7 @@ endforeach()
 file(GLOB tutorial_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/examples/migration-test/*.c)
 add_library(tutorial_sources OBJECT EXCLUDE_FROM_ALL ${tutorial_sources})
 target_link_libraries(tutorial_sources PRIVATE libclusapi PkgConfig::CRITERION)
-target_compile_definitions(tutorial_sources PRIVATE _GNU_SOURCE CLUSTER_FILE="cluster.scn")
+target_compile_definitions(tutorial_sources PRIVATE _GNU_SOURCE CLUSTER_FILE="cluster.scn" HAS_CODES=1)
 if(TARGET clusapi-win32 AND NOT CMAKE_C_FLAGS MATCHES "sanitize|coverage") # other projects must be able to link
   add_test(NAME manual_c_tutorial COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/build_folder.sh ${PROJECT_BINARY_DIR}
     ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/manual_c_tutorial)

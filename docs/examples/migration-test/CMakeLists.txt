@@ -15,15 +15,22 @@ target_link_libraries(migration PUBLIC clusapi::clusapi clusapi::resutils)
 add_executable(migrate main.c)
 target_link_libraries(migrate PRIVATE migration)
 
-set(cluster ${PROJECT_SOURCE_DIR}/cluster.scn)
-add_executable(migrate_test migrate_test.c)
-target_compile_definitions(migrate_test PRIVATE CLUSTER_FILE="${cluster}")
-target_link_libraries(migrate_test PRIVATE migration PkgConfig::CRITERION)
-
 enable_testing()
-add_test(NAME cluster COMMAND ${WSFCSIM} run ${cluster}) # fails if a line of the set-up is refused
-add_test(NAME migrate COMMAND migrate_test)
-# Criterion also succeeds if it finds no test, as in a chroot without /proc.
-set_tests_properties(migrate PROPERTIES FAIL_REGULAR_EXPRESSION "Tested: 0 ")
-add_test(NAME program COMMAND migrate SQL01 NODE2)
-set_tests_properties(program PROPERTIES ENVIRONMENT WSFCSIM_SCENARIO=${cluster})
+
+# Builds migrate_test.c as the program NAME, and adds the tests for one cluster.
+function(add_cluster_tests name scenario has_codes)
+  set(cluster ${PROJECT_SOURCE_DIR}/${scenario})
+  add_executable(${name} migrate_test.c)
+  target_compile_definitions(${name} PRIVATE CLUSTER_FILE="${cluster}" HAS_CODES=${has_codes})
+  target_link_libraries(${name} PRIVATE migration PkgConfig::CRITERION)
+
+  add_test(NAME ${name}_cluster COMMAND ${WSFCSIM} run ${cluster}) # fails if a line of the set-up is refused
+  add_test(NAME ${name} COMMAND ${name})
+  # Criterion also succeeds if it finds no test, as in a chroot without /proc.
+  set_tests_properties(${name} PROPERTIES FAIL_REGULAR_EXPRESSION "Tested: 0 ")
+  add_test(NAME ${name}_program COMMAND migrate SQL01 NODE2)
+  set_tests_properties(${name}_program PROPERTIES ENVIRONMENT WSFCSIM_SCENARIO=${cluster})
+endfunction()
+
+add_cluster_tests(migrate_test cluster.scn 1)
+add_cluster_tests(fallback_test no-codes.scn 0)

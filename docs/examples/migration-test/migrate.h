@@ -1,5 +1,8 @@
 #ifndef MIGRATE_H
 #define MIGRATE_H
+#ifdef _WIN32
+#include <windows.h> /* the SDK's <clusapi.h> needs it first */
+#endif
 #include <clusapi.h>
 
 /* Live-migrates a clustered VM, and waits for the end.  Names are ASCII.

@@ -1,4 +1,5 @@
-/* Criterion runs each test in a process of its own, so each gets a new cluster. */
+/* Criterion runs each test in a process of its own, so each gets a new cluster.  CMake builds this
+ * file twice: HAS_CODES says whether the cluster of CLUSTER_FILE accepts the migration codes. */
 #include "migrate.h"
 #include <criterion/criterion.h>
 #include <stdlib.h>
@@ -16,7 +17,11 @@
 
 /* This runs before every suite.  Without the variable, wsfcsim has a built-in cluster. */
 __attribute__((constructor)) static void choose_cluster(void) {
+#ifdef _WIN32
+  _putenv_s("WSFCSIM_SCENARIO", CLUSTER_FILE);
+#else
   setenv("WSFCSIM_SCENARIO", CLUSTER_FILE, 1);
+#endif
 }
 
 Test(migrate, moves_the_vm) {
@@ -41,7 +46,8 @@ Test(migrate, refuses_a_wrong_node) {
   CLUSTER("check never vm SQL01 MigrationState Setup");
 }
 
-Test(migrate, asks_the_node_that_hosts_the_vm) {
+/* Only the control code has the argument hHostNode. */
+Test(migrate, asks_the_node_that_hosts_the_vm, .disabled = !HAS_CODES) {
   CLUSTER("Move-ClusterVirtualMachineRole SQL01 -Node NODE2");
   cr_assert(WsfcsimRun("control 'Virtual Machine SQL01' CLUSCTL_RESOURCE_VM_START_MIGRATION "
                        "text=NODE3 node=NODE1") == ERROR_HOST_NODE_NOT_RESOURCE_OWNER);
@@ -53,6 +59,35 @@ Test(migrate, cancels_a_migration_that_hangs) {
   MIGRATE("SQL01", "NODE2", WAIT_TIMEOUT);
   CLUSTER("check faults happened");
   CLUSTER("await vm SQL01 MigrationState Canceled within 1min");
+  CLUSTER("check group SQL01 OwnerNode NODE1");
+}
+
+/* Another VM takes the only migration slot of NODE1. */
+static void occupy_all_slots(void) {
+  CLUSTER("Set-VMHost -ComputerName NODE1 -MaximumVirtualMachineMigrations 1");
+  CLUSTER("vm WEB01 on NODE1 memory=8GB");
+  CLUSTER("Add-ClusterVirtualMachineRole -VMName WEB01");
+  CLUSTER("Move-ClusterVirtualMachineRole WEB01 -Node NODE3 -Wait 0");
+}
+
+/* Without a free slot, a group move waits in a queue, but the control code's attempt fails. */
+Test(migrate, waits_for_a_slot_if_it_can) {
+  occupy_all_slots();
+  if (HAS_CODES)
+    MIGRATE("SQL01", "NODE2", ERROR_OPERATION_ABORTED);
+  else
+    MIGRATE("SQL01", "NODE2", ERROR_SUCCESS);
+}
+
+Test(migrate, leaves_no_move_in_the_queue) {
+  occupy_all_slots();
+  CLUSTER("fault vm WEB01 hangs when WEB01 enters copying memory");
+  if (HAS_CODES)
+    MIGRATE("SQL01", "NODE2", ERROR_OPERATION_ABORTED);
+  else
+    MIGRATE("SQL01", "NODE2", WAIT_TIMEOUT);
+  CLUSTER("Move-ClusterVirtualMachineRole WEB01 -Cancel");
+  CLUSTER("advance 10min");
   CLUSTER("check group SQL01 OwnerNode NODE1");
 }
 
