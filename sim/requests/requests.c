@@ -1,4 +1,5 @@
 #include "sim/requests/requests.h"
+#include "model/control/control_code_values.h"
 #include "model/control/object_property.h"
 #include "model/groups/deletion.h"
 #include "model/groups/group_move.h"
@@ -348,6 +349,15 @@ static enum limit limit_of_list(const struct session *session,
              : LIMIT_VALUE_BYTES;
 }
 
+/* By MS-CMRP, only Windows Server 2008 R2 has the two codes (3.1.4.3.1.49 and .50). */
+static bool is_outdated_migration_code(const struct cluster *cluster,
+                                       const struct control_request *request) {
+  return (request->code == CLUSCTL_RESOURCE_VM_START_MIGRATION ||
+          request->code == CLUSCTL_RESOURCE_VM_CANCEL_MIGRATION) &&
+         cluster->level != LEVEL_WS2008R2 && request->holder.object == CONTROL_OBJECT_RESOURCE &&
+         cluster_resource(cluster, request->holder.index)->type == TYPE_VIRTUAL_MACHINE;
+}
+
 uint32_t request_control(const struct session *session, struct request_control *control) {
   struct effects effects;
   struct control_request request = {.holder = control->object,
@@ -366,6 +376,9 @@ uint32_t request_control(const struct session *session, struct request_control *
   if (status != WIN32_SUCCESS)
     return status;
   struct control_answer answer = control_dispatch(world_cluster(session->world), &request);
+  if (is_outdated_migration_code(world_cluster(session->world), &request) &&
+      answer.status != WIN32_INVALID_FUNCTION)
+    world_meet_difference(session->world, DIFFERENCE_MIGRATION_CODE);
   control->returned = answer.returned;
   session->world->limit = LIMIT_NONE;
   if (!answer.acts && answer.status == WIN32_NOT_ENOUGH_MEMORY)

@@ -13,6 +13,7 @@ enum difference {
 #define HIDDEN(id, name)        DIFFERENCE_SETTING_##id,
 #define RECORDED(id, ...)       DIFFERENCE_##id,
 #include "sim/requests/differences.def"
+  DIFFERENCE_MIGRATION_CODE, /* no gap, and without a name: it becomes the note of gap_summary.h */
   DIFFERENCE_COUNT
 };
 
