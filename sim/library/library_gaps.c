@@ -142,6 +142,18 @@ static void publish(const struct text *lines) {
     remote_add_gaps(text_get(lines));
 }
 
+static void publish_line(const char *line) {
+  struct text lines = {.bytes = NULL};
+  int number = errno;
+  DWORD last_error = GetLastError();
+  uv_once(&gaps.once, start_gaps);
+  text_add(&lines, line);
+  publish(&lines);
+  text_free(&lines);
+  SetLastError(last_error);
+  errno = number;
+}
+
 static void note(const char *kind, const char *name, const char *place, uint64_t count) {
   char found[GAP_TEXT_ROOM] = "";
   struct gap_record one = {.gaps = NULL};
@@ -184,6 +196,8 @@ void library_gaps_of_lines(const char *lines) {
   gap_record_read(&met, lines);
   for (size_t i = 0; (gap = gap_record_at(&met, i, &room)) != NULL; i++)
     note(gap->kind, gap->name, NULL, gap->count);
+  if (met.has_migration_code)
+    publish_line(GAP_LINE_MIGRATION_CODE);
   gap_record_clear(&met);
 }
 
@@ -206,14 +220,10 @@ bool library_gaps_answer(const char *line, struct world_line *answer) {
     return false;
   uv_once(&gaps.once, start_gaps);
   *answer = (struct world_line){.ok = true};
-  if (command == GAP_COMMAND_CLEAR) {
-    struct text lines = {.bytes = NULL};
-    text_add(&lines, GAP_LINE_CLEAR);
-    publish(&lines);
-    text_free(&lines);
-  } else if (library_server_table() == NULL) {
+  if (command == GAP_COMMAND_CLEAR)
+    publish_line(GAP_LINE_CLEAR);
+  else if (library_server_table() == NULL)
     show(answer);
-  }
   return library_server_table() == NULL;
 }
 

@@ -7,6 +7,7 @@
 #include "sim/remote/remote_connection.h"
 #include "sim/remote/remote_handles.h"
 #include "sim/remote/remote_lines.h"
+#include "sim/scenario/language/gap_record.h"
 #include <string.h>
 
 /* Stands for a handle that the program never had; no server gives it out. */
@@ -152,6 +153,12 @@ static bool has_several_callers(void) {
   return result;
 }
 
+/* Reporting a migration code costs a further request, and once is enough. */
+static bool is_repeated_note(const char *lines) {
+  static _Thread_local uint64_t notes;
+  return strcmp(lines, GAP_LINE_MIGRATION_CODE) == 0 && notes++ > 0;
+}
+
 static uint64_t forward(enum remote_function_id id, const union remote_value *values) {
   struct call call = {.function = remote_function(id), .values = values};
   exchange(&call, (thread_drives ? REQUEST_DRIVES : 0) |
@@ -163,7 +170,7 @@ static uint64_t forward(enum remote_function_id id, const union remote_value *va
     listener->warn_of_mixed_handles(call.function.name);
   if ((call.outcome.flags & ANSWER_NO_WITNESS) != 0)
     listener->say(QUORUM_WITHOUT_WITNESS);
-  if (call.gaps.used > 0)
+  if (call.gaps.used > 0 && !is_repeated_note(text_get(&call.gaps)))
     (listener->note_gaps != NULL ? listener->note_gaps : remote_add_gaps)(text_get(&call.gaps));
   text_free(&call.gaps);
   if (call.outcome.status != WIN32_SUCCESS)

@@ -12,7 +12,7 @@ enum { SUMMARY_LINES_MAX = 20 };
 struct gap_policy gap_policy_of(const char *strict, const char *allowed) {
   bool is_off = strict == NULL || strict[0] == '\0' || strcmp(strict, "0") == 0 ||
                 object_name_is(strict, "false");
-  return (struct gap_policy){.strict = !is_off, .allowed = allowed};
+  return (struct gap_policy){.strict = !is_off, .prints_note = !is_off, .allowed = allowed};
 }
 
 static bool allows_name(const struct gap_policy *policy, const char *kind, const char *name) {
@@ -161,7 +161,15 @@ static void print_errors(const struct gap_record *errors) {
   }
 }
 
+bool gap_summary_print_note(const struct gap_policy *policy, const struct gap_record *record) {
+  bool prints = policy->prints_note && record->has_migration_code;
+  if (prints)
+    fputs("wsfcsim: note: " MIGRATION_CODE_NOTE "\n", stderr);
+  return prints;
+}
+
 void gap_summary_print(const struct gap_policy *policy, const struct gap_record *record) {
+  (void)gap_summary_print_note(policy, record);
   if (record->stand_ins != NULL && record->stand_ins->count > 0)
     print_stand_ins(record->stand_ins);
   for (int not_found = 0; not_found <= 1; not_found++) {
@@ -187,9 +195,13 @@ void gap_summary_print_as_client(const struct gap_policy *policy, const struct g
   const char *server = getenv("WSFCSIM_SERVER"), *reporter = getenv(GAP_SERVER_VARIABLE);
   struct gap room;
   const struct gap *gap = failing_gap(policy, record, &room);
-  if (server == NULL || reporter == NULL || strcmp(server, reporter) != 0)
+  if (server == NULL || reporter == NULL || strcmp(server, reporter) != 0) {
     gap_summary_print(policy, record);
-  else if (gap != NULL)
+    return;
+  }
+  if (getenv(GAP_NOTE_VARIABLE) == NULL)
+    (void)gap_summary_print_note(policy, record);
+  if (gap != NULL)
     fprintf(stderr, "wsfcsim: strict mode fails this program, which used the %s %s\n", gap->kind,
             gap->name);
 }

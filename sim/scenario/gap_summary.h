@@ -10,13 +10,21 @@
 #define GAP_FILE_VARIABLE "WSFCSIM_GAP_FILE"
 /* The address of the server, for the command of 'wsfcsim serve'. That server prints the summary. */
 #define GAP_SERVER_VARIABLE "WSFCSIM_GAP_SERVER"
+/* Set if that server's summary also has MIGRATION_CODE_NOTE, so that its clients leave it out. */
+#define GAP_NOTE_VARIABLE "WSFCSIM_GAP_NOTE"
 /* The user's PowerShell file that fills gaps. */
 #define GAP_STAND_INS_VARIABLE "WSFCSIM_STAND_INS"
+
+#define MIGRATION_CODE_NOTE                                                                        \
+  "According to MS-CMRP, only Windows Server 2008 R2 has VM_START_MIGRATION and "                  \
+  "VM_CANCEL_MIGRATION. On later servers, use MoveClusterGroupEx. To test that, add the line "     \
+  "'switch vm-migration-codes=invalid-function' to the scenario."
 
 enum { GAP_EXIT_CODE = 1 };
 
 struct gap_policy {
   bool strict;
+  bool prints_note;    /* MIGRATION_CODE_NOTE, which fails nothing */
   const char *allowed; /* patterns with * and ?, separated by semicolons; may be NULL */
   const struct string_list *not_found; /* commands that Windows lacks too; may be NULL */
 };
@@ -33,6 +41,10 @@ bool gap_policy_fails(const struct gap_policy *policy, const struct gap_record *
 /* Appends a line for each gap that fails the run. */
 void gap_policy_list_failures(const struct gap_policy *policy, const struct gap_record *record,
                               struct text *lines);
+
+/* Prints MIGRATION_CODE_NOTE on stderr if the policy and the record call for it, and says whether.
+ */
+bool gap_summary_print_note(const struct gap_policy *policy, const struct gap_record *record);
 
 /* Prints the summary on stderr, unless the record is empty. */
 void gap_summary_print(const struct gap_policy *policy, const struct gap_record *record);

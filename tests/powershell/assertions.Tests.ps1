@@ -113,6 +113,15 @@ Write-Error 'the script''s own'
         $run.Code | Should -Be 0 -Because $run.Text
     }
 
+    It 'gives <Notes> notes and passes after <Script>' -ForEach @(
+        @{ Notes = 1; Script = '1, 2 | ForEach-Object { Invoke-Wsfcsim ''control "Virtual Machine web" 0x01600004 text=B''; Start-Sleep 60; Move-VM web A }' }
+        @{ Notes = 0; Script = 'Move-ClusterVirtualMachineRole web -Node B; Move-VM web A' }
+    ) {
+        $run = Invoke-Strict $Script
+        $run.Code | Should -Be 0 -Because $run.Text
+        [regex]::Matches($run.Text, 'note: .*MoveClusterGroupEx').Count | Should -Be $Notes -Because $run.Text
+    }
+
     It 'is not needed for Assert-Wsfcsim to end a script' {
         $run = Invoke-Strict 'Assert-Wsfcsim check node A State Down; "went" + " on"'
         $run.Code | Should -Be 1

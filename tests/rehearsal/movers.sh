@@ -31,7 +31,7 @@ lines() {
 
 clients() {
   for wait in infinite timed sleep listener; do
-    trial 0 'healthy ok WEB arrived .* stuck ok .* source-lost ok .* another computer .* No finding in 3 runs\. $' \
+    trial 0 'healthy ok WEB arrived .* stuck ok .* source-lost ok .* another computer .* No finding in 3 runs\. wsfcsim: note: [^:]*$' \
       cluster.scn -- "$mover" "$wait" ended checked
     trial 1 'stuck ok .* source-lost FINDING .* success \(exit code 0\), but WEB is on HV1, not on HV2\..* 1 finding' \
       cluster.scn -- "$mover" "$wait" ended state

@@ -1,4 +1,5 @@
 /* wsfcsim code and codes: the control-code registry. */
+#include "model/control/control_code_values.h"
 #include "model/control/control_codes.h"
 #include "sim/scenario/language/quantity.h"
 #include "tools/command/common/options.h"
@@ -46,6 +47,11 @@ static void print_names(uint32_t code) {
     printf("  from %s, %s\n",
            rows[i].min_server[0] == '\0' ? "an undocumented version" : rows[i].min_server,
            rows[i].status);
+    if (rows[i].for_type == CONTROL_TYPE_VIRTUAL_MACHINE &&
+        (code == CLUSCTL_RESOURCE_VM_START_MIGRATION ||
+         code == CLUSCTL_RESOURCE_VM_CANCEL_MIGRATION))
+      puts("  according to MS-CMRP only on WS2008R2; from WS2012 on, MoveClusterGroupEx is the "
+           "safe way");
   }
   if (control_code_is_user_macro(code))
     puts("bit 23 may come from CLUSCTL_USER_CODE, which sets it instead of bit 21");

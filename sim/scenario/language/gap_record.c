@@ -107,6 +107,8 @@ void gap_record_write(const struct gap_record *record, struct text *lines) {
     for (size_t i = 0; parts[part] != NULL && (gap = gap_record_at(parts[part], i, &room)) != NULL;
          i++)
       text_format(lines, "%" PRIu64 "\t%s\t%s\t%s\n", gap->count, gap->kind, gap->name, gap->place);
+  if (record->has_migration_code)
+    text_add(lines, GAP_LINE_MIGRATION_CODE);
 }
 
 /* Reads a tab and the field after it. Returns the end of the field, or NULL without a tab. */
@@ -131,7 +133,9 @@ static bool read_gap(const char *line, struct gap *gap) {
 
 static void erase_gaps(struct gap_record *record) {
   free(record->gaps);
-  *record = (struct gap_record){.stand_ins = record->stand_ins, .errors = record->errors};
+  record->gaps = NULL;
+  record->count = 0;
+  record->unlisted = 0;
 }
 
 void gap_record_read(struct gap_record *record, const char *lines) {
@@ -139,6 +143,8 @@ void gap_record_read(struct gap_record *record, const char *lines) {
     struct gap gap = {.count = 0};
     if (strncmp(lines, GAP_LINE_CLEAR, strlen(GAP_LINE_CLEAR)) == 0)
       erase_gaps(record);
+    else if (strncmp(lines, GAP_LINE_MIGRATION_CODE, strlen(GAP_LINE_MIGRATION_CODE)) == 0)
+      record->has_migration_code = true;
     else if (read_gap(lines, &gap))
       add(record, &gap);
     else

@@ -29,6 +29,7 @@ struct gap_record {
   uint64_t unlisted;            /* uses that found no room */
   struct gap_record *stand_ins; /* the entries about stand-ins, or NULL */
   struct gap_record *errors;    /* the displayed errors, or NULL */
+  bool has_migration_code;      /* no gap: a VM migration code was sent after level 2008 R2 */
 };
 
 /* Counts `count` uses. Names are compared without regard to case. `place` may be NULL. */
@@ -42,8 +43,10 @@ const struct gap *gap_record_at(const struct gap_record *record, size_t index, s
 void gap_record_clear(struct gap_record *record);
 
 /* Between processes a record travels as lines: a count, a kind, a name and a place, separated by
- * tabs. The line GAP_LINE_CLEAR erases the gaps before it. */
-#define GAP_LINE_CLEAR "clear\n"
+ * tabs. The line GAP_LINE_CLEAR erases the gaps before it, and GAP_LINE_MIGRATION_CODE sets
+ * has_migration_code. */
+#define GAP_LINE_CLEAR          "clear\n"
+#define GAP_LINE_MIGRATION_CODE "migration code\n"
 void gap_record_write(const struct gap_record *record, struct text *lines);
 
 /* Applies the lines to the record. A line that cannot be read counts as an unlisted use, so that

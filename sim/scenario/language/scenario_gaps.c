@@ -22,14 +22,26 @@ void gap_lines_of_differences(struct world *world, struct text *lines) {
   char name[DIFFERENCE_NAME_SIZE];
   for (enum difference met; (met = world_take_difference(world)) != DIFFERENCE_COUNT;) {
     struct gap_record one = {.gaps = NULL};
-    gap_record_add(&one, "behaviour", difference_name(met, name), NULL, 1);
+    if (met == DIFFERENCE_MIGRATION_CODE)
+      one.has_migration_code = true;
+    else
+      gap_record_add(&one, "behaviour", difference_name(met, name), NULL, 1);
     gap_record_write(&one, lines);
     gap_record_clear(&one);
   }
 }
 
+static void note_migration_code(struct scenario *scenario) {
+  scenario->gaps.has_migration_code = true;
+  if (scenario->answer != NULL)
+    text_add(&scenario->answer->gaps, GAP_LINE_MIGRATION_CODE);
+}
+
 void scenario_note_differences(struct scenario *scenario) {
   char name[DIFFERENCE_NAME_SIZE];
   for (enum difference met; (met = world_take_difference(scenario->world)) != DIFFERENCE_COUNT;)
-    scenario_note_gap(scenario, "behaviour", "%s", difference_name(met, name));
+    if (met == DIFFERENCE_MIGRATION_CODE)
+      note_migration_code(scenario);
+    else
+      scenario_note_gap(scenario, "behaviour", "%s", difference_name(met, name));
 }

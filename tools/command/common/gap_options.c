@@ -26,6 +26,14 @@ const struct command_option gap_option_table[] = {
      .help = "Writes a new file with a line to fill in for each gap of the run."},
     {0}};
 
+static struct gap_policy policy_of_options(const struct gap_options *options, const char *allowed) {
+  struct gap_policy policy =
+      gap_policy_of(options->strict ? "1" : getenv(GAP_STRICT_VARIABLE), allowed);
+  policy.prints_note = policy.prints_note || options->prints_note;
+  policy.not_found = options->not_found;
+  return policy;
+}
+
 int gap_options_export(struct gap_options *options) {
   const char *inherited = getenv(GAP_ALLOW_VARIABLE);
   bool is_given = options->allowed.used > 0 || options->allowed.failed;
@@ -38,6 +46,8 @@ int gap_options_export(struct gap_options *options) {
     return EXIT_UNUSABLE;
   if (ok && options->stand_ins_path[0] != '\0')
     ok = uv_os_setenv(GAP_STAND_INS_VARIABLE, options->stand_ins_path) == 0;
+  if (ok && !options->is_client && policy_of_options(options, NULL).prints_note)
+    ok = uv_os_setenv(GAP_NOTE_VARIABLE, "1") == 0;
   return ok ? EXIT_AS_EXPECTED : complain("out of memory");
 }
 
@@ -47,9 +57,7 @@ int gap_options_conclude(const struct gap_options *options, const struct gap_rec
   size_t size = sizeof allowed;
   /* On Windows, getenv() does not see what uv_os_setenv() has set. */
   (void)uv_os_getenv(GAP_ALLOW_VARIABLE, allowed, &size);
-  struct gap_policy policy =
-      gap_policy_of(options->strict ? "1" : getenv(GAP_STRICT_VARIABLE), allowed);
-  policy.not_found = options->not_found;
+  const struct gap_policy policy = policy_of_options(options, allowed);
   if (options->failures != NULL)
     gap_policy_list_failures(&policy, record, options->failures);
   if (options->is_client)

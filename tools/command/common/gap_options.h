@@ -8,6 +8,7 @@
 struct gap_options {
   bool strict;
   bool is_client;      /* set by the subcommand: its gaps also go to a server, if there is one */
+  bool prints_note;    /* set by the subcommand: also without strict mode (see struct gap_policy) */
   struct text allowed; /* each pattern, followed by a semicolon */
   const char *stand_ins, *stand_ins_to_write;
   char stand_ins_path[FILE_PATH_SIZE]; /* of the option or the variable, in full; may be empty */

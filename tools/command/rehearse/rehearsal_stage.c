@@ -322,6 +322,7 @@ static void serve_run(struct stage *stage) {
 static void add_gaps(const struct gap_record *from, struct gap_record *to) {
   struct gap room;
   const struct gap *gap = NULL;
+  to->has_migration_code = to->has_migration_code || from->has_migration_code;
   for (; from != NULL; from = from->stand_ins)
     for (size_t i = 0; (gap = gap_record_at(from, i, &room)) != NULL; i++)
       gap_record_add(to, gap->kind, gap->name, gap->place, gap->count);

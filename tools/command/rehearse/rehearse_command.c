@@ -165,6 +165,7 @@ static int rehearse_command(const struct command_line *line) {
   settings.run_tasks = settings.run_tasks || settings.sandbox;
   if (settings.junit != NULL && withdraw_earlier_report(settings.junit) != EXIT_AS_EXPECTED)
     result = EXIT_UNUSABLE;
+  settings.gaps.prints_note = true;
   if (gap_options_export(&settings.gaps) != EXIT_AS_EXPECTED)
     result = EXIT_UNUSABLE;
   if (result == EXIT_AS_EXPECTED)

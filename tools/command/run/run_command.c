@@ -1,5 +1,7 @@
 /* wsfcsim run: scenarios, one after another. */
 #include "sim/backends/interruption.h"
+#include "sim/scenario/commands/scenario_command.h"
+#include "sim/scenario/gap_summary.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/real_cluster/name_map.h"
 #include "sim/scenario/real_cluster/real_run.h"
@@ -290,6 +292,16 @@ static bool keep(struct run *run, const char *path, enum scenario_end end, const
   return true;
 }
 
+/* Strict mode fails no scenario that runs here, but it gives its note, once for all files. */
+static bool execute_with_note(void *context, struct scenario *scenario, const char *line) {
+  static bool has_printed;
+  const struct gap_policy policy = {.prints_note = !has_printed};
+  (void)context;
+  bool ok = scenario_execute(scenario, line);
+  has_printed = gap_summary_print_note(&policy, &scenario->gaps) || has_printed;
+  return ok;
+}
+
 static struct scenario_result play(struct run *run, const char *path,
                                    const struct scenario_file *file) {
   if ((run->show || run->explain) && run->paths.count > 1)
@@ -299,6 +311,8 @@ static struct scenario_result play(struct run *run, const char *path,
     run->options.on_command = timeline_command;
     run->options.on_output = timeline_output;
   }
+  if (run->options.elsewhere == NULL && gap_policy_of(getenv(GAP_STRICT_VARIABLE), NULL).strict)
+    run->options.execute = execute_with_note; /* --explain and --connect have their own */
   return (run->explain   ? explained_run
           : run->connect ? connected_run
                          : scenario_run)(path, file, &run->options);

@@ -6,6 +6,7 @@
 #include "sim/engine/engine.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/commands/scenario_command.h"
+#include "sim/scenario/gap_summary.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/scenario.h"
 #include "tools/command/run/explain/story.h"
@@ -29,6 +30,7 @@ struct narrator {
   struct event_recorder events;
   struct mark_recorder marks;
   bool cluster_may_differ; /* in the present instant */
+  bool has_told_migration_code;
   struct alike_commands alike[COMMAND_WORDS_MAX];
   size_t alike_count;
   struct alike_commands *held; /* of the running command, if it was counted and not printed */
@@ -142,6 +144,15 @@ static void tell_output(struct narrator *run, const struct scenario *scenario, b
   }
 }
 
+static void tell_migration_code(struct narrator *run, const struct scenario *scenario) {
+  struct text text = {0};
+  if (run->has_told_migration_code || !scenario->gaps.has_migration_code)
+    return;
+  run->has_told_migration_code = true;
+  text_add(&text, "Note: " MIGRATION_CODE_NOTE);
+  story_tell(&run->story, STORY_PLAIN, &text);
+}
+
 /* --- watching --- */
 
 /* A trial can last a year without a command, so each of its days is a chapter. */
@@ -250,6 +261,7 @@ bool narrator_execute(void *context, struct scenario *scenario, const char *line
   story_end_moment(&run->story);
   if (ok && (scenario->refused || !is_told))
     tell_output(run, scenario, is_told);
+  tell_migration_code(run, scenario);
   run->held = NULL;
   return ok;
 }
