@@ -10,7 +10,7 @@
 #define CLUSCTL_RESOURCE_VM_CANCEL_MIGRATION 0x01600008
 #endif
 
-enum { NAME_UNITS = 256, LIST_DWORDS = 4096, SECOND_MS = 1000, LIVE_MIGRATION = 4 };
+enum { NAME_UNITS = 256, LIST_DWORDS = 4096, SECOND_MS = 1000 };
 
 /* Converts ASCII to UTF-16.  Returns the size in bytes, with the terminator. */
 static DWORD widen(const char *text, WCHAR wide[NAME_UNITS]) {
@@ -47,8 +47,8 @@ void vm_close(struct vm *vm) {
     CloseCluster(vm->cluster);
 }
 
-/* Adds the property TYPE = LIVE_MIGRATION to a zeroed property list, of which `used` DWORDs are
- * taken.  Returns the new number of DWORDs. */
+/* Asks for the live migration of resources of this type, in a zeroed property list of which `used`
+ * DWORDs are taken.  Returns the new number of DWORDs. */
 static DWORD add_live_migration(DWORD *list, DWORD used, const char *type) {
   WCHAR name[NAME_UNITS];
   DWORD size = widen(type, name);
@@ -59,7 +59,7 @@ static DWORD add_live_migration(DWORD *list, DWORD used, const char *type) {
   used += (size + 3) / 4; /* the name is padded to whole DWORDs */
   list[used++] = CLUSPROP_SYNTAX_LIST_VALUE_DWORD;
   list[used++] = sizeof(DWORD);
-  list[used++] = LIVE_MIGRATION;
+  list[used++] = VmResdllContextLiveMigration;
   list[used++] = CLUSPROP_SYNTAX_ENDMARK;
   return used;
 }
