@@ -17,17 +17,19 @@ add_test(NAME manual_scenario_lines
   COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/scenario_lines.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR})
 set_tests_properties(manual_pages manual_examples manual_scenario_lines PROPERTIES LABELS "optimised" TIMEOUT 300)
 
-# docs/model/live-migration.md: its picture, tables and examples.
+# docs/model/live-migration.md: its picture, statements, tables and examples.
 set(with_python sh ${PROJECT_SOURCE_DIR}/tests/serve/with_python.sh)
 add_test(NAME manual_migration_picture COMMAND ${with_python} ${PROJECT_BINARY_DIR}/manual_migration_picture
   python3 ${PROJECT_SOURCE_DIR}/tools/migration_picture.py --check)
+add_test(NAME manual_migration_statements COMMAND ${with_python} ${PROJECT_BINARY_DIR}/manual_migration_statements
+  python3 ${PROJECT_SOURCE_DIR}/tools/call_page.py --check)
 add_test(NAME manual_migration_tables COMMAND ${with_python} ${PROJECT_BINARY_DIR}/manual_migration_tables
   python3 ${CMAKE_CURRENT_LIST_DIR}/migration_page.py $<TARGET_FILE:wsfcsim>)
 foreach(language c csharp python)
   add_test(NAME manual_migration_${language} COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/migration_examples.sh ${language}
     ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/manual_migration_${language})
 endforeach()
-foreach(part picture tables c csharp python)
+foreach(part picture statements tables c csharp python)
   set_tests_properties(manual_migration_${part} PROPERTIES LABELS "optimised" TIMEOUT 300 SKIP_RETURN_CODE 77)
 endforeach()
 

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* START-16 START-17 START-20 CANCEL-13 CANCEL-14 CANCEL-17 NEXT-20 NEXT-21 NEXT-24 CONFUPD-07 */
+/* START-16..18 START-20 CANCEL-13 CANCEL-14 CANCEL-17 NEXT-20 NEXT-21 NEXT-24 CONFUPD-07 */
 Test(control_codes, registry_equals_published_list) {
   FILE *file = fopen(WSFCSIM_SOURCE "/tests/vectors/control-codes.csv", "r");
   cr_assert_not_null(file);
