@@ -10,7 +10,7 @@ export LD_LIBRARY_PATH="$build"
 
 compile() { expect 0 '' cc -std=c11 "$1.c" -o "$1" -I"$build/include" -I"$root" -L"$build" -lclusapi -lresutils; }
 
-# The few lines of C in the README and on the page, and the README's command for a real cluster.
+# The few lines of C in the README and on the page, and the README's bits and command for a real cluster.
 check_short_forms() {
   for file in "$root/README.md" "$page"; do
     awk '/^```c$/ { print "#include <clusapi.h>\nint main(void) {"; inside = 1; next }
@@ -20,9 +20,13 @@ check_short_forms() {
   done
   expect 0 '' "$build/wsfcsim" run move_vm.scn
   sed 's/NODE/HV/g; s/SQL01/TestVM/; s/LAN/Management/' shared-cluster/cluster.scn >real.scn
+  echo 'switch vm-migration-codes=invalid-function' >>real.scn # as MS-CMRP describes a current server
+  ln -s "$root/scenarios" .
   # shellcheck disable=SC2046 # words
-  expect 0 '1 passed' env WSFCSIM_SCENARIO=real.scn "$build/wsfcsim" run \
-    $(sed -n 's|^wsfcsim run docs/examples/||p' "$root/README.md")
+  expect 0 '1 passed' env WSFCSIM_SCENARIO=real.scn "$build/wsfcsim" run $(sed -n 's/^wsfcsim run //p' "$root/README.md")
+  # The README's 32 bits are those of the code.
+  bits=$(sed -n 's|^// *0x01600004 ||p' "$root/README.md" | tr -d ' ')
+  expect 0 '^0x01600004 ' "$build/wsfcsim" code "$(echo "$bits" | awk -F '' 'NF == 32 { for (i = 1; i <= NF; i++) n = 2 * n + $i; print n }')"
 }
 
 case $language in

@@ -20,7 +20,7 @@ expect 0 '' wsfcsim run "$move_vm" --db kept.db --durable
 expect 0 '' shell 'check group SQL01 OwnerNode NODE2' shell --db kept.db
 expect 0 ' 0 violations' "$build/tests/storage_sweep" "$move_vm" sweep.db 211
 
-# --- The same call moves a VM of a real cluster, and moves it back.  Our library stands for that cluster. ---
+# --- The control code moves a VM of a real cluster, and moves it back.  Our library stands for that cluster. ---
 printf '%s\n' 'host HV1 memory=64GiB' 'host HV2 memory=64GiB' 'network Management bandwidth=10Gbit' \
   'vm TestVM on HV1 memory=4GiB' 'New-Cluster -Name PROD -Node HV1,HV2 | Out-Null' \
   'Add-ClusterVirtualMachineRole TestVM | Out-Null' >real.scn
