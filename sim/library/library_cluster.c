@@ -14,6 +14,7 @@
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/scenario_gaps.h"
 #include "sim/scenario/language/scenario_host.h"
+#include "sim/text/environment.h"
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -70,7 +71,7 @@ static bool set_clock(const char *clock) {
 }
 
 static bool read_clock(void) {
-  const char *clock = getenv("WSFCSIM_CLOCK"), *cost = getenv("WSFCSIM_CALL");
+  const char *clock = environment_value("WSFCSIM_CLOCK"), *cost = environment_value("WSFCSIM_CALL");
   char *end = NULL;
   library.call_cost = 1000;
   if (cost != NULL) {

@@ -8,6 +8,7 @@
 #include "sim/remote/windows_programs.h"
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/gap_summary.h"
+#include "sim/text/environment.h"
 #include "sim/text/shared_library.h"
 #include <errno.h>
 #include <inttypes.h>
@@ -40,8 +41,8 @@ static void unlock(void) {
 /* --- the end of the process --- */
 
 static struct gap_policy policy(void) {
-  return gap_policy_of(gaps.strict != NULL ? gaps.strict : getenv(GAP_STRICT_VARIABLE),
-                       gaps.allowed != NULL ? gaps.allowed : getenv(GAP_ALLOW_VARIABLE));
+  return gap_policy_of(gaps.strict != NULL ? gaps.strict : environment_value(GAP_STRICT_VARIABLE),
+                       gaps.allowed != NULL ? gaps.allowed : environment_value(GAP_ALLOW_VARIABLE));
 }
 
 /* As a destructor it runs after the program's own exit handlers, which _Exit() would skip. */
@@ -57,7 +58,7 @@ judge_at_exit(void) {
     return;
   (void)fflush(NULL);
   lock();
-  if (getenv(GAP_FILE_VARIABLE) == NULL || gaps.is_unreported)
+  if (environment_value(GAP_FILE_VARIABLE) == NULL || gaps.is_unreported)
     gap_summary_print_as_client(&rules, &gaps.record);
   if (gap_policy_fails(&rules, &gaps.record) && gaps.exit_status == 0)
     _Exit(GAP_EXIT_CODE);
@@ -129,7 +130,7 @@ static bool append_to_file(const char *path, const struct text *lines) {
 
 /* Applies lines of gap_record.h to every record that this process feeds. */
 static void publish(const struct text *lines) {
-  const char *path = getenv(GAP_FILE_VARIABLE);
+  const char *path = environment_value(GAP_FILE_VARIABLE);
   lock();
   gaps.owner = uv_os_getpid();
   gaps.record.unlisted += lines->failed;
@@ -205,7 +206,7 @@ void library_gaps_of_lines(const char *lines) {
 
 /* The file also has the gaps of the other processes of the session, such as those of jobs. */
 static void show(struct world_line *answer) {
-  const char *path = getenv(GAP_FILE_VARIABLE);
+  const char *path = environment_value(GAP_FILE_VARIABLE);
   struct gap_record shared = {.gaps = NULL};
   lock();
   bool is_shared = path != NULL && !gaps.is_unreported && gap_file_read(path, &shared);

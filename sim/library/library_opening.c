@@ -7,6 +7,7 @@
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/session_file.h"
+#include "sim/text/environment.h"
 #include "sim/text/terminal_safety.h"
 #include <errno.h>
 #include <stdio.h>
@@ -149,7 +150,7 @@ static uint32_t run_scenario(struct library_opened *opened, const char *path, bo
 /* Resolves WSFCSIM_DB once, because the working directory may change before a retry. */
 static const char *find_database(void) {
   static char given[PATH_ROOM], whole[2 * PATH_ROOM];
-  const char *name = getenv("WSFCSIM_DB");
+  const char *name = environment_value("WSFCSIM_DB");
   size_t room = PATH_ROOM;
   if (name == NULL || strlen(name) >= sizeof given)
     return name;
@@ -165,7 +166,7 @@ static const char *find_database(void) {
 }
 
 struct library_choice library_choice_of_environment(void) {
-  return (struct library_choice){.scenario = getenv("WSFCSIM_SCENARIO"),
+  return (struct library_choice){.scenario = environment_value("WSFCSIM_SCENARIO"),
                                  .database = find_database()};
 }
 

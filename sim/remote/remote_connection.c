@@ -3,6 +3,7 @@
 #include "sim/remote/dll_message.h"
 #include "sim/remote/remote_functions.h"
 #include "sim/remote/remote_socket.h"
+#include "sim/text/environment.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <uv.h>
@@ -22,7 +23,7 @@ static struct {
 } client = {.once = UV_ONCE_INIT};
 
 static const char *variable(const char *name) {
-  const char *value = getenv(name);
+  const char *value = environment_value(name);
   return value != NULL ? value : "";
 }
 

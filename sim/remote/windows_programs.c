@@ -1,4 +1,5 @@
 #include "sim/remote/windows_programs.h"
+#include "sim/text/environment.h"
 #include "sim/text/file_identity.h"
 #include "sim/text/wildcard.h"
 #include <assert.h>
@@ -70,7 +71,7 @@ static bool has_windows_signature(const char *path) {
 
 bool windows_program_is_refused(const char *resolved) {
   char name[FILE_PATH_SIZE];
-  const char *guard = getenv(WSL_GUARD_VARIABLE), *slash = strrchr(resolved, '/');
+  const char *guard = environment_value(WSL_GUARD_VARIABLE), *slash = strrchr(resolved, '/');
   if (guard == NULL || slash == NULL)
     return false;
   bool refuses_all = strcmp(guard, WSL_GUARD_ALL) == 0;

@@ -5,6 +5,7 @@
 #include "sim/resource_host/open_resources.h"
 #include "sim/resource_host/server_pipe.h"
 #include "sim/resutils/waitable_handles.h"
+#include "sim/text/environment.h"
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -150,7 +151,7 @@ static DWORD carry_out(const struct dll_message *request, struct dll_message *an
 
 int main(void) {
   struct dll_message request;
-  if (getenv(DLL_TICKET_VARIABLE) == NULL)
+  if (environment_value(DLL_TICKET_VARIABLE) == NULL)
     host_give_up("this program is started by 'wsfcsim serve --resource-dll TYPE=LIBRARY'");
   server_pipe_open();
   open_resources_begin();

@@ -1,5 +1,6 @@
 #include "sim/resource_host/server_pipe.h"
 #include "model/state/object_name.h"
+#include "sim/text/environment.h"
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,7 +20,7 @@ static struct {
 } pipes;
 
 const char *host_node_name(void) {
-  const char *name = getenv("WSFCSIM_NODE");
+  const char *name = environment_value("WSFCSIM_NODE");
   return name != NULL ? name : "";
 }
 

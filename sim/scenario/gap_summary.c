@@ -1,6 +1,8 @@
 #include "sim/scenario/gap_summary.h"
 #include "model/state/object_name.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
+#include "sim/text/environment.h"
+#include "sim/text/input_file.h"
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -192,14 +194,15 @@ void gap_summary_print(const struct gap_policy *policy, const struct gap_record 
 }
 
 void gap_summary_print_as_client(const struct gap_policy *policy, const struct gap_record *record) {
-  const char *server = getenv("WSFCSIM_SERVER"), *reporter = getenv(GAP_SERVER_VARIABLE);
+  const char *server = environment_value("WSFCSIM_SERVER"),
+             *reporter = environment_value(GAP_SERVER_VARIABLE);
   struct gap room;
   const struct gap *gap = failing_gap(policy, record, &room);
   if (server == NULL || reporter == NULL || strcmp(server, reporter) != 0) {
     gap_summary_print(policy, record);
     return;
   }
-  if (getenv(GAP_NOTE_VARIABLE) == NULL)
+  if (environment_value(GAP_NOTE_VARIABLE) == NULL)
     (void)gap_summary_print_note(policy, record);
   if (gap != NULL)
     fprintf(stderr, "wsfcsim: strict mode fails this program, which used the %s %s\n", gap->kind,
@@ -208,7 +211,7 @@ void gap_summary_print_as_client(const struct gap_policy *policy, const struct g
 
 bool gap_file_read(const char *path, struct gap_record *record) {
   char line[GAP_KIND_ROOM + 2 * GAP_TEXT_ROOM + 32];
-  FILE *file = fopen(path, "rb");
+  FILE *file = input_file_open(path);
   if (file == NULL)
     return false;
   while (fgets(line, sizeof line, file) != NULL)

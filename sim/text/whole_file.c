@@ -1,5 +1,6 @@
 #include "sim/text/whole_file.h"
 #include "sim/text/file_identity.h"
+#include "sim/text/input_file.h"
 #include "sim/text/used_files.h"
 #include <assert.h>
 #include <errno.h>
@@ -29,7 +30,7 @@ char *whole_file_inspect(const char *path, size_t most, size_t *size,
                          char problem[WHOLE_FILE_PROBLEM_ROOM]) {
   assert(path != NULL && size != NULL);
   *size = 0;
-  FILE *stream = fopen(path, "rb");
+  FILE *stream = input_file_open(path);
   if (stream == NULL) {
     (void)snprintf(problem, WHOLE_FILE_PROBLEM_ROOM, "%s", strerror(errno));
     return NULL;

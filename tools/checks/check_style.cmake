@@ -1,7 +1,7 @@
 # House rules a tool can read.  Usage: cmake -DROOT=source -P check_style.cmake
 #   functions under 70 lines, files of at most 800; one function changes each state;
 #   decisions have their headings; every switch, timing and numbered rule table is explained;
-#   no TODO, no trailing blanks.
+#   no TODO, no trailing blanks; no getenv() in the libraries.
 cmake_minimum_required(VERSION 3.25)
 set(problems "")
 
@@ -62,6 +62,17 @@ foreach(rule "model/resources/resource.c@resource->state = " "model/nodes/node.c
   endforeach()
   if(NOT places EQUAL 1)
     list(APPEND problems "${home}: '${write}' stands in ${places} places, not in one")
+  endif()
+endforeach()
+
+# On Windows, getenv() misses what the program that loads a library of ours has set.  The listed files implement
+# environment_value(), or never call getenv() from such a library on Windows.
+foreach(file IN LISTS sources)
+  if(file MATCHES "^sim/" AND NOT file MATCHES "/(environment|no_environment|environment_texts|win32_backend)\\.[ch]$")
+    file(STRINGS "${ROOT}/${file}" calls REGEX "(^|[^_])getenv\\([^)]")
+    if(calls)
+      list(APPEND problems "${file}: getenv() instead of environment_value()")
+    endif()
   endif()
 endforeach()
 

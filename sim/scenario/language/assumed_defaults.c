@@ -1,5 +1,6 @@
 #include "sim/scenario/language/assumed_defaults.h"
 #include "sim/scenario/language/words.h"
+#include "sim/text/environment.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -73,7 +74,7 @@ bool scenario_file_has_command(const struct scenario_file *file, const char *wor
 }
 
 const struct assumed_defaults *assumed_defaults_of(const struct scenario_file *file) {
-  const char *host = first_command(file, "host"), *variable = getenv("WSFCSIM_DEFAULTS");
+  const char *host = first_command(file, "host"), *variable = environment_value("WSFCSIM_DEFAULTS");
   const struct assumed_defaults *assumed = NULL;
   if (host == NULL || (variable != NULL && variable[0] != '\0'))
     return NULL;

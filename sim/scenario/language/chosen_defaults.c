@@ -1,5 +1,6 @@
 #include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/language/scenario_state.h"
+#include "sim/text/environment.h"
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -17,7 +18,7 @@ bool defaults_parse(const char *name, uint32_t *defaults, char error[DEFAULTS_ER
 
 bool defaults_of_process(uint32_t *defaults, char error[DEFAULTS_ERROR_SIZE]) {
   char expected[DEFAULTS_ERROR_SIZE];
-  const char *name = getenv("WSFCSIM_DEFAULTS");
+  const char *name = environment_value("WSFCSIM_DEFAULTS");
   *defaults = release_defaults_newest();
   if (name == NULL || name[0] == '\0' || defaults_parse(name, defaults, expected))
     return true;

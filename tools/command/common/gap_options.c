@@ -1,4 +1,5 @@
 #include "tools/command/common/gap_options.h"
+#include "sim/text/environment.h"
 #include "tools/command/common/options.h"
 #include "tools/command/subcommands.h"
 #include <stdlib.h>
@@ -26,16 +27,17 @@ const struct command_option gap_option_table[] = {
      .help = "Writes a new file with a line to fill in for each gap of the run."},
     {0}};
 
-static struct gap_policy policy_of_options(const struct gap_options *options, const char *allowed) {
+static struct gap_policy policy_of_options(const struct gap_options *options) {
   struct gap_policy policy =
-      gap_policy_of(options->strict ? "1" : getenv(GAP_STRICT_VARIABLE), allowed);
+      gap_policy_of(options->strict ? "1" : environment_value(GAP_STRICT_VARIABLE),
+                    environment_value(GAP_ALLOW_VARIABLE));
   policy.prints_note = policy.prints_note || options->prints_note;
   policy.not_found = options->not_found;
   return policy;
 }
 
 int gap_options_export(struct gap_options *options) {
-  const char *inherited = getenv(GAP_ALLOW_VARIABLE);
+  const char *inherited = environment_value(GAP_ALLOW_VARIABLE);
   bool is_given = options->allowed.used > 0 || options->allowed.failed;
   text_add(&options->allowed, inherited != NULL ? inherited : "");
   bool ok = !is_given || (!options->allowed.failed &&
@@ -46,18 +48,14 @@ int gap_options_export(struct gap_options *options) {
     return EXIT_UNUSABLE;
   if (ok && options->stand_ins_path[0] != '\0')
     ok = uv_os_setenv(GAP_STAND_INS_VARIABLE, options->stand_ins_path) == 0;
-  if (ok && !options->is_client && policy_of_options(options, NULL).prints_note)
+  if (ok && !options->is_client && policy_of_options(options).prints_note)
     ok = uv_os_setenv(GAP_NOTE_VARIABLE, "1") == 0;
   return ok ? EXIT_AS_EXPECTED : complain("out of memory");
 }
 
 int gap_options_conclude(const struct gap_options *options, const struct gap_record *record,
                          int status) {
-  char allowed[1 << 15] = "";
-  size_t size = sizeof allowed;
-  /* On Windows, getenv() does not see what uv_os_setenv() has set. */
-  (void)uv_os_getenv(GAP_ALLOW_VARIABLE, allowed, &size);
-  const struct gap_policy policy = policy_of_options(options, allowed);
+  const struct gap_policy policy = policy_of_options(options);
   if (options->failures != NULL)
     gap_policy_list_failures(&policy, record, options->failures);
   if (options->is_client)

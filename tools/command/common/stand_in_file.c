@@ -2,6 +2,7 @@
 #include "sim/console/module_catalog.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/quoting.h"
+#include "sim/text/environment.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,7 +10,7 @@
 #include <uv.h>
 
 bool stand_in_file_find(const char *given, char path[FILE_PATH_SIZE]) {
-  const char *name = given != NULL ? given : getenv(GAP_STAND_INS_VARIABLE);
+  const char *name = given != NULL ? given : environment_value(GAP_STAND_INS_VARIABLE);
   path[0] = '\0';
   return name == NULL || name[0] == '\0' ||
          (file_identify(name).type == FILE_IS_REGULAR && file_resolve(name, path) == 0) ||
