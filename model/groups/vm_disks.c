@@ -81,6 +81,10 @@ struct member_set vm_disks_in_role(const struct cluster *cluster, uint32_t vm) {
 /* --- moving a disk between groups --- */
 
 uint32_t vm_disks_available_storage(const struct cluster *cluster) {
+  for (uint32_t i = 0; i < cluster_core_count(cluster, OBJECT_GROUP); i++)
+    if (cluster_group(cluster, i)->type == GROUP_TYPE_AVAILABLE_STORAGE)
+      return i;
+  /* In a cluster without core groups, a scenario creates the group under this name. */
   return cluster_find(cluster, OBJECT_GROUP, "Available Storage");
 }
 

@@ -1,4 +1,5 @@
 /* Requests that make, take away, rename and rearrange what a cluster consists of. */
+#include "model/groups/vm_disks.h"
 #include "model/nodes/node_release.h"
 #include "model/resources/resource_types.h"
 #include "model/resources/shared_volume.h"
@@ -229,7 +230,7 @@ static uint32_t leave_available_storage(const struct session *session, uint32_t 
   char id[GUID_TEXT];
   const char *name = cluster_name(cluster, OBJECT_RESOURCE, resource);
   if (cluster_is_deleted(cluster, OBJECT_RESOURCE, resource) ||
-      !object_name_is("Available Storage", cluster_name(cluster, OBJECT_GROUP, group)) ||
+      group != vm_disks_available_storage(cluster) ||
       shared_volume_refusal(cluster, resource) != WIN32_SUCCESS)
     return WIN32_SUCCESS;
   cluster_guid(cluster, OBJECT_RESOURCE, resource, id);
