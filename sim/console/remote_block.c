@@ -23,6 +23,17 @@ bool remote_block_read_variable(void *context, const char *name, const char *pla
   return ps_chars(*value)[0] != '\0';
 }
 
+/* Finds the group by its type, because it can have another name.  Returns $null if there is none.
+ */
+static struct ps_value core_group_of(struct console *console, struct ps_value groups) {
+  for (size_t i = 0; i < ps_count(groups); i++) {
+    struct ps_value type = object_member(console, ps_item(groups, i), "GroupType");
+    if (strcmp(ps_chars(ps_to_string(console->heap, type)), "Cluster") == 0)
+      return ps_item(groups, i);
+  }
+  return ps_null();
+}
+
 /* The host that answers to a name, or "".  The cluster's name leads to the node that has it. */
 static const char *host_called(struct console *console, const char *name, const char *place) {
   char line[QUOTED_SIZE + 64];
@@ -34,9 +45,8 @@ static const char *host_called(struct console *console, const char *name, const 
   struct ps_value host = ps_item(result_objects_read(console, line), 0);
   if (host.type != PS_NULL)
     return typed_text(host, "Name");
-  (void)snprintf(line, sizeof line, "Get-ClusterGroup %s -Cluster %s", AS_NAME("Cluster Group"),
-                 AS_NAME(name));
-  struct ps_value group = ps_item(result_objects_read(console, line), 0);
+  (void)snprintf(line, sizeof line, "Get-ClusterGroup -Cluster %s", AS_NAME(name));
+  struct ps_value group = core_group_of(console, result_objects_read(console, line));
   return typed_text(typed_value(group, "OwnerNode"), "Name");
 }
 

@@ -3,6 +3,7 @@
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/reading/cluster_reader.h"
+#include "sim/scenario/reading/core_objects.h"
 #include "sim/scenario/reading/disk_reading.h"
 #include "sim/scenario/reading/property_value.h"
 #include <stdio.h>
@@ -67,10 +68,11 @@ void cmdlet_get_available_disk(struct cmdlet *cmdlet) {
 
 /* --- Add-ClusterDisk --- */
 
-static const char storage[] = "Available Storage";
-
 /* Opens Available Storage. Creates it in a cluster without core groups. */
-static HGROUP open_storage(struct handles *handles) {
+static HGROUP open_storage(const struct cmdlet *cmdlet, struct handles *handles) {
+  char storage[NAME_BYTES_MAX];
+  (void)core_objects_group(cmdlet->scenario, cmdlet->cluster, GROUP_TYPE_AVAILABLE_STORAGE,
+                           storage);
   HGROUP group = handles_open(handles, CONTROL_OBJECT_GROUP, storage);
   if (handles->status != WIN32_GROUP_NOT_FOUND)
     return group;
@@ -100,7 +102,7 @@ static uint32_t set_id(const struct cmdlet *cmdlet, const char *name, const char
 static uint32_t add(const struct cmdlet *cmdlet, const char *name, const char *id) {
   struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
   HRESOURCE resource =
-      handles_new_resource(&handles, open_storage(&handles), name, disk_type.name, 0);
+      handles_new_resource(&handles, open_storage(cmdlet, &handles), name, disk_type.name, 0);
   if (resource != NULL && (handles.status = set_id(cmdlet, name, id)) != WIN32_SUCCESS)
     (void)cmdlet->api->DeleteClusterResource(resource);
   HANDLES_CALL(handles, OnlineClusterResource(resource));
@@ -136,8 +138,11 @@ static void add_given(struct cmdlet *cmdlet, const struct pipeline_objects *give
 }
 
 bool cmdlet_add_available_disks(struct cmdlet *cmdlet) {
+  char storage[NAME_BYTES_MAX];
   add_given(cmdlet, NULL);
-  return cmdlet_wait(cmdlet, cmdlet_group_settled, storage);
+  return cmdlet_wait(
+      cmdlet, cmdlet_group_settled,
+      core_objects_group(cmdlet->scenario, cmdlet->cluster, GROUP_TYPE_AVAILABLE_STORAGE, storage));
 }
 
 void cmdlet_add_disk(struct cmdlet *cmdlet) {

@@ -10,6 +10,7 @@
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/language/scenario_gaps.h"
+#include "sim/scenario/reading/core_objects.h"
 #include "sim/scenario/reading/logged_failure.h"
 #include "sim/scenario/reading/object_access.h"
 #include <stdio.h>
@@ -148,7 +149,10 @@ void cmdlet_add_node(struct cmdlet *cmdlet) {
   WCHAR wide[SCENARIO_NAME_UNITS];
   const char *name = cmdlet_value(cmdlet, "Name");
   if (cmdlet->scenario->issued) { /* the line was interrupted while the disks came online */
-    (void)cmdlet_wait(cmdlet, cmdlet_group_settled, "Available Storage");
+    char storage[NAME_BYTES_MAX];
+    (void)cmdlet_wait(cmdlet, cmdlet_group_settled,
+                      core_objects_group(cmdlet->scenario, cmdlet->cluster,
+                                         GROUP_TYPE_AVAILABLE_STORAGE, storage));
     return;
   }
   HNODE node =

@@ -3,6 +3,7 @@
 #include "sim/scenario/cmdlets/cluster/group_moving.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/language/powershell_table.h"
+#include "sim/scenario/reading/core_objects.h"
 #include "sim/scenario/reading/object_access.h"
 #include "sim/scenario/reading/property_value.h"
 #include <stdio.h>
@@ -76,33 +77,10 @@ void cmdlet_get_quorum(struct cmdlet *cmdlet) {
 
 /* --- the groups of a witness --- */
 
-struct search {
-  uint64_t type;
-  char name[NAME_BYTES_MAX];
-};
-
-static bool has_type(struct scenario *scenario, HCLUSTER cluster, const char *name, void *context) {
-  struct search *search = context;
-  uint64_t type = 0;
-  if (object_number(scenario, cluster, &(struct object_name){CONTROL_OBJECT_GROUP, name}, false,
-                    "GroupType", &type) != WIN32_SUCCESS ||
-      type != search->type)
-    return true;
-  memcpy(search->name, name, strlen(name) + 1);
-  return false;
-}
-
-/* Finds a core group by type, because names are localised. Before 2012, which has no GroupType,
- * uses the English name. */
 static bool find_group(const struct cmdlet *cmdlet, enum group_type type,
                        char name[NAME_BYTES_MAX]) {
-  struct search search = {.type = type};
   struct role role;
-  reader_each(cmdlet->scenario, cmdlet->cluster, CLUSTER_ENUM_GROUP, has_type, &search);
-  if (search.name[0] == '\0')
-    (void)snprintf(search.name, sizeof search.name, "%s",
-                   type == GROUP_TYPE_CORE_CLUSTER ? "Cluster Group" : "Available Storage");
-  memcpy(name, search.name, sizeof search.name);
+  (void)core_objects_group(cmdlet->scenario, cmdlet->cluster, type, name);
   return reader_group(cmdlet->scenario, cmdlet->cluster, name, &role) == WIN32_SUCCESS;
 }
 

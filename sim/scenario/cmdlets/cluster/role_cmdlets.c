@@ -2,6 +2,7 @@
  * a client access point, the named disks and the generic resource. */
 #include "sim/requests/requests.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
+#include "sim/scenario/reading/core_objects.h"
 #include "sim/scenario/reading/object_access.h"
 #include "sim/scenario/reading/property_value.h"
 #include <stdio.h>
@@ -103,10 +104,12 @@ static uint32_t make(struct making *making, const struct generic_role *role, con
 static void undo(struct making *making) {
   const struct cmdlet *cmdlet = making->cmdlet;
   const struct cmdlet_parameter *disks = cmdlet_argument(cmdlet, "Storage");
+  char storage[NAME_BYTES_MAX];
+  (void)core_objects_group(cmdlet->scenario, cmdlet->cluster, GROUP_TYPE_AVAILABLE_STORAGE,
+                           storage);
   for (size_t i = 0; disks != NULL && i < disks->value_count; i++) {
     (void)handles_set_dependency(cmdlet->scenario, cmdlet->cluster, disks->values[i], "");
-    (void)handles_move_resource(cmdlet->scenario, cmdlet->cluster, disks->values[i],
-                                "Available Storage");
+    (void)handles_move_resource(cmdlet->scenario, cmdlet->cluster, disks->values[i], storage);
   }
   (void)cmdlet->api->DestroyClusterGroup(making->group);
 }
