@@ -4,6 +4,7 @@
 #include "model/reports/describe.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/reading/enumeration.h"
+#include "sim/scenario/reading/missing_function.h"
 #include "sim/scenario/reading/object_access.h"
 #include "sim/scenario/reading/unread.h"
 #include <string.h>
@@ -17,7 +18,7 @@ HCLUSTER reader_open(struct scenario *scenario, uint32_t *status) {
   HCLUSTER cluster = scenario->backend.inspect != NULL
                          ? scenario->backend.inspect(scenario->backend.name)
                          : api->OpenClusterEx(scenario->backend.name, MAXIMUM_ALLOWED, &granted);
-  if (cluster == NULL && api->GetLastError() == WIN32_CALL_NOT_IMPLEMENTED)
+  if (cluster == NULL && is_missing_function(api->GetLastError()))
     cluster = api->OpenCluster(scenario->backend.name); /* before Windows Server 2012 */
   *status = cluster == NULL ? api->GetLastError() : (uint32_t)WIN32_SUCCESS;
   return cluster;

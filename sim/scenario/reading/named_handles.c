@@ -1,5 +1,6 @@
 #include "sim/scenario/reading/named_handles.h"
 #include "model/state/status.h"
+#include "sim/scenario/reading/missing_function.h"
 
 void *handles_adopt(struct handles *handles, enum control_object kind, void *handle) {
   assert(handles->count < sizeof handles->kinds);
@@ -45,8 +46,7 @@ void *handles_open(struct handles *handles, enum control_object kind, const char
   (void)scenario_wide(name, wide); /* an invalid name becomes empty, and is not found */
   void *handle = open_by_kind(handles, kind, wide, handles->only_reads);
   /* Older versions of Windows have only the function without Ex. */
-  if (handle == NULL && handles->only_reads &&
-      handles->api->GetLastError() == WIN32_CALL_NOT_IMPLEMENTED)
+  if (handle == NULL && handles->only_reads && is_missing_function(handles->api->GetLastError()))
     handle = open_by_kind(handles, kind, wide, false);
   return handles_adopt(handles, kind, handle);
 }

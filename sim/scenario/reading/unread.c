@@ -1,4 +1,5 @@
 #include "sim/scenario/reading/unread.h"
+#include "sim/scenario/reading/missing_function.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -22,8 +23,7 @@ static bool is_missing_object(uint32_t status) {
 /* An older release of Windows knows neither every code nor every function. */
 static bool is_answer(const struct scenario *scenario, uint32_t status) {
   return status == WIN32_SUCCESS || status == WIN32_INVALID_FUNCTION ||
-         status == WIN32_CALL_NOT_IMPLEMENTED ||
-         (is_missing_object(status) && !scenario->reads_listed);
+         is_missing_function(status) || (is_missing_object(status) && !scenario->reads_listed);
 }
 
 void unread_note(struct scenario *scenario, const char *format, ...) {
