@@ -2,6 +2,7 @@
 #include "model/reports/describe.h"
 #include "sim/scenario/cmdlets/cluster/group_moving.h"
 #include "sim/scenario/cmdlets/cluster/redirected_access.h"
+#include "sim/scenario/reading/missing_function.h"
 #include "sim/scenario/real_cluster/cluster_rest.h"
 #include <stdlib.h>
 #include <string.h>
@@ -38,7 +39,7 @@ uint32_t undo_move(struct scenario *scenario, HCLUSTER cluster, const char *grou
               reading.state == ClusterResourceOnline;
   uint32_t status = runs ? group_moving_ask_live(scenario, cluster, group, node, 0)
                          : group_moving_ask(scenario, cluster, group, node, 0, MOVE_CONTEXT_NONE);
-  if (runs && status == WIN32_CALL_NOT_IMPLEMENTED) /* 2008 R2 has no MoveClusterGroupEx */
+  if (runs && is_missing_function(status)) /* 2008 R2 has no MoveClusterGroupEx */
     status = send_text(scenario, cluster, vm, CLUSCTL_RESOURCE_VM_START_MIGRATION, node);
   if (status != WIN32_SUCCESS && status != WIN32_IO_PENDING)
     return status;
