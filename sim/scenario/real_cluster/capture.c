@@ -4,6 +4,7 @@
 #include "model/resources/resource.h"
 #include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/reading/cluster_reader.h"
+#include "sim/scenario/reading/core_objects.h"
 #include "sim/scenario/reading/unread.h"
 #include "sim/scenario/real_cluster/capture_state.h"
 #include "sim/scenario/real_cluster/real_cluster.h"
@@ -119,10 +120,11 @@ static bool put_machine(struct scenario *scenario, HCLUSTER cluster, const char 
 
 /* --- the cluster --- */
 
-static bool has_name(const struct capture *capture) {
-  struct handles handles = handles_to_read(&capture->real, capture->cluster);
-  (void)handles_open(&handles, CONTROL_OBJECT_RESOURCE, "Cluster Name");
-  return handles_close(&handles) != WIN32_RESOURCE_NOT_FOUND;
+static void find_core_group(struct capture *capture) {
+  char name[NAME_BYTES_MAX];
+  (void)core_objects_group(&capture->real, capture->cluster, GROUP_TYPE_CORE_CLUSTER, name);
+  if (reader_is_core_group(&capture->real, capture->cluster, name))
+    memcpy(capture->core_group, name, sizeof name);
 }
 
 /* Clusters before 2012 R2 have a name on the network in any case. */
@@ -131,7 +133,7 @@ static const char *access_point_of(struct capture *capture) {
   uint64_t type = 0;
   if (capture->real.level < LEVEL_WS2012R2)
     return "";
-  if (!has_name(capture))
+  if (!capture_has_access_point(capture))
     return " -AdministrativeAccessPoint None";
   bool dns = object_number(&capture->real, capture->cluster, &cluster, false, "AdminAccessPoint",
                            &type) == WIN32_SUCCESS &&
@@ -165,9 +167,12 @@ static void put_all(struct capture *capture) {
   capture_each(capture, CLUSTER_ENUM_NETWORK, put_network);
   capture_each(capture, CLUSTER_ENUM_SHARED_VOLUME_RESOURCE, note_volume);
   capture_each(capture, CLUSTER_ENUM_GROUP, put_machine);
+  find_core_group(capture);
   put_cluster(capture);
-  capture_roles(capture);
   capture->twin_cluster = capture->failed ? NULL : reader_open(&capture->twin, &status);
+  if (capture->twin_cluster != NULL)
+    capture_core_names(capture);
+  capture_roles(capture);
   if (capture->twin_cluster == NULL)
     return;
   capture_resource_types(capture);
@@ -182,7 +187,6 @@ static void put_all(struct capture *capture) {
 }
 
 static bool run(struct capture *capture, const struct backend *real, char *error, size_t room) {
-  uint32_t status = WIN32_SUCCESS;
   capture->real_options.elsewhere = real;
   capture->real.options = &capture->real_options;
   capture->real.backend = *real;
@@ -190,10 +194,9 @@ static bool run(struct capture *capture, const struct backend *real, char *error
   capture->twin.options = &capture->twin_options;
   capture->twin.seed = 1;
   capture->real.level = capture->twin.level = LEVEL_WS2022;
-  capture->cluster = reader_open(&capture->real, &status);
+  capture->cluster = real_cluster_open(&capture->real);
   if (capture->cluster == NULL) {
-    snprintf(error, room, "the cluster cannot be opened: %s (%u)", win32_status_name(status),
-             status);
+    snprintf(error, room, "%s", capture->real.error);
     return false;
   }
   if (!real_cluster_take_level(&capture->real, capture->cluster))

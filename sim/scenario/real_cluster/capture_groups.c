@@ -13,12 +13,8 @@
 static void keep_name(struct capture *capture, const char *group, const char *type) {
   char real[NAME_BYTES_MAX], twin[2 * NAME_BYTES_MAX];
   (void)snprintf(twin, sizeof twin, "%s %s", type, TWIN_NAME(capture, GROUP, group));
-  if (!reader_resource_of_type(&capture->real, capture->cluster, group, type, real))
-    return;
-  if (capture->aliases.wanted)
-    capture_alias_set(&capture->aliases, CONTROL_OBJECT_RESOURCE, real, twin);
-  else if (strcmp(real, twin) != 0)
-    capture_line(capture, "(Get-ClusterResource %s).Name = %s", AS_PATTERN(twin), AS_STRING(real));
+  if (reader_resource_of_type(&capture->real, capture->cluster, group, type, real))
+    capture_keep_name(capture, CONTROL_OBJECT_RESOURCE, real, twin);
 }
 
 static bool put_role(struct scenario *scenario, HCLUSTER cluster, const char *name, void *context) {

@@ -16,6 +16,7 @@ struct capture {
   const struct capture_assumptions *assumed;
   struct capture_aliases aliases;
   struct string_list volumes, volume_groups; /* the shared volumes' resources, and their groups */
+  char core_group[NAME_BYTES_MAX]; /* the real name of Cluster Group; empty if there is none */
   struct text *text;
   bool failed; /* the twin's error says why */
 };
@@ -46,7 +47,16 @@ bool capture_has_resource_type(struct capture *capture, const char *name);
 void capture_resource_type(struct capture *capture, const char *name);
 const char *capture_type_name(struct capture *capture, const char *name);
 
-/* The parts of a capture, in their order; from the second one on the twin has a cluster. */
+/* Gives a group or resource of the twin its real name.  In an anonymized capture, the twin's name
+ * becomes the alias instead. */
+void capture_keep_name(struct capture *capture, enum control_object kind, const char *real,
+                       const char *twin);
+
+/* Whether the real cluster has a name on the network. */
+bool capture_has_access_point(struct capture *capture);
+
+/* The parts of a capture, in their order.  All but capture_roles() need the twin's cluster. */
+void capture_core_names(struct capture *capture);
 void capture_roles(struct capture *capture);
 void capture_resource_types(struct capture *capture);
 void capture_groups(struct capture *capture);

@@ -1,6 +1,7 @@
 #include "sim/scenario/real_cluster/change_record.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/reading/cluster_reader.h"
+#include "sim/scenario/reading/missing_function.h"
 #include "sim/scenario/real_cluster/change_undoing.h"
 #include "sim/scenario/real_cluster/cluster_rest.h"
 #include "sim/scenario/real_cluster/real_cluster.h"
@@ -30,15 +31,6 @@ bool change_record_may_write(const struct clusapi_table *api, HCLUSTER cluster,
   return true;
 }
 
-static HCLUSTER open_cluster(struct scenario *access) {
-  uint32_t status = WIN32_SUCCESS;
-  HCLUSTER cluster = reader_open(access, &status);
-  if (cluster == NULL)
-    (void)scenario_bad(access, 1, "the cluster cannot be opened: %s (%u)",
-                       win32_status_name(status), status);
-  return cluster;
-}
-
 static struct change_record *new_record(const struct backend *backend, char *error, size_t room) {
   struct change_record *record = calloc(1, sizeof *record);
   if (record == NULL || (record->access = scenario_new(&record->options)) == NULL) {
@@ -60,7 +52,7 @@ struct change_record *change_record_begin(const struct backend *backend, char *e
   struct change_record *record = new_record(backend, error, room);
   if (record == NULL)
     return NULL;
-  HCLUSTER cluster = open_cluster(record->access);
+  HCLUSTER cluster = real_cluster_open(record->access);
   bool ok = cluster != NULL && cluster_snapshot_read(record->access, cluster, &record->before);
   if (cluster != NULL) {
     /* The nodes follow the cluster in a snapshot. */
@@ -122,7 +114,7 @@ static HCLUSTER reconnect(struct change_record *record) {
   static WCHAR node[SCENARIO_NAME_UNITS];
   struct scenario *access = record->access;
   access->backend.name = record->guarded.name;
-  HCLUSTER cluster = open_cluster(access);
+  HCLUSTER cluster = real_cluster_open(access);
   for (size_t i = 0; cluster == NULL && i < record->before.count; i++) {
     const struct snapshot_object *object = &record->before.objects[i];
     const struct journal_entry *entry =
@@ -131,7 +123,7 @@ static HCLUSTER reconnect(struct change_record *record) {
         !scenario_wide(object->name, node))
       continue;
     access->backend.name = node;
-    cluster = open_cluster(access);
+    cluster = real_cluster_open(access);
   }
   return cluster;
 }
@@ -175,7 +167,7 @@ static bool look_at_cluster(struct change_record *record, bool restore, struct l
 }
 
 static void add_reason(uint32_t status, struct text *list) {
-  if (status == WIN32_CALL_NOT_IMPLEMENTED)
+  if (is_missing_function(status))
     text_add(list, " (it cannot be undone)");
   else if (status == WIN32_SUCCESS)
     text_add(list, " (the cluster accepted the request, but did not return to that)");
@@ -323,7 +315,7 @@ void change_record_end(struct change_record *record, bool restore, struct change
 /* Before anything is waited for or tried again, which is pointless on the wrong cluster. */
 static bool may_restore_later(struct change_record *record, const struct later_restoring *options) {
   struct scenario *access = record->access;
-  struct look look = {.cluster = open_cluster(access)};
+  struct look look = {.cluster = real_cluster_open(access)};
   const char *named = options->allow_destructive;
   bool ok = look.cluster != NULL && cluster_snapshot_read(access, look.cluster, &look.now) &&
             is_same_cluster(record, &look.now);

@@ -67,6 +67,25 @@ bool real_cluster_is_unreachable(uint32_t status) {
          status == CALL_FAILED_AND_DID_NOT_EXECUTE;
 }
 
+static const char *advice_for_opening(const struct scenario *scenario, uint32_t status) {
+  if (status == WIN32_ACCESS_DENIED)
+    return "; run wsfcsim as an administrator of the cluster, in an elevated window";
+  if (status != WIN32_EPT_S_NOT_REGISTERED)
+    return "";
+  return scenario->backend.name != NULL
+             ? "; check that the Cluster service runs there"
+             : "; run wsfcsim on a node whose Cluster service runs, or use --cluster";
+}
+
+HCLUSTER real_cluster_open(struct scenario *scenario) {
+  uint32_t status = WIN32_SUCCESS;
+  HCLUSTER cluster = reader_open(scenario, &status);
+  if (cluster == NULL)
+    (void)scenario_bad(scenario, 1, "the cluster cannot be opened: %s (%u)%s",
+                       win32_status_name(status), status, advice_for_opening(scenario, status));
+  return cluster;
+}
+
 /* A loaded simulator becomes the opening's cluster. */
 static bool start(struct scenario *scenario, const struct scenario_file *file, size_t count) {
   struct text lines = {0};
@@ -138,7 +157,6 @@ static enum real_cluster_fit meets(struct scenario *scenario, HCLUSTER cluster,
 enum real_cluster_fit real_cluster_prepare(struct scenario *scenario,
                                            const struct scenario_file *file, size_t *first,
                                            size_t *line) {
-  uint32_t status = WIN32_SUCCESS;
   *first = opening(scenario, file);
   for (size_t i = 0; i < file->count; i++) {
     enum real_cluster_fit fit = fits(scenario, file->commands[i].text, i < *first);
@@ -149,12 +167,9 @@ enum real_cluster_fit real_cluster_prepare(struct scenario *scenario,
   *line = file->commands[0].line;
   if (scenario->backend.start != NULL && !start(scenario, file, *first))
     return REAL_CLUSTER_UNUSABLE;
-  HCLUSTER cluster = reader_open(scenario, &status);
-  if (cluster == NULL) {
-    (void)scenario_bad(scenario, 1, "the cluster cannot be opened: %s (%u)",
-                       win32_status_name(status), status);
+  HCLUSTER cluster = real_cluster_open(scenario);
+  if (cluster == NULL)
     return REAL_CLUSTER_UNUSABLE;
-  }
   enum real_cluster_fit fit = meets(scenario, cluster, file, *first, line);
   (void)scenario->backend.api->CloseCluster(cluster);
   return fit;

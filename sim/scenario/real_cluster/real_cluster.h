@@ -23,6 +23,9 @@ enum real_cluster_fit real_cluster_prepare(struct scenario *scenario,
 /* How far a command of such a file reaches: one that only a simulation can show is left out. */
 enum command_reach real_cluster_reach(struct scenario *scenario, const char *command);
 
+/* Like reader_open().  On failure, the scenario's error has the status and what the user can do. */
+HCLUSTER real_cluster_open(struct scenario *scenario);
+
 /* The scenario's level becomes the cluster's own; a level line in the opening is compared with it.
  * False where it cannot be read, or is a later one than there is here. */
 bool real_cluster_take_level(struct scenario *scenario, HCLUSTER cluster);
