@@ -1,4 +1,5 @@
 /* Enumerations, and the errors for things that do not exist. */
+#include "sim/scenario/reading/missing_function.h"
 #include "sim/verify/kit.h"
 #include <string.h>
 
@@ -130,7 +131,11 @@ void check_items(struct kit *kit, uint32_t unused) {
   size_t count = kit_list_count(&kit->result->nodes);
   (void)unused;
   if (nodes == NULL) {
-    (void)kit_expect_status(kit, "ClusterOpenEnumEx", kit->api->GetLastError(), WIN32_SUCCESS);
+    uint32_t status = kit->api->GetLastError();
+    if (is_missing_function(status))
+      (void)kit_skip(kit, "the cluster lacks ClusterOpenEnumEx");
+    else
+      (void)kit_expect_status(kit, "ClusterOpenEnumEx", status, WIN32_SUCCESS);
     return;
   }
   bool ok =

@@ -13,7 +13,8 @@
 struct kit_object {
   enum control_object kind;
   char name[NAME_BYTES_MAX];
-  void *handle; /* NULL if the cluster has no such object */
+  void *handle;  /* NULL if the cluster has no such object */
+  bool lacks_ex; /* it was opened with full access, because only the Ex functions offer less */
 };
 
 enum { KIT_A, KIT_B, KIT_C, KIT_RESOURCES };
@@ -59,6 +60,10 @@ bool kit_expect_name(struct kit *kit, const char *what, const char *got, const c
 
 /* 0 or ERROR_IO_PENDING. */
 bool kit_expect_accepted(struct kit *kit, const char *call, uint32_t got);
+
+/* ERROR_INVALID_DATA or ERROR_INVALID_PARAMETER, which a client must treat alike for the input of a
+ * control code (MS-CMRP 3.1.4.2.74, 3.1.4.2.78). */
+bool kit_expect_invalid_input(struct kit *kit, const char *call, uint32_t got);
 
 /* Agrees with either value of a switch, and reports which one the cluster has. */
 bool kit_observe(struct kit *kit, enum model_switch which, const char *what, uint64_t got,

@@ -1,5 +1,6 @@
 #include "model/reports/describe.h"
 #include "sim/backends/interruption.h"
+#include "sim/scenario/reading/missing_function.h"
 #include "sim/scenario/reading/read_only_codes.h"
 #include "sim/scenario/reading/scenario_wait.h"
 #include "sim/verify/kit.h"
@@ -14,7 +15,8 @@ enum { LOOK_MS = 50 };
 #define OPEN(function)                                                                             \
   do {                                                                                             \
     object->handle = api->function##Ex(kit->cluster, wide, access, &granted);                      \
-    if (object->handle == NULL && api->GetLastError() == WIN32_CALL_NOT_IMPLEMENTED)               \
+    object->lacks_ex = object->handle == NULL && is_missing_function(api->GetLastError());         \
+    if (object->lacks_ex)                                                                          \
       object->handle = api->function(kit->cluster, wide);                                          \
   } while (0)
 

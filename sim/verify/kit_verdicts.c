@@ -38,6 +38,11 @@ bool kit_expect_accepted(struct kit *kit, const char *call, uint32_t got) {
   return kit_expect_status(kit, call, got, got == WIN32_IO_PENDING ? got : (uint32_t)WIN32_SUCCESS);
 }
 
+bool kit_expect_invalid_input(struct kit *kit, const char *call, uint32_t got) {
+  return kit_expect_status(kit, call, got,
+                           got == WIN32_INVALID_PARAMETER ? got : (uint32_t)WIN32_INVALID_DATA);
+}
+
 bool kit_expect_number(struct kit *kit, const char *what, uint64_t got, uint64_t wanted) {
   if (got == UINT64_MAX)
     return kit_expect(kit, false, "%s cannot be read", what);

@@ -61,14 +61,17 @@ static bool has_group_moves(struct kit *kit) {
 }
 
 static bool can_request(struct kit *kit) {
-  return kit_has_destination(kit) && (!kit->migration.by_group_move || has_group_moves(kit));
+  return !kit->migration.by_group_move || has_group_moves(kit);
+}
+
+static bool can_migrate(struct kit *kit) {
+  return kit_has_destination(kit) && can_request(kit);
 }
 
 /* For checks of arguments that MoveClusterGroupEx does not have. */
 static bool has_codes(struct kit *kit) {
-  return kit_has_destination(kit) &&
-         (!kit->migration.by_group_move ||
-          kit_skip(kit, "the cluster does not support START_MIGRATION"));
+  return !kit->migration.by_group_move ||
+         kit_skip(kit, "the cluster does not support START_MIGRATION");
 }
 
 /* --- hosts that are busy with other migrations --- */
@@ -186,7 +189,7 @@ static bool could_migrate(struct kit *kit) {
 static bool begin_migration_check(struct kit *kit) {
   struct course course = {0};
   uint32_t status = WIN32_SUCCESS;
-  if (!can_request(kit) || !request_when_free(kit, &status) ||
+  if (!can_migrate(kit) || !request_when_free(kit, &status) ||
       !kit_prepared(kit, request_name(kit), status) || !await_beginning(kit, &course))
     return false;
   return course.count > 0 ||
@@ -216,21 +219,29 @@ static void record_migration(struct kit *kit) {
     kit->migration.states[kit->migration.count++] = course.states[i];
 }
 
+/* A cluster that lacks the code refuses it whatever its input is, so one node can show that. */
 void check_start(struct kit *kit, uint32_t unused) {
-  uint32_t status = WIN32_SUCCESS;
+  struct verify_start *start = &kit->result->start;
   (void)unused;
-  if (!kit_has_destination(kit) || !request_when_free(kit, &status))
+  start->sent = true;
+  if (kit->destination == NULL)
+    start->status = start_migration(kit, NULL, KIT_UNKNOWN_NAME);
+  else if (!request_when_free(kit, &start->status))
     return;
-  kit->migration.by_group_move = status == WIN32_INVALID_FUNCTION;
-  if (kit_observe(kit, SWITCH_VM_MIGRATION_CODES, "the result of START_MIGRATION", status,
-                  WIN32_SUCCESS, WIN32_INVALID_FUNCTION) &&
-      !kit->migration.by_group_move)
+  kit->migration.by_group_move = start->status == WIN32_INVALID_FUNCTION;
+  if (kit->destination == NULL && !kit->migration.by_group_move)
+    (void)kit_skip(
+        kit, "no second node can take the VM, so the code was sent with an unknown destination");
+  else if (kit_observe(kit, SWITCH_VM_MIGRATION_CODES, "the result of START_MIGRATION",
+                       start->status, WIN32_SUCCESS, WIN32_INVALID_FUNCTION) &&
+           !kit->migration.by_group_move)
     record_migration(kit);
+  start->migrated = kit->migration.recorded;
 }
 
 /* Where migration/start was refused, the first check that needs a migration makes one. */
 static bool has_migrated(struct kit *kit) {
-  if (!can_request(kit))
+  if (!can_migrate(kit))
     return false;
   if (kit->migration.by_group_move && !kit->migration.attempted) {
     kit->migration.attempted = true;
@@ -269,7 +280,7 @@ void check_after_success(struct kit *kit, uint32_t unused) {
 
 void check_wrong_node(struct kit *kit, uint32_t unused) {
   (void)unused;
-  if (has_codes(kit))
+  if (has_codes(kit) && kit_has_destination(kit))
     (void)kit_expect_status(kit, "START_MIGRATION",
                             start_migration(kit, kit->destination, kit->destination->name),
                             WIN32_HOST_NODE_NOT_RESOURCE_OWNER);
@@ -348,7 +359,7 @@ void check_live_group_move(struct kit *kit, uint32_t unused) {
 /* The VM's own OfflineAction decides whether it is saved, shut down or turned off. */
 void check_start_when_off(struct kit *kit, uint32_t unused) {
   (void)unused;
-  if (!can_request(kit) ||
+  if (!can_migrate(kit) ||
       !kit_prepared(kit, "OfflineClusterResource",
                     undo_set_state(kit->scenario, kit->cluster, kit->vm.name, false)))
     return;

@@ -104,6 +104,9 @@ static void expect_validation(struct kit *kit, uint32_t hours, size_t cut, uint3
                   &(struct object_buffers){.in = list, .in_size = writer.needed - cut});
   if (status == WIN32_ACCESS_DENIED)
     (void)kit_skip(kit, "this account may not validate properties");
+  else if (wanted != WIN32_SUCCESS &&
+           (status == WIN32_INVALID_DATA || status == WIN32_INVALID_PARAMETER))
+    (void)kit_expect_invalid_input(kit, "VALIDATE_COMMON_PROPERTIES", status);
   else
     (void)kit_expect_status(kit, "VALIDATE_COMMON_PROPERTIES", status, wanted);
 }

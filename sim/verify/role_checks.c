@@ -55,8 +55,8 @@ void check_value_out_of_range(struct kit *kit, uint32_t unused) {
   const struct kit_object *a = &kit->resources[KIT_A];
   uint64_t before = kit_number(kit, a, false, "RestartAction");
   (void)unused;
-  if (kit_expect_status(kit, "SET_COMMON_PROPERTIES",
-                        kit_set_number(kit, a, false, "RestartAction", 3), WIN32_INVALID_DATA))
+  if (kit_expect_invalid_input(kit, "SET_COMMON_PROPERTIES",
+                               kit_set_number(kit, a, false, "RestartAction", 3)))
     (void)expect_property(kit, a, "RestartAction", before);
 }
 
@@ -73,7 +73,8 @@ void check_read_access(struct kit *kit, uint32_t unused) {
   (void)unused;
   if (kit_prepared(kit, "opening the resource",
                    kit_open(kit, CONTROL_OBJECT_RESOURCE, kit->resources[KIT_A].name, GENERIC_READ,
-                            &reader)))
+                            &reader)) &&
+      (!reader.lacks_ex || kit_skip(kit, "the cluster lacks OpenClusterResourceEx")))
     (void)kit_expect_status(kit, "OnlineClusterResource",
                             kit->api->OnlineClusterResource(reader.handle), WIN32_ACCESS_DENIED);
   kit_close(kit, &reader);

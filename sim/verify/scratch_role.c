@@ -27,8 +27,9 @@ static uint32_t set_texts(struct kit *kit, const struct kit_object *object, cons
 uint32_t scratch_create(struct kit *kit, const char *vm, const char *node) {
   WCHAR name[SCENARIO_NAME_UNITS];
   (void)scenario_wide(SCRATCH_ROLE, name);
-  kit->role = (struct kit_object){CONTROL_OBJECT_GROUP, SCRATCH_ROLE,
-                                  kit->api->CreateClusterGroup(kit->cluster, name)};
+  kit->role = (struct kit_object){.kind = CONTROL_OBJECT_GROUP,
+                                  .name = SCRATCH_ROLE,
+                                  .handle = kit->api->CreateClusterGroup(kit->cluster, name)};
   if (kit->role.handle == NULL)
     return kit->api->GetLastError();
   return vm == NULL ? (uint32_t)WIN32_SUCCESS

@@ -88,11 +88,11 @@ static bool connect_kit(struct kit_run *run) {
   struct kit *kit = &run->kit;
   WCHAR name[SCENARIO_NAME_UNITS];
   DWORD units = SCENARIO_NAME_UNITS;
-  uint32_t status = WIN32_SUCCESS;
-  kit->cluster = reader_open(kit->scenario, &status);
-  if (kit->cluster != NULL)
-    status = kit->api->GetClusterInformation(kit->cluster, name, &units, NULL);
-  if (kit->cluster == NULL || status != WIN32_SUCCESS)
+  kit->cluster = real_cluster_open(kit->scenario);
+  if (kit->cluster == NULL)
+    return unusable(run, "%s", kit->scenario->error);
+  uint32_t status = kit->api->GetClusterInformation(kit->cluster, name, &units, NULL);
+  if (status != WIN32_SUCCESS)
     return unusable(run, "the cluster cannot be opened: %s (%u)", win32_status_name(status),
                     status);
   scenario_narrow(name, kit->result->cluster);
@@ -295,6 +295,9 @@ void verify_cluster(const struct backend *backend, const struct verify_options *
   run->kit.scenario->backend = *backend;
   run->kit.api = run->kit.scenario->backend.api = connection_watch(backend->api, &run->kit.lost);
   run->kit.result = result;
+  result->is_simulator = options->is_simulator;
+  if (result->is_simulator)
+    note(run, "This library is wsfcsim's simulator, so the results say nothing about Windows.");
   if (begin(run))
     run_checks(run);
   if (run->kit.lost != 0 && result->cluster[0] != '\0')

@@ -23,6 +23,7 @@ struct verify_check {
 };
 
 struct verify_options {
+  bool is_simulator; /* the library is wsfcsim's own */
   bool allow_changes;
   const char *vm;                            /* the role of the test VM, or NULL */
   const struct restore_store *restore_store; /* NULL: no restore file is written */
@@ -38,13 +39,21 @@ enum verify_end {
   VERIFY_INTERRUPTED,
 };
 
+/* What the check migration/start has found out about CLUSCTL_RESOURCE_VM_START_MIGRATION. */
+struct verify_start {
+  bool sent, migrated;
+  uint32_t status;
+};
+
 struct verify_result {
+  bool is_simulator;
   enum verify_end end;
   char error[600];
   char cluster[NAME_BYTES_MAX];
   const char *level; /* "2022", or "unknown" */
   struct string_list nodes, notes;
   struct verify_check checks[VERIFY_CHECK_COUNT];
+  struct verify_start start;
   const char *switches[SWITCH_COUNT]; /* the value that was observed, or NULL */
   struct change_lists changes;
 };

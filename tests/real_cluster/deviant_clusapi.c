@@ -8,6 +8,8 @@
  * AFTER=FUNCTION      the process is killed when that function has made its first change
  * FOREIGN=1           the library is not wsfcsim's
  * READ_ONLY=1         the account has read access only
+ * REFUSE="F G ..."    these functions always fail, with the status WITH=NUMBER
+ * INVALID=NUMBER      the status for a control code's invalid or truncated input
  * DEVIATE="a b ..."   planted deviations from the documented behaviour; see deviates()
  * CALLS=FILE          lists the functions that were called */
 #include "model/control/control_codes.h"
@@ -35,10 +37,17 @@ static DWORD node_control(HNODE node, HNODE host, DWORD code, LPVOID in, DWORD s
   return status == ERROR_MORE_DATA && deviates("small-buffer") ? ERROR_INSUFFICIENT_BUFFER : status;
 }
 
+static DWORD for_invalid_input(DWORD status) {
+  const char *invalid = getenv("INVALID");
+  bool is_invalid = status == ERROR_INVALID_DATA || status == ERROR_INSUFFICIENT_BUFFER;
+  return is_invalid && invalid != NULL ? (DWORD)strtoul(invalid, NULL, 10) : status;
+}
+
 static DWORD group_control(HGROUP group, HNODE host, DWORD code, LPVOID in, DWORD size, LPVOID out,
                            DWORD room, LPDWORD returned) {
   only_reads = code != CLUSCTL_GROUP_SET_COMMON_PROPERTIES;
-  return real.ClusterGroupControl(group, host, code, in, size, out, room, returned);
+  return for_invalid_input(
+      real.ClusterGroupControl(group, host, code, in, size, out, room, returned));
 }
 
 static HGROUP open_group(HCLUSTER cluster, LPCWSTR name, DWORD access, LPDWORD granted) {
@@ -81,8 +90,9 @@ static DWORD resource_control(HRESOURCE resource, HNODE host, DWORD code, LPVOID
   if (status == 0 && code == CLUSCTL_RESOURCE_GET_PRIVATE_PROPERTIES && out != NULL &&
       deviates("state-order"))
     exchange_migration_states(out, *returned);
-  return starts && status == ERROR_INVALID_STATE && deviates("start-when-off") ? ERROR_SUCCESS
-                                                                               : status;
+  return starts && status == ERROR_INVALID_STATE && deviates("start-when-off")
+             ? ERROR_SUCCESS
+             : for_invalid_input(status);
 }
 
 static DWORD delete_group(HGROUP group) {
@@ -194,6 +204,17 @@ static void migrate_as_colleague(void) {
     abort();
 }
 
+static DWORD refusal(const char *function) {
+  const char *status = getenv("WITH");
+  for (const char *rest = getenv("REFUSE"); rest != NULL && *rest != '\0';) {
+    size_t length = strcspn(rest, " ");
+    if (status != NULL && length == strlen(function) && strncmp(rest, function, length) == 0)
+      return (DWORD)strtoul(status, NULL, 10);
+    rest += length + (rest[length] == ' ');
+  }
+  return 0;
+}
+
 /* Returns the status with which the call is to fail, or 0. */
 static DWORD before_call(const char *function) {
   static long calls, lost;
@@ -221,7 +242,8 @@ static DWORD before_call(const char *function) {
     lost--;
     return RPC_S_SERVER_UNAVAILABLE;
   }
-  return getenv("READ_ONLY") != NULL && needs_full_access(function) ? ERROR_ACCESS_DENIED : 0;
+  return getenv("READ_ONLY") != NULL && needs_full_access(function) ? ERROR_ACCESS_DENIED
+                                                                    : refusal(function);
 }
 
 static void after_call(const char *function) {

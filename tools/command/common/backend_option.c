@@ -24,6 +24,10 @@ bool backend_option_is_win32(const struct backend_option *option) {
   return option->kind != NULL && strcmp(option->kind, "win32") == 0;
 }
 
+bool backend_option_is_simulator(void) {
+  return strcmp(win32_backend_version(), "ClusAPI") != 0;
+}
+
 static int name_cluster(struct backend_option *option, const char *who) {
   uint8_t bytes[sizeof option->cluster_name];
   if (option->cluster == NULL)

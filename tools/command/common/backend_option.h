@@ -18,6 +18,9 @@ extern const struct command_option backend_option_table[];
 /* Whether the kind is win32; "sim", too, where nothing was said. */
 bool backend_option_is_win32(const struct backend_option *option);
 
+/* Whether the library that backend_option_open() has loaded is wsfcsim's own. */
+bool backend_option_is_simulator(void);
+
 /* Loads ClusAPI. */
 int backend_option_open(struct backend_option *option, const char *who);
 

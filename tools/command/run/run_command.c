@@ -454,7 +454,7 @@ static int open_backend(struct run *run) {
   int result = backend_option_open(&run->backend, "run");
   if (result != EXIT_AS_EXPECTED)
     return result;
-  run->real.is_simulator = strcmp(win32_backend_version(), "ClusAPI") != 0;
+  run->real.is_simulator = backend_option_is_simulator();
   run->restore_file.prefix = run->tap ? "# " : NULL;
   return run->options.restore && !run->options.dry_run
              ? restore_file_store_begin(&run->restore_file, "run", &run->backend.backend,

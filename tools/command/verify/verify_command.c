@@ -5,6 +5,7 @@
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/verify/verify_report.h"
+#include "tools/command/verify/verify_summary.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -26,7 +27,8 @@ static const struct command_option option_table[] = {
     {"--restore-file", OPTION_NONEMPTY_TEXT("FILE", struct verify_settings, restore_file.given),
      .expected = "a file", .help = "With --allow-changes: " RESTORE_FILE_HELP},
     {"--out", OPTION_NONEMPTY_TEXT("FOLDER", struct verify_settings, folder),
-     .expected = "a folder", .help = "Writes report.html and junit.xml to this folder."},
+     .expected = "a folder",
+     .help = "Writes report.html, junit.xml and verify.json to this folder."},
     {0}};
 
 /* --- while it runs --- */
@@ -63,6 +65,7 @@ static void print_check(const struct verify_check *check, void *context) {
 
 static void print_note(const char *note) {
   print_format(stdout, "%s\n", note);
+  (void)fflush(stdout);
 }
 
 /* --- afterwards --- */
@@ -72,6 +75,8 @@ static void print_summary(const struct verify_result *result, const char *librar
   verify_switch_lines(result, &text);
   print_format(stdout, "\n%s%s", text_get(&text), text.used > 0 ? "\n" : "");
   text_clear(&text);
+  verify_start_sentence(result, &text);
+  text_add(&text, "\n");
   /* What the kit changed and restored is no news. */
   change_lists_write(&(struct change_lists){.remaining = result->changes.remaining,
                                             .of_others = result->changes.of_others},
@@ -90,13 +95,12 @@ static void print_summary(const struct verify_result *result, const char *librar
 
 static int conclude(const struct verify_result *result, const char *library, const char *folder) {
   char error[OUTPUT_ERROR_SIZE];
-  if (result->end == VERIFY_UNUSABLE)
-    return complain("verify: %s", result->error);
-  print_summary(result, library);
+  if (result->end != VERIFY_UNUSABLE)
+    print_summary(result, library);
   int end = result->end == VERIFY_INTERRUPTED          ? EXIT_STOPPED
             : verify_count(result, VERIFY_DIFFERS) > 0 ? EXIT_DIFFERENCE
                                                        : EXIT_AS_EXPECTED;
-  if (result->end == VERIFY_CUT_OFF)
+  if (result->end == VERIFY_UNUSABLE || result->end == VERIFY_CUT_OFF)
     end = complain("verify: %s", result->error);
   if (folder != NULL && !verify_report_write(result, library, folder, error))
     end = complain("verify: --out: %s", error);
@@ -112,6 +116,7 @@ static int verify(struct verify_settings *settings, bool is_real) {
   char library[FILE_PATH_SIZE] = "the simulator in wsfcsim " WSFCSIM_VERSION;
   if (result == NULL)
     return complain("out of memory");
+  settings->options.is_simulator = !is_real || backend_option_is_simulator();
   settings->options.on_note = print_note;
   settings->options.on_check = print_check;
   settings->options.context = &skipped;

@@ -2,6 +2,7 @@
 #include "sim/text/quoted.h"
 #include "tools/command/common/output_folder.h"
 #include "tools/command/run/report.h"
+#include "tools/command/verify/verify_summary.h"
 #include <string.h>
 
 #define PAGE_TITLE "<title>wsfcsim verify"
@@ -65,6 +66,11 @@ static void put_head(const struct verify_result *result, const char *library, st
                  "</style>\n</head>\n<body>\n");
   text_format(&line, "Does the cluster %s behave as wsfcsim does?", result->cluster);
   put_element(page, "h1", text_get(&line));
+  for (const char *note = NULL; (note = string_list_next(&result->notes, note)) != NULL;)
+    put_element(page, "p", note);
+  text_clear(&line);
+  verify_start_sentence(result, &line);
+  put_element(page, "p", text_get(&line));
   text_format(page, "<p>%d checks: %zu agree, %zu differ, %zu not run.</p>\n", VERIFY_CHECK_COUNT,
               verify_count(result, VERIFY_AGREES), verify_count(result, VERIFY_DIFFERS),
               verify_count(result, VERIFY_NOT_RUN));
@@ -73,8 +79,6 @@ static void put_head(const struct verify_result *result, const char *library, st
   string_list_join(&result->nodes, &line);
   text_add(&line, ".");
   put_element(page, "p", text_get(&line));
-  for (const char *note = NULL; (note = string_list_next(&result->notes, note)) != NULL;)
-    put_element(page, "p", note);
   if (result->changes.remaining.used > 0) {
     text_add(page, "<h2 class=\"differs\">Not restored</h2>\n");
     put_lines(page, text_get(&result->changes.remaining));
@@ -166,13 +170,15 @@ static void put_junit(const struct verify_result *result, const char *library, s
 /* --- the folder --- */
 
 struct report_paths {
-  char page[FILE_PATH_SIZE], junit[FILE_PATH_SIZE];
+  char page[FILE_PATH_SIZE], junit[FILE_PATH_SIZE], summary[FILE_PATH_SIZE];
 };
 
 static bool find_paths(const char *folder, struct report_paths *paths,
                        char error[OUTPUT_ERROR_SIZE]) {
   return (snprintf(paths->page, sizeof paths->page, "%s/report.html", folder) < FILE_PATH_SIZE &&
-          snprintf(paths->junit, sizeof paths->junit, "%s/junit.xml", folder) < FILE_PATH_SIZE) ||
+          snprintf(paths->junit, sizeof paths->junit, "%s/junit.xml", folder) < FILE_PATH_SIZE &&
+          snprintf(paths->summary, sizeof paths->summary, "%s/verify.json", folder) <
+              FILE_PATH_SIZE) ||
          output_fail(folder, "its name is too long", error);
 }
 
@@ -183,19 +189,24 @@ bool verify_report_check(const char *folder, char error[OUTPUT_ERROR_SIZE]) {
   const char *problem = output_folder_make(folder);
   return (problem == NULL || output_fail(folder, problem, error)) &&
          output_check(paths.page, &page_output, NULL, error) &&
-         output_check(paths.junit, &report_junit_output, NULL, error);
+         output_check(paths.junit, &report_junit_output, NULL, error) &&
+         output_check(paths.summary, &verify_summary_output, NULL, error);
 }
 
 bool verify_report_write(const struct verify_result *result, const char *library,
                          const char *folder, char error[OUTPUT_ERROR_SIZE]) {
   struct report_paths paths;
-  struct text page = {0}, junit = {0};
+  struct text page = {0}, junit = {0}, summary = {0};
+  verify_summary_json(result, &summary);
   put_page(result, library, &page);
   put_junit(result, library, &junit);
-  const struct output_file files[] = {{paths.junit, &report_junit_output, &junit},
+  const struct output_file files[] = {{paths.summary, &verify_summary_output, &summary},
+                                      {paths.junit, &report_junit_output, &junit},
                                       {paths.page, &page_output, &page}};
-  bool ok = find_paths(folder, &paths, error) && output_write_set(files, 2, error);
+  size_t count = result->end == VERIFY_UNUSABLE ? 1 : sizeof files / sizeof files[0];
+  bool ok = find_paths(folder, &paths, error) && output_write_set(files, count, error);
   text_free(&page);
   text_free(&junit);
+  text_free(&summary);
   return ok;
 }

@@ -13,7 +13,8 @@ void verify_switch_lines(const struct verify_result *result, struct text *text);
 /* Creates the folder and checks its files, before the kit runs. Returns false and sets `error`. */
 bool verify_report_check(const char *folder, char error[OUTPUT_ERROR_SIZE]);
 
-/* Writes report.html and junit.xml, both or neither. `library` says what was tested. */
+/* Writes verify.json, report.html and junit.xml, all or none; only the first if no check was run.
+ * `library` says what was tested. */
 bool verify_report_write(const struct verify_result *result, const char *library,
                          const char *folder, char error[OUTPUT_ERROR_SIZE]);
 
