@@ -128,6 +128,80 @@ jobs:
           $text = Get-Content -Raw package\Export-WsfcsimInventory.ps1
           $null = [scriptblock]::Create($text)
 
+  # Makes a real cluster of one node on the runner.  tests/powershell/real_cluster_job.Tests.ps1 runs the steps that
+  # use the package against a simulated one.  Each command has its own step, because PowerShell reports only the last
+  # exit code.
+  real-cluster:
+    needs: windows-package
+    runs-on: windows-2022
+    timeout-minutes: 45
+    continue-on-error: true # it has never run, and a difference from Windows is not the fault of a commit
+    defaults:
+      run:
+        shell: powershell
+    steps:
+      - uses: actions/download-artifact@v7
+        with:
+          name: windows
+      - id: unpack
+        run: |
+          Expand-Archive wsfcsim-*-windows-x64.zip unpacked
+          Move-Item unpacked/wsfcsim-* package
+          $null = New-Item -ItemType Directory results
+      - id: feature
+        run: Install-WindowsFeature Failover-Clustering, RSAT-Clustering-PowerShell
+      - id: cluster
+        run: New-Cluster -Name CI -Node $env:COMPUTERNAME -NoStorage -AdministrativeAccessPoint None -Force
+      - id: verify
+        run: package/wsfcsim verify --backend win32 --allow-changes --out results/cluster
+      - id: vm
+        if: ${{ !cancelled() && steps.cluster.outcome == 'success' }}
+        run: |
+          Start-Service vmms
+          New-VM -Name TestVM -MemoryStartupBytes 256MB -NoVHD | Start-VM
+      - id: role
+        if: ${{ !cancelled() && steps.vm.outcome == 'success' }}
+        run: Add-ClusterVirtualMachineRole -VMName TestVM
+      - id: verify-vm
+        if: ${{ !cancelled() && steps.role.outcome == 'success' }}
+        run: package/wsfcsim verify --backend win32 --allow-changes --vm TestVM --out results/vm
+      - id: parameters
+        if: ${{ !cancelled() && steps.cluster.outcome == 'success' }}
+        run: Get-ClusterResource | Get-ClusterParameter | Export-Csv results/parameters.csv
+      - id: capture
+        if: ${{ !cancelled() && steps.cluster.outcome == 'success' }}
+        run: package/wsfcsim capture >results/capture.scn
+      - id: run-capture
+        if: ${{ !cancelled() && steps.capture.outcome != 'skipped' }} # a partial capture is worth running too
+        run: package/wsfcsim run results/capture.scn
+      - id: collect
+        if: ${{ !cancelled() && steps.cluster.outcome == 'success' }}
+        run: package/Export-WsfcsimInventory.ps1 -Path results/inventory.json
+      - id: import
+        if: ${{ !cancelled() && steps.collect.outcome == 'success' }}
+        run: package/wsfcsim import results/inventory.json >results/import.scn
+      - id: summary
+        if: ${{ always() }}
+        env:
+          STEPS: ${{ toJSON(steps) }}
+        run: |
+          $steps = $env:STEPS | ConvertFrom-Json
+          if (Test-Path results/vm/verify.json) {
+            $answer = (Get-Content -Raw results/vm/verify.json | ConvertFrom-Json).startMigration.message
+          } else {
+            $step = 'unpack', 'feature', 'cluster', 'vm', 'role', 'verify-vm' |
+              Where-Object { $steps.$_.outcome -ne 'success' } | Select-Object -First 1
+            $answer = "START_MIGRATION was not tried: the step '$step' did not succeed."
+            if ($step -eq 'verify-vm') { $answer = "START_MIGRATION has no result: the step '$step' did not finish." }
+          }
+          $rows = $steps.PSObject.Properties | ForEach-Object { "| $($_.Name) | $($_.Value.outcome) |" }
+          @("**$answer**", '', '| step | outcome |', '|---|---|') + $rows | Add-Content $env:GITHUB_STEP_SUMMARY
+      - uses: actions/upload-artifact@v6
+        if: ${{ always() }}
+        with:
+          name: real-cluster
+          path: results
+
   macos:
     runs-on: macos-15
     timeout-minutes: 45
