@@ -1,6 +1,10 @@
 # What differs on Windows: the libraries are those that windows_libraries.sh built into
 # WSFCSIM_WINDOWS_LIBRARIES, there is no libedit, and printf is C11's.
 set(WSFCSIM_WINDOWS_LIBRARIES ${PROJECT_SOURCE_DIR}/build/windows-libraries CACHE PATH "The libraries for Windows")
+if(NOT MINGW OR NOT EXISTS ${WSFCSIM_WINDOWS_LIBRARIES}/lib/libcsv.dll)
+  message(FATAL_ERROR "Only mingw-w64 builds wsfcsim for Windows, with packaging/windows_package.sh; "
+    "for Visual Studio or clang-cl, take the zip file of a release.")
+endif()
 function(wsfcsim_windows_library name archive)
   add_library(${name} STATIC IMPORTED GLOBAL)
   set_target_properties(${name} PROPERTIES IMPORTED_LOCATION ${WSFCSIM_WINDOWS_LIBRARIES}/lib/${archive}

@@ -25,6 +25,11 @@ cp "$built/wsfcsim.exe" "$built/libcsv.dll" "$built/libmicrohttpd-12.dll" "$fold
 # taken for the system's.
 cp "$built/clusapi.dll" "$built/resutils.dll" "$built/wsfcsim-resource-host.exe" "$folder/simulator"
 x86_64-w64-mingw32-strip "$folder/wsfcsim.exe" "$folder"/simulator/*
+# A test links ClusAPI with the libraries of its own SDK, and needs only the Wsfcsim functions from here.  The format of
+# llvm-dlltool, which the planner page's tools include, suits both Microsoft's linker and mingw-w64's.
+sed 's|^#include ".*/win32_types.h"$|#include <windows.h>|' sim/library/wsfcsim.h >"$folder/simulator/wsfcsim.h"
+grep -E '^(LIBRARY|EXPORTS|  Wsfcsim)' "$built/clusapi.def" >"$built/package/wsfcsim.def"
+llvm-dlltool -m i386:x86-64 -d "$built/package/wsfcsim.def" -l "$folder/simulator/wsfcsim.lib"
 cp -R "$libraries/licenses" "$folder"
 # Under the LGPL, the source of a library includes the script that compiled it.
 for source in "$folder"/licenses/*-source; do cp packaging/windows_libraries.sh packaging/source_packages.sh "$source"; done

@@ -77,6 +77,7 @@ expect 0 '^OK$' attached python3 -B "$root/tests/serve/http_routes.py" "$build/w
 kill $server
 
 expect 0 'gets START_MIGRATION' sh "$root/tests/wine/resource_dll.sh" "$root" "$build" "$wine"
+expect 0 'chooses its own cluster' sh "$root/tests/wine/own_program.sh" "$root" "$wine"
 
 # The simulator's clusapi.dll is used only if it is named.
 expect 2 'system32.clusapi.dll' wsfcsim capture

@@ -46,6 +46,16 @@ for machine in x86_64 i686; do
 done
 x86_64-w64-mingw32-gcc x86_64.o -o sdk_declarations.exe "$windows/libclusapi.dll.a" "$windows/libresutils.dll.a"
 
+# Microsoft's compilers: our headers begin with <windows.h>, and CMake says what to use instead of a build.
+msvc=x86_64-pc-windows-msvc
+for header in clusapi.h wsfcsim.h; do
+  first=$(clang --target=$msvc -M -MG -I"$root" -xc "$windows/include/$header" | grep -oE ' win[a-z]+\.h' | head -n 1)
+  [ "$first" = ' windows.h' ] || { echo "$header includes$first before windows.h"; exit 1; }
+done
+cmake -S "$root" -B msvc -G Ninja -DCMAKE_SYSTEM_NAME=Windows -DCMAKE_C_COMPILER=clang -DCMAKE_C_COMPILER_TARGET=$msvc \
+  -DCMAKE_RC_COMPILER=llvm-rc -DCMAKE_TRY_COMPILE_TARGET_TYPE=STATIC_LIBRARY >msvc.log 2>&1 || true
+grep -q 'Only mingw-w64 builds' msvc.log || { tail -n 20 msvc.log; exit 1; }
+
 # A Windows of our own.  Output goes to files: whoever reads a pipe waits for Wine's services as well.
 export WINEPREFIX="$work/prefix" WINEDEBUG=-all LC_ALL=C.UTF-8
 export WINEDLLOVERRIDES='clusapi,resutils=n;mscoree,mshtml='

@@ -53,7 +53,7 @@ set(rows
   "sim/store@${model},sim/engine,sim/store@${libc}@sqlite3\\.h@(dirent|sys/stat)\\.h"
   "sim/pace@${model},sim/engine,sim/pace@${libc}@uv\\.h"
   "sim/requests@${model},sim/engine,sim/store,sim/pace,sim/requests@${libc}"
-  "sim/clusapi@${model},sim/requests,${clusapi}@${libc}@(windef|winbase|winreg|winsvc)\\.h"
+  "sim/clusapi@${model},sim/requests,${clusapi}@${libc}@(windows|windef|winbase|winreg|winsvc)\\.h"
   "sim/backends@${model},${clusapi},sim/requests,sim/backends@${libc}@uv\\.h"
   "sim/scenario/language@${below_scenario},${language}@${libc}"
   "sim/scenario/reading@${below_scenario},${reading}@${libc}"
@@ -99,6 +99,7 @@ set(door_winbase.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_io.h "(tools/command/common/file_lock|sim/resource_host/server_pipe)\\.c")
 set(door_share.h "tools/command/common/file_lock\\.c")
 set(door_windef.h "sim/clusapi/sdk/win32_types\\.h")
+set(door_windows.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_winreg.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_winsvc.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_histedit.h "tools/command/shell/line_editor\\.c")

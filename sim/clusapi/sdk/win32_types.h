@@ -5,6 +5,9 @@
  * bits too
  * (-fshort-wchar). */
 #ifdef _WIN32
+#ifdef _MSC_VER
+#include <windows.h> /* in Microsoft's SDK, only this header defines the target architecture */
+#endif
 #include <windef.h> /* before the others */
 
 #include <winbase.h>
