@@ -1,6 +1,7 @@
 /* A test on Windows that is built with nothing but the zip file and an SDK.  It chooses its cluster
  * as the tutorial's does with setenv(), and prints "as documented" if it gets that one. */
 #include <wsfcsim.h> /* first, because it must need no other header */
+
 #include <stdio.h>
 #include <string.h>
 
