@@ -229,12 +229,15 @@ void check_start(struct kit *kit, uint32_t unused) {
   else if (!request_when_free(kit, &start->status))
     return;
   kit->migration.by_group_move = start->status == WIN32_INVALID_FUNCTION;
-  if (kit->destination == NULL && !kit->migration.by_group_move)
+  if (kit->destination == NULL && !kit->migration.by_group_move) {
     (void)kit_skip(
         kit, "no second node can take the VM, so the code was sent with an unknown destination");
-  else if (kit_observe(kit, SWITCH_VM_MIGRATION_CODES, "the result of START_MIGRATION",
-                       start->status, WIN32_SUCCESS, WIN32_INVALID_FUNCTION) &&
-           !kit->migration.by_group_move)
+    return;
+  }
+  (void)kit_observe(kit, SWITCH_VM_MIGRATION_CODES, "the result of START_MIGRATION", start->status,
+                    WIN32_SUCCESS, WIN32_INVALID_FUNCTION);
+  /* The second status is a difference, but the report must still say whether the VM has moved. */
+  if (start->status == WIN32_SUCCESS || start->status == WIN32_IO_PENDING)
     record_migration(kit);
   start->migrated = kit->migration.recorded;
 }

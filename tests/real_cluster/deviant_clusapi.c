@@ -90,6 +90,8 @@ static DWORD resource_control(HRESOURCE resource, HNODE host, DWORD code, LPVOID
   if (status == 0 && code == CLUSCTL_RESOURCE_GET_PRIVATE_PROPERTIES && out != NULL &&
       deviates("state-order"))
     exchange_migration_states(out, *returned);
+  if (starts && status == 0 && deviates("pending"))
+    return ERROR_IO_PENDING;
   return starts && status == ERROR_INVALID_STATE && deviates("start-when-off")
              ? ERROR_SUCCESS
              : for_invalid_input(status);

@@ -32,6 +32,8 @@ expect 0 '"simulator":false' summary foreign
 expect 0 '"outcome":"not-tried","message":"[^"]*needs--allow-changesand--vm' summary foreign
 expect 0 '^START_MIGRATION returned ERROR_SUCCESS \(0\), and the VM migrated.$' verify --allow-changes --vm SQL01 --out result
 expect 0 '"outcome":"migrated","status":0,' summary result
+expect 1 '^DIFFERS  migration/start' with DEVIATE=pending -- verify --allow-changes --vm SQL01 --out result
+expect 0 '"outcome":"migrated","status":997,' summary result
 sed 's/^host NODE2 memory=64GiB/host NODE2 memory=1GiB/' "$production" >standing.scn
 expect 0 'no migration was possible: the test VM cannot migrate to NODE2' verify --allow-changes --vm SQL01 --out result
 expect 0 '"outcome":"not-migrated","status":0,' summary result
