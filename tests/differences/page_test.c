@@ -107,6 +107,7 @@ Test(page, every_recorded_request_has_a_test) {
               WSFCSIM_SOURCE "/scenarios/differences/offline-resources-and-checkpoints.scn");
   append_file(&tests,
               WSFCSIM_SOURCE "/scenarios/differences/roles-that-windows-places-elsewhere.scn");
+  append_file(&tests, WSFCSIM_SOURCE "/scenarios/differences/ignored-lists-and-disks-in-use.scn");
   append_file(&tests, WSFCSIM_SOURCE "/scenarios/shared-volumes/a-folder-is-renamed.scn");
   append_file(&tests, WSFCSIM_SOURCE "/scenarios/differences/renewed-mac-addresses.scn");
   append_file(&tests, WSFCSIM_SOURCE "/scenarios/differences/smb-multichannel.scn");
