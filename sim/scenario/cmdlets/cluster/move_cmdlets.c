@@ -97,6 +97,11 @@ static uint32_t ignored(const struct cmdlet *cmdlet) {
 /* 2012 and later: a group move whose context asks both resource types for a live migration. */
 static uint32_t start_by_group_move(struct scenario *scenario, HCLUSTER cluster, const char *name,
                                     const char *node, uint32_t ignoring) {
+  char resource[NAME_BYTES_MAX];
+  struct role role;
+  if (!reader_vm_resource(scenario, cluster, name, resource) &&
+      reader_group(scenario, cluster, name, &role) == WIN32_SUCCESS)
+    return WIN32_INVALID_PARAMETER; /* the call would move a role without a VM offline */
   uint32_t status = group_moving_ask_live(scenario, cluster, name, node, ignoring);
   return status == WIN32_IO_PENDING ? (uint32_t)WIN32_SUCCESS : status;
 }

@@ -74,6 +74,8 @@ void cmdlet_remove_shared_volume(struct cmdlet *cmdlet) {
   uint32_t status =
       handles_ask_resource(cmdlet->scenario, cmdlet->cluster, cmdlet_value(cmdlet, "Name"),
                            cmdlet->api->RemoveResourceFromClusterSharedVolumes);
+  if (status == WIN32_CLUSTER_INVALID_REQUEST) /* the cmdlet looks for the name among the volumes */
+    status = WIN32_CLUSTER_NOT_SHARED_VOLUME;
   answer_for_volume(cmdlet, status, false);
 }
 
