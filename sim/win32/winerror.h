@@ -65,7 +65,6 @@
 #define ERROR_OPEN_FAILED                            110
 #define ERROR_DISK_FULL                              112
 #define ERROR_NO_MORE_SEARCH_HANDLES                 113
-#define ERROR_INVALID_TARGET_HANDLE                  114
 #define ERROR_INVALID_CATEGORY                       117
 #define ERROR_INVALID_VERIFY_SWITCH                  118
 #define ERROR_BAD_DRIVER_LEVEL                       119

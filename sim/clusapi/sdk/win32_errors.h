@@ -28,6 +28,7 @@
 #define ERROR_INVALID_PARAMETER           87
 #define ERROR_BROKEN_PIPE                 109
 #define ERROR_BUFFER_OVERFLOW             111
+#define ERROR_INVALID_TARGET_HANDLE       114
 #define ERROR_CALL_NOT_IMPLEMENTED        120
 #define ERROR_SEM_TIMEOUT                 121
 #define ERROR_INSUFFICIENT_BUFFER         122
