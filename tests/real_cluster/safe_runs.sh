@@ -146,6 +146,13 @@ stand "$production"
 expect 1 "^  group 'Mine': created$" with AT=MoveClusterGroupEx:1 THEN=lose:100000 -- run --allow-changes mine.scn
 also "^  group 'SQL01': may have changed; its owner was NODE1$"
 
+# --- a server without MoveClusterGroupEx: the control code moves the VM back ---
+stand "$production"
+write 'control "Virtual Machine SQL01" CLUSCTL_RESOURCE_VM_START_MIGRATION text=NODE2' \
+  'await group SQL01 OwnerNode NODE2 within 5min' 'await group SQL01 State Online within 5min'
+expect 0 "^  group 'SQL01': owner NODE1 -> NODE2$" with DEVIATE=old-server -- run --allow-changes --restore mine.scn
+is_as_before
+
 # --- names ---
 stand renamed.scn
 expect 2 'no scenario could run .* use --map' run --allow-changes "$scenarios/real-cluster"
