@@ -13,7 +13,8 @@
 enum { CLUS_CHAR_UNKNOWN = 0, CLUS_CHAR_QUORUM = 1, CLUS_RESCLASS_STORAGE = 1 };
 enum { CLUS_CHAR_BROADCAST_DELETE = 0x20, CLUS_CHAR_MONITOR_REATTACH = 0x800 };
 enum { CLUS_RESCLASS_UNKNOWN = 0, CLUS_RESCLASS_NETWORK = 2 };
-#define CLUS_RESSUBCLASS_SHARED UINT32_C(0x80000000)
+#define CLUS_RESSUBCLASS_SHARED                    UINT32_C(0x80000000)
+#define CLUS_RESSUBCLASS_NETWORK_INTERNET_PROTOCOL UINT32_C(0x80000000)
 
 static struct property_reader reader_of(const struct cluster *cluster,
                                         const struct control_request *request) {
@@ -75,7 +76,7 @@ struct control_answer control_flags(const struct cluster *cluster,
                        1);
 }
 
-/* CLUS_RESOURCE_CLASS_INFO: class and subclass. */
+/* CLUS_RESOURCE_CLASS_INFO: class and subclass (MS-CMRP 3.1.4.3.1.4). */
 struct control_answer control_class_info(const struct cluster *cluster,
                                          const struct control_request *request) {
   enum resource_type type = type_of(cluster, request);
@@ -83,8 +84,9 @@ struct control_answer control_class_info(const struct cluster *cluster,
   if (type == TYPE_PHYSICAL_DISK) {
     info[0] = CLUS_RESCLASS_STORAGE;
     info[1] = CLUS_RESSUBCLASS_SHARED;
-  } else if (type == TYPE_NETWORK_NAME || type == TYPE_IP_ADDRESS) {
+  } else if (type == TYPE_IP_ADDRESS) {
     info[0] = CLUS_RESCLASS_NETWORK;
+    info[1] = CLUS_RESSUBCLASS_NETWORK_INTERNET_PROTOCOL;
   }
   return control_words(request, info, 2);
 }

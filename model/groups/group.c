@@ -4,6 +4,7 @@
 #include "model/groups/group_set.h"
 #include "model/groups/group_work.h"
 #include "model/groups/move_queue.h"
+#include "model/machines/requested_stop.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/cold_start.h"
 #include "model/nodes/node.h"
@@ -347,7 +348,7 @@ bool group_take_offline(struct cluster *cluster, const struct event *event,
   if (is_in_motion(cluster, event->subject))
     return effects_refuse(effects, WIN32_INVALID_STATE);
   for (uint32_t i = 0; i < group->resource_count; i++)
-    if (!resource_can_stop(cluster, group->resources[i]))
+    if (!requested_stop_is_possible(cluster, event, group->resources[i]))
       return effects_refuse(effects, WIN32_INVALID_STATE);
   if (locked_mode_refuses(cluster, event->subject, member_set_all(), LOCKED_OFFLINE, event->value,
                           effects))
@@ -357,7 +358,8 @@ bool group_take_offline(struct cluster *cluster, const struct event *event,
   preemption_forget(cluster, event->subject, effects);
   for (uint32_t i = 0; i < group->resource_count; i++) {
     resource_set_persistent(cluster, group->resources[i], false, effects);
-    if (resource_takes_time(cluster, group->resources[i], false))
+    requested_stop_remember(cluster, event, group->resources[i], effects);
+    if (requested_stop_takes_time(cluster, event, group->resources[i]))
       effects->status = WIN32_IO_PENDING;
     if (cluster_resource(cluster, group->resources[i])->state == RESOURCE_FAILED)
       resource_offline_now(cluster, group->resources[i], effects);

@@ -1,6 +1,7 @@
 #include "model/groups/group_move.h"
 #include "model/groups/group.h"
 #include "model/groups/group_work.h"
+#include "model/groups/move_failure.h"
 #include "model/groups/move_queue.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
@@ -258,7 +259,7 @@ bool group_move_start(struct cluster *cluster, const struct event *event, struct
   if (status == WIN32_SUCCESS && stops)
     status = affinity_rule_refusal(cluster, event->subject, node, ignored); /* PLC-011 */
   if (status != WIN32_SUCCESS)
-    return effects_refuse(effects, status);
+    return effects_refuse(effects, move_failure_for_client(cluster, status));
   if (locked_mode_refuses(cluster, event->subject, member_set_all(), LOCKED_MOVE, flags, effects))
     return true;
   if (stops && !can_stop(cluster, event->subject, action))

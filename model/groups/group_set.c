@@ -304,12 +304,14 @@ bool group_set_add_provider(struct cluster *cluster, const struct event *event,
                             struct effects *effects) {
   const struct group_set *set = cluster_group_set(cluster, event->subject);
   uint32_t provider = event->argument;
-  if (provider >= cluster->count[OBJECT_GROUP_SET] || cluster_group_set(cluster, provider)->deleted)
+  if (provider >= cluster->count[OBJECT_GROUP_SET])
     return effects_refuse(effects, WIN32_GROUPSET_NOT_FOUND);
+  if (cluster_group_set(cluster, provider)->deleted)
+    return effects_refuse(effects, WIN32_GROUPSET_NOT_AVAILABLE);
   if (((set->providers >> provider) & 1) != 0)
     return effects_refuse(effects, WIN32_DEPENDENCY_ALREADY_EXISTS);
-  if (needs(cluster, provider, event->subject))
-    return effects_refuse(effects, WIN32_CIRCULAR_DEPENDENCY);
+  if (needs(cluster, provider, event->subject)) /* a circle: MS-CMRP 3.1.4.2.153 */
+    return effects_refuse(effects, WIN32_INVALID_PARAMETER);
   set_providers(cluster, event->subject, set->providers | UINT64_C(1) << provider, effects);
   return true;
 }

@@ -6,6 +6,7 @@
 #include "model/groups/group_set.h"
 #include "model/groups/move_return.h"
 #include "model/machines/failed_start.h"
+#include "model/machines/requested_stop.h"
 #include "model/machines/start_storage.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_migration.h"
@@ -75,6 +76,8 @@ void group_work_set_goal(struct cluster *cluster, uint32_t index, enum resource_
     return;
   effects_change(effects, PROPERTY_RESOURCE_GOAL, index, resource->goal, goal);
   bool was_starting = resource->goal == GOAL_ONLINE;
+  if (resource->type == TYPE_VIRTUAL_MACHINE && resource->goal == GOAL_OFFLINE)
+    requested_stop_forget(cluster, resource->group, effects);
   resource->goal = goal;
   if (resource->type == TYPE_VIRTUAL_MACHINE)
     memory_promise_update(cluster, resource->vm);

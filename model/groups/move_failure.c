@@ -4,6 +4,7 @@
 #include "model/machines/vm_migration.h"
 #include "model/placement/anti_affinity.h"
 #include "model/placement/placement.h"
+#include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 
 uint32_t move_failure_without_node(const struct cluster *cluster, uint32_t group) {
@@ -38,5 +39,19 @@ uint32_t move_failure_of_status(const struct cluster *cluster, uint32_t group, u
     return CAUSE_MIGRATION_ENDED;
   default:
     return failure_cause_of_status(status);
+  }
+}
+
+uint32_t move_failure_for_client(const struct cluster *cluster, uint32_t status) {
+  if (!rule_is_corrected(cluster, RULE_MOVE_STATUSES))
+    return status;
+  switch (status) {
+  case WIN32_CLUSTER_NODE_PAUSED:
+    return WIN32_SHARING_PAUSED;
+  case WIN32_CLUSTER_NODE_DOWN:
+  case WIN32_NODE_NOT_AVAILABLE:
+    return WIN32_HOST_NODE_NOT_AVAILABLE;
+  default:
+    return status;
   }
 }

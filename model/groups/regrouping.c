@@ -7,6 +7,7 @@
 #include "model/resources/dependency.h"
 #include "model/resources/resource.h"
 #include "model/resources/shared_volume.h"
+#include "model/state/node_set.h"
 
 bool regrouping_is_busy(const struct cluster *cluster, uint32_t index) {
   const struct group *group = cluster_group(cluster, index);
@@ -43,25 +44,56 @@ static struct member_set tree_of(const struct cluster *cluster, uint32_t index) 
   return tree;
 }
 
+/* Why a resource does not go to a group on another node.  MS-CMRP 3.1.4.2.26 gives the first two
+ * statuses.  It allows the rest, but the page of ChangeClusterResourceGroup does not. */
+static uint32_t refusal_of_other_node(const struct cluster *cluster, uint32_t index,
+                                      uint32_t node) {
+  const struct group *group = cluster_group(cluster, cluster_resource(cluster, index)->group);
+  struct member_set members =
+      dependency_and(cluster, index, dependency_all_dependents(cluster, index));
+  uint32_t status = WIN32_HOST_NODE_NOT_GROUP_OWNER;
+  for (uint32_t i = 0; i < group->resource_count; i++) {
+    const struct resource *member = cluster_resource(cluster, group->resources[i]);
+    if (!member_set_has(members, i))
+      continue;
+    if (!resource_is_down(member->state))
+      return WIN32_RESOURCE_ONLINE;
+    if (!node_set_has(member->possible_owners, node))
+      status = WIN32_HOST_NODE_NOT_RESOURCE_OWNER;
+  }
+  return status;
+}
+
+/* The refusals that hold wherever the two groups are (MS-CMRP 3.1.4.2.26). */
+static uint32_t refusal_of_use(const struct cluster *cluster, uint32_t index, uint32_t to) {
+  if (shared_volume_exists(cluster, index) || shared_volume_occupies(cluster, to))
+    return WIN32_CLUSTER_USE_SHARED_VOLUMES_API;
+  if (index == cluster->witness && cluster_group(cluster, to)->type == GROUP_TYPE_AVAILABLE_STORAGE)
+    return WIN32_QUORUM_NOT_ALLOWED_IN_THIS_GROUP;
+  return WIN32_SUCCESS;
+}
+
 static uint32_t refusal(const struct cluster *cluster, const struct event *event,
                         struct member_set tree) {
   uint32_t from = cluster_resource(cluster, event->subject)->group, to = event->argument;
-  if (to >= cluster->count[OBJECT_GROUP] || cluster_is_deleted(cluster, OBJECT_GROUP, to))
+  if (to >= cluster->count[OBJECT_GROUP])
     return WIN32_GROUP_NOT_FOUND;
+  if (cluster_is_deleted(cluster, OBJECT_GROUP, to))
+    return WIN32_GROUP_NOT_AVAILABLE;
   if (from == to)
     return WIN32_ALREADY_EXISTS;
   uint32_t status = group_unattended(cluster, from);
   if (status == WIN32_SUCCESS)
     status = group_unattended(cluster, to);
+  if (status == WIN32_SUCCESS)
+    status = refusal_of_use(cluster, event->subject, to);
   if (status != WIN32_SUCCESS)
     return status;
   const struct group *old = cluster_group(cluster, from), *new = cluster_group(cluster, to);
   if (old->owner != new->owner)
-    return WIN32_HOST_NODE_NOT_GROUP_OWNER;
+    return refusal_of_other_node(cluster, event->subject, new->owner);
   if (regrouping_is_busy(cluster, from) || regrouping_is_busy(cluster, to))
     return WIN32_CLUSTER_GROUP_BUSY;
-  if (shared_volume_occupies(cluster, to))
-    return WIN32_INVALID_STATE;
   uint32_t count = 0;
   bool machine = false;
   for (uint32_t i = 0; i < old->resource_count; i++)
@@ -70,7 +102,7 @@ static uint32_t refusal(const struct cluster *cluster, const struct event *event
       if (status != WIN32_SUCCESS)
         return status;
       if (cluster_resource(cluster, old->resources[i])->shared_volume != 0)
-        return WIN32_INVALID_STATE;
+        return WIN32_CLUSTER_USE_SHARED_VOLUMES_API;
       count++;
       machine = machine || cluster_resource(cluster, old->resources[i])->vm != CLUSTER_NONE;
     }

@@ -2,6 +2,7 @@
  */
 #include "model/groups/companions.h"
 #include "model/groups/group.h"
+#include "model/groups/move_failure.h"
 #include "model/groups/move_queue.h"
 #include "model/machines/live_move_rules.h"
 #include "model/machines/migration_cause.h"
@@ -161,7 +162,7 @@ bool vm_migration_move_group(struct cluster *cluster, const struct event *event,
   } else if (status == WIN32_CLUSTER_GROUP_BUSY && !migrates)
     move_queue_enter(cluster, event->subject, node, true, effects); /* its companions stop first */
   else if (status != WIN32_SUCCESS)
-    return effects_refuse(effects, status);
+    return effects_refuse(effects, move_failure_for_client(cluster, status));
   else
     begin_requested_move(cluster, event, node, effects);
   affinity_rule_ignore(cluster, event->subject, ignored, effects);

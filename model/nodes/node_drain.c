@@ -327,8 +327,9 @@ static uint32_t refusal(const struct cluster *cluster, const struct event *event
     return WIN32_SUCCESS;
   if (event->argument >= cluster->count[OBJECT_NODE])
     return WIN32_CLUSTER_NODE_NOT_FOUND;
-  if (event->argument == event->subject)
-    return WIN32_INVALID_PARAMETER;
+  if (event->argument == event->subject) /* MS-CMRP 3.1.4.2.126 */
+    return rule_is_corrected(cluster, RULE_MOVE_STATUSES) ? (uint32_t)WIN32_INVALID_TARGET_HANDLE
+                                                          : (uint32_t)WIN32_INVALID_PARAMETER;
   return cluster_node(cluster, event->argument)->state == NODE_UP /* DRN-004 */
              ? (uint32_t)WIN32_SUCCESS
              : (uint32_t)WIN32_HOST_NODE_NOT_AVAILABLE;
@@ -346,6 +347,8 @@ bool node_drain(struct cluster *cluster, const struct event *event, struct effec
   node->drain_target = event->argument;
   node->drain_told = node->drain_offline = false;
   node->drain_forced = event->value == 0;
+  if (rule_is_corrected(cluster, RULE_MOVE_STATUSES))
+    effects->status = WIN32_IO_PENDING; /* MS-CMRP 3.1.4.2.125 */
   set_status(cluster, event->subject, DRAIN_IN_PROGRESS, effects);
   effects_follow_up(effects, EVENT_SWEEP_DRAIN, event->subject, 0);
   return true;

@@ -2,6 +2,7 @@
 #include "model/groups/companions.h"
 #include "model/groups/group.h"
 #include "model/resources/resource.h"
+#include "model/state/object_guid.h"
 #include <string.h>
 
 uint32_t dependency_place(const struct cluster *cluster, uint32_t resource) {
@@ -297,13 +298,19 @@ void dependency_begin_with(struct cluster *cluster, uint32_t index, uint32_t pro
 static bool is_beside(const struct cluster *cluster, uint32_t other,
                       const struct resource *resource) {
   return other < cluster->count[OBJECT_RESOURCE] &&
-         !cluster_is_deleted(cluster, OBJECT_RESOURCE, other) &&
          cluster_resource(cluster, other)->group == resource->group;
+}
+
+static bool is_gone(const struct cluster *cluster, uint32_t provider) {
+  return provider < cluster->count[OBJECT_RESOURCE] &&
+         cluster_is_deleted(cluster, OBJECT_RESOURCE, provider);
 }
 
 /* AddClusterResourceDependency: one more term. */
 bool dependency_add(struct cluster *cluster, const struct event *event, struct effects *effects) {
   struct resource expression = *cluster_resource(cluster, event->subject);
+  if (is_gone(cluster, event->argument))
+    return effects_refuse(effects, WIN32_RESOURCE_NOT_AVAILABLE);
   if (!is_beside(cluster, event->argument, &expression)) /* DEP-001 */
     return effects_refuse(effects, WIN32_INVALID_PARAMETER);
   uint32_t provider = dependency_place(cluster, event->argument);
@@ -318,6 +325,8 @@ bool dependency_remove(struct cluster *cluster, const struct event *event,
                        struct effects *effects) {
   const struct resource *resource = cluster_resource(cluster, event->subject);
   struct resource expression = {.depends = {0}};
+  if (is_gone(cluster, event->argument))
+    return effects_refuse(effects, WIN32_RESOURCE_NOT_AVAILABLE);
   if (!is_beside(cluster, event->argument, resource))
     return effects_refuse(effects, WIN32_DEPENDENCY_NOT_FOUND);
   struct member_set provider = member_set_of(dependency_place(cluster, event->argument));
@@ -346,7 +355,7 @@ struct reader {
 };
 
 static void skip_blanks(struct reader *reader) {
-  while (*reader->at == ' ' || *reader->at == '\t')
+  while (*reader->at == ' ' || *reader->at == '\t' || *reader->at == '\r' || *reader->at == '\n')
     reader->at++;
 }
 
@@ -362,7 +371,7 @@ static bool take(struct reader *reader, const char *word) {
   return true;
 }
 
-/* "[NAME]": this resource of the group, as a set; an empty one with a status. */
+/* "[NAME]" or "[ID]": this resource of the group, as a set; an empty one with a status. */
 static struct member_set take_name(struct reader *reader) {
   const struct member_set none = {{0}};
   char name[NAME_BYTES_MAX];
@@ -375,9 +384,11 @@ static struct member_set take_name(struct reader *reader) {
     name[length++] = *reader->at++;
   name[length] = '\0';
   uint32_t found = cluster_find(reader->cluster, OBJECT_RESOURCE, name);
+  if (found == CLUSTER_NONE)
+    found = cluster_of_guid(reader->cluster, OBJECT_RESOURCE, name);
   if (!take(reader, "]"))
     reader->status = WIN32_INVALID_PARAMETER;
-  else if (found == CLUSTER_NONE)
+  else if (found == CLUSTER_NONE || cluster_is_deleted(reader->cluster, OBJECT_RESOURCE, found))
     reader->status = WIN32_RESOURCE_NOT_FOUND;
   else if (cluster_resource(reader->cluster, found)->group != reader->group) /* DEP-001 */
     reader->status = WIN32_INVALID_PARAMETER;

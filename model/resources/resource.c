@@ -6,6 +6,7 @@
 #include "model/groups/group_work.h"
 #include "model/hardware/hardware_rows.h"
 #include "model/machines/guest_heartbeat.h"
+#include "model/machines/requested_stop.h"
 #include "model/machines/start_storage.h"
 #include "model/machines/virtual_machine.h"
 #include "model/machines/vm_hang.h"
@@ -232,8 +233,8 @@ bool resource_create(struct cluster *cluster, const struct event *event, struct 
     return effects_refuse(effects, WIN32_INVALID_PARAMETER);
   if (cluster_find(cluster, OBJECT_RESOURCE, event->name) != CLUSTER_NONE)
     return effects_refuse(effects, WIN32_OBJECT_ALREADY_EXISTS);
-  if (shared_volume_occupies(cluster, event->subject))
-    return effects_refuse(effects, WIN32_INVALID_STATE);
+  if (shared_volume_occupies(cluster, event->subject)) /* MS-CMRP 3.1.4.2.10 */
+    return effects_refuse(effects, WIN32_CLUSTER_USE_SHARED_VOLUMES_API);
   if (group->resource_count == RESOURCES_PER_GROUP_MAX)
     return effects_refuse_beyond(effects, LIMIT_MEMBERS);
   uint32_t index = deletion_add(cluster, OBJECT_RESOURCE, event);
@@ -418,7 +419,8 @@ bool resource_take_offline(struct cluster *cluster, const struct event *event,
     return effects_refuse(effects, WIN32_INVALID_STATE);
   struct member_set members = members_that_stop(cluster, event->subject);
   for (uint32_t i = 0; i < group->resource_count; i++)
-    if (member_set_has(members, i) && !resource_can_stop(cluster, group->resources[i]))
+    if (member_set_has(members, i) &&
+        !requested_stop_is_possible(cluster, event, group->resources[i]))
       return effects_refuse(effects, WIN32_INVALID_STATE);
   if (locked_mode_refuses(cluster, resource->group,
                           dependency_and(cluster, event->subject, members), LOCKED_OFFLINE,
@@ -429,7 +431,8 @@ bool resource_take_offline(struct cluster *cluster, const struct event *event,
     if (!member_set_has(members, i))
       continue;
     resource_set_persistent(cluster, group->resources[i], false, effects);
-    if (resource_takes_time(cluster, group->resources[i], false))
+    requested_stop_remember(cluster, event, group->resources[i], effects);
+    if (requested_stop_takes_time(cluster, event, group->resources[i]))
       effects->status = WIN32_IO_PENDING;
   }
   if (resource->state == RESOURCE_FAILED) /* STA-010 */

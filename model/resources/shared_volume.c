@@ -319,7 +319,7 @@ static void set_number(struct cluster *cluster, uint32_t index, uint32_t number,
 uint32_t shared_volume_refusal(const struct cluster *cluster, uint32_t resource) {
   const struct resource *disk = cluster_resource(cluster, resource);
   if (disk->type != TYPE_PHYSICAL_DISK)
-    return WIN32_INVALID_PARAMETER;
+    return WIN32_CLUSTER_RESTYPE_NOT_SUPPORTED;
   if (disk->shared_volume != 0)
     return WIN32_ALREADY_EXISTS;
   if (disk->state != RESOURCE_ONLINE)
@@ -340,7 +340,8 @@ static void adopt_retry_period(struct cluster *cluster, uint32_t index) {
     disk->retry_period = VOLUME_RETRY_PERIOD;
 }
 
-/* A disk alone in its group (docs/fidelity.md row "shared-volume-group"). */
+/* A disk alone in its group (docs/fidelity.md row "shared-volume-group").  The statuses of adding
+ * and removing are those of MS-CMRP 3.1.4.2.122. */
 bool shared_volume_add(struct cluster *cluster, const struct event *event,
                        struct effects *effects) {
   const struct resource *disk = cluster_resource(cluster, event->subject);
@@ -348,7 +349,7 @@ bool shared_volume_add(struct cluster *cluster, const struct event *event,
   if (status != WIN32_SUCCESS)
     return effects_refuse(effects, status);
   if (cluster_group(cluster, disk->group)->resource_count > 1)
-    return effects_refuse(effects, WIN32_INVALID_STATE);
+    return effects_refuse(effects, WIN32_CLUSTER_INVALID_REQUEST);
   set_number(cluster, event->subject, free_number(cluster, disk_volumes(cluster, event->subject)),
              effects);
   adopt_retry_period(cluster, event->subject);
@@ -360,7 +361,7 @@ bool shared_volume_add(struct cluster *cluster, const struct event *event,
 bool shared_volume_remove(struct cluster *cluster, const struct event *event,
                           struct effects *effects) {
   if (!shared_volume_exists(cluster, event->subject))
-    return effects_refuse(effects, WIN32_CLUSTER_NOT_SHARED_VOLUME);
+    return effects_refuse(effects, WIN32_CLUSTER_INVALID_REQUEST);
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
     if (vm_storage_uses_csv(cluster, cluster_vm(cluster, i), event->subject))
       return effects_refuse(effects, WIN32_DEPENDENT_RESOURCE_EXISTS);

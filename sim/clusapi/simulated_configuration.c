@@ -46,7 +46,7 @@ DWORD WINAPI simulated_ChangeClusterResourceGroupEx(HRESOURCE resource, HGROUP g
       !clusapi_resolve(resource, HANDLE_RESOURCE, &index))
     return clusapi_bad_handle();
   if (flags != 0)
-    return clusapi_fail(WIN32_CALL_NOT_IMPLEMENTED);
+    return clusapi_fail(flags == 1 ? WIN32_CALL_NOT_IMPLEMENTED : WIN32_INVALID_PARAMETER);
   return clusapi_fail(request_change_resource_group(&clusapi_session, index, to));
 }
 
@@ -59,8 +59,7 @@ DWORD WINAPI simulated_DestroyClusterGroup(HGROUP group) {
 }
 
 DWORD WINAPI simulated_RestartClusterResource(HRESOURCE resource, DWORD flags) {
-  return clusapi_on_object_with_flags(resource, HANDLE_RESOURCE, flags, NULL, 0,
-                                      request_restart_resource);
+  return clusapi_on_object_with_flags(resource, HANDLE_RESOURCE, flags, request_restart_resource);
 }
 
 /* --- nodes --- */

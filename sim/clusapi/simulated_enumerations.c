@@ -347,18 +347,28 @@ void *clusapi_open_cluster_members(HCLUSTER cluster, enum handle_kind enumeratio
                               internal ? types : combinable);
 }
 
+/* Nodes, groups and networks ignore the kinds that they do not know (fidelity: enum-kinds). */
+static void *open_known_members(const void *handle, enum handle_kind kind,
+                                enum handle_kind enumeration, DWORD types, DWORD known) {
+  uint32_t object = 0;
+  DWORD status = clusapi_resolve_existing(handle, kind, &object);
+  if (status == WIN32_SUCCESS)
+    return open_members(object, enumeration, types & known);
+  clusapi_fail(status);
+  return NULL;
+}
+
 HCLUSENUM WINAPI simulated_ClusterOpenEnum(HCLUSTER cluster, DWORD types) {
   return clusapi_open_cluster_members(cluster, HANDLE_ENUM, types);
 }
 
 HNODEENUM WINAPI simulated_ClusterNodeOpenEnum(HNODE node, DWORD types) {
-  return clusapi_open_members(node, HANDLE_NODE, HANDLE_NODE_ENUM, types,
-                              CLUSTER_NODE_ENUM_ALL | CLUSTER_NODE_ENUM_PREFERRED_GROUPS);
+  return open_known_members(node, HANDLE_NODE, HANDLE_NODE_ENUM, types,
+                            CLUSTER_NODE_ENUM_ALL | CLUSTER_NODE_ENUM_PREFERRED_GROUPS);
 }
 
 HGROUPENUM WINAPI simulated_ClusterGroupOpenEnum(HGROUP group, DWORD types) {
-  return clusapi_open_members(group, HANDLE_GROUP, HANDLE_GROUP_ENUM, types,
-                              CLUSTER_GROUP_ENUM_ALL);
+  return open_known_members(group, HANDLE_GROUP, HANDLE_GROUP_ENUM, types, CLUSTER_GROUP_ENUM_ALL);
 }
 
 HRESENUM WINAPI simulated_ClusterResourceOpenEnum(HRESOURCE resource, DWORD types) {
@@ -367,8 +377,8 @@ HRESENUM WINAPI simulated_ClusterResourceOpenEnum(HRESOURCE resource, DWORD type
 }
 
 HNETWORKENUM WINAPI simulated_ClusterNetworkOpenEnum(HNETWORK network, DWORD types) {
-  return clusapi_open_members(network, HANDLE_NETWORK, HANDLE_NETWORK_ENUM, types,
-                              CLUSTER_NETWORK_ENUM_ALL);
+  return open_known_members(network, HANDLE_NETWORK, HANDLE_NETWORK_ENUM, types,
+                            CLUSTER_NETWORK_ENUM_ALL);
 }
 
 /* A type has no handle: it is known by its name. */

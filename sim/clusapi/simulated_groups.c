@@ -1,6 +1,7 @@
 /* ClusAPI of the simulated cluster: groups. */
 #include "model/placement/placement.h"
 #include "sim/clusapi/clusapi_session.h"
+#include "sim/requests/listed_requests.h"
 
 HGROUP WINAPI simulated_CreateClusterGroupEx(HCLUSTER cluster, LPCWSTR wide,
                                              PCLUSTER_CREATE_GROUP_INFO info) {
@@ -49,14 +50,13 @@ CLUSTER_GROUP_STATE WINAPI simulated_GetClusterGroupState(HGROUP group, LPWSTR n
   return (CLUSTER_GROUP_STATE)found->state;
 }
 
-/* The input buffer is reserved; Windows takes none. */
 DWORD WINAPI simulated_OnlineClusterGroupEx(HGROUP group, HNODE node, DWORD flags, PBYTE in,
                                             DWORD in_size) {
   uint32_t index = 0, destination = CLUSTER_NONE;
   if ((node != NULL && !clusapi_resolve(node, HANDLE_NODE, &destination)) ||
       !clusapi_resolve(group, HANDLE_GROUP, &index))
     return clusapi_bad_handle();
-  if (in != NULL || in_size != 0)
+  if (request_check_list(in, in_size) != WIN32_SUCCESS)
     return clusapi_fail(WIN32_INVALID_PARAMETER);
   return clusapi_fail(request_online_group(&clusapi_session, index, destination, flags));
 }
@@ -70,8 +70,11 @@ DWORD WINAPI simulated_DeleteClusterGroup(HGROUP group) {
 }
 
 DWORD WINAPI simulated_OfflineClusterGroupEx(HGROUP group, DWORD flags, PBYTE in, DWORD in_size) {
-  return clusapi_on_object_with_flags(group, HANDLE_GROUP, flags, in, in_size,
-                                      request_offline_group);
+  uint32_t index = 0;
+  if (!clusapi_resolve(group, HANDLE_GROUP, &index))
+    return clusapi_bad_handle();
+  return clusapi_fail(
+      request_offline_with_list(&clusapi_session, OBJECT_GROUP, index, flags, in, in_size));
 }
 
 DWORD WINAPI simulated_OfflineClusterGroup(HGROUP group) {

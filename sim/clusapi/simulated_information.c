@@ -112,9 +112,10 @@ DWORD WINAPI simulated_GetClusterNetInterface(HCLUSTER cluster, LPCWSTR wide_nod
     node = cluster_find(clusapi_cluster(), OBJECT_NODE, text);
   if (clusapi_utf8(wide_network, text))
     network = cluster_find(clusapi_cluster(), OBJECT_NETWORK, text);
-  if (node == CLUSTER_NONE || network == CLUSTER_NONE)
-    return clusapi_fail(node == CLUSTER_NONE ? WIN32_CLUSTER_NODE_NOT_FOUND
-                                             : WIN32_CLUSTER_NETWORK_NOT_FOUND);
+  if (node == CLUSTER_NONE || cluster_node(clusapi_cluster(), node)->state == NODE_NONE)
+    return clusapi_fail(WIN32_CLUSTER_NODE_NOT_FOUND);
+  if (network == CLUSTER_NONE) /* MS-CMRP 3.1.4.2.95 */
+    return clusapi_fail(WIN32_CLUSTER_NETINTERFACE_NOT_FOUND);
   return clusapi_fail(clusapi_utf16(
       property_interface_name(clusapi_cluster(), node + network * NODES_MAX, room), name, units));
 }

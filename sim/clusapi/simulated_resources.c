@@ -1,13 +1,30 @@
 /* ClusAPI of the simulated cluster: resources. */
+#include "model/properties/property_list.h"
 #include "model/resources/dependency.h"
 #include "model/resources/resource.h"
 #include "sim/clusapi/clusapi_session.h"
+#include "sim/requests/listed_requests.h"
+
+/* If the property cannot be stored, the new resource is deleted again. */
+static uint32_t set_separate_monitor(uint32_t resource) {
+  uint8_t list[64];
+  struct property_writer writer = property_writer_begin(list, sizeof list);
+  property_writer_dword(&writer, "SeparateMonitor", 1);
+  bool fits = property_writer_end(&writer);
+  assert(fits);
+  (void)fits;
+  uint32_t status = request_set_properties(
+      &clusapi_session, (struct property_holder){CONTROL_OBJECT_RESOURCE, resource}, false, list,
+      writer.needed);
+  if (status != WIN32_SUCCESS)
+    (void)request_delete_resource(&clusapi_session, resource);
+  return status;
+}
 
 HRESOURCE WINAPI simulated_CreateClusterResource(HGROUP group, LPCWSTR wide_name, LPCWSTR wide_type,
                                                  DWORD flags) {
   uint32_t index = 0;
   char name[NAME_BYTES_MAX], type[NAME_BYTES_MAX];
-  (void)flags; /* a monitor of its own changes nothing here */
   if (!clusapi_resolve(group, HANDLE_GROUP, &index)) {
     clusapi_bad_handle();
     return NULL;
@@ -15,6 +32,8 @@ HRESOURCE WINAPI simulated_CreateClusterResource(HGROUP group, LPCWSTR wide_name
   uint32_t status = clusapi_utf8(wide_name, name) && clusapi_utf8(wide_type, type)
                         ? request_create_resource(&clusapi_session, index, name, type, &index)
                         : (uint32_t)WIN32_INVALID_PARAMETER;
+  if (status == WIN32_SUCCESS && (flags & CLUSTER_RESOURCE_SEPARATE_MONITOR) != 0)
+    status = set_separate_monitor(index);
   if (status != WIN32_SUCCESS) {
     clusapi_fail(status);
     return NULL;
@@ -55,8 +74,9 @@ CLUSTER_RESOURCE_STATE WINAPI simulated_GetClusterResourceState(HRESOURCE resour
 
 DWORD WINAPI simulated_OnlineClusterResourceEx(HRESOURCE resource, DWORD flags, PBYTE in,
                                                DWORD in_size) {
-  return clusapi_on_object_with_flags(resource, HANDLE_RESOURCE, flags, in, in_size,
-                                      request_online_resource);
+  if (request_check_list(in, in_size) != WIN32_SUCCESS)
+    return clusapi_fail(WIN32_INVALID_PARAMETER);
+  return clusapi_on_object_with_flags(resource, HANDLE_RESOURCE, flags, request_online_resource);
 }
 
 DWORD WINAPI simulated_OnlineClusterResource(HRESOURCE resource) {
@@ -69,8 +89,11 @@ DWORD WINAPI simulated_DeleteClusterResource(HRESOURCE resource) {
 
 DWORD WINAPI simulated_OfflineClusterResourceEx(HRESOURCE resource, DWORD flags, PBYTE in,
                                                 DWORD in_size) {
-  return clusapi_on_object_with_flags(resource, HANDLE_RESOURCE, flags, in, in_size,
-                                      request_offline_resource);
+  uint32_t index = 0;
+  if (!clusapi_resolve(resource, HANDLE_RESOURCE, &index))
+    return clusapi_bad_handle();
+  return clusapi_fail(
+      request_offline_with_list(&clusapi_session, OBJECT_RESOURCE, index, flags, in, in_size));
 }
 
 DWORD WINAPI simulated_OfflineClusterResource(HRESOURCE resource) {

@@ -1,11 +1,13 @@
 /* Requests that make, take away, rename and rearrange what a cluster consists of. */
 #include "model/groups/vm_disks.h"
 #include "model/nodes/node_release.h"
+#include "model/resources/maintenance_mode.h"
 #include "model/resources/resource_types.h"
 #include "model/resources/shared_volume.h"
 #include "model/state/object_guid.h"
 #include "sim/requests/request_events.h"
 #include "sim/requests/requests.h"
+#include "sim/requests/world_differences.h"
 
 /* A new group belongs to the node the session is connected to, else to the first node that is Up.
  */
@@ -253,12 +255,23 @@ static uint32_t leave_available_storage(const struct session *session, uint32_t 
   return status;
 }
 
+/* A group without a type is no application: scenarios and labs create one to hold a volume. */
+static bool was_in_use(const struct cluster *cluster, uint32_t index) {
+  const struct resource *disk = cluster_resource(cluster, index);
+  enum group_type type = cluster_group(cluster, disk->group)->type;
+  return disk->maintenance != MAINTENANCE_NONE ||
+         (type != GROUP_TYPE_SHARED_VOLUME && type != GROUP_TYPE_UNKNOWN);
+}
+
 uint32_t request_add_shared_volume(const struct session *session, uint32_t resource) {
   uint32_t status = request_may_change(session);
   if (status == WIN32_SUCCESS)
     status = leave_available_storage(session, resource);
-  return status == WIN32_SUCCESS ? request_change(session, EVENT_ADD_SHARED_VOLUME, resource)
-                                 : status;
+  if (status == WIN32_SUCCESS)
+    status = request_change(session, EVENT_ADD_SHARED_VOLUME, resource);
+  if (status == WIN32_SUCCESS && was_in_use(world_cluster(session->world), resource))
+    world_meet_difference(session->world, DIFFERENCE_DISK_IN_USE);
+  return status;
 }
 
 uint32_t request_remove_shared_volume(const struct session *session, uint32_t resource) {

@@ -14,4 +14,8 @@ uint32_t request_may_change(const struct session *session);
 uint32_t request_change_with(const struct session *session, const struct event *event);
 uint32_t request_change(const struct session *session, enum event_kind kind, uint32_t subject);
 
+/* The same after a check of the flags of an online or offline call, which are the lower half of the
+ * event's value. */
+uint32_t request_change_with_flags(const struct session *session, const struct event *event);
+
 #endif

@@ -2,7 +2,6 @@
 #include "model/control/control_code_values.h"
 #include "model/control/object_property.h"
 #include "model/groups/deletion.h"
-#include "model/groups/group_move.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/node.h"
 #include "model/placement/affinity_rule.h"
@@ -15,9 +14,6 @@
 #include "sim/requests/request_events.h"
 #include "sim/requests/world_questions.h"
 #include "sim/requests/world_state.h"
-
-/* VM_RESDLL_CONTEXT (win32json Networking.Clustering) */
-enum { CONTEXT_LIVE_MIGRATION = 4, CONTEXT_ITEMS_MAX = 4 };
 
 uint32_t request_apply(const struct session *session, const struct event *event,
                        struct effects *effects) {
@@ -161,31 +157,30 @@ static uint64_t modelled_flags(enum event_kind kind) {
               : 0u);
 }
 
-/* CLUSAPI_GROUP_ONLINE_*, CLUSAPI_RESOURCE_OFFLINE_* ...: the event's value. */
-static uint32_t change_with_flags(const struct session *session, const struct event *event) {
-  const uint32_t known = 0x2F;
-  if ((event->value & ~(uint64_t)known) != 0)
+uint32_t request_change_with_flags(const struct session *session, const struct event *event) {
+  const uint32_t known = 0x2F, flags = (uint32_t)event->value;
+  if ((flags & ~known) != 0)
     return WIN32_INVALID_PARAMETER;
-  if ((event->value & ~modelled_flags(event->kind)) != 0)
+  if ((flags & ~modelled_flags(event->kind)) != 0)
     return WIN32_CALL_NOT_IMPLEMENTED;
   return request_change_with(session, event);
 }
 
 uint32_t request_online_resource(const struct session *session, uint32_t resource, uint32_t flags) {
-  return change_with_flags(
+  return request_change_with_flags(
       session, &(struct event){.kind = EVENT_ONLINE_RESOURCE, .subject = resource, .value = flags});
 }
 
 uint32_t request_offline_resource(const struct session *session, uint32_t resource,
                                   uint32_t flags) {
-  return change_with_flags(
+  return request_change_with_flags(
       session,
       &(struct event){.kind = EVENT_OFFLINE_RESOURCE, .subject = resource, .value = flags});
 }
 
 uint32_t request_restart_resource(const struct session *session, uint32_t resource,
                                   uint32_t flags) {
-  return change_with_flags(
+  return request_change_with_flags(
       session,
       &(struct event){.kind = EVENT_RESTART_ON_REQUEST, .subject = resource, .value = flags});
 }
@@ -245,7 +240,7 @@ uint32_t request_set_preferred_owners(const struct session *session, uint32_t gr
 
 uint32_t request_online_group(const struct session *session, uint32_t group, uint32_t node,
                               uint32_t flags) {
-  return change_with_flags(
+  return request_change_with_flags(
       session,
       &(struct event){.kind = node == CLUSTER_NONE ? EVENT_ONLINE_GROUP : EVENT_ONLINE_GROUP_ON,
                       .subject = group,
@@ -254,7 +249,7 @@ uint32_t request_online_group(const struct session *session, uint32_t group, uin
 }
 
 uint32_t request_offline_group(const struct session *session, uint32_t group, uint32_t flags) {
-  return change_with_flags(
+  return request_change_with_flags(
       session, &(struct event){.kind = EVENT_OFFLINE_GROUP, .subject = group, .value = flags});
 }
 
@@ -272,45 +267,6 @@ uint32_t request_drain_node(const struct session *session, uint32_t node, uint32
 uint32_t request_resume_node(const struct session *session, uint32_t node, uint32_t failback) {
   return request_change_with(
       session, &(struct event){.kind = EVENT_RESUME_NODE, .subject = node, .value = failback});
-}
-
-/* Property names are the two resource type names; os-win sends both with the same value. */
-static uint32_t read_context(const uint8_t *context, size_t size, uint32_t *type) {
-  struct property_item items[CONTEXT_ITEMS_MAX];
-  uint32_t count = 0;
-  /* A raw DWORD instead of a list: refused (MIG-046). */
-  if (property_list_read(context, size, items, CONTEXT_ITEMS_MAX, &count) != WIN32_SUCCESS ||
-      count == 0)
-    return WIN32_INVALID_PARAMETER;
-  for (uint32_t i = 0; i < count; i++) {
-    uint32_t value = 0;
-    enum resource_type named = resource_type_by_name(items[i].name);
-    if (named == TYPE_COUNT || resource_provider_of(named) == PROVIDER_SIMULATED ||
-        !property_item_dword(&items[i], &value) || value > CONTEXT_LIVE_MIGRATION ||
-        (i > 0 && value != *type))
-      return WIN32_INVALID_PARAMETER;
-    *type = value;
-  }
-  return WIN32_SUCCESS;
-}
-
-uint32_t request_move_group(const struct session *session, uint32_t group, uint32_t node,
-                            uint32_t flags, const uint8_t *context, size_t context_size) {
-  struct effects effects;
-  bool plain = context == NULL || context_size == 0;
-  uint32_t type = 0, status = request_may_change(session);
-  if (status == WIN32_SUCCESS && !plain)
-    status = read_context(context, context_size, &type);
-  if (status != WIN32_SUCCESS)
-    return status;
-  bool live = !plain && type == CONTEXT_LIVE_MIGRATION;
-  struct event event = {.kind = live ? EVENT_MOVE_GROUP_LIVE : EVENT_MOVE_GROUP,
-                        .subject = group,
-                        .argument = node,
-                        .value = flags};
-  if (!live && !plain) /* the context's numbers are those of OfflineAction */
-    event.value |= GROUP_MOVE_ACTION(type);
-  return request_apply(session, &event, &effects);
 }
 
 uint32_t request_cancel_group_operation(const struct session *session, uint32_t group) {

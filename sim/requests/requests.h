@@ -110,7 +110,7 @@ uint32_t request_resume_node(const struct session *session, uint32_t node, uint3
 
 /* MoveClusterGroupEx.  The context is a property list with "Virtual Machine" or "Virtual Machine
  * Configuration" = the move type: 0 turn off, 1 save, 2 shut down, 3 forced shutdown, 4 live.
- * Without one the machine goes offline as its OfflineAction says. */
+ * Without one the machine goes offline as its OfflineAction says.  Other properties are ignored. */
 uint32_t request_move_group(const struct session *session, uint32_t group, uint32_t node,
                             uint32_t flags, const uint8_t *context, size_t context_size);
 
@@ -174,7 +174,7 @@ uint32_t request_destroy_cluster(const struct session *session);
 /* ClusterUpgradeFunctionalLevel.  Without `perform` it only tests whether it would succeed. */
 uint32_t request_raise_functional_level(const struct session *session, bool perform);
 
-/* Cluster Shared Volumes: 5004 where the disk is not online, 5945 where it is none. */
+/* Cluster Shared Volumes: 5004 where the disk is not online, 5048 where it is none. */
 uint32_t request_add_shared_volume(const struct session *session, uint32_t resource);
 uint32_t request_remove_shared_volume(const struct session *session, uint32_t resource);
 

@@ -43,8 +43,8 @@ Test(deletion, expressions_keep_their_meaning) {
   cr_assert(dependency_text(c, 3, text, sizeof text));
   cr_assert_str_eq(text, "[R2] and [R0]");
   cr_assert_eq(dependency_place(c, 3), 2);
-  cr_assert_eq(lab_do(c, EVENT_ADD_DEPENDENCY, 3, 1, 0), 87, "one that is gone");
-  cr_assert_eq(lab_do(c, EVENT_REMOVE_DEPENDENCY, 3, 1, 0), 5002);
+  cr_assert_eq(lab_do(c, EVENT_ADD_DEPENDENCY, 3, 1, 0), 5006, "one that is gone");
+  cr_assert_eq(lab_do(c, EVENT_REMOVE_DEPENDENCY, 3, 1, 0), 5006);
   cr_assert_eq(cluster_find(c, OBJECT_RESOURCE, "R1"), CLUSTER_NONE);
   cr_assert_str_eq(cluster_name(c, OBJECT_RESOURCE, 1), "R1");
   free(c);

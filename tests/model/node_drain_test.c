@@ -1,6 +1,7 @@
 /* Draining a node: who is sent where, when it is over, and what a resume does to it. */
 #include "model/machines/vm_migration.h"
 #include "model/nodes/node_drain.h"
+#include "model/state/release_defaults.h"
 #include "model/state/sweep.h"
 #include "tests/support/small_lab.h"
 #include "tests/support/test.h"
@@ -28,7 +29,7 @@ Test(node_drain, refusals) {
               {CLUSTER_NONE, REMAIN | PAUSE_AVOID_PLACEMENT, WIN32_CALL_NOT_IMPLEMENTED},
               {CLUSTER_NONE, REMAIN | PAUSE_RETRY_DRAIN_ON_FAILURE, WIN32_CALL_NOT_IMPLEMENTED},
               {CLUSTER_NONE, 8, WIN32_INVALID_PARAMETER},
-              {0, REMAIN, WIN32_INVALID_PARAMETER},
+              {0, REMAIN, WIN32_INVALID_TARGET_HANDLE},
               {1, REMAIN, WIN32_HOST_NODE_NOT_AVAILABLE},
               {9, REMAIN, WIN32_CLUSTER_NODE_NOT_FOUND}};
   struct cluster *c = lab_of(3, 2, 0);
@@ -36,12 +37,32 @@ Test(node_drain, refusals) {
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
     check_row(i, lab_do(c, EVENT_DRAIN_NODE, 0, rows[i].target, rows[i].flags) == rows[i].status);
   cr_assert_eq(cluster_node(c, 0)->state, NODE_UP, "nothing happened");
-  cr_assert_eq(drain(c, 0, CLUSTER_NONE), WIN32_SUCCESS);
+  cr_assert_eq(drain(c, 0, CLUSTER_NONE), WIN32_IO_PENDING);
   cr_assert_eq(drain(c, 0, CLUSTER_NONE), WIN32_CLUSTER_NODE_DRAIN_IN_PROGRESS);
   lab_do(c, EVENT_HOST_CRASHED, 2, 0, 0);
   lab_lose(c, 2);
   cr_assert_eq(drain(c, 2, CLUSTER_NONE), WIN32_CLUSTER_NODE_DOWN);
   free(c);
+}
+
+/* The statuses that a scenario cannot show: of an accepted drain, and for a node that joins. */
+Test(node_drain, the_defaults_of_0_7_restore_the_statuses) {
+  static const struct {
+    const char *release;
+    uint32_t drain, pause_joining, move_to_joining;
+  } rows[] = {{"0.7", WIN32_SUCCESS, WIN32_NODE_NOT_AVAILABLE, WIN32_NODE_NOT_AVAILABLE},
+              {"0.8", WIN32_IO_PENDING, WIN32_CLUSTER_NODE_DOWN, WIN32_HOST_NODE_NOT_AVAILABLE}};
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+    struct cluster *c = lab_of(3, 1, 0);
+    cr_assert(release_defaults_find(rows[i].release, &c->defaults));
+    lab_do(c, EVENT_STOP_NODE, 2, 0, 0);
+    lab_do(c, EVENT_SERVICE_STARTED, 2, 0, 0);
+    cr_assert_eq(cluster_node(c, 2)->state, NODE_JOINING);
+    check_row(i, lab_do(c, EVENT_PAUSE_NODE, 2, 0, 0) == rows[i].pause_joining);
+    check_row(i, lab_do(c, EVENT_MOVE_GROUP, 0, 2, 0) == rows[i].move_to_joining);
+    check_row(i, drain(c, 0, CLUSTER_NONE) == rows[i].drain);
+    free(c);
+  }
 }
 
 /* Over more groups than a sweep looks at in one step, shared out, one at a time where a host has
@@ -50,7 +71,7 @@ Test(node_drain, everything_leaves_and_is_shared_out) {
   enum { MACHINES = 2 * SWEEP_STRIDE + 4, OFF = 70 };
   struct cluster *c = lab_of(3, MACHINES, 0);
   lab_do(c, EVENT_GUEST_TURN_OFF, OFF, 0, 0);
-  cr_assert_eq(drain(c, 0, CLUSTER_NONE), WIN32_SUCCESS);
+  cr_assert_eq(drain(c, 0, CLUSTER_NONE), WIN32_IO_PENDING);
   cr_assert_eq(cluster_node(c, 0)->state, NODE_PAUSED);
   cr_assert_neq(cluster_group(c, OFF)->owner, 0, "off: at once");
   for (uint32_t left = MACHINES - 1; left > 0; left--) {
@@ -84,7 +105,7 @@ Test(node_drain, ends) {
     struct cluster *c = lab();
     if (rows[i].before != EVENT_DEFINE_HOST)
       lab_do(c, rows[i].before, 0, 0, 0);
-    cr_assert_eq(drain(c, 0, CLUSTER_NONE), WIN32_SUCCESS);
+    cr_assert_eq(drain(c, 0, CLUSTER_NONE), WIN32_IO_PENDING);
     if (rows[i].during != EVENT_DEFINE_HOST)
       lab_do(c, rows[i].during, 0, 0, 0);
     check_row(i, cluster_node(c, 0)->drain == rows[i].status);

@@ -134,7 +134,10 @@ Test(clusapi, enumerations_of_every_object, .init = clusapi_lab_open, .fini = cl
   cr_assert_eq(api->GetLastError(), 6);
   cr_assert_null(api->ClusterResourceTypeOpenEnum(cluster, wide("Nothing"), 1));
   cr_assert_eq(api->GetLastError(), 5078);
-  cr_assert_null(api->ClusterNetworkOpenEnum(network, 2));
+  HNETWORKENUM of_unknown_kind = api->ClusterNetworkOpenEnum(network, 2);
+  cr_assert_not_null(of_unknown_kind);
+  cr_assert_eq(api->ClusterNetworkGetEnumCount(of_unknown_kind), 0);
+  cr_assert_null(api->ClusterResourceOpenEnum(resource, 0x40));
   cr_assert_eq(api->GetLastError(), 87);
 }
 
@@ -435,7 +438,7 @@ Test(clusapi, drain, .init = clusapi_lab_open, .fini = clusapi_lab_close) {
   cr_assert_eq(api->PauseClusterNodeEx(node, 1, 1, (HNODE)(void *)group), 6);
   cr_assert_eq(api->PauseClusterNodeEx(NULL, 1, 1, NULL), 6);
   cr_assert_eq(api->ResumeClusterNodeEx(node, FailbackGroupsImmediately, 0), 5058);
-  cr_assert_eq(api->PauseClusterNodeEx(node, 1, 1, other), 0);
+  cr_assert_eq(api->PauseClusterNodeEx(node, 1, 1, other), 997);
   (void)world_run(world, world_now(world) + 10000000, NULL, NULL);
   cr_assert_eq(api->GetClusterNodeState(node), ClusterNodePaused);
   cr_assert_eq(api->ClusterNodeControl(node, NULL, CLUSCTL_NODE_GET_RO_COMMON_PROPERTIES, NULL, 0,

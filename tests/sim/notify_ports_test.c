@@ -111,7 +111,7 @@ Test(notify_ports, reserved_changes, .init = machine_runs, .fini = clusapi_lab_c
       CLUSTER_CHANGE_REGISTRY_SUBTREE | CLUSTER_CHANGE_NODE_PROPERTY | CLUSTER_CHANGE_QUORUM_STATE,
       1);
   HNODE node = api->OpenClusterNode(cluster, wide("NODE1"));
-  cr_assert_eq(api->PauseClusterNodeEx(node, 1, 0, NULL), 0);
+  cr_assert_eq(api->PauseClusterNodeEx(node, 1, 0, NULL), 997);
   world_run(world, world_now(world) + 600000000, NULL, NULL);
   cr_assert_eq(next_change(port, &key, name), 0);
 }

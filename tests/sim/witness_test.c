@@ -66,7 +66,7 @@ Test(witness, of_a_program, .init = clusapi_lab_open, .fini = clusapi_lab_close)
   cr_assert_eq(api->SetClusterQuorumResource(quorum_disk, NULL, CLUS_LEGACY_QUORUM), 0);
   cr_assert_str_eq(quorum(&type), "Q|Q:\\Cluster\\");
   cr_assert_eq(type, CLUS_LEGACY_QUORUM);
-  cr_assert_eq(api->ChangeClusterResourceGroup(quorum_disk, storage), 5026);
+  cr_assert_eq(api->ChangeClusterResourceGroup(quorum_disk, storage), 5928);
   cr_assert_eq(api->SetClusterQuorumResource(quorum_disk, NULL, CLUS_NODE_MAJORITY_QUORUM), 0);
   cr_assert_eq(api->ChangeClusterResourceGroup(quorum_disk, group), 0);
   cr_assert_eq(api->SetClusterQuorumResource(quorum_disk, NULL, CLUS_HYBRID_QUORUM), 0);
