@@ -41,8 +41,7 @@ void cmdlet_add_group(struct cmdlet *cmdlet) {
 
 void cmdlet_add_resource(struct cmdlet *cmdlet) {
   const char *name = cmdlet_value(cmdlet, "Name");
-  bool is_separate =
-      cmdlet_is_as_in_powershell(cmdlet) && cmdlet_argument(cmdlet, "SeparateMonitor") != NULL;
+  bool is_separate = cmdlet_argument(cmdlet, "SeparateMonitor") != NULL;
   struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
   HGROUP group = handles_open(&handles, CONTROL_OBJECT_GROUP, cmdlet_value(cmdlet, "Group"));
   (void)handles_new_resource(&handles, group, name, cmdlet_value(cmdlet, "ResourceType"),
