@@ -45,7 +45,8 @@ void capture_affinity_rules(struct capture *capture) {
   static struct object_answer list;
   const struct object_name all = {CONTROL_OBJECT_CLUSTER, NULL};
   struct property_item rules;
-  if (object_texts(&capture->real, capture->cluster, &all, CLUSCTL_CLUSTER_ENUM_AFFINITY_RULE_NAMES,
+  if (capture->real.level >= LEVEL_WS2022 &&
+      object_texts(&capture->real, capture->cluster, &all, CLUSCTL_CLUSTER_ENUM_AFFINITY_RULE_NAMES,
                    &list, &rules) == WIN32_SUCCESS)
     object_each_text(&rules, put_rule, capture);
 }

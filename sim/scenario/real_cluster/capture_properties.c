@@ -259,6 +259,8 @@ static bool put_providers(struct scenario *scenario, HCLUSTER cluster, const cha
 
 /* Sets first, then what waits for what: a provider must be there. */
 void capture_group_sets(struct capture *capture) {
+  if (capture->real.level < LEVEL_WS2016)
+    return;
   reader_group_sets(&capture->real, capture->cluster, put_set_and_groups, capture);
   reader_group_sets(&capture->real, capture->cluster, put_providers, capture);
 }

@@ -3,6 +3,7 @@
 #include "sim/scenario/cmdlets/cluster/redirected_access.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/unread.h"
+#include "sim/scenario/real_cluster/real_cluster.h"
 #include "sim/text/growing_array.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -341,8 +342,10 @@ bool cluster_snapshot_read(struct scenario *scenario, HCLUSTER cluster,
   }
   reader_each(scenario, cluster, CLUSTER_ENUM_SHARED_VOLUME_RESOURCE, add_volume, &reading);
   reading.kind = CONTROL_OBJECT_GROUPSET;
-  reader_group_sets(scenario, cluster, add_listed, &reading);
-  add_rules(&reading);
+  if (!real_cluster_is_before(scenario, cluster, LEVEL_WS2016))
+    reader_group_sets(scenario, cluster, add_listed, &reading);
+  if (!real_cluster_is_before(scenario, cluster, LEVEL_WS2022))
+    add_rules(&reading);
   free(reading.answer.bytes);
   const char *unread = text_get(&scenario->unread);
   if (snapshot->failed || scenario->unread.failed)

@@ -116,12 +116,19 @@ static uint32_t release_of(struct scenario *scenario, HCLUSTER cluster) {
   return version.dwClusterHighestVersion >> 16;
 }
 
-bool real_cluster_take_level(struct scenario *scenario, HCLUSTER cluster) {
-  static const uint32_t releases[LEVEL_COUNT] = {
+static const uint32_t releases[LEVEL_COUNT] = {
 #define WINDOWS_VERSION(id, version, upgrade, major, minor, build) [LEVEL_##id] = version,
 #include "model/properties/windows_version.def"
 #undef WINDOWS_VERSION
-  };
+};
+
+bool real_cluster_is_before(struct scenario *scenario, HCLUSTER cluster,
+                            enum functional_level level) {
+  uint32_t release = release_of(scenario, cluster);
+  return release != 0 && release < releases[level];
+}
+
+bool real_cluster_take_level(struct scenario *scenario, HCLUSTER cluster) {
   uint32_t release = release_of(scenario, cluster);
   for (int i = 0; i < LEVEL_COUNT; i++)
     if (releases[i] == release) {

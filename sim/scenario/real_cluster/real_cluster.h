@@ -30,6 +30,10 @@ HCLUSTER real_cluster_open(struct scenario *scenario);
  * False where it cannot be read, or is a later one than there is here. */
 bool real_cluster_take_level(struct scenario *scenario, HCLUSTER cluster);
 
+/* Whether the cluster is known to have an older level than this one. */
+bool real_cluster_is_before(struct scenario *scenario, HCLUSTER cluster,
+                            enum functional_level level);
+
 /* Whether a status says that the cluster could not be reached, and nothing about the request. */
 bool real_cluster_is_unreachable(uint32_t status);
 
