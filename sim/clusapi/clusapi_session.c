@@ -1,7 +1,9 @@
 #include "sim/clusapi/clusapi_session.h"
+#include "model/control/control_codes.h"
 #include "model/control/object_property.h"
 #include "model/groups/deletion.h"
 #include "model/resources/resource_types.h"
+#include "sim/requests/world_differences.h"
 #include <errno.h>
 
 struct session clusapi_session = {.node = CLUSTER_NONE, .all_access = true};
@@ -226,6 +228,8 @@ DWORD clusapi_control(struct property_holder object, HNODE node, DWORD code,
   };
   if (node != NULL && !clusapi_target(node, HANDLE_NODE, &request.node))
     return clusapi_bad_handle();
+  if (code == CLUSCTL_CLUSTER_ENUM_AFFINITY_RULE_NAMES)
+    (void)world_meet_newer(clusapi_session.world, DIFFERENCE_NEWER_RULE_NAMES);
   const struct clusapi_client *client = cluster_handles_client();
   uint32_t status = WIN32_SUCCESS;
   if (client == NULL || client->on_control == NULL ||

@@ -220,9 +220,39 @@ DWORD WINAPI simulated_ClusterNodeControl(HNODE node, HNODE host, DWORD code, LP
                          &(struct clusapi_buffers){in, in_size, out, out_size, returned});
 }
 
+/* --- the table --- */
+
+enum simulated_function {
+#define FUNCTION(failure, result, name, parameters, arguments) SIMULATED_##name,
+#include "sim/clusapi/clusapi_functions.def"
+#undef FUNCTION
+  SIMULATED_FUNCTION_COUNT
+};
+
+/* 1 + the difference of a function that older releases lack, or 0. */
+static const uint16_t newer_functions[SIMULATED_FUNCTION_COUNT] = {
+#define NEWER_FUNCTION(name, level, note) [SIMULATED_##name] = 1 + DIFFERENCE_NEWER_##name,
+#include "sim/requests/differences.def"
+};
+
+/* 0 for a result that is not a status. */
+#define STATUS_IN(answer) _Generic(answer, DWORD : (answer), default : 0)
+
+/* The level is checked here, because the plain functions call their Ex forms.  The status 120 is a
+ * gap of its own.  For all other functions, the compiler removes the check. */
+#define FUNCTION(failure, result, name, parameters, arguments)                                     \
+  static result WINAPI checked_##name parameters {                                                 \
+    result answer = simulated_##name arguments;                                                    \
+    if (newer_functions[SIMULATED_##name] != 0 && STATUS_IN(answer) != WIN32_CALL_NOT_IMPLEMENTED) \
+      (void)world_meet_newer(clusapi_session.world, newer_functions[SIMULATED_##name] - 1);        \
+    return answer;                                                                                 \
+  }
+#include "sim/clusapi/clusapi_functions.def"
+#undef FUNCTION
+
 static const struct clusapi_table table = {
     .GetLastError = get_last_error,
-#define FUNCTION(failure, result, name, parameters, arguments) .name = simulated_##name,
+#define FUNCTION(failure, result, name, parameters, arguments) .name = checked_##name,
 #include "sim/clusapi/clusapi_functions.def"
 #undef FUNCTION
 };

@@ -11,6 +11,7 @@
 #include "model/nodes/node.h"
 #include "model/state/node_set.h"
 #include "sim/requests/placement_differences.h"
+#include "sim/requests/request_differences.h"
 #include "sim/requests/world_history.h"
 #include "sim/requests/world_state.h"
 #include <stdio.h>
@@ -129,6 +130,26 @@ void world_meet_difference(struct world *world, enum difference difference) {
     difference_set_add(&world->differences, difference);
 }
 
+bool world_meet_newer(struct world *world, enum difference difference) {
+  static const uint8_t first_level[DIFFERENCE_COUNT] = {
+#define NEWER(id, name, level, note) [DIFFERENCE_NEWER_##id] = LEVEL_##level,
+#include "sim/requests/differences.def"
+  };
+  assert(first_level[difference] > LEVEL_WS2008R2);
+  bool is_lacking = world != NULL && world_cluster(world)->level < first_level[difference];
+  if (is_lacking)
+    world_meet_difference(world, difference);
+  return is_lacking;
+}
+
+void world_excuse_difference(struct world *world, enum difference difference) {
+  uint64_t bit = UINT64_C(1) << difference % 64;
+  if (world == NULL || (world->differences.bits[difference / 64] & bit) == 0)
+    return;
+  world->differences.bits[difference / 64] &= ~bit;
+  world->differences.count--;
+}
+
 enum difference world_take_difference(struct world *world) {
   return world == NULL ? DIFFERENCE_COUNT : difference_set_take(&world->differences);
 }
@@ -241,6 +262,9 @@ bool world_apply_and_compare(struct world *world, const struct event *event,
     difference_set_add(&met, DIFFERENCE_REGISTRY_CHECKPOINT);
   if (event->kind == EVENT_DESTROY_GROUP && strands_vm(world_cluster(world), event->subject))
     difference_set_add(&met, DIFFERENCE_DISK_OUTSIDE_ROLE);
+  enum difference of_request = request_difference(world_cluster(world), event);
+  if (of_request != DIFFERENCE_COUNT)
+    difference_set_add(&met, of_request);
   uint64_t logged = world->engine->logged;
   bool legal = world_apply_request(world, event, effects);
   if (world->engine->owner_changed)
@@ -250,6 +274,8 @@ bool world_apply_and_compare(struct world *world, const struct event *event,
   if (legal && event->kind == EVENT_ADD_SHARED_VOLUME &&
       has_files_at_old_path(world_cluster(world), event->subject))
     difference_set_add(&met, DIFFERENCE_CONVERTED_DISK);
+  if (effects->status != WIN32_CALL_NOT_IMPLEMENTED) /* that status is a gap of its own */
+    request_meet_newer_flags(world, event);
   while (legal && met.count > 0)
     world_meet_difference(world, difference_set_take(&met));
   world_meet_limit(world, effects->limit);

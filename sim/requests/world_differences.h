@@ -36,6 +36,12 @@ struct difference_set differences_in_cluster(const struct cluster *cluster);
 /* `world` is NULL on a real cluster, which has no differences. */
 void world_meet_difference(struct world *world, enum difference difference);
 
+/* Meets a NEWER row if the cluster's level is older than the row's.  Returns whether it is. */
+bool world_meet_newer(struct world *world, enum difference difference);
+
+/* Takes back a difference that was met by a call which the user did not ask for. */
+void world_excuse_difference(struct world *world, enum difference difference);
+
 /* Whether Windows would not find the VM, because its configuration resource is Offline or Failed.
  */
 bool world_vm_is_unregistered(const struct world *world, uint32_t vm);
