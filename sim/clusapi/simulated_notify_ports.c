@@ -5,6 +5,8 @@
 #include "sim/clusapi/notify_ports.h"
 #include "sim/clusapi/registry_change.h"
 #include "sim/clusapi/simulated_clusapi.h"
+#include "sim/clusapi/unsent_notifications.h"
+#include "sim/requests/world_differences.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -140,6 +142,7 @@ static bool add_filters(struct notify_port *port, HCLUSTER cluster,
       return false;
     }
   }
+  unsent_notifications_meet(clusapi_session.world, port, before, CLUSTER_CHANGE_ALL);
   return true;
 }
 
@@ -176,11 +179,9 @@ HCHANGE WINAPI simulated_CreateClusterNotifyPort(HCHANGE change, HCLUSTER cluste
   return create_port(change, cluster, false, &wanted, 1, key);
 }
 
-/* Object types of the second interface as its header numbers them; all but those modelled are
- * accepted and nothing of theirs happens. */
+/* The object types of clusapi.h and of MS-CMRP 2.2.2.11. */
 static bool is_object_type(DWORD type) {
-  return (type >= CLUSTER_OBJECT_TYPE_CLUSTER && type <= CLUSTER_OBJECT_TYPE_SHARED_VOLUME) ||
-         type == CLUSTER_OBJECT_TYPE_GROUPSET || type == CLUSTER_OBJECT_TYPE_AFFINITYRULE;
+  return type >= CLUSTER_OBJECT_TYPE_CLUSTER && type <= CLUSTER_OBJECT_TYPE_FAULTDOMAIN;
 }
 
 HCHANGE WINAPI simulated_CreateClusterNotifyPortV2(HCHANGE change, HCLUSTER cluster,
@@ -222,6 +223,11 @@ static bool registered_object(HANDLE handle, struct notify_filter *filter, uint6
            CLUSTER_CHANGE_NETWORK_PROPERTY,
        CLUSTER_OBJECT_TYPE_NETWORK},
       {HANDLE_KEY, OBJECT_CLUSTER, REGISTRY_CHANGES, CLUSTER_OBJECT_TYPE_REGISTRY},
+      {HANDLE_NETINTERFACE, OBJECT_CLUSTER,
+       CLUSTER_CHANGE_NETINTERFACE_STATE | CLUSTER_CHANGE_NETINTERFACE_DELETED |
+           CLUSTER_CHANGE_NETINTERFACE_PROPERTY,
+       CLUSTER_OBJECT_TYPE_NETWORK_INTERFACE},
+      {HANDLE_GROUP_SET, OBJECT_CLUSTER, 0, CLUSTER_OBJECT_TYPE_GROUPSET},
   };
   for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
     if (clusapi_resolve(handle, kinds[i].handle, &filter->object) ||
@@ -239,7 +245,8 @@ static bool registered_object(HANDLE handle, struct notify_filter *filter, uint6
 }
 
 /* `name`: of the one key or resource type that it is about, or NULL. */
-static DWORD add_filter(struct notify_port *port, struct notify_filter *filter, const char *name) {
+static DWORD add_filter(struct notify_port *port, struct notify_filter *filter, const char *name,
+                        uint64_t possible) {
   if (name != NULL) {
     size_t size = strlen(name) + 1;
     filter->name = malloc(size);
@@ -247,20 +254,28 @@ static DWORD add_filter(struct notify_port *port, struct notify_filter *filter, 
       return clusapi_fail(WIN32_NOT_ENOUGH_MEMORY);
     memcpy(filter->name, name, size);
   }
-  if (add_to(port, filter))
+  if (add_to(port, filter)) {
+    unsent_notifications_meet(clusapi_session.world, port, port->filter_count - 1, possible);
     return clusapi_fail(WIN32_SUCCESS);
+  }
   free(filter->name);
   return clusapi_fail(WIN32_NOT_ENOUGH_MEMORY);
 }
 
-/* The same for the handle of a key, or of an object. */
-static DWORD add_filter_of(struct notify_port *port, struct notify_filter *filter, DWORD type) {
+/* The same for the handle of a key, or of an object.  Nothing is ever sent about an interface or a
+ * group set, so the port does not keep their filters. */
+static DWORD add_filter_of(struct notify_port *port, struct notify_filter *filter, DWORD type,
+                           uint64_t possible) {
+  if (type == CLUSTER_OBJECT_TYPE_NETWORK_INTERFACE || type == CLUSTER_OBJECT_TYPE_GROUPSET) {
+    world_meet_difference(clusapi_session.world, DIFFERENCE_UNSENT_NOTIFICATION);
+    return clusapi_fail(WIN32_SUCCESS);
+  }
   struct registry_key key;
   DWORD status = type == CLUSTER_OBJECT_TYPE_REGISTRY ? clusapi_key((HKEY)filter->handle, &key)
                                                       : (DWORD)WIN32_SUCCESS;
   if (status != WIN32_SUCCESS)
     return clusapi_fail(status);
-  return add_filter(port, filter, type == CLUSTER_OBJECT_TYPE_REGISTRY ? key.path : NULL);
+  return add_filter(port, filter, type == CLUSTER_OBJECT_TYPE_REGISTRY ? key.path : NULL, possible);
 }
 
 DWORD WINAPI simulated_RegisterClusterNotify(HCHANGE change, DWORD changes, HANDLE object,
@@ -276,7 +291,14 @@ DWORD WINAPI simulated_RegisterClusterNotify(HCHANGE change, DWORD changes, HAND
     possible |= CLUSTER_CHANGE_HANDLE_CLOSE;
   if ((changes & ~possible) != 0)
     return clusapi_fail(WIN32_INVALID_PARAMETER);
-  return add_filter_of(port, &filter, type);
+  return add_filter_of(port, &filter, type, possible);
+}
+
+/* Types without a handle of their own are registered with the cluster's (MS-CMRP 3.1.4.2.137). */
+static DWORD type_of_handle_for(DWORD type) {
+  bool has_no_handle = type == CLUSTER_OBJECT_TYPE_RESOURCE_TYPE ||
+                       (type >= CLUSTER_OBJECT_TYPE_QUORUM && type <= NOTIFY_TYPE_UPGRADE);
+  return has_no_handle ? (DWORD)CLUSTER_OBJECT_TYPE_CLUSTER : type;
 }
 
 DWORD WINAPI simulated_RegisterClusterNotifyV2(HCHANGE change, NOTIFY_FILTER_AND_TYPE wanted,
@@ -290,9 +312,9 @@ DWORD WINAPI simulated_RegisterClusterNotifyV2(HCHANGE change, NOTIFY_FILTER_AND
   DWORD type = 0;
   if (port == NULL || !registered_object(object, &filter, &changes, &type))
     return clusapi_fail(WIN32_INVALID_HANDLE);
-  if (wanted.dwObjectType != type)
+  if (type_of_handle_for(wanted.dwObjectType) != type)
     return clusapi_fail(WIN32_INVALID_PARAMETER);
-  return add_filter_of(port, &filter, type);
+  return add_filter_of(port, &filter, type, changes);
 }
 
 DWORD WINAPI simulated_RegisterClusterResourceTypeNotifyV2(HCHANGE change, HCLUSTER cluster,
@@ -310,7 +332,7 @@ DWORD WINAPI simulated_RegisterClusterResourceTypeNotifyV2(HCHANGE change, HCLUS
     return clusapi_bad_handle();
   if (!clusapi_utf8(wide, name) || cluster_type_named(clusapi_cluster(), name) == CLUSTER_NONE)
     return clusapi_fail(WIN32_CLUSTER_RESOURCE_TYPE_NOT_FOUND);
-  return add_filter(port, &filter, name);
+  return add_filter(port, &filter, name, 0);
 }
 
 /* --- events --- */

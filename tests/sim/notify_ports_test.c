@@ -211,7 +211,7 @@ Test(notify_ports, second_interface, .init = machine_runs, .fini = clusapi_lab_c
 
 Test(notify_ports, second_interface_refusals, .init = machine_runs, .fini = clusapi_lab_close) {
   const struct clusapi_table *api = backend.api;
-  NOTIFY_FILTER_AND_TYPE state = {CLUSTER_OBJECT_TYPE_RESOURCE, 0x4}, wrong = {11, 1};
+  NOTIFY_FILTER_AND_TYPE state = {CLUSTER_OBJECT_TYPE_RESOURCE, 0x4}, wrong = {18, 1};
   struct told told;
   DWORD_PTR key = 0;
   DWORD change = 0;
