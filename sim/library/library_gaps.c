@@ -1,11 +1,13 @@
 #include "sim/library/library_gaps.h"
 #include "model/control/control_codes.h"
+#include "sim/clusapi/sdk/clusapi.h"
 #include "sim/library/call_observer.h"
 #include "sim/library/library_server.h"
 #include "sim/library/process_forks.h"
 #include "sim/library/wsfcsim.h"
 #include "sim/remote/remote_lines.h"
 #include "sim/remote/windows_programs.h"
+#include "sim/requests/world_differences.h"
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/gap_summary.h"
 #include "sim/text/environment.h"
@@ -29,6 +31,9 @@ static struct {
   char *strict, *allowed; /* see WsfcsimJudgeGapsBy() */
   int exit_status;
 } gaps = {.once = UV_ONCE_INIT};
+
+/* The name of a gap that the calling thread does not record at the moment, or NULL. */
+static _Thread_local const char *excused_gap;
 
 static void lock(void) {
   uv_mutex_lock(&gaps.lock);
@@ -196,7 +201,8 @@ void library_gaps_of_lines(const char *lines) {
   const struct gap *gap = NULL;
   gap_record_read(&met, lines);
   for (size_t i = 0; (gap = gap_record_at(&met, i, &room)) != NULL; i++)
-    note(gap->kind, gap->name, NULL, gap->count);
+    if (excused_gap == NULL || strcmp(gap->name, excused_gap) != 0)
+      note(gap->kind, gap->name, NULL, gap->count);
   if (met.has_migration_code)
     publish_line(GAP_LINE_MIGRATION_CODE);
   gap_record_clear(&met);
@@ -248,6 +254,19 @@ void WINAPI WsfcsimJudgeGapsBy(const char *strict, const char *allowed) {
   gaps.allowed = text_duplicate(allowed);
   unlock();
   watch_exit_if_strict();
+}
+
+/* CreateClusterNotifyPortV2 for CIM events.  Windows has those at every level, and the script has
+ * not asked for the function. */
+HCHANGE WINAPI WsfcsimCreateEventPort(HCHANGE port, HCLUSTER cluster,
+                                      NOTIFY_FILTER_AND_TYPE *filters, DWORD count, DWORD_PTR key);
+HCHANGE WINAPI WsfcsimCreateEventPort(HCHANGE port, HCLUSTER cluster,
+                                      NOTIFY_FILTER_AND_TYPE *filters, DWORD count, DWORD_PTR key) {
+  char name[DIFFERENCE_NAME_SIZE];
+  excused_gap = difference_name(DIFFERENCE_NEWER_CreateClusterNotifyPortV2, name);
+  port = CreateClusterNotifyPortV2(port, cluster, filters, count, key);
+  excused_gap = NULL;
+  return port;
 }
 
 /* Whether this is a real program of Windows, which is to be a gap instead of being started. */
