@@ -45,7 +45,7 @@ static bool move_role(struct console *console, struct cmdlet_call *call, struct 
   if (ps_is_true(typed_value(call->target, "IsUnregistered")))
     console->host.note_gap(console->host.context, "behaviour",
                            "a VM whose configuration resource is offline");
-  text_format(line, "Move-ClusterVirtualMachineRole -VMId %s -Node %s",
+  text_format(line, "Move-ClusterVirtualMachineRole -VMId %s -Node %s -ForMoveVM",
               typed_text(call->target, "Id"),
               AS_NAME(ps_chars(ps_to_string(console->heap, host->value))));
   return true;

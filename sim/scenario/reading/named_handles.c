@@ -1,5 +1,6 @@
 #include "sim/scenario/reading/named_handles.h"
 #include "model/state/status.h"
+#include "sim/requests/world_differences.h"
 #include "sim/scenario/reading/missing_function.h"
 
 void *handles_adopt(struct handles *handles, enum control_object kind, void *handle) {
@@ -65,7 +66,17 @@ HGROUP handles_new_group(struct handles *handles, const char *name, CLUSGROUP_TY
   if (!widen_new_name(handles, name, wide))
     return NULL;
   return handles_adopt(handles, CONTROL_OBJECT_GROUP,
-                       handles->api->CreateClusterGroupEx(handles->cluster, wide, &info));
+                       type == ClusGroupTypeUnknown /* Windows Server 2008 R2 has only this one */
+                           ? handles->api->CreateClusterGroup(handles->cluster, wide)
+                           : handles->api->CreateClusterGroupEx(handles->cluster, wide, &info));
+}
+
+HGROUP handles_new_role(const struct scenario *scenario, struct handles *handles, const char *name,
+                        CLUSGROUP_TYPE type) {
+  bool takes_type = scenario->world != NULL || scenario->level >= LEVEL_WS2012;
+  HGROUP group = handles_new_group(handles, name, takes_type ? type : ClusGroupTypeUnknown);
+  world_excuse_difference(scenario->world, DIFFERENCE_NEWER_CreateClusterGroupEx);
+  return group;
 }
 
 HRESOURCE handles_new_resource(struct handles *handles, HGROUP group, const char *name,

@@ -30,6 +30,12 @@ static inline struct handles handles_to_read(const struct scenario *scenario, HC
 void *handles_open(struct handles *handles, enum control_object kind, const char *name);
 void *handles_adopt(struct handles *handles, enum control_object kind, void *handle);
 HGROUP handles_new_group(struct handles *handles, const char *name, CLUSGROUP_TYPE type);
+
+/* The same with a type that the cmdlet has chosen, and not its user.  At the level 2008 R2 that is
+ * no gap, and on a real cluster the group gets no type. */
+HGROUP handles_new_role(const struct scenario *scenario, struct handles *handles, const char *name,
+                        CLUSGROUP_TYPE type);
+
 HRESOURCE handles_new_resource(struct handles *handles, HGROUP group, const char *name,
                                const char *type, DWORD flags);
 

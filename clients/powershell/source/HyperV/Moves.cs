@@ -45,7 +45,10 @@ namespace Wsfcsim
             {
                 // The files follow the role, so that they stay if its move fails.
                 string role = Lines.Quote(Machines.GroupOf(vm.Id!.Value, null));
-                ObjectCall.Send(cmdlet, $"Move-ClusterVirtualMachineRole -Name {role} -Node {Lines.Quote(host)}");
+                ObjectCall.Send(
+                    cmdlet,
+                    $"Move-ClusterVirtualMachineRole -Name {role} -Node {Lines.Quote(host)} -ForMoveVM"
+                );
                 if (hasPaths)
                     Lines.Send(cmdlet, "Move-VMStorage" + arguments);
                 return;

@@ -288,7 +288,8 @@ namespace Wsfcsim
             out uint returned
         );
 
-        [DllImport(Library)]
+        // The modules' own port is no gap at the level 2008 R2, which lacks this function.
+        [DllImport(Library, EntryPoint = "WsfcsimCreateEventPort")]
         internal static extern IntPtr CreateClusterNotifyPortV2(
             IntPtr port,
             IntPtr cluster,

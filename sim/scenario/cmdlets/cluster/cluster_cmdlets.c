@@ -8,6 +8,7 @@
 #include "model/resources/ip_address.h"
 #include "model/state/object_guid.h"
 #include "sim/requests/requests.h"
+#include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/cluster/disk_cmdlets.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/language/powershell_table.h"
@@ -214,6 +215,7 @@ static HGROUP create_group(struct scenario *scenario, const char *name, uint32_t
   (void)readable;
   HCLUSTER host = api->OpenCluster(node);
   HGROUP group = host == NULL ? NULL : api->CreateClusterGroupEx(host, wide, &info);
+  world_excuse_difference(scenario->world, DIFFERENCE_NEWER_CreateClusterGroupEx);
   if (host != NULL)
     (void)api->CloseCluster(host);
   return group;

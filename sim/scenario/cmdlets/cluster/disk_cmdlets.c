@@ -77,7 +77,7 @@ static HGROUP open_storage(const struct cmdlet *cmdlet, struct handles *handles)
   if (handles->status != WIN32_GROUP_NOT_FOUND)
     return group;
   handles->status = WIN32_SUCCESS;
-  return handles_new_group(handles, storage, ClusGroupTypeAvailableStorage);
+  return handles_new_role(cmdlet->scenario, handles, storage, ClusGroupTypeAvailableStorage);
 }
 
 /* The resource stands for the disk whose signature or GUID it has. */

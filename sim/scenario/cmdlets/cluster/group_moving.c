@@ -1,6 +1,7 @@
 #include "sim/scenario/cmdlets/cluster/group_moving.h"
 #include "model/machines/vm_migration.h"
 #include "model/properties/property_list.h"
+#include "sim/requests/world_differences.h"
 
 static size_t write_context(uint8_t *buffer, size_t room, uint32_t context) {
   struct property_writer writer = property_writer_begin(buffer, room);
@@ -35,8 +36,11 @@ uint32_t group_moving_ask(struct scenario *scenario, HCLUSTER cluster, const cha
 
 uint32_t group_moving_ask_live(struct scenario *scenario, HCLUSTER cluster, const char *group,
                                const char *node, uint32_t flags) {
-  return group_moving_ask(scenario, cluster, group, node,
-                          MOVE_RETURN_TO_SOURCE_NODE_ON_ERROR | MOVE_QUEUE_ENABLED |
-                              MOVE_HIGH_PRIORITY_START | flags,
-                          MOVE_CONTEXT_LIVE);
+  flags |= MOVE_RETURN_TO_SOURCE_NODE_ON_ERROR | MOVE_HIGH_PRIORITY_START;
+  /* Windows refuses to queue a move that ignores locks (MS-CMRP 3.1.4.2.131). */
+  if (scenario->world != NULL || (flags & MOVE_IGNORE_RESOURCE_STATUS) == 0)
+    flags |= MOVE_QUEUE_ENABLED;
+  uint32_t status = group_moving_ask(scenario, cluster, group, node, flags, MOVE_CONTEXT_LIVE);
+  world_excuse_difference(scenario->world, DIFFERENCE_QUEUED_LOCKED_MOVE);
+  return status;
 }

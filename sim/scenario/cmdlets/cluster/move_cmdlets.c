@@ -4,6 +4,7 @@
 #include "model/placement/affinity_rule.h"
 #include "model/reports/describe.h"
 #include "model/state/corrected_rule.h"
+#include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/cluster/group_moving.h"
 #include "sim/scenario/cmdlets/cluster/taken_disks.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
@@ -84,6 +85,7 @@ static uint32_t cancel_move(struct scenario *scenario, HCLUSTER cluster, const c
   struct handles handles = handles_of(scenario, cluster);
   HGROUP group = handles_open(&handles, CONTROL_OBJECT_GROUP, name);
   HANDLES_CALL(handles, CancelClusterGroupOperation(group, 0));
+  world_excuse_difference(scenario->world, DIFFERENCE_NEWER_CancelClusterGroupOperation);
   return handles_close(&handles);
 }
 
@@ -280,8 +282,11 @@ void cmdlet_move_vm_role(struct cmdlet *cmdlet) {
                        "-MigrationType: expected TurnOff, Quick, Shutdown, ShutdownForce or Live");
     return;
   }
-  if (type == NULL && !scenario->issued && !machine_runs(cmdlet, name))
+  if (type == NULL && !scenario->issued && !machine_runs(cmdlet, name)) {
     context = MOVE_CONTEXT_NONE;
+    if (cmdlet_argument(cmdlet, "ForMoveVM") == NULL) /* with it, the user has asked for Move-VM */
+      world_meet_difference(scenario->world, DIFFERENCE_STOPPED_VM_MOVE);
+  }
   if (context == MOVE_CONTEXT_LIVE)
     move_live(cmdlet, name, node);
   else if (context == MOVE_CONTEXT_NONE || functional_level(scenario->level)->moves_with_context)

@@ -72,8 +72,11 @@ static uint32_t suspend(struct cmdlet *cmdlet, const char *name) {
   bool drain = forced || cmdlet_argument(cmdlet, "Drain") != NULL || target != NULL;
   HNODE node = handles_open(&handles, CONTROL_OBJECT_NODE, name);
   HNODE to = target == NULL ? NULL : handles_open(&handles, CONTROL_OBJECT_NODE, target);
-  DWORD flags = drain && !forced ? PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR : 0;
-  HANDLES_CALL(handles, PauseClusterNodeEx(node, drain, flags, to));
+  DWORD flags = forced ? 0 : PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR;
+  if (drain)
+    HANDLES_CALL(handles, PauseClusterNodeEx(node, true, flags, to));
+  else /* Windows Server 2008 R2 lacks the functions with Ex */
+    HANDLES_CALL(handles, PauseClusterNode(node));
   return handles_close(&handles);
 }
 
@@ -134,7 +137,10 @@ void cmdlet_resume_node(struct cmdlet *cmdlet) {
     return;
   }
   HNODE node = handles_open(&handles, CONTROL_OBJECT_NODE, name);
-  HANDLES_CALL(handles, ResumeClusterNodeEx(node, failbacks[row].type, 0));
+  if (failbacks[row].type != DoNotFailbackGroups)
+    HANDLES_CALL(handles, ResumeClusterNodeEx(node, failbacks[row].type, 0));
+  else /* Windows Server 2008 R2 lacks the functions with Ex */
+    HANDLES_CALL(handles, ResumeClusterNode(node));
   if (handles_close(&handles) != WIN32_SUCCESS)
     cmdlet_error(cmdlet, handles.status, "The request for '%s' was refused.", name);
   else

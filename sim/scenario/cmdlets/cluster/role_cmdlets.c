@@ -155,7 +155,7 @@ void cmdlet_add_generic_role(struct cmdlet *cmdlet) {
   if (!goes_on) {
     struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
     making.name = name != NULL ? name : "";
-    making.group = handles_new_group(&handles, making.name, role->group);
+    making.group = handles_new_role(scenario, &handles, making.name, role->group);
     status = making.group == NULL ? handles.status : make(&making, role, name);
     if (status != WIN32_SUCCESS && making.group != NULL)
       undo(&making);
