@@ -27,7 +27,7 @@ killed() {
   rm -rf state
   quiet "$@" '(Get-ClusterGroup SQL01).Description = "end"' 'Add-ClusterGroup Last'
   expect 137 "^The earlier state of PAYROLL is saved in /.*/$file$" \
-    with AT="CreateClusterGroupEx:$(grep -c '^Add-ClusterGroup ' mine.scn)" THEN=kill -- \
+    with AT="CreateClusterGroup:$(grep -c '^Add-ClusterGroup ' mine.scn)" THEN=kill -- \
     run --allow-destructive PAYROLL mine.scn
 }
 
@@ -72,7 +72,7 @@ expect 0 '^No change of the run is left' restore good --allow-changes
 # --- a kill just after a change; a restoration that is killed, or fails ---
 quiet '(Get-ClusterGroup APP).Priority = 3000' 'Add-ClusterGroup Mine' 'Stop-ClusterGroup APP' \
   'Move-ClusterVirtualMachineRole SQL01 -Node NODE2'
-for call in ClusterGroupControl CreateClusterGroupEx OfflineClusterGroup MoveClusterGroupEx; do
+for call in ClusterGroupControl CreateClusterGroup OfflineClusterGroup MoveClusterGroupEx; do
   expect 137 '' with AFTER=$call -- run --restore-file mine mine.scn
   expect 0 'All of this was restored' restore mine --allow-changes
   is_as_before
