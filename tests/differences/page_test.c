@@ -10,7 +10,7 @@ static const char introduction[] =
     "# Differences from Windows\n\n"
     "Generated from `sim/requests/differences.def` by `tests/differences/page_test.c`.\n\n"
     "This page lists where wsfcsim is known to behave differently from Windows. The differences in "
-    "the first two tables are\n"
+    "the first three tables are\n"
     "recorded as [gaps](../gaps.md) of the kind `behaviour`, in every interface. `--strict` fails "
     "a run "
     "that meets one,\n"
@@ -55,6 +55,20 @@ static void write_stored(struct text *page) {
   text_add(page, " |\n");
 }
 
+static void write_newer(struct text *page) {
+  text_add(page,
+           "\n## What older releases lack\n\n"
+           "Below their first level, Windows refuses these functions, flags and codes. wsfcsim "
+           "answers as at later levels, and records\n"
+           "the gap `too new for the level: NAME`. If it returns 120 instead, that is the "
+           "only gap. A cmdlet records one only if it, or one\n"
+           "of its parameters, is too new. The notes are those of MS-CMRP, appendix B.\n\n"
+           "| name | first level | note |\n|---|---|---|\n");
+#define NEWER(id, title, level, note)                                                              \
+  text_format(page, "| `" title "` | %s | " #note " |\n", functional_level(LEVEL_##level)->name);
+#include "sim/requests/differences.def"
+}
+
 static void write_page(struct text *page) {
   text_add(page, introduction);
   write_stored(page);
@@ -62,7 +76,9 @@ static void write_page(struct text *page) {
                  "| name of the gap | Windows | wsfcsim |\n|---|---|---|\n");
 #define RECORDED(id, name, windows, here)                                                          \
   text_add(page, "| `" name "` | " windows " | " here " |\n");
+#define NEWER(id, name, level, note)
 #include "sim/requests/differences.def"
+  write_newer(page);
   text_add(page, "\n## Differences that are not recorded\n\n"
                  "Nearly every run would meet these, or no single request does.\n\n"
                  "| subject | Windows | wsfcsim |\n|---|---|---|\n");
@@ -97,6 +113,7 @@ Test(page, is_current) {
 Test(page, every_recorded_request_has_a_test) {
   static const char *const names[] = {
 #define RECORDED(id, name, windows, here) name,
+#define NEWER(id, name, level, note)      name,
 #define EXCEEDED(id, what)                "a limit of wsfcsim: ", /* tests meet only some limits */
 #include "sim/requests/differences.def"
   };
@@ -117,6 +134,8 @@ Test(page, every_recorded_request_has_a_test) {
               WSFCSIM_SOURCE "/scenarios/virtual-disks/a-removed-role-returns-its-disk.scn");
   append_file(&tests, WSFCSIM_SOURCE "/scenarios/virtual-disks/two-vms-on-an-ordinary-disk.scn");
   append_file(&tests, WSFCSIM_SOURCE "/tests/differences/differences.sh");
+  append_file(&tests, WSFCSIM_SOURCE "/tests/differences/calls_program.c");
+  append_file(&tests, WSFCSIM_SOURCE "/tests/differences/commands.sh");
   append_file(&tests, WSFCSIM_SOURCE "/tests/powershell/differences.Tests.ps1");
   append_file(&tests, WSFCSIM_SOURCE "/tests/powershell/windows_update.Tests.ps1");
   append_file(&tests, WSFCSIM_SOURCE "/tests/rehearsal/verdicts.txt");

@@ -69,6 +69,18 @@ Describe 'A difference from Windows' {
                 Set-ClusterFaultDomainXML -XML '<Topology><Site Name="New"/></Topology>'
             }
         }
+        @{ Name = 'moving a stopped VM without -MigrationType'; Deed = { Stop-VM SQL01; Move-ClusterVirtualMachineRole SQL01 } }
+        @{
+            Name = 'draining the last node that is Up'
+            Deed = { Suspend-ClusterNode NODE2; Suspend-ClusterNode NODE3; Suspend-ClusterNode NODE1 -Drain }
+        }
+        @{
+            Name = 'a move with IGNORE_RESOURCE_STATUS and QUEUE_ENABLED'
+            Deed = {
+                Get-CimInstance -Namespace root/MSCluster MSCluster_ResourceGroup -Filter "Name = 'Files'" |
+                    Invoke-CimMethod -MethodName MoveToNewNodeParams -Arguments @{ NodeName = 'NODE3'; Flags = [uint32] 5 }
+            }
+        }
         @{
             Name = '-IgnoreNetwork'
             Deed = { Remove-Cluster -Force; New-Cluster -Name AGAIN -Node NODE1 -IgnoreNetwork 10.0.0.0/24 -NoStorage }
@@ -105,5 +117,42 @@ Describe 'A difference from Windows' {
         Add-VMDvdDrive MODERN
         Set-VMFirmware $vm -BootOrder (Get-VMFirmware $vm).BootOrder
         Get-SimulatedGap | Where-Object Kind -EQ 'behaviour' | Should -BeNullOrEmpty
+    }
+}
+
+Describe 'The calls that the modules make for themselves' {
+    It 'are no gap at the level <_>' -ForEach '2008 R2', '2012 R2', '2022' {
+        Set-Content "$TestDrive/level.scn" @(
+            "level $_"
+            'host NODE1 memory=64GiB'
+            'host NODE2 memory=64GiB'
+            'network LAN bandwidth=10Gbit'
+            'vm WEB on NODE1 memory=4GiB'
+            'New-Cluster -Name LAB -Node NODE1,NODE2 -StaticAddress 10.0.0.9'
+        )
+        $null = Start-SimulatedCluster "$TestDrive/level.scn"
+        Clear-SimulatedGap
+        $cim = @{ Namespace = 'root/MSCluster' }
+        Register-CimIndicationEvent @cim -Query 'SELECT * FROM MSCluster_EventObjectAdd' -SourceIdentifier added
+        try {
+            $null = Add-ClusterGroup App
+            Wait-Event added -Timeout 5 | Should -Not -BeNullOrEmpty
+        } finally {
+            Unregister-Event added
+            Get-Event | Remove-Event
+        }
+        $null = Add-ClusterVirtualMachineRole WEB
+        $null = Add-ClusterGenericServiceRole -ServiceName Spooler -Name Print
+        $null = Suspend-ClusterNode NODE2
+        $null = Resume-ClusterNode NODE2
+        $node = Get-CimInstance @cim MSCluster_Node -Filter "Name = 'NODE2'"
+        $null = $node | Invoke-CimMethod -MethodName Pause
+        $null = $node | Invoke-CimMethod -MethodName Resume
+        $null = Invoke-CimMethod @cim MSCluster_ResourceGroup -MethodName CreateGroup -Arguments @{ GroupName = 'Other' }
+        (Move-ClusterVirtualMachineRole WEB -IgnoreLocked).OwnerNode.Name | Should -Be NODE2
+        Stop-VM WEB -ComputerName NODE2
+        Move-VM WEB NODE1 -ComputerName NODE2
+        (Get-ClusterGroup WEB).OwnerNode.Name | Should -Be NODE1
+        Get-SimulatedGap | Should -BeNullOrEmpty
     }
 }
