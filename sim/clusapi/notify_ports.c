@@ -173,6 +173,8 @@ static bool tell_notification(struct notify_port *port, const struct world *worl
     if (tell_news(port, indication))
       return true;
   }
+  if (port_connection_misses(&port->connection))
+    return false;
   for (; port->next_question < QUESTIONS * port->filter_count; port->next_question++) {
     struct notify_filter *filter = &port->filters[port->next_question / QUESTIONS];
     if (port->next < filter->since || !is_there(filter, world))

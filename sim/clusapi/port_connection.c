@@ -19,9 +19,10 @@ static void connect_to_one_of(struct port_connection *connection, uint64_t membe
   if (is_connected_to_one_of(connection, members))
     return;
   connection->server = members == 0 ? CLUSTER_NONE : node_set_first(members);
+  connection->is_lost = members == 0;
   if (members == 0 && was_connected)
     connection->news |= CLUSTER_CHANGE_CLUSTER_STATE_V2;
-  if (members != 0 && !(was_connected && connection->hides_server))
+  if (members != 0 && !(was_connected && connection->is_local))
     connection->news |= CLUSTER_CHANGE_CLUSTER_RECONNECT_V2;
 }
 
@@ -32,7 +33,7 @@ struct port_connection port_connection_open(const struct session *session) {
   world_notice_range(session->world, &begin, &connection.known_until);
   if (session->node == CLUSTER_NONE) {
     connection.server = server_names_find_host(side, cluster_name(side, OBJECT_CLUSTER, 0)).node;
-    connection.hides_server = clusapi_transport.local;
+    connection.is_local = clusapi_transport.local;
   }
   port_connection_check(&connection, side, connection.known_until);
   connection.news = 0;
@@ -65,6 +66,10 @@ void port_connection_cut(struct port_connection *connection, uint64_t end) {
   connection->is_cut = true;
   connection->known_until = end;
   connect_to_one_of(connection, 0);
+}
+
+bool port_connection_misses(const struct port_connection *connection) {
+  return connection->is_lost && !connection->is_local;
 }
 
 DWORD port_connection_change_v1(DWORD news) {

@@ -11,10 +11,11 @@
 #include "sim/requests/requests.h"
 
 struct port_connection {
-  uint32_t server;   /* CLUSTER_NONE while no node answers */
-  bool hides_server; /* a local handle works while any node runs, so it reports no other server */
-  bool is_cut;       /* the client's node is separated from a cluster that runs */
-  DWORD news;        /* flags of CLUSTER_CHANGE_CLUSTER_V2 that the port has yet to tell */
+  uint32_t server; /* CLUSTER_NONE: none, or it does not matter */
+  bool is_local;   /* a local handle works while any node runs, so it reports no other server */
+  bool is_lost;    /* no node answers */
+  bool is_cut;     /* the client's node is separated from a cluster that runs */
+  DWORD news;      /* flags of CLUSTER_CHANGE_CLUSTER_V2 that the port has yet to tell */
   uint64_t known_until; /* `server` takes account of the notifications before this one */
 };
 
@@ -31,6 +32,9 @@ void port_connection_check(struct port_connection *connection, const struct clus
 
 /* The client reaches no node. */
 void port_connection_cut(struct port_connection *connection, uint64_t end);
+
+/* Whether the port misses the notification that it has reached, because no node could send it. */
+bool port_connection_misses(const struct port_connection *connection);
 
 /* One flag of `news` as a CLUSTER_CHANGE of version 1. */
 DWORD port_connection_change_v1(DWORD news);

@@ -234,6 +234,8 @@ static bool registered_object(HANDLE handle, struct notify_filter *filter, uint6
         clusapi_target(handle, kinds[i].handle,
                        &filter->object)) { /* for when it has reconnected */
       filter->kind = kinds[i].kind;
+      if (kinds[i].kind == OBJECT_CLUSTER)
+        filter->object = 0; /* a cluster's handle has the node that it was opened through */
       filter->uses = kinds[i].kind == OBJECT_CLUSTER
                          ? 0
                          : cluster_uses(clusapi_cluster(), kinds[i].kind, filter->object);
