@@ -23,8 +23,8 @@ static int fail(const char *what) {
 /* Microsoft's compilers use the UCRT, whose copy of the environment is not the library's. */
 static BOOL set_with_ucrt(LPCWSTR name, LPCWSTR value) {
   typedef int __cdecl setter(LPCWSTR, LPCWSTR);
-  FARPROC set = GetProcAddress(LoadLibraryW(L"ucrtbase.dll"), "_wputenv_s");
-  return set != NULL && ((setter *)(void *)set)(name, value) == 0;
+  setter *set = (setter *)(void *)GetProcAddress(LoadLibraryW(L"ucrtbase.dll"), "_wputenv_s");
+  return set != NULL && set(name, value) == 0;
 }
 
 int main(void) {
@@ -36,8 +36,10 @@ int main(void) {
   if (OpenClusterNode(OpenCluster(NULL), L"HV1") == NULL ||
       WsfcsimRun("check group TestVM OwnerNode HV1") != 0)
     return fail("WSFCSIM_SCENARIO was ignored");
-  if (GetFileAttributesW(L"own-cluster.db") == INVALID_FILE_ATTRIBUTES)
+  FILE *database = fopen("own-cluster.db", "rb");
+  if (database == NULL)
     return fail("WSFCSIM_DB was ignored");
+  (void)fclose(database);
   char *resources = WsfcsimCommand("Get-ClusterResource");
   BOOL is_old = strstr(resources, "Virtual Machine TestVM") != NULL &&
                 strstr(resources, "Storage Qos Resource") == NULL;
