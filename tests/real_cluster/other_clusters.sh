@@ -75,10 +75,12 @@ for status in 120 1745; do
   expect 3 'created \(it cannot be undone\)' with REFUSE='DeleteClusterGroup DestroyClusterGroup' WITH=$status -- \
     verify --allow-changes
 done
+# Only from level 2016 on are group sets asked for.  Another status is no missing function.
+cp "$production" standing.scn
+expect 0 '^All changes were restored.$' with REFUSE=ClusterGroupSetOpenEnum WITH=1745 -- verify --allow-changes
 expect 2 'group sets: .* \(31\)' with REFUSE=ClusterGroupSetOpenEnum WITH=31 -- verify --allow-changes
 
 # --- a cluster that cannot be opened ---
-cp "$production" standing.scn
 export REFUSE='OpenCluster OpenClusterEx'
 printf '%s\n' 'host NODE1 memory=64GiB' 'New-Cluster -Name LAB -Node NODE1' 'Add-ClusterGroup Web' >changes.scn
 for command in verify capture 'run --backend win32 --allow-changes changes.scn'; do
