@@ -98,11 +98,9 @@ static uint32_t ignored(const struct cmdlet *cmdlet) {
 
 /* 2012 and later: a group move whose context asks both resource types for a live migration. */
 static uint32_t start_by_group_move(struct scenario *scenario, HCLUSTER cluster, const char *name,
-                                    const char *node, uint32_t ignoring) {
-  char resource[NAME_BYTES_MAX];
+                                    const char *node, uint32_t ignoring, bool has_vm) {
   struct role role;
-  if (!reader_vm_resource(scenario, cluster, name, resource) &&
-      reader_group(scenario, cluster, name, &role) == WIN32_SUCCESS)
+  if (!has_vm && reader_group(scenario, cluster, name, &role) == WIN32_SUCCESS)
     return WIN32_INVALID_PARAMETER; /* the call would move a role without a VM offline */
   uint32_t status = group_moving_ask_live(scenario, cluster, name, node, ignoring);
   return status == WIN32_IO_PENDING ? (uint32_t)WIN32_SUCCESS : status;
@@ -159,7 +157,7 @@ static void not_moved(struct cmdlet *cmdlet, uint32_t status, const char *name, 
     cmdlet_error(cmdlet, status, "The role '%s' could not be moved to '%s'.", name, node);
 }
 
-static void move_live(struct cmdlet *cmdlet, const char *name, const char *node) {
+static void move_live(struct cmdlet *cmdlet, const char *name, const char *node, bool has_vm) {
   struct scenario *scenario = cmdlet->scenario;
   uint32_t status = WIN32_SUCCESS;
   struct role before = {.owner = ""};
@@ -174,9 +172,10 @@ static void move_live(struct cmdlet *cmdlet, const char *name, const char *node)
                reader_group(scenario, cmdlet->cluster, name, &now) == WIN32_SUCCESS &&
                object_name_is(node, now.owner);
   if (!scenario->issued)
-    status = functional_level(scenario->level)->moves_with_context
-                 ? start_by_group_move(scenario, cmdlet->cluster, name, node, ignored(cmdlet))
-                 : start_by_control_code(scenario, cmdlet->cluster, name, node);
+    status =
+        functional_level(scenario->level)->moves_with_context
+            ? start_by_group_move(scenario, cmdlet->cluster, name, node, ignored(cmdlet), has_vm)
+            : start_by_control_code(scenario, cmdlet->cluster, name, node);
   if (status != WIN32_SUCCESS) {
     not_moved(cmdlet, status, name, node);
     return;
@@ -241,11 +240,9 @@ void cmdlet_move_group(struct cmdlet *cmdlet) {
 }
 
 /* Whether there is something to migrate live; without -MigrationType it decides (M-T1). */
-static bool machine_runs(struct cmdlet *cmdlet, const char *name) {
-  char resource[NAME_BYTES_MAX];
+static bool machine_runs(struct cmdlet *cmdlet, const char *resource) {
   uint64_t state = VM_DISABLED;
-  bool known = reader_vm_resource(cmdlet->scenario, cmdlet->cluster, name, resource) &&
-               machine_number(cmdlet->scenario, cmdlet->cluster, resource, "VmState", &state);
+  bool known = machine_number(cmdlet->scenario, cmdlet->cluster, resource, "VmState", &state);
   return !known || (state != VM_DISABLED && state != VM_SUSPENDED);
 }
 
@@ -282,13 +279,16 @@ void cmdlet_move_vm_role(struct cmdlet *cmdlet) {
                        "-MigrationType: expected TurnOff, Quick, Shutdown, ShutdownForce or Live");
     return;
   }
-  if (type == NULL && !scenario->issued && !machine_runs(cmdlet, name)) {
+  char resource[NAME_BYTES_MAX];
+  bool has_vm = context == MOVE_CONTEXT_LIVE && !scenario->issued &&
+                reader_vm_resource(scenario, cmdlet->cluster, name, resource);
+  if (type == NULL && has_vm && !machine_runs(cmdlet, resource)) {
     context = MOVE_CONTEXT_NONE;
     if (cmdlet_argument(cmdlet, "ForMoveVM") == NULL) /* with it, the user has asked for Move-VM */
       world_meet_difference(scenario->world, DIFFERENCE_STOPPED_VM_MOVE);
   }
   if (context == MOVE_CONTEXT_LIVE)
-    move_live(cmdlet, name, node);
+    move_live(cmdlet, name, node, has_vm);
   else if (context == MOVE_CONTEXT_NONE || functional_level(scenario->level)->moves_with_context)
     move_offline(cmdlet, name, node, context);
   else
