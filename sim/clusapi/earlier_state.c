@@ -44,12 +44,9 @@ uint32_t earlier_state_of_new_node(struct earlier_moment moment, uint32_t node) 
 }
 
 uint64_t earlier_members(struct earlier_moment moment) {
-  const struct cluster *side = side_of_moment(moment);
-  uint64_t at = world_notice(moment.world, moment.number).at, members = 0;
+  uint64_t at = world_notice(moment.world, moment.number).at;
+  uint64_t members = node_set_members(side_of_moment(moment));
   struct world_notice notice;
-  for (uint32_t i = 0; i < side->count[OBJECT_NODE]; i++)
-    if (cluster_node(side, i)->state == NODE_UP || cluster_node(side, i)->state == NODE_PAUSED)
-      members |= node_set_of(i);
   /* Each of these notifications says that a node joined or left. */
   while (find_later_notice(&moment, NOTIFICATION_MEMBERSHIP, &notice))
     if (notice.at > at)

@@ -241,7 +241,9 @@ bool notify_port_next(struct notify_port *port, const struct world *world,
 }
 
 void notify_port_told(struct notify_port *port, const struct notify_indication *indication) {
-  assert(port->next_question <= QUESTIONS * port->filter_count);
+  assert(indication->closed ||
+         (indication->news != 0 ? port->next_listener < port->filter_count
+                                : port->next_question < QUESTIONS * port->filter_count));
   if (indication->closed)
     indication->filter->closed = false;
   else if (indication->news != 0)

@@ -97,12 +97,6 @@ static DWORD resource_control(HRESOURCE resource, HNODE host, DWORD code, LPVOID
              : for_invalid_input(status);
 }
 
-/* A server of 2008 R2 behind a newer library. */
-static DWORD move_group(HGROUP group, HNODE node, DWORD flags, BYTE *list, DWORD size) {
-  return deviates("old-server") ? RPC_S_PROCNUM_OUT_OF_RANGE
-                                : real.MoveClusterGroupEx(group, node, flags, list, size);
-}
-
 static DWORD delete_group(HGROUP group) {
   return deviates("keeps-groups") ? ERROR_ACCESS_DENIED : real.DeleteClusterGroup(group);
 }
@@ -177,7 +171,6 @@ static void load(void) {
   layer.AddClusterResourceDependency = add_dependency;
   layer.SetClusterGroupNodeList = set_owners;
   layer.ClusterResourceControl = resource_control;
-  layer.MoveClusterGroupEx = move_group;
   layer.DeleteClusterGroup = delete_group;
   layer.GetClusterResourceDependencyExpression = dependency_expression;
   layer.CancelClusterGroupOperation = cancel_operation;

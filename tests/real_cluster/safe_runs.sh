@@ -150,7 +150,8 @@ also "^  group 'SQL01': may have changed; its owner was NODE1$"
 stand "$production"
 write 'control "Virtual Machine SQL01" CLUSCTL_RESOURCE_VM_START_MIGRATION text=NODE2' \
   'await group SQL01 OwnerNode NODE2 within 5min' 'await group SQL01 State Online within 5min'
-expect 0 "^  group 'SQL01': owner NODE1 -> NODE2$" with DEVIATE=old-server -- run --allow-changes --restore mine.scn
+expect 0 "^  group 'SQL01': owner NODE1 -> NODE2$" with REFUSE=MoveClusterGroupEx WITH=1745 -- \
+  run --allow-changes --restore mine.scn
 is_as_before
 
 # --- names ---
