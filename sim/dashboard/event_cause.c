@@ -13,9 +13,9 @@
 #include "model/reports/describe.h"
 #include "model/resources/failure_policy.h"
 #include "model/resources/resource.h"
-#include "sim/dashboard/amount_text.h"
 #include "sim/requests/world_questions.h"
 #include "sim/scenario/cmdlets/hyperv/vm_object.h"
+#include "sim/text/amount_text.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>

@@ -1,10 +1,10 @@
 /* The form for the witness and the votes of the nodes. */
 #include "model/properties/property_number.h"
 #include "model/state/node_set.h"
-#include "sim/dashboard/amount_text.h"
 #include "sim/dashboard/form.h"
 #include "sim/dashboard/form_objects.h"
 #include "sim/dashboard/property_text.h"
+#include "sim/text/amount_text.h"
 #include <string.h>
 
 enum witness { NO_WITNESS, DISK_WITNESS, FILE_SHARE_WITNESS, CLOUD_WITNESS, DISK_ONLY };

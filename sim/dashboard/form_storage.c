@@ -1,9 +1,9 @@
 /* The forms that give a cluster disks and volumes, and the choice of a folder on them. */
 #include "model/resources/shared_volume.h"
 #include "model/storage/pool_volume.h"
-#include "sim/dashboard/amount_text.h"
 #include "sim/dashboard/form.h"
 #include "sim/dashboard/form_objects.h"
+#include "sim/text/amount_text.h"
 #include <stdio.h>
 
 static void add_disk_option(struct form *form, uint32_t value, bool chosen, const char *name,

@@ -4,9 +4,9 @@
 #include "model/nodes/network.h"
 #include "model/properties/property_number.h"
 #include "model/state/node_set.h"
-#include "sim/dashboard/amount_text.h"
 #include "sim/dashboard/inspection_sheet.h"
 #include "sim/requests/world_hardware.h"
+#include "sim/text/amount_text.h"
 #include <stdio.h>
 
 static void add_general(struct inspection *sheet, uint32_t network) {

@@ -9,10 +9,10 @@
 #include "model/quorum/quorum.h"
 #include "model/reports/describe.h"
 #include "model/storage/pool.h"
-#include "sim/dashboard/amount_text.h"
 #include "sim/dashboard/inspection_sheet.h"
 #include "sim/dashboard/pool_explanation.h"
 #include "sim/dashboard/pool_summary.h"
+#include "sim/text/amount_text.h"
 #include <stdio.h>
 
 static void add_membership(struct inspection *sheet, uint32_t index) {

@@ -9,7 +9,6 @@
 #include "model/machines/vm_migration.h"
 #include "model/machines/vm_settings.h"
 #include "model/nodes/node.h"
-#include "sim/dashboard/amount_text.h"
 #include "sim/dashboard/inspection_sheet.h"
 #include "sim/dashboard/migration_panel.h"
 #include "sim/requests/world_load.h"
@@ -18,6 +17,8 @@
 #include "sim/scenario/cmdlets/hyperv/vm_object.h"
 #include "sim/scenario/cmdlets/setting_value.h"
 #include "sim/scenario/commands/guest_load.h"
+#include "sim/scenario/reading/migration_figures.h"
+#include "sim/text/amount_text.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -113,11 +114,7 @@ static void add_migration_result(struct inspection *sheet, uint32_t vm,
     inspection_value(sheet, "Result", "%s", text);
     return;
   }
-  inspection_value(sheet, "Result", "%s",
-                   vm_migration_active(report->phase)    ? "In progress"
-                   : report->phase == MIGRATION_CANCELED ? "Canceled"
-                   : report->phase == MIGRATION_FAILURE  ? "Failed"
-                                                         : "Succeeded");
+  inspection_value(sheet, "Result", "%s", migration_panel_result(report->outcome).text);
 }
 
 static void add_last_migration(struct inspection *sheet, uint32_t vm) {
@@ -139,7 +136,7 @@ static void add_last_migration(struct inspection *sheet, uint32_t vm) {
   if (end >= report.requested_at)
     inspection_value(sheet, "Duration", "%s", amount_of_time(end - report.requested_at).text);
   inspection_value(sheet, "Memory sent", "%s", amount_of_bytes(report.bytes).text);
-  inspection_value(sheet, "Memory passes", "%u", (unsigned)migration_panel_passes(&report));
+  inspection_value(sheet, "Memory passes", "%u", (unsigned)migration_passes(&report));
   if (report.resumed_at != 0)
     inspection_value(sheet, "Blackout", "%s",
                      amount_of_time(report.resumed_at - report.stopped_at).text);

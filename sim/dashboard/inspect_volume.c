@@ -5,10 +5,10 @@
 #include "model/resources/resource.h"
 #include "model/resources/shared_volume.h"
 #include "model/storage/pool_volume.h"
-#include "sim/dashboard/amount_text.h"
 #include "sim/dashboard/form_objects.h"
 #include "sim/dashboard/inspection_sheet.h"
 #include "sim/dashboard/pool_summary.h"
+#include "sim/text/amount_text.h"
 
 static uint32_t count_vms(const struct cluster *cluster, uint32_t disk) {
   uint32_t count = 0;

@@ -7,9 +7,9 @@
 #include "model/properties/property_number.h"
 #include "model/quorum/quorum.h"
 #include "model/state/node_set.h"
-#include "sim/dashboard/amount_text.h"
 #include "sim/dashboard/event_cause.h"
 #include "sim/requests/world_questions.h"
+#include "sim/text/amount_text.h"
 #include <stdio.h>
 #include <string.h>
 

@@ -1,8 +1,8 @@
 #include "sim/dashboard/pool_summary.h"
 #include "model/storage/pool_health.h"
 #include "model/storage/pool_repair.h"
-#include "sim/dashboard/amount_text.h"
 #include "sim/dashboard/pool_explanation.h"
+#include "sim/text/amount_text.h"
 #include "sim/text/json_writer.h"
 #include <stdio.h>
 #include <string.h>

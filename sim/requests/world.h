@@ -227,6 +227,15 @@ struct world_watcher {
 /* Calls back from now on; at most three watchers. */
 void world_watch(struct world *world, const struct world_watcher *watcher);
 
+enum migration_outcome {
+  MIGRATION_OUTCOME_NONE, /* there was no attempt */
+  MIGRATION_OUTCOME_RUNNING,
+  MIGRATION_OUTCOME_SUCCEEDED,
+  MIGRATION_OUTCOME_CANCELED,
+  MIGRATION_OUTCOME_FAILED,
+  MIGRATION_OUTCOME_LOST /* failed, but no node remembers that */
+};
+
 /* A migration attempt as far as it has come. */
 struct migration_report {
   uint32_t attempt; /* 0: there was none */
@@ -242,6 +251,7 @@ struct migration_report {
     uint64_t bytes;
     bool guest_stopped;
   } rounds[WORLD_ROUNDS_MAX];
+  enum migration_outcome outcome;
 };
 
 void world_report_migration(const struct world *world, uint32_t vm,

@@ -1,6 +1,8 @@
 #include "sim/requests/world_load.h"
+#include "model/machines/virtual_machine.h"
 #include "model/state/fixed_point.h"
 #include "sim/engine/migration_transfer.h"
+#include "sim/requests/migration_outcome.h"
 #include "sim/requests/world_state.h"
 
 struct load_change {
@@ -53,6 +55,20 @@ static uint64_t changed_in_last_round(const struct engine *engine, uint32_t vm) 
                               FIXED_ONE);
 }
 
+/* A guest outlives the Cluster service of its source, but not the host.  The attempt does not
+ * record which of them was lost, so the guest's present life has to tell. */
+static bool guest_was_lost(const struct world *world, uint32_t vm) {
+  const struct transfer *transfer = &world->engine->transfers[vm];
+  const struct guest_uptime *uptime = &world->engine->uptimes[vm];
+  enum migration_outcome outcome = world_migration_outcome(world, vm);
+  if (outcome == MIGRATION_OUTCOME_FAILED)
+    return transfer->resumed_at != 0 ||
+           (transfer->stopped_at != 0 && transfer->cause == LOG_ID_MIGRATION_VM_STOPPED);
+  return outcome == MIGRATION_OUTCOME_LOST &&
+         (!virtual_machine_has_partition(cluster_vm(world_view_of_machine(world, vm), vm)->state) ||
+          (uptime->before == 0 && uptime->since >= transfer->ended_at));
+}
+
 struct copy_report world_report_copy(const struct world *world, uint32_t vm) {
   const struct transfer *transfer = &world->engine->transfers[vm];
   return (struct copy_report){.load = transfer->has_earlier_load ? transfer->earlier_load
@@ -60,7 +76,7 @@ struct copy_report world_report_copy(const struct world *world, uint32_t vm) {
                               .round_cap = transfer->round_cap,
                               .blackout_goal = transfer->blackout_goal,
                               .cause = transfer->cause,
-                              .succeeded = transfer->succeeded,
+                              .guest_was_lost = guest_was_lost(world, vm),
                               .changed = changed_in_last_round(world->engine, vm),
                               .bend_round = transfer->segment_round,
                               .bend_at = transfer->segment_at,

@@ -22,9 +22,9 @@ struct copy_report {
   uint64_t load; /* of the guest, during this attempt */
   uint32_t round_cap;
   uint64_t blackout_goal;
-  uint32_t cause; /* of a failure (model/state/failure_cause.h) */
-  bool succeeded;
-  uint64_t changed; /* by the guest, since the round under way began */
+  uint32_t cause;      /* of a failure (model/state/failure_cause.h) */
+  bool guest_was_lost; /* with the attempt, so that it had to boot again */
+  uint64_t changed;    /* by the guest, since the round under way began */
   /* The last change of the rate: its round, its time, and what that round had sent by then. */
   uint32_t bend_round;
   uint64_t bend_at, bend_sent;

@@ -1,5 +1,6 @@
 /* Reports what happened in a world: event log, notifications, migrations and uptime. */
 #include "model/machines/vm_migration.h"
+#include "sim/requests/migration_outcome.h"
 #include "sim/requests/world_state.h"
 #include "sim/requests/world_steps.h"
 
@@ -64,6 +65,7 @@ void world_report_migration(const struct world *world, uint32_t vm,
   report->attempt = transfer->attempt;
   report->phase = (enum vm_migration_phase)transfer->phase;
   report->failure_reason = transfer->failure_reason;
+  report->outcome = world_migration_outcome(world, vm);
   report->source = transfer->source;
   report->destination = transfer->destination;
   report->network = transfer->network;

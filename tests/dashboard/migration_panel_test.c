@@ -90,8 +90,43 @@ Test(migration_panel, a_running_pass_shows_what_is_left_and_what_has_changed) {
 Test(migration_panel, a_finished_migration_keeps_the_load_that_it_had) {
   const json_t *panel = panel_after(START "advance 1min\nguest A load=heavy\nguest A load=light");
   cr_expect_eq(rate_of(panel, 0), 0);
-  panel = panel_after("Move-ClusterVirtualMachineRole A -Node N1");
+  panel = panel_after("guest A dirty-rate=50000000B/s\nMove-ClusterVirtualMachineRole A -Node N1\n"
+                      "guest A load=heavy");
   cr_expect_eq(rate_of(panel, 0), 50000000);
+}
+
+/* Its first second changes 200 MB, but the only pass, of 10 s, changes 400 MB. */
+Test(migration_panel, the_guest_changes_what_the_last_pass_has_seen) {
+  const json_t *panel = panel_after("guest A dirty-curve=1s:200000000B,10s:400000000B\n" START);
+  cr_expect_eq(rate_of(panel, 0), 200000000);
+  cr_expect_eq(rate_of(panel_after("advance 1min"), 0), 40000000);
+  panel = panel_after("guest A dirty-rate=2GiB/s\nMove-ClusterVirtualMachineRole A -Node N1");
+  cr_expect_eq(rate_of(panel, 0), 2147483648);
+}
+
+Test(migration_panel, it_says_when_the_vm_was_lost) {
+  static const struct {
+    const char *fault;
+    bool is_lost;
+  } rows[] = {{"fault host N1 crash when A enters data transfer after 2s", true},
+              {"fault host N1 crash when A enters blackout", true},
+              {"fault host N2 crash when A enters resumed", true},
+              {"fault vm A crash when A enters blackout", true},
+              {"fault host N2 crash when A enters blackout", false},
+              {"fault service N1 crash when A enters data transfer\nfault service N1 return in 30s",
+               false}};
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+    close_lab();
+    open_lab();
+    watched_play(&lab, "Set-ClusterQuorum -FileShareWitness \\\\files\\witness");
+    watched_play(&lab, rows[i].fault);
+    watched_play(&lab, START);
+    for (int look = 0; look < 2; look++) { /* before and after a new start */
+      const char *reason = text_at(panel_after(look == 0 ? "advance 40s" : "advance 1h"), "reason");
+      cr_expect_eq(strstr(reason, "The VM was lost") != NULL, rows[i].is_lost, "%s, look %d: %s",
+                   rows[i].fault, look, reason);
+    }
+  }
 }
 
 Test(migration_panel, the_setting_has_the_command_for_the_present_load) {

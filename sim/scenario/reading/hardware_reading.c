@@ -220,10 +220,16 @@ static struct value heartbeat(struct object vm) {
   return (struct value){lost, lost ? "Lost" : "OK"};
 }
 
+static bool has_succeeded(struct object vm, const struct migration_report *report) {
+  return report->outcome == MIGRATION_OUTCOME_SUCCEEDED ||
+         (report->outcome == MIGRATION_OUTCOME_LOST &&
+          !rule_is_corrected(vm.cluster, RULE_LOST_MIGRATIONS));
+}
+
 static struct value migration_network(struct object vm) {
   struct migration_report report;
   world_report_migration(vm.world, vm.index, &report);
-  if (report.attempt == 0 || report.phase != MIGRATION_NONE || report.network == CLUSTER_NONE)
+  if (!has_succeeded(vm, &report) || report.network == CLUSTER_NONE)
     return (struct value){READING_TEXT, "None"};
   return (struct value){READING_TEXT,
                         cluster_name(world_cluster(vm.world), OBJECT_NETWORK, report.network)};
@@ -232,7 +238,7 @@ static struct value migration_network(struct object vm) {
 static struct value last_migration(struct object vm) {
   struct migration_report report;
   world_report_migration(vm.world, vm.index, &report);
-  if (report.attempt == 0 || report.phase != MIGRATION_NONE)
+  if (!has_succeeded(vm, &report))
     return (struct value){READING_TEXT, "None"};
   snprintf(listed, sizeof listed, "%s to %s", cluster_name(vm.cluster, OBJECT_NODE, report.source),
            cluster_name(vm.cluster, OBJECT_NODE, report.destination));

@@ -5,8 +5,8 @@
 #include "model/resources/dependency.h"
 #include "model/resources/resource_types.h"
 #include "model/state/node_set.h"
-#include "sim/dashboard/amount_text.h"
 #include "sim/scenario/reading/object_access.h"
+#include "sim/text/amount_text.h"
 #include <inttypes.h>
 #include <stdlib.h>
 

@@ -1,9 +1,9 @@
 /* The states that run --explain tells: of the quorum, the nodes, the pool, and VMs and roles. */
 #include "model/reports/describe.h"
 #include "model/storage/pool.h"
-#include "sim/dashboard/amount_text.h"
 #include "sim/dashboard/pool_summary.h"
 #include "sim/dashboard/quorum_summary.h"
+#include "sim/text/amount_text.h"
 #include "tools/command/run/explain/story.h"
 #include "tools/command/run/explain/story_terms.h"
 #include <stdio.h>

@@ -1,5 +1,5 @@
 #include "tools/command/run/explain/vm_chart.h"
-#include "sim/dashboard/amount_text.h"
+#include "sim/text/amount_text.h"
 #include "tools/command/common/terminal_text.h"
 #include <inttypes.h>
 #include <string.h>

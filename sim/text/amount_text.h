@@ -1,5 +1,5 @@
-#ifndef SIM_DASHBOARD_AMOUNT_TEXT_H
-#define SIM_DASHBOARD_AMOUNT_TEXT_H
+#ifndef SIM_TEXT_AMOUNT_TEXT_H
+#define SIM_TEXT_AMOUNT_TEXT_H
 /* Sizes, speeds and durations as people read them, with at most one decimal. */
 #include <stdint.h>
 

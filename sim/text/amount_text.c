@@ -1,4 +1,4 @@
-#include "sim/dashboard/amount_text.h"
+#include "sim/text/amount_text.h"
 #include <stdbool.h>
 #include <stdio.h>
 
