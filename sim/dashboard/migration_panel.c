@@ -107,7 +107,10 @@ static void put_chart(const struct watched_migration *watched, struct text *json
   json_begin_object(json, "blackout");
   json_put_number(json, "time", report->stopped_at - report->requested_at);
   json_put_number(json, "length", length_of_blackout(watched));
-  json_put_string(json, "text", amount_of_time(length_of_blackout(watched)).text);
+  char label[64];
+  (void)snprintf(label, sizeof label, "%s%s", amount_of_time(length_of_blackout(watched)).text,
+                 watched->copy.guest_was_lost ? ", then lost" : "");
+  json_put_string(json, "text", label);
   json_end_object(json);
   uint64_t of_rest = migration_round_length(watched, watched->passes);
   if (report->resumed_at != 0)

@@ -104,6 +104,17 @@ Test(migration_panel, the_guest_changes_what_the_last_pass_has_seen) {
   cr_expect_eq(rate_of(panel, 0), 2147483648);
 }
 
+Test(migration_panel, the_wait_for_a_crashed_host_does_not_lower_the_rate) {
+  static const char *const faults[] = {"fault host N2 crash when A enters data transfer after 2s",
+                                       "fault host N2 crash when A enters blackout"};
+  for (size_t i = 0; i < sizeof faults / sizeof faults[0]; i++) {
+    close_lab();
+    open_lab();
+    watched_play(&lab, faults[i]);
+    cr_expect_eq(rate_of(panel_after(START "advance 1min"), 1), 1175000000, "%s", faults[i]);
+  }
+}
+
 Test(migration_panel, it_says_when_the_vm_was_lost) {
   static const struct {
     const char *fault;

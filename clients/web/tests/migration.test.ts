@@ -128,3 +128,39 @@ void test('only labs about live migration open the panel by themselves, and none
       await picture(lab, isOpen ? 'lab' : 'other-lab');
     }
   }));
+
+void test('a new sandbox runs at 1×, with several passes, and leaves the speed of the labs alone', () =>
+  visit(sandbox, {}, async (lab) => {
+    await lab.loaded();
+    assert.equal(await lab.page.getByLabel('Speed', { exact: true }).inputValue(), '1');
+    await lab.open(/Drain a node before a restart/);
+    assert.equal(await lab.page.getByLabel('Speed', { exact: true }).inputValue(), '5');
+    await lab.open(/Watch a live migration/);
+    await migrate(lab);
+    assert.match(await lab.page.locator('.reason').innerText(), /ended after 4 passes/);
+  }));
+
+async function assertChartIsWhole(lab: LabPage): Promise<void> {
+  const chart = await lab.page.locator('.copy-chart').boundingBox();
+  const view = await lab.page.locator('.migration .scroller').boundingBox();
+  assert.ok(chart !== null && view !== null);
+  const hidden = chart.y + chart.height - (view.y + view.height);
+  assert.ok(chart.y >= view.y && hidden <= 1, `${hidden} pixels of the chart are out of view`);
+}
+
+for (const height of [650, 768]) {
+  void test(`a page of 1366 × ${height} shows the whole chart, and says that a crash has lost the VM`, () =>
+    visit(sandbox, { viewport: { width: 1366, height } }, async (lab) => {
+      await lab.loaded();
+      await migrate(lab);
+      await picture(lab, `${height}`);
+      await assertChartIsWhole(lab);
+      await pick(lab, 'Fault', 'Crash the source', 'In the blackout');
+      await migrate(lab);
+      await picture(lab, `${height}-crashed`);
+      await assertChartIsWhole(lab);
+      assert.match(await lab.page.locator('.reason').innerText(), /The VM was lost, and has to start again/);
+      assert.match(await lab.page.locator('.inspector').innerText(), /Result\s+Failed/);
+      await assertTidy(lab.page);
+    }));
+}

@@ -28,10 +28,16 @@ uint64_t migration_round_length(const struct watched_migration *watched, uint32_
 uint64_t migration_send_rate(const struct watched_migration *watched) {
   const struct migration_report *report = &watched->report;
   uint32_t last = report->round_count - 1;
-  uint64_t length = migration_round_end(watched, last) - report->rounds[0].started_at;
-  if (length == 0 || (report->ended_at == 0 && report->rounds[last].ended_at == 0))
+  if (report->ended_at == 0 && report->rounds[last].ended_at == 0)
     return report->rate;
-  return fixed_point_multiply_divide(report->bytes, FIGURES_SECOND, length);
+  uint64_t bytes = report->bytes, length = migration_round_length(watched, 0);
+  if (last > 0) {
+    bytes = report->rounds[last - 1].bytes;
+    length = migration_round_length(watched, last - 1);
+  } else if (bytes > 0 && watched->copy.bend_sent == bytes) { /* it then waited for a lost host */
+    length = watched->copy.bend_at - report->rounds[0].started_at;
+  }
+  return length == 0 ? report->rate : fixed_point_multiply_divide(bytes, FIGURES_SECOND, length);
 }
 
 uint64_t migration_change_rate(const struct watched_migration *watched) {

@@ -18,7 +18,8 @@ uint32_t migration_passes(const struct migration_report *report);
 uint64_t migration_round_end(const struct watched_migration *watched, uint32_t round);
 uint64_t migration_round_length(const struct watched_migration *watched, uint32_t round);
 
-/* While memory flows this is the present rate, and afterwards the average.  It needs a round. */
+/* While memory flows this is the present rate, and afterwards that of the last pass that has ended.
+ * It needs a round. */
 uint64_t migration_send_rate(const struct watched_migration *watched);
 
 /* What the guest changed during the last pass that has ended.  A guest changes some pages again

@@ -271,7 +271,9 @@ function MigrationIdeas(): JSX.Element {
         Under Load, let SQL01 write almost as fast as the network. Migrate it back, and compare the blackouts.
       </li>
       <li>Keep that load, and choose a faster network.</li>
-      <li>Cancel a migration while it copies, and another one in its blackout.</li>
+      <li>
+        Cancel a migration while it copies. Then press Pause when one enters its blackout, and cancel it.
+      </li>
       <li>Under Fault, crash a host in a phase of your choice. Then start a migration.</li>
     </ol>
   );

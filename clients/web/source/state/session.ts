@@ -6,6 +6,7 @@ import { addEntry, entries, recallEntries, RunningEntry } from './console_log';
 import { attemptsToSubmit, courseFile } from './course_file';
 import { download } from './download';
 import { linkedName, linkedSource, showLink } from './lab_link';
+import { FIRST_CLOCK, FIRST_LINE, isAboutMigration } from './migration_sandbox';
 import { announceOpened, watchOtherTabs } from './other_tabs';
 import { frame, problem, refresh, selection, watch } from './picture';
 import {
@@ -76,11 +77,12 @@ function save(): void {
 }
 
 async function load(source: Source, work: Work | undefined): Promise<void> {
+  const firstClock = isAboutMigration(source) ? FIRST_CLOCK : undefined;
   try {
-    await connection.load(source, work?.text, work && savedClock(work));
+    await connection.load(source, work?.text, work ? savedClock(work) : firstClock);
   } catch (error) {
     if (work === undefined) throw error;
-    await connection.load(source);
+    await connection.load(source, undefined, firstClock);
     setWorkAside(work);
     downloadWork(work);
     problem.value = `Your earlier work could not be continued, and was saved as a file. The course lists it too. ${errorText(error)}`;
@@ -98,6 +100,7 @@ async function load(source: Source, work: Work | undefined): Promise<void> {
   beginSaving(source, connection.work?.() ?? '');
   announceOpened(sourceKey(source));
   showLink(source);
+  if (work === undefined && isAboutMigration(source)) await run(FIRST_LINE);
 }
 
 let lastOpening = Promise.resolve();

@@ -1,13 +1,12 @@
 // Where the page shows the migration panel.
 import { computed, effect, untracked } from '@preact/signals';
+import { isAboutMigration } from './migration_sandbox';
 import { migrationPanel } from './panels';
 import { frame, select, selection } from './picture';
 import { currentLab, loading, opened } from './session';
 
 /** The sandbox that is about the panel. It shows the panel before the first migration. */
-export const isMigrationSandbox = computed(
-  () => opened.value?.kind === 'scenario' && opened.value.name === 'watch-a-migration',
-);
+export const isMigrationSandbox = computed(() => isAboutMigration(opened.value));
 
 const isInOtherLab = computed(() => {
   const lab = frame.value?.lab;

@@ -57,8 +57,9 @@ export class Simulator {
   /** A new instance gives the memory of the last cluster back, and a refusal leaves that one alone. */
   private load({ source, work, clock }: Call & { name: 'load' }): void {
     const engine = this.newEngine({ source, work });
-    this.speed = clock?.speed ?? this.speed;
-    if (this.speed !== undefined) engine.setClock({ mode: clock?.mode ?? 'auto', speed: this.speed });
+    const speed = clock?.speed ?? this.speed;
+    if (speed !== undefined) engine.setClock({ mode: clock?.mode ?? 'auto', speed });
+    if (work !== undefined) this.speed = speed; // the first speed of one sandbox is no choice of the user
     this.engine?.act('interrupt');
     this.send({ answers: this.engine?.answers() });
     this.engine = engine;
