@@ -6,6 +6,7 @@
 #include "sim/explore/state_walk.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/assumed_defaults.h"
+#include "sim/scenario/set_up.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,8 +14,10 @@
 static const struct scenario_options in_memory;
 
 /* Runs the file's commands in a new scenario. On failure, returns NULL and sets `error`. */
-static struct scenario *carry_out(const char *path, const struct scenario_file *file, char *error,
-                                  size_t room) {
+static struct scenario *carry_out(const char *path, const struct scenario_file *file,
+                                  struct text *warnings, char *error, size_t room) {
+  const struct set_up_report report = {
+      .path = path, .prefix = "wsfcsim: warning: ", .warnings = warnings};
   struct scenario *scenario = scenario_new(&in_memory);
   const struct assumed_defaults *assumed = assumed_defaults_of(file);
   if (scenario == NULL || (assumed != NULL && !scenario_execute(scenario, assumed->line))) {
@@ -25,12 +28,10 @@ static struct scenario *carry_out(const char *path, const struct scenario_file *
   scenario->file = file;
   for (size_t i = 0; i < file->count; i++) {
     const struct scenario_command *command = &file->commands[i];
-    text_clear(&scenario->output);
-    scenario->current = i;
-    scenario->issued = false;
-    scenario->started_at = scenario->world == NULL ? 0 : world_now(scenario->world);
-    if (scenario_execute(scenario, command->text))
+    if (set_up_run_line(scenario, i)) {
+      set_up_judge_line(scenario, command, &report);
       continue;
+    }
     snprintf(error, room, "%s:%zu: %s", command->path != NULL ? command->path : path, command->line,
              scenario->error);
     scenario_free(scenario);
@@ -44,8 +45,8 @@ static struct scenario *carry_out(const char *path, const struct scenario_file *
 }
 
 struct cluster *explored_scenario_cluster(const char *path, const struct scenario_file *file,
-                                          char *error, size_t room) {
-  struct scenario *scenario = carry_out(path, file, error, room);
+                                          struct text *warnings, char *error, size_t room) {
+  struct scenario *scenario = carry_out(path, file, warnings, error, room);
   if (scenario == NULL)
     return NULL;
   if (vm_move_next(world_cluster(scenario->world), &(struct vm_move){.device = CLUSTER_NONE})) {
@@ -167,7 +168,7 @@ static void carry_out_commands(void *context) {
 /* False if an assertion failed on the way. */
 static bool play_all(struct play *play, const char *path, const struct scenario_file *file) {
   char error[512];
-  play->scenario = carry_out(path, file, error, sizeof error);
+  play->scenario = carry_out(path, file, NULL, error, sizeof error);
   play->failed = play->scenario == NULL;
   if (play->failed)
     return true;

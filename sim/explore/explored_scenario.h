@@ -6,9 +6,10 @@
 #include "sim/scenario/language/scenario_file.h"
 
 /* Runs the file and returns a compact copy of its cluster (state_identity_small()), which the
- * caller frees. On failure, returns NULL and sets `error`. */
+ * caller frees. On failure, returns NULL and sets `error`. `warnings`, which may be NULL, names
+ * the lines that have failed. */
 struct cluster *explored_scenario_cluster(const char *path, const struct scenario_file *file,
-                                          char *error, size_t room);
+                                          struct text *warnings, char *error, size_t room);
 
 /* Writes the commands that reproduce the events of `way` when appended to the file. Returns false
  * if a trial run does not reproduce the violation, because real durations order the timers

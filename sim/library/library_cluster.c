@@ -391,7 +391,8 @@ static uint32_t commit_and_unlock(void) {
   world_line_mark(world);
   if (quorum_lacks_witness(world_cluster(world)))
     library_say(QUORUM_WITHOUT_WITNESS);
-  struct text gaps = {.bytes = NULL};
+  struct text gaps = library.cluster.failed_lines;
+  library.cluster.failed_lines = (struct text){.bytes = NULL};
   gap_lines_of_differences(world, &gaps);
   uint32_t status = keep();
   errno = number;

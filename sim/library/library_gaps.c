@@ -205,6 +205,8 @@ void library_gaps_of_lines(const char *lines) {
       note(gap->kind, gap->name, NULL, gap->count);
   if (met.has_migration_code)
     publish_line(GAP_LINE_MIGRATION_CODE);
+  for (size_t i = 0; met.errors != NULL && (gap = gap_record_at(met.errors, i, &room)) != NULL; i++)
+    note(gap->kind, gap->name, gap->place, gap->count);
   gap_record_clear(&met);
 }
 

@@ -7,6 +7,7 @@
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/session_file.h"
+#include "sim/scenario/set_up.h"
 #include "sim/text/environment.h"
 #include "sim/text/terminal_safety.h"
 #include <errno.h>
@@ -65,6 +66,7 @@ static void take_world(void *context, struct world *world) {
 void library_close(struct library_opened *opened) {
   session_close(opened->session);
   watched_lab_free(opened->lab);
+  text_free(&opened->failed_lines);
   *opened = (struct library_opened){.later = opened->later};
 }
 
@@ -74,15 +76,16 @@ static uint32_t fail_opening(struct library_opened *opened, uint32_t status, con
   return status;
 }
 
-/* Warns of a refused command or a failed check, unless the scenario expects that output. */
-static void tell_of_refusal(const char *name, const struct scenario_command *command,
-                            const char *output) {
-  char sentence[SENTENCE_ROOM];
-  if (strcmp(output, command->expected) == 0)
-    return;
-  snprintf(sentence, sizeof sentence, "%s:%zu: %.*s", command->path != NULL ? command->path : name,
-           command->line, (int)strcspn(output, "\n"), output);
-  library_say(sentence);
+static void judge_line(struct library_opened *opened, const char *name,
+                       const struct scenario_command *command) {
+  struct text warning = {.bytes = NULL};
+  set_up_judge_line(session_scenario(opened->session), command,
+                    &(struct set_up_report){name, "", &warning, &opened->failed_lines});
+  if (warning.used > 0) {
+    warning.bytes[warning.used - 1] = '\0'; /* the line end */
+    library_say(warning.bytes);
+  }
+  text_free(&warning);
 }
 
 static uint32_t begin_opened_lab(struct library_opened *opened, const char *path) {
@@ -111,10 +114,10 @@ static uint32_t run(struct library_opened *opened, const char *name,
       return begin_opened_lab(opened, name);
     struct session_answer answer =
         session_run_of_file(opened->session, file, file->commands[i].text, false);
-    if (answer.ok && (answer.refused || answer.failed))
-      tell_of_refusal(name, &file->commands[i], answer.output);
-    if (answer.ok)
+    if (answer.ok) {
+      judge_line(opened, name, &file->commands[i]);
       continue;
+    }
     uint32_t refusal = session_refusal(opened->session);
     opened->later = refusal != WIN32_SUCCESS;
     if (opened->later)

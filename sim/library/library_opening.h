@@ -12,10 +12,11 @@ struct world;
 
 struct library_opened {
   struct session *session;
-  struct world *world;     /* the session's */
-  const char *database;    /* NULL: it is in memory */
-  struct watched_lab *lab; /* NULL unless a lab is running */
-  bool later;              /* the database could not be used; the next call retries */
+  struct world *world;      /* the session's */
+  const char *database;     /* NULL: it is in memory */
+  struct watched_lab *lab;  /* NULL unless a lab is running */
+  struct text failed_lines; /* of the set-up; they are recorded after the next call, unlocked */
+  bool later;               /* the database could not be used; the next call retries */
 };
 
 /* The files to open. Either may be NULL. */

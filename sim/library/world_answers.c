@@ -1,6 +1,7 @@
 /* The simulated world for programs: a line of the scenario language, and its answer as JSON. */
 #include "model/state/status.h"
 #include "sim/library/library_cluster.h"
+#include "sim/library/library_gaps.h"
 #include "sim/library/library_server.h"
 #include "sim/library/program_line.h"
 #include "sim/library/wsfcsim.h"
@@ -62,6 +63,7 @@ static char *open_on_server(const char *scenario, const char *database, const ch
   struct text json = {.bytes = NULL};
   struct remote_answer answer;
   library_server_open(scenario, database, clock, &answer);
+  library_gaps_of_lines(text_get(&answer.line.typed.gaps));
   for (char *line = answer.line.output.bytes, *stop = NULL;
        line != NULL && (stop = strchr(line, '\n')) != NULL; line = stop + 1) {
     *stop = '\0';

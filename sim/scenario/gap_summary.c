@@ -69,8 +69,10 @@ void gap_policy_list_failures(const struct gap_policy *policy, const struct gap_
   for (size_t i = 0; policy->strict && (gap = gap_record_at(record, i, &room)) != NULL; i++)
     if (!is_allowed(policy, gap))
       text_format(lines, "Strict mode does not allow the %s %s.\n", gap->kind, gap->name);
-  if (fails_for_errors(policy, record))
-    text_add(lines, "Strict mode does not allow a displayed error of the simulator's commands.\n");
+  for (size_t i = 0; fails_for_errors(policy, record) && i < record->errors->count; i++) {
+    gap = &record->errors->gaps[i];
+    text_format(lines, "Strict mode does not allow the %s at %s.\n", gap->kind, gap->place);
+  }
 }
 
 static bool is_not_found(const struct gap_policy *policy, const struct gap *gap) {
@@ -155,10 +157,31 @@ static void print_stand_ins(const struct gap_record *entries) {
   }
 }
 
+static void print_failed_set_up(const struct gap *line) {
+  const char *output = line->name;
+  fprintf(stderr,
+          "wsfcsim: strict mode fails the run, because this line of the set-up has failed: %s\n"
+          "If it is meant to fail, expect its output. Put this below it, and then an empty line:\n"
+          "----\n",
+          line->place);
+  for (const char *end = NULL; (end = strstr(output, GAP_LINE_SEPARATOR)) != NULL;
+       output = end + strlen(GAP_LINE_SEPARATOR))
+    fprintf(stderr, "%.*s\n", (int)(end - output), output);
+  if (strlen(line->name) > GAP_TEXT_ROOM - sizeof GAP_LINE_SEPARATOR - 1)
+    fputs("('wsfcsim run --rewrite' then adds the rest of the output)\n", stderr);
+}
+
 static void print_errors(const struct gap_record *errors) {
-  fputs("wsfcsim: strict mode fails the run, because these errors were displayed:\n", stderr);
+  size_t displayed = 0;
   for (size_t i = 0; i < errors->count && i < SUMMARY_LINES_MAX; i++) {
     const struct gap *error = &errors->gaps[i];
+    if (strcmp(error->kind, GAP_FAILED_SET_UP) == 0) {
+      print_failed_set_up(error);
+      displayed = 0;
+      continue;
+    }
+    if (displayed++ == 0)
+      fputs("wsfcsim: strict mode fails the run, because these errors were displayed:\n", stderr);
     fprintf(stderr, "  %s%s%s\n", error->place, error->place[0] != '\0' ? ": " : "", error->name);
   }
 }
@@ -204,6 +227,8 @@ void gap_summary_print_as_client(const struct gap_policy *policy, const struct g
   }
   if (environment_value(GAP_NOTE_VARIABLE) == NULL)
     (void)gap_summary_print_note(policy, record);
+  if (fails_for_errors(policy, record))
+    print_errors(record->errors);
   if (gap != NULL)
     fprintf(stderr, "wsfcsim: strict mode fails this program, which used the %s %s\n", gap->kind,
             gap->name);

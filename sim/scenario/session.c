@@ -151,6 +151,10 @@ const struct world *session_world(const struct session *session) {
   return session->scenario->world;
 }
 
+const struct scenario *session_scenario(const struct session *session) {
+  return session->scenario;
+}
+
 const struct transcript *session_transcript(const struct session *session) {
   return &session->transcript;
 }

@@ -8,4 +8,7 @@
 struct session_answer session_run_of_file(struct session *session, const struct scenario_file *file,
                                           const char *line, bool with_previous);
 
+/* For set_up_judge_line(), after a line has run. */
+const struct scenario *session_scenario(const struct session *session);
+
 #endif

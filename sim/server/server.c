@@ -297,6 +297,7 @@ static bool begin_with_scenario(struct server *server, struct remote_answer *ans
   server->beginning = server_build(server, server->options.scenario, server->options.lab, answer);
   if (server->beginning == NULL)
     return false;
+  gap_record_read(&server->gaps, text_get(&answer->line.typed.gaps));
   const struct cluster *cluster = world_cluster(server->beginning->world);
   server->world =
       world_create(&(struct world_settings){.level = cluster->level, .limits = cluster->limits});

@@ -2,7 +2,7 @@
 #include "model/state/status.h"
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/labs/lab_attempt.h"
-#include "sim/scenario/commands/scenario_command.h"
+#include "sim/scenario/set_up.h"
 #include "sim/server/dll_state.h"
 #include <stdlib.h>
 #include <string.h>
@@ -101,35 +101,24 @@ const struct scenario_file *server_origin_file(const struct server_origin *origi
   return &lab->file;
 }
 
-static const char *line_of_file(const void *from, size_t index) {
-  const struct scenario_file *file = from;
-  return file->commands[index].text;
-}
-
-/* Refused commands and failed checks become warnings, unless the scenario expects that output.  In
- * a lab they could give the fault away. */
+/* In a lab, a warning could give the fault away. */
 static bool run_commands(struct scenario *scenario, const struct server_origin *origin,
                          struct remote_answer *answer) {
   size_t count = 0;
-  const struct scenario_file *file = scenario->file = server_origin_file(origin, &count);
+  const struct set_up_report report = {.prefix = "",
+                                       .warnings =
+                                           origin->attempt == NULL ? &answer->line.output : NULL,
+                                       .record = &answer->line.typed.gaps};
+  scenario->file = server_origin_file(origin, &count);
   for (size_t i = 0; i < count; i++) {
-    const struct scenario_command *command = &file->commands[i];
-    text_clear(&scenario->output);
-    scenario->course = (struct scenario_course){line_of_file, file, i, NULL};
-    scenario->issued = false;
-    scenario->started_at = scenario->world == NULL ? 0 : world_now(scenario->world);
-    if (!scenario_execute(scenario, command->text) || scenario->stopped) {
+    if (!set_up_run_line(scenario, i) || scenario->stopped) {
       answer->command = (uint32_t)i + 1;
       return scenario->stopped
                  ? scenario_bad(scenario, 0, "the scenario takes more than %d seconds to load",
                                 SERVER_BUSY_SECONDS_MAX)
                  : false;
     }
-    const char *output = text_get(&scenario->output);
-    if ((scenario->refused || scenario->failed) && origin->attempt == NULL &&
-        strcmp(output, command->expected) != 0)
-      text_format(&answer->line.output, "%s: %.*s\n", command->text, (int)strcspn(output, "\n"),
-                  output);
+    set_up_judge_line(scenario, &scenario->file->commands[i], &report);
   }
   return scenario_need_world(scenario);
 }

@@ -50,7 +50,7 @@ static struct begun begin(void) {
   char error[256] = "";
   cr_assert(scenario_file_take("two.scn", two_nodes, strlen(two_nodes), &begun.file, error,
                                sizeof error));
-  begun.cluster = explored_scenario_cluster("two.scn", &begun.file, error, sizeof error);
+  begun.cluster = explored_scenario_cluster("two.scn", &begun.file, NULL, error, sizeof error);
   cr_assert(begun.cluster != NULL, "%s", error);
   cr_assert(explored_events_list(begun.cluster, happenings_usual(begun.cluster), &begun.events));
   return begun;

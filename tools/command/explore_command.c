@@ -52,6 +52,7 @@ static const struct command_option explore_option_table[] = {
 
 static int find_beginning(struct exploration *explored) {
   char error[EXPLORE_ERROR_SIZE];
+  struct text warnings = {0};
   if (explored->path == NULL)
     return complain("explore: expected a scenario");
   if (explored->replay != NULL && explored->words != NULL)
@@ -60,7 +61,9 @@ static int find_beginning(struct exploration *explored) {
     return complain("%s", error);
   tell_assumed_defaults(explored->path, &explored->file);
   explored->cluster =
-      explored_scenario_cluster(explored->path, &explored->file, error, sizeof error);
+      explored_scenario_cluster(explored->path, &explored->file, &warnings, error, sizeof error);
+  print_text(stderr, text_get(&warnings));
+  text_free(&warnings);
   if (explored->cluster == NULL)
     return complain("%s", error);
   explored->which =

@@ -58,7 +58,8 @@ static void add_entry(struct gap_record *record, const struct gap *gap) {
 }
 
 static void add(struct gap_record *record, const struct gap *gap) {
-  bool is_error = strcmp(gap->kind, GAP_DISPLAYED_ERROR) == 0;
+  bool is_error =
+      strcmp(gap->kind, GAP_DISPLAYED_ERROR) == 0 || strcmp(gap->kind, GAP_FAILED_SET_UP) == 0;
   struct gap_record **part = is_error ? &record->errors : &record->stand_ins;
   if (!is_error && strcmp(gap->kind, GAP_STAND_IN) != 0 &&
       strcmp(gap->kind, GAP_USED_STAND_IN) != 0)

@@ -23,12 +23,17 @@ struct gap {
  */
 #define GAP_DISPLAYED_ERROR "displayed error"
 
+/* Nor is a failed line of a set-up (set_up.h). The entry's name is the line's output. A name cannot
+ * contain a line feed, so each line of that output ends with U+2028. */
+#define GAP_FAILED_SET_UP  "failed set-up"
+#define GAP_LINE_SEPARATOR "\xE2\x80\xA8"
+
 struct gap_record {
   struct gap *gaps; /* in the order in which they were first met */
   size_t count;
   uint64_t unlisted;            /* uses that found no room */
   struct gap_record *stand_ins; /* the entries about stand-ins, or NULL */
-  struct gap_record *errors;    /* the displayed errors, or NULL */
+  struct gap_record *errors;    /* displayed errors and failed set-up lines, or NULL */
   bool has_migration_code;      /* no gap: a VM migration code was sent after level 2008 R2 */
 };
 

@@ -4,6 +4,7 @@
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/session_file.h"
+#include "sim/scenario/set_up.h"
 #include "sim/text/json_writer.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/common/saved_scenario.h"
@@ -76,9 +77,10 @@ static bool try_command(struct session *session, const char *path, const struct 
   path = command->path != NULL ? command->path : path;
   if (!answer.ok)
     snprintf(error, LAB_ERROR_SIZE, "%s:%zu: %s", path, command->line, answer.error);
-  else if (answer.refused && command->expected[0] == '\0') /* probably a mistyped name */
-    print_format(stderr, "wsfcsim: %s:%zu: warning: the cluster refuses this command:\n%s", path,
-                 command->line, answer.output);
+  else if (set_up_line_has_failed(session_scenario(session), command))
+    print_format(stderr, "wsfcsim: %s:%zu: warning: %s:\n%s", path, command->line,
+                 answer.failed ? "this line does not hold" : "the cluster refuses this command",
+                 answer.output);
   return answer.ok;
 }
 
