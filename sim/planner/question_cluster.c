@@ -256,9 +256,12 @@ static bool build(struct question_cluster *cluster) {
   struct study layout;
   struct text probe = {0};
   char error[ERROR_SIZE];
+  const struct set_up_report report = {NULL, "warning: ", &cluster->notes, &cluster->failed_lines};
   text_format(&probe, "%s\nhorizon 1h\n", text_get(&cluster->commands));
-  bool ok = study_take("the question", &probe, &layout, error, sizeof error) &&
-            arm_world_common(&layout, &cluster->world, error, sizeof error);
+  bool ok =
+      study_take("the question", &probe, &layout, error, sizeof error) &&
+      arm_world_common_checked(&layout, &cluster->world,
+                               &(struct trial_problems){.set_up = &report}, error, sizeof error);
   cluster->question.performance_stated = ok && states_performance(&layout);
   const struct assumed_defaults *assumed = ok ? assumed_defaults_of(&layout.file) : NULL;
   if (assumed != NULL)
@@ -461,6 +464,7 @@ void question_cluster_free(struct question_cluster *cluster) {
   text_free(&cluster->tables);
   text_free(&cluster->not_working);
   text_free(&cluster->notes);
+  text_free(&cluster->failed_lines);
   string_list_free(&cluster->clusters);
   text_free(&cluster->error);
   world_destroy(cluster->world);

@@ -29,6 +29,7 @@ struct question_cluster {
   struct waiting_vms waiting;
   bool has_changed_hosts;      /* `world` has the hosts of --hosts already */
   struct text notes;           /* how the inventory files were interpreted, one note per line */
+  struct text failed_lines;    /* of the scenario; see set_up_report.record */
   struct string_list clusters; /* see struct estate */
   bool has_more_clusters, name_is_repeated;
   struct text tables; /* see struct estate */

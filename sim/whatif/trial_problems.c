@@ -17,10 +17,12 @@ void trial_problems_of_line(struct trial_problems *problems, const struct study 
   const struct scenario_command *command = &study->file.commands[scenario->current];
   const char *output = text_get(&scenario->output);
   bool is_unexpected =
-      study->question == STUDY_NO_QUESTION && strcmp(output, command->expected) != 0;
+      study->question == STUDY_NO_QUESTION && set_up_line_has_failed(scenario, command);
   bool failed = scenario->failed && is_unexpected;
   bool refused = scenario->refused || (scenario->error_status != WIN32_SUCCESS && is_unexpected);
   struct text sentence = {0};
+  if (problems->set_up != NULL)
+    set_up_judge_line(scenario, command, problems->set_up);
   problems->refused += refused;
   problems->checks_failed += failed;
   if (problems->sentences == NULL || (!refused && !failed))

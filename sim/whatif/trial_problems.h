@@ -2,7 +2,7 @@
 #define SIM_WHATIF_TRIAL_PROBLEMS_H
 /* Finds what did not go as a study says: refused lines, failed checks, and faults that never came.
  */
-#include "sim/scenario/language/scenario_state.h"
+#include "sim/scenario/set_up.h"
 #include "sim/text/string_list.h"
 #include "sim/whatif/study.h"
 
@@ -10,7 +10,8 @@
 
 struct trial_problems {
   uint64_t refused, checks_failed, faults_unmet;
-  struct string_list *sentences; /* optional; it gets one for each problem */
+  struct string_list *sentences;      /* optional; it gets one for each problem */
+  const struct set_up_report *set_up; /* optional; for the scenario that a question is about */
 };
 
 /* Call this after a command of the study has run.  `errors` are those that it has printed. */

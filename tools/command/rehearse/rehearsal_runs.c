@@ -380,6 +380,7 @@ static int conclude_rehearsal(struct rehearsal *rehearsal, int result) {
   struct gap_options gaps = settings->gaps;
   gaps.not_found = &rehearsal->not_found;
   gaps.failures = &gap_failures;
+  gap_record_read(&rehearsal->gaps, text_get(&rehearsal->cluster->failed_lines));
   if (result == EXIT_STOPPED)
     (void)complain("rehearse: interrupted");
   else
