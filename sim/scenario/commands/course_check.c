@@ -1,6 +1,7 @@
 #include "sim/scenario/commands/course_check.h"
 #include "model/machines/guest_boot.h"
 #include "model/machines/virtual_machine.h"
+#include "model/state/corrected_rule.h"
 #include "model/state/object_name.h"
 #include "model/state/release_defaults.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
@@ -28,18 +29,6 @@ static bool fits_pattern(const char *value, const char *text) {
 
 static bool has_checked_value(const struct property_reading *reading) {
   return property_reading_matches(reading, fits_pattern);
-}
-
-bool check_object_exists(const struct cluster *cluster, enum object_kind kind, uint32_t index,
-                         uint32_t uses) {
-  return index < cluster->count[kind] && cluster_uses(cluster, kind, index) == uses &&
-         !cluster_is_deleted(cluster, kind, index);
-}
-
-bool check_selects(const struct cluster *cluster, enum object_kind kind, uint32_t index,
-                   const char *pattern) {
-  return !cluster_is_deleted(cluster, kind, index) &&
-         name_pattern_matches(pattern, cluster_name(cluster, kind, index));
 }
 
 static bool is_pattern(const struct scenario *scenario, enum object_kind kind,
@@ -83,17 +72,20 @@ bool check_parse_reading(struct scenario *scenario, const struct words *words,
   return ok;
 }
 
-bool check_finds_value(struct property_reading *reading, bool negated) {
+/* `present` is that of past_names.h. */
+static bool finds_value(struct property_reading *reading, bool negated,
+                        const struct cluster *present) {
   const struct world *world = reading->scenario->world;
   if (world == NULL)
     return has_checked_value(reading) != negated;
   const struct cluster *cluster = world_view(world, 0);
-  if (!name_pattern_is(reading->name) ||
-      cluster_find(cluster, reading->kind, reading->name) != CLUSTER_NONE)
+  if (!name_pattern_is(reading->name) || cluster_find(present != NULL ? present : cluster,
+                                                      reading->kind, reading->name) != CLUSTER_NONE)
     return reading->index != CLUSTER_NONE && has_checked_value(reading) != negated;
   bool found = false;
   for (reading->index = 0; reading->index < cluster->count[reading->kind]; reading->index++) {
-    if (!check_selects(cluster, reading->kind, reading->index, reading->name))
+    if (cluster_is_deleted(cluster, reading->kind, reading->index) ||
+        !past_names_match(present, cluster, reading->kind, reading->index, reading->name))
       continue;
     found = has_checked_value(reading) != negated;
     if (!found) {
@@ -104,16 +96,21 @@ bool check_finds_value(struct property_reading *reading, bool negated) {
   return found;
 }
 
+bool check_finds_value(struct property_reading *reading, bool negated) {
+  return finds_value(reading, negated, NULL);
+}
+
 /* --- a property takes a value --- */
 
 /* Follows a renamed object, which could otherwise do unseen what the check forbids.  Work of 0.2.0
  * keeps the grades of that release, which did not. */
 static uint32_t find_object(struct followed_name *named, const struct cluster *cluster,
                             enum object_kind kind, const char *name) {
-  uint32_t index = cluster_find(cluster, kind, name);
+  uint32_t index = past_names_find(named->present, cluster, kind, name);
   if (index != CLUSTER_NONE) {
-    *named = (struct followed_name){cluster->defaults != DEFAULTS_0_2, index,
-                                    cluster_uses(cluster, kind, index)};
+    named->found = cluster->defaults != DEFAULTS_0_2;
+    named->index = index;
+    named->uses = cluster_uses(cluster, kind, index);
     return index;
   }
   return named->found && check_object_exists(cluster, kind, named->index, named->uses)
@@ -324,8 +321,8 @@ static bool meets_conditions(const struct course_sight *sight, struct scenario *
   for (size_t i = 0; i < sight->condition_count; i++) {
     struct property_reading now = sight->conditions[i].reading;
     now.scenario = past;
-    now.index = cluster_find(world_view(past->world, 0), now.kind, now.name);
-    if (check_finds_value(&now, false) == sight->conditions[i].is_unless)
+    now.index = past_names_find(sight->present, world_view(past->world, 0), now.kind, now.name);
+    if (finds_value(&now, false, sight->present) == sight->conditions[i].is_unless)
       return false;
   }
   return true;
@@ -767,6 +764,11 @@ static void watch_from_start(struct course_sight *sight, const struct world *wor
   sight->guests.from_start = true;
   if (sight->guests.is_pattern)
     select_guests(sight, world);
+  if (!rule_is_corrected(world_view(world, 0), RULE_LOST_MIGRATIONS))
+    return;
+  sight->present = sight->guests.named.present = world_view(world, 0);
+  sight->event.value.named.present = sight->event.deed.present = sight->present;
+  sight->other.value.named.present = sight->other.deed.present = sight->present;
 }
 
 bool course_check(struct scenario *scenario, const struct words *words) {

@@ -5,6 +5,7 @@
  */
 #include "sim/scenario/commands/course.h"
 #include "sim/scenario/commands/deed_check.h"
+#include "sim/scenario/commands/past_names.h"
 #include "sim/scenario/reading/property_reading.h"
 
 /* A sight has a fixed size, so that undo can copy it. */
@@ -24,6 +25,7 @@ struct watched_guest {
 struct followed_name {
   bool found;
   uint32_t index, uses;
+  const struct cluster *present; /* see past_names.h */
 };
 
 /* When a property of one object, or of those that a pattern selected at the task, takes a value. */
@@ -63,7 +65,8 @@ struct course_sight {
   struct event_sight event; /* ever, never, for and held */
   enum check_order order;   /* ever, never and held: `after` or `before`, and its event */
   struct event_sight other;
-  size_t condition_count; /* ever, never and held */
+  const struct cluster *present; /* for the conditions; see past_names.h */
+  size_t condition_count;        /* ever, never and held */
   struct check_condition {
     bool is_unless;
     struct property_reading reading;
@@ -94,14 +97,6 @@ bool check_parse_reading(struct scenario *scenario, const struct words *words,
  * `negated`, whether it has another one.  If the name is a pattern, that must hold for each object
  * that matches now, and `reading` receives the first one for which it does not. */
 bool check_finds_value(struct property_reading *reading, bool negated);
-
-/* Whether the object that had this index and this cluster_uses() has not been deleted since. */
-bool check_object_exists(const struct cluster *cluster, enum object_kind kind, uint32_t index,
-                         uint32_t uses);
-
-/* Whether the object exists, and its name matches the pattern. */
-bool check_selects(const struct cluster *cluster, enum object_kind kind, uint32_t index,
-                   const char *pattern);
 
 /* Whether a check command is a history check. */
 bool is_course_check(const struct words *words);

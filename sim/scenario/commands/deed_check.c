@@ -1,6 +1,7 @@
 #include "sim/scenario/commands/deed_check.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/commands/check_sentence.h"
+#include "sim/scenario/commands/past_names.h"
 #include "sim/scenario/reading/property_reading.h"
 #include <stdio.h>
 #include <string.h>
@@ -27,7 +28,7 @@ static uint32_t names_of(const struct deed_sight *sight, const struct cluster *c
   char name[NAME_BYTES_MAX];
   uint32_t names = 0;
   for (size_t i = 0; name_at(&sight->names, i, name); i++)
-    if (name_pattern_matches(name, cluster_name(cluster, sight->kind, index)))
+    if (past_names_match(sight->present, cluster, sight->kind, index, name))
       names |= UINT32_C(1) << i;
   for (size_t i = 0; i < sight->followed_count; i++)
     if (sight->followed[i].index == index &&

@@ -13,6 +13,7 @@ struct deed_sight {
   enum object_kind kind;
   struct word names; /* a list with commas, unless it is quoted */
   const char *property;
+  const struct cluster *present; /* see past_names.h */
   bool forbidden, begun;
   uint32_t known, done;       /* a bit for each name: an object had it; the deed was done to one */
   uint64_t validations;       /* when they were last looked at */
