@@ -4,6 +4,7 @@
 #include "sim/library/library_cluster.h"
 #include "sim/library/library_gaps.h"
 #include "sim/library/library_server.h"
+#include "sim/library/program_threads.h"
 #include "sim/scenario/language/words.h"
 
 /* "lab FILE" replaces the cluster, so it is opened before the line runs. */
@@ -41,6 +42,7 @@ uint32_t program_line_run(const char *line, const struct line_watcher *watcher,
     library_server_command(line, watcher, answer);
   else
     status = run_in_process(line, watcher, answer);
+  program_threads_note_call();
   library_gaps_of_lines(text_get(&answer->line.typed.gaps));
   if ((answer->flags & ANSWER_NO_WITNESS) != 0)
     library_tell(QUORUM_WITHOUT_WITNESS);

@@ -100,7 +100,7 @@ WSFCSIM_CLOCK=virtual "$build/tests/never_sleeps" >calls
 for run in 1 2 3; do expect 0 '' cmp calls calls$run; done
 # A listening thread that runs the clock ahead of another one gets one warning, also as a server's client.
 count_warnings() { "$@" 2>&1 >/dev/null | grep -c WSFCSIM_CLOCK=real || true; }
-for threads in alone:0 joined:0 infinite:1 timed:1; do
+for threads in alone:0 joined:0 infinite:1 timed:1 lines:1; do
   expect 0 '' "$build/tests/listening_threads" "${threads%:*}"
   expect 0 "^${threads#*:}\$" count_warnings "$build/tests/listening_threads" "${threads%:*}"
   expect 0 "^${threads#*:}\$" count_warnings "$wsfcsim" serve -- "$build/tests/listening_threads" "${threads%:*}"

@@ -1,11 +1,13 @@
 /* Follows a live migration on a port, in one of several arrangements of threads.
- * Usage: listening_threads alone | joined | infinite | timed */
+ * Usage: listening_threads alone | joined | infinite | timed | lines */
 #include <clusapi.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdbool.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
+#include <wsfcsim.h>
 
 static HRESOURCE vm;
 static HCHANGE port;
@@ -50,6 +52,15 @@ static void poll_beside_listener(void) {
   CloseClusterNotifyPort(port);
 }
 
+/* The listener still waits when the program ends, so this thread makes no call of ClusAPI. */
+static int check_beside_listener(void) {
+  do
+    nanosleep(&(struct timespec){.tv_nsec = 20000000}, NULL);
+  while (!has_heard || WsfcsimRun("check role SQL01 OwnerNode NODE2") != 0);
+  nanosleep(&(struct timespec){.tv_nsec = 100000000}, NULL);
+  return (int)WsfcsimRun("check role SQL01 OwnerNode NODE2");
+}
+
 int main(int argc, char **argv) {
   HCLUSTER cluster = OpenCluster(NULL);
   pthread_t thread;
@@ -65,6 +76,8 @@ int main(int argc, char **argv) {
   } else {
     if (pthread_create(&thread, NULL, is_joined ? await_arrival : listen_until_closed, NULL) != 0)
       return 2;
+    if (strcmp(argv[1], "lines") == 0)
+      _Exit(check_beside_listener());
     if (!is_joined)
       poll_beside_listener();
     pthread_join(thread, NULL);
