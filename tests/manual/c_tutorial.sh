@@ -20,3 +20,26 @@ cp -r "$project" ../job && cd ../job
 sed -n 's/^ *- run: \(c.*\)/\1/p' .github/workflows/test.yml >../job.sh
 sh -e ../job.sh >../job.log 2>&1 || { cat ../job.log && exit 1; }
 grep '100% tests passed' ../job.log
+
+# Before Windows Server 2016, the VM of a lost source restarts on the destination while its role is Pending.
+for level in 2012 '2012 R2'; do
+  for phase in setup 'copying memory' blackout finishing; do
+    printf '%s\n' "level $level" 'include no-codes.scn' 'Set-ClusterOwnerNode -Group SQL01 -Owners NODE1,NODE2' \
+      "fault host NODE1 crash when SQL01 enters $phase" >lost.scn
+    WSFCSIM_SCENARIO=lost.scn build/migrate SQL01 NODE2 >../lost.log 2>&1 || true
+    [ "$phase" = finishing ] && wanted='SQL01 is on NODE2' || wanted='not migrated: error 995'
+    grep "$wanted" ../lost.log || { echo "level $level, $phase:" && cat ../lost.log && exit 1; }
+  done
+done
+
+# Criterion passes a test that meets a gap, but the project does not.
+cat >>migrate_test.c <<'END'
+Test(strict, meets_a_gap) {
+  char answer[64];
+  DWORD size = 0;
+  (void)ClusterControl(OpenCluster(NULL), NULL, CLUSCTL_CLUSTER_GET_CLUSDB_TIMESTAMP, NULL, 0, answer, sizeof answer, &size);
+}
+END
+cmake --build build --target migrate_test >../gap.log
+! ctest --test-dir build -R '^migrate_test$' >../gap.log 2>&1 || { echo 'a test with a gap has passed' && exit 1; }
+grep 'Regex=.*strict mode fails' ../gap.log

@@ -120,8 +120,11 @@ static DWORD read_role_is_moving(const struct vm *vm, bool *is_moving) {
     return status;
   CLUSTER_GROUP_STATE state = GetClusterGroupState(vm->role, NULL, NULL);
   bool is_queued = (bits & CLUSGRP_STATUS_WAITING_IN_QUEUE_FOR_MOVE) != 0;
-  /* If its node is lost, the role stays Pending until it fails over.  That is no migration. */
-  bool is_lost = (bits & CLUSGRP_STATUS_UNMONITORED) != 0;
+  /* If its node is lost, the role is also Pending while it fails over, perhaps to the destination.
+   * But the VM has then left Online, which a live migration does only in MigrationState Move. */
+  bool runs =
+      GetClusterResourceState(vm->resource, NULL, NULL, NULL, NULL) == ClusterResourceOnline;
+  bool is_lost = !runs || (bits & CLUSGRP_STATUS_UNMONITORED) != 0;
   *is_moving = (is_queued || state == ClusterGroupPending) && !is_lost;
   return state != ClusterGroupStateUnknown ? ERROR_SUCCESS : GetLastError();
 }
