@@ -216,12 +216,21 @@ void gap_summary_print(const struct gap_policy *policy, const struct gap_record 
   print_options(policy, record);
 }
 
+/* The PowerShell modules open their cluster at their import, where they show no warning. */
+static void warn_of_set_up(const struct gap_record *errors) {
+  for (const struct gap *line = errors->gaps; line < errors->gaps + errors->count; line++)
+    if (strcmp(line->kind, GAP_FAILED_SET_UP) == 0)
+      fprintf(stderr, "wsfcsim: warning: this line of the set-up has failed: %s\n", line->place);
+}
+
 void gap_summary_print_as_client(const struct gap_policy *policy, const struct gap_record *record) {
   const char *server = environment_value("WSFCSIM_SERVER"),
              *reporter = environment_value(GAP_SERVER_VARIABLE);
   struct gap room;
   const struct gap *gap = failing_gap(policy, record, &room);
   if (server == NULL || reporter == NULL || strcmp(server, reporter) != 0) {
+    if (!policy->strict && record->errors != NULL)
+      warn_of_set_up(record->errors);
     gap_summary_print(policy, record);
     return;
   }
