@@ -43,7 +43,7 @@ function(windows_named_library target name folder)
 endfunction()
 
 set(clusapi_names WsfcsimVersion WsfcsimStart WsfcsimComputerName WsfcsimCommand WsfcsimOpen WsfcsimFree
-  WsfcsimWriteValidationReport WsfcsimIsAttached WsfcsimDriveClock WsfcsimGaps WsfcsimNoteGap
+  WsfcsimWriteValidationReport WsfcsimIsAttached WsfcsimDriveClock WsfcsimActForModules WsfcsimGaps WsfcsimNoteGap
   WsfcsimFindPlacesWith WsfcsimJudgeGapsBy WsfcsimObserveCalls WsfcsimCommandEx WsfcsimRefusesProgram
   WsfcsimRun WsfcsimReason WsfcsimCreateEventPort)
 set(resutils_names "")

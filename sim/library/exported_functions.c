@@ -48,6 +48,7 @@ static const DWORD dwControlCode = 0;
     uint32_t status = library_enter();                                                             \
     if (status != WIN32_SUCCESS)                                                                   \
       return FAILED_##failure(result, status);                                                     \
+    library_note_call();                                                                           \
     result answer = library_table()->name arguments;                                               \
     if (simulated_clusapi_mixed_handles())                                                         \
       library_warn_of_mixed_handles(#name);                                                        \

@@ -9,8 +9,10 @@
 #include "sim/library/process_forks.h"
 #include "sim/library/program_threads.h"
 #include "sim/library/slept_time.h"
+#include "sim/remote/remote_clusapi.h"
 #include "sim/requests/world_history.h"
 #include "sim/requests/world_steps.h"
+#include "sim/scenario/commands/course.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/scenario_gaps.h"
 #include "sim/scenario/language/scenario_host.h"
@@ -365,6 +367,11 @@ uint32_t library_enter_to_close(void) {
   return enter(true);
 }
 
+void library_note_call(void) {
+  if (world_history_is_unwatched(library.cluster.world) && remote_clusapi_modules_flag() == 0)
+    world_history_set_unwatched(library.cluster.world, false);
+}
+
 /* What has happened is kept, or else it has not happened: why not. */
 static uint32_t keep(void) {
   struct world *world = library.cluster.world;
@@ -469,6 +476,8 @@ void library_command(const char *text, const struct line_watcher *watcher,
   const struct scenario_host host = {
       .context = &line, .wait = wait_and_call_back, .progress = line.progress, .is_local = true};
   bool is_watched = watcher != NULL && scenario_line_effect(text) == LINE_CHANGES;
+  if (remote_clusapi_modules_flag() == 0)
+    course_note_line(library.cluster.world, text);
   watched_lab_line(library.cluster.lab, library.cluster.world, text, is_watched ? &host : NULL,
                    answer);
   if (line.why_stopped != NULL)

@@ -23,6 +23,9 @@ uint32_t library_enter(void);
 /* The same before a call that closes a handle: it comes in while the database refuses, too. */
 uint32_t library_enter_to_close(void);
 
+/* During a call of ClusAPI.  See world_history_set_unwatched(). */
+void library_note_call(void);
+
 /* After a call: what it changed is in the database, and who waits looks again.  Returns 0; or why
  * it could not be kept: then the call has done nothing, and must say so. */
 uint32_t library_leave(void);

@@ -61,7 +61,8 @@ void library_server_command(const char *line, const struct line_watcher *watcher
   struct words words;
   *answer = (struct remote_answer){0};
   if (!words_begin(line, "lab", &words)) {
-    remote_request_watched(REQUEST_LINE, REQUEST_PROGRAM, line, watcher, answer);
+    remote_request_watched(REQUEST_LINE, REQUEST_PROGRAM | remote_clusapi_modules_flag(), line,
+                           watcher, answer);
     return;
   }
   struct lab *lab = words.count == 2 ? lab_read(words.word[1].text, error) : NULL;

@@ -137,6 +137,12 @@ void WINAPI WsfcsimDriveClock(BOOL drives) {
   remote_clusapi_drive(drives != 0);
 }
 
+/* Only for the PowerShell modules. */
+BOOL WINAPI WsfcsimActForModules(BOOL acts);
+BOOL WINAPI WsfcsimActForModules(BOOL acts) {
+  return remote_clusapi_act_for_modules(acts != 0);
+}
+
 void WINAPI WsfcsimFree(char *answer) {
   free(answer);
 }

@@ -161,7 +161,7 @@ static bool is_repeated_note(const char *lines) {
 
 static uint64_t forward(enum remote_function_id id, const union remote_value *values) {
   struct call call = {.function = remote_function(id), .values = values};
-  exchange(&call, (thread_drives ? REQUEST_DRIVES : 0) |
+  exchange(&call, (thread_drives ? REQUEST_DRIVES : 0) | remote_clusapi_modules_flag() |
                       (has_several_callers() ? REQUEST_BESIDE_THREADS : 0));
   update_first_handle(&call);
   if ((call.outcome.flags & ANSWER_JUMPED) != 0 && listener->note_jump != NULL)
@@ -234,6 +234,18 @@ const struct clusapi_table *remote_clusapi_table(const struct remote_listener *g
 
 void remote_clusapi_drive(bool drives) {
   thread_drives = drives;
+}
+
+static _Thread_local bool acts_for_modules;
+
+bool remote_clusapi_act_for_modules(bool acts) {
+  bool before = acts_for_modules;
+  acts_for_modules = acts;
+  return before;
+}
+
+uint32_t remote_clusapi_modules_flag(void) {
+  return acts_for_modules ? REQUEST_OF_MODULES : 0;
 }
 
 void remote_clusapi_forked(void) {

@@ -17,6 +17,11 @@ const struct clusapi_table *remote_clusapi_table(const struct remote_listener *l
 /* While set, this thread's waits on ports make the clock jump, as a command's own wait does. */
 void remote_clusapi_drive(bool drives);
 
+/* While set, this thread's calls and lines are those with which the PowerShell modules prepare a
+ * session.  They leave a world unwatched (world_history.h).  Returns the earlier setting. */
+bool remote_clusapi_act_for_modules(bool acts);
+uint32_t remote_clusapi_modules_flag(void); /* REQUEST_OF_MODULES, or 0 */
+
 /* For pthread_atfork(), with remote_lock() and remote_unlock(). */
 void remote_clusapi_forked(void);
 

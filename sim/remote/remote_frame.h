@@ -57,6 +57,7 @@ enum {
   REQUEST_WATCHED = 256,         /* see FRAME_PROGRESS */
   REQUEST_HOSTS_FOLLOW = 512,    /* see scenario_host.hosts_follow */
   REQUEST_BESIDE_THREADS = 1024, /* more than one thread of the client has made calls */
+  REQUEST_OF_MODULES = 2048,     /* see remote_clusapi_act_for_modules() */
 };
 
 /* Flags of an answer. */

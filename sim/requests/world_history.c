@@ -262,6 +262,14 @@ bool world_has_history(const struct world *world) {
   return world->history != NULL;
 }
 
+void world_history_set_unwatched(struct world *world, bool is_unwatched) {
+  world->is_unwatched = is_unwatched;
+}
+
+bool world_history_is_unwatched(const struct world *world) {
+  return world->is_unwatched;
+}
+
 /* --- going back --- */
 
 /* Returns false if the world takes another course than it did the first time.  That is possible

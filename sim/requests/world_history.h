@@ -48,6 +48,11 @@ bool world_history_mark(struct world *world, size_t position);
  * and the history has ended. */
 size_t world_history_go_back(struct world *world, size_t position);
 
+/* A world is unwatched from the opening of an existing database until the first ClusAPI call, or
+ * the first line that is no check.  A check of its history would hold without evidence. */
+void world_history_set_unwatched(struct world *world, bool is_unwatched);
+bool world_history_is_unwatched(const struct world *world);
+
 /* True while world_history_go_back() replays.  A watcher that counts something outside the world
  * and its companion has seen these steps before. */
 bool world_history_replays(const struct world *world);

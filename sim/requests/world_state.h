@@ -24,6 +24,7 @@ struct world {
   bool muted;                        /* see world_mute() */
   uint64_t new_values;               /* see world_apply_request() */
   struct world_history *history;     /* NULL: no change can be taken back */
+  bool is_unwatched;                 /* see world_history_set_unwatched() */
   struct difference_set differences; /* met, and not taken yet */
   uint64_t overdue_moves;            /* see placement_differences_of_sites() */
 };

@@ -1,5 +1,6 @@
 #include "sim/scenario/session.h"
 #include "sim/requests/world_history.h"
+#include "sim/scenario/commands/course.h"
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/chosen_defaults.h"
@@ -102,6 +103,7 @@ static bool open_database(struct session *session, char *error, size_t room) {
   if (scenario->world == NULL)
     return true;
   scenario_adopt(scenario, world);
+  world_history_set_unwatched(world, true);
   session->base = world_copy(world);
   session->at = world_now(world);
   if (session->base == NULL)
@@ -551,6 +553,7 @@ static struct session_answer run(struct session *session, const char *line, bool
   text_clear(&scenario->output);
   scenario->refused = scenario->failed = false; /* also for a line that is not executed */
   scenario->error_status = WIN32_SUCCESS;
+  course_note_line(scenario->world, line);
   if (is_empty(line) || gap_command_run(line, &scenario->gaps, &scenario->output, typed))
     return accept(session);
   const char *objection =

@@ -5,6 +5,8 @@
 #include "sim/dashboard/dashboard.h"
 #include "sim/labs/lab_attempt.h"
 #include "sim/remote/remote_completion.h"
+#include "sim/requests/world_history.h"
+#include "sim/scenario/commands/course.h"
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/language/words.h"
@@ -253,6 +255,10 @@ void server_request(struct server *server, struct server_client *client, enum re
   assert(receiver->wait == NULL);
   receiver->reports_gaps = (flags & REQUEST_PROGRAM) != 0;
   server_tell_owner(server, client, kind == REQUEST_LINE ? text : "");
+  if (kind == REQUEST_LINE && (flags & REQUEST_OF_MODULES) == 0)
+    course_note_line(server->world, text);
+  else if (kind == REQUEST_LOAD || kind == REQUEST_LAB || kind == REQUEST_STEP)
+    world_history_set_unwatched(server->world, false);
   server_follow_wall_clock(server);
   dll_note_request(server, client, receiver);
   if (server_failure(server) != NULL) {
@@ -287,6 +293,8 @@ static bool continue_world(struct server *server, struct remote_answer *answer) 
   server->beginning = server->world != NULL ? server_snapshot_of(world_copy(server->world)) : NULL;
   if (server->beginning == NULL)
     remote_answer_fail(answer, WIN32_INVALID_DATA, "%s", error);
+  else
+    world_history_set_unwatched(server->world, path != NULL && !server->options.reads_database);
   return server->beginning != NULL;
 }
 

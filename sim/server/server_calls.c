@@ -4,6 +4,7 @@
 #include "sim/clusapi/notify_ports.h"
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/requests/world_differences.h"
+#include "sim/requests/world_history.h"
 #include "sim/scenario/language/scenario_gaps.h"
 #include "sim/server/dll_state.h"
 #include "sim/server/recorded_call.h"
@@ -248,6 +249,8 @@ bool server_call(struct server *server, struct server_client *client, struct fra
       .end = end_wait};
   call->control = (struct dll_control){.server = server, .wait = &call->wait};
   server_tell_owner(server, client, "");
+  if ((flags & REQUEST_OF_MODULES) == 0)
+    world_history_set_unwatched(server->world, false);
   server_follow_wall_clock(server);
   dll_note_request(server, client, receiver);
   if (server_failure(server) != NULL || (lease != 0 && lease != client->lease))

@@ -47,10 +47,21 @@ static bool writes_logs(const char *line) {
   return false;
 }
 
+static bool only_looks(const char *line) {
+  struct words words;
+  const char *first = line + strspn(line, " \t\r\n");
+  return *first == '\0' || *first == '#' || words_begin(line, "check", &words);
+}
+
+void course_note_line(struct world *world, const char *line) {
+  if (world != NULL && world_history_is_unwatched(world) && !only_looks(line))
+    world_history_set_unwatched(world, false);
+}
+
 static bool play_line(struct play *play, const char *line, uint64_t *began) {
   struct scenario *past = play->past;
   struct words words;
-  if (words_begin(line, "check", &words) || line[strspn(line, " \t")] == '#')
+  if (only_looks(line))
     return true;
   bool is_task = words_begin(line, "task", &words);
   bool is_text = lab_line_is_text(line);
@@ -154,6 +165,10 @@ bool course_watch(struct scenario *scenario, const struct course_watch *watch, u
   struct play play = {.watch = watch, .begun = !course_has_task(scenario)};
   if (!scenario_need_world(scenario))
     return false;
+  if (world_history_is_unwatched(scenario->world))
+    return scenario_bad(scenario, 1,
+                        "nothing has run since the database was opened, so this check has no "
+                        "history; the views v_outage and v_change have the earlier one");
   return scenario->course.line != NULL
              ? repeat(scenario, &play, &alone, scenario->course.count, lasted)
              : repeat_history(scenario, &play, lasted);

@@ -16,6 +16,9 @@ struct course_watch {
   void (*on_report)(void *context, struct scenario *past);
 };
 
+/* Call this before a line of the user runs. See world_history_set_unwatched(). */
+void course_note_line(struct world *world, const char *line);
+
 bool course_has_task(const struct scenario *scenario);
 
 /* `lasted` is the time since the task or the start.  Returns false with an error on failure. */

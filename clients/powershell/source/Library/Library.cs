@@ -249,6 +249,7 @@ namespace Wsfcsim
                 _early = null;
                 if (_open)
                     return;
+                using var own = new OwnRequests();
                 if (ClusApi.WsfcsimIsAttached() || Variable("WSFCSIM_SERVER") != null)
                 {
                     Attach();
