@@ -47,6 +47,67 @@ Describe 'Assertions' {
         Assert-Wsfcsim await group web OwnerNode B within 1min
     }
 
+    It 'take a list without quotes in <_>' -ForEach 'Assert-Wsfcsim', 'Invoke-Wsfcsim' {
+        & $_ host C memory=1GB
+        & $_ Add-ClusterNode C
+        & $_ Suspend-ClusterNode -Name A,C
+        & $_ fault partition A,B C cut
+        & $_ advance 1d
+        Assert-Wsfcsim check ever paused node A,C
+        Assert-Wsfcsim check node C State Down
+    }
+
+    It 'run the lines of an array that has a comment: <Lines>' -ForEach @(
+        @{ Lines = "# The VM's owner", 'check group web OwnerNode B' }
+        @{ Lines = '', '#owner', '', 'check node A State Up', 'check group web OwnerNode B' }
+        @{ Lines = 'check resource "Virtual Machine web" State Online # it runs', 'check group web OwnerNode B' }
+    ) {
+        Set-Content $TestDrive/checks.txt $Lines
+        { Assert-Wsfcsim (Get-Content $TestDrive/checks.txt) } | Should -Throw -ErrorId 'AssertionFailed*'
+        { Assert-Wsfcsim @Lines } | Should -Throw -ErrorId 'AssertionFailed*'
+        { Invoke-Wsfcsim $Lines -ErrorAction Stop } | Should -Throw -ErrorId 'AssertionFailed*'
+        Assert-Wsfcsim ($Lines -replace 'OwnerNode B', 'OwnerNode A')
+    }
+
+    It 'throw for other arrays of lines: <Lines>' -ForEach @(
+        @{ Lines = 'check node A State Up', '', 'check group web OwnerNode B' }
+        @{ Lines = 'Get-VM', "# The VM's owner", 'check group web OwnerNode B' }
+    ) {
+        { Assert-Wsfcsim $Lines } | Should -Throw -ErrorId 'InvalidLine*'
+    }
+
+    It 'take the words of one line from an array' {
+        $words = 'Set-VM', 'web', '-Notes', 'ticket #1'
+        Assert-Wsfcsim $words
+        (Get-VM web).Notes | Should -Be 'ticket #1'
+    }
+
+    It 'refuse a check of the history until the script has used a reopened database' {
+        $null = Start-SimulatedCluster $cluster -Database $TestDrive/lab.db
+        $null = Start-SimulatedCluster -Database $TestDrive/lab.db
+        Assert-Wsfcsim check node A State Up
+        { Assert-Wsfcsim check downtime web below 1s } | Should -Throw '*v_outage*'
+        $null = Get-ClusterNode
+        Assert-Wsfcsim check downtime web below 1s
+        $null = Start-SimulatedCluster $cluster
+    }
+
+    It 'get no warning about threads beside a subscription and other runspaces' {
+        Register-CimIndicationEvent -Namespace root/MSCluster MSCluster_EventGroupStateChange -SourceIdentifier moved
+        try {
+            $output = & {
+                Assert-Wsfcsim move web node=B
+                Wait-Event moved -Timeout 60
+                1, 2 | ForEach-Object -Parallel { Import-Module Wsfcsim; Assert-Wsfcsim advance 1min }
+                Assert-Wsfcsim check role web OwnerNode B
+            } 3>&1
+        } finally {
+            Unregister-Event moved
+            Get-Event | Remove-Event
+        }
+        $output | Where-Object { $_ -is [System.Management.Automation.WarningRecord] } | Should -BeNullOrEmpty
+    }
+
     It 'leave the status of a control line to the script that uses Invoke-Wsfcsim' {
         Invoke-Wsfcsim 'move nothing' -ErrorAction Stop | Should -BeLike 'ERROR_GROUP_NOT_FOUND*'
     }
@@ -120,6 +181,13 @@ Write-Error 'the script''s own'
         $run = Invoke-Strict $Script
         $run.Code | Should -Be 0 -Because $run.Text
         [regex]::Matches($run.Text, 'note: .*MoveClusterGroupEx').Count | Should -Be $Notes -Because $run.Text
+    }
+
+    It 'fails for a failed line of the set-up, even if its warning is hidden' {
+        Set-Content $TestDrive/wrong.scn ((Get-Content $cluster) + $false_)
+        $run = Invoke-Strict "Start-SimulatedCluster $TestDrive/wrong.scn -WarningAction Ignore"
+        $run.Code | Should -Be 1
+        $run.Text | Should -Match 'line of the set-up has failed: .*wrong.scn:10'
     }
 
     It 'is not needed for Assert-Wsfcsim to end a script' {

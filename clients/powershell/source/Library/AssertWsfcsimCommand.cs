@@ -14,6 +14,7 @@ namespace Wsfcsim
         private static readonly char[] LineEnds = { '\r', '\n' };
 
         [Parameter(Mandatory = true, Position = 0, ValueFromPipeline = true, ValueFromRemainingArguments = true)]
+        [LineWords]
         public string[] Command { get; set; } = Array.Empty<string>();
 
         public AssertWsfcsimCommand() => DisplayedErrors.Watch();
@@ -37,7 +38,7 @@ namespace Wsfcsim
                 : string.Join(" ", Command.Select(word => IsUnquotedName(word) ? Lines.Quote(word) : word));
 
         private static bool IsUnquotedName(string word) =>
-            word.Length == 0 || (word.Contains(' ') && word.IndexOfAny(new[] { '"', '\'', '=' }) < 0);
+            word.Contains(' ') && word.IndexOfAny(new[] { '"', '\'', '=' }) < 0;
 
         private static Answer Ask(string line)
         {

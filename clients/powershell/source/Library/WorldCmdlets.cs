@@ -68,6 +68,7 @@ namespace Wsfcsim
 
         protected override void Run()
         {
+            using var own = new OwnRequests();
             Warn(Library.Open(Whole(Scenario), Whole(Database), Clock));
             SkippedSleep.Chosen = MyInvocation.BoundParameters.ContainsKey(nameof(SkipSleep))
                 ? SkipSleep.IsPresent
@@ -89,13 +90,20 @@ namespace Wsfcsim
     public sealed class InvokeWsfcsimCommand : WorldCmdlet
     {
         [Parameter(Mandatory = true, Position = 0, ValueFromPipeline = true, ValueFromRemainingArguments = true)]
+        [LineWords]
         public string[] Command { get; set; }
 
         public InvokeWsfcsimCommand() => DisplayedErrors.Watch();
 
         protected override void Run()
         {
-            string line = string.Join(" ", Command);
+            string text = string.Join(" ", Command);
+            foreach (string line in LineWordsAttribute.HasComment(text) ? text.Split('\n') : new[] { text })
+                RunLine(line);
+        }
+
+        private void RunLine(string line)
+        {
             Answer answer = Library.Run(line);
             HostDrives.ExportAfterLine(line);
             Warn(answer);
