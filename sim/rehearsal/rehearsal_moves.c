@@ -6,6 +6,7 @@
 #include "model/state/node_set.h"
 #include "sim/rehearsal/rehearsal_act_list.h"
 #include "sim/rehearsal/rehearsal_finding.h"
+#include "sim/requests/migration_outcome.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -35,6 +36,21 @@ bool rehearsal_is_mover(const struct rehearsal_judge *judge) {
   return healthy->moves.has_request && healthy->touched == 0;
 }
 
+static bool is_under_way(const struct cluster *cluster, uint32_t index) {
+  const struct vm *vm = cluster_vm(cluster, index);
+  if (vm_migration_active(vm->migration.phase) || vm_move_is_active(cluster, index))
+    return true;
+  if (vm->group == CLUSTER_NONE)
+    return false;
+  const struct group *group = cluster_group(cluster, vm->group);
+  return group->move_order != 0 || group->state == GROUP_PENDING;
+}
+
+static bool is_on_destination(const struct watched_move *move, const struct vm *vm) {
+  return move->destination != CLUSTER_NONE ? vm->host == move->destination
+                                           : vm->host != move->source;
+}
+
 /* --- what the command asks for --- */
 
 /* To move a VM that does not run is no migration. */
@@ -47,15 +63,22 @@ static bool hear_migration(struct rehearsal_judge *judge, const struct cluster *
   bool runs = virtual_machine_has_partition(vm->state) && vm->state != VM_PAUSED;
   if (!move->is_asked && (!runs || destination == vm->host))
     return false;
+  if (destination >= cluster->count[OBJECT_NODE])
+    destination = CLUSTER_NONE;
+  /* To send a VM back to its source after it has missed its destination is no new goal. */
+  bool has_missed = move->is_asked && !is_on_destination(move, vm) &&
+                    (move->is_stuck || !is_under_way(cluster, index));
+  if (!has_missed || destination != move->source) {
+    move->source = vm->host;
+    move->destination = destination;
+    memcpy(move->place, judge->place, sizeof judge->place);
+  }
   move->is_asked = judge->moves.has_request = true;
-  move->source = vm->host;
-  move->destination = destination < cluster->count[OBJECT_NODE] ? destination : CLUSTER_NONE;
-  memcpy(move->place, judge->place, sizeof judge->place);
   judge->moves.last_request = world_now(judge->world);
   char act[NAME_BYTES_MAX + sizeof "move of  to it"];
   (void)snprintf(act, sizeof act, "move of %s%s", cluster_name(cluster, OBJECT_VM, index),
-                 move->destination != CLUSTER_NONE ? " to it" : "");
-  rehearsal_act_list_add(judge, move->destination, act);
+                 destination != CLUSTER_NONE ? " to it" : "");
+  rehearsal_act_list_add(judge, destination, act);
   return move->is_stuck;
 }
 
@@ -106,11 +129,6 @@ bool rehearsal_moves_hear_request(struct rehearsal_judge *judge, const struct he
 
 /* --- what follows from it --- */
 
-static bool is_on_destination(const struct watched_move *move, const struct vm *vm) {
-  return move->destination != CLUSTER_NONE ? vm->host == move->destination
-                                           : vm->host != move->source;
-}
-
 static void hear_phase(struct rehearsal_judge *judge, const struct cluster *cluster,
                        const struct change *change) {
   struct watched_move *move = &judge->moves.vms[change->subject];
@@ -122,10 +140,11 @@ static void hear_phase(struct rehearsal_judge *judge, const struct cluster *clus
     move->first_copy = ++judge->moves.copies;
     move->first_source = vm->migration.source;
   }
-  if (change->after == MIGRATION_OWNED)
+  enum migration_outcome outcome = world_migration_outcome(judge->world, change->subject);
+  if (outcome == MIGRATION_OUTCOME_SUCCEEDED)
     move->is_stuck = false;
-  else if (change->after == MIGRATION_FAILURE ||
-           (change->after == MIGRATION_NONE && was_active && change->before != MIGRATION_OWNED))
+  /* To clear the phase of an earlier failure ends no migration. */
+  else if (migration_has_failed(outcome) && (was_active || change->after != MIGRATION_NONE))
     move->has_failed = move->is_stuck = true;
 }
 
@@ -133,7 +152,7 @@ static bool is_move_request(enum event_kind kind) {
   return kind == EVENT_MOVE_GROUP || kind == EVENT_MOVE_GROUP_LIVE;
 }
 
-/* After a quick migration, the guest is started again. */
+/* Gives only the time of an arrival. After a quick migration, the guest is started again. */
 static bool is_arrival(const struct change *change) {
   return (change->property == PROPERTY_MIGRATION_PHASE && change->after == MIGRATION_OWNED) ||
          (change->property == PROPERTY_VM_STATE && change->after == VM_ENABLED);
@@ -154,16 +173,6 @@ void rehearsal_moves_hear_change(struct rehearsal_judge *judge, const struct hea
            !is_move_request(step->event->kind) &&
            is_on_destination(move, cluster_vm(step->cluster, change->subject)))
     move->is_asked = false;
-}
-
-static bool is_under_way(const struct cluster *cluster, uint32_t index) {
-  const struct vm *vm = cluster_vm(cluster, index);
-  if (vm_migration_active(vm->migration.phase) || vm_move_is_active(cluster, index))
-    return true;
-  if (vm->group == CLUSTER_NONE)
-    return false;
-  const struct group *group = cluster_group(cluster, vm->group);
-  return group->move_order != 0 || group->state == GROUP_PENDING;
 }
 
 bool rehearsal_moves_are_under_way(const struct rehearsal_judge *judge) {
@@ -233,7 +242,14 @@ void rehearsal_moves_judge_success(struct rehearsal_judge *judge) {
     const char *name = cluster_name(cluster, OBJECT_VM, i);
     if (!judge->moves.vms[i].is_asked || vm->deleted)
       continue;
-    if (vm->state == VM_ENABLED && is_on_destination(&judge->moves.vms[i], vm))
+    bool has_arrived = vm->state == VM_ENABLED && is_on_destination(&judge->moves.vms[i], vm);
+    if (has_arrived && judge->moves.vms[i].is_stuck &&
+        migration_has_failed(world_migration_outcome(judge->world, i)))
+      text_format(
+          &judge->notes,
+          "The live migration of %s failed. A failover or another kind of move took it there.\n",
+          name);
+    if (has_arrived)
       string_list_add(&judge->moves.arrived, name);
     else if (judge->healthy == NULL && is_under_way(cluster, i))
       string_list_add(&judge->moves.only_started, name);
