@@ -15,6 +15,7 @@ enum script_fact {
   FACT_NO_CLUSTER, /* a name that the script asked for in vain */
   FACT_NO_HOST,
   FACT_HOST,              /* one that it asked for, in vain or not */
+  FACT_NO_VM,             /* the last that it asked for in vain; no module sends this one */
   FACT_NOT_FOUND,         /* a command that Windows does not have either */
   FACT_UNEXCUSED,         /* the same, unless --allow-gap accepts it; no module sends this one */
   FACT_REAL_CLOCK,        /* an expression that reads it */

@@ -11,9 +11,12 @@
 #include "model/resources/locked_mode.h"
 #include "model/resources/resource.h"
 #include "model/state/node_set.h"
+#include "sim/requests/missing_vm.h"
 #include "sim/requests/request_events.h"
 #include "sim/requests/world_questions.h"
 #include "sim/requests/world_state.h"
+#include <stdio.h>
+#include <string.h>
 
 uint32_t request_apply(const struct session *session, const struct event *event,
                        struct effects *effects) {
@@ -83,6 +86,16 @@ static bool is_complete(const struct cluster *cluster, enum object_kind kind) {
   return kind != OBJECT_NODE && cluster->deleted[kind] == 0;
 }
 
+char request_missing_vm[NAME_BYTES_MAX];
+
+static void note_missing_vm(enum object_kind kind, const char *name) {
+  static const char prefix[] = "Virtual Machine ";
+  bool is_of_vm = kind == OBJECT_RESOURCE && strncmp(name, prefix, strlen(prefix)) == 0;
+  if (is_of_vm || kind == OBJECT_GROUP)
+    (void)snprintf(request_missing_vm, NAME_BYTES_MAX, "%s",
+                   name + (is_of_vm ? strlen(prefix) : 0));
+}
+
 uint32_t request_open(const struct session *session, enum object_kind kind, const char *name,
                       uint32_t *index) {
   const struct cluster *cluster = world_cluster(session->world);
@@ -98,6 +111,7 @@ uint32_t request_open(const struct session *session, enum object_kind kind, cons
   if (*index != CLUSTER_NONE && is_member(cluster, kind, *index) &&
       !cluster_is_deleted(cluster, kind, *index))
     return WIN32_SUCCESS;
+  note_missing_vm(kind, name);
   return deletion_not_found(kind);
 }
 

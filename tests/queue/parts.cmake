@@ -88,6 +88,10 @@ foreach(test verdicts missing_commands)
 endforeach()
 part(rehearsal/real-minute full COST 100 PACKAGES test NEEDS build/release
   RUN sh tests/rehearsal/movers.sh ${quick}/wsfcsim ${quick}/tests/mover ${root} ${root}/build/real-minute real-minute)
+part(rehearsal/own-time full COST 30 NEEDS build/release RUN sh tests/rehearsal/own_time.sh ${quick} ${root} ${powershell} short)
+foreach(group languages hours)
+  part(rehearsal/own-time-${group} release COST 150 ${for_pester} RUN sh tests/rehearsal/own_time.sh ${quick} ${root} ${powershell} ${group})
+endforeach()
 part(pester/server-tutorial full ${for_pester} RUN sh tests/serve/tutorial.sh ${quick} ${root} ${powershell})
 part(pester/packaged release COST 500 LOCK packages NEEDS build/profiled build/powershell build/planner-page
   RUN sh tests/package/powershell_package.sh ${profiled} ${root} ${powershell})

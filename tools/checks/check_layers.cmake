@@ -90,7 +90,7 @@ set(rows
   "sim/resutils@${model},${clusapi},sim/resutils@${libc}"
   "sim/resource_host@${model},${clusapi},sim/text,sim/remote,sim/library,sim/resutils,sim/resource_host@${libc}@(uv|dlfcn|fcntl|io|unistd)\\.h"
   "sim/win32@${clusapi},sim/win32@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
-  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,${console},sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/server,sim/http,sim/winrm,sim/verify,${whatif},sim/planner,sim/rehearsal,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|sys/resource|sys/stat|sys/prctl|sys/wait|sys/socket|sys/un|ftw|dirent)\\.h"
+  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,${console},sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/server,sim/http,sim/winrm,sim/verify,${whatif},sim/planner,sim/rehearsal,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|semaphore|linux/futex|sys/mman|sys/syscall|sys/uio|sys/resource|sys/stat|sys/prctl|sys/wait|sys/socket|sys/un|ftw|dirent)\\.h"
   "tools/page_grader@sim/text,sim/browser,sim/browser/wasm,sim/browser/planner,tools/command/lab@${libc}"
   "tests@${model},sim/browser,sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,${console},sim/tables,sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/server,sim/http,sim/winrm,${whatif},sim/planner,sim/rehearsal,sim/resutils,sim/resource_host,sim/win32,${program},tests@.*")
 
@@ -105,7 +105,7 @@ set(door_winsvc.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_histedit.h "tools/command/shell/line_editor\\.c")
 set(door_jansson.h "sim/(estate/planner_json|http/http_request|server/journal_replay|tables/inventory_file)\\.c")
 set(door_poll.h "(sim/winrm/winrm_listener|tools/command/remote/(host_process|keeper)|tools/command/rehearse/rehearsed_process|tools/command/shell/line_editor|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
-set(door_unistd.h "(tools/command/(remote/[a-z_]+|rehearse/(rehearsed_process|rehearsal_worker|rehearsal_sandbox|folder_copy)|serve/host_folders)|tools/command/shell/line_editor|sim/library/notify_events|sim/resource_host/server_pipe|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
+set(door_unistd.h "(tools/command/(remote/[a-z_]+|rehearse/(rehearsed_process|rehearsal_worker|rehearsal_sandbox|folder_copy|faketime_bypass)|serve/host_folders)|tools/command/shell/line_editor|sim/library/notify_events|sim/resource_host/server_pipe|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
 set(door_sys/eventfd.h "(sim/library/notify_events|sim/win32/system_(threads|console))\\.c")
 set(door_sys/event.h "sim/library/notify_events\\.c")
 set(door_pthread.h "(sim/library/process_forks\\.c|sim/win32/(system_threads\\.c|synchapi\\.h))")

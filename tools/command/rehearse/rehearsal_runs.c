@@ -7,6 +7,7 @@
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/rehearse/rehearsal_advice.h"
+#include "tools/command/rehearse/rehearsal_fast_run.h"
 #include "tools/command/rehearse/rehearsal_verdict.h"
 #include "tools/command/rehearse/rehearsal_worker.h"
 #include "tools/command/rehearse/rehearsed_cluster.h"
@@ -105,8 +106,8 @@ static int stage_run(struct rehearsal *rehearsal, enum rehearsal_run run, const 
   if (!instruct_modules(rehearsal, run))
     return complain("out of memory");
   (void)fflush(stdout);
-  rehearsal_stage_run(&order, world, run == REHEARSAL_HEALTHY ? NULL : &rehearsal->healthy.judge,
-                      outcome);
+  rehearsal_run_fast_if_possible(&order, world,
+                                 run == REHEARSAL_HEALTHY ? NULL : &rehearsal->healthy, outcome);
   keep_for_summary(rehearsal, &outcome->facts);
   if (outcome->ending > ENDING_REPLACED_CLUSTER)
     return outcome->ending == ENDING_INTERRUPTED ? EXIT_STOPPED : EXIT_UNUSABLE;
@@ -209,6 +210,8 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   if (run != REHEARSAL_HEALTHY && verdict.grade <= GRADE_NOTE)
     result = examine_idle_run(rehearsal, run, outcome, &verdict);
   rehearsal->unanswered += verdict.grade == GRADE_NOTE && outcome->ending == ENDING_ASKS;
+  if (verdict.grade == GRADE_NOTE)
+    rehearsal_note_cut_run(&rehearsal->evidence, run, outcome);
   bool is_shown = settings->only == REHEARSAL_RUN_COUNT || settings->only == run ||
                   verdict.grade == GRADE_UNJUDGED || verdict.stops;
   if (result != EXIT_AS_EXPECTED || !is_shown) {
@@ -309,6 +312,7 @@ static void print_conclusion(const struct rehearsal *rehearsal) {
     text_format(&text, ". %s ended at a question",
                 wording_count(rehearsal->unanswered, "run").text);
   text_add(&text, ".");
+  rehearsal_add_cut_runs(&rehearsal->evidence, &text);
   if (rehearsal->findings > 0) {
     text_add(&text, " To see the first finding, with the command's output:\n");
     rehearsal_add_command(rehearsal->settings->line, "--only",

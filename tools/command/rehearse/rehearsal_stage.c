@@ -5,6 +5,7 @@
 #include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/rehearsal/rehearsal_polling.h"
 #include "sim/rehearsal/rehearsal_steps.h"
+#include "sim/requests/missing_vm.h"
 #include "sim/scenario/gap_summary.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/rehearse/rehearsal_evidence.h"
@@ -136,6 +137,7 @@ static void hear_client(void *context, uint64_t client, const char *line) {
     stage->jobs = strtoul(jobs, NULL, 10);
   real_time_hear(&stage->real_time, client, line);
   if (server_generation(stage->server) == 0) {
+    real_time_count_call(&stage->real_time, &stage->outcome->judge, real_time(NULL));
     real_time_update(&stage->real_time, stage->server, &stage->outcome->judge, real_time(NULL));
     serve_polling(stage, line);
   }
@@ -213,7 +215,7 @@ static bool find_ending(struct stage *stage, uint64_t now, enum rehearsal_ending
     *ending = ENDING_ASKS;
   else if (world_now(stage->outcome->judge.world) >= waiting_ends(stage))
     *ending = ENDING_WAITS;
-  else if (real_time_is_up(&stage->real_time, stage->server, stage->last_call, now))
+  else if (real_time_is_up(&stage->real_time, stage->server, stage->process.child.pid, now))
     *ending = ENDING_POLLS;
   else if (now - stage->last_call >= REHEARSAL_SILENT_MINUTES * ONE_MINUTE &&
            !(stage->real_time.follows && rehearsal_moves_are_under_way(&stage->outcome->judge)))
@@ -356,6 +358,7 @@ void rehearsal_stage_run(const struct rehearsal_order *order, const struct world
                         .healthy = healthy,
                         .outcome = outcome,
                         .real_time.is_off = strcmp(order->command[0], "pwsh") == 0,
+                        .real_time.healthy = order->healthy_clock,
                         .process.shows_output = order->shows_output};
   struct remote_answer answer = {0};
   struct server_options options = {.world = world,
@@ -376,7 +379,10 @@ void rehearsal_stage_run(const struct rehearsal_order *order, const struct world
                                            .sandbox = order->sandbox,
                                            .problems = &outcome->facts.lists[FACT_TASK_PROBLEM],
                                            .shows_output = order->shows_output};
+    request_missing_vm[0] = '\0';
     serve_run(&stage);
+    if (request_missing_vm[0] != '\0')
+      script_facts_add(&outcome->facts, FACT_NO_VM, request_missing_vm);
     collect_gaps(&stage);
     rehearsal_sandbox_list_hidden(order->sandbox, &outcome->facts.lists[FACT_ABSENT_FILE],
                                   &outcome->hidden_files);
@@ -384,6 +390,7 @@ void rehearsal_stage_run(const struct rehearsal_order *order, const struct world
   script_output_add_plain(&outcome->tail, text_get(&stage.process.tail));
   text_free(&stage.process.tail);
   outcome->judge.world = NULL;
+  outcome->clock = stage.real_time;
   server_close(stage.server);
   host_folders_remove(&stage.host_folders);
   remote_answer_free(&answer);

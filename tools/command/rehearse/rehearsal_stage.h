@@ -5,6 +5,7 @@
 #include "sim/rehearsal/rehearsal_judge.h"
 #include "sim/rehearsal/script_facts.h"
 #include "sim/scenario/language/gap_record.h"
+#include "tools/command/rehearse/rehearsal_real_time.h"
 #include "tools/command/rehearse/rehearsal_sandbox.h"
 
 enum rehearsal_ending {
@@ -29,8 +30,9 @@ struct rehearsal_order {
   char **command;
   uint64_t time_limit; /* microseconds of real time */
   bool shows_output, runs_tasks;
-  struct gap_record *gaps;           /* receives those of the run */
-  struct rehearsal_sandbox *sandbox; /* or NULL */
+  struct gap_record *gaps;               /* receives those of the run */
+  struct rehearsal_sandbox *sandbox;     /* or NULL */
+  const struct real_time *healthy_clock; /* NULL unless `command` preloads libfaketime */
 };
 
 struct rehearsal_outcome {
@@ -40,6 +42,7 @@ struct rehearsal_outcome {
   struct text tail;         /* of the command's output */
   struct text hidden_files; /* lines about those that it missed because of the sandbox */
   struct script_facts facts;
+  struct real_time clock;
   struct gap_record gaps; /* without those that --allow-gap accepts */
   size_t gaps_before_finding;
   bool precedes_finding[FACT_COUNT];

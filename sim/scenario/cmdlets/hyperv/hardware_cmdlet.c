@@ -1,6 +1,7 @@
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include "model/hardware/vm_memory.h"
 #include "model/state/object_guid.h"
+#include "sim/requests/missing_vm.h"
 #include "sim/requests/world_differences.h"
 #include "sim/requests/world_hardware.h"
 #include "sim/scenario/cmdlets/hyperv/long_notes.h"
@@ -10,6 +11,7 @@
 #include <string.h>
 
 void cmdlet_no_vm(struct cmdlet *cmdlet, const char *name) {
+  (void)snprintf(request_missing_vm, sizeof request_missing_vm, "%s", name);
   cmdlet_error_as(cmdlet, "InvalidParameter", "InvalidArgument",
                   "Hyper-V found no virtual machine with the name '%s'.", name);
 }
