@@ -188,7 +188,8 @@ libraries, with headers, a CMake package and a pkg-config file.")
 set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_PACKAGE_NAME wsfcsim-powershell)
 set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_PACKAGE_ARCHITECTURE all)
 set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_PACKAGE_DEPENDS "wsfcsim (>= ${PROJECT_VERSION})")
-set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_PACKAGE_RECOMMENDS bubblewrap) # the sandbox of `wsfcsim remote` and `wsfcsim rehearse`
+# The sandbox of `wsfcsim remote` and `wsfcsim rehearse`, and the fast clock of a rehearsed program.
+set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_PACKAGE_RECOMMENDS "bubblewrap, libfaketime")
 set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_DESCRIPTION "This package contains the modules FailoverClusters, Hyper-V and
 ClusterAwareUpdating for PowerShell 7.4 and later, which is not in Debian.
 The command 'wsfcsim powershell' starts a session with them. wsfcsim-ssh and wsfcsim-pwsh

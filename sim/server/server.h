@@ -87,8 +87,9 @@ void server_require_waits(struct server *server, size_t count);
 
 /* Changes between the clock `virtual` and one for a program that may sleep or count in real time.
  * That is `slept`, with two differences for waits on a port.  If the program has other threads, the
- * wait never drives.  If it has none, and no time-out, the wait drives up to the `jump_limit`. */
-void server_keep_real_time(struct server *server, bool keeps);
+ * wait never drives.  If it has none, and no time-out, the wait drives up to the `jump_limit`.
+ * `speed` is that of the program's clock, or 0 for `virtual`. */
+void server_keep_real_time(struct server *server, uint64_t speed);
 
 /* Whether a program is in the second kind of wait. */
 bool server_has_endless_wait(const struct server *server);

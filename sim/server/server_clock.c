@@ -178,11 +178,11 @@ void server_require_waits(struct server *server, size_t count) {
   server->required_waits = count;
 }
 
-void server_keep_real_time(struct server *server, bool keeps) {
-  if (keeps == server->keeps_real_time)
+void server_keep_real_time(struct server *server, uint64_t speed) {
+  if (speed == server->real_time_speed)
     return;
-  server->keeps_real_time = keeps;
-  server->clock = (struct server_clock){.speed = keeps ? 1 : 0, .jumps = true};
+  server->real_time_speed = speed;
+  server->clock = (struct server_clock){.speed = speed, .jumps = true};
   server->plan.is_current = false;
   server_anchor_clock(server);
 }

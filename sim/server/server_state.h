@@ -102,8 +102,8 @@ struct server {
   bool period_has_change;
   bool has_acted; /* a client has, since the cluster was replaced */
   uint32_t busy_group;
-  size_t required_waits; /* see server_require_waits() */
-  bool keeps_real_time;  /* see server_keep_real_time() */
+  size_t required_waits;    /* see server_require_waits() */
+  uint64_t real_time_speed; /* see server_keep_real_time() */
   struct {
     bool is_current; /* else the rest must be derived from the waits again */
     bool has_driver;

@@ -99,7 +99,7 @@ bool server_has_own_change(const struct server *server, const struct server_clie
 
 /* A client that has never changed anything only watches another one. */
 static bool is_endless(const struct server *server, const struct server_wait *wait) {
-  return server->keeps_real_time && wait->blocks_client && wait->deadline == NEVER &&
+  return server->real_time_speed > 0 && wait->blocks_client && wait->deadline == NEVER &&
          wait->client->changed_in != 0;
 }
 
@@ -119,7 +119,7 @@ bool server_wait_drives(const struct server *server, const struct server_wait *w
     return false;
   if (is_endless(server, wait))
     return true;
-  if (server->keeps_real_time && !wait->is_line && !wait->blocks_client)
+  if (server->real_time_speed > 0 && !wait->is_line && !wait->blocks_client)
     return false;
   bool idle = world_next_time(server->world) > WORLD_TIME_MAX;
   bool polls = server_dlls_next_stop(server) != NEVER; /* one may find a failure */

@@ -43,6 +43,16 @@ expect 0 '^installing gcc \.' env SUDO=works LISTED='dpkg gcc' bash launcher eva
 expect 0 'recommends gcc$' cat sudo_calls
 expect 0 '^dpkg-dev file $' bash launcher eval 'PATH=; missing package'
 
+# Only the rehearsal of a program asks for libfaketime.
+mkdir -p rehearses/tools/build rehearses/build/release
+cp "$root/tools/wsfcsim" rehearses/tools && ln -s /bin/echo rehearses/build/release/wsfcsim
+echo 'echo /bin/pwsh' >rehearses/tools/build/pwsh
+# shellcheck disable=SC2016 # for the launcher
+printf '%s\n' 'need() { :; }' 'build() { :; }' 'has_faketime() { false; }' 'try_to_install() { echo "installs $1"; }' \
+  >rehearses/tools/build/prerequisites.sh
+expect 0 '^installs libfaketime$' rehearses/tools/wsfcsim rehearse -- ./migrate
+expect 1 '' sh -c 'rehearses/tools/wsfcsim rehearse -- pwsh -File patch.ps1 | grep installs'
+
 echo old >CMakePresets.json
 expect 0 'building wsfcsim without optimisation: step 7 of 9, [0-9]+ s' \
   env TERM=xterm script -qefc 'bash launcher build release wsfcsim all' terminal </dev/null

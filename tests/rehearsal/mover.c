@@ -1,11 +1,14 @@
-/* Migrates WEB to HV2, for movers.sh.  Usage: mover WAIT UNTIL RESULT
- *   WAIT    infinite, timed (both on a port), sleep, spin, listener (sleeps beside one), or none
- *   UNTIL   ended (MigrationState says so), or arrived
- *   RESULT  checked, state (0 is a success), retry (another node, then checked), or ignored */
+/* Migrates WEB to HV2, for movers.sh.  Usage: mover WAIT UNTIL RESULT [POLLS]
+ *   WAIT    infinite, timed (both on a port), sleep, spin, listener (sleeps beside one), none, or
+ * look (it starts no migration, and only tells whether WEB is on HV2) UNTIL   ended (MigrationState
+ * says so), arrived, or moved (it asks for HV3, but accepts HV2 too) RESULT  checked, state (0 is a
+ * success), retry (another node, then checked), or ignored POLLS   the number of its waits after
+ * which it gives up; each sleep takes 0.1 s */
 #include <clusapi.h>
 #include <pthread.h>
 #include <resapi.h>
 #include <stdbool.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -13,6 +16,7 @@ enum { NODE_BYTES = sizeof u"HV2", STATE_UNKNOWN = 9, TIMED_WAIT_MS = 1000 };
 
 static HRESOURCE vm;
 static HCHANGE port;
+static long polls_left = -1; /* negative: no limit */
 
 static bool is(const char *argument, const char *word) {
   return strcmp(argument, word) == 0;
@@ -51,6 +55,8 @@ static void *listen_for_ever(void *nothing) {
 
 static bool is_over(const char *until, const WCHAR *node) {
   DWORD state = migration_state();
+  if (is(until, "moved") && is_online_on(u"HV2"))
+    return true;
   return is(until, "ended") ? state < 1 || state > 3 : is_online_on(node);
 }
 
@@ -62,7 +68,7 @@ static bool migrate(const char *wait, const char *until, WCHAR *node) {
     return false;
   if (is(wait, "listener") && (nanosleep(&pause, NULL) != 0 || migration_state() != 1))
     return false;
-  while (!is(wait, "none") && !is_over(until, node))
+  while (!is(wait, "none") && !is_over(until, node) && polls_left-- != 0)
     if (is(wait, "infinite") || is(wait, "timed"))
       (void)await_change(is(wait, "timed") ? TIMED_WAIT_MS : INFINITE);
     else if (!is(wait, "spin"))
@@ -79,9 +85,15 @@ int main(int argc, char **argv) {
   port =
       CreateClusterNotifyPort(INVALID_HANDLE_VALUE, cluster,
                               CLUSTER_CHANGE_RESOURCE_STATE | CLUSTER_CHANGE_RESOURCE_PROPERTY, 0);
-  if (argc != 4 ||
+  if (argc < 4 ||
       (is(argv[1], "listener") && pthread_create(&listener, NULL, listen_for_ever, NULL) != 0))
     return 2;
+  if (is(argv[1], "look"))
+    return is_online_on(node) ? 0 : 1;
+  if (argc > 4)
+    polls_left = strtol(argv[4], NULL, 10);
+  if (is(argv[2], "moved"))
+    return migrate(argv[1], argv[2], other) && is_over(argv[2], other) ? 0 : 1;
   bool has_begun = migrate(argv[1], argv[2], node);
   if (is(argv[3], "ignored"))
     return 0;

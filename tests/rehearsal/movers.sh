@@ -7,20 +7,8 @@ wsfcsim=$1 mover=$2 root=$3 work=$4
 rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
 cp "$root/tests/rehearsal/movers.scn" cluster.scn
 export wsfcsim mover
-count=0
-
-# trial CODE PATTERN ARGUMENT...: the pattern is for the whole output of `wsfcsim rehearse`, as one line.
-trial() {
-  count=$((count + 1))
-  (
-    code=$1 pattern=$2
-    shift 2
-    "$wsfcsim" rehearse "$@" >"$count.out" 2>&1
-    got=$?
-    [ "$got" = "$code" ] && tr -s '\n ' '  ' <"$count.out" | grep -qE -e "$pattern" && exit
-    { printf 'FAILED %s\n  expected exit %s and /%s/, got exit %s and:\n' "$*" "$code" "$pattern" "$got" && cat "$count.out"; } >"$count.failed"
-  ) &
-}
+# shellcheck source=tests/rehearsal/trials.sh
+. "$root/tests/rehearsal/trials.sh"
 
 # lines CODE PATTERN SCRIPT [OPTION...]: in the script, `tell LINE...` sends lines to the cluster.
 lines() {
@@ -74,16 +62,52 @@ scripts() {
   lines 2 'stuck skipped .* The fault never happened' "if mkdir live; then $move;"' else tell "Move-ClusterGroup WEB -Node HV2"; fi' --only stuck
 }
 
+goals() {
+  there='tell "Move-ClusterVirtualMachineRole WEB -Node HV2"' back='tell "Move-ClusterVirtualMachineRole WEB -Node HV1"; true'
+  missed='FINDING .* WEB is on HV1, not on HV2'
+  lines 1 "healthy ok .* stuck $missed.* source-lost $missed" "$there; $back"
+  lines 1 "stuck $missed" "$there; $check || { $back; }" --only stuck
+  lines 1 "stuck $missed" "$there; $there; $back; $back" --only stuck
+  lines 1 "stuck $missed" "$there"'; tell "Move-ClusterGroup WEB -Node HV1"; true' --only stuck
+  lines 1 'stuck FINDING .* WEB is on HV1\. ' 'tell "Move-ClusterVirtualMachineRole WEB"; '"$back" --only stuck
+  lines 1 "own $missed" "$there; $back" --only own --fault 'fault memory HV2 taken=64GiB'
+  lines 0 'own ok' "$there; $check"' || tell "Move-ClusterVirtualMachineRole WEB -Node HV3"' --only own --fault 'fault migration-to HV2 fails=0x80070569'
+  for line in 'Move-ClusterVirtualMachineRole FILES01 -Node HV2' 'Get-VM FILES01' 'Get-ClusterResource "Virtual Machine FILES01"'; do
+    trial 2 'There is no VM FILES01\..* wsfcsim rehearse --print-scenario -- ' -- sh -c 'echo "$0" | "$wsfcsim" shell; false' "$line"
+  done
+  trial 2 'There is no VM WEB\..* --print-scenario' -- "$mover" infinite ended checked
+}
+
+# A migration that is lost with its source has failed, although it ends in the same phase as a success.
+lost_migrations() {
+  for victim in host service; do
+    for phase in setup 'copying memory' blackout sent finishing; do
+      fault="fault $victim HV1 crash when WEB enters $phase"
+      printf '%s\n' "$fault" 'Move-ClusterVirtualMachineRole WEB -Node HV2 -Wait 0' 'advance 10min' >steps
+      rm -f outcome.db && cat cluster.scn steps | "$wsfcsim" shell --db outcome.db >/dev/null
+      case $(sqlite3 outcome.db 'SELECT outcome FROM v_migration') in
+      Succeeded) verdict='arrived after [^T]*$' ;;
+      Lost | Failed) verdict='arrived after .* The live migration of WEB failed' ;;
+      *) verdict='an outcome in v_migration' ;;
+      esac
+      lines 0 "$verdict" 'tell "Move-ClusterVirtualMachineRole WEB -Node HV2 -Wait 0" "advance 10min"' --only own --fault "$fault"
+    done
+  done
+}
+
 if [ "$5" = quick ]; then
   clients && wait
-  clusters && scripts
+  clusters && scripts && wait
+  goals && lost_migrations
 else
   # These may have a time limit of their own, so they are not blamed.
+  export WSFCSIM_FAKETIME="$work/missing.so"
+  trial 0 'No finding in 3 runs\. Cut short, and so no evidence: stuck and source-lost\. Install the package libfaketime' \
+    cluster.scn --time-limit 40s -- "$mover" sleep arrived checked 6000
+  trial 0 'stuck ok .* No finding in 3 runs\. wsfcsim: note' cluster.scn -- "$mover" listener ended checked
   for wait in timed sleep listener; do
     trial 0 'stuck note .* Still waiting a real minute' cluster.scn --only stuck -- "$mover" "$wait" arrived checked
   done
   trial 0 'stuck note .* Still waiting a real minute' cluster.scn --only stuck -- sh -c 'until "$mover" sleep ended checked; do sleep 1; done'
 fi
-wait
-echo "$count rehearsals"
-! cat ./*.failed 2>/dev/null
+end_trials

@@ -20,6 +20,13 @@ has_npm() {
   case $(command -v npm) in '' | /mnt/?/*) return 1 ;; esac
 }
 
+has_faketime() {
+  for library in /usr/lib*/faketime/libfaketimeMT.so.1 /usr/lib/*/faketime/libfaketimeMT.so.1; do
+    [ ! -e "$library" ] || return 0
+  done
+  return 1
+}
+
 # missing RING: the Debian packages of what is not there yet.
 missing() {
   if [ "$1" = package ] || [ "$1" = full ]; then
@@ -135,6 +142,7 @@ optional() {
   [ -e /usr/include/zip.h ] || printf 'libzip-dev '
   [ -e /usr/include/expat.h ] || printf 'libexpat1-dev '
   [ -e /usr/share/javascript/vega ] || printf 'libjs-vega '
+  has_faketime || printf 'libfaketime '
 }
 
 # available 'PACKAGE...': prints those that this system has, or all while apt has no lists of packages.
@@ -169,7 +177,7 @@ try_to_install() {
 install_optional() {
   [ ! -e "$root/build" ] && packages=$(available "$(optional)") && [ -n "$packages" ] || return 0
   try_to_install "$packages" && return 0
-  say "Optional packages for CSV, JSON or charts are missing. On Debian or Ubuntu: sudo apt-get install ${packages% }"
+  say "Optional packages for CSV, JSON, charts or rehearsals are missing. On Debian or Ubuntu: sudo apt-get install ${packages% }"
 }
 
 # Each version of clang-format and clang-tidy judges the same code differently, so the checks use one.
@@ -203,7 +211,7 @@ need() {
     say "These are missing, by their Debian names: $packages"
     if command -v dnf >/dev/null 2>&1; then
       say "On Fedora: dnf install gcc gcc-c++ cmake ninja-build pkgconf libuv-devel sqlite-devel \
-libedit-devel libcsv-devel jansson-devel libmicrohttpd-devel gnutls-devel libzip-devel expat-devel sqlite clang (Criterion is not packaged there; build it from its source)"
+libedit-devel libcsv-devel jansson-devel libmicrohttpd-devel gnutls-devel libzip-devel expat-devel libfaketime sqlite clang (Criterion is not packaged there; build it from its source)"
     elif command -v brew >/dev/null 2>&1; then
       say "On macOS: brew install cmake ninja pkg-config libuv sqlite libedit libcsv jansson libmicrohttpd libzip expat criterion flock"
     fi

@@ -64,10 +64,20 @@ static void list_wanted_nodes(const struct script_facts *facts, const char *give
   string_list_free(&nodes);
 }
 
+/* A command that has done its work may only have tested whether the VM exists. */
+static const char *missing_vm(const struct rehearsal_outcome *outcome) {
+  return outcome->judge.touched == 0 &&
+                 (outcome->exit_code != 0 || !outcome->judge.moves.has_request)
+             ? script_facts_first(&outcome->facts, FACT_NO_VM)
+             : NULL;
+}
+
 void rehearsal_add_missing_name(const struct rehearse_settings *settings,
                                 const struct rehearsal_outcome *outcome,
                                 const struct cluster *cluster, struct text *text) {
   const char *wanted = script_facts_first(&outcome->facts, FACT_NO_CLUSTER);
+  if (missing_vm(outcome) != NULL)
+    text_format(text, "There is no VM %s.\n", missing_vm(outcome));
   if (wanted != NULL) {
     text_format(text, "The cluster is called %s, but the command asks for %s",
                 cluster_name(cluster, OBJECT_CLUSTER, 0), wanted);
@@ -164,6 +174,11 @@ const char *rehearsal_choose_next_option(const struct rehearse_settings *setting
       (outcome->judge.touched == 0 || rehearsal_misses_restart(outcome))) {
     text_add(text, "It looked for a pending restart. To give every host one:\n");
     return "--restart-pending";
+  }
+  if (is_built_in && missing_vm(outcome) != NULL) {
+    text_add(text, "To print the cluster as a scenario, in which you can rename a VM, and which "
+                   "you then pass as FILE:\n");
+    return "--print-scenario";
   }
   if (outcome->gaps.count > 0 && settings->gaps.stand_ins_to_write == NULL) {
     text_add(text, "To write a file in which you can supply what is missing:\n");

@@ -1,6 +1,7 @@
 #include "tools/command/rehearse/rehearsal_evidence.h"
 #include "sim/rehearsal/rehearsal_acts.h"
 #include "sim/rehearsal/rehearsal_finding.h"
+#include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/rehearsal/rehearsal_steps.h"
 #include "sim/scenario/gap_summary.h"
 #include "sim/whatif/wording.h"
@@ -108,7 +109,14 @@ static bool has_overtaken_job(const struct rehearsal_outcome *outcome) {
   return rehearsal_gap_place(&outcome->gaps, REHEARSAL_JOB_GAP) != NULL;
 }
 
+static bool polls_without_end(const struct rehearsal_outcome *outcome) {
+  return outcome->ending == ENDING_WAITS &&
+         real_time_has_polled_for(&outcome->clock, REHEARSAL_WAIT_HOURS);
+}
+
 const char *rehearsal_lacking_evidence(const struct rehearsal_outcome *outcome) {
+  if (polls_without_end(outcome))
+    return "the command still polled after three hours of its own time";
   if (rehearsal_misses_restart(outcome))
     return "the command never reached its restart or shutdown";
   if (misses_step(outcome))
@@ -128,6 +136,9 @@ static void add_step(const struct lost_step *step, struct text *text) {
 void rehearsal_add_lost_steps(const struct rehearsal_outcome *outcome,
                               const struct cluster *cluster, struct text *text) {
   const struct rehearsal_judge *judge = &outcome->judge;
+  if (polls_without_end(outcome))
+    text_add(text, "It never ended, so what it would report is unknown.\nA careful program stops "
+                   "polling when the migration has ended in any way, and has a time limit.\n");
   if (misses_step(outcome)) {
     uint32_t node = rehearsal_steps_unserviced_host(judge);
     add_step(&judge->nodes[node].missing, text);
@@ -170,6 +181,30 @@ void rehearsal_add_unjudged_acts(const struct rehearsal_evidence *evidence,
   size_t count = name_missed_acts(evidence->has_done, facts, " ", text);
   if (count > 0)
     text_format(text, " never ran, and %s not judged.", count > 1 ? "are" : "is");
+}
+
+void rehearsal_note_cut_run(struct rehearsal_evidence *evidence, enum rehearsal_run run,
+                            const struct rehearsal_outcome *outcome) {
+  evidence->was_cut_short[run] = rehearsal_is_mover(&outcome->judge) &&
+                                 outcome->ending >= ENDING_WAITS &&
+                                 outcome->ending <= ENDING_TOO_LONG;
+  evidence->lacks_faketime = outcome->clock.lacks_library;
+}
+
+void rehearsal_add_cut_runs(const struct rehearsal_evidence *evidence, struct text *text) {
+  struct string_list runs = {0};
+  for (enum rehearsal_run run = REHEARSAL_HEALTHY; run < REHEARSAL_RUN_COUNT; run++)
+    if (evidence->was_cut_short[run])
+      string_list_add(&runs, rehearsal_run_name(run));
+  if (runs.items.used > 0) {
+    text_add(text, " Cut short, and so no evidence: ");
+    wording_names(text, &runs, REHEARSAL_RUN_COUNT);
+    text_add(text, ".");
+    if (evidence->lacks_faketime)
+      text_add(text,
+               " Install the package libfaketime, which lets a program's time limit run out.");
+  }
+  string_list_free(&runs);
 }
 
 static void add_first_facts(const char *before, const struct string_list *facts,

@@ -2,6 +2,7 @@
 #define TOOLS_COMMAND_REHEARSE_REHEARSAL_EVIDENCE_H
 /* What stands against a pass although the cluster came to no harm: lines of the script that never
  * ran, and lines that Windows would not have run. The functions append lines to `text`. */
+#include "sim/rehearsal/rehearsal_setup.h"
 #include "tools/command/rehearse/rehearsal_stage.h"
 
 /* What the runs so far have said. Most of it holds in every run, and is said once. */
@@ -9,6 +10,8 @@ struct rehearsal_evidence {
   struct string_list said;
   bool needs_other_computer;
   bool has_done[ACT_COUNT]; /* in any run */
+  bool was_cut_short[REHEARSAL_RUN_COUNT];
+  bool lacks_faketime;
 };
 
 /* Where the run first met this gap, as "patch.ps1:4" or "". NULL if it did not. */
@@ -41,6 +44,13 @@ void rehearsal_add_refusal(struct rehearsal_evidence *evidence,
 void rehearsal_add_doubts(struct rehearsal_evidence *evidence,
                           const struct rehearsal_outcome *outcome, const struct cluster *cluster,
                           struct text *text);
+
+/* Remembers a run that has ended with a note, if it was one of a mover that was cut short. */
+void rehearsal_note_cut_run(struct rehearsal_evidence *evidence, enum rehearsal_run run,
+                            const struct rehearsal_outcome *outcome);
+
+/* For the last line: the sentences about those runs, if any. */
+void rehearsal_add_cut_runs(const struct rehearsal_evidence *evidence, struct text *text);
 
 /* For the last line: a sentence about the acts of the script's text that no run has done, if any.
  */

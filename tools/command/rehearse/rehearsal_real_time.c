@@ -1,14 +1,47 @@
 #include "tools/command/rehearse/rehearsal_real_time.h"
 #include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/rehearsal/script_facts.h"
+#include "sim/requests/world_faults.h"
+#include "tools/command/rehearse/faketime_bypass.h"
 
 /* Two runs that end at the second limit, and the healthy one, take less than four minutes. */
 enum { IDLE_LIMIT = 60000000, RETRY_LIMIT = 95000000 };
+
+/* With a fast clock, the first is a quarter of an hour for the command. */
+enum { FAST_SILENCE_LIMIT = 10000000, INSPECTION_INTERVAL = 1000000 };
 
 void real_time_hear(struct real_time *time, uint64_t client, const char *line) {
   time->has_heard_lines = time->has_heard_lines || line[0] != '\0';
   if (script_fact_text(line, "runs-on") != NULL)
     time->script_client = client;
+}
+
+void real_time_count_call(struct real_time *time, const struct rehearsal_judge *judge,
+                          uint64_t now) {
+  struct unmet_fault fault;
+  time->last_call = now;
+  if (!judge->moves.has_request) {
+    time->asked_at = now;
+    time->asked_clock = world_now(judge->world);
+    return;
+  }
+  time->mean_pause = (world_now(judge->world) - time->asked_clock) / ++time->calls;
+  if (time->healthy != NULL && (rehearsal_moves_met_fault(judge) ||
+                                !world_next_unmet_fault(judge->world, &(uint32_t){0}, &fault)))
+    time->has_seen_fault = true;
+}
+
+/* Ten times as many calls as in the healthy run show that libfaketime has an effect. */
+static bool is_hastened(const struct real_time *time) {
+  return time->healthy != NULL && time->calls > 0 &&
+         time->calls * time->healthy->mean_pause >= 10 * (time->last_call - time->asked_at);
+}
+
+/* The cluster's hours end the run, and a few of their minutes may have been skipped in waits. */
+bool real_time_has_polled_for(const struct real_time *time, unsigned hours) {
+  const uint64_t most_of_hour = UINT64_C(55) * 60 * 1000000;
+  return is_hastened(time) &&
+         (time->last_call - time->asked_at) * FAST_CLOCK_SPEED >= hours * most_of_hour;
 }
 
 bool real_time_has_script(const struct real_time *time, const struct server *server) {
@@ -39,7 +72,12 @@ void real_time_update(struct real_time *time, struct server *server,
   time->follows = time->is_only_clock = false;
   if (may_follow)
     choose_clock(time, judge, is_under_way);
-  server_keep_real_time(server, time->follows);
+  time->is_spoiled = time->is_spoiled || (time->healthy != NULL && !may_follow);
+  /* The start of a program takes real time, in which a fault must not come much too early. */
+  uint64_t speed = time->healthy != NULL && time->asked_at != 0 ? FAST_CLOCK_SPEED : 1;
+  server_keep_real_time(server, time->follows ? speed : 0);
+  if (time->last_call == 0)
+    time->last_call = now;
   if (judge->last_change != time->last_change)
     time->idle_since = time->stalled_since = 0;
   time->last_change = judge->last_change;
@@ -51,12 +89,25 @@ void real_time_update(struct real_time *time, struct server *server,
     time->stalled_since = time->idle_since;
 }
 
-bool real_time_is_up(struct real_time *time, const struct server *server, uint64_t last_call,
+static void inspect_fast_clock(struct real_time *time, const struct server *server, int session,
+                               uint64_t now) {
+  uint64_t patience = server_has_wait(server) ? IDLE_LIMIT / 2 : FAST_SILENCE_LIMIT;
+  time->last_inspection = now;
+  if (now - time->last_call >= patience || faketime_is_bypassed(session))
+    time->is_spoiled = true;
+}
+
+bool real_time_is_up(struct real_time *time, const struct server *server, int session,
                      uint64_t now) {
-  if (!time->is_only_clock || time->idle_since == 0 ||
+  if (time->healthy != NULL && time->last_call != 0 &&
+      now - time->last_inspection >= INSPECTION_INTERVAL)
+    inspect_fast_clock(time, server, session, now);
+  if (time->is_spoiled)
+    return true;
+  if (is_hastened(time) || !time->is_only_clock || time->idle_since == 0 ||
       (now - time->idle_since < IDLE_LIMIT && now - time->stalled_since < RETRY_LIMIT))
     return false;
-  if (server_has_wait(server) || now - last_call < IDLE_LIMIT / 2)
+  if (server_has_wait(server) || now - time->last_call < IDLE_LIMIT / 2)
     return true;
   time->idle_since = time->stalled_since = now; /* one long sleep is no polling */
   return false;

@@ -6,8 +6,11 @@
 #include "sim/rehearsal/rehearsal_judge.h"
 #include "sim/server/server.h"
 
+enum { FAST_CLOCK_SPEED = 100 }; /* of a command with libfaketime, and of its cluster */
+
 struct real_time {
   bool is_off; /* set by the owner, if the whole command is a PowerShell script */
+  const struct real_time *healthy; /* set by the owner, if the command has libfaketime */
   /* Zero at first */
   uint64_t script_client; /* the last PowerShell that has introduced itself */
   bool has_heard_lines;   /* the command is more than a ClusAPI program, as Ansible is */
@@ -17,18 +20,34 @@ struct real_time {
   /* Real times, or 0 */
   uint64_t idle_since;    /* no migration has been under way since */
   uint64_t stalled_since; /* the command has only tried again since */
+  uint64_t last_call, last_inspection;
+  uint64_t asked_at; /* of the first request for a migration; until then, of the last call */
+  /* About the calls after that request */
+  uint64_t calls;
+  uint64_t asked_clock, mean_pause; /* simulated times */
+  bool has_seen_fault;              /* one came after the run's fault */
+  bool is_spoiled;                  /* libfaketime does not work with the command */
+  bool lacks_library;               /* libfaketime was wanted, but is missing */
 };
 
 /* Takes the line of any request, which is "" for a call. */
 void real_time_hear(struct real_time *time, uint64_t client, const char *line);
 
+/* Counts any request, before it runs. */
+void real_time_count_call(struct real_time *time, const struct rehearsal_judge *judge,
+                          uint64_t now);
+
 /* Sets the server's clock for what the command has done so far. */
 void real_time_update(struct real_time *time, struct server *server,
                       const struct rehearsal_judge *judge, uint64_t now);
 
-/* Whether the command still polls or waits a real minute after its migrations have ended. */
-bool real_time_is_up(struct real_time *time, const struct server *server, uint64_t last_call,
+/* Whether the command still polls or waits a real minute after its migrations have ended, or
+ * its fast clock is spoiled. `session` is that of its processes. */
+bool real_time_is_up(struct real_time *time, const struct server *server, int session,
                      uint64_t now);
+
+/* Whether the command has polled with a fast clock for about so many of its own hours. */
+bool real_time_has_polled_for(const struct real_time *time, unsigned hours);
 
 /* Whether a PowerShell is connected, whose sleeps are simulated. */
 bool real_time_has_script(const struct real_time *time, const struct server *server);

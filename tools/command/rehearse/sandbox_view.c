@@ -166,8 +166,9 @@ static bool is_already_seen(const struct sandbox_view *view, const struct seen_p
 }
 
 void sandbox_view_complete(struct sandbox_view *view, const char *modules, char *const *command) {
-  static const char *const lists[] = {GAP_STAND_INS_VARIABLE, "WSFCSIM_LIBRARY", "LD_LIBRARY_PATH",
-                                      "ANSIBLE_CONFIG", "ANSIBLE_COLLECTIONS_PATH"};
+  static const char *const lists[] = {GAP_STAND_INS_VARIABLE,     "WSFCSIM_LIBRARY",
+                                      "LD_LIBRARY_PATH",          "ANSIBLE_CONFIG",
+                                      "ANSIBLE_COLLECTIONS_PATH", "WSFCSIM_FAKETIME"};
   for (size_t i = 0; i < sizeof usual_paths / sizeof usual_paths[0]; i++)
     see_below(view, session_variable(usual_paths[i].variable), usual_paths[i].paths,
               usual_paths[i].sight);
