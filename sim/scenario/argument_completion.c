@@ -19,6 +19,7 @@ static const struct {
 } argument_forms[] = {
     {"await", "KIND NAME PROPERTY VALUE within DURATION"},
     {"await", "quiet within DURATION"},
+    {"await", "settled within DURATION"},
     {"await", "repaired within DURATION"},
     {"check", "KIND NAME PROPERTY VALUE as TEXT"},
     {"check", "KIND NAME PROPERTY not VALUE as TEXT"},

@@ -1,5 +1,7 @@
 #include "sim/scenario/run_notes.h"
+#include "sim/scenario/commands/course.h"
 #include "sim/scenario/commands/fault_check.h"
+#include "sim/scenario/commands/settling.h"
 #include "sim/scenario/scenario.h"
 #include "sim/text/growing_array.h"
 #include <string.h>
@@ -26,11 +28,34 @@ static void remember_fault_line(struct run_notes *notes, const struct scenario_c
   grown[notes->fault_count++] = (struct fault_line){command, last_number};
 }
 
+/* An `await` that took time has seen something happen, and a lab may be about just that moment.
+ * Several assertions in a row get the same note only once. */
+static void note_early_pass(struct run_notes *notes, const struct scenario *scenario,
+                            const struct scenario_command *command) {
+  struct words words;
+  struct text note = {.bytes = NULL};
+  bool took_time = world_now(scenario->world) != notes->time;
+  notes->time = world_now(scenario->world);
+  if (took_time || scenario->failed ||
+      !(words_begin(command->text, "await", &words) || words_begin(command->text, "check", &words)))
+    return;
+  settling_note_early_pass(scenario->world, &words, &note);
+  if (note.used > 0 && strcmp(text_get(&note), text_get(&notes->last_early_pass)) != 0 &&
+      !course_has_task(scenario)) {
+    begin_note(notes, command);
+    text_format(notes->lines, "%s\n", text_get(&note));
+  }
+  text_free(&notes->last_early_pass);
+  notes->last_early_pass = note;
+}
+
 void run_notes_after_command(struct run_notes *notes, const struct scenario *scenario,
                              const struct scenario_command *command) {
   const char *output = text_get(&scenario->output);
   if (scenario->world != NULL)
     remember_fault_line(notes, command, world_faults_numbered(scenario->world));
+  if (scenario->world != NULL)
+    note_early_pass(notes, scenario, command);
   if (scenario->warning[0] != '\0') {
     begin_note(notes, command);
     text_format(notes->lines, "%s\n", scenario->warning);
@@ -63,4 +88,5 @@ void run_notes_end(struct run_notes *notes, const struct world *world) {
     text_add(notes->lines, "\n");
   }
   free(notes->faults);
+  text_free(&notes->last_early_pass);
 }

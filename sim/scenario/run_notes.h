@@ -1,7 +1,7 @@
 #ifndef SIM_SCENARIO_RUN_NOTES_H
 #define SIM_SCENARIO_RUN_NOTES_H
 /* Notes about a scenario that passes for reasons that its author may not know: a fault that never
- * happened, a refused line of an included file, or a check that can never fail. */
+ * happened, a refused line of an included file, or a check that can never fail or comes early. */
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/scenario_state.h"
 
@@ -13,6 +13,8 @@ struct run_notes {
     uint32_t last_number; /* of its faults; those before belong to earlier lines */
   } * faults;
   size_t fault_count;
+  uint64_t time; /* after the last command */
+  struct text last_early_pass;
 };
 
 void run_notes_after_command(struct run_notes *notes, const struct scenario *scenario,

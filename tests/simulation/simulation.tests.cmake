@@ -14,10 +14,13 @@ add_executable(random_sessions simulation/random_sessions.c)
 target_link_libraries(random_sessions PRIVATE session_generator)
 add_executable(generator_test simulation/generator_test.c)
 target_link_libraries(generator_test PRIVATE session_generator PkgConfig::CRITERION)
-only_for(program session_generator random_sessions generator_test)
+add_executable(settling_test simulation/settling_test.c)
+target_link_libraries(settling_test PRIVATE session_generator)
+only_for(program session_generator random_sessions generator_test settling_test)
 
 add_test(NAME random_sessions COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/fixed_sessions.sh $<TARGET_FILE:random_sessions>
   ${PROJECT_SOURCE_DIR} $<IF:${has_sanitizers},40,4>)
 add_test(NAME generator_test COMMAND generator_test)
-set_tests_properties(random_sessions generator_test PROPERTIES LABELS "program" TIMEOUT 600)
+add_test(NAME settling_test COMMAND settling_test $<IF:${has_sanitizers},200,20>)
+set_tests_properties(random_sessions generator_test settling_test PROPERTIES LABELS "program" TIMEOUT 600)
 set_tests_properties(random_sessions PROPERTIES COST 100) # long tests start first

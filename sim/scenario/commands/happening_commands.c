@@ -1,13 +1,18 @@
 /* Commands in which something happens: guest, advance, await. */
+#include "model/state/corrected_rule.h"
 #include "model/storage/pool_health.h"
 #include "model/storage/pool_repair.h"
 #include "sim/requests/world_load.h"
 #include "sim/requests/world_steps.h"
+#include "sim/scenario/cmdlets/name_pattern.h"
+#include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/commands/guest_load.h"
 #include "sim/scenario/commands/hardware_options.h"
+#include "sim/scenario/commands/settling.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/reading/property_reading.h"
 #include "sim/scenario/reading/scenario_wait.h"
+#include <stdio.h>
 #include <string.h>
 
 /* Nothing changes unless the whole line is valid. */
@@ -61,11 +66,21 @@ bool command_advance(struct scenario *scenario, const struct words *words) {
          scenario_wait(scenario, scenario->started_at + duration, NULL, NULL, &met);
 }
 
+/* Compares as `check` does.  Stored work of earlier releases has waits that took no wildcards, and
+ * so lasted until their limit. */
+static bool has_awaited_value(struct property_reading *reading) {
+  const struct world *world = reading->scenario->world;
+  return world == NULL || name_pattern_is(reading->name) ||
+                 rule_is_corrected(world_view(world, 0), RULE_LOST_MIGRATIONS)
+             ? check_finds_value(reading, false)
+             : property_reading_has_value(world, reading);
+}
+
 /* It has the value, or can no longer get it. */
 static bool await_is_over(const struct world *world, void *context) {
-  const struct property_reading *reading = context;
-  const struct scenario_host *host = reading->scenario->options->host;
-  return property_reading_has_value(world, context) || property_reading_is_final(context) ||
+  struct property_reading reading = *(const struct property_reading *)context;
+  const struct scenario_host *host = reading.scenario->options->host;
+  return has_awaited_value(&reading) || property_reading_is_final(&reading) ||
          (world != NULL && world_is_idle(world) && (host == NULL || !host->others_act));
 }
 
@@ -73,20 +88,41 @@ static bool is_quiet(const struct world *world, void *context) {
   return world_is_quiet(world, context);
 }
 
-static bool await_quiet(struct scenario *scenario, const struct words *words) {
+/* await WORD within DURATION.  Returns false after an error, or if the wait was stopped. */
+static bool await_condition(struct scenario *scenario, const struct words *words,
+                            world_condition *condition, bool *met) {
   uint64_t within = 0;
   uint32_t busy = 0;
-  bool met = false;
+  char usage[sizeof "await repaired within DURATION"];
+  (void)snprintf(usage, sizeof usage, "await %.8s within DURATION", words->word[1].text);
   if (words->count != 4 || !words_is(words, 2, "within") ||
       !quantity_parse(words->word[3].text, QUANTITY_DURATION, &within))
-    return scenario_expected(scenario, words, 2, "await quiet within DURATION");
-  if (!scenario_need_world(scenario) ||
-      !scenario_wait(scenario, scenario->started_at + within, is_quiet, &busy, &met))
+    return scenario_expected(scenario, words, 2, usage);
+  return scenario_need_world(scenario) &&
+         scenario_wait(scenario, scenario->started_at + within, condition, &busy, met);
+}
+
+static bool await_quiet(struct scenario *scenario, const struct words *words) {
+  uint32_t busy = 0; /* names the first busy group, however the wait was divided */
+  bool met = false;
+  if (!await_condition(scenario, words, is_quiet, &met))
     return false;
-  busy = 0; /* names the first busy group, however the wait was divided */
   if (!met && !world_is_quiet(scenario->world, &busy))
     scenario_fail(scenario, "not within %s: group '%s' is on its way", words->word[3].text,
                   cluster_name(world_cluster(scenario->world), OBJECT_GROUP, busy));
+  return true;
+}
+
+static bool await_settled(struct scenario *scenario, const struct words *words) {
+  struct text pending = {.bytes = NULL};
+  bool met = false;
+  if (!await_condition(scenario, words, settling_is_over, &met))
+    return false;
+  if (met || settling_is_over(scenario->world, &(uint32_t){0}))
+    return true;
+  settling_describe(scenario->world, &pending);
+  scenario_fail(scenario, "not within %s: %s", words->word[3].text, text_get(&pending));
+  text_free(&pending);
   return true;
 }
 
@@ -96,13 +132,7 @@ static bool no_repair_runs(const struct world *world, void *context) {
 }
 
 static bool await_repaired(struct scenario *scenario, const struct words *words) {
-  uint64_t within = 0;
-  bool met = false;
-  if (words->count != 4 || !words_is(words, 2, "within") ||
-      !quantity_parse(words->word[3].text, QUANTITY_DURATION, &within))
-    return scenario_expected(scenario, words, 2, "await repaired within DURATION");
-  if (!scenario_need_world(scenario) ||
-      !scenario_wait(scenario, scenario->started_at + within, no_repair_runs, NULL, &met))
+  if (!await_condition(scenario, words, no_repair_runs, &(bool){false}))
     return false;
   if (!pool_volumes_are_healthy(world_cluster(scenario->world)))
     scenario_fail(scenario, "not within %s: a virtual disk is not healthy%s", words->word[3].text,
@@ -116,20 +146,25 @@ bool command_await(struct scenario *scenario, const struct words *words) {
   bool met = false;
   if (words_is(words, 1, "quiet"))
     return await_quiet(scenario, words);
+  if (words_is(words, 1, "settled"))
+    return await_settled(scenario, words);
   if (words_is(words, 1, "repaired"))
     return await_repaired(scenario, words);
   if (words->count != 7 || !words_is(words, 5, "within"))
     return scenario_expected(scenario, words, words->count < 5 ? words->count : 5,
                              "await KIND NAME PROPERTY VALUE within DURATION");
-  if (!property_reading_parse(scenario, words, &reading))
+  if (!check_parse_reading(scenario, words, &reading))
     return false;
   if (!quantity_parse(words->word[6].text, QUANTITY_DURATION, &within))
     return scenario_expected(scenario, words, 6, quantity_expected(QUANTITY_DURATION));
   if (!scenario_wait(scenario, scenario->started_at + within, await_is_over, &reading, &met))
     return false;
-  if (!met || !property_reading_has_value(scenario->world, &reading))
-    scenario_fail(scenario, "not within %s: %s is %s%s", words->word[6].text, reading.property,
-                  property_reading_word(&reading),
-                  property_reading_is_final(&reading) ? ": the drain has ended" : "");
+  if (has_awaited_value(&reading) && met)
+    return true;
+  bool is_one_of_several = reading.name != words->word[2].text;
+  scenario_fail(scenario, "not within %s: %s%s%s is %s%s", words->word[6].text, reading.property,
+                is_one_of_several ? " of " : "", is_one_of_several ? reading.name : "",
+                property_reading_word(&reading),
+                property_reading_is_final(&reading) ? ": the drain has ended" : "");
   return true;
 }

@@ -523,8 +523,8 @@ static bool assigns(const struct words *words) {
 
 static enum command_reach reach_of(const struct words *words) {
   if (words_is(words, 0, "await") &&
-      (words_is(words, 1, "quiet") || words_is(words, 1, "repaired") ||
-       property_reading_needs_world(words)))
+      (words_is(words, 1, "quiet") || words_is(words, 1, "settled") ||
+       words_is(words, 1, "repaired") || property_reading_needs_world(words)))
     return REACH_WORLD;
   const struct word *first = &words->word[0];
   if (is_vm_expression(first))
