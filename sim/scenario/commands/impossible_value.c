@@ -1,10 +1,12 @@
 #include "sim/scenario/commands/impossible_value.h"
 #include "model/state/corrected_rule.h"
+#include "model/storage/pool_volume.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/commands/check_sentence.h"
 #include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/reading/value_names.h"
+#include "sim/text/characters.h"
 #include "sim/text/string_list.h"
 #include <stdio.h>
 #include <string.h>
@@ -22,12 +24,16 @@ static bool file_has_line(const struct scenario *scenario, const char *first, co
   return false;
 }
 
+static bool is_host(const struct scenario *scenario, const char *name) {
+  return scenario->accepts_any_node ||
+         cluster_find(world_view(scenario->world, 0), OBJECT_NODE, name) != CLUSTER_NONE ||
+         file_has_line(scenario, "host", name);
+}
+
 /* A list is also compared as a whole: it can be empty, or be "A, B". */
 static bool is_possible_node(struct scenario *scenario, const struct word *value) {
   const struct cluster *cluster = world_view(scenario->world, 0);
-  if (scenario->accepts_any_node || value->text[0] == '\0' || strstr(value->text, ", ") != NULL ||
-      cluster_find(cluster, OBJECT_NODE, value->text) != CLUSTER_NONE ||
-      file_has_line(scenario, "host", value->text))
+  if (value->text[0] == '\0' || strstr(value->text, ", ") != NULL || is_host(scenario, value->text))
     return true;
   struct text hosts = {.bytes = NULL};
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
@@ -45,6 +51,7 @@ struct value_search {
   const char *value;
   struct string_list seen; /* the names so far, none of which is the value */
   struct text names;       /* the same for a message */
+  bool examines_form;
 };
 
 static bool is_other_value(void *context, const char *name, uint64_t number) {
@@ -92,14 +99,70 @@ static bool search_value(const struct property_reading *reading, struct value_se
   /* Any number can be a combination of flags.  A host outside the cluster has the State Unknown,
    * and so has the VM of a crashed host, with the number 0.  SharedDisk is a number or None. */
   if (search->names.used == 0 || object_name_is(reading->property, "StatusInformation"))
-    return is_number || object_name_is(search->value, "None");
-  return object_name_is(search->value, "Unknown") ||
+    return is_number || (object_name_is(search->value, "None") &&
+                         (!search->examines_form || strcmp(reading->property, "SharedDisk") == 0));
+  bool is_state =
+      strcmp(reading->property, "State") == 0 || object_name_is(reading->property, "VmState");
+  return (object_name_is(search->value, "Unknown") && (is_state || !search->examines_form)) ||
          (object_name_is(reading->property, "VmState") && strcmp(search->value, "0") == 0);
 }
 
+/* --- forms, which the defaults of 0.7 do not examine --- */
+
+/* Returns the number of hosts in the text, or 0 if it has anything else between its separators. */
+static size_t count_hosts(const struct scenario *scenario, const char *text,
+                          const char *separator) {
+  char name[WORDS_TEXT_MAX];
+  for (size_t count = 1;; count++) {
+    size_t length = 0;
+    while (text[length] != '\0' && utf8_after_prefix(text + length, separator, false) == NULL)
+      length++;
+    (void)snprintf(name, sizeof name, "%.*s", (int)length, text);
+    if (!is_host(scenario, name))
+      return 0;
+    if (text[length] == '\0')
+      return count;
+    text += length + strlen(separator);
+  }
+}
+
+static bool is_resiliency(const char *value) {
+  for (unsigned type = 0; type < RESILIENCY_COUNT; type++)
+    if (object_name_is(value, resiliency_row((enum resiliency)type)->description))
+      return true;
+  return false;
+}
+
+/* Returns NULL if the value has the form of the property, and else what is expected. */
+static const char *missing_form(const struct property_reading *reading) {
+  const char *property = reading->property, *value = reading->value;
+  const char *after_digits = value + strspn(value, "0123456789");
+  bool is_none = object_name_is(value, "None");
+  if (strcmp(property, "OwnerNode") == 0 || strcmp(property, "ComputerName") == 0)
+    return is_host(reading->scenario, value) ? NULL : "one host";
+  if (value_names_are_nodes(property))
+    return value[0] == '\0' || count_hosts(reading->scenario, value, ", ") > 0 ? NULL : "hosts";
+  if (strcmp(property, "LastMigration") == 0)
+    return is_none || count_hosts(reading->scenario, value, " to ") == 2
+               ? NULL
+               : "None, or the hosts of a migration that has succeeded, as in \"A to B\"";
+  if (strcmp(property, "Version") == 0 && reading->kind == OBJECT_VM)
+    return name_pattern_matches(".?", after_digits) ? NULL : "a version such as 10.0";
+  if (strcmp(property, "Resiliency") == 0)
+    return is_none || is_resiliency(value) ? NULL : "None, or a type such as \"two-way mirror\"";
+  if (strcmp(property, "DiskNumbers") == 0)
+    return value[strspn(value, "0123456789, ")] == '\0' ? NULL : "numbers";
+  if (strcmp(property, "SharedDisk") == 0)
+    return is_none || quantity_parse(value, QUANTITY_COUNT, &(uint64_t){0}) ? NULL
+                                                                            : "None, or a number";
+  return NULL;
+}
+
+/* --- checks --- */
+
 /* `subject` is the KIND of KIND NAME PROPERTY.  The check itself reports mistakes in these. */
 static bool is_possible(struct scenario *scenario, const struct word *subject,
-                        const struct word *value) {
+                        const struct word *value, bool examines_form) {
   struct words plain = {.word = {subject[0], subject[0], subject[1], subject[2], *value},
                         .count = 5};
   struct property_reading reading;
@@ -107,53 +170,61 @@ static bool is_possible(struct scenario *scenario, const struct word *subject,
     scenario->error[0] = '\0';
     return true;
   }
-  if (value_names_are_nodes(reading.property))
-    return is_possible_node(scenario, value);
-  struct value_search search = {.value = value->text};
-  bool is_found = search_value(&reading, &search) || search.names.failed;
+  if (value_names_are_nodes(reading.property) && !is_possible_node(scenario, value))
+    return false;
+  const char *form = examines_form ? missing_form(&reading) : NULL;
+  struct value_search search = {.value = value->text, .examines_form = examines_form};
+  bool is_found = form == NULL && (search_value(&reading, &search) || search.names.failed);
   if (!is_found)
     (void)scenario_bad(scenario, value->column,
                        "no %s has the %s '%s', so this check could never fail; expected %s",
                        subject->text, reading.property, value->text,
-                       search.names.used > 0 ? text_get(&search.names) : "a number");
+                       form != NULL            ? form
+                       : search.names.used > 0 ? text_get(&search.names)
+                                               : "a number");
   string_list_free(&search.seen);
   text_free(&search.names);
   return is_found;
 }
 
-/* --- checks --- */
-
 /* If the event of `after`, or a condition, cannot occur, `never` has nothing to look at either. */
-static bool never_has_possible_values(struct scenario *scenario, const struct words *check) {
+static bool never_has_possible_values(struct scenario *scenario, const struct words *check,
+                                      bool examines_form) {
   struct words event;
-  if (check_claim_count(check) == 6 && !is_possible(scenario, &check->word[2], &check->word[5]))
+  if (check_claim_count(check) == 6 &&
+      !is_possible(scenario, &check->word[2], &check->word[5], examines_form))
     return false;
   if (check_order_event(check, &event) && event.count == 6 &&
-      !is_possible(scenario, &event.word[2], &event.word[5]))
+      !is_possible(scenario, &event.word[2], &event.word[5], examines_form))
     return false;
   for (size_t at = check_order_count(check); at < check_word_count(check);
        at += CHECK_CONDITION_WORDS)
-    if (!is_possible(scenario, &check->word[at + 1], &check->word[at + 4]))
+    if (!is_possible(scenario, &check->word[at + 1], &check->word[at + 4], examines_form))
       return false;
   return true;
 }
 
-bool impossible_value_is_absent(struct scenario *scenario, const struct words *check) {
+static bool has_possible_values(struct scenario *scenario, const struct words *check,
+                                bool examines_form) {
   if (scenario->world == NULL) /* a real cluster may know names that we do not */
     return true;
   if (words_is(check, 1, "never"))
-    return never_has_possible_values(scenario, check);
+    return never_has_possible_values(scenario, check, examines_form);
   return check_word_count(check) != 6 || !words_is(check, 4, "not") ||
-         is_possible(scenario, &check->word[1], &check->word[5]);
+         is_possible(scenario, &check->word[1], &check->word[5], examines_form);
+}
+
+bool impossible_value_is_absent(struct scenario *scenario, const struct words *check) {
+  return has_possible_values(scenario, check, true);
 }
 
 bool impossible_value_refuse(struct scenario *scenario, const struct words *check) {
   if (impossible_value_is_absent(scenario, check))
     return true;
-  if (rule_is_corrected(world_view(scenario->world, 0), RULE_CHECKED_VALUES) &&
-      !file_has_line(scenario, "task", NULL) && !course_has_task(scenario))
-    return false;
+  const struct cluster *cluster = world_view(scenario->world, 0);
   (void)snprintf(scenario->warning, sizeof scenario->warning, "%s", scenario->error);
   scenario->error[0] = '\0';
-  return true;
+  return !rule_is_corrected(cluster, RULE_CHECKED_VALUES) ||
+         file_has_line(scenario, "task", NULL) || course_has_task(scenario) ||
+         has_possible_values(scenario, check, rule_is_corrected(cluster, RULE_LOST_MIGRATIONS));
 }
