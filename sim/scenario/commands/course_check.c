@@ -7,6 +7,7 @@
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/cmdlets/parameter_table.h"
 #include "sim/scenario/commands/check_sentence.h"
+#include "sim/scenario/commands/history_note.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include <stdio.h>
 #include <string.h>
@@ -83,10 +84,11 @@ static bool finds_value(struct property_reading *reading, bool negated,
                                                       reading->kind, reading->name) != CLUSTER_NONE)
     return reading->index != CLUSTER_NONE && has_checked_value(reading) != negated;
   bool found = false;
-  for (reading->index = 0; reading->index < cluster->count[reading->kind]; reading->index++) {
-    if (cluster_is_deleted(cluster, reading->kind, reading->index) ||
-        !past_names_match(present, cluster, reading->kind, reading->index, reading->name))
+  for (uint32_t i = 0; i < cluster->count[reading->kind]; i++) {
+    if (cluster_is_deleted(cluster, reading->kind, i) ||
+        !past_names_match(present, cluster, reading->kind, i, reading->name))
       continue;
+    reading->index = i;
     found = has_checked_value(reading) != negated;
     if (!found) {
       reading->name = cluster_name(cluster, reading->kind, reading->index);
@@ -161,7 +163,9 @@ static void count_first_values(struct value_sight *value, const struct world *wo
   const struct cluster *cluster = world_view(world, 0);
   for (size_t i = 0; i < value->count; i++) {
     struct watched_value *object = &value->object[i];
-    if (object->began_so && (is_end || world_now(world) > object->since))
+    bool has_lasted = object->began_so && (is_end || world_now(world) > object->since);
+    value->had_at_first = value->had_at_first || has_lasted;
+    if (has_lasted && value->is_forbidden)
       count_value(value, object,
                   value->is_pattern ? cluster_name(cluster, value->reading.kind, object->index)
                                     : "");
@@ -175,8 +179,7 @@ static void look_for_value(struct value_sight *value, struct scenario *past, boo
   now.scenario = past;
   if (value->is_pattern && !value->begun && !value->from_start)
     select_objects(value, cluster);
-  if (value->is_forbidden)
-    count_first_values(value, past->world, false);
+  count_first_values(value, past->world, false);
   for (struct watched_value *object = value->object; object < value->object + value->count;
        object++) {
     now.index = !value->is_pattern ? find_object(&value->named, cluster, now.kind, now.name)
@@ -354,8 +357,7 @@ static void look_for_events(void *context, struct scenario *past) {
 static void catch_up_with_events(void *context, struct scenario *past) {
   struct course_sight *sight = context;
   look_for_validations(sight, past->world);
-  if (sight->event.value.is_forbidden)
-    count_first_values(&sight->event.value, past->world, true);
+  count_first_values(&sight->event.value, past->world, true);
   if (sight->event.is_deed)
     deed_check_catch_up(&sight->event.deed, past->world);
   if (sight->other.is_deed)
@@ -788,5 +790,6 @@ bool course_check(struct scenario *scenario, const struct words *words) {
     return false;
   scenario->failed =
       !course_check_end(&sight, world_now(scenario->world), lasted, &scenario->output);
+  history_note(scenario, words, &sight);
   return true;
 }

@@ -34,6 +34,7 @@ struct value_sight {
   bool is_pattern, begun;
   bool from_start;   /* there is no task, so objects appear while the check watches */
   bool is_forbidden; /* by `never` */
+  bool had_at_first; /* an object has had the value for a while since it appeared */
   struct followed_name named;
   size_t count;
   struct watched_value {

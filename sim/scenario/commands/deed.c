@@ -38,6 +38,29 @@ bool deed_applies_to(enum deed deed, enum object_kind kind) {
   return (deeds[deed].kinds >> kind & 1) != 0;
 }
 
+const char *deed_effect_words(enum deed deed, const struct change *change) {
+  enum { ENDINGS = 1U << DEED_STOPPED | 1U << DEED_TURNED_OFF | 1U << DEED_CRASHED };
+  static const struct {
+    unsigned deeds;
+    enum property property;
+    uint64_t after;
+    const char *words;
+  } effects[] = {
+      {ENDINGS, PROPERTY_VM_STATE, VM_UNKNOWN, "VmState Unknown"},
+      {1U << DEED_STOPPED, PROPERTY_VM_STATE, VM_DISABLED, "VmState Off"},
+      {1U << DEED_STOPPED, PROPERTY_VM_STATE, VM_SUSPENDED, "VmState Saved"},
+      {ENDINGS, PROPERTY_GROUP_STATE, GROUP_FAILED, "State Failed"},
+      {ENDINGS, PROPERTY_NODE_STATE, NODE_DOWN, "State Down"},
+      {1U << DEED_STARTED, PROPERTY_VM_STATE, VM_STARTING, "VmState Starting"},
+      {1U << DEED_PAUSED, PROPERTY_VM_STATE, VM_PAUSED, "VmState Paused"},
+  };
+  for (size_t i = 0; i < sizeof effects / sizeof effects[0]; i++)
+    if ((effects[i].deeds >> deed & 1) != 0 && effects[i].property == change->property &&
+        effects[i].after == change->after)
+      return effects[i].words;
+  return deed == DEED_MOVED && change->property == PROPERTY_GROUP_OWNER ? "OwnerNode " : NULL;
+}
+
 /* --- changed properties --- */
 
 bool deed_knows_property(const char *property) {

@@ -22,6 +22,10 @@ bool deed_applies_to(enum deed deed, enum object_kind kind);
 /* Whether DEED_CHANGED can recognise a property of this name. */
 bool deed_knows_property(const char *property);
 
+/* If the deed would have made this change, returns its property and value as a check has them.
+ * Otherwise NULL.  The name of a new owner is left to the caller. */
+const char *deed_effect_words(enum deed deed, const struct change *change);
+
 struct deed_search {
   enum deed deed;
   enum object_kind kind;

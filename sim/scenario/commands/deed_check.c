@@ -1,4 +1,5 @@
 #include "sim/scenario/commands/deed_check.h"
+#include "model/groups/group.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/commands/check_sentence.h"
 #include "sim/scenario/commands/past_names.h"
@@ -123,6 +124,30 @@ static void look_at_deed_objects(struct deed_sight *sight, const struct cluster 
   }
 }
 
+/* A role and its VM stand for each other, as they do in a deed. */
+static bool concerns_names(const struct deed_sight *sight, const struct cluster *cluster,
+                           enum object_kind kind, uint32_t index) {
+  if (kind == OBJECT_GROUP && sight->kind == OBJECT_VM)
+    index = group_machine(cluster, index);
+  else if (kind == OBJECT_VM && sight->kind == OBJECT_GROUP)
+    index = cluster_vm(cluster, index)->group;
+  else if (kind != sight->kind)
+    return false;
+  return index != CLUSTER_NONE && names_of(sight, cluster, index) != 0;
+}
+
+static void look_for_effect(struct deed_sight *sight, const struct heard_step *step) {
+  for (uint32_t i = 0; sight->effect_words == NULL && i < step->effects->change_count; i++) {
+    const struct change *change = &step->effects->changes[i];
+    const char *words = deed_effect_words(sight->deed, change);
+    if (words != NULL &&
+        concerns_names(sight, step->cluster, property_owner(change->property), change->subject)) {
+      sight->effect = *change;
+      sight->effect_words = words;
+    }
+  }
+}
+
 void deed_check_step(struct deed_sight *sight, const struct world *world, bool counts) {
   struct heard_step step;
   if (!sight->begun) {
@@ -130,9 +155,11 @@ void deed_check_step(struct deed_sight *sight, const struct world *world, bool c
     sight->validations = world_validation_count(world);
     sight->begun = true;
   }
-  if (counts && world_heard_step(world, &step))
-    deed_search_step(
-        &(struct deed_search){sight->deed, sight->kind, sight->property, note_deed, sight}, &step);
+  if (!counts || !world_heard_step(world, &step))
+    return;
+  deed_search_step(
+      &(struct deed_search){sight->deed, sight->kind, sight->property, note_deed, sight}, &step);
+  look_for_effect(sight, &step);
 }
 
 void deed_check_validations(struct deed_sight *sight, const struct world *world, bool counts) {

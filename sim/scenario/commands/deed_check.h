@@ -18,6 +18,8 @@ struct deed_sight {
   uint32_t known, done;       /* a bit for each name: an object had it; the deed was done to one */
   uint64_t validations;       /* when they were last looked at */
   char first[NAME_BYTES_MAX]; /* the first object that the deed was done to */
+  struct change effect;     /* the first change that the deed would have made, whatever caused it */
+  const char *effect_words; /* its property and value; NULL if there was no such change */
   size_t followed_count;
   struct {
     uint32_t index, uses, names;
