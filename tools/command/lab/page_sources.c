@@ -96,7 +96,7 @@ static bool try_scenario(const char *path, const struct scenario_file *file,
 }
 
 /* Starts the lab as the page will, which also validates its checks. Takes over `lab`. */
-static bool try_lab(struct lab *lab, char error[LAB_ERROR_SIZE]) {
+static bool try_lab(struct lab *lab, bool warns_of_values, char error[LAB_ERROR_SIZE]) {
   struct session *session = open_trial(error);
   if (session == NULL) {
     lab_free(lab);
@@ -105,13 +105,25 @@ static bool try_lab(struct lab *lab, char error[LAB_ERROR_SIZE]) {
   struct lab_session *started = lab_session_start(session, lab, error);
   struct text warnings = {0};
   bool ok = started != NULL;
-  if (ok)
+  if (ok && warns_of_values)
     lab_attempt_warnings(lab_session_attempt(started), &warnings);
+  if (ok && lab_attempt_grade(lab_session_attempt(started)).solved)
+    text_format(&warnings,
+                "%s: note: this lab has no goal: all its checks are met at the task, so a trainee "
+                "solves it without any work\n",
+                lab->path);
   print_text(stderr, text_get(&warnings));
   text_free(&warnings);
   lab_session_end(started);
   session_close(session);
   return ok;
+}
+
+void page_source_note_missing_goal(const char *path) {
+  char error[LAB_ERROR_SIZE];
+  struct lab *lab = lab_read(path, error);
+  if (lab != NULL)
+    (void)try_lab(lab, false, error);
 }
 
 /* --- JSON --- */
@@ -204,7 +216,7 @@ bool page_sources_add_lab(struct page_sources *sources, struct lab *lab,
   json_end_object(&sources->labs);
   sources->lab_count++;
   if (!sources->untried)
-    return try_lab(lab, error);
+    return try_lab(lab, true, error);
   lab_free(lab);
   return true;
 }

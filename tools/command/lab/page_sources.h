@@ -38,6 +38,10 @@ const struct text *page_sources_all(struct page_sources *sources);
 /* Whether a file would get this name on the page. */
 bool page_source_is_named(const char *path, const char *name);
 
+/* Prints a note if the lab is solved when it begins.  Its errors are left to the caller's own run.
+ */
+void page_source_note_missing_goal(const char *path);
+
 void page_sources_free(struct page_sources *sources);
 
 #endif

@@ -14,6 +14,7 @@
 #include "tools/command/common/restore_file_store.h"
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/terminal_text.h"
+#include "tools/command/lab/page_sources.h"
 #include "tools/command/run/connected_run.h"
 #include "tools/command/run/explain/explained_run.h"
 #include "tools/command/run/known_differences.h"
@@ -359,6 +360,8 @@ static int run_file(struct run *run, const char *path) {
   run->real.is_scenario_of_library = is_scenario_of_library(path);
   struct scenario_result result = play(run, path, &file);
   print_notes(&result);
+  if (run->options.elsewhere == NULL && lab_has_task(&file))
+    page_source_note_missing_goal(path);
   int end = finish(run, path, &file, &result);
   run->unusable += end == EXIT_UNUSABLE;
   if (run->explain && run->paths.count > 1)
