@@ -4,6 +4,7 @@
 #include "sim/remote/remote_lines.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/command_help.h"
+#include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/assumed_defaults.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/session_file.h"
@@ -12,6 +13,7 @@
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/shell/typed_text.h"
+#include "tools/command/subcommands.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -238,18 +240,21 @@ bool shell_help(struct shell *shell, const struct words *words) {
 /* --- lines --- */
 
 /* In a lab, the grade is the result, and a trainee's checks are only a way to look. */
-bool shell_count_failure(struct shell *shell) {
+bool shell_count_failure(struct shell *shell, const char *line) {
   struct remote_standing standing;
   bool counts = !shell->json && shell->lab == NULL &&
                 (shell->session != NULL || !remote_lab_standing(&standing));
   shell->failures += counts;
+  /* The text of a failed `await` does not name its object, and a pipe does not show the line. */
+  if (counts && !shell->terminal && scenario_line_effect(line) == LINE_AWAITS)
+    (void)complain("line %zu: this wait has failed: %s", shell->line, line);
   return counts;
 }
 
 static bool run_command(struct shell *shell, const char *line, bool with_previous) {
   struct session_answer answer = shell_execute(shell, line, with_previous);
   if (answer.failed)
-    (void)shell_count_failure(shell);
+    (void)shell_count_failure(shell, line);
   if (answer.hurried && shell->terminal)
     puts("\nthe rest of the wait was skipped");
   bool silent = answer.ok && line[strspn(line, " \t")] == '\0';

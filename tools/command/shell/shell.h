@@ -42,7 +42,7 @@ typedef bool shell_handler(struct shell *shell, const struct words *words);
 bool shell_line(struct shell *shell, const char *line);
 
 /* Call this if a line of the input has `failed`.  Returns whether that changes the exit code. */
-bool shell_count_failure(struct shell *shell);
+bool shell_count_failure(struct shell *shell, const char *line);
 
 /* Whether the line is one of the shell's own.  Help about PowerShell is the console's. */
 bool shell_is_own_line(const char *line);

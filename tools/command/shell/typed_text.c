@@ -181,7 +181,7 @@ static void run_line(struct typed_text *typed, const struct console_line *line) 
     if (shell->terminal)
       puts("\nthe rest of the wait was skipped");
   }
-  if (answer.failed && shell_count_failure(shell)) {
+  if (answer.failed && shell_count_failure(shell, line->text)) {
     const char *output = text_get(&answer.output);
     (void)snprintf(typed->unshown, sizeof typed->unshown, "%.*s", (int)strcspn(output, "\n"),
                    output);
