@@ -1,7 +1,7 @@
 #!/bin/sh
 # What `check` and `await` accept, what --rewrite keeps, and the notes and exit codes that go with them.
 # Usage: assertions.sh BUILD ROOT WORK
-# shellcheck disable=SC2016 # $null is PowerShell's
+# shellcheck disable=SC2016 # $null is PowerShell's, and notes have backticks
 set -u
 build=$1 root=$2 work=$3
 rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
@@ -79,6 +79,59 @@ expect 0 "^t.scn:2: note: no group has the State 'Faild'" env WSFCSIM_DEFAULTS=0
 { cat cluster.scn && printf '%s\n' 'task "Wait."' 'advance 1s' 'check never group web State Faild'; } >lab.scn
 expect 0 "^lab.scn:12: note: no group has the State 'Faild'" wsfcsim run lab.scn
 expect 0 'check failed' sh -c "printf '%s\n' 'lab lab.scn' 'check node A State Down' 'check node A State not Dwon' | wsfcsim shell"
+
+# --- values of a wrong form ---
+for line in 'vm web LastMigration not Failed' 'never vm web LastMigration Succeeded' 'vm web LastMigration not B' \
+  'vm web LastMigration not "A to C"' 'vm web LastMigration not "A to B to A"' 'vm web Version not 9' 'vm web Version not old' \
+  'vm web SharedDisk not Failed' 'cluster LAB DiskNumbers not None' 'resource "Virtual Machine web" Resiliency not Mirror' \
+  'group web PossibleOwners not "A, C"' 'group web OwnerNode not "A, B"' 'vm web ComputerName not ""' 'node A VMs not None' \
+  'vm web Heartbeat not Unknown' 'node A DrainStatus not Unknown' 'group web StatusInformation not None'; do
+  expect 2 'could never fail' run "check $line"
+  expect 0 '^t.scn:2: note: .*could never fail' env WSFCSIM_DEFAULTS=0.7 wsfcsim run t.scn
+done
+expect 0 'note: .*could never fail' run 'task "Wait."' 'check vm web LastMigration not Failed'
+write 'check group web State not Faild'
+expect 2 'could never fail' env WSFCSIM_DEFAULTS=0.7 wsfcsim run t.scn
+for line in 'vm web LastMigration not "a TO b"' 'vm web LastMigration not "* to B"' 'vm web Version not 5.0' \
+  'cluster LAB DiskNumbers not "1, 2"' 'resource "Virtual Machine web" Resiliency not "dual parity"' \
+  'group web PreferredOwners not "B, A"' 'group web PossibleOwners not ""' 'node A State not Unknown' \
+  'never vm web MigrationNetwork LM' 'never vm web MigrationState Failure'; do
+  expect 0 '' run "check $line"
+  lacks note
+done
+expect 0 '' run 'check vm web LastMigration not "A to C"' 'host C memory=1GB'
+
+# --- `await` compares as `check` does ---
+expect 0 '' run 'await role web State On* within 1s' 'await vm w* VmState Run* within 1s' 'check within 1ms'
+expect 0 '' run 'Suspend-ClusterNode A -Drain | Out-Null' 'await group * OwnerNode B* within 1h' 'check node A VMs 1'
+expect 1 'not within 1s: VmState of idle is Disabled$' run 'await vm * VmState Running within 1s'
+write 'await role web State On* within 1s'
+expect 1 'not within 1s: State is Online' env WSFCSIM_DEFAULTS=0.7 wsfcsim run t.scn
+expect 1 '^wsfcsim: line 2: this wait has failed: await node B State Down within 1s$' \
+  typed 'show time' 'await node B State Down within 1s'
+
+# --- results that the words of a check do not suggest ---
+drain='Suspend-ClusterNode A -Drain -Wait | Out-Null'
+expect 0 '^t.scn:3: note: the owner of web has changed, .* `check never group web OwnerNode B`$' \
+  run "$drain" 'check never moved group web'
+expect 0 'note: the owner of web has changed' run 'fault host A crash' 'advance 1h' 'check never moved vm web'
+expect 0 'note: the state of web has changed, but `stopped` .* `check never vm web VmState Unknown`$' \
+  run 'fault host A crash' 'advance 1h' 'check never stopped role web'
+expect 1 'VmState of web became Unknown' run 'fault host A crash' 'advance 1h' 'check never vm web VmState Unknown'
+expect 0 '' run "$drain" 'check never moved vm idle' 'check never stopped vm web' 'check never paused vm web'
+lacks note
+expect 0 '' run 'task "Drain A."' "$drain" 'check never moved group web' 'check node A State Paused'
+lacks note
+expect 1 '^t.scn:2: note: OwnerNode of web was A from the start; `ever` needs a change' run 'check ever role web OwnerNode A'
+expect 1 '^t.scn:2: note: OwnerNode of web was A from the start; .* `never` also counts' run 'check never role web OwnerNode A'
+expect 1 'note: OwnerNode of web was A from the start' run "$drain" 'check ever role web OwnerNode A'
+expect 1 '' run "$drain" 'check never role web OwnerNode B' 'check ever role web State Failed'
+lacks note
+for check in 'role web State Online' 'downtime web below 1s' 'never vm web VmState Off'; do
+  expect 0 '^t.scn: note: this lab has no goal' run 'task "Move web."' "$drain" "check $check"
+done
+expect 0 '' run 'task "Move web."' "$drain" 'check role web State Online' 'check ever role web OwnerNode B'
+lacks note
 
 # --- history without a task ---
 expect 0 '' run "$start | Out-Null" 'await quiet within 1h' 'check downtime web below 1s' 'check never group web State Failed' \
