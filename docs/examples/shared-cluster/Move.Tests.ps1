@@ -40,6 +40,7 @@ Describe 'move_vm' {
         $null = Invoke-Server /api/command 'fault host NODE2 crash when SQL01 enters data transfer after 1s'
         $null = move_vm SQL01 NODE2 2>&1
         $LASTEXITCODE | Should -Be 1
+        $null = Invoke-Server /api/command 'await settled within 1h'
         (Invoke-Server /api/command 'Get-ClusterGroup SQL01').values.OwnerNode | Should -Be NODE1
         $calls = (Invoke-Server /api/journal).entries | Where-Object kind -EQ call
         $calls.arguments.dwControlCode | Should -Be CLUSCTL_RESOURCE_VM_START_MIGRATION

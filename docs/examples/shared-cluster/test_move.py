@@ -57,6 +57,7 @@ class MoveTest(unittest.TestCase):
     def test_fails_and_does_not_retry_if_the_destination_crashes(self):
         self.command("fault host NODE2 crash when SQL01 enters data transfer after 1s")
         self.assertEqual(self.move().returncode, 1)
+        self.command("await settled within 1h")
         self.assertEqual(self.command("Get-ClusterGroup SQL01")[0]["OwnerNode"], "NODE1")
         calls = [entry["arguments"] for entry in self.request("/api/journal")["entries"] if entry["kind"] == "call"]
         self.assertEqual([call["dwControlCode"] for call in calls], ["CLUSCTL_RESOURCE_VM_START_MIGRATION"])
