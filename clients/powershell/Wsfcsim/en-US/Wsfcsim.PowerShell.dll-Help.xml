@@ -63,8 +63,9 @@ Get-ClusterNode</dev:code>
       <c:example><title>Example 1</title><dev:code>Assert-Wsfcsim check group SQL01 State Online</dev:code>
         <dev:remarks><para>Throws unless the role SQL01 is online.</para></dev:remarks></c:example>
       <c:example><title>Example 2</title><dev:code>Assert-Wsfcsim fault host NODE2 crash
+Assert-Wsfcsim await settled within 1h
 Assert-Wsfcsim check group SQL01 OwnerNode NODE1</dev:code>
-        <dev:remarks><para>Crashes a host, and checks that the role is still on the other host.</para></dev:remarks></c:example>
+        <dev:remarks><para>Crashes a host, waits for the consequences, and checks that the role is still on the other host.</para></dev:remarks></c:example>
     </c:examples>
   </c:command>
   <c:command xmlns="http://schemas.microsoft.com/maml/2004/10">
