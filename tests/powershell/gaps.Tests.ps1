@@ -230,6 +230,31 @@ Describe 'Users fill gaps' {
         }
     }
 
+    It 'with a module whose manifest has <Exports>, and which gets the command later' -ForEach @(
+        @{ Name = 'Listing'; Exports = "FunctionsToExport = 'Get-Other', 'NAME'; `nAliasesToExport = @()" }
+        @{ Name = 'Wildcard'; Exports = "FunctionsToExport = '*'; `nAliasesToExport = @()" }
+        @{ Name = 'Silent'; Exports = 'AliasesToExport = @()' }
+    ) {
+        $folder = New-Item -ItemType Directory $TestDrive/$Name/$Name
+        function Write-Module([string] $Command) {
+            Set-Content $folder/$Name.psd1 "@{ ModuleVersion = '1.0'; RootModule = '$Name.psm1'`n$($Exports -replace 'NAME', $Command) }"
+            Set-Content $folder/$Name.psm1 "function $Command { 'mine' }"
+        }
+        $before = $env:PSModulePath
+        try {
+            $env:PSModulePath = "$TestDrive/${Name}:$before"
+            Write-Module Get-Nothing
+            { Hyper-V\Get-VMFloppyDiskDrive SQL01 -ErrorAction Stop } | Should -Throw
+            Write-Module Get-VMFloppyDiskDrive
+            Hyper-V\Get-VMFloppyDiskDrive SQL01 | Should -Be mine
+        }
+        finally {
+            $env:PSModulePath = $before
+            Remove-Module $Name -ErrorAction Ignore
+            Clear-SimulatedGap
+        }
+    }
+
     It 'with -SkipSleep, until the next cluster' {
         $null = Start-SimulatedCluster -SkipSleep -Clock virtual
         $start = Get-Date

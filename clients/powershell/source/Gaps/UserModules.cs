@@ -2,10 +2,12 @@
 // command of that name is already loaded.
 #nullable enable
 using System;
+using System.Collections.Concurrent;
 using System.Collections.Generic;
 using System.IO;
 using System.Linq;
 using System.Management.Automation;
+using System.Text.RegularExpressions;
 
 namespace Wsfcsim
 {
@@ -18,6 +20,8 @@ namespace Wsfcsim
 
     public static class UserModules
     {
+        private static readonly ConcurrentDictionary<string, ((DateTime, long) Version, string Text)> Texts = new();
+
         /// <summary>Whether a script has used Update-TypeData. Looking for its members is slow.</summary>
         internal static bool MayHaveTypeData { get; private set; }
 
@@ -101,14 +105,37 @@ namespace Wsfcsim
             && !File.Exists($"{folder}/../windows_module.ps1") // ours, or those of another installation
             && folder.IndexOf(@"\System32\", StringComparison.OrdinalIgnoreCase) < 0;
 
+        // Users can install further modules in PowerShell's own folder, so the name counts too.
+        private static bool ComesWithPowerShell(string folder) =>
+            Path.GetDirectoryName(folder) == $"{Path.GetDirectoryName(typeof(PSObject).Assembly.Location)}/Modules"
+            && Regex.IsMatch(Path.GetFileName(folder), @"^(Microsoft\.PowerShell\.|PackageManagement$|PowerShellGet$)");
+
+        private static string TextOf(string path)
+        {
+            var file = new FileInfo(path);
+            var version = (file.LastWriteTimeUtc, file.Exists ? file.Length : 0);
+            if (!Texts.TryGetValue(path, out var known) || known.Version != version)
+                Texts[path] = known = (version, Readable(() => File.ReadAllText(path)) ?? "");
+            return known.Text;
+        }
+
+        // A manifest that lists its functions and aliases without wildcards makes the module's code irrelevant.
+        private static IEnumerable<string> FilesWithNames(string place, string module)
+        {
+            string manifest = $"{place}/{module}.psd1";
+            bool Lists(string kind) => Regex.IsMatch(TextOf(manifest), $@"(?im)^\s*{kind}ToExport\s*=[^=*?[$]*(=|\z)");
+            return Lists("Functions") && Lists("Aliases")
+                ? new[] { manifest }
+                : Readable(() => Directory.GetFiles(place, "*.ps?1")) ?? Array.Empty<string>();
+        }
+
         // Listing a module's commands is slow, so only those are asked whose files contain the name.
         private static bool Mentions(string folder, string name) =>
-            (Readable(() => Directory.GetDirectories(folder)) ?? Array.Empty<string>())
+            !ComesWithPowerShell(folder)
+            && (Readable(() => Directory.GetDirectories(folder)) ?? Array.Empty<string>())
                 .Append(folder)
-                .SelectMany(place => Readable(() => Directory.GetFiles(place, "*.ps?1")) ?? Array.Empty<string>())
-                .Any(file =>
-                    Readable(() => File.ReadAllText(file))?.IndexOf(name, StringComparison.OrdinalIgnoreCase) >= 0
-                );
+                .SelectMany(place => FilesWithNames(place, Path.GetFileName(folder)))
+                .Any(file => TextOf(file).IndexOf(name, StringComparison.OrdinalIgnoreCase) >= 0);
 
         internal static List<PSModuleInfo> Run(string command, Dictionary<string, object> parameters)
         {
