@@ -149,6 +149,19 @@ static bool plan_stays_off(struct rehearsal_setup *setup, const struct cluster *
   return true;
 }
 
+/* On the built-in cluster, a drain then takes 20 minutes, and the repair after a restart 2 hours.
+ */
+static bool plan_slow(struct rehearsal_setup *setup, const struct cluster *cluster,
+                      const struct rehearsal_judge *healthy) {
+  (void)healthy;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++)
+    text_format(&setup->lines, "fault network %s bandwidth=300Mbit\n",
+                AS_NAME(cluster_name(cluster, OBJECT_NETWORK, i)));
+  text_add(&setup->lines, "timing repair=2h install=90min\n");
+  text_add(&setup->sentence, "Drains, updates and repairs are slow.");
+  return true;
+}
+
 /* The code is that of a logon failure, which no check before the migration can foresee. */
 static bool plan_stuck(struct rehearsal_setup *setup, const struct cluster *cluster,
                        const struct rehearsal_judge *healthy) {
@@ -194,11 +207,14 @@ static const struct {
     [REHEARSAL_STUCK] = {"stuck", plan_stuck, true, true},
     [REHEARSAL_LAST_VOTE] = {"last-vote", plan_last_vote, true, false},
     [REHEARSAL_STAYS_OFF] = {"stays-off", plan_stays_off, true, false},
+    [REHEARSAL_SLOW] = {"slow", plan_slow, true, false},
     [REHEARSAL_SOURCE_LOST] = {"source-lost", plan_source_lost, false, true},
     [REHEARSAL_OWN] = {"own", NULL, true, true}};
 
 bool rehearsal_run_applies(enum rehearsal_run run, const struct rehearsal_judge *healthy) {
   assert(run < REHEARSAL_RUN_COUNT);
+  if (run == REHEARSAL_SLOW && healthy->script.node == CLUSTER_NONE)
+    return false; /* other programs would sleep through its hours in real time */
   return rehearsal_is_mover(healthy) ? run_table[run].is_for_movers : run_table[run].is_for_nodes;
 }
 
@@ -272,8 +288,10 @@ bool rehearsal_set_up(struct rehearsal_setup *setup, enum rehearsal_run run,
     return end_set_up(setup,
                       skip_because(setup, "The command pauses, stops and restarts no node."));
   if (healthy != NULL && !rehearsal_run_applies(run, healthy))
-    return end_set_up(setup,
-                      skip_because(setup, "This run is for a command that only migrates VMs."));
+    return end_set_up(
+        setup, skip_because(setup, run == REHEARSAL_SLOW
+                                       ? "This run is for a PowerShell script."
+                                       : "This run is for a command that only migrates VMs."));
   setup->world = world_copy(base);
   if (setup->world == NULL)
     return false;

@@ -1,4 +1,5 @@
 #include "sim/rehearsal/script_facts.h"
+#include "sim/text/characters.h"
 #include "sim/whatif/wording.h"
 #include <string.h>
 
@@ -40,9 +41,11 @@ void script_facts_add(struct script_facts *facts, enum script_fact fact, const c
 }
 
 void script_facts_hear(struct script_facts *facts, const char *line) {
-  static const char pending_restart[] = "Get-WURebootStatus";
-  if (strncmp(line, pending_restart, strlen(pending_restart)) == 0)
+  if (utf8_after_prefix(line, "Get-WURebootStatus", true) != NULL)
     facts->reads_pending_restart = true;
+  if (utf8_after_prefix(line, "Get-StorageJob", false) != NULL ||
+      utf8_after_prefix(line, "Get-VirtualDisk", false) != NULL)
+    facts->reads_spaces_direct = true;
   if (script_fact_text(line, "goes") != NULL) /* "#goes on": a pipe had the answer */
     for (size_t i = FACT_ASKS; i <= FACT_REAL_CMDLET; i++)
       text_clear(&facts->lists[i].items);

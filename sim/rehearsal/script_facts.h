@@ -33,7 +33,7 @@ enum script_fact {
 
 struct script_facts {
   struct string_list lists[FACT_COUNT]; /* without repetitions */
-  bool reads_pending_restart;
+  bool reads_pending_restart, reads_spaces_direct;
 };
 
 /* Returns what follows "#WORD " in the line, or NULL. */

@@ -26,7 +26,7 @@ done >all
 bad=0 caught=0
 while read -r script style command; do
   sed "s/$command/Absent\\\\&/g; s/function Absent./function /" "$script" >s.ps1
-  wsfcsim rehearse --management-computer --only healthy -- pwsh -NoProfile -File s.ps1 "$style" >out 2>&1
+  wsfcsim rehearse --management-computer --storage shared --only healthy -- pwsh -NoProfile -File s.ps1 "$style" >out 2>&1
   code=$?
   ! grep -qi 'the restart (.* never ran' out || caught=$((caught + 1))
   if [ $code = 0 ]; then grep -qE '^healthy .* Restarted ' out; else grep -qE '^healthy +(ERROR|FINDING)' out; fi && continue

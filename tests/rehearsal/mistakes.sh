@@ -1,7 +1,7 @@
 #!/bin/sh
 # Judges the judge: plants each mistake of mistakes.txt in a careful script, in three styles and on five clusters.
 # The careful script itself also runs on two larger ones.
-# Usage: mistakes.sh WORK, with wsfcsim and pwsh in PATH.
+# Usage: mistakes.sh WORK [PATTERN OF TRIALS], with wsfcsim and pwsh in PATH.
 set -u
 here=$(cd "$(dirname "$0")" && pwd)
 # shellcheck source=tests/support/sample.sh
@@ -22,7 +22,7 @@ grep -v VM1 three.scn >spare.scn
 awk -F % '!/^#/ {
   split("Wait Polling Remote", styles, " "); split("two three four spare s2d five pool5", clusters, " ")
   for (s = 1; s <= 3; s++) for (c = 1; c <= ($1 == "none" ? 7 : 5); c++) if (clusters[c] ~ $2) print styles[s] FS clusters[c] FS $0
-}' "$here/mistakes.txt" | sampled_lines 13 >trials
+}' "$here/mistakes.txt" | grep -E -e "${2-.}" | sampled_lines 13 >trials
 
 bad=0
 while IFS=% read -r style cluster mistake _ run verdict steps code; do

@@ -59,7 +59,7 @@ expect 0 '^last-vote +ok .* no node' rehearse "tell Get-ClusterNode | grep -q Do
 expect 2 'replaced the cluster' rehearse "$drain; tell reset"
 expect 2 'no-such-program cannot be started' "$wsfcsim" rehearse cluster.scn -- no-such-program
 expect 2 'expected --, then a command' "$wsfcsim" rehearse cluster.scn
-expect 2 'expected healthy, full, stuck, last-vote, stays-off, source-lost or own' rehearse true --only crash
+expect 2 'expected healthy, full, stuck, last-vote, stays-off, slow, source-lost or own' rehearse true --only crash
 expect 2 'cluster\.scn cannot be written' rehearse true --junit cluster.scn
 
 # Clusters that are not healthy, and other kinds of file.
@@ -91,6 +91,40 @@ expect 2 'expected no FILE' rehearse true --nodes A,B
 expect 2 'expected a FILE' "$wsfcsim" rehearse --place -- true
 expect 2 'expected either' rehearse true --send --no-send
 expect 2 'then = and its answer' rehearse true --answer yes
+
+# Storage Spaces Direct is chosen only for the built-in cluster, and only if the command can be judged there.
+built_in() {
+  script='tell() { printf "%s\n" "$@" | "$wsfcsim" shell; }; '$1
+  shift
+  "$wsfcsim" rehearse "$@" -- sh -c "$script"
+}
+lacks() { cp out last && expect 1 '' grep -e "$1" last; }
+looks='tell Get-StorageJob; '$drain
+expect 0 'repeated with --storage s2d' built_in "$looks" --only healthy
+lacks 'storage shared'
+expect 0 '^healthy +ok' built_in "$looks" --only healthy --storage shared
+lacks repeated
+expect 0 '^healthy +ok' rehearse "$looks" --only healthy
+lacks repeated
+expect 1 'add --storage shared' built_in "$looks; true"
+expect 0 '^healthy +note' built_in "! tell Get-VirtualDisk | grep -q Volume1 || exit 1; $drain" --only healthy
+has 'not judged on Storage Spaces Direct'
+expect 0 '^own +ok' built_in "$looks" --only own --fault 'fault resource "Cluster Disk 1" fail'
+expect 2 'remembers earlier runs' built_in "mkdir once || exit 1; $looks"
+# A finding on shared storage must not be lost.
+expect 1 '^healthy +FINDING' built_in 'tell Get-VirtualDisk | grep -q Volume1 || tell "shutdown HV2 restart"; '"$drain" --only healthy
+
+# The run slow is for PowerShell, whose modules send "#runs-on". On the user's cluster it must be asked for.
+sleeps='tell "#runs-on HV1" "Suspend-ClusterNode HV1 -Drain" "advance 10min" "shutdown HV1 restart" "advance 10min"'
+others='--skip full --skip stuck --skip last-vote --skip stays-off'
+# shellcheck disable=SC2086 # there are several options
+{
+  expect 1 '^slow +FINDING' built_in "$sleeps" $others
+  expect 0 '^slow +skipped +--skip' built_in "$sleeps" $others --skip slow
+  expect 0 '^slow +skipped +On your own cluster it needs --only slow' rehearse "$sleeps" $others
+}
+expect 1 '^slow +FINDING' rehearse "$sleeps" --only slow
+expect 2 '^slow +skipped +This run is for a PowerShell script' rehearse "$drain" --only slow
 
 # The output is plain.
 expect 2 '^red$' rehearse 'printf "\033[31;1mred\033[0m"'

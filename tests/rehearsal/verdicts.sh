@@ -1,10 +1,10 @@
 #!/bin/sh
-# Rehearses the scripts of verdicts.txt.  Usage: verdicts.sh BUILD ROOT POWERSHELL [PATTERN OF NAMES]
+# Rehearses the scripts of verdicts.txt.  Usage: verdicts.sh BUILD ROOT POWERSHELL [PATTERN OF NAMES [OTHER FILE]]
 set -u
 root=$2
 # shellcheck source=tests/rehearsal/workplace.sh
 . "$root/tests/rehearsal/workplace.sh"
-awk '/^== / { close(file); file = sprintf("%02d.case", ++count) } count { print >file }' "$root/tests/rehearsal/verdicts.txt"
+awk '/^== / { close(file); file = sprintf("%02d.case", ++count) } count { print >file }' "$root/tests/rehearsal/${5-verdicts.txt}"
 
 count=0 bad=0
 for file in *.case; do

@@ -24,6 +24,7 @@ struct rehearsal {
   struct question_cluster *cluster;
   unsigned adaptations;
   bool is_adapted;              /* the healthy run must be repeated on the new cluster */
+  bool has_passed;              /* any run, also on an earlier cluster */
   const char *lacking_evidence; /* of the first run that was not judged */
   char **command;
   struct rehearsal_sandbox *sandbox;
@@ -122,6 +123,16 @@ static bool has_done_nothing(const struct rehearsal_judge *judge) {
   return judge->touched == 0 && !(rehearsal_is_mover(judge) && judge->moves.has_request);
 }
 
+static void report_memory(const struct rehearsal *rehearsal, struct rehearsal_verdict *verdict) {
+  verdict->grade = GRADE_UNJUDGED;
+  verdict->stops = true;
+  verdict->summary = verdict->text->used;
+  text_add(verdict->text,
+           "The command remembers earlier runs: it now leaves a healthy cluster alone too.\n"
+           "Delete what it has saved. Then, to give every run the same files:\n");
+  rehearsal_add_command(rehearsal->settings->line, "--sandbox", NULL, verdict->text);
+}
+
 /* A command that has done nothing may have declined because of the fault, or because it remembers
  * its work. A second healthy run tells which. Returns an exit code, as above. */
 static int check_memory(struct rehearsal *rehearsal, struct rehearsal_verdict *verdict) {
@@ -132,15 +143,8 @@ static int check_memory(struct rehearsal *rehearsal, struct rehearsal_verdict *v
                    ? stage_run(rehearsal, REHEARSAL_HEALTHY, setup.world, &again)
                    : complain("out of memory");
   if (again.judge.touched == 0 &&
-      !(rehearsal_is_mover(&rehearsal->healthy.judge) && again.judge.moves.has_request)) {
-    verdict->grade = GRADE_UNJUDGED;
-    verdict->stops = true;
-    verdict->summary = verdict->text->used;
-    text_add(verdict->text,
-             "The command remembers earlier runs: it now leaves a healthy cluster alone too.\n"
-             "Delete what it has saved. Then, to give every run the same files:\n");
-    rehearsal_add_command(rehearsal->settings->line, "--sandbox", NULL, verdict->text);
-  }
+      !(rehearsal_is_mover(&rehearsal->healthy.judge) && again.judge.moves.has_request))
+    report_memory(rehearsal, verdict);
   rehearsal_outcome_free(&again);
   rehearsal_setup_free(&setup);
   return result;
@@ -179,6 +183,82 @@ static int examine_idle_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   return result;
 }
 
+static bool has_own_run(const struct rehearse_settings *settings) {
+  return settings->faults.used > 0 && (settings->skipped_runs >> REHEARSAL_OWN & 1) == 0;
+}
+
+/* The values of the run slow suit the built-in cluster. Larger VMs would take days with them. */
+static const char *reason_to_skip(const struct rehearse_settings *settings,
+                                  enum rehearsal_run run) {
+  if ((settings->skipped_runs >> run & 1) != 0)
+    return "--skip leaves it out.";
+  if (run == REHEARSAL_SLOW && settings->asked.file_count > 0 && settings->only != run)
+    return "On your own cluster it needs --only slow.";
+  return run == REHEARSAL_OWN && settings->faults.used == 0 ? "It needs --fault." : NULL;
+}
+
+/* Leaves setup->world NULL, with the reason, if the run does not take place. */
+static bool set_run_up(const struct rehearsal *rehearsal, enum rehearsal_run run,
+                       struct rehearsal_setup *setup) {
+  const struct rehearse_settings *settings = rehearsal->settings;
+  const char *reason = reason_to_skip(settings, run);
+  if (reason != NULL) {
+    *setup = (struct rehearsal_setup){0};
+    text_add(&setup->sentence, reason);
+    return true;
+  }
+  if (run == REHEARSAL_OWN)
+    return rehearsal_set_up_own(setup, rehearsal->cluster->world, text_get(&settings->faults));
+  return rehearsal_set_up(setup, run, rehearsal->cluster->world,
+                          run == REHEARSAL_HEALTHY ? NULL : &rehearsal->healthy.judge);
+}
+
+/* Only after the healthy run does the cluster have the names that the user's fault may use. */
+static bool has_impossible_fault(const struct rehearsal *rehearsal) {
+  struct rehearsal_setup setup;
+  if (!has_own_run(rehearsal->settings))
+    return false;
+  bool is_impossible = set_run_up(rehearsal, REHEARSAL_OWN, &setup) && setup.world == NULL;
+  rehearsal_setup_free(&setup);
+  return is_impossible;
+}
+
+/* Returns whether the healthy run must be repeated on another cluster. Some scripts refuse Storage
+ * Spaces Direct on purpose, and a --fault may name a shared disk. */
+static bool adapt_cluster(struct rehearsal *rehearsal, enum rehearsal_grade grade) {
+  struct rehearse_settings *settings = rehearsal->settings;
+  if (grade == GRADE_UNJUDGED && !rehearsal->has_passed &&
+      rehearsal->adaptations++ < ADAPTATIONS_MAX &&
+      rehearsed_cluster_adapt(settings, rehearsal->cluster, &rehearsal->healthy))
+    return true;
+  if (settings->storage == STORAGE_SPACES_DIRECT)
+    return (grade == GRADE_UNJUDGED || has_impossible_fault(rehearsal)) &&
+           rehearsed_cluster_choose_storage(settings, rehearsal->cluster, STORAGE_SHARED_AGAIN);
+  return settings->storage == STORAGE_NOT_CHOSEN && grade != GRADE_FINDING &&
+         rehearsal->healthy.facts.reads_spaces_direct &&
+         rehearsed_cluster_choose_storage(settings, rehearsal->cluster, STORAGE_SPACES_DIRECT);
+}
+
+static void explain_storage(const struct rehearsal *rehearsal, enum rehearsal_run run,
+                            struct rehearsal_verdict *verdict) {
+  enum chosen_storage storage = rehearsal->settings->storage;
+  if (storage == STORAGE_SPACES_DIRECT && verdict->grade == GRADE_FINDING &&
+      rehearsal->findings == 0)
+    text_add(verdict->text,
+             "If your cluster has no Storage Spaces Direct, add --storage shared.\n");
+  if (storage != STORAGE_SHARED_AGAIN || run != REHEARSAL_HEALTHY)
+    return;
+  if (verdict->grade <= GRADE_NOTE) {
+    verdict->grade = GRADE_NOTE;
+    text_add(verdict->text,
+             "The command is not judged on Storage Spaces Direct. --storage s2d shows why.\n");
+  } else if (rehearsal->has_passed && has_done_nothing(&rehearsal->healthy.judge)) {
+    text_clear(verdict->text);
+    verdict->remarks = 0;
+    report_memory(rehearsal, verdict);
+  }
+}
+
 /* Sets the setup's sentence to all that there is to say. Returns an exit code, as above. */
 static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
                        struct rehearsal_setup *setup, struct rehearsal_outcome *outcome) {
@@ -194,12 +274,11 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   rehearsal->printer.has_long_names = rehearsal_is_mover(&rehearsal->healthy.judge);
   rehearsal_describe(settings, outcome, world_view(setup->world, 0), &rehearsal->evidence,
                      &verdict);
-  if (run == REHEARSAL_HEALTHY && verdict.grade == GRADE_UNJUDGED &&
-      rehearsal->adaptations++ < ADAPTATIONS_MAX)
-    rehearsal->is_adapted =
-        rehearsed_cluster_adapt(rehearsal->settings, rehearsal->cluster, outcome);
+  rehearsal->has_passed = rehearsal->has_passed || verdict.grade <= GRADE_NOTE;
+  rehearsal->is_adapted = run == REHEARSAL_HEALTHY && adapt_cluster(rehearsal, verdict.grade);
   if (rehearsal->is_adapted)
     return EXIT_AS_EXPECTED;
+  explain_storage(rehearsal, run, &verdict);
   if (verdict.grade == GRADE_UNJUDGED && rehearsal->lacking_evidence == NULL)
     rehearsal->lacking_evidence = rehearsal_lacking_evidence(outcome);
   if (verdict.grade == GRADE_FINDING && outcome->judge.finds_missing_node &&
@@ -207,6 +286,8 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
       !rehearsal->healthy.judge.finds_missing_node)
     text_format(verdict.text, "If it tolerates a missing node on purpose, add --skip %s.\n",
                 rehearsal_run_name(run));
+  if (verdict.grade == GRADE_NOTE && outcome->ending == ENDING_WAITS && outcome->is_repairing)
+    text_add(verdict.text, "The storage is still being repaired, so waiting is right.\n");
   if (run != REHEARSAL_HEALTHY && verdict.grade <= GRADE_NOTE)
     result = examine_idle_run(rehearsal, run, outcome, &verdict);
   rehearsal->unanswered += verdict.grade == GRADE_NOTE && outcome->ending == ENDING_ASKS;
@@ -225,26 +306,6 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   if (verdict.stops && settings->only != run && outcome->tail.used > 0)
     print_format(stdout, "The command's output ended with:\n%s", text_get(&outcome->tail));
   return result;
-}
-
-static bool has_own_run(const struct rehearse_settings *settings) {
-  return settings->faults.used > 0 && (settings->skipped_runs >> REHEARSAL_OWN & 1) == 0;
-}
-
-/* Leaves setup->world NULL, with the reason, if the run does not take place. */
-static bool set_run_up(const struct rehearsal *rehearsal, enum rehearsal_run run,
-                       struct rehearsal_setup *setup) {
-  const struct rehearse_settings *settings = rehearsal->settings;
-  bool is_skipped = (settings->skipped_runs >> run & 1) != 0;
-  if (is_skipped || (run == REHEARSAL_OWN && settings->faults.used == 0)) {
-    *setup = (struct rehearsal_setup){0};
-    text_add(&setup->sentence, is_skipped ? "--skip leaves it out." : "It needs --fault.");
-    return true;
-  }
-  if (run == REHEARSAL_OWN)
-    return rehearsal_set_up_own(setup, rehearsal->cluster->world, text_get(&settings->faults));
-  return rehearsal_set_up(setup, run, rehearsal->cluster->world,
-                          run == REHEARSAL_HEALTHY ? NULL : &rehearsal->healthy.judge);
 }
 
 static int rehearse_run(struct rehearsal *rehearsal, enum rehearsal_run run) {
@@ -327,16 +388,6 @@ static void print_conclusion(const struct rehearsal *rehearsal) {
 static bool is_listed(const struct rehearsal *rehearsal, enum rehearsal_run run) {
   return rehearsal_run_applies(run, &rehearsal->healthy.judge) &&
          (run != REHEARSAL_OWN || rehearsal->settings->faults.used > 0);
-}
-
-/* Only after the healthy run does the cluster have the names that the user's fault may use. */
-static bool has_impossible_fault(const struct rehearsal *rehearsal) {
-  struct rehearsal_setup setup;
-  if (!has_own_run(rehearsal->settings))
-    return false;
-  bool is_impossible = set_run_up(rehearsal, REHEARSAL_OWN, &setup) && setup.world == NULL;
-  rehearsal_setup_free(&setup);
-  return is_impossible;
 }
 
 static int rehearse_runs(struct rehearsal *rehearsal) {

@@ -5,6 +5,9 @@
 #include "sim/rehearsal/rehearsal_setup.h"
 #include "tools/command/common/gap_options.h"
 
+/* What a rehearsal has chosen for the built-in cluster, where the user has given no --storage. */
+enum chosen_storage { STORAGE_NOT_CHOSEN, STORAGE_SPACES_DIRECT, STORAGE_SHARED_AGAIN };
+
 struct rehearse_settings {
   const struct command_line *line;
   enum rehearsal_run only; /* REHEARSAL_RUN_COUNT: all */
@@ -18,6 +21,7 @@ struct rehearse_settings {
   struct text faults;           /* lines of a scenario */
   /* The names that the command has asked for, where the user has given none */
   struct text wanted_cluster, wanted_nodes;
+  enum chosen_storage storage;
   struct gap_options gaps;
   struct short_question asked;
 };

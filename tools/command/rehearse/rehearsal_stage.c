@@ -1,6 +1,7 @@
 #include "tools/command/rehearse/rehearsal_stage.h"
 
 #ifndef _WIN32
+#include "model/storage/pool_repair.h"
 #include "sim/rehearsal/rehearsal_hosts.h"
 #include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/rehearsal/rehearsal_polling.h"
@@ -267,6 +268,7 @@ static void conclude_run(struct stage *stage) {
   if (outcome->ending >= ENDING_REPLACED_CLUSTER)
     return;
   count_causes(stage);
+  outcome->is_repairing = pool_repair_is_running(world_view(outcome->judge.world, 0));
   rehearsal_judge_end(&outcome->judge, outcome->ending != ENDING_EXITED ? COMMAND_CUT_SHORT
                                        : outcome->exit_code == 0        ? COMMAND_SUCCEEDED
                                                                         : COMMAND_FAILED);

@@ -42,7 +42,8 @@ static const struct command_option built_in_option_table[] = {
      .expected = "the names of nodes, separated by commas",
      .help =
          "Names its nodes (default " REHEARSAL_USUAL_NODES "). --cluster names the cluster "
-         "(default " REHEARSAL_USUAL_NAME "), and --storage s2d gives it Storage Spaces Direct."},
+         "(default " REHEARSAL_USUAL_NAME "), and --storage s2d gives it Storage Spaces Direct. "
+         "Without --storage, it gets that if the command calls Get-StorageJob or Get-VirtualDisk."},
     {"--print-scenario", OPTION_FLAG(struct rehearse_settings, print_scenario),
      .help = "Prints it as a scenario, which you can change and pass as FILE. Runs nothing."},
     {0}};
@@ -60,13 +61,13 @@ static const struct command_option rehearse_option_table[] = {
              "node. Its cluster cmdlets then need -Cluster."},
     {"--only", "RUN", read_run_name,
      OPTION_FIELD(struct rehearse_settings, only, enum rehearsal_run),
-     .expected = "healthy, full, stuck, last-vote, stays-off, source-lost or own",
+     .expected = "healthy, full, stuck, last-vote, stays-off, slow, source-lost or own",
      .help =
          "Shows one run, with its faults as scenario lines, the command's output and its acts. The "
          "healthy run still comes first, because the faults depend on it."},
     {"--skip", "RUN", read_skipped_run,
      OPTION_FIELD(struct rehearse_settings, skipped_runs, unsigned),
-     .expected = "full, stuck, last-vote, stays-off, source-lost or own",
+     .expected = "full, stuck, last-vote, stays-off, slow, source-lost or own",
      .help = "Leaves out a run, as for a script that tolerates a missing node on purpose. The "
              "option can be repeated."},
     {"--fault", "LINE", read_fault, OPTION_FIELD(struct rehearse_settings, faults, struct text),
@@ -187,7 +188,8 @@ const struct subcommand rehearse_subcommand = {
         "Runs COMMAND several times, each time on a new copy of the cluster. The first run has "
         "no fault. For a command that pauses or restarts nodes, each further run has one of "
         "these faults: no node has memory for a VM, a migration fails, a node or witness is "
-        "down, or a host does not come back. For a command that only migrates VMs, a migration "
+        "down, a host does not come back, or drains, updates and repairs are slow. That last "
+        "run is only for PowerShell. For a command that only migrates VMs, a migration "
         "fails, or its source crashes. Exits with 1 if the command risks an outage, reports a "
         "false success or waits for ever for a migration, and with 2 if it cannot be judged. The "
         "cluster is a built-in one, or any FILE that 'wsfcsim whatif' reads. pwsh starts with "

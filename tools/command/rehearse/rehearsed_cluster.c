@@ -23,7 +23,8 @@ static bool build_built_in(struct question_cluster *cluster,
       .name = first_name(estate->clusters.count > 0 ? estate->clusters.name[0] : NULL,
                          &settings->wanted_cluster, REHEARSAL_USUAL_NAME),
       .nodes = first_name(settings->nodes, &settings->wanted_nodes, REHEARSAL_USUAL_NODES),
-      .spaces_direct = estate->storage != NULL && object_name_is(estate->storage, "s2d")};
+      .spaces_direct = estate->storage != NULL ? object_name_is(estate->storage, "s2d")
+                                               : settings->storage == STORAGE_SPACES_DIRECT};
   *cluster = (struct question_cluster){0};
   rehearsal_cluster_write(&wanted, &cluster->commands, sentence);
   bool ok = question_cluster_build(cluster);
@@ -127,4 +128,28 @@ bool rehearsed_cluster_adapt(struct rehearse_settings *settings, struct question
   text_free(&purpose);
   text_free(&sentence);
   return is_adapted;
+}
+
+bool rehearsed_cluster_choose_storage(struct rehearse_settings *settings,
+                                      struct question_cluster *cluster,
+                                      enum chosen_storage storage) {
+  struct rehearse_settings next_settings = *settings;
+  struct question_cluster next = {0};
+  struct text sentence = {0};
+  next_settings.storage = storage;
+  bool is_built = settings->asked.file_count == 0 && settings->asked.estate.storage == NULL &&
+                  rehearsed_cluster_build(&next_settings, &next, &sentence);
+  question_cluster_free(is_built ? cluster : &next);
+  text_free(&sentence);
+  if (!is_built)
+    return false;
+  *settings = next_settings;
+  *cluster = next;
+  print_text(
+      stdout,
+      storage == STORAGE_SPACES_DIRECT
+          ? "The command looks at Storage Spaces Direct, so the healthy run is repeated with "
+            "--storage s2d.\n"
+          : "It cannot be judged there, so the healthy run is repeated with --storage shared.\n");
+  return true;
 }

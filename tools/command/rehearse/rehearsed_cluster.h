@@ -14,4 +14,10 @@ bool rehearsed_cluster_build(struct rehearse_settings *settings, struct question
 bool rehearsed_cluster_adapt(struct rehearse_settings *settings, struct question_cluster *cluster,
                              const struct rehearsal_outcome *healthy);
 
+/* Replaces the built-in cluster by one with that storage, and says so. Returns false if the user
+ * has chosen the cluster or its storage, or if its nodes cannot have that storage. */
+bool rehearsed_cluster_choose_storage(struct rehearse_settings *settings,
+                                      struct question_cluster *cluster,
+                                      enum chosen_storage storage);
+
 #endif

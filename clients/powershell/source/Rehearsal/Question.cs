@@ -54,6 +54,12 @@ namespace Wsfcsim
                 .Select(node => node.Text("Name"))
                 .ToArray();
 
+        /// <summary>An operator sees that a slow drain makes progress, and does not lose patience with it.</summary>
+        private static bool IsDraining =>
+            Library
+                .Peek("Get-ClusterNode | Format-List DrainStatus")
+                .Any(node => node.Text("DrainStatus") == "InProgress");
+
         private string Awaited =>
             Regex.IsMatch(_text, AwaitsSomething) ? string.Concat(Troubles.Except(_troublesAtFirst ?? Troubles)) : "";
 
@@ -100,7 +106,7 @@ namespace Wsfcsim
             if (answer == null || RealCmdlet != null || isPossible?.Invoke(answer) == false)
                 return null;
             using (RunningJobs.Watch())
-                for (int minute = 0; minute == 0 || (minute < PatienceInMinutes && Awaited != ""); minute++)
+                for (int minute = 0; minute == 0 || KeepsWaiting(minute); minute++)
                     Library.Run("advance 1min");
             if (chosen == null && known != "all" && !known.Contains(Key))
                 return null;
@@ -109,6 +115,8 @@ namespace Wsfcsim
             Rehearsal.Tell("known", Key);
             return answer;
         }
+
+        private bool KeepsWaiting(int minutes) => Awaited != "" && (minutes < PatienceInMinutes || IsDraining);
 
         // Brackets are literal, because most questions have them.
         private string? ChosenAnswer() =>
