@@ -83,7 +83,7 @@ $ErrorActionPreference = 'Stop'
 $null = New-Item done, "$PSScriptRoot/done", ~/done, "$env:TMPDIR/done" # fails if one exists
 Restart-Computer -ComputerName (Get-MyNode) -Force
 END
-expect 1 '^4 findings in 4 runs|^3 findings in 3 runs' wsfcsim rehearse --sandbox --junit report.xml -- pwsh -File "$work/my scripts/once.ps1"
+expect 1 '^5 findings in 5 runs|^4 findings in 4 runs' wsfcsim rehearse --sandbox --junit report.xml -- pwsh -File "$work/my scripts/once.ps1"
 expect 0 '<failure' cat report.xml
 
 # --- it says what it hides, needs no file of a wrapper, and adds the options that a script needs ---
@@ -102,5 +102,8 @@ expect 2 'lib/nodes.txt, because that is outside the sandbox' wsfcsim rehearse -
 cd .. || exit 2
 expect 0 'need --restart-pending, so' env PATH="$work/wrapper:$PATH" wsfcsim rehearse --sandbox --only healthy -- pwsh -File scripts/list.ps1
 expect 2 '--management-computer -- pwsh' wsfcsim rehearse -- pwsh -File scripts/list.ps1
+# A signal that comes before the first run, while PowerShell is examined, leaves no folder either.
+printf '#!/bin/sh\nkill $PPID\nexit 1\n' >"$work/wrapper/pwsh"
+expect 2 '' env PATH="$work/wrapper:$PATH" wsfcsim rehearse --sandbox -- pwsh -File scripts/list.ps1
 expect 0 '^$' echo "$(find "$TMPDIR" -name 'wsfcsim-*')"
 [ "$bad" = 0 ]

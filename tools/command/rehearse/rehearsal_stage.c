@@ -10,6 +10,7 @@
 #include "sim/scenario/gap_summary.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/rehearse/rehearsal_evidence.h"
+#include "tools/command/rehearse/rehearsal_litter.h"
 #include "tools/command/rehearse/rehearsal_real_time.h"
 #include "tools/command/rehearse/rehearsal_tasks.h"
 #include "tools/command/rehearse/rehearsal_worker.h"
@@ -299,6 +300,9 @@ static void serve_run(struct stage *stage) {
   struct rehearsal_sandbox *sandbox = stage->order->sandbox;
   uv_timer_t look;
   serve_loop_begin(&serving);
+  rehearsal_worker_defer_signals(false);
+  if (sandbox == NULL)
+    rehearsal_litter_begin(&stage->host_folders);
   (void)uv_timer_init(serving.loop, &look);
   (void)uv_timer_start(&look, wake_loop, LOOK_MILLISECONDS, LOOK_MILLISECONDS);
   bool listens = announce_server(&listeners) &&
@@ -310,11 +314,14 @@ static void serve_run(struct stage *stage) {
   else if (listens)
     stage->outcome->ending = serve_command_to_end(stage, &serving);
   stage->has_ended = true;
+  rehearsal_worker_defer_signals(true);
+  rehearsal_litter_note_processes();
   listeners_close(&listeners); /* what a command does while it is being ended does not count */
   rehearsal_tasks_end(&stage->tasks);
   conclude_run(stage);
   if (listens)
     rehearsed_process_end(&stage->process, serving.loop);
+  rehearsal_litter_remove(&stage->host_folders);
   rehearsal_sandbox_end_run(sandbox);
   if (serving.over)
     stage->outcome->ending = ENDING_INTERRUPTED;

@@ -4,6 +4,7 @@
 #include "sim/rehearsal/script_facts.h"
 #include "sim/requests/world_hardware.h"
 #include "sim/whatif/wording.h"
+#include "tools/command/rehearse/rehearsal_litter.h"
 #include "tools/command/remote/cmd_syntax.h"
 #include <signal.h>
 #include <stdlib.h>
@@ -108,6 +109,7 @@ static void kill_task(struct rehearsal_task *task) {
   if (!task->runs || task->is_killed)
     return;
   assert(task->child.pid > 1);
+  rehearsal_litter_note_processes();
   (void)kill(-task->child.pid, SIGKILL);
   task->is_killed = true;
 }

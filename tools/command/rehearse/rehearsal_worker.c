@@ -8,6 +8,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+static const int numbers[] = {SIGINT, SIGTERM, SIGHUP};
 static pid_t parent_of_worker, worker;
 
 static void pass_to_worker(int number) {
@@ -15,7 +16,6 @@ static void pass_to_worker(int number) {
 }
 
 static int await_worker(void) {
-  static const int numbers[] = {SIGINT, SIGTERM, SIGHUP};
   const struct sigaction passing = {.sa_handler = pass_to_worker};
   int status = 0;
   for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++)
@@ -30,6 +30,14 @@ static int await_worker(void) {
   return WIFEXITED(status) ? WEXITSTATUS(status) : EXIT_UNUSABLE;
 }
 
+void rehearsal_worker_defer_signals(bool defers) {
+  sigset_t set;
+  (void)sigemptyset(&set);
+  for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++)
+    (void)sigaddset(&set, numbers[i]);
+  (void)sigprocmask(defers ? SIG_BLOCK : SIG_UNBLOCK, &set, NULL);
+}
+
 bool rehearsal_worker_begin(void) {
   (void)fflush(NULL);
   (void)signal(SIGCHLD, SIG_DFL); /* if it were ignored, the worker's exit code would be lost */
@@ -37,6 +45,7 @@ bool rehearsal_worker_begin(void) {
   worker = fork();
   if (worker > 0)
     _exit(await_worker());
+  rehearsal_worker_defer_signals(true);
   /* A program such as timeout kills a whole process group. */
   return worker == 0 && setsid() > 0;
 }

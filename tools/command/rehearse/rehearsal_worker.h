@@ -9,6 +9,10 @@
  * exits as the worker does. Call it before libuv's loop is used. */
 bool rehearsal_worker_begin(void);
 
+/* Outside a run, Ctrl+C would kill the worker before it has removed its files. So such signals wait
+ * for the next run, which they then interrupt. They are deferred at first. */
+void rehearsal_worker_defer_signals(bool defers);
+
 bool rehearsal_worker_is_orphan(void);
 
 #endif

@@ -38,6 +38,22 @@ static long parent_of(const char *folder) {
              : 0;
 }
 
+void command_remains_list(struct string_list *ids) {
+  struct string_list entries = {0};
+  (void)folder_list("/proc", &entries);
+  for (const char *entry = NULL; (entry = string_list_next(&entries, entry)) != NULL;) {
+    long ancestor = parent_of(entry);
+    while (ancestor > 1 && ancestor != getpid()) {
+      char folder[32];
+      snprintf(folder, sizeof folder, "/proc/%ld", ancestor);
+      ancestor = parent_of(folder);
+    }
+    if (ancestor == getpid())
+      string_list_add(ids, path_base_name(entry));
+  }
+  string_list_free(&entries);
+}
+
 /* The children of a killed process become children of this one, and die in the next round. */
 static bool kill_children(int pwsh) {
   struct string_list entries = {0};

@@ -4,6 +4,7 @@
 #nullable enable
 using System;
 using System.Collections.Generic;
+using System.Diagnostics;
 using System.IO;
 using System.Linq;
 using System.Management.Automation;
@@ -64,6 +65,9 @@ namespace Wsfcsim
                         typeof(Directory).GetMethod("CreateTempSubdirectory")!
                     );
             DirectoryInfo root = create("wsfcsim-");
+            // A rehearsal removes our files if this process is killed (tools/command/rehearse/rehearsal_litter.c).
+            if (Rehearsal.Setting("LINKS") is { Length: > 0 } register)
+                _ = MakeLink(Utf8(root.FullName), Utf8($"{register}/process-{Process.GetCurrentProcess().Id}"));
             AppDomain.CurrentDomain.ProcessExit += (sender, e) =>
                 HostDrives.Try(() =>
                 {
