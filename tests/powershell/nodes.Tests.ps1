@@ -175,8 +175,8 @@ Describe 'A simulated node' {
 
 Describe 'The tests' {
     It 'never restart or stop a computer without naming the module' {
-        # The README's script must work on Windows as it is. Only rehearsals run it, and they have their guards.
-        $commands = foreach ($file in Get-ChildItem $PSScriptRoot/.. -Recurse -Filter *.ps1 -Exclude Update-Nodes.ps1) {
+        # The manual's scripts must work on Windows as they are. Only rehearsals run them, and they have their guards.
+        $commands = foreach ($file in Get-ChildItem $PSScriptRoot/.. -Recurse -Filter *.ps1 -Exclude Restart.ps1, Update-Nodes.ps1) {
             [System.Management.Automation.Language.Parser]::ParseFile($file, [ref]$null, [ref]$null).
                 FindAll({ $args[0] -is [System.Management.Automation.Language.CommandAst] }, $true)
         }

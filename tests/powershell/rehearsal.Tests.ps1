@@ -13,7 +13,7 @@ Describe 'wsfcsim rehearse' {
     It 'judges <Script>' -ForEach @(
         @{
             Script = 'careful.ps1'; Code = 0
-            Output = 'healthy *ok*full *ok*gave up*stuck *ok*gave up*last-vote *ok*refused*stays-off *ok*gave up*No finding in 5 runs.'
+            Output = 'healthy *ok*full *ok*gave up*stuck *ok*gave up*last-vote *ok*refused*stays-off *ok*gave up*slow *skipped*No finding in 5 runs. 1 run was skipped.'
         }
         @{
             Script = 'trusts-the-drain.ps1'; Code = 1
@@ -30,11 +30,13 @@ Describe 'wsfcsim rehearse' {
     }
 
     It 'prints what the README shows, without a gap' {
-        $shown = [regex]::Match((Get-Content -Raw $folder/../../README.md), '(?s)rehearsal/Update-Nodes.ps1\n(.+?)\n```').Groups[1].Value
+        $readme = Get-Content -Raw $folder/../../README.md
+        $readme | Should -BeLike "*`$ cat tests/rehearsal/Restart.ps1`n$(Get-Content -Raw $folder/Restart.ps1)`$ *"
+        $shown = [regex]::Match($readme, '(?s)-File tests/rehearsal/Restart.ps1\n(.+?)\n```').Groups[1].Value
         $shown | Should -BeLike '*FINDING*'
-        $output = Invoke-OnBuiltIn --strict --management-computer --run-tasks '--' pwsh -NoProfile -File $folder/Update-Nodes.ps1
+        $output = Invoke-OnBuiltIn --strict '--' pwsh -NoProfile -File $folder/Restart.ps1
         $output | Should -Not -BeLike '*not modelled*'
-        $output | Should -BeLike "$($shown -replace '\n', '*')*"
+        $output | Should -BeLike "*$($shown -replace '\n', '*')*"
     }
 
     It 'gives the modules to every pwsh before its first line' {
