@@ -369,9 +369,16 @@ static void describe_critical_pause(const struct cause_step *step, uint32_t inde
   if (cluster_node(cluster, host)->volumes_lost)
     cause_add(&action->cause, "RSL-014", "%s is isolated, and has no Cluster Shared Volumes.",
               node_name(cluster, host));
-  cause_add(&action->cause, "RSL-013",
-            "The VM waits for AutomaticCriticalErrorActionTimeout, %u min, and is then turned off.",
-            (unsigned)vm_object_critical_minutes(step->world, index));
+  else if (cluster->quorum_lost)
+    cause_add(&action->cause, NULL, "%s has lost quorum, and has no Cluster Shared Volumes.",
+              node_name(cluster, host));
+  if (cluster_node(cluster, host)->volumes_lost || cluster->quorum_lost)
+    cause_add(&action->cause, "RSL-014", "The VM is turned off unless its node rejoins in time.");
+  else
+    cause_add(
+        &action->cause, "RSL-013",
+        "The VM waits for AutomaticCriticalErrorActionTimeout, %u min, and is then turned off.",
+        (unsigned)vm_object_critical_minutes(step->world, index));
 }
 
 static void describe_forced_move(const struct cause_step *step, uint32_t group,
@@ -398,14 +405,15 @@ static void describe_wait_for_set(const struct cluster *cluster, uint32_t index,
             (unsigned)property_number_of_cluster(cluster, SCHEMA_CLUSTER_GROUP_DEPENDENCY_TIMEOUT));
 }
 
-static void describe_end_without_quorum(const struct cause_step *step, uint32_t vm,
+static void describe_end_without_quorum(const struct cause_step *step, uint32_t vm, bool ran,
                                         struct unlogged_action *action) {
   const struct cluster *cluster = step->cluster;
   begin_action(action, LOG_WARNING, cluster_vm(cluster, vm)->host,
                cluster_name(cluster, OBJECT_VM, vm), "was turned off.");
   cause_add(&action->cause, NULL, "The cluster has no quorum.");
   if (step->trigger == EVENT_ISOLATION_ENDED)
-    cause_add(&action->cause, NULL, "The VM ran on without it for ResiliencyDefaultPeriod, %llu s.",
+    cause_add(&action->cause, NULL, "The VM %s for ResiliencyDefaultPeriod, %llu s.",
+              ran ? "ran on without it" : "stayed paused",
               (unsigned long long)(world_resiliency_period(step->world) / 1000000));
 }
 
@@ -419,7 +427,7 @@ bool cause_of_unlogged_action(const struct cause_step *step, const struct change
   if (change->property == PROPERTY_VM_STATE && change->before != VM_UNKNOWN &&
       change->after == VM_DISABLED && step->event->kind == EVENT_SWEEP_GROUPS &&
       cluster->quorum_lost) {
-    describe_end_without_quorum(step, change->subject, action);
+    describe_end_without_quorum(step, change->subject, change->before == VM_ENABLED, action);
     return true;
   }
   if (change->property == PROPERTY_GROUP_MOVING_TO && change->after != CLUSTER_NONE &&
