@@ -1,6 +1,7 @@
 #include "tools/command/whatif/question_report.h"
 #include "sim/planner/report_page.h"
 #include "sim/scenario/language/quoting.h"
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -26,6 +27,10 @@ void question_report_write(const struct study_order *order, const char *version,
     const char *word = order->passed_on[i];
     text_format(&options, " %s", strncmp(word, "--", 2) == 0 ? word : AS_SHELL(word));
   }
+  if (order->trials > 0)
+    text_format(&options, " --trials %" PRIu64, order->trials);
+  if (order->seed != 1)
+    text_format(&options, " --seed %" PRIu64, order->seed);
   report_write_document(&(struct report){.date = date,
                                          .version = version,
                                          .files = order->files,

@@ -1,5 +1,7 @@
 #include "tools/command/whatif/study_folder.h"
 #include "sim/planner/report_page.h"
+#include "sim/scenario/language/quoting.h"
+#include "sim/scenario/language/words.h"
 #include "sim/text/output_file.h"
 #include "sim/whatif/results_database.h"
 #include "sim/whatif/shard.h"
@@ -231,28 +233,51 @@ int study_folder_write_part(const char *folder, const struct findings *findings,
   return write_set(&set);
 }
 
+/* The copy is in another folder, so it names its database by an absolute path. */
+static void write_with_database(const struct study *study, struct text *text) {
+  uv_fs_t request;
+  struct words words;
+  bool is_found = uv_fs_realpath(NULL, &request, study->database, NULL) == 0;
+  text_add(text, "database ");
+  quoting_add(text, is_found ? request.ptr : study->database, QUOTE_STRING);
+  uv_fs_req_cleanup(&request);
+  for (size_t i = 0; i < study->file.count; i++)
+    if (!words_begin(study->file.commands[i].text, "database", &words))
+      text_format(text, "\n%s", study->file.commands[i].text);
+}
+
 int study_folder_write_study(const char *path, const struct findings *findings) {
   static const struct output_kind kind = {.name = "a study"};
   char error[OUTPUT_ERROR_SIZE];
   struct text text = {0};
-  shard_write(SHARD_STUDY, findings, NULL, WSFCSIM_VERSION, &text);
+  if (findings->study->database != NULL)
+    write_with_database(findings->study, &text);
+  else
+    shard_write(SHARD_STUDY, findings, NULL, WSFCSIM_VERSION, &text);
   bool ok = output_write(path, &kind, &text, error);
   text_free(&text);
   return ok ? EXIT_AS_EXPECTED : complain("whatif: %s", error);
 }
 
-int study_folder_make_temporary(char *path) {
-  char pattern[STUDY_PATH_ROOM + 32];
-  size_t size = STUDY_PATH_ROOM;
+int study_folder_try_temporary(char *path) {
+  char folder[STUDY_PATH_ROOM - 32] = "";
+  size_t size = sizeof folder;
   uv_fs_t request;
-  if (uv_os_tmpdir(path, &size) != 0)
-    return complain("whatif: there is no folder for temporary files");
-  snprintf(pattern, sizeof pattern, "%s/wsfcsim-XXXXXX", path);
-  int made = uv_fs_mkdtemp(NULL, &request, pattern, NULL);
-  snprintf(path, STUDY_PATH_ROOM, "%s", made == 0 ? request.path : "");
+  int error = uv_os_tmpdir(folder, &size);
+  snprintf(path, STUDY_PATH_ROOM, "%s/wsfcsim-XXXXXX", folder);
+  if (error != 0)
+    return error;
+  error = uv_fs_mkdtemp(NULL, &request, path, NULL);
+  if (error == 0)
+    snprintf(path, STUDY_PATH_ROOM, "%s", request.path);
   uv_fs_req_cleanup(&request);
-  return made == 0 ? EXIT_AS_EXPECTED
-                   : complain("whatif: %s: cannot be created: %s", pattern, uv_strerror(made));
+  return error;
+}
+
+int study_folder_make_temporary(char *path) {
+  int error = study_folder_try_temporary(path);
+  return error == 0 ? EXIT_AS_EXPECTED
+                    : complain("whatif: %s: cannot be created: %s", path, uv_strerror(error));
 }
 
 void study_folder_remove(const char *folder) {

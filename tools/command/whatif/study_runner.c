@@ -109,12 +109,10 @@ static int run_trials(const struct study_order *order, const struct study *study
   size_t jobs = jobs_worth(order, study, trials->count);
   char folder[STUDY_PATH_ROOM];
   *run = (struct run){0};
-  if (jobs <= 1 || study_progress_is_stopped(NULL))
+  if (jobs <= 1 || study_progress_is_stopped(NULL) || study_folder_try_temporary(folder) != 0)
     return run_here(order, study, trials, line, run);
-  int end = study_folder_make_temporary(folder);
-  if (end != EXIT_AS_EXPECTED)
-    return end;
-  end = run_parts(order, trials, folder, jobs, line, run);
+  int end = run_parts(order, trials, folder, jobs, line, run);
+  run->findings.study = run->findings.asked.study = study; /* the copy's folder is gone */
   study_folder_remove(folder);
   return end;
 }
@@ -226,11 +224,11 @@ bool study_runner_share(const void *runner, struct findings *findings,
   const struct study *study = findings->study;
   struct run run = {0};
   char folder[STUDY_PATH_ROOM];
-  if (jobs_worth(runner, study, trials->count) <= 1 || study_progress_is_stopped(NULL))
+  if (jobs_worth(runner, study, trials->count) <= 1 || study_progress_is_stopped(NULL) ||
+      study_folder_try_temporary(folder) != 0)
     return findings_run(findings, trials, progress, error, room);
   findings->asked.defaults = world_cluster(study->built)->defaults;
-  bool ok = study_folder_make_temporary(folder) == EXIT_AS_EXPECTED &&
-            run_copy(runner, findings, trials, folder, progress->context, &run) == EXIT_AS_EXPECTED;
+  bool ok = run_copy(runner, findings, trials, folder, progress->context, &run) == EXIT_AS_EXPECTED;
   if (ok) {
     findings->asked = run.findings.asked;
     findings->asked.study = study;
