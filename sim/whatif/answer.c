@@ -119,7 +119,7 @@ static bool print_measures(const struct study_result *result, bool only_differen
     for (size_t arm = 1; ok && i == 0 && arm < study->arm_count; arm++)
       ok = print_difference(result, arm, text);
   }
-  text_format(text, "%zu trials per arm", result->trials);
+  text_format(text, "%s per arm", wording_count(result->trials, "trial").text);
   say_duration(text, ", each simulating ", first->lasted);
   text_format(text,
               " with %.1f host crashes on average.\nRanges in parentheses are 95 %% confidence "
@@ -130,11 +130,11 @@ static bool print_measures(const struct study_result *result, bool only_differen
 
 /* --- one trial of each arm: what happened --- */
 
-/* The blackout of a live migration does not count as a VM that is down: after a crash the
+/* A short blackout of a live migration does not count as a VM that is down: after a crash the
  * balancer moves VMs of hosts that never failed. */
 static bool is_down(const struct listed_outage *row, size_t arm, bool lasting) {
   return row->arm == arm && !row->outage.of_host && row->outage.lasting == lasting &&
-         (lasting || row->outage.cause != OUTAGE_BLACKOUT);
+         (lasting || outage_is_downtime(&row->outage));
 }
 
 struct ended_outages {
@@ -202,6 +202,33 @@ static void print_each(const char *before, const struct string_list *lines, stru
   text->failed |= lines->items.failed;
 }
 
+/* Each part begins with a full stop.  `drained` also has the drains that did not succeed. */
+static void print_moves(const struct outcome *total, const struct move_account *account,
+                        struct text *text) {
+  bool has_average = total->drains > 0 && total->drains_failed + total->drains_unfinished == 0;
+  if (total->migrations + total->migrations_failed > 0) {
+    text_format(text, ". Live migrations: %" PRIu64 " succeeded, %" PRIu64 " failed",
+                total->migrations, total->migrations_failed);
+    if (total->worst_blackout > 0)
+      say_duration(text, ", longest blackout ", total->worst_blackout);
+  }
+  if (total->longest_migration > 0)
+    say_duration(text, ". Longest live migration: ", total->longest_migration);
+  if (has_average)
+    say_duration(text, ". Average drain time: ", total->drained / total->drains);
+  if (total->longest_drain > (has_average ? total->drained / total->drains : 0))
+    say_duration(text, ". Longest drain: ", total->longest_drain);
+  (void)move_say_setbacks(total, account, SETBACK_FAILED_DRAIN, ". It has ", text);
+}
+
+static void print_account(const struct trial_account *account, struct text *text) {
+  struct string_list reasons = {0};
+  move_account_reasons(&account->moves, &reasons);
+  print_each("  ", &reasons, text);
+  print_each("  ", &account->warnings, text);
+  string_list_free(&reasons);
+}
+
 static void print_arm(const struct findings *findings, size_t arm, struct text *text) {
   const struct study_result *result = &findings->asked;
   const struct outcome *outcome = study_outcome(result, arm, 0);
@@ -232,18 +259,12 @@ static void print_arm(const struct findings *findings, size_t arm, struct text *
     text_add(text, ", but ");
     caveats_clause(result, arm, text);
   }
-  if (outcome->migrations + outcome->migrations_failed > 0) {
-    text_format(text, ". Live migrations: %" PRIu64 " succeeded, %" PRIu64 " failed",
-                outcome->migrations, outcome->migrations_failed);
-    if (outcome->worst_blackout > 0)
-      say_duration(text, ", longest blackout ", outcome->worst_blackout);
-  }
-  if (outcome->drains > 0)
-    say_duration(text, ". Average drain time: ", outcome->drained / outcome->drains);
+  struct outcome total = study_arm_total(result, arm);
+  print_moves(&total, &findings_account(findings, arm)->moves, text);
   say_duration(text, result->study->horizon > 0 ? ". Simulated time: " : ". Total duration: ",
                outcome->lasted);
   text_add(text, ".\n");
-  print_each("  ", &findings_account(findings, arm)->warnings, text);
+  print_account(findings_account(findings, arm), text);
 }
 
 /* Summarizes many arms.  Beyond ARMS_LISTED, lists only those that end with VMs down. */
@@ -296,13 +317,21 @@ static void print_caveats(const struct findings *findings, const char *before,
   string_list_free(&sentences);
 }
 
-/* The warnings of a study that has no random faults, but was given several trials. */
+/* The moves of all trials, and what one trial showed if it was run again. */
 static void print_stories(const struct findings *findings, struct text *text) {
   for (size_t arm = 0; arm < findings->study->arm_count; arm++) {
     const struct trial_account *account = findings_account(findings, arm);
-    if (account->warnings.items.used > 0)
-      text_format(text, "%s, trial %zu:\n", study_arm_label(findings->study, arm), account->trial);
-    print_each("  ", &account->warnings, text);
+    const char *label = study_arm_label(findings->study, arm);
+    struct outcome total = study_arm_total(&findings->asked, arm);
+    struct text moves = {0};
+    if (study_has_word(findings->study, findings->study->arms[arm].trial, MOVING_WORDS))
+      print_moves(&total, NULL, &moves);
+    if (moves.used > 0)
+      text_format(text, "%s, all trials together%s.\n", label, text_get(&moves));
+    text_free(&moves);
+    if (account->warnings.items.used > 0 || account->moves.longest.used > 0)
+      text_format(text, "%s, trial %zu:\n", label, account->trial);
+    print_account(account, text);
   }
 }
 
@@ -359,7 +388,7 @@ bool answer_print(const struct findings *findings, struct text *text) {
     ok = print_measures(result, false, text);
   else
     ok = print_single_trials(findings, text);
-  if (random)
+  if (random && findings->study->question == STUDY_NO_QUESTION)
     print_stories(findings, text);
   print_caveats(findings, "Note: ", caveats_assumptions, text);
   print_assumptions(findings, text);

@@ -52,6 +52,7 @@ struct lines_to_run {
   struct guess guess;
   const struct arm_listener *trial; /* NULL for lines that build the cluster */
   struct trial_problems *problems;
+  struct outage_watch *watch; /* of the trial */
 };
 
 /* A cmdlet finds out in the event log whether it has failed.  While time only passes, the log would
@@ -82,6 +83,20 @@ static bool run_study_line(struct scenario *scenario, const struct study *study,
   return ok;
 }
 
+/* A line in which a migration or drain has failed is not counted again as a refused move. */
+static bool run_trial_line(struct scenario *scenario, const struct study *study,
+                           const struct lines_to_run *lines, const char *line) {
+  struct outcome *outcome = &lines->watch->outcome;
+  uint64_t refused = lines->problems->refused;
+  uint64_t failed = outcome->migrations_failed + outcome->drains_failed;
+  bool ok = run_study_line(scenario, study, lines, line);
+  if (lines->problems->refused > refused &&
+      outcome->migrations_failed + outcome->drains_failed == failed &&
+      study_has_word(study, (struct study_part){scenario->current, 1}, MOVE_WORDS))
+    move_count_setback(outcome, lines->watch->moves, SETBACK_REFUSED_MOVE, line);
+  return ok;
+}
+
 /* Runs a range of the study's commands.  Outside a trial, a refusal is an error. */
 static bool carry_out(struct scenario *scenario, const struct study *study,
                       const struct lines_to_run *lines, char *error, size_t room) {
@@ -91,11 +106,16 @@ static bool carry_out(struct scenario *scenario, const struct study *study,
     if (study_is_setting(command->text))
       continue;
     scenario->current = i;
-    if (!run_study_line(scenario, study, lines, command->text))
+    if (!(lines->trial != NULL ? run_trial_line : run_study_line)(scenario, study, lines,
+                                                                  command->text))
       return say(error, room, study, command, scenario->error);
-    if (scenario->refused && lines->trial == NULL)
+    if (scenario->refused && lines->trial == NULL) {
+      text_add(&scenario->output, trial_problems_advice(study, scenario));
       return say(error, room, study, command, text_get(&scenario->output));
+    }
   }
+  if (lines->trial == NULL)
+    trial_problems_of_gaps(lines->problems, scenario);
   return true;
 }
 
@@ -230,6 +250,7 @@ void arm_world_tell(struct arm_world *arm, outage_handler *on_outage, void *cont
 
 void arm_world_listen(struct arm_world *arm, const struct arm_listener *listener) {
   arm->listener = *listener;
+  arm->watch.moves = listener->moves;
   for (const char *one = NULL; (one = string_list_next(&arm->layout_sentences, one)) != NULL;)
     string_list_add(listener->problems, one);
 }
@@ -285,6 +306,7 @@ static bool begin(struct arm_world *arm, uint64_t seed) {
   if (!world_restore(scenario->world, arm->ready))
     return false;
   world_set_fate(scenario->world, seed);
+  trial_problems_of_gaps(&(struct trial_problems){0}, scenario); /* of arm_world_lose() */
   outage_watch_begin(&arm->watch);
   return true;
 }
@@ -305,11 +327,34 @@ static bool needs_history(const struct arm_world *arm) {
   return false;
 }
 
+/* A final check waits for the horizon if it follows the line `horizon`, or if it is about a history
+ * in which no time has passed.  This runs either those checks or the others. */
+static bool run_final_checks(struct arm_world *arm, struct lines_to_run lines, bool has_passed_time,
+                             bool at_horizon, char *error, size_t room) {
+  bool follows_horizon = false;
+  struct words words;
+  for (size_t i = arm->arm->final_checks; i < arm->arm->trial.first + arm->arm->trial.count; i++) {
+    const char *line = arm->study->file.commands[i].text;
+    follows_horizon = follows_horizon || words_begin(line, "horizon", &words);
+    bool waits = words_begin(line, "check", &words) && !words_is(&words, 1, "within") &&
+                 (follows_horizon || (!has_passed_time && is_course_check(&words)));
+    lines.part = (struct study_part){i, 1};
+    if (waits == at_horizon && !carry_out(arm->scenario, arm->study, &lines, error, room))
+      return false;
+  }
+  return true;
+}
+
 bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome, char *error,
                    size_t room) {
   struct scenario *scenario = arm->scenario;
   struct trial_problems problems = arm->of_layout;
-  const struct lines_to_run lines = {arm->arm->trial, arm->arm->guess, &arm->listener, &problems};
+  size_t first = arm->arm->trial.first, checks = arm->arm->final_checks;
+  const struct lines_to_run lines = {{first, checks > first ? checks - first : 0},
+                                     arm->arm->guess,
+                                     &arm->listener,
+                                     &problems,
+                                     &arm->watch};
   problems.sentences = arm->listener.problems;
   if (!begin(arm, seed) ||
       (needs_history(arm) && !world_history_begin(scenario->world, 0, 2, NULL)))
@@ -319,9 +364,14 @@ bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome
   uint64_t horizon = world_now(scenario->world) + arm->study->horizon;
   if (!carry_out(scenario, arm->study, &lines, error, room))
     return false;
+  bool has_passed_time = world_now(scenario->world) > arm->watch.began;
+  if (!run_final_checks(arm, lines, has_passed_time, false, error, room))
+    return false;
   keep_log_for(scenario->world, arm->study, &arm->listener, NULL);
   if (horizon > world_now(scenario->world))
     pass_time(arm, horizon);
+  if (!run_final_checks(arm, lines, has_passed_time, true, error, room))
+    return false;
   if (arm->arm->guess.kind == GUESS_SECOND_YEAR) {
     outage_watch_restart(&arm->watch);
     if (horizon + arm->study->horizon >= world_now(scenario->world))
@@ -329,6 +379,9 @@ bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome
   }
   finish(arm, seed, outcome);
   trial_problems_of_faults(&problems, arm->study, scenario->world);
+  trial_problems_of_moves(&problems, arm->study, &arm->watch);
+  trial_problems_of_gaps(&problems, scenario);
+  outcome->gaps = problems.gaps;
   outcome->refused = problems.refused;
   outcome->checks_failed = problems.checks_failed;
   outcome->faults_unmet = problems.faults_unmet;

@@ -43,6 +43,7 @@ struct arm_listener {
   void *context;
   void (*on_begin)(void *context, struct world *world); /* the world then keeps its event log */
   bool (*execute)(void *context, struct scenario *scenario, const char *line);
+  struct move_account *moves; /* optional */
 };
 
 /* Sets the listener of the next trial, which must be the last one of this world. */

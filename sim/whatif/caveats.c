@@ -7,16 +7,18 @@
 
 enum { PROBLEMS_LISTED = 5, ARMS_NAMED = 4 };
 
-static const char *const caveat_clauses[CAVEAT_KINDS] = {[CAVEAT_REFUSED] = "a line was refused",
-                                                         [CAVEAT_CHECK_FAILED] = "a check failed",
-                                                         [CAVEAT_FAULT_UNMET] =
-                                                             "a fault did not happen",
-                                                         [CAVEAT_NO_TIME] = "no time passed"};
+static const char *const caveat_clauses[CAVEAT_KINDS] = {
+    [CAVEAT_REFUSED] = "a line was refused",         [CAVEAT_CHECK_FAILED] = "a check failed",
+    [CAVEAT_FAULT_UNMET] = "a fault did not happen", [CAVEAT_NO_TIME] = "no time passed",
+    [CAVEAT_UNFINISHED] = "a move did not finish",   [CAVEAT_GAP] = "something is not modelled"};
 
 static uint64_t caveats_in(const struct outcome *outcome, enum caveat kind) {
   if (kind == CAVEAT_NO_TIME) /* a fault that is still to come says the same */
     return outcome->seed != 0 && outcome->lasted == 0 && outcome->faults_unmet == 0;
-  return kind == CAVEAT_REFUSED        ? outcome->refused
+  if (kind == CAVEAT_UNFINISHED) /* both are known, or both unknown */
+    return outcome->migrations_unfinished | outcome->drains_unfinished;
+  return kind == CAVEAT_GAP            ? outcome->gaps
+         : kind == CAVEAT_REFUSED      ? outcome->refused
          : kind == CAVEAT_CHECK_FAILED ? outcome->checks_failed
                                        : outcome->faults_unmet;
 }
@@ -115,11 +117,60 @@ void caveats_warnings(const struct findings *findings, struct string_list *sente
 
 /* --- assumptions --- */
 
-static bool assumes_storage(const struct study_result *result, size_t arm) {
-  for (size_t i = 0; i < result->trials; i++)
-    if (is_counted(study_outcome(result, arm, i)->storage_assumed))
-      return true;
-  return false;
+static bool arm_has_word(const struct study *study, size_t arm, const char *patterns) {
+  return study_has_word(study, study->common, patterns) ||
+         study_has_word(study, study->arms[arm].layout, patterns) ||
+         study_has_word(study, study->arms[arm].trial, patterns);
+}
+
+/* A database has the option of its hosts.  The balancer's migrations alone are not worth a note. */
+static bool assumes_tcp(const struct study *study, size_t arm) {
+  return study->database == NULL && study_has_word(study, study->arms[arm].trial, MOVING_WORDS) &&
+         !arm_has_word(study, arm, "performance=* -VirtualMachineMigrationP*");
+}
+
+static const struct noted_assumption {
+  size_t column; /* it applies where this column is not 0 */
+  bool (*applies)(const struct study *study, size_t arm); /* an optional further condition */
+  const char *what, *advice;
+} noted_assumptions[] = {
+    {offsetof(struct outcome, storage_assumed), NULL,
+     "VMs whose files are on no volume were assumed to keep their storage",
+     "A VM on a Cluster Shared Volume is paused when its node is isolated or loses quorum, or when "
+     "the volume fails. To put a VM on a volume, use Add-ClusterSharedVolume and then the line: "
+     "volume \"Cluster Disk 1\" holds VM"},
+    {offsetof(struct outcome, uncompressed), assumes_tcp,
+     "Live migrations were assumed to use TCP/IP",
+     "Windows compresses by default. To simulate that, add the line: migration "
+     "performance=compression"},
+    {offsetof(struct outcome, saves), NULL,
+     "Saving and restoring a VM, as in a quick migration, was assumed to take a fixed time",
+     "On Windows, that time grows with the VM's memory. Set it with the line: timing save=DURATION "
+     "restore=DURATION"},
+    {offsetof(struct outcome, pool_network_faults), NULL,
+     "Storage Spaces Direct was assumed to keep writing during a network fault",
+     "A real mirror cannot write without a network between its nodes, so its VMs may stall or be "
+     "paused."}};
+
+static void note_assumption(const struct study_result *result, const struct noted_assumption *row,
+                            struct string_list *sentences) {
+  const struct study *study = result->study;
+  struct string_list arms = {0};
+  struct text where = {0};
+  for (size_t arm = 0; arm < study->arm_count; arm++) {
+    struct outcome total = study_arm_total(result, arm);
+    if (outcome_column(&total, row->column) > 0 &&
+        (row->applies == NULL || row->applies(study, arm)))
+      verdict_add(&arms, "\"%s\"", study_arm_label(study, arm));
+  }
+  if (wording_list_length(&arms) < study->arm_count) {
+    text_add(&where, " in ");
+    wording_names(&where, &arms, ARMS_NAMED);
+  }
+  if (arms.items.used > 0)
+    verdict_add(sentences, "%s%s. %s", row->what, text_get(&where), row->advice);
+  string_list_free(&arms);
+  text_free(&where);
 }
 
 static bool loses_storage(const struct study *study) {
@@ -133,26 +184,10 @@ static bool loses_storage(const struct study *study) {
 
 void caveats_assumptions(const struct findings *findings, struct string_list *sentences) {
   const struct study *study = findings->study;
-  struct string_list arms = {0};
-  struct text sentence = {0};
   if (study->question != STUDY_NO_QUESTION)
     return;
-  for (size_t arm = 0; arm < study->arm_count; arm++)
-    if (assumes_storage(&findings->asked, arm))
-      verdict_add(&arms, "\"%s\"", study_arm_label(study, arm));
-  if (arms.items.used > 0) {
-    text_add(&sentence, "VMs whose files are on no volume were assumed to keep their storage");
-    if (wording_list_length(&arms) < study->arm_count) {
-      text_add(&sentence, " in ");
-      wording_names(&sentence, &arms, ARMS_NAMED);
-    }
-    text_add(&sentence,
-             ". A VM on a Cluster Shared Volume is paused when its node is isolated or "
-             "loses quorum, or when the volume fails. To put a VM on a volume, use "
-             "Add-ClusterSharedVolume and then the line: volume \"Cluster Disk 1\" holds VM");
-    verdict_take(sentences, &sentence);
-  }
-  string_list_free(&arms);
+  for (size_t i = 0; i < sizeof noted_assumptions / sizeof noted_assumptions[0]; i++)
+    note_assumption(&findings->asked, &noted_assumptions[i], sentences);
   if (loses_storage(study))
     string_list_add(sentences,
                     "'fault storage' begins when MPIO gives up. Windows first holds I/O for "

@@ -3,39 +3,54 @@
 #include "sim/whatif/caveats.h"
 #include "sim/whatif/verdict.h"
 #include "sim/whatif/wording.h"
+#include <stdlib.h>
 #include <string.h>
 
-enum { BEST_ARMS_NAMED = 3, STRANDED_NAMED = 3 };
+enum { BEST_ARMS_NAMED = 3, STRANDED_NAMED = 3, TIMES_NAMED = 6 };
 
-/* With one trial, the first of these in which two arms differ decides between them. */
-enum criterion { BY_VMS_DOWN, BY_DOWNTIME, BY_DURATION, BY_DRAINS, BY_BLACKOUT, CRITERIA };
+/* With one trial, fewer VMs down at the end decide, and then less downtime. */
+struct harm {
+  uint64_t vms_down, downtime;
+};
 
-static const char *const criterion_nouns[CRITERIA] = {[BY_DOWNTIME] = "the total VM downtime",
-                                                      [BY_DURATION] = "the duration of the trial",
-                                                      [BY_DRAINS] = "the total time of the drains",
-                                                      [BY_BLACKOUT] =
-                                                          "the longest live migration blackout"};
+struct standing {
+  struct outcome total;
+  struct harm harm, of_failures; /* the second leaves out blackouts and planned downtime */
+  bool is_equal;                 /* to the best arm */
+};
+
+struct ranking {
+  const struct findings *findings;
+  struct standing *arms;
+  bool failed; /* memory ran out */
+};
 
 static bool has_many_trials(const struct findings *findings) {
   return findings->study->random || findings->asked.trials > 1;
 }
 
-static uint64_t criterion_value(const struct findings *findings, size_t arm,
-                                enum criterion criterion) {
-  const struct outcome *outcome = study_outcome(&findings->asked, arm, 0);
-  const uint64_t values[CRITERIA] = {[BY_VMS_DOWN] = outcome->unplaced,
-                                     [BY_DOWNTIME] = outcome->down - outcome->down_blackout,
-                                     [BY_DURATION] = outcome->lasted,
-                                     [BY_DRAINS] = outcome->drained,
-                                     [BY_BLACKOUT] = outcome->worst_blackout};
-  return values[criterion];
+static void find_standings(const struct study_result *result, struct standing *arms) {
+  for (size_t arm = 0; arm < result->study->arm_count; arm++) {
+    struct outcome total = study_arm_total(result, arm);
+    if (total.down_orderly == 0) /* earlier shards lack that column */
+      total.down_orderly = total.down_blackout + total.down_planned;
+    arms[arm].total = total;
+    arms[arm].harm.vms_down = total.unplaced;
+    arms[arm].of_failures =
+        (struct harm){total.unplaced - total.unplaced_orderly, total.down - total.down_orderly};
+  }
+  for (size_t i = 0; i < result->outages.count; i++) {
+    const struct listed_outage *row = &result->outages.rows[i];
+    if (outage_is_downtime(&row->outage))
+      arms[row->arm].harm.downtime += row->outage.until - row->outage.since;
+  }
 }
 
 /* Only the reader can say which VM matters more. */
 static bool strand_other_vms(const struct findings *findings, size_t a, size_t b) {
   struct text of_a = {0}, of_b = {0};
-  uint64_t count = criterion_value(findings, a, BY_VMS_DOWN);
-  if (count == 0 || count != criterion_value(findings, b, BY_VMS_DOWN))
+  uint64_t count = study_outcome(&findings->asked, a, 0)->unplaced;
+  if (count == 0 || count != study_outcome(&findings->asked, b, 0)->unplaced)
     return false;
   answer_machines(&findings->asked, a, true, &of_a);
   answer_machines(&findings->asked, b, true, &of_b);
@@ -45,26 +60,16 @@ static bool strand_other_vms(const struct findings *findings, size_t a, size_t b
   return differ;
 }
 
-/* Durations that are printed alike are no difference.  Returns CRITERIA if nothing decides. */
-static enum criterion deciding_criterion(const struct findings *findings, size_t a, size_t b) {
-  if (strand_other_vms(findings, a, b))
-    return CRITERIA;
-  for (enum criterion criterion = 0; criterion < CRITERIA; criterion++) {
-    uint64_t x = criterion_value(findings, a, criterion);
-    uint64_t y = criterion_value(findings, b, criterion);
-    if (x != y && (criterion == BY_VMS_DOWN ||
-                   strcmp(wording_duration(x).text, wording_duration(y).text) != 0))
-      return criterion;
-  }
-  return CRITERIA;
+/* Durations that are printed alike are no difference. */
+static bool is_longer(uint64_t a, uint64_t b) {
+  return a > b && strcmp(wording_duration(a).text, wording_duration(b).text) != 0;
+}
+
+static bool is_more_harm(struct harm a, struct harm b) {
+  return a.vms_down != b.vms_down ? a.vms_down > b.vms_down : is_longer(a.downtime, b.downtime);
 }
 
 /* --- ranking --- */
-
-struct ranking {
-  const struct findings *findings;
-  bool failed; /* memory ran out */
-};
 
 /* By how much the first measure of arm `a` exceeds that of arm `b`. */
 static struct estimate excess_of_arm(struct ranking *ranking, size_t a, size_t b) {
@@ -76,15 +81,35 @@ static struct estimate excess_of_arm(struct ranking *ranking, size_t a, size_t b
   return more;
 }
 
-static bool is_worse_arm(struct ranking *ranking, size_t a, size_t b, bool significantly) {
+static bool has_worse_figures(struct ranking *ranking, size_t a, size_t b, bool significantly) {
   const struct findings *findings = ranking->findings;
   if (has_many_trials(findings)) {
     struct estimate more = excess_of_arm(ranking, a, b);
     return significantly ? more.sure && more.low > 0 : more.value > 0;
   }
-  enum criterion criterion = deciding_criterion(findings, a, b);
-  return criterion < CRITERIA &&
-         criterion_value(findings, a, criterion) > criterion_value(findings, b, criterion);
+  return is_more_harm(ranking->arms[a].harm, ranking->arms[b].harm) &&
+         !strand_other_vms(findings, a, b);
+}
+
+/* A move that does not succeed avoids a blackout or planned downtime, but that is no advantage. */
+static bool owes_lead_to_setbacks(const struct ranking *ranking, size_t leader, size_t other) {
+  const struct standing *a = &ranking->arms[leader], *b = &ranking->arms[other];
+  if (!move_has_more_setbacks(&a->total, &b->total))
+    return false;
+  if (!has_many_trials(ranking->findings))
+    return !is_more_harm(b->of_failures, a->of_failures);
+  return a->of_failures.downtime >= b->of_failures.downtime &&
+         a->total.down_orderly < b->total.down_orderly;
+}
+
+static bool is_worse_arm(struct ranking *ranking, size_t a, size_t b, bool significantly) {
+  return has_worse_figures(ranking, a, b, significantly) && !owes_lead_to_setbacks(ranking, b, a);
+}
+
+/* Of two arms of which neither is worse, the one whose moves succeeded is the better yardstick. */
+static bool replaces_best(struct ranking *ranking, size_t arm, size_t best) {
+  return is_worse_arm(ranking, best, arm, false) ||
+         (owes_lead_to_setbacks(ranking, best, arm) && !is_worse_arm(ranking, arm, best, false));
 }
 
 /* --- sentences --- */
@@ -102,7 +127,7 @@ static void say_state_of_arm(struct ranking *ranking, size_t arm, struct text *t
       answer_machines(&findings->asked, arm, true, text);
     }
     answer_obstacles(findings, arm, text);
-  } else if (criterion_value(findings, arm, BY_DOWNTIME) > 0) {
+  } else if (ranking->arms[arm].harm.downtime > 0) {
     text_format(text, "every VM runs again within %s", wording_duration(outcome->longest).text);
   } else {
     text_add(text, "no VM has an outage");
@@ -118,17 +143,15 @@ static void say_other_arm(struct ranking *ranking, size_t arm, struct text *text
 /* Continues the sentence "A is better than B". */
 static void say_advantage(struct ranking *ranking, size_t best, size_t other, struct text *text) {
   const struct findings *findings = ranking->findings;
-  enum criterion criterion = deciding_criterion(findings, best, other);
+  struct harm less = ranking->arms[best].harm, more_harm = ranking->arms[other].harm;
   if (has_many_trials(findings)) {
     bool is_share = measure_form(findings->study->measures[0]) == MEASURE_SHARE;
     double more = excess_of_arm(ranking, other, best).value;
     text_format(text, " by %.1f %s: ", is_share ? 100 * more : more,
                 is_share ? "percentage points" : "h");
-  } else if (criterion > BY_DOWNTIME ||
-             (criterion == BY_DOWNTIME && criterion_value(findings, best, criterion) > 0)) {
-    text_format(text, ": %s is %s instead of %s, and ", criterion_nouns[criterion],
-                wording_duration(criterion_value(findings, best, criterion)).text,
-                wording_duration(criterion_value(findings, other, criterion)).text);
+  } else if (less.vms_down == more_harm.vms_down && less.downtime > 0) {
+    text_format(text, ": the total VM downtime is %s instead of %s, and ",
+                wording_duration(less.downtime).text, wording_duration(more_harm.downtime).text);
     say_state_of_arm(ranking, best, text);
     text_add(text, ".");
     return;
@@ -150,48 +173,115 @@ static bool ends_clearly_worse(struct ranking *ranking, size_t a, size_t b) {
   return differ && is_worse_arm(ranking, a, b, true);
 }
 
-/* The arms that are not clearly worse than the best one are compared with the best of the others.
- */
-static void say_comparison(struct ranking *ranking, size_t best, struct text *text) {
+/* The arms that are not clearly worse than the best one are compared with `other`. */
+static void say_winners(struct ranking *ranking, size_t best, size_t other, size_t worst,
+                        struct text *text) {
   const struct study *study = ranking->findings->study;
   struct string_list equals = {0};
+  for (size_t arm = 0; arm < study->arm_count; arm++)
+    if (ranking->arms[arm].is_equal && !owes_lead_to_setbacks(ranking, arm, other))
+      verdict_add(&equals, "\"%s\"", study_arm_label(study, arm));
+  wording_names(text, &equals, BEST_ARMS_NAMED);
+  text_format(text, " %s better than \"%s\"", wording_list_length(&equals) == 1 ? "is" : "are",
+              study_arm_label(study, other));
+  say_advantage(ranking, best, other, text);
+  if (ends_clearly_worse(ranking, worst, other))
+    say_other_arm(ranking, worst, text);
+  string_list_free(&equals);
+}
+
+static void say_comparison(struct ranking *ranking, size_t best, struct text *text) {
+  const struct study *study = ranking->findings->study;
+  bool is_single = !has_many_trials(ranking->findings);
   size_t other = SIZE_MAX, worst = best, rival = SIZE_MAX, compared = 0;
   for (size_t arm = 0; arm < study->arm_count; arm++) {
     if (study_arm_completed(&ranking->findings->asked, arm) == 0)
       continue;
     compared++;
     worst = is_worse_arm(ranking, arm, worst, false) ? arm : worst;
-    if (rival == SIZE_MAX && !has_many_trials(ranking->findings) &&
-        strand_other_vms(ranking->findings, best, arm))
-      rival = arm;
-    if (arm == best || !is_worse_arm(ranking, arm, best, true))
-      verdict_add(&equals, "\"%s\"", study_arm_label(study, arm));
-    else if (other == SIZE_MAX || is_worse_arm(ranking, other, arm, false))
-      other = arm;
+    if (is_worse_arm(ranking, arm, best, true))
+      other = other == SIZE_MAX || is_worse_arm(ranking, other, arm, false) ? arm : other;
+    else if (has_worse_figures(ranking, arm, best, true) ||
+             (has_worse_figures(ranking, best, arm, true) &&
+              owes_lead_to_setbacks(ranking, arm, best)) ||
+             (is_single && strand_other_vms(ranking->findings, best, arm)))
+      rival = rival == SIZE_MAX ? arm : rival;
+    else
+      ranking->arms[arm].is_equal = true;
   }
   if (other != SIZE_MAX) {
-    wording_names(text, &equals, BEST_ARMS_NAMED);
-    text_format(text, " %s better than \"%s\"", wording_list_length(&equals) == 1 ? "is" : "are",
-                study_arm_label(study, other));
-    say_advantage(ranking, best, other, text);
-    if (ends_clearly_worse(ranking, worst, other))
-      say_other_arm(ranking, worst, text);
+    say_winners(ranking, best, other, worst, text);
   } else if (rival != SIZE_MAX) {
-    text_add(text, "No arm is better for every VM.");
+    text_add(
+        text,
+        is_single && strand_other_vms(ranking->findings, best, rival)
+            ? "No arm is better for every VM."
+            : "No arm is better, because downtime is avoided only by moves that did not succeed.");
     say_other_arm(ranking, best, text);
     say_other_arm(ranking, rival, text);
   } else {
     if (compared == 1)
       text_add(text, "Result: ");
-    else if (!has_many_trials(ranking->findings))
-      text_add(text, "There is no difference between the arms: ");
+    else if (is_single)
+      text_add(text, "The arms have the same downtime: ");
     else
       text_format(text, "The trials show no significant difference between the arms. With \"%s\", ",
                   study_arm_label(study, best));
     say_state_of_arm(ranking, best, text);
     text_add(text, ".");
   }
-  string_list_free(&equals);
+}
+
+/* Gives a time of the equal arms if they differ in it, unless `said` has the same figures. */
+static void say_times(const struct ranking *ranking, size_t column, const char *what,
+                      struct string_list *said, struct text *text) {
+  const struct study *study = ranking->findings->study;
+  struct string_list times = {0};
+  struct text list = {0};
+  uint64_t least = UINT64_MAX, most = 0;
+  for (size_t arm = 0; arm < study->arm_count; arm++) {
+    const struct outcome *total = &ranking->arms[arm].total;
+    bool is_cut_short = column == offsetof(struct outcome, lasted) &&
+                        move_has_more_setbacks(total, &(struct outcome){0});
+    uint64_t time = outcome_column(total, column);
+    if (!ranking->arms[arm].is_equal || is_cut_short)
+      continue;
+    least = time < least ? time : least;
+    most = time > most ? time : most;
+    if (time > 0)
+      verdict_add(&times, "%s with \"%s\"", wording_duration(time).text,
+                  study_arm_label(study, arm));
+  }
+  wording_names(&list, &times, TIMES_NAMED);
+  if (is_longer(most, least) && !wording_list_has(said, text_get(&list)))
+    text_format(text, " %s takes %s.", what, text_get(&list));
+  verdict_take(said, &list);
+  string_list_free(&times);
+}
+
+static void say_moves(const struct ranking *ranking, struct text *text) {
+  const struct findings *findings = ranking->findings;
+  struct string_list said = {0};
+  if (!findings->study->random) {
+    say_times(ranking, offsetof(struct outcome, longest_drain), "The longest drain", &said, text);
+    say_times(ranking, offsetof(struct outcome, longest_migration), "The longest live migration",
+              &said, text);
+  }
+  if (!has_many_trials(findings))
+    say_times(ranking, offsetof(struct outcome, lasted), "The trial", &said, text);
+  string_list_free(&said);
+  for (size_t arm = 0, named = 0; arm < findings->study->arm_count && named < ACCOUNTS_MAX; arm++) {
+    struct text moves = {0};
+    bool is_single = findings->asked.trials == 1;
+    if (move_say_setbacks(&ranking->arms[arm].total,
+                          is_single ? &findings_account(findings, arm)->moves : NULL, 0, "",
+                          &moves)) {
+      text_format(text, " \"%s\" has %s%s.", study_arm_label(findings->study, arm),
+                  text_get(&moves), is_single ? "" : " in all trials together");
+      named++;
+    }
+    text_free(&moves);
+  }
 }
 
 /* An arm in which the fault never came would otherwise look like the best one. */
@@ -209,14 +299,20 @@ static void say_caveat(const struct study_result *result, struct text *text) {
 }
 
 bool conclusion_write(const struct findings *findings, struct text *text) {
-  struct ranking ranking = {.findings = findings};
+  struct ranking ranking = {findings, calloc(findings->study->arm_count, sizeof *ranking.arms),
+                            false};
   size_t best = SIZE_MAX;
+  if (ranking.arms == NULL)
+    return false;
+  find_standings(&findings->asked, ranking.arms);
   for (size_t arm = 0; arm < findings->study->arm_count; arm++)
     if (study_arm_completed(&findings->asked, arm) > 0 &&
-        (best == SIZE_MAX || is_worse_arm(&ranking, best, arm, false)))
+        (best == SIZE_MAX || replaces_best(&ranking, arm, best)))
       best = arm;
   assert(best != SIZE_MAX);
   say_caveat(&findings->asked, text);
   say_comparison(&ranking, best, text);
+  say_moves(&ranking, text);
+  free(ranking.arms);
   return !ranking.failed && !text->failed;
 }

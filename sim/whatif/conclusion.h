@@ -1,7 +1,7 @@
 #ifndef SIM_WHATIF_CONCLUSION_H
 #define SIM_WHATIF_CONCLUSION_H
-/* The result of a study without a question in one or two sentences: which arm is better, and by how
- * much. */
+/* The result of a study without a question in a few sentences: which arm is better, by how
+ * much, and which moves did not succeed. */
 #include "sim/whatif/findings.h"
 
 /* Some trial must have been completed.  Returns false if memory runs out. */

@@ -129,6 +129,7 @@ void findings_free(struct findings *findings) {
     string_list_free(&findings->accounts[i].problems);
     string_list_free(&findings->accounts[i].warnings);
     string_list_free(&findings->accounts[i].obstacles);
+    move_account_free(&findings->accounts[i].moves);
   }
   free(findings->accounts);
   findings->accounts = NULL;

@@ -1,7 +1,7 @@
 #ifndef SIM_WHATIF_FINDINGS_H
 #define SIM_WHATIF_FINDINGS_H
 /* The complete results of a study: its own trials and the sensitivity trials (guess.h). */
-#include "sim/text/string_list.h"
+#include "sim/whatif/move_account.h"
 #include "sim/whatif/study_result.h"
 
 enum { GUESS_TRIALS_MAX = 50 }; /* sensitivity trials per arm: enough to show a large effect */
@@ -16,6 +16,7 @@ struct trial_account {
   struct string_list problems;  /* the sentences of trial_problems.h */
   struct string_list warnings;  /* a few lines of its story */
   struct string_list obstacles; /* why VMs were still down at the end */
+  struct move_account moves;
 };
 
 struct findings {

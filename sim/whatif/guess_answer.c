@@ -48,14 +48,16 @@ static bool is_near(uint64_t a, uint64_t b) {
   return more - less <= more / 10;
 }
 
-static void compare_outcomes(const struct outcome *asked, const struct outcome *guessed,
-                             struct guess_effect *effect) {
+static void compare_outcomes(const struct study *study, const struct outcome *asked,
+                             const struct outcome *guessed, struct guess_effect *effect) {
   effect->value.samples = effect->more.samples = 1;
   effect->value.value = (double)guessed->longest / HOUR;
   effect->more.value = effect->value.value - (double)asked->longest / HOUR;
   effect->changes =
       asked->unplaced != guessed->unplaced || asked->outages_above != guessed->outages_above ||
-      !is_near(asked->longest, guessed->longest) || !is_near(asked->lasted, guessed->lasted);
+      !is_near(asked->longest, guessed->longest) || !is_near(asked->lasted, guessed->lasted) ||
+      (study->question == STUDY_NO_QUESTION &&
+       !is_near(asked->longest_migration, guessed->longest_migration));
 }
 
 bool guess_answer_find(const struct findings *findings, struct guess guess, size_t arm, bool *tried,
@@ -69,7 +71,7 @@ bool guess_answer_find(const struct findings *findings, struct guess guess, size
     return true;
   if (findings->study->random || findings->asked.trials > 1)
     return compare_headline(findings, guessed, arm, effect);
-  compare_outcomes(study_outcome(&findings->asked, arm, 0),
+  compare_outcomes(findings->study, study_outcome(&findings->asked, arm, 0),
                    study_outcome(&findings->guessed, guessed, 0), effect);
   return true;
 }
@@ -83,6 +85,11 @@ static void print_single_trial(const struct outcome *guessed, const struct outco
     text_format(text, "\"%s\" ends with %s down", arm, wording_count(guessed->unplaced, "VM").text);
   else if (is_near(asked->longest, guessed->longest) && !is_near(asked->lasted, guessed->lasted))
     text_format(text, "\"%s\" takes %s", arm, wording_duration(guessed->lasted).text);
+  else if (is_near(asked->longest, guessed->longest) &&
+           asked->outages_above == guessed->outages_above && guessed->longest_migration > 0 &&
+           !is_near(asked->longest_migration, guessed->longest_migration))
+    text_format(text, "the longest live migration of \"%s\" takes %s", arm,
+                wording_duration(guessed->longest_migration).text);
   else if (guessed->longest == 0)
     text_format(text, "\"%s\" has no VM outage", arm);
   else
@@ -169,6 +176,18 @@ static bool print_order(const struct findings *findings, enum guess_kind kind, b
   return true;
 }
 
+/* If no VM changes its memory, scaling the rate leaves the whole simulation as it was. */
+static bool has_only_idle_vms(const struct findings *findings) {
+  for (size_t arm = 0; arm < findings->study->arm_count; arm++) {
+    size_t guessed =
+        guess_find_arm(&findings->guesses, (struct guess){GUESS_DIRTY_MEMORY, GUESS_DOUBLE}, arm);
+    if (study_outcome(&findings->guessed, guessed, 0)->digest !=
+        study_outcome(&findings->asked, arm, 0)->digest)
+      return false;
+  }
+  return findings->study->question == STUDY_NO_QUESTION;
+}
+
 bool guess_answer_print(const struct findings *findings, struct text *text) {
   struct string_list same = {0};
   bool ok = true;
@@ -179,7 +198,7 @@ bool guess_answer_print(const struct findings *findings, struct text *text) {
                         &changes, text);
     if (ok && tried && !changes)
       ok = print_order(findings, (enum guess_kind)kind, &changes, text);
-    if (tried && !changes)
+    if (tried && !changes && (kind != GUESS_DIRTY_MEMORY || !has_only_idle_vms(findings)))
       string_list_add(&same, guess_label(findings->study, (enum guess_kind)kind).text);
   }
   if (same.items.used > 0) {

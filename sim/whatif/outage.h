@@ -20,4 +20,12 @@ struct outage {
   bool lasting; /* still in progress when the trial ended */
 };
 
+/* A longer blackout, in microseconds, counts as downtime.  The limit is our choice. */
+enum { HARMLESS_BLACKOUT = 2000000 };
+
+static inline bool outage_is_downtime(const struct outage *outage) {
+  return !outage->of_host &&
+         (outage->cause != OUTAGE_BLACKOUT || outage->until - outage->since > HARMLESS_BLACKOUT);
+}
+
 #endif

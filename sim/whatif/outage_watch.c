@@ -6,6 +6,7 @@
 #include "model/resources/storage.h"
 #include "model/storage/pool_repair.h"
 #include "sim/engine/engine.h"
+#include "sim/requests/migration_outcome.h"
 #include "sim/whatif/questions/obstacle.h"
 #include <stdlib.h>
 #include <string.h>
@@ -19,6 +20,11 @@ static void end_outage(struct outage_watch *watch, uint32_t vm, uint64_t now, bo
   uint64_t lasted = now - machine->since;
   machine->down = false;
   watch->down--;
+  if (machine->is_orderly || machine->cause == OUTAGE_BLACKOUT ||
+      machine->cause == OUTAGE_PLANNED) {
+    outcome->down_orderly += lasted;
+    outcome->unplaced_orderly += over;
+  }
   if (lasted == 0)
     return;
   outcome->outages++;
@@ -73,11 +79,16 @@ static void look_at_machine(struct outage_watch *watch, uint32_t vm, const struc
     end_outage(watch, vm, record->at, false);
     return;
   }
+  uint32_t state = cluster_vm(cluster, vm)->state, group = cluster_vm(cluster, vm)->group;
+  watch->outcome.saves += state == VM_SAVING;
+  machine->is_orderly =
+      state == VM_SAVING || state == VM_STOPPING ||
+      (group != CLUSTER_NONE && cluster_group(cluster, group)->moving_to != CLUSTER_NONE);
   machine->down = true;
   machine->since = record->at;
-  machine->cause = cluster_vm(cluster, vm)->state == VM_ENABLED ? OUTAGE_BLACKOUT
-                   : is_planned(record->event)                  ? OUTAGE_PLANNED
-                                                                : OUTAGE_FAILOVER;
+  machine->cause = state == VM_ENABLED         ? OUTAGE_BLACKOUT
+                   : is_planned(record->event) ? OUTAGE_PLANNED
+                                               : OUTAGE_FAILOVER;
   watch->down++;
 }
 
@@ -117,11 +128,30 @@ static void end_drain(struct outage_watch *watch, uint32_t node, uint64_t now) {
   watch->outcome.drained += now - since;
 }
 
-static void look_at_drain(struct outage_watch *watch, const struct change *change, uint64_t now) {
-  if (change->after == DRAIN_IN_PROGRESS)
-    watch->drains[change->subject] = now;
-  else
-    end_drain(watch, change->subject, now);
+static void count_setback(struct outage_watch *watch, enum move_setback setback,
+                          enum object_kind kind, uint32_t index) {
+  move_count_setback(&watch->outcome, watch->moves, setback,
+                     cluster_name(world_cluster(watch->world), kind, index));
+}
+
+/* A drain that is broken off gets no final status.  Nor does that of a node which stops in order.
+ */
+static void look_at_drain(struct outage_watch *watch, const struct change *change,
+                          const struct record *record) {
+  uint64_t now = record->at;
+  bool stops = record->event->kind == EVENT_NODE_LEFT || record->event->kind == EVENT_CLUSTER_LEFT;
+  uint32_t node = change->subject;
+  if (change->after == DRAIN_IN_PROGRESS) {
+    watch->drains[node] = now;
+    return;
+  }
+  if (change->after == DRAIN_FAILED ||
+      (change->before == DRAIN_IN_PROGRESS && !stops &&
+       cluster_node(world_cluster(watch->world), node)->groups > 0))
+    count_setback(watch, SETBACK_FAILED_DRAIN, OBJECT_NODE, node);
+  else if (watch->drains[node] != NEVER && now - watch->drains[node] > watch->outcome.longest_drain)
+    watch->outcome.longest_drain = now - watch->drains[node];
+  end_drain(watch, node, now);
 }
 
 static void end_host_outage(struct outage_watch *watch, uint32_t node, uint64_t now, bool over) {
@@ -177,11 +207,6 @@ static void look_at_change(struct outage_watch *watch, const struct change *chan
                            const struct record *record) {
   switch (change->property) {
   case PROPERTY_MIGRATION_PHASE:
-    watch->outcome.migrations += record->event->kind == EVENT_GROUP_OWNED;
-    watch->outcome.migrations_failed +=
-        change->after == MIGRATION_FAILURE || change->after == MIGRATION_CANCELED;
-    look_at_machine(watch, change->subject, record);
-    break;
   case PROPERTY_VM_STATE:
   case PROPERTY_VM_BOOTING:
     look_at_machine(watch, change->subject, record);
@@ -208,11 +233,18 @@ static void look_at_change(struct outage_watch *watch, const struct change *chan
     if (change->after != 0)
       look_for_vms_on_no_volume(watch, change->subject);
     break;
+  case PROPERTY_NETWORK_STATE:
+  case PROPERTY_NETWORK_INTERFACES:
+  case PROPERTY_NODE_CUT_FROM:
+    watch->outcome.pool_network_faults +=
+        pool_exists(world_cluster(watch->world)) &&
+        (change->property == PROPERTY_NODE_CUT_FROM) == (change->after > change->before);
+    break;
   case PROPERTY_NODE_POWER:
     look_at_power(watch, change, record->at);
     break;
   case PROPERTY_NODE_DRAIN_STATUS:
-    look_at_drain(watch, change, record->at);
+    look_at_drain(watch, change, record);
     break;
   default:
     break;
@@ -226,14 +258,20 @@ static OUT_OF_LINE void look_at_step(struct outage_watch *watch, const struct re
     watch->outcome.crashes += cluster_node(cluster, record->event->subject)->state != NODE_DOWN;
   for (uint32_t i = 0; i < record->effects->change_count; i++)
     look_at_change(watch, &record->effects->changes[i], record);
+  for (uint32_t i = 0; i < record->effects->order_count; i++)
+    if (record->effects->orders[i].kind == ORDER_END_MIGRATION)
+      move_count_migration(&watch->outcome, watch->moves, watch->world,
+                           record->effects->orders[i].subject);
 }
 
-/* In a large cluster, nine of ten steps change nothing. */
+/* In a large cluster, nine of ten steps change nothing.  Nor does a migration that fails at once
+ * for the second time. */
 static void on_record(void *context, const struct record *record) {
   struct outage_watch *watch = context;
   watch->outcome.events++;
   if (record->legal &&
-      (record->effects->change_count > 0 || record->event->kind == EVENT_HOST_CRASHED))
+      (record->effects->change_count > 0 || record->event->kind == EVENT_HOST_CRASHED ||
+       record->event->kind == EVENT_START_MIGRATION))
     look_at_step(watch, record);
 }
 
@@ -287,12 +325,21 @@ void outage_watch_end(struct outage_watch *watch) {
   const struct cluster *cluster = world_cluster(watch->world);
   uint64_t now = world_now(watch->world);
   watch->outcome.unplaced = watch->down;
-  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
+    uint32_t group = cluster_vm(cluster, i)->group;
     if (watch->machines[i].down) {
       end_outage(watch, i, now, true);
       watch->machines[i].unplaced = true;
     }
+    if (world_migration_outcome(watch->world, i) == MIGRATION_OUTCOME_RUNNING)
+      move_count_migration(&watch->outcome, watch->moves, watch->world, i);
+    else if (group != CLUSTER_NONE && (cluster_group(cluster, group)->move_order != 0 ||
+                                       cluster_group(cluster, group)->moving_to != CLUSTER_NONE))
+      count_setback(watch, SETBACK_UNFINISHED_MIGRATION, OBJECT_VM, i);
+  }
   for (uint32_t i = 0; i < cluster->limits.nodes; i++) {
+    if (watch->drains[i] != NEVER)
+      count_setback(watch, SETBACK_UNFINISHED_DRAIN, OBJECT_NODE, i);
     end_drain(watch, i, now);
     end_host_outage(watch, i, now, true);
   }

@@ -2,9 +2,8 @@
 #define SIM_WHATIF_OUTAGE_WATCH_H
 /* Tracks the outages of a trial and their causes.  Only VMs that run when the trial starts
  * count. */
-#include "sim/requests/world.h"
+#include "sim/whatif/move_account.h"
 #include "sim/whatif/outage.h"
-#include "sim/whatif/outcome.h"
 
 /* Called when an outage ends, and for unfinished outages at the end of the trial. */
 typedef void outage_handler(void *context, const struct outage *outage);
@@ -13,6 +12,7 @@ struct watched_machine {
   uint64_t since; /* start of the current outage */
   enum outage_cause cause;
   bool counts, down, unplaced; /* unplaced: still down at the end of the trial */
+  bool is_orderly;             /* the cluster has stopped it in order, for a move or a request */
   bool boot_counts;            /* see guest_counts_as_up() */
 };
 
@@ -25,7 +25,8 @@ struct outage_watch {
   uint32_t lost_volumes; /* how often the drives took a volume of the pool offline */
   uint64_t began, above;
   struct outcome outcome;
-  outage_handler *on_outage; /* may be NULL */
+  struct move_account *moves; /* may be NULL */
+  outage_handler *on_outage;  /* may be NULL */
   void *context;
 };
 

@@ -78,7 +78,12 @@ static void set_speed(const struct cluster *cluster, const char *speed, struct t
                 AS_NAME(cluster_name(cluster, OBJECT_NETWORK, i)), speed);
 }
 
+/* The cluster's limit overrides those of the hosts. */
 static void set_slots(const struct cluster *cluster, const char *slots, struct text *study) {
+  if (cluster->parallel_migrations != 0) {
+    text_format(study, "(Get-Cluster).MaximumParallelMigrations = %s\n", slots);
+    return;
+  }
   for (uint64_t rest = capacity_nodes(cluster); rest != 0; rest &= rest - 1)
     text_format(study, "Set-VMHost -ComputerName %s -MaximumVirtualMachineMigrations %s\n",
                 AS_NAME(cluster_name(cluster, OBJECT_NODE, node_set_first(rest))), slots);
@@ -107,12 +112,6 @@ static bool write_patching(const struct variant *variant, struct text *study) {
   uint64_t number = 0;
   if (capacity_running_nodes(cluster) == 0) {
     snprintf(variant->error, variant->room, "--patch: no cluster node is up");
-    return false;
-  }
-  if (question->parallel != NULL && cluster->parallel_migrations != 0) {
-    snprintf(variant->error, variant->room,
-             "--parallel: MaximumParallelMigrations limits this cluster to %u",
-             cluster->parallel_migrations);
     return false;
   }
   while (question_next_item(&speeds, speed)) {

@@ -116,7 +116,7 @@ struct merge {
   char *common;               /* the COMMON lines of the first manifest */
   bool *seen;                 /* per shard */
   bool found;                 /* the current folder has a manifest */
-  bool has_earlier_columns;   /* the current table is one of trials from 0.6.0 or before */
+  size_t later_columns;       /* of the current table of trials; see LATER_OUTCOME */
   struct outage_list outages; /* of the worst trial of each part */
   size_t shard, shards;
   char *error;
@@ -188,6 +188,12 @@ static bool begin_shard(struct merge *merge, const char *common) {
   if (!has_digest(&merge->study->file, digest))
     return bad_shard(merge, "%s was changed after the shard was written", shard_files[SHARD_STUDY]);
   merge->study->file.digest = digest;
+  /* The copy has the database's path as it was typed, which is not relative to the shard. */
+  char *database = merge->study->database;
+  size_t folder = strlen(merge->folder) + 1;
+  if (database != NULL && strncmp(database, path, folder) == 0 &&
+      file_identify(database).type == FILE_IS_MISSING)
+    memmove(database, database + folder, strlen(database + folder) + 1);
   struct findings *findings = merge->findings;
   size_t guessed = trials < GUESS_TRIALS_MAX ? trials : GUESS_TRIALS_MAX;
   merge->common = malloc(strlen(common) + 1);
@@ -256,9 +262,9 @@ static bool find_arm(const struct study *study, const char *name, size_t *arm) {
 
 /* An earlier version had no such cell, and a shard that was made from its shards has an empty one.
  */
-static bool take_later_number(const struct merge *merge, char **line, uint64_t *value) {
+static bool take_later_number(bool has_column, char **line, uint64_t *value) {
   *value = OUTCOME_UNKNOWN;
-  if (merge->has_earlier_columns || table_take_number(line, value))
+  if (!has_column || table_take_number(line, value))
     return true;
   bool is_empty = **line == ',';
   *line += is_empty;
@@ -268,11 +274,12 @@ static bool take_later_number(const struct merge *merge, char **line, uint64_t *
 static bool read_trial(struct merge *merge, struct study_result *result, char *line) {
   struct outcome outcome;
   uint64_t trial = 0;
-  size_t arm = 0;
+  size_t arm = 0, later = 0;
   const char *name = table_take_name(&line);
   bool ok = find_arm(result->study, name, &arm) && table_take_number(&line, &trial);
-#define OUTCOME(name, meaning)       ok = ok && table_take_number(&line, &outcome.name);
-#define LATER_OUTCOME(name, meaning) ok = ok && take_later_number(merge, &line, &outcome.name);
+#define OUTCOME(name, meaning) ok = ok && table_take_number(&line, &outcome.name);
+#define LATER_OUTCOME(name, meaning)                                                               \
+  ok = ok && take_later_number(later++ < merge->later_columns, &line, &outcome.name);
 #include "sim/whatif/outcome.def"
   if (!ok || *line != '\0' || trial >= result->trials || outcome.seed == 0 ||
       trial % merge->shards != merge->shard)
@@ -334,13 +341,22 @@ static bool read_failure(struct merge *merge, char *line) {
          failed_trials_add(&result->failures, arm, (size_t)trial, lost_host, reason);
 }
 
-static bool is_earlier_header(enum shard_file file, const char *line) {
+/* The tables of trials of earlier versions lack the last columns. */
+static bool take_header(struct merge *merge, enum shard_file file, const char *line,
+                        const char *header) {
   static const char trials[] = "arm,trial"
 #define OUTCOME(name, meaning) "," #name
 #define LATER_OUTCOME(name, meaning)
 #include "sim/whatif/outcome.def"
       ;
-  return (file == SHARD_TRIALS || file == SHARD_GUESSES) && strcmp(line, trials) == 0;
+  size_t length = strlen(line);
+  if (file != SHARD_TRIALS && file != SHARD_GUESSES)
+    return strcmp(line, header) == 0;
+  merge->later_columns = 0;
+  for (size_t i = sizeof trials - 1; i < length; i++)
+    merge->later_columns += line[i] == ',';
+  return length >= sizeof trials - 1 && strncmp(line, header, length) == 0 &&
+         (header[length] == ',' || header[length] == '\0');
 }
 
 static bool read_table(struct merge *merge, enum shard_file file, const char *header,
@@ -348,8 +364,7 @@ static bool read_table(struct merge *merge, enum shard_file file, const char *he
   const char *name = shard_files[file];
   char *text = read_file(merge, name), *rest = text;
   char *line = text == NULL ? NULL : table_next_line(&rest);
-  merge->has_earlier_columns = line != NULL && is_earlier_header(file, line);
-  bool ok = line != NULL && (merge->has_earlier_columns || strcmp(line, header) == 0);
+  bool ok = line != NULL && take_header(merge, file, line, header);
   if (text != NULL && !ok)
     (void)bad_shard(merge, "%s does not have the expected columns", name);
   size_t number = 2;

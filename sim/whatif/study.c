@@ -1,5 +1,6 @@
 #include "sim/whatif/study.h"
 #include "model/state/cluster.h"
+#include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/language/words.h"
 #include "sim/text/growing_array.h"
@@ -314,6 +315,15 @@ static bool read_command(struct reader *reader, size_t index) {
   return true;
 }
 
+static size_t find_final_checks(const struct study *study, struct study_part trial) {
+  size_t at = trial.first + trial.count;
+  struct words words;
+  while (trial.count > 0 && (words_begin(study->file.commands[at - 1].text, "check", &words) ||
+                             study_is_setting(study->file.commands[at - 1].text)))
+    at--; /* the line `trial` ends this */
+  return at;
+}
+
 /* An arm without a trial of its own has that of the first arm before it that has one. */
 static bool share_trials(struct reader *reader) {
   struct study *study = reader->study;
@@ -327,6 +337,8 @@ static bool share_trials(struct reader *reader) {
   for (size_t i = 1; i < study->arm_count; i++)
     if (study->arms[i].has_trial && study->arms[i].trial.count == 0)
       study->arms[i].trial = study->arms[i - 1].trial;
+  for (size_t i = 0; i < study->arm_count; i++)
+    study->arms[i].final_checks = find_final_checks(study, study->arms[i].trial);
   for (size_t i = 0; i < study->arm_count; i++)
     if (study->arms[i].trial.count == 0 && study->horizon == 0)
       return bad(reader,
@@ -371,6 +383,17 @@ bool study_has_doubt(const struct study *study, enum doubt_kind kind) {
   for (size_t i = 0; i < study->doubt_count; i++)
     if (study->doubts[i].kind == kind)
       return true;
+  return false;
+}
+
+bool study_has_word(const struct study *study, struct study_part part, const char *patterns) {
+  struct words words;
+  for (size_t i = part.first, column = 0; i < part.first + part.count; i++) {
+    bool is_valid = words_split(study->file.commands[i].text, &words, &column) == NULL;
+    for (size_t k = 0; is_valid && k < words.count; k++)
+      if (name_pattern_matches_any(patterns, words.word[k].text))
+        return true;
+  }
   return false;
 }
 

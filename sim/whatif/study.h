@@ -27,6 +27,7 @@ struct study_part {
 struct study_arm {
   char *name;
   struct study_part layout, trial;
+  size_t final_checks; /* the trial has only checks and settings from this command on */
   bool has_trial;
   struct guess guess; /* the changed assumption, in a sensitivity arm */
 };
@@ -107,6 +108,9 @@ const char *study_arm_label(const struct study *study, size_t arm);
 
 /* Appends the study's commands, with includes expanded. */
 void study_write(const struct study *study, struct text *text);
+
+/* Whether a word in these commands matches a pattern of name_pattern_matches_any(). */
+bool study_has_word(const struct study *study, struct study_part part, const char *patterns);
 
 /* Whether the line is a setting such as `horizon` or `measure`, which trials do not execute. */
 bool study_is_setting(const char *line);

@@ -93,6 +93,7 @@ static void simulate_trial(void *context) {
                     &attempt->outcome, run->error, run->room);
   attempt->outcome.refused += run->of_common.refused;
   attempt->outcome.checks_failed += run->of_common.checks_failed;
+  attempt->outcome.gaps += run->of_common.gaps;
 }
 
 static void simulate_loss(void *context) {
@@ -290,6 +291,22 @@ size_t study_result_completed(const struct study_result *result) {
   return count;
 }
 
+struct outcome study_arm_total(const struct study_result *result, size_t arm) {
+  struct outcome total = {0}, most = {0};
+  for (size_t trial = 0; trial < result->trials; trial++) {
+    uint64_t value = 0;
+#define OUTCOME(name, meaning)                                                                     \
+  value = outcome_column(study_outcome(result, arm, trial), offsetof(struct outcome, name));       \
+  total.name += value;                                                                             \
+  most.name = value > most.name ? value : most.name;
+#include "sim/whatif/outcome.def"
+  }
+  total.longest_migration = most.longest_migration;
+  total.longest_drain = most.longest_drain;
+  total.worst_blackout = most.worst_blackout;
+  return total;
+}
+
 void study_result_free(struct study_result *result) {
   failed_trials_free(&result->failures);
   outage_list_free(&result->outages);
@@ -329,8 +346,8 @@ struct study_place study_result_slowest(const struct study_result *result) {
 }
 
 static void add_cell_if_known(struct text *text, uint64_t value) {
-  text_add(text, ",");
-  if (value != OUTCOME_UNKNOWN)
+  text_add(text, value == 0 ? ",0" : ","); /* most cells are 0, and formatting is slow */
+  if (value != OUTCOME_UNKNOWN && value != 0)
     text_format(text, "%" PRIu64, value);
 }
 

@@ -72,6 +72,10 @@ static inline bool study_trial_completed(const struct study_result *result, size
 size_t study_arm_completed(const struct study_result *result, size_t arm);
 size_t study_result_completed(const struct study_result *result);
 
+/* The sums over the arm's trials, except that the longest migration, drain and blackout are maxima.
+ * Unknown values count as 0. */
+struct outcome study_arm_total(const struct study_result *result, size_t arm);
+
 struct study_place {
   size_t arm, trial;
 };

@@ -160,6 +160,16 @@ static void put_account(const struct findings *findings, size_t arm, struct text
   put_sentences(json, "story", &findings_account(findings, arm)->warnings);
 }
 
+static void put_moves(const struct findings *findings, size_t arm, struct text *json) {
+  struct outcome total = study_arm_total(&findings->asked, arm);
+  struct string_list reasons = {0};
+  json_put_real(json, "longest_migration_hours", (double)total.longest_migration / HOUR);
+  json_put_real(json, "longest_drain_hours", (double)total.longest_drain / HOUR);
+  move_account_reasons(&findings_account(findings, arm)->moves, &reasons);
+  put_sentences(json, "migration_reasons", &reasons);
+  string_list_free(&reasons);
+}
+
 static bool put_arm(const struct findings *findings, size_t arm, struct text *json) {
   const struct study_result *result = &findings->asked;
   struct estimate estimate;
@@ -176,8 +186,10 @@ static bool put_arm(const struct findings *findings, size_t arm, struct text *js
   json_end_object(json);
   put_outcomes(result, arm, json);
   bool ok = (arm == 0 || put_differences(result, arm, json)) && put_curve(result, arm, json);
-  if (findings->study->question == STUDY_NO_QUESTION)
+  if (findings->study->question == STUDY_NO_QUESTION) {
     put_account(findings, arm, json);
+    put_moves(findings, arm, json);
+  }
   json_end_object(json);
   return ok;
 }
@@ -335,6 +347,8 @@ static void put_outages(const struct findings *findings, const char *name,
     json_put_real(json, "until", (double)row->outage.until / HOUR);
     if (row->outage.lasting)
       json_put_bool(json, "lasting", true);
+    if (row->outage.cause == OUTAGE_BLACKOUT && outage_is_downtime(&row->outage))
+      json_put_bool(json, "is_long", true);
     json_end_object(json);
   }
   json_end_array(json);

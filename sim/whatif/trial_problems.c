@@ -1,5 +1,6 @@
 #include "sim/whatif/trial_problems.h"
 #include "sim/scenario/commands/fault_check.h"
+#include "sim/scenario/language/scenario_gaps.h"
 #include "sim/whatif/verdict.h"
 #include <string.h>
 
@@ -34,7 +35,43 @@ void trial_problems_of_line(struct trial_problems *problems, const struct study 
   text_format(&sentence, "the line '%s' %s:", command->text + strspn(command->text, " \t"),
               refused ? "was refused" : "does not hold");
   add_joined_lines(&sentence, errors->used > 0 ? text_get(errors) : output);
+  add_joined_lines(&sentence, trial_problems_advice(study, scenario));
   verdict_take(problems->sentences, &sentence);
+}
+
+const char *trial_problems_advice(const struct study *study, const struct scenario *scenario) {
+  const struct cluster *cluster = scenario->world != NULL ? world_cluster(scenario->world) : NULL;
+  if (cluster == NULL || cluster->level != LEVEL_WS2022 ||
+      cluster->switches[SWITCH_PARALLEL_MIGRATIONS_2022] != 0 ||
+      !study_has_word(study, (struct study_part){scenario->current, 1},
+                      "*MaximumParallelMigrations*"))
+    return "";
+  return "At level 2022, this property needs the update of September 2022. To simulate that, add "
+         "the line: switch parallel-migrations-2022=yes";
+}
+
+void trial_problems_of_gaps(struct trial_problems *problems, struct scenario *scenario) {
+  scenario_note_differences(scenario);
+  problems->gaps += scenario->gaps.count;
+  for (size_t i = 0; problems->sentences != NULL && i < scenario->gaps.count; i++)
+    verdict_add(problems->sentences,
+                "the %s '%s' is not modelled, so Windows may behave differently.",
+                scenario->gaps.gaps[i].kind, scenario->gaps.gaps[i].name);
+  gap_record_clear(&scenario->gaps);
+}
+
+static const char *horizon_advice(const struct study *study) {
+  return study->horizon > 0 ? "Set a longer horizon" : HORIZON_ADVICE;
+}
+
+void trial_problems_of_moves(struct trial_problems *problems, const struct study *study,
+                             const struct outage_watch *watch) {
+  struct text moves = {0};
+  if (problems->sentences != NULL &&
+      move_say_setbacks(&watch->outcome, watch->moves, SETBACK_UNFINISHED_MIGRATION, "", &moves))
+    verdict_add(problems->sentences, "the trial ended with %s. %s.", text_get(&moves),
+                horizon_advice(study));
+  text_free(&moves);
 }
 
 void trial_problems_of_faults(struct trial_problems *problems, const struct study *study,
@@ -48,8 +85,7 @@ void trial_problems_of_faults(struct trial_problems *problems, const struct stud
       continue;
     fault_check_describe(world, &fault, &sentence);
     if (fault.reason == UNMET_AWAITS_TIME)
-      text_format(&sentence, " after the trial's end. %s",
-                  study->horizon > 0 ? "Set a longer horizon" : HORIZON_ADVICE);
+      text_format(&sentence, " after the trial's end. %s", horizon_advice(study));
     text_add(&sentence, ".");
     verdict_take(problems->sentences, &sentence);
   }

@@ -53,6 +53,21 @@ fault host HV1 crash;advance 1h;check downtime A below 5min;check never vm B VmS
 fault host HV1 crash for=2h;horizon 1h|0|^baseline: 1 VM outage of 290.0 s \(A\)\. S
 END
 
+# The final checks wait for the horizon if they follow its line, or if they are about a history without time.
+while IFS='|' read -r lines failed; do
+  study trial 'fault host HV1 crash in 5min' "$(echo "$lines" | tr ';' '\n')"
+  ask $((failed > 0)) s.scn --no-guesses --out results
+  expect 0 "^$failed$" sqlite3 results/results.db 'SELECT checks_failed FROM trial'
+done <<'END'
+horizon 1h;check downtime A below 1s;check node HV1 State Up|2
+horizon 1h;check downtime A below 5min;check node HV1 State Down|0
+horizon 1h;operator after=1min;check node HV1 State Up;check within 1s|1
+check never node HV1 State Down;check downtime A below 1s;horizon 1h|2
+check node HV1 State Up;horizon 1h|0
+advance 1min;check downtime A below 1s;horizon 1h|0
+horizon 1h;check node HV1 State Up;advance 1min|0
+END
+
 # A check before the trial counts too, in the arms that it belongs to.  One that the file expects to fail does not.
 study 'check node HV1 State Down' 'arm a' 'arm b' 'check node HV2 State Down' trial 'advance 1h'
 ask 1 s.scn --out results
@@ -136,9 +151,9 @@ while IFS='|' read -r lines sentence; do
   ask 0 s.scn --no-guesses --out results
   headline "$sentence"
 done <<'END'
-arm a;arm b;trial;fault host HV1 crash;horizon 1h|^There is no difference between the arms: every VM runs again within 290.0 s\.$
+arm a;arm b;trial;fault host HV1 crash;horizon 1h|^The arms have the same downtime: every VM runs again within 290.0 s\.$
 arm a;arm b;timing boot=10s;arm c;timing boot=10s;trial;fault host HV1 crash;horizon 1h|^"b" and "c" are better than "a": the total VM downtime is 270.0 s instead of 290.0 s
-arm a;arm b;fault network LAN bandwidth=25Gbit;trial;Suspend-ClusterNode HV1 -Drain -Wait|^"b" is better than "a": the duration of the trial is
+arm a;arm b;fault network LAN bandwidth=25Gbit;trial;Suspend-ClusterNode HV1 -Drain -Wait|^The arms have the same downtime: .* migration takes 18.5 s with "a" and 9.7 s with "b"\.$
 arm a;trial;fault host HV1 crash;arm b;trial;fault host HV1 crash in 2h;horizon 1h|^Caution: a fault did not happen in "b"\. "b" is better
 arm a;trial;Stop-VM A;arm b;trial;advance 1min;Stop-VM B;horizon 1h|^No arm is better for every VM\. With "a", .*: A .* With "b", .*: B \(
 arm a;arm b;timing boot=40s;arm c;timing boot=50s;trial;fault host HV1 crash;horizon 1h|^"a" is better than "b": .* With "c", every VM runs again within 310.0 s\.$
@@ -165,6 +180,15 @@ ask 0 s.scn --trials 20
 says '^Note: VMs whose files are on no volume'
 says "rate of the fault 'service \* crash'"
 
+study 'Enable-ClusterS2D' 'New-Volume -FriendlyName D -Size 1TB' 'arm a' trial 'fault network LAN down for=10s' 'arm b' trial \
+  'fault link HV1 HV2 cut for=10s' 'arm c' trial 'fault host HV1 crash' 'horizon 1h'
+ask 0 s.scn --no-guesses
+says '^Note: Storage Spaces Direct was assumed to keep writing .* in "a" and "b"\.'
+ask 0 "$root/studies/witness-site.scn"
+says 'Why: HV3 has lost quorum'
+says 'The VM stayed paused for ResiliencyDefaultPeriod'
+never 'ran on|30 min'
+
 ask 0 sites.scn --lose site:North
 begins '^Survived: .*, if the witness stays available\.$'
 study
@@ -174,6 +198,23 @@ ask 0 sites.scn --lose N1+FILES
 says '^The share of the witness is on FILES'
 says '^Remedy, confirmed by simulation: a witness outside the hosts that fail together'
 never 'more host'
+
+# --- jobs ---
+study
+expect 0 '' "$wsfcsim" run s.scn --db lab.db
+for question in --year --all; do
+  ask 0 lab.db $question --trials 6 --jobs 1 && cp answer alone
+  ask 0 lab.db $question --trials 6 --jobs 2
+  expect 0 '' diff alone answer
+  expect 0 '' env TMPDIR=none "$wsfcsim" whatif lab.db $question --trials 6 --jobs 2 && cp out answer
+  expect 0 '' diff alone answer
+done
+ask 0 lab.db --year --trials 6 --no-guesses --shard 1/1 --out of-database
+ask 0 --merge of-database
+begins '^In the next year'
+
+ask 0 s.scn --all --trials 5 --seed 3 --out all
+expect 0 ' --all --trials 5 --seed 3<' cat all/report.html
 
 echo "$bad failed"
 [ "$bad" = 0 ]

@@ -1,6 +1,7 @@
 #include "tools/command/whatif/study_replay.h"
 #include "sim/whatif/answer.h"
 #include "sim/whatif/caveats.h"
+#include "sim/whatif/wording.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/study_report.h"
@@ -45,11 +46,10 @@ static void put_arm(const struct study_result *result, size_t arm, uint64_t tria
   for (size_t i = 0; i < result->outages.count; i++)
     blackouts += result->outages.rows[i].arm == arm &&
                  result->outages.rows[i].outage.cause == OUTAGE_BLACKOUT;
-  text_format(text,
-              "%s, trial %" PRIu64 " (seed %" PRIu64 ", digest %" PRIu64 "): %" PRIu64
-              " VM outages and %" PRIu64 " live migration blackouts, ",
+  text_format(text, "%s, trial %" PRIu64 " (seed %" PRIu64 ", digest %" PRIu64 "): %s and %s, ",
               study_arm_label(result->study, arm), trial, outcome->seed, outcome->digest,
-              outcome->outages - blackouts, blackouts);
+              wording_count(outcome->outages - blackouts, "VM outage").text,
+              wording_count(blackouts, "live migration blackout").text);
   answer_duration(text, outcome->down);
   text_add(text, " of total downtime\n");
   for (size_t i = 0; i < result->outages.count; i++) {
@@ -62,7 +62,7 @@ static void put_arm(const struct study_result *result, size_t arm, uint64_t tria
       shorter += row->outage.cause != OUTAGE_BLACKOUT;
   }
   if (shorter > 0) {
-    text_format(text, "  and %" PRIu64 " outages of at most ", shorter);
+    text_format(text, "  and %s of at most ", wording_count(shorter, "outage").text);
     answer_duration(text, result->study->above);
     text_add(text, "\n");
   }

@@ -100,7 +100,8 @@ static void find_account(struct retrial *retrial, const struct study_result *res
       result->study->random ? NULL : narrator_new(&(struct narrator_options){.brief = &brief});
   const struct arm_listener listener = {.problems = &account->problems,
                                         .context = narrator,
-                                        .on_begin = narrator != NULL ? narrator_watch : NULL};
+                                        .on_begin = narrator != NULL ? narrator_watch : NULL,
+                                        .moves = &account->moves};
   bool is_repeated = retry(retrial, result, (struct study_place){arm, account->trial}, &listener);
   if (is_repeated)
     find_obstacles(arm_world_watch(retrial->arm), &account->obstacles);
@@ -110,6 +111,7 @@ static void find_account(struct retrial *retrial, const struct study_result *res
   if (!is_repeated) {
     string_list_free(&account->problems);
     string_list_free(&account->warnings);
+    move_account_free(&account->moves);
   }
 }
 
@@ -133,15 +135,20 @@ void trial_story_find_accounts(const struct study *study, struct findings *findi
 /* --- the whole story --- */
 
 static bool print_story(struct retrial *retrial, const struct study_result *result, size_t arm) {
-  struct string_list problems = {0};
+  struct string_list problems = {0}, reasons = {0};
+  struct move_account moves = {0};
   struct text ending = {0};
   struct narrator *narrator =
       narrator_new(&(struct narrator_options){.is_told_whole = !result->study->random});
   if (narrator == NULL)
     return false;
   print_format(stdout, "\nWhat happened in \"%s\":\n", study_arm_label(result->study, arm));
-  if (retry(retrial, result, (struct study_place){arm, 0},
-            &(struct arm_listener){&problems, narrator, narrator_watch, narrator_execute})) {
+  if (retry(
+          retrial, result, (struct study_place){arm, 0},
+          &(struct arm_listener){&problems, narrator, narrator_watch, narrator_execute, &moves})) {
+    move_account_reasons(&moves, &reasons);
+    for (const char *one = NULL; (one = string_list_next(&reasons, one)) != NULL;)
+      text_format(&ending, "%s\n", one);
     for (const char *one = NULL; (one = string_list_next(&problems, one)) != NULL;)
       text_format(&ending, "Warning: %s\n", one);
     narrator_finish(narrator);
@@ -151,6 +158,8 @@ static bool print_story(struct retrial *retrial, const struct study_result *resu
   }
   arm_world_close(retrial->arm);
   string_list_free(&problems);
+  string_list_free(&reasons);
+  move_account_free(&moves);
   return narrator_close(narrator);
 }
 

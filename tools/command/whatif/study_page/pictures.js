@@ -122,7 +122,8 @@ function count(rows, key) {
 // --- the five pictures ---
 
 const above = duration(study.outages_above_hours);
-const machines = study.outages.filter((outage) => outage.kind === 'machine' && outage.cause !== 'blackout');
+const machines = study.outages
+  .filter((outage) => outage.kind === 'machine' && (outage.cause !== 'blackout' || outage.is_long));
 const blackouts = study.outages.filter((outage) => outage.cause === 'blackout');
 
 /** @type {(outages: Outage[], arm: Arm) => number[]} */
@@ -143,7 +144,7 @@ function drawArms() {
   const rows = count(machines.map(({ arm, cause }) => ({ label: arm, cause })), (row) => row.label + row.cause);
   if (rows.length === 0) return undefined;
   const shown = Object.entries(causes).filter(([cause]) => rows.some((row) => row.cause === cause));
-  return draw('arms', 'VM outages', 'By cause. The blackouts of live migrations are not counted.',
+  return draw('arms', 'VM outages', 'By cause. Blackouts of up to 2 s are not counted.',
     bars(rows, armNames, 'outages', 'cause', Object.fromEntries(shown)));
 }
 
@@ -335,22 +336,42 @@ function estimate(measure, format) {
   return format(measure.value) + range;
 }
 
+const moveColumns = ['longest migration', 'longest drain'];
+
+/** @param {Arm} arm */
+const moveTimes = (arm) => [arm.longest_migration_hours, arm.longest_drain_hours]
+  .map((hours) => (hours > 0 ? duration(hours) : '-'));
+
+// Puts the reasons for each arm's times into a row of their own below it.
+function explainNumbers() {
+  const table = /** @type {HTMLTableElement} */ (element('table', byId('numbers')));
+  for (const [i, row] of [...table.rows].slice(1).entries()) {
+    if (study.arms[i].migration_reasons.length === 0) continue;
+    const below = table.insertRow(row.rowIndex + 1);
+    row.className = 'explained';
+    below.insertCell();
+    Object.assign(below.insertCell(),
+      { className: 'note', colSpan: row.cells.length - 1, textContent: study.arms[i].migration_reasons.join(' ') });
+  }
+}
+
 function fillNumbers() {
   if (study.random) {
     fillTable('numbers', [
-      ['', `outage above ${above}`, 'mean downtime per trial', 'longest outage, 95th percentile', 'ends with VMs down', 'host crashes'],
+      ['', `outage above ${above}`, 'mean downtime per trial', 'longest outage, 95th percentile', 'ends with VMs down', 'host crashes',
+        ...moveColumns],
       ...study.arms.map((arm) => [arm.name, estimate(arm.measures.outages, percent),
         estimate(arm.measures.downtime, duration), estimate(arm.measures.longest, duration),
-        estimate(arm.measures.unplaced, percent), arm.crashes.toFixed(1)]),
+        estimate(arm.measures.unplaced, percent), arm.crashes.toFixed(1), ...moveTimes(arm)]),
     ]);
     return;
   }
   fillTable('numbers', [
     ['', 'VM outages', 'longest outage', 'VMs down at the end', 'live migrations', 'failed migrations',
-      'longest blackout', 'duration'],
+      'longest blackout', 'duration', ...moveColumns],
     ...study.arms.map((arm) => [arm.name, durationsOf(machines, arm).length, longestOf(durationsOf(machines, arm)),
       arm.unplaced, arm.migrations, arm.migrations_failed, longestOf(durationsOf(blackouts, arm)),
-      duration(arm.lasted_hours)]),
+      duration(arm.lasted_hours), ...moveTimes(arm)]),
   ]);
 }
 
@@ -358,5 +379,6 @@ function fillNumbers() {
 function showStudy() {
   byId('sentence').textContent = study.conclusion;
   fillNumbers();
+  explainNumbers();
   return [drawArms, drawLosses, drawCurves, drawWorst, drawGuesses];
 }

@@ -25,6 +25,10 @@ interface Arm {
   unplaced: number;
   /** Lines with the warnings of one trial, and their causes. */
   story?: string[];
+  /** Of those that succeeded, or 0. */
+  longest_migration_hours: number;
+  longest_drain_hours: number;
+  migration_reasons: string[];
 }
 
 interface Outage {
@@ -36,6 +40,8 @@ interface Outage {
   until: number;
   /** It had not ended when the trial did. */
   lasting?: boolean;
+  /** It is a blackout that counts as downtime. */
+  is_long?: boolean;
 }
 
 interface Study {
