@@ -24,3 +24,10 @@ file(GLOB mouse_labs CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/labs/*.sc
 add_test(NAME labs_by_mouse COMMAND labs_by_mouse ${mouse_labs})
 set_tests_properties(labs_by_mouse PROPERTIES LABELS "optimised" TIMEOUT 600)
 only_for(program labs_by_mouse)
+
+add_executable(print_outcome dashboard/print_outcome.c dashboard/watched_scenario.c)
+target_link_libraries(print_outcome PRIVATE wsfcsim-dashboard PkgConfig::JANSSON)
+add_test(NAME migration_outcome COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/migration_outcome.sh $<TARGET_FILE:wsfcsim>
+         $<TARGET_FILE:print_outcome> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/migration_outcome)
+set_tests_properties(migration_outcome PROPERTIES LABELS "optimised" TIMEOUT 600)
+only_for(program print_outcome)
