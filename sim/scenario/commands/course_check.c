@@ -766,7 +766,7 @@ static void watch_from_start(struct course_sight *sight, const struct world *wor
   sight->guests.from_start = true;
   if (sight->guests.is_pattern)
     select_guests(sight, world);
-  if (!rule_is_corrected(world_view(world, 0), RULE_LOST_MIGRATIONS))
+  if (!rule_is_corrected(world_view(world, 0), RULE_TRUTHFUL_CHECKS))
     return;
   sight->present = sight->guests.named.present = world_view(world, 0);
   sight->event.value.named.present = sight->event.deed.present = sight->present;

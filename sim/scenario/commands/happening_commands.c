@@ -71,7 +71,7 @@ bool command_advance(struct scenario *scenario, const struct words *words) {
 static bool has_awaited_value(struct property_reading *reading) {
   const struct world *world = reading->scenario->world;
   return world == NULL || name_pattern_is(reading->name) ||
-                 rule_is_corrected(world_view(world, 0), RULE_LOST_MIGRATIONS)
+                 rule_is_corrected(world_view(world, 0), RULE_TRUTHFUL_CHECKS)
              ? check_finds_value(reading, false)
              : property_reading_has_value(world, reading);
 }

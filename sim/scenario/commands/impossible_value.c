@@ -226,5 +226,5 @@ bool impossible_value_refuse(struct scenario *scenario, const struct words *chec
   scenario->error[0] = '\0';
   return !rule_is_corrected(cluster, RULE_CHECKED_VALUES) ||
          file_has_line(scenario, "task", NULL) || course_has_task(scenario) ||
-         has_possible_values(scenario, check, rule_is_corrected(cluster, RULE_LOST_MIGRATIONS));
+         has_possible_values(scenario, check, rule_is_corrected(cluster, RULE_TRUTHFUL_CHECKS));
 }

@@ -223,7 +223,7 @@ static struct value heartbeat(struct object vm) {
 static bool has_succeeded(struct object vm, const struct migration_report *report) {
   return report->outcome == MIGRATION_OUTCOME_SUCCEEDED ||
          (report->outcome == MIGRATION_OUTCOME_LOST &&
-          !rule_is_corrected(vm.cluster, RULE_LOST_MIGRATIONS));
+          !rule_is_corrected(vm.cluster, RULE_TRUTHFUL_CHECKS));
 }
 
 static struct value migration_network(struct object vm) {
