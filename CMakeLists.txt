@@ -136,7 +136,8 @@ endif()
 
 # `wsfcsim serve` and its clients.  Without jansson the program says that it cannot replay a journal.
 wsfcsim_library(remote sim/remote labs)
-wsfcsim_library(server sim/server remote dashboard)
+wsfcsim_library(story sim/story remote dashboard)
+wsfcsim_library(server sim/server story)
 foreach(target wsfcsim-remote wsfcsim-server)
   target_link_libraries(${target} PRIVATE PkgConfig::LIBUV)
   target_compile_definitions(${target} PRIVATE _GNU_SOURCE) # uv.h wants POSIX types

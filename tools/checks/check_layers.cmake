@@ -26,7 +26,7 @@ set(scenario "${real_cluster},sim/scenario")
 set(console "sim/console/language,sim/console")
 set(estate "sim/estate,sim/estate/inventory")
 set(whatif "sim/whatif,sim/whatif/questions")
-set(program "tools/command/common,tools/command/bench,tools/command/help,tools/command/lab,tools/command/rehearse,tools/command/remote,tools/command/run,tools/command/run/explain,tools/command/serve,tools/command/shell,tools/command/verify,tools/command/whatif,tools/command")
+set(program "tools/command/common,tools/command/bench,tools/command/help,tools/command/lab,tools/command/rehearse,tools/command/remote,tools/command/run,tools/command/serve,tools/command/shell,tools/command/verify,tools/command/whatif,tools/command")
 
 # folder @ project folders it may include @ headers of the outside, as regular expressions; a row
 # holds for the folders below it that have none of their own
@@ -83,16 +83,17 @@ set(rows
   "sim/browser/wasm@${below_scenario},sim/text,sim/store,sim/pace,sim/browser,sim/browser/wasm@${libc}"
   "sim/browser/planner@${below_scenario},${scenario},sim/store,sim/planner,sim/browser,sim/browser/wasm,sim/browser/planner@${libc}"
   "sim/remote@${model},${clusapi},${scenario},sim/labs,sim/remote@${libc}@uv\\.h@(poll|unistd|sys/un)\\.h"
-  "sim/server@${model},sim/requests,${clusapi},${scenario},sim/labs,sim/dashboard,sim/remote,sim/server@${libc}@(uv|jansson)\\.h"
+  "sim/story@${model},sim/engine,sim/requests,${clusapi},${scenario},sim/dashboard,sim/remote,sim/story@${libc}"
+  "sim/server@${model},sim/requests,${clusapi},${scenario},sim/labs,sim/dashboard,sim/remote,sim/story,sim/server@${libc}@(uv|jansson)\\.h"
   "sim/http@${model},sim/requests,${scenario},sim/labs,sim/dashboard,sim/remote,sim/server,sim/http@${libc}@(uv|jansson|microhttpd)\\.h"
   "sim/winrm@sim/text,sim/remote,sim/http,sim/winrm@${libc}@(uv|expat|gnutls/x509|poll|strings)\\.h"
-  "sim/library@${model},sim/requests,${clusapi},${scenario},sim/labs,sim/remote,sim/library@${libc}@stdatomic\\.h@uv\\.h@(unistd|pthread|sys/eventfd|sys/event)\\.h"
+  "sim/library@${model},sim/requests,${clusapi},${scenario},sim/labs,sim/remote,sim/story,sim/library@${libc}@stdatomic\\.h@uv\\.h@(unistd|pthread|sys/eventfd|sys/event)\\.h"
   "sim/resutils@${model},${clusapi},sim/resutils@${libc}"
   "sim/resource_host@${model},${clusapi},sim/text,sim/remote,sim/library,sim/resutils,sim/resource_host@${libc}@(uv|dlfcn|fcntl|io|unistd)\\.h"
   "sim/win32@${clusapi},sim/win32@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
-  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,${console},sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/server,sim/http,sim/winrm,sim/verify,${whatif},sim/planner,sim/rehearsal,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|semaphore|linux/futex|sys/mman|sys/syscall|sys/uio|sys/resource|sys/stat|sys/prctl|sys/wait|sys/socket|sys/un|ftw|dirent)\\.h"
+  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,${console},sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/story,sim/server,sim/http,sim/winrm,sim/verify,${whatif},sim/planner,sim/rehearsal,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|semaphore|linux/futex|sys/mman|sys/syscall|sys/uio|sys/resource|sys/stat|sys/prctl|sys/wait|sys/socket|sys/un|ftw|dirent)\\.h"
   "tools/page_grader@sim/text,sim/browser,sim/browser/wasm,sim/browser/planner,tools/command/lab@${libc}"
-  "tests@${model},sim/browser,sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,${console},sim/tables,sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/server,sim/http,sim/winrm,${whatif},sim/planner,sim/rehearsal,sim/resutils,sim/resource_host,sim/win32,${program},tests@.*")
+  "tests@${model},sim/browser,sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,${console},sim/tables,sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/story,sim/server,sim/http,sim/winrm,${whatif},sim/planner,sim/rehearsal,sim/resutils,sim/resource_host,sim/win32,${program},tests@.*")
 
 # A header of the outside that only these files may include.
 set(door_winbase.h "sim/clusapi/sdk/win32_types\\.h")

@@ -16,7 +16,7 @@
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/lab/page_sources.h"
 #include "tools/command/run/connected_run.h"
-#include "tools/command/run/explain/explained_run.h"
+#include "tools/command/run/explained_run.h"
 #include "tools/command/run/known_differences.h"
 #include "tools/command/run/report.h"
 #include "tools/command/run/rewrite.h"

@@ -1,8 +1,8 @@
-#ifndef TOOLS_COMMAND_RUN_EXPLAIN_VM_CHART_H
-#define TOOLS_COMMAND_RUN_EXPLAIN_VM_CHART_H
+#ifndef SIM_STORY_VM_CHART_H
+#define SIM_STORY_VM_CHART_H
 /* The lab page's timeline as text: a row for each of at most 20 VMs or roles. */
-#include "tools/command/run/explain/story_lines.h"
-#include "tools/command/run/explain/vm_tracks.h"
+#include "sim/story/story_lines.h"
+#include "sim/story/vm_tracks.h"
 
 /* Prints nothing if no time has passed for any track.  `nodes` has the names of the nodes. */
 void vm_chart_print(struct story_lines *lines, const struct vm_tracks *tracks,

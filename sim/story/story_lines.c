@@ -1,6 +1,6 @@
-#include "tools/command/run/explain/story_lines.h"
+#include "sim/story/story_lines.h"
 #include "sim/text/characters.h"
-#include "tools/command/common/terminal_text.h"
+#include "sim/text/terminal_safety.h"
 #include <inttypes.h>
 #include <string.h>
 
@@ -86,8 +86,10 @@ static void print_wrapped(struct story_lines *lines, const char *margin, size_t 
   const char *rest = text_get(text);
   for (size_t column = strlen(margin); *rest != '\0'; column = indent, margin = "") {
     const char *end = end_of_line(rest, STORY_COLUMNS - column);
-    print_format(stdout, "%*s%.*s\n", end > rest ? (int)column : 0, margin, (int)(end - rest),
-                 rest);
+    struct text line = {0};
+    text_format(&line, "%*s%.*s\n", end > rest ? (int)column : 0, margin, (int)(end - rest), rest);
+    terminal_write_safely(stdout, text_get(&line));
+    text_free(&line);
     rest = end + (*end == '\n');
     rest += strspn(rest, " ");
     lines->count++;

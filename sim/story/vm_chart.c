@@ -1,6 +1,6 @@
-#include "tools/command/run/explain/vm_chart.h"
+#include "sim/story/vm_chart.h"
 #include "sim/text/amount_text.h"
-#include "tools/command/common/terminal_text.h"
+#include "sim/text/terminal_safety.h"
 #include <inttypes.h>
 #include <string.h>
 
@@ -244,7 +244,7 @@ void vm_chart_print(struct story_lines *lines, const struct vm_tracks *tracks,
     add_table(&out, &chart);
     add_legend(&out, &chart, tracks->copies_disks);
     text_trim_lines(&out);
-    print_format(stdout, "%s", text_get(&out));
+    terminal_write_safely(stdout, text_get(&out));
     lines->failed |= out.failed;
     text_clear(&out);
   }

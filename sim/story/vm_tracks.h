@@ -1,5 +1,5 @@
-#ifndef TOOLS_COMMAND_RUN_EXPLAIN_VM_TRACKS_H
-#define TOOLS_COMMAND_RUN_EXPLAIN_VM_TRACKS_H
+#ifndef SIM_STORY_VM_TRACKS_H
+#define SIM_STORY_VM_TRACKS_H
 /* The marks of the lab page's timeline, collected for each VM and for each role without one.  A VM
  * keeps its track when it becomes a role or is renamed. */
 #include "sim/dashboard/mark_list.h"

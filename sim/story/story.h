@@ -1,5 +1,5 @@
-#ifndef TOOLS_COMMAND_RUN_EXPLAIN_STORY_H
-#define TOOLS_COMMAND_RUN_EXPLAIN_STORY_H
+#ifndef SIM_STORY_STORY_H
+#define SIM_STORY_STORY_H
 /* What run --explain knows while it watches a world.  The sentences are those of the lab page
  * (sim/dashboard); the files here select them and put them in order.
  *
@@ -9,9 +9,9 @@
  * A chapter lasts from one printed command to the next.  However large the cluster and however long
  * the time, a chapter follows only a few roles and has a limited length.  The rest is counted. */
 #include "sim/dashboard/event_list.h"
+#include "sim/story/story_lines.h"
+#include "sim/story/vm_tracks.h"
 #include "sim/text/string_list.h"
-#include "tools/command/run/explain/story_lines.h"
-#include "tools/command/run/explain/vm_tracks.h"
 
 enum { STORY_ROLES_FOLLOWED = 10, STORY_CHAPTER_LINES = 200 };
 

@@ -3,9 +3,9 @@
 #include "model/storage/pool.h"
 #include "sim/dashboard/pool_summary.h"
 #include "sim/dashboard/quorum_summary.h"
+#include "sim/story/story.h"
+#include "sim/story/story_terms.h"
 #include "sim/text/amount_text.h"
-#include "tools/command/run/explain/story.h"
-#include "tools/command/run/explain/story_terms.h"
 #include <stdio.h>
 #include <string.h>
 

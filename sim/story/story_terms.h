@@ -1,5 +1,5 @@
-#ifndef TOOLS_COMMAND_RUN_EXPLAIN_STORY_TERMS_H
-#define TOOLS_COMMAND_RUN_EXPLAIN_STORY_TERMS_H
+#ifndef SIM_STORY_STORY_TERMS_H
+#define SIM_STORY_STORY_TERMS_H
 /* What the terms in events and states mean, for readers who are new to failover clusters. */
 #include "model/reports/event_log.h"
 

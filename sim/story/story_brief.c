@@ -1,6 +1,6 @@
-#include "tools/command/run/explain/story_brief.h"
+#include "sim/story/story_brief.h"
 #include "model/state/node_set.h"
-#include "tools/command/run/explain/story_lines.h"
+#include "sim/story/story_lines.h"
 #include <inttypes.h>
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* Runs the commands of a scenario, tells those that matter, and passes the rest to the story. */
-#include "tools/command/run/explain/narrator.h"
+#include "sim/story/narrator.h"
 #include "model/storage/pool.h"
 #include "sim/dashboard/event_recorder.h"
 #include "sim/dashboard/mark_recorder.h"
@@ -9,8 +9,8 @@
 #include "sim/scenario/gap_summary.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/scenario.h"
-#include "tools/command/run/explain/story.h"
-#include "tools/command/run/explain/vm_chart.h"
+#include "sim/story/story.h"
+#include "sim/story/vm_chart.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -2,10 +2,10 @@
 #include "model/groups/group.h"
 #include "model/state/node_set.h"
 #include "sim/dashboard/object_status.h"
+#include "sim/story/story.h"
+#include "sim/story/story_brief.h"
+#include "sim/story/story_terms.h"
 #include "sim/text/growing_array.h"
-#include "tools/command/run/explain/story.h"
-#include "tools/command/run/explain/story_brief.h"
-#include "tools/command/run/explain/story_terms.h"
 #include <inttypes.h>
 #include <string.h>
 

@@ -1,4 +1,4 @@
-#include "tools/command/run/explain/story.h"
+#include "sim/story/story.h"
 #include <string.h>
 
 static void free_story_status(struct story_status *status) {

@@ -1,5 +1,5 @@
-#ifndef TOOLS_COMMAND_RUN_EXPLAIN_NARRATOR_H
-#define TOOLS_COMMAND_RUN_EXPLAIN_NARRATOR_H
+#ifndef SIM_STORY_NARRATOR_H
+#define SIM_STORY_NARRATOR_H
 /* Watches a world and the commands that run in it, and prints their story: for run --explain, and
  * for a trial of a study. */
 #include "sim/scenario/language/scenario_file.h"

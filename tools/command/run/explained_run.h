@@ -1,5 +1,5 @@
-#ifndef TOOLS_COMMAND_RUN_EXPLAIN_EXPLAINED_RUN_H
-#define TOOLS_COMMAND_RUN_EXPLAIN_EXPLAINED_RUN_H
+#ifndef TOOLS_COMMAND_RUN_EXPLAINED_RUN_H
+#define TOOLS_COMMAND_RUN_EXPLAINED_RUN_H
 /* run --explain */
 #include "sim/scenario/scenario.h"
 

@@ -1,4 +1,4 @@
-#include "tools/command/run/explain/story_terms.h"
+#include "sim/story/story_terms.h"
 #include "model/groups/group.h"
 #include "model/nodes/node.h"
 #include "model/quorum/quorum.h"

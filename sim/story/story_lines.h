@@ -1,5 +1,5 @@
-#ifndef TOOLS_COMMAND_RUN_EXPLAIN_STORY_LINES_H
-#define TOOLS_COMMAND_RUN_EXPLAIN_STORY_LINES_H
+#ifndef SIM_STORY_STORY_LINES_H
+#define SIM_STORY_STORY_LINES_H
 /* The layout of run --explain: the time, a sign, and a text that is wrapped to fit a terminal. */
 #include "sim/text/text.h"
 #include <stdint.h>

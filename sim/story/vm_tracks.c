@@ -1,4 +1,4 @@
-#include "tools/command/run/explain/vm_tracks.h"
+#include "sim/story/vm_tracks.h"
 #include "model/groups/group.h"
 #include "model/machines/vm_migration.h"
 #include "sim/dashboard/object_status.h"

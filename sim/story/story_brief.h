@@ -1,5 +1,5 @@
-#ifndef TOOLS_COMMAND_RUN_EXPLAIN_STORY_BRIEF_H
-#define TOOLS_COMMAND_RUN_EXPLAIN_STORY_BRIEF_H
+#ifndef SIM_STORY_STORY_BRIEF_H
+#define SIM_STORY_STORY_BRIEF_H
 /* The warnings of a story with their causes, reduced to a few lines. */
 #include "sim/dashboard/event_list.h"
 #include "sim/text/string_list.h"
