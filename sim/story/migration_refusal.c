@@ -1,0 +1,160 @@
+#include "sim/story/migration_refusal.h"
+#include "model/control/control_codes.h"
+#include "model/groups/group.h"
+#include "model/machines/vm_migration.h"
+#include "model/reports/describe.h"
+#include "model/resources/resource.h"
+#include "sim/text/quoted.h"
+#include <string.h>
+
+enum call { START = 1, CANCEL = 2, MOVE = 4 };
+enum { BYTES_SHOWN = 12 };
+
+/* The model answers only with a status, so a row lists every cause of its status.  The rows for
+ * START follow "The checks" in docs/model/live-migration.md. */
+static const struct {
+  unsigned calls;
+  uint32_t status;
+  const char *causes;
+} refusals[] = {
+    {START | CANCEL | MOVE, WIN32_EPT_S_NOT_REGISTERED,
+     "The cluster has no quorum, or the connected node is no active member."},
+    {START | CANCEL | MOVE, WIN32_ACCESS_DENIED, "The handle is read-only."},
+    {START | CANCEL, WIN32_INVALID_FUNCTION,
+     "The resource is not of the type Virtual Machine, or the switch vm-migration-codes makes "
+     "the cluster lack this code."},
+    {START, WIN32_INVALID_PARAMETER,
+     "Either the input is not a name in UTF-16 with a terminator, or the destination already "
+     "owns the VM."},
+    {START | MOVE, WIN32_CLUSTER_NODE_NOT_FOUND, "The cluster has no such node."},
+    {START, WIN32_HOST_NODE_NOT_RESOURCE_OWNER,
+     "hHostNode is not the owner. Pass NULL; the destination belongs in the input."},
+    {START, WIN32_BUSY,
+     "The VM or its storage is still migrating, or no migration slot is free. The owner changes "
+     "before a migration ends, so also wait until MigrationState is None."},
+    {START, WIN32_INVALID_STATE, "The VM is not running and Online, or is still migrating."},
+    {START | MOVE, WIN32_CLUSTER_RESOURCE_NOT_MONITORED, "The source is isolated."},
+    {START, WIN32_HOST_NODE_NOT_AVAILABLE, "The source's Cluster service has just crashed."},
+    {START, WIN32_CLUSTER_NODE_DOWN, "The destination or hHostNode is down."},
+    {START | MOVE, WIN32_CLUSTER_NODE_PAUSED, "The destination is paused."},
+    {START | MOVE, WIN32_NODE_NOT_AVAILABLE, "The destination is still joining the cluster."},
+    {START | MOVE, WIN32_HOST_NODE_NOT_GROUP_OWNER, "The destination is not a possible owner."},
+    {START | MOVE, WIN32_CLUSTER_AFFINITY_CONFLICT, "An affinity rule forbids the move."},
+    {START | MOVE, WIN32_CLUSTER_RESOURCE_LOCKED_STATUS, "A resource or its role is locked."},
+    {START | MOVE, WIN32_NODE_CANT_HOST_RESOURCE, "Enforced anti-affinity forbids the move."},
+    {CANCEL, WIN32_CLUSTER_NODE_DOWN, "hHostNode is down."},
+    {CANCEL, WIN32_INVALID_STATE,
+     "No migration is in Setup or Data Transfer, hHostNode is not its source, or the source does "
+     "not answer."},
+    {MOVE, WIN32_INVALID_PARAMETER, "The input is no valid property list, or a flag is unknown."},
+    {MOVE, WIN32_CALL_NOT_IMPLEMENTED, "Before Windows Server 2012, a move has no flags or input."},
+    {MOVE, WIN32_CLUSTER_GROUP_BUSY,
+     "The role is still moving, or waits for a move. The owner changes before a move ends, so "
+     "also wait until the role is no longer Pending."},
+    {MOVE, WIN32_INVALID_STATE,
+     "The role is Pending, or its VM's state does not allow this kind of move. A live migration "
+     "needs a VM that is running and Online."},
+    {MOVE, WIN32_HOST_NODE_NOT_AVAILABLE,
+     "The destination is down or joining, no node can take the role, or the source's Cluster "
+     "service has just crashed."},
+    {MOVE, WIN32_CLUSTER_NODE_DOWN, "The destination is down."},
+    {MOVE, WIN32_SHARING_PAUSED, "The destination is paused."},
+    {MOVE, WIN32_CLUSTER_RESOURCE_VETOED_MOVE_NOT_ENOUGH_RESOURCES_ON_SOURCE,
+     "The source has no free migration slot. CLUSAPI_GROUP_MOVE_QUEUE_ENABLED waits for one."},
+    {MOVE, WIN32_CLUSTER_RESOURCE_VETOED_MOVE_NOT_ENOUGH_RESOURCES_ON_DESTINATION,
+     "The destination has no free migration slot. CLUSAPI_GROUP_MOVE_QUEUE_ENABLED waits for one."},
+};
+
+/* Returns false if the status is no refusal of this call. */
+static bool add_causes(struct text *reason, enum call call, uint32_t status) {
+  for (size_t i = 0; i < sizeof refusals / sizeof refusals[0]; i++) {
+    if ((refusals[i].calls & call) != 0 && refusals[i].status == status) {
+      text_add(reason, refusals[i].causes);
+      return true;
+    }
+  }
+  return false;
+}
+
+/* Describes the input of the start code.  Returns the node that it names, or CLUSTER_NONE. */
+static uint32_t add_input(struct text *reason, const struct cluster *cluster, const uint8_t *input,
+                          size_t size) {
+  char name[NAME_BYTES_MAX];
+  if (input == NULL || size == 0) {
+    text_add(reason, input == NULL ? " The input is NULL." : " The size of the input is 0.");
+    return CLUSTER_NONE;
+  }
+  bool is_name = object_name_from_utf16le(input, size, name, sizeof name);
+  uint32_t node =
+      is_name && size % 2 == 0 ? cluster_find(cluster, OBJECT_NODE, name) : CLUSTER_NONE;
+  if (node != CLUSTER_NONE && cluster_node(cluster, node)->state != NODE_NONE)
+    return node;
+  text_format(reason, " The input has %zu byte%s,", size, size == 1 ? "" : "s");
+  for (size_t i = 0; i < size && i < BYTES_SHOWN; i++)
+    text_format(reason, " %02X", input[i]);
+  text_add(reason, size > BYTES_SHOWN ? " ..., " : ", ");
+  if (size >= 2 && input[0] != 0 && input[1] > ' ' && input[1] <= '~') {
+    text_add(reason, "which look like 8-bit text.");
+    return CLUSTER_NONE;
+  }
+  uint8_t terminated[2 * NODE_NAME_UNITS_MAX + 2] = {0};
+  if (!is_name) {
+    memcpy(terminated, input, size < sizeof terminated ? size - size % 2 : sizeof terminated - 2);
+    (void)object_name_from_utf16le(terminated, sizeof terminated, name, sizeof name);
+  }
+  text_add(reason, "which read as ");
+  quoted_json(reason, name);
+  if (!is_name)
+    text_add(reason, " without a terminator. The size counts bytes, with the terminator's two.");
+  else if (size >= 8 && input[2] == 0 && input[3] == 0 && input[4] != 0)
+    text_add(reason, ". They look like a wchar_t of 4 bytes; in C, write u\"\" instead of L\"\".");
+  else
+    text_add(reason, size % 2 != 0 ? ". The size must be even." : ".");
+  return CLUSTER_NONE;
+}
+
+static void add_states(struct text *reason, const struct cluster *cluster, uint32_t group,
+                       uint32_t destination) {
+  uint32_t owner = cluster_group(cluster, group)->owner;
+  uint32_t index = group_machine(cluster, group);
+  if (destination != CLUSTER_NONE)
+    text_format(reason, " The destination %s is %s.",
+                cluster_name(cluster, OBJECT_NODE, destination),
+                describe_node_state(cluster_node(cluster, destination)->state));
+  text_format(reason, " %s owns %s, which is %s.",
+              owner != CLUSTER_NONE ? cluster_name(cluster, OBJECT_NODE, owner) : "No node",
+              cluster_name(cluster, OBJECT_GROUP, group),
+              describe_group_state(cluster_group(cluster, group)->state));
+  if (index == CLUSTER_NONE)
+    return;
+  const struct vm *vm = cluster_vm(cluster, index);
+  text_format(reason, " VmState is %s, and MigrationState is %s.", describe_vm_state(vm->state),
+              describe_migration_state(vm_migration_state(vm->migration.phase)));
+}
+
+void migration_refusal_of_control(struct text *reason, const struct world *world, uint32_t resource,
+                                  uint32_t code, const void *input, size_t size, uint32_t status) {
+  const struct cluster *cluster = world_cluster(world);
+  bool starts = code == CLUSCTL_RESOURCE_VM_START_MIGRATION;
+  if ((!starts && code != CLUSCTL_RESOURCE_VM_CANCEL_MIGRATION) ||
+      cluster_is_deleted(cluster, OBJECT_RESOURCE, resource))
+    return;
+  const struct resource *called = cluster_resource(cluster, resource);
+  if (starts && resource_provider_of(called->type) == PROVIDER_CONFIGURATION) {
+    /* VM_CONFIG_UPDATE takes no input, so a caller that gives one has meant the other code. */
+    if (size > 0)
+      text_add(reason, "On a Virtual Machine Configuration resource, the number of "
+                       "VM_START_MIGRATION means VM_CONFIG_UPDATE, which starts no migration. "
+                       "Send it to the Virtual Machine resource.");
+  } else if (add_causes(reason, starts ? START : CANCEL, status)) {
+    uint32_t destination = starts ? add_input(reason, cluster, input, size) : CLUSTER_NONE;
+    add_states(reason, cluster, called->group, destination);
+  }
+}
+
+void migration_refusal_of_move(struct text *reason, const struct world *world, uint32_t group,
+                               uint32_t destination, uint32_t status) {
+  const struct cluster *cluster = world_cluster(world);
+  if (!cluster_is_deleted(cluster, OBJECT_GROUP, group) && add_causes(reason, MOVE, status))
+    add_states(reason, cluster, group, destination);
+}
