@@ -63,7 +63,7 @@ exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/resutils/unmodelled_util
 set(clusapi_grown CreateCluster)
 windows_named_library(libclusapi clusapi sim/library ${clusapi_names})
 target_compile_definitions(libclusapi PRIVATE _GNU_SOURCE WSFCSIM_VERSION="wsfcsim ${PROJECT_VERSION}") # uv.h wants POSIX types
-target_link_libraries(libclusapi PRIVATE wsfcsim-remote wsfcsim-labs PkgConfig::LIBUV)
+target_link_libraries(libclusapi PRIVATE wsfcsim-story wsfcsim-labs PkgConfig::LIBUV)
 exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/resutils/shared_volume_paths.c "^[A-Z]+ WINAPI (Cluster[A-Za-z]+)")
 exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/resutils/worker_threads.c "^[A-Za-z ]+ (ClusWorker[A-Za-z]+)")
 windows_named_library(libresutils resutils sim/resutils ${resutils_names})

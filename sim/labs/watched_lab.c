@@ -48,6 +48,10 @@ void watched_lab_free(struct watched_lab *lab) {
   free(lab);
 }
 
+bool watched_lab_hides_notes(const struct watched_lab *lab) {
+  return lab != NULL && lab_attempt_hides_notes(lab->attempt);
+}
+
 void watched_lab_line(struct watched_lab *lab, struct world *world, const char *line,
                       const struct scenario_host *host, struct world_line *answer) {
   struct words words;

@@ -14,6 +14,9 @@ struct watched_lab *watched_lab_begin(struct world *world, const char *path, cha
 /* Call this only after destroying the world, whose watcher cannot be removed. */
 void watched_lab_free(struct watched_lab *lab);
 
+/* `lab` may be NULL. */
+bool watched_lab_hides_notes(const struct watched_lab *lab);
+
 /* Handles "lab" and the words of lab_attempt_answer(), and passes other lines to world_line_run().
  * A program reports its own commands as comments: "# Move-ClusterGroup SQL01" counts for `check
  * commands`. `lab` may be NULL. */

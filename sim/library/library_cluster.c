@@ -5,6 +5,8 @@
 #include "sim/labs/watched_lab.h"
 #include "sim/library/library_gaps.h"
 #include "sim/library/library_opening.h"
+#include "sim/library/library_server.h"
+#include "sim/library/library_story.h"
 #include "sim/library/notify_events.h"
 #include "sim/library/process_forks.h"
 #include "sim/library/program_threads.h"
@@ -44,6 +46,8 @@ static struct {
   bool ended;            /* the process ends */
   uint64_t started;      /* on the wall clock, nanoseconds */
   uint64_t started_here; /* the cluster's time then, microseconds */
+  struct live_story *story;                  /* NULL unless WSFCSIM_EXPLAIN asks for it */
+  const struct clusapi_table *telling_table; /* NULL without a story */
 } library = {.once = UV_ONCE_INIT};
 
 /* --- the beginning --- */
@@ -96,6 +100,8 @@ static void start_clock(void) {
 static void begin_cluster(void) {
   if (!world_has_history(library.cluster.world))
     (void)world_line_begin_history(library.cluster.world, NULL);
+  live_story_begin(library.story, library.cluster.world,
+                   watched_lab_hides_notes(library.cluster.lab));
   start_clock();
 }
 
@@ -108,6 +114,7 @@ static void open_cluster(void) {
 }
 
 static void close_cluster(void) {
+  live_story_end(library.story);
   library.cluster.later = false;
   library_close(&library.cluster);
 }
@@ -143,6 +150,8 @@ static void start(void) {
     return;
   }
   notify_events_offer();
+  if (library_story_is_wanted() && (library.story = live_story_new()) != NULL)
+    library.telling_table = library_story_table(library.story);
   library.cluster.later = read_clock(); /* the first call opens it */
   (void)atexit(close_at_exit);
 }
@@ -396,6 +405,8 @@ static uint32_t commit_and_unlock(void) {
   struct world *world = library.cluster.world;
   int number = errno; /* the call's, for runtimes that read that */
   world_line_mark(world);
+  if (library.story != NULL)
+    live_story_catch_up(library.story);
   if (quorum_lacks_witness(world_cluster(world)))
     library_say(QUORUM_WITHOUT_WITNESS);
   struct text gaps = library.cluster.failed_lines;
@@ -478,12 +489,14 @@ void library_command(const char *text, const struct line_watcher *watcher,
   bool is_watched = watcher != NULL && scenario_line_effect(text) == LINE_CHANGES;
   if (remote_clusapi_modules_flag() == 0)
     course_note_line(library.cluster.world, text);
+  bool is_told = live_story_before_line(library.story, text);
   watched_lab_line(library.cluster.lab, library.cluster.world, text, is_watched ? &host : NULL,
                    answer);
   if (line.why_stopped != NULL)
     (void)snprintf(answer->error, sizeof answer->error, "%s", line.why_stopped);
   else if (!answer->ok)
     simulated_clusapi_take_back();
+  live_story_after_line(library.story, text, is_told, answer);
   start_clock();
 }
 
@@ -506,6 +519,7 @@ static void pass_time(void) {
                     something_waits, NULL);
   if (world_refusal(library.cluster.world) != WIN32_SUCCESS)
     (void)keep();
+  live_story_catch_up(library.story);
   (void)simulated_clusapi_tell_events();
   uv_cond_broadcast(&library.changed);
 }
@@ -526,7 +540,19 @@ void library_end_idling(void) {
 }
 
 const struct clusapi_table *library_table(void) {
-  return simulated_clusapi_table();
+  return library.telling_table != NULL ? library.telling_table : simulated_clusapi_table();
+}
+
+void library_tell_stopped_call(const char *function, uint32_t code, uint32_t status,
+                               const char *why) {
+  if (!library_story_is_wanted() || library_server_table() != NULL)
+    return;
+  uv_once(&library.once, start);
+  if (library.unusable)
+    return;
+  uv_mutex_lock(&library.lock);
+  live_story_stopped_call(library.story, function, code, status, why);
+  uv_mutex_unlock(&library.lock);
 }
 
 /* --- waiting --- */
@@ -560,6 +586,8 @@ bool library_wait_again(const struct library_wait *wait, uint32_t *status) {
     uv_mutex_unlock(&library.lock);
     return true;
   }
+  if (library.story != NULL)
+    library_story_end_wait();
   uint32_t refused = library_leave();
   if (refused != WIN32_SUCCESS)
     *status = refused;

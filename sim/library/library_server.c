@@ -3,6 +3,7 @@
 #include "sim/labs/lab_description.h"
 #include "sim/library/library_cluster.h"
 #include "sim/library/library_gaps.h"
+#include "sim/library/library_story.h"
 #include "sim/library/notify_events.h"
 #include "sim/library/process_forks.h"
 #include "sim/library/program_threads.h"
@@ -12,6 +13,7 @@
 #include "sim/scenario/default_cluster.h"
 #include "sim/scenario/language/words.h"
 #include <stdatomic.h>
+#include <stdio.h>
 #include <uv.h>
 
 static const struct clusapi_table *table;
@@ -23,6 +25,8 @@ static void decide(void) {
                                             .note_gaps = library_gaps_of_lines,
                                             .note_jump = program_threads_note_jump};
   if (remote_is_named()) {
+    if (library_story_is_wanted())
+      (void)fputs("wsfcsim: " LIVE_STORY_ON_SERVER "\n", stderr);
     listener.events = notify_events_unpumped();
     table = remote_clusapi_table(&listener);
     if (!process_forks_watch(remote_lock, remote_unlock, remote_clusapi_forked))

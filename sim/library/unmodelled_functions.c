@@ -9,11 +9,20 @@
 void WINAPI SetLastError(DWORD status);
 #endif
 
+/* library_cluster.h declares this, but also includes clusapi.h. */
+void library_tell_stopped_call(const char *function, uint32_t code, uint32_t status,
+                               const char *why);
+
+static void refuse_call(const char *name) {
+  library_tell_stopped_call(name, 0, WIN32_CALL_NOT_IMPLEMENTED, "the function is not modelled");
+  library_gap_of_call(name, 0);
+  SetLastError(WIN32_CALL_NOT_IMPLEMENTED);
+}
+
 #define STATUS_OF(name, type, value)                                                               \
   type WINAPI name(void);                                                                          \
   type WINAPI name(void) {                                                                         \
-    library_gap_of_call(#name, 0);                                                                 \
-    SetLastError(WIN32_CALL_NOT_IMPLEMENTED);                                                      \
+    refuse_call(#name);                                                                            \
     return value;                                                                                  \
   }
 #define UNMODELLED(name, kind, why) UNMODELLED_##kind(name)
@@ -25,8 +34,7 @@ void WINAPI SetLastError(DWORD status);
 #define UNMODELLED_NOTHING(name)                                                                   \
   void WINAPI name(void);                                                                          \
   void WINAPI name(void) {                                                                         \
-    library_gap_of_call(#name, 0);                                                                 \
-    SetLastError(WIN32_CALL_NOT_IMPLEMENTED);                                                      \
+    refuse_call(#name);                                                                            \
   }
 #include "sim/library/unmodelled_functions.def"
 #undef UNMODELLED

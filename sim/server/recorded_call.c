@@ -3,6 +3,7 @@
 #include "sim/clusapi/registry_batches.h"
 #include "sim/remote/caller_side.h"
 #include "sim/server/hex.h"
+#include "sim/story/call_line.h"
 #include "sim/text/json_writer.h"
 #include <stdio.h>
 #include <string.h>
@@ -38,28 +39,6 @@ static bool enter_side(const struct handle_target *target) {
   return true;
 }
 
-/* Returns NULL if there is no such object, which a damaged journal can claim. */
-static const char *object_name(enum handle_kind kind, uint32_t object,
-                               char buffer[NAME_BYTES_MAX]) {
-  static const enum object_kind kinds[] = {[HANDLE_NODE] = OBJECT_NODE,
-                                           [HANDLE_GROUP] = OBJECT_GROUP,
-                                           [HANDLE_RESOURCE] = OBJECT_RESOURCE,
-                                           [HANDLE_NETWORK] = OBJECT_NETWORK,
-                                           [HANDLE_GROUP_SET] = OBJECT_GROUP_SET};
-  const struct cluster *cluster = clusapi_cluster();
-  if (kind == HANDLE_CLUSTER)
-    return is_node_or_none(cluster, object) ? cluster_name(cluster, OBJECT_CLUSTER, 0) : NULL;
-  if (kind == HANDLE_NETINTERFACE)
-    return object % NODES_MAX < cluster->count[OBJECT_NODE] &&
-                   object / NODES_MAX < cluster->count[OBJECT_NETWORK]
-               ? clusapi_name_of((struct property_holder){CONTROL_OBJECT_NETINTERFACE, object},
-                                 buffer)
-               : NULL;
-  bool exists =
-      kind >= HANDLE_NODE && kind <= HANDLE_GROUP_SET && object < cluster->count[kinds[kind]];
-  return exists ? cluster_name(cluster, kinds[kind], object) : NULL;
-}
-
 /* --- writing --- */
 
 static void put_commands(struct text *record, const struct registry_commands *commands) {
@@ -81,7 +60,7 @@ static void put_handle(struct text *record, void *handle) {
   const struct registry_batch *batch = NULL;
   const char *name = NULL;
   if (kind != HANDLE_FREE && cluster_handle_resolve(handle, kind, &target) && enter_side(&target))
-    name = object_name(kind, target.object, key.path);
+    name = call_line_object_name(kind, target.object, key.path);
   if (kind == HANDLE_KEY && clusapi_key(handle, &key) == WIN32_SUCCESS)
     name = key.path;
   if (kind == HANDLE_BATCH && (batch = clusapi_batch(handle, kind)) != NULL)
@@ -149,7 +128,7 @@ static void *reopen(const struct recorded_handle *recorded) {
   HKEY opened = NULL;
   if (recorded->kind == HANDLE_FREE || !enter_side(&recorded->target))
     return NULL;
-  if (object_name(recorded->kind, recorded->target.object, key.path) != NULL)
+  if (call_line_object_name(recorded->kind, recorded->target.object, key.path) != NULL)
     return cluster_handle_open(recorded->kind, recorded->target, recorded->read_only);
   clusapi_session.node = recorded->target.node;
   clusapi_session.all_access = !recorded->read_only;

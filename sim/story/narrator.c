@@ -4,11 +4,13 @@
 #include "sim/dashboard/event_recorder.h"
 #include "sim/dashboard/mark_recorder.h"
 #include "sim/engine/engine.h"
+#include "sim/requests/world_history.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/gap_summary.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/world_line.h"
 #include "sim/story/story.h"
 #include "sim/story/vm_chart.h"
 #include <stdio.h>
@@ -36,6 +38,9 @@ struct narrator {
   struct alike_commands *held; /* of the running command, if it was counted and not printed */
   const char *command;
   uint64_t command_time;
+  uint64_t steps; /* of the world, when it was last seen */
+  bool pauses;
+  bool has_missed_steps; /* it has paused, or the world has gone back */
 };
 
 /* --- commands --- */
@@ -104,17 +109,18 @@ static size_t length_before_table(const char *output) {
 
 /* The objects that a cmdlet returns repeat what the story tells, but its errors and warnings do
  * not.  Requests print a status; checks and waits print only if they fail. */
-static enum story_sign select_output(const struct scenario *scenario, const char *line,
+static enum story_sign select_output(const struct line_outcome *outcome, const char *line,
                                      bool is_told, struct text *text) {
   static const char warning[] = "WARNING: ";
-  const char *output = text_get(&scenario->output);
+  const char *output = outcome->output;
   struct words words;
-  if (words_begin(line, "control", &words) || words_begin(line, "move", &words)) {
+  if (!outcome->is_invalid &&
+      (words_begin(line, "control", &words) || words_begin(line, "move", &words))) {
     if (is_told && output[0] != '\0')
       text_format(text, "The request returned %s", output);
     return STORY_PLAIN;
   }
-  if (scenario->refused || scenario->failed)
+  if (outcome->is_invalid || outcome->refused || outcome->failed)
     text_add_n(text, output, length_before_table(output));
   else if (is_told && strncmp(output, warning, strlen(warning)) == 0)
     text_add_n(text, output, strcspn(output, "\n"));
@@ -122,14 +128,13 @@ static enum story_sign select_output(const struct scenario *scenario, const char
 }
 
 /* A command that only reads or waits is told if it fails, or if its output is not as expected. */
-static void tell_output(struct narrator *run, const struct scenario *scenario, bool is_told) {
-  const struct scenario_file *file = run->options.file;
-  const struct scenario_command *command = file == NULL ? NULL : &file->commands[scenario->current];
-  bool differs = command != NULL && strcmp(text_get(&scenario->output), command->expected) != 0 &&
+static void tell_output(struct narrator *run, const struct line_outcome *outcome, bool is_told) {
+  const struct scenario_command *command = outcome->command;
+  bool differs = command != NULL && strcmp(outcome->output, command->expected) != 0 &&
                  scenario_output_is_compared(command);
   struct text text = {0};
   enum story_sign sign =
-      select_output(scenario, scenario_line_command(run->command), is_told, &text);
+      select_output(outcome, scenario_line_command(run->command), is_told, &text);
   if (!is_told && (text.used > 0 || differs)) {
     run->command_time = run->story.time;
     tell_command(run);
@@ -194,11 +199,27 @@ static bool concerns_more_than_roles(const struct cluster *cluster, const struct
          (event_subject(kind) == OBJECT_RESOURCE && pool_exists(cluster));
 }
 
+/* Watchers do not hear of world_restore(), so it is recognised by the number of steps. */
+static bool follows_world(struct narrator *run, uint64_t steps) {
+  run->has_missed_steps |= world_history_replays(run->story.world) || steps != run->steps;
+  run->steps = world_record_count(run->story.world);
+  return !run->has_missed_steps;
+}
+
 static void watch_step(void *context, const struct record *record) {
   struct narrator *run = context;
+  run->has_missed_steps |= run->pauses;
+  if (run->options.is_live && !follows_world(run, record->number))
+    return;
   move_story_to(run, record->at);
   if (!record->legal)
     return;
+  if (run->story.expects_change) {
+    story_end_chapter(&run->story);
+    run->story.expects_change = false;
+    run->story.holds_lines = true;
+    run->story.change_time = run->story.time;
+  }
   event_recorder_step(&run->events, run->story.world, record);
   if (run->story.brief != NULL)
     return;
@@ -206,8 +227,32 @@ static void watch_step(void *context, const struct record *record) {
   run->cluster_may_differ |= concerns_more_than_roles(world_cluster(run->story.world), record);
 }
 
+/* Takes the states of the world as they are now.  Only later changes of them are told. */
+static void rejoin_world(struct narrator *run) {
+  struct story *story = &run->story;
+  story_end_chapter(story);
+  run->has_missed_steps = false;
+  run->steps = world_record_count(story->world);
+  story->time = world_now(story->world);
+  event_recorder_go_back(&run->events, story->world, run->steps, 0);
+  vm_tracks_free(&story->tracks);
+  mark_recorder_free(&run->marks);
+  run->marks.list = (struct mark_list){.on_mark = pass_mark_on, .context = run};
+  run->marks.all_changed = true;
+  mark_recorder_flush(&run->marks, story->world);
+  story_forget_states(story);
+  story_look_at_cluster(story);
+  story->is_cut_short = true;
+  story_tell_states(story);
+  story->is_cut_short = false;
+}
+
 static void watch_instant(void *context) {
   struct narrator *run = context;
+  if (run->pauses || run->story.world == NULL || world_history_replays(run->story.world))
+    return;
+  if (run->options.is_live && !follows_world(run, world_record_count(run->story.world)))
+    rejoin_world(run);
   move_story_to(run, world_now(run->story.world));
   if (run->story.brief != NULL)
     return;
@@ -223,17 +268,21 @@ static void watch_waiting(void *context) {
   (void)fflush(stdout);
 }
 
-void narrator_watch(void *context, struct world *world) {
-  struct narrator *run = context;
-  uint64_t begin = 0;
+static void watch_world(struct narrator *run, struct world *world) {
   run->story.world = world;
-  run->origin = run->story.is_of_trial ? world_now(world) : 0;
-  run->story.time = world_now(world) - run->origin;
-  world_log_range(world, &begin, &run->events.lines); /* what a database holds is not told again */
   world_watch_instants(
       world,
       &(struct world_watcher){.context = run, .on_record = watch_step, .on_time = watch_waiting},
       watch_instant);
+}
+
+void narrator_watch(void *context, struct world *world) {
+  struct narrator *run = context;
+  uint64_t begin = 0;
+  run->origin = run->story.is_of_trial ? world_now(world) : 0;
+  run->story.time = world_now(world) - run->origin;
+  world_log_range(world, &begin, &run->events.lines); /* what a database holds is not told again */
+  watch_world(run, world);
   if (run->options.continues) {
     struct text text = {0};
     text_add(&text, "The run continues from its database. What happened before is left out.");
@@ -244,25 +293,80 @@ void narrator_watch(void *context, struct world *world) {
   story_end_moment(&run->story);
 }
 
-bool narrator_execute(void *context, struct scenario *scenario, const char *line) {
-  struct narrator *run = context;
+void narrator_begin_anew(struct narrator *run, struct world *world, bool hides_notes) {
+  struct text text = {0};
+  if (world != NULL)
+    watch_world(run, world);
+  run->pauses = hides_notes;
+  run->story.time = world_now(run->story.world);
+  event_recorder_free(&run->events);
+  text_add(&text, hides_notes ? "This lab hides its notes, so it has no story."
+                              : "The story begins. The set-up of the cluster is left out.");
+  story_tell(&run->story, STORY_PLAIN, &text);
+  if (hides_notes)
+    return;
+  rejoin_world(run);
+  story_print_problems(&run->story, "At the start:");
+}
+
+void narrator_pause(struct narrator *run, bool pauses) {
+  run->pauses = pauses;
+}
+
+void narrator_catch_up(struct narrator *run) {
+  watch_instant(run);
+  story_end_moment(&run->story);
+}
+
+struct story *narrator_story(struct narrator *run) {
+  return &run->story;
+}
+
+/* --- lines --- */
+
+struct line_outcome narrator_outcome_of(const struct world_line *answer) {
+  return (struct line_outcome){.output = answer->ok ? text_get(&answer->output) : answer->error,
+                               .is_invalid = !answer->ok,
+                               .refused = answer->refused,
+                               .failed = answer->failed};
+}
+
+bool narrator_before_line(struct narrator *run, const char *line) {
   struct words words;
   bool is_told = scenario_line_effect(line) == LINE_CHANGES || words_begin(line, "task", &words);
+  run->held = NULL;
   run->command = line;
   run->command_time = run->story.time;
   if (is_told)
     tell_command(run);
-  bool ok = scenario_execute(scenario, line);
-  if (scenario->world != NULL)
-    watch_instant(run);
+  return is_told;
+}
+
+void narrator_after_line(struct narrator *run, const char *line, bool is_told,
+                         const struct line_outcome *outcome) {
+  run->command = line;
+  watch_instant(run);
   /* What a command did comes before its error, but a status comes before what follows from it. */
-  if (ok && !scenario->refused && is_told)
-    tell_output(run, scenario, is_told);
+  if (outcome != NULL && !outcome->refused && is_told)
+    tell_output(run, outcome, is_told);
   story_end_moment(&run->story);
-  if (ok && (scenario->refused || !is_told))
-    tell_output(run, scenario, is_told);
-  tell_migration_code(run, scenario);
+  if (outcome != NULL && (outcome->refused || !is_told))
+    tell_output(run, outcome, is_told);
   run->held = NULL;
+}
+
+bool narrator_execute(void *context, struct scenario *scenario, const char *line) {
+  struct narrator *run = context;
+  const struct scenario_file *file = run->options.file;
+  bool is_told = narrator_before_line(run, line);
+  bool ok = scenario_execute(scenario, line);
+  const struct line_outcome outcome = {
+      .output = text_get(&scenario->output),
+      .refused = scenario->refused,
+      .failed = scenario->failed,
+      .command = ok && file != NULL ? &file->commands[scenario->current] : NULL};
+  narrator_after_line(run, line, is_told, ok ? &outcome : NULL);
+  tell_migration_code(run, scenario);
   return ok;
 }
 
@@ -274,7 +378,8 @@ struct narrator *narrator_new(const struct narrator_options *options) {
     return NULL;
   run->options = *options;
   run->story.is_told_whole = options->is_told_whole;
-  run->story.is_of_trial = options->file == NULL;
+  run->story.is_of_trial = options->file == NULL && !options->is_live;
+  run->story.lines.is_live = options->is_live;
   run->story.brief = options->brief;
   run->story.before_line = end_alike_commands;
   run->story.context = run;
@@ -296,7 +401,7 @@ void narrator_print_summary(struct narrator *run, uint64_t now, struct text *end
     if (story->lines.count > 0)
       printf("\n");
     vm_chart_print(&story->lines, &story->tracks, story->node_names, now - run->origin);
-    story_print_problems(story);
+    story_print_problems(story, "At the end:");
     story_paragraph(&story->lines, ending);
   }
   text_free(ending);

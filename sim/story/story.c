@@ -1,9 +1,23 @@
 #include "sim/story/story.h"
+#include "sim/text/growing_array.h"
 #include <string.h>
+
+struct held_line {
+  uint64_t time;
+  enum story_sign sign;
+  struct text text;
+};
 
 static void free_story_status(struct story_status *status) {
   text_free(&status->now);
   text_free(&status->told);
+}
+
+void story_forget_states(struct story *story) {
+  free_story_status(&story->quorum);
+  free_story_status(&story->pool);
+  for (size_t i = 0; i < NODES_MAX; i++)
+    free_story_status(&story->nodes[i]);
 }
 
 void story_free(struct story *story) {
@@ -11,15 +25,29 @@ void story_free(struct story *story) {
   string_list_free(&story->meanings);
   story_free_events(story);
   vm_tracks_free(&story->tracks);
-  free_story_status(&story->quorum);
-  free_story_status(&story->pool);
-  for (size_t i = 0; i < NODES_MAX; i++)
-    free_story_status(&story->nodes[i]);
+  story_forget_states(story);
 }
 
 void story_tell(struct story *story, enum story_sign sign, struct text *text) {
+  struct held_line *grown = story->holds_lines
+                                ? array_with_one_more(story->held, story->held_count, sizeof *grown)
+                                : NULL;
+  if (grown != NULL) {
+    story->held = grown;
+    grown[story->held_count++] = (struct held_line){story->time, sign, *text};
+    *text = (struct text){0};
+    return;
+  }
   story->before_line(story->context);
   story_line(&story->lines, story->time, sign, text);
+}
+
+void story_tell_held(struct story *story) {
+  for (size_t i = 0; i < story->held_count; i++)
+    story_line(&story->lines, story->held[i].time, story->held[i].sign, &story->held[i].text);
+  free(story->held);
+  story->held = NULL;
+  story->held_count = 0;
 }
 
 void story_explain_once(struct story *story, const char *meaning) {
@@ -49,11 +77,13 @@ void story_end_moment(struct story *story) {
   story_tell_left_out(story, false);
   story_tell_states(story);
   if (story->is_told_whole || story->is_cut_short ||
-      story->lines.count - story->chapter_start < STORY_CHAPTER_LINES)
+      story->lines.count + story->held_count - story->chapter_start < STORY_CHAPTER_LINES)
     return;
   struct text text = {0};
   text_format(&text, "... Further events are only counted until the next command%s.",
-              story->is_of_trial ? " or day" : "; --show prints all");
+              story->is_of_trial     ? " or day"
+              : story->lines.is_live ? " that changes something"
+                                     : "; --show prints all");
   story_tell(story, STORY_PLAIN, &text);
   story->is_cut_short = true;
 }

@@ -1,6 +1,6 @@
 #ifndef SIM_STORY_STORY_H
 #define SIM_STORY_STORY_H
-/* What run --explain knows while it watches a world.  The sentences are those of the lab page
+/* What the narrator knows while it watches a world.  The sentences are those of the lab page
  * (sim/dashboard); the files here select them and put them in order.
  *
  * A moment is all that happens at one time within one command.  Its events are told at once, and
@@ -22,6 +22,7 @@ struct story_status {
   bool is_bad;
 };
 
+struct held_line;
 struct story_brief;
 struct story_event_kind;
 
@@ -45,14 +46,26 @@ struct story {
   char node_names[NODES_MAX][NAME_BYTES_MAX]; /* the chart is drawn when the world is gone */
   void (*before_line)(void *context);         /* called before anything is told */
   void *context;
+  /* The line of a call has its result, so what the call causes is held until it has returned. */
+  bool expects_change; /* the next step begins a chapter, and sets the following two */
+  bool holds_lines;
+  uint64_t change_time;
+  struct held_line *held;
+  size_t held_count;
 };
 
 /* --- story.c --- */
 
 void story_free(struct story *story);
 
+/* Forgets the states of the nodes, the quorum and the pool, and that they were told. */
+void story_forget_states(struct story *story);
+
 /* Prints `text` at the time of the moment, and frees it. */
 void story_tell(struct story *story, enum story_sign sign, struct text *text);
+
+/* Prints the lines that were held. */
+void story_tell_held(struct story *story);
 
 /* Prints the sentence below the last line, unless it is NULL or was told before. */
 void story_explain_once(struct story *story, const char *meaning);
@@ -81,7 +94,7 @@ void story_look_at_cluster(struct story *story);
 /* Tells the states that differ from those that were last told. */
 void story_tell_states(struct story *story);
 
-/* Prints what is still wrong with the nodes, the quorum and the pool. */
-void story_print_problems(struct story *story);
+/* Prints what is wrong with the nodes, the quorum and the pool, if anything is. */
+void story_print_problems(struct story *story, const char *heading);
 
 #endif

@@ -1,6 +1,8 @@
 #include "sim/story/story_lines.h"
+#include "sim/clusapi/sdk/win32_types.h"
 #include "sim/text/characters.h"
 #include "sim/text/terminal_safety.h"
+#include <errno.h>
 #include <inttypes.h>
 #include <string.h>
 
@@ -80,20 +82,37 @@ static const char *end_of_line(const char *text, size_t columns) {
   return item > text ? item : end;
 }
 
+/* Writes and frees the text.  A program must see the same errno and last error as without a story.
+ */
+static void write_lines(struct story_lines *lines, struct text *out) {
+  int number = errno;
+#ifdef _WIN32
+  DWORD last_error = GetLastError();
+#endif
+  terminal_write_safely(lines->is_live ? stderr : stdout, text_get(out));
+  if (lines->is_live)
+    (void)fflush(stderr); /* on Windows it has a buffer */
+  lines->failed |= out->failed;
+  text_free(out);
+#ifdef _WIN32
+  SetLastError(last_error);
+#endif
+  errno = number;
+}
+
 /* The first line follows `margin`.  Further ones are indented by `indent`. */
 static void print_wrapped(struct story_lines *lines, const char *margin, size_t indent,
-                          struct text *text) {
+                          size_t columns, struct text *text) {
   const char *rest = text_get(text);
+  struct text out = {0};
   for (size_t column = strlen(margin); *rest != '\0'; column = indent, margin = "") {
-    const char *end = end_of_line(rest, STORY_COLUMNS - column);
-    struct text line = {0};
-    text_format(&line, "%*s%.*s\n", end > rest ? (int)column : 0, margin, (int)(end - rest), rest);
-    terminal_write_safely(stdout, text_get(&line));
-    text_free(&line);
+    const char *end = end_of_line(rest, columns - column);
+    text_format(&out, "%*s%.*s\n", end > rest ? (int)column : 0, margin, (int)(end - rest), rest);
     rest = end + (*end == '\n');
     rest += strspn(rest, " ");
     lines->count++;
   }
+  write_lines(lines, &out);
   lines->failed |= text->failed;
   text_free(text);
 }
@@ -101,13 +120,16 @@ static void print_wrapped(struct story_lines *lines, const char *margin, size_t 
 void story_line(struct story_lines *lines, uint64_t time, enum story_sign sign, struct text *text) {
   static const char *const signs[] = {[STORY_PLAIN] = "   ",
                                       [STORY_COMMAND] = " > ",
+                                      [STORY_CALL] = " > ",
                                       [STORY_PROBLEM] = " ! ",
                                       [STORY_DETAIL] = "     "};
-  struct text margin = {0};
+  struct text heading = {0}, margin = {0};
   if (lines->count == 0)
-    printf("hh:mm:ss       Simulated time. > marks a command, ! a warning or an error.\n");
+    text_add(&heading,
+             "hh:mm:ss       Simulated time. > marks a command, ! a warning or an error.\n");
   if (time / STORY_DAY != lines->time / STORY_DAY)
-    printf("Day %" PRIu64 "\n", time / STORY_DAY + 1);
+    text_format(&heading, "Day %" PRIu64 "\n", time / STORY_DAY + 1);
+  write_lines(lines, &heading);
   if (lines->count == 0 || time != lines->time)
     story_add_clock(&margin, time, true);
   else
@@ -115,10 +137,11 @@ void story_line(struct story_lines *lines, uint64_t time, enum story_sign sign, 
   text_add(&margin, signs[sign]);
   lines->time = time;
   lines->failed |= margin.failed;
-  print_wrapped(lines, text_get(&margin), CLOCK_COLUMNS + strlen(signs[STORY_DETAIL]), text);
+  print_wrapped(lines, text_get(&margin), CLOCK_COLUMNS + strlen(signs[STORY_DETAIL]),
+                sign == STORY_CALL ? SIZE_MAX : STORY_COLUMNS, text);
   text_free(&margin);
 }
 
 void story_paragraph(struct story_lines *lines, struct text *text) {
-  print_wrapped(lines, "", 2, text);
+  print_wrapped(lines, "", 2, STORY_COLUMNS, text);
 }

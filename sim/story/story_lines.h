@@ -11,6 +11,7 @@ enum { STORY_COLUMNS = 100 };
 enum story_sign {
   STORY_PLAIN,
   STORY_COMMAND,
+  STORY_CALL,    /* like a command, but never wrapped */
   STORY_PROBLEM, /* a warning or an error */
   STORY_DETAIL,  /* it belongs to the line above */
 };
@@ -20,6 +21,7 @@ struct story_lines {
   uint64_t count; /* of the lines that were printed */
   uint64_t time;  /* of the last of them; it is printed only when it changes */
   bool failed;    /* memory ran out */
+  bool is_live;   /* they go to stderr, beside the output of a program */
 };
 
 /* Prints `text`, which may have several lines, and frees it. */

@@ -84,16 +84,19 @@ static void tell_status(struct story *story, struct story_status *status, bool t
 
 static void add_problem(struct text *text, const struct story_status *status) {
   if (status->is_bad && status->now.used > 0)
-    text_format(text, "%s\n%s", text->used == 0 ? "At the end:" : "", text_get(&status->now));
+    text_format(text, "\n%s", text_get(&status->now));
 }
 
-void story_print_problems(struct story *story) {
+void story_print_problems(struct story *story, const char *heading) {
   struct text text = {0};
+  text_add(&text, heading);
   add_problem(&text, &story->quorum);
   for (size_t node = 0; node < NODES_MAX; node++)
     add_problem(&text, &story->nodes[node]);
   add_problem(&text, &story->pool);
-  story_paragraph(&story->lines, &text);
+  if (text.used > strlen(heading))
+    story_paragraph(&story->lines, &text);
+  text_free(&text);
 }
 
 /* --- VMs and roles --- */
