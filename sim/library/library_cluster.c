@@ -100,7 +100,7 @@ static void start_clock(void) {
 static void begin_cluster(void) {
   if (!world_has_history(library.cluster.world))
     (void)world_line_begin_history(library.cluster.world, NULL);
-  live_story_begin(library.story, library.cluster.world,
+  live_story_begin(library.story, library.cluster.world, "the set-up",
                    watched_lab_hides_notes(library.cluster.lab));
   start_clock();
 }

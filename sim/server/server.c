@@ -360,6 +360,11 @@ struct server *server_open(const struct server_options *options, struct remote_a
   if (options->watch != NULL)
     options->watch(options->context, server->world);
   server_begin(server);
+  if (options->explains && (server->story = live_story_new()) == NULL)
+    server_fail(server, "out of memory");
+  live_story_be_brief(server->story);
+  live_story_begin(server->story, server->world, "the set-up",
+                   lab_attempt_hides_notes(server_attempt(server)));
   server_anchor_clock(server);
   (void)server_record(
       server, &server->own,
@@ -400,6 +405,7 @@ void server_close(struct server *server) {
   }
   server_entries_cut(&server->history, 0);
   server_snapshot_free(server->beginning);
+  live_story_free(server->story);
   world_destroy(server->world);
   dashboard_free(server->dashboard);
   gap_record_clear(&server->gaps);

@@ -43,6 +43,7 @@ struct server_options {
   uint32_t defaults;
   struct server_clock clock;
   bool records_dashboard; /* for server_state_json() */
+  bool explains;          /* tells the story of all clients on stderr */
   uint64_t first_lease;   /* random, so that no handle of an earlier server is taken for valid */
   void *context;
   uint64_t (*wall_time)(void *context); /* in microseconds; NULL in a replay */

@@ -55,12 +55,15 @@ static bool attempt(struct server *server, struct server_wait *wait) {
   clusapi_last_error = REMOTE_ERROR_UNCHANGED;
   handles->on_control = server->dlls != NULL ? dll_control_divert : NULL;
   handles->context = &call->control;
+  struct live_story *story = can_wait(call) ? NULL : server->story; /* see tell_end_of_wait() */
+  live_story_before_call(story, function, call->arguments.values);
   if (function->id != REMOTE_GetNotifyEventHandle)
     call->result = function->invoke(simulated_clusapi_table(), call->arguments.values);
   else if (cluster_handle_kind(first) != HANDLE_CHANGE)
     call->result.number = clusapi_fail(WIN32_INVALID_HANDLE);
   else
     call->result.number = peeks(call) && !has_notification(first) ? WAIT_TIMEOUT : WIN32_SUCCESS;
+  live_story_after_call(story, call->control.state == CONTROL_QUEUED ? NULL : &call->result);
   call->outcome = (struct remote_outcome){
       .last_error = clusapi_last_error,
       .result = call->result.wide,
@@ -87,9 +90,20 @@ static void discard(struct server_call *call) {
   free(call);
 }
 
+/* A call that waits is tried many times, and told once. */
+static void tell_end_of_wait(struct server *server, struct server_call *call) {
+  struct clusapi_client *served = cluster_handles_client();
+  cluster_handles_serve(&call->wait.client->handles);
+  live_story_before_call(server->story, &call->arguments.function, call->arguments.values);
+  live_story_after_call(server->story, &call->result);
+  cluster_handles_serve(served);
+}
+
 /* `status` is 0 if the function has answered. */
 static void answer(struct server *server, struct server_call *call, uint32_t status) {
   struct text frame = {0};
+  if (server->story != NULL && status == WIN32_SUCCESS && can_wait(call) && !peeks(call))
+    tell_end_of_wait(server, call);
   if (status == WIN32_SUCCESS)
     status = server_keep(server);
   if (status != WIN32_SUCCESS)

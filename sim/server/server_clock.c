@@ -336,6 +336,7 @@ uint64_t server_run(struct server *server) {
   if (server->plan.wall_deadline <= began)
     time_out_by_wall_clock(server, began);
   (void)server_keep(server);
+  live_story_catch_up(server->story);
   uint64_t next = done ? next_work(server) : 0, wall = server_wall_time(server);
   return next == NEVER ? NEVER : next - least(next, wall);
 }

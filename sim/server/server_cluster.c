@@ -132,6 +132,8 @@ void server_change_cluster(struct server *server, const struct server_client *cl
   if (!answer->line.ok)
     return;
   (void)server_record(server, client, *request);
+  if (kind != ENTRY_SNAPSHOT)
+    live_story_end(server->story);
   if (loaded != NULL) {
     load(server, loaded, answer);
   } else if (kind == ENTRY_RESET || snapshot != NULL) {
@@ -144,6 +146,9 @@ void server_change_cluster(struct server *server, const struct server_client *cl
   }
   if ((kind == ENTRY_LOAD || kind == ENTRY_RESET) && server->options.empty_host_folder != NULL)
     server->options.empty_host_folder(server->options.context);
-  if (kind != ENTRY_SNAPSHOT)
-    world_notice_range(server->world, &(uint64_t){0}, &server->first_own_notice);
+  if (kind == ENTRY_SNAPSHOT)
+    return;
+  world_notice_range(server->world, &(uint64_t){0}, &server->first_own_notice);
+  live_story_begin(server->story, NULL, journal_kind_name(kind),
+                   lab_attempt_hides_notes(server_attempt(server)));
 }

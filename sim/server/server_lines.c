@@ -19,6 +19,7 @@ struct server_line {
   enum line_effect effect;
   struct remote_answer answer;
   bool bypasses_dll;
+  bool is_told; /* by the story, before it ran */
   /* While it waits */
   world_condition *condition;
   void *context;
@@ -133,6 +134,7 @@ static void finish(struct server *server, struct server_line *line) {
            line->answer.line.ok &&
            !transcript_add(&line->wait.client->script, line->text, "", false))
     remote_answer_fail(&line->answer, WIN32_NOT_ENOUGH_MEMORY, "out of memory");
+  live_story_after_line(server->story, line->text, line->is_told, &line->answer.line);
   server_answer(server, line->wait.receiver, &line->answer);
   free(line);
 }
@@ -239,6 +241,7 @@ void server_line(struct server *server, struct server_client *client, uint32_t f
                            .end = resume};
   if ((flags & REQUEST_WATCHED) != 0 && line->effect == LINE_CHANGES)
     line->wait.progress = line->progress;
+  line->is_told = live_story_before_line(server->story, line->text);
   bool changed = start_or_take_back(server, line, &waits);
   record(server, line, changed, waits);
   if (changed)

@@ -9,6 +9,7 @@
 #include "sim/scenario/language/transcript.h"
 #include "sim/server/journal_entry.h"
 #include "sim/server/server.h"
+#include "sim/story/live_story.h"
 
 #define NEVER UINT64_MAX
 
@@ -81,6 +82,7 @@ struct server {
   struct server_snapshot *snapshots;
   struct dashboard *dashboard; /* may be NULL */
   struct server_dlls *dlls;    /* NULL unless it runs resource DLLs */
+  struct live_story *story;    /* may be NULL */
   bool lab_watches;
   uint64_t generation, first_own_notice, loads;
   bool uncommitted;

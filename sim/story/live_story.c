@@ -206,12 +206,13 @@ void live_story_catch_up(struct live_story *live) {
     narrator_catch_up(live->narrator);
 }
 
-void live_story_begin(struct live_story *live, struct world *world, bool hides_notes) {
+void live_story_begin(struct live_story *live, struct world *world, const char *after,
+                      bool hides_notes) {
   if (live == NULL)
     return;
   live_story_end(live);
   live->is_hidden = hides_notes;
-  narrator_begin_anew(live->narrator, world, hides_notes);
+  narrator_begin_anew(live->narrator, world, after, hides_notes);
 }
 
 void live_story_end(struct live_story *live) {

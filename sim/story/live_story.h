@@ -24,8 +24,10 @@ void live_story_free(struct live_story *story);
 void live_story_be_brief(struct live_story *story);
 
 /* Begins the story of a cluster that has been set up or replaced.  `world` is NULL if it is the
- * one that the story watches already.  A lab that hides its notes has no story. */
-void live_story_begin(struct live_story *story, struct world *world, bool hides_notes);
+ * one that the story watches already.  `after` is "the set-up", or a word such as "undo".  A lab
+ * that hides its notes has no story. */
+void live_story_begin(struct live_story *story, struct world *world, const char *after,
+                      bool hides_notes);
 
 /* Tells what has only been counted so far.  Call it before the world is destroyed. */
 void live_story_end(struct live_story *story);

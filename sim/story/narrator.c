@@ -283,6 +283,7 @@ void narrator_watch(void *context, struct world *world) {
   run->story.time = world_now(world) - run->origin;
   world_log_range(world, &begin, &run->events.lines); /* what a database holds is not told again */
   watch_world(run, world);
+  run->has_missed_steps = run->options.is_live;
   if (run->options.continues) {
     struct text text = {0};
     text_add(&text, "The run continues from its database. What happened before is left out.");
@@ -293,15 +294,18 @@ void narrator_watch(void *context, struct world *world) {
   story_end_moment(&run->story);
 }
 
-void narrator_begin_anew(struct narrator *run, struct world *world, bool hides_notes) {
+void narrator_begin_anew(struct narrator *run, struct world *world, const char *after,
+                         bool hides_notes) {
   struct text text = {0};
   if (world != NULL)
     watch_world(run, world);
   run->pauses = hides_notes;
   run->story.time = world_now(run->story.world);
   event_recorder_free(&run->events);
-  text_add(&text, hides_notes ? "This lab hides its notes, so it has no story."
-                              : "The story begins. The set-up of the cluster is left out.");
+  if (hides_notes)
+    text_add(&text, "This lab hides its notes, so it has no story.");
+  else
+    text_format(&text, "The story begins after %s.", after);
   story_tell(&run->story, STORY_PLAIN, &text);
   if (hides_notes)
     return;

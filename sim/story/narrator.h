@@ -43,7 +43,8 @@ void narrator_after_line(struct narrator *run, const char *line, bool is_told,
 
 /* Begins a new story in a new world or, with NULL, in the one that it watches.  For a lab that
  * hides its notes, it only says so, and pauses. */
-void narrator_begin_anew(struct narrator *run, struct world *world, bool hides_notes);
+void narrator_begin_anew(struct narrator *run, struct world *world, const char *after,
+                         bool hides_notes);
 
 /* While it pauses, the world is not read, and what happens in it is never told. */
 void narrator_pause(struct narrator *run, bool pauses);

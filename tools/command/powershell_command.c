@@ -1,6 +1,7 @@
 /* wsfcsim powershell: PowerShell with the modules, on the cluster of a scenario. */
 #include "sim/remote/remote_connection.h"
 #include "sim/scenario/language/scenario_file.h"
+#include "sim/story/live_story.h"
 #include "tools/command/common/gap_options.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/powershell_modules.h"
@@ -67,7 +68,7 @@ static int run_with_arguments(const char *modules, const char **given, size_t co
 
 struct powershell_options {
   const char *node;
-  bool skips_sleep;
+  bool skips_sleep, explain;
   struct gap_options gaps;
 };
 
@@ -77,6 +78,10 @@ static const struct command_option powershell_option_table[] = {
      .help = "The host on which the session runs (default: the first node)."},
     {"--skip-sleep", OPTION_FLAG(struct powershell_options, skips_sleep),
      .help = "Makes Start-Sleep pass simulated time without waiting."},
+    {"--explain", OPTION_FLAG(struct powershell_options, explain),
+     .help = "Tells on standard error which changes, checks, waits and failed calls the session "
+             "makes, and what the cluster does and why. WSFCSIM_EXPLAIN=1 does the same for any "
+             "program."},
     {0}};
 
 /* "powershell -- lab.scn" has always named a scenario, and pwsh could not run one. */
@@ -164,6 +169,8 @@ static int powershell_command(const struct command_line *line) {
     result = uv_os_setenv("WSFCSIM_NODE", options.node);
   if (result == 0 && options.skips_sleep)
     result = uv_os_setenv("WSFCSIM_SKIP_SLEEP", "1");
+  if (result == 0 && options.explain)
+    result = uv_os_setenv(LIVE_STORY_VARIABLE, "1");
   if (result != 0)
     return complain("powershell: %s", uv_strerror(result));
   return run_and_report_gaps(&options.gaps, modules, line->operands + own,

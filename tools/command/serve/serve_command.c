@@ -25,6 +25,7 @@
 struct serve {
   const char *file, *database, *journal_path, *ready, *socket, *token_file;
   struct server_clock clock;
+  bool explain;
   struct sockaddr_storage listen, http; /* the family is 0 without the option */
   char http_name[SERVE_ADDRESS_SIZE];
   struct journal_buffer entries; /* for HTTP */
@@ -61,6 +62,9 @@ static const struct command_option option_table[] = {
              "client waits for its own work. 'virtual' only jumps. 'real' and '20x' never jump. "
              "'watch' runs at 5x, or 'watch:20x' at 20x, while something happens. 'paused' "
              "stands still."},
+    {"--explain", OPTION_FLAG(struct serve, explain),
+     .help = "Tells on standard error which changes, checks, waits and failed calls the clients "
+             "make, and what the cluster does and why."},
     {"--journal", OPTION_NONEMPTY_TEXT("FILE", struct serve, journal_path), .expected = "a file",
      .help = "Writes every change to this file, for 'wsfcsim replay'. An earlier journal is "
              "renamed to FILE.1, FILE.2 and so on."},
@@ -184,6 +188,7 @@ static struct server *open_server(struct serve *serve) {
         .lab = lab_has_task(&file) ? serve->file : NULL,
         .database = serve->database,
         .records_dashboard = serve->http.ss_family != 0,
+        .explains = serve->explain,
         .clock = serve->clock,
         .first_lease = serve->first_lease,
         .context = serve,

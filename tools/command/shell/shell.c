@@ -7,7 +7,6 @@
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/assumed_defaults.h"
 #include "sim/scenario/language/quoting.h"
-#include "sim/scenario/session_file.h"
 #include "sim/text/json_writer.h"
 #include "sim/text/used_files.h"
 #include "tools/command/common/saved_scenario.h"
@@ -41,7 +40,7 @@ const char *const *shell_words(void) {
 /* --- the session or the server --- */
 
 struct session_answer shell_execute(struct shell *shell, const char *line, bool with_previous) {
-  return shell->session != NULL ? session_run(shell->session, line, with_previous)
+  return shell->session != NULL ? shell_run_line(shell, line, with_previous, NULL, NULL)
                                 : shell_ask_server(shell, REQUEST_LINE, 0, line);
 }
 
@@ -282,8 +281,12 @@ bool shell_is_own_line(const char *line) {
 bool shell_line(struct shell *shell, const char *line) {
   struct words words;
   shell_handler *handler = handler_of(line, &words);
-  if (handler != NULL && !is_for_server(shell, handler))
-    return handler(shell, &words);
+  if (handler != NULL && !is_for_server(shell, handler)) {
+    shell_tell_story(shell, handler == shell_run);
+    bool is_done = handler(shell, &words);
+    shell_tell_story(shell, true);
+    return is_done;
+  }
   bool ok = run_command(shell, line, false);
   if (ok)
     shell_keep_journal(shell);
@@ -316,7 +319,7 @@ static bool run_commands(struct shell *shell, const struct scenario_file *file, 
       print_format(stdout, "> %s\n", command->text);
     struct session_answer answer =
         shell->session != NULL
-            ? session_run_of_file(shell->session, file, command->text, i > 0 || assumed)
+            ? shell_run_line(shell, command->text, i > 0 || assumed, file, NULL)
             : shell_ask_server(shell, REQUEST_LINE, REQUEST_HOSTS_FOLLOW, command->text);
     if (!answer.ok) {
       char error[SENTENCE_ROOM];

@@ -8,12 +8,15 @@
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/session.h"
 
+struct narrator;
 struct typed_text;
 
 struct shell {
   struct typed_text *typed;    /* reads the input as PowerShell */
   struct session *session;     /* NULL if the shell is attached to a server */
   struct remote_answer remote; /* the server's last answer */
+  struct narrator *narrator;   /* NULL without --explain */
+  bool tells_story;            /* false during a set-up, an undo, and a lab that hides its notes */
   bool terminal, json;         /* how it answers */
   bool over;                   /* exit was typed */
   size_t line;                 /* of the input, from 1; for messages */
@@ -52,6 +55,14 @@ void shell_keep_journal(struct shell *shell);
 
 /* Runs a line of the scenario language, in the session or on the server. */
 struct session_answer shell_execute(struct shell *shell, const char *line, bool with_previous);
+
+/* Runs a line in the session, and tells its story.  `file` is the scenario that it is from, and
+ * `typed` receives the objects of its answer.  At least one of the two is NULL. */
+struct session_answer shell_run_line(struct shell *shell, const char *line, bool with_previous,
+                                     const struct scenario_file *file, struct world_line *typed);
+
+/* Pauses the story, or continues it with the cluster as it is now. */
+void shell_tell_story(struct shell *shell, bool tells);
 
 /* The answer is valid until the next request. */
 struct session_answer shell_ask_server(struct shell *shell, enum remote_request kind,

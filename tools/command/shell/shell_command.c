@@ -2,6 +2,8 @@
 #include "sim/remote/remote_connection.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/language/scenario_file.h"
+#include "sim/story/live_story.h"
+#include "sim/story/narrator.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/shell/line_editor.h"
@@ -23,7 +25,7 @@ struct shell_options {
   const char *file;
   struct lab *lab; /* to begin with; it excludes `file` */
   const char *trainee;
-  bool json;
+  bool json, explain;
 };
 
 /* --- options --- */
@@ -32,6 +34,9 @@ static const struct command_option option_table[] = {
     {"--json", OPTION_FLAG(struct shell_options, json),
      .help = "Answers each line with one JSON object, for use by programs. The lines are then "
              "those of a scenario, not PowerShell."},
+    {"--explain", OPTION_FLAG(struct shell_options, explain),
+     .help = "Tells on standard error what the cluster does after each command, and why. The "
+             "scenario FILE is left out."},
     {0}};
 
 static int take_options(const struct command_line *line, struct shell_options *options) {
@@ -91,6 +96,7 @@ static bool idle(void *context) {
   if (shell->session == NULL)
     return true;
   session_keep_up(shell->session);
+  shell_tell_story(shell, true);
   return !session_terminated(shell->session);
 }
 
@@ -186,6 +192,7 @@ static int run_session(struct shell *shell, const struct shell_options *options)
   bool ok = options->file == NULL || shell_run_file(shell, options->file);
   if (options->lab != NULL)
     ok = shell_begin_lab(shell, options->lab);
+  shell_tell_story(shell, true);
   int end = EXIT_UNUSABLE;
   if (ok || (shell->terminal && options->lab == NULL))
     end = shell->terminal ? run_terminal(shell) : run_pipe(shell);
@@ -203,6 +210,21 @@ static int run_session(struct shell *shell, const struct shell_options *options)
   return end;
 }
 
+/* The story is paused until the set-up is over. */
+static int prepare_story(struct shell *shell, struct scenario_options *options) {
+  if (remote_is_named()) {
+    (void)complain(LIVE_STORY_ON_SERVER);
+    return EXIT_AS_EXPECTED;
+  }
+  shell->narrator = narrator_new(&(struct narrator_options){.is_live = true});
+  if (shell->narrator == NULL)
+    return complain("shell: out of memory");
+  narrator_pause(shell->narrator, true);
+  options->on_world = narrator_watch;
+  options->context = shell->narrator;
+  return EXIT_AS_EXPECTED;
+}
+
 static int run_shell(struct shell_options options) {
   char error[ERROR_ROOM];
   int result = EXIT_AS_EXPECTED;
@@ -213,9 +235,13 @@ static int run_shell(struct shell_options options) {
                         .trainee = options.trainee,
                         .terminal = !options.json && uv_guess_handle(0) == UV_TTY &&
                                     uv_guess_handle(1) == UV_TTY};
+  if (options.explain && prepare_story(&shell, &options.scenario) != EXIT_AS_EXPECTED)
+    return EXIT_UNUSABLE;
   if (!remote_is_named() &&
-      (shell.session = session_open(&options.scenario, error, sizeof error)) == NULL)
+      (shell.session = session_open(&options.scenario, error, sizeof error)) == NULL) {
+    (void)narrator_close(shell.narrator);
     return complain("%s", error);
+  }
   shell.typed = typed_text_open(&shell);
   if (shell.typed == NULL)
     result = complain("shell: out of memory");
@@ -227,6 +253,9 @@ static int run_shell(struct shell_options options) {
   shell_leave_lab(&shell);
   remote_answer_free(&shell.remote);
   session_close(shell.session);
+  if (shell.narrator != NULL)
+    narrator_finish(shell.narrator);
+  (void)narrator_close(shell.narrator);
   return result;
 }
 

@@ -176,7 +176,7 @@ static void run_line(struct typed_text *typed, const struct console_line *line) 
     typed->failed = !shell_line(shell, line->text) || typed->failed;
   } else if (shell->session == NULL) {
     ask_server(shell, line->text, &answer);
-  } else if (session_run_typed(shell->session, line->text, !line->is_first, &answer).hurried) {
+  } else if (shell_run_line(shell, line->text, !line->is_first, NULL, &answer).hurried) {
     typed->interrupted = true;
     if (shell->terminal)
       puts("\nthe rest of the wait was skipped");
