@@ -214,8 +214,10 @@ static void add_arguments(struct call_line *call) {
       code = &value->number;
       add_control_code(call, *code);
     } else if (shape == SHAPE_VALUE) {
-      text_format(out, value->number < 0x10000 ? "%.*s=%" PRIu32 : "%.*s=0x%" PRIX32,
-                  (int)strcspn(name, ",)"), name, value->number);
+      int length = (int)strcspn(name, ",)");
+      bool is_mask = value->number > UINT16_MAX ||
+                     (length >= 5 && strncmp(name + length - 5, "Flags", 5) == 0);
+      text_format(out, is_mask ? "%.*s=0x%" PRIX32 : "%.*s=%" PRIu32, length, name, value->number);
     } else if (value->pointer == NULL) {
       text_add(out, "NULL");
     } else if (shape == SHAPE_INPUT) {
@@ -285,7 +287,7 @@ static void add_returned_names(struct call_line *call) {
   for (size_t i = 0; call->function.shapes[i] != '\0'; i++) {
     const union remote_value *value = &call->values[i];
     if (call->function.shapes[i] != SHAPE_OUT_TEXT || count++ < skipped || value->pointer == NULL ||
-        value[1].pointer == NULL)
+        value[1].pointer == NULL || *(const DWORD *)value[1].pointer == 0)
       continue;
     text_add(&call->text, ", ");
     (void)add_utf16(&call->text, value->pointer, 2 * (size_t) * (const DWORD *)value[1].pointer);

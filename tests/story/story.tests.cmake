@@ -1,0 +1,8 @@
+add_executable(story_program story/story_program.c)
+add_executable(every_call story/every_call.c ${PROJECT_SOURCE_DIR}/sim/remote/remote_functions.c)
+foreach(program story_program every_call)
+  target_link_libraries(${program} PRIVATE libclusapi)
+  target_compile_definitions(${program} PRIVATE _GNU_SOURCE)
+endforeach()
+add_test(NAME story COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/story.sh $<TARGET_FILE:wsfcsim> $<TARGET_FILE:story_program>)
+set_tests_properties(story PROPERTIES LABELS "program")
