@@ -192,6 +192,19 @@ static bool is_shown(const struct remote_function *function, size_t index) {
          function->result != RESULT_WAIT;
 }
 
+/* A text has no size, so it is safe to read only if the function has read it too. */
+static bool has_read_texts(const struct call_line *call) {
+  const struct remote_function *function = &call->function;
+  if (!call->has_valid_handles || function->id == REMOTE_SetClusterQuorumResource ||
+      function->id == REMOTE_SetClusterQuorumResourceEx)
+    return false;
+  if (call->status == WIN32_INVALID_PARAMETER)
+    return strstr(function->parameters, "dwDesiredAccess") == NULL;
+  return function->shapes[0] != SHAPE_HANDLE ||
+         (call->status != WIN32_ACCESS_DENIED && call->status != WIN32_RPC_S_SERVER_UNAVAILABLE &&
+          call->status != WIN32_EPT_S_NOT_REGISTERED);
+}
+
 static void add_arguments(struct call_line *call) {
   struct text *out = &call->text;
   const char *name = call->function.parameters, *handle = NULL;
@@ -222,7 +235,7 @@ static void add_arguments(struct call_line *call) {
       text_add(out, "NULL");
     } else if (shape == SHAPE_INPUT) {
       add_input_buffer(call, value, code);
-    } else if (!call->has_valid_handles) {
+    } else if (!has_read_texts(call)) {
       text_add(out, "...");
     } else if (shape == SHAPE_NODES) {
       add_node_list(out, value->pointer, value[-1].number);

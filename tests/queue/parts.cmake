@@ -116,6 +116,8 @@ part(additions release COST 150 NEEDS build/profiled build/powershell RUN sh tes
 part(whatif/intervals release COST 100 ${program} sh tests/command/whatif_coverage.sh ${wsfcsim} ${root} ${root}/build/whatif-coverage)
 part(whatif/pictures full COST 30 ${program} sh tests/command/report_pictures.sh ${wsfcsim} ${root} ${root}/build/report-pictures)
 part(whatif/slurm release COST 60 ${program} sh tests/command/slurm.sh ${wsfcsim} ${root} ${root}/build/slurm)
+part(story/long release COST 30 NEEDS build/release RUN sh tests/story/story.sh ${quick}/wsfcsim ${quick}/tests/story_program long)
+part(story/every-call release COST 100 PACKAGES test NEEDS build/dev-programs RUN sh tests/story/every_call.sh ${root}/build/dev/tests/every_call)
 
 # --- the server and the remote tools ---
 part(server/labs full ${program} ${wsfcsim} serve -- sh ${root}/tests/serve/every_lab.sh ${root} ${wsfcsim})

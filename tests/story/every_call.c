@@ -84,7 +84,7 @@ int main(void) {
                      OpenClusterNode(cluster, u"NODE2"),
                      OpenClusterGroup(cluster, u"SQL01"),
                      OpenClusterResource(cluster, u"Virtual Machine SQL01"),
-                     OpenClusterNetwork(cluster, u"LAN"),
+                     OpenClusterEx(NULL, GENERIC_READ, NULL),
                      ClusterOpenEnum(cluster, CLUSTER_ENUM_GROUP),
                      CreateClusterNotifyPort(INVALID_HANDLE_VALUE, cluster, CLUSTER_CHANGE_ALL, 0),
                      GetClusterKey(cluster, KEY_ALL_ACCESS)};
