@@ -1,4 +1,4 @@
-/* Chooses the events that run --explain tells, and counts the others. */
+/* Chooses the events that a story tells, and counts the others. */
 #include "model/groups/group.h"
 #include "model/state/node_set.h"
 #include "sim/dashboard/object_status.h"

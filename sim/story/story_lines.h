@@ -1,6 +1,6 @@
 #ifndef SIM_STORY_STORY_LINES_H
 #define SIM_STORY_STORY_LINES_H
-/* The layout of run --explain: the time, a sign, and a text that is wrapped to fit a terminal. */
+/* The layout of a story: the time, a sign, and a text that is wrapped to fit a terminal. */
 #include "sim/text/text.h"
 #include <stdint.h>
 

@@ -1,4 +1,4 @@
-/* The states that run --explain tells: of the quorum, the nodes, the pool, and VMs and roles. */
+/* The states that a story tells: of the quorum, the nodes, the pool, and VMs and roles. */
 #include "model/reports/describe.h"
 #include "model/storage/pool.h"
 #include "sim/dashboard/pool_summary.h"
