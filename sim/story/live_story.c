@@ -167,7 +167,11 @@ static bool admit_failed_line(struct live_story *live, const char *line,
 void live_story_after_line(struct live_story *live, const char *line, bool is_told,
                            const struct world_line *answer) {
   const char *first = line + strspn(line, " \t\r\n");
-  struct line_outcome outcome = narrator_outcome_of(answer);
+  const struct line_outcome outcome = {.output =
+                                           answer->ok ? text_get(&answer->output) : answer->error,
+                                       .is_invalid = !answer->ok,
+                                       .refused = answer->refused,
+                                       .failed = answer->failed};
   struct words words;
   if (!is_telling(live) || *first == '\0' || *first == '#')
     return;

@@ -10,7 +10,6 @@
 #include "sim/scenario/gap_summary.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/scenario.h"
-#include "sim/scenario/world_line.h"
 #include "sim/story/story.h"
 #include "sim/story/vm_chart.h"
 #include <stdio.h>
@@ -328,13 +327,6 @@ struct story *narrator_story(struct narrator *run) {
 
 /* --- lines --- */
 
-struct line_outcome narrator_outcome_of(const struct world_line *answer) {
-  return (struct line_outcome){.output = answer->ok ? text_get(&answer->output) : answer->error,
-                               .is_invalid = !answer->ok,
-                               .refused = answer->refused,
-                               .failed = answer->failed};
-}
-
 bool narrator_before_line(struct narrator *run, const char *line) {
   struct words words;
   bool is_told = scenario_line_effect(line) == LINE_CHANGES || words_begin(line, "task", &words);
@@ -346,9 +338,7 @@ bool narrator_before_line(struct narrator *run, const char *line) {
   return is_told;
 }
 
-void narrator_after_line(struct narrator *run, const char *line, bool is_told,
-                         const struct line_outcome *outcome) {
-  run->command = line;
+static void tell_outcome(struct narrator *run, bool is_told, const struct line_outcome *outcome) {
   watch_instant(run);
   /* What a command did comes before its error, but a status comes before what follows from it. */
   if (outcome != NULL && !outcome->refused && is_told)
@@ -356,6 +346,12 @@ void narrator_after_line(struct narrator *run, const char *line, bool is_told,
   story_end_moment(&run->story);
   if (outcome != NULL && (outcome->refused || !is_told))
     tell_output(run, outcome, is_told);
+}
+
+void narrator_after_line(struct narrator *run, const char *line, bool is_told,
+                         const struct line_outcome *outcome) {
+  run->command = line;
+  tell_outcome(run, is_told, outcome);
   run->held = NULL;
 }
 
@@ -369,8 +365,9 @@ bool narrator_execute(void *context, struct scenario *scenario, const char *line
       .refused = scenario->refused,
       .failed = scenario->failed,
       .command = ok && file != NULL ? &file->commands[scenario->current] : NULL};
-  narrator_after_line(run, line, is_told, ok ? &outcome : NULL);
+  tell_outcome(run, is_told, ok ? &outcome : NULL);
   tell_migration_code(run, scenario);
+  run->held = NULL;
   return ok;
 }
 

@@ -8,7 +8,6 @@
 struct narrator;
 struct story;
 struct story_brief;
-struct world_line;
 
 struct narrator_options {
   /* It has the expected outputs.  NULL for a trial, whose time is told from its beginning. */
@@ -28,13 +27,12 @@ void narrator_watch(void *context, struct world *world);
 bool narrator_execute(void *context, struct scenario *scenario, const char *line);
 
 /* The two halves of narrator_execute().  The first tells a line that changes something, and returns
- * `is_told` for the second.  `line` must stay valid in between.  `outcome` may be NULL. */
+ * `is_told` for the second.  `line` must stay valid in between. */
 struct line_outcome {
   const char *output; /* of an invalid line, its error */
   bool is_invalid, refused, failed;
   const struct scenario_command *command; /* with the expected output, or NULL */
 };
-struct line_outcome narrator_outcome_of(const struct world_line *answer);
 bool narrator_before_line(struct narrator *run, const char *line);
 void narrator_after_line(struct narrator *run, const char *line, bool is_told,
                          const struct line_outcome *outcome);
