@@ -126,9 +126,11 @@ namespace Wsfcsim
         // gives ERROR_INVALID_HANDLE here, because it is no enumeration, even if its node is down.
         private static bool IsStale(IntPtr cluster)
         {
+            if (!ClusApi.WsfcsimIsAttached())
+                return false;
+            using var own = new OwnRequests(); // otherwise the server's story would tell it as a failure
             uint length = 0;
-            return ClusApi.WsfcsimIsAttached()
-                && ClusApi.ClusterEnum(cluster, 0, out _, null, ref length) == ServerUnavailable;
+            return ClusApi.ClusterEnum(cluster, 0, out _, null, ref length) == ServerUnavailable;
         }
 
         internal const int ServerUnavailable = 1722,
