@@ -100,6 +100,8 @@ static void start_clock(void) {
 static void begin_cluster(void) {
   if (!world_has_history(library.cluster.world))
     (void)world_line_begin_history(library.cluster.world, NULL);
+  if (remote_clusapi_modules_flag() != 0) /* a single cmdlet may make a hundred calls */
+    live_story_be_brief(library.story);
   live_story_begin(library.story, library.cluster.world, "the set-up",
                    watched_lab_hides_notes(library.cluster.lab));
   start_clock();

@@ -55,7 +55,8 @@ static bool attempt(struct server *server, struct server_wait *wait) {
   clusapi_last_error = REMOTE_ERROR_UNCHANGED;
   handles->on_control = server->dlls != NULL ? dll_control_divert : NULL;
   handles->context = &call->control;
-  struct live_story *story = can_wait(call) ? NULL : server->story; /* see tell_end_of_wait() */
+  bool is_told = !can_wait(call) && (call->flags & REQUEST_OF_MODULES) == 0;
+  struct live_story *story = is_told ? server->story : NULL;
   live_story_before_call(story, function, call->arguments.values);
   if (function->id != REMOTE_GetNotifyEventHandle)
     call->result = function->invoke(simulated_clusapi_table(), call->arguments.values);

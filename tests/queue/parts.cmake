@@ -77,6 +77,7 @@ foreach(slice RANGE 1 3)
 endforeach()
 part(released-stand-ins full ${for_pester}
   RUN sh tests/upgrading/released_stand_ins.sh ${quick} ${root} ${powershell} ${root}/build/released_stand_ins)
+part(story/pester release ${for_pester} RUN sh tests/story/pester_story.sh ${quick} ${root} ${powershell})
 part(dll-imports full ${for_pester} RUN sh tests/library/dll_imports.sh ${quick} ${root} ${powershell})
 foreach(test unusable_cluster drafts)
   part(powershell/${test} full ${for_pester} RUN sh tests/powershell/${test}.sh ${quick} ${root} ${powershell})
