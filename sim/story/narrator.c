@@ -201,7 +201,8 @@ static bool concerns_more_than_roles(const struct cluster *cluster, const struct
 /* Watchers do not hear of world_restore(), so it is recognised by the number of steps. */
 static bool follows_world(struct narrator *run, uint64_t steps) {
   run->has_missed_steps |= world_history_replays(run->story.world) || steps != run->steps;
-  run->steps = world_record_count(run->story.world);
+  if (!run->has_missed_steps)
+    run->steps = world_record_count(run->story.world);
   return !run->has_missed_steps;
 }
 
@@ -250,8 +251,14 @@ static void watch_instant(void *context) {
   struct narrator *run = context;
   if (run->pauses || run->story.world == NULL || world_history_replays(run->story.world))
     return;
-  if (run->options.is_live && !follows_world(run, world_record_count(run->story.world)))
+  if (run->options.is_live && !follows_world(run, world_record_count(run->story.world))) {
+    struct text text = {0};
+    if (world_record_count(run->story.world) < run->steps)
+      text_add(&text, "The cluster is back at this time. What followed has been undone.");
     rejoin_world(run);
+    if (text.used > 0)
+      story_tell(&run->story, STORY_PLAIN, &text);
+  }
   move_story_to(run, world_now(run->story.world));
   if (run->story.brief != NULL)
     return;

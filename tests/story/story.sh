@@ -96,6 +96,12 @@ tell env WSFCSIM_EXPLAIN=1 WSFCSIM_CLOCK=real "$program" others
 times_told 1 'GetClusterNotify(port)'
 times_told 0 'more call'
 
+# A write that fails must not change errno.
+"$program" back >expected
+command='the story of "back" without a standard error'
+WSFCSIM_EXPLAIN=1 "$program" back >output 2>&-
+cmp -s output expected || fail 'the story has changed the output'
+
 for off in '' 0; do
   tell env WSFCSIM_EXPLAIN="$off" "$program" back
   at_most_lines 0
@@ -110,9 +116,11 @@ at_most_lines 40
 
 # An invalid line is taken back by a replay, which must not be told.
 tell env WSFCSIM_EXPLAIN=1 "$program" lines 'Move-ClusterVirtualMachineRole SQL01 -Node NODE2' \
-  'Stop-VM SQL01 -TurnOff | Frobnicate' 'fault host NODE2 crash' 'check node NODE2 State Down'
-times_told 1 'Copying memory'
-has '> Stop-VM' '!' '> fault host NODE2 crash' 'Host lost power' '> check node' '! check failed'
+  'Move-ClusterVirtualMachineRole SQL01 -Node NODE1 | Select-Object Bogus' 'fault host NODE2 crash' \
+  'check node NODE2 State Down'
+times_told 1 'SQL01 on NODE1: Copying memory'
+has 'Bogus' 'succeeded' 'has been undone' "! these objects have no property 'Bogus'" '> fault host NODE2 crash' \
+  'SQL01 on NODE2: Host lost power' '> check node' '! check failed'
 
 # --- the shell and the server ---
 

@@ -1,5 +1,6 @@
 /* Programs whose stories story.sh reads.  Usage: story_program NAME [ARGUMENT...] */
 #include <clusapi.h>
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,7 +19,9 @@ static DWORD start(LPCWSTR resource, const void *node, DWORD size) {
 }
 
 static void migrate(LPCWSTR resource, const void *node, DWORD size) {
-  printf("status %u\n", (unsigned)start(resource, node, size));
+  unsigned status = start(resource, node, size);
+  int number = errno;
+  printf("status %u, last error %u, errno %d\n", status, (unsigned)GetLastError(), number);
   if (WsfcsimRun("await group SQL01 OwnerNode NODE2 within 1min") != 0)
     puts(WsfcsimReason());
 }
