@@ -54,7 +54,7 @@ struct story *narrator_story(struct narrator *run);
 
 /* --- the end --- */
 
-/* Tells what was held back.  After this, the world is no longer read. */
+/* Tells what was held back, and ends the chapter.  This and the following do not read the world. */
 void narrator_finish(struct narrator *run);
 
 /* Prints the chart of the VMs, the problems that remain, and `ending`, which it frees. */
