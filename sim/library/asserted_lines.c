@@ -1,5 +1,6 @@
 /* WsfcsimRun(): lines of the scenario language for a test, which needs only a status and a reason.
  */
+#include "sim/library/asserted_lines.h"
 #include "model/state/status.h"
 #include "sim/library/library_cluster.h"
 #include "sim/library/program_line.h"
@@ -17,6 +18,10 @@ static DWORD fail_with_reason(DWORD status, const char *line, const char *why) {
   (void)snprintf(reason, sizeof reason, "%s%s%.*s", line, line[0] != '\0' ? ": " : "", (int)length,
                  why);
   return status;
+}
+
+void asserted_lines_set_reason(const char *why) {
+  (void)snprintf(reason, sizeof reason, "%s", why);
 }
 
 static DWORD status_of_answer(const struct remote_answer *answer) {

@@ -1,7 +1,9 @@
 /* The functions libclusapi.so exports: ClusAPI, each between the lock and the clock. */
+#include "model/state/inlining.h"
 #include "model/state/status.h"
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/library/call_observer.h"
+#include "sim/library/counted_calls.h"
 #include "sim/library/library_cluster.h"
 #include "sim/library/library_gaps.h"
 #include "sim/library/library_opening.h"
@@ -21,6 +23,14 @@ static DWORD fail(DWORD status) {
 #define FAILED_BOOLEAN(result, status) (fail(status), (result)0)
 #define FAILED_COUNT(result, status)   (fail(status), (result)0)
 #define FAILED_STATE(result, status)   (fail(status), (result)(-1))
+
+/* Counts the call, and returns if the program has staged a failure for it. */
+#define COUNT_OR_FAIL(failure, result, name)                                                       \
+  uint32_t staged = counted_call(COUNTED_##name, dwControlCode);                                   \
+  if (staged != WIN32_SUCCESS) {                                                                   \
+    library_tell_stopped_call(#name, dwControlCode, staged, COUNTED_CALL_WAS_STAGED);              \
+    return FAILED_##failure(result, staged);                                                       \
+  }
 
 #define FORWARD(name, arguments)                                                                   \
   const struct clusapi_table *server = library_server_table();                                     \
@@ -43,7 +53,7 @@ static const DWORD dwControlCode = 0;
 #endif
 
 #define ORDINARY(failure, result, name, parameters, arguments)                                     \
-  static result call_##name parameters {                                                           \
+  static ALWAYS_INLINE result call_##name parameters {                                             \
     FORWARD(name, arguments)                                                                       \
     uint32_t status = library_enter();                                                             \
     if (status != WIN32_SUCCESS)                                                                   \
@@ -56,6 +66,7 @@ static const DWORD dwControlCode = 0;
     return status == WIN32_SUCCESS ? answer : FAILED_##failure(result, status);                    \
   }                                                                                                \
   result WINAPI name parameters {                                                                  \
+    COUNT_OR_FAIL(failure, result, name)                                                           \
     result answer = call_##name arguments;                                                         \
     program_threads_note_call();                                                                   \
     if (IS_GAP_##failure(answer))                                                                  \
@@ -69,6 +80,7 @@ static const DWORD dwControlCode = 0;
 /* A handle can be closed whatever becomes of the database. */
 #define CLOSING(failure, result, name, parameters, arguments)                                      \
   result WINAPI name parameters {                                                                  \
+    COUNT_OR_FAIL(failure, result, name)                                                           \
     FORWARD(name, arguments)                                                                       \
     uint32_t status = library_enter_to_close();                                                    \
     if (status != WIN32_SUCCESS)                                                                   \
@@ -93,6 +105,7 @@ static const DWORD dwControlCode = 0;
 
 #define EXPORTED_WAIT(result, name, parameters, arguments)                                         \
   result WINAPI name parameters {                                                                  \
+    COUNT_OR_FAIL(STATUS, result, name)                                                            \
     program_threads_begin_wait();                                                                  \
     result answer = call_##name arguments;                                                         \
     program_threads_end_wait();                                                                    \

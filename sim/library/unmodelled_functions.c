@@ -3,6 +3,7 @@
  * which has their prototypes, is not included. */
 #include "model/state/status.h"
 #include "sim/clusapi/sdk/win32_types.h"
+#include "sim/library/counted_calls.h"
 #include "sim/library/library_gaps.h"
 
 #ifndef _WIN32
@@ -13,28 +14,38 @@ void WINAPI SetLastError(DWORD status);
 void library_tell_stopped_call(const char *function, uint32_t code, uint32_t status,
                                const char *why);
 
-static void refuse_call(const char *name) {
-  library_tell_stopped_call(name, 0, WIN32_CALL_NOT_IMPLEMENTED, "the function is not modelled");
-  library_gap_of_call(name, 0);
-  SetLastError(WIN32_CALL_NOT_IMPLEMENTED);
+/* Sets the last error, and returns it. */
+static DWORD refuse(enum counted_function function, const char *name) {
+  DWORD status = counted_call(function, 0);
+  if (status != WIN32_SUCCESS) {
+    library_tell_stopped_call(name, 0, status, COUNTED_CALL_WAS_STAGED);
+  } else {
+    status = WIN32_CALL_NOT_IMPLEMENTED;
+    library_tell_stopped_call(name, 0, status, "the function is not modelled");
+    library_gap_of_call(name, 0);
+  }
+  SetLastError(status);
+  return status;
 }
 
+/* `value` may be the variable `status`. */
 #define STATUS_OF(name, type, value)                                                               \
   type WINAPI name(void);                                                                          \
   type WINAPI name(void) {                                                                         \
-    refuse_call(#name);                                                                            \
+    DWORD status = refuse(COUNTED_##name, #name);                                                  \
+    (void)status;                                                                                  \
     return value;                                                                                  \
   }
 #define UNMODELLED(name, kind, why) UNMODELLED_##kind(name)
-#define UNMODELLED_STATUS(name)     STATUS_OF(name, DWORD, WIN32_CALL_NOT_IMPLEMENTED)
-#define UNMODELLED_UNKNOWN(name)    STATUS_OF(name, DWORD, WIN32_CALL_NOT_IMPLEMENTED)
+#define UNMODELLED_STATUS(name)     STATUS_OF(name, DWORD, status)
+#define UNMODELLED_UNKNOWN(name)    STATUS_OF(name, DWORD, status)
 #define UNMODELLED_HANDLE(name)     STATUS_OF(name, LPVOID, NULL)
 #define UNMODELLED_BOOLEAN(name)    STATUS_OF(name, BOOL, 0)
 #define UNMODELLED_STATE(name)      STATUS_OF(name, LONG, -1)
 #define UNMODELLED_NOTHING(name)                                                                   \
   void WINAPI name(void);                                                                          \
   void WINAPI name(void) {                                                                         \
-    refuse_call(#name);                                                                            \
+    (void)refuse(COUNTED_##name, #name);                                                           \
   }
 #include "sim/library/unmodelled_functions.def"
 #undef UNMODELLED

@@ -48,8 +48,19 @@ DWORD WINAPI WsfcsimRun(const char *line);
 #define WSFCSIM_ASSERTION_FAILED 668  /* ERROR_ASSERTION_FAILURE */
 #define WSFCSIM_REFUSED          4320 /* ERROR_REQUEST_REFUSED: a refusal without a Win32 status */
 
-/* Why this thread's last WsfcsimRun() did not return 0, or "".  The text is valid until the
- * thread's next WsfcsimRun(), and must not be freed. */
+/* Makes this process's next `count` calls of `name` fail with `status`, before they reach the
+ * cluster.  `name` is a function of ClusAPI, such as "OpenCluster", or a control code, such as
+ * "CLUSCTL_RESOURCE_VM_START_MIGRATION".  This replaces an earlier request for that name, so a
+ * count of 0 cancels it.  Returns 0, or ERROR_INVALID_PARAMETER for an unknown name or for
+ * failures with the status 0. */
+DWORD WINAPI WsfcsimFailCalls(const char *name, DWORD count, DWORD status);
+
+/* How often this process has called the function or sent the control code, failed calls included.
+ * Returns -1 for an unknown name. */
+LONGLONG WINAPI WsfcsimCallCount(const char *name);
+
+/* Why this thread's last WsfcsimRun(), WsfcsimFailCalls() or WsfcsimCallCount() failed, or "".  The
+ * text is valid until the thread's next call of one of them, and must not be freed. */
 const char *WINAPI WsfcsimReason(void);
 
 /* Runs a line of the scenario language on the cluster of this process.  A line that is no command

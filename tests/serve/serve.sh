@@ -94,7 +94,7 @@ if $replays; then
 fi
 
 # --- the library's own tests, through a server ---
-for program in wrong_calls documented_refusals property_tables database_values notify_event batch_notifications eight_threads attached_fork; do
+for program in wrong_calls documented_refusals property_tables database_values notify_event batch_notifications eight_threads failed_calls attached_fork; do
   expect 0 '' wsfcsim serve --journal calls -- "$program"
   if $replays; then expect 0 '' wsfcsim replay calls; fi
 done

@@ -29,7 +29,7 @@ add_executable(print_version serve/print_version.c)
 target_link_libraries(print_version PRIVATE wsfcsim-remote)
 only_for(program survivor attached_fork print_version)
 # The library's tests run through a server too.
-add_dependencies(survivor wrong_calls documented_refusals property_tables database_values notify_event batch_notifications eight_threads)
+add_dependencies(survivor wrong_calls documented_refusals property_tables database_values notify_event batch_notifications eight_threads failed_calls)
 
 add_test(NAME serve COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/serve.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/serve)
 add_test(NAME serve_bad_frames COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/with_python.sh ${PROJECT_BINARY_DIR}/serve_bad_frames

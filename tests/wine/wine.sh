@@ -38,6 +38,10 @@ for program in docs/examples/move_vm tests/library/wrong_calls tests/library/doc
     -L"$build" -lclusapi -lresutils -Wl,-rpath,"$build"
 done
 
+# mingw's import library has neither the simulator's own functions nor the newer ones of ClusAPI.
+x86_64-w64-mingw32-gcc -std=gnu11 -Wall -Wextra ${WSFCSIM_WERROR:+-Werror} -I"$windows/include" -I"$root" \
+  "$root/tests/library/failed_calls.c" -o failed_calls.exe "$windows/libclusapi.dll.a"
+
 # The SDK's declarations, for 64 bits and for 32.
 awk -f "$root/tests/library/sdk_declarations.awk" "$root"/sim/*/unmodelled_*.def "$root"/tests/vectors/sdk/*.csv >sdk_declarations.c
 for machine in x86_64 i686; do
@@ -94,7 +98,7 @@ for arguments in 'SQL01 NODE2' 'SQL09 NODE2' 'SQL01 NODE9'; do
   run move_vm.exe $arguments
   cmp -s here there || fail "move_vm $arguments: $(diff there here)"
 done
-for program in wrong_calls documented_refusals find_properties property_tables notify_event sdk_declarations; do
+for program in wrong_calls documented_refusals find_properties property_tables notify_event failed_calls sdk_declarations; do
   run $program.exe
   grep -q '^as documented' here || fail "$program: $(cat here)"
 done
