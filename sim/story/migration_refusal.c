@@ -76,40 +76,49 @@ static bool add_causes(struct text *reason, enum call call, uint32_t status) {
   return false;
 }
 
-/* Describes the input of the start code.  Returns the node that it names, or CLUSTER_NONE. */
-static uint32_t add_input(struct text *reason, const struct cluster *cluster, const uint8_t *input,
-                          size_t size) {
+/* Says how bytes that name no node are read, and which mistake is likely. */
+static void add_reading(struct text *reason, const uint8_t *input, size_t size) {
+  uint8_t terminated[2 * RESOURCE_NAME_UNITS_MAX + 2] = {0};
+  char name[NAME_BYTES_MAX];
+  if (size >= 2 && input[0] != 0 && input[1] > ' ' && input[1] <= '~') {
+    text_add(reason, "which look like 8-bit text.");
+    return;
+  }
+  bool has_terminator = object_name_from_utf16le(input, size, name, sizeof name);
+  memcpy(terminated, input, size < sizeof terminated ? size - size % 2 : sizeof terminated);
+  if (!has_terminator &&
+      !object_name_from_utf16le(terminated, sizeof terminated, name, sizeof name)) {
+    text_add(reason, "which are no valid UTF-16, or too long for a name.");
+    return;
+  }
+  text_add(reason, "which read as ");
+  quoted_json(reason, name);
+  if (!has_terminator)
+    text_add(reason, " without a terminator. The size counts bytes, with the terminator's two.");
+  else if (size >= 8 && input[2] == 0 && input[3] == 0 && input[4] != 0)
+    text_add(reason, ". They look like a wchar_t of 4 bytes; in C, write u\"\" instead of L\"\".");
+  else
+    text_add(reason, size % 2 != 0 ? ". The size must be even." : ".");
+}
+
+/* Returns the node that the input of the start code names.  If there is none, describes the input
+ * and returns CLUSTER_NONE. */
+static uint32_t read_destination(struct text *reason, const struct cluster *cluster,
+                                 const uint8_t *input, size_t size) {
   char name[NAME_BYTES_MAX];
   if (input == NULL || size == 0) {
     text_add(reason, input == NULL ? " The input is NULL." : " The size of the input is 0.");
     return CLUSTER_NONE;
   }
-  bool is_name = object_name_from_utf16le(input, size, name, sizeof name);
-  uint32_t node =
-      is_name && size % 2 == 0 ? cluster_find(cluster, OBJECT_NODE, name) : CLUSTER_NONE;
+  bool is_name = size % 2 == 0 && object_name_from_utf16le(input, size, name, sizeof name);
+  uint32_t node = is_name ? cluster_find(cluster, OBJECT_NODE, name) : CLUSTER_NONE;
   if (node != CLUSTER_NONE && cluster_node(cluster, node)->state != NODE_NONE)
     return node;
   text_format(reason, " The input has %zu byte%s,", size, size == 1 ? "" : "s");
   for (size_t i = 0; i < size && i < BYTES_SHOWN; i++)
     text_format(reason, " %02X", input[i]);
   text_add(reason, size > BYTES_SHOWN ? " ..., " : ", ");
-  if (size >= 2 && input[0] != 0 && input[1] > ' ' && input[1] <= '~') {
-    text_add(reason, "which look like 8-bit text.");
-    return CLUSTER_NONE;
-  }
-  uint8_t terminated[2 * NODE_NAME_UNITS_MAX + 2] = {0};
-  if (!is_name) {
-    memcpy(terminated, input, size < sizeof terminated ? size - size % 2 : sizeof terminated - 2);
-    (void)object_name_from_utf16le(terminated, sizeof terminated, name, sizeof name);
-  }
-  text_add(reason, "which read as ");
-  quoted_json(reason, name);
-  if (!is_name)
-    text_add(reason, " without a terminator. The size counts bytes, with the terminator's two.");
-  else if (size >= 8 && input[2] == 0 && input[3] == 0 && input[4] != 0)
-    text_add(reason, ". They look like a wchar_t of 4 bytes; in C, write u\"\" instead of L\"\".");
-  else
-    text_add(reason, size % 2 != 0 ? ". The size must be even." : ".");
+  add_reading(reason, input, size);
   return CLUSTER_NONE;
 }
 
@@ -147,7 +156,7 @@ void migration_refusal_of_control(struct text *reason, const struct world *world
                        "VM_START_MIGRATION means VM_CONFIG_UPDATE, which starts no migration. "
                        "Send it to the Virtual Machine resource.");
   } else if (add_causes(reason, starts ? START : CANCEL, status)) {
-    uint32_t destination = starts ? add_input(reason, cluster, input, size) : CLUSTER_NONE;
+    uint32_t destination = starts ? read_destination(reason, cluster, input, size) : CLUSTER_NONE;
     add_states(reason, cluster, called->group, destination);
   }
 }

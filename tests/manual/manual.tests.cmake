@@ -25,11 +25,16 @@ add_test(NAME manual_migration_statements COMMAND ${with_python} ${PROJECT_BINAR
   python3 ${PROJECT_SOURCE_DIR}/tools/call_page.py --check)
 add_test(NAME manual_migration_tables COMMAND ${with_python} ${PROJECT_BINARY_DIR}/manual_migration_tables
   python3 ${CMAKE_CURRENT_LIST_DIR}/migration_page.py $<TARGET_FILE:wsfcsim>)
+add_executable(migration_call ${CMAKE_CURRENT_LIST_DIR}/migration_call.c)
+target_link_libraries(migration_call PRIVATE libclusapi)
+only_for(program migration_call)
+add_test(NAME manual_migration_reasons COMMAND ${with_python} ${PROJECT_BINARY_DIR}/manual_migration_reasons
+  python3 -B ${CMAKE_CURRENT_LIST_DIR}/migration_reasons.py $<TARGET_FILE:migration_call>)
 foreach(language c csharp python)
   add_test(NAME manual_migration_${language} COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/migration_examples.sh ${language}
     ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/manual_migration_${language})
 endforeach()
-foreach(part picture statements tables c csharp python)
+foreach(part picture statements tables reasons c csharp python)
   set_tests_properties(manual_migration_${part} PROPERTIES LABELS "optimised" TIMEOUT 300 SKIP_RETURN_CODE 77)
 endforeach()
 
