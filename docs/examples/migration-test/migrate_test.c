@@ -98,6 +98,13 @@ Test(migrate, reports_a_staged_failure) {
   CLUSTER("check group SQL01 OwnerNode NODE1");
 }
 
+/* The cluster is healthy, but the call does not reach it. */
+Test(migrate, reports_a_lost_connection) {
+  WsfcsimFailCalls("CLUSCTL_RESOURCE_VM_START_MIGRATION", 1, RPC_S_SERVER_UNAVAILABLE);
+  MIGRATE("SQL01", "NODE2", RPC_S_SERVER_UNAVAILABLE);
+  cr_assert(WsfcsimCallCount("MoveClusterGroupEx") == 0, "migrate() fell back on a group move");
+}
+
 Test(migrate, reports_a_crash_of_the_source) {
   CLUSTER("fault host NODE1 crash when SQL01 enters copying memory");
   MIGRATE("SQL01", "NODE2", ERROR_OPERATION_ABORTED);
