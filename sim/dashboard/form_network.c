@@ -4,6 +4,9 @@
 #include "sim/dashboard/form.h"
 #include "sim/dashboard/object_status.h"
 #include "sim/requests/world_hardware.h"
+#include "sim/scenario/language/quantity.h"
+#include <stdio.h>
+#include <string.h>
 
 static bool comes_before(const struct cluster *cluster, uint32_t a, uint32_t b) {
   bool excluded = network_is_excluded(cluster, a);
@@ -64,7 +67,15 @@ void form_network_speed(struct form *form) {
   uint64_t present = world_network_bits_per_second(form->world, form->link.index) / 1000000;
   form_title(form, "Speed of %s", name);
   form_help(form, "This changes the simulated hardware. A real cluster has no such command.");
-  uint32_t speed = form_number(form, "speed", "Speed in Mbit/s", (uint32_t)present);
-  if (speed != present)
-    form_command(form, "fault network %s bandwidth=%uMbit", AS_NAME(name), (unsigned)speed);
+  char shown[32], speed[64];
+  (void)snprintf(shown, sizeof shown, "%llu", (unsigned long long)present);
+  const char *typed = form_text(form, "speed", "Speed in Mbit/s, or with a unit", shown);
+  size_t digits = strspn(typed, "0123456789.");
+  const char *unit = typed + digits + strspn(typed + digits, " ");
+  uint64_t bits = 0;
+  (void)snprintf(speed, sizeof speed, "%.*s%s", (int)digits, typed, *unit != '\0' ? unit : "Mbit");
+  if (!quantity_parse(speed, QUANTITY_BIT_RATE, &bits))
+    form_problem(form, "Enter a speed such as 1000, 100 Mbps or 10 Gbps.");
+  else if (bits != present * 1000000)
+    form_command(form, "fault network %s bandwidth=%s", AS_NAME(name), speed);
 }

@@ -157,6 +157,8 @@ Test(forms, configure_hosts_and_vms) {
            "Remove-VMSwitch -Name \"Test net\" -ComputerName A -Force"),
       STEP("role", "WEB", "Memory load", "rate=300", "guest WEB dirty-rate=300MiB/s"),
       STEP("role", "WEB", "Memory load", "rate=300", ""),
+      STEP("network", "LAN", "Speed", "speed=2.5 Gbps", "fault network LAN bandwidth=2.5Gbps"),
+      STEP("network", "LAN", "Speed", "speed=2500Mbps", ""),
       STEP("network", "LAN", "Speed", "speed=100", "fault network LAN bandwidth=100Mbit")};
   build_cluster();
   TAKE(steps);
@@ -228,6 +230,7 @@ Test(forms, say_what_is_wrong_with_a_value) {
   } rows[] = {
       {"cluster", "", "Validate cluster", "servers=", "servers", "at least one"},
       {"cluster", "", "Validate cluster", "servers=77\nservers=x", "servers", "at least one"},
+      {"network", "LAN", "Speed", "speed=1Gbps; fault none", "speed", "Enter a speed"},
       {"cluster", "", "Configure quorum", "witness=@File\nshare=  ", "share", "Enter a value"},
       {"cluster", "", "Configure quorum", "witness=@Cloud\naccount=a", "key", "Enter a value"},
       {"cluster", "", "SameSubnetDelay", "value=1; Stop-Cluster", "value", "whole number"},

@@ -8,8 +8,8 @@
 enum quantity {
   QUANTITY_COUNT,     /* 12, or 0x0C */
   QUANTITY_BYTES,     /* B KiB MiB GiB TiB */
-  QUANTITY_BYTE_RATE, /* the same with /s */
-  QUANTITY_BIT_RATE,  /* bit kbit Mbit Gbit, with or without /s; in bits a second */
+  QUANTITY_BYTE_RATE, /* the same with /s, or Mbps Gbps; in bytes a second */
+  QUANTITY_BIT_RATE,  /* bit kbit Mbit Gbit, with or without /s, or bps to Gbps; in bits a second */
   QUANTITY_DURATION,  /* us ms s min h; in microseconds, below a hundred years */
   QUANTITY_PERCENT,   /* 10%; as Q32.32 */
   QUANTITY_FACTOR,    /* 1.5; as Q32.32 */
