@@ -10,6 +10,7 @@
 #include "sim/scenario/commands/fault_check.h"
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/lab_commands.h"
+#include "sim/scenario/commands/mistaken_words.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/language/object_list.h"
 #include "sim/scenario/language/scenario_gaps.h"
@@ -471,8 +472,10 @@ static bool run_line(struct scenario *scenario, const char *line) {
   scenario->interrupted = false;
   scenario->interrupt_at = after + (scenario->world == NULL ? 0 : world_now(scenario->world));
   bool ok = run_pipeline(scenario, command);
-  if (scenario->error[0] != '\0' && scenario->error_column > 0)
+  if (scenario->error[0] != '\0' && scenario->error_column > 0) {
     scenario->error_column += (size_t)(command - line);
+    mistaken_word_suggest(scenario, line);
+  }
   if (!scenario->interrupted)
     return ok;
   scenario->stopped = false;
