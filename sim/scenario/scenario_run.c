@@ -7,6 +7,7 @@
 #include "sim/scenario/run_notes.h"
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/swallowed_commands.h"
+#include "sim/scenario/unrecorded_output.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -125,6 +126,12 @@ static bool is_as_expected(const struct scenario *scenario,
          (scenario->options->names != NULL && name_map_output_matches(command->expected, output));
 }
 
+/* Whether a command succeeded, and printed something although the file expects nothing. */
+static bool is_unrecorded(const struct scenario *scenario, const struct scenario_command *command) {
+  return command->expected[0] == '\0' && !scenario->failed && !scenario->refused &&
+         !is_as_expected(scenario, command);
+}
+
 /* One command with its bookkeeping; false when the run ends here. */
 static bool run_command(struct scenario *scenario, const char *path,
                         const struct scenario_file *file, size_t i, const struct real_run *real,
@@ -202,11 +209,14 @@ static bool run_commands(struct scenario *scenario, const char *path,
                          struct scenario_result *result) {
   struct run_notes notes = {.path = path, .lines = &result->notes};
   bool ok = true, lacks_witness = false;
+  size_t unrecorded = 0;
   for (; ok && i < file->count; i++) {
     scenario->refused = scenario->failed = false; /* also for a line that is left out */
     ok = run_command(scenario, path, file, i, real, result);
-    if (ok && result->outputs[i] != NULL)
+    if (ok && result->outputs[i] != NULL) {
       run_notes_after_command(&notes, scenario, &file->commands[i]);
+      unrecorded += is_unrecorded(scenario, &file->commands[i]);
+    }
     lacks_witness = lacks_witness || (scenario->world != NULL &&
                                       quorum_lacks_witness(world_cluster(scenario->world)));
     if (ok && real->changes && result->differences > 0 && i + 1 < file->count) {
@@ -217,6 +227,8 @@ static bool run_commands(struct scenario *scenario, const char *path,
     }
   }
   run_notes_end(&notes, ok ? scenario->world : NULL);
+  if (ok && unrecorded > 0 && unrecorded == result->differences)
+    text_format(&result->report, "%s: %s\n", path, UNRECORDED_OUTPUT_ADVICE);
   if (lacks_witness && (!ok || result->differences > 0))
     text_format(&result->report, "%s: %s\n", path, QUORUM_WITHOUT_WITNESS);
   return ok;
