@@ -63,7 +63,7 @@ expect 2 "did you mean '--allow-changes'" "$wsfcsim" run --allow "$live"
 expect 2 "did you mean 'Get-ClusterNode'" "$wsfcsim" help get-clusternodes
 expect 2 '--show takes no value' "$wsfcsim" run --show=no "$live"
 expect 2 "--seed: expected a whole number .*, not ''" "$wsfcsim" run --seed= "$live"
-expect 2 "unknown argument 'all'" "$wsfcsim" codes all
+expect 2 "unknown argument 'all'" "$wsfcsim" conformance all
 expect 0 'host NODE crash' "$wsfcsim" help fault
 expect 0 '^  LastMigration ' "$wsfcsim" help check vm
 expect 0 '^  Get-ClusterNode  ' "$wsfcsim" help commands

@@ -2,6 +2,8 @@
 #include "model/control/control_code_values.h"
 #include "model/control/control_codes.h"
 #include "sim/scenario/language/quantity.h"
+#include "sim/text/characters.h"
+#include "tools/command/code_search.h"
 #include "tools/command/common/options.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
@@ -59,6 +61,7 @@ static void print_names(uint32_t code) {
 
 static int explain(uint32_t code) {
   printf("0x%08X (%u)\n", code, code);
+  code_print_status(code);
   print_names(code);
   print_fields(code);
   return EXIT_AS_EXPECTED;
@@ -68,9 +71,14 @@ static int explain(uint32_t code) {
   "RESOURCE, RESOURCE_TYPE, GROUP, NODE, NETWORK, NETINTERFACE, CLUSTER, GROUPSET, AFFINITYRULE, " \
   "USER or a number up to 255"
 
+static const char *without_prefix(const char *text, const char *prefix) {
+  const char *rest = utf8_after_prefix(text, prefix, false);
+  return rest != NULL ? rest : text;
+}
+
 static bool read_object(const struct command_option *option, const char *text, void *field) {
   uint64_t number = 0;
-  if (control_object_by_name(text, field))
+  if (control_object_by_name(without_prefix(text, "CLUS_OBJECT_"), field))
     return true;
   bool valid = option_quantity(option, text, &number) && number <= UINT8_MAX;
   *(uint8_t *)field = (uint8_t)number;
@@ -86,14 +94,24 @@ static bool read_function(const struct command_option *option, const char *text,
 
 static bool read_access(const struct command_option *option, const char *text, void *field) {
   (void)option;
-  return control_access_by_name(text, field);
+  return control_access_by_name(without_prefix(text, "CLUS_ACCESS_"), field);
 }
 
+struct composition {
+  struct control_code_fields fields; /* first, for the offsets of field_option_table */
+  uint64_t operation;                /* bits 0 to 23, as Microsoft's pages give them */
+};
+
 static int make(const struct command_line *line) {
-  struct control_code_fields fields = {0};
-  int result = command_line_store(line, &fields);
+  struct composition given = {0};
+  int result = command_line_store(line, &given);
   if (result != EXIT_AS_EXPECTED)
     return result;
+  struct control_code_fields fields = given.fields;
+  if (given.operation != 0 && fields.function != 0)
+    return complain("code: expected --function or --operation, not both");
+  if (control_code_validate(&fields) == NULL)
+    fields = control_code_decode(control_code_encode(&fields) | (uint32_t)given.operation);
   const char *wrong = control_code_validate(&fields);
   return wrong != NULL ? complain("code: %s", wrong) : explain(control_code_encode(&fields));
 }
@@ -117,10 +135,13 @@ static int code_command(const struct command_line *line) {
   }
   if (named != NULL)
     return explain(named->value);
-  if (!quantity_parse(text, QUANTITY_COUNT, &number) || number > UINT32_MAX)
-    return complain("code: '%s' is neither a known name nor a 32-bit number such as 0x01600004",
-                    text);
-  return explain((uint32_t)number);
+  if (quantity_parse(text, QUANTITY_COUNT, &number) && number <= UINT32_MAX)
+    return explain((uint32_t)number);
+  if (code_print_status_named(text) || (text[0] != '\0' && code_print_matches(text) > 0))
+    return EXIT_AS_EXPECTED;
+  return complain("code: '%s' is neither a known name nor a part of one, nor a 32-bit number such "
+                  "as 0x01600004",
+                  text);
 }
 
 struct listing {
@@ -133,13 +154,18 @@ static int codes_command(const struct command_line *line) {
   int result = command_line_store(line, &listing);
   if (result != EXIT_AS_EXPECTED)
     return result;
+  if (line->operand_count > 1)
+    return complain("codes: '%s': expected at most one part of a name", line->operands[1]);
+  const char *text = line->operand_count > 0 ? line->operands[0] : "";
+  size_t matches = 0;
   if (listing.csv)
     puts("name,value,object,global,modify,user,type,function,access,min_server,status");
   for (size_t i = 0; i < control_code_count(); i++) {
     const struct control_code *code = control_code_at(i);
     struct control_code_fields f = control_code_decode(code->value);
-    if (listing.object != 0 && f.object != listing.object)
+    if ((listing.object != 0 && f.object != listing.object) || !code_name_contains(code, text))
       continue;
+    matches++;
     if (listing.csv)
       printf("%s,0x%08X,%s,%d,%d,%d,%s,%u,%s,%s,%s\n", code->name, code->value, code->object,
              f.global, f.modify, f.user, code->type, f.function, code->access, code->min_server,
@@ -147,12 +173,14 @@ static int codes_command(const struct command_line *line) {
     else
       printf("0x%08X  %s\n", code->value, code->name);
   }
-  return EXIT_AS_EXPECTED;
+  return matches > 0 || text[0] == '\0' ? EXIT_AS_EXPECTED
+                                        : complain("codes: no name contains '%s'", text);
 }
 
 static const struct command_option field_option_table[] = {
     {"--object", "OBJECT", read_object, OPTION_FIELD(struct control_code_fields, object, uint8_t),
-     .expected = OBJECT_NAMES, .help = "Bits 24-31: " OBJECT_NAMES "."},
+     .expected = OBJECT_NAMES,
+     .help = "Bits 24-31: " OBJECT_NAMES ". A name may begin with CLUS_OBJECT_."},
     {"--global", OPTION_FLAG(struct control_code_fields, global),
      .help = "Bit 23: the code is executed on every node."},
     {"--modify", OPTION_FLAG(struct control_code_fields, modify),
@@ -163,6 +191,9 @@ static const struct command_option field_option_table[] = {
      .help = "Bit 20: only the Cluster service sends the code."},
     {"--function", "N", read_function, OPTION_FIELD(struct control_code_fields, function, uint32_t),
      .help = "Bits 2-19: the function number."},
+    {"--operation", OPTION_QUANTITY("N", struct composition, operation), .most = 0xFFFFFF,
+     .expected = "a number up to 0xFFFFFF",
+     .help = "Bits 0-23, in place of --function: the operation code on Microsoft's pages."},
     {"--access", "any|read|write", read_access, offsetof(struct control_code_fields, access),
      .expected = "any, read or write", .help = "Bits 0-1: the access code."},
     {0}};
@@ -171,7 +202,8 @@ const struct subcommand code_subcommand = {
     .name = "code",
     .summary = "Explain a control code bit by bit",
     .usages = {"NUMBER | NAME", "--object OBJECT --function N [FIELDS]"},
-    .description = "Explains a control code, or composes one from its fields.",
+    .description = "Explains a control code, or composes one from its fields. For a part of a "
+                   "name, it lists the codes that contain it. It also recognises Win32 statuses.",
     .groups = {{"Fields", field_option_table, 0}},
     .examples = {{"code 0x01600004", "Explains the code that starts a live migration."},
                  {"code --object RESOURCE --function 1 --modify --user",
@@ -190,10 +222,11 @@ static const struct command_option listing_option_table[] = {
 const struct subcommand codes_subcommand = {
     .name = "codes",
     .summary = "List the control codes",
-    .usages = {"[OPTIONS]"},
-    .description = "Lists the control codes of ClusAPI with their numbers.",
+    .usages = {"[TEXT] [OPTIONS]"},
+    .description = "Lists the control codes of ClusAPI with their numbers. With TEXT, it lists "
+                   "those whose names contain it.",
     .groups = {{"Options", listing_option_table, 0}},
     .examples = {{"codes --object NODE", "Lists the codes for nodes."},
                  {"codes --csv >codes.csv", "Writes all codes with their fields."}},
-    .operands = OPERANDS_NONE,
+    .operands = OPERANDS_WORDS,
     .run = codes_command};
