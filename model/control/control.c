@@ -144,7 +144,10 @@ const char *control_reason(const struct control_code *code) {
   case CONTROL_INTERNAL:
     return "only the Cluster service sends it; applications get ERROR_INVALID_FUNCTION";
   case CONTROL_NOT_SUPPORTED:
-    return "documented as not supported";
+    if (strcmp(code->status, "unofficial listing only") == 0)
+      return "no page or header has it; only an unofficial list does";
+    return strcmp(code->status, "page: reserved") == 0 ? "documented as reserved"
+                                                       : "documented as not supported";
   case CONTROL_NOT_MODELLED:
     break;
   }

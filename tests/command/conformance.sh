@@ -10,10 +10,10 @@ cd "$work" || exit 1
 
 rows() { "$wsfcsim" conformance --csv | sqlite3 -cmd '.mode csv' :memory: '.import /dev/stdin code' "$1"; }
 
-expect 0 '^340 control codes have a number$' "$wsfcsim" conformance
-expect 0 '^  0 of them have no scenario$' "$wsfcsim" conformance
-expect 0 '^  0 have no fate$' "$wsfcsim" conformance
-expect 0 '^110 times the sources differ' "$wsfcsim" conformance
+expect 0 '^340 control codes have a number[.]$' "$wsfcsim" conformance
+expect 0 '^  0 modelled codes lack a scenario' "$wsfcsim" conformance
+expect 0 '^  0 codes lack a reason' "$wsfcsim" conformance
+expect 0 '^110 conflicts between the sources' "$wsfcsim" conformance
 expect 0 '^344$' rows 'SELECT count(*) FROM code'
 expect 0 '^0$' rows "SELECT count(*) FROM code WHERE fate = 'modelled' AND scenario = ''"
 expect 0 '^0$' rows "SELECT count(*) FROM code WHERE (fate = 'modelled') = (reason <> '')"

@@ -97,18 +97,21 @@ static void summary(struct text *out, const struct counts *counts, const char *b
     const char *what;
   } lines[] = {
       {counts->numbered, "control codes have a number"},
-      {counts->by_fate[CONTROL_MODELLED], "are modelled"},
-      {counts->without_scenario, "of them have no scenario"},
-      {counts->by_fate[CONTROL_INTERNAL], "are internal to the Cluster service: 1"},
-      {counts->by_fate[CONTROL_NOT_SUPPORTED], "are documented as not supported: 1"},
-      {counts->by_fate[CONTROL_NOT_MODELLED], "are not modelled: 120"},
-      {counts->without_fate, "have no fate"},
-      {counts->by_fate[NUMBERLESS], "names have no number"},
+      {counts->by_fate[CONTROL_MODELLED], "of them are modelled"},
+      {counts->without_scenario, "modelled codes lack a scenario that tests them"},
+      {counts->by_fate[CONTROL_INTERNAL],
+       "codes are internal to the Cluster service, and return ERROR_INVALID_FUNCTION (1)"},
+      {counts->by_fate[CONTROL_NOT_SUPPORTED],
+       "codes are unsupported, reserved or unofficial, and return ERROR_INVALID_FUNCTION (1)"},
+      {counts->by_fate[CONTROL_NOT_MODELLED],
+       "codes are not modelled, and return ERROR_CALL_NOT_IMPLEMENTED (120)"},
+      {counts->without_fate, "codes lack a reason why they are not modelled"},
+      {counts->by_fate[NUMBERLESS], "further names have no known number"},
       {(unsigned)(sizeof conflicts / sizeof conflicts[0]),
-       "times the sources differ (docs/generated/control-code-conflicts.md)"},
+       "conflicts between the sources are listed in docs/generated/control-code-conflicts.md"},
   };
   for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++)
-    text_format(out, "%s%3u %s%s\n", begin, lines[i].number, lines[i].what, end);
+    text_format(out, "%s%3u %s.%s\n", begin, lines[i].number, lines[i].what, end);
 }
 
 static void add_cell(struct text *out, enum form form, const char *cell, bool last) {
@@ -165,14 +168,16 @@ static const char *const heads[][2] = {
     [FORM_TEXT] = {"", ""},
     [FORM_CSV] = {"",
                   "name,number,object,known from,server,fate,answer,reason,scenario,conflicts\n"},
-    [FORM_HTML] = {"<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
-                   "<title>Control codes</title></head><body>\n<h1>Control codes</h1>\n<ul>\n",
-                   "</ul>\n<table>\n<tr><th>name</th><th>number</th><th>object</th>"
-                   "<th>known from</th><th>server</th><th>fate</th><th>answer</th><th>reason</th>"
-                   "<th>scenario</th><th>conflicts</th></tr>\n"},
-    [FORM_MARKDOWN] = {"# Control codes\n\nMade by `wsfcsim conformance --markdown`.\n\n",
-                       "\n| name | number | object | known from | server | fate | answer | reason |"
-                       " scenario | conflicts |\n|---|---|---|---|---|---|---|---|---|---|\n"},
+    [FORM_HTML] =
+        {"<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
+         "<title>Control codes</title></head><body>\n<h1>Control codes</h1>\n<ul>\n",
+         "</ul>\n<table>\n<tr><th>name</th><th>number</th><th>object</th>"
+         "<th>known from</th><th>server</th><th>support</th><th>returns</th><th>reason</th>"
+         "<th>scenario</th><th>conflicts</th></tr>\n"},
+    [FORM_MARKDOWN] =
+        {"# Control codes\n\nMade by `wsfcsim conformance --markdown`.\n\n",
+         "\n| name | number | object | known from | server | support | returns | reason |"
+         " scenario | conflicts |\n|---|---|---|---|---|---|---|---|---|---|\n"},
 };
 
 static void make(struct text *out, enum form form, struct counts *counts) {
