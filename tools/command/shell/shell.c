@@ -7,6 +7,7 @@
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/assumed_defaults.h"
 #include "sim/scenario/language/quoting.h"
+#include "sim/scenario/unrecorded_output.h"
 #include "sim/text/json_writer.h"
 #include "sim/text/used_files.h"
 #include "tools/command/common/saved_scenario.h"
@@ -313,6 +314,7 @@ static bool assume_defaults(struct shell *shell, const struct scenario_file *fil
 static bool run_commands(struct shell *shell, const struct scenario_file *file, const char *path,
                          size_t *differences) {
   bool assumed = assume_defaults(shell, file, path);
+  size_t unrecorded = 0;
   for (size_t i = 0; i < file->count; i++) {
     const struct scenario_command *command = &file->commands[i];
     if (shell->terminal)
@@ -335,12 +337,15 @@ static bool run_commands(struct shell *shell, const struct scenario_file *file, 
     bool differs =
         strcmp(answer.output, command->expected) != 0 && scenario_output_is_compared(command);
     *differences += differs;
+    unrecorded += differs && command->expected[0] == '\0' && !answer.failed && !answer.refused;
     shell->expected = differs ? command->expected : NULL;
     shell_print(shell, command->text, &answer);
     shell->expected = NULL;
     if (differs && !shell->json)
       print_format(stdout, "%s:%zu: the output differs\n", path, command->line);
   }
+  if (unrecorded > 0 && unrecorded == *differences && !shell->json)
+    print_format(stdout, "%s: %s\n", path, UNRECORDED_OUTPUT_ADVICE);
   return true;
 }
 

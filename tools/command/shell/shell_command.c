@@ -177,6 +177,9 @@ static void greet(const struct shell_options *options) {
   if (options->scenario.resume)
     print_format(stdout, "%s contains a cluster; the session continues it.\n",
                  options->scenario.database);
+  else if (!remote_is_named() && options->file == NULL && options->lab == NULL)
+    puts("There is no cluster yet. Type 'lab 1' for the first lab, or 'run FILE' for a scenario.\n"
+         "To build your own, use host, network, vm and New-Cluster; 'help host' shows how.");
 }
 
 static int run_session(struct shell *shell, const struct shell_options *options) {
