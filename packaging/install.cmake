@@ -21,6 +21,13 @@ add_custom_target(manual ALL DEPENDS ${PROJECT_BINARY_DIR}/completion.bash ${PRO
 install(FILES ${PROJECT_BINARY_DIR}/wsfcsim.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT wsfcsim)
 install(FILES README.md LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT wsfcsim)
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT wsfcsim)
+# The files in source folders that the manual links to.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS packaging/linked_files.txt)
+file(STRINGS ${PROJECT_SOURCE_DIR}/packaging/linked_files.txt linked_files)
+foreach(file IN LISTS linked_files)
+  cmake_path(GET file PARENT_PATH folder)
+  install(FILES ${file} DESTINATION ${CMAKE_INSTALL_DOCDIR}/${folder} COMPONENT wsfcsim)
+endforeach()
 install(FILES packaging/copyright ${PROJECT_BINARY_DIR}/changelog.gz DESTINATION ${CMAKE_INSTALL_DOCDIR}
   COMPONENT wsfcsim)
 install(DIRECTORY scenarios studies DESTINATION ${CMAKE_INSTALL_DATADIR}/wsfcsim COMPONENT wsfcsim)
@@ -37,6 +44,11 @@ foreach(target ${data_from_docs}/scenarios ${data_from_docs}/studies docs/fideli
   file(CREATE_LINK ${target} ${PROJECT_BINARY_DIR}/doc_links/${name} SYMBOLIC)
 endforeach()
 install(DIRECTORY ${PROJECT_BINARY_DIR}/doc_links/ DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT wsfcsim)
+# The READMEs of the scenarios and studies link to ../docs.
+file(RELATIVE_PATH docs_from_data ${CMAKE_INSTALL_FULL_DATADIR}/wsfcsim ${CMAKE_INSTALL_FULL_DOCDIR}/docs)
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/data_links)
+file(CREATE_LINK ${docs_from_data} ${PROJECT_BINARY_DIR}/data_links/docs SYMBOLIC)
+install(DIRECTORY ${PROJECT_BINARY_DIR}/data_links/ DESTINATION ${CMAKE_INSTALL_DATADIR}/wsfcsim COMPONENT wsfcsim)
 
 # --- libraries and headers, for programs that use the model or the simulated cluster ---
 # Writes NAME.pc twice: for the build folder itself, and for an installation, which may be moved.
@@ -127,7 +139,7 @@ wsfcsim_pkg_config(clusapi)
 # tools/environment builds this target, and points other projects at the build folder.
 export(EXPORT clusapi NAMESPACE clusapi:: FILE ${PROJECT_BINARY_DIR}/clusapi-config.cmake)
 add_custom_target(developer-libraries)
-add_dependencies(developer-libraries clusapi-libraries)
+add_dependencies(developer-libraries clusapi-libraries wsfcsim-resource-host)
 if(TARGET clusapi-win32)
   add_dependencies(developer-libraries clusapi-win32)
 endif()

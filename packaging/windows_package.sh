@@ -19,6 +19,7 @@ rm -rf "$built/package"
 mkdir -p "$folder/simulator" "$folder/web"
 cd "$root"
 cp -R README.md LICENSE docs scenarios studies clients/collector/Export-WsfcsimInventory.ps1 "$folder"
+xargs cp --parents -t "$folder" <packaging/linked_files.txt
 cp -R build/web/lab-page.html build/web/server-page.html build/web/planner.html build/web/sandboxes "$folder/web"
 cp "$built/wsfcsim.exe" "$built/libcsv.dll" "$built/libmicrohttpd-12.dll" "$folder"
 # Windows looks for a DLL beside the program first.  In a subfolder, the simulator's clusapi.dll is never

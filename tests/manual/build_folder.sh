@@ -10,6 +10,9 @@ cp "$root/tools/environment" "it's a clone/tools"
 printf '%s() { :; }\n' need use_cached_compiler build >"it's a clone/tools/build/prerequisites.sh"
 ln -s "$build" "it's a clone/build/release"
 eval "$("it's a clone/tools/environment")"
+# Its target also builds the program that `wsfcsim serve --resource-dll` starts.
+awk '$1 == "build" && $2 ~ /^(CMakeFiles\/)?developer-libraries:?$/ && / wsfcsim-resource-host( |$)/ { found = 1 } END { exit !found }' \
+  "$build/build.ninja" || { echo 'tools/environment does not build wsfcsim-resource-host'; exit 1; }
 
 # shellcheck disable=SC2046 # words
 cc "$root/docs/examples/move_vm.c" $(PKG_CONFIG_PATH=$build pkg-config --cflags --libs clusapi) -o move_vm

@@ -18,6 +18,7 @@ done
 for name in README.md LICENSE docs scenarios studies; do
   diff -r "$root/$name" "$prefix/share/doc/wsfcsim/$name"
 done
+sh "$root/tests/package/installed_links.sh" "$prefix"
 "$prefix/bin/wsfcsim" run "$prefix/share/wsfcsim/scenarios/start-here/live-migration.scn"
 "$prefix/bin/wsfcsim-ssh" -V
 "$prefix/bin/wsfcsim-pwsh" -Version 2>&1 | grep -qE 'WSFCSIM_SERVER is not set|needs Linux' || { echo 'wsfcsim-pwsh does not run'; exit 1; }

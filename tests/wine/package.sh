@@ -29,6 +29,7 @@ expect 0 '' ls Export-WsfcsimInventory.ps1 README.md LICENSE docs/planning/colle
   licenses/libcsv-source/libcsv.c licenses/libmicrohttpd-source/*.orig.tar.* \
   licenses/libcsv-source/windows_libraries.sh licenses/libmicrohttpd-source/windows_libraries.sh \
   licenses/libuv1.txt licenses/jansson.txt licenses/zlib.txt licenses/vega.txt
+expect 0 ' 0 dead' sh "$root/tests/package/installed_links.sh" .
 
 # The first scenario of the README.
 expect 0 'migrated in 12.288176 s' wsfcsim run scenarios/start-here/live-migration.scn --show --db lab.db
