@@ -345,7 +345,7 @@ const moveTimes = (arm) => [arm.longest_migration_hours, arm.longest_drain_hours
 // Puts the reasons for each arm's times into a row of their own below it.
 function explainNumbers() {
   const table = /** @type {HTMLTableElement} */ (element('table', byId('numbers')));
-  for (const [i, row] of [...table.rows].slice(1).entries()) {
+  for (const [i, row] of Array.from(table.rows).slice(1).entries()) {
     if (study.arms[i].migration_reasons.length === 0) continue;
     const below = table.insertRow(row.rowIndex + 1);
     row.className = 'explained';
