@@ -119,7 +119,7 @@ static const char *name_of_handle(const void *handle, uint32_t *object,
       (name == NULL ||
        target.uses != cluster_uses(clusapi_cluster(), kind_of_object[kind], target.object)))
     return "deleted object";
-  *object = kind == HANDLE_CLUSTER ? 0 : target.object;
+  *object = kind == HANDLE_CLUSTER || name == NULL ? 0 : target.object;
   return name != NULL ? name : word_of_kind(kind);
 }
 

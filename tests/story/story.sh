@@ -89,7 +89,7 @@ mistake full '> fault memory NODE2' '= ERROR_SUCCESS' 'Setting up' '> await' 'NO
 mistake back '"NODE2") = ERROR_SUCCESS' 'Finishing' '"NODE1") = ERROR_BUSY (170)' 'still migrating'
 mistake others '"a\x0A\x1B[2Jb") = NULL' 'As 8-bit text it is "SQL01"' 'OnlineClusterResource((group) SQL01)' \
   '= Unknown, ERROR_MORE_DATA' '4 bytes, no valid property list' 'BackupClusterDatabase(...)' 'not modelled' \
-  'CloseClusterGroup(SQL01) = TRUE' 'OfflineClusterGroup(closed or invalid handle)' '= WAIT_TIMEOUT'
+  'ClusterGetEnumCount(enumeration) = 2 ' 'CloseClusterGroup(SQL01) = TRUE' 'OfflineClusterGroup(closed or invalid handle)' '= WAIT_TIMEOUT'
 
 # With a real clock, a wait is tried many times.
 tell env WSFCSIM_EXPLAIN=1 WSFCSIM_CLOCK=real "$program" others

@@ -74,6 +74,7 @@ static void make_other_mistakes(void) {
   (void)GetClusterGroupState(group, owner, &units);
   (void)MoveClusterGroupEx(group, NULL, 0, (BYTE *)&live, sizeof live);
   (void)BackupClusterDatabase(cluster, u"C:\\");
+  (void)ClusterGetEnumCount(ClusterOpenEnum(cluster, CLUSTER_ENUM_NODE));
   (void)CloseClusterGroup(group);
   (void)OfflineClusterGroup(group);
   HCHANGE port =
