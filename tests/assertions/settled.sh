@@ -43,6 +43,8 @@ set --
 for name in a b c d e; do set -- "$@" "vm v$name on A memory=1GB off" "Start-VM v$name"; done
 expect 1 "1s: vm 'va' is booting; vm 'vb' is booting; vm 'vc' is booting; vm 'vd' is booting; and more$" \
   run "$@" 'await settled within 1s'
+expect 1 "not within 1h: node 'B' is joining; the cluster has no quorum$" \
+  run 'fault witness B lost' 'fault host A crash' 'await settled within 1h'
 expect 2 'expected await settled within DURATION' run 'await settled'
 
 # --- what it ignores ---

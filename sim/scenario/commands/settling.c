@@ -41,6 +41,7 @@ void settling_describe(const struct world *world, struct text *text) {
     text_format(text, "group '%s' is on its way", cluster_name(cluster, OBJECT_GROUP, busy));
   else
     text_add(text, "a drain or a move of a VM has not ended");
+  text_add(text, cluster->quorum_lost ? "; the cluster has no quorum" : "");
 }
 
 /* An assertion that expects the harm of a fault, such as State Down, is not misled by it. */
