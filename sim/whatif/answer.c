@@ -100,6 +100,12 @@ static bool print_difference(const struct study_result *result, size_t arm, stru
     text_format(text, " (%.1f to %.1f)%s", sign * unit * (less.value < 0 ? less.high : less.low),
                 sign * unit * (less.value < 0 ? less.low : less.high),
                 less.low <= 0 && less.high >= 0 ? ", which is not statistically significant" : "");
+  struct outcome lower = study_arm_total(result, less.value < 0 ? 0 : arm),
+                 higher = study_arm_total(result, less.value < 0 ? arm : 0);
+  if (result->study->question == STUDY_NO_QUESTION && less.value != 0 &&
+      lower.down_orderly < higher.down_orderly && move_has_more_setbacks(&lower, &higher))
+    text_format(text, ", but more moves of \"%s\" did not succeed",
+                result->study->arms[less.value < 0 ? 0 : arm].name);
   text_add(text, "\n");
   return true;
 }
@@ -189,6 +195,15 @@ void answer_machines(const struct study_result *result, size_t arm, bool lasting
   free(all);
 }
 
+void answer_stranded_machines(const struct study_result *result, size_t arm, struct text *text) {
+  struct text names = {0};
+  answer_machines(result, arm, true, &names);
+  if (names.used > 0) /* an outage that began at the very end is not listed */
+    text_format(text, ": %s", text_get(&names));
+  text->failed |= names.failed;
+  text_free(&names);
+}
+
 void answer_obstacles(const struct findings *findings, size_t arm, struct text *text) {
   const struct string_list *obstacles = &findings_account(findings, arm)->obstacles;
   for (const char *one = NULL; (one = string_list_next(obstacles, one)) != NULL;)
@@ -249,10 +264,10 @@ static void print_arm(const struct findings *findings, size_t arm, struct text *
                                         : "no VM outage");
   }
   if (outcome->unplaced > 0) {
-    text_format(text,
-                "%s%" PRIu64 " %s still down when the trial ends: ", ended.count > 0 ? ". " : "",
-                outcome->unplaced, outcome->unplaced == 1 ? "VM is" : "VMs are");
-    answer_machines(result, arm, true, text);
+    text_format(text, "%s%" PRIu64 " %s still down when the trial ends",
+                ended.count > 0 ? ". " : "", outcome->unplaced,
+                outcome->unplaced == 1 ? "VM is" : "VMs are");
+    answer_stranded_machines(result, arm, text);
     answer_obstacles(findings, arm, text);
   }
   if (caveats_first_trial(result, arm) == 0) {
@@ -317,8 +332,10 @@ static void print_caveats(const struct findings *findings, const char *before,
   string_list_free(&sentences);
 }
 
-/* The moves of all trials, and what one trial showed if it was run again. */
-static void print_stories(const struct findings *findings, struct text *text) {
+/* The moves of all trials, and what one trial showed if it was run again.  The measures do not show
+ * times or failed moves, so arms with moves also get the conclusion. */
+static bool print_stories(const struct findings *findings, struct text *text) {
+  bool has_moves = false;
   for (size_t arm = 0; arm < findings->study->arm_count; arm++) {
     const struct trial_account *account = findings_account(findings, arm);
     const char *label = study_arm_label(findings->study, arm);
@@ -328,11 +345,17 @@ static void print_stories(const struct findings *findings, struct text *text) {
       print_moves(&total, NULL, &moves);
     if (moves.used > 0)
       text_format(text, "%s, all trials together%s.\n", label, text_get(&moves));
+    has_moves = has_moves || moves.used > 0;
     text_free(&moves);
     if (account->warnings.items.used > 0 || account->moves.longest.used > 0)
       text_format(text, "%s, trial %zu:\n", label, account->trial);
     print_account(account, text);
   }
+  if (!has_moves || findings->study->arm_count == 1)
+    return true;
+  bool ok = conclusion_write(findings, text);
+  text_add(text, "\n");
+  return ok;
 }
 
 static bool print_single_trials(const struct findings *findings, struct text *text) {
@@ -389,7 +412,7 @@ bool answer_print(const struct findings *findings, struct text *text) {
   else
     ok = print_single_trials(findings, text);
   if (random && findings->study->question == STUDY_NO_QUESTION)
-    print_stories(findings, text);
+    ok = print_stories(findings, text) && ok;
   print_caveats(findings, "Note: ", caveats_assumptions, text);
   print_assumptions(findings, text);
   return ok && guess_answer_print(findings, text) && !text->failed;

@@ -14,6 +14,9 @@ bool answer_measure(const struct study_result *result, enum measure measure, siz
 void answer_machines(const struct study_result *result, size_t arm, bool lasting,
                      struct text *text);
 
+/* Appends ": " and the VMs that are still down, if any of them is listed. */
+void answer_stranded_machines(const struct study_result *result, size_t arm, struct text *text);
+
 /* Appends why VMs of the arm are still down, as " (quorum is lost)", if that is known. */
 void answer_obstacles(const struct findings *findings, size_t arm, struct text *text);
 

@@ -122,10 +122,8 @@ static void say_state_of_arm(struct ranking *ranking, size_t arm, struct text *t
   } else if (outcome->unplaced > 0) {
     text_format(text, "%s %s still down at the end", wording_count(outcome->unplaced, "VM").text,
                 outcome->unplaced == 1 ? "is" : "are");
-    if (outcome->unplaced <= STRANDED_NAMED) {
-      text_add(text, ": ");
-      answer_machines(&findings->asked, arm, true, text);
-    }
+    if (outcome->unplaced <= STRANDED_NAMED)
+      answer_stranded_machines(&findings->asked, arm, text);
     answer_obstacles(findings, arm, text);
   } else if (ranking->arms[arm].harm.downtime > 0) {
     text_format(text, "every VM runs again within %s", wording_duration(outcome->longest).text);
@@ -190,6 +188,24 @@ static void say_winners(struct ranking *ranking, size_t best, size_t other, size
   string_list_free(&equals);
 }
 
+static void say_stalemate(struct ranking *ranking, size_t best, size_t rival, struct text *text) {
+  const struct findings *findings = ranking->findings;
+  struct harm of_best = ranking->arms[best].harm, of_rival = ranking->arms[rival].harm;
+  bool is_single = !has_many_trials(findings);
+  text_add(text, is_single && strand_other_vms(findings, best, rival)
+                     ? "No arm is better for every VM."
+                     : "No arm is better, because the one with less downtime has more moves that "
+                       "did not succeed.");
+  if (is_single && of_best.vms_down + of_rival.vms_down == 0) {
+    text_format(text, " The total VM downtime is %s with \"%s\" and %s with \"%s\".",
+                wording_duration(of_best.downtime).text, study_arm_label(findings->study, best),
+                wording_duration(of_rival.downtime).text, study_arm_label(findings->study, rival));
+    return;
+  }
+  say_other_arm(ranking, best, text);
+  say_other_arm(ranking, rival, text);
+}
+
 static void say_comparison(struct ranking *ranking, size_t best, struct text *text) {
   const struct study *study = ranking->findings->study;
   bool is_single = !has_many_trials(ranking->findings);
@@ -212,13 +228,7 @@ static void say_comparison(struct ranking *ranking, size_t best, struct text *te
   if (other != SIZE_MAX) {
     say_winners(ranking, best, other, worst, text);
   } else if (rival != SIZE_MAX) {
-    text_add(
-        text,
-        is_single && strand_other_vms(ranking->findings, best, rival)
-            ? "No arm is better for every VM."
-            : "No arm is better, because downtime is avoided only by moves that did not succeed.");
-    say_other_arm(ranking, best, text);
-    say_other_arm(ranking, rival, text);
+    say_stalemate(ranking, best, rival, text);
   } else {
     if (compared == 1)
       text_add(text, "Result: ");
@@ -286,16 +296,27 @@ static void say_moves(const struct ranking *ranking, struct text *text) {
 
 /* An arm in which the fault never came would otherwise look like the best one. */
 static void say_caveat(const struct study_result *result, struct text *text) {
-  size_t arm = 0, arms = result->study->arm_count;
-  while (arm < arms && caveats_first_trial(result, arm) == result->trials)
-    arm++;
-  if (arm == arms)
-    return;
-  text_add(text, "Caution: ");
-  caveats_clause(result, arm, text);
-  if (arms > 1)
-    text_format(text, " in \"%s\"", study_arm_label(result->study, arm));
-  text_add(text, ". ");
+  struct text first = {0};
+  struct string_list arms = {0};
+  for (size_t arm = 0; arm < result->study->arm_count; arm++) {
+    struct text clause = {0};
+    if (caveats_first_trial(result, arm) == result->trials)
+      continue;
+    caveats_clause(result, arm, &clause);
+    text_add(&first, first.used == 0 ? text_get(&clause) : "");
+    if (strcmp(text_get(&first), text_get(&clause)) == 0)
+      verdict_add(&arms, "\"%s\"", study_arm_label(result->study, arm));
+    text_free(&clause);
+  }
+  if (first.used > 0) {
+    text_format(text, "Caution: %s%s", text_get(&first),
+                result->study->arm_count > 1 ? " in " : "");
+    if (result->study->arm_count > 1)
+      wording_names(text, &arms, BEST_ARMS_NAMED);
+    text_add(text, ". ");
+  }
+  text_free(&first);
+  string_list_free(&arms);
 }
 
 bool conclusion_write(const struct findings *findings, struct text *text) {

@@ -53,11 +53,14 @@ static void compare_outcomes(const struct study *study, const struct outcome *as
   effect->value.samples = effect->more.samples = 1;
   effect->value.value = (double)guessed->longest / HOUR;
   effect->more.value = effect->value.value - (double)asked->longest / HOUR;
-  effect->changes =
-      asked->unplaced != guessed->unplaced || asked->outages_above != guessed->outages_above ||
-      !is_near(asked->longest, guessed->longest) || !is_near(asked->lasted, guessed->lasted) ||
-      (study->question == STUDY_NO_QUESTION &&
-       !is_near(asked->longest_migration, guessed->longest_migration));
+  bool is_harmless = study->question == STUDY_NO_QUESTION && asked->longest <= HARMLESS_BLACKOUT &&
+                     guessed->longest <= HARMLESS_BLACKOUT;
+  effect->changes = asked->unplaced != guessed->unplaced ||
+                    asked->outages_above != guessed->outages_above ||
+                    (!is_harmless && !is_near(asked->longest, guessed->longest)) ||
+                    !is_near(asked->lasted, guessed->lasted) ||
+                    (study->question == STUDY_NO_QUESTION &&
+                     !is_near(asked->longest_migration, guessed->longest_migration));
 }
 
 bool guess_answer_find(const struct findings *findings, struct guess guess, size_t arm, bool *tried,

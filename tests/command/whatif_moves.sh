@@ -123,9 +123,20 @@ headline '^"failed" is better than "crashed"' # through a failure, which no move
 ask "$busy;arm failed;fault port HV2 blocked;arm live;trial;$live HV2;measure outages above=1min" --trials 10 --no-guesses
 headline 'No arm is better.* "failed" has 10 failed live migrations in all trials together\.$'
 says '^live, all trials together\..* Longest live migration: 22.0 min\.$'
+says '^Difference: .*, but more moves of "failed" did not succeed$'
+says '^Caution: .*No arm is better'
 cp -r results alone
 expect 0 '' "$wsfcsim" whatif s.scn --trials 10 --no-guesses --jobs 2 --out results
 expect 0 '' diff -r alone results
+
+ask "$busy;arm a;fault port HV2 blocked;arm b;fault port * blocked;arm live;trial;$live HV2" --no-guesses
+headline '^Caution: a line was refused in "a" and "b"\. No arm .* downtime is 219\.7 s with "live" and 0 ms with "a"\.'
+ask "arm live;trial;$live HV2;arm quick;trial;$quick HV2 -Wait 0" --no-guesses
+says '^quick: 1 VM is still down when the trial ends, but no time passed'
+headline 'still down at the end\. '
+# Twice the rate makes this blackout a fifth longer, but it stays far below 2 s.
+ask "guest SQL dirty-rate=5MiB/s;trial;$live HV2"
+never 'depends on'
 
 # --- what is not modelled, and what is refused ---
 ask "migration performance=smb;(Get-Cluster).SetSMBBandwidthLimit = 0;arm one;arm two;network SMB2 bandwidth=10Gbit;trial;$drain -Wait"
