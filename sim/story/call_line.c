@@ -2,6 +2,7 @@
 #include "model/control/control_codes.h"
 #include "model/properties/property_list.h"
 #include "model/reports/describe.h"
+#include "model/reports/notification.h"
 #include "model/resources/resource.h"
 #include "sim/clusapi/clusapi_session.h"
 #include "sim/story/migration_refusal.h"
@@ -183,6 +184,23 @@ static void add_input_buffer(struct call_line *call, const union remote_value *i
     text_format(&call->text, "%" PRIu32 " bytes", size);
 }
 
+/* A filter of version 1.  Its bits are named only if all have a name, so not CLUSTER_CHANGE_ALL. */
+static void add_filter(struct text *out, uint32_t filter) {
+  struct text names = {0};
+  uint32_t unnamed = filter;
+  for (enum notification_id id = 0; id < NOTIFICATION_COUNT; id++) {
+    if ((unnamed & notification_v1(id)) != 0)
+      text_format(&names, "%sCLUSTER_CHANGE_%s", names.used > 0 ? " | " : "",
+                  notification_v1_name(id));
+    unnamed &= ~notification_v1(id);
+  }
+  if (filter != 0 && unnamed == 0)
+    text_add(out, text_get(&names));
+  else
+    text_format(out, "dwFilter=0x%" PRIX32, filter);
+  text_free(&names);
+}
+
 /* Outputs and the sizes of buffers are left out.  So are time-outs, which a wait uses up. */
 static bool is_shown(const struct remote_function *function, size_t index) {
   const char *shape = &function->shapes[index];
@@ -226,6 +244,9 @@ static void add_arguments(struct call_line *call) {
     } else if (strncmp(name, "dwControlCode", strlen("dwControlCode")) == 0) {
       code = &value->number;
       add_control_code(call, *code);
+    } else if (shape == SHAPE_VALUE && (call->function.id == REMOTE_CreateClusterNotifyPort ||
+                                        call->function.id == REMOTE_RegisterClusterNotify)) {
+      add_filter(out, value->number);
     } else if (shape == SHAPE_VALUE) {
       int length = (int)strcspn(name, ",)");
       bool is_mask = value->number > UINT16_MAX ||
@@ -320,6 +341,10 @@ static void add_refusal(struct call_line *call) {
     (void)name_of_handle(values[1].pointer, &destination, buffer);
     migration_refusal_of_move(&call->reason, clusapi_session.world, call->object, destination,
                               call->status);
+  } else if (id == REMOTE_OnlineClusterGroup || id == REMOTE_OnlineClusterGroupEx) {
+    (void)name_of_handle(values[1].pointer, &destination, buffer);
+    migration_refusal_of_online(&call->reason, clusapi_session.world, call->object, destination,
+                                call->status);
   }
 }
 

@@ -7,7 +7,7 @@
 #include "sim/text/quoted.h"
 #include <string.h>
 
-enum call { START = 1, CANCEL = 2, MOVE = 4 };
+enum call { START = 1, CANCEL = 2, MOVE = 4, ONLINE = 8 };
 enum { BYTES_SHOWN = 12 };
 
 /* The model answers only with a status, so a row lists every cause of its status.  The rows for
@@ -63,6 +63,10 @@ static const struct {
      "The source has no free migration slot. CLUSAPI_GROUP_MOVE_QUEUE_ENABLED waits for one."},
     {MOVE, WIN32_CLUSTER_RESOURCE_VETOED_MOVE_NOT_ENOUGH_RESOURCES_ON_DESTINATION,
      "The destination has no free migration slot. CLUSAPI_GROUP_MOVE_QUEUE_ENABLED waits for one."},
+    {ONLINE, WIN32_NODE_CANT_HOST_RESOURCE,
+     "Enforced anti-affinity forbids the start, because another role on that node has one of this "
+     "role's AntiAffinityClassNames."},
+    {ONLINE, WIN32_CLUSTER_AFFINITY_CONFLICT, "An affinity rule forbids the start on that node."},
 };
 
 /* Returns false if the status is no refusal of this call. */
@@ -166,4 +170,10 @@ void migration_refusal_of_move(struct text *reason, const struct world *world, u
   const struct cluster *cluster = world_cluster(world);
   if (!cluster_is_deleted(cluster, OBJECT_GROUP, group) && add_causes(reason, MOVE, status))
     add_states(reason, cluster, group, destination);
+}
+
+void migration_refusal_of_online(struct text *reason, const struct world *world, uint32_t group,
+                                 uint32_t destination, uint32_t status) {
+  if (add_causes(reason, ONLINE, status))
+    add_states(reason, world_cluster(world), group, destination);
 }

@@ -15,4 +15,9 @@ void migration_refusal_of_control(struct text *reason, const struct world *world
 void migration_refusal_of_move(struct text *reason, const struct world *world, uint32_t group,
                                uint32_t destination, uint32_t status);
 
+/* For OnlineClusterGroup() and its Ex form, where the name of the status hides a rule of placement.
+ */
+void migration_refusal_of_online(struct text *reason, const struct world *world, uint32_t group,
+                                 uint32_t destination, uint32_t status);
+
 #endif

@@ -87,9 +87,11 @@ mistake role 'OpenClusterResource(LAB, "SQL01") = NULL, ERROR_RESOURCE_NOT_FOUND
 mistake configuration 'CLUSCTL_RESOURCE_VM_CONFIG_UPDATE, "NODE2") = ERROR_SUCCESS'
 mistake full '> fault memory NODE2' '= ERROR_SUCCESS' 'Setting up' '> await' 'NODE2 has 1 GiB free'
 mistake back '"NODE2") = ERROR_SUCCESS' 'Finishing' '"NODE1") = ERROR_BUSY (170)' 'still migrating'
+mistake apart 'OnlineClusterGroup(SQL01, NULL) = ERROR_NODE_CANT_HOST_RESOURCE' 'Why: Enforced anti-affinity'
 mistake others '"a\x0A\x1B[2Jb") = NULL' 'As 8-bit text it is "SQL01"' 'OnlineClusterResource((group) SQL01)' \
   '= Unknown, ERROR_MORE_DATA' '4 bytes, no valid property list' 'BackupClusterDatabase(...)' 'not modelled' \
-  'ClusterGetEnumCount(enumeration) = 2 ' 'CloseClusterGroup(SQL01) = TRUE' 'OfflineClusterGroup(closed or invalid handle)' '= WAIT_TIMEOUT'
+  'ClusterGetEnumCount(enumeration) = 2 ' 'CloseClusterGroup(SQL01) = TRUE' 'OfflineClusterGroup(closed or invalid handle)' \
+  'LAB, CLUSTER_CHANGE_NODE_STATE) = handle' '= WAIT_TIMEOUT'
 
 # With a real clock, a wait is tried many times.
 tell env WSFCSIM_EXPLAIN=1 WSFCSIM_CLOCK=real "$program" others

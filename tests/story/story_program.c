@@ -1,6 +1,7 @@
 /* Programs whose stories story.sh reads.  Usage: story_program NAME [ARGUMENT...] */
 #include <clusapi.h>
 #include <errno.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -82,6 +83,15 @@ static void make_other_mistakes(void) {
   (void)GetClusterNotify(port, &(DWORD_PTR){0}, &(DWORD){0}, owner, &units, 200);
 }
 
+static bool keep_apart(void) {
+  return WsfcsimRun("Stop-ClusterGroup SQL01") == 0 &&
+         WsfcsimRun("vm SQL02 on NODE1 memory=1GiB") == 0 &&
+         WsfcsimRun("Add-ClusterVirtualMachineRole SQL02") == 0 &&
+         WsfcsimRun("(Get-Cluster).ClusterEnforcedAntiAffinity = 1") == 0 &&
+         WsfcsimRun("(Get-ClusterGroup SQL01).AntiAffinityClassNames = 'SQL'") == 0 &&
+         WsfcsimRun("(Get-ClusterGroup SQL02).AntiAffinityClassNames = 'SQL'") == 0;
+}
+
 static void make_mistake(const char *name) {
   if (strcmp(name, "narrow") == 0)
     migrate(VM, "NODE2", sizeof "NODE2");
@@ -99,6 +109,8 @@ static void make_mistake(const char *name) {
     migrate(VM, u"NODE2", 12);
   else if (strcmp(name, "others") == 0)
     make_other_mistakes();
+  else if (strcmp(name, "apart") == 0 && keep_apart())
+    (void)OnlineClusterGroup(OpenClusterGroup(cluster, u"SQL01"), NULL);
   if (strcmp(name, "back") == 0) {
     migrate(VM, u"NODE2", 12);
     migrate(VM, u"NODE1", 12);
