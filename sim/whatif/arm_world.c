@@ -83,15 +83,20 @@ static bool run_study_line(struct scenario *scenario, const struct study *study,
   return ok;
 }
 
-/* A line in which a migration or drain has failed is not counted again as a refused move. */
+static uint64_t count_failed_moves(const struct outcome *outcome) {
+  return outcome->migrations_failed + outcome->drains_failed + outcome->moves_failed;
+}
+
+/* A line in which a move or drain has failed is not counted again as a refused move. */
 static bool run_trial_line(struct scenario *scenario, const struct study *study,
                            const struct lines_to_run *lines, const char *line) {
   struct outcome *outcome = &lines->watch->outcome;
   uint64_t refused = lines->problems->refused;
-  uint64_t failed = outcome->migrations_failed + outcome->drains_failed;
+  uint64_t failed = count_failed_moves(outcome);
+  scenario->silenced = false;
   bool ok = run_study_line(scenario, study, lines, line);
-  if (lines->problems->refused > refused &&
-      outcome->migrations_failed + outcome->drains_failed == failed &&
+  if ((lines->problems->refused > refused || scenario->silenced) &&
+      count_failed_moves(outcome) == failed &&
       study_has_word(study, (struct study_part){scenario->current, 1}, MOVE_WORDS))
     move_count_setback(outcome, lines->watch->moves, SETBACK_REFUSED_MOVE, line);
   return ok;

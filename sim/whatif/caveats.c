@@ -101,6 +101,23 @@ static void warn_of_arm(const struct findings *findings, size_t arm,
                 count - PROBLEMS_LISTED, account->trial);
 }
 
+/* `horizon` is for all arms, so the checks after it look as if they were too. */
+static void warn_of_last_checks(const struct study *study, struct string_list *sentences) {
+  size_t last = study->arm_count - 1, first = study->arms[last].final_checks;
+  struct study_part trial = study->arms[last].trial;
+  bool follows_horizon = false, has_check = false;
+  struct words words;
+  for (size_t i = first; i < trial.first + trial.count; i++) {
+    has_check |= follows_horizon && words_begin(study->file.commands[i].text, "check", &words);
+    follows_horizon |= words_begin(study->file.commands[i].text, "horizon", &words);
+  }
+  if (has_check && !study_has_word(study, study->arms[0].trial, "check"))
+    verdict_add(sentences,
+                "the checks after the line 'horizon' belong only to the last trial block, that of "
+                "\"%s\". To check the other arms, repeat those lines in their blocks.",
+                study_arm_label(study, last));
+}
+
 void caveats_warnings(const struct findings *findings, struct string_list *sentences) {
   bool is_unknown = false;
   for (size_t arm = 0;
@@ -108,6 +125,8 @@ void caveats_warnings(const struct findings *findings, struct string_list *sente
     warn_of_arm(findings, arm, sentences);
     is_unknown |= caveats_count(&findings->asked, arm, CAVEAT_FAULT_UNMET) == OUTCOME_UNKNOWN;
   }
+  if (findings->study->question == STUDY_NO_QUESTION)
+    warn_of_last_checks(findings->study, sentences);
   if (is_unknown)
     verdict_add(sentences,
                 "it is not known whether checks failed or faults did not happen, because version "

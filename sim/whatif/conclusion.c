@@ -81,9 +81,19 @@ static struct estimate excess_of_arm(struct ranking *ranking, size_t a, size_t b
   return more;
 }
 
+/* A difference of percentiles has no interval, so those of the two arms must lie apart. */
+static bool has_longer_outages(struct ranking *ranking, size_t a, size_t b) {
+  struct estimate of_a = {0}, of_b = {0};
+  ranking->failed |= !measure_arm(&ranking->findings->asked, a, MEASURE_LONGEST, &of_a) ||
+                     !measure_arm(&ranking->findings->asked, b, MEASURE_LONGEST, &of_b);
+  return of_a.sure && of_b.sure && of_a.low > of_b.high;
+}
+
 static bool has_worse_figures(struct ranking *ranking, size_t a, size_t b, bool significantly) {
   const struct findings *findings = ranking->findings;
   if (has_many_trials(findings)) {
+    if (significantly && findings->study->measures[0] == MEASURE_LONGEST)
+      return has_longer_outages(ranking, a, b);
     struct estimate more = excess_of_arm(ranking, a, b);
     return significantly ? more.sure && more.low > 0 : more.value > 0;
   }
@@ -91,12 +101,22 @@ static bool has_worse_figures(struct ranking *ranking, size_t a, size_t b, bool 
          !strand_other_vms(findings, a, b);
 }
 
+/* Equal counts are no equal harm if other VMs are concerned, or if a move's end is unknown. */
+static bool has_unlike_setbacks(const struct ranking *ranking, size_t arm, size_t other) {
+  const struct outcome *total = &ranking->arms[arm].total;
+  return total->migrations_unfinished > 0 ||
+         move_has_other_setbacks(&findings_account(ranking->findings, arm)->moves,
+                                 &findings_account(ranking->findings, other)->moves);
+}
+
 /* A move that does not succeed avoids a blackout or planned downtime, but that is no advantage. */
 static bool owes_lead_to_setbacks(const struct ranking *ranking, size_t leader, size_t other) {
   const struct standing *a = &ranking->arms[leader], *b = &ranking->arms[other];
-  if (!move_has_more_setbacks(&a->total, &b->total))
+  bool is_single = !has_many_trials(ranking->findings);
+  if (!move_has_more_setbacks(&a->total, &b->total) &&
+      !(is_single && has_unlike_setbacks(ranking, leader, other)))
     return false;
-  if (!has_many_trials(ranking->findings))
+  if (is_single)
     return !is_more_harm(b->of_failures, a->of_failures);
   return a->of_failures.downtime >= b->of_failures.downtime &&
          a->total.down_orderly < b->total.down_orderly;
@@ -194,8 +214,8 @@ static void say_stalemate(struct ranking *ranking, size_t best, size_t rival, st
   bool is_single = !has_many_trials(findings);
   text_add(text, is_single && strand_other_vms(findings, best, rival)
                      ? "No arm is better for every VM."
-                     : "No arm is better, because the one with less downtime has more moves that "
-                       "did not succeed.");
+                     : "No arm is better, because the one with less downtime has moves that did "
+                       "not succeed.");
   if (is_single && of_best.vms_down + of_rival.vms_down == 0) {
     text_format(text, " The total VM downtime is %s with \"%s\" and %s with \"%s\".",
                 wording_duration(of_best.downtime).text, study_arm_label(findings->study, best),

@@ -15,6 +15,7 @@ static const struct {
   const char *noun;
 } setbacks[SETBACKS] = {{offsetof(struct outcome, migrations_failed), "failed live migration"},
                         {offsetof(struct outcome, drains_failed), "failed drain"},
+                        {offsetof(struct outcome, moves_failed), "failed move"},
                         {offsetof(struct outcome, moves_refused), "refused move"},
                         {offsetof(struct outcome, migrations_unfinished), "unfinished migration"},
                         {offsetof(struct outcome, drains_unfinished), "unfinished drain"}};
@@ -84,6 +85,14 @@ bool move_has_more_setbacks(const struct outcome *a, const struct outcome *b) {
   for (enum move_setback i = 0; i < SETBACKS; i++)
     if (outcome_column(a, setbacks[i].column) > outcome_column(b, setbacks[i].column))
       return true;
+  return false;
+}
+
+bool move_has_other_setbacks(const struct move_account *a, const struct move_account *b) {
+  for (enum move_setback i = 0; i < SETBACKS; i++)
+    for (const char *name = NULL; (name = string_list_next(&a->names[i], name)) != NULL;)
+      if (!wording_list_has(&b->names[i], name))
+        return true;
   return false;
 }
 

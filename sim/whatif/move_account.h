@@ -16,6 +16,7 @@
 enum move_setback {
   SETBACK_FAILED_MIGRATION,
   SETBACK_FAILED_DRAIN,
+  SETBACK_FAILED_MOVE, /* one that is not live, or a failback that did not begin */
   SETBACK_REFUSED_MOVE,
   SETBACK_UNFINISHED_MIGRATION,
   SETBACK_UNFINISHED_DRAIN,
@@ -38,6 +39,9 @@ void move_count_migration(struct outcome *outcome, struct move_account *account,
 
 /* Whether `a` has more setbacks of some kind than `b`. */
 bool move_has_more_setbacks(const struct outcome *a, const struct outcome *b);
+
+/* Whether a VM, node or line has a setback in `a` that it does not have in `b`. */
+bool move_has_other_setbacks(const struct move_account *a, const struct move_account *b);
 
 /* If there are setbacks from `first` on, appends `before` and "1 failed drain (HV1) and 2 refused
  * moves", and returns true. */

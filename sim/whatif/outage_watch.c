@@ -2,6 +2,7 @@
 #include "model/groups/group.h"
 #include "model/hardware/vm_storage.h"
 #include "model/machines/guest_boot.h"
+#include "model/nodes/node_drain.h"
 #include "model/resources/shared_volume.h"
 #include "model/resources/storage.h"
 #include "model/storage/pool_repair.h"
@@ -56,6 +57,24 @@ static void end_outage(struct outage_watch *watch, uint32_t vm, uint64_t now, bo
                                                       .lasting = over});
 }
 
+static void count_setback(struct outage_watch *watch, enum move_setback setback,
+                          enum object_kind kind, uint32_t index) {
+  move_count_setback(&watch->outcome, watch->moves, setback,
+                     cluster_name(world_cluster(watch->world), kind, index));
+}
+
+/* A VM that was stopped for a move has arrived only if it runs again on the destination. */
+static void end_stopped_move(struct outage_watch *watch, uint32_t index, bool runs) {
+  const struct vm *vm = cluster_vm(world_cluster(watch->world), index);
+  uint32_t destination = watch->machines[index].destination;
+  bool is_starting = vm->state == VM_STARTING || vm->state == VM_ENABLED;
+  if (destination != CLUSTER_NONE && (vm->host != destination || !runs))
+    count_setback(watch,
+                  vm->host == destination && is_starting ? SETBACK_UNFINISHED_MIGRATION
+                                                         : SETBACK_FAILED_MOVE,
+                  OBJECT_VM, index);
+}
+
 /* Whether an administrator saved, shut down, turned off or paused the guest. */
 static bool is_planned(const struct event *event) {
   return event->kind == EVENT_GUEST_SAVE || event->kind == EVENT_GUEST_SHUT_DOWN ||
@@ -76,14 +95,16 @@ static void look_at_machine(struct outage_watch *watch, uint32_t vm, const struc
     return;
   }
   if (!down) {
+    end_stopped_move(watch, vm, true);
     end_outage(watch, vm, record->at, false);
     return;
   }
   uint32_t state = cluster_vm(cluster, vm)->state, group = cluster_vm(cluster, vm)->group;
   watch->outcome.saves += state == VM_SAVING;
-  machine->is_orderly =
-      state == VM_SAVING || state == VM_STOPPING ||
-      (group != CLUSTER_NONE && cluster_group(cluster, group)->moving_to != CLUSTER_NONE);
+  uint32_t moving_to =
+      group != CLUSTER_NONE ? cluster_group(cluster, group)->moving_to : CLUSTER_NONE;
+  machine->is_orderly = state == VM_SAVING || state == VM_STOPPING || moving_to != CLUSTER_NONE;
+  machine->destination = state != VM_ENABLED ? moving_to : CLUSTER_NONE;
   machine->down = true;
   machine->since = record->at;
   machine->cause = state == VM_ENABLED         ? OUTAGE_BLACKOUT
@@ -128,12 +149,6 @@ static void end_drain(struct outage_watch *watch, uint32_t node, uint64_t now) {
   watch->outcome.drained += now - since;
 }
 
-static void count_setback(struct outage_watch *watch, enum move_setback setback,
-                          enum object_kind kind, uint32_t index) {
-  move_count_setback(&watch->outcome, watch->moves, setback,
-                     cluster_name(world_cluster(watch->world), kind, index));
-}
-
 /* A drain that is broken off gets no final status.  Nor does that of a node which stops in order.
  */
 static void look_at_drain(struct outage_watch *watch, const struct change *change,
@@ -152,6 +167,19 @@ static void look_at_drain(struct outage_watch *watch, const struct change *chang
   else if (watch->drains[node] != NEVER && now - watch->drains[node] > watch->outcome.longest_drain)
     watch->outcome.longest_drain = now - watch->drains[node];
   end_drain(watch, node, now);
+}
+
+/* A role that is locked, or has no room, stays away without any event. */
+static void look_at_return(struct outage_watch *watch, const struct change *change,
+                           const struct event *event) {
+  const struct cluster *cluster = world_cluster(watch->world);
+  const struct group *group = cluster_group(cluster, change->subject);
+  bool is_asked_back = event->value == RESUME_FAILBACK_IMMEDIATELY ||
+                       (event->value == RESUME_FAILBACK_PER_POLICY && group->auto_failback);
+  if (event->kind == EVENT_SWEEP_RETURN && is_asked_back && change->after == CLUSTER_NONE &&
+      group->owner != event->subject && group->move_order == 0 &&
+      group->moving_to == CLUSTER_NONE && group_machine(cluster, change->subject) != CLUSTER_NONE)
+    count_setback(watch, SETBACK_FAILED_MOVE, OBJECT_GROUP, change->subject);
 }
 
 static void end_host_outage(struct outage_watch *watch, uint32_t node, uint64_t now, bool over) {
@@ -218,6 +246,9 @@ static void look_at_change(struct outage_watch *watch, const struct change *chan
   case PROPERTY_GROUP_WAITS_FOR_MEMORY:
     if (change->after != 0)
       look_at_group(watch, change->subject, false);
+    break;
+  case PROPERTY_GROUP_DRAINED_FROM:
+    look_at_return(watch, change, record->event);
     break;
   case PROPERTY_RESOURCE_STATE:
     watch->lost_volumes += pool_exists(world_cluster(watch->world)) &&
@@ -327,15 +358,17 @@ void outage_watch_end(struct outage_watch *watch) {
   watch->outcome.unplaced = watch->down;
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
     uint32_t group = cluster_vm(cluster, i)->group;
-    if (watch->machines[i].down) {
-      end_outage(watch, i, now, true);
-      watch->machines[i].unplaced = true;
-    }
     if (world_migration_outcome(watch->world, i) == MIGRATION_OUTCOME_RUNNING)
       move_count_migration(&watch->outcome, watch->moves, watch->world, i);
     else if (group != CLUSTER_NONE && (cluster_group(cluster, group)->move_order != 0 ||
                                        cluster_group(cluster, group)->moving_to != CLUSTER_NONE))
       count_setback(watch, SETBACK_UNFINISHED_MIGRATION, OBJECT_VM, i);
+    else if (watch->machines[i].down)
+      end_stopped_move(watch, i, false);
+    if (watch->machines[i].down) {
+      end_outage(watch, i, now, true);
+      watch->machines[i].unplaced = true;
+    }
   }
   for (uint32_t i = 0; i < cluster->limits.nodes; i++) {
     if (watch->drains[i] != NEVER)

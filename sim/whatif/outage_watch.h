@@ -11,6 +11,7 @@ typedef void outage_handler(void *context, const struct outage *outage);
 struct watched_machine {
   uint64_t since; /* start of the current outage */
   enum outage_cause cause;
+  uint32_t destination;        /* of the move for which it was stopped, or CLUSTER_NONE */
   bool counts, down, unplaced; /* unplaced: still down at the end of the trial */
   bool is_orderly;             /* the cluster has stopped it in order, for a move or a request */
   bool boot_counts;            /* see guest_counts_as_up() */

@@ -32,6 +32,7 @@ start='control "Virtual Machine SQL" CLUSCTL_RESOURCE_VM_START_MIGRATION'
 live='Move-ClusterVirtualMachineRole SQL -Node'
 quick='Move-ClusterVirtualMachineRole SQL -MigrationType Quick -Node'
 drain='Suspend-ClusterNode HV1 -Drain'
+back='Resume-ClusterNode HV1 -Failback Immediate'
 slow='fault network LAN bandwidth=1Gbit'
 busy="$slow;guest SQL dirty-rate=150MiB/s"
 web='vm WEB on HV1 memory=4GiB;Add-ClusterVirtualMachineRole WEB'
@@ -86,6 +87,7 @@ trial;fault host HV1 crash in 10s;$drain;horizon 1h|0 1 0 0 1 0 0
 trial;$drain;advance 5s;Resume-ClusterNode HV1;horizon 10min|1 0 0 0 1 0 0
 trial;$drain;horizon 10s|0 0 1 0 0 1 0
 trial;$quick HV2 -Wait 0;horizon 1s|0 0 1 0 0 0 0
+trial;$quick HV2 -Wait 0;horizon 5s|0 0 1 0 0 0 0
 trial;Stop-ClusterNode HV1|1 0 0 0 0 0 1
 trial;Stop-Cluster -Force;horizon 1h|0 0 0 0 0 0 .
 $web;Set-VMHost -ComputerName HV1 -MaximumVirtualMachineMigrations 1;trial;$drain;horizon 2s|0 0 2 0 0 1 0
@@ -114,6 +116,11 @@ $busy;horizon 25min|$live HV2|advance 20min;$live HV2 -Wait 0|1 unfinished migra
 $busy;horizon 20min|$live HV2 -Wait 0|$live HV9|1 refused move \($live HV9\)
 horizon 1h|$quick HV2|$quick HV9|1 refused move \($quick HV9\)
 horizon 5s|$quick HV2 -Wait 0|$quick HV9|1 refused move \($quick HV9\)
+horizon 5s|$quick HV2 -Wait 0|$live HV2 -Wait 0|1 unfinished migration \(SQL\)
+horizon 1h|$quick HV2|$quick HV9 -ErrorAction Ignore|1 refused move \($quick HV9 -ErrorAction Ignore\)
+$busy;horizon 1h|$live HV2 -Wait 0|fault memory HV2 taken=60GiB;$quick HV2 -Wait 0|1 failed move \(SQL\)
+$drain -Wait;$busy;horizon 1h|$back|fault resource "Virtual Machine SQL" lock;$back|1 failed move \(SQL\)
+$busy;$web;horizon 1h|fault migration WEB fails=0x80004005;$drain|fault migration SQL fails=0x80004005;$drain|1 failed live migration \(SQL\) and 1 failed drain \(HV1\)
 END
 
 ask "$busy;arm failed;fault port HV2 blocked;arm live;trial;$live HV2;arm quick;trial;$quick HV2" --no-guesses
@@ -137,6 +144,14 @@ headline 'still down at the end\. '
 # Twice the rate makes this blackout a fifth longer, but it stays far below 2 s.
 ask "guest SQL dirty-rate=5MiB/s;trial;$live HV2"
 never 'depends on'
+ask "trial;$quick HV2;$drain -Wait;Suspend-ClusterNode HV2 -Drain -Wait;Resume-ClusterNode HV2 -Failback Immediate;horizon 1h" --no-guesses
+columns 'moves_failed + moves_refused + migrations_unfinished' 0
+ask "$busy;arm live;trial;$live HV2;arm quick;trial;$quick HV2;measure longest" --trials 200 --no-guesses
+headline '^"quick" is better than "live"'
+ask 'arm crash;trial;fault host HV1 crash;arm calm;trial;advance 1s;horizon 1h;check downtime SQL below 1s' --no-guesses
+says '^Warning: the checks after .* only to the last trial block, that of "calm"'
+ask 'arm a;arm b;trial;advance 1s;horizon 1h;check downtime SQL below 1s' --no-guesses
+never 'Warning'
 
 # --- what is not modelled, and what is refused ---
 ask "migration performance=smb;(Get-Cluster).SetSMBBandwidthLimit = 0;arm one;arm two;network SMB2 bandwidth=10Gbit;trial;$drain -Wait"

@@ -115,8 +115,10 @@ report_outcome(struct cmdlet *cmdlet, uint32_t status, const char *id, const cha
     scenario_keep_together(scenario, true);
   if (status == WIN32_CALL_NOT_IMPLEMENTED)
     scenario_note_gap(scenario, "feature", "this use of %s", cmdlet->name);
-  if (is_silent(cmdlet))
+  if (is_silent(cmdlet)) {
+    scenario->silenced = true;
     return;
+  }
   scenario->refused = true;
   scenario_note_status(scenario, status);
   size_t begin = scenario->output.used;

@@ -92,6 +92,7 @@ struct scenario {
   uint32_t refusal; /* why there is no database for the world, as a Win32 status */
   bool stopped;     /* by Ctrl-C */
   bool refused;     /* the cluster did not do what the command asked for */
+  bool silenced;    /* -ErrorAction has hidden an error; whoever reads this clears it */
   bool failed;      /* what a `check` or `await` asserts does not hold */
   /* The first status of the line that is neither success nor ERROR_IO_PENDING, or 0.  A `control`
    * line can have one without being `refused`, because its purpose may be to print that status. */
