@@ -520,9 +520,8 @@ static bool take_back(struct cluster *cluster, const struct event *event, uint32
   if (event->value == RESUME_FAILBACK_PER_POLICY && failback_await_return(cluster, index, effects))
     return true;
   set_drained_from(cluster, index, CLUSTER_NONE, effects);
-  bool is_asked_back = event->value == RESUME_FAILBACK_IMMEDIATELY ||
-                       (event->value == RESUME_FAILBACK_PER_POLICY && group->auto_failback);
-  if (is_asked_back && !failback_lacks_memory(cluster, index, event->subject))
+  if (node_drain_asks_back(event->value, group) &&
+      !failback_lacks_memory(cluster, index, event->subject))
     group_move_away(cluster, index, event->subject, effects);
   return true;
 }

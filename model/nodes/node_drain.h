@@ -24,6 +24,12 @@ enum { STOP_AT_ANY_COST = 1 };
 /* CLUSTER_NODE_RESUME_FAILBACK_TYPE */
 enum { RESUME_DO_NOT_FAILBACK, RESUME_FAILBACK_IMMEDIATELY, RESUME_FAILBACK_PER_POLICY };
 
+/* Whether a resume of this type wants a drained group back. */
+static inline bool node_drain_asks_back(uint64_t resume_type, const struct group *group) {
+  return resume_type == RESUME_FAILBACK_IMMEDIATELY ||
+         (resume_type == RESUME_FAILBACK_PER_POLICY && group->auto_failback);
+}
+
 /* A group changed its owner: a drain has one group less to wait for. */
 void node_drain_group_left(struct cluster *cluster, uint32_t group, uint32_t owner_before,
                            struct effects *effects);

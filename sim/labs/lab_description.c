@@ -233,8 +233,7 @@ static uint64_t digest_of(const struct lab *lab) {
 bool lab_has_task(const struct scenario_file *file) {
   struct words words;
   for (size_t i = 0; i < file->count; i++)
-    if (strstr(file->commands[i].text, "task") != NULL && /* splitting costs much more */
-        words_begin(file->commands[i].text, "task", &words))
+    if (words_begin(file->commands[i].text, "task", &words))
       return true;
   return false;
 }

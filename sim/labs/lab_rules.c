@@ -86,7 +86,5 @@ bool lab_offers(const struct lab *lab, const char *line, bool skips_witness,
 bool lab_line_is_work(const char *line) {
   struct words words;
   line = scenario_line_command(line);
-  char first = line[strspn(line, " \t\r\n")];
-  return first != '\0' && first != '#' && !lab_line_is_text(line) &&
-         !words_begin(line, "check", &words);
+  return !words_are_absent(line) && !lab_line_is_text(line) && !words_begin(line, "check", &words);
 }

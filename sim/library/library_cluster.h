@@ -34,7 +34,7 @@ const struct clusapi_table *library_table(void);
 
 /* Tells the story, if there is one, of a call that fails before it reaches the cluster, such as a
  * staged failure.  Call it without the lock.  `code` is the control code, or 0.  `why` ends the
- * line, as in "the test has staged this failure". */
+ * line, as in "the function is not modelled". */
 void library_tell_stopped_call(const char *function, uint32_t code, uint32_t status,
                                const char *why);
 

@@ -23,8 +23,8 @@ void library_story_end_wait(void) {
 
 static void call_and_tell(enum remote_function_id id) {
   last_call.function = remote_function(id);
-  enum remote_result kind = last_call.function.result;
-  bool is_told = kind != RESULT_WAIT && kind != RESULT_BLOCK && remote_clusapi_modules_flag() == 0;
+  bool is_told =
+      !remote_result_waits(last_call.function.result) && remote_clusapi_modules_flag() == 0;
   struct live_story *story = is_told ? program_story : NULL;
   live_story_before_call(story, &last_call.function, last_call.values);
   last_call.result = last_call.function.invoke(simulated_clusapi_table(), last_call.values);

@@ -59,6 +59,10 @@ enum remote_result {
   RESULT_STATE
 };
 
+static inline bool remote_result_waits(enum remote_result result) {
+  return result == RESULT_WAIT || result == RESULT_BLOCK;
+}
+
 enum { REMOTE_ARGUMENTS_MAX = 14, REMOTE_TEXT_UNITS_MAX = 32768, REMOTE_BUFFER_MAX = 16 << 20 };
 
 /* An argument or a result.  Smaller types are copied to its first bytes. */

@@ -28,13 +28,6 @@ static void remember_fault_line(struct run_notes *notes, const struct scenario_c
   grown[notes->fault_count++] = (struct fault_line){command, last_number};
 }
 
-/* Splitting every line again would add a tenth to the cost of a large set-up. */
-static bool split_assertion(const char *line, struct words *words) {
-  char first = line[strspn(line, " \t")];
-  return (first == 'a' && words_begin(line, "await", words)) ||
-         (first == 'c' && words_begin(line, "check", words));
-}
-
 /* An `await` that took time has seen something happen, and a lab may be about just that moment.
  * Several assertions in a row get the same note only once. */
 static void note_early_pass(struct run_notes *notes, const struct scenario *scenario,
@@ -43,7 +36,8 @@ static void note_early_pass(struct run_notes *notes, const struct scenario *scen
   struct text note = {.bytes = NULL};
   bool took_time = world_now(scenario->world) != notes->time;
   notes->time = world_now(scenario->world);
-  if (took_time || scenario->failed || !split_assertion(command->text, &words))
+  if (took_time || scenario->failed ||
+      !(words_begin(command->text, "await", &words) || words_begin(command->text, "check", &words)))
     return;
   settling_note_early_pass(scenario->world, &words, &note);
   if (note.used > 0 && strcmp(text_get(&note), text_get(&notes->last_early_pass)) != 0 &&

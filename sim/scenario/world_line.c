@@ -31,16 +31,11 @@ static void run(struct scenario *scenario, const char *line, struct world_line *
   scenario->output = (struct text){.bytes = NULL};
 }
 
-static bool says_nothing(const char *line) {
-  const char *word = line + strspn(line, " \t\r\n");
-  return *word == '\0' || *word == '#';
-}
-
 void world_line_run_hosted(struct world *world, const char *line, const struct scenario_host *host,
                            const struct scenario_course *course, struct world_line *answer) {
   const struct scenario_options options = {.host = host};
   assert(world != NULL && line != NULL);
-  *answer = (struct world_line){.ok = says_nothing(line)};
+  *answer = (struct world_line){.ok = words_are_absent(line)};
   if (answer->ok)
     return;
   struct scenario *scenario = scenario_new(&options);

@@ -34,8 +34,7 @@ static bool peeks(const struct server_call *call) {
 }
 
 static bool can_wait(const struct server_call *call) {
-  enum remote_result kind = call->arguments.function.result;
-  return kind == RESULT_WAIT || kind == RESULT_BLOCK || peeks(call);
+  return remote_result_waits(call->arguments.function.result) || peeks(call);
 }
 
 static bool has_notification(HCHANGE handle) {

@@ -84,7 +84,7 @@ static bool is_failure(uint32_t status) {
 
 static bool admit_call(struct live_story *live) {
   const struct call_line *call = &live->call;
-  bool waits = call->function.result == RESULT_WAIT || call->function.result == RESULT_BLOCK;
+  bool waits = remote_result_waits(call->function.result);
   if (is_failure(call->status) || call->asks_for_change)
     return admit_request(live, &live->failures, text_get(&call->text));
   return (waits || !live->is_brief) && admit_request(live, &live->reads, text_get(&call->text));
@@ -166,14 +166,13 @@ static bool admit_failed_line(struct live_story *live, const char *line,
 
 void live_story_after_line(struct live_story *live, const char *line, bool is_told,
                            const struct world_line *answer) {
-  const char *first = line + strspn(line, " \t\r\n");
   const struct line_outcome outcome = {.output =
                                            answer->ok ? text_get(&answer->output) : answer->error,
                                        .is_invalid = !answer->ok,
                                        .refused = answer->refused,
                                        .failed = answer->failed};
   struct words words;
-  if (!is_telling(live) || *first == '\0' || *first == '#')
+  if (!is_telling(live) || words_are_absent(line))
     return;
   narrator_catch_up(live->narrator);
   bool has_failed = outcome.is_invalid || outcome.refused || outcome.failed;

@@ -174,10 +174,8 @@ static void look_at_return(struct outage_watch *watch, const struct change *chan
                            const struct event *event) {
   const struct cluster *cluster = world_cluster(watch->world);
   const struct group *group = cluster_group(cluster, change->subject);
-  bool is_asked_back = event->value == RESUME_FAILBACK_IMMEDIATELY ||
-                       (event->value == RESUME_FAILBACK_PER_POLICY && group->auto_failback);
-  if (event->kind == EVENT_SWEEP_RETURN && is_asked_back && change->after == CLUSTER_NONE &&
-      group->owner != event->subject && group->move_order == 0 &&
+  if (event->kind == EVENT_SWEEP_RETURN && node_drain_asks_back(event->value, group) &&
+      change->after == CLUSTER_NONE && group->owner != event->subject && group->move_order == 0 &&
       group->moving_to == CLUSTER_NONE && group_machine(cluster, change->subject) != CLUSTER_NONE)
     count_setback(watch, SETBACK_FAILED_MOVE, OBJECT_GROUP, change->subject);
 }

@@ -49,8 +49,7 @@ static bool writes_logs(const char *line) {
 
 static bool only_looks(const char *line) {
   struct words words;
-  const char *first = line + strspn(line, " \t\r\n");
-  return *first == '\0' || *first == '#' || words_begin(line, "check", &words);
+  return words_are_absent(line) || words_begin(line, "check", &words);
 }
 
 void course_note_line(struct world *world, const char *line) {
@@ -152,11 +151,9 @@ static bool repeat_history(struct scenario *scenario, struct play *play, uint64_
 bool course_has_task(const struct scenario *scenario) {
   const struct scenario_course *course = &scenario->course;
   struct words words;
-  for (size_t i = 0; i < course->count; i++) {
-    const char *line = course->line(course->from, i);
-    if (strstr(line, "task") != NULL && words_begin(line, "task", &words))
+  for (size_t i = 0; i < course->count; i++)
+    if (words_begin(course->line(course->from, i), "task", &words))
       return true;
-  }
   return false;
 }
 

@@ -2,8 +2,8 @@
 #include "model/updating/updating_run.h"
 #include "sim/requests/pending_work.h"
 #include "sim/requests/world_steps.h"
-#include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/reading/property_reading.h"
+#include "sim/text/characters.h"
 
 enum { NAMED_MAX = 4 };
 
@@ -49,8 +49,7 @@ static bool expects_no_harm(const struct words *assertion) {
   static const char words[] = "Online Up Running Enabled OK OwnerNode ComputerName not never "
                               "downtime quiet";
   for (size_t i = 1; i < assertion->count; i++)
-    if (object_text_is_utf8(assertion->word[i].text) &&
-        name_pattern_matches_any(words, assertion->word[i].text))
+    if (utf8_is_listed(assertion->word[i].text, words))
       return true;
   return false;
 }

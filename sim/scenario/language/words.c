@@ -303,8 +303,18 @@ bool words_is(const struct words *words, size_t at, const char *text) {
   return at < words->count && strcmp(words->word[at].text, text) == 0;
 }
 
+bool words_are_absent(const char *line) {
+  char first = line[strspn(line, " \t\r\n")];
+  return first == '\0' || first == '#';
+}
+
 bool words_begin(const char *line, const char *first, struct words *words) {
   size_t column = 0;
+  char initial = line[strspn(line, " \t")];
+  words->count = 0;
+  /* Splitting costs much more than this test, and most lines begin with another word. */
+  if (initial >= 'A' && initial <= 'z' && initial != '`' && initial != first[0])
+    return false;
   return words_split(line, words, &column) == NULL && words->count > 0 &&
          strcmp(words->word[0].text, first) == 0;
 }

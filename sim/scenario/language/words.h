@@ -42,8 +42,11 @@ const char *words_take_listed(const char *list, char *out, struct word *word);
 /* Whether there is a word at this place, from 0, and it is this one. */
 bool words_is(const struct words *words, size_t at, const char *text);
 
-/* Whether a line's first word is this one; its words, where it can be split. */
+/* Whether a line's first word is this one.  If so, `words` has the line's words. */
 bool words_begin(const char *line, const char *first, struct words *words);
+
+/* Whether a line is empty or a comment. */
+bool words_are_absent(const char *line);
 
 /* The size in bytes of the quotation mark at `p`, if it is `mark` (' or ") or a curly form of it;
  * otherwise 0. */

@@ -6,6 +6,7 @@
 #include "sim/scenario/real_cluster/name_map.h"
 #include "sim/scenario/real_cluster/real_run.h"
 #include "sim/scenario/scenario.h"
+#include "sim/text/environment.h"
 #include "sim/text/growing_array.h"
 #include "sim/text/terminal_safety.h"
 #include "sim/text/used_files.h"
@@ -312,7 +313,8 @@ static struct scenario_result play(struct run *run, const char *path,
     run->options.on_command = timeline_command;
     run->options.on_output = timeline_output;
   }
-  if (run->options.elsewhere == NULL && gap_policy_of(getenv(GAP_STRICT_VARIABLE), NULL).strict)
+  if (run->options.elsewhere == NULL &&
+      gap_policy_of(environment_value(GAP_STRICT_VARIABLE), NULL).strict)
     run->options.execute = execute_with_note; /* --explain and --connect have their own */
   return (run->explain   ? explained_run
           : run->connect ? connected_run
