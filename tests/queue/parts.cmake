@@ -90,6 +90,7 @@ endforeach()
 set(verdicts sh tests/rehearsal/verdicts.sh ${quick} ${root} ${powershell})
 part(rehearsal/slow full ${for_pester} RUN ${verdicts} ==.gives slow_scripts.txt)
 part(rehearsal/slow-scripts release COST 100 ${for_pester} RUN ${verdicts} . slow_scripts.txt)
+part(rehearsal/update-nodes release COST 60 ${for_pester} RUN sh tests/rehearsal/update_nodes.sh ${quick} ${root} ${powershell})
 part(rehearsal/real-minute full COST 100 PACKAGES test NEEDS build/release
   RUN sh tests/rehearsal/movers.sh ${quick}/wsfcsim ${quick}/tests/mover ${root} ${root}/build/real-minute real-minute)
 part(rehearsal/own-time full COST 30 NEEDS build/release RUN sh tests/rehearsal/own_time.sh ${quick} ${root} ${powershell} short)
