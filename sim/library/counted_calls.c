@@ -2,6 +2,7 @@
 #include "model/control/control_codes.h"
 #include "model/state/status.h"
 #include "sim/library/asserted_lines.h"
+#include "sim/library/library_cluster.h"
 #include "sim/library/wsfcsim.h"
 #include "sim/text/suggestion.h"
 #include "sim/text/text.h"
@@ -76,14 +77,23 @@ static struct call_tally *tally_by_name(const char *name) {
   return NULL;
 }
 
+/* A test that ignores the result would otherwise pass without the failure that it is about. */
+static DWORD refuse_to_stage(void) {
+  struct text warning = {.bytes = NULL};
+  text_format(&warning, "WsfcsimFailCalls() has staged nothing: %s", WsfcsimReason());
+  library_tell(text_get(&warning));
+  text_free(&warning);
+  return WIN32_INVALID_PARAMETER;
+}
+
 DWORD WINAPI WsfcsimFailCalls(const char *name, DWORD count, DWORD status) {
   asserted_lines_set_reason("");
   struct call_tally *tally = tally_by_name(name != NULL ? name : "");
   if (tally == NULL)
-    return WIN32_INVALID_PARAMETER;
+    return refuse_to_stage();
   if (count > 0 && status == WIN32_SUCCESS) {
     asserted_lines_set_reason("a call cannot fail with the status 0");
-    return WIN32_INVALID_PARAMETER;
+    return refuse_to_stage();
   }
   atomic_store(&tally->staged, count * CALL_TALLY_ONE_FAILURE + status);
   return WIN32_SUCCESS;

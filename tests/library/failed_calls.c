@@ -168,8 +168,8 @@ int main(void) {
   a_failed_call_does_not_reach_the_cluster();
   lines_neither_count_nor_fail();
   requests_for_one_call();
+  wrong_requests(); /* before WsfcsimGaps(), after which the library prints no warning */
   a_staged_failure_is_no_gap();
-  wrong_requests();
 #ifndef _WIN32
   threads_share_the_failures();
 #endif

@@ -98,6 +98,7 @@ for program in wrong_calls documented_refusals property_tables database_values n
   expect 0 '' wsfcsim serve --journal calls -- "$program"
   if $replays; then expect 0 '' wsfcsim replay calls; fi
 done
+expect 0 "WsfcsimFailCalls.. has staged nothing: 'Open\*' is neither" failed_calls
 
 # --- scenarios give the same results ---
 for scenario in start-here/live-migration cmdlets/get-cluster-log; do

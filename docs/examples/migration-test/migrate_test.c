@@ -100,7 +100,8 @@ Test(migrate, reports_a_staged_failure) {
 
 /* The cluster is healthy, but the call does not reach it. */
 Test(migrate, reports_a_lost_connection) {
-  WsfcsimFailCalls("CLUSCTL_RESOURCE_VM_START_MIGRATION", 1, RPC_S_SERVER_UNAVAILABLE);
+  const char *code = "CLUSCTL_RESOURCE_VM_START_MIGRATION";
+  cr_assert(WsfcsimFailCalls(code, 1, RPC_S_SERVER_UNAVAILABLE) == 0, "%s", WsfcsimReason());
   MIGRATE("SQL01", "NODE2", RPC_S_SERVER_UNAVAILABLE);
   cr_assert(WsfcsimCallCount("MoveClusterGroupEx") == 0, "migrate() fell back on a group move");
 }
