@@ -161,7 +161,9 @@ fault partition A,B|expected NODE,... NODE,...
 fault partition A B|'C' is on neither side
 fault partition A,B B,C|'B' is named twice
 fault partition A,D B,C|no host 'D'
-fault partition A,B C maybe|expected in DURATION
+fault partition A,B C maybe|expected cut or mended
+fault link A B return|expected cut or mended
+fault link A B cut maybe|expected in DURATION
 fault link A|expected NODE NODE
 fault link A A|a link needs two different hosts
 ROWS

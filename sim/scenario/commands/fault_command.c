@@ -128,6 +128,12 @@ static bool take_drive(struct scenario *scenario, const struct words *words, str
                       words->word[3].text, (unsigned)pool_drives_of_host(cluster, event->subject));
 }
 
+/* Whether the line ends at this word, or goes on with what can follow a fault. */
+static bool follows_fault(const struct words *words, size_t at) {
+  return at == words->count || words_is(words, at, "on") || words_is(words, at, "in") ||
+         words_is(words, at, "when") || strchr(words->word[at].text, '=') != NULL;
+}
+
 /* "KIND NAME WORD"; `at` is advanced past it. */
 static bool take_fault(struct scenario *scenario, const struct words *words, size_t *at,
                        struct event *event) {
@@ -146,7 +152,7 @@ static bool take_fault(struct scenario *scenario, const struct words *words, siz
   *at = word + 1;
   if (i < FAULT_ROWS)
     row = &faults[i];
-  else if (strcmp(row->word, "cut") == 0) /* "cut" is optional */
+  else if (strcmp(row->word, "cut") == 0 && follows_fault(words, word)) /* "cut" is optional */
     *at = word;
   else
     return expected_one_of(scenario, words, word, row->kind);
