@@ -121,7 +121,8 @@ static DWORD read_role_is_moving(const struct vm *vm, bool *is_moving) {
   CLUSTER_GROUP_STATE state = GetClusterGroupState(vm->role, NULL, NULL);
   bool is_queued = (bits & CLUSGRP_STATUS_WAITING_IN_QUEUE_FOR_MOVE) != 0;
   /* If its node is lost, the role is also Pending while it fails over, perhaps to the destination.
-   * But the VM has then left Online, which a live migration does only in MigrationState Move. */
+   * But the VM has then left Online.  So has a VM that is migrating, which is why the caller also
+   * waits while MigrationState is 1 to 3. */
   bool runs =
       GetClusterResourceState(vm->resource, NULL, NULL, NULL, NULL) == ClusterResourceOnline;
   bool is_lost = !runs || (bits & CLUSGRP_STATUS_UNMONITORED) != 0;
