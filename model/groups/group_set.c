@@ -234,7 +234,7 @@ bool group_set_delete(struct cluster *cluster, const struct event *event, struct
     return effects_refuse(effects, WIN32_DIR_NOT_EMPTY);
   for (uint32_t i = 0; i < cluster->count[OBJECT_GROUP_SET]; i++)
     if (((cluster_group_set(cluster, i)->providers >> event->subject) & 1) != 0)
-      return effects_refuse(effects, WIN32_DEPENDENT_RESOURCE_EXISTS);
+      return effects_refuse(effects, WIN32_DIR_NOT_EMPTY); /* MS-CMRP 3.1.4.2.149 */
   set_counting(cluster, event->subject, false, effects);
   cluster_make_new(cluster, OBJECT_GROUP_SET, event->subject);
   set->startup_setting = set->startup_count = set->startup_delay = 0; /* nobody's any more */
