@@ -53,7 +53,14 @@ struct lines_to_run {
   const struct arm_listener *trial; /* NULL for lines that build the cluster */
   struct trial_problems *problems;
   struct outage_watch *watch; /* of the trial */
+  bool begins_cluster;        /* nothing has run before, so a check can repeat the earlier lines */
 };
+
+static const char *earlier_line(const void *from, size_t index) {
+  const struct study *study = from;
+  const char *line = study->file.commands[study->common.first + index].text;
+  return study_is_setting(line) ? "" : line;
+}
 
 /* A cmdlet finds out in the event log whether it has failed.  While time only passes, the log would
  * just slow the trial down. */
@@ -111,6 +118,8 @@ static bool carry_out(struct scenario *scenario, const struct study *study,
     if (study_is_setting(command->text))
       continue;
     scenario->current = i;
+    if (lines->begins_cluster)
+      scenario->course = (struct scenario_course){earlier_line, study, i - lines->part.first, NULL};
     if (!(lines->trial != NULL ? run_trial_line : run_study_line)(scenario, study, lines,
                                                                   command->text))
       return say(error, room, study, command, scenario->error);
@@ -169,10 +178,13 @@ bool arm_world_common_checked(const struct study *study, struct world **world,
   *world = NULL;
   if (scenario == NULL)
     return out_of_memory(error, room);
+  const struct lines_to_run lines = {.part = rest,
+                                     .problems = problems,
+                                     .begins_cluster =
+                                         study->database == NULL && study->built == NULL};
   bool ok = (study->database == NULL || study->built != NULL ||
              take_database(scenario, study, error, room)) &&
-            carry_out(scenario, study, &(struct lines_to_run){.part = rest, .problems = problems},
-                      error, room);
+            carry_out(scenario, study, &lines, error, room);
   if (ok && scenario->world != NULL) {
     *world = world_copy(scenario->world);
     ok = *world != NULL || out_of_memory(error, room);
@@ -355,11 +367,11 @@ bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome
   struct scenario *scenario = arm->scenario;
   struct trial_problems problems = arm->of_layout;
   size_t first = arm->arm->trial.first, checks = arm->arm->final_checks;
-  const struct lines_to_run lines = {{first, checks > first ? checks - first : 0},
-                                     arm->arm->guess,
-                                     &arm->listener,
-                                     &problems,
-                                     &arm->watch};
+  const struct lines_to_run lines = {.part = {first, checks > first ? checks - first : 0},
+                                     .guess = arm->arm->guess,
+                                     .trial = &arm->listener,
+                                     .problems = &problems,
+                                     .watch = &arm->watch};
   problems.sentences = arm->listener.problems;
   if (!begin(arm, seed) ||
       (needs_history(arm) && !world_history_begin(scenario->world, 0, 2, NULL)))

@@ -66,4 +66,15 @@ expect 0 'failed set-up at t.scn:2' cat report.xml
 write 'check role web OwnerNode B' ---- 'check failed: OwnerNode of web is A'
 expect 0 '' wsfcsim whatif t.scn --lose each
 lacks warning
+
+# A check of the history runs, also among the settings of a study.
+write 'Stop-VM web -TurnOff' 'Start-VM web' 'check never vm web VmState Off'
+expect 0 'warning: t.scn:4: check failed' wsfcsim whatif t.scn --lose each
+expect 0 '^warning: t.scn:4: check failed' wsfcsim rehearse t.scn --only healthy -- run_lines status \
+  'Move-ClusterVirtualMachineRole web -Node B'
+write 'horizon 1h' 'Stop-VM web -TurnOff' 'Start-VM web' 'check ever vm web VmState Off'
+expect 0 '' wsfcsim whatif t.scn
+lacks 'does not hold'
+write 'horizon 1h' 'arm a' 'check never vm web VmState Off'
+expect 2 't.scn:4: no history is kept here' wsfcsim whatif t.scn
 [ "$bad" = 0 ]

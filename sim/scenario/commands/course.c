@@ -126,6 +126,9 @@ static bool repeat_history(struct scenario *scenario, struct play *play, uint64_
   static const struct scenario_options in_memory = {.database = NULL};
   if (play->watch->on_command != NULL)
     return scenario_bad(scenario, 1, "the commands so far are known only in a scenario or a shell");
+  if (!world_has_history(scenario->world))
+    return scenario_bad(scenario, 1,
+                        "no history is kept here; in a study, this check belongs in a trial");
   if (!world_history_is_whole(scenario->world))
     return scenario_bad(scenario, 1,
                         "the history of this cluster is not known: it has become too long, or a "
