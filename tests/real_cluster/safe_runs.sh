@@ -58,6 +58,13 @@ export WSFCSIM_CALL=0 # faster: calls that only read then write nothing to the d
 sed '/^Set-ClusterQuorum/,/^$/d' texts.scn >reads.scn
 expect 0 ': 1 passed' run reads.scn
 
+# --- an opening without a witness needs none, however it says so ---
+for choice in -NoWitness -NodeMajority '-Cluster LAB -NoWitness'; do
+  printf '%s\n' 'host A memory=8GiB' 'New-Cluster -Name LAB -Node A' "Set-ClusterQuorum $choice" 'check node A State Up' >lone.scn
+  "$wsfcsim" run --rewrite lone.scn >/dev/null
+  expect 0 ': 1 passed' with WSFCSIM_DB=lone.db WSFCSIM_SCENARIO=lone.scn -- run lone.scn
+done
+
 # --- a dry run ---
 expect 0 '^  .*documented-ranges.scn:[0-9]+: \(Get-Cluster\).SameSubnetDelay = 2000$' \
   with CALLS=calls -- run --dry-run "$scenarios/properties/documented-ranges.scn" "$scenarios/nodes"

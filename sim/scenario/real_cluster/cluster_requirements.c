@@ -1,6 +1,7 @@
 /* The opening of a scenario as requirements: what a real cluster must have before the rest is run
  * on it.  Sizes and speeds are not compared: ClusAPI does not tell them. */
 #include "model/reports/describe.h"
+#include "sim/scenario/cmdlets/parameter_table.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/object_access.h"
 #include "sim/scenario/real_cluster/real_cluster.h"
@@ -97,14 +98,24 @@ static bool network_is_there(const struct requirement *r) {
          scenario_bad(r->scenario, 1, "the cluster has no network '%s'", name);
 }
 
+static bool asks_for_witness(const struct words *words) {
+  for (size_t i = 1; i < words->count; i++) {
+    const char *text = words->word[i].text;
+    const char *meant =
+        text[0] == '-' ? scenario_parameter_meant("Set-ClusterQuorum", text + 1) : NULL;
+    if (meant != NULL && strcmp(meant, "NoWitness") == 0)
+      return false;
+  }
+  return true;
+}
+
 /* Which one it is does not matter. */
 static bool witness_is_there(const struct requirement *r) {
   WCHAR name[SCENARIO_NAME_UNITS] = {0}, path[MAX_PATH];
   DWORD units = SCENARIO_NAME_UNITS, path_units = MAX_PATH, log_size = 0;
-  bool wanted = !object_name_is(r->words->word[1].text, "-NoWitness");
   uint32_t status = r->scenario->backend.api->GetClusterQuorumResource(
       r->cluster, name, &units, path, &path_units, &log_size);
-  return !wanted || (status == WIN32_SUCCESS && name[0] != 0) ||
+  return !asks_for_witness(r->words) || (status == WIN32_SUCCESS && name[0] != 0) ||
          scenario_bad(r->scenario, 1, "the cluster has no witness");
 }
 
