@@ -32,7 +32,8 @@ enum { RULE_COUNT = sizeof rules / sizeof rules[0] };
 
 bool short_question_is_scenario(const char *path) {
   size_t length = strlen(path);
-  return length > 4 && strcmp(path + length - 4, ".scn") == 0;
+  return length > 4 &&
+         (strcmp(path + length - 4, ".scn") == 0 || strcmp(path + length - 4, ".inc") == 0);
 }
 
 /* Recognizes a SQLite file by its header. */

@@ -1,5 +1,6 @@
 #include "sim/whatif/move_account.h"
 #include "model/properties/property_number.h"
+#include "model/state/fixed_point.h"
 #include "sim/requests/world_hardware.h"
 #include "sim/scenario/reading/migration_figures.h"
 #include "sim/scenario/reading/migration_reason.h"
@@ -8,7 +9,6 @@
 #include "sim/whatif/verdict.h"
 
 enum { MOVES_NAMED = 3 };
-enum { OPTION_OF_TCP, OPTION_OF_COMPRESSION, OPTION_OF_SMB }; /* world_host_performance() */
 
 static const struct {
   size_t column;
@@ -27,9 +27,24 @@ void move_count_setback(struct outcome *outcome, struct move_account *account,
     wording_add_once(&account->names[setback], name);
 }
 
+const char *move_option_name(uint64_t option) {
+  static const char *const names[] = {"TCP/IP", "compression", "SMB"};
+  assert(option <= OPTION_OF_SMB);
+  return names[option];
+}
+
+/* The rate changes whenever another migration on the same network begins or ends. */
+static uint64_t average_rate(const struct watched_migration *watched) {
+  const struct migration_report *report = &watched->report;
+  uint64_t length =
+      migration_round_end(watched, report->round_count - 1) - report->rounds[0].started_at;
+  return report->outcome == MIGRATION_OUTCOME_SUCCEEDED && length > 0
+             ? fixed_point_multiply_divide(report->bytes, 1000000, length)
+             : migration_send_rate(watched);
+}
+
 static void explain_migration(const struct world *world, uint32_t vm,
                               const struct watched_migration *watched, struct text *text) {
-  static const char *const options[] = {"TCP/IP", "compression", "SMB"};
   const struct cluster *cluster = world_cluster(world);
   const struct migration_report *report = &watched->report;
   uint64_t option = world_host_performance(world, report->source);
@@ -41,8 +56,8 @@ static void explain_migration(const struct world *world, uint32_t vm,
               wording_duration(watched->until - report->requested_at).text);
   if (report->round_count > 0)
     text_format(text, "It sent %s at %s over %s, with %s. ", amount_of_bytes(report->bytes).text,
-                amount_of_rate(migration_send_rate(watched)).text,
-                cluster_name(cluster, OBJECT_NETWORK, report->network), options[option]);
+                amount_of_rate(average_rate(watched)).text,
+                cluster_name(cluster, OBJECT_NETWORK, report->network), move_option_name(option));
   if (report->round_count > 0 && option == OPTION_OF_SMB &&
       property_in_force(cluster, SCHEMA_CLUSTER_SET_SMBBANDWIDTH_LIMIT) != 0)
     text_format(text, "SMBBandwidthLimitFactor allows %g %% of the host's bandwidth. ",

@@ -12,6 +12,10 @@
 /* These lines also cause moves, but their refusal is not that of a move. */
 #define MOVING_WORDS MOVE_WORDS " Stop-ClusterNode Stop-Computer Restart-Computer"
 
+/* The results of world_host_performance(), and their names. */
+enum { OPTION_OF_TCP, OPTION_OF_COMPRESSION, OPTION_OF_SMB };
+const char *move_option_name(uint64_t option);
+
 /* The ways in which a move does not succeed. */
 enum move_setback {
   SETBACK_FAILED_MIGRATION,

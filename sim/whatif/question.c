@@ -1,13 +1,17 @@
 #include "sim/whatif/question.h"
+#include "model/hardware/hardware.h"
 #include "model/state/node_set.h"
+#include "sim/requests/world_hardware.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/language/quoting.h"
+#include "sim/whatif/move_account.h"
 #include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/changes.h"
 #include "sim/whatif/questions/loss.h"
 #include "sim/whatif/questions/patch_night.h"
 #include "sim/whatif/questions/patch_updating.h"
 #include "sim/whatif/questions/spaces_direct.h"
+#include "sim/whatif/wording.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -237,19 +241,33 @@ static bool write_variant(struct variant *variant, const struct world *world, co
   return ok;
 }
 
+/* Set-VMHost can give each host its own option, which the line `migration` does not replace. */
+static void assume_performance(const struct world *world, bool is_replaced, struct text *study) {
+  const struct cluster *cluster = world_cluster(world);
+  struct string_list options = {0};
+  bool is_default = is_replaced;
+  for (uint64_t rest = capacity_nodes(cluster); rest != 0; rest &= rest - 1) {
+    uint32_t node = node_set_first(rest);
+    bool has_own = hardware_is_set(cluster, hardware_of_host(node), HW_HOST_PERFORMANCE);
+    is_default = is_default && !has_own;
+    wording_add_once(&options, move_option_name(is_replaced && !has_own
+                                                    ? OPTION_OF_COMPRESSION
+                                                    : world_host_performance(world, node)));
+  }
+  text_add(study, "assume \"performance option of live migrations\" \"");
+  wording_names(study, &options, OPTION_OF_SMB + 1);
+  text_format(study, "\" \"%s\"\n", is_default ? "default since 2012 R2" : "the cluster");
+  string_list_free(&options);
+}
+
 /* A scenario that selects no performance option has TCP/IP, but Windows uses compression. */
 void question_write_preparation(const struct question *question, const struct world *world,
                                 struct text *study) {
-  static const char *const names[] = {
-      [WORLD_TCP] = "TCP/IP", [WORLD_COMPRESSION] = "compression", [WORLD_SMB] = "SMB"};
-  enum world_performance performance = world_performance(world);
-  bool replaced = !question->performance_stated && performance == WORLD_TCP &&
+  bool replaced = !question->performance_stated && world_performance(world) == WORLD_TCP &&
                   world_cluster(world)->level >= LEVEL_WS2012R2;
   text_format(study, "advance 10min\n%s", replaced ? "migration performance=compression\n" : "");
   if (question->patch || question->year)
-    text_format(study, "assume \"performance option of live migrations\" \"%s\" \"%s\"\n",
-                names[replaced ? WORLD_COMPRESSION : performance],
-                replaced ? "default since 2012 R2" : "the cluster");
+    assume_performance(world, replaced, study);
 }
 
 bool question_write(const struct question *question, const struct world *world, struct text *study,

@@ -44,6 +44,9 @@ headline '^The arms have the same downtime: .* migration takes 223.2 s with "1G"
 says '^1G: .* Longest live migration: 223.2 s\.'
 says '^  The live migration of SQL took 223.2 s\. It sent 24 GiB at 112 MiB/s over LAN, with TCP/IP\. The copy ended after 1 pass'
 never 'write rate' # SQL writes nothing
+# WEB takes half of the network for 73.2 s, so SQL sends 24 GiB in 256.3 s.
+ask "$slow;$web;trial;Move-ClusterVirtualMachineRole WEB -Node HV2 -Wait 0;$live HV3"
+says 'SQL took 259.8 s\. It sent 24 GiB at 96 MiB/s'
 ask "guest SQL dirty-rate=1MiB/s;trial;$live HV2"
 says 'holds at half and double the assumed VM memory write rate'
 

@@ -101,6 +101,9 @@ sed 's/crash in 1min/& for=1min/' study.scn >edited.scn
 expect 2 'there is no verdict' ask edited.scn
 
 # --- patching ---
+cp "$root/studies/four-nodes.inc" smb.inc
+echo 'Set-VMHost -ComputerName HV2,HV3 -VirtualMachineMigrationPerformanceOption SMB' >>smb.inc
+expect 0 '^assume "performance option of live migrations" "compression and SMB" "the cluster"$' print smb.inc --patch
 expect 1 '^Patching causes downtime: 9 of the 16 nodes .* sql34.* \(not enough memory\)' ask "$sixteen" --patch
 cp out answer
 follow "$sixteen"

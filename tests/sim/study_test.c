@@ -144,7 +144,7 @@ Test(study, what_is_no_study) {
       {"horizon 1h\n", ": ", "has no host"},
       {"bicycle\nhorizon 1h\n", ":1: ", "unknown command"},
       {"host HV01 memory=1GiB\ntrial\nbicycle\nhorizon 1h\n", ":3: ", "unknown command"},
-      {"include nowhere.scn\nhorizon 1h\n", "nowhere.scn: ", "No such file"},
+      {"include nowhere.scn\nhorizon 1h\n", ":1: ", "nowhere.scn: No such file"},
       {TWO_HOSTS "Move-ClusterGroup -Name NOBODY\nhorizon 1h\n", ":12: ", "NOBODY"},
   };
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {

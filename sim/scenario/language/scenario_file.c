@@ -156,13 +156,17 @@ bool scenario_file_parse(const char *path, const char *bytes, size_t size,
   return true;
 }
 
-static bool read_one(const char *path, struct scenario_file *file, char *error, size_t room) {
+/* `includer` is the file whose line names this one, or NULL. */
+static bool read_one(const char *path, const char *includer, size_t line,
+                     struct scenario_file *file, char *error, size_t room) {
   char problem[WHOLE_FILE_PROBLEM_ROOM];
   size_t size = 0;
   *file = (struct scenario_file){0};
   char *bytes = whole_file_read(path, SCENARIO_BYTES_MAX, &size, problem);
   bool ok = bytes != NULL ? scenario_file_parse(path, bytes, size, file, error, room)
                           : wrong(error, room, path, 0, problem);
+  if (bytes == NULL && includer != NULL)
+    (void)snprintf(error, room, "%s:%zu: %s: %s", includer, line, path, problem);
   free(bytes);
   return ok;
 }
@@ -212,7 +216,7 @@ static bool include(const char *path, struct scenario_file *file, size_t line,
   *other = (struct scenario_file){0};
   if (name == NULL)
     return wrong(error, room, path, line, "out of memory");
-  bool ok = read_one(name, other, error, room);
+  bool ok = read_one(name, path, line, other, error, room);
   other->path = name;
   inclusion->bytes += other->size;
   if (ok && inclusion->bytes > INCLUDED_BYTES_MAX)
@@ -265,7 +269,7 @@ static bool include_all(const char *path, struct scenario_file *file, struct inc
 
 bool scenario_file_read(const char *path, struct scenario_file *file, char *error, size_t room) {
   assert(path != NULL && file != NULL);
-  return read_one(path, file, error, room) &&
+  return read_one(path, NULL, 0, file, error, room) &&
          include_all(path, file, &(struct inclusion){0}, error, room);
 }
 
