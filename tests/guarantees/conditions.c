@@ -8,6 +8,7 @@
 #include "model/nodes/node.h"
 #include "model/properties/property_number.h"
 #include "model/quorum/quorum.h"
+#include "model/resources/dependency.h"
 #include "model/resources/ip_address.h"
 #include "model/resources/locked_mode.h"
 #include "model/state/node_set.h"
@@ -180,6 +181,14 @@ bool majority_survives_stop(const struct cluster *cluster, uint32_t node) {
 bool is_clustered(const struct cluster *cluster, uint32_t index) {
   const struct vm *vm = cluster_vm(cluster, index);
   return !vm->deleted && vm->resource != CLUSTER_NONE && vm->configuration != CLUSTER_NONE;
+}
+
+bool needs_configuration(const struct cluster *cluster, uint32_t index) {
+  const struct vm *vm = cluster_vm(cluster, index);
+  return is_clustered(cluster, index) &&
+         !dependency_holds(cluster, vm->resource,
+                           member_set_without(member_set_all(), member_set_of(dependency_place(
+                                                                    cluster, vm->configuration))));
 }
 
 static bool is_shared_volume(const struct cluster *cluster, const struct vm *vm, uint32_t csv,

@@ -39,6 +39,9 @@ bool majority_survives_stop(const struct cluster *cluster, uint32_t node);
 /* Whether the VM has a role with both of its resources. */
 bool is_clustered(const struct cluster *cluster, uint32_t vm);
 
+/* An administrator can remove this dependency, or offer an alternative to it. */
+bool needs_configuration(const struct cluster *cluster, uint32_t vm);
+
 /* Whether a file of the VM is on a Cluster Shared Volume, or all of them are. */
 bool uses_shared_volume(const struct cluster *cluster, uint32_t vm);
 bool uses_only_shared_volumes(const struct cluster *cluster, uint32_t vm);

@@ -5,7 +5,6 @@
 #include "model/machines/vm_hang.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/node.h"
-#include "model/resources/dependency.h"
 #include "model/resources/resource.h"
 #include "model/state/node_set.h"
 #include "sim/engine/engine.h"
@@ -38,15 +37,6 @@ static void ask_hyper_v(struct run *run, uint32_t index, enum intent intent) {
   intend(run, index, heard ? intent : INTENT_UNKNOWN);
 }
 
-/* An administrator can remove this dependency, or offer an alternative to it. */
-static bool needs_configuration(const struct cluster *cluster, uint32_t index) {
-  const struct vm *vm = cluster_vm(cluster, index);
-  return is_clustered(cluster, index) &&
-         !dependency_holds(cluster, vm->resource,
-                           member_set_without(member_set_all(), member_set_of(dependency_place(
-                                                                    cluster, vm->configuration))));
-}
-
 /* Another resource of the role may be a provider or a dependent of the VM. */
 static void ask_for_resource(struct run *run, uint32_t index, bool online) {
   const struct resource *resource = cluster_resource(seen(run), index);
@@ -58,6 +48,9 @@ static void ask_for_resource(struct run *run, uint32_t index, bool online) {
     intend(run, vm, online ? INTENT_UNKNOWN : INTENT_OVERRIDDEN);
   else if (vm != CLUSTER_NONE && resource->vm == vm && !online)
     intend(run, vm, needs_configuration(seen(run), vm) ? asked : INTENT_OVERRIDDEN);
+  else if (vm != CLUSTER_NONE && resource->vm == vm && run->history.intents[vm] != asked &&
+           !needs_configuration(seen(run), vm))
+    intend(run, vm, INTENT_UNKNOWN); /* the configuration may depend on the VM, and start it */
 }
 
 /* Only an operator starts a Cluster service that an operator has stopped. */

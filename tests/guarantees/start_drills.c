@@ -132,7 +132,8 @@ bool drill_start_without_volume(struct drill *drill) {
   const struct vm *vm = cluster_vm(cluster, drill->vm);
   struct run *run = drill->run;
   if (vm->volume == CLUSTER_NONE || !capacity_allows_start(cluster) ||
-      cluster_group(cluster, vm->group)->resource_count != 2)
+      cluster_group(cluster, vm->group)->resource_count != 2 ||
+      !needs_configuration(cluster, drill->vm))
     return false;
   template_run_for(run, "Stop-ClusterGroup <each>", OBJECT_GROUP, vm->group);
   if (!run->accepted) /* the load balancer is moving it */
