@@ -95,6 +95,16 @@ static bool is_stopped_companion(const struct cluster *cluster, const struct res
          rule_is_corrected(cluster, RULE_STRANDED_DISKS);
 }
 
+/* A failed resource that neither restarts nor retries here was relying on a failover. */
+static bool has_unattended_failure(const struct cluster *cluster, const struct group *group) {
+  for (uint32_t i = 0; i < group->resource_count; i++) {
+    const struct resource *resource = cluster_resource(cluster, group->resources[i]);
+    if (resource->state == RESOURCE_FAILED && resource->wait == WAIT_NONE)
+      return true;
+  }
+  return false;
+}
+
 /* Whether resources go or went offline for a move that ended when their node was isolated. */
 static bool has_abandoned_move(const struct cluster *cluster, uint32_t index) {
   const struct group *group = cluster_group(cluster, index);
@@ -103,7 +113,8 @@ static bool has_abandoned_move(const struct cluster *cluster, uint32_t index) {
   for (uint32_t i = 0; i < group->resource_count; i++) {
     const struct resource *resource = cluster_resource(cluster, group->resources[i]);
     if ((resource->goal == GOAL_OFFLINE || is_stopped_companion(cluster, resource)) &&
-        resource->persistent_online && !resource->released)
+        resource->persistent_online &&
+        (!resource->released || has_unattended_failure(cluster, group)))
       return true;
   }
   return false;
