@@ -97,11 +97,15 @@ bool failure_policy_retries_for_ever(const struct cluster *cluster) {
 }
 
 /* FOV-016.  Whether there is one retry or another series of restarts: switch retry-on-failure. */
+static bool has_retry_left(const struct cluster *cluster, const struct resource *resource) {
+  bool once = cluster->switches[SWITCH_RETRY_ON_FAILURE] == 0;
+  return resource->retry_period != FOREVER && !(once && resource->retried);
+}
+
 static void await_retry(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct resource *resource = cluster_resource(cluster, index);
-  bool once = cluster->switches[SWITCH_RETRY_ON_FAILURE] == 0;
   give_up_witness(cluster, index, effects);
-  if (resource->retry_period == FOREVER || (once && resource->retried))
+  if (!has_retry_left(cluster, resource))
     return;
   set_wait(cluster, index, WAIT_RETRY, effects);
   effects_order(effects, ORDER_AWAIT_RETRY, index);
@@ -261,10 +265,14 @@ bool failure_policy_restart(struct cluster *cluster, const struct event *event,
   set_wait(cluster, event->subject, WAIT_NONE, effects);
   if (node_set_has(owners_for_restart(cluster, resource),
                    cluster_group(cluster, resource->group)->owner) ||
-      !rule_is_corrected(cluster, RULE_RESTART_OWNER))
+      !rule_is_corrected(cluster, RULE_RESTART_OWNER)) {
     group_work_online(cluster, event->subject, effects);
-  else /* its node was removed from its possible owners while it was Failed (PLC-004) */
-    end_restarts(cluster, event->subject, effects);
+    return true;
+  }
+  /* Its node was removed from its possible owners while it was Failed (PLC-004). */
+  end_restarts(cluster, event->subject, effects);
+  if (!has_retry_left(cluster, resource)) /* its dependents must stop waiting for it */
+    group_work_wake(cluster, resource->group, effects);
   return true;
 }
 
