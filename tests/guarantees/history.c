@@ -5,6 +5,7 @@
 #include "model/machines/vm_hang.h"
 #include "model/machines/vm_migration.h"
 #include "model/nodes/node.h"
+#include "model/resources/dependency.h"
 #include "model/resources/resource.h"
 #include "model/state/node_set.h"
 #include "sim/engine/engine.h"
@@ -37,6 +38,12 @@ static void ask_hyper_v(struct run *run, uint32_t index, enum intent intent) {
   intend(run, index, heard ? intent : INTENT_UNKNOWN);
 }
 
+static bool depends_on_vm(const struct cluster *cluster, uint32_t resource, uint32_t vm) {
+  return is_clustered(cluster, vm) &&
+         member_set_has(dependency_all_dependents(cluster, cluster_vm(cluster, vm)->resource),
+                        dependency_place(cluster, resource));
+}
+
 /* Another resource of the role may be a provider or a dependent of the VM. */
 static void ask_for_resource(struct run *run, uint32_t index, bool online) {
   const struct resource *resource = cluster_resource(seen(run), index);
@@ -49,8 +56,8 @@ static void ask_for_resource(struct run *run, uint32_t index, bool online) {
   else if (vm != CLUSTER_NONE && resource->vm == vm && !online)
     intend(run, vm, needs_configuration(seen(run), vm) ? asked : INTENT_OVERRIDDEN);
   else if (vm != CLUSTER_NONE && resource->vm == vm && run->history.intents[vm] != asked &&
-           !needs_configuration(seen(run), vm))
-    intend(run, vm, INTENT_UNKNOWN); /* the configuration may depend on the VM, and start it */
+           depends_on_vm(seen(run), index, vm))
+    intend(run, vm, INTENT_UNKNOWN); /* starting a resource also starts its providers */
 }
 
 /* Only an operator starts a Cluster service that an operator has stopped. */
