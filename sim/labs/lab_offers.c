@@ -141,8 +141,7 @@ static const char *account_after(const struct words *command, size_t cmdlet, siz
   size_t next = at + 1;
   if (object_name_is(cmdlet_name, "Set-ClusterQuorum") && text[0] == '-') {
     size_t length = strcspn(text + 1, ":");
-    snprintf(typed, sizeof typed, "%.*s", (int)length, text + 1);
-    const char *meant = scenario_parameter_meant(cmdlet_name, typed);
+    const char *meant = scenario_parameter_meant(cmdlet_name, text + 1);
     if (meant == NULL || strcmp(meant, key) != 0)
       return NULL;
     if (text[1 + length] == ':' && text[2 + length] != '\0')

@@ -59,7 +59,8 @@ sed '/^Set-ClusterQuorum/,/^$/d' texts.scn >reads.scn
 expect 0 ': 1 passed' run reads.scn
 
 # --- an opening without a witness needs none, however it says so ---
-for choice in -NoWitness -NodeMajority '-Cluster LAB -NoWitness'; do
+# shellcheck disable=SC2016 # a constant of PowerShell
+for choice in -NoWitness -NodeMajority '-Cluster LAB -NoWitness' '-NoWitness:$true'; do
   printf '%s\n' 'host A memory=8GiB' 'New-Cluster -Name LAB -Node A' "Set-ClusterQuorum $choice" 'check node A State Up' >lone.scn
   "$wsfcsim" run --rewrite lone.scn >/dev/null
   expect 0 ': 1 passed' with WSFCSIM_DB=lone.db WSFCSIM_SCENARIO=lone.scn -- run lone.scn

@@ -6,6 +6,7 @@
 #include "sim/scenario/cmdlets/parameter_table.h"
 #include "sim/scenario/language/scenario_state.h"
 #include "sim/text/characters.h"
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -213,5 +214,7 @@ struct scenario_parameter scenario_parameter_at(size_t index) {
 }
 
 const char *scenario_parameter_meant(const char *cmdlet, const char *typed) {
-  return parameter_lookup(cmdlet, typed).name;
+  char name[64];
+  (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(typed, ":"), typed);
+  return parameter_lookup(cmdlet, name).name;
 }

@@ -12,7 +12,8 @@ struct scenario_parameter {
 size_t scenario_parameter_count(void);
 struct scenario_parameter scenario_parameter_at(size_t index);
 
-/* Resolves an alias or prefix to the parameter's name, without the dash. NULL if there is none. */
+/* Resolves an alias or prefix to the parameter's name, without the dash. NULL if there is none.
+ * A colon ends the name, as in -Wait:30. */
 const char *scenario_parameter_meant(const char *cmdlet, const char *typed);
 
 #endif

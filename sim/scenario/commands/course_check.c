@@ -591,16 +591,14 @@ static bool contains(const char *line, const char *text) {
 /* The line as it was understood: one blank between words, and parameters by their whole names. */
 static bool means(const char *line, const char *text) {
   struct words words;
-  char whole[2 * WORDS_TEXT_MAX] = "", typed[64];
+  char whole[2 * WORDS_TEXT_MAX] = "";
   size_t column = 0, used = 0, cmdlet = 0;
   if (words_split(scenario_line_command(line), &words, &column) != NULL)
     return false;
   for (size_t i = 0; i < words.count && used < sizeof whole; i++) {
     const char *word = words.word[i].text, *name = NULL;
-    if (word[0] == '-' && !words.word[i].quoted) {
-      (void)snprintf(typed, sizeof typed, "%.*s", (int)strcspn(word + 1, ":"), word + 1);
-      name = scenario_parameter_meant(words.word[cmdlet].text, typed);
-    }
+    if (word[0] == '-' && !words.word[i].quoted)
+      name = scenario_parameter_meant(words.word[cmdlet].text, word + 1);
     if (words_is(&words, i, "|"))
       cmdlet = i + 1;
     used += (size_t)snprintf(whole + used, sizeof whole - used, "%s%s ", name != NULL ? "-" : "",

@@ -104,7 +104,7 @@ static bool asks_for_witness(const struct words *words) {
     const char *meant =
         text[0] == '-' ? scenario_parameter_meant("Set-ClusterQuorum", text + 1) : NULL;
     if (meant != NULL && strcmp(meant, "NoWitness") == 0)
-      return false;
+      return i + 1 < words->count && object_name_is(words->word[i + 1].text, "$false");
   }
   return true;
 }
