@@ -30,6 +30,7 @@ for file in "$work"/*.command; do
   command=$(cat "$file") || exit 2
   case $command in
   *'--backend win32'*) echo "SKIPPED $command: it needs Windows" && continue ;;
+  'tools/test --full') echo "SKIPPED $command: the release run has these parts already" && continue ;;
   *' --sandbox'* | *'wsfcsim remote'* | *'wsfcsim winrm'*) echo "SKIPPED $command: it needs namespaces" && continue ;;
   esac
   ! grep -q FINDING "$step.shown" || expected=1
