@@ -12,9 +12,7 @@ host B memory=8GiB
 network W bandwidth=1Gbit
 vm V on A memory=1GiB'
 live=$root/scenarios/start-here/live-migration.scn
-# libedit keeps the names of our two functions until the process ends.
-echo leak:wcsdup >leaks
-export LSAN_OPTIONS="suppressions=$work/leaks:print_suppressions=0"
+export LSAN_OPTIONS="suppressions=$root/tests/support/libedit_leaks.txt:print_suppressions=0"
 
 # --- the shell: from a pipe ---
 # shell LINES [OPTIONS]

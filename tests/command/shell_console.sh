@@ -10,9 +10,7 @@ cd "$work" || exit 1
 . "$root/tests/support/expect.sh"
 live=$root/scenarios/start-here/live-migration.scn
 export XDG_STATE_HOME="$work/state"
-# libedit keeps the names of our two functions until the process ends.
-echo leak:wcsdup >leaks
-export LSAN_OPTIONS="suppressions=$work/leaks:print_suppressions=0"
+export LSAN_OPTIONS="suppressions=$root/tests/support/libedit_leaks.txt:print_suppressions=0"
 
 # shell LINES [ARGUMENTS]
 shell() {

@@ -108,9 +108,7 @@ expect 0 'VM_ACCEPT_MIGRATION +no page or header has it' "$wsfcsim" conformance
 lacks 'fate|VM_HALT_MIGRATION +documented'
 
 # --- the greeting of the shell (util-linux has `script`, which gives a terminal) ---
-# libedit keeps the names of our two functions until the process ends.
-echo leak:wcsdup >leaks
-export LSAN_OPTIONS="suppressions=$work/leaks:print_suppressions=0"
+export LSAN_OPTIONS="suppressions=$root/tests/support/libedit_leaks.txt:print_suppressions=0"
 greeting() { printf '%s\rexit\r' "$2" | XDG_STATE_HOME=$work WSFCSIM_STATE=$work TERM=xterm script -qec "'$wsfcsim' shell $1" /dev/null; }
 if command -v script >/dev/null 2>&1; then
   expect 0 "no cluster yet.*'lab 1'" greeting '' 'lab 1'
