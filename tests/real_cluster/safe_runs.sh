@@ -65,6 +65,9 @@ for choice in -NoWitness -NodeMajority '-Cluster LAB -NoWitness' '-NoWitness:$tr
   "$wsfcsim" run --rewrite lone.scn >/dev/null
   expect 0 ': 1 passed' with WSFCSIM_DB=lone.db WSFCSIM_SCENARIO=lone.scn -- run lone.scn
 done
+# shellcheck disable=SC2016 # a constant of PowerShell
+sed 's/:$true/:$false -FileShareWitness share/' lone.scn >witness.scn
+expect 2 'the cluster has no witness' with WSFCSIM_DB=lone.db WSFCSIM_SCENARIO=lone.scn -- run witness.scn
 
 # --- a dry run ---
 expect 0 '^  .*documented-ranges.scn:[0-9]+: \(Get-Cluster\).SameSubnetDelay = 2000$' \
