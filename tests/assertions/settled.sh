@@ -83,5 +83,5 @@ for clock in slept virtual real 1000x watch; do
 done
 expect 0 '' wsfcsim serve cluster.scn --clock paused -- "$build/tests/run_lines" status "$settled"
 write "$settled"
-expect 2 'requires a simulated cluster' wsfcsim run t.scn --backend win32 --library "$build/libclusapi.so.0"
+expect 2 ': this use of await requires a simulated cluster' wsfcsim run t.scn --backend win32 --library "$build/libclusapi.so.0"
 [ "$bad" = 0 ]

@@ -18,7 +18,7 @@ expect 0 '^5 scenarios on wsfcsim [0-9.]*: 3 passed, 0 differ, 2 not run; [0-9]*
   run "$root/scenarios/start-here"
 expect 0 ' 0 differ, 4 known to differ, ' \
   run --known-differences "$root/tests/known_differences.txt" "$root/scenarios"
-expect 0 ':16: Get-VM requires a simulated cluster$' run "$root/scenarios/cmdlets/objects-are-filtered-and-formatted.scn" \
+expect 0 ':16: this use of Get-VM requires a simulated cluster$' run "$root/scenarios/cmdlets/objects-are-filtered-and-formatted.scn" \
   "$root/scenarios/start-here"
 expect 0 'tour-2.*:28: fault requires a simulated cluster$' run "$root/scenarios/start-here"
 expect 0 'tour-3.*:34: switch is a setting after the opening$' run "$root/scenarios/start-here"

@@ -543,6 +543,11 @@ static enum command_reach reach_of(const struct words *words) {
   return reads ? REACH_READS : table[row].reach;
 }
 
+bool scenario_always_needs_world(const char *name) {
+  size_t row = find(name);
+  return row < TABLE_COUNT && table[row].reach == REACH_WORLD;
+}
+
 bool scenario_reach(struct scenario *scenario, const char *line, enum command_reach *reach) {
   struct words words, part;
   const char *command = scenario_line_command(line);

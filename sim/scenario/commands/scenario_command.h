@@ -16,6 +16,9 @@ enum command_reach {
 /* Runs one command line; false with an error when it is none. */
 bool scenario_execute(struct scenario *scenario, const char *line);
 
+/* Whether no use of the command with this name can run on a real cluster. */
+bool scenario_always_needs_world(const char *name);
+
 /* How far a command line reaches: the furthest of its pipeline.  False with an error when it has a
  * word that is no command. */
 bool scenario_reach(struct scenario *scenario, const char *line, enum command_reach *reach);

@@ -46,7 +46,11 @@ static enum real_cluster_fit fits(struct scenario *scenario, const char *command
                         : NULL;
   if (why == NULL)
     return REAL_CLUSTER_FITS;
-  (void)scenario_bad(scenario, 1, "%.*s %s", first_word(command), command, why);
+  char name[64];
+  (void)snprintf(name, sizeof name, "%.*s", first_word(command), command);
+  /* The cause can be an argument, as in await settled, or a later command of a pipeline. */
+  bool has_other_uses = reach == REACH_WORLD && !scenario_always_needs_world(name);
+  (void)scenario_bad(scenario, 1, "%s%s %s", has_other_uses ? "this use of " : "", name, why);
   return REAL_CLUSTER_UNFIT;
 }
 
