@@ -247,6 +247,27 @@ only_in_0_7_0() {
   expect 0 '^1\|1\|1$' sqlite3 failed/results.db 'SELECT checks_failed, faults_unmet, storage_assumed FROM trial'
 }
 
+only_in_0_8_0() {
+  check_digests
+  check_whatif_folders
+  expect 0 '^a2f48f73f641855e$' "$wsfcsim" replay "$old/server.journal"
+  expect 0 'repeated; 7 of 10 checks' continue_lab
+  expect 0 ' 0 differences.* 8eade5aef29176d0$' "$wsfcsim" run "$old/scenarios/saved.scn"
+  expect 0 'no downtime, and takes 21.8 min' "$wsfcsim" whatif "$old/scenarios/study-patch.scn" --no-guesses
+  echo Get-ClusterGroup >question
+  expect 0 '^SQL-VM2 +HV2 +Online' "$wsfcsim" serve "$old/scenarios/rehearsal.scn" -- "$wsfcsim" shell <question
+
+  # Without their lists, the calls would have saved both VMs.
+  unpack offline-lists
+  expect 0 '^Running,Off$' say "(Get-VM A,B).State -join ','"
+  expect 0 '^Off,Off$' say 'advance 1min' "(Get-VM A,B).State -join ','"
+  expect 0 '^True$' say '(Get-ClusterResource Alone).SeparateMonitor'
+
+  expect 0 '1 failed drain \(N2\) and 1 refused move' "$wsfcsim" whatif --merge "$old/moves" --out moves
+  expect 0 '^7555292\|11900000\|1\|1\|1$' \
+    sqlite3 moves/results.db 'SELECT longest_migration, longest_drain, drains_failed, moves_refused, saves FROM trial'
+}
+
 "only_in_$(echo "$release" | tr . _)" || bad=$((bad + 1))
 
 # --- databases ---
