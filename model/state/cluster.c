@@ -371,12 +371,15 @@ bool cluster_index_grow(struct cluster *cluster, enum object_kind kind) {
 
 bool cluster_name_fits(enum object_kind kind, const char *name) {
   static const size_t units[OBJECT_KIND_COUNT] = {
-      [OBJECT_CLUSTER] = CLUSTER_NAME_UNITS_MAX,     [OBJECT_NODE] = NODE_NAME_UNITS_MAX,
-      [OBJECT_NETWORK] = GROUP_NAME_UNITS_MAX,       [OBJECT_GROUP] = GROUP_NAME_UNITS_MAX,
-      [OBJECT_RESOURCE] = RESOURCE_NAME_UNITS_MAX,   [OBJECT_VM] = GROUP_NAME_UNITS_MAX,
-      [OBJECT_PROPERTY] = RESOURCE_NAME_UNITS_MAX,   [OBJECT_GROUP_SET] = GROUP_NAME_UNITS_MAX,
-      [OBJECT_AFFINITY_RULE] = GROUP_NAME_UNITS_MAX, [OBJECT_FAULT_DOMAIN] = GROUP_NAME_UNITS_MAX,
+      [OBJECT_CLUSTER] = CLUSTER_NAME_UNITS_MAX,    [OBJECT_NODE] = NODE_NAME_UNITS_MAX,
+      [OBJECT_NETWORK] = GROUP_NAME_UNITS_MAX,      [OBJECT_GROUP] = GROUP_NAME_UNITS_MAX,
+      [OBJECT_RESOURCE] = RESOURCE_NAME_UNITS_MAX,  [OBJECT_VM] = GROUP_NAME_UNITS_MAX,
+      [OBJECT_GROUP_SET] = GROUP_NAME_UNITS_MAX,    [OBJECT_AFFINITY_RULE] = GROUP_NAME_UNITS_MAX,
+      [OBJECT_FAULT_DOMAIN] = GROUP_NAME_UNITS_MAX,
   };
+  /* A property can be a path of the registry, and 0.8.0 could store one that is not UTF-8. */
+  if (kind == OBJECT_PROPERTY)
+    return strlen(name) < name_bytes[kind];
   if (kind >= OBJECT_HARDWARE)
     return strlen(name) < name_bytes[kind] && object_text_is_utf8(name);
   return object_name_check(name, units[kind]) == NULL;

@@ -197,9 +197,10 @@ void store_write_row(struct store *store, enum store_table table, uint32_t id) {
   (void)sqlite3_bind_int64(statement, at++, store_row_key(engine, table, id));
   if (shape->named) {
     bool has_name = id < engine->cluster->count[shape->kind];
-    (void)sqlite3_bind_text(statement, at++,
-                            has_name ? cluster_name(engine->cluster, shape->kind, id) : "", -1,
-                            SQLITE_TRANSIENT);
+    const char *name = has_name ? cluster_name(engine->cluster, shape->kind, id) : "";
+    if (has_name && !cluster_name_fits(shape->kind, name))
+      store_refuse(store, WIN32_INVALID_DATA, "an object has a name that could not be read again");
+    (void)sqlite3_bind_text(statement, at++, name, -1, SQLITE_TRANSIENT);
   }
   while (at <= sqlite3_bind_parameter_count(statement))
     (void)sqlite3_bind_int64(statement, at++, *value++);

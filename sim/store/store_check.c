@@ -388,7 +388,6 @@ const char *store_cluster_check(const struct cluster *c) {
       return "a resource is invalid";
   if (!fields_are_sound(c, OBJECT_GROUP, CONTROL_OBJECT_GROUP) ||
       !fields_are_sound(c, OBJECT_RESOURCE, CONTROL_OBJECT_RESOURCE) ||
-      !fields_are_sound(c, OBJECT_NETWORK, CONTROL_OBJECT_NETWORK) ||
       !property_fields_are_sound(c, (struct property_holder){CONTROL_OBJECT_CLUSTER, 0}) ||
       !stored_properties_are_sound(c))
     return "a common property is out of its range";

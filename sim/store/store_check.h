@@ -3,8 +3,8 @@
 /* The parts of store_rows_check (sim/store/store_rows.h). */
 #include "sim/engine/engine.h"
 
-/* No time, duration or size in a world comes near this. */
-#define AMOUNT_MAX (UINT64_C(1) << 61)
+/* Every time, duration and size is below this.  It is the limit of quantity_parse(). */
+#define AMOUNT_MAX (UINT64_C(1) << 62)
 
 /* What the timers and the faults of the world say; NULL, or what is wrong. */
 const char *store_timers_check(const struct engine *engine);

@@ -6,6 +6,12 @@
 #include "model/step.h"
 #include "sim/store/store_check.h"
 
+/* The subject of a partition is the cluster, even if there are only hosts. */
+static bool subject_exists(const struct cluster *c, const struct event *event) {
+  enum object_kind kind = event_subject(event->kind);
+  return event->subject < (kind == OBJECT_CLUSTER ? 1 : c->count[kind]);
+}
+
 /* A fault's event: nothing that only the model or the world's own timers bring about. */
 static bool fault_is_sound(const struct cluster *c, const struct event *event) {
   static const struct {
@@ -19,7 +25,7 @@ static bool fault_is_sound(const struct cluster *c, const struct event *event) {
   };
   for (size_t i = 0; event->kind < EVENT_KIND_COUNT && i < sizeof rows / sizeof rows[0]; i++)
     if (event->kind == rows[i].fault || event->kind == rows[i].repair)
-      return event->subject < c->count[event_subject(event->kind)] &&
+      return subject_exists(c, event) &&
              (rows[i].argument != CLUSTER_NONE || event->argument < c->count[OBJECT_NODE]);
   return false;
 }

@@ -295,3 +295,25 @@ Test(store, one_owner) {
   world_destroy(other);
   remove_database();
 }
+
+/* No request gives such a name.  It stands for a writer that forgets its check. */
+Test(store, commits_no_name_that_it_could_not_read) {
+  use_database("unreadable-name");
+  char error[ERROR_ROOM];
+  remove_database();
+  struct world *world = fresh();
+  cr_assert(world_save_in(world, path, false, false, error, sizeof error), "%s", error);
+  world_commit_every(world, WORLD_ON_COMMIT);
+  cr_assert(world_commit(world, error, sizeof error), "%s", error);
+  uint64_t want = world_digest(world);
+  cr_assert_eq(
+      request_rename(&(struct session){.world = world, .all_access = true}, OBJECT_GROUP, 2, "New"),
+      0);
+  cluster_rename((struct cluster *)world_cluster(world), OBJECT_GROUP, 2, "a\tb");
+  cr_assert_not(world_commit(world, error, sizeof error));
+  cr_assert_not_null(strstr(error, "could not be read again"), "%s", error);
+  world = cut_off(world);
+  cr_assert_eq(world_digest(world), want);
+  world_destroy(world);
+  remove_database();
+}

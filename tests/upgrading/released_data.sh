@@ -15,9 +15,10 @@ export WSFCSIM_STATE="$work/state"
 # The variable must not decide for data that has defaults of its own.
 export WSFCSIM_DEFAULTS=0.2
 
+# unpack NAME [FOLDER]
 unpack() {
   rm -f t.db*
-  gzip -dc "$old/databases/$1.db.gz" >t.db
+  gzip -dc "$old/${2:-databases}/$1.db.gz" >t.db
 }
 
 # say LINE...: types the lines at the cluster that was unpacked last.
@@ -262,6 +263,13 @@ only_in_0_8_0() {
   expect 0 '^Running,Off$' say "(Get-VM A,B).State -join ','"
   expect 0 '^Off,Off$' say 'advance 1min' "(Get-VM A,B).State -join ','"
   expect 0 '^True$' say '(Get-ClusterResource Alone).SeparateMonitor'
+
+  # The release wrote these databases, but refused to open them.
+  while read -r name digest; do
+    unpack "$name" unreadable
+    expect 0 "^$digest\$" say 'show digest' 'host NEW memory=1GiB' 'advance 1h'
+    expect 0 '^NEW$' say '(Get-VMHost NEW).Name'
+  done <"$old/unreadable/digests.txt"
 
   expect 0 '1 failed drain \(N2\) and 1 refused move' "$wsfcsim" whatif --merge "$old/moves" --out moves
   expect 0 '^7555292\|11900000\|1\|1\|1$' \
