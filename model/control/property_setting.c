@@ -235,14 +235,63 @@ static uint32_t check_item(const struct cluster *cluster, struct property_holder
   return status;
 }
 
+/* What the items of a list ask of a resource.  One item can allow or exclude another. */
+struct resource_request {
+  uint32_t vm, restart_period; /* after the items so far */
+  uint32_t short_retry; /* the lowest new RetryPeriodOnFailure below the RestartPeriod before it */
+  uint32_t refusal;     /* of the first VmId or MaintenanceMode that cannot be set */
+  bool needs_vm, resets_migration;
+};
+
+static void add_to_request(const struct cluster *cluster, uint32_t index,
+                           const struct setting *setting, struct resource_request *request) {
+  const struct resource *resource = cluster_resource(cluster, index);
+  enum property_row row = property_schema_row(setting->row);
+  uint32_t number = (uint32_t)setting->number;
+  request->needs_vm |= setting->way == WAY_MACHINE;
+  request->resets_migration |= row == SCHEMA_VIRTUAL_MACHINE_MIGRATION_STATE;
+  if (row == SCHEMA_RESOURCE_RESTART_PERIOD)
+    request->restart_period = number;
+  /* An unchanged value passes, so that a list can be written back with a longer RestartPeriod. */
+  if (row == SCHEMA_RESOURCE_RETRY_PERIOD_ON_FAILURE && number != resource->retry_period &&
+      number < request->restart_period && number < request->short_retry)
+    request->short_retry = number;
+  if (setting->way == WAY_DISK && number != resource->maintenance)
+    request->refusal = maintenance_mode_refusal(cluster, index, number);
+  if (setting->way != WAY_MACHINE || setting->item.syntax != PROPERTY_SYNTAX_SZ)
+    return;
+  uint32_t vm = machine_by_id(cluster, &setting->item);
+  if (vm != request->vm)
+    request->refusal = request->vm == CLUSTER_NONE ? resource_attach_refusal(cluster, index, vm)
+                                                   : (uint32_t)WIN32_INVALID_STATE;
+  request->vm = vm;
+}
+
+static uint32_t check_request(const struct cluster *cluster,
+                              const struct resource_request *request) {
+  if (request->refusal != WIN32_SUCCESS)
+    return request->refusal;
+  if (request->needs_vm && request->vm == CLUSTER_NONE)
+    return WIN32_INVALID_STATE;
+  if (request->resets_migration &&
+      vm_migration_active(cluster_vm(cluster, request->vm)->migration.phase))
+    return WIN32_INVALID_STATE;
+  if (request->short_retry < request->restart_period)
+    return WIN32_INVALID_DATA; /* FOV-017 */
+  return WIN32_SUCCESS;
+}
+
 uint32_t property_setting_check(const struct cluster *cluster, struct property_holder holder,
                                 bool is_private, const uint8_t *list, size_t size) {
   struct property_cursor cursor;
   struct setting setting;
+  struct resource_request request = {.short_retry = UINT32_MAX};
   uint32_t stored = 0;
-  bool has_machine = holder.object != CONTROL_OBJECT_RESOURCE ||
-                     cluster_resource(cluster, holder.index)->vm != CLUSTER_NONE;
-  bool needs_machine = false;
+  bool is_resource = holder.object == CONTROL_OBJECT_RESOURCE;
+  if (is_resource) {
+    request.vm = cluster_resource(cluster, holder.index)->vm;
+    request.restart_period = cluster_resource(cluster, holder.index)->restart_period;
+  }
   if (list == NULL)
     return WIN32_RPC_X_BAD_STUB_DATA;
   uint32_t status = property_cursor_begin(list, size, &cursor);
@@ -257,12 +306,11 @@ uint32_t property_setting_check(const struct cluster *cluster, struct property_h
     stored +=
         setting.way == WAY_STORED && setting.item.size > 0 &&
         stored_property_find(cluster, holder, is_private, stored_name(&setting)) == CLUSTER_NONE;
-    if (setting.way == WAY_MACHINE && setting.item.syntax == PROPERTY_SYNTAX_SZ)
-      has_machine = true;
-    needs_machine = needs_machine || setting.way == WAY_MACHINE;
+    if (is_resource && setting.row != NULL && request.refusal == WIN32_SUCCESS)
+      add_to_request(cluster, holder.index, &setting, &request);
   }
-  if (status == WIN32_SUCCESS && needs_machine && !has_machine)
-    return WIN32_INVALID_STATE;
+  if (status == WIN32_SUCCESS)
+    status = check_request(cluster, &request);
   if (status == WIN32_SUCCESS && stored > 0 && stored_property_room(cluster, stored) < stored)
     return WIN32_NOT_ENOUGH_MEMORY;
   return status;
@@ -437,24 +485,22 @@ static void apply_members(struct cluster *cluster, const struct target *target,
                     group_is_persistent(cluster, target->holder.index));
 }
 
-static bool apply_field(struct cluster *cluster, const struct target *target,
+static void apply_field(struct cluster *cluster, const struct target *target,
                         const struct setting *setting, struct effects *effects) {
   enum property_row row = property_schema_row(setting->row);
   uint64_t before = 0;
   (void)property_field_read(cluster, target->holder, row, &before);
-  if (!property_field_write(cluster, target->holder, row, setting->number))
-    return false;
+  property_field_store(cluster, target->holder, row, setting->number);
   effects_change_of(effects, target->change, subject_of(target), property_which_of_row(row), before,
                     setting->number);
   if (row == SCHEMA_NETWORK_METRIC)
     network_metric_set_automatic(cluster, target->holder.index, false, effects);
   if (row == SCHEMA_CLUSTER_MAXIMUM_PARALLEL_MIGRATIONS)
     move_queue_wake(cluster, effects);
-  return true;
 }
 
-/* What may be refused comes before what may not.  A machine is attached first: what its other
- * properties need is there then. */
+/* A VM is attached first, because its other properties need it.  Recorded digests depend on the
+ * order of the other passes. */
 enum pass { PASS_MACHINE, PASS_MIGRATION_STATE, PASS_FIELDS, PASS_OTHERS, PASS_COUNT };
 
 static enum pass pass_of(const struct setting *setting) {
@@ -473,8 +519,8 @@ static bool apply_one(struct cluster *cluster, const struct target *target,
                       const struct setting *setting, struct effects *effects) {
   switch (setting->way) {
   case WAY_FIELD:
-    return apply_field(cluster, target, setting, effects) ||
-           effects_refuse(effects, WIN32_INVALID_DATA);
+    apply_field(cluster, target, setting, effects);
+    return true;
   case WAY_MACHINE:
     return apply_machine(cluster, target, setting, effects);
   case WAY_DISK:
@@ -499,7 +545,19 @@ static bool apply_one(struct cluster *cluster, const struct target *target,
   return true;
 }
 
-static bool apply_pass(struct cluster *cluster, const struct target *target,
+/* A group's PersistentState and a disk's MaintenanceMode have many effects, and a step has room for
+ * few.  So only the last value in a list is applied. */
+static bool is_overridden(const struct setting *setting, struct property_cursor rest) {
+  struct property_item later;
+  if (setting->way != WAY_MEMBERS && setting->way != WAY_DISK)
+    return false;
+  while (rest.left > 0 && property_cursor_next(&rest, &later) == WIN32_SUCCESS)
+    if (object_name_equal(later.name, setting->item.name))
+      return true;
+  return false;
+}
+
+static void apply_pass(struct cluster *cluster, const struct target *target,
                        const struct event *event, enum pass pass, struct effects *effects) {
   struct property_cursor cursor;
   struct setting setting;
@@ -507,10 +565,12 @@ static bool apply_pass(struct cluster *cluster, const struct target *target,
   while (cursor.left > 0) {
     (void)property_cursor_next(&cursor, &setting.item);
     (void)check_item(cluster, target->holder, target->is_private, &setting);
-    if (pass_of(&setting) == pass && !apply_one(cluster, target, &setting, effects))
-      return false;
+    if (pass_of(&setting) != pass || is_overridden(&setting, cursor))
+      continue;
+    bool is_applied = apply_one(cluster, target, &setting, effects);
+    assert(is_applied); /* property_setting_check() knows every refusal */
+    (void)is_applied;
   }
-  return true;
 }
 
 /* Private properties of a provider that runs, and the monitor that it runs in
@@ -551,18 +611,8 @@ bool property_setting_apply(struct cluster *cluster, const struct event *event,
                                     event->list_size);
   if (status != WIN32_SUCCESS)
     return effects_refuse(effects, status);
-  bool is_resource = target.holder.object == CONTROL_OBJECT_RESOURCE;
-  struct resource before = {0}; /* one field may exclude another one of the list */
-  if (is_resource)
-    before = *cluster_resource(cluster, target.holder.index);
   for (unsigned pass = 0; pass < PASS_COUNT; pass++)
-    if (!apply_pass(cluster, &target, event, (enum pass)pass, effects)) {
-      assert(pass < PASS_OTHERS);
-      if (is_resource)
-        *cluster_resource(cluster, target.holder.index) = before;
-      effects->change_count = 0;
-      return false;
-    }
+    apply_pass(cluster, &target, event, (enum pass)pass, effects);
   if (target.holder.object == CONTROL_OBJECT_GROUPSET)
     group_set_follow_properties(cluster, target.holder.index, effects);
   if (target.holder.object == CONTROL_OBJECT_AFFINITYRULE)

@@ -68,14 +68,11 @@ bool property_field_takes(enum property_row row, uint64_t value) {
 #define WRITE(prefix, id, object, field, type)                                                     \
   case SCHEMA_##prefix##_##id:                                                                     \
     (object)->field = (type)value;                                                                 \
-    return true;
+    return;
 
-bool property_field_write(struct cluster *cluster, struct property_holder holder,
+void property_field_store(struct cluster *cluster, struct property_holder holder,
                           enum property_row row, uint64_t value) {
   assert(property_field_exists(row) && property_field_takes(row, value));
-  if (row == SCHEMA_RESOURCE_RETRY_PERIOD_ON_FAILURE &&
-      value < cluster_resource(cluster, holder.index)->restart_period)
-    return false;
   switch ((int)row) {
 #define CLUSTER_FIELD(id, field, type) WRITE(CLUSTER, id, cluster, field, type)
 #define NETWORK_FIELD(id, field, type)                                                             \
@@ -93,7 +90,15 @@ bool property_field_write(struct cluster *cluster, struct property_holder holder
     break;
   }
   assert(false && "a property with a field");
-  return false;
+}
+
+bool property_field_write(struct cluster *cluster, struct property_holder holder,
+                          enum property_row row, uint64_t value) {
+  if (row == SCHEMA_RESOURCE_RETRY_PERIOD_ON_FAILURE &&
+      value < cluster_resource(cluster, holder.index)->restart_period)
+    return false;
+  property_field_store(cluster, holder, row, value);
+  return true;
 }
 
 bool property_fields_are_sound(const struct cluster *cluster, struct property_holder holder) {

@@ -15,6 +15,10 @@ bool property_field_exists(enum property_row row);
  * four. */
 bool property_field_takes(enum property_row row, uint64_t value);
 
+/* Sets a value that property_setting_check() has accepted as part of its list. */
+void property_field_store(struct cluster *cluster, struct property_holder holder,
+                          enum property_row row, uint64_t value);
+
 /* Sets it.  False where the object's other properties do not allow it (FOV-017). */
 bool property_field_write(struct cluster *cluster, struct property_holder holder,
                           enum property_row row, uint64_t value);

@@ -25,15 +25,6 @@ static uint32_t word_at(const uint8_t *bytes) {
          ((uint32_t)bytes[3] << 24);
 }
 
-/* Room for a name or text as UTF-16 with its NUL. */
-enum { TEXT_BYTES_MAX = 2 * RESOURCE_NAME_UNITS_MAX + 2 };
-
-static size_t text_units(const char *text, uint8_t units[TEXT_BYTES_MAX]) {
-  size_t size = object_name_to_utf16le(text, units, TEXT_BYTES_MAX);
-  assert(size <= TEXT_BYTES_MAX);
-  return size;
-}
-
 struct property_writer property_writer_begin(uint8_t *out, size_t room) {
   struct property_writer writer = {.out = out, .room = room};
   put_word(&writer, 0);
@@ -49,11 +40,22 @@ static void put_value(struct property_writer *writer, uint32_t syntax, const voi
   put_bytes(writer, zero, padded(size) - size);
 }
 
+/* The text is converted in place, so it can have any length. */
+static void put_utf16(struct property_writer *writer, uint32_t syntax, const char *text) {
+  static const uint8_t zero[2] = {0};
+  size_t at = writer->needed + 2 * sizeof(uint32_t);
+  size_t room = at < writer->room ? writer->room - at : 0;
+  size_t size = object_name_to_utf16le(text, room > 0 ? writer->out + at : NULL, room);
+  put_word(writer, syntax);
+  put_word(writer, (uint32_t)size);
+  writer->needed += size;
+  put_bytes(writer, zero, padded(size) - size);
+}
+
 void property_writer_value(struct property_writer *writer, const char *name, uint32_t syntax,
                            const void *data, size_t size) {
-  uint8_t units[TEXT_BYTES_MAX];
   assert(syntax != PROPERTY_SYNTAX_END && syntax != PROPERTY_SYNTAX_NAME && size <= UINT32_MAX);
-  put_value(writer, PROPERTY_SYNTAX_NAME, units, text_units(name, units));
+  put_utf16(writer, PROPERTY_SYNTAX_NAME, name);
   put_value(writer, syntax, data, size);
   put_word(writer, PROPERTY_SYNTAX_END);
   writer->count++;
@@ -62,9 +64,8 @@ void property_writer_value(struct property_writer *writer, const char *name, uin
 void property_writer_expand_string(struct property_writer *writer, const char *name,
                                    const void *text, size_t size, const void *expanded,
                                    size_t expanded_size) {
-  uint8_t units[TEXT_BYTES_MAX];
   assert(size <= UINT32_MAX && expanded_size <= UINT32_MAX);
-  put_value(writer, PROPERTY_SYNTAX_NAME, units, text_units(name, units));
+  put_utf16(writer, PROPERTY_SYNTAX_NAME, name);
   put_value(writer, PROPERTY_SYNTAX_EXPAND_SZ, text, size);
   put_value(writer, PROPERTY_SYNTAX_EXPANDED_SZ, expanded, expanded_size);
   put_word(writer, PROPERTY_SYNTAX_END);
@@ -89,8 +90,10 @@ void property_writer_ularge_integer(struct property_writer *writer, const char *
 }
 
 void property_writer_string(struct property_writer *writer, const char *name, const char *value) {
-  uint8_t units[TEXT_BYTES_MAX];
-  property_writer_value(writer, name, PROPERTY_SYNTAX_SZ, units, text_units(value, units));
+  put_utf16(writer, PROPERTY_SYNTAX_NAME, name);
+  put_utf16(writer, PROPERTY_SYNTAX_SZ, value);
+  put_word(writer, PROPERTY_SYNTAX_END);
+  writer->count++;
 }
 
 void property_writer_endmark(struct property_writer *writer) {

@@ -18,17 +18,22 @@ static void change_to(struct cluster *cluster, uint32_t index, uint32_t mode,
   resource->maintenance = mode;
 }
 
+uint32_t maintenance_mode_refusal(const struct cluster *cluster, uint32_t index, uint32_t mode) {
+  const struct resource *resource = cluster_resource(cluster, index);
+  if (!maintenance_mode_exists(resource->type))
+    return WIN32_INVALID_FUNCTION;
+  if (index == cluster->witness)
+    return WIN32_CLUSTER_INVALID_REQUEST;
+  if (mode > MAINTENANCE_UNCLUSTERED)
+    return WIN32_INVALID_PARAMETER;
+  return resource->state == RESOURCE_ONLINE ? WIN32_SUCCESS : WIN32_INVALID_STATE;
+}
+
 bool maintenance_mode_set(struct cluster *cluster, const struct event *event,
                           struct effects *effects) {
-  const struct resource *resource = cluster_resource(cluster, event->subject);
-  if (!maintenance_mode_exists(resource->type))
-    return effects_refuse(effects, WIN32_INVALID_FUNCTION);
-  if (event->subject == cluster->witness)
-    return effects_refuse(effects, WIN32_CLUSTER_INVALID_REQUEST);
-  if (event->argument > MAINTENANCE_UNCLUSTERED)
-    return effects_refuse(effects, WIN32_INVALID_PARAMETER);
-  if (resource->state != RESOURCE_ONLINE)
-    return effects_refuse(effects, WIN32_INVALID_STATE);
+  uint32_t status = maintenance_mode_refusal(cluster, event->subject, event->argument);
+  if (status != WIN32_SUCCESS)
+    return effects_refuse(effects, status);
   change_to(cluster, event->subject, event->argument, effects);
   storage_disk_changed(cluster, event->subject, effects); /* it may be looked at again */
   return true;

@@ -15,6 +15,9 @@ enum maintenance_mode {
 /* The types that have it: those of storage. */
 bool maintenance_mode_exists(enum resource_type type);
 
+/* Why maintenance_mode_set() would refuse, or 0. */
+uint32_t maintenance_mode_refusal(const struct cluster *cluster, uint32_t index, uint32_t mode);
+
 /* Whether the files of a VM are on a Cluster Shared Volume that is in maintenance. */
 static inline bool maintenance_mode_covers(const struct cluster *cluster, const struct vm *vm) {
   return vm->volume != CLUSTER_NONE &&

@@ -260,30 +260,43 @@ static void depend_on_configuration(struct cluster *cluster, const struct vm *vm
     resource_online_now(cluster, vm->configuration, effects);
 }
 
+uint32_t resource_attach_refusal(const struct cluster *cluster, uint32_t index, uint32_t machine) {
+  const struct resource *resource = cluster_resource(cluster, index);
+  if (machine >= cluster->count[OBJECT_VM] || cluster_vm(cluster, machine)->deleted)
+    return WIN32_INVALID_PARAMETER;
+  if (resource_provider_of(resource->type) == PROVIDER_SIMULATED)
+    return WIN32_INVALID_PARAMETER;
+  const struct vm *vm = cluster_vm(cluster, machine);
+  /* One machine a group, and none on its way to somewhere (docs/fidelity.md "one-machine"). */
+  if (group_machine(cluster, resource->group) != CLUSTER_NONE &&
+      group_machine(cluster, resource->group) != machine)
+    return WIN32_INVALID_STATE;
+  if (vm->state == VM_SAVING || vm->state == VM_STOPPING || vm_move_is_active(cluster, machine))
+    return WIN32_INVALID_STATE;
+  /* A move that has begun would never stop a VM that joins its group later. */
+  if (cluster_group(cluster, resource->group)->moving_to != CLUSTER_NONE &&
+      vm->group == CLUSTER_NONE && virtual_machine_has_partition(vm->state))
+    return WIN32_INVALID_STATE;
+  if (!node_takes_part(cluster, cluster_group(cluster, resource->group)->owner))
+    return WIN32_HOST_NODE_NOT_AVAILABLE;
+  uint32_t attached = resource->type == TYPE_VIRTUAL_MACHINE ? vm->resource : vm->configuration;
+  if (resource->vm != CLUSTER_NONE || attached != CLUSTER_NONE ||
+      (vm->group != CLUSTER_NONE && vm->group != resource->group) ||
+      vm->host != cluster_group(cluster, resource->group)->owner)
+    return WIN32_INVALID_STATE;
+  return WIN32_SUCCESS;
+}
+
 /* The VmId property ties a resource to a virtual machine of the owner (mscs/virtual-machines-vmid).
  */
 bool resource_attach_vm(struct cluster *cluster, const struct event *event,
                         struct effects *effects) {
+  uint32_t status = resource_attach_refusal(cluster, event->subject, event->argument);
+  if (status != WIN32_SUCCESS)
+    return effects_refuse(effects, status);
   struct resource *resource = cluster_resource(cluster, event->subject);
-  if (event->argument >= cluster->count[OBJECT_VM] || cluster_vm(cluster, event->argument)->deleted)
-    return effects_refuse(effects, WIN32_INVALID_PARAMETER);
-  if (resource_provider_of(resource->type) == PROVIDER_SIMULATED)
-    return effects_refuse(effects, WIN32_INVALID_PARAMETER);
   struct vm *vm = cluster_vm(cluster, event->argument);
-  /* One machine a group, and none on its way to somewhere (docs/fidelity.md "one-machine"). */
-  if (group_machine(cluster, resource->group) != CLUSTER_NONE &&
-      group_machine(cluster, resource->group) != event->argument)
-    return effects_refuse(effects, WIN32_INVALID_STATE);
-  if (vm->state == VM_SAVING || vm->state == VM_STOPPING ||
-      vm_move_is_active(cluster, event->argument))
-    return effects_refuse(effects, WIN32_INVALID_STATE);
-  if (!node_takes_part(cluster, cluster_group(cluster, resource->group)->owner))
-    return effects_refuse(effects, WIN32_HOST_NODE_NOT_AVAILABLE);
   uint32_t *place = resource->type == TYPE_VIRTUAL_MACHINE ? &vm->resource : &vm->configuration;
-  if (resource->vm != CLUSTER_NONE || *place != CLUSTER_NONE ||
-      (vm->group != CLUSTER_NONE && vm->group != resource->group) ||
-      vm->host != cluster_group(cluster, resource->group)->owner)
-    return effects_refuse(effects, WIN32_INVALID_STATE);
   resource->vm = event->argument;
   *place = event->subject;
   vm->group = resource->group;

@@ -96,6 +96,9 @@ bool resource_can_be_online(const struct cluster *cluster, uint32_t resource);
 bool resource_takes_time(const struct cluster *cluster, uint32_t resource, bool to_start);
 bool resource_can_stop(const struct cluster *cluster, uint32_t resource);
 
+/* Why resource_attach_vm() would refuse, or 0. */
+uint32_t resource_attach_refusal(const struct cluster *cluster, uint32_t index, uint32_t machine);
+
 /* Event handlers, see event.def. */
 bool resource_create(struct cluster *cluster, const struct event *event, struct effects *effects);
 bool resource_attach_vm(struct cluster *cluster, const struct event *event,
