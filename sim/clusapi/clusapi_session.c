@@ -41,12 +41,11 @@ bool clusapi_utf8(LPCWSTR wide, char name[NAME_BYTES_MAX]) {
 }
 
 DWORD clusapi_utf16(const char *name, LPWSTR out, LPDWORD units) {
-  static uint8_t bytes[2 * CLUSAPI_TEXT_UNITS_MAX];
-  size_t size = object_name_to_utf16le(name, bytes, sizeof bytes);
-  assert(size >= 2 && size <= sizeof bytes);
   if (units == NULL)
     return out == NULL ? (DWORD)WIN32_SUCCESS : (DWORD)WIN32_INVALID_PARAMETER;
-  DWORD room = *units, needed = (DWORD)(size / 2);
+  uint8_t *bytes = (uint8_t *)out; /* converted in place, so the text can have any length */
+  DWORD room = out == NULL ? 0 : *units < INT32_MAX ? *units : INT32_MAX;
+  DWORD needed = (DWORD)(object_name_to_utf16le(name, bytes, 2 * (size_t)room) / 2);
   *units = needed - 1;
   if (out == NULL)
     return WIN32_SUCCESS;

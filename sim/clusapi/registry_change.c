@@ -1,5 +1,6 @@
 #include "sim/clusapi/registry_change.h"
 #include "model/properties/property_list.h"
+#include "sim/requests/world_state.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -10,6 +11,14 @@ bool registry_read_name(LPCWSTR wide, char name[NAME_BYTES_MAX]) {
 }
 
 /* --- keys --- */
+
+/* Whether there is room for a missing key, and for a key for each part of the path after it. */
+static bool has_room_for_keys(const char *rest) {
+  uint32_t count = 1;
+  for (; *rest != '\0'; rest++)
+    count += *rest == '\\';
+  return stored_property_room(clusapi_cluster(), count) >= count;
+}
 
 DWORD registry_create(const struct registry_key *base, const char *path, struct registry_key *key) {
   char part[NAME_BYTES_MAX];
@@ -22,6 +31,8 @@ DWORD registry_create(const struct registry_key *base, const char *path, struct 
     status = registry_open(base, part, key);
     if (status == WIN32_FILE_NOT_FOUND && key->place != REGISTRY_MADE)
       return WIN32_ACCESS_DENIED; /* objects are made by functions of their own */
+    if (status == WIN32_FILE_NOT_FOUND && path[length] != '\0' && !has_room_for_keys(path + length))
+      return world_refuse_beyond(clusapi_session.world, LIMIT_VALUES);
     if (status == WIN32_FILE_NOT_FOUND)
       status = request_write_registry(&clusapi_session, REGISTRY_CREATE_KEY, key->path, 0, NULL, 0);
     if (status != WIN32_SUCCESS || path[length] == '\0')

@@ -4,9 +4,8 @@
 #include "model/resources/resource_types.h"
 #include "model/state/object_guid.h"
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
-
-enum { LIST_ROOM = 16384 };
 
 static const struct collection {
   const char *name;
@@ -277,25 +276,36 @@ static bool fixed_value(const struct registry_key *key, uint32_t *place,
   return true;
 }
 
+/* The output is valid until the next call. */
+static DWORD read_whole_list(struct request_control *request) {
+  static uint8_t usual[16384], *large;
+  request->out = usual;
+  request->out_room = sizeof usual;
+  DWORD status = request_control(&clusapi_session, request);
+  if (status != WIN32_MORE_DATA)
+    return status;
+  free(large);
+  request->out = large = malloc(request->returned);
+  request->out_room = request->returned;
+  return large == NULL ? WIN32_NOT_ENOUGH_MEMORY : request_control(&clusapi_session, request);
+}
+
 /* A property of the list that stands behind a key: the one of a name, or without one that at a
  * place; what is left of the place otherwise. */
 static bool property_value(const struct registry_key *key, const char *wanted, uint32_t *place,
                            struct registry_value *value) {
-  static uint8_t list[LIST_ROOM];
   enum common_control control = key->place == REGISTRY_PARAMETERS ? CONTROL_GET_PRIVATE_PROPERTIES
                                                                   : CONTROL_GET_COMMON_PROPERTIES;
   struct request_control request = {.object = key->holder,
                                     .node = CLUSTER_NONE,
-                                    .code = control_code_of(key->holder.object, control),
-                                    .out = list,
-                                    .out_room = sizeof list};
+                                    .code = control_code_of(key->holder.object, control)};
   struct property_cursor cursor;
   struct property_item item;
   if (key->place != REGISTRY_ROOT && key->place != REGISTRY_OBJECT &&
       key->place != REGISTRY_PARAMETERS)
     return false;
-  if (request_control(&clusapi_session, &request) != WIN32_SUCCESS ||
-      property_cursor_begin(list, request.returned, &cursor) != WIN32_SUCCESS)
+  if (read_whole_list(&request) != WIN32_SUCCESS ||
+      property_cursor_begin(request.out, request.returned, &cursor) != WIN32_SUCCESS)
     return false;
   while (cursor.left > 0 && property_cursor_next(&cursor, &item) == WIN32_SUCCESS)
     if (wanted != NULL ? object_name_equal(item.name, wanted) : (*place)-- == 0) {

@@ -124,13 +124,13 @@ HNODE WINAPI simulated_OpenClusterNodeById(HCLUSTER cluster, DWORD id) {
 /* MS-CMRP ApiGetQuorumResource: without a witness both texts are empty. */
 DWORD WINAPI simulated_GetClusterQuorumResource(HCLUSTER cluster, LPWSTR name, LPDWORD name_units,
                                                 LPWSTR path, LPDWORD path_units, LPDWORD type) {
-  const struct cluster *state = clusapi_cluster();
   char folder[WITNESS_PATH_BYTES];
   uint32_t session = 0;
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
     return clusapi_bad_handle();
   if (name_units == NULL || path_units == NULL || type == NULL)
     return clusapi_fail(WIN32_INVALID_PARAMETER);
+  const struct cluster *state = clusapi_cluster(); /* the handle has chosen its side */
   bool has_witness = state->witness != CLUSTER_NONE;
   *type = state->disk_only ? CLUS_LEGACY_QUORUM
           : has_witness    ? CLUS_HYBRID_QUORUM

@@ -38,8 +38,8 @@ BOOL WINAPI simulated_CloseClusterGroup(HGROUP group) {
 CLUSTER_GROUP_STATE WINAPI simulated_GetClusterGroupState(HGROUP group, LPWSTR node,
                                                           LPDWORD units) {
   uint32_t index = 0;
-  const struct cluster *cluster = clusapi_cluster();
   DWORD status = clusapi_resolve_existing(group, HANDLE_GROUP, &index);
+  const struct cluster *cluster = clusapi_cluster(); /* the handle has chosen its side */
   const struct group *found = status == WIN32_SUCCESS ? cluster_group(cluster, index) : NULL;
   if (found != NULL)
     status = clusapi_utf16(cluster_name(cluster, OBJECT_NODE, found->owner), node, units);

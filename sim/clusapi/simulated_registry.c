@@ -126,18 +126,21 @@ LONG WINAPI simulated_ClusterRegCreateKey(HKEY base_handle, LPCWSTR wide, DWORD 
   if (opened == NULL)
     return (LONG)clusapi_fail(WIN32_INVALID_PARAMETER);
   *opened = NULL;
-  DWORD status = clusapi_key(base_handle, &base), made = OPENED_EXISTING_KEY;
-  if (status == WIN32_SUCCESS)
-    status = registry_read_name(wide, path) ? registry_open(&base, path, &key)
-                                            : (DWORD)WIN32_INVALID_PARAMETER;
-  if (status == WIN32_FILE_NOT_FOUND) {
-    made = CREATED_NEW_KEY;
-    status = registry_create(&base, path, &key);
-    if (status == WIN32_SUCCESS)
-      status = registry_reopen(&key);
-  }
-  if (status == WIN32_SUCCESS)
+  DWORD status = clusapi_key(base_handle, &base);
+  if (status != WIN32_SUCCESS)
+    return (LONG)clusapi_fail(status);
+  status = registry_read_name(wide, path) ? registry_open(&base, path, &key)
+                                          : (DWORD)WIN32_INVALID_PARAMETER;
+  DWORD made = status == WIN32_FILE_NOT_FOUND ? CREATED_NEW_KEY : OPENED_EXISTING_KEY;
+  /* The handle comes first, so that no key is created if the client has too many open ones. */
+  if (status == WIN32_SUCCESS || made == CREATED_NEW_KEY)
     status = clusapi_open_key(&key, access, opened);
+  if (status == WIN32_SUCCESS && made == CREATED_NEW_KEY)
+    status = registry_create(&base, path, &key);
+  if (status != WIN32_SUCCESS && *opened != NULL) {
+    (void)simulated_ClusterRegCloseKey(*opened);
+    *opened = NULL;
+  }
   if (status == WIN32_SUCCESS && disposition != NULL)
     *disposition = made;
   return (LONG)clusapi_fail(status);
@@ -217,11 +220,11 @@ DWORD WINAPI simulated_ClusterRegEnumValue(HKEY handle, DWORD index, LPWSTR name
     status = WIN32_INVALID_PARAMETER;
   if (status == WIN32_SUCCESS)
     status = registry_value_at(&key, index, &value);
-  if (status == WIN32_SUCCESS)
-    status = clusapi_utf16(value.name, name, units);
-  if (status == WIN32_SUCCESS)
-    status = put_data(&value, type, data, size);
-  return clusapi_fail(status);
+  if (status != WIN32_SUCCESS)
+    return clusapi_fail(status);
+  status = clusapi_utf16(value.name, name, units);
+  DWORD second = put_data(&value, type, data, size);
+  return clusapi_fail(status != WIN32_SUCCESS ? status : second);
 }
 
 DWORD WINAPI simulated_ClusterRegSetValue(HKEY handle, LPCWSTR wide, DWORD type, const BYTE *data,

@@ -106,6 +106,8 @@ static DWORD execute_all(const struct registry_batch *batch, bool tells, INT *nu
   for (uint32_t i = 0; i < batch->commands.count && status == WIN32_SUCCESS; i++) {
     *number = (INT)i;
     status = execute(&batch->commands.items[i], &course);
+    if (status == WIN32_RESOURCE_PROPERTIES_STORED) /* a success, which must not undo the batch */
+      status = WIN32_SUCCESS;
   }
   return status;
 }
@@ -116,6 +118,7 @@ static DWORD rehearse(const struct registry_batch *batch, INT *number) {
   struct world *world = clusapi_session.world, *copy = world_copy(world);
   if (copy == NULL)
     return ERROR_OUTOFMEMORY;
+  world_look_from(copy, world_standpoint(world));
   clusapi_session.world = copy;
   DWORD status = execute_all(batch, true, number);
   clusapi_session.world = world;

@@ -54,8 +54,8 @@ CLUSTER_RESOURCE_STATE WINAPI simulated_GetClusterResourceState(HRESOURCE resour
                                                                 LPDWORD node_units, LPWSTR group,
                                                                 LPDWORD group_units) {
   uint32_t index = 0;
-  const struct cluster *cluster = clusapi_cluster();
   DWORD status = clusapi_resolve_existing(resource, HANDLE_RESOURCE, &index);
+  const struct cluster *cluster = clusapi_cluster(); /* the handle has chosen its side */
   if (status != WIN32_SUCCESS) {
     clusapi_fail(status);
     return ClusterResourceStateUnknown;
@@ -63,8 +63,9 @@ CLUSTER_RESOURCE_STATE WINAPI simulated_GetClusterResourceState(HRESOURCE resour
   const struct resource *found = cluster_resource(cluster, index);
   uint32_t owner = cluster_group(cluster, found->group)->owner;
   status = clusapi_utf16(cluster_name(cluster, OBJECT_NODE, owner), node, node_units);
-  if (status == WIN32_SUCCESS)
-    status = clusapi_utf16(cluster_name(cluster, OBJECT_GROUP, found->group), group, group_units);
+  DWORD second =
+      clusapi_utf16(cluster_name(cluster, OBJECT_GROUP, found->group), group, group_units);
+  status = status != WIN32_SUCCESS ? status : second;
   if (status != WIN32_SUCCESS) {
     clusapi_fail(status);
     return ClusterResourceStateUnknown;

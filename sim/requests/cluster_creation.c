@@ -2,6 +2,7 @@
 #include "model/hardware/network_address.h"
 #include "model/hardware/vm_version.h"
 #include "model/nodes/eviction.h"
+#include "model/nodes/link.h"
 #include "model/nodes/node_release.h"
 #include "model/properties/property_list.h"
 #include "model/state/release_defaults.h"
@@ -13,15 +14,20 @@
 
 /* --- addresses --- */
 
-enum { ADDRESS_BITS = 32, LIST_ROOM = 2048, EXPRESSION_ROOM = 4096 };
+enum { ADDRESS_BITS = 32, LIST_ROOM = 2048 };
+enum {
+  EXPRESSION_ROOM = RESOURCES_PER_GROUP_MAX * sizeof " or [Cluster IP Address 255.255.255.255]"
+};
 
 bool request_reads_address(const char *text, uint32_t *address) {
   return text != NULL && ipv4_parse(text, address);
 }
 
-static uint32_t check_addresses(const struct request_cluster *request) {
+static uint32_t check_addresses(const struct cluster *cluster,
+                                const struct request_cluster *request) {
   uint32_t address = 0;
-  if (request->address_count >= RESOURCES_PER_GROUP_MAX - 1)
+  uint32_t others = cluster->level >= LEVEL_WS2016 ? 3 : 2; /* places in the core group */
+  if (request->address_count > RESOURCES_PER_GROUP_MAX - others)
     return WIN32_INVALID_PARAMETER;
   for (uint32_t i = 0; i < request->address_count; i++) {
     const struct request_address *asked = &request->addresses[i];
@@ -183,9 +189,12 @@ static uint32_t find_nodes(const struct cluster *cluster, const struct request_c
       return WIN32_CLUSTER_NODE_ALREADY_MEMBER;
     if (!node_release_may_join(cluster, nodes[i]))
       return WIN32_CLUSTER_INCOMPATIBLE_VERSIONS;
-    for (uint32_t k = 0; k < i; k++)
+    for (uint32_t k = 0; k < i; k++) {
       if (nodes[k] == nodes[i])
         return WIN32_INVALID_PARAMETER;
+      if (!link_hears(cluster, nodes[i], nodes[k]))
+        return WIN32_NODE_NOT_AVAILABLE;
+    }
   }
   return WIN32_SUCCESS;
 }
@@ -232,7 +241,7 @@ uint32_t request_create_cluster(const struct session *session,
     world_meet_difference(session->world, DIFFERENCE_LEVEL_OF_NEW_CLUSTER);
   uint32_t status = find_nodes(cluster, request, nodes);
   if (status == WIN32_SUCCESS)
-    status = check_addresses(request);
+    status = check_addresses(cluster, request);
   if (status == WIN32_SUCCESS)
     status = request_apply(session,
                            &(struct event){.kind = EVENT_CREATE_CLUSTER,

@@ -243,6 +243,12 @@ uint32_t request_set_preferred_owners(const struct session *session, uint32_t gr
     for (uint32_t k = 0; k < i; k++)
       if (nodes[k] == nodes[i])
         return WIN32_INVALID_PARAMETER;
+  /* The first event empties the list.  If it names a host that is no member, the model refuses it.
+   */
+  uint64_t members = nodes_in_cluster(world_cluster(session->world));
+  for (uint32_t i = 0; i < count; i++)
+    if (nodes[i] >= NODES_MAX || !node_set_has(members, nodes[i]))
+      event.argument = nodes[i];
   uint32_t status = request_change_with(session, &event);
   for (uint32_t i = 0; i < count && status == WIN32_SUCCESS; i++) {
     event.argument = nodes[i];

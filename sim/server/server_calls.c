@@ -3,6 +3,7 @@
 #include "sim/clusapi/clusapi_session.h"
 #include "sim/clusapi/notify_ports.h"
 #include "sim/clusapi/simulated_clusapi.h"
+#include "sim/requests/pending_work.h"
 #include "sim/requests/world_differences.h"
 #include "sim/requests/world_history.h"
 #include "sim/scenario/language/scenario_gaps.h"
@@ -214,6 +215,12 @@ static void wait_for_dll(struct server *server, struct server_call *call, const 
   call->wait.end = end_wait_for_dll;
 }
 
+/* A cluster that waits for a restart, or has not yet detected a fault, counts as quiet. */
+static bool may_be_polling(const struct server *server, const struct server_client *client) {
+  return server_has_own_change(server, client) ||
+         (client->changed_in != 0 && pending_work_next(server->world, PENDING_WORK, NULL));
+}
+
 static void run_call(struct server *server, struct server_call *call, const void *arguments,
                      size_t size) {
   struct server_client *client = call->wait.client;
@@ -231,8 +238,8 @@ static void run_call(struct server *server, struct server_call *call, const void
   /* A watcher that works through queued notifications keeps the clock waiting for it. */
   if (answered && can_wait(call) && client->held_until > server_wall_time(server))
     server_hold_clock(server, client);
-  if (server->clock.speed == 0 && server->clock.jumps && server_has_own_change(server, client) &&
-      !client->handles.has_node && server->required_waits <= 1)
+  if (server->clock.speed == 0 && server->clock.jumps && !client->handles.has_node &&
+      server->required_waits <= 1 && may_be_polling(server, client))
     server_let_pass(server, CALL_COST);
   answer(server, call, WIN32_SUCCESS);
 }

@@ -134,6 +134,15 @@ static void add_node_list(struct text *out, void *const *nodes, uint32_t count) 
   text_add(out, "}");
 }
 
+/* Returns CLUSTER_NONE for a handle of another kind.  A call can fail before it examines that. */
+static uint32_t object_of(const void *handle, enum handle_kind kind) {
+  char buffer[NAME_BYTES_MAX];
+  uint32_t object = CLUSTER_NONE;
+  if (cluster_handle_kind(handle) == kind)
+    (void)name_of_handle(handle, &object, buffer);
+  return object;
+}
+
 void call_line_begin(struct call_line *call, const struct remote_function *function,
                      const union remote_value *values) {
   char buffer[NAME_BYTES_MAX];
@@ -147,7 +156,6 @@ void call_line_begin(struct call_line *call, const struct remote_function *funct
       continue;
     string_list_add(&call->handle_names, name_of_handle(values[i].pointer, &object, buffer));
     call->has_valid_handles &= object != CLUSTER_NONE || (i > 0 && values[i].pointer == NULL);
-    call->object = i == 0 ? object : call->object;
   }
 }
 
@@ -157,8 +165,9 @@ void call_line_begin(struct call_line *call, const struct remote_function *funct
 static void add_control_code(struct call_line *call, uint32_t value) {
   size_t count = 0;
   const struct control_code *first = control_code_find(value, &count), *code = first;
-  if (call->has_valid_handles && call->function.id == REMOTE_ClusterResourceControl &&
-      resource_provider_of(cluster_resource(clusapi_cluster(), call->object)->type) ==
+  uint32_t resource = object_of(call->values[0].pointer, HANDLE_RESOURCE);
+  if (resource != CLUSTER_NONE &&
+      resource_provider_of(cluster_resource(clusapi_cluster(), resource)->type) ==
           PROVIDER_CONFIGURATION)
     code = control_code_find_for(value, CONTROL_TYPE_VIRTUAL_MACHINE_CONFIGURATION);
   if (first != NULL)
@@ -331,21 +340,22 @@ static void add_returned_names(struct call_line *call) {
 static void add_refusal(struct call_line *call) {
   const union remote_value *values = call->values;
   enum remote_function_id id = call->function.id;
-  uint32_t destination = CLUSTER_NONE;
-  char buffer[NAME_BYTES_MAX];
-  if (id == REMOTE_ClusterResourceControl) {
-    migration_refusal_of_control(&call->reason, clusapi_session.world, call->object,
-                                 values[2].number, values[3].pointer, values[4].number,
-                                 call->status);
-  } else if (id == REMOTE_MoveClusterGroup || id == REMOTE_MoveClusterGroupEx) {
-    (void)name_of_handle(values[1].pointer, &destination, buffer);
-    migration_refusal_of_move(&call->reason, clusapi_session.world, call->object, destination,
-                              call->status);
-  } else if (id == REMOTE_OnlineClusterGroup || id == REMOTE_OnlineClusterGroupEx) {
-    (void)name_of_handle(values[1].pointer, &destination, buffer);
-    migration_refusal_of_online(&call->reason, clusapi_session.world, call->object, destination,
-                                call->status);
-  }
+  bool is_control = id == REMOTE_ClusterResourceControl;
+  bool is_move = id == REMOTE_MoveClusterGroup || id == REMOTE_MoveClusterGroupEx;
+  if (!is_control && !is_move && id != REMOTE_OnlineClusterGroup &&
+      id != REMOTE_OnlineClusterGroupEx)
+    return;
+  uint32_t object = object_of(values[0].pointer, is_control ? HANDLE_RESOURCE : HANDLE_GROUP);
+  uint32_t node = object_of(values[1].pointer, HANDLE_NODE);
+  if (object == CLUSTER_NONE || (node == CLUSTER_NONE && values[1].pointer != NULL))
+    return;
+  if (is_control)
+    migration_refusal_of_control(&call->reason, clusapi_session.world, object, values[2].number,
+                                 values[3].pointer, values[4].number, call->status);
+  else if (is_move)
+    migration_refusal_of_move(&call->reason, clusapi_session.world, object, node, call->status);
+  else
+    migration_refusal_of_online(&call->reason, clusapi_session.world, object, node, call->status);
 }
 
 void call_line_end(struct call_line *call, union remote_value result) {

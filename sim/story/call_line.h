@@ -13,7 +13,6 @@ struct call_line {
   union remote_value values[REMOTE_ARGUMENTS_MAX];
   struct string_list handle_names;
   bool has_valid_handles; /* otherwise the call's texts and buffers are not read */
-  uint32_t object;        /* of the first handle */
   uint32_t status;        /* what the call returned, or its last error if it failed */
   bool asks_for_change;
   struct text text;

@@ -232,3 +232,23 @@ Test(registry_batches, calls_are_taken_back, .init = open_lab, .fini = clusapi_l
   simulated_clusapi_take_back();
   cr_assert_str_eq(heard(port), "");
 }
+
+static void expect_no_key_from(const char *path) {
+  HKEY key = NULL;
+  DWORD subkeys = 1;
+  cr_expect_eq(backend.api->ClusterRegCreateKey(jobs, wide(path), 0, GENERIC_ALL, NULL, &key, NULL),
+               ERROR_NOT_ENOUGH_MEMORY);
+  cr_expect_null(key);
+  cr_expect_eq(
+      backend.api->ClusterRegQueryInfoKey(jobs, &subkeys, NULL, NULL, NULL, NULL, NULL, NULL), 0);
+  cr_expect_eq(subkeys, 0);
+}
+
+/* The lab has room for 16 keys and values. */
+Test(registry_batches, a_path_is_created_whole_or_not_at_all, .init = open_lab,
+     .fini = clusapi_lab_close) {
+  expect_no_key_from("a\\b\\c\\d\\e\\f\\g\\h\\i\\j\\k\\l\\m\\n\\o");
+  while (backend.api->GetClusterKey(cluster, GENERIC_ALL) != NULL)
+    continue;
+  expect_no_key_from("a");
+}
