@@ -179,6 +179,15 @@ foreach(slice RANGE 0 9)
   part(sessions/survey-${slice} release COST 200 ${quick_program} sh tests/simulation/survey.sh ${sessions} ${seed} 5000 ${work}/notes)
 endforeach()
 
+# --- random sequences of calls; the test random_calls has the first 20 seeds ---
+set(calls sh tests/calls/run.sh)
+part(calls/fixed full COST 70 ${quick_program} ${calls} ${quick} --seed 21 --sequences 300 --coverage)
+part(calls/asan full COST 40 PACKAGES test NEEDS build/dev-programs RUN ${calls} ${root}/build/dev --seed 321 --sequences 20)
+foreach(slice RANGE 0 4)
+  math(EXPR seed "${new_seeds} + ${slice} * 1000")
+  part(calls/new-${slice} release COST 200 ${quick_program} ${calls} ${quick} --seed ${seed} --sequences 1000)
+endforeach()
+
 # --- failures at every place, and mutants ---
 foreach(sweep allocation:97 storage:9 refusal:3)
   string(REPLACE : ";" sweep ${sweep})

@@ -2,7 +2,7 @@
 import ctypes
 import re
 import struct
-from typing import Any, Callable
+from typing import Any, Callable, Iterator
 
 from library import Handle, wide
 
@@ -16,7 +16,7 @@ def dword(*numbers: int) -> bytes:
 
 def text(buffer: Any) -> str:
     """The first string of a buffer."""
-    return bytes(buffer).decode("utf-16le", "replace").split("\0")[0]
+    return bytes(buffer).decode("utf-16le", "replace").partition("\0")[0]
 
 
 def texts(buffer: Any) -> list[str]:
@@ -38,17 +38,18 @@ def nodes(*handles: Handle) -> tuple:
     return len(handles), (Handle * len(handles))(*handles)
 
 
+def property_list(items: list[tuple[str, int, bytes]]) -> bytes:
+    """Each item is a name, a syntax and a value."""
+    def sized(syntax: int, data: bytes) -> bytes:
+        return dword(syntax, len(data)) + data + bytes(-len(data) % 4)
+
+    return dword(len(items)) + b"".join(sized(SYNTAX_NAME, wide(name)) + sized(*value) + dword(0) for name, *value in items) + dword(0)
+
+
 def plist(**values: str | int) -> bytes:
     """A property list.  An underscore in a name stands for a space."""
-    def sized(data: bytes) -> bytes:
-        return dword(len(data)) + data + bytes(-len(data) % 4)
-
-    items = b""
-    for name, value in values.items():
-        items += dword(SYNTAX_NAME) + sized(wide(name.replace("_", " ")))
-        items += dword(SYNTAX_STRING) + sized(wide(value)) if isinstance(value, str) else dword(SYNTAX_DWORD, 4, value)
-        items += dword(0)
-    return dword(len(values)) + items + dword(0)
+    return property_list([(name.replace("_", " "), *((SYNTAX_STRING, wide(value)) if isinstance(value, str) else (SYNTAX_DWORD, dword(value))))
+                          for name, value in values.items()])
 
 
 def vm(value: int) -> tuple[bytes, int]:
@@ -57,22 +58,27 @@ def vm(value: int) -> tuple[bytes, int]:
     return data, len(data)
 
 
-def parse(data: bytes) -> dict:
-    """The first value of each property of a list."""
-    found, at = {}, 4
+def items_of(data: bytes) -> Iterator[tuple[str, int, bytes]]:
+    """The name of each property of a list, and the syntax and the bytes of its first value."""
+    at = 4
     for _ in range(struct.unpack_from("<I", data)[0]):
-        entries: list[Any] = []
+        entries = []
         while data[at:at + 4] != dword(0):
             syntax, size = struct.unpack_from("<II", data, at)
-            value = data[at + 8:at + 8 + size]
+            entries.append((syntax, data[at + 8:at + 8 + size]))
             at += 8 + size + -size % 4
-            if syntax & 0xFFFF in STRING_FORMATS:
-                entries.append(text(value))
-            else:
-                entries.append(int.from_bytes(value, "little") if syntax & 0xFFFF in NUMBER_FORMATS else value)
-        found[entries[0]] = entries[1]
+        yield text(entries[0][1]), *entries[1]
         at += 4
-    return found
+
+
+def decoded(syntax: int, value: bytes) -> str | int | bytes:
+    if syntax & 0xFFFF in STRING_FORMATS:
+        return text(value)
+    return int.from_bytes(value, "little") if syntax & 0xFFFF in NUMBER_FORMATS else value
+
+
+def parse(data: bytes) -> dict:
+    return {name: decoded(syntax, value) for name, syntax, value in items_of(data)}
 
 
 class Match:

@@ -21,7 +21,7 @@ class Handle(ctypes.c_void_p):
 
 
 def wide(text: str) -> bytes:
-    return (text + "\0").encode("utf-16le")
+    return (text + "\0").encode("utf-16le", "surrogatepass")
 
 
 def c_argument(value: Any) -> Any:

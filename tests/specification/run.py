@@ -5,12 +5,8 @@ import collections
 import contextlib
 import dataclasses
 import json
-import os
 import pathlib
-import pickle
 import re
-import signal
-import subprocess
 import sys
 import tempfile
 from typing import Any, Iterator
@@ -21,12 +17,12 @@ import objects
 import registry
 from library import api
 from objects import line, variables
+from processes import clear_environment, in_new_process, served
 
 HERE = pathlib.Path(__file__).resolve().parent
 DEFAULT_LEVEL = "2022"
 STEP_SUCCEEDED = (0, 997, 5024)  # ERROR_SUCCESS, ERROR_IO_PENDING and ERROR_RESOURCE_PROPERTIES_STORED
 AGREES, AGREES_WITH_GAP, GAP, DIFFERS = "agrees", "agrees, gap", "gap", "differs"
-ROW_SECONDS = 120  # only ends a row that hangs
 
 
 @dataclasses.dataclass
@@ -119,35 +115,19 @@ def new_cluster(level: str, wsfcsim: str | None) -> Iterator[dict[str, str]]:
         if wsfcsim is None:
             yield {"WSFCSIM_SCENARIO": scenario.name}
             return
-        # The server ends with its command, which ends when its input is closed.
-        command = [wsfcsim, "serve", scenario.name, "--clock", "virtual", "--", "sh", "-c", 'echo "$WSFCSIM_SERVER"; cat']
-        with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True) as server:
-            assert server.stdout is not None
-            address = server.stdout.readline().strip()
-            if not address:
-                sys.exit(f"{wsfcsim} did not start a server")
-            yield {"WSFCSIM_SERVER": address}
+        with served(wsfcsim, scenario.name) as environment:
+            yield environment
 
 
 def judge_in_new_process(row: Row, environment: dict[str, str]) -> tuple[str, str]:
-    """The library has one cluster for each process."""
-    reading, writing = os.pipe()
-    child = os.fork()
-    if child == 0:
-        signal.alarm(ROW_SECONDS)
-        os.environ.update(environment)
-        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stderr.fileno())  # for the library's advice
+    def work() -> tuple[str, str]:
         try:
-            outcome = judge(row)
+            return judge(row)
         except Exception as error:
-            outcome = "cannot be run", repr(error)
-        os.write(writing, pickle.dumps(outcome))
-        os._exit(0)
-    os.close(writing)
-    with os.fdopen(reading, "rb") as pipe:
-        answer = pipe.read()
-    status = os.waitpid(child, 0)[1]
-    return pickle.loads(answer) if answer else ("ended its process", f"wait status {status}")
+            return "cannot be run", repr(error)
+
+    outcome, status = in_new_process(work, environment)
+    return outcome or ("ended its process", f"wait status {status}")
 
 
 def counts_as_table(rows: list[Row]) -> str:
@@ -170,8 +150,7 @@ def main() -> int:
     parser.add_argument("--server", metavar="WSFCSIM", help="take each cluster from a server that this program starts")
     parser.add_argument("--counts", type=pathlib.Path, metavar="PAGE", help="check that this page has the table of counts")
     options = parser.parse_args()
-    for name in [name for name in os.environ if name.startswith("WSFCSIM_")]:
-        del os.environ[name]
+    clear_environment()
     api.load(str(options.library.resolve()))
 
     rows = [row for row in read_table(options.table) if re.search(options.only, f"{row.subject} {row.section} {row.condition}")]
