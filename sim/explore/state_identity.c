@@ -32,6 +32,8 @@ struct cluster *state_identity_small(const struct cluster *cluster) {
                                                  .affinity_rules = count[OBJECT_AFFINITY_RULE]},
                                       .level = cluster->level,
                                       .seed = cluster->seed};
+  while (cluster_limit(&settings.limits, OBJECT_FAULT_DOMAIN) < count[OBJECT_FAULT_DOMAIN])
+    settings.limits.nodes++;
   size_t size = model_size(&settings.limits);
   void *memory = malloc(size);
   if (memory == NULL)
@@ -50,6 +52,10 @@ size_t state_identity_size(const struct cluster *cluster) {
 static void number_places_anew(struct cluster *cluster) {
   uint64_t number = 0, last = 0;
   cluster->moves_queued = cluster->groups_waiting;
+  /* Each new number must be below the old one, or the search would find its group again. */
+  for (uint32_t i = 0; cluster->groups_waiting > 0 && i < cluster->count[OBJECT_GROUP]; i++)
+    if (cluster_group(cluster, i)->move_order != 0)
+      cluster_group(cluster, i)->move_order += cluster->groups_waiting;
   for (uint32_t left = cluster->groups_waiting; left > 0; left--) {
     struct group *next = NULL;
     for (uint32_t i = 0; i < cluster->count[OBJECT_GROUP]; i++) {

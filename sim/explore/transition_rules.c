@@ -3,6 +3,7 @@
 #include "model/nodes/node.h"
 #include "model/quorum/quorum.h"
 #include "model/resources/dependency.h"
+#include "model/resources/storage.h"
 
 static bool takes_machine_away(enum event_kind kind) {
   return kind == EVENT_GUEST_SAVE || kind == EVENT_GUEST_SHUT_DOWN ||
@@ -46,7 +47,8 @@ static const char *broken_by_machine(const struct cluster *before, const struct 
     return NULL;
   if (owner_after != owner_before)
     return "an unsuccessful live migration does not change the owner";
-  return is->state == VM_ENABLED || is->critical || host_died || makes_room
+  return is->state == VM_ENABLED || is->critical || host_died || makes_room ||
+                 !storage_reached_by(after, is, was->host)
              ? NULL
              : "an unsuccessful live migration leaves the VM running";
 }

@@ -100,7 +100,7 @@ static bool keep_findings(const struct turn *turn, enum question_id question,
   struct report_answer *answer = &turn->report->answers[question];
   report_answer_free(answer);
   overview->has_failed_trials =
-      overview->has_failed_trials || findings->has_gaps || findings_failure_count(findings) > 0;
+      overview->has_failed_trials || findings->has_gaps || findings_are_partial(findings);
   return report_answer_take(answer, findings) &&
          summary_write_compact(findings, overview->request.version, &answer->summary);
 }

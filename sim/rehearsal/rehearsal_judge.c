@@ -310,7 +310,7 @@ bool rehearsal_judge_begin(struct rehearsal_judge *judge, struct world *world,
                            const struct rehearsal_judge *healthy) {
   const struct cluster *cluster = world_view(world, 0);
   uint32_t count = cluster->count[OBJECT_VM];
-  assert(healthy == NULL || healthy->vm_count == count);
+  assert(healthy == NULL || healthy->vm_count <= count); /* --fault can add VMs */
   *judge = (struct rehearsal_judge){.world = world,
                                     .healthy = healthy,
                                     .began = world_now(world),

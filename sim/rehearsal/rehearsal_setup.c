@@ -2,6 +2,7 @@
 #include "model/placement/host_usage.h"
 #include "model/quorum/quorum.h"
 #include "model/state/node_set.h"
+#include "sim/backends/backend.h"
 #include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/language/quoting.h"
@@ -226,6 +227,7 @@ const char *rehearsal_run_name(enum rehearsal_run run) {
 /* --- carrying a plan out --- */
 
 static bool run_setup_lines(struct rehearsal_setup *setup, size_t from) {
+  struct backend backend = sim_backend_open(setup->world); /* cmdlets call ClusAPI */
   struct text line = {0};
   bool ok = true;
   for (const char *at = text_get(&setup->lines) + from; ok && *at != '\0'; at += line.used + 1) {
@@ -234,7 +236,7 @@ static bool run_setup_lines(struct rehearsal_setup *setup, size_t from) {
     text_add_n(&line, at, strcspn(at, "\n"));
     if (!line.failed)
       world_line_run(setup->world, text_get(&line), &answer);
-    ok = answer.ok && !answer.refused;
+    ok = world_line_succeeded(&answer);
     if (!ok) {
       text_clear(&setup->sentence);
       text_format(&setup->sentence, "The set-up '%s' is not possible: %s", text_get(&line),
@@ -243,6 +245,7 @@ static bool run_setup_lines(struct rehearsal_setup *setup, size_t from) {
     world_line_free(&answer);
   }
   text_free(&line);
+  sim_backend_close(&backend);
   return ok;
 }
 

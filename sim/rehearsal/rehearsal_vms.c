@@ -92,15 +92,17 @@ static enum vm_fate fate_after(const struct heard_step *step, const struct chang
   return change->before == VM_STOPPING ? FATE_SHUT_DOWN : FATE_OFFLINE;
 }
 
-/* A script that stops the VMs of a node also stops those that a fault has moved there. */
+/* A script that stops the VMs of a node also stops those that a fault has moved or added there. */
 static bool is_stopped_as_planned(const struct rehearsal_judge *judge, uint32_t index) {
   const struct watched_vm *healthy = judge->healthy->vms;
   uint32_t host = judge->vms[index].host;
-  for (uint32_t i = 0; host != healthy[index].host && i < judge->vm_count; i++)
+  bool is_added = index >= judge->healthy->vm_count;
+  for (uint32_t i = 0; (is_added || host != healthy[index].host) && i < judge->healthy->vm_count;
+       i++)
     if (healthy[i].host == host && healthy[i].is_clustered && healthy[i].stopped &&
         !healthy[i].by_policy)
       return true;
-  return healthy[index].stopped;
+  return !is_added && healthy[index].stopped;
 }
 
 /* A mover may fall back on a quick migration, whose outage is only a note. */

@@ -100,8 +100,10 @@ static bool run_trial_line(struct scenario *scenario, const struct study *study,
   struct outcome *outcome = &lines->watch->outcome;
   uint64_t refused = lines->problems->refused;
   uint64_t failed = count_failed_moves(outcome);
-  scenario->silenced = false;
-  bool ok = run_study_line(scenario, study, lines, line);
+  scenario->silenced = scenario->reboot_was_impossible = false;
+  /* A patch night goes on without a host that has failed, and its verdict names that host. */
+  bool ok = run_study_line(scenario, study, lines, line) ||
+            (study->question == STUDY_PATCH && scenario->reboot_was_impossible);
   if ((lines->problems->refused > refused || scenario->silenced) &&
       count_failed_moves(outcome) == failed &&
       study_has_word(study, (struct study_part){scenario->current, 1}, MOVE_WORDS))

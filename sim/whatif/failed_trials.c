@@ -59,6 +59,11 @@ void failed_trials_csv(const struct failed_trials *list, const struct study *stu
   }
 }
 
+/* A shard stores only the reason.  That of an invalid line begins with "FILE:LINE: ". */
+bool failed_trial_has_invalid_line(const struct failed_trial *row) {
+  return strstr(row->reason, ": ") != NULL && strstr(row->reason, "out of memory") == NULL;
+}
+
 void failed_trial_describe(const struct failed_trial *row, const struct study *study,
                            struct text *text) {
   if (row->lost_host[0] != '\0')

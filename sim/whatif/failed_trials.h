@@ -20,6 +20,9 @@ struct failed_trials {
 bool failed_trials_add(struct failed_trials *list, size_t arm, size_t trial, const char *lost_host,
                        const char *reason);
 
+/* False if the simulator has crashed or run out of memory. */
+bool failed_trial_has_invalid_line(const struct failed_trial *row);
+
 /* Sorts by trial and arm, so that the order does not depend on the number of jobs. */
 void failed_trials_sort(struct failed_trials *list);
 

@@ -55,6 +55,7 @@ bool findings_run(struct findings *findings, const struct study_trials *trials,
     return false;
   runs.done = trials_of_shard(trials) * findings->study->arm_count;
   runs.more = 0;
+  both.arm_by_arm = true; /* there are many arms, and each open one reserves two worlds */
   return study_run(&findings->guesses, &guessed, &both, &findings->guessed, error, room);
 }
 
@@ -111,6 +112,13 @@ const struct trial_account *findings_account(const struct findings *findings, si
 
 size_t findings_failure_count(const struct findings *findings) {
   return findings->asked.failures.count + findings->guessed.failures.count;
+}
+
+bool findings_are_partial(const struct findings *findings) {
+  for (size_t i = 0; i < findings->guessed.failures.count; i++)
+    if (!failed_trial_has_invalid_line(&findings->guessed.failures.rows[i]))
+      return true;
+  return findings->asked.failures.count > 0;
 }
 
 const struct failed_trial *findings_failure(const struct findings *findings, size_t index,

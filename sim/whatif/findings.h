@@ -64,6 +64,9 @@ size_t findings_failure_count(const struct findings *findings);
 const struct failed_trial *findings_failure(const struct findings *findings, size_t index,
                                             const struct study **study);
 
+/* Whether a trial has failed, except by a line that only the sensitivity check has made invalid. */
+bool findings_are_partial(const struct findings *findings);
+
 void findings_free(struct findings *findings);
 
 #endif

@@ -191,6 +191,17 @@ static bool has_only_idle_vms(const struct findings *findings) {
   return findings->study->question == STUDY_NO_QUESTION;
 }
 
+/* If a trial completed only with the assumed value, it is not known whether the result holds. */
+static bool lacks_a_trial(const struct findings *findings, enum guess_kind kind) {
+  for (size_t arm = 0; arm < findings->guesses.arm_count; arm++)
+    for (size_t trial = 0; trial < findings->guessed.trials; trial++)
+      if (findings->guesses.arms[arm].guess.kind == kind &&
+          !study_trial_completed(&findings->guessed, arm, trial) &&
+          study_trial_completed(&findings->asked, arm % findings->study->arm_count, trial))
+        return true;
+  return false;
+}
+
 bool guess_answer_print(const struct findings *findings, struct text *text) {
   struct string_list same = {0};
   bool ok = true;
@@ -199,6 +210,7 @@ bool guess_answer_print(const struct findings *findings, struct text *text) {
     for (size_t i = 0; ok && i < sizeof percents / sizeof percents[0]; i++)
       ok = print_change(findings, (struct guess){(enum guess_kind)kind, percents[i]}, &tried,
                         &changes, text);
+    tried = tried && !lacks_a_trial(findings, (enum guess_kind)kind);
     if (ok && tried && !changes)
       ok = print_order(findings, (enum guess_kind)kind, &changes, text);
     if (tried && !changes && (kind != GUESS_DIRTY_MEMORY || !has_only_idle_vms(findings)))

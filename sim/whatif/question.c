@@ -88,7 +88,7 @@ static void set_slots(const struct cluster *cluster, const char *slots, struct t
     text_format(study, "(Get-Cluster).MaximumParallelMigrations = %s\n", slots);
     return;
   }
-  for (uint64_t rest = capacity_nodes(cluster); rest != 0; rest &= rest - 1)
+  for (uint64_t rest = capacity_running_nodes(cluster); rest != 0; rest &= rest - 1)
     text_format(study, "Set-VMHost -ComputerName %s -MaximumVirtualMachineMigrations %s\n",
                 AS_NAME(cluster_name(cluster, OBJECT_NODE, node_set_first(rest))), slots);
 }

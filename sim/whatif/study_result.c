@@ -181,8 +181,8 @@ static bool record_failure(struct run *run, const struct attempt *attempt) {
 static bool try_arm(struct run *run, size_t arm, size_t trial, bool last) {
   const struct study *study = run->study;
   struct attempt attempt = {.run = run, .place = {arm, trial}};
-  if (run->arms[arm] == NULL && !open_arm(run, arm))
-    return false;
+  if (run->arms[arm] == NULL && !open_arm(run, arm)) /* a changed value can make a set-up invalid */
+    return study->of != NULL && record_failure(run, &attempt);
   if (trial == 0 && reports_losses(study, arm) && !lose_hosts(run, arm))
     return false;
   if (!run_attempt(&attempt, simulate_trial))

@@ -3,6 +3,7 @@
  *   FAIL_TRIALS="a8 s9 e10 k11"  the trial with that seed aborts, gets SIGSEGV, has an invalid
  *                                command, or kills its process
  *   FAIL_HOSTS=3                 only in arms with that many hosts
+ *   FAIL_AFTER=1                 only after that many trials of the process
  *   FAIL_RENAME=4                the fourth rename of a file fails */
 #include "sim/whatif/arm_world.h"
 #include <signal.h>
@@ -43,6 +44,9 @@ static char failure_of(const struct arm_world *arm, uint64_t seed) {
 bool failing_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome, char *error,
                  size_t size) {
   bool ok = real_try(arm, seed, outcome, error, size);
+  static unsigned long count;
+  if (count++ < setting("FAIL_AFTER"))
+    return ok;
   char kind = failure_of(arm, seed);
   if (kind == 'a')
     abort();
@@ -55,7 +59,7 @@ bool failing_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome, 
 
 /* The report's simulations of host crashes use the seed 1. */
 bool failing_lose(struct arm_world *arm, uint32_t node, struct outcome *outcome) {
-  if (node == 0 && failure_of(arm, 1) == 'a')
+  if (node == 0 && setting("FAIL_AFTER") == 0 && failure_of(arm, 1) == 'a')
     abort();
   return real_lose(arm, node, outcome);
 }

@@ -45,6 +45,14 @@ expect 1 '^own +FINDING' rehearse "$restart" --only own --fault 'fault host HV3 
 has 'HV1 was restarted while HV3 was down'
 cp out own && expect 1 '' grep -e 'add --skip' own
 expect 0 '^own +ok .*refused to begin' rehearse '! tell Get-ClusterNode | grep -q Down || exit 1; '"$restart" --only own --fault 'fault host HV3 crash'
+# A set-up can have cmdlets and new VMs, but must succeed.
+expect 0 '^own +ok .*refused to begin' rehearse '! tell Get-ClusterNode | grep -q Paused || exit 1; '"$restart" --only own --fault 'Suspend-ClusterNode HV3'
+expect 0 '^own +ok' rehearse "$restart" --only own --fault 'vm NEW on HV2 memory=1GiB'
+expect 1 '^ +\+.* NEW ' rehearse "$restart"'; tell "Stop-VM NEW -ComputerName HV3"; true' --only own \
+  --fault 'vm NEW on HV3 memory=1GiB' --fault 'Add-ClusterVirtualMachineRole NEW'
+for line in 'move ABSENT' 'await node HV1 State Down within 1s' 'check node HV1 State Down'; do
+  expect 2 "The set-up '$line' is not possible" rehearse "$drain" --only own --fault "$line"
+done
 # The command is not blamed for the VMs that a later fault stops, and does not pass a fault that never came.
 expect 0 '^own +ok' rehearse 'tell "Suspend-ClusterNode HV3 -Drain -Wait" "advance 20min"' --only own --fault 'fault host HV1 crash in 5min'
 expect 2 "'host HV3 crash' has not happened" rehearse "$restart" --only own --fault 'fault host HV3 crash in 1d'

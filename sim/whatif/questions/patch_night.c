@@ -106,6 +106,10 @@ static bool run_step(struct sandbox *sandbox, const char *line, struct patch_nig
   lasted[phase] += all - forced;
   if (phase == PATCH_DRAIN)
     patch_night_look_at_drain(world_cluster(sandbox->world), node, refused && degraded, night);
+  if (refused && words_is(&words, 0, "reboot")) {
+    string_list_add(&night->skipped, night->nodes[night->node_count - 1].name);
+    night->skipped_because = "a fault prevents the restart";
+  }
   return !sandbox->failed;
 }
 

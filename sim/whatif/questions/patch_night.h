@@ -27,7 +27,7 @@ struct patch_night {
   struct patched_node nodes[NODES_MAX];
   struct string_list undrained; /* nodes */
   struct string_list degraded;  /* those whose drain was refused because of a volume's health */
-  struct string_list skipped;   /* nodes that an updating run failed to update for another reason */
+  struct string_list skipped;   /* nodes that were not updated for another reason */
   const char *skipped_because;  /* of the first of them */
   struct string_list stuck;     /* the VMs and other roles that a drain left behind */
   struct string_list delayed;   /* those that a node could have taken by the end of it */

@@ -81,7 +81,7 @@ int study_report_failures(const struct study_order *order, const struct findings
                 count - FAILURES_PRINTED);
   print_text(stdout, text_get(&text));
   text_free(&text);
-  return count > 0 ? EXIT_PARTIAL : EXIT_AS_EXPECTED;
+  return findings_are_partial(findings) ? EXIT_PARTIAL : EXIT_AS_EXPECTED;
 }
 
 /* --- results --- */

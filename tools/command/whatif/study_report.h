@@ -9,8 +9,9 @@
 int study_report(const struct study_order *order, const struct study *study,
                  struct findings *findings);
 
-/* Prints the failed trials with their replay commands, and returns EXIT_PARTIAL if there are any.
- * `first_trial` is the number that the first trial of `findings` has in the whole study. */
+/* Prints the failed trials with their replay commands, and returns EXIT_PARTIAL if
+ * findings_are_partial(). `first_trial` is the number that the first trial of `findings` has in the
+ * whole study. */
 int study_report_failures(const struct study_order *order, const struct findings *findings,
                           size_t first_trial);
 
