@@ -49,7 +49,7 @@ set(rows
   "model/compat@${model},model/compat@${freestanding}"
   "model@${model}@${freestanding}"
   "sim/text@sim/text@${libc}@uv\\.h"
-  "sim/engine@${model},sim/engine@${freestanding}@stdlib\\.h"
+  "sim/engine@${model},sim/engine@${freestanding}@stdlib\\.h|sys/mman\\.h"
   "sim/store@${model},sim/engine,sim/store@${libc}@sqlite3\\.h@(dirent|sys/stat)\\.h"
   "sim/pace@${model},sim/engine,sim/pace@${libc}@uv\\.h"
   "sim/requests@${model},sim/engine,sim/store,sim/pace,sim/requests@${libc}"
@@ -108,6 +108,7 @@ set(door_jansson.h "sim/(estate/planner_json|http/http_request|server/journal_re
 set(door_poll.h "(sim/winrm/winrm_listener|tools/command/remote/(host_process|keeper)|tools/command/rehearse/rehearsed_process|tools/command/shell/line_editor|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
 set(door_unistd.h "(tools/command/(remote/[a-z_]+|rehearse/(rehearsed_process|rehearsal_worker|rehearsal_sandbox|folder_copy|faketime_bypass)|serve/host_folders)|tools/command/shell/line_editor|sim/library/notify_events|sim/resource_host/server_pipe|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
 set(door_sys/eventfd.h "(sim/library/notify_events|sim/win32/system_(threads|console))\\.c")
+set(door_sys/mman.h "(sim/engine/engine_memory|tools/command/rehearse/rehearsal_fast_run)\\.c")
 set(door_sys/event.h "sim/library/notify_events\\.c")
 set(door_pthread.h "(sim/library/process_forks\\.c|sim/win32/(system_threads\\.c|synchapi\\.h))")
 set(door_microhttpd.h "sim/http/http_library\\.h")

@@ -15,7 +15,7 @@ set(floors
   "model/control@${everyone}"
   "model/reports@${everyone}"
   "model,model/views@${everyone}"
-  "sim/engine@${everyone}|malloc|calloc|realloc|free")
+  "sim/engine@${everyone}|malloc|calloc|realloc|free|madvise")
 set(checked "")
 set(problems "")
 
