@@ -135,8 +135,10 @@ CLUSTER_NETINTERFACE_STATE WINAPI simulated_GetClusterNetInterfaceState(HNETINTE
  * the resource that would depend on the other one is up. */
 BOOL WINAPI simulated_CanResourceBeDependent(HRESOURCE dependent, HRESOURCE provider) {
   uint32_t index = 0, on = 0;
+  /* After a forced start, the side of the second handle may lack the first resource. */
   if (clusapi_resolve_existing(dependent, HANDLE_RESOURCE, &index) != WIN32_SUCCESS ||
-      clusapi_resolve_existing(provider, HANDLE_RESOURCE, &on) != WIN32_SUCCESS) {
+      clusapi_resolve_existing(provider, HANDLE_RESOURCE, &on) != WIN32_SUCCESS ||
+      request_exists(&clusapi_session, OBJECT_RESOURCE, index) != WIN32_SUCCESS) {
     clusapi_fail(WIN32_INVALID_HANDLE);
     return 0;
   }

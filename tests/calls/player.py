@@ -10,8 +10,9 @@ from library import api
 from tables import ALL_FUNCTIONS, CODES, Function
 
 CLUSREG_DELETE_VALUE = 4
-# A known limit: it refuses a disk with a dependency only after it has moved the disk into a new group.
-CHANGES_WHEN_REFUSED = "AddResourceToClusterSharedVolumes"
+# Known limits.  A disk with a dependency is refused only after it has moved into a new group.  A request that a lock
+# refuses is logged, and so a node that is down gets its own copy of the unchanged configuration.
+REFUSALS_THAT_CHANGE = re.compile(r"AddResourceToClusterSharedVolumes |(Online|Offline|Restart)Cluster.* 5960")
 
 
 def command(line: str) -> dict:
@@ -80,8 +81,8 @@ class Player:
         call = Call(function, given)
         if self.server_times is not None and function.letters[0] == "h":
             api.dll.probe_look_at_port(ctypes.c_void_p(given[0]))
-        may_change = function.changes and call.status in ACCEPTED or function.failure == "WAIT" or function.name == CHANGES_WHEN_REFUSED
-        self.check(f"{function.name} with the status {call.status}", may_change)
+        subject = f"{function.name} with the status {call.status}"
+        self.check(subject, function.changes and call.status in ACCEPTED or function.failure == "WAIT" or bool(REFUSALS_THAT_CHANGE.match(subject)))
         return call
 
     def call(self, function: Function, *given: Any) -> Call:
