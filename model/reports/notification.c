@@ -165,8 +165,9 @@ static void tell_dependencies(struct collector *collector, const struct change *
   const struct group *members = cluster_group(collector->cluster, group);
   uint64_t concerned = change->before ^ change->after;
   tell(collector, NOTIFICATION_RESOURCE_DEPENDENCIES, change);
+  /* The change has one word of the set of providers, and does not say which one. */
   for (uint32_t i = 0; i < members->resource_count; i++)
-    if (((concerned >> i) & 1) != 0)
+    if (((concerned >> i % 64) & 1) != 0)
       add(collector, (struct notification){.id = NOTIFICATION_RESOURCE_DEPENDENTS,
                                            .object = members->resources[i],
                                            .parent = CLUSTER_NONE,
