@@ -31,8 +31,11 @@ DWORD registry_create(const struct registry_key *base, const char *path, struct 
     status = registry_open(base, part, key);
     if (status == WIN32_FILE_NOT_FOUND && key->place != REGISTRY_MADE)
       return WIN32_ACCESS_DENIED; /* objects are made by functions of their own */
-    if (status == WIN32_FILE_NOT_FOUND && path[length] != '\0' && !has_room_for_keys(path + length))
-      return world_refuse_beyond(clusapi_session.world, LIMIT_VALUES);
+    if (status == WIN32_FILE_NOT_FOUND && path[length] != '\0' &&
+        !has_room_for_keys(path + length)) {
+      world_meet_limit(clusapi_session.world, LIMIT_VALUES);
+      return limit_status(LIMIT_VALUES);
+    }
     if (status == WIN32_FILE_NOT_FOUND)
       status = request_write_registry(&clusapi_session, REGISTRY_CREATE_KEY, key->path, 0, NULL, 0);
     if (status != WIN32_SUCCESS || path[length] == '\0')
