@@ -1,6 +1,5 @@
 #include "sim/clusapi/registry_change.h"
 #include "model/properties/property_list.h"
-#include "sim/requests/world_state.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -12,12 +11,12 @@ bool registry_read_name(LPCWSTR wide, char name[NAME_BYTES_MAX]) {
 
 /* --- keys --- */
 
-/* Whether there is room for a missing key, and for a key for each part of the path after it. */
-static bool has_room_for_keys(const char *rest) {
+/* Checks that there is room for a missing key, and for a key for each part of the path after it. */
+static DWORD check_room_for_keys(const char *rest) {
   uint32_t count = 1;
   for (; *rest != '\0'; rest++)
     count += *rest == '\\';
-  return stored_property_room(clusapi_cluster(), count) >= count;
+  return count == 1 ? WIN32_SUCCESS : request_room_for_values(&clusapi_session, count);
 }
 
 DWORD registry_create(const struct registry_key *base, const char *path, struct registry_key *key) {
@@ -31,13 +30,12 @@ DWORD registry_create(const struct registry_key *base, const char *path, struct 
     status = registry_open(base, part, key);
     if (status == WIN32_FILE_NOT_FOUND && key->place != REGISTRY_MADE)
       return WIN32_ACCESS_DENIED; /* objects are made by functions of their own */
-    if (status == WIN32_FILE_NOT_FOUND && path[length] != '\0' &&
-        !has_room_for_keys(path + length)) {
-      world_meet_limit(clusapi_session.world, LIMIT_VALUES);
-      return limit_status(LIMIT_VALUES);
+    if (status == WIN32_FILE_NOT_FOUND) {
+      status = check_room_for_keys(path + length);
+      if (status == WIN32_SUCCESS)
+        status =
+            request_write_registry(&clusapi_session, REGISTRY_CREATE_KEY, key->path, 0, NULL, 0);
     }
-    if (status == WIN32_FILE_NOT_FOUND)
-      status = request_write_registry(&clusapi_session, REGISTRY_CREATE_KEY, key->path, 0, NULL, 0);
     if (status != WIN32_SUCCESS || path[length] == '\0')
       return status;
   }

@@ -1,6 +1,7 @@
 /* Requests that make, take away, rename and rearrange what a cluster consists of. */
 #include "model/groups/vm_disks.h"
 #include "model/nodes/node_release.h"
+#include "model/properties/stored_property.h"
 #include "model/resources/maintenance_mode.h"
 #include "model/resources/resource_types.h"
 #include "model/resources/shared_volume.h"
@@ -8,6 +9,7 @@
 #include "sim/requests/request_events.h"
 #include "sim/requests/requests.h"
 #include "sim/requests/world_differences.h"
+#include "sim/requests/world_state.h"
 
 /* A new group belongs to the node the session is connected to, else to the first node that is Up.
  */
@@ -135,6 +137,12 @@ uint32_t request_write_registry(const struct session *session, uint32_t action, 
                                                       .value = action,
                                                       .list = bytes,
                                                       .list_size = size});
+}
+
+uint32_t request_room_for_values(const struct session *session, uint32_t count) {
+  if (stored_property_room(world_cluster(session->world), count) < count)
+    return world_refuse_beyond(session->world, LIMIT_VALUES);
+  return WIN32_SUCCESS;
 }
 
 uint32_t request_set_properties(const struct session *session, struct property_holder holder,

@@ -161,6 +161,9 @@ uint32_t request_delete_resource_type(const struct session *session, const char 
 uint32_t request_write_registry(const struct session *session, uint32_t action, const char *path,
                                 uint32_t type, const uint8_t *bytes, size_t size);
 
+/* Refuses, with the status of the limit, if the cluster cannot store so many further values. */
+uint32_t request_room_for_values(const struct session *session, uint32_t count);
+
 /* Sets the properties of a list, as the SET codes of the object do. */
 uint32_t request_set_properties(const struct session *session, struct property_holder holder,
                                 bool is_private, const uint8_t *list, size_t size);
