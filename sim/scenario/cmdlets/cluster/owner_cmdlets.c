@@ -1,5 +1,7 @@
 /* Get- and Set-ClusterOwnerNode: preferred owners of a group, possible owners of a resource
  * (VOC-003). */
+#include "model/resources/resource.h"
+#include "model/state/corrected_rule.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/reading/cluster_reader.h"
@@ -84,11 +86,31 @@ static bool set_one(struct scenario *scenario, HCLUSTER cluster, const char *nam
   return possible->status == WIN32_SUCCESS;
 }
 
+/* Returns false if the resource is down, or cannot be read. */
+static bool runs_on(struct handles handles, HRESOURCE resource, char node[NAME_BYTES_MAX]) {
+  WCHAR wide[SCENARIO_NAME_UNITS];
+  DWORD units = SCENARIO_NAME_UNITS;
+  int64_t state = handles.api->GetClusterResourceState(resource, wide, &units, NULL, NULL);
+  if (state == ClusterResourceStateUnknown || resource_is_down((enum resource_state)state))
+    return false;
+  scenario_narrow(wide, node);
+  return true;
+}
+
 /* Every member that is named may own it, and no other one: the new ones first, so that it is never
  * without. */
 static uint32_t set_possible(struct scenario *scenario, HCLUSTER cluster, HRESOURCE resource,
                              const struct cmdlet_parameter *owners) {
-  struct possible_owners possible = {.resource = resource, .owners = owners, .add = true};
+  struct possible_owners possible = {.resource = resource, .owners = owners};
+  char node[NAME_BYTES_MAX];
+  /* The cluster refuses to remove the node on which the resource runs.  That call comes first, so
+   * that a refused list changes nothing. */
+  if ((scenario->world == NULL ||
+       rule_is_corrected(world_cluster(scenario->world), RULE_WHOLE_OWNER_LIST)) &&
+      runs_on(handles_of(scenario, cluster), resource, node) &&
+      !set_one(scenario, cluster, node, &possible))
+    return possible.status;
+  possible.add = true;
   reader_each(scenario, cluster, CLUSTER_ENUM_NODE, set_one, &possible);
   possible.add = false;
   if (possible.status == WIN32_SUCCESS)
