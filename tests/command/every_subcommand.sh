@@ -48,7 +48,8 @@ try_study() {
   [ "$code" = "$without" ] || complain "the sensitivity check changes the exit code from $without to $code"
 }
 
-for seed in ${*:-$(seq 20 30 890)}; do
+seeds=${*:-$(seq 20 30 890)}
+for seed in $seeds; do
   write_history
   try_rehearsal
   try_study

@@ -88,7 +88,7 @@ expect 3 'job 2 of 3 was killed' all --trials 12 --jobs 3
 
 # A crash in the sensitivity check alone also gives 3.  The two trials of the study come first.
 for kind in a s; do
-  crash() { env FAIL_TRIALS=${kind}1 FAIL_AFTER=2 "$wsfcsim" whatif study.scn --trials 1 "$@"; }
+  crash() { env FAIL_TRIALS="${kind}1" FAIL_AFTER=2 "$wsfcsim" whatif study.scn --trials 1 "$@"; }
   expect 3 '^Warning: ([0-9]+) trials failed, \1 of them in the sensitivity check' crash --jobs 1
   expect 3 '' crash --shard 1/1 --out crashed
   expect 3 '\(SIG' "$wsfcsim" whatif --merge crashed
