@@ -306,8 +306,9 @@ static void tell_event(struct collector *collector, const struct event *event,
     tell_of(collector, NOTIFICATION_TYPE_ADDED, effects->changes[0].subject, CLUSTER_NONE);
     return;
   case EVENT_DELETE_RESOURCE_TYPE:
-    tell_of(collector, NOTIFICATION_TYPE_DELETED,
-            effects->changes[effects->change_count - 1].subject, CLUSTER_NONE);
+    if (!cluster_type_exists(collector->cluster, event->argument)) /* it can take several steps */
+      tell_of(collector, NOTIFICATION_TYPE_DELETED,
+              effects->changes[effects->change_count - 1].subject, CLUSTER_NONE);
     return;
   case EVENT_WRITE_REGISTRY:
     tell_registry(collector, event, effects);

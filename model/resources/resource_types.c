@@ -156,8 +156,13 @@ bool resource_type_delete(struct cluster *cluster, const struct event *event,
       return effects_refuse(effects, WIN32_DIR_NOT_EMPTY);
   if (type < TYPE_COUNT)
     return effects_refuse(effects, WIN32_CALL_NOT_IMPLEMENTED);
-  while ((slot = stored_property_first(cluster, properties_of(type))) != CLUSTER_NONE)
+  while ((slot = stored_property_first(cluster, properties_of(type))) != CLUSTER_NONE) {
+    if (effects->change_count == CHANGES_MAX / 2) { /* a further step deletes the rest */
+      effects_follow_up(effects, EVENT_DELETE_RESOURCE_TYPE, event->subject, type);
+      return true;
+    }
     forget(cluster, slot, effects);
+  }
   forget(cluster, slot_of(cluster, type), effects);
   return true;
 }

@@ -61,16 +61,20 @@ static bool grow(void) {
   return true;
 }
 
+bool cluster_handles_have_room(void) {
+  if (served != NULL && served->handle_count == CLIENT_HANDLES_MAX)
+    return false;
+  return first_free != UINT32_MAX || slot_count < slot_room || grow();
+}
+
 void *cluster_handle_open(enum handle_kind kind, struct handle_target target, bool read_only) {
   assert(kind != HANDLE_FREE);
-  if (served != NULL && served->handle_count == CLIENT_HANDLES_MAX)
+  if (!cluster_handles_have_room())
     return NULL;
   uint32_t index = first_free;
   if (index != UINT32_MAX) {
     first_free = slots[index].next_free;
   } else {
-    if (slot_count == slot_room && !grow())
-      return NULL;
     index = slot_count++;
     slots[index].generation = 0;
   }

@@ -65,6 +65,9 @@ void *cluster_handles_next(uint32_t *position);
 /* Returns HANDLE_FREE unless the current client has this handle open. */
 enum handle_kind cluster_handle_kind(const void *handle);
 
+/* Whether the next cluster_handle_open() will succeed.  Ask before creating the handle's object. */
+bool cluster_handles_have_room(void);
+
 /* NULL when memory, a client's share or the 20 bits are used up.  What is opened through a
  * read-only handle is read-only too. */
 void *cluster_handle_open(enum handle_kind kind, struct handle_target target, bool read_only);

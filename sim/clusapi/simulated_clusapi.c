@@ -60,6 +60,10 @@ HCLUSTER WINAPI simulated_CreateCluster(PCREATE_CLUSTER_CONFIG config,
     clusapi_fail(WIN32_INVALID_PARAMETER);
     return NULL;
   }
+  if (!cluster_handles_have_room()) {
+    clusapi_fail(WIN32_NOT_ENOUGH_MEMORY);
+    return NULL;
+  }
   enum access_point access_point = access_point_of(config);
   uint32_t status = request_create_cluster(
       &clusapi_session, &(struct request_cluster){

@@ -98,6 +98,8 @@ HNODE WINAPI simulated_AddClusterNode(HCLUSTER cluster, LPCWSTR wide,
   (void)context;
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
     status = clusapi_bad_handle();
+  else if (!cluster_handles_have_room())
+    status = WIN32_NOT_ENOUGH_MEMORY;
   else if (clusapi_utf8(wide, name))
     status = request_add_node(&clusapi_session, name, &node);
   if (status == WIN32_SUCCESS)

@@ -6,6 +6,8 @@ HGROUPSET WINAPI simulated_CreateClusterGroupSet(HCLUSTER cluster, LPCWSTR wide)
   char name[NAME_BYTES_MAX];
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
     status = clusapi_bad_handle();
+  else if (!cluster_handles_have_room())
+    status = WIN32_NOT_ENOUGH_MEMORY;
   else if (clusapi_utf8(wide, name))
     status = request_create_group_set(&clusapi_session, name, &set);
   if (status == WIN32_SUCCESS)

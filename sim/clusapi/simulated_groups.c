@@ -12,6 +12,10 @@ HGROUP WINAPI simulated_CreateClusterGroupEx(HCLUSTER cluster, LPCWSTR wide,
     clusapi_bad_handle();
     return NULL;
   }
+  if (!cluster_handles_have_room()) {
+    clusapi_fail(WIN32_NOT_ENOUGH_MEMORY);
+    return NULL;
+  }
   struct session connected = clusapi_session;
   connected.node = request_server_of(connected.world, node);
   uint32_t status = clusapi_utf8(wide, name)

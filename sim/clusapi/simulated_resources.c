@@ -5,7 +5,6 @@
 #include "sim/clusapi/clusapi_session.h"
 #include "sim/requests/listed_requests.h"
 
-/* If the property cannot be stored, the new resource is deleted again. */
 static uint32_t set_separate_monitor(uint32_t resource) {
   uint8_t list[64];
   struct property_writer writer = property_writer_begin(list, sizeof list);
@@ -13,12 +12,9 @@ static uint32_t set_separate_monitor(uint32_t resource) {
   bool fits = property_writer_end(&writer);
   assert(fits);
   (void)fits;
-  uint32_t status = request_set_properties(
-      &clusapi_session, (struct property_holder){CONTROL_OBJECT_RESOURCE, resource}, false, list,
-      writer.needed);
-  if (status != WIN32_SUCCESS)
-    (void)request_delete_resource(&clusapi_session, resource);
-  return status;
+  return request_set_properties(&clusapi_session,
+                                (struct property_holder){CONTROL_OBJECT_RESOURCE, resource}, false,
+                                list, writer.needed);
 }
 
 HRESOURCE WINAPI simulated_CreateClusterResource(HGROUP group, LPCWSTR wide_name, LPCWSTR wide_type,
@@ -29,10 +25,15 @@ HRESOURCE WINAPI simulated_CreateClusterResource(HGROUP group, LPCWSTR wide_name
     clusapi_bad_handle();
     return NULL;
   }
-  uint32_t status = clusapi_utf8(wide_name, name) && clusapi_utf8(wide_type, type)
-                        ? request_create_resource(&clusapi_session, index, name, type, &index)
-                        : (uint32_t)WIN32_INVALID_PARAMETER;
-  if (status == WIN32_SUCCESS && (flags & CLUSTER_RESOURCE_SEPARATE_MONITOR) != 0)
+  bool is_separate = (flags & CLUSTER_RESOURCE_SEPARATE_MONITOR) != 0;
+  uint32_t status = cluster_handles_have_room() ? WIN32_SUCCESS : WIN32_NOT_ENOUGH_MEMORY;
+  if (!clusapi_utf8(wide_name, name) || !clusapi_utf8(wide_type, type))
+    status = WIN32_INVALID_PARAMETER;
+  if (status == WIN32_SUCCESS && is_separate)
+    status = request_room_for_values(&clusapi_session, 1);
+  if (status == WIN32_SUCCESS)
+    status = request_create_resource(&clusapi_session, index, name, type, &index);
+  if (status == WIN32_SUCCESS && is_separate)
     status = set_separate_monitor(index);
   if (status != WIN32_SUCCESS) {
     clusapi_fail(status);

@@ -1,4 +1,6 @@
 /* Requests that make, take away, rename and rearrange what a cluster consists of. */
+#include "model/groups/group.h"
+#include "model/groups/regrouping.h"
 #include "model/groups/vm_disks.h"
 #include "model/nodes/node_release.h"
 #include "model/properties/stored_property.h"
@@ -230,6 +232,16 @@ uint32_t request_change_affinity_rule(const struct session *session, const char 
   return status != WIN32_SUCCESS ? status : request_change_with(session, &event);
 }
 
+/* Why no disk could move into a new group.  An owner that is not Up refuses the group itself. */
+static uint32_t refusal_to_leave(const struct cluster *cluster, uint32_t group) {
+  if (cluster_node(cluster, cluster_group(cluster, group)->owner)->state != NODE_UP)
+    return WIN32_SUCCESS;
+  uint32_t status = group_unattended(cluster, group);
+  return status == WIN32_SUCCESS && regrouping_is_busy(cluster, group)
+             ? (uint32_t)WIN32_CLUSTER_GROUP_BUSY
+             : status;
+}
+
 /* Available Storage keeps the disks that nothing uses: one that becomes a volume leaves it for a
  * group of its own, with its name or, where a group has that already, its Id.  One that cannot
  * become a volume stays. */
@@ -243,8 +255,11 @@ static uint32_t leave_available_storage(const struct session *session, uint32_t 
       group != vm_disks_available_storage(cluster) ||
       shared_volume_refusal(cluster, resource) != WIN32_SUCCESS)
     return WIN32_SUCCESS;
+  uint32_t status = refusal_to_leave(cluster, group);
+  if (status != WIN32_SUCCESS)
+    return status;
   cluster_guid(cluster, OBJECT_RESOURCE, resource, id);
-  uint32_t status = request_apply(
+  status = request_apply(
       session,
       &(struct event){.kind = EVENT_CREATE_GROUP,
                       .subject = cluster_group(cluster, group)->owner,

@@ -20,6 +20,12 @@ add_test(NAME polling COMMAND wsfcsim serve --clock virtual -- $<TARGET_FILE:pol
 set_tests_properties(polling PROPERTIES LABELS "program" TIMEOUT 300)
 only_for(program polling)
 
+add_executable(last_handle ${calls}/last_handle.c)
+target_link_libraries(last_handle PRIVATE libclusapi)
+add_test(NAME last_handle COMMAND last_handle)
+set_tests_properties(last_handle PROPERTIES LABELS "program" TIMEOUT 300)
+only_for(program last_handle)
+
 add_executable(property_sweep_test ${calls}/property_sweep_test.c)
 target_link_libraries(property_sweep_test PRIVATE wsfcsim-scenario PkgConfig::CRITERION)
 add_test(NAME property_sweep_test COMMAND property_sweep_test)

@@ -12,7 +12,7 @@ from tables import ALL_FUNCTIONS, CODES, Function
 CLUSREG_DELETE_VALUE = 4
 # Known limits.  A disk with a dependency is refused only after it has moved into a new group.  A request that a lock
 # refuses is logged, and so a node that is down gets its own copy of the unchanged configuration.
-REFUSALS_THAT_CHANGE = re.compile(r"AddResourceToClusterSharedVolumes |(Online|Offline|Restart)Cluster.* 5960")
+REFUSALS_THAT_CHANGE = re.compile(r"AddResourceToClusterSharedVolumes .* 5048|(Online|Offline|Restart)Cluster.* 5960")
 
 
 def command(line: str) -> dict:
