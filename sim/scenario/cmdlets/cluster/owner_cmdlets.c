@@ -97,6 +97,14 @@ static bool runs_on(struct handles handles, HRESOURCE resource, char node[NAME_B
   return true;
 }
 
+/* The cmdlet chooses the order of its calls, so the line `defaults` also counts on a real cluster.
+ */
+static bool tries_owner_first(const struct scenario *scenario) {
+  if (scenario->world != NULL)
+    return rule_is_corrected(world_cluster(scenario->world), RULE_WHOLE_OWNER_LIST);
+  return !scenario->defaults_given || scenario->defaults >= RULE_WHOLE_OWNER_LIST;
+}
+
 /* Every member that is named may own it, and no other one: the new ones first, so that it is never
  * without. */
 static uint32_t set_possible(struct scenario *scenario, HCLUSTER cluster, HRESOURCE resource,
@@ -105,9 +113,7 @@ static uint32_t set_possible(struct scenario *scenario, HCLUSTER cluster, HRESOU
   char node[NAME_BYTES_MAX];
   /* The cluster refuses to remove the node on which the resource runs.  That call comes first, so
    * that a refused list changes nothing. */
-  if ((scenario->world == NULL ||
-       rule_is_corrected(world_cluster(scenario->world), RULE_WHOLE_OWNER_LIST)) &&
-      runs_on(handles_of(scenario, cluster), resource, node) &&
+  if (tries_owner_first(scenario) && runs_on(handles_of(scenario, cluster), resource, node) &&
       !set_one(scenario, cluster, node, &possible))
     return possible.status;
   possible.add = true;
