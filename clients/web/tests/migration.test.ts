@@ -101,6 +101,14 @@ void test('a fault in a chosen phase and a cancellation end the copy, and a relo
     await panel.getByText('56 MiB/s').waitFor();
   }));
 
+void test('the button Faults lists the faults of a VM at once', () =>
+  visit(sandbox, {}, async (lab) => {
+    await lab.loaded();
+    await lab.panel('Nodes').getByText('SQL01', { exact: true }).first().click();
+    await lab.panel('Properties').getByRole('button', { name: 'Faults' }).click();
+    assert.equal(await lab.follow(/fault vm SQL01 crash/), 'fault vm SQL01 crash');
+  }));
+
 void test('the keyboard works the sandbox on a phone', () =>
   visit(sandbox, { viewport: { width: 390, height: 844 } }, async (lab) => {
     await lab.loaded();

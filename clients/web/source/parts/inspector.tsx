@@ -9,7 +9,9 @@ import { Panel, Scroller } from './panel';
 export function MenuButton({ label, actions }: { label: string; actions: MenuEntry[] }): JSX.Element {
   const show = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
     const box = currentTarget.getBoundingClientRect();
-    openMenu(label, actions, { left: box.right, right: box.left, top: box.bottom + 2 });
+    // A submenu with the button's own name would only repeat it.
+    const entries = actions.map((action) => (action.menu === label ? { ...action, menu: '' } : action));
+    openMenu(label, entries, { left: box.right, right: box.left, top: box.bottom + 2 });
   };
   return (
     <button aria-haspopup="menu" disabled={actions.length === 0} onClick={show}>

@@ -274,7 +274,10 @@ function MigrationIdeas(): JSX.Element {
       <li>
         Cancel a migration while it copies. Then press Pause when one enters its blackout, and cancel it.
       </li>
-      <li>Under Fault, crash a host in a phase of your choice. Then start a migration.</li>
+      <li>
+        Under Fault, crash a host in a phase of your choice. Then start a migration. To skip the wait for the
+        failover, type <code>advance 5min</code> in the console.
+      </li>
     </ol>
   );
 }
