@@ -169,7 +169,8 @@ bool estate_word(const struct estate_row *row, enum estate_field field, enum wor
     return estate_count(row, field, kind == WORD_FAILBACK ? 1 : UINT32_MAX, value);
   return text[0] == '\0' || cell_word_find(kind, text, value) ||
          (kind == WORD_DYNAMIC && cell_word_find(WORD_BOOLEAN, text, value)) ||
-         estate_wrong(row, field, "expected %s", expected[kind]);
+         estate_wrong(row, field, "expected %s; --column HEADER=nothing ignores a column",
+                      expected[kind]);
 }
 
 bool estate_boolean(const struct estate_row *row, enum estate_field field, bool *value) {

@@ -94,7 +94,8 @@ static bool find_kinds(struct estate_reading *reading, struct estate_header *hea
     if (!estate_header_read(sources[i].file, &headers[i])) {
       text_format(&estate->error,
                   "%s: expected a name column (VM or Host) and a memory column, or the Name and "
-                  "OwnerNode columns of Get-ClusterGroup",
+                  "OwnerNode columns of Get-ClusterGroup; name other columns with --column "
+                  "HEADER=name and --column HEADER=memory",
                   sources[i].file->path);
       estate->needs = "--column";
       return false;

@@ -2,6 +2,7 @@
 #include "sim/backends/interruption.h"
 #include "sim/scenario/language/assumed_defaults.h"
 #include "sim/scenario/language/interrupted_line.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/scenario/real_cluster/name_map.h"
 #include "sim/scenario/real_cluster/real_run.h"
 #include "sim/scenario/run_notes.h"
@@ -63,8 +64,8 @@ static void report_difference(struct scenario_result *result, const char *path,
 }
 
 /* Opens the database and finds the command to go on with. */
-static bool resume(struct scenario *scenario, const struct scenario_file *file, size_t *first,
-                   struct scenario_result *result) {
+static bool resume(struct scenario *scenario, const char *path, const struct scenario_file *file,
+                   size_t *first, struct scenario_result *result) {
   const struct scenario_options *options = scenario->options;
   char error[400];
   struct world *world = world_open(options->database, options->durable, error, sizeof error);
@@ -78,8 +79,9 @@ static bool resume(struct scenario *scenario, const struct scenario_file *file, 
       (size_t)command > file->count) {
     world_destroy(world);
     return scenario_bad(scenario, 0,
-                        "%s was created by another scenario, or this scenario has changed",
-                        options->database);
+                        "%s was created by another scenario, or this scenario has changed; to run "
+                        "its lines on that cluster, use: wsfcsim shell %s --db %s",
+                        options->database, AS_SHELL(path), AS_SHELL(options->database));
   }
   if (!scenario_pace(scenario, world)) {
     world_destroy(world);
@@ -259,7 +261,8 @@ static struct scenario_result run_file(const char *path, const struct scenario_f
   scenario->file = file;
   scenario->file_digest = file->digest;
   size_t i = 0;
-  bool ok = options->resume ? resume(scenario, file, &i, &result) : assume_defaults(scenario, file);
+  bool ok =
+      options->resume ? resume(scenario, path, file, &i, &result) : assume_defaults(scenario, file);
   if (!ok)
     text_format(&result.report, "%s: %s\n", path, scenario->error);
   ok =

@@ -290,7 +290,7 @@ expect 0 '^VmState\|2\|Enabled$' sqlite3 lab.db \
   "select name, value, value_name from v_property where name = 'VmState'"
 expect 0 '^OwnerNode\|NODE1\|NODE2\|T4$' sqlite3 lab.db \
   "select property, before_name, after_name, rule from v_change where property = 'OwnerNode'"
-expect 2 'created by another scenario' sh -c "printf 'level 2016\n' >o.scn; '$wsfcsim' run o.scn --db lab.db --continue"
+expect 2 'created by another scenario.*: wsfcsim shell o.scn --db lab.db$' sh -c "printf 'level 2016\n' >o.scn; '$wsfcsim' run o.scn --db lab.db --continue"
 sqlite3 other.db 'create table t(x); insert into t values(1)'
 expect 2 'is not a wsfcsim database, or is damaged; it was not changed' "$wsfcsim" run "$live" --db other.db
 expect 2 'is not a wsfcsim database, or is damaged; it was not changed' "$wsfcsim" run "$live" --db other.db --replace

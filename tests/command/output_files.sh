@@ -14,6 +14,9 @@ export TMPDIR="$work/temporary"
 cp "$root/studies/one-more-host.scn" study.scn
 cp "$root/studies/one-machine.inc" .
 cp one-machine.inc included.scn
+without_space() { (trap '' XFSZ && ulimit -f 0 && "$@" 2>&1) | cat; }
+expect 0 'too large' without_space "$wsfcsim" run included.scn --rewrite
+cp out refusal && expect 1 '' grep rewritten refusal
 expect 0 rewritten "$wsfcsim" run included.scn --rewrite
 echo 'include included.scn' >main.scn
 study() { "$wsfcsim" whatif study.scn --no-guesses --trials 4 "$@"; }

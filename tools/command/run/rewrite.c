@@ -81,10 +81,12 @@ int rewrite_scenario(const char *path, const struct scenario_file *file,
               : withhold_outputs(path, file, result, &messages);
   print_text(stdout, text_get(&messages));
   text_free(&messages);
+  int end = *left < result->differences ? write_outputs(path, file, result) : EXIT_AS_EXPECTED;
+  if (end != EXIT_AS_EXPECTED)
+    return end;
   print_format(stdout, "%s: %zu rewritten", path, result->differences - *left);
   if (*left > 0)
     print_format(stdout, ", %zu not", *left);
   print_text(stdout, "\n");
-  int end = *left < result->differences ? write_outputs(path, file, result) : EXIT_AS_EXPECTED;
-  return end == EXIT_AS_EXPECTED && *left > 0 ? EXIT_DIFFERENCE : end;
+  return *left > 0 ? EXIT_DIFFERENCE : end;
 }
