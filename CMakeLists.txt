@@ -199,7 +199,7 @@ endif()
 file(GLOB page_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/command/whatif/study_page/*)
 add_custom_command(OUTPUT ${generated}/tools/command/study_page.c
   COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DVEGA=${vega} -DOUT=${generated}/tools/command/study_page.c -P ${PROJECT_SOURCE_DIR}/tools/build/study_page.cmake
-  DEPENDS tools/build/study_page.cmake tools/build/c_string.cmake ${page_files} VERBATIM)
+  DEPENDS tools/build/study_page.cmake tools/build/c_string.cmake sim/planner/report.css ${page_files} VERBATIM)
 target_sources(wsfcsim PRIVATE ${generated}/tools/command/study_page.c)
 target_link_libraries(wsfcsim PRIVATE wsfcsim-calibrate wsfcsim-dashboard wsfcsim-explore wsfcsim-verify wsfcsim-whatif PkgConfig::LIBUV PkgConfig::SQLITE3)
 if(NOT WIN32)

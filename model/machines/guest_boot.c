@@ -1,9 +1,82 @@
 #include "model/machines/guest_boot.h"
 #include "model/groups/group_set.h"
+#include "model/hardware/automatic_action.h"
 #include "model/hardware/disk_growth.h"
+#include "model/hardware/hardware.h"
 #include "model/hardware/hardware_rows.h"
 #include "model/hardware/vm_memory.h"
+#include "model/machines/failed_start.h"
 #include "model/machines/virtual_machine.h"
+#include "model/state/corrected_rule.h"
+
+/* Without an automatic start, only the VM's state shows that its stop action has run. */
+static bool has_stopped_with_host(const struct cluster *cluster, uint32_t index) {
+  const struct vm *vm = cluster_vm(cluster, index);
+  bool is_saved = vm->state == VM_SAVING || vm->state == VM_SUSPENDED;
+  if (vm->state == VM_UNKNOWN)
+    return true;
+  if (automatic_stop_action(cluster, index) != (is_saved ? AUTOMATIC_SAVE : AUTOMATIC_SHUT_DOWN))
+    return false;
+  return automatic_start_action(cluster, index) == AUTOMATIC_NOTHING
+             ? !cluster_host(cluster, vm->host)->powered
+             : hardware_is_set(cluster, hardware_of_vm(index), HW_VM_STARTS_WITH_HOST);
+}
+
+/* With the defaults before 0.4, Stop-VM and Save-VM leave PersistentState at 1. */
+static bool is_wanted_by_cluster(const struct cluster *cluster, const struct vm *vm) {
+  const struct resource *resource = cluster_resource(cluster, vm->resource);
+  bool was_stopped_by_hyper_v =
+      !rule_is_corrected(cluster, RULE_VM_PERSISTENT_STATE) && resource->goal == GOAL_NONE &&
+      (resource->state == RESOURCE_OFFLINE || resource->state == RESOURCE_OFFLINE_PENDING) &&
+      vm->configuration != CLUSTER_NONE &&
+      cluster_resource(cluster, vm->configuration)->state == RESOURCE_ONLINE;
+  return resource->persistent_online && !was_stopped_by_hyper_v;
+}
+
+static bool guest_is_starting(const struct vm *vm) {
+  return vm->state == VM_ENABLED ? vm->booting
+                                 : vm->state == VM_STARTING || vm->state == VM_RESUMING;
+}
+
+bool guest_is_wanted(const struct cluster *cluster, uint32_t index) {
+  const struct vm *vm = cluster_vm(cluster, index);
+  if (vm->deleted)
+    return false;
+  if (vm->state == VM_PAUSING || vm->state == VM_PAUSED) /* a full volume is critical too */
+    return vm->critical || hardware_is_set(cluster, hardware_of_vm(index), HW_VM_UNWRITTEN);
+  if (vm->state == VM_ENABLED || guest_is_starting(vm))
+    return true;
+  return vm->resource != CLUSTER_NONE ? is_wanted_by_cluster(cluster, vm)
+                                      : has_stopped_with_host(cluster, index);
+}
+
+/* With the switch of 0.2.0, a VM is Starting for its whole boot, and `booting` is not used. */
+struct guest_standing guest_standing_at_beginning(const struct cluster *cluster, uint32_t index) {
+  return (struct guest_standing){.counts = guest_is_wanted(cluster, index),
+                                 .in_first_start = cluster_vm(cluster, index)->booting ||
+                                                   cluster->switches[SWITCH_VM_ONLINE] == 0};
+}
+
+static bool guest_fails_to_start(const struct cluster *cluster, const struct vm *vm) {
+  if (virtual_machine_has_partition(vm->state))
+    return vm->state == VM_STARTING && vm->worker_hung;
+  return failed_start_is_under_way(cluster, vm) ||
+         (vm->configuration != CLUSTER_NONE &&
+          cluster_resource(cluster, vm->configuration)->state == RESOURCE_FAILED);
+}
+
+bool guest_has_outage(const struct cluster *cluster, uint32_t index,
+                      struct guest_standing *standing) {
+  const struct vm *vm = cluster_vm(cluster, index);
+  if (standing->counts && !standing->in_first_start)
+    return !guest_is_up(vm);
+  bool fails = guest_fails_to_start(cluster, vm);
+  bool has_started = standing->in_first_start || fails;
+  standing->in_first_start = guest_is_starting(vm) && !fails;
+  standing->counts = standing->counts || guest_is_up(vm) ||
+                     (has_started && !standing->in_first_start && guest_is_wanted(cluster, index));
+  return standing->counts && (standing->in_first_start ? vm->executing == 0 : !guest_is_up(vm));
+}
 
 static void set_booting(struct cluster *cluster, uint32_t index, bool booting,
                         struct effects *effects) {

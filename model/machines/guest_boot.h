@@ -14,7 +14,24 @@ static inline bool guest_is_up(const struct vm *vm) {
   return guest_has_booted(vm) && vm->executing != 0;
 }
 
-/* The same for something that measures downtime.  A boot that is under way when the measurement
+/* A VM is wanted unless somebody has stopped, saved or paused it.  Nothing records why a VM without
+ * a role is off or saved on a running host, so that VM is not wanted. */
+bool guest_is_wanted(const struct cluster *cluster, uint32_t index);
+
+/* What a study or `check downtime` remembers of a VM.  It is zeros for a VM that appears later. */
+struct guest_standing {
+  bool counts;         /* from now on, any time at which it is not up is downtime */
+  bool in_first_start; /* except for this start, as long as it goes on */
+};
+
+/* A VM that is wanted at the beginning counts from then.  Any other counts from its first run. */
+struct guest_standing guest_standing_at_beginning(const struct cluster *cluster, uint32_t index);
+
+/* Call this at the beginning, and after every change of the VM. */
+bool guest_has_outage(const struct cluster *cluster, uint32_t index,
+                      struct guest_standing *standing);
+
+/* guest_is_up() for labs and earlier defaults.  A boot that is under way when the measurement
  * begins is not downtime: a setup that starts a VM returns before its guest is up.  `*boot_counts`
  * must be false at first; call this function after every change of the VM. */
 static inline bool guest_counts_as_up(const struct vm *vm, bool *boot_counts) {

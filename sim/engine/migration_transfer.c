@@ -5,6 +5,7 @@
 #include "model/reports/event_log.h"
 #include "model/reports/failure_log.h"
 #include "model/resources/storage.h"
+#include "model/state/corrected_rule.h"
 #include "sim/engine/disk_copies.h"
 #include "sim/engine/migration_bandwidth.h"
 #include "sim/engine/provider_calls.h"
@@ -289,10 +290,14 @@ void migration_transfer_carry_out(struct engine *engine, const struct order *ord
     assert(false && "an order about a migration");
   }
   const struct vm *machine = cluster_vm(engine->cluster, vm);
+  /* Once the destination owns the role, a crash is an outage of its own (rows T5). */
+  bool has_arrived =
+      machine->executing != 0 || (transfer->phase == MIGRATION_OWNED &&
+                                  rule_is_corrected(engine->cluster, RULE_WHOLE_OUTAGES));
   transfer->phase = machine->migration.phase;
   transfer->failure_reason = machine->migration.failure_reason;
   transfer->succeeded = transfer->ended && transfer->resumed_at != 0 &&
-                        machine->migration.phase == MIGRATION_NONE && machine->executing != 0;
+                        machine->migration.phase == MIGRATION_NONE && has_arrived;
   if (order->kind == ORDER_END_MIGRATION)
     transfer->cause = cause_of_end(engine, vm);
 }

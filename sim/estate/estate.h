@@ -16,10 +16,6 @@ enum { ESTATE_CLUSTERS_LISTED = 100 };
 
 #define ESTATE_UNSAID UINT64_MAX /* the value is in none of the files */
 
-/* Inventories do not contain memory write rates, so a light database load is assumed.  The
- * amount of distinct memory written within a time t grows with t to the power of 0.65. */
-#define LIGHT_DIRTY_CURVE "100ms:11MiB,1s:48MiB,10s:213MiB,100s:951MiB"
-
 struct estate_host {
   char name[NAME_BYTES_MAX];    /* of the node */
   char listed[NAME_BYTES_MAX];  /* as the files first write it, perhaps with a domain */

@@ -2,6 +2,7 @@
 #include "model/hardware/automatic_action.h"
 #include "model/hardware/item.h"
 #include "sim/estate/estate_rows.h"
+#include "sim/scenario/commands/guest_load.h"
 #include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/language/default_pool.h"
 #include "sim/scenario/language/quoting.h"

@@ -66,6 +66,7 @@ void watched_lab_line(struct watched_lab *lab, struct world *world, const char *
   world_line_run_with(world, line, host, answer);
   if (lab == NULL || !answer->ok)
     return;
+  text_free(&answer->typed.note); /* a lab has no notes */
   const char *command = line + strspn(line, " \t#");
   lab_attempt_hear(lab->attempt, command);
   world_history_note(world, command);

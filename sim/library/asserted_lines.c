@@ -5,6 +5,7 @@
 #include "sim/library/library_cluster.h"
 #include "sim/library/program_line.h"
 #include "sim/library/wsfcsim.h"
+#include "sim/scenario/assertion_note.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -50,6 +51,7 @@ static DWORD run_one_line(const char *line) {
     (void)fail_with_reason(status, line,
                            answer.line.ok ? text_get(&answer.line.output) : answer.line.error);
   }
+  assertion_note_print(line, &answer.line.typed.note);
   remote_answer_free(&answer);
   return status;
 }

@@ -25,6 +25,8 @@
  * objects   The rows of the tables in the output, with every cell as a string.
  * failed    True if the line is a `check` or `await` that does not hold.
  * succeeded True if WsfcsimRun() would return 0 for the line.
+ * note      Present if an assertion holds, but may prove less than it seems.  WsfcsimRun() prints
+ *           it on stderr.
  * status    Why there is no cluster, as a Win32 code.
  * warnings  Present if there are any: messages that the library prints on stderr for programs that
  *           only call ClusAPI. */

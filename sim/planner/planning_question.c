@@ -1,5 +1,6 @@
 #include "sim/planner/planning_question.h"
 #include "model/hardware/hardware.h"
+#include "sim/scenario/commands/guest_load.h"
 #include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/changes.h"
 

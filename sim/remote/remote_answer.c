@@ -39,7 +39,9 @@ void remote_answer_put(struct text *frame, const struct remote_answer *answer) {
   frame_put_u32(frame, answer->line.failed);
   frame_put_u32(frame, answer->line.error_status);
   frame_put_u32(frame, (uint32_t)answer->line.column);
-  frame_put_string(frame, answer->line.error);
+  /* A valid line has no error, so its note takes that place, and earlier clients can connect. */
+  frame_put_string(frame,
+                   answer->line.ok ? text_get(&answer->line.typed.note) : answer->line.error);
   for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
     frame_put_bytes(frame, text_get(texts[i]), texts[i]->used);
 }
@@ -59,7 +61,10 @@ bool remote_answer_get(struct frame_reader *reader, struct remote_answer *answer
   answer->line.error_status = frame_get_u32(reader);
   answer->line.column = frame_get_u32(reader);
   const char *error = frame_get_bytes(reader, &size);
-  snprintf(answer->line.error, sizeof answer->line.error, "%.*s", (int)size, error);
+  if (answer->line.ok && size > 0)
+    text_add_n(&answer->line.typed.note, error, size);
+  else
+    snprintf(answer->line.error, sizeof answer->line.error, "%.*s", (int)size, error);
   for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
     frame_get_text(reader, texts[i]);
   return frame_is_consumed(reader) && (answer->line.ok || answer->line.error[0] != '\0');

@@ -1,5 +1,6 @@
 #include "sim/requests/world_providers.h"
 #include "sim/engine/provider_calls.h"
+#include "sim/engine/view_blocks.h"
 #include "sim/requests/world_state.h"
 
 struct provider_times world_provider_times(const struct world *world, uint32_t resource) {
@@ -42,4 +43,21 @@ void world_provider_answers(struct world *world, uint32_t resource, enum event_k
                             uint64_t delay) {
   const struct provider_answer answer = {resource, event, delay};
   (void)world_do(world, arm, &answer, sizeof answer);
+}
+
+void world_simulate_pending_calls(struct world *copy) {
+  struct engine *engine = copy->engine;
+  assert(copy->store == NULL && copy->history == NULL);
+  for (uint32_t view = 0; view < engine->view_count; view++) {
+    view_blocks_enter(engine, view);
+    for (uint32_t i = 0; i < engine->cluster->count[OBJECT_RESOURCE]; i++) {
+      const struct resource *resource = cluster_resource(engine->cluster, i);
+      const struct timer *timer = &engine->queue.timers[engine_resource_timer(engine, i)];
+      if (world_provider_timer(copy, i) != 0 && timer->event.kind == EVENT_RESOURCE_SILENT &&
+          resource_provider_of(resource->type) == PROVIDER_SIMULATED &&
+          !world_provider_is_set(copy, i))
+        provider_calls_make(engine, i, resource->state == RESOURCE_ONLINE_PENDING);
+    }
+  }
+  engine_look_from(engine, CLUSTER_NONE);
 }

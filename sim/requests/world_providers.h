@@ -24,4 +24,8 @@ uint64_t world_provider_timer(const struct world *world, uint32_t resource);
 void world_provider_answers(struct world *world, uint32_t resource, enum event_kind event,
                             uint64_t delay);
 
+/* For a copy of a world, which no real DLL serves.  On every side, the simulated DLL takes over the
+ * calls that are pending. */
+void world_simulate_pending_calls(struct world *copy);
+
 #endif

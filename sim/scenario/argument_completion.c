@@ -18,6 +18,7 @@ static const struct {
   const char *rule, *form;
 } argument_forms[] = {
     {"await", "KIND NAME PROPERTY VALUE within DURATION"},
+    {"await", "KIND NAME PROPERTY not VALUE within DURATION"},
     {"await", "quiet within DURATION"},
     {"await", "settled within DURATION"},
     {"await", "repaired within DURATION"},

@@ -1,7 +1,6 @@
 #include "sim/scenario/run_notes.h"
-#include "sim/scenario/commands/course.h"
 #include "sim/scenario/commands/fault_check.h"
-#include "sim/scenario/commands/settling.h"
+#include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/scenario.h"
 #include "sim/text/growing_array.h"
 #include <string.h>
@@ -28,25 +27,19 @@ static void remember_fault_line(struct run_notes *notes, const struct scenario_c
   grown[notes->fault_count++] = (struct fault_line){command, last_number};
 }
 
-/* An `await` that took time has seen something happen, and a lab may be about just that moment.
- * Several assertions in a row get the same note only once. */
-static void note_early_pass(struct run_notes *notes, const struct scenario *scenario,
-                            const struct scenario_command *command) {
-  struct words words;
-  struct text note = {.bytes = NULL};
-  bool took_time = world_now(scenario->world) != notes->time;
-  notes->time = world_now(scenario->world);
-  if (took_time || scenario->failed ||
-      !(words_begin(command->text, "await", &words) || words_begin(command->text, "check", &words)))
+/* Several assertions in a row get the same note only once. */
+static void note_assertion(struct run_notes *notes, const struct scenario *scenario,
+                           const struct scenario_command *command) {
+  const char *note = text_get(&scenario->note);
+  if (strcmp(note, text_get(&notes->last_of_assertion)) == 0 ||
+      (note[0] == '\0' && scenario_line_effect(command->text) != LINE_CHANGES))
     return;
-  settling_note_early_pass(scenario->world, &words, &note);
-  if (note.used > 0 && strcmp(text_get(&note), text_get(&notes->last_early_pass)) != 0 &&
-      !course_has_task(scenario)) {
+  if (note[0] != '\0') {
     begin_note(notes, command);
-    text_format(notes->lines, "%s\n", text_get(&note));
+    text_format(notes->lines, "%s\n", note);
   }
-  text_free(&notes->last_early_pass);
-  notes->last_early_pass = note;
+  text_clear(&notes->last_of_assertion);
+  text_add(&notes->last_of_assertion, note);
 }
 
 void run_notes_after_command(struct run_notes *notes, const struct scenario *scenario,
@@ -54,8 +47,7 @@ void run_notes_after_command(struct run_notes *notes, const struct scenario *sce
   const char *output = text_get(&scenario->output);
   if (scenario->world != NULL)
     remember_fault_line(notes, command, world_faults_numbered(scenario->world));
-  if (scenario->world != NULL)
-    note_early_pass(notes, scenario, command);
+  note_assertion(notes, scenario, command);
   if (scenario->warning[0] != '\0') {
     begin_note(notes, command);
     text_format(notes->lines, "%s\n", scenario->warning);
@@ -88,5 +80,5 @@ void run_notes_end(struct run_notes *notes, const struct world *world) {
     text_add(notes->lines, "\n");
   }
   free(notes->faults);
-  text_free(&notes->last_early_pass);
+  text_free(&notes->last_of_assertion);
 }

@@ -13,8 +13,7 @@ struct run_notes {
     uint32_t last_number; /* of its faults; those before belong to earlier lines */
   } * faults;
   size_t fault_count;
-  uint64_t time; /* after the last command */
-  struct text last_early_pass;
+  struct text last_of_assertion;
 };
 
 void run_notes_after_command(struct run_notes *notes, const struct scenario *scenario,

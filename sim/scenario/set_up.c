@@ -42,6 +42,9 @@ void set_up_judge_line(const struct scenario *scenario, const struct scenario_co
   const char *output = text_get(&scenario->output);
   const char *path = command->path != NULL ? command->path : report->path;
   char place[GAP_TEXT_ROOM];
+  if (report->warnings != NULL && scenario->note.used > 0)
+    text_format(report->warnings, "%s%s: %s\n", report->prefix, command->text,
+                text_get(&scenario->note));
   if (!set_up_line_has_failed(scenario, command))
     return;
   if (path != NULL)

@@ -28,7 +28,8 @@ static void run(struct scenario *scenario, const char *line, struct world_line *
   answer->failed = scenario->failed;
   answer->error_status = scenario->error_status;
   answer->output = scenario->output;
-  scenario->output = (struct text){.bytes = NULL};
+  answer->typed.note = scenario->note;
+  scenario->output = scenario->note = (struct text){.bytes = NULL};
 }
 
 void world_line_run_hosted(struct world *world, const char *line, const struct scenario_host *host,
@@ -129,6 +130,8 @@ void world_line_json(const struct world_line *answer, uint64_t time, uint32_t st
   json_put_sequence(json, "objects", &answer->typed.objects);
   json_put_bool(json, "failed", answer->failed);
   json_put_bool(json, "succeeded", world_line_succeeded(answer));
+  if (answer->typed.note.used > 0)
+    json_put_string(json, "note", text_get(&answer->typed.note));
 }
 
 void world_line_free(struct world_line *answer) {

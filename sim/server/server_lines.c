@@ -91,10 +91,13 @@ static void execute(void *context) {
       .wait = wait_for,
       .give_file = (line->flags & REQUEST_TAKES_FILES) != 0 ? give_file : NULL,
       .progress = line->wait.progress != NULL ? line->progress : NULL,
+      .has_dlls = line->server->dlls != NULL,
       .hosts_follow = (line->flags & REQUEST_HOSTS_FOLLOW) != 0,
       .others_act = (!of_script && !line->wait.jumps) || line->server->dlls != NULL};
   world_line_run_hosted(line->server->world, line->text, &host, of_script ? &course : NULL,
                         &line->answer.line);
+  if (server_attempt(line->server) != NULL) /* a lab has no notes */
+    text_free(&line->answer.line.typed.note);
   if (!line->bypasses_dll)
     return;
   world_line_free(&line->answer.line);

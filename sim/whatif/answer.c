@@ -172,8 +172,26 @@ static size_t count_different(const char **names, size_t count) {
   return different;
 }
 
-void answer_machines(const struct study_result *result, size_t arm, bool lasting,
-                     struct text *text) {
+/* An outage that began at the very end is counted in `unplaced`, but is not listed. */
+bool answer_strand_other_vms(const struct study_result *result, size_t a, size_t b, bool *failed) {
+  uint64_t of_a = study_outcome(result, a, 0)->unplaced,
+           of_b = study_outcome(result, b, 0)->unplaced;
+  if (a == b || of_a == 0 || of_b == 0)
+    return false;
+  const char **names = calloc(result->outages.count + 1, sizeof *names);
+  size_t count = 0;
+  for (size_t i = 0; names != NULL && i < result->outages.count; i++)
+    if (is_down(&result->outages.rows[i], a, true) || is_down(&result->outages.rows[i], b, true))
+      names[count++] = result->outages.rows[i].name;
+  size_t in_either = names == NULL ? 0 : count_different(names, count), in_both = count - in_either;
+  *failed |= names == NULL;
+  free(names);
+  return in_either > in_both && of_a > in_both && of_b > in_both;
+}
+
+/* Lists the VMs that recovered, or with `lasting` those still down: "VM310, VM311 and 3 more". */
+static void answer_machines(const struct study_result *result, size_t arm, bool lasting,
+                            struct text *text) {
   struct string_list named = {0};
   const char **all = calloc(result->outages.count + 1, sizeof *all);
   size_t count = 0, named_count = 0;
@@ -353,7 +371,7 @@ static bool print_stories(const struct findings *findings, struct text *text) {
   }
   if (!has_moves || findings->study->arm_count == 1)
     return true;
-  bool ok = conclusion_write(findings, text);
+  bool ok = conclusion_write(findings, text, &(struct conclusion_verdict){0});
   text_add(text, "\n");
   return ok;
 }
@@ -368,7 +386,7 @@ static bool print_single_trials(const struct findings *findings, struct text *te
     print_arm(findings, arm, text);
   if (arms == 1)
     return true;
-  bool ok = conclusion_write(findings, text);
+  bool ok = conclusion_write(findings, text, &(struct conclusion_verdict){0});
   text_add(text, "\n");
   return ok;
 }

@@ -10,9 +10,9 @@ bool answer_print(const struct findings *findings, struct text *text);
 bool answer_measure(const struct study_result *result, enum measure measure, size_t arm,
                     struct text *text);
 
-/* Lists the VMs that recovered, or with `lasting` those still down: "VM310, VM311 and 3 more". */
-void answer_machines(const struct study_result *result, size_t arm, bool lasting,
-                     struct text *text);
+/* For one trial: whether each of two arms ends with a VM down that is not down in the other.  Sets
+ * `*failed` if memory runs out. */
+bool answer_strand_other_vms(const struct study_result *result, size_t a, size_t b, bool *failed);
 
 /* Appends ": " and the VMs that are still down, if any of them is listed. */
 void answer_stranded_machines(const struct study_result *result, size_t arm, struct text *text);

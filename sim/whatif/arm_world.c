@@ -151,6 +151,8 @@ static bool take_database(struct scenario *scenario, const struct study *study, 
 static struct scenario *new_scenario(const struct study *study) {
   struct scenario *scenario = scenario_new(&in_memory);
   const struct assumed_defaults *assumed = assumed_defaults_of(&study->file);
+  if (scenario != NULL)
+    scenario->has_operator = study->operator_after > 0;
   if (scenario == NULL || assumed == NULL || scenario_execute(scenario, assumed->line))
     return scenario;
   scenario_free(scenario);
@@ -319,13 +321,14 @@ static void pass_time(struct arm_world *arm, uint64_t horizon) {
 /* --- a trial --- */
 
 /* Returns false if memory runs out. */
-static bool begin(struct arm_world *arm, uint64_t seed) {
+static bool begin(struct arm_world *arm, uint64_t seed, bool counts_wanted_vms) {
   struct scenario *scenario = arm->scenario;
   scenario->backend = sim_backend_open(scenario->world); /* ClusAPI serves one world at a time */
   if (!world_restore(scenario->world, arm->ready))
     return false;
   world_set_fate(scenario->world, seed);
   trial_problems_of_gaps(&(struct trial_problems){0}, scenario); /* of arm_world_lose() */
+  arm->watch.counts_wanted_vms = counts_wanted_vms;
   outage_watch_begin(&arm->watch);
   return true;
 }
@@ -375,7 +378,8 @@ bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome
                                      .problems = &problems,
                                      .watch = &arm->watch};
   problems.sentences = arm->listener.problems;
-  if (!begin(arm, seed) ||
+  problems.prints_notes = problems.sentences != NULL;
+  if (!begin(arm, seed, arm->study->question == STUDY_NO_QUESTION) ||
       (needs_history(arm) && !world_history_begin(scenario->world, 0, 2, NULL)))
     return out_of_memory(error, room);
   if (arm->listener.on_begin != NULL)
@@ -400,6 +404,7 @@ bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome
   trial_problems_of_faults(&problems, arm->study, scenario->world);
   trial_problems_of_moves(&problems, arm->study, &arm->watch);
   trial_problems_of_gaps(&problems, scenario);
+  trial_problems_of_end(&problems, arm->study, &arm->watch);
   outcome->gaps = problems.gaps;
   outcome->refused = problems.refused;
   outcome->checks_failed = problems.checks_failed;
@@ -410,7 +415,7 @@ bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome
 
 bool arm_world_lose(struct arm_world *arm, uint32_t node, struct outcome *outcome) {
   struct world *world = arm->scenario->world;
-  if (!begin(arm, 1))
+  if (!begin(arm, 1, false))
     return false;
   (void)world_happens(world, &(struct event){.kind = EVENT_HOST_CRASHED, .subject = node});
   (void)world_run(world, world_now(world) + UINT64_C(7200000000), NULL, NULL);

@@ -118,8 +118,62 @@ static void warn_of_last_checks(const struct study *study, struct string_list *s
                 study_arm_label(study, last));
 }
 
+static bool lacks_trial(const struct study_result *result, size_t arm) {
+  return !result->study->arms[arm].has_trial;
+}
+
+static bool has_early_random_fault(const struct study_result *result, size_t arm) {
+  const struct study *study = result->study;
+  return study_has_word(study, study->arms[arm].layout, "mean=*");
+}
+
+static bool lacks_vms(const struct study_result *result, size_t arm) {
+  return study_arm_completed(result, arm) > 0 && study_arm_total(result, arm).machines == 0;
+}
+
+#define EARLY_RANDOM_FAULT                                                                         \
+  "a fault with mean= is part of the set-up, so it first comes at the same time in every trial. "  \
+  "Move it after the line 'trial'."
+
+static const struct arm_mistake {
+  bool (*applies)(const struct study_result *result, size_t arm);
+  const char *warning;
+} arm_mistakes[] = {
+    {lacks_trial, "there is no line 'trial', so all lines are set-up, and the study measures only "
+                  "the time after them. Put 'trial' before the lines to measure."},
+    {has_early_random_fault, EARLY_RANDOM_FAULT},
+    {lacks_vms, "no VM runs. A study measures only the downtime of VMs, not that of other roles or "
+                "of the cluster."}};
+
+static void warn_of_mistake(const struct study_result *result, const struct arm_mistake *mistake,
+                            struct string_list *sentences) {
+  struct string_list arms = {0};
+  struct text where = {0};
+  for (size_t arm = 0; arm < result->study->arm_count; arm++)
+    if (mistake->applies(result, arm))
+      string_list_add(&arms, study_arm_label(result->study, arm));
+  if (wording_list_length(&arms) < result->study->arm_count) {
+    wording_names(&where, &arms, ARMS_NAMED);
+    text_add(&where, ": ");
+  }
+  if (arms.items.used > 0)
+    verdict_add(sentences, "%s%s", text_get(&where), mistake->warning);
+  string_list_free(&arms);
+  text_free(&where);
+}
+
+static void warn_of_mistakes(const struct study_result *result, struct string_list *sentences) {
+  for (size_t i = 0; i < sizeof arm_mistakes / sizeof arm_mistakes[0]; i++)
+    warn_of_mistake(result, &arm_mistakes[i], sentences);
+  if (study_has_word(result->study, result->study->common, "mean=*"))
+    wording_add_once(sentences, EARLY_RANDOM_FAULT);
+}
+
 void caveats_warnings(const struct findings *findings, struct string_list *sentences) {
   bool is_unknown = false;
+  /* A search such as --size has no question either, but it has no trials. */
+  if (findings->study->question == STUDY_NO_QUESTION && findings->asked.trials > 0)
+    warn_of_mistakes(&findings->asked, sentences);
   for (size_t arm = 0;
        findings->study->question == STUDY_NO_QUESTION && arm < findings->study->arm_count; arm++) {
     warn_of_arm(findings, arm, sentences);

@@ -22,6 +22,7 @@ struct standing {
 struct ranking {
   const struct findings *findings;
   struct standing *arms;
+  struct conclusion_verdict *verdict;
   bool failed; /* memory ran out */
 };
 
@@ -47,17 +48,8 @@ static void find_standings(const struct study_result *result, struct standing *a
 }
 
 /* Only the reader can say which VM matters more. */
-static bool strand_other_vms(const struct findings *findings, size_t a, size_t b) {
-  struct text of_a = {0}, of_b = {0};
-  uint64_t count = study_outcome(&findings->asked, a, 0)->unplaced;
-  if (count == 0 || count != study_outcome(&findings->asked, b, 0)->unplaced)
-    return false;
-  answer_machines(&findings->asked, a, true, &of_a);
-  answer_machines(&findings->asked, b, true, &of_b);
-  bool differ = strcmp(text_get(&of_a), text_get(&of_b)) != 0;
-  text_free(&of_a);
-  text_free(&of_b);
-  return differ;
+static bool strand_other_vms(struct ranking *ranking, size_t a, size_t b) {
+  return answer_strand_other_vms(&ranking->findings->asked, a, b, &ranking->failed);
 }
 
 /* Durations that are printed alike are no difference. */
@@ -98,7 +90,7 @@ static bool has_worse_figures(struct ranking *ranking, size_t a, size_t b, bool 
     return significantly ? more.sure && more.low > 0 : more.value > 0;
   }
   return is_more_harm(ranking->arms[a].harm, ranking->arms[b].harm) &&
-         !strand_other_vms(findings, a, b);
+         !strand_other_vms(ranking, a, b);
 }
 
 /* Equal counts are no equal harm if other VMs are concerned, or if a move's end is unknown. */
@@ -133,6 +125,11 @@ static bool replaces_best(struct ranking *ranking, size_t arm, size_t best) {
 }
 
 /* --- sentences --- */
+
+static void end_verdict(struct ranking *ranking, struct text *text) {
+  text_add(text, ".");
+  ranking->verdict->end = text->used;
+}
 
 static void say_state_of_arm(struct ranking *ranking, size_t arm, struct text *text) {
   const struct findings *findings = ranking->findings;
@@ -171,13 +168,13 @@ static void say_advantage(struct ranking *ranking, size_t best, size_t other, st
     text_format(text, ": the total VM downtime is %s instead of %s, and ",
                 wording_duration(less.downtime).text, wording_duration(more_harm.downtime).text);
     say_state_of_arm(ranking, best, text);
-    text_add(text, ".");
+    end_verdict(ranking, text);
     return;
   } else {
     text_add(text, ": ");
   }
   say_state_of_arm(ranking, best, text);
-  text_add(text, ".");
+  end_verdict(ranking, text);
   say_other_arm(ranking, other, text);
 }
 
@@ -212,10 +209,11 @@ static void say_stalemate(struct ranking *ranking, size_t best, size_t rival, st
   const struct findings *findings = ranking->findings;
   struct harm of_best = ranking->arms[best].harm, of_rival = ranking->arms[rival].harm;
   bool is_single = !has_many_trials(findings);
-  text_add(text, is_single && strand_other_vms(findings, best, rival)
-                     ? "No arm is better for every VM."
+  text_add(text, is_single && strand_other_vms(ranking, best, rival)
+                     ? "No arm is better for every VM"
                      : "No arm is better, because the one with less downtime has moves that did "
-                       "not succeed.");
+                       "not succeed");
+  end_verdict(ranking, text);
   if (is_single && of_best.vms_down + of_rival.vms_down == 0) {
     text_format(text, " The total VM downtime is %s with \"%s\" and %s with \"%s\".",
                 wording_duration(of_best.downtime).text, study_arm_label(findings->study, best),
@@ -224,6 +222,41 @@ static void say_stalemate(struct ranking *ranking, size_t best, size_t rival, st
   }
   say_other_arm(ranking, best, text);
   say_other_arm(ranking, rival, text);
+}
+
+static bool is_tested_against(struct ranking *ranking, size_t arm, size_t best) {
+  struct estimate own = {0};
+  if (ranking->findings->study->measures[0] != MEASURE_LONGEST)
+    return arm == best || excess_of_arm(ranking, arm, best).sure;
+  ranking->failed |= !measure_arm(&ranking->findings->asked, arm, MEASURE_LONGEST, &own);
+  return own.sure;
+}
+
+/* The first measure names no winner, but the arms can still differ in their downtime. */
+static void say_undecided(struct ranking *ranking, size_t best, struct text *text) {
+  const struct study *study = ranking->findings->study;
+  struct string_list means = {0};
+  bool is_tested = true;
+  for (size_t arm = 0; arm < study->arm_count; arm++) {
+    size_t trials = study_arm_completed(&ranking->findings->asked, arm);
+    if (trials == 0)
+      continue;
+    verdict_add(&means, "%s with \"%s\"",
+                wording_duration(ranking->arms[arm].total.down / trials).text,
+                study_arm_label(study, arm));
+    is_tested = is_tested && is_tested_against(ranking, arm, best);
+  }
+  text_add(text, "The mean VM downtime per trial is ");
+  wording_names(text, &means, TIMES_NAMED);
+  end_verdict(ranking, text);
+  ranking->verdict->measure = MEASURE_DOWNTIME;
+  if (is_tested)
+    text_format(text, " Only the %s was tested, and it does not differ significantly.",
+                measure_label(study->measures[0]));
+  else
+    text_format(text, " There are too few %s to test the difference.",
+                study->measures[0] == MEASURE_LONGEST ? "trials" : "long outages");
+  string_list_free(&means);
 }
 
 static void say_comparison(struct ranking *ranking, size_t best, struct text *text) {
@@ -240,7 +273,7 @@ static void say_comparison(struct ranking *ranking, size_t best, struct text *te
     else if (has_worse_figures(ranking, arm, best, true) ||
              (has_worse_figures(ranking, best, arm, true) &&
               owes_lead_to_setbacks(ranking, arm, best)) ||
-             (is_single && strand_other_vms(ranking->findings, best, arm)))
+             (is_single && strand_other_vms(ranking, best, arm)))
       rival = rival == SIZE_MAX ? arm : rival;
     else
       ranking->arms[arm].is_equal = true;
@@ -249,16 +282,12 @@ static void say_comparison(struct ranking *ranking, size_t best, struct text *te
     say_winners(ranking, best, other, worst, text);
   } else if (rival != SIZE_MAX) {
     say_stalemate(ranking, best, rival, text);
+  } else if (compared > 1 && !is_single) {
+    say_undecided(ranking, best, text);
   } else {
-    if (compared == 1)
-      text_add(text, "Result: ");
-    else if (is_single)
-      text_add(text, "The arms have the same downtime: ");
-    else
-      text_format(text, "The trials show no significant difference between the arms. With \"%s\", ",
-                  study_arm_label(study, best));
+    text_add(text, compared == 1 ? "Result: " : "The arms have the same downtime: ");
     say_state_of_arm(ranking, best, text);
-    text_add(text, ".");
+    end_verdict(ranking, text);
   }
 }
 
@@ -339,9 +368,10 @@ static void say_caveat(const struct study_result *result, struct text *text) {
   string_list_free(&arms);
 }
 
-bool conclusion_write(const struct findings *findings, struct text *text) {
+bool conclusion_write(const struct findings *findings, struct text *text,
+                      struct conclusion_verdict *verdict) {
   struct ranking ranking = {findings, calloc(findings->study->arm_count, sizeof *ranking.arms),
-                            false};
+                            verdict, false};
   size_t best = SIZE_MAX;
   if (ranking.arms == NULL)
     return false;
@@ -352,6 +382,8 @@ bool conclusion_write(const struct findings *findings, struct text *text) {
       best = arm;
   assert(best != SIZE_MAX);
   say_caveat(&findings->asked, text);
+  *verdict =
+      (struct conclusion_verdict){.begin = text->used, .measure = findings->study->measures[0]};
   say_comparison(&ranking, best, text);
   say_moves(&ranking, text);
   free(ranking.arms);

@@ -5,6 +5,7 @@
 #include "model/nodes/node_drain.h"
 #include "model/resources/shared_volume.h"
 #include "model/resources/storage.h"
+#include "model/state/node_set.h"
 #include "model/storage/pool_repair.h"
 #include "sim/engine/engine.h"
 #include "sim/requests/migration_outcome.h"
@@ -42,6 +43,8 @@ static void end_outage(struct outage_watch *watch, uint32_t vm, uint64_t now, bo
     outcome->down_blackout += lasted;
     if (lasted > outcome->worst_blackout)
       outcome->worst_blackout = lasted;
+    if (lasted > machine->worst_blackout)
+      machine->worst_blackout = lasted;
     break;
   case OUTAGE_PLANNED:
     outcome->down_planned += lasted;
@@ -76,29 +79,15 @@ static void end_stopped_move(struct outage_watch *watch, uint32_t index, bool ru
 }
 
 /* Whether an administrator saved, shut down, turned off or paused the guest. */
-static bool is_planned(const struct event *event) {
+static bool is_planned(const struct cluster *cluster, const struct event *event) {
   return event->kind == EVENT_GUEST_SAVE || event->kind == EVENT_GUEST_SHUT_DOWN ||
-         event->kind == EVENT_GUEST_TURN_OFF || event->kind == EVENT_GUEST_PAUSE;
+         event->kind == EVENT_GUEST_TURN_OFF ||
+         (event->kind == EVENT_GUEST_PAUSE && !guest_is_wanted(cluster, event->subject));
 }
 
-static void look_at_machine(struct outage_watch *watch, uint32_t vm, const struct record *record) {
-  const struct cluster *cluster = world_cluster(watch->world);
+static void begin_outage(struct outage_watch *watch, const struct cluster *cluster, uint32_t vm,
+                         bool is_requested) {
   struct watched_machine *machine = &watch->machines[vm];
-  if (cluster_vm(cluster, vm)->reserved) /* reported by the side that runs the VM */
-    return;
-  bool down = !guest_counts_as_up(cluster_vm(cluster, vm), &machine->boot_counts);
-  if (!machine->counts || down == machine->down) {
-    /* A migration that ends in a failure goes on as an outage of another kind. */
-    if (machine->down && machine->cause == OUTAGE_BLACKOUT &&
-        cluster_vm(cluster, vm)->state != VM_ENABLED)
-      machine->cause = OUTAGE_FAILOVER;
-    return;
-  }
-  if (!down) {
-    end_stopped_move(watch, vm, true);
-    end_outage(watch, vm, record->at, false);
-    return;
-  }
   uint32_t state = cluster_vm(cluster, vm)->state, group = cluster_vm(cluster, vm)->group;
   watch->outcome.saves += state == VM_SAVING;
   uint32_t moving_to =
@@ -106,11 +95,50 @@ static void look_at_machine(struct outage_watch *watch, uint32_t vm, const struc
   machine->is_orderly = state == VM_SAVING || state == VM_STOPPING || moving_to != CLUSTER_NONE;
   machine->destination = state != VM_ENABLED ? moving_to : CLUSTER_NONE;
   machine->down = true;
-  machine->since = record->at;
-  machine->cause = state == VM_ENABLED         ? OUTAGE_BLACKOUT
-                   : is_planned(record->event) ? OUTAGE_PLANNED
-                                               : OUTAGE_FAILOVER;
+  machine->since = world_now(watch->world);
+  machine->cause = state == VM_ENABLED ? OUTAGE_BLACKOUT
+                   : is_requested      ? OUTAGE_PLANNED
+                                       : OUTAGE_FAILOVER;
   watch->down++;
+}
+
+static void look_at_machine(struct outage_watch *watch, uint32_t vm, const struct record *record) {
+  const struct cluster *cluster = world_cluster(watch->world);
+  struct watched_machine *machine = &watch->machines[vm];
+  bool counted = machine->standing.counts;
+  if (cluster_vm(cluster, vm)->reserved) /* reported by the side that runs the VM */
+    return;
+  if (!counted && !watch->counts_wanted_vms)
+    return;
+  bool down = guest_has_outage(cluster, vm, &machine->standing);
+  watch->outcome.machines += machine->standing.counts && !counted;
+  if (down == machine->down) {
+    /* A migration that ends in a failure goes on as an outage of another kind. */
+    if (machine->down && machine->cause == OUTAGE_BLACKOUT &&
+        cluster_vm(cluster, vm)->state != VM_ENABLED)
+      machine->cause = OUTAGE_FAILOVER;
+  } else if (down) {
+    begin_outage(watch, cluster, vm, is_planned(cluster, record->event));
+  } else {
+    end_stopped_move(watch, vm, true);
+    end_outage(watch, vm, record->at, false);
+  }
+}
+
+/* The VM's entry may be that of a VM of an earlier trial. */
+static void look_at_new_machine(struct outage_watch *watch, const struct record *record) {
+  uint32_t vm = record->effects->created;
+  if (!watch->machines[vm].down)
+    watch->machines[vm] = (struct watched_machine){0};
+  look_at_machine(watch, vm, record);
+}
+
+/* A start that is going to fail changes only the VM's resources. */
+static void look_at_first_start(struct outage_watch *watch, uint32_t resource,
+                                const struct record *record) {
+  uint32_t vm = cluster_resource(world_cluster(watch->world), resource)->vm;
+  if (vm != CLUSTER_NONE && !watch->machines[vm].standing.counts)
+    look_at_machine(watch, vm, record);
 }
 
 static bool is_lost_volume(const struct cluster *cluster, uint32_t resource) {
@@ -158,6 +186,7 @@ static void look_at_drain(struct outage_watch *watch, const struct change *chang
   uint32_t node = change->subject;
   if (change->after == DRAIN_IN_PROGRESS) {
     watch->drains[node] = now;
+    watch->drained_nodes |= node_set_of(node);
     return;
   }
   if (change->after == DRAIN_FAILED ||
@@ -235,6 +264,7 @@ static void look_at_change(struct outage_watch *watch, const struct change *chan
   case PROPERTY_MIGRATION_PHASE:
   case PROPERTY_VM_STATE:
   case PROPERTY_VM_BOOTING:
+  case PROPERTY_VM_WORKER_HUNG:
     look_at_machine(watch, change->subject, record);
     break;
   case PROPERTY_GROUP_STATE:
@@ -249,6 +279,8 @@ static void look_at_change(struct outage_watch *watch, const struct change *chan
     look_at_return(watch, change, record->event);
     break;
   case PROPERTY_RESOURCE_STATE:
+    if (change->after == RESOURCE_ONLINE_PENDING || change->after == RESOURCE_FAILED)
+      look_at_first_start(watch, change->subject, record);
     watch->lost_volumes += pool_exists(world_cluster(watch->world)) &&
                            change->before == RESOURCE_ONLINE &&
                            is_lost_volume(world_cluster(watch->world), change->subject);
@@ -285,6 +317,8 @@ static OUT_OF_LINE void look_at_step(struct outage_watch *watch, const struct re
   /* A host that is restarted in order has left the cluster before it loses its power. */
   if (record->event->kind == EVENT_HOST_CRASHED)
     watch->outcome.crashes += cluster_node(cluster, record->event->subject)->state != NODE_DOWN;
+  if (record->event->kind == EVENT_DEFINE_VM)
+    look_at_new_machine(watch, record);
   for (uint32_t i = 0; i < record->effects->change_count; i++)
     look_at_change(watch, &record->effects->changes[i], record);
   for (uint32_t i = 0; i < record->effects->order_count; i++)
@@ -300,7 +334,7 @@ static void on_record(void *context, const struct record *record) {
   watch->outcome.events++;
   if (record->legal &&
       (record->effects->change_count > 0 || record->event->kind == EVENT_HOST_CRASHED ||
-       record->event->kind == EVENT_START_MIGRATION))
+       record->event->kind == EVENT_START_MIGRATION || record->event->kind == EVENT_DEFINE_VM))
     look_at_step(watch, record);
 }
 
@@ -327,19 +361,35 @@ void outage_watch_close(struct outage_watch *watch) {
   watch->hosts = NULL;
 }
 
+static void begin_machine(struct outage_watch *watch, uint32_t index) {
+  const struct cluster *side = world_view_of_machine(watch->world, index);
+  const struct vm *vm = cluster_vm(side, index);
+  struct watched_machine *machine = &watch->machines[index];
+  *machine = (struct watched_machine){0};
+  if (!watch->counts_wanted_vms && !guest_counts_as_up(vm, &(bool){false}))
+    return;
+  machine->standing = guest_standing_at_beginning(side, index);
+  watch->outcome.machines += machine->standing.counts;
+  if (!guest_has_outage(side, index, &machine->standing))
+    return;
+  begin_outage(watch, side, index, false);
+  if (vm->group == CLUSTER_NONE || side != world_cluster(watch->world))
+    return;
+  const struct group *group = cluster_group(side, vm->group);
+  if (group->state == GROUP_FAILED || group->waits_for_memory)
+    look_at_group(watch, vm->group, group->state == GROUP_FAILED);
+}
+
 void outage_watch_begin(struct outage_watch *watch) {
   const struct cluster *cluster = world_cluster(watch->world);
   watch->outcome = (struct outcome){0};
   watch->down = watch->lost_volumes = 0;
+  watch->drained_nodes = 0;
   watch->began = world_now(watch->world);
   for (uint32_t i = 0; i < cluster->limits.nodes; i++)
     watch->drains[i] = watch->hosts[i].since = NEVER;
-  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
-    watch->machines[i] = (struct watched_machine){0};
-    watch->machines[i].counts = guest_counts_as_up(
-        cluster_vm(world_view_of_machine(watch->world, i), i), &watch->machines[i].boot_counts);
-    watch->outcome.machines += watch->machines[i].counts;
-  }
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
+    begin_machine(watch, i);
 }
 
 void outage_watch_restart(struct outage_watch *watch) {

@@ -1,7 +1,7 @@
 #ifndef SIM_WHATIF_OUTAGE_WATCH_H
 #define SIM_WHATIF_OUTAGE_WATCH_H
-/* Tracks the outages of a trial and their causes.  Only VMs that run when the trial starts
- * count. */
+/* Tracks the outages of a trial and their causes. */
+#include "model/machines/guest_boot.h"
 #include "sim/whatif/move_account.h"
 #include "sim/whatif/outage.h"
 
@@ -10,11 +10,12 @@ typedef void outage_handler(void *context, const struct outage *outage);
 
 struct watched_machine {
   uint64_t since; /* start of the current outage */
+  uint64_t worst_blackout;
   enum outage_cause cause;
-  uint32_t destination;        /* of the move for which it was stopped, or CLUSTER_NONE */
-  bool counts, down, unplaced; /* unplaced: still down at the end of the trial */
-  bool is_orderly;             /* the cluster has stopped it in order, for a move or a request */
-  bool boot_counts;            /* see guest_counts_as_up() */
+  uint32_t destination; /* of the move for which it was stopped, or CLUSTER_NONE */
+  struct guest_standing standing;
+  bool down, unplaced; /* unplaced: still down at the end of the trial */
+  bool is_orderly;     /* the cluster has stopped it in order, for a move or a request */
 };
 
 struct outage_watch {
@@ -25,6 +26,9 @@ struct outage_watch {
   uint32_t down;         /* number of VMs that are down now */
   uint32_t lost_volumes; /* how often the drives took a volume of the pool offline */
   uint64_t began, above;
+  uint64_t drained_nodes;
+  bool
+      counts_wanted_vms; /* set it for a user's study; otherwise only VMs that run at first count */
   struct outcome outcome;
   struct move_account *moves; /* may be NULL */
   outage_handler *on_outage;  /* may be NULL */

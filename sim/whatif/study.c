@@ -342,8 +342,8 @@ static bool share_trials(struct reader *reader) {
   for (size_t i = 0; i < study->arm_count; i++)
     if (study->arms[i].trial.count == 0 && study->horizon == 0)
       return bad(reader,
-                 "nothing happens in the trials of \"%s\": expected trial followed by commands, or "
-                 "horizon DURATION",
+                 "nothing happens in the trials of \"%s\": expected the line 'trial' before the "
+                 "commands to measure",
                  study->arms[i].name);
   return true;
 }

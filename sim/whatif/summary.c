@@ -260,10 +260,28 @@ static void put_failures(const struct findings *findings, struct text *json) {
   json_end_array(json);
 }
 
-static bool put_conclusion(const struct findings *findings, struct text *json) {
+/* The report shows the verdict apart from the other sentences. */
+static void put_lead(const char *conclusion, struct conclusion_verdict verdict, struct text *json) {
+  struct text sentence = {0}, rest = {0};
+  text_add_n(&sentence, conclusion + verdict.begin, verdict.end - verdict.begin);
+  text_format(&rest, "%.*s%s", (int)verdict.begin, conclusion, conclusion + verdict.end);
+  json_begin_object(json, "lead");
+  json_put_string(json, "verdict", text_get(&sentence));
+  json_put_string(json, "rest", text_get(&rest));
+  json_put_string(json, "measure", measure_word(verdict.measure));
+  json_end_object(json);
+  json->failed |= sentence.failed || rest.failed;
+  text_free(&sentence);
+  text_free(&rest);
+}
+
+static bool put_conclusion(const struct findings *findings, bool for_report, struct text *json) {
+  struct conclusion_verdict verdict = {0};
   struct text conclusion = {0};
   struct string_list warnings = {0}, notes = {0};
-  bool ok = conclusion_write(findings, &conclusion);
+  bool ok = conclusion_write(findings, &conclusion, &verdict);
+  if (ok && for_report)
+    put_lead(text_get(&conclusion), verdict, json);
   caveats_warnings(findings, &warnings);
   caveats_assumptions(findings, &notes);
   json_put_string(json, "conclusion", text_get(&conclusion));
@@ -275,7 +293,8 @@ static bool put_conclusion(const struct findings *findings, struct text *json) {
   return ok;
 }
 
-static bool put_all(const struct findings *findings, const char *version, struct text *json) {
+static bool put_all(const struct findings *findings, const char *version, bool for_report,
+                    struct text *json) {
   put_study(findings, version, json);
   bool ok = put_answer(findings, json);
   if (findings->verdict != NULL)
@@ -291,12 +310,12 @@ static bool put_all(const struct findings *findings, const char *version, struct
   ok = ok && put_guesses(findings, json);
   put_place(findings, "worst_trial", study_result_worst(&findings->asked), json);
   put_place(findings, "slowest_trial", study_result_slowest(&findings->asked), json);
-  return ok && (findings->verdict != NULL || put_conclusion(findings, json));
+  return ok && (findings->verdict != NULL || put_conclusion(findings, for_report, json));
 }
 
 bool summary_write_compact(const struct findings *findings, const char *version,
                            struct text *json) {
-  bool ok = put_all(findings, version, json);
+  bool ok = put_all(findings, version, false, json);
   json_end_object(json);
   return ok && !json->failed;
 }
@@ -356,7 +375,7 @@ static void put_outages(const struct findings *findings, const char *name,
 
 bool summary_write_for_report(const struct findings *findings, const char *version,
                               struct text *json) {
-  bool ok = put_all(findings, version, json);
+  bool ok = put_all(findings, version, true, json);
   put_outages(findings, "losses", &findings->asked.losses, json);
   put_outages(findings, "outages", &findings->asked.outages, json);
   json_end_object(json);

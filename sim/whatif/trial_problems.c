@@ -1,8 +1,14 @@
 #include "sim/whatif/trial_problems.h"
+#include "model/state/node_set.h"
+#include "sim/requests/migration_outcome.h"
+#include "sim/scenario/assertion_note.h"
 #include "sim/scenario/commands/fault_check.h"
+#include "sim/scenario/commands/settling.h"
 #include "sim/scenario/language/scenario_gaps.h"
 #include "sim/whatif/verdict.h"
 #include <string.h>
+
+enum { UNMOVED_VMS_NAMED = 4 };
 
 /* Appends printed text as one line. */
 static void add_joined_lines(struct text *sentence, const char *lines) {
@@ -24,6 +30,8 @@ void trial_problems_of_line(struct trial_problems *problems, const struct study 
   struct text sentence = {0};
   if (problems->set_up != NULL)
     set_up_judge_line(scenario, command, problems->set_up);
+  if (problems->prints_notes)
+    assertion_note_print(command->text, &scenario->note);
   problems->refused += refused;
   problems->checks_failed += failed;
   if (problems->sentences == NULL || (!refused && !failed))
@@ -72,6 +80,44 @@ void trial_problems_of_moves(struct trial_problems *problems, const struct study
     verdict_add(problems->sentences, "the trial ended with %s. %s.", text_get(&moves),
                 horizon_advice(study));
   text_free(&moves);
+}
+
+static void say_vms_without_role(const struct outage_watch *watch, struct string_list *sentences) {
+  const struct cluster *cluster = world_cluster(watch->world);
+  struct string_list names = {0};
+  struct text list = {0};
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
+    const struct vm *vm = cluster_vm(cluster, i);
+    if (vm->group == CLUSTER_NONE && node_set_has(watch->drained_nodes, vm->host) &&
+        guest_is_wanted(cluster, i) &&
+        world_migration_outcome(watch->world, i) != MIGRATION_OUTCOME_SUCCEEDED)
+      string_list_add(&names, cluster_name(cluster, OBJECT_VM, i));
+  }
+  wording_names(&list, &names, UNMOVED_VMS_NAMED);
+  if (list.used > 0)
+    verdict_add(
+        sentences,
+        "%s %s on a drained node. A drain moves a VM only after Add-ClusterVirtualMachineRole.",
+        text_get(&list),
+        wording_list_length(&names) == 1 ? "has no role, and stays" : "have no role, and stay");
+  string_list_free(&names);
+  text_free(&list);
+}
+
+void trial_problems_of_end(struct trial_problems *problems, const struct study *study,
+                           const struct outage_watch *watch) {
+  struct text fault = {0};
+  /* A trial in which no time has passed gets its warning from CAVEAT_NO_TIME. */
+  if (problems->sentences == NULL || study->question != STUDY_NO_QUESTION ||
+      (watch->outcome.lasted == 0 && problems->sentences->items.used == 0))
+    return;
+  if (!study->random && watch->outcome.unplaced == watch->outcome.unplaced_orderly &&
+      settling_describe_fault(watch->world, &fault))
+    verdict_add(problems->sentences,
+                "the trial ended while the cluster had yet to act on a fault: %s. %s.",
+                text_get(&fault), horizon_advice(study));
+  text_free(&fault);
+  say_vms_without_role(watch, problems->sentences);
 }
 
 void trial_problems_of_faults(struct trial_problems *problems, const struct study *study,

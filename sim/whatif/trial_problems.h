@@ -13,6 +13,7 @@ struct trial_problems {
   uint64_t refused, checks_failed, faults_unmet, gaps;
   struct string_list *sentences;      /* optional; it gets one for each problem */
   const struct set_up_report *set_up; /* optional; for the scenario that a question is about */
+  bool prints_notes;                  /* of assertions, on stderr; for a trial that is run again */
 };
 
 /* Call this after a command of the study has run.  `errors` are those that it has printed. */
@@ -28,6 +29,8 @@ const char *trial_problems_advice(const struct study *study, const struct scenar
 /* Call these when the trial has ended. */
 void trial_problems_of_moves(struct trial_problems *problems, const struct study *study,
                              const struct outage_watch *watch);
+void trial_problems_of_end(struct trial_problems *problems, const struct study *study,
+                           const struct outage_watch *watch);
 void trial_problems_of_faults(struct trial_problems *problems, const struct study *study,
                               const struct world *world);
 

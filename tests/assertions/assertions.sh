@@ -184,7 +184,7 @@ expect 1 '^0.000000 s' typed 'check node A State Down' 'show time'
 expect 1 '^wsfcsim: line 2: check failed: State of A is Up$' typed 'show time' '$text = check node A State Down'
 expect 1 '^check failed' typed 'check node A State Down'
 lacks wsfcsim:
-expect 2 'expected await KIND NAME PROPERTY VALUE within' run 'await vm web VmState Off'
+expect 2 'expected await KIND NAME PROPERTY \[not\] VALUE within' run 'await vm web VmState Off'
 lacks "'vm'"
 expect 2 'in quotes' run 'check never vm web MigrationState Data Transfer'
 expect 2 'unknown command' typed 'check node A State Down' nonsense

@@ -19,8 +19,8 @@ pictures() {
     --disable-component-update --disable-sync --user-data-dir="$work/profile" \
     --virtual-time-budget=20000 --dump-dom "file://$1" 2>"$work/browser.log" >"$work/page"
   grep -q 'data-drawn="all"' "$work/page"
-  awk 'BEGIN { RS = "<section " }
-    /^id="(arms|losses|curves|worst|guesses)"/ {
+  awk 'BEGIN { RS = "<figure " }
+    /^id="(arms|losses|curves|worst)"/ {
       name = $0; sub(/^id="/, "", name); sub(/".*/, "", name)
       marks = 0
       while (match($0, /class="mark-(rect|symbol|line|rule) role-mark[^>]*>(<path[^>]*>(<\/path>)?)+/)) {
@@ -32,23 +32,32 @@ pictures() {
     }' "$work/page"
 }
 
-"$wsfcsim" whatif "$root/studies/one-more-host.scn" --trials 60 --out "$work/year" >/dev/null
+# Only a crash that leaves a VM down gives the chart of the hosts, so the study gets a VM without a role.
+cp "$root/studies/one-machine.inc" "$work"
+sed '/^include /a vm LOCAL on HV01 memory=1GiB' "$root/studies/one-more-host.scn" >"$work/year.scn"
+"$wsfcsim" whatif "$work/year.scn" --trials 60 --out "$work/year" >/dev/null
 if grep -q 'const vegaModules = null' "$work/year/report.html"; then
   echo 'this build has no Vega (Debian: libjs-vega)'
   exit 77
 fi
 pictures "$work/year/report.html" | tee "$work/marks"
-[ "$(awk '$2 >= 1' "$work/marks" | wc -l)" = 5 ]
+[ "$(awk '$2 >= 1' "$work/marks" | wc -l)" = 4 ]
 
 # What has nothing to draw is noticed.
 sed 's/"kind":"machine"/"kind":"nothing"/g' "$work/year/report.html" >"$work/empty.html"
 pictures "$work/empty.html" >"$work/marks"
-[ "$(awk '$2 >= 1' "$work/marks" | wc -l)" = 4 ]
+[ "$(awk '$2 >= 1' "$work/marks" | wc -l)" = 2 ]
 
 # A study of one crash has no chart of the other hosts' crashes, and begins with its answer and the reason.
 "$wsfcsim" whatif "$root/studies/witness-site.scn" --out "$work/witness" >/dev/null
 pictures "$work/witness/report.html" >"$work/marks"
 [ "$(awk '$1 == "losses" { print $2 }' "$work/marks")" = 0 ]
-grep -q '<h1 id="sentence">"witness in a third site" is better .*(quorum is lost)' "$work/page"
+grep -q '<p id="sentence"[^>]*>"witness in a third site" is better [^<]* within [0-9.]* s\.</p>' "$work/page"
+grep -q '<p id="rest">.*(quorum is lost)' "$work/page"
 grep -q '<pre> *Why: .*They did not get the vote of the witness' "$work/page"
+
+# The first chart shows what has decided, although both arms have one outage.
+"$wsfcsim" whatif "$root/studies/shorter-isolation.scn" --out "$work/isolation" >/dev/null
+pictures "$work/isolation/report.html" >"$work/marks"
+grep -q '<figure id="arms"><figcaption><b>Total VM downtime<.*>290 s<.*>80 s<' "$work/page"
 echo 'the pictures of a study'

@@ -97,6 +97,7 @@ expect 0 '^1.000000 s' shell 'advance 1s
 undo
 show time' '--db s.db'
 expect 2 'a session that started empty' shell 'save x.scn' '--db s.db'
+expect 2 '^wsfcsim: missing.scn: ' "$wsfcsim" shell missing.scn </dev/null
 expect 2 'another scenario' "$wsfcsim" run "$live" --db s.db --continue
 # What is kept after going back is what a straight run keeps: two attempts on each of two branches.
 move='control "Virtual Machine V" CLUSCTL_RESOURCE_VM_START_MIGRATION text=B'

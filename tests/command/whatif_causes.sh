@@ -157,7 +157,7 @@ arm a;arm b;fault network LAN bandwidth=25Gbit;trial;Suspend-ClusterNode HV1 -Dr
 arm a;trial;fault host HV1 crash;arm b;trial;fault host HV1 crash in 2h;horizon 1h|^Caution: a fault did not happen in "b"\. "b" is better
 arm a;trial;Stop-VM A;arm b;trial;advance 1min;Stop-VM B;horizon 1h|^No arm is better for every VM\. With "a", .*: A .* With "b", .*: B \(
 arm a;arm b;timing boot=40s;arm c;timing boot=50s;trial;fault host HV1 crash;horizon 1h|^"a" is better than "b": .* With "c", every VM runs again within 310.0 s\.$
-arm a;arm b;trial;fault host * crash mean=30d for=4h;horizon 30d|^The trials show no significant difference
+arm a;arm b;trial;fault host * crash mean=30d for=4h;horizon 30d|^The mean VM downtime per trial is .* does not differ significantly
 arm a;arm b;timing boot=20min;trial;fault host HV1 crash mean=1d for=1h;horizon 30d|^"a" is better than "b" by 100.0 percentage points: 0.0 %
 END
 

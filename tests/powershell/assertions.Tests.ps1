@@ -41,6 +41,17 @@ Describe 'Assertions' {
         { Assert-Wsfcsim $Line } | Should -Throw $Reason
     }
 
+    It 'that hold too early get one note, which is no error' {
+        $run = Invoke-Strict @'
+$ErrorActionPreference = $WarningPreference = 'Stop'
+Assert-Wsfcsim fault host A crash
+$streams = 1..2 | ForEach-Object { Assert-Wsfcsim await role web State Online within 1min *>&1 }
+exit $Error.Count + @($streams).Count
+'@
+        $run.Code | Should -Be 0 -Because $run.Text
+        [regex]::Matches($run.Text, 'note: this holds, but').Count | Should -Be 1
+    }
+
     It 'of Assert-Wsfcsim take words, and ERROR_IO_PENDING' {
         Assert-Wsfcsim check resource 'Virtual Machine web' State Online
         Assert-Wsfcsim move web node=B

@@ -188,6 +188,10 @@ foreach(slice RANGE 0 4)
   part(calls/new-${slice} release COST 200 ${quick_program} ${calls} ${quick} --seed ${seed} --sequences 1000)
 endforeach()
 
+# --- the judges of downtime; the test downtime_histories has the first 10 seeds ---
+part(downtime/fixed full COST 12 ${quick_program} sh tests/downtime/run.sh ${quick} --seed 11 --histories 20)
+part(downtime/new release COST 270 ${quick_program} sh tests/downtime/run.sh ${quick} --seed ${new_seeds} --histories 500)
+
 # --- failures at every place, and mutants ---
 foreach(sweep allocation:97 storage:9 refusal:3)
   string(REPLACE : ";" sweep ${sweep})

@@ -114,7 +114,8 @@ static bool can_be_finished(const char *begun) {
       return true;
     complete(line);
     bool is_free = found.count == 0 || strcmp(found.candidates[0], "not") == 0;
-    append(line, is_free ? "1" : found.candidates[0]);
+    const char *any = strstr(line, " not ") != NULL ? "*" : "1"; /* it must be a possible value */
+    append(line, is_free ? any : found.candidates[0]);
   }
   return false;
 }

@@ -127,7 +127,7 @@ Test(study, what_is_no_study) {
   static const struct {
     const char *text, *line, *says;
   } rows[] = {
-      {"host HV01 memory=1GiB\n", ": ", "expected trial"},
+      {"host HV01 memory=1GiB\n", ": ", "expected the line 'trial'"},
       {"arm\nhorizon 1h\n", ":1: ", "arm \"NAME\""},
       {"arm A\narm A\nhorizon 1h\n", ":2: ", "already"},
       {"horizon\n", ":1: ", "horizon DURATION"},

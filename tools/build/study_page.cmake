@@ -28,6 +28,8 @@ file(WRITE ${OUT} "#include \"tools/command/whatif/study_page.h\"\n${allow_long_
 
 set(page "")
 add_file(${source}/page.html)
+file(READ ${ROOT}/sim/planner/report.css style)
+string(REPLACE "@report_style@" "${style}" page "${page}")
 if(EXISTS "${VEGA}/vega.min.js")
   set(names vega)
   set(files ${VEGA}/vega.min.js)

@@ -1,6 +1,7 @@
 /* Copies the VMs of an inventory. */
 #include "sim/estate/inventory/inventory_copy.h"
 #include "sim/estate/sizes.h"
+#include "sim/scenario/commands/guest_load.h"
 #include "sim/scenario/language/default_pool.h"
 #include "sim/scenario/real_cluster/twin_line.h"
 #include <stdio.h>

@@ -2,6 +2,7 @@
 #include "sim/requests/world_history.h"
 #include "sim/scenario/commands/lab_commands.h"
 #include "sim/scenario/commands/scenario_command.h"
+#include "sim/scenario/language/scenario_file.h"
 #include <string.h>
 
 struct play {
@@ -158,6 +159,14 @@ bool course_has_task(const struct scenario *scenario) {
     if (words_begin(course->line(course->from, i), "task", &words))
       return true;
   return false;
+}
+
+bool course_is_of_lab(const struct scenario *scenario) {
+  struct words words;
+  for (size_t i = 0; scenario->file != NULL && i < scenario->file->count; i++)
+    if (words_begin(scenario->file->commands[i].text, "task", &words))
+      return true;
+  return course_has_task(scenario);
 }
 
 bool course_watch(struct scenario *scenario, const struct course_watch *watch, uint64_t *lasted) {

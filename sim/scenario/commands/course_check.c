@@ -1,6 +1,5 @@
 #include "sim/scenario/commands/course_check.h"
 #include "model/machines/guest_boot.h"
-#include "model/machines/virtual_machine.h"
 #include "model/state/corrected_rule.h"
 #include "model/state/object_name.h"
 #include "model/state/release_defaults.h"
@@ -8,6 +7,7 @@
 #include "sim/scenario/cmdlets/parameter_table.h"
 #include "sim/scenario/commands/check_sentence.h"
 #include "sim/scenario/commands/history_note.h"
+#include "sim/scenario/commands/outage_forecast.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include <stdio.h>
 #include <string.h>
@@ -454,24 +454,6 @@ static bool is_down(const struct world *world, uint32_t index, bool *boot_counts
   return !guest_counts_as_up(cluster_vm(world_view_of_machine(world, index), index), boot_counts);
 }
 
-/* The time that a guest needs at least to be up again.  Without it a lab would be solved in the
- * moment that a VM is Online after a restart.  If VMs are Online only after their boot, as in
- * 0.2.0, checks keep the results of that release. */
-static uint64_t rest_of_outage(const struct world *world, uint32_t index) {
-  if (index == CLUSTER_NONE)
-    return 0;
-  const struct cluster *side = world_view_of_machine(world, index);
-  const struct vm *vm = cluster_vm(side, index);
-  bool off = !virtual_machine_has_guest(vm->state) || vm->state == VM_STOPPING;
-  bool saved = vm->state == VM_SAVING || vm->state == VM_SUSPENDED;
-  bool starts = vm->booting || vm->state == VM_STARTING;
-  if (side->switches[SWITCH_VM_ONLINE] == 0 || !(off || saved || starts))
-    return 0;
-  uint64_t needed = world_timing(world, off || vm->booting ? "boot" : "restore");
-  uint64_t done = off || saved ? 0 : world_uptime(world, index);
-  return done < needed ? needed - done : 0;
-}
-
 /* A pattern selects the VMs that run at the time of the task, or without one all that match. */
 static void select_guests(struct course_sight *sight, const struct world *world) {
   const struct cluster *cluster = world_view(world, 0);
@@ -502,7 +484,6 @@ static void look_at_guests(void *context, struct scenario *past) {
   uint64_t now = world_now(past->world);
   if (sight->guests.is_pattern && !sight->guests.begun && !sight->guests.from_start)
     select_guests(sight, past->world);
-  sight->guests.begun = true;
   for (size_t i = 0; i < sight->guests.count; i++) {
     struct watched_guest *guest = &sight->guests.guest[i];
     guest->total += guest->down ? now - sight->guests.since : 0;
@@ -510,8 +491,12 @@ static void look_at_guests(void *context, struct scenario *past) {
     bool is_up = !is_down(past->world, index, &guest->boot_counts);
     guest->has_run = guest->has_run || is_up;
     guest->down = !is_up && (guest->has_run || !sight->guests.from_start);
-    guest->rest = guest->down ? rest_of_outage(past->world, index) : 0;
+    guest->is_awaited = false;
+    if (sight->guests.from_start && index != CLUSTER_NONE)
+      outage_forecast_follow(sight, guest, past->world, index);
+    guest->rest = guest->down ? outage_forecast_least(past->world, index) : 0;
   }
+  sight->guests.begun = true;
   sight->guests.since = now;
 }
 
@@ -541,10 +526,11 @@ static void end_downtime(const struct course_sight *sight, uint64_t now, uint64_
     const struct watched_guest *guest = &sight->guests.guest[i];
     has_run = has_run || guest->has_run;
     uint64_t total = guest->total + (guest->down ? now - sight->guests.since : 0);
-    bool will_exceed = total < sight->limit && guest->total + guest->rest >= sight->limit;
+    bool will_exceed =
+        total < sight->limit && (guest->stays_down || guest->total + guest->rest >= sight->limit);
     if (will_exceed)
       total = guest->total + guest->rest;
-    if (total <= longest)
+    if (total <= longest || (total < sight->limit && !will_exceed))
       continue;
     name = sight->guests.is_pattern ? guest->name : name;
     longest = total;
@@ -552,11 +538,11 @@ static void end_downtime(const struct course_sight *sight, uint64_t now, uint64_
   }
   if (sight->guests.from_start && !has_run) {
     text_format(output, "check failed: %s has never run\n", name);
-  } else if (longest >= sight->limit) {
+  } else if (longest >= sight->limit || foreseen) {
     text_format(output, "check failed: %s %s ", name,
                 foreseen ? "will be down for at least" : "did not run for");
     print_time(output, longest);
-    text_add(output, "\n");
+    text_add(output, longest < sight->limit ? "; the check looks 30 days ahead\n" : "\n");
   }
 }
 
@@ -762,6 +748,7 @@ static void watch_from_start(struct course_sight *sight, const struct world *wor
   }
   sight->event.value.is_forbidden = checks[sight->kind].end == end_never;
   sight->guests.from_start = true;
+  sight->guests.counts_whole_outages = rule_is_corrected(world_view(world, 0), RULE_WHOLE_OUTAGES);
   if (sight->guests.is_pattern)
     select_guests(sight, world);
   if (!rule_is_corrected(world_view(world, 0), RULE_TRUTHFUL_CHECKS))
@@ -784,10 +771,13 @@ bool course_check(struct scenario *scenario, const struct words *words) {
   if (!course_has_task(scenario))
     watch_from_start(&sight, scenario->world);
   struct course_watch watch = course_check_watch(&sight);
-  if (!course_watch(scenario, &watch, &lasted))
+  if (!course_watch(scenario, &watch, &lasted) ||
+      (sight.guests.counts_whole_outages && !outage_forecast(scenario, &sight)))
     return false;
   scenario->failed =
       !course_check_end(&sight, world_now(scenario->world), lasted, &scenario->output);
   history_note(scenario, words, &sight);
+  if (!scenario->failed && !sight.guests.counts_whole_outages)
+    outage_forecast_note_absence(scenario, &sight);
   return true;
 }

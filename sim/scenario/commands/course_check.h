@@ -3,6 +3,7 @@
 /* Checks on the history rather than the final state, such as "check never vm SQL01 VmState Off".
  * A check observes the world from a lab's task on, or else from the start, and reports at the end.
  */
+#include "model/machines/guest_boot.h"
 #include "sim/scenario/commands/course.h"
 #include "sim/scenario/commands/deed_check.h"
 #include "sim/scenario/commands/past_names.h"
@@ -12,10 +13,13 @@
 enum { WATCHED_GUESTS_MAX = 64, WATCHED_NAME_ROOM = 64, CHECK_CONDITIONS_MAX = 6 };
 
 struct watched_guest {
-  uint32_t index, uses; /* of a VM that a pattern selected */
+  uint32_t index, uses; /* `uses` is only for a VM that a pattern selected */
   bool down;
   bool has_run;     /* without a task, downtime counts only from then on */
   bool boot_counts; /* see guest_counts_as_up() */
+  bool is_awaited;  /* without a task: it is wanted, and down */
+  bool stays_down;  /* for as long as outage_forecast() has looked */
+  struct guest_standing standing;
   uint64_t total;
   uint64_t rest;                /* how long it must still be down, counted from `since` */
   char name[WATCHED_NAME_ROOM]; /* of that VM, for the message */
@@ -80,6 +84,7 @@ struct course_sight {
     const char *name;
     struct followed_name named;
     bool is_pattern, begun, from_start;
+    bool counts_whole_outages; /* neither a lab nor earlier defaults */
     uint64_t since;
     size_t count;
     struct watched_guest guest[WATCHED_GUESTS_MAX];

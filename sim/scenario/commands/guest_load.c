@@ -1,5 +1,6 @@
 #include "sim/scenario/commands/guest_load.h"
 #include "model/state/fixed_point.h"
+#include "sim/requests/world_load.h"
 #include <inttypes.h>
 #include <string.h>
 
@@ -47,6 +48,11 @@ static bool guest_load_set(struct world_vm *vm, const char *name) {
   return true;
 }
 
+static bool is_same_curve(const struct world_vm *a, const struct world_vm *b) {
+  return a->point_count == b->point_count &&
+         memcmp(a->points, b->points, a->point_count * sizeof a->points[0]) == 0;
+}
+
 void guest_load_write(const struct world_vm *vm, struct text *text) {
   if (vm->point_count == 0 || (vm->point_count == 1 && vm->points[0].window == SECOND)) {
     text_format(text, "dirty-rate=%" PRIu64 "B/s", vm->point_count == 0 ? 0 : vm->points[0].bytes);
@@ -54,8 +60,7 @@ void guest_load_write(const struct world_vm *vm, struct text *text) {
   }
   for (size_t i = 0; i < sizeof loads / sizeof loads[0]; i++) {
     struct world_vm named = {.point_count = 0};
-    if (guest_load_set(&named, loads[i].name) && named.point_count == vm->point_count &&
-        memcmp(named.points, vm->points, vm->point_count * sizeof vm->points[0]) == 0) {
+    if (guest_load_set(&named, loads[i].name) && is_same_curve(&named, vm)) {
       text_format(text, "load=%s", loads[i].name);
       return;
     }
@@ -99,6 +104,13 @@ static bool parse_curve(struct scenario *scenario, const struct word *word, cons
     text += length + (text[length] == ',');
   }
   return vm->point_count > 0 || unknown_load(scenario, word, expected);
+}
+
+bool guest_load_is_assumed(struct scenario *scenario, uint32_t vm) {
+  const struct word word = {.text = LIGHT_DIRTY_CURVE};
+  struct world_vm own, assumed;
+  world_get_load(scenario->world, vm, &own);
+  return parse_curve(scenario, &word, word.text, &assumed) && is_same_curve(&own, &assumed);
 }
 
 bool guest_load_is_option(const struct word *word) {

@@ -7,6 +7,13 @@
 
 #define GUEST_LOADS "light, heavy or idle"
 
+/* Inventories do not contain memory write rates, so a light database load is assumed.  The
+ * amount of distinct memory written within a time t grows with t to the power of 0.65. */
+#define LIGHT_DIRTY_CURVE "100ms:11MiB,1s:48MiB,10s:213MiB,100s:951MiB"
+
+/* Whether the VM of the scenario's world has that curve. */
+bool guest_load_is_assumed(struct scenario *scenario, uint32_t vm);
+
 /* Appends the option that gives a VM the dirty curve of `vm`. */
 void guest_load_write(const struct world_vm *vm, struct text *text);
 

@@ -8,6 +8,7 @@
 #include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/commands/guest_load.h"
 #include "sim/scenario/commands/hardware_options.h"
+#include "sim/scenario/commands/impossible_value.h"
 #include "sim/scenario/commands/settling.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/reading/property_reading.h"
@@ -66,21 +67,31 @@ bool command_advance(struct scenario *scenario, const struct words *words) {
          scenario_wait(scenario, scenario->started_at + duration, NULL, NULL, &met);
 }
 
+struct awaited_value {
+  struct property_reading reading;
+  bool negated;
+};
+
 /* Compares as `check` does.  Stored work of earlier releases has waits that took no wildcards, and
  * so lasted until their limit. */
-static bool has_awaited_value(struct property_reading *reading) {
+static bool has_awaited_value(struct awaited_value *awaited) {
+  struct property_reading *reading = &awaited->reading;
   const struct world *world = reading->scenario->world;
-  return world == NULL || name_pattern_is(reading->name) ||
+  return world == NULL || awaited->negated || name_pattern_is(reading->name) ||
                  rule_is_corrected(world_view(world, 0), RULE_TRUTHFUL_CHECKS)
-             ? check_finds_value(reading, false)
+             ? check_finds_value(reading, awaited->negated)
              : property_reading_has_value(world, reading);
+}
+
+static bool is_out_of_reach(const struct awaited_value *awaited) {
+  return !awaited->negated && property_reading_is_final(&awaited->reading);
 }
 
 /* It has the value, or can no longer get it. */
 static bool await_is_over(const struct world *world, void *context) {
-  struct property_reading reading = *(const struct property_reading *)context;
-  const struct scenario_host *host = reading.scenario->options->host;
-  return has_awaited_value(&reading) || property_reading_is_final(&reading) ||
+  struct awaited_value awaited = *(const struct awaited_value *)context;
+  const struct scenario_host *host = awaited.reading.scenario->options->host;
+  return has_awaited_value(&awaited) || is_out_of_reach(&awaited) ||
          (world != NULL && world_is_idle(world) && (host == NULL || !host->others_act));
 }
 
@@ -140,31 +151,51 @@ static bool await_repaired(struct scenario *scenario, const struct words *words)
   return true;
 }
 
-bool command_await(struct scenario *scenario, const struct words *words) {
-  struct property_reading reading;
+/* The words before `within` are those of a check. */
+static bool parse_awaited_value(struct scenario *scenario, const struct words *words,
+                                struct awaited_value *awaited) {
+  if (!awaited->negated)
+    return check_parse_reading(scenario, words, &awaited->reading);
+  struct words check = {.count = 6};
+  memcpy(check.word, words->word, check.count * sizeof check.word[0]);
+  if (!scenario->accepts_any_value && !impossible_value_refuse(scenario, &check))
+    return false;
+  check.word[4] = check.word[--check.count];
+  return check_parse_reading(scenario, &check, &awaited->reading);
+}
+
+static bool await_value(struct scenario *scenario, const struct words *words) {
+  struct awaited_value awaited = {.negated = words->count == 8 && words_is(words, 4, "not")};
+  const struct property_reading *reading = &awaited.reading;
+  size_t last = awaited.negated ? 7 : 6;
   uint64_t within = 0;
   bool met = false;
-  if (words_is(words, 1, "quiet"))
-    return await_quiet(scenario, words);
+  if (words->count != last + 1 || !words_is(words, last - 1, "within"))
+    return scenario_expected(scenario, words, words->count < 5 ? words->count : last - 1,
+                             "await KIND NAME PROPERTY [not] VALUE within DURATION");
+  if (!parse_awaited_value(scenario, words, &awaited))
+    return false;
+  if (!quantity_parse(words->word[last].text, QUANTITY_DURATION, &within))
+    return scenario_expected(scenario, words, last, quantity_expected(QUANTITY_DURATION));
+  if (!scenario_wait(scenario, scenario->started_at + within, await_is_over, &awaited, &met))
+    return false;
+  if (has_awaited_value(&awaited) && met)
+    return true;
+  bool is_one_of_several = reading->name != words->word[2].text;
+  scenario_fail(scenario, "not within %s: %s%s%s is %s%s", words->word[last].text,
+                reading->property, is_one_of_several ? " of " : "",
+                is_one_of_several ? reading->name : "", property_reading_word(reading),
+                is_out_of_reach(&awaited) ? ": the drain has ended" : "");
+  return true;
+}
+
+bool command_await(struct scenario *scenario, const struct words *words) {
   if (words_is(words, 1, "settled"))
     return await_settled(scenario, words);
   if (words_is(words, 1, "repaired"))
     return await_repaired(scenario, words);
-  if (words->count != 7 || !words_is(words, 5, "within"))
-    return scenario_expected(scenario, words, words->count < 5 ? words->count : 5,
-                             "await KIND NAME PROPERTY VALUE within DURATION");
-  if (!check_parse_reading(scenario, words, &reading))
+  if (!(words_is(words, 1, "quiet") ? await_quiet : await_value)(scenario, words))
     return false;
-  if (!quantity_parse(words->word[6].text, QUANTITY_DURATION, &within))
-    return scenario_expected(scenario, words, 6, quantity_expected(QUANTITY_DURATION));
-  if (!scenario_wait(scenario, scenario->started_at + within, await_is_over, &reading, &met))
-    return false;
-  if (has_awaited_value(&reading) && met)
-    return true;
-  bool is_one_of_several = reading.name != words->word[2].text;
-  scenario_fail(scenario, "not within %s: %s%s%s is %s%s", words->word[6].text, reading.property,
-                is_one_of_several ? " of " : "", is_one_of_several ? reading.name : "",
-                property_reading_word(&reading),
-                property_reading_is_final(&reading) ? ": the drain has ended" : "");
+  settling_note_early_pass(scenario, words);
   return true;
 }

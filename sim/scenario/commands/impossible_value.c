@@ -13,13 +13,11 @@
 
 /* --- nodes --- */
 
-/* Whether the scenario's file has a line with this first word, and with `name` unless it is NULL.
- */
-static bool file_has_line(const struct scenario *scenario, const char *first, const char *name) {
+static bool file_declares_host(const struct scenario *scenario, const char *name) {
   struct words words;
   for (size_t i = 0; scenario->file != NULL && i < scenario->file->count; i++)
-    if (words_begin(scenario->file->commands[i].text, first, &words) && words.count > 1 &&
-        (name == NULL || object_name_is(words.word[1].text, name)))
+    if (words_begin(scenario->file->commands[i].text, "host", &words) && words.count > 1 &&
+        object_name_is(words.word[1].text, name))
       return true;
   return false;
 }
@@ -27,7 +25,7 @@ static bool file_has_line(const struct scenario *scenario, const char *first, co
 static bool is_host(const struct scenario *scenario, const char *name) {
   return scenario->accepts_any_node ||
          cluster_find(world_view(scenario->world, 0), OBJECT_NODE, name) != CLUSTER_NONE ||
-         file_has_line(scenario, "host", name);
+         file_declares_host(scenario, name);
 }
 
 /* A list is also compared as a whole: it can be empty, or be "A, B". */
@@ -224,7 +222,6 @@ bool impossible_value_refuse(struct scenario *scenario, const struct words *chec
   const struct cluster *cluster = world_view(scenario->world, 0);
   (void)snprintf(scenario->warning, sizeof scenario->warning, "%s", scenario->error);
   scenario->error[0] = '\0';
-  return !rule_is_corrected(cluster, RULE_CHECKED_VALUES) ||
-         file_has_line(scenario, "task", NULL) || course_has_task(scenario) ||
+  return !rule_is_corrected(cluster, RULE_CHECKED_VALUES) || course_is_of_lab(scenario) ||
          has_possible_values(scenario, check, rule_is_corrected(cluster, RULE_TRUTHFUL_CHECKS));
 }

@@ -6,6 +6,7 @@
 #include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/commands/fault_check.h"
 #include "sim/scenario/commands/impossible_value.h"
+#include "sim/scenario/commands/settling.h"
 #include "sim/scenario/reading/property_reading.h"
 #include <string.h>
 
@@ -200,6 +201,8 @@ bool command_check(struct scenario *scenario, const struct words *words) {
     return fault_check(scenario, words);
   if (!scenario->accepts_any_value && !impossible_value_refuse(scenario, words))
     return false;
-  return is_course_check(words) ? course_check(scenario, words)
-                                : check_present_value(scenario, words);
+  if (!(is_course_check(words) ? course_check : check_present_value)(scenario, words))
+    return false;
+  settling_note_early_pass(scenario, words);
+  return true;
 }

@@ -484,6 +484,7 @@ static bool run_line(struct scenario *scenario, const char *line) {
 
 bool scenario_execute(struct scenario *scenario, const char *line) {
   scenario->error[0] = scenario->warning[0] = '\0';
+  text_clear(&scenario->note);
   scenario->refused = scenario->failed = scenario->stopped = false;
   scenario->error_status = WIN32_SUCCESS;
   scenario->pipeline.cluster[0] = 0;

@@ -2,6 +2,7 @@
 #include "model/updating/updating_run.h"
 #include "sim/requests/pending_work.h"
 #include "sim/requests/world_steps.h"
+#include "sim/scenario/commands/course.h"
 #include "sim/scenario/reading/property_reading.h"
 #include "sim/text/characters.h"
 
@@ -44,6 +45,15 @@ void settling_describe(const struct world *world, struct text *text) {
   text_add(text, cluster->quorum_lost ? "; the cluster has no quorum" : "");
 }
 
+bool settling_describe_fault(const struct world *world, struct text *text) {
+  struct pending_work work = {.place = 0};
+  if (!pending_work_next(world, PENDING_DETECTION, &work))
+    return false;
+  add_subject(world, &work, text);
+  text_format(text, " %s", work.predicate);
+  return true;
+}
+
 /* An assertion that expects the harm of a fault, such as State Down, is not misled by it. */
 static bool expects_no_harm(const struct words *assertion) {
   static const char words[] = "Online Up Running Enabled OK OwnerNode ComputerName not never "
@@ -65,8 +75,13 @@ static const char *named_role(const struct cluster *cluster, const struct pendin
   return NULL;
 }
 
-void settling_note_early_pass(const struct world *world, const struct words *assertion,
-                              struct text *note) {
+/* An `await` that took time has seen something happen, and a lab may be about just that moment. */
+void settling_note_early_pass(struct scenario *scenario, const struct words *assertion) {
+  const struct world *world = scenario->world;
+  struct text *note = &scenario->note;
+  if (world == NULL || scenario->failed || note->used > 0 ||
+      world_now(world) != scenario->started_at)
+    return;
   const struct cluster *cluster = world_cluster(world);
   struct pending_work work = {.place = 0};
   while (expects_no_harm(assertion) && pending_work_next(world, PENDING_DETECTION, &work)) {
@@ -74,6 +89,8 @@ void settling_note_early_pass(const struct world *world, const struct words *ass
     /* The cluster knows of an isolated node.  Only the fate of that node's roles is still open. */
     if (role == NULL && work.kind == OBJECT_NODE && cluster_node(cluster, work.index)->isolated)
       continue;
+    if (course_is_of_lab(scenario))
+      return;
     text_add(note, "this holds, but the cluster has yet to act on a fault: ");
     add_subject(world, &work, note);
     if (role != NULL)

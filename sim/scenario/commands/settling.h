@@ -1,9 +1,7 @@
 #ifndef SIM_SCENARIO_COMMANDS_SETTLING_H
 #define SIM_SCENARIO_COMMANDS_SETTLING_H
 /* The condition of `await settled`, and the texts about a cluster that has not settled. */
-#include "sim/requests/world.h"
-#include "sim/scenario/language/words.h"
-#include "sim/text/text.h"
+#include "sim/scenario/language/scenario_state.h"
 
 /* A world_condition.  Its context is the `busy` of world_is_quiet(). */
 bool settling_is_over(const struct world *world, void *context);
@@ -11,8 +9,11 @@ bool settling_is_over(const struct world *world, void *context);
 /* Appends what is pending in a cluster that has not settled. */
 void settling_describe(const struct world *world, struct text *text);
 
-/* Appends a note for an assertion that holds, if the cluster has yet to act on a fault. */
-void settling_note_early_pass(const struct world *world, const struct words *assertion,
-                              struct text *note);
+/* Appends a fault that the cluster has yet to act on.  Returns false if there is none. */
+bool settling_describe_fault(const struct world *world, struct text *text);
+
+/* Call this after a valid assertion.  It sets the scenario's note if the assertion holds, but the
+ * cluster has yet to act on a fault. */
+void settling_note_early_pass(struct scenario *scenario, const struct words *assertion);
 
 #endif

@@ -29,6 +29,7 @@ struct scenario_host {
   char *progress;
   bool is_local;     /* the client is this process, so commands write their files themselves */
   bool others_act;   /* `await` goes on waiting when the cluster is idle */
+  bool has_dlls;     /* real resource DLLs answer for some resources */
   bool hosts_follow; /* later lines of the client's scenario declare hosts, which checks may name */
   /* What the user types to list the commands; NULL: "wsfcsim help commands". */
   const char *list_command;

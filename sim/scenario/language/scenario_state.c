@@ -24,6 +24,7 @@ void scenario_release(struct scenario *scenario) {
   world_destroy(scenario->blank);
   text_free(&scenario->output);
   text_free(&scenario->unread);
+  text_free(&scenario->note);
   gap_record_clear(&scenario->gaps);
 }
 

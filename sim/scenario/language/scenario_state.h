@@ -101,7 +101,9 @@ struct scenario {
   /* See impossible_value.h. */
   const struct scenario_file *file; /* that the running line is a part of, or NULL */
   bool accepts_any_value, accepts_any_node;
-  char warning[512];          /* about the last line, for its author; usually empty */
+  char warning[512]; /* about the last line, for its author; usually empty */
+  struct text note;  /* why the last line, an assertion that holds, may prove less than it seems */
+  bool has_operator; /* of a study; it starts roles, which a copy of the world cannot foresee */
   bool reboot_was_impossible; /* a `reboot` had valid words, but a fault had stopped its host */
   /* A command that waits can be interrupted and gone on with: `issued` says that its request was
    * made before, `started_at` when the command began.  Of a cmdlet that works on several objects

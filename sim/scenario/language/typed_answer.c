@@ -12,4 +12,5 @@ void typed_answer_free(struct typed_answer *answer) {
   text_free(&answer->notices);
   text_free(&answer->objects);
   text_free(&answer->gaps);
+  text_free(&answer->note);
 }

@@ -7,6 +7,7 @@
 struct typed_answer {
   struct text values, types, errors, notices, objects;
   struct text gaps; /* not JSON: the gaps that the command met, as lines of gap_record.h */
+  struct text note; /* not JSON: the `note` of struct scenario */
 };
 
 /* True if an allocation failed while the answer was written. */

@@ -138,8 +138,8 @@ void load_limits_say_decisive(const struct load_result *failed, struct verdict *
   else if (obstacle == OBSTACLE_NO_NODE ||
            (obstacle == OBSTACLE_QUORUM && failed->left.memory == 0))
     limit = "the need for a spare host";
-  else if (obstacle == OBSTACLE_QUORUM)
-    limit = "quorum";
+  else if (obstacle == OBSTACLE_QUORUM) /* a witness does not help if memory is short too */
+    limit = failed->left.used > failed->left.memory ? "memory" : "quorum";
   else if (obstacle_is_storage(obstacle))
     limit = "the storage";
   else if (obstacle == OBSTACLE_MEMORY || obstacle == OBSTACLE_POLICY)

@@ -3,6 +3,7 @@
 #include "model/state/node_set.h"
 #include "model/storage/pool_health.h"
 #include "sim/requests/world_differences.h"
+#include "sim/scenario/commands/guest_load.h"
 #include "sim/scenario/language/default_pool.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/language/words.h"
@@ -113,19 +114,34 @@ static bool run_step(struct sandbox *sandbox, const char *line, struct patch_nig
   return !sandbox->failed;
 }
 
+/* Returns the VM's longest blackout if that counts as downtime, and otherwise 0. */
+static uint64_t look_at_blackouts(const struct sandbox *sandbox, uint32_t vm,
+                                  struct patch_night *night) {
+  uint64_t blackout = sandbox->watch.machines[vm].worst_blackout;
+  if (blackout <= HARMLESS_BLACKOUT)
+    return 0;
+  bool is_assumed = guest_load_is_assumed(sandbox->scenario, vm);
+  uint64_t *longest = is_assumed ? &night->assumed_blackout : &night->long_blackout;
+  *longest = blackout > *longest ? blackout : *longest;
+  return is_assumed ? 0 : blackout;
+}
+
 static void look_at_vms(const struct sandbox *sandbox, struct patch_night *night) {
   const struct cluster *cluster = world_cluster(sandbox->world);
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
     const char *name = cluster_name(cluster, OBJECT_VM, i);
     bool left_down = sandbox->watch.machines[i].unplaced;
-    if (!left_down && sandbox->downtime[i] == 0)
+    uint64_t blackout = look_at_blackouts(sandbox, i, night);
+    uint64_t longest = sandbox->downtime[i] > blackout ? sandbox->downtime[i] : blackout;
+    if (!left_down && longest == 0)
       continue;
+    night->only_blacked_out += !left_down && sandbox->downtime[i] == 0;
     string_list_add(&night->down, name);
     if (left_down)
       string_list_add(&night->left_down, name);
     if (cluster_vm(cluster, i)->group == CLUSTER_NONE)
       string_list_add(&night->unclustered, name);
-    night->longest = sandbox->downtime[i] > night->longest ? sandbox->downtime[i] : night->longest;
+    night->longest = longest > night->longest ? longest : night->longest;
   }
 }
 

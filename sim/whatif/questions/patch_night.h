@@ -32,9 +32,12 @@ struct patch_night {
   struct string_list stuck;     /* the VMs and other roles that a drain left behind */
   struct string_list delayed;   /* those that a node could have taken by the end of it */
   unsigned obstacle;            /* of these: one other than memory, if there is one */
-  struct string_list down;      /* VMs with an outage other than a blackout */
+  struct string_list down;      /* VMs with an outage other than a short or assumed blackout */
   struct string_list left_down; /* VMs that are down at the end */
   struct string_list unclustered;
+  size_t only_blacked_out; /* how many of `down` have no outage but blackouts */
+  /* The longest above HARMLESS_BLACKOUT, of the VMs with a given and with an assumed write rate. */
+  uint64_t long_blackout, assumed_blackout;
   uint64_t longest;       /* of the outages that ended */
   enum patch_phase phase; /* of the last command */
   bool lost_quorum, lost_volumes;

@@ -132,6 +132,8 @@ static void say_harm(const struct verdict *verdict, const struct patch_night *ni
     text_add(text, wording_list_length(&night->down) == 1 ? " is down" : " are down");
     if (night->left_down.items.used == 0)
       text_format(text, " for up to %s", verdict_duration(verdict, night->longest).text);
+    if (night->only_blacked_out == wording_list_length(&night->down))
+      text_add(text, ", in the blackout of a live migration");
     text_add(text,
              night->unclustered.items.used == night->down.items.used ? " (not clustered)." : ".");
   }
@@ -340,6 +342,43 @@ static void advise_on_patching(const struct patching *patching, size_t worst) {
   }
 }
 
+#define BLACKOUT_ADVICE "use a faster network for live migration, or fewer migrations at once"
+
+/* The caution is the first, because it contradicts the headline. */
+static void say_blackouts(const struct patching *patching) {
+  struct verdict *verdict = patching->inquiry->verdict;
+  size_t assumed = 0;
+  uint64_t longest = 0;
+  for (size_t arm = 0; arm < patching->count; arm++) {
+    const struct patch_night *night = &patching->nights[arm];
+    assumed = night->assumed_blackout > patching->nights[assumed].assumed_blackout ? arm : assumed;
+    longest = night->long_blackout > longest ? night->long_blackout : longest;
+  }
+  struct text option = {0};
+  struct string_list others = verdict->doubts;
+  verdict->doubts = (struct string_list){.items.failed = others.items.failed};
+  if (patching->count > 1)
+    text_format(&option, " with \"%s\"", option_name(patching, assumed));
+  if (patching->nights[assumed].assumed_blackout > 0)
+    verdict_doubt(
+        verdict,
+        "at the assumed memory write rate, the blackout of a live migration stops a VM for %s%s",
+        verdict_duration(verdict, patching->nights[assumed].assumed_blackout).text,
+        text_get(&option));
+  for (const char *one = NULL; (one = string_list_next(&others, one)) != NULL;)
+    string_list_add(&verdict->doubts, one);
+  string_list_free(&others);
+  text_free(&option);
+  if (longest == 0)
+    return;
+  verdict_add(&verdict->advice,
+              "A blackout above %s is downtime. To shorten that of %s, " BLACKOUT_ADVICE ".",
+              wording_round_duration(HARMLESS_BLACKOUT).text,
+              verdict_duration(verdict, longest).text);
+  verdict_action(verdict, ACTION_FIRST, "shorten the blackouts: " BLACKOUT_ADVICE);
+  verdict_add(&verdict->hints, "--network and --parallel compare such changes.");
+}
+
 static void conclude_patching(const struct patching *patching) {
   struct verdict *verdict = patching->inquiry->verdict;
   size_t worst = 0, fastest = 0;
@@ -365,6 +404,7 @@ static void conclude_patching(const struct patching *patching) {
   if (patching->count > 1)
     draw_totals(patching, fastest);
   advise_on_patching(patching, worst);
+  say_blackouts(patching);
   if (patching->calibrated)
     return;
   verdict_add(&verdict->notes,

@@ -27,7 +27,7 @@ int connected_run_check(const struct scenario_options *options, bool shows_or_us
 /* The server sees one line at a time, so it cannot know which hosts a check may name. */
 static bool hosts_follow(const struct scenario *scenario, const char *line) {
   struct words words;
-  if (!words_begin(line, "check", &words))
+  if (!words_begin(line, "check", &words) && !words_begin(line, "await", &words))
     return false;
   for (size_t i = scenario->current; i < scenario->file->count; i++)
     if (words_begin(scenario->file->commands[i].text, "host", &words))
@@ -43,6 +43,8 @@ static bool ask(struct scenario *scenario, enum remote_request kind, const char 
   scenario->failed = answer.line.failed;
   scenario->error_status = answer.line.error_status;
   text_add(&scenario->output, text_get(&answer.line.output));
+  text_clear(&scenario->note);
+  text_add(&scenario->note, text_get(&answer.line.typed.note));
   scenario->started_at = answer.time;
   bool ok = answer.line.ok || scenario_bad(scenario, answer.line.column, "%s", answer.line.error);
   remote_answer_free(&answer);

@@ -3,6 +3,7 @@
 #include "sim/console/console_help.h"
 #include "sim/remote/remote_lines.h"
 #include "sim/requests/world.h"
+#include "sim/scenario/assertion_note.h"
 #include "sim/scenario/command_help.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/assumed_defaults.h"
@@ -63,6 +64,7 @@ struct session_answer shell_ask_server(struct shell *shell, enum remote_request 
   const struct world_line *answer = &shell->remote.line;
   remote_answer_free(&shell->remote);
   remote_request(kind, flags, text, &shell->remote);
+  assertion_note_print(text, &answer->typed.note);
   return (struct session_answer){.ok = answer->ok,
                                  .output = text_get(&answer->output),
                                  .error = answer->ok ? NULL : answer->error,
@@ -105,8 +107,10 @@ void shell_print(struct shell *shell, const char *command, const struct session_
     print_format(stdout, "%s\n", answer->error);
   } else {
     (void)fflush(stdout);
-    fprintf(stderr, "wsfcsim: line %zu", shell->line);
-    if (answer->column > 0)
+    fputs("wsfcsim", stderr);
+    if (shell->line > 0)
+      fprintf(stderr, ": line %zu", shell->line);
+    if (shell->line > 0 && answer->column > 0)
       fprintf(stderr, ", column %zu", answer->column);
     print_format(stderr, ": %s\n", answer->error);
   }

@@ -1,5 +1,6 @@
 /* shell --explain */
 #include "sim/labs/lab_attempt.h"
+#include "sim/scenario/assertion_note.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/session_file.h"
 #include "sim/story/narrator.h"
@@ -20,6 +21,8 @@ struct session_answer shell_run_line(struct shell *shell, const char *line, bool
   struct session_answer answer =
       typed != NULL ? session_run_typed(shell->session, line, with_previous, typed)
                     : session_run_of_file(shell->session, file, line, with_previous);
+  if (answer.ok && shell->lab == NULL)
+    assertion_note_print(line, &session_scenario(shell->session)->note);
   if (!shell->tells_story)
     return answer;
   const struct line_outcome outcome = {.output = answer.ok ? answer.output : answer.error,

@@ -1,4 +1,5 @@
 #include "tools/command/whatif/trial_story.h"
+#include "model/hardware/disk_growth.h"
 #include "model/machines/virtual_machine.h"
 #include "sim/story/narrator.h"
 #include "sim/story/story_brief.h"
@@ -42,6 +43,7 @@ static bool retry(struct retrial *retrial, const struct study_result *result,
   retrial->arm = NULL;
   retrial->expected = study_outcome(result, place.arm, place.trial);
   retrial->of_common.sentences = &retrial->common_sentences;
+  retrial->of_common.prints_notes = true;
   retrial->is_built =
       retrial->is_built || arm_world_common_checked(retrial->study, &retrial->common,
                                                     &retrial->of_common, error, sizeof error);
@@ -75,6 +77,8 @@ static const char *why_still_down(const struct outage_watch *watch, uint32_t ind
   const struct vm *vm = cluster_vm(cluster, index);
   if (watch->machines[index].cause == OUTAGE_PLANNED)
     return "stopped by a command";
+  if (disk_growth_has_paused(cluster, index))
+    return "paused on a full volume";
   if (!cluster->quorum_lost && virtual_machine_has_partition(vm->state))
     return vm->critical ? "paused without storage" : NULL;
   unsigned obstacle = loss_obstacle_to_start(cluster, index);
@@ -115,6 +119,35 @@ static void find_account(struct retrial *retrial, const struct study_result *res
   }
 }
 
+/* The columns of a trial do not show a fault that the cluster has yet to act on, a VM that a drain
+ * has left, or the note of a check.  Returns the first trial that may have one of these. */
+static size_t first_doubtful_trial(const struct study_result *result, size_t arm) {
+  const struct study *study = result->study;
+  bool has_check = study_has_word(study, study->arms[arm].trial, "check");
+  for (size_t trial = 0; trial < result->trials; trial++) {
+    const struct outcome *outcome = study_outcome(result, arm, trial);
+    if (study_trial_completed(result, arm, trial) &&
+        (outcome->drains > 0 || (outcome->unplaced > 0 && has_check) ||
+         (!study->random && outcome->unplaced == outcome->unplaced_orderly)))
+      return trial;
+  }
+  return result->trials;
+}
+
+/* For an arm whose story is not told.  Returns whether it has problems. */
+static bool find_problems(struct retrial *retrial, const struct study_result *result, size_t arm,
+                          struct trial_account *account) {
+  size_t trial = first_doubtful_trial(result, arm);
+  if (trial == result->trials)
+    return false;
+  account->trial = trial;
+  if (!retry(retrial, result, (struct study_place){arm, trial},
+             &(struct arm_listener){.problems = &account->problems}))
+    string_list_free(&account->problems);
+  arm_world_close(retrial->arm);
+  return account->problems.items.used > 0;
+}
+
 void trial_story_find_accounts(const struct study *study, struct findings *findings) {
   const struct study_result *result = &findings->asked;
   struct retrial retrial = {.study = study};
@@ -125,9 +158,12 @@ void trial_story_find_accounts(const struct study *study, struct findings *findi
     size_t trial = caveats_first_trial(result, arm);
     bool has_caveat = trial < result->trials && warned++ < ACCOUNTS_MAX;
     findings->accounts[arm].trial = has_caveat ? trial : 0;
-    if ((has_caveat || (!study->random && is_told(result, arm))) &&
-        !study_progress_is_stopped(NULL))
+    if (study_progress_is_stopped(NULL))
+      break;
+    if (has_caveat || (!study->random && is_told(result, arm)))
       find_account(&retrial, result, arm, &findings->accounts[arm]);
+    else if (warned < ACCOUNTS_MAX)
+      warned += find_problems(&retrial, result, arm, &findings->accounts[arm]);
   }
   end_retrials(&retrial);
 }

@@ -51,6 +51,9 @@ namespace Wsfcsim
         /// <summary>The library's warnings.</summary>
         public IReadOnlyList<string> Warnings => Items<string>("warnings");
 
+        /// <summary>Why an assertion that holds may prove less than it seems, or null.</summary>
+        internal string? Note => (string?)_json["note"];
+
         /// <summary>The cluster's clock.</summary>
         public TimeSpan Time => _json.Get<TimeSpan>("time");
 

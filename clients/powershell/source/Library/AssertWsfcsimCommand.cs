@@ -60,6 +60,7 @@ namespace Wsfcsim
                 Answer answer = Ask(line);
                 HostDrives.ExportAfterLine(line);
                 Warn(answer);
+                PrintNote(line, answer);
                 if (!answer.Succeeded)
                     throw Thrown(ErrorOf(line, answer));
             }

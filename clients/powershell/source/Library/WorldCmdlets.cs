@@ -1,5 +1,6 @@
 // Cmdlets of the Wsfcsim module that control the simulation: open a cluster, inject faults and advance time.
 using System;
+using System.Collections.Concurrent;
 using System.Collections.Generic;
 using System.Globalization;
 using System.Linq;
@@ -36,6 +37,15 @@ namespace Wsfcsim
         {
             foreach (string warning in answer.Warnings)
                 WriteWarning(warning);
+        }
+
+        private static readonly ConcurrentDictionary<string, bool> PrintedNotes = new();
+
+        // A note is in none of PowerShell's streams, so that no preference turns it into a failure.
+        private protected static void PrintNote(string line, Answer answer)
+        {
+            if (answer.Note != null && PrintedNotes.TryAdd(answer.Note, true))
+                Console.Error.WriteLine($"wsfcsim: {line}: note: {answer.Note}");
         }
     }
 
@@ -107,6 +117,7 @@ namespace Wsfcsim
             Answer answer = Library.Run(line);
             HostDrives.ExportAfterLine(line);
             Warn(answer);
+            PrintNote(line, answer);
             foreach (ClusterCmdletException refusal in answer.Errors)
                 WriteError(new ErrorRecord(refusal, "Refused", ErrorCategory.NotSpecified, null));
             if (answer.Output.Length > 0 && !answer.Refused)

@@ -1,5 +1,5 @@
 // The data of the study, and what its charts and tables share.
-/* exported study, sensitivity, WIDTH, axis, legendTitle, band, ordinal, draw, fillTable */
+/* exported study, hasManyTrials, sensitivity, WIDTH, axis, legendTitle, band, ordinal, draw, fillTable */
 
 /** @type {(selector: string, parent?: ParentNode) => HTMLElement} */
 function element(selector, parent = document) {
@@ -11,17 +11,21 @@ function element(selector, parent = document) {
 /** @param {string} id */
 const byId = (id) => element(`#${id}`);
 /** @type {Study} */
-const study = { arms: [], guesses: [], outages: [], losses: [], ...JSON.parse(byId('study').textContent) };
+const study = { arms: [], outages: [], losses: [], ...JSON.parse(byId('study').textContent) };
 const sensitivity = study.answer.filter((line) => line.startsWith('Sensitivity: '))
   .map((line) => line.replace(/^Sensitivity: (.)/, (_, first) => first.toUpperCase()));
 
-const WIDTH = 560;
+const hasManyTrials = study.random || study.trials > 1;
+
+// On a phone, the charts are drawn narrower, because scaling would make their text too small.
+const isNarrow = document.documentElement.clientWidth < 600;
+const WIDTH = isNarrow ? 220 : 560;
 
 /** @type {(scale: string, orient: string, title?: string | null, more?: object) => object} */
 const axis = (scale, orient, title, more) => ({
-  scale, orient, title, titleFontWeight: 'normal', labelLimit: 320, ...more,
+  scale, orient, title, titleFontWeight: 'normal', labelLimit: isNarrow ? 150 : 320, ...more,
 });
-const legendTitle = { titleFontWeight: 'normal', orient: 'top', direction: 'horizontal', title: null, labelLimit: 260 };
+const legendTitle = { orient: 'top', direction: isNarrow ? 'vertical' : 'horizontal', title: null, labelLimit: 260 };
 /** @type {(name: string, values: string[], height: number) => object} */
 const band = (name, values, height) => ({
   name, type: 'band', domain: values, range: [0, values.length * height], padding: 0.25,
@@ -33,8 +37,8 @@ const ordinal = (name, domain, range) => ({ name, type: 'ordinal', domain, range
 function draw(id, title, note, spec) {
   const section = byId(id);
   section.hidden = false;
-  element('h2', section).textContent = title;
-  element('.note', section).textContent = note;
+  element('b', section).textContent = title;
+  element('span', section).textContent = note;
   const view = new vega.View(vega.parse({
     $schema: 'https://vega.github.io/schema/vega/v5.json',
     width: WIDTH, padding: 4, autosize: 'pad',
@@ -54,7 +58,6 @@ function fillTable(id, rows) {
     for (const cell of row) {
       const made = document.createElement(i === 0 ? 'th' : 'td');
       made.textContent = String(cell);
-      if (i > 0) made.className = 'number';
       line.append(made);
     }
   }

@@ -14,9 +14,9 @@ function showIncomplete() {
 
 function showTrials() {
   const parts = [`study ${study.study}`, `wsfcsim ${study.wsfcsim}`];
-  if (study.random) parts.unshift(`${study.trials} trials per arm`, `seed ${study.seed}`);
+  if (hasManyTrials) parts.unshift(`${study.trials} trials per arm`, `seed ${study.seed}`);
   byId('trials').textContent = `${parts.join(', ')}.`.replace(/^s/, 'S')
-    + (study.random ? ' Ranges are two-sided 95 % confidence intervals.' : '');
+    + (hasManyTrials ? ' Ranges are two-sided 95 % confidence intervals.' : '');
   if (study.random && study.arms.every((arm) => arm.crashes === 0)) {
     byId('incomplete').hidden = false;
     byId('incomplete').append(' No host crashed in any trial, so the results do not show the effect of host failures.');
@@ -29,18 +29,30 @@ function append(id, tag, text) {
   byId(id).appendChild(document.createElement(tag)).textContent = text;
 }
 
-// The arms that end worst come first, because their stories explain the headline.
+// The first screen must keep room for the table.
+const WARNINGS_SHOWN = 3;
+
+function showWarnings() {
+  for (const [i, warning] of study.warnings.entries()) {
+    append(i < WARNINGS_SHOWN ? 'warnings' : 'more-warnings', 'p', `Warning: ${warning}`);
+  }
+  element('summary', byId('more-warnings')).textContent = `Further warnings: ${study.warnings.length - WARNINGS_SHOWN}`;
+  addEventListener('beforeprint', () => byId('more-warnings').setAttribute('open', ''));
+}
+
+// The arms that end worst come first, because their stories explain the verdict.
 function showReasons() {
-  for (const warning of study.warnings) append('warnings', 'p', `Warning: ${warning}`);
-  for (const note of study.notes) append('notes', 'p', note);
-  const told = study.arms.filter((arm) => arm.story?.length);
+  for (const note of [...study.notes, ...sensitivity]) append('notes', 'p', note);
+  const told = study.arms.filter((arm) => arm.story?.length || arm.migration_reasons?.length);
   for (const arm of told.sort((a, b) => b.unplaced - a.unplaced || b.longest_hours - a.longest_hours)) {
-    append('stories', 'h2', study.arms.length > 1 ? `What happened with "${arm.label}"` : 'What happened');
+    if (study.arms.length > 1) append('stories', 'h3', `With "${arm.label}"`);
+    for (const reason of arm.migration_reasons ?? []) append('stories', 'p', reason);
     for (const line of arm.story ?? []) append('stories', 'pre', line);
   }
 }
 
 const charts = showStudy();
+showWarnings();
 showReasons();
 showIncomplete();
 showTrials();

@@ -8,7 +8,7 @@ const causes = { failure: '#0072B2', 'not enough memory': '#D55E00', blackout: '
 // The data has stable identifiers; the page shows labels instead.
 const armLabels = new Map(study.arms.map((arm) => [arm.name, arm.label]));
 for (const arm of study.arms) arm.name = arm.label;
-for (const row of [...study.outages, ...study.losses, ...study.guesses, ...study.failed_trials, study.worst_trial]) {
+for (const row of [...study.outages, ...study.losses, ...study.failed_trials, study.worst_trial]) {
   if (row !== undefined) row.arm = armLabels.get(row.arm) ?? row.arm;
 }
 for (const outage of study.outages) {
@@ -25,7 +25,7 @@ const units = [['d', 24, 72], ['h', 1, 3], ['min', 1 / 60, 1 / 6], ['s', 1 / 360
 /** @param {number} hours */
 function duration(hours) {
   const { name, size } = unitFor(hours);
-  return `${+(hours / size).toPrecision(3)} ${name}`;
+  return hours > 0 ? `${+(hours / size).toPrecision(3)} ${name}` : '0 s';
 }
 
 // The unit in which the longest of them reads well.
@@ -35,77 +35,13 @@ function unitFor(longest) {
   return { name, size };
 }
 
-// --- kinds of chart ---
+/** @param {number} value */
+const percent = (value) => `${+(100 * value).toFixed(1)} %`;
 
-// A dot plot with confidence intervals.
-/** @type {(rows: {arm: string}[], labels: string[], title: string, format: string, more?: object) => object} */
-function dots(rows, labels, title, format, more = {}) {
-  const names = [...new Set(rows.map((row) => row.arm))];
-  return {
-    height: labels.length * 24,
-    data: [{ name: 'rows', values: rows }],
-    scales: [
-      band('y', labels, 24),
-      { name: 'x', domain: { data: 'rows', fields: ['low', 'value', 'high'] }, range: 'width', zero: true, nice: true },
-      ordinal('colour', names, colours),
-      ordinal('shape', names, ['circle', 'diamond', 'square', 'triangle-up', 'cross']),
-    ],
-    axes: [axis('x', 'bottom', title, { format, grid: true, gridOpacity: 0.5 }), axis('y', 'left')],
-    marks: [
-      {
-        type: 'rule', from: { data: 'rows' },
-        encode: { enter: {
-          x: { scale: 'x', field: 'low' }, x2: { scale: 'x', field: 'high' },
-          y: { scale: 'y', field: 'label', band: 0.5, offset: { field: 'offset' } },
-          stroke: { scale: 'colour', field: 'arm' }, strokeWidth: { value: 2 },
-        } },
-      },
-      {
-        type: 'symbol', from: { data: 'rows' },
-        encode: { enter: {
-          x: { scale: 'x', field: 'value' },
-          y: { scale: 'y', field: 'label', band: 0.5, offset: { field: 'offset' } },
-          fill: { scale: 'colour', field: 'arm' }, shape: { scale: 'shape', field: 'arm' }, size: { value: 70 },
-        } },
-      },
-    ],
-    ...more,
-  };
-}
-
-/** @type {(estimate: Estimate, unit: number) => {value: number, low: number, high: number}} */
-const interval = (estimate, unit) => ({
-  value: estimate.value * unit,
-  low: (estimate.low ?? estimate.value) * unit,
-  high: (estimate.high ?? estimate.value) * unit,
-});
-
-// Bars of counted outages, a row each, with colours by `by`.
-/** @type {(rows: object[], labels: string[], title: string, by: string, range: Record<string, string>,
- *   more?: {marks?: object[]}) => object} */
-function bars(rows, labels, title, by, range, more = {}) {
-  return {
-    height: labels.length * 18,
-    data: [{
-      name: 'rows', values: rows,
-      transform: [{ type: 'stack', groupby: ['label'], field: 'count', sort: { field: by } }],
-    }],
-    scales: [
-      band('y', labels, 18),
-      { name: 'x', domain: { data: 'rows', field: 'y1' }, range: 'width', zero: true, nice: true },
-      ordinal('colour', Object.keys(range), Object.values(range)),
-    ],
-    axes: [axis('x', 'bottom', title, { tickMinStep: 1, format: 'd', grid: true, gridOpacity: 0.5 }), axis('y', 'left')],
-    legends: [{ fill: 'colour', ...legendTitle }],
-    marks: [{
-      type: 'rect', from: { data: 'rows' },
-      encode: { enter: {
-        x: { scale: 'x', field: 'y0' }, x2: { scale: 'x', field: 'y1' },
-        y: { scale: 'y', field: 'label' }, height: { scale: 'y', band: 1 },
-        fill: { scale: 'colour', field: by },
-      } },
-    }, ...(more.marks ?? [])],
-  };
+/** @type {(measure: Estimate, format: (value: number) => string) => string} */
+function estimate(measure, format) {
+  const range = measure.low === null ? '' : `\n(${format(measure.low)} to ${format(measure.high)})`;
+  return format(measure.value) + range;
 }
 
 /** @type {<Row>(rows: Row[], key: (row: Row) => string) => (Row & {count: number})[]} */
@@ -119,7 +55,7 @@ function count(rows, key) {
   return [...sums.values()];
 }
 
-// --- the five pictures ---
+// --- the pictures ---
 
 const above = duration(study.outages_above_hours);
 const machines = study.outages
@@ -131,24 +67,80 @@ const durationsOf = (outages, arm) => outages.filter((outage) => outage.arm === 
   .map((outage) => outage.until - outage.since);
 
 /** @param {number[]} values */
-const longestOf = (values) => (values.length === 0 ? '-' : duration(values.reduce((a, b) => Math.max(a, b))));
+const longestOf = (values) => values.reduce((a, b) => Math.max(a, b), 0);
 
-function drawArms() {
-  if (study.random) {
-    const rows = study.arms.map((arm) => ({
-      arm: arm.name, label: arm.name, offset: 0, ...interval(arm.measures.outages, 100),
-    }));
-    return draw('arms', `Trials with a VM outage longer than ${above}`, 'Lines show 95 % confidence intervals.',
-      dots(rows, armNames, '% of the trials', '.3~g'));
-  }
-  const rows = count(machines.map(({ arm, cause }) => ({ label: arm, cause })), (row) => row.label + row.cause);
-  if (rows.length === 0) return undefined;
-  const shown = Object.entries(causes).filter(([cause]) => rows.some((row) => row.cause === cause));
-  return draw('arms', 'VM outages', 'By cause. Blackouts of up to 2 s are not counted.',
-    bars(rows, armNames, 'outages', 'cause', Object.fromEntries(shown)));
+/** @param {Arm} arm */
+const downtimeOf = (arm) => durationsOf(machines, arm).reduce((a, b) => a + b, 0);
+
+/** @type {Record<Measure, [title: string, format: (value: number) => string]>} */
+const measures = {
+  outages: [`Trials with an outage above ${above}`, percent],
+  downtime: ['Mean VM downtime per trial', duration],
+  longest: ['Longest outage, 95th percentile', duration],
+  unplaced: ['Trials that end with VMs down', percent],
+};
+
+/** @typedef {[title: string, format: (value: number) => string, of: (arm: Arm) => number]} Column */
+
+/** @type {Column[]} */
+const moveColumns = [
+  ['Longest drain', duration, (arm) => arm.longest_drain_hours],
+  ['Longest live migration', duration, (arm) => arm.longest_migration_hours],
+];
+
+// For one trial, in the order in which they decide between the arms.
+/** @type {Column[]} */
+const decidingColumns = [
+  ['VMs down at the end', String, (arm) => arm.unplaced],
+  ['Total VM downtime', duration, downtimeOf],
+  ['Failed migrations', String, (arm) => arm.migrations_failed],
+  ...moveColumns,
+  ['Duration', duration, (arm) => arm.lasted_hours],
+];
+
+// A bar for each arm, with its confidence interval if it has one.
+/** @type {(title: string, format: (value: number) => string, of: (arm: Arm) => Estimate) => Promise<unknown>} */
+function drawBars(title, format, of) {
+  const rows = study.arms.map((arm) => {
+    const { value, low, high } = of(arm);
+    return { label: arm.name, value, low: low ?? value, high: high ?? value, text: format(value) };
+  });
+  const middle = { scale: 'y', field: 'label', band: 0.5 };
+  /** @type {(type: string, enter: object) => object} */
+  const mark = (type, enter) => ({ type, from: { data: 'rows' }, encode: { enter } });
+  return draw('arms', title, rows.some((row) => row.low < row.high) ? 'Lines show 95 % confidence intervals.' : '', {
+    height: rows.length * 26,
+    data: [{ name: 'rows', values: rows }],
+    scales: [band('y', armNames, 26), { name: 'x', domain: { data: 'rows', field: 'high' }, range: [0, WIDTH - 50] }],
+    axes: [axis('y', 'left', null, { ticks: false, labelPadding: 6 })],
+    marks: [
+      mark('rect', {
+        x: { value: 0 }, x2: { scale: 'x', field: 'value' },
+        y: { scale: 'y', field: 'label' }, height: { scale: 'y', band: 1 }, fill: { value: '#56B4E9' },
+      }),
+      mark('rule', { x: { scale: 'x', field: 'low' }, x2: { scale: 'x', field: 'high' }, y: middle }),
+      mark('text', {
+        x: { scale: 'x', field: 'high', offset: 6 }, y: middle,
+        baseline: { value: 'middle' }, fontSize: { value: 12 }, text: { field: 'text' },
+      }),
+    ],
+  });
 }
 
-// A panel for each arm whose losses differ from those of the first arm.
+// The first chart shows what has decided.  Bars of the same length would say nothing.
+function drawArms() {
+  /** @param {Column} column */
+  const differs = ([, format, of]) => new Set(study.arms.map((arm) => format(of(arm)))).size > 1;
+  /** @param {Arm} arm */
+  const measured = (arm) => arm.measures[study.lead.measure];
+  if (hasManyTrials && differs([...measures[study.lead.measure], (arm) => measured(arm).value])) {
+    return drawBars(...measures[study.lead.measure], measured);
+  }
+  const column = (hasManyTrials ? moveColumns : decidingColumns).find(differs);
+  return column && drawBars(column[0], column[1], (arm) => ({ value: column[2](arm), low: null, high: null }));
+}
+
+// A panel for each arm whose losses differ from those of the first arm.  It says nothing if all VMs fail over.
 function drawLosses() {
   const down = study.losses.filter((outage) => outage.kind === 'machine' && outage.cause !== 'blackout');
   /** @param {string} arm */
@@ -157,7 +149,7 @@ function drawLosses() {
   const seen = (arm) => JSON.stringify(of(arm).map(({ lost, name, lasting }) => [lost, name, lasting]).sort());
   const arms = armNames.filter((arm, i) => i === 0 || (of(arm).length > 0 && seen(arm) !== seen(armNames[0])));
   const hosts = [...new Set(study.losses.map((outage) => outage.lost))];
-  if (down.length === 0) return undefined;
+  if (!down.some((outage) => outage.lasting)) return undefined;
   const ends = { 'fail over': '#0072B2', 'stay down': '#D55E00' };
   const most = Math.max(...arms.flatMap((arm) => hosts.map((host) => of(arm).filter((row) => row.lost === host).length)));
   const width = (WIDTH - 30 * (arms.length - 1)) / arms.length;
@@ -210,26 +202,16 @@ function drawLosses() {
     });
 }
 
-/** @param {number[]} values */
-const percentiles = (values) => {
-  const sorted = [...values].sort((a, b) => a - b);
-  const rank = (/** @type {number} */ share) => Math.max(1, Math.ceil(share * sorted.length / 100));
-  return sorted.length === 0 ? [] : Array.from({ length: 101 }, (_, share) => sorted[rank(share) - 1]);
-};
-
 function drawCurves() {
-  const points = study.random
-    ? study.arms.flatMap((arm) => arm.downtime_percentiles.map((hours, share) => ({ arm: arm.name, hours, share })))
-    : armNames.flatMap((name) => percentiles(machines.filter((outage) => outage.arm === name)
-      .map((outage) => outage.until - outage.since)).map((hours, share) => ({ arm: name, hours, share })));
+  if (!study.random) return undefined;
+  const points = study.arms.flatMap((arm) => arm.downtime_percentiles.map((hours, share) => ({ arm: arm.name, hours, share })));
   const longest = Math.max(...points.map((point) => point.hours));
   if (!(longest > 0) || armNames.length > colours.length) return undefined;
   const { name, size } = unitFor(longest);
   const values = points.map((point) => ({ ...point, x: Math.max(point.hours, longest / 10000) / size }));
   const dashes = [[], [7, 3], [2, 2], [7, 3, 2, 3], [12, 3], [1, 3], [4, 1]];
-  return draw('curves', study.random ? 'Total VM downtime per trial' : 'Outage durations',
-    study.random ? 'Cumulative distribution. A curve further to the left is better.'
-      : 'A curve further to the left is better.', {
+  return draw('curves', 'Total VM downtime per trial',
+    'Cumulative distribution. A curve further to the left is better.', {
       height: 190,
       data: [{ name: 'points', values }],
       scales: [
@@ -238,9 +220,9 @@ function drawCurves() {
         ordinal('colour', armNames, colours), ordinal('dash', armNames, dashes),
       ],
       axes: [
-        axis('x', 'bottom', study.random ? `downtime at most (${name})` : `outage at most (${name})`,
+        axis('x', 'bottom', `downtime at most (${name})`,
           { format: '~g', tickCount: 6, grid: true, gridOpacity: 0.5, labelOverlap: true }),
-        axis('y', 'left', study.random ? '% of the trials' : '% of the outages', { tickCount: 5 }),
+        axis('y', 'left', '% of the trials', { tickCount: 5 }),
       ],
       legends: [{ stroke: 'colour', strokeDash: 'dash', symbolType: 'stroke', symbolStrokeWidth: 2, ...legendTitle }],
       marks: [{
@@ -261,7 +243,7 @@ function drawCurves() {
 function drawWorst() {
   const worst = study.worst_trial;
   const rows = study.outages.filter((outage) => outage.arm === worst.arm);
-  if (rows.length === 0) return undefined;
+  if (!machines.some((outage) => outage.arm === worst.arm)) return undefined;
   const sums = new Map();
   for (const row of rows.filter((outage) => outage.kind === 'machine')) {
     sums.set(row.name, (sums.get(row.name) ?? 0) + row.until - row.since);
@@ -275,9 +257,9 @@ function drawWorst() {
     what: row.kind === 'host' ? 'host without power' : row.cause,
   }));
   const shown = Object.fromEntries(Object.entries(kinds).filter(([kind]) => values.some((row) => row.what === kind)));
-  return draw('worst', study.random ? 'The worst trial' : 'The trial with the most downtime',
-    `Trial ${worst.trial} of ${worst.arm}: ${duration(worst.downtime)} of total downtime. The VMs`
-    + ` that were down longest are shown below the hosts. To replay it: wsfcsim whatif STUDY ${study.seed === 1 ? '' : `--seed ${study.seed} `}--replay ${worst.trial}`, {
+  return draw('worst', hasManyTrials ? `The worst trial: number ${worst.trial} of "${worst.arm}"` : `Outages with "${worst.arm}"`,
+    'Hosts without power, and the VMs that were down longest.'
+    + ` To replay it: wsfcsim whatif STUDY ${study.seed === 1 ? '' : `--seed ${study.seed} `}--replay ${worst.trial}`, {
       height: (hosts.length + longest.length) * 15,
       data: [{ name: 'rows', values }],
       scales: [
@@ -285,7 +267,7 @@ function drawWorst() {
         { name: 'x', domain: [0, worst.lasted_hours / size], range: 'width' },
         ordinal('colour', Object.keys(shown), Object.values(shown)),
       ],
-      axes: [axis('x', 'bottom', `time in the trial (${name})`, { grid: true, gridOpacity: 0.5 }),
+      axes: [axis('x', 'bottom', `time in the trial (${name})`, { tickCount: 5, labelOverlap: true, grid: true, gridOpacity: 0.5 }),
         axis('y', 'left', null, { labelFontSize: 10 })],
       legends: [{ fill: 'colour', ...legendTitle }],
       marks: [{
@@ -300,85 +282,34 @@ function drawWorst() {
     });
 }
 
-function drawGuesses() {
-  if (study.guesses.length === 0) return undefined;
-  const share = study.random && ['outages', 'unplaced'].includes(study.headline);
-  const asked = study.arms.map((arm) => ({
-    guess: 'as assumed', arm: arm.name,
-    headline: study.random ? arm.measures[study.headline] : { value: arm.longest_hours, low: null, high: null },
-  }));
-  const all = [...asked, ...study.guesses.map((row) => ({
-    ...row, guess: `${row.times < 1 ? 'half' : 'double'} the ${row.label}`,
-  }))];
-  const { name, size } = unitFor(Math.max(...all.map((row) => row.headline.high ?? row.headline.value)));
-  const apart = Math.min(6, 18 / armNames.length);
-  const named = armNames.length <= colours.length; // more arms than colours are drawn alike
-  const rows = all.map((row) => ({
-    arm: named ? row.arm : '', label: row.guess, offset: apart * (armNames.indexOf(row.arm) - (armNames.length - 1) / 2),
-    ...interval(row.headline, share ? 100 : 1 / size),
-  }));
-  const title = { outages: `trials with a VM outage longer than ${above}`, unplaced: 'trials that end with VMs down',
-    downtime: 'mean downtime per trial', longest: 'longest outage, 95th percentile' }[study.headline];
-  return draw('guesses', 'Sensitivity to the assumptions', sensitivity.join(' '),
-    dots(rows, [...new Set(rows.map((row) => row.label))],
-      `${study.random ? title : `longest ${machines.length > 0 ? 'outage' : 'blackout'}`} (${share ? '%' : name})`, '.3~g',
-      named && armNames.length > 1 ? { legends: [{ fill: 'colour', shape: 'shape', columns: 4, ...legendTitle }] } : {}));
-}
-
 // --- words and tables ---
 
-/** @param {number} value */
-const percent = (value) => `${+(100 * value).toFixed(1)} %`;
-
-/** @type {(measure: Estimate, format: (value: number) => string) => string} */
-function estimate(measure, format) {
-  const range = measure.low === null ? '' : ` (${format(measure.low)} to ${format(measure.high)})`;
-  return format(measure.value) + range;
-}
-
-const moveColumns = ['longest migration', 'longest drain'];
-
-/** @param {Arm} arm */
-const moveTimes = (arm) => [arm.longest_migration_hours, arm.longest_drain_hours]
-  .map((hours) => (hours > 0 ? duration(hours) : '-'));
-
-// Puts the reasons for each arm's times into a row of their own below it.
-function explainNumbers() {
-  const table = /** @type {HTMLTableElement} */ (element('table', byId('numbers')));
-  for (const [i, row] of Array.from(table.rows).slice(1).entries()) {
-    if (study.arms[i].migration_reasons.length === 0) continue;
-    const below = table.insertRow(row.rowIndex + 1);
-    row.className = 'explained';
-    below.insertCell();
-    Object.assign(below.insertCell(),
-      { className: 'note', colSpan: row.cells.length - 1, textContent: study.arms[i].migration_reasons.join(' ') });
-  }
-}
-
+// A column in which every arm has 0 is left out, except for the first two.
 function fillNumbers() {
-  if (study.random) {
-    fillTable('numbers', [
-      ['', `outage above ${above}`, 'mean downtime per trial', 'longest outage, 95th percentile', 'ends with VMs down', 'host crashes',
-        ...moveColumns],
-      ...study.arms.map((arm) => [arm.name, estimate(arm.measures.outages, percent),
-        estimate(arm.measures.downtime, duration), estimate(arm.measures.longest, duration),
-        estimate(arm.measures.unplaced, percent), arm.crashes.toFixed(1), ...moveTimes(arm)]),
-    ]);
-    return;
-  }
+  /** @type {Column[]} */
+  const columns = hasManyTrials
+    ? [['Host crashes per trial', (crashes) => crashes.toFixed(1), (arm) => arm.crashes], ...moveColumns]
+    : [...decidingColumns.slice(0, 2),
+        ['VM outages', String, (arm) => durationsOf(machines, arm).length],
+        ['Longest outage', duration, (arm) => longestOf(durationsOf(machines, arm))],
+        ['Longest blackout', duration, (arm) => longestOf(durationsOf(blackouts, arm))],
+        ['Live migrations', String, (arm) => arm.migrations],
+        ...decidingColumns.slice(2)];
+  const shown = columns.filter(([, , of], i) => (!hasManyTrials && i < 2) || study.arms.some((arm) => of(arm) > 0));
+  const estimated = hasManyTrials ? /** @type {Measure[]} */ (Object.keys(measures)) : [];
   fillTable('numbers', [
-    ['', 'VM outages', 'longest outage', 'VMs down at the end', 'live migrations', 'failed migrations',
-      'longest blackout', 'duration', ...moveColumns],
-    ...study.arms.map((arm) => [arm.name, durationsOf(machines, arm).length, longestOf(durationsOf(machines, arm)),
-      arm.unplaced, arm.migrations, arm.migrations_failed, longestOf(durationsOf(blackouts, arm)),
-      duration(arm.lasted_hours), ...moveTimes(arm)]),
+    ['Arm', ...estimated.map((name) => measures[name][0]), ...shown.map(([title]) => title)],
+    ...study.arms.map((arm) => [arm.name, ...estimated.map((name) => estimate(arm.measures[name], measures[name][1])),
+      ...shown.map(([, format, of]) => format(of(arm)))]),
   ]);
 }
 
 // Fills the page, and returns the functions that draw its charts.
 function showStudy() {
-  byId('sentence').textContent = study.conclusion;
+  byId('sentence').textContent = study.lead.verdict;
+  if (study.arms.every((arm) => arm.unplaced > 0)) byId('sentence').classList.replace('open', 'bad');
+  if (study.warnings.length > 0) byId('sentence').classList.replace('open', 'doubtful');
+  byId('rest').textContent = study.lead.rest;
   fillNumbers();
-  explainNumbers();
-  return [drawArms, drawLosses, drawCurves, drawWorst, drawGuesses];
+  return [drawArms, drawLosses, drawCurves, drawWorst];
 }

@@ -28,7 +28,7 @@ interface Arm {
   /** Of those that succeeded, or 0. */
   longest_migration_hours: number;
   longest_drain_hours: number;
-  migration_reasons: string[];
+  migration_reasons?: string[];
 }
 
 interface Outage {
@@ -51,14 +51,13 @@ interface Study {
   trials: number;
   random: boolean;
   outages_above_hours: number;
-  headline: Measure;
   answer: string[];
-  conclusion: string;
+  /** The verdict in one sentence, the measure that it is about, and the rest of the conclusion. */
+  lead: { verdict: string; measure: Measure; rest: string };
   warnings: string[];
   notes: string[];
   assumptions: { what: string; value: string; source: string }[];
   arms: Arm[];
-  guesses: { guess: string; label: string; times: number; arm: string; headline: Estimate; another_answer: boolean }[];
   worst_trial: { arm: string; trial: number; downtime: number; lasted_hours: number };
   failed_trials: { arm: string; trial: number; reason: string; lost_host?: string }[];
   outages: Outage[];

@@ -1,0 +1,111 @@
+#include "sim/scenario/commands/outage_forecast.h"
+#include "model/machines/virtual_machine.h"
+#include "model/state/release_defaults.h"
+#include "sim/requests/world_providers.h"
+
+/* Recurring faults never let a world become idle, so a forecast ends after 30 days. */
+#define LONGEST_FORECAST (UINT64_C(30) * 24 * 3600 * 1000000)
+
+/* Without this, a lab would be solved in the
+ * moment that a VM is Online after a restart.  If VMs are Online only after their boot, as in
+ * 0.2.0, checks keep the results of that release. */
+uint64_t outage_forecast_least(const struct world *world, uint32_t index) {
+  if (index == CLUSTER_NONE)
+    return 0;
+  const struct cluster *side = world_view_of_machine(world, index);
+  const struct vm *vm = cluster_vm(side, index);
+  bool off = !virtual_machine_has_guest(vm->state) || vm->state == VM_STOPPING;
+  bool saved = vm->state == VM_SAVING || vm->state == VM_SUSPENDED;
+  bool starts = vm->booting || vm->state == VM_STARTING;
+  if (side->switches[SWITCH_VM_ONLINE] == 0 || !(off || saved || starts))
+    return 0;
+  uint64_t needed = world_timing(world, off || vm->booting ? "boot" : "restore");
+  uint64_t done = off || saved ? 0 : world_uptime(world, index);
+  return done < needed ? needed - done : 0;
+}
+
+/* Earlier defaults keep their `down` and `has_run`, and need `is_awaited` only for a note. */
+void outage_forecast_follow(const struct course_sight *sight, struct watched_guest *guest,
+                            const struct world *world, uint32_t index) {
+  const struct cluster *side = world_view_of_machine(world, index);
+  if (!sight->guests.begun)
+    guest->standing = guest_standing_at_beginning(side, index);
+  bool has_outage = guest_has_outage(side, index, &guest->standing);
+  guest->index = index;
+  guest->is_awaited = has_outage && guest_is_wanted(side, index);
+  if (sight->guests.counts_whole_outages) {
+    guest->down = has_outage;
+    guest->has_run = guest->standing.counts;
+  }
+}
+
+/* The guest that will reach the limit first, or NULL. */
+static struct watched_guest *most_urgent_guest(struct course_sight *sight) {
+  struct watched_guest *found = NULL;
+  for (size_t i = 0; i < sight->guests.count; i++) {
+    struct watched_guest *guest = &sight->guests.guest[i];
+    if (guest->is_awaited && (found == NULL || guest->total > found->total))
+      found = guest;
+  }
+  return found;
+}
+
+static bool take_returned_guests(const struct world *future, void *context) {
+  struct course_sight *sight = context;
+  bool has_returned = false;
+  for (size_t i = 0; i < sight->guests.count; i++) {
+    struct watched_guest *guest = &sight->guests.guest[i];
+    if (!guest->is_awaited || guest_has_outage(world_view_of_machine(future, guest->index),
+                                               guest->index, &guest->standing))
+      continue;
+    guest->is_awaited = false;
+    guest->rest = world_now(future) - sight->guests.since;
+    has_returned = true;
+  }
+  return has_returned;
+}
+
+/* Returns false if no guest returns before `guest` has failed the check. */
+static bool await_a_return(struct world *future, uint64_t end, struct course_sight *sight,
+                           struct watched_guest *guest) {
+  uint64_t since = sight->guests.since;
+  uint64_t allowed = sight->limit > guest->total ? sight->limit - guest->total : 0;
+  allowed = allowed < end - since ? allowed : end - since;
+  if (since + allowed > world_now(future) &&
+      world_run(future, since + allowed, take_returned_guests, sight) == WORLD_MET)
+    return true;
+  guest->stays_down = true;
+  guest->rest = allowed > guest->rest ? allowed : guest->rest;
+  return false;
+}
+
+bool outage_forecast(struct scenario *scenario, struct course_sight *sight) {
+  const struct scenario_host *host = scenario->options->host;
+  struct watched_guest *guest = most_urgent_guest(sight);
+  if (guest == NULL || scenario->has_operator)
+    return true;
+  struct world *future = world_copy(scenario->world);
+  if (future == NULL)
+    return scenario_bad(scenario, 0, "out of memory");
+  assert(sight->guests.since <= world_now(future));
+  world_leave_unreported(future);
+  if (host != NULL && host->has_dlls)
+    world_simulate_pending_calls(future);
+  uint64_t end = world_now(future) + LONGEST_FORECAST;
+  end = end < WORLD_TIME_MAX ? end : WORLD_TIME_MAX;
+  while (guest != NULL && await_a_return(future, end, sight, guest))
+    guest = most_urgent_guest(sight);
+  world_destroy(future);
+  return true;
+}
+
+void outage_forecast_note_absence(struct scenario *scenario, const struct course_sight *sight) {
+  const struct cluster *cluster = world_view(scenario->world, 0);
+  for (size_t i = 0; i < sight->guests.count && scenario->note.used == 0; i++)
+    if (sight->guests.guest[i].is_awaited && !course_is_of_lab(scenario))
+      text_format(&scenario->note,
+                  "this holds, but %s is still down; with the line `defaults %s`, the check does "
+                  "not count the whole outage, as it does from `defaults 0.9` on",
+                  cluster_name(cluster, OBJECT_VM, sight->guests.guest[i].index),
+                  release_defaults_name(cluster->defaults));
+}
