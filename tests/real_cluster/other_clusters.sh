@@ -40,6 +40,9 @@ expect 0 '"outcome":"not-migrated","status":0,' summary result
 echo 'Stop-ClusterGroup SQL01' >>standing.scn
 expect 2 '' verify --allow-changes --vm SQL01 --out result
 expect 0 '"outcome":"not-tried","message":"[^"]*thetestVMSQL01isOffline' summary result
+expect 0 '^verify.json$' sh -c 'cd result && echo *' # the green reports of the run before are gone
+expect 2 '' "$wsfcsim" verify --library ./absent.so --out foreign
+expect 0 '' rmdir foreign
 mkdir theirs && echo '{"mine": true}' >theirs/verify.json
 expect 2 'verify.json' verify --out theirs
 expect 0 '"mine":true' summary theirs

@@ -153,7 +153,7 @@ static int verify_command(const struct command_line *line) {
     return complain("verify: --vm requires --allow-changes");
   if (settings.restore_file.given != NULL && !(settings.options.allow_changes && is_real))
     return complain("verify: --restore-file requires --allow-changes and a real cluster");
-  if (settings.folder != NULL && !verify_report_check(settings.folder, error))
+  if (settings.folder != NULL && !verify_report_prepare(settings.folder, error))
     return complain("verify: --out: %s", error);
   if (is_real)
     result = backend_option_open(&settings.backend, "verify");

@@ -182,15 +182,20 @@ static bool find_paths(const char *folder, struct report_paths *paths,
          output_fail(folder, "its name is too long", error);
 }
 
-bool verify_report_check(const char *folder, char error[OUTPUT_ERROR_SIZE]) {
+bool verify_report_prepare(const char *folder, char error[OUTPUT_ERROR_SIZE]) {
   struct report_paths paths;
   if (!find_paths(folder, &paths, error))
     return false;
+  /* A run that cannot begin must not leave the green reports of an earlier one. */
+  const struct output_file withdrawn[] = {{paths.summary, &verify_summary_output, NULL},
+                                          {paths.junit, &report_junit_output, NULL},
+                                          {paths.page, &page_output, NULL}};
   const char *problem = output_folder_make(folder);
   return (problem == NULL || output_fail(folder, problem, error)) &&
          output_check(paths.page, &page_output, NULL, error) &&
          output_check(paths.junit, &report_junit_output, NULL, error) &&
-         output_check(paths.summary, &verify_summary_output, NULL, error);
+         output_check(paths.summary, &verify_summary_output, NULL, error) &&
+         output_write_set(withdrawn, sizeof withdrawn / sizeof withdrawn[0], error);
 }
 
 bool verify_report_write(const struct verify_result *result, const char *library,

@@ -10,8 +10,9 @@ const char *verify_outcome_word(enum verify_outcome outcome);
 /* Appends a line of the scenario language for each switch that was observed. */
 void verify_switch_lines(const struct verify_result *result, struct text *text);
 
-/* Creates the folder and checks its files, before the kit runs. Returns false and sets `error`. */
-bool verify_report_check(const char *folder, char error[OUTPUT_ERROR_SIZE]);
+/* Before the kit runs, creates the folder and removes earlier reports. Returns false and sets
+ * `error`. */
+bool verify_report_prepare(const char *folder, char error[OUTPUT_ERROR_SIZE]);
 
 /* Writes verify.json, report.html and junit.xml, all or none; only the first if no check was run.
  * `library` says what was tested. */
