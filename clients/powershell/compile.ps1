@@ -128,6 +128,7 @@ function Add-Cmdlet($row) {
         [void]$code.Append(($module.attributes[$key] ??= AttributesOf $parameter))
         if (-not $isLast) { continue }
         if ($row.cmdlet -eq 'Get-VM' -and $parameter.parameter -eq 'ClusterObject') { Add '[Wsfcsim.NotVMId]' }
+        if ($parameter.validation) { Add "[Wsfcsim.EmptyArgument(""$($row.cmdlet) -$($parameter.parameter)"", ""$($parameter.validation)"")]" }
         $key = $parameter.parameter, $parameter.type, $parameter.aliases -join ','
         [void]$code.Append(($module.fields[$key] ??= FieldOf $parameter))
     }

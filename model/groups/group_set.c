@@ -214,6 +214,8 @@ bool group_set_create(struct cluster *cluster, const struct event *event, struct
     return effects_refuse(effects, WIN32_CLUSTER_NOT_INSTALLED);
   if (cluster->level < LEVEL_WS2016)
     return effects_refuse(effects, WIN32_CALL_NOT_IMPLEMENTED);
+  if (event->name[0] == '\0') /* MS-CMRP 3.1.4.2.146 */
+    return effects_refuse(effects, WIN32_INVALID_NAME);
   if (object_name_check(event->name, GROUP_NAME_UNITS_MAX) != NULL)
     return effects_refuse(effects, WIN32_INVALID_PARAMETER);
   if (cluster_find(cluster, OBJECT_GROUP_SET, event->name) != CLUSTER_NONE)

@@ -121,6 +121,16 @@ static void hand_over_disk(struct cluster *cluster, uint32_t index, uint32_t to,
     group_work_online(cluster, index, effects);
 }
 
+void vm_disks_make_available(struct cluster *cluster, uint32_t disk, struct effects *effects) {
+  uint32_t storage = vm_disks_available_storage(cluster),
+           own = cluster_resource(cluster, disk)->group;
+  if (!is_at_rest(cluster, own) || !can_hand_over(cluster, disk, storage))
+    return;
+  hand_over_disk(cluster, disk, storage, effects);
+  if (cluster_group(cluster, own)->type == GROUP_TYPE_SHARED_VOLUME)
+    effects_follow_up(effects, EVENT_DELETE_GROUP, own, 0);
+}
+
 bool vm_disks_spare(struct cluster *cluster, uint32_t resource, struct effects *effects) {
   uint32_t storage = vm_disks_available_storage(cluster), vm = 0;
   if (cluster_resource(cluster, resource)->type != TYPE_PHYSICAL_DISK)

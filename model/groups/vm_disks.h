@@ -29,6 +29,10 @@ uint32_t vm_disks_available_storage(const struct cluster *cluster);
  * Available Storage and returns true. */
 bool vm_disks_spare(struct cluster *cluster, uint32_t resource, struct effects *effects);
 
+/* For a disk that was a Cluster Shared Volume.  Moves it to Available Storage, unless it or its
+ * group is busy.  A group that the cluster made for the volume is deleted. */
+void vm_disks_make_available(struct cluster *cluster, uint32_t disk, struct effects *effects);
+
 /* Event handlers, see event.def. */
 bool vm_disks_return(struct cluster *cluster, const struct event *event, struct effects *effects);
 bool vm_disks_update(struct cluster *cluster, const struct event *event, struct effects *effects);

@@ -1,4 +1,5 @@
 #include "model/resources/shared_volume.h"
+#include "model/groups/vm_disks.h"
 #include "model/hardware/hardware.h"
 #include "model/hardware/vm_storage.h"
 #include "model/machines/virtual_machine.h"
@@ -369,6 +370,8 @@ bool shared_volume_remove(struct cluster *cluster, const struct event *event,
   for (uint32_t place = 0; place < DISK_PARTITIONS_MAX; place++)
     if (volume_folder_of(cluster, event->subject, place) != CLUSTER_NONE)
       hardware_remove(cluster, volume_folder_of(cluster, event->subject, place), effects);
+  if (event->argument != 0)
+    vm_disks_make_available(cluster, event->subject, effects);
   return true;
 }
 

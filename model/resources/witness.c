@@ -54,7 +54,7 @@ static uint32_t witness_refusal(const struct cluster *cluster, uint32_t index) {
   if (cluster_group(cluster, resource->group)->type == GROUP_TYPE_AVAILABLE_STORAGE)
     return WIN32_QUORUM_NOT_ALLOWED_IN_THIS_GROUP;
   if (!member_set_is_empty(dependency_dependents(cluster, index)))
-    return WIN32_DEPENDENT_RESOURCE_EXISTS;
+    return WIN32_DEPENDENCY_NOT_ALLOWED; /* MS-CMRP 3.1.4.2.7 */
   return resource->maintenance != MAINTENANCE_NONE || shared_volume_exists(cluster, index)
              ? (uint32_t)WIN32_INVALID_STATE
              : (uint32_t)WIN32_SUCCESS;

@@ -52,7 +52,7 @@ const char *notify_fields_name(const struct notify_indication *indication,
   const struct cluster *cluster = clusapi_cluster();
   const struct notify_filter *filter = indication->filter;
   if (indication->closed && filter->name != NULL)
-    return filter->name;
+    return ""; /* a key, by MS-CMRP 3.2.4.7 */
   if (indication->closed) {
     bool there = filter->kind == OBJECT_CLUSTER ||
                  filter->uses == cluster_uses(cluster, filter->kind, filter->object);

@@ -9,6 +9,7 @@
 #include "model/resources/resource_types.h"
 #include "model/resources/shared_volume.h"
 #include "sim/clusapi/clusapi_session.h"
+#include "sim/requests/windows_types.h"
 
 /* The list that is made. */
 struct finding {
@@ -389,7 +390,7 @@ HRESTYPEENUM WINAPI simulated_ClusterResourceTypeOpenEnum(HCLUSTER cluster, LPCW
   DWORD status = clusapi_resolve(cluster, HANDLE_CLUSTER, &session) ? (DWORD)WIN32_SUCCESS
                                                                     : clusapi_bad_handle();
   uint32_t type =
-      clusapi_utf8(wide, name) ? cluster_type_named(clusapi_cluster(), name) : CLUSTER_NONE;
+      clusapi_utf8(wide, name) ? world_meet_type(clusapi_session.world, name) : CLUSTER_NONE;
   if (status == WIN32_SUCCESS && type == CLUSTER_NONE)
     status = WIN32_CLUSTER_RESOURCE_TYPE_NOT_FOUND;
   if (status == WIN32_SUCCESS) /* Windows ignores other bits (fidelity: enum-kinds) */

@@ -2,6 +2,7 @@
 #include "model/nodes/network_state.h"
 #include "model/resources/resource_types.h"
 #include "sim/clusapi/clusapi_session.h"
+#include "sim/requests/windows_types.h"
 
 HNETWORK WINAPI simulated_OpenClusterNetwork(HCLUSTER cluster, LPCWSTR name) {
   return clusapi_open_object(cluster, OBJECT_NETWORK, HANDLE_NETWORK, name,
@@ -77,7 +78,7 @@ DWORD WINAPI simulated_ClusterResourceTypeControl(HCLUSTER cluster, LPCWSTR wide
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
     return clusapi_bad_handle();
   uint32_t type =
-      clusapi_utf8(wide, name) ? cluster_type_named(clusapi_cluster(), name) : CLUSTER_NONE;
+      clusapi_utf8(wide, name) ? world_meet_type(clusapi_session.world, name) : CLUSTER_NONE;
   if (type == CLUSTER_NONE)
     return clusapi_fail(WIN32_CLUSTER_RESOURCE_TYPE_NOT_FOUND);
   return clusapi_control(

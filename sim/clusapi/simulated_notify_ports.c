@@ -6,6 +6,7 @@
 #include "sim/clusapi/registry_change.h"
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/clusapi/unsent_notifications.h"
+#include "sim/requests/windows_types.h"
 #include "sim/requests/world_differences.h"
 #include <stdlib.h>
 #include <string.h>
@@ -332,7 +333,7 @@ DWORD WINAPI simulated_RegisterClusterResourceTypeNotifyV2(HCHANGE change, HCLUS
   uint32_t session = 0;
   if (port == NULL || !clusapi_resolve(cluster, HANDLE_CLUSTER, &session))
     return clusapi_bad_handle();
-  if (!clusapi_utf8(wide, name) || cluster_type_named(clusapi_cluster(), name) == CLUSTER_NONE)
+  if (!clusapi_utf8(wide, name) || world_meet_type(clusapi_session.world, name) == CLUSTER_NONE)
     return clusapi_fail(WIN32_CLUSTER_RESOURCE_TYPE_NOT_FOUND);
   return add_filter(port, &filter, name, 0);
 }

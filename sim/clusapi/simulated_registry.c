@@ -2,6 +2,7 @@
  * clusterregopenkey and its siblings).  What is refused: docs/fidelity.md "registry". */
 #include "sim/clusapi/client_pool.h"
 #include "sim/clusapi/registry_change.h"
+#include "sim/requests/windows_types.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -79,7 +80,8 @@ HKEY WINAPI simulated_GetClusterResourceTypeKey(HCLUSTER cluster, LPCWSTR wide, 
   DWORD status = WIN32_CLUSTER_RESOURCE_TYPE_NOT_FOUND;
   if (!clusapi_resolve(cluster, HANDLE_CLUSTER, &session)) {
     status = clusapi_bad_handle();
-  } else if (clusapi_utf8(wide, name)) {
+  } else if (clusapi_utf8(wide, name) &&
+             world_meet_type(clusapi_session.world, name) != CLUSTER_NONE) {
     (void)snprintf(path, sizeof path, "ResourceTypes\\%.300s", name);
     if (registry_open(&root, path, &key) == WIN32_SUCCESS && key.place == REGISTRY_OBJECT)
       status = clusapi_open_key(&key, access, &opened);

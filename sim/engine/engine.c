@@ -124,11 +124,23 @@ static void report(struct engine *engine, const struct event *event, const struc
   engine->reported = NULL;
 }
 
+static bool is_on_paused_node(const struct cluster *cluster, uint32_t resource) {
+  uint32_t owner = cluster_group(cluster, cluster_resource(cluster, resource)->group)->owner;
+  return cluster_node(cluster, owner)->state == NODE_PAUSED;
+}
+
 /* What the engine itself keeps of a change. */
 static void follow(struct engine *engine, const struct change *change) {
   switch (change->property) {
   case PROPERTY_RESOURCE_STATE:
     engine->providers[change->subject].changed_at = engine->now;
+    if (change->before == RESOURCE_FAILED && change->after == RESOURCE_ONLINE_PENDING)
+      engine->restarted_while_paused |= change->subject != engine->cluster->witness &&
+                                        is_on_paused_node(engine->cluster, change->subject);
+    return;
+  case PROPERTY_RESOURCE_MAINTENANCE:
+    engine->lost_maintenance |=
+        cluster_resource(engine->cluster, change->subject)->state != RESOURCE_ONLINE;
     return;
   case PROPERTY_GROUP_OWNER:
     engine->moved_at[change->subject] = engine->now;

@@ -104,15 +104,17 @@ struct engine {
   bool unreported;          /* keeps no event log and no notifications */
   struct event *follow_ups; /* ring of ENGINE_FOLLOW_UPS */
   uint32_t follow_up_head, follow_up_tail;
-  uint32_t view, view_count;    /* the one that is entered, and how many there are */
-  uint32_t standpoint;          /* see engine_look_from() */
-  uint32_t epochs;              /* forced starts so far */
-  bool unsettled;               /* within an instant: it needs sides_settle() */
-  bool starved;                 /* a view begins or ends later than it should, for want of memory */
-  bool rewritten;               /* views were added, removed or exchanged: store them whole */
-  bool owner_changed;           /* a group has moved since sim/requests last looked; not state */
-  uint32_t lacked_multichannel; /* migrations that SMB Multichannel would speed up; not state */
-  const struct event *request;  /* that engine_apply() carries out; NULL at other times */
+  uint32_t view, view_count; /* the one that is entered, and how many there are */
+  uint32_t standpoint;       /* see engine_look_from() */
+  uint32_t epochs;           /* forced starts so far */
+  bool unsettled;            /* within an instant: it needs sides_settle() */
+  bool starved;              /* a view begins or ends later than it should, for want of memory */
+  bool rewritten;            /* views were added, removed or exchanged: store them whole */
+  bool owner_changed;        /* a group has moved since sim/requests last looked; not state */
+  /* Differences from Windows that sim/requests has yet to record; not state. */
+  bool restarted_while_paused, lost_maintenance;
+  uint32_t lacked_multichannel;  /* migrations that SMB Multichannel would speed up; not state */
+  const struct event *request;   /* that engine_apply() carries out; NULL at other times */
   const struct record *reported; /* that observers are hearing of; NULL at other times */
   /* How often hosts were validated, and the last validation of each.  Only labs ask for them, so
    * they are not part of the digest or the database. */

@@ -7,9 +7,11 @@
 #include "model/resources/maintenance_mode.h"
 #include "model/resources/resource_types.h"
 #include "model/resources/shared_volume.h"
+#include "model/state/corrected_rule.h"
 #include "model/state/object_guid.h"
 #include "sim/requests/request_events.h"
 #include "sim/requests/requests.h"
+#include "sim/requests/windows_types.h"
 #include "sim/requests/world_differences.h"
 #include "sim/requests/world_state.h"
 
@@ -48,7 +50,7 @@ uint32_t request_create_resource(const struct session *session, uint32_t group, 
   uint32_t status = request_may_change(session);
   if (status != WIN32_SUCCESS)
     return status;
-  uint32_t number = cluster_type_named(world_cluster(session->world), type);
+  uint32_t number = world_meet_type(session->world, type);
   if (number == CLUSTER_NONE)
     return WIN32_CLUSTER_RESOURCE_TYPE_NOT_FOUND;
   status = request_apply(
@@ -122,7 +124,7 @@ uint32_t request_register_resource_type(const struct session *session, const cha
 }
 
 uint32_t request_delete_resource_type(const struct session *session, const char *name) {
-  uint32_t type = cluster_type_named(world_cluster(session->world), name);
+  uint32_t type = world_meet_type(session->world, name);
   return type == CLUSTER_NONE
              ? (uint32_t)WIN32_CLUSTER_RESOURCE_TYPE_NOT_FOUND
              : request_change_with(
@@ -298,5 +300,14 @@ uint32_t request_add_shared_volume(const struct session *session, uint32_t resou
 }
 
 uint32_t request_remove_shared_volume(const struct session *session, uint32_t resource) {
-  return request_change(session, EVENT_REMOVE_SHARED_VOLUME, resource);
+  bool returns = rule_is_corrected(world_cluster(session->world), RULE_AVAILABLE_DISKS);
+  uint32_t status = request_change_with(session, &(struct event){.kind = EVENT_REMOVE_SHARED_VOLUME,
+                                                                 .subject = resource,
+                                                                 .argument = returns});
+  const struct cluster *cluster = world_cluster(session->world);
+  uint32_t storage = vm_disks_available_storage(cluster);
+  if (status == WIN32_SUCCESS && returns && storage != CLUSTER_NONE &&
+      cluster_resource(cluster, resource)->group != storage)
+    world_meet_difference(session->world, DIFFERENCE_BUSY_VOLUME);
+  return status;
 }

@@ -48,11 +48,26 @@ static bool changes_locked_group(const struct cluster *cluster, const struct eve
           locked_mode_of_group(cluster, change->argument));
 }
 
+static bool leaves_preferring_role(const struct cluster *cluster, const struct event *resume) {
+  for (uint32_t i = 0;
+       resume->value == RESUME_FAILBACK_PER_POLICY && i < cluster->count[OBJECT_GROUP]; i++) {
+    const struct group *group = cluster_group(cluster, i);
+    if (!group->deleted && group->auto_failback && group->drained_from != resume->subject &&
+        placement_rank(group, resume->subject) < placement_rank(group, group->owner) &&
+        placement_possible(cluster, i, resume->subject))
+      return true;
+  }
+  return false;
+}
+
 enum difference request_difference(const struct cluster *cluster, const struct event *event) {
   const uint64_t refused_pair = MOVE_IGNORE_RESOURCE_STATUS | MOVE_QUEUE_ENABLED;
   switch (event->kind) {
   case EVENT_DRAIN_NODE:
     return difference_of_drain(cluster, event);
+  case EVENT_RESUME_NODE:
+    return leaves_preferring_role(cluster, event) ? DIFFERENCE_UNDRAINED_FAILBACK
+                                                  : DIFFERENCE_COUNT;
   case EVENT_MOVE_GROUP:
   case EVENT_MOVE_GROUP_LIVE:
     return (event->value & refused_pair) == refused_pair ? DIFFERENCE_QUEUED_LOCKED_MOVE

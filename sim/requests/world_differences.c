@@ -130,6 +130,15 @@ void world_meet_difference(struct world *world, enum difference difference) {
     difference_set_add(&world->differences, difference);
 }
 
+void world_meet_noticed(struct world *world) {
+  struct engine *engine = world->engine;
+  if (engine->restarted_while_paused)
+    world_meet_difference(world, DIFFERENCE_PAUSED_RESTART);
+  if (engine->lost_maintenance)
+    world_meet_difference(world, DIFFERENCE_LOST_MAINTENANCE);
+  engine->restarted_while_paused = engine->lost_maintenance = false;
+}
+
 bool world_meet_newer(struct world *world, enum difference difference) {
   static const uint8_t first_level[DIFFERENCE_COUNT] = {
 #define NEWER(id, name, level, note) [DIFFERENCE_NEWER_##id] = LEVEL_##level,
@@ -269,6 +278,7 @@ bool world_apply_and_compare(struct world *world, const struct event *event,
   bool legal = world_apply_request(world, event, effects);
   if (world->engine->owner_changed)
     placement_differences_in_log(world, logged);
+  world_meet_noticed(world);
   if (legal && (event->kind == EVENT_EDIT_VM_HARDWARE || event->kind == EVENT_UPDATE_VM_DISKS))
     note_disks_of_vm(&met, world_cluster(world), event->subject);
   if (legal && event->kind == EVENT_ADD_SHARED_VOLUME &&

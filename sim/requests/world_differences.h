@@ -64,4 +64,7 @@ uint32_t world_meet_server_name(struct world *world, const char *name);
 /* Removes one of the differences that were met.  Returns DIFFERENCE_COUNT if there is none. */
 enum difference world_take_difference(struct world *world);
 
+/* Records what the engine has noticed in its last steps. */
+void world_meet_noticed(struct world *world);
+
 #endif

@@ -328,6 +328,7 @@ static bool return_to(struct world *world, struct history_point goal) {
   history->replays = true;
   show_checkpoint(world->engine);
   bool arrived = replay(world, goal);
+  world_meet_noticed(world); /* during a replay, this only forgets */
   history->replays = history->incomplete = false;
   cut_log(history, goal.changes);
   if (world->pace != NULL)

@@ -23,6 +23,7 @@ void world_step(struct world *world) {
     world_meet_difference(world, DIFFERENCE_MULTICHANNEL);
   if (engine->owner_changed)
     placement_differences_in_log(world, logged);
+  world_meet_noticed(world);
 }
 
 void world_set_clock(struct world *world, uint64_t time) {

@@ -32,11 +32,12 @@ static bool allows_name(const struct gap_policy *policy, const char *kind, const
   return false;
 }
 
-/* Up to 0.5.0 all limits had one name, whose patterns still allow each of them. */
+/* The words before a colon name a family, such as "a limit of wsfcsim", and allow all of it. */
 bool gap_policy_allows(const struct gap_policy *policy, const char *kind, const char *name) {
-  static const char limit[] = "a limit of wsfcsim";
+  char family[GAP_TEXT_ROOM];
+  snprintf(family, sizeof family, "%.*s", (int)strcspn(name, ":"), name);
   return allows_name(policy, kind, name) ||
-         (strncmp(name, limit, strlen(limit)) == 0 && allows_name(policy, kind, limit));
+         (strcmp(kind, "behaviour") == 0 && allows_name(policy, kind, family));
 }
 
 static bool is_allowed(const struct gap_policy *policy, const struct gap *gap) {

@@ -109,6 +109,32 @@ meets "$locked" 'fault resource Service lock' "$other" 'Move-ClusterResource Oth
 meets "$locked" 'fault resource Service lock' 'Move-ClusterResource Service -Group "Available Storage"'
 meets '' "$other" 'Move-ClusterResource Other -Group App'
 
+for line in 'Get-ClusterResourceType' 'Remove-ClusterResourceType' 'Add-ClusterResource X -Group App -ResourceType'; do
+  meets 'a resource type that only Windows has' "$line \"file server\""
+  meets '' "$line \"File Sever\""
+done
+meets '' 'Add-ClusterResourceType "File Server" -Dll clusres.dll' 'Add-ClusterResource X -Group App -ResourceType "File Server"'
+meets 'an IPv6 migration network' 'Add-VMMigrationNetwork fd00:10::/64'
+meets '' 'Add-VMMigrationNetwork 10.0.0:0/24'
+meets 'restarting a failed resource on a paused node' 'Suspend-ClusterNode A' 'fault vm WEB crash' 'advance 1min'
+meets '' 'Set-ClusterQuorum -FileShareWitness \\files\w' 'fault vm WEB crash' 'advance 1min' 'Suspend-ClusterNode A' \
+  'fault resource "File Share Witness" fail' 'advance 2h' 'check resource "File Share Witness" State Online'
+set -- 'Suspend-ClusterResource "Cluster Disk 1" -Force'
+meets 'a disk in maintenance mode that goes offline' "$1" 'fault host A crash' 'advance 1h'
+meets '' "$1" 'Resume-ClusterResource "Cluster Disk 1"' 'Stop-ClusterResource "Cluster Disk 1"'
+# An undo repeats the steps before it, but not their gaps.
+printf '%s\n' "$1" 'Stop-ClusterResource "Cluster Disk 1"' 'clear gaps' 'Suspend-ClusterNode B' undo 'Suspend-ClusterNode C' >typed.txt
+expect 0 '' "$wsfcsim" serve cluster.scn --strict -- "$wsfcsim" shell <typed.txt
+set -- 'Set-ClusterOwnerNode -Group WEB -Owners B,A' '(Get-ClusterGroup WEB).AutoFailbackType = 1'
+meets 'failback by policy of a role that was not drained' "$@" 'Suspend-ClusterNode B' 'Resume-ClusterNode B -Failback Policy'
+meets '' "$@" 'Move-ClusterVirtualMachineRole WEB B' 'Suspend-ClusterNode B -Drain -Wait' 'Resume-ClusterNode B -Failback Policy'
+meets '' 'Remove-ClusterSharedVolume "Cluster Disk 1"' 'Add-ClusterGroup Mine' 'Move-ClusterResource "Cluster Disk 1" -Group Mine' \
+  'Add-ClusterSharedVolume "Cluster Disk 1"' 'Remove-ClusterSharedVolume "Cluster Disk 1"' 'check group Mine State Offline'
+printf '%s\n' 'Remove-ClusterSharedVolume "Cluster Disk 1"' 'check resource "Cluster Disk 1" OwnerGroup "Cluster Disk 1"' \
+  'Move-ClusterGroup "Cluster Disk 1" B' 'Add-ClusterGenericServiceRole -ServiceName S -Name Role -Storage "Cluster Disk 1"' >typed.txt
+expect 0 5019 env WSFCSIM_DEFAULTS=0.8 "$wsfcsim" shell cluster.scn <typed.txt
+meets 'removing a Cluster Shared Volume that is busy' 'Stop-ClusterResource "Cluster Disk 1" -Wait 0' 'Remove-ClusterSharedVolume "Cluster Disk 1"'
+
 # With both slots of A in use, -IgnoreLocked queues on the simulator.  On a real cluster it must not ask for that.
 cat >>cluster.scn <<'END'
 vm V1 on A memory=16GiB

@@ -57,6 +57,8 @@ short() {
   stuck 1 "$false_success" sh -c '[ -z "${FAKETIME-}" ] && exec ./mover sleep ended ignored'
   stuck 1 "$false_success" sh -c './mover sleep ended ignored; [ -z "${FAKETIME-}" ] || { '"$record"'; kill -KILL $$; }'
   stuck 1 "$false_success" python3 mover.py event 8 ignored
+  # Nor may a failure count that the fast clock alone has caused.
+  stuck 1 "$false_success" sh -c './mover sleep ended ignored && [ -z "${FAKETIME-}" ]'
   trial 1 'own FINDING' cluster.scn --only own --fault 'fault port HV2 blocked' -- sh -c '[ -z "${FAKETIME-}" ] && exec ./mover sleep ended ignored'
   # An interrupted run leaves no file either, and the file of another program stays.
   foreign=$(mktemp /dev/shm/faketime_shm_XXXXXX)

@@ -20,6 +20,8 @@ from objects import line, variables
 from processes import clear_environment, in_new_process, served
 
 HERE = pathlib.Path(__file__).resolve().parent
+DIFFERENCES = (HERE / "../../sim/requests/differences.def").read_text(encoding="utf-8")
+LISTED = {f"listed: {subject}" for subject in re.findall(r'^LISTED\("([^"]+)"', DIFFERENCES, re.MULTILINE)}
 DEFAULT_LEVEL = "2022"
 STEP_SUCCEEDED = (0, 997, 5024)  # ERROR_SUCCESS, ERROR_IO_PENDING and ERROR_RESOURCE_PROPERTIES_STORED
 AGREES, AGREES_WITH_GAP, GAP, DIFFERS = "agrees", "agrees, gap", "gap", "differs"
@@ -51,8 +53,8 @@ def read_row(place: str, subject: str, text: str) -> Row:
         sys.exit(f"{place}: expected the number of a section or of a note, not '{row.section}'")
     if row.verdict not in (AGREES, AGREES_WITH_GAP, GAP, DIFFERS) or (row.verdict == AGREES) == bool(row.detail):
         sys.exit(f"{place}: expected the verdict '{AGREES}', '{AGREES_WITH_GAP}: NAME', '{GAP}: NAME' or '{DIFFERS}: VALUE'")
-    if row.verdict == DIFFERS and not row.remark:
-        sys.exit(f"{place}: a known difference needs a reason")
+    if row.verdict == DIFFERS and row.remark.split("; ")[0] not in LISTED:
+        sys.exit(f"{place}: expected the remark 'listed: SUBJECT', with the subject of a LISTED line of differences.def")
     return row
 
 

@@ -167,6 +167,8 @@ static int powershell_command(const struct command_line *line) {
     result = set_scenario(path);
   if (result == 0 && options.node != NULL)
     result = uv_os_setenv("WSFCSIM_NODE", options.node);
+  if (result == 0 && options.node != NULL) /* OwnNode.cs reads this */
+    result = uv_os_setenv("WSFCSIM_OWN_NODE", "1");
   if (result == 0 && options.skips_sleep)
     result = uv_os_setenv("WSFCSIM_SKIP_SLEEP", "1");
   if (result == 0 && options.explain)

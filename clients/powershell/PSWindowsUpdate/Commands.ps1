@@ -17,7 +17,7 @@ function IsWanted($Update, $Given) {
             return $false
         }
     }
-    -not ($Given['IgnoreRebootRequired'] -and $Update.RebootRequired)
+    -not ($Given['IgnoreRebootRequired'] -and $Update.InstallationBehavior.RebootBehavior)
 }
 
 function Get-WindowsUpdate {

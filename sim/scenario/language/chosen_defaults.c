@@ -45,3 +45,9 @@ bool defaults_of_scenario(const struct scenario *scenario, uint32_t *defaults,
     return defaults_of_process(defaults, error);
   return true;
 }
+
+bool defaults_correct(const struct scenario *scenario, enum corrected_rule rule) {
+  char error[DEFAULTS_ERROR_SIZE];
+  uint32_t defaults = 0;
+  return !defaults_of_scenario(scenario, &defaults, error) || defaults >= (uint32_t)rule;
+}

@@ -3,6 +3,7 @@
 /* Which release's defaults a new cluster gets (docs/upgrading.md).  The first of these decides: the
  * line `defaults`, the scenario's options, WSFCSIM_DEFAULTS, the writer of an older file
  * (assumed_defaults.h), this release. */
+#include "model/state/corrected_rule.h"
 #include "model/state/release_defaults.h"
 
 struct scenario;
@@ -26,5 +27,8 @@ const char *defaults_name_of_process(void);
 /* Those of the scenario's cluster, or those that it will get.  Fails like defaults_of_process(). */
 bool defaults_of_scenario(const struct scenario *scenario, uint32_t *defaults,
                           char error[DEFAULTS_ERROR_SIZE]);
+
+/* rule_is_corrected(), also for a scenario that runs on a real cluster. */
+bool defaults_correct(const struct scenario *scenario, enum corrected_rule rule);
 
 #endif

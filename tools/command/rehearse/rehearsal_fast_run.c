@@ -2,6 +2,7 @@
 
 #ifndef _WIN32
 #include "sim/rehearsal/rehearsal_moves.h"
+#include "sim/rehearsal/rehearsal_setup.h"
 #include <semaphore.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -65,26 +66,57 @@ static bool is_evidence(const struct rehearsal_outcome *outcome) {
   return outcome->clock.has_seen_fault && !outcome->clock.is_spoiled && !has_crashed;
 }
 
-void rehearsal_run_fast_if_possible(const struct rehearsal_order *order, const struct world *world,
-                                    const struct rehearsal_outcome *healthy,
-                                    struct rehearsal_outcome *outcome) {
+/* Returns false if the library is missing. */
+static bool run_fast(struct rehearsal_order order, const struct world *world,
+                     const struct rehearsal_outcome *healthy, struct rehearsal_outcome *outcome) {
   struct library_files files;
   struct string_list words = {0};
+  if (!preload_library(&files, order.command, &words))
+    return false;
+  order.command = string_list_vector(&words);
+  order.healthy_clock = &healthy->clock;
+  *outcome = (struct rehearsal_outcome){0};
+  if (order.command != NULL)
+    rehearsal_stage_run(&order, world, &healthy->judge, outcome);
+  free(order.command);
+  string_list_free(&words);
+  (void)sem_unlink(files.semaphore);
+  (void)shm_unlink(files.memory);
+  return true;
+}
+
+/* The fast clock also shortens time limits that have nothing to do with the cluster.  An
+ * interruption of this trial becomes the ending of `failure`. */
+static void make_fast_trial(struct rehearsal_order order, const struct rehearsal_outcome *healthy,
+                            struct fast_trial *trial, struct rehearsal_outcome *failure) {
+  struct rehearsal_setup setup;
+  struct rehearsal_outcome outcome = {0};
+  struct gap_record gaps = {0};
+  order.shows_output = false;
+  order.gaps = &gaps;
+  trial->is_made = true;
+  trial->has_succeeded = rehearsal_set_up(&setup, REHEARSAL_HEALTHY, trial->cluster, NULL) &&
+                         setup.world != NULL && run_fast(order, setup.world, healthy, &outcome) &&
+                         outcome.ending == ENDING_EXITED && outcome.exit_code == 0;
+  if (outcome.ending > ENDING_REPLACED_CLUSTER)
+    failure->ending = outcome.ending;
+  gap_record_clear(&gaps);
+  rehearsal_outcome_free(&outcome);
+  rehearsal_setup_free(&setup);
+}
+
+void rehearsal_run_fast_if_possible(const struct rehearsal_order *order, const struct world *world,
+                                    const struct rehearsal_outcome *healthy,
+                                    struct fast_trial *trial, struct rehearsal_outcome *outcome) {
   bool is_wanted = healthy != NULL && rehearsal_is_mover(&healthy->judge) &&
                    healthy->clock.script_client == 0 && may_preload(order->command);
-  bool has_library = is_wanted && preload_library(&files, order->command, &words);
+  bool has_library = is_wanted && run_fast(*order, world, healthy, outcome);
   if (has_library) {
-    struct rehearsal_order fast = *order;
-    fast.command = string_list_vector(&words);
-    fast.healthy_clock = &healthy->clock;
-    *outcome = (struct rehearsal_outcome){0};
-    if (fast.command != NULL)
-      rehearsal_stage_run(&fast, world, &healthy->judge, outcome);
-    free(fast.command);
-    string_list_free(&words);
-    (void)sem_unlink(files.semaphore);
-    (void)shm_unlink(files.memory);
-    if (outcome->ending > ENDING_REPLACED_CLUSTER || is_evidence(outcome))
+    bool has_failed = outcome->ending == ENDING_EXITED && outcome->exit_code != 0;
+    if (has_failed && is_evidence(outcome) && !trial->is_made)
+      make_fast_trial(*order, healthy, trial, outcome);
+    if (outcome->ending > ENDING_REPLACED_CLUSTER ||
+        (is_evidence(outcome) && (!has_failed || trial->has_succeeded)))
       return;
     rehearsal_outcome_free(outcome);
     if (order->shows_output)

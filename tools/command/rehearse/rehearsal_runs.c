@@ -29,6 +29,7 @@ struct rehearsal {
   char **command;
   struct rehearsal_sandbox *sandbox;
   struct rehearsal_outcome healthy;
+  struct fast_trial fast_trial;
   struct rehearsal_printer printer;
   struct rehearsal_evidence evidence;
   struct gap_record gaps;
@@ -53,6 +54,7 @@ static bool instruct_modules(const struct rehearsal *rehearsal, enum rehearsal_r
       !questions.failed && !settings->answers.failed &&
       uv_os_setenv("WSFCSIM_REHEARSAL_YES", text_get(&questions)) == 0 &&
       uv_os_setenv("WSFCSIM_REHEARSAL_ANSWERS", text_get(&settings->answers)) == 0 &&
+      uv_os_setenv("WSFCSIM_OWN_NODE", run == REHEARSAL_HEALTHY ? "1" : "") == 0 &&
       uv_os_setenv("WSFCSIM_REHEARSAL_SENDS", sends ? "1" : "") == 0 &&
       uv_os_setenv("WSFCSIM_REHEARSAL_RUNS_TASKS", settings->run_tasks ? "1" : "") == 0 &&
       uv_os_setenv("WSFCSIM_REHEARSAL_MANAGEMENT_COMPUTER", settings->management_computer) == 0 &&
@@ -107,8 +109,10 @@ static int stage_run(struct rehearsal *rehearsal, enum rehearsal_run run, const 
   if (!instruct_modules(rehearsal, run))
     return complain("out of memory");
   (void)fflush(stdout);
+  rehearsal->fast_trial.cluster = rehearsal->cluster->world;
   rehearsal_run_fast_if_possible(&order, world,
-                                 run == REHEARSAL_HEALTHY ? NULL : &rehearsal->healthy, outcome);
+                                 run == REHEARSAL_HEALTHY ? NULL : &rehearsal->healthy,
+                                 &rehearsal->fast_trial, outcome);
   keep_for_summary(rehearsal, &outcome->facts);
   if (outcome->ending > ENDING_REPLACED_CLUSTER)
     return outcome->ending == ENDING_INTERRUPTED ? EXIT_STOPPED : EXIT_UNUSABLE;

@@ -51,7 +51,8 @@ struct stage {
   struct host_folders host_folders;
   struct rehearsed_process process;
   struct rehearsal_tasks tasks;
-  size_t jobs; /* of a script that sleeps */
+  size_t jobs;         /* of a script that sleeps */
+  uint64_t jobs_until; /* in real time */
   struct polling polling;
   struct real_time real_time;
   uint64_t polls_since; /* the simulated time of the change before that */
@@ -82,6 +83,8 @@ static void begin_judging(void *context, struct world *world) {
 /* Time passes only while the script, each of its jobs and each task wait. */
 static struct task_counts count_waiters(struct stage *stage) {
   struct task_counts tasks = rehearsal_tasks_watch(&stage->tasks);
+  if (stage->jobs > 0 && real_time(NULL) >= stage->jobs_until)
+    stage->jobs = 0;
   server_require_waits(stage->server, stage->process.runs + stage->jobs + tasks.running);
   return tasks;
 }
@@ -124,6 +127,15 @@ static void hear_steps(struct rehearsal_judge *judge, const char *line) {
     rehearsal_steps_hear_job(judge, job);
 }
 
+/* The jobs count for a while after a sleep.  Otherwise, on a busy computer, a job's wait would move
+ * the clock before the script's next sleep begins. */
+static void hear_of_jobs(struct stage *stage, const char *jobs) {
+  bool is_awake = strcmp(jobs, "awake") == 0;
+  stage->jobs_until = is_awake ? real_time(NULL) + UINT64_C(2) * ONE_SECOND : UINT64_MAX;
+  if (!is_awake)
+    stage->jobs = strtoul(jobs, NULL, 10);
+}
+
 static void hear_client(void *context, uint64_t client, const char *line) {
   struct stage *stage = context;
   char *place = stage->outcome->judge.place;
@@ -136,7 +148,7 @@ static void hear_client(void *context, uint64_t client, const char *line) {
   count_causes(stage);
   stage->outcome->judge.hears_task = rehearsal_tasks_have_client(&stage->tasks, client);
   if (jobs != NULL)
-    stage->jobs = strtoul(jobs, NULL, 10);
+    hear_of_jobs(stage, jobs);
   real_time_hear(&stage->real_time, client, line);
   if (server_generation(stage->server) == 0) {
     real_time_count_call(&stage->real_time, &stage->outcome->judge, real_time(NULL));

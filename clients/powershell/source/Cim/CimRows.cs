@@ -153,12 +153,16 @@ namespace Wsfcsim
         internal static ClusterRow Of(CimPlace place, CimClass type, string name) =>
             new ClusterRow(place, type, All[type.Instances].Value(name, place.Cluster));
 
-        internal static IEnumerable<CimRow> Rows(CimPlace place, CimClass type) =>
-            (
+        internal static IEnumerable<CimRow> Rows(CimPlace place, CimClass type)
+        {
+            if (place.Cluster == null)
+                OwnNode.Check();
+            List<string> names =
                 type.Instances == "cluster"
                     ? new List<string> { null }
-                    : ClusterHandle.NamesOf(place.Cluster, All[type.Instances].Key)
-            ).Select(name => Of(place, type, name));
+                    : ClusterHandle.NamesOf(place.Cluster, All[type.Instances].Key);
+            return names.Select(name => Of(place, type, name));
+        }
 
         internal ClusterObject Object => _object;
         private ClusterHandle Handle => _handle ?? (_handle = _object.Open());

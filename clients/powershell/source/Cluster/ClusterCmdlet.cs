@@ -94,6 +94,8 @@ namespace Wsfcsim
             {
                 if (Library.IsRehearsal)
                     ManagementComputer.Check(this);
+                if (OwnNode.Matters)
+                    OwnNode.Check(this);
                 if (GetType().Namespace == typeof(Cluster).Namespace) // Hyper-V cmdlets need no cluster connection
                     SessionsAttribute
                         .Computers(this)

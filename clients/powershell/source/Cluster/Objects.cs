@@ -122,6 +122,9 @@ namespace Wsfcsim
         {
             try
             {
+                if (kind == ClusApi.EnumResourceType) // so that a type which only Windows has is a gap
+                    using (ClusterHandle type = ClusterHandle.Open(Kind.ResourceType, name, cluster))
+                        type.Ask(ClusterHandle.GetFlags);
                 if (!Kinds.TryGetValue(kind, out Kind its))
                     return ClusterHandle.NamesOf(cluster, kind).Find(one => ClusterObject.Same(one, name))
                         ?? throw new ClusterCmdletException(null, Missing(kind));

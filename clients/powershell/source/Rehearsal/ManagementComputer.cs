@@ -19,9 +19,7 @@ namespace Wsfcsim
                 return;
             bool namesCluster =
                 cmdlet.Texts(parameter)?.Exists(name => !CimSchema.Same(HostCommands.Resolve(name), Name)) == true
-                || cmdlet.Has("InputObject")
-                || (cmdlet.CmdletName == "Get-Cluster" && cmdlet.Has("Domain"))
-                || (cmdlet.CmdletName == "Test-Cluster" && cmdlet.Has("Node"));
+                || cmdlet.Has("InputObject");
             if (namesCluster)
                 return;
             Rehearsal.Tell("local-cluster", $"{cmdlet.CmdletName}{Rehearsal.Place} needs -{parameter}");
@@ -29,9 +27,11 @@ namespace Wsfcsim
         }
 
         // Null for a cmdlet that needs no connection to a cluster. Start-ClusterNode asks the node that it names.
-        private static string? ParameterForCluster(ClusterCmdlet cmdlet) =>
+        internal static string? ParameterForCluster(ClusterCmdlet cmdlet) =>
             cmdlet.CmdletName switch
             {
+                "Get-Cluster" when cmdlet.Has("Domain") => null,
+                "Test-Cluster" when cmdlet.Has("Node") => null,
                 "Get-Cluster" or "Start-Cluster" => "Name",
                 "Start-ClusterNode" or "Clear-ClusterNode" when cmdlet.Has("Name") => null,
                 string name when name.Contains("-Cluster") || name.Contains("-Cau") => Parameters.FirstOrDefault(one =>

@@ -39,7 +39,7 @@ namespace Wsfcsim
             {
                 _jobs.ForEach(job => job.StateChanged -= Count);
                 _jobs.Clear();
-                Count(null, null);
+                Rehearsal.Tell("jobs", "awake");
             }
         }
 

@@ -102,6 +102,14 @@ namespace Wsfcsim
             return answer.Values.Select(one => one["KB"] == null ? one.ToObject() : Nested(one)).ToArray();
         }
 
+        /// <summary>RebootBehavior is 1 for always, and 0 for never.</summary>
+        internal static PSObject InstallationBehavior(Record update) =>
+            CustomObject.From(
+                nameof(InstallationBehavior),
+                new { CanRequestUserInput = false, RebootBehavior = update.Get<bool>("RebootRequired") ? 1 : 0 }
+            );
+
+        // RebootRequired is false until the update is installed (MS-UAMG 3.20.5.1).
         private static PSObject Nested(Record update) =>
             CustomObject.Extend(
                 update.ToCustomObject(update.ClassName),
@@ -114,6 +122,8 @@ namespace Wsfcsim
                     IsDownloaded = update.Get<int>("X") > 1,
                     IsInstalled = update.Text("Result") == "Installed",
                     IsHidden = false,
+                    RebootRequired = update.Get<bool>("RebootRequired") && update.Text("Result") == "Installed",
+                    InstallationBehavior = InstallationBehavior(update),
                 }
             );
 

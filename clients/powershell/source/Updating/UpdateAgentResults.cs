@@ -48,11 +48,7 @@ namespace Wsfcsim.UpdateAgent
         public AgentCollection<PSObject> Categories { get; } =
             new() { CustomObject.From("UpdateCategory", new { Name = HostUpdates.Category }) };
         public PSObject Identity => CustomObject.From("UpdateIdentity", new { UpdateID = Id, RevisionNumber = 1 });
-        public PSObject InstallationBehavior =>
-            CustomObject.From(
-                nameof(InstallationBehavior),
-                new { CanRequestUserInput = false, RebootBehavior = NeedsRestart ? 1 : 0 } // always, or never
-            );
+        public PSObject InstallationBehavior => HostUpdates.InstallationBehavior(_row);
         public bool EulaAccepted { get; private set; } = true;
         public bool IsInstalled => HostUpdates.Pending(Host).All(one => one.Text("UpdateID") != Id);
         public bool RebootRequired => NeedsRestart && IsInstalled && HostUpdates.IsRestartPending(Host);

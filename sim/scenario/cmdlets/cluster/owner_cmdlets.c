@@ -1,8 +1,8 @@
 /* Get- and Set-ClusterOwnerNode: preferred owners of a group, possible owners of a resource
  * (VOC-003). */
 #include "model/resources/resource.h"
-#include "model/state/corrected_rule.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
+#include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include <stdio.h>
@@ -97,14 +97,6 @@ static bool runs_on(struct handles handles, HRESOURCE resource, char node[NAME_B
   return true;
 }
 
-/* The cmdlet chooses the order of its calls, so the line `defaults` also counts on a real cluster.
- */
-static bool tries_owner_first(const struct scenario *scenario) {
-  if (scenario->world != NULL)
-    return rule_is_corrected(world_cluster(scenario->world), RULE_WHOLE_OWNER_LIST);
-  return !scenario->defaults_given || scenario->defaults >= RULE_WHOLE_OWNER_LIST;
-}
-
 /* Every member that is named may own it, and no other one: the new ones first, so that it is never
  * without. */
 static uint32_t set_possible(struct scenario *scenario, HCLUSTER cluster, HRESOURCE resource,
@@ -113,7 +105,8 @@ static uint32_t set_possible(struct scenario *scenario, HCLUSTER cluster, HRESOU
   char node[NAME_BYTES_MAX];
   /* The cluster refuses to remove the node on which the resource runs.  That call comes first, so
    * that a refused list changes nothing. */
-  if (tries_owner_first(scenario) && runs_on(handles_of(scenario, cluster), resource, node) &&
+  if (defaults_correct(scenario, RULE_WHOLE_OWNER_LIST) &&
+      runs_on(handles_of(scenario, cluster), resource, node) &&
       !set_one(scenario, cluster, node, &possible))
     return possible.status;
   possible.add = true;

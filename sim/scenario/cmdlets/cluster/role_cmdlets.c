@@ -2,6 +2,7 @@
  * a client access point, the named disks and the generic resource. */
 #include "sim/requests/requests.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
+#include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/reading/core_objects.h"
 #include "sim/scenario/reading/object_access.h"
 #include "sim/scenario/reading/property_value.h"
@@ -69,10 +70,30 @@ static uint32_t add_access_point(struct making *making, const char *name) {
   return status;
 }
 
+/* A disk joins only a group on its own node.  If the empty role cannot go there, that step says
+ * why.
+ */
+static void move_to_disk(const struct making *making, const char *name) {
+  const struct cmdlet *cmdlet = making->cmdlet;
+  struct resource_reading disk;
+  struct role role;
+  if (reader_resource(cmdlet->scenario, cmdlet->cluster, name, &disk) != WIN32_SUCCESS ||
+      reader_group(cmdlet->scenario, cmdlet->cluster, making->name, &role) != WIN32_SUCCESS ||
+      strcmp(disk.owner, role.owner) == 0)
+    return;
+  struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
+  HNODE node = handles_open(&handles, CONTROL_OBJECT_NODE, disk.owner);
+  HANDLES_CALL(handles, MoveClusterGroup(making->group, node));
+  (void)handles_close(&handles);
+}
+
 static uint32_t take_disks(struct making *making) {
   const struct cmdlet *cmdlet = making->cmdlet;
   const struct cmdlet_parameter *disks = cmdlet_argument(making->cmdlet, "Storage");
   uint32_t status = WIN32_SUCCESS;
+  if (disks != NULL && disks->value_count > 0 &&
+      defaults_correct(cmdlet->scenario, RULE_AVAILABLE_DISKS))
+    move_to_disk(making, disks->values[0]);
   for (size_t i = 0; disks != NULL && i < disks->value_count && status == WIN32_SUCCESS; i++) {
     status =
         handles_move_resource(cmdlet->scenario, cmdlet->cluster, disks->values[i], making->name);

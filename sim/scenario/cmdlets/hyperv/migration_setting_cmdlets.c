@@ -1,9 +1,11 @@
 /* Enable-VMMigration, Disable-VMMigration and the VMMigrationNetwork cmdlets. */
 #include "model/hardware/network_address.h"
+#include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/powershell_table.h"
 #include <stdio.h>
+#include <string.h>
 
 static void set_migration_enabled(struct cmdlet *cmdlet, bool enabled) {
   struct hardware_edit edit;
@@ -98,6 +100,8 @@ static void write_entry(struct cmdlet *cmdlet, struct hardware_edit *edit, uint3
   const char *text = cmdlet_value(cmdlet, parameter);
   struct subnet subnet;
   if (!parse(text, &subnet)) {
+    if (strchr(text, ':') != strrchr(text, ':'))
+      world_meet_difference(cmdlet->scenario->world, DIFFERENCE_IPV6_MIGRATION);
     cmdlet_error_as(cmdlet, "InvalidParameter", "InvalidArgument",
                     "-%s '%s': expected an IPv4 subnet such as 10.1.0.0/24.", parameter, text);
     return;

@@ -4,6 +4,7 @@
 #include "model/resources/locked_mode.h"
 #include "model/resources/shared_volume.h"
 #include "sim/requests/pool_requests.h"
+#include "sim/requests/request_events.h"
 #include "sim/scenario/cmdlets/setting_value.h"
 #include "sim/scenario/cmdlets/storage/storage_selection.h"
 #include "sim/scenario/language/scenario_gaps.h"
@@ -256,7 +257,7 @@ static uint32_t remove_resource(const struct session *session, uint32_t resource
       group_unattended(cluster, group) != WIN32_SUCCESS || locked_mode_holds(cluster, group))
     return WIN32_CLUSTER_GROUP_BUSY;
   uint32_t status = shared_volume_exists(cluster, resource)
-                        ? request_remove_shared_volume(session, resource)
+                        ? request_change(session, EVENT_REMOVE_SHARED_VOLUME, resource)
                         : (uint32_t)WIN32_SUCCESS;
   return status == WIN32_SUCCESS ? request_destroy_group(session, group) : status;
 }
