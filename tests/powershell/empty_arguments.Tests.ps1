@@ -28,7 +28,7 @@ Describe 'An empty argument' {
             $arguments = [ordered]@{ $row.parameter = $null; OutBuffer = -1 }
             try { & $row.cmdlet @arguments } catch { $null = $_ }
             $name = "${family}: $($row.cmdlet) -$($row.parameter)"
-            if ((Get-SimulatedGap).Name -ne $name) { $name }
+            if ((Get-SimulatedGap $family).Name -ne $name) { $name }
         }
         $missed | Should -BeNullOrEmpty
     }
@@ -60,7 +60,7 @@ Describe 'An empty argument' {
 Describe 'A script whose own node is down' {
     BeforeAll {
         $script = @'
-function Count { (Get-SimulatedGap 'using the cluster from a node that is down' | Measure-Object Count -Sum).Sum + 0 }
+function Count { (Get-SimulatedGap 'using the cluster without a local Cluster service' | Measure-Object Count -Sum).Sum + 0 }
 $role = Get-ClusterGroup SQL01
 $null = Stop-ClusterNode $env:COMPUTERNAME
 $null = Get-ClusterNode -Cluster NODE2 | Get-ClusterGroup; $null = Get-VM -ComputerName $null
@@ -73,10 +73,10 @@ Count
     }
 
     It 'meets a gap with --node, where it names no other node' {
-        Invoke-Strict $script '--node', 'NODE1', '--allow-gap', $family | Should -BeLike '1 0 4 *script.ps1:6*'
+        Invoke-Strict $script '--node', 'NODE1', '--allow-gap', $family | Should -BeLike '1* 0 4 wsfcsim: *script.ps1:6*'
     }
 
     It 'meets none without --node' {
-        Invoke-Strict $script '--allow-gap', $family | Should -BeLike '0 0 0 *'
+        Invoke-Strict $script '--allow-gap', $family | Should -BeLike '0* 0 0 wsfcsim: *'
     }
 }

@@ -31,7 +31,7 @@ namespace Wsfcsim
             // A rehearsal has another gap for a script that outlives its host.
             bool isDown = Library.IsRehearsal ? status == ClusterHandle.EndpointNotRegistered : status != 0;
             if (isDown && StatusOfOpening(null) == 0)
-                Gaps.Record(GapKind.Behaviour, "using the cluster from a node that is down");
+                Gaps.Record(GapKind.Behaviour, "using the cluster without a local Cluster service");
         }
 
         private static bool IsLocal(string? name) => name is null or "" or "." || ClusterObject.Same(name, "localhost");
