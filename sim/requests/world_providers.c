@@ -1,4 +1,5 @@
 #include "sim/requests/world_providers.h"
+#include "model/resources/resource.h"
 #include "sim/engine/provider_calls.h"
 #include "sim/engine/view_blocks.h"
 #include "sim/requests/world_state.h"

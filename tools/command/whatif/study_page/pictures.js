@@ -130,12 +130,11 @@ function drawBars(title, format, of) {
 // The first chart shows what has decided.  Bars of the same length would say nothing.
 function drawArms() {
   /** @param {Column} column */
-  const differs = ([, format, of]) => new Set(study.arms.map((arm) => format(of(arm)))).size > 1;
+  const differs = ([, show, of]) => new Set(study.arms.map((arm) => show(of(arm)))).size > 1;
   /** @param {Arm} arm */
   const measured = (arm) => arm.measures[study.lead.measure];
-  if (hasManyTrials && differs([...measures[study.lead.measure], (arm) => measured(arm).value])) {
-    return drawBars(...measures[study.lead.measure], measured);
-  }
+  const [title, format] = measures[study.lead.measure];
+  if (hasManyTrials && differs([title, format, (arm) => measured(arm).value])) return drawBars(title, format, measured);
   const column = (hasManyTrials ? moveColumns : decidingColumns).find(differs);
   return column && drawBars(column[0], column[1], (arm) => ({ value: column[2](arm), low: null, high: null }));
 }
