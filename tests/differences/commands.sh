@@ -130,8 +130,16 @@ meets 'failback by policy of a role that was not drained' "$@" 'Suspend-ClusterN
 meets '' "$@" 'Move-ClusterVirtualMachineRole WEB B' 'Suspend-ClusterNode B -Drain -Wait' 'Resume-ClusterNode B -Failback Policy'
 meets '' 'Remove-ClusterSharedVolume "Cluster Disk 1"' 'Add-ClusterGroup Mine' 'Move-ClusterResource "Cluster Disk 1" -Group Mine' \
   'Add-ClusterSharedVolume "Cluster Disk 1"' 'Remove-ClusterSharedVolume "Cluster Disk 1"' 'check group Mine State Offline'
-printf '%s\n' 'Remove-ClusterSharedVolume "Cluster Disk 1"' 'check resource "Cluster Disk 1" OwnerGroup "Cluster Disk 1"' \
-  'Move-ClusterGroup "Cluster Disk 1" B' 'Add-ClusterGenericServiceRole -ServiceName S -Name Role -Storage "Cluster Disk 1"' >typed.txt
+role='Add-ClusterGenericServiceRole -ServiceName S -Name Role -Storage "Cluster Disk 1"'
+set -- 'Remove-ClusterSharedVolume "Cluster Disk 1"' 'Move-ClusterGroup "Available Storage" B'
+meets '' "$@" 'fault host B crash' "$role" 'advance 1h' "$role" 'check resource "Cluster Disk 1" OwnerGroup Role'
+meets '' "$@" 'Suspend-ClusterNode B' "$role"
+expect 0 'PAUSED' cat lines.scn
+meets '' Enable-ClusterS2D 'New-Volume -FriendlyName D -Size 100GB' 'Remove-ClusterSharedVolume "Cluster Virtual Disk (D)"' \
+  'Remove-VirtualDisk -FriendlyName D'
+expect 1 '' grep ERROR_ lines.scn
+printf '%s\n' "$1" 'check resource "Cluster Disk 1" OwnerGroup "Cluster Disk 1"' \
+  'Move-ClusterResource "Cluster Disk 1" -Group "Available Storage"' "$2" "$role" >typed.txt
 expect 0 5019 env WSFCSIM_DEFAULTS=0.8 "$wsfcsim" shell cluster.scn <typed.txt
 meets 'removing a Cluster Shared Volume that is busy' 'Stop-ClusterResource "Cluster Disk 1" -Wait 0' 'Remove-ClusterSharedVolume "Cluster Disk 1"'
 

@@ -66,14 +66,14 @@ $null = Stop-ClusterNode $env:COMPUTERNAME
 $null = Get-ClusterNode -Cluster NODE2 | Get-ClusterGroup; $null = Get-VM -ComputerName $null
 Count
 $null = Get-ClusterNode; $null = Get-Cluster .; $null = $role | Get-ClusterResource
-$null = Get-CimInstance -Namespace root/MSCluster MSCluster_Node
+$null = Get-CimInstance -Namespace root/MSCluster MSCluster_Node; $role.Priority = 1000
 $null = Start-ClusterNode $env:COMPUTERNAME; Step-SimulatedTime 1min; $null = Get-ClusterNode
 Count
 '@
     }
 
     It 'meets a gap with --node, where it names no other node' {
-        Invoke-Strict $script '--node', 'NODE1', '--allow-gap', $family | Should -BeLike '1* 0 4 wsfcsim: *script.ps1:6*'
+        Invoke-Strict $script '--node', 'NODE1', '--allow-gap', $family | Should -BeLike '1* 0 5 wsfcsim: *script.ps1:6*'
     }
 
     It 'meets none without --node' {

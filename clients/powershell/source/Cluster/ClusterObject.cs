@@ -94,6 +94,8 @@ namespace Microsoft.FailoverClusters.PowerShell
 
         protected void Set(string property, object value)
         {
+            if (ClusterName == null)
+                OwnNode.Check();
             try
             {
                 using (ClusterHandle handle = Open())

@@ -1,5 +1,7 @@
 /* Add-ClusterGenericServiceRole and its application and script variants. Each creates a group with
  * a client access point, the named disks and the generic resource. */
+#include "model/groups/group.h"
+#include "model/groups/vm_disks.h"
 #include "sim/requests/requests.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/language/chosen_defaults.h"
@@ -70,21 +72,32 @@ static uint32_t add_access_point(struct making *making, const char *name) {
   return status;
 }
 
-/* A disk joins only a group on its own node.  If the empty role cannot go there, that step says
- * why.
- */
-static void move_to_disk(const struct making *making, const char *name) {
+/* A role that has moved to a host which has just crashed could not be deleted again. */
+static uint32_t refusal_of_storage(const struct world *world) {
+  uint32_t storage =
+      world != NULL ? vm_disks_available_storage(world_cluster(world)) : CLUSTER_NONE;
+  return storage != CLUSTER_NONE ? group_unattended(world_cluster(world), storage)
+                                 : (uint32_t)WIN32_SUCCESS;
+}
+
+/* A disk joins only a group on its own node, so the empty role goes to Available Storage's. */
+static uint32_t move_to_disk(const struct making *making, const char *name) {
   const struct cmdlet *cmdlet = making->cmdlet;
   struct resource_reading disk;
   struct role role;
+  char storage[NAME_BYTES_MAX] = "";
+  (void)core_objects_group(cmdlet->scenario, cmdlet->cluster, GROUP_TYPE_AVAILABLE_STORAGE,
+                           storage);
   if (reader_resource(cmdlet->scenario, cmdlet->cluster, name, &disk) != WIN32_SUCCESS ||
       reader_group(cmdlet->scenario, cmdlet->cluster, making->name, &role) != WIN32_SUCCESS ||
-      strcmp(disk.owner, role.owner) == 0)
-    return;
+      strcmp(disk.owner, role.owner) == 0 || strcmp(disk.group, storage) != 0)
+    return WIN32_SUCCESS;
   struct handles handles = handles_of(cmdlet->scenario, cmdlet->cluster);
+  handles.status = refusal_of_storage(cmdlet->scenario->world);
   HNODE node = handles_open(&handles, CONTROL_OBJECT_NODE, disk.owner);
   HANDLES_CALL(handles, MoveClusterGroup(making->group, node));
-  (void)handles_close(&handles);
+  uint32_t status = handles_close(&handles);
+  return status == WIN32_IO_PENDING ? (uint32_t)WIN32_SUCCESS : status;
 }
 
 static uint32_t take_disks(struct making *making) {
@@ -93,7 +106,7 @@ static uint32_t take_disks(struct making *making) {
   uint32_t status = WIN32_SUCCESS;
   if (disks != NULL && disks->value_count > 0 &&
       defaults_correct(cmdlet->scenario, RULE_AVAILABLE_DISKS))
-    move_to_disk(making, disks->values[0]);
+    status = move_to_disk(making, disks->values[0]);
   for (size_t i = 0; disks != NULL && i < disks->value_count && status == WIN32_SUCCESS; i++) {
     status =
         handles_move_resource(cmdlet->scenario, cmdlet->cluster, disks->values[i], making->name);

@@ -1,8 +1,10 @@
 /* Enable-ClusterStorageSpacesDirect, and creating and removing volumes. */
 #include "model/groups/group.h"
+#include "model/groups/vm_disks.h"
 #include "model/resources/disk.h"
 #include "model/resources/locked_mode.h"
 #include "model/resources/shared_volume.h"
+#include "model/state/corrected_rule.h"
 #include "sim/requests/pool_requests.h"
 #include "sim/requests/request_events.h"
 #include "sim/scenario/cmdlets/setting_value.h"
@@ -262,6 +264,28 @@ static uint32_t remove_resource(const struct session *session, uint32_t resource
   return status == WIN32_SUCCESS ? request_destroy_group(session, group) : status;
 }
 
+static bool is_not_stopping(const struct world *world, void *name) {
+  struct pool_volume volume;
+  return !pool_volume_named(world_cluster(world), name, &volume) ||
+         volume.resource == CLUSTER_NONE ||
+         cluster_resource(world_cluster(world), volume.resource)->state != RESOURCE_OFFLINE_PENDING;
+}
+
+/* After Remove-ClusterSharedVolume, the volume is online in Available Storage.  Returns whether it
+ * is there.  If it does not stop, its deletion says why. */
+static bool stop_if_available(const struct session *session, const char *name) {
+  const struct cluster *cluster = world_cluster(session->world);
+  struct pool_volume volume;
+  if (!rule_is_corrected(cluster, RULE_AVAILABLE_DISKS) ||
+      pool_volume_deletion_refusal(cluster) != WIN32_SUCCESS ||
+      !pool_volume_named(cluster, name, &volume) || volume.resource == CLUSTER_NONE ||
+      cluster_resource(cluster, volume.resource)->group != vm_disks_available_storage(cluster))
+    return false;
+  if (cluster_resource(cluster, volume.resource)->state == RESOURCE_ONLINE)
+    (void)request_offline_resource(session, volume.resource, 0);
+  return true;
+}
+
 /* Returns whether it is gone. */
 static bool remove_virtual_disk(struct cmdlet *cmdlet, char *name) {
   enum { LONGEST_WAIT = 600 * 1000000 };
@@ -270,6 +294,10 @@ static bool remove_virtual_disk(struct cmdlet *cmdlet, char *name) {
   struct pool_volume volume;
   uint32_t status = WIN32_SUCCESS;
   if (!storage_connect(cmdlet, true, &session))
+    return false;
+  if (stop_if_available(&session, name) &&
+      !scenario_wait(scenario, world_now(session.world) + LONGEST_WAIT, is_not_stopping, name,
+                     &(bool){false}))
     return false;
   if (pool_volume_named(world_cluster(session.world), name, &volume) &&
       volume.resource != CLUSTER_NONE)
