@@ -43,8 +43,8 @@ Describe 'Assertions' {
 
     It 'that hold too early get one note, which is no error' {
         $run = Invoke-Strict @'
-$ErrorActionPreference = $WarningPreference = 'Stop'
 Assert-Wsfcsim fault host A crash
+$ErrorActionPreference = $WarningPreference = 'Stop'
 $streams = 1..2 | ForEach-Object { Assert-Wsfcsim await role web State Online within 1min *>&1 }
 exit $Error.Count + @($streams).Count
 '@

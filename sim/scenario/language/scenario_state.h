@@ -80,6 +80,7 @@ struct scenario {
   uint32_t defaults;
   struct text output;
   struct text unread; /* what a cluster did not tell (reading/unread.h), a line each */
+  struct text note;   /* why the last line, an assertion that holds, may prove less than it seems */
   bool reads_listed;  /* only objects that the cluster listed are read: they must be there */
   bool reads_ahead;   /* a check may name an object that does not exist yet */
   struct table *rows; /* of a cmdlet that works on several objects, one by one; else NULL */
@@ -102,7 +103,6 @@ struct scenario {
   const struct scenario_file *file; /* that the running line is a part of, or NULL */
   bool accepts_any_value, accepts_any_node;
   char warning[512]; /* about the last line, for its author; usually empty */
-  struct text note;  /* why the last line, an assertion that holds, may prove less than it seems */
   bool has_operator; /* of a study; it starts roles, which a copy of the world cannot foresee */
   bool reboot_was_impossible; /* a `reboot` had valid words, but a fault had stopped its host */
   /* A command that waits can be interrupted and gone on with: `issued` says that its request was
