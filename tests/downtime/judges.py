@@ -30,7 +30,7 @@ def checks(truth, beginning):
     """For each VM and for `*`: the checks just below and above the truth, and whether they must hold."""
     limits = {vm: truth.limits(vm, beginning) for vm in truth.all_outages(beginning, truth.end)}
     if limits:
-        limits["*"] = tuple(map(max, zip(*limits.values())))
+        limits["*"] = tuple(map(max, zip(*limits.values(), strict=True)))
     found = []
     for name, (least, most) in limits.items():
         pair = {f"check downtime {name} below {least}us": False} if least > 0 else {}

@@ -108,4 +108,4 @@ class Truth:
         sights = [sight for sight in self.sights[vm] if sight.lines <= self.end]
         ends = [sight.time for sight in sights[1:]] + [self.times[self.end]]
         first = next((i for i, sight in enumerate(sights) if is_up(sight)), len(sights))
-        return sum(end - sight.time for sight, end in zip(sights[first:], ends[first:]) if condition(sight))
+        return sum(ends[i] - sights[i].time for i in range(first, len(sights)) if condition(sights[i]))
