@@ -119,7 +119,7 @@ Test(registry_notify, a_whole_cluster, .init = open_lab, .fini = clusapi_lab_clo
   cr_assert_str_eq(heard(top, false), "40 1 \n10 1 More\n");
   cr_assert_str_eq(heard(all, false), "40 2 Backup\\Jobs\n40 2 \n");
   cr_assert_str_eq(heard(second, true), "8/8 3 Backup\\Jobs\n8/8 3 \n8/2 4 Backup\\Jobs\\Full\n"
-                                        "8/10 4 Backup\\Jobs\n");
+                                        "8/10 4 \n");
 }
 
 /* Properties are values of their object's key, and objects come and go as keys. */
