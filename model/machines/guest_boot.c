@@ -7,6 +7,7 @@
 #include "model/hardware/vm_memory.h"
 #include "model/machines/failed_start.h"
 #include "model/machines/virtual_machine.h"
+#include "model/nodes/node.h"
 #include "model/state/corrected_rule.h"
 
 /* Without an automatic start, only the VM's state shows that its stop action has run. */
@@ -60,7 +61,10 @@ struct guest_standing guest_standing_at_beginning(const struct cluster *cluster,
 static bool guest_fails_to_start(const struct cluster *cluster, const struct vm *vm) {
   if (virtual_machine_has_partition(vm->state))
     return vm->state == VM_STARTING && vm->worker_hung;
-  return failed_start_is_under_way(cluster, vm) ||
+  bool waits_for_lost_node =
+      vm->resource != CLUSTER_NONE && !node_takes_part(cluster, vm->host) &&
+      cluster_resource(cluster, vm->resource)->state == RESOURCE_ONLINE_PENDING;
+  return waits_for_lost_node || failed_start_is_under_way(cluster, vm) ||
          (vm->configuration != CLUSTER_NONE &&
           cluster_resource(cluster, vm->configuration)->state == RESOURCE_FAILED);
 }

@@ -30,6 +30,10 @@ expect 0 'still down when the trial ends: web .not enough memory' study 'Stop-Cl
   'Start-ClusterGroup web -Wait 0' 'horizon 1h'
 expect 0 'still down when the trial ends: web' study 'Stop-ClusterGroup web' trial 'fault storage * lost' \
   'Start-ClusterGroup web -Wait 0' 'horizon 1h'
+for lost in host service; do
+  expect 0 'still down when the trial ends: web' study 'Stop-ClusterGroup web' trial "fault $lost A crash" \
+    'Start-ClusterGroup web -Wait 0' "$dead" 'horizon 1h'
+done
 set -- 'disk 1 size=20GiB' 'Get-ClusterAvailableDisk | Add-ClusterDisk | Out-Null' \
   'Add-ClusterSharedVolume "Cluster Disk 1" | Out-Null' 'New-VHD C:\ClusterStorage\Volume1\d.vhdx -SizeBytes 90GB | Out-Null' \
   'Add-VMHardDiskDrive web -Path C:\ClusterStorage\Volume1\d.vhdx' 'guest web writes=50GiB' 'advance 1s'
