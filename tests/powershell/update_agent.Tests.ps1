@@ -1,4 +1,4 @@
-# The COM objects of Windows Update (docs/model/updating.md).
+# The COM objects of Windows Update (docs/testing/windows-update.md).
 AfterAll { $null = Start-SimulatedCluster -Clock slept }
 
 Describe 'The COM API of Windows Update' {

@@ -1,4 +1,4 @@
-# Windows Update, the registry, scheduled tasks and event logs of a host (docs/model/updating.md).
+# Windows Update, the registry, scheduled tasks and event logs of a host (docs/testing/windows-update.md).
 AfterAll { $null = Start-SimulatedCluster -Clock slept }
 
 Describe 'A host' {

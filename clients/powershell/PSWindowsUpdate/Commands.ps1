@@ -1,4 +1,4 @@
-# PSWindowsUpdate for simulated hosts (docs/model/updating.md). The work is done by windows_update_cmdlets.c.
+# PSWindowsUpdate for simulated hosts (docs/testing/windows-update.md). The work is done by windows_update_cmdlets.c.
 
 # The property of an update that each parameter is matched with. "Not" before its name reverses a parameter.
 $filters = @{

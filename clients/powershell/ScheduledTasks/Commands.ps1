@@ -1,4 +1,4 @@
-# Scheduled tasks of simulated hosts. They are registered, listed and removed (docs/model/updating.md).
+# Scheduled tasks of simulated hosts. They are registered, listed and removed (docs/testing/windows-update.md).
 
 . $PSScriptRoot/Running.ps1
 

@@ -1,4 +1,4 @@
-// The COM objects that search for, download and install the updates of a host (docs/model/updating.md).
+// The COM objects that search for, download and install the updates of a host (docs/testing/windows-update.md).
 #nullable enable
 using System;
 using System.Linq;
