@@ -25,6 +25,7 @@ cc "$root/tests/package/cluster_user.c" $(pkg-config --cflags --libs wsfcsim) -o
 ./cluster_user
 # The example with a listener, as the manual types it.
 # shellcheck disable=SC2016 # the backticks are Markdown
-{ printf '```console\n$ cp "%s" .\n```\n' "$root/docs/examples/cancel_migration.c" && cat "$root/docs/testing/clusapi.md"; } >page.md
+{ printf '```console\n$ cp "%s" .\n```\n' "$root/docs/examples/cancel_migration.c" &&
+  cat "$root/docs/testing/clusapi.md" "$root/docs/testing/time.md"; } >page.md
 sh "$root/tests/manual/examples.sh" "$build" "$root" "$work/reader" "$work/page.md"
 sh "$root/tests/manual/c_tutorial.sh" "$root/docs" "$work/tutorial"

@@ -53,7 +53,7 @@ $1 == "macro" && header !~ /compat/ {
 
 $1 == "constant" {
   code = assert("(" $2 ") == (" value ")", $2 " no longer has its released value")
-  # A source that also includes the event log gets that header's values (docs/testing/libraries.md).
+  # A source that also includes the event log gets that header's values (docs/upgrading/0.2.0.md).
   if (header ~ /resutils/ && $2 ~ /^LOG_(ERROR|WARNING|INFORMATION)$/)
     code = "#ifndef " $2 "\n" code "\n#endif"
   if (header ~ /win32_errors/ && value ~ /HRESULT/) # that header does not declare the type

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs a test of docs/testing/tutorial-shared-cluster.md.  Usage: tutorial.sh BUILD ROOT [POWERSHELL]
+# Runs a test of docs/testing/serve.md.  Usage: tutorial.sh BUILD ROOT [POWERSHELL]
 # With POWERSHELL, the folder of tests/powershell/powershell.sh, it is the Pester test.
 set -u
 build=$1 root=$2
