@@ -1,4 +1,4 @@
-"""What downtime_witness.c saw of each VM, and the downtime that follows from the rules in docs/testing/assertions.md."""
+"""What downtime_witness.c saw of each VM, and the downtime that follows from the rules in docs/database.md."""
 
 import subprocess
 from collections import namedtuple

@@ -7,6 +7,7 @@
   "Commands in lower case control the simulation."
 #define HELP_TEXT_OPTIONS                                                                          \
   "Options can stand before or after files, as --name VALUE or --name=VALUE. Every argument "      \
-  "after -- is a file. Each command takes --help."
+  "after -- is a file or, for serve, rehearse, powershell, remote and winrm, belongs to the "      \
+  "program that they start. Each command takes --help."
 
 #endif
