@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Writes docs/generated/start-migration.md from docs/requirements/start-migration.csv and the tests that cite its rows.
+Also writes "The checks" in docs/model/live-migration.md from model/machines/vm_migration_checks.def.
 
-tools/call_page.py           writes the page
-tools/call_page.py --check   fails if the page is out of date
+tools/call_page.py           writes both
+tools/call_page.py --check   fails if one is out of date
 """
 
 import csv
@@ -15,6 +16,10 @@ ROOT = Path(__file__).resolve().parent.parent
 TABLE = ROOT / "docs/requirements/start-migration.csv"
 PAGE = ROOT / "docs/generated/start-migration.md"
 SOURCE = "mscs/clusctl-resource-vm-start-migration"
+CHECKS = ROOT / "model/machines/vm_migration_checks.def"
+GUIDE = ROOT / "docs/model/live-migration.md"
+CHECKS_HEADER = "| reason | calls | status | basis |\n|---|---|---|---|\n"
+CHECK_ROW = re.compile(r'\w+\(\w+,\s+([\w |]+),\s+(\w+),\s+"([^"]+)",[^"]*"([^"]+)"\)')
 
 INTRODUCTION = f"""\
 # The call, statement by statement
@@ -77,13 +82,42 @@ def format_page() -> str:
     return "\n".join(lines)
 
 
+def format_basis(basis: str, routes: str) -> str:
+    if basis == "documented":
+        return "[documented][cancel]" if routes == "ON_CANCEL" else "[documented][start]"
+    kind, _, heading = basis.partition(": ")
+    if not heading:
+        return basis
+    for page in [ROOT / "docs/fidelity.md", *sorted(ROOT.glob("docs/fidelity/*.md"))]:
+        if f"# {heading}\n" in page.read_text().lower():
+            return f"[{kind}](../{page.relative_to(ROOT / 'docs')}#{heading})"
+    sys.exit(f"{CHECKS.name}: the fidelity pages have no heading {heading}")
+
+
+def format_guide() -> str:
+    numbers = dict(re.findall(r"^STATUS\((\w+), (\d+)", (ROOT / "model/state/status.def").read_text(), re.MULTILINE))
+    source, table = CHECKS.read_text(), CHECKS_HEADER
+    for start in re.finditer(r"^\w+\((\w+)", source, re.MULTILINE):
+        row = CHECK_ROW.match(source, start.start())
+        if row is None or row[2] not in numbers:
+            sys.exit(f"{CHECKS.name}: {start[1]}: expected six columns, a status of status.def, and the reason as one string")
+        routes, status, basis, reason = row.groups()
+        if basis != "internal":
+            calls = routes.replace("ON_", "").replace(" |", ",").replace("_", " ").lower().replace("move vm", "`Move-VM`")
+            first_sentence = re.split(r"(?<=\.) ", reason)[0]
+            table += f"| {first_sentence} | {calls} | {numbers[status]} `ERROR_{status}` | {format_basis(basis, routes)} |\n"
+    before, rest = GUIDE.read_text().split(CHECKS_HEADER)
+    return before + table + rest[rest.index("\n\n") + 1 :]
+
+
 def main(arguments: list[str]) -> None:
-    if not arguments:
-        PAGE.write_text(format_page())
-    elif arguments != ["--check"]:
+    if arguments not in ([], ["--check"]):
         sys.exit("usage: tools/call_page.py [--check]")
-    elif PAGE.read_text() != format_page():
-        sys.exit(f"{PAGE.relative_to(ROOT)} is out of date; tools/renew writes it again")
+    for page, text in ((PAGE, format_page()), (GUIDE, format_guide())):
+        if not arguments:
+            page.write_text(text)
+        elif page.read_text() != text:
+            sys.exit(f"{page.relative_to(ROOT)} is out of date; tools/renew writes it again")
 
 
 if __name__ == "__main__":

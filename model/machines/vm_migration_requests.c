@@ -4,74 +4,37 @@
 #include "model/groups/group.h"
 #include "model/groups/move_failure.h"
 #include "model/groups/move_queue.h"
-#include "model/machines/live_move_rules.h"
 #include "model/machines/migration_cause.h"
 #include "model/machines/visible_move.h"
+#include "model/machines/vm_migration_checks.h"
 #include "model/machines/vm_migration_table.h"
 #include "model/machines/vm_move.h"
 #include "model/nodes/node.h"
 #include "model/placement/affinity_rule.h"
+#include "model/placement/anti_affinity.h"
 #include "model/placement/placement.h"
-#include "model/resources/resource.h"
+#include "model/resources/locked_mode.h"
 
-/* What both ways to start have in common; 0 where the machine may migrate. */
-static uint32_t refusal(const struct cluster *cluster, const struct vm *vm, uint32_t destination) {
-  if (vm->resource == CLUSTER_NONE)
-    return WIN32_INVALID_STATE;
-  /* MIG-002: 5023 unless VmState is 2. */
-  if (vm->state != VM_ENABLED ||
-      resource_state_shown(cluster_resource(cluster, vm->resource)) != RESOURCE_ONLINE)
-    return WIN32_INVALID_STATE;
-  if (!node_takes_part(cluster, vm->host))
-    return cluster_group(cluster, vm->group)->unmonitored
-               ? (uint32_t)WIN32_CLUSTER_RESOURCE_NOT_MONITORED
-               : (uint32_t)WIN32_HOST_NODE_NOT_AVAILABLE;
-  uint32_t status = node_usable(cluster, destination);
-  if (status == WIN32_SUCCESS && !placement_possible(cluster, vm->group, destination))
-    return WIN32_HOST_NODE_NOT_GROUP_OWNER; /* MIG-072 */
-  return status;
+static struct migration_verdict
+check_state(const struct cluster *cluster, enum migration_route route, uint32_t vm, uint32_t node) {
+  const struct migration_call call = {
+      .route = route, .vm_index = vm, .vm = cluster_vm(cluster, vm), .destination = node};
+  return vm_migration_check(cluster, &call, STATE_ROWS);
 }
 
 uint32_t vm_migration_start_refusal(const struct cluster *cluster, uint32_t index,
                                     uint32_t destination) {
-  const struct vm *vm = cluster_vm(cluster, index);
-  uint32_t status = refusal(cluster, vm, destination);
-  if (status == WIN32_SUCCESS)
-    status = affinity_rule_refusal(cluster, vm->group, destination, false);
-  return status != WIN32_SUCCESS || destination == vm->host
-             ? status
-             : live_move_refusal_without_flags(cluster, vm->group, destination);
+  return check_state(cluster, ON_MOVE_VM, index, destination).status;
 }
 
 bool vm_migration_start(struct cluster *cluster, const struct event *event,
                         struct effects *effects) {
   const struct vm *vm = cluster_vm(cluster, event->subject);
-  if (event->argument >= cluster->count[OBJECT_NODE])
-    return effects_refuse(effects, WIN32_CLUSTER_NODE_NOT_FOUND);
-  if (vm_migration_active(vm->migration.phase) ||
-      vm_move_is_active(cluster, event->subject)) /* T2 */
-    return effects_refuse(effects, cluster->switches[SWITCH_START_WHILE_MIGRATING] == 0
-                                       ? (uint32_t)WIN32_BUSY
-                                       : (uint32_t)WIN32_INVALID_STATE);
-  uint32_t status = refusal(cluster, vm, event->argument);
-  if (status != WIN32_SUCCESS)
-    return effects_refuse(effects, status);
-  if (event->argument == vm->host) { /* M-CC5 */
-    if (cluster->switches[SWITCH_START_TO_OWNER] != 0)
-      return true;
-    return effects_refuse(effects, WIN32_INVALID_PARAMETER);
-  }
-  status = affinity_rule_refusal(cluster, vm->group, event->argument, false);
-  if (status != WIN32_SUCCESS)
-    return effects_refuse(effects, status);
+  struct migration_verdict verdict =
+      check_state(cluster, ON_START, event->subject, event->argument);
+  if (verdict.reason != NULL)
+    return verdict.status == WIN32_SUCCESS || effects_refuse(effects, verdict.status);
   struct migration_request request = {.source = vm->host, .destination = event->argument};
-  if (cluster->switches[SWITCH_START_WITHOUT_SLOT] != 0 &&
-      !(vm_migration_slot_free(cluster, request.source) &&
-        vm_migration_slot_free(cluster, request.destination)))
-    return effects_refuse(effects, WIN32_BUSY);
-  status = live_move_refusal_without_flags(cluster, vm->group, event->argument);
-  if (status != WIN32_SUCCESS)
-    return effects_refuse(effects, status);
   vm_migration_fire_start(cluster, event->subject, &request, effects);
   return true;
 }
@@ -86,12 +49,10 @@ uint32_t vm_migration_move_refusal(const struct cluster *cluster, uint32_t group
     return WIN32_CLUSTER_GROUP_BUSY;
   if (node == CLUSTER_NONE) /* nobody could take it */
     return WIN32_HOST_NODE_NOT_AVAILABLE;
-  uint32_t status = refusal(cluster, vm, node);
+  uint32_t status = check_state(cluster, ON_GROUP_MOVE, index, node).status;
   /* Locks are looked at when the move is asked for, and a new one takes it out of the queue. */
   if (status == WIN32_SUCCESS)
-    status = live_move_refusal(cluster, group, node,
-                               MOVE_IGNORE_RESOURCE_STATUS |
-                                   (ignored ? GROUP_MOVE_IGNORE_AFFINITY_RULE : 0u));
+    status = anti_affinity_move_refusal(cluster, group, node, ignored);
   if (status != WIN32_SUCCESS)
     return status;
   if (vm_move_is_active(cluster, index))
@@ -146,9 +107,11 @@ bool vm_migration_move_group(struct cluster *cluster, const struct event *event,
   bool migrates = vm_migration_active(cluster_vm(cluster, machine)->migration.phase);
   if (node == group->owner && !migrates) /* MS-CMRP ApiMoveGroupToNode: already there */
     return true;
-  effects->status = live_move_refusal(cluster, event->subject, CLUSTER_NONE, event->value);
-  if (effects->status != WIN32_SUCCESS)
+  if ((event->value & MOVE_IGNORE_RESOURCE_STATUS) == 0 &&
+      locked_mode_holds(cluster, event->subject)) {
+    effects->status = WIN32_CLUSTER_RESOURCE_LOCKED_STATUS; /* MIG-033 */
     return true;
+  }
   bool ignored = (event->value & GROUP_MOVE_IGNORE_AFFINITY_RULE) != 0;
   uint32_t status = vm_migration_move_refusal(cluster, event->subject, node, ignored);
   /* M-Q1, M-Q5: what a slot is missing for waits where that is asked for, and fails at once else.

@@ -1,5 +1,6 @@
 #include "sim/requests/requests.h"
 #include "model/control/control_code_values.h"
+#include "model/control/migration_codes.h"
 #include "model/control/object_property.h"
 #include "model/groups/deletion.h"
 #include "model/machines/vm_migration.h"
@@ -325,12 +326,16 @@ static enum limit limit_of_list(const struct session *session,
              : LIMIT_VALUE_BYTES;
 }
 
+static bool is_migration_code(uint32_t code) {
+  return code == CLUSCTL_RESOURCE_VM_START_MIGRATION ||
+         code == CLUSCTL_RESOURCE_VM_CANCEL_MIGRATION;
+}
+
 /* By MS-CMRP, only Windows Server 2008 R2 has the two codes (3.1.4.3.1.49 and .50). */
 static bool is_outdated_migration_code(const struct cluster *cluster,
                                        const struct control_request *request) {
-  return (request->code == CLUSCTL_RESOURCE_VM_START_MIGRATION ||
-          request->code == CLUSCTL_RESOURCE_VM_CANCEL_MIGRATION) &&
-         cluster->level != LEVEL_WS2008R2 && request->holder.object == CONTROL_OBJECT_RESOURCE &&
+  return is_migration_code(request->code) && cluster->level != LEVEL_WS2008R2 &&
+         request->holder.object == CONTROL_OBJECT_RESOURCE &&
          cluster_resource(cluster, request->holder.index)->type == TYPE_VIRTUAL_MACHINE;
 }
 
@@ -352,6 +357,8 @@ uint32_t request_control(const struct session *session, struct request_control *
   if (status != WIN32_SUCCESS)
     return status;
   struct control_answer answer = control_dispatch(world_cluster(session->world), &request);
+  if (is_migration_code(request.code))
+    session->world->verdict = migration_code_verdict(world_cluster(session->world), &request);
   if (is_outdated_migration_code(world_cluster(session->world), &request) &&
       answer.status != WIN32_INVALID_FUNCTION)
     world_meet_difference(session->world, DIFFERENCE_MIGRATION_CODE);

@@ -29,3 +29,11 @@ uint64_t world_quarantine_duration(const struct world *world) {
 struct timed_properties world_timed_properties(const struct world *world) {
   return (struct timed_properties){engine_timed_property, world->engine};
 }
+
+struct migration_verdict world_migration_verdict(const struct world *world) {
+  return world->verdict;
+}
+
+void world_forget_migration_verdict(struct world *world) {
+  world->verdict = (struct migration_verdict){0};
+}

@@ -1,7 +1,8 @@
 #ifndef SIM_REQUESTS_WORLD_QUESTIONS_H
 #define SIM_REQUESTS_WORLD_QUESTIONS_H
-/* What a world would do, for callers that explain it to a user.  Nothing here changes the world. */
+/* What a world would do, for callers that explain it to a user.  Nothing here changes its state. */
 #include "model/control/object_property.h"
+#include "model/machines/vm_migration_checks.h"
 #include "sim/engine/heartbeats.h"
 #include "sim/requests/world.h"
 
@@ -16,5 +17,10 @@ uint64_t world_quarantine_duration(const struct world *world); /* UINT64_MAX: fo
 
 /* For a property_reader, so that the properties show these values. */
 struct timed_properties world_timed_properties(const struct world *world);
+
+/* Why the model refused the last VM_START_MIGRATION or VM_CANCEL_MIGRATION that reached it.  A call
+ * can fail earlier, so compare the status with the call's, or forget the verdict beforehand. */
+struct migration_verdict world_migration_verdict(const struct world *world);
+void world_forget_migration_verdict(struct world *world);
 
 #endif

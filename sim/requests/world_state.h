@@ -1,6 +1,7 @@
 #ifndef SIM_REQUESTS_WORLD_STATE_H
 #define SIM_REQUESTS_WORLD_STATE_H
 /* What a world is made of; for the files of sim/requests only. */
+#include "model/machines/vm_migration_checks.h"
 #include "sim/engine/engine.h"
 #include "sim/pace/pace.h"
 #include "sim/requests/world.h"
@@ -27,6 +28,7 @@ struct world {
   bool is_unwatched;                 /* see world_history_set_unwatched() */
   struct difference_set differences; /* met, and not taken yet */
   uint64_t overdue_moves;            /* see placement_differences_of_sites() */
+  struct migration_verdict verdict;  /* see world_migration_verdict() */
 };
 
 /* Returns a world that owns `engine`. Returns NULL, and destroys the engine, if memory runs out. */

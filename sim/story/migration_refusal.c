@@ -4,48 +4,31 @@
 #include "model/machines/vm_migration.h"
 #include "model/reports/describe.h"
 #include "model/resources/resource.h"
+#include "sim/requests/world_questions.h"
 #include "sim/text/quoted.h"
 #include <string.h>
 
-enum call { START = 1, CANCEL = 2, MOVE = 4, ONLINE = 8 };
+enum call { CODE = 1, MOVE = 2, ONLINE = 4 };
 enum { BYTES_SHOWN = 12 };
 
-/* The model answers only with a status, so a row lists every cause of its status.  The rows for
- * START follow "The checks" in docs/model/live-migration.md. */
+/* For the calls on a group, the model answers only with a status, so a row lists every cause of its
+ * status.  The reasons of the two control codes are in model/machines/vm_migration_checks.def. */
 static const struct {
   unsigned calls;
   uint32_t status;
   const char *causes;
 } refusals[] = {
-    {START | CANCEL | MOVE, WIN32_EPT_S_NOT_REGISTERED,
+    {CODE | MOVE, WIN32_EPT_S_NOT_REGISTERED,
      "The cluster has no quorum, or the connected node is no active member."},
-    {START | CANCEL | MOVE, WIN32_ACCESS_DENIED, "The handle is read-only."},
-    {START | CANCEL, WIN32_INVALID_FUNCTION,
-     "The resource is not of the type Virtual Machine, or the switch vm-migration-codes makes "
-     "the cluster lack this code."},
-    {START, WIN32_INVALID_PARAMETER,
-     "Either the input is not a name in UTF-16 with a terminator, or the destination already "
-     "owns the VM."},
-    {START | MOVE, WIN32_CLUSTER_NODE_NOT_FOUND, "The cluster has no such node."},
-    {START, WIN32_HOST_NODE_NOT_RESOURCE_OWNER,
-     "hHostNode is not the owner. Pass NULL; the destination belongs in the input."},
-    {START, WIN32_BUSY,
-     "The VM or its storage is still migrating, or no migration slot is free. The owner changes "
-     "before a migration ends, so also wait until MigrationState is None."},
-    {START, WIN32_INVALID_STATE, "The VM is not running and Online, or is still migrating."},
-    {START | MOVE, WIN32_CLUSTER_RESOURCE_NOT_MONITORED, "The source is isolated."},
-    {START, WIN32_HOST_NODE_NOT_AVAILABLE, "The source's Cluster service has just crashed."},
-    {START, WIN32_CLUSTER_NODE_DOWN, "The destination or hHostNode is down."},
-    {START | MOVE, WIN32_CLUSTER_NODE_PAUSED, "The destination is paused."},
-    {START | MOVE, WIN32_NODE_NOT_AVAILABLE, "The destination is still joining the cluster."},
-    {START | MOVE, WIN32_HOST_NODE_NOT_GROUP_OWNER, "The destination is not a possible owner."},
-    {START | MOVE, WIN32_CLUSTER_AFFINITY_CONFLICT, "An affinity rule forbids the move."},
-    {START | MOVE, WIN32_CLUSTER_RESOURCE_LOCKED_STATUS, "A resource or its role is locked."},
-    {START | MOVE, WIN32_NODE_CANT_HOST_RESOURCE, "Enforced anti-affinity forbids the move."},
-    {CANCEL, WIN32_CLUSTER_NODE_DOWN, "hHostNode is down."},
-    {CANCEL, WIN32_INVALID_STATE,
-     "No migration is in Setup or Data Transfer, hHostNode is not its source, or the source does "
-     "not answer."},
+    {MOVE, WIN32_ACCESS_DENIED, "The handle is read-only."},
+    {MOVE, WIN32_CLUSTER_NODE_NOT_FOUND, "The cluster has no such node."},
+    {MOVE, WIN32_CLUSTER_RESOURCE_NOT_MONITORED, "The source is isolated."},
+    {MOVE, WIN32_CLUSTER_NODE_PAUSED, "The destination is paused."},
+    {MOVE, WIN32_NODE_NOT_AVAILABLE, "The destination is still joining the cluster."},
+    {MOVE, WIN32_HOST_NODE_NOT_GROUP_OWNER, "The destination is not a possible owner."},
+    {MOVE, WIN32_CLUSTER_AFFINITY_CONFLICT, "An affinity rule forbids the move."},
+    {MOVE, WIN32_CLUSTER_RESOURCE_LOCKED_STATUS, "A resource or its role is locked."},
+    {MOVE, WIN32_NODE_CANT_HOST_RESOURCE, "Enforced anti-affinity forbids the move."},
     {MOVE, WIN32_INVALID_PARAMETER, "The input is no valid property list, or a flag is unknown."},
     {MOVE, WIN32_CALL_NOT_IMPLEMENTED, "Before Windows Server 2012, a move has no flags or input."},
     {MOVE, WIN32_CLUSTER_GROUP_BUSY,
@@ -78,6 +61,15 @@ static bool add_causes(struct text *reason, enum call call, uint32_t status) {
     }
   }
   return false;
+}
+
+/* The same for a control code.  Without quorum, it fails before the model gives a verdict. */
+static bool add_verdict(struct text *reason, const struct world *world, uint32_t status) {
+  struct migration_verdict verdict = world_migration_verdict(world);
+  if (verdict.reason == NULL || verdict.status != status)
+    return add_causes(reason, CODE, status);
+  text_add(reason, verdict.reason);
+  return true;
 }
 
 /* Says how bytes that name no node are read, and which mistake is likely. */
@@ -159,7 +151,7 @@ void migration_refusal_of_control(struct text *reason, const struct world *world
       text_add(reason, "On a Virtual Machine Configuration resource, the number of "
                        "VM_START_MIGRATION means VM_CONFIG_UPDATE, which starts no migration. "
                        "Send it to the Virtual Machine resource.");
-  } else if (add_causes(reason, starts ? START : CANCEL, status)) {
+  } else if (add_verdict(reason, world, status)) {
     uint32_t destination = starts ? read_destination(reason, cluster, input, size) : CLUSTER_NONE;
     add_states(reason, cluster, called->group, destination);
   }

@@ -5,6 +5,7 @@
 #include "sim/dashboard/mark_recorder.h"
 #include "sim/engine/engine.h"
 #include "sim/requests/world_history.h"
+#include "sim/requests/world_questions.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/gap_summary.h"
@@ -126,6 +127,20 @@ static enum story_sign select_output(const struct line_outcome *outcome, const c
   return STORY_PROBLEM;
 }
 
+static void tell_refusal(struct narrator *run, const char *output) {
+  struct words words;
+  if (run->story.world == NULL || run->pauses ||
+      !words_begin(scenario_line_command(run->command), "control", &words))
+    return;
+  struct migration_verdict verdict = world_migration_verdict(run->story.world);
+  const char *status = strchr(output, '('); /* as in "ERROR_BUSY (170)" */
+  if (verdict.reason == NULL || status == NULL || strtoul(status + 1, NULL, 10) != verdict.status)
+    return;
+  struct text text = {0};
+  text_format(&text, "Why: %s", verdict.reason);
+  story_tell(&run->story, STORY_DETAIL, &text);
+}
+
 /* A command that only reads or waits is told if it fails, or if its output is not as expected. */
 static void tell_output(struct narrator *run, const struct line_outcome *outcome, bool is_told) {
   const struct scenario_command *command = outcome->command;
@@ -141,6 +156,8 @@ static void tell_output(struct narrator *run, const struct line_outcome *outcome
   if (text.used > 0)
     story_tell(&run->story, sign, &text);
   text_free(&text);
+  if (is_told && !outcome->is_invalid)
+    tell_refusal(run, outcome->output);
   if (differs) {
     text_format(&text, "The scenario expects another output in line %zu; see below.",
                 command->line);

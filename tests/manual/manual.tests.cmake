@@ -29,7 +29,7 @@ add_executable(migration_call ${CMAKE_CURRENT_LIST_DIR}/migration_call.c)
 target_link_libraries(migration_call PRIVATE libclusapi)
 only_for(program migration_call)
 add_test(NAME manual_migration_reasons COMMAND ${with_python} ${PROJECT_BINARY_DIR}/manual_migration_reasons
-  python3 -B ${CMAKE_CURRENT_LIST_DIR}/migration_reasons.py $<TARGET_FILE:migration_call>)
+  python3 -B ${CMAKE_CURRENT_LIST_DIR}/migration_reasons.py $<TARGET_FILE:wsfcsim> $<TARGET_FILE:migration_call>)
 foreach(language c csharp python)
   add_test(NAME manual_migration_${language} COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/migration_examples.sh ${language}
     ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/manual_migration_${language})

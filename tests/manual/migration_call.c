@@ -37,6 +37,8 @@ int main(int count, char **arguments) {
                                                      : CLUSCTL_RESOURCE_VM_CANCEL_MIGRATION;
   DWORD flags = (DWORD)strtoul(arguments[FLAGS], NULL, 0);
   DWORD status = WsfcsimRun(arguments[LINES]);
+  if (resource == NULL) /* the lines may have created it */
+    resource = OpenClusterResourceEx(cluster, widen(arguments[OBJECT]), access, NULL);
   if (status != ERROR_SUCCESS)
     printf("%s\n", WsfcsimReason());
   else if (strcmp(arguments[CALL], "move") == 0)

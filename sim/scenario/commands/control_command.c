@@ -1,5 +1,6 @@
 /* control: a control code with any buffer, as a program would send it. */
 #include "model/control/control_codes.h"
+#include "sim/requests/world_questions.h"
 #include "sim/scenario/language/scenario_gaps.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/object_access.h"
@@ -173,6 +174,8 @@ bool command_control(struct scenario *scenario, const struct words *words) {
   size_t returned = 0;
   if (!parse_line(scenario, words, &line) || !scenario_need_world(scenario))
     return false;
+  if (scenario->world != NULL)
+    world_forget_migration_verdict(scenario->world);
   HCLUSTER cluster = NULL;
   if (line.read_only) {
     DWORD granted = 0;

@@ -1,0 +1,22 @@
+#include "model/machines/vm_migration_checks.h"
+#include "model/machines/vm_migration.h"
+#include "model/machines/vm_move.h"
+#include "model/placement/affinity_rule.h"
+#include "model/placement/anti_affinity.h"
+#include "model/placement/placement.h"
+#include "model/resources/locked_mode.h"
+#include "model/resources/resource.h"
+#include "model/state/corrected_rule.h"
+
+#define CHECK_ROW(kind, name, routes, status, basis, condition, reason)                            \
+  if ((rows & (kind)) != 0 && (call->route & (routes)) != 0 && (condition))                        \
+    return (struct migration_verdict){WIN32_##status, reason};
+#define ARGUMENT_CHECK(...) CHECK_ROW(ARGUMENT_ROWS, __VA_ARGS__)
+#define STATE_CHECK(...)    CHECK_ROW(STATE_ROWS, __VA_ARGS__)
+#define CAUSE_ONLY(...)     CHECK_ROW(CAUSE_ROWS, __VA_ARGS__)
+
+struct migration_verdict vm_migration_check(const struct cluster *cluster,
+                                            const struct migration_call *call, unsigned rows) {
+#include "model/machines/vm_migration_checks.def"
+  return (struct migration_verdict){0};
+}
