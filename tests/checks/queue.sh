@@ -84,6 +84,8 @@ expect 0 '^2 passed, 0 failed, 1 skipped$' tools/test
 cp out quick
 expect 0 '^SKIPPED long: no tool$' cat quick
 expect 0 '^ +[0-9]+ +[0-9]+  short$' cat quick
+expect 0 'a first run takes about [0-9]+ minutes' head -n 1 quick
+expect 1 '' grep -iE 'Test +#|tests passed|following tests|Skipped\)' quick
 expect 0 '^quick,,$' cat settings
 expect 0 '^3 parts were left out: --full runs 2 of them and --release all$' sh -c 'tail -n 2 quick | head -n 1'
 expect 0 '^1 part was left out: --release runs all$' tools/test --full
@@ -97,6 +99,20 @@ expect 0 '^release,,\*$' cat settings
 : >broken
 expect 1 '^0 passed, 2 failed, 0 skipped$' tools/test --only user
 rm broken
+
+# A red plain run stays short.  The command that it names repeats the failures, with all their output.
+cp tests/queue/parts.cmake passing.cmake
+printf 'part(%s quick RUN sh -c "seq -f line%%g 500; false")\n' red also/red >>tests/queue/parts.cmake
+expect 1 '^  line500$' tools/test
+cp out red
+expect 0 '' test "$(wc -l <red)" -le 35
+expect 1 '' grep -i ctest red
+expect 0 '^2 passed, 2 failed, 1 skipped$' tail -n 1 red
+expect 1 '^line1$' sh -c "$(sed -n 's/^To repeat[^:]*: //p' red)"
+cp out red
+expect 0 '^0 passed, 2 failed, 0 skipped$' tail -n 1 red
+mv passing.cmake tests/queue/parts.cmake
+expect 1 ": WSFCSIM_SAMPLE=0 tools/test --release --only '.\(search\).'\$" env WSFCSIM_SAMPLE=0 tools/test --release
 
 installed() { rm needed && tools/test "$@" >/dev/null; xargs <needed; }
 expect 0 '^test$' installed

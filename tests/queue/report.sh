@@ -1,12 +1,22 @@
 # shellcheck shell=sh disable=SC2154 # tools/test sets the variables
 # What tools/test prints during a run and at its end; sourced.  part.sh writes the files in $work/parts.
 
-# CTest is silent until a part ends, so this names the running ones every twenty seconds.
+report_beginning() {
+  case ${only:+only}$list:$level in
+  :quick) duration='about 7 minutes' ;;
+  :full) duration='about 50 minutes' ;;
+  :release) duration='several hours' ;;
+  *) return 0 ;;
+  esac
+  echo "Building and testing. On two cores, a first run takes $duration."
+}
+
+# A part that passes prints nothing, so this names the running ones twice a minute.
 report_running_parts() {
   nap=
   trap 'kill "$nap" 2>/dev/null; exit' TERM
   while kill -0 $$ 2>/dev/null; do
-    sleep 20 >/dev/null 2>&1 &
+    sleep 30 >/dev/null 2>&1 &
     nap=$!
     wait "$nap"
     running=
@@ -15,13 +25,19 @@ report_running_parts() {
       case $name in build/*) [ ! -e "$root/$name/build.log" ] || name="$name ($(build_step "$root/$name/build.log"))" ;; esac
       running=${running:+$running, }$name
     done
-    [ -z "$running" ] || printf 'running %s\n' "$running"
+    [ -n "$running" ] || continue
+    finished=$(find "$work/parts" -name '*.ended' | grep -c .)
+    [ ! -s "$work/names" ] || running="$running; $finished of $(grep -c . "$work/names") parts have finished"
+    printf 'running %s\n' "$running"
   done
 }
 
-# Leaves one line for each part.  A failed build would add three for each part that needs it.
+# Leaves what CTest says of the parts that fail.  Its summary counts skipped parts as passed, so report_results replaces it.
 without_noise() {
-  grep --line-buffered -avE '^ +Start +[0-9]+: |^Internal ctest changing|^Test project |^Failed test dependencies: |Not Run'
+  grep --line-buffered -avE -e '^$|^ +Start +[0-9]+: |^Internal ctest changing|^Test project |^Failed test dependencies: ' \
+    -e '^ *[0-9]+/[0-9]+ Test +#.*( Passed|\*Skipped|\*Not Run) +[0-9.]+ sec$' \
+    -e '^[0-9]+% tests passed|^Total Test time|^The following tests |^[[:space:]]+[0-9]+ - [^ ]+ \(' \
+    -e '^Errors while running CTest|^Output from these tests are in|^Use "--rerun-failed'
 }
 
 # Prints the idle and the total time of all cores since the computer started; Linux only.
@@ -48,6 +64,7 @@ report_costs() {
 
 results() { xmllint --xpath "$1" "$work/results.xml" 2>/dev/null; }
 names_where() { results "//testcase[$1]/@name" | grep -o 'name="[^"]*"' | cut -d '"' -f 2; }
+last_lines_of() { results "string(//testcase[@name='$1']/system-out)" | grep . | tail -n "$2"; }
 
 # labelled PATTERN: the names of all parts that have such a label, also of those that are not in this run.
 labelled() { ctest --test-dir "$work" -N ${1:+-L "^($1)\$"} </dev/null | sed -n 's/^ *Test *#[0-9]*: //p'; }
@@ -63,6 +80,21 @@ report_left_out() {
   esac
 }
 
+# In a plain run, the failed parts share a few lines.  The other runs have printed their whole output already.
+report_failures() {
+  # shellcheck disable=SC2046 # the names have no blanks
+  set -- $(names_where '@status="fail"')
+  [ $# -gt 0 ] || return 0
+  for name; do
+    echo "FAILED $name"
+    [ "$level" != quick ] || last_lines_of "$name" $((12 / $#)) | sed 's/^/  /'
+  done
+  again=tools/test
+  [ "$level" != release ] || again="$again --release"
+  [ "$sample" = 0 ] && [ "$level" != release ] || again="WSFCSIM_SAMPLE=$sample $again"
+  echo "To repeat what failed, with its whole output: $again --only '^($(echo "$*" | tr ' ' '|'))\$'"
+}
+
 # Prints the parts that were skipped, failed or left out, and the totals.  Fails if a part failed, or none passed.
 report_results() {
   cat "$work"/notes/* 2>/dev/null
@@ -71,9 +103,9 @@ report_results() {
   passed=$(results 'count(//testcase[@status="run"])') skipped=$(results "count(//testcase[$is_skipped])")
   failed=$(($(wc -l <"$work/names") - ${passed:=0} - ${skipped:=0}))
   for name in $(names_where "$is_skipped"); do
-    printf 'SKIPPED %s: %s\n' "$name" "$(results "string(//testcase[@name='$name']/system-out)" | grep . | tail -n 1)"
+    printf 'SKIPPED %s: %s\n' "$name" "$(last_lines_of "$name" 1)"
   done
-  names_where '@status="fail"' | sed 's/^/FAILED /'
+  report_failures
   blocked=$(names_where "skipped and not($is_skipped)" | grep -c .)
   [ "$blocked" = 0 ] || echo "$blocked of the failed parts did not run, because a part that they need failed"
   case $(names_where "$is_skipped" | xargs) in

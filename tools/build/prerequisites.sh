@@ -119,7 +119,6 @@ missing() {
   has_npm || ! can_install || printf 'npm '
   command -v gcc >/dev/null 2>&1 || printf 'gcc '
   command -v chromium >/dev/null 2>&1 || printf 'chromium '
-  command -v bwrap >/dev/null 2>&1 || printf 'bubblewrap '
   command -v ansible >/dev/null 2>&1 || printf 'ansible-core '
   [ -e /usr/lib/python3/dist-packages/winrm ] || printf 'python3-winrm '
   [ -e /usr/lib/python3/dist-packages/os_win ] || [ -z "$(available python3-os-win)" ] || printf 'python3-os-win '
