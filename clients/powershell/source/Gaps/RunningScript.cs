@@ -2,6 +2,7 @@
 #nullable enable
 using System;
 using System.Collections.Generic;
+using System.Linq;
 using System.Management.Automation;
 using System.Management.Automation.Language;
 using System.Management.Automation.Runspaces;
@@ -68,7 +69,7 @@ namespace Wsfcsim
                 variable = Regex.Escape(Regex.Match(text, @"^\$\w+").Value),
                 before = source.Extent.StartScriptPosition.GetFullScript().Substring(0, source.Extent.StartOffset);
             if (variable != "")
-                text += Regex.Match(before, variable + @"\s*=.*", RegexOptions.IgnoreCase | RegexOptions.RightToLeft);
+                text += Regex.Matches(before, variable + @"\s*=.*", RegexOptions.IgnoreCase).LastOrDefault();
             return Regex.IsMatch(text, @"(?i)\.psobject\.Properties(?!\s*\[)|\b(Get-Member|gm)\b");
         }
 
