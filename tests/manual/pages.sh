@@ -1,15 +1,20 @@
 #!/bin/sh
 # Checks the relative links and anchors of all Markdown files, and the length of those that are not generated.
-# Also checks that every page in docs is linked from another one, and that the pages which sources name exist.
+# Also checks that every page in docs is linked from another one, and that the pages and headings which sources cite exist.
 # Usage: pages.sh ROOT
 set -u
 cd "$1" || exit 2
 # Kept files of releases name the pages of their time.
-# shellcheck disable=SC2013 # the names have no blanks
-for page in $(grep -rIohE --exclude-dir='release*' --exclude-dir=node_modules --exclude=changelog --exclude='*.csv' \
-  '\bdocs/[a-z0-9/._-]+\.md' clients model packaging scenarios sim studies tests tools .github | sort -u); do
+search() {
+  grep -rI --exclude-dir='release*' --exclude-dir=node_modules --exclude=changelog "$@" \
+    clients model packaging scenarios sim studies tests tools .github
+}
+for page in $(search -ohE --exclude='*.csv' '\bdocs/[a-z0-9/._-]+\.md' | sort -u); do
   [ -e "$page" ] || { echo "a source names $page, which does not exist"; exit 1; }
 done
+# shellcheck disable=SC2046 # the names have no blanks
+awk -f tests/manual/fidelity_citations.awk docs/fidelity.md docs/fidelity/*.md docs/requirements/*.csv \
+  $(search -l --exclude='*.md' --exclude-dir=earlier fidelity) || exit 1
 find . \( -path ./build -o -name .git -o -name node_modules \) -prune -o -name '*.md' -exec awk '
   function resolve(folder, path) {
     # These two pages are read elsewhere: in the top folder of the site, and beside the installed manual.
