@@ -33,6 +33,8 @@ jobs:
           dotnet-version: 10.0.x
       - uses: mamba-org/setup-micromamba@v3 # for PowerShell and ruff
       - run: tools/test --${{ inputs.level || 'full' }}
+        # A job that reaches its own limit is canceled, and would upload nothing.
+        timeout-minutes: ${{ inputs.level == 'release' && 340 || 80 }}
         env:
           WSFCSIM_WERROR: 1
       - uses: actions/upload-artifact@v6
@@ -133,7 +135,13 @@ jobs:
   # exit code.
   real-cluster:
     needs: windows-package
-    runs-on: windows-2022
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { server: windows-2022, create: New-Cluster }
+          - { server: windows-2025, create: New-WorkgroupCluster }
+    runs-on: ${{ matrix.server }}
     timeout-minutes: 45
     continue-on-error: true # it has never run, and a difference from Windows is not the fault of a commit
     defaults:
@@ -151,7 +159,7 @@ jobs:
       - id: feature
         run: Install-WindowsFeature Failover-Clustering, RSAT-Clustering-PowerShell
       - id: cluster
-        run: New-Cluster -Name CI -Node $env:COMPUTERNAME -NoStorage -AdministrativeAccessPoint None -Force
+        run: ${{ matrix.create }} -Name CI -Node $env:COMPUTERNAME -NoStorage -AdministrativeAccessPoint None -Force
       - id: verify
         run: package/wsfcsim verify --backend win32 --allow-changes --out results/cluster
       - id: vm
@@ -199,7 +207,7 @@ jobs:
       - uses: actions/upload-artifact@v6
         if: ${{ always() }}
         with:
-          name: real-cluster
+          name: real-cluster-${{ matrix.server }}
           path: results
 
   macos:
