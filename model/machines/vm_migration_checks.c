@@ -20,3 +20,11 @@ struct migration_verdict vm_migration_check(const struct cluster *cluster,
 #include "model/machines/vm_migration_checks.def"
   return (struct migration_verdict){0};
 }
+
+FLATTENED struct migration_verdict vm_migration_check_state(const struct cluster *cluster,
+                                                            enum migration_route route, uint32_t vm,
+                                                            uint32_t node) {
+  const struct migration_call call = {
+      .route = route, .vm_index = vm, .vm = cluster_vm(cluster, vm), .destination = node};
+  return vm_migration_check(cluster, &call, STATE_ROWS);
+}

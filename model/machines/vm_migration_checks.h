@@ -31,5 +31,9 @@ struct migration_verdict {
 /* Returns the first row that holds.  `rows` is a set of enum migration_rows. */
 struct migration_verdict vm_migration_check(const struct cluster *cluster,
                                             const struct migration_call *call, unsigned rows);
+/* The same for STATE_ROWS.  The move queue asks often, so this has no code of the other rows. */
+struct migration_verdict vm_migration_check_state(const struct cluster *cluster,
+                                                  enum migration_route route, uint32_t vm,
+                                                  uint32_t node);
 
 #endif

@@ -15,23 +15,16 @@
 #include "model/placement/placement.h"
 #include "model/resources/locked_mode.h"
 
-static struct migration_verdict
-check_state(const struct cluster *cluster, enum migration_route route, uint32_t vm, uint32_t node) {
-  const struct migration_call call = {
-      .route = route, .vm_index = vm, .vm = cluster_vm(cluster, vm), .destination = node};
-  return vm_migration_check(cluster, &call, STATE_ROWS);
-}
-
 uint32_t vm_migration_start_refusal(const struct cluster *cluster, uint32_t index,
                                     uint32_t destination) {
-  return check_state(cluster, ON_MOVE_VM, index, destination).status;
+  return vm_migration_check_state(cluster, ON_MOVE_VM, index, destination).status;
 }
 
 bool vm_migration_start(struct cluster *cluster, const struct event *event,
                         struct effects *effects) {
   const struct vm *vm = cluster_vm(cluster, event->subject);
   struct migration_verdict verdict =
-      check_state(cluster, ON_START, event->subject, event->argument);
+      vm_migration_check_state(cluster, ON_START, event->subject, event->argument);
   if (verdict.reason != NULL)
     return verdict.status == WIN32_SUCCESS || effects_refuse(effects, verdict.status);
   struct migration_request request = {.source = vm->host, .destination = event->argument};
@@ -49,7 +42,7 @@ uint32_t vm_migration_move_refusal(const struct cluster *cluster, uint32_t group
     return WIN32_CLUSTER_GROUP_BUSY;
   if (node == CLUSTER_NONE) /* nobody could take it */
     return WIN32_HOST_NODE_NOT_AVAILABLE;
-  uint32_t status = check_state(cluster, ON_GROUP_MOVE, index, node).status;
+  uint32_t status = vm_migration_check_state(cluster, ON_GROUP_MOVE, index, node).status;
   /* Locks are looked at when the move is asked for, and a new one takes it out of the queue. */
   if (status == WIN32_SUCCESS)
     status = anti_affinity_move_refusal(cluster, group, node, ignored);
