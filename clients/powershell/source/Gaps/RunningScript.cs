@@ -69,7 +69,7 @@ namespace Wsfcsim
                 variable = Regex.Escape(Regex.Match(text, @"^\$\w+").Value),
                 before = source.Extent.StartScriptPosition.GetFullScript().Substring(0, source.Extent.StartOffset);
             if (variable != "")
-                text += Regex.Matches(before, variable + @"\s*=.*", RegexOptions.IgnoreCase).LastOrDefault();
+                text += Regex.Matches(before, "(?i)" + variable + @"\s*=.*").Cast<Match>().LastOrDefault();
             return Regex.IsMatch(text, @"(?i)\.psobject\.Properties(?!\s*\[)|\b(Get-Member|gm)\b");
         }
 
