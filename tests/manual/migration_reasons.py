@@ -47,6 +47,7 @@ STOP_SLOWLY = (
     f"Stop-ClusterResource {RESOURCE} -Wait 0",
 )
 INVALID_STATE = "switch start-while-migrating=invalid-state"
+ONE_SLOT = "Set-VMHost -ComputerName {} -MaximumVirtualMachineMigrations 1"
 CRASH = "fault service NODE1 crash"
 AFFINITY_RULE = (
     "New-ClusterAffinityRule -Name Apart -RuleType DifferentNode",
@@ -62,7 +63,7 @@ ANTI_AFFINITY = (
 def take_slot(node):
     return (
         "switch start-without-slot=busy",
-        f"Set-VMHost -ComputerName {node} -MaximumVirtualMachineMigrations 1",
+        ONE_SLOT.format(node),
         f"vm ON-{node} on {node} memory=16GiB",
         f"Add-ClusterVirtualMachineRole ON-{node}",
         f"Move-ClusterVirtualMachineRole ON-{node} -Node NODE5 -Wait 0",
@@ -73,12 +74,12 @@ def take_slot(node):
 CASES = {
     "HOST_NODE_DOWN": Case(5050, "hHostNode is down", "Stop-ClusterNode NODE4", codes=BOTH, node="node=NODE4"),
     "READ_ONLY": Case(5, "read-only", codes=BOTH, access="access=read"),
-    "OTHER_TYPE": Case(1, "type Virtual Machine", codes=BOTH, resource='"Cluster Name"'),
+    "OTHER_TYPE": Case(1, "not a resource of the type Virtual Machine", codes=BOTH, resource='"Cluster Name"'),
     "CODES_ABSENT": Case(1, "lacks this code", "switch vm-migration-codes=invalid-function", late=5, codes=BOTH),
     "NO_NAME": Case(87, "not a name in UTF-16", text=""),
     "UNKNOWN_NAME": Case(5042, "no such node", text="NODE9"),
     "NOT_AT_OWNER": Case(5015, "hHostNode is not the owner", node="node=NODE4"),
-    "CANCEL_ELSEWHERE": Case(5023, "Only the source can cancel", codes=CANCEL, node="node=NODE4"),
+    "CANCEL_ELSEWHERE": Case(5023, "Only the source can cancel", START, codes=CANCEL, node="node=NODE4"),
     "NO_VM": Case(5023, "has no VM", 'Add-ClusterResource Empty RIVAL "Virtual Machine"', codes=BOTH, resource="Empty"),
     "MIGRATING": Case(170, "still migrating", MIGRATE, switch="busy", **MIGRATING),
     "MIGRATING_BY_SWITCH": Case(5023, "still migrating", INVALID_STATE, MIGRATE, switch="state", **MIGRATING),
@@ -86,14 +87,14 @@ CASES = {
     "STORAGE_MOVING_BY_SWITCH": Case(5023, "storage", INVALID_STATE, *MOVE_STORAGE, vm="moving", switch="state"),
     "NOT_RUNNING": Case(5023, "not running", "Suspend-VM SQL01", vm="paused"),
     "NOT_ONLINE": Case(5023, "not Online", *STOP_SLOWLY, vm="pending"),
-    "SOURCE_ISOLATED": Case(5981, "isolated", CRASH, "await node NODE1 State Down within 1min", late=1, source="isolated"),
+    "SOURCE_ISOLATED": Case(5981, "source is isolated", CRASH, "await node NODE1 State Down within 1min", late=1, source="lost"),
     "SOURCE_SILENT": Case(5005, "does not answer", CRASH, late=4, source="crashed"),
     "DESTINATION_DOWN": Case(5050, "destination is down", "Stop-ClusterNode NODE2", text="NODE2", destination="down"),
-    "DESTINATION_PAUSED": Case(5070, "is paused", "Suspend-ClusterNode NODE2", text="NODE2", destination="paused"),
+    "DESTINATION_PAUSED": Case(5070, "destination is paused", "Suspend-ClusterNode NODE2", text="NODE2", destination="paused"),
     "DESTINATION_JOINING": Case(
         5036, "joining", "Stop-ClusterNode NODE2", "Start-ClusterNode NODE2 -Wait 0", late=2, text="NODE2", destination="joining"
     ),
-    "NO_POSSIBLE_OWNER": Case(5016, "possible owner", f"Set-ClusterOwnerNode -Resource {RESOURCE} NODE1,NODE3", text="NODE2"),
+    "NO_POSSIBLE_OWNER": Case(5016, "not a possible owner", f"Set-ClusterOwnerNode -Res {RESOURCE} NODE1,NODE3", text="NODE2"),
     "TO_OWNER": Case(87, "already owns", text="NODE1", to_owner="refused"),
     "TO_OWNER_BY_SWITCH": Case(0, "No migration starts", "switch start-to-owner=success", text="NODE1", to_owner="accepted"),
     "AFFINITY_RULE": Case(5971, "affinity rule", *AFFINITY_RULE, late=-1, text="NODE2"),
@@ -106,6 +107,20 @@ CASES = {
         5023, "past Data Transfer", START, "await vm SQL01 MigrationState 3 within 1min", codes=CANCEL, **MIGRATING
     ),
     "CANCEL_UNANSWERED": Case(5023, "does not answer", START, "fault host NODE1 crash", late=4, codes=CANCEL, vm="migrating"),
+}
+# What a program's story must add to the reason, for the first code of a case.
+STATES = {
+    "HOST_NODE_DOWN": "destination NODE2 is Up",
+    "NO_NAME": 'read as ""',
+    "UNKNOWN_NAME": 'read as "NODE9"',
+    "NOT_AT_OWNER": "NODE1 owns SQL01",
+    "CANCEL_ELSEWHERE": "pass NULL. NODE1 owns SQL01, which is Online. VmState is Enabled, and MigrationState is Setup.",
+    "MIGRATING": "MigrationState is Setup",
+    "NOT_RUNNING": "not running. The destination NODE2 is Up. NODE1 owns SQL01, which is Online. VmState is Pausing",
+    "DESTINATION_DOWN": "destination NODE2 is Down",
+    "TO_OWNER": "destination NODE1 is Up. NODE1 owns SQL01",
+    "CANCEL_IDLE": "MigrationState is None",
+    "CANCEL_TOO_LATE": "MigrationState is Move",
 }
 # For a control code, UNKNOWN_NAME and NO_VM come before these rows.
 UNREACHABLE = {"NO_SUCH_HOST", "NO_RESOURCE", "DESTINATION_NO_NODE"}
@@ -183,12 +198,7 @@ class Reasons(unittest.TestCase):
             for code in case.codes:
                 with self.subTest(name, code=code):
                     result = call(code.lower(), case.lines, target, utf16(given["text"]), node, given["access"])
-                    self.expect(result, case.status, case.words)
-
-    def test_the_states_follow_the_reason(self) -> None:
-        states = "The destination NODE2 is Up. NODE1 owns SQL01, which is Online. VmState is Pausing, and MigrationState is None."
-        self.expect(call("start", ["Suspend-VM SQL01"], VM, utf16("NODE2")), 5023, f"The VM is not running. {states}")
-        self.expect(call("cancel", [START], VM, b"", "NODE2"), 5023, "pass NULL. NODE1 owns", "MigrationState is Setup")
+                    self.expect(result, case.status, case.words, STATES.get(name, "") if code == case.codes[0] else "")
 
     def test_wrong_inputs(self) -> None:
         for data, status, *words in [
@@ -202,7 +212,6 @@ class Reasons(unittest.TestCase):
             (utf16("N" * 500), 87, "1002 bytes", "too long"),
             (b"\0\xd8\0\0", 87, "00 D8 00 00", "no valid UTF-16"),
             (utf16("NODE2\n\x1b"), 5042, r'"NODE2\n\u001b"'),
-            (utf16(""), 87, 'read as ""'),
             (b"N", 87, "1 byte,"),
             (b"", 87, "NULL"),
         ]:
@@ -223,6 +232,7 @@ class Reasons(unittest.TestCase):
         self.expect(call("move", lines, "SQL01", LIVE, "NODE1"), 5944, "owner changes before")
 
     def test_group_move(self) -> None:
+        rival = "Move-ClusterVirtualMachineRole RIVAL -Node {} -Wait 0"
         for lines, status, words in [
             (CASES["DESTINATION_DOWN"].lines, 5005, "destination NODE2 is Down"),
             (CASES["DESTINATION_PAUSED"].lines, 70, "destination is paused"),
@@ -233,8 +243,8 @@ class Reasons(unittest.TestCase):
             (CASES["LOCKED"].lines, 5960, "locked"),
             (CASES["AFFINITY_RULE"].lines, 5971, "affinity rule"),
             (CASES["ANTI_AFFINITY"].lines, 5071, "Enforced anti-affinity"),
-            (take_slot("NODE1"), 5958, "source has no free migration slot"),
-            (take_slot("NODE2"), 5957, "destination has no free migration slot"),
+            ([ONE_SLOT.format("NODE1"), rival.format("NODE1")], 5958, "source has no free migration slot"),
+            ([ONE_SLOT.format("NODE2"), rival.format("NODE3")], 5957, "destination has no free migration slot"),
         ]:
             with self.subTest(words):
                 self.expect(call("move", lines, "SQL01", LIVE, "NODE2"), status, words)
