@@ -276,6 +276,45 @@ only_in_0_8_0() {
     sqlite3 moves/results.db 'SELECT longest_migration, longest_drain, drains_failed, moves_refused, saves FROM trial'
 }
 
+only_in_0_9_0() {
+  check_digests
+  check_whatif_folders
+  expect 0 'repeated; 7 of 10 checks' continue_lab
+  expect 0 'no downtime, and takes 21.8 min' "$wsfcsim" whatif "$old/scenarios/study-patch.scn" --no-guesses
+  echo Get-ClusterGroup >question
+  expect 0 '^SQL-VM2 +HV2 +Online' "$wsfcsim" serve "$old/scenarios/rehearsal.scn" -- "$wsfcsim" shell <question
+
+  # Each rule that 0.9.0 corrected gives another result here with the defaults of 0.8.
+  expect 0 '^0515c5155d8f0336$' "$wsfcsim" replay "$old/server.journal"
+  expect 0 ' 0 differences.* ae144a741af0d54e$' "$wsfcsim" run "$old/scenarios/saved.scn"
+  unpack new-owner
+  expect 0 '^Available Storage$' say '(Get-ClusterResource "Cluster Disk 1").OwnerGroup.Name'
+  expect 0 '' say 'fault vm WEB crash' 'advance 1h' 'check vm WEB LastMigration "N1 to N2"'
+  owners='ClusterOwnerNode -Resource "Virtual Machine WEB"'
+  expect 0 ' \{N2\}$' say "Set-$owners -Owners N2" "Set-$owners -Owners N1" "Get-$owners"
+  expect 0 '^APP +N2 +Online' say 'Add-ClusterGenericServiceRole -Name APP -ServiceName Billing -Storage "Cluster Disk 2"'
+  expect 1 'WEB will be down for at least 600' say 'fault host N2 crash' 'check downtime WEB below 10min'
+
+  # The first New-Cluster fails and creates nothing, so the second one succeeds.
+  expect 0 '^c448358ad9b7daf5$' "$wsfcsim" replay "$old/new-cluster.journal"
+  expect 0 ' 0 differences.* c448358ad9b7daf5$' "$wsfcsim" run "$old/scenarios/saved-new-cluster.scn"
+
+  # Stored work keeps its verdicts and grades, even where the release judged wrongly.
+  expect 0 ' 0 differences.* 53f2d83c98668859$' "$wsfcsim" run "$old/scenarios/saved-checks.scn"
+  for line in 'not met: check never moved vm web ' '4 of 5 checks are met' '2e9c4838c98e0292$'; do
+    expect 0 "^$line" "$wsfcsim" replay "$old/checks.journal"
+  done
+  expect 1 '^"Ann","history-lab",not solved,4,5,.*web was moved by hand' \
+    "$wsfcsim" lab grade "$old/labs/history-submission.txt" --labs "$old/labs/history-lab.scn" --format csv
+  expect 0 '^3 submissions: 3 solved' "$wsfcsim" lab grade "$old/labs/wrongly-solved"
+
+  # The repair of a short random fault also ends a longer fault of the same host.
+  expect 0 '^1d23d3c5ad5fead6$' "$wsfcsim" replay "$old/faults.journal"
+  expect 0 '^no repair: total VM downtime averages 76.5 h' "$wsfcsim" whatif --merge "$old/overlapping-faults"
+  expect 0 '' "$wsfcsim" whatif "$old/overlapping-faults/study.scn" --trials 1 --no-guesses --shard 1/1 --out repeated
+  same_tables "$old/overlapping-faults" repeated
+}
+
 "only_in_$(echo "$release" | tr . _)" || bad=$((bad + 1))
 
 # --- databases ---
