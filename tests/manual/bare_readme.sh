@@ -1,6 +1,7 @@
 #!/bin/sh
 # Follows the README of the last commit on a bare Debian, as a user with sudo.  PowerShell comes from a mirror on the
 # loopback, which has this computer's PowerShell packed again.  Usage: bare_readme.sh ROOT CODENAME
+# The codename "testing" stands in for the newest Ubuntu and Fedora, so it also gets Ubuntu's coreutils in Rust.
 # Exits with 77 and the reason where no such system can be made.
 set -eu
 root=$1 codename=$2
@@ -34,9 +35,16 @@ cp /etc/ssl/certs/ca-certificates.crt "$system/etc/trusted.crt"
 inside() { chroot "$system" env -i PATH=/usr/bin:/usr/sbin DEBIAN_FRONTEND=noninteractive "$@"; }
 inside sh -c 'apt-get update && apt-get install -y --no-install-recommends git sudo' >"$work/log" 2>&1 ||
   { tail "$work/log"; exit 77; }
+path=/usr/bin
+if [ "$codename" = testing ]; then
+  inside apt-get install -y --no-install-recommends rust-coreutils >"$work/log" 2>&1 || { tail "$work/log"; exit 1; }
+  path=/usr/lib/cargo/bin/coreutils:$path
+  inside env PATH=$path mkdir --version | grep uutils || { echo "expected the mkdir of uutils first in $path"; exit 1; }
+fi
 inside useradd --create-home ann
 echo 'ann ALL=(ALL) NOPASSWD: ALL' >"$system/etc/sudoers.d/ann"
-inside sudo -u ann env PATH=/usr/bin LANG=C.UTF-8 NODE_EXTRA_CA_CERTS=/etc/trusted.crt \
+inside sudo -u ann env PATH=$path LANG=C.UTF-8 NODE_EXTRA_CA_CERTS=/etc/trusted.crt \
   POWERSHELL_TELEMETRY_OPTOUT=1 POWERSHELL_UPDATECHECK=Off WSFCSIM_POWERSHELL_URL="${MIRROR:?}/powershell.tar.gz" \
   WSFCSIM_POWERSHELL_SHA256="$(sha256sum <"$work/mirror/powershell.tar.gz" | cut -c 1-64)" \
   sh -c 'cd && git clone /tmp/wsfcsim.bundle 2>/dev/null && cd wsfcsim && sh tests/manual/follow_readme.sh'
+inside dpkg-query --show libc6 gcc cmake libsqlite3-0

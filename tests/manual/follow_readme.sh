@@ -6,6 +6,7 @@ work=$(mktemp -d) || exit 2
 trap 'rm -rf "$work"' EXIT
 
 # A command is a line of a block of sh, a line after "$ " in another block, or `tools/...` in the text.
+# The output of the first command is in a later block, which the text announces.
 awk -v work="$work" '
   function begin(command) {
     step = sprintf("%s/%02d", work, ++count)
@@ -13,7 +14,8 @@ awk -v work="$work" '
     printf "" >(step ".input")
     printf "" >(step ".shown")
   }
-  /^```/ { block = block == "" ? $0 : ""; step = ""; next }
+  /^```/ { block = block == "" ? $0 : ""; step = announced; announced = ""; next }
+  /The first command prints:$/ { announced = work "/01" }
   block == "" {
     for (rest = $0; match(rest, /`tools\/[^`]*`/); rest = substr(rest, RSTART + RLENGTH))
       begin(substr(rest, RSTART + 1, RLENGTH - 2))
@@ -23,6 +25,7 @@ awk -v work="$work" '
   /^\$ / { begin(substr($0, 3)); next }
   block == "```sh" { begin($0); next }
   step != "" && $0 != "" && $0 != "..." { print >(step ".shown") }' README.md || exit 2
+[ -s "$work/01.shown" ] || { echo 'README.md: expected "The first command prints:" and its output'; exit 1; }
 
 passed=0 failed=0
 for file in "$work"/*.command; do

@@ -151,6 +151,7 @@ part(package/debian full COST 200 LOCK packages NEEDS build/profiled build/plann
 part(package/image release COST 120 NEEDS package/debian build/powershell RUN sh tests/package/image.sh ${profiled} ${root})
 part(readme/debian-12 release COST 700 NEEDS build/powershell RUN sh tests/manual/bare_readme.sh ${root} bookworm)
 part(readme/debian-13 release COST 700 NEEDS build/powershell RUN sh tests/manual/bare_readme.sh ${root} trixie)
+part(readme/debian-testing release COST 700 NEEDS build/powershell RUN sh tests/manual/bare_readme.sh ${root} testing)
 part(platform/windows full COST 500 NEEDS build/profiled build/planner-page RUN sh tests/wine/wine.sh ${root} ${profiled})
 part(platform/arm64 release COST 300 RUN sh tests/portability/arm64.sh ${root})
 part(platform/macos release COST 40 NEEDS first-run RUN sh tests/portability/macos.sh ${root} ${root}/build/first-run/build/release)
