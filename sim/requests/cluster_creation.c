@@ -5,6 +5,7 @@
 #include "model/nodes/link.h"
 #include "model/nodes/node_release.h"
 #include "model/properties/property_list.h"
+#include "model/state/corrected_rule.h"
 #include "model/state/release_defaults.h"
 #include "sim/requests/request_events.h"
 #include "sim/requests/requests.h"
@@ -192,7 +193,9 @@ static uint32_t find_nodes(const struct cluster *cluster, const struct request_c
     for (uint32_t k = 0; k < i; k++) {
       if (nodes[k] == nodes[i])
         return WIN32_INVALID_PARAMETER;
-      if (!link_hears(cluster, nodes[i], nodes[k]))
+      /* Work that was stored before 0.9 goes on with the part of a cluster that this left. */
+      if (rule_is_corrected(cluster, RULE_WHOLE_OWNER_LIST) &&
+          !link_hears(cluster, nodes[i], nodes[k]))
         return WIN32_NODE_NOT_AVAILABLE;
     }
   }

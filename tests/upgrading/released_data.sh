@@ -264,6 +264,11 @@ only_in_0_8_0() {
   expect 0 '^Off,Off$' say 'advance 1min' "(Get-VM A,B).State -join ','"
   expect 0 '^True$' say '(Get-ClusterResource Alone).SeparateMonitor'
 
+  # This work goes on with the part of a cluster that a failed New-Cluster has left.
+  expect 0 '' "$wsfcsim" shell "$old/scenarios/half-a-cluster.scn" </dev/null
+  expect 0 ' 0 differences.* c12f925eb941196a$' "$wsfcsim" run "$old/scenarios/half-a-cluster.scn"
+  expect 0 '^6a83a81411249ec0$' "$wsfcsim" replay "$old/half-a-cluster.journal"
+
   # The release wrote these databases, but refused to open them.
   while read -r name digest; do
     unpack "$name" unreadable
