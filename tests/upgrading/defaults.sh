@@ -55,6 +55,24 @@ printf '%s\n' 'defaults 0.2' 'arm "own"' "$host" 'vm A on NODE1 memory=1GiB' 'Ne
 expect 0 '' "$wsfcsim" whatif study.scn --out results
 expect 0 '"defaults": "0.2"' cat results/summary.json
 
+# A release is a name and not a number: 0.10 is not 0.1, and it has the corrections of 0.9.
+expect 2 "WSFCSIM_DEFAULTS='0.1': expected a release" env WSFCSIM_DEFAULTS=0.1 "$wsfcsim" run "$lab"
+for name in 0.1.0 0.100; do expect 2 "'$name': expected a release" say "defaults $name"; done
+expect 2 'already has the defaults of 0.10;' say 'defaults 0.10.0' "$host" 'defaults 0.9'
+create_twice() {
+  say "defaults $1" "$host" 'host NODE2 memory=8GiB' 'network LAN bandwidth=10Gbit' 'fault network LAN down' \
+    'New-Cluster -Name HALF -Node NODE1,NODE2' 'fault network LAN up' 'New-Cluster -Name WHOLE -Node NODE1,NODE2' \
+    '(Get-Cluster).Name' 2>/dev/null | tail -n 1
+}
+expect 0 '^HALF$' create_twice 0.8
+expect 0 '^WHOLE$' create_twice 0.9
+expect 0 '^WHOLE$' create_twice 0.10
+sed 's/^defaults .*/defaults 0.10/' study.scn >ten.scn
+expect 0 '' "$wsfcsim" whatif ten.scn --shard 1/1 --out ten-shard
+expect 0 '' "$wsfcsim" whatif --merge ten-shard --out ten
+expect 0 '"defaults": "0.10"' cat ten/summary.json
+expect 0 '^0.10$' sqlite3 ten/results.db "SELECT value FROM study WHERE name = 'defaults'"
+
 # Defaults of a later release are refused, never replaced by others.
 sed 's/^defaults: .*/defaults: 9.9/' shell.txt >later.txt
 expect 1 'line 6: expected a release of wsfcsim from' "$wsfcsim" lab grade later.txt --labs "$lab"
