@@ -6,7 +6,7 @@
 #include <string.h>
 
 /* Microseconds of work after which the owner can look at its sockets. */
-enum { WORK_SLICE = 10000, SPEED_MAX = 100000 };
+enum { WORK_SLICE = 10000, SERVER_SPEED_MAX = 100000 };
 
 /* At this speed a live migration can be followed, and a drain does not take minutes. */
 enum { WATCH_SPEED = 5 };
@@ -26,7 +26,7 @@ static uint64_t parse_speed(const char *text) {
   size_t digits = strspn(text, "0123456789");
   uint64_t speed =
       digits > 0 && digits <= 6 && strcmp(text + digits, "x") == 0 ? strtoul(text, NULL, 10) : 0;
-  return speed <= SPEED_MAX ? speed : 0;
+  return speed <= SERVER_SPEED_MAX ? speed : 0;
 }
 
 bool server_clock_parse(const char *name, struct server_clock *clock) {

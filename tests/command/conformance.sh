@@ -8,7 +8,7 @@ mkdir -p "$work"
 cd "$work" || exit 1
 . "$root/tests/support/expect.sh"
 
-rows() { "$wsfcsim" conformance --csv | sqlite3 -cmd '.mode csv' :memory: '.import /dev/stdin code' "$1"; }
+rows() { "$wsfcsim" conformance --csv | sqlite3 :memory: '.import --csv /dev/stdin code' "$1"; }
 
 expect 0 '^340 control codes have a number[.]$' "$wsfcsim" conformance
 expect 0 '^  0 modelled codes lack a scenario' "$wsfcsim" conformance

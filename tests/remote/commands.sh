@@ -100,9 +100,11 @@ expect 0 'not recognized' on NODE2 'missing >\b.txt 2>&1 || powershell cat ../..
 expect 1 'cannot find the path' on NODE2 "echo x>$work/outside/new"
 expect 1 'to a share or a device is not modelled' on NODE2 'echo x>\\files\share\a'
 # Links, a name that leads upwards, a locked folder, and more levels than a path can have.
+# Only GNU's mkdir takes such a path at once.
+half=$(printf 'deep/%.0s' $(seq 600))
 cat >plant.sh <<END
 ln -s '$work/outside' folder && ln -s '$work/outside/kept' file && ln -s ../../../../../../../outside up &&
-  mkdir '..\\..' locked && touch locked/a && chmod 0 locked && mkdir -p $(printf 'deep/%.0s' $(seq 1200)) &&
+  mkdir '..\\..' locked && touch locked/a && chmod 0 locked && mkdir -p $half && (cd $half && mkdir -p $half) &&
   cd ../../.. && rm -rf ../host-NODE3 && ln -s '$work/outside' ../host-NODE3
 END
 # empties COMMAND...: the command removes all of that, and nothing else.
