@@ -82,9 +82,11 @@ struct store *store_connect(const char *path, bool create, bool durable, uint32_
     return NULL;
   }
   store_set_up_connection(store->db);
+  /* On macOS, a plain fsync() leaves the data in the drive's cache. */
   (void)sqlite3_exec(store->db,
-                     durable ? "PRAGMA synchronous = FULL" : "PRAGMA synchronous = NORMAL", NULL,
-                     NULL, NULL);
+                     durable ? "PRAGMA synchronous = FULL; PRAGMA fullfsync = ON"
+                             : "PRAGMA synchronous = NORMAL",
+                     NULL, NULL, NULL);
   return store;
 }
 

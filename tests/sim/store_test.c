@@ -155,6 +155,24 @@ static struct world *cut_off(struct world *world) {
   return world;
 }
 
+/* Only macOS acts on this setting, but every SQLite reports it. */
+Test(store, only_a_durable_commit_empties_the_cache_of_the_drive) {
+  use_database("durable");
+  for (int durable = 0; durable <= 1; durable++) {
+    char error[ERROR_ROOM];
+    uint32_t refusal = 0;
+    sqlite3_stmt *query = NULL;
+    struct store *store = store_connect(path, true, durable, &refusal, error, sizeof error);
+    cr_assert_not_null(store, "%s", error);
+    cr_assert_eq(sqlite3_prepare_v2(store->db, "PRAGMA fullfsync", -1, &query, NULL), SQLITE_OK);
+    cr_assert_eq(sqlite3_step(query), SQLITE_ROW);
+    cr_assert_eq(sqlite3_column_int(query, 0), durable);
+    (void)sqlite3_finalize(query);
+    store_close(store);
+    remove_database();
+  }
+}
+
 /* Holds after one more instant. */
 static bool one_more(const struct world *world, void *context) {
   unsigned *looks = context;

@@ -212,7 +212,9 @@ static double bare(const char *path, const char *from, bool full) {
   double took = -1;
   bool ok = sqlite3_open(path, &db) == SQLITE_OK &&
             sqlite3_exec(db, "PRAGMA journal_mode = WAL", NULL, NULL, NULL) == SQLITE_OK &&
-            sqlite3_exec(db, full ? "PRAGMA synchronous = FULL" : "PRAGMA synchronous = NORMAL",
+            sqlite3_exec(db,
+                         full ? "PRAGMA synchronous = FULL; PRAGMA fullfsync = ON"
+                              : "PRAGMA synchronous = NORMAL",
                          NULL, NULL, NULL) == SQLITE_OK &&
             copy_tables(db, from) && read_trace();
   for (size_t i = 0; ok && i < trace.text_count; i++)
