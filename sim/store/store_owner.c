@@ -49,9 +49,9 @@ bool store_lock_names(struct store *store, char *error, size_t room) {
 
 /* --- the file --- */
 
-static sqlite3_file *file_of(const struct store *store) {
+static sqlite3_file *file_of(sqlite3 *db) {
   sqlite3_file *file = NULL;
-  (void)sqlite3_file_control(store->db, "main", SQLITE_FCNTL_FILE_POINTER, &file);
+  (void)sqlite3_file_control(db, "main", SQLITE_FCNTL_FILE_POINTER, &file);
   return file != NULL && file->pMethods != NULL ? file : NULL;
 }
 
@@ -69,14 +69,38 @@ static bool use_log(struct store *store, int *result) {
 
 /* Takes SQLite's RESERVED lock. WAL mode does not use that lock, so it stays until the file is
  * closed and does not block readers. */
+static int reserve_file(sqlite3 *db) {
+  sqlite3_file *file = file_of(db);
+  if (file == NULL)
+    return SQLITE_CANTOPEN;
+  int result = file->pMethods->xLock(file, SQLITE_LOCK_SHARED);
+  return result == SQLITE_OK ? file->pMethods->xLock(file, SQLITE_LOCK_RESERVED) : result;
+}
+
+/* From 3.51 on, SQLite refuses the lock to a connection that shares its WAL with another process,
+ * even with an idle reader. A connection that reads nothing has no WAL, so only an owner stops it.
+ * It is the second choice, because it keeps `db` from ever getting an exclusive lock. */
+static int reserve_through_holder(struct store *store) {
+  int result = SQLITE_OK;
+  if (store->lock_holder == NULL)
+    result =
+        sqlite3_open_v2(real_name(store->db), &store->lock_holder, SQLITE_OPEN_READWRITE, NULL);
+  if (result == SQLITE_OK)
+    result = reserve_file(store->lock_holder);
+  if (result != SQLITE_OK) {
+    (void)sqlite3_close(store->lock_holder);
+    store->lock_holder = NULL;
+  }
+  return result;
+}
+
 bool store_lock_file(struct store *store, char *error, size_t room) {
   int result = SQLITE_OK;
   store->has_log = use_log(store, &result);
-  sqlite3_file *file = store->has_log ? file_of(store) : NULL;
-  for (int waited = 0; file != NULL && waited <= OWNER_WAIT_MS; waited += LOOK_MS) {
-    result = file->pMethods->xLock(file, SQLITE_LOCK_SHARED);
-    if (result == SQLITE_OK)
-      result = file->pMethods->xLock(file, SQLITE_LOCK_RESERVED);
+  for (int waited = 0; store->has_log && waited <= OWNER_WAIT_MS; waited += LOOK_MS) {
+    result = reserve_file(store->db);
+    if (result == SQLITE_BUSY)
+      result = reserve_through_holder(store);
     if (result != SQLITE_BUSY)
       break;
     (void)sqlite3_sleep(LOOK_MS);
@@ -98,7 +122,7 @@ bool store_lock_file(struct store *store, char *error, size_t room) {
 
 bool store_is_in_place(const struct store *store) {
   sqlite3_vfs *system = sqlite3_vfs_find(NULL);
-  sqlite3_file *file = file_of(store);
+  sqlite3_file *file = file_of(store->db);
   char log[OWNER_PATH_SIZE];
   int moved = 0, there = 1;
   if (file != NULL)
@@ -136,6 +160,7 @@ void store_close_file(struct store *store) {
   snprintf(file, sizeof file, "%s", real_name(store->db));
   if (moved)
     store_save_moved(store);
+  (void)sqlite3_close(store->lock_holder); /* first, so that `db` can remove the WAL */
   (void)sqlite3_close(store->db);
   if (moved)
     remove_log(file);

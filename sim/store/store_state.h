@@ -27,6 +27,7 @@ struct store {
   struct engine *engine;
   sqlite3 *db;
   sqlite3 *owner, *owner_as_given; /* locked files beside the database, as long as it is open */
+  sqlite3 *lock_holder;            /* locks the database itself if `db` could not; else NULL */
   bool has_log;                    /* WAL */
   sqlite3_stmt *upsert[STORE_TABLE_COUNT], *forget_timer, *set, *point, *round, *forget_rounds,
       *event, *value, *other_object, *other_timer, *forget_other_timer;

@@ -50,6 +50,38 @@ for name in data/link.db folder/a.db data/hard.db; do
   expect 0 '0.000000 s' sh -c "echo 'show time' | '$wsfcsim' shell --db '$name'"
 done
 
+# --- an idle reader keeps no owner out, and lets no second one in ---
+mkfifo queries
+begin_reading() {
+  rm -f rows
+  sqlite3 read.db <queries >rows &
+  reader=$!
+  exec 4>queries
+  echo 'select count(*) from v_node;' >&4
+  eventually test -s rows
+}
+end_reading() {
+  echo .quit >&4
+  exec 4>&-
+  wait "$reader"
+}
+continue_in() { echo 'show time' | "$wsfcsim" shell --db "$1"; }
+echo 'host R memory=8GiB' | tee one.scn | "$wsfcsim" shell --db read.db
+begin_reading
+expect 0 '0.000000 s' continue_in read.db
+expect 0 '' "$wsfcsim" serve --db read.db -- true
+expect 0 ' 0 differences' "$wsfcsim" run one.scn --db read.db --replace
+own read.db
+ln read.db read-hard.db
+for name in read.db read-hard.db; do
+  expect 2 'in use by another process' continue_in $name
+done
+end_reading
+expect 2 'in use by another process' continue_in read-hard.db
+release
+expect 1 '' test -e read.db-wal
+holds read.db RA
+
 # --- an owner of an older version has no lock but this ---
 sqlite3 data/a.db-owner <lines >locked &
 older=$!

@@ -153,6 +153,8 @@ part(readme/debian-12 release COST 700 NEEDS build/powershell RUN sh tests/manua
 part(readme/debian-13 release COST 700 NEEDS build/powershell RUN sh tests/manual/bare_readme.sh ${root} trixie)
 part(readme/debian-testing release COST 700 NEEDS build/powershell RUN sh tests/manual/bare_readme.sh ${root} testing)
 part(platform/windows full COST 500 NEEDS build/profiled build/planner-page RUN sh tests/wine/wine.sh ${root} ${profiled})
+part(platform/new-sqlite full COST 30 PACKAGES test NEEDS build/release
+  RUN sh tests/portability/new_sqlite.sh ${quick} ${root} ${root}/build/new-sqlite)
 part(platform/arm64 release COST 300 RUN sh tests/portability/arm64.sh ${root})
 part(platform/macos release COST 40 NEEDS first-run RUN sh tests/portability/macos.sh ${root} ${root}/build/first-run/build/release)
 part(platform/clang-O0 release COST 60 RUN sh tests/checks/same_bytes.sh ${root} -O0)
