@@ -81,8 +81,7 @@ namespace Wsfcsim
         }
 
         // Pester looks into the registry to learn where it runs.
-        internal static bool IsPestersOwn() =>
-            Path.GetFileName(RunningScript.Frames.FirstOrDefault()?.ScriptName) == "Pester.psm1";
+        internal static bool IsPestersOwn() => ScriptPlace.IsPesters(RunningScript.Frames.FirstOrDefault()?.ScriptName);
 
         private static void Examine(Exception exception)
         {

@@ -125,17 +125,23 @@ namespace Wsfcsim
         {
             const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
             if (
-                RunningScript
-                    .Frames.FirstOrDefault(one => one.Position?.Text.Contains(StandInProperties.Getter) != true)
-                    ?.Position
-                    is not { } position
-                || position.File?.EndsWith(".ps1xml", StringComparison.OrdinalIgnoreCase) == true
+                RunningScript.Frames.FirstOrDefault(one =>
+                    one.Position?.Text.Contains(StandInProperties.Getter) != true
+                )
+                    is not { Position: { } position } frame
+                || IsFormatting(frame)
             )
                 return false;
             string statement = RunningScript.WholeStatement(position);
             return Regex.IsMatch(statement, $@"(\.\s*(get_)?|[.(\[]\s*['""]){property}\b", Options)
                 || (Regex.IsMatch(statement, ComputedName, Options) && !RunningScript.IsInLoopOverProperties(position));
         }
+
+        // Pester 6 prints whole objects in the message of a failed assertion.
+        private static bool IsFormatting(CallStackFrame frame) =>
+            ScriptPlace.IsPesters(frame.ScriptName)
+                ? frame.FunctionName.StartsWith("Format-", StringComparison.Ordinal)
+                : frame.ScriptName?.EndsWith(".ps1xml", StringComparison.OrdinalIgnoreCase) == true;
 
         // Select-Object, Where-Object and the like, and functions that take the property from the pipeline.
         private static bool CommandNames(string property)

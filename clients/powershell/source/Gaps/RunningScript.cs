@@ -20,8 +20,10 @@ namespace Wsfcsim
         private static readonly ConditionalWeakTable<IScriptExtent, string> Statements = new();
 
         /// <summary>The call stack, from the innermost frame.</summary>
-        internal static IEnumerable<CallStackFrame> Frames =>
-            Runspace.DefaultRunspace?.Debugger?.GetCallStack() ?? Array.Empty<CallStackFrame>();
+        internal static IEnumerable<CallStackFrame> Frames => FramesOf(Runspace.DefaultRunspace);
+
+        internal static IEnumerable<CallStackFrame> FramesOf(Runspace? runspace) =>
+            runspace?.Debugger?.GetCallStack() ?? Array.Empty<CallStackFrame>();
 
         /// <summary>The running command, if it is a cmdlet or an advanced function.</summary>
         internal static PSCmdlet? Cmdlet => Internal(Processor, "Command") as PSCmdlet;

@@ -42,7 +42,9 @@ namespace Wsfcsim
 
         internal static bool IsUsers(string file) =>
             !file.StartsWith(Library.Modules + Path.DirectorySeparatorChar, StringComparison.Ordinal)
-            && Path.GetFileName(file) != "Pester.psm1";
+            && !IsPesters(file);
+
+        internal static bool IsPesters(string? file) => Path.GetFileName(file) == "Pester.psm1";
 
         // Null for code that is not the user's, or whose origin is unknown.
         private static Func<int, string>? Places(IScriptExtent extent)

@@ -50,6 +50,7 @@ namespace Wsfcsim
             string own = folder == null ? null : Path.Combine(folder, Name + ".scn");
             if (!File.Exists(file) && own != null && File.Exists(own))
                 file = Path.GetFullPath(own);
+            ParallelTests.ClaimCluster(this);
             WriteObject(Library.OpenLab(file).Output.TrimEnd('\n').Split('\n'), true);
             SkippedSleep.BeginLab();
         }

@@ -78,6 +78,7 @@ namespace Wsfcsim
 
         protected override void Run()
         {
+            ParallelTests.ClaimCluster(this);
             using var own = new OwnRequests();
             Warn(Library.Open(Whole(Scenario), Whole(Database), Clock));
             SkippedSleep.Chosen = MyInvocation.BoundParameters.ContainsKey(nameof(SkipSleep))
