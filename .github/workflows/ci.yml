@@ -82,6 +82,14 @@ jobs:
       - run: sh tests/manual/follow_readme.sh
       - run: build/powershell/archive/pwsh --version
 
+  newest-ubuntu:
+    runs-on: ubuntu-24.04
+    container: ubuntu:26.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+      - run: tools/wsfcsim run scenarios/start-here/live-migration.scn --explain --db lab.db
+
   windows-package:
     runs-on: ubuntu-24.04
     container: debian:12 # the libraries are built from source packages, and only those of Debian 12 are tested
@@ -211,18 +219,10 @@ jobs:
           path: results
 
   macos:
-    runs-on: macos-15
+    runs-on: macos-15 # it has Homebrew and PowerShell
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
-      - run: brew install ninja pkgconf libuv sqlite libedit libcsv jansson libmicrohttpd libzip expat
-      - name: Build
-        run: |
-          prefix=$(brew --prefix)
-          export PKG_CONFIG_PATH=$prefix/opt/sqlite/lib/pkgconfig:$prefix/opt/libedit/lib/pkgconfig:$prefix/opt/expat/lib/pkgconfig
-          cmake --preset release
-          cmake --build --preset release --target wsfcsim
-      - name: Scenarios and a what-if question
-        run: |
-          build/release/wsfcsim run scenarios
-          build/release/wsfcsim whatif tests/vectors/inventory/version-1.json --lose each
+      - run: tools/wsfcsim run scenarios/start-here/live-migration.scn --explain --db lab.db
+      - run: tools/test
+      - run: tools/wsfcsim powershell -- -Command 'Get-ClusterGroup SQL01'
