@@ -13,7 +13,7 @@ function(exported_names variable file pattern)
   set(${variable} ${names} PARENT_SCOPE)
 endfunction()
 
-# Outside Windows each name has a version: the first, or the second for those in NAME_grown, whose
+# On Linux each name has a version: the first, or the second for those in NAME_grown, whose
 # structures grew.  sim/library/earlier_functions.c has what programs call that know the smaller ones.
 function(windows_named_library target name folder)
   file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.c)
@@ -25,6 +25,11 @@ function(windows_named_library target name folder)
     file(CONFIGURE OUTPUT ${exports} CONTENT "LIBRARY ${name}.dll\nEXPORTS\n  ${names}\n" @ONLY)
     target_sources(${target} PRIVATE ${exports})
     set_target_properties(${target} PROPERTIES PREFIX "" IMPORT_PREFIX "lib")
+  elseif(APPLE) # its linker has no version scripts
+    set(exports ${PROJECT_BINARY_DIR}/${name}.exports)
+    list(JOIN ARGN "\n_" names)
+    file(CONFIGURE OUTPUT ${exports} CONTENT "_${names}\n" @ONLY)
+    target_link_options(${target} PRIVATE -Wl,-exported_symbols_list,${exports})
   else()
     set(exports ${PROJECT_BINARY_DIR}/${name}.map)
     string(TOUPPER ${name} version)

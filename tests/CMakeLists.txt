@@ -13,9 +13,10 @@ endif()
 #   quick      a unit test: yes, in tools/test --full
 #   program    it starts programs over and over: in tools/test --release, and some in --full (queue/parts.cmake)
 #   optimised  never: long walks, and checks of the sources
-# Two further labels are set at the end of this file:
+# Further labels are set at the end of this file:
 #   slow              tools/test leaves it to --full
 #   static-libraries  it needs the libraries as they are installed, with one object for each source
+#   linux, portable   macOS runs the tests whose command is a program of this build; these labels mark the exceptions
 # WSFCSIM_TESTS=UNIT builds the programs of the label "program" only for the target program_tests.
 add_custom_target(unit_tests)
 add_custom_target(program_tests)
@@ -36,6 +37,10 @@ file(RELATIVE_PATH to_source ${work_folder} ${source_folder})
 file(RELATIVE_PATH to_work ${source_folder} ${work_folder})
 string(REGEX REPLACE "/$" "" to_source ${to_source})
 add_compile_definitions(WSFCSIM_SOURCE="${to_source}" WSFCSIM_WORK="${to_source}/${to_work}")
+
+if(APPLE) # there, _POSIX_C_SOURCE hides mkdtemp() and what uv.h needs
+  add_compile_definitions(_DARWIN_C_SOURCE)
+endif()
 
 add_library(test_support STATIC support/explore.c support/explore_events.c
                                 support/explore_world.c)
@@ -71,6 +76,7 @@ foreach(source IN LISTS test_sources)
   endif()
 endforeach()
 
+target_link_libraries(course_test PRIVATE PkgConfig::LIBUV)
 # A vote rule that is broken on purpose takes the place of the model's.
 target_link_options(explore_test PRIVATE -Wl,--wrap=votes_assign,--wrap=votes_are_majority)
 
@@ -336,6 +342,12 @@ foreach(registration IN LISTS registrations)
   include(${registration})
 endforeach()
 
+# These need --wrap, a version script or symbol versions, which Apple's linker does not have.
+if(APPLE)
+  set_target_properties(explore_test subset_test allocation_sweep failing_wsfcsim probed_clusapi earlier_library earlier_program
+    PROPERTIES EXCLUDE_FROM_ALL ON)
+endif()
+
 set(slow_tests
   # They compile programs, or are linters.
   install released_interface symbols replaced_functions manual_c_tutorial manual_migration_csharp format lint
@@ -357,5 +369,8 @@ function(add_to_tests property value)
 endfunction()
 add_to_tests(LABELS slow ${slow_tests} ${tests_of_older_releases})
 add_to_tests(LABELS static-libraries install released_interface symbols manual_c_tutorial)
+add_to_tests(LABELS linux explore_test subset_test allocation_sweep
+  windows_program_c windows_program_cpp windows_numbers dll_utilities wsman_request_fuzz_replay) # macOS does not have these
+add_to_tests(LABELS portable scenarios layers layers_must_fail style)
 # Long tests start first, so that none of them runs alone at the end.
 add_to_tests(COST 100 lint reports whatif scenarios store_test study_test labs_by_mouse every_interface rehearse safe_runs)

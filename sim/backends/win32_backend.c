@@ -3,6 +3,7 @@
  * nobody who does not call it. */
 #include "model/state/status.h"
 #include "sim/backends/backend.h"
+#include "sim/backends/library_file.h"
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,7 +23,7 @@ static const char *default_library(void) {
 #define WITHOUT_DEFAULT_LIBRARY                                                                    \
   "a real cluster needs Windows; elsewhere, name a ClusAPI library with --library FILE. "
 static const char *default_library(void) {
-  return "libclusapi.so";
+  return CLUSAPI_LIBRARY_FILE;
 }
 #endif
 

@@ -43,6 +43,25 @@ expect 0 '^installing gcc \.' env SUDO=works LISTED='dpkg gcc' bash launcher eva
 expect 0 'recommends gcc$' cat sudo_calls
 expect 0 '^dpkg-dev file $' bash launcher eval 'PATH=; missing package'
 
+# macOS gets what is missing from Homebrew, and never hears of apt-get.  Only an optional formula may fail.
+mkdir -p mac/opt/libuv mac/bin
+for program in mkdir mktemp rm tail; do ln -s "$(command -v $program)" mac/bin; done
+cat >mac/functions <<'END'
+PATH=$PWD/mac/bin
+uname() { echo Darwin; }
+check_cmake() { :; }
+brew() {
+  [ "$1" != --prefix ] || { echo "$PWD/mac" && return; }
+  for formula in "${@:2}"; do [ "$formula" != "${BROKEN-}" ] && mkdir "mac/opt/$formula" || return 1; done
+}
+END
+on_macos() { TMPDIR=$work SUDO=asks bash launcher eval ". mac/functions; $1"; }
+expect 2 'install Homebrew' on_macos 'unset -f brew; need run'
+expect 2 'could not be installed' on_macos 'BROKEN=ninja need run'
+expect 0 '^installing ninja pkg-config flock sqlite libedit \.' on_macos 'BROKEN=libzip need run'
+expect 0 '^installing criterion \.\.\. installing libzip \.\.\.$' echo "$(on_macos 'need test' 2>&1 | xargs)"
+expect 0 '^$' echo "$(on_macos 'need test; install_optional' 2>&1)"
+
 # Only the rehearsal of a program asks for libfaketime.
 mkdir -p rehearses/tools/build rehearses/build/release
 cp "$root/tools/wsfcsim" rehearses/tools && ln -s /bin/echo rehearses/build/release/wsfcsim

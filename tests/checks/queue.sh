@@ -71,6 +71,26 @@ pester_files() { rm -f pester_files && tools/test "$@" | grep -E 'PowerShell|Pes
 expect 0 '^new$' echo "$(pester_files | xargs)"
 expect 0 '^agreement course new rehearsal tutorials$' echo "$(pester_files --only '^pester/(light|[0-9])' | xargs)"
 
+# macOS runs the programs of the build and what is labelled portable, and skips the rest with one reason.
+mkdir macos && printf '#!/bin/sh\necho Darwin\n' >macos/uname && chmod +x macos/uname
+printf '#!/bin/sh\nexit "$1"\n' >build/release/exits && chmod +x build/release/exits
+cat >>build/release/tests/CTestTestfile.cmake <<END
+add_test([=[program]=] "$work/build/release/exits" "0")
+add_test([=[wrapped]=] "$work/build/release/exits" "1")
+set_tests_properties([=[wrapped]=] PROPERTIES  LABELS "quick;linux")
+add_test([=[script]=] "sh" "-c" "test ! -e '$work/red'")
+set_tests_properties([=[script]=] PROPERTIES  LABELS "quick;portable")
+END
+on_macos() { env PATH="$work/macos:$PATH" tools/test "$@"; }
+expect 0 '^3 passed, 0 failed, 7 skipped$' on_macos
+expect 0 '^SKIPPED 7 of the parts: they are written for Linux[^:]*$' echo "$(grep -E 'SKIPPED|there is no' out | tr -d '\n')"
+rm needed
+expect 0 '^3 passed, 0 failed' on_macos --full
+expect 1 '' grep -v test needed
+: >red
+expect 1 '^FAILED script$' on_macos
+expect 1 '^FAILED wrapped$' tools/test --only wrapped
+
 # --- the mechanism ---
 cat >tests/queue/parts.cmake <<'END'
 build_part(program quick any all)

@@ -1,5 +1,5 @@
 # The functions with which parts.cmake fills the queue of tools/test.  CTest itself reads both files.
-# tools/test sets root, work, level, sample and cores.
+# tools/test sets root, work, level, sample, cores and portable_only.
 cmake_policy(VERSION 3.25)
 set(levels quick full release)
 
@@ -10,8 +10,9 @@ set(levels quick full release)
 #   LOCK NAME      Parts with the same lock never run at the same time.
 #   PACKAGES RING  It needs fewer packages than its level installs: only those of the ring "test" or "lint" in
 #                  prerequisites.sh.  This spares --only the installation of browsers and cross-compilers.
+#   PORTABLE       It also runs on macOS, where all other parts are skipped.
 function(part name lowest)
-  cmake_parse_arguments(PARSE_ARGV 2 part "" "COST;LOCK;PACKAGES" "NEEDS;RUN")
+  cmake_parse_arguments(PARSE_ARGV 2 part PORTABLE "COST;LOCK;PACKAGES" "NEEDS;RUN")
   list(FIND levels ${level} run_rank)
   list(FIND levels ${lowest} part_rank)
   if(part_rank EQUAL -1 OR part_UNPARSED_ARGUMENTS)
@@ -23,6 +24,11 @@ function(part name lowest)
   set(labels ${lowest} needs-${part_PACKAGES})
   if(part_rank LESS_EQUAL run_rank)
     list(APPEND labels in-this-run)
+  endif()
+  if(portable_only AND NOT part_PORTABLE)
+    list(APPEND labels not-portable)
+    set(part_RUN sh -c "exit 77")
+    set(part_NEEDS "")
   endif()
   math(EXPR priority "1 + 0${part_COST}")
   add_test(${name} sh ${root}/tests/queue/part.sh ${work} ${name} ${part_RUN})
@@ -78,6 +84,9 @@ endfunction()
 # test_part(NAME TEST LEVEL [OPTION...]) adds a test of the last read_tests() as a part.
 function(test_part name test lowest)
   part(${name} ${lowest} COST 0${${test}_COST} ${ARGN} RUN ${${test}_command})
+  if(portable_only AND NOT "PORTABLE" IN_LIST ARGN)
+    return()
+  endif()
   set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE -1) # the test's own properties say whether it may be skipped
   # ASan marks all the memory that a world reserves, which takes half as long in huge pages.
   set_tests_properties(${name} PROPERTIES WORKING_DIRECTORY ${tests_folder} ${${test}_properties}

@@ -95,6 +95,18 @@ report_failures() {
   echo "To repeat what failed, with its whole output: $again --only '^($(echo "$*" | tr ' ' '|'))\$'"
 }
 
+# The parts that are not portable share one line.
+report_skipped() {
+  not_portable=" $(labelled not-portable | xargs) " count=0
+  for name in $(names_where "$is_skipped"); do
+    case $not_portable in
+    *" $name "*) count=$((count + 1)) ;;
+    *) printf 'SKIPPED %s: %s\n' "$name" "$(last_lines_of "$name" 1)" ;;
+    esac
+  done
+  [ $count = 0 ] || echo "SKIPPED $count of the parts: they are written for Linux, with GNU's tools, its linker or /proc"
+}
+
 # Prints the parts that were skipped, failed or left out, and the totals.  Fails if a part failed, or none passed.
 report_results() {
   cat "$work"/notes/* 2>/dev/null
@@ -102,13 +114,12 @@ report_results() {
   is_skipped='starts-with(skipped/@message, "SKIP_")'
   passed=$(results 'count(//testcase[@status="run"])') skipped=$(results "count(//testcase[$is_skipped])")
   failed=$(($(wc -l <"$work/names") - ${passed:=0} - ${skipped:=0}))
-  for name in $(names_where "$is_skipped"); do
-    printf 'SKIPPED %s: %s\n' "$name" "$(last_lines_of "$name" 1)"
-  done
+  report_skipped
   report_failures
   blocked=$(names_where "skipped and not($is_skipped)" | grep -c .)
   [ "$blocked" = 0 ] || echo "$blocked of the failed parts did not run, because a part that they need failed"
-  case $(names_where "$is_skipped" | xargs) in
+  case $portable_only:$(names_where "$is_skipped" | xargs) in
+  yes:*) echo 'On macOS, the PowerShell modules are not tested, and the tests of <windows.h> and winrm are not built.' ;;
   *build/powershell*) echo 'The PowerShell modules were not tested, because there is no PowerShell.' ;;
   *pester/light*) echo 'The Pester tests of the PowerShell modules did not run, because there is no Pester.' ;;
   esac

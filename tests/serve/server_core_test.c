@@ -86,9 +86,10 @@ static void begin(const char *scenario, const char *clock) {
   cr_assert_not_null(server, "%s", answer.line.error);
   remote_answer_free(&answer);
   for (uint8_t i = 0; i < 6; i++)
-    clients[i] =
-        (struct client){.own = server_client_open(server, (uint8_t[REMOTE_CLIENT_ID_SIZE]){i}),
-                        .receiver = {&clients[i], on_answer, on_call_answer, NULL}};
+    clients[i] = (struct client){
+        .own = server_client_open(server, (uint8_t[REMOTE_CLIENT_ID_SIZE]){i}),
+        .receiver = {
+            .context = &clients[i], .on_answer = on_answer, .on_call_answer = on_call_answer}};
 }
 
 /* One bit for each check that is met. */

@@ -5,7 +5,7 @@ add_library(session_generator STATIC simulation/failure_watch.c simulation/gener
   guarantees/accounts.c guarantees/conditions.c guarantees/drill.c guarantees/failure_drills.c guarantees/guarantee.c
   guarantees/history.c guarantees/maintenance_drills.c guarantees/recovery.c
   guarantees/memory_sums.c guarantees/memory_watch.c guarantees/start_drills.c guarantees/storage_watch.c guarantees/time_limits.c)
-target_compile_definitions(session_generator PRIVATE _DEFAULT_SOURCE _DARWIN_C_SOURCE) # MAP_ANONYMOUS
+target_compile_definitions(session_generator PRIVATE _DEFAULT_SOURCE) # MAP_ANONYMOUS
 target_compile_options(session_generator PRIVATE $<$<CONFIG:Release>:-O2>) # its checks run after every step
 target_link_libraries(session_generator PUBLIC wsfcsim-scenario)
 include(${CMAKE_CURRENT_LIST_DIR}/world_fields.cmake)

@@ -1,8 +1,10 @@
 # Installs what a ring needs; sourced by the launchers.
 #   need run | scripts | web | planner | site | package | test | lint | full | release | mingw | windows | instructions | peer | tasks
-# Debian and Ubuntu: as root, or through sudo.  Elsewhere it says what is missing.
+# Debian and Ubuntu: as root, or through sudo.  macOS: with Homebrew.  Elsewhere it says what is missing.
 
 say() { printf '%s\n' "$*" >&2; }
+
+is_macos() { [ "$(uname)" = Darwin ]; }
 
 # Whether packages can be installed without asking for a password.
 can_install() {
@@ -115,7 +117,7 @@ missing() {
   command -v shellcheck >/dev/null 2>&1 || printf 'shellcheck '
   command -v clang >/dev/null 2>&1 || printf 'clang '
   [ "$1" = lint ] && return
-  # Without it the checks of JavaScript and for macOS are skipped.
+  # Without it the checks of JavaScript are skipped.
   has_npm || ! can_install || printf 'npm '
   command -v gcc >/dev/null 2>&1 || printf 'gcc '
   command -v chromium >/dev/null 2>&1 || printf 'chromium '
@@ -174,7 +176,7 @@ try_to_install() {
 
 # Before the first build: installs the optional packages, or names them.
 install_optional() {
-  [ ! -e "$root/build" ] && packages=$(available "$(optional)") && [ -n "$packages" ] || return 0
+  [ ! -e "$root/build" ] && ! is_macos && packages=$(available "$(optional)") && [ -n "$packages" ] || return 0
   try_to_install "$packages" && return 0
   say "Optional packages for CSV, JSON, charts or rehearsals are missing. On Debian or Ubuntu: sudo apt-get install ${packages% }"
 }
@@ -203,16 +205,51 @@ install_pinned_tools() {
   [ -z "$packages" ] || try_to_install "$packages" || true
 }
 
+# run_installer COMMAND...: shows its output only if it fails.
+run_installer() {
+  log=$(mktemp)
+  if ! "$@" >"$log" 2>&1 </dev/null; then
+    tail -n 20 "$log" >&2
+    say "the packages could not be installed; the whole log is in $log"
+    return 2
+  fi
+  rm -f "$log"
+}
+
+# brew_install FORMULA...: installs those that are missing.  A program may also come from elsewhere.
+brew_install() {
+  installed=$(brew --prefix)/opt formulae=
+  for formula; do
+    [ -e "$installed/$formula" ] || command -v "$formula" >/dev/null 2>&1 || formulae="$formulae$formula "
+  done
+  [ -n "$formulae" ] || return 0
+  say "installing $formulae..."
+  # shellcheck disable=SC2086 # a list of words
+  run_installer brew install $formulae
+}
+
+# need_from_homebrew RING.  The compiler, sqlite3, xmllint and expat come with macOS, or with Homebrew itself.
+need_from_homebrew() {
+  brew_install cmake ninja pkg-config flock libuv sqlite libedit || return
+  [ "$1" != test ] || brew_install criterion || return
+  [ -e "$root/build" ] || brew_install libcsv jansson libmicrohttpd libzip ||
+    say 'These packages are optional, so wsfcsim is built without them.'
+}
+
 need() {
+  if is_macos && command -v brew >/dev/null 2>&1; then
+    need_from_homebrew "$1" || return
+    case $1 in run | test) check_cmake; return ;; esac
+  fi
   packages=$(missing "$1")
   [ -n "$packages" ] || { install_optional; check_cmake; return; }
-  if ! command -v apt-get >/dev/null 2>&1; then
+  if is_macos || ! command -v apt-get >/dev/null 2>&1; then
     say "These are missing, by their Debian names: $packages"
     if command -v dnf >/dev/null 2>&1; then
       say "On Fedora: dnf install gcc gcc-c++ cmake ninja-build pkgconf libuv-devel sqlite-devel \
 libedit-devel libcsv-devel jansson-devel libmicrohttpd-devel gnutls-devel libzip-devel expat-devel libfaketime sqlite clang (Criterion is not packaged there; build it from its source)"
-    elif command -v brew >/dev/null 2>&1; then
-      say "On macOS: brew install cmake ninja pkg-config libuv sqlite libedit libcsv jansson libmicrohttpd libzip expat criterion flock"
+    elif is_macos && ! command -v brew >/dev/null 2>&1; then
+      say 'On macOS: install Homebrew (https://brew.sh), add it to PATH, and run this command again.'
     fi
     return 2
   fi
@@ -221,14 +258,7 @@ libedit-devel libcsv-devel jansson-devel libmicrohttpd-devel gnutls-devel libzip
     return 2
   fi
   say "installing $packages$(available "$(optional)")..."
-  log=$(mktemp)
-  if ! apt_install "$packages" "$(optional)" >"$log" 2>&1 </dev/null; then
-    tail -n 20 "$log" >&2
-    say "the packages could not be installed; the whole log is in $log"
-    return 2
-  fi
-  rm -f "$log"
-  check_cmake
+  run_installer apt_install "$packages" "$(optional)" && check_cmake
 }
 
 # The presets need CMake 3.25, which Debian has from 12 on and Ubuntu from 24.04 on.

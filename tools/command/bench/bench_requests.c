@@ -1,6 +1,7 @@
 /* Measurements of what goes through the door: control codes, and a large cluster that is made. */
 #include "model/control/control_codes.h"
 #include "sim/backends/backend.h"
+#include "sim/backends/library_file.h"
 #include "sim/requests/requests.h"
 #include "tools/command/bench/bench.h"
 #include "tools/command/bench/bench_world.h"
@@ -106,17 +107,17 @@ static HRESOURCE machine_of_library(const struct clusapi_table *api, HCLUSTER *c
 static const struct backend *open_library(void) {
   static struct backend backend;
   char path[1024] = "", error[512];
-  size_t size = sizeof path - sizeof "/libclusapi.so";
+  size_t size = sizeof path - sizeof "/" CLUSAPI_LIBRARY_FILE;
   if (backend.api != NULL)
     return &backend;
 #ifdef _WIN32
-  static const char separator = '\\', name[] = "clusapi.dll";
+  static const char separator = '\\';
 #else
-  static const char separator = '/', name[] = "libclusapi.so";
+  static const char separator = '/';
 #endif
   char *slash = uv_exepath(path, &size) == 0 ? strrchr(path, separator) : NULL;
   if (slash != NULL)
-    strcpy(slash + 1, name);
+    strcpy(slash + 1, CLUSAPI_LIBRARY_FILE);
   if (slash != NULL && win32_backend_open(path, &backend, error, sizeof error))
     return &backend;
   if (win32_backend_open(NULL, &backend, error, sizeof error))

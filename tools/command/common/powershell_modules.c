@@ -45,7 +45,7 @@ static int set_search_paths(const char *modules) {
 /* A session has drives of its own, even if another session starts it. */
 static int set_session(void) {
   int result = uv_os_unsetenv(SESSION_DRIVES_VARIABLE);
-#ifdef __linux__
+#if defined __linux__ || defined __APPLE__
   char program[FILE_PATH_SIZE];
   size_t size = sizeof program;
   if (result == 0)

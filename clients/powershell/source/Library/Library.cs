@@ -81,7 +81,7 @@ namespace Wsfcsim
         private static MethodInfo _load;
         private static IntPtr _library;
 
-        private static string Installed =>
+        internal static string Installed =>
             RuntimeInformation.IsOSPlatform(OSPlatform.Windows) ? "clusapi.dll"
             : RuntimeInformation.IsOSPlatform(OSPlatform.OSX) ? "libclusapi.0.dylib"
             : "libclusapi.so.0";

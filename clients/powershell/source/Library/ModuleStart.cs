@@ -13,8 +13,6 @@ namespace Wsfcsim
 {
     public static class ModuleStart
     {
-        private const string LibraryFile = "libclusapi.so.0";
-
         private static readonly object Lock = new();
         private static bool _hasLibrary;
 
@@ -113,7 +111,7 @@ namespace Wsfcsim
                         yield return folder;
             }
             WindowsLineEnds.InstallIfWanted();
-            Library.Locate(modules, Folders().Select(folder => Path.Combine(folder, LibraryFile)));
+            Library.Locate(modules, Folders().Select(folder => Path.Combine(folder, Library.Installed)));
             OpenCluster();
             if (HostFolders.IsBorrowed)
                 AppDomain.CurrentDomain.ProcessExit += (sender, e) => HostDrives.Try(ReportAtExit);
