@@ -62,6 +62,13 @@ expect 0 '^installing ninja pkg-config flock sqlite libedit \.' on_macos 'BROKEN
 expect 0 '^installing criterion \.\.\. installing libzip \.\.\.$' echo "$(on_macos 'need test' 2>&1 | xargs)"
 expect 0 '^$' echo "$(on_macos 'need test; install_optional' 2>&1)"
 
+# There, the stand-in for powershell.exe starts pwsh itself.
+printf '#!/bin/sh\necho Darwin\n' >mac/bin/uname && printf '#!/bin/sh\necho pwsh "$@"\n' >mac/bin/pwsh
+chmod +x mac/bin/uname mac/bin/pwsh
+stand_in() { env WSFCSIM_PROGRAM=echo "$@" "$root/clients/powershell/programs/shell/powershell" -Command 1; }
+expect 0 '^--as powershell -Command 1$' stand_in
+expect 0 '^pwsh -ConfigurationFile .* -Command 1$' stand_in PATH="$work/mac/bin:$PATH"
+
 # Only the rehearsal of a program asks for libfaketime.
 mkdir -p rehearses/tools/build rehearses/build/release
 cp "$root/tools/wsfcsim" rehearses/tools && ln -s /bin/echo rehearses/build/release/wsfcsim
