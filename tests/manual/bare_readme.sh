@@ -37,7 +37,9 @@ inside sh -c 'apt-get update && apt-get install -y --no-install-recommends git s
   { tail "$work/log"; exit 77; }
 path=/usr/bin
 if [ "$codename" = testing ]; then
-  inside apt-get install -y --no-install-recommends rust-coreutils >"$work/log" 2>&1 || { tail "$work/log"; exit 1; }
+  # A system from the cache may be weeks old.
+  inside sh -c 'apt-get dist-upgrade -y && apt-get install -y --no-install-recommends rust-coreutils' >"$work/log" 2>&1 ||
+    { tail "$work/log"; exit 1; }
   path=/usr/lib/cargo/bin/coreutils:$path
   inside env PATH=$path mkdir --version | grep uutils || { echo "expected the mkdir of uutils first in $path"; exit 1; }
 fi
