@@ -26,18 +26,23 @@ fetch_of_release() {
   options="$options -o Dir::State::Lists=$PWD/lists -o APT::Sandbox::User=root"
   if [ "${listed-none}" != "$2" ]; then
     mkdir -p parts lists/partial
+    # A list may name the system's release by its role, such as "testing".
+    names=$own
+    [ "$2" = "$own" ] || names="$own|oldstable|stable|testing|unstable|sid"
     for list in /etc/apt/sources.list /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources; do
-      [ ! -e "$list" ] || sed "s/^deb /deb-src /; s/^Types:.*/Types: deb-src/; s/ $own/ $2/g" "$list" >"parts/${list##*/}"
+      [ ! -e "$list" ] || sed -E "s/^deb /deb-src /; s/^Types:.*/Types: deb-src/; s/ ($names)\b/ $2/g" "$list" >"parts/${list##*/}"
     done
     [ ! -e parts/sources.list ] || mv parts/sources.list parts/machine.list
+    # The servers of other makers need not have Debian 12.
     # shellcheck disable=SC2086 # a list of words
-    apt-get $options update -qq || exit 77
+    apt-get $options update -qq || [ "$2" != "$own" ] || exit 77
     listed=$2
   fi
   # A mirror may list a version whose files it does not have, so the newest one that it has is taken.
   # shellcheck disable=SC2086
   for version in $(apt-cache $options showsrc --only-source "$1" | sed -n 's/^Version: //p' | sort -urV); do
     apt-get $options source -qq --download-only "$1=$version" && return
+    rm -f "$1"_* # a .dsc file without its archives would count as the package
     echo "$1 $version cannot be fetched" >&2
   done
   return 1

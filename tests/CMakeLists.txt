@@ -357,7 +357,7 @@ set(slow_tests
   # They play the scenarios once more.
   kept_rows dashboard_scenarios reports outage_view sliced_scenarios logged_changes
   # They test the tools.
-  queue build_cache launcher fetch_powershell units
+  queue build_cache launcher fetch_powershell source_packages units
   digests_must_fail layers_must_fail lint_must_fail requirements_must_fail symbols_must_fail)
 
 function(add_to_tests property value)

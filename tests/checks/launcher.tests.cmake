@@ -4,3 +4,7 @@ set_tests_properties(launcher PROPERTIES LABELS "optimised" TIMEOUT 300)
 add_test(NAME fetch_powershell
   COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/fetch_powershell.sh ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/fetch_powershell)
 set_tests_properties(fetch_powershell PROPERTIES LABELS "optimised" TIMEOUT 300 SKIP_RETURN_CODE 77)
+
+add_test(NAME source_packages
+  COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/source_packages.sh ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/source_packages)
+set_tests_properties(source_packages PROPERTIES LABELS "optimised" TIMEOUT 300 SKIP_RETURN_CODE 77)
