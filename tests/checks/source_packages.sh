@@ -10,6 +10,7 @@ rm -rf "$work" && mkdir -p "$work/mirror/pool" && cd "$work" || exit 2
 sed "s|/etc/|$work/etc/|g" "$root/packaging/source_packages.sh" >functions
 echo "Dir::Cache \"$work\"; Dir::Etc::Parts \"$work/mirror/pool\";" >apt.conf
 export APT_CONFIG="$work/apt.conf"
+unset WSFCSIM_TEST_CACHE # the copy has no cache.sh beside it
 
 # publish SUITE VERSION: lists that version of three packages, each with two files.
 publish() {
