@@ -22,18 +22,28 @@ static bool is_under_way(uint64_t state) {
   return state >= STATE_SETUP && state <= STATE_MOVE;
 }
 
+/* Anti-affinity, possible owners or a backup's lock say nothing about the rule that is checked. */
+static uint32_t skip_if_restricted(struct kit *kit, uint32_t status) {
+  if (status == WIN32_NODE_CANT_HOST_RESOURCE || status == WIN32_HOST_NODE_NOT_GROUP_OWNER ||
+      status == WIN32_CLUSTER_RESOURCE_LOCKED_STATUS)
+    (void)kit_skip(kit, "the test VM may not migrate: %s (%u)", win32_status_name(status), status);
+  return status;
+}
+
 /* `host` may be NULL. */
 static uint32_t start_migration(struct kit *kit, const struct kit_object *host,
                                 const char *destination) {
   uint8_t name[2 * SCENARIO_NAME_UNITS];
   size_t size = object_name_to_utf16le(destination, name, sizeof name);
-  return kit_control(kit, &kit->vm, host != NULL ? host->handle : NULL,
-                     CLUSCTL_RESOURCE_VM_START_MIGRATION,
-                     &(struct object_buffers){.in = name, .in_size = size});
+  return skip_if_restricted(kit,
+                            kit_control(kit, &kit->vm, host != NULL ? host->handle : NULL,
+                                        CLUSCTL_RESOURCE_VM_START_MIGRATION,
+                                        &(struct object_buffers){.in = name, .in_size = size}));
 }
 
 static uint32_t move_group(struct kit *kit, const char *destination) {
-  return group_moving_ask_live(kit->scenario, kit->cluster, kit->vm_role.name, destination, 0);
+  return skip_if_restricted(
+      kit, group_moving_ask_live(kit->scenario, kit->cluster, kit->vm_role.name, destination, 0));
 }
 
 static uint32_t request(struct kit *kit, const char *destination) {

@@ -1,25 +1,30 @@
 /* The simulator's library behind a layer that misbehaves as the environment says.
  *
- * AT=FUNCTION:N names a moment: just before the N-th call of that function. Then
+ * AT=FUNCTION:N names a moment: just before the N-th call of that function. With AT=:N, the calls
+ * of all functions count. Then
  *   THEN=interrupt, terminate, kill   the process gets that signal
- *   THEN=lose:COUNT                   the next COUNT calls fail with 1722
+ *   THEN=lose:COUNT                   the next COUNT calls fail with 1722, or with WITH=NUMBER
+ *   THEN=run:LINES                    somebody else runs these lines of the scenario language
  *   THEN=colleague                    somebody else creates a role and changes the role APP
  *   THEN=migration                    somebody else live migrates the role BIG to NODE3
  * AFTER=FUNCTION      the process is killed when that function has made its first change
  * FOREIGN=1           the library is not wsfcsim's
  * READ_ONLY=1         the account has read access only
+ * UNREADABLE=RESOURCE the private properties of this resource cannot be read
  * REFUSE="F G ..."    these functions always fail, with the status WITH=NUMBER
  * INVALID=NUMBER      the status for a control code's invalid or truncated input
  * DEVIATE="a b ..."   planted deviations from the documented behaviour; see deviates()
  * CALLS=FILE          lists the functions that were called */
 #include "model/control/control_codes.h"
 #include "model/properties/property_list.h"
+#include "model/state/object_name.h"
 #include "sim/clusapi/clusapi_table.h"
 #include <dlfcn.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <wsfcsim.h>
 
 static struct clusapi_table real, layer;
 static bool only_reads; /* the current call is a control code that changes nothing */
@@ -79,9 +84,24 @@ static void exchange_migration_states(uint8_t *list, DWORD size) {
       list[item.data - list] ^= 3;
 }
 
+static bool is_unreadable(HRESOURCE resource) {
+  uint8_t wide[256];
+  char name[256];
+  DWORD size = 0;
+  const char *unreadable = getenv("UNREADABLE");
+  return unreadable != NULL &&
+         real.ClusterResourceControl(resource, NULL, CLUSCTL_RESOURCE_GET_NAME, NULL, 0, wide,
+                                     sizeof wide, &size) == 0 &&
+         object_name_from_utf16le(wide, size, name, sizeof name) && strcmp(name, unreadable) == 0;
+}
+
 static DWORD resource_control(HRESOURCE resource, HNODE host, DWORD code, LPVOID in, DWORD size,
                               LPVOID out, DWORD room, LPDWORD returned) {
   bool starts = code == CLUSCTL_RESOURCE_VM_START_MIGRATION;
+  if (code == CLUSCTL_RESOURCE_GET_PRIVATE_PROPERTIES && is_unreadable(resource))
+    return ERROR_TIMEOUT;
+  if (code == CLUSCTL_RESOURCE_VM_SET_NEXT_OFFLINE_ACTION && deviates("no-next-action"))
+    return ERROR_INVALID_FUNCTION;
   if (starts && deviates("any-node"))
     host = NULL;
   if (code == CLUSCTL_RESOURCE_VM_CANCEL_MIGRATION && deviates("no-cancel"))
@@ -217,11 +237,19 @@ static DWORD refusal(const char *function) {
   return 0;
 }
 
+static void run_as_colleague(const char *lines) {
+  if (WsfcsimRun(lines) == 0)
+    return;
+  fprintf(stderr, "the colleague has failed: %s\n", WsfcsimReason());
+  abort();
+}
+
 /* Returns the status with which the call is to fail, or 0. */
 static DWORD before_call(const char *function) {
   static long calls, lost;
   const char *at = getenv("AT"), *then = getenv("THEN"), *log = getenv("CALLS");
-  size_t length = strlen(function);
+  const char *status = getenv("WITH");
+  size_t length = at != NULL && at[0] == ':' ? 0 : strlen(function);
   if (real.OpenCluster == NULL)
     load();
   FILE *file = log != NULL ? fopen(log, "a") : NULL;
@@ -233,6 +261,8 @@ static DWORD before_call(const char *function) {
       ++calls == strtol(at + length + 1, NULL, 10)) {
     if (strncmp(then, "lose:", 5) == 0)
       lost = strtol(then + 5, NULL, 10);
+    else if (strncmp(then, "run:", 4) == 0)
+      run_as_colleague(then + 4);
     else if (strcmp(then, "colleague") == 0)
       act_as_colleague();
     else if (strcmp(then, "migration") == 0)
@@ -242,7 +272,7 @@ static DWORD before_call(const char *function) {
   }
   if (lost > 0 && strstr(function, "Close") == NULL) {
     lost--;
-    return RPC_S_SERVER_UNAVAILABLE;
+    return status != NULL ? (DWORD)strtoul(status, NULL, 10) : RPC_S_SERVER_UNAVAILABLE;
   }
   return getenv("READ_ONLY") != NULL && needs_full_access(function) ? ERROR_ACCESS_DENIED
                                                                     : refusal(function);

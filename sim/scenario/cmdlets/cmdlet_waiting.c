@@ -1,8 +1,10 @@
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "model/groups/group.h"
+#include "model/reports/describe.h"
 #include "model/resources/ip_address.h"
 #include "model/state/failure_cause.h"
 #include "sim/scenario/reading/logged_failure.h"
+#include "sim/scenario/reading/object_access.h"
 #include "sim/scenario/reading/scenario_wait.h"
 #include <string.h>
 
@@ -148,17 +150,61 @@ static bool report(struct cmdlet *cmdlet, const char *role, const char *cause) {
   return true;
 }
 
-void cmdlet_report_failed_start(struct cmdlet *cmdlet, const char *role) {
-  const struct scenario *scenario = cmdlet->scenario;
-  char text[MIGRATION_FAILURE_SIZE];
-  if (cmdlet_waits(cmdlet))
-    (void)report(cmdlet, role, logged_failure_to_start(scenario, role, scenario->started_at, text));
+/* --- on a real cluster, whose log cannot be read: the states must tell --- */
+
+static bool report_if_down(struct scenario *scenario, HCLUSTER cluster, const char *name,
+                           void *cmdlet) {
+  struct resource_reading reading;
+  uint64_t is_wanted = 0;
+  if (reader_resource(scenario, cluster, name, &reading) != WIN32_SUCCESS)
+    return true;
+  if (reading.state == RESOURCE_OFFLINE)
+    (void)object_number(scenario, cluster, &(struct object_name){CONTROL_OBJECT_RESOURCE, name},
+                        false, "PersistentState", &is_wanted);
+  if (reading.state != RESOURCE_FAILED && is_wanted == 0)
+    return true;
+  scenario->result.has_failed = true;
+  cmdlet_error(cmdlet, WIN32_SUCCESS, "The resource '%s' did not come online on '%s'; it is %s.",
+               name, reading.owner, describe_resource_state(reading.state));
+  return false;
 }
 
-void cmdlet_report_failed_move(struct cmdlet *cmdlet, const char *role) {
+static bool has_settled(struct cmdlet *cmdlet, const char *role) {
+  return cmdlet_group_settled(NULL, &(struct cmdlet_waiting){.scenario = cmdlet->scenario,
+                                                             .cluster = cmdlet->cluster,
+                                                             .name = role});
+}
+
+static bool report_if_elsewhere(struct cmdlet *cmdlet, const char *role, const char *from) {
+  const char *node = cmdlet_value(cmdlet, "Node");
+  char owner[NAME_BYTES_MAX];
+  cmdlet_owner(cmdlet, role, owner);
+  if (owner[0] == '\0' || !has_settled(cmdlet, role) ||
+      (node != NULL ? object_name_is(node, owner) : !object_name_is(from, owner)))
+    return false;
+  cmdlet->scenario->result.has_failed = true;
+  cmdlet_error(cmdlet, WIN32_SUCCESS, "The move of '%s' did not complete; it is on '%s'.", role,
+               owner);
+  return true;
+}
+
+/* --- after the wait --- */
+
+void cmdlet_report_failed_start(struct cmdlet *cmdlet, const char *role) {
+  struct scenario *scenario = cmdlet->scenario;
+  char text[MIGRATION_FAILURE_SIZE];
+  if (!cmdlet_waits(cmdlet))
+    return;
+  if (scenario->world != NULL)
+    (void)report(cmdlet, role, logged_failure_to_start(scenario, role, scenario->started_at, text));
+  else if (has_settled(cmdlet, role))
+    (void)reader_group_resources(scenario, cmdlet->cluster, role, report_if_down, cmdlet);
+}
+
+void cmdlet_report_failed_move(struct cmdlet *cmdlet, const char *role, const char *from) {
   const struct scenario *scenario = cmdlet->scenario;
   char text[MIGRATION_FAILURE_SIZE];
-  if (cmdlet_waits(cmdlet) &&
+  if (cmdlet_waits(cmdlet) && !report_if_elsewhere(cmdlet, role, from) &&
       !report(cmdlet, role, logged_failure_to_arrive(scenario, role, scenario->started_at, text)))
     cmdlet_report_failed_start(cmdlet, role);
 }
@@ -167,6 +213,8 @@ void cmdlet_report_failed_resource(struct cmdlet *cmdlet, const char *name) {
   struct scenario *scenario = cmdlet->scenario;
   struct resource_reading reading;
   char text[MIGRATION_FAILURE_SIZE];
+  if (cmdlet_waits(cmdlet) && scenario->world == NULL)
+    (void)report_if_down(scenario, cmdlet->cluster, name, cmdlet);
   if (cmdlet_waits(cmdlet) && logged_failures_are_errors(scenario) &&
       reader_resource(scenario, cmdlet->cluster, name, &reading) == WIN32_SUCCESS &&
       (reading.state == RESOURCE_FAILED || reading.state == RESOURCE_OFFLINE))

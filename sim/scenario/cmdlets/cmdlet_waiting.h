@@ -39,9 +39,10 @@ bool cmdlet_wait_for_move(struct cmdlet *cmdlet, world_condition *settled, const
 void cmdlet_owner(struct cmdlet *cmdlet, const char *name, char owner[NAME_BYTES_MAX]);
 
 /* After the wait, these report the logged cause as an error: if a role has not started; if it has
- * not arrived, or not started there; if a resource has not started. */
+ * not arrived, or not started there; if a resource has not started. On a real cluster they report
+ * the state instead. `from` is what cmdlet_owner() said before the move. */
 void cmdlet_report_failed_start(struct cmdlet *cmdlet, const char *role);
-void cmdlet_report_failed_move(struct cmdlet *cmdlet, const char *role);
+void cmdlet_report_failed_move(struct cmdlet *cmdlet, const char *role, const char *from);
 void cmdlet_report_failed_resource(struct cmdlet *cmdlet, const char *name);
 
 /* Whether an IP address of the role has failed because it is in use or in no client network. */

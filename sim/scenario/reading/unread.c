@@ -21,7 +21,7 @@ static bool is_missing_object(uint32_t status) {
 }
 
 /* An older release of Windows knows neither every code nor every function. */
-static bool is_answer(const struct scenario *scenario, uint32_t status) {
+bool unread_is_answer(const struct scenario *scenario, uint32_t status) {
   return status == WIN32_SUCCESS || status == WIN32_INVALID_FUNCTION ||
          is_missing_function(status) || (is_missing_object(status) && !scenario->reads_listed);
 }
@@ -43,7 +43,7 @@ void unread_note(struct scenario *scenario, const char *format, ...) {
 
 uint32_t unread_status(struct scenario *scenario, uint32_t status, const char *kind,
                        const char *name) {
-  if (!is_answer(scenario, status))
+  if (!unread_is_answer(scenario, status))
     unread_note(scenario, "%s%s%s: %s (%u)", kind, name != NULL ? " " : "",
                 name != NULL ? name : "", win32_status_name(status), status);
   return status;

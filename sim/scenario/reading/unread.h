@@ -4,8 +4,14 @@
  * incomplete list is not mistaken for a complete one. */
 #include "sim/scenario/language/scenario_state.h"
 
-/* Records a failed read and returns `status`. A missing object, control code or function is not a
- * failure, except for an object that a capture has just listed. */
+/* How often restoring tries a read before it takes the value to be unknown. */
+enum { UNREAD_TRIES = 3 };
+
+/* A missing object, control code or function is an answer and not a failure, except for an object
+ * that a capture has just listed. */
+bool unread_is_answer(const struct scenario *scenario, uint32_t status);
+
+/* Records a failed read and returns `status`. */
 uint32_t unread_status(struct scenario *scenario, uint32_t status, const char *kind,
                        const char *name);
 

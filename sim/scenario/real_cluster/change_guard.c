@@ -3,6 +3,7 @@
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/read_only_codes.h"
 #include "sim/scenario/real_cluster/destructive_changes.h"
+#include "sim/scenario/real_cluster/needed_witness.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -21,6 +22,7 @@ struct target {
   LPCWSTR new_name;
   bool moves;
   char destination[NAME_BYTES_MAX];
+  enum journal_power power; /* if the call can do more than those members say */
 };
 
 /* --- permission and journal --- */
@@ -59,13 +61,26 @@ static DWORD refuse_as_unrecorded(void) {
   return refuse("cannot be recorded");
 }
 
+static enum journal_power power_of(const struct target *target, const char *destructive) {
+  return destructive != NULL                                        ? POWER_DESTRUCTIVE
+         : target->state != NULL                                    ? POWER_STATES
+         : target->power != POWER_NONE                              ? target->power
+         : target->moves || target->kind == CONTROL_OBJECT_RESOURCE ? POWER_MOVES
+                                                                    : POWER_SETTINGS;
+}
+
 /* The run's own objects need no intents: they are deleted in any state. */
-static void add_intents(const struct target *target, struct journal_entry *entry) {
+static void add_intents(const struct target *target, struct journal_entry *entry,
+                        enum journal_power power) {
   char name[NAME_BYTES_MAX];
   struct journal_entry *role =
       target->kind == CONTROL_OBJECT_RESOURCE
           ? journal_find(guard->journal, CONTROL_OBJECT_GROUP, target->group)
           : entry;
+  if (!entry->created)
+    journal_raise_power(entry, power);
+  if (role != NULL && !role->created)
+    journal_raise_power(role, power < POWER_STATES ? power : POWER_STATES);
   if (target->exists != NULL && !entry->created)
     journal_intend(entry, INTENT_EXISTS, target->exists);
   if (target->new_name != NULL && !entry->created) {
@@ -78,11 +93,21 @@ static void add_intents(const struct target *target, struct journal_entry *entry
     journal_intend(role, INTENT_OWNER, target->destination);
 }
 
+static DWORD permit_stop(const struct target *target) {
+  if (guard->allows_destructive || target->kind == CONTROL_OBJECT_NODE || target->state == NULL ||
+      strcmp(target->state, describe_resource_state(ClusterResourceOnline)) == 0)
+    return WIN32_SUCCESS;
+  DWORD status = needed_witness_refusal(guard->access, target->kind, target->name);
+  return status == WIN32_CLUSTER_NO_QUORUM ? permit(DESTRUCTIVE_WITNESS) : status;
+}
+
 /* Checks the permission, which the run's own objects do not need, and records the object. */
 static DWORD enter(const struct target *target, const char *destructive) {
   DWORD status = target->status;
   if (status == WIN32_SUCCESS)
     status = permit(is_own(target) ? NULL : destructive);
+  if (status == WIN32_SUCCESS)
+    status = permit_stop(target);
   if (status != WIN32_SUCCESS)
     return status;
   struct journal_entry *entry = journal_touch(guard->journal, target->kind, target->name);
@@ -92,7 +117,7 @@ static DWORD enter(const struct target *target, const char *destructive) {
   }
   entry->unseen = true;
   entry->only_preempted = false;
-  add_intents(target, entry);
+  add_intents(target, entry, power_of(target, destructive));
   return WIN32_SUCCESS;
 }
 
@@ -212,6 +237,12 @@ static struct target to_exist(struct target target, bool exists) {
   return target;
 }
 
+/* The cluster moves the members of an affinity rule to obey it. */
+static struct target to_obey_rule(struct target target) {
+  target.power = POWER_MOVES;
+  return target;
+}
+
 /* --- other clusters --- */
 
 /* -Cluster can name any cluster, but the permission and the snapshot are those of one. */
@@ -251,6 +282,17 @@ static DWORD before_MOVES_OTHERS(const struct target *target, const char *destru
   DWORD status = enter(target, destructive);
   guard->journal->moves_others = guard->journal->moves_others || status == WIN32_SUCCESS;
   return save(status);
+}
+
+/* A node that is resumed starts the roles that wait for it, and moves no others. */
+static DWORD before_STARTS_WAITING(const struct target *target, const char *destructive) {
+  for (size_t i = 0; i < guard->before->count; i++) {
+    const struct snapshot_object *object = &guard->before->objects[i];
+    if (snapshot_fact_has(object, FACT_STATE, describe_resource_state(ClusterResourceOffline)) &&
+        snapshot_number_is(object, false, "PersistentState", 1))
+      return before_MOVES_OTHERS(target, destructive);
+  }
+  return change(target, destructive);
 }
 
 static DWORD answered(DWORD status) {
@@ -306,8 +348,14 @@ static void intend_properties(const struct target *target, bool is_private, cons
   struct property_item item;
   if (!entry->created && list != NULL)
     (void)property_cursor_begin(list, size, &cursor);
-  while (cursor.left > 0 && property_cursor_next(&cursor, &item) == WIN32_SUCCESS)
+  while (cursor.left > 0 && property_cursor_next(&cursor, &item) == WIN32_SUCCESS) {
     journal_intend_property(entry, is_private, &item);
+    if (object_name_is(item.name, "PersistentState") ||
+        object_name_is(item.name, "MaintenanceMode"))
+      add_intents(target, entry, POWER_STATES);
+    if (object_name_is(item.name, "DefaultOwner"))
+      add_intents(target, entry, POWER_MOVES);
+  }
 }
 
 static DWORD before_control(struct target *target, DWORD code, const void *in, DWORD size) {
@@ -317,6 +365,8 @@ static DWORD before_control(struct target *target, DWORD code, const void *in, D
   target->moves =
       code == CLUSCTL_RESOURCE_VM_START_MIGRATION && in != NULL &&
       object_name_from_utf16le(in, size, target->destination, sizeof target->destination);
+  if (code == CLUSCTL_RESOURCE_SET_MAINTENANCE_MODE || code == CLUSCTL_RESOURCE_VM_CONFIG_UPDATE)
+    target->power = POWER_STATES; /* the second starts the disks that it adds to the role */
   DWORD status = enter(target, sets ? destructive_list(target, in, size) : destructive_code(code));
   if (status == WIN32_SUCCESS && sets)
     intend_properties(target, operation == CONTROL_SET_PRIVATE_PROPERTIES, in, size);
@@ -456,7 +506,7 @@ static DWORD WINAPI guarded_AddResourceToClusterSharedVolumes(HRESOURCE resource
 static DWORD WINAPI guarded_RemoveResourceFromClusterSharedVolumes(HRESOURCE resource) {
   struct target target = of_resource(resource);
   const struct snapshot_object *before = snapshot_find(guard->before, target.kind, target.name);
-  bool existed = before != NULL && snapshot_fact_has(before, FACT_SHARED_VOLUME, "yes");
+  bool existed = before != NULL && !snapshot_fact_has(before, FACT_SHARED_VOLUME, "no");
   DWORD status = change(&target, existed ? DESTRUCTIVE_DELETION : NULL);
   return status != WIN32_SUCCESS ? status
                                  : guard->api->RemoveResourceFromClusterSharedVolumes(resource);

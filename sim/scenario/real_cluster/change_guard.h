@@ -10,6 +10,7 @@
 
 struct change_guard {
   const struct clusapi_table *api; /* the real functions */
+  struct scenario *access;         /* reads with them */
   const struct cluster_snapshot *before;
   struct change_journal *journal;
   struct restore_point *point;

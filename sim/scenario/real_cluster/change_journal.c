@@ -83,6 +83,21 @@ bool journal_intends(const struct journal_entry *entry, const char *aspect, cons
   return wanted != NULL && object_name_is(value, wanted);
 }
 
+/* It is kept among the intents, so that it reaches the restore file. */
+#define INTENT_POWER "power"
+
+enum journal_power journal_power(const struct journal_entry *entry) {
+  const char *digit = intended(entry, INTENT_POWER);
+  if (digit == NULL || digit[0] < '0' || digit[0] > '0' + POWER_DESTRUCTIVE)
+    return entry == NULL ? POWER_NONE : POWER_DESTRUCTIVE;
+  return (enum journal_power)(digit[0] - '0');
+}
+
+void journal_raise_power(struct journal_entry *entry, enum journal_power power) {
+  if (!journal_has_intent(entry, INTENT_POWER) || journal_power(entry) < power)
+    journal_intend(entry, INTENT_POWER, (const char[]){(char)('0' + power), '\0'});
+}
+
 /* Digests stand for the name and the value, which can be long or secret. */
 struct property_intent {
   char aspect[32], value[24];

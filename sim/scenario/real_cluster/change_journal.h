@@ -24,6 +24,15 @@ struct journal_entry {
 #define INTENT_OWNER  "owner" /* "" if the cluster chooses the node */
 #define INTENT_STATE  "state"
 
+/* The most that the run's calls can have done to an object. Each includes those before it. */
+enum journal_power {
+  POWER_NONE,
+  POWER_SETTINGS,
+  POWER_MOVES,  /* a role can have moved or failed */
+  POWER_STATES, /* it can have been asked to start or stop */
+  POWER_DESTRUCTIVE
+};
+
 struct change_journal {
   struct journal_entry *entries;
   size_t count;
@@ -59,6 +68,12 @@ bool journal_has_intent(const struct journal_entry *entry, const char *aspect);
 bool journal_intends(const struct journal_entry *entry, const char *aspect, const char *value);
 bool journal_intends_property(const struct journal_entry *entry, bool is_private,
                               const struct property_item *item);
+
+/* Raises the entry's power to at least `power`. */
+void journal_raise_power(struct journal_entry *entry, enum journal_power power);
+
+/* POWER_NONE if `entry` is NULL. The restore files before 0.10 lack it, and give the highest. */
+enum journal_power journal_power(const struct journal_entry *entry);
 
 void journal_free(struct change_journal *journal);
 

@@ -2,8 +2,10 @@
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/missing_function.h"
+#include "sim/scenario/reading/unread.h"
 #include "sim/scenario/real_cluster/change_undoing.h"
 #include "sim/scenario/real_cluster/cluster_rest.h"
+#include "sim/scenario/real_cluster/foreign_changes.h"
 #include "sim/scenario/real_cluster/real_cluster.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -67,6 +69,7 @@ struct change_record *change_record_begin(const struct backend *backend, char *e
     return NULL;
   }
   record->guard = (struct change_guard){.api = record->access->backend.api,
+                                        .access = record->access,
                                         .before = &record->before,
                                         .journal = &record->journal,
                                         .point = &record->point};
@@ -144,24 +147,34 @@ static bool is_same_cluster(struct change_record *record, const struct cluster_s
          scenario_bad(record->access, 1, "its nodes answer as another cluster");
 }
 
+/* A failed read ends a wait early, and can hide a preempted role. */
+static void await_rest(struct change_record *record, HCLUSTER cluster, bool restore) {
+  int tries = 0;
+  do {
+    text_clear(&record->access->unread);
+    preemption_watch_look(&record->watch);
+    if (restore)
+      cluster_rest_of_journal(record->access, cluster, &record->journal);
+  } while (record->access->unread.used > 0 && ++tries < UNREAD_TRIES);
+}
+
 static bool look_at_cluster(struct change_record *record, bool restore, struct look *look) {
-  for (int tries = restore ? RECONNECT_TRIES : 1; tries > 0; tries--) {
+  for (int tried = 0; tried < 1 + (restore ? RECONNECT_TRIES : 1); tried++) {
+    if (tried > 1) /* the first repetition is for a single lost call */
+      win32_backend_rest(RECONNECT_MS);
     look_free(record, look);
     look->cluster = reconnect(record);
     if (look->cluster != NULL)
-      preemption_watch_look(&record->watch);
-    if (look->cluster != NULL && restore)
-      cluster_rest_of_journal(record->access, look->cluster, &record->journal);
+      await_rest(record, look->cluster, restore);
     if (look->cluster != NULL && cluster_snapshot_read(record->access, look->cluster, &look->now) &&
         is_same_cluster(record, &look->now)) {
+      foreign_changes_follow_names(&record->before, &look->now, &record->journal);
       look->changes =
           record->later != NULL
               ? later_changes_find(record->later, &record->before, &look->now, &record->journal)
               : cluster_changes_find(&record->before, &look->now, &record->journal);
       return !look->changes.failed || scenario_bad(record->access, 1, "out of memory");
     }
-    if (tries > 1)
-      win32_backend_rest(RECONNECT_MS);
   }
   return false;
 }
@@ -235,13 +248,10 @@ static void restore_cluster(struct change_record *record, struct look *look,
     bool goes_on = left.used > 0 && round < UNDO_ROUNDS && statuses != NULL;
     if (goes_on && round == 0)
       restore_point_begin_undoing(&record->point, &look->now);
-    if (goes_on)
-      undo_changes(&(struct undoing){record->access, look->cluster, &look->now, &record->journal},
-                   &look->changes, statuses);
+    bool was_cut_off = goes_on && undo_changes(&(struct undoing){record->access, look->cluster,
+                                                                 &look->now, &record->journal},
+                                               &look->changes, statuses);
     list_changes(&look->changes, LISTED_OF_RUN, goes_on ? statuses : NULL, remaining);
-    bool was_cut_off = false; /* then the same steps are worth another attempt */
-    for (size_t i = 0; goes_on && i < look->changes.count; i++)
-      was_cut_off = was_cut_off || real_cluster_is_unreachable(statuses[i]);
     free(statuses);
     if (!goes_on)
       break;

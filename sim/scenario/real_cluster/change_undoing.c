@@ -3,7 +3,10 @@
 #include "sim/scenario/cmdlets/cluster/group_moving.h"
 #include "sim/scenario/cmdlets/cluster/redirected_access.h"
 #include "sim/scenario/reading/missing_function.h"
+#include "sim/scenario/reading/unread.h"
 #include "sim/scenario/real_cluster/cluster_rest.h"
+#include "sim/scenario/real_cluster/needed_witness.h"
+#include "sim/scenario/real_cluster/real_cluster.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -30,13 +33,26 @@ static uint32_t send_text(struct scenario *scenario, HCLUSTER cluster, const cha
 
 /* --- owners and states --- */
 
+/* `context` receives the name of a VM that is not known to be stopped. */
+static bool find_running_vm(struct scenario *scenario, HCLUSTER cluster, const char *name,
+                            void *context) {
+  struct resource_reading reading;
+  if (reader_resource(scenario, cluster, name, &reading) != WIN32_SUCCESS ||
+      strcmp(reading.type, "Virtual Machine") != 0 || reading.state == ClusterResourceOffline ||
+      reading.state == ClusterResourceFailed)
+    return true;
+  memcpy(context, name, strlen(name) + 1);
+  return false;
+}
+
 uint32_t undo_move(struct scenario *scenario, HCLUSTER cluster, const char *group,
                    const char *node) {
-  char vm[NAME_BYTES_MAX];
-  struct resource_reading reading;
-  bool runs = reader_vm_resource(scenario, cluster, group, vm) &&
-              reader_resource(scenario, cluster, vm, &reading) == WIN32_SUCCESS &&
-              reading.state == ClusterResourceOnline;
+  char vm[NAME_BYTES_MAX] = "";
+  text_clear(&scenario->unread);
+  (void)reader_group_resources(scenario, cluster, group, find_running_vm, vm);
+  bool runs = vm[0] != '\0';
+  if (!runs && scenario->unread.used > 0) /* an ordinary move would stop a running VM */
+    return WIN32_RPC_S_CALL_FAILED;
   uint32_t status = runs ? group_moving_ask_live(scenario, cluster, group, node, 0)
                          : group_moving_ask(scenario, cluster, group, node, 0, MOVE_CONTEXT_NONE);
   if (runs && is_missing_function(status)) /* 2008 R2 has no MoveClusterGroupEx */
@@ -75,20 +91,33 @@ uint32_t undo_next_offline_action(const struct undoing *undoing, const char *vm)
   return status != WIN32_SUCCESS ? status : set_next_offline_action(undoing, vm, (uint32_t)usual);
 }
 
-/* A VM that was off is shut down when its resource goes offline, and not saved. */
-static uint32_t undo_vm_state(const struct undoing *u, const struct cluster_change *change) {
-  return was(change->before, FACT_VM_STATE, describe_vm_state(VM_DISABLED)) &&
-                 was(change->now, FACT_VM_STATE, describe_vm_state(VM_ENABLED))
-             ? set_next_offline_action(u, change->now->name, MOVE_CONTEXT_SHUT_DOWN)
-             : NO_WAY_BACK;
+/* A VM that was off is shut down, and one that was saved is saved, whatever its OfflineAction is.
+ * Without the control code, that action must do, unless it would lose a saved VM's memory. */
+static uint32_t prepare_to_stop_vm(const struct undoing *u, const struct cluster_change *change) {
+  bool was_saved = was(change->before, FACT_VM_STATE, describe_vm_state(VM_SUSPENDED));
+  if (!change->before->has_fact[FACT_VM_STATE] || !change->now->has_fact[FACT_VM_STATE])
+    return change->before->incomplete || change->now->incomplete ? NO_WAY_BACK : WIN32_SUCCESS;
+  if (!was_saved && (!was(change->before, FACT_VM_STATE, describe_vm_state(VM_DISABLED)) ||
+                     !was(change->now, FACT_VM_STATE, describe_vm_state(VM_ENABLED))))
+    return WIN32_SUCCESS;
+  if (!was(change->now, FACT_STATE, describe_resource_state(ClusterResourceOnline)) ||
+      (was_saved && snapshot_number_is(change->before, true, "OfflineAction", MOVE_CONTEXT_SAVE)))
+    return WIN32_SUCCESS;
+  uint32_t status = set_next_offline_action(u, change->now->name,
+                                            was_saved ? MOVE_CONTEXT_SAVE : MOVE_CONTEXT_SHUT_DOWN);
+  return !was_saved && unread_is_answer(u->scenario, status) ? (uint32_t)WIN32_SUCCESS : status;
 }
 
 static uint32_t undo_state(const struct undoing *u, const struct cluster_change *change) {
   const char *state = cluster_change_settled_state(change->before), *name = change->now->name;
-  bool online = strcmp(state, describe_resource_state(ClusterResourceOnline)) == 0;
-  if (!online && strcmp(state, describe_resource_state(ClusterResourceOffline)) != 0)
+  if (strcmp(state, describe_resource_state(ClusterResourceOnline)) == 0)
+    return undo_set_state(u->scenario, u->cluster, name, true);
+  if (strcmp(state, describe_resource_state(ClusterResourceOffline)) != 0)
     return NO_WAY_BACK;
-  return undo_set_state(u->scenario, u->cluster, name, online);
+  uint32_t status = was(change->now, FACT_TYPE, "Virtual Machine")
+                        ? prepare_to_stop_vm(u, change)
+                        : needed_witness_refusal(u->scenario, CONTROL_OBJECT_RESOURCE, name);
+  return status != WIN32_SUCCESS ? status : undo_set_state(u->scenario, u->cluster, name, false);
 }
 
 static uint32_t set_paused(const struct undoing *u, const char *node, bool paused) {
@@ -149,10 +178,11 @@ static uint32_t set_item(const struct undoing *u, const struct cluster_change *c
   return handles_close(&handles);
 }
 
-/* Adds before it removes, so that a resource always has a possible owner. */
+/* Adds before it removes, so that a resource always has a possible owner, and so that a member
+ * that somebody has renamed is not lost. */
 static uint32_t undo_set(const struct undoing *u, const struct cluster_change *change) {
   uint32_t first_failure = WIN32_SUCCESS;
-  for (int add = 1; add >= 0; add--) {
+  for (int add = 1; add >= 0 && first_failure == WIN32_SUCCESS; add--) {
     const struct string_list *items = &(add ? change->before : change->now)->facts[change->fact];
     for (const char *item = NULL; (item = string_list_next(items, item)) != NULL;) {
       if (snapshot_fact_has(add ? change->now : change->before, change->fact, item))
@@ -257,8 +287,6 @@ static uint32_t undo_fact(const struct undoing *u, const struct cluster_change *
     return undo_move(u->scenario, u->cluster, name, value);
   case FACT_STATE:
     return undo_state(u, change);
-  case FACT_VM_STATE:
-    return undo_vm_state(u, change);
   default:
     return NO_WAY_BACK;
   }
@@ -291,9 +319,11 @@ static bool has_dependents(const struct undoing *u, HRESOURCE resource) {
   HRESENUM dependents = api->ClusterResourceOpenEnum(resource, CLUSTER_RESOURCE_ENUM_PROVIDES);
   if (dependents == NULL)
     return true;
-  DWORD count = api->ClusterResourceGetEnumCount(dependents);
+  WCHAR name[SCENARIO_NAME_UNITS];
+  DWORD type = 0, units = SCENARIO_NAME_UNITS;
+  DWORD status = api->ClusterResourceEnum(dependents, 0, &type, name, &units);
   (void)api->ClusterResourceCloseEnum(dependents);
-  return count > 0;
+  return status != WIN32_NO_MORE_ITEMS;
 }
 
 /* It is not taken offline while it is the witness, or while another resource needs it. */
@@ -385,7 +415,8 @@ enum stage {
   STAGE_DELETE_RULES,
   STAGE_DELETE_RESOURCES,
   STAGE_DELETE_GROUPS,
-  STAGE_STOP, /* before the moves: a role that was offline need not run on its way back */
+  STAGE_STOP_VMS, /* before their providers, which would stop them in the usual way */
+  STAGE_STOP,     /* before the moves: a role that was offline need not run on its way back */
   STAGE_MOVE,
   STAGE_START,
   STAGE_PAUSE,
@@ -410,7 +441,8 @@ static enum stage stage_of_fact(const struct cluster_change *change) {
     return strcmp(cluster_change_settled_state(change->before),
                   describe_resource_state(ClusterResourceOnline)) == 0
                ? STAGE_START
-               : STAGE_STOP;
+           : was(change->now, FACT_TYPE, "Virtual Machine") ? STAGE_STOP_VMS
+                                                            : STAGE_STOP;
   default:
     return STAGE_SETTINGS;
   }
@@ -453,23 +485,49 @@ static uint32_t undo(const struct undoing *u, const struct cluster_change *chang
   }
 }
 
-/* Without dependencies among them, the run's own objects can be deleted in any order. */
+/* Without dependencies among them, the run's own objects can be deleted in any order. A set must
+ * also be empty; a member that the run has not touched was added by somebody else. */
 static void detach(const struct undoing *u, const struct snapshot_object *object) {
   const struct cluster_change providers = {.now = object, .fact = FACT_PROVIDERS};
+  const struct cluster_change members = {.now = object, .fact = FACT_MEMBERS};
   if (snapshot_fact(object, FACT_DEPENDENCY)[0] != '\0')
     (void)handles_set_dependency(u->scenario, u->cluster, object->name, "");
   for (const char *set = NULL;
        (set = string_list_next(&object->facts[FACT_PROVIDERS], set)) != NULL;)
     (void)set_item(u, &providers, set, false);
+  for (const char *group = NULL;
+       (group = string_list_next(&object->facts[FACT_MEMBERS], group)) != NULL;)
+    if (object->kind == CONTROL_OBJECT_GROUPSET &&
+        journal_find(u->journal, CONTROL_OBJECT_GROUP, group) != NULL)
+      (void)set_item(u, &members, group, false);
 }
 
-void undo_changes(const struct undoing *undoing, const struct cluster_changes *changes,
+/* Returns why a VM of the resource's role could not be stopped, or 0. */
+static uint32_t status_of_vms(const struct cluster_changes *changes, const uint32_t *statuses,
+                              const struct snapshot_object *resource) {
+  for (size_t i = 0; i < changes->count; i++)
+    if (statuses[i] != WIN32_SUCCESS && stage_of(&changes->items[i]) == STAGE_STOP_VMS &&
+        was(changes->items[i].now, FACT_GROUP, snapshot_group(resource)))
+      return statuses[i];
+  return WIN32_SUCCESS;
+}
+
+bool undo_changes(const struct undoing *undoing, const struct cluster_changes *changes,
                   uint32_t *statuses) {
+  bool was_cut_off = false;
   for (size_t i = 0; i < changes->count; i++)
     if (changes->items[i].by_run && changes->items[i].kind == CHANGE_CREATED)
       detach(undoing, changes->items[i].now);
   for (int stage = 0; stage < STAGE_COUNT; stage++)
-    for (size_t i = 0; i < changes->count; i++)
-      if (changes->items[i].by_run && stage_of(&changes->items[i]) == (enum stage)stage)
-        statuses[i] = undo(undoing, &changes->items[i]);
+    for (size_t i = 0; i < changes->count; i++) {
+      const struct cluster_change *change = &changes->items[i];
+      if (!change->by_run || stage_of(change) != (enum stage)stage)
+        continue;
+      statuses[i] = stage == STAGE_STOP ? status_of_vms(changes, statuses, change->now) : 0;
+      if (statuses[i] == WIN32_SUCCESS)
+        statuses[i] = undo(undoing, change);
+      was_cut_off = was_cut_off || real_cluster_is_unreachable(statuses[i]) ||
+                    undoing->scenario->unread.used > 0;
+    }
+  return was_cut_off;
 }

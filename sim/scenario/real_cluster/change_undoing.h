@@ -12,14 +12,16 @@ struct undoing {
 
 /* Tries once to undo each change of the run, and stores the result in statuses[i]: 0, the cluster's
  * refusal, or ERROR_CALL_NOT_IMPLEMENTED if ClusAPI has no way back. One change can prevent or
- * cause another, so the caller compares again and repeats. */
-void undo_changes(const struct undoing *undoing, const struct cluster_changes *changes,
+ * cause another, so the caller compares again and repeats. Returns true if a read has failed or a
+ * call was lost, so that the same steps are worth another attempt. */
+bool undo_changes(const struct undoing *undoing, const struct cluster_changes *changes,
                   uint32_t *statuses);
 
 /* Undoes CLUSCTL_RESOURCE_VM_SET_NEXT_OFFLINE_ACTION, which no snapshot shows. */
 uint32_t undo_next_offline_action(const struct undoing *undoing, const char *vm);
 
-/* Moves a group and waits for it. A running VM is live migrated, through the queue. */
+/* Moves a group and waits for it. A running VM is live migrated, through the queue. A group
+ * that cannot be read is not moved. */
 uint32_t undo_move(struct scenario *scenario, HCLUSTER cluster, const char *group,
                    const char *node);
 

@@ -1,5 +1,6 @@
 #include "sim/scenario/real_cluster/cluster_changes.h"
 #include "model/reports/describe.h"
+#include "sim/scenario/real_cluster/foreign_changes.h"
 #include "sim/text/growing_array.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -47,9 +48,7 @@ static bool is_operated(const struct comparison *comparison, const struct snapsh
   if (object->kind != CONTROL_OBJECT_GROUP && object->kind != CONTROL_OBJECT_RESOURCE)
     return false;
   return comparison->moves_others ||
-         is_touched(comparison, CONTROL_OBJECT_GROUP,
-                    object->kind == CONTROL_OBJECT_GROUP ? object->name
-                                                         : snapshot_fact(object, FACT_GROUP));
+         is_touched(comparison, CONTROL_OBJECT_GROUP, snapshot_group(object));
 }
 
 /* Whether `object` lists a touched object that `other` does not. */
@@ -71,9 +70,10 @@ static bool is_side_effect(const struct comparison *comparison,
   case FACT_OWNER:
   case FACT_STATE:
   case FACT_VM_STATE:
+    return is_operated(comparison, change->before);
   case FACT_GROUP:      /* a resource takes its dependency tree along */
   case FACT_DEPENDENCY: /* it names other resources of the group */
-    return is_operated(comparison, change->before);
+    return is_touched(comparison, CONTROL_OBJECT_GROUP, snapshot_group(change->before));
   case FACT_POSSIBLE_OWNERS:
   case FACT_PREFERRED_OWNERS:
     return comparison->changes_nodes;
@@ -134,12 +134,6 @@ static bool is_same_fact(const struct snapshot_object *before, const struct snap
     if (!snapshot_fact_has(now, fact, item))
       return false;
   return true;
-}
-
-/* The cluster may create and delete the group of a Cluster Shared Volume with the volume. */
-static bool is_group_of_volume(const struct snapshot_object *object) {
-  return object->kind == CONTROL_OBJECT_GROUP &&
-         strtoul(snapshot_fact(object, FACT_TYPE), NULL, 10) == ClusGroupTypeSharedVolume;
 }
 
 static bool lost_group_with_volume(const struct comparison *comparison,
@@ -269,7 +263,7 @@ static const struct snapshot_object *counterpart(const struct comparison *compar
 
 /* Network interfaces come and go with their nodes, and are named after their adapters. */
 static bool exists_by_itself(const struct snapshot_object *object) {
-  return object->kind != CONTROL_OBJECT_NETINTERFACE && !is_group_of_volume(object);
+  return object->kind != CONTROL_OBJECT_NETINTERFACE && !snapshot_is_group_of_volume(object);
 }
 
 static void compare_object(struct comparison *comparison, size_t index, bool *matched) {
@@ -318,6 +312,7 @@ struct cluster_changes cluster_changes_find(const struct cluster_snapshot *befor
           &(struct cluster_change){.kind = CHANGE_CREATED, .now = object, .by_run = by_run});
   }
   free(matched);
+  foreign_changes_disown(before, now, journal, &comparison.changes);
   return comparison.changes;
 }
 

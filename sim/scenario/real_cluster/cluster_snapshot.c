@@ -30,6 +30,24 @@ const struct snapshot_object *snapshot_find(const struct cluster_snapshot *snaps
   return NULL;
 }
 
+const struct snapshot_object *snapshot_find_by_id(const struct cluster_snapshot *snapshot,
+                                                  const struct snapshot_object *object) {
+  for (size_t i = 0; object->id[0] != '\0' && i < snapshot->count; i++)
+    if (snapshot->objects[i].kind == object->kind &&
+        object_name_is(object->id, snapshot->objects[i].id))
+      return &snapshot->objects[i];
+  return NULL;
+}
+
+const char *snapshot_group(const struct snapshot_object *object) {
+  return object->kind == CONTROL_OBJECT_GROUP ? object->name : snapshot_fact(object, FACT_GROUP);
+}
+
+bool snapshot_is_group_of_volume(const struct snapshot_object *object) {
+  return object->kind == CONTROL_OBJECT_GROUP &&
+         strtoul(snapshot_fact(object, FACT_TYPE), NULL, 10) == ClusGroupTypeSharedVolume;
+}
+
 const char *snapshot_fact(const struct snapshot_object *object, enum object_fact fact) {
   return text_get(&object->facts[fact].items);
 }
@@ -52,6 +70,14 @@ bool snapshot_property(const struct snapshot_object *object, bool is_private, co
     if (object_name_equal(item->name, name))
       return true;
   return false;
+}
+
+bool snapshot_number_is(const struct snapshot_object *object, bool is_private, const char *name,
+                        uint32_t number) {
+  struct property_item item;
+  uint32_t value = 0;
+  return snapshot_property(object, is_private, name, &item) && property_item_dword(&item, &value) &&
+         value == number;
 }
 
 bool snapshot_kind_is_renamable(enum control_object kind) {
@@ -85,11 +111,15 @@ static uint32_t read_optional(struct snapshot_reading *reading, struct snapshot_
                               uint32_t code) {
   struct scenario *scenario = reading->scenario;
   struct text earlier = scenario->unread;
+  uint32_t status = WIN32_SUCCESS;
+  int tries = 0;
   scenario->unread = (struct text){0};
-  uint32_t status =
-      object_read(scenario, reading->cluster, &(struct object_name){object->kind, object->name},
-                  code, &reading->answer);
-  object->incomplete = object->incomplete || scenario->unread.used > 0;
+  do {
+    text_clear(&scenario->unread);
+    status = object_read(scenario, reading->cluster,
+                         &(struct object_name){object->kind, object->name}, code, &reading->answer);
+  } while (scenario->unread.used > 0 && ++tries < UNREAD_TRIES);
+  object->incomplete = object->incomplete || tries == UNREAD_TRIES;
   text_free(&scenario->unread);
   scenario->unread = earlier;
   return status;
@@ -158,17 +188,27 @@ static void read_group(struct snapshot_reading *reading, struct snapshot_object 
                               &object->facts[FACT_PREFERRED_OWNERS]) == WIN32_SUCCESS;
 }
 
-static void read_disk(struct snapshot_reading *reading, struct snapshot_object *object) {
+/* Returns false if the disk has not answered. One that is not online need not know of redirection.
+ */
+static bool read_disk(struct snapshot_reading *reading, struct snapshot_object *object,
+                      bool is_online) {
   struct object_buffers none = {0};
-  bool shared = object_control(reading->scenario, reading->cluster,
-                               &(struct object_name){object->kind, object->name}, NULL,
-                               CLUSCTL_RESOURCE_STORAGE_IS_SHARED_VOLUME, &none) == WIN32_SUCCESS;
-  set_fact(object, FACT_SHARED_VOLUME, shared ? "yes" : "no");
-  if (shared)
-    set_fact(object, FACT_REDIRECTED,
-             redirected_access_is_requested(reading->scenario, reading->cluster, object->name)
-                 ? "yes"
-                 : "no");
+  bool redirected = false;
+  uint32_t status = object_control(reading->scenario, reading->cluster,
+                                   &(struct object_name){object->kind, object->name}, NULL,
+                                   CLUSCTL_RESOURCE_STORAGE_IS_SHARED_VOLUME, &none);
+  bool shared = status == WIN32_SUCCESS;
+  if (!shared && status != WIN32_CLUSTER_NOT_SHARED_VOLUME &&
+      !unread_is_answer(reading->scenario, status))
+    return false;
+  if (!object->has_fact[FACT_SHARED_VOLUME])
+    set_fact(object, FACT_SHARED_VOLUME, shared ? "yes" : "no");
+  if (!shared)
+    return true;
+  status = redirected_access_read(reading->scenario, reading->cluster, object->name, &redirected);
+  if (status == WIN32_SUCCESS)
+    set_fact(object, FACT_REDIRECTED, redirected ? "yes" : "no");
+  return !is_online || unread_is_answer(reading->scenario, status);
 }
 
 static void read_resource(struct snapshot_reading *reading, struct snapshot_object *object) {
@@ -188,8 +228,11 @@ static void read_resource(struct snapshot_reading *reading, struct snapshot_obje
                              &object->facts[FACT_POSSIBLE_OWNERS]) == WIN32_SUCCESS;
   read_texts(reading, object, FACT_REGISTRY_CHECKPOINTS, CLUSCTL_RESOURCE_GET_REGISTRY_CHECKPOINTS);
   read_texts(reading, object, FACT_CRYPTO_CHECKPOINTS, CLUSCTL_RESOURCE_GET_CRYPTO_CHECKPOINTS);
-  if (strcmp(resource.type, "Physical Disk") == 0)
-    read_disk(reading, object);
+  int tries = 0;
+  while (strcmp(resource.type, "Physical Disk") == 0 && tries < UNREAD_TRIES &&
+         !read_disk(reading, object, resource.state == ClusterResourceOnline))
+    tries++;
+  object->incomplete = object->incomplete || tries == UNREAD_TRIES;
   if (strcmp(resource.type, "Virtual Machine") == 0 && object->properties[true].size > 0 &&
       read_number(reading, object, true, "VmState", &vm_state))
     set_fact(object, FACT_VM_STATE, describe_vm_state(vm_state));

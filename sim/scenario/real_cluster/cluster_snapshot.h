@@ -51,6 +51,16 @@ bool snapshot_kind_is_renamable(enum control_object kind);
 const struct snapshot_object *snapshot_find(const struct cluster_snapshot *snapshot,
                                             enum control_object kind, const char *name);
 
+/* Returns the object with the same ID, whatever its name is, or NULL. */
+const struct snapshot_object *snapshot_find_by_id(const struct cluster_snapshot *snapshot,
+                                                  const struct snapshot_object *object);
+
+/* The name of a group, or of a resource's group. It is "" for other objects. */
+const char *snapshot_group(const struct snapshot_object *object);
+
+/* The cluster may create and delete the group of a Cluster Shared Volume with the volume. */
+bool snapshot_is_group_of_volume(const struct snapshot_object *object);
+
 /* The first text of a fact, or "". */
 const char *snapshot_fact(const struct snapshot_object *object, enum object_fact fact);
 
@@ -61,6 +71,10 @@ bool snapshot_fact_has(const struct snapshot_object *object, enum object_fact fa
 /* Returns false if the object has no such writable property. */
 bool snapshot_property(const struct snapshot_object *object, bool is_private, const char *name,
                        struct property_item *item);
+
+/* Whether the object has this writable property, with this number. */
+bool snapshot_number_is(const struct snapshot_object *object, bool is_private, const char *name,
+                        uint32_t number);
 
 /* Appends "group 'APP'", or "the cluster". */
 void snapshot_describe(enum control_object kind, const char *name, struct text *text);

@@ -10,6 +10,7 @@
 #define DESTRUCTIVE_LEVEL    "changes the functional level"
 #define DESTRUCTIVE_RENAMING "renames an existing object"
 #define DESTRUCTIVE_DELETION "deletes an existing object"
+#define DESTRUCTIVE_WITNESS  "stops a witness whose vote the cluster needs"
 
 /* A control code that is sent to an object that existed before the run. */
 const char *destructive_code(uint32_t code);

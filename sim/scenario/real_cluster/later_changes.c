@@ -1,5 +1,6 @@
 #include "sim/scenario/real_cluster/later_changes.h"
 #include "sim/scenario/real_cluster/destructive_changes.h"
+#include "sim/scenario/real_cluster/foreign_changes.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -14,15 +15,6 @@ struct judging {
 };
 
 /* --- which cluster --- */
-
-static const struct snapshot_object *find_by_id(const struct cluster_snapshot *snapshot,
-                                                const struct snapshot_object *object) {
-  for (size_t i = 0; object->id[0] != '\0' && i < snapshot->count; i++)
-    if (snapshot->objects[i].kind == object->kind &&
-        object_name_is(object->id, snapshot->objects[i].id))
-      return &snapshot->objects[i];
-  return NULL;
-}
 
 /* Names are used again, for example for a test copy. A group's ID is a GUID, and the core group
  * lasts as long as its cluster. */
@@ -40,7 +32,7 @@ const char *later_changes_other_cluster(const struct cluster_snapshot *before,
       shares_node = shares_node || snapshot_find(now, object->kind, object->name) != NULL;
     if (object->kind == CONTROL_OBJECT_GROUP && !shares_group) {
       has_ids = has_ids || object->id[0] != '\0';
-      shares_group = find_by_id(now, object) != NULL;
+      shares_group = snapshot_find_by_id(now, object) != NULL;
     }
   }
   return !shares_node               ? "it has other nodes"
@@ -55,11 +47,6 @@ static void complete_entry(const struct judging *judging, struct journal_entry *
       snapshot_find(judging->before, entry->kind, entry->original);
   bool is_original =
       before != NULL && journal_find_original(judging->journal, entry->kind, before->name) == entry;
-  const struct snapshot_object *same = is_original && snapshot_kind_is_renamable(entry->kind)
-                                           ? find_by_id(judging->now, before)
-                                           : NULL;
-  if (same != NULL)
-    memcpy(entry->name, same->name, sizeof entry->name);
   bool exists = snapshot_find(judging->now, entry->kind, entry->name) != NULL;
   if (entry->deleted && is_original && exists &&
       journal_find(judging->journal, entry->kind, entry->name) == NULL)
@@ -74,10 +61,6 @@ static void complete_entry(const struct judging *judging, struct journal_entry *
 
 static const struct snapshot_object *object_of(const struct cluster_change *change) {
   return change->now != NULL ? change->now : change->before;
-}
-
-static const char *changed_group_of(const struct snapshot_object *object) {
-  return object->kind == CONTROL_OBJECT_GROUP ? object->name : snapshot_fact(object, FACT_GROUP);
 }
 
 static void key_of(const struct cluster_change *change, char key[KEY_SIZE]) {
@@ -127,7 +110,7 @@ static bool group_is_untouched(const struct judging *judging, const struct clust
                                const char *group) {
   for (size_t i = 0; i < changes->count; i++) {
     const struct cluster_change *change = &changes->items[i];
-    if (is_owner_or_state(change) && strcmp(changed_group_of(change->now), group) == 0 &&
+    if (is_owner_or_state(change) && strcmp(snapshot_group(change->now), group) == 0 &&
         (lists(&judging->later->disputed, change) || lists(&judging->later->of_others, change)))
       return false;
   }
@@ -146,7 +129,7 @@ static enum author author_of_value(const struct judging *judging,
   const struct snapshot_object *seen = snapshot_find(&judging->later->seen, now->kind, now->name);
   const struct journal_entry *entry = journal_find(judging->journal, now->kind, now->name);
   const struct journal_entry *group =
-      journal_find(judging->journal, CONTROL_OBJECT_GROUP, changed_group_of(now));
+      journal_find(judging->journal, CONTROL_OBJECT_GROUP, snapshot_group(now));
   if (seen == NULL)
     seen = snapshot_find(&judging->later->seen, now->kind, change->before->name);
   if (seen == NULL)
@@ -160,7 +143,7 @@ static enum author author_of_value(const struct judging *judging,
                   journal_has_intent(group, INTENT_STATE));
   bool unseen = entry != NULL ? entry->unseen : judging->any_unseen;
   if (goes_on && follows && (unseen || was_operated(seen, now)) &&
-      group_is_untouched(judging, changes, changed_group_of(now)))
+      group_is_untouched(judging, changes, snapshot_group(now)))
     return AUTHOR_RUN;
   return goes_on || unseen || !cluster_change_is_same(change, change->before, seen)
              ? AUTHOR_DISPUTED
@@ -182,10 +165,10 @@ static enum author author_of_creation(const struct judging *judging,
                                       const struct snapshot_object *now) {
   const struct snapshot_object *seen = snapshot_find(&judging->later->seen, now->kind, now->name);
   const struct journal_entry *group =
-      journal_find(judging->journal, CONTROL_OBJECT_GROUP, changed_group_of(now));
+      journal_find(judging->journal, CONTROL_OBJECT_GROUP, snapshot_group(now));
   const struct cluster_change of_group = {
       .kind = CHANGE_CREATED,
-      .now = snapshot_find(judging->now, CONTROL_OBJECT_GROUP, changed_group_of(now))};
+      .now = snapshot_find(judging->now, CONTROL_OBJECT_GROUP, snapshot_group(now))};
   bool unseen = journal_find(judging->journal, now->kind, now->name)->unseen;
   if (of_group.now != NULL && lists(&judging->later->disputed, &of_group))
     return AUTHOR_DISPUTED;
@@ -194,17 +177,6 @@ static enum author author_of_creation(const struct judging *judging,
   if (seen->id[0] != '\0' && now->id[0] != '\0' && !object_name_is(seen->id, now->id))
     return AUTHOR_OTHERS;
   return (group == NULL || !group->unseen) && has_changed(seen, now) ? AUTHOR_DISPUTED : AUTHOR_RUN;
-}
-
-/* The resource has not moved. Whoever renamed the group, that is a change of its own. */
-static bool is_in_renamed_group(const struct judging *judging,
-                                const struct cluster_change *change) {
-  if (change->kind != CHANGE_FACT || change->fact != FACT_GROUP)
-    return false;
-  const struct snapshot_object *before =
-      snapshot_find(judging->before, CONTROL_OBJECT_GROUP, changed_group_of(change->before));
-  const struct snapshot_object *now = before != NULL ? find_by_id(judging->now, before) : NULL;
-  return now != NULL && strcmp(now->name, changed_group_of(change->now)) == 0;
 }
 
 static enum author author_of(const struct judging *judging, const struct cluster_changes *changes,
@@ -225,8 +197,9 @@ static enum author author_of(const struct judging *judging, const struct cluster
   case CHANGE_UNKNOWN:
     return AUTHOR_RUN;
   default:
-    return is_in_renamed_group(judging, change) ? AUTHOR_OTHERS
-                                                : author_of_value(judging, changes, change);
+    return foreign_change_is_of_renamed_group(judging->before, judging->now, change)
+               ? AUTHOR_OTHERS /* whoever renamed the group, that is a change of its own */
+               : author_of_value(judging, changes, change);
   }
 }
 

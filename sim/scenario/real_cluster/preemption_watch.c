@@ -54,6 +54,7 @@ static void look_beside(struct preemption_watch *watch, HCLUSTER cluster, const 
     if (entry == NULL)
       continue;
     entry->only_preempted = entry->unseen = true;
+    journal_raise_power(entry, POWER_MOVES);
     journal_intend(entry, INTENT_STATE, describe_resource_state(ClusterResourceOffline));
     (void)restore_point_save(point);
   }

@@ -107,10 +107,15 @@ static uint32_t start_by_group_move(struct scenario *scenario, HCLUSTER cluster,
 }
 
 /* A role that loses its source stays Pending until it fails over, perhaps to its destination. */
-static bool has_arrived_by_failover(const struct scenario *scenario, const char *name) {
-  char text[MIGRATION_FAILURE_SIZE];
-  return scenario->world != NULL &&
-         rule_is_corrected(world_view(scenario->world, 0), RULE_VISIBLE_MOVES) &&
+static bool has_arrived_by_failover(struct cmdlet *cmdlet, const char *name, bool has_moved) {
+  struct scenario *scenario = cmdlet->scenario;
+  char text[MIGRATION_FAILURE_SIZE], resource[NAME_BYTES_MAX];
+  uint64_t state = 0;
+  if (scenario->world == NULL)
+    return has_moved && reader_vm_resource(scenario, cmdlet->cluster, name, resource) &&
+           machine_number(scenario, cmdlet->cluster, resource, "MigrationState", &state) &&
+           state == vm_migration_state(MIGRATION_FAILURE);
+  return rule_is_corrected(world_view(scenario->world, 0), RULE_VISIBLE_MOVES) &&
          logged_failure_of_migration(scenario, name, scenario->started_at, text)[0] != '\0' &&
          !logged_migration_succeeded(scenario, name, scenario->started_at);
 }
@@ -127,7 +132,7 @@ static void judge_move(struct cmdlet *cmdlet, const char *name, const char *node
   (void)reader_group(scenario, cmdlet->cluster, name, &role);
   bool there = node == NULL ? !object_name_is(from, role.owner) : object_name_is(node, role.owner);
   if (there && (role.state == GROUP_ONLINE || role.state == GROUP_PARTIAL_ONLINE) &&
-      !has_arrived_by_failover(scenario, name))
+      !has_arrived_by_failover(cmdlet, name, !object_name_is(from, role.owner)))
     return;
   if (reader_vm_resource(scenario, cmdlet->cluster, name, resource)) {
     (void)machine_number(scenario, cmdlet->cluster, resource, "MigrationState", &state);
@@ -229,7 +234,7 @@ static void move_offline(struct cmdlet *cmdlet, const char *name, const char *no
     not_moved(cmdlet, status, name, node);
   } else if (!cmdlet_waits(cmdlet) ||
              cmdlet_wait_for_move(cmdlet, cmdlet_group_settled, name, from)) {
-    cmdlet_report_failed_move(cmdlet, name);
+    cmdlet_report_failed_move(cmdlet, name, from);
     reader_print_group(scenario, cmdlet->cluster, name);
   }
 }

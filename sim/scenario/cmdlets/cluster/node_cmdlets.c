@@ -84,7 +84,11 @@ static uint32_t suspend(struct cmdlet *cmdlet, const char *name) {
 static void report_failed_drain(struct cmdlet *cmdlet, const char *name) {
   struct scenario *scenario = cmdlet->scenario;
   char buffer[MIGRATION_FAILURE_SIZE], stored[NAME_BYTES_MAX];
-  bool failed = drain_status(scenario, cmdlet->cluster, name) == DRAIN_FAILED;
+  uint64_t status = drain_status(scenario, cmdlet->cluster, name);
+  int64_t state = NODE_PAUSED;
+  if (scenario->world == NULL && status != DRAIN_COMPLETED) /* it has no log to tell of the loss */
+    (void)reader_node_state(scenario, cmdlet->cluster, name, &state);
+  bool failed = status == DRAIN_FAILED || (state != NODE_PAUSED && state != NODE_UP);
   if (!failed && !logged_failures_are_errors(scenario))
     return;
   reader_stored_name(scenario, cmdlet->cluster, CLUSTER_ENUM_NODE, name, stored);

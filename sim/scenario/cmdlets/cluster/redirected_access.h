@@ -9,8 +9,9 @@ void redirected_access_turn(struct cmdlet *cmdlet, bool on);
 /* The cmdlet's -Name is a volume's with redirected access. */
 bool redirected_access_is_on(const struct cmdlet *cmdlet);
 
-/* The same for any volume, without output. */
-bool redirected_access_is_requested(struct scenario *scenario, HCLUSTER cluster, const char *name);
+/* Reads that for any volume, and returns the status. */
+uint32_t redirected_access_read(struct scenario *scenario, HCLUSTER cluster, const char *name,
+                                bool *is_requested);
 uint32_t redirected_access_set(struct scenario *scenario, HCLUSTER cluster, const char *name,
                                bool redirected);
 

@@ -127,7 +127,7 @@ void cmdlet_move_shared_volume(struct cmdlet *cmdlet) {
     cmdlet_error(cmdlet, status, "The volume '%s' could not be moved.", name);
   } else if (!cmdlet_waits(cmdlet) ||
              cmdlet_wait_for_move(cmdlet, cmdlet_group_settled, group, from)) {
-    cmdlet_report_failed_move(cmdlet, group);
+    cmdlet_report_failed_move(cmdlet, group, from);
     (void)print_rows(scenario, cmdlet->cluster, cmdlet_argument(cmdlet, "Name"));
   }
 }
@@ -165,10 +165,12 @@ static uint32_t read_info(struct scenario *scenario, HCLUSTER cluster, const cha
              : status;
 }
 
-bool redirected_access_is_requested(struct scenario *scenario, HCLUSTER cluster, const char *name) {
+uint32_t redirected_access_read(struct scenario *scenario, HCLUSTER cluster, const char *name,
+                                bool *is_requested) {
   uint8_t info[INFO_ROOM];
-  return read_info(scenario, cluster, name, info) == WIN32_SUCCESS &&
-         (info[FAULTS_AT] & NO_DIRECT_IO) != 0;
+  uint32_t status = read_info(scenario, cluster, name, info);
+  *is_requested = status == WIN32_SUCCESS && (info[FAULTS_AT] & NO_DIRECT_IO) != 0;
+  return status;
 }
 
 /* Replaces a volume's folder by its GUID path, which follows the folder in CLUS_CSV_VOLUME_INFO. */
@@ -244,8 +246,10 @@ void cmdlet_get_shared_volume_state(struct cmdlet *cmdlet) {
 /* --- redirected access: Suspend- and Resume-ClusterResource with -RedirectedAccess --- */
 
 bool redirected_access_is_on(const struct cmdlet *cmdlet) {
-  return redirected_access_is_requested(cmdlet->scenario, cmdlet->cluster,
-                                        cmdlet_value(cmdlet, "Name"));
+  bool is_on = false;
+  (void)redirected_access_read(cmdlet->scenario, cmdlet->cluster, cmdlet_value(cmdlet, "Name"),
+                               &is_on);
+  return is_on;
 }
 
 uint32_t redirected_access_set(struct scenario *scenario, HCLUSTER cluster, const char *name,
