@@ -11,8 +11,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LAST_HOST "wsfcsim host" /* a column that no view shows */
-
 /* Frees the line. */
 static struct ps_value read_objects(struct console *console, struct text *line) {
   struct ps_value objects = line->failed ? ps_raise(console->heap, PS_ENDS_TEXT, "out of memory")
@@ -181,19 +179,30 @@ static struct ps_value with_id(struct ps_value objects, const char *id) {
   return ps_null();
 }
 
-/* Only the name and the ID stay known of a VM that is deleted, or whose host is off. */
+static bool outlasts_vm(const char *property) {
+  static const char *const lasting[] = {"Name",
+                                        "Id",
+                                        "ComputerName",
+                                        "Path",
+                                        "ConfigurationLocation",
+                                        "SnapshotFileLocation",
+                                        "SmartPagingFilePath"};
+  for (size_t i = 0; i < sizeof lasting / sizeof lasting[0]; i++)
+    if (strcmp(property, lasting[i]) == 0)
+      return true;
+  return false;
+}
+
+/* A VM that is deleted, or whose host is off, keeps only its names and its folders. */
 static void forget_vm(struct console *console, struct ps_value vm) {
   struct text line = {0};
-  const char *host = typed_text(vm, "ComputerName");
-  if (host[0] != '\0')
-    ps_put_column(console->heap, vm, LAST_HOST, typed_value(vm, "ComputerName"));
   const struct ps_entry *entry = NULL;
   for (size_t i = 0; (entry = ps_entry_at(vm, i)) != NULL; i++) {
     const char *name = ps_chars(entry->key);
-    if (strcmp(name, "Name") != 0 && strcmp(name, "Id") != 0 && strcmp(name, LAST_HOST) != 0)
+    if (!outlasts_vm(name))
       (entry->is_column ? ps_put_column : ps_put)(console->heap, vm, name, ps_null());
   }
-  text_format(&line, "Get-VMHost -ComputerName %s", AS_NAME(typed_text(vm, LAST_HOST)));
+  text_format(&line, "Get-VMHost -ComputerName %s", AS_NAME(typed_text(vm, "ComputerName")));
   bool answers = ps_count(read_objects(console, &line)) > 0;
   ps_put(console->heap, vm, "IsDeleted", ps_bool(answers));
 }

@@ -69,14 +69,16 @@ $getProxy = {
 foreach ($name in 'Join-Path', 'Split-Path') {
     . (& $getProxy Microsoft.PowerShell.Management $name {
             # There, Join-Path also fails for a network path that does not name its provider.
-            $isQualified = $arguments.ContainsKey('ChildPath') -and $Path -like '\\*' -and -not $IsWindows
+            $given = "$($arguments['Path'] ?? $arguments['LiteralPath'])"
+            $hasRoot = $given -like '\*' -and ($given -like '\\*' -or [Wsfcsim.WindowsPaths]::IsOnCurrentDrive($given))
+            $isQualified = $arguments.ContainsKey('ChildPath') -and $hasRoot -and -not $IsWindows
             if ($isQualified) {
                 $arguments['Path'] = $Resolve ? $Path.ForEach({ [Wsfcsim.WindowsPaths]::ForDotNet($_) }) :
                 ($Path -replace '^(?=\\\\)', 'FileSystem::')
             }
         } {
             if ($isQualified -and -not $Resolve) { $result = $result -replace '^FileSystem::(?=//)' -replace '/', '\' }
-            if ("$($arguments['Path'] ?? $arguments['LiteralPath'])" -match '^([A-Z]:|\\\\)') {
+            if ($given -match '^[A-Z]:' -or ($hasRoot -and -not $Resolve)) {
                 $result = $result.ForEach({ $_ -is [string] ? $_.Replace('/', '\') : $_ })
             }
         })

@@ -24,6 +24,7 @@ namespace Wsfcsim
         private static readonly Dictionary<string, (string Source, DateTime Written)> Files =
             new Dictionary<string, (string, DateTime)>();
         private static readonly HashSet<string> Folders = new HashSet<string>();
+        private static readonly HashSet<string?> Left = new HashSet<string?>(); // the folders of removed VMs
         private static int _requestsToSkip;
         private static bool _importing;
 
@@ -163,8 +164,12 @@ namespace Wsfcsim
             return real;
         }
 
+        /// <summary>Shows a folder until the script deletes it, or another cluster is opened.</summary>
+        internal static void Leave(string path, string host) => Try(() => Left.Add(Show(path, host, true)));
+
         private static void Keep(HashSet<string?> wanted)
         {
+            wanted.UnionWith(Left);
             foreach (string real in Files.Keys.Where(real => !wanted.Contains(real)).ToList())
                 if (Files.Remove(real) && SourceOf(real) != null)
                     File.Delete(real);
@@ -241,6 +246,7 @@ namespace Wsfcsim
                 if (Files.Count > 0)
                     foreach (FileInfo file in Disks(new DirectoryInfo(HostFolders.Root)))
                         Files[file.FullName] = default;
+                Left.Clear();
                 Keep(new HashSet<string?>());
             });
 

@@ -56,6 +56,8 @@ namespace Wsfcsim.Windows
 
         public static string GetFullPath(string path)
         {
+            if (path != null && WindowsPaths.IsOnCurrentDrive(path))
+                path = "C:" + path;
             if (!IsWindows(path))
                 return Path.GetFullPath(path?.Replace('\\', '/')!);
             string root = GetPathRoot(path)!;

@@ -4,6 +4,8 @@ using System;
 using System.Collections.Generic;
 using System.IO;
 using System.Linq;
+using System.Management.Automation;
+using System.Management.Automation.Runspaces;
 using System.Text.RegularExpressions;
 
 namespace Wsfcsim
@@ -11,20 +13,22 @@ namespace Wsfcsim
     internal static class WindowsFolders
     {
         internal const string ConfigurationFiles = "the configuration files of VMs";
-        private const string Profile = @"C:\Users\Administrator",
-            Temporary = @"C:\Windows\Temp";
-
-        private static readonly string[] TemporaryVariables = { "Temp", "Tmp" };
+        internal const string Profile = @"C:\Users\Administrator";
+        private const string Temporary = @"C:\Windows\Temp";
 
         private static readonly string[] Folders =
         {
             @"C:\Temp",
             @"C:\Program Files",
+            @"C:\Program Files (x86)",
             @"C:\ProgramData",
+            @"C:\Users\Public",
             @"C:\Windows\Cluster\Reports",
             @"C:\Windows\Logs",
             @"C:\Windows\System32",
             Temporary,
+            Profile + @"\AppData\Local",
+            Profile + @"\AppData\Roaming",
             Profile + @"\Desktop",
             Profile + @"\Documents",
         };
@@ -74,14 +78,27 @@ namespace Wsfcsim
         /// <summary>The real path of a host's folder for temporary files.  Null on Windows.</summary>
         internal static string? TemporaryOf(string? host) => HostDrives.Show(Temporary, host, true);
 
-        /// <summary>Points TEMP and TMP to a host's folder, unless the user has chosen their value.</summary>
-        internal static void UseTemporaryOf(string host)
+        /// <summary>Points the process's variables to a host's home and temporary folder, for a remote block.</summary>
+        internal static void UseFoldersOf(string host)
         {
             if (TemporaryOf(host) is not string temporary)
                 return;
-            foreach (string name in TemporaryVariables)
-                if (HostFolders.IsIn(Environment.GetEnvironmentVariable(name) ?? "", HostFolders.Root))
-                    HostVariables.Set(name, temporary);
+            HostVariables.Set("Temp", temporary);
+            HostVariables.Set("Tmp", temporary);
+            Environment.SetEnvironmentVariable("TMPDIR", temporary); // .NET reads these two
+            Environment.SetEnvironmentVariable("HOME", HostDrives.Show(Profile, host, true));
+        }
+
+        /// <summary>The same for $HOME, ~ and Temp:, which a runspace has taken from the process.</summary>
+        internal static void UseFoldersOf(string host, SessionStateProxy state)
+        {
+            if (TemporaryOf(host) is not string temporary)
+                return;
+            ProviderInfo files = state.Provider.GetOne("FileSystem");
+            files.Home = HostDrives.Show(Profile, host, true);
+            state.InvokeProvider.Item.Set(["Variable:HOME"], Profile, force: true, literalPath: true);
+            state.Drive.Remove("Temp", true, "global");
+            state.Drive.New(new PSDriveInfo("Temp", files, temporary, "", null), "global");
         }
 
         /// <summary>Sets the variables that the process does not have.</summary>
@@ -97,12 +114,24 @@ namespace Wsfcsim
                 ("Temp", temporary),
                 ("Tmp", temporary),
                 ("UserProfile", Profile),
+                ("HomeDrive", "C:"),
+                ("HomePath", Profile.Substring(2)),
+                ("AppData", Profile + @"\AppData\Roaming"),
+                ("LocalAppData", Profile + @"\AppData\Local"),
+                ("Public", @"C:\Users\Public"),
                 ("UserName", "Administrator"),
                 ("SystemDrive", "C:"),
                 ("SystemRoot", @"C:\Windows"),
                 ("WinDir", @"C:\Windows"),
                 ("ProgramData", @"C:\ProgramData"),
+                ("AllUsersProfile", @"C:\ProgramData"),
                 ("ProgramFiles", @"C:\Program Files"),
+                ("ProgramW6432", @"C:\Program Files"),
+                ("ProgramFiles(x86)", @"C:\Program Files (x86)"),
+                ("CommonProgramFiles", @"C:\Program Files\Common Files"),
+                ("CommonProgramW6432", @"C:\Program Files\Common Files"),
+                ("CommonProgramFiles(x86)", @"C:\Program Files (x86)\Common Files"),
+                ("ComSpec", @"C:\Windows\system32\cmd.exe"),
             };
             foreach ((string name, string value) in variables)
                 HostVariables.SetMissing(name, value);

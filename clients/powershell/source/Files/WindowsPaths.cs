@@ -28,6 +28,20 @@ namespace Wsfcsim
 
         private static bool IsSeparator(char c) => c is '\\' or '/';
 
+        /// <summary>Whether it is a path such as \Temp, and not a real one with replaced slashes, as \home\me is.</summary>
+        // An empty variable makes \bin\* of "$Root\bin\*", so a real folder at the top is not enough.
+        public static bool IsOnCurrentDrive(string path)
+        {
+            if (!HostFolders.Enabled || !path.StartsWith(@"\", StringComparison.Ordinal))
+                return false;
+            Match start = Regex.Match(path, @"^\\([^\\/]+)([\\/]+[^\\/*?]+([\\/]|$))?");
+            string top = "/" + start.Groups[1].Value;
+            bool isReal = start.Groups[2].Success
+                ? Directory.Exists(top)
+                : start.Success && top == Environment.CurrentDirectory;
+            return !isReal && !NetworkPath.IsMatch(path);
+        }
+
         // An existing folder wins, and Windows has no names that differ only in case.
         private static string Below(string folder, string path) =>
             folder + HostFolders.MatchCase(folder, path).Replace('\\', '/');
@@ -102,6 +116,7 @@ namespace Wsfcsim
             if (string.IsNullOrEmpty(path))
                 return path;
             path = Prefix.Replace(path, "");
+            path = IsOnCurrentDrive(path) ? "C:" + path : path;
             Match network = NetworkPath.Match(path);
             if (!network.Success && !HasDrive(path))
                 return OfRealPath(path);
@@ -120,6 +135,8 @@ namespace Wsfcsim
             string path = Prefix.Replace(given, "");
             if (NetworkPath.IsMatch(path))
                 return ForDotNet(path)!;
+            if (IsOnCurrentDrive(path) && session.Path.CurrentLocation is { Provider.Name: "FileSystem" } here)
+                given = path = (HasDrive(here.Path) ? here.Path.Substring(0, 2) : "C:") + path;
             if (path[0] == '/')
                 return path.StartsWith(HostFolders.Root, StringComparison.Ordinal) ? OfRealPath(path) : given;
             if (path.IndexOf(':') < 0)
@@ -250,8 +267,8 @@ namespace Wsfcsim
                 if (read == null || bindable == null)
                     return;
                 foreach (Type type in Assemblies.SelectMany(name => Assembly.Load(name).GetExportedTypes()))
-                    if (TakesPaths(type))
-                        AddTo((IDictionary)bindable.GetValue(read.Invoke(null, new[] { type, context, false }))!);
+                    if (TakesPaths(type) || type.Name == "StopProcessCommand")
+                        AddTo(type, (IDictionary)bindable.GetValue(read.Invoke(null, new[] { type, context, false }))!);
             }
         }
 
@@ -262,12 +279,16 @@ namespace Wsfcsim
             && Parameters.Any(name => type.GetMember("set_" + name, MemberTypes.Method, Any).Length > 0)
             && type.IsDefined(typeof(CmdletAttribute), false);
 
-        private static void AddTo(IDictionary parameters)
+        private static void AddTo(Type type, IDictionary parameters)
         {
             foreach (object parameter in Parameters.Select(name => parameters[name]).OfType<object>())
                 AddTo(parameter, new TransformationAttribute());
             if (parameters["NewName"] is object newName && !parameters.Contains("Name")) // not Rename-ItemProperty
                 AddTo(newName, new NewNameAttribute());
+            CmdletAttribute cmdlet = type.GetCustomAttribute<CmdletAttribute>()!;
+            foreach (DictionaryEntry parameter in parameters)
+                if (GuardedArguments.Of(cmdlet.VerbName + "-" + cmdlet.NounName, (string)parameter.Key) is { } guard)
+                    AddTo(parameter.Value!, guard);
         }
 
         private static void AddTo(object parameter, ArgumentTransformationAttribute transformation)

@@ -34,6 +34,7 @@ namespace Wsfcsim
 
         private static void Replace(object? sender, CommandLookupEventArgs lookup)
         {
+            RealFolderGuard.NoteCommand(lookup.Command);
             if (ReplaceableModules.WasImported)
                 ReplaceableModules.GiveWay(lookup);
             if (WslGuard.IsOn)
@@ -86,7 +87,7 @@ namespace Wsfcsim
                 .Split(Path.PathSeparator)
                 .SelectMany(root => Readable(() => Directory.GetDirectories(root)) ?? Array.Empty<string>());
 
-        private static T? Readable<T>(Func<T> read)
+        internal static T? Readable<T>(Func<T> read)
             where T : class
         {
             try

@@ -13,6 +13,16 @@ namespace Microsoft.HyperV.PowerShell
     /// <summary>A VM. Its properties are cached briefly, at most until the next call to the library.</summary>
     public sealed partial class VirtualMachine : IEquatable<string>
     {
+        // They stay known if the VM is deleted or its host is off. A script then deletes the folders that they name.
+        private static readonly string[] Folders =
+        {
+            nameof(Path),
+            nameof(ConfigurationLocation),
+            nameof(SnapshotFileLocation),
+            nameof(SmartPagingFilePath),
+        };
+        private static readonly string[] Lasting = [nameof(Name), nameof(Id), nameof(ComputerName), .. Folders];
+
         private MachineReading _reading;
         private Record _row;
         private bool _found = true;
@@ -32,6 +42,9 @@ namespace Microsoft.HyperV.PowerShell
             _reading = reading;
             _row = row;
         }
+
+        internal void LeaveFolders() =>
+            Array.ForEach(Folders, name => HostDrives.Leave(_row.Text(name), _row.Text("ComputerName")));
 
         // Other cmdlets bind these from the pipeline by property name.
         public string VMName => Name;
@@ -70,7 +83,9 @@ namespace Microsoft.HyperV.PowerShell
                 return (T)compute(this);
             if (found && property == nameof(CPUUsage) && _row["IsCPUUsageSet"] is false)
                 PropertyGaps.Read(new PropertyGap(nameof(VirtualMachine), property, GapKind.Value));
-            return found || property == "Name" || property == "Id" ? _row.Get<T>(property) : default;
+            if (!found && property is (nameof(HardDrives) or nameof(DVDDrives)))
+                PropertyGaps.Read(new PropertyGap(nameof(VirtualMachine), property, GapKind.Value));
+            return found || Lasting.Contains(property) ? _row.Get<T>(property) : default;
         }
     }
 
@@ -201,6 +216,13 @@ namespace Wsfcsim
             }
             Write(cmdlet, Find(cmdlet, cmdlet.Texts("Name") ?? new List<string> { "*" }));
         }
+
+        /// <summary>Hyper-V does not delete a VM's folders.</summary>
+        internal static void Remove(ClusterCmdlet cmdlet) => Each(cmdlet, machine =>
+            {
+                Forward.ToVM(cmdlet, machine);
+                machine.LeaveFolders();
+            });
 
         /// <summary>Runs the action for each named or piped VM. With -Passthru, also outputs the VM.</summary>
         internal static void Each(

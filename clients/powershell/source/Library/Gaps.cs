@@ -64,6 +64,7 @@ namespace Wsfcsim
         {
             if (Library.IsRehearsal && kind is not ("behaviour" or "used stand-in" or "displayed error"))
                 ShownErrors.ExcuseLine(place);
+            RealFolderGuard.NoteGap(kind, name);
             WsfcsimNoteGap(Utf8(kind), Utf8(name), Utf8(place));
         }
 

@@ -26,7 +26,7 @@ namespace Wsfcsim
                 _directory = Environment.CurrentDirectory;
                 Open.Add(this);
                 Library.Visit(runspace, host);
-                WindowsFolders.UseTemporaryOf(host);
+                WindowsFolders.UseFoldersOf(host);
                 HostVariables.SetPlatform();
                 TellRehearsal(host);
             }

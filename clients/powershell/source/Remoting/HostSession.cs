@@ -43,6 +43,8 @@ namespace Wsfcsim
             // Runspaces would share the template's dictionary.
             state.SetVariable("PSDefaultParameterValues", new DefaultParameterDictionary());
             HostFolders.AddDrives(state.Drive, state.Provider.GetOne("FileSystem"), host);
+            WindowsFolders.UseFoldersOf(host, state);
+            RealFolderGuard.NoteSession(_runspace, host);
             state.Drive.New(WSManProvider.MakeDrive(state.Provider), "global");
             RegistryProvider.AddDrive(state.Drive, state.Provider);
         }
@@ -76,7 +78,7 @@ namespace Wsfcsim
                 template.Commands.Add(new SessionStateAliasEntry(alias.Name, alias.Definition));
             foreach (string name in Modules)
                 template.Formats.Add(new SessionStateFormatEntry(FileOf(name, ".Format.ps1xml")));
-            foreach (TypeData type in PlaceholderProperties.Types())
+            foreach (TypeData type in PlaceholderProperties.Types().Append(RealProcesses.WithoutKill()))
                 template.Types.Add(new SessionStateTypeEntry(type, false));
             return template;
         }

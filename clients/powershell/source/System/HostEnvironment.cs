@@ -31,7 +31,7 @@ namespace Wsfcsim.Windows
         public static string NewLine => Environment.NewLine;
         public static int ProcessorCount => Environment.ProcessorCount;
         public static string StackTrace => Environment.StackTrace;
-        public static string SystemDirectory => Environment.SystemDirectory;
+        public static string SystemDirectory => @"C:\Windows\system32";
         public static int SystemPageSize => Environment.SystemPageSize;
         public static int TickCount => Environment.TickCount;
         public static bool UserInteractive => Environment.UserInteractive;
@@ -83,6 +83,12 @@ namespace Wsfcsim.Windows
         public static string GetFolderPath(
             Environment.SpecialFolder folder,
             Environment.SpecialFolderOption option = default
-        ) => Environment.GetFolderPath(folder, option);
+        )
+        {
+            string path = Environment.GetFolderPath(folder, option);
+            if (path == "")
+                Gaps.Record(GapKind.Path, "special folder " + folder);
+            return path;
+        }
     }
 }
