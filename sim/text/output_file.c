@@ -30,12 +30,14 @@ static void remove_file(const char *path) {
     (void)finish(uv_fs_unlink(NULL, &request, path, NULL), &request);
 }
 
-/* Creates PATH.<suffix><number> and returns its descriptor, or a libuv error code.  Unlike mkstemp,
- * this honours the umask, which a library cannot read safely. */
-static int create_sibling(const char *path, const char *suffix, char name[SIBLING_PATH_SIZE]) {
+/* Creates PATH.<suffix><number>, with the first free number from `first` on.  Returns its
+ * descriptor, or a libuv error code.  Unlike mkstemp, this honours the umask, which a library
+ * cannot read safely. */
+static int create_sibling(const char *path, const char *suffix, unsigned first,
+                          char name[SIBLING_PATH_SIZE]) {
   uv_fs_t request;
   int file = UV_EEXIST;
-  for (unsigned number = 0; file == UV_EEXIST; number++) {
+  for (unsigned number = first; file == UV_EEXIST; number++) {
     (void)snprintf(name, SIBLING_PATH_SIZE, "%.4095s.%.3s%u", path, suffix, number);
     file = finish(
         uv_fs_open(NULL, &request, name, UV_FS_O_WRONLY | UV_FS_O_CREAT | UV_FS_O_EXCL, 0666, NULL),
@@ -63,7 +65,7 @@ static int write_and_sync(uv_file file, const struct text *content) {
 static int stage(struct replacement *replacement, const struct text *content) {
   const struct output_target *target = &replacement->target;
   uv_fs_t request;
-  int file = create_sibling(target->path, "new", replacement->staged);
+  int file = create_sibling(target->path, "new", 0, replacement->staged);
   if (file < 0)
     return file;
   if (target->existing.type == FILE_IS_REGULAR)
@@ -97,12 +99,23 @@ static bool write_content(const struct output_file *file, struct replacement *re
          output_fail(file->path, strerror(errno), error);
 }
 
-static int move_aside(struct replacement *replacement) {
+/* Sets differ in their files, so a number that any file has is taken for all of them. */
+static bool has_backup(const struct replacement *all, size_t count, unsigned number) {
+  char name[SIBLING_PATH_SIZE];
+  for (size_t i = 0; i < count; i++) {
+    (void)snprintf(name, sizeof name, "%.4095s.old%u", all[i].target.path, number);
+    if (file_identify(name).type != FILE_IS_MISSING)
+      return true;
+  }
+  return false;
+}
+
+static int move_aside(struct replacement *replacement, unsigned number) {
   const struct output_target *target = &replacement->target;
   uv_fs_t request;
   if (target->path[0] == '\0' || target->existing.type == FILE_IS_MISSING)
     return 0;
-  int file = create_sibling(target->path, "old", replacement->backup);
+  int file = create_sibling(target->path, "old", number, replacement->backup);
   if (file < 0)
     return file;
   (void)finish(uv_fs_close(NULL, &request, file, NULL), &request);
@@ -142,21 +155,26 @@ static bool check_all(const struct output_file *files, struct replacement *all, 
   return true;
 }
 
-bool output_write_set(const struct output_file *files, size_t count,
+bool output_write_set(const struct output_file *files, size_t count, int *kept,
                       char error[OUTPUT_ERROR_SIZE]) {
   struct replacement *all = calloc(count, sizeof *all);
   if (all == NULL)
     return output_fail(files[0].path, "out of memory", error);
   bool one_rename = count == 1 && files[0].content != NULL;
   bool ok = check_all(files, all, count, error);
+  unsigned number = 0;
+  while (ok && !one_rename && has_backup(all, count, number))
+    number++;
   for (size_t i = 0; ok && i < count; i++)
     ok = write_content(&files[i], &all[i], error);
   for (size_t i = count; ok && !one_rename && i > 0; i--)
-    ok = succeeded(move_aside(&all[i - 1]), &files[i - 1], error);
+    ok = succeeded(move_aside(&all[i - 1], number), &files[i - 1], error);
   for (size_t i = 0; ok && i < count; i++)
     ok = succeeded(install(&all[i]), &files[i], error);
-  for (size_t i = 0; ok && i < count; i++)
+  for (size_t i = 0; ok && kept == NULL && i < count; i++)
     remove_file(all[i].backup);
+  if (ok && kept != NULL && has_backup(all, count, number))
+    *kept = (int)number;
   if (!ok)
     roll_back(all, count);
   free(all);
@@ -165,5 +183,5 @@ bool output_write_set(const struct output_file *files, size_t count,
 
 bool output_write(const char *path, const struct output_kind *kind, const struct text *content,
                   char error[OUTPUT_ERROR_SIZE]) {
-  return output_write_set(&(struct output_file){path, kind, content}, 1, error);
+  return output_write_set(&(struct output_file){path, kind, content}, 1, NULL, error);
 }

@@ -12,8 +12,11 @@ struct output_file {
 };
 
 /* Replaces all files or none.  Returns false and sets `error` on failure.  Even if the process is
- * killed, old and new files are never mixed, and the last file exists only in a complete set. */
-bool output_write_set(const struct output_file *files, size_t count, char error[OUTPUT_ERROR_SIZE]);
+ * killed, old and new files are never mixed, and the last file exists only in a complete set.
+ * Unless `kept` is NULL, the old files of a set stay as NAME.old<N>, and it receives N if there are
+ * any. */
+bool output_write_set(const struct output_file *files, size_t count, int *kept,
+                      char error[OUTPUT_ERROR_SIZE]);
 
 /* Writes a single file atomically. */
 bool output_write(const char *path, const struct output_kind *kind, const struct text *content,

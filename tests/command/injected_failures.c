@@ -2,6 +2,7 @@
  *
  *   FAIL_TRIALS="a8 s9 e10 k11"  the trial with that seed aborts, gets SIGSEGV, has an invalid
  *                                command, or kills its process
+ *   FAIL_TRIALS="i8 t9"          the process gets SIGINT or SIGTERM in that trial
  *   FAIL_HOSTS=3                 only in arms with that many hosts
  *   FAIL_AFTER=1                 only after that many trials of the process
  *   FAIL_RENAME=4                the fourth rename of a file fails */
@@ -52,6 +53,8 @@ bool failing_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome, 
     abort();
   if (kind == 's' || kind == 'k')
     (void)raise(kind == 's' ? SIGSEGV : SIGKILL);
+  if (kind == 'i' || kind == 't')
+    (void)raise(kind == 'i' ? SIGINT : SIGTERM);
   if (kind == 'e')
     (void)snprintf(error, size, "an \"invalid\" command, injected");
   return ok && kind != 'e';

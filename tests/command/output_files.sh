@@ -118,6 +118,45 @@ expect 0 '' "$wsfcsim" whatif --merge "$rescued" --out results
 expect 0 '' study --seed 9 --out direct
 expect 0 '' diff -r direct results
 
+# --- incomplete results keep the earlier ones; see injected_failures.c for FAIL_TRIALS ---
+# has_kept NUMBER ORIGINAL: the files partial/*.oldNUMBER are those of that folder, and no others.
+has_kept() {
+  rm -rf restored && mkdir restored
+  for file in partial/*.old"$1"; do cp "$file" "restored/$(basename "$file" ".old$1")"; done
+  expect 0 '' diff -r "$2" restored
+}
+# keeps CODE FAILURE ARGUMENT...: a complete run, and then one with this failure.
+keeps() {
+  ending=$1 failure=$2
+  shift 2
+  rm -rf partial complete
+  expect 0 '' "$wsfcsim" whatif "$@" --out partial
+  cp -R partial complete
+  expect "$ending" 'kept as partial/\*\.old0$' env FAIL_TRIALS="$failure" "$wsfcsim" whatif "$@" --out partial
+  has_kept 0 complete
+}
+cp "$root/tests/assertions/cluster.scn" small.scn
+keeps 130 t2 small.scn --all --trials 3
+keeps 130 i2 small.scn --year --trials 3 --no-guesses
+keeps 130 t1 small.scn --lose each --no-guesses
+keeps 130 i3 study.scn --trials 4 --no-guesses --shard 1/2
+printf '%s\n' 'include small.scn' trial 'fault host A crash' 'horizon 1h' >crash.scn
+expect 0 '' "$wsfcsim" whatif crash.scn --no-guesses --shard 1/1 --out whole
+keeps 130 t1 --merge whole # it repeats the trial for its story
+keeps 130 t3 study.scn --trials 4 --no-guesses --jobs 2
+keeps 3 k2 study.scn --trials 4 --no-guesses --jobs 2
+keeps 130 i1 study.scn --trials 4 --no-guesses # no trial has finished
+expect 0 '' test ! -e partial/report.html
+# Each further set gets a number of its own, even for a file that the first set lacks.
+expect 130 '\*\.old1$' env FAIL_TRIALS='e1 t3' "$wsfcsim" whatif study.scn --trials 4 --no-guesses --out partial
+expect 130 '\*\.old2$' env FAIL_TRIALS=t3 "$wsfcsim" whatif study.scn --trials 4 --no-guesses --out partial
+expect 0 '' test -s partial/failed-trials.csv.old2
+expect 0 '' study --seed 9 --out partial
+expect 0 '' test ! -e partial/summary.json.old3
+has_kept 0 complete
+expect 130 '' env FAIL_TRIALS=t3 "$wsfcsim" whatif study.scn --trials 4 --no-guesses --out first
+cp out answer && expect 1 '' grep 'kept as' answer
+
 # --- files of version 0.1.0 merge as they did, and can be replaced ---
 old=$root/tests/vectors/whatif-0.1.0
 cp -R "$old" old

@@ -195,7 +195,7 @@ bool verify_report_prepare(const char *folder, char error[OUTPUT_ERROR_SIZE]) {
          output_check(paths.page, &page_output, NULL, error) &&
          output_check(paths.junit, &report_junit_output, NULL, error) &&
          output_check(paths.summary, &verify_summary_output, NULL, error) &&
-         output_write_set(withdrawn, sizeof withdrawn / sizeof withdrawn[0], error);
+         output_write_set(withdrawn, sizeof withdrawn / sizeof withdrawn[0], NULL, error);
 }
 
 bool verify_report_write(const struct verify_result *result, const char *library,
@@ -209,7 +209,7 @@ bool verify_report_write(const struct verify_result *result, const char *library
                                       {paths.junit, &report_junit_output, &junit},
                                       {paths.page, &page_output, &page}};
   size_t count = result->end == VERIFY_UNUSABLE ? 1 : sizeof files / sizeof files[0];
-  bool ok = find_paths(folder, &paths, error) && output_write_set(files, count, error);
+  bool ok = find_paths(folder, &paths, error) && output_write_set(files, count, NULL, error);
   text_free(&page);
   text_free(&junit);
   text_free(&summary);

@@ -10,6 +10,7 @@
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/question_report.h"
 #include "tools/command/whatif/study_page.h"
+#include "tools/command/whatif/study_progress.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -120,13 +121,20 @@ static int open_set(struct file_set *set, const char *folder, size_t shard) {
   return EXIT_AS_EXPECTED;
 }
 
-/* Frees the contents.  A file without content is left out of the new set. */
-static int write_set(struct file_set *set) {
+/* Frees the contents.  A file without content is left out of the new set.  Incomplete results do
+ * not destroy the earlier ones, which may have taken hours. */
+static int write_set(struct file_set *set, const char *folder, bool lacks_trials) {
   char error[OUTPUT_ERROR_SIZE];
+  bool is_incomplete = lacks_trials || study_progress_is_stopped(NULL);
+  int kept = -1;
   for (size_t i = 0; i < set->count; i++)
     if (set->contents[i].used > 0 || set->contents[i].failed)
       set->files[i].content = &set->contents[i];
-  bool ok = output_write_set(set->files, set->count, error);
+  bool ok = output_write_set(set->files, set->count, is_incomplete ? &kept : NULL, error);
+  if (kept >= 0)
+    (void)complain(
+        "whatif: these results are incomplete, so the earlier ones are kept as %s/*.old%d", folder,
+        kept);
   for (size_t i = 0; i < set->count; i++)
     text_free(&set->contents[i]);
   return ok ? EXIT_AS_EXPECTED : complain("whatif: %s", error);
@@ -208,7 +216,7 @@ int study_folder_write(const struct study_order *order, const struct findings *f
     make_question_report(order, findings, &set.contents[RESULT_REPORT]);
   else if (study_result_completed(&findings->asked) > 0)
     make_study_report(findings, &set.contents[RESULT_REPORT]);
-  return write_set(&set);
+  return write_set(&set, order->out, findings->has_gaps);
 }
 
 int study_folder_write_overview(const struct study_order *order, const struct overview *overview) {
@@ -218,7 +226,7 @@ int study_folder_write_overview(const struct study_order *order, const struct ov
   overview_write_json(overview, &set.contents[RESULT_SUMMARY]);
   question_report_write(order, WSFCSIM_VERSION, overview->reports, overview->count, QUESTION_COUNT,
                         &set.contents[RESULT_REPORT]);
-  return write_set(&set);
+  return write_set(&set, order->out, overview->has_failed_trials);
 }
 
 /* --- shards --- */
@@ -230,7 +238,7 @@ int study_folder_write_part(const char *folder, const struct findings *findings,
     return EXIT_UNUSABLE;
   for (int i = 0; i < SHARD_FILE_COUNT; i++)
     shard_write((enum shard_file)i, findings, trials, version_of(findings), &set.contents[i]);
-  return write_set(&set);
+  return write_set(&set, folder, findings->has_gaps);
 }
 
 /* The copy is in another folder, so it names its database by an absolute path. */
