@@ -84,6 +84,42 @@ expect 0 '' cmp notes.txt HV01_cluster.log
 expect 0 '' save main.scn
 expect 0 '^language 1' cat main.scn
 
+# --- no earlier report stays green ---
+is_green() { grep -q 'failures="0" errors="0"' "$1" 2>/dev/null; }
+# withdraws COMMAND...: it fails, and green/junit.xml is no longer the copy of $green.
+withdraws() {
+  mkdir -p green && cp "$green" green/junit.xml
+  expect 0 '' is_green green/junit.xml
+  expect 2 '' "$@"
+  expect 1 '' test "$(is_green green/junit.xml && echo green)"
+}
+green=junit.own
+for command in run rehearse; do
+  for mistake in absent --unknown '--seed x' '--time-limit x'; do
+    # shellcheck disable=SC2086 # an option and its value
+    withdraws "$wsfcsim" $command $mistake --junit green/junit.xml
+  done
+  kept notes.txt '' "$wsfcsim" $command --unknown --junit notes.txt
+done
+withdraws env WSFCSIM_DEFAULTS=none "$wsfcsim" run main.scn --junit green/junit.xml
+withdraws sh -c "ulimit -f 0 && exec '$wsfcsim' run main.scn --junit green/junit.xml"
+withdraws "$wsfcsim" verify --unknown --out green
+withdraws "$wsfcsim" verify --vm SQL01 --out green
+cp notes.txt green/report.html
+withdraws "$wsfcsim" verify --out green
+expect 0 '' cmp notes.txt green/report.html
+cp junit.own green/junit.xml
+expect 0 '' "$wsfcsim" run --junit green/junit.xml --help
+expect 0 '' is_green green/junit.xml
+mkfifo slow.scn
+"$wsfcsim" run slow.scn --junit green/junit.xml &
+exec 3>slow.scn # waits until the run reads its scenario
+kill -KILL $!
+wait $! 2>/dev/null
+exec 3>&-
+expect 0 'errors="1"' cat green/junit.xml
+expect 0 '^1$' sh -c "echo earlier >log && '$wsfcsim' run main.scn --junit /dev/stdout >>log && grep -c '<?xml' log"
+
 # --- result folders and shards ---
 for name in trials.csv outages.csv failed-trials.csv summary.json results.db report.html; do
   mkdir "with-$name"

@@ -106,6 +106,18 @@ expect 0 '' grade class/formula.txt --by-trainee
 expect 2 'expected csv or html' grade class --by-trainee --format junit
 expect 2 'html needs --by-trainee' grade class --format html
 expect 2 'is not a CSV file of grades;' grade class --out class/class.csv
+# A failed run withdraws an earlier JUnit report, but not the trainer's other records.
+expect 1 '' grade class --out earlier.xml
+for mistake in absent --unknown; do
+  cp earlier.xml grades.xml
+  expect 2 'is not a CSV file' grade class --format csv --out grades.xml
+  expect 2 '' "$wsfcsim" lab submit $mistake --out grades.xml
+  expect 0 '' cmp earlier.xml grades.xml
+  expect 2 '' grade $mistake --out grades.xml
+  expect 1 '' test -e grades.xml
+  expect 2 '' grade $mistake --by-trainee --out class/class.csv
+  expect 0 '' test -s class/class.csv
+done
 
 # --- no work, nearly right work, and right work that was submitted while a goal was counting ---
 mkdir three

@@ -1,5 +1,6 @@
 /* wsfcsim: the command. */
 #include "sim/scenario/language/chosen_defaults.h"
+#include "sim/text/output_guard.h"
 #include "sim/text/suggestion.h"
 #include "sim/text/used_files.h"
 #include "tools/command/help/terminal_help.h"
@@ -15,12 +16,26 @@ const struct subcommand *const subcommands[] = {
 #undef SUBCOMMAND
     NULL};
 
+static int withdraw_earlier_report(const struct command_line *line) {
+  const struct subcommand *command = line->command;
+  char error[OUTPUT_ERROR_SIZE];
+  if (command->withdraw == NULL || line->wants_help)
+    return EXIT_AS_EXPECTED;
+  const char *path = command_line_find(line, command->report_option).value;
+  if (path == NULL || file_identify(path).type == FILE_IS_MISSING ||
+      command->withdraw(line, path, error))
+    return EXIT_AS_EXPECTED;
+  return complain("%s: %s: %s", command->name, command->report_option, error);
+}
+
 static int run(const struct subcommand *command, int count, char **arguments) {
   struct command_line line;
   char error[DEFAULTS_ERROR_SIZE];
-  if (!defaults_of_process(&(uint32_t){0}, error))
-    return complain("%s", error);
   int result = command_line_parse(command, count, arguments, &line);
+  if (withdraw_earlier_report(&line) != EXIT_AS_EXPECTED)
+    result = EXIT_UNUSABLE;
+  if (!defaults_of_process(&(uint32_t){0}, error))
+    result = complain("%s", error);
   if (result == EXIT_AS_EXPECTED)
     result = line.wants_help ? terminal_help_subcommand(command) : command->run(&line);
   command_line_free(&line);

@@ -51,8 +51,8 @@ static int refuse_option(const struct subcommand *command, const char *argument)
                   argument, command->name);
 }
 
-static int take_option(struct command_line *line, int count, char **arguments,
-                       const struct option *table) {
+static bool take_option(struct command_line *line, int count, char **arguments,
+                        const struct option *table) {
   const char *argument = arguments[optind];
   int code = getopt_long(count, arguments, "+:", table, NULL);
   struct given_option given = {0};
@@ -60,10 +60,10 @@ static int take_option(struct command_line *line, int count, char **arguments,
     given = subcommand_option(line->command, (size_t)(code - FIRST_CODE));
   /* Abbreviations are refused: a script that used one would break when an option is added. */
   if (given.option == NULL || !spells(argument, given.option))
-    return refuse_option(line->command, argument);
+    return false;
   given.value = given.option->value != NULL ? optarg : NULL;
   line->options[line->option_count++] = given;
-  return EXIT_AS_EXPECTED;
+  return true;
 }
 
 int command_line_parse(const struct subcommand *command, int count, char **arguments,
@@ -83,7 +83,7 @@ int command_line_parse(const struct subcommand *command, int count, char **argum
     return complain("out of memory");
   bool options_ended = false;
   int result = EXIT_AS_EXPECTED;
-  while (optind < count && result == EXIT_AS_EXPECTED && !line->wants_help) {
+  while (optind < count && !line->wants_help) {
     const char *argument = arguments[optind];
     if (!options_ended && (strcmp(argument, "--help") == 0 || strcmp(argument, "-h") == 0)) {
       line->wants_help = true;
@@ -94,8 +94,8 @@ int command_line_parse(const struct subcommand *command, int count, char **argum
     } else if (argument[2] == '\0') {
       options_ended = true;
       optind++;
-    } else {
-      result = take_option(line, count, arguments, table);
+    } else if (!take_option(line, count, arguments, table) && result == EXIT_AS_EXPECTED) {
+      result = refuse_option(command, argument); /* a later option may still name a report */
     }
   }
   if (result == EXIT_AS_EXPECTED && !line->wants_help && line->operand_count > 0 &&
@@ -113,6 +113,13 @@ int command_line_store(const struct command_line *line, void *settings) {
       return refuse_value(line->command, given->option, given->value);
   }
   return EXIT_AS_EXPECTED;
+}
+
+struct given_option command_line_find(const struct command_line *line, const char *name) {
+  for (size_t i = line->option_count; i > 0; i--)
+    if (strcmp(line->options[i - 1].option->name, name) == 0)
+      return line->options[i - 1];
+  return (struct given_option){0};
 }
 
 void command_line_free(struct command_line *line) {

@@ -28,6 +28,11 @@ struct subcommand {
   enum { OPERANDS_NONE, OPERANDS_FILES, OPERANDS_WORDS } operands;
   const char *actions; /* for completion: the words that its first operand can be, or NULL */
   int (*run)(const struct command_line *line); /* returns the exit code */
+  /* An earlier pass/fail report must not stand for this run, even after a usage error or a kill.
+   * So `withdraw` is called first if the value of `report_option` exists. It returns false and sets
+   * `error` on failure. */
+  const char *report_option;
+  bool (*withdraw)(const struct command_line *line, const char *path, char *error);
 };
 
 struct given_option {
@@ -54,6 +59,9 @@ int command_line_parse(const struct subcommand *command, int count, char **argum
 
 /* Stores the given options in the subcommand's settings. Returns an exit code, as above. */
 int command_line_store(const struct command_line *line, void *settings);
+
+/* The last use of an option, even on a line with a mistake. `option` is NULL if there is none. */
+struct given_option command_line_find(const struct command_line *line, const char *name);
 
 void command_line_free(struct command_line *line);
 

@@ -2,6 +2,7 @@
 #define TOOLS_COMMAND_LAB_LAB_ACTIONS_H
 /* The actions of `wsfcsim lab`. Each returns an exit code. */
 #include "sim/text/string_list.h"
+#include "tools/command/common/command_line.h"
 #include "tools/command/lab/lab_course.h"
 
 struct lab_options {
@@ -24,5 +25,8 @@ int lab_start(const struct lab_options *options);
 int lab_submit(const struct lab_options *options);
 int lab_grade(const struct lab_options *options);
 int lab_page(const struct lab_options *options);
+
+/* Removes the JUnit report that `lab grade` is to replace. See `withdraw` in struct subcommand. */
+bool lab_grade_withdraw(const struct command_line *line, const char *path, char *error);
 
 #endif

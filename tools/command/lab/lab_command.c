@@ -108,4 +108,6 @@ const struct subcommand lab_subcommand = {
                   "Grades the files in a folder, for a spreadsheet."}},
     .operands = OPERANDS_FILES,
     .actions = "list start submit grade page",
-    .run = lab_command};
+    .run = lab_command,
+    .report_option = "--out",
+    .withdraw = lab_grade_withdraw};

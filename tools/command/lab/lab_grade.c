@@ -129,6 +129,19 @@ static const char *format_name(const struct lab_options *options) {
   return suffix != NULL && object_name_is(suffix, ".xml") ? "junit" : "table";
 }
 
+/* The other formats are a trainer's records, which a mistyped command must not cost. */
+bool lab_grade_withdraw(const struct command_line *line, const char *path, char *error) {
+  const struct output_file report = {path, &class_format_find("junit", false)->output, NULL};
+  const struct lab_options options = {.out = path,
+                                      .format = command_line_find(line, "--format").value,
+                                      .by_trainee =
+                                          command_line_find(line, "--by-trainee").option != NULL};
+  if (line->operand_count == 0 || strcmp(line->operands[0], "grade") != 0 ||
+      strcmp(format_name(&options), "junit") != 0 || !output_check(path, report.kind, NULL, error))
+    return true;
+  return output_write_set(&report, 1, NULL, error);
+}
+
 int lab_grade(const struct lab_options *options) {
   char error[OUTPUT_ERROR_SIZE];
   const struct class_format *format = class_format_find(format_name(options), options->by_trainee);

@@ -6,7 +6,6 @@
 #include "tools/command/run/report.h"
 #include "tools/command/subcommands.h"
 #include <string.h>
-#include <uv.h>
 
 static bool read_run_name(const struct command_option *option, const char *text, void *field) {
   enum rehearsal_run *run = field;
@@ -123,18 +122,10 @@ static int check_rehearse_options(const struct rehearse_settings *settings) {
   return EXIT_AS_EXPECTED;
 }
 
-/* An earlier report must not pass for this one, even if the process is killed. */
-static int withdraw_earlier_report(const char *path) {
-  char error[OUTPUT_ERROR_SIZE] = "out of memory";
-  struct report report = {0};
-  uv_fs_t file;
-  bool exists = uv_fs_stat(NULL, &file, path, NULL) == 0 && file.statbuf.st_size > 0;
-  uv_fs_req_cleanup(&file);
-  bool ok = output_check(path, &report_junit_output, NULL, error) &&
-            (!exists || (report_add(&report, "rehearsal/complete", SCENARIO_STOPPED, "", 0, 0) &&
-                         report_write_junit(&report, path, error)));
-  report_free(&report);
-  return ok ? EXIT_AS_EXPECTED : complain("rehearse: --junit: %s", error);
+static bool withdraw_rehearsal_report(const struct command_line *line, const char *path,
+                                      char *error) {
+  (void)line;
+  return report_withdraw_junit(path, "rehearsal/complete", error);
 }
 
 static int rehearse_on_cluster(struct rehearse_settings *settings) {
@@ -162,10 +153,11 @@ static int rehearse_command(const struct command_line *line) {
                                                  .estate = ESTATE_OPTIONS_USUAL,
                                                  .files = line->operands,
                                                  .file_count = line->before_separator}};
+  char error[OUTPUT_ERROR_SIZE];
   int result = command_line_store(line, &settings);
   settings.run_tasks = settings.run_tasks || settings.sandbox;
-  if (settings.junit != NULL && withdraw_earlier_report(settings.junit) != EXIT_AS_EXPECTED)
-    result = EXIT_UNUSABLE;
+  if (settings.junit != NULL && !output_check(settings.junit, &report_junit_output, NULL, error))
+    result = complain("rehearse: --junit: %s", error);
   settings.gaps.prints_note = true;
   if (gap_options_export(&settings.gaps) != EXIT_AS_EXPECTED)
     result = EXIT_UNUSABLE;
@@ -206,4 +198,6 @@ const struct subcommand rehearse_subcommand = {
                   "$WSFCSIM_WINRM_INVENTORY patch.yml'",
                   "Rehearses an Ansible play on the collector's copy of a real cluster."}},
     .operands = OPERANDS_FILES,
-    .run = rehearse_command};
+    .run = rehearse_command,
+    .report_option = "--junit",
+    .withdraw = withdraw_rehearsal_report};

@@ -166,6 +166,20 @@ bool report_write_junit(const struct report *report, const char *path,
   return ok;
 }
 
+bool report_withdraw_junit(const char *path, const char *name, char error[OUTPUT_ERROR_SIZE]) {
+  struct output_target target;
+  struct report report = {0};
+  /* The command itself refuses a foreign file, and a stream has no earlier report. */
+  if (!output_check(path, &report_junit_output, &target, error) || target.path[0] == '\0' ||
+      target.existing.size == 0)
+    return true;
+  bool ok = (report_add(&report, name, SCENARIO_STOPPED, "", 0, 0) ||
+             output_fail(path, "out of memory", error)) &&
+            report_write_junit(&report, path, error);
+  report_free(&report);
+  return ok || remove(target.path) == 0; /* that also works on a full disk */
+}
+
 /* --- the Test Anything Protocol, version 14 --- */
 
 void report_print_tap(size_t number, const struct report_case *result) {

@@ -30,6 +30,10 @@ bool report_write_junit(const struct report *report, const char *path,
 void report_put_junit(const struct report *report, struct text *out);
 extern const struct output_kind report_junit_output;
 
+/* Replaces an earlier report with one whose only test, `name`, was stopped.  Returns false and sets
+ * `error` if the earlier report is still there. */
+bool report_withdraw_junit(const char *path, const char *name, char error[OUTPUT_ERROR_SIZE]);
+
 /* One line of the Test Anything Protocol, and its diagnostics. */
 void report_print_tap(size_t number, const struct report_case *result);
 

@@ -395,8 +395,12 @@ static int run_files(struct run *run) {
   int worst = EXIT_AS_EXPECTED;
   for (size_t i = 0; i < run->paths.count; i++) {
     int end = run_file(run, run->paths.items[i]);
-    if (end == EXIT_STOPPED || interruption_seen())
-      return EXIT_STOPPED;
+    if (end == EXIT_STOPPED)
+      return end;
+    if (interruption_seen()) /* the report must not be green although scenarios are missing */
+      return report_add(&run->report, "run/complete", SCENARIO_STOPPED, "", 0, 0)
+                 ? EXIT_STOPPED
+                 : complain("out of memory");
     /* A loaded simulator builds a new cluster for the next scenario; a real one stays as it is. */
     if (run->not_restored && run->backend.backend.start == NULL) {
       if (run->tap)
@@ -496,6 +500,11 @@ static int run_all(struct run *run) {
   return end;
 }
 
+static bool withdraw_run_report(const struct command_line *line, const char *path, char *error) {
+  (void)line;
+  return report_withdraw_junit(path, "run/complete", error);
+}
+
 static int run_command(const struct command_line *line) {
   struct run run = {0};
   int result = command_line_store(line, &run);
@@ -542,4 +551,6 @@ const struct subcommand run_subcommand = {
                  {"run scenarios/start-here --junit results.xml",
                   "Runs a folder of scenarios and writes a report for a CI system."}},
     .operands = OPERANDS_FILES,
-    .run = run_command};
+    .run = run_command,
+    .report_option = "--junit",
+    .withdraw = withdraw_run_report};

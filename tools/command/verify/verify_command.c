@@ -137,6 +137,11 @@ static int verify(struct verify_settings *settings, bool is_real) {
   return end;
 }
 
+static bool withdraw_reports(const struct command_line *line, const char *folder, char *error) {
+  (void)line;
+  return verify_report_prepare(folder, error);
+}
+
 static int verify_command(const struct command_line *line) {
   struct verify_settings settings = {0};
   char error[OUTPUT_ERROR_SIZE];
@@ -181,4 +186,6 @@ const struct subcommand verify_subcommand = {
                  {"verify --backend win32 --allow-changes --vm TestVM --out results",
                   "Runs all checks, with live migrations of TestVM."}},
     .operands = OPERANDS_NONE,
-    .run = verify_command};
+    .run = verify_command,
+    .report_option = "--out",
+    .withdraw = withdraw_reports};

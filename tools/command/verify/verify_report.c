@@ -191,11 +191,11 @@ bool verify_report_prepare(const char *folder, char error[OUTPUT_ERROR_SIZE]) {
                                           {paths.junit, &report_junit_output, NULL},
                                           {paths.page, &page_output, NULL}};
   const char *problem = output_folder_make(folder);
-  return (problem == NULL || output_fail(folder, problem, error)) &&
-         output_check(paths.page, &page_output, NULL, error) &&
-         output_check(paths.junit, &report_junit_output, NULL, error) &&
-         output_check(paths.summary, &verify_summary_output, NULL, error) &&
-         output_write_set(withdrawn, sizeof withdrawn / sizeof withdrawn[0], NULL, error);
+  bool ok = problem == NULL || output_fail(folder, problem, error);
+  /* One by one, because a foreign file must not keep the others in place. */
+  for (size_t i = 0; problem == NULL && i < sizeof withdrawn / sizeof withdrawn[0]; i++)
+    ok = output_write_set(&withdrawn[i], 1, NULL, error) && ok;
+  return ok;
 }
 
 bool verify_report_write(const struct verify_result *result, const char *library,
