@@ -117,7 +117,7 @@ set(door_zip.h "sim/tables/xlsx/zip_library\\.h")
 set(door_expat.h "sim/(tables/xlsx/xml_package|winrm/wsman_request)\\.c")
 set(door_gnutls/x509.h "sim/winrm/winrm_secrets\\.c")
 set(door_dirent.h "(sim/store/store_names|tools/command/rehearse/folder_copy|tools/command/serve/host_folders)\\.c")
-set(door_fcntl.h "(tools/command/(common/file_lock|rehearse/folder_copy|remote/[a-z_]+|serve/host_folders)|sim/resource_host/server_pipe)\\.c")
+set(door_fcntl.h "(tools/command/(common/(file_lock|standard_streams)|rehearse/folder_copy|remote/[a-z_]+|serve/host_folders)|sim/resource_host/server_pipe)\\.c")
 set(door_sqlite3.h "(sim/store/store_state\\.h|sim/whatif/results_database\\.c|tools/command/bench/bench_store\\.c)")
 
 set(folders ${rows})

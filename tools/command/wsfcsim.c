@@ -3,6 +3,7 @@
 #include "sim/text/output_guard.h"
 #include "sim/text/suggestion.h"
 #include "sim/text/used_files.h"
+#include "tools/command/common/standard_streams.h"
 #include "tools/command/help/terminal_help.h"
 #include "tools/command/remote/remote_programs.h"
 #include "tools/command/subcommands.h"
@@ -28,6 +29,16 @@ static int withdraw_earlier_report(const struct command_line *line) {
   return complain("%s: %s: %s", command->name, command->report_option, error);
 }
 
+/* Whether a closed pipe would lose results.  Not for a shard: a job must end with its parent. */
+static bool writes_files(const struct command_line *line) {
+  static const char *const options[] = {"--out", "--junit", "--rewrite", "--db",
+                                        "--write-stand-ins"};
+  for (size_t i = 0; i < sizeof options / sizeof options[0]; i++)
+    if (command_line_find(line, options[i]).option != NULL)
+      return command_line_find(line, "--shard").option == NULL;
+  return false;
+}
+
 static int run(const struct subcommand *command, int count, char **arguments) {
   struct command_line line;
   char error[DEFAULTS_ERROR_SIZE];
@@ -36,6 +47,8 @@ static int run(const struct subcommand *command, int count, char **arguments) {
     result = EXIT_UNUSABLE;
   if (!defaults_of_process(&(uint32_t){0}, error))
     result = complain("%s", error);
+  if (writes_files(&line))
+    standard_streams_outlive_reader();
   if (result == EXIT_AS_EXPECTED)
     result = line.wants_help ? terminal_help_subcommand(command) : command->run(&line);
   command_line_free(&line);
@@ -45,6 +58,7 @@ static int run(const struct subcommand *command, int count, char **arguments) {
 }
 
 int main(int count, char **arguments) {
+  standard_streams_fill();
   used_files_track();
 #ifdef SIGXFSZ
   (void)signal(SIGXFSZ, SIG_IGN); /* a file that may not grow is an error with a sentence */

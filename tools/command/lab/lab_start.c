@@ -1,4 +1,5 @@
 /* wsfcsim lab start: opens the shell in a lab. */
+#include "tools/command/common/standard_streams.h"
 #include "tools/command/lab/lab_actions.h"
 #include "tools/command/lab/lab_progress.h"
 #include "tools/command/shell/shell.h"
@@ -38,6 +39,7 @@ int lab_start(const struct lab_options *options) {
   struct lab *lab = NULL;
   if (options->operand_count > 1)
     return complain("lab start: '%s': expected one lab", options->operands[1]);
+  standard_streams_outlive_reader(); /* the trainee's progress is still to be saved */
   int result = open_lab(options, &lab);
   if (result == EXIT_AS_EXPECTED)
     result = shell_open_lab(lab, options->trainee);
