@@ -5,7 +5,8 @@
  *   FAIL_TRIALS="i8 t9"          the process gets SIGINT or SIGTERM in that trial
  *   FAIL_HOSTS=3                 only in arms with that many hosts
  *   FAIL_AFTER=1                 only after that many trials of the process
- *   FAIL_RENAME=4                the fourth rename of a file fails */
+ *   FAIL_RENAME=4                the fourth rename of a file fails
+ *   FAIL_TYPES=1                 folders give no types of their entries, as on some file systems */
 #include "sim/whatif/arm_world.h"
 #include <signal.h>
 #include <stdio.h>
@@ -17,6 +18,7 @@ typedef bool try_function(struct arm_world *arm, uint64_t seed, struct outcome *
 typedef bool lose_function(struct arm_world *arm, uint32_t node, struct outcome *outcome);
 typedef int rename_function(uv_loop_t *loop, uv_fs_t *request, const char *from, const char *to,
                             uv_fs_cb done);
+typedef int entry_function(uv_fs_t *request, uv_dirent_t *entry);
 
 try_function real_try __asm__("__real_arm_world_try");
 try_function failing_try __asm__("__wrap_arm_world_try");
@@ -24,6 +26,8 @@ lose_function real_lose __asm__("__real_arm_world_lose");
 lose_function failing_lose __asm__("__wrap_arm_world_lose");
 rename_function real_rename __asm__("__real_uv_fs_rename");
 rename_function failing_rename __asm__("__wrap_uv_fs_rename");
+entry_function real_entry __asm__("__real_uv_fs_scandir_next");
+entry_function failing_entry __asm__("__wrap_uv_fs_scandir_next");
 
 static unsigned long setting(const char *name) {
   const char *value = getenv(name);
@@ -71,4 +75,11 @@ int failing_rename(uv_loop_t *loop, uv_fs_t *request, const char *from, const ch
                    uv_fs_cb done) {
   static unsigned long count;
   return real_rename(loop, request, ++count == setting("FAIL_RENAME") ? "" : from, to, done);
+}
+
+int failing_entry(uv_fs_t *request, uv_dirent_t *entry) {
+  int result = real_entry(request, entry);
+  if (setting("FAIL_TYPES") != 0)
+    entry->type = UV_DIRENT_UNKNOWN;
+  return result;
 }

@@ -120,6 +120,19 @@ exec 3>&-
 expect 0 'errors="1"' cat green/junit.xml
 expect 0 '^1$' sh -c "echo earlier >log && '$wsfcsim' run main.scn --junit /dev/stdout >>log && grep -c '<?xml' log"
 
+# Nor is a report green because a subfolder was skipped in silence.
+mkdir -p plain/more linked
+cp included.scn plain && cp included.scn linked
+{ cat included.scn && echo 'check node HV01 State Down'; } >plain/more/red.scn
+ln -s ../plain/more linked/more
+ln -s .. plain/more/circle
+for types in 0 1; do
+  expect 1 '^2 scenarios' env FAIL_TYPES=$types "$wsfcsim" run plain
+  expect 0 'linked/more: note: a link to a folder is skipped' env FAIL_TYPES=$types "$wsfcsim" run linked
+done
+expect 1 'red.scn' "$wsfcsim" run linked/more
+expect 1 'linked/more: note: a link to a folder is skipped' "$wsfcsim" lab grade linked
+
 # --- result folders and shards ---
 for name in trials.csv outages.csv failed-trials.csv summary.json results.db report.html; do
   mkdir "with-$name"

@@ -1,4 +1,5 @@
 #include "tools/command/common/folder_listing.h"
+#include "tools/command/common/terminal_text.h"
 #include <uv.h>
 
 const char *folder_list(const char *folder, struct string_list *paths) {
@@ -18,4 +19,15 @@ const char *folder_list(const char *folder, struct string_list *paths) {
     result = UV_ENOMEM;
   text_free(&path);
   return result >= 0 ? NULL : uv_strerror(result);
+}
+
+bool folder_skip_if_linked(const char *folder) {
+  uv_fs_t request;
+  bool is_link = uv_fs_readlink(NULL, &request, folder, NULL) == 0;
+  uv_fs_req_cleanup(&request);
+  if (is_link)
+    print_format(stderr,
+                 "wsfcsim: %s: note: a link to a folder is skipped unless it is an argument\n",
+                 folder);
+  return is_link;
 }

@@ -6,6 +6,10 @@
  * why the folder cannot be read. */
 const char *folder_list(const char *folder, struct string_list *paths);
 
+/* For a subfolder that a search has found.  If it is a link, which could lead in a circle, prints a
+ * note and returns true. */
+bool folder_skip_if_linked(const char *folder);
+
 /* The last part of a path. */
 const char *path_base_name(const char *path);
 

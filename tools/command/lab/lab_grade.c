@@ -9,19 +9,11 @@
 #include "tools/command/whatif/trial_guard.h"
 #include <stdlib.h>
 #include <string.h>
-#include <uv.h>
 
 /* --- finding the files --- */
 
-static bool is_link(const char *path) {
-  uv_fs_t request;
-  int result = uv_fs_readlink(NULL, &request, path, NULL);
-  uv_fs_req_cleanup(&request);
-  return result == 0;
-}
-
 /* Learning platforms export a folder for each trainee. A folder that cannot be read is added
- * itself, and becomes a row. Links to folders could lead in a circle, and pipes could block. */
+ * itself, and becomes a row. Pipes could block. */
 static void find_in(const char *folder, struct string_list *files) {
   struct string_list entries = {0};
   if (folder_list(folder, &entries) != NULL)
@@ -32,7 +24,7 @@ static void find_in(const char *folder, struct string_list *files) {
       continue;
     if (type != FILE_IS_FOLDER)
       string_list_add(files, path);
-    else if (!is_link(path))
+    else if (!folder_skip_if_linked(path))
       find_in(path, files);
   }
   string_list_free(&entries);

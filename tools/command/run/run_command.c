@@ -11,6 +11,7 @@
 #include "sim/text/terminal_safety.h"
 #include "sim/text/used_files.h"
 #include "tools/command/common/backend_option.h"
+#include "tools/command/common/folder_listing.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/restore_file_store.h"
 #include "tools/command/common/saved_scenario.h"
@@ -90,8 +91,9 @@ static bool add_folder(struct paths *paths, const char *folder) {
     int length = snprintf(path, sizeof path, "%s/%s", folder, entry.name);
     if (length < 0 || (size_t)length >= sizeof path)
       continue;
-    if (entry.type == UV_DIRENT_DIR)
-      ok = add_folder(paths, path);
+    /* Some file systems give no types. */
+    if (entry.type == UV_DIRENT_DIR || file_identify(path).type == FILE_IS_FOLDER)
+      ok = folder_skip_if_linked(path) || add_folder(paths, path);
     else if (ends_in_scn(entry.name))
       ok = add_path(paths, path);
   }
