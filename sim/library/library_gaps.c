@@ -11,6 +11,7 @@
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/gap_summary.h"
 #include "sim/text/environment.h"
+#include "sim/text/file_identity.h"
 #include "sim/text/shared_library.h"
 #include <errno.h>
 #include <inttypes.h>
@@ -140,8 +141,11 @@ static void publish(const struct text *lines) {
   gaps.owner = uv_os_getpid();
   gaps.record.unlisted += lines->failed;
   gap_record_read(&gaps.record, text_get(lines));
-  if (path != NULL && !append_to_file(path, lines))
+  if (path != NULL && !append_to_file(path, lines)) {
     gaps.is_unreported = true;
+    if (file_identify(path).type == FILE_IS_REGULAR)
+      (void)remove(path); /* so that its reader does not take it for complete */
+  }
   unlock();
   watch_exit_if_strict();
   if (library_server_table() != NULL)

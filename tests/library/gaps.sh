@@ -43,6 +43,19 @@ expect 0 '!not modelled' "$wsfcsim" serve --strict -- true
 expect 1 'fails this program, which used the function Backup' "$wsfcsim" serve -- env WSFCSIM_STRICT=1 "$program" 0
 expect 0 'summaries: 1.' sh -c "echo summaries: \$(WSFCSIM_STRICT=1 '$wsfcsim' serve -- '$program' 0 2>&1 | grep -c 'these were used')."
 
+# A file of gaps that cannot grow does not pass for an empty record.  The program stands for pwsh.
+folder=$(mktemp -d)
+printf '#!/bin/sh\ntrap "" XFSZ\nulimit -f 0\n"%s" 0\nexit 0\n' "$program" >"$folder/pwsh"
+chmod +x "$folder/pwsh"
+if [ -d "${wsfcsim%/*}/../../clients/powershell" ]; then
+  expect 2 'the record of gaps' env PATH="$folder:$PATH" "$wsfcsim" powershell --strict
+  expect 2 'the record of gaps' env PATH="$folder:$PATH" WSFCSIM_STRICT=1 "$wsfcsim" powershell
+  expect 0 'BackupClusterDatabase, 2 times' env PATH="$folder:$PATH" "$wsfcsim" powershell
+else
+  echo 'not tested: a lost record of gaps, because this build folder is not below the PowerShell modules'
+fi
+rm -rf "$folder"
+
 # The undo replays the line with the gap.
 name=CLUSCTL_CLUSTER_GET_CLUSDB_TIMESTAMP
 lines="control LAB $name object=cluster\\nadvance 1s\\nSuspend-ClusterNode NODE1\\nundo\\n"

@@ -127,8 +127,10 @@ static int run_and_report_gaps(const struct gap_options *options, const char *mo
   }
   int status = uv_os_setenv(GAP_FILE_VARIABLE, path) == 0 ? run_pwsh(modules, arguments, count)
                                                           : complain("out of memory");
-  if (!gap_file_read(path, &record) && options->strict && status == EXIT_AS_EXPECTED)
-    status = complain("powershell: the record of gaps, %s, can no longer be read", path);
+  if (!gap_file_read(path, &record) && gap_options_policy(options).strict &&
+      status == EXIT_AS_EXPECTED)
+    status = complain(
+        "powershell: the record of gaps, %s, can no longer be read; its disk may be full", path);
   (void)remove(path);
   status = gap_options_conclude(options, &record, status);
   gap_record_clear(&record);

@@ -29,7 +29,7 @@ const struct command_option gap_option_table[] = {
      .help = "Writes a new file with a line to fill in for each gap of the run."},
     {0}};
 
-static struct gap_policy policy_of_options(const struct gap_options *options) {
+struct gap_policy gap_options_policy(const struct gap_options *options) {
   struct gap_policy policy =
       gap_policy_of(options->strict ? "1" : environment_value(GAP_STRICT_VARIABLE),
                     environment_value(GAP_ALLOW_VARIABLE));
@@ -50,14 +50,14 @@ int gap_options_export(struct gap_options *options) {
     return EXIT_UNUSABLE;
   if (ok && options->stand_ins_path[0] != '\0')
     ok = uv_os_setenv(GAP_STAND_INS_VARIABLE, options->stand_ins_path) == 0;
-  if (ok && !options->is_client && policy_of_options(options).prints_note)
+  if (ok && !options->is_client && gap_options_policy(options).prints_note)
     ok = uv_os_setenv(GAP_NOTE_VARIABLE, "1") == 0;
   return ok ? EXIT_AS_EXPECTED : complain("out of memory");
 }
 
 int gap_options_conclude(const struct gap_options *options, const struct gap_record *record,
                          int status) {
-  const struct gap_policy policy = policy_of_options(options);
+  const struct gap_policy policy = gap_options_policy(options);
   if (options->failures != NULL)
     gap_policy_list_failures(&policy, record, options->failures);
   if (options->is_client)

@@ -23,6 +23,9 @@ extern const struct command_option gap_option_table[];
  * them. Checks the files of stand-ins, and exports the one to run. Returns an exit code. */
 int gap_options_export(struct gap_options *options);
 
+/* What the options and the environment ask for together. */
+struct gap_policy gap_options_policy(const struct gap_options *options);
+
 /* Prints the summary, and returns the exit code for a program that would end with `status`. */
 int gap_options_conclude(const struct gap_options *options, const struct gap_record *record,
                          int status);
