@@ -69,6 +69,10 @@ for interface in run library server connected piped piped_to_server trial; do
   expect 0 '^1$' count_notes 'note: this holds, but .*`await settled' "$interface" 'fault host A crash' "$early" "$early"
   expect 0 '^1$' count_notes 'web is still down.*`defaults 0.8`' earlier 0.8 "$interface" "$dead" 'advance 5min' "$check" "$check"
 done
+expect 0 '^1$' count_notes 'web is still down.*`operator`, the check does not look ahead' \
+  trial 'operator after=1h' "$dead" 'advance 1min' "$check"
+expect 0 '' trial 'operator after=1h' 'fault host A crash' 'advance 1h' "$check"
+lacks 'this holds'
 expect 0 '"note":"this holds, but ' served run_lines json 'fault host A crash' "$early"
 expect 0 '' earlier 0.8 run 'Stop-VM web -Force' 'advance 1min' "$check"
 lacks 'this holds'

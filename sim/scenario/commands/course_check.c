@@ -777,7 +777,7 @@ bool course_check(struct scenario *scenario, const struct words *words) {
   scenario->failed =
       !course_check_end(&sight, world_now(scenario->world), lasted, &scenario->output);
   history_note(scenario, words, &sight);
-  if (!scenario->failed && !sight.guests.counts_whole_outages)
+  if (!scenario->failed)
     outage_forecast_note_absence(scenario, &sight);
   return true;
 }

@@ -101,11 +101,19 @@ bool outage_forecast(struct scenario *scenario, struct course_sight *sight) {
 
 void outage_forecast_note_absence(struct scenario *scenario, const struct course_sight *sight) {
   const struct cluster *cluster = world_view(scenario->world, 0);
-  for (size_t i = 0; i < sight->guests.count && scenario->note.used == 0; i++)
-    if (sight->guests.guest[i].is_awaited && !course_is_of_lab(scenario))
+  if (sight->guests.counts_whole_outages && !scenario->has_operator)
+    return;
+  for (size_t i = 0; i < sight->guests.count && scenario->note.used == 0; i++) {
+    if (!sight->guests.guest[i].is_awaited || course_is_of_lab(scenario))
+      continue;
+    text_format(&scenario->note, "this holds, but %s is still down; with the line ",
+                cluster_name(cluster, OBJECT_VM, sight->guests.guest[i].index));
+    if (scenario->has_operator)
+      text_add(&scenario->note, "`operator`, the check does not look ahead");
+    else
       text_format(&scenario->note,
-                  "this holds, but %s is still down; with the line `defaults %s`, the check does "
-                  "not count the whole outage, as it does from `defaults 0.9` on",
-                  cluster_name(cluster, OBJECT_VM, sight->guests.guest[i].index),
+                  "`defaults %s`, the check does not count the whole outage, as it does from "
+                  "`defaults 0.9` on",
                   release_defaults_name(cluster->defaults));
+  }
 }

@@ -15,8 +15,8 @@ void outage_forecast_follow(const struct course_sight *sight, struct watched_gue
  * scenario's error, if memory runs out. */
 bool outage_forecast(struct scenario *scenario, struct course_sight *sight);
 
-/* For a check that has passed with earlier defaults.  Sets the scenario's note if a wanted VM is
- * down. */
+/* For a check that has passed.  Sets the scenario's note if a wanted VM is down, and the check has
+ * not looked ahead because of earlier defaults or a study's operator. */
 void outage_forecast_note_absence(struct scenario *scenario, const struct course_sight *sight);
 
 #endif
