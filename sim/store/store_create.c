@@ -39,12 +39,6 @@ static bool write_limits(struct store *store) {
   return !store->failed;
 }
 
-/* Errors that say nothing about what the file holds. */
-static bool is_of_the_system(int code) {
-  return code == SQLITE_BUSY || code == SQLITE_IOERR || code == SQLITE_FULL ||
-         code == SQLITE_CANTOPEN || code == SQLITE_NOMEM;
-}
-
 enum store_content store_content_of(sqlite3 *db) {
   sqlite3_stmt *statement = NULL;
   enum store_content is = STORE_FOREIGN;
@@ -59,7 +53,7 @@ enum store_content store_content_of(sqlite3 *db) {
     is = id == STORE_APPLICATION_ID ? STORE_OURS
          : objects == 0 && id == 0  ? STORE_EMPTY
                                     : STORE_FOREIGN;
-  } else if (is_of_the_system(sqlite3_errcode(db)))
+  } else if (store_was_refused(db))
     is = STORE_UNREADABLE;
   (void)sqlite3_finalize(statement);
   return is;

@@ -56,7 +56,9 @@ bool store_format_check(struct store *store, char *problem, size_t room) {
     return false;
   }
   if (!is_sound(store->db))
-    return wrong_format(problem, room, "the database is damaged (quick_check)");
+    return wrong_format(problem, room,
+                        store_was_refused(store->db) ? sqlite3_errmsg(store->db)
+                                                     : "the database is damaged (quick_check)");
   if (version > 1 &&
       (!store_setting(store->db, "schema.size", &size) || size > store_schema_size()))
     return wrong_format(problem, room,

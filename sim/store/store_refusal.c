@@ -48,6 +48,14 @@ static int system_error(sqlite3 *db) {
   return error != 0 ? error : sqlite3_system_errno(db);
 }
 
+bool store_was_refused(sqlite3 *db) {
+  int code = sqlite3_errcode(db);
+  return code == SQLITE_BUSY || code == SQLITE_LOCKED || code == SQLITE_PROTOCOL ||
+         code == SQLITE_IOERR || code == SQLITE_FULL || code == SQLITE_NOLFS ||
+         code == SQLITE_CANTOPEN || code == SQLITE_READONLY || code == SQLITE_PERM ||
+         code == SQLITE_AUTH || code == SQLITE_NOMEM;
+}
+
 void store_refuse(struct store *store, uint32_t status, const char *why) {
   snprintf(store->error, sizeof store->error, "the database cannot be written: %s", why);
   store->refusal = status;

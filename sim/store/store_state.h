@@ -68,6 +68,9 @@ enum store_content { STORE_EMPTY, STORE_OURS, STORE_FOREIGN, STORE_UNREADABLE };
 enum store_content store_look(const char *path);
 enum store_content store_content_of(sqlite3 *db);
 
+/* Whether the last error is one of the system, which says nothing about what the file holds. */
+bool store_was_refused(sqlite3 *db);
+
 /* The connection with everything set up, the locks taken, and the store's memory. */
 struct store *store_connect(const char *path, bool create, bool durable, uint32_t *refusal,
                             char *error, size_t room);

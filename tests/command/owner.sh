@@ -137,12 +137,15 @@ folder=$(mktemp -d)
 somebody=$([ "$(id -u)" = 0 ] && echo 'setpriv --reuid=65534 --regid=65534 --clear-groups')
 cp "$wsfcsim" "$folder/wsfcsim"
 echo 'host A memory=8GiB' | "$wsfcsim" shell --db "$folder/a.db"
-chmod 444 "$folder/a.db"
+echo 'host B memory=8GiB' >"$folder/b.scn"
+cp "$folder/a.db" "$folder/b.db" # nobody opens it while the folder is writable, so it has no -shm file
+chmod 444 "$folder/a.db" "$folder/b.db" "$folder/b.scn"
 chmod 777 "$folder"
 expect 2 'it is read-only' sh -c "echo 'host B memory=8GiB' | $somebody '$folder/wsfcsim' shell --db '$folder/a.db'"
 chmod 555 "$folder"
 expect 2 'new.db: the database cannot be opened: its folder does not exist, or cannot be written' \
   sh -c "echo 'host B memory=8GiB' | $somebody '$folder/wsfcsim' shell --db '$folder/new.db'"
+expect 2 'it is read-only' sh -c "$somebody '$folder/wsfcsim' run '$folder/b.scn' --db '$folder/b.db' --replace"
 holds "$folder/a.db" A
 chmod 755 "$folder"
 rm -rf "$folder"

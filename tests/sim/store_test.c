@@ -335,3 +335,35 @@ Test(store, commits_no_name_that_it_could_not_read) {
   world_destroy(world);
   remove_database();
 }
+
+/* An authorizer stands for a system that refuses to read: it denies what has this name. */
+static const char *denied;
+
+static int deny(void *context, int action, const char *name, const char *column,
+                const char *database, const char *view) {
+  (void)context, (void)action, (void)column, (void)database, (void)view;
+  return name != NULL && strcmp(name, denied) == 0 ? SQLITE_DENY : SQLITE_OK;
+}
+
+static int install_denial(sqlite3 *db, char **error, const sqlite3_api_routines *routines) {
+  (void)error, (void)routines;
+  return sqlite3_set_authorizer(db, deny, NULL);
+}
+
+Test(store, does_not_call_a_file_damaged_that_it_may_not_read) {
+  use_database("refused");
+  char error[ERROR_ROOM];
+  remove_database();
+  struct world *world = fresh();
+  cr_assert(world_save_in(world, path, false, false, error, sizeof error), "%s", error);
+  cr_assert(world_commit(world, error, sizeof error), "%s", error);
+  world_destroy(world);
+  cr_assert_eq(sqlite3_auto_extension((void (*)(void))install_denial), SQLITE_OK);
+  denied = "application_id";
+  cr_assert_eq(store_look(path), STORE_UNREADABLE);
+  denied = "quick_check";
+  cr_assert_null(world_open(path, false, error, sizeof error));
+  cr_assert_not_null(strstr(error, "not authorized"), "%s", error);
+  sqlite3_reset_auto_extension();
+  remove_database();
+}
