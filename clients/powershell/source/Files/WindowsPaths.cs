@@ -28,8 +28,10 @@ namespace Wsfcsim
 
         private static bool IsSeparator(char c) => c is '\\' or '/';
 
-        /// <summary>Whether it is a path such as \Temp, and not a real one with replaced slashes, as \home\me is.</summary>
-        // An empty variable makes \bin\* of "$Root\bin\*", so a real folder at the top is not enough.
+        /// <summary>
+        /// True for \Temp, but not for a real path with replaced slashes, such as \home\me. An empty variable turns
+        /// "$Root\bin\*" into \bin\*, so a real folder at the top is not enough.
+        /// </summary>
         public static bool IsOnCurrentDrive(string path)
         {
             if (!HostFolders.Enabled || !path.StartsWith(@"\", StringComparison.Ordinal))
