@@ -217,6 +217,10 @@ foreach(sweep allocation:97 storage:9 refusal:3)
   endforeach()
 endforeach()
 part(sweep/commits release COST 40 ${quick_program} sh tests/sweeps/killed_scenarios.sh ${quick} ${root})
+foreach(change live drain)
+  part(sweep/restore-${change} release COST 600 ${quick_program}
+    sh tests/real_cluster/shared_cluster.sh ${quick} ${root} ${quick}/restore-${change} ${change})
+endforeach()
 foreach(slice RANGE 1 17)
   part(mutants/${slice} release COST 150 PACKAGES test NEEDS build/installed-libraries RUN tools/mutate_rows --part ${slice}/17
     model/machines/vm_migration.def model/machines/vm_state.def model/resources/resource_state.def model/nodes/node_state.def)

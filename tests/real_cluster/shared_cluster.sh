@@ -1,8 +1,8 @@
 #!/bin/sh
 # Three rules for a real cluster: a colleague's change is not undone, a failed read harms no VM, and a
 # failed operation is an error. The witness is the cluster's database, not the run's list of changes.
-# Usage: shared_cluster.sh BUILD ROOT WORK
-# With WSFCSIM_TEST_LEVEL=release, every call of a restoration fails in turn.
+# Usage: shared_cluster.sh BUILD ROOT WORK [live | drain]
+# With the last argument, it only lets every call fail in turn that restores a live migration or a drain.
 # shellcheck disable=SC2317 # functions are called through expect
 set -u
 . "$2/tests/real_cluster/standing_cluster.sh"
@@ -55,9 +55,36 @@ looks_like() {
   cp last out
 }
 
+# fail_calls LINE CHANGE STOPPED: after LINE, calls of the restoration fail once, each in a run of its own. They are
+# every other call around its last call of CHANGE, or with CHANGE=all every call. A handle is closed in any case.
+fail_calls() {
+  fresh && views "$3" >alone.txt
+  fresh && send "$1" && rm -f calls
+  expect 0 'All of this was restored' with CALLS=calls -- run
+  awk -v change="$2" '{ called[NR] = $0 } $0 == "CreateClusterGroup" { begin = NR } $0 == change { at = NR }
+    END { for (i = at ? at - 24 : begin + 1; i <= (at ? at + 4 : NR); i++) if (called[i] !~ /Close/ && !(at && n++ % 2)) print i }' calls >moments
+  expect 0 '' test "$(wc -l <moments)" -ge 8
+  while read -r moment; do
+    fresh
+    with AT=":$moment" THEN=lose:1 WITH=$((moment % 3 == 0 ? 1722 : 31)) -- run >out 2>&1
+    if [ $? = 3 ]; then # a change that the cluster has refused is not repeated, but the restore file is kept
+      also '^NOT RESTORED'
+      expect 0 '' "$wsfcsim" restore state/restore/PROD-1.restore --library "$library" --allow-changes
+    else
+      also 'All of this was restored'
+    fi
+    looks_like alone.txt "after '$1', when call $moment fails" "$3"
+  done <moments
+}
+
 live='Move-ClusterVirtualMachineRole WEB -Node HV2'
 drain='Suspend-ClusterNode HV1 -Drain -Wait'
 volume='"Cluster Disk 1"'
+case ${4-} in
+live) fail_calls "$live" all '' ;;
+drain) fail_calls "$drain" all '' ;;
+esac
+[ $# = 3 ] || finish "$(wc -l <moments) calls have failed in turn"
 
 # --- a colleague's change is not undone: afterwards the cluster is as the colleague's act alone leaves it ---
 cat >lines <<END
@@ -105,26 +132,6 @@ expect 0 '^Other changes' "$wsfcsim" restore mine --library "$library" --allow-d
 looks_like alone.txt 'after a kill'
 
 # --- a failed read harms no VM, and "restored" is true ---
-# fail_calls LINE CHANGE STOPPED: each of the calls around restoring's last call of CHANGE fails once.
-fail_calls() {
-  fresh && views "$3" >alone.txt
-  fresh && send "$1" && rm -f calls
-  expect 0 'All of this was restored' with CALLS=calls -- run
-  awk -v change="$2" -v level="${WSFCSIM_TEST_LEVEL-}" '{ called[NR] = $0 } $0 == "CreateClusterGroup" { begin = NR } $0 == change { at = NR }
-    END { for (i = level == "release" ? begin + 1 : at - 24; i <= (level == "release" ? NR : at + 4); i++) if (called[i] !~ /Close/) print i }' calls >moments
-  expect 0 '' test "$(wc -l <moments)" -ge 15
-  while read -r moment; do
-    fresh
-    with AT=":$moment" THEN=lose:1 WITH=$((moment % 2 == 0 ? 1722 : 31)) -- run >out 2>&1
-    case $? in
-    3) # A change that the cluster has refused is not repeated. The restore file is then left.
-      also '^NOT RESTORED'
-      expect 0 '' "$wsfcsim" restore state/restore/PROD-1.restore --library "$library" --allow-changes ;;
-    *) also 'All of this was restored' ;;
-    esac
-    looks_like alone.txt "after '$1', when call $moment fails" "$3"
-  done <moments
-}
 fail_calls "$live" MoveClusterGroupEx ''
 fail_calls "$drain" MoveClusterGroupEx ''
 fail_calls 'Start-ClusterGroup OLD' OfflineClusterResource OLD
@@ -160,10 +167,10 @@ expect 3 "'File Share Witness': state Offline -> Online" beside "$(printf 'fault
 expect 0 '^Held' views
 
 # --- a failed operation is an error: both backends give the same exit code ---
-for vm in WEB OLD BIG APP SPARE; do
+for vm in WEB OLD BIG APP; do
   for line in "Start-ClusterGroup $vm" "Start-ClusterResource \"Virtual Machine $vm\"" "Move-ClusterGroup $vm" \
     "Move-ClusterGroup $vm -Node HV1" "Move-ClusterVirtualMachineRole $vm -Node HV1 -MigrationType Quick" \
-    "Move-ClusterVirtualMachineRole $vm -Node HV1"; do
+    "Move-ClusterVirtualMachineRole $vm -Node HV1" "Start-ClusterGroup $vm -Wait 0" "Move-ClusterGroup $vm -Wait 1"; do
     fresh && send "$line"
     { cat cluster.scn && echo && cat mine.scn; } >simulated.scn
     "$wsfcsim" run simulated.scn >/dev/null

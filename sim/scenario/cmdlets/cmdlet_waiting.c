@@ -158,7 +158,7 @@ static bool report_if_down(struct scenario *scenario, HCLUSTER cluster, const ch
   uint64_t is_wanted = 0;
   if (reader_resource(scenario, cluster, name, &reading) != WIN32_SUCCESS)
     return true;
-  if (reading.state == RESOURCE_OFFLINE)
+  if (reading.state != RESOURCE_ONLINE)
     (void)object_number(scenario, cluster, &(struct object_name){CONTROL_OBJECT_RESOURCE, name},
                         false, "PersistentState", &is_wanted);
   if (reading.state != RESOURCE_FAILED && is_wanted == 0)
@@ -169,17 +169,18 @@ static bool report_if_down(struct scenario *scenario, HCLUSTER cluster, const ch
   return false;
 }
 
-static bool has_settled(struct cmdlet *cmdlet, const char *role) {
-  return cmdlet_group_settled(NULL, &(struct cmdlet_waiting){.scenario = cmdlet->scenario,
-                                                             .cluster = cmdlet->cluster,
-                                                             .name = role});
+/* After a wait that has ended in time, a pending state is the restart that follows a failure. */
+static bool is_judged_by_states(const struct cmdlet *cmdlet) {
+  const struct cmdlet_parameter *wait = cmdlet_argument(cmdlet, "Wait");
+  return cmdlet->scenario->world == NULL && (wait == NULL || wait->value_count == 0 ||
+                                             cmdlet->scenario->waited / 1000000 < wait->number);
 }
 
 static bool report_if_elsewhere(struct cmdlet *cmdlet, const char *role, const char *from) {
   const char *node = cmdlet_value(cmdlet, "Node");
   char owner[NAME_BYTES_MAX];
   cmdlet_owner(cmdlet, role, owner);
-  if (owner[0] == '\0' || !has_settled(cmdlet, role) ||
+  if (owner[0] == '\0' || !is_judged_by_states(cmdlet) ||
       (node != NULL ? object_name_is(node, owner) : !object_name_is(from, owner)))
     return false;
   cmdlet->scenario->result.has_failed = true;
@@ -193,12 +194,10 @@ static bool report_if_elsewhere(struct cmdlet *cmdlet, const char *role, const c
 void cmdlet_report_failed_start(struct cmdlet *cmdlet, const char *role) {
   struct scenario *scenario = cmdlet->scenario;
   char text[MIGRATION_FAILURE_SIZE];
-  if (!cmdlet_waits(cmdlet))
-    return;
-  if (scenario->world != NULL)
-    (void)report(cmdlet, role, logged_failure_to_start(scenario, role, scenario->started_at, text));
-  else if (has_settled(cmdlet, role))
+  if (is_judged_by_states(cmdlet))
     (void)reader_group_resources(scenario, cmdlet->cluster, role, report_if_down, cmdlet);
+  else if (cmdlet_waits(cmdlet))
+    (void)report(cmdlet, role, logged_failure_to_start(scenario, role, scenario->started_at, text));
 }
 
 void cmdlet_report_failed_move(struct cmdlet *cmdlet, const char *role, const char *from) {
@@ -213,7 +212,7 @@ void cmdlet_report_failed_resource(struct cmdlet *cmdlet, const char *name) {
   struct scenario *scenario = cmdlet->scenario;
   struct resource_reading reading;
   char text[MIGRATION_FAILURE_SIZE];
-  if (cmdlet_waits(cmdlet) && scenario->world == NULL)
+  if (is_judged_by_states(cmdlet))
     (void)report_if_down(scenario, cmdlet->cluster, name, cmdlet);
   if (cmdlet_waits(cmdlet) && logged_failures_are_errors(scenario) &&
       reader_resource(scenario, cmdlet->cluster, name, &reading) == WIN32_SUCCESS &&

@@ -48,6 +48,7 @@ static bool find_running_vm(struct scenario *scenario, HCLUSTER cluster, const c
 uint32_t undo_move(struct scenario *scenario, HCLUSTER cluster, const char *group,
                    const char *node) {
   char vm[NAME_BYTES_MAX] = "";
+  cluster_rest_of_group(scenario, cluster, group);
   text_clear(&scenario->unread);
   (void)reader_group_resources(scenario, cluster, group, find_running_vm, vm);
   bool runs = vm[0] != '\0';
