@@ -48,6 +48,7 @@ foreach ($empty in '(Get-ItemProperty HKLM:\Software\App).Logs', '(Get-CimInstan
 # --- what a script names, it still deletes ---
 foreach ($way in 'cd C:\App; {0}', 'Invoke-Command NODE2 {{ $real = $using:real; {0} }}') {
     foreach ($script in 'Remove-Item $real/a.log', 'Get-ChildItem $real -Filter *.log | Remove-Item', 'cd $real; Remove-Item a.log',
+        'dir; cd C:\Temp; Remove-Item $real/a.log',
         'Pop-Location -StackName none; Remove-Item a.log', 'Remove-Item "$real/a.log".Replace("/", "\")', '"x" >>a.log; Remove-Item a.log',
         'Add-Content a.log x; dir *.log | Remove-Item', 'Get-Content b.txt; Remove-Item (Resolve-Path a.log)',
         '$null = Get-Command Get-ChildItem; Remove-Item $real/a.log',

@@ -56,12 +56,12 @@ namespace Wsfcsim.Windows
 
         public static string GetFullPath(string path)
         {
-            if (path != null && WindowsPaths.IsOnCurrentDrive(path))
-                path = "C:" + path;
+            if (WindowsPaths.IsOnCurrentDrive(path ?? ""))
+                return GetFullPath("C:" + path);
             if (!IsWindows(path))
                 return Path.GetFullPath(path?.Replace('\\', '/')!);
             string root = GetPathRoot(path)!;
-            return root == path ? root : root.TrimEnd('\\') + WindowsPaths.WithoutDots(path.Substring(root.Length));
+            return root == path ? root : root.TrimEnd('\\') + WindowsPaths.WithoutDots(path!.Substring(root.Length));
         }
 
         public static bool EndsInDirectorySeparator(string? path) =>

@@ -17,7 +17,7 @@ namespace Wsfcsim
     internal sealed class RealFolderGuard
     {
         private const string Gap = "deleting in the real current folder",
-            UseFullPath = "list and delete it by its full path, or change to its folder first";
+            UseFullPath = "If you mean that folder, change to it first, or give the full path to every command";
 
         private sealed class Slot
         {
@@ -83,7 +83,7 @@ namespace Wsfcsim
 
         internal static void NoteSession(Runspace runspace, string host)
         {
-            string advice = $"The block runs on {host}, but starts in your real current folder. Please {UseFullPath}";
+            string advice = $"The block runs on {host}, but starts in your real current folder. {UseFullPath}";
             if (HostFolders.Enabled && Real(runspace.SessionStateProxy.Path, ".") is string folder)
                 Slots.GetOrCreateValue(runspace).Guard = new(folder, advice, true);
         }
@@ -119,7 +119,7 @@ namespace Wsfcsim
                 slot.Guard = earlier?._folder == folder ? earlier : new(folder, "", true);
                 slot.Guard._isWrongFolder = true;
                 slot.Guard._advice =
-                    $"The change to '{path}' has failed here, so the current folder is real. Please {UseFullPath}";
+                    $"The change to '{path}' has failed here, so the current folder is real. {UseFullPath}";
             }
             else
                 slot.Guard = path == "" || isOfHost || Matches(session, path, isLiteral).Any() ? null : earlier;
@@ -181,10 +181,12 @@ namespace Wsfcsim
         {
             if (Regex.IsMatch(path, @"^/[\\/]*(\*|$)"))
                 throw new ArgumentTransformationMetadataException(
-                    $"wsfcsim does not delete or move '{path}', which is the root of your real computer. "
+                    $"wsfcsim protects '{path}', which is the root of your real computer. "
                         + "The path may begin with a variable that is empty here; give that a value."
                 );
             if (path == "" || Here.Guard is not { } guard)
+                return;
+            if (guard._isWrongFolder && !guard.IsMisled(session, ".")) // the change of folder has succeeded
                 return;
             bool isMisled = guard.IsMisled(session, path);
             FileSystemInfo? item = Matches(session, path, isLiteral)
@@ -195,8 +197,8 @@ namespace Wsfcsim
             Gaps.Record(GapKind.Feature, Gap);
             if (!IsAllowed)
                 throw new ArgumentTransformationMetadataException(
-                    $"wsfcsim does not delete or move the real '{NameOf(item)}'. {guard._advice}. "
-                        + $"If the script is right, use --allow-gap '{Gap}', or put that name into WSFCSIM_ALLOW_GAP."
+                    $"wsfcsim protects the real '{NameOf(item)}'. {guard._advice}. "
+                        + $"To give that up, use --allow-gap '{Gap}', or put that name into WSFCSIM_ALLOW_GAP."
                 );
         }
     }
