@@ -150,7 +150,8 @@ static struct control_answer info(const struct cluster *cluster,
   if (!is_disk(cluster, request))
     return control_refused(WIN32_INVALID_FUNCTION);
   disk_of_resource(cluster, volume.resource, &volume.disk);
-  put_disk(&list, cluster, &volume, detail, is_online(cluster, volume.resource));
+  put_disk(&list, cluster, &volume, detail,
+           shared_volume_is_described(cluster, volume.resource, request->in, request->in_size));
   return value_list_close(&list);
 }
 

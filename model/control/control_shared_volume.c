@@ -17,11 +17,10 @@ static const char *guid_path(const struct disk_partition *partition, char room[V
 /* VolumeStateNoFaults, NoDirectIO, NoAccess, InMaintenance: CLUSTER_CSV_VOLUME_FAULT_STATE. */
 static uint32_t fault_state(const struct cluster *cluster, uint32_t index) {
   const struct resource *disk = cluster_resource(cluster, index);
-  return (disk->redirected ? 1u : 0u) |
-         (shared_volume_state(cluster, index, cluster_group(cluster, disk->group)->owner) ==
-                  SHARED_VOLUME_PAUSED
-              ? 2u
-              : 0u) |
+  uint32_t owner = cluster_group(cluster, disk->group)->owner;
+  bool lacks_access = shared_volume_state(cluster, index, owner) == SHARED_VOLUME_PAUSED &&
+                      !shared_volume_changes_owner(cluster, index);
+  return (disk->redirected ? 1u : 0u) | (lacks_access ? 2u : 0u) |
          (disk->maintenance != 0 ? 4u : 0u);
 }
 
@@ -49,7 +48,7 @@ struct control_answer control_shared_volume_info(const struct cluster *cluster,
   struct volume volume = {.resource = request->holder.index};
   if (!shared_volume_exists(cluster, volume.resource))
     return control_refused(WIN32_INVALID_FUNCTION);
-  if (cluster_resource(cluster, volume.resource)->state != RESOURCE_ONLINE)
+  if (!shared_volume_is_described(cluster, volume.resource, request->in, request->in_size))
     return control_refused(WIN32_RESOURCE_NOT_ONLINE);
   disk_of_resource(cluster, volume.resource, &volume.disk);
   for (; volume.partition < volume.disk.partition_count; volume.partition++)

@@ -65,8 +65,8 @@ uint32_t vm_storage_files(const struct cluster *cluster, uint32_t vm,
 
 /* --- who uses a file --- */
 
-static uint32_t direct_user(const struct cluster *cluster, uint32_t file, uint32_t except,
-                            bool running) {
+uint32_t vm_storage_direct_user(const struct cluster *cluster, uint32_t file, uint32_t except,
+                                bool running) {
   for (uint32_t drive = CLUSTER_NONE;
        (drive = hardware_next_referring(cluster, HW_DRIVE_FILE, file, drive)) != CLUSTER_NONE;) {
     uint32_t owner = hardware_owner(cluster, drive);
@@ -94,7 +94,7 @@ uint32_t vm_storage_user(const struct cluster *cluster, uint32_t file, uint32_t 
   uint32_t user = CLUSTER_NONE;
   for (uint32_t at = file; at != CLUSTER_NONE && user == CLUSTER_NONE;
        at = next_below(cluster, file, at))
-    user = direct_user(cluster, at, except, running);
+    user = vm_storage_direct_user(cluster, at, except, running);
   return user;
 }
 
@@ -106,7 +106,7 @@ uint32_t vm_storage_locked_drive(const struct cluster *cluster, uint32_t vm) {
       return walk.drive;
     /* A parent is only read, so other readers do not matter. */
     if ((walk.depth == 0 ? vm_storage_user(cluster, walk.file, vm, true)
-                         : direct_user(cluster, walk.file, vm, true)) != CLUSTER_NONE)
+                         : vm_storage_direct_user(cluster, walk.file, vm, true)) != CLUSTER_NONE)
       return walk.drive;
   }
   return CLUSTER_NONE;

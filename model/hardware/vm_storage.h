@@ -25,6 +25,10 @@ uint32_t vm_storage_files(const struct cluster *cluster, uint32_t vm, uint32_t f
 uint32_t vm_storage_user(const struct cluster *cluster, uint32_t file, uint32_t except,
                          bool running);
 
+/* The same, without the users of differencing disks below the file. */
+uint32_t vm_storage_direct_user(const struct cluster *cluster, uint32_t file, uint32_t except,
+                                bool running);
+
 /* What a VM could not open on a host, because it is local to another host, on a cluster disk that
  * is mounted elsewhere and not in the VM's role, or deleted.  Outages do not count here: see
  * storage_reached_by(). */

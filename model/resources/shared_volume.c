@@ -42,6 +42,23 @@ static enum shared_volume_state state_of_disk(const struct cluster *cluster,
   return disk->stalled ? SHARED_VOLUME_UNAVAILABLE : SHARED_VOLUME_PAUSED;
 }
 
+bool shared_volume_changes_owner(const struct cluster *cluster, uint32_t resource) {
+  const struct resource *disk = cluster_resource(cluster, resource);
+  const struct group *group = cluster_group(cluster, disk->group);
+  if (state_of_disk(cluster, disk) != SHARED_VOLUME_PAUSED || disk->state == RESOURCE_FAILED)
+    return false;
+  return group->moving_to != CLUSTER_NONE ||
+         (disk->state != RESOURCE_OFFLINE_PENDING && storage_reached(cluster, group->owner));
+}
+
+bool shared_volume_is_described(const struct cluster *cluster, uint32_t resource, const uint8_t *in,
+                                size_t in_size) {
+  return cluster_resource(cluster, resource)->state == RESOURCE_ONLINE ||
+         (in != NULL && in_size == 1 && in[0] == SHARED_VOLUME_DURING_MOVE &&
+          shared_volume_exists(cluster, resource) &&
+          shared_volume_changes_owner(cluster, resource));
+}
+
 static bool are_connected(const struct cluster *cluster, uint32_t a, uint32_t b) {
   for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++)
     if (network_connects(cluster, i, a, b))

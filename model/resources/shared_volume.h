@@ -42,6 +42,17 @@ enum shared_volume_state shared_volume_state(const struct cluster *cluster, uint
 enum shared_volume_state shared_volume_state_at(const struct cluster *cluster, uint32_t resource,
                                                 uint32_t place, uint32_t node);
 
+/* Whether the disk is not online only because it is on its way to a node that can start it. */
+bool shared_volume_changes_owner(const struct cluster *cluster, uint32_t resource);
+
+/* GET_SHARED_VOLUME_INFO and GET_DISK_INFO_EX take no input, and describe only the volumes of an
+ * online disk.  With this byte as their input, they also describe one that changes its owner, as
+ * SharedVolumeInfo must (docs/fidelity/storage.md, shared-volume-info). */
+enum { SHARED_VOLUME_DURING_MOVE = 0xC5 };
+
+bool shared_volume_is_described(const struct cluster *cluster, uint32_t resource, const uint8_t *in,
+                                size_t in_size);
+
 /* "C:\ClusterStorage\Volume1", of the first volume of the disk, or the ones behind it.
  * A renamed folder or a volume of the pool can have a longer path, which is not in `room`. */
 const char *shared_volume_path(const struct cluster *cluster, uint32_t resource, uint32_t place,

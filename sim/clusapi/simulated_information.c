@@ -57,16 +57,32 @@ DWORD WINAPI simulated_GetClusterInformation(HCLUSTER cluster, LPWSTR name, LPDW
       clusapi_utf16(cluster_name(clusapi_cluster(), OBJECT_CLUSTER, 0), name, units));
 }
 
-/* Without a name: this machine, which is one of the cluster.  A host that is no member has no
- * cluster service that is configured. */
+static DWORD state_of_host(uint32_t node) {
+  enum node_state own = cluster_node(world_view_of_host(clusapi_session.world, node), node)->state;
+  if (own == NODE_NONE || request_connect(&clusapi_session) != WIN32_SUCCESS)
+    return ClusterStateNotConfigured;
+  return own == NODE_DOWN ? ClusterStateNotRunning : ClusterStateRunning;
+}
+
+/* Without a name, the caller is on the host that is best off.  PowerShell sends $null as an empty
+ * name, also in a remote block, whose host is not known here: so all hosts must agree. */
+static bool own_state(bool must_agree, LPDWORD state) {
+  bool agree = true;
+  *state = ClusterStateNotConfigured;
+  for (uint32_t node = 0; node < clusapi_cluster()->count[OBJECT_NODE]; node++) {
+    DWORD one = state_of_host(node);
+    agree = agree && (node == 0 || one == *state);
+    *state = one > *state ? one : *state;
+  }
+  return agree || !must_agree;
+}
+
 DWORD WINAPI simulated_GetNodeClusterState(LPCWSTR wide, LPDWORD state) {
   char name[NAME_BYTES_MAX];
   uint32_t node = CLUSTER_NONE;
   if (state == NULL)
     return clusapi_fail(WIN32_INVALID_PARAMETER);
-  bool created = request_connect(&clusapi_session) == WIN32_SUCCESS;
-  *state = (DWORD)(created ? ClusterStateRunning : ClusterStateNotConfigured);
-  if (wide == NULL)
+  if (own_state(wide != NULL, state) && (wide == NULL || wide[0] == 0))
     return WIN32_SUCCESS;
   if (clusapi_utf8(wide, name))
     node = server_names_find(clusapi_cluster(), OBJECT_NODE, name);
@@ -74,11 +90,7 @@ DWORD WINAPI simulated_GetNodeClusterState(LPCWSTR wide, LPDWORD state) {
     world_meet_difference(clusapi_session.world, DIFFERENCE_UNKNOWN_COMPUTER);
     return clusapi_fail(WIN32_CLUSTER_NODE_NOT_FOUND);
   }
-  enum node_state own = cluster_node(world_view_of_host(clusapi_session.world, node), node)->state;
-  if (own == NODE_NONE)
-    *state = ClusterStateNotConfigured;
-  else if (own == NODE_DOWN)
-    *state = ClusterStateNotRunning;
+  *state = state_of_host(node);
   return WIN32_SUCCESS;
 }
 

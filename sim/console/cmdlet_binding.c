@@ -435,7 +435,6 @@ void binding_find_vms(struct console *console, struct binding *binding) {
 static bool select_object(struct console *console, const char *cmdlet, struct ps_value object,
                           struct selection *selection) {
   const char *type_name = catalog_short_name(ps_type_name(object));
-  char gap[PS_MESSAGE_SIZE];
   bool is_taken = object_select(console, cmdlet, object, selection);
   /* A missing object has no relative to select, and as a filter it would only match nothing.  The
    * host of a node remains. */
@@ -447,8 +446,7 @@ static bool select_object(struct console *console, const char *cmdlet, struct ps
     return true;
   if (object.type == PS_OBJECT && !holds_objects(object))
     return fail(console, PS_ENDS_TEXT, "selected properties cannot be piped into %s", cmdlet);
-  (void)snprintf(gap, sizeof gap, "%s | %s", type_name, cmdlet);
-  console->host.note_gap(console->host.context, "feature", gap);
+  object_note_gap(console, cmdlet, object);
   return fail(console, PS_ENDS_TEXT, "passing a %s to %s is not possible, or not modelled yet",
               type_name, cmdlet);
 }

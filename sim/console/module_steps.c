@@ -87,10 +87,17 @@ static void find_disks_of_vms(struct console *console, struct binding *binding) 
   struct ps_value ids = binding_take(binding, "VMId"), disks = ps_array(console->heap);
   if (ids.type == PS_NULL)
     return;
+  struct ps_value hosts = binding_take(binding, "ComputerName");
+  if (hosts.type == PS_NULL && binding->place != NULL)
+    hosts = ps_string(console->heap, binding->place);
   for (size_t i = 0; i < ps_count(ids); i++) {
     struct ps_value id = ps_to_string(console->heap, ps_item(ids, i));
     struct text line = {0};
     text_format(&line, "Get-VM -Id %s", AS_NAME(ps_chars(id)));
+    if (hosts.type != PS_NULL) {
+      text_add(&line, " -ComputerName ");
+      (void)argument_write(hosts, false, &line);
+    }
     struct ps_value vm = ps_item(objects_of_line(console, &line), 0);
     struct ps_value drives = object_member(console, vm, "HardDrives");
     if (vm.type == PS_NULL) {

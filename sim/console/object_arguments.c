@@ -1,5 +1,6 @@
 #include "sim/console/object_arguments.h"
 #include "sim/console/argument_text.h"
+#include "sim/console/console_state.h"
 #include "sim/console/object_members.h"
 #include "sim/console/typed_values.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
@@ -84,6 +85,12 @@ static struct ps_value relative_of(struct console *console, const char *cmdlet,
   return object;
 }
 
+void object_note_gap(struct console *console, const char *cmdlet, struct ps_value object) {
+  char gap[PS_MESSAGE_SIZE];
+  (void)snprintf(gap, sizeof gap, "%s | %s", catalog_short_name(ps_type_name(object)), cmdlet);
+  console->host.note_gap(console->host.context, "feature", gap);
+}
+
 /* An object that was read on one side of a partition is changed there, too. */
 static void add_side(struct selection *selection, const char *cmdlet, struct ps_value object) {
   struct ps_value side = typed_value(object, OBJECT_SIDE);
@@ -92,8 +99,8 @@ static void add_side(struct selection *selection, const char *cmdlet, struct ps_
     add_exactly(selection, cmdlet, "Cluster", side);
 }
 
-static bool select_named(struct selection *selection, const char *cmdlet, struct ps_value object,
-                         const struct catalog_class *of) {
+static bool select_named(struct console *console, struct selection *selection, const char *cmdlet,
+                         struct ps_value object, const struct catalog_class *of) {
   bool has_parameters =
       of->life == LIFE_CLUSTER_OBJECT && name_pattern_matches_any("?et-ClusterParameter", cmdlet);
   bool is_cluster = of->piped == CONTROL_OBJECT_CLUSTER;
@@ -104,6 +111,9 @@ static bool select_named(struct selection *selection, const char *cmdlet, struct
     parameter = NULL;
   if (strcmp(cmdlet, of->getter) == 0 && !is_cluster)
     parameter = "Name";
+  else if (of->piped == CONTROL_OBJECT_RESOURCE &&
+           name_pattern_matches_any("Get-ClusterResource Get-ClusterSharedVolume", cmdlet))
+    object_note_gap(console, cmdlet, object); /* Windows may not take one for the other */
   if (strcmp(cmdlet, "Get-VM") == 0 && of->piped == CONTROL_OBJECT_RESOURCE)
     parameter = "ClusterObject";
   if (parameter != NULL) {
@@ -121,8 +131,10 @@ static bool select_named(struct selection *selection, const char *cmdlet, struct
              strcmp(cmdlet, "Get-ClusterResource") == 0) {
     text_format(&selection->before, "Get-ClusterResource | Where-Object ResourceType -eq %s | ",
                 AS_NAME(typed_text(object, "Name")));
-  } else if (of->life != LIFE_CLUSTER_OBJECT || strcmp(cmdlet, "Get-ClusterSharedVolume") != 0) {
-    return false; /* for that cmdlet, any cluster object only selects the cluster */
+  } else if (of->life == LIFE_CLUSTER_OBJECT && strcmp(cmdlet, "Get-ClusterSharedVolume") == 0) {
+    object_note_gap(console, cmdlet, object); /* it only selects the cluster */
+  } else {
+    return false;
   }
   add_side(selection, cmdlet, object);
   return true;
@@ -155,7 +167,7 @@ bool object_select(struct console *console, const char *cmdlet, struct ps_value 
     add_exactly(selection, cmdlet, "Name", typed_value(object, "Name"));
   const struct catalog_class *of = object_class_of(meant);
   if (of != NULL && !catalog_class_has_keys(of))
-    return select_named(selection, cmdlet, meant, of);
+    return select_named(console, selection, cmdlet, meant, of);
   /* The ObjectId of a storage object also finds it if another computer has returned it. */
   if (of != NULL || typed_value(meant, "ObjectId").type == PS_STRING)
     of = catalog_class_taken_by(ps_type_name(meant), cmdlet);

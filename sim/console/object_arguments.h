@@ -16,6 +16,9 @@ struct selection {
 bool object_select(struct console *console, const char *cmdlet, struct ps_value object,
                    struct selection *selection);
 
+/* Records the gap that the use of such an object by the cmdlet is not modelled. */
+void object_note_gap(struct console *console, const char *cmdlet, struct ps_value object);
+
 bool selection_supplies(const struct selection *selection, const char *parameter);
 void selection_free(struct selection *selection);
 

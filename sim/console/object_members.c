@@ -337,11 +337,14 @@ static bool read_stored(struct console *console, struct ps_value object, const c
 }
 
 static bool read_of_cluster_object(struct console *console, struct ps_value object,
-                                   const struct module_property *property, struct ps_value *value) {
+                                   const struct module_property *property, bool by_name,
+                                   struct ps_value *value) {
   *value = typed_value(object, property->name);
   if (strcmp(property->name, "Name") != 0 &&
       (value->type == PS_NULL || !is_current(console, object)))
     *value = read_from_cluster(console, object, property);
+  if (by_name && value->type == PS_NULL && strcmp(property->name, "SharedVolumeInfo") == 0)
+    console->host.note_gap(console->host.context, "value", "ClusterSharedVolume.SharedVolumeInfo");
   return true;
 }
 
@@ -373,7 +376,7 @@ bool object_member_read(void *context, struct ps_value object, const char *name,
     return true;
   }
   if (life == LIFE_CLUSTER_OBJECT && property != NULL && property->known[0] == '\0')
-    return read_of_cluster_object(console, object, property, value);
+    return read_of_cluster_object(console, object, property, by_name, value);
   if (life == LIFE_CLUSTER_OBJECT && property == NULL)
     return read_unlisted(console, object, name, value);
   *value = ps_bool(false);

@@ -186,6 +186,36 @@ Test(console_cluster, a_drive_of_a_checkpoint_is_not_taken_for_that_of_its_vm) {
   cr_assert_str_eq(type("(Get-VM DB).HardDrives.Count"), "1\n");
 }
 
+Test(console_cluster, hosts_and_piped_objects_are_used_or_gaps) {
+  static const char *const rows[][3] = {
+      /* text, output, gap */
+      {"(Get-ClusterNode N1 | Get-ClusterSharedVolume).Name", "Cluster Disk 1\n", "No gaps"},
+      {"@(Get-ClusterNode N2 | Get-ClusterSharedVolume).Count", "0\n", "No gaps"},
+      {"(Get-ClusterGroup WEB | Get-ClusterSharedVolume).Name", "Cluster Disk 1\n",
+       "ClusterGroup | Get-ClusterSharedVolume"},
+      {"(Get-VHD -VMId $id -ComputerName N1).Size", "1073741824\n", "No gaps"},
+      {"@(Get-VHD -VMId $id -ComputerName N2 -ErrorAction Ignore).Count", "0\n", "No gaps"},
+      {"@(Invoke-Command N2 { Get-VHD -VMId $using:id -ErrorAction Ignore }).Count", "0\n",
+       "No gaps"},
+      {"(Get-VHD $path -ComputerName N2).Size", "1073741824\n", "in use on another host"},
+      {"$v = Move-ClusterSharedVolume 'Cluster Disk 1' -Node N2 -Wait 0\n"
+       "\"$($v.State) $($v.SharedVolumeInfo) $($v.SharedVolumeInfo.FaultState)\"",
+       "OfflinePending C:\\ClusterStorage\\Volume1 NoFaults\n", "No gaps"},
+      {"advance 1min\nfault storage * lost\nadvance 1min\n$null -eq $v.SharedVolumeInfo", "True\n",
+       "ClusterSharedVolume.SharedVolumeInfo"},
+  };
+  type("Get-ClusterAvailableDisk | Add-ClusterDisk | Add-ClusterSharedVolume\n"
+       "Move-ClusterSharedVolume 'Cluster Disk 1' -Node N2\n"
+       "Move-ClusterSharedVolume 'Cluster Disk 1' -Node N1\n"
+       "$path = 'C:\\ClusterStorage\\Volume1\\web.vhdx'; $id = (Get-VM WEB).Id\n"
+       "New-VHD $path -SizeBytes 1GB\nAdd-VMHardDiskDrive WEB -ControllerType SCSI -Path $path");
+  for (size_t i = 0; i < COUNT(rows); i++) {
+    type("clear gaps");
+    cr_assert_str_eq(type(rows[i][0]), rows[i][1], "%s: %s", rows[i][0], text_get(&console.output));
+    cr_assert_not_null(strstr(type("show gaps"), rows[i][2]), "%s", rows[i][0]);
+  }
+}
+
 Test(console_cluster, refusals_name_their_cause_and_change_nothing) {
   static const char *const rows[][3] = {
       /* text, part of the error, gap */

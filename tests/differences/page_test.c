@@ -137,6 +137,7 @@ Test(page, every_recorded_request_has_a_test) {
   append_file(&tests, WSFCSIM_SOURCE "/tests/differences/calls_program.c");
   append_file(&tests, WSFCSIM_SOURCE "/tests/differences/commands.sh");
   append_file(&tests, WSFCSIM_SOURCE "/tests/powershell/differences.Tests.ps1");
+  append_file(&tests, WSFCSIM_SOURCE "/tests/powershell/hosts_and_volumes.Tests.ps1");
   append_file(&tests, WSFCSIM_SOURCE "/tests/powershell/windows_update.Tests.ps1");
   append_file(&tests, WSFCSIM_SOURCE "/tests/rehearsal/verdicts.txt");
   for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)

@@ -33,6 +33,9 @@ static void check_names(void) {
   expect("GetNodeClusterState", 0, GetNodeClusterState(TEXT("SPARE.example.com"), &state),
          ERROR_SUCCESS);
   expect("GetNodeClusterState", 1, state, ClusterStateNotConfigured);
+  /* The empty name may stand for the spare host, too. */
+  expect("GetNodeClusterState", 2, GetNodeClusterState(TEXT(""), &state),
+         ERROR_CLUSTER_NODE_NOT_FOUND);
 }
 
 static void check_enumerations(HCLUSTER cluster) {

@@ -50,7 +50,7 @@ BeforeAll {
         'it answers whether the file exists' = 'Test-VHD'
         'the feature is not modelled, and the list is always empty' = '^(Get-VM(ConnectAccess|San|PartitionableGpu|RemoteFXPhysical\w+|ReplicationAuth\w+)$|' +
         '(?!VirtualMachine)\w+ \| Get-VM(Gpu|KeyStorage|Pmem|RemoteFx|NetworkAdapter(Acl|Ext|Rou|Team)))'
-        'such an object can only be piped, also while it exists' = '-InputObject (MSCluster_(GroupSet|AffinityRule|FaultDomain)|VirtualMachine)$'
+        'such an object can only be piped, also while it exists' = '-InputObject VirtualMachine$'
         'the modules take no piped owners' = '^ClusterNode \| Set-ClusterOwnerNode'
     }
 

@@ -347,7 +347,9 @@ bool cmdlet_takes_objects(const char *cmdlet, enum control_object object) {
     return reads_cluster(cmdlet) || object_name_is(cmdlet, "Remove-Cluster");
   if (object == PIPELINE_STORAGE)
     return parameter_exists(cmdlet, "StorageObject");
-  bool of_node = object == CONTROL_OBJECT_NODE && object_name_is(cmdlet, "Get-ClusterGroup");
+  bool of_node =
+      object == CONTROL_OBJECT_NODE && (object_name_is(cmdlet, "Get-ClusterGroup") ||
+                                        object_name_is(cmdlet, "Get-ClusterSharedVolume"));
   bool of_owner = (object == CONTROL_OBJECT_NODE || object == CONTROL_OBJECT_GROUP) &&
                   object_name_is(cmdlet, "Get-ClusterResource");
   bool of_machine = object == CONTROL_OBJECT_RESOURCE && object_name_is(cmdlet, "Get-VM");

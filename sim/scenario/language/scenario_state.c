@@ -232,6 +232,17 @@ struct pipeline_objects *scenario_given(struct scenario *scenario) {
   return &scenario->pipeline.lists[1 - scenario->pipeline.now];
 }
 
+bool scenario_is_on_given(struct scenario *scenario, enum control_object object,
+                          const char *owner) {
+  const struct pipeline_objects *given = scenario_given(scenario);
+  if (!scenario->pipeline.fed || given->object != object)
+    return true;
+  for (size_t i = 0; i < given->count; i++)
+    if (object_name_is(given->names[i], owner))
+      return true;
+  return false;
+}
+
 struct pipeline_objects *scenario_handed_on(struct scenario *scenario) {
   return &scenario->pipeline.lists[scenario->pipeline.now];
 }

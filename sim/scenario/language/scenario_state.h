@@ -222,6 +222,10 @@ void scenario_print_table(struct scenario *scenario, struct table *table);
 struct pipeline_objects *scenario_given(struct scenario *scenario);
 struct pipeline_objects *scenario_handed_on(struct scenario *scenario);
 
+/* Get-ClusterNode NODE1 | Get-ClusterGroup lists what is on the node: whether an object's owner is
+ * one of those that the command before has handed on.  Everything is, where it handed on others. */
+bool scenario_is_on_given(struct scenario *scenario, enum control_object object, const char *owner);
+
 /* Parses key=value; *taken says whether the word was this key.  False with an error when the value
  * is not such a quantity. */
 bool scenario_quantity(struct scenario *scenario, const struct word *word, const char *key,

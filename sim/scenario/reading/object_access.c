@@ -91,7 +91,10 @@ uint32_t object_read(struct scenario *scenario, HCLUSTER cluster, const struct o
     if (!grow(answer, wanted))
       return unread_status(scenario, WIN32_NOT_ENOUGH_MEMORY, object_kind_word(object->object),
                            object->name);
-    struct object_buffers buffers = {.out = answer->bytes, .out_room = answer->room};
+    struct object_buffers buffers = {.in = answer->option,
+                                     .in_size = answer->option != NULL,
+                                     .out = answer->bytes,
+                                     .out_room = answer->room};
     status = object_control(scenario, cluster, object, NULL, code, &buffers);
     wanted = buffers.returned > answer->room ? buffers.returned : 2 * answer->room;
     answer->size = status == WIN32_SUCCESS ? buffers.returned : 0;

@@ -36,9 +36,10 @@ uint32_t object_control(struct scenario *scenario, HCLUSTER cluster,
 struct object_answer {
   uint8_t *bytes; /* for free() */
   size_t size, room;
+  const uint8_t *option; /* one byte of input for the code, or NULL */
 };
 
-/* Reads what a code without input answers; 0, or why not, which is noted (unread.h). */
+/* Reads what a code answers; 0, or why not, which is noted (unread.h). */
 uint32_t object_read(struct scenario *scenario, HCLUSTER cluster, const struct object_name *object,
                      uint32_t code, struct object_answer *answer);
 

@@ -258,7 +258,7 @@ static void read_properties(struct snapshot_reading *reading, struct snapshot_ob
     reading->snapshot->failed = true;
   else
     object->properties[is_private] =
-        (struct object_answer){memcpy(bytes, reading->answer.bytes, size), size, size};
+        (struct object_answer){memcpy(bytes, reading->answer.bytes, size), size, size, NULL};
 }
 
 static void read_object(struct snapshot_reading *reading, struct snapshot_object *object) {

@@ -29,7 +29,7 @@ namespace Wsfcsim
             ["cluster disk"] = place => SharedDisk.Clustered(place.Cluster),
             ["available disk"] = place => SharedDisk.Available(place.Cluster),
             ["cluster partition"] = place => SharedDisk.ClusteredVolumes(place.Cluster),
-            ["shared volume"] = place => SharedDisk.ClusteredVolumes(place.Cluster).Where(one => one.Shared != null),
+            ["shared volume"] = place => SharedDisk.SharedVolumes(place.Cluster),
             ["Get-Disk"] = place => CimCall.Read("Get-Disk", place),
             ["Get-Partition"] = place => CimCall.Read("Get-Partition", place),
             ["Get-Volume"] = place => CimCall.Read("Get-Volume", place),

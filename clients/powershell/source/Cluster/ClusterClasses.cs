@@ -312,7 +312,8 @@ namespace Microsoft.FailoverClusters.PowerShell
         internal override bool Computed(ClusterHandle handle, string property, out object value)
         {
             if (property == "SharedVolumeInfo")
-                value = ClusterSharedVolumeInfo.Read(handle).ToList();
+                value = ClusterSharedVolumeInfo.Read(handle)
+                    ?? PropertyGaps.Unknown<object>(nameof(ClusterSharedVolume), property, GapKind.Value);
             else
                 return new ClusterResource(ObjectName, ClusterName).Computed(handle, property, out value);
             return true;

@@ -105,6 +105,7 @@ namespace Wsfcsim
                 if (Value<object>("Cluster") is string { Length: > 0 } cluster)
                     ClusterHandle.TryConnect(cluster);
                 HostNames.Shorten(this);
+                IgnoredInput.Record(this);
                 Run();
             });
 
@@ -226,6 +227,10 @@ namespace Wsfcsim
         }
 
         // --- ClusAPI calls ---
+
+        /// <summary>Throws if the object has been removed. Reading its name does not show that.</summary>
+        internal static void CheckExists(ClusterObject target) =>
+            Ask(target, $"The object '{target}' could not be read.", _ => 0);
 
         /// <summary>
         /// Opens the object and passes its handle to `call`. Throws with `sentence` as the message unless the status is

@@ -86,7 +86,8 @@ namespace Microsoft.FailoverClusters.PowerShell
             }
             catch (ClusterCmdletException e)
             {
-                if (e.EndsCommand && WithoutCluster(property) is object known)
+                // A script reads the name of an object that it has removed, for a message or to look for it again.
+                if ((e.EndsCommand || property == "Name") && WithoutCluster(property) is object known)
                     return Convert<T>(known);
                 throw e.About($"The property '{property}' of '{_name}' could not be read.");
             }

@@ -19,6 +19,9 @@ namespace Microsoft.FailoverClusters.PowerShell
 
     public sealed class ClusterSharedVolumeInfo
     {
+        private const int ResourceNotOnline = 5004;
+        internal static readonly byte[] DuringMove = [0xC5]; // as in model/resources/shared_volume.h
+
         public SharedVolumeFaultState FaultState { get; private set; }
         public string FriendlyVolumeName { get; private set; }
         public bool MaintenanceMode => (FaultState & SharedVolumeFaultState.InMaintenance) != 0;
@@ -29,9 +32,18 @@ namespace Microsoft.FailoverClusters.PowerShell
 
         public override string ToString() => FriendlyVolumeName;
 
+        /// <summary>Null for a volume that is offline or has failed. What Windows reports then is not known.</summary>
         internal static List<ClusterSharedVolumeInfo> Read(ClusterHandle disk)
         {
-            byte[] list = disk.Ask(ClusterHandle.SharedVolumeInfo);
+            byte[] list;
+            try
+            {
+                list = disk.Ask(ClusterHandle.SharedVolumeInfo, DuringMove);
+            }
+            catch (ClusterCmdletException e) when (e.ErrorCode == ResourceNotOnline)
+            {
+                return null;
+            }
             List<ClusterDiskPartitionInfo> partitions = ClusterDiskPartitionInfo.Read(disk);
             return ValueList
                 .Places(list)
@@ -83,7 +95,7 @@ namespace Microsoft.FailoverClusters.PowerShell
 
         internal static List<ClusterDiskPartitionInfo> Read(ClusterHandle disk)
         {
-            byte[] list = disk.Ask(ClusterHandle.DiskInfo);
+            byte[] list = disk.Ask(ClusterHandle.DiskInfo, ClusterSharedVolumeInfo.DuringMove);
             return ValueList
                 .Places(list)
                 .Where(value => value.Key == PartitionInfoEx)

@@ -243,8 +243,12 @@ namespace Wsfcsim
         }
 
         internal static void GetSharedVolumes(ClusterCmdlet cmdlet) =>
-            Write(cmdlet, ClusApi.EnumSharedVolume, "volume", (name, cluster) =>
-                new ClusterSharedVolume(name, cluster)
+            Write(
+                cmdlet,
+                ClusApi.EnumSharedVolume,
+                "volume",
+                (name, cluster) => new ClusterSharedVolume(name, cluster),
+                volume => cmdlet.Input is not ClusterNode node || volume.OwnerNode.Equals(node)
             );
     }
 }

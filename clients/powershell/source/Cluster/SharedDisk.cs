@@ -20,6 +20,8 @@ namespace Wsfcsim
             SizeSyntax = 0xC0006,
             PartitionSyntax = 0xD0001;
 
+        private bool _lacksInfo;
+
         public uint? Signature { get; private set; }
 
         /// <summary>With braces, as in DiskIdGuid; null for an MBR disk.</summary>
@@ -76,19 +78,28 @@ namespace Wsfcsim
         private static SharedDisk Read(ClusterResource resource)
         {
             using ClusterHandle handle = resource.Open();
-            SharedDisk disk = Parse(handle.Ask(ClusterHandle.DiskInfo))[0];
+            SharedDisk disk = Parse(handle.Ask(ClusterHandle.DiskInfo, ClusterSharedVolumeInfo.DuringMove))[0];
             disk.Resource = resource.ObjectName;
-            if (
-                resource.State == ClusterResourceState.Online
-                && handle.Change(ClusterRow.IsSharedVolume, null) == ClusApi.Success
-            )
-                foreach (ClusterSharedVolumeInfo info in ClusterSharedVolumeInfo.Read(handle))
-                    disk.Volumes.First(one => one.PartitionNumber == info.PartitionNumber).Shared = info;
+            if (handle.Change(ClusterRow.IsSharedVolume, null) != ClusApi.Success)
+                return disk;
+            List<ClusterSharedVolumeInfo>? infos = ClusterSharedVolumeInfo.Read(handle);
+            disk._lacksInfo = infos == null;
+            foreach (ClusterSharedVolumeInfo info in infos ?? [])
+                disk.Volumes.First(one => one.PartitionNumber == info.PartitionNumber).Shared = info;
             return disk;
         }
 
         internal static IEnumerable<SharedDiskVolume> ClusteredVolumes(string? cluster) =>
             Clustered(cluster).SelectMany(disk => disk.Volumes);
+
+        /// <summary>Leaves out a volume that is offline or has failed, and records that as a gap.</summary>
+        internal static IEnumerable<SharedDiskVolume> SharedVolumes(string? cluster)
+        {
+            List<SharedDisk> disks = Clustered(cluster);
+            if (disks.Exists(disk => disk._lacksInfo))
+                Gaps.Record(GapKind.Value, "ClusterSharedVolume.SharedVolumeInfo");
+            return disks.SelectMany(disk => disk.Volumes).Where(one => one.Shared != null);
+        }
     }
 
     internal sealed class SharedDiskVolume

@@ -76,7 +76,7 @@ namespace Wsfcsim
 
         internal static void NoteGap(string kind, string name)
         {
-            const string OfPath = @"\.\w*(Path|Dir|Folder|Root|File|Location|Drives)";
+            const string OfPath = @"\.\w*(Path|Dir|Folder|Root|File|Location|Drives|VolumeInfo)";
             if (kind is "path" or "class" || (kind is "property" or "value" && Regex.IsMatch(name, OfPath)))
                 _lacked = $"{kind} {name}";
         }

@@ -101,15 +101,17 @@ namespace Wsfcsim
             HostDrives.Prepare(host);
             string real = Below(HostFolders.Drive(host, path[0]), WithoutDots(path.Substring(2)));
             WindowsFolders.RecordSystemFile(path.Substring(2), real); // without the drive, only files of VMs count
+            VolumeFolders.RecordIfUnavailable(real, host);
             return real;
         }
 
         private static string OfRealPath(string path)
         {
             string real = path.Replace('\\', '/');
-            return HostFolders.IsIn(real, HostFolders.Root)
-                ? Below(HostFolders.Root, real.Substring(HostFolders.Root.Length))
-                : real;
+            if (!HostFolders.IsIn(real, HostFolders.Root))
+                return real;
+            VolumeFolders.RecordIfUnavailable(real, Library.Visited);
+            return Below(HostFolders.Root, real.Substring(HostFolders.Root.Length));
         }
 
         /// <summary>The real path for a method of .NET, which knows no drives.</summary>
@@ -160,7 +162,9 @@ namespace Wsfcsim
             if (folder == null || !HostFolders.IsIn(folder, HostFolders.Root))
                 return null;
             HostDrives.FollowSession();
-            return HostFolders.MatchCase(folder, path);
+            path = HostFolders.MatchCase(folder, path);
+            VolumeFolders.RecordIfUnavailable(WithoutDots($"{folder}/{path}").Replace('\\', '/'), Library.Visited);
+            return path;
         }
 
         /// <summary>The real path for a parameter of one of these modules' cmdlets.</summary>

@@ -28,6 +28,7 @@ namespace Wsfcsim
             "ExecutionContext:SessionState",
             "ExecutionContext:TopLevelSessionState",
             "Internal.Host.InternalHostUserInterface:_externalUI",
+            "Internal.InternalCommand:CurrentPipelineObject",
             "InternalParameterMetadata:BindableParameters",
             "InternalParameterMetadata:Get",
             "Language.TypeCache:s_cache",

@@ -95,7 +95,7 @@ namespace Wsfcsim
             {
                 VMSnapshot one => new[] { VirtualMachines.OwnerOf(one) },
                 VirtualMachine one => new[] { one },
-                _ => cmdlet.Has("Id") ? new MachineReading("").Machines : null,
+                _ => cmdlet.Has("Id") ? VirtualMachines.ForIds(cmdlet) ?? [] : null,
             };
             var found = new List<object>();
             VirtualMachines.Each(
@@ -110,6 +110,8 @@ namespace Wsfcsim
             );
             if (found.Count == 0 && (cmdlet.Has("Id") || !WildcardPattern.ContainsWildcardCharacters(name)))
                 throw new ClusterCmdletException($"There is no checkpoint '{cmdlet.Value("Id", name)}'.");
+            if (cmdlet.Has("Id") && relative == null)
+                VirtualMachines.RecordIfElsewhere(cmdlet, VirtualMachines.OwnerOf((VMSnapshot)found[0]));
             cmdlet.WriteObject(found, true);
         }
     }

@@ -15,6 +15,20 @@ namespace Wsfcsim
 
         internal static VMHost? Find(string name) => All.FirstOrDefault(host => ClusterObject.Same(host.Name, name));
 
+        internal static bool AreNamed(ClusterCmdlet cmdlet) => cmdlet.Has("ComputerName") || cmdlet.Has("CimSession");
+
+        /// <summary>
+        /// Whether to go on with an object of `host`, if the cmdlet also names hosts. What Windows does with an object
+        /// of another host is not known.
+        /// </summary>
+        internal static bool Admit(ClusterCmdlet cmdlet, string host)
+        {
+            List<string> named = AreNamed(cmdlet) ? Named(cmdlet) : [host];
+            if (named.Count > 0 && !named.Exists(one => ClusterObject.Same(one, host)))
+                Gaps.Record(GapKind.Parameter, cmdlet.CmdletName + " -ComputerName");
+            return named.Count > 0;
+        }
+
         /// <summary>
         /// The hosts of -ComputerName or -CimSession; by default the session's own node. Reports an error for each
         /// unreachable host.

@@ -2,6 +2,7 @@
 #nullable enable
 using System;
 using System.Collections.Generic;
+using System.Diagnostics;
 using System.Management.Automation;
 using Wsfcsim;
 
@@ -10,6 +11,7 @@ namespace Microsoft.HyperV.PowerShell
     public abstract class LiveObject
     {
         private long _calls = Library.Calls;
+        private readonly Stopwatch _age = Stopwatch.StartNew(); // a real sleep makes no call, but lets time pass
         private bool _deleted;
 
         internal Record Row { get; set; } = null!;
@@ -22,12 +24,13 @@ namespace Microsoft.HyperV.PowerShell
 
         private protected T Get<T>(string property)
         {
-            if (_calls != Library.Calls)
+            if (_calls != Library.Calls || _age.ElapsedMilliseconds >= MachineReading.Lasts)
             {
                 IReadOnlyList<Record> rows = Library.Run(Query).Values;
                 _deleted = rows.Count == 0;
                 Row = _deleted ? Row : rows[0];
                 _calls = Library.Calls;
+                _age.Restart();
             }
             return (property == "IsDeleted" ? _deleted : Compute(property)) is object value
                 ? LanguagePrimitives.ConvertTo<T>(value)

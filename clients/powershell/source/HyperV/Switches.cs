@@ -26,8 +26,10 @@ namespace Wsfcsim
         {
             if (cmdlet.Has("VMSwitch"))
                 cmdlet.Each(Lines.Items(cmdlet.Value<object>("VMSwitch")).Cast<VMSwitch>(), one =>
-                    RunOn(cmdlet, one.ComputerName, Lines.Escape(one.Name))
-                );
+                {
+                    if (Hosts.Admit(cmdlet, one.ComputerName))
+                        RunOn(cmdlet, one.ComputerName, Lines.Escape(one.Name));
+                });
             else
                 cmdlet.Each(Hosts.Named(cmdlet), host => RunOn(cmdlet, host, cmdlet.Value<string>("Name") ?? "*"));
         }

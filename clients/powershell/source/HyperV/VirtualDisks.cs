@@ -38,15 +38,16 @@ namespace Wsfcsim
                 ToPaths(cmdlet);
             else if (!cmdlet.Has("VMId") && !cmdlet.Has("Path"))
                 throw new ClusterCmdletException("-DiskNumber: no mounted virtual hard disk has a number.");
-            else if (Hosts.Named(cmdlet).Count > 0)
+            else
                 cmdlet.Each(cmdlet.Value<Guid[]>(cmdlet.Has("VMId") ? "VMId" : "Path"), id =>
-                {
-                    VirtualMachine vm = new MachineReading("").Machines.FirstOrDefault(one => one.Id == id)
-                        ?? throw ClusterCmdletException.NoMachine(id);
-                    cmdlet.Each(Drives.HardDisks(vm.MachineName).Where(drive => drive.Path != null), drive =>
-                        RunOn(cmdlet, drive.ComputerName, drive.Path)
-                    );
-                });
+                    cmdlet.Each(
+                        VirtualMachines
+                            .WithId(cmdlet, id)
+                            .SelectMany(vm => Drives.HardDisks(vm.MachineName))
+                            .Where(drive => drive.Path != null),
+                        drive => RunOn(cmdlet, drive.ComputerName, drive.Path)
+                    )
+                );
         }
 
         internal static void NewVM(ClusterCmdlet cmdlet) =>

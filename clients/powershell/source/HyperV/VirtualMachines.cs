@@ -102,6 +102,8 @@ namespace Wsfcsim
     /// <summary>The cached result of one Get-VM request.</summary>
     internal sealed class MachineReading
     {
+        internal const long Lasts = 1000; // milliseconds
+
         private readonly long _calls;
         private readonly Stopwatch _age;
         private readonly long _lasts; // in milliseconds; a result that was slow to read is cached longer
@@ -117,7 +119,7 @@ namespace Wsfcsim
             Rows = answer.Values;
             Refusals = answer.Errors.ToList();
             _calls = Library.Calls;
-            _lasts = Math.Max(1000, 20 * reading.ElapsedMilliseconds);
+            _lasts = Math.Max(Lasts, 20 * reading.ElapsedMilliseconds);
             _age = Stopwatch.StartNew();
         }
 
@@ -154,6 +156,41 @@ namespace Wsfcsim
                     cmdlet.Refuse(Missing(name), name);
             }
             return found;
+        }
+
+        // A piped object brings its own host.
+        private static bool IsPiped(ClusterCmdlet cmdlet) =>
+            (RunningScript.Internal(cmdlet, "CurrentPipelineObject") as PSObject)?.BaseObject
+                is VirtualMachine
+                    or IVMComponent;
+
+        private static bool HasHost(ClusterCmdlet cmdlet) =>
+            Hosts.AreNamed(cmdlet) || (Library.Visited != null && !IsPiped(cmdlet));
+
+        /// <summary>The VMs among which an ID is looked for. Null if the named hosts do not answer.</summary>
+        internal static List<VirtualMachine> ForIds(ClusterCmdlet cmdlet)
+        {
+            List<string> hosts = HasHost(cmdlet) ? Hosts.Named(cmdlet) : null;
+            return hosts?.Count == 0
+                ? null
+                : new MachineReading("").Machines.Where(one => hosts?.Contains(one.ComputerName) != false).ToList();
+        }
+
+        /// <summary>For a VM of ForIds() in which the ID was found.</summary>
+        internal static void RecordIfElsewhere(ClusterCmdlet cmdlet, VirtualMachine machine)
+        {
+            if (!HasHost(cmdlet) && !IsPiped(cmdlet) && !ClusterObject.Same(machine.ComputerName, Library.Computer))
+                Gaps.Record(GapKind.Behaviour, "an ID on another host");
+        }
+
+        /// <summary>The VM, or none after an error about its host.</summary>
+        internal static VirtualMachine[] WithId(ClusterCmdlet cmdlet, Guid id)
+        {
+            if (ForIds(cmdlet) is not { } machines)
+                return [];
+            VirtualMachine found = machines.Find(one => one.Id == id) ?? throw ClusterCmdletException.NoMachine(id);
+            RecordIfElsewhere(cmdlet, found);
+            return [found];
         }
 
         private static IEnumerable<VirtualMachine> Read(string parameter, string name) =>
@@ -204,14 +241,17 @@ namespace Wsfcsim
                 || (cmdlet.Has("ClusterObject") && !cmdlet.Has("Id") && !cmdlet.Has("Name"))
             )
             {
-                cmdlet.Each(items, item => Write(cmdlet, Of(cmdlet, item)));
+                cmdlet.Each(items, item =>
+                {
+                    if (item is ClusterGroup or ClusterResource or ClusterNode)
+                        ClusterCmdlet.CheckExists((ClusterObject)item);
+                    Write(cmdlet, Of(cmdlet, item));
+                });
                 return;
             }
             if (cmdlet.Has("Id"))
             {
-                Guid id = cmdlet.Value<Guid>("Id");
-                VirtualMachine found = new MachineReading("").Machines.FirstOrDefault(one => one.Id == id);
-                Write(cmdlet, new[] { found ?? throw ClusterCmdletException.NoMachine(id) });
+                Write(cmdlet, WithId(cmdlet, cmdlet.Value<Guid>("Id")));
                 return;
             }
             Write(cmdlet, Find(cmdlet, cmdlet.Texts("Name") ?? new List<string> { "*" }));

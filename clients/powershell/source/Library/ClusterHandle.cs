@@ -209,12 +209,12 @@ namespace Wsfcsim
         internal int Change(uint code, byte[] input) => Send(code, input, new byte[1024], out _);
 
         /// <summary>Returns the output of a control code, growing the buffer on ERROR_MORE_DATA.</summary>
-        internal byte[] Ask(uint code)
+        internal byte[] Ask(uint code, byte[] input = null)
         {
             var output = new byte[4096];
             int status;
             uint returned;
-            while ((status = Send(code, null, output, out returned)) == ClusApi.MoreData)
+            while ((status = Send(code, input, output, out returned)) == ClusApi.MoreData)
                 output = new byte[Math.Max(returned, 2 * (uint)output.Length)];
             if (status != ClusApi.Success)
                 throw new ClusterCmdletException(null, status);

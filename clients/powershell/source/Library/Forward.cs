@@ -17,13 +17,17 @@ namespace Wsfcsim
             IEnumerable<string?> names = cmdlet.HasTarget
                 ? cmdlet.Value("InputObject", Array.Empty<object>()).Select<object, string?>(Lines.NameOf)
                 : new string?[] { null };
+            string? kind = (cmdlet.Input as ClusterObject)?.Kind.ToString();
+            string key = Array.Find(cmdlet.Piped, one => ClusterObject.Same(one.Kind, kind)).Parameter ?? "Name";
             cmdlet.Each(names, name =>
             {
                 if (cmdlet.Asks && !cmdlet.ShouldProcess(name ?? cmdlet.Value<string>("Name") ?? "the cluster"))
                     return;
+                if (key == "Node") // as a filter, a removed node would only match nothing
+                    ClusterCmdlet.CheckExists((ClusterObject)cmdlet.Input!);
                 bool removes = cmdlet.IsOn("PassThru") && cmdlet.CmdletName == "Remove-" + OutputNoun(cmdlet);
                 List<object>? removed = removes ? ReadBack(cmdlet, name) : null;
-                string target = name == null ? "" : " -Name " + Lines.Quote(name);
+                string target = name == null ? "" : $" -{key} {Lines.Quote(name)}";
                 Run(cmdlet, target + Lines.Arguments(cmdlet, "PassThru") + Lines.Side(cmdlet));
                 if (cmdlet.IsOn("PassThru"))
                     cmdlet.WriteObject(removed ?? ReadBack(cmdlet, name), true);
@@ -59,11 +63,9 @@ namespace Wsfcsim
         {
             // The component's name for its VM is out of date after a rename, so ToVM supplies that.
             string keys = ObjectKeys.Of(component, cmdlet.CmdletName, except: "VMName");
-            VirtualMachines.Each(
-                cmdlet,
-                vm => ToVM(cmdlet, vm, keys, parameter),
-                new[] { VirtualMachines.OwnerOf(component) }
-            );
+            VirtualMachine owner = VirtualMachines.OwnerOf(component);
+            if (Hosts.Admit(cmdlet, owner.ComputerName))
+                VirtualMachines.Each(cmdlet, vm => ToVM(cmdlet, vm, keys, parameter), new[] { owner });
         }
 
         internal static void ToVM(ClusterCmdlet cmdlet, VirtualMachine vm, string added = "", string? except = null)

@@ -8,18 +8,6 @@
 #include "sim/scenario/reading/object_access.h"
 #include <string.h>
 
-/* Get-ClusterNode NODE1 | Get-ClusterGroup lists what is on the node: whether an object's owner is
- * one of those that the command before has handed on.  Everything is, where it handed on others. */
-static bool is_on_given(struct scenario *scenario, enum control_object object, const char *owner) {
-  const struct pipeline_objects *given = scenario_given(scenario);
-  if (!scenario->pipeline.fed || given->object != object)
-    return true;
-  for (size_t i = 0; i < given->count; i++)
-    if (object_name_is(given->names[i], owner))
-      return true;
-  return false;
-}
-
 void cmdlet_get_cluster(struct cmdlet *cmdlet) {
   struct scenario *scenario = cmdlet->scenario;
   struct table table = {.column_count = 1, .columns = {{"Name", false}}};
@@ -64,7 +52,7 @@ static bool add_group(struct scenario *scenario, HCLUSTER cluster, const char *n
   uint32_t status = reader_group(scenario, cluster, name, &role);
   if (status != WIN32_SUCCESS)
     cmdlet_error(listing->cmdlet, status, "The group '%s' could not be read.", name);
-  else if (!is_on_given(scenario, CONTROL_OBJECT_NODE, role.owner))
+  else if (!scenario_is_on_given(scenario, CONTROL_OBJECT_NODE, role.owner))
     return true;
   else if (scenario->pipeline.open)
     return cmdlet_hand_on(scenario, CONTROL_OBJECT_GROUP, name);
@@ -81,8 +69,8 @@ static bool add_resource(struct scenario *scenario, HCLUSTER cluster, const char
   uint32_t status = reader_resource(scenario, cluster, name, &reading);
   if (status != WIN32_SUCCESS) {
     cmdlet_error(listing->cmdlet, status, "The resource '%s' could not be read.", name);
-  } else if (!is_on_given(scenario, CONTROL_OBJECT_NODE, reading.owner) ||
-             !is_on_given(scenario, CONTROL_OBJECT_GROUP, reading.group)) {
+  } else if (!scenario_is_on_given(scenario, CONTROL_OBJECT_NODE, reading.owner) ||
+             !scenario_is_on_given(scenario, CONTROL_OBJECT_GROUP, reading.group)) {
     return true;
   } else if (scenario->pipeline.open) {
     return cmdlet_hand_on(scenario, CONTROL_OBJECT_RESOURCE, name);

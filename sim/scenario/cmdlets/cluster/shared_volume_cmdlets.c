@@ -22,7 +22,8 @@ static bool add_row(struct scenario *scenario, HCLUSTER cluster, const char *nam
   struct volume_rows *rows = context;
   struct resource_reading reading;
   if (!cmdlet_match(rows->names, name, &rows->matched) ||
-      reader_resource(scenario, cluster, name, &reading) != WIN32_SUCCESS)
+      reader_resource(scenario, cluster, name, &reading) != WIN32_SUCCESS ||
+      !scenario_is_on_given(scenario, CONTROL_OBJECT_NODE, reading.owner))
     return true;
   if (scenario->pipeline.open)
     return cmdlet_hand_on(scenario, CONTROL_OBJECT_RESOURCE, name);

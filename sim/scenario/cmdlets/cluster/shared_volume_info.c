@@ -1,4 +1,5 @@
 #include "sim/scenario/cmdlets/cluster/shared_volume_info.h"
+#include "model/resources/shared_volume.h"
 #include "sim/scenario/reading/disk_reading.h"
 #include <stdlib.h>
 #include <string.h>
@@ -70,7 +71,9 @@ uint32_t shared_volume_info_print(struct scenario *scenario, HCLUSTER cluster, c
                                   bool partition) {
   static struct disk_reading reading;
   const struct object_name object = {CONTROL_OBJECT_RESOURCE, disk};
-  struct object_answer volumes = {.bytes = NULL}, partitions = {.bytes = NULL};
+  static const uint8_t during_move = SHARED_VOLUME_DURING_MOVE;
+  struct object_answer volumes = {.option = scenario->world != NULL ? &during_move : NULL};
+  struct object_answer partitions = volumes;
   size_t begin = 0;
   uint32_t status = object_read(scenario, cluster, &object,
                                 CLUSCTL_RESOURCE_STORAGE_GET_SHARED_VOLUME_INFO, &volumes);

@@ -77,8 +77,15 @@ static void show(struct cmdlet *cmdlet, const char *parameter) {
     show_file(cmdlet, &name);
 }
 
+/* A parent disk is only read, so several hosts can have it open. */
 void cmdlet_get_vhd(struct cmdlet *cmdlet) {
-  show(cmdlet, "Path");
+  struct file_name name;
+  if (!file_name_open(cmdlet, "Path", &name))
+    return;
+  uint32_t user = vm_storage_direct_user(name.cluster, name.file, CLUSTER_NONE, true);
+  if (user != CLUSTER_NONE && cluster_vm(name.cluster, user)->host != name.host)
+    world_meet_difference(cmdlet->scenario->world, DIFFERENCE_DISK_OPEN_ELSEWHERE);
+  show_file(cmdlet, &name);
 }
 
 void cmdlet_test_vhd(struct cmdlet *cmdlet) {
