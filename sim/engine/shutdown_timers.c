@@ -16,10 +16,11 @@ static void forget(struct engine *engine, uint32_t node) {
 
 static void watch(struct engine *engine, uint32_t node) {
   uint64_t seconds =
-      host_shutdown_phase(engine->cluster, node) == HOST_SHUTDOWN_SCHEDULED
-          ? hardware_number(engine->cluster, hardware_of_host(node), HW_HOST_SHUTDOWN_DELAY)
-          : 1;
-  (void)engine_queue_fault_at(engine, engine->now + seconds * SECOND,
+      hardware_number(engine->cluster, hardware_of_host(node), HW_HOST_SHUTDOWN_DELAY);
+  uint64_t delay = host_shutdown_phase(engine->cluster, node) == HOST_SHUTDOWN_SCHEDULED
+                       ? seconds * SECOND + engine->timings[TIMING_HOST_SHUTDOWN]
+                       : SECOND;
+  (void)engine_queue_fault_at(engine, engine->now + delay,
                               &(struct event){.kind = EVENT_SHUTDOWN_PROCEEDS, .subject = node});
 }
 
