@@ -102,6 +102,7 @@ expect 2 'lib/nodes.txt, because that is outside the sandbox' wsfcsim rehearse -
 cd .. || exit 2
 expect 0 'need --restart-pending, so' env PATH="$work/wrapper:$PATH" wsfcsim rehearse --sandbox --only healthy -- pwsh -File scripts/list.ps1
 expect 2 '--management-computer -- pwsh' wsfcsim rehearse -- pwsh -File scripts/list.ps1
+expect 2 'can also mean that the command crashed or was killed \(signal 9\)' confined sh -c 'kill -KILL $$'
 # A signal that comes before the first run, while PowerShell is examined, leaves no folder either.
 printf '#!/bin/sh\nkill $PPID\nexit 1\n' >"$work/wrapper/pwsh"
 expect 2 '' env PATH="$work/wrapper:$PATH" wsfcsim rehearse --sandbox -- pwsh -File scripts/list.ps1

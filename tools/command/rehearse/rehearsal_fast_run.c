@@ -3,6 +3,7 @@
 #ifndef _WIN32
 #include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/rehearsal/rehearsal_setup.h"
+#include "tools/command/rehearse/rehearsed_process.h"
 #include <semaphore.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -60,7 +61,7 @@ static bool may_preload(char *const *command) {
 
 /* The library may have stopped or crashed the program before that could react to the fault. */
 static bool is_evidence(const struct rehearsal_outcome *outcome) {
-  enum { SIGNAL_EXIT_CODE = 128, SIGNALS = 32 };
+  enum { SIGNALS = 32 };
   bool has_crashed =
       outcome->exit_code > SIGNAL_EXIT_CODE && outcome->exit_code < SIGNAL_EXIT_CODE + SIGNALS;
   return outcome->clock.has_seen_fault && !outcome->clock.is_spoiled && !has_crashed;

@@ -278,6 +278,7 @@ static void conclude_run(struct stage *stage) {
   struct rehearsal_outcome *outcome = stage->outcome;
   bool was_shutting_down = true;
   outcome->exit_code = stage->process.exit_code;
+  outcome->signal = stage->process.signal;
   if (outcome->ending >= ENDING_REPLACED_CLUSTER)
     return;
   count_causes(stage);

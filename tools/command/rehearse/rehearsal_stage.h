@@ -38,7 +38,7 @@ struct rehearsal_order {
 struct rehearsal_outcome {
   struct rehearsal_judge judge; /* its world is gone */
   enum rehearsal_ending ending;
-  int exit_code;            /* with ENDING_EXITED */
+  int exit_code, signal;    /* with ENDING_EXITED; see rehearsed_process.h */
   bool is_repairing;        /* Storage Spaces Direct, when the command ended */
   struct text tail;         /* of the command's output */
   struct text hidden_files; /* lines about those that it missed because of the sandbox */

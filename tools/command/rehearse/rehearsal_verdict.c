@@ -4,6 +4,8 @@
 #include "sim/whatif/wording.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/rehearse/rehearsal_advice.h"
+#include "tools/command/rehearse/rehearsed_process.h"
+#include <signal.h>
 #include <string.h>
 
 enum { LISTED_HOSTS_MAX = 6, LISTED_VMS_MAX = 4, LISTED_MESSAGES_MAX = 12 };
@@ -47,6 +49,11 @@ static enum rehearsal_grade describe_exit(const struct rehearsal_outcome *outcom
                                           const struct cluster *cluster, struct text *text) {
   const struct rehearsal_judge *judge = &outcome->judge;
   bool is_healthy = judge->healthy == NULL;
+  if (outcome->signal != 0) {
+    text_format(text, "The command crashed or was killed (signal %d, exit code %d).",
+                outcome->signal, outcome->exit_code);
+    return is_healthy ? GRADE_UNJUDGED : GRADE_NOTE;
+  }
   if (is_healthy && outcome->exit_code != 0) {
     text_format(text, "The command fails on the healthy cluster (exit code %d).",
                 outcome->exit_code);
@@ -110,6 +117,13 @@ static void add_reservations(const struct rehearse_settings *settings,
                 "The script contains %s, which does not follow the simulated time, so its own time "
                 "limit may not have worked.\n",
                 real_clock);
+  /* bubblewrap turns a signal into an exit code, which a Win32 status can give too. */
+  int signal = outcome->ending == ENDING_EXITED ? outcome->exit_code - SIGNAL_EXIT_CODE : 0;
+  if (settings->sandbox && signal > 0 && signal <= SIGTERM)
+    text_format(text,
+                "In the sandbox, the exit code %d can also mean that the command crashed or was "
+                "killed (signal %d).\n",
+                outcome->exit_code, signal);
   if (real_cmdlet != NULL)
     text_format(text, "%s is not simulated, so no option answers it.\n", real_cmdlet);
   if (rehearsal_gap_place(&outcome->gaps, "a scheduled task that never runs") != NULL)

@@ -13,7 +13,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { TAIL_SIZE = 2000, GRACE_TURNS = 200, TURN_MILLISECONDS = 10, SIGNAL_EXIT_CODE = 128 };
+enum { TAIL_SIZE = 2000, GRACE_TURNS = 200, TURN_MILLISECONDS = 10 };
 
 /* --- the environment --- */
 
@@ -96,6 +96,7 @@ void rehearsed_process_forget_read(const struct rehearsed_process *process) {
 static void note_exit(uv_process_t *child, int64_t status, int number) {
   struct rehearsed_process *process = child->data;
   process->exit_code = number != 0 ? SIGNAL_EXIT_CODE + number : (int)status;
+  process->signal = number;
   process->runs = false;
 }
 

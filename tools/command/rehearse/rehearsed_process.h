@@ -5,11 +5,14 @@
 #include "tools/command/rehearse/rehearsal_sandbox.h"
 #include <uv.h>
 
+enum { SIGNAL_EXIT_CODE = 128 };
+
 struct rehearsed_process {
   bool shows_output; /* set by the owner */
   /* Zero at first */
   bool runs;
   int exit_code;    /* 128 + the number of a signal that ended it */
+  int signal;       /* that number, or 0 */
   struct text tail; /* the end of its output and errors */
   uv_process_t child;
   uv_pipe_t output;
