@@ -10,6 +10,7 @@
 #include "sim/rehearsal/rehearsal_hosts.h"
 #include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/rehearsal/rehearsal_others.h"
+#include "sim/rehearsal/rehearsal_restarts.h"
 #include "sim/rehearsal/rehearsal_roles.h"
 #include "sim/rehearsal/rehearsal_steps.h"
 #include "sim/rehearsal/rehearsal_vms.h"
@@ -49,6 +50,7 @@ static void touch(struct rehearsal_judge *judge, uint32_t node) {
   give_up_on_resume(judge);
   judge->touched |= node_set_of(node);
   judge->resume_tried &= ~node_set_of(node);
+  judge->resumed_early &= ~node_set_of(node);
   if (judge->first_node == CLUSTER_NONE)
     judge->first_node = node;
   if (judge->first_with_vms == CLUSTER_NONE && node_set_has(judge->ran_vms, node))
@@ -107,7 +109,8 @@ static void hear_shutdown(struct rehearsal_judge *judge, const struct heard_step
 }
 
 /* An updating run sends the same events as a client, so they count too. Returns whether the step is
- * progress of the command. To try a failed drain again is none, or such a loop would never end. */
+ * progress of the command. To try a failed or canceled drain again is none, or such a loop would
+ * never end. */
 static bool hear_request(struct rehearsal_judge *judge, const struct heard_step *step) {
   uint32_t node = step->event->subject;
   switch (step->event->kind) {
@@ -121,6 +124,7 @@ static bool hear_request(struct rehearsal_judge *judge, const struct heard_step 
     judge->paused &= ~node_set_of(node);
     judge->resume_tried |= node_set_of(node);
     rehearsal_steps_hear_resume(judge, node);
+    rehearsal_restarts_hear_resume(judge, node);
     judge->nodes[node].is_drain_past = true;
     judge->nodes[node].resume.happened = false;
     judge->expected_resume.happened = false;
@@ -150,7 +154,7 @@ static bool hear_request(struct rehearsal_judge *judge, const struct heard_step 
     judge->cluster_stopped = judge->has_stopped_cluster = judge->has_done[ACT_STOP] = true;
     return true;
   case EVENT_HOST_RETURNED:
-    judge->returned |= judge->has_ended ? 0 : node_set_of(node);
+    rehearsal_restarts_hear_return(judge, node);
     return step->is_request;
   case EVENT_SERVICE_STOPPED:
     judge->moves.has_lost_service = true;
@@ -254,7 +258,8 @@ static void hear_failed_resource(struct rehearsal_judge *judge, const struct clu
                     "every virtual disk is Healthy.\n");
 }
 
-static void hear_drain_status(struct rehearsal_judge *judge, const struct change *change) {
+static void hear_drain_status(struct rehearsal_judge *judge, const struct heard_step *step,
+                              const struct change *change) {
   uint32_t node = change->subject;
   struct setback *setback = &judge->nodes[node].drain;
   if (change->after == DRAIN_FAILED) {
@@ -266,6 +271,8 @@ static void hear_drain_status(struct rehearsal_judge *judge, const struct change
     judge->nodes[node].is_drain_past = true;
     /* Asking until the drain is accepted is a way to wait for the storage. */
     setback->happened = setback->happened && setback->refusal == NULL;
+  } else if (change->before == DRAIN_IN_PROGRESS && step->event->kind == EVENT_RESUME_NODE) {
+    judge->failed_drains |= node_set_of(node);
   }
 }
 
@@ -284,6 +291,8 @@ static void hear_step(void *context, const struct record *record) {
   if (!world_heard_step(judge->world, &step))
     return;
   bool is_retry = step.is_request && rehearsal_moves_hear_request(judge, &step);
+  if (is_retry) /* a loop may pause and resume a node around each attempt */
+    judge->failed_drains |= judge->paused;
   bool is_progress = hear_request(judge, &step) && !is_retry;
   rehearsal_act_list_hear(judge, &step, false);
   judge->has_changed = judge->has_changed || step.is_request;
@@ -296,7 +305,7 @@ static void hear_step(void *context, const struct record *record) {
     if (change->property == PROPERTY_MIGRATION_PHASE || change->property == PROPERTY_VM_STATE)
       rehearsal_moves_hear_change(judge, &step, change);
     if (change->property == PROPERTY_NODE_DRAIN_STATUS)
-      hear_drain_status(judge, change);
+      hear_drain_status(judge, &step, change);
     else if (change->property == PROPERTY_RESOURCE_STATE && change->after == RESOURCE_FAILED)
       hear_failed_resource(judge, step.cluster, change->subject);
     else if (change->property == PROPERTY_VM_STATE)
@@ -317,6 +326,7 @@ bool rehearsal_judge_begin(struct rehearsal_judge *judge, struct world *world,
                                     .last_change = world_now(world),
                                     .first_node = CLUSTER_NONE,
                                     .first_restarted = CLUSTER_NONE,
+                                    .last_returned = CLUSTER_NONE,
                                     .first_with_vms = CLUSTER_NONE,
                                     .last_takedown.node = CLUSTER_NONE,
                                     .script.node = CLUSTER_NONE,
@@ -327,8 +337,11 @@ bool rehearsal_judge_begin(struct rehearsal_judge *judge, struct world *world,
                                                       !quorum_has_witness(cluster),
                                     .has_late_fault = world_room_for_faults(world) < FAULTS_MAX,
                                     .vm_count = count};
-  for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++)
-    judge->up_at_start |= cluster_node(cluster, node)->state == NODE_UP ? node_set_of(node) : 0;
+  for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++) {
+    enum node_state state = cluster_node(cluster, node)->state;
+    judge->up_at_start |= state == NODE_UP ? node_set_of(node) : 0;
+    judge->paused_at_start |= state == NODE_PAUSED ? node_set_of(node) : 0;
+  }
   if (!rehearsal_vms_begin(judge) || !rehearsal_roles_begin(judge) || !rehearsal_moves_begin(judge))
     return false;
   world_watch(world, &(struct world_watcher){.context = judge, .on_record = hear_step});
@@ -363,6 +376,8 @@ static void check_success(struct rehearsal_judge *judge, const struct cluster *c
   const char *name = cluster_name(cluster, OBJECT_NODE, node);
   bool keeps_vms = node_set_has(judge->paused, node) && name_clustered_vms(cluster, node, &vms);
   bool is_missing = node_set_has(missing_nodes(judge), node);
+  if (is_missing && !keeps_vms)
+    rehearsal_restarts_judge_missing(judge, node);
   if (keeps_vms || is_missing)
     finding = finding_begin(judge, node, judge->ended);
   if (finding != NULL && keeps_vms)
@@ -397,6 +412,8 @@ void rehearsal_judge_end(struct rehearsal_judge *judge, enum command_end end) {
   rehearsal_act_list_end(judge);
   list_unmet_faults(judge);
   for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++) {
+    if (rehearsal_restarts_is_pending(judge, node))
+      continue;
     enum node_state state = cluster_node(cluster, node)->state;
     judge->up_at_end |= state == NODE_UP ? node_set_of(node) : 0;
     judge->paused_at_end |= state == NODE_PAUSED ? node_set_of(node) : 0;
@@ -446,6 +463,7 @@ static void conclude_success(struct rehearsal_judge *judge, const struct cluster
   size_t without_setbacks = judge->notes.used;
   for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++) {
     finding_add_setback(judge, "drain", node, &judge->nodes[node].drain, &judge->notes);
+    rehearsal_restarts_judge_resume(judge, node);
     if (cluster_node(cluster, node)->state != NODE_PAUSED)
       continue;
     check_refused_resume(judge, cluster, node);

@@ -47,6 +47,7 @@ struct requested_moves {
   bool has_lost_service;               /* a Cluster service has crashed */
   uint64_t last_request, last_arrival; /* simulated times */
   uint32_t copies;                     /* live ones, also of drains, that began to copy memory */
+  uint32_t last_copied; /* the VM of the last that the command has asked for, or CLUSTER_NONE */
   struct string_list arrived, only_started; /* names of VMs, when the command exited with 0 */
 };
 
@@ -72,6 +73,7 @@ struct rehearsal_judge {
 
   /* Nodes, or CLUSTER_NONE */
   uint32_t first_node, first_restarted;
+  uint32_t last_returned;  /* of the restarted hosts, apart from the first and the script's own */
   uint32_t first_with_vms; /* of the touched nodes that ran a clustered VM at the start */
   /* Sets of nodes */
   uint64_t touched;              /* paused, stopped or restarted by the command */
@@ -81,7 +83,10 @@ struct rehearsal_judge {
   uint64_t resume_tried;         /* since they were last touched */
   uint64_t serviced;             /* hosts that were restarted, shut down or updated */
   uint64_t resumed_without_step; /* although something was missing while they were paused */
-  uint64_t ran_vms, restarted, failed_drains, up_at_start, up_at_end, paused_at_end;
+  uint64_t resumed_early;        /* between the request for their restart and that restart */
+  uint64_t failed_drains;        /* or canceled ones, also those by single migrations */
+  uint64_t ran_vms, restarted, up_at_start, paused_at_start;
+  uint64_t up_at_end, paused_at_end; /* without those that are about to restart */
 
   struct takedown last_takedown;
   struct setback expected_resume; /* the last call, until it has resumed a node */
@@ -91,6 +96,7 @@ struct rehearsal_judge {
     uint64_t installs_until;
     char installation_place[REHEARSAL_PLACE_SIZE];
     struct takedown shutdown;
+    char resume_place[REHEARSAL_PLACE_SIZE];
     uint64_t down_with;       /* the nodes that were down on purpose when it was taken down */
     struct lost_step missing; /* the first command that was not found while it was paused */
     bool is_drain_past;       /* the node has been resumed or emptied since that setback */
@@ -125,6 +131,12 @@ struct rehearsal_judge {
   struct text finding, notes; /* lines; empty if there are none */
   size_t finding_sentence;    /* where it begins in `finding`, after the setbacks and the time */
 };
+
+/* The judge of the healthy run, which may be `judge` itself. */
+static inline const struct rehearsal_judge *
+rehearsal_judge_healthy(const struct rehearsal_judge *judge) {
+  return judge->healthy != NULL ? judge->healthy : judge;
+}
 
 /* Begins to watch the world, which must outlive every call but rehearsal_judge_free(). Returns
  * false if memory runs out. */

@@ -21,19 +21,27 @@ struct watched_move {
   uint32_t destination; /* CLUSTER_NONE: any node but the source */
   bool has_failed;      /* in this run */
   bool is_stuck;        /* it has not arrived anywhere since */
+  bool was_canceled;    /* and it has not arrived anywhere since */
   uint32_t first_copy;  /* its number among the run's, from 1; 0 if there was none */
   uint32_t first_source;
   char place[REHEARSAL_PLACE_SIZE];
 };
 
 bool rehearsal_moves_begin(struct rehearsal_judge *judge) {
+  judge->moves.last_copied = CLUSTER_NONE;
   judge->moves.vms = calloc((size_t)judge->vm_count + 1, sizeof *judge->moves.vms);
   return judge->moves.vms != NULL;
 }
 
 bool rehearsal_is_mover(const struct rehearsal_judge *judge) {
-  const struct rehearsal_judge *healthy = judge->healthy != NULL ? judge->healthy : judge;
+  const struct rehearsal_judge *healthy = rehearsal_judge_healthy(judge);
   return healthy->moves.has_request && healthy->touched == 0;
+}
+
+/* A command that takes a node down is judged by what that does to the VMs. */
+static bool are_moves_judged(const struct rehearsal_judge *judge) {
+  const struct rehearsal_judge *healthy = rehearsal_judge_healthy(judge);
+  return healthy->last_takedown.node == CLUSTER_NONE && !healthy->has_stopped_cluster;
 }
 
 static bool is_under_way(const struct cluster *cluster, uint32_t index) {
@@ -69,7 +77,9 @@ static bool hear_migration(struct rehearsal_judge *judge, const struct cluster *
   bool has_missed = move->is_asked && !is_on_destination(move, vm) &&
                     (move->is_stuck || !is_under_way(cluster, index));
   if (!has_missed || destination != move->source) {
-    move->source = vm->host;
+    /* After a failover, and in the step of an offline move, the VM has left its source already. */
+    if (!move->is_asked || (runs && !move->is_stuck))
+      move->source = vm->host;
     move->destination = destination;
     memcpy(move->place, judge->place, sizeof judge->place);
   }
@@ -79,15 +89,21 @@ static bool hear_migration(struct rehearsal_judge *judge, const struct cluster *
   (void)snprintf(act, sizeof act, "move of %s%s", cluster_name(cluster, OBJECT_VM, index),
                  destination != CLUSTER_NONE ? " to it" : "");
   rehearsal_act_list_add(judge, destination, act);
-  return move->is_stuck;
+  return move->is_stuck || move->was_canceled;
 }
 
 /* A command that cancels on a healthy cluster means the VM to stay. One that cancels only after a
- * fault has given up, and must say so. */
-static void hear_cancellation(struct rehearsal_judge *judge, uint32_t vm) {
+ * fault has given up, and must say so. Returns whether it has canceled the last attempt too. */
+static bool hear_cancellation(struct rehearsal_judge *judge, uint32_t vm) {
   judge->moves.has_canceled = true;
-  if (vm < judge->vm_count && (judge->healthy == NULL || judge->healthy->moves.has_canceled))
-    judge->moves.vms[vm].is_asked = false;
+  if (vm >= judge->vm_count)
+    return false;
+  struct watched_move *move = &judge->moves.vms[vm];
+  bool is_retry = move->was_canceled;
+  move->was_canceled = true;
+  if (rehearsal_judge_healthy(judge)->moves.has_canceled)
+    move->is_asked = false;
+  return is_retry;
 }
 
 /* Move-VM has no event of its own: it adds a move to the VM's hardware. */
@@ -115,13 +131,9 @@ bool rehearsal_moves_hear_request(struct rehearsal_judge *judge, const struct he
     return hear_migration(judge, step->cluster, vm_of_role(step->cluster, event->subject),
                           event->argument);
   case EVENT_CANCEL_MIGRATION:
-    if (is_accepted)
-      hear_cancellation(judge, event->subject);
-    return false;
+    return is_accepted && hear_cancellation(judge, event->subject);
   case EVENT_CANCEL_GROUP_OPERATION:
-    if (is_accepted)
-      hear_cancellation(judge, vm_of_role(step->cluster, event->subject));
-    return false;
+    return is_accepted && hear_cancellation(judge, vm_of_role(step->cluster, event->subject));
   default:
     return is_accepted && hear_moves_of_hyper_v(judge, step->cluster);
   }
@@ -139,10 +151,15 @@ static void hear_phase(struct rehearsal_judge *judge, const struct cluster *clus
       (move->is_asked || is_drained)) {
     move->first_copy = ++judge->moves.copies;
     move->first_source = vm->migration.source;
+    if (move->is_asked)
+      judge->moves.last_copied = change->subject;
   }
+  /* A new attempt after a failover may take the VM back to its first source. */
+  if (change->after == MIGRATION_OWNED && move->is_stuck)
+    move->source = vm->migration.source;
   enum migration_outcome outcome = world_migration_outcome(judge->world, change->subject);
   if (outcome == MIGRATION_OUTCOME_SUCCEEDED)
-    move->is_stuck = false;
+    move->is_stuck = move->was_canceled = false;
   /* To clear the phase of an earlier failure ends no migration. */
   else if (migration_has_failed(outcome) && (was_active || change->after != MIGRATION_NONE))
     move->has_failed = move->is_stuck = true;
@@ -183,6 +200,10 @@ bool rehearsal_moves_are_under_way(const struct rehearsal_judge *judge) {
   return false;
 }
 
+uint32_t rehearsal_moves_last_target(const struct rehearsal_judge *healthy) {
+  return are_moves_judged(healthy) ? healthy->moves.last_copied : CLUSTER_NONE;
+}
+
 uint32_t rehearsal_moves_target(const struct rehearsal_judge *healthy, uint32_t *source) {
   const struct watched_move *moves = healthy->moves.vms;
   uint32_t target = CLUSTER_NONE;
@@ -191,6 +212,8 @@ uint32_t rehearsal_moves_target(const struct rehearsal_judge *healthy, uint32_t 
         (healthy->touched == 0 || node_set_has(healthy->touched, moves[i].first_source)) &&
         (target == CLUSTER_NONE || moves[i].first_copy < moves[target].first_copy))
       target = i;
+  if (target == CLUSTER_NONE)
+    target = rehearsal_moves_last_target(healthy);
   if (target != CLUSTER_NONE && source != NULL)
     *source = moves[target].first_source;
   return target;
@@ -237,11 +260,17 @@ static void report_false_success(struct rehearsal_judge *judge, const struct clu
 /* The VM counts, and not its resource, which is still OnlinePending just after the arrival. */
 void rehearsal_moves_judge_success(struct rehearsal_judge *judge) {
   const struct cluster *cluster = world_view(judge->world, 0);
-  for (uint32_t i = 0; rehearsal_is_mover(judge) && i < judge->vm_count; i++) {
+  for (uint32_t i = 0; are_moves_judged(judge) && i < judge->vm_count; i++) {
     const struct vm *vm = cluster_vm(cluster, i);
     const char *name = cluster_name(cluster, OBJECT_VM, i);
     if (!judge->moves.vms[i].is_asked || vm->deleted)
       continue;
+    /* A command that pauses nodes may leave it to a drain or a failback to move the VM on. */
+    if (!rehearsal_is_mover(judge)) {
+      if (judge->moves.vms[i].is_stuck && vm->host == judge->moves.vms[i].source)
+        report_false_success(judge, cluster, i);
+      continue;
+    }
     bool has_arrived = vm->state == VM_ENABLED && is_on_destination(&judge->moves.vms[i], vm);
     if (has_arrived && judge->moves.vms[i].is_stuck &&
         migration_has_failed(world_migration_outcome(judge->world, i)))

@@ -23,16 +23,17 @@ static const char *absence_of(const struct rehearsal_judge *judge, const struct 
     return NULL;
   if (is_going_down(judge, cluster, node))
     return "going down";
-  bool is_meant = node_set_has(judge->paused, node) && !judge->nodes[node].resume.happened;
+  uint64_t paused = judge->paused | rehearsal_judge_healthy(judge)->paused_at_start;
+  bool is_meant = node_set_has(paused, node) && !judge->nodes[node].resume.happened;
   return state == NODE_PAUSED && !is_meant ? "still paused" : NULL;
 }
 
-/* A node that was not Up in the user's own cluster is no news to the script. */
+/* A node that was down in the user's own cluster is no news to the script. */
 static uint64_t absent_others(const struct rehearsal_judge *judge, const struct cluster *cluster,
                               uint32_t node) {
-  const struct rehearsal_judge *healthy = judge->healthy != NULL ? judge->healthy : judge;
-  uint64_t absent = 0;
-  for (uint64_t left = healthy->up_at_start & ~node_set_of(node); left != 0; left &= left - 1)
+  const struct rehearsal_judge *healthy = rehearsal_judge_healthy(judge);
+  uint64_t members = healthy->up_at_start | healthy->paused_at_start, absent = 0;
+  for (uint64_t left = members & ~node_set_of(node); left != 0; left &= left - 1)
     if (absence_of(judge, cluster, node_set_first(left)) != NULL)
       absent |= node_set_of(node_set_first(left));
   return absent;

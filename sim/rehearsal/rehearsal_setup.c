@@ -151,14 +151,15 @@ static bool plan_stays_off(struct rehearsal_setup *setup, const struct cluster *
 }
 
 /* On the built-in cluster, a drain then takes 20 minutes, and the repair after a restart 2 hours.
- */
+ * Many right scripts sleep for 5 s before they poll a host that restarts. It goes off just over 2 s
+ * after its shutdown begins, so that must begin just under 3 s late. */
 static bool plan_slow(struct rehearsal_setup *setup, const struct cluster *cluster,
                       const struct rehearsal_judge *healthy) {
   (void)healthy;
   for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++)
     text_format(&setup->lines, "fault network %s bandwidth=300Mbit\n",
                 AS_NAME(cluster_name(cluster, OBJECT_NETWORK, i)));
-  text_add(&setup->lines, "timing repair=2h install=90min\n");
+  text_add(&setup->lines, "timing repair=2h install=90min host-shutdown=2999ms\n");
   text_add(&setup->sentence, "Drains, updates and repairs are slow.");
   return true;
 }

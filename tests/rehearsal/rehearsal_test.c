@@ -221,6 +221,40 @@ Test(rehearsal, judges_the_act_and_not_the_luck) {
   try_all(trials, sizeof trials / sizeof trials[0]);
 }
 
+Test(rehearsal, finds_a_resume_before_the_restart) {
+#define EARLY(how) DRAIN("B") "shutdown B " how "\nResume-ClusterNode B\n"
+  static const struct trial trials[] = {
+      {THREE, EARLY("restart in 30s"), "B was resumed before its restart", REHEARSAL_HEALTHY,
+       false},
+      {THREE, EARLY("restart in 30s") "advance 1min\n", "B was resumed before its restart",
+       REHEARSAL_HEALTHY, false},
+      {THREE "timing host-shutdown=3s\n",
+       DRAIN("B") "shutdown B restart\nadvance 2s\nResume-ClusterNode B\n",
+       "B was resumed before its restart", REHEARSAL_HEALTHY, false},
+      /* The exit code is true. */
+      {THREE, EARLY("restart in 30s"), "", REHEARSAL_HEALTHY, true},
+      {THREE, EARLY("restart in 30s") "advance 5min\n", "", REHEARSAL_HEALTHY, false},
+      {THREE, EARLY("restart in 30s") "shutdown B abort\n", "", REHEARSAL_HEALTHY, false},
+      {THREE, EARLY("in 30s"), "", REHEARSAL_HEALTHY, false}};
+  try_all(trials, sizeof trials / sizeof trials[0]);
+}
+
+Test(rehearsal, judges_paused_nodes_and_the_moves_beside_a_pause) {
+#define MOVES(node)                                                                                \
+  "Suspend-ClusterNode " node                                                                      \
+  "\nMove-ClusterVirtualMachineRole SQL -Node B\nResume-ClusterNode " node "\n"
+  static const struct trial trials[] = {
+      {FOUR "Suspend-ClusterNode D\n", PATCH("A"), "A was restarted while D was down.",
+       REHEARSAL_LAST_VOTE, false},
+      {FOUR "Suspend-ClusterNode D\n", PATCH("A"), "", REHEARSAL_HEALTHY, false},
+      {THREE, MOVES("A"), "but SQL is on A, not on B.", REHEARSAL_STUCK, false},
+      {THREE, MOVES("C"), "but SQL is on A, not on B.", REHEARSAL_STUCK, false},
+      {THREE, MOVES("A"), "", REHEARSAL_STUCK, true},
+      {THREE, MOVES("A") "Move-ClusterVirtualMachineRole SQL -Node A\n", "", REHEARSAL_HEALTHY,
+       false}};
+  try_all(trials, sizeof trials / sizeof trials[0]);
+}
+
 Test(rehearsal, skips_what_cannot_be_set_up) {
   static const struct trial trials[] = {
       {THREE, DRAIN("B"), "B runs no clustered VM.", REHEARSAL_FULL, false},
