@@ -140,8 +140,9 @@ static bool plan_stays_off(struct rehearsal_setup *setup, const struct cluster *
                            const struct rehearsal_judge *healthy) {
   if (healthy->first_restarted == CLUSTER_NONE)
     return skip_because(setup, "The command restarts no host.");
-  const char *name = cluster_name(cluster, OBJECT_NODE, healthy->first_restarted);
-  if (!node_set_has(healthy->returned, healthy->first_restarted)) {
+  uint32_t node = setup->aims_at_last ? healthy->last_returned : healthy->first_restarted;
+  const char *name = cluster_name(cluster, OBJECT_NODE, node);
+  if (!node_set_has(healthy->returned, node)) {
     text_format(&setup->sentence, "The command ends before %s is due back.", name);
     return false;
   }
@@ -167,7 +168,8 @@ static bool plan_slow(struct rehearsal_setup *setup, const struct cluster *clust
 /* The code is that of a logon failure, which no check before the migration can foresee. */
 static bool plan_stuck(struct rehearsal_setup *setup, const struct cluster *cluster,
                        const struct rehearsal_judge *healthy) {
-  uint32_t index = rehearsal_moves_target(healthy, NULL);
+  uint32_t index = setup->aims_at_last ? rehearsal_moves_last_target(healthy)
+                                       : rehearsal_moves_target(healthy, NULL);
   if (index == CLUSTER_NONE)
     return skip_because(setup, NO_LIVE_MIGRATION);
   const char *name = cluster_name(cluster, OBJECT_VM, index);
@@ -283,6 +285,19 @@ static bool end_set_up(struct rehearsal_setup *setup, bool is_possible) {
   return !setup->lines.failed && !setup->sentence.failed;
 }
 
+static bool carry_out_plan(struct rehearsal_setup *setup, enum rehearsal_run run,
+                           const struct world *base, const struct rehearsal_judge *healthy) {
+  setup->world = world_copy(base);
+  if (setup->world == NULL)
+    return false;
+  if (!settle(setup))
+    return end_set_up(setup, false);
+  size_t settled = setup->lines.used;
+  return end_set_up(setup, run_table[run].plan(setup, world_view(setup->world, 0), healthy) &&
+                               run_setup_lines(setup, settled) &&
+                               (healthy == NULL || is_harmless(setup, world_view(base, 0))));
+}
+
 bool rehearsal_set_up(struct rehearsal_setup *setup, enum rehearsal_run run,
                       const struct world *base, const struct rehearsal_judge *healthy) {
   assert((run == REHEARSAL_HEALTHY) == (healthy == NULL) && run != REHEARSAL_OWN);
@@ -296,15 +311,20 @@ bool rehearsal_set_up(struct rehearsal_setup *setup, enum rehearsal_run run,
         setup, skip_because(setup, run == REHEARSAL_SLOW
                                        ? "This run is for a PowerShell script."
                                        : "This run is for a command that only migrates VMs."));
-  setup->world = world_copy(base);
-  if (setup->world == NULL)
-    return false;
-  if (!settle(setup))
-    return end_set_up(setup, false);
-  size_t settled = setup->lines.used;
-  return end_set_up(setup, run_table[run].plan(setup, world_view(setup->world, 0), healthy) &&
-                               run_setup_lines(setup, settled) &&
-                               (healthy == NULL || is_harmless(setup, world_view(base, 0))));
+  return carry_out_plan(setup, run, base, healthy);
+}
+
+static bool has_last_target(enum rehearsal_run run, const struct rehearsal_judge *healthy) {
+  if (run != REHEARSAL_STUCK)
+    return run == REHEARSAL_STAYS_OFF && healthy->last_returned != CLUSTER_NONE;
+  uint32_t vm = rehearsal_moves_last_target(healthy);
+  return vm != CLUSTER_NONE && vm != rehearsal_moves_target(healthy, NULL);
+}
+
+bool rehearsal_set_up_last(struct rehearsal_setup *setup, enum rehearsal_run run,
+                           const struct world *base, const struct rehearsal_judge *healthy) {
+  *setup = (struct rehearsal_setup){.aims_at_last = true};
+  return !has_last_target(run, healthy) || carry_out_plan(setup, run, base, healthy);
 }
 
 /* The cluster needs time to notice a fault, but one that is still to come must not be used up. */

@@ -24,6 +24,7 @@ struct rehearsal_setup {
   struct world *world;  /* NULL if the run is skipped */
   struct text lines;    /* of a scenario, which lead to that world */
   struct text sentence; /* describes the faults, or says why the run is skipped */
+  bool aims_at_last;    /* see rehearsal_set_up_last() */
 };
 
 /* Returns NULL if a command can be rehearsed on this world, or else the reason. Adds a line to
@@ -35,6 +36,11 @@ const char *rehearsal_examine(const struct world *world, struct text *warnings);
  * both cases. */
 bool rehearsal_set_up(struct rehearsal_setup *setup, enum rehearsal_run run,
                       const struct world *base, const struct rehearsal_judge *healthy);
+
+/* The same with the fault of `stays-off` at the last restarted host, or that of `stuck` at the last
+ * migrated VM. Leaves setup->world NULL for other runs, and if there is only one host or VM. */
+bool rehearsal_set_up_last(struct rehearsal_setup *setup, enum rehearsal_run run,
+                           const struct world *base, const struct rehearsal_judge *healthy);
 
 /* The same for the run `own`, whose faults are the user's lines. Each ends with a line end. */
 bool rehearsal_set_up_own(struct rehearsal_setup *setup, const struct world *base,

@@ -97,12 +97,13 @@ static void keep_for_summary(struct rehearsal *rehearsal, const struct script_fa
 }
 
 /* Returns an exit code, as above. */
-static int stage_run(struct rehearsal *rehearsal, enum rehearsal_run run, const struct world *world,
-                     struct rehearsal_outcome *outcome) {
+static int stage_run(struct rehearsal *rehearsal, enum rehearsal_run run,
+                     const struct rehearsal_setup *setup, struct rehearsal_outcome *outcome) {
   const struct rehearse_settings *settings = rehearsal->settings;
   const struct rehearsal_order order = {.command = rehearsal->command,
                                         .time_limit = settings->time_limit,
-                                        .shows_output = settings->only == run,
+                                        .shows_output =
+                                            settings->only == run && !setup->aims_at_last,
                                         .runs_tasks = settings->run_tasks,
                                         .gaps = &rehearsal->gaps,
                                         .sandbox = rehearsal->sandbox};
@@ -110,7 +111,7 @@ static int stage_run(struct rehearsal *rehearsal, enum rehearsal_run run, const 
     return complain("out of memory");
   (void)fflush(stdout);
   rehearsal->fast_trial.cluster = rehearsal->cluster->world;
-  rehearsal_run_fast_if_possible(&order, world,
+  rehearsal_run_fast_if_possible(&order, setup->world,
                                  run == REHEARSAL_HEALTHY ? NULL : &rehearsal->healthy,
                                  &rehearsal->fast_trial, outcome);
   keep_for_summary(rehearsal, &outcome->facts);
@@ -144,7 +145,7 @@ static int check_memory(struct rehearsal *rehearsal, struct rehearsal_verdict *v
   struct rehearsal_outcome again = {0};
   int result = rehearsal_set_up(&setup, REHEARSAL_HEALTHY, rehearsal->cluster->world, NULL) &&
                        setup.world != NULL
-                   ? stage_run(rehearsal, REHEARSAL_HEALTHY, setup.world, &again)
+                   ? stage_run(rehearsal, REHEARSAL_HEALTHY, &setup, &again)
                    : complain("out of memory");
   if (again.judge.touched == 0 &&
       !(rehearsal_is_mover(&rehearsal->healthy.judge) && again.judge.moves.has_request))
@@ -263,6 +264,34 @@ static void explain_storage(const struct rehearsal *rehearsal, enum rehearsal_ru
   }
 }
 
+/* A loop's next round may notice a fault that nothing checks after the last round. So a run without
+ * a finding is repeated with the fault there. That attempt replaces `setup` and `outcome` only if
+ * it has a finding. Returns an exit code, as above. */
+static int repeat_with_last(struct rehearsal *rehearsal, enum rehearsal_run run,
+                            struct rehearsal_setup *setup, struct rehearsal_outcome *outcome) {
+  struct rehearsal_setup last;
+  struct rehearsal_outcome again = {0};
+  int result = EXIT_AS_EXPECTED;
+  if (!rehearsal_set_up_last(&last, run, rehearsal->cluster->world, &rehearsal->healthy.judge))
+    result = complain("out of memory");
+  else if (last.world != NULL)
+    result = stage_run(rehearsal, run, &last, &again);
+  if (again.judge.finding.used == 0 || again.ending >= ENDING_REPLACED_CLUSTER) {
+    rehearsal_outcome_free(&again);
+    rehearsal_setup_free(&last);
+    return result;
+  }
+  if (rehearsal->settings->only == run)
+    print_format(stdout,
+                 "That attempt has no finding, so the run was repeated with these lines:\n%s\n%s",
+                 text_get(&last.lines), text_get(&again.tail));
+  rehearsal_outcome_free(outcome);
+  rehearsal_setup_free(setup);
+  *outcome = again;
+  *setup = last;
+  return result;
+}
+
 /* Sets the setup's sentence to all that there is to say. Returns an exit code, as above. */
 static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
                        struct rehearsal_setup *setup, struct rehearsal_outcome *outcome) {
@@ -272,7 +301,11 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   if (settings->only == run && setup->lines.used > 0)
     print_format(stdout, "The run %s adds these lines to the scenario:\n%s\n",
                  rehearsal_run_name(run), text_get(&setup->lines));
-  int result = stage_run(rehearsal, run, setup->world, outcome);
+  int result = stage_run(rehearsal, run, setup, outcome);
+  /* The other endings take real minutes, and would only come again. */
+  if (outcome->judge.finding.used == 0 && outcome->ending <= ENDING_WAITS &&
+      result == EXIT_AS_EXPECTED)
+    result = repeat_with_last(rehearsal, run, setup, outcome);
   if (result != EXIT_AS_EXPECTED)
     return result;
   rehearsal->printer.has_long_names = rehearsal_is_mover(&rehearsal->healthy.judge);
