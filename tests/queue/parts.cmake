@@ -101,6 +101,8 @@ part(rehearsal/slow-scripts release COST 100 ${for_pester} RUN ${verdicts} . slo
 part(rehearsal/update-nodes release COST 60 ${for_pester} RUN sh tests/rehearsal/update_nodes.sh ${quick} ${root} ${powershell})
 part(rehearsal/real-minute full COST 100 PACKAGES test NEEDS build/release
   RUN sh tests/rehearsal/movers.sh ${quick}/wsfcsim ${quick}/tests/mover ${root} ${root}/build/real-minute real-minute)
+part(rehearsal/replaced-steps full COST 30 NEEDS build/release
+  RUN sh tests/rehearsal/replaced_steps.sh ${quick}/wsfcsim ${quick}/tests/maintainer ${root}/build/replaced-steps)
 part(rehearsal/own-time full COST 30 NEEDS build/release RUN sh tests/rehearsal/own_time.sh ${quick} ${root} ${powershell} short)
 foreach(group languages hours)
   part(rehearsal/own-time-${group} release COST 150 ${for_pester} RUN sh tests/rehearsal/own_time.sh ${quick} ${root} ${powershell} ${group})

@@ -22,6 +22,11 @@ add_test(NAME rehearse_movers COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/movers.sh $<T
   ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/rehearse_movers quick)
 set_tests_properties(rehearse_movers PROPERTIES LABELS "program" TIMEOUT 600)
 
+add_executable(maintainer rehearsal/maintainer.c)
+target_include_directories(maintainer PRIVATE ${PROJECT_BINARY_DIR}/include)
+target_link_libraries(maintainer PRIVATE libclusapi)
+only_for(program maintainer)
+
 add_executable(script_facts_fuzz_replay fuzz/script_facts_fuzz.c fuzz/replay.c)
 target_link_libraries(script_facts_fuzz_replay PRIVATE wsfcsim-rehearsal)
 file(GLOB corpus CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus/script_facts_fuzz/*)
