@@ -52,6 +52,9 @@ scripts() {
   lines 0 'healthy ok' "$move"'; tell "Move-ClusterVirtualMachineRole WEB -Node HV3"' --only healthy
   lines 0 'healthy note .* WEB was shut down' "$move"'; tell "Stop-VM WEB" "advance 1min"' --only healthy
   lines 0 'stuck note .* WEB was off for' "$move; $check"' || tell "Move-ClusterGroup WEB -Node HV2"' --only stuck
+  lines 0 'stuck note .* crashed or was killed \(signal 11,' "ulimit -c 0; $move; $check"' || kill -SEGV $$' --only stuck
+  lines 0 'own note .* WEB arrived' 'tell "Move-ClusterVirtualMachineRole WEB"; tell "check group WEB OwnerNode not HV1" ||
+    tell "Stop-ClusterGroup WEB" "Move-ClusterGroup WEB" "Start-ClusterGroup WEB"' --only own --fault 'fault migration WEB fails=0x80070569'
   lines 0 'healthy ok' 'tell "Move-ClusterVirtualMachineRole WEB -Node HV2 -Wait 0" "Move-ClusterVirtualMachineRole WEB -Cancel"'
   lines 2 'migrated no VM' 'tell "Move-ClusterVirtualMachineRole WEB -Node HV1"'
   lines 2 'source-lost skipped This run is for a command that only migrates' "$move"'; tell "Suspend-ClusterNode HV1 -Drain -Wait"' --only source-lost

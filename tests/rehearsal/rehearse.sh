@@ -61,6 +61,23 @@ expect 2 '^own +ERROR .*HV9' rehearse "$drain" --skip full --skip stuck --fault 
 expect 2 '^own +ERROR .*HV9' rehearse "$drain; true" --fault 'fault host HV9 crash'
 expect 2 'It needs --fault' rehearse "$drain" --only own
 
+# The second attempt, with the last host, is shown only if it has a finding. No other run is repeated.
+rolls='echo >>starts; for node in HV1 HV2 HV3; do
+  tell "check node HV1 State Up" "check node HV2 State Up" "check node HV3 State Up" || exit 1
+  tell "Suspend-ClusterNode $node -Drain -Wait" "check node $node DrainStatus Completed" || exit 1
+  tell "shutdown $node restart" "advance 10min" "Resume-ClusterNode $node"
+done'
+expect 1 '^stays-off +FINDING +HV3 does not come back' rehearse "$rolls; true"
+has '^1 finding in 5 runs'
+expect 0 '^ *6 ' wc -l starts
+expect 0 '^stays-off +ok +HV1 does not come back' rehearse "$rolls"'; tell "check node HV3 State Up"' --only stays-off
+
+# A signal is no exit code.
+gives_up=$drain' "check node HV1 DrainStatus Completed" ||'
+expect 0 '^stuck +note .* crashed or was killed \(signal 15, exit code 143\)' rehearse "$gives_up"' kill -TERM $$' --only stuck
+expect 0 '^stuck +note .* gave up \(exit code 139\)' rehearse "$gives_up exit 139" --only stuck
+expect 2 '^healthy +ERROR .* crashed or was killed \(signal 9,' rehearse 'kill -KILL $$'
+
 # Nothing can be judged.
 expect 2 'remembers earlier runs' rehearse "mkdir locked || exit 1; $drain"'; tell "shutdown HV1 restart wait"' --only stays-off
 expect 0 '^last-vote +ok .* no node' rehearse "tell Get-ClusterNode | grep -q Down || $drain" --only last-vote
