@@ -371,8 +371,8 @@ build() {
       fi && cat CMakePresets.json >"$folder/applied-presets.json" &&
         NINJA_STATUS='[%f/%t] ' cmake --build --preset "$preset" ${2:+--target "$2"}
     } >"$log" 2>&1 </dev/null || ok=$?
-    kill "$notice" 2>/dev/null
-    wait "$notice" 2>/dev/null
+    kill "$notice" 2>/dev/null || :
+    wait "$notice" 2>/dev/null || :
     [ "$ok" = 0 ] || { tail -n 60 "$log" | cut -c 1-500 >&2 && say "the build failed; the whole log is in $log"; }
     exit "$ok"
   ) 9>"$folder/build.lock"
