@@ -1,124 +1,14 @@
 #include "sim/scenario/commands/course_check.h"
-#include "model/machines/guest_boot.h"
 #include "model/state/corrected_rule.h"
-#include "model/state/object_name.h"
-#include "model/state/release_defaults.h"
-#include "sim/scenario/cmdlets/name_pattern.h"
-#include "sim/scenario/cmdlets/parameter_table.h"
 #include "sim/scenario/commands/check_sentence.h"
+#include "sim/scenario/commands/downtime_check.h"
 #include "sim/scenario/commands/history_note.h"
 #include "sim/scenario/commands/outage_forecast.h"
-#include "sim/scenario/language/interrupted_line.h"
+#include "sim/scenario/commands/typed_check.h"
 #include <stdio.h>
 #include <string.h>
 
-static void print_time(struct text *output, uint64_t microseconds) {
-  text_format(output, "%llu.%06llu s", (unsigned long long)(microseconds / 1000000),
-              (unsigned long long)(microseconds % 1000000));
-}
-
-static bool read_duration(struct scenario *scenario, const struct word *word, uint64_t *duration) {
-  return quantity_parse(word->text, QUANTITY_DURATION, duration) ||
-         scenario_bad(scenario, word->column, "'%s': expected %s", word->text,
-                      quantity_expected(QUANTITY_DURATION));
-}
-
-static bool fits_pattern(const char *value, const char *text) {
-  return name_pattern_is(value) && object_text_is_utf8(value) && object_text_is_utf8(text) &&
-         name_pattern_matches(value, text);
-}
-
-static bool has_checked_value(const struct property_reading *reading) {
-  return property_reading_matches(reading, fits_pattern);
-}
-
-static bool is_pattern(const struct scenario *scenario, enum object_kind kind,
-                       const struct word *name) {
-  return scenario->world != NULL && kind != OBJECT_KIND_COUNT && name_pattern_is(name->text) &&
-         cluster_find(world_cluster(scenario->world), kind, name->text) == CLUSTER_NONE;
-}
-
-/* `last` receives one of the objects that match.  Only a limited number can be watched. */
-static bool check_pattern(struct scenario *scenario, enum object_kind kind,
-                          const struct word *pattern, bool is_watched, uint32_t *last) {
-  const struct cluster *cluster = world_cluster(scenario->world);
-  uint32_t matches = 0;
-  for (uint32_t i = 0; i < cluster->count[kind]; i++)
-    if (check_selects(cluster, kind, i, pattern->text)) {
-      matches++;
-      *last = i;
-    }
-  if (!is_watched)
-    return matches > 0 || scenario_find(scenario, pattern, kind, last);
-  return (matches > 0 && matches <= WATCHED_GUESTS_MAX) ||
-         scenario_bad(scenario, pattern->column, "'%s' matches %u %s: expected 1 to %d",
-                      pattern->text, (unsigned)matches,
-                      kind == OBJECT_VM ? "virtual machines" : "objects", WATCHED_GUESTS_MAX);
-}
-
-/* With a pattern, one of its objects shows whether the property exists. */
-bool check_parse_reading(struct scenario *scenario, const struct words *words,
-                         struct property_reading *reading) {
-  enum object_kind kind = property_reading_kind(words->word[1].text);
-  uint32_t example = 0;
-  if (!is_pattern(scenario, kind, &words->word[2]))
-    return property_reading_parse(scenario, words, reading);
-  if (!check_pattern(scenario, kind, &words->word[2], false, &example))
-    return false;
-  struct words plain = {.count = 5};
-  memcpy(plain.word, words->word, plain.count * sizeof plain.word[0]);
-  plain.word[2].text = cluster_name(world_cluster(scenario->world), kind, example);
-  bool ok = property_reading_parse(scenario, &plain, reading);
-  reading->name = words->word[2].text;
-  return ok;
-}
-
-/* `present` is that of past_names.h. */
-static bool finds_value(struct property_reading *reading, bool negated,
-                        const struct cluster *present) {
-  const struct world *world = reading->scenario->world;
-  if (world == NULL)
-    return has_checked_value(reading) != negated;
-  const struct cluster *cluster = world_view(world, 0);
-  if (!name_pattern_is(reading->name) || cluster_find(present != NULL ? present : cluster,
-                                                      reading->kind, reading->name) != CLUSTER_NONE)
-    return reading->index != CLUSTER_NONE && has_checked_value(reading) != negated;
-  bool found = false;
-  for (uint32_t i = 0; i < cluster->count[reading->kind]; i++) {
-    if (cluster_is_deleted(cluster, reading->kind, i) ||
-        !past_names_match(present, cluster, reading->kind, i, reading->name))
-      continue;
-    reading->index = i;
-    found = has_checked_value(reading) != negated;
-    if (!found) {
-      reading->name = cluster_name(cluster, reading->kind, reading->index);
-      break;
-    }
-  }
-  return found;
-}
-
-bool check_finds_value(struct property_reading *reading, bool negated) {
-  return finds_value(reading, negated, NULL);
-}
-
 /* --- a property takes a value --- */
-
-/* Follows a renamed object, which could otherwise do unseen what the check forbids.  Work of 0.2.0
- * keeps the grades of that release, which did not. */
-static uint32_t find_object(struct followed_name *named, const struct cluster *cluster,
-                            enum object_kind kind, const char *name) {
-  uint32_t index = past_names_find(named->present, cluster, kind, name);
-  if (index != CLUSTER_NONE) {
-    named->found = cluster->defaults != DEFAULTS_0_2;
-    named->index = index;
-    named->uses = cluster_uses(cluster, kind, index);
-    return index;
-  }
-  return named->found && check_object_exists(cluster, kind, named->index, named->uses)
-             ? named->index
-             : CLUSTER_NONE;
-}
 
 /* Parses the four words before `end` as those of a plain check. */
 static bool parse_reading(struct scenario *scenario, const struct words *words, size_t end,
@@ -133,9 +23,10 @@ static bool begin_value(struct scenario *scenario, const struct words *words,
   size_t end = check_claim_count(words);
   enum object_kind kind = property_reading_kind(words->word[end - 4].text);
   const struct word *name = &words->word[end - 3];
-  value->is_pattern = is_pattern(scenario, kind, name);
+  value->is_pattern = check_is_pattern(scenario, kind, name);
   value->count = value->is_pattern ? 0 : 1;
-  return (!value->is_pattern || check_pattern(scenario, kind, name, true, &(uint32_t){0})) &&
+  return (!value->is_pattern ||
+          check_pattern_matches(scenario, kind, name, true, &(uint32_t){0})) &&
          parse_reading(scenario, words, end, &value->reading);
 }
 
@@ -182,12 +73,12 @@ static void look_for_value(struct value_sight *value, struct scenario *past, boo
   count_first_values(value, past->world, false);
   for (struct watched_value *object = value->object; object < value->object + value->count;
        object++) {
-    now.index = !value->is_pattern ? find_object(&value->named, cluster, now.kind, now.name)
+    now.index = !value->is_pattern ? check_follow_name(&value->named, cluster, now.kind, now.name)
                 : check_object_exists(cluster, now.kind, object->index, object->uses)
                     ? object->index
                     : CLUSTER_NONE;
     bool had = object->has;
-    object->has = now.index != CLUSTER_NONE && has_checked_value(&now);
+    object->has = now.index != CLUSTER_NONE && check_has_value(&now);
     bool is_first = value->from_start ? !object->existed : !value->begun;
     object->existed = object->existed || now.index != CLUSTER_NONE;
     object->began_so = object->has && (is_first || object->began_so) && counts;
@@ -234,7 +125,7 @@ static const char *shown_name(const struct value_sight *value) {
 
 static bool begin_for(struct scenario *scenario, const struct words *words,
                       struct course_sight *sight) {
-  return read_duration(scenario, &words->word[2], &sight->limit) &&
+  return check_read_duration(scenario, &words->word[2], &sight->limit) &&
          begin_value(scenario, words, &sight->event.value);
 }
 
@@ -259,7 +150,7 @@ static void end_for(const struct course_sight *sight, uint64_t now, uint64_t las
   } else if (now - last->since < sight->limit) {
     text_format(output, "check failed: %s of %s has been %s for ", value->reading.property,
                 shown_name(value), value->reading.value);
-    print_time(output, now - last->since);
+    check_print_time(output, now - last->since);
     text_add(output, "\n");
   }
 }
@@ -325,7 +216,7 @@ static bool meets_conditions(const struct course_sight *sight, struct scenario *
     struct property_reading now = sight->conditions[i].reading;
     now.scenario = past;
     now.index = past_names_find(sight->present, world_view(past->world, 0), now.kind, now.name);
-    if (finds_value(&now, false, sight->present) == sight->conditions[i].is_unless)
+    if (check_found_value(&now, false, sight->present) == sight->conditions[i].is_unless)
       return false;
   }
   return true;
@@ -391,7 +282,7 @@ static void end_never(const struct course_sight *sight, uint64_t now, uint64_t l
   } else if (value->taken > 0) {
     text_format(output, "check failed: %s of %s became %s at ", value->reading.property,
                 shown_name(value), value->reading.value);
-    print_time(output, value->at);
+    check_print_time(output, value->at);
     text_add(output, "\n");
   }
 }
@@ -445,181 +336,11 @@ static void end_held(const struct course_sight *sight, uint64_t now, uint64_t la
                 reading->property, reading->name, reading->value);
 }
 
-/* --- check downtime VM below DURATION --- */
-
-/* Saving, restoring, booting and the blackout of a live migration all count as downtime. */
-static bool is_down(const struct world *world, uint32_t index, bool *boot_counts) {
-  if (index == CLUSTER_NONE)
-    return true;
-  return !guest_counts_as_up(cluster_vm(world_view_of_machine(world, index), index), boot_counts);
-}
-
-/* A pattern selects the VMs that run at the time of the task, or without one all that match. */
-static void select_guests(struct course_sight *sight, const struct world *world) {
-  const struct cluster *cluster = world_view(world, 0);
-  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
-    if (sight->guests.count == WATCHED_GUESTS_MAX ||
-        !check_selects(cluster, OBJECT_VM, i, sight->guests.name) ||
-        (!sight->guests.from_start && is_down(world, i, &(bool){false})))
-      continue;
-    struct watched_guest *guest = &sight->guests.guest[sight->guests.count++];
-    *guest = (struct watched_guest){.index = i, .uses = cluster_uses(cluster, OBJECT_VM, i)};
-    snprintf(guest->name, sizeof guest->name, "%s", cluster_name(cluster, OBJECT_VM, i));
-    for (size_t end = strlen(guest->name); end > 0 && !object_text_is_utf8(guest->name);)
-      guest->name[--end] = '\0';
-  }
-}
-
-/* Returns CLUSTER_NONE for a VM that was removed. */
-static uint32_t find_guest(struct course_sight *sight, const struct watched_guest *guest,
-                           const struct cluster *cluster) {
-  if (!sight->guests.is_pattern)
-    return find_object(&sight->guests.named, cluster, OBJECT_VM, sight->guests.name);
-  return check_object_exists(cluster, OBJECT_VM, guest->index, guest->uses) ? guest->index
-                                                                            : CLUSTER_NONE;
-}
-
-static void look_at_guests(void *context, struct scenario *past) {
-  struct course_sight *sight = context;
-  uint64_t now = world_now(past->world);
-  if (sight->guests.is_pattern && !sight->guests.begun && !sight->guests.from_start)
-    select_guests(sight, past->world);
-  for (size_t i = 0; i < sight->guests.count; i++) {
-    struct watched_guest *guest = &sight->guests.guest[i];
-    guest->total += guest->down ? now - sight->guests.since : 0;
-    uint32_t index = find_guest(sight, guest, world_view(past->world, 0));
-    bool is_up = !is_down(past->world, index, &guest->boot_counts);
-    guest->has_run = guest->has_run || is_up;
-    guest->down = !is_up && (guest->has_run || !sight->guests.from_start);
-    guest->is_awaited = false;
-    if (sight->guests.from_start && index != CLUSTER_NONE)
-      outage_forecast_follow(sight, guest, past->world, index);
-    guest->rest = guest->down ? outage_forecast_least(past->world, index) : 0;
-  }
-  sight->guests.begun = true;
-  sight->guests.since = now;
-}
-
-static bool begin_downtime(struct scenario *scenario, const struct words *words,
-                           struct course_sight *sight) {
-  const struct word *name = &words->word[2];
-  uint32_t index = 0;
-  if (!scenario_need_world(scenario))
-    return false;
-  sight->guests.name = name->text;
-  sight->guests.is_pattern = is_pattern(scenario, OBJECT_VM, name);
-  sight->guests.count = sight->guests.is_pattern ? 0 : 1;
-  return (sight->guests.is_pattern
-              ? check_pattern(scenario, OBJECT_VM, name, true, &index)
-              : scenario_find(scenario, name, OBJECT_VM, &index) || scenario->reads_ahead) &&
-         read_duration(scenario, &words->word[4], &sight->limit);
-}
-
-/* Reports the VM with the longest downtime. */
-static void end_downtime(const struct course_sight *sight, uint64_t now, uint64_t lasted,
-                         struct text *output) {
-  const char *name = sight->guests.name;
-  uint64_t longest = 0;
-  bool foreseen = false, has_run = false;
-  (void)lasted;
-  for (size_t i = 0; i < sight->guests.count; i++) {
-    const struct watched_guest *guest = &sight->guests.guest[i];
-    has_run = has_run || guest->has_run;
-    uint64_t total = guest->total + (guest->down ? now - sight->guests.since : 0);
-    bool will_exceed =
-        total < sight->limit && (guest->stays_down || guest->total + guest->rest >= sight->limit);
-    if (will_exceed)
-      total = guest->total + guest->rest;
-    if (total <= longest || (total < sight->limit && !will_exceed))
-      continue;
-    name = sight->guests.is_pattern ? guest->name : name;
-    longest = total;
-    foreseen = will_exceed;
-  }
-  if (sight->guests.from_start && !has_run) {
-    text_format(output, "check failed: %s has never run\n", name);
-  } else if (longest >= sight->limit || foreseen) {
-    text_format(output, "check failed: %s %s ", name,
-                foreseen ? "will be down for at least" : "did not run for");
-    print_time(output, longest);
-    text_add(output, longest < sight->limit ? "; the check looks 30 days ahead\n" : "\n");
-  }
-}
-
-/* --- check commands without "TEXT" --- */
-
-static bool is_letter(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
-
-static bool begins_with_verb(const char *text) {
-  size_t letters = 0;
-  while (is_letter(text[letters]))
-    letters++;
-  return letters > 0 && text[letters] == '-';
-}
-
-/* Ignores case, as PowerShell does. A verb must be whole: Remove-VM does not contain "Move-". */
-static bool contains(const char *line, const char *text) {
-  size_t length = strlen(text);
-  char part[NAME_BYTES_MAX];
-  bool is_verb = begins_with_verb(text);
-  for (const char *at = line; strlen(at) >= length; at++) {
-    if (is_verb && at > line && is_letter(at[-1]))
-      continue;
-    snprintf(part, sizeof part, "%.*s", (int)length, at);
-    if (object_name_equal(part, text))
-      return true;
-  }
-  return false;
-}
-
-/* The line as it was understood: one blank between words, and parameters by their whole names. */
-static bool means(const char *line, const char *text) {
-  struct words words;
-  char whole[2 * WORDS_TEXT_MAX] = "";
-  size_t column = 0, used = 0, cmdlet = 0;
-  if (words_split(scenario_line_command(line), &words, &column) != NULL)
-    return false;
-  for (size_t i = 0; i < words.count && used < sizeof whole; i++) {
-    const char *word = words.word[i].text, *name = NULL;
-    if (word[0] == '-' && !words.word[i].quoted)
-      name = scenario_parameter_meant(words.word[cmdlet].text, word + 1);
-    if (words_is(&words, i, "|"))
-      cmdlet = i + 1;
-    used += (size_t)snprintf(whole + used, sizeof whole - used, "%s%s ", name != NULL ? "-" : "",
-                             name != NULL ? name : word);
-  }
-  return contains(whole, text);
-}
-
-static void look_at_command(void *context, const char *line) {
-  struct course_sight *sight = context;
-  if (sight->command.found[0] == '\0' &&
-      (contains(line, sight->command.forbidden) || means(line, sight->command.forbidden)))
-    snprintf(sight->command.found, sizeof sight->command.found, "%s", line);
-}
-
-static bool begin_commands(struct scenario *scenario, const struct words *words,
-                           struct course_sight *sight) {
-  sight->command.forbidden = words->word[3].text;
-  return (sight->command.forbidden[0] != '\0' && object_text_is_utf8(sight->command.forbidden) &&
-          strlen(sight->command.forbidden) < NAME_BYTES_MAX) ||
-         scenario_bad(scenario, words->word[3].column, "expected a part of a command");
-}
-
-static void end_commands(const struct course_sight *sight, uint64_t now, uint64_t lasted,
-                         struct text *output) {
-  (void)now, (void)lasted;
-  if (sight->command.found[0] != '\0')
-    text_format(output, "check failed: %s\n", sight->command.found);
-}
-
 /* --- check within DURATION --- */
 
 static bool begin_within(struct scenario *scenario, const struct words *words,
                          struct course_sight *sight) {
-  return read_duration(scenario, &words->word[2], &sight->limit);
+  return check_read_duration(scenario, &words->word[2], &sight->limit);
 }
 
 static void end_within(const struct course_sight *sight, uint64_t now, uint64_t lasted,
@@ -627,7 +348,7 @@ static void end_within(const struct course_sight *sight, uint64_t now, uint64_t 
   (void)now;
   if (lasted > sight->limit) {
     text_add(output, "check failed: it took ");
-    print_time(output, lasted);
+    check_print_time(output, lasted);
     text_add(output, "\n");
   }
 }
@@ -649,10 +370,10 @@ static const struct {
      NULL, catch_up_with_duration, end_for},
     {"held", 7, 0, "", "check held DURATION KIND NAME PROPERTY VALUE", begin_held, look_at_test,
      NULL, catch_up_with_events, end_held},
-    {"downtime", 5, 3, "below", "check downtime VM below DURATION", begin_downtime, look_at_guests,
-     NULL, NULL, end_downtime},
-    {"commands", 4, 2, "without", "check commands without \"TEXT\"", begin_commands, NULL,
-     look_at_command, NULL, end_commands},
+    {"downtime", 5, 3, "below", "check downtime VM below DURATION", downtime_check_begin,
+     downtime_check_step, NULL, NULL, downtime_check_end},
+    {"commands", 4, 2, "without", "check commands without \"TEXT\"", typed_check_begin, NULL,
+     typed_check_command, NULL, typed_check_end},
     {"within", 3, 0, "", "check within DURATION", begin_within, NULL, NULL, NULL, end_within},
 };
 
@@ -750,7 +471,7 @@ static void watch_from_start(struct course_sight *sight, const struct world *wor
   sight->guests.from_start = true;
   sight->guests.counts_whole_outages = rule_is_corrected(world_view(world, 0), RULE_WHOLE_OUTAGES);
   if (sight->guests.is_pattern)
-    select_guests(sight, world);
+    downtime_check_select(sight, world);
   if (!rule_is_corrected(world_view(world, 0), RULE_TRUTHFUL_CHECKS))
     return;
   sight->present = sight->guests.named.present = world_view(world, 0);

@@ -4,13 +4,13 @@
  * A check observes the world from a lab's task on, or else from the start, and reports at the end.
  */
 #include "model/machines/guest_boot.h"
+#include "sim/scenario/commands/check_reading.h"
 #include "sim/scenario/commands/course.h"
 #include "sim/scenario/commands/deed_check.h"
 #include "sim/scenario/commands/past_names.h"
-#include "sim/scenario/reading/property_reading.h"
 
 /* A sight has a fixed size, so that undo can copy it. */
-enum { WATCHED_GUESTS_MAX = 64, WATCHED_NAME_ROOM = 64, CHECK_CONDITIONS_MAX = 6 };
+enum { WATCHED_NAME_ROOM = 64, CHECK_CONDITIONS_MAX = 6 };
 
 struct watched_guest {
   uint32_t index, uses; /* `uses` is only for a VM that a pattern selected */
@@ -23,13 +23,6 @@ struct watched_guest {
   uint64_t total;
   uint64_t rest;                /* how long it must still be down, counted from `since` */
   char name[WATCHED_NAME_ROOM]; /* of that VM, for the message */
-};
-
-/* The object that a name without wildcards last meant. */
-struct followed_name {
-  bool found;
-  uint32_t index, uses;
-  const struct cluster *present; /* see past_names.h */
 };
 
 /* When a property of one object, or of those that a pattern selected at the task, takes a value. */
@@ -94,15 +87,6 @@ struct course_sight {
     char found[200];
   } command;
 };
-
-/* Parses words as "check KIND NAME PROPERTY VALUE", whose name may have wildcards. */
-bool check_parse_reading(struct scenario *scenario, const struct words *words,
-                         struct property_reading *reading);
-
-/* Whether the property has the value, which may have wildcards if the property is a text.  With
- * `negated`, whether it has another one.  If the name is a pattern, that must hold for each object
- * that matches now, and `reading` receives the first one for which it does not. */
-bool check_finds_value(struct property_reading *reading, bool negated);
 
 /* Whether a check command is a history check. */
 bool is_course_check(const struct words *words);

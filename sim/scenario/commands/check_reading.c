@@ -1,0 +1,110 @@
+#include "sim/scenario/commands/check_reading.h"
+#include "model/state/object_name.h"
+#include "model/state/release_defaults.h"
+#include "sim/scenario/cmdlets/name_pattern.h"
+#include "sim/scenario/commands/past_names.h"
+#include <string.h>
+
+void check_print_time(struct text *output, uint64_t microseconds) {
+  text_format(output, "%llu.%06llu s", (unsigned long long)(microseconds / 1000000),
+              (unsigned long long)(microseconds % 1000000));
+}
+
+bool check_read_duration(struct scenario *scenario, const struct word *word, uint64_t *duration) {
+  return quantity_parse(word->text, QUANTITY_DURATION, duration) ||
+         scenario_bad(scenario, word->column, "'%s': expected %s", word->text,
+                      quantity_expected(QUANTITY_DURATION));
+}
+
+static bool fits_pattern(const char *value, const char *text) {
+  return name_pattern_is(value) && object_text_is_utf8(value) && object_text_is_utf8(text) &&
+         name_pattern_matches(value, text);
+}
+
+bool check_has_value(const struct property_reading *reading) {
+  return property_reading_matches(reading, fits_pattern);
+}
+
+bool check_is_pattern(const struct scenario *scenario, enum object_kind kind,
+                      const struct word *name) {
+  return scenario->world != NULL && kind != OBJECT_KIND_COUNT && name_pattern_is(name->text) &&
+         cluster_find(world_cluster(scenario->world), kind, name->text) == CLUSTER_NONE;
+}
+
+bool check_pattern_matches(struct scenario *scenario, enum object_kind kind,
+                           const struct word *pattern, bool is_watched, uint32_t *last) {
+  const struct cluster *cluster = world_cluster(scenario->world);
+  uint32_t matches = 0;
+  for (uint32_t i = 0; i < cluster->count[kind]; i++)
+    if (check_selects(cluster, kind, i, pattern->text)) {
+      matches++;
+      *last = i;
+    }
+  if (!is_watched)
+    return matches > 0 || scenario_find(scenario, pattern, kind, last);
+  return (matches > 0 && matches <= WATCHED_GUESTS_MAX) ||
+         scenario_bad(scenario, pattern->column, "'%s' matches %u %s: expected 1 to %d",
+                      pattern->text, (unsigned)matches,
+                      kind == OBJECT_VM ? "virtual machines" : "objects", WATCHED_GUESTS_MAX);
+}
+
+/* With a pattern, one of its objects shows whether the property exists. */
+bool check_parse_reading(struct scenario *scenario, const struct words *words,
+                         struct property_reading *reading) {
+  enum object_kind kind = property_reading_kind(words->word[1].text);
+  uint32_t example = 0;
+  if (!check_is_pattern(scenario, kind, &words->word[2]))
+    return property_reading_parse(scenario, words, reading);
+  if (!check_pattern_matches(scenario, kind, &words->word[2], false, &example))
+    return false;
+  struct words plain = {.count = 5};
+  memcpy(plain.word, words->word, plain.count * sizeof plain.word[0]);
+  plain.word[2].text = cluster_name(world_cluster(scenario->world), kind, example);
+  bool ok = property_reading_parse(scenario, &plain, reading);
+  reading->name = words->word[2].text;
+  return ok;
+}
+
+bool check_found_value(struct property_reading *reading, bool negated,
+                       const struct cluster *present) {
+  const struct world *world = reading->scenario->world;
+  if (world == NULL)
+    return check_has_value(reading) != negated;
+  const struct cluster *cluster = world_view(world, 0);
+  if (!name_pattern_is(reading->name) || cluster_find(present != NULL ? present : cluster,
+                                                      reading->kind, reading->name) != CLUSTER_NONE)
+    return reading->index != CLUSTER_NONE && check_has_value(reading) != negated;
+  bool found = false;
+  for (uint32_t i = 0; i < cluster->count[reading->kind]; i++) {
+    if (cluster_is_deleted(cluster, reading->kind, i) ||
+        !past_names_match(present, cluster, reading->kind, i, reading->name))
+      continue;
+    reading->index = i;
+    found = check_has_value(reading) != negated;
+    if (!found) {
+      reading->name = cluster_name(cluster, reading->kind, reading->index);
+      break;
+    }
+  }
+  return found;
+}
+
+bool check_finds_value(struct property_reading *reading, bool negated) {
+  return check_found_value(reading, negated, NULL);
+}
+
+/* Follows a renamed object, which could otherwise do unseen what the check forbids.  Work of 0.2.0
+ * keeps the grades of that release, which did not. */
+uint32_t check_follow_name(struct followed_name *named, const struct cluster *cluster,
+                           enum object_kind kind, const char *name) {
+  uint32_t index = past_names_find(named->present, cluster, kind, name);
+  if (index != CLUSTER_NONE) {
+    named->found = cluster->defaults != DEFAULTS_0_2;
+    named->index = index;
+    named->uses = cluster_uses(cluster, kind, index);
+    return index;
+  }
+  return named->found && check_object_exists(cluster, kind, named->index, named->uses)
+             ? named->index
+             : CLUSTER_NONE;
+}
