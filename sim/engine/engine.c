@@ -400,8 +400,8 @@ void engine_run_next(struct engine *engine) {
    */
   assert(legal || !answers_order || timer >= engine_fault_timer(engine, 0));
   if (fault != CLUSTER_NONE) {
-    unmet_faults_note_timer(engine, fault, &event, legal);
-    engine_fault_again(engine, fault, &event);
+    bool outlasts = engine_fault_again(engine, fault, &event, legal && effects.change_count > 0);
+    unmet_faults_note_timer(engine, fault, &event, legal || outlasts);
   }
   end_instant(engine);
 }

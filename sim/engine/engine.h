@@ -198,8 +198,13 @@ bool engine_is_same_fault(const struct event *a, const struct event *b);
 /* For the loop: a machine has entered a phase. */
 void engine_wake_faults(struct engine *engine, const struct change *change);
 
-/* For the loop: a fault, or its repair, has just come. */
-void engine_fault_again(struct engine *engine, uint32_t fault, const struct event *event);
+/* For the loop: a fault, or its repair, has just come.  `is_new` is that of fault_overlap.h.
+ * Returns whether the fault prolongs an earlier one. */
+bool engine_fault_again(struct engine *engine, uint32_t fault, const struct event *event,
+                        bool is_new);
+
+/* Arms the next occurrence, if there is one, of a fault that ends at that time. */
+void engine_fault_has_ended(struct engine *engine, uint32_t fault, uint64_t at);
 
 /* A host or Cluster service cannot return before the cluster has missed it.  If `event` is such a
  * return, this queues it again for a little later, and returns true. */

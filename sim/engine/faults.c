@@ -2,6 +2,7 @@
 #include "model/state/corrected_rule.h"
 #include "model/state/digest.h"
 #include "sim/engine/engine.h"
+#include "sim/engine/fault_overlap.h"
 #include "sim/engine/random_stream.h"
 #include "sim/engine/view_blocks.h"
 
@@ -160,21 +161,34 @@ static uint64_t repair_time(const struct engine *engine, uint32_t index) {
   return lasts < REPAIR_MAX ? lasts : REPAIR_MAX;
 }
 
-/* A fault has come, or its repair: what is next of it. */
-void engine_fault_again(struct engine *engine, uint32_t index, const struct event *event) {
+void engine_fault_has_ended(struct engine *engine, uint32_t index, uint64_t at) {
   struct fault *fault = &engine->faults[index];
   const struct world_recurrence *again = &fault->again;
+  if (again->every > 0)
+    arm(engine, index, at + again->every - again->lasts, &fault->event);
+  else if (again->mean > 0)
+    arm(engine, index, at + random_time(engine, index), &fault->event);
+}
+
+/* A fault has come, or its repair: what is next of it. */
+bool engine_fault_again(struct engine *engine, uint32_t index, const struct event *event,
+                        bool is_new) {
+  struct fault *fault = &engine->faults[index];
   struct event repair;
-  bool begins = engine_is_same_fault(event, &fault->event);
   assert(index < FAULTS_MAX);
-  if (begins && again->lasts > 0 && engine_repair_of(&fault->event, &repair)) {
-    arm(engine, index, engine->now + repair_time(engine, index), &repair);
-  } else if (again->every > 0) {
-    uint64_t rest = begins ? again->every : again->every - again->lasts;
-    arm(engine, index, engine->now + rest, &fault->event);
-  } else if (again->mean > 0) {
-    arm(engine, index, engine->now + random_time(engine, index), &fault->event);
+  if (!engine_is_same_fault(event, &fault->event)) {
+    engine_fault_has_ended(engine, index, engine->now);
+    return false;
   }
+  bool ends = fault->again.lasts > 0 && engine_repair_of(&fault->event, &repair);
+  uint64_t end = ends ? engine->now + repair_time(engine, index) : FAULT_ENDLESS;
+  enum fault_overlap overlap =
+      fault_overlap_settle(engine, event, fault->again.mean > 0, end, is_new);
+  if (ends && overlap != OVERLAP_COVERED)
+    arm(engine, index, end, &repair);
+  else
+    engine_fault_has_ended(engine, index, ends ? end : engine->now);
+  return overlap == OVERLAP_OUTLASTS;
 }
 
 bool engine_postpone_return(struct engine *engine, uint32_t fault, const struct event *event) {
@@ -215,7 +229,7 @@ bool engine_queue_fault_again(struct engine *engine, const struct event *event,
   else if (again->mean > 0)
     arm(engine, fault, engine->now + random_time(engine, fault), event);
   else
-    engine_fault_again(engine, fault, event);
+    (void)engine_fault_again(engine, fault, event, false);
   return true;
 }
 

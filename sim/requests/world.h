@@ -144,6 +144,9 @@ void world_set_fate(struct world *world, uint64_t seed);
 /* Something a host, a guest or a fault does, now. */
 uint32_t world_happens(struct world *world, const struct event *event);
 
+/* The same for a fault without a repair.  That of an earlier random fault does not end it. */
+uint32_t world_happens_for_good(struct world *world, const struct event *event);
+
 /* The same later: at a time from now, or when a machine enters a phase (and `delay` has passed). */
 uint32_t world_happens_after(struct world *world, uint64_t delay, const struct event *event);
 

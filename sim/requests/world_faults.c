@@ -1,5 +1,6 @@
 /* Injects events into a world: at once, later, repeatedly, or in a phase of a migration. */
 #include "sim/requests/world_faults.h"
+#include "sim/engine/fault_overlap.h"
 #include "sim/requests/world_state.h"
 
 static bool queue_at_time(struct world *world, const void *arguments) {
@@ -36,6 +37,19 @@ uint32_t world_happens(struct world *world, const struct event *event) {
   uint32_t created = 0;
   assert(event->name == NULL);
   return world_apply(world, event, &created);
+}
+
+static bool outlast_repairs(struct world *world, const void *event) {
+  store_mark(world->store, OBJECT_CLUSTER, 0);
+  (void)fault_overlap_settle(world->engine, event, false, FAULT_ENDLESS, false);
+  return true;
+}
+
+uint32_t world_happens_for_good(struct world *world, const struct event *event) {
+  uint32_t status = world_happens(world, event);
+  if (status == WIN32_SUCCESS && world->engine->fault_count > 0)
+    (void)world_do(world, outlast_repairs, event, sizeof *event);
+  return status;
 }
 
 uint32_t world_happens_after(struct world *world, uint64_t delay, const struct event *event) {

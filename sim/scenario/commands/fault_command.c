@@ -360,7 +360,7 @@ static bool schedule(struct scenario *scenario, const struct words *words, size_
   else if (later)
     status = world_happens_after(scenario->world, again.delay, event);
   else
-    status = world_happens(scenario->world, event);
+    status = world_happens_for_good(scenario->world, event);
   return status == WIN32_SUCCESS || refused(scenario, words, event, status);
 }
 
