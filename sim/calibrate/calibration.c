@@ -23,6 +23,10 @@ static const double timings[TIMING_COUNT] = {
 /* Of a VM whose size is in none of the files, and whose migrations have no duration. */
 #define ASSUMED_MEMORY 0x1p32
 
+/* Seconds by which the set-up of a migration varies.  Without this margin, a small VM would often
+ * seem the fullest. */
+#define SETUP_NOISE 1.5
+
 /* Working data of one migration during the fit. */
 struct explained {
   const struct measurement *measured;
@@ -76,12 +80,15 @@ static void find_setup_by_memory(struct making *making) {
       making->points[count++] = (struct point){one->memory / one->share, moving};
   }
   struct line line = statistics_line(making->points, count);
-  double sizes = 0;
-  for (size_t i = 1; i < count; i++)
-    sizes += making->points[i].x != making->points[i - 1].x;
-  calibration->setup_known = sizes >= 3 && line.slope > 0 &&
-                             line.intercept > calibration->group_move &&
-                             line.misses < 0.05 * making->points[0].y;
+  double mean = 0;
+  bool has_two_sizes = false;
+  for (size_t i = 0; i < count; i++) {
+    mean += making->points[i].y / (double)count;
+    has_two_sizes = has_two_sizes || making->points[i].x != making->points[0].x;
+  }
+  calibration->lacks_sizes = count < 4 || !has_two_sizes;
+  calibration->setup_known = !calibration->lacks_sizes && line.slope > 0 &&
+                             line.intercept > calibration->group_move && line.misses < 0.05 * mean;
   if (calibration->setup_known)
     calibration->setup = line.intercept - calibration->group_move;
   else if (calibration->setup + calibration->group_move > least / 2) /* something was copied, too */
@@ -259,7 +266,7 @@ static void find_machine(struct making *making, struct calibrated_machine *machi
   machine->migrations = count;
   machine->dirty_factor = statistics_median(dirtying, count);
   machine->dirty_power = 1;
-  machine->used = statistics_median(used, count);
+  machine->used = statistics_typical(used, count);
   find_dirtying(making, machine);
 }
 
@@ -276,21 +283,32 @@ static bool list_machines(const struct measurements *measurements, struct making
     snprintf(machine->name, sizeof machine->name, "%s", name);
     for (size_t k = 0; k < measurements->count; k++)
       if (measurements->items[k].memory > 0 && same_name(measurements->items[k].machine, name))
-        machine->memory = measurements->items[k].memory;
+        machine->memory = fmax(machine->memory, measurements->items[k].memory);
   }
   return calibration->machines != NULL;
 }
 
-/* Caps an uncertain bandwidth estimate, so that no VM appears to use more memory than it has. */
+/* The seconds in which the VM's memory is usually sent once.  0 if durations do not tell that. */
+static double usual_copy_time(struct making *making, const struct calibrated_machine *machine) {
+  size_t count = 0;
+  for (const struct explained *one = making->items; one < making->items + making->count; one++)
+    if (one->measured->used < 0 && measurement_is_timed(one->measured) &&
+        same_name(one->measured->machine, machine->name))
+      making->values[count++] = one->memory.used;
+  return statistics_typical(making->values, count);
+}
+
+/* Caps an uncertain bandwidth estimate, so that the fullest VM uses no more memory than it has. */
 static void limit_rate(struct making *making) {
   struct calibration *calibration = making->calibration;
-  double most = INFINITY;
-  for (size_t i = 0; i < making->count; i++) {
-    const struct calibrated_machine *machine =
-        calibration_machine(calibration, making->items[i].measured->machine);
-    if (machine->memory > 0 && making->items[i].measured->used < 0 &&
-        measurement_is_timed(making->items[i].measured))
-      most = fmin(most, machine->memory / making->items[i].memory.used);
+  double most = INFINITY, fullest = -INFINITY;
+  for (size_t i = 0; i < calibration->machine_count; i++) {
+    double memory = calibration->machines[i].memory;
+    double seconds = usual_copy_time(making, &calibration->machines[i]);
+    if (memory > 0 && seconds > 0 && (seconds - SETUP_NOISE) / memory > fullest) {
+      fullest = (seconds - SETUP_NOISE) / memory;
+      most = memory / seconds;
+    }
   }
   bool guessed = calibration->rate_source == RATE_ASSUMED;
   if (most == HUGE_VAL || (!guessed && most >= calibration->rate))

@@ -30,6 +30,7 @@ struct calibration {
   double device_state, storage_handover; /* the fixed parts of the blackout */
   double blackout_goal;
   bool setup_known; /* if false, `setup` is the default */
+  bool lacks_sizes; /* that is because too few migrations or sizes were measured */
   size_t migrations;
   struct calibrated_machine *machines;
   size_t machine_count;

@@ -33,6 +33,29 @@ struct measurement *measurements_add(struct measurements *measurements, const ch
   return one;
 }
 
+static int by_vm_and_values(const void *left, const void *right) {
+  const struct measurement *a = left, *b = right;
+  const double differences[] = {strcmp(a->machine, b->machine),
+                                a->memory - b->memory,
+                                a->total - b->total,
+                                a->copy - b->copy,
+                                a->blackout - b->blackout,
+                                a->rest - b->rest,
+                                a->share - b->share,
+                                a->rate - b->rate,
+                                a->ended_at - b->ended_at,
+                                (double)a->line - (double)b->line};
+  for (size_t i = 0; i < sizeof differences / sizeof differences[0]; i++)
+    if (differences[i] != 0)
+      return differences[i] < 0 ? -1 : 1;
+  return 0;
+}
+
+void measurements_sort(struct measurements *measurements) {
+  if (measurements->count > 0)
+    qsort(measurements->items, measurements->count, sizeof *measurements->items, by_vm_and_values);
+}
+
 void measurements_free(struct measurements *measurements) {
   free(measurements->items);
   text_free(&measurements->notes);

@@ -51,6 +51,9 @@ bool measurement_is_timed(const struct measurement *one);
  * shares.  Call it after each file, because times are comparable only within a file. */
 void measurements_check(struct measurements *measurements, size_t from);
 
+/* Sorts them by VM and values, so that no result depends on the order of rows and files. */
+void measurements_sort(struct measurements *measurements);
+
 void measurements_free(struct measurements *measurements);
 
 #endif

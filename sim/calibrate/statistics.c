@@ -16,12 +16,20 @@ double statistics_median(double *values, size_t count) {
   return (values[(count - 1) / 2] + values[count / 2]) / 2;
 }
 
-struct line statistics_line(const struct point *points, size_t count) {
+double statistics_typical(double *values, size_t count) {
+  double median = statistics_median(values, count);
+  return count == 2 && values[1] > 1.25 * values[0] ? values[0] : median;
+}
+
+struct line statistics_line(const struct point *all, size_t count) {
+  struct point points[POINTS_MAX];
   struct line line = {0, 0, 0};
   size_t used = count < POINTS_MAX ? count : POINTS_MAX, slopes = 0;
   double *values = calloc(used * (used + 1) / 2 + 1, sizeof *values);
   if (values == NULL)
     return line;
+  for (size_t i = 0; i < used; i++)
+    points[i] = all[i * count / used];
   for (size_t i = 0; i < used; i++)
     for (size_t k = 0; k < i; k++)
       if (points[i].x != points[k].x)

@@ -6,6 +6,9 @@
 /* Sorts the values; 0 where there are none. */
 double statistics_median(double *values, size_t count);
 
+/* The median, except that of two values one that is over a quarter larger is an outlier. */
+double statistics_typical(double *values, size_t count);
+
 struct point {
   double x, y;
 };
@@ -15,8 +18,8 @@ struct line {
   double misses; /* median distance of a point from the line, along y */
 };
 
-/* Fits a Theil-Sen line to the first 300 points.  The slope is 0 if all have the same x, or if
- * memory runs out. */
-struct line statistics_line(const struct point *points, size_t count);
+/* Fits a Theil-Sen line to at most 300 points, taken at even steps.  The slope is 0 if all have the
+ * same x, or if memory runs out. */
+struct line statistics_line(const struct point *all, size_t count);
 
 #endif

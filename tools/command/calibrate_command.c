@@ -55,8 +55,14 @@ static void explain(const struct calibration *calibration, const struct predicti
                     : "# It includes any gain from compression; idle-cores=0 prevents counting "
                       "that gain twice.\n");
   if (!calibration->setup_known)
-    text_add(out, "# The setup time is assumed: the files have only total durations, for too few "
-                  "different memory sizes.\n");
+    text_format(out, "# The setup time is assumed: the files have only total durations, %s.\n",
+                calibration->lacks_sizes ? "for too few migrations or memory sizes"
+                                         : "which do not follow the memory sizes closely");
+  if (calibration->rate_source == RATE_FROM_MEMORY && calibration->fill < 0.9)
+    text_format(out,
+                "# The median VM then uses %.0f %% of its memory. If the VMs are fuller, the "
+                "bandwidth is too low.\n",
+                100 * calibration->fill);
   if (calibration->migrations == 1)
     text_add(out, "# A single migration calibrates only this VM: it cannot separate setup time, "
                   "memory in use\n"
@@ -64,7 +70,8 @@ static void explain(const struct calibration *calibration, const struct predicti
   else if (error->count > 0)
     text_format(out,
                 "# Prediction error for migrations that were excluded from the fit:\n"
-                "# median %.1f %%, %.1f %% at most (%s, %s:%zu).\n",
+                "# median %.1f %%, %.1f %% at most (%s, %s:%zu).\n"
+                "# It covers only the VMs in these files; that of other VMs can be larger.\n",
                 error->median * 100, error->most * 100, error->worst->machine, error->worst->file,
                 error->worst->line);
   explain_memory(calibration, out);
@@ -116,6 +123,7 @@ static int calibrate_command(const struct command_line *line) {
       result = complain("%s", error);
   if (result == EXIT_AS_EXPECTED) {
     print_notes(&measurements.notes);
+    measurements_sort(&measurements);
     result = calibrate(&measurements);
   }
   measurements_free(&measurements);

@@ -1,0 +1,120 @@
+"""Generated inputs for `calibrate` and for random faults.  Usage: planning_inputs.py WSFCSIM calibration|faults"""
+
+import csv
+import os
+import re
+import statistics
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+from random import Random
+
+GIB = 1 << 30
+AROUND_THE_COPY = 3.9  # seconds
+
+
+def run(wsfcsim, *arguments, **environment):
+    return subprocess.run([wsfcsim, *arguments], env={**os.environ, **environment}, capture_output=True, text=True, check=True).stdout
+
+
+def settings(wsfcsim, rows):
+    Path("list.csv").write_text("machine,memory,seconds\n" + "".join(rows))
+    return [line for line in run(wsfcsim, "calibrate", "list.csv").splitlines() if not line.startswith("#")]
+
+
+def predicted_seconds(lines, gib):
+    """Of an idle VM that uses all its memory.  A network carries 94 % of its nominal speed."""
+    text = "\n".join(lines)
+    speed, unit = re.search(r"bandwidth=([0-9.]+)([GM])bit", text).groups()
+    fixed = sum(map(int, re.findall(r"(?:setup|group-move|device-state|storage-handover)=([0-9]+)ms", text))) / 1000
+    return fixed + gib * GIB * 8 / (0.94 * float(speed) * {"G": 1e9, "M": 1e6}[unit])
+
+
+def calibration(wsfcsim):
+    errors = []
+    for seed in range(20):
+        random = Random(seed)
+        rate = 0.94 * random.choice([1e9, 10e9, 25e9]) / 8
+        sizes = random.sample([2, 4, 8, 12, 16, 24, 32, 64], random.randint(3, 6))
+        times = [[gib, (AROUND_THE_COPY + gib * GIB / rate) * random.uniform(0.95, 1.05)] for gib in sizes * random.choice([2, 3, 3])]
+        random.choice(times)[1] *= 3
+        rows = [f"VM{gib},{gib}GiB,{seconds:.1f}\n" for gib, seconds in times]
+        fitted = settings(wsfcsim, rows)
+        if fitted != settings(wsfcsim, random.sample(rows, len(rows))):
+            yield f"seed {seed}: another order of the rows gives other settings"
+        errors.append(abs(predicted_seconds(fitted, 128) / (AROUND_THE_COPY + 128 * GIB / rate) - 1))
+    if statistics.median(errors) >= 0.1 or max(errors) >= 0.5:
+        yield f"the errors for a VM that was not measured are {[round(error, 2) for error in errors]}"
+
+
+ONE_HOST = """host A memory=64GiB
+vm web on A memory=8GiB
+New-Cluster -Name LAB -Node A | Out-Null
+Add-ClusterVirtualMachineRole web | Out-Null
+"""
+TWO_HOSTS = "host B memory=64GiB\nnetwork LAN bandwidth=10Gbit\n" + ONE_HOST.replace("-Node A", "-Node A,B")
+
+# The times of the first line, and of the second one.
+SCHEDULES = [
+    ("mean=100d for=7d", "mean=10d for=5min"),
+    ("mean=100d for=7d spread=0.5", "in 1h for=5min every=10d"),
+    ("in 20d for=30d", "mean=5d for=5min"),
+    ("for=30d", "mean=5d for=5min"),
+    ("", "mean=10d for=1h"),
+    ("in 20d", "mean=1d for=12h"),
+    ("mean=30d", "in 1h for=5min every=10d"),
+]
+
+
+def downtimes(wsfcsim, fault, first, second, **environment):
+    """For each trial: the hours with the first line alone, and with both."""
+    trial = f"trial\nfault {fault} {first}\n"
+    Path("study.scn").write_text(f'{ONE_HOST}arm "one"\n{trial}arm "two"\n{trial}fault {fault} {second}\nhorizon 200d\n')
+    run(wsfcsim, "whatif", "study.scn", "--trials", "8", "--no-guesses", "--jobs", "1", "--out", "results", **environment)
+    hours = [int(row["down"]) / 3600e6 for row in csv.DictReader(Path("results/trials.csv").read_text().splitlines())]
+    return list(zip(hours[:8], hours[8:], strict=True))
+
+
+def is_shortened(pairs):
+    """A restart after a fault takes up to an hour, at a time that the other line can shift."""
+    return any(both < 0.98 * alone - 2 for alone, both in pairs)
+
+
+def blocks_migration(wsfcsim, lines):
+    Path("port.scn").write_text(TWO_HOSTS)
+    typed = "\n".join([*lines, "Move-ClusterVirtualMachineRole web -Node B", "check role web OwnerNode A", ""])
+    return subprocess.run([wsfcsim, "shell", "port.scn"], input=typed, capture_output=True, text=True, check=False).returncode == 0
+
+
+def faults(wsfcsim):
+    for fault in ("host A crash", "storage A lost"):
+        for first, second in SCHEDULES:
+            pairs = downtimes(wsfcsim, fault, first, second)
+            if is_shortened(pairs) or max(pairs)[0] < 100:
+                yield f"'{fault} {second}' shortens '{first}', or that has no effect: {pairs}"
+    if not is_shortened(downtimes(wsfcsim, "host A crash", *SCHEDULES[0], WSFCSIM_DEFAULTS="0.9")):
+        yield "the defaults of 0.9 do not keep their rule"
+    # A repair by hand ends a fault, and its own repair no longer delays that of a later one.
+    for first in ("for=150d\nfault host A return in 1d", "\nfault host A return in 1d"):
+        if max(both for _, both in downtimes(wsfcsim, "host A crash", first, "mean=10d for=5min")) > 40:
+            yield f"'return' does not repair a crash with {first!r}"
+    for fault in ("port B blocked", "migration web fails=5", "migration-to B fails=5"):
+        often = f"fault {fault} mean=1min for=1d"
+        if not blocks_migration(wsfcsim, [often, "advance 1h", f"fault {fault}", "advance 1h", f"fault {fault} mean=1h for=1s", "advance 3d"]):
+            yield f"'{fault}' without for= was repaired"
+        if blocks_migration(wsfcsim, [f"fault {fault} mean=1h for=1s", "advance 3d"]):
+            yield f"'{fault}' with for= was not repaired"
+
+
+def main():
+    wsfcsim, test = Path(sys.argv[1]).resolve(), {"calibration": calibration, "faults": faults}[sys.argv[2]]
+    with tempfile.TemporaryDirectory() as folder:
+        os.chdir(folder)
+        complaints = list(test(wsfcsim))
+    print("".join(f"FAILED {complaint}\n" for complaint in complaints), end="")
+    return bool(complaints)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
