@@ -17,6 +17,9 @@ enum { REPLAY_DENSITY = 16 };
 struct logged_change {
   struct history_point before;
   uint32_t standpoint;
+  bool ends_line; /* it is the last change of its line, which has run until `line_end` */
+  uint64_t line;
+  struct history_point line_end;
   world_action *action; /* NULL: it was erased */
   void *arguments;
 };
@@ -77,6 +80,7 @@ static void *log_change(struct world *world, world_action *action, size_t size) 
   changes[history->change_count] =
       (struct logged_change){.before = point_after(world, history->change_count),
                              .standpoint = world->engine->standpoint,
+                             .line = world->line,
                              .action = action,
                              .arguments = arguments};
   history->change_count++;
@@ -161,6 +165,30 @@ void world_history_note(struct world *world, const char *note) {
   void *logged = log_change(world, note_again, size);
   if (logged != NULL)
     memcpy(logged, note, size);
+}
+
+/* --- lines --- */
+
+void world_history_begin_line(struct world *world) {
+  world->line = ++world->lines_begun;
+}
+
+static struct logged_change *last_change(const struct world_history *history) {
+  return history != NULL && history->change_count > 0 ? &history->changes[history->change_count - 1]
+                                                      : NULL;
+}
+
+void world_history_end_line(struct world *world) {
+  struct logged_change *last = last_change(world->history);
+  if (last != NULL && world->line != 0 && last->line == world->line) {
+    last->ends_line = true;
+    last->line_end = point_after(world, world->history->change_count);
+  }
+  world->line = 0;
+}
+
+uint64_t world_history_line(const struct world *world) {
+  return world->line;
 }
 
 /* --- marks --- */
@@ -331,6 +359,9 @@ static bool return_to(struct world *world, struct history_point goal) {
   world_meet_noticed(world); /* during a replay, this only forgets */
   history->replays = history->incomplete = false;
   cut_log(history, goal.changes);
+  struct logged_change *last = last_change(history);
+  if (last != NULL && (last->line_end.instants > goal.instants || last->line_end.time > goal.time))
+    last->line_end = goal; /* the mark was made while the line waited */
   if (world->pace != NULL)
     pace_restart(world->pace, world->engine->now);
   return arrived;
@@ -379,8 +410,12 @@ bool world_history_repeat(const struct world *world, struct world *past) {
     if (!run_to(past, change->before))
       return false;
     engine_look_from(past->engine, change->standpoint);
+    past->line = change->line;
     if (change->action != NULL && change->action != note_again)
       (void)change->action(past, change->arguments);
+    if (change->ends_line && !run_to(past, change->line_end))
+      return false;
+    past->line = change->ends_line ? 0 : past->line;
   }
   bool arrived = run_to(past, point_after(world, history->change_count));
   engine_look_from(past->engine, CLUSTER_NONE);

@@ -53,6 +53,13 @@ size_t world_history_go_back(struct world *world, size_t position);
 void world_history_set_unwatched(struct world *world, bool is_unwatched);
 bool world_history_is_unwatched(const struct world *world);
 
+/* Call these around each line of the scenario language.  The history remembers where lines end. */
+void world_history_begin_line(struct world *world);
+void world_history_end_line(struct world *world);
+
+/* The number of the line that is running, or 0.  It is also valid during world_history_repeat(). */
+uint64_t world_history_line(const struct world *world);
+
 /* True while world_history_go_back() replays.  A watcher that counts something outside the world
  * and its companion has seen these steps before. */
 bool world_history_replays(const struct world *world);

@@ -26,6 +26,7 @@ struct world {
   uint64_t new_values;               /* see world_apply_request() */
   struct world_history *history;     /* NULL: no change can be taken back */
   bool is_unwatched;                 /* see world_history_set_unwatched() */
+  uint64_t line, lines_begun;        /* see world_history_line() */
   struct difference_set differences; /* met, and not taken yet */
   uint64_t overdue_moves;            /* see placement_differences_of_sites() */
   struct migration_verdict verdict;  /* see world_migration_verdict() */

@@ -48,10 +48,6 @@ void run_notes_after_command(struct run_notes *notes, const struct scenario *sce
   if (scenario->world != NULL)
     remember_fault_line(notes, command, world_faults_numbered(scenario->world));
   note_assertion(notes, scenario, command);
-  if (scenario->warning[0] != '\0') {
-    begin_note(notes, command);
-    text_format(notes->lines, "%s\n", scenario->warning);
-  }
   if ((scenario->refused || scenario->error_status != WIN32_SUCCESS) &&
       scenario->options->elsewhere == NULL && !scenario_output_is_compared(command)) {
     begin_note(notes, command);

@@ -24,6 +24,7 @@ struct session_answer {
   size_t column;      /* of the line, from 1; 0: the line as a whole */
   bool refused;       /* it is ok as a line, and the cluster refused it: the output says why */
   bool failed;        /* it is a `check` or `await` that does not hold: the output says why */
+  const char *note;   /* of an assertion; the shell sets it. NULL or empty: none */
 };
 
 /* Runs one line.  A line that is no command changes nothing.  `with_previous`: it belongs to the

@@ -78,7 +78,7 @@ bool world_line_succeeded(const struct world_line *answer) {
 }
 
 /* Only the present line is ever taken back, so one checkpoint and one mark are enough for that.
- * Checks of the history need the first checkpoint too, and a log of some 100 bytes for each change.
+ * Checks of the history need the first checkpoint too, and a log of some 150 bytes for each change.
  */
 enum { BEFORE_LINE = 0, CHANGES_KEPT = 250000 };
 

@@ -1,6 +1,8 @@
 /* Runs its arguments as lines of the scenario language, and exits with 1 at the first that fails.
  *   run_lines status LINE...   through WsfcsimRun()
  *   run_lines json LINE...     through WsfcsimCommand(), whose members must agree with each other
+ *   run_lines all LINE...      prints each answer of WsfcsimCommand(), and continues after a
+ * failure
  */
 #include <stdbool.h>
 #include <stdio.h>
@@ -32,8 +34,12 @@ static int run_for_json(const char *line) {
 
 int main(int count, char **arguments) {
   int end = count > 2 ? 0 : 2;
-  for (int i = 2; i < count && end == 0; i++)
-    end = strcmp(arguments[1], "json") == 0 ? run_for_json(arguments[i])
-                                            : run_for_status(arguments[i]);
+  for (int i = 2; i < count && end == 0; i++) {
+    if (strcmp(arguments[1], "all") == 0)
+      (void)run_for_json(arguments[i]);
+    else
+      end = strcmp(arguments[1], "json") == 0 ? run_for_json(arguments[i])
+                                              : run_for_status(arguments[i]);
+  }
   return end;
 }

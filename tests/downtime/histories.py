@@ -44,26 +44,31 @@ def fault(random, hosts, host, vm):
     return f"fault {subject} {harm}{timing}", f"fault {subject} {repair}"
 
 
+def commands(host, vm):
+    """Each row has a line, its deed, and a line that may follow later."""
+    move = f"Move-ClusterVirtualMachineRole {vm}"
+    return [
+        (f"Stop-VM {vm} -Force", f"stopped vm {vm}", f"Start-VM {vm}"),
+        (f"Stop-VM {vm} -TurnOff", f"turned-off vm {vm}", f"Start-VM {vm}"),
+        (f"Save-VM {vm}", f"stopped vm {vm}", f"Start-VM {vm}"),
+        (f"Suspend-VM {vm}", f"paused vm {vm}", f"Resume-VM {vm}"),
+        (f"Stop-ClusterGroup {vm}", f"stopped vm {vm}", f"Start-ClusterGroup {vm}"),
+        (f"Restart-VM {vm} -Force", f"stopped vm {vm}", "advance 1s"),
+        (f"{move} -Node {host}", f"moved vm {vm}", "advance 1s"),
+        (f"{move} -Wait 0", f"moved vm {vm}", f"await vm {vm} MigrationState Move within 1h"),
+        (f"{move} -MigrationType Quick -Wait 0", f"moved vm {vm}", "advance 4s"),
+        (f"Suspend-ClusterNode {host} -Drain -Wait", f"drained node {host}", f"Resume-ClusterNode {host} -Failback Immediate"),
+        (f"Stop-ClusterNode {host}", f"stopped node {host}", f"Start-ClusterNode {host}"),
+        (f"Stop-Computer {host} -Force", f"stopped node {host}", f"fault host {host} return"),
+        ("Stop-Cluster -Force", "stopped cluster LAB", "Start-Cluster"),
+        (f"vm new on {host} memory=1GiB", "added vm new", "Add-ClusterVirtualMachineRole new"),
+        (f"vm new on {host} memory=1GiB off", "added vm new", "Start-VM new"),
+    ]
+
+
 def command(random, host, vm):
-    return random.choice(
-        [
-            (f"Stop-VM {vm} -Force", f"Start-VM {vm}"),
-            (f"Stop-VM {vm} -TurnOff", f"Start-VM {vm}"),
-            (f"Save-VM {vm}", f"Start-VM {vm}"),
-            (f"Suspend-VM {vm}", f"Resume-VM {vm}"),
-            (f"Stop-ClusterGroup {vm}", f"Start-ClusterGroup {vm}"),
-            (f"Restart-VM {vm} -Force", "advance 1s"),
-            (f"Move-ClusterVirtualMachineRole {vm} -Node {host}", "advance 1s"),
-            (f"Move-ClusterVirtualMachineRole {vm} -Wait 0", f"await vm {vm} MigrationState Move within 1h"),
-            (f"Move-ClusterVirtualMachineRole {vm} -MigrationType Quick -Wait 0", "advance 4s"),
-            (f"Suspend-ClusterNode {host} -Drain -Wait", f"Resume-ClusterNode {host} -Failback Immediate"),
-            (f"Stop-ClusterNode {host}", f"Start-ClusterNode {host}"),
-            (f"Stop-Computer {host} -Force", f"fault host {host} return"),
-            ("Stop-Cluster -Force", "Start-Cluster"),
-            (f"vm new on {host} memory=1GiB", "Add-ClusterVirtualMachineRole new"),
-            (f"vm new on {host} memory=1GiB off", "Start-VM new"),
-        ]
-    )
+    line, _, sequel = random.choice(commands(host, vm))
+    return line, sequel
 
 
 def happenings(random, hosts):

@@ -7,6 +7,7 @@ from pathlib import Path
 from random import Random
 
 import histories
+from history_judge import HistoryJudge
 from judges import Judges, Refuted
 from truth import Truth
 
@@ -37,6 +38,7 @@ def examine(build, folder, seed, fixed):
     judges.arms([truth, Truth(build, set_up + histories.happenings(random, hosts))])
     judges.patch()
     judges.lose(random.choice(hosts))
+    HistoryJudge(judges, hosts).judge(truth.lines[len(set_up) :])
 
 
 def main():

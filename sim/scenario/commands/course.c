@@ -152,21 +152,17 @@ static bool repeat_history(struct scenario *scenario, struct play *play, uint64_
   return ok || scenario_bad(scenario, 0, "out of memory");
 }
 
-bool course_has_task(const struct scenario *scenario) {
+bool course_has_task(struct scenario *scenario) {
   const struct scenario_course *course = &scenario->course;
   struct words words;
-  for (size_t i = 0; i < course->count; i++)
-    if (words_begin(course->line(course->from, i), "task", &words))
-      return true;
-  return false;
+  size_t *at = &scenario->lines_without_task;
+  while (*at < course->count && !words_begin(course->line(course->from, *at), "task", &words))
+    ++*at;
+  return *at < course->count;
 }
 
-bool course_is_of_lab(const struct scenario *scenario) {
-  struct words words;
-  for (size_t i = 0; scenario->file != NULL && i < scenario->file->count; i++)
-    if (words_begin(scenario->file->commands[i].text, "task", &words))
-      return true;
-  return course_has_task(scenario);
+bool course_is_of_lab(struct scenario *scenario) {
+  return (scenario->file != NULL && scenario->file->has_task) || course_has_task(scenario);
 }
 
 bool course_watch(struct scenario *scenario, const struct course_watch *watch, uint64_t *lasted) {

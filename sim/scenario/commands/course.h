@@ -19,10 +19,10 @@ struct course_watch {
 /* Call this before a line of the user runs. See world_history_set_unwatched(). */
 void course_note_line(struct world *world, const char *line);
 
-bool course_has_task(const struct scenario *scenario);
+bool course_has_task(struct scenario *scenario);
 
 /* Also true in the set-up of a lab, before its task. */
-bool course_is_of_lab(const struct scenario *scenario);
+bool course_is_of_lab(struct scenario *scenario);
 
 /* `lasted` is the time since the task or the start.  Returns false with an error on failure. */
 bool course_watch(struct scenario *scenario, const struct course_watch *watch, uint64_t *lasted);

@@ -6,6 +6,7 @@
 #include "sim/scenario/commands/outage_forecast.h"
 #include "sim/scenario/commands/typed_check.h"
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* --- a property takes a value --- */
@@ -85,7 +86,11 @@ static void look_for_value(struct value_sight *value, struct scenario *past, boo
     if (had || !object->has)
       continue;
     object->since = world_now(past->world);
-    if (!is_first && counts)
+    if (is_first || !counts || object->took)
+      continue;
+    bool is_new = new_objects_have(value->created, now.kind, now.index);
+    value->took_when_new = value->took_when_new || is_new;
+    if (!is_new || !value->skips_creation)
       count_value(value, object, cluster_name(cluster, now.kind, now.index));
   }
   value->begun = true;
@@ -236,11 +241,27 @@ static void look_for_event(struct event_sight *event, struct scenario *past, boo
     look_for_value(&event->value, past, counts);
 }
 
+/* A deed changes what its conditions read, so they are those from before it.  An object that is
+ * added has no earlier values. */
+static bool look_at_conditions(struct course_sight *sight, struct scenario *past) {
+  struct heard_step step;
+  if (!world_heard_step(past->world, &step) || !step.is_follow_up)
+    sight->met.before = sight->met.now;
+  sight->met.now = meets_conditions(sight, past);
+  sight->met.ever = sight->met.ever || sight->met.now;
+  bool reads_before = sight->event.is_deed && sight->event.deed.deed != DEED_ADDED &&
+                      sight->condition_count > 0 &&
+                      rule_is_corrected(world_view(past->world, 0), RULE_HISTORY_CHECKS);
+  return reads_before ? sight->met.before : sight->met.now;
+}
+
 /* What happens in the same step as the other event is before it. */
 static void look_for_events(void *context, struct scenario *past) {
   struct course_sight *sight = context;
+  if (sight->event.value.created != NULL)
+    new_objects_step(&sight->created, past->world);
   look_for_validations(sight, past->world);
-  look_for_event(&sight->event, past, is_in_order(sight) && meets_conditions(sight, past));
+  look_for_event(&sight->event, past, look_at_conditions(sight, past) && is_in_order(sight));
   if (sight->order != IN_ANY_ORDER)
     look_for_event(&sight->other, past, true);
 }
@@ -316,6 +337,14 @@ static bool has_held(const struct course_sight *sight, uint64_t now) {
          (sight->test.is_counting && now - sight->test.since >= sight->limit);
 }
 
+/* `held` needs every object to have the value, and `never` forbids it for each. */
+static bool has_value_now(const struct value_sight *value) {
+  for (size_t i = 0; value->is_forbidden && i < value->count; i++)
+    if (value->object[i].has)
+      return true;
+  return last_to_have(value)->has;
+}
+
 /* The time may have run out between the last step and this one, which may end the test. */
 static void look_at_test(void *context, struct scenario *past) {
   struct course_sight *sight = context;
@@ -323,8 +352,14 @@ static void look_at_test(void *context, struct scenario *past) {
   if (!sight->test.is_counting)
     sight->test.since = world_now(past->world);
   look_for_events(sight, past);
-  sight->test.is_counting = !sight->test.is_passed && last_to_have(&sight->event.value)->has &&
-                            is_in_order(sight) && meets_conditions(sight, past);
+  sight->test.is_counting = !sight->test.is_passed && has_value_now(&sight->event.value) &&
+                            is_in_order(sight) && sight->met.now;
+}
+
+/* Only a change breaks `never` while its clauses apply.  A value that was there gets a note. */
+static void look_for_forbidden(void *context, struct scenario *past) {
+  const struct course_sight *sight = context;
+  (sight->limit > 0 ? look_at_test : look_for_events)(context, past);
 }
 
 static void end_held(const struct course_sight *sight, uint64_t now, uint64_t lasted,
@@ -365,7 +400,8 @@ static const struct {
   void (*end)(const struct course_sight *sight, uint64_t now, uint64_t lasted, struct text *output);
 } checks[] = {
     {"ever", 0, 0, "", "", begin_events, look_for_events, NULL, catch_up_with_ever, end_ever},
-    {"never", 0, 0, "", "", begin_events, look_for_events, NULL, catch_up_with_events, end_never},
+    {"never", 0, 0, "", "", begin_events, look_for_forbidden, NULL, catch_up_with_events,
+     end_never},
     {"for", 7, 0, "", "check for DURATION KIND NAME PROPERTY VALUE", begin_for, look_for_duration,
      NULL, catch_up_with_duration, end_for},
     {"held", 7, 0, "", "check held DURATION KIND NAME PROPERTY VALUE", begin_held, look_at_test,
@@ -464,10 +500,18 @@ static void watch_from_start(struct course_sight *sight, const struct world *wor
   struct value_sight *values[] = {&sight->event.value, &sight->other.value};
   for (size_t i = 0; i < sizeof values / sizeof values[0]; i++) {
     values[i]->from_start = true;
+    values[i]->created = &sight->created;
     if (values[i]->is_pattern)
       select_objects(values[i], world_view(world, 0));
   }
   sight->event.value.is_forbidden = checks[sight->kind].end == end_never;
+  if (sight->event.value.is_forbidden && !sight->event.is_deed &&
+      (sight->order != IN_ANY_ORDER || sight->condition_count > 0))
+    sight->limit = 1;
+  if (rule_is_corrected(world_view(world, 0), RULE_HISTORY_CHECKS)) {
+    sight->event.value.skips_creation = checks[sight->kind].end == end_ever;
+    sight->event.deed.created = sight->other.deed.created = &sight->created;
+  }
   sight->guests.from_start = true;
   sight->guests.counts_whole_outages = rule_is_corrected(world_view(world, 0), RULE_WHOLE_OUTAGES);
   if (sight->guests.is_pattern)
@@ -492,9 +536,12 @@ bool course_check(struct scenario *scenario, const struct words *words) {
   if (!course_has_task(scenario))
     watch_from_start(&sight, scenario->world);
   struct course_watch watch = course_check_watch(&sight);
-  if (!course_watch(scenario, &watch, &lasted) ||
-      (sight.guests.counts_whole_outages && !outage_forecast(scenario, &sight)))
+  bool ok = course_watch(scenario, &watch, &lasted) &&
+            (!sight.created.failed || scenario_bad(scenario, 0, "out of memory"));
+  free(sight.created.items);
+  if (!ok || (sight.guests.counts_whole_outages && !outage_forecast(scenario, &sight)))
     return false;
+  sight.test.is_passed = has_held(&sight, world_now(scenario->world));
   scenario->failed =
       !course_check_end(&sight, world_now(scenario->world), lasted, &scenario->output);
   history_note(scenario, words, &sight);

@@ -29,9 +29,12 @@ struct watched_guest {
 struct value_sight {
   struct property_reading reading;
   bool is_pattern, begun;
-  bool from_start;   /* there is no task, so objects appear while the check watches */
-  bool is_forbidden; /* by `never` */
-  bool had_at_first; /* an object has had the value for a while since it appeared */
+  bool from_start;     /* there is no task, so objects appear while the check watches */
+  bool is_forbidden;   /* by `never` */
+  bool had_at_first;   /* an object has had the value for a while since it appeared */
+  bool took_when_new;  /* an object has changed to the value in the line that created it */
+  bool skips_creation; /* such a change does not count */
+  const struct new_objects *created;
   struct followed_name named;
   size_t count;
   struct watched_value {
@@ -69,7 +72,12 @@ struct course_sight {
     bool is_unless;
     struct property_reading reading;
   } conditions[CHECK_CONDITIONS_MAX];
-  struct { /* held */
+  struct {
+    bool now, before; /* after the last step; before the request or timer that it follows from */
+    bool ever;
+  } met;                      /* the conditions */
+  struct new_objects created; /* only without a task, where no sight is copied */
+  struct {                    /* held; and without a task `never` with clauses, for a note */
     bool is_counting, is_passed;
     uint64_t since;
   } test;

@@ -104,10 +104,33 @@ bool deed_check_begin(struct scenario *scenario, const struct words *check,
 
 /* --- watching --- */
 
+static bool is_target(const struct deed_sight *sight, uint32_t index) {
+  for (size_t i = 0; i < sight->target_count; i++)
+    if (sight->targets[i] == index)
+      return true;
+  return false;
+}
+
+/* A VM shares the deeds of its role, which may be newer. */
+static bool is_part_of_creation(const struct deed_sight *sight, const struct cluster *cluster,
+                                uint32_t index) {
+  return (sight->deed == DEED_STARTED || sight->deed == DEED_CHANGED) &&
+         (new_objects_have(sight->created, sight->kind, index) ||
+          (sight->kind == OBJECT_VM && cluster_vm(cluster, index)->group != CLUSTER_NONE &&
+           new_objects_have(sight->created, OBJECT_GROUP, cluster_vm(cluster, index)->group)));
+}
+
 static void note_deed(void *context, const struct cluster *cluster, uint32_t index) {
   struct deed_sight *sight = context;
   uint32_t names = names_of(sight, cluster, index);
-  if (names != 0 && sight->done == 0)
+  if (names == 0 || is_part_of_creation(sight, cluster, index))
+    return;
+  sight->was_excused = sight->was_excused || !sight->counts;
+  if (!sight->counts)
+    return;
+  if (sight->target_count < DEED_FOLLOWED_MAX && !is_target(sight, index))
+    sight->targets[sight->target_count++] = index;
+  if (sight->done == 0)
     snprintf(sight->first, sizeof sight->first, "%s", cluster_name(cluster, sight->kind, index));
   sight->done |= names;
 }
@@ -141,11 +164,22 @@ static void look_for_effect(struct deed_sight *sight, const struct heard_step *s
     const struct change *change = &step->effects->changes[i];
     const char *words = deed_effect_words(sight->deed, change);
     if (words != NULL &&
-        concerns_names(sight, step->cluster, property_owner(change->property), change->subject)) {
+        concerns_names(sight, step->cluster, property_owner(change->property), change->subject) &&
+        !new_objects_have(sight->created, property_owner(change->property), change->subject)) {
       sight->effect = *change;
       sight->effect_words = words;
     }
   }
+}
+
+/* An object may be gone at the end of the history, and may have had several names. */
+static void learn_name(struct deed_sight *sight, const struct heard_step *step) {
+  uint32_t index = step->effects->created_kind == sight->kind        ? step->effects->created
+                   : event_subject(step->event->kind) == sight->kind ? step->event->subject
+                                                                     : CLUSTER_NONE;
+  if (step->is_request && index < step->cluster->count[sight->kind] &&
+      !cluster_is_deleted(step->cluster, sight->kind, index))
+    sight->known |= names_of(sight, step->cluster, index);
 }
 
 void deed_check_step(struct deed_sight *sight, const struct world *world, bool counts) {
@@ -155,18 +189,23 @@ void deed_check_step(struct deed_sight *sight, const struct world *world, bool c
     sight->validations = world_validation_count(world);
     sight->begun = true;
   }
-  if (!counts || !world_heard_step(world, &step))
+  if (!world_heard_step(world, &step))
     return;
+  if (sight->created != NULL)
+    learn_name(sight, &step);
+  sight->counts = counts;
   deed_search_step(
       &(struct deed_search){sight->deed, sight->kind, sight->property, note_deed, sight}, &step);
-  look_for_effect(sight, &step);
+  if (counts)
+    look_for_effect(sight, &step);
 }
 
 void deed_check_validations(struct deed_sight *sight, const struct world *world, bool counts) {
   if (sight->deed != DEED_VALIDATED || !sight->begun)
     return;
   const struct cluster *cluster = world_view(world, 0);
-  for (uint32_t i = 0; counts && i < cluster->count[OBJECT_NODE]; i++)
+  sight->counts = counts;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
     if (world_validated_since(world, i, sight->validations))
       note_deed(sight, cluster, i);
   sight->validations = world_validation_count(world);
@@ -201,6 +240,23 @@ bool deed_check_lacks_object(const struct deed_sight *sight, struct text *output
       return true;
     }
   return false;
+}
+
+bool deed_check_idle_pattern(const struct deed_sight *sight, char pattern[NAME_BYTES_MAX]) {
+  for (size_t i = 0; name_at(&sight->names, i, pattern); i++)
+    if (((sight->known | sight->done) >> i & 1) == 0 && name_pattern_is(pattern))
+      return true;
+  return false;
+}
+
+const char *deed_check_spared_object(const struct deed_sight *sight,
+                                     const struct cluster *cluster) {
+  for (uint32_t i = 0; sight->target_count < DEED_FOLLOWED_MAX && i < cluster->count[sight->kind];
+       i++)
+    if (!cluster_is_deleted(cluster, sight->kind, i) && names_of(sight, cluster, i) != 0 &&
+        !is_target(sight, i))
+      return cluster_name(cluster, sight->kind, i);
+  return NULL;
 }
 
 void deed_check_end(const struct deed_sight *sight, struct text *output) {

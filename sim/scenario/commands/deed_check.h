@@ -2,6 +2,7 @@
 #define SIM_SCENARIO_COMMANDS_DEED_CHECK_H
 /* check ever|never DEED KIND NAMES [PROPERTY] */
 #include "sim/scenario/commands/deed.h"
+#include "sim/scenario/commands/new_objects.h"
 #include "sim/scenario/language/scenario_state.h"
 
 enum { DEED_NAMES_MAX = 32, DEED_FOLLOWED_MAX = 64 };
@@ -14,12 +15,17 @@ struct deed_sight {
   struct word names; /* a list with commas, unless it is quoted */
   const char *property;
   const struct cluster *present; /* see past_names.h */
+  const struct new_objects
+      *created; /* NULL: a line that creates an object can start or change it */
   bool forbidden, begun;
+  bool counts, was_excused;   /* the clauses apply now; the deed was done while they did not */
   uint32_t known, done;       /* a bit for each name: an object had it; the deed was done to one */
   uint64_t validations;       /* when they were last looked at */
   char first[NAME_BYTES_MAX]; /* the first object that the deed was done to */
   struct change effect;     /* the first change that the deed would have made, whatever caused it */
   const char *effect_words; /* its property and value; NULL if there was no such change */
+  size_t target_count;
+  uint32_t targets[DEED_FOLLOWED_MAX]; /* the first objects that the deed was done to */
   size_t followed_count;
   struct {
     uint32_t index, uses, names;
@@ -51,6 +57,12 @@ bool deed_check_is_done(const struct deed_sight *sight);
 /* Prints a message and returns true if no object has had one of the plain names.  A limit with a
  * misspelt name would be met whatever the trainee does. */
 bool deed_check_lacks_object(const struct deed_sight *sight, struct text *output);
+
+/* Copies a name with wildcards that no object has matched.  Returns false if there is none. */
+bool deed_check_idle_pattern(const struct deed_sight *sight, char pattern[NAME_BYTES_MAX]);
+
+/* Returns the name of an object that matches, and that the deed was not done to; or NULL. */
+const char *deed_check_spared_object(const struct deed_sight *sight, const struct cluster *cluster);
 
 /* Prints a message if the check failed. */
 void deed_check_end(const struct deed_sight *sight, struct text *output);

@@ -220,8 +220,11 @@ bool impossible_value_refuse(struct scenario *scenario, const struct words *chec
   if (impossible_value_is_absent(scenario, check))
     return true;
   const struct cluster *cluster = world_view(scenario->world, 0);
-  (void)snprintf(scenario->warning, sizeof scenario->warning, "%s", scenario->error);
+  text_add(scenario_note(scenario), scenario->error);
   scenario->error[0] = '\0';
-  return !rule_is_corrected(cluster, RULE_CHECKED_VALUES) || course_is_of_lab(scenario) ||
-         has_possible_values(scenario, check, rule_is_corrected(cluster, RULE_TRUTHFUL_CHECKS));
+  if (!rule_is_corrected(cluster, RULE_CHECKED_VALUES) || course_is_of_lab(scenario) ||
+      has_possible_values(scenario, check, rule_is_corrected(cluster, RULE_TRUTHFUL_CHECKS)))
+    return true;
+  text_clear(&scenario->note); /* the error says it */
+  return false;
 }

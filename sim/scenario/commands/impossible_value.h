@@ -10,7 +10,7 @@
 bool impossible_value_is_absent(struct scenario *scenario, const struct words *check);
 
 /* The same, but labs and the defaults of earlier releases keep their results: there the error
- * becomes scenario->warning, and the function returns true. */
+ * becomes a note, and the function returns true. */
 bool impossible_value_refuse(struct scenario *scenario, const struct words *check);
 
 #endif

@@ -42,6 +42,7 @@ static bool is_not_blank(struct scenario *scenario, const struct word *word) {
 }
 
 bool command_task(struct scenario *scenario, const struct words *words) {
+  scenario->lines_without_task = 0; /* it may replace a line that was undone */
   return has_words(scenario, words, 2, "one text in quotes");
 }
 

@@ -1,5 +1,6 @@
 /* One command line: the table of words, and the way to a handler. */
 #include "sim/scenario/commands/scenario_command.h"
+#include "sim/requests/world_history.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include "sim/scenario/cmdlets/parameter_catalog.h"
@@ -483,17 +484,21 @@ static bool run_line(struct scenario *scenario, const char *line) {
 }
 
 bool scenario_execute(struct scenario *scenario, const char *line) {
-  scenario->error[0] = scenario->warning[0] = '\0';
+  scenario->error[0] = '\0';
   text_clear(&scenario->note);
   scenario->refused = scenario->failed = scenario->stopped = false;
   scenario->error_status = WIN32_SUCCESS;
   scenario->pipeline.cluster[0] = 0;
   scenario->result = (struct result_type){.count = 0};
+  if (scenario->world != NULL)
+    world_history_begin_line(scenario->world);
   bool ok = gap_command_run(line, &scenario->gaps, &scenario->output, scenario->answer) ||
             run_line(scenario, line);
   scenario_note_differences(scenario);
-  if (scenario->world != NULL)
+  if (scenario->world != NULL) {
+    world_history_end_line(scenario->world);
     world_look_from(scenario->world, CLUSTER_NONE);
+  }
   if (!scenario->stopped)
     scenario_keep_together(scenario, false);
   unread_print(scenario, "not read: ", &scenario->output);

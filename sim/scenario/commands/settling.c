@@ -79,7 +79,8 @@ static const char *named_role(const struct cluster *cluster, const struct pendin
 void settling_note_early_pass(struct scenario *scenario, const struct words *assertion) {
   const struct world *world = scenario->world;
   struct text *note = &scenario->note;
-  if (world == NULL || scenario->failed || note->used > 0 ||
+  bool says_vm_is_down = note->used > 0 && words_is(assertion, 1, "downtime");
+  if (world == NULL || scenario->failed || says_vm_is_down ||
       world_now(world) != scenario->started_at)
     return;
   const struct cluster *cluster = world_cluster(world);
@@ -91,7 +92,7 @@ void settling_note_early_pass(struct scenario *scenario, const struct words *ass
       continue;
     if (course_is_of_lab(scenario))
       return;
-    text_add(note, "this holds, but the cluster has yet to act on a fault: ");
+    text_add(scenario_note(scenario), "this holds, but the cluster has yet to act on a fault: ");
     add_subject(world, &work, note);
     if (role != NULL)
       text_format(note, ", the host of %s,", role);

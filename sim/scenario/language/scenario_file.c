@@ -113,6 +113,7 @@ bool scenario_file_parse(const char *path, const char *bytes, size_t size,
   assert(path != NULL && file != NULL);
   size_t at = 0, line_number = 0, commands = 0;
   struct line line;
+  struct words words;
   if (utf16_file_is(bytes, size)) {
     char *text = utf16_file_text(bytes, size, &size);
     bool ok = text != NULL && scenario_file_parse(path, text, size, file, error, room);
@@ -150,6 +151,7 @@ bool scenario_file_parse(const char *path, const char *bytes, size_t size,
     *pieces++ = '\0';
     at = read_block(file, at, &line_number, &pieces, command);
     file->digest = digest_text(file->digest, command->text);
+    file->has_task = file->has_task || words_begin(command->text, "task", &words);
   }
   if (file->count == 0)
     return wrong(error, room, path, 0, "the scenario contains no command");
@@ -257,6 +259,7 @@ static bool include_all(const char *path, struct scenario_file *file, struct inc
     }
     ok = include(path, file, own[i].line, &words, inclusion, error, room);
     const struct scenario_file *other = ok ? &file->included[file->included_count - 1] : NULL;
+    file->has_task = file->has_task || (ok && other->has_task);
     for (size_t k = 0; ok && k < other->count; k++) {
       struct scenario_command command = other->commands[k];
       command.path = command.path != NULL ? command.path : other->path;

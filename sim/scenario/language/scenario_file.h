@@ -36,6 +36,7 @@ struct scenario_file {
   struct scenario_command *commands;
   size_t count;
   uint64_t digest; /* of the commands, not of what they print */
+  bool has_task;   /* it is a lab */
   char *path;      /* of a file that was included; else NULL */
   struct scenario_file *included;
   size_t included_count;

@@ -54,6 +54,11 @@ void scenario_fail(struct scenario *scenario, const char *format, ...) {
   scenario->failed = true;
 }
 
+struct text *scenario_note(struct scenario *scenario) {
+  text_add(&scenario->note, scenario->note.used > 0 ? ". Also, " : "");
+  return &scenario->note;
+}
+
 void scenario_note_status(struct scenario *scenario, uint32_t status) {
   if (scenario->error_status == WIN32_SUCCESS && status != WIN32_IO_PENDING)
     scenario->error_status = status;

@@ -71,6 +71,7 @@ struct scenario {
   uint64_t file_digest; /* of the file that runs; 0 in a session */
   size_t current;       /* command */
   struct scenario_course course;
+  size_t lines_without_task; /* so many lines of `course` need not be searched again */
   struct world *world; /* made by the first command that needs it; none where `backend` has none */
   struct world *blank; /* a session's world while all its commands are undone; else NULL */
   struct backend backend;
@@ -80,7 +81,7 @@ struct scenario {
   uint32_t defaults;
   struct text output;
   struct text unread; /* what a cluster did not tell (reading/unread.h), a line each */
-  struct text note;   /* why the last line, an assertion that holds, may prove less than it seems */
+  struct text note;   /* why the last line, an assertion, may not mean what it seems to */
   bool reads_listed;  /* only objects that the cluster listed are read: they must be there */
   bool reads_ahead;   /* a check may name an object that does not exist yet */
   struct table *rows; /* of a cmdlet that works on several objects, one by one; else NULL */
@@ -102,7 +103,6 @@ struct scenario {
   /* See impossible_value.h. */
   const struct scenario_file *file; /* that the running line is a part of, or NULL */
   bool accepts_any_value, accepts_any_node;
-  char warning[512]; /* about the last line, for its author; usually empty */
   bool has_operator; /* of a study; it starts roles, which a copy of the world cannot foresee */
   bool reboot_was_impossible; /* a `reboot` had valid words, but a fault had stopped its host */
   /* A command that waits can be interrupted and gone on with: `issued` says that its request was
@@ -138,6 +138,9 @@ bool scenario_bad(struct scenario *scenario, size_t column, const char *format, 
 /* Prints why a `check` or `await` does not hold, and sets `failed`. */
 void scenario_fail(struct scenario *scenario, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+
+/* Returns `note`, ready for a further sentence. */
+struct text *scenario_note(struct scenario *scenario);
 
 /* Keeps the status of a request in `error_status`, if it is the first error of the line. */
 void scenario_note_status(struct scenario *scenario, uint32_t status);

@@ -166,11 +166,13 @@ struct named_value {
   const char *value;
   uint64_t number; /* that the property has */
   text_comparison *fits;
+  bool is_flags; /* each flag that is set gives it a name */
 };
 
 static bool is_other_name(void *context, const char *name, uint64_t number) {
   const struct named_value *named = context;
-  return number != named->number ||
+  bool is_set = named->is_flags && (named->number & number) != 0;
+  return (number != named->number && !is_set) ||
          !(is_same_text(named->value, name) || named->fits(named->value, name));
 }
 
@@ -178,9 +180,11 @@ static bool is_other_name(void *context, const char *name, uint64_t number) {
 static bool names_number(const struct property_reading *reading, uint64_t number,
                          text_comparison *fits) {
   const struct world *world = reading->scenario->world;
+  bool is_flags = object_name_is(reading->property, "StatusInformation") &&
+                  (world == NULL || rule_is_corrected(world_view(world, 0), RULE_HISTORY_CHECKS));
   return (world == NULL || rule_is_corrected(world_view(world, 0), RULE_CHECKED_VALUES)) &&
          !value_names_each(reading->kind, reading->property, is_other_name,
-                           &(struct named_value){reading->value, number, fits});
+                           &(struct named_value){reading->value, number, fits, is_flags});
 }
 
 bool property_reading_matches(const struct property_reading *reading, text_comparison *fits) {

@@ -70,7 +70,8 @@ struct session_answer shell_ask_server(struct shell *shell, enum remote_request 
                                  .error = answer->ok ? NULL : answer->error,
                                  .column = answer->column,
                                  .refused = answer->refused,
-                                 .failed = answer->failed};
+                                 .failed = answer->failed,
+                                 .note = text_get(&answer->typed.note)};
 }
 
 /* --- answers --- */
@@ -86,6 +87,8 @@ static void print_json(const struct shell *shell, const char *command,
   json_put_string(&line, "output", answer->output);
   if (answer->failed)
     json_put_bool(&line, "failed", true);
+  if (answer->note != NULL && answer->note[0] != '\0')
+    json_put_string(&line, "note", answer->note);
   if (shell->expected != NULL)
     json_put_string(&line, "expected", shell->expected);
   if (!answer->ok) {

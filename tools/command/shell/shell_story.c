@@ -21,8 +21,10 @@ struct session_answer shell_run_line(struct shell *shell, const char *line, bool
   struct session_answer answer =
       typed != NULL ? session_run_typed(shell->session, line, with_previous, typed)
                     : session_run_of_file(shell->session, file, line, with_previous);
-  if (answer.ok && shell->lab == NULL)
+  if (answer.ok && shell->lab == NULL) {
     assertion_note_print(line, &session_scenario(shell->session)->note);
+    answer.note = text_get(&session_scenario(shell->session)->note);
+  }
   if (!shell->tells_story)
     return answer;
   const struct line_outcome outcome = {.output = answer.ok ? answer.output : answer.error,

@@ -1,0 +1,37 @@
+#include "sim/scenario/commands/new_objects.h"
+#include "sim/requests/world_deeds.h"
+#include "sim/requests/world_history.h"
+#include "sim/text/growing_array.h"
+
+static void add_new_object(struct new_objects *objects, enum object_kind kind, uint32_t index) {
+  struct new_object *grown = array_with_one_more(objects->items, objects->count, sizeof *grown);
+  objects->failed = objects->failed || grown == NULL;
+  if (grown == NULL)
+    return;
+  objects->items = grown;
+  grown[objects->count++] = (struct new_object){kind, index};
+}
+
+void new_objects_step(struct new_objects *objects, const struct world *world) {
+  struct heard_step step;
+  if (objects->line != world_history_line(world)) {
+    free(objects->items);
+    *objects = (struct new_objects){.line = world_history_line(world), .failed = objects->failed};
+  }
+  if (objects->line == 0 || !world_heard_step(world, &step))
+    return;
+  objects->forms_cluster = objects->forms_cluster || step.event->kind == EVENT_CREATE_CLUSTER;
+  if (step.event->kind == EVENT_ADD_NODE) /* its host is older */
+    add_new_object(objects, OBJECT_NODE, step.event->subject);
+  else if (step.effects->created_kind != OBJECT_KIND_COUNT)
+    add_new_object(objects, step.effects->created_kind, step.effects->created);
+}
+
+bool new_objects_have(const struct new_objects *objects, enum object_kind kind, uint32_t index) {
+  if (objects == NULL)
+    return false;
+  for (size_t i = objects->count; i-- > 0;)
+    if (objects->items[i].kind == kind && objects->items[i].index == index)
+      return true;
+  return objects->forms_cluster && kind != OBJECT_VM;
+}

@@ -1,0 +1,89 @@
+#!/bin/sh
+# Checks of the history whose verdicts surprised: in every interface, and with the defaults of 0.9.
+# Usage: history_cases.sh BUILD ROOT WORK
+# shellcheck disable=SC2016 # notes have backticks
+set -u
+build=$1 root=$2 work=$3
+rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
+. "$root/tests/support/expect.sh"
+PATH=$build:$build/tests:$PATH
+
+echo 'host A memory=64GiB' >first.scn
+# The set-up is a part of the history, so each interface gets it as lines.
+with_set_up() {
+  interface=$1 && shift
+  "$interface" 'host B memory=64GiB' 'host C memory=64GiB' 'network LAN bandwidth=10Gbit' 'vm dc1 on A memory=8GiB' \
+    'vm dc2 on B memory=8GiB' 'vm web on C memory=8GiB' 'New-Cluster -Name LAB -Node A,B,C | Out-Null' \
+    'Set-ClusterQuorum -FileShareWitness \\fs1\witness | Out-Null' 'Get-VM | Add-ClusterVirtualMachineRole | Out-Null' "$@"
+}
+run() { printf '%s\n' 'include first.scn' "$@" >t.scn && wsfcsim run t.scn; }
+piped() { printf '%s\n' "$@" | wsfcsim shell first.scn; }
+library() { WSFCSIM_SCENARIO=first.scn run_lines status "$@"; }
+server() { wsfcsim serve first.scn --clock virtual -- run_lines status "$@"; }
+earlier() { (export WSFCSIM_DEFAULTS=0.9 && run "$@"); }
+
+# gives CODE CODE_OF_0.9 NOTE LINE...: a NOTE of - means that there must be none.
+gives() {
+  now=$1 then=$2 note=$3 && shift 3
+  expect "$then" '' with_set_up earlier "$@"
+  for each in run piped library server; do
+    if [ "$note" = - ]; then
+      expect "$now" '' with_set_up "$each" "$@"
+      cp out last && expect 1 '' grep 'note:' last
+    else
+      expect "$now" "note: .*$note" with_set_up "$each" "$@"
+    fi
+  done
+}
+drain='Suspend-ClusterNode A -Drain -Wait | Out-Null'
+pause='Suspend-ClusterNode A | Out-Null'
+
+# --- a deed reads its conditions before the command ---
+gives 1 0 - 'Stop-VM web -TurnOff' 'advance 1min' 'check never turned-off vm web while vm web VmState Running'
+gives 1 0 - 'Stop-ClusterNode A | Out-Null' 'check never stopped node A unless node A State Paused'
+gives 0 1 - 'Move-ClusterVirtualMachineRole web -Node A | Out-Null' 'check never moved vm web unless vm web MigrationState None'
+gives 0 0 - 'vm new on A memory=1GiB' 'check ever added vm new while node A State Up'
+
+# --- the line that creates an object ---
+gives 1 0 'State of web was Online from the start' 'fault host * crash' 'advance 1h' 'check ever role web State Online'
+gives 1 0 'State of A was Up from the start' 'check ever node A State Up'
+gives 1 0 - 'check ever started vm web'
+gives 0 1 - 'check never started vm web' 'check never changed group web'
+gives 0 0 - 'Stop-ClusterGroup web | Out-Null' 'Start-ClusterGroup web | Out-Null' 'check ever started vm web' \
+  'check ever role web State Online' 'check ever changed cluster LAB'
+gives 0 0 - 'fault host A crash in 1min' 'vm new on A memory=1GiB' 'Add-ClusterVirtualMachineRole new | Out-Null' 'advance 1h' \
+  'check ever role new State Online'
+gives 0 1 - 'Remove-ClusterGroup web -RemoveResources -Force' 'vm new on A memory=1GiB' \
+  'Add-ClusterVirtualMachineRole new | Out-Null' 'check never changed group new'
+gives 0 0 - 'check never role web State Failed after role web State Online'
+gives 0 0 'dc1 .*the line that created' 'advance 1min' 'Stop-ClusterGroup web | Out-Null' 'Start-ClusterGroup web | Out-Null' \
+  'check ever role web State Online after role dc1 State Online'
+gives 0 0 'dc1 .*the line that created' 'Stop-VM web' 'advance 1min' 'check never vm web VmState Off before role dc1 State Online'
+
+# --- names and flags ---
+gives 0 1 - 'Remove-ClusterGroup web -RemoveResources -Force' 'check never moved group web'
+gives 0 1 - '(Get-ClusterGroup web).Name = "shop"' 'Remove-ClusterGroup shop -RemoveResources -Force' 'check never moved group shop'
+set -- 'fault resource "Virtual Machine dc1" lock' 'fault service A crash' 'advance 30s'
+gives 1 0 - "$@" 'check never role dc1 StatusInformation Unmonitored'
+gives 1 0 - "$@" 'check role dc1 StatusInformation not Unmonitored'
+gives 0 1 - "$@" 'check role dc1 StatusInformation Locked' 'check role dc1 StatusInformation Unmonitored'
+gives 1 1 - "$@" 'check role dc1 StatusInformation Queued'
+
+# --- checks that pass with a note ---
+gives 0 0 'the owner of dc1 has changed' "$drain" 'check never moved group dc1'
+gives 0 0 'State of A was Paused.*both orders' "$pause" 'advance 1min' 'Suspend-ClusterNode B | Out-Null' 'advance 1h' \
+  'check never node A State Paused while node B State Paused'
+gives 0 0 'OwnerNode of dc1 was A' 'advance 1min' "$drain" 'check never role dc1 OwnerNode A while node A State Paused'
+gives 0 0 'B was not drained' "$drain" 'check ever drained node *'
+gives 0 0 - "$drain" 'check ever drained node A*'
+gives 0 0 'every node that matches \*' "$pause" 'Stop-VM web -TurnOff' 'check never vm web VmState Off while node * State Paused'
+gives 0 0 'every node that matches \*' "$pause" 'Stop-VM web -TurnOff' 'check never vm web VmState Off after node * State Paused'
+gives 0 0 'no node matches NODE\*' 'Restart-Computer B -Force -Wait' 'check never stopped node NODE*'
+gives 0 0 'no node matches NODE\*' 'check never stopped vm web after drained node NODE*'
+gives 0 0 'the event after `after`, on node A, has not happened' 'check never stopped vm web after drained node A'
+
+# --- two notes of one line, and a value that earlier defaults accept ---
+expect 0 'note: the owner of dc1 .*has yet to act on a fault' with_set_up run "$drain" 'fault host C crash' 'check never moved group dc1'
+expect 0 "note: .*no role has the State 'Faild'" env WSFCSIM_DEFAULTS=0.6 WSFCSIM_SCENARIO="$root/tests/assertions/cluster.scn" \
+  run_lines status 'check role web State not Faild'
+[ "$bad" = 0 ]
