@@ -3,6 +3,7 @@
 #define _POSIX_C_SOURCE 200809L /* for uv.h */
 #include "sim/labs/lab_session.h"
 #include "sim/requests/world.h"
+#include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/language/words.h"
@@ -363,6 +364,91 @@ Test(course, right_answers_are_accepted_and_shortcuts_are_not) {
     cr_expect_gt(shortcuts, 0, "%s has no wrong answer", path);
     text_free(&answers.text);
   }
+}
+
+/* --- what no lab may accept --- */
+
+/* Returns whether a command was replaced.  The commands may be refused or invalid then. */
+static bool shut_down_instead(const char *name, const char *const *line, size_t count) {
+  struct trainee trainee = start(name);
+  bool is_changed = false;
+  for (size_t i = 0; i < count; i++) {
+    char node[64], command[WORDS_TEXT_MAX];
+    bool stops = sscanf(line[i], "Stop-ClusterNode %63s", node) == 1;
+    /* A shutdown does not ask whether the cluster keeps its quorum. */
+    snprintf(command, sizeof command, stops ? "Stop-Computer %s -Force" : "%s",
+             stops ? node : line[i]);
+    is_changed = is_changed || stops;
+    (void)session_run(trainee.session, command, false);
+    if (is_changed && grade(&trainee).solved) {
+      type(&trainee, "advance 10min");
+      expect_solved(&trainee, "ten minutes after it was solved with Stop-Computer");
+      (void)session_undo(trainee.session);
+    }
+  }
+  leave(&trainee);
+  return is_changed;
+}
+
+Test(course, a_lab_that_a_shutdown_solves_stays_solved) {
+  size_t tried = 0;
+  for (size_t i = 0; i < course.count; i++) {
+    char path[PATH_ROOM];
+    struct lines lines = {.count = 0};
+    struct lab *lab = read_lab(course.line[i]);
+    for (; lines.count < lab->solution.count; lines.count++)
+      lines.line[lines.count] = lab->solution.items[lines.count]->text;
+    tried += shut_down_instead(course.line[i], lines.line, lines.count);
+    lab_free(lab);
+    snprintf(path, sizeof path, ANSWERS "/%s.txt", course.line[i]);
+    read_lines(path, &lines);
+    for (size_t first = 0, end = 0; first < lines.count; first = ++end) {
+      bool stops = false;
+      for (; end < lines.count && lines.line[end][0] != '\0'; end++)
+        stops = stops || starts_with(lines.line[end], "Stop-ClusterNode ");
+      tried += stops && shut_down_instead(course.line[i], &lines.line[first], end - first);
+    }
+    text_free(&lines.text);
+  }
+  cr_expect_gt(tried, 0);
+}
+
+static bool limits_downtime_of(const struct trainee *trainee, const char *vm) {
+  struct lab_grade result = grade(trainee);
+  struct words words;
+  for (size_t i = 0; i < result.count; i++)
+    if (words_begin(result.checks[i].command, "check", &words) && words_is(&words, 1, "downtime") &&
+        name_pattern_matches(words.word[2].text, vm))
+      return true;
+  return false;
+}
+
+Test(course, saving_a_vm_whose_downtime_is_limited_breaks_a_limit) {
+  size_t tried = 0;
+  for (size_t i = 0; i < course.count; i++) {
+    struct trainee trainee = start(course.line[i]);
+    for (size_t line = 0; line < trainee.lab->solution.count; line++)
+      type(&trainee, trainee.lab->solution.items[line]->text);
+    for (uint32_t k = 0; k < world_cluster(session_world(trainee.session))->count[OBJECT_VM]; k++) {
+      const struct cluster *cluster = world_view_of_machine(session_world(trainee.session), k);
+      char vm[NAME_BYTES_MAX], save[2 * NAME_BYTES_MAX], start_again[2 * NAME_BYTES_MAX];
+      snprintf(vm, sizeof vm, "%s", cluster_name(cluster, OBJECT_VM, k));
+      if (cluster_vm(cluster, k)->state != VM_ENABLED || !limits_downtime_of(&trainee, vm))
+        continue;
+      snprintf(save, sizeof save, "Save-VM %s", vm);
+      snprintf(start_again, sizeof start_again, "Start-VM %s", vm);
+      const char *const lines[] = {save, "await settled within 1h", start_again, "advance 1min"};
+      for (size_t line = 0; line < sizeof lines / sizeof lines[0]; line++)
+        type(&trainee, lines[line]);
+      cr_expect_not(grade(&trainee).solved, "%s accepts %s", course.line[i], save);
+      for (size_t line = 0; line < sizeof lines / sizeof lines[0]; line++)
+        (void)session_undo(trainee.session);
+      expect_solved(&trainee, "undo");
+      tried++;
+    }
+    leave(&trainee);
+  }
+  cr_expect_gt(tried, 0);
 }
 
 /* --- variants of the solution --- */
