@@ -160,12 +160,13 @@ $null = Invoke-Wsfcsim await group web OwnerNode B within 1min
 Invoke-Wsfcsim fault host NODE9 crash
 Start-SimulatedCluster nope.scn
 Invoke-Wsfcsim Suspend-ClusterNode NODE9
+Step-SimulatedTime 600
 1 | ForEach-Object -Parallel { Import-Module Wsfcsim; Invoke-Wsfcsim check node A State Down }
 Clear-SimulatedGap
 '@
         $run.Code | Should -Be 1
         $summary = ($run.Text -split 'strict mode fails the run')[1]
-        foreach ($line in 1..5) { $summary | Should -Match "script.ps1:${line}: " }
+        foreach ($line in 1..6) { $summary | Should -Match "script.ps1:${line}: " }
         $summary | Should -Match 'State of A is Up'
     }
 

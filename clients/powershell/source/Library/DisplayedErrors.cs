@@ -11,7 +11,13 @@ namespace Wsfcsim
 {
     internal static class DisplayedErrors
     {
-        private static readonly string[] Cmdlets = { "Invoke-Wsfcsim", "Assert-Wsfcsim", "Start-SimulatedCluster" };
+        private static readonly string[] Cmdlets =
+        {
+            "Invoke-Wsfcsim",
+            "Assert-Wsfcsim",
+            "Start-SimulatedCluster",
+            "Step-SimulatedTime",
+        };
 
         private static PSHostUserInterface? _display;
         private static object? _last;

@@ -136,6 +136,8 @@ namespace Wsfcsim
         [Parameter(Mandatory = true, Position = 0)]
         public string Duration { get; set; }
 
+        public StepSimulatedTimeCommand() => DisplayedErrors.Watch();
+
         protected override void Run()
         {
             TimeSpan time = default;
