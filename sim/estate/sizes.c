@@ -270,7 +270,11 @@ static bool find_unit(const struct size_column *sizes, char decimal, enum size_u
   if (*unit != UNIT_NONE || !find_ends(sizes, decimal, ends))
     return true;
   *unit = sizes->column->tool;
-  if (*unit != UNIT_NONE && can_be(ends, *unit, sizes->least, SIZE_MOST))
+  /* The host of a nested lab can be smaller than is plausible.  In another unit than bytes, a much
+   * smaller one is more likely a column that was edited to GiB. */
+  uint64_t small_host = (*unit == UNIT_BYTES ? UINT64_C(1024) : UINT64_C(3584)) << 20;
+  if (*unit != UNIT_NONE &&
+      can_be(ends, *unit, sizes->least < small_host ? sizes->least : small_host, SIZE_MOST))
     return true;
   for (unsigned i = UNIT_BYTES; i <= UNIT_GIB; i++) {
     if (!can_be(ends, (enum size_unit)i, sizes->least, sizes->most))

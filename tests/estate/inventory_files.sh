@@ -139,9 +139,17 @@ done
 expect 0 '' "$wsfcsim" whatif --merge part1 part2 --out merged
 expect 0 '' cmp whole/outages.csv merged/outages.csv
 
+# --- the hosts of a nested lab are small, and a column may have been edited to GiB ---
+table lab-vms.csv Name,ComputerName,State,MemoryAssigned A,LAB1,Running,2147483648 B,LAB2,Running,2147483648
+table lab-hosts.csv Name,LogicalProcessorCount,MemoryCapacity LAB1,2,4293865472 LAB2,2,4293865472
+expect 1 '^Not N\+1' "$wsfcsim" whatif lab-hosts.csv lab-vms.csv --lose each --check
+table lab-hosts.csv Name,LogicalProcessorCount,MemoryCapacity LAB1,2,2048 LAB2,2,64
+expect 0 'MemoryCapacity read as GiB' "$wsfcsim" whatif lab-hosts.csv lab-vms.csv --lose each --check
+
 # --- calibrate reads headers in the same way ---
 expect 0 '^network Migration bandwidth=(9\.9|10\.0)[0-9]*Gbit' "$wsfcsim" calibrate migrations.csv migrations-memory.csv
-expect 0 '^network Migration bandwidth=99[0-9.]*Mbit' "$wsfcsim" calibrate migrations-units.csv
+# From 8 to 32 GiB, its rows have the slope of 1.001 Gbit/s.
+expect 0 '^network Migration bandwidth=1\.00[0-9]Gbit' "$wsfcsim" calibrate migrations-units.csv
 expect 0 '^vm C on HOST1 memory=32.00GiB' "$wsfcsim" calibrate migrations-units.csv
 table minutes.csv 'VM Name,Assigned RAM (MB),Duration (min),Ticket' A,4096,0.675,1 B,8192,77s,2 'C,32768,296000 ms,3'
 expect 0 '^network Migration bandwidth=(99[0-9.]*Mbit|1.00[0-9]Gbit)' "$wsfcsim" calibrate minutes.csv
