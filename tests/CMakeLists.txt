@@ -105,7 +105,7 @@ set(command_tests command_line shell labs lab_page owner reports conformance for
 if(CSV_LIBRARY)
   list(APPEND command_tests calibrate)
 endif()
-list(APPEND command_tests published_predictions)
+list(APPEND command_tests published_predictions whatif_sensitivity)
 foreach(name IN LISTS command_tests)
   add_test(NAME ${name}
     COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/command/${name}.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/${name})

@@ -33,8 +33,9 @@ static uint64_t sum_of_crashes(const struct study_result *result) {
 
 static void print_share(const struct study *study, enum measure measure,
                         const struct estimate *estimate, struct text *text) {
-  text_format(text, "%.1f %% (%.1f to %.1f) of the trials ", 100 * estimate->value,
-              100 * estimate->low, 100 * estimate->high);
+  text_format(text, "%s %%", wording_figure(100 * estimate->value, 1).text);
+  measure_print_interval(estimate, measure_unit(measure, estimate->value), text);
+  text_add(text, " of the trials ");
   if (measure == MEASURE_UNPLACED)
     text_add(text, "end with VMs down");
   else
@@ -63,10 +64,11 @@ bool answer_measure(const struct study_result *result, enum measure measure, siz
   } else if (measure_form(measure) == MEASURE_DURATION) {
     print_longest(&estimate, text);
   } else {
-    text_format(text, "total VM downtime averages %.1f h per trial", estimate.value);
-    if (estimate.sure)
-      text_format(text, " (%.1f to %.1f)", estimate.low, estimate.high);
-    else
+    struct measure_unit unit = measure_unit(measure, estimate.value);
+    text_format(text, "total VM downtime averages %s %s per trial",
+                wording_figure(unit.factor * estimate.value, 1).text, unit.name);
+    measure_print_interval(&estimate, unit, text);
+    if (!estimate.sure)
       text_add(text, " (too few long outages for a confidence interval)");
   }
   return true;
@@ -85,21 +87,21 @@ static bool print_measure(const struct study_result *result, enum measure measur
 /* Prints the paired difference between an arm and the first arm. */
 static bool print_difference(const struct study_result *result, size_t arm, struct text *text) {
   enum measure headline = result->study->measures[0];
-  bool share = measure_form(headline) == MEASURE_SHARE;
   struct estimate less;
   if (!measure_difference((struct measured_arm){result, 0}, (struct measured_arm){result, arm},
                           result->trials, headline, &less))
     return false;
   if (less.samples == 0)
     return true;
-  double unit = share ? 100 : 1, sign = less.value < 0 ? -1 : 1;
-  text_format(text, "Difference: \"%s\" is %.1f %s %s than \"%s\"", result->study->arms[arm].name,
-              sign * unit * less.value, share ? "percentage points" : "h",
+  struct estimate shown =
+      less.value < 0 ? (struct estimate){-less.value, -less.high, -less.low, less.sure, 0} : less;
+  struct measure_unit unit = measure_unit(headline, less.value);
+  text_format(text, "Difference: \"%s\" is %s %s %s than \"%s\"", result->study->arms[arm].name,
+              wording_figure(unit.factor * shown.value, 1).text, unit.of_difference,
               less.value < 0 ? "higher" : "lower", result->study->arms[0].name);
-  if (less.sure)
-    text_format(text, " (%.1f to %.1f)%s", sign * unit * (less.value < 0 ? less.high : less.low),
-                sign * unit * (less.value < 0 ? less.low : less.high),
-                less.low <= 0 && less.high >= 0 ? ", which is not statistically significant" : "");
+  measure_print_interval(&shown, unit, text);
+  if (less.sure && less.low <= 0 && less.high >= 0)
+    text_add(text, ", which is not statistically significant");
   struct outcome lower = study_arm_total(result, less.value < 0 ? 0 : arm),
                  higher = study_arm_total(result, less.value < 0 ? arm : 0);
   if (result->study->question == STUDY_NO_QUESTION && less.value != 0 &&
@@ -128,9 +130,9 @@ static bool print_measures(const struct study_result *result, bool only_differen
   text_format(text, "%s per arm", wording_count(result->trials, "trial").text);
   say_duration(text, ", each simulating ", first->lasted);
   text_format(text,
-              " with %.1f host crashes on average.\nRanges in parentheses are 95 %% confidence "
+              " with %s host crashes on average.\nRanges in parentheses are 95 %% confidence "
               "intervals.\n",
-              (double)sum_of_crashes(result) / all);
+              wording_figure((double)sum_of_crashes(result) / all, 1).text);
   return ok;
 }
 

@@ -76,8 +76,9 @@ static void warn_of_shares(const struct study_result *result, size_t arm,
     else if (is_counted(count) && result->trials == 1)
       verdict_add(sentences, "%s: %s.", label, caveat_clauses[kind]);
     else if (is_counted(count))
-      verdict_add(sentences, "%s: in %" PRIu64 " of %zu trials (%.1f %%), %s.", label, count,
-                  trials, 100 * (double)count / (double)trials, caveat_clauses[kind]);
+      verdict_add(sentences, "%s: in %" PRIu64 " of %zu trials (%s %%), %s.", label, count, trials,
+                  wording_figure(100 * (double)count / (double)trials, 1).text,
+                  caveat_clauses[kind]);
   }
 }
 

@@ -160,10 +160,10 @@ static void say_advantage(struct ranking *ranking, size_t best, size_t other, st
   const struct findings *findings = ranking->findings;
   struct harm less = ranking->arms[best].harm, more_harm = ranking->arms[other].harm;
   if (has_many_trials(findings)) {
-    bool is_share = measure_form(findings->study->measures[0]) == MEASURE_SHARE;
     double more = excess_of_arm(ranking, other, best).value;
-    text_format(text, " by %.1f %s: ", is_share ? 100 * more : more,
-                is_share ? "percentage points" : "h");
+    struct measure_unit unit = measure_unit(findings->study->measures[0], more);
+    text_format(text, " by %s %s: ", wording_figure(unit.factor * more, 1).text,
+                unit.of_difference);
   } else if (less.vms_down == more_harm.vms_down && less.downtime > 0) {
     text_format(text, ": the total VM downtime is %s instead of %s, and ",
                 wording_duration(less.downtime).text, wording_duration(more_harm.downtime).text);

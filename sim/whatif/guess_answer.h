@@ -3,12 +3,18 @@
 /* Decides whether the result of a study changes at half or double an assumed value. */
 #include "sim/whatif/findings.h"
 
-/* `value` is the headline measure of an arm under the changed assumption.  `more` is its
- * difference from the first arm under the same change; for the first arm, from its original
- * result. */
+/* A later one outweighs an earlier one. */
+enum guess_outcome { GUESS_HOLDS, GUESS_CANNOT_TELL, GUESS_DEPENDS };
+
+/* What a changed assumption does to one arm. */
 struct guess_effect {
-  struct estimate value, more;
-  bool changes; /* the study's conclusion is different */
+  enum guess_outcome outcome;
+  /* The study's conclusion is different: the figure of its only arm, or the order of this arm and
+   * the earlier arm `rival`. */
+  bool changes;
+  size_t rival;
+  struct estimate value; /* the headline measure under the changed assumption */
+  size_t outages;        /* the trials in which it is not zero */
 };
 
 /* Sets *tried to false if this variant has no trials.  Returns false if memory runs out. */

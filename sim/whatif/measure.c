@@ -1,7 +1,9 @@
 #include "sim/whatif/measure.h"
 #include "sim/whatif/confidence.h"
 #include "sim/whatif/study_result.h"
+#include "sim/whatif/wording.h"
 #include <assert.h>
+#include <math.h>
 #include <stdlib.h>
 
 #define HOUR 3600e6 /* microseconds */
@@ -156,4 +158,45 @@ bool measure_difference(struct measured_arm more, struct measured_arm than, size
   bool ok = take_mean(values, estimate->samples, enough, estimate);
   free(values);
   return ok;
+}
+
+bool measure_figure(struct measured_arm of, struct measured_arm with, size_t trials,
+                    enum measure measure, struct figure *figure) {
+  double *values = calloc(trials, sizeof *values);
+  struct estimate estimate = {0};
+  *figure = (struct figure){0};
+  if (values == NULL)
+    return false;
+  for (size_t i = 0; i < trials; i++) {
+    const struct outcome *outcome = study_outcome(of.result, of.arm, i);
+    if (!both_completed(of, with, i))
+      continue;
+    double value =
+        measure_form(measure) == MEASURE_SHARE ? is_hit(outcome, measure) : hours(outcome, measure);
+    figure->outages += value > 0;
+    values[estimate.samples++] = value;
+  }
+  if (estimate.samples > 0 && measure == MEASURE_LONGEST)
+    take_quantile(values, estimate.samples, &estimate);
+  else
+    (void)take_mean(values, estimate.samples, false, &estimate);
+  figure->value = estimate.value;
+  free(values);
+  return true;
+}
+
+struct measure_unit measure_unit(enum measure measure, double value) {
+  double seconds = 3600 * fabs(value);
+  if (measure_form(measure) == MEASURE_SHARE)
+    return (struct measure_unit){100, "%", "percentage points"};
+  return seconds >= 3600 || seconds < 1e-9 ? (struct measure_unit){1, "h", "h"}
+         : seconds >= 60                   ? (struct measure_unit){60, "min", "min"}
+                                           : (struct measure_unit){3600, "s", "s"};
+}
+
+void measure_print_interval(const struct estimate *estimate, struct measure_unit unit,
+                            struct text *text) {
+  if (estimate->sure)
+    text_format(text, " (%s to %s)", wording_figure(unit.factor * estimate->low, 1).text,
+                wording_figure(unit.factor * estimate->high, 1).text);
 }

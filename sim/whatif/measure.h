@@ -2,8 +2,7 @@
 #define SIM_WHATIF_MEASURE_H
 /* Estimates with confidence intervals, for one arm and for the difference between two.  Only
  * completed trials count. */
-#include <stdbool.h>
-#include <stddef.h>
+#include "sim/text/text.h"
 
 enum measure {
 #define MEASURE(id, word, form, label) MEASURE_##id,
@@ -38,5 +37,24 @@ struct measured_arm {
 };
 bool measure_difference(struct measured_arm more, struct measured_arm than, size_t trials,
                         enum measure measure, struct estimate *estimate);
+
+/* The measure of the arm `of`, without an interval, on the same trials as measure_difference(). */
+struct figure {
+  double value;
+  size_t outages; /* the trials in which the measure is not zero */
+};
+bool measure_figure(struct measured_arm of, struct measured_arm with, size_t trials,
+                    enum measure measure, struct figure *figure);
+
+/* The unit in which a sentence gives a measure of about this size: "%", "h", "min" or "s". */
+struct measure_unit {
+  double factor;
+  const char *name, *of_difference;
+};
+struct measure_unit measure_unit(enum measure measure, double value);
+
+/* Appends " (1.2 to 3.4)" if the estimate has an interval. */
+void measure_print_interval(const struct estimate *estimate, struct measure_unit unit,
+                            struct text *text);
 
 #endif

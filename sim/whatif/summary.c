@@ -211,6 +211,10 @@ static bool put_guess(const struct findings *findings, struct guess guess, size_
   json_put_string(json, "arm", findings->study->arms[arm].name);
   put_estimate(json, "headline", &effect.value);
   json_put_bool(json, "another_answer", effect.changes);
+  json_put_string(json, "outcome",
+                  effect.outcome == GUESS_HOLDS     ? "holds"
+                  : effect.outcome == GUESS_DEPENDS ? "depends"
+                                                    : "cannot tell");
   json_end_object(json);
   return true;
 }

@@ -1,6 +1,7 @@
 #include "sim/whatif/wording.h"
 #include "model/state/node_set.h"
 #include <inttypes.h>
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -24,6 +25,16 @@ struct phrase wording_duration(uint64_t microseconds) {
     i++;
   (void)snprintf(phrase.text, sizeof phrase.text, "%.*f %s", rows[i].decimals,
                  (double)microseconds / rows[i].unit, rows[i].name);
+  return phrase;
+}
+
+struct phrase wording_figure(double value, int decimals) {
+  struct phrase phrase;
+  if (fabs(value) < 1e-9) /* the rounding error of a sum */
+    value = 0;
+  while (value != 0 && fabs(value) * pow(10, decimals) <= 0.5)
+    decimals++;
+  (void)snprintf(phrase.text, sizeof phrase.text, "%.*f", decimals, value);
   return phrase;
 }
 

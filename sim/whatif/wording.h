@@ -13,6 +13,9 @@ struct phrase wording_duration(uint64_t microseconds);         /* "290.0 s", "12
 struct phrase wording_size(uint64_t bytes);                    /* "64 GiB", "1.4 GiB", "512 MiB" */
 struct phrase wording_count(uint64_t count, const char *noun); /* "1 VM", "2 VMs" */
 
+/* The value with so many decimals, or with more if it is not zero and would be printed as zero. */
+struct phrase wording_figure(double value, int decimals);
+
 /* For a customer: "45 s", "5 min", "6.5 h". */
 struct phrase wording_round_duration(uint64_t microseconds);
 

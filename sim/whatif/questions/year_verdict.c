@@ -93,8 +93,10 @@ static struct phrase say_risk(const struct year *year, const struct estimate *ri
     (void)snprintf(phrase.text, sizeof phrase.text, "below %.2g %%",
                    risk->high < 0.01 ? 100 * risk->high : round(100 * risk->high));
   else if (risk->samples > 0)
-    (void)snprintf(phrase.text, sizeof phrase.text, "%.*f %% (%.*f to %.*f)", decimals,
-                   100 * risk->value, decimals, 100 * risk->low, decimals, 100 * risk->high);
+    (void)snprintf(phrase.text, sizeof phrase.text, "%.12s %% (%.12s to %.12s)",
+                   wording_figure(100 * risk->value, decimals).text,
+                   wording_figure(100 * risk->low, decimals).text,
+                   wording_figure(100 * risk->high, decimals).text);
   return phrase;
 }
 
@@ -123,10 +125,10 @@ static void fill_year_row(const struct year *year, struct verdict *verdict) {
   string_list_add(&verdict->cells, say_hours(year, hours_per_vm(year, down->value)).text);
   if (verdict->of_all)
     return;
-  if (down->sure)
-    verdict_add(&verdict->cells, "%.1f h (%.1f to %.1f)", down->value, down->low, down->high);
-  else
-    verdict_add(&verdict->cells, "%.1f h", down->value);
+  struct text cell = {0};
+  text_format(&cell, "%s h", wording_figure(down->value, 1).text);
+  measure_print_interval(down, measure_unit(MEASURE_DOWNTIME, 1), &cell);
+  verdict_take(&verdict->cells, &cell);
 }
 
 static void draw_downtime(const struct year *years, size_t count, struct text *charts) {
@@ -194,11 +196,12 @@ static void conclude_year(struct inquiry *inquiry, const struct year *years, siz
   for (size_t i = 0; i < count; i++) {
     const struct estimate *risk = &years[i].risk; /* none of the trials is not a chance of 0 */
     double percent = 100 * (risk->value > 0 ? risk->value : risk->high);
-    text_format(text, "%s%s%.*f %% with %s",
+    text_format(text, "%s%s%s %% with %s",
                 i == 0           ? ""
                 : i + 1 == count ? " and "
                                  : ", ",
-                risk->value > 0 ? "" : "below ", percent < 1 ? 1 : decimals_of(&years[i]), percent,
+                risk->value > 0 ? "" : "below ",
+                wording_figure(percent, percent < 1 ? 1 : decimals_of(&years[i])).text,
                 years[i].hosts.text);
     verdict->negative = verdict->negative || years[i].risk.value > ACCEPTED_RISK;
     fill_year_row(&years[i], verdict);

@@ -70,7 +70,8 @@ static const struct command_option trial_option_table[] = {
      .help = "Adds trials until the study's first measure, by default the chance of a long outage, "
              "is known to within so many percentage points."},
     {"--seed", OPTION_QUANTITY("N", struct whatif, order.seed), .least = 1,
-     .help = "Seed of the random faults (default 1)."},
+     .help = "Seed of the first trial (default 1). Each further trial adds 1, so an independent "
+             "run needs a seed that is larger by the number of trials."},
     {"--jobs", OPTION_QUANTITY("N", struct whatif, order.jobs), .least = 1, .most = JOBS_MAX,
      .help =
          "Number of processes (default: up to one per processor). It does not change the results."},

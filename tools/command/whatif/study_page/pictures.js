@@ -35,8 +35,12 @@ function unitFor(longest) {
   return { name, size };
 }
 
+// One decimal, unless that would show a small figure as zero.
 /** @param {number} value */
-const percent = (value) => `${+(100 * value).toFixed(1)} %`;
+const figure = (value) => (value > 0 && value < 0.05 ? value.toPrecision(1) : value.toFixed(1));
+
+/** @param {number} value */
+const percent = (value) => `${+figure(100 * value)} %`;
 
 /** @type {(measure: Estimate, format: (value: number) => string) => string} */
 function estimate(measure, format) {
@@ -287,7 +291,7 @@ function drawWorst() {
 function fillNumbers() {
   /** @type {Column[]} */
   const columns = hasManyTrials
-    ? [['Host crashes per trial', (crashes) => crashes.toFixed(1), (arm) => arm.crashes], ...moveColumns]
+    ? [['Host crashes per trial', figure, (arm) => arm.crashes], ...moveColumns]
     : [...decidingColumns.slice(0, 2),
         ['VM outages', String, (arm) => durationsOf(machines, arm).length],
         ['Longest outage', duration, (arm) => longestOf(durationsOf(machines, arm))],
