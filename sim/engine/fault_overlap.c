@@ -14,7 +14,8 @@ static bool has_struck_for_good(const struct fault *other) {
 }
 
 enum fault_overlap fault_overlap_settle(struct engine *engine, const struct event *fault,
-                                        bool is_random, uint64_t end, bool is_new) {
+                                        bool is_random, uint64_t end, bool is_new,
+                                        struct event *ending) {
   struct event_queue *queue = view_blocks_queue(engine, 0);
   struct event repair;
   enum fault_overlap overlap = OVERLAP_NONE;
@@ -32,12 +33,16 @@ enum fault_overlap fault_overlap_settle(struct engine *engine, const struct even
         !engine_is_same_fault(&queue->timers[timer].event, &repair))
       continue;
     has_repair = true;
-    if (!is_random && other->again.mean == 0)
+    if (!is_random && other->again.mean == 0 && other->stream == 0) /* `fault none` keeps that */
       continue;
     uint64_t its_end = queue->timers[timer].at;
-    bool was_repaired_by_hand = is_new && engine_is_same_fault(&other->event, fault);
+    bool is_same = engine_is_same_fault(&other->event, fault);
+    bool was_repaired_by_hand = is_new && is_same;
     if (its_end > end && !was_repaired_by_hand) {
-      overlap = OVERLAP_COVERED;
+      if (is_same || other->event.kind != repair.kind)
+        overlap = OVERLAP_COVERED;
+      else
+        *ending = other->event;
       continue;
     }
     event_queue_cancel(queue, timer);

@@ -13,8 +13,10 @@ enum fault_overlap {
 };
 
 /* Call this when a fault begins that lasts until `end`.  `is_new` says that the fault is known to
- * have changed something, and so was not in place before. */
+ * have changed something, and so was not in place before.  If a longer fault has another amount,
+ * such as of memory, `ending` receives that fault, to take the place of the repair. */
 enum fault_overlap fault_overlap_settle(struct engine *engine, const struct event *fault,
-                                        bool is_random, uint64_t end, bool is_new);
+                                        bool is_random, uint64_t end, bool is_new,
+                                        struct event *ending);
 
 #endif

@@ -183,7 +183,7 @@ bool engine_fault_again(struct engine *engine, uint32_t index, const struct even
   bool ends = fault->again.lasts > 0 && engine_repair_of(&fault->event, &repair);
   uint64_t end = ends ? engine->now + repair_time(engine, index) : FAULT_ENDLESS;
   enum fault_overlap overlap =
-      fault_overlap_settle(engine, event, fault->again.mean > 0, end, is_new);
+      fault_overlap_settle(engine, event, fault->again.mean > 0, end, is_new, &repair);
   if (ends && overlap != OVERLAP_COVERED)
     arm(engine, index, end, &repair);
   else

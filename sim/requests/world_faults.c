@@ -39,17 +39,34 @@ uint32_t world_happens(struct world *world, const struct event *event) {
   return world_apply(world, event, &created);
 }
 
-static bool outlast_repairs(struct world *world, const void *event) {
+struct begun_fault {
+  struct event event;
+  uint64_t end;
+  bool is_new;
+};
+
+static bool settle_overlap(struct world *world, const void *arguments) {
+  const struct begun_fault *fault = arguments;
   store_mark(world->store, OBJECT_CLUSTER, 0);
-  (void)fault_overlap_settle(world->engine, event, false, FAULT_ENDLESS, false);
+  (void)fault_overlap_settle(world->engine, &fault->event, false, fault->end, fault->is_new,
+                             &(struct event){0});
   return true;
 }
 
+/* Cancels the repairs of random faults that would come before `end`, or are obsolete. */
+static uint32_t begin_fault(struct world *world, const struct event *event, uint64_t end) {
+  struct effects effects;
+  assert(event->name == NULL);
+  (void)world_do_event(world, event, &effects);
+  world->limit = effects.limit;
+  struct begun_fault fault = {*event, end, effects.change_count > 0};
+  if (effects.status == WIN32_SUCCESS && world->engine->fault_count > 0)
+    (void)world_do(world, settle_overlap, &fault, sizeof fault);
+  return effects.status;
+}
+
 uint32_t world_happens_for_good(struct world *world, const struct event *event) {
-  uint32_t status = world_happens(world, event);
-  if (status == WIN32_SUCCESS && world->engine->fault_count > 0)
-    (void)world_do(world, outlast_repairs, event, sizeof *event);
-  return status;
+  return begin_fault(world, event, FAULT_ENDLESS);
 }
 
 uint32_t world_happens_after(struct world *world, uint64_t delay, const struct event *event) {
@@ -65,7 +82,7 @@ uint32_t world_happens_again(struct world *world, const struct event *event,
   if (world_room_for_faults(world) == 0)
     return world_refuse_beyond(world, LIMIT_FAULTS);
   if (again->delay == 0 && again->mean == 0) {
-    uint32_t status = world_happens(world, event);
+    uint32_t status = begin_fault(world, event, world_now(world));
     if (status != WIN32_SUCCESS)
       return status;
   }
