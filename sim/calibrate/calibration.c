@@ -33,6 +33,7 @@ struct explained {
   double alone; /* seconds that the copy would take with the whole bandwidth */
   double rest;  /* seconds of sending */
   struct copied_memory memory;
+  bool is_outlier;
 };
 
 struct making {
@@ -227,6 +228,29 @@ const struct calibrated_machine *calibration_machine(const struct calibration *c
   return NULL;
 }
 
+/* Scales a time of the migration to the largest memory size that its VM has had. */
+static double at_largest_size(const struct explained *one, const struct calibrated_machine *machine,
+                              double seconds) {
+  return one->measured->memory > 0 ? seconds * machine->memory / one->measured->memory : seconds;
+}
+
+/* The median of two migrations does not resist a slow one, so that is left out. */
+static void find_outlier(struct making *making, const struct calibrated_machine *machine) {
+  struct explained *own[2];
+  double seconds[2];
+  size_t count = 0;
+  for (struct explained *one = making->items; one < making->items + making->count; one++) {
+    if (!measurement_is_timed(one->measured) || !same_name(one->measured->machine, machine->name))
+      continue;
+    if (count == 2)
+      return;
+    own[count] = one;
+    seconds[count++] = at_largest_size(one, machine, one->alone + one->rest);
+  }
+  for (size_t i = 0; count == 2 && i < 2; i++)
+    own[i]->is_outlier = seconds[i] > 1.25 * seconds[1 - i];
+}
+
 /* Fits factor * t^power to the dirty memory that the counters show for different intervals. */
 static void find_dirtying(struct making *making, struct calibrated_machine *machine) {
   size_t count = 0, most = making->count;
@@ -257,16 +281,17 @@ static void find_machine(struct making *making, struct calibrated_machine *machi
                            same_name(making->items[i].measured->machine, machine->name));
   for (size_t i = 0; i < making->count; i++) {
     const struct explained *one = &making->items[i];
-    if (!same_name(one->measured->machine, machine->name) ||
+    if (!same_name(one->measured->machine, machine->name) || one->is_outlier ||
         measurement_is_timed(one->measured) != machine->timed)
       continue;
-    used[count] = one->measured->used > 0 ? one->measured->used : one->memory.used * rate;
+    used[count] = one->measured->used > 0 ? one->measured->used
+                                          : at_largest_size(one, machine, one->memory.used) * rate;
     dirtying[count++] = one->memory.dirtying * rate * one->measured->share;
   }
   machine->migrations = count;
   machine->dirty_factor = statistics_median(dirtying, count);
   machine->dirty_power = 1;
-  machine->used = statistics_typical(used, count);
+  machine->used = statistics_median(used, count);
   find_dirtying(making, machine);
 }
 
@@ -292,10 +317,10 @@ static bool list_machines(const struct measurements *measurements, struct making
 static double usual_copy_time(struct making *making, const struct calibrated_machine *machine) {
   size_t count = 0;
   for (const struct explained *one = making->items; one < making->items + making->count; one++)
-    if (one->measured->used < 0 && measurement_is_timed(one->measured) &&
+    if (one->measured->used < 0 && measurement_is_timed(one->measured) && !one->is_outlier &&
         same_name(one->measured->machine, machine->name))
-      making->values[count++] = one->memory.used;
-  return statistics_typical(making->values, count);
+      making->values[count++] = at_largest_size(one, machine, one->memory.used);
+  return median_of(making, count);
 }
 
 /* Caps an uncertain bandwidth estimate, so that the fullest VM uses no more memory than it has. */
@@ -343,6 +368,8 @@ static void make(struct making *making) {
   for (size_t i = 0; i < making->count; i++)
     explain(calibration, &making->items[i]);
   find_blackout_goal(making);
+  for (size_t i = 0; i < calibration->machine_count; i++)
+    find_outlier(making, &calibration->machines[i]);
   limit_rate(making);
   for (size_t i = 0; i < making->count; i++)
     if (!measurement_is_timed(making->items[i].measured))

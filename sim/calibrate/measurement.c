@@ -33,29 +33,6 @@ struct measurement *measurements_add(struct measurements *measurements, const ch
   return one;
 }
 
-static int by_vm_and_values(const void *left, const void *right) {
-  const struct measurement *a = left, *b = right;
-  const double differences[] = {strcmp(a->machine, b->machine),
-                                a->memory - b->memory,
-                                a->total - b->total,
-                                a->copy - b->copy,
-                                a->blackout - b->blackout,
-                                a->rest - b->rest,
-                                a->share - b->share,
-                                a->rate - b->rate,
-                                a->ended_at - b->ended_at,
-                                (double)a->line - (double)b->line};
-  for (size_t i = 0; i < sizeof differences / sizeof differences[0]; i++)
-    if (differences[i] != 0)
-      return differences[i] < 0 ? -1 : 1;
-  return 0;
-}
-
-void measurements_sort(struct measurements *measurements) {
-  if (measurements->count > 0)
-    qsort(measurements->items, measurements->count, sizeof *measurements->items, by_vm_and_values);
-}
-
 void measurements_free(struct measurements *measurements) {
   free(measurements->items);
   text_free(&measurements->notes);
@@ -165,12 +142,32 @@ static void find_shares(struct measurement *items, size_t count, struct text *no
                 first->file, first->line, first->machine, sharing);
 }
 
-/* Migrations of the same VM cannot overlap, except by a rounding error. */
+static int by_vm_and_values(const void *left, const void *right) {
+  const struct measurement *a = left, *b = right;
+  const double differences[] = {strcmp(a->machine, b->machine),
+                                a->memory - b->memory,
+                                a->total - b->total,
+                                a->copy - b->copy,
+                                a->blackout - b->blackout,
+                                a->rest - b->rest,
+                                a->share - b->share,
+                                a->rate - b->rate,
+                                a->ended_at - b->ended_at,
+                                (double)a->line - (double)b->line};
+  for (size_t i = 0; i < sizeof differences / sizeof differences[0]; i++)
+    if (differences[i] != 0)
+      return differences[i] < 0 ? -1 : 1;
+  return 0;
+}
+
+/* Migrations of the same VM cannot overlap, except by a rounding error.  The shorter one is kept.
+ */
 static bool is_alone(struct measurements *measurements, size_t from, size_t until,
                      const struct measurement *one) {
   for (size_t i = from; i < until; i++) {
     const struct measurement *other = &measurements->items[i];
     if (strcmp(one->machine, other->machine) != 0 || !measurement_meets(one, other) ||
+        by_vm_and_values(other, one) >= 0 ||
         overlap(one, other) < (one->ended_at - measurement_began_at(one)) / 2)
       continue;
     text_format(&measurements->notes,
@@ -185,10 +182,22 @@ void measurements_check(struct measurements *measurements, size_t from) {
   size_t kept = from;
   assert(from <= measurements->count);
   for (size_t i = from; i < measurements->count; i++)
-    if (is_usable(measurements, &measurements->items[i]) &&
-        is_alone(measurements, from, kept, &measurements->items[i]))
+    if (is_usable(measurements, &measurements->items[i]))
+      measurements->items[kept++] = measurements->items[i];
+  measurements->count = kept;
+  for (size_t i = from; i < measurements->count; i++)
+    measurements->items[i].is_skipped =
+        !is_alone(measurements, from, kept, &measurements->items[i]);
+  kept = from;
+  for (size_t i = from; i < measurements->count; i++)
+    if (!measurements->items[i].is_skipped)
       measurements->items[kept++] = measurements->items[i];
   measurements->count = kept;
   if (kept > from) /* without any, `items` may be NULL */
     find_shares(measurements->items + from, kept - from, &measurements->notes);
+}
+
+void measurements_sort(struct measurements *measurements) {
+  if (measurements->count > 0)
+    qsort(measurements->items, measurements->count, sizeof *measurements->items, by_vm_and_values);
 }

@@ -24,6 +24,7 @@ struct measurement {
    * dirtied per interval. */
   double rate, used;
   bool compressed; /* most of its memory went through the compressor */
+  bool is_skipped; /* only within measurements_check() */
   unsigned window_count;
   struct dirty_window {
     double seconds, bytes;

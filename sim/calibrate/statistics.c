@@ -16,11 +16,6 @@ double statistics_median(double *values, size_t count) {
   return (values[(count - 1) / 2] + values[count / 2]) / 2;
 }
 
-double statistics_typical(double *values, size_t count) {
-  double median = statistics_median(values, count);
-  return count == 2 && values[1] > 1.25 * values[0] ? values[0] : median;
-}
-
 struct line statistics_line(const struct point *all, size_t count) {
   struct point points[POINTS_MAX];
   struct line line = {0, 0, 0};

@@ -6,9 +6,6 @@
 /* Sorts the values; 0 where there are none. */
 double statistics_median(double *values, size_t count);
 
-/* The median, except that of two values one that is over a quarter larger is an outlier. */
-double statistics_typical(double *values, size_t count);
-
 struct point {
   double x, y;
 };

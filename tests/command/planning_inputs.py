@@ -13,13 +13,21 @@ from random import Random
 GIB = 1 << 30
 AROUND_THE_COPY = 3.9  # seconds
 
+# At 10 Gbit/s: a VM that has grown, a slow row with a long blackout, and two rows that contradict each other.
+TEN_GBIT = r"bandwidth=(9\.[7-9]|10\.[0-3])"
+SINGLE_LISTS = [
+    ("", ["A,4GiB,7.5", "A,4GiB,7.6", "A,64GiB,62.4"], TEN_GBIT),
+    (",blackout", ["A,4GiB,7.5,0.4", "A,4GiB,22,8", "B,16GiB,18.5,0.4", "C,64GiB,62.4,0.4"], r"vm A .*used=(3\.[5-9]|4)\S*GiB\n"),
+    (",started", ["A,64GiB,62.4,2026-05-01T10:00:00Z", "A,64GiB,100,2026-05-01T10:00:01Z"], TEN_GBIT),
+]
+
 
 def run(wsfcsim, *arguments, **environment):
     return subprocess.run([wsfcsim, *arguments], env={**os.environ, **environment}, capture_output=True, text=True, check=True).stdout
 
 
-def settings(wsfcsim, rows):
-    Path("list.csv").write_text("machine,memory,seconds\n" + "".join(rows))
+def settings(wsfcsim, rows, columns=""):
+    Path("list.csv").write_text("\n".join([f"machine,memory,seconds{columns}", *rows, ""]))
     return [line for line in run(wsfcsim, "calibrate", "list.csv").splitlines() if not line.startswith("#")]
 
 
@@ -39,13 +47,17 @@ def calibration(wsfcsim):
         sizes = random.sample([2, 4, 8, 12, 16, 24, 32, 64], random.randint(3, 6))
         times = [[gib, (AROUND_THE_COPY + gib * GIB / rate) * random.uniform(0.95, 1.05)] for gib in sizes * random.choice([2, 3, 3])]
         random.choice(times)[1] *= 3
-        rows = [f"VM{gib},{gib}GiB,{seconds:.1f}\n" for gib, seconds in times]
+        rows = [f"VM{gib},{gib}GiB,{seconds:.1f}" for gib, seconds in times]
         fitted = settings(wsfcsim, rows)
         if fitted != settings(wsfcsim, random.sample(rows, len(rows))):
             yield f"seed {seed}: another order of the rows gives other settings"
         errors.append(abs(predicted_seconds(fitted, 128) / (AROUND_THE_COPY + 128 * GIB / rate) - 1))
     if statistics.median(errors) >= 0.1 or max(errors) >= 0.5:
         yield f"the errors for a VM that was not measured are {[round(error, 2) for error in errors]}"
+    for header, rows, expected in SINGLE_LISTS:
+        fitted = settings(wsfcsim, rows, header)
+        if fitted != settings(wsfcsim, rows[::-1], header) or not re.search(expected, "\n".join(fitted)):
+            yield f"{rows} give {fitted}, or other settings in reverse"
 
 
 ONE_HOST = """host A memory=64GiB
@@ -81,13 +93,32 @@ def is_shortened(pairs):
     return any(both < 0.98 * alone - 2 for alone, both in pairs)
 
 
+def holds_after(wsfcsim, *lines):
+    Path("host.scn").write_text(TWO_HOSTS)
+    typed = "\n".join([*lines, ""])
+    return subprocess.run([wsfcsim, "shell", "host.scn"], input=typed, capture_output=True, text=True, check=False).returncode == 0
+
+
 def blocks_migration(wsfcsim, lines):
-    Path("port.scn").write_text(TWO_HOSTS)
-    typed = "\n".join([*lines, "Move-ClusterVirtualMachineRole web -Node B", "check role web OwnerNode A", ""])
-    return subprocess.run([wsfcsim, "shell", "port.scn"], input=typed, capture_output=True, text=True, check=False).returncode == 0
+    return holds_after(wsfcsim, *lines, "Move-ClusterVirtualMachineRole web -Node B", "check role web OwnerNode A")
+
+
+def single_faults(wsfcsim):
+    struck = ["fault host B crash mean=100d for=10h", "await node B Powered False within 3000d"]
+    if not holds_after(wsfcsim, *struck, "fault none", "fault host B crash in 1min for=1min", "advance 1h", "check node B Powered False"):
+        yield "after `fault none`, a short fault ends a random one"
+    repaired = [*struck, "advance 1h", "fault host B return", "advance 10min"]
+    if not holds_after(wsfcsim, *repaired, "fault host B crash for=1min", "advance 10min", "check node B Powered True"):
+        yield "an obsolete repair prolongs a later fault"
+    move = ["advance 1d", "Move-ClusterVirtualMachineRole web -Node B"]
+    for long, short, owner in (("1GiB", "60GiB", "B"), ("60GiB", "1GiB", "A")):
+        taken = [f"fault memory B taken={long} for=100h", f"fault memory B taken={short} mean=1h for=1s"]
+        if not holds_after(wsfcsim, *taken, *move, f"check role web OwnerNode {owner}"):
+            yield f"the amount of the longer fault does not return: {taken}"
 
 
 def faults(wsfcsim):
+    yield from single_faults(wsfcsim)
     for fault in ("host A crash", "storage A lost"):
         for first, second in SCHEDULES:
             pairs = downtimes(wsfcsim, fault, first, second)
