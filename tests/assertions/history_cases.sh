@@ -43,10 +43,18 @@ gives 1 0 - 'Stop-VM web -TurnOff' 'advance 1min' 'check never turned-off vm web
 gives 1 0 - 'Stop-ClusterNode A | Out-Null' 'check never stopped node A unless node A State Paused'
 gives 0 1 - 'Move-ClusterVirtualMachineRole web -Node A | Out-Null' 'check never moved vm web unless vm web MigrationState None'
 gives 0 0 - 'vm new on A memory=1GiB' 'check ever added vm new while node A State Up'
+gives 1 1 - 'Set-ClusterQuorum -NoWitness | Out-Null' \
+  'check never removed resource "File Share Witness" while cluster LAB HasWitness True'
+gives 1 1 - 'Get-ClusterNode A,B | Suspend-ClusterNode | Out-Null' 'check never paused node B while node A State Paused'
+gives 1 1 - 'fault host A crash in 1min' 'fault host B crash in 1h' 'advance 2h' 'check never crashed node B while node A Powered False'
 
 # --- the line that creates an object ---
-gives 1 0 'State of web was Online from the start' 'fault host * crash' 'advance 1h' 'check ever role web State Online'
-gives 1 0 'State of A was Up from the start' 'check ever node A State Up'
+gives 1 0 - 'host D memory=64GiB' 'check ever added node D'
+gives 1 0 'D was Up in the line' 'host D memory=64GiB' 'Add-ClusterNode D | Out-Null' 'check ever added node D' 'check ever node D State Up'
+gives 0 0 - 'Remove-ClusterNode A -Force' 'Add-ClusterNode A | Out-Null' 'check ever node A State Up after removed node A'
+gives 0 1 - 'check never started group *'
+gives 1 0 'State of web was Online in the line that created it' 'fault host * crash' 'advance 1h' 'check ever role web State Online'
+gives 1 0 'State of A was Up in the line' 'check ever node A State Up'
 gives 1 0 - 'check ever started vm web'
 gives 0 1 - 'check never started vm web' 'check never changed group web'
 gives 0 0 - 'Stop-ClusterGroup web | Out-Null' 'Start-ClusterGroup web | Out-Null' 'check ever started vm web' \
@@ -63,6 +71,14 @@ gives 0 0 'dc1 .*the line that created' 'Stop-VM web' 'advance 1min' 'check neve
 # --- names and flags ---
 gives 0 1 - 'Remove-ClusterGroup web -RemoveResources -Force' 'check never moved group web'
 gives 0 1 - '(Get-ClusterGroup web).Name = "shop"' 'Remove-ClusterGroup shop -RemoveResources -Force' 'check never moved group shop'
+gives 1 1 - '(Get-ClusterGroup web).Name = "shop"' 'Stop-ClusterGroup shop | Out-Null' 'check never stopped group web'
+set -- 'advance 1s' 'Remove-ClusterGroup web -RemoveResources -Force'
+gives 0 2 - "$@" 'check never role web State Failed'
+gives 1 2 - "$@" 'check never removed group web while role web State Online'
+for misspelt in 'wob State Failed' 'web Stat Failed' 'web State Faild'; do
+  expect 2 'there is no group' with_set_up run "$@" "check never role $misspelt"
+done
+gives 0 0 - "$@" 'Add-ClusterVirtualMachineRole web | Out-Null' 'check ever removed group web'
 set -- 'fault resource "Virtual Machine dc1" lock' 'fault service A crash' 'advance 30s'
 gives 1 0 - "$@" 'check never role dc1 StatusInformation Unmonitored'
 gives 1 0 - "$@" 'check role dc1 StatusInformation not Unmonitored'
@@ -72,6 +88,8 @@ gives 1 1 - "$@" 'check role dc1 StatusInformation Queued'
 # --- checks that pass with a note ---
 gives 0 0 'the owner of dc1 has changed' "$drain" 'check never moved group dc1'
 gives 0 0 'State of A was Paused.*both orders' "$pause" 'advance 1min' 'Suspend-ClusterNode B | Out-Null' 'advance 1h' \
+  'check never node A State Paused while node B State Paused'
+gives 0 0 'both orders' "$pause" 'Suspend-ClusterNode B | Out-Null' 'Resume-ClusterNode A | Out-Null' \
   'check never node A State Paused while node B State Paused'
 gives 0 0 'OwnerNode of dc1 was A' 'advance 1min' "$drain" 'check never role dc1 OwnerNode A while node A State Paused'
 gives 0 0 'B was not drained' "$drain" 'check ever drained node *'

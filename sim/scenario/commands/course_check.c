@@ -1,8 +1,10 @@
 #include "sim/scenario/commands/course_check.h"
 #include "model/state/corrected_rule.h"
+#include "sim/requests/world_history.h"
 #include "sim/scenario/commands/check_sentence.h"
 #include "sim/scenario/commands/downtime_check.h"
 #include "sim/scenario/commands/history_note.h"
+#include "sim/scenario/commands/impossible_value.h"
 #include "sim/scenario/commands/outage_forecast.h"
 #include "sim/scenario/commands/typed_check.h"
 #include <stdio.h>
@@ -241,15 +243,26 @@ static void look_for_event(struct event_sight *event, struct scenario *past, boo
     look_for_value(&event->value, past, counts);
 }
 
-/* A deed changes what its conditions read, so they are those from before it.  An object that is
- * added has no earlier values. */
+static bool is_in_same_line(const struct course_sight *sight, const struct world *world) {
+  return sight->created.line != 0 && sight->created.line == world_history_line(world);
+}
+
+/* A deed changes what its conditions read, so they are those from before its request.  Outside a
+ * lab, lines are known, and they are those from before the line or its previous deed.  A crash can
+ * come at any time of a line, and an object that is added has no earlier values. */
 static bool look_at_conditions(struct course_sight *sight, struct scenario *past) {
+  struct deed_sight *deed = &sight->event.deed;
   struct heard_step step;
-  if (!world_heard_step(past->world, &step) || !step.is_follow_up)
+  bool continues_command =
+      (world_heard_step(past->world, &step) && step.is_follow_up) ||
+      (is_in_same_line(sight, past->world) && !deed->has_occurred && deed->deed != DEED_CRASHED);
+  if (!continues_command) {
     sight->met.before = sight->met.now;
+    deed->has_occurred = false;
+  }
   sight->met.now = meets_conditions(sight, past);
   sight->met.ever = sight->met.ever || sight->met.now;
-  bool reads_before = sight->event.is_deed && sight->event.deed.deed != DEED_ADDED &&
+  bool reads_before = sight->event.is_deed && deed->deed != DEED_ADDED &&
                       sight->condition_count > 0 &&
                       rule_is_corrected(world_view(past->world, 0), RULE_HISTORY_CHECKS);
   return reads_before ? sight->met.before : sight->met.now;
@@ -258,10 +271,11 @@ static bool look_at_conditions(struct course_sight *sight, struct scenario *past
 /* What happens in the same step as the other event is before it. */
 static void look_for_events(void *context, struct scenario *past) {
   struct course_sight *sight = context;
+  bool is_met = look_at_conditions(sight, past);
   if (sight->event.value.created != NULL)
     new_objects_step(&sight->created, past->world);
   look_for_validations(sight, past->world);
-  look_for_event(&sight->event, past, look_at_conditions(sight, past) && is_in_order(sight));
+  look_for_event(&sight->event, past, is_met && is_in_order(sight));
   if (sight->order != IN_ANY_ORDER)
     look_for_event(&sight->other, past, true);
 }
@@ -356,9 +370,12 @@ static void look_at_test(void *context, struct scenario *past) {
                             is_in_order(sight) && sight->met.now;
 }
 
-/* Only a change breaks `never` while its clauses apply.  A value that was there gets a note. */
+/* Only a change breaks `never` while its clauses apply.  A value that was there gets a note, if it
+ * has lasted for some time or to the end of a line. */
 static void look_for_forbidden(void *context, struct scenario *past) {
-  const struct course_sight *sight = context;
+  struct course_sight *sight = context;
+  if (sight->test.is_counting && sight->created.line != world_history_line(past->world))
+    sight->test.is_passed = true;
   (sight->limit > 0 ? look_at_test : look_for_events)(context, past);
 }
 
@@ -495,6 +512,30 @@ static bool lacks_object(struct scenario *scenario, const struct words *words) {
   return is_valid_otherwise;
 }
 
+struct earlier_check {
+  const struct words *words;
+  bool was_valid;
+};
+
+static void try_earlier_state(void *context, struct scenario *past) {
+  struct earlier_check *check = context;
+  struct course_sight unused;
+  check->was_valid = check->was_valid || (course_check_begin(past, check->words, &unused) &&
+                                          impossible_value_is_absent(past, check->words));
+  past->error[0] = '\0';
+}
+
+/* An object that has been removed keeps its name, if the check was valid while it existed.  It
+ * would be down for ever, so `downtime` stays an error. */
+static bool names_removed_object(struct scenario *scenario, const struct words *words) {
+  struct earlier_check check = {.words = words};
+  const struct course_watch watch = {.context = &check, .on_step = try_earlier_state};
+  return scenario->world != NULL && !words_is(words, 1, "downtime") &&
+         rule_is_corrected(world_view(scenario->world, 0), RULE_HISTORY_CHECKS) &&
+         !course_has_task(scenario) && lacks_object(scenario, words) &&
+         course_watch(scenario, &watch, &(uint64_t){0}) && check.was_valid;
+}
+
 /* At the start there may be no objects yet, so a pattern selects those that match now. */
 static void watch_from_start(struct course_sight *sight, const struct world *world) {
   struct value_sight *values[] = {&sight->event.value, &sight->other.value};
@@ -526,22 +567,28 @@ static void watch_from_start(struct course_sight *sight, const struct world *wor
 bool course_check(struct scenario *scenario, const struct words *words) {
   struct course_sight sight = {.kind = 0};
   uint64_t lasted = 0;
+  bool is_removed = names_removed_object(scenario, words);
+  scenario->error[0] = '\0';
   /* As with a current value, a sentence says that the trainee may have to create the object. */
-  if (check_own_sentence(words) != NULL && lacks_object(scenario, words)) {
+  if (!is_removed && check_own_sentence(words) != NULL && lacks_object(scenario, words)) {
     scenario_fail(scenario, "check failed: %s", check_own_sentence(words));
     return true;
   }
-  if (!course_check_begin(scenario, words, &sight))
+  scenario->reads_ahead = is_removed;
+  bool ok = course_check_begin(scenario, words, &sight);
+  scenario->reads_ahead = false;
+  if (!ok)
     return false;
   if (!course_has_task(scenario))
     watch_from_start(&sight, scenario->world);
   struct course_watch watch = course_check_watch(&sight);
-  bool ok = course_watch(scenario, &watch, &lasted) &&
-            (!sight.created.failed || scenario_bad(scenario, 0, "out of memory"));
+  ok = course_watch(scenario, &watch, &lasted) &&
+       (!sight.created.failed || scenario_bad(scenario, 0, "out of memory"));
   free(sight.created.items);
   if (!ok || (sight.guests.counts_whole_outages && !outage_forecast(scenario, &sight)))
     return false;
-  sight.test.is_passed = has_held(&sight, world_now(scenario->world));
+  if (sight.event.value.is_forbidden && sight.test.is_counting)
+    sight.test.is_passed = true;
   scenario->failed =
       !course_check_end(&sight, world_now(scenario->world), lasted, &scenario->output);
   history_note(scenario, words, &sight);

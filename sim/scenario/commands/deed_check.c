@@ -123,6 +123,7 @@ static bool is_part_of_creation(const struct deed_sight *sight, const struct clu
 static void note_deed(void *context, const struct cluster *cluster, uint32_t index) {
   struct deed_sight *sight = context;
   uint32_t names = names_of(sight, cluster, index);
+  sight->has_occurred = true;
   if (names == 0 || is_part_of_creation(sight, cluster, index))
     return;
   sight->was_excused = sight->was_excused || !sight->counts;
@@ -135,15 +136,29 @@ static void note_deed(void *context, const struct cluster *cluster, uint32_t ind
   sight->done |= names;
 }
 
+/* Returns false if there is no space to follow a further object. */
+static bool follow_object(struct deed_sight *sight, const struct cluster *cluster, uint32_t index,
+                          uint32_t names) {
+  size_t i = 0;
+  while (i < sight->followed_count &&
+         (sight->followed[i].index != index ||
+          sight->followed[i].uses != cluster_uses(cluster, sight->kind, index)))
+    i++;
+  if (i == DEED_FOLLOWED_MAX)
+    return false;
+  sight->followed_count += i == sight->followed_count;
+  sight->followed[i].index = index;
+  sight->followed[i].uses = cluster_uses(cluster, sight->kind, index);
+  sight->followed[i].names = names;
+  return true;
+}
+
 static void look_at_deed_objects(struct deed_sight *sight, const struct cluster *cluster) {
   for (uint32_t i = 0; i < cluster->count[sight->kind]; i++) {
     uint32_t names = cluster_is_deleted(cluster, sight->kind, i) ? 0 : names_of(sight, cluster, i);
     sight->known |= names;
-    if (names == 0 || sight->begun || sight->followed_count == DEED_FOLLOWED_MAX)
-      continue;
-    sight->followed[sight->followed_count].index = i;
-    sight->followed[sight->followed_count].uses = cluster_uses(cluster, sight->kind, i);
-    sight->followed[sight->followed_count++].names = names;
+    if (names != 0 && !sight->begun)
+      (void)follow_object(sight, cluster, i, names);
   }
 }
 
@@ -177,9 +192,12 @@ static void learn_name(struct deed_sight *sight, const struct heard_step *step) 
   uint32_t index = step->effects->created_kind == sight->kind        ? step->effects->created
                    : event_subject(step->event->kind) == sight->kind ? step->event->subject
                                                                      : CLUSTER_NONE;
-  if (step->is_request && index < step->cluster->count[sight->kind] &&
-      !cluster_is_deleted(step->cluster, sight->kind, index))
-    sight->known |= names_of(sight, step->cluster, index);
+  if (!step->is_request || index >= step->cluster->count[sight->kind] ||
+      cluster_is_deleted(step->cluster, sight->kind, index))
+    return;
+  uint32_t names = names_of(sight, step->cluster, index);
+  if (names != 0 && follow_object(sight, step->cluster, index, names))
+    sight->known |= names;
 }
 
 void deed_check_step(struct deed_sight *sight, const struct world *world, bool counts) {
@@ -193,6 +211,8 @@ void deed_check_step(struct deed_sight *sight, const struct world *world, bool c
     return;
   if (sight->created != NULL)
     learn_name(sight, &step);
+  if (sight->created != NULL && step.effects->created_kind == OBJECT_NODE)
+    return; /* the line `host` adds no node to the cluster */
   sight->counts = counts;
   deed_search_step(
       &(struct deed_search){sight->deed, sight->kind, sight->property, note_deed, sight}, &step);
@@ -251,8 +271,9 @@ bool deed_check_idle_pattern(const struct deed_sight *sight, char pattern[NAME_B
 
 const char *deed_check_spared_object(const struct deed_sight *sight,
                                      const struct cluster *cluster) {
-  for (uint32_t i = 0; sight->target_count < DEED_FOLLOWED_MAX && i < cluster->count[sight->kind];
-       i++)
+  if (sight->target_count == DEED_FOLLOWED_MAX || !name_pattern_is(sight->names.text))
+    return NULL;
+  for (uint32_t i = 0; i < cluster->count[sight->kind]; i++)
     if (!cluster_is_deleted(cluster, sight->kind, i) && names_of(sight, cluster, i) != 0 &&
         !is_target(sight, i))
       return cluster_name(cluster, sight->kind, i);

@@ -18,6 +18,7 @@ struct deed_sight {
   const struct new_objects
       *created; /* NULL: a line that creates an object can start or change it */
   bool forbidden, begun;
+  bool has_occurred;          /* to any object of its kind; the caller clears this */
   bool counts, was_excused;   /* the clauses apply now; the deed was done while they did not */
   uint32_t known, done;       /* a bit for each name: an object had it; the deed was done to one */
   uint64_t validations;       /* when they were last looked at */

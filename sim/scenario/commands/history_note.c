@@ -77,7 +77,9 @@ void history_note(struct scenario *scenario, const struct words *check,
   if (scenario->failed && (value->had_at_first || value->took_when_new) &&
       (words_is(check, 1, "ever") || value->is_forbidden))
     text_format(note_value(scenario, &value->reading),
-                " from the start; `ever` needs a change to the value%s",
+                " %s; `ever` needs a %schange to the value%s",
+                value->had_at_first ? "from the start" : "in the line that created it",
+                value->had_at_first ? "" : "later ",
                 value->is_forbidden ? ", but `never` also counts the first one" : "");
   if (course_has_task(scenario))
     return;

@@ -1,4 +1,5 @@
 #include "sim/scenario/commands/new_objects.h"
+#include "model/state/node_set.h"
 #include "sim/requests/world_deeds.h"
 #include "sim/requests/world_history.h"
 #include "sim/text/growing_array.h"
@@ -12,19 +13,36 @@ static void add_new_object(struct new_objects *objects, enum object_kind kind, u
   grown[objects->count++] = (struct new_object){kind, index};
 }
 
+/* A new witness or disk takes the cluster's own group through Pending to Online. */
+static void add_core_group(struct new_objects *objects, const struct cluster *cluster,
+                           uint32_t resource) {
+  uint32_t group = cluster_resource(cluster, resource)->group;
+  if (cluster_group(cluster, group)->type == GROUP_TYPE_CORE_CLUSTER ||
+      cluster_group(cluster, group)->type == GROUP_TYPE_AVAILABLE_STORAGE)
+    add_new_object(objects, OBJECT_GROUP, group);
+}
+
 void new_objects_step(struct new_objects *objects, const struct world *world) {
   struct heard_step step;
   if (objects->line != world_history_line(world)) {
     free(objects->items);
-    *objects = (struct new_objects){.line = world_history_line(world), .failed = objects->failed};
+    *objects = (struct new_objects){
+        .line = world_history_line(world), .evicted = objects->evicted, .failed = objects->failed};
   }
-  if (objects->line == 0 || !world_heard_step(world, &step))
+  if (!world_heard_step(world, &step))
+    return;
+  if (step.event->kind == EVENT_EVICT_NODE)
+    objects->evicted |= node_set_of(step.event->subject);
+  if (objects->line == 0)
     return;
   objects->forms_cluster = objects->forms_cluster || step.event->kind == EVENT_CREATE_CLUSTER;
-  if (step.event->kind == EVENT_ADD_NODE) /* its host is older */
+  if (step.event->kind == EVENT_ADD_NODE && /* its host is older */
+      (objects->evicted & node_set_of(step.event->subject)) == 0)
     add_new_object(objects, OBJECT_NODE, step.event->subject);
-  else if (step.effects->created_kind != OBJECT_KIND_COUNT)
+  if (step.effects->created_kind != OBJECT_KIND_COUNT)
     add_new_object(objects, step.effects->created_kind, step.effects->created);
+  if (step.effects->created_kind == OBJECT_RESOURCE)
+    add_core_group(objects, step.cluster, step.effects->created);
 }
 
 bool new_objects_have(const struct new_objects *objects, enum object_kind kind, uint32_t index) {

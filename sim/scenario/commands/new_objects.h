@@ -6,6 +6,7 @@
 
 struct new_objects {
   uint64_t line;
+  uint64_t evicted;   /* a bit for each node that has left the cluster; it is not new again */
   bool forms_cluster; /* nodes, networks and core resources are all new then */
   bool failed;        /* memory ran out */
   struct new_object {

@@ -15,8 +15,8 @@ const struct command_option gap_option_table[] = {
     {"--strict", OPTION_FLAG(struct gap_options, strict),
      .help =
          "Exits with 1 instead of 0 if anything was used that is not modelled, if a line of the "
-         "set-up has failed, or if an error of Invoke-Wsfcsim or Start-SimulatedCluster was "
-         "displayed."},
+         "set-up has failed, or if an error of Invoke-Wsfcsim, Start-SimulatedCluster or "
+         "Step-SimulatedTime was displayed."},
     {"--allow-gap", "PATTERN", add_pattern, OPTION_FIELD(struct gap_options, allowed, struct text),
      .expected = "the name of a gap, which may contain * and ?",
      .help = "Accepts these gaps in strict mode, and in the verdicts of a rehearsal. The option "
