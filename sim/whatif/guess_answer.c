@@ -204,15 +204,20 @@ static void print_value(const struct findings *findings, struct guess guess, siz
     text->failed |= !measure_difference((struct measured_arm){guessed, first + arm},
                                         (struct measured_arm){guessed, first + effect->rival},
                                         guessed->trials, study->measures[0], &said);
+  bool is_tie = arm > 0 && said.value == 0; /* a difference of 0 would read as no effect */
+  said = is_tie ? effect->value : said;
   struct measure_unit unit = measure_unit(study->measures[0], said.value);
   struct phrase figure = wording_figure(unit.factor * said.value, 1);
-  if (arm == 0)
+  if (arm == 0 || is_tie)
     text_format(text, "the %s is %s %s", measure_label(study->measures[0]), figure.text, unit.name);
   else
     text_format(text, "\"%s\" differs from \"%s\" by %s%s %s", study->arms[arm].name,
                 study->arms[effect->rival].name, figure.text[0] == '-' ? "" : "+", figure.text,
                 unit.of_difference);
   measure_print_interval(&said, unit, text);
+  if (is_tie)
+    text_format(text, " with both \"%s\" and \"%s\"", study->arms[effect->rival].name,
+                study->arms[arm].name);
 }
 
 /* What half and double of an assumption do to one arm. */
@@ -267,7 +272,10 @@ static void print_doubt(const struct findings *findings, enum guess_kind kind, s
               findings->guessed.trials);
   if (findings->study->arm_count > 1)
     text_format(text, " of \"%s\"", findings->study->arms[arm].name);
-  text_add(text, " have an outage that counts.\n");
+  enum measure headline = findings->study->measures[0];
+  text_add(text, headline == MEASURE_OUTAGES    ? " have a long outage.\n"
+                 : headline == MEASURE_UNPLACED ? " end with VMs down.\n"
+                                                : " have an outage.\n");
 }
 
 /* Prints the sentences on one assumption, unless the result holds.  Returns whether it does. */

@@ -41,6 +41,10 @@ study 'arm "wait long"' '(Get-Cluster).ResiliencyDefaultPeriod = 500' 'arm "wait
 says 'depends on the VM boot time\. At double the assumed value, "fail over" differs from "wait(| long)" by \+[0-9.]+ min'
 outcome 'VM boot time' 2 'fail over' true depends
 
+study 'timing boot=4min' 'arm "wait"' 'arm "fail over"' "$at_once" trial 'fault host * crash mean=30d for=1h' 'horizon 365d' \
+  'measure outages above=7min'
+says 'boot time\. At double the assumed value, the share .* is 100\.0 % .* with both "wait" and "fail over"'
+
 # --- the order stays, and only a later arm moves; nearly equal arms may change places ---
 study 'arm "wait long"' '(Get-Cluster).ResiliencyDefaultPeriod = 900' 'arm "fail over"' "$at_once" trial "$crashes" 'horizon 365d' \
   'measure downtime'
