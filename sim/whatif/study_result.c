@@ -250,7 +250,8 @@ bool study_run(const struct study *study, const struct study_trials *trials,
   if (ok && trials->shard < trials->count && study->arm_count > 0) {
     ok = arm_world_common_checked(study, &run.common, &run.of_common, error, room);
     result->cluster = ok && run.common != NULL ? world_digest(run.common) : 0;
-    ok = ok && run_trials(&run);
+    /* A job that is stopped before its first trial must know the defaults for its shard. */
+    ok = ok && (study->of != NULL || open_arm(&run, 0)) && run_trials(&run);
   }
   if (ok && (result->outages.failed || result->losses.failed))
     ok = out_of_memory(&run);

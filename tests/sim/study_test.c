@@ -1,4 +1,5 @@
 /* Studies: what they say, what is refused, and that the same happens to what arms share. */
+#include "model/state/release_defaults.h"
 #include "sim/whatif/answer.h"
 #include "sim/whatif/guess_answer.h"
 #include "sim/whatif/shard.h"
@@ -236,6 +237,26 @@ Test(study, parts) {
     study_free(&merged);
   }
   findings_free(&whole);
+  study_free(&study);
+}
+
+static bool stops_at_once(void *context) {
+  (void)context;
+  return true;
+}
+
+/* Otherwise its shard cannot be merged with those of the jobs that have finished trials. */
+Test(study, a_job_that_is_stopped_at_once_knows_its_defaults) {
+  struct study study;
+  struct study_result result;
+  char error[1024] = "";
+  cr_assert(study_read(written(TWO_HOSTS "trial\nhorizon 1h\n"), &study, error, sizeof error));
+  cr_assert(study_run(&study, &(struct study_trials){4, 1, 1, 2},
+                      &(struct study_progress){.stop = stops_at_once}, &result, error,
+                      sizeof error));
+  cr_expect_eq(study_result_completed(&result), 0);
+  cr_expect_eq(result.defaults, release_defaults_newest());
+  study_result_free(&result);
   study_free(&study);
 }
 
