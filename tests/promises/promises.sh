@@ -67,6 +67,9 @@ seeded() {
   wsfcsim run seeded.scn --db "$2"
 }
 seeded 1 first.db >first && seeded 1 second.db >second && seeded 2 other.db >other
-expect 0 '' cmp first.db second.db
+# The wall clock decides which instants share a commit, and with that only where the rows lie in the file.
+for run in first second other; do expect 0 'INSERT INTO change_log' sqlite3 $run.db .dump && cp out $run.sql; done
+expect 0 '' cmp first.sql second.sql
+expect 1 '' cmp first.sql other.sql
 expect 1 '' cmp first other
 [ "$bad" = 0 ]
