@@ -144,7 +144,8 @@ static void find_shares(struct measurement *items, size_t count, struct text *no
 
 static int by_vm_and_values(const void *left, const void *right) {
   const struct measurement *a = left, *b = right;
-  const double differences[] = {strcmp(a->machine, b->machine),
+  int by_name = strcmp(a->machine, b->machine);
+  const double differences[] = {by_name,
                                 a->memory - b->memory,
                                 a->total - b->total,
                                 a->copy - b->copy,

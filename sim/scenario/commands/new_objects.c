@@ -25,9 +25,9 @@ static void add_core_group(struct new_objects *objects, const struct cluster *cl
 void new_objects_step(struct new_objects *objects, const struct world *world) {
   struct heard_step step;
   if (objects->line != world_history_line(world)) {
-    free(objects->items);
-    *objects = (struct new_objects){
-        .line = world_history_line(world), .evicted = objects->evicted, .failed = objects->failed};
+    objects->line = world_history_line(world);
+    objects->forms_cluster = false;
+    objects->count = 0;
   }
   if (!world_heard_step(world, &step))
     return;
