@@ -1,7 +1,8 @@
 /* The work that the lab page of a release stored continues, and has the same result.  The page
  * refuses work whose lines end at another time, so this also finds a corrected rule that a lab can
  * reach although the release's defaults should keep the old one.
- * Usage: browser_work ROOT RELEASE TEXTS, where the build has written the earlier labs to TEXTS. */
+ * Usage: browser_work ROOT TEXTS RELEASE LATER_RELEASE...
+ * The build has written the earlier labs to TEXTS. */
 #include "sim/browser/browser.h"
 #include "sim/labs/lab_description.h"
 #include <stdio.h>
@@ -9,12 +10,16 @@
 
 enum { LINE_SIZE = 4096, NAME_SIZE = 100 };
 
-/* The released text of a lab is kept when the lab changes. */
-static struct lab *read_released_lab(const char *root, const char *release, const char *texts,
+/* When a lab changes, its text is kept under the last release that had it.  `releases` begins with
+ * the release of the work, and ends with NULL. */
+static struct lab *read_released_lab(const char *root, const char *texts, char **releases,
                                      const char *name) {
   char path[LINE_SIZE], error[LAB_ERROR_SIZE];
-  snprintf(path, sizeof path, "%s/%s/%s.scn", texts, release, name);
-  struct lab *lab = lab_read(path, error);
+  struct lab *lab = NULL;
+  for (; lab == NULL && *releases != NULL; releases++) {
+    snprintf(path, sizeof path, "%s/%s/%s.scn", texts, *releases, name);
+    lab = lab_read(path, error);
+  }
   snprintf(path, sizeof path, "%s/scenarios/labs/%s.scn", root, name);
   return lab != NULL ? lab : lab_read(path, error);
 }
@@ -44,10 +49,10 @@ static bool continues(const struct lab *lab, const char *work, bool was_solved) 
 int main(int count, char **arguments) {
   char line[LINE_SIZE], name[NAME_SIZE], result[NAME_SIZE];
   size_t tried = 0, failed = 0;
-  if (count != 4)
+  if (count < 4)
     return 2;
   snprintf(line, sizeof line, "%s/tests/vectors/release-%s/labs/browser-work.txt", arguments[1],
-           arguments[2]);
+           arguments[3]);
   FILE *file = fopen(line, "r");
   if (file == NULL)
     return 2;
@@ -55,7 +60,7 @@ int main(int count, char **arguments) {
     struct text work = {0};
     while (fgets(line, sizeof line, file) != NULL && line[0] != '\n')
       text_add(&work, line);
-    struct lab *lab = read_released_lab(arguments[1], arguments[2], arguments[3], name);
+    struct lab *lab = read_released_lab(arguments[1], arguments[2], &arguments[3], name);
     if (lab == NULL)
       printf("%s: the released lab cannot be read\n", name);
     failed += lab == NULL || !continues(lab, text_get(&work), strcmp(result, "solved") == 0);

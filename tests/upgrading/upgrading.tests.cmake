@@ -20,10 +20,12 @@ target_link_libraries(abbreviations PRIVATE wsfcsim-scenario)
 only_for(unit abbreviations)
 
 # The releases whose folders in tests/vectors have all kinds of data.  stored_work has those of 0.2.0.
-foreach(release 0.3.0 0.4.0 0.5.0 0.6.0 0.7.0 0.8.0 0.9.0)
+set(later_releases 0.3.0 0.4.0 0.5.0 0.6.0 0.7.0 0.8.0 0.9.0)
+while(later_releases)
+  list(POP_FRONT later_releases release)
   string(REGEX REPLACE "^([0-9]+)[.]([0-9]+).*" "\\1_\\2" suffix ${release})
   add_test(NAME browser_work_${suffix}
-    COMMAND browser_work ${PROJECT_SOURCE_DIR} ${release} ${PROJECT_BINARY_DIR}/released_labs)
+    COMMAND browser_work ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/released_labs ${release} ${later_releases})
   set_tests_properties(browser_work_${suffix} PROPERTIES LABELS "program" TIMEOUT 300)
   add_test(NAME abbreviations_${suffix}
     COMMAND abbreviations check ${PROJECT_SOURCE_DIR}/tests/vectors/release-${release}/abbreviations.txt)
@@ -35,7 +37,7 @@ foreach(release 0.3.0 0.4.0 0.5.0 0.6.0 0.7.0 0.8.0 0.9.0)
   endif()
   list(APPEND tests_of_older_releases ${tests_of_last_release}) # they get the label "slow"
   set(tests_of_last_release browser_work_${suffix} release_${suffix})
-endforeach()
+endwhile()
 
 if(NOT JANSSON_FOUND) # the other tests replay journals
   return()
