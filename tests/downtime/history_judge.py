@@ -51,7 +51,7 @@ class HistoryJudge:
     def in_program(self, lines):
         """Its history begins after the set-up, which in_scenario() has written."""
         program = [self.judges.build / "tests/run_lines", "all", *lines]
-        environment = {**os.environ, "WSFCSIM_SCENARIO": str(self.judges.folder / "history.scn")}
+        environment = {**os.environ, "WSFCSIM_SCENARIO": str(self.judges.folder / "history.scn"), "WSFCSIM_CALL": "0"}
         return self.answers(lines, subprocess.run(program, env=environment, capture_output=True, text=True, check=True).stdout)
 
     def judge(self, happenings):
@@ -59,7 +59,10 @@ class HistoryJudge:
         checks = [f"check {self.random.choice(['ever', 'never'])} {self.event()}" for _ in range(16)]
         checks += [f"{check} {self.clauses()}" for check in checks[:8]]
         lines = ["advance 1s", *history, *checks]
-        for line, one, other in zip(lines, self.in_scenario(lines), self.in_program(lines), strict=True):
+        # A call of a program first lets everything happen that is due. Without that, the scenario has another history.
+        answers = self.in_scenario([part for line in lines for part in ("advance 0s", line)])[1::2]
+        for line, one, other in zip(lines, answers, self.in_program(lines), strict=True):
+            self.require(one["time_us"] == round(other["time"] * 1e6), f"a program ends '{line}' at another time")
             is_explained = one.get("note") or other.get("note")
             self.require(one["holds"] == other["holds"] or is_explained, f"a program judges '{line}' differently")
         self.conditions_of_deeds(happenings)
