@@ -13,6 +13,7 @@
 #include "sim/engine/cluster_timers.h"
 #include "sim/engine/disk_copies.h"
 #include "sim/engine/event_routing.h"
+#include "sim/engine/fault_overlap.h"
 #include "sim/engine/free_place.h"
 #include "sim/engine/group_timers.h"
 #include "sim/engine/guest_timers.h"
@@ -374,6 +375,17 @@ bool engine_next_time(const struct engine *engine, uint64_t *at) {
   return true;
 }
 
+static void run_fault(struct engine *engine, uint32_t fault, const struct event *event) {
+  struct effects effects;
+  if (engine_postpone_return(engine, fault, event))
+    return;
+  struct fault_onset onset = fault_overlap_onset(engine, event);
+  bool legal = event_routing_bring(engine, event, &effects);
+  onset.is_new = legal && effects.change_count > 0;
+  bool outlasts = engine_fault_again(engine, fault, &onset);
+  unmet_faults_note_timer(engine, fault, event, legal || outlasts);
+}
+
 void engine_run_next(struct engine *engine) {
   if (engine->view_count > 1)
     view_blocks_enter(engine, view_blocks_next(engine));
@@ -389,20 +401,17 @@ void engine_run_next(struct engine *engine) {
     return;
   }
   uint32_t fault = engine_fault_of_timer(engine, timer);
-  if (fault != CLUSTER_NONE && engine_postpone_return(engine, fault, &event)) {
+  if (fault != CLUSTER_NONE) {
+    run_fault(engine, fault, &event);
     end_instant(engine);
     return;
   }
-  bool answers_order = fault == CLUSTER_NONE && event.kind != EVENT_GUEST_START;
+  bool answers_order = event.kind != EVENT_GUEST_START;
   bool legal = answers_order ? engine_happen(engine, &event, &effects)
                              : event_routing_bring(engine, &event, &effects);
-  /* What the world answers to an order is always legal; a fault or an automatic start may not be.
-   */
+  /* What the world answers to an order is always legal; an automatic start may not be. */
   assert(legal || !answers_order || timer >= engine_fault_timer(engine, 0));
-  if (fault != CLUSTER_NONE) {
-    bool outlasts = engine_fault_again(engine, fault, &event, legal && effects.change_count > 0);
-    unmet_faults_note_timer(engine, fault, &event, legal || outlasts);
-  }
+  (void)legal;
   end_instant(engine);
 }
 

@@ -40,6 +40,13 @@ struct fault {
   bool awaits_first; /* it recurs, and has not happened yet */
 };
 
+/* A fault that has just happened, and what was in place before (fault_overlap.h). */
+struct fault_onset {
+  struct event event;
+  uint64_t earlier_amount; /* 0: none, or such a fault has no amount */
+  bool is_new;             /* it has changed something */
+};
+
 /* How many lines of the event log, and notifications, are kept: the oldest are overwritten. */
 enum { ENGINE_LOG_MAX = 4096, ENGINE_NOTIFICATIONS_MAX = 4096 };
 
@@ -184,9 +191,12 @@ bool engine_queue_fault_at(struct engine *engine, uint64_t at, const struct even
 /* How many more faults can be queued. */
 uint32_t engine_room_for_faults(const struct engine *engine);
 
-/* Without a delay the first one comes after a random time where `again` has a mean, else at once,
- * which is the caller's to bring about. */
+/* `again` must have a delay or a mean.  Without a delay, the first one comes at a random time. */
 bool engine_queue_fault_again(struct engine *engine, const struct event *event,
+                              const struct world_recurrence *again);
+
+/* The same for a fault that the caller has just applied. */
+bool engine_queue_begun_fault(struct engine *engine, const struct fault_onset *onset,
                               const struct world_recurrence *again);
 
 /* What ends a fault: the host returns, the interface is up.  False where nothing does. */
@@ -198,10 +208,9 @@ bool engine_is_same_fault(const struct event *a, const struct event *b);
 /* For the loop: a machine has entered a phase. */
 void engine_wake_faults(struct engine *engine, const struct change *change);
 
-/* For the loop: a fault, or its repair, has just come.  `is_new` is that of fault_overlap.h.
- * Returns whether the fault prolongs an earlier one. */
-bool engine_fault_again(struct engine *engine, uint32_t fault, const struct event *event,
-                        bool is_new);
+/* For the loop: a fault, or its repair, has just come.  Returns whether the fault prolongs an
+ * earlier one. */
+bool engine_fault_again(struct engine *engine, uint32_t fault, const struct fault_onset *onset);
 
 /* Arms the next occurrence, if there is one, of a fault that ends at that time. */
 void engine_fault_has_ended(struct engine *engine, uint32_t fault, uint64_t at);

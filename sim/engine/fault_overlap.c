@@ -1,6 +1,47 @@
 #include "sim/engine/fault_overlap.h"
+#include "model/hardware/hardware.h"
 #include "model/state/corrected_rule.h"
 #include "sim/engine/view_blocks.h"
+
+static const struct cluster *view_of_subject(const struct engine *engine,
+                                             const struct event *event) {
+  uint32_t view = event_subject(event->kind) == OBJECT_VM
+                      ? view_blocks_of_machine(engine, event->subject)
+                      : view_blocks_of_host(engine, event->subject);
+  return engine->views[view].cluster;
+}
+
+static uint64_t amount_in_place(const struct engine *engine, const struct event *event) {
+  uint32_t at = event->subject;
+  switch (event->kind) {
+  case EVENT_TAKE_HOST_MEMORY:
+    return cluster_host(view_of_subject(engine, event), at)->memory_taken;
+  case EVENT_STORAGE_SLOW:
+    return cluster_host(view_of_subject(engine, event), at)->storage_slow;
+  case EVENT_SET_WITNESS_ACCESS:
+    return cluster_host(view_of_subject(engine, event), at)->witness_access;
+  case EVENT_FAIL_MIGRATIONS_OF:
+    return hardware_number(view_of_subject(engine, event), hardware_of_vm(at),
+                           HW_VM_STAGED_FAILURE);
+  case EVENT_FAIL_MIGRATIONS_TO:
+    return hardware_number(view_of_subject(engine, event), hardware_of_host(at),
+                           HW_HOST_STAGED_FAILURE);
+  default:
+    return 0;
+  }
+}
+
+struct fault_onset fault_overlap_onset(const struct engine *engine, const struct event *event) {
+  return (struct fault_onset){.event = *event, .earlier_amount = amount_in_place(engine, event)};
+}
+
+static struct event with_amount(struct event fault, uint64_t amount) {
+  if (fault.kind == EVENT_SET_WITNESS_ACCESS)
+    fault.argument = (uint32_t)amount;
+  else
+    fault.value = amount;
+  return fault;
+}
 
 static bool shares_repair(const struct fault *other, const struct event *repair) {
   struct event its;
@@ -8,47 +49,83 @@ static bool shares_repair(const struct fault *other, const struct event *repair)
          engine_is_same_fault(&its, repair);
 }
 
+/* Returns NULL unless the fault is in place and will end. */
+static const struct timer *pending_end(const struct engine *engine, uint32_t index) {
+  const struct event_queue *queue = view_blocks_queue(engine, 0);
+  uint32_t timer = engine_fault_timer(engine, index);
+  return event_queue_armed(queue, timer) &&
+                 !engine_is_same_fault(&queue->timers[timer].event, &engine->faults[index].event)
+             ? &queue->timers[timer]
+             : NULL;
+}
+
+/* After a repair by hand, the end of a short fault must not bring an earlier amount back. */
+static void forget_amounts(struct engine *engine, const struct event *repair) {
+  for (uint32_t i = 0; i < engine->fault_count; i++) {
+    const struct timer *end = pending_end(engine, i);
+    if (end != NULL && shares_repair(&engine->faults[i], repair) &&
+        !engine_is_same_fault(&end->event, repair))
+      event_queue_arm(view_blocks_queue(engine, 0), engine_fault_timer(engine, i), end->at,
+                      end->sequence, repair);
+  }
+}
+
 /* It draws its first time when it is queued, and the next one when it happens. */
 static bool has_struck_for_good(const struct fault *other) {
   return other->again.mean > 0 && other->again.lasts == 0 && other->drawn > 1;
 }
 
-enum fault_overlap fault_overlap_settle(struct engine *engine, const struct event *fault,
-                                        bool is_random, uint64_t end, bool is_new,
-                                        struct event *ending) {
-  struct event_queue *queue = view_blocks_queue(engine, 0);
+/* The fault that is in place without an end, or else the repair. */
+static struct event lasting_fault(const struct engine *engine, const struct fault_onset *onset,
+                                  bool is_random, const struct event *repair) {
+  const struct timer *last = NULL;
+  for (uint32_t i = 0; i < engine->fault_count; i++) {
+    if (!shares_repair(&engine->faults[i], repair))
+      continue;
+    const struct timer *end = pending_end(engine, i);
+    is_random = is_random || has_struck_for_good(&engine->faults[i]);
+    last = end != NULL && (last == NULL || end->at > last->at) ? end : last;
+  }
+  if (last != NULL)
+    return last->event;
+  if (is_random && onset->earlier_amount != 0)
+    return with_amount(onset->event, onset->earlier_amount);
+  return is_random && !onset->is_new ? onset->event : *repair;
+}
+
+enum fault_overlap fault_overlap_settle(struct engine *engine, const struct fault_onset *onset,
+                                        bool is_random, uint64_t end, struct event *ending) {
+  const struct event *fault = &onset->event;
   struct event repair;
-  enum fault_overlap overlap = OVERLAP_NONE;
-  bool has_repair = false, involves_random = is_random;
-  if (!rule_is_corrected(engine->cluster, RULE_OVERLAPPING_FAULTS) ||
-      !engine_repair_of(fault, &repair))
-    return overlap;
+  if (!engine_repair_of(fault, &repair)) {
+    forget_amounts(engine, fault);
+    return OVERLAP_NONE;
+  }
+  *ending = repair;
+  if (!rule_is_corrected(engine->cluster, RULE_OVERLAPPING_FAULTS))
+    return OVERLAP_NONE;
+  *ending = lasting_fault(engine, onset, is_random, &repair);
+  bool has_canceled = false, is_covered = false;
   for (uint32_t i = 0; i < engine->fault_count; i++) {
     const struct fault *other = &engine->faults[i];
-    uint32_t timer = engine_fault_timer(engine, i);
-    if (!shares_repair(other, &repair))
+    const struct timer *its = shares_repair(other, &repair) ? pending_end(engine, i) : NULL;
+    if (its == NULL ||
+        (!is_random && other->again.mean == 0 && other->stream == 0)) /* `fault none` keeps that */
       continue;
-    involves_random = involves_random || has_struck_for_good(other);
-    if (!event_queue_armed(queue, timer) ||
-        !engine_is_same_fault(&queue->timers[timer].event, &repair))
-      continue;
-    has_repair = true;
-    if (!is_random && other->again.mean == 0 && other->stream == 0) /* `fault none` keeps that */
-      continue;
-    uint64_t its_end = queue->timers[timer].at;
-    bool is_same = engine_is_same_fault(&other->event, fault);
-    bool was_repaired_by_hand = is_new && is_same;
-    if (its_end > end && !was_repaired_by_hand) {
-      if (is_same || other->event.kind != repair.kind)
-        overlap = OVERLAP_COVERED;
-      else
-        *ending = other->event;
-      continue;
+    uint64_t its_end = its->at;
+    bool was_repaired_by_hand =
+        onset->is_new && onset->earlier_amount == 0 && other->event.kind == fault->kind;
+    if (its_end <= end || was_repaired_by_hand) {
+      event_queue_cancel(view_blocks_queue(engine, 0), engine_fault_timer(engine, i));
+      engine_fault_has_ended(engine, i, its_end);
+      has_canceled = true;
+    } else if (other->event.kind != repair.kind || engine_is_same_fault(&other->event, fault)) {
+      is_covered = true;
+    } else {
+      *ending = other->event;
     }
-    event_queue_cancel(queue, timer);
-    engine_fault_has_ended(engine, i, its_end);
-    overlap = overlap == OVERLAP_NONE ? OVERLAP_OUTLASTS : overlap;
   }
-  bool is_off_for_good = !is_new && !has_repair;
-  return is_off_for_good && involves_random ? OVERLAP_COVERED : overlap;
+  if (is_covered || engine_is_same_fault(ending, fault))
+    return OVERLAP_COVERED;
+  return has_canceled ? OVERLAP_OUTLASTS : OVERLAP_NONE;
 }

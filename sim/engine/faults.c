@@ -171,19 +171,18 @@ void engine_fault_has_ended(struct engine *engine, uint32_t index, uint64_t at) 
 }
 
 /* A fault has come, or its repair: what is next of it. */
-bool engine_fault_again(struct engine *engine, uint32_t index, const struct event *event,
-                        bool is_new) {
+bool engine_fault_again(struct engine *engine, uint32_t index, const struct fault_onset *onset) {
   struct fault *fault = &engine->faults[index];
   struct event repair;
   assert(index < FAULTS_MAX);
-  if (!engine_is_same_fault(event, &fault->event)) {
+  if (!engine_is_same_fault(&onset->event, &fault->event)) {
     engine_fault_has_ended(engine, index, engine->now);
     return false;
   }
   bool ends = fault->again.lasts > 0 && engine_repair_of(&fault->event, &repair);
   uint64_t end = ends ? engine->now + repair_time(engine, index) : FAULT_ENDLESS;
   enum fault_overlap overlap =
-      fault_overlap_settle(engine, event, fault->again.mean > 0, end, is_new, &repair);
+      fault_overlap_settle(engine, onset, fault->again.mean > 0, end, &repair);
   if (ends && overlap != OVERLAP_COVERED)
     arm(engine, index, end, &repair);
   else
@@ -208,15 +207,16 @@ bool engine_postpone_return(struct engine *engine, uint32_t fault, const struct 
   return true;
 }
 
-bool engine_queue_fault_again(struct engine *engine, const struct event *event,
-                              const struct world_recurrence *again) {
+/* Returns CLUSTER_NONE if there is no room. */
+static uint32_t take_recurring(struct engine *engine, const struct event *event,
+                               const struct world_recurrence *again) {
   uint32_t fault = free_fault(engine);
   assert(event->name == NULL && (again->every == 0 || again->mean == 0));
   assert(again->every == 0 || again->lasts < again->every);
   assert(again->mean > 0 || (again->shape == 0 && again->spread == 0));
   assert(again->spread >= 0 && again->spread <= RANDOM_SPREAD_MAX);
   if (fault == CLUSTER_NONE)
-    return false;
+    return fault;
   uint64_t stream = again->mean > 0 ? stream_of(engine, event) : 0;
   take(engine, fault,
        (struct fault){.event = *event,
@@ -224,13 +224,27 @@ bool engine_queue_fault_again(struct engine *engine, const struct event *event,
                       .stream = stream,
                       .awaits_first = again->delay > 0 || again->mean > 0});
   engine->faults[fault].again.delay = 0; /* to the first alone */
-  if (again->delay > 0)
-    arm(engine, fault, engine->now + again->delay, event);
-  else if (again->mean > 0)
-    arm(engine, fault, engine->now + random_time(engine, fault), event);
-  else
-    (void)engine_fault_again(engine, fault, event, false);
+  return fault;
+}
+
+bool engine_queue_fault_again(struct engine *engine, const struct event *event,
+                              const struct world_recurrence *again) {
+  assert(again->delay > 0 || again->mean > 0);
+  uint32_t fault = take_recurring(engine, event, again);
+  if (fault == CLUSTER_NONE)
+    return false;
+  uint64_t delay = again->delay > 0 ? again->delay : random_time(engine, fault);
+  arm(engine, fault, engine->now + delay, event);
   return true;
+}
+
+bool engine_queue_begun_fault(struct engine *engine, const struct fault_onset *onset,
+                              const struct world_recurrence *again) {
+  assert(again->delay == 0 && again->mean == 0);
+  uint32_t fault = take_recurring(engine, &onset->event, again);
+  if (fault != CLUSTER_NONE)
+    (void)engine_fault_again(engine, fault, onset);
+  return fault != CLUSTER_NONE;
 }
 
 void engine_end_recurrence(struct engine *engine) {

@@ -40,33 +40,39 @@ uint32_t world_happens(struct world *world, const struct event *event) {
 }
 
 struct begun_fault {
-  struct event event;
-  uint64_t end;
-  bool is_new;
+  struct fault_onset onset;
+  struct world_recurrence again;
 };
 
-static bool settle_overlap(struct world *world, const void *arguments) {
-  const struct begun_fault *fault = arguments;
+static bool settle_overlap(struct world *world, const void *onset) {
   store_mark(world->store, OBJECT_CLUSTER, 0);
-  (void)fault_overlap_settle(world->engine, &fault->event, false, fault->end, fault->is_new,
-                             &(struct event){0});
+  (void)fault_overlap_settle(world->engine, onset, false, FAULT_ENDLESS, &(struct event){0});
   return true;
 }
 
-/* Cancels the repairs of random faults that would come before `end`, or are obsolete. */
-static uint32_t begin_fault(struct world *world, const struct event *event, uint64_t end) {
+static bool queue_begun(struct world *world, const void *arguments) {
+  const struct begun_fault *fault = arguments;
+  store_mark(world->store, OBJECT_CLUSTER, 0);
+  return engine_queue_begun_fault(world->engine, &fault->onset, &fault->again);
+}
+
+static uint32_t begin_fault(struct world *world, const struct event *event,
+                            struct fault_onset *onset) {
   struct effects effects;
   assert(event->name == NULL);
+  *onset = fault_overlap_onset(world->engine, event);
   (void)world_do_event(world, event, &effects);
   world->limit = effects.limit;
-  struct begun_fault fault = {*event, end, effects.change_count > 0};
-  if (effects.status == WIN32_SUCCESS && world->engine->fault_count > 0)
-    (void)world_do(world, settle_overlap, &fault, sizeof fault);
+  onset->is_new = effects.change_count > 0;
   return effects.status;
 }
 
 uint32_t world_happens_for_good(struct world *world, const struct event *event) {
-  return begin_fault(world, event, FAULT_ENDLESS);
+  struct fault_onset onset;
+  uint32_t status = begin_fault(world, event, &onset);
+  if (status == WIN32_SUCCESS && world->engine->fault_count > 0)
+    (void)world_do(world, settle_overlap, &onset, sizeof onset);
+  return status;
 }
 
 uint32_t world_happens_after(struct world *world, uint64_t delay, const struct event *event) {
@@ -81,12 +87,13 @@ uint32_t world_happens_again(struct world *world, const struct event *event,
                              const struct world_recurrence *again) {
   if (world_room_for_faults(world) == 0)
     return world_refuse_beyond(world, LIMIT_FAULTS);
-  if (again->delay == 0 && again->mean == 0) {
-    uint32_t status = begin_fault(world, event, world_now(world));
-    if (status != WIN32_SUCCESS)
-      return status;
-  }
-  return queue(world, queue_recurring, (struct fault){.event = *event, .again = *again});
+  if (again->delay > 0 || again->mean > 0)
+    return queue(world, queue_recurring, (struct fault){.event = *event, .again = *again});
+  struct begun_fault fault = {.again = *again};
+  uint32_t status = begin_fault(world, event, &fault.onset);
+  return status != WIN32_SUCCESS || world_do(world, queue_begun, &fault, sizeof fault)
+             ? status
+             : world_refuse_beyond(world, LIMIT_FAULTS);
 }
 
 bool world_repair_of(const struct event *fault, struct event *repair) {

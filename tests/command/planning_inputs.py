@@ -1,12 +1,14 @@
-"""Generated inputs for `calibrate` and for random faults.  Usage: planning_inputs.py WSFCSIM calibration|faults"""
+"""Generated inputs for `calibrate` and for random faults.  Usage: planning_inputs.py WSFCSIM calibration|faults|fault_studies"""
 
 import csv
 import os
 import re
+import sqlite3
 import statistics
 import subprocess
 import sys
 import tempfile
+from contextlib import closing
 from pathlib import Path
 from random import Random
 
@@ -93,10 +95,14 @@ def is_shortened(pairs):
     return any(both < 0.98 * alone - 2 for alone, both in pairs)
 
 
-def holds_after(wsfcsim, *lines):
+def shell(wsfcsim, lines, *options):
     Path("host.scn").write_text(TWO_HOSTS)
     typed = "\n".join([*lines, ""])
-    return subprocess.run([wsfcsim, "shell", "host.scn"], input=typed, capture_output=True, text=True, check=False).returncode == 0
+    return subprocess.run([wsfcsim, "shell", *options, "host.scn"], input=typed, capture_output=True, text=True, check=False)
+
+
+def holds_after(wsfcsim, *lines):
+    return shell(wsfcsim, lines).returncode == 0
 
 
 def blocks_migration(wsfcsim, lines):
@@ -110,6 +116,9 @@ def single_faults(wsfcsim):
     repaired = [*struck, "advance 1h", "fault host B return", "advance 10min"]
     if not holds_after(wsfcsim, *repaired, "fault host B crash for=1min", "advance 10min", "check node B Powered True"):
         yield "an obsolete repair prolongs a later fault"
+    repaired[0] = "fault host B crash mean=100d"
+    if not holds_after(wsfcsim, *repaired, "fault host B crash for=1min", "advance 10min", "check node B Powered True"):
+        yield "a random crash without for= prolongs a later fault, although it was repaired by hand"
     move = ["advance 1d", "Move-ClusterVirtualMachineRole web -Node B"]
     for long, short, owner in (("1GiB", "60GiB", "B"), ("60GiB", "1GiB", "A")):
         taken = [f"fault memory B taken={long} for=100h", f"fault memory B taken={short} mean=1h for=1s"]
@@ -117,8 +126,55 @@ def single_faults(wsfcsim):
             yield f"the amount of the longer fault does not return: {taken}"
 
 
+# The words of each fault that has an amount.  The first words repair it, and the key is the stored amount.
+AMOUNTS = {
+    "memory B": {0: "taken=0B", GIB: "taken=1GiB", 8 * GIB: "taken=8GiB", 20 * GIB: "taken=20GiB"},
+    "storage B": {0: "slow=1", 2: "slow=2", 5: "slow=5", 50: "slow=50"},
+    "witness B": {0: "return", 1: "lost", 2: "denied"},
+    "migration web": {0: "works", 5: "fails=5", 6: "fails=6", 7: "fails=7"},
+    "migration-to B": {0: "works", 5: "fails=5", 6: "fails=6", 7: "fails=7"},
+}
+
+
+def final_amount(wsfcsim, fault, lines):
+    if fault.startswith("migration"):
+        ran = shell(wsfcsim, [*lines, "Move-ClusterVirtualMachineRole web -Node B"])
+        code = re.search(r"simulated fault .*\(0x(\w+)\)", ran.stdout + ran.stderr)
+        return int(code[1], 16) if code else 0
+    with tempfile.TemporaryDirectory() as folder:
+        shell(wsfcsim, lines, "--db", f"{folder}/cluster.db").check_returncode()
+        with closing(sqlite3.connect(f"{folder}/cluster.db")) as database:
+            query = "SELECT after FROM v_change WHERE property IN ('MemoryTaken', 'StorageSlow', 'WitnessAccess') ORDER BY id DESC"
+            return database.execute(query).fetchone()[0]
+
+
+def amounts(wsfcsim):
+    """A fault without an end outlives any short ones with other amounts, unless it is repaired by hand."""
+    for seed, (fault, words) in enumerate(6 * list(AMOUNTS.items())):
+        random = Random(seed)
+        amount = random.choice(list(words)[1:])
+        shorts = [f"fault {fault} {random.choice(list(words.values())[1:])}" for _ in range(3)]
+        if seed % 3 == 0:
+            lines = [f"fault {fault} {words[amount]} mean=1h", "advance 1d", "fault none", f"{shorts[0]} mean=2h for=1h"]
+            lines = random.choice([lines, [*lines[:2], f"{shorts[0]} for=1s", "advance 2s"]])
+        else:
+            lines = [f"{short} mean=2h for={random.randint(1, 5)}h" for short in shorts]
+            lines += ["advance 10h", f"fault {fault} {words[amount]}{random.choice(['', ' in 1h'])}"]
+        lines.append(f"advance {random.randint(5, 30)}h")
+        if seed % 3 == 1:
+            amount = 0
+            lines.append(f"fault {fault} {words[0]}{random.choice(['', ' in 1min'])}")
+        lines += ["advance 2min", "fault none", "advance 1d"]
+        if (found := final_amount(wsfcsim, fault, lines)) != amount:
+            yield f"{lines} leave {found} in place, and not {amount}"
+
+
 def faults(wsfcsim):
     yield from single_faults(wsfcsim)
+    yield from amounts(wsfcsim)
+
+
+def fault_studies(wsfcsim):
     for fault in ("host A crash", "storage A lost"):
         for first, second in SCHEDULES:
             pairs = downtimes(wsfcsim, fault, first, second)
@@ -139,7 +195,8 @@ def faults(wsfcsim):
 
 
 def main():
-    wsfcsim, test = Path(sys.argv[1]).resolve(), {"calibration": calibration, "faults": faults}[sys.argv[2]]
+    wsfcsim = Path(sys.argv[1]).resolve()
+    test = {"calibration": calibration, "faults": faults, "fault_studies": fault_studies}[sys.argv[2]]
     with tempfile.TemporaryDirectory() as folder:
         os.chdir(folder)
         complaints = list(test(wsfcsim))

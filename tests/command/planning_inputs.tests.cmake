@@ -1,4 +1,4 @@
-set(planning_inputs faults)
+set(planning_inputs faults fault_studies)
 if(CSV_LIBRARY)
   list(APPEND planning_inputs calibration)
 endif()
