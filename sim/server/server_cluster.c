@@ -14,6 +14,7 @@ static void disconnect_clients(struct server *server) {
     server_close_handles(server, &client->handles);
     client->lease = server->next_lease++;
     transcript_free(&client->script);
+    client->lines_without_task = 0;
   }
 }
 

@@ -91,6 +91,7 @@ static void execute(void *context) {
       .wait = wait_for,
       .give_file = (line->flags & REQUEST_TAKES_FILES) != 0 ? give_file : NULL,
       .progress = line->wait.progress != NULL ? line->progress : NULL,
+      .lines_without_task = of_script ? &line->wait.client->lines_without_task : NULL,
       .has_dlls = line->server->dlls != NULL,
       .hosts_follow = (line->flags & REQUEST_HOSTS_FOLLOW) != 0,
       .others_act = (!of_script && !line->wait.jumps) || line->server->dlls != NULL};

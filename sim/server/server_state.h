@@ -20,9 +20,10 @@ struct server_client {
   uint32_t connections, waits;
   struct clusapi_client handles;
   uint64_t lease;
-  uint64_t changed_in;      /* the busy period in which it last changed the cluster */
-  uint64_t held_until;      /* wall time until which the clock does not jump, since it was woken */
-  struct transcript script; /* its lines with REQUEST_SCRIPT, for the checks of labs */
+  uint64_t changed_in;       /* the busy period in which it last changed the cluster */
+  uint64_t held_until;       /* wall time until which the clock does not jump, since it was woken */
+  struct transcript script;  /* its lines with REQUEST_SCRIPT, for the checks of labs */
+  size_t lines_without_task; /* see scenario_host.h */
 };
 
 enum wait_end { WAIT_GOES_ON, WAIT_MET, WAIT_TIMED_OUT, WAIT_CLIENT_GONE, WAIT_CLUSTER_GONE };

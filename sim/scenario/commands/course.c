@@ -155,7 +155,9 @@ static bool repeat_history(struct scenario *scenario, struct play *play, uint64_
 bool course_has_task(struct scenario *scenario) {
   const struct scenario_course *course = &scenario->course;
   struct words words;
-  size_t *at = &scenario->lines_without_task;
+  const struct scenario_host *host = scenario->options->host;
+  size_t *at = host != NULL && host->lines_without_task != NULL ? host->lines_without_task
+                                                                : &scenario->lines_without_task;
   while (*at < course->count && !words_begin(course->line(course->from, *at), "task", &words))
     ++*at;
   return *at < course->count;

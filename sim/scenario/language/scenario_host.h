@@ -27,6 +27,9 @@ struct scenario_host {
   written_log_visit *keep_log;
   /* Optional, of SCENARIO_PROGRESS_SIZE.  The condition of a wait writes how far the work is. */
   char *progress;
+  /* Optional.  Takes the place of the scenario's own count, because each line has a new scenario.
+   */
+  size_t *lines_without_task;
   bool is_local;     /* the client is this process, so commands write their files themselves */
   bool others_act;   /* `await` goes on waiting when the cluster is idle */
   bool has_dlls;     /* real resource DLLs answer for some resources */

@@ -9,6 +9,7 @@
 struct connected {
   struct text opening; /* the settings that the new cluster is created with */
   bool created;
+  size_t next_host; /* no later line before this one declares a host */
 };
 
 int connected_run_check(const struct scenario_options *options, bool shows_or_uses_win32) {
@@ -25,19 +26,23 @@ int connected_run_check(const struct scenario_options *options, bool shows_or_us
 }
 
 /* The server sees one line at a time, so it cannot know which hosts a check may name. */
-static bool hosts_follow(const struct scenario *scenario, const char *line) {
+static bool hosts_follow(struct connected *run, const struct scenario *scenario, const char *line) {
   struct words words;
   if (!words_begin(line, "check", &words) && !words_begin(line, "await", &words))
     return false;
-  for (size_t i = scenario->current; i < scenario->file->count; i++)
-    if (words_begin(scenario->file->commands[i].text, "host", &words))
+  if (run->next_host < scenario->current)
+    run->next_host = scenario->current;
+  for (; run->next_host < scenario->file->count; run->next_host++)
+    if (words_begin(scenario->file->commands[run->next_host].text, "host", &words))
       return true;
   return false;
 }
 
-static bool ask(struct scenario *scenario, enum remote_request kind, const char *text) {
+static bool ask(struct connected *run, struct scenario *scenario, enum remote_request kind,
+                const char *text) {
   struct remote_answer answer;
-  remote_request(kind, REQUEST_SCRIPT | (hosts_follow(scenario, text) ? REQUEST_HOSTS_FOLLOW : 0U),
+  remote_request(kind,
+                 REQUEST_SCRIPT | (hosts_follow(run, scenario, text) ? REQUEST_HOSTS_FOLLOW : 0U),
                  text, &answer);
   scenario->refused = answer.line.refused;
   scenario->failed = answer.line.failed;
@@ -66,10 +71,10 @@ static bool execute(void *context, struct scenario *scenario, const char *line) 
   }
   if (run->opening.failed)
     return scenario_bad(scenario, 0, "out of memory");
-  if (!run->created && !ask(scenario, REQUEST_LOAD, text_get(&run->opening)))
+  if (!run->created && !ask(run, scenario, REQUEST_LOAD, text_get(&run->opening)))
     return false;
   run->created = true;
-  return ask(scenario, REQUEST_LINE, line);
+  return ask(run, scenario, REQUEST_LINE, line);
 }
 
 struct scenario_result connected_run(const char *path, const struct scenario_file *file,
