@@ -49,22 +49,24 @@ static bool shares_repair(const struct fault *other, const struct event *repair)
          engine_is_same_fault(&its, repair);
 }
 
-/* Returns NULL unless the fault is in place and will end. */
-static const struct timer *pending_end(const struct engine *engine, uint32_t index) {
+/* Returns NULL unless the fault is in place, will end, and shares this repair.  The search for its
+ * repair comes last, because it is slow. */
+static const struct timer *pending_end(const struct engine *engine, uint32_t index,
+                                       const struct event *repair) {
+  const struct fault *other = &engine->faults[index];
   const struct event_queue *queue = view_blocks_queue(engine, 0);
   uint32_t timer = engine_fault_timer(engine, index);
-  return event_queue_armed(queue, timer) &&
-                 !engine_is_same_fault(&queue->timers[timer].event, &engine->faults[index].event)
-             ? &queue->timers[timer]
-             : NULL;
+  if (!event_queue_armed(queue, timer) ||
+      engine_is_same_fault(&queue->timers[timer].event, &other->event))
+    return NULL;
+  return shares_repair(other, repair) ? &queue->timers[timer] : NULL;
 }
 
 /* After a repair by hand, the end of a short fault must not bring an earlier amount back. */
 static void forget_amounts(struct engine *engine, const struct event *repair) {
   for (uint32_t i = 0; i < engine->fault_count; i++) {
-    const struct timer *end = pending_end(engine, i);
-    if (end != NULL && shares_repair(&engine->faults[i], repair) &&
-        !engine_is_same_fault(&end->event, repair))
+    const struct timer *end = pending_end(engine, i, repair);
+    if (end != NULL && !engine_is_same_fault(&end->event, repair))
       event_queue_arm(view_blocks_queue(engine, 0), engine_fault_timer(engine, i), end->at,
                       end->sequence, repair);
   }
@@ -75,22 +77,25 @@ static bool has_struck_for_good(const struct fault *other) {
   return other->again.mean > 0 && other->again.lasts == 0 && other->drawn > 1;
 }
 
-/* The fault that is in place without an end, or else the repair. */
-static struct event lasting_fault(const struct engine *engine, const struct fault_onset *onset,
-                                  bool is_random, const struct event *repair) {
+/* Returns NULL if no fault with this repair will end. */
+static const struct timer *last_end(const struct engine *engine, const struct event *repair) {
   const struct timer *last = NULL;
   for (uint32_t i = 0; i < engine->fault_count; i++) {
-    if (!shares_repair(&engine->faults[i], repair))
-      continue;
-    const struct timer *end = pending_end(engine, i);
-    is_random = is_random || has_struck_for_good(&engine->faults[i]);
+    const struct timer *end = pending_end(engine, i, repair);
     last = end != NULL && (last == NULL || end->at > last->at) ? end : last;
   }
-  if (last != NULL)
-    return last->event;
-  if (is_random && onset->earlier_amount != 0)
-    return with_amount(onset->event, onset->earlier_amount);
-  return is_random && !onset->is_new ? onset->event : *repair;
+  return last;
+}
+
+/* Whether the fault was already in place without an end, and either of the two is random. */
+static bool was_in_place(const struct engine *engine, const struct fault_onset *onset,
+                         bool is_random, const struct event *repair) {
+  if (onset->is_new && onset->earlier_amount == 0)
+    return false;
+  for (uint32_t i = 0; i < engine->fault_count && !is_random; i++)
+    is_random =
+        has_struck_for_good(&engine->faults[i]) && shares_repair(&engine->faults[i], repair);
+  return is_random;
 }
 
 enum fault_overlap fault_overlap_settle(struct engine *engine, const struct fault_onset *onset,
@@ -104,11 +109,18 @@ enum fault_overlap fault_overlap_settle(struct engine *engine, const struct faul
   *ending = repair;
   if (!rule_is_corrected(engine->cluster, RULE_OVERLAPPING_FAULTS))
     return OVERLAP_NONE;
-  *ending = lasting_fault(engine, onset, is_random, &repair);
+  const struct timer *last = last_end(engine, &repair);
+  if (last == NULL) {
+    if (!was_in_place(engine, onset, is_random, &repair))
+      return OVERLAP_NONE;
+    *ending = onset->earlier_amount != 0 ? with_amount(*fault, onset->earlier_amount) : *fault;
+    return engine_is_same_fault(ending, fault) ? OVERLAP_COVERED : OVERLAP_NONE;
+  }
+  *ending = last->event;
   bool has_canceled = false, is_covered = false;
   for (uint32_t i = 0; i < engine->fault_count; i++) {
     const struct fault *other = &engine->faults[i];
-    const struct timer *its = shares_repair(other, &repair) ? pending_end(engine, i) : NULL;
+    const struct timer *its = pending_end(engine, i, &repair);
     if (its == NULL ||
         (!is_random && other->again.mean == 0 && other->stream == 0)) /* `fault none` keeps that */
       continue;

@@ -179,7 +179,7 @@ bool engine_fault_again(struct engine *engine, uint32_t index, const struct faul
     engine_fault_has_ended(engine, index, engine->now);
     return false;
   }
-  bool ends = fault->again.lasts > 0 && engine_repair_of(&fault->event, &repair);
+  bool ends = fault->again.lasts > 0;
   uint64_t end = ends ? engine->now + repair_time(engine, index) : FAULT_ENDLESS;
   enum fault_overlap overlap =
       fault_overlap_settle(engine, onset, fault->again.mean > 0, end, &repair);
@@ -213,6 +213,7 @@ static uint32_t take_recurring(struct engine *engine, const struct event *event,
   uint32_t fault = free_fault(engine);
   assert(event->name == NULL && (again->every == 0 || again->mean == 0));
   assert(again->every == 0 || again->lasts < again->every);
+  assert(again->lasts == 0 || engine_repair_of(event, &(struct event){0}));
   assert(again->mean > 0 || (again->shape == 0 && again->spread == 0));
   assert(again->spread >= 0 && again->spread <= RANDOM_SPREAD_MAX);
   if (fault == CLUSTER_NONE)
