@@ -320,6 +320,29 @@ only_in_0_9_0() {
   same_tables "$old/overlapping-faults" repeated
 }
 
+only_in_0_10_0() {
+  check_digests
+  check_whatif_folders
+  expect 0 'repeated; 7 of 10 checks' continue_lab
+  expect 0 'no downtime, and takes 21.8 min' "$wsfcsim" whatif "$old/scenarios/study-patch.scn" --no-guesses
+  echo Get-ClusterGroup >question
+  expect 0 '^SQL-VM2 +HV2 +Online' "$wsfcsim" serve "$old/scenarios/rehearsal.scn" -- "$wsfcsim" shell <question
+
+  # Each rule that 0.10.0 corrected gives another result here with the defaults of 0.9.
+  expect 0 '^babf6f678371aee2$' "$wsfcsim" replay "$old/server.journal"
+  expect 0 ' 0 differences.* e3ada52544b34b2b$' "$wsfcsim" run "$old/scenarios/saved.scn"
+  unpack long-faults
+  expect 0 '^B +Down' say 'advance 30d' Get-ClusterNode
+
+  # Stored work keeps its verdicts on a line with several objects, even where the release judged wrongly.
+  expect 0 ' 0 differences.* 1ff25d30a13fcee8$' "$wsfcsim" run "$old/scenarios/saved-checks.scn"
+  for line in 'not met: check never stopped node B ' '3 of 4 checks are met' '1ff25d30a13fcee8$'; do
+    expect 0 "^$line" "$wsfcsim" replay "$old/checks.journal"
+  done
+  expect 1 '^"Ann","lists-lab",not solved,3,4,.*B was stopped by hand' \
+    "$wsfcsim" lab grade "$old/labs/lists-submission.txt" --labs "$old/labs/lists-lab.scn" --format csv
+}
+
 "only_in_$(echo "$release" | tr . _)" || bad=$((bad + 1))
 
 # --- databases ---
