@@ -449,6 +449,7 @@ struct watched_line {
 static void call_back(struct watched_line *line, struct world *world) {
   uint32_t standpoint = world_standpoint(world);
   bool follows_wall_clock = library.speed > 0;
+  struct line_place place = world_history_pause_line(world);
   world_look_from(world, CLUSTER_NONE);
   library.paused_lines++;
   uint32_t status = commit_and_unlock();
@@ -464,6 +465,7 @@ static void call_back(struct watched_line *line, struct world *world) {
     line->why_stopped = win32_status_sentence(status);
   simulated_clusapi_begin_call();
   world_look_from(world, standpoint);
+  world_history_resume_line(world, place);
 }
 
 static enum world_run wait_and_call_back(void *context, struct world *world, uint64_t deadline,

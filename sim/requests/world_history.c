@@ -18,7 +18,7 @@ struct logged_change {
   struct history_point before;
   uint32_t standpoint;
   bool ends_line; /* it is the last change of its line, which has run until `line_end` */
-  uint64_t line;
+  struct line_place place;
   struct history_point line_end;
   world_action *action; /* NULL: it was erased */
   void *arguments;
@@ -80,7 +80,7 @@ static void *log_change(struct world *world, world_action *action, size_t size) 
   changes[history->change_count] =
       (struct logged_change){.before = point_after(world, history->change_count),
                              .standpoint = world->engine->standpoint,
-                             .line = world->line,
+                             .place = world->place,
                              .action = action,
                              .arguments = arguments};
   history->change_count++;
@@ -170,7 +170,11 @@ void world_history_note(struct world *world, const char *note) {
 /* --- lines --- */
 
 void world_history_begin_line(struct world *world) {
-  world->line = ++world->lines_begun;
+  world->place = (struct line_place){.line = ++world->lines_begun};
+}
+
+void world_history_begin_object(struct world *world) {
+  world->place.object++;
 }
 
 static struct logged_change *last_change(const struct world_history *history) {
@@ -180,15 +184,25 @@ static struct logged_change *last_change(const struct world_history *history) {
 
 void world_history_end_line(struct world *world) {
   struct logged_change *last = last_change(world->history);
-  if (last != NULL && world->line != 0 && last->line == world->line) {
+  if (last != NULL && world->place.line != 0 && last->place.line == world->place.line) {
     last->ends_line = true;
     last->line_end = point_after(world, world->history->change_count);
   }
-  world->line = 0;
+  world->place = (struct line_place){0};
 }
 
-uint64_t world_history_line(const struct world *world) {
-  return world->line;
+struct line_place world_history_place(const struct world *world) {
+  return world->place;
+}
+
+struct line_place world_history_pause_line(struct world *world) {
+  struct line_place place = world->place;
+  world->place = (struct line_place){0};
+  return place;
+}
+
+void world_history_resume_line(struct world *world, struct line_place place) {
+  world->place = place;
 }
 
 /* --- marks --- */
@@ -410,12 +424,13 @@ bool world_history_repeat(const struct world *world, struct world *past) {
     if (!run_to(past, change->before))
       return false;
     engine_look_from(past->engine, change->standpoint);
-    past->line = change->line;
+    past->place = change->place;
     if (change->action != NULL && change->action != note_again)
       (void)change->action(past, change->arguments);
     if (change->ends_line && !run_to(past, change->line_end))
       return false;
-    past->line = change->ends_line ? 0 : past->line;
+    if (change->ends_line)
+      past->place = (struct line_place){0};
   }
   bool arrived = run_to(past, point_after(world, history->change_count));
   engine_look_from(past->engine, CLUSTER_NONE);

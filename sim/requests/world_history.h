@@ -57,8 +57,22 @@ bool world_history_is_unwatched(const struct world *world);
 void world_history_begin_line(struct world *world);
 void world_history_end_line(struct world *world);
 
-/* The number of the line that is running, or 0.  It is also valid during world_history_repeat(). */
-uint64_t world_history_line(const struct world *world);
+/* Call this whenever a line begins to work on one of its objects. */
+void world_history_begin_object(struct world *world);
+
+/* Where in the scenario language a change is made.  Both numbers are 0 outside a line. */
+struct line_place {
+  uint64_t line;
+  uint64_t object; /* how many objects the line has begun with */
+};
+
+/* The place that is running.  It is also valid during world_history_repeat(). */
+struct line_place world_history_place(const struct world *world);
+
+/* Call these around a wait in which other clients or threads act, because their requests are no
+ * part of the line.  The second function takes the result of the first. */
+struct line_place world_history_pause_line(struct world *world);
+void world_history_resume_line(struct world *world, struct line_place place);
 
 /* True while world_history_go_back() replays.  A watcher that counts something outside the world
  * and its companion has seen these steps before. */

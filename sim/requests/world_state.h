@@ -6,6 +6,7 @@
 #include "sim/pace/pace.h"
 #include "sim/requests/world.h"
 #include "sim/requests/world_differences.h"
+#include "sim/requests/world_history.h"
 #include "sim/store/store.h"
 
 enum { WATCHERS_MAX = 3 };
@@ -22,11 +23,12 @@ struct world {
   bool together;       /* what happens is committed as one */
   struct world_watcher watchers[WATCHERS_MAX];
   uint32_t watcher_count;
-  bool muted;                        /* see world_mute() */
-  uint64_t new_values;               /* see world_apply_request() */
-  struct world_history *history;     /* NULL: no change can be taken back */
-  bool is_unwatched;                 /* see world_history_set_unwatched() */
-  uint64_t line, lines_begun;        /* see world_history_line() */
+  bool muted;                    /* see world_mute() */
+  uint64_t new_values;           /* see world_apply_request() */
+  struct world_history *history; /* NULL: no change can be taken back */
+  bool is_unwatched;             /* see world_history_set_unwatched() */
+  struct line_place place;       /* see world_history_place() */
+  uint64_t lines_begun;
   struct difference_set differences; /* met, and not taken yet */
   uint64_t overdue_moves;            /* see placement_differences_of_sites() */
   struct migration_verdict verdict;  /* see world_migration_verdict() */

@@ -2,6 +2,7 @@
  */
 #include "model/state/status.h"
 #include "sim/clusapi/simulated_clusapi.h"
+#include "sim/requests/world_history.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/server/dll_state.h"
@@ -47,7 +48,9 @@ static enum world_run wait_for(void *context, struct world *world, uint64_t dead
   line->condition = condition;
   line->context = condition_context;
   line->standpoint = world_standpoint(world);
+  struct line_place place = world_history_pause_line(world);
   line_thread_pause(line->thread);
+  world_history_resume_line(world, place);
   return line->end == WAIT_MET         ? WORLD_MET
          : line->end == WAIT_TIMED_OUT ? WORLD_TIME_UP
                                        : WORLD_STOPPED;

@@ -12,3 +12,7 @@ target_link_libraries(library_history PRIVATE libclusapi PkgConfig::CRITERION)
 add_test(NAME library_history COMMAND library_history)
 set_tests_properties(library_history PROPERTIES LABELS "program" TIMEOUT 300)
 only_for(program library_history)
+
+add_test(NAME several_objects COMMAND sh ${PROJECT_SOURCE_DIR}/tests/serve/with_python.sh ${PROJECT_BINARY_DIR}/several_objects
+  python3 ${CMAKE_CURRENT_LIST_DIR}/several_objects.py ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR})
+set_tests_properties(several_objects PROPERTIES LABELS "program" TIMEOUT 1800 SKIP_RETURN_CODE 77)

@@ -48,6 +48,11 @@ gives 1 1 - 'Set-ClusterQuorum -NoWitness | Out-Null' \
 gives 1 1 - 'Get-ClusterNode A,B | Suspend-ClusterNode | Out-Null' 'check never paused node B while node A State Paused'
 gives 1 1 - 'fault host A crash in 1min' 'fault host B crash in 1h' 'advance 2h' 'check never crashed node B while node A Powered False'
 
+# --- each object of a line has its own conditions ---
+gives 1 1 - 'Stop-ClusterNode A,B | Out-Null' 'check never stopped node B while node A State Down'
+gives 0 0 - 'Get-ClusterGroup dc1,web | Stop-ClusterGroup | Out-Null' 'Get-ClusterGroup dc1,web | Start-ClusterGroup | Out-Null' \
+  'check never started group web unless role dc1 State Online'
+
 # --- the line that creates an object ---
 gives 1 0 - 'host D memory=64GiB' 'check ever added node D'
 gives 1 0 'D was Up in the line' 'host D memory=64GiB' 'Add-ClusterNode D | Out-Null' 'check ever added node D' 'check ever node D State Up'

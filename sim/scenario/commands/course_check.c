@@ -243,29 +243,38 @@ static void look_for_event(struct event_sight *event, struct scenario *past, boo
     look_for_value(&event->value, past, counts);
 }
 
-static bool is_in_same_line(const struct course_sight *sight, const struct world *world) {
-  return sight->created.line != 0 && sight->created.line == world_history_line(world);
+/* Whether this step and the last one belong to one line, and to the same one of its objects.  Lines
+ * are not known in a lab. */
+static bool is_for_same_object(const struct course_sight *sight, const struct world *world) {
+  struct line_place place = world_history_place(world);
+  return sight->created.line != 0 && sight->created.line == place.line &&
+         (sight->met.object == place.object ||
+          !rule_is_corrected(world_view(world, 0), RULE_SEVERAL_OBJECTS));
 }
 
-/* A deed changes what its conditions read, so they are those from before its request.  Outside a
- * lab, lines are known, and they are those from before the line or its previous deed.  A crash can
- * come at any time of a line, and an object that is added has no earlier values. */
+/* A deed changes what its conditions read, so they are those from before its request.  A cmdlet can
+ * make several requests for one object.  Outside a lab, the conditions are therefore those from
+ * before the cmdlet began with that object, or from after its previous deed.  A crash can come at
+ * any time of a line, and an object that is added has no earlier values. */
 static bool look_at_conditions(struct course_sight *sight, struct scenario *past) {
   struct deed_sight *deed = &sight->event.deed;
   struct heard_step step;
   bool continues_command =
       (world_heard_step(past->world, &step) && step.is_follow_up) ||
-      (is_in_same_line(sight, past->world) && !deed->has_occurred && deed->deed != DEED_CRASHED);
+      (is_for_same_object(sight, past->world) && !deed->has_occurred && deed->deed != DEED_CRASHED);
   if (!continues_command) {
     sight->met.before = sight->met.now;
     deed->has_occurred = false;
   }
-  sight->met.now = meets_conditions(sight, past);
-  sight->met.ever = sight->met.ever || sight->met.now;
+  sight->met.object = world_history_place(past->world).object;
+  if (meets_conditions(sight, past))
+    sight->met.now = CONDITIONS_MET;
+  else if (sight->met.now == CONDITIONS_MET)
+    sight->met.now = CONDITIONS_MET_EARLIER;
   bool reads_before = sight->event.is_deed && deed->deed != DEED_ADDED &&
                       sight->condition_count > 0 &&
                       rule_is_corrected(world_view(past->world, 0), RULE_HISTORY_CHECKS);
-  return reads_before ? sight->met.before : sight->met.now;
+  return (reads_before ? sight->met.before : sight->met.now) == CONDITIONS_MET;
 }
 
 /* What happens in the same step as the other event is before it. */
@@ -367,14 +376,14 @@ static void look_at_test(void *context, struct scenario *past) {
     sight->test.since = world_now(past->world);
   look_for_events(sight, past);
   sight->test.is_counting = !sight->test.is_passed && has_value_now(&sight->event.value) &&
-                            is_in_order(sight) && sight->met.now;
+                            is_in_order(sight) && sight->met.now == CONDITIONS_MET;
 }
 
 /* Only a change breaks `never` while its clauses apply.  A value that was there gets a note, if it
  * has lasted for some time or to the end of a line. */
 static void look_for_forbidden(void *context, struct scenario *past) {
   struct course_sight *sight = context;
-  if (sight->test.is_counting && sight->created.line != world_history_line(past->world))
+  if (sight->test.is_counting && sight->created.line != world_history_place(past->world).line)
     sight->test.is_passed = true;
   (sight->limit > 0 ? look_at_test : look_for_events)(context, past);
 }

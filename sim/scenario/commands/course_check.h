@@ -58,6 +58,9 @@ struct event_sight {
 
 enum check_order { IN_ANY_ORDER, ONLY_AFTER, ONLY_BEFORE };
 
+/* Whether all of a check's `while` and `unless` apply. */
+enum conditions_state { CONDITIONS_NEVER_MET, CONDITIONS_MET_EARLIER, CONDITIONS_MET };
+
 /* What a check looks for, and what it has seen; each kind uses its own part. */
 struct course_sight {
   size_t kind;
@@ -73,11 +76,12 @@ struct course_sight {
     struct property_reading reading;
   } conditions[CHECK_CONDITIONS_MAX];
   struct {
-    bool now, before; /* after the last step; before the request or timer that it follows from */
-    bool ever;
-  } met;                      /* the conditions */
-  struct new_objects created; /* only without a task, where no sight is copied */
-  struct {                    /* held; and without a task `never` with clauses, for a note */
+    enum conditions_state now;    /* after the last step */
+    enum conditions_state before; /* before the command, request or timer that caused that step */
+    uint64_t object;              /* of the last step's line; see struct line_place */
+  } met;                          /* the conditions */
+  struct new_objects created;     /* only without a task, where no sight is copied */
+  struct {                        /* held; and without a task `never` with clauses, for a note */
     bool is_counting, is_passed;
     uint64_t since;
   } test;

@@ -55,7 +55,7 @@ static void note_clauses(struct scenario *scenario, const struct course_sight *s
   const struct value_sight *value = &sight->other.value;
   const struct deed_sight *deed = &sight->other.deed;
   bool is_deed = sight->other.is_deed;
-  for (size_t i = 0; !sight->met.ever && i < sight->condition_count; i++)
+  for (size_t i = 0; sight->met.now == CONDITIONS_NEVER_MET && i < sight->condition_count; i++)
     if (name_pattern_is(sight->conditions[i].reading.name) && !sight->conditions[i].is_unless)
       note_need_of_all(scenario, "while", &sight->conditions[i].reading);
   if (sight->order != ONLY_AFTER || (is_deed && note_wildcard_of_deed(scenario, deed)) ||

@@ -24,8 +24,8 @@ static void add_core_group(struct new_objects *objects, const struct cluster *cl
 
 void new_objects_step(struct new_objects *objects, const struct world *world) {
   struct heard_step step;
-  if (objects->line != world_history_line(world)) {
-    objects->line = world_history_line(world);
+  if (objects->line != world_history_place(world).line) {
+    objects->line = world_history_place(world).line;
     objects->forms_cluster = false;
     objects->count = 0;
   }

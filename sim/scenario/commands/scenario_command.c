@@ -196,6 +196,8 @@ static bool run_cmdlet(struct scenario *scenario, const struct words *words, siz
   if (cmdlet_begin(&cmdlet, scenario, words, table[row].reach == REACH_WORLD)) {
     scenario->rows = cmdlet.turns > 1 ? &rows : NULL;
     do {
+      if (scenario->world != NULL)
+        world_history_begin_object(scenario->world);
       scenario_name_class(scenario,
                           cmdlet.listed->output[0] != '\0' ? cmdlet.listed->output : NULL);
       scenario->result.has_failed = false;
