@@ -37,14 +37,28 @@ static bool put_array(struct text *frame, const void *array, uint64_t size) {
   return size <= REMOTE_BUFFER_MAX;
 }
 
+_Static_assert(sizeof(NOTIFY_FILTER_AND_TYPE) == 2 * sizeof(uint64_t), "put_filters() sends that");
+
+/* The padding between the members is sent as zeros, because Valgrind would report the caller's. */
+static bool put_filters(struct text *frame, const NOTIFY_FILTER_AND_TYPE *filters, uint32_t count) {
+  uint64_t size = (uint64_t)count * sizeof *filters;
+  if (size > REMOTE_BUFFER_MAX)
+    return false;
+  frame_put_u32(frame, (uint32_t)size);
+  for (uint32_t i = 0; i < count; i++) {
+    frame_put_u64(frame, filters[i].dwObjectType);
+    frame_put_u64(frame, (uint64_t)filters[i].FilterFlags);
+  }
+  return true;
+}
+
 static bool put_pointed_to(struct text *frame, char shape, const union remote_value *value,
                            const struct caller_handles *handles) {
   switch (shape) {
   case SHAPE_INPUT:
     return put_array(frame, value->pointer, value[1].number);
   case SHAPE_FILTERS:
-    return put_array(frame, value->pointer,
-                     (uint64_t)value[1].number * sizeof(NOTIFY_FILTER_AND_TYPE));
+    return put_filters(frame, value->pointer, value[1].number);
   case SHAPE_GROUP_INFO:
     return put_array(frame, value->pointer, sizeof(CLUSTER_CREATE_GROUP_INFO));
   case SHAPE_NODES:

@@ -11,6 +11,12 @@
 #include <unistd.h>
 #endif
 
+#if defined __linux__ && __has_include(<valgrind/memcheck.h>)
+#include <valgrind/memcheck.h>
+#else
+#define VALGRIND_MAKE_MEM_DEFINED(bytes, size) 0
+#endif
+
 #ifndef MSG_NOSIGNAL
 #define MSG_NOSIGNAL 0
 #endif
@@ -122,7 +128,10 @@ intptr_t remote_socket_open(const char *address, const char **problem) {
   return socket;
 }
 
+/* A request has copies of the caller's whole buffers and sizes, also of bytes that the function
+ * never reads and that the caller need not set.  Valgrind would report those. */
 bool remote_socket_send(intptr_t socket, const struct text *frame) {
+  (void)VALGRIND_MAKE_MEM_DEFINED(frame->bytes, frame->used);
   for (size_t sent = 0; sent < frame->used;) {
     ssize_t count = send((uv_os_sock_t)socket, frame->bytes + sent,
                          (transfer_size)(frame->used - sent), MSG_NOSIGNAL);

@@ -82,7 +82,7 @@ set(rows
   "sim/browser@${below_scenario},${scenario},sim/dashboard,sim/labs,${console},sim/browser@${libc}"
   "sim/browser/wasm@${below_scenario},sim/text,sim/store,sim/pace,sim/browser,sim/browser/wasm@${libc}"
   "sim/browser/planner@${below_scenario},${scenario},sim/store,sim/planner,sim/browser,sim/browser/wasm,sim/browser/planner@${libc}"
-  "sim/remote@${model},${clusapi},${scenario},sim/labs,sim/remote@${libc}@uv\\.h@(poll|unistd|sys/un)\\.h"
+  "sim/remote@${model},${clusapi},${scenario},sim/labs,sim/remote@${libc}@stdatomic\\.h@uv\\.h@(poll|pthread|unistd|sys/single_threaded|sys/un|valgrind/memcheck)\\.h"
   "sim/story@${model},sim/engine,sim/requests,${clusapi},${scenario},sim/dashboard,sim/remote,sim/story@${libc}"
   "sim/server@${model},sim/requests,${clusapi},${scenario},sim/labs,sim/dashboard,sim/remote,sim/story,sim/server@${libc}@(uv|jansson)\\.h"
   "sim/http@${model},sim/requests,${scenario},sim/labs,sim/dashboard,sim/remote,sim/server,sim/http@${libc}@(uv|jansson|microhttpd)\\.h"
@@ -110,7 +110,7 @@ set(door_unistd.h "(tools/command/(remote/[a-z_]+|rehearse/(rehearsed_process|re
 set(door_sys/eventfd.h "(sim/library/notify_events|sim/win32/system_(threads|console))\\.c")
 set(door_sys/mman.h "(sim/engine/engine_memory|tools/command/rehearse/rehearsal_fast_run)\\.c")
 set(door_sys/event.h "sim/library/notify_events\\.c")
-set(door_pthread.h "(sim/library/process_forks\\.c|sim/win32/(system_threads\\.c|synchapi\\.h))")
+set(door_pthread.h "(sim/library/process_forks\\.c|sim/remote/calling_thread\\.h|sim/win32/(system_threads\\.c|synchapi\\.h))")
 set(door_microhttpd.h "sim/http/http_library\\.h")
 set(door_csv.h "sim/tables/sheet\\.c")
 set(door_zip.h "sim/tables/xlsx/zip_library\\.h")
