@@ -354,7 +354,9 @@ set(slow_tests
   # They have many cases.
   safe_runs conformance_kit restore_files shared_cluster small_world_test random_sessions generator_test write_back_test formats
   fault_matrix allocation_sweep storage_sweep refusal_sweep commit_sweep migration_outcome every_subcommand known_calls
-  generated_fault_studies several_objects
+  generated_fault_studies several_objects agent_shapes
+  # It waits in real time.
+  await_turns
   # They play the scenarios once more.
   kept_rows dashboard_scenarios reports outage_view sliced_scenarios logged_changes
   # They test the tools.

@@ -36,6 +36,14 @@ void engine_observe(struct engine *engine, const struct observer *observer) {
   engine->observers[engine->observer_count++] = *observer;
 }
 
+void engine_forget_observer(struct engine *engine, const void *context) {
+  uint32_t kept = 0;
+  for (uint32_t i = 0; i < engine->observer_count; i++)
+    if (engine->observers[i].context != context)
+      engine->observers[kept++] = engine->observers[i];
+  engine->observer_count = kept;
+}
+
 void engine_leave_unreported(struct engine *engine) {
   engine->unreported = true;
 }

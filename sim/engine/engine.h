@@ -142,6 +142,7 @@ void engine_destroy(struct engine *engine);
 bool engine_copy(struct engine *to, const struct engine *from);
 
 void engine_observe(struct engine *engine, const struct observer *observer);
+void engine_forget_observer(struct engine *engine, const void *context);
 
 /* From now on there is no event log and there are no notifications, for trials that nobody reads:
  * a sixth of a migration's work.  engine_copy() to this engine changes nothing about it. */

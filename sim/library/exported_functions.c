@@ -9,6 +9,7 @@
 #include "sim/library/library_opening.h"
 #include "sim/library/library_server.h"
 #include "sim/library/program_threads.h"
+#include "sim/remote/calling_thread.h"
 #include <errno.h>
 
 /* The lock is not held where there is no cluster. */
@@ -106,9 +107,12 @@ static const DWORD dwControlCode = 0;
 #define EXPORTED_WAIT(result, name, parameters, arguments)                                         \
   result WINAPI name parameters {                                                                  \
     COUNT_OR_FAIL(STATUS, result, name)                                                            \
+    volatile result answer = 0; /* the next macro may use setjmp() */                              \
     program_threads_begin_wait();                                                                  \
-    result answer = call_##name arguments;                                                         \
-    program_threads_end_wait();                                                                    \
+    ON_CANCEL_BEGIN(program_threads_end_wait, NULL);                                               \
+    answer = call_##name arguments;                                                                \
+    ON_CANCEL_END();                                                                               \
+    program_threads_end_wait(NULL);                                                                \
     return answer;                                                                                 \
   }
 

@@ -3,7 +3,10 @@
 #include "model/state/status.h"
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/labs/watched_lab.h"
+#include "sim/library/library_await.h"
+#include "sim/library/library_exit.h"
 #include "sim/library/library_gaps.h"
+#include "sim/library/library_lock.h"
 #include "sim/library/library_opening.h"
 #include "sim/library/library_server.h"
 #include "sim/library/library_story.h"
@@ -11,6 +14,7 @@
 #include "sim/library/process_forks.h"
 #include "sim/library/program_threads.h"
 #include "sim/library/slept_time.h"
+#include "sim/remote/calling_thread.h"
 #include "sim/remote/remote_clusapi.h"
 #include "sim/requests/world_history.h"
 #include "sim/requests/world_steps.h"
@@ -26,29 +30,30 @@
 #include <uv.h>
 
 enum { WAIT_SLICE_NS = 5000000, QUIET_NS = 5000000, IDLE_STEP = 1000000 /* microseconds */ };
+enum { REAL_SPEED = 100, LIBRARY_HAS_ENDED = WIN32_RPC_S_SERVER_UNAVAILABLE };
 
 static struct {
   uv_once_t once;
-  uv_mutex_t lock;
-  uv_cond_t changed;
   struct library_choice choice; /* allocated; what library_choose() was given */
   bool chosen;                  /* or else the environment says it */
   struct library_opened cluster;
-  uint32_t status;       /* why there is no cluster */
-  uint32_t refusal;      /* why the last call could not be kept */
-  bool unusable;         /* there is no lock either */
-  bool orphan;           /* forked from the process whose database it is */
-  uint64_t speed;        /* percent of the wall clock; 0: virtual */
-  bool sleeps;           /* virtual time, and the time that the program slept */
-  uint64_t call_cost;    /* microseconds of virtual time */
-  uint64_t last_call;    /* when one ended, on the wall clock, nanoseconds */
-  unsigned paused_lines; /* lines that use the world, but have released the lock for a callback */
-  bool ended;            /* the process ends */
-  uint64_t started;      /* on the wall clock, nanoseconds */
-  uint64_t started_here; /* the cluster's time then, microseconds */
-  struct live_story *story;                  /* NULL unless WSFCSIM_EXPLAIN asks for it */
+  uint32_t status;          /* why there is no cluster */
+  uint32_t refusal;         /* why the last call could not be kept */
+  bool unusable;            /* there is no lock either */
+  bool orphan;              /* forked from the process whose database it is */
+  uint64_t speed;           /* percent of the wall clock; 0: virtual */
+  bool sleeps;              /* virtual time, and the time that the program slept */
+  uint64_t call_cost;       /* microseconds of virtual time */
+  uint64_t last_call;       /* when one ended, on the wall clock, nanoseconds */
+  unsigned paused_lines;    /* lines that use the world, but have released the lock */
+  bool ended;               /* the process ends */
+  uint64_t started;         /* on the wall clock, nanoseconds */
+  uint64_t started_here;    /* the cluster's time then, microseconds */
+  struct live_story *story; /* NULL unless WSFCSIM_EXPLAIN asks for it */
   const struct clusapi_table *telling_table; /* NULL without a story */
 } library = {.once = UV_ONCE_INIT};
+
+static _Thread_local unsigned own_paused_lines; /* this thread's share of library.paused_lines */
 
 /* --- the beginning --- */
 
@@ -64,7 +69,7 @@ static bool set_clock(const char *clock) {
   uint64_t speed = 0;
   bool sleeps = strcmp(clock, "slept") == 0;
   if (strcmp(clock, "real") == 0) {
-    speed = 100;
+    speed = REAL_SPEED;
   } else if (!sleeps && strcmp(clock, "virtual") != 0) {
     unsigned long times = strtoul(clock, &end, 10);
     if (end == clock || strcmp(end, "x") != 0 || times == 0 || times > 100000)
@@ -104,6 +109,7 @@ static void begin_cluster(void) {
     live_story_be_brief(library.story);
   live_story_begin(library.story, library.cluster.world, "the set-up",
                    watched_lab_hides_notes(library.cluster.lab));
+  library_await_begin_cluster();
   start_clock();
 }
 
@@ -123,30 +129,55 @@ static void close_cluster(void) {
 
 /* --- processes --- */
 
-/* Where the process ends; one that was forked leaves the database to the process it came from. */
-static void close_at_exit(void) {
-  if (!library.orphan && library.paused_lines == 0)
+static void end_own_cluster(bool process_exits) {
+  if (!process_exits && library.paused_lines == 0) {
     close_cluster();
+    library.status = LIBRARY_HAS_ENDED;
+    return;
+  }
+  live_story_end(library.story);
+  if (library.cluster.world != NULL)
+    world_close_database(library.cluster.world);
 }
 
+/* A process that was forked leaves the database to the one that it came from. */
+void library_end(bool process_exits) {
+  if (!library_lock_at_end())
+    return;
+  if (!library.orphan)
+    end_own_cluster(process_exits);
+  library.ended = true;
+  bool pumps = notify_events_pumps();
+  library_unlock();
+  if (pumps)
+    notify_events_join_pump();
+}
+
+static _Thread_local bool forks_with_lock;
+
 static void before_fork(void) {
-  uv_mutex_lock(&library.lock); /* no call is half done in the new process */
+  forks_with_lock = library_lock(); /* no call is half done in the new process */
 }
 
 static void after_fork(void) {
-  uv_mutex_unlock(&library.lock);
+  if (forks_with_lock)
+    library_unlock();
 }
 
-/* It has a copy of everything: a cluster in memory is its own now, a database is not. */
+/* It has a copy of everything: a cluster in memory is its own now, a database is not.  Of the
+ * threads, it has only the one that has forked. */
 static void in_forked(void) {
   library.orphan = library.orphan || library.cluster.database != NULL;
+  library.paused_lines = own_paused_lines;
+  library_lock_forget_waiters();
+  library_await_forked();
+  program_threads_forked();
   notify_events_forked();
-  uv_mutex_unlock(&library.lock);
+  after_fork();
 }
 
 static void start(void) {
-  if (uv_mutex_init(&library.lock) != 0 || uv_cond_init(&library.changed) != 0 ||
-      !process_forks_watch(before_fork, after_fork, in_forked)) {
+  if (!library_lock_create() || !process_forks_watch(before_fork, after_fork, in_forked)) {
     library_say("out of memory");
     library.unusable = true;
     return;
@@ -155,10 +186,22 @@ static void start(void) {
   if (library_story_is_wanted() && (library.story = live_story_new()) != NULL)
     library.telling_table = library_story_table(library.story);
   library.cluster.later = read_clock(); /* the first call opens it */
-  (void)atexit(close_at_exit);
+  library_exit_watch();
 }
 
+/* Returns 0 with the lock, or why it cannot be had. */
+static uint32_t start_and_lock(void) {
+  uv_once(&library.once, start);
+  if (library.unusable)
+    return WIN32_NOT_ENOUGH_MEMORY;
+  return library_lock() ? WIN32_SUCCESS : WIN32_BUSY;
+}
+
+/* This waits for the turn of an `await`, which ends within seconds.  It cannot wait for a line that
+ * has paused for a callback, because the callback may be the caller. */
 static bool refuses_replacement(void) {
+  while (library_await_holds_clock())
+    library_lock_wait(LIBRARY_WAIT_FOR_EVER);
   if (library.paused_lines > 0)
     library_say("the cluster cannot be replaced while a command waits");
   return library.paused_lines > 0;
@@ -166,21 +209,21 @@ static bool refuses_replacement(void) {
 
 /* The cluster so far is over, with every handle to it. */
 uint32_t library_start(const char *scenario) {
-  uv_once(&library.once, start);
-  if (library.unusable)
-    return WIN32_NOT_ENOUGH_MEMORY;
-  uv_mutex_lock(&library.lock);
+  uint32_t status = start_and_lock();
+  if (status != WIN32_SUCCESS)
+    return status;
   if (refuses_replacement()) {
-    uv_mutex_unlock(&library.lock);
+    library_unlock();
     return WIN32_BUSY;
   }
-  close_at_exit();
+  if (!library.orphan)
+    close_cluster();
   library.orphan = false;
   library.status = library_open_text(scenario, &library.cluster);
   if (library.status == WIN32_SUCCESS)
     begin_cluster();
-  uint32_t status = library.status;
-  uv_mutex_unlock(&library.lock);
+  status = library.status;
+  library_unlock();
   return status;
 }
 
@@ -219,8 +262,6 @@ static bool is_open(const char *database) {
  * again by the next call. */
 static uint32_t change_cluster(const struct library_choice *choice) {
   struct library_opened next;
-  if (refuses_replacement())
-    return WIN32_BUSY;
   if (is_open(choice->database)) {
     close_cluster();
     library.cluster.later = true;
@@ -246,14 +287,20 @@ static uint32_t change_cluster(const struct library_choice *choice) {
 
 uint32_t library_choose(const struct library_choice *choice, const char *clock) {
   struct library_choice own;
-  uv_once(&library.once, start);
-  if (library.unusable || !remember(choice, &own))
+  if (!remember(choice, &own))
     return WIN32_NOT_ENOUGH_MEMORY;
-  uv_mutex_lock(&library.lock);
+  uint32_t status = start_and_lock();
+  if (status != WIN32_SUCCESS) {
+    forget(&own);
+    return status;
+  }
+  bool is_busy = refuses_replacement();
   uint64_t speed = library.speed;
   bool sleeps = library.sleeps;
-  uint32_t status = WIN32_INVALID_PARAMETER;
-  if (clock != NULL && !set_clock(clock))
+  status = WIN32_INVALID_PARAMETER;
+  if (is_busy)
+    status = WIN32_BUSY;
+  else if (clock != NULL && !set_clock(clock))
     library_say("the clock: expected slept, virtual, real or 2x to 100000x");
   else
     status = change_cluster(&own);
@@ -262,7 +309,7 @@ uint32_t library_choose(const struct library_choice *choice, const char *clock) 
     library.sleeps = sleeps;
     forget(&own);
   }
-  uv_mutex_unlock(&library.lock);
+  library_unlock();
   return status;
 }
 
@@ -275,20 +322,17 @@ static void start_silently(void) {
 
 void library_be_silent(void) {
   uv_once(&library.once, start_silently);
-  if (library.unusable)
+  if (start_and_lock() != WIN32_SUCCESS)
     return;
-  uv_mutex_lock(&library.lock);
   library_say_nothing();
-  uv_mutex_unlock(&library.lock);
+  library_unlock();
 }
 
 static void tell_with_lock(void (*tell)(const char *text), const char *text) {
-  uv_once(&library.once, start);
-  if (library.unusable)
+  if (start_and_lock() != WIN32_SUCCESS)
     return;
-  uv_mutex_lock(&library.lock);
   tell(text);
-  uv_mutex_unlock(&library.lock);
+  library_unlock();
 }
 
 void library_tell(const char *sentence) {
@@ -300,11 +344,10 @@ void library_tell_of_mixed_handles(const char *function) {
 }
 
 void library_sentences(struct text *sentences, struct text *last) {
-  if (library.unusable)
+  if (start_and_lock() != WIN32_SUCCESS)
     return;
-  uv_mutex_lock(&library.lock);
   text_add(last, library_said(sentences));
-  uv_mutex_unlock(&library.lock);
+  library_unlock();
 }
 
 /* --- time --- */
@@ -313,8 +356,10 @@ uint64_t library_time(void) {
   return world_now(library.cluster.world);
 }
 
+/* At a high speed, the limit of an `await` would be over before the turn of the other threads. */
 static uint64_t time_by_wall_clock(void) {
-  return library.started_here + (uv_hrtime() - library.started) / 1000 * library.speed / 100;
+  uint64_t speed = library_await_holds_clock() ? REAL_SPEED : library.speed;
+  return library.started_here + (uv_hrtime() - library.started) / 1000 * speed / 100;
 }
 
 /* A clock that is real, or a multiple of it, has gone on since the last call. */
@@ -322,10 +367,25 @@ static void keep_up(void) {
   (void)world_run(library.cluster.world, time_by_wall_clock(), NULL, NULL);
 }
 
+/* A call that waits comes here for each try, and must count the same sleep only once. */
 static void catch_up_with_sleep(void) {
   uint64_t slept = slept_time();
-  if (slept > 0)
-    (void)world_run(library.cluster.world, world_now(library.cluster.world) + slept, NULL, NULL);
+  if (slept == 0)
+    return;
+  (void)world_run(library.cluster.world, world_now(library.cluster.world) + slept, NULL, NULL);
+  slept_time_begin(uv_hrtime());
+}
+
+static void catch_up_with_wall_clock(void) {
+  if (library.speed > 0)
+    keep_up();
+  else if (library.sleeps)
+    catch_up_with_sleep();
+}
+
+/* Whether a call that waits makes the clock jump. */
+static bool clock_jumps(void) {
+  return library.speed == 0 && !library_await_holds_clock();
 }
 
 /* Why there is no cluster for a call.  What was wrong with a database may be over. */
@@ -351,26 +411,26 @@ static bool refuses_still(void) {
 }
 
 static uint32_t enter(bool to_close) {
-  uv_once(&library.once, start);
-  if (library.unusable)
-    return WIN32_NOT_ENOUGH_MEMORY;
-  uv_mutex_lock(&library.lock);
-  uint32_t status = refusal();
+  uint32_t status = start_and_lock();
+  if (status != WIN32_SUCCESS)
+    return status;
+  status = refusal();
   if (status == WIN32_SUCCESS && !to_close && refuses_still())
     status = library.refusal;
   if (status != WIN32_SUCCESS) {
-    uv_mutex_unlock(&library.lock);
+    library_unlock();
+    if (status == LIBRARY_HAS_ENDED)
+      library_exit_delay_thread();
     return status;
   }
   simulated_clusapi_begin_call();
-  if (library.speed > 0)
-    keep_up();
-  else if (library.sleeps)
-    catch_up_with_sleep();
+  catch_up_with_wall_clock();
   return WIN32_SUCCESS;
 }
 
+/* As with a server, a thread that polls can be cancelled in any call. */
 uint32_t library_enter(void) {
+  TEST_CANCEL();
   return enter(false);
 }
 
@@ -379,6 +439,7 @@ uint32_t library_enter_to_close(void) {
 }
 
 void library_note_call(void) {
+  library_await_note_user();
   if (world_history_is_unwatched(library.cluster.world) && remote_clusapi_modules_flag() == 0)
     world_history_set_unwatched(library.cluster.world, false);
 }
@@ -386,7 +447,8 @@ void library_note_call(void) {
 /* What has happened is kept, or else it has not happened: why not. */
 static uint32_t keep(void) {
   struct world *world = library.cluster.world;
-  char error[512] = "";
+  char error[512];
+  error[0] = '\0'; /* clearing all of it would be a twentieth of a call */
   if (world_commit(world, error, sizeof error))
     return WIN32_SUCCESS;
   library.refusal = world_refusal(world);
@@ -420,8 +482,8 @@ static uint32_t commit_and_unlock(void) {
   if (library.sleeps)
     slept_time_begin(library.last_call);
   (void)simulated_clusapi_tell_events();
-  uv_cond_broadcast(&library.changed);
-  uv_mutex_unlock(&library.lock);
+  library_lock_wake();
+  library_unlock();
   if (gaps.used > 0) {
     library_gaps_of_lines(text_get(&gaps));
     text_free(&gaps);
@@ -430,7 +492,7 @@ static uint32_t commit_and_unlock(void) {
 }
 
 uint32_t library_leave(void) {
-  if (library.speed == 0)
+  if (clock_jumps())
     (void)world_run(library.cluster.world, library_time() + library.call_cost, NULL, NULL);
   return commit_and_unlock();
 }
@@ -445,27 +507,44 @@ struct watched_line {
   const char *why_stopped; /* NULL while the line goes on */
 };
 
-/* The callback and other threads may use the cluster, so the lock is released as after a call. */
-static void call_back(struct watched_line *line, struct world *world) {
-  uint32_t standpoint = world_standpoint(world);
-  bool follows_wall_clock = library.speed > 0;
-  struct line_place place = world_history_pause_line(world);
+struct paused_line library_pause_line(void) {
+  struct world *world = library.cluster.world;
+  struct paused_line paused = {.standpoint = world_standpoint(world),
+                               .place = world_history_pause_line(world)};
   world_look_from(world, CLUSTER_NONE);
+  if (library_await_holds_clock())
+    start_clock(); /* the line has made it jump */
   library.paused_lines++;
-  uint32_t status = commit_and_unlock();
-  if (status == WIN32_SUCCESS && !line->watcher->goes_on(line->watcher->context, line->progress))
+  own_paused_lines++;
+  paused.status = commit_and_unlock();
+  return paused;
+}
+
+uint32_t library_resume_line(struct paused_line paused) {
+  library.paused_lines--;
+  own_paused_lines--;
+  uint32_t status = paused.status != WIN32_SUCCESS ? paused.status : library.status;
+  if (library_await_holds_clock() && status == WIN32_SUCCESS)
+    catch_up_with_wall_clock();
+  simulated_clusapi_begin_call();
+  world_look_from(library.cluster.world, paused.standpoint);
+  world_history_resume_line(library.cluster.world, paused.place);
+  return status;
+}
+
+/* The callback and other threads may use the cluster meanwhile. */
+static void call_back(struct watched_line *line) {
+  bool follows_wall_clock = library.speed > 0;
+  struct paused_line paused = library_pause_line();
+  if (paused.status == WIN32_SUCCESS &&
+      !line->watcher->goes_on(line->watcher->context, line->progress))
     line->why_stopped = LINE_ABANDONED;
   if (follows_wall_clock)
     uv_sleep(CALLBACK_PAUSE_MS);
-  uv_mutex_lock(&library.lock);
-  library.paused_lines--;
-  assert(library.cluster.world == world);
-  status = status != WIN32_SUCCESS ? status : library.status;
+  (void)library_lock();
+  uint32_t status = library_resume_line(paused);
   if (status != WIN32_SUCCESS)
     line->why_stopped = win32_status_sentence(status);
-  simulated_clusapi_begin_call();
-  world_look_from(world, standpoint);
-  world_history_resume_line(world, place);
 }
 
 static enum world_run wait_and_call_back(void *context, struct world *world, uint64_t deadline,
@@ -477,7 +556,7 @@ static enum world_run wait_and_call_back(void *context, struct world *world, uin
     enum world_run end = world_run(world, until, condition, condition_context);
     if (end != WORLD_TIME_UP || until >= deadline)
       return end;
-    call_back(line, world);
+    call_back(line);
     until = library.speed > 0 ? time_by_wall_clock() : world_next_time(world);
   }
   world_keep_together(world, false);
@@ -491,11 +570,16 @@ void library_command(const char *text, const struct line_watcher *watcher,
   const struct scenario_host host = {
       .context = &line, .wait = wait_and_call_back, .progress = line.progress, .is_local = true};
   bool is_watched = watcher != NULL && scenario_line_effect(text) == LINE_CHANGES;
+  struct library_await await;
+  library_await_note_user();
+  const struct scenario_host *await_host = library_await_host(&await, text);
   if (remote_clusapi_modules_flag() == 0)
     course_note_line(library.cluster.world, text);
   bool is_told = live_story_before_line(library.story, text);
-  watched_lab_line(library.cluster.lab, library.cluster.world, text, is_watched ? &host : NULL,
-                   answer);
+  watched_lab_line(library.cluster.lab, library.cluster.world, text,
+                   is_watched ? &host : await_host, answer);
+  if (await.status != WIN32_SUCCESS)
+    line.why_stopped = win32_status_sentence(await.status);
   if (line.why_stopped != NULL)
     (void)snprintf(answer->error, sizeof answer->error, "%s", line.why_stopped);
   else if (!answer->ok)
@@ -518,29 +602,23 @@ static void pass_time(void) {
   bool quiet = uv_hrtime() - library.last_call >= QUIET_NS;
   if (library.speed > 0)
     keep_up();
-  else if (quiet && !simulated_clusapi_tell_events())
+  else if (quiet && clock_jumps() && !simulated_clusapi_tell_events())
     (void)world_run(library.cluster.world, world_now(library.cluster.world) + IDLE_STEP,
                     something_waits, NULL);
   if (world_refusal(library.cluster.world) != WIN32_SUCCESS)
     (void)keep();
   live_story_catch_up(library.story);
   (void)simulated_clusapi_tell_events();
-  uv_cond_broadcast(&library.changed);
+  library_lock_wake();
 }
 
 bool library_idle(void) {
-  uv_mutex_lock(&library.lock);
+  (void)library_lock();
   bool goes_on = !library.ended;
   if (goes_on && library.status == WIN32_SUCCESS && library.cluster.world != NULL)
     pass_time();
-  uv_mutex_unlock(&library.lock);
+  library_unlock();
   return goes_on;
-}
-
-void library_end_idling(void) {
-  uv_mutex_lock(&library.lock);
-  library.ended = true;
-  uv_mutex_unlock(&library.lock);
 }
 
 const struct clusapi_table *library_table(void) {
@@ -551,12 +629,10 @@ void library_tell_stopped_call(const char *function, uint32_t code, uint32_t sta
                                const char *why) {
   if (!library_story_is_wanted() || library_server_table() != NULL)
     return;
-  uv_once(&library.once, start);
-  if (library.unusable)
+  if (start_and_lock() != WIN32_SUCCESS)
     return;
-  uv_mutex_lock(&library.lock);
   live_story_stopped_call(library.story, function, code, status, why);
-  uv_mutex_unlock(&library.lock);
+  library_unlock();
 }
 
 /* --- waiting --- */
@@ -566,8 +642,9 @@ struct library_wait library_wait_begin(uint32_t milliseconds) {
 }
 
 uint32_t library_wait_slice(struct library_wait *wait) {
+  library_await_note_user();
   wait->tried_at = library_time();
-  return library.speed == 0 ? wait->milliseconds : 0;
+  return clock_jumps() ? wait->milliseconds : 0;
 }
 
 /* Virtual: time went on as far as anything was to happen; only another thread can bring more. Real:
@@ -576,18 +653,16 @@ bool library_wait_again(const struct library_wait *wait, uint32_t *status) {
   bool for_ever = wait->milliseconds == INFINITE;
   bool waits = *status == WAIT_TIMEOUT && world_refusal(library.cluster.world) == WIN32_SUCCESS;
   bool again = waits && for_ever;
-  if (library.speed == 0 && library_time() > wait->tried_at)
+  bool jumps = clock_jumps();
+  if (jumps && library_time() > wait->tried_at)
     program_threads_note_jump();
-  if (library.speed > 0 && waits && !for_ever) {
-    uint64_t waited = (uv_hrtime() - wait->began) / 1000000 * library.speed / 100;
-    again = waited < wait->milliseconds;
+  if (!jumps && waits && !for_ever) {
+    uint64_t speed = library.speed > 0 ? library.speed : REAL_SPEED;
+    again = (uv_hrtime() - wait->began) / 1000000 * speed / 100 < wait->milliseconds;
   }
-  if (again && library.speed == 0)
-    uv_cond_wait(&library.changed, &library.lock);
-  else if (again)
-    (void)uv_cond_timedwait(&library.changed, &library.lock, WAIT_SLICE_NS);
   if (again) {
-    uv_mutex_unlock(&library.lock);
+    library_lock_wait_or_cancel(jumps ? LIBRARY_WAIT_FOR_EVER : WAIT_SLICE_NS);
+    library_unlock();
     return true;
   }
   if (library.story != NULL)

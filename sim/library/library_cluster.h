@@ -11,6 +11,7 @@
  * (slept_time.h).  The same calls in the same order, without sleep, see the same cluster. */
 #include "sim/clusapi/clusapi_table.h"
 #include "sim/library/library_opening.h"
+#include "sim/requests/world_history.h"
 #include "sim/scenario/world_line.h"
 #include <stdbool.h>
 #include <stddef.h>
@@ -60,10 +61,22 @@ void library_command(const char *line, const struct line_watcher *watcher,
                      struct world_line *answer);
 uint64_t library_time(void);
 
-/* While nobody calls: time goes on for those who wait for an event.  False when the process ends,
- * which the other one says. */
+/* For a line that lets others use the cluster while it waits.  The first function releases the lock
+ * as after a call.  The second needs the lock again, and returns 0 or why the line must end. */
+struct paused_line {
+  uint32_t status; /* 0, or why the line's changes could not be kept */
+  uint32_t standpoint;
+  struct line_place place;
+};
+struct paused_line library_pause_line(void);
+uint32_t library_resume_line(struct paused_line paused);
+
+/* While nobody calls: time goes on for those who wait for an event.  False after library_end(). */
 bool library_idle(void);
-void library_end_idling(void);
+
+/* Closes the database.  If the process exits, the cluster stays in memory for the threads and
+ * destructors that still run.  Otherwise the library is being unloaded, and frees it. */
+void library_end(bool process_exits);
 
 /* A call that waits lets others in.  Begin with the call's own time-out; before every try enter and
  * ask for the time the try may take; after it `again` leaves, waits, and says whether to try once

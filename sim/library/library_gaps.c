@@ -5,6 +5,7 @@
 #include "sim/library/library_server.h"
 #include "sim/library/process_forks.h"
 #include "sim/library/wsfcsim.h"
+#include "sim/remote/calling_thread.h"
 #include "sim/remote/remote_lines.h"
 #include "sim/remote/windows_programs.h"
 #include "sim/requests/world_differences.h"
@@ -15,6 +16,7 @@
 #include "sim/text/shared_library.h"
 #include <errno.h>
 #include <inttypes.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -24,10 +26,13 @@ typedef void place_finder(char *place, DWORD size);
 
 static struct {
   uv_once_t once;
-  uv_mutex_t lock; /* no other lock is taken while this one is held */
+  uv_mutex_t lock;  /* no other lock is taken while this one is held */
+  int cancel_state; /* of the thread that has the lock */
   struct gap_record record;
-  uv_pid_t owner;     /* the process that met a gap, and not one that was forked from it later */
-  bool is_unreported; /* a gap could not be written to the file of GAP_FILE_VARIABLE */
+  /* The end of the process reads these two without the lock, while other threads still run. */
+  _Atomic(uv_pid_t)
+      owner; /* the process that met a gap, and not one that was forked from it later */
+  atomic_bool is_unreported; /* a gap could not be written to the file of GAP_FILE_VARIABLE */
   place_finder *find_place;
   char *strict, *allowed; /* see WsfcsimJudgeGapsBy() */
   int exit_status;
@@ -37,11 +42,15 @@ static struct {
 static _Thread_local const char *excused_gap;
 
 static void lock(void) {
+  int cancel_state = DEFER_CANCEL();
   uv_mutex_lock(&gaps.lock);
+  gaps.cancel_state = cancel_state;
 }
 
 static void unlock(void) {
+  int cancel_state = gaps.cancel_state;
   uv_mutex_unlock(&gaps.lock);
+  RESUME_CANCEL(cancel_state);
 }
 
 /* --- the end of the process --- */
@@ -51,12 +60,7 @@ static struct gap_policy policy(void) {
                        gaps.allowed != NULL ? gaps.allowed : environment_value(GAP_ALLOW_VARIABLE));
 }
 
-/* As a destructor it runs after the program's own exit handlers, which _Exit() would skip. */
-#ifdef __GNUC__
-__attribute__((destructor))
-#endif
-static void
-judge_at_exit(void) {
+void library_gaps_judge_at_exit(void) {
   if (gaps.owner != uv_os_getpid())
     return;
   const struct gap_policy rules = policy();
@@ -103,9 +107,6 @@ static void start_gaps(void) {
   if (uv_mutex_init(&gaps.lock) != 0)
     abort(); /* as libuv does when it cannot lock */
   (void)process_forks_watch(lock, unlock, unlock);
-#ifndef __GNUC__
-  (void)atexit(judge_at_exit);
-#endif
 }
 
 static void watch_exit_if_strict(void) {

@@ -65,7 +65,7 @@ void library_server_command(const char *line, const struct line_watcher *watcher
   struct words words;
   *answer = (struct remote_answer){0};
   if (!words_begin(line, "lab", &words)) {
-    remote_request_watched(REQUEST_LINE, REQUEST_PROGRAM | remote_clusapi_modules_flag(), line,
+    remote_request_watched(REQUEST_LINE, REQUEST_PROGRAM | remote_clusapi_user_flags(), line,
                            watcher, answer);
     return;
   }

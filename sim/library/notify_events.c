@@ -95,13 +95,15 @@ static void let_time_pass(void *nothing) {
     uv_sleep(PUMP_MS);
 }
 
+bool notify_events_pumps(void) {
+  return pump.runs;
+}
+
 /* A process that ends has no other thread left on Windows, and joining one there could wait for
  * ever. */
-static void stop(void) {
-  library_end_idling();
+void notify_events_join_pump(void) {
 #ifndef _WIN32
-  if (pump.runs)
-    (void)uv_thread_join(&pump.thread);
+  (void)uv_thread_join(&pump.thread);
 #endif
 }
 
@@ -129,10 +131,8 @@ static HANDLE open_and_pump(void) {
     return event;
   stay_loaded();
   pump.runs = start_pump();
-  if (pump.runs) {
-    (void)atexit(stop);
+  if (pump.runs)
     return event;
-  }
   close_event(event);
   return NULL;
 }

@@ -3,12 +3,19 @@
 /* The events of notification ports (GetNotifyEventHandle): a Win32 event, elsewhere the descriptor
  * of an eventfd, readable while a notification waits.  Whoever waits for one is outside ClusAPI, so
  * from the first one on a thread lets time go on while nobody calls. */
+#include <stdbool.h>
 
 /* From now on ports can have events.  Called with the lock. */
 void notify_events_offer(void);
 
 /* The same events for a client of a server, which has the clock. */
 const struct notify_events *notify_events_unpumped(void);
+
+/* With the lock: whether that thread has been started. */
+bool notify_events_pumps(void);
+
+/* Without the lock: waits until it has ended, which it does when library_idle() returns false. */
+void notify_events_join_pump(void);
 
 /* In a new process that was forked: the thread stayed behind. */
 void notify_events_forked(void);

@@ -5,6 +5,7 @@
 #include "sim/library/library_gaps.h"
 #include "sim/library/library_server.h"
 #include "sim/library/program_threads.h"
+#include "sim/remote/calling_thread.h"
 #include "sim/scenario/language/words.h"
 
 /* "lab FILE" replaces the cluster, so it is opened before the line runs. */
@@ -38,10 +39,14 @@ uint32_t program_line_run(const char *line, const struct line_watcher *watcher,
   }
   if (library_gaps_answer(line, &answer->line))
     return status;
-  if (library_server_table() != NULL)
+  if (library_server_table() != NULL) {
     library_server_command(line, watcher, answer);
-  else
+  } else {
+    TEST_CANCEL();
+    int cancel_state = DEFER_CANCEL(); /* a line may release the lock */
     status = run_in_process(line, watcher, answer);
+    RESUME_CANCEL(cancel_state);
+  }
   program_threads_note_call();
   library_gaps_of_lines(text_get(&answer->line.typed.gaps));
   if ((answer->flags & ANSWER_NO_WITNESS) != 0)

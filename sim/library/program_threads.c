@@ -42,6 +42,12 @@ void program_threads_begin_wait(void) {
     warn_of_listener();
 }
 
-void program_threads_end_wait(void) {
+void program_threads_end_wait(void *nothing) {
+  (void)nothing;
   threads_in_waits--;
+}
+
+void program_threads_forked(void) {
+  jumping_thread = NULL;
+  threads_in_waits = 0;
 }

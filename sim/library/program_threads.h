@@ -9,6 +9,11 @@ void program_threads_note_jump(void);
 /* These may print the warning, so the caller must not hold the library's lock. */
 void program_threads_note_call(void);
 void program_threads_begin_wait(void);
-void program_threads_end_wait(void);
+
+/* Also call this if the thread is cancelled in its wait.  The argument is not used. */
+void program_threads_end_wait(void *nothing);
+
+/* For a process that was just forked, which has only one thread. */
+void program_threads_forked(void);
 
 #endif

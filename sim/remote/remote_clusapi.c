@@ -2,6 +2,7 @@
 #include "model/quorum/quorum.h"
 #include "sim/clusapi/clusapi_session.h"
 #include "sim/remote/caller_side.h"
+#include "sim/remote/calling_thread.h"
 #include "sim/remote/port_event.h"
 #include "sim/remote/remote_answer.h"
 #include "sim/remote/remote_connection.h"
@@ -67,7 +68,7 @@ static void *allocate(void *context, size_t size) {
 /* --- one call --- */
 
 static bool closes(const struct call *call) {
-  return call->function.result == RESULT_CLOSE || call->function.result == RESULT_END;
+  return remote_result_closes(call->function.result);
 }
 
 static bool put_request(struct call *call, uint32_t flags, struct text *request) {
@@ -161,8 +162,10 @@ static bool is_repeated_note(const char *lines) {
 
 static uint64_t forward(enum remote_function_id id, const union remote_value *values) {
   struct call call = {.function = remote_function(id), .values = values};
-  exchange(&call, (thread_drives ? REQUEST_DRIVES : 0) | remote_clusapi_modules_flag() |
-                      (has_several_callers() ? REQUEST_BESIDE_THREADS : 0));
+  exchange(&call,
+           (thread_drives ? REQUEST_DRIVES : 0) |
+               (closes(&call) ? remote_clusapi_modules_flag() : remote_clusapi_user_flags()) |
+               (has_several_callers() ? REQUEST_BESIDE_THREADS : 0));
   update_first_handle(&call);
   if ((call.outcome.flags & ANSWER_JUMPED) != 0 && listener->note_jump != NULL)
     listener->note_jump();
@@ -246,6 +249,12 @@ bool remote_clusapi_act_for_modules(bool acts) {
 
 uint32_t remote_clusapi_modules_flag(void) {
   return acts_for_modules ? REQUEST_OF_MODULES : 0;
+}
+
+uint32_t remote_clusapi_user_flags(void) {
+  if (acts_for_modules)
+    return REQUEST_OF_MODULES;
+  return calling_thread_has_changed() ? REQUEST_OTHER_THREAD : 0;
 }
 
 void remote_clusapi_forked(void) {

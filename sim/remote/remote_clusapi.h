@@ -22,6 +22,10 @@ void remote_clusapi_drive(bool drives);
 bool remote_clusapi_act_for_modules(bool acts);
 uint32_t remote_clusapi_modules_flag(void); /* REQUEST_OF_MODULES, or 0 */
 
+/* Call this for each request that is more than closing a handle.  Returns that flag, or else
+ * REQUEST_OTHER_THREAD if another thread made the previous such request, or 0. */
+uint32_t remote_clusapi_user_flags(void);
+
 /* For pthread_atfork(), with remote_lock() and remote_unlock(). */
 void remote_clusapi_forked(void);
 

@@ -1,5 +1,6 @@
 #include "sim/remote/remote_connection.h"
 #include "model/state/status.h"
+#include "sim/remote/calling_thread.h"
 #include "sim/remote/dll_message.h"
 #include "sim/remote/remote_functions.h"
 #include "sim/remote/remote_socket.h"
@@ -17,6 +18,7 @@ struct connection {
 static struct {
   uv_once_t once;
   uv_mutex_t lock;
+  int cancel_state; /* of the thread that has the lock */
   bool has_id;
   uint8_t id[REMOTE_CLIENT_ID_SIZE];
   struct connection *connections;
@@ -38,11 +40,15 @@ static void create_lock(void) {
 
 void remote_lock(void) {
   uv_once(&client.once, create_lock);
+  int cancel_state = DEFER_CANCEL();
   uv_mutex_lock(&client.lock);
+  client.cancel_state = cancel_state;
 }
 
 void remote_unlock(void) {
+  int cancel_state = client.cancel_state;
   uv_mutex_unlock(&client.lock);
+  RESUME_CANCEL(cancel_state);
 }
 
 static void close_connections(bool also_busy) {
@@ -174,24 +180,58 @@ static bool receive_answer(intptr_t socket, const struct line_watcher *watcher,
   return false;
 }
 
-uint32_t remote_exchange(const struct text *request, bool repeatable,
-                         const struct line_watcher *watcher, struct text *answer,
-                         char error[REMOTE_ERROR_SIZE]) {
+struct open_exchange {
+  struct connection *connection;
+  struct text *request, *answer;
+};
+
+/* The server must end the thread's wait, which would otherwise take the port's next notification.
+ * It forgets a client that has no connection, and all its handles, so another one is opened. */
+static void abandon_exchange(void *context) {
+  struct open_exchange *exchange = context;
+  struct connection *spare = NULL;
+  char error[REMOTE_ERROR_SIZE];
+  uint32_t status = open_connection(&spare, error);
+  give_back(exchange->connection, true);
+  if (status == WIN32_SUCCESS)
+    give_back(spare, false);
+  text_free(exchange->request);
+  text_free(exchange->answer);
+}
+
+/* This is the only part of an exchange in which the thread can be cancelled. */
+static bool await_answer(struct open_exchange *exchange, const struct line_watcher *watcher,
+                         int cancel_state) {
+  volatile bool answered = false; /* the next macro may use setjmp() */
+  ON_CANCEL_BEGIN(abandon_exchange, exchange);
+  RESUME_CANCEL(cancel_state);
+  answered = receive_answer(exchange->connection->socket, watcher, exchange->answer);
+  DEFER_CANCEL_AGAIN(cancel_state);
+  ON_CANCEL_END();
+  return answered;
+}
+
+uint32_t remote_exchange(struct text *request, bool repeatable, const struct line_watcher *watcher,
+                         struct text *answer, char error[REMOTE_ERROR_SIZE]) {
   if (request->failed)
     return fail(WIN32_NOT_ENOUGH_MEMORY, "out of memory", error);
   if (request->used > FRAME_REQUEST_MAX)
     return fail(WIN32_INVALID_PARAMETER, "a request has at most 16 MiB", error);
-  for (struct connection *connection = take_idle();; connection = NULL) {
+  int cancel_state = DEFER_CANCEL();
+  uint32_t status = WIN32_SUCCESS;
+  for (struct connection *connection = take_idle(); status == WIN32_SUCCESS; connection = NULL) {
     bool is_old = connection != NULL;
-    uint32_t status = is_old ? (uint32_t)WIN32_SUCCESS : open_connection(&connection, error);
-    if (status != WIN32_SUCCESS)
-      return status;
+    if (!is_old && (status = open_connection(&connection, error)) != WIN32_SUCCESS)
+      break;
     bool sent = remote_socket_send(connection->socket, request);
-    bool answered = sent && receive_answer(connection->socket, watcher, answer);
+    bool answered = sent && await_answer(&(struct open_exchange){connection, request, answer},
+                                         watcher, cancel_state);
     give_back(connection, !answered);
     if (answered)
-      return WIN32_SUCCESS;
+      break;
     if (!is_old || (sent && !repeatable))
-      return fail(WIN32_RPC_S_SERVER_UNAVAILABLE, "the connection was lost", error);
+      status = fail(WIN32_RPC_S_SERVER_UNAVAILABLE, "the connection was lost", error);
   }
+  RESUME_CANCEL(cancel_state);
+  return status;
 }

@@ -12,10 +12,10 @@ bool remote_is_named(void);
 
 /* Sends a request and replaces `answer` with the reply.  Returns 0, or a Win32 code with a message.
  * A `repeatable` request is sent again if an old connection turns out to be dead.  `watcher` is
- * NULL unless the request has REQUEST_WATCHED. */
-uint32_t remote_exchange(const struct text *request, bool repeatable,
-                         const struct line_watcher *watcher, struct text *answer,
-                         char error[REMOTE_ERROR_SIZE]);
+ * NULL unless the request has REQUEST_WATCHED.  A thread that is cancelled here frees both texts.
+ */
+uint32_t remote_exchange(struct text *request, bool repeatable, const struct line_watcher *watcher,
+                         struct text *answer, char error[REMOTE_ERROR_SIZE]);
 
 /* One lock protects the connections and the handles.  It is never held while waiting. */
 void remote_lock(void);

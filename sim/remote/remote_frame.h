@@ -58,6 +58,7 @@ enum {
   REQUEST_HOSTS_FOLLOW = 512,    /* see scenario_host.hosts_follow */
   REQUEST_BESIDE_THREADS = 1024, /* more than one thread of the client has made calls */
   REQUEST_OF_MODULES = 2048,     /* see remote_clusapi_act_for_modules() */
+  REQUEST_OTHER_THREAD = 4096,   /* see remote_clusapi_user_flags() */
 };
 
 /* Flags of an answer. */

@@ -63,6 +63,10 @@ static inline bool remote_result_waits(enum remote_result result) {
   return result == RESULT_WAIT || result == RESULT_BLOCK;
 }
 
+static inline bool remote_result_closes(enum remote_result result) {
+  return result == RESULT_CLOSE || result == RESULT_END;
+}
+
 enum { REMOTE_ARGUMENTS_MAX = 14, REMOTE_TEXT_UNITS_MAX = 32768, REMOTE_BUFFER_MAX = 16 << 20 };
 
 /* An argument or a result.  Smaller types are copied to its first bytes. */

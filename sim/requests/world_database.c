@@ -1,6 +1,7 @@
 /* Connects a world to its database: create, open, commit and roll back. */
 #include "sim/requests/world_history.h"
 #include "sim/requests/world_state.h"
+#include "sim/requests/world_steps.h"
 #include <stdio.h>
 
 bool world_save_in(struct world *world, const char *path, bool replace, bool durable, char *error,
@@ -37,6 +38,16 @@ struct world *world_read(const char *path, char *error, size_t room) {
   if (engine != NULL && world == NULL)
     snprintf(error, room, "out of memory");
   return world;
+}
+
+void world_close_database(struct world *world) {
+  if (world->store == NULL)
+    return;
+  store_complete_last_commit(world->store);
+  engine_forget_observer(world->engine, world->store);
+  store_close(world->store);
+  world->store = NULL;
+  world->refusal = WIN32_SUCCESS;
 }
 
 bool world_commit(struct world *world, char *error, size_t room) {

@@ -36,6 +36,9 @@ uint64_t world_hurry(const struct world *world, bool command_waits);
 /* Whether a fault was set to come again and again. */
 bool world_has_recurring_faults(const struct world *world);
 
+/* Closes the world's database, if it has one.  The world goes on in memory. */
+void world_close_database(struct world *world);
+
 /* While a world without a database is muted, its watchers hear nothing, and its history ignores
  * all changes, even world_restore().  Use it to repeat steps that they have heard already, and
  * bring the world back to the state in which it was muted. */

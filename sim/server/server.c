@@ -273,6 +273,7 @@ void server_request(struct server *server, struct server_client *client, enum re
   } else if ((flags & REQUEST_DIGEST) != 0) {
     answer.digest = world_digest(server_world(server));
   } else if (!answers_itself(server, client, flags, text, &answer)) {
+    server_note_user(server, client, flags);
     server_line(server, client, flags, text, 0, receiver);
     return;
   }

@@ -180,7 +180,7 @@ static bool attempt_and_record(struct server *server, struct server_call *call,
   } else if (function->id == REMOTE_ClusterRegCloseBatch ||
              function->id == REMOTE_ClusterRegCloseBatchEx) {
     server_retry_calls(server, NULL); /* batch ports hear of a batch that changed nothing, too */
-  } else if (function->result == RESULT_CLOSE || function->result == RESULT_END) {
+  } else if (remote_result_closes(function->result)) {
     server_retry_calls(server, client); /* another of its threads may wait on the handle */
   }
   text_free(&record);
@@ -270,6 +270,8 @@ bool server_call(struct server *server, struct server_client *client, struct fra
       .end = end_wait};
   call->control = (struct dll_control){.server = server, .wait = &call->wait};
   server_tell_owner(server, client, "");
+  if (!remote_result_closes(call->arguments.function.result))
+    server_note_user(server, client, flags);
   if ((flags & REQUEST_OF_MODULES) == 0)
     world_history_set_unwatched(server->world, false);
   server_follow_wall_clock(server);

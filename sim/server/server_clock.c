@@ -77,10 +77,12 @@ void server_anchor_clock(struct server *server) {
   server->anchor_time = world_now(server->world);
 }
 
-/* With `paused` and `watch` every call times out, so that its program can notice Ctrl-C. */
+/* With `paused` and `watch` every call times out, so that its program can notice Ctrl-C.  It also
+ * does while an `await` holds the clock. */
 static bool times_out_by_wall_clock(const struct server *server, const struct server_wait *wait) {
   return server->clock.speed == 0 &&
-         (!server_wait_drives(server, wait) || (!server->clock.jumps && !wait->is_line));
+         (!server_wait_drives(server, wait) ||
+          ((!server->clock.jumps || server->plan.gives_turn) && !wait->is_line));
 }
 
 /* With `watch`, a sleep skips the time in which there is nothing to see. */
@@ -90,6 +92,28 @@ static bool makes_clock_jump(struct server *server, const struct server_wait *wa
           world_is_quiet(server_world(server), &server->busy_group));
 }
 
+static bool wait_makes_jump(struct server *server, const struct server_wait *wait) {
+  return !wait->is_reported && server_wait_drives(server, wait) && makes_clock_jump(server, wait);
+}
+
+/* Returns the wall time until which an `await` holds the clock for other clients, or 0.  A line of
+ * theirs that only needs time, such as `advance`, is something that they have begun, and runs. */
+static uint64_t plan_turns(struct server *server) {
+  uint64_t until = 0;
+  bool line_needs_time = false;
+  world_look_from(server->world, CLUSTER_NONE);
+  for (const struct server_wait *wait = server->waits; wait != NULL; wait = wait->next) {
+    struct others_turn *turn = wait->turn;
+    if (turn != NULL) {
+      uint64_t wall = server_wall_time(server), its = others_turn_hold(turn, wait->deadline, wall);
+      until = its > wall && its > until ? its : until;
+    }
+    line_needs_time = line_needs_time || (wait->is_line && wait_makes_jump(server, wait) &&
+                                          (turn == NULL || turn->state != TURN_GIVEN));
+  }
+  return line_needs_time ? 0 : until;
+}
+
 /* The plan is kept, so that a reading call costs the same however many clients wait. */
 static void update_plan(struct server *server) {
   if (server->plan.is_current)
@@ -97,19 +121,21 @@ static void update_plan(struct server *server) {
   server->plan.is_current = true;
   server->plan.has_driver = false;
   server->plan.deadline = server->plan.wall_deadline = NEVER;
-  server->plan.held_until = 0;
   size_t waits = 0;
   for (const struct server_wait *wait = server->waits; wait != NULL; wait = wait->next) {
     waits++;
     server->plan.deadline = least(server->plan.deadline, wait->deadline);
-    if (!server->plan.has_driver)
-      server->plan.has_driver =
-          !wait->is_reported && server_wait_drives(server, wait) && makes_clock_jump(server, wait);
-    if (wait->progress != NULL || times_out_by_wall_clock(server, wait))
-      server->plan.wall_deadline = least(server->plan.wall_deadline, wait->wall_deadline);
+    server->plan.has_driver = server->plan.has_driver || wait_makes_jump(server, wait);
   }
   if (waits < server->required_waits)
     server->plan.has_driver = false;
+  bool may_give_turn =
+      server->plan.has_driver && server->clock.jumps && server->shared.users == USERS_SEVERAL;
+  server->plan.held_until = may_give_turn ? plan_turns(server) : 0;
+  server->plan.gives_turn = server->plan.held_until > 0;
+  for (const struct server_wait *wait = server->waits; wait != NULL; wait = wait->next)
+    if (wait->progress != NULL || times_out_by_wall_clock(server, wait))
+      server->plan.wall_deadline = least(server->plan.wall_deadline, wait->wall_deadline);
   for (const struct server_client *client = server->clients;
        server->plan.has_driver && client != NULL; client = client->next)
     if (client->held_until > server->plan.held_until)

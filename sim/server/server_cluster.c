@@ -22,6 +22,7 @@ static void disconnect_clients(struct server *server) {
 static void begin_generation(struct server *server, uint64_t steps, bool has_acted) {
   server->steps = steps;
   server->generation++;
+  server->shared = (struct shared_cluster){.users = USERS_NONE};
   server->busy_period++;
   server->period_has_change = false;
   server->has_acted = has_acted;

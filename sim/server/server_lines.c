@@ -26,6 +26,7 @@ struct server_line {
   void *context;
   uint32_t standpoint;
   enum wait_end end;
+  struct others_turn turn;
   char progress[SCENARIO_PROGRESS_SIZE];
   const char *text;
   char *file_errors; /* the rest of those of REQUEST_FILE_ERRORS, or NULL */
@@ -95,6 +96,7 @@ static void execute(void *context) {
       .give_file = (line->flags & REQUEST_TAKES_FILES) != 0 ? give_file : NULL,
       .progress = line->wait.progress != NULL ? line->progress : NULL,
       .lines_without_task = of_script ? &line->wait.client->lines_without_task : NULL,
+      .turn = line->wait.turn,
       .has_dlls = line->server->dlls != NULL,
       .hosts_follow = (line->flags & REQUEST_HOSTS_FOLLOW) != 0,
       .others_act = (!of_script && !line->wait.jumps) || line->server->dlls != NULL};
@@ -218,6 +220,11 @@ static void record(struct server *server, struct server_line *line, bool changed
         (struct journal_entry){.kind = kind, .text = text, .size = strlen(text), .ended = NEVER});
 }
 
+/* A rehearsal paces its program itself, and resource DLLs are clients that only answer. */
+static bool gives_turns(const struct server *server) {
+  return !server->replaying && server->options.jump_limit == NULL && server->dlls == NULL;
+}
+
 void server_line(struct server *server, struct server_client *client, uint32_t flags,
                  const char *text, uint64_t entry, struct server_receiver *receiver) {
   struct server_line *line = calloc(1, sizeof *line + strlen(text) + 1);
@@ -246,6 +253,9 @@ void server_line(struct server *server, struct server_client *client, uint32_t f
                            .entry = entry,
                            .is_met = is_met,
                            .end = resume};
+  line->turn.shared = &server->shared;
+  if (awaits_others && gives_turns(server))
+    line->wait.turn = &line->turn;
   if ((flags & REQUEST_WATCHED) != 0 && line->effect == LINE_CHANGES)
     line->wait.progress = line->progress;
   line->is_told = live_story_before_line(server->story, line->text);

@@ -3,6 +3,7 @@
 /* The server's data, for the files of sim/server only. */
 #include "sim/clusapi/cluster_handles.h"
 #include "sim/requests/world_steps.h"
+#include "sim/scenario/commands/others_turn.h"
 #include "sim/scenario/language/gap_record.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/scenario_host.h"
@@ -20,6 +21,7 @@ struct server_client {
   uint32_t connections, waits;
   struct clusapi_client handles;
   uint64_t lease;
+  bool is_user;              /* see server_note_user() */
   uint64_t changed_in;       /* the busy period in which it last changed the cluster */
   uint64_t held_until;       /* wall time until which the clock does not jump, since it was woken */
   struct transcript script;  /* its lines with REQUEST_SCRIPT, for the checks of labs */
@@ -43,6 +45,7 @@ struct server_wait {
   bool blocks_client;   /* a call that waits in the only thread of its client that makes calls */
   const char *progress; /* of a line whose client is called back; else NULL */
   bool is_reported;     /* that client has not replied to the last report yet */
+  struct others_turn *turn; /* of an `await` that gives other clients one; else NULL */
   enum wait_drive drive;
   uint64_t deadline;      /* simulated time, or NEVER */
   uint64_t wall_deadline; /* counts while the clock stands and the wait does not drive it */
@@ -93,6 +96,8 @@ struct server {
   struct server_client *clients;
   struct server_client own; /* for loading and replaying */
   uint64_t client_count, next_lease;
+  struct shared_cluster shared; /* since the cluster was replaced */
+  uint64_t last_user;           /* that client's number */
 
   /* The clock */
   struct server_clock clock;
@@ -110,6 +115,7 @@ struct server {
   struct {
     bool is_current; /* else the rest must be derived from the waits again */
     bool has_driver;
+    bool gives_turn; /* an `await` holds the clock for other clients */
     uint64_t deadline, wall_deadline, held_until;
   } plan;
 
@@ -154,6 +160,9 @@ void server_settle(struct server *server, bool changed);
 /* Tries the waiting calls of one client again, or with NULL those of all. */
 void server_retry_calls(struct server *server, const struct server_client *client);
 void server_note_change(struct server *server, struct server_client *client);
+
+/* Call this for each call or line, unless it only closes a handle.  `flags` are the request's. */
+void server_note_user(struct server *server, struct server_client *client, uint32_t flags);
 bool server_has_own_change(const struct server *server, const struct server_client *client);
 bool server_wait_drives(const struct server *server, const struct server_wait *wait);
 void server_report_progress(struct server *server, struct server_wait *wait);

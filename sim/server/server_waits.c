@@ -93,6 +93,27 @@ void server_note_change(struct server *server, struct server_client *client) {
   server->uncommitted = true;
 }
 
+/* An agent that stays connected while the cluster is replaced will open the new one. */
+static bool has_other_user(const struct server *server, const struct server_client *client) {
+  const struct server_client *other = server->clients;
+  while (other != NULL && (other == client || !other->is_user))
+    other = other->next;
+  return other != NULL;
+}
+
+void server_note_user(struct server *server, struct server_client *client, uint32_t flags) {
+  if ((flags & (REQUEST_OF_MODULES | REQUEST_PEEKS)) != 0)
+    return;
+  enum cluster_users before = server->shared.users;
+  if (before == USERS_NONE && has_other_user(server, client))
+    server->shared.users = USERS_SEVERAL;
+  shared_cluster_note_user(&server->shared, client->number != server->last_user ||
+                                                (flags & REQUEST_OTHER_THREAD) != 0);
+  server->plan.is_current = server->plan.is_current && server->shared.users == before;
+  server->last_user = client->number;
+  client->is_user = true;
+}
+
 bool server_has_own_change(const struct server *server, const struct server_client *client) {
   return client->changed_in == server->busy_period;
 }

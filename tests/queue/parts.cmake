@@ -38,7 +38,7 @@ endforeach()
 string(JOIN | sanitized
   reports # every scenario
   serve serve_.* journal_files winrm resource_dlls # the servers
-  library library_history loading connections missing_function # the library
+  library library_history loading connections missing_function agent_endings # the library
   import inventory_.* collector_.* workbooks) # the import
 block()
   if(NOT level STREQUAL "quick") # that level does not configure this folder, and only counts its parts
@@ -131,6 +131,13 @@ part(whatif/slurm release COST 60 ${program} sh tests/command/slurm.sh ${wsfcsim
 part(story/long release COST 30 NEEDS build/release RUN sh tests/story/story.sh ${quick}/wsfcsim ${quick}/tests/story_program long)
 part(story/every-call release COST 100 PACKAGES test NEEDS build/dev-programs RUN sh tests/story/every_call.sh ${root}/build/dev/tests/every_call)
 
+# --- programs with threads; the test agent_shapes has two runs of each shape ---
+foreach(route linked served)
+  part(threads/${route} release COST 300 PACKAGES test NEEDS build/release
+    RUN sh tests/threads/shapes.sh ${quick} ${root}/build/shapes-${route} 200 ^${route})
+endforeach()
+part(library/valgrind full NEEDS build/release RUN sh tests/threads/guest.sh ${quick} ${root}/build/valgrind valgrind)
+
 # --- the server and the remote tools ---
 part(server/labs full ${program} ${wsfcsim} serve -- sh ${root}/tests/serve/every_lab.sh ${root} ${wsfcsim})
 part(server/scenarios full ${program} ${wsfcsim} serve --clock virtual -- ${wsfcsim} run --connect ${root}/scenarios)
@@ -170,6 +177,7 @@ part(platform/macos release COST 150 NEEDS build/release RUN sh tests/portabilit
 part(platform/clang-O0 release COST 60 RUN sh tests/checks/same_bytes.sh ${root} -O0)
 part(platform/clang-O2 release COST 150 RUN sh tests/checks/same_bytes.sh ${root} -O2)
 part(tsan/library release COST 100 NEEDS build/tsan RUN sh tests/library/thread_sanitizer.sh ${root}/build/tsan ${root})
+part(tsan/agents release COST 100 NEEDS build/tsan RUN sh tests/threads/thread_sanitizer.sh ${root}/build/tsan ${root})
 part(tsan/scenarios release COST 90 NEEDS build/tsan RUN sh tests/checks/scenario_sample.sh ${root}/build/tsan/wsfcsim ${root} 4)
 
 # --- fuzzing ---

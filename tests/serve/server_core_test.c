@@ -271,6 +271,51 @@ Test(server, await_in_an_idle_cluster_waits_for_another_client) {
   end();
 }
 
+/* Returns the wall time that the line takes, in whole seconds. */
+static uint64_t seconds_of(struct client *client, const char *text) {
+  uint64_t began = wall;
+  send_line(client, text);
+  for (pass(0); !client->answered; pass(50000))
+    cr_assert_lt(wall - began, 60 * SECOND, "%s", text);
+  return (wall - began) / SECOND;
+}
+
+Test(server, await_gives_other_clients_five_seconds_in_all) {
+  static const char *const clocks[] = {"slept", "virtual"};
+  const char *never = "await node NODE1 State Paused within 10min";
+  for (size_t i = 0; i < 2; i++) {
+    begin(DEFAULT_CLUSTER_SCENARIO, clocks[i]);
+    (void)line(a, "fault host NODE2 crash for=3h");
+    cr_expect(seconds_of(a, never) == 0 && strstr(a->text, "20x") == NULL, "%s", a->text);
+    (void)line(b, "Get-ClusterNode");
+    cr_expect_eq(seconds_of(a, "await node NODE1 State Paused within 2s"), 2);
+    cr_expect_eq(seconds_of(a, never), 3);
+    cr_expect(seconds_of(a, never) == 0 && strstr(a->text, "--clock 20x") != NULL, "%s", a->text);
+    (void)line(a, "Add-ClusterGroup Other");
+    cr_expect_eq(seconds_of(a, never), 5);
+    (void)line(a, "Remove-ClusterGroup Other -Force");
+    cr_expect(seconds_of(a, "await node NODE2 State Up within 4h") == 0 && a->text[0] == '\0');
+    end();
+  }
+}
+
+Test(server, during_a_turn_a_wait_on_a_port_follows_the_wall_clock_and_advance_runs) {
+  struct watcher watcher;
+  begin(DEFAULT_CLUSTER_SCENARIO, "virtual");
+  open_watcher(b, &watcher);
+  (void)line(a, "fault host NODE2 crash in 1h");
+  send_line(a, "await node NODE1 State Paused within 10min");
+  watch(b, &watcher, 1000);
+  pass(SECOND - 1);
+  cr_assert(!b->answered && now() == 0);
+  pass(1);
+  cr_assert(b->answered && b->outcome.result == WAIT_TIMEOUT);
+  cr_assert(seconds_of(b, "advance 1min") == 0 && now() == 60 * SECOND && !a->answered);
+  (void)line(b, "Suspend-ClusterNode NODE1");
+  cr_assert(a->answered && a->text[0] == '\0' && now() == 60 * SECOND);
+  end();
+}
+
 Test(server, a_program_that_polls_its_own_work_comes_to_an_end) {
   int calls = 0;
   begin(DEFAULT_CLUSTER_SCENARIO, "virtual");

@@ -42,6 +42,9 @@ done
 x86_64-w64-mingw32-gcc -std=gnu11 -Wall -Wextra ${WSFCSIM_WERROR:+-Werror} -I"$windows/include" -I"$root" \
   "$root/tests/library/failed_calls.c" -o failed_calls.exe "$windows/libclusapi.dll.a"
 
+x86_64-w64-mingw32-gcc -std=gnu11 -Wall -Wextra ${WSFCSIM_WERROR:+-Werror} -I"$windows/include" -I"$root" \
+  "$root/tests/threads/agent_test.c" -o agent_test.exe "$windows/libclusapi.dll.a" -static -pthread
+
 # The SDK's declarations, for 64 bits and for 32.
 awk -f "$root/tests/library/sdk_declarations.awk" "$root"/sim/*/unmodelled_*.def "$root"/tests/vectors/sdk/*.csv >sdk_declarations.c
 for machine in x86_64 i686; do
@@ -101,6 +104,13 @@ done
 for program in wrong_calls documented_refusals find_properties property_tables notify_event failed_calls sdk_declarations; do
   run $program.exe
   grep -q '^as documented' here || fail "$program: $(cat here)"
+done
+
+# A program with an agent ends in several ways.
+for shape in 'listener thread return' 'listener thread exit-handler' 'listener thread agent-stays' 'event thread exit-handler'; do
+  # shellcheck disable=SC2086 # words
+  WSFCSIM_SCENARIO=$root/tests/threads/three.scn run agent_test.exe $shape
+  { [ "$code" = 0 ] && grep -qx PASSED here; } || fail "agent_test $shape: exit code $code; $(cat here)"
 done
 
 # The suite on a loaded clusapi.dll: what libclusapi.so gives on Linux.  The system's, which is

@@ -9,6 +9,7 @@
 #include "sim/scenario/commands/guest_load.h"
 #include "sim/scenario/commands/hardware_options.h"
 #include "sim/scenario/commands/impossible_value.h"
+#include "sim/scenario/commands/others_turn.h"
 #include "sim/scenario/commands/settling.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/reading/property_reading.h"
@@ -95,6 +96,12 @@ static bool await_is_over(const struct world *world, void *context) {
          (world != NULL && world_is_idle(world) && (host == NULL || !host->others_act));
 }
 
+static bool await_has_value(const struct world *world, void *context) {
+  struct awaited_value awaited = *(const struct awaited_value *)context;
+  (void)world;
+  return has_awaited_value(&awaited);
+}
+
 static bool is_quiet(const struct world *world, void *context) {
   return world_is_quiet(world, context);
 }
@@ -177,15 +184,19 @@ static bool await_value(struct scenario *scenario, const struct words *words) {
     return false;
   if (!quantity_parse(words->word[last].text, QUANTITY_DURATION, &within))
     return scenario_expected(scenario, words, last, quantity_expected(QUANTITY_DURATION));
+  const struct scenario_host *host = scenario->options->host;
+  struct others_turn *turn = host != NULL ? host->turn : NULL;
+  others_turn_offer(turn, scenario, within, await_has_value, &awaited);
   if (!scenario_wait(scenario, scenario->started_at + within, await_is_over, &awaited, &met))
     return false;
-  if (has_awaited_value(&awaited) && met)
+  if ((has_awaited_value(&awaited) && met) || (turn != NULL && turn->state == TURN_USED))
     return true;
   bool is_one_of_several = reading->name != words->word[2].text;
   scenario_fail(scenario, "not within %s: %s%s%s is %s%s", words->word[last].text,
                 reading->property, is_one_of_several ? " of " : "",
                 is_one_of_several ? reading->name : "", property_reading_word(reading),
-                is_out_of_reach(&awaited) ? ": the drain has ended" : "");
+                is_out_of_reach(&awaited) ? ": the drain has ended"
+                                          : others_turn_note_failure(turn));
   return true;
 }
 

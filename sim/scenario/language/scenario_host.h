@@ -30,6 +30,7 @@ struct scenario_host {
   /* Optional.  Takes the place of the scenario's own count, because each line has a new scenario.
    */
   size_t *lines_without_task;
+  struct others_turn *turn; /* optional; see others_turn.h */
   bool is_local;     /* the client is this process, so commands write their files themselves */
   bool others_act;   /* `await` goes on waiting when the cluster is idle */
   bool has_dlls;     /* real resource DLLs answer for some resources */
