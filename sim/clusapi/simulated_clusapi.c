@@ -329,7 +329,8 @@ const struct clusapi_table *simulated_clusapi_attach(struct world *world) {
   if (shared)
     simulated_clusapi_close_client();
   clusapi_session = (struct session){.world = world, .node = CLUSTER_NONE, .all_access = true};
-  clusapi_last_error = WIN32_SUCCESS;
+  if (world != NULL) /* MinGW frees thread-local variables before a DLL's destructor detaches */
+    clusapi_last_error = WIN32_SUCCESS;
   if (shared)
     return &table;
   cluster_handle_close_all();

@@ -113,6 +113,10 @@ for shape in 'listener thread return' 'listener thread exit-handler' 'listener t
   { [ "$code" = 0 ] && grep -qx PASSED here; } || fail "agent_test $shape: exit code $code; $(cat here)"
 done
 
+# Wine hides a crash in the destructor of a DLL, but the database then stays open.
+WSFCSIM_DB=closed.db run move_vm.exe SQL01 NODE2
+{ [ -s closed.db ] && [ ! -e closed.db-wal ]; } || fail 'the database is not closed at exit'
+
 # The suite on a loaded clusapi.dll: what libclusapi.so gives on Linux.  The system's, which is
 # Wine's own, is refused.
 # The two streams are kept apart, or an error could land in the middle of a buffered line.
