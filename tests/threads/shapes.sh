@@ -64,10 +64,10 @@ fi
 build=$1 work=$2 runs=$3
 rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
 shapes | grep -E -e "${4:-.}" | awk -v runs="$runs" -v first="${WSFCSIM_SAMPLE:-0}" \
-  '{ for (i = 0; i < runs; i++) print first + (NR - 1) * runs + i, $0 }' >runs
-[ -s runs ] || { echo "no shape matches '$4'"; exit 2; }
-xargs -P 16 -L 1 sh "$here/shapes.sh" --once "$build" <runs >failures
+  '{ for (i = 0; i < runs; i++) print first + (NR - 1) * runs + i, $0 }' >list
+[ -s list ] || { echo "no shape matches '$4'"; exit 2; }
+xargs -P 16 -L 1 sh "$here/shapes.sh" --once "$build" <list >failures
 code=$?
 head -n 60 failures
-echo "$(grep -c '^FAILED [ls]' failures) of $(wc -l <runs) runs failed"
+echo "$(grep -c '^FAILED [ls]' failures) of $(wc -l <list) runs failed"
 [ $code = 0 ]
