@@ -31,8 +31,8 @@ int calling_thread_set_cancel(int state);
 #define ON_CANCEL_BEGIN(function, context) (void)(function), (void)(context)
 #define ON_CANCEL_END()                    (void)0
 #else
-/* A cancellation waits from the first macro to the second.  The first gives the state that the
- * others take.  The third ends a pause that the second has made. */
+/* The thread cannot be cancelled from DEFER_CANCEL() to RESUME_CANCEL(), which takes its result.
+ * A wait in between can allow it, from RESUME_CANCEL() to DEFER_CANCEL_AGAIN(). */
 #define DEFER_CANCEL()                                                                             \
   (CALLING_THREAD_IS_ALONE ? CANCEL_NOT_DEFERRED                                                   \
                            : calling_thread_set_cancel(PTHREAD_CANCEL_DISABLE))

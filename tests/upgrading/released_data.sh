@@ -281,13 +281,17 @@ only_in_0_8_0() {
     sqlite3 moves/results.db 'SELECT longest_migration, longest_drain, drains_failed, moves_refused, saves FROM trial'
 }
 
-only_in_0_9_0() {
+since_0_9_0() {
   check_digests
   check_whatif_folders
   expect 0 'repeated; 7 of 10 checks' continue_lab
   expect 0 'no downtime, and takes 21.8 min' "$wsfcsim" whatif "$old/scenarios/study-patch.scn" --no-guesses
   echo Get-ClusterGroup >question
   expect 0 '^SQL-VM2 +HV2 +Online' "$wsfcsim" serve "$old/scenarios/rehearsal.scn" -- "$wsfcsim" shell <question
+}
+
+only_in_0_9_0() {
+  since_0_9_0
 
   # Each rule that 0.9.0 corrected gives another result here with the defaults of 0.8.
   expect 0 '^0515c5155d8f0336$' "$wsfcsim" replay "$old/server.journal"
@@ -321,12 +325,7 @@ only_in_0_9_0() {
 }
 
 only_in_0_10_0() {
-  check_digests
-  check_whatif_folders
-  expect 0 'repeated; 7 of 10 checks' continue_lab
-  expect 0 'no downtime, and takes 21.8 min' "$wsfcsim" whatif "$old/scenarios/study-patch.scn" --no-guesses
-  echo Get-ClusterGroup >question
-  expect 0 '^SQL-VM2 +HV2 +Online' "$wsfcsim" serve "$old/scenarios/rehearsal.scn" -- "$wsfcsim" shell <question
+  since_0_9_0
 
   # Each rule that 0.10.0 corrected gives another result here with the defaults of 0.9.
   expect 0 '^babf6f678371aee2$' "$wsfcsim" replay "$old/server.journal"
