@@ -9,6 +9,7 @@
 #include "sim/remote/remote_handles.h"
 #include "sim/remote/remote_lines.h"
 #include "sim/scenario/language/gap_record.h"
+#include <stdatomic.h>
 #include <string.h>
 
 /* Stands for a handle that the program never had; no server gives it out. */
@@ -144,14 +145,13 @@ static uint64_t failure_of(enum remote_result result, uint32_t status) {
 }
 
 static bool has_several_callers(void) {
-  static const bool *first_caller; /* the address of its own thread_drives */
-  static bool has_several;
-  remote_lock();
-  first_caller = first_caller != NULL ? first_caller : &thread_drives;
-  has_several = has_several || first_caller != &thread_drives;
-  bool result = has_several;
-  remote_unlock();
-  return result;
+  static _Atomic(const bool *) first_caller; /* the address of its own thread_drives */
+  static atomic_bool has_several;
+  const bool *first = NULL;
+  if (!atomic_compare_exchange_strong(&first_caller, &first, &thread_drives) &&
+      first != &thread_drives)
+    has_several = true;
+  return has_several;
 }
 
 /* Reporting a migration code costs a further request, and once is enough. */

@@ -200,8 +200,8 @@ static void abandon_exchange(void *context) {
 }
 
 /* This is the only part of an exchange in which the thread can be cancelled. */
-static bool await_answer(struct open_exchange *exchange, const struct line_watcher *watcher,
-                         int cancel_state) {
+static bool await_answer_or_cancel(struct open_exchange *exchange,
+                                   const struct line_watcher *watcher, int cancel_state) {
   volatile bool answered = false; /* the next macro may use setjmp() */
   ON_CANCEL_BEGIN(abandon_exchange, exchange);
   RESUME_CANCEL(cancel_state);
@@ -224,8 +224,10 @@ uint32_t remote_exchange(struct text *request, bool repeatable, const struct lin
     if (!is_old && (status = open_connection(&connection, error)) != WIN32_SUCCESS)
       break;
     bool sent = remote_socket_send(connection->socket, request);
-    bool answered = sent && await_answer(&(struct open_exchange){connection, request, answer},
-                                         watcher, cancel_state);
+    struct open_exchange exchange = {connection, request, answer};
+    bool answered = sent && (cancel_state == CANCEL_NOT_DEFERRED
+                                 ? receive_answer(connection->socket, watcher, answer)
+                                 : await_answer_or_cancel(&exchange, watcher, cancel_state));
     give_back(connection, !answered);
     if (answered)
       break;
