@@ -105,6 +105,12 @@ gives 0 0 'no node matches NODE\*' 'Restart-Computer B -Force -Wait' 'check neve
 gives 0 0 'no node matches NODE\*' 'check never stopped vm web after drained node NODE*'
 gives 0 0 'the event after `after`, on node A, has not happened' 'check never stopped vm web after drained node A'
 
+# --- before the first host ---
+echo 'check never moved vm web' >alone.scn
+expect 1 "there is no vm 'web'" wsfcsim run alone.scn
+echo 'check within 1s' >alone.scn
+expect 0 ' 0 differences' wsfcsim run alone.scn
+
 # --- two notes of one line, and a value that earlier defaults accept ---
 expect 0 'note: the owner of dc1 .*has yet to act on a fault' with_set_up run "$drain" 'fault host C crash' 'check never moved group dc1'
 expect 0 "note: .*no role has the State 'Faild'" env WSFCSIM_DEFAULTS=0.6 WSFCSIM_SCENARIO="$root/tests/assertions/cluster.scn" \

@@ -586,7 +586,7 @@ bool course_check(struct scenario *scenario, const struct words *words) {
   scenario->reads_ahead = is_removed;
   bool ok = course_check_begin(scenario, words, &sight);
   scenario->reads_ahead = false;
-  if (!ok)
+  if (!ok || !scenario_need_world(scenario))
     return false;
   if (!course_has_task(scenario))
     watch_from_start(&sight, scenario->world);
