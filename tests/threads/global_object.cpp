@@ -1,8 +1,7 @@
 // A global object whose destructor runs a function of agent_test.c.  The build puts one into the
 // program, one into a library that wraps ClusAPI, and one into a library that ends after ClusAPI.
-#include <chrono>
-#include <cstdlib>
-#include <thread>
+#include <stdlib.h>
+#include <unistd.h>
 #ifdef WRAPS_CLUSAPI
 #include <clusapi.h>
 #endif
@@ -13,14 +12,14 @@ struct Global {
 
 #ifdef WRAPS_CLUSAPI
   Global() noexcept {
-    if (std::getenv("OPEN_BEFORE_MAIN") != nullptr)
+    if (getenv("OPEN_BEFORE_MAIN") != nullptr)
       CloseCluster(OpenCluster(nullptr));
   }
 #endif
 
   // The pause lets other threads make calls in each phase of the exit.
   ~Global() {
-    std::this_thread::sleep_for(std::chrono::milliseconds(3));
+    usleep(3000);
     if (work != nullptr)
       work();
   }
