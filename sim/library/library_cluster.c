@@ -24,6 +24,7 @@
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/text/environment.h"
 #include <errno.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -53,6 +54,7 @@ static struct {
   const struct clusapi_table *telling_table; /* NULL without a story */
 } library = {.once = UV_ONCE_INIT};
 
+static atomic_bool has_opened_database;
 static _Thread_local unsigned own_paused_lines; /* this thread's share of library.paused_lines */
 
 /* --- the beginning --- */
@@ -110,6 +112,8 @@ static void begin_cluster(void) {
   live_story_begin(library.story, library.cluster.world, "the set-up",
                    watched_lab_hides_notes(library.cluster.lab));
   library_await_begin_cluster();
+  if (library.cluster.database != NULL)
+    has_opened_database = true;
   start_clock();
 }
 
@@ -140,9 +144,10 @@ static void end_own_cluster(bool process_exits) {
     world_close_database(library.cluster.world);
 }
 
-/* A process that was forked leaves the database to the one that it came from. */
+/* Only a database is worth a long wait for another thread's call.  A process that was forked leaves
+ * the database to the one that it came from. */
 void library_end(bool process_exits) {
-  if (!library_lock_at_end())
+  if (!library_lock_at_end(has_opened_database ? 10 : 1))
     return;
   if (!library.orphan)
     end_own_cluster(process_exits);

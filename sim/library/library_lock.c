@@ -37,18 +37,17 @@ void library_unlock(void) {
 }
 
 /* Windows has stopped the other threads, so none of them will release the lock. */
-bool library_lock_at_end(void) {
+bool library_lock_at_end(unsigned seconds) {
+  (void)seconds;
   return uv_mutex_trylock(&mutex) == 0;
 }
 #else
-enum { TRIES_AT_END = 2000 }; /* one each millisecond */
-
 static atomic_bool is_wanted_at_end;
 
 bool library_lock(void) {
   struct lock_user *user = &lock_user;
   if (user->use != LOCK_NOT_USED)
-    return library_lock_at_end();
+    return library_lock_at_end(1);
   user->use = LOCK_HELD;
   user->cancel_state = DEFER_CANCEL();
   if (atomic_load_explicit(&is_wanted_at_end, memory_order_relaxed))
@@ -64,13 +63,13 @@ void library_unlock(void) {
   RESUME_CANCEL(user->cancel_state);
 }
 
-bool library_lock_at_end(void) {
+bool library_lock_at_end(unsigned seconds) {
   if (lock_user.use == LOCK_HELD)
     return false;
   int cancel_state = DEFER_CANCEL();
   is_wanted_at_end = true;
   bool has_lock = uv_mutex_trylock(&mutex) == 0;
-  for (int tries = 1; !has_lock && tries < TRIES_AT_END; tries++) {
+  for (unsigned waited_ms = 0; !has_lock && waited_ms < 1000 * seconds; waited_ms++) {
     uv_sleep(1);
     has_lock = uv_mutex_trylock(&mutex) == 0;
   }

@@ -13,8 +13,8 @@ bool library_lock(void);
 void library_unlock(void);
 
 /* The same for the end of the process, which must not depend on a thread that stays in a call.  It
- * gives up after two seconds. */
-bool library_lock_at_end(void);
+ * gives up after that time. */
+bool library_lock_at_end(unsigned seconds);
 
 #define LIBRARY_WAIT_FOR_EVER UINT64_MAX
 
