@@ -1,4 +1,7 @@
 # Programs with threads, global objects and agents.  tools/test --release runs each shape 200 times (queue/parts.cmake).
+if(APPLE) # the shapes rely on the order in which glibc ends libraries
+  return()
+endif()
 set(threads ${CMAKE_CURRENT_LIST_DIR})
 separate_arguments(flags UNIX_COMMAND "${CMAKE_C_FLAGS}") # the library's sanitizers, in C++ too
 
