@@ -132,8 +132,9 @@ part(story/long release COST 30 NEEDS build/release RUN sh tests/story/story.sh 
 part(story/every-call release COST 100 PACKAGES test NEEDS build/dev-programs RUN sh tests/story/every_call.sh ${root}/build/dev/tests/every_call)
 
 # --- programs with threads; the test agent_shapes has two runs of each shape ---
+# Each of these runs 16 programs side by side, which would starve tsan/agents beyond its time limit.
 foreach(route linked served)
-  part(threads/${route} release COST 300 PACKAGES test NEEDS build/release
+  part(threads/${route} release COST 300 LOCK threads PACKAGES test NEEDS build/release
     RUN sh tests/threads/shapes.sh ${quick} ${root}/build/shapes-${route} 200 ^${route})
 endforeach()
 part(library/valgrind full NEEDS build/release RUN sh tests/threads/guest.sh ${quick} ${root}/build/valgrind valgrind)
@@ -177,7 +178,7 @@ part(platform/macos release COST 150 NEEDS build/release RUN sh tests/portabilit
 part(platform/clang-O0 release COST 60 RUN sh tests/checks/same_bytes.sh ${root} -O0)
 part(platform/clang-O2 release COST 150 RUN sh tests/checks/same_bytes.sh ${root} -O2)
 part(tsan/library release COST 100 NEEDS build/tsan RUN sh tests/library/thread_sanitizer.sh ${root}/build/tsan ${root})
-part(tsan/agents release COST 100 NEEDS build/tsan RUN sh tests/threads/thread_sanitizer.sh ${root}/build/tsan ${root})
+part(tsan/agents release COST 350 LOCK threads NEEDS build/tsan RUN sh tests/threads/thread_sanitizer.sh ${root}/build/tsan ${root})
 part(tsan/scenarios release COST 90 NEEDS build/tsan RUN sh tests/checks/scenario_sample.sh ${root}/build/tsan/wsfcsim ${root} 4)
 
 # --- fuzzing ---
