@@ -23,6 +23,7 @@ static const struct {
     {LIST_MEMORY, HEADER_BYTES, "vm? memory startup"},
     {LIST_STARTED, HEADER_NO_UNIT, "started at?"},
     {LIST_STARTED, HEADER_NO_UNIT, "start time?"},
+    {LIST_TOTAL, HEADER_NO_UNIT, "total seconds"}, /* the Seconds of a time span end at 59 */
     {LIST_TOTAL, HEADER_NO_UNIT, "total? seconds"},
     {LIST_TOTAL, HEADER_MICROSECONDS, "total? migration? duration"},
     {LIST_TOTAL, HEADER_MICROSECONDS, "total? migration time"},

@@ -141,5 +141,9 @@ expect 0 '^wsfcsim: total.csv:4: Total: this is the sum of the lines above it' "
 printf 'machine,seconds\nV,14.5\n' >one.csv
 expect 0 '^# A single migration calibrates' "$wsfcsim" calibrate one.csv
 
+# The Seconds of a time span end at 59.  64 GiB more take 64 s more, which is 8.6 Gbit/s of payload.
+printf 'Name,MemoryAssigned,Minutes,Seconds,TotalSeconds\nA,64GiB,1,7,67\nB,128GiB,2,11,131\n' >span.csv
+expect 0 '^network Migration bandwidth=[89][.]' "$wsfcsim" calibrate span.csv
+
 [ "$bad" = 0 ] && echo 'measured migrations are reproduced'
 [ "$bad" = 0 ]
