@@ -148,6 +148,13 @@ bool happenings_read(const char *text, const struct cluster *cluster, happenings
   }
 }
 
+bool happenings_lack_migrations(happenings which, const struct cluster *cluster) {
+  for (size_t word = 0; word < WORD_COUNT; word++)
+    if ((which >> word & 1) != 0 && strcmp(words[word].word, "migration") == 0)
+      return !functional_level(cluster->level)->moves_with_context;
+  return false;
+}
+
 /* --- the timers, and when they run --- */
 
 typedef bool condition(const struct cluster *cluster, uint32_t subject);

@@ -16,6 +16,9 @@ happenings happenings_all(void);
  * no object. */
 bool happenings_read(const char *words, const struct cluster *cluster, happenings *which,
                      char *error, size_t room);
+
+/* Whether the classes include live migrations, but the cluster's level refuses that event. */
+bool happenings_lack_migrations(happenings which, const struct cluster *cluster);
 void happenings_write(happenings which, struct text *text);
 
 struct explored_events {

@@ -48,4 +48,5 @@ expect 2 'from 1 to 2000000000' "$wsfcsim" explore two.scn --states 1e9
 expect 2 'expected event kinds' "$wsfcsim" explore two.scn --events
 expect 2 'expected events' "$wsfcsim" explore two.scn --replay
 expect 2 "unknown option '--fast'" "$wsfcsim" explore two.scn --fast
+expect 0 '^note: no live migration is tried' "$wsfcsim" explore "$root/scenarios/start-here/live-migration.scn" --events migration
 [ "$bad" = 0 ]

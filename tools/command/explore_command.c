@@ -71,6 +71,9 @@ static int find_beginning(struct exploration *explored) {
   if (explored->words != NULL &&
       !happenings_read(explored->words, explored->cluster, &explored->which, error, sizeof error))
     return complain("explore: --events: %s", error);
+  if (explored->replay == NULL && happenings_lack_migrations(explored->which, explored->cluster))
+    print_text(stderr, "note: no live migration is tried, because explore starts one by moving the "
+                       "role, which level 2008 R2 cannot do; use 'level 2012' or later\n");
   return explored_events_list(explored->cluster, explored->which, &explored->events)
              ? EXIT_AS_EXPECTED
              : complain("explore: out of memory");
