@@ -32,6 +32,8 @@ static bool is_first_occurrence(const struct fault *fault, const struct event *e
 void unmet_faults_note_timer(struct engine *engine, uint32_t index, const struct event *event,
                              bool legal) {
   struct fault *fault = &engine->faults[index];
+  engine->unmet.random_met +=
+      legal && fault->again.mean > 0 && engine_is_same_fault(event, &fault->event);
   if (!is_first_occurrence(fault, event))
     return;
   fault->awaits_first = !legal;

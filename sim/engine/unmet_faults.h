@@ -27,7 +27,8 @@ enum { UNMET_LISTED_MAX = 64 };
 
 /* The unmet faults that have left the queue. */
 struct unmet_faults {
-  uint32_t numbered; /* faults so far */
+  uint32_t numbered;   /* faults so far */
+  uint32_t random_met; /* how often a fault with mean= has happened; it may wrap around */
   uint32_t count;
   uint32_t unlisted; /* those for which `listed` had no space */
   struct unmet_fault listed[UNMET_LISTED_MAX];

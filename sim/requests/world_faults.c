@@ -122,3 +122,7 @@ bool world_next_unmet_fault(const struct world *world, uint32_t *position,
 uint32_t world_unlisted_faults(const struct world *world) {
   return world->engine->unmet.unlisted;
 }
+
+uint32_t world_random_faults(const struct world *world) {
+  return world->engine->unmet.random_met;
+}

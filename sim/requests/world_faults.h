@@ -15,4 +15,7 @@ bool world_next_unmet_fault(const struct world *world, uint32_t *position,
 /* How many faults could not be followed, because UNMET_LISTED_MAX others were unmet already. */
 uint32_t world_unlisted_faults(const struct world *world);
 
+/* Changes whenever a fault with mean= happens. */
+uint32_t world_random_faults(const struct world *world);
+
 #endif

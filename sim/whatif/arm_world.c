@@ -2,6 +2,7 @@
 #include "model/groups/group.h"
 #include "model/placement/placement.h"
 #include "sim/requests/requests.h"
+#include "sim/requests/world_faults.h"
 #include "sim/requests/world_history.h"
 #include "sim/requests/world_planning.h"
 #include "sim/scenario/commands/course_check.h"
@@ -53,6 +54,7 @@ struct lines_to_run {
   const struct arm_listener *trial; /* NULL for lines that build the cluster */
   struct trial_problems *problems;
   struct outage_watch *watch; /* of the trial */
+  uint32_t random_faults;     /* world_random_faults() when the trial began */
   bool begins_cluster;        /* nothing has run before, so a check can repeat the earlier lines */
 };
 
@@ -71,18 +73,28 @@ static void keep_log_for(struct world *world, const struct study *study,
                                  scenario_line_effect(line) != LINE_SLEEPS));
 }
 
+/* Whether a `reboot` or `fault` that cannot happen counts as refused.  The trials in which a random
+ * fault has come first are the risky ones, so losing them would make the figures too good. */
+static bool is_excused(const struct scenario *scenario, const struct lines_to_run *lines) {
+  return scenario->was_impossible && world_random_faults(scenario->world) != lines->random_faults;
+}
+
 static bool run_study_line(struct scenario *scenario, const struct study *study,
                            const struct lines_to_run *lines, const char *line) {
   const struct arm_listener *trial = lines->trial;
   struct text errors = {0};
   text_clear(&scenario->output);
-  scenario->issued = false;
+  scenario->issued = scenario->was_impossible = false;
   scenario->started_at = scenario->world == NULL ? 0 : world_now(scenario->world);
   scenario->errors = lines->problems->sentences != NULL ? &errors : NULL;
   if (trial != NULL)
     keep_log_for(scenario->world, study, trial, line);
   bool ok = trial != NULL && trial->execute != NULL ? trial->execute(trial->context, scenario, line)
                                                     : execute(scenario, line, lines->guess);
+  if (!ok && trial != NULL && is_excused(scenario, lines)) {
+    text_add(&errors, scenario->error);
+    scenario->refused = ok = true;
+  }
   if (ok)
     trial_problems_of_line(lines->problems, study, scenario, &errors);
   scenario->errors = NULL;
@@ -100,10 +112,10 @@ static bool run_trial_line(struct scenario *scenario, const struct study *study,
   struct outcome *outcome = &lines->watch->outcome;
   uint64_t refused = lines->problems->refused;
   uint64_t failed = count_failed_moves(outcome);
-  scenario->silenced = scenario->reboot_was_impossible = false;
+  scenario->silenced = false;
   /* A patch night goes on without a host that has failed, and its verdict names that host. */
   bool ok = run_study_line(scenario, study, lines, line) ||
-            (study->question == STUDY_PATCH && scenario->reboot_was_impossible);
+            (study->question == STUDY_PATCH && scenario->was_impossible);
   if ((lines->problems->refused > refused || scenario->silenced) &&
       count_failed_moves(outcome) == failed &&
       study_has_word(study, (struct study_part){scenario->current, 1}, MOVE_WORDS))
@@ -376,7 +388,8 @@ bool arm_world_try(struct arm_world *arm, uint64_t seed, struct outcome *outcome
                                      .guess = arm->arm->guess,
                                      .trial = &arm->listener,
                                      .problems = &problems,
-                                     .watch = &arm->watch};
+                                     .watch = &arm->watch,
+                                     .random_faults = world_random_faults(arm->ready)};
   problems.sentences = arm->listener.problems;
   problems.prints_notes = problems.sentences != NULL;
   if (!begin(arm, seed, arm->study->question == STUDY_NO_QUESTION) ||

@@ -170,8 +170,16 @@ static void warn_of_mistakes(const struct study_result *result, struct string_li
     wording_add_once(sentences, EARLY_RANDOM_FAULT);
 }
 
+bool caveats_have_lost_trials(const struct study_result *result) {
+  size_t completed = study_result_completed(result);
+  return result->failures.count > 0 && completed > 0 &&
+         completed < result->trials * result->study->arm_count;
+}
+
 void caveats_warnings(const struct findings *findings, struct string_list *sentences) {
   bool is_unknown = false;
+  if (caveats_have_lost_trials(&findings->asked))
+    string_list_add(sentences, CAVEAT_LOST_TRIALS);
   /* A search such as --size has no question either, but it has no trials. */
   if (findings->study->question == STUDY_NO_QUESTION && findings->asked.trials > 0)
     warn_of_mistakes(&findings->asked, sentences);

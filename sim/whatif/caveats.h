@@ -26,6 +26,12 @@ void caveats_clause(const struct study_result *result, size_t arm, struct text *
 /* Whether a check has failed in a study that has neither random faults nor a question. */
 bool caveats_fail_study(const struct study_result *result);
 
+#define CAVEAT_LOST_TRIALS                                                                         \
+  "the figures may be too good, because the trials that failed can be the worst ones."
+
+/* Whether some trials have failed, and others give figures. */
+bool caveats_have_lost_trials(const struct study_result *result);
+
 /* Each adds sentences to the list. */
 void caveats_warnings(const struct findings *findings, struct string_list *sentences);
 void caveats_assumptions(const struct findings *findings, struct string_list *sentences);

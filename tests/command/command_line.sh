@@ -237,6 +237,8 @@ expect 2 "the host 'A' has crashed; 'fault host A return' starts it again" "$wsf
 scenario 'host A memory=8GiB' 'host B memory=8GiB' 'host C memory=8GiB' 'New-Cluster L -Node A,B,C' \
   'fault host A crash' 'fault host A return'
 expect 2 "the host 'A' cannot return before the cluster has noticed its crash" "$wsfcsim" run t.scn
+scenario 'host A memory=8GiB' 'host B memory=8GiB' 'New-Cluster L -Node A,B' 'fault service A hangs' 'fault service A return'
+expect 2 'a hang has no repair' "$wsfcsim" run t.scn
 scenario 'fault none'
 expect 0 ' 0 differences' "$wsfcsim" run t.scn
 scenario "$world" 'fault host A isolate'

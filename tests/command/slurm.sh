@@ -63,7 +63,7 @@ awk '/^#!\/bin\/sh/ {script = 1} /^```/ {script = 0} script' "$root/docs/plannin
   sed 's/=1-16/=1-4/;s|/16"|/4"|;s/1000000/400/' >study.sh
 grep -q '^#SBATCH --array=1-4$' study.sh
 job=$(sbatch --parsable study.sh)
-sbatch --wait --dependency="afterany:$job" --wrap 'wsfcsim whatif --merge part? --out results' >/dev/null
+sbatch --wait --dependency="afterany:${job%%;*}" --wrap 'wsfcsim whatif --merge part? --out results' >/dev/null
 wsfcsim whatif study.scn --trials 400 --out one >/dev/null
 for file in trials.csv outages.csv summary.json report.html; do
   cmp "one/$file" "results/$file"

@@ -323,11 +323,19 @@ static bool recurrence(struct scenario *scenario, const struct words *words, siz
   return true;
 }
 
-/* The world reports only ERROR_INVALID_STATE for a crashed host, so explain that case. */
+/* The world reports only ERROR_INVALID_STATE, so this explains the usual cases. */
 static bool refused(struct scenario *scenario, const struct words *words, const struct event *event,
                     uint32_t status) {
   bool crashed = status == WIN32_INVALID_STATE && event_subject(event->kind) == OBJECT_NODE &&
                  !cluster_host(world_cluster(scenario->world), event->subject)->powered;
+  scenario->was_impossible = world_room_for_faults(scenario->world) > 0;
+  if (status == WIN32_INVALID_STATE && !crashed && event->kind == EVENT_SERVICE_STARTED)
+    return scenario_bad(
+        scenario, words->word[2].column,
+        "the Cluster service of '%s' can return only after it has stopped and the "
+        "cluster has noticed that; a hang has no repair, but HangRecoveryAction can end it "
+        "(ERROR_INVALID_STATE, 5023)",
+        words->word[2].text);
   if (crashed && event->kind == EVENT_HOST_RETURNED)
     return scenario_bad(scenario, words->word[2].column,
                         "the host '%s' cannot return before the cluster has noticed its crash; "

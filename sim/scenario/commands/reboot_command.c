@@ -83,8 +83,8 @@ static bool restart(struct scenario *scenario, const struct word *host, struct h
     uint32_t status = world_happens_again(
         scenario->world, &(struct event){.kind = EVENT_HOST_CRASHED, .subject = wait->node},
         &(struct world_recurrence){.lasts = lasts});
-    scenario->reboot_was_impossible = status != WIN32_SUCCESS;
-    if (scenario->reboot_was_impossible)
+    scenario->was_impossible = status != WIN32_SUCCESS;
+    if (scenario->was_impossible)
       return scenario_refused(scenario, host, status);
     world_note_orderly_shutdown(scenario->world, wait->node);
   }
@@ -105,16 +105,16 @@ bool command_reboot(struct scenario *scenario, const struct words *words) {
     return scenario_expected(scenario, words, 2, "for=DURATION, above 0");
   const struct cluster *cluster = world_view_of_host(scenario->world, wait.node);
   const struct host *host = cluster_host(cluster, wait.node);
-  scenario->reboot_was_impossible = !scenario->issued && !host->powered;
-  if (scenario->reboot_was_impossible)
+  scenario->was_impossible = !scenario->issued && !host->powered;
+  if (scenario->was_impossible)
     return scenario_bad(scenario, words->word[1].column, "the host '%s' is off",
                         words->word[1].text);
   if (!scenario->issued && !has_stopped(scenario->world, &wait)) {
     uint32_t status = world_happens(
         scenario->world,
         &(struct event){.kind = EVENT_STOP_NODE, .subject = wait.node, .value = STOP_AT_ANY_COST});
-    scenario->reboot_was_impossible = status != WIN32_SUCCESS && status != WIN32_IO_PENDING;
-    if (scenario->reboot_was_impossible)
+    scenario->was_impossible = status != WIN32_SUCCESS && status != WIN32_IO_PENDING;
+    if (scenario->was_impossible)
       return scenario_refused(scenario, &words->word[1], status);
   }
   int64_t stage = scenario->issued ? world_bookmark(scenario->world, "reboot") : SERVICE_STOPS;

@@ -103,8 +103,8 @@ struct scenario {
   /* See impossible_value.h. */
   const struct scenario_file *file; /* that the running line is a part of, or NULL */
   bool accepts_any_value, accepts_any_node;
-  bool has_operator; /* of a study; it starts roles, which a copy of the world cannot foresee */
-  bool reboot_was_impossible; /* a `reboot` had valid words, but a fault had stopped its host */
+  bool has_operator;   /* of a study; it starts roles, which a copy of the world cannot foresee */
+  bool was_impossible; /* a `reboot` or `fault` had valid words, but the state forbids it */
   /* A command that waits can be interrupted and gone on with: `issued` says that its request was
    * made before, `started_at` when the command began.  Of a cmdlet that works on several objects
    * both are those of the object that has its turn. */
