@@ -206,6 +206,7 @@ $inventory.resources = @(foreach ($resource in $resources) {
             [ordered] @{
                 name = Hide Resource (Get-Value $resource Name); type = $type
                 role = Hide Role (Get-Value $resource OwnerGroup); state = "$(Get-Value $resource State)"
+                persistent = [bool] (Get-Value $resource PersistentState)
                 vm = "$(Hide Id $parameters.VmId)"; dependency = "$dependency"
                 possibleOwners = @(Hide Node ($resource | FailoverClusters\Get-ClusterOwnerNode).OwnerNodes)
                 properties = Get-Number $resource 'PendingTimeout RestartAction RestartDelay RestartPeriod

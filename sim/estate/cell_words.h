@@ -6,6 +6,7 @@
 
 enum word_kind {
   WORD_STATE,
+  WORD_FAILED,
   WORD_HOST_STATE,
   WORD_BOOLEAN,
   WORD_DYNAMIC,

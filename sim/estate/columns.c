@@ -98,8 +98,10 @@ static bool take_meaning(const struct given_names *meanings, const struct header
       continue;
     uint64_t unit = header_last_unit(header);
     for (size_t rows = 0; field != FIELD_NONE && rows < ROWS_COUNT; rows++) {
-      all[rows].field[field] = (struct estate_column){column, size_unit_of(unit), UNIT_NONE};
-      rank[rows][field] = 0;
+      /* The host of a row that describes a host is its name. */
+      enum estate_field own = rows == ROWS_HOSTS && field == FIELD_HOST ? FIELD_NAME : field;
+      all[rows].field[own] = (struct estate_column){column, size_unit_of(unit), UNIT_NONE};
+      rank[rows][own] = 0;
     }
     return true;
   }

@@ -51,8 +51,7 @@ static bool take_rows(struct estate_reading *reading) {
     guess_unread_column(reading, ROWS_GROUPS, FIELD_RULES);
     guess_unread_column(reading, ROWS_MACHINES, FIELD_RESTART_PRIORITY);
     estate_doubt_refuting_columns(reading);
-    if (reading->estate->options->converts)
-      estate_convert(reading);
+    estate_convert(reading);
     estate_doubt_unused_columns(reading);
   }
   estate_list_tables(reading->estate, reading->sources);

@@ -9,7 +9,12 @@
 #include "sim/text/string_list.h"
 
 enum machine_power { MACHINE_RUNNING, MACHINE_PAUSED, MACHINE_OFF };
-enum estate_host_state { ESTATE_HOST_UP, ESTATE_HOST_PAUSED, ESTATE_HOST_DOWN };
+enum estate_host_state {
+  ESTATE_HOST_UP,
+  ESTATE_HOST_PAUSED,
+  ESTATE_HOST_DOWN,
+  ESTATE_HOST_UNREACHABLE /* estate_fit() decides whether it is paused or down */
+};
 
 enum { ESTATE_DOMAIN_TYPES = 3 }; /* site, rack and chassis */
 enum { ESTATE_CLUSTERS_LISTED = 100 };
@@ -52,6 +57,7 @@ struct estate_machine {
   uint64_t start_action, start_delay; /* enum automatic_start; seconds */
   enum machine_power power;
   bool power_said, clustered;
+  bool stranded;     /* it is off because its role has failed while a host is down */
   bool merged;       /* it has several rows */
   bool only_startup; /* it may have grown: `memory` is only what it started with */
   uint64_t priority, failback, threshold, period; /* of the role */
@@ -105,6 +111,7 @@ struct estate {
   size_t host_count, machine_count, domain_count;
   struct name_index machine_names;
   struct estate_host largest_host;             /* of the files; its memory is 0 if they have none */
+  bool has_down_host;                          /* in the files, even if their hosts are not used */
   bool processors_known;                       /* else the hosts' logical processors are assumed */
   bool models_known;                           /* the files name the processor of every host */
   bool host_memory_used, host_processors_used; /* some host has the value of that option */
@@ -160,8 +167,10 @@ void estate_add_vm_load(struct estate_load *load, double percent, uint64_t proce
 /* The disk space that the VMs use, including those that are off; 0 unless all VMs state theirs. */
 uint64_t estate_disk_space(const struct estate *estate);
 
-/* Appends the doubts for a study, and `assume` lines about the capacity values that the files do
- * not state. */
+/* Appends the `omitted` and `doubt` lines, which give a verdict its cautions. */
+void estate_write_cautions(const struct estate *estate, struct text *study);
+
+/* Appends `assume` lines about the capacity values that the files do not state. */
 void estate_write_assumptions(const struct estate *estate, struct text *study);
 
 /* Appends the line `processor-load`, if the load and the hosts' processors can be compared.

@@ -77,7 +77,12 @@ static void leave_out_agents(struct estate *estate) {
 
 void estate_convert(struct estate_reading *reading) {
   struct estate *estate = reading->estate;
-  estate->hypervisor = estate_find_hypervisor(reading, &estate->notes);
-  if (estate->hypervisor != NULL)
+  bool converts = estate->options->converts;
+  const char *hypervisor = estate_find_hypervisor(reading, converts ? &estate->notes : NULL);
+  if (hypervisor != NULL && converts) {
+    estate->hypervisor = hypervisor;
     leave_out_agents(estate);
+  } else if (hypervisor != NULL) {
+    estate_guess_about(estate, GUESSED_HYPERVISOR, "%s", hypervisor);
+  }
 }

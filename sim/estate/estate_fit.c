@@ -162,14 +162,33 @@ static void lower_reserves(struct estate *estate) {
 static void note_states(struct estate *estate) {
   for (size_t i = 0; i < estate->host_count; i++) {
     struct estate_host *host = &estate->hosts[i];
-    const char *note = host->state == ESTATE_HOST_PAUSED ? "is in maintenance, so it is paused"
-                       : host->taken > 0 ? "is listed as down but runs VMs, so it is paused"
-                                         : "is down, so it is stopped";
-    if (host->state == ESTATE_HOST_UP)
-      continue;
-    if (host->taken > 0)
+    const char *note = NULL;
+    if (host->state == ESTATE_HOST_UNREACHABLE && host->taken > 0) {
       host->state = ESTATE_HOST_PAUSED;
-    text_format(&estate->notes, "%s %s in the scenario\n", host->name, note);
+      note = "cannot be reached but lists running VMs, so it is paused";
+      estate_guess_about(estate, GUESSED_UNREACHABLE, "%s", host->name);
+    } else if (host->state == ESTATE_HOST_PAUSED) {
+      note = "is in maintenance, so it is paused";
+    } else if (host->state != ESTATE_HOST_UP) {
+      host->state = ESTATE_HOST_DOWN;
+      note = host->taken > 0 ? "is down, so it crashes and its VMs fail over"
+                             : "is down, so it is stopped";
+    }
+    if (note != NULL)
+      text_format(&estate->notes, "%s %s in the scenario\n", host->name, note);
+  }
+}
+
+/* The cluster does not restart every VM.  New hosts must hold those that it would. */
+static void settle_stranded(struct estate *estate) {
+  for (size_t i = 0; i < estate->machine_count; i++) {
+    struct estate_machine *machine = &estate->machines[i];
+    machine->stranded =
+        machine->stranded && machine->clustered && machine->priority != PRIORITY_NO_AUTO_START;
+    if (machine->stranded && estate->options->vms_only) {
+      machine->power = MACHINE_RUNNING;
+      machine->stranded = false;
+    }
   }
 }
 
@@ -245,6 +264,7 @@ static bool limit_startup_memory(struct estate *estate) {
 bool estate_fit(struct estate *estate) {
   size_t without = 0, first = 0, hostless = 0;
   uint64_t needed = 0;
+  settle_stranded(estate);
   for (size_t i = 0; i < estate->machine_count; i++) {
     hostless += estate->machines[i].host == NAME_INDEX_NONE;
     estate->guesses[GUESSED_PLACEMENT] += estate->machines[i].host == NAME_INDEX_NONE &&
@@ -262,8 +282,11 @@ bool estate_fit(struct estate *estate) {
     take_places(estate, false, &without, &first);
   }
   if (hostless > 0 && !estate->options->vms_only)
-    text_format(&estate->notes, "%zu VM%s placed on the hosts with the most free memory\n",
-                hostless, hostless == 1 ? " was" : "s were");
+    text_format(&estate->notes, "%zu VM%s placed on the hosts with the most free memory%s\n",
+                hostless, hostless == 1 ? " was" : "s were",
+                hostless < estate->machine_count || estate->options->place
+                    ? ""
+                    : "; if a column has their hosts, name it with --column HEADER=host");
   if (without > 0 && !estate->options->anyway) {
     explain_misfit(estate, &estate->machines[first], needed, without, &estate->error);
     return estate_fail(estate, " (--anyway imports them turned off)");

@@ -36,13 +36,6 @@ static void take_owner(const struct estate_row *row, struct estate_machine *mach
     string_list_add(&remarks->elsewhere, machine->name);
 }
 
-static bool is_left_out(const struct estate *estate, const char *name) {
-  const char *other = string_list_next(&estate->left_out, NULL);
-  while (other != NULL && !object_name_equal(other, name))
-    other = string_list_next(&estate->left_out, other);
-  return other != NULL;
-}
-
 static void take_group(const struct estate_row *row, struct group_remarks *remarks) {
   struct estate *estate = row->reading->estate;
   char name[PLANNER_VALUE_ROOM], type[PLANNER_VALUE_ROOM];
@@ -53,10 +46,13 @@ static void take_group(const struct estate_row *row, struct group_remarks *remar
   size_t found = type[0] == '\0' || is_machine ? find_machine(estate, name) : NAME_INDEX_NONE;
   if (found == NAME_INDEX_NONE) {
     string_list_add(is_machine ? &remarks->without_machine : &remarks->others, name);
-    if (is_machine && !is_left_out(estate, name)) {
-      struct estate_machine unknown = {.power = MACHINE_RUNNING};
+    struct estate_machine unknown = {.power = MACHINE_RUNNING};
+    if (is_machine && !estate_lists_name(&estate->left_out, name)) {
       estate_power(row, &unknown);
-      estate_leave_out(estate, name, unknown.power);
+      estate_leave_out(estate, name, unknown.power == MACHINE_OFF && !unknown.stranded);
+    } else if (is_machine && estate_is_stranded(row) &&
+               !estate_lists_name(&estate->left_out_running, name)) {
+      string_list_add(&estate->left_out_running, name);
     }
     return;
   }
@@ -65,6 +61,8 @@ static void take_group(const struct estate_row *row, struct group_remarks *remar
   take_owner(row, machine, remarks);
   if (!machine->power_said)
     estate_power(row, machine);
+  machine->stranded =
+      machine->stranded || (machine->power == MACHINE_OFF && estate_is_stranded(row));
   (void)estate_word(row, FIELD_PRIORITY, WORD_PRIORITY, &machine->priority);
   (void)estate_word(row, FIELD_FAILBACK, WORD_FAILBACK, &machine->failback);
   (void)estate_count(row, FIELD_THRESHOLD, UINT32_MAX, &machine->threshold);

@@ -97,6 +97,8 @@ static void take_state(const struct estate_row *row, struct estate_host *host) {
   estate_field(row, FIELD_MAINTENANCE, word);
   if (host->state == ESTATE_HOST_UP && cell_word_find(WORD_BOOLEAN, word, &value) && value == 1)
     host->state = ESTATE_HOST_PAUSED;
+  if (host->state == ESTATE_HOST_DOWN || host->state == ESTATE_HOST_UNREACHABLE)
+    row->reading->estate->has_down_host = true;
 }
 
 /* Reads the host that the row of a VM describes.  Returns false if it describes none. */

@@ -18,10 +18,17 @@ static uint64_t larger(uint64_t a, uint64_t b) {
   return a > b ? a : b;
 }
 
-void estate_leave_out(struct estate *estate, const char *name, enum machine_power power) {
+void estate_leave_out(struct estate *estate, const char *name, bool is_off) {
   string_list_add(&estate->left_out, name);
-  if (power != MACHINE_OFF)
+  if (!is_off)
     string_list_add(&estate->left_out_running, name);
+}
+
+bool estate_lists_name(const struct string_list *names, const char *name) {
+  const char *other = string_list_next(names, NULL);
+  while (other != NULL && !object_name_equal(other, name))
+    other = string_list_next(names, other);
+  return other != NULL;
 }
 
 /* --- memory --- */
@@ -229,7 +236,7 @@ static bool take_machine(const struct estate_row *row, struct remarks *remarks) 
   }
   estate_power(row, machine);
   if (take_memory(row, machine, &has_grown) && machine->memory == 0) {
-    estate_leave_out(estate, name, machine->power);
+    estate_leave_out(estate, name, machine->power == MACHINE_OFF && !machine->stranded);
     return true;
   }
   struct estate_machine *same = named && is_taken(estate, name) ? find_same(row, machine) : NULL;

@@ -180,6 +180,14 @@ bool estate_boolean(const struct estate_row *row, enum estate_field field, bool 
   return ok;
 }
 
+bool estate_is_stranded(const struct estate_row *row) {
+  char word[PLANNER_VALUE_ROOM];
+  if (!row->reading->estate->has_down_host)
+    return false;
+  estate_field(row, FIELD_STATE, word);
+  return cell_word_is(WORD_FAILED, word);
+}
+
 void estate_power(const struct estate_row *row, struct estate_machine *machine) {
   uint64_t power = ESTATE_UNSAID;
   (void)estate_word(row, FIELD_STATE, WORD_STATE, &power);
@@ -187,4 +195,5 @@ void estate_power(const struct estate_row *row, struct estate_machine *machine) 
     return;
   machine->power = (enum machine_power)power;
   machine->power_said = true;
+  machine->stranded = estate_is_stranded(row);
 }

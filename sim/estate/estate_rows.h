@@ -70,6 +70,9 @@ uint64_t estate_optional_count(const struct estate_row *row, enum estate_field f
 /* The same for a whole number of any size. */
 uint64_t estate_optional_number(const struct estate_row *row, enum estate_field field);
 
+/* Whether the row has the state Failed, while a host is down. */
+bool estate_is_stranded(const struct estate_row *row);
+
 /* Sets the VM's power state from the State column of Hyper-V, SCVMM, VMware or a role. */
 void estate_power(const struct estate_row *row, struct estate_machine *machine);
 
@@ -103,7 +106,8 @@ void estate_doubt_refuting_columns(struct estate_reading *reading);
 /* Adds a doubt for each unused column that suggests more or larger VMs than were read. */
 void estate_doubt_unused_columns(struct estate_reading *reading);
 
-/* Sets estate->hypervisor and leaves out its agents, which invalidates estate->machine_names. */
+/* With options->converts, sets estate->hypervisor and leaves out its agents, which invalidates
+ * estate->machine_names.  Otherwise another hypervisor gets only a caution. */
 void estate_convert(struct estate_reading *reading);
 
 /* Adds the hosts for sizing, and gives all hosts node names, reserves and processors. */
@@ -127,7 +131,10 @@ void estate_take_load(struct estate_reading *reading);
 const char *estate_find_hypervisor(const struct estate_reading *reading, struct text *notes);
 
 /* Records a VM whose memory size is unknown. */
-void estate_leave_out(struct estate *estate, const char *name, enum machine_power power);
+void estate_leave_out(struct estate *estate, const char *name, bool is_off);
+
+/* Whether the list has this name, in any case. */
+bool estate_lists_name(const struct string_list *names, const char *name);
 
 /* Whether the hosts that the files name for VMs are ignored. */
 bool estate_places(const struct estate_options *options);

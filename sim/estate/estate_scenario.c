@@ -2,12 +2,14 @@
 #include "model/hardware/automatic_action.h"
 #include "model/hardware/item.h"
 #include "sim/estate/estate_rows.h"
+#include "sim/estate/failed_role.h"
 #include "sim/scenario/commands/guest_load.h"
 #include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/language/default_pool.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/scenario.h"
 #include <assert.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 static void put_count(const char *option, uint64_t count, struct text *out) {
@@ -143,11 +145,35 @@ static void put_reserves(const struct estate *estate, struct text *out) {
   size_write_range(least, most, out);
 }
 
-static void put_host_states(const struct estate *estate, enum estate_host_state state,
-                            const char *cmdlet, struct text *out) {
-  for (size_t i = 0; i < estate->host_count; i++)
-    if (estate->hosts[i].state == state)
-      text_format(out, "%s -Name %s\n", cmdlet, AS_NAME(estate->hosts[i].name));
+/* Hosts go down one after another, because the cluster of the files has kept its quorum.  A host
+ * that lists running VMs crashes, so that they fail over as they would have. */
+static void put_host_states(const struct estate *estate, struct text *out) {
+  const struct estate_host *hosts = estate->hosts, *end = hosts + estate->host_count;
+  for (const struct estate_host *host = hosts; host < end; host++)
+    if (host->state == ESTATE_HOST_PAUSED)
+      text_format(out, "Suspend-ClusterNode -Name %s\n", AS_NAME(host->name));
+  for (const struct estate_host *host = hosts; host < end; host++)
+    if (host->state == ESTATE_HOST_DOWN && host->taken == 0)
+      text_format(out, "Stop-ClusterNode -Name %s\n", AS_NAME(host->name));
+  for (const struct estate_host *host = hosts; host < end; host++)
+    if (host->state == ESTATE_HOST_DOWN && host->taken > 0)
+      text_format(out, "fault host %s crash\n" ESTATE_SETTLE "\n", AS_NAME(host->name));
+}
+
+static void put_failed_roles(const struct estate *estate, struct text *out) {
+  for (size_t i = 0; i < estate->machine_count; i++) {
+    const char *name = estate->machines[i].name;
+    char resource[NAME_BYTES_MAX + sizeof "Virtual Machine "];
+    struct string_list lines = {0};
+    if (!estate->machines[i].stranded)
+      continue;
+    (void)snprintf(resource, sizeof resource, "Virtual Machine %s", name);
+    failed_role_write(name, resource, RESTART_ACTION_RESTART_NOTIFY, &lines);
+    for (const char *line = NULL; (line = string_list_next(&lines, line)) != NULL;)
+      text_format(out, "%s\n", line);
+    out->failed = out->failed || lines.items.failed;
+    string_list_free(&lines);
+  }
 }
 
 /* The drives of a host in maintenance are out of use too.  Windows allows that for one host. */
@@ -165,7 +191,6 @@ static void put_pool(const struct estate *estate, struct text *out) {
 
 void estate_write_assumptions(const struct estate *estate, struct text *study) {
   bool wide = false, starts = false;
-  estate_write_guesses(estate, study);
   if (estate->scenario.used > 0) {
     text_add(study, text_get(&estate->assumptions));
     return;
@@ -175,20 +200,6 @@ void estate_write_assumptions(const struct estate *estate, struct text *study) {
     wide = wide || machine->processors != ESTATE_UNSAID;
     starts = starts || (!machine->clustered && machine->start_action == ESTATE_UNSAID);
   }
-  if (estate->hypervisor != NULL)
-    text_format(
-        study,
-        "doubt \"the VMs run on %s, and are judged as if they ran on Hyper-V%s\" converted\n",
-        estate->hypervisor, estate->agents > 0 ? ", without vSphere's agent VMs" : "");
-  bool counts = wide && estate->processors_known;
-  if (!estate->options->vms_only)
-    text_format(study, "doubt \"the files allow only memory%s to be checked\" %s\n",
-                !counts                ? ""
-                : estate->models_known ? " and processors"
-                                       : " and processor counts",
-                !counts                ? "memory"
-                : estate->models_known ? "models"
-                                       : "counts");
   if (estate->reserve_assumed || (estate->options->reserve != NULL && !estate->options->vms_only)) {
     text_add(study, "assume \"host reserve\" \"");
     put_reserves(estate, study);
@@ -238,8 +249,8 @@ static void put_all(const struct estate *estate, struct text *out) {
   for (size_t i = 0; i < estate->machine_count; i++)
     if (estate->machines[i].power == MACHINE_PAUSED)
       text_format(out, "Suspend-VM -Name %s\n", AS_PATTERN(estate->machines[i].name));
-  put_host_states(estate, ESTATE_HOST_PAUSED, "Suspend-ClusterNode", out);
-  put_host_states(estate, ESTATE_HOST_DOWN, "Stop-ClusterNode", out);
+  put_host_states(estate, out);
+  put_failed_roles(estate, out);
 }
 
 /* Runs the scenario once to record the expected output. */

@@ -1,7 +1,7 @@
 /* Turns the guesses of guesses.def into `doubt` lines of a study. */
 #include "sim/estate/estate_rows.h"
+#include "sim/scenario/language/caution_lines.h"
 #include "sim/scenario/language/default_pool.h"
-#include "sim/scenario/language/quoting.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -19,9 +19,7 @@ static void write_guess(enum estate_guess guess, const char *subject, struct tex
   char whole[2048];
   if (gap != NULL)
     (void)snprintf(whole, sizeof whole, "%.*s%s%s", (int)(gap - clause), clause, subject, gap + 2);
-  text_add(study, "doubt ");
-  quoting_add(study, gap != NULL ? whole : clause, QUOTE_STRING);
-  text_format(study, "%s%s\n", guesses[guess].scope[0] != '\0' ? " " : "", guesses[guess].scope);
+  caution_write_doubt(gap != NULL ? whole : clause, guesses[guess].scope, study);
 }
 
 void estate_guess_about(struct estate *estate, enum estate_guess guess, const char *format, ...) {

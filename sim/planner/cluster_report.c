@@ -17,7 +17,8 @@ static void add_action(const struct string_list *action, const char *before,
       verdict_add(lines, "%s%s.", before, line);
 }
 
-static const char *say_nothing(const struct cluster_report *report, bool is_busy) {
+static const char *say_nothing(const struct cluster_report *report, bool is_busy,
+                               bool has_repairs) {
   bool open = false, missing = false, negative = false, doubtful = false;
   for (size_t i = 0; i < QUESTION_COUNT; i++) {
     const struct report_answer *answer = &report->answers[i];
@@ -29,6 +30,8 @@ static const char *say_nothing(const struct cluster_report *report, bool is_busy
   if (open || missing)
     return missing ? "Correct the input: not every question has an answer."
                    : "Not every question has been answered yet.";
+  if (has_repairs)
+    return NULL;
   if (negative)
     return "Look into the problems in the summary: no command and no number of hosts was found "
            "that ends them.";
@@ -78,6 +81,9 @@ void cluster_report_actions(const struct cluster_report *report, struct string_l
   struct text before = {0};
   bool has_alternative = false;
   const struct report_answer *lose = &report->answers[QUESTION_LOSE];
+  for (size_t i = 0; i < QUESTION_COUNT && lines->items.used == 0; i++)
+    add_action(&report->answers[i].verdict.actions[ACTION_REPAIR], "", lines);
+  size_t repairs = lines->items.used;
   bool is_busy = !lose->verdict.negative && say_processor_load(lose, lines);
   if (!is_busy)
     say_that_vms_fit(report, lines);
@@ -96,14 +102,15 @@ void cluster_report_actions(const struct cluster_report *report, struct string_l
     if (has_first)
       add_action(&actions[ACTION_FIRST], has_alternative ? "Also " : "", lines);
   }
-  if (lines->items.used > 0 && report->answers[QUESTION_HEADROOM].verdict.negative &&
+  if (lines->items.used > repairs && report->answers[QUESTION_HEADROOM].verdict.negative &&
       !report->answers[QUESTION_LOSE].verdict.negative)
     string_list_add(lines, " That leaves no headroom, so plan for growth if you expect any.");
-  if (lines->items.used == introduction && say_nothing(report, is_busy) != NULL)
-    string_list_add(lines, say_nothing(report, is_busy));
+  const char *nothing = say_nothing(report, is_busy, repairs > 0);
+  if (lines->items.used == introduction && nothing != NULL)
+    string_list_add(lines, nothing);
   if (lose->verdict.negative) /* the remedies for memory may not be enough */
     (void)say_processor_load(&report->answers[QUESTION_SIZE], lines);
-  if (report->overcommitted && (introduction == 0 || is_busy))
+  if (report->overcommitted && (introduction == repairs || is_busy))
     string_list_add(lines,
                     "In any case, spread the VMs so that no host's memory is overcommitted.");
   if (report->hypervisor != NULL && report->hosts > 0)

@@ -85,6 +85,9 @@ const char *short_question_check(const struct short_question *question) {
     return "--study prints a single question, so it excludes --all";
   if (question->all && several_hosts)
     return "--hosts: expected a single value with --all, such as +1";
+  if (!question->all && asked == (ASKS_PATCH | ASKS_LOSE))
+    return "expected one of --lose and --patch; to patch while a host is broken, give it the State "
+           "Down in the list of hosts, or end the scenario with 'fault host NAME crash'";
   if (!question->all && (asked & (asked - 1)) != 0)
     return "expected one of --lose, --patch, --year, --size, --headroom and --mobility";
   for (size_t i = 0; i < RULE_COUNT; i++)

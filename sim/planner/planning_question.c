@@ -139,6 +139,8 @@ static bool find_verdict(struct planning *planning, uint64_t seed, bool (*stop)(
   text_free(&text);
   for (list = list != NULL ? list : "+0"; ok && question_next_item(&list, item);)
     ok = answer_with_hosts(planning, item);
+  if (ok && !planning->cluster->new_hosts)
+    inquiry_advise_repairs(inquiry);
   if (ok && verdict_is_incomplete(&planning->verdict))
     ok = sandbox_fail(&inquiry->sandbox, "out of memory");
   if (!ok)

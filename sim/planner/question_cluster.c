@@ -12,6 +12,7 @@
 #include "sim/whatif/questions/changes.h"
 #include "sim/whatif/questions/sandbox.h"
 #include "sim/whatif/questions/spaces_direct.h"
+#include "sim/whatif/questions/trouble.h"
 #include "sim/whatif/wording.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -33,23 +34,9 @@ __attribute__((format(printf, 2, 3))) static bool fail(struct question_cluster *
 
 /* --- inventories --- */
 
-static void write_omissions(const struct estate *estate, struct text *settings) {
-  const struct string_list *running = &estate->left_out_running;
-  for (const char *name = NULL; (name = string_list_next(&estate->turned_off, name)) != NULL;)
-    changes_write_omitted(name, "turned off for lack of capacity", false, settings);
-  for (const char *name = NULL; (name = string_list_next(running, name)) != NULL;)
-    changes_write_omitted(name, "the files give no memory size", false, settings);
-  const char *next_running = string_list_next(running, NULL); /* both lists have the same order */
-  for (const char *name = NULL; (name = string_list_next(&estate->left_out, name)) != NULL;)
-    if (next_running != NULL && strcmp(name, next_running) == 0)
-      next_running = string_list_next(running, next_running);
-    else
-      changes_write_omitted(name, "off, and the files give no memory size", true, settings);
-}
-
 static void write_settings(const struct short_question *question, const struct estate *estate,
                            struct text *settings) {
-  write_omissions(estate, settings);
+  estate_write_cautions(estate, settings);
   estate_write_assumptions(estate, settings);
   estate_write_load(estate, short_question_growth(question), settings);
   if (estate->scenario.used > 0) /* the collector's inventory states the rest */
@@ -252,6 +239,23 @@ static void name_defaults(struct question_cluster *cluster) {
   cluster->commands = named;
 }
 
+/* An imported scenario has the processor load and the pool of its files.  The question adds its
+ * growth to that load, and new hosts do not have the speeds of today's. */
+static void take_imported_cautions(struct question_cluster *cluster, const struct study *layout) {
+  const double one = (double)(UINT64_C(1) << 32);
+  const uint64_t *speeds = layout->processor_speeds;
+  for (size_t i = 0; i < layout->doubt_count; i++)
+    cluster->pool_assumed =
+        cluster->pool_assumed || strcmp(layout->doubts[i].clause, DEFAULT_POOL_DOUBT) == 0;
+  if (layout->busy_processors == 0)
+    return;
+  text_format(&cluster->settings, "processor-load %.3f", (double)layout->busy_processors / one);
+  for (size_t i = 0; !cluster->new_hosts && i < NODES_MAX && speeds[i] > 0; i++)
+    text_format(&cluster->settings, "%s%.3f", i == 0 ? " speeds=" : ",", (double)speeds[i] / one);
+  uint64_t growth = cluster->growth > 0 ? cluster->growth : layout->processor_growth;
+  text_format(&cluster->settings, " growth=%.2f%%\n", 100 * (double)growth / one);
+}
+
 static bool build(struct question_cluster *cluster) {
   struct study layout;
   struct text probe = {0};
@@ -264,6 +268,8 @@ static bool build(struct question_cluster *cluster) {
                                &(struct trial_problems){.set_up = &report}, error, sizeof error);
   cluster->question.performance_stated = ok && states_performance(&layout);
   const struct assumed_defaults *assumed = ok ? assumed_defaults_of(&layout.file) : NULL;
+  if (ok && !cluster->is_inventory)
+    take_imported_cautions(cluster, &layout);
   if (assumed != NULL)
     text_format(&cluster->notes, "the scenario: %s\n", assumed->note);
   if (ok && cluster->world != NULL && layout.database == NULL && !cluster->is_inventory)
@@ -284,34 +290,51 @@ bool question_cluster_build(struct question_cluster *cluster) {
   return cluster->commands.failed ? fail(cluster, "out of memory") : build(cluster);
 }
 
-/* A scenario or database can have S2DEnabled and no volume.  Returns false if memory runs out. */
-static bool assume_pool(struct question_cluster *cluster) {
-  const struct cluster *model = world_cluster(cluster->world);
-  struct text commands = {0};
+/* Runs more commands, and makes them a part of the cluster.  If one is refused, returns false and
+ * leaves the cluster as it was, with a warning.  A lack of memory marks the commands as failed. */
+static bool append_commands(struct question_cluster *cluster, const char *commands) {
   struct sandbox sandbox;
-  struct world *with_pool = NULL;
-  spaces_direct_write_default(model, pool_exists(model), &commands);
+  struct world *after = NULL;
   if (sandbox_open(&sandbox, cluster->world, NULL))
-    with_pool = sandbox_derive(&sandbox, cluster->world, text_get(&commands));
-  bool ok = !sandbox.failed && !commands.failed;
-  if (with_pool != NULL) {
+    after = sandbox_derive(&sandbox, cluster->world, commands);
+  if (after != NULL) {
     world_destroy(cluster->world);
-    cluster->world = with_pool;
-    cluster->pool_assumed = true;
-    text_add(&cluster->commands, text_get(&commands));
+    cluster->world = after;
+    text_add(&cluster->commands, commands);
   } else {
     text_format(&cluster->notes, "warning: %s\n", sandbox.error);
-    text_add(&cluster->settings, "doubt \"" DEFAULT_POOL_IGNORED "\"\n");
   }
+  cluster->commands.failed = cluster->commands.failed || sandbox.failed;
   sandbox_close(&sandbox);
+  return after != NULL;
+}
+
+/* If a scenario ends with the crash of a host, the question is about what the crash leaves. */
+static void let_vms_fail_over(struct question_cluster *cluster) {
+  if (trouble_is_unsettled(world_cluster(cluster->world)) &&
+      append_commands(cluster, TROUBLE_SETTLE "\n"))
+    text_add(&cluster->notes,
+             "a host has just crashed, so the question begins after the line '" TROUBLE_SETTLE
+             "'; put that line before a remedy that you append\n");
+}
+
+/* A scenario or database can have S2DEnabled and no volume. */
+static void assume_pool(struct question_cluster *cluster) {
+  const struct cluster *model = world_cluster(cluster->world);
+  struct text commands = {0};
+  spaces_direct_write_default(model, pool_exists(model), &commands);
+  cluster->commands.failed = cluster->commands.failed || commands.failed;
+  cluster->pool_assumed = append_commands(cluster, text_get(&commands));
+  if (!cluster->pool_assumed)
+    text_add(&cluster->settings, "doubt \"" DEFAULT_POOL_IGNORED "\"\n");
   text_free(&commands);
-  return ok || fail(cluster, "out of memory");
 }
 
 static bool describe_storage(struct question_cluster *cluster) {
-  if (!cluster->is_inventory && spaces_direct_lacks_volumes(world_cluster(cluster->world)) &&
-      !assume_pool(cluster))
-    return false;
+  if (!cluster->is_inventory && spaces_direct_lacks_volumes(world_cluster(cluster->world)))
+    assume_pool(cluster);
+  if (cluster->commands.failed)
+    return fail(cluster, "out of memory");
   const struct cluster *model = world_cluster(cluster->world);
   cluster->spaces_direct = cluster->spaces_direct || spaces_direct_is_used(model);
   if (cluster->spaces_direct && cluster->new_hosts)
@@ -407,6 +430,7 @@ bool question_cluster_read(struct question_cluster *cluster,
                            const struct short_question *question) {
   *cluster = (struct question_cluster){.question = question->question};
   cluster->may_lack_vms = question->may_lack_vms;
+  cluster->growth = short_question_growth(question);
   cluster->question.processor_ratio = question->processor_ratio;
   cluster->question.max_load = question->max_load;
   if (!write_commands(cluster, question))
@@ -423,7 +447,11 @@ bool question_cluster_read(struct question_cluster *cluster,
           : (question->size || (question->all && !short_question_adds_hosts(question))) &&
                 (options->host_memory > 0 || options->host_processors > 0 ||
                  options->reserve != NULL || options->place);
-  if (!build(cluster) || !describe_storage(cluster))
+  if (!build(cluster))
+    return false;
+  if (short_question_is_asked(question))
+    let_vms_fail_over(cluster);
+  if (!describe_storage(cluster))
     return false;
   note_differences(cluster);
   const struct cluster *model = world_cluster(cluster->world);

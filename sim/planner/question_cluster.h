@@ -20,6 +20,7 @@ struct question_cluster {
                           set */
   bool omits;          /* question_cluster_change() has left out VMs that do not fit */
   uint64_t disk_space; /* see estate_disk_space() */
+  uint64_t growth;     /* of --growth, as Q32.32 */
   struct estate_host largest_host; /* of an inventory; its memory is 0 if there is none */
   const char *hypervisor;          /* these four are those of struct estate */
   size_t agents;

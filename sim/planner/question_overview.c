@@ -101,7 +101,9 @@ static bool keep_findings(const struct turn *turn, enum question_id question,
   report_answer_free(answer);
   overview->has_failed_trials =
       overview->has_failed_trials || findings->has_gaps || findings_are_partial(findings);
-  return report_answer_take(answer, findings) &&
+  return report_answer_take(answer, findings,
+                            answer != turn->report->answers ? &turn->report->answers->verdict
+                                                            : NULL) &&
          summary_write_compact(findings, overview->request.version, &answer->summary);
 }
 

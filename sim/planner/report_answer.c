@@ -2,6 +2,7 @@
 #include "sim/planner/report_chart.h"
 #include "sim/planner/report_html.h"
 #include "sim/whatif/answer.h"
+#include "sim/whatif/caveats.h"
 #include "sim/whatif/guess_answer.h"
 #include "sim/whatif/verdict.h"
 #include "sim/whatif/wording.h"
@@ -16,6 +17,8 @@ static void write_failures(const struct findings *findings, struct text *html) {
                 "<p class=\"warning\">The answer is incomplete: it covers %zu of %zu trials, and "
                 "%s failed.</p>\n",
                 completed, planned, wording_count(findings_failure_count(findings), "trial").text);
+  if (caveats_have_lost_trials(&findings->asked))
+    text_add(html, "<p class=\"warning\">Warning: " CAVEAT_LOST_TRIALS "</p>\n");
 }
 
 static bool write_notes(const struct findings *findings, struct text *html) {
@@ -62,7 +65,7 @@ static void copy_lines(struct string_list *to, const struct string_list *from) {
     string_list_add(to, line);
 }
 
-/* Returns whether the verdict has actions. */
+/* Returns whether the verdict has actions that stand for all of its advice. */
 static bool keep_verdict(struct verdict *kept, const struct verdict *verdict) {
   bool has_actions = false;
   *kept = (struct verdict){.negative = verdict->negative,
@@ -79,13 +82,36 @@ static bool keep_verdict(struct verdict *kept, const struct verdict *verdict) {
   copy_lines(&kept->warnings, &verdict->warnings);
   for (size_t i = 0; i < ACTION_KINDS; i++) {
     copy_lines(&kept->actions[i], &verdict->actions[i]);
-    has_actions = has_actions || verdict->actions[i].items.used > 0;
+    has_actions = has_actions || (i != ACTION_REPAIR && verdict->actions[i].items.used > 0);
   }
   return has_actions;
 }
 
+/* On a terminal, an answer that has all cautions of the first one does not repeat them. */
+static bool print_after(const struct findings *findings, const struct verdict *first,
+                        struct text *output) {
+  const struct string_list *all = &findings->verdict->doubts;
+  if (first == NULL || first->doubts.items.used == 0)
+    return answer_print(findings, output);
+  struct verdict shorter = *findings->verdict;
+  struct findings shown = *findings;
+  bool repeats = true;
+  shown.verdict = &shorter;
+  shorter.doubts = (struct string_list){0};
+  string_list_add(&shorter.doubts, "as in the first answer");
+  for (const char *doubt = NULL; (doubt = string_list_next(&first->doubts, doubt)) != NULL;)
+    repeats = repeats && wording_list_has(all, doubt);
+  for (const char *doubt = NULL; (doubt = string_list_next(all, doubt)) != NULL;)
+    if (!wording_list_has(&first->doubts, doubt))
+      string_list_add(&shorter.doubts, doubt);
+  bool ok = !shorter.doubts.items.failed && answer_print(repeats ? &shown : findings, output);
+  string_list_free(&shorter.doubts);
+  return ok;
+}
+
 /* The report of all questions has the warnings and the actions on its first page. */
-bool report_answer_take(struct report_answer *answer, const struct findings *findings) {
+bool report_answer_take(struct report_answer *answer, const struct findings *findings,
+                        const struct verdict *first) {
   const struct verdict *verdict = findings->verdict;
   struct text *html = &answer->html;
   size_t chart = 0;
@@ -102,7 +128,7 @@ bool report_answer_take(struct report_answer *answer, const struct findings *fin
   report_table(html, verdict);
   while (report_chart_write(&verdict->charts, &chart, html))
     continue;
-  return write_notes(findings, html) && answer_print(findings, &answer->output) &&
+  return write_notes(findings, html) && print_after(findings, first, &answer->output) &&
          !verdict_is_incomplete(&answer->verdict) && !answer->assumptions.items.failed &&
          !html->failed;
 }

@@ -17,8 +17,10 @@ struct report_answer {
   struct text summary;            /* as in summary.json; only with --all */
 };
 
-/* Fills an empty answer from findings that have a verdict.  Returns false if memory runs out. */
-bool report_answer_take(struct report_answer *answer, const struct findings *findings);
+/* Fills an empty answer from findings that have a verdict.  `first` is the verdict that is printed
+ * before it, or NULL.  Returns false if memory runs out. */
+bool report_answer_take(struct report_answer *answer, const struct findings *findings,
+                        const struct verdict *first);
 void report_answer_free(struct report_answer *answer);
 
 #endif

@@ -62,7 +62,8 @@ static void write_premises(const struct question_cluster *input, struct capacity
                                                 &(struct size_request){.waiting = input->waiting});
   struct string_list items = {0};
   text_clear(text);
-  text_format(text, "%s %s %s", wording_count(today.vms, "running VM").text,
+  bool all_run = capacity_of_stranded_vms(world_cluster(input->world)).vms == 0;
+  text_format(text, "%s %s %s", wording_count(today.vms, all_run ? "running VM" : "VM").text,
               today.vms == 1 ? "needs" : "need", round_size(today.used).text);
   if (request->growth > 0)
     verdict_add(&items, "%.4g %% growth", 100 * (double)request->growth / ONE);

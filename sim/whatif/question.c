@@ -18,8 +18,8 @@
 /* The cluster with one of the values of --hosts. */
 struct variant {
   const struct question *question;
-  const struct cluster *cluster; /* after `layout` */
-  struct phrase name;            /* "17 hosts"; empty without --hosts */
+  const struct cluster *today, *cluster; /* before and after `layout` */
+  struct phrase name;                    /* "17 hosts"; empty without --hosts */
   struct text layout;
   uint32_t any; /* set by write_losses() */
   char *error;
@@ -107,6 +107,16 @@ static void prepare_patching(const struct question *question, const struct clust
     patch_updating_prepare(question->install, reboot_of(question), study);
 }
 
+/* The nodes take their turns in the order of the files. */
+static void write_turns(const struct question *question, const struct cluster *cluster,
+                        uint64_t nodes, struct text *study) {
+  for (uint32_t row = 0; row < NODES_MAX; row++)
+    for (uint64_t rest = nodes; rest != 0; rest &= rest - 1)
+      if (question->host_rows[node_set_first(rest)] == row)
+        patch_night_write(cluster, node_set_of(node_set_first(rest)), question->install,
+                          reboot_of(question), question->resync, study);
+}
+
 /* Writes an arm for each combination of network speed and simultaneous live migrations. */
 static bool write_patching(const struct variant *variant, struct text *study) {
   const struct question *question = variant->question;
@@ -144,14 +154,40 @@ static bool write_patching(const struct variant *variant, struct text *study) {
     }
   }
   text_add(study, "trial\n");
-  if (question->cau)
+  if (question->cau) {
     patch_updating_write(cluster, reboot_of(question), study);
-  for (uint32_t row = 0; !question->cau && row < NODES_MAX; row++) /* in the order of the files */
-    for (uint64_t rest = capacity_running_nodes(cluster); rest != 0; rest &= rest - 1)
-      if (question->host_rows[node_set_first(rest)] == row)
-        patch_night_write(cluster, node_set_of(node_set_first(rest)), question->install,
-                          reboot_of(question), question->resync, study);
+  } else {
+    uint64_t last = patch_night_last_nodes(cluster);
+    write_turns(question, cluster, capacity_running_nodes(cluster) & ~last, study);
+    write_turns(question, cluster, last, study);
+  }
   return true;
+}
+
+/* --- a year of crashes --- */
+
+static void write_crashes(const struct question *question, const char *hosts, struct text *study) {
+  text_format(study, "fault host %s crash mean=%s for=%s spread=1.0\n", hosts,
+              question->mtbf != NULL ? question->mtbf : "365d",
+              question->repair != NULL ? question->repair : "4h");
+}
+
+/* A host that is down must not crash, because its repair would bring it back.  Each arm then has
+ * its own trial, which names the other hosts. */
+static bool names_crashing_hosts(const struct cluster *cluster) {
+  return capacity_down_nodes(cluster) != 0 && capacity_running_nodes(cluster) != 0;
+}
+
+static void write_year(const struct variant *variant, struct text *study) {
+  const struct cluster *cluster = variant->cluster;
+  uint64_t down = capacity_down_nodes(variant->today);
+  begin_question_arm(variant, "", study);
+  if (!names_crashing_hosts(variant->today))
+    return;
+  text_add(study, "trial\n");
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    if (!node_set_has(down, i))
+      write_crashes(variant->question, AS_NAME(cluster_name(cluster, OBJECT_NODE, i)), study);
 }
 
 /* --- what follows the arms --- */
@@ -190,11 +226,11 @@ static void write_ending(const struct question *question, const struct world *wo
     return;
   }
   if (question->year) {
-    text_format(study,
-                "trial\nfault host * crash mean=%s for=%s spread=1.0\noperator after=1h\n"
-                "horizon 365d\n",
-                question->mtbf != NULL ? question->mtbf : "365d",
-                question->repair != NULL ? question->repair : "4h");
+    if (!names_crashing_hosts(world_cluster(world))) {
+      text_add(study, "trial\n");
+      write_crashes(question, "*", study);
+    }
+    text_add(study, "operator after=1h\nhorizon 365d\n");
     assume_option("time between crashes of a host", question->mtbf, "365 d", " (mean)", "--mtbf",
                   study);
     assume_option("host repair time", question->repair, "4 h", " (median)", "--repair", study);
@@ -210,7 +246,7 @@ static void write_ending(const struct question *question, const struct world *wo
 
 static bool write_arms(struct variant *variant, struct text *study) {
   if (variant->question->year) {
-    begin_question_arm(variant, "", study);
+    write_year(variant, study);
     return true;
   }
   return variant->question->patch ? write_patching(variant, study) : write_losses(variant, study);
@@ -272,8 +308,11 @@ void question_write_preparation(const struct question *question, const struct wo
 
 bool question_write(const struct question *question, const struct world *world, struct text *study,
                     char *error, size_t room) {
-  struct variant variant = {
-      .question = question, .cluster = world_cluster(world), .error = error, .room = room};
+  struct variant variant = {.question = question,
+                            .today = world_cluster(world),
+                            .cluster = world_cluster(world),
+                            .error = error,
+                            .room = room};
   struct text arms = {0};
   char item[QUESTION_ITEM_SIZE];
   const char *list = question->hosts;

@@ -255,6 +255,8 @@ static bool set_processor_load(struct reader *reader, const struct words *words)
             (growth == NULL ||
              quantity_parse(growth, QUANTITY_PERCENT, &reader->study->processor_growth));
   char item[QUESTION_ITEM_SIZE];
+  memset(reader->study->processor_speeds, 0,
+         sizeof reader->study->processor_speeds); /* the last line counts */
   for (size_t i = 0; ok && speeds != NULL && question_next_item(&speeds, item); i++)
     ok =
         i < NODES_MAX && quantity_parse(item, QUANTITY_FACTOR, &reader->study->processor_speeds[i]);
@@ -343,7 +345,7 @@ static bool share_trials(struct reader *reader) {
     if (study->arms[i].trial.count == 0 && study->horizon == 0)
       return bad(reader,
                  "nothing happens in the trials of \"%s\": expected the line 'trial' before the "
-                 "commands to measure",
+                 "commands to measure, or a question such as --all or --lose each",
                  study->arms[i].name);
   return true;
 }

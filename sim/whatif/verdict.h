@@ -8,7 +8,8 @@
 
 /* What a planner can do, from the cheapest to the most expensive. */
 enum action_kind {
-  ACTION_FIRST, /* needed together with one of the others, which are alternatives */
+  ACTION_REPAIR, /* of what is broken or paused today; it may make all others unnecessary */
+  ACTION_FIRST,  /* needed together with one of the others, which are alternatives */
   ACTION_COMMANDS,
   ACTION_MEMORY,
   ACTION_HOSTS,

@@ -46,6 +46,8 @@ input_for() {
   HOST_NAME) table hosts.csv Host,MemoryGB old-hyperv1,64 H2,64 && vms MemoryGB A,hyperv1,4 | sed 's/hosts-2/hosts/' ;;
   HOST_ADDED) vms MemoryGB A,H9,4 && echo --host-memory 64GiB ;;
   HOST_STATE) hosts Host,MemoryGB,Status H1,128,Purple H2,128,Up ;;
+  UNREACHABLE) hosts Host,MemoryGB,Status H1,128,NotResponding H2,128,Up ;;
+  HYPERVISOR) vms MemoryGB,Hypervisor A,H1,4,KVM | xargs "$wsfcsim" import >kvm.scn 2>/dev/null && echo kvm.scn ;;
   HOST_PROCESSORS) vms MemoryGB,CPUs A,H1,4,64 ;;
   HOST_LOAD) hosts 'Host,MemoryGB,CPU usage %' H1,128,high H2,128,5 ;;
   RESERVE_LOWERED) vms MemoryGB A,H1,127 ;;
@@ -58,7 +60,7 @@ input_for() {
   TIERED_MEMORY) hosts 'Host,MemoryGB,Memory Tiering Type' H1,128,softwareTiering H2,128,noTiering ;;
   VSAN_DOMAINS) hosts 'Host,MemoryGB,vSAN Fault Domain Name' H1,128,East H2,128,East ;;
   MISSING_VMS) hosts 'Host,MemoryGB,# VMs' H1,128,20 H2,128,20 ;;
-  UNHEALTHY) collected 'resources[2].state' '"Failed"' ;;
+  UNHEALTHY) collected 'volumes[0].state' '"Failed"' ;;
   PLACED_ANEW) collected version 1 && echo --place --anyway ;;
   UNREAD_NODES) collected problems '[{"node": "CORPW1", "part": "the VMs", "message": "denied"}]' ;;
   UNREAD_PARTS) collected problems '[{"node": "", "part": "the rules", "message": "denied"}]' ;;

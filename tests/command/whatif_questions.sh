@@ -178,7 +178,7 @@ sed 's/^# Export.* on \(.*\), then .* on /certificates \1 to /; /^Set-VMDvdDrive
   awk '{ print } /[|] St(op|art)-VM/ { print "advance 1min" }' >mobile.scn
 expect 0 '^Every running VM can live-migrate to every other node' ask mobile.scn --mobility
 printf 'fault host H%s crash\n' 1 2 3 | cat four.scn - >no-quorum.scn
-expect 1 '^No VM can live-migrate, because no node is up' ask no-quorum.scn --mobility
+expect 1 '^V1 and 3 more VMs are not running .*quorum is lost.* No VM can live-migrate, because no node is up' ask no-quorum.scn --mobility
 printf '(Get-Cluster).ResiliencyDefaultPeriod = 3600\nfault partition H4 H1,H2,H3 cut\n' | cat four.scn - >isolated.scn
 expect 1 '^V4 .*its own node is down or isolated' ask isolated.scn --mobility
 

@@ -12,7 +12,7 @@ capture() {
   "$build/wsfcsim" capture --library "$build/libclusapi.so" "$@"
 }
 
-# Comments say what was on its way when the cluster was read; the rest must come back.
+# Comments and a caution say what had failed or was on its way when the cluster was read; the rest must come back.
 count=0
 for folder in "${@:-.}"; do
   for scenario in $(find "$root/scenarios/$folder" -name '*.scn' | sort); do
@@ -23,7 +23,7 @@ for folder in "${@:-.}"; do
     WSFCSIM_SCENARIO=$scenario capture >first.scn 2>out || bad=$((bad + 1))
     expect 0 ', 0 differences, ' "$build/wsfcsim" run first.scn
     WSFCSIM_SCENARIO=first.scn capture >second.scn 2>out || bad=$((bad + 1))
-    grep -v '^#' first.scn >one
+    grep -v -e '^#' -e '^doubt .* leaves such states out' first.scn >one
     grep -v '^#' second.scn >two
     expect 0 '' diff one two
     [ "$bad" = 0 ] || { echo "$scenario" && exit 1; }

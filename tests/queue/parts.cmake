@@ -86,6 +86,7 @@ part(pester/version-6-tutorial release COST 60 ${pester_6} tutorial)
 part(released-stand-ins full ${for_pester}
   RUN sh tests/upgrading/released_stand_ins.sh ${quick} ${root} ${powershell} ${root}/build/released_stand_ins)
 part(story/pester release ${for_pester} RUN sh tests/story/pester_story.sh ${quick} ${root} ${powershell})
+part(whatif/collected-routes full COST 60 ${for_pester} RUN sh tests/planner/collected_routes.sh ${quick} ${root} ${powershell})
 part(dll-imports full ${for_pester} RUN sh tests/library/dll_imports.sh ${quick} ${root} ${powershell})
 foreach(test unusable_cluster drafts real_files)
   part(powershell/${test} full ${for_pester} RUN sh tests/powershell/${test}.sh ${quick} ${root} ${powershell})

@@ -1,11 +1,27 @@
 /* wsfcsim import: converts inventory files to a scenario. */
 #include "sim/estate/estate_option.h"
+#include "sim/scenario/language/caution_lines.h"
+#include "sim/scenario/language/default_pool.h"
 #include "tools/command/common/command_line.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <stdlib.h>
+
+/* A question about the scenario gets the cautions of a question about the files. */
+static bool write_cautions(const struct estate *estate, struct text *scenario) {
+  struct text lines = {0};
+  estate_write_cautions(estate, &lines);
+  if (estate->pool_assumed)
+    caution_write_doubt(DEFAULT_POOL_DOUBT, "", &lines);
+  estate_write_load(estate, 0, &lines);
+  if (lines.used > 0)
+    text_format(scenario, CAUTIONS_COMMENT "%s\n", text_get(&lines));
+  bool ok = !lines.failed && !scenario->failed;
+  text_free(&lines);
+  return ok;
+}
 
 static int import(const char *const *paths, size_t count, const struct estate_options *options) {
   struct estate *estate = calloc(1, sizeof *estate);
@@ -14,7 +30,7 @@ static int import(const char *const *paths, size_t count, const struct estate_op
     return complain("import: out of memory");
   bool ok = estate_read(estate, paths, count, options);
   print_text(stderr, text_get(&estate->notes));
-  ok = ok && estate_write_scenario(estate, &scenario);
+  ok = ok && estate_write_scenario(estate, &scenario) && write_cautions(estate, &scenario);
   int result = EXIT_AS_EXPECTED;
   if (ok)
     print_text(stdout, text_get(&scenario));

@@ -81,6 +81,8 @@ void copy_devices(struct inventory_copy *copy);
 void copy_roles(struct inventory_copy *copy);
 void copy_fault_domains(struct inventory_copy *copy);
 void copy_placement(struct inventory_copy *copy);
+void copy_witness_state(struct inventory_copy *copy);
+void copy_stranded_roles(struct inventory_copy *copy);
 void copy_doubt_health(struct inventory_copy *copy);
 
 /* Gives a VM that has just been defined its virtual TPM, which needs a restart. */

@@ -1,5 +1,6 @@
 #include "sim/estate/inventory/inventory_tables.h"
 #include "sim/estate/inventory/inventory_pool.h"
+#include "sim/estate/inventory/inventory_stranded.h"
 #include "sim/estate/inventory/inventory_unread.h"
 #include "sim/tables/inventory_file.h"
 #include <stdio.h>
@@ -7,13 +8,13 @@
 
 struct column {
   const char *name, *member;
-  enum { TEXT, NUMBER, FLAG } kind;
+  enum { TEXT, NUMBER, FLAG, VM_STATE } kind;
 };
 
 static const struct column vm_columns[] = {
     {"Name", "name", TEXT},
     {"ComputerName", "host", TEXT},
-    {"State", "state", TEXT},
+    {"State", "state", VM_STATE},
     {"ProcessorCount", "processors", NUMBER},
     {"CPUUsage", "processorUsage", NUMBER},
     {"DynamicMemoryEnabled", "dynamicMemory", FLAG},
@@ -47,7 +48,9 @@ static const char *value_text(const struct planner_file *file, size_t row, size_
   const struct content *content = file->content;
   const struct column *column = &content->columns[index];
   const struct inventory *item = inventory_item(content->file, content->list, row);
-  if (column->kind == TEXT || !inventory_has(item, column->member))
+  if (column->kind == VM_STATE && inventory_vm_is_stranded(content->file, item))
+    return "Failed"; /* as a list of roles says it */
+  if (column->kind == TEXT || column->kind == VM_STATE || !inventory_has(item, column->member))
     return inventory_text(item, column->member);
   if (column->kind == FLAG)
     return inventory_flag(item, column->member) ? "True" : "False";

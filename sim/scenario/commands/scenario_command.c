@@ -64,8 +64,8 @@ struct scenario_word scenario_word_at(size_t index) {
 
 bool scenario_word_is_typed(size_t index) {
   assert(index < TABLE_COUNT);
-  return table[index].handler != command_study && table[index].handler != command_include &&
-         !lab_line_is_text(table[index].word.name);
+  return table[index].handler != command_study && table[index].handler != command_caution &&
+         table[index].handler != command_include && !lab_line_is_text(table[index].word.name);
 }
 
 /* --- one command --- */

@@ -2,6 +2,7 @@
 #include "model/groups/group.h"
 #include "model/reports/describe.h"
 #include "model/resources/resource.h"
+#include "sim/scenario/language/caution_lines.h"
 #include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/core_objects.h"
@@ -221,6 +222,19 @@ static void put_unread(struct capture *capture, struct text *text) {
   text_format(text, "#   %zu in all; a capture without --anonymize names them\n", count);
 }
 
+static void put_cautions(const struct capture *capture, bool partial, struct text *text) {
+  text_add(text, CAUTIONS_COMMENT);
+  caution_write_doubt(
+      "the memory of the hosts and VMs is assumed, because ClusAPI does not report it", "", text);
+  caution_write_doubt("the capture has no processors, switches or local files", "memory", text);
+  if (partial)
+    caution_write_doubt("only a part of the cluster could be read", "", text);
+  if (capture->lost_state.used > 0)
+    caution_write_doubt(text_get(&capture->lost_state), "", text);
+  text_add(text, "\n");
+  text->failed = text->failed || capture->lost_state.failed;
+}
+
 /* What is missing stands above everything else. */
 static enum capture_outcome put_together(struct capture *capture, struct text *text) {
   bool partial = capture->real.unread.used > 0 || capture->real.unread.failed;
@@ -240,6 +254,7 @@ static enum capture_outcome put_together(struct capture *capture, struct text *t
     put_unread(capture, text);
   }
   text_add(text, text_get(capture->text));
+  put_cautions(capture, partial, text);
   text->failed = text->failed || capture->text->failed || capture->aliases.failed ||
                  capture->volumes.items.failed || capture->volume_groups.items.failed;
   return partial ? CAPTURE_PARTIAL : CAPTURE_WHOLE;
@@ -262,6 +277,7 @@ enum capture_outcome capture_cluster(const struct backend *real,
   scenario_release(&capture->twin);
   scenario_release(&capture->real);
   text_free(&lines);
+  text_free(&capture->lost_state);
   capture_aliases_free(&capture->aliases);
   string_list_free(&capture->volumes);
   string_list_free(&capture->volume_groups);

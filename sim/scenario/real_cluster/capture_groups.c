@@ -176,6 +176,15 @@ static bool is_offline_group(struct scenario *scenario, HCLUSTER cluster, const 
          role.state == GROUP_OFFLINE;
 }
 
+/* The first trouble that cannot be copied stands for all, to keep a verdict short. */
+static void leave_state_out(struct capture *capture, const char *name, const char *state,
+                            bool is_trouble) {
+  text_format(capture->text, "# left out: %s is %s\n", name, state);
+  if (is_trouble && capture->lost_state.used == 0)
+    text_format(&capture->lost_state, "%s was %s, but the capture leaves such states out", name,
+                state);
+}
+
 static bool put_state_of_resource(struct scenario *scenario, HCLUSTER cluster, const char *name,
                                   void *context) {
   struct capture *capture = context;
@@ -191,8 +200,8 @@ static bool put_state_of_resource(struct scenario *scenario, HCLUSTER cluster, c
            is_offline_group(scenario, cluster, real.group))
     capture_line(capture, "Start-ClusterResource -Name %s", TWIN_WORD(capture, RESOURCE, name));
   else
-    text_format(capture->text, "# left out: %s is %s\n", TWIN_NAME(capture, RESOURCE, name),
-                describe_resource_state(real.state));
+    leave_state_out(capture, TWIN_NAME(capture, RESOURCE, name),
+                    describe_resource_state(real.state), real.state == RESOURCE_FAILED);
   return !capture->failed;
 }
 
@@ -207,8 +216,7 @@ static bool put_state_of_node(struct scenario *scenario, HCLUSTER cluster, const
   else if (state == ClusterNodeDown)
     capture_line(capture, "Stop-ClusterNode -Name %s", TWIN_WORD(capture, NODE, name));
   else if (state != ClusterNodeUp)
-    text_format(capture->text, "# left out: %s is %s\n", TWIN_NAME(capture, NODE, name),
-                describe_node_state(state));
+    leave_state_out(capture, TWIN_NAME(capture, NODE, name), describe_node_state(state), true);
   return !capture->failed;
 }
 

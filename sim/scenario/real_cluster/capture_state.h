@@ -18,7 +18,8 @@ struct capture {
   struct string_list volumes, volume_groups; /* the shared volumes' resources, and their groups */
   char core_group[NAME_BYTES_MAX]; /* the real name of Cluster Group; empty if there is none */
   struct text *text;
-  bool failed; /* the twin's error says why */
+  struct text lost_state; /* a caution about a state that the twin does not have, or empty */
+  bool failed;            /* the twin's error says why */
 };
 
 /* Carries a line out on the twin and writes it down; a refused one becomes a comment. */

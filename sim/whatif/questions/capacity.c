@@ -1,6 +1,7 @@
 #include "sim/whatif/questions/capacity.h"
 #include "model/hardware/hardware.h"
 #include "model/hardware/vm_memory.h"
+#include "model/machines/guest_boot.h"
 #include "model/machines/virtual_machine.h"
 #include "model/state/node_set.h"
 #include "sim/text/characters.h"
@@ -21,6 +22,17 @@ uint64_t capacity_running_nodes(const struct cluster *cluster) {
   return nodes;
 }
 
+uint64_t capacity_down_nodes(const struct cluster *cluster) {
+  return capacity_nodes(cluster) & ~capacity_running_nodes(cluster);
+}
+
+uint64_t capacity_open_nodes(const struct cluster *cluster) {
+  uint64_t nodes = 0;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    nodes |= capacity_takes_vms(cluster, i) ? node_set_of(i) : 0;
+  return nodes;
+}
+
 bool capacity_vm_runs(const struct cluster *cluster, uint32_t vm) {
   const struct vm *machine = cluster_vm(cluster, vm);
   return (machine->state == VM_ENABLED || machine->state == VM_STARTING ||
@@ -28,21 +40,52 @@ bool capacity_vm_runs(const struct cluster *cluster, uint32_t vm) {
          cluster_host(cluster, machine->host)->powered;
 }
 
-bool capacity_vm_is_off(const struct cluster *cluster, uint32_t vm) {
-  const struct vm *machine = cluster_vm(cluster, vm);
-  return !machine->deleted && !virtual_machine_has_partition(machine->state);
+static bool takes_no_memory(const struct vm *vm) {
+  return !vm->deleted && !virtual_machine_has_partition(vm->state);
 }
 
-struct capacity capacity_of_off_vms(const struct cluster *cluster) {
+static bool fails_over(const struct cluster *cluster, const struct vm *vm) {
+  return vm->group != CLUSTER_NONE &&
+         cluster_group(cluster, vm->group)->priority != PRIORITY_NO_AUTO_START;
+}
+
+static bool has_down_node(const struct cluster *cluster) {
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    if (cluster_node(cluster, i)->state == NODE_DOWN)
+      return true;
+  return false;
+}
+
+bool capacity_vm_is_stranded(const struct cluster *cluster, uint32_t vm) {
+  const struct vm *machine = cluster_vm(cluster, vm);
+  return takes_no_memory(machine) && fails_over(cluster, machine) && guest_is_wanted(cluster, vm) &&
+         has_down_node(cluster);
+}
+
+bool capacity_vm_is_off(const struct cluster *cluster, uint32_t vm) {
+  return takes_no_memory(cluster_vm(cluster, vm)) && !capacity_vm_is_stranded(cluster, vm);
+}
+
+static struct capacity needed_to_start(const struct cluster *cluster,
+                                       bool (*test)(const struct cluster *cluster, uint32_t vm)) {
   struct capacity capacity = {0};
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
-    if (capacity_vm_is_off(cluster, i)) {
+    if (test(cluster, i)) {
       capacity.vms++;
       uint64_t demand = vm_memory_demanded(cluster, i), memory = cluster_vm(cluster, i)->memory;
       capacity.used += demand > memory ? demand : memory;
       capacity.virtual_processors += hardware_number(cluster, hardware_of_vm(i), HW_VM_PROCESSORS);
     }
   return capacity;
+}
+
+struct capacity capacity_of_off_vms(const struct cluster *cluster) {
+  return needed_to_start(cluster, capacity_vm_is_off);
+}
+
+struct capacity capacity_of_stranded_vms(const struct cluster *cluster) {
+  return has_down_node(cluster) ? needed_to_start(cluster, capacity_vm_is_stranded)
+                                : (struct capacity){0};
 }
 
 static uint64_t processors_of(const struct cluster *cluster, uint32_t node) {
@@ -57,10 +100,9 @@ static void add_vm(const struct cluster *cluster, uint32_t vm, struct capacity *
 
 struct capacity capacity_of(const struct cluster *cluster, uint64_t hosts) {
   struct capacity capacity = {0};
+  hosts &= capacity_running_nodes(cluster);
   for (uint64_t rest = hosts; rest != 0; rest &= rest - 1) {
     const struct host *host = cluster_host(cluster, node_set_first(rest));
-    if (!host->powered)
-      continue;
     capacity.hosts++;
     capacity.memory += host->memory;
     capacity.used += host->memory_used + host->memory_taken;
@@ -76,11 +118,10 @@ struct capacity capacity_of(const struct cluster *cluster, uint64_t hosts) {
 
 struct capacity capacity_without_failover(const struct cluster *cluster, uint64_t hosts) {
   struct capacity capacity = {0};
+  hosts &= capacity_running_nodes(cluster);
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
     const struct vm *vm = cluster_vm(cluster, i);
-    if (node_set_has(hosts, vm->host) && capacity_vm_runs(cluster, i) &&
-        (vm->group == CLUSTER_NONE ||
-         cluster_group(cluster, vm->group)->priority == PRIORITY_NO_AUTO_START))
+    if (node_set_has(hosts, vm->host) && capacity_vm_runs(cluster, i) && !fails_over(cluster, vm))
       add_vm(cluster, i, &capacity);
   }
   return capacity;
@@ -133,23 +174,8 @@ struct phrase capacity_ratio(struct capacity capacity) {
   return phrase;
 }
 
-static void doubt_hosts(const struct cluster *cluster, uint64_t hosts, const char *state,
-                        struct verdict *verdict) {
-  struct text names = {0};
-  bool one = node_set_count(hosts) == 1;
-  wording_hosts(&names, cluster, hosts, 8);
-  if (hosts != 0)
-    verdict_doubt(verdict, "%s %s %s and %s no VMs", text_get(&names), one ? "is" : "are", state,
-                  one ? "takes" : "take");
-  text_free(&names);
-}
-
-static void doubt_nodes(const struct cluster *cluster, struct verdict *verdict) {
-  uint64_t running = capacity_running_nodes(cluster), paused = 0;
-  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
-    paused |= cluster_node(cluster, i)->state == NODE_PAUSED ? node_set_of(i) : 0;
-  doubt_hosts(cluster, capacity_nodes(cluster) & ~running, "already down", verdict);
-  doubt_hosts(cluster, paused & running, "paused for maintenance", verdict);
+static void doubt_overloaded_hosts(const struct cluster *cluster, struct verdict *verdict) {
+  uint64_t running = capacity_running_nodes(cluster);
   struct text names = {0};
   uint64_t overloaded = 0;
   for (uint64_t rest = hardware_rows_exist(cluster, HW_VM_DYNAMIC_MEMORY) ? running : 0; rest != 0;
@@ -202,7 +228,7 @@ void capacity_describe(const struct cluster *cluster, bool starts_off_vms, bool 
   text_add(text, ".");
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
     if (!cluster_vm(cluster, i)->deleted && !capacity_vm_runs(cluster, i) &&
-        !(starts_off_vms && capacity_vm_is_off(cluster, i)))
+        !capacity_vm_is_stranded(cluster, i) && !(starts_off_vms && capacity_vm_is_off(cluster, i)))
       string_list_add(&idle, cluster_name(cluster, OBJECT_VM, i));
   if (idle.items.used > 0) {
     text_add(&verdict->idle, "Not running, and not counted: ");
@@ -210,13 +236,14 @@ void capacity_describe(const struct cluster *cluster, bool starts_off_vms, bool 
     text_add(&verdict->idle, ".");
   }
   string_list_free(&idle);
-  doubt_nodes(cluster, verdict);
+  doubt_overloaded_hosts(cluster, verdict);
   report_off_vms(cluster, starts_off_vms, verdict);
 }
 
 void capacity_stopped_vms(const struct cluster *before, const struct cluster *after,
                           struct string_list *names) {
   for (uint32_t i = 0; i < before->count[OBJECT_VM]; i++)
-    if (capacity_vm_runs(before, i) && !capacity_vm_runs(after, i))
+    if ((capacity_vm_runs(before, i) || capacity_vm_is_stranded(before, i)) &&
+        !capacity_vm_runs(after, i) && !capacity_vm_is_stranded(after, i))
       string_list_add(names, cluster_name(before, OBJECT_VM, i));
 }

@@ -1,6 +1,7 @@
 #ifndef SIM_WHATIF_QUESTIONS_CAPACITY_H
 #define SIM_WHATIF_QUESTIONS_CAPACITY_H
-/* The size and load of a cluster. */
+/* The size and load of a cluster.  Every question learns here which hosts can take VMs, and which
+ * VMs are meant to run. */
 #include "sim/whatif/verdict.h"
 #include "sim/whatif/wording.h"
 
@@ -17,16 +18,32 @@ uint64_t capacity_nodes(const struct cluster *cluster);
 /* Those that are Up or Paused, and have power. */
 uint64_t capacity_running_nodes(const struct cluster *cluster);
 
+/* The other nodes. */
+uint64_t capacity_down_nodes(const struct cluster *cluster);
+
+/* Whether a node can take VMs: it is Up, not paused, and has power. */
+static inline bool capacity_takes_vms(const struct cluster *cluster, uint32_t node) {
+  return cluster_node(cluster, node)->state == NODE_UP && cluster_host(cluster, node)->powered;
+}
+
+/* The nodes that can take VMs. */
+uint64_t capacity_open_nodes(const struct cluster *cluster);
+
 /* A VM that is starting counts too. */
 bool capacity_vm_runs(const struct cluster *cluster, uint32_t vm);
 
-/* A VM that is off or saved, and so takes no memory now. */
+/* A VM that the cluster should run, and does not while a node is down.  Nobody has turned it off,
+ * and its priority is not No Auto Start.  It is meant to run, so no verdict is positive. */
+bool capacity_vm_is_stranded(const struct cluster *cluster, uint32_t vm);
+
+/* Any other VM that is off or saved, and so takes no memory now. */
 bool capacity_vm_is_off(const struct cluster *cluster, uint32_t vm);
 
-/* Counts the VMs that are off, with the memory that they need to start. */
+/* These count such VMs, with the memory that they need to start. */
 struct capacity capacity_of_off_vms(const struct cluster *cluster);
+struct capacity capacity_of_stranded_vms(const struct cluster *cluster);
 
-/* Counts those of the hosts that have power, and the VMs that run on them. */
+/* Counts those of the hosts that are running nodes, and the VMs that run on them. */
 struct capacity capacity_of(const struct cluster *cluster, uint64_t hosts);
 
 /* The VMs that the cluster is not meant to restart when these hosts are lost. */
@@ -48,12 +65,12 @@ struct phrase capacity_ratio(struct capacity capacity); /* "3.2:1" */
 /* Appends "Cluster Production", "Production Cluster" or "The cluster". */
 void capacity_name(const char *name, struct text *text);
 
-/* Sets the verdict's description of the cluster, and its doubts about nodes that are paused or down
- * and about VMs that are off, unless the question starts those. */
+/* Sets the verdict's description of the cluster, and its doubts about overloaded hosts and about
+ * VMs that are off, unless the question starts those. */
 void capacity_describe(const struct cluster *cluster, bool starts_off_vms, bool with_ratio,
                        struct verdict *verdict);
 
-/* Lists the VMs that run in `before` and not in `after`. */
+/* Lists the VMs that are meant to run in `before`, and neither run nor are stranded in `after`. */
 void capacity_stopped_vms(const struct cluster *before, const struct cluster *after,
                           struct string_list *names);
 

@@ -7,6 +7,7 @@
 #include "model/storage/pool.h"
 #include "model/storage/pool_drive.h"
 #include "model/storage/pool_removal.h"
+#include "sim/scenario/language/caution_lines.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/mobility_fixes.h"
@@ -110,12 +111,6 @@ void changes_write_hosts_as(const struct cluster *cluster, int change,
 
 /* --- VMs --- */
 
-void changes_write_omitted(const char *vm, const char *reason, bool off, struct text *commands) {
-  text_add(commands, "omitted ");
-  quoting_add(commands, vm, QUOTE_STRING);
-  text_format(commands, " \"%s\"%s\n", reason, off ? " off" : "");
-}
-
 static void write_start(const struct cluster *cluster, uint32_t vm, uint32_t node,
                         struct text *commands) {
   uint32_t group = cluster_vm(cluster, vm)->group;
@@ -133,8 +128,7 @@ static void write_start(const struct cluster *cluster, uint32_t vm, uint32_t nod
 void changes_begin_vms(struct new_vms *vms, const struct cluster *cluster) {
   *vms = (struct new_vms){.cluster = cluster};
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
-    vms->free[i] =
-        cluster_node(cluster, i)->state == NODE_UP ? host_usage_free_memory(cluster, i) : 0;
+    vms->free[i] = capacity_takes_vms(cluster, i) ? host_usage_free_memory(cluster, i) : 0;
     vms->count[i] = cluster_host(cluster, i)->machines;
   }
 }
@@ -199,8 +193,9 @@ struct vm_size *changes_list_vms(const struct cluster *cluster,
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
     if (test(cluster, i))
       sizes[(*count)++] =
-          (struct vm_size){capacity_vm_is_off(cluster, i) ? cluster_vm(cluster, i)->memory
-                                                          : vm_memory_demanded(cluster, i),
+          (struct vm_size){capacity_vm_is_off(cluster, i) || capacity_vm_is_stranded(cluster, i)
+                               ? cluster_vm(cluster, i)->memory
+                               : vm_memory_demanded(cluster, i),
                            hardware_number(cluster, hardware_of_vm(i), HW_VM_PROCESSORS), i};
   qsort(sizes, *count, sizeof *sizes, largest_first);
   return sizes;
@@ -230,7 +225,7 @@ bool changes_write_off_vms(const struct cluster *cluster, struct text *commands)
     if (starts)
       write_start(cluster, sizes[i].vm, node, commands);
     else
-      changes_write_omitted(cluster_name(cluster, OBJECT_VM, sizes[i].vm),
+      caution_write_omitted(cluster_name(cluster, OBJECT_VM, sizes[i].vm),
                             "off, and no host has the memory to start it", false, commands);
     fits = fits && starts;
   }
@@ -246,7 +241,7 @@ bool changes_write_waiting(const struct cluster *cluster, const struct waiting_v
   for (size_t i = 0; i < waiting->sum.vms; i++) {
     const struct waiting_vm *vm = &waiting->items[i];
     if (!write_named_vm(&vms, vm->name, vm->memory, vm->processors, commands))
-      changes_write_omitted(vm->name, CHANGES_NO_PLACE, false, commands);
+      caution_write_omitted(vm->name, CHANGES_NO_PLACE, false, commands);
   }
   return vms.added == waiting->sum.vms;
 }
@@ -272,7 +267,7 @@ bool changes_write_growth(const struct cluster *cluster, struct capacity now, ui
     processors += own;
     if (write_named_vm(&vms, name.text, memory, own, commands))
       continue;
-    changes_write_omitted(name.text, "growth that does not fit, even with all hosts up", false,
+    caution_write_omitted(name.text, "growth that does not fit, even with all hosts up", false,
                           commands);
     fits = false;
   }

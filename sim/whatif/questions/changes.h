@@ -23,9 +23,6 @@ void changes_write_hosts(const struct cluster *cluster, int change, struct text 
 void changes_write_hosts_as(const struct cluster *cluster, int change,
                             const struct added_host *added, struct text *commands);
 
-/* Appends the line of a study that names a VM which it lacks or does not run. */
-void changes_write_omitted(const char *vm, const char *reason, bool off, struct text *commands);
-
 /* Places new VMs one after another, each on the node with the most free memory. */
 struct new_vms {
   const struct cluster *cluster;

@@ -77,7 +77,7 @@ static void ask_model(const struct cluster *cluster, struct lost_role *role) {
     return;
   uint32_t resource = cluster_vm(cluster, role->vm)->resource;
   for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++)
-    if (cluster_node(cluster, node)->state == NODE_UP && suits(cluster, role, node))
+    if (capacity_takes_vms(cluster, node) && suits(cluster, role, node))
       role->allowed |= node_set_of(node);
   role->forbidden = anti_affinity_forbidden(cluster, role->group);
   role->retries =
@@ -95,10 +95,9 @@ void failover_select(struct failover *failover, uint64_t hosts) {
   failover->lost = hosts;
   failover->count = 0;
   for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++)
-    failover->free[node] =
-        cluster_node(cluster, node)->state == NODE_UP && !node_set_has(hosts, node)
-            ? host_usage_free_memory(cluster, node)
-            : 0;
+    failover->free[node] = capacity_takes_vms(cluster, node) && !node_set_has(hosts, node)
+                               ? host_usage_free_memory(cluster, node)
+                               : 0;
   for (size_t i = 0; i < failover->all_count; i++) {
     struct lost_role *role = &failover->all[i];
     if (!node_set_has(hosts, role->host))

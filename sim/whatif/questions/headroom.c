@@ -142,8 +142,8 @@ static void say_count(const struct headroom *headroom, uint32_t count, const str
     doubt_filled_cluster(headroom, last->ready, count);
   if (!verdict->of_all)
     loss_chart_memory(&headroom->inquiry->sandbox, last->ready,
-                      last->outcome.survey.failures == 0 ? loss_chart_fullest(cluster, tolerate)
-                                                         : last->outcome.survey.first.hosts,
+                      last->outcome.survey.first.hosts == 0 ? loss_chart_fullest(cluster, tolerate)
+                                                            : last->outcome.survey.first.hosts,
                       NULL, &verdict->charts);
 }
 

@@ -8,6 +8,7 @@
 #include "sim/whatif/questions/loss.h"
 #include "sim/whatif/questions/obstacle.h"
 #include "sim/whatif/questions/spaces_direct.h"
+#include "sim/whatif/questions/trouble.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -19,8 +20,14 @@ void inquiry_commands(const struct study *study, struct study_part part, struct 
       text_format(text, "%s\n", study->file.commands[i].text);
 }
 
+static bool runs_after_all(const struct cluster *cluster, const char *name) {
+  uint32_t vm = cluster_find(cluster, OBJECT_VM, name);
+  return vm != CLUSTER_NONE && capacity_vm_runs(cluster, vm);
+}
+
 /* Reports the omissions from `first` on that have its reason.  Returns the next one. */
-static size_t report_omitted(const struct study *study, size_t first, struct verdict *verdict) {
+static size_t report_omitted(const struct study *study, const struct cluster *cluster, size_t first,
+                             struct verdict *verdict) {
   const struct study_omission *omitted = study->omissions;
   struct string_list names = {0};
   struct text warning = {0};
@@ -28,9 +35,13 @@ static size_t report_omitted(const struct study *study, size_t first, struct ver
   for (; end < study->omission_count && omitted[end].off == omitted[first].off &&
          strcmp(omitted[end].reason, omitted[first].reason) == 0;
        end++)
-    string_list_add(&names, omitted[end].name);
+    if (!runs_after_all(cluster, omitted[end].name))
+      string_list_add(&names, omitted[end].name);
+  size_t count = wording_list_length(&names);
+  if (count == 0 && !names.items.failed)
+    return end;
   struct text *text = omitted[first].off ? &warning : verdict_sentence(verdict);
-  struct phrase vms = wording_count(end - first, "VM");
+  struct phrase vms = wording_count(count, "VM");
   bool no_place = strcmp(omitted[first].reason, CHANGES_NO_PLACE) == 0;
   if (no_place && study->lost_together > 0)
     text_format(text, "Not N+%u: ", (unsigned)study->lost_together);
@@ -39,7 +50,7 @@ static size_t report_omitted(const struct study *study, size_t first, struct ver
     verdict_add(&verdict->hints, "--size finds the number of hosts that are needed.");
     text_format(text, "%s cannot start", vms.text);
   } else {
-    text_format(text, "%s %s left out (%s)", vms.text, end - first == 1 ? "is" : "are",
+    text_format(text, "%s %s left out (%s)", vms.text, count == 1 ? "is" : "are",
                 omitted[first].reason);
   }
   if (!no_place || !verdict->of_all ||
@@ -132,14 +143,6 @@ bool inquiry_open(struct inquiry *inquiry, const struct study *study, const char
     return sandbox_fail(&inquiry->sandbox, error);
   if (capacity_nodes(world_cluster(inquiry->base)) == 0)
     return sandbox_fail(&inquiry->sandbox, "there is no cluster: expected New-Cluster");
-  for (size_t i = 0; i < study->omission_count;)
-    i = report_omitted(study, i, verdict);
-  if (verdict->negative && study->question == STUDY_LOSE && !verdict->without_remedy)
-    verdict_action(verdict, ACTION_FIRST, "correct the files, so that no running VM is left out");
-  verdict->last_action = NULL;
-  text_add(&verdict->headline, verdict->negative ? " For the other VMs:" : "");
-  verdict->converted = study_has_doubt(study, DOUBT_CONVERTED);
-  add_doubts(study, false, verdict);
   struct sandbox *sandbox = &inquiry->sandbox;
   if (!sandbox_open(sandbox, inquiry->base, stop))
     return false;
@@ -147,15 +150,57 @@ bool inquiry_open(struct inquiry *inquiry, const struct study *study, const char
   if (!sandbox_begin(sandbox, inquiry->base) ||
       !sandbox_run(sandbox, text_get(&inquiry->preparation)))
     return sandbox_fail(sandbox, sandbox->error);
-  capacity_describe(world_cluster(sandbox->world), starts_off_vms,
-                    inquiry_knows_processors(inquiry), verdict);
+  const struct cluster *start = world_cluster(sandbox->world);
+  for (size_t i = 0; i < study->omission_count;)
+    i = report_omitted(study, start, i, verdict);
+  if (verdict->negative && study->question == STUDY_LOSE && !verdict->without_remedy)
+    verdict_action(verdict, ACTION_FIRST, "correct the files, so that no running VM is left out");
+  verdict->last_action = NULL;
+  text_add(&verdict->headline, verdict->negative ? " For the other VMs:" : "");
+  verdict->converted = study_has_doubt(study, DOUBT_CONVERTED);
+  add_doubts(study, false, verdict);
+  trouble_doubt(start, verdict);
+  trouble_list_repairs(start, &inquiry->repairs);
+  capacity_describe(start, starts_off_vms, inquiry_knows_processors(inquiry), verdict);
   return true;
+}
+
+void inquiry_advise_repairs(struct inquiry *inquiry) {
+  struct verdict *verdict = inquiry->verdict;
+  struct string_list others = verdict->advice;
+  if (!verdict->negative || (inquiry->repairs.used == 0 && !inquiry->repairs.failed))
+    return;
+  verdict->advice =
+      (struct string_list){.items.failed = others.items.failed || inquiry->repairs.failed};
+  verdict_add(&verdict->advice, "Before you buy anything, %s, and ask again.",
+              text_get(&inquiry->repairs));
+  verdict_action(verdict, ACTION_REPAIR, "before you buy anything, %s, and ask again",
+                 text_get(&inquiry->repairs));
+  for (const char *line = NULL; (line = string_list_next(&others, line)) != NULL;)
+    string_list_add(&verdict->advice, line);
+  string_list_free(&others);
 }
 
 void inquiry_close(struct inquiry *inquiry) {
   sandbox_close(&inquiry->sandbox);
   world_destroy(inquiry->base);
   text_free(&inquiry->preparation);
+  text_free(&inquiry->repairs);
+}
+
+static void say_stranded_at_start(const struct inquiry *inquiry, const struct cluster *cluster,
+                                  const struct loss *start, struct text *sentence) {
+  const struct study *study = inquiry->study;
+  uint64_t nodes = capacity_nodes(cluster);
+  bool compared = nodes != capacity_nodes(world_cluster(inquiry->base));
+  for (size_t arm = 0; arm < study->arm_count; arm++)
+    compared = compared || study->arms[arm].layout.count > 0;
+  if (compared)
+    text_format(sentence, "With %s, ", wording_count(node_set_count(nodes), "host").text);
+  else if (study->lost_together > 0)
+    text_format(sentence, "Not N+%u: ", (unsigned)study->lost_together);
+  loss_describe(cluster, start, sentence);
+  text_add(sentence, ". For the other VMs:");
 }
 
 static void report_stopped(struct inquiry *inquiry, const struct cluster *after) {
@@ -164,12 +209,15 @@ static void report_stopped(struct inquiry *inquiry, const struct cluster *after)
   struct text sentence = {0};
   uint64_t nodes = capacity_nodes(after);
   struct capacity capacity = capacity_of(after, nodes);
+  struct loss start = loss_at_start(after);
   if ((capacity_nodes(before) & ~nodes) != 0)
     capacity_stopped_vms(before, after, &stopped);
   if (stopped.items.used > 0) {
     text_format(&sentence, "With %s, ", wording_count(capacity.hosts, "host").text);
     wording_names(&sentence, &stopped, OMITTED_NAMED);
     text_add(&sentence, " cannot run at all. For the other VMs:");
+  } else if (start.stranded > 0) {
+    say_stranded_at_start(inquiry, after, &start, &sentence);
   } else if (spaces_direct_is_too_small(before, after)) {
     text_format(&sentence,
                 "With %s, %s. In that state:", wording_count(capacity.hosts, "host").text,
@@ -211,6 +259,7 @@ bool inquiry_judge(const struct findings *findings, bool (*stop)(void *context),
   ok = ok && (study->question == STUDY_LOSE    ? inquiry_losses(&inquiry)
               : study->question == STUDY_PATCH ? inquiry_patching(&inquiry)
                                                : inquiry_year(&inquiry, findings));
+  inquiry_advise_repairs(&inquiry);
   if (verdict_is_incomplete(verdict))
     (void)sandbox_fail(&inquiry.sandbox, "out of memory");
   (void)snprintf(error, SANDBOX_ERROR_SIZE, "%s",

@@ -11,6 +11,7 @@ struct inquiry {
   struct verdict *verdict;
   struct world *base;      /* the cluster as the user described it */
   struct text preparation; /* commands between `base` and the arms */
+  struct text repairs;     /* see trouble_list_repairs() */
   struct sandbox sandbox;  /* has the error */
 };
 
@@ -19,6 +20,9 @@ struct inquiry {
 bool inquiry_open(struct inquiry *inquiry, const struct study *study, const char *preparation,
                   bool starts_off_vms, bool (*stop)(void *context), struct verdict *verdict);
 void inquiry_close(struct inquiry *inquiry);
+
+/* Call this last.  It begins the advice of a negative verdict with the repairs, which are free. */
+void inquiry_advise_repairs(struct inquiry *inquiry);
 
 /* Adds the study's doubts about live migration to the verdict. */
 void inquiry_doubt_migration(struct inquiry *inquiry);
@@ -35,7 +39,8 @@ bool inquiry_knows_processors(const struct inquiry *inquiry);
 void inquiry_commands(const struct study *study, struct study_part part, struct text *text);
 
 /* Returns the world after the preparation and `commands`.  On failure, returns NULL and fails the
- * sandbox.  VMs that the commands have stopped make the verdict negative, and are named. */
+ * sandbox.  VMs that are stranded, or that the commands have stopped, make the verdict negative,
+ * and are named. */
 struct world *inquiry_prepare(struct inquiry *inquiry, const char *commands);
 
 /* The verdicts of the questions that a study can name.  They return false if the sandbox has

@@ -17,7 +17,7 @@ static struct capacity capacity_to_lose(const struct cluster *cluster, uint64_t 
   struct capacity lost = capacity_without_failover(cluster, hosts);
   for (uint64_t rest = hosts & capacity_running_nodes(cluster); rest != 0; rest &= rest - 1) {
     uint32_t node = node_set_first(rest);
-    bool paused = cluster_node(cluster, node)->state == NODE_PAUSED;
+    bool paused = !capacity_takes_vms(cluster, node);
     const struct host *host = cluster_host(cluster, node);
     uint64_t kept = paused ? capacity_of(cluster, node_set_of(node)).used : host->memory;
     lost.memory += kept < host->memory ? kept : host->memory;

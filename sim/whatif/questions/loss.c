@@ -30,21 +30,38 @@ unsigned loss_obstacle_to_start(const struct cluster *cluster, uint32_t vm) {
   return obstacle_everywhere(cluster, vm, MOVE_KIND_COLD);
 }
 
+static void count_stranded(const struct cluster *cluster, uint32_t vm, unsigned obstacle,
+                           struct loss *loss) {
+  uint64_t memory = cluster_vm(cluster, vm)->memory;
+  if (loss->stranded++ == 0 || memory > cluster_vm(cluster, loss->largest)->memory) {
+    loss->largest = vm;
+    loss->obstacle = obstacle;
+  }
+  loss->stranded_memory += memory;
+}
+
+struct loss loss_at_start(const struct cluster *cluster) {
+  struct loss loss = {.largest = CLUSTER_NONE};
+  if (capacity_of_stranded_vms(cluster).vms == 0)
+    return loss;
+  loss.survival = SURVIVAL_NEVER;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
+    if (capacity_vm_is_stranded(cluster, i))
+      count_stranded(cluster, i, loss_obstacle_to_start(cluster, i), &loss);
+  return loss;
+}
+
 static void count_vm(const struct sandbox *sandbox, uint32_t vm, struct loss *loss) {
   const struct cluster *cluster = world_cluster(sandbox->world);
   unsigned obstacle = loss_obstacle(sandbox, vm);
-  uint64_t memory = cluster_vm(cluster, vm)->memory, downtime = sandbox->downtime[vm];
+  uint64_t downtime = sandbox->downtime[vm];
   if (obstacle == OBSTACLE_NONE) {
     loss->restarted += downtime > 0;
     loss->longest = downtime > loss->longest ? downtime : loss->longest;
   } else if (loss_is_exempt(obstacle)) {
     loss->exempt++;
   } else {
-    if (loss->stranded++ == 0 || memory > cluster_vm(cluster, loss->largest)->memory) {
-      loss->largest = vm;
-      loss->obstacle = obstacle;
-    }
-    loss->stranded_memory += memory;
+    count_stranded(cluster, vm, obstacle, loss);
   }
 }
 
@@ -119,7 +136,24 @@ void loss_warn_of_sample(const struct cluster *cluster, uint32_t any, struct ver
                 sets.count, (unsigned long long)sets.combinations);
 }
 
+static void describe_start(const struct cluster *cluster, const struct loss *loss,
+                           struct text *text) {
+  uint64_t down = capacity_down_nodes(cluster);
+  text_add(text, cluster_name(cluster, OBJECT_VM, loss->largest));
+  if (loss->stranded > 1)
+    text_format(text, " and %s", wording_count(loss->stranded - 1, "more VM").text);
+  text_format(text, " %s not running while ", loss->stranded > 1 ? "are" : "is");
+  wording_hosts(text, cluster, down, 4);
+  text_format(text, " %s down (%s)", node_set_count(down) > 1 ? "are" : "is",
+              loss->obstacle == OBSTACLE_POLICY ? "the role has failed"
+                                                : obstacle_text(loss->obstacle));
+}
+
 void loss_describe(const struct cluster *cluster, const struct loss *loss, struct text *text) {
+  if (loss->hosts == 0) {
+    describe_start(cluster, loss, text);
+    return;
+  }
   text_add(text, "losing ");
   wording_hosts(text, cluster, loss->hosts, 4);
   if (loss->quorum_lost) {

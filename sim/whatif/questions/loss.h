@@ -34,6 +34,9 @@ struct loss {
   unsigned obstacle; /* of quorum, the volumes or that VM; OBSTACLE_NONE if it is survived */
 };
 
+/* The VMs that are stranded before any loss, as a loss of no hosts. */
+struct loss loss_at_start(const struct cluster *cluster);
+
 /* Leaves the final state in the sandbox. */
 struct loss loss_simulate(struct sandbox *sandbox, const struct world *ready, uint64_t hosts);
 

@@ -169,8 +169,10 @@ static uint64_t find_part(struct parser *parser, char *part) {
     return node_set_of(node);
   }
   (void)snprintf(parser->error, parser->size, "--lose: there is no host '%s'%s", part,
-                 colon == NULL ? ""
-                               : "; expected site:NAME, rack:NAME, chassis:NAME, or any:N alone");
+                 part[0] != '\0' && part[strspn(part, "0123456789")] == '\0'
+                     ? "; any:2 loses every pair of hosts"
+                 : colon == NULL ? ""
+                                 : "; expected site:NAME, rack:NAME, chassis:NAME, or any:N alone");
   if (colon == NULL)
     return 0;
   *colon = '\0';

@@ -31,6 +31,7 @@ struct variant {
   struct inquiry *inquiry;
   bool compared; /* the study has arms with other hosts than the cluster's */
   struct world *ready;
+  bool has_stranded_vms; /* before any loss; inquiry_prepare() has said so */
   struct loss_sets sets;
   struct survival_test test;
   struct loss_row rows[2 * LOSS_SETS_MAX]; /* the arms, and other combinations that fail */
@@ -367,7 +368,7 @@ static void explain(const struct variant *variant) {
     worst--;
   if (worst == SURVIVAL_PROVED && verdict->placement_made_up)
     worst = SURVIVAL_UNPROVED;
-  if (variant->load.exceeded != LOAD_WITHIN_LIMITS)
+  if (variant->load.exceeded != LOAD_WITHIN_LIMITS || variant->has_stranded_vms)
     worst = SURVIVAL_NEVER;
   if (verdict->value_count == 0) {
     verdict_value(verdict, "survival", worst);
@@ -599,6 +600,7 @@ static bool judge_variant(struct inquiry *inquiry, bool compared, size_t *arm) {
   bool ok = variant->ready != NULL && simulate_arms(variant, &layout, arm);
   if (ok) {
     uint32_t hosts = node_set_count(capacity_nodes(world_cluster(variant->ready)));
+    variant->has_stranded_vms = capacity_of_stranded_vms(world_cluster(variant->ready)).vms > 0;
     variant->load = load_limits_measure(&variant->limits, world_cluster(variant->ready),
                                         &variant->sets, variant->failures == 0);
     sort_rows(variant);
@@ -608,7 +610,8 @@ static bool judge_variant(struct inquiry *inquiry, bool compared, size_t *arm) {
     fill_table(variant, hosts);
     processor_load_doubt(inquiry, world_cluster(variant->ready), &variant->sets);
     draw_charts(variant, hosts);
-    if (variant->failures == 0 && variant->load.exceeded == LOAD_WITHIN_LIMITS)
+    if (variant->failures == 0 && variant->load.exceeded == LOAD_WITHIN_LIMITS &&
+        !variant->has_stranded_vms)
       caution_of_balancing(variant, hosts);
     else
       advise(variant, layout.used > 0, hosts);

@@ -19,7 +19,8 @@ enum mobility { MOBILE, LIMITED, MISCONFIGURED, IMMOBILE, MOBILITIES };
 
 struct scan {
   const struct cluster *cluster;
-  uint64_t nodes; /* Up or Paused */
+  uint64_t nodes; /* Up or Paused: a VM must suit a paused node too */
+  uint64_t open;  /* those that can take a VM now */
   struct blocked_vm *blocked;
   size_t count;
   uint32_t vms[NODES_MAX][MOBILITIES], total[MOBILITIES];
@@ -50,6 +51,7 @@ static void scan_vm(struct scan *scan, uint32_t vm) {
   const struct cluster *cluster = scan->cluster;
   uint32_t source = cluster_vm(cluster, vm)->host;
   uint64_t others = scan->nodes & ~node_set_of(source), closed = 0;
+  uint64_t open = others & scan->open;
   size_t first = scan->count;
   for (uint64_t rest = others; rest != 0; rest &= rest - 1) {
     struct move_plan plan = {.vm = vm, .destination = node_set_first(rest), .kind = MOVE_KIND_LIVE};
@@ -65,21 +67,23 @@ static void scan_vm(struct scan *scan, uint32_t vm) {
   if (!node_set_has(scan->nodes, source))
     add_obstacle(scan, first,
                  (struct blocked_vm){vm, OBSTACLE_SOURCE_DOWN, CLUSTER_NONE, "", others});
-  else if (others == 0)
+  else if (open == 0)
     add_obstacle(scan, first, (struct blocked_vm){vm, OBSTACLE_NO_NODE, CLUSTER_NONE, "", 0});
   enum mobility mobility = scan->count == first ? MOBILE : LIMITED;
   for (size_t i = first; i < scan->count; i++) {
     closed |= scan->blocked[i].hosts;
     mobility = is_ordinary(scan->blocked[i].obstacle) ? mobility : MISCONFIGURED;
   }
-  mobility = closed == others ? IMMOBILE : mobility;
+  mobility = (open & ~closed) == 0 ? IMMOBILE : mobility;
   scan->vms[source][mobility]++;
   scan->total[mobility]++;
   string_list_add(&scan->names[mobility], cluster_name(cluster, OBJECT_VM, vm));
 }
 
 static void scan_cluster(struct scan *scan, const struct cluster *cluster) {
-  *scan = (struct scan){.cluster = cluster, .nodes = capacity_running_nodes(cluster)};
+  *scan = (struct scan){.cluster = cluster,
+                        .nodes = capacity_running_nodes(cluster),
+                        .open = capacity_open_nodes(cluster)};
   uint64_t all = capacity_nodes(cluster);
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
     if (capacity_vm_runs(cluster, i) && node_set_has(all, cluster_vm(cluster, i)->host))
@@ -95,7 +99,7 @@ static void free_scan(struct scan *scan) {
 /* --- the table: a row for the VMs with the same obstacle at the same hosts --- */
 
 static bool blocks_all(const struct scan *scan, const struct blocked_vm *row) {
-  return (scan->nodes & ~row->hosts & ~node_set_of(cluster_vm(scan->cluster, row->vm)->host)) == 0;
+  return (scan->open & ~row->hosts & ~node_set_of(cluster_vm(scan->cluster, row->vm)->host)) == 0;
 }
 
 /* Lack of memory is too common for a row for each set of hosts. */

@@ -39,7 +39,7 @@ static bool has_memory_for_drain(const struct cluster *cluster, uint32_t vm, uin
 unsigned obstacle_everywhere(const struct cluster *cluster, uint32_t vm, enum move_kind kind) {
   unsigned result = OBSTACLE_NO_NODE, despite_memory = OBSTACLE_NONE;
   for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++) {
-    if (cluster_node(cluster, node)->state != NODE_UP ||
+    if (!capacity_takes_vms(cluster, node) ||
         (kind == MOVE_KIND_LIVE && node == cluster_vm(cluster, vm)->host))
       continue;
     unsigned obstacle = obstacle_at_node(cluster, vm, node, kind);

@@ -7,6 +7,7 @@
 #include "sim/scenario/language/default_pool.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/language/words.h"
+#include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/obstacle.h"
 #include "sim/whatif/questions/patch_updating.h"
 #include "sim/whatif/questions/spaces_direct.h"
@@ -29,12 +30,22 @@ void patch_night_write(const struct cluster *cluster, uint64_t nodes, const char
     text_format(commands, "reboot %s for=%s\n", name, reboot);
     if (by_hand)
       text_format(commands, POOL_LEAVE_MAINTENANCE "\n", AS_STRING(node));
+    if (!capacity_takes_vms(cluster, node_set_first(nodes))) { /* a pause survives the restart */
+      text_add(commands, "await quiet within 12h\n");
+      continue;
+    }
     text_format(commands,
                 "Resume-ClusterNode -Name %s -Failback Immediate\nawait quiet within 12h\n%s", name,
                 has_pool ? SPACES_DIRECT_AWAIT_REPAIR : "");
     if (resync != NULL)
       text_format(commands, "advance %s\n", resync);
   }
+}
+
+uint64_t patch_night_last_nodes(const struct cluster *cluster) {
+  return spaces_direct_is_used(cluster)
+             ? capacity_running_nodes(cluster) & ~capacity_open_nodes(cluster)
+             : 0;
 }
 
 void patch_night_look_at_drain(const struct cluster *cluster, uint32_t node, bool degraded,

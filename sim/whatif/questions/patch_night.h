@@ -32,6 +32,7 @@ struct patch_night {
   struct string_list stuck;     /* the VMs and other roles that a drain left behind */
   struct string_list delayed;   /* those that a node could have taken by the end of it */
   unsigned obstacle;            /* of these: one other than memory, if there is one */
+  unsigned obstacle_at_start;   /* of loss_at_start(); the verdict fills it in */
   struct string_list down;      /* VMs with an outage other than a short or assumed blackout */
   struct string_list left_down; /* VMs that are down at the end */
   struct string_list unclustered;
@@ -46,9 +47,13 @@ struct patch_night {
 };
 
 /* Appends the commands for these nodes.  `install` and `resync` may be NULL.  With Storage Spaces
- * Direct they wait for the repair. */
+ * Direct they wait for the repair.  A node that is paused stays paused. */
 void patch_night_write(const struct cluster *cluster, uint64_t nodes, const char *install,
                        const char *reboot, const char *resync, struct text *commands);
+
+/* The nodes that must be patched after all others.  With Storage Spaces Direct, the drives of a
+ * paused node stay out of use after its drain, which would block every later drain. */
+uint64_t patch_night_last_nodes(const struct cluster *cluster);
 
 /* Notes the roles that a drain has left on a node, which is the last one of the night. */
 void patch_night_look_at_drain(const struct cluster *cluster, uint32_t node, bool degraded,

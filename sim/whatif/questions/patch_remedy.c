@@ -1,9 +1,11 @@
 #include "sim/whatif/questions/patch_remedy.h"
+#include "model/state/node_set.h"
 #include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/changes.h"
 #include "sim/whatif/questions/patch_night.h"
 #include "sim/whatif/questions/patch_updating.h"
 #include "sim/whatif/questions/remedy.h"
+#include <stdio.h>
 #include <stdlib.h>
 
 enum { HOSTS_TRIED = 4 };
@@ -43,12 +45,15 @@ static bool helps(const struct patch_case *problem, int hosts) {
   text_add(&commands, hosts > 0 ? CHANGES_SETTLE : "");
   struct world *ready = sandbox_derive(sandbox, problem->inquiry->base, text_get(&commands));
   text_clear(&commands);
-  text_add(&commands, text_get(&problem->trial));
+  bool ends_with_trial = patch_night_last_nodes(before) != 0;
+  text_add(&commands, ends_with_trial ? "" : text_get(&problem->trial));
   if (ready != NULL && !patch_updating_is(text_get(&problem->trial)))
     patch_night_write(world_cluster(ready),
                       capacity_nodes(world_cluster(ready)) & ~capacity_nodes(before), NULL,
                       PATCH_DEFAULT_REBOOT, NULL, &commands);
-  bool result = ready != NULL && drains_succeed(sandbox, ready, text_get(&commands));
+  text_add(&commands, ends_with_trial ? text_get(&problem->trial) : "");
+  bool result = ready != NULL && capacity_of_stranded_vms(world_cluster(ready)).vms == 0 &&
+                drains_succeed(sandbox, ready, text_get(&commands));
   world_destroy(ready);
   text_free(&commands);
   return result;
@@ -77,8 +82,12 @@ static void say_change(const struct patch_case *problem, int hosts) {
   struct verdict *verdict = inquiry->verdict;
   struct phrase change = hosts > 0 ? wording_count((uint64_t)hosts, "more host")
                                    : wording_count(problem->move_count, "live migration");
+  uint32_t asked = node_set_count(capacity_nodes(world_cluster(problem->ready)));
+  char in_all[32] = ""; /* "more" counts from the hosts of --hosts, which a reader may not expect */
+  if (asked != node_set_count(capacity_nodes(world_cluster(inquiry->base))))
+    (void)snprintf(in_all, sizeof in_all, ", %d in all", (int)asked + hosts);
   verdict_add(&verdict->advice, "Remedy, %s: every drain succeeds with %s%s.",
-              verdict_basis(verdict), change.text, hosts > 0 ? "" : " beforehand");
+              verdict_basis(verdict), change.text, hosts > 0 ? in_all : " beforehand");
   if (hosts > 0) {
     verdict_action(verdict, ACTION_HOSTS, "plan for %s", change.text);
     return;

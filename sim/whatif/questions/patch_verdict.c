@@ -4,6 +4,7 @@
 #include "sim/whatif/chart.h"
 #include "sim/whatif/questions/idle_day.h"
 #include "sim/whatif/questions/inquiry.h"
+#include "sim/whatif/questions/loss.h"
 #include "sim/whatif/questions/mobility_fixes.h"
 #include "sim/whatif/questions/obstacle.h"
 #include "sim/whatif/questions/patch_night.h"
@@ -325,6 +326,7 @@ static void advise_on_patching(const struct patching *patching, size_t worst) {
   struct string_list *advice = &patching->inquiry->verdict->advice;
   struct string_list *hints = &patching->inquiry->verdict->hints;
   if (night->obstacle == OBSTACLE_MEMORY || night->obstacle == OBSTACLE_NO_NODE ||
+      night->obstacle_at_start == OBSTACLE_MEMORY ||
       night->obstacle == LOG_ID_MIGRATION_PROCESSOR_VENDOR) { /* no setting helps */
     if (!patching->inquiry->verdict->without_remedy)
       patch_remedy_advise(patching->inquiry, worst);
@@ -433,8 +435,10 @@ bool inquiry_patching(struct inquiry *inquiry) {
          patch_night_run(&inquiry->sandbox, ready, text_get(&trial), &patching.nights[arm]);
     patching.repairs =
         ok && spaces_direct_is_used(world_cluster(ready)) && world_timing(ready, "repair") > 0;
-    if (ok)
+    if (ok) {
       inquiry_doubt_demand(inquiry, ready);
+      patching.nights[arm].obstacle_at_start = loss_at_start(world_cluster(ready)).obstacle;
+    }
     if (ok && !is_harmful(&patching.nights[arm]))
       idle_day_caution(
           &(struct idle_day){&inquiry->sandbox, ready, "", "", patches_later, text_get(&trial)},

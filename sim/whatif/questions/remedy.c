@@ -6,6 +6,7 @@
 #include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/changes.h"
 #include "sim/whatif/questions/spaces_direct.h"
+#include "sim/whatif/questions/trouble.h"
 
 #define MEMORY_STEP (UINT64_C(8) << 30)
 #define WITNESS     "Set-ClusterQuorum -FileShareWitness \\\\SERVER\\SHARE\n"
@@ -39,7 +40,7 @@ struct loss_survey remedy_try(const struct remedy_case *problem, const char *com
 /* Says so if the other hosts lack the memory however the VMs are placed. */
 static bool lacks_total_memory(const struct remedy_case *problem, struct verdict *verdict) {
   const struct cluster *cluster = world_cluster(problem->start);
-  uint64_t needed = 0, least = UINT64_MAX, worst = 0;
+  uint64_t needed = capacity_of_stranded_vms(cluster).used, least = UINT64_MAX, worst = 0;
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
     const struct vm *vm = cluster_vm(cluster, i);
 
@@ -48,7 +49,7 @@ static bool lacks_total_memory(const struct remedy_case *problem, struct verdict
       needed += vm_memory_demanded(cluster, i);
   }
   for (size_t i = 0; i < problem->sets->count; i++) {
-    uint64_t left = capacity_of(cluster, capacity_nodes(cluster) & ~problem->sets->hosts[i]).memory;
+    uint64_t left = load_limits_after(cluster, problem->sets->hosts[i]).memory;
     worst = left < least ? problem->sets->hosts[i] : worst;
     least = left < least ? left : least;
   }
@@ -103,7 +104,8 @@ void remedy_say_migrations(struct sandbox *sandbox, const struct world *start, c
 
 static bool advise_migrations(const struct remedy_case *problem, struct verdict *verdict) {
   struct text commands = {0};
-  if (lacks_total_memory(problem, verdict) || verdict->placement_made_up)
+  if (lacks_total_memory(problem, verdict) || verdict->placement_made_up ||
+      capacity_of_stranded_vms(world_cluster(problem->start)).vms > 0)
     return false;
   size_t count = remedy_find_migrations(problem, false, &commands);
   if (count > 0) {
@@ -130,7 +132,10 @@ static bool survives_with_memory(const struct remedy_case *problem, uint64_t byt
   for (uint64_t rest = capacity_nodes(world_cluster(world)); rest != 0; rest &= rest - 1)
     world_add_host_memory(world, node_set_first(rest), bytes);
   larger.start = world;
-  bool result = remedy_try(&larger, "", 0).failures == 0;
+  struct text starts = {0};
+  trouble_write_starts(world_cluster(world), &starts);
+  bool result = remedy_try(&larger, text_get(&starts), 0).failures == 0;
+  text_free(&starts);
   world_destroy(world);
   return result;
 }
@@ -249,7 +254,8 @@ void remedy_advise(const struct remedy_case *problem, struct verdict *verdict) {
       survey = then;
     }
   }
-  if (survey.failures == 1)
+  /* The repairs name a stranded VM that only needs to be started. */
+  if (survey.failures == 1 && (survey.first.hosts != 0 || survey.first.obstacle != OBSTACLE_POLICY))
     advise_for(&rest, survey.first.obstacle, verdict);
   world_destroy(with_witness);
 }

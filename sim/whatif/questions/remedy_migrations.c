@@ -64,7 +64,7 @@ static void count_free(const struct migration_search *search, const struct plan 
                        uint64_t free[NODES_MAX]) {
   const struct cluster *cluster = search->cluster;
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
-    free[i] = cluster_node(cluster, i)->state == NODE_UP ? host_usage_free_memory(cluster, i) : 0;
+    free[i] = capacity_takes_vms(cluster, i) ? host_usage_free_memory(cluster, i) : 0;
   for (size_t i = 0; i < plan->count; i++) {
     const struct vm *vm = cluster_vm(cluster, plan->moves[i].vm);
     free[vm->host] += vm->memory;
@@ -158,7 +158,7 @@ static bool measure_shortage(const struct migration_search *search, const struct
     shortage->needed = cluster_vm(after, loss.largest)->memory;
     shortage->free[i] = host_usage_free_memory(after, i);
     shortage->roles[i] = cluster_node(world_cluster(ready), i)->groups;
-    if (cluster_node(after, i)->state == NODE_UP && shortage->free[i] < shortage->needed &&
+    if (capacity_takes_vms(after, i) && shortage->free[i] < shortage->needed &&
         obstacle_at_node(after, loss.largest, i, MOVE_KIND_COLD) == OBSTACLE_MEMORY)
       shortage->hosts |= node_set_of(i);
   }
@@ -232,7 +232,8 @@ size_t remedy_find_migrations(const struct remedy_case *problem, bool brief,
   struct plan plan = {0};
   judge_migrations(&search, &plan, UINT64_MAX);
   while (plan.survey.failures > 0)
-    if (is_over(&search) || plan.survey.failures == SIZE_MAX || !extend_migrations(&search, &plan))
+    if (is_over(&search) || plan.survey.failures == SIZE_MAX || plan.survey.first.hosts == 0 ||
+        !extend_migrations(&search, &plan))
       return 0;
   drop_needless_moves(&search, &plan);
   write_plan(&search, &plan, commands);

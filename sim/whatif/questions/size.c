@@ -54,8 +54,9 @@ static void try_witness(struct sizing *sizing, uint32_t hosts) {
     return;
   size_candidate_open(&candidate, sizing, hosts - 1);
   if (candidate.ready != NULL) {
-    verdict_add(&verdict->advice, "With %s, quorum is lost, and the cluster has no witness.",
-                wording_count(hosts - 1, "host").text);
+    verdict_add(&verdict->advice, "With %s, quorum is lost, and the cluster has no witness%s.",
+                wording_count(hosts - 1, "host").text,
+                sizing->cluster->witness != CLUSTER_NONE ? " that works" : "");
     remedy_advise(&candidate.problem, verdict);
   }
   size_candidate_close(&candidate, sizing);
@@ -137,7 +138,7 @@ static void say_cores(const struct sizing *sizing, const struct cluster *sized) 
   struct verdict *verdict = sizing->inquiry->verdict;
   uint64_t today = capacity_nodes(sizing->cluster), cores[NODES_MAX] = {0}, left = 0;
   uint32_t like = capacity_largest_node(sizing->cluster, today);
-  for (uint64_t rest = capacity_nodes(sized); rest != 0; rest &= rest - 1) {
+  for (uint64_t rest = capacity_open_nodes(sized); rest != 0; rest &= rest - 1) {
     uint32_t node = node_set_first(rest);
     cores[node] = request->cores[sizing_is_new(sizing)       ? 0
                                  : node_set_has(today, node) ? node
@@ -153,7 +154,8 @@ static void say_cores(const struct sizing *sizing, const struct cluster *sized) 
     cores[most] = 0;
   }
   const struct capacity all = capacity_of(sized, capacity_nodes(sized));
-  assert(left > 0);
+  if (left == 0) /* the VMs are on paused hosts */
+    return;
   verdict_value(verdict, "virtual_processors", all.virtual_processors);
   verdict_value(verdict, "cores_after_loss", left);
   text_format(verdict_sentence(verdict),
@@ -175,6 +177,24 @@ static void doubt_balancing(const struct sizing *sizing, const struct size_candi
                  with, verdict);
 }
 
+/* Today's hosts stay in the cluster, whatever their state. */
+static void say_trouble(const struct sizing *sizing, const struct cluster *sized) {
+  struct verdict *verdict = sizing->inquiry->verdict;
+  struct loss start = loss_at_start(sizing->cluster);
+  uint64_t closed = capacity_nodes(sized) & ~capacity_open_nodes(sized);
+  if (closed != 0) {
+    text_add(verdict_sentence(verdict), "That number includes ");
+    wording_hosts(&verdict->headline, sized, closed, 4);
+    text_add(&verdict->headline, ".");
+  }
+  if (start.stranded == 0)
+    return;
+  loss_describe(sizing->cluster, &start, verdict_sentence(verdict));
+  text_format(&verdict->headline, ", but %s counted.", start.stranded == 1 ? "is" : "are");
+  verdict->negative =
+      verdict->negative || (!sizing_is_new(sizing) && sizing->request->hosts_changed <= 0);
+}
+
 static void show_cluster(struct sizing *sizing, uint32_t hosts) {
   struct verdict *verdict = sizing->inquiry->verdict;
   uint32_t tolerate = sizing->request->limits.tolerate;
@@ -182,6 +202,7 @@ static void show_cluster(struct sizing *sizing, uint32_t hosts) {
   size_candidate_open(&candidate, sizing, hosts);
   if (candidate.ready != NULL) {
     const struct cluster *cluster = world_cluster(candidate.ready);
+    say_trouble(sizing, cluster);
     loss_warn_of_sample(cluster, tolerate, verdict);
     processor_load_doubt(sizing->inquiry, cluster, &candidate.sets);
     doubt_balancing(sizing, &candidate, hosts);

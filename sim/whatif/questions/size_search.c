@@ -1,17 +1,21 @@
 #include "sim/whatif/questions/size_search.h"
 #include "model/state/node_set.h"
+#include "sim/scenario/language/caution_lines.h"
 #include "sim/whatif/questions/changes.h"
 #include "sim/whatif/questions/new_cluster.h"
 #include "sim/whatif/questions/spaces_direct.h"
+#include "sim/whatif/questions/trouble.h"
 #include <string.h>
 
 struct capacity planning_demand(const struct cluster *cluster, const struct size_request *request) {
   struct capacity now = capacity_of(cluster, capacity_nodes(cluster));
   struct capacity off =
       request->limits.include_off ? capacity_of_off_vms(cluster) : (struct capacity){0};
-  now.vms += off.vms + request->waiting.sum.vms;
-  now.used += off.used + request->waiting.sum.used;
-  now.virtual_processors += off.virtual_processors + request->waiting.sum.virtual_processors;
+  struct capacity stranded = capacity_of_stranded_vms(cluster);
+  now.vms += off.vms + stranded.vms + request->waiting.sum.vms;
+  now.used += off.used + stranded.used + request->waiting.sum.used;
+  now.virtual_processors += off.virtual_processors + stranded.virtual_processors +
+                            request->waiting.sum.virtual_processors;
   return now;
 }
 
@@ -88,7 +92,7 @@ static void change_hosts(struct size_candidate *candidate, struct sizing *sizing
     const struct cluster *cluster = world_cluster(candidate->start);
     capacity_stopped_vms(sizing->cluster, cluster, &stopped);
     for (const char *name = NULL; (name = string_list_next(&stopped, name)) != NULL;)
-      changes_write_omitted(name, "no place on the remaining hosts", false, &all);
+      caution_write_omitted(name, "no place on the remaining hosts", false, &all);
     candidate->pool_too_small =
         stopped.items.used == 0 && spaces_direct_is_too_small(sizing->cluster, cluster);
     extend(candidate,
@@ -124,6 +128,10 @@ static void begin_candidate(struct size_candidate *candidate, struct sizing *siz
                                   .limits = &sizing->request->limits};
   candidate->may_omit = omits;
   (sizing_is_new(sizing) ? build_new : change_hosts)(candidate, sizing, hosts);
+  if (candidate->start != NULL && !omits) { /* the search counts them; other answers name them */
+    trouble_write_starts(world_cluster(candidate->start), &growth);
+    extend(candidate, true, &growth);
+  }
   if (candidate->start != NULL)
     extend(
         candidate,

@@ -154,6 +154,9 @@ struct loss_survey survival_survey(struct sandbox *sandbox, const struct world *
   struct loss_survey survey = {0};
   struct survival_test test;
   struct other_losses others;
+  count_loss(&survey, loss_at_start(world_cluster(ready)));
+  if (survey.failures > 0)
+    return survey;
   survival_open(&test, sandbox, ready);
   for (size_t i = 0; i < sets->count && survey.stranded_memory <= limit && !sandbox->failed; i++)
     count_loss(&survey, judge(&test, sets->hosts[i], false));

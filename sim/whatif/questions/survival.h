@@ -40,7 +40,8 @@ struct loss_survey {
 };
 
 /* Tests the losses until the stranded memory exceeds `limit`.  0 stops at the first failure.  To
- * save time, a loss whose own simulation fails counts as SURVIVAL_NEVER. */
+ * save time, a loss whose own simulation fails counts as SURVIVAL_NEVER.  If VMs are stranded at
+ * the start, loss_at_start() is the only failure. */
 struct loss_survey survival_survey(struct sandbox *sandbox, const struct world *ready,
                                    const struct loss_sets *sets, uint64_t limit);
 

@@ -1,10 +1,13 @@
 #include "tools/command/whatif/question_output.h"
 #include "sim/planner/planning_question.h"
+#include "sim/scenario/language/caution_lines.h"
+#include "sim/scenario/language/words.h"
 #include "sim/whatif/answer.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/study_folder.h"
 #include "tools/command/whatif/study_progress.h"
+#include <string.h>
 
 /* A shard, a printed study and a replay are about one cluster, so there a repeated name is an
  * error. */
@@ -33,6 +36,22 @@ int question_output_study(const struct short_question *question, struct study_or
   return end;
 }
 
+/* The printed scenario keeps the cautions of the input.  A file that it includes has its own. */
+static void print_cautions(const struct planning *planning, const char *printed) {
+  const struct scenario_file *file = &planning->study.file;
+  const char *comment = CAUTIONS_COMMENT;
+  struct words words;
+  for (size_t i = 0; i < file->count; i++) {
+    const struct scenario_command *line = &file->commands[i];
+    if ((words_begin(line->text, "doubt", &words) || words_begin(line->text, "omitted", &words)) &&
+        (planning->planned.replaces ||
+         (line->path == NULL && strstr(printed, line->text) == NULL))) {
+      print_format(stdout, "%s%s\n", comment, line->text);
+      comment = "";
+    }
+  }
+}
+
 static int print_cluster(const struct planning *planning) {
   if (!planning->planned.exists)
     return complain("whatif: --study: there is no cluster to print. %s",
@@ -40,6 +59,7 @@ static int print_cluster(const struct planning *planning) {
   if (!planning->planned.replaces)
     print_text(stdout, text_get(&planning->cluster->commands));
   print_text(stdout, text_get(&planning->planned.commands));
+  print_cautions(planning, text_get(&planning->cluster->commands));
   return EXIT_AS_EXPECTED;
 }
 

@@ -194,7 +194,7 @@ static void make_question_report(const struct study_order *order, const struct f
                                  struct text *page) {
   struct cluster_report report = {0};
   text_add(&report.notes, text_get(&order->notes));
-  page->failed = !report_answer_take(report.answers, findings) || report.notes.failed;
+  page->failed = !report_answer_take(report.answers, findings, NULL) || report.notes.failed;
   question_report_write(order, version_of(findings), &report, 1, 1, page);
   cluster_report_free(&report);
 }

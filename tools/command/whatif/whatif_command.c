@@ -1,5 +1,6 @@
 /* wsfcsim whatif: studies. */
 #include "sim/planner/planning_question.h"
+#include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/whatif/shard.h"
 #include "tools/command/common/options.h"
@@ -171,19 +172,36 @@ static void warn_of_options(const struct whatif *whatif, const struct command_li
 
 /* --- the study --- */
 
+/* Whether the first file looks like a list or a database. */
+static bool is_cluster_only(const struct short_question *asked) {
+  const char *path = asked->files[0];
+  return !short_question_is_scenario(path) &&
+         (short_question_has_own_hosts(asked) ||
+          name_pattern_matches_any("*.csv *.tsv *.json *.xlsx *.xlsm *.xls *.db", path));
+}
+
+static int ask_for_question(const char *path) {
+  return complain("whatif: %s: expected a question such as --all or --lose each; the others are "
+                  "--patch, --year, --size, --headroom SIZE and --mobility",
+                  path);
+}
+
 /* The study of the file, or the one that a short question stands for. */
 static int find_study(struct whatif *whatif, struct study *study) {
   char error[ERROR_ROOM];
   if (short_question_is_asked(&whatif->asked))
     return question_output_study(&whatif->asked, &whatif->order, study);
+  if (whatif->order.file_count > 1 && is_cluster_only(&whatif->asked))
+    return ask_for_question(whatif->order.files[0]);
   if (whatif->order.file_count > 1)
-    return complain("whatif: expected one study, not '%s' too, or a question such as --lose",
-                    whatif->order.files[1]);
+    return complain(
+        "whatif: expected one study, not '%s' too, or a question such as --all or --lose each",
+        whatif->order.files[1]);
   const char *path = whatif->order.files[0], *defaults = shard_defaults_beside(path);
   if (defaults != NULL && uv_os_setenv("WSFCSIM_DEFAULTS", defaults) != 0)
     return complain("whatif: out of memory");
   if (!study_read(path, study, error, sizeof error))
-    return complain("%s", error);
+    return is_cluster_only(&whatif->asked) ? ask_for_question(path) : complain("%s", error);
   if (whatif->order.shards == 0) /* otherwise each child process would repeat it */
     tell_assumed_defaults(path, &study->file);
   return EXIT_AS_EXPECTED;

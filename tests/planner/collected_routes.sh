@@ -1,0 +1,7 @@
+#!/bin/sh
+# Runs routes.py with the files of the collector.  Usage: collected_routes.sh BUILD ROOT POWERSHELL
+set -u
+build=$1 root=$2 tools=$3
+pwsh=$(sh "$root/tools/build/pwsh" "$tools") || { echo "$pwsh"; exit 77; }
+export WSFCSIM_LIBRARY="$build/libclusapi.so.0" XDG_CACHE_HOME="$tools/cache" PATH="${pwsh%/*}:$PATH"
+exec sh "$root/tests/serve/with_python.sh" "$build/collected_routes" python3 "$root/tests/planner/routes.py" "$build" "$root" collector
