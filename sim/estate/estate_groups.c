@@ -45,6 +45,8 @@ static void take_group(const struct estate_row *row, struct group_remarks *remar
       strcmp(header_letters(type).letters, "virtualmachine") == 0 || strcmp(type, "111") == 0;
   size_t found = type[0] == '\0' || is_machine ? find_machine(estate, name) : NAME_INDEX_NONE;
   if (found == NAME_INDEX_NONE) {
+    /* Get-VM cannot list the VMs of a host that is down. */
+    is_machine = is_machine || (type[0] == '\0' && estate_is_stranded(row));
     string_list_add(is_machine ? &remarks->without_machine : &remarks->others, name);
     struct estate_machine unknown = {.power = MACHINE_RUNNING};
     if (is_machine && !estate_lists_name(&estate->left_out, name)) {

@@ -91,7 +91,10 @@ static void take_state(const struct estate_row *row, struct estate_host *host) {
     host->state = by_power[value];
   } else if (word[0] != '\0') {
     planner_file_place(row->source->file, row->index, notes);
-    text_format(notes, ": the state '%s' is not known; the host is taken to be up\n", word);
+    text_format(notes,
+                ": the state '%s' is not known; the host is taken to be up (expected Up, Down or "
+                "Maintenance)\n",
+                word);
     row->reading->estate->guesses[GUESSED_HOST_STATE] += !row->reading->estate->options->vms_only;
   }
   estate_field(row, FIELD_MAINTENANCE, word);
@@ -225,7 +228,7 @@ static const char *advice_on_unknown_host(const struct estate *estate) {
              ? "the memory of the hosts is unknown: add an export of Get-VMHost with Name and "
                "MemoryCapacity, or use --host-memory"
              : "this host is not in the host files; add it with --host-memory, or use --place to "
-               "place VMs by free memory";
+               "place VMs by free memory; if it is broken, list it with the State Down";
 }
 
 size_t estate_host_of(const struct estate_row *row) {

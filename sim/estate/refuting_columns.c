@@ -1,4 +1,5 @@
-/* Cautions from the columns of RVTools that are not simulated, but can refute a verdict. */
+/* Cautions from the columns, mostly of RVTools, that are not simulated, but can refute a verdict.
+ */
 #include "sim/estate/estate_rows.h"
 #include "sim/tables/header.h"
 
@@ -17,6 +18,8 @@ static const struct refuting_column {
     {ROWS_HOSTS, GUESSED_QUARANTINE, "inquarantinemode$", NULL},
     {ROWS_HOSTS, GUESSED_TIERED_MEMORY, "memorytieringtype$", "software nvme"},
     {ROWS_HOSTS, GUESSED_VSAN_DOMAINS, "vsanfaultdomainname$", "^"},
+    {ROWS_HOSTS, GUESSED_UNREAD_STATE, "health condition zustand note comment remark bemerkung",
+     "^down ^offline ^failed ^broken ^dead$ ^faulty ^defe ^maintenance ^inmaintenance ^wartung"},
 };
 
 static bool other_row_has(const struct estate_source *source, size_t column, size_t own,
@@ -86,7 +89,9 @@ void estate_doubt_refuting_columns(struct estate_reading *reading) {
         continue;
       for (size_t column = 0; column < source->file->column_count; column++) {
         const char *header = source->file->format->column(source->file, column);
-        if (header_contains(header, rule->header) &&
+        bool is_state =
+            rule->guess == GUESSED_UNREAD_STATE && estate_columns_use(&source->columns, column);
+        if (header_contains(header, rule->header) && !is_state &&
             !estate_meaning_is_given(&estate->options->columns, header))
           estate->guesses[rule->guess] += count_refuting(source, column, rule);
       }

@@ -54,6 +54,10 @@ says 1 '^Before you buy anything, bring HV3 back and start SQL' failed.csv roles
 says 0 '^3 hosts with 128 GiB' failed.csv roles.csv four.csv --size --host-memory 128GiB
 table sizeless.csv Name,ComputerName,State,MemoryAssigned 'APP,HV1,Running,32 GB' SQL,HV1,Off,0
 says 1 '^1 VM is left out.*: SQL\.' sizeless.csv roles.csv four.csv --lose each
+table unlisted.csv Name,OwnerNode,State APP,HV1,Online LOST,HV3,Failed
+says 1 '^1 VM is left out.*: LOST\.' failed.csv unlisted.csv four.csv --patch
+table tight.csv $columns 'A,HV1,Running,70 GB,70 GB,False' 'B,HV2,Running,70 GB,70 GB,False' 'C,HV4,Running,70 GB,70 GB,False' 'D,HV3,Down,0,8 GB,False'
+says 1 '^Remedy.*every drain succeeds with 1 more host' tight.csv four.csv --patch
 third Up
 says 0 '^2 hosts with 128 GiB' failed.csv roles.csv four.csv --size --host-memory 128GiB
 

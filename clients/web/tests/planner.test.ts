@@ -93,6 +93,29 @@ void test('a workbook gives the report of the command line, for all clusters or 
   );
 });
 
+void test('a host that is down or in maintenance gives the verdicts of the command line', () =>
+  open(async (planner, lab) => {
+    const rows = ['A,HV1', 'B,HV2', 'C,HV4'].map((vm) => `${vm},Running,70 GB\n`);
+    const vms = writeInput(
+      'vms.csv',
+      `Name,ComputerName,State,MemoryAssigned\n${rows.join('')}D,HV3,Running,8 GB\n`,
+    );
+    for (const [state, repair] of [
+      ['Down', 'bring HV3 back'],
+      ['Maintenance', 'resume HV3'],
+    ]) {
+      const hosts = writeInput(
+        `hosts-${state}.csv`,
+        `Name,MemoryCapacity,State\nHV1,128 GB,Up\nHV2,128 GB,Up\nHV3,128 GB,${state}\nHV4,128 GB,Up\n`,
+      );
+      await planner.choose(vms, hosts);
+      assert.equal(comparable(await saveReport(planner, lab)), commandReport(vms, hosts));
+      const report = await planner.page.locator('.report').innerText();
+      assert.match(report, /Not N\+1/);
+      assert.match(report, new RegExp(`What to do\\s+Before you buy anything, ${repair}, and ask again`));
+    }
+  }));
+
 void test('an overcommitted workbook is planned as a move to Hyper-V', () =>
   open(async (planner, lab) => {
     const book = rvtools('overcommitted.xlsx', [

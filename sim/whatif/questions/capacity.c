@@ -243,7 +243,8 @@ void capacity_describe(const struct cluster *cluster, bool starts_off_vms, bool 
 void capacity_stopped_vms(const struct cluster *before, const struct cluster *after,
                           struct string_list *names) {
   for (uint32_t i = 0; i < before->count[OBJECT_VM]; i++)
-    if ((capacity_vm_runs(before, i) || capacity_vm_is_stranded(before, i)) &&
-        !capacity_vm_runs(after, i) && !capacity_vm_is_stranded(after, i))
+    if (!capacity_vm_runs(after, i) &&
+        (capacity_vm_runs(before, i) ||
+         (capacity_vm_is_stranded(before, i) && !capacity_vm_is_stranded(after, i))))
       string_list_add(names, cluster_name(before, OBJECT_VM, i));
 }

@@ -70,7 +70,8 @@ void capacity_name(const char *name, struct text *text);
 void capacity_describe(const struct cluster *cluster, bool starts_off_vms, bool with_ratio,
                        struct verdict *verdict);
 
-/* Lists the VMs that are meant to run in `before`, and neither run nor are stranded in `after`. */
+/* Lists the VMs that run in `before` and not in `after`.  It also lists those that are no longer
+ * stranded only because the node that was down has been evicted. */
 void capacity_stopped_vms(const struct cluster *before, const struct cluster *after,
                           struct string_list *names);
 

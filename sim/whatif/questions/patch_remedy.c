@@ -5,6 +5,7 @@
 #include "sim/whatif/questions/patch_night.h"
 #include "sim/whatif/questions/patch_updating.h"
 #include "sim/whatif/questions/remedy.h"
+#include "sim/whatif/questions/trouble.h"
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -45,6 +46,14 @@ static bool helps(const struct patch_case *problem, int hosts) {
   text_add(&commands, hosts > 0 ? CHANGES_SETTLE : "");
   struct world *ready = sandbox_derive(sandbox, problem->inquiry->base, text_get(&commands));
   text_clear(&commands);
+  if (ready != NULL) /* the advice to start these VMs comes first */
+    trouble_write_starts(world_cluster(ready), &commands);
+  if (commands.used > 0) {
+    struct world *started = sandbox_derive(sandbox, ready, text_get(&commands));
+    world_destroy(ready);
+    ready = started;
+    text_clear(&commands);
+  }
   bool ends_with_trial = patch_night_last_nodes(before) != 0;
   text_add(&commands, ends_with_trial ? "" : text_get(&problem->trial));
   if (ready != NULL && !patch_updating_is(text_get(&problem->trial)))
@@ -77,6 +86,18 @@ static bool find_change(struct patch_case *problem, int *hosts) {
   return false;
 }
 
+static void note_size(const struct cluster *cluster, struct verdict *verdict) {
+  uint32_t like = capacity_largest_node(cluster, capacity_nodes(cluster));
+  bool differ = false;
+  for (uint64_t rest = capacity_nodes(cluster); rest != 0; rest &= rest - 1)
+    differ = differ || cluster_host(cluster, node_set_first(rest))->memory !=
+                           cluster_host(cluster, like)->memory;
+  if (differ)
+    verdict_add(&verdict->hints,
+                "Added hosts are like %s; --hosts with --host-memory tries another size.",
+                cluster_name(cluster, OBJECT_NODE, like));
+}
+
 static void say_change(const struct patch_case *problem, int hosts) {
   struct inquiry *inquiry = problem->inquiry;
   struct verdict *verdict = inquiry->verdict;
@@ -89,6 +110,7 @@ static void say_change(const struct patch_case *problem, int hosts) {
   verdict_add(&verdict->advice, "Remedy, %s: every drain succeeds with %s%s.",
               verdict_basis(verdict), change.text, hosts > 0 ? in_all : " beforehand");
   if (hosts > 0) {
+    note_size(world_cluster(problem->ready), verdict);
     verdict_action(verdict, ACTION_HOSTS, "plan for %s", change.text);
     return;
   }
