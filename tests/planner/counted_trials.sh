@@ -16,7 +16,7 @@ study() {
     trial 'fault host A crash mean=40d for=40d' 'advance 30d' "$@" 'horizon 31d' >study.scn
 }
 
-run() { "$wsfcsim" whatif study.scn --trials 20 --no-guesses --jobs 1 "$@"; }
+run() { "$wsfcsim" whatif study.scn --trials 20 --no-guesses --jobs 1 --out results; }
 
 # The delayed fault is no error in any release, so it tells in how many trials A is off.
 study 'fault host A crash in 1s for=1h'
@@ -31,7 +31,7 @@ done
 # Without a random fault before it, or with a misspelt word, the line stays an error.
 study 'fault host C crash' 'reboot C for=10min'
 expect 3 "^The results cover only $off of the 20 trials" run
-expect 3 '^Warning: the figures may be too good' run --out results
+expect 3 '^Warning: the figures may be too good' run
 expect 0 'the figures may be too good' cat results/summary.json
 for line in 'reboot D for=10min' 'fault host A crush'; do
   study "$line"
