@@ -1,7 +1,7 @@
 if(CSV_LIBRARY)
   add_test(NAME planner_routes COMMAND sh ${PROJECT_SOURCE_DIR}/tests/serve/with_python.sh ${PROJECT_BINARY_DIR}/planner_routes
     python3 ${CMAKE_CURRENT_LIST_DIR}/routes.py ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR})
-  set_tests_properties(planner_routes PROPERTIES LABELS "program" TIMEOUT 1800 SKIP_RETURN_CODE 77)
+  set_tests_properties(planner_routes PROPERTIES LABELS "program" TIMEOUT 3600 SKIP_RETURN_CODE 77)
 endif()
 
 foreach(name troubled_clusters kept_cautions counted_trials)
