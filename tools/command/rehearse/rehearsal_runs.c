@@ -27,7 +27,7 @@ struct rehearsal {
   bool has_passed;              /* any run, also on an earlier cluster */
   const char *lacking_evidence; /* of the first run that was not judged */
   char **command;
-  struct rehearsal_sandbox *sandbox;
+  struct script_sandbox *sandbox;
   struct rehearsal_outcome healthy;
   struct fast_trial fast_trial;
   struct rehearsal_printer printer;
@@ -486,7 +486,7 @@ static int conclude_rehearsal(struct rehearsal *rehearsal, int result) {
 static int confine_or_warn(struct rehearsal *rehearsal) {
   (void)fflush(stdout);
   if (rehearsal->settings->sandbox)
-    return rehearsal_sandbox_open(rehearsal->command, &rehearsal->sandbox);
+    return script_sandbox_open(rehearsal->command, &rehearsal->sandbox);
   print_text(stderr, "The command's files and network are real. --sandbox isolates them.\n");
   return EXIT_AS_EXPECTED;
 }
@@ -504,7 +504,7 @@ int rehearsal_runs_perform(struct rehearse_settings *settings, struct question_c
     result = rehearsal.command != NULL ? confine_or_warn(&rehearsal) : complain("out of memory");
   if (result == EXIT_AS_EXPECTED)
     result = rehearse_runs(&rehearsal);
-  rehearsal_sandbox_close(rehearsal.sandbox);
+  script_sandbox_close(rehearsal.sandbox);
   result = conclude_rehearsal(&rehearsal, result);
   free(rehearsal.command);
   string_list_free(&words);

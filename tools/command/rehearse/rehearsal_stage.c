@@ -310,7 +310,7 @@ static void serve_run(struct stage *stage) {
                                 .token = "",
                                 .connection_limit = serve_open_files_limit() / 2};
   char **command = stage->order->command;
-  struct rehearsal_sandbox *sandbox = stage->order->sandbox;
+  struct script_sandbox *sandbox = stage->order->sandbox;
   uv_timer_t look;
   serve_loop_begin(&serving);
   rehearsal_worker_defer_signals(false);
@@ -319,7 +319,7 @@ static void serve_run(struct stage *stage) {
   (void)uv_timer_init(serving.loop, &look);
   (void)uv_timer_start(&look, wake_loop, LOOK_MILLISECONDS, LOOK_MILLISECONDS);
   bool listens = announce_server(&listeners) &&
-                 rehearsal_sandbox_begin_run(sandbox, listeners.path, &stage->host_folders);
+                 script_sandbox_begin_run(sandbox, listeners.path, &stage->host_folders);
   int failure =
       listens ? rehearsed_process_start(&stage->process, serving.loop, sandbox, command) : 0;
   if (failure != 0)
@@ -335,7 +335,7 @@ static void serve_run(struct stage *stage) {
   if (listens)
     rehearsed_process_end(&stage->process, serving.loop);
   rehearsal_litter_remove(&stage->host_folders);
-  rehearsal_sandbox_end_run(sandbox);
+  script_sandbox_end_run(sandbox);
   if (serving.over)
     stage->outcome->ending = ENDING_INTERRUPTED;
   server_finish(stage->server);
@@ -406,8 +406,8 @@ void rehearsal_stage_run(const struct rehearsal_order *order, const struct world
     if (request_missing_vm[0] != '\0')
       script_facts_add(&outcome->facts, FACT_NO_VM, request_missing_vm);
     collect_gaps(&stage);
-    rehearsal_sandbox_list_hidden(order->sandbox, &outcome->facts.lists[FACT_ABSENT_FILE],
-                                  &outcome->hidden_files);
+    script_sandbox_list_hidden(order->sandbox, &outcome->facts.lists[FACT_ABSENT_FILE],
+                               &outcome->hidden_files);
   }
   script_output_add_plain(&outcome->tail, text_get(&stage.process.tail));
   text_free(&stage.process.tail);

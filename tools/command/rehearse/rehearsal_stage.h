@@ -6,7 +6,7 @@
 #include "sim/rehearsal/script_facts.h"
 #include "sim/scenario/language/gap_record.h"
 #include "tools/command/rehearse/rehearsal_real_time.h"
-#include "tools/command/rehearse/rehearsal_sandbox.h"
+#include "tools/command/rehearse/script_sandbox.h"
 
 enum rehearsal_ending {
   ENDING_EXITED,
@@ -31,7 +31,7 @@ struct rehearsal_order {
   uint64_t time_limit; /* microseconds of real time */
   bool shows_output, runs_tasks;
   struct gap_record *gaps;               /* receives those of the run */
-  struct rehearsal_sandbox *sandbox;     /* or NULL */
+  struct script_sandbox *sandbox;        /* or NULL */
   const struct real_time *healthy_clock; /* NULL unless `command` preloads libfaketime */
 };
 

@@ -9,13 +9,13 @@
  *   #task-begins ID, and #task-exits CODE                 from the task itself
  */
 #include "sim/server/server.h"
-#include "tools/command/rehearse/rehearsal_sandbox.h"
+#include "tools/command/rehearse/script_sandbox.h"
 
 struct rehearsal_tasks {
   /* Set by the owner */
   struct server *server;
-  const struct rehearsal_sandbox *sandbox; /* or NULL */
-  struct string_list *problems;            /* receives a sentence about each task that fails */
+  const struct script_sandbox *sandbox; /* or NULL */
+  struct string_list *problems;         /* receives a sentence about each task that fails */
   bool shows_output;
   /* Zero at first */
   struct rehearsal_task *newest;

@@ -101,7 +101,7 @@ static void note_exit(uv_process_t *child, int64_t status, int number) {
 }
 
 int rehearsed_process_start(struct rehearsed_process *process, uv_loop_t *loop,
-                            const struct rehearsal_sandbox *sandbox, char **command) {
+                            const struct script_sandbox *sandbox, char **command) {
   uv_file output[2];
   process->input[0] = process->input[1] = -1;
   (void)uv_pipe_init(loop, &process->output, 0);
@@ -116,7 +116,7 @@ int rehearsed_process_start(struct rehearsed_process *process, uv_loop_t *loop,
                                     {.flags = UV_INHERIT_FD, .data.fd = output[1]},
                                     {.flags = UV_INHERIT_FD, .data.fd = output[1]}};
   struct string_list words = {0};
-  rehearsal_sandbox_wrap(sandbox, command, &words);
+  script_sandbox_wrap(sandbox, command, &words);
   char **wrapped = string_list_vector(&words);
   const uv_process_options_t options = {.exit_cb = note_exit,
                                         .file = string_list_next(&words, NULL),

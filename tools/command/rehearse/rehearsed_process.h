@@ -2,7 +2,7 @@
 #define TOOLS_COMMAND_REHEARSE_REHEARSED_PROCESS_H
 /* The user's command during one run: a process group of its own, without a terminal. */
 #include "sim/text/string_list.h"
-#include "tools/command/rehearse/rehearsal_sandbox.h"
+#include "tools/command/rehearse/script_sandbox.h"
 #include <uv.h>
 
 enum { SIGNAL_EXIT_CODE = 128 };
@@ -27,7 +27,7 @@ int rehearsed_process_prepare(const char *const *command, struct string_list *wo
 /* `sandbox` may be NULL. Returns 0 or an error of libuv. Call rehearsed_process_end() in both
  * cases. */
 int rehearsed_process_start(struct rehearsed_process *process, uv_loop_t *loop,
-                            const struct rehearsal_sandbox *sandbox, char **command);
+                            const struct script_sandbox *sandbox, char **command);
 
 /* Whether the command has read from its standard input, where no answer will ever come. */
 bool rehearsed_process_has_read(const struct rehearsed_process *process);

@@ -1,4 +1,4 @@
-#include "tools/command/rehearse/rehearsal_sandbox.h"
+#include "tools/command/rehearse/script_sandbox.h"
 #include "tools/command/subcommands.h"
 #include <assert.h>
 
@@ -19,7 +19,7 @@
 #include <unistd.h>
 #include <uv.h>
 
-struct rehearsal_sandbox {
+struct script_sandbox {
   char bubblewrap[FILE_PATH_SIZE], current_folder[FILE_PATH_SIZE];
   struct sandbox_view view;
   struct string_list left_out; /* of the copies */
@@ -60,7 +60,7 @@ static bool find_real_pwsh(char *path, size_t size) {
 }
 
 /* Compiles the modules now, because each run would otherwise do that in its empty home folder. */
-static bool provide_powershell(struct rehearsal_sandbox *sandbox, const char *modules) {
+static bool provide_powershell(struct script_sandbox *sandbox, const char *modules) {
   char path[FILE_PATH_SIZE + 16];
   struct pwsh_installation pwsh;
   if (!find_real_pwsh(path, sizeof path))
@@ -84,7 +84,7 @@ static bool provide_powershell(struct rehearsal_sandbox *sandbox, const char *mo
 }
 
 /* Only checks the size if `to` is NULL. Prints an error and returns false on failure. */
-static bool copy_seen(const struct rehearsal_sandbox *sandbox, const struct seen_path *seen,
+static bool copy_seen(const struct script_sandbox *sandbox, const struct seen_path *seen,
                       const char *to) {
   struct folder_copy copy = {.is_shallow = seen->sight == SIGHT_SHALLOW,
                              .left_out = &sandbox->left_out};
@@ -102,9 +102,9 @@ static bool copy_seen(const struct rehearsal_sandbox *sandbox, const struct seen
   return result == 0;
 }
 
-int rehearsal_sandbox_open(char *const *command, struct rehearsal_sandbox **opened) {
+int script_sandbox_open(char *const *command, struct script_sandbox **opened) {
   char modules[FILE_PATH_SIZE];
-  struct rehearsal_sandbox *sandbox = *opened = calloc(1, sizeof *sandbox);
+  struct script_sandbox *sandbox = *opened = calloc(1, sizeof *sandbox);
   if (sandbox == NULL)
     return complain("out of memory");
   struct sandbox_view *view = &sandbox->view;
@@ -133,7 +133,7 @@ int rehearsal_sandbox_open(char *const *command, struct rehearsal_sandbox **open
   return EXIT_AS_EXPECTED;
 }
 
-void rehearsal_sandbox_close(struct rehearsal_sandbox *sandbox) {
+void script_sandbox_close(struct script_sandbox *sandbox) {
   if (sandbox == NULL)
     return;
   host_folders_remove(&sandbox->files);
@@ -158,7 +158,7 @@ static void mount_read_only(const struct seen_path *seen, struct string_list *wo
 
 /* The source of a mount is never below the sandbox's root. A script could replace it there with a
  * link to a real folder, which the next command of the run would then get. */
-static bool provide_seen(struct rehearsal_sandbox *sandbox, size_t index) {
+static bool provide_seen(struct script_sandbox *sandbox, size_t index) {
   const struct seen_path *seen = &sandbox->view.paths[index];
   char path[2 * FILE_PATH_SIZE + 32], target[FILE_PATH_SIZE];
   bool is_link = seen->sight == SIGHT_LINK;
@@ -179,8 +179,8 @@ static bool provide_seen(struct rehearsal_sandbox *sandbox, size_t index) {
   return copy_seen(sandbox, seen, path);
 }
 
-bool rehearsal_sandbox_begin_run(struct rehearsal_sandbox *sandbox, const char *server,
-                                 struct host_folders *hosts) {
+bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *server,
+                              struct host_folders *hosts) {
   static const char *const unset[] = {"SSH_AUTH_SOCK", "DBUS_SESSION_BUS_ADDRESS", "DOCKER_HOST",
                                       "WSL_INTEROP", "XDG_RUNTIME_DIR"};
   char root[FILE_PATH_SIZE + 8];
@@ -208,15 +208,15 @@ bool rehearsal_sandbox_begin_run(struct rehearsal_sandbox *sandbox, const char *
   return !words->items.failed || complain("out of memory") == EXIT_AS_EXPECTED;
 }
 
-void rehearsal_sandbox_end_run(struct rehearsal_sandbox *sandbox) {
+void script_sandbox_end_run(struct script_sandbox *sandbox) {
   if (sandbox == NULL)
     return;
   host_folders_empty(&sandbox->files);
   string_list_free(&sandbox->wrapper);
 }
 
-void rehearsal_sandbox_list_hidden(const struct rehearsal_sandbox *sandbox,
-                                   const struct string_list *paths, struct text *lines) {
+void script_sandbox_list_hidden(const struct script_sandbox *sandbox,
+                                const struct string_list *paths, struct text *lines) {
   enum { LISTED_FILES_MAX = 3 };
   char path[FILE_PATH_SIZE], folder[FILE_PATH_SIZE];
   int count = 0;
@@ -235,41 +235,41 @@ void rehearsal_sandbox_list_hidden(const struct rehearsal_sandbox *sandbox,
 }
 #else
 
-struct rehearsal_sandbox {
+struct script_sandbox {
   struct string_list wrapper;
 };
 
-int rehearsal_sandbox_open(char *const *command, struct rehearsal_sandbox **opened) {
+int script_sandbox_open(char *const *command, struct script_sandbox **opened) {
   (void)command;
   *opened = NULL;
   return complain("rehearse: --sandbox needs Linux, because the sandbox is bubblewrap");
 }
 
-void rehearsal_sandbox_close(struct rehearsal_sandbox *sandbox) {
+void script_sandbox_close(struct script_sandbox *sandbox) {
   (void)sandbox;
 }
 
-bool rehearsal_sandbox_begin_run(struct rehearsal_sandbox *sandbox, const char *server,
-                                 struct host_folders *hosts) {
+bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *server,
+                              struct host_folders *hosts) {
   (void)server;
   (void)hosts;
   return sandbox == NULL;
 }
 
-void rehearsal_sandbox_end_run(struct rehearsal_sandbox *sandbox) {
+void script_sandbox_end_run(struct script_sandbox *sandbox) {
   (void)sandbox;
 }
 
-void rehearsal_sandbox_list_hidden(const struct rehearsal_sandbox *sandbox,
-                                   const struct string_list *paths, struct text *lines) {
+void script_sandbox_list_hidden(const struct script_sandbox *sandbox,
+                                const struct string_list *paths, struct text *lines) {
   (void)sandbox;
   (void)paths;
   (void)lines;
 }
 #endif
 
-void rehearsal_sandbox_wrap(const struct rehearsal_sandbox *sandbox, char *const *command,
-                            struct string_list *words) {
+void script_sandbox_wrap(const struct script_sandbox *sandbox, char *const *command,
+                         struct string_list *words) {
   if (sandbox != NULL) {
     assert(sandbox->wrapper.items.used > 0); /* or the command would run unconfined */
     for (const char *word = NULL; (word = string_list_next(&sandbox->wrapper, word)) != NULL;)
