@@ -23,6 +23,10 @@ static void read_arguments(const char *text, bool is_windows_powershell) {
   cmd_split_arguments(text, is_windows_powershell ? CMD_QUOTES_OF_WINDOWS : CMD_QUOTES_OF_C,
                       &given);
   pwsh_translate_arguments(&given, &dialect, &arguments);
+  char **vector = string_list_vector(&given);
+  if (vector != NULL && !pwsh_shows_prompt(vector) && vector[0] == NULL)
+    abort();
+  free(vector);
   string_list_free(&given);
   string_list_free(&arguments);
 }

@@ -2,6 +2,7 @@
 #include "tools/command/remote/cmd_syntax.h"
 #include "tools/command/remote/pwsh_arguments.h"
 #include <criterion/criterion.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define COUNT(rows) (sizeof(rows) / sizeof((rows)[0]))
@@ -189,6 +190,30 @@ Test(cmd_line, arguments_of_powershell_become_those_of_pwsh) {
     cmd_split_arguments(rows[i].given, CMD_QUOTES_OF_WINDOWS, &given);
     pwsh_translate_arguments(&given, &dialect, &arguments);
     expect_items(&arguments, rows[i].expected, rows[i].given);
+    string_list_free(&given);
+  }
+}
+
+Test(cmd_line, pwsh_shows_its_prompt_unless_it_ends_after_a_script) {
+  static const struct {
+    const char *given;
+    bool shows_prompt;
+  } rows[] = {{"", true},
+              {"-NoProfile -wd /srv/scripts", true},
+              {"-noe -File a.ps1", true},
+              {"-ec QQA= -NoExit", true},
+              {"-ExecutionPolicy", true},
+              {"-File a.ps1 -NoExit", false},
+              {"-NoProfile a.ps1", false},
+              {"-c 1", false},
+              {"-EncodedCommand QQA=", false},
+              {"-Version", false}};
+  for (size_t i = 0; i < COUNT(rows); i++) {
+    struct string_list given = {0};
+    cmd_split_arguments(rows[i].given, CMD_QUOTES_OF_WINDOWS, &given);
+    char **vector = string_list_vector(&given);
+    cr_expect_eq(pwsh_shows_prompt(vector), rows[i].shows_prompt, "%s", rows[i].given);
+    free(vector);
     string_list_free(&given);
   }
 }

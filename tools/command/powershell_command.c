@@ -5,7 +5,10 @@
 #include "tools/command/common/gap_options.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/powershell_modules.h"
+#include "tools/command/common/terminal_text.h"
 #include "tools/command/common/wsl_guard.h"
+#include "tools/command/powershell_sandbox.h"
+#include "tools/command/remote/bubblewrap.h"
 #include "tools/command/subcommands.h"
 #include <signal.h>
 #include <stdio.h>
@@ -50,29 +53,17 @@ static int run_session(char **arguments) {
                      : complain("powershell: pwsh cannot be started: %s", uv_strerror(result));
 }
 
-/* A session configuration imports the modules without a change to the caller's arguments. */
-static int run_with_arguments(const char *modules, const char **given, size_t count) {
-  char configuration[MODULES_ROOM + 16];
-  const char **arguments = calloc(count + 4, sizeof *arguments);
-  if (arguments == NULL)
-    return complain("out of memory");
-  snprintf(configuration, sizeof configuration, "%s/session.pssc", modules);
-  arguments[0] = "pwsh";
-  arguments[1] = "-ConfigurationFile";
-  arguments[2] = configuration;
-  memcpy(arguments + 3, given, count * sizeof *given);
-  int result = run_session((char **)arguments);
-  free(arguments);
-  return result;
-}
-
 struct powershell_options {
   const char *node;
-  bool skips_sleep, explain;
+  bool sandbox, skips_sleep, explain;
   struct gap_options gaps;
 };
 
 static const struct command_option powershell_option_table[] = {
+    {"--sandbox", OPTION_FLAG(struct powershell_options, sandbox),
+     .help = "Protects your files. The session gets no network, a read-only system, an empty home "
+             "folder, and throw-away copies of the current folder and the script's folder. Needs "
+             "Linux and bubblewrap."},
     {"--node", OPTION_NONEMPTY_TEXT("NAME", struct powershell_options, node),
      .expected = "a host's name",
      .help = "The host on which the session runs (default: the first node)."},
@@ -90,11 +81,18 @@ static size_t own_operands(const struct command_line *line) {
   return extension != NULL && strcmp(extension, ".scn") == 0 ? 1 : line->before_separator;
 }
 
-static int run_pwsh(const char *modules, const char **arguments, size_t count) {
+/* A session configuration imports the modules without a change to the caller's arguments. */
+static void add_pwsh(struct string_list *words, const char *modules, const char **given,
+                     size_t count) {
+  char configuration[MODULES_ROOM + 16];
+  snprintf(configuration, sizeof configuration, "%s/session.pssc", modules);
   if (count > 0)
-    return run_with_arguments(modules, arguments, count);
-  return run_session((char *[]){"pwsh", "-NoLogo", "-NoExit", "-Command",
-                                "Import-Module FailoverClusters, Hyper-V, Wsfcsim", NULL});
+    ADD_WORDS(words, "pwsh", "-ConfigurationFile", configuration);
+  else
+    ADD_WORDS(words, "pwsh", "-NoLogo", "-NoExit", "-Command",
+              "Import-Module FailoverClusters, Hyper-V, Wsfcsim");
+  for (size_t i = 0; i < count; i++)
+    string_list_add(words, given[i]);
 }
 
 static bool make_gap_file(char path[PATH_ROOM]) {
@@ -116,23 +114,28 @@ static bool make_gap_file(char path[PATH_ROOM]) {
 }
 
 /* Every process of the session appends its gaps to one file, so none is lost if it is killed. */
-static int run_and_report_gaps(const struct gap_options *options, const char *modules,
-                               const char **arguments, size_t count) {
+static int run_and_report(const struct powershell_options *options, char **command) {
   char path[PATH_ROOM];
   struct gap_record record = {.gaps = NULL};
+  struct text changes = {0};
   if (!make_gap_file(path)) { /* the library then judges its own process */
-    if (options->strict && uv_os_setenv(GAP_STRICT_VARIABLE, "1") != 0)
+    if (options->sandbox)
+      return complain("powershell: --sandbox: no temporary file can be created");
+    if (options->gaps.strict && uv_os_setenv(GAP_STRICT_VARIABLE, "1") != 0)
       return complain("out of memory");
-    return run_pwsh(modules, arguments, count);
+    return run_session(command);
   }
-  int status = uv_os_setenv(GAP_FILE_VARIABLE, path) == 0 ? run_pwsh(modules, arguments, count)
-                                                          : complain("out of memory");
-  if (!gap_file_read(path, &record) && gap_options_policy(options).strict &&
+  int status = uv_os_setenv(GAP_FILE_VARIABLE, path) != 0 ? complain("out of memory")
+               : options->sandbox ? powershell_sandbox_run(command, path, &changes)
+                                  : run_session(command);
+  if (!gap_file_read(path, &record) && gap_options_policy(&options->gaps).strict &&
       status == EXIT_AS_EXPECTED)
     status = complain(
         "powershell: the record of gaps, %s, can no longer be read; its disk may be full", path);
   (void)remove(path);
-  status = gap_options_conclude(options, &record, status);
+  status = gap_options_conclude(&options->gaps, &record, status);
+  print_format(stderr, "%s", text_get(&changes));
+  text_free(&changes);
   gap_record_clear(&record);
   return status;
 }
@@ -149,6 +152,8 @@ static int powershell_command(const struct command_line *line) {
   if (own > 1)
     return complain(
         "powershell: expected at most one scenario file; put -- before the arguments of pwsh");
+  if (options.sandbox && powershell_sandbox_check() != EXIT_AS_EXPECTED)
+    return EXIT_UNUSABLE;
   if (path != NULL && remote_is_named())
     return complain(
         "powershell: WSFCSIM_SERVER is set; give the scenario to 'wsfcsim serve' instead");
@@ -177,8 +182,13 @@ static int powershell_command(const struct command_line *line) {
     result = uv_os_setenv(LIVE_STORY_VARIABLE, "1");
   if (result != 0)
     return complain("powershell: %s", uv_strerror(result));
-  return run_and_report_gaps(&options.gaps, modules, line->operands + own,
-                             line->operand_count - own);
+  struct string_list words = {0};
+  add_pwsh(&words, modules, line->operands + own, line->operand_count - own);
+  char **command = string_list_vector(&words);
+  result = command != NULL ? run_and_report(&options, command) : complain("out of memory");
+  free(command);
+  string_list_free(&words);
+  return result;
 }
 
 const struct subcommand powershell_subcommand = {
@@ -187,10 +197,13 @@ const struct subcommand powershell_subcommand = {
     .usages = {"[FILE] [OPTIONS] [-- ARGUMENTS...]"},
     .description = "Starts PowerShell 7.4 or later (pwsh) with the modules FailoverClusters, "
                    "Hyper-V and Wsfcsim, on the cluster that the scenario FILE builds, or on that "
-                   "of 'wsfcsim serve'. ARGUMENTS are passed to pwsh.",
+                   "of 'wsfcsim serve'. ARGUMENTS are passed to pwsh. WARNING: Without --sandbox, "
+                   "a script's clean-up can delete your real files.",
     .groups = {{"Options", powershell_option_table, 0},
                {NULL, gap_option_table, offsetof(struct powershell_options, gaps)}},
     .examples = {{"powershell", "Starts a session on the default cluster."},
+                 {"powershell --sandbox -- -File report.ps1",
+                  "Tries a script, and throws away its changes to your files."},
                  {"powershell studies/sixteen-hosts.scn",
                   "Starts a session on a cluster of 16 hosts."}},
     .operands = OPERANDS_FILES,

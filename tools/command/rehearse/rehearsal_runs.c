@@ -486,7 +486,8 @@ static int conclude_rehearsal(struct rehearsal *rehearsal, int result) {
 static int confine_or_warn(struct rehearsal *rehearsal) {
   (void)fflush(stdout);
   if (rehearsal->settings->sandbox)
-    return script_sandbox_open(rehearsal->command, &rehearsal->sandbox);
+    return script_sandbox_open("rehearse", rehearsal->command, &(struct string_list){0},
+                               &rehearsal->sandbox);
   print_text(stderr, "The command's files and network are real. --sandbox isolates them.\n");
   return EXIT_AS_EXPECTED;
 }

@@ -303,6 +303,16 @@ static bool announce_server(struct listeners *listeners) {
   return false;
 }
 
+static bool prepare_sandbox(struct stage *stage, const char *server) {
+  if (stage->order->sandbox == NULL)
+    return true;
+  const char *hosts = host_folders_get(&stage->host_folders);
+  if (hosts == NULL)
+    return complain("rehearse: --sandbox: no temporary folder can be created") == EXIT_AS_EXPECTED;
+  const char *const mounts[] = {"--ro-bind", server, server, "--bind", hosts, hosts, NULL};
+  return script_sandbox_begin_run(stage->order->sandbox, mounts);
+}
+
 static void serve_run(struct stage *stage) {
   struct serve_loop serving = {.loop = uv_default_loop(), .server = stage->server};
   struct listeners listeners = {.loop = serving.loop,
@@ -318,8 +328,7 @@ static void serve_run(struct stage *stage) {
     rehearsal_litter_begin(&stage->host_folders);
   (void)uv_timer_init(serving.loop, &look);
   (void)uv_timer_start(&look, wake_loop, LOOK_MILLISECONDS, LOOK_MILLISECONDS);
-  bool listens = announce_server(&listeners) &&
-                 script_sandbox_begin_run(sandbox, listeners.path, &stage->host_folders);
+  bool listens = announce_server(&listeners) && prepare_sandbox(stage, listeners.path);
   int failure =
       listens ? rehearsed_process_start(&stage->process, serving.loop, sandbox, command) : 0;
   if (failure != 0)

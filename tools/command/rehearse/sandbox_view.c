@@ -3,6 +3,7 @@
 #ifdef __linux__
 #include "sim/remote/windows_programs.h"
 #include "sim/scenario/gap_summary.h"
+#include "sim/text/characters.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/program_files.h"
@@ -80,18 +81,44 @@ static void see_below(struct sandbox_view *view, const char *folder, const char 
   }
 }
 
-/* A module that is being developed is often a link to another folder. */
+/* Shows the targets of the links in a folder, and in `depth` levels of its subfolders. */
+/* NOLINTNEXTLINE(misc-no-recursion): `depth` bounds it */
+static void see_links(struct sandbox_view *view, const char *folder, unsigned depth) {
+  struct string_list entries = {0};
+  struct stat status;
+  (void)folder_list(folder, &entries);
+  for (const char *one = NULL; (one = string_list_next(&entries, one)) != NULL;) {
+    if (lstat(one, &status) == 0 && S_ISLNK(status.st_mode))
+      sandbox_view_add(view, one, SIGHT_READ);
+    if (depth > 0)
+      see_links(view, one, depth - 1);
+  }
+  string_list_free(&entries);
+}
+
+/* The folder of a module, or of one of its versions, is often a link to another folder. */
 static void see_modules(struct sandbox_view *view, const char *variable, const char *below) {
   char folder[FILE_PATH_SIZE], path[2 * FILE_PATH_SIZE];
   for (const char *rest = session_variable(variable); search_path_next(&rest, folder);) {
-    struct string_list modules = {0};
     snprintf(path, sizeof path, "%s%s", folder, below);
     sandbox_view_add(view, path, SIGHT_READ);
-    (void)folder_list(path, &modules);
-    for (const char *one = NULL; (one = string_list_next(&modules, one)) != NULL;)
-      sandbox_view_add(view, one, SIGHT_READ);
-    string_list_free(&modules);
+    see_links(view, path, 1);
   }
+}
+
+/* Stand-ins can replay what Export-Clixml has saved on a real host (docs/gaps.md). The rest of
+ * their folder stays hidden, because it may be large, or a place where the script writes. */
+static void see_saved_answers(struct sandbox_view *view, const char *stand_ins) {
+  char folder[FILE_PATH_SIZE];
+  struct string_list entries = {0};
+  snprintf(folder, sizeof folder, "%.*s", (int)(path_base_name(stand_ins) - stand_ins), stand_ins);
+  (void)folder_list(folder, &entries);
+  for (const char *one = NULL; (one = string_list_next(&entries, one)) != NULL;) {
+    const char *suffix = strrchr(one, '.');
+    if (suffix != NULL && utf8_is_listed(suffix, ".xml .clixml"))
+      sandbox_view_add(view, one, SIGHT_READ);
+  }
+  string_list_free(&entries);
 }
 
 static void see_programs(struct sandbox_view *view, const char *modules) {
@@ -174,6 +201,7 @@ void sandbox_view_complete(struct sandbox_view *view, const char *modules, char 
               usual_paths[i].sight);
   for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
     see_below(view, "", session_variable(lists[i]), SIGHT_READ);
+  see_saved_answers(view, session_variable(GAP_STAND_INS_VARIABLE));
   see_programs(view, modules);
   see_modules(view, "PSModulePath", "");
   see_modules(view, "WSFCSIM_MODULE_PATH", "");

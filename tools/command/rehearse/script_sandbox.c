@@ -12,6 +12,7 @@
 #include "tools/command/remote/bubblewrap.h"
 #include "tools/command/remote/host_session.h"
 #include "tools/command/remote/pwsh_installation.h"
+#include "tools/command/serve/host_folders.h"
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -20,7 +21,9 @@
 #include <uv.h>
 
 struct script_sandbox {
+  const char *subcommand;
   char bubblewrap[FILE_PATH_SIZE], current_folder[FILE_PATH_SIZE];
+  char cache[FILE_PATH_SIZE]; /* the folder in which PowerShell writes at each start */
   struct sandbox_view view;
   struct string_list left_out; /* of the copies */
   struct host_folders files;   /* the throw-away ones */
@@ -39,6 +42,7 @@ static bool bubblewrap_works(const char *program) {
   char **vector = string_list_vector(&words);
   pid_t child = vector != NULL ? fork() : -1;
   if (child == 0) {
+    (void)setsid(); /* a Ctrl-C that kills bwrap early can leave its child waiting for ever */
     (void)execv(program, vector);
     _exit(EXIT_UNUSABLE);
   }
@@ -66,7 +70,8 @@ static bool provide_powershell(struct script_sandbox *sandbox, const char *modul
   if (!find_real_pwsh(path, sizeof path))
     return true; /* the command may be another client */
   sandbox_view_add(&sandbox->view, path, SIGHT_READ);
-  bool ok = pwsh_installation_find("rehearse", path, modules, sandbox->files.parent, &pwsh);
+  bool ok =
+      pwsh_installation_find(sandbox->subcommand, path, modules, sandbox->files.parent, &pwsh);
   for (const char *one = NULL; (one = string_list_next(&pwsh.paths, one)) != NULL;)
     sandbox_view_add(&sandbox->view, one, SIGHT_INSTALLED);
   for (const char *one = NULL; ok && (one = string_list_next(&pwsh.variables, one)) != NULL;) {
@@ -75,6 +80,7 @@ static bool provide_powershell(struct script_sandbox *sandbox, const char *modul
   }
   snprintf(path, sizeof path, "%s/powershell", pwsh.cache); /* PowerShell starts faster with it */
   sandbox_view_add(&sandbox->view, path, SIGHT_COPY);
+  (void)file_resolve(path, sandbox->cache);
   ok = ok && setenv("XDG_CACHE_HOME", pwsh.cache, 1) == 0;
   /* The pwsh in PATH may be a wrapper, whose own files the sandbox does not show. */
   snprintf(path, sizeof path, "%s/programs/sandbox/pwsh", modules);
@@ -91,42 +97,50 @@ static bool copy_seen(const struct script_sandbox *sandbox, const struct seen_pa
   int result =
       copy.is_shallow || seen->sight == SIGHT_COPY ? folder_copy(&copy, seen->path, to) : 0;
   if (result == UV_EFBIG)
-    (void)complain("rehearse: --sandbox: %s is too large to copy (over %d files or %d MB); put the "
+    (void)complain("%s: --sandbox: %s is too large to copy (over %d files or %d MB); put the "
                    "script and its files into a smaller folder, and start there",
-                   seen->path, FOLDER_COPY_FILES_MAX, FOLDER_COPY_MEGABYTES_MAX);
+                   sandbox->subcommand, seen->path, FOLDER_COPY_FILES_MAX,
+                   FOLDER_COPY_MEGABYTES_MAX);
   else if (result != 0)
-    (void)complain("rehearse: --sandbox: %s cannot be copied: %s", seen->path, uv_strerror(result));
+    (void)complain("%s: --sandbox: %s cannot be copied: %s", sandbox->subcommand, seen->path,
+                   uv_strerror(result));
   else if (copy.is_shallow && to == NULL)
     print_format(stderr, "The sandbox leaves out the subfolders and hidden files of %s.\n",
                  seen->path);
   return result == 0;
 }
 
-int script_sandbox_open(char *const *command, struct script_sandbox **opened) {
+int script_sandbox_open(const char *subcommand, char *const *command,
+                        const struct string_list *inputs, struct script_sandbox **opened) {
   char modules[FILE_PATH_SIZE];
   struct script_sandbox *sandbox = *opened = calloc(1, sizeof *sandbox);
   if (sandbox == NULL)
     return complain("out of memory");
   struct sandbox_view *view = &sandbox->view;
+  sandbox->subcommand = subcommand;
   if (!program_in_path("bwrap", sandbox->bubblewrap))
-    return complain(
-        "rehearse: --sandbox: there is no bwrap in PATH; install the package bubblewrap");
+    return complain("%s: --sandbox: there is no bwrap in PATH; install the package bubblewrap",
+                    subcommand);
   if (!bubblewrap_works(sandbox->bubblewrap))
-    return complain("rehearse: --sandbox: bubblewrap cannot make a sandbox here. It needs user "
-                    "namespaces, which most containers and Ubuntu's AppArmor deny. docs/install.md "
-                    "says how to allow them. Or "
-                    "rehearse without --sandbox in a throw-away container that has no network");
+    return complain(
+        "%s: --sandbox: bubblewrap cannot make a sandbox here. It needs user "
+        "namespaces, which most containers and Ubuntu's AppArmor deny. docs/install.md "
+        "says how to allow them. Or leave out --sandbox in a throw-away container that has "
+        "no network and no mounted folder",
+        subcommand);
   if (realpath(".", sandbox->current_folder) == NULL || host_folders_get(&sandbox->files) == NULL)
-    return complain("rehearse: --sandbox: the current or the temporary folder cannot be used: %s",
-                    strerror(errno));
+    return complain("%s: --sandbox: the current or the temporary folder cannot be used: %s",
+                    subcommand, strerror(errno));
   if (!powershell_modules_find(modules) || !provide_powershell(sandbox, modules))
     return EXIT_UNUSABLE;
+  for (const char *one = NULL; (one = string_list_next(inputs, one)) != NULL;)
+    sandbox_view_add(view, one, SIGHT_READ);
   sandbox_view_complete(view, modules, command);
   string_list_add(&sandbox->left_out, sandbox->files.parent); /* TMPDIR may be in a copied folder */
   for (size_t i = 0; i < view->count; i++)
     string_list_add(&sandbox->left_out, view->paths[i].path);
   if (view->failed || sandbox->left_out.items.failed)
-    return complain("rehearse: --sandbox: the command has too many files and modules");
+    return complain("%s: --sandbox: the command has too many files and modules", subcommand);
   for (size_t i = 0; i < view->count; i++)
     if (!copy_seen(sandbox, &view->paths[i], NULL))
       return EXIT_UNUSABLE;
@@ -175,28 +189,27 @@ static bool provide_seen(struct script_sandbox *sandbox, size_t index) {
   }
   if (!state_make_folders(path) || (is_link && (realpath(seen->path, target) == NULL ||
                                                 (symlink(target, path) != 0 && errno != EEXIST))))
-    return complain("rehearse: --sandbox: %s cannot be created", path) == EXIT_AS_EXPECTED;
+    return complain("%s: --sandbox: %s cannot be created", sandbox->subcommand, path) ==
+           EXIT_AS_EXPECTED;
   return copy_seen(sandbox, seen, path);
 }
 
-bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *server,
-                              struct host_folders *hosts) {
+bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *const *options) {
   static const char *const unset[] = {"SSH_AUTH_SOCK", "DBUS_SESSION_BUS_ADDRESS", "DOCKER_HOST",
                                       "WSL_INTEROP", "XDG_RUNTIME_DIR"};
   char root[FILE_PATH_SIZE + 8];
-  if (sandbox == NULL)
-    return true;
   struct string_list *words = &sandbox->wrapper;
   assert(words->items.used == 0);
-  if (host_folders_get(&sandbox->files) == NULL || host_folders_get(hosts) == NULL)
-    return complain("rehearse: --sandbox: no temporary folder can be created") == EXIT_AS_EXPECTED;
+  if (host_folders_get(&sandbox->files) == NULL)
+    return complain("%s: --sandbox: no temporary folder can be created", sandbox->subcommand) ==
+           EXIT_AS_EXPECTED;
   snprintf(root, sizeof root, "%s/root", sandbox->files.current);
   ADD_WORDS(words, sandbox->bubblewrap, "--bind", root, "/");
   bubblewrap_isolate(words);
   for (size_t i = 0; i < sandbox->view.count; i++)
     if (!provide_seen(sandbox, i))
       return false;
-  ADD_WORDS(words, "--ro-bind", server, server, "--bind", hosts->current, hosts->current);
+  bubblewrap_add_words(words, options);
   for (size_t i = 0; i < sizeof unset / sizeof unset[0]; i++)
     ADD_WORDS(words, "--unsetenv", unset[i]);
   /* `wsfcsim winrm` and `remote` cannot make their own sandbox inside this one. They refuse root
@@ -206,6 +219,20 @@ bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *server
   ADD_WORDS(words, "--setenv", "WSFCSIM_UNCONFINED", "1", "--setenv", "TMPDIR", "/tmp");
   ADD_WORDS(words, "--chdir", sandbox->current_folder, "--");
   return !words->items.failed || complain("out of memory") == EXIT_AS_EXPECTED;
+}
+
+/* `left_out` also has each path on which bwrap creates a file, to mount another. */
+void script_sandbox_list_files(const struct script_sandbox *sandbox, struct sandbox_files *files) {
+  const struct sandbox_exceptions exceptions = {&sandbox->left_out, sandbox->cache};
+  char folder[FILE_PATH_SIZE + 32];
+  snprintf(folder, sizeof folder, "%s/root", sandbox->files.current);
+  sandbox_files_add(files, folder, "", &exceptions);
+  for (size_t i = 0; i < sandbox->view.count; i++) {
+    const struct seen_path *seen = &sandbox->view.paths[i];
+    snprintf(folder, sizeof folder, "%s/%zu", sandbox->files.current, i);
+    if (seen->sight == SIGHT_COPY)
+      sandbox_files_add(files, folder, seen->path, &exceptions);
+  }
 }
 
 void script_sandbox_end_run(struct script_sandbox *sandbox) {
@@ -239,21 +266,22 @@ struct script_sandbox {
   struct string_list wrapper;
 };
 
-int script_sandbox_open(char *const *command, struct script_sandbox **opened) {
+int script_sandbox_open(const char *subcommand, char *const *command,
+                        const struct string_list *inputs, struct script_sandbox **opened) {
   (void)command;
+  (void)inputs;
   *opened = NULL;
-  return complain("rehearse: --sandbox needs Linux, because the sandbox is bubblewrap");
+  return complain("%s: --sandbox needs Linux, because the sandbox is bubblewrap", subcommand);
 }
 
 void script_sandbox_close(struct script_sandbox *sandbox) {
   (void)sandbox;
 }
 
-bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *server,
-                              struct host_folders *hosts) {
-  (void)server;
-  (void)hosts;
-  return sandbox == NULL;
+bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *const *options) {
+  (void)sandbox;
+  (void)options;
+  return false;
 }
 
 void script_sandbox_end_run(struct script_sandbox *sandbox) {

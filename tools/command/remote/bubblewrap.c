@@ -23,8 +23,8 @@ void bubblewrap_add_words(struct string_list *list, const char *const *words) {
 }
 
 void bubblewrap_isolate(struct string_list *arguments) {
-  /* bwrap is started in a new session, so it has no terminal. --new-session would only take the
-   * sandbox out of the process group that is killed at the end. */
+  /* bwrap is started in a new session, so it has no terminal. --new-session is not for all callers,
+   * because it takes the sandbox out of the process group that most of them kill at the end. */
   ADD_WORDS(arguments, "--unshare-all", "--unshare-user", "--cap-drop", "ALL", "--die-with-parent");
   /* A caller who is root stays the owner of /proc/sysrq-trigger, even without capabilities. */
   ADD_WORDS(arguments, "--proc", "/proc", "--remount-ro", "/proc", "--dev", "/dev");

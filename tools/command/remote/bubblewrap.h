@@ -1,6 +1,6 @@
 #ifndef TOOLS_COMMAND_REMOTE_BUBBLEWRAP_H
 #define TOOLS_COMMAND_REMOTE_BUBBLEWRAP_H
-/* The arguments of bwrap that the sandboxes of `remote` and `rehearse` share. */
+/* The arguments of bwrap that the sandboxes of `remote`, `rehearse` and `powershell` share. */
 #include "sim/text/string_list.h"
 
 /* The system's programs and libraries. Some may not exist. The list ends with NULL. */

@@ -3,7 +3,9 @@
 
 enum role {
   ROLE_FLAG,
+  ROLE_NO_EXIT,
   ROLE_HAS_VALUE,
+  ROLE_ENCODED_COMMAND,
   ROLE_COMMAND, /* all further arguments belong to it */
   ROLE_FILE,
   ROLE_VERSION,
@@ -20,8 +22,9 @@ static const struct {
                {"commandwithargs", 15, ROLE_COMMAND},
                {"cwa", 3, ROLE_COMMAND},
                {"file", 1, ROLE_FILE},
-               {"encodedcommand", 1, ROLE_HAS_VALUE},
-               {"ec", 2, ROLE_HAS_VALUE},
+               {"noexit", 3, ROLE_NO_EXIT},
+               {"encodedcommand", 1, ROLE_ENCODED_COMMAND},
+               {"ec", 2, ROLE_ENCODED_COMMAND},
                {"encodedarguments", 8, ROLE_HAS_VALUE},
                {"ea", 2, ROLE_HAS_VALUE},
                {"executionpolicy", 2, ROLE_HAS_VALUE},
@@ -54,10 +57,26 @@ static enum role role_of(const char *argument) {
   return ROLE_FLAG;
 }
 
+static bool takes_value(enum role role) {
+  return role == ROLE_HAS_VALUE || role == ROLE_ENCODED_COMMAND || role == ROLE_WINDOWS_VALUE;
+}
+
 /* /NoProfile is an option, and /tmp/script.ps1 is not. */
 static bool is_option(const char *argument) {
   return argument[0] == '-' ? argument[1] != '\0'
                             : argument[0] == '/' && strpbrk(argument + 1, "/.") == NULL;
+}
+
+bool pwsh_shows_prompt(char *const *arguments) {
+  bool runs_command = false;
+  for (; *arguments != NULL && is_option(*arguments); arguments++) {
+    enum role role = role_of(*arguments);
+    if (role == ROLE_NO_EXIT || role == ROLE_COMMAND || role == ROLE_FILE || role == ROLE_VERSION)
+      return role == ROLE_NO_EXIT;
+    runs_command = runs_command || role == ROLE_ENCODED_COMMAND;
+    arguments += takes_value(role) && arguments[1] != NULL;
+  }
+  return *arguments == NULL && !runs_command;
 }
 
 /* Returns the argument after the script. */
@@ -87,10 +106,11 @@ static const char *add_options(const struct string_list *given, const struct pws
       return at;
     if (role == ROLE_FILE)
       return add_script(given, next, dialect, arguments);
-    bool has_value = next != NULL && (role == ROLE_HAS_VALUE || role == ROLE_WINDOWS_VALUE);
-    if (role == ROLE_FLAG || role == ROLE_HAS_VALUE)
+    bool has_value = next != NULL && takes_value(role);
+    bool is_kept = role != ROLE_WINDOWS_FLAG && role != ROLE_WINDOWS_VALUE;
+    if (is_kept)
       string_list_add(arguments, at);
-    if (role == ROLE_HAS_VALUE && has_value)
+    if (is_kept && has_value)
       string_list_add(arguments, next);
     at = has_value ? string_list_next(given, next) : next;
   }

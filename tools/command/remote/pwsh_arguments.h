@@ -1,6 +1,6 @@
 #ifndef TOOLS_COMMAND_REMOTE_PWSH_ARGUMENTS_H
 #define TOOLS_COMMAND_REMOTE_PWSH_ARGUMENTS_H
-/* Translates the arguments of powershell.exe or pwsh.exe on Windows to those of pwsh on Linux. */
+/* Reads the arguments of pwsh, and translates those of powershell.exe or pwsh.exe on Windows. */
 #include "sim/text/string_list.h"
 
 struct pwsh_dialect {
@@ -13,5 +13,8 @@ struct pwsh_dialect {
 
 void pwsh_translate_arguments(const struct string_list *given, const struct pwsh_dialect *dialect,
                               struct string_list *arguments);
+
+/* Whether pwsh shows its prompt with these arguments, which end with NULL. */
+bool pwsh_shows_prompt(char *const *arguments);
 
 #endif

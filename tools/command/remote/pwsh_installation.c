@@ -58,14 +58,15 @@ static bool read_answer(const char *file, const char *state,
   return is_current && installation->paths.items.used > 0;
 }
 
-/* This pwsh runs only the project's own script, without the server and outside every host's folder.
- * XDG_DATA_HOME is changed because PowerShell would prefer the user's modules in it. */
+/* This pwsh runs only the project's own script, on the default cluster and outside every host's
+ * folder. XDG_DATA_HOME is changed because PowerShell would prefer the user's modules in it. */
 static bool ask(const char *pwsh, const char *modules, const char *cache, const char *file,
                 const char *state) {
   static const char *const unset[] = {
-      "WSFCSIM_SERVER",    "WSFCSIM_NODE",      "WSFCSIM_STRICT",
-      "WSFCSIM_GAP_FILE",  "WSFCSIM_SESSION",   SESSION_DRIVES_VARIABLE,
-      "WSFCSIM_STAND_INS", "WSFCSIM_REHEARSAL", "WSFCSIM_NEEDS_CLUSTER"};
+      "WSFCSIM_SERVER",        "WSFCSIM_NODE",          "WSFCSIM_STRICT",    "WSFCSIM_GAP_FILE",
+      "WSFCSIM_SESSION",       SESSION_DRIVES_VARIABLE, "WSFCSIM_STAND_INS", "WSFCSIM_REHEARSAL",
+      "WSFCSIM_NEEDS_CLUSTER", "WSFCSIM_SCENARIO",      "WSFCSIM_DB",        "WSFCSIM_DEFAULTS",
+      "WSFCSIM_CLOCK",         "WSFCSIM_CALL",          "WSFCSIM_EXPLAIN",   "WSFCSIM_OWN_NODE"};
   char script[FILE_PATH_SIZE + 32], configuration[FILE_PATH_SIZE + 32];
   int status = 0;
   snprintf(script, sizeof script, "%s/installation.ps1", modules);
