@@ -302,7 +302,8 @@ static void hear_step(void *context, const struct record *record) {
   watch_quorum(judge, world_view(judge->world, 0));
   for (uint32_t i = 0; i < step.effects->change_count; i++) {
     const struct change *change = &step.effects->changes[i];
-    if (change->property == PROPERTY_MIGRATION_PHASE || change->property == PROPERTY_VM_STATE)
+    if (change->property == PROPERTY_MIGRATION_PHASE || change->property == PROPERTY_VM_STATE ||
+        change->property == PROPERTY_VM_HOST)
       rehearsal_moves_hear_change(judge, &step, change);
     if (change->property == PROPERTY_NODE_DRAIN_STATUS)
       hear_drain_status(judge, &step, change);

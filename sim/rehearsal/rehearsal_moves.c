@@ -184,6 +184,10 @@ void rehearsal_moves_hear_change(struct rehearsal_judge *judge, const struct hea
     judge->moves.last_arrival = world_now(judge->world);
   if (change->property == PROPERTY_MIGRATION_PHASE)
     hear_phase(judge, step->cluster, change);
+  /* Only a mover's VM must also stay on its destination. Any kind of move can take it there. */
+  else if (change->property == PROPERTY_VM_HOST && !rehearsal_is_mover(judge))
+    move->is_stuck =
+        move->is_stuck && !is_on_destination(move, cluster_vm(step->cluster, change->subject));
   /* A command may stop a VM on purpose once it has arrived. */
   else if (move->is_asked && change->property == PROPERTY_VM_STATE &&
            change->before == VM_ENABLED && step->follows_request &&
