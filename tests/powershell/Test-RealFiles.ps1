@@ -50,6 +50,8 @@ foreach ($way in 'cd C:\App; {0}', 'Invoke-Command NODE2 {{ $real = $using:real;
     foreach ($script in 'Remove-Item $real/a.log', 'Get-ChildItem $real -Filter *.log | Remove-Item', 'cd $real; Remove-Item a.log',
         'dir; cd C:\Temp; Remove-Item $real/a.log',
         'Pop-Location -StackName none; Remove-Item a.log', 'Remove-Item "$real/a.log".Replace("/", "\")', '"x" >>a.log; Remove-Item a.log',
+        '1 | Export-Clixml a.log; Remove-Item a.log; if (Test-Path a.log) { "decoy" >a.log }',
+        '$null = New-PSDrive Own FileSystem $real; cd Own:; Remove-Item a.log; cd $real; Remove-PSDrive Own',
         'Add-Content a.log x; dir *.log | Remove-Item', 'Get-Content b.txt; Remove-Item (Resolve-Path a.log)',
         '$null = Get-Command Get-ChildItem; Remove-Item $real/a.log',
         '$null = mkdir new; $null = New-Item new/x; dir new | Remove-Item; Remove-Item new; if (-not (Test-Path new)) { rm $real/a.log }',
@@ -57,6 +59,9 @@ foreach ($way in 'cd C:\App; {0}', 'Invoke-Command NODE2 {{ $real = $using:real;
         Assert-Deleted a.log ($way -f $script)
     }
 }
+Assert-Deleted a.log '$null = New-PSDrive Own FileSystem $real; Push-Location own:\logs\..; Remove-Item a.log; Pop-Location'
+Assert-Deleted @() '$null = New-PSDrive Own FileSystem $real; cd Own:\absent; Remove-Item a.log'
+Assert-Deleted @() '$null = New-PSDrive Own FileSystem $real; cd C:\App; cd Own:\b.txt; Remove-Item a.log'
 Assert-Deleted a.log 'cd absent; Remove-Item a.log'
 Assert-Deleted a.log 'Push-Location C:\Temp; Pop-Location; Remove-Item a.log'
 Assert-Deleted a.log 'Invoke-Command NODE2 { dir }; Remove-Item a.log'

@@ -16,7 +16,7 @@ namespace Wsfcsim
                 "Set-Location" or "Push-Location" => RealFolderGuard.NoteLocation,
                 "Get-ChildItem" or "Get-Item" => RealFolderGuard.NoteListing,
                 "Resolve-Path" or "Convert-Path" => NoteSearch,
-                "Out-File" or "Set-Content" or "Add-Content" => RealFolderGuard.NoteWriting,
+                "Out-File" or "Set-Content" or "Add-Content" or "Export-Clixml" => RealFolderGuard.NoteWriting,
                 "Tee-Object" or "Export-Csv" or "Start-Transcript" => RealFolderGuard.NoteWriting,
                 "Remove-Item" or "Move-Item" or "Rename-Item" => RealFolderGuard.CheckDeleting,
                 "Clear-Item" or "Clear-Content" => RealFolderGuard.CheckDeleting,

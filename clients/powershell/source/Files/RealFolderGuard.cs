@@ -67,6 +67,13 @@ namespace Wsfcsim
                 ? session.InvokeProvider.Item.Get([path], true, isLiteral).Select(one => (FileSystemInfo)one.BaseObject)
                 : [];
 
+        /// <summary>Whether the path names an existing folder on a drive whose root is a real folder.</summary>
+        private static bool IsFolderOnRealDrive(SessionState session, string path, bool isLiteral) =>
+            session.Drive.GetAllForProvider("FileSystem").Any(drive =>
+                    path.StartsWith(drive.Name + ":", StringComparison.OrdinalIgnoreCase)
+                    && !HostFolders.IsIn(drive.Root, HostFolders.Root)
+                ) && session.InvokeProvider.Item.IsContainer(isLiteral ? Lines.Escape(path) : path);
+
         private static string NameOf(FileSystemInfo item) => item.FullName.TrimEnd('/');
 
         private bool IsMisled(SessionState session, string path) =>
@@ -114,7 +121,9 @@ namespace Wsfcsim
                 path == ""
                     ? _lacked != null
                     : Real(session.Path, path) == null && !Regex.IsMatch(path, "(?i)^(TestDrive|Temp):");
-            if (isOfHost && folder != null)
+            if (IsFolderOnRealDrive(session, path, isLiteral)) // it can be the current folder by another name
+                slot.Guard = null;
+            else if (isOfHost && folder != null)
             {
                 slot.Guard = earlier?._folder == folder ? earlier : new(folder, "", true);
                 slot.Guard._isWrongFolder = true;
