@@ -284,7 +284,8 @@ try {
     # Compile under a unique name and rename, because another session may be building the same file.
     $made = [System.IO.Path]::ChangeExtension($work, '.dll')
     $options = '/optimize', '/features:run-nullable-analysis=never' # tools/lint_csharp runs that analysis
-    Add-Type -Path (@($work) + $sources) -OutputAssembly $made -OutputType Library -ReferencedAssemblies $references -CompilerOptions $options
+    # A later compiler or .NET can have new warnings, which must not stop a user's import.
+    Add-Type -Path (@($work) + $sources) -OutputAssembly $made -OutputType Library -ReferencedAssemblies $references -CompilerOptions $options -IgnoreWarnings -WarningAction Ignore
     Move-Item -Force $made $Output
 }
 finally {

@@ -88,7 +88,7 @@ part(released-stand-ins full ${for_pester}
 part(story/pester release ${for_pester} RUN sh tests/story/pester_story.sh ${quick} ${root} ${powershell})
 part(whatif/collected-routes full COST 60 ${for_pester} RUN sh tests/planner/collected_routes.sh ${quick} ${root} ${powershell})
 part(dll-imports full ${for_pester} RUN sh tests/library/dll_imports.sh ${quick} ${root} ${powershell})
-foreach(test unusable_cluster drafts real_files sandbox)
+foreach(test unusable_cluster drafts real_files sandbox first_import)
   part(powershell/${test} full ${for_pester} RUN sh tests/powershell/${test}.sh ${quick} ${root} ${powershell})
 endforeach()
 part(rehearsal/guards full COST 60 ${for_pester} RUN sh tests/rehearsal/guards.sh ${quick} ${root} ${powershell})

@@ -87,6 +87,8 @@ namespace Wsfcsim
             HostVariables.Set("Tmp", temporary);
             Environment.SetEnvironmentVariable("TMPDIR", temporary); // .NET reads these two
             Environment.SetEnvironmentVariable("HOME", HostDrives.Show(Profile, host, true));
+            // A job finds no cache in that home folder, and would compile the modules again (load.ps1).
+            Environment.SetEnvironmentVariable("WSFCSIM_ASSEMBLY", typeof(Library).Assembly.Location);
         }
 
         /// <summary>The same for $HOME, ~ and Temp:, which a runspace has taken from the process.</summary>
