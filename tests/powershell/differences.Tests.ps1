@@ -26,6 +26,13 @@ Describe 'A difference from Windows' {
         @{ Name = 'Set-VMProcessor -Maximum'; Deed = { Set-VMProcessor SQL01 -Maximum 50 } }
         @{ Name = 'a resource type that only Windows has'; Deed = { Get-ClusterResourceType 'Distributed Network Name' -ErrorAction Ignore } }
         @{ Name = 'an empty argument that Windows refuses: Get-ClusterGroup -Name'; Deed = { Get-ClusterGroup -Name $null } }
+        @{
+            Name = 'a path in -Vhds that needs a cast to string'
+            Deed = {
+                $disk = @{ SourceFilePath = 'D:\a.vhdx'; DestinationFilePath = Join-Path D:\Moved a.vhdx }
+                New-VM A 1GB -NewVHDPath D:\a.vhdx -NewVHDSizeBytes 1GB | Move-VM -DestinationHost NODE2 -VirtualMachinePath D:\Moved -Vhds $disk
+            }
+        }
         @{ Name = 'equal names of VMs'; Deed = { New-VM SQL01 -ComputerName NODE2 -ErrorAction Ignore } }
         @{ Name = 'files of VMs on an SMB share'; Deed = { New-VM FAR 1GB -Path \\NOWHERE\VMs } }
         @{ Name = 'a limit of wsfcsim: bytes in a value of the cluster database'; Deed = { try { (Get-ClusterGroup SQL01).Description = 'x' * 512 } catch { $null } } }

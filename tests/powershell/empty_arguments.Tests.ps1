@@ -21,7 +21,7 @@ Describe 'An empty argument' {
     It 'is a gap for each listed parameter' {
         $rows = Import-Csv (Resolve-Path $PSScriptRoot/../../clients/powershell/data/*/parameters.csv) |
             Where-Object validation | Sort-Object cmdlet, parameter -Unique
-        $rows | Should -HaveCount 395
+        $rows | Should -HaveCount 403
         $missed = foreach ($row in $rows) {
             Clear-SimulatedGap
             # The invalid argument after it keeps the cmdlet from running, and from asking for its mandatory parameters.
@@ -36,7 +36,8 @@ Describe 'An empty argument' {
     It 'is a gap in <_>, which goes on' -ForEach @(
         { Get-ClusterNode -Cluster '' }, { Get-VM -ComputerName $null }, { Get-ClusterGroup @() ; 1 },
         { Get-ClusterGroup SQL01, '' -ErrorAction Ignore }, { Get-ClusterGroup SQL01 | Move-ClusterGroup -Node $null },
-        { Get-ClusterGroup -Name (Get-ClusterNode | Where-Object State -eq Joining) }
+        { Get-ClusterGroup -Name (Get-ClusterNode | Where-Object State -eq Joining) },
+        { Move-VMStorage SQL01 -VirtualMachinePath C:\ClusterStorage\Volume1\New -Vhds @(); 1 }
     ) {
         & $_ | Should -Not -BeNullOrEmpty
         (Get-SimulatedGap $family).Count | Should -Be 1

@@ -17,6 +17,32 @@ Describe 'Moves with storage' {
         (Get-VM APP).Path | Should -Be 'L:\APP'
     }
 
+    It 'records <Gaps> gap for the path <Path> in -Vhds' -ForEach @(
+        @{ Gaps = 1; Path = { @{ SourceFilePath = 'L:\base.vhdx'; DestinationFilePath = Join-Path E:\ base.vhdx } } }
+        @{ Gaps = 1; Path = { @{ SourceFilePath = Write-Output L:\base.vhdx; DestinationFilePath = 'E:\base.vhdx' } } }
+        @{ Gaps = 0; Path = { @{ SourceFilePath = "$(Write-Output L:\base.vhdx)"; DestinationFilePath = [string](Join-Path E:\ base.vhdx) } } }
+        @{ Gaps = 0; Path = { @{ SourceFilePath = (Get-VHD L:\base.vhdx).Path; DestinationFilePath = [IO.Path]::Combine('E:\', 'base.vhdx') } } }
+    ) {
+        Clear-SimulatedGap
+        Move-VMStorage APP -Vhds (& $Path)
+        (Get-VHD (Get-VMHardDiskDrive APP).Path).ParentPath | Should -Be 'E:\base.vhdx'
+        @(Get-SimulatedGap 'a path in -Vhds*').Count | Should -Be $Gaps
+    }
+
+    It 'gets a plain path in a remote block, by <_>' -ForEach @(
+        { Invoke-Command NODE1 { Move-VMStorage APP -Vhds @{ SourceFilePath = 'L:\base.vhdx'; DestinationFilePath = $using:target } } }
+        { Invoke-Command NODE1 { Move-VMStorage APP -Vhds @{ SourceFilePath = 'L:\base.vhdx'; DestinationFilePath = $args[0] } } -ArgumentList $target }
+        { Invoke-Command NODE1 { Move-VMStorage APP -Vhds $using:table } }
+    ) {
+        $target = Join-Path E:\ base.vhdx
+        $table = @{ SourceFilePath = 'L:\base.vhdx'; DestinationFilePath = $target }
+        Clear-SimulatedGap
+        & $_
+        (Get-VHD (Get-VMHardDiskDrive APP).Path).ParentPath | Should -Be 'E:\base.vhdx'
+        Get-SimulatedGap 'a path in -Vhds*' | Should -BeNullOrEmpty
+        $table.DestinationFilePath -is [psobject] | Should -BeTrue -Because "the caller's table stays as it is"
+    }
+
     It 'names the local files that stop a drain' {
         $null = Add-ClusterVirtualMachineRole -VMName APP
         $null = Invoke-Wsfcsim 'advance 1min'

@@ -1,6 +1,9 @@
 // Move-VM and Move-VMStorage.  The library carries out the move and waits for it.
 #nullable enable
+using System.Collections;
+using System.Collections.Generic;
 using System.Linq;
+using System.Management.Automation;
 using Microsoft.FailoverClusters.PowerShell;
 using Microsoft.HyperV.PowerShell;
 
@@ -20,11 +23,23 @@ namespace Wsfcsim
             "DestinationCredential",
         };
 
-        internal static void MoveStorage(ClusterCmdlet cmdlet) =>
+        // PowerShell wraps the output of a cmdlet in a PSObject, and Hyper-V does not unwrap the values of -Vhds.
+        private static void RecordWrappedPaths(ClusterCmdlet cmdlet)
+        {
+            IEnumerable<Hashtable> disks = Lines.Items(cmdlet.Value<object>("Vhds")).OfType<Hashtable>();
+            if (disks.Any(disk => disk["SourceFilePath"] is PSObject || disk["DestinationFilePath"] is PSObject))
+                Gaps.Record(GapKind.Behaviour, "a path in -Vhds that needs a cast to string");
+        }
+
+        internal static void MoveStorage(ClusterCmdlet cmdlet)
+        {
+            RecordWrappedPaths(cmdlet);
             VirtualMachines.Each(cmdlet, vm => Forward.Run(cmdlet, Arguments(cmdlet, vm)));
+        }
 
         internal static void Move(ClusterCmdlet cmdlet)
         {
+            RecordWrappedPaths(cmdlet);
             var report = cmdlet.Value<VMCompatibilityReport>("CompatibilityReport");
             VirtualMachines.Each(
                 cmdlet,

@@ -20,6 +20,8 @@ namespace Wsfcsim
             object? bare = value is PSObject wrapped ? wrapped.BaseObject : value;
             if (bare is ScriptBlock block)
                 return ScriptBlock.Create(block.ToString()); // the original would run in the caller's session
+            if (value is PSObject { BaseObject: string } text && !text.Properties.OfType<PSNoteProperty>().Any())
+                return bare; // serializing removes the wrapper of a cmdlet's output, which -Vhds would notice
             if (bare is PSCustomObject)
                 return CopyOf(PSObject.AsPSObject(value));
             if (!(bare is IList || bare is IDictionary))
