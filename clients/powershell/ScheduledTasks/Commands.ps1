@@ -47,6 +47,16 @@ function FolderOf([string]$Path) { "\$Path\" -replace '\\+', '\' }
 
 function TasksOf([string]$Computer) { [Wsfcsim.HostStore]::new($Computer, 'tasks') }
 
+# The stored task has only what the script gave. Windows fills in the rest.
+function WithGaps($Task) {
+    $class = 'Microsoft.Management.Infrastructure.CimInstance#Root/Microsoft/Windows/TaskScheduler/MSFT_'
+    $objects = @{ ScheduledTask = $Task; TaskSettings3 = $Task.Settings; TaskPrincipal2 = $Task.Principal; TaskTrigger = $Task.Triggers }
+    foreach ($name in $objects.Keys) {
+        foreach ($object in $objects[$name]) { if ($object) { [Wsfcsim.Gaps]::AddLacking($object, $class + $name) } }
+    }
+    $Task
+}
+
 function FindTask($Caller, $Computers, [string[]]$Names, [string[]]$Paths) {
     foreach ($computer in [Wsfcsim.HostUpdates]::Targets($Caller, $Computers)) {
         foreach ($name in $Names) {
@@ -100,7 +110,7 @@ function Register-ScheduledTask {
             elseif ($given.Trigger -or $Xml -or -not [Wsfcsim.HostTasks]::MayRun) {
                 [Wsfcsim.Gaps]::Record('Behaviour', 'a scheduled task that never runs')
             }
-            $task
+            WithGaps (TasksOf $computer).Read()[$uri]
         }
     }
 }
@@ -119,7 +129,7 @@ function Get-ScheduledTask {
         if ($TaskPath -like '*Microsoft*' -or ($TaskName -eq '*' -and $TaskPath -eq '*')) {
             [Wsfcsim.Gaps]::Record('Value', "Windows' own scheduled tasks")
         }
-        FindTask -Caller $PSCmdlet -Computers $CimSession -Names $TaskName -Paths $TaskPath
+        foreach ($task in FindTask -Caller $PSCmdlet -Computers $CimSession -Names $TaskName -Paths $TaskPath) { WithGaps $task }
     }
 }
 

@@ -10,7 +10,7 @@ function LastRun($Task) {
 # A task without a principal is its creator's, who is logged on only where the script itself runs.
 function NeedsLogon($Task) {
     Set-StrictMode -Off
-    $principal = $Task.Principal
+    $principal = (TasksOf $Task.ComputerName).Read()[$Task.URI].Principal # the caller's copy has gaps
     (-not ($principal.UserId -or $principal.GroupId) -or $principal.LogonType -eq 'Interactive') -and
     ([Wsfcsim.HostCommands]::IsRemote -or $Task.ComputerName -ne [Wsfcsim.Library]::Computer)
 }

@@ -255,7 +255,7 @@ namespace Wsfcsim
         {
             var shown = new PSObject(type);
             shown.TypeNames.Insert(0, "Microsoft.Management.Infrastructure.CimClass");
-            return shown;
+            return PropertyGaps.AddLacking(shown);
         }
 
         /// <summary>Adds type names and properties. Call it once: PowerShell keeps them with the instance.</summary>
@@ -279,10 +279,21 @@ namespace Wsfcsim
                 );
             shown.Properties.Add(new PSNoteProperty("PSComputerName", computer), true);
             AddUnmodelled(shown, instance);
+            if (instance.Class.CimClassName == "MSFT_Partition" && shown.Properties["Type"] == null)
+                AddPartitionType(shown, instance);
             return ShowOnly(
                 shown,
                 instance.CimInstanceProperties.Select(one => one.Name).Concat(new[] { "PSComputerName" })
             );
+        }
+
+        // The module Storage adds this to the class, so WMI and queries do not have it.
+        private static void AddPartitionType(PSObject shown, CimInstance partition)
+        {
+            if (partition.Row?.Related("Type") is string type)
+                shown.Properties.Add(new PSNoteProperty("Type", type), true);
+            else
+                PropertyGaps.AddGaps(shown, partition.Class.CimClassName, ["Type"]);
         }
 
         internal static void AddUnmodelled(PSObject shown, CimInstance instance)

@@ -497,7 +497,7 @@ namespace Wsfcsim
                     ? Place.Host
                     : OfHost.TryGetValue(property.Source, out object value)
                         ? value
-                        : null;
+                        : property.Name == "NumberOfNumaNodes" ? Unknown(property.Name) : null;
     }
 
     /// <summary>An instance of an association class, which links two objects.</summary>
@@ -515,7 +515,7 @@ namespace Wsfcsim
         internal CimRow End(CimDeclaration role) => _ends[role.Name];
 
         protected override object Get(CimDeclaration property) =>
-            property.IsKey ? End(property).Instance(one => one.IsKey) : null;
+            property.IsKey ? End(property).Instance(one => one.IsKey) : Unknown(property.Name);
 
         /// <summary>
         /// Lists an association. The key with the source "each" ranges over all objects of its class, and the source of

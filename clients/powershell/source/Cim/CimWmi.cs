@@ -74,6 +74,11 @@ namespace Wsfcsim
                 foreach (PSPropertyInfo property in Properties)
                     _shown.Properties.Add(property, true);
                 CimValues.AddUnmodelled(_shown, _instance);
+                PropertyGaps.AddGaps(
+                    _shown,
+                    Class.CimClassName,
+                    WindowsCatalog.Properties(nameof(ManagementObject)).Where(name => _shown.Properties[name] == null)
+                );
                 foreach (CimMethod method in Class.Chain.SelectMany(one => one.Methods))
                     _shown.Methods.Add(
                         new PSScriptMethod(

@@ -24,7 +24,12 @@ namespace Wsfcsim
             _kind = kind;
         }
 
-        internal void Record() => Gaps.Record(_kind, Owner + (_kind == GapKind.Path ? ", value " : ".") + Property);
+        internal void Record()
+        {
+            const int BuildOf2019 = 17763;
+            if (!WindowsCatalog.IsNewerThan2019(Owner, Property) || HostFacts.Here.Version.Build > BuildOf2019)
+                Gaps.Record(_kind, Owner + (_kind == GapKind.Path ? ", value " : ".") + Property);
+        }
 
         /// <summary>The same gap in another object that shows the value.</summary>
         internal PropertyGap As(string owner, string property) => new PropertyGap(owner, property, _kind);
@@ -133,7 +138,7 @@ namespace Wsfcsim
             )
                 return false;
             string statement = RunningScript.WholeStatement(position);
-            return Regex.IsMatch(statement, $@"(\.\s*(get_)?|[.(\[]\s*['""]){property}\b", Options)
+            return Regex.IsMatch(statement, $@"((?<!psobject)\.\s*(get_)?|[.(\[]\s*['""]){property}\b", Options)
                 || (Regex.IsMatch(statement, ComputedName, Options) && !RunningScript.IsInLoopOverProperties(position));
         }
 
@@ -243,7 +248,7 @@ namespace Wsfcsim
 
         private static string OwnerOf(string typeName) => typeName.Split('.', '#', '/', '\\').Last();
 
-        /// <summary>Adds the properties that the object has only on Windows. They are hidden by default.</summary>
+        /// <summary>Makes gaps of the properties that have a value only on Windows. Added ones are hidden.</summary>
         internal static PSObject AddLacking(PSObject shown)
         {
             string owner = OwnerOf(shown.TypeNames[0]);
@@ -255,12 +260,25 @@ namespace Wsfcsim
                     shown.Properties.Add(
                         new GapMember(new PropertyGap(owner, name), shown.Properties[name]?.Value) { Of = shown }
                     );
-            if (!WindowsCatalog.Properties(owner).Any())
+            // In a type name such as CimInstance#MSFT_Disk, each of the two classes has properties.
+            string[] names = WindowsCatalog
+                .Properties(owner)
+                .Union(WindowsCatalog.Properties(OwnerOf(shown.TypeNames[0].Split('#')[0])))
+                .ToArray();
+            if (names.Length == 0)
                 return shown;
             string[] own = shown.Properties.Select(one => one.Name).ToArray();
-            foreach (string name in WindowsCatalog.Properties(owner).Except(own, StringComparer.OrdinalIgnoreCase))
-                shown.Properties.Add(new GapMember(new PropertyGap(owner, name)) { Of = shown }, true);
+            AddGaps(shown, owner, names.Where(name => !own.Contains(name, StandIn.AnyCase) || IsEmptyNote(shown, name)));
             return CimValues.ShowOnly(shown, own);
+        }
+
+        private static bool IsEmptyNote(PSObject shown, string name) =>
+            shown.Properties[name] is PSNoteProperty and not GapMember and { Value: null };
+
+        internal static void AddGaps(PSObject shown, string owner, IEnumerable<string> names)
+        {
+            foreach (string name in names)
+                shown.Properties.Add(new GapMember(new PropertyGap(owner, name)) { Of = shown }, true);
         }
     }
 }

@@ -45,6 +45,10 @@ namespace Wsfcsim
 
         internal static IEnumerable<string> Properties(string type) => Members.Value[type + ",property"];
 
+        /// <summary>Whether the schema of Windows Server 2019 lacks one of these properties.</summary>
+        internal static bool IsNewerThan2019(string type, string property) =>
+            Has(Members.Value[type + ",newer than 2019"], property);
+
         internal static IEnumerable<string> Methods(string type) => Members.Value[type + ",method"];
     }
 }

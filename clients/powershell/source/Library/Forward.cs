@@ -4,6 +4,7 @@
 using System;
 using System.Collections.Generic;
 using System.Linq;
+using System.Management.Automation;
 using Microsoft.FailoverClusters.PowerShell;
 using Microsoft.HyperV.PowerShell;
 
@@ -118,7 +119,15 @@ namespace Wsfcsim
             Objects(cmdlet, Lines.Send(cmdlet, line + Lines.Side(cmdlet)));
 
         internal static List<object> Objects(ClusterCmdlet cmdlet, Answer answer) =>
-            answer.Values.Select(value => value.ToObject(cmdlet.ClusterName)).ToList();
+            answer.Values.Select(value => WithComputerName(cmdlet, value.ToObject(cmdlet.ClusterName))).ToList();
+
+        // On Windows, a CIM instance from a session says where it came from.
+        private static object WithComputerName(ClusterCmdlet cmdlet, object result)
+        {
+            if (cmdlet.Has("CimSession") && result is PSObject shown && shown.TypeNames[0].Contains('#'))
+                PropertyGaps.AddGaps(shown, shown.TypeNames[0].Split('/').Last(), ["PSComputerName"]);
+            return result;
+        }
 
         // ClusterGroupSet for ...#root/MSCLUSTER/MSCluster_GroupSet
         private static string OutputNoun(ClusterCmdlet cmdlet) => "Cluster" + cmdlet.OutputName.Split('_').Last();

@@ -60,6 +60,13 @@ namespace Wsfcsim
         public static void Record(GapKind kind, string name) =>
             Note(kind.ToString().ToLowerInvariant(), name, ScriptPlace.Current());
 
+        /// <summary>Gives an object of a script module its type name, and the gaps of that type.</summary>
+        public static void AddLacking(PSObject shown, string typeName)
+        {
+            shown.TypeNames.Insert(0, typeName);
+            PropertyGaps.AddLacking(shown);
+        }
+
         internal static void Note(string kind, string name, string place)
         {
             if (Library.IsRehearsal && kind is not ("behaviour" or "used stand-in" or "displayed error"))

@@ -46,6 +46,7 @@ namespace Wsfcsim
                 }
             );
             _handle.TypeNames.Insert(0, "Wsfcsim.PSSession");
+            PropertyGaps.AddGaps(_handle, nameof(PSSession), WindowsCatalog.Properties(nameof(PSSession)));
             foreach (string property in new[] { nameof(State), nameof(Availability) })
                 _handle.Properties.Add(
                     new PSCodeProperty(property, typeof(PersistentSession).GetMethod(property)),

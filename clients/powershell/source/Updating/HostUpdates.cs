@@ -116,8 +116,8 @@ namespace Wsfcsim
                 new
                 {
                     KBArticleIDs = new[] { Article(update) },
-                    Identity = CustomObject.Extend(new PSObject(), new { UpdateID = update["UpdateID"] }),
-                    Categories = new[] { CustomObject.Extend(new PSObject(), new { Name = Category }) },
+                    Identity = CustomObject.From("UpdateIdentity", new { UpdateID = update["UpdateID"] }),
+                    Categories = new[] { CustomObject.From("UpdateCategory", new { Name = Category }) },
                     MsrcSeverity = Severity,
                     IsDownloaded = update.Get<int>("X") > 1,
                     IsInstalled = update.Text("Result") == "Installed",

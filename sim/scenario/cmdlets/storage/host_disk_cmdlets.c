@@ -226,7 +226,7 @@ static void visit_selected(struct disk_listing *listing) {
   }
 }
 
-/* A scenario's Format-List * keeps the first `released` members, which release 0.3.0 had. */
+/* A scenario's Format-List * keeps the first `released` members, which earlier releases printed. */
 static void add_if_selected(struct disk_listing *listing, struct member *members, size_t released) {
   struct scenario *scenario = listing->filter.cmdlet->scenario;
   if (!member_filter_passes(&listing->filter, members))
@@ -315,20 +315,30 @@ void host_disks_add_physical(struct cmdlet *cmdlet, uint32_t host, struct table 
 
 /* --- Get-Partition --- */
 
+/* On an MBR disk, the type of FAT32 or of an unformatted partition is not known. */
+static const char *partition_type(const struct volume *volume) {
+  enum disk_file_system system = partition_of(volume)->file_system;
+  if (volume->disk.id.gpt)
+    return "Basic";
+  return system == FILE_SYSTEM_FAT32 || system == FILE_SYSTEM_RAW ? NULL : "IFS";
+}
+
 static void add_partition_row(struct disk_listing *listing, const struct volume *volume) {
+  enum { RELEASED_MEMBERS = 9 };
   struct string_list paths = access_paths(listing, volume);
   char id[HOST_ID_SIZE], device[HOST_ID_SIZE], letter[2];
-  const struct member *members = MEMBERS(
-      member_text("ObjectId", partition_name(volume, id)), member_list("AccessPaths", &paths),
-      member_text("DiskId", device_path(volume, device)),
-      member_number("DiskNumber", volume->disk.number),
-      member_text("DriveLetter", letter_of(listing, volume, letter)),
-      member_bool("IsBoot", is_system_disk(volume)),
-      member_bool("IsSystem", is_system_disk(volume)),
-      member_number("PartitionNumber", partition_of(volume)->number),
-      member_number("Size", partition_of(volume)->size));
-  if (member_filter_passes(&listing->filter, members))
-    scenario_add_row(listing->filter.cmdlet->scenario, listing->table, members);
+  struct member members[] = {member_text("ObjectId", partition_name(volume, id)),
+                             member_list("AccessPaths", &paths),
+                             member_text("DiskId", device_path(volume, device)),
+                             member_number("DiskNumber", volume->disk.number),
+                             member_text("DriveLetter", letter_of(listing, volume, letter)),
+                             member_bool("IsBoot", is_system_disk(volume)),
+                             member_bool("IsSystem", is_system_disk(volume)),
+                             member_number("PartitionNumber", partition_of(volume)->number),
+                             member_number("Size", partition_of(volume)->size),
+                             member_text("Type", partition_type(volume)),
+                             {.name = NULL}};
+  add_if_selected(listing, members, RELEASED_MEMBERS);
   string_list_free(&paths);
 }
 
