@@ -64,7 +64,7 @@ jobs:
           sudo apt-get update && sudo apt-get install -y bubblewrap
           sed -n '/^sudo tee .*apparmor/,/^sudo apparmor_parser/p' docs/install.md | sh -e
       - run: tools/test
-      - run: tools/test --only '^rehearsal/sandbox$'
+      - run: tools/test --only '^(rehearsal|powershell)/sandbox$'
       - name: PSScriptAnalyzer, whose findings do not fail the job
         if: ${{ !cancelled() }}
         continue-on-error: true

@@ -25,6 +25,9 @@ first_missing() {
 
 # shellcheck disable=SC2317 # called by the generated script
 follow() {
+  if grep -q -e ' --sandbox ' .command && ! bwrap --unshare-all --unshare-user --ro-bind / / --proc /proc true 2>/dev/null; then
+    echo "$1: SKIPPED, because bubblewrap does not work here" && return
+  fi
   commands=$((commands + 1))
   if sh .command <.typed >.output 2>&1; then missing=$(first_missing); else missing='exit code 0'; fi
   [ -n "$missing" ] || return 0
