@@ -497,7 +497,9 @@ namespace Wsfcsim
                     ? Place.Host
                     : OfHost.TryGetValue(property.Source, out object value)
                         ? value
-                        : property.Name == "NumberOfNumaNodes" ? Unknown(property.Name) : null;
+                        : property.Name == "NumberOfNumaNodes"
+                            ? Unknown(property.Name)
+                            : null;
     }
 
     /// <summary>An instance of an association class, which links two objects.</summary>

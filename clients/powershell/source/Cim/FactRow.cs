@@ -76,7 +76,9 @@ namespace Wsfcsim
                 null when _facts is not Record && _facts.GetType().GetProperty(property.Source) == null => Unknown(
                     property.Name
                 ),
-                null when WindowsCatalog.Properties(Class.CimClassName).Contains(property.Name) => Unknown(property.Name),
+                null when WindowsCatalog.Properties(Class.CimClassName).Contains(property.Name) => Unknown(
+                    property.Name
+                ),
                 var value => value,
             };
 

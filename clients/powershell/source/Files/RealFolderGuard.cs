@@ -69,7 +69,9 @@ namespace Wsfcsim
 
         /// <summary>Whether the path names an existing folder on a drive whose root is a real folder.</summary>
         private static bool IsFolderOnRealDrive(SessionState session, string path, bool isLiteral) =>
-            session.Drive.GetAllForProvider("FileSystem").Any(drive =>
+            session
+                .Drive.GetAllForProvider("FileSystem")
+                .Any(drive =>
                     path.StartsWith(drive.Name + ":", StringComparison.OrdinalIgnoreCase)
                     && !HostFolders.IsIn(drive.Root, HostFolders.Root)
                 ) && session.InvokeProvider.Item.IsContainer(isLiteral ? Lines.Escape(path) : path);

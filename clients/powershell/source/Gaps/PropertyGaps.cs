@@ -268,7 +268,11 @@ namespace Wsfcsim
             if (names.Length == 0)
                 return shown;
             string[] own = shown.Properties.Select(one => one.Name).ToArray();
-            AddGaps(shown, owner, names.Where(name => !own.Contains(name, StandIn.AnyCase) || IsEmptyNote(shown, name)));
+            AddGaps(
+                shown,
+                owner,
+                names.Where(name => !own.Contains(name, StandIn.AnyCase) || IsEmptyNote(shown, name))
+            );
             return CimValues.ShowOnly(shown, own);
         }
 
