@@ -11,6 +11,12 @@ enum migration_route {
   ON_EVERY_MOVE = ON_START | ON_MOVE_VM | ON_GROUP_MOVE,
 };
 
+/* The values of the switches that the rows read, in the order of model/state/switches.def. */
+enum { VM_MIGRATION_CODES_ACCEPT, VM_MIGRATION_CODES_INVALID_FUNCTION };
+enum { START_WHILE_MIGRATING_BUSY, START_WHILE_MIGRATING_INVALID_STATE };
+enum { START_WITHOUT_SLOT_FAILURE, START_WITHOUT_SLOT_BUSY };
+enum { START_TO_OWNER_INVALID_PARAMETER, START_TO_OWNER_SUCCESS };
+
 enum migration_rows { ARGUMENT_ROWS = 1, STATE_ROWS = 2, CAUSE_ROWS = 4 };
 
 struct migration_call {
