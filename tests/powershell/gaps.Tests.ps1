@@ -171,7 +171,8 @@ Describe 'Everything that the tables of <_> call not modelled' -ForEach 'Failove
         $rows = Import-Csv $data/$module/classes.csv | Where-Object known -eq no
         $gaps = Get-GapOf {
             foreach ($row in $rows) {
-                $type = "Microsoft.$($module -replace '-').PowerShell.$($row.class)" -as [type]
+                $space = $row.class -eq 'VirtualHardDisk' ? 'Vhd' : $module -replace '-'
+                $type = "Microsoft.$space.PowerShell.$($row.class)" -as [type]
                 (New-Blank $type).($row.property)
             }
         }

@@ -23,7 +23,7 @@
 /* The descriptors 3 and 4 are one pipe. bwrap describes its child on the first, and the shell in
  * the sandbox says on the second that the command starts. */
 #define STARTED_WORD "started"
-#define START_SCRIPT "echo " STARTED_WORD " >&4; exec \"$@\" 4>&-"
+static char start_script[] = "echo " STARTED_WORD " >&4; exec \"$@\" 4>&-";
 
 /* The terminal sends these to us, because the sandbox has no controlling terminal. */
 static const int passed_signals[] = {SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGWINCH};
@@ -149,7 +149,7 @@ static int run_confined(struct confined_session *session, const struct script_sa
                                     {.flags = UV_INHERIT_FD, .data.fd = STDERR_FILENO},
                                     {.flags = UV_INHERIT_FD, .data.fd = info[1]},
                                     {.flags = UV_INHERIT_FD, .data.fd = info[1]}};
-  script_sandbox_wrap(sandbox, (char *[]){"/bin/sh", "-c", START_SCRIPT, "sh", NULL}, &words);
+  script_sandbox_wrap(sandbox, (char *[]){"/bin/sh", "-c", start_script, "sh", NULL}, &words);
   bubblewrap_add_words(&words, (const char *const *)command);
   char **wrapped = string_list_vector(&words);
   const uv_process_options_t options = {.exit_cb = note_session_end,
