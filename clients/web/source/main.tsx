@@ -28,6 +28,7 @@ async function start(): Promise<void> {
 
 followTheme();
 acceptDroppedFiles();
+document.getElementById('not-started')?.remove();
 render(<Page />, document.getElementById('page') ?? document.body);
 start().catch((error: unknown) => {
   loading.value = false;

@@ -1,10 +1,10 @@
 // Opens the lab page in Chromium, and works it as a trainee would.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type BrowserContextOptions, chromium, type Locator, type Page } from 'playwright-core';
 
 export const LAPTOP = { width: 1366, height: 768 };
@@ -174,6 +174,38 @@ export async function visit(
     await page.goto(url);
     await use(new LabPage(page));
     assert.deepEqual(faults, []);
+  } finally {
+    await browser.close();
+  }
+}
+
+/** For `before`. In WebKit, the workers of a local page cannot read files. */
+export function breakFileReaderOfWorkers(): void {
+  const create = URL.createObjectURL.bind(URL);
+  URL.createObjectURL = (blob: Blob) =>
+    create(
+      blob.type === 'text/javascript'
+        ? new Blob(['self.FileReaderSync = null;', blob], { type: blob.type })
+        : blob,
+    );
+}
+
+/** Opens the page whole, cut short, and from a web server that forbids its script. */
+export async function assertSaysWhatToDo(url: string): Promise<void> {
+  const advice = /Download the file again, and open it/;
+  const body = readFileSync(fileURLToPath(url));
+  const browser = await chromium.launch({ executablePath: setting('CHROMIUM') });
+  try {
+    const page = await browser.newPage();
+    for (const [response, isAdvised] of [
+      [{ body }, false],
+      [{ body: body.subarray(0, 2_000_000) }, true],
+      [{ body, headers: { 'Content-Security-Policy': "default-src 'self'" } }, true],
+    ] as const) {
+      await page.route('**', (route) => route.fulfill({ ...response, contentType: 'text/html' }));
+      await page.goto('http://127.0.0.1/'); // the route answers, so nothing is sent
+      assert.equal(await page.getByText(advice).isVisible(), isAdvised);
+    }
   } finally {
     await browser.close();
   }

@@ -6,7 +6,15 @@ import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { FIELD_GROUPS } from '../source/planner/fields';
 import { assertAccessible } from './appearance';
-import { DESKTOP, folder, type LabPage, setting, visit } from './lab_page';
+import {
+  assertSaysWhatToDo,
+  breakFileReaderOfWorkers,
+  DESKTOP,
+  folder,
+  type LabPage,
+  setting,
+  visit,
+} from './lab_page';
 import {
   commandReport,
   comparable,
@@ -306,3 +314,18 @@ void test('the content security policy forbids requests', async () => {
       "base-uri 'none'; form-action 'none'",
   );
 });
+
+void test('the sample is read where workers cannot read files, and the end is announced', () =>
+  visit(url, { viewport: SMALL_LAPTOP, before: breakFileReaderOfWorkers }, async ({ page }) => {
+    const planner = new PlannerPage(page);
+    await planner.click('Show a sample');
+    await planner.finished();
+    assert.equal(await page.locator('#failure').count(), 0);
+    await page.getByRole('status').filter({ hasText: 'The report is finished.' }).waitFor();
+    truncateSync(join(folder, writeInput('huge.csv', 'Name,Memory\n')), 70 << 20);
+    await planner.choose('huge.csv');
+    assert.match(await planner.failure(), /huge.csv: .*Safari/);
+    assert.equal(await page.getByText('The report is finished.').count(), 0);
+  }));
+
+void test('a planner page that cannot start says what to do', () => assertSaysWhatToDo(url));

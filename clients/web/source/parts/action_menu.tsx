@@ -9,6 +9,9 @@ import { run } from '../state/session';
 import { Icon } from './icon';
 
 const MARGIN = 6;
+const SUBMENU_WIDTH_MIN = 150;
+/** As MenuShowDelay of Windows. The pointer crosses other entries on its way to a submenu. */
+const SUBMENU_DELAY_MS = 400;
 
 /** The menu opens beside this rectangle. */
 type Anchor = Pick<DOMRect, 'left' | 'right' | 'top'>;
@@ -72,7 +75,16 @@ function topItems(actions: MenuEntry[]): Item[] {
   return items;
 }
 
+/** The width that a menu can have without covering the anchor. */
+function widthBeside(anchor: Anchor): number {
+  return Math.max(anchor.left, innerWidth - anchor.right) - MARGIN;
+}
+
 function place(element: HTMLElement, anchor: Anchor): void {
+  const free = Math.floor(widthBeside(anchor));
+  const isSubmenu = anchor.right > anchor.left;
+  if (isSubmenu && free >= SUBMENU_WIDTH_MIN && element.getBoundingClientRect().width > free)
+    Object.assign(element.style, { minWidth: '0', width: `${free}px` });
   const { width, height } = element.getBoundingClientRect();
   const left = anchor.right + width + MARGIN <= innerWidth ? anchor.right : anchor.left - width;
   element.style.left = `${Math.max(MARGIN, left)}px`;
@@ -118,7 +130,23 @@ function List({ label, items, anchor, takesFocus, onBack }: ListProps): JSX.Elem
     if (takesFocus) moveFocus(list.current, 'Home');
   }, [takesFocus]);
 
+  const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
+  const stopTimer = (): void => clearTimeout(timer.current);
+  useLayoutEffect(() => stopTimer, []);
+
+  // A submenu that opened under the pointer or a finger would receive the click that is meant for its entry.
+  const pointAt = (at: number, button: HTMLElement): void => {
+    const opens =
+      (items[at]?.actions.length ?? 0) > 1 &&
+      widthBeside(button.getBoundingClientRect()) >= SUBMENU_WIDTH_MIN;
+    const show = (): void => setSub(opens ? { at, button, takesFocus: false } : undefined);
+    stopTimer();
+    button.focus();
+    if (sub === undefined) show();
+    else if (sub.at !== at) timer.current = setTimeout(show, SUBMENU_DELAY_MS);
+  };
   const choose = (at: number, button: HTMLElement): void => {
+    stopTimer();
     const [action, ...more] = items[at]?.actions ?? [];
     if (more.length > 0) setSub({ at, button, takesFocus: true });
     else if (action !== undefined) {
@@ -128,6 +156,7 @@ function List({ label, items, anchor, takesFocus, onBack }: ListProps): JSX.Elem
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const target = event.target as HTMLElement;
+    stopTimer();
     if (event.key === 'Escape' || event.key === 'ArrowLeft') onBack();
     else if (event.key === 'Tab') close();
     else if (event.key === 'ArrowRight' && target.ariaHasPopup === 'menu') target.click();
@@ -146,12 +175,8 @@ function List({ label, items, anchor, takesFocus, onBack }: ListProps): JSX.Elem
             aria-haspopup={item.actions.length > 1 ? 'menu' : undefined}
             aria-expanded={item.actions.length > 1 ? sub?.at === at : undefined}
             onClick={(event) => choose(at, event.currentTarget)}
-            onPointerEnter={({ currentTarget: button, pointerType }) => {
-              // A submenu that opened under a finger would receive the click of the same tap.
-              if (pointerType !== 'mouse') return;
-              button.focus();
-              setSub(item.actions.length > 1 ? { at, button, takesFocus: false } : undefined);
-            }}
+            onPointerMove={(event) => event.pointerType === 'mouse' && pointAt(at, event.currentTarget)}
+            onPointerLeave={stopTimer}
           >
             <ItemText item={item} />
           </button>

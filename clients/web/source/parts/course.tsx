@@ -101,6 +101,7 @@ export function Course(): JSX.Element {
         </label>
         <ManualLink />
         {canGrade.value && <button onClick={() => (dialog.value = 'grading')}>Grade a class</button>}
+        {!contents.value.server && <button onClick={() => (dialog.value = 'newTrainee')}>New trainee</button>}
         {hasWork && (
           <button onClick={() => (dialog.value = 'submitAll')}>
             <Icon name="download" />

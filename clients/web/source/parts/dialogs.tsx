@@ -1,6 +1,8 @@
-// The small dialogs: two questions, and help.
-import type { JSX } from 'preact';
-import { contents, currentLab, dialog, open, opened, reveal } from '../state/session';
+// The small dialogs: the questions, and help.
+import type { ComponentChildren, JSX } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { contents, currentLab, dialog, labsToSubmit, open, opened, reveal } from '../state/session';
+import { forgetTrainee } from '../state/storage';
 import { Course } from './course';
 import { closeDialog, Dialog } from './dialog';
 import { Grading } from './grading';
@@ -11,19 +13,22 @@ interface QuestionProps {
   title: string;
   text: string;
   yes: string;
-  onYes: () => Promise<unknown> | undefined;
+  onYes: () => unknown;
+  /** A button for what should be done first. */
+  children?: ComponentChildren;
 }
 
-function Question({ title, text, yes, onYes }: QuestionProps): JSX.Element {
+function Question({ title, text, yes, onYes, children }: QuestionProps): JSX.Element {
   const agree = (): void => {
     closeDialog();
-    void onYes();
+    onYes();
   };
   return (
     <Dialog title={title}>
       <p>{text}</p>
       <div class="button-row">
-        <button class="primary" onClick={agree}>
+        {children}
+        <button class={children ? undefined : 'primary'} onClick={agree}>
           {yes}
         </button>
         <button autofocus onClick={closeDialog}>
@@ -50,10 +55,28 @@ function Solution(): JSX.Element {
   return (
     <Question
       title="Show the solution?"
-      text="Your submission will say that you saw it."
+      text="The submission of this attempt will say that you saw it."
       yes="Show the solution"
       onYes={() => reveal('solution')}
     />
+  );
+}
+
+function NewTrainee(): JSX.Element {
+  const hasWork = useMemo(labsToSubmit, []) > 0;
+  return (
+    <Question
+      title="Begin as a new trainee?"
+      text="This removes the name, the progress and the work of the last trainee. Other courses in this browser lose their work too."
+      yes="Remove all work"
+      onYes={forgetTrainee}
+    >
+      {hasWork && (
+        <button class="primary" onClick={() => (dialog.value = 'submitAll')}>
+          Save the submissions first
+        </button>
+      )}
+    </Question>
   );
 }
 
@@ -114,6 +137,7 @@ const dialogs = {
   solution: Solution,
   help: Help,
   grading: Grading,
+  newTrainee: NewTrainee,
 };
 
 export function Dialogs(): JSX.Element | null {

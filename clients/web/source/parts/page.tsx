@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import type { Frame } from '../connection';
 import { events, frame, outage, problem } from '../state/picture';
 import { otherTabs } from '../state/other_tabs';
-import { migrationPanel } from '../state/panels';
+import { isShown, migrationPanel } from '../state/panels';
 import { markNoticed, type OtherWork } from '../state/progress';
 import { conflict } from '../state/saving';
 import {
@@ -23,6 +23,7 @@ import { FormDialog } from './form_dialog';
 import { Icon } from './icon';
 import { Networks, Volumes } from './infrastructure';
 import { Inspector } from './inspector';
+import { LabStatus } from './lab_status';
 import { MigrationPanel } from './migration';
 import { Nodes } from './nodes';
 import { ClosedPanels } from './panel';
@@ -160,6 +161,7 @@ export function Page(): JSX.Element {
       <Toolbar frame={shown} />
       <main aria-busy={loading.value}>
         <Notices readOnly={shown?.readOnly === true} />
+        {shown?.lab !== undefined && !isShown('task') && <LabStatus lab={shown.lab} />}
         {shown !== undefined && <Panels shown={shown} />}
         {loading.value && <p class="loading">Building the cluster…</p>}
         <Announcement />

@@ -8,6 +8,7 @@ import { contents, currentLab, dialog, labs, nextLab, open, opened, reveal } fro
 import { focusConsole } from '../state/typed_lines';
 import { isMigrationSandbox } from '../state/watched_migration';
 import { Icon } from './icon';
+import { LabStatus } from './lab_status';
 import { Panel, Scroller } from './panel';
 
 export function labFacts({ difficulty, minutes }: Source): string {
@@ -188,10 +189,7 @@ function LabButtons({ lab }: { lab: LabState }): JSX.Element {
   const next = nextLab.value;
   return (
     <div class="task-foot">
-      <p role="status" class={lab.solved ? 'solved' : 'unseen'}>
-        {lab.solved && <Icon name="good" />}
-        {lab.solved && 'Lab solved'}
-      </p>
+      <LabStatus lab={lab} />
       <div class="button-row">
         {!isExam && <HelpButtons lab={lab} />}
         <button disabled={currentLab.value === undefined} onClick={() => (dialog.value = 'restart')}>
@@ -236,9 +234,6 @@ function LabTask({ lab }: { lab: LabState }): JSX.Element {
         <Checks title="Goals" checks={goals.filter((check) => !check.metAtStart)} counted />
         <Checks title="Must still hold at the end" checks={goals.filter((check) => check.metAtStart)} />
         <Checks title="Limits" checks={lab.checks.filter((check) => check.kind === 'limit')} />
-        {lab.checks.some((check) => check.kind === 'limit' && !check.met) && (
-          <p>A limit is broken. Undo or restart to try again.</p>
-        )}
         <Help lab={lab} />
       </Scroller>
       <LabButtons lab={lab} />

@@ -1,11 +1,8 @@
 // One instance of planner.wasm. Its functions are in sim/browser/planner/planner_exports.c.
 import { decodeBase64 } from '../worker/embedded';
 import { Refusal, WasmModule } from '../worker/module';
+import { readPart, type SentFile } from '../worker/sent_file';
 import type { Job, News, Standing } from './job';
-
-declare class FileReaderSync {
-  readAsArrayBuffer(blob: Blob): ArrayBuffer;
-}
 
 type Callable = (...values: number[]) => unknown;
 
@@ -13,12 +10,9 @@ const PROGRESS_PAUSE_MS = 100;
 
 const compile = (text: string) => new WebAssembly.Module(decodeBase64(text));
 
-function readPart(file: File, offset: number, size: number): Uint8Array {
-  try {
-    return new Uint8Array(new FileReaderSync().readAsArrayBuffer(file.slice(offset, offset + size)));
-  } catch {
-    throw new Refusal(`${file.name}: the file has changed, was moved or is a folder: add it again`);
-  }
+function unreadable({ file, isLarge }: SentFile): never {
+  const limit = isLarge ? '. In Safari, a file of this size needs the page on a web server' : '';
+  throw new Refusal(`${file.name}: the file has changed, was moved or is a folder: add it again${limit}`);
 }
 
 export class Calculator extends WasmModule {
@@ -36,7 +30,8 @@ export class Calculator extends WasmModule {
       env,
       page: {
         read: (file: number, offset: number, address: number, size: number) => {
-          const part = readPart(job.files[file] as File, offset, size >>> 0);
+          const sent = job.files[file] as SentFile;
+          const part = readPart(sent, offset, size >>> 0) ?? unreadable(sent);
           new Uint8Array(this.memory.buffer).set(part, address >>> 0);
           return part.length;
         },
@@ -65,7 +60,7 @@ export class Calculator extends WasmModule {
   }
 
   run(): void {
-    for (const file of this.job.files) this.call('addFile', file.name, file.size);
+    for (const { file } of this.job.files) this.call('addFile', file.name, file.size);
     if (!this.setOptions()) return;
     this.call('begin');
     for (;;) {

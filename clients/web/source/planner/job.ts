@@ -1,4 +1,5 @@
 // The messages between the planner page and its worker. A worker makes one report.
+import type { SentFile } from '../worker/sent_file';
 
 /** An option of `wsfcsim whatif` with its value, which is empty for a flag. */
 export type Option = [name: string, value: string];
@@ -6,7 +7,7 @@ export type Option = [name: string, value: string];
 export interface Job {
   /** planner.wasm and libcsv.wasm, as base64. */
   modules: [planner: string, libcsv: string];
-  files: File[];
+  files: SentFile[];
   options: Option[];
   date: string;
 }

@@ -21,6 +21,10 @@ function hasEndedEarly(): boolean {
   return standing.value?.error !== undefined;
 }
 
+function isFinished(): boolean {
+  return activity.value === 'idle' && standing.value?.report !== undefined && failure.value === undefined;
+}
+
 function Toolbar() {
   const report = standing.value?.report;
   return (
@@ -134,6 +138,10 @@ function Page() {
       </aside>
       <main aria-busy={activity.value === 'working'}>
         <Progress />
+        {/* It stays in the page, because a screen reader announces only a change of its text. */}
+        <p class="unseen" role="status">
+          {isFinished() && 'The report is finished.'}
+        </p>
         <div class="scroller" tabIndex={0}>
           {hasFiles ? <Result /> : <Welcome />}
         </div>
@@ -150,4 +158,5 @@ addEventListener('drop', (event) => {
   event.preventDefault();
   addFiles([...(event.dataTransfer?.files ?? [])]);
 });
+document.getElementById('not-started')?.remove();
 render(<Page />, document.getElementById('page') ?? document.body);

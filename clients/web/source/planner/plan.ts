@@ -2,6 +2,7 @@
 import { batch, signal } from '@preact/signals';
 import { errorText } from '../format';
 import { decodeBase64, embedded, workerAddress } from '../worker/embedded';
+import { prepareFiles } from '../worker/sent_file';
 import { withLabels } from './fields';
 import type { Job, ListedCluster, News, Option, Standing, Table } from './job';
 
@@ -63,9 +64,8 @@ function today(): string {
 }
 
 function startWorker(): void {
-  const job: Job = {
+  const job: Omit<Job, 'files'> = {
     modules: [embedded('planner.wasm'), embedded('libcsv.wasm')],
-    files: files.value,
     options: [
       ...chosenClusters.value.map((name): Option => ['--cluster', name]),
       ...[...meanings.value].map(([header, meaning]): Option => ['--column', `${header}=${meaning}`]),
@@ -83,7 +83,7 @@ function startWorker(): void {
   started.addEventListener('error', (event) => {
     receive({ failure: `The simulator could not run in this browser (${event.message || 'no worker'}).` });
   });
-  started.postMessage(job);
+  void prepareFiles(files.value).then((sent) => started.postMessage({ ...job, files: sent } satisfies Job));
   worker = started;
   activity.value = 'working';
 }

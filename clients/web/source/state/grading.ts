@@ -2,11 +2,12 @@
 import { computed, signal } from '@preact/signals';
 import { embedded, workerAddress } from '../worker/embedded';
 import type { Grades, GradingJob } from '../worker/grader';
+import { prepareFiles } from '../worker/sent_file';
 import { isExam } from './exam';
 import { contents, dialog } from './session';
 
 export const canGrade = computed(() => !isExam && !contents.value.server);
-export const classFiles = signal<GradingJob['files']>([]);
+export const classFiles = signal<[path: string, file: File][]>([]);
 export const grading = signal<{ done?: number; grades?: Grades; failure?: string }>({});
 let worker: Worker | undefined;
 
@@ -29,14 +30,18 @@ export function addToClass(added: File[]): void {
   clearClass();
   classFiles.value = [...files].sort(([a], [b]) => (a < b ? -1 : 1));
   grading.value = { done: 0 };
-  worker = new Worker(workerAddress());
+  const started = (worker = new Worker(workerAddress()));
   worker.addEventListener('error', () => (grading.value = { failure: 'The simulator did not start.' }));
   worker.addEventListener('message', ({ data }: MessageEvent<typeof grading.value>) => {
     grading.value = data;
     if (data.done === undefined) worker?.terminate();
   });
   const labs = contents.value.sources.filter((source) => source.kind === 'lab');
-  worker.postMessage({ module: embedded('engine'), labs, files: classFiles.value } satisfies GradingJob);
+  const [module, chosen] = [embedded('engine'), classFiles.value];
+  void prepareFiles(chosen.map(([, file]) => file)).then((sent) => {
+    const files = sent.map((one, at): GradingJob['files'][number] => [chosen[at]?.[0] ?? '', one]);
+    started.postMessage({ module, labs, files } satisfies GradingJob);
+  });
 }
 
 export function acceptDroppedFiles(): void {

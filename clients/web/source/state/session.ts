@@ -23,14 +23,14 @@ import {
   type Work,
 } from './progress';
 import { beginSaving, noteSolvingWork, store } from './saving';
-import { keep, recallText } from './storage';
+import { keep, recallText, watchForNewTrainee } from './storage';
 
 export const contents = signal<Contents>({ version: '', server: false, sources: [] });
 /** What was opened in this page. On a server, the cluster may have come from elsewhere. */
 export const opened = signal<Source | undefined>(undefined);
 export const loading = signal(true);
 export const dialog = signal<
-  'course' | 'submit' | 'submitAll' | 'restart' | 'solution' | 'help' | 'grading' | undefined
+  'course' | 'submit' | 'submitAll' | 'restart' | 'solution' | 'help' | 'grading' | 'newTrainee' | undefined
 >(undefined);
 /** The number of commands that have not ended. */
 export const running = signal(0);
@@ -191,6 +191,7 @@ export async function begin(pageContents: Contents, simulator: Connection): Prom
   }, 2000);
   addEventListener('hashchange', () => void openLinked(pageContents.sources));
   watchOtherTabs();
+  watchForNewTrainee();
   await openLinked(pageContents.sources);
 }
 

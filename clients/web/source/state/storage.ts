@@ -6,6 +6,8 @@ import { isExam } from './exam';
 /** All local files share one storage. An examination must not open with the solutions of the course. */
 const PREFIX = isExam ? 'wsfcsim-exam:' : 'wsfcsim:';
 const MESSAGE = `${PREFIX}message`;
+/** The time of this key is that of the last "New trainee". A tab with an earlier one has outdated work. */
+const NEW_TRAINEE = 'new-trainee';
 
 /** The time tells whether the storage, which other tabs write too, or this tab has the later value. */
 interface Kept {
@@ -18,6 +20,7 @@ const tab = earlier instanceof Map ? (earlier as Map<string, string>) : new Map<
 /** The keys whose values storage has refused. */
 const unsaved = new Set<string>();
 let copyIsDue = false;
+let isLeaving = false;
 
 /** Runs a browser function that throws where it is forbidden or over its limit. */
 export function succeeds(action: () => void): boolean {
@@ -58,10 +61,23 @@ function latest(key: string): Kept {
   return own.time > shared.time ? own : shared;
 }
 
+function isOutdated(): boolean {
+  return stored(NEW_TRAINEE).time > parse(() => tab.get(NEW_TRAINEE)).time;
+}
+
+// The history entry may have the last trainee's work, or that of a course which an examination has replaced.
+if (isOutdated() || (tab.get('prefix') ?? PREFIX) !== PREFIX) {
+  tab.clear();
+  tab.set(NEW_TRAINEE, JSON.stringify(stored(NEW_TRAINEE)));
+}
+tab.set('prefix', PREFIX);
+
 // Storage gets what it missed before the reload, so that closing the tab does not lose it.
 for (const [key, text] of tab) if (parse(() => text).time > stored(key).time) store(key, text);
 
 export function keep(key: string, value: unknown): void {
+  if (!isLeaving && isOutdated()) startAfresh(); // the tab has missed the message
+  if (isLeaving) return;
   // The computer's clock may have been set back.
   const text = JSON.stringify({ time: Math.max(Date.now(), latest(key).time + 1), value });
   tab.set(key, text);
@@ -115,6 +131,28 @@ export function hearOtherTabs(listener: (value: unknown) => void): void {
   addEventListener('storage', ({ key, newValue }) => {
     if (key === MESSAGE && newValue !== null) listener(parse(() => newValue).value);
   });
+}
+
+/** The page saves its work when it is left, so nothing is kept from here on. */
+function startAfresh(): void {
+  isLeaving = true;
+  tab.clear();
+  succeeds(() => history.replaceState(null, '', location.href.replace(/#.*/, '')));
+  location.reload();
+}
+
+/** Removes everything that pages with this prefix have kept, and starts their tabs afresh. */
+export function forgetTrainee(): void {
+  const time = Math.max(Date.now(), latest(NEW_TRAINEE).time + 1);
+  for (const key of keptKeys()) succeeds(() => localStorage.removeItem(PREFIX + key));
+  store(NEW_TRAINEE, JSON.stringify({ time, value: null }));
+  tellOtherTabs(NEW_TRAINEE);
+  startAfresh();
+}
+
+export function watchForNewTrainee(): void {
+  hearOtherTabs((value) => value === NEW_TRAINEE && startAfresh());
+  addEventListener('pageshow', () => isOutdated() && startAfresh()); // a page in the history hears nothing
 }
 
 export function isText(item: unknown): item is string {

@@ -2,17 +2,14 @@
 import type { Source } from '../connection';
 import { decodeBase64 } from './embedded';
 import { WasmModule } from './module';
-
-declare class FileReaderSync {
-  readAsArrayBuffer(blob: Blob): ArrayBuffer;
-}
+import { readPart, type SentFile } from './sent_file';
 
 export interface GradingJob {
   /** The base64 of engine.wasm. */
   module: string;
   labs: Source[];
   /** Each with a path that no other has. */
-  files: [string, File][];
+  files: [string, SentFile][];
 }
 
 /** A submission that was replayed. */
@@ -34,28 +31,22 @@ export interface Grades {
 }
 
 /** A file that has gone since it was chosen is read as empty, and gets the row of a damaged one. */
-function readPart(file: File | undefined, offset: number, size: number): Uint8Array {
-  try {
-    return new Uint8Array(
-      new FileReaderSync().readAsArrayBuffer(file?.slice(offset, offset + size) ?? new Blob()),
-    );
-  } catch {
-    return new Uint8Array();
-  }
+function partOf(sent: SentFile | undefined, offset: number, size: number): Uint8Array {
+  return (sent && readPart(sent, offset, size)) ?? new Uint8Array();
 }
 
-function kindOf([path, file]: [string, File]): 'lab' | 'order' | 'submission' {
+function kindOf([path, sent]: [string, SentFile]): 'lab' | 'order' | 'submission' {
   if (/\.scn$/i.test(path)) return 'lab';
-  if (file.name !== 'course.txt') return 'submission';
+  if (sent.file.name !== 'course.txt') return 'submission';
   // A trainee's file may have that name too, also in UTF-16.
-  const text = new TextDecoder().decode(readPart(file, 0, 65536).filter((byte) => byte !== 0));
+  const text = new TextDecoder().decode(partOf(sent, 0, 65536).filter((byte) => byte !== 0));
   return /wsfcsim (course|submission) \d/.test(text) ? 'submission' : 'order';
 }
 
 export class Grader extends WasmModule {
   constructor(private readonly job: GradingJob) {
     const read = (file: number, offset: number, address: number, size: number): number => {
-      const part = readPart(job.files[file]?.[1], offset, size >>> 0);
+      const part = partOf(job.files[file]?.[1], offset, size >>> 0);
       new Uint8Array(this.memory.buffer).set(part, address >>> 0);
       return part.length;
     };
@@ -76,7 +67,7 @@ export class Grader extends WasmModule {
     const numbersOf = (kind: ReturnType<typeof kindOf>): number[] =>
       files.flatMap((file, at) => (kindOf(file) === kind ? at : []));
     for (const lab of labs) this.call('addPageLab', Number(lab.earlier ?? 0), lab.name, lab.text);
-    for (const [path, file] of files) this.call('addFile', path, file.size);
+    for (const [path, { file }] of files) this.call('addFile', path, file.size);
     const ownLabs = numbersOf('lab').flatMap((at) => this.ask('readLab', at) || []);
     for (const at of numbersOf('order')) this.call('readOrder', at);
     const work = numbersOf('submission').flatMap((at) => {
