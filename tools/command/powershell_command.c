@@ -202,9 +202,7 @@ const struct subcommand powershell_subcommand = {
     .groups = {{"Options", powershell_option_table, 0},
                {NULL, gap_option_table, offsetof(struct powershell_options, gaps)}},
     .examples = {{"powershell", "Starts a session on the default cluster."},
-                 {"powershell --sandbox -- -File report.ps1",
-                  "Tries a script, and throws away its changes to your files."},
-                 {"powershell studies/sixteen-hosts.scn",
-                  "Starts a session on a cluster of 16 hosts."}},
+                 {"powershell studies/sixteen-hosts.scn --sandbox -- -File report.ps1",
+                  "Tries a script on a cluster of 16 hosts, and protects your files."}},
     .operands = OPERANDS_FILES,
     .run = powershell_command};
