@@ -36,9 +36,9 @@ static const struct command_option explore_option_table[] = {
     {"--events", OPTION_TEXT("KIND,...", struct exploration, words),
      .expected = "event kinds such as host,witness",
      .help = "The kinds of events to try: host, service, stop, pause, drain, witness, migration, "
-             "vm, storage, drive, network, link. By default hosts crash and return, the witness "
-             "fails and "
-             "is started, and VMs are live-migrated."},
+             "vm, storage, drive, network, link. The kind drive fails the first pool drive of each "
+             "node. By default hosts crash and return, the witness fails and is started, and VMs "
+             "are live-migrated."},
     {"--depth", OPTION_QUANTITY("N", struct exploration, depth), .least = 1, .most = UINT32_MAX,
      .help = "Tries sequences of at most N events."},
     {"--states", OPTION_QUANTITY("N", struct exploration, states), .least = 1, .most = STATES_MOST,
