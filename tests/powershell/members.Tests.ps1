@@ -74,6 +74,10 @@ Describe 'A property that a module or PowerShell adds on Windows' {
         @{ Read = { (Get-CimInstance Win32_BIOS).Scope } }
         @{ Read = { $null = (Get-WmiObject Win32_BIOS).PSObject.Properties | Select-Object Name, Value } }
         @{ Read = { $null = Get-WmiObject Win32_BIOS | Select-Object * | ConvertTo-Json; $null = Get-ClusterFaultDomain | Format-List * | Out-String } }
+        @{ Read = { Get-WmiObject Win32_BIOS | Export-Csv @{ Path = "$TestDrive/a.csv" }.Path } }
+        @{ Read = { $to = @{ Path = "$TestDrive/a.txt" }; Get-WmiObject Win32_BIOS | Select-Object * | Format-List * | Out-File $to.Path } }
+        @{ Read = { Get-WmiObject Win32_BIOS | Select-Object * | ForEach-Object { $_.Path | ForEach-Object { $_ } } }; Gap = 'Win32_BIOS.Path' }
+        @{ Read = { $null = Get-WmiObject Win32_BIOS | Select-Object @{ Name = 'P'; Expression = { $_.Path } } }; Gap = 'Win32_BIOS.Path' }
         @{ Read = { (Get-WmiObject Win32_Volume -Filter "DriveLetter = 'C:'").SerialNumber }; Gap = 'Win32_Volume.SerialNumber' }
         @{ Read = { (Get-VMProcessor VM).VMCheckpointName }; Gap = 'VMProcessor.VMCheckpointName' }
         @{ Read = { $session = New-PSSession B; $session.Runspace; Remove-PSSession $session }; Gap = 'PSSession.Runspace' }

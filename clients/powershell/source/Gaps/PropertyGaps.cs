@@ -135,6 +135,7 @@ namespace Wsfcsim
                 )
                     is not { Position: { } position } frame
                 || IsFormatting(frame)
+                || RunningScript.RunsOwnCmdlet(position) // Export-Csv $settings.Path does not name its input's Path
             )
                 return false;
             string statement = RunningScript.WholeStatement(position);

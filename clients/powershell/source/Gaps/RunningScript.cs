@@ -42,6 +42,18 @@ namespace Wsfcsim
         /// </summary>
         internal static string WholeStatement(IScriptExtent position) => Statements.GetValue(position, Widen);
 
+        /// <summary>Whether this statement waits for one of its own cmdlets, so that no script code runs.</summary>
+        internal static bool RunsOwnCmdlet(IScriptExtent position)
+        {
+            if (Command is not CmdletInfo || Cmdlet?.MyInvocation is not { } call)
+                return false;
+            (int, int) start = (call.ScriptLineNumber, call.OffsetInLine);
+            return call.ScriptName == (position.File ?? "")
+                && position.Text.Contains(call.InvocationName)
+                && start.CompareTo((position.StartLineNumber, position.StartColumnNumber)) >= 0
+                && start.CompareTo((position.EndLineNumber, position.EndColumnNumber)) < 0;
+        }
+
         /// <summary>Whether the position is in a loop over all properties of an object, whatever their names.</summary>
         internal static bool IsInLoopOverProperties(IScriptExtent position)
         {
