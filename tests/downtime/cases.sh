@@ -24,6 +24,8 @@ expect 0 '^baseline: no VM outage\.' earlier 0.2 study 'Start-VM idle' trial 'ho
 expect 0 'still down when the trial ends: idle' study 'Start-VM idle' trial 'fault vm idle hangs' 'horizon 1h'
 expect 0 '^baseline: no VM outage\.' earlier 0.3 study 'Stop-VM web -Force' 'advance 1min' trial 'horizon 1h'
 expect 0 'still down when the trial ends: web ' earlier 0.3 study "$dead" 'advance 1h' trial 'horizon 1h'
+expect 1 'idle will be down' run 'Start-VM idle' 'advance 1min' "$dead" 'check downtime idle below 1d'
+expect 0 '' run 'Start-VM idle' 'advance 1min' 'fault vm idle crash' "$dead" 'check downtime idle below 1d'
 expect 1 'idle will be down' run 'Set-VM idle -AutomaticStartAction Nothing' 'Start-VM idle' 'advance 1min' \
   'Stop-Computer A -Force' 'await settled within 1h' "$check"
 expect 0 'still down when the trial ends: web .not enough memory' study 'Stop-ClusterGroup web' trial 'fault memory * taken=60GB' \

@@ -2,6 +2,7 @@
 
 import subprocess
 from collections import namedtuple
+from itertools import takewhile
 
 SECOND = 1000000
 FOR_EVER = 86400 * SECOND  # the witness looks no further
@@ -64,7 +65,14 @@ class Truth:
             return wanted
         if sight.state in (OFF, SAVED) and sight.powered:  # the accepted limit
             return False
+        if sight.state == OFF and self.went_off_by_itself(vm, sight):  # a later crash of its host changes nothing
+            return False
         return wanted or sight.state == LOST or is_starting(sight)
+
+    def went_off_by_itself(self, vm, sight):
+        """Whether its host still ran when the VM went off."""
+        earlier = [one for one in self.sights[vm] if (one.lines, one.time) <= (sight.lines, sight.time)]
+        return list(takewhile(lambda one: one.state == OFF, reversed(earlier)))[-1].powered
 
     def outages(self, vm, beginning, end):
         """Returns None if the VM does not count."""
