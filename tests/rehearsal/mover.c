@@ -1,9 +1,14 @@
 /* Migrates WEB to HV2, for movers.sh.  Usage: mover WAIT UNTIL RESULT [POLLS]
- *   WAIT    infinite, timed (both on a port), sleep, spin, listener (sleeps beside one), none, or
- * look (it starts no migration, and only tells whether WEB is on HV2) UNTIL   ended (MigrationState
- * says so), arrived, or moved (it asks for HV3, but accepts HV2 too) RESULT  checked, state (0 is a
- * success), retry (another node, then checked), or ignored POLLS   the number of its waits after
- * which it gives up; each sleep takes 0.1 s */
+ *
+ * WAIT: infinite, timed (both on a port), sleep, spin, listener (sleeps beside one), none,
+ * patient (until the resource's state has not changed for POLLS seconds), or
+ * look (it starts no migration, and only tells whether WEB is on HV2).
+ *
+ * UNTIL: ended (MigrationState says so), arrived, or moved (it asks for HV3, but accepts HV2 too).
+ *
+ * RESULT: checked, state (0 is a success), retry (another node, then checked), or ignored.
+ *
+ * POLLS: the number of its waits after which it gives up. Each sleep takes 0.1 s. */
 #include <clusapi.h>
 #include <pthread.h>
 #include <resapi.h>
@@ -82,6 +87,11 @@ static bool migrate(const char *wait, const char *until, WCHAR *node) {
     return false;
   if (is(wait, "listener") && (nanosleep(&pause, NULL) != 0 || has_setup_ended_early(start_ms)))
     return false;
+  if (is(wait, "patient")) {
+    while (!is_over(until, node) && await_change((DWORD)polls_left * 1000) == ERROR_SUCCESS)
+      continue;
+    return true;
+  }
   while (!is(wait, "none") && !is_over(until, node) && polls_left-- != 0)
     if (is(wait, "infinite") || is(wait, "timed"))
       (void)await_change(is(wait, "timed") ? TIMED_WAIT_MS : INFINITE);
@@ -96,11 +106,12 @@ int main(int argc, char **argv) {
   HCLUSTER cluster = OpenCluster(NULL);
   pthread_t listener;
   vm = OpenClusterResource(cluster, u"Virtual Machine WEB");
-  port =
-      CreateClusterNotifyPort(INVALID_HANDLE_VALUE, cluster,
-                              CLUSTER_CHANGE_RESOURCE_STATE | CLUSTER_CHANGE_RESOURCE_PROPERTY, 0);
-  if (argc < 4 ||
-      (is(argv[1], "listener") && pthread_create(&listener, NULL, listen_for_ever, NULL) != 0))
+  if (argc < 4)
+    return 2;
+  DWORD properties = is(argv[1], "patient") ? 0 : CLUSTER_CHANGE_RESOURCE_PROPERTY;
+  port = CreateClusterNotifyPort(INVALID_HANDLE_VALUE, cluster,
+                                 CLUSTER_CHANGE_RESOURCE_STATE | properties, 0);
+  if (is(argv[1], "listener") && pthread_create(&listener, NULL, listen_for_ever, NULL) != 0)
     return 2;
   if (is(argv[1], "look"))
     return is_online_on(node) ? 0 : 1;

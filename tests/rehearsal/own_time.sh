@@ -46,6 +46,8 @@ short() {
   trial 0 "$passes" cluster.scn -- ./mover sleep arrived checked 3000
   trial 0 "$passes" cluster.scn -- ./mover listener arrived checked 3000
   trial 1 "$false_success" cluster.scn -- ./mover sleep arrived ignored 1200
+  # It waits in one call from before the fault until its time limit, and makes no call afterwards.
+  stuck 1 "$false_success" ./mover patient arrived ignored 300
   trial 1 'source-lost FINDING .* WEB is on HV2, not on HV3' cluster.scn --only source-lost -- ./mover sleep moved checked 6000
   if bwrap --unshare-all --unshare-user --ro-bind / / --proc /proc true; then
     trial 1 "$false_success" cluster.scn --sandbox --only stuck -- ./mover sleep arrived ignored 1200

@@ -16,9 +16,17 @@ void real_time_hear(struct real_time *time, uint64_t client, const char *line) {
     time->script_client = client;
 }
 
+/* The command is in a call now, so it can still react to a fault that has already happened. */
+static void note_fault(struct real_time *time, const struct rehearsal_judge *judge) {
+  struct unmet_fault fault;
+  if (time->healthy != NULL && judge->moves.has_request &&
+      (rehearsal_moves_met_fault(judge) ||
+       !world_next_unmet_fault(judge->world, &(uint32_t){0}, &fault)))
+    time->has_seen_fault = true;
+}
+
 void real_time_count_call(struct real_time *time, const struct rehearsal_judge *judge,
                           uint64_t now) {
-  struct unmet_fault fault;
   time->last_call = now;
   if (!judge->moves.has_request) {
     time->asked_at = now;
@@ -26,9 +34,7 @@ void real_time_count_call(struct real_time *time, const struct rehearsal_judge *
     return;
   }
   time->mean_pause = (world_now(judge->world) - time->asked_clock) / ++time->calls;
-  if (time->healthy != NULL && (rehearsal_moves_met_fault(judge) ||
-                                !world_next_unmet_fault(judge->world, &(uint32_t){0}, &fault)))
-    time->has_seen_fault = true;
+  note_fault(time, judge);
 }
 
 /* Ten times as many calls as in the healthy run show that libfaketime has an effect. */
@@ -73,6 +79,8 @@ void real_time_update(struct real_time *time, struct server *server,
   if (may_follow)
     choose_clock(time, judge, is_under_way);
   time->is_spoiled = time->is_spoiled || (time->healthy != NULL && !may_follow);
+  if (server_has_wait(server))
+    note_fault(time, judge);
   /* The start of a program takes real time, in which a fault must not come much too early. */
   uint64_t speed = time->healthy != NULL && time->asked_at != 0 ? FAST_CLOCK_SPEED : 1;
   server_keep_real_time(server, time->follows ? speed : 0);

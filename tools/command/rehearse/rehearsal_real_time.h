@@ -25,7 +25,7 @@ struct real_time {
   /* About the calls after that request */
   uint64_t calls;
   uint64_t asked_clock, mean_pause; /* simulated times */
-  bool has_seen_fault;              /* one came after the run's fault */
+  bool has_seen_fault;              /* one came, or still waited, after the run's fault */
   bool is_spoiled;                  /* libfaketime does not work with the command */
   bool lacks_library;               /* libfaketime was wanted, but is missing */
 };
