@@ -148,6 +148,22 @@ Test(generator, a_recorded_script_repeats_its_session) {
   }
 }
 
+static void heal_a_long_shutdown(struct isolation *isolation, const void *context) {
+  struct run run;
+  (void)context;
+  isolation_begin_run(isolation, &run, false);
+  template_run(&run, "host N1 memory=64GiB\nhost N2 memory=64GiB\nNew-Cluster -Name C -Node N1,N2\n"
+                     "provider \"Cluster Name\" offline=90min\nshutdown N1");
+  run.guaranteed = false; /* or the session would heal twice */
+  liveness_check(&run);
+}
+
+Test(generator, healing_brings_back_a_host_whose_shutdown_takes_more_than_an_hour) {
+  struct isolation *isolation = isolation_create();
+  cr_expect(isolation_run(isolation, heal_a_long_shutdown, NULL), "%s", isolation->message);
+  isolation_destroy(isolation);
+}
+
 /* --- planted defects --- */
 
 static struct cluster *begin_lab(struct isolation *isolation, struct run *run, bool with_database) {

@@ -41,6 +41,10 @@ static bool needs_a_restart(const struct run *run, uint32_t node) {
          (side != cluster_of(run) && side->level < LEVEL_WS2012R2);
 }
 
+static bool is_stopping(const struct run *run, uint32_t node) {
+  return cluster_node(world_view_of_host(run->scenario->world, node), node)->stops;
+}
+
 static bool has_updating_run(const struct run *run, uint32_t index) {
   (void)index;
   return updating_run_active(cluster_of(run)) != CLUSTER_NONE;
