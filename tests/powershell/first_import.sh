@@ -3,15 +3,14 @@
 # Usage: first_import.sh BUILD ROOT POWERSHELL
 # shellcheck disable=SC2016 # the variables are PowerShell's
 set -u
-build=$1 root=$2 tools=$3
-pwsh=$(sh "$root/tools/build/pwsh" "$tools") || { echo "$pwsh"; exit 77; }
-work=$(mktemp -d) && cd "$work" || exit 2
-trap 'rm -rf "$work"' EXIT
+root=$2
+# shellcheck source=tests/rehearsal/workplace.sh
+. "$root/tests/rehearsal/workplace.sh"
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
 mkdir home tmp clients && cp -R "$root/clients/powershell" clients && ln -s "$root/model" model || exit 2
 unset XDG_CACHE_HOME XDG_DATA_HOME XDG_CONFIG_HOME
-export WSFCSIM_LIBRARY="$build/libclusapi.so.0" PSModulePath="$work/clients/powershell" HOME="$work/home" TMPDIR="$work/tmp"
+export PSModulePath="$work/clients/powershell" HOME="$work/home" TMPDIR="$work/tmp"
 cat >clients/powershell/source/System/Aged.cs <<'END'
 static class Aged
 {

@@ -1,7 +1,7 @@
 #ifndef TOOLS_COMMAND_REHEARSE_SCRIPT_SANDBOX_H
 #define TOOLS_COMMAND_REHEARSE_SCRIPT_SANDBOX_H
 /* The sandbox of `rehearse --sandbox` and `powershell --sandbox`. A rehearsal without one passes
- * NULL to these functions. */
+ * NULL to these functions, except to those that begin a run and list its files. */
 #include "sim/text/string_list.h"
 #include "tools/command/rehearse/sandbox_files.h"
 

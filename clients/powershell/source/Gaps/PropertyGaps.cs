@@ -247,7 +247,7 @@ namespace Wsfcsim
 
         private static bool IsOfType(PSObject copy, string owner) => copy.TypeNames.Any(name => OwnerOf(name) == owner);
 
-        private static string OwnerOf(string typeName) => typeName.Split('.', '#', '/', '\\').Last();
+        internal static string OwnerOf(string typeName) => typeName.Split('.', '#', '/', '\\').Last();
 
         /// <summary>Makes gaps of the properties that have a value only on Windows. Added ones are hidden.</summary>
         internal static PSObject AddLacking(PSObject shown)

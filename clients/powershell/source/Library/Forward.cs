@@ -125,7 +125,7 @@ namespace Wsfcsim
         private static object WithComputerName(ClusterCmdlet cmdlet, object result)
         {
             if (cmdlet.Has("CimSession") && result is PSObject shown && shown.TypeNames[0].Contains('#'))
-                PropertyGaps.AddGaps(shown, shown.TypeNames[0].Split('/').Last(), ["PSComputerName"]);
+                PropertyGaps.AddGaps(shown, PropertyGaps.OwnerOf(shown.TypeNames[0]), ["PSComputerName"]);
             return result;
         }
 
