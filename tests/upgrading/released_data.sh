@@ -342,6 +342,30 @@ only_in_0_10_0() {
     "$wsfcsim" lab grade "$old/labs/lists-submission.txt" --labs "$old/labs/lists-lab.scn" --format csv
 }
 
+only_in_0_11_0() {
+  since_0_9_0
+  expect 0 '^910522b0b2fb117a$' "$wsfcsim" replay "$old/server.journal"
+  unpack two-sides
+  expect 0 '^4$' say '(Get-Cluster -Name N4).RouteHistoryLength'
+  expect 0 '^N4 +Up' say 'fault partition N1,N2,N3,N5 N4 mended' 'advance 1h' Get-ClusterNode
+
+  # The rule that 0.11.0 corrected gives other verdicts in this session with the defaults of 0.10.  Labs do not use it.
+  expect 0 ' 0 differences.* 0a4c9afae51ae61d$' "$wsfcsim" run "$old/scenarios/saved.scn"
+  for line in 'not met: check never stopped node B ' '3 of 4 checks are met' '1ff25d30a13fcee8$'; do
+    expect 0 "^$line" "$wsfcsim" replay "$old/checks.journal"
+  done
+  expect 1 '^"Ann","lists-lab",not solved,3,4,.*B was stopped by hand' \
+    "$wsfcsim" lab grade "$old/labs/lists-submission.txt" --labs "$old/labs/lists-lab.scn" --format csv
+
+  # Imported and captured scenarios have the cautions of their source.
+  expect 0 ' 0 differences' "$wsfcsim" run "$old/scenarios/cautions.scn"
+  for caution in '^1 VM is left out .*: UNKNOWN' 'only memory and processor counts' 'HV3 is already down' 'HV4 is paused' \
+    'would need 110 % of the processors'; do
+    expect 0 "$caution" "$wsfcsim" whatif "$old/scenarios/cautions.scn" --lose each
+  done
+  expect 0 'the memory of the hosts and VMs is assumed' "$wsfcsim" whatif "$old/scenarios/captured.scn" --lose each
+}
+
 "only_in_$(echo "$release" | tr . _)" || bad=$((bad + 1))
 
 # --- databases ---

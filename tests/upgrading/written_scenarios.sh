@@ -54,7 +54,7 @@ unset WSFCSIM_DEFAULTS
 
 # Since 0.4.0 each file names its defaults.
 for name in captured imported collected calibrated sized saved; do
-  for release in 0.4 0.5 0.6 0.7 0.8 0.9 0.10; do
+  for release in 0.4 0.5 0.6 0.7 0.8 0.9 0.10 0.11; do
     cp "$vectors/release-$release.0/scenarios/$name.scn" written.scn
     gets $release written.scn
   done
@@ -79,7 +79,7 @@ expect 0 '' "$wsfcsim" replay journal
 expect 2 'wrong.scn:3: .*nonsense' "$wsfcsim" serve wrong.scn -- true
 expect 0 '' env WSFCSIM_SCENARIO=saved.scn WSFCSIM_DB=library.db "$wsfcsim" capture --library "$build/libclusapi.so"
 expect 0 '^N1$' sh -c "echo '(Get-ClusterGroup WEB).OwnerNode' | '$wsfcsim' shell --db library.db"
-for release in 0.2 0.3 0.4 0.5 0.6 0.7 0.8 0.9 0.10; do
+for release in 0.2 0.3 0.4 0.5 0.6 0.7 0.8 0.9 0.10 0.11; do
   expect 0 '' "$wsfcsim" whatif "$vectors/release-$release.0/part1/study.scn" --trials 1 --no-guesses --out "again-$release"
   expect 0 "\"defaults\": \"$release\"" cat "again-$release/summary.json"
 done
