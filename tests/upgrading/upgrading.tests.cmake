@@ -39,6 +39,10 @@ while(later_releases)
   set(tests_of_last_release browser_work_${suffix} release_${suffix})
 endwhile()
 
+add_test(NAME shown_databases
+  COMMAND sh ${upgrading}/shown_databases.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/shown_databases)
+set_tests_properties(shown_databases PROPERTIES LABELS "program" TIMEOUT 300)
+
 if(NOT JANSSON_FOUND) # the other tests replay journals
   return()
 endif()

@@ -1,0 +1,54 @@
+#!/bin/sh
+# Every stored database up to 0.11.0 still shows all that 0.11.0 showed of it.  Only new properties may be added.
+# Usage: shown_databases.sh BUILD ROOT WORK
+# shellcheck disable=SC2317 # expect calls the functions
+set -u
+build=$1 root=$2 work=$3
+rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
+# shellcheck source=tests/support/expect.sh
+. "$root/tests/support/expect.sh"
+wsfcsim=$build/wsfcsim vectors=$root/tests/vectors
+shown=$vectors/release-0.11.0/shown
+export LC_ALL=C WSFCSIM_STATE="$work/state"
+
+# still_shows NAME: prints the recorded facts that are gone with "-", and then the new ones with "+".
+still_shows() {
+  database=$vectors/$1.db
+  [ -e "$database" ] || database=$database.gz
+  sh "$root/tests/upgrading/dump_database.sh" "$wsfcsim" "$database" >today || return
+  gzip -dc "$shown/$1.txt.gz" >recorded || return
+  sort -o today today
+  sort -o recorded recorded
+  comm -23 recorded today | sed 's/^/- /' | grep -a . || return 0
+  comm -13 recorded today | sed 's/^/+ /'
+  return 1
+}
+
+(cd "$shown" && find . -name '*.txt.gz') | sed 's|^\./||; s/\.txt\.gz$//' | sort >names
+expect 0 '^76$' grep -c . names
+while read -r name; do
+  expect 0 '' still_shows "$name" </dev/null
+done <names
+
+# force NAME NODE: a stopped node shows its copy of the configuration only after a forced start.
+force() {
+  rm -f t.db*
+  gzip -dc "$vectors/release-0.2.0/databases/$1.db.gz" >t.db
+  printf '%s\n' 'Stop-Cluster -Force' "Start-ClusterNode $2 -ForceQuorum -Wait 60" \
+    "Get-Cluster -Name $2 | Format-Table ClusterLogSize,BlockCacheSize,RouteHistoryLength,ShutdownTimeoutInMinutes" |
+    "$wsfcsim" shell --db t.db
+}
+expect 0 '^ *400 +0 +10 +20$' force two-sides N5
+expect 0 '^ *300 +0 +10 +20$' force cut-off N3
+
+print_digest() {
+  echo 'show digest' | "$wsfcsim" shell --db "$1"
+}
+while read -r name digest; do
+  gzip -dc "$vectors/release-0.2.0/databases/$name.db.gz" | tee "each-$name.db" >"$name.db"
+  expect 0 "^$digest\$" print_digest "$name.db"
+done <"$vectors/release-0.2.0/databases/digests.txt"
+expect 0 '^4 databases, 0 failures' "$build/tests/continue_databases" each-*.db
+
+echo "$bad failed"
+[ "$bad" = 0 ]
