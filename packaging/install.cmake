@@ -19,7 +19,7 @@ install(FILES ${PROJECT_BINARY_DIR}/completion.bash RENAME wsfcsim
   DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions COMPONENT wsfcsim)
 add_custom_target(manual ALL DEPENDS ${PROJECT_BINARY_DIR}/completion.bash ${PROJECT_BINARY_DIR}/wsfcsim.1.gz ${PROJECT_BINARY_DIR}/changelog.gz)
 install(FILES ${PROJECT_BINARY_DIR}/wsfcsim.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT wsfcsim)
-install(FILES README.md LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT wsfcsim)
+install(FILES README.md CHANGELOG.md LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT wsfcsim)
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT wsfcsim)
 # The files in source folders that the manual links to.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS packaging/linked_files.txt)

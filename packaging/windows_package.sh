@@ -18,7 +18,7 @@ folder=$built/package/$name
 rm -rf "$built/package"
 mkdir -p "$folder/simulator" "$folder/web"
 cd "$root"
-cp -R README.md LICENSE docs scenarios studies clients/collector/Export-WsfcsimInventory.ps1 "$folder"
+cp -R README.md CHANGELOG.md LICENSE docs scenarios studies clients/collector/Export-WsfcsimInventory.ps1 "$folder"
 xargs cp --parents -t "$folder" <packaging/linked_files.txt
 cp -R build/web/lab-page.html build/web/server-page.html build/web/planner.html build/web/sandboxes "$folder/web"
 cp "$built/wsfcsim.exe" "$built/libcsv.dll" "$built/libmicrohttpd-12.dll" "$folder"

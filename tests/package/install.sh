@@ -15,7 +15,7 @@ for file in bin/wsfcsim share/man/man1/wsfcsim.1.gz share/doc/wsfcsim/copyright 
   [ -e "$prefix/$file" ] || { echo "$file is missing"; exit 1; }
 done
 # The README's relative links need these beside it, as in a checkout.
-for name in README.md LICENSE docs scenarios studies; do
+for name in README.md CHANGELOG.md LICENSE docs scenarios studies; do
   diff -r "$root/$name" "$prefix/share/doc/wsfcsim/$name"
 done
 sh "$root/tests/package/installed_links.sh" "$prefix"

@@ -20,7 +20,7 @@ target_link_libraries(abbreviations PRIVATE wsfcsim-scenario)
 only_for(unit abbreviations)
 
 # The releases whose folders in tests/vectors have all kinds of data.  stored_work has those of 0.2.0.
-set(later_releases 0.3.0 0.4.0 0.5.0 0.6.0 0.7.0 0.8.0 0.9.0 0.10.0)
+set(later_releases 0.3.0 0.4.0 0.5.0 0.6.0 0.7.0 0.8.0 0.9.0 0.10.0 0.11.0)
 while(later_releases)
   list(POP_FRONT later_releases release)
   string(REGEX REPLACE "^([0-9]+)[.]([0-9]+).*" "\\1_\\2" suffix ${release})

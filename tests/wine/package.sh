@@ -25,7 +25,7 @@ as_on_linux() {
   expect 0 '' diff linux windows
 }
 
-expect 0 '' ls Export-WsfcsimInventory.ps1 README.md LICENSE docs/planning/collector.md studies/sixteen-hosts.scn \
+expect 0 '' ls Export-WsfcsimInventory.ps1 README.md CHANGELOG.md LICENSE docs/planning/collector.md studies/sixteen-hosts.scn \
   licenses/libcsv-source/libcsv.c licenses/libmicrohttpd-source/*.orig.tar.* \
   licenses/libcsv-source/windows_libraries.sh licenses/libmicrohttpd-source/windows_libraries.sh \
   licenses/libuv1.txt licenses/jansson.txt licenses/zlib.txt licenses/vega.txt
