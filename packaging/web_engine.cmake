@@ -18,7 +18,7 @@ endfunction()
 
 wsfcsim_sources(sources model sim/engine sim/requests sim/clusapi sim/scenario sim/text sim/browser/wasm)
 # sim/browser/wasm takes the place of what needs a file system.
-list(FILTER sources EXCLUDE REGEX "/sim/text/(file_identity|output_file|output_guard|shared_library|used_files|whole_file)\\.c$")
+list(FILTER sources EXCLUDE REGEX "/sim/text/(file_identity|numbered_backup|output_file|output_guard|shared_library|used_files|whole_file)\\.c$")
 list(FILTER sources EXCLUDE REGEX "/sim/browser/wasm/exports\\.c$")
 include(tools/build/catalog_tables.cmake)
 add_library(simulator OBJECT ${sources} ${catalog_tables} sim/backends/sim_backend.c sim/browser/growing_limits.c)
