@@ -31,6 +31,7 @@ endforeach()
 install(FILES packaging/copyright ${PROJECT_BINARY_DIR}/changelog.gz DESTINATION ${CMAKE_INSTALL_DOCDIR}
   COMPONENT wsfcsim)
 install(DIRECTORY scenarios studies DESTINATION ${CMAKE_INSTALL_DATADIR}/wsfcsim COMPONENT wsfcsim)
+install(PROGRAMS packaging/allow_sandbox.sh DESTINATION ${CMAKE_INSTALL_DATADIR}/wsfcsim COMPONENT wsfcsim)
 install(FILES clients/collector/Export-WsfcsimInventory.ps1 DESTINATION ${CMAKE_INSTALL_DATADIR}/wsfcsim COMPONENT wsfcsim)
 # The lab page's parts.  They need tools of their own, so only a package builds them by itself.
 install(CODE "
@@ -187,7 +188,9 @@ if(LIBZIP_FOUND AND EXPAT_FOUND) # libzip is loaded, not linked, so dpkg-shlibde
   set(CPACK_DEBIAN_WSFCSIM_PACKAGE_DEPENDS "libzip4 | libzip4t64 | libzip5")
 endif()
 set(CPACK_DEBIAN_PACKAGE_GENERATE_SHLIBS ON)
-set(CPACK_DEBIAN_WSFCSIM_PACKAGE_CONTROL_EXTRA ${PROJECT_SOURCE_DIR}/packaging/triggers) # ldconfig
+set(CPACK_DEBIAN_WSFCSIM_PACKAGE_CONTROL_EXTRA ${PROJECT_SOURCE_DIR}/packaging/triggers # ldconfig
+  ${PROJECT_SOURCE_DIR}/packaging/postinst ${PROJECT_SOURCE_DIR}/packaging/prerm) # AppArmor
+set(CPACK_DEBIAN_WSFCSIM_PACKAGE_CONTROL_STRICT_PERMISSION ON) # whatever the umask of the checkout
 set(CPACK_DEBIAN_WSFCSIM_DESCRIPTION "Simulates nodes, groups, resources and the live migration of virtual
 machines, controlled by PowerShell cmdlets or through ClusAPI. The
 cluster database is a SQLite file. Training labs run in the terminal, or

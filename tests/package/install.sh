@@ -7,7 +7,7 @@ rm -rf "$work"
 mkdir -p "$work"
 prefix=$work/usr
 cmake --install "$build" --prefix "$prefix" >"$work/log"
-for file in bin/wsfcsim share/man/man1/wsfcsim.1.gz share/doc/wsfcsim/copyright \
+for file in bin/wsfcsim share/man/man1/wsfcsim.1.gz share/doc/wsfcsim/copyright share/wsfcsim/allow_sandbox.sh \
   share/wsfcsim/powershell/Wsfcsim/Wsfcsim.psd1 share/wsfcsim/powershell/data/status.def \
   share/wsfcsim/powershell/Wsfcsim/en-US/Wsfcsim.PowerShell.dll-Help.xml share/wsfcsim/powershell/Wsfcsim/help.txt \
   share/wsfcsim/scenarios/start-here/live-migration.scn include/wsfcsim/model/step.h \
