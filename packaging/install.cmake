@@ -184,8 +184,9 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_WSFCSIM_PACKAGE_NAME wsfcsim)
 set(CPACK_DEBIAN_WSFCSIM_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_WSFCSIM_PACKAGE_RECOMMENDS libmicrohttpd12) # `serve --http` and `winrm` load it; it brings GnuTLS
+set(CPACK_DEBIAN_WSFCSIM_PACKAGE_DEPENDS bubblewrap) # without the sandbox, no script runs by default
 if(LIBZIP_FOUND AND EXPAT_FOUND) # libzip is loaded, not linked, so dpkg-shlibdeps does not find it
-  set(CPACK_DEBIAN_WSFCSIM_PACKAGE_DEPENDS "libzip4 | libzip4t64 | libzip5")
+  string(APPEND CPACK_DEBIAN_WSFCSIM_PACKAGE_DEPENDS ", libzip4 | libzip4t64 | libzip5")
 endif()
 set(CPACK_DEBIAN_PACKAGE_GENERATE_SHLIBS ON)
 set(CPACK_DEBIAN_WSFCSIM_PACKAGE_CONTROL_EXTRA ${PROJECT_SOURCE_DIR}/packaging/triggers # ldconfig
@@ -203,8 +204,7 @@ libraries, with headers, a CMake package and a pkg-config file.")
 set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_PACKAGE_NAME wsfcsim-powershell)
 set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_PACKAGE_ARCHITECTURE all)
 set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_PACKAGE_DEPENDS "wsfcsim (>= ${PROJECT_VERSION})")
-# The sandbox of `wsfcsim remote` and `wsfcsim rehearse`, and the fast clock of a rehearsed program.
-set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_PACKAGE_RECOMMENDS "bubblewrap, libfaketime")
+set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_PACKAGE_RECOMMENDS libfaketime) # the fast clock of a rehearsed program
 set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_DESCRIPTION "This package contains the modules FailoverClusters, Hyper-V and
 ClusterAwareUpdating for PowerShell 7.4 and later, which is not in Debian.
 The command 'wsfcsim powershell' starts a session with them. wsfcsim-ssh and wsfcsim-pwsh

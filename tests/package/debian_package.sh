@@ -42,6 +42,7 @@ inside apt-get update >"$work/log" 2>&1 || { tail "$work/log"; exit 77; }
 inside sh -c 'apt-get install -y --no-install-recommends /tmp/wsfcsim_*.deb' >"$work/log" 2>&1 ||
   { tail -n 20 "$work/log"; exit 1; }
 inside wsfcsim --version
+inside bwrap --version
 inside wsfcsim run /usr/share/wsfcsim/scenarios
 inside wsfcsim run /usr/share/wsfcsim/scenarios/start-here/live-migration.scn --db /tmp/lab.db
 printf 'show time\n' | inside wsfcsim shell
