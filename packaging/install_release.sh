@@ -30,8 +30,6 @@ as_root=
 $as_root apt-get update
 $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y "$work"/*.deb
 
-# bubblewrap needs user namespaces, which containers and Ubuntu's runners deny.
-{
-  echo WSFCSIM_UNCONFINED=1
-  echo "PSModulePath=/usr/share/wsfcsim/powershell${PSModulePath:+:$PSModulePath}"
-} >>"$2"
+# With the modules in its path, a plain pwsh works if the job sets WSFCSIM_UNCONFINED=1, and otherwise ends at the first
+# cmdlet.  Without them, a script would get an error for each cmdlet, and continue with its clean-up.
+echo "PSModulePath=/usr/share/wsfcsim/powershell${PSModulePath:+:$PSModulePath}" >>"$2"

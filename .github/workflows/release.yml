@@ -68,7 +68,7 @@ jobs:
       - name: Build and try the image
         run: |
           packaging/image.sh release
-          docker run --rm --volume "$PWD/tests/manual:/manual:ro" wsfcsim \
+          docker run --rm --env WSFCSIM_UNCONFINED=1 --volume "$PWD/tests/manual:/manual:ro" wsfcsim \
             sh /manual/examples.sh /usr/bin /usr/share/wsfcsim /tmp/tutorial /usr/share/doc/wsfcsim/docs/testing/tutorial.md
       - name: Publish the image
         run: |

@@ -25,7 +25,7 @@ dpkg-deb -x "$work"/packages/wsfcsim-powershell_*.deb "$work/modules"
 modules=$work/modules/usr/share/wsfcsim/powershell
 [ -x "$modules/programs/shutdown" ] || { echo 'the program that stands before shutdown does not run'; exit 1; }
 if pwsh=$(sh "$root/tools/build/pwsh" "$build/powershell_assembly"); then
-  PSModulePath=$modules XDG_CACHE_HOME=$work/cache WSFCSIM_LIBRARY=$build/libclusapi.so.0 "$pwsh" -NoProfile -NonInteractive -Command '
+  WSFCSIM_UNCONFINED=1 PSModulePath=$modules XDG_CACHE_HOME=$work/cache WSFCSIM_LIBRARY=$build/libclusapi.so.0 "$pwsh" -NoProfile -NonInteractive -Command '
     if ((Get-Cluster).Name -ne "LAB") { exit 1 }' || { echo 'the packaged modules do not work'; exit 1; }
   [ ! -e "$work/cache/wsfcsim" ] || { echo 'the packaged modules were compiled again'; exit 1; }
 fi
@@ -77,7 +77,7 @@ with_proc() { unshare --pid --fork --mount-proc="$work/system/proc" "$@"; }
 left_out=
 with_proc true 2>/dev/null || left_out='the C tutorial is left out, because /proc cannot be mounted here; the rest has passed'
 [ -n "$left_out" ] || with_proc chroot --userspec=nobody:nogroup "$work/system" \
-  env -i PATH=/usr/bin:/bin HOME=/tmp/nobody sh /tmp/manual/c_tutorial.sh $docs /tmp/nobody
+  env -i PATH=/usr/bin:/bin HOME=/tmp/nobody WSFCSIM_UNCONFINED=1 sh /tmp/manual/c_tutorial.sh $docs /tmp/nobody
 inside test -e /usr/share/doc/wsfcsim/examples/migration-test/.github/workflows/test.yml
 inside apt-get remove -y wsfcsim wsfcsim-dev wsfcsim-powershell >"$work/log" 2>&1 || { tail -n 20 "$work/log"; exit 1; }
 left=$(cd "$work/system" && find usr -path '*wsfcsim*' -not -path 'usr/share/doc/*')

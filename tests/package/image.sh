@@ -28,12 +28,15 @@ status=0
 
 job=$(builder from --pull-never localhost/wsfcsim)
 inside() { builder run --volume "$root/tests/manual:/manual:ro" "$job" -- "$@" >"$work/log" 2>&1; }
+unconfined() { inside env WSFCSIM_UNCONFINED=1 "$@"; }
 # shellcheck disable=SC2016 # expanded in the container
-inside sh -c '[ "$(id -u)" != 0 ] && [ "$WSFCSIM_UNCONFINED" = 1 ]' || fail 'expected an ordinary user, unconfined'
-inside sh /manual/examples.sh /usr/bin /usr/share/wsfcsim /tmp/tutorial /usr/share/doc/wsfcsim/docs/testing/tutorial.md ||
+inside sh -c '[ "$(id -u)" != 0 ] && [ -z "${WSFCSIM_UNCONFINED+set}" ]' ||
+  fail 'expected an ordinary user, and no WSFCSIM_UNCONFINED'
+unconfined pwsh -NoProfile -Command Get-Cluster || fail 'a plain pwsh does not find the modules'
+unconfined sh /manual/examples.sh /usr/bin /usr/share/wsfcsim /tmp/tutorial /usr/share/doc/wsfcsim/docs/testing/tutorial.md ||
   fail 'the CI tutorial does not work in the image'
 # shellcheck disable=SC2016 # expanded in the container
-inside wsfcsim serve --strict -- wsfcsim winrm NODE1 --keep-powershell -- \
+unconfined wsfcsim serve --strict -- wsfcsim winrm NODE1 --keep-powershell -- \
   sh -c 'ansible windows -i "$WSFCSIM_WINRM_INVENTORY" -m win_shell -a Get-Cluster' || fail 'Ansible does not work in the image'
 inside test ! -e .cache/wsfcsim || fail 'the modules were compiled again'
 
@@ -51,6 +54,7 @@ on_base sh /release/install_release.sh file:///release /tmp/variables || fail 't
 # shellcheck disable=SC2016 # expanded in the container
 on_base sh -c '. /tmp/variables && ls "$PSModulePath/FailoverClusters" && wsfcsim --version' ||
   fail 'the action has not installed the program and the modules'
+on_base sh -c '! grep WSFCSIM_UNCONFINED /tmp/variables' || fail 'the action turns the sandbox off'
 on_base ls /usr/include/wsfcsim/clusapi.h /usr/lib/pkgconfig/clusapi.pc /usr/lib/libclusapi.so ||
   fail 'the action has not installed the headers and libraries'
 on_base test ! -e /usr/share/doc/wsfcsim/README.md || fail 'the base installs documentation, unlike a slim image'
