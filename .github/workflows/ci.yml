@@ -59,10 +59,11 @@ jobs:
         run: |
           micromamba create --yes --prefix "$RUNNER_TEMP/conda" --override-channels --channel conda-forge powershell=7.6.6
           echo "$RUNNER_TEMP/conda/powershell" >>"$GITHUB_PATH"
-      - name: Let bubblewrap make sandboxes, as docs/install.md says
+      - name: Let wsfcsim make sandboxes, as docs/install.md says
         run: |
           sudo apt-get update && sudo apt-get install -y bubblewrap
-          sed -n '/^sudo tee .*apparmor/,/^sudo apparmor_parser/p' docs/install.md | sh -e
+          tools/wsfcsim --version
+          sudo sh packaging/allow_sandbox.sh build/release/wsfcsim
       - run: tools/test
       - run: tools/test --only '^(rehearsal|powershell)/sandbox$'
       - name: PSScriptAnalyzer, whose findings do not fail the job
@@ -226,3 +227,5 @@ jobs:
       - run: tools/wsfcsim run scenarios/start-here/live-migration.scn --explain --db lab.db
       - run: tools/test
       - run: tools/wsfcsim powershell -- -Command 'Get-ClusterGroup SQL01'
+        env:
+          WSFCSIM_UNCONFINED: 1 # macOS has no sandbox
