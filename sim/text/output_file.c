@@ -1,4 +1,5 @@
 #include "sim/text/output_file.h"
+#include "sim/text/numbered_backup.h"
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -184,4 +185,29 @@ bool output_write_set(const struct output_file *files, size_t count, int *kept,
 bool output_write(const char *path, const struct output_kind *kind, const struct text *content,
                   char error[OUTPUT_ERROR_SIZE]) {
   return output_write_set(&(struct output_file){path, kind, content}, 1, NULL, error);
+}
+
+static bool keep_old_content(const struct output_file *file, const struct output_target *target,
+                             struct text *backup, char *error) {
+  char reason[256];
+  if (target->path[0] == '\0' || target->existing.size == 0)
+    return true;
+  int status = numbered_backup_make(target->path, backup);
+  if (status == 0)
+    return true;
+  (void)snprintf(reason, sizeof reason, "no backup can be made: %s", strerror(status));
+  return output_fail(file->path, reason, error);
+}
+
+bool output_write_with_backup(const struct output_file *file, struct text *backup,
+                              char error[OUTPUT_ERROR_SIZE]) {
+  struct replacement replacement = {.installed = false};
+  if (check_all(file, &replacement, 1, error) && write_content(file, &replacement, error) &&
+      keep_old_content(file, &replacement.target, backup, error) &&
+      succeeded(install(&replacement), file, error))
+    return true;
+  roll_back(&replacement, 1);
+  remove_file(text_get(backup));
+  text_clear(backup);
+  return false;
 }

@@ -22,4 +22,9 @@ bool output_write_set(const struct output_file *files, size_t count, int *kept,
 bool output_write(const char *path, const struct output_kind *kind, const struct text *content,
                   char error[OUTPUT_ERROR_SIZE]);
 
+/* The same, but the old content stays in a numbered backup (numbered_backup.h).  `backup` must be
+ * empty, and receives the name if there was any content to keep. */
+bool output_write_with_backup(const struct output_file *file, struct text *backup,
+                              char error[OUTPUT_ERROR_SIZE]);
+
 #endif

@@ -65,9 +65,10 @@ static bool check_file(const char *path, const struct output_kind *kind,
   if (is_database_companion(target->path))
     return output_fail(path, "it is the log or lock file of a database", error);
   enum file_use use = used_files_find(target->path);
-  if (use == FILE_USED_AS_MAIN_SCENARIO && kind->replaces_main_scenario)
+  bool is_loaded = use == FILE_USED_AS_MAIN_SCENARIO;
+  if (is_loaded && kind->onto_scenario == ONTO_SCENARIO_ALWAYS)
     return true;
-  if (use != FILE_UNUSED)
+  if (is_loaded ? kind->onto_scenario == ONTO_SCENARIO_NEVER : use != FILE_UNUSED)
     return output_fail(path, "it is an input of this command", error);
   if (target->existing.size == 0 || is_of_kind(target->path, kind))
     return true;

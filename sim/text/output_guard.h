@@ -7,6 +7,9 @@
 
 enum { OUTPUT_ERROR_SIZE = 1024 };
 
+/* Whether an output may replace the scenario that the command has loaded. */
+enum output_onto_scenario { ONTO_SCENARIO_NEVER, ONTO_SCENARIO_OF_KIND, ONTO_SCENARIO_ALWAYS };
+
 /* How to recognize an earlier output of the same kind, from any release.  Every test that is not
  * NULL must pass. */
 struct output_kind {
@@ -14,7 +17,7 @@ struct output_kind {
   const char *prefix; /* how the file starts; NUL and CR bytes in the file are ignored */
   const char *marker; /* text within the first 4 KiB */
   bool (*recognize)(const char *path);
-  bool replaces_main_scenario;
+  enum output_onto_scenario onto_scenario;
 };
 
 struct output_target {

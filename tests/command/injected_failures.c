@@ -6,6 +6,7 @@
  *   FAIL_HOSTS=3                 only in arms with that many hosts
  *   FAIL_AFTER=1                 only after that many trials of the process
  *   FAIL_RENAME=4                the fourth rename of a file fails
+ *   FAIL_LINKS=1                 the file system has no hard links
  *   FAIL_TYPES=1                 folders give no types of their entries, as on some file systems */
 #include "sim/whatif/arm_world.h"
 #include <signal.h>
@@ -26,6 +27,8 @@ lose_function real_lose __asm__("__real_arm_world_lose");
 lose_function failing_lose __asm__("__wrap_arm_world_lose");
 rename_function real_rename __asm__("__real_uv_fs_rename");
 rename_function failing_rename __asm__("__wrap_uv_fs_rename");
+rename_function real_link __asm__("__real_uv_fs_link");
+rename_function failing_link __asm__("__wrap_uv_fs_link");
 entry_function real_entry __asm__("__real_uv_fs_scandir_next");
 entry_function failing_entry __asm__("__wrap_uv_fs_scandir_next");
 
@@ -75,6 +78,14 @@ int failing_rename(uv_loop_t *loop, uv_fs_t *request, const char *from, const ch
                    uv_fs_cb done) {
   static unsigned long count;
   return real_rename(loop, request, ++count == setting("FAIL_RENAME") ? "" : from, to, done);
+}
+
+int failing_link(uv_loop_t *loop, uv_fs_t *request, const char *from, const char *to,
+                 uv_fs_cb done) {
+  if (setting("FAIL_LINKS") == 0)
+    return real_link(loop, request, from, to, done);
+  (void)real_link(loop, request, "", "", done); /* it prepares the request for its clean-up */
+  return UV_EPERM;
 }
 
 int failing_entry(uv_fs_t *request, uv_dirent_t *entry) {

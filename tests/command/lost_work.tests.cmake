@@ -5,7 +5,7 @@ get_target_property(program_libraries wsfcsim LINK_LIBRARIES)
 target_link_libraries(failing_wsfcsim PRIVATE ${program_libraries})
 target_compile_definitions(failing_wsfcsim PRIVATE _GNU_SOURCE)
 target_link_options(failing_wsfcsim PRIVATE -Wl,--wrap=arm_world_try,--wrap=arm_world_lose,--wrap=uv_fs_rename
-  -Wl,--wrap=uv_fs_scandir_next)
+  -Wl,--wrap=uv_fs_link,--wrap=uv_fs_scandir_next)
 only_for(program failing_wsfcsim)
 foreach(name failed_trials output_files)
   add_test(NAME ${name}

@@ -81,8 +81,41 @@ expect 0 'HV01_cluster.log.* is not a cluster log' shell 'Get-ClusterLog -Destin
 expect 0 '^-a----.* HV02_cluster.log' shell 'Get-ClusterLog -Destination .'
 expect 0 '' cmp notes.txt HV01_cluster.log
 
-expect 0 '' save main.scn
-expect 0 '^language 1' cat main.scn
+# --- save replaces only its own files, and keeps what somebody may have edited ---
+cp included.scn mine.scn
+{ echo 'language 1' && cat included.scn; } >mine-with-language.scn
+printf 'My notes quote\n# Saved by wsfcsim 0.11.0\n' >quoting.txt
+for name in main.scn mine.scn mine-with-language.scn quoting.txt; do
+  kept $name "is not a session that 'save' wrote" save $name
+done
+kept mine.scn 'is not a session' "$wsfcsim" serve main.scn -- sh -c "echo 'save mine.scn' | '$wsfcsim' shell"
+for old in "$root"/tests/vectors/release-*/scenarios/saved*.scn; do
+  rm -f old.scn* && cp "$old" old.scn
+  expect 0 'the old file is now .*/old.scn.~1~' save old.scn
+  expect 0 '' cmp "$old" old.scn.~1~
+done
+mkdir saves
+lists() { expect 0 "^$1\$" sh -c 'cd saves && echo *'; }
+expect 0 '' shell "$(printf '%s\n' 'save saves/a' 'save saves/b' 'advance 1s' 'save here/saves/a' 'save saves/a')"
+lists 'a b'
+{ echo '# my note' && sed 's/$/\r/' saves/a; } >edited && cp edited saves/a
+expect 0 '' sh -c "printf '%s\n' 'save saves/a' 'advance 1s' 'save saves/a' | '$wsfcsim' shell saves/a"
+lists 'a a.~1~ b'
+expect 0 '' cmp edited saves/a.~1~
+# An edit between two saves of one shell, which keeps the size.
+{
+  echo 'save saves/c'
+  eventually test -s saves/c >&2
+  sed 's/HV01/HV09/' saves/c >edited && cat edited >saves/c
+  echo 'save saves/c'
+} | "$wsfcsim" shell main.scn >out
+expect 0 '' cmp edited saves/c.~1~
+rm saves/b saves/c*
+kept saves 'cannot be written' env FAIL_RENAME=1 sh -c "echo 'save saves/a' | '$wsfcsim' shell main.scn"
+cp saves/a saves/a.~5~
+expect 0 'a.~6~' env FAIL_LINKS=1 sh -c "echo 'save saves/a' | '$wsfcsim' shell main.scn"
+expect 0 '' cmp saves/a.~5~ saves/a.~6~
+lists 'a a.~1~ a.~5~ a.~6~'
 
 # --- no earlier report stays green ---
 is_green() { grep -q 'failures="0" errors="0"' "$1" 2>/dev/null; }

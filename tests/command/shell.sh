@@ -45,7 +45,7 @@ host "B " memory=8GiB
 save blank.scn'
 expect 0 '0 differences' "$wsfcsim" run blank.scn
 # What a saved file replaces keeps its kind and its permissions.
-echo old >kept.scn
+cp blank.scn kept.scn
 chmod 640 kept.scn
 ln -s kept.scn link.scn
 mkfifo pipe.scn

@@ -62,16 +62,14 @@ void transcript_write(const struct transcript *transcript, struct text *text) {
     transcript_write_line(transcript->lines[i].command, transcript->lines[i].output, text);
 }
 
-#define SAVED_BY "# Saved by wsfcsim "
-
 void transcript_save(const struct transcript *transcript, uint32_t defaults, struct text *text) {
   struct words words;
-  text_format(text, "language %d\n" SAVED_BY "%s\ndefaults %s\n", SCENARIO_LANGUAGE,
+  text_format(text, "language %d\n" TRANSCRIPT_SAVED_BY "%s\ndefaults %s\n", SCENARIO_LANGUAGE,
               program_version(), release_defaults_name(defaults));
   for (size_t i = 0; i < transcript->count; i++) {
     const struct transcript_line *line = &transcript->lines[i];
     if (!words_begin(line->command, "defaults", &words) &&
-        strncmp(line->command, SAVED_BY, strlen(SAVED_BY)) != 0)
+        strncmp(line->command, TRANSCRIPT_SAVED_BY, strlen(TRANSCRIPT_SAVED_BY)) != 0)
       transcript_write_line(line->command, line->output, text);
   }
 }

@@ -35,6 +35,8 @@ struct text;
 void transcript_write(const struct transcript *transcript, struct text *text);
 void transcript_write_line(const char *command, const char *output, struct text *text);
 
+#define TRANSCRIPT_SAVED_BY "# Saved by wsfcsim "
+
 /* Like transcript_write(), and names this version and the defaults that the lines ran with. */
 void transcript_save(const struct transcript *transcript, uint32_t defaults, struct text *text);
 

@@ -44,4 +44,4 @@ void tell_assumed_defaults(const char *path, const struct scenario_file *file) {
 }
 
 const struct output_kind scenario_output = {
-    .name = "a scenario", .recognize = is_scenario, .replaces_main_scenario = true};
+    .name = "a scenario", .recognize = is_scenario, .onto_scenario = ONTO_SCENARIO_ALWAYS};

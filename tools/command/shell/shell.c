@@ -13,6 +13,7 @@
 #include "sim/text/used_files.h"
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/terminal_text.h"
+#include "tools/command/shell/saved_session.h"
 #include "tools/command/shell/typed_text.h"
 #include "tools/command/subcommands.h"
 #include <stdarg.h>
@@ -187,7 +188,7 @@ bool shell_undo(struct shell *shell, const struct words *words) {
 
 bool shell_save(struct shell *shell, const struct words *words) {
   const char *path = one_word(shell, words, "a file");
-  struct text text = {0};
+  struct text text = {0}, backup = {0};
   if (path == NULL)
     return false;
   struct session_answer answer = shell->session != NULL
@@ -196,14 +197,16 @@ bool shell_save(struct shell *shell, const struct words *words) {
   if (shell->session == NULL)
     text_add(&text, answer.output);
   char error[OUTPUT_ERROR_SIZE];
-  bool ok = answer.ok && output_write(path, &scenario_output, &text, error);
+  bool ok = answer.ok && saved_session_write(path, &text, &backup, error);
   if (!answer.ok)
     shell_print(shell, "save", &answer);
   else if (!ok)
     (void)shell_say(shell, false, "save", "%s", error);
-  else if (shell->terminal || shell->json)
-    (void)shell_say(shell, true, "save", "session saved as %s; run it with: wsfcsim run %s", path,
+  else if (shell->terminal || shell->json || backup.used > 0)
+    (void)shell_say(shell, true, "save", "session saved as %s%s%s; run it with: wsfcsim run %s",
+                    path, backup.used > 0 ? "; the old file is now " : "", text_get(&backup),
                     AS_SHELL(path));
+  text_free(&backup);
   text_free(&text);
   return ok;
 }
