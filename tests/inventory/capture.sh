@@ -24,7 +24,7 @@ capture() {
 }
 
 capture libclusapi.so >copy.scn 2>warning || bad=$((bad + 1))
-expect 0 'can include passwords; use --anonymize' cat warning
+expect 1 '' grep -i password copy.scn warning
 expect 0 '^# Library: .*/libclusapi.so' cat copy.scn
 expect 0 '^# Not captured: sites, racks and chassis, and the volume that holds each VM' cat copy.scn
 expect 0 '^Add-ClusterSharedVolume -Name "Corp Silver"$' cat copy.scn
@@ -59,4 +59,42 @@ expect 3 '^#   1 in all; a capture without' env FAULTS=GetClusterNodeState:1:5 \
   "$build/wsfcsim" capture --library "$build/tests/libfaulty_clusapi.so" --anonymize
 mv out partial.scn
 expect 1 '' grep -i corp partial.scn
+
+# No secret reaches either stream, not even in a comment, and the copy still runs.
+{
+  cat <<'END'
+host A memory=8GiB
+host B memory=8GiB
+network LAN bandwidth=1Gbit
+New-Cluster -Name C -Node A,B
+Set-ClusterQuorum -CloudWitness -AccountName example -AccessKey HIDDEN
+Get-ClusterResource "Cloud Witness" | Set-ClusterParameter -Name PrimaryToken -Value HIDDEN
+Add-ClusterResourceType -Name Tape -Dll tape.dll
+Add-ClusterGroup -Name Jobs
+Add-ClusterResource -Name Program -Group Jobs -ResourceType "Generic Application"
+Add-ClusterResource -Name Service -Group Jobs -ResourceType "Generic Service"
+Add-ClusterResource -Name Drive -Group Jobs -ResourceType Tape
+Get-ClusterResource Program | Set-ClusterParameter -Name CommandLine -Value "job.exe /password:HIDDEN"
+Get-ClusterResource Program | Set-ClusterParameter -Name CurrentDirectory -Value C:\Jobs
+Get-ClusterResource Service | Set-ClusterParameter -Name StartupParameters -Value "-p HIDDEN"
+Get-ClusterResource Drive | Set-ClusterParameter -Name Path -Value HIDDEN -Create
+Get-ClusterResource Drive | Set-ClusterParameter -Name Logins -Value "one","HIDDEN" -Create
+Get-ClusterResourceType Tape | Set-ClusterParameter -Name License -Value HIDDEN -Create
+Get-Cluster | Set-ClusterParameter -Name Token -Value HIDDEN -Create
+Start-ClusterGroup -Name Jobs
+END
+  printf '(Get-Cluster%s).Description = "HIDDEN"\n' '' 'Node A' 'Network LAN' 'Group Jobs' 'Resource Drive' 'ResourceType Tape'
+} >secrets.scn
+export WSFCSIM_SCENARIO=secrets.scn
+for option in --anonymize --bandwidth=1Gbit; do
+  expect 0 '^Start-ClusterGroup ' capture libclusapi.so $option
+  mv out public.scn
+  expect 1 '' grep 'HIDDEN\|^# refused' public.scn
+  expect 0 ', 0 differences, ' "$build/wsfcsim" run public.scn
+done
+expect 0 '^14$' grep -c '^# left out: .*, which can hold a secret$' public.scn
+expect 0 '-Name CurrentDirectory -Value .C:.Jobs.$' cat public.scn
+expect 0 '/password:HIDDEN' capture libclusapi.so --with-secrets
+capture libclusapi.so --with-secrets --anonymize >public.scn
+expect 1 '' grep HIDDEN public.scn
 [ "$bad" = 0 ]

@@ -9,7 +9,7 @@ mkdir -p "$work"
 cd "$work" || exit 1
 . "$root/tests/support/expect.sh"
 capture() {
-  "$build/wsfcsim" capture --library "$build/libclusapi.so" "$@"
+  "$build/wsfcsim" capture --library "$build/libclusapi.so" --with-secrets "$@"
 }
 
 # Comments and a caution say what had failed or was on its way when the cluster was read; the rest must come back.
@@ -114,9 +114,9 @@ partly FAULTS=GetClusterResourceState:1:5007 'resource .*: ERROR_RESOURCE_NOT_FO
 partly FAULTS=ClusterResourceControl:9:1726 'resource .*: RPC_S_CALL_FAILED' '^Add-ClusterGroup -Name Web$'
 partly LONG_NAME=1 'groups: names of 300 characters are not supported: xxx' '^Add-ClusterGroup -Name Web$'
 expect 0 '^Get-ClusterResource Site [|] Set-ClusterParameter -Name P35[0-9] -Value "v*" -Create$' \
-  env WSFCSIM_SCENARIO=lab.scn LONG_LIST=60000 "$build/wsfcsim" capture --library "$build/tests/libfaulty_clusapi.so"
+  env WSFCSIM_SCENARIO=lab.scn LONG_LIST=60000 "$build/wsfcsim" capture --with-secrets --library "$build/tests/libfaulty_clusapi.so"
 expect 0 '^[(]Get-ClusterResource Site[)].Description = .say "yes", “no” and it..s.$' env WSFCSIM_SCENARIO=lab.scn \
-  "$build/wsfcsim" capture --library "$build/libclusapi.so"
+  "$build/wsfcsim" capture --with-secrets --library "$build/libclusapi.so"
 # The level is the cluster's, not its nodes'; whoever may only read can do so.
 expect 0 '^level 2022$' env WSFCSIM_SCENARIO=lab.scn NODE_RELEASE=12 FAULTS=OpenCluster:1:5 \
   "$build/wsfcsim" capture --library "$build/tests/libfaulty_clusapi.so"

@@ -101,7 +101,7 @@ Add-ClusterGroup 'pay$(Get-Date) [1]*'
 (Get-ClusterGroup 'pay$(Get-Date) `[1`]`*').AntiAffinityClassNames = @('a,b', '$c')
 '@
         $before, $env:WSFCSIM_SCENARIO = $env:WSFCSIM_SCENARIO, "$TestDrive/real.scn"
-        try { $captured = & $wsfcsim capture --library $env:WSFCSIM_LIBRARY 2>$null }
+        try { $captured = & $wsfcsim capture --with-secrets --library $env:WSFCSIM_LIBRARY 2>$null }
         finally { $env:WSFCSIM_SCENARIO = $before }
         $null = Start-SimulatedCluster $TestDrive/empty.scn -Clock virtual
         $null = & ([scriptblock]::Create($captured -match '^(Add|\(Get)-ClusterGroup ' -join "`n"))

@@ -14,7 +14,7 @@ sed 's/NODE1/HV01/g; s/NODE2/hyperv-b/g; s/NODE3/HV03/g; s/SQL01/"Test VM"/; s/L
 export WSFCSIM_DB=cluster.db WSFCSIM_CLOCK=virtual WSFCSIM_STATE=state
 
 capture() {
-  "$wsfcsim" capture --library "$build/libclusapi.so" 2>warnings || cat warnings
+  "$wsfcsim" capture --with-secrets --library "$build/libclusapi.so" 2>warnings || cat warnings
 }
 
 # stand FILE [COMMAND...]: a new cluster from a scenario and further commands.

@@ -141,14 +141,14 @@ cmp -s here there || fail "capture: $(diff there here | head -n 10)"
 # A standing cluster with other names and foreign roles is checked, changed and restored.
 sed 's/NODE/HV0/g; s/SQL01/TestVM/' "$root/tests/real_cluster/production.scn" >standing.scn
 export WSFCSIM_SCENARIO=standing.scn WSFCSIM_DB=standing.db WSFCSIM_CLOCK=virtual WSFCSIM_CALL=0
-run "$windows/wsfcsim.exe" capture --library clusapi.dll
+run "$windows/wsfcsim.exe" capture --with-secrets --library clusapi.dll
 cp here before
 run "$windows/wsfcsim.exe" verify --library clusapi.dll --allow-changes --vm TestVM --out verified
 { grep -q ' agree, 0 differ, 0 not run' here && [ -s verified/report.html ]; } || fail "verify: $(grep -v ^agrees here)"
 run "$windows/wsfcsim.exe" run --backend win32 --library clusapi.dll --map NODE1=HV01,NODE2=HV02,SQL01=TestVM \
   --allow-changes --restore "$root/scenarios/real-cluster" "$root/scenarios/properties/documented-ranges.scn"
 { grep -q ': 6 passed' here && grep -q 'All of this was restored' here; } || fail "--restore: $(cat here)"
-run "$windows/wsfcsim.exe" capture --library clusapi.dll
+run "$windows/wsfcsim.exe" capture --with-secrets --library clusapi.dll
 cmp -s before here || fail "the standing cluster has changed: $(diff before here | head -n 10)"
 unset WSFCSIM_SCENARIO WSFCSIM_DB WSFCSIM_CLOCK WSFCSIM_CALL
 

@@ -24,7 +24,10 @@ static const struct command_option option_table[] = {
 static const struct command_option privacy_option_table[] = {
     {"--anonymize", OPTION_FLAG(struct capture_settings, assumed.anonymize),
      .help =
-         "Replaces names, and leaves out properties with texts, such as paths and command lines."},
+         "Replaces names, and leaves out all properties with texts, such as addresses and paths."},
+    {"--with-secrets", OPTION_FLAG(struct capture_settings, assumed.with_secrets),
+     .help =
+         "Keeps keys, command lines, descriptions and unknown texts, which can include passwords."},
     {0}};
 
 static int capture(const struct backend_option *source, const struct capture_assumptions *assumed,
@@ -42,10 +45,7 @@ static int capture(const struct backend_option *source, const struct capture_ass
     print_format(stdout, "# Library: %s\n",
                  assumed->anonymize ? win32_backend_version() : win32_backend_library());
   print_text(stdout, text_get(text));
-  (void)fflush(stdout); /* or the warning could land inside a line, where both streams are joined */
-  if (!assumed->anonymize)
-    (void)complain("capture: the scenario contains names, paths and command lines, which can "
-                   "include passwords; use --anonymize before you pass it on");
+  (void)fflush(stdout); /* or the message could land inside a line, where both streams are joined */
   if (outcome == CAPTURE_WHOLE)
     return EXIT_AS_EXPECTED;
   (void)complain("capture: only part of the cluster could be read; the output begins with a list "
@@ -55,7 +55,7 @@ static int capture(const struct backend_option *source, const struct capture_ass
 
 static int capture_command(const struct command_line *line) {
   struct capture_settings settings = {.backend.kind = "win32",
-                                      .assumed = {"1TiB", "4GiB", "10Gbit", false}};
+                                      .assumed = {"1TiB", "4GiB", "10Gbit", false, false}};
   struct text text = {0};
   int result = command_line_store(line, &settings);
   if (result == EXIT_AS_EXPECTED && !backend_option_is_win32(&settings.backend))
@@ -74,7 +74,8 @@ const struct subcommand capture_subcommand = {
     .usages = {"[OPTIONS]"},
     .description =
         "Reads a running cluster through ClusAPI and prints a scenario that builds a simulated "
-        "copy. It changes nothing. The exit code is 3 if only a part could be read.",
+        "copy. It changes nothing, and leaves out keys, command lines and descriptions. The exit "
+        "code is 3 if only a part could be read.",
     .groups = {{"Real cluster", backend_option_table, offsetof(struct capture_settings, backend)},
                {"Values that ClusAPI does not report", option_table, 0},
                {"Output", privacy_option_table, 0}},

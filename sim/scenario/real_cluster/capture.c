@@ -248,7 +248,10 @@ static enum capture_outcome put_together(struct capture *capture, struct text *t
       text,
       capture->aliases.wanted
           ? "# Anonymized: names are replaced, and properties with texts are left out.\n"
-          : "# This file contains names, paths and command lines, which can include passwords.\n");
+      : capture->assumed->with_secrets
+          ? "# This file contains names, paths and command lines, which can include passwords.\n"
+          : "# This file has names, addresses and paths, but no keys, command lines or "
+            "descriptions.\n");
   if (partial) {
     text_add(text, "# This capture is incomplete. These items could not be read:\n");
     put_unread(capture, text);

@@ -13,7 +13,8 @@
  * capture may tell. */
 struct capture_assumptions {
   const char *host_memory, *machine_memory, *bandwidth;
-  bool anonymize; /* replaces names, and leaves out texts */
+  bool anonymize;    /* replaces names, and leaves out texts */
+  bool with_secrets; /* keeps keys, command lines and descriptions, unless it anonymizes */
 };
 
 enum capture_outcome {

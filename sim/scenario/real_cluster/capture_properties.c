@@ -102,6 +102,9 @@ static void set(struct capture *capture, const char *giver, const char *name, bo
   if (!write_value(item, &value) || strchr(text_get(&value) + 1, '\n') != NULL)
     text_format(capture->text, "# left out: %s of %s, whose format is not supported\n", item->name,
                 giver);
+  else if (!capture->assumed->with_secrets && capture_may_be_secret(item, is_known))
+    text_format(capture->text, "# left out: %.*s of %s%s%s, which can hold a secret\n",
+                (int)strcspn(item->name, "\r\n"), item->name, giver, space, name);
   else if (is_private)
     capture_line(capture, "%s%s%s | Set-ClusterParameter -Name %s -Value %s%s", giver, space, name,
                  AS_NAME(item->name), text_get(&value), is_known ? "" : " -Create");

@@ -53,6 +53,9 @@ const char *capture_type_name(struct capture *capture, const char *name);
 void capture_keep_name(struct capture *capture, enum control_object kind, const char *real,
                        const char *twin);
 
+/* Whether a capture must leave the property's value out.  `is_known`: the twin has the property. */
+bool capture_may_be_secret(const struct property_item *item, bool is_known);
+
 /* Whether the real cluster has a name on the network. */
 bool capture_has_access_point(struct capture *capture);
 
