@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { OWNER_WAIT_MS = 500, LOOK_MS = 20, OWNER_PATH_SIZE = 4096 };
+enum { OWNER_PATH_SIZE = 4096 };
 
 /* --- the names --- */
 
@@ -14,7 +14,7 @@ static const char *real_name(sqlite3 *db) {
 }
 
 /* An exclusive transaction on an empty file beside the database. */
-static bool lock_name(const struct store *store, const char *path, sqlite3 **lock, char *error,
+static bool lock_name(struct store *store, const char *path, sqlite3 **lock, char *error,
                       size_t room) {
   char name[OWNER_PATH_SIZE];
   if (strlen(path) + sizeof "-owner" > sizeof name) {
@@ -29,9 +29,11 @@ static bool lock_name(const struct store *store, const char *path, sqlite3 **loc
     return true; /* no file can be made beside a link, or it is the first one */
   if (result == SQLITE_OK) {
     (void)sqlite3_exec(*lock, "PRAGMA journal_mode = MEMORY", NULL, NULL, NULL);
-    (void)sqlite3_busy_timeout(*lock, OWNER_WAIT_MS); /* a killed owner may take a moment */
+    (void)sqlite3_busy_timeout(*lock, STORE_OWNER_WAIT_MS);
     result = sqlite3_exec(*lock, "BEGIN EXCLUSIVE", NULL, NULL, NULL);
   }
+  if (result == SQLITE_OK && !store_hold(store, real_name(*lock), HOLD_AS_OWNER))
+    result = SQLITE_BUSY;
   if (result == SQLITE_BUSY)
     snprintf(error, room, "%s is in use by another process", store->path);
   else if (result == SQLITE_CANTOPEN)
@@ -94,17 +96,32 @@ static int reserve_through_holder(struct store *store) {
   return result;
 }
 
+static bool hold_file(struct store *store) {
+  const char *file = real_name(store->db);
+  char index[OWNER_PATH_SIZE];
+  if (!store_hold(store, file, HOLD_AS_OWNER))
+    return false;
+  if (!store->has_log)
+    return true;
+  /* A new database gets its -shm file when it is first read. */
+  (void)sqlite3_exec(store->db, "PRAGMA schema_version", NULL, NULL, NULL);
+  (void)snprintf(index, sizeof index, "%s-shm", file);
+  return store_hold(store, file, HOLD_AS_READER) && store_hold(store, index, HOLD_SHM_AS_READER);
+}
+
 bool store_lock_file(struct store *store, char *error, size_t room) {
   int result = SQLITE_OK;
   store->has_log = use_log(store, &result);
-  for (int waited = 0; store->has_log && waited <= OWNER_WAIT_MS; waited += LOOK_MS) {
+  for (int waited = 0; store->has_log && waited <= STORE_OWNER_WAIT_MS; waited += STORE_LOOK_MS) {
     result = reserve_file(store->db);
     if (result == SQLITE_BUSY)
       result = reserve_through_holder(store);
     if (result != SQLITE_BUSY)
       break;
-    (void)sqlite3_sleep(LOOK_MS);
+    (void)sqlite3_sleep(STORE_LOOK_MS);
   }
+  if ((result == SQLITE_OK || result == SQLITE_ROW) && !hold_file(store))
+    result = SQLITE_BUSY;
   /* Drop cached pages: a previous owner may have changed the file through another name. */
   (void)sqlite3_db_release_memory(store->db);
   if (result == SQLITE_OK || result == SQLITE_ROW)
@@ -160,10 +177,12 @@ void store_close_file(struct store *store) {
   snprintf(file, sizeof file, "%s", real_name(store->db));
   if (moved)
     store_save_moved(store);
+  store_release_reader_holds(store);
   (void)sqlite3_close(store->lock_holder); /* first, so that `db` can remove the WAL */
   (void)sqlite3_close(store->db);
   if (moved)
     remove_log(file);
   (void)sqlite3_close(store->owner);
   (void)sqlite3_close(store->owner_as_given);
+  store_release_holds(store);
 }

@@ -10,7 +10,7 @@ struct bookmark {
   int64_t value;
 };
 
-enum { STORE_VOTE_SETTINGS = 4 };
+enum { STORE_VOTE_SETTINGS = 4, STORE_HOLDS_MAX = 5 };
 
 /* The fields of a table's first `count` rows as of the last commit (store_changes.c). */
 struct store_shadow {
@@ -28,7 +28,10 @@ struct store {
   sqlite3 *db;
   sqlite3 *owner, *owner_as_given; /* locked files beside the database, as long as it is open */
   sqlite3 *lock_holder;            /* locks the database itself if `db` could not; else NULL */
-  bool has_log;                    /* WAL */
+  int holds[STORE_HOLDS_MAX];      /* the descriptors of store_hold() */
+  size_t hold_count;
+  struct store *next_holder;
+  bool has_log; /* WAL */
   sqlite3_stmt *upsert[STORE_TABLE_COUNT], *forget_timer, *set, *point, *round, *forget_rounds,
       *event, *value, *other_object, *other_timer, *forget_other_timer;
   struct touch_list touched[STORE_TABLE_COUNT]; /* rows to write */
@@ -86,6 +89,17 @@ bool store_find_other_log(const char *file, char *other, size_t room);
  * place; and the file itself.  False with a sentence when another process owns it. */
 bool store_lock_names(struct store *store, char *error, size_t room);
 bool store_lock_file(struct store *store, char *error, size_t room);
+
+/* How long a killed owner may take to lose its locks, and how often they are tried meanwhile. */
+enum { STORE_OWNER_WAIT_MS = 500, STORE_LOOK_MS = 20 };
+
+/* Adds a lock that lasts even if the program opens and closes the file itself.  Returns false if
+ * somebody else has it.  A reader's locks keep others from removing the WAL and resetting its
+ * index.  Release those before the connection is closed, and the rest afterwards. */
+enum store_hold { HOLD_AS_OWNER, HOLD_AS_READER, HOLD_SHM_AS_READER };
+bool store_hold(struct store *store, const char *path, enum store_hold hold);
+void store_release_reader_holds(struct store *store);
+void store_release_holds(struct store *store);
 
 /* Whether the file and its log are still where they were; and what is done when not: the file
  * itself gets everything that was committed. */

@@ -19,3 +19,4 @@ writer=$(od -An -tu1 -j96 -N4 "$work/new.db" |
 
 sh "$root/tests/command/owner.sh" "$build/wsfcsim" "$root" "$work/owner"
 sh "$root/tests/library/library.sh" "$build" "$root" "$work/library"
+sh "$root/tests/library/own_database.sh" "$build" "$root" "$work/own_database"

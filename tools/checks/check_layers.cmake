@@ -50,7 +50,7 @@ set(rows
   "model@${model}@${freestanding}"
   "sim/text@sim/text@${libc}@uv\\.h"
   "sim/engine@${model},sim/engine@${freestanding}@stdlib\\.h|sys/mman\\.h"
-  "sim/store@${model},sim/engine,sim/store@${libc}@sqlite3\\.h@(dirent|sys/stat)\\.h"
+  "sim/store@${model},sim/engine,sim/store@${libc}@sqlite3\\.h@(dirent|fcntl|pthread|sys/stat|unistd)\\.h"
   "sim/pace@${model},sim/engine,sim/pace@${libc}@uv\\.h"
   "sim/requests@${model},sim/engine,sim/store,sim/pace,sim/requests@${libc}"
   "sim/clusapi@${model},sim/requests,${clusapi}@${libc}@(windows|windef|winbase|winreg|winsvc)\\.h"
@@ -106,18 +106,18 @@ set(door_winsvc.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_histedit.h "tools/command/shell/line_editor\\.c")
 set(door_jansson.h "sim/(estate/planner_json|http/http_request|server/journal_replay|tables/inventory_file)\\.c")
 set(door_poll.h "(sim/winrm/winrm_listener|tools/command/remote/(host_process|keeper)|tools/command/rehearse/rehearsed_process|tools/command/shell/line_editor|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
-set(door_unistd.h "(tools/command/(remote/[a-z_]+|powershell_sandbox|rehearse/(rehearsed_process|rehearsal_worker|script_sandbox|folder_copy|faketime_bypass)|serve/host_folders)|tools/command/shell/line_editor|sim/library/notify_events|sim/resource_host/server_pipe|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
+set(door_unistd.h "(tools/command/(remote/[a-z_]+|powershell_sandbox|rehearse/(rehearsed_process|rehearsal_worker|script_sandbox|folder_copy|faketime_bypass)|serve/host_folders)|tools/command/shell/line_editor|sim/library/notify_events|sim/store/store_hold|sim/resource_host/server_pipe|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
 set(door_sys/eventfd.h "(sim/library/notify_events|sim/win32/system_(threads|console))\\.c")
 set(door_sys/mman.h "(sim/engine/engine_memory|tools/command/rehearse/rehearsal_fast_run)\\.c")
 set(door_sys/event.h "sim/library/notify_events\\.c")
-set(door_pthread.h "(sim/library/process_forks\\.c|sim/remote/calling_thread\\.h|sim/win32/(system_threads\\.c|synchapi\\.h))")
+set(door_pthread.h "(sim/(library/process_forks|store/store_hold)\\.c|sim/remote/calling_thread\\.h|sim/win32/(system_threads\\.c|synchapi\\.h))")
 set(door_microhttpd.h "sim/http/http_library\\.h")
 set(door_csv.h "sim/tables/sheet\\.c")
 set(door_zip.h "sim/tables/xlsx/zip_library\\.h")
 set(door_expat.h "sim/(tables/xlsx/xml_package|winrm/wsman_request)\\.c")
 set(door_gnutls/x509.h "sim/winrm/winrm_secrets\\.c")
 set(door_dirent.h "(sim/store/store_names|tools/command/rehearse/folder_copy|tools/command/serve/host_folders)\\.c")
-set(door_fcntl.h "(tools/command/(common/(file_lock|standard_streams)|rehearse/folder_copy|remote/[a-z_]+|serve/host_folders)|sim/resource_host/server_pipe)\\.c")
+set(door_fcntl.h "(tools/command/(common/(file_lock|standard_streams)|rehearse/folder_copy|remote/[a-z_]+|serve/host_folders)|sim/resource_host/server_pipe|sim/store/store_hold)\\.c")
 set(door_sqlite3.h "(sim/store/store_state\\.h|sim/whatif/results_database\\.c|tools/command/bench/bench_store\\.c)")
 
 set(folders ${rows})
