@@ -140,8 +140,10 @@ static void end_own_cluster(bool process_exits) {
     return;
   }
   live_story_end(library.story);
-  if (library.cluster.world != NULL)
-    world_close_database(library.cluster.world);
+  if (library.cluster.world == NULL || library.cluster.database == NULL)
+    return;
+  world_close_database(library.cluster.world);
+  library.status = LIBRARY_HAS_ENDED; /* a later change could not be stored */
 }
 
 /* Only a database is worth a long wait for another thread's call.  A process that was forked leaves
@@ -481,7 +483,7 @@ static uint32_t commit_and_unlock(void) {
   struct text gaps = library.cluster.failed_lines;
   library.cluster.failed_lines = (struct text){.bytes = NULL};
   gap_lines_of_differences(world, &gaps);
-  uint32_t status = keep();
+  uint32_t status = library.status == LIBRARY_HAS_ENDED ? library.status : keep();
   errno = number;
   library.last_call = uv_hrtime();
   if (library.sleeps)
@@ -493,6 +495,8 @@ static uint32_t commit_and_unlock(void) {
     library_gaps_of_lines(text_get(&gaps));
     text_free(&gaps);
   }
+  if (status == LIBRARY_HAS_ENDED) /* while a line had paused */
+    library_exit_delay_thread();
   return status;
 }
 

@@ -7,7 +7,7 @@
 /* Call this once, when the library has its lock. */
 void library_exit_watch(void);
 
-/* Call this without the lock, before a call fails because the cluster has been freed. */
+/* Call this without the lock, before a call fails because the cluster or its database is closed. */
 void library_exit_delay_thread(void);
 
 #endif

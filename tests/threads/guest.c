@@ -1,5 +1,5 @@
-/* What the library must leave to its process.  Usage: guest LIBRARY unload | gap | signal |
- * unset-bytes It loads the library itself, so that it can also unload it. */
+/* What the library must leave to its process.  Usage: guest LIBRARY unload | unload-at-exit | gap |
+ * signal | unset-bytes.  It loads the library itself, so that it can also unload it. */
 #include "sim/clusapi/sdk/clusapi.h"
 #include <dlfcn.h>
 #include <malloc.h>
@@ -53,6 +53,15 @@ static int load_and_unload(const char *path) {
       return printf("%zu of %zu bytes are still allocated\n", allocated_bytes(), loaded), 1;
   }
   return 0;
+}
+
+static void unload(void) {
+  dlclose(library);
+}
+
+/* The handler is older than the library's own, so it runs when the exit has been noticed. */
+static int unload_at_exit(void) {
+  return atexit(unload) != 0 || CALL(OpenCluster, NULL) == NULL;
 }
 
 static void *listen_for_ever(void *port) {
@@ -119,6 +128,8 @@ int main(int count, char **arguments) {
   if (strcmp(arguments[2], "unload") == 0)
     return load_and_unload(arguments[1]);
   library = dlopen(arguments[1], RTLD_NOW);
+  if (strcmp(arguments[2], "unload-at-exit") == 0)
+    return unload_at_exit();
   if (strcmp(arguments[2], "gap") == 0)
     return meet_gap_beside_listener();
   if (strcmp(arguments[2], "signal") == 0)

@@ -25,6 +25,13 @@ add_test(NAME agent_endings
   COMMAND sh ${threads}/shapes.sh ${PROJECT_BINARY_DIR} ${PROJECT_BINARY_DIR}/agent_endings 1 "^linked listener|process return")
 set_tests_properties(agent_shapes agent_endings PROPERTIES LABELS "program" TIMEOUT 900)
 
+add_executable(late_writes ${threads}/late_writes.c)
+target_compile_definitions(late_writes PRIVATE _GNU_SOURCE)
+target_link_libraries(late_writes PRIVATE libclusapi later_library Threads::Threads)
+only_for(program late_writes)
+add_test(NAME late_writes COMMAND sh ${threads}/late_writes.sh ${PROJECT_BINARY_DIR} ${PROJECT_BINARY_DIR}/late_writes)
+set_tests_properties(late_writes PROPERTIES LABELS "program" TIMEOUT 300)
+
 add_executable(turns ${threads}/turns.c)
 target_compile_definitions(turns PRIVATE _GNU_SOURCE)
 target_link_libraries(turns PRIVATE libclusapi Threads::Threads)
