@@ -21,11 +21,9 @@ static const char *const fact_words[FACT_COUNT] = {[FACT_ANSWERED] = "answered",
                                                    [FACT_ACT] = "act",
                                                    [FACT_OPTIONAL_ACT] = "optional-act",
                                                    [FACT_ERROR] = "error",
-                                                   [FACT_WANTS_TASKS] = "wants-tasks",
                                                    [FACT_TASK_PROBLEM] = "task-problem",
                                                    [FACT_LOCAL_CLUSTER] = "local-cluster",
                                                    [FACT_COMPARES_OWN_NAME] = "compares-own-name",
-                                                   [FACT_ABSENT_FILE] = "absent",
                                                    [FACT_RESTART_QUESTION] = "restart-question"};
 
 const char *script_fact_text(const char *line, const char *word) {

@@ -22,11 +22,9 @@ enum script_fact {
   FACT_ACT,               /* an acting command in its text, as "restart patch.ps1:4" */
   FACT_OPTIONAL_ACT,      /* the same, if the script's own arguments leave it out */
   FACT_ERROR,             /* one that it has displayed, after its place */
-  FACT_WANTS_TASKS,       /* a command that needs --run-tasks */
   FACT_TASK_PROBLEM,      /* a sentence about a task that did not run, or has failed */
   FACT_LOCAL_CLUSTER,     /* a cmdlet on the management computer that names no cluster */
   FACT_COMPARES_OWN_NAME, /* as a script does that refuses to run on a node */
-  FACT_ABSENT_FILE,       /* the full path of one that it did not find */
   FACT_RESTART_QUESTION,  /* the place at which PSWindowsUpdate would ask whether to restart */
   FACT_COUNT
 };

@@ -33,11 +33,12 @@ struct journal_line {
 };
 
 struct server_options {
-  const char *scenario;      /* its text; not used if the database holds a cluster */
-  const char *lab;           /* the scenario's name if it is to stop at its task, else NULL */
-  const struct world *world; /* if not NULL, the server begins with a copy of it instead */
-  const char *database;      /* NULL: in memory */
-  bool reads_database;       /* only takes the cluster from it, for a replay */
+  const char *scenario;         /* its text; not used if the database holds a cluster */
+  const char *lab;              /* the scenario's name if it is to stop at its task, else NULL */
+  const struct world *world;    /* if not NULL, the server begins with a copy of it instead */
+  const char *database;         /* NULL: in memory */
+  bool leaves_database_at_load; /* the database then keeps the cluster that it has */
+  bool reads_database;          /* only takes the cluster from it, for a replay */
   const struct cluster_limits *limits; /* NULL: those of Windows */
   bool defaults_given;                 /* as in struct scenario_options */
   uint32_t defaults;

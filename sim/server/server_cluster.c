@@ -97,6 +97,8 @@ static void take_snapshot(struct server *server, const char *name, struct remote
 
 static void load(struct server *server, struct server_snapshot *loaded,
                  struct remote_answer *answer) {
+  if (server->options.leaves_database_at_load && server_keep(server) == WIN32_SUCCESS)
+    world_close_database(server->world);
   go_to(server, loaded);
   server_snapshot_free(server->beginning);
   server->beginning = loaded;

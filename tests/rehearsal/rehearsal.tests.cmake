@@ -4,11 +4,6 @@ add_test(NAME rehearsal_test COMMAND rehearsal_test)
 set_tests_properties(rehearsal_test PROPERTIES LABELS "quick" TIMEOUT 600)
 only_for(unit rehearsal_test)
 
-if(CMAKE_SYSTEM_NAME STREQUAL Linux)
-  target_sources(rehearsal_test PRIVATE rehearsal/folder_copy_test.c ${PROJECT_SOURCE_DIR}/tools/command/rehearse/folder_copy.c)
-  target_compile_definitions(rehearsal_test PRIVATE _GNU_SOURCE)
-endif()
-
 add_test(NAME rehearse
   COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/rehearse.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/rehearse)
 set_tests_properties(rehearse PROPERTIES LABELS "program" TIMEOUT 600)

@@ -26,7 +26,7 @@ set(scenario "${real_cluster},sim/scenario")
 set(console "sim/console/language,sim/console")
 set(estate "sim/estate,sim/estate/inventory")
 set(whatif "sim/whatif,sim/whatif/questions")
-set(program "tools/command/common,tools/command/bench,tools/command/help,tools/command/lab,tools/command/rehearse,tools/command/remote,tools/command/run,tools/command/serve,tools/command/shell,tools/command/verify,tools/command/whatif,tools/command")
+set(program "tools/command/common,tools/command/bench,tools/command/help,tools/command/lab,tools/command/rehearse,tools/command/remote,tools/command/run,tools/command/sandbox,tools/command/serve,tools/command/shell,tools/command/verify,tools/command/whatif,tools/command")
 
 # folder @ project folders it may include @ headers of the outside, as regular expressions; a row
 # holds for the folders below it that have none of their own
@@ -91,7 +91,7 @@ set(rows
   "sim/resutils@${model},${clusapi},sim/resutils@${libc}"
   "sim/resource_host@${model},${clusapi},sim/text,sim/remote,sim/library,sim/resutils,sim/resource_host@${libc}@(uv|dlfcn|fcntl|io|unistd)\\.h"
   "sim/win32@${clusapi},sim/win32@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
-  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,${console},sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/story,sim/server,sim/http,sim/winrm,sim/verify,${whatif},sim/planner,sim/rehearsal,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|semaphore|linux/futex|sys/mman|sys/syscall|sys/uio|sys/resource|sys/stat|sys/prctl|sys/wait|sys/socket|sys/un|ftw|dirent)\\.h"
+  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,${console},sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/story,sim/server,sim/http,sim/winrm,sim/verify,${whatif},sim/planner,sim/rehearsal,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|semaphore|linux/futex|sys/mman|sys/syscall|sys/uio|sys/resource|sys/stat|sys/prctl|sys/wait|sys/socket|sys/un|ftw|dirent|fnmatch|mntent|sched|sys/mount|sys/statvfs|sys/types|sys/xattr)\\.h"
   "tools/page_grader@sim/text,sim/browser,sim/browser/wasm,sim/browser/planner,tools/command/lab@${libc}"
   "tests@${model},sim/browser,sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,${console},sim/tables,sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/story,sim/server,sim/http,sim/winrm,${whatif},sim/planner,sim/rehearsal,sim/resutils,sim/resource_host,sim/win32,${program},tests@.*")
 
@@ -106,7 +106,7 @@ set(door_winsvc.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_histedit.h "tools/command/shell/line_editor\\.c")
 set(door_jansson.h "sim/(estate/planner_json|http/http_request|server/journal_replay|tables/inventory_file)\\.c")
 set(door_poll.h "(sim/winrm/winrm_listener|tools/command/remote/(host_process|keeper)|tools/command/rehearse/rehearsed_process|tools/command/shell/line_editor|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
-set(door_unistd.h "(tools/command/(remote/[a-z_]+|powershell_sandbox|rehearse/(rehearsed_process|rehearsal_worker|script_sandbox|folder_copy|faketime_bypass)|serve/host_folders)|tools/command/shell/line_editor|sim/library/notify_events|sim/store/store_hold|sim/resource_host/server_pipe|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
+set(door_unistd.h "(tools/command/((remote|sandbox)/[a-z_]+|rehearse/(rehearsed_process|rehearsal_worker|faketime_bypass)|serve/host_folders)|tools/command/shell/line_editor|sim/library/notify_events|sim/store/store_hold|sim/resource_host/server_pipe|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
 set(door_sys/eventfd.h "(sim/library/notify_events|sim/win32/system_(threads|console))\\.c")
 set(door_sys/mman.h "(sim/engine/engine_memory|tools/command/rehearse/rehearsal_fast_run)\\.c")
 set(door_sys/event.h "sim/library/notify_events\\.c")
@@ -116,8 +116,8 @@ set(door_csv.h "sim/tables/sheet\\.c")
 set(door_zip.h "sim/tables/xlsx/zip_library\\.h")
 set(door_expat.h "sim/(tables/xlsx/xml_package|winrm/wsman_request)\\.c")
 set(door_gnutls/x509.h "sim/winrm/winrm_secrets\\.c")
-set(door_dirent.h "(sim/store/store_names|tools/command/rehearse/folder_copy|tools/command/serve/host_folders)\\.c")
-set(door_fcntl.h "(tools/command/(common/(file_lock|standard_streams)|rehearse/folder_copy|remote/[a-z_]+|serve/host_folders)|sim/resource_host/server_pipe|sim/store/store_hold)\\.c")
+set(door_dirent.h "(sim/store/store_names|tools/command/sandbox/(kept_changes|overlay_root)|tools/command/serve/host_folders)\\.c")
+set(door_fcntl.h "(tools/command/(common/(file_lock|standard_streams)|(remote|sandbox)/[a-z_]+|serve/host_folders)|sim/resource_host/server_pipe|sim/store/store_hold)\\.c")
 set(door_sqlite3.h "(sim/store/store_state\\.h|sim/whatif/results_database\\.c|tools/command/bench/bench_store\\.c)")
 
 set(folders ${rows})

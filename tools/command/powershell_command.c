@@ -5,10 +5,12 @@
 #include "tools/command/common/gap_options.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/powershell_modules.h"
-#include "tools/command/common/terminal_text.h"
+#include "tools/command/common/program_files.h"
 #include "tools/command/common/wsl_guard.h"
-#include "tools/command/powershell_sandbox.h"
 #include "tools/command/remote/bubblewrap.h"
+#include "tools/command/remote/host_session.h"
+#include "tools/command/sandbox/sandbox_session.h"
+#include "tools/command/serve/serve_command.h"
 #include "tools/command/subcommands.h"
 #include <signal.h>
 #include <stdio.h>
@@ -55,15 +57,12 @@ static int run_session(char **arguments) {
 
 struct powershell_options {
   const char *node;
-  bool sandbox, skips_sleep, explain;
+  bool skips_sleep, explain;
+  struct confinement_options confinement;
   struct gap_options gaps;
 };
 
 static const struct command_option powershell_option_table[] = {
-    {"--sandbox", OPTION_FLAG(struct powershell_options, sandbox),
-     .help = "Protects your files. The session gets no network, a read-only system, an empty home "
-             "folder, and throw-away copies of the current folder and the script's folder. Needs "
-             "Linux and bubblewrap."},
     {"--node", OPTION_NONEMPTY_TEXT("NAME", struct powershell_options, node),
      .expected = "a host's name",
      .help = "The host on which the session runs (default: the first node)."},
@@ -73,6 +72,11 @@ static const struct command_option powershell_option_table[] = {
      .help = "Tells on standard error which changes, checks, waits and failed calls the session "
              "makes, and what the cluster does and why. WSFCSIM_EXPLAIN=1 does the same for any "
              "program."},
+    {"--sandbox", OPTION_FLAG(struct powershell_options, confinement.sandbox),
+     .help = "Keeps none of the session's files. It also overrides WSFCSIM_UNCONFINED."},
+    {"--unconfined", OPTION_FLAG(struct powershell_options, confinement.unconfined),
+     .help = "Runs without the sandbox, with your real files and network. WSFCSIM_UNCONFINED=1 "
+             "does the same."},
     {0}};
 
 /* "powershell -- lab.scn" has always named a scenario, and pwsh could not run one. */
@@ -117,27 +121,41 @@ static bool make_gap_file(char path[PATH_ROOM]) {
 static int run_and_report(const struct powershell_options *options, char **command) {
   char path[PATH_ROOM];
   struct gap_record record = {.gaps = NULL};
-  struct text changes = {0};
+  struct change_summary changes = {0};
+  enum confinement confinement = options->confinement.chosen;
   if (!make_gap_file(path)) { /* the library then judges its own process */
-    if (options->sandbox)
-      return complain("powershell: --sandbox: no temporary file can be created");
+    if (confinement != CONFINEMENT_NONE) {
+      (void)confinement_refuse("powershell", "no temporary file can be created.");
+      return EXIT_UNUSABLE;
+    }
     if (options->gaps.strict && uv_os_setenv(GAP_STRICT_VARIABLE, "1") != 0)
       return complain("out of memory");
     return run_session(command);
   }
   int status = uv_os_setenv(GAP_FILE_VARIABLE, path) != 0 ? complain("out of memory")
-               : options->sandbox ? powershell_sandbox_run(command, path, &changes)
-                                  : run_session(command);
+               : confinement == CONFINEMENT_NONE
+                   ? run_session(command)
+                   : sandbox_session_run("powershell", confinement, command, &changes);
   if (!gap_file_read(path, &record) && gap_options_policy(&options->gaps).strict &&
       status == EXIT_AS_EXPECTED)
     status = complain(
         "powershell: the record of gaps, %s, can no longer be read; its disk may be full", path);
   (void)remove(path);
   status = gap_options_conclude(&options->gaps, &record, status);
-  print_format(stderr, "%s", text_get(&changes));
-  text_free(&changes);
   gap_record_clear(&record);
-  return status;
+  return sandbox_session_conclude(confinement, &changes, status);
+}
+
+/* A database stays outside the sandbox, so that every change is stored at once. */
+static int start_session(const struct powershell_options *options, char **command) {
+  char path[FILE_PATH_SIZE];
+  enum confinement confinement = options->confinement.chosen;
+  if (confinement != CONFINEMENT_NONE && !program_in_path("pwsh", path))
+    return complain("powershell: " POWERSHELL_MISSING);
+  if (confinement == CONFINEMENT_KEEPS && session_variable("WSFCSIM_DB")[0] != '\0' &&
+      !remote_is_named())
+    return serve_database_to_session(&options->gaps, (const char **)command);
+  return run_and_report(options, command);
 }
 
 static int powershell_command(const struct command_line *line) {
@@ -152,7 +170,7 @@ static int powershell_command(const struct command_line *line) {
   if (own > 1)
     return complain(
         "powershell: expected at most one scenario file; put -- before the arguments of pwsh");
-  if (options.sandbox && powershell_sandbox_check() != EXIT_AS_EXPECTED)
+  if (confinement_choose("powershell", &options.confinement) != EXIT_AS_EXPECTED)
     return EXIT_UNUSABLE;
   if (path != NULL && remote_is_named())
     return complain(
@@ -185,7 +203,7 @@ static int powershell_command(const struct command_line *line) {
   struct string_list words = {0};
   add_pwsh(&words, modules, line->operands + own, line->operand_count - own);
   char **command = string_list_vector(&words);
-  result = command != NULL ? run_and_report(&options, command) : complain("out of memory");
+  result = command != NULL ? start_session(&options, command) : complain("out of memory");
   free(command);
   string_list_free(&words);
   return result;
@@ -197,12 +215,13 @@ const struct subcommand powershell_subcommand = {
     .usages = {"[FILE] [OPTIONS] [-- ARGUMENTS...]"},
     .description = "Starts PowerShell 7.4 or later (pwsh) with the modules FailoverClusters, "
                    "Hyper-V and Wsfcsim, on the cluster that the scenario FILE builds, or on that "
-                   "of 'wsfcsim serve'. ARGUMENTS are passed to pwsh. WARNING: Without --sandbox, "
-                   "a script's clean-up can delete your real files.",
+                   "of 'wsfcsim serve'. ARGUMENTS are passed to pwsh. The session runs in a "
+                   "sandbox, which has no network. At its end, new files and appended text are "
+                   "kept, but none of your files is removed or overwritten.",
     .groups = {{"Options", powershell_option_table, 0},
                {NULL, gap_option_table, offsetof(struct powershell_options, gaps)}},
     .examples = {{"powershell", "Starts a session on the default cluster."},
-                 {"powershell studies/sixteen-hosts.scn --sandbox -- -File report.ps1",
-                  "Tries a script on a cluster of 16 hosts, and protects your files."}},
+                 {"powershell studies/sixteen-hosts.scn -- -File report.ps1",
+                  "Runs a script on a cluster of 16 hosts."}},
     .operands = OPERANDS_FILES,
     .run = powershell_command};

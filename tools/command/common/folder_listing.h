@@ -13,6 +13,9 @@ bool folder_skip_if_linked(const char *folder);
 /* The last part of a path. */
 const char *path_base_name(const char *path);
 
+/* Whether a full path is that of the folder, or of anything below it. */
+bool path_lies_within(const char *path, const char *folder);
+
 /* Whether a path ends in ".scn", in any case. */
 bool path_has_scenario_suffix(const char *path);
 

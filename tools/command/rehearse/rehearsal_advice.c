@@ -151,7 +151,7 @@ const char *rehearsal_choose_next_option(const struct rehearse_settings *setting
   }
   if (script_facts_first(facts, FACT_ASKS) != NULL && !settings->yes &&
       script_facts_first(facts, FACT_REAL_CMDLET) == NULL) {
-    text_add(text, settings->sandbox
+    text_add(text, settings->confinement.chosen != CONFINEMENT_NONE
                        ? "To agree:\n"
                        : "To agree, after which the script goes on with your real rights:\n");
     return "--yes";
@@ -160,10 +160,6 @@ const char *rehearsal_choose_next_option(const struct rehearse_settings *setting
     text_add(text, "To give the nodes those names:\n");
     list_wanted_nodes(facts, settings->nodes, value);
     return "--nodes";
-  }
-  if (script_facts_first(facts, FACT_WANTS_TASKS) != NULL) {
-    text_add(text, "To run its tasks:\n");
-    return settings->send ? "--run-tasks" : "--sandbox";
   }
   if (script_facts_first(facts, FACT_COMPARES_OWN_NAME) != NULL && outcome->judge.touched == 0 &&
       !settings->from_outside && !rehearsal_missed_something(outcome) && outcome->exit_code != 0) {

@@ -34,10 +34,7 @@ static const struct gap_remark other_gap_remarks[] = {
      "This version of Windows Server does not have that class of Windows Update", ""},
     {"a task whose user may not be logged on",
      "On Windows this task starts only if its user is logged on to that host",
-     "-User SYSTEM makes it independent of that.\n"},
-    {"waiting for PSWindowsUpdate to install on another computer",
-     "On Windows, an installation with -ComputerName only starts a task, and does not wait",
-     "--sandbox or --run-tasks rehearses it in that way.\n"}};
+     "-User SYSTEM makes it independent of that.\n"}};
 
 const char *rehearsal_gap_place(const struct gap_record *gaps, const char *name) {
   for (size_t i = 0; i < gaps->count; i++)
@@ -217,7 +214,6 @@ static void add_first_facts(const char *before, const struct string_list *facts,
 /* Under a fault, a script is right to show errors and to leave steps out. */
 static void add_doubts_of_healthy_run(const struct rehearsal_outcome *outcome, struct text *text) {
   const struct script_facts *facts = &outcome->facts;
-  const char *needs_tasks = script_facts_first(facts, FACT_WANTS_TASKS);
   const char *question = script_facts_first(facts, FACT_RESTART_QUESTION);
   const char *needs_name = script_facts_first(facts, FACT_LOCAL_CLUSTER);
   if (outcome->judge.end == COMMAND_SUCCEEDED &&
@@ -225,8 +221,6 @@ static void add_doubts_of_healthy_run(const struct rehearsal_outcome *outcome, s
     text_add(text, " never ran on the healthy cluster.\n");
   if (needs_name != NULL)
     text_format(text, "On a management computer, %s.\n", needs_name);
-  if (needs_tasks != NULL)
-    text_format(text, "%s works only with --sandbox or --run-tasks.\n", needs_tasks);
   if (question != NULL)
     text_format(
         text,
@@ -234,7 +228,6 @@ static void add_doubts_of_healthy_run(const struct rehearsal_outcome *outcome, s
         "script waits there (%s).\n-IgnoreReboot or -AutoReboot prevents that, and for "
         "Get-WURebootStatus so does -Silent.\n",
         path_base_name(question));
-  text_add(text, text_get(&outcome->hidden_files));
   add_first_facts("", &facts->lists[FACT_TASK_PROBLEM], text);
   add_first_facts("Error at ", &facts->lists[FACT_ERROR], text);
 }

@@ -5,6 +5,7 @@
 #include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/whatif/wording.h"
 #include "tools/command/common/powershell_modules.h"
+#include "tools/command/common/program_files.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/rehearse/rehearsal_advice.h"
 #include "tools/command/rehearse/rehearsal_fast_run.h"
@@ -37,14 +38,11 @@ struct rehearsal {
   struct report report;
   unsigned runs, skipped, unanswered, unjudged, findings;
   enum rehearsal_run first_finding;
-  bool has_sent;
 };
 
 /* clients/powershell/source/Rehearsal reads these variables. */
 static bool instruct_modules(const struct rehearsal *rehearsal, enum rehearsal_run run) {
   const struct rehearse_settings *settings = rehearsal->settings;
-  bool sends = settings->send ||
-               (settings->asked.file_count > 0 && !settings->no_send && !settings->sandbox);
   struct text questions = {0};
   if (settings->yes) {
     text_add(&questions, run == REHEARSAL_HEALTHY ? "all" : "only ");
@@ -55,8 +53,7 @@ static bool instruct_modules(const struct rehearsal *rehearsal, enum rehearsal_r
       uv_os_setenv("WSFCSIM_REHEARSAL_YES", text_get(&questions)) == 0 &&
       uv_os_setenv("WSFCSIM_REHEARSAL_ANSWERS", text_get(&settings->answers)) == 0 &&
       uv_os_setenv("WSFCSIM_OWN_NODE", run == REHEARSAL_HEALTHY ? "1" : "") == 0 &&
-      uv_os_setenv("WSFCSIM_REHEARSAL_SENDS", sends ? "1" : "") == 0 &&
-      uv_os_setenv("WSFCSIM_REHEARSAL_RUNS_TASKS", settings->run_tasks ? "1" : "") == 0 &&
+      uv_os_setenv("WSFCSIM_REHEARSAL_SENDS", settings->send ? "1" : "") == 0 &&
       uv_os_setenv("WSFCSIM_REHEARSAL_MANAGEMENT_COMPUTER", settings->management_computer) == 0 &&
       (!settings->from_outside || uv_os_setenv("WSFCSIM_NODE", settings->management_computer) == 0);
   text_free(&questions);
@@ -90,7 +87,6 @@ static int record_run(struct rehearsal *rehearsal, enum rehearsal_run run,
 }
 
 static void keep_for_summary(struct rehearsal *rehearsal, const struct script_facts *facts) {
-  rehearsal->has_sent = rehearsal->has_sent || script_facts_first(facts, FACT_SENT) != NULL;
   for (const char *name = NULL;
        (name = string_list_next(&facts->lists[FACT_NOT_FOUND], name)) != NULL;)
     wording_add_once(&rehearsal->not_found, name);
@@ -104,7 +100,6 @@ static int stage_run(struct rehearsal *rehearsal, enum rehearsal_run run,
                                         .time_limit = settings->time_limit,
                                         .shows_output =
                                             settings->only == run && !setup->aims_at_last,
-                                        .runs_tasks = settings->run_tasks,
                                         .gaps = &rehearsal->gaps,
                                         .sandbox = rehearsal->sandbox};
   if (!instruct_modules(rehearsal, run))
@@ -128,14 +123,13 @@ static bool has_done_nothing(const struct rehearsal_judge *judge) {
   return judge->touched == 0 && !(rehearsal_is_mover(judge) && judge->moves.has_request);
 }
 
-static void report_memory(const struct rehearsal *rehearsal, struct rehearsal_verdict *verdict) {
+static void report_memory(struct rehearsal_verdict *verdict) {
   verdict->grade = GRADE_UNJUDGED;
   verdict->stops = true;
   verdict->summary = verdict->text->used;
   text_add(verdict->text,
            "The command remembers earlier runs: it now leaves a healthy cluster alone too.\n"
-           "Delete what it has saved. Then, to give every run the same files:\n");
-  rehearsal_add_command(rehearsal->settings->line, "--sandbox", NULL, verdict->text);
+           "Delete what it has saved. In the sandbox, every run begins with the same files.\n");
 }
 
 /* A command that has done nothing may have declined because of the fault, or because it remembers
@@ -149,7 +143,7 @@ static int check_memory(struct rehearsal *rehearsal, struct rehearsal_verdict *v
                    : complain("out of memory");
   if (again.judge.touched == 0 &&
       !(rehearsal_is_mover(&rehearsal->healthy.judge) && again.judge.moves.has_request))
-    report_memory(rehearsal, verdict);
+    report_memory(verdict);
   rehearsal_outcome_free(&again);
   rehearsal_setup_free(&setup);
   return result;
@@ -175,7 +169,7 @@ static int examine_idle_run(struct rehearsal *rehearsal, enum rehearsal_run run,
                             struct rehearsal_verdict *verdict) {
   bool saw_no_fault = run == REHEARSAL_STAYS_OFF && outcome->judge.restarted == 0;
   int result = EXIT_AS_EXPECTED;
-  if (has_done_nothing(&outcome->judge) && !rehearsal->settings->sandbox &&
+  if (has_done_nothing(&outcome->judge) && rehearsal->sandbox == NULL &&
       (outcome->judge.end == COMMAND_SUCCEEDED || saw_no_fault))
     result = check_memory(rehearsal, verdict);
   if (saw_no_fault && verdict->grade == GRADE_OK) {
@@ -260,7 +254,7 @@ static void explain_storage(const struct rehearsal *rehearsal, enum rehearsal_ru
   } else if (rehearsal->has_passed && has_done_nothing(&rehearsal->healthy.judge)) {
     text_clear(verdict->text);
     verdict->remarks = 0;
-    report_memory(rehearsal, verdict);
+    report_memory(verdict);
   }
 }
 
@@ -437,8 +431,6 @@ static int rehearse_runs(struct rehearsal *rehearsal) {
     if (result == EXIT_AS_EXPECTED &&
         (runs_all ? is_listed(rehearsal, run) : settings->only == run))
       result = rehearse_run(rehearsal, run);
-  if (rehearsal->has_sent)
-    printf("The command's mail and web requests were really sent. --no-send prevents that.\n");
   if (result == EXIT_AS_EXPECTED && runs_all)
     print_conclusion(rehearsal);
   (void)fflush(stdout);
@@ -483,13 +475,18 @@ static int conclude_rehearsal(struct rehearsal *rehearsal, int result) {
   return result;
 }
 
-static int confine_or_warn(struct rehearsal *rehearsal) {
+static int confine_runs(struct rehearsal *rehearsal) {
+  char path[FILE_PATH_SIZE];
+  const char *program = rehearsal->command[0];
   (void)fflush(stdout);
-  if (rehearsal->settings->sandbox)
-    return script_sandbox_open("rehearse", rehearsal->command, &(struct string_list){0},
-                               &rehearsal->sandbox);
-  print_text(stderr, "The command's files and network are real. --sandbox isolates them.\n");
-  return EXIT_AS_EXPECTED;
+  if (rehearsal->settings->confinement.chosen == CONFINEMENT_NONE)
+    return EXIT_AS_EXPECTED;
+  if (strchr(program, '/') != NULL ? !program_is_executable(program)
+                                   : !program_in_path(program, path))
+    return complain("rehearse: %s cannot be started: there is no such program", program);
+  if (script_sandbox_enter("rehearse"))
+    rehearsal->sandbox = script_sandbox_open("rehearse", rehearsal->command);
+  return rehearsal->sandbox != NULL ? EXIT_AS_EXPECTED : EXIT_UNUSABLE;
 }
 
 int rehearsal_runs_perform(struct rehearse_settings *settings, struct question_cluster *cluster) {
@@ -502,10 +499,12 @@ int rehearsal_runs_perform(struct rehearse_settings *settings, struct question_c
   int result = rehearsed_process_prepare(line->operands + line->before_separator, &words);
   rehearsal.command = string_list_vector(&words);
   if (result == EXIT_AS_EXPECTED)
-    result = rehearsal.command != NULL ? confine_or_warn(&rehearsal) : complain("out of memory");
+    result = rehearsal.command != NULL ? confine_runs(&rehearsal) : complain("out of memory");
   if (result == EXIT_AS_EXPECTED)
     result = rehearse_runs(&rehearsal);
   script_sandbox_close(rehearsal.sandbox);
+  change_summary_print(&rehearsal.healthy.changes,
+                       "a rehearsal keeps nothing, so your files are unchanged:");
   result = conclude_rehearsal(&rehearsal, result);
   free(rehearsal.command);
   string_list_free(&words);

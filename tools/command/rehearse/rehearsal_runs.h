@@ -4,6 +4,7 @@
 #include "sim/planner/question_cluster.h"
 #include "sim/rehearsal/rehearsal_setup.h"
 #include "tools/command/common/gap_options.h"
+#include "tools/command/sandbox/confinement.h"
 
 /* What a rehearsal has chosen for the built-in cluster, where the user has given no --storage. */
 enum chosen_storage { STORAGE_NOT_CHOSEN, STORAGE_SPACES_DIRECT, STORAGE_SHARED_AGAIN };
@@ -15,7 +16,8 @@ struct rehearse_settings {
   const char *junit;
   const char *nodes; /* of the built-in cluster; NULL for the usual ones */
   uint64_t time_limit;
-  bool yes, send, no_send, restart_pending, print_scenario, sandbox, run_tasks, from_outside;
+  bool yes, send, no_send, restart_pending, print_scenario, run_tasks, from_outside;
+  struct confinement_options confinement;
   char management_computer[16]; /* its name, with `from_outside`; else empty */
   struct text answers;          /* lines of PATTERN=TEXT */
   struct text faults;           /* lines of a scenario */

@@ -176,7 +176,7 @@ static bool answer_client(void *context, uint64_t client, const char *line, stru
   struct stage *stage = context;
   const char *host = script_fact_text(line, "is-installing");
   if (host == NULL || server_generation(stage->server) != 0)
-    return stage->order->runs_tasks && rehearsal_tasks_answer(&stage->tasks, client, line, output);
+    return rehearsal_tasks_answer(&stage->tasks, client, line, output);
   const struct rehearsal_judge *judge = &stage->outcome->judge;
   uint32_t node = cluster_find(world_view(judge->world, 0), OBJECT_NODE, host);
   text_add(output, rehearsal_hosts_is_installing(judge, node) ? "yes" : "no");
@@ -303,14 +303,10 @@ static bool announce_server(struct listeners *listeners) {
   return false;
 }
 
-static bool prepare_sandbox(struct stage *stage, const char *server) {
-  if (stage->order->sandbox == NULL)
-    return true;
-  const char *hosts = host_folders_get(&stage->host_folders);
-  if (hosts == NULL)
-    return complain("rehearse: --sandbox: no temporary folder can be created") == EXIT_AS_EXPECTED;
-  const char *const mounts[] = {"--ro-bind", server, server, "--bind", hosts, hosts, NULL};
-  return script_sandbox_begin_run(stage->order->sandbox, mounts);
+static bool prepare_sandbox(struct stage *stage) {
+  struct script_sandbox *sandbox = stage->order->sandbox;
+  return sandbox == NULL ||
+         script_sandbox_begin_run(sandbox, host_folders_get(&stage->host_folders));
 }
 
 static void serve_run(struct stage *stage) {
@@ -328,7 +324,7 @@ static void serve_run(struct stage *stage) {
     rehearsal_litter_begin(&stage->host_folders);
   (void)uv_timer_init(serving.loop, &look);
   (void)uv_timer_start(&look, wake_loop, LOOK_MILLISECONDS, LOOK_MILLISECONDS);
-  bool listens = announce_server(&listeners) && prepare_sandbox(stage, listeners.path);
+  bool listens = announce_server(&listeners) && prepare_sandbox(stage);
   int failure =
       listens ? rehearsed_process_start(&stage->process, serving.loop, sandbox, command) : 0;
   if (failure != 0)
@@ -344,7 +340,7 @@ static void serve_run(struct stage *stage) {
   if (listens)
     rehearsed_process_end(&stage->process, serving.loop);
   rehearsal_litter_remove(&stage->host_folders);
-  script_sandbox_end_run(sandbox);
+  script_sandbox_end_run(sandbox, false, stage->healthy == NULL ? &stage->outcome->changes : NULL);
   if (serving.over)
     stage->outcome->ending = ENDING_INTERRUPTED;
   server_finish(stage->server);
@@ -415,8 +411,6 @@ void rehearsal_stage_run(const struct rehearsal_order *order, const struct world
     if (request_missing_vm[0] != '\0')
       script_facts_add(&outcome->facts, FACT_NO_VM, request_missing_vm);
     collect_gaps(&stage);
-    script_sandbox_list_hidden(order->sandbox, &outcome->facts.lists[FACT_ABSENT_FILE],
-                               &outcome->hidden_files);
   }
   script_output_add_plain(&outcome->tail, text_get(&stage.process.tail));
   text_free(&stage.process.tail);
@@ -430,7 +424,7 @@ void rehearsal_stage_run(const struct rehearsal_order *order, const struct world
 void rehearsal_outcome_free(struct rehearsal_outcome *outcome) {
   rehearsal_judge_free(&outcome->judge);
   text_free(&outcome->tail);
-  text_free(&outcome->hidden_files);
+  change_summary_free(&outcome->changes);
   script_facts_free(&outcome->facts);
   gap_record_clear(&outcome->gaps);
 }

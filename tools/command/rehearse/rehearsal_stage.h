@@ -6,7 +6,7 @@
 #include "sim/rehearsal/script_facts.h"
 #include "sim/scenario/language/gap_record.h"
 #include "tools/command/rehearse/rehearsal_real_time.h"
-#include "tools/command/rehearse/script_sandbox.h"
+#include "tools/command/sandbox/script_sandbox.h"
 
 enum rehearsal_ending {
   ENDING_EXITED,
@@ -29,7 +29,7 @@ enum { REHEARSAL_WAIT_HOURS = 3, REHEARSAL_SILENT_MINUTES = 2 };
 struct rehearsal_order {
   char **command;
   uint64_t time_limit; /* microseconds of real time */
-  bool shows_output, runs_tasks;
+  bool shows_output;
   struct gap_record *gaps;               /* receives those of the run */
   struct script_sandbox *sandbox;        /* or NULL */
   const struct real_time *healthy_clock; /* NULL unless `command` preloads libfaketime */
@@ -38,10 +38,10 @@ struct rehearsal_order {
 struct rehearsal_outcome {
   struct rehearsal_judge judge; /* its world is gone */
   enum rehearsal_ending ending;
-  int exit_code, signal;    /* with ENDING_EXITED; see rehearsed_process.h */
-  bool is_repairing;        /* Storage Spaces Direct, when the command ended */
-  struct text tail;         /* of the command's output */
-  struct text hidden_files; /* lines about those that it missed because of the sandbox */
+  int exit_code, signal;         /* with ENDING_EXITED; see rehearsed_process.h */
+  bool is_repairing;             /* Storage Spaces Direct, when the command ended */
+  struct text tail;              /* of the command's output */
+  struct change_summary changes; /* of a healthy run in the sandbox */
   struct script_facts facts;
   struct real_time clock;
   struct gap_record gaps; /* without those that --allow-gap accepts */

@@ -68,7 +68,7 @@ static void note_task_exit(uv_process_t *child, int64_t status, int number) {
 static bool spawn_task(const struct rehearsal_tasks *tasks, struct rehearsal_task *task) {
   static const char *const shell[] = {"/bin/sh", "-c", task_launcher, "task", NULL};
   struct string_list command = {0};
-  script_sandbox_wrap(tasks->sandbox, (char *const *)shell, &command);
+  script_sandbox_wrap(tasks->sandbox, SANDBOX_SILENT, (char *const *)shell, &command);
   text_add_n(&command.items, text_get(&task->words.items), task->words.items.used);
   char **vector = string_list_vector(&command);
   const uv_stdio_container_t output = {tasks->shows_output ? UV_INHERIT_FD : UV_IGNORE, {.fd = 1}};

@@ -9,7 +9,7 @@
  *   #task-begins ID, and #task-exits CODE                 from the task itself
  */
 #include "sim/server/server.h"
-#include "tools/command/rehearse/script_sandbox.h"
+#include "tools/command/sandbox/script_sandbox.h"
 
 struct rehearsal_tasks {
   /* Set by the owner */

@@ -5,7 +5,6 @@
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/rehearse/rehearsal_advice.h"
 #include "tools/command/rehearse/rehearsed_process.h"
-#include <signal.h>
 #include <string.h>
 
 enum { LISTED_HOSTS_MAX = 6, LISTED_VMS_MAX = 4, LISTED_MESSAGES_MAX = 12 };
@@ -108,8 +107,7 @@ static void describe_ending(const struct rehearsal_outcome *outcome, struct text
 }
 
 /* What the rehearsal could not do for the script, so that the verdict may not hold on Windows. */
-static void add_reservations(const struct rehearse_settings *settings,
-                             const struct rehearsal_outcome *outcome, struct text *text) {
+static void add_reservations(const struct rehearsal_outcome *outcome, struct text *text) {
   const char *real_clock = script_facts_first(&outcome->facts, FACT_REAL_CLOCK);
   const char *real_cmdlet = script_facts_first(&outcome->facts, FACT_REAL_CMDLET);
   if (real_clock != NULL && outcome->ending >= ENDING_WAITS && outcome->ending <= ENDING_TOO_LONG)
@@ -117,19 +115,11 @@ static void add_reservations(const struct rehearse_settings *settings,
                 "The script contains %s, which does not follow the simulated time, so its own time "
                 "limit may not have worked.\n",
                 real_clock);
-  /* bubblewrap turns a signal into an exit code, which a Win32 status can give too. */
-  int signal = outcome->ending == ENDING_EXITED ? outcome->exit_code - SIGNAL_EXIT_CODE : 0;
-  if (settings->sandbox && signal > 0 && signal <= SIGTERM)
-    text_format(text,
-                "In the sandbox, the exit code %d can also mean that the command crashed or was "
-                "killed (signal %d).\n",
-                outcome->exit_code, signal);
   if (real_cmdlet != NULL)
     text_format(text, "%s is not simulated, so no option answers it.\n", real_cmdlet);
   if (rehearsal_gap_place(&outcome->gaps, "a scheduled task that never runs") != NULL)
-    text_format(text, "%s never run here, so what the command leaves to one is not judged.\n",
-                settings->run_tasks ? "Tasks with a trigger or of other programs"
-                                    : "Scheduled tasks");
+    text_add(text, "Tasks with a trigger or of other programs never run here, so what the command "
+                   "leaves to one is not judged.\n");
 }
 
 /* Appends one line. */
@@ -172,7 +162,7 @@ static void describe_run(const struct rehearse_settings *settings,
   size_t without_notes = text->used;
   if (grade != GRADE_FINDING)
     text_add(text, text_get(&judge->notes));
-  add_reservations(settings, outcome, text);
+  add_reservations(outcome, text);
   if (grade == GRADE_FINDING)
     rehearsal_add_possible_cause(outcome, text);
   verdict->grade = grade == GRADE_OK && text->used > without_notes ? GRADE_NOTE : grade;
@@ -186,9 +176,8 @@ static void explain_unjudged_run(const struct rehearse_settings *settings,
     rehearsal_add_possible_cause(outcome, verdict->text);
   if (!verdict->stops)
     rehearsal_add_lost_steps(outcome, cluster, verdict->text);
-  if (outcome->hidden_files.used == 0 &&
-      ((verdict->stops && outcome->judge.moves.only_started.items.used == 0) ||
-       (outcome->judge.healthy == NULL && rehearsal_missed_something(outcome))))
+  if ((verdict->stops && outcome->judge.moves.only_started.items.used == 0) ||
+      (outcome->judge.healthy == NULL && rehearsal_missed_something(outcome)))
     rehearsal_add_next_step(settings, outcome, verdict->text);
 }
 

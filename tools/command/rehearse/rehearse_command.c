@@ -48,13 +48,6 @@ static const struct command_option built_in_option_table[] = {
     {0}};
 
 static const struct command_option rehearse_option_table[] = {
-    {"--sandbox", OPTION_FLAG(struct rehearse_settings, sandbox),
-     .help = "Gives each run no network, a read-only system, an empty home folder, and throw-away "
-             "copies of the current folder and the script's folder. Needs Linux and bubblewrap. It "
-             "includes --run-tasks."},
-    {"--run-tasks", OPTION_FLAG(struct rehearse_settings, run_tasks),
-     .help = "Runs the PowerShell of the scheduled tasks that a script starts, as with "
-             "Invoke-WUJob -RunNow. They have the same rights as the script."},
     {"--management-computer", OPTION_FLAG(struct rehearse_settings, from_outside),
      .help = "Runs a PowerShell script on a computer that is no node, instead of on the first "
              "node. Its cluster cmdlets then need -Cluster."},
@@ -80,22 +73,26 @@ static const struct command_option rehearse_option_table[] = {
      .quantity = QUANTITY_DURATION, .least = 1,
      .help = "Ends a run after so much real time (default 30min)."},
     {"--yes", OPTION_FLAG(struct rehearse_settings, yes),
-     .help =
-         "Agrees to the questions that a PowerShell script asks in the healthy run, and to the "
-         "same ones in the other runs. After an answer the script goes on with your real rights."},
+     .help = "Agrees to the questions that a PowerShell script asks in the healthy run, and to the "
+             "same ones in the other runs."},
     {"--answer", "PATTERN=TEXT", read_answer,
      OPTION_FIELD(struct rehearse_settings, answers, struct text),
      .expected = "a part of a question, then = and its answer, on one line",
      .help = "Answers the questions that contain PATTERN, in every run. * stands for any text. It "
              "takes precedence over --yes, and can be repeated."},
-    {"--no-send", OPTION_FLAG(struct rehearse_settings, no_send),
-     .help = "Lets Send-MailMessage, Invoke-RestMethod and Invoke-WebRequest succeed without "
-             "sending (default without FILE, and with --sandbox). Outside the sandbox, SmtpClient, "
-             "WebClient, curl and Ansible still send."},
-    {"--send", OPTION_FLAG(struct rehearse_settings, send),
-     .help = "Lets these three cmdlets send (default with FILE)."},
     {"--restart-pending", OPTION_FLAG(struct rehearse_settings, restart_pending),
      .help = "Begins with a restart pending on every host, as after installing updates."},
+    {"--unconfined", OPTION_FLAG(struct rehearse_settings, confinement.unconfined),
+     .help = "Runs COMMAND without the sandbox, with your real files and network. "
+             "WSFCSIM_UNCONFINED=1 does the same."},
+    {"--sandbox", OPTION_FLAG(struct rehearse_settings, confinement.sandbox),
+     .help = "Uses the sandbox even if WSFCSIM_UNCONFINED is set."},
+    {"--send", OPTION_FLAG(struct rehearse_settings, send),
+     .help = "Lets Send-MailMessage, Invoke-RestMethod and Invoke-WebRequest really send. It needs "
+             "--unconfined."},
+    {"--no-send", OPTION_FLAG(struct rehearse_settings, no_send), .help = "This is the default."},
+    {"--run-tasks", OPTION_FLAG(struct rehearse_settings, run_tasks),
+     .help = "Has no effect, because the scheduled tasks that a script starts always run."},
     {0}};
 
 static int check_rehearse_options(const struct rehearse_settings *settings) {
@@ -114,11 +111,11 @@ static int check_rehearse_options(const struct rehearse_settings *settings) {
     return complain("rehearse: expected one --cluster for the built-in cluster");
   if (settings->send && settings->no_send)
     return complain("rehearse: expected either --send or --no-send");
-  if (settings->send && settings->sandbox)
-    return complain("rehearse: the sandbox has no network: expected either --send or --sandbox");
+  if (settings->send && settings->confinement.chosen != CONFINEMENT_NONE)
+    return complain("rehearse: the sandbox has no network: expected --unconfined with --send");
   if (line->before_separator >= line->operand_count && !settings->print_scenario)
     return complain(
-        "rehearse: expected --, then a command, as in: rehearse --sandbox -- pwsh -File patch.ps1");
+        "rehearse: expected --, then a command, as in: rehearse -- pwsh -File patch.ps1");
   return EXIT_AS_EXPECTED;
 }
 
@@ -155,7 +152,8 @@ static int rehearse_command(const struct command_line *line) {
                                                  .file_count = line->before_separator}};
   char error[OUTPUT_ERROR_SIZE];
   int result = command_line_store(line, &settings);
-  settings.run_tasks = settings.run_tasks || settings.sandbox;
+  if (result == EXIT_AS_EXPECTED)
+    result = confinement_choose("rehearse", &settings.confinement);
   if (settings.junit != NULL && !output_check(settings.junit, &report_junit_output, NULL, error))
     result = complain("rehearse: --junit: %s", error);
   settings.gaps.prints_note = true;
@@ -185,16 +183,16 @@ const struct subcommand rehearse_subcommand = {
         "fails, or its source crashes. Exits with 1 if the command risks an outage, reports a "
         "false success or waits for ever for a migration, and with 2 if it cannot be judged. The "
         "cluster is a built-in one, or any FILE that 'wsfcsim whatif' reads. pwsh starts with "
-        "the modules, and Start-Sleep passes simulated time. WARNING: Without --sandbox, COMMAND "
-        "keeps your rights and your network, so its own ssh, inventory, mail and files are real.",
+        "the modules, and Start-Sleep passes simulated time. Each run has a new sandbox without "
+        "a network, and none of its files is kept.",
     .groups = {{"Options", rehearse_option_table, 0},
                {NULL, gap_option_table, offsetof(struct rehearse_settings, gaps)},
                {"The built-in cluster", built_in_option_table, 0},
                {"Inventory files", estate_option_table,
                 offsetof(struct rehearse_settings, asked.estate)}},
-    .examples = {{"rehearse --sandbox -- pwsh -File patch.ps1",
+    .examples = {{"rehearse -- pwsh -File patch.ps1",
                   "Rehearses a PowerShell script on the built-in cluster."},
-                 {"rehearse cluster.json --sandbox -- wsfcsim winrm -- sh -c 'ansible-playbook -i "
+                 {"rehearse cluster.json -- wsfcsim winrm -- sh -c 'ansible-playbook -i "
                   "$WSFCSIM_WINRM_INVENTORY patch.yml'",
                   "Rehearses an Ansible play on the collector's copy of a real cluster."}},
     .operands = OPERANDS_FILES,

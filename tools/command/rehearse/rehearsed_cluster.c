@@ -86,15 +86,16 @@ bool rehearsed_cluster_build(struct rehearse_settings *settings, struct question
  * what the script does, so a repetition with them is safe only in the sandbox. */
 static bool adopt_option(struct rehearse_settings *settings, const char *option,
                          const struct text *value) {
+  bool is_confined = settings->confinement.chosen != CONFINEMENT_NONE;
   if (strcmp(option, "--cluster") == 0 && settings->asked.estate.clusters.count == 0 &&
       settings->wanted_cluster.used == 0)
     settings->wanted_cluster = *value;
   else if (strcmp(option, "--nodes") == 0 && settings->nodes == NULL &&
            strcmp(text_get(value), text_get(&settings->wanted_nodes)) != 0)
     settings->wanted_nodes = *value;
-  else if (strcmp(option, "--restart-pending") == 0 && settings->sandbox)
+  else if (strcmp(option, "--restart-pending") == 0 && is_confined)
     settings->restart_pending = true;
-  else if (strcmp(option, "--management-computer") == 0 && settings->sandbox)
+  else if (strcmp(option, "--management-computer") == 0 && is_confined)
     settings->from_outside = true;
   else
     return false;

@@ -95,6 +95,9 @@ void rehearsed_process_forget_read(const struct rehearsed_process *process) {
 
 static void note_exit(uv_process_t *child, int64_t status, int number) {
   struct rehearsed_process *process = child->data;
+  char report[2];
+  if (number == 0 && read(process->report, report, sizeof report) == sizeof report)
+    number = (unsigned char)report[1];
   process->exit_code = number != 0 ? SIGNAL_EXIT_CODE + number : (int)status;
   process->signal = number;
   process->runs = false;
@@ -103,32 +106,38 @@ static void note_exit(uv_process_t *child, int64_t status, int number) {
 int rehearsed_process_start(struct rehearsed_process *process, uv_loop_t *loop,
                             const struct script_sandbox *sandbox, char **command) {
   uv_file output[2];
-  process->input[0] = process->input[1] = -1;
+  uv_file report[2];
+  process->input[0] = process->input[1] = process->report = -1;
   (void)uv_pipe_init(loop, &process->output, 0);
   process->child.data = process->output.data = process;
   int result = uv_pipe(process->input, 0, 0);
   if (result == 0)
     result = uv_pipe(output, UV_NONBLOCK_PIPE, 0);
+  if (result == 0)
+    result = uv_pipe(report, UV_NONBLOCK_PIPE, 0);
   if (result != 0)
     return result;
+  process->report = report[0];
   rehearsed_process_forget_read(process);
   uv_stdio_container_t streams[] = {{.flags = UV_INHERIT_FD, .data.fd = process->input[0]},
                                     {.flags = UV_INHERIT_FD, .data.fd = output[1]},
-                                    {.flags = UV_INHERIT_FD, .data.fd = output[1]}};
+                                    {.flags = UV_INHERIT_FD, .data.fd = output[1]},
+                                    {.flags = UV_INHERIT_FD, .data.fd = report[1]}};
   struct string_list words = {0};
-  script_sandbox_wrap(sandbox, command, &words);
+  script_sandbox_wrap(sandbox, SANDBOX_REPORTING, command, &words);
   char **wrapped = string_list_vector(&words);
   const uv_process_options_t options = {.exit_cb = note_exit,
                                         .file = string_list_next(&words, NULL),
                                         .args = wrapped,
                                         .flags = UV_PROCESS_DETACHED,
-                                        .stdio_count = 3,
+                                        .stdio_count = sandbox != NULL ? 4 : 3,
                                         .stdio = streams};
   result = wrapped != NULL ? uv_spawn(loop, &process->child, &options) : UV_ENOMEM;
   free(wrapped);
   string_list_free(&words);
   process->runs = result == 0;
   (void)close(output[1]);
+  (void)close(report[1]);
   if (uv_pipe_open(&process->output, output[0]) == 0)
     (void)uv_read_start((uv_stream_t *)&process->output, lend_buffer, take_output);
   return result;
@@ -161,6 +170,8 @@ void rehearsed_process_end(struct rehearsed_process *process, uv_loop_t *loop) {
   for (size_t i = 0; i < 2; i++)
     if (process->input[i] >= 0)
       (void)close(process->input[i]);
+  if (process->report >= 0)
+    (void)close(process->report);
   if (process->tail.used == 0 || process->tail.bytes[process->tail.used - 1] == '\n')
     return;
   text_add(&process->tail, "\n"); /* after a prompt, so that the verdict starts a new line */

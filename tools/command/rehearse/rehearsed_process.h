@@ -2,10 +2,9 @@
 #define TOOLS_COMMAND_REHEARSE_REHEARSED_PROCESS_H
 /* The user's command during one run: a process group of its own, without a terminal. */
 #include "sim/text/string_list.h"
-#include "tools/command/rehearse/script_sandbox.h"
+#include "tools/command/sandbox/sandbox_init.h"
+#include "tools/command/sandbox/script_sandbox.h"
 #include <uv.h>
-
-enum { SIGNAL_EXIT_CODE = 128 };
 
 struct rehearsed_process {
   bool shows_output; /* set by the owner */
@@ -17,6 +16,7 @@ struct rehearsed_process {
   uv_process_t child;
   uv_pipe_t output;
   uv_file input[2];
+  uv_file report; /* of the sandbox (sandbox_init.h) */
   char buffer[1 << 14];
 };
 

@@ -8,6 +8,7 @@
 #include "tools/command/remote/bubblewrap.h"
 #include "tools/command/remote/host_session.h"
 #include "tools/command/remote/pwsh_installation.h"
+#include "tools/command/sandbox/confinement.h"
 #include "tools/command/subcommands.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -106,6 +107,7 @@ static void add_session(const struct remote_host *host, const struct places *pla
   /* A kept sandbox would still see a file that an editor has replaced. This selects a new one. */
   add_formatted(environment, "WSFCSIM_STAND_INS_ID=%ju",
                 (uintmax_t)file_identify(places->stand_ins).inode);
+  ADD_WORDS(environment, UNCONFINED_VARIABLE "=1"); /* or the modules would ask for a sandbox */
   ADD_WORDS(environment, "OS=Windows_NT", "PROCESSOR_ARCHITECTURE=AMD64");
   ADD_WORDS(environment, "LANG=en_US.UTF-8", "NO_COLOR=1", "TERM=dumb",
             "POWERSHELL_TELEMETRY_OPTOUT=1", "POWERSHELL_UPDATECHECK=Off",
@@ -126,6 +128,8 @@ static void prepare_unconfined(const struct remote_host *host, const struct plac
                                        "LD_LIBRARY_PATH",
                                        WSL_GUARD_VARIABLE,
                                        WSL_PATH_VARIABLE,
+                                       "WSFCSIM_ASSEMBLY",
+                                       SANDBOX_VARIABLE, /* so that no keeper outside is shared */
                                        NULL};
   if (wsl_guard_export(WSL_GUARD_MANAGEMENT) != 0)
     launch->environment.items.failed = true;
@@ -154,7 +158,9 @@ static bool prepare_sandbox(const struct remote_host *host, const struct places 
     return complain("remote: there is no bwrap in PATH; install the package bubblewrap. In a "
                     "container, give --unconfined or set WSFCSIM_UNCONFINED=1") == EXIT_AS_EXPECTED;
   snprintf(parent, sizeof parent, "%.*s", session_parent_length(host->folder), host->folder);
-  bool found = pwsh_installation_find("remote", places->pwsh, places->modules, parent, &pwsh);
+  bool found = pwsh_installation_find(places->pwsh, places->modules, parent, &pwsh);
+  if (!found)
+    (void)complain("remote: %s cannot load the modules; try 'wsfcsim powershell'", places->pwsh);
   string_list_add(arguments, bubblewrap);
   add_system(arguments, places);
   show(arguments, places->program);

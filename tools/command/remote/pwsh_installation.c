@@ -5,6 +5,7 @@
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/common/state_folder.h"
 #include "tools/command/remote/host_session.h"
+#include "tools/command/sandbox/confinement.h"
 #include "tools/command/subcommands.h"
 #include <fcntl.h>
 #include <inttypes.h>
@@ -77,7 +78,8 @@ static bool ask(const char *pwsh, const char *modules, const char *cache, const 
       (void)unsetenv(unset[i]);
     int nothing = open("/dev/null", O_RDWR); /* its warnings are not the command's output */
     if (dup2(nothing, 0) == 0 && dup2(nothing, 1) == 1 && setenv("PSModulePath", modules, 1) == 0 &&
-        setenv("XDG_CACHE_HOME", cache, 1) == 0 && setenv("XDG_DATA_HOME", cache, 1) == 0)
+        setenv("XDG_CACHE_HOME", cache, 1) == 0 && setenv("XDG_DATA_HOME", cache, 1) == 0 &&
+        setenv(UNCONFINED_VARIABLE, "1", 1) == 0)
       (void)execl(pwsh, pwsh, "-ConfigurationFile", configuration, "-NoProfile", "-NonInteractive",
                   "-File", script, file, state, (char *)NULL);
     _exit(EXIT_UNUSABLE);
@@ -92,8 +94,8 @@ static bool use_cache(const char *base, const char *below, char cache[FILE_PATH_
   return base[0] == '/' && state_make_folders(inside) && access(inside, W_OK) == 0;
 }
 
-bool pwsh_installation_find(const char *subcommand, const char *pwsh, const char *modules,
-                            const char *fallback, struct pwsh_installation *installation) {
+bool pwsh_installation_find(const char *pwsh, const char *modules, const char *fallback,
+                            struct pwsh_installation *installation) {
   char file[FILE_PATH_SIZE + 64], lock_file[FILE_PATH_SIZE + 80], state[32];
   char *cache = installation->cache;
   *installation = (struct pwsh_installation){0};
@@ -101,7 +103,7 @@ bool pwsh_installation_find(const char *subcommand, const char *pwsh, const char
                                    session_variable("WSFCSIM_LIBRARY"));
   if (!use_cache(session_variable("XDG_CACHE_HOME"), "", cache) &&
       !use_cache(session_variable("HOME"), "/.cache", cache) && !use_cache(fallback, "", cache))
-    return complain("%s: %s cannot be created", subcommand, cache) == EXIT_AS_EXPECTED;
+    return false;
   snprintf(file, sizeof file, "%s/../../model/state/status.def", modules); /* of a checkout */
   snprintf(state, sizeof state, "%016" PRIx64 "\n",
            mix_files(mix_files(mix_files(1, pwsh, 0), file, 0), modules, FOLDER_DEPTH_MAX));
@@ -116,8 +118,6 @@ bool pwsh_installation_find(const char *subcommand, const char *pwsh, const char
                (ask(pwsh, modules, cache, file, state) && read_answer(file, state, installation));
   if (lock >= 0)
     file_unlock(lock);
-  if (!found)
-    (void)complain("%s: %s cannot load the modules; try 'wsfcsim powershell'", subcommand, pwsh);
   return found;
 }
 

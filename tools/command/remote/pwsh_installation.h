@@ -14,10 +14,10 @@ struct pwsh_installation {
   char cache[FILE_PATH_SIZE];   /* the value of XDG_CACHE_HOME with which it was asked */
 };
 
-/* `fallback` is a folder to use if the user has no cache. Prints an error of `subcommand` and
- * returns false on failure. Call pwsh_installation_free() in either case. */
-bool pwsh_installation_find(const char *subcommand, const char *pwsh, const char *modules,
-                            const char *fallback, struct pwsh_installation *installation);
+/* `fallback` is a folder to use if the user has no cache. Returns false on failure.
+ * Call pwsh_installation_free() in either case. */
+bool pwsh_installation_find(const char *pwsh, const char *modules, const char *fallback,
+                            struct pwsh_installation *installation);
 
 void pwsh_installation_free(struct pwsh_installation *installation);
 

@@ -4,6 +4,8 @@
 #include "tools/command/remote/host_session.h"
 #include "tools/command/remote/host_shell.h"
 #include "tools/command/remote/keeper.h"
+#include "tools/command/sandbox/sandbox_init.h"
+#include "tools/command/sandbox/sandbox_session.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <string.h>
@@ -129,7 +131,11 @@ int remote_program_main(int count, char **arguments) {
     return pwsh_main(arguments + 1);
   if (strcmp(name, "winrm-command") == 0 && count > 4)
     return winrm_main(arguments + 1);
+  if (strcmp(name, "sandbox") == 0 && count > 2)
+    return sandbox_session_main(arguments[1], arguments + 2);
 #ifdef __linux__
+  if (strcmp(name, "init") == 0 && count > 2)
+    return sandbox_init_main(arguments + 1);
   if (strcmp(name, "keeper") == 0 && count == 3)
     return remote_run_keeper(arguments[1], strcmp(arguments[2], "unconfined") != 0);
   if (strcmp(name, "messenger") == 0 && count > 1)

@@ -7,6 +7,7 @@
 #include "tools/command/remote/host_process.h"
 #include "tools/command/remote/host_session.h"
 #include "tools/command/remote/keeper.h"
+#include "tools/command/sandbox/confinement.h"
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -120,7 +121,7 @@ static struct result run_on_host(const struct remote_run *run) {
   struct result refused = {"refused", run->refusal_code};
   struct remote_host host;
   struct host_launch launch;
-  bool is_confined = !run->unconfined && strcmp(session_variable("WSFCSIM_UNCONFINED"), "1") != 0;
+  bool is_confined = !run->unconfined && !confinement_is_off();
   long limit = command_limit();
   const char *problem =
       limit == 0 ? "WSFCSIM_MAX_COMMANDS: expected a number from 1 to 1024" : refusal(is_confined);

@@ -1,22 +1,24 @@
 /* wsfcsim winrm: the hosts of the server's cluster answer WinRM while a command runs. */
 #include "tools/command/common/options.h"
 #include "tools/command/remote/remote_run.h"
+#include "tools/command/sandbox/sandbox_session.h"
 #include "tools/command/subcommands.h"
 
 struct winrm_settings {
   const char *listen;
-  bool unconfined, keeps_powershell;
+  struct confinement_options confinement;
+  bool keeps_powershell;
 };
 
 static const struct command_option winrm_option_table[] = {
     {"--listen", OPTION_NONEMPTY_TEXT("ADDRESS:PORT", struct winrm_settings, listen),
      .expected = "an address and a port, such as 127.0.0.1:5986",
-     .help = "The address, and the HTTPS port of the first host; further hosts get the following "
-             "ports. The default is 127.0.0.1:0, which takes free ports. Only loopback has HTTP "
-             "ports too."},
-    {"--unconfined", OPTION_FLAG(struct winrm_settings, unconfined),
-     .help = "Runs commands without the sandbox, with all rights of your account, and listens only "
-             "on loopback. WSFCSIM_UNCONFINED=1 does the same."},
+     .help = "Takes clients from outside COMMAND, so only their command lines run in a sandbox. It "
+             "gives the address, and the HTTPS port of the first host; further hosts get the "
+             "following ports. 127.0.0.1:0 takes free ports. Only loopback has HTTP ports too."},
+    {"--unconfined", OPTION_FLAG(struct winrm_settings, confinement.unconfined),
+     .help = "Runs COMMAND and the clients' command lines without a sandbox, with all rights of "
+             "your account, and listens only on loopback. WSFCSIM_UNCONFINED=1 does the same."},
     {"--keep-powershell", OPTION_FLAG(struct winrm_settings, keeps_powershell),
      .help = "Keeps a pwsh alive for each host, and runs each command in a new runspace of it. "
              "Commands start much sooner, but the types that one has loaded stay for the "
@@ -26,11 +28,13 @@ static const struct command_option winrm_option_table[] = {
 #if defined WSFCSIM_WINRM && defined __linux__
 #include "sim/remote/remote_host.h"
 #include "sim/winrm/winrm_listener.h"
+#include "tools/command/remote/bubblewrap.h"
 #include "tools/command/remote/host_session.h"
 #include "tools/command/remote/winrm_files.h"
 #include "tools/command/serve/serve_address.h"
 #include "tools/command/serve/serve_loop.h"
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 struct service {
@@ -134,26 +138,47 @@ static int run_service(struct service *service, const char **command) {
   return result;
 }
 
+/* The ports must be on the loopback of COMMAND, so this whole subcommand runs again inside. */
+static int repeat_in_sandbox(const struct command_line *line, const struct winrm_settings *settings,
+                             const char *program) {
+  struct string_list words = {0};
+  ADD_WORDS(&words, program, "winrm");
+  if (settings->keeps_powershell)
+    string_list_add(&words, "--keep-powershell");
+  for (size_t i = 0; i < line->operand_count; i++) {
+    if (i == line->before_separator)
+      string_list_add(&words, "--");
+    string_list_add(&words, line->operands[i]);
+  }
+  char **command = string_list_vector(&words);
+  int result = command != NULL ? sandbox_session_main("winrm", command) : complain("out of memory");
+  free(command);
+  string_list_free(&words);
+  return result;
+}
+
 static int serve_winrm(const struct command_line *line, const struct winrm_settings *settings) {
   struct service service = {.listener = NULL};
   size_t size = sizeof service.program;
-  bool unconfined =
-      settings->unconfined || strcmp(session_variable("WSFCSIM_UNCONFINED"), "1") == 0;
+  bool unconfined = settings->confinement.chosen == CONFINEMENT_NONE;
+  if (uv_exepath(service.program, &size) != 0)
+    return complain("winrm: the program cannot find its own file");
+  if (!unconfined && settings->listen == NULL && remote_is_named())
+    return repeat_in_sandbox(line, settings, service.program);
   service.options = (struct winrm_options){
       .launcher = {.loop = uv_default_loop(), .program = service.program, .unconfined = unconfined},
       .secrets = &service.secrets,
       .warn = warn};
   service.options.launcher.keeps_powershell =
       settings->keeps_powershell || strcmp(session_variable(KEEP_POWERSHELL_VARIABLE), "1") == 0;
-  if (!serve_address_parse(settings->listen, &service.address))
+  if (!serve_address_parse(settings->listen != NULL ? settings->listen : "127.0.0.1:0",
+                           &service.address))
     return complain("winrm: --listen: expected %s", winrm_option_table[0].expected);
   if (unconfined && !serve_address_is_loopback(&service.address))
     return complain("winrm: --listen: without the sandbox, only a loopback address is allowed, "
                     "because clients would get all rights of your account");
-  if (service.options.launcher.loop == NULL || uv_exepath(service.program, &size) != 0)
-    return complain("winrm: the program cannot find its own file");
   uv_file lifeline[2]; /* the end of this process closes it, however that comes */
-  if (uv_pipe(lifeline, 0, 0) != 0)
+  if (service.options.launcher.loop == NULL || uv_pipe(lifeline, 0, 0) != 0)
     return complain("winrm: too many files are open");
   service.options.launcher.lifeline = lifeline[0];
   int result = choose_hosts(line, &service.hosts);
@@ -172,8 +197,10 @@ static int serve_winrm(const struct command_line *line, const struct winrm_setti
 #endif
 
 static int winrm_command(const struct command_line *line) {
-  struct winrm_settings settings = {.listen = "127.0.0.1:0"};
+  struct winrm_settings settings = {0};
   int stored = command_line_store(line, &settings);
+  if (stored == EXIT_AS_EXPECTED)
+    stored = confinement_choose("winrm", &settings.confinement);
   if (stored != EXIT_AS_EXPECTED)
     return stored;
   if (line->before_separator >= line->operand_count)
@@ -187,8 +214,10 @@ const struct subcommand winrm_subcommand = {
     .usages = {"[NODE...] [OPTIONS] -- COMMAND..."},
     .description =
         "Gives each NODE of the cluster of 'wsfcsim serve', or else every host, a port for the "
-        "WinRM shell with Basic authentication. Clients' command lines run as with 'wsfcsim "
-        "remote'. COMMAND finds two Ansible inventories, the addresses, the password and the "
+        "WinRM shell with Basic authentication. The ports, COMMAND and the clients' command lines "
+        "share one sandbox, as "
+        "that of 'wsfcsim powershell'. COMMAND finds two Ansible inventories, the addresses, the "
+        "password and the "
         "certificate in the files that WSFCSIM_WINRM_INVENTORY, WSFCSIM_WINRM_INVENTORY_INI, "
         "WSFCSIM_WINRM_ENDPOINTS, "
         "WSFCSIM_WINRM_PASSWORD_FILE and WSFCSIM_WINRM_CERTIFICATE name. The exit code is "

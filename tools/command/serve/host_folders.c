@@ -84,7 +84,8 @@ static bool make_parent(struct host_folders *folders) {
   size_t size = sizeof temporary;
   if (uv_os_tmpdir(temporary, &size) != 0)
     return false;
-  snprintf(pattern, sizeof pattern, "%s/wsfcsim-hosts-XXXXXX", temporary);
+  snprintf(pattern, sizeof pattern, "%s/wsfcsim-%s-XXXXXX", temporary,
+           folders->purpose != NULL ? folders->purpose : "hosts");
   return mkdtemp(pattern) != NULL && file_resolve(pattern, folders->parent) == 0;
 }
 

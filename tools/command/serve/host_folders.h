@@ -6,7 +6,8 @@
 
 /* Zero at first. */
 struct host_folders {
-  char parent[FILE_PATH_SIZE];  /* no sandbox has it, so no script can replace `current` */
+  const char *purpose;          /* for the name of `parent`; NULL means "hosts" */
+  char parent[FILE_PATH_SIZE];  /* no sandbox of `remote` has it, so none can replace `current` */
   char current[FILE_PATH_SIZE]; /* "" until it is asked for */
   unsigned count;
 };

@@ -1,14 +1,20 @@
 /* wsfcsim serve: one cluster for many programs. */
+#include "tools/command/serve/serve_command.h"
 #include "sim/labs/lab_description.h"
 #include "sim/remote/remote_lines.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/default_cluster.h"
-#include "tools/command/common/gap_options.h"
+#include "sim/story/live_story.h"
+#include "sim/text/characters.h"
+#include "tools/command/common/folder_listing.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/program_files.h"
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/lab/lab_page.h"
+#include "tools/command/remote/host_session.h"
+#include "tools/command/sandbox/confinement.h"
+#include "tools/command/sandbox/script_sandbox.h"
 #include "tools/command/serve/host_folders.h"
 #include "tools/command/serve/journal_file.h"
 #include "tools/command/serve/listeners.h"
@@ -26,6 +32,8 @@ struct serve {
   const char *file, *database, *journal_path, *ready, *socket, *token_file;
   struct server_clock clock;
   bool explain;
+  bool is_for_session; /* see serve_database_to_session() */
+  struct confinement_options confinement;
   struct sockaddr_storage listen, http; /* the family is 0 without the option */
   char http_name[SERVE_ADDRESS_SIZE];
   struct journal_buffer entries; /* for HTTP */
@@ -70,6 +78,9 @@ static const struct command_option option_table[] = {
              "renamed to FILE.1, FILE.2 and so on."},
     {"--ready", OPTION_NONEMPTY_TEXT("FILE", struct serve, ready), .expected = "a file",
      .help = "Writes the server's variables to this file as 'export' lines when it is ready."},
+    {"--unconfined", OPTION_FLAG(struct serve, confinement.unconfined),
+     .help = "Lets PowerShell and Ansible run without the sandbox, with your real files and "
+             "network. WSFCSIM_UNCONFINED=1 does the same."},
     {0}};
 
 static const struct command_option connection_option_table[] = {
@@ -89,7 +100,6 @@ static const struct command_option connection_option_table[] = {
     {0}};
 
 static int take_options(const struct command_line *line, struct serve *serve) {
-  char error[OUTPUT_ERROR_SIZE];
   int result = command_line_store(line, serve);
   if (gap_options_export(&serve->gaps) != EXIT_AS_EXPECTED)
     return EXIT_UNUSABLE;
@@ -99,6 +109,11 @@ static int take_options(const struct command_line *line, struct serve *serve) {
     return complain("serve: '%s': expected at most one scenario; put -- before a command",
                     line->operands[1]);
   serve->file = line->before_separator == 1 ? line->operands[0] : NULL;
+  return confinement_choose("serve", &serve->confinement);
+}
+
+static int prepare_serving(struct serve *serve) {
+  char error[OUTPUT_ERROR_SIZE];
   if (serve->http.ss_family != 0 && http_missing() != NULL)
     return complain("serve: --http: %s", http_missing());
 #ifdef _WIN32
@@ -109,7 +124,7 @@ static int take_options(const struct command_line *line, struct serve *serve) {
 #endif
   if (uv_random(NULL, NULL, &serve->first_lease, sizeof serve->first_lease, 0, NULL) != 0)
     return complain("serve: the system gives no random numbers");
-  result = resource_hosts_prepare(&serve->resource_hosts, serve->database);
+  int result = resource_hosts_prepare(&serve->resource_hosts, serve->database);
   if (result == EXIT_AS_EXPECTED)
     result = option_check_database("serve", serve->database);
   if (result == EXIT_AS_EXPECTED && serve->ready != NULL && !ready_file_check(serve->ready, error))
@@ -187,6 +202,7 @@ static struct server *open_server(struct serve *serve) {
                                         : text_get(&text),
         .lab = lab_has_task(&file) ? serve->file : NULL,
         .database = serve->database,
+        .leaves_database_at_load = serve->is_for_session,
         .records_dashboard = serve->http.ss_family != 0,
         .explains = serve->explain,
         .clock = serve->clock,
@@ -233,6 +249,20 @@ static bool export_dll_names(void) {
          powershell_modules_prepend("LD_LIBRARY_PATH", folder, "") == 0;
 }
 
+/* Without its two variables, an Ansible task that transfers a file would start the real sftp
+ * or scp with a simulated host's name. */
+static bool export_to_command(const struct serve *serve) {
+  static const char *const transfers[] = {"ANSIBLE_SFTP_EXECUTABLE", "ANSIBLE_SCP_EXECUTABLE"};
+  char database[FILE_PATH_SIZE] = "";
+  if (serve->database != NULL)
+    (void)file_resolve(serve->database, database);
+  bool ok = uv_os_setenv(SANDBOX_DATABASE_VARIABLE, database) == 0 &&
+            uv_os_setenv(POWERSHELL_NEEDS_CLUSTER_VARIABLE, "1") == 0 && export_dll_names();
+  for (size_t i = 0; ok && i < sizeof transfers / sizeof transfers[0]; i++)
+    ok = getenv(transfers[i]) != NULL || uv_os_setenv(transfers[i], "/bin/false") == 0;
+  return ok;
+}
+
 static int open_listeners(struct serve *serve) {
   char error[LISTENER_ERROR_SIZE], *name = serve->tcp_name;
   struct listeners *listeners = &serve->listeners;
@@ -252,8 +282,7 @@ static int open_listeners(struct serve *serve) {
   if (serve->gaps.stand_ins_path[0] != '\0')
     export_variable(serve, GAP_STAND_INS_VARIABLE, serve->gaps.stand_ins_path);
   /* These variables are not for the ready file. */
-  if (uv_os_setenv(GAP_SERVER_VARIABLE, address) != 0 ||
-      uv_os_setenv(POWERSHELL_NEEDS_CLUSTER_VARIABLE, "1") != 0 || !export_dll_names())
+  if (uv_os_setenv(GAP_SERVER_VARIABLE, address) != 0 || !export_to_command(serve))
     return complain("serve: out of memory");
   if (listeners->has_tcp)
     export_variable(serve, "WSFCSIM_TCP", name);
@@ -303,8 +332,24 @@ static int announce(const struct serve *serve, bool has_command) {
   return EXIT_AS_EXPECTED;
 }
 
+/* Any other command is the user's own test for Linux, and not a script for Windows. */
+static bool is_script_runner(const char *program) {
+  const char *suffix = strrchr(program, '.');
+  return utf8_is_listed(path_base_name(program), "pwsh pwsh-preview ansible ansible-playbook") ||
+         (suffix != NULL && utf8_is_listed(suffix, ".ps1"));
+}
+
 static int run_server(struct serve *serve, struct server *server, const char **command) {
-  struct serve_loop serving = {.loop = uv_default_loop(), .server = server, .command = command};
+  char modules[FILE_PATH_SIZE];
+  bool runs_script = command[0] != NULL && is_script_runner(command[0]);
+  struct serve_loop serving = {.loop = uv_default_loop(),
+                               .server = server,
+                               .command = command,
+                               .confines_command =
+                                   runs_script && serve->confinement.chosen != CONFINEMENT_NONE};
+  if (runs_script && powershell_modules_find(modules) &&
+      powershell_modules_prepend("PSModulePath", modules, "") != 0)
+    return complain("serve: out of memory");
   size_t files = serve_open_files_limit();
   serve->listeners = (struct listeners){.loop = serving.loop,
                                         .server = server,
@@ -342,23 +387,49 @@ static int run_server(struct serve *serve, struct server *server, const char **c
   return result;
 }
 
+static int serve_to_end(struct serve *serve, const char **command) {
+  struct server *server = prepare_serving(serve) == EXIT_AS_EXPECTED ? open_server(serve) : NULL;
+  int result = server != NULL ? run_server(serve, server, command) : EXIT_UNUSABLE;
+  if (server != NULL)
+    result = gap_options_conclude(&serve->gaps, server_gaps(server), result);
+  server_close(server);
+  host_folders_remove(&serve->host_folders);
+  if (serve->journal != NULL && serve->journal != stdout && serve->journal != stderr)
+    (void)fclose(serve->journal); /* every entry was flushed */
+  text_free(&serve->first_entries);
+  text_free(&serve->entries.lines);
+  text_free(&serve->variables);
+  return result;
+}
+
 static int serve_command(const struct command_line *line) {
   struct serve serve = {0};
   (void)server_clock_parse("slept", &serve.clock);
   int result = take_options(line, &serve);
-  struct server *server = result == EXIT_AS_EXPECTED ? open_server(&serve) : NULL;
-  result = server != NULL ? run_server(&serve, server, line->operands + line->before_separator)
-                          : EXIT_UNUSABLE;
-  if (server != NULL)
-    result = gap_options_conclude(&serve.gaps, server_gaps(server), result);
-  server_close(server);
-  host_folders_remove(&serve.host_folders);
-  if (serve.journal != NULL && serve.journal != stdout && serve.journal != stderr)
-    (void)fclose(serve.journal); /* every entry was flushed */
-  text_free(&serve.first_entries);
-  text_free(&serve.entries.lines);
-  text_free(&serve.variables);
-  return result;
+  return result == EXIT_AS_EXPECTED ? serve_to_end(&serve, line->operands + line->before_separator)
+                                    : result;
+}
+
+/* A client may not have the variables that choose a cluster, so the server takes them over. */
+int serve_database_to_session(const struct gap_options *gaps, const char **command) {
+  char database[FILE_PATH_SIZE];
+  char scenario[FILE_PATH_SIZE];
+  const char *clock = session_variable("WSFCSIM_CLOCK");
+  snprintf(database, sizeof database, "%s", session_variable("WSFCSIM_DB"));
+  snprintf(scenario, sizeof scenario, "%s", session_variable("WSFCSIM_SCENARIO"));
+  struct serve serve = {.file =
+                            scenario[0] == '\0' || world_is_saved_in(database) ? NULL : scenario,
+                        .database = database,
+                        .explain = strcmp(session_variable(LIVE_STORY_VARIABLE), "1") == 0,
+                        .is_for_session = true,
+                        .confinement.chosen = CONFINEMENT_KEEPS,
+                        .gaps = *gaps};
+  serve.gaps.is_client = false;
+  if (!server_clock_parse(clock[0] != '\0' ? clock : "slept", &serve.clock))
+    return complain("WSFCSIM_CLOCK: expected " SERVER_CLOCK_NAMES);
+  (void)uv_os_unsetenv("WSFCSIM_DB");
+  (void)uv_os_unsetenv("WSFCSIM_SCENARIO");
+  return serve_to_end(&serve, command);
 }
 
 const struct subcommand serve_subcommand = {
@@ -369,7 +440,8 @@ const struct subcommand serve_subcommand = {
         "Runs the cluster that the scenario FILE builds, or the default cluster. If FILE is a "
         "lab, only its set-up runs. ClusAPI programs, PowerShell, 'shell' and 'capture' use it "
         "when WSFCSIM_SERVER is set. The server runs COMMAND with that variable and ends with "
-        "its exit code. Without a command it runs until a signal arrives.",
+        "its exit code. If COMMAND is pwsh or ansible-playbook, it runs in the sandbox of 'wsfcsim "
+        "powershell'. Without a command the server runs until a signal arrives.",
     .groups = {{"Options", option_table, 0},
                {NULL, gap_option_table, offsetof(struct serve, gaps)},
                {"Connections", connection_option_table, 0},

@@ -1,10 +1,14 @@
 #include "tools/command/serve/serve_loop.h"
 #include "sim/pace/pace.h"
 #include "sim/server/server_dlls.h"
+#include "sim/text/file_identity.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/common/wsl_guard.h"
+#include "tools/command/remote/bubblewrap.h"
+#include "tools/command/sandbox/sandbox_init.h"
 #include "tools/command/subcommands.h"
 #include <signal.h>
+#include <stdlib.h>
 #include <string.h>
 #ifndef _WIN32
 #include <sys/resource.h>
@@ -12,9 +16,6 @@
 
 /* macOS allows no more than 10,240. */
 enum { OPEN_FILES_WANTED = 10240 };
-
-/* As a shell reports them. */
-enum { EXIT_NOT_EXECUTABLE = 126, EXIT_NOT_FOUND = 127, EXIT_SIGNAL = 128 };
 
 size_t serve_open_files_limit(void) {
 #ifndef _WIN32
@@ -40,26 +41,44 @@ static void on_signal(uv_signal_t *handle, int number) {
 
 static void on_exit_of_child(uv_process_t *child, int64_t status, int number) {
   struct serve_loop *serving = child->data;
-  serving->exit_code = number != 0 ? EXIT_SIGNAL + number : (int)status;
+  serving->exit_code = number != 0 ? SIGNAL_EXIT_CODE + number : (int)status;
   serving->child_runs = false;
   serving->over = true;
-  uv_close((uv_handle_t *)child, NULL);
+  if (child->type == UV_PROCESS)
+    uv_close((uv_handle_t *)child, NULL);
 }
 
-static void start_child(struct serve_loop *serving, const char *subcommand) {
+/* Another wsfcsim makes the sandbox, so that the server keeps the user's own namespaces. */
+static int spawn_command(struct serve_loop *serving, const char *subcommand) {
+  char program[FILE_PATH_SIZE];
+  size_t size = sizeof program;
+  struct string_list words = {0};
   uv_stdio_container_t streams[3];
   for (int i = 0; i < 3; i++)
     streams[i] = (uv_stdio_container_t){.flags = UV_INHERIT_FD, .data.fd = i};
+  int result = serving->confines_command ? uv_exepath(program, &size) : 0;
+  if (result != 0)
+    return result;
+  if (serving->confines_command)
+    ADD_WORDS(&words, program, "--as", "sandbox", subcommand);
+  bubblewrap_add_words(&words, serving->command);
   const uv_process_options_t options = {.exit_cb = on_exit_of_child,
-                                        .file = serving->command[0],
-                                        .args = (char **)serving->command,
+                                        .file = text_get(&words.items),
+                                        .args = string_list_vector(&words),
                                         .stdio_count = 3,
                                         .stdio = streams};
+  result = options.args != NULL ? uv_spawn(serving->loop, &serving->child, &options) : UV_ENOMEM;
+  free(options.args);
+  string_list_free(&words);
+  return result;
+}
+
+static void start_child(struct serve_loop *serving, const char *subcommand) {
   serving->child.data = serving;
   bool is_pwsh = strcmp(path_base_name(serving->command[0]), "pwsh") == 0;
   int result = is_pwsh ? wsl_guard_export(WSL_GUARD_MANAGEMENT) : 0;
   if (result == 0)
-    result = uv_spawn(serving->loop, &serving->child, &options);
+    result = spawn_command(serving, subcommand);
   serving->child_runs = result == 0;
   if (result == 0)
     return;

@@ -10,6 +10,7 @@ struct serve_loop {
   struct server *server;
   const char **command;       /* ends with NULL; may be empty */
   struct http_listener *http; /* or NULL */
+  bool confines_command;      /* it runs in the sandbox */
   /* Zero at first */
   uv_signal_t signals[3];
   uv_timer_t timer;

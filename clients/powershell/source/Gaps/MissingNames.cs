@@ -85,8 +85,6 @@ namespace Wsfcsim
 
         private static void Examine(Exception exception)
         {
-            if (Library.IsRehearsal)
-                MissingSteps.HearException(exception);
             switch (exception)
             {
                 case CommandNotFoundException missing when WasToRun():

@@ -28,8 +28,8 @@ namespace Wsfcsim
 
         private static readonly ConcurrentBag<string> Started = new();
 
-        /// <summary>Whether this is a rehearsal with --run-tasks or --sandbox.</summary>
-        public static bool MayRun { get; } = Library.IsRehearsal && Rehearsal.Setting("RUNS_TASKS") != "";
+        /// <summary>Only a rehearsal has the processes for tasks.</summary>
+        public static bool MayRun => Library.IsRehearsal;
 
         /// <summary>In a task's process, the place at which the script has started it. Otherwise null.</summary>
         internal static string? Origin { get; } =
@@ -54,7 +54,6 @@ namespace Wsfcsim
         {
             if (MayRun)
                 return false;
-            Rehearsal.Tell("wants-tasks", caller.MyInvocation.MyCommand.Name + Rehearsal.Place);
             HostCommands.RefuseCommand(caller);
             return true;
         }
