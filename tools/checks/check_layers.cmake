@@ -118,7 +118,7 @@ set(door_expat.h "sim/(tables/xlsx/xml_package|winrm/wsman_request)\\.c")
 set(door_gnutls/x509.h "sim/winrm/winrm_secrets\\.c")
 set(door_dirent.h "(sim/store/store_names|tools/command/sandbox/(kept_changes|overlay_root)|tools/command/serve/host_folders)\\.c")
 set(door_fcntl.h "(tools/command/(common/(file_lock|standard_streams)|(remote|sandbox)/[a-z_]+|serve/host_folders)|sim/resource_host/server_pipe|sim/store/store_hold)\\.c")
-set(door_sqlite3.h "(sim/store/store_state\\.h|sim/whatif/results_database\\.c|tools/command/bench/bench_store\\.c)")
+set(door_sqlite3.h "(sim/store/store_state\\.h|sim/whatif/results_database\\.c|tools/command/(bench/bench_store|sandbox/file_set)\\.c)")
 
 set(folders ${rows})
 list(TRANSFORM folders REPLACE "@.*" "")

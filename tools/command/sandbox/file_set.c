@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
+#include <sqlite3.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -60,12 +61,15 @@ bool file_set_is_at(const struct file_set *set, const char *target) {
   return true;
 }
 
+/* A kept database has no companion, so one with data is another program's work. */
 static enum set_standing standing_of(const struct file_set *set, const char *target) {
   char path[MEMBER_PATH_SIZE];
-  for (enum set_member member = SET_MAIN; member < member_count(set); member++)
-    if (member_has_data(member_path(target, member, path), member) && !own_file_is(path))
+  for (enum set_member member = SET_JOURNAL; member < member_count(set); member++)
+    if (member_has_data(member_path(target, member, path), member))
       return STANDING_FOREIGN;
-  return member_has_data(target, SET_MAIN) ? STANDING_OWN : STANDING_FREE;
+  if (!member_has_data(target, SET_MAIN))
+    return STANDING_FREE;
+  return own_file_is(target) ? STANDING_OWN : STANDING_FOREIGN;
 }
 
 /* Returns a descriptor whose lock keeps SQLite out, or -1 if the database is in use. An idle
@@ -85,66 +89,66 @@ static int lock_unused_database(const char *path) {
   return -1;
 }
 
-/* The companions are named after the backup, so SQLite opens that as it is. */
-static int back_up_set(const struct file_set *set, const char *target, struct text *backup) {
+static void remove_companions(const struct file_set *set, const char *main_file) {
   char path[MEMBER_PATH_SIZE];
-  char copy[MEMBER_PATH_SIZE];
-  char staged[FILE_PATH_SIZE];
-  int error = numbered_backup_make(target, backup);
-  for (enum set_member member = SET_JOURNAL; error == 0 && member < member_count(set); member++) {
-    if (!member_has_data(member_path(target, member, path), member))
-      continue;
-    error = file_stage(path, member_path(text_get(backup), member, copy), true, staged);
-    if (error == 0 && (error = file_place(staged, copy)) != 0)
-      (void)unlink(staged);
-    if (error != 0)
-      (void)unlink(text_get(backup)); /* it would lack its last commits */
-  }
-  return error;
+  for (enum set_member member = SET_JOURNAL; member < member_count(set); member++)
+    (void)unlink(member_path(main_file, member, path));
 }
 
-/* One rename replaces a lone file. Otherwise the main file goes first and comes last, so that no
- * crash leaves it beside a companion of the other version. */
-static int switch_to_staged(const struct file_set *set, char staged[][FILE_PATH_SIZE],
-                            const char *target, bool replaces) {
+/* Opening rolls a journal back, and closing writes a WAL into the main file. With an exclusive
+ * lock, that needs no shared memory, which a network drive lacks. */
+static int let_sqlite_recover(const char *database) {
+  sqlite3 *connection = NULL;
+  int result = sqlite3_open_v2(database, &connection, SQLITE_OPEN_READWRITE, NULL);
+  if (result == SQLITE_OK)
+    result = sqlite3_exec(connection,
+                          "PRAGMA locking_mode = EXCLUSIVE; PRAGMA schema_version; "
+                          "PRAGMA wal_checkpoint(TRUNCATE)",
+                          NULL, NULL, NULL);
+  (void)sqlite3_close(connection);
+  return result == SQLITE_OK ? 0 : result == SQLITE_FULL ? ENOSPC : EIO;
+}
+
+/* Makes one file of the staged database and its companions. One rename can then put it in place,
+ * so no crash leaves a database beside the WAL of another version. */
+static int fold_companions(const struct file_set *set, const char *database) {
   char path[MEMBER_PATH_SIZE];
-  for (enum set_member member = SET_JOURNAL; member < member_count(set); member++) {
-    bool is_involved =
-        staged[member][0] != '\0' || access(member_path(target, member, path), F_OK) == 0;
-    if (!is_involved)
+  char staged[FILE_PATH_SIZE];
+  bool has_companion = false;
+  int error = 0;
+  for (enum set_member member = SET_JOURNAL; error == 0 && member < member_count(set); member++) {
+    const char *source = text_get(&set->sources[member]);
+    if (!member_has_data(source, member))
       continue;
-    if (replaces && unlink(target) != 0)
-      return errno;
-    replaces = false;
-    if (unlink(member_path(target, member, path)) != 0 && errno != ENOENT)
-      return errno;
-    int error = staged[member][0] != '\0' ? file_place(staged[member], path) : 0;
-    if (error != 0)
-      return error;
+    has_companion = true;
+    error = file_stage(source, database, false, staged);
+    if (error == 0 && (error = file_place(staged, member_path(database, member, path))) != 0)
+      (void)unlink(staged);
   }
-  if (!replaces)
-    return file_place(staged[SET_MAIN], target);
-  return rename(staged[SET_MAIN], target) == 0 ? 0 : errno;
+  if (error == 0 && has_companion && file_is_database(database))
+    error = let_sqlite_recover(database);
+  remove_companions(set, database);
+  return error;
 }
 
 /* All that needs space comes before the first change of a real file. */
 static int copy_set(const struct file_set *set, const char *target, bool replaces,
                     struct text *backup) {
-  char staged[SET_MEMBER_COUNT][FILE_PATH_SIZE] = {""};
-  char path[MEMBER_PATH_SIZE];
-  int error = 0;
-  for (enum set_member member = SET_MAIN; error == 0 && member < member_count(set); member++)
-    if (set->sources[member].used > 0)
-      error = file_stage(text_get(&set->sources[member]), target, replaces, staged[member]);
+  char staged[FILE_PATH_SIZE];
+  int error = file_stage(text_get(&set->sources[SET_MAIN]), target, replaces, staged);
+  if (error != 0)
+    return error;
+  error = fold_companions(set, staged);
   if (error == 0 && replaces)
-    error = back_up_set(set, target, backup);
+    error = numbered_backup_make(target, backup);
+  if (error == 0) {
+    remove_companions(set, target); /* they have no data */
+    error = !replaces ? file_place(staged, target) : rename(staged, target) == 0 ? 0 : errno;
+  }
   if (error == 0)
-    error = switch_to_staged(set, staged, target, replaces);
-  for (enum set_member member = SET_MAIN; member < member_count(set); member++)
-    if (staged[member][0] != '\0' && error == 0)
-      own_file_mark(member_path(target, member, path));
-    else if (staged[member][0] != '\0')
-      (void)unlink(staged[member]);
+    own_file_mark(target);
+  else
+    (void)unlink(staged);
   return error;
 }
 

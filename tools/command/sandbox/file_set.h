@@ -16,7 +16,7 @@ struct file_set {
 
 enum set_standing {
   STANDING_FREE,
-  STANDING_OWN, /* a script has created these files, and nothing has changed them since */
+  STANDING_OWN, /* a script has created the file, and nothing has changed it since */
   STANDING_FOREIGN,
   STANDING_IN_USE /* an own database that another process has open */
 };
@@ -27,8 +27,8 @@ bool file_is_database(const char *path);
 /* Whether the real files at `target` have the content of the set. */
 bool file_set_is_at(const struct file_set *set, const char *target);
 
-/* Copies the set to `target` if the standing of that is free or own. Own files stay as a numbered
- * backup, whose name `backup` receives. Returns 0 or an errno value. */
+/* Copies the set to `target`, as one file, if the standing of that is free or own. An own file
+ * stays as a numbered backup, whose name `backup` receives. Returns 0 or an errno value. */
 int file_set_put(const struct file_set *set, const char *target, enum set_standing *standing,
                  struct text *backup);
 

@@ -144,7 +144,13 @@ static bool run_confined(struct confined_session *session, char *const *command)
   return has_started || confinement_refuse(session->subcommand, "bubblewrap has failed.");
 }
 
+/* The signals stay blocked, so that a late Ctrl-C does not cost the summary. */
 static void close_handles(struct confined_session *session) {
+  sigset_t signals;
+  (void)sigemptyset(&signals);
+  for (size_t i = 0; i < PASSED_SIGNAL_COUNT; i++)
+    (void)sigaddset(&signals, passed_signals[i]);
+  (void)sigprocmask(SIG_BLOCK, &signals, NULL);
   if (session->bubblewrap.type == UV_PROCESS)
     uv_close((uv_handle_t *)&session->bubblewrap, NULL);
   uv_close((uv_handle_t *)&session->refresh, NULL);

@@ -4,7 +4,8 @@
 #include "tools/command/sandbox/change_summary.h"
 #include "tools/command/sandbox/confinement.h"
 
-/* Returns the command's exit code. libuv must have no loop yet. */
+/* Returns the command's exit code. libuv must have no loop yet, and the process must end soon
+ * afterwards. */
 int sandbox_session_run(const char *subcommand, enum confinement confinement, char *const *command,
                         struct change_summary *summary);
 
