@@ -1,5 +1,5 @@
 #!/bin/sh
-# With --sandbox, a PowerShell session changes no real file, and otherwise works as usual.
+# With no option, PowerShell destroys no real file, and otherwise works as usual.  tests/sandbox has the rules for files.
 # The scripts delete and write only files whose random name this test has chosen, so a broken sandbox harms nothing else.
 # Usage: sandbox.sh BUILD ROOT POWERSHELL
 # shellcheck disable=SC2016,SC2317 # the variables are PowerShell's; functions are called through expect
@@ -11,32 +11,36 @@ work=$(mktemp -d) && work=$(realpath "$work") || exit 2
 trap 'rm -rf "$work"' EXIT
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
-unset XDG_DATA_HOME XDG_CONFIG_HOME
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
+unset XDG_DATA_HOME XDG_CONFIG_HOME XDG_STATE_HOME WSFCSIM_STATE WSFCSIM_UNCONFINED
 export WSFCSIM_LIBRARY="$build/libclusapi.so.0" XDG_CACHE_HOME="$tools/cache" HOME="$work/home" TMPDIR="$work/tmp" NO_COLOR=1
 export PATH="$build:${pwsh%/*}:/usr/bin:/bin" PSModulePath="$pester" DECOY="decoy-${work##*.}"
 mkdir -p "$HOME" "$TMPDIR" "$work/current/logs" "$work/my scripts" "$work/broken" "$work/site/parts" "$work/answers" &&
   cd "$work/current" || exit 2
 skip() { echo "SKIPPED: $1"; exit $((bad == 0 ? 77 : 1)); }
 # confined SCRIPT [OPTION...]
-confined() { script=$1 && shift && wsfcsim powershell --sandbox "$@" -- -NoProfile -Command "$script"; }
+confined() { script=$1 && shift && wsfcsim powershell "$@" -- -NoProfile -Command "$script"; }
 with() { (export "${1?}" && shift && "$@"); }
 # Checks the output of the last command, which expect would overwrite.
 said() { cp out "$work/said" && expect "$1" '' grep -E -e "$2" "$work/said" && cp "$work/said" out; }
 
-# --- it never runs unconfined ---
-[ "$(uname)" = Linux ] || skip 'the sandbox needs Linux'
-run='New-Item $env:DECOY'
-expect 2 'powershell: --sandbox: WSFCSIM_DB is set' with WSFCSIM_DB=lab.db confined "$run"
-expect 2 'powershell: --sandbox: WSFCSIM_SERVER is set' with WSFCSIM_SERVER="$work/socket" confined "$run"
-expect 2 'no temporary file' with TMPDIR="$work/absent" confined "$run"
-expect 2 'powershell: .*install the package bubblewrap' env PATH="$build:${pwsh%/*}" wsfcsim powershell --sandbox
-ln -s /bin/false "$work/broken/bwrap"
-expect 2 'powershell: .*cannot make a sandbox here' with WSFCSIM_UNCONFINED=1 with PATH="$work/broken:$PATH" confined "$run"
+# --- a plain pwsh ---
+cat >"$work/my scripts/plain.ps1" <<'END'
+try { Import-Module $args[0] -ErrorAction Stop } catch { Write-Warning 'no module' }
+Get-ChildItem $env:APPLICATION_LOGS -Filter $env:DECOY | Remove-Item
+END
+plain() { PSModulePath="$root/clients/powershell" pwsh -NoProfile "$@"; }
+touch "$DECOY"
+for module in Hyper-V Storage PSWindowsUpdate; do
+  expect 2 "Start it as 'wsfcsim powershell .*WSFCSIM_UNCONFINED=1" plain -File "$work/my scripts/plain.ps1" $module
+done
+printf '%s\n' 'Get-ClusterNode' 'Remove-Item $env:DECOY' >"$work/typed"
+expect 2 'has no sandbox' plain <"$work/typed"
+expect 0 '' test -e "$DECOY"
+expect 0 '' with WSFCSIM_UNCONFINED=1 plain -File "$work/my scripts/plain.ps1" Hyper-V
 expect 1 '' test -e "$DECOY"
-bwrap --unshare-all --unshare-user --ro-bind / / --proc /proc true || skip 'bubblewrap does not work here'
-printf '#!/bin/sh\ncase "$*" in *--info-fd*) set -- --bind /absent /absent "$@" ;; esac\nexec %s "$@"\n' "$(command -v bwrap)" >"$work/bwrap"
-chmod +x "$work/bwrap" && mv "$work/bwrap" "$work/broken"
-expect 2 'bubblewrap has failed, so nothing was run' with PATH="$work/broken:$PATH" confined "$run"
+! problem=$(sandbox_problem wsfcsim) || skip "$problem"
 
 # --- files ---
 set -- "$PWD/$DECOY" "$PWD/logs/$DECOY" "$work/my scripts/$DECOY" "$HOME/$DECOY" "$TMPDIR/$DECOY"
@@ -44,35 +48,56 @@ touch "$@"
 cat >"$work/my scripts/tidy.ps1" <<'END'
 Get-ChildItem $env:APPLICATION_LOGS -Filter $env:DECOY -Recurse | Remove-Item
 foreach ($folder in $PSScriptRoot, $HOME, [IO.Path]::GetTempPath()) { [IO.File]::Delete("$folder/$env:DECOY") }
-'cleaned'
+"cleaned $((Get-Cluster).Name)"
 END
-expect 0 '^cleaned$' with WSFCSIM_UNCONFINED=1 wsfcsim powershell --sandbox -- -NoProfile -File "$work/my scripts/tidy.ps1"
-said 0 "removed 3 files in the sandbox \($1, $2 and $3\). Your own files are unchanged.$"
-said 1 'wrote|This is a sandbox'
-expect 0 '' ls "$@"
-expect 0 '^cleaned$' wsfcsim powershell -- -NoProfile -File "$work/my scripts/tidy.ps1"
+for way in 'powershell --' 'serve -- pwsh'; do
+  # shellcheck disable=SC2086 # a list of words
+  expect 0 '^cleaned LAB$' wsfcsim $way -NoProfile -File "$work/my scripts/tidy.ps1"
+  for file in "$DECOY" "logs/$DECOY" "$3" "$4" "$5"; do said 0 "^  not removed   $file\$"; done
+  said 1 '^  created|This is a sandbox' # PowerShell has made its own folders in the new home
+  expect 0 '' ls "$@"
+done
+expect 0 '^cleaned' wsfcsim powershell --unconfined -- -NoProfile -File "$work/my scripts/tidy.ps1"
 for file; do expect 1 '' test -e "$file"; done
 
-# A file counts as written even if it gets its old time and size back.
+# A file counts as overwritten even if it gets its old time and size back.
 echo old >"$DECOY"
-expect 0 "wrote 1 file in the sandbox \($PWD/$DECOY\). That is thrown away.$" confined '
-  $time = (Get-Item $env:DECOY).LastWriteTime; "new" >$env:DECOY; (Get-Item $env:DECOY).LastWriteTime = $time
-  "hidden" >".$env:DECOY"; "of a host" >"C:\Temp\$env:DECOY"; "brief" >"$env:DECOY.lock"; Remove-Item "$env:DECOY.lock"'
+expect 2 "^  not replaced  $DECOY; " confined '
+  $time = (Get-Item $env:DECOY).LastWriteTime; "new" >$env:DECOY; (Get-Item $env:DECOY).LastWriteTime = $time'
 expect 0 '^old$' cat "$DECOY"
-expect 0 "wrote 5 files in the sandbox \(.*, .*, .* and 2 more\). They are thrown away.$" confined '
-  "a", "b", "c", "~/", "/tmp/" | ForEach-Object { "x" >"$_$env:DECOY" }'
-expect 1 '' test -e "a$DECOY" -o -e "$HOME/$DECOY" -o -e "/tmp/$DECOY"
+expect 0 "^  created       logs2/$DECOY\$" confined '"a" >logs/$env:DECOY; Move-Item logs logs2'
+expect 0 "^  created       $TMPDIR/wsfcsim-.*/C/Temp/$DECOY\$" confined '"of a host" >"C:\Temp\$env:DECOY"'
+expect 0 "^  not written   a$DECOY\$" confined '"x" >"a$env:DECOY"; "of a host" >"C:\Temp\$env:DECOY"' --sandbox
+said 1 Temp
+expect 1 '' test -e "a$DECOY"
 
-# A real file that changes meanwhile is not the script's doing. The session reads our standard input.
-mkfifo "$work/input"
-confined '"ready"; [Console]::In.ReadLine()' <"$work/input" >"$work/log" 2>&1 &
-exec 3>"$work/input"
-eventually grep -q ready "$work/log" && mv "$DECOY" "$DECOY.new" && echo 'the answer' >&3
-exec 3>&-
+# Pester's report is the newest one after each run.
+for name in first second third; do
+  echo "Describe $name { It works { (Get-ClusterNode).Count | Should -Be 2 } }" >my.Tests.ps1
+  expect 0 '^  (created|replaced) +testResults.xml' confined 'Invoke-Pester -CI'
+  expect 0 "$name" cat testResults.xml
+done
+
+# A real file that changes meanwhile is seen, and is not the script's doing.
+confined '$null = Test-Path later; Get-Content $env:DECOY
+  while (-not (Test-Path later)) { sleep 0.1 }; sleep 1; Get-Content $env:DECOY' >"$work/log" 2>&1 &
+eventually grep -q old "$work/log" && echo edited >edit && mv edit "$DECOY" && touch later
 expect 0 '' wait $!
-expect 0 '^ready the answer $' tr '\n' ' ' <"$work/log"
+expect 0 '^old edited $' tr '\n' ' ' <"$work/log"
 
-# --- the scenario and its includes, which are outside the copies ---
+# --- databases ---
+move() { echo "\$null = Move-ClusterVirtualMachineRole SQL01 -Node $1"; }
+expect 137 '^  created       own.db$' confined "\$null = Start-SimulatedCluster -Database own.db; $(move NODE2); kill -Force \$PID"
+expect 0 '^  replaced      own.db' confined "\$null = Start-SimulatedCluster -Database own.db; (Get-ClusterGroup SQL01).OwnerNode.Name; $(move NODE1)"
+said 0 '^NODE2$'
+expect 0 '^NODE1$' sqlite3 own.db 'SELECT owner FROM v_vm'
+expect 0 '' with WSFCSIM_DB=own.db confined "$(move NODE2); \$null = Start-SimulatedLab drain-before-a-reboot"
+expect 0 '^SQL01.NODE2$' sqlite3 own.db 'SELECT name, owner FROM v_vm'
+expect 1 'cannot open a database' with WSFCSIM_DB=own.db confined 'Start-SimulatedCluster -Database other.db'
+expect 1 'class Win32_Share' with WSFCSIM_DB=own.db confined 'Get-CimInstance Win32_Share -ErrorAction Ignore; 1' --strict
+expect 0 '^NODE2$' with WSFCSIM_DB=own.db confined '$env:COMPUTERNAME' --node NODE2
+
+# --- the scenario and its includes ---
 printf 'include parts/hosts.inc\nNew-Cluster -Name FAR -Node FAR1,FAR2\n' >"$work/site/site.scn"
 printf 'host FAR1 memory=8GiB\ninclude ../more.inc\n' >"$work/site/parts/hosts.inc"
 echo 'host FAR2 memory=8GiB' >"$work/site/more.inc"
@@ -82,8 +107,8 @@ expect 0 '^FAR$' with WSFCSIM_SCENARIO=../site/site.scn confined '"$(Get-Cluster
 expect 2 'absent.scn' with WSFCSIM_SCENARIO=absent.scn confined '"ran"'
 expect 2 'NODE9' confined '"ran"' --node NODE9
 # The examination of an unknown pwsh gets none of the session's settings.
-printf '#!/bin/sh\n. "%s"\n' "$work/start" >"$work/broken/pwsh" && chmod +x "$work/broken/pwsh" && rm "$work/broken/bwrap"
-echo "env >'$work/examined'; exec '$pwsh' \"\$@\"" >"$work/start"
+printf '#!/bin/sh\n. "%s"\n' "$work/start" >"$work/broken/pwsh" && chmod +x "$work/broken/pwsh"
+echo "case \$* in *installation.ps1*) env >'$work/examined' ;; esac; exec '$pwsh' \"\$@\"" >"$work/start"
 expect 0 '^FAR in FAR$' with PATH="$work/broken:$PATH" confined '
   "$(Get-Cluster) in $(powershell -NoProfile -Command "(Get-Cluster).Name" 2>$null | Select-Object -Last 1)"' \
   ../site/site.scn --node FAR2 --explain
@@ -91,22 +116,22 @@ expect 1 '' grep -E '^WSFCSIM_(SCENARIO|EXPLAIN|OWN_NODE)=' "$work/examined"
 
 # --- exit codes, gaps and modules ---
 expect 7 '' confined 'exit 7'
-expect 1 'class Win32_Share' confined 'Get-CimInstance Win32_Share -ErrorAction Ignore; "x" >$env:DECOY' --strict --write-stand-ins draft.ps1
+expect 1 'class Win32_Share' confined 'Get-CimInstance Win32_Share -ErrorAction Ignore; "x" >>$env:DECOY' --strict --write-stand-ins draft.ps1
 cp out "$work/log"
-expect 0 'That is thrown away' tail -n 1 "$work/log"
+expect 0 'appended to' tail -n 1 "$work/log"
 expect 0 'Set-StandIn -Class Win32_Share' cat draft.ps1
 expect 0 '^passed: 1$' confined '$test = New-PesterContainer -ScriptBlock { Describe a { It b { (Get-ClusterNode).Count | Should -Be 2 } } }
   "passed: $((Invoke-Pester -Container $test -PassThru -Output None).PassedCount)"'
 
-# --- answers that were saved beside the file of stand-ins, outside the copies ---
+# --- answers that were saved beside the file of stand-ins ---
 expect 0 '' pwsh -NoProfile -Command '[pscustomobject]@{ Name = "Saved" } | Export-Clixml ../answers/shares.XML'
 echo 'Set-StandIn -Class Win32_Share (Import-Clixml $PSScriptRoot/shares.XML)' >"$work/answers/stand-ins.ps1"
 set -- '"$((Get-CimInstance Win32_Share).Name), $(Invoke-Command NODE2 { (Get-CimInstance Win32_Share).Name })"'
 expect 0 '^Saved, Saved$' confined "$1" --strict --stand-ins ../answers/stand-ins.ps1
-expect 2 '^Saved, Saved$' wsfcsim rehearse --sandbox --stand-ins ../answers/stand-ins.ps1 -- pwsh -Command "$1"
+expect 2 '^Saved, Saved$' wsfcsim rehearse --stand-ins ../answers/stand-ins.ps1 -- pwsh -Command "$1"
 
 # --- a terminal, and signals ---
 command -v python3 >/dev/null || skip 'the terminal needs python3'
-expect 0 '' python3 "$root/tests/powershell/sandbox_terminal.py"
-expect 0 '^$' echo "$(find "$TMPDIR" -name 'wsfcsim-hosts-*' -o -name 'wsfcsim-gaps-*')"
+expect 0 '' python3 "$root/tests/powershell/sandbox_terminal.py" "$root/clients/powershell"
+expect 0 '^$' echo "$(find "$TMPDIR" -name 'wsfcsim-hosts-*' -o -name 'wsfcsim-sandbox-*' -o -name 'wsfcsim-gaps-*')"
 [ "$bad" = 0 ]

@@ -1,4 +1,4 @@
-"""Uses `wsfcsim powershell --sandbox` in a terminal. sandbox.sh starts this, in its folders."""
+"""Uses `wsfcsim powershell` and a plain pwsh in a terminal. sandbox.sh starts this, in its folders."""
 
 import fcntl
 import os
@@ -17,12 +17,12 @@ CURSOR_QUESTION, CURSOR_ANSWER = b"\x1b[6n", b"\x1b[1;1R"
 class Terminal:
     """A session whose controlling terminal is ours."""
 
-    def __init__(self, *arguments):
+    def __init__(self, *arguments, command=("wsfcsim", "powershell")):
         self.seen = b""
         self.process, self.descriptor = pty.fork()
         if self.process == 0:
             os.environ["TERM"] = "xterm"
-            os.execvp("wsfcsim", ["wsfcsim", "powershell", "--sandbox", *arguments])
+            os.execvp(command[0], [*command, *arguments])
         self.resize(120)
 
     def resize(self, columns):
@@ -68,11 +68,11 @@ class Terminal:
 
 def use_interactive_session():
     terminal = Terminal()
-    terminal.expect("This is a sandbox.")
+    terminal.expect("This is a sandbox")
     terminal.enter("'nodes: ' + (Get-ClusterNode).Countx\x7f")
     terminal.expect("nodes: 2")
 
-    # Ctrl-Z changes nothing, and Ctrl-C ends only the command.
+    # Without a shell Ctrl-Z changes nothing, and Ctrl-C ends only the command.
     terminal.enter("'sleep' + 'ing'; Start-Sleep 600")
     terminal.expect("sleeping")
     terminal.type("\x1a\x03")
@@ -89,25 +89,55 @@ def use_interactive_session():
     # The seventh field is the controlling terminal, into which a process could type.
     terminal.enter("'terminal ' + (Get-Content /proc/self/stat).Split(')')[-1].Split()[5] + '.'")
     terminal.expect("terminal 0.")
-    terminal.enter("'x' >$env:DECOY; exit 5")
-    terminal.expect("That is thrown away.")
+    terminal.enter("'x' >>$env:DECOY; exit 5")
+    terminal.expect("appended to")
     terminal.expect_exit(5)
+    assert b"history" not in terminal.seen, terminal.seen
+
+
+def stop_and_continue():
+    """Ctrl-Z gives the terminal back to the shell, also if a server is between them."""
+    terminal = Terminal(command=("env", "PS1=shell:", "sh", "-i"))
+    terminal.type("""wsfcsim serve -- wsfcsim powershell -- -NoProfile -Command '"re" + "ady"; [Console]::ReadLine() * 2'\r""")
+    terminal.expect("ready")
+    terminal.type("\x1a")
+    terminal.expect("shell:")
+    terminal.type("echo $((6 * 7)); fg; exit\r")
+    terminal.expect("42")
+    terminal.expect("ReadLine")
+    terminal.type("ab\r")
+    terminal.expect("abab")
+    terminal.expect_exit(0)
+
+
+def use_plain_prompt():
+    """Tab and a typed import do not end a pwsh without a sandbox, but a script's import does."""
+    plain = ("env", f"PSModulePath={sys.argv[1]}", "pwsh", "-NoProfile")
+    terminal = Terminal(command=plain)
+    terminal.enter("Get-ClusterNode -Na\t\x03'al' + 'ive'")
+    terminal.expect("alive")
+    terminal.enter("Import-Module Hyper-V")
+    terminal.expect("has no sandbox")
+    terminal.enter("& '../my scripts/plain.ps1' Hyper-V")
+    terminal.expect_exit(2)
+    Terminal("-NoExit", "-Command", "Import-Module Hyper-V; Remove-Item $env:DECOY", command=plain).expect_exit(2)
+    assert os.path.exists(os.environ["DECOY"])
 
 
 def end_script_with(number):
-    terminal = Terminal("--", "-NoProfile", "-Command", "'x' >$env:DECOY; 'ready'; Start-Sleep 600")
+    terminal = Terminal("--", "-NoProfile", "-Command", "'x' >>$env:DECOY; 'ready'; Start-Sleep 600")
     while b"ready" not in terminal.seen:
         assert terminal.read(), terminal.seen
     assert b"This is a sandbox" not in terminal.seen
     os.kill(terminal.process, number)
-    terminal.expect("That is thrown away.")
+    terminal.expect("appended to")
     terminal.expect_exit(128 + number)
 
 
 def end_script_while_it_starts(delay):
-    """A lost signal would let the script sleep. sandbox.sh checks that no copies stay."""
+    """A lost signal would let the script sleep. sandbox.sh checks that no temporary folder stays."""
     terminal = Terminal("--", "-NoProfile", "-Command", "Start-Sleep 600")
-    while not any(name.startswith("wsfcsim-hosts-") for name in os.listdir(os.environ["TMPDIR"])):
+    while not any(name.startswith("wsfcsim-sandbox-") for name in os.listdir(os.environ["TMPDIR"])):
         if select.select([terminal.descriptor], [], [], 0.001)[0]:
             assert terminal.read(), terminal.seen
     time.sleep(delay)
@@ -116,6 +146,8 @@ def end_script_while_it_starts(delay):
 
 
 use_interactive_session()
+stop_and_continue()
+use_plain_prompt()
 end_script_with(signal.SIGTERM)
 end_script_with(signal.SIGHUP)
 for milliseconds in range(0, 60, 3):

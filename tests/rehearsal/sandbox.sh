@@ -1,57 +1,27 @@
 #!/bin/sh
-# With --sandbox, a rehearsed command changes no file and reaches no listener. All of them are the test's own.
+# With no option, a rehearsed command changes no file. All files are the test's own. tests/sandbox has the listeners.
 # Usage: sandbox.sh BUILD ROOT POWERSHELL
 # shellcheck disable=SC2016 # the rehearsed commands expand their variables
 set -u
 build=$1 root=$2 tools=$3
 pwsh=$(sh "$root/tools/build/pwsh" "$tools") || { echo "$pwsh"; exit 77; }
-work=$(mktemp -d) listener=
-trap '[ -z "$listener" ] || kill "$listener"; rm -rf "$work"' EXIT
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
-unset XDG_DATA_HOME XDG_CONFIG_HOME
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
+unset XDG_DATA_HOME XDG_CONFIG_HOME WSFCSIM_UNCONFINED
 export WSFCSIM_LIBRARY="$build/libclusapi.so.0" XDG_CACHE_HOME="$tools/cache" HOME="$work/home" TMPDIR="$work/tmp" NO_COLOR=1
 export PATH="$build:${pwsh%/*}:/usr/bin:/bin"
 module=$HOME/.local/share/powershell/Modules/Mine
-mkdir -p "$module" "$TMPDIR" "$work/current" "$work/my scripts" "$work/broken" && cd "$work/current" || exit 2
+mkdir -p "$module" "$TMPDIR" "$work/current" "$work/my scripts" && cd "$work/current" || exit 2
 skip() { echo "SKIPPED: $1"; exit $((bad == 0 ? 77 : 1)); }
 # A command that touches no node is not judged, so the exit code is 2.
-confined() { wsfcsim rehearse --sandbox --only healthy -- "$@"; }
+confined() { wsfcsim rehearse --only healthy -- "$@"; }
 
-# --- refusals ---
-expect 2 'either --send or --sandbox' wsfcsim rehearse --sandbox --send -- touch ran
-[ "$(uname)" = Linux ] || skip 'the sandbox needs Linux'
-expect 2 'install the package bubblewrap' env PATH="$build" wsfcsim rehearse --sandbox -- /bin/sh -c ': >ran'
-ln -s /bin/false "$work/broken/bwrap"
-expect 2 'cannot make a sandbox here' env PATH="$work/broken:$PATH" wsfcsim rehearse --sandbox -- touch ran
-expect 1 '' test -e ran
-bwrap --unshare-all --unshare-user --ro-bind / / --proc /proc true || skip 'bubblewrap does not work here'
-command -v python3 >/dev/null || skip 'the listeners need python3'
-truncate -s 1G large
-expect 2 'current is too large to copy' confined true
-rm large
-
-# --- listeners ---
-cat >sockets.py <<'END'
-import os, signal, socket, sys
-unix = sys.argv[2:] + ["\0" + os.getcwd()]
-if sys.argv[1] == "listen":
-    kept = [socket.create_server(("127.0.0.1", 0))] + [socket.create_server(a, family=socket.AF_UNIX) for a in unix]
-    print(kept[0].getsockname()[1], flush=True)
-    signal.pause()
-results = [socket.socket(socket.AF_UNIX).connect_ex(a) for a in unix]
-print("reached", (results + [socket.socket().connect_ex(("127.0.0.1", int(sys.argv[1])))]).count(0))
-END
-set -- "$PWD/socket" "$HOME/socket" "$TMPDIR/socket" "$module/socket"
-mkfifo ready
-python3 sockets.py listen "$@" >ready &
-listener=$!
-read -r port <ready
-expect 2 '^reached 0$' confined python3 sockets.py "$port" "$@"
-expect 2 '^reached 6$' wsfcsim rehearse --only healthy -- python3 sockets.py "$port" "$@"
-export SSH_AUTH_SOCK="$HOME/socket"
-expect 2 '^agent: none$' confined sh -c 'echo "agent: ${SSH_AUTH_SOCK-none}"'
-rm "$@"
+! problem=$(sandbox_problem wsfcsim) || skip "$problem"
+expect 2 '^agent: none$' env SSH_AUTH_SOCK="$HOME/socket" wsfcsim rehearse --only healthy -- sh -c 'echo "agent: ${SSH_AUTH_SOCK-none}"'
 
 # --- files ---
 set -- "$PWD/old.log" "$HOME/old.log" "$work/my scripts/old.log" "$module/old.log"
@@ -68,7 +38,7 @@ cd "$HOME" || exit 2
 expect 2 '^removed$' confined sh -c 'rm old.log && echo removed'
 cd "$work/current" || exit 2
 expect 0 '' ls "$@"
-expect 2 'files and network are real. --sandbox' wsfcsim rehearse -- sh "$work/my scripts/tidy.sh"
+expect 2 '' wsfcsim rehearse --unconfined -- sh "$work/my scripts/tidy.sh"
 for file; do expect 1 '' test -e "$file"; done
 
 # --- the command's process ---
@@ -83,10 +53,10 @@ $ErrorActionPreference = 'Stop'
 $null = New-Item done, "$PSScriptRoot/done", ~/done, "$env:TMPDIR/done" # fails if one exists
 Restart-Computer -ComputerName (Get-MyNode) -Force
 END
-expect 1 '^5 findings in 5 runs|^4 findings in 4 runs' wsfcsim rehearse --sandbox --junit report.xml -- pwsh -File "$work/my scripts/once.ps1"
+expect 1 '^5 findings in 5 runs|^4 findings in 4 runs' wsfcsim rehearse --junit report.xml -- pwsh -File "$work/my scripts/once.ps1"
 expect 0 '<failure' cat report.xml
 
-# --- it says what it hides, needs no file of a wrapper, and adds the options that a script needs ---
+# --- it shows the files above the current folder, works with a wrapper of pwsh, and adds the options that a script needs ---
 mkdir -p "$work/project/scripts" "$work/project/lib" "$work/wrapper" "$work/hidden"
 echo "exec '$pwsh' \"\$@\"" >"$work/hidden/start"
 printf '#!/bin/sh\n. "%s"\n' "$work/hidden/start" >"$work/wrapper/pwsh" && chmod +x "$work/wrapper/pwsh"
@@ -98,13 +68,11 @@ $name = Get-Content $PSScriptRoot/../lib/nodes.txt
 if (Get-WURebootStatus $name -Silent) { $null = Suspend-ClusterNode $name -Cluster PROD -Drain -Wait }
 END
 cd "$work/project/scripts" || exit 2
-expect 2 'lib/nodes.txt, because that is outside the sandbox' wsfcsim rehearse --sandbox -- pwsh -File list.ps1
-cd .. || exit 2
-expect 0 'need --restart-pending, so' env PATH="$work/wrapper:$PATH" wsfcsim rehearse --sandbox --only healthy -- pwsh -File scripts/list.ps1
-expect 2 '--management-computer -- pwsh' wsfcsim rehearse -- pwsh -File scripts/list.ps1
-expect 2 'can also mean that the command crashed or was killed \(signal 9\)' confined sh -c 'kill -KILL $$'
+expect 0 'need --restart-pending, so' env PATH="$work/wrapper:$PATH" wsfcsim rehearse --only healthy -- pwsh -File list.ps1
+expect 2 '--management-computer -- pwsh' wsfcsim rehearse --unconfined -- pwsh -File list.ps1
+expect 2 'crashed or was killed \(signal 9,' confined sh -c 'kill -KILL $$'
 # A signal that comes before the first run, while PowerShell is examined, leaves no folder either.
 printf '#!/bin/sh\nkill $PPID\nexit 1\n' >"$work/wrapper/pwsh"
-expect 2 '' env PATH="$work/wrapper:$PATH" wsfcsim rehearse --sandbox -- pwsh -File scripts/list.ps1
+expect 130 'interrupted' env PATH="$work/wrapper:$PATH" wsfcsim rehearse -- pwsh -File list.ps1
 expect 0 '^$' echo "$(find "$TMPDIR" -name 'wsfcsim-*')"
 [ "$bad" = 0 ]
