@@ -23,12 +23,10 @@ namespace Wsfcsim
         {
             try
             {
-                foreach (
-                    FileSystemInfo file in new DirectoryInfo(".")
-                        .EnumerateFileSystemInfos()
-                        .Where(one => one.Name.Contains('\\') && one.LastWriteTimeUtc >= _start)
-                )
-                    Record(file.FullName);
+                // A FileSystemInfo for each entry would cost a system call, which is slow on an overlay.
+                foreach (string path in Directory.EnumerateFileSystemEntries("."))
+                    if (path.Contains('\\') && File.GetLastWriteTimeUtc(path) >= _start)
+                        Record(Path.GetFullPath(path));
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
