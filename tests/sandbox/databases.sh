@@ -56,7 +56,7 @@ expect 2 'orphan.db.new$' session 'rm orphan.db-wal; sqlite3 orphan.db "CREATE T
 expect 1 '' test -e orphan.db
 
 # --- an own database that another process has open, without a lock or a change ---
-sleep 600 <lab.db &
+sleep 600 3<lab.db &
 background=$!
 expect 2 'lab.db, which another program has open' session "sqlite3 lab.db \"INSERT INTO t VALUES ('four')\""
 has_rows lab.db 'one two three' && has_rows lab.db.new 'one two three four'
@@ -72,7 +72,8 @@ wsfcsim serve --db served.db --clock virtual --ready ready 2>"$work/server.log" 
 server=$! background="$background $!"
 eventually test -e ready
 expect 2 'not replaced  served.db' session "$(move NODE2 '--db served.db')"
-expect 0 '' sh -c ". ./ready; $(move NODE3 '')"
+expect 0 '^NODE3$' sh -c '. ./ready; wsfcsim powershell -- "$0"' "$(move NODE3 ''); sqlite3 served.db '$owner'"
+said 1 served.db
 kill "$server"
 expect 0 '' wait "$server"
 expect 0 '^NODE3$' sqlite3 served.db "$owner"

@@ -53,7 +53,8 @@ static bool is_on_disk(int file) {
     return fails(needs_space) ? -1 : real arguments;                                               \
   }
 
-FAILING(ssize_t, write, is_on_disk(file), (int file, const void *bytes, size_t size), (file, bytes, size))
+FAILING(ssize_t, write, is_on_disk(file), (int file, const void *bytes, size_t size),
+        (file, bytes, size))
 FAILING(ssize_t, pwrite64, true, (int file, const void *bytes, size_t size, off64_t at),
         (file, bytes, size, at))
 FAILING(int, fsync, true, (int file), (file))

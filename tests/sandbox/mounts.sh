@@ -12,8 +12,8 @@ if [ $# = 2 ]; then
 fi
 # shellcheck source=tests/sandbox/place.sh
 . "$2/tests/sandbox/place.sh"
-mkdir drive small logs "$TMPDIR/.X11-unix" "$work/layers" "$work/overlay"
-(cd "$work/layers" && mkdir lower upper work && mount -t overlay -o lowerdir=lower,upperdir=upper,workdir=work,userxattr overlay ../overlay) &&
+mkdir drive small logs "$TMPDIR/.X11-unix" "$work/layers" "$work/overlay" "$work/stacked"
+(cd "$work/layers" && mkdir lower upper work empty && touch lower/file && mount -t overlay -o lowerdir=lower,upperdir=upper,workdir=work,userxattr overlay ../overlay) &&
   mount -t tmpfs none drive && mount -t tmpfs -o size=64k none small && mount -t tmpfs none "$TMPDIR/.X11-unix" || exit 2
 
 # --- the current folder has mounts below it ---
@@ -39,6 +39,16 @@ expect 0 '^100005$' stat -c %s "$left$PWD/small/mine.log"
 
 # --- where the layers cannot be ---
 expect 2 'takes no overlay.*TMPDIR' env TMPDIR="$work/overlay" wsfcsim powershell -- 'echo a >ran'
+
+# --- a file system that takes no overlay: Linux stacks only two ---
+mount -t overlay -o "lowerdir=$work/overlay:$work/layers/empty" overlay "$work/stacked" || exit 2
+expect 0 '^0$' session 'ls ../stacked | wc -l'
+expect 2 'stacked takes no overlay' env -C ../stacked wsfcsim powershell -- "echo a >$PWD/ran"
+
+# --- Ubuntu's restriction, whose remedy the refusal names ---
+ln -s /bin/false "$work/bin/bwrap"
+mount -t tmpfs none /proc/sys/kernel && echo 1 >/proc/sys/kernel/apparmor_restrict_unprivileged_userns || exit 2
+expect 2 "^  sudo sh '.*/allow_sandbox.sh' '.*/wsfcsim'$" session 'echo a >ran'
 expect 1 '' test -e ran
-umount "$work/overlay" drive small "$TMPDIR/.X11-unix"
+umount /proc/sys/kernel "$work/stacked" "$work/overlay" drive small "$TMPDIR/.X11-unix"
 [ "$bad" = 0 ]

@@ -1,4 +1,4 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2016 # the inner shells expand their variables
 # A new home, temporary folder and current folder for a test of the sandbox; sourced with BUILD and ROOT as arguments.
 # The scripts of these tests name only paths below $work, so a broken sandbox harms nothing else.
 build=$1 root=$2

@@ -251,13 +251,9 @@ static bool export_dll_names(void) {
 
 /* Without its two variables, an Ansible task that transfers a file would start the real sftp
  * or scp with a simulated host's name. */
-static bool export_to_command(const struct serve *serve) {
+static bool export_to_command(void) {
   static const char *const transfers[] = {"ANSIBLE_SFTP_EXECUTABLE", "ANSIBLE_SCP_EXECUTABLE"};
-  char database[FILE_PATH_SIZE] = "";
-  if (serve->database != NULL)
-    (void)file_resolve(serve->database, database);
-  bool ok = uv_os_setenv(SANDBOX_DATABASE_VARIABLE, database) == 0 &&
-            uv_os_setenv(POWERSHELL_NEEDS_CLUSTER_VARIABLE, "1") == 0 && export_dll_names();
+  bool ok = uv_os_setenv(POWERSHELL_NEEDS_CLUSTER_VARIABLE, "1") == 0 && export_dll_names();
   for (size_t i = 0; ok && i < sizeof transfers / sizeof transfers[0]; i++)
     ok = getenv(transfers[i]) != NULL || uv_os_setenv(transfers[i], "/bin/false") == 0;
   return ok;
@@ -265,6 +261,7 @@ static bool export_to_command(const struct serve *serve) {
 
 static int open_listeners(struct serve *serve) {
   char error[LISTENER_ERROR_SIZE], *name = serve->tcp_name;
+  char database[FILE_PATH_SIZE];
   struct listeners *listeners = &serve->listeners;
 #ifndef _WIN32
   if (!listeners_open_local(listeners, serve->socket, error))
@@ -281,8 +278,10 @@ static int open_listeners(struct serve *serve) {
   export_variable(serve, "WSFCSIM_SERVER", address);
   if (serve->gaps.stand_ins_path[0] != '\0')
     export_variable(serve, GAP_STAND_INS_VARIABLE, serve->gaps.stand_ins_path);
+  if (serve->database != NULL && file_resolve(serve->database, database) == 0)
+    export_variable(serve, SANDBOX_DATABASE_VARIABLE, database);
   /* These variables are not for the ready file. */
-  if (uv_os_setenv(GAP_SERVER_VARIABLE, address) != 0 || !export_to_command(serve))
+  if (uv_os_setenv(GAP_SERVER_VARIABLE, address) != 0 || !export_to_command())
     return complain("serve: out of memory");
   if (listeners->has_tcp)
     export_variable(serve, "WSFCSIM_TCP", name);
