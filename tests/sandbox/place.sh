@@ -31,7 +31,7 @@ session() { script=$1 && shift && wsfcsim powershell "$@" -- "$script"; }
 said() { cp out "$work/said" && expect "$1" '' grep -E -e "$2" "$work/said" && cp "$work/said" out; }
 
 # holds FILE TEXT: the file has this text, with a blank in place of each line end.
-holds() { cp out "$work/said" && expect 0 "^$2 \$" tr '\n' ' ' <"$1"; cp "$work/said" out; }
+holds() { cp out "$work/said" && expect 0 "^$2 \$" tr '\n\000' ' @' <"$1"; cp "$work/said" out; }
 
 # repeat_as_plain_user: root's sandbox needs no user namespace, so root also runs the test as somebody else.
 repeat_as_plain_user() {
