@@ -67,7 +67,7 @@ expect 0 '^  not written   .git/' session 'echo lock >.git/index.lock; echo othe
 expect 0 '' test ! -e .git/index.lock -a ! -e .git/index.new -a -e clone/.git/HEAD
 history=$HOME/.local/share/powershell/PSReadLine/history.txt
 for script in "mkdir -p ${history%/*} ~/.config/powershell __pycache__; echo a >$history; echo a >~/.cache/a; echo a >__pycache__/a" \
-  "echo b >>$history" "echo c >$history" ': <>twice'; do
+  "echo b >>$history" "echo c >$history" ': <>twice' "mkdir -p /tmp/.dotnet/shm/${work##*/}"; do
   expect 0 '' session "$script"
   said 1 .
 done

@@ -29,15 +29,12 @@ void change_summary_print(const struct change_summary *summary, const char *titl
   for (enum file_outcome outcome = 0; outcome < FILE_OUTCOME_COUNT; outcome++)
     add_outcome_lines(&summary->lines[outcome], outcome_words[outcome], &text);
   if (change_summary_has(summary, FILE_NOT_REMOVED))
-    text_add(&text, "The script's removals took place only in the sandbox, so you still have those "
-                    "files.\n");
+    text_add(&text, "You still have the files that the script removed. Without the sandbox "
+                    "(--unconfined), they would be gone.\n");
   if (change_summary_has(summary, FILE_NOT_REPLACED))
-    text_add(&text, "A script may replace only a file that a script has created in the sandbox, so "
-                    "this run counts as failed.\nMove such a file away once, and the script can "
-                    "write it from then on.\n");
-  if (change_summary_has(summary, FILE_NOT_REMOVED) ||
-      change_summary_has(summary, FILE_NOT_REPLACED))
-    text_add(&text, "With --unconfined, a script really removes and overwrites files.\n");
+    text_add(&text, "This run counts as failed, because wsfcsim did not let it overwrite a file of "
+                    "yours.\nIf that file is an old result, rename it once. The script can then "
+                    "write it in every run.\n");
   if (summary->left_in.used > 0)
     text_format(&text, "What the script wrote stays below %s.\n", text_get(&summary->left_in));
   if (text.used > 0)

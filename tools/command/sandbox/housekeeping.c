@@ -56,7 +56,7 @@ void housekeeping_find(const char *current_folder, const char *own,
 
 enum housekeeping housekeeping_of(const struct housekeeping_places *places, const char *path) {
   if (utf8_is_listed(strrchr(path, '/') + 1, "__pycache__ .pytest_cache") ||
-      strcmp(path, "/tmp/.dotnet") == 0)
+      strcmp(path, DOTNET_SHARED_FOLDER) == 0)
     return HOUSEKEEPING_CACHE;
   for (enum housekeeping kind = HOUSEKEEPING_CACHE; kind <= HOUSEKEEPING_SETTINGS; kind++)
     for (const char *one = NULL; (one = string_list_next(&places->folders[kind], one)) != NULL;)

@@ -4,6 +4,9 @@
  * They are not the script's work, so they cause no message and no exit code. */
 #include "sim/text/string_list.h"
 
+/* .NET keeps its named locks here for all users, whatever TMPDIR says. */
+#define DOTNET_SHARED_FOLDER "/tmp/.dotnet"
+
 enum housekeeping {
   HOUSEKEEPING_NONE,
   HOUSEKEEPING_CACHE,   /* thrown away */

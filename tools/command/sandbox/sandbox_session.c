@@ -162,8 +162,10 @@ static void close_handles(struct confined_session *session) {
 static void greet_at_prompt(enum confinement confinement, char *const *command) {
   if (isatty(STDIN_FILENO) && strcmp(path_base_name(command[0]), "pwsh") == 0 &&
       pwsh_shows_prompt(command + 1))
-    print_format(stderr, "This is a sandbox without a network. The files that you write %s.\n",
-                 confinement == CONFINEMENT_KEEPS ? "appear when it ends" : "are thrown away");
+    print_format(stderr,
+                 "This is a sandbox without a network. What you delete here is not really deleted, "
+                 "and what you write %s.\n",
+                 confinement == CONFINEMENT_KEEPS ? "appears when you exit" : "is thrown away");
 }
 
 /* Signals are caught from before the first temporary file until all changes are kept. */

@@ -229,6 +229,9 @@ bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *drives
   snprintf(root, sizeof root, "%s" OVERLAY_ROOT_NAME, sandbox->root.folder);
   ADD_WORDS(words, sandbox->bubblewrap, "--bind", root, "/");
   bubblewrap_isolate(words);
+  /* It may be another user's, and an overlay could not copy it then. */
+  if (file_identify(DOTNET_SHARED_FOLDER).type == FILE_IS_FOLDER)
+    ADD_WORDS(words, "--tmpfs", DOTNET_SHARED_FOLDER);
   add_ways_out(words, drives);
   add_identity(sandbox, words);
   ADD_WORDS(words, "--chdir", sandbox->current_folder, "--as-pid-1");
