@@ -72,17 +72,22 @@ static int link_or_copy(const char *path, const char *backup) {
   return status;
 }
 
-int numbered_backup_make(const char *path, struct text *backup) {
-  unsigned long long number = 0;
-  int status = find_highest_backup(path, &number);
-  /* Another process can take a number first. */
-  for (bool tries = status == 0; tries; tries = status == UV_EEXIST) {
+int numbered_backup_make_after(const char *path, unsigned long long *number, struct text *backup) {
+  int status = UV_EEXIST;
+  while (status == UV_EEXIST) {
     text_clear(backup);
-    text_format(backup, "%s.~%llu~", path, ++number);
+    text_format(backup, "%s.~%llu~", path, ++*number);
     status = backup->failed ? UV_ENOMEM : link_or_copy(path, backup->bytes);
   }
   if (status == 0)
     return 0;
   text_clear(backup);
   return backup_errno(status);
+}
+
+int numbered_backup_make(const char *path, struct text *backup) {
+  unsigned long long number = 0;
+  int status = find_highest_backup(path, &number);
+  text_clear(backup);
+  return status == 0 ? numbered_backup_make_after(path, &number, backup) : backup_errno(status);
 }

@@ -9,4 +9,8 @@
  * failure, returns an errno value, leaves no new file and empties `backup`. */
 int numbered_backup_make(const char *path, struct text *backup);
 
+/* The same for a caller that knows the last number, so that the folder need not be read.  N is the
+ * first free number above `*number`, which receives it. */
+int numbered_backup_make_after(const char *path, unsigned long long *number, struct text *backup);
+
 #endif

@@ -28,6 +28,9 @@ expect 0 'appended to' session 'echo fourth >>new.csv'
 expect 0 'new.csv.~3~$' session 'rm new.csv; echo fifth >new.csv'
 holds new.csv fifth && holds new.csv.~1~ new && holds new.csv.~2~ second && holds new.csv.~3~ 'third fourth'
 expect 0 '^  unchanged     new.csv' session 'echo fifth >new.csv'
+rm new.csv.~1~ && echo mine >new.csv.~4~
+expect 0 'new.csv.~5~$' session 'echo other >new.csv'
+holds new.csv.~4~ mine
 expect 0 'latest.~1~$' session 'ln -sf mine.log latest'
 echo FIFTH >new.csv # the same size
 expect 2 "^  not replaced  new.csv; the script's version is new.csv.new$" session 'echo sixth >new.csv'

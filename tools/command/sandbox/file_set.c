@@ -62,14 +62,15 @@ bool file_set_is_at(const struct file_set *set, const char *target) {
 }
 
 /* A kept database has no companion, so one with data is another program's work. */
-static enum set_standing standing_of(const struct file_set *set, const char *target) {
+static enum set_standing standing_of(const struct file_set *set, const char *target,
+                                     unsigned long long *last_backup) {
   char path[MEMBER_PATH_SIZE];
   for (enum set_member member = SET_JOURNAL; member < member_count(set); member++)
     if (member_has_data(member_path(target, member, path), member))
       return STANDING_FOREIGN;
   if (!member_has_data(target, SET_MAIN))
     return STANDING_FREE;
-  return own_file_is(target) ? STANDING_OWN : STANDING_FOREIGN;
+  return own_file_is(target, last_backup) ? STANDING_OWN : STANDING_FOREIGN;
 }
 
 /* Returns a descriptor whose lock keeps SQLite out, or -1 if the database is in use. An idle
@@ -133,20 +134,20 @@ static int fold_companions(const struct file_set *set, const char *database) {
 
 /* All that needs space comes before the first change of a real file. */
 static int copy_set(const struct file_set *set, const char *target, bool replaces,
-                    struct text *backup) {
+                    unsigned long long last_backup, struct text *backup) {
   char staged[FILE_PATH_SIZE];
   int error = file_stage(text_get(&set->sources[SET_MAIN]), target, replaces, staged);
   if (error != 0)
     return error;
   error = fold_companions(set, staged);
   if (error == 0 && replaces)
-    error = numbered_backup_make(target, backup);
+    error = numbered_backup_make_after(target, &last_backup, backup);
   if (error == 0) {
     remove_companions(set, target); /* they have no data */
     error = !replaces ? file_place(staged, target) : rename(staged, target) == 0 ? 0 : errno;
   }
   if (error == 0)
-    own_file_mark(target);
+    own_file_mark(target, last_backup);
   else
     (void)unlink(staged);
   return error;
@@ -155,12 +156,13 @@ static int copy_set(const struct file_set *set, const char *target, bool replace
 int file_set_put(const struct file_set *set, const char *target, enum set_standing *standing,
                  struct text *backup) {
   int lock = -1;
-  *standing = standing_of(set, target);
+  unsigned long long last_backup = 0;
+  *standing = standing_of(set, target, &last_backup);
   if (set->is_database && *standing == STANDING_OWN && (lock = lock_unused_database(target)) < 0)
     *standing = STANDING_IN_USE;
   if (*standing != STANDING_FREE && *standing != STANDING_OWN)
     return 0;
-  int error = copy_set(set, target, *standing == STANDING_OWN, backup);
+  int error = copy_set(set, target, *standing == STANDING_OWN, last_backup, backup);
   if (lock >= 0)
     (void)close(lock);
   return error;

@@ -149,10 +149,11 @@ static void put_set(struct keeping *keeping, const struct change *change,
 
 static void append_rest(struct keeping *keeping, const struct change *change, off_t length) {
   const char *target = text_get(&change->target);
-  bool was_own = own_file_is(target);
+  unsigned long long last_backup = 0;
+  bool was_own = own_file_is(target, &last_backup);
   int error = file_append_rest(text_get(&change->written), target, length);
   if (was_own)
-    own_file_mark(target);
+    own_file_mark(target, last_backup);
   if (error != 0)
     note_failure(keeping, change, error);
   else
@@ -164,14 +165,15 @@ static void keep_same_content(struct keeping *keeping, const struct change *chan
   const char *target = text_get(&change->target);
   struct stat written;
   struct stat real;
+  unsigned long long last_backup = 0;
   if (lstat(text_get(&change->written), &written) != 0 || lstat(target, &real) != 0 ||
       (written.st_mode == real.st_mode && written.st_mtim.tv_sec == real.st_mtim.tv_sec &&
        written.st_mtim.tv_nsec == real.st_mtim.tv_nsec))
     return;
-  if (keeping->order->keeps && own_file_is(target)) {
+  if (keeping->order->keeps && own_file_is(target, &last_backup)) {
     (void)utimensat(AT_FDCWD, target, (struct timespec[]){written.st_atim, written.st_mtim},
                     AT_SYMLINK_NOFOLLOW);
-    own_file_mark(target);
+    own_file_mark(target, last_backup);
   }
   note_outcome(keeping, FILE_UNCHANGED, &change->target,
                "; the script's version has the same content", "");
