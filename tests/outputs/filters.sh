@@ -33,9 +33,10 @@ edited() (
 )
 
 # rehearse [OPTION...]: rehearses the shell script on standard input, which can call the function of inputs/tell.sh.
+# It is unconfined, so that the output is the same where no sandbox can be made.
 rehearse() {
   cat tell.sh - >script.sh
-  wsfcsim rehearse "$@" -- sh script.sh </dev/null
+  WSFCSIM_UNCONFINED=1 wsfcsim rehearse "$@" -- sh script.sh </dev/null
 }
 
 # Real time moves the clock of a rehearsal while a host restarts, and for a program that only migrates VMs.
