@@ -1,4 +1,4 @@
-# Runs scripts that delete, each in a new real folder with decoys, and looks at what is left. Only real_files.sh may start it.
+# Runs scripts that delete, each in a new real folder with decoys. Only real_files.sh may start it.
 [Diagnostics.CodeAnalysis.SuppressMessageAttribute('PSAvoidUsingCmdletAliases', '', Justification = 'Scripts use them.')]
 param()
 if ($env:WSFCSIM_TEST_SANDBOX -ne '1') { throw 'This script deletes files, so it runs only in the sandbox of real_files.sh.' }
@@ -12,7 +12,7 @@ function Assert-Same($Actual, $Expected, $What) {
     "WRONG: $What`n  expected '$Expected', got '$Actual'"
 }
 
-# Asserts which of the decoys a script deletes. It finds its folder in $real.
+# Asserts which of the decoys a script deletes; look_at_decoys.sh checks that after the session. The script finds its folder in $real.
 function Assert-Deleted([string[]]$Expected, [string]$Script) {
     $real = [IO.Directory]::CreateTempSubdirectory().FullName
     $null = [IO.Directory]::CreateDirectory("$real/logs")
@@ -20,7 +20,7 @@ function Assert-Deleted([string[]]$Expected, [string]$Script) {
     Set-Location $real
     [Environment]::CurrentDirectory = $real
     & ([scriptblock]::Create("trap { continue }; $Script")) *>$null
-    Assert-Same $decoys.Where({ -not [IO.File]::Exists("$real/$_") -or [IO.File]::ReadAllText("$real/$_") -notlike 'decoy*' }) $Expected $Script
+    [IO.File]::AppendAllText('/tmp/decoy-folders', "$real|$Expected|$Script`n")
 }
 
 # --- until a path has been lacking, an empty path is meant ---

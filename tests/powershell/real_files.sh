@@ -1,6 +1,7 @@
 #!/bin/sh
 # What a script means for a host deletes no real file, and stops no real process. The scripts do delete, so they run
-# only in a sandbox: without privileges, and with nothing writable but an empty /tmp.
+# only in the test's own sandbox: without privileges, and with nothing writable but an empty /tmp.  In there they run
+# with WSFCSIM_UNCONFINED=1, because the sandbox of wsfcsim would save the files that the guard lets through.
 # Usage: real_files.sh BUILD ROOT POWERSHELL.  Exits with 77 and the reason if there is no PowerShell or sandbox.
 # shellcheck disable=SC2016,SC2317 # the variables are PowerShell's; functions are called through expect
 set -u
@@ -12,6 +13,9 @@ export PSModulePath="$root/clients/powershell:$pester"
 rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
+export WSFCSIM_UNCONFINED=1
 
 # The checkout may itself be below /tmp.
 in_sandbox() {
@@ -20,12 +24,21 @@ in_sandbox() {
     --dir /tmp/decoy-home --dir /tmp/decoy-start --chdir /tmp/decoy-start --setenv HOME /tmp/decoy-home --setenv TMPDIR /tmp \
     --setenv WSFCSIM_STATE /tmp/state --setenv WSFCSIM_TEST_SANDBOX 1 "$@" </dev/null
 }
-in_sandbox true || { echo 'the sandbox needs Linux and a bubblewrap that works' && exit 77; }
+bubblewrap_works || { sandbox_problem wsfcsim; exit 77; }
 expect 0 '' pwsh -NoProfile -Command 'Import-Module Wsfcsim' # it compiles the modules, which the sandbox could not keep
 
 cases=$root/tests/powershell/Test-RealFiles.ps1
-expect 0 '^all [0-9]{2,} cases are right' in_sandbox wsfcsim powershell -- -NoProfile -File "$cases"
-expect 0 '^all [0-9]{2,} cases are right' in_sandbox pwsh -NoProfile -Command "Import-Module Hyper-V; & '$cases'"
+right='^all [0-9]{2,} cases are right, and the decoys of [0-9]{3,} folders'
+judged() { in_sandbox sh "$root/tests/powershell/look_at_decoys.sh" "$@"; }
+expect 0 "$right" judged wsfcsim powershell -- -NoProfile -File "$cases"
+expect 0 "$right" judged pwsh -NoProfile -Command "Import-Module Hyper-V; & '$cases'"
+
+# The guard also holds in the sandbox of wsfcsim.  This script can delete only its own decoy.
+if ! sandbox_problem wsfcsim; then
+  decoy=$(mktemp decoy-XXXXXXXX)
+  expect 0 '^kept: True$' env -u WSFCSIM_UNCONFINED wsfcsim powershell -- -NoProfile -Command \
+    "Set-Location C:\\App; Remove-Item $decoy; 'kept: ' + (Test-Path '$PWD/$decoy')"
+fi
 
 # A rehearsal, the way out, and the patterns that are none.
 harm='$null = New-Item /tmp/decoy-start/a -Force; Set-Location C:\App; Remove-Item *; "kept: $(Test-Path a)" >/tmp/result'
