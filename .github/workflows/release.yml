@@ -68,8 +68,8 @@ jobs:
       - name: Build and try the image
         run: |
           packaging/image.sh release
-          docker run --rm --env WSFCSIM_UNCONFINED=1 --volume "$PWD/tests/manual:/manual:ro" wsfcsim \
-            sh /manual/examples.sh /usr/bin /usr/share/wsfcsim /tmp/tutorial /usr/share/doc/wsfcsim/docs/testing/tutorial.md
+          docker run --rm --volume "$PWD/tests:/tests:ro" wsfcsim \
+            sh /tests/manual/examples.sh /usr/bin /usr/share/wsfcsim /tmp/tutorial /usr/share/doc/wsfcsim/docs/testing/tutorial.md
       - name: Publish the image
         run: |
           image=ghcr.io/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}

@@ -81,7 +81,7 @@ where='scenarios and the console'
 if pwsh=$(sh "$root/tools/build/pwsh" "$root/build/powershell"); then
   where='scenarios, the console and PowerShell'
   expect 0 '' tree/tools/powershell_tables --accept
-  expect 0 '^BIG has 2$' env WSFCSIM_LIBRARY="$work/build/libclusapi.so.0" WSFCSIM_SCENARIO=cmdlet.scn \
+  expect 0 '^BIG has 2$' env WSFCSIM_LIBRARY="$work/build/libclusapi.so.0" WSFCSIM_SCENARIO=cmdlet.scn WSFCSIM_UNCONFINED=1 \
     PSModulePath="$work/tree/clients/powershell" XDG_CACHE_HOME="$work/cache" "$pwsh" -NoProfile -Command "$(cat typed.txt)"
 fi
 

@@ -6,6 +6,9 @@ wsfcsim=$1 library=$2 root=$3 work=$4
 rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
+confine_if_possible "$wsfcsim"
 export WSFCSIM_STATE="$work/state"
 cp "$root/tests/assertions/cluster.scn" .
 printf '%s\n' 'include cluster.scn' trial 'fault host * crash mean=30d for=24h' 'horizon 30d' >study.scn

@@ -6,6 +6,7 @@ wsfcsim=$1 root=$2 work=$3
 rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
+export WSFCSIM_UNCONFINED=1 # the commands write their settings to a real file
 unset DOTNET_TieredPGO DOTNET_TC_CallCountThreshold DOTNET_gcConcurrent DOTNET_GCgen0size
 
 cat >pwsh <<END

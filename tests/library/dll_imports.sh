@@ -10,9 +10,8 @@ unset LD_LIBRARY_PATH
 script=$2/tests/library/dll_imports.ps1 right='^imports: True True'
 expect 0 "$right" wsfcsim powershell --strict -- -NoProfile -File "$script"
 expect 0 "$right" wsfcsim serve --strict -- pwsh -NoProfile -File "$script"
-export WSFCSIM_UNCONFINED=0
-wsfcsim serve -- wsfcsim remote NODE1 -- exit || WSFCSIM_UNCONFINED=1 # containers have no sandbox
-expect 0 "$right" wsfcsim serve --strict -- wsfcsim-pwsh -Command "$(cat "$script")"
+wsfcsim serve -- wsfcsim remote NODE1 -- exit 2>&1 | grep 'root may not' ||
+  expect 0 "$right" wsfcsim serve --strict -- wsfcsim-pwsh -Command "$(cat "$script")"
 # Below /usr the sandbox already has the libraries' links, and bubblewrap cannot mount on a link.
 wsfcsim powershell -- -NoProfile -File "$2/clients/powershell/installation.ps1" "$PWD/shown" state
 expect 0 libresutils find "$(grep libresutils shown)" -type f

@@ -47,6 +47,7 @@ expect 0 'summaries: 1.' sh -c "echo summaries: \$(WSFCSIM_STRICT=1 '$wsfcsim' s
 folder=$(mktemp -d)
 printf '#!/bin/sh\ntrap "" XFSZ\nulimit -f 0\n"%s" 0\nexit 0\n' "$program" >"$folder/pwsh"
 chmod +x "$folder/pwsh"
+export WSFCSIM_UNCONFINED=1 # a sandbox would also start that program to compile the modules
 if [ -d "${wsfcsim%/*}/../../clients/powershell" ]; then
   expect 2 'the record of gaps' env PATH="$folder:$PATH" "$wsfcsim" powershell --strict
   expect 2 'the record of gaps' env PATH="$folder:$PATH" WSFCSIM_STRICT=1 "$wsfcsim" powershell

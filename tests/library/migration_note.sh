@@ -9,6 +9,7 @@ wsfcsim=$1 program=$2
 . "$(dirname "$0")/../support/expect.sh"
 work=$(mktemp -d) && cd "$work" || exit 2
 trap 'rm -rf "$work"' EXIT
+export WSFCSIM_UNCONFINED=1 # a sandbox would first compile the PowerShell modules
 
 # notes COUNT COMMAND...: the command succeeds, prints that many notes, and reports no gap.
 notes() {

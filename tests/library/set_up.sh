@@ -5,6 +5,7 @@ set -u
 build=$1 root=$2 work=$3
 rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
 . "$root/tests/support/expect.sh"
+export WSFCSIM_UNCONFINED=1 # a sandbox would first compile the PowerShell modules
 cp "$root/tests/library/three.scn" .
 PATH=$build:$build/tests:$PATH
 

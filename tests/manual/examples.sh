@@ -6,6 +6,10 @@ PATH=$1:$PATH examples=$2 work=$3
 export examples WSFCSIM_STATE="$work/.state" NO_COLOR=1
 shift 3
 here=$(cd "$(dirname "$0")" && pwd)
+# shellcheck source=tests/support/sandbox.sh
+. "$here/../support/sandbox.sh"
+confine_if_possible
+unset APP_LOGS # the script of sandbox.md cleans that folder, or else the current one
 bad=0 commands=0
 
 # Prints the first expected line that the output lacks. "..." stands for any text.
@@ -25,8 +29,8 @@ first_missing() {
 
 # shellcheck disable=SC2317 # called by the generated script
 follow() {
-  if grep -q -e ' --sandbox ' .command && ! bwrap --unshare-all --unshare-user --ro-bind / / --proc /proc true 2>/dev/null; then
-    echo "$1: SKIPPED, because bubblewrap does not work here" && return
+  if grep -q -e ' --sandbox ' .command && problem=$(sandbox_problem wsfcsim); then
+    echo "$1: SKIPPED, because $problem" && return
   fi
   commands=$((commands + 1))
   if sh .command <.typed >.output 2>&1; then missing=$(first_missing); else missing='exit code 0'; fi
@@ -37,6 +41,7 @@ follow() {
 }
 
 for page in "$@"; do
+  if [ "${page##*/}" = sandbox.md ] && sandbox_problem wsfcsim; then exit 77; fi
   cd / && rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
   if [ "${page##*/}" = README.md ] || [ "$page" = "$examples/docs/planning/what-if.md" ]; then # it is read in a checkout
     mkdir tools && ln -s "$(command -v wsfcsim)" tools/ && ln -s "$examples/scenarios" "$examples/studies" "$examples/tests" .

@@ -4,6 +4,7 @@
 set -u
 work=$(mktemp -d) || exit 2
 trap 'rm -rf "$work"' EXIT
+. tests/support/sandbox.sh
 
 # A command is a line of a block of sh, a line after "$ " in another block, or `tools/...` in the text.
 # The output of the first command is in a later block, which the text announces.
@@ -35,6 +36,8 @@ for file in "$work"/*.command; do
   *'--backend win32'*) echo "SKIPPED $command: it needs Windows" && continue ;;
   'tools/test --full') echo "SKIPPED $command: the release run has these parts already" && continue ;;
   *' --sandbox'* | *'wsfcsim remote'* | *'wsfcsim winrm'*) echo "SKIPPED $command: it needs namespaces" && continue ;;
+  *'wsfcsim powershell'* | *'wsfcsim rehearse'*) confine_if_possible tools/wsfcsim ;; # as the README says for a container
+  *) unset WSFCSIM_UNCONFINED ;;
   esac
   ! grep -q FINDING "$step.shown" || expected=1
   # shellcheck disable=SC2016 # PowerShell's prompt goes on after an error, and ReadLine fails without a terminal

@@ -61,7 +61,7 @@ if "$root/tools/build_web"; then
   "$build/wsfcsim" lab page --out "$work/labs.html"
   cmp "$work/labs.html" "$work/system/tmp/labs.html"
 fi
-cp -r "$root/tests/manual" "$work/system/tmp/"
+cp -r "$root/tests/manual" "$root/tests/support" "$work/system/tmp/"
 docs=/usr/share/doc/wsfcsim/docs
 inside sh /tmp/manual/examples.sh /usr/bin /usr/share/wsfcsim /tmp/tutorial $docs/training/tutorial-terminal.md $docs/planning/tutorial.md
 inside sh -c 'apt-get install -y --no-install-recommends /tmp/wsfcsim-dev_*.deb gcc libc6-dev pkg-config' >"$work/log" 2>&1 ||
@@ -70,14 +70,14 @@ inside sh -c 'cc /tmp/cluster_user.c $(pkg-config --cflags --libs wsfcsim) -o /t
 # The C tutorial, as a user without rights and without this run's variables.
 inside sh -c 'apt-get install -y --no-install-recommends /tmp/wsfcsim-powershell_*.deb cmake make libcriterion-dev' >"$work/log" 2>&1 ||
   { tail -n 20 "$work/log"; exit 1; }
-chmod -R a+rX "$work/system/tmp/manual"
+chmod -R a+rX "$work/system/tmp/manual" "$work/system/tmp/support"
 # Criterion needs /dev/shm, and finds its tests through /proc/self/exe.  The mount ends with the command.
 chmod 1777 "$work/system/dev/shm"
 with_proc() { unshare --pid --fork --mount-proc="$work/system/proc" "$@"; }
 left_out=
 with_proc true 2>/dev/null || left_out='the C tutorial is left out, because /proc cannot be mounted here; the rest has passed'
 [ -n "$left_out" ] || with_proc chroot --userspec=nobody:nogroup "$work/system" \
-  env -i PATH=/usr/bin:/bin HOME=/tmp/nobody WSFCSIM_UNCONFINED=1 sh /tmp/manual/c_tutorial.sh $docs /tmp/nobody
+  env -i PATH=/usr/bin:/bin HOME=/tmp/nobody sh /tmp/manual/c_tutorial.sh $docs /tmp/nobody
 inside test -e /usr/share/doc/wsfcsim/examples/migration-test/.github/workflows/test.yml
 inside apt-get remove -y wsfcsim wsfcsim-dev wsfcsim-powershell >"$work/log" 2>&1 || { tail -n 20 "$work/log"; exit 1; }
 left=$(cd "$work/system" && find usr -path '*wsfcsim*' -not -path 'usr/share/doc/*')

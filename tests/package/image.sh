@@ -27,13 +27,13 @@ status=0
 [ "$status" = 0 ] || fail 'the image could not be built'
 
 job=$(builder from --pull-never localhost/wsfcsim)
-inside() { builder run --volume "$root/tests/manual:/manual:ro" "$job" -- "$@" >"$work/log" 2>&1; }
+inside() { builder run --volume "$root/tests:/tests:ro" "$job" -- "$@" >"$work/log" 2>&1; }
 unconfined() { inside env WSFCSIM_UNCONFINED=1 "$@"; }
 # shellcheck disable=SC2016 # expanded in the container
 inside sh -c '[ "$(id -u)" != 0 ] && [ -z "${WSFCSIM_UNCONFINED+set}" ]' ||
   fail 'expected an ordinary user, and no WSFCSIM_UNCONFINED'
 unconfined pwsh -NoProfile -Command Get-Cluster || fail 'a plain pwsh does not find the modules'
-unconfined sh /manual/examples.sh /usr/bin /usr/share/wsfcsim /tmp/tutorial /usr/share/doc/wsfcsim/docs/testing/tutorial.md ||
+inside sh /tests/manual/examples.sh /usr/bin /usr/share/wsfcsim /tmp/tutorial /usr/share/doc/wsfcsim/docs/testing/tutorial.md ||
   fail 'the CI tutorial does not work in the image'
 # shellcheck disable=SC2016 # expanded in the container
 unconfined wsfcsim serve --strict -- wsfcsim winrm NODE1 --keep-powershell -- \

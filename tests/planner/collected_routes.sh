@@ -4,4 +4,7 @@ set -u
 build=$1 root=$2 tools=$3
 pwsh=$(sh "$root/tools/build/pwsh" "$tools") || { echo "$pwsh"; exit 77; }
 export WSFCSIM_LIBRARY="$build/libclusapi.so.0" XDG_CACHE_HOME="$tools/cache" PATH="${pwsh%/*}:$PATH"
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
+confine_if_possible "$build/wsfcsim"
 exec sh "$root/tests/serve/with_python.sh" "$build/collected_routes" python3 "$root/tests/planner/routes.py" "$build" "$root" collector

@@ -9,6 +9,9 @@ export PATH="$build:${pwsh%/*}:$PATH" XDG_CACHE_HOME="$tools/cache" WSFCSIM_LIBR
 rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
+confine_if_possible
 
 cp "$root/tests/powershell/draft_questions.ps1" ask.ps1
 expect 0 '' wsfcsim powershell --write-stand-ins draft.ps1 -- -NoProfile -File ask.ps1

@@ -8,6 +8,7 @@ root=$2
 . "$root/tests/rehearsal/workplace.sh"
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
+export WSFCSIM_UNCONFINED=1 # for a plain pwsh
 mkdir home tmp clients && cp -R "$root/clients/powershell" clients && ln -s "$root/model" model || exit 2
 unset XDG_CACHE_HOME XDG_DATA_HOME XDG_CONFIG_HOME
 export PSModulePath="$work/clients/powershell" HOME="$work/home" TMPDIR="$work/tmp"

@@ -11,6 +11,9 @@ export WSFCSIM_LIBRARY="$build/libclusapi.so.0" PSModulePath="$root/clients/powe
 rm -rf "$work/pester-6" && mkdir "$work/pester-6" && cd "$work/pester-6" || exit 2
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
+confine_if_possible
 
 if [ "${4-}" = tutorial ]; then
   found=$(pwsh -NoProfile -Command '(Import-Module Pester -PassThru).Version.Major')

@@ -19,6 +19,7 @@ skip() {
 
 pwsh=$(sh "$root/tools/build/pwsh" "$work") || skip "$pwsh"
 export WSFCSIM_TEST_PWSH="$pwsh" # for tests that start another PowerShell
+export WSFCSIM_UNCONFINED=1 # for a plain pwsh; the tests that follow the manual unset it
 
 modules=$(sh "$root/tools/build/pester" "$work") || skip "$modules"
 

@@ -2,7 +2,7 @@ Describe 'wsfcsim rehearse' {
     BeforeAll {
         $folder = "$PSScriptRoot/../rehearsal"
         $path = "PATH=$(Split-Path $env:WSFCSIM_LIBRARY):$(Split-Path $env:WSFCSIM_TEST_PWSH):$env:PATH"
-        function Invoke-OnBuiltIn { (env $path sh -c 'wsfcsim "$@" 2>&1' sh rehearse @args) -join "`n" }
+        function Invoke-OnBuiltIn { (sh $folder/as_a_user.sh @args) -join "`n" }
         function Invoke-Rehearsal { Invoke-OnBuiltIn $folder/cluster.scn @args }
     }
 
@@ -25,7 +25,7 @@ Describe 'wsfcsim rehearse' {
             Output = 'healthy *ok*full *note*left HV1 paused*last-vote *FINDING*lost quorum*stays-off *FINDING*HV2 was restarted while HV1 was down*'
         }
     ) {
-        Invoke-Rehearsal --management-computer '--' pwsh -NoProfile -File $folder/$Script PROD | Should -BeLike "The command's files*$Output"
+        Invoke-Rehearsal --management-computer '--' pwsh -NoProfile -File $folder/$Script PROD | Should -BeLike "*$Output"
         $LASTEXITCODE | Should -Be $Code
     }
 

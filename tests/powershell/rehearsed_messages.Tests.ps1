@@ -3,6 +3,7 @@ BeforeAll {
     $drain = '$null = Suspend-ClusterNode HV2 -Drain -Wait'
 }
 
+# In the sandbox no message could reach the listener, whatever the cmdlets do.
 Describe 'The messages of a rehearsed script' {
     BeforeEach {
         $listener = [System.Net.Sockets.TcpListener]::new([ipaddress]::Loopback, 0)
@@ -12,7 +13,7 @@ Describe 'The messages of a rehearsed script' {
     }
     AfterEach { $listener.Stop() }
 
-    It 'reach nobody without a cluster file' {
+    It 'reach nobody' {
         $output = Invoke-Script @"
 `$ErrorActionPreference = 'Stop'
 `$PSDefaultParameterValues['Send-MailMessage:From'] = 'a@wsfcsim.invalid'
@@ -26,7 +27,7 @@ Start-Job { Invoke-RestMethod $post } | Receive-Job -Wait
 try { & (Get-Command Invoke-RestMethod) $post } catch { 'refused' }
 Invoke-RestMethod -Uri http://127.0.0.1:$port/
 $drain
-"@ --only healthy
+"@ --unconfined --only healthy
         $listener.Pending() | Should -BeFalse
         $output | Should -BeLike '*healthy    ok*Not sent: mail "Done" to b@wsfcsim.invalid (s.ps1:3)*POST to 127.0.0.1*unsent GET*'
         $output | Should -Not -BeLike '*secret*'
@@ -40,11 +41,12 @@ Invoke-Pester -Container (New-PesterContainer -ScriptBlock {
 "@ | Should -BeLike '*Passed: 1*'
     }
 
-    It 'are sent with a cluster file, unless it has --no-send' {
+    It 'are sent only with --send, even with a cluster file' {
         $file = "$PSScriptRoot/../rehearsal/cluster.scn"
-        Invoke-Script "Invoke-RestMethod $post" $file --no-send | Should -BeLike '*Not sent: POST*'
+        Invoke-Script "Invoke-RestMethod $post" $file --unconfined --no-send | Should -BeLike '*Not sent: POST*'
+        Invoke-Script "Invoke-RestMethod $post" $file --unconfined | Should -BeLike '*Not sent: POST*'
         $listener.Pending() | Should -BeFalse
-        Invoke-Script "Invoke-RestMethod $post" $file | Should -BeLike '*Sent: Invoke-RestMethod*--no-send prevents that*'
+        Invoke-Script "Invoke-RestMethod $post" $file --unconfined --send | Should -BeLike '*Sent: Invoke-RestMethod*'
         $listener.Pending() | Should -BeTrue
     }
 }

@@ -41,13 +41,14 @@ while ((Get-ClusterNode HV2).State -ne 'Up' -and [datetime]::Now -lt $end) { }
         @{ Text = 'Invoke-Command N7 { 1 }; Get-CimInstance Win32_BIOS -ComputerName N8'; Advice = 'seems to need --nodes N7,N8,HV1, so the healthy run is repeated*SerialNumber*N8' }
         @{ Text = 'Read-Host "Go on? (y/n)"'; Advice = '"Go on? (y/n)" (s.ps1:1)*--yes -- ' }
         @{ Text = 'Read-Host "Ticket number"'; Advice = "--answer 'Ticket number=TEXT' -- " }
-        @{ Text = 'Get-WURebootStatus -Silent'; Advice = '--restart-pending -- ' }
+        @{ Text = 'Get-WURebootStatus -Silent'; Advice = '--restart-pending -- '; Options = @('--unconfined') } # the sandbox tries it
         @{
             Text = 'Invoke-OwnDrain; Get-DnsServerZone; Wsfcsim\Restart-Computer HV1; Get-VMVideo'
             Advice = 'FINDING*not modelled, which may be the cause: Get-DnsServerZone.*not found, which may be the cause: Invoke-OwnDrain.*but not found:?  command Invoke-OwnDrain'
         }
     ) {
-        Invoke-Script $Text --only healthy | Should -BeLike "*$Advice*"
+        $more = $_.Options ?? @()
+        Invoke-Script $Text --only healthy @more | Should -BeLike "*$Advice*"
     }
 
     It 'learns whether its resume had no effect: <Text>' -ForEach @(
@@ -61,10 +62,10 @@ while ((Get-ClusterNode HV2).State -ne 'Up' -and [datetime]::Now -lt $end) { }
         Invoke-Script "$drain`n$Text" --only healthy | Should -BeLike "*healthy    $verdict*"
     }
 
-    It 'finds a restart pending, and is told that its task does not run' {
+    It 'finds a restart pending, and is told that its task with a trigger does not run' {
         Invoke-Script @"
 if (Get-WURebootStatus -ComputerName HV2 -Silent) { $drain }
-Register-ScheduledTask Later -Action (New-ScheduledTaskAction -Execute pwsh)
-"@ --only healthy --restart-pending | Should -BeLike '*note     Paused or stopped HV2*Scheduled tasks never run*'
+Register-ScheduledTask Later -Action (New-ScheduledTaskAction -Execute pwsh) -Trigger (New-ScheduledTaskTrigger -AtStartup)
+"@ --only healthy --restart-pending | Should -BeLike '*note     Paused or stopped HV2*Tasks with a trigger or of other programs never run*'
     }
 }

@@ -1,10 +1,11 @@
 Describe 'The manual' {
     It 'has a page <_> that works as it is written' -ForEach @(
-        'testing/tutorial.md', 'testing/powershell.md', 'testing/powershell-hosts.md', 'testing/rehearsal.md', 'gaps.md'
+        'testing/tutorial.md', 'testing/powershell.md', 'testing/powershell-hosts.md', 'testing/rehearsal.md', 'testing/sandbox.md', 'gaps.md'
     ) {
         $root = "$PSScriptRoot/../.."
         $programs = "$(Split-Path $env:WSFCSIM_LIBRARY):$(Split-Path $env:WSFCSIM_TEST_PWSH)"
         $output = sh $root/tests/manual/examples.sh $programs $root "$TestDrive/$($_ -replace '\W')" $root/docs/$_
+        if ($LASTEXITCODE -eq 77) { Set-ItResult -Skipped -Because "$output" }
         $LASTEXITCODE | Should -Be 0 -Because ($output -join "`n")
     }
 

@@ -8,6 +8,9 @@ build=$1 root=$2 work=$3
 rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
 . "$root/tests/support/expect.sh"
 export PATH="$build:$PATH" WSFCSIM_STATE="$work/state"
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
+confine_if_possible
 move_vm=$root/docs/examples/move_vm.scn
 has() { cp out last && expect 0 "$1" cat last; }
 shell() { lines=$1 && shift && printf '%s\n' "$lines" | wsfcsim "$@"; }

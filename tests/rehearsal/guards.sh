@@ -8,7 +8,10 @@ work=$(mktemp -d) && cd "$work" || exit 2
 trap 'rm -rf "$work"' EXIT
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
 unset WSFCSIM_ALLOW_WINDOWS_PROGRAMS
+export WSFCSIM_UNCONFINED=1 # the sandbox of a rehearsal would throw the programs' record away
 export WSFCSIM_LIBRARY="$build/libclusapi.so.0" XDG_CACHE_HOME="$tools/cache" WSFCSIM_STATE="$work/state" NO_COLOR=1
 export PATH="$build:${pwsh%/*}:/usr/bin:/bin" # in a real WSL too, only the imitation can be found
 
@@ -63,10 +66,20 @@ reached clip.exe code stub.exe xdg-open
 some="sc.exe; clip.exe; stub.exe"
 expect 0 '' in_wsl wsfcsim serve -- pwsh -NoProfile -Command "$some"
 reached clip.exe stub.exe
-expect 0 'command .*sc.exe' in_wsl wsfcsim serve -- wsfcsim remote --unconfined NODE1 -- "powershell -Command $system/sc.exe; $some"
-reached clip.exe stub.exe
+if ! wsfcsim serve -- wsfcsim remote NODE1 -- exit 2>&1 | grep 'root may not'; then
+  expect 0 'command .*sc.exe' in_wsl wsfcsim serve -- wsfcsim remote NODE1 -- "powershell -Command $system/sc.exe; $some"
+  reached clip.exe stub.exe
+fi
 expect 2 'restarted no node' in_wsl wsfcsim rehearse -- wsfcsim powershell -- -NoProfile -Command "$system/clip.exe; $some"
 reached stub.exe
+
+# The guard holds in the sandbox too.  A session keeps the lines that are appended to the record.
+switches=1
+if ! sandbox_problem wsfcsim; then
+  switches='0 1'
+  expect 0 '' in_wsl env -u WSFCSIM_UNCONFINED wsfcsim powershell -- -NoProfile -Command "$system/sc.exe; $some"
+  reached clip.exe stub.exe
+fi
 
 # A stub wins over the program of its name, until a real program takes its place.
 program "$project/sc.exe"
@@ -103,13 +116,16 @@ done
 
 # --- without PowerShell, the script is not blamed ---
 mkdir few && ln -s "$(command -v dirname)" "$(command -v sh)" few
+[ "$switches" = 1 ] || ln -s "$(command -v bwrap)" few
 for command in 'rehearse -- pwsh -File any.ps1' 'rehearse -- any.ps1' 'rehearse -- sh -c powershell.exe' \
   'rehearse --only healthy -- pwsh' powershell; do
-  # shellcheck disable=SC2086 # a list of words
-  expect 2 '' env PATH="$work/few" "$build/wsfcsim" $command
-  cp out said
-  expect 0 '^1$' grep -c 'no pwsh in PATH.*https://learn.microsoft.com/' said
-  expect 1 '' grep 'fails on the healthy' said
+  for switch in $switches; do
+    # shellcheck disable=SC2086 # a list of words
+    expect 2 '' env WSFCSIM_UNCONFINED="$switch" PATH="$work/few" "$build/wsfcsim" $command
+    cp out said
+    expect 0 '^1$' grep -c 'no pwsh in PATH.*https://learn.microsoft.com/' said
+    expect 1 '' grep 'fails on the healthy' said
+  done
 done
 
 echo "$bad failed"

@@ -25,7 +25,12 @@ foreach ($name in 'HV2', 'HV3') { Invoke-WUJob $name -Script 'Get-Date; Start-Sl
 Restart-Computer HV3 -Force
 Start-Sleep 86400
 END
-expect 1 'HV3 was restarted' wsfcsim rehearse --run-tasks --only healthy -- pwsh -NoProfile -File waits.ps1
+if ! sandbox_problem wsfcsim; then # it keeps no file at all
+  expect 1 'HV3 was restarted' wsfcsim rehearse --only healthy -- pwsh -NoProfile -File waits.ps1
+  leaves ''
+fi
+export WSFCSIM_UNCONFINED=1
+expect 1 'HV3 was restarted' wsfcsim rehearse --only healthy -- pwsh -NoProfile -File waits.ps1
 leaves 'wsfcsim-....../host-HV2/C/exit-code wsfcsim-....../local/C/Temp/clock'
 
 # shellcheck disable=SC2016 # PowerShell's variable

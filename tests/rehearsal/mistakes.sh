@@ -8,6 +8,9 @@ here=$(cd "$(dirname "$0")" && pwd)
 . "$here/../support/sample.sh"
 # shellcheck source=tests/rehearsal/planting.sh
 . "$here/planting.sh"
+# shellcheck source=tests/support/sandbox.sh
+. "$here/../support/sandbox.sh"
+confine_if_possible
 mkdir -p "$1"
 cd "$1" || exit 1
 

@@ -9,6 +9,8 @@ cp "$root/tests/rehearsal/movers.scn" cluster.scn
 export wsfcsim mover
 # shellcheck source=tests/rehearsal/trials.sh
 . "$root/tests/rehearsal/trials.sh"
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
 
 # lines CODE PATTERN SCRIPT [OPTION...]: in the script, `tell LINE...` sends lines to the cluster.
 lines() {
@@ -99,10 +101,12 @@ lost_migrations() {
 }
 
 if [ "$5" = quick ]; then
+  export WSFCSIM_UNCONFINED=1 # some commands remember earlier runs, and a sandbox would first compile the PowerShell modules
   clients && wait
   clusters && scripts && wait
   goals && lost_migrations
 else
+  confine_if_possible "$wsfcsim"
   # These may have a time limit of their own, so they are not blamed.
   export WSFCSIM_FAKETIME="$work/missing.so"
   trial 0 'No finding in 3 runs\. Cut short, and so no evidence: stuck and source-lost\. Install the package libfaketime' \

@@ -18,6 +18,9 @@ fi
 . "$root/tests/support/expect.sh"
 # shellcheck source=tests/rehearsal/trials.sh
 . "$here/trials.sh"
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
+confine_if_possible "$build/wsfcsim"
 unset WSFCSIM_FAKETIME
 export wsfcsim="$build/wsfcsim" LD_LIBRARY_PATH="$build" PYTHONDONTWRITEBYTECODE=1
 cp "$here/movers.scn" cluster.scn && cp "$here/mover.py" "$build/tests/mover" . || exit 2
@@ -30,6 +33,13 @@ stuck() {
   code=$1 pattern=$2
   shift 2
   trial "$code" "$pattern" cluster.scn --skip source-lost -- "$@"
+}
+
+# The same for a command that writes a file for the test.
+stuck_unconfined() {
+  code=$1 pattern=$2
+  shift 2
+  trial "$code" "$pattern" cluster.scn --unconfined --skip source-lost -- "$@"
 }
 
 compile() { expect 0 '' "$@" -I"$build/include" -I"$root" -L"$build" -lclusapi -lresutils -pthread; }
@@ -49,22 +59,20 @@ short() {
   # It waits in one call from before the fault until its time limit, and makes no call afterwards.
   stuck 1 "$false_success" ./mover patient arrived ignored 300
   trial 1 'source-lost FINDING .* WEB is on HV2, not on HV3' cluster.scn --only source-lost -- ./mover sleep moved checked 6000
-  if bwrap --unshare-all --unshare-user --ro-bind / / --proc /proc true; then
-    trial 1 "$false_success" cluster.scn --sandbox --only stuck -- ./mover sleep arrived ignored 1200
-    trial 1 "$false_success" cluster.scn --sandbox --only stuck -- /usr/bin/python3 mover.py event 8 ignored
-  else
-    lacks='bubblewrap does not work here'
-  fi
+  trial 1 "$false_success" cluster.scn --unconfined --only stuck -- ./mover sleep arrived ignored 1200
+  trial 1 "$false_success" cluster.scn --unconfined --only stuck -- /usr/bin/python3 mover.py event 8 ignored
+  lacks=$(sandbox_problem "$wsfcsim")
   # The library must not hide a mistake by stopping or crashing the program, before the fault or after it.
   stuck 1 "$false_success" sh -c '[ -z "${FAKETIME-}" ] && exec ./mover sleep ended ignored'
-  stuck 1 "$false_success" sh -c './mover sleep ended ignored; [ -z "${FAKETIME-}" ] || { '"$record"'; kill -KILL $$; }'
+  stuck_unconfined 1 "$false_success" sh -c './mover sleep ended ignored; [ -z "${FAKETIME-}" ] || { '"$record"'; kill -KILL $$; }'
   stuck 1 "$false_success" python3 mover.py event 8 ignored
   # Nor may a failure count that the fast clock alone has caused.
   stuck 1 "$false_success" sh -c './mover sleep ended ignored && [ -z "${FAKETIME-}" ]'
   trial 1 'own FINDING' cluster.scn --only own --fault 'fault port HV2 blocked' -- sh -c '[ -z "${FAKETIME-}" ] && exec ./mover sleep ended ignored'
   # An interrupted run leaves no file either, and the file of another program stays.
   foreign=$(mktemp /dev/shm/faketime_shm_XXXXXX)
-  "$wsfcsim" rehearse cluster.scn -- sh -c '[ -z "${FAKETIME-}" ] || { '"$record"'; touch fast; }; exec ./mover sleep arrived checked' >interrupted 2>&1 &
+  "$wsfcsim" rehearse cluster.scn --unconfined -- \
+    sh -c '[ -z "${FAKETIME-}" ] || { '"$record"'; touch fast; }; exec ./mover sleep arrived checked' >interrupted 2>&1 &
   rehearsal=$!
   eventually test -e fast
   kill "$rehearsal"
@@ -100,12 +108,12 @@ languages() {
   # These keep the real clock.
   move='Move-ClusterVirtualMachineRole WEB -Node HV2 -ErrorAction Stop'
   clock='echo "${FAKETIME-real}" >>clocks'
-  stuck 0 'stuck ok' sh -c "$clock; pwsh -NoProfile -Command '$move'"
+  stuck_unconfined 0 'stuck ok' sh -c "$clock; pwsh -NoProfile -Command '$move'"
   if [ -e /usr/bin/ansible ] && [ -e /usr/lib/python3/dist-packages/winrm ]; then
-    trial 0 'stuck ok' cluster.scn --sandbox --skip source-lost -- wsfcsim winrm HV1 -- sh -c \
+    trial 0 'stuck ok' cluster.scn --skip source-lost -- wsfcsim winrm HV1 -- sh -c \
       '[ -z "${FAKETIME-}" ] || exit 0; /usr/bin/ansible windows -i "$WSFCSIM_WINRM_INVENTORY" -m raw -a "$0" </dev/null' "$move"
     echo '[{hosts: localhost, gather_facts: false, tasks: [{command: ./mover sleep ended checked}]}]' >play.yml
-    stuck 0 'stuck ok' sh -c "$clock; /usr/bin/ansible-playbook play.yml </dev/null"
+    stuck_unconfined 0 'stuck ok' sh -c "$clock; /usr/bin/ansible-playbook play.yml </dev/null"
   else
     lacks='ansible-core or python3-winrm is not installed'
   fi
@@ -116,7 +124,7 @@ languages() {
 hours() {
   endless='stuck ERROR .* Still waiting after 3 h.* Not judged: the command still polled after three hours'
   trial 2 'stuck ERROR .* source-lost note .* Not judged' cluster.scn -- python3 mover.py sleep 1000000 checked
-  stuck 2 "$endless" sh -c "$record"'; exec ./mover timed arrived checked'
+  stuck_unconfined 2 "$endless" sh -c "$record"'; exec ./mover timed arrived checked'
   stuck 2 "$endless" sh -c 'until ./mover none ended ignored; sleep 5; ./mover look arrived checked; do :; done'
   # The library has no effect on these.  The first is statically linked, and starts a program for each look.
   printf '%s\n' '#include <stdlib.h>' '#include <unistd.h>' 'int main(void) {' \

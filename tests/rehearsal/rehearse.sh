@@ -8,6 +8,7 @@ mkdir -p "$work"
 cd "$work" || exit 1
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
+export WSFCSIM_UNCONFINED=1 # the commands leave files and process IDs for the test, and send it signals
 cp "$root/tests/rehearsal/cluster.scn" .
 export wsfcsim
 

@@ -6,6 +6,7 @@
 set -u
 wsfcsim=$1 maintainer=$2 work=$3
 rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
+export WSFCSIM_UNCONFINED=1 # the witness writes to a real file
 
 "$wsfcsim" rehearse --print-scenario >healthy.scn
 with_faults() {

@@ -8,7 +8,7 @@ root=$2
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
 
-expect 1 '' wsfcsim rehearse --strict --management-computer --run-tasks -- pwsh -NoProfile -File "$root/tests/rehearsal/Update-Nodes.ps1"
+expect 1 '' wsfcsim rehearse --strict --management-computer -- pwsh -NoProfile -File "$root/tests/rehearsal/Update-Nodes.ps1"
 tr -s '\n ' '  ' <out >report
 expect 0 'healthy ok Restarted HV1, HV2 and HV3 in 69 min' cat report
 expect 0 'full FINDING .* HV1 was restarted while it ran SQL-VM1 \(Update-Nodes.ps1:7\).* stuck FINDING' cat report

@@ -17,6 +17,8 @@ if [ -z "${WSFCSIM_SERVER-}" ]; then
 fi
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
 cat >bin/pwsh <<'END'
 #!/bin/sh
 shift 2 # the session's configuration
@@ -43,7 +45,7 @@ expect 0 '^NODE1$' env -u WSFCSIM_UNCONFINED wsfcsim remote NODE1 --unconfined -
 expect 2 'from 1 to 1024' env WSFCSIM_MAX_COMMANDS=0 wsfcsim remote NODE1 -- hostname
 expect 2 'is not a folder' env WSFCSIM_MODULE_PATH=missing wsfcsim remote NODE1 -- hostname
 expect 0 '^\[\]$' env SECRET=1 wsfcsim remote NODE1 -- 'powershell "echo [$SECRET]"'
-if bwrap --unshare-user --ro-bind / / true 2>/dev/null; then # a root that is in no container
+if bubblewrap_works; then # a root that is in no container
   # LeakSanitizer needs /proc.
   expect 2 'root may not run scripts unconfined' env -u KUBERNETES_SERVICE_HOST \
     bwrap --unshare-user --uid 0 --ro-bind /proc /proc \

@@ -42,7 +42,7 @@ expect 1 '' sh -c 'grep -qsa "^sleep.6001" /proc/[0-9]*/cmdline || exit 1'
 tell 'Suspend-ClusterNode NODE2' >/dev/null
 expect 0 '^Paused$' on '"$((Get-ClusterNode NODE2).State)"'
 expect 0 '^new$' on "$is_marked" NODE2
-if [ "$WSFCSIM_UNCONFINED" = 0 ]; then
+if is_confined; then
   expect 0 '^False False$' on "\"\$(Test-Path /tmp/left) \$([bool](Get-Item '$folder/kept-*'))\""
   if WSFCSIM_UNCONFINED=1 WSFCSIM_KEEP_POWERSHELL=0 WSFCSIM_SSH_SHELL=cmd wsfcsim-ssh NODE1 exit 2>/dev/null; then
     expect 0 '^new$' env WSFCSIM_UNCONFINED=1 sh -c 'wsfcsim-ssh NODE1 "$0" | tr -d "\r"' "$is_marked"

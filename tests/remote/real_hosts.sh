@@ -6,6 +6,8 @@ skip() {
   echo "$1"
   exit 77
 }
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
 if [ -z "${WSFCSIM_SERVER-}" ]; then
   [ "$(uname)" = Linux ] || skip 'wsfcsim remote needs Linux'
   mkdir -p "$tools"
@@ -13,12 +15,12 @@ if [ -z "${WSFCSIM_SERVER-}" ]; then
   rm -rf "$work"
   mkdir -p "$work"
   export PATH="$build:${pwsh%/*}:$PATH" XDG_CACHE_HOME="$tools/cache" WSFCSIM_LIBRARY="$build/libclusapi.so.0"
-  export WSFCSIM_UNCONFINED=0
-  bwrap --unshare-all --ro-bind / / --proc /proc true 2>/dev/null || WSFCSIM_UNCONFINED=1
+  confine_if_possible
   exec wsfcsim serve --listen 127.0.0.1:0 -- sh "$0" "$@" </dev/null
 fi
 cd "$work" || exit 1
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
+is_confined() { [ -z "${WSFCSIM_UNCONFINED-}" ]; }
 wsfcsim remote NODE1 -- exit 2>&1 | grep 'root may not' && exit 77
 tell() { printf '%s\n' "$@" | wsfcsim shell; }

@@ -33,7 +33,10 @@ expect 0 'HKLM:.Software.Other' tell 'show gaps'
 
 tell reset
 checks session wsfcsim powershell --
-[ "$WSFCSIM_UNCONFINED" = 0 ] || [ "$bad" != 0 ] || skip 'all but the sandbox passed; bubblewrap does not work here'
+if problem=$(sandbox_problem wsfcsim); then
+  [ "$bad" = 0 ] || exit 1
+  skip "all but the sandbox passed; $problem"
+fi
 
 echo secret >secret
 mkdir -p modules/Mine

@@ -25,9 +25,9 @@ expect 0 '^B Windows_NT AMD64' wsfcsim-ssh NODE2 '"$(Get-Rack) $env:OS $env:PROC
 if command -v ansible >/dev/null; then
   export ANSIBLE_HOME="$work/home" ANSIBLE_LOCAL_TEMP="$work/home" LC_ALL=C.UTF-8
   printf '#!powershell\n#Requires -Module Ansible.ModuleUtils.Legacy\nExit-Json @{ answer = %s }\n' "$ask" >ask.ps1
-  expect 0 "$answer" wsfcsim winrm -- sh -c 'ansible NODE1 -i "$WSFCSIM_WINRM_INVENTORY" -M . -m ask'
+  expect 0 "$answer" wsfcsim winrm --listen 127.0.0.1:0 -- sh -c 'ansible NODE1 -i "$WSFCSIM_WINRM_INVENTORY" -M . -m ask'
 fi
-[ "$WSFCSIM_UNCONFINED" = 1 ] || expect 0 '^mine.ps1.$' kept '(Get-ChildItem (Split-Path $env:WSFCSIM_STAND_INS)).Name -join 0'
+! is_confined || expect 0 '^mine.ps1.$' kept '(Get-ChildItem (Split-Path $env:WSFCSIM_STAND_INS)).Name -join 0'
 
 # --- what one command leaves on a host, the next one finds ---
 tell 'timing install=1s'

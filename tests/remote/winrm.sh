@@ -24,6 +24,7 @@ expect 2 'expected an address and a port' winrm --listen 5986 -- true
 expect 2 'NODE2 cannot listen on port [0-9]*: address already in use' winrm -- \
   sh -c '"$0" winrm NODE2 --listen "$(head -n 1 "$WSFCSIM_WINRM_ENDPOINTS" | cut -d / -f 3)" -- true' "$wsfcsim"
 expect 2 'install the package bubblewrap' env WSFCSIM_UNCONFINED=0 PATH="$PWD/bin" "$wsfcsim" winrm -- true
+expect 2 'install the package bubblewrap' env WSFCSIM_UNCONFINED=0 PATH="$PWD/bin" "$wsfcsim" winrm --listen 127.0.0.1:0 -- true
 # Without a server, no port would open even if this guard failed.
 expect 2 'only a loopback address' env -u WSFCSIM_SERVER "$wsfcsim" winrm --listen 0.0.0.0:0 -- true
 expect 2 'only a loopback address' env -u WSFCSIM_SERVER -u WSFCSIM_UNCONFINED "$wsfcsim" winrm --unconfined --listen '[::]:0' -- true

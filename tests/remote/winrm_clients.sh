@@ -13,9 +13,10 @@ done
 GO111MODULE=off GOPATH=/usr/share/gocode GOCACHE=$tools/go-cache GOFLAGS='' \
   /usr/bin/go build -o go_client "$root/tests/remote/winrm_client.go" || exit 1
 
-# Each client takes a password file and a script, and runs the script on the only host.
+# Each client takes a password file and a script, and runs the script on the only host.  Python's client shares one sandbox
+# with the host.  Go's stays outside, so each of its command lines gets a sandbox.
 python_client() { wsfcsim winrm "$1" -- sh -c '/usr/bin/python3 -B "$0" "${1:-$WSFCSIM_WINRM_PASSWORD_FILE}" "$2"' "$root/tests/remote/winrm_client.py" "$2" "$3"; }
-go_client() { wsfcsim winrm "$1" -- sh -c './go_client "${0:-$WSFCSIM_WINRM_PASSWORD_FILE}" "$1"' "$2" "$3"; }
+go_client() { wsfcsim winrm "$1" --listen 127.0.0.1:0 -- sh -c './go_client "${0:-$WSFCSIM_WINRM_PASSWORD_FILE}" "$1"' "$2" "$3"; }
 move() { echo "(Move-ClusterVirtualMachineRole SQL01 -Node $1 -MigrationType Live).OwnerNode.Name; exit 7"; }
 
 expect 7 '^NODE2.$' python_client NODE1 '' "$(move NODE2)"

@@ -13,6 +13,9 @@ cd "$work" || exit 1
 . "$root/tests/support/expect.sh"
 PATH=$build:$(dirname "$pwsh"):$PATH
 export WSFCSIM_LIBRARY="$build/libclusapi.so.0" XDG_CACHE_HOME="$tools/cache" NO_COLOR=1
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
+confine_if_possible
 
 expect 0 '^Paused$' wsfcsim serve -- wsfcsim powershell -- -NoProfile -Command \
   '$null = Start-Job { Suspend-ClusterNode NODE1 -Drain -Wait } | Wait-Job; (Get-ClusterNode NODE1).State'
@@ -29,10 +32,11 @@ END
 expect 5 '^NODE2 Up two words$' wsfcsim serve -- wsfcsim powershell --node node2 -- -NoProfile -File script.ps1 'two words'
 expect 2 "no host 'NODE9'" wsfcsim powershell --node NODE9 -- -NoProfile -Command Get-ClusterNode
 
-# The page shows what a trainee does in PowerShell, in a lab that the page has started.
+# The page shows what a trainee does in PowerShell, in a lab that the page has started.  The script also acts as
+# the page, so it needs the HTTP port.
 if wsfcsim serve --http 127.0.0.1:0 -- true 2>/dev/null; then
   expect 0 '^Ada .* solved' wsfcsim serve --http 127.0.0.1:0 --clock paused -- sh -c \
-    'wsfcsim powershell -- -NoProfile -File "$0" && wsfcsim lab grade work.txt --labs move.scn' "$root/tests/serve/watched_lab.ps1"
+    'wsfcsim powershell --unconfined -- -NoProfile -File "$0" && wsfcsim lab grade work.txt --labs move.scn' "$root/tests/serve/watched_lab.ps1"
 fi
 
 for tests in cmdlets cim sides waiting; do

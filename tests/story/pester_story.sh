@@ -7,6 +7,9 @@ pwsh=$(sh "$root/tools/build/pwsh" "$work") || { echo "$pwsh"; exit 77; }
 pester=$(sh "$root/tools/build/pester" "$work") || { echo "$pester"; exit 77; }
 PATH=$(dirname "$pwsh"):$PATH
 export WSFCSIM_LIBRARY="$build/libclusapi.so.0" PSModulePath="$root/clients/powershell:$pester" XDG_CACHE_HOME="$work/cache"
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
+confine_if_possible "$build/wsfcsim"
 run="Import-Module FailoverClusters, Wsfcsim; Invoke-Pester '$root/tests/story/red.ps1'"
 expected='OpenClusterGroup
 ClusterGroupControl

@@ -37,6 +37,7 @@ sandbox_problem() {
 }
 
 # confine_if_possible [WSFCSIM]: later commands get the default, as a user's do, or the switch if no sandbox can be made.
+# shellcheck disable=SC2120 # most tests have wsfcsim in PATH
 confine_if_possible() {
   unset WSFCSIM_UNCONFINED
   if sandbox_problem "${1:-wsfcsim}" >/dev/null; then export WSFCSIM_UNCONFINED=1; fi

@@ -9,6 +9,9 @@ export PATH="${pwsh%/*}:$PATH" XDG_CACHE_HOME="$tools/cache" WSFCSIM_LIBRARY="$b
 rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
+# shellcheck source=tests/support/sandbox.sh
+. "$root/tests/support/sandbox.sh"
+confine_if_possible "$build/wsfcsim"
 
 # ask STAND_INS SCRIPT: writes the script's output to answers.txt.
 ask() {

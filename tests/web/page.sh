@@ -18,6 +18,9 @@ if [ "$*" = server.test.ts ]; then
   pwsh=$(sh "$root/tools/build/pwsh" "$root/build/powershell") || { echo "$pwsh"; exit 77; }
   PATH=$(dirname "$pwsh"):$PATH
   export WSFCSIM_LIBRARY="$build/libclusapi.so.0" XDG_CACHE_HOME="$root/build/powershell/cache"
+  # shellcheck source=tests/support/sandbox.sh
+  . "$root/tests/support/sandbox.sh"
+  confine_if_possible "$WSFCSIM"
 fi
 
 failed=
