@@ -16,7 +16,7 @@ rm -rf "$work/pester-6" && mkdir "$work/pester-6" && cd "$work/pester-6" || exit
 confine_if_possible
 
 if [ "${4-}" = tutorial ]; then
-  found=$(pwsh -NoProfile -Command '(Import-Module Pester -PassThru).Version.Major')
+  found=$(WSFCSIM_UNCONFINED=1 pwsh -NoProfile -Command '(Import-Module Pester -PassThru).Version.Major')
   [ "$found" = 6 ] || { echo "the tutorial would get the installed Pester $found"; exit 77; }
   exec sh "$root/tests/manual/examples.sh" "$build" "$root" "$PWD/tutorial" "$root/docs/testing/tutorial.md"
 fi
