@@ -8,7 +8,7 @@ if [ $# = 2 ]; then
     # shellcheck disable=SC2086 # a list of words
     ! unshare $options true 2>/dev/null || exec unshare $options sh "$0" "$@" inside
   done
-  echo 'SKIPPED: this test needs a mount namespace' && exit 77
+  echo 'this test needs a mount namespace' && exit 77
 fi
 # shellcheck source=tests/sandbox/place.sh
 . "$2/tests/sandbox/place.sh"

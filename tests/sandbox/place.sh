@@ -6,7 +6,7 @@ build=$1 root=$2
 . "$root/tests/support/sandbox.sh"
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
-skip() { echo "SKIPPED: $1"; exit $((bad == 0 ? 77 : 1)); }
+skip() { echo "$1"; exit $((bad == 0 ? 77 : 1)); }
 ! problem=$(sandbox_problem "$build/wsfcsim") || skip "$problem"
 work=$(mktemp -d) && work=$(realpath "$work") || exit 2
 background=
