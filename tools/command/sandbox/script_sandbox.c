@@ -120,6 +120,7 @@ static void list_wanted_folders(struct script_sandbox *sandbox, char *const *com
                                "/usr/bin", "/var/tmp"};
   for (size_t i = 0; i < sizeof fixed / sizeof fixed[0]; i++)
     want_folder_of(sandbox, fixed[i]);
+  want_folder_of(sandbox, DOTNET_SHARED_FOLDER "/shm"); /* the first user of .NET owns it */
   for (size_t i = 0; i < sizeof variables / sizeof variables[0]; i++)
     want_folder_of(sandbox, session_variable(variables[i]));
   if (program_in_path(command[0], path))
@@ -229,9 +230,6 @@ bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *drives
   snprintf(root, sizeof root, "%s" OVERLAY_ROOT_NAME, sandbox->root.folder);
   ADD_WORDS(words, sandbox->bubblewrap, "--bind", root, "/");
   bubblewrap_isolate(words);
-  /* It may be another user's, and an overlay could not copy it then. */
-  if (file_identify(DOTNET_SHARED_FOLDER).type == FILE_IS_FOLDER)
-    ADD_WORDS(words, "--tmpfs", DOTNET_SHARED_FOLDER);
   add_ways_out(words, drives);
   add_identity(sandbox, words);
   ADD_WORDS(words, "--chdir", sandbox->current_folder, "--as-pid-1");
