@@ -56,6 +56,8 @@ short() {
   trial 0 "$passes" cluster.scn -- ./mover sleep arrived checked 3000
   trial 0 "$passes" cluster.scn -- ./mover listener arrived checked 3000
   trial 1 "$false_success" cluster.scn -- ./mover sleep arrived ignored 1200
+  # The library's files reach the sandbox.  Without them, the first shell would make its own, which a subshell removes.
+  trial 0 "$passes" cluster.scn -- sh -c 'case ${FAKETIME_SHARED-} in *_$$) exit 3 ;; esac; exec ./mover sleep arrived checked 3000'
   # It waits in one call from before the fault until its time limit, and makes no call afterwards.
   stuck 1 "$false_success" ./mover patient arrived ignored 300
   trial 1 'source-lost FINDING .* WEB is on HV2, not on HV3' cluster.scn --only source-lost -- ./mover sleep moved checked 6000

@@ -71,11 +71,16 @@ static bool is_evidence(const struct rehearsal_outcome *outcome) {
 static bool run_fast(struct rehearsal_order order, const struct world *world,
                      const struct rehearsal_outcome *healthy, struct rehearsal_outcome *outcome) {
   struct library_files files;
+  char paths[2][sizeof files.memory + 16];
   struct string_list words = {0};
   if (!preload_library(&files, order.command, &words))
     return false;
   order.command = string_list_vector(&words);
   order.healthy_clock = &healthy->clock;
+  snprintf(paths[0], sizeof paths[0], "/dev/shm/sem.%s", files.semaphore + 1);
+  snprintf(paths[1], sizeof paths[1], "/dev/shm/%s", files.memory + 1);
+  order.clock_files[0] = paths[0];
+  order.clock_files[1] = paths[1];
   *outcome = (struct rehearsal_outcome){0};
   if (order.command != NULL)
     rehearsal_stage_run(&order, world, &healthy->judge, outcome);

@@ -304,9 +304,12 @@ static bool announce_server(struct listeners *listeners) {
 }
 
 static bool prepare_sandbox(struct stage *stage) {
-  struct script_sandbox *sandbox = stage->order->sandbox;
-  return sandbox == NULL ||
-         script_sandbox_begin_run(sandbox, host_folders_get(&stage->host_folders));
+  const struct rehearsal_order *order = stage->order;
+  if (order->sandbox == NULL)
+    return true;
+  const char *const shared[] = {host_folders_get(&stage->host_folders), order->clock_files[0],
+                                order->clock_files[1], NULL};
+  return script_sandbox_begin_run(order->sandbox, shared);
 }
 
 static void serve_run(struct stage *stage) {

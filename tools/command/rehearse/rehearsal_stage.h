@@ -33,6 +33,7 @@ struct rehearsal_order {
   struct gap_record *gaps;               /* receives those of the run */
   struct script_sandbox *sandbox;        /* or NULL */
   const struct real_time *healthy_clock; /* NULL unless `command` preloads libfaketime */
+  const char *clock_files[2];            /* of that library, which the sandbox must share */
 };
 
 struct rehearsal_outcome {

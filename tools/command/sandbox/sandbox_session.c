@@ -178,8 +178,9 @@ int sandbox_session_run(const char *subcommand, enum confinement confinement, ch
   catch_signals(&session);
   (void)uv_timer_init(uv_default_loop(), &session.refresh);
   session.sandbox = script_sandbox_open(subcommand, command);
-  bool is_ready = session.sandbox != NULL &&
-                  script_sandbox_begin_run(session.sandbox, find_server_drives(&host));
+  bool is_ready =
+      session.sandbox != NULL &&
+      script_sandbox_begin_run(session.sandbox, (const char *[]){find_server_drives(&host), NULL});
   (void)uv_run(uv_default_loop(), UV_RUN_NOWAIT);
   int result = session.early_signal != 0 ? SIGNAL_EXIT_CODE + session.early_signal : EXIT_UNUSABLE;
   bool has_run = false;

@@ -184,7 +184,7 @@ static void show_database(struct string_list *words) {
 }
 
 /* If the socket is missing, the client says so. */
-static void add_ways_out(struct string_list *words, const char *drives) {
+static void add_ways_out(struct string_list *words, const char *const *shared) {
   const char *server = session_variable("WSFCSIM_SERVER");
   const char *gap_file = session_variable(GAP_FILE_VARIABLE);
   if (access(server, F_OK) == 0) {
@@ -197,8 +197,8 @@ static void add_ways_out(struct string_list *words, const char *drives) {
   if (gap_file[0] != '\0')
     ADD_WORDS(words, "--bind-try", gap_file, GAP_FILE_INSIDE, "--setenv", GAP_FILE_VARIABLE,
               GAP_FILE_INSIDE);
-  if (drives != NULL)
-    ADD_WORDS(words, "--bind", drives, drives);
+  for (; *shared != NULL; shared++)
+    ADD_WORDS(words, "--bind-try", *shared, *shared);
 }
 
 static void add_identity(const struct script_sandbox *sandbox, struct string_list *words) {
@@ -216,7 +216,7 @@ static void add_identity(const struct script_sandbox *sandbox, struct string_lis
     ADD_WORDS(words, "--setenv", "TMPDIR", "/dev/shm");
 }
 
-bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *drives) {
+bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *const *shared) {
   char root[FILE_PATH_SIZE + sizeof OVERLAY_ROOT_NAME];
   struct string_list *words = &sandbox->wrapper;
   assert(words->items.used == 0);
@@ -230,7 +230,7 @@ bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *drives
   snprintf(root, sizeof root, "%s" OVERLAY_ROOT_NAME, sandbox->root.folder);
   ADD_WORDS(words, sandbox->bubblewrap, "--bind", root, "/");
   bubblewrap_isolate(words);
-  add_ways_out(words, drives);
+  add_ways_out(words, shared);
   add_identity(sandbox, words);
   ADD_WORDS(words, "--chdir", sandbox->current_folder, "--as-pid-1");
   return !words->items.failed || confinement_refuse(sandbox->subcommand, "out of memory.");
@@ -284,9 +284,9 @@ struct script_sandbox *script_sandbox_open(const char *subcommand, char *const *
   return NULL;
 }
 
-bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *drives) {
+bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *const *shared) {
   (void)sandbox;
-  (void)drives;
+  (void)shared;
   return false;
 }
 

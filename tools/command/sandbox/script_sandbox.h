@@ -17,10 +17,10 @@ bool script_sandbox_enter(const char *subcommand);
  * NULL on failure. */
 struct script_sandbox *script_sandbox_open(const char *subcommand, char *const *command);
 
-/* Mounts the files of a run. Only the server's socket, the gap file and `drives` lead out. That is
- * the real folder of the hosts' drives, or NULL. Prints a refusal and returns false on failure.
- * Call script_sandbox_end_run() in either case. */
-bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *drives);
+/* Mounts the files of a run. Only the server's socket, the gap file and the paths of `shared` lead
+ * out; that list ends with NULL. Prints a refusal and returns false on failure. Call
+ * script_sandbox_end_run() in either case. */
+bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *const *shared);
 
 enum sandbox_role {
   SANDBOX_SILENT,
