@@ -77,8 +77,8 @@ static bool run_fast(struct rehearsal_order order, const struct world *world,
     return false;
   order.command = string_list_vector(&words);
   order.healthy_clock = &healthy->clock;
-  snprintf(paths[0], sizeof paths[0], "/dev/shm/sem.%s", files.semaphore + 1);
-  snprintf(paths[1], sizeof paths[1], "/dev/shm/%s", files.memory + 1);
+  snprintf(paths[0], sizeof paths[0], "/dev/shm/sem.%.62s", files.semaphore + 1);
+  snprintf(paths[1], sizeof paths[1], "/dev/shm/%.62s", files.memory + 1);
   order.clock_files[0] = paths[0];
   order.clock_files[1] = paths[1];
   *outcome = (struct rehearsal_outcome){0};
