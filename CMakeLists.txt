@@ -95,7 +95,8 @@ file(GLOB text_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/text/*.c)
 target_sources(wsfcsim-scenario PRIVATE ${text_sources})
 set_source_files_properties(${text_sources} PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE) # for uv.h
 target_link_libraries(wsfcsim-scenario PRIVATE PkgConfig::LIBUV)
-set_property(SOURCE sim/scenario/language/chosen_defaults.c APPEND PROPERTY COMPILE_DEFINITIONS WSFCSIM_VERSION="${PROJECT_VERSION}")
+set_property(SOURCE sim/scenario/language/program_version.c APPEND PROPERTY COMPILE_DEFINITIONS
+  WSFCSIM_VERSION="${PROJECT_VERSION}" WSFCSIM_RELEASE="${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR}")
 
 # CSV files need libcsv, workbooks libzip and expat.  A build without them says so when it is asked to read one.
 wsfcsim_library(tables sim/tables scenario)

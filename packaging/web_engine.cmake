@@ -1,6 +1,6 @@
 # The preset `web`: engine.wasm, the simulator of the lab page, and planner.wasm (sim/browser/README.md).
 set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
-add_compile_definitions(WSFCSIM_VERSION="${PROJECT_VERSION}")
+add_compile_definitions(WSFCSIM_VERSION="${PROJECT_VERSION}" WSFCSIM_RELEASE="${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR}")
 # Inlining across files makes up for WebAssembly's slow calls.
 add_compile_options(-Wconversion -flto -msign-ext)
 # The stack comes first, so that an overflow traps instead of overwriting data.

@@ -4,10 +4,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-const char *program_version(void) {
-  return WSFCSIM_VERSION;
-}
-
 bool defaults_parse(const char *name, uint32_t *defaults, char error[DEFAULTS_ERROR_SIZE]) {
   if (release_defaults_find(name, defaults))
     return true;

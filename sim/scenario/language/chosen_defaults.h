@@ -5,13 +5,11 @@
  * (assumed_defaults.h), this release. */
 #include "model/state/corrected_rule.h"
 #include "model/state/release_defaults.h"
+#include "sim/scenario/language/program_version.h"
 
 struct scenario;
 
 enum { DEFAULTS_ERROR_SIZE = 200 };
-
-/* The version of wsfcsim, such as "0.3.0". */
-const char *program_version(void);
 
 /* Reads the name of a release.  If there is no such release, returns false and sets `error` to
  * "expected ...". */
