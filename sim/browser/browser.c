@@ -3,7 +3,6 @@
 #include "sim/browser/browser_state.h"
 #include "sim/browser/growing_limits.h"
 #include "sim/labs/lab_menus.h"
-#include "sim/scenario/language/assumed_defaults.h"
 #include "sim/text/json_writer.h"
 #include "sim/text/utf16_file.h"
 #include <stdlib.h>
@@ -92,10 +91,6 @@ static bool set_up_scenario(struct browser *browser, const struct browser_source
   bool ok = scenario_file_parse(source->name, source->text, strlen(source->text), &file, problem,
                                 sizeof problem) ||
             say(error, problem);
-  const struct assumed_defaults *assumed = ok ? assumed_defaults_of(&file) : NULL;
-  if (assumed != NULL && source->work == NULL) /* saved work names its own defaults */
-    browser->options.defaults_given =
-        release_defaults_find(assumed->release, &browser->options.defaults);
   for (size_t i = 0; ok && i < file.count; i++)
     ok = set_up(browser, source->name, &file, &file.commands[i], error);
   browser->source_digest = file.digest;

@@ -17,7 +17,7 @@
 #include "sim/labs/lab_rules.h"
 #include "sim/labs/submission.h"
 #include "sim/requests/world_steps.h"
-#include "sim/scenario/language/chosen_defaults.h"
+#include "sim/scenario/language/program_version.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -172,7 +172,7 @@ bool browser_resume(struct browser *browser, const char *work, struct text *erro
 
 bool browser_scenario(struct browser *browser, struct text *text) {
   struct text open = {0};
-  transcript_save(&browser->transcript, world_cluster(browser_world(browser))->defaults, text);
+  transcript_save(&browser->transcript, text);
   if (browser_open_line(browser, &open))
     transcript_write_line(text_get(&open),
                           browser->waits ? text_get(&browser->scenario->output) : "", text);

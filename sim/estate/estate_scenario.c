@@ -4,7 +4,7 @@
 #include "sim/estate/estate_rows.h"
 #include "sim/estate/failed_role.h"
 #include "sim/scenario/commands/guest_load.h"
-#include "sim/scenario/language/chosen_defaults.h"
+#include "sim/scenario/language/program_version.h"
 #include "sim/scenario/language/default_pool.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/scenario.h"
@@ -232,7 +232,7 @@ static void put_all(const struct estate *estate, struct text *out) {
   if (estate->guesses[GUESSED_VM_STATE] > 0)
     text_format(out, "# VMs that have no state in the files, and are assumed to run: %zu\n",
                 estate->guesses[GUESSED_VM_STATE]);
-  text_format(out, "defaults %s\nlevel 2022\n", defaults_name_of_process());
+  text_format(out, "# Written by wsfcsim %s\nlevel 2022\n", program_version());
   for (size_t i = 0; i < estate->host_count; i++)
     put_host(&estate->hosts[i], out);
   text_format(out, "network \"Live Migration\" bandwidth=%s\n", estate->options->bandwidth);

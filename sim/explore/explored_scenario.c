@@ -5,7 +5,6 @@
 #include "sim/explore/state_identity.h"
 #include "sim/explore/state_walk.h"
 #include "sim/scenario/commands/scenario_command.h"
-#include "sim/scenario/language/assumed_defaults.h"
 #include "sim/scenario/set_up.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,9 +18,7 @@ static struct scenario *carry_out(const char *path, const struct scenario_file *
   const struct set_up_report report = {
       .path = path, .prefix = "wsfcsim: warning: ", .warnings = warnings};
   struct scenario *scenario = scenario_new(&in_memory);
-  const struct assumed_defaults *assumed = assumed_defaults_of(file);
-  if (scenario == NULL || (assumed != NULL && !scenario_execute(scenario, assumed->line))) {
-    scenario_free(scenario);
+  if (scenario == NULL) {
     snprintf(error, room, "out of memory");
     return NULL;
   }

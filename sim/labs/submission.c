@@ -1,7 +1,8 @@
 #include "sim/labs/submission.h"
 #include "sim/labs/lab_rules.h"
 #include "sim/requests/world.h"
-#include "sim/scenario/language/chosen_defaults.h"
+#include "model/state/release_defaults.h"
+#include "sim/scenario/language/program_version.h"
 #include "sim/text/growing_array.h"
 #include "sim/text/utf16_file.h"
 #include <stdarg.h>
@@ -237,13 +238,13 @@ static bool read_digest(struct parser *parser) {
 
 /* Submissions of 0.2.0 do not have this line. */
 static bool read_defaults(struct parser *parser) {
-  char problem[DEFAULTS_ERROR_SIZE];
+  const char *problem = "expected a release";
   const char *next = parser->rest + strspn(parser->rest, " \t\r\n");
   parser->submission->defaults = DEFAULTS_0_2;
   if (strncmp(next, "defaults", strlen("defaults")) != 0)
     return true;
   const char *name = read_field(parser, "defaults", "a release");
-  return name != NULL && (defaults_parse(name, &parser->submission->defaults, problem) ||
+  return name != NULL && (release_defaults_find(name, &parser->submission->defaults) ||
                           fail(parser->error, "line %zu: %s; wsfcsim %s wrote the file",
                                parser->line, problem, parser->submission->program));
 }

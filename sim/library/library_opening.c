@@ -3,7 +3,7 @@
 #include "sim/labs/watched_lab.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/default_cluster.h"
-#include "sim/scenario/language/assumed_defaults.h"
+#include "sim/scenario/language/other_release.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/session_file.h"
@@ -97,18 +97,20 @@ static uint32_t begin_opened_lab(struct library_opened *opened, const char *path
                              : fail_opening(opened, WIN32_INVALID_DATA, error);
 }
 
+static void say_other_release(const char *name, const struct scenario_file *file) {
+  struct text note = {.bytes = NULL};
+  text_format(&note, "%s: note: ", name);
+  if (other_release_note_of_file(file, &note))
+    library_say(text_get(&note));
+  text_free(&note);
+}
+
 /* The whole file, or a lab up to its task. */
 static uint32_t run(struct library_opened *opened, const char *name,
                     const struct scenario_file *file, bool lab) {
   char sentence[SENTENCE_ROOM];
   struct words words;
-  const struct assumed_defaults *assumed = assumed_defaults_of(file);
-  if (assumed != NULL) {
-    if (!session_run(opened->session, assumed->line, false).ok)
-      return fail_opening(opened, WIN32_NOT_ENOUGH_MEMORY, "out of memory");
-    snprintf(sentence, sizeof sentence, "%s: %s", name, assumed->note);
-    library_say(sentence);
-  }
+  say_other_release(name, file);
   for (size_t i = 0; i < file->count; i++) {
     if (lab && words_begin(file->commands[i].text, "task", &words))
       return begin_opened_lab(opened, name);

@@ -156,7 +156,6 @@ bool planning_question_answer(struct planning *planning, uint64_t seed,
     return false;
   (void)findings_open(&planning->findings, &planning->study, seed, false);
   planning->findings.verdict = &planning->verdict;
-  planning->findings.asked.defaults = world_cluster(planning->cluster->world)->defaults;
   return true;
 }
 

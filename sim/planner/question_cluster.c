@@ -1,11 +1,11 @@
 #include "sim/planner/question_cluster.h"
 #include "model/hardware/hardware.h"
-#include "model/state/release_defaults.h"
 #include "model/storage/pool.h"
 #include "sim/requests/world_differences.h"
-#include "sim/scenario/language/assumed_defaults.h"
 #include "sim/scenario/language/default_pool.h"
+#include "sim/scenario/language/other_release.h"
 #include "sim/scenario/language/quoting.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/language/words.h"
 #include "sim/whatif/arm_world.h"
 #include "sim/whatif/questions/capacity.h"
@@ -204,6 +204,7 @@ static bool write_commands(struct question_cluster *cluster,
   if (question->file_count > 1)
     return fail(cluster, "expected one %s, not '%s' too", scenario ? "scenario" : "database",
                 question->files[1]);
+  saved_lines_name_writer(&cluster->commands);
   text_add(&cluster->commands, scenario ? "include " : "database ");
   quoting_add(&cluster->commands, path, QUOTE_STRING);
   text_add(&cluster->commands, "\n");
@@ -229,14 +230,11 @@ static bool states_performance(const struct study *layout) {
   return layout->database != NULL;
 }
 
-/* The included scenario may name no defaults, but a study that is printed must. */
-static void name_defaults(struct question_cluster *cluster) {
-  struct text named = {.failed = cluster->commands.failed};
-  text_format(&named, "defaults %s\n%s",
-              release_defaults_name(world_cluster(cluster->world)->defaults),
-              text_get(&cluster->commands));
-  text_free(&cluster->commands);
-  cluster->commands = named;
+static void note_included_release(struct question_cluster *cluster, const struct study *layout) {
+  struct text note = {0};
+  if (other_release_note_of_file(&layout->file, &note))
+    text_format(&cluster->notes, "note: the scenario was %s\n", text_get(&note));
+  text_free(&note);
 }
 
 /* An imported scenario has the processor load and the pool of its files.  The question adds its
@@ -267,13 +265,9 @@ static bool build(struct question_cluster *cluster) {
       arm_world_common_checked(&layout, &cluster->world,
                                &(struct trial_problems){.set_up = &report}, error, sizeof error);
   cluster->question.performance_stated = ok && states_performance(&layout);
-  const struct assumed_defaults *assumed = ok ? assumed_defaults_of(&layout.file) : NULL;
   if (ok && !cluster->is_inventory)
     take_imported_cautions(cluster, &layout);
-  if (assumed != NULL)
-    text_format(&cluster->notes, "the scenario: %s\n", assumed->note);
-  if (ok && cluster->world != NULL && layout.database == NULL && !cluster->is_inventory)
-    name_defaults(cluster);
+  note_included_release(cluster, &layout);
   study_free(&layout);
   text_free(&probe);
   if (!ok)

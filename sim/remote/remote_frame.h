@@ -67,9 +67,8 @@ enum {
   ANSWER_PORT_PENDING = 2,  /* it is a port in which a notification waits */
   ANSWER_MIXED_HANDLES = 4,
   ANSWER_NO_WITNESS = 8,
-  ANSWER_DEFAULTS_0_2 = 16, /* the cluster has them; only in a struct remote_answer */
-  ANSWER_GAPS = 32,         /* lines of gap_record.h come before the outputs of the call */
-  ANSWER_JUMPED = 64,       /* the call's wait has made the clock jump, without REQUEST_DRIVES */
+  ANSWER_GAPS = 32,   /* lines of gap_record.h come before the outputs of the call */
+  ANSWER_JUMPED = 64, /* the call's wait has made the clock jump, without REQUEST_DRIVES */
 };
 
 /* Writing marks the text as failed if memory runs out. */

@@ -3,8 +3,8 @@
 #include "sim/labs/lab_description.h"
 #include "sim/remote/remote_connection.h"
 #include "sim/scenario/cmdlets/cluster/cluster_log_output.h"
-#include "sim/scenario/language/assumed_defaults.h"
 #include "sim/scenario/language/gap_record.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/scenario.h"
 #include "sim/text/output_file.h"
 #include <stdio.h>
@@ -80,11 +80,9 @@ void remote_request_watched(enum remote_request kind, uint32_t flags, const char
 }
 
 void remote_scenario_text(const struct scenario_file *file, struct text *text) {
-  const struct assumed_defaults *assumed = assumed_defaults_of(file);
-  if (assumed != NULL)
-    text_format(text, "%s\n", assumed->line);
   for (size_t i = 0; i < file->count; i++) {
     const struct scenario_command *command = &file->commands[i];
+    saved_lines_name_origin(file, i, text);
     text_format(text, "%s\n", command->text);
     if (command->expected[0] != '\0')
       text_format(text, "----\n%s\n", command->expected);
@@ -94,10 +92,9 @@ void remote_scenario_text(const struct scenario_file *file, struct text *text) {
 void remote_locate_error(const char *path, const struct scenario_file *file,
                          struct remote_answer *answer) {
   char error[sizeof answer->line.error];
-  size_t added = assumed_defaults_of(file) != NULL ? 1 : 0; /* by remote_scenario_text() */
-  if (answer->line.ok || answer->command <= added || answer->command > added + file->count)
+  if (answer->line.ok || answer->command == 0 || answer->command > file->count)
     return;
-  const struct scenario_command *command = &file->commands[answer->command - added - 1];
+  const struct scenario_command *command = &file->commands[answer->command - 1];
   memcpy(error, answer->line.error, sizeof error);
   remote_answer_fail(answer, answer->status, "%s:%zu: %s",
                      command->path != NULL ? command->path : path, command->line, error);

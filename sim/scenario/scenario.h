@@ -27,6 +27,7 @@ struct scenario_result {
   bool not_restored;   /* elsewhere: some of them could not be undone */
   bool *failed;        /* for each command: it is a `check` or `await` that does not hold */
   struct text notes;   /* lines about what is no difference, but may not be what the author meant */
+  bool *invalid;       /* for each command: another release saved it, and its output is the error */
 };
 
 /* Runs a file from its first command, or from where the database says. */

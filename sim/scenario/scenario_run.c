@@ -1,8 +1,9 @@
 #include "model/quorum/quorum.h"
 #include "sim/backends/interruption.h"
-#include "sim/scenario/language/assumed_defaults.h"
 #include "sim/scenario/language/interrupted_line.h"
+#include "sim/scenario/language/other_release.h"
 #include "sim/scenario/language/quoting.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/real_cluster/name_map.h"
 #include "sim/scenario/real_cluster/real_run.h"
 #include "sim/scenario/run_notes.h"
@@ -159,7 +160,9 @@ static bool run_command(struct scenario *scenario, const char *path,
   bool ok = scenario->options->execute != NULL
                 ? scenario->options->execute(scenario->options->context, scenario, command->text)
                 : scenario_execute(scenario, command->text);
-  ok = real_run_after_command(real, scenario) && ok;
+  result->invalid[i] =
+      !ok && scenario->options->elsewhere == NULL && saved_line_excuse(scenario, command->text);
+  ok = real_run_after_command(real, scenario) && (ok || result->invalid[i]);
   if (ok && (result->outputs[i] = text_copy(&scenario->output)) == NULL)
     ok = scenario_bad(scenario, 1, "out of memory");
   if (!ok) {
@@ -169,7 +172,7 @@ static bool run_command(struct scenario *scenario, const char *path,
   }
   result->commands++;
   result->failed[i] = scenario->failed;
-  if (!is_as_expected(scenario, command)) {
+  if (result->invalid[i] || !is_as_expected(scenario, command)) {
     result->differences++;
     report_difference(result, path, scenario, command);
   }
@@ -236,13 +239,12 @@ static bool run_commands(struct scenario *scenario, const char *path,
   return ok;
 }
 
-static bool assume_defaults(struct scenario *scenario, const struct scenario_file *file) {
-  const struct scenario_options *options = scenario->options;
-  const struct assumed_defaults *assumed = assumed_defaults_of(file);
-  if (assumed == NULL || options->defaults_given || options->elsewhere != NULL)
-    return true;
-  return options->execute != NULL ? options->execute(options->context, scenario, assumed->line)
-                                  : scenario_execute(scenario, assumed->line);
+static void note_other_release(const char *path, const struct scenario_file *file,
+                               struct text *notes) {
+  struct text note = {0};
+  if (other_release_note_of_file(file, &note))
+    text_format(notes, "%s: note: %s\n", path, text_get(&note));
+  text_free(&note);
 }
 
 static struct scenario_result run_file(const char *path, const struct scenario_file *file,
@@ -252,7 +254,9 @@ static struct scenario_result run_file(const char *path, const struct scenario_f
   struct scenario *scenario = scenario_new(options);
   result.outputs = calloc(file->count + 1, sizeof(char *));
   result.failed = calloc(file->count + 1, sizeof(bool));
-  if (scenario == NULL || result.outputs == NULL || result.failed == NULL) {
+  result.invalid = calloc(file->count + 1, sizeof(bool));
+  if (scenario == NULL || result.outputs == NULL || result.failed == NULL ||
+      result.invalid == NULL) {
     scenario_free(scenario);
     text_add(&result.report, "out of memory\n");
     result.end = SCENARIO_UNUSABLE;
@@ -261,8 +265,9 @@ static struct scenario_result run_file(const char *path, const struct scenario_f
   scenario->file = file;
   scenario->file_digest = file->digest;
   size_t i = 0;
-  bool ok =
-      options->resume ? resume(scenario, path, file, &i, &result) : assume_defaults(scenario, file);
+  if (options->elsewhere == NULL)
+    note_other_release(path, file, &result.notes);
+  bool ok = !options->resume || resume(scenario, path, file, &i, &result);
   if (!ok)
     text_format(&result.report, "%s: %s\n", path, scenario->error);
   ok =
@@ -315,11 +320,8 @@ struct scenario_result scenario_run(const char *path, const struct scenario_file
     return run_elsewhere(path, file, options);
   bool matters = (options->database != NULL && !options->resume) || options->speed_percent != 0;
   if (matters) {
-    struct scenario_options rehearsal = {.limits = options->limits,
-                                         .seed_given = options->seed_given,
-                                         .seed = options->seed,
-                                         .defaults_given = options->defaults_given,
-                                         .defaults = options->defaults};
+    struct scenario_options rehearsal = {
+        .limits = options->limits, .seed_given = options->seed_given, .seed = options->seed};
     struct scenario_result result = run_file(path, file, &none, &rehearsal);
     if (result.end == SCENARIO_UNUSABLE)
       return result;
@@ -333,6 +335,7 @@ void scenario_result_free(struct scenario_result *result) {
     free(result->outputs[i]);
   free(result->outputs);
   free(result->failed);
+  free(result->invalid);
   text_free(&result->notes);
   text_free(&result->report);
   text_free(&result->changes);

@@ -3,7 +3,7 @@
 #include "sim/scenario/commands/course.h"
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/scenario_command.h"
-#include "sim/scenario/language/chosen_defaults.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/language/scenario_gaps.h"
 #include "sim/scenario/session_file.h"
 #include "sim/scenario/world_line.h"
@@ -161,11 +161,6 @@ const struct transcript *session_transcript(const struct session *session) {
   return &session->transcript;
 }
 
-bool session_defaults(const struct session *session, uint32_t *defaults) {
-  char error[DEFAULTS_ERROR_SIZE];
-  return defaults_of_scenario(session->scenario, defaults, error);
-}
-
 /* --- the observer --- */
 
 static bool is_observed(const struct session *session) {
@@ -284,7 +279,6 @@ static bool go_back(struct session *session) {
   struct world *world = scenario->world != NULL ? scenario->world : scenario->blank;
   scenario->level = session->base != NULL ? world_cluster(session->base)->level : LEVEL_WS2022;
   scenario->seed = session->options.seed_given ? session->options.seed : 1;
-  scenario->defaults_given = false;
   if (world == NULL)
     return true;
   struct world *nothing = session->base == NULL ? scenario_new_world(scenario) : NULL;
@@ -544,6 +538,32 @@ static bool execute_typed(struct scenario *scenario, const char *line, struct ty
                 scenario_bad(scenario, 0, "out of memory"));
 }
 
+/* Answers a line that has ended with an error.  It may have begun before it went wrong. */
+static struct session_answer roll_back_line(struct session *session, const char *line) {
+  struct scenario *scenario = session->scenario;
+  uint32_t refusal = scenario->refusal;
+  char error[sizeof scenario->error];
+  memcpy(error, scenario->error, sizeof error);
+  size_t column = scenario->error_column;
+  if (scenario->stopped)
+    return refuse(session, 0, "the command was interrupted");
+  if (scenario->world != NULL && world_refusal(scenario->world) != WIN32_SUCCESS) {
+    (void)commit(session);
+    return broken(session);
+  }
+  (void)replay(session, &session->transcript);
+  session->refusal = refusal;
+  if (session->failed)
+    return broken(session);
+  text_clear(&session->scenario->note); /* of a line that was repeated */
+  memcpy(session->scenario->error, error, sizeof error);
+  if (refusal != WIN32_SUCCESS || !saved_line_excuse(session->scenario, line))
+    return refuse(session, column, "%s", error);
+  struct session_answer answer = accept(session);
+  answer.excused = true;
+  return answer;
+}
+
 static struct session_answer run(struct session *session, const char *line, bool with_previous,
                                  struct typed_answer *typed) {
   struct scenario *scenario = session->scenario;
@@ -565,22 +585,8 @@ static struct session_answer run(struct session *session, const char *line, bool
   mark(session, session->transcript.count);
   follow(session, &session->transcript, session->transcript.count);
   announce(session, line);
-  if (!execute_typed(scenario, line, typed)) {
-    uint32_t refusal = scenario->refusal;
-    char error[sizeof scenario->error];
-    memcpy(error, scenario->error, sizeof error);
-    size_t column = scenario->error_column;
-    if (scenario->stopped)
-      return refuse(session, 0, "the command was interrupted");
-    if (scenario->world != NULL && world_refusal(scenario->world) != WIN32_SUCCESS) {
-      (void)commit(session);
-      return broken(session);
-    }
-    /* It may have begun before it went wrong. */
-    (void)replay(session, &session->transcript);
-    session->refusal = refusal;
-    return session->failed ? broken(session) : refuse(session, column, "%s", error);
-  }
+  if (!execute_typed(scenario, line, typed))
+    return roll_back_line(session, line);
   if (scenario->world != NULL)
     scenario_mark(scenario, 0, 0); /* no scenario goes on from here */
   if (!commit(session))
@@ -711,11 +717,7 @@ struct session_answer session_save(struct session *session, struct text *text) {
     return refuse(session, 0, "out of memory: nothing was saved");
   if (session->transcript.count == 0)
     return refuse(session, 0, "there is nothing to save yet");
-  char error[DEFAULTS_ERROR_SIZE];
-  uint32_t defaults = 0;
-  if (!defaults_of_scenario(session->scenario, &defaults, error))
-    return refuse(session, 0, "%s", error);
-  transcript_save(&session->transcript, defaults, text);
+  transcript_save(&session->transcript, text);
   if (text->failed || text->used > SCENARIO_BYTES_MAX)
     return refuse(session, 0, "%s: nothing was saved",
                   text->failed ? "out of memory" : "a scenario has at most 16 MiB");

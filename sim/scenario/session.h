@@ -25,6 +25,7 @@ struct session_answer {
   bool refused;       /* it is ok as a line, and the cluster refused it: the output says why */
   bool failed;        /* it is a `check` or `await` that does not hold: the output says why */
   const char *note;   /* of an assertion; the shell sets it. NULL or empty: none */
+  bool excused; /* a saved line that is invalid: it changed nothing, and the output says why */
 };
 
 /* Runs one line.  A line that is no command changes nothing.  `with_previous`: it belongs to the
@@ -71,10 +72,6 @@ bool session_terminated(const struct session *session);
 
 /* Takes back all lines. The session must have no observer. */
 struct session_answer session_clear(struct session *session);
-
-/* The defaults that the session's cluster has or will get.  False if WSFCSIM_DEFAULTS is invalid.
- */
-bool session_defaults(const struct session *session, uint32_t *defaults);
 
 /* The lines so far; valid until the next call. */
 const struct transcript *session_transcript(const struct session *session);

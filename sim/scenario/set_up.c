@@ -1,6 +1,7 @@
 #include "sim/scenario/set_up.h"
 #include "model/state/status.h"
 #include "sim/scenario/commands/scenario_command.h"
+#include "sim/scenario/language/saved_lines.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -15,7 +16,8 @@ bool set_up_run_line(struct scenario *scenario, size_t index) {
   scenario->course = (struct scenario_course){line_of_set_up, scenario->file, index, NULL};
   scenario->issued = false;
   scenario->started_at = scenario->world == NULL ? 0 : world_now(scenario->world);
-  return scenario_execute(scenario, scenario->file->commands[index].text);
+  const char *line = scenario->file->commands[index].text;
+  return scenario_execute(scenario, line) || saved_line_excuse(scenario, line);
 }
 
 bool set_up_line_has_failed(const struct scenario *scenario,

@@ -12,7 +12,8 @@ struct set_up_report {
   struct text *record; /* lines of gap_record.h, which fail strict mode */
 };
 
-/* Runs a command of scenario->file, after all earlier ones. Returns false if it is invalid. */
+/* Runs a command of scenario->file, after all earlier ones. Returns false if it is invalid,
+ * unless saved_line_excuse() makes it a failed line. */
 bool set_up_run_line(struct scenario *scenario, size_t index);
 
 /* Whether the command that has just run was refused or does not hold, and its file does not expect

@@ -1,6 +1,5 @@
 #include "sim/server/journal_entry.h"
-#include "sim/requests/defaults_digest.h"
-#include "sim/scenario/language/chosen_defaults.h"
+#include "sim/scenario/language/program_version.h"
 #include "sim/server/recorded_call.h"
 #include "sim/text/json_writer.h"
 #include <assert.h>
@@ -49,17 +48,16 @@ static void put_digest(struct text *json, const char *name, uint64_t digest) {
   json_put_string(json, name, digits);
 }
 
-static void put_writer(struct text *json, uint32_t defaults) {
+static void put_writer(struct text *json) {
   json_put_number(json, "journal", JOURNAL_FORMAT);
   json_put_string(json, "version", program_version());
-  json_put_string(json, "defaults", release_defaults_name(defaults));
-  put_digest(json, "defaults_digest", defaults_digest(defaults));
+  json_put_string(json, "defaults", program_release());
 }
 
 void journal_entry_json(const struct journal_entry *entry, struct text *json) {
   json_begin_object(json, NULL);
   if (entry->kind == ENTRY_BEGIN)
-    put_writer(json, entry->defaults);
+    put_writer(json);
   json_put_number(json, "entry", entry->number);
   json_put_string(json, "kind", journal_kind_name(entry->kind));
   json_put_number(json, "client", entry->client);

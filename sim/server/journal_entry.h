@@ -46,9 +46,8 @@ struct journal_entry {
   const char *lab; /* of a beginning or a load: the lab's name, or NULL */
   uint64_t ended;  /* only in memory: when a line ended; UINT64_MAX if it has not, or was cut off */
   enum remote_function_id function;
-  uint64_t value; /* the digest of a beginning or an end; the line that was abandoned; a status */
-  uint32_t defaults; /* of a beginning: for the scenarios that name none */
-  const char *node;  /* this and the next are those of ENTRY_DLL */
+  uint64_t value;   /* the digest of a beginning or an end; the line that was abandoned; a status */
+  const char *node; /* this and the next are those of ENTRY_DLL */
   enum dll_answer answer;
 };
 

@@ -1,6 +1,6 @@
 #include "sim/server/journal_replay.h"
-#include "sim/requests/defaults_digest.h"
-#include "sim/scenario/language/chosen_defaults.h"
+#include "sim/scenario/language/other_release.h"
+#include "sim/scenario/language/program_version.h"
 #include "sim/server/hex.h"
 #include "sim/server/server_state.h"
 #include "sim/text/json_error.h"
@@ -76,18 +76,18 @@ static bool get_dll_answer(struct journal_replay *replay, const json_t *object,
                              : expected(replay, "a string", "node");
 }
 
-/* Journals of 0.2.0 name neither a version nor defaults. */
-static bool get_writer(struct journal_replay *replay, const json_t *object, uint32_t *defaults) {
-  const char *version = get_string(object, "version"), *name = get_string(object, "defaults");
-  const char *digest = get_string(object, "defaults_digest");
-  *defaults = DEFAULTS_0_2;
+/* Journals of 0.2.0 name neither a version nor rules.  A journal with "defaults_digest" is older
+ * than this program even if it has its version, because the version is set before a release is
+ * made. */
+static bool get_writer(struct journal_replay *replay, const json_t *object) {
+  const char *version = get_string(object, "version");
+  const char *rules = json_object_get(object, "defaults") != NULL ? get_string(object, "defaults")
+                                                                  : UNNAMED_RELEASE;
   snprintf(replay->version, sizeof replay->version, "%s", version != NULL ? version : "0.2.0");
-  if (json_object_get(object, "defaults") != NULL &&
-      (name == NULL || !release_defaults_find(name, defaults)))
-    return fail(replay, "the journal has defaults that this version does not know; it was changed, "
-                        "or written by a newer version");
-  replay->by_times = strcmp(replay->version, program_version()) != 0 || digest == NULL ||
-                     strtoull(digest, NULL, 16) != defaults_digest(*defaults);
+  if (rules == NULL || !release_of_version(rules, replay->rules))
+    return expected(replay, "a release", "defaults");
+  replay->by_times = replay->by_times || strcmp(replay->version, program_version()) != 0 ||
+                     json_object_get(object, "defaults_digest") != NULL;
   return true;
 }
 
@@ -122,7 +122,7 @@ static bool get_entry(struct journal_replay *replay, const json_t *object,
   if (!get_hex(replay, object, "digest", bytes))
     return false;
   entry->value = strtoull(get_string(object, "digest"), NULL, 16);
-  return entry->kind == ENTRY_END || get_writer(replay, object, &entry->defaults);
+  return entry->kind == ENTRY_END || get_writer(replay, object);
 }
 
 static bool begin(struct journal_replay *replay, const struct journal_entry *entry) {
@@ -134,24 +134,36 @@ static bool begin(struct journal_replay *replay, const struct journal_entry *ent
         "the server began with a database; name a copy of it from before that start with --db");
   if (!needs_database && replay->database != NULL)
     return fail(replay, "the journal begins with a scenario, so --db is not needed");
-  replay->server = server_open(&(struct server_options){.scenario = entry->text,
-                                                        .lab = entry->lab,
-                                                        .database = replay->database,
-                                                        .reads_database = true,
-                                                        .limits = replay->limits,
-                                                        .defaults_given = true,
-                                                        .defaults = entry->defaults},
-                               &answer);
+  const struct server_options options = {.scenario = entry->text,
+                                         .lab = entry->lab,
+                                         .database = replay->database,
+                                         .reads_database = true,
+                                         .limits = replay->limits,
+                                         .context = replay->context,
+                                         .on_invalid_line =
+                                             replay->by_times ? replay->on_invalid_line : NULL};
+  replay->server = server_open(&options, &answer);
   (void)fail(replay, answer.line.error);
   remote_answer_free(&answer);
   if (replay->server == NULL)
     return false;
   replay->server->replaying = true;
-  return replay->by_times || world_digest(server_world(replay->server)) == entry->value ||
-         fail(replay, needs_database
+  if (replay->by_times || world_digest(server_world(replay->server)) == entry->value)
+    return true;
+  replay->has_diverged = !needs_database;
+  return fail(replay, needs_database
                           ? "the database is not in the state that the server began with"
                           : "the scenario builds another cluster than it did in the server; the "
                             "journal was changed, or written by another build");
+}
+
+/* Under other rules, the resource that has answered may not exist. */
+static bool excuse_dll_answer(const struct journal_replay *replay,
+                              const struct journal_entry *entry, const char *error) {
+  if (entry->kind != ENTRY_DLL || !replay->by_times || replay->on_invalid_line == NULL)
+    return false;
+  replay->on_invalid_line(replay->context, entry->text, error);
+  return true;
 }
 
 static bool replay_entry(struct journal_replay *replay, struct journal_entry *entry) {
@@ -166,8 +178,12 @@ static bool replay_entry(struct journal_replay *replay, struct journal_entry *en
   if (replay->by_times && !server_run_near(replay->server, entry))
     return fail(replay, "the cluster does not reach the time of this entry in about as many steps");
   server_remember(replay->server, entry);
-  bool ok = server_apply(replay->server, entry, &answer) || fail(replay, answer.line.error);
+  bool ok = server_apply(replay->server, entry, &answer) ||
+            excuse_dll_answer(replay, entry, answer.line.error) || fail(replay, answer.line.error);
   remote_answer_free(&answer);
+  replay->has_diverged =
+      !ok && !replay->by_times &&
+      (replay->server->steps != entry->steps || world_now(replay->server->world) != entry->time);
   replay->ended = entry->kind == ENTRY_END;
   replay->recorded_digest = entry->value;
   return ok;

@@ -1,6 +1,7 @@
 #ifndef SIM_SERVER_JOURNAL_REPLAY_H
 #define SIM_SERVER_JOURNAL_REPLAY_H
 /* Runs a server's journal again, a line at a time.  Reading it needs jansson. */
+#include "sim/scenario/language/scenario_file.h"
 #include "sim/server/server.h"
 
 struct journal_replay {
@@ -10,7 +11,14 @@ struct journal_replay {
   bool ended;                          /* the journal's last entry was read */
   uint64_t recorded_digest;            /* of that entry */
   char version[32];                    /* of the program that wrote the journal */
-  bool by_times; /* that was another version or build, so steps and digests cannot be compared */
+  char rules[RELEASE_NAME_SIZE];       /* the release whose rules that program used */
+  /* That was another version or build, so steps and digests cannot be compared.  The caller may set
+   * it before the first line. */
+  bool by_times;
+  bool has_diverged; /* the error is that the cluster differs from the server's before its end */
+  /* Optional, and only used with `by_times`; as in struct server_options. */
+  void (*on_invalid_line)(void *context, const char *line, const char *error);
+  void *context;
   char error[640];
 };
 

@@ -67,9 +67,7 @@ static void write_scenario(struct server *server, const struct server_entries *w
   struct server_patience patience;
   char error[sizeof answer->line.error];
   const struct scenario_options options = {.limits = server->options.limits,
-                                           .host = &patience.host,
-                                           .defaults_given = true,
-                                           .defaults = server->options.defaults};
+                                           .host = &patience.host};
   server_patience_begin(&patience, server);
   server_enter(&server->own.handles);
   struct session *session = session_open(&options, error, sizeof error);

@@ -8,7 +8,6 @@
 #include "sim/requests/world_history.h"
 #include "sim/scenario/commands/course.h"
 #include "sim/scenario/commands/gap_commands.h"
-#include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/language/words.h"
 #include "sim/server/dll_state.h"
 #include <stdio.h>
@@ -71,8 +70,6 @@ void server_answer(struct server *server, struct server_receiver *receiver,
     answer->time = world_now(server->world);
     answer->loads = server->loads;
     answer->flags = server_warnings(server);
-    if (world_cluster(server->world)->defaults == DEFAULTS_0_2)
-      answer->flags |= ANSWER_DEFAULTS_0_2;
     if (!receiver->reports_gaps)
       gap_record_read(&server->gaps, text_get(&answer->line.typed.gaps));
     if (dll_hold_answer(server, receiver, answer, NULL))
@@ -320,13 +317,7 @@ static bool begin_with_scenario(struct server *server, struct remote_answer *ans
 }
 
 struct server *server_open(const struct server_options *options, struct remote_answer *answer) {
-  char error[DEFAULTS_ERROR_SIZE];
-  uint32_t defaults = options->defaults;
   *answer = (struct remote_answer){.line.ok = true};
-  if (!options->defaults_given && !defaults_of_process(&defaults, error)) {
-    remote_answer_fail(answer, WIN32_INVALID_PARAMETER, "%s", error);
-    return NULL;
-  }
   struct server *server = malloc(sizeof *server);
   if (server == NULL) {
     remote_answer_fail(answer, WIN32_NOT_ENOUGH_MEMORY, "out of memory");
@@ -337,7 +328,6 @@ struct server *server_open(const struct server_options *options, struct remote_a
                             .next_lease = (options->first_lease >> 1) + 1,
                             .busy_period = 1,
                             .uncommitted = true};
-  server->options.defaults = defaults;
   cluster_handles_serve(&server->own.handles);
   bool continues =
       options->world != NULL || (options->database != NULL &&

@@ -40,8 +40,6 @@ struct server_options {
   bool leaves_database_at_load; /* the database then keeps the cluster that it has */
   bool reads_database;          /* only takes the cluster from it, for a replay */
   const struct cluster_limits *limits; /* NULL: those of Windows */
-  bool defaults_given;                 /* as in struct scenario_options */
-  uint32_t defaults;
   struct server_clock clock;
   bool records_dashboard; /* for server_state_json() */
   bool explains;          /* tells the story of all clients on stderr */
@@ -62,6 +60,9 @@ struct server_options {
   void (*hear)(void *context, uint64_t client, const char *line);
   bool (*answer)(void *context, uint64_t client, const char *line, struct text *output);
   uint64_t (*jump_limit)(void *context);
+  /* Optional, for the journal of another version: is told of each invalid line.  With it, such a
+   * line does not end a scenario. */
+  void (*on_invalid_line)(void *context, const char *line, const char *error);
 };
 
 /* Returns NULL on failure.  `answer` has the error, or warnings as its output; free it. */

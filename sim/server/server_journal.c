@@ -79,7 +79,6 @@ uint64_t server_record(struct server *server, const struct server_client *client
   entry.client = client->number;
   entry.time = world_now(server->world);
   entry.steps = server->steps;
-  entry.defaults = server->options.defaults;
   server_remember(server, &entry);
   if (server->options.journal == NULL)
     return entry.number;

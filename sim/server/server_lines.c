@@ -136,6 +136,9 @@ static void finish(struct server *server, struct server_line *line) {
   server_close_handles(server, &line->handles);
   if (line->end < WAIT_CLIENT_GONE && line->wait.entry != 0 && !server->replaying)
     server_note_end_of_line(server, line->wait.entry);
+  if (line->end < WAIT_CLIENT_GONE && !line->answer.line.ok &&
+      server->options.on_invalid_line != NULL)
+    server->options.on_invalid_line(server->options.context, line->text, line->answer.line.error);
   if (line->end >= WAIT_CLIENT_GONE)
     remote_answer_fail(&line->answer, WIN32_RPC_S_SERVER_UNAVAILABLE,
                        "the wait was ended because the cluster was replaced or the server stopped");

@@ -2,6 +2,8 @@
 #include "model/state/status.h"
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/labs/lab_attempt.h"
+#include "sim/scenario/language/other_release.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/set_up.h"
 #include "sim/server/dll_state.h"
 #include <stdlib.h>
@@ -101,17 +103,38 @@ const struct scenario_file *server_origin_file(const struct server_origin *origi
   return &lab->file;
 }
 
+static void note_loaded_release(const struct scenario_file *file, struct text *warnings) {
+  struct text note = {0};
+  if (other_release_note_of_file(file, &note))
+    text_format(warnings, "the scenario was %s\n", text_get(&note));
+  text_free(&note);
+}
+
+static bool run_origin_line(const struct server_options *options, struct scenario *scenario,
+                            size_t index) {
+  size_t excused = scenario->excused_lines;
+  bool ok = set_up_run_line(scenario, index);
+  if (options->on_invalid_line == NULL)
+    return ok;
+  ok = ok || scenario_excuse_line(scenario);
+  if (scenario->excused_lines > excused)
+    options->on_invalid_line(options->context, scenario->file->commands[index].text,
+                             scenario->error);
+  return ok;
+}
+
 /* In a lab, a warning could give the fault away. */
-static bool run_commands(struct scenario *scenario, const struct server_origin *origin,
-                         struct remote_answer *answer) {
+static bool run_commands(const struct server *server, struct scenario *scenario,
+                         const struct server_origin *origin, struct remote_answer *answer) {
   size_t count = 0;
   const struct set_up_report report = {.prefix = "",
                                        .warnings =
                                            origin->attempt == NULL ? &answer->line.output : NULL,
                                        .record = &answer->line.typed.gaps};
   scenario->file = server_origin_file(origin, &count);
+  note_loaded_release(scenario->file, &answer->line.output);
   for (size_t i = 0; i < count; i++) {
-    if (!set_up_run_line(scenario, i) || scenario->stopped) {
+    if (!run_origin_line(&server->options, scenario, i) || scenario->stopped) {
       answer->command = (uint32_t)i + 1;
       return scenario->stopped
                  ? scenario_bad(scenario, 0, "the scenario takes more than %d seconds to load",
@@ -137,9 +160,7 @@ struct server_snapshot *server_build(struct server *server, const char *text, co
                                      struct remote_answer *answer) {
   struct server_patience patience;
   const struct scenario_options options = {.limits = server->options.limits,
-                                           .host = &patience.host,
-                                           .defaults_given = true,
-                                           .defaults = server->options.defaults};
+                                           .host = &patience.host};
   char error[LAB_ERROR_SIZE] = "out of memory";
   if (lab != NULL &&
       server_dlls_refuse(server, "a lab", "its submission could not be graded without the DLL",
@@ -150,7 +171,7 @@ struct server_snapshot *server_build(struct server *server, const char *text, co
   struct scenario *scenario =
       built != NULL && parse(built->origin, text, lab, error) ? scenario_new(&options) : NULL;
   cluster_handles_serve(&server->own.handles);
-  bool ran = scenario != NULL && run_commands(scenario, built->origin, answer);
+  bool ran = scenario != NULL && run_commands(server, scenario, built->origin, answer);
   bool ok =
       ran && (lab == NULL || lab_attempt_begin(built->origin->attempt, scenario->world, error));
   if (ok) {

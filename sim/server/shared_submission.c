@@ -195,9 +195,7 @@ struct lab_verdict shared_submission_replay(struct lab *lab, const struct submis
   lab_write(lab, true, &text);
   struct server *server =
       server_open(&(struct server_options){.scenario = text.failed ? "" : text_get(&text),
-                                           .lab = lab->path,
-                                           .defaults_given = true,
-                                           .defaults = submission->defaults},
+                                           .lab = lab->path},
                   &answer);
   bool ok = server != NULL;
   if (ok)

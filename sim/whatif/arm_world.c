@@ -7,7 +7,7 @@
 #include "sim/requests/world_planning.h"
 #include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/commands/scenario_command.h"
-#include "sim/scenario/language/assumed_defaults.h"
+#include "sim/scenario/language/saved_lines.h"
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -91,6 +91,7 @@ static bool run_study_line(struct scenario *scenario, const struct study *study,
     keep_log_for(scenario->world, study, trial, line);
   bool ok = trial != NULL && trial->execute != NULL ? trial->execute(trial->context, scenario, line)
                                                     : execute(scenario, line, lines->guess);
+  ok = ok || saved_line_excuse(scenario, line);
   if (!ok && trial != NULL && is_excused(scenario, lines)) {
     text_add(&errors, scenario->error);
     scenario->refused = ok = true;
@@ -123,7 +124,8 @@ static bool run_trial_line(struct scenario *scenario, const struct study *study,
   return ok;
 }
 
-/* Runs a range of the study's commands.  Outside a trial, a refusal is an error. */
+/* Runs a range of the study's commands.  Outside a trial, a refusal is an error, unless another
+ * release saved the line. */
 static bool carry_out(struct scenario *scenario, const struct study *study,
                       const struct lines_to_run *lines, char *error, size_t room) {
   scenario->file = &study->file;
@@ -137,7 +139,7 @@ static bool carry_out(struct scenario *scenario, const struct study *study,
     if (!(lines->trial != NULL ? run_trial_line : run_study_line)(scenario, study, lines,
                                                                   command->text))
       return say(error, room, study, command, scenario->error);
-    if (scenario->refused && lines->trial == NULL) {
+    if (scenario->refused && lines->trial == NULL && command->saved_by[0] == '\0') {
       text_add(&scenario->output, trial_problems_advice(study, scenario));
       return say(error, room, study, command, text_get(&scenario->output));
     }
@@ -162,13 +164,9 @@ static bool take_database(struct scenario *scenario, const struct study *study, 
 
 static struct scenario *new_scenario(const struct study *study) {
   struct scenario *scenario = scenario_new(&in_memory);
-  const struct assumed_defaults *assumed = assumed_defaults_of(&study->file);
   if (scenario != NULL)
     scenario->has_operator = study->operator_after > 0;
-  if (scenario == NULL || assumed == NULL || scenario_execute(scenario, assumed->line))
-    return scenario;
-  scenario_free(scenario);
-  return NULL;
+  return scenario;
 }
 
 bool arm_world_common(const struct study *study, struct world **world, char *error, size_t room) {
@@ -220,7 +218,7 @@ static bool lay_out(struct arm_world *arm, const struct world *common, char *err
     if (arm->study->question != STUDY_NO_QUESTION)
       world_require_live_pass(world);
   } else if (!carry_out(arm->scenario, arm->study, &lines, error, room)) {
-    return false; /* the common lines built no cluster, but they may set its level or defaults */
+    return false; /* the common lines built no cluster, but they may set its level */
   }
   lines.part = arm->arm->layout;
   lines.guess = arm->arm->guess;

@@ -1,10 +1,13 @@
 #include "sim/whatif/findings.h"
+#include "sim/scenario/language/other_release.h"
+#include "sim/scenario/language/program_version.h"
 #include <stdlib.h>
 #include <string.h>
 
 bool findings_open_with(struct findings *findings, const struct study *study, uint64_t seed,
                         enum guess_set set) {
   *findings = (struct findings){.study = study, .seed = seed, .guess_set = set};
+  (void)release_of_version(program_version(), findings->rules);
   findings->asked.study = study;
   findings->guesses.of = study;
   findings->guessed.study = &findings->guesses;

@@ -25,6 +25,7 @@ struct findings {
   struct study guesses;               /* the sensitivity study; without arms if it is turned off */
   struct study_result asked, guessed; /* `guessed` repeats the first seeds of `asked` */
   char version[64];                   /* of the program that ran merged shards; otherwise empty */
+  char rules[RELEASE_NAME_SIZE];      /* the release whose rules the trials ran under */
   bool has_gaps;                      /* a job died, so trials may be missing anywhere */
   enum guess_set guess_set;
   const struct verdict *verdict;  /* of the study's question, or NULL; not owned */

@@ -1,5 +1,4 @@
 #include "sim/whatif/results_database.h"
-#include "model/state/release_defaults.h"
 #include "sim/whatif/guess_answer.h"
 #include <inttypes.h>
 #include <sqlite3.h>
@@ -69,12 +68,11 @@ static void insert_study(struct maker *maker, const char *version) {
   snprintf(digest, sizeof digest, "%016" PRIx64, study->file.digest);
   snprintf(seed, sizeof seed, "%" PRIu64, maker->findings->seed);
   snprintf(trials, sizeof trials, "%zu", maker->findings->asked.trials);
-  const char *const rows[][2] = {
-      {"wsfcsim", version},
-      {"study", digest},
-      {"seed", seed},
-      {"trials", trials},
-      {"defaults", release_defaults_name(maker->findings->asked.defaults)}};
+  const char *const rows[][2] = {{"wsfcsim", version},
+                                 {"study", digest},
+                                 {"seed", seed},
+                                 {"trials", trials},
+                                 {"defaults", maker->findings->rules}};
   into(maker, "INSERT INTO study VALUES(?, ?)");
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
     bind_text(maker, rows[i][0]);

@@ -1,7 +1,6 @@
 #include "sim/whatif/shard.h"
 #include "model/state/digest.h"
-#include "model/state/release_defaults.h"
-#include "sim/scenario/language/assumed_defaults.h"
+#include "sim/scenario/language/other_release.h"
 #include "sim/text/file_identity.h"
 #include "sim/text/whole_file.h"
 #include "sim/whatif/table_reader.h"
@@ -20,7 +19,8 @@ enum { MANIFEST_SIZE = 512 };
   "wsfcsim %s\nstudy %016" PRIx64 "\ncluster %016" PRIx64 "\nseed %" PRIu64                        \
   "\ntrials %zu\nguesses %d\n"
 
-/* Begins the line after those.  Shards of 0.2.0 and earlier do not have it. */
+/* Begins the line after those, which names the release whose rules were used.  Shards of 0.2.0 and
+ * earlier do not have it. */
 #define DEFAULTS_LINE "\ndefaults "
 
 /* Marks a shard that is known to lack trials and may be merged nevertheless. */
@@ -37,9 +37,6 @@ void shard_write(enum shard_file file, const struct findings *findings,
                  const struct study_trials *trials, const char *version, struct text *text) {
   switch (file) {
   case SHARD_STUDY:
-    if (findings->study->database == NULL &&
-        !scenario_file_has_command(&findings->study->file, "defaults"))
-      text_format(text, "defaults %s\n", release_defaults_name(findings->asked.defaults));
     study_write(findings->study, text);
     break;
   case SHARD_TRIALS:
@@ -62,7 +59,7 @@ void shard_write(enum shard_file file, const struct findings *findings,
   default:
     text_format(text, COMMON, version, findings->study->file.digest, findings->asked.cluster,
                 trials->seed, trials->count, (int)findings->guess_set);
-    text_format(text, "defaults %s\n", release_defaults_name(findings->asked.defaults));
+    text_format(text, "defaults %s\n", findings->rules);
     text_format(text, "part %zu of %zu\n", trials->shard + 1, trials->shards);
     text_add(text, findings->has_gaps ? HAS_GAPS : "");
   }
@@ -92,21 +89,6 @@ static size_t peek_manifest(const char *folder, char manifest[MANIFEST_SIZE]) {
 size_t shard_number_in(const char *folder) {
   char manifest[MANIFEST_SIZE];
   return peek_manifest(folder, manifest);
-}
-
-const char *shard_defaults_beside(const char *path) {
-  char folder[PATH_ROOM], manifest[MANIFEST_SIZE], name[16] = "";
-  uint32_t defaults = DEFAULTS_0_2;
-  size_t length = strlen(path), own = strlen(shard_files[SHARD_STUDY]);
-  if (length < own || strcmp(path + length - own, shard_files[SHARD_STUDY]) != 0)
-    return NULL;
-  snprintf(folder, sizeof folder, "%.*s.", (int)(length - own), path);
-  if (peek_manifest(folder, manifest) == 0)
-    return NULL;
-  const char *line = strstr(manifest, DEFAULTS_LINE);
-  bool known = line == NULL || (sscanf(line, DEFAULTS_LINE "%15s", name) == 1 &&
-                                release_defaults_find(name, &defaults));
-  return known ? release_defaults_name(defaults) : NULL;
 }
 
 struct merge {
@@ -160,8 +142,8 @@ static bool is_damaged(struct merge *merge) {
   return bad_shard(merge, "shard.txt is damaged or was not written by --shard");
 }
 
-/* The manifest has the digest of the user's study, without a line `defaults` that shard_write() has
- * put first. */
+/* The manifest has the digest of the user's study, without the line `defaults` that earlier
+ * versions put first in their copy. */
 static bool has_digest(const struct scenario_file *file, uint64_t digest) {
   uint64_t of_rest = DIGEST_START;
   for (size_t i = 1; i < file->count; i++)
@@ -210,14 +192,12 @@ static bool begin_shard(struct merge *merge, const char *common) {
 }
 
 /* Cuts the line off the manifest. */
-static bool take_defaults(struct merge *merge, char *manifest, uint32_t *defaults) {
+static bool take_rules(struct merge *merge, char *manifest, char rules[RELEASE_NAME_SIZE]) {
   char *line = strstr(manifest, DEFAULTS_LINE);
-  *defaults = DEFAULTS_0_2;
-  if (line == NULL)
-    return true;
-  *line = '\0';
-  return release_defaults_find(line + strlen(DEFAULTS_LINE), defaults) ||
-         bad_shard(merge, "shard.txt names defaults that this version of wsfcsim does not know");
+  if (line != NULL)
+    *line = '\0';
+  return release_of_version(line != NULL ? line + strlen(DEFAULTS_LINE) : UNNAMED_RELEASE, rules) ||
+         is_damaged(merge);
 }
 
 static bool read_manifest(struct merge *merge, char *manifest) {
@@ -226,20 +206,20 @@ static bool read_manifest(struct merge *merge, char *manifest) {
   if (part == NULL)
     return is_damaged(merge);
   *part = '\0';
-  uint32_t defaults = 0;
-  if (!take_defaults(merge, manifest, &defaults))
+  char rules[RELEASE_NAME_SIZE] = "";
+  if (!take_rules(merge, manifest, rules))
     return false;
   if (merge->common == NULL) {
     merge->shards = shards;
     if (!begin_shard(merge, manifest))
       return false;
-    merge->findings->asked.defaults = defaults;
+    memcpy(merge->findings->rules, rules, sizeof rules);
   }
   bool same_version = strncmp(manifest, merge->common, strcspn(manifest, "\n") + 1) == 0;
-  if (same_version && defaults != merge->findings->asked.defaults)
-    return bad_shard(
-        merge, "this shard was run with the defaults of %s, an earlier one with those of %s",
-        release_defaults_name(defaults), release_defaults_name(merge->findings->asked.defaults));
+  if (same_version && strcmp(rules, merge->findings->rules) != 0)
+    return bad_shard(merge,
+                     "this shard was run with the rules of %s, an earlier one with those of %s",
+                     rules, merge->findings->rules);
   if (strcmp(manifest, merge->common) != 0 || shards != merge->shards)
     return bad_shard(
         merge, "this shard belongs to another study, cluster, version, seed or number of trials");

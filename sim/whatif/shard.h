@@ -25,13 +25,9 @@ void shard_write(enum shard_file file, const struct findings *findings,
 /* The number, from 1, of the shard in a folder; 0 if the folder holds none. */
 size_t shard_number_in(const char *folder);
 
-/* The name of the shard's defaults if `path` is a shard's copy of a study, and otherwise NULL.  The
- * copies that 0.3.0 and earlier wrote do not name them. */
-const char *shard_defaults_beside(const char *path);
-
-/* Merges the folders.  Every shard must be present once, complete, and from the same version, study
- * and seed; with `partial`, trials may be missing.  Otherwise returns false and sets `error`.  In
- * both cases free `findings`, then `study`. */
+/* Merges the folders.  Every shard must be present once, complete, and from the same version,
+ * rules, study and seed; with `partial`, trials may be missing.  Otherwise returns false and sets
+ * `error`.  In both cases free `findings`, then `study`. */
 bool shard_merge(const char *const *folders, size_t count, bool partial, struct study *study,
                  struct findings *findings, char *error, size_t room);
 

@@ -2,6 +2,7 @@
 #include "model/state/cluster.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/quantity.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/language/words.h"
 #include "sim/text/growing_array.h"
 #include "sim/text/text.h"
@@ -405,8 +406,10 @@ const char *study_arm_label(const struct study *study, size_t arm) {
 }
 
 void study_write(const struct study *study, struct text *text) {
-  for (size_t i = 0; i < study->file.count; i++)
+  for (size_t i = 0; i < study->file.count; i++) {
+    saved_lines_name_origin(&study->file, i, text);
     text_format(text, "%s\n", study->file.commands[i].text);
+  }
 }
 
 void study_free(struct study *study) {

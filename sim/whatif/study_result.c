@@ -104,8 +104,6 @@ static void simulate_loss(void *context) {
 
 static bool open_arm(struct run *run, size_t arm) {
   run->arms[arm] = arm_world_open(run->study, run->common, arm, run->error, run->room);
-  if (run->arms[arm] != NULL && arm == 0)
-    run->result->defaults = world_cluster(arm_world_watch(run->arms[arm])->world)->defaults;
   if (run->arms[arm] != NULL && run->study->of == NULL) /* sensitivity trials list no outages */
     arm_world_tell(run->arms[arm], see, run);
   return run->arms[arm] != NULL;
@@ -250,8 +248,7 @@ bool study_run(const struct study *study, const struct study_trials *trials,
   if (ok && trials->shard < trials->count && study->arm_count > 0) {
     ok = arm_world_common_checked(study, &run.common, &run.of_common, error, room);
     result->cluster = ok && run.common != NULL ? world_digest(run.common) : 0;
-    /* A job that is stopped before its first trial must know the defaults for its shard. */
-    ok = ok && (study->of != NULL || open_arm(&run, 0)) && run_trials(&run);
+    ok = ok && run_trials(&run);
   }
   if (ok && (result->outages.failed || result->losses.failed))
     ok = out_of_memory(&run);

@@ -10,7 +10,6 @@
 struct study_result {
   const struct study *study;
   uint64_t cluster;         /* digest of the cluster that all arms start from; 0 if there is none */
-  uint32_t defaults;        /* of the first arm's cluster (model/state/release_defaults.h) */
   size_t trials;            /* per arm, including failed trials */
   struct outcome *outcomes; /* see study_outcome(); all zero if a trial failed or was not run */
   struct outage_list outages; /* of the worst trial, or of all arms if each has a single trial */

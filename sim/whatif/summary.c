@@ -1,5 +1,4 @@
 #include "sim/whatif/summary.h"
-#include "model/state/release_defaults.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/words.h"
 #include "sim/text/json_writer.h"
@@ -38,7 +37,7 @@ static void put_study(const struct findings *findings, const char *version, stru
   snprintf(digest, sizeof digest, "%016" PRIx64, study->file.digest);
   json_begin_object(json, NULL);
   json_put_string(json, "wsfcsim", version);
-  json_put_string(json, "defaults", release_defaults_name(findings->asked.defaults));
+  json_put_string(json, "defaults", findings->rules);
   json_put_string(json, "study", digest);
   json_put_number(json, "seed", findings->seed);
   json_put_number(json, "trials", findings->asked.trials);

@@ -1,7 +1,7 @@
 /* wsfcsim calibrate: settings that reproduce the live migrations somebody measured. */
 #include "sim/calibrate/measured_file.h"
 #include "sim/calibrate/prediction.h"
-#include "sim/scenario/language/chosen_defaults.h"
+#include "sim/scenario/language/program_version.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
@@ -83,7 +83,7 @@ static void print_scenario(const struct calibration *calibration, struct text *o
     needed += calibration->machines[i].memory > 0 ? calibration->machines[i].memory
                                                   : calibration->machines[i].used + (1 << 30);
   unsigned tebibytes = 1 + (unsigned)(needed / 0x1p40);
-  text_format(out, "defaults %s\n", defaults_name_of_process());
+  text_format(out, "# Written by wsfcsim %s\n", program_version());
   for (int host = 1; host <= 2; host++)
     text_format(out, "host HOST%d memory=%uTiB idle-cores=%u\n", host, tebibytes,
                 calibration_idle_cores(calibration));

@@ -1,9 +1,9 @@
 /* wsfcsim explore: tries every event sequence from the final state of a scenario. */
-#include "model/state/release_defaults.h"
 #include "sim/explore/explored_scenario.h"
 #include "sim/explore/state_walk.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/language/quoting.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/terminal_text.h"
@@ -59,7 +59,7 @@ static int find_beginning(struct exploration *explored) {
     return complain("explore: --replay and --events cannot be combined");
   if (!scenario_file_read(explored->path, &explored->file, error, sizeof error))
     return complain("%s", error);
-  tell_assumed_defaults(explored->path, &explored->file);
+  tell_other_release(explored->path, &explored->file);
   explored->cluster =
       explored_scenario_cluster(explored->path, &explored->file, &warnings, error, sizeof error);
   print_text(stderr, text_get(&warnings));
@@ -124,14 +124,14 @@ static void put_violation(const struct exploration *explored, const char *broken
     text_add(text, "\n");
   }
   if (explored_scenario_write(explored->path, &explored->file, explored->cluster, &explored->events,
-                              path, length, &commands))
-    text_format(text,
-                "\nas a scenario, which a trial run has confirmed:\ndefaults %s\ninclude %s\n%s",
-                release_defaults_name(explored->cluster->defaults), AS_NAME(explored->path),
-                text_get(&commands));
-  else
+                              path, length, &commands)) {
+    text_add(text, "\nas a scenario, which a trial run has confirmed:\n");
+    saved_lines_name_writer(text);
+    text_format(text, "include %s\n%s", AS_NAME(explored->path), text_get(&commands));
+  } else {
     text_add(text, "\nno scenario: with the configured timings, timers expire in another order and "
                    "no rule is violated\n");
+  }
   text->failed = text->failed || events.failed;
   text_free(&events);
   text_free(&commands);

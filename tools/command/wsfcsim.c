@@ -1,5 +1,4 @@
 /* wsfcsim: the command. */
-#include "sim/scenario/language/chosen_defaults.h"
 #include "sim/text/output_guard.h"
 #include "sim/text/suggestion.h"
 #include "sim/text/used_files.h"
@@ -41,12 +40,9 @@ static bool writes_files(const struct command_line *line) {
 
 static int run(const struct subcommand *command, int count, char **arguments) {
   struct command_line line;
-  char error[DEFAULTS_ERROR_SIZE];
   int result = command_line_parse(command, count, arguments, &line);
   if (withdraw_earlier_report(&line) != EXIT_AS_EXPECTED)
     result = EXIT_UNUSABLE;
-  if (!defaults_of_process(&(uint32_t){0}, error))
-    result = complain("%s", error);
   if (writes_files(&line))
     standard_streams_outlive_reader();
   if (result == EXIT_AS_EXPECTED)

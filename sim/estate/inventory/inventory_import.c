@@ -2,7 +2,7 @@
 #include "sim/estate/inventory/inventory_copy.h"
 #include "sim/estate/inventory/inventory_pool.h"
 #include "sim/estate/inventory/inventory_unread.h"
-#include "sim/scenario/language/chosen_defaults.h"
+#include "sim/scenario/language/program_version.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,7 +25,7 @@ static void copy_heading(struct inventory_copy *copy) {
       "# Imported from an inventory of Export-WsfcsimInventory.ps1.\n"
       "# Not in the file, and therefore assumed: the memory write rate of the VMs (dirty-curve),\n"
       "# and that a processor with a higher model number has more features.\n");
-  copy_needed_line(copy, "defaults %s", defaults_name_of_process());
+  text_format(copy->text, "# Written by wsfcsim %s.\n", program_version());
   /* Windows Server 2012 R2 is the last version without ClusterFunctionalLevel. */
   copy_needed_line(copy, "level %s",
                    functional_level(level == 0 ? LEVEL_WS2012R2 : copy_level(level, false))->name);

@@ -2,6 +2,7 @@
 #include "sim/requests/world_history.h"
 #include "sim/scenario/commands/lab_commands.h"
 #include "sim/scenario/commands/scenario_command.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/language/scenario_file.h"
 #include <string.h>
 
@@ -110,7 +111,8 @@ static bool repeat(struct scenario *scenario, struct play *play, const struct sc
     look(play);
   }
   for (size_t i = 0; ok && i < count; i++)
-    ok = play_line(play, course->line(course->from, i), &began);
+    ok = play_line(play, course->line(course->from, i), &began) ||
+         (past->excused_lines < scenario->excused_lines && scenario_excuse_line(past));
   if (ok && play->begun && past->world != NULL && play->watch->on_report != NULL)
     play->watch->on_report(play->watch->context, past);
   *lasted = past->world == NULL ? 0 : world_now(past->world) - began;

@@ -1,6 +1,7 @@
 #include "sim/scenario/language/scenario_file.h"
 #include "model/state/digest.h"
 #include "model/state/status.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/language/words.h"
 #include "sim/text/growing_array.h"
 #include "sim/text/utf16_file.h"
@@ -155,6 +156,7 @@ bool scenario_file_parse(const char *path, const char *bytes, size_t size,
   }
   if (file->count == 0)
     return wrong(error, room, path, 0, "the scenario contains no command");
+  saved_lines_mark(file);
   return true;
 }
 

@@ -18,7 +18,7 @@
 /* The language's version: a file that says a newer one is refused. */
 enum { SCENARIO_LANGUAGE = 1 };
 
-enum { SCENARIO_BYTES_MAX = 16 << 20 };
+enum { SCENARIO_BYTES_MAX = 16 << 20, RELEASE_NAME_SIZE = 8 };
 
 struct scenario_command {
   const char *path; /* of the included file it stands in; NULL: this one */
@@ -27,6 +27,8 @@ struct scenario_command {
   const char *expected; /* with a line end after every line; "" for nothing */
   size_t command_end;   /* offset behind the command's line */
   size_t block_end;     /* offset behind the expected output */
+  /* The release that saved the line in a session, such as "0.8", if it is not this one; else "". */
+  char saved_by[RELEASE_NAME_SIZE];
 };
 
 struct scenario_file {

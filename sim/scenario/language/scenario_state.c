@@ -1,7 +1,6 @@
 /* The state of a running scenario, and helpers for command handlers. */
 #include "sim/scenario/language/scenario_state.h"
 #include "sim/requests/server_names.h"
-#include "sim/scenario/language/chosen_defaults.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -113,15 +112,10 @@ bool scenario_pace(struct scenario *scenario, struct world *world) {
 
 struct world *scenario_new_world(const struct scenario *scenario) {
   const struct cluster_limits *limits = scenario->options->limits;
-  char error[DEFAULTS_ERROR_SIZE];
-  uint32_t defaults = 0;
-  bool defaults_given = defaults_of_scenario(scenario, &defaults, error);
   return world_create(
       &(struct world_settings){.level = scenario->level,
                                .seed = scenario->seed,
-                               .limits = limits != NULL ? *limits : cluster_limits_windows(),
-                               .defaults_given = defaults_given,
-                               .defaults = defaults});
+                               .limits = limits != NULL ? *limits : cluster_limits_windows()});
 }
 
 bool scenario_need_world(struct scenario *scenario) {
@@ -129,8 +123,6 @@ bool scenario_need_world(struct scenario *scenario) {
   char error[400];
   if (scenario->world != NULL || options->elsewhere != NULL)
     return true;
-  if (!defaults_of_scenario(scenario, &(uint32_t){0}, error))
-    return scenario_bad(scenario, 0, "%s", error);
   struct world *world = scenario_new_world(scenario);
   if (world == NULL)
     return scenario_bad(scenario, 1, "out of memory");

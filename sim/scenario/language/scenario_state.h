@@ -77,8 +77,7 @@ struct scenario {
   struct backend backend;
   enum functional_level level;
   uint64_t seed;
-  bool defaults_given; /* by the line `defaults` */
-  uint32_t defaults;
+  size_t excused_lines; /* invalid lines that did not end the file; see saved_lines.h */
   struct text output;
   struct text unread; /* what a cluster did not tell (reading/unread.h), a line each */
   struct text note;   /* why the last line, an assertion, may not mean what it seems to */
@@ -91,7 +90,7 @@ struct scenario {
   struct pipeline pipeline;
   char error[512];
   size_t error_column;
-  uint32_t refusal; /* why there is no database for the world, as a Win32 status */
+  uint32_t refusal; /* why there is no database or server for the world, as a Win32 status */
   bool stopped;     /* by Ctrl-C */
   bool refused;     /* the cluster did not do what the command asked for */
   bool silenced;    /* -ErrorAction has hidden an error; whoever reads this clears it */
@@ -153,7 +152,7 @@ void scenario_keep_error(struct scenario *scenario, size_t begin);
 bool scenario_expected(struct scenario *scenario, const struct words *words, size_t at,
                        const char *what);
 
-/* A world of this scenario's level, seed, defaults and limits; NULL when memory is short. */
+/* A world of this scenario's level, seed and limits; NULL when memory is short. */
 struct world *scenario_new_world(const struct scenario *scenario);
 
 /* Plays the world against the wall clock where that was asked for; false with an error. */

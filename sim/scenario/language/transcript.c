@@ -1,5 +1,5 @@
 #include "sim/scenario/language/transcript.h"
-#include "sim/scenario/language/chosen_defaults.h"
+#include "sim/scenario/language/program_version.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/words.h"
 #include "sim/text/text.h"
@@ -56,16 +56,10 @@ void transcript_write_line(const char *command, const char *output, struct text 
     text_format(text, "----\n%s\n", output);
 }
 
-void transcript_write(const struct transcript *transcript, struct text *text) {
-  text_format(text, "language %d\n", SCENARIO_LANGUAGE);
-  for (size_t i = 0; i < transcript->count; i++)
-    transcript_write_line(transcript->lines[i].command, transcript->lines[i].output, text);
-}
-
-void transcript_save(const struct transcript *transcript, uint32_t defaults, struct text *text) {
+void transcript_save(const struct transcript *transcript, struct text *text) {
   struct words words;
-  text_format(text, "language %d\n" TRANSCRIPT_SAVED_BY "%s\ndefaults %s\n", SCENARIO_LANGUAGE,
-              program_version(), release_defaults_name(defaults));
+  text_format(text, "language %d\n" TRANSCRIPT_SAVED_BY "%s\n", SCENARIO_LANGUAGE,
+              program_version());
   for (size_t i = 0; i < transcript->count; i++) {
     const struct transcript_line *line = &transcript->lines[i];
     if (!words_begin(line->command, "defaults", &words) &&

@@ -30,15 +30,14 @@ void transcript_shorten(struct transcript *transcript, size_t count);
  * where nothing was typed. */
 size_t transcript_without_last(const struct transcript *transcript);
 
-/* Appends the lines as a scenario, with what they printed; and one more line. */
+/* Appends a line of a scenario, with what it printed. */
 struct text;
-void transcript_write(const struct transcript *transcript, struct text *text);
 void transcript_write_line(const char *command, const char *output, struct text *text);
 
 #define TRANSCRIPT_SAVED_BY "# Saved by wsfcsim "
 
-/* Like transcript_write(), and names this version and the defaults that the lines ran with. */
-void transcript_save(const struct transcript *transcript, uint32_t defaults, struct text *text);
+/* Appends all lines as a scenario that names this version. */
+void transcript_save(const struct transcript *transcript, struct text *text);
 
 void transcript_free(struct transcript *transcript);
 

@@ -3,7 +3,7 @@
 #include "model/reports/describe.h"
 #include "model/resources/resource.h"
 #include "sim/scenario/language/caution_lines.h"
-#include "sim/scenario/language/chosen_defaults.h"
+#include "sim/scenario/language/program_version.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/core_objects.h"
 #include "sim/scenario/reading/unread.h"
@@ -162,7 +162,7 @@ static void put_cluster(struct capture *capture) {
 
 static void put_all(struct capture *capture) {
   uint32_t status = WIN32_SUCCESS;
-  capture_line(capture, "defaults %s", defaults_name_of_process());
+
   capture_line(capture, "level %s", functional_level(capture->real.level)->name);
   capture_each(capture, CLUSTER_ENUM_NODE, put_host);
   capture_each(capture, CLUSTER_ENUM_NETWORK, put_network);
@@ -238,6 +238,7 @@ static void put_cautions(const struct capture *capture, bool partial, struct tex
 /* What is missing stands above everything else. */
 static enum capture_outcome put_together(struct capture *capture, struct text *text) {
   bool partial = capture->real.unread.used > 0 || capture->real.unread.failed;
+  text_format(text, "# Written by wsfcsim %s.\n", program_version());
   text_add(
       text,
       "# A running cluster, captured through ClusAPI. The memory of hosts and virtual machines\n# "

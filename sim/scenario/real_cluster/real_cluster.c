@@ -1,5 +1,4 @@
 #include "sim/scenario/real_cluster/real_cluster.h"
-#include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/object_access.h"
 #include "sim/scenario/reading/unread.h"
@@ -143,13 +142,6 @@ bool real_cluster_take_level(struct scenario *scenario, HCLUSTER cluster) {
   return false;
 }
 
-/* The opening does not run, but its line `defaults` can decide which calls a cmdlet makes. */
-static void take_defaults(struct scenario *scenario, const struct words *words) {
-  char error[DEFAULTS_ERROR_SIZE];
-  if (words->count == 2 && words_is(words, 0, "defaults"))
-    scenario->defaults_given = defaults_parse(words->word[1].text, &scenario->defaults, error);
-}
-
 static enum real_cluster_fit meets(struct scenario *scenario, HCLUSTER cluster,
                                    const struct scenario_file *file, size_t count, size_t *line) {
   struct words words;
@@ -160,7 +152,6 @@ static enum real_cluster_fit meets(struct scenario *scenario, HCLUSTER cluster,
     assert(problem == NULL);
     (void)problem;
     *line = file->commands[i].line;
-    take_defaults(scenario, &words);
     bool met = cluster_requirement_met(scenario, cluster, file, &words);
     if (scenario->unread.used > 0) { /* then the cluster may have it all the same */
       (void)scenario_bad(scenario, 1, "the cluster cannot be read: %.*s",

@@ -1,8 +1,8 @@
 #include "sim/whatif/questions/new_cluster.h"
 #include "model/hardware/hardware.h"
 #include "model/hardware/vm_memory.h"
-#include "model/state/release_defaults.h"
 #include "sim/scenario/language/quoting.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/changes.h"
 #include "sim/whatif/questions/spaces_direct.h"
@@ -73,7 +73,7 @@ static void write_hosts(const struct cluster *cluster, const struct size_request
       new_cluster_widest_vm(cluster, request, &widest) >
           item_definitions[HW_HOST_PROCESSORS].initial)
     processors = new_processors_of(cluster, widest);
-  text_format(scenario, "defaults %s\n", release_defaults_name(cluster->defaults));
+  saved_lines_name_writer(scenario);
   text_format(scenario, "level %s\n", functional_level(cluster->level)->name);
   for (uint32_t i = 1; i <= hosts; i++) {
     text_format(scenario, "host HOST%02" PRIu32 " memory=%s", i,

@@ -1,10 +1,10 @@
 #include "tools/command/common/saved_scenario.h"
+#include "sim/scenario/assertion_note.h"
 #include "sim/scenario/commands/command_table.h"
-#include "sim/scenario/language/assumed_defaults.h"
+#include "sim/scenario/language/other_release.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/words.h"
 #include "sim/text/whole_file.h"
-#include "tools/command/subcommands.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -37,10 +37,12 @@ static bool is_scenario(const char *path) {
   return is;
 }
 
-void tell_assumed_defaults(const char *path, const struct scenario_file *file) {
-  const struct assumed_defaults *assumed = assumed_defaults_of(file);
-  if (assumed != NULL)
-    (void)complain("%s: %s", path, assumed->note);
+/* A server gives the same note for a line `defaults`, and assertion_note_print() drops that one. */
+void tell_other_release(const char *path, const struct scenario_file *file) {
+  struct text note = {0};
+  if (other_release_note_of_file(file, &note))
+    assertion_note_print(path, &note);
+  text_free(&note);
 }
 
 const struct output_kind scenario_output = {

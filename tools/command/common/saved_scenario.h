@@ -8,7 +8,7 @@ extern const struct output_kind scenario_output;
 
 struct scenario_file;
 
-/* Prints a note if the scenario gets the defaults of the earlier release that wrote it. */
-void tell_assumed_defaults(const char *path, const struct scenario_file *file);
+/* Prints a note on stderr if the scenario was written for the rules of another release. */
+void tell_other_release(const char *path, const struct scenario_file *file);
 
 #endif

@@ -1,6 +1,5 @@
 #include "tools/command/lab/page_sources.h"
 #include "sim/labs/lab_session.h"
-#include "sim/scenario/language/assumed_defaults.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/session_file.h"
@@ -240,11 +239,6 @@ bool page_sources_add_scenario(struct page_sources *sources, const char *path,
     return false;
   const char *own = own_title(file, &words);
   title = own != NULL ? own : title;
-  const struct assumed_defaults *assumed = assumed_defaults_of(file);
-  tell_assumed_defaults(path, file);
-  /* Without its comments, a scenario that a person wrote could begin like a saved session. */
-  if (assumed != NULL || scenario_file_has_command(file, "language"))
-    text_format(&text, "%s\n", assumed != NULL ? assumed->comment : "#");
   for (size_t i = 0; i < file->count; i++)
     if (!sources->exam || !lab_line_helps(file->commands[i].text))
       text_format(&text, "%s\n", file->commands[i].text);

@@ -1,5 +1,6 @@
 #include "tools/command/rehearse/rehearsed_cluster.h"
 #include "sim/rehearsal/rehearsal_cluster.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/world_line.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/rehearse/rehearsal_advice.h"
@@ -26,6 +27,7 @@ static bool build_built_in(struct question_cluster *cluster,
       .spaces_direct = estate->storage != NULL ? object_name_is(estate->storage, "s2d")
                                                : settings->storage == STORAGE_SPACES_DIRECT};
   *cluster = (struct question_cluster){0};
+  saved_lines_name_writer(&cluster->commands);
   rehearsal_cluster_write(&wanted, &cluster->commands, sentence);
   bool ok = question_cluster_build(cluster);
   if (settings->restart_pending)

@@ -83,12 +83,8 @@ static bool find_places(struct places *places) {
 /* Strict mode is not passed on: the server judges the gaps, so a client's output has none. */
 static void add_session(const struct remote_host *host, const struct places *places,
                         const char *path, struct string_list *environment) {
-  static const char *const passed[] = {"TZ",
-                                       "WSFCSIM_SKIP_SLEEP",
-                                       "WSFCSIM_DEFAULTS",
-                                       "WSFCSIM_STAND_INS_TIMEOUT",
-                                       "DOTNET_SYSTEM_GLOBALIZATION_INVARIANT",
-                                       NULL};
+  static const char *const passed[] = {"TZ", "WSFCSIM_SKIP_SLEEP", "WSFCSIM_STAND_INS_TIMEOUT",
+                                       "DOTNET_SYSTEM_GLOBALIZATION_INVARIANT", NULL};
   struct text drives = {0}, modules = {0};
   pass_variables(environment, passed);
   for (const struct dotnet_setting *one = powershell_dotnet_settings; one->name != NULL; one++)

@@ -66,8 +66,8 @@ static bool ask(const char *pwsh, const char *modules, const char *cache, const 
   static const char *const unset[] = {
       "WSFCSIM_SERVER",        "WSFCSIM_NODE",          "WSFCSIM_STRICT",    "WSFCSIM_GAP_FILE",
       "WSFCSIM_SESSION",       SESSION_DRIVES_VARIABLE, "WSFCSIM_STAND_INS", "WSFCSIM_REHEARSAL",
-      "WSFCSIM_NEEDS_CLUSTER", "WSFCSIM_SCENARIO",      "WSFCSIM_DB",        "WSFCSIM_DEFAULTS",
-      "WSFCSIM_CLOCK",         "WSFCSIM_CALL",          "WSFCSIM_EXPLAIN",   "WSFCSIM_OWN_NODE"};
+      "WSFCSIM_NEEDS_CLUSTER", "WSFCSIM_SCENARIO",      "WSFCSIM_DB",        "WSFCSIM_CLOCK",
+      "WSFCSIM_CALL",          "WSFCSIM_EXPLAIN",       "WSFCSIM_OWN_NODE"};
   char script[FILE_PATH_SIZE + 32], configuration[FILE_PATH_SIZE + 32];
   int status = 0;
   snprintf(script, sizeof script, "%s/installation.ps1", modules);

@@ -51,20 +51,22 @@ static bool ask(struct connected *run, struct scenario *scenario, enum remote_re
   text_clear(&scenario->note);
   text_add(&scenario->note, text_get(&answer.line.typed.note));
   scenario->started_at = answer.time;
+  scenario->refusal = answer.status;
   bool ok = answer.line.ok || scenario_bad(scenario, answer.line.column, "%s", answer.line.error);
   remote_answer_free(&answer);
   return ok;
 }
 
-/* The level, the defaults and the seed must be known before there is a cluster, so they are checked
+/* The level and the seed must be known before there is a cluster, so they are checked
  * here.  A lab's title and description may precede them. */
 static bool execute(void *context, struct scenario *scenario, const char *line) {
   struct connected *run = context;
   struct words words;
   bool is_seed = words_begin(line, "seed", &words);
-  if (!run->created &&
-      (is_seed || words_begin(line, "level", &words) || words_begin(line, "defaults", &words) ||
-       words_begin(line, "language", &words) || lab_line_is_text(line))) {
+  if (words_begin(line, "defaults", &words)) /* it does nothing, and the file has its note */
+    return scenario_execute(scenario, line);
+  if (!run->created && (is_seed || words_begin(line, "level", &words) ||
+                        words_begin(line, "language", &words) || lab_line_is_text(line))) {
     if (!is_seed || !scenario->options->seed_given)
       text_format(&run->opening, "%s\n", line);
     return scenario_execute(scenario, line);

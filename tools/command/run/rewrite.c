@@ -45,8 +45,8 @@ static size_t withhold_outputs(const char *path, const struct scenario_file *fil
   for (size_t i = 0; i < file->count; i++) {
     const struct scenario_command *command = &file->commands[i];
     char *output = result->outputs[i];
-    bool is_new_failure = result->failed[i] && command->expected[0] == '\0';
-    if (!output_differs(command, output))
+    bool is_new_failure = result->invalid[i] || (result->failed[i] && command->expected[0] == '\0');
+    if (!result->invalid[i] && !output_differs(command, output))
       continue;
     if (!is_new_failure && command->path == NULL) {
       name_removed_lines(path, command, output, messages);

@@ -359,8 +359,6 @@ static int run_file(struct run *run, const char *path) {
     (void)keep(run, path, SCENARIO_UNUSABLE, error, 0, began_ns);
     return run->tap ? EXIT_UNUSABLE : complain("%s", error);
   }
-  if (run->options.elsewhere == NULL && !run->options.resume)
-    tell_assumed_defaults(path, &file);
   run->real.is_scenario_of_library = is_scenario_of_library(path);
   struct scenario_result result = play(run, path, &file);
   print_notes(&result);

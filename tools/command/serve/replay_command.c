@@ -1,6 +1,8 @@
 /* wsfcsim replay: runs the journal of a server again. */
 #include "sim/labs/lab_attempt.h"
 #include "sim/requests/world.h"
+#include "sim/scenario/language/other_release.h"
+#include "sim/scenario/language/program_version.h"
 #include "sim/server/journal_replay.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/terminal_text.h"
@@ -28,18 +30,33 @@ static bool read_line(FILE *file, struct text *line) {
   return c == '\n';
 }
 
-static int replay_lines(struct journal_replay *replay, const char *path, FILE *file) {
+/* The line of the journal that is being replayed. */
+struct journal_place {
+  const char *path;
+  size_t number;
+};
+
+static void tell_invalid_line(void *context, const char *line, const char *error) {
+  const struct journal_place *place = context;
+  (void)complain("%s:%zu: %s: this line is invalid: %s", place->path, place->number, line, error);
+}
+
+static int replay_lines(struct journal_replay *replay, struct journal_place *place, FILE *file) {
+  const char *path = place->path;
   struct text line = {0};
   int result = EXIT_AS_EXPECTED;
   bool is_whole = true;
-  for (size_t number = 1; is_whole && result == EXIT_AS_EXPECTED; number++) {
+  replay->on_invalid_line = tell_invalid_line;
+  replay->context = place;
+  for (place->number = 1; is_whole && result == EXIT_AS_EXPECTED; place->number++) {
     is_whole = read_line(file, &line);
     if (ferror(file) || line.failed)
       result = complain("%s: %s", path, line.failed ? "out of memory" : strerror(errno));
-    else if (number > 1 && feof(file) && (line.used == 0 || line.bytes[line.used - 1] != '}'))
+    else if (place->number > 1 && feof(file) &&
+             (line.used == 0 || line.bytes[line.used - 1] != '}'))
       break; /* a server that is killed may leave half a line */
     else if (!journal_replay_line(replay, text_get(&line), line.used))
-      result = complain("%s:%zu: %s", path, number, replay->error);
+      result = complain("%s:%zu: %s", path, place->number, replay->error);
   }
   text_free(&line);
   return result;
@@ -54,21 +71,43 @@ static void print_grade(struct lab_attempt *attempt) {
   world_line_free(&answer);
 }
 
+static void tell_replay_by_times(const struct journal_replay *replay, const char *path) {
+  struct text note = {0};
+  (void)complain(
+      "%s: another version or build wrote the journal (wsfcsim %s); it was replayed by its times "
+      "under the rules of %s, and the digests cannot be compared",
+      path, replay->version, program_release());
+  if (other_release_note(replay->rules, &note))
+    (void)complain("%s: note: %s", path, text_get(&note));
+  text_free(&note);
+}
+
 static int report_replay(const struct journal_replay *replay, const char *path) {
   uint64_t digest = world_digest(server_world(replay->server));
   if (!replay->ended)
     (void)complain(
         "%s: the server did not end the journal; this is the digest after its last entry", path);
   if (replay->by_times)
-    (void)complain("%s: another version wrote the journal (wsfcsim %s); it was replayed by its "
-                   "times, and the digests cannot be compared",
-                   path, replay->version);
+    tell_replay_by_times(replay, path);
   print_grade(server_lab(replay->server));
   printf("%016" PRIx64 "\n", digest);
   if (!replay->ended || replay->by_times || digest == replay->recorded_digest)
     return EXIT_AS_EXPECTED;
   (void)complain("%s: the server ended with the digest %016" PRIx64, path, replay->recorded_digest);
   return EXIT_DIFFERENCE;
+}
+
+/* Builds between two releases have the same version, but may have other rules.  Such a journal
+ * cannot be told from a changed one, so it is replayed, but counts as a difference. */
+static int replay_file(struct journal_replay *replay, struct journal_place *place, FILE *file) {
+  int result = replay_lines(replay, place, file);
+  if (result == EXIT_AS_EXPECTED)
+    return report_replay(replay, place->path);
+  if (!replay->has_diverged || fseek(file, 0, SEEK_SET) != 0)
+    return result;
+  journal_replay_free(replay);
+  *replay = (struct journal_replay){.database = replay->database, .by_times = true};
+  return replay_file(replay, place, file) == EXIT_AS_EXPECTED ? EXIT_DIFFERENCE : EXIT_UNUSABLE;
 }
 
 static int replay_command(const struct command_line *line) {
@@ -81,9 +120,8 @@ static int replay_command(const struct command_line *line) {
   FILE *file = fopen(line->operands[0], "rb");
   if (file == NULL)
     return complain("%s: %s", line->operands[0], strerror(errno));
-  result = replay_lines(&replay, line->operands[0], file);
-  if (result == EXIT_AS_EXPECTED)
-    result = report_replay(&replay, line->operands[0]);
+  struct journal_place place = {.path = line->operands[0]};
+  result = replay_file(&replay, &place, file);
   journal_replay_free(&replay);
   (void)fclose(file);
   return result;
@@ -96,7 +134,8 @@ const struct subcommand replay_subcommand = {
     .description = "Repeats every change in a journal of 'wsfcsim serve', at the same simulated "
                    "times, and prints the digest of the cluster at the end, after the grade if a "
                    "lab was running. The exit code is 1 if "
-                   "the server ended with another digest. The digests are not compared if another "
+                   "the server took other steps or ended with another digest. The digests are not "
+                   "compared if another "
                    "version wrote the journal.",
     .groups = {{"Options", replay_option_table, 0}},
     .examples = {{"replay test.journal", "Prints the digest that the server ended with."},

@@ -194,7 +194,6 @@ static struct server *open_server(struct serve *serve) {
                    serve->database, serve->file);
   if (serve->file == NULL ||
       scenario_file_read(serve->file, &file, answer.line.error, sizeof answer.line.error)) {
-    tell_assumed_defaults(serve->file, &file);
     remote_scenario_text(&file, &text);
     const struct server_options options = {
         .scenario = serve->file == NULL ? DEFAULT_CLUSTER_SCENARIO

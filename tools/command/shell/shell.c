@@ -6,15 +6,14 @@
 #include "sim/scenario/assertion_note.h"
 #include "sim/scenario/command_help.h"
 #include "sim/scenario/commands/scenario_command.h"
-#include "sim/scenario/language/assumed_defaults.h"
 #include "sim/scenario/language/quoting.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/unrecorded_output.h"
 #include "sim/text/json_writer.h"
 #include "sim/text/used_files.h"
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/shell/saved_session.h"
-#include "tools/command/shell/typed_text.h"
 #include "tools/command/subcommands.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -237,7 +236,7 @@ bool shell_help(struct shell *shell, const struct words *words) {
   const struct own_commands own = {"Shell", commands, TABLE_COUNT, false};
   struct text text = {0};
   bool found = command_help_answer(&own, words, &text);
-  if (words->count == 1 && typed_text_takes_powershell(shell))
+  if (words->count == 1 && !shell->json)
     text_add(&text, CONSOLE_HELP_REMARK);
   if (found)
     shell_print(shell, "help", &(struct session_answer){.ok = true, .output = text_get(&text)});
@@ -306,48 +305,44 @@ bool shell_line(struct shell *shell, const char *line) {
 
 /* --- a file --- */
 
-/* Returns whether it ran a line.  A cluster that exists, or a typed line, has decided already. */
-static bool assume_defaults(struct shell *shell, const struct scenario_file *file,
-                            const char *path) {
-  struct words words;
-  const struct assumed_defaults *assumed = assumed_defaults_of(file);
-  if (assumed == NULL || shell->session == NULL || shell_world(shell) != NULL)
-    return false;
-  const struct transcript *transcript = session_transcript(shell->session);
-  for (size_t i = 0; i < transcript->count; i++)
-    if (words_begin(transcript->lines[i].command, "defaults", &words))
-      return false;
-  tell_assumed_defaults(path, file);
-  return shell_execute(shell, assumed->line, false).ok;
+/* The error of a line has no status; that of a lost connection has one. */
+static bool server_line_is_excused(const struct shell *shell, const struct scenario_file *file,
+                                   const char *line) {
+  return shell->session == NULL && shell->remote.status == WIN32_SUCCESS &&
+         saved_lines_have(file, line);
 }
 
 static bool run_commands(struct shell *shell, const struct scenario_file *file, const char *path,
                          size_t *differences) {
-  bool assumed = assume_defaults(shell, file, path);
+  bool has_run = false;
   size_t unrecorded = 0;
+  tell_other_release(path, file);
   for (size_t i = 0; i < file->count; i++) {
     const struct scenario_command *command = &file->commands[i];
     if (shell->terminal)
       print_format(stdout, "> %s\n", command->text);
     struct session_answer answer =
         shell->session != NULL
-            ? shell_run_line(shell, command->text, i > 0 || assumed, file, NULL)
+            ? shell_run_line(shell, command->text, has_run, file, NULL)
             : shell_ask_server(shell, REQUEST_LINE, REQUEST_HOSTS_FOLLOW, command->text);
-    if (!answer.ok) {
+    if (!answer.ok && !server_line_is_excused(shell, file, command->text)) {
       char error[SENTENCE_ROOM];
       snprintf(error, sizeof error, "%s", answer.error);
       size_t failed_at = answer.column;
-      if ((i > 0 || assumed) && shell->session != NULL)
+      if (has_run && shell->session != NULL)
         (void)session_undo(shell->session);
       return shell_say(shell, false, command->text, "%s:%zu:%zu: %s; %s", path, command->line,
                        failed_at, error,
                        shell->session != NULL ? "all commands of the file were rolled back"
                                               : "the commands before it stay in effect");
     }
-    bool differs =
-        strcmp(answer.output, command->expected) != 0 && scenario_output_is_compared(command);
+    bool is_invalid = !answer.ok || answer.excused;
+    bool differs = is_invalid || (strcmp(answer.output, command->expected) != 0 &&
+                                  scenario_output_is_compared(command));
+    has_run = has_run || !is_invalid;
     *differences += differs;
-    unrecorded += differs && command->expected[0] == '\0' && !answer.failed && !answer.refused;
+    unrecorded +=
+        differs && !is_invalid && command->expected[0] == '\0' && !answer.failed && !answer.refused;
     shell->expected = differs ? command->expected : NULL;
     shell_print(shell, command->text, &answer);
     shell->expected = NULL;

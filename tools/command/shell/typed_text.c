@@ -4,7 +4,6 @@
 #include "sim/remote/remote_completion.h"
 #include "sim/remote/remote_lines.h"
 #include "sim/requests/world.h"
-#include "sim/scenario/language/chosen_defaults.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include <signal.h>
@@ -28,26 +27,6 @@ struct typed_text {
   uv_loop_t loop;
   uv_signal_t interrupt;
 };
-
-/* It is asked each time, because another client can replace the cluster. */
-static bool server_has_defaults_0_2(void) {
-  struct remote_answer answer;
-  remote_request(REQUEST_COMPUTER_NAME, 0, "", &answer);
-  bool has = (answer.flags & ANSWER_DEFAULTS_0_2) != 0;
-  remote_answer_free(&answer);
-  return has;
-}
-
-bool typed_text_takes_powershell(const struct shell *shell) {
-  char error[DEFAULTS_ERROR_SIZE];
-  uint32_t defaults = DEFAULTS_0_2;
-  if (shell->json)
-    return false;
-  /* If WSFCSIM_DEFAULTS names no release, the first command says so. */
-  (void)(shell->session != NULL ? session_defaults(shell->session, &defaults)
-                                : defaults_of_process(&defaults, error));
-  return defaults != DEFAULTS_0_2 && (shell->session != NULL || !server_has_defaults_0_2());
-}
 
 /* --- what the console asks --- */
 
@@ -256,8 +235,7 @@ bool typed_text_add(struct typed_text *typed, const char *line, bool more_follow
     return false;
   if (typed_text_is_open(typed))
     text_add(&typed->lines, "\n");
-  else if (!typed_text_takes_powershell(shell) || shell_is_own_line(line) ||
-           line[strspn(line, " \t")] == '#')
+  else if (shell->json || shell_is_own_line(line) || line[strspn(line, " \t")] == '#')
     return shell_line(shell, line);
   else
     typed->first_line = shell->line;
@@ -282,7 +260,7 @@ static void find_names(void *context, const char *line, struct completion *compl
 void typed_text_complete(struct typed_text *typed, const char *line,
                          struct completion *completion) {
   struct text text = {0};
-  if (!typed_text_takes_powershell(typed->shell)) {
+  if (typed->shell->json) {
     find_names(typed->shell, line, completion);
     return;
   }

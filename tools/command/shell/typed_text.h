@@ -1,13 +1,11 @@
 #ifndef TOOLS_COMMAND_SHELL_TYPED_TEXT_H
 #define TOOLS_COMMAND_SHELL_TYPED_TEXT_H
 /* Collects the lines of the shell's input until they are a complete statement of PowerShell, and
- * runs that through the console (sim/console/console.h).  With --json or the defaults of 0.2, every
- * line goes to shell_line() instead. */
+ * runs that through the console (sim/console/console.h).  With --json, every line goes
+ * to shell_line() instead. */
 #include "tools/command/shell/shell.h"
 
 struct typed_text;
-
-bool typed_text_takes_powershell(const struct shell *shell);
 
 /* Returns NULL if memory runs out. */
 struct typed_text *typed_text_open(struct shell *shell);

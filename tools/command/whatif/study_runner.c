@@ -1,5 +1,6 @@
 #include "tools/command/whatif/study_runner.h"
 #include "sim/requests/world.h"
+#include "sim/scenario/language/other_release.h"
 #include "sim/whatif/shard.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/study_folder.h"
@@ -189,9 +190,21 @@ int study_runner_run(const struct study_order *order, const struct study *study)
   return end;
 }
 
+/* The processes that ran the shards have given no note about their study. */
+static void tell_rules_of_shards(const struct run *run) {
+  struct text note = {0};
+  if (other_release_note(run->findings.rules, &note) ||
+      other_release_note_of_file(&run->merged.file, &note))
+    (void)complain("whatif: note: the shards keep their stored figures; their study was %s",
+                   text_get(&note));
+  text_free(&note);
+}
+
 int study_runner_merge(const struct study_order *order, const char *const *folders, size_t count) {
   struct run run = {0};
   int end = merge(folders, count, false, &run);
+  if (end == EXIT_AS_EXPECTED)
+    tell_rules_of_shards(&run);
   if (end == EXIT_AS_EXPECTED && order->out != NULL)
     end = study_folder_check(order->out, 0);
   if (end == EXIT_AS_EXPECTED)
@@ -227,7 +240,6 @@ bool study_runner_share(const void *runner, struct findings *findings,
   if (jobs_worth(runner, study, trials->count) <= 1 || study_progress_is_stopped(NULL) ||
       study_folder_try_temporary(folder) != 0)
     return findings_run(findings, trials, progress, error, room);
-  findings->asked.defaults = world_cluster(study->built)->defaults;
   bool ok = run_copy(runner, findings, trials, folder, progress->context, &run) == EXIT_AS_EXPECTED;
   if (ok) {
     findings->asked = run.findings.asked;

@@ -197,13 +197,11 @@ static int find_study(struct whatif *whatif, struct study *study) {
     return complain(
         "whatif: expected one study, not '%s' too, or a question such as --all or --lose each",
         whatif->order.files[1]);
-  const char *path = whatif->order.files[0], *defaults = shard_defaults_beside(path);
-  if (defaults != NULL && uv_os_setenv("WSFCSIM_DEFAULTS", defaults) != 0)
-    return complain("whatif: out of memory");
+  const char *path = whatif->order.files[0];
   if (!study_read(path, study, error, sizeof error))
     return is_cluster_only(&whatif->asked) ? ask_for_question(path) : complain("%s", error);
   if (whatif->order.shards == 0) /* otherwise each child process would repeat it */
-    tell_assumed_defaults(path, &study->file);
+    tell_other_release(path, &study->file);
   return EXIT_AS_EXPECTED;
 }
 

@@ -2,7 +2,6 @@
  * (VOC-003). */
 #include "model/resources/resource.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
-#include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/language/powershell_table.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include <stdio.h>
@@ -105,7 +104,7 @@ static uint32_t set_possible(struct scenario *scenario, HCLUSTER cluster, HRESOU
   char node[NAME_BYTES_MAX];
   /* The cluster refuses to remove the node on which the resource runs.  That call comes first, so
    * that a refused list changes nothing. */
-  if (defaults_correct(scenario, RULE_WHOLE_OWNER_LIST) &&
+  if (true &&
       runs_on(handles_of(scenario, cluster), resource, node) &&
       !set_one(scenario, cluster, node, &possible))
     return possible.status;

@@ -4,7 +4,6 @@
 #include "model/groups/vm_disks.h"
 #include "sim/requests/requests.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
-#include "sim/scenario/language/chosen_defaults.h"
 #include "sim/scenario/reading/core_objects.h"
 #include "sim/scenario/reading/object_access.h"
 #include "sim/scenario/reading/property_value.h"
@@ -105,7 +104,7 @@ static uint32_t take_disks(struct making *making) {
   const struct cmdlet_parameter *disks = cmdlet_argument(making->cmdlet, "Storage");
   uint32_t status = WIN32_SUCCESS;
   if (disks != NULL && disks->value_count > 0 &&
-      defaults_correct(cmdlet->scenario, RULE_AVAILABLE_DISKS))
+      true)
     status = move_to_disk(making, disks->values[0]);
   for (size_t i = 0; disks != NULL && i < disks->value_count && status == WIN32_SUCCESS; i++) {
     status =
