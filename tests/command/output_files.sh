@@ -134,7 +134,6 @@ for command in run rehearse; do
   done
   kept notes.txt '' "$wsfcsim" $command --unknown --junit notes.txt
 done
-withdraws env WSFCSIM_DEFAULTS=none "$wsfcsim" run main.scn --junit green/junit.xml
 withdraws sh -c "ulimit -f 0 && exec '$wsfcsim' run main.scn --junit green/junit.xml"
 withdraws "$wsfcsim" verify --unknown --out green
 withdraws "$wsfcsim" verify --vm SQL01 --out green

@@ -72,9 +72,6 @@ while ($true) { Start-Sleep 1 }'
 
 # --- where the scenario language stays ---
 expect 2 '"ok":false' shell '$a = 1' --json
-expect 2 'needs PowerShell' shell 'defaults 0.2
-$a = 1'
-expect 2 'needs PowerShell' env WSFCSIM_DEFAULTS=0.2 sh -c 'echo "\$a = 1" | "$0" shell' "$wsfcsim"
 
 # --- help ---
 expect 0 'Get-Help' shell help

@@ -142,7 +142,7 @@ class Judges:
     def question(self, *options):
         """Returns the verdict, and the outages in the lines of --study; None if one of them is refused."""
         study = self.ask(self.set_up, "whatif", *options, "--study").stdout.replace("\nhorizon ", "\nadvance ")
-        settings = ("defaults", "include", "assume", "question", "arm")
+        settings = ("#", "include", "assume", "question", "arm")
         lines = self.set_up + [line for line in study.splitlines() if not line.startswith(settings)]
         beginning = lines.index("trial")
         lines.remove("trial")

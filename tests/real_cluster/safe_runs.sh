@@ -113,7 +113,7 @@ is_as_before
 { cat before.scn && echo && echo 'Remove-ClusterNode NODE2 -Force'; } >captured.scn
 expect 2 '^NOT RUN captured.scn:.*--allow-destructive PAYROLL permits it$' run --allow-changes captured.scn
 expect 2 '^NOT RUN captured.scn:.*--allow-destructive PAYROLL permits it$' \
-  with WSFCSIM_SCENARIO=captured.scn WSFCSIM_DEFAULTS=0.2 -- run --allow-changes captured.scn
+  with WSFCSIM_SCENARIO=captured.scn -- run --allow-changes captured.scn
 is_as_before
 echo 'Remove-ClusterNode NODE2 -Force' >evicts.scn
 expect 2 '^NOT RUN .*--allow-destructive LAB' with WSFCSIM_DB=lab.db FOREIGN=1 -- run --allow-changes evicts.scn

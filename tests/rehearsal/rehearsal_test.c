@@ -1,9 +1,7 @@
 /* The set-up and the findings of a rehearsal. Scenario lines stand in for the user's command. */
-#include "model/state/release_defaults.h"
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/rehearsal/rehearsal_polling.h"
 #include "sim/rehearsal/rehearsal_setup.h"
-#include "sim/requests/defaults_digest.h"
 #include "sim/scenario/world_line.h"
 #include "tests/support/small_limits.h"
 #include "tests/support/test.h"
@@ -307,13 +305,6 @@ Test(rehearsal, judges_a_takedown_by_what_it_leaves_stopped) {
        "restart wait\nResume-ClusterNode A\n",
        "SQL failed to start, and was off for ", REHEARSAL_FULL, false}};
   try_all(trials, sizeof trials / sizeof trials[0]);
-}
-
-/* The value is that of tests/vectors/release-0.9.0/server.journal. */
-Test(rehearsal, the_timing_of_its_shutdowns_changes_no_released_digest) {
-  uint32_t defaults = 0;
-  cr_assert(release_defaults_find("0.9", &defaults));
-  cr_expect_eq(defaults_digest(defaults), UINT64_C(0xe8e873d3b1156000));
 }
 
 Test(rehearsal, lets_time_pass_for_a_loop_but_not_for_an_inventory) {

@@ -163,7 +163,7 @@ Test(module_parity, parameters) {
 }
 
 static struct session *open_cluster(void) {
-  static const struct scenario_options options = {.defaults_given = false};
+  static const struct scenario_options options = {.database = NULL};
   static const char *const lines[] = {"level 2025",
                                       "host N1 memory=8GiB",
                                       "network LAN bandwidth=1Gbit",

@@ -1,5 +1,4 @@
 /* Studies: what they say, what is refused, and that the same happens to what arms share. */
-#include "model/state/release_defaults.h"
 #include "sim/whatif/answer.h"
 #include "sim/whatif/guess_answer.h"
 #include "sim/whatif/shard.h"
@@ -245,8 +244,7 @@ static bool stops_at_once(void *context) {
   return true;
 }
 
-/* Otherwise its shard cannot be merged with those of the jobs that have finished trials. */
-Test(study, a_job_that_is_stopped_at_once_knows_its_defaults) {
+Test(study, a_job_that_is_stopped_at_once_completes_no_trial) {
   struct study study;
   struct study_result result;
   char error[1024] = "";
@@ -255,7 +253,6 @@ Test(study, a_job_that_is_stopped_at_once_knows_its_defaults) {
                       &(struct study_progress){.stop = stops_at_once}, &result, error,
                       sizeof error));
   cr_expect_eq(study_result_completed(&result), 0);
-  cr_expect_eq(result.defaults, release_defaults_newest());
   study_result_free(&result);
   study_free(&study);
 }

@@ -30,8 +30,7 @@ static BOOL set_with_ucrt(LPCWSTR name, LPCWSTR value) {
 int main(void) {
   if (!CopyFileW(L"own-cluster.scn", SCENARIO, FALSE) ||
       !SetEnvironmentVariableW(L"WSFCSIM_SCENARIO", SCENARIO) ||
-      !set_with_ucrt(L"WSFCSIM_DEFAULTS", L"0.2") ||
-      !SetEnvironmentVariableW(L"WSFCSIM_DB", L"own-cluster.db"))
+      !set_with_ucrt(L"WSFCSIM_DB", L"own-cluster.db"))
     return fail("preparing");
   if (OpenClusterNode(OpenCluster(NULL), L"HV1") == NULL ||
       WsfcsimRun("check group TestVM OwnerNode HV1") != 0)
@@ -41,11 +40,10 @@ int main(void) {
     return fail("WSFCSIM_DB was ignored");
   (void)fclose(database);
   char *resources = WsfcsimCommand("Get-ClusterResource");
-  BOOL is_old = strstr(resources, "Virtual Machine TestVM") != NULL &&
-                strstr(resources, "Storage Qos Resource") == NULL;
+  BOOL has_vm = strstr(resources, "Virtual Machine TestVM") != NULL;
   WsfcsimFree(resources);
-  if (!is_old)
-    return fail("WSFCSIM_DEFAULTS was ignored");
+  if (!has_vm)
+    return fail("WsfcsimCommand() did not list the VM");
   puts("as documented");
   return 0;
 }
