@@ -3,6 +3,7 @@
 #include "sim/browser/browser_state.h"
 #include "sim/browser/growing_limits.h"
 #include "sim/labs/lab_menus.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/text/json_writer.h"
 #include "sim/text/utf16_file.h"
 #include <stdlib.h>
@@ -60,7 +61,9 @@ static bool say(struct text *error, const char *sentence) {
 static bool set_up(struct browser *browser, const char *name, const struct scenario_file *file,
                    const struct scenario_command *command, struct text *error) {
   browser->scenario->file = file;
-  bool ok = browser_play(browser, command->text, true);
+  bool ok = browser_play(browser, command->text, true) ||
+            (!browser->failed && saved_lines_have(file, command->text) &&
+             scenario_excuse_line(browser->scenario));
   browser->scenario->file = NULL;
   if (ok)
     return true;

@@ -93,6 +93,15 @@ static char *work(void) {
 
 #define assert_has(text, part) cr_assert(strstr(text, part) != NULL, "%s", text_get(&said))
 
+Test(browser, an_invalid_line_ends_a_scenario_unless_another_release_saved_it) {
+  cr_assert_not(try_open("host A memory=8GiB\nfault host Z crash\nhost B memory=8GiB\n", NULL));
+  cr_assert(try_open("# Saved by wsfcsim 0.8\nhost A memory=8GiB\nfault host Z crash\n"
+                     "host B memory=8GiB\n",
+                     NULL),
+            "%s", text_get(&said));
+  cr_expect_eq(world_cluster(browser_world(page))->count[OBJECT_NODE], 2);
+}
+
 Test(browser, a_wait_follows_the_clock_and_is_seen) {
   uint64_t start = now();
   cr_assert_str_eq(run(DRAIN), "[]");

@@ -101,5 +101,10 @@ echo '<!doctype html><title>Notes</title>' >notes.html
 for taken in notes.html class/cluster.scn class/course.txt share/wsfcsim/web/lab-page.html; do
   expect 2 'cannot be written' page class --out "$taken"
 done
+
+# The page must know which lines another release saved, because one of them is invalid.
+expect 0 'warning: this line does not hold' page "$root/tests/vectors/release-0.8.0/scenarios/half-a-cluster.scn" --out saved.html
+expect 0 '^# Saved by wsfcsim 0.8$' sources saved.html text
+
 # shellcheck disable=SC2154 # set by expect.sh
 [ "$bad" = 0 ]

@@ -1,5 +1,6 @@
 #include "tools/command/lab/page_sources.h"
 #include "sim/labs/lab_session.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/session_file.h"
@@ -239,9 +240,13 @@ bool page_sources_add_scenario(struct page_sources *sources, const char *path,
     return false;
   const char *own = own_title(file, &words);
   title = own != NULL ? own : title;
-  for (size_t i = 0; i < file->count; i++)
+  tell_other_release(path, file);
+  for (size_t i = 0; i < file->count; i++) {
+    if (i > 0 || file->commands[i].saved_by[0] != '\0') /* the page needs only these comments */
+      saved_lines_name_origin(file, i, &text);
     if (!sources->exam || !lab_line_helps(file->commands[i].text))
       text_format(&text, "%s\n", file->commands[i].text);
+  }
   struct scenario_file parsed = {0}; /* as the page will see it, without includes */
   bool ok = scenario_file_parse(name, text_get(&text), text.used, &parsed, error, LAB_ERROR_SIZE);
   begin_source(&sources->scenarios, "scenario", name, title != NULL ? title : name, parsed.digest,
