@@ -60,6 +60,7 @@ prints 1 "$note" 0 "$wsfcsim" serve old.scn -- true
 prints 1 "$note" 0 library old.scn
 prints 1 "$note" 0 "$wsfcsim" explore old.scn --depth 1
 prints 1 "$note" 2 rehearse old.scn
+prints 1 "$note" 2 env PATH="$work" "$wsfcsim" powershell old.scn # before it looks for pwsh
 prints 1 "$note" 0 "$wsfcsim" whatif study.scn --trials 4 --jobs 2
 for question in --all --size --patch '--lose each'; do
   # shellcheck disable=SC2086 # an option and its value

@@ -6,6 +6,7 @@
 #include "tools/command/common/options.h"
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/program_files.h"
+#include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/wsl_guard.h"
 #include "tools/command/remote/bubblewrap.h"
 #include "tools/command/remote/host_session.h"
@@ -177,6 +178,8 @@ static int powershell_command(const struct command_line *line) {
         "powershell: WSFCSIM_SERVER is set; give the scenario to 'wsfcsim serve' instead");
   if (path != NULL) {
     bool reads = scenario_file_read(path, &file, error, sizeof error);
+    if (reads) /* the modules do not show the library's notes about WSFCSIM_SCENARIO */
+      tell_other_release(path, &file);
     scenario_file_free(&file);
     if (!reads)
       return complain("%s", error);
