@@ -1,5 +1,4 @@
 /* The cluster of the page: its setup and its frames. */
-#include "model/state/release_defaults.h"
 #include "sim/browser/browser_state.h"
 #include "sim/browser/growing_limits.h"
 #include "sim/labs/lab_menus.h"
@@ -109,8 +108,6 @@ static bool start(struct browser *browser, const struct browser_source *source,
   browser->limits = growing_limits_first();
   browser->options = (struct scenario_options){
       .limits = &browser->limits, .host = &browser->host, .on_world = on_world, .context = browser};
-  if (source->work != NULL && !browser_take_defaults(browser, source->work, error))
-    return false;
   browser->wall_clock = source->wall_clock;
   browser->speed_percent = DEFAULT_SPEED_PERCENT;
   browser->scenario = scenario_new(&browser->options);
@@ -124,9 +121,9 @@ static bool start(struct browser *browser, const struct browser_source *source,
   return source->work == NULL || browser_resume(browser, source->work, error);
 }
 
-struct browser *browser_open(const struct browser_source *source, struct text *error) {
+struct browser *browser_open(const struct browser_source *source, struct text *message) {
   struct browser *browser = calloc(1, sizeof *browser);
-  if (browser != NULL ? start(browser, source, error) : say(error, "out of memory"))
+  if (browser != NULL ? start(browser, source, message) : say(message, "out of memory"))
     return browser;
   browser_close(browser);
   return NULL;

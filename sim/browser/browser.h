@@ -15,9 +15,9 @@ struct browser_source {
   uint64_t (*wall_clock)(void);
 };
 
-/* Runs a lab up to its task, or a whole scenario.  Returns NULL and appends a sentence to `error`
- * on failure. */
-struct browser *browser_open(const struct browser_source *source, struct text *error);
+/* Runs a lab up to its task, or a whole scenario.  Returns NULL and appends a sentence to `message`
+ * on failure.  On success, there is a message only if another version saved the work. */
+struct browser *browser_open(const struct browser_source *source, struct text *message);
 void browser_close(struct browser *browser);
 
 /* True after memory ran out.  Only browser_close() may be called then. */
@@ -73,6 +73,11 @@ void browser_step(struct browser *browser);
  * as if it were interrupted now, and goes on waiting. */
 bool browser_scenario(struct browser *browser, struct text *text);
 bool browser_submission(struct browser *browser, const char *trainee, struct text *text);
+
+/* The submission of saved work, from a browser that was opened for this call without work.  It is
+ * not replayed if it has `solved` the lab, or if another version saved it. */
+bool browser_submission_of(struct browser *browser, const char *work, bool solved,
+                           const char *trainee, struct text *text);
 
 void browser_work(struct browser *browser, struct text *text);
 

@@ -131,10 +131,7 @@ void browser_begin_settling(struct browser *browser);
 
 /* --- browser_work.c --- */
 
-/* These take the result of browser_work().  They return false and append a sentence if it is
- * refused.  The first chooses the defaults before the setup; the second replays the work after it.
- */
-bool browser_take_defaults(struct browser *browser, const char *work, struct text *error);
-bool browser_resume(struct browser *browser, const char *work, struct text *error);
+/* Replays a result of browser_work() after the setup.  `message` is as for browser_open(). */
+bool browser_resume(struct browser *browser, const char *work, struct text *message);
 
 #endif

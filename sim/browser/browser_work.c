@@ -1,44 +1,15 @@
-/* The trainee's work as a scenario, as a submission, and as the page keeps it for a reload:
- *
- *   wsfcsim work 2 CHECKSUM
- *   SOURCE HINTS SOLUTION SETTLING TIME RECORDS DEFAULTS PROGRAM
- *   >a command that undo takes back
- *   +a line that goes with it
- *
- * The numbers are hexadecimal.  The checksum covers the following lines.  SOURCE is the digest of
- * the lab or scenario; the page finds work by it.  TIME and RECORDS show whether the lines still
- * lead to the same state.  PROGRAM is a digest of wsfcsim's version: another version may take other
- * steps to that state, so its RECORDS are not compared.  Format 1, of release 0.2.0, ends with
- * RECORDS. */
-#include "model/state/digest.h"
-#include "model/state/release_defaults.h"
+/* The trainee's work as a scenario, as a submission, and as the page keeps it for a reload. */
 #include "model/updating/updating_run.h"
 #include "sim/browser/browser_state.h"
+#include "sim/browser/saved_work.h"
 #include "sim/labs/lab_rules.h"
 #include "sim/labs/submission.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/language/program_version.h"
 #include <stdlib.h>
-#include <string.h>
 
-#define WORK_PREFIX "wsfcsim work "
-
-enum { WORK_FORMAT = 2 };
-
-enum work_field {
-  SOURCE,
-  HINTS,
-  SOLUTION,
-  SETTLING,
-  TIME,
-  RECORDS,
-  DEFAULTS,
-  PROGRAM,
-  FIELD_COUNT
-};
-
-static const char damaged[] = "The saved work is damaged.";
-static const char outdated[] = "The saved work is from another version of wsfcsim.";
+/* The message names so many skipped lines.  The page keeps the old text, which has them all. */
+enum { NAMED_LINES_MAX = 10 };
 
 static bool refuse(struct text *error, const char *sentence) {
   text_clear(error);
@@ -48,124 +19,96 @@ static bool refuse(struct text *error, const char *sentence) {
 
 /* --- the work --- */
 
-static void describe(const struct browser *browser, uint64_t fields[FIELD_COUNT]) {
+void browser_work(struct browser *browser, struct text *text) {
+  struct text lines = {0}, open = {0};
   struct lab_help help =
       browser->attempt != NULL ? lab_attempt_help(browser->attempt) : (struct lab_help){0};
-  fields[SOURCE] = browser->source_digest;
-  fields[HINTS] = help.hints;
-  fields[SOLUTION] = help.solution_shown;
-  fields[SETTLING] = browser->settling || (browser->waits && !browser->hurries);
-  fields[TIME] = world_now(browser_world(browser));
-  fields[RECORDS] = world_record_count(browser_world(browser));
-  fields[DEFAULTS] = world_cluster(browser_world(browser))->defaults;
-  fields[PROGRAM] = digest_text(DIGEST_START, program_version());
-}
-
-void browser_work(struct browser *browser, struct text *text) {
-  struct text body = {0}, open = {0};
-  uint64_t fields[FIELD_COUNT];
-  describe(browser, fields);
-  for (size_t i = 0; i < FIELD_COUNT; i++)
-    text_format(&body, "%llx%c", (unsigned long long)fields[i], i + 1 < FIELD_COUNT ? ' ' : '\n');
+  const uint64_t fields[WORK_FIELD_COUNT] = {
+      [WORK_SOURCE] = browser->source_digest,
+      [WORK_HINTS] = help.hints,
+      [WORK_SOLUTION] = help.solution_shown,
+      [WORK_SETTLING] = browser->settling || (browser->waits && !browser->hurries),
+      [WORK_TIME] = world_now(browser_world(browser)),
+      [WORK_RECORDS] = world_record_count(browser_world(browser))};
   for (size_t i = browser->setup_count; i < browser->transcript.count; i++) {
     const struct transcript_line *line = &browser->transcript.lines[i];
-    text_format(&body, "%c%s\n", line->with_previous ? '+' : '>', line->command);
+    saved_work_add_line(&lines,
+                        (struct saved_line){line->command, line->began, line->with_previous});
   }
+  bool with_previous = !browser->waits || (browser->text.runs && browser->text.has_changed);
   if (browser_open_line(browser, &open))
-    text_format(&body, "%c%s\n",
-                browser->waits && !(browser->text.runs && browser->text.has_changed) ? '>' : '+',
-                text_get(&open));
-  text_format(text, WORK_PREFIX "%x %llx\n%s", (unsigned)WORK_FORMAT,
-              (unsigned long long)digest_text(DIGEST_START, text_get(&body)), text_get(&body));
-  text->failed = text->failed || body.failed || open.failed;
-  text_free(&body);
+    saved_work_add_line(&lines,
+                        (struct saved_line){text_get(&open), browser->noted_at, with_previous});
+  saved_work_write(fields, &lines, text);
+  text->failed = text->failed || open.failed;
+  text_free(&lines);
   text_free(&open);
 }
 
-static bool read_number(const char **at, char separator, uint64_t *number) {
-  size_t digits = strspn(*at, "0123456789abcdef");
-  if (digits == 0 || digits > 16 || (*at)[digits] != separator)
-    return false;
-  *number = strtoull(*at, NULL, 16);
-  *at += digits + 1;
-  return true;
-}
-
-static bool replay_line(struct browser *browser, const char *line, bool with_previous) {
-  char error[LAB_ERROR_SIZE];
-  return (browser->attempt == NULL ||
-          lab_permits(lab_attempt_lab(browser->attempt), line, error)) &&
-         browser_play(browser, line, with_previous);
-}
-
-static bool replay_lines(struct browser *browser, const char *at, struct text *error) {
-  struct text line = {0};
-  bool ok = true;
-  while (ok && *at != '\0') {
-    size_t length = strcspn(at, "\n");
-    ok = ((*at == '>' || *at == '+') && at[length] == '\n') || refuse(error, damaged);
-    if (!ok)
-      break;
-    text_clear(&line);
-    text_add_n(&line, at + 1, length - 1);
-    ok = replay_line(browser, text_get(&line), *at == '+') || refuse(error, outdated);
-    at += length + 1;
-  }
-  text_free(&line);
-  return ok;
-}
-
-/* Leaves `at` on the first command. */
-static bool read_fields(const char **at, uint64_t saved[FIELD_COUNT], struct text *error) {
-  uint64_t format = 0, checksum = 0;
-  if (strncmp(*at, WORK_PREFIX, strlen(WORK_PREFIX)) != 0)
-    return refuse(error, damaged);
-  *at += strlen(WORK_PREFIX);
-  if (!read_number(at, ' ', &format) || format == 0 || format > WORK_FORMAT)
-    return refuse(error, outdated);
-  if (!read_number(at, '\n', &checksum) || checksum != digest_text(DIGEST_START, *at))
-    return refuse(error, damaged);
-  size_t count = format == 1 ? RECORDS + 1 : FIELD_COUNT;
-  saved[DEFAULTS] = DEFAULTS_0_2;
-  saved[PROGRAM] = 0;
-  for (size_t i = 0; i < count; i++)
-    if (!read_number(at, i + 1 < count ? ' ' : '\n', &saved[i]))
-      return refuse(error, damaged);
-  return saved[DEFAULTS] <= release_defaults_newest() || refuse(error, outdated);
-}
-
-bool browser_take_defaults(struct browser *browser, const char *work, struct text *error) {
-  uint64_t saved[FIELD_COUNT];
-  if (!read_fields(&work, saved, error))
-    return false;
-  browser->options.defaults_given = true;
-  browser->options.defaults = (uint32_t)saved[DEFAULTS];
-  return true;
-}
-
-bool browser_resume(struct browser *browser, const char *work, struct text *error) {
-  uint64_t saved[FIELD_COUNT], reached[FIELD_COUNT];
-  const char *at = work;
-  if (!read_fields(&at, saved, error))
-    return false;
-  if (saved[SOURCE] != browser->source_digest)
+/* Also gives the attempt the help that the work states.  The caller frees `saved`. */
+static bool take_work(struct browser *browser, const char *work, struct saved_work *saved,
+                      struct text *error) {
+  const char *problem = saved_work_read(work, saved);
+  if (problem != NULL)
+    return refuse(error, problem);
+  if (saved->fields[WORK_SOURCE] != browser->source_digest)
     return refuse(error, "The saved work is from another version of this lab or scenario.");
-  if (!replay_lines(browser, at, error))
-    return false;
-  describe(browser, reached);
-  if (reached[TIME] != saved[TIME] ||
-      (reached[PROGRAM] == saved[PROGRAM] && reached[RECORDS] != saved[RECORDS]))
-    return refuse(error, outdated);
-  if (browser->attempt != NULL) {
-    size_t hints = lab_attempt_lab(browser->attempt)->hints.count;
+  uint64_t hints = saved->fields[WORK_HINTS];
+  if (browser->attempt != NULL)
     lab_attempt_set_help(browser->attempt,
-                         (struct lab_help){saved[HINTS] < hints ? (size_t)saved[HINTS] : hints,
-                                           saved[SOLUTION] != 0});
+                         (struct lab_help){hints < SIZE_MAX ? (size_t)hints : SIZE_MAX,
+                                           saved->fields[WORK_SOLUTION] != 0});
+  return true;
+}
+
+/* Returns the number of lines that could not run, and names them in `message`. */
+static size_t replay_lines(struct browser *browser, const struct saved_work *saved,
+                           struct text *message) {
+  char error[LAB_ERROR_SIZE];
+  size_t skipped = 0;
+  for (size_t i = 0; i < saved->count && !browser->failed; i++) {
+    const struct saved_line *line = &saved->lines[i];
+    bool is_permitted = browser->attempt == NULL ||
+                        lab_permits(lab_attempt_lab(browser->attempt), line->command, error);
+    if (is_permitted && browser_play(browser, line->command, line->with_previous))
+      continue;
+    if (++skipped <= NAMED_LINES_MAX)
+      text_format(message, " Skipped \"%.200s\": %s.", line->command,
+                  is_permitted ? browser->scenario->error : error);
+    if (!browser->failed) /* the line may have begun before it went wrong */
+      browser_go_back(browser, browser->transcript.count);
   }
-  if (saved[SETTLING] != 0 ||
-      updating_run_active(world_cluster(browser_world(browser))) != CLUSTER_NONE)
+  if (skipped > NAMED_LINES_MAX)
+    text_format(message, " %zu commands were skipped in all.", skipped);
+  return skipped;
+}
+
+static bool repeat_work(struct browser *browser, const struct saved_work *saved,
+                        struct text *message) {
+  bool is_own = saved_work_is_of_this_version(saved);
+  if (!is_own)
+    text_format(message,
+                "Your work is from wsfcsim %s. It was repeated under the rules of %s, so its "
+                "results may differ from those in the console.",
+                saved->version, program_version());
+  size_t skipped = replay_lines(browser, saved, message);
+  if (browser->failed)
+    return refuse(message, "There is not enough memory.");
+  const struct world *world = browser_world(browser);
+  if (is_own && (skipped > 0 || world_now(world) != saved->fields[WORK_TIME] ||
+                 world_record_count(world) != saved->fields[WORK_RECORDS]))
+    return refuse(message, "The saved commands do not lead to the saved state.");
+  if (saved->fields[WORK_SETTLING] != 0 ||
+      updating_run_active(world_cluster(world)) != CLUSTER_NONE)
     browser_begin_settling(browser);
   return true;
+}
+
+bool browser_resume(struct browser *browser, const char *work, struct text *message) {
+  struct saved_work saved;
+  bool ok = take_work(browser, work, &saved, message) && repeat_work(browser, &saved, message);
+  saved_work_free(&saved);
+  return ok;
 }
 
 /* --- files for the trainee --- */
@@ -204,4 +147,43 @@ bool browser_submission(struct browser *browser, const char *trainee, struct tex
   text_free(&open);
   free(commands);
   return ok || refuse(text, error);
+}
+
+/* In work without the times of its lines, `advance` lines let all time pass. */
+static bool submit_as_saved(struct browser *browser, const struct saved_work *saved, bool solved,
+                            const char *trainee, struct text *text) {
+  char error[LAB_ERROR_SIZE];
+  struct submitted_command *commands = calloc(saved->count + 1, sizeof *commands);
+  if (commands == NULL)
+    return refuse(text, "There is not enough memory.");
+  for (size_t i = 0; i < saved->count; i++)
+    commands[i] =
+        (struct submitted_command){.time = saved->lines[i].began, .text = saved->lines[i].command};
+  uint64_t records = saved->fields[WORK_RECORDS], setup = browser->noted_records;
+  const struct submitted_work work = {.lab = lab_attempt_lab(browser->attempt),
+                                      .program = saved->version,
+                                      .result = solved ? SUBMISSION_SOLVED : NULL,
+                                      .has_format_1 = saved->format <= 2,
+                                      .help = lab_attempt_help(browser->attempt),
+                                      .commands = commands,
+                                      .count = saved->count,
+                                      .end = saved->fields[WORK_TIME],
+                                      .steps = records > setup ? records - setup : 0};
+  bool ok = submission_write_work(&work, trainee, text, error);
+  free(commands);
+  return ok || refuse(text, error);
+}
+
+bool browser_submission_of(struct browser *browser, const char *work, bool solved,
+                           const char *trainee, struct text *text) {
+  struct saved_work saved;
+  if (browser->attempt == NULL)
+    return refuse(text, "Only a lab can be submitted.");
+  bool ok = take_work(browser, work, &saved, text);
+  if (ok && (solved || !saved_work_is_of_this_version(&saved)))
+    ok = submit_as_saved(browser, &saved, solved, trainee, text);
+  else if (ok)
+    ok = repeat_work(browser, &saved, text) && browser_submission(browser, trainee, text);
+  saved_work_free(&saved);
+  return ok;
 }

@@ -34,7 +34,6 @@ struct lab_attempt {
   struct lab *lab;
   struct lab_help help;
   struct scenario *reader; /* runs the checks; it does not own its world */
-  uint32_t defaults;
   bool following;
   char first_witness[LAB_FOUND_SIZE]; /* at the task */
   size_t count;                       /* of checks */
@@ -108,10 +107,6 @@ bool lab_attempt_hides_notes(const struct lab_attempt *attempt) {
   return attempt != NULL && attempt->lab->hides_notes;
 }
 
-uint32_t lab_attempt_defaults(const struct lab_attempt *attempt) {
-  return attempt->defaults;
-}
-
 /* --- following the world --- */
 
 /* Its share or account, if it has one.  The text is valid until the next reading of a property. */
@@ -158,7 +153,6 @@ bool lab_attempt_begin(struct lab_attempt *attempt, struct world *world,
   reader->accepts_any_value = true; /* see lab_attempt_warnings() */
   reader->backend = sim_backend_again(world);
   reader->level = world_cluster(world)->level;
-  attempt->defaults = world_cluster(world)->defaults;
   attempt->history->began = world_now(world);
   attempt->history->not_offered[0] = '\0';
   snprintf(attempt->first_witness, sizeof attempt->first_witness, "%s", witness_of(reader));

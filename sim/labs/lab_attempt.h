@@ -20,9 +20,6 @@ const struct lab *lab_attempt_lab(const struct lab_attempt *attempt);
 /* Whether the page leaves out the notes that name a cause.  `attempt` may be NULL. */
 bool lab_attempt_hides_notes(const struct lab_attempt *attempt);
 
-/* Those of the lab's cluster (model/state/release_defaults.h), once the attempt has begun. */
-uint32_t lab_attempt_defaults(const struct lab_attempt *attempt);
-
 /* --- following the world --- */
 
 /* Call this when `world` has run the lab's setup, and again whenever it returns to that state. The

@@ -1,5 +1,6 @@
 #include "sim/labs/lab_replay.h"
 #include "sim/labs/lab_rules.h"
+#include "sim/requests/world_steps.h"
 #include "sim/scenario/language/scenario_host.h"
 #include <stdio.h>
 #include <string.h>
@@ -8,6 +9,8 @@ struct replay {
   struct session *session;
   struct lab_session *lab; /* NULL during the setup, which is the trainer's and has no limit */
   uint64_t output;         /* bytes that the commands printed or wrote */
+  uint64_t waited;         /* steps during the waits of the present command */
+  uint64_t taken_back;     /* steps of skipped commands, which count for the limit too */
   world_condition *condition;
   void *condition_context;
   struct lab_verdict verdict;
@@ -17,7 +20,8 @@ struct replay {
 
 static bool has_too_many_steps(const struct replay *replay) {
   return replay->lab != NULL &&
-         lab_attempt_steps(lab_session_attempt(replay->lab)) > SUBMISSION_STEPS_MAX;
+         lab_attempt_steps(lab_session_attempt(replay->lab)) + replay->taken_back >
+             SUBMISSION_STEPS_MAX;
 }
 
 static bool is_met_or_too_long(const struct world *world, void *context) {
@@ -31,7 +35,9 @@ static enum world_run wait_within_limit(void *context, struct world *world, uint
   struct replay *replay = context;
   replay->condition = condition;
   replay->condition_context = condition_context;
+  uint64_t before = world_record_count(world);
   enum world_run end = world_run(world, deadline, is_met_or_too_long, replay);
+  replay->waited += world_record_count(world) - before;
   return has_too_many_steps(replay) ? WORLD_STOPPED : end;
 }
 
@@ -44,13 +50,24 @@ static const char *discard_file(void *context, const char *path, const struct te
 
 /* --- the commands --- */
 
+void lab_verdict_free(struct lab_verdict *verdict) {
+  text_free(&verdict->details);
+  text_free(&verdict->skipped);
+}
+
 static bool run(struct replay *replay, const char *command, size_t line) {
   struct lab_verdict *verdict = &replay->verdict;
+  replay->waited = 0;
   struct session_answer answer = session_run(replay->session, command, false);
+  replay->taken_back += answer.ok ? 0 : replay->waited;
   replay->output += strlen(answer.output);
   bool too_long = has_too_many_steps(replay), too_much = replay->output > LAB_REPLAY_OUTPUT_MAX;
-  if (answer.ok && !too_long && !too_much)
+  if (!too_long && !too_much && (answer.ok || !session_has_failed(replay->session))) {
+    if (!answer.ok)
+      text_format(&verdict->skipped, "line %zu: %.*s\n", line, (int)strcspn(answer.error, "\n"),
+                  answer.error);
     return true;
+  }
   verdict->result = too_long || too_much ? LAB_OVER_LIMIT : LAB_NOT_REPLAYED;
   text_format(&verdict->details, "line %zu: ", line);
   if (too_long)
@@ -84,26 +101,17 @@ static bool run_all(struct replay *replay, const struct submission *submission) 
 }
 
 bool lab_replay_in(struct session *session, struct lab_session *lab,
-                   const struct submission *submission, struct text *problem) {
+                   const struct submission *submission, struct lab_verdict *verdict) {
   struct replay replay = {.session = session, .lab = lab};
   bool ok = run_all(&replay, submission);
   if (ok)
     lab_attempt_set_help(lab_session_attempt(lab), submission->help);
-  text_add(problem, text_get(&replay.verdict.details));
-  text_free(&replay.verdict.details);
+  *verdict = replay.verdict;
   return ok;
 }
 
-/* These releases graded at the moment of the submission, and their files keep that result. */
-static bool is_graded_at_its_end(const struct submission *submission) {
-  return strncmp(submission->program, "0.2.", 4) == 0 ||
-         strncmp(submission->program, "0.3.", 4) == 0;
-}
-
-void lab_replay_grade(struct lab_attempt *attempt, const struct submission *submission,
-                      struct lab_verdict *verdict) {
-  if (!is_graded_at_its_end(submission))
-    lab_attempt_finish_counting(attempt, 2 * (uint64_t)SUBMISSION_STEPS_MAX);
+void lab_replay_grade(struct lab_attempt *attempt, struct lab_verdict *verdict) {
+  lab_attempt_finish_counting(attempt, 2 * (uint64_t)SUBMISSION_STEPS_MAX);
   struct lab_grade found = lab_attempt_grade(attempt);
   verdict->result = found.solved ? LAB_SOLVED : LAB_NOT_SOLVED;
   verdict->met = found.met;
@@ -137,17 +145,15 @@ struct lab_verdict lab_replay_within(struct lab *lab, const struct submission *s
                 submission->program);
     return replay.verdict;
   }
-  replay.session = session_open(&(struct scenario_options){.host = &host,
-                                                           .limits = limits,
-                                                           .defaults_given = true,
-                                                           .defaults = submission->defaults},
-                                error, sizeof error);
+  replay.session = session_open(&(struct scenario_options){.host = &host, .limits = limits}, error,
+                                sizeof error);
   if (replay.session != NULL)
-    replay.lab = lab_session_start(replay.session, lab_share(lab), error);
+    replay.lab = lab_session_start_for_replay(replay.session, lab_share(lab),
+                                              &replay.verdict.skipped, error);
   if (replay.lab == NULL)
     text_format(&replay.verdict.details, "%s\n", error);
   else if (run_all(&replay, submission))
-    lab_replay_grade(lab_session_attempt(replay.lab), submission, &replay.verdict);
+    lab_replay_grade(lab_session_attempt(replay.lab), &replay.verdict);
   if (limits != NULL && replay.lab != NULL)
     (void)raise_limits(limits, session_world(replay.session));
   lab_session_end(replay.lab);

@@ -58,20 +58,23 @@ static bool observe(struct lab_session *lab, char error[LAB_ERROR_SIZE]) {
 /* --- starting and ending --- */
 
 /* The lines form one group, which a single undo takes back. */
-static bool set_up(struct session *session, const struct lab *lab, char error[LAB_ERROR_SIZE]) {
+static bool set_up(struct session *session, const struct lab *lab, struct text *skipped,
+                   char error[LAB_ERROR_SIZE]) {
   for (size_t i = 0; i < lab->setup.count; i++) {
     struct session_answer answer =
         session_run_of_file(session, &lab->file, lab->setup.items[i]->text, i > 0);
-    if (!answer.ok) {
-      lab_error_at(lab, lab->setup.items[i], answer.error, error);
+    if (answer.ok)
+      continue;
+    lab_error_at(lab, lab->setup.items[i], answer.error, error);
+    if (skipped == NULL || session_has_failed(session))
       return false;
-    }
+    text_format(skipped, "%s\n", error);
   }
   return true;
 }
 
 static struct lab_session *start(struct session *session, struct lab *lab, bool permits_all,
-                                 char error[LAB_ERROR_SIZE]) {
+                                 struct text *skipped, char error[LAB_ERROR_SIZE]) {
   struct lab_session *started = calloc(1, sizeof *started);
   snprintf(error, LAB_ERROR_SIZE, "out of memory");
   if (started == NULL) {
@@ -82,7 +85,7 @@ static struct lab_session *start(struct session *session, struct lab *lab, bool 
   started->session = session;
   started->attempt = lab_attempt_new(lab);
   started->permits_all = permits_all;
-  bool ok = started->attempt != NULL && set_up(session, lab, error);
+  bool ok = started->attempt != NULL && set_up(session, lab, skipped, error);
   if (ok && permits_all && session_world(session) == NULL) /* the trainee will define the hosts */
     (void)session_run(session, "advance 0s", true);
   if (ok && observe(started, error))
@@ -95,12 +98,17 @@ static struct lab_session *start(struct session *session, struct lab *lab, bool 
 
 struct lab_session *lab_session_start(struct session *session, struct lab *lab,
                                       char error[LAB_ERROR_SIZE]) {
-  return start(session, lab, false, error);
+  return start(session, lab, false, NULL, error);
+}
+
+struct lab_session *lab_session_start_for_replay(struct session *session, struct lab *lab,
+                                                 struct text *skipped, char error[LAB_ERROR_SIZE]) {
+  return start(session, lab, false, skipped, error);
 }
 
 struct lab_session *lab_session_start_unrestricted(struct session *session, struct lab *lab,
                                                    char error[LAB_ERROR_SIZE]) {
-  return start(session, lab, true, error);
+  return start(session, lab, true, NULL, error);
 }
 
 void lab_session_end(struct lab_session *lab) {

@@ -13,8 +13,13 @@ struct lab_session;
 struct lab_session *lab_session_start(struct session *session, struct lab *lab,
                                       char error[LAB_ERROR_SIZE]);
 
-/* The same, but the session refuses nothing. Work with a command that the lab does not permit
- * cannot be submitted. */
+/* The same, but an invalid line of the setup is skipped, and named in a line of `skipped`.  A lab
+ * cannot be corrected without losing its submissions. */
+struct lab_session *lab_session_start_for_replay(struct session *session, struct lab *lab,
+                                                 struct text *skipped, char error[LAB_ERROR_SIZE]);
+
+/* The same as the first, but the session refuses nothing. Work with a command that the lab does not
+ * permit cannot be submitted. */
 struct lab_session *lab_session_start_unrestricted(struct session *session, struct lab *lab,
                                                    char error[LAB_ERROR_SIZE]);
 

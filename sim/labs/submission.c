@@ -1,7 +1,6 @@
 #include "sim/labs/submission.h"
 #include "sim/labs/lab_rules.h"
 #include "sim/requests/world.h"
-#include "model/state/release_defaults.h"
 #include "sim/scenario/language/program_version.h"
 #include "sim/text/growing_array.h"
 #include "sim/text/utf16_file.h"
@@ -10,7 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { FORMAT_VERSION = 1, MICROSECONDS = 1000000 };
+/* Format 2 has no line `defaults`.  Programs that know only format 1 must refuse it, because they
+ * would grade it by the rules of 0.2. */
+enum { FORMAT_VERSION = 2, MICROSECONDS = 1000000 };
 
 static const char blanks[] = " \t";
 
@@ -53,43 +54,72 @@ void submission_write_trainee(const char *trainee, struct text *text) {
   write_line(text, trainee);
 }
 
-static void write_fields(const struct lab_attempt *attempt, const char *trainee,
+static void write_fields(const struct submitted_work *work, const char *trainee,
                          struct text *text) {
-  const struct lab *lab = lab_attempt_lab(attempt);
-  struct lab_help help = lab_attempt_help(attempt);
-  text_format(text, SUBMISSION_PREFIX "%d\n", FORMAT_VERSION);
+  text_format(text, SUBMISSION_PREFIX "%d\n", work->has_format_1 ? 1 : FORMAT_VERSION);
   submission_write_trainee(trainee, text);
   text_add(text, "lab: ");
-  write_line(text, lab->name);
-  text_format(text,
-              "digest: %016llx\nprogram: %s\ndefaults: %s\nhints: %zu\nsolution shown: %s\n\n",
-              (unsigned long long)lab->digest, program_version(),
-              release_defaults_name(lab_attempt_defaults(attempt)), help.hints,
-              help.solution_shown ? "yes" : "no");
+  write_line(text, work->lab->name);
+  text_format(text, "digest: %016llx\nprogram: %s\n", (unsigned long long)work->lab->digest,
+              work->program);
+  if (work->has_format_1 && strcmp(work->program, "0.2.0") != 0)
+    text_format(text, "defaults: %.*s\n", (int)(strrchr(work->program, '.') - work->program),
+                work->program);
+  text_format(text, "hints: %zu\nsolution shown: %s\n\n", work->help.hints,
+              work->help.solution_shown ? "yes" : "no");
 }
 
-bool submission_write(const struct lab_attempt *attempt, const char *trainee,
-                      const struct submitted_command *commands, size_t count, uint64_t end,
-                      struct text *text, char error[LAB_ERROR_SIZE]) {
+bool submission_write_work(const struct submitted_work *work, const char *trainee,
+                           struct text *text, char error[LAB_ERROR_SIZE]) {
   size_t before = text->used, written = 0;
   if (!submission_takes_trainee(trainee, error))
     return false;
-  if (lab_attempt_steps(attempt) > SUBMISSION_STEPS_MAX)
+  if (work->steps > SUBMISSION_STEPS_MAX)
     return fail(error,
                 "the simulation has taken more than %d steps, which is too long to be graded; "
                 "undo the longest wait, or start the lab again",
                 SUBMISSION_STEPS_MAX);
-  write_fields(attempt, trainee, text);
-  for (size_t i = 0; i < count; i++)
-    if (lab_line_is_work(commands[i].text)) {
-      write_command(text, commands[i].time, commands[i].text);
+  write_fields(work, trainee, text);
+  for (size_t i = 0; i < work->count; i++)
+    if (lab_line_is_work(work->commands[i].text)) {
+      write_command(text, work->commands[i].time, work->commands[i].text);
       written++;
     }
-  write_command(text, end, "end");
+  write_command(text, work->end, "end");
+  if (work->result != NULL) /* after the end, where every release ignores an unknown line */
+    text_format(text, SUBMISSION_RESULT_KEY " %s\n", work->result);
   if (written > SUBMISSION_COMMANDS_MAX || text->used - before > SUBMISSION_BYTES_MAX)
     return fail(error, "a submission has at most %d commands and %d MiB; start the lab again",
                 SUBMISSION_COMMANDS_MAX, SUBMISSION_BYTES_MAX >> 20);
   return !text->failed || fail(error, "out of memory");
+}
+
+const char *submission_describe_result(bool solved, const struct lab_score *score,
+                                       char result[SUBMISSION_FIELD_SIZE]) {
+  struct text text = {0};
+  text_add(&text, solved ? SUBMISSION_SOLVED : "not solved, ");
+  if (!solved)
+    lab_score_print(score, &text);
+  snprintf(result, SUBMISSION_FIELD_SIZE, "%s", text_get(&text));
+  text_free(&text);
+  return result;
+}
+
+bool submission_write(struct lab_attempt *attempt, const char *trainee,
+                      const struct submitted_command *commands, size_t count, uint64_t end,
+                      struct text *text, char error[LAB_ERROR_SIZE]) {
+  char result[SUBMISSION_FIELD_SIZE];
+  struct lab_grade grade = lab_attempt_grade(attempt);
+  struct submitted_work work = {.lab = lab_attempt_lab(attempt),
+                                .program = program_version(),
+                                .help = lab_attempt_help(attempt),
+                                .commands = commands,
+                                .count = count,
+                                .end = end,
+                                .steps = lab_attempt_steps(attempt)};
+  if (!work.lab->is_exam)
+    work.result = submission_describe_result(grade.solved, &grade.score, result);
+  return submission_write_work(&work, trainee, text, error);
 }
 
 /* --- decoding --- */
@@ -202,7 +232,7 @@ static bool read_version(struct parser *parser) {
   number += strspn(number, blanks);
   if (!read_digits(&number, 9, &version) || *number != '\0' || version == 0)
     return expected(parser, "the version of the format");
-  return version == FORMAT_VERSION ||
+  return version <= FORMAT_VERSION ||
          fail(parser->error, "format %llu needs a newer version of wsfcsim",
               (unsigned long long)version);
 }
@@ -236,17 +266,15 @@ static bool read_digest(struct parser *parser) {
          expected(parser, what);
 }
 
-/* Submissions of 0.2.0 do not have this line. */
-static bool read_defaults(struct parser *parser) {
-  const char *problem = "expected a release";
-  const char *next = parser->rest + strspn(parser->rest, " \t\r\n");
-  parser->submission->defaults = DEFAULTS_0_2;
-  if (strncmp(next, "defaults", strlen("defaults")) != 0)
-    return true;
-  const char *name = read_field(parser, "defaults", "a release");
-  return name != NULL && (release_defaults_find(name, &parser->submission->defaults) ||
-                          fail(parser->error, "line %zu: %s; wsfcsim %s wrote the file",
-                               parser->line, problem, parser->submission->program));
+static bool next_line_begins(const struct parser *parser, const char *start) {
+  return strncmp(parser->rest + strspn(parser->rest, " \t\r\n"), start, strlen(start)) == 0;
+}
+
+/* Format 1 may have this line.  It chooses nothing. */
+static bool skip_defaults(struct parser *parser) {
+  if (next_line_begins(parser, "defaults:"))
+    (void)next_line(parser);
+  return true;
 }
 
 static bool read_help(struct parser *parser) {
@@ -285,7 +313,20 @@ static bool add_command(struct submission *submission, const struct submitted_co
   return true;
 }
 
-/* What follows the end, such as the signature of a mail, is ignored. */
+/* Other text after the end, such as the signature of a mail, is ignored.  So is a result that is
+ * too long, because no grade depends on it. */
+static bool read_after_end(struct parser *parser) {
+  if (strstr(parser->rest, SUBMISSION_PREFIX) != NULL)
+    return fail(parser->error, "line %zu: another submission follows; each needs its own file",
+                parser->line);
+  if (!next_line_begins(parser, SUBMISSION_RESULT_KEY))
+    return true;
+  const char *result = trim(next_line(parser) + strlen(SUBMISSION_RESULT_KEY));
+  if (strlen(result) < SUBMISSION_FIELD_SIZE)
+    memcpy(parser->submission->result, result, strlen(result) + 1);
+  return true;
+}
+
 static bool read_commands(struct parser *parser) {
   struct submission *submission = parser->submission;
   for (const char *line; (line = next_line(parser)) != NULL;) {
@@ -297,9 +338,7 @@ static bool read_commands(struct parser *parser) {
     submission->end = command.time;
     submission->end_line = command.line;
     if (strcmp(command.text, "end") == 0)
-      return strstr(parser->rest, SUBMISSION_PREFIX) == NULL ||
-             fail(parser->error, "line %zu: another submission follows; each needs its own file",
-                  parser->line);
+      return read_after_end(parser);
     if (submission->count == SUBMISSION_COMMANDS_MAX)
       return fail(parser->error, "line %zu: more than %d commands", parser->line,
                   SUBMISSION_COMMANDS_MAX);
@@ -331,7 +370,13 @@ bool submission_parse_part(const char *bytes, size_t size, size_t lines_before,
   return read_version(&parser) && read_text(&parser, "trainee", "a name", submission->trainee) &&
          read_text(&parser, "lab", "a name", submission->lab) && read_digest(&parser) &&
          read_text(&parser, "program", "a version", submission->program) &&
-         read_defaults(&parser) && read_help(&parser) && read_commands(&parser);
+         skip_defaults(&parser) && read_help(&parser) && read_commands(&parser);
+}
+
+bool submission_is_of_other_release(const struct submission *submission) {
+  size_t length = strlen(program_release());
+  return strncmp(submission->program, program_release(), length) != 0 ||
+         submission->program[length] != '.';
 }
 
 void submission_free(struct submission *submission) {

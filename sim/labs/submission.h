@@ -1,7 +1,7 @@
 #ifndef SIM_LABS_SUBMISSION_H
 #define SIM_LABS_SUBMISSION_H
 /* The file that a trainee hands in: commands with their simulated times (docs/training/grading.md).
- * It contains no grade; lab_replay.h calculates that. */
+ * A trainee can edit it, so only its replay decides the grade (lab_replay.h). */
 #include "sim/labs/lab_attempt.h"
 
 enum {
@@ -15,6 +15,10 @@ enum {
 /* How every submission begins. The format's version follows. */
 #define SUBMISSION_PREFIX "wsfcsim submission "
 
+/* The result of a solved lab, and the key of the line that states a result. */
+#define SUBMISSION_SOLVED     "solved"
+#define SUBMISSION_RESULT_KEY "result:"
+
 struct submitted_command {
   uint64_t time; /* when it began */
   const char *text;
@@ -25,8 +29,8 @@ struct submission {
   char lab[SUBMISSION_FIELD_SIZE];
   char program[SUBMISSION_FIELD_SIZE]; /* the version that wrote it */
   char trainee[SUBMISSION_FIELD_SIZE];
-  uint64_t digest;   /* of the lab */
-  uint32_t defaults; /* of its cluster (model/state/release_defaults.h) */
+  char result[SUBMISSION_FIELD_SIZE]; /* what the trainee saw; empty if it is not stated */
+  uint64_t digest;                    /* of the lab */
   struct lab_help help;
   struct submitted_command *commands;
   size_t count;
@@ -37,9 +41,30 @@ struct submission {
 
 /* Appends the text of a submission. Commands that are not work (lab_rules.h) are left out. Returns
  * false and sets `error` if the name is empty or too long, or a limit is exceeded. */
-bool submission_write(const struct lab_attempt *attempt, const char *trainee,
+bool submission_write(struct lab_attempt *attempt, const char *trainee,
                       const struct submitted_command *commands, size_t count, uint64_t end,
                       struct text *text, char error[LAB_ERROR_SIZE]);
+
+/* Work that is written as it was stored, without a replay. */
+struct submitted_work {
+  const struct lab *lab;
+  const char *program; /* the version in which the work was done */
+  const char *result;  /* or NULL */
+  bool has_format_1;   /* so that a program before 0.12.0 can still give its own grade */
+  struct lab_help help;
+  const struct submitted_command *commands;
+  size_t count;
+  uint64_t end, steps;
+};
+
+bool submission_write_work(const struct submitted_work *work, const char *trainee,
+                           struct text *text, char error[LAB_ERROR_SIZE]);
+
+/* Returns `result`, set to "solved" or a text such as "not solved, 2 of 3 goals reached". */
+const char *submission_describe_result(bool solved, const struct lab_score *score,
+                                       char result[SUBMISSION_FIELD_SIZE]);
+
+bool submission_is_of_other_release(const struct submission *submission);
 
 /* Returns false and sets `error` ("line 3: expected ...") if the file is damaged; the fields before
  * the damage are still set. Call submission_free() in either case. */

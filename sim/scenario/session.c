@@ -477,6 +477,10 @@ void session_keep_up(struct session *session) {
   }
 }
 
+bool session_has_failed(const struct session *session) {
+  return session->failed;
+}
+
 bool session_terminated(const struct session *session) {
   return session->scenario->world != NULL && world_terminated(session->scenario->world);
 }

@@ -67,6 +67,9 @@ struct session_answer session_save(struct session *session, struct text *text);
  * has any.  It is kept as a line of its own. */
 void session_keep_up(struct session *session);
 
+/* Whether the session has ended, so that it refuses every line. */
+bool session_has_failed(const struct session *session);
+
 /* Whether the process was asked to end (SIGTERM, SIGHUP); only a paced session notices. */
 bool session_terminated(const struct session *session);
 

@@ -147,6 +147,12 @@ static bool read_entry(const char *text, struct journal_entry *entry, struct tex
 
 /* --- replaying --- */
 
+/* The server does not know the line's place in the submission or the lab. */
+static void name_invalid_line(void *context, const char *line, const char *error) {
+  struct lab_verdict *verdict = context;
+  text_format(&verdict->skipped, "'%.200s': %.*s\n", line, (int)strcspn(error, "\n"), error);
+}
+
 static bool apply(struct server *server, struct journal_entry *entry, struct lab_verdict *verdict,
                   struct remote_answer *answer) {
   char error[LAB_ERROR_SIZE];
@@ -157,12 +163,13 @@ static bool apply(struct server *server, struct journal_entry *entry, struct lab
   } else if (server->own.waits > WAITS_MAX) {
     verdict->result = LAB_OVER_LIMIT;
     remote_answer_fail(answer, 0, "more than %d commands wait at once", WAITS_MAX);
-  } else if (entry->kind == ENTRY_LINE &&
-             !lab_permits(lab_attempt_lab(attempt), entry->text, error)) {
-    remote_answer_fail(answer, 0, "%s", error);
   } else if (!server_run_near(server, entry)) {
     verdict->result = LAB_OVER_LIMIT;
     remote_answer_fail(answer, 0, "the simulation takes far more steps than the file says");
+  } else if (entry->kind == ENTRY_LINE &&
+             !lab_permits(lab_attempt_lab(attempt), entry->text, error)) {
+    name_invalid_line(verdict, entry->text, error);
+    return true;
   } else {
     return server_apply(server, entry, answer);
   }
@@ -195,7 +202,9 @@ struct lab_verdict shared_submission_replay(struct lab *lab, const struct submis
   lab_write(lab, true, &text);
   struct server *server =
       server_open(&(struct server_options){.scenario = text.failed ? "" : text_get(&text),
-                                           .lab = lab->path},
+                                           .lab = lab->path,
+                                           .context = &verdict,
+                                           .on_invalid_line = name_invalid_line},
                   &answer);
   bool ok = server != NULL;
   if (ok)
@@ -205,7 +214,7 @@ struct lab_verdict shared_submission_replay(struct lab *lab, const struct submis
   for (size_t i = 0; ok && i < submission->count; i++)
     ok = replay_command(server, submission, i, &verdict);
   if (ok)
-    lab_replay_grade(server_lab(server), submission, &verdict);
+    lab_replay_grade(server_lab(server), &verdict);
   server_close(server);
   remote_answer_free(&answer);
   text_free(&text);

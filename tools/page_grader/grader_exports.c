@@ -18,8 +18,9 @@ void grader_replay(struct lab *lab, const struct submission *submission,
                    struct lab_verdict *verdict) {
   struct cluster_limits first = growing_limits_first(), limits = first;
   *verdict = lab_replay_within(lab, submission, &limits, growing_limits_raise);
-  if (verdict->result == LAB_NOT_REPLAYED || memcmp(&first, &limits, sizeof limits) != 0) {
-    text_free(&verdict->details);
+  if (verdict->result == LAB_NOT_REPLAYED || verdict->skipped.used > 0 ||
+      memcmp(&first, &limits, sizeof limits) != 0) {
+    lab_verdict_free(verdict);
     *verdict = lab_replay(lab, submission);
   }
 }

@@ -65,13 +65,22 @@ export interface Frame extends Snapshot {
   readOnly?: true;
 }
 
+/** Saved work in a lab. */
+export interface Attempt {
+  source: Source;
+  work: string;
+  /** Whether it solved the lab when it was saved. */
+  solved: boolean;
+}
+
 /** A method that fails rejects with an Error whose message is a sentence for the user. */
 export interface Connection {
   /**
    * Replaces the cluster. `work` is an earlier result of `work()` for the same source, and `clock` is how
-   * time goes on from there. A server takes neither.
+   * time goes on from there. A server takes neither. Resolves to a message for the trainee if another
+   * version saved the work, and else to an empty text.
    */
-  load(source: Source, work?: string, clock?: Clock): Promise<void>;
+  load(source: Source, work?: string, clock?: Clock): Promise<string>;
   /** The state between two instants. The page asks again after each answer. */
   frame(query: Query): Promise<Frame>;
   /**
@@ -99,7 +108,7 @@ export interface Connection {
   /** The text of a file for `wsfcsim lab grade`. */
   submission(trainee: string): Promise<string>;
   /** The same for work that is not loaded. The open cluster stays as it is. A server does not have it. */
-  submissionOf?(source: Source, work: string, trainee: string): Promise<string>;
+  submissionOf?(attempt: Attempt, trainee: string): Promise<string>;
   /** What `load` needs to get back to the last frame or answer. A server keeps the work itself. */
   work?(): string;
 }

@@ -108,6 +108,11 @@ EXPORT(submission) enum page_outcome engine_submission(const char *trainee) {
   return outcome(browser_submission(browser, trainee, page_new_result()));
 }
 
+EXPORT(submissionOf)
+enum page_outcome engine_submission_of(const char *work, int solved, const char *trainee) {
+  return outcome(browser_submission_of(browser, work, solved != 0, trainee, page_new_result()));
+}
+
 EXPORT(work) enum page_outcome engine_work(void) {
   browser_work(browser, page_new_result());
   return outcome(true);

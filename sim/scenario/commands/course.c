@@ -92,15 +92,12 @@ static enum world_run run_alone(void *context, struct world *world, uint64_t dea
 static bool repeat(struct scenario *scenario, struct play *play, const struct scenario_host *host,
                    size_t count, uint64_t *lasted) {
   const struct scenario_course *course = &scenario->course;
-  struct scenario_options options = {
-      .limits = scenario->options->limits,
-      .seed_given = scenario->options->seed_given,
-      .seed = scenario->options->seed,
-      .on_world = on_world,
-      .context = play,
-      .host = host,
-      .defaults_given = scenario->world != NULL,
-      .defaults = scenario->world != NULL ? world_cluster(scenario->world)->defaults : 0};
+  struct scenario_options options = {.limits = scenario->options->limits,
+                                     .seed_given = scenario->options->seed_given,
+                                     .seed = scenario->options->seed,
+                                     .on_world = on_world,
+                                     .context = play,
+                                     .host = host};
   struct scenario *past = play->past = scenario_new(&options);
   uint64_t began = 0;
   if (past == NULL)

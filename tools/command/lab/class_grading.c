@@ -2,6 +2,7 @@
 #include "model/state/digest.h"
 #include "model/state/object_name.h"
 #include "sim/labs/course_submission.h"
+#include "sim/scenario/language/program_version.h"
 #include "sim/text/growing_array.h"
 #include "sim/text/whole_file.h"
 #include "tools/command/common/folder_listing.h"
@@ -15,6 +16,31 @@ void class_row_reject(struct class_row *row, enum lab_result result, const char 
   assert(result != LAB_SOLVED && result != LAB_NOT_SOLVED);
   row->verdict.result = result;
   text_format(&row->verdict.details, "%s\n", reason);
+}
+
+static bool disagrees(const struct class_row *row, const struct submission *submission) {
+  char result[SUBMISSION_FIELD_SIZE] = "";
+  if (class_row_is_graded(row))
+    (void)submission_describe_result(row->verdict.result == LAB_SOLVED, &row->verdict.score,
+                                     result);
+  return submission->result[0] != '\0' && strcmp(submission->result, result) != 0;
+}
+
+/* In a file of this version, the stated result can only differ if it was edited, or if a goal was
+ * still counting. */
+static void write_note(struct class_row *row, const struct submission *submission) {
+  struct text *note = &row->note;
+  if (submission->program[0] != '\0' && strcmp(submission->program, program_version()) != 0 &&
+      (submission_is_of_other_release(submission) || disagrees(row, submission))) {
+    text_format(note, "made by %s", submission->program);
+    if (class_row_is_graded(row))
+      text_format(note, ", graded by %s", program_version());
+    if (disagrees(row, submission))
+      text_format(note, "; the trainee saw: %s", submission->result);
+  }
+  if (row->verdict.skipped.used > 0)
+    text_add(note, note->used > 0 ? "; skipped: " : "skipped: ");
+  class_join_lines(&row->verdict.skipped, note);
 }
 
 /* Returns NULL if no lab has the name or the digest. If only the name fits, the replay says so. */
@@ -93,6 +119,8 @@ static void add_row(struct class_rows *rows, const char *path, struct submission
     else
       class_row_reject(row, LAB_DAMAGED, damage);
     locate_lab(rows->labs, row);
+    write_note(row, submission);
+    rows->failed = rows->failed || row->note.failed;
   }
   submission_free(submission);
 }
@@ -169,6 +197,7 @@ static int compare_rows(const void *left, const void *right) {
   order = order != 0 ? order : strcmp(a->trainee, b->trainee);
   order = order != 0 ? order : strcmp(a->path, b->path);
   order = order != 0 ? order : strcmp(text_get(&a->verdict.details), text_get(&b->verdict.details));
+  order = order != 0 ? order : strcmp(text_get(&a->note), text_get(&b->note));
   return order != 0 ? order : (a->work > b->work) - (a->work < b->work); /* qsort() is not stable */
 }
 

@@ -41,8 +41,8 @@ static size_t count_of(const struct class_row *rows, size_t count, enum lab_resu
   return found;
 }
 
-void class_row_join_details(const struct class_row *row, struct text *out) {
-  for (const char *at = text_get(&row->verdict.details); *at != '\0'; at++)
+void class_join_lines(const struct text *lines, struct text *out) {
+  for (const char *at = text_get(lines); *at != '\0'; at++)
     if (*at != '\n')
       text_add_n(out, at, 1);
     else if (at[1] != '\0')
@@ -58,7 +58,7 @@ static void mask_controls(struct text *text) {
 
 /* --- table --- */
 
-enum { COLUMN_COUNT = 7, COLUMN_WIDTH_MAX = 40 };
+enum { COLUMN_NOTE = 6, COLUMN_COUNT = 8, COLUMN_WIDTH_MAX = 40 };
 
 static size_t width_of(const char *text) {
   size_t width = 0;
@@ -83,8 +83,8 @@ static void put_failure(const struct class_row *row, struct text *cell) {
 
 /* `row` is NULL for the header. */
 static void fill_cell(const struct class_row *row, size_t column, struct text *cell) {
-  static const char *const headers[COLUMN_COUNT] = {"Trainee", "Lab",      "Result",     "Goals",
-                                                    "Hints",   "Solution", "What failed"};
+  static const char *const headers[COLUMN_COUNT] = {"Trainee", "Lab",      "Result", "Goals",
+                                                    "Hints",   "Solution", "Note",   "What failed"};
   text_clear(cell);
   bool readable = row != NULL && row->verdict.result != LAB_DAMAGED;
   if (row == NULL)
@@ -99,7 +99,9 @@ static void fill_cell(const struct class_row *row, size_t column, struct text *c
     text_format(cell, "%zu", row->help.hints);
   else if (column == 5 && readable)
     text_add(cell, row->help.solution_shown ? "shown" : "no");
-  else if (column == 6)
+  else if (column == COLUMN_NOTE)
+    text_add(cell, text_get(&row->note));
+  else if (column == COLUMN_COUNT - 1)
     put_failure(row, cell);
   if (cell->used == 0 && column < COLUMN_COUNT - 1)
     text_add(cell, "-");
@@ -109,6 +111,9 @@ static void fill_cell(const struct class_row *row, size_t column, struct text *c
 static void write_table(const struct class_row *rows, size_t count, struct text *out) {
   size_t widths[COLUMN_COUNT] = {0};
   struct text cell = {0};
+  bool has_notes = false;
+  for (size_t i = 0; i < count; i++)
+    has_notes = has_notes || rows[i].note.used > 0;
   for (size_t i = 0; i <= count; i++)
     for (size_t column = 0; column < COLUMN_COUNT; column++) {
       fill_cell(i == 0 ? NULL : &rows[i - 1], column, &cell);
@@ -118,6 +123,8 @@ static void write_table(const struct class_row *rows, size_t count, struct text 
     }
   for (size_t i = 0; i <= count; i++)
     for (size_t column = 0; column < COLUMN_COUNT; column++) {
+      if (column == COLUMN_NOTE && !has_notes)
+        continue;
       fill_cell(i == 0 ? NULL : &rows[i - 1], column, &cell);
       size_t width = width_of(text_get(&cell));
       text_add(out, text_get(&cell));
@@ -174,8 +181,9 @@ static const char *identical_trainees(const struct class_row *rows, size_t count
 
 static void write_csv(const struct class_row *rows, size_t count, struct text *out) {
   struct text details = {0};
-  text_add(out, CSV_START "ChecksMet,Checks,Hints,SolutionShown,WhatFailed,File,"
-                          "HasWork,GoalsReached,Goals,LimitsBroken,ConditionsNotMet,IdenticalTo\n");
+  text_add(out,
+           CSV_START "ChecksMet,Checks,Hints,SolutionShown,WhatFailed,File,"
+                     "HasWork,GoalsReached,Goals,LimitsBroken,ConditionsNotMet,IdenticalTo,Note\n");
   for (const struct class_row *row = rows; row < rows + count; row++) {
     class_put_csv_cell(out, row->trainee, ",");
     class_put_csv_cell(out, row->lab, ",");
@@ -189,11 +197,12 @@ static void write_csv(const struct class_row *rows, size_t count, struct text *o
     else
       text_add(out, ",,");
     text_clear(&details);
-    class_row_join_details(row, &details);
+    class_join_lines(&row->verdict.details, &details);
     class_put_csv_cell(out, text_get(&details), ",");
     class_put_csv_cell(out, row->path, ",");
     put_score(row, out);
-    class_put_csv_cell(out, identical_trainees(rows, count, row, &details), "\n");
+    class_put_csv_cell(out, identical_trainees(rows, count, row, &details), ",");
+    class_put_csv_cell(out, text_get(&row->note), "\n");
   }
   out->failed = out->failed || details.failed;
   text_free(&details);
@@ -217,6 +226,18 @@ static const char *suite_of(const struct class_row *row) {
   return row->lab[0] != '\0' ? row->lab : "unknown";
 }
 
+static void put_output(const struct class_row *row, struct text *out) {
+  text_add(out, "      <system-out>");
+  if (class_row_is_graded(row)) {
+    text_format(out, "%zu of %zu checks met; hints: %zu; solution shown: %s; ", row->verdict.met,
+                row->verdict.checks, row->help.hints, row->help.solution_shown ? "yes" : "no");
+    lab_score_print(&row->verdict.score, out);
+    text_add(out, row->note.used > 0 ? "; " : "");
+  }
+  quoted_xml(out, text_get(&row->note));
+  text_add(out, "</system-out>\n");
+}
+
 static void put_case(const struct class_row *row, struct text *out) {
   const char *element = class_row_is_graded(row) ? "failure" : "error";
   text_add(out, "    <testcase");
@@ -231,13 +252,8 @@ static void put_case(const struct class_row *row, struct text *out) {
     quoted_xml(out, text_get(&row->verdict.details));
     text_format(out, "</%s>\n", element);
   }
-  if (class_row_is_graded(row)) {
-    text_format(out, "      <system-out>%zu of %zu checks met; hints: %zu; solution shown: %s; ",
-                row->verdict.met, row->verdict.checks, row->help.hints,
-                row->help.solution_shown ? "yes" : "no");
-    lab_score_print(&row->verdict.score, out);
-    text_add(out, "</system-out>\n");
-  }
+  if (class_row_is_graded(row) || row->note.used > 0)
+    put_output(row, out);
   text_add(out, "    </testcase>\n");
 }
 

@@ -14,6 +14,7 @@ struct class_row {
   uint64_t work;     /* a digest of the lab's version, the commands and their times */
   struct lab_help help;
   struct lab_verdict verdict;
+  struct text note; /* one line: another release that made the file, and the skipped commands */
 };
 
 struct class_format {
@@ -39,8 +40,8 @@ const char *class_row_result(const struct class_row *row);
  * IdenticalTo reports this: menus, hints and a clock that waits make honest work identical too. */
 bool class_rows_are_identical(const struct class_row *a, const struct class_row *b);
 
-/* Appends the details of the verdict as one line. */
-void class_row_join_details(const struct class_row *row, struct text *out);
+/* Appends the lines as one. */
+void class_join_lines(const struct text *lines, struct text *out);
 
 /* Appends the text in quotes, and then `separator`. */
 void class_put_csv_cell(struct text *out, const char *text, const char *separator);

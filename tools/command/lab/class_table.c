@@ -167,7 +167,10 @@ static const char *result_text(const struct class_row *row, struct text *cell) {
     text_format(cell, "%s%s", class_row_result(row), is_open ? ", " : "");
   if (is_open)
     lab_score_print(&row->verdict.score, cell);
-  return with_help(row, cell);
+  (void)with_help(row, cell);
+  if (row->note.used > 0)
+    text_format(cell, " (%s)", text_get(&row->note));
+  return text_get(cell);
 }
 
 static bool has_identical(struct trainee trainee, const struct class_row *row) {
@@ -204,7 +207,18 @@ static const char *problems_text(struct trainee trainee, struct text *cell) {
       continue;
     text_format(cell, "%s%s: %s%s", cell->used > 0 ? "; " : "", row->path, row->lab,
                 row->lab[0] != '\0' ? ": " : "");
-    class_row_join_details(row, cell);
+    class_join_lines(&row->verdict.details, cell);
+  }
+  return text_get(cell);
+}
+
+static const char *notes_text(const struct table *table, struct trainee trainee,
+                              struct text *cell) {
+  text_clear(cell);
+  for (size_t i = 0; i < table->lab_count; i++) {
+    const struct class_row *row = best_of(trainee, table->labs[i]);
+    if (row != NULL && row->note.used > 0)
+      text_format(cell, "%s%s (%s)", cell->used > 0 ? "; " : "", row->lab, text_get(&row->note));
   }
   return text_get(cell);
 }
@@ -237,7 +251,8 @@ static void put_csv_scores(const struct table *table, struct trainee trainee, st
                            struct text *out) {
   for (size_t i = 0; i < table->lab_count; i++)
     class_put_csv_cell(out, score_text(best_of(trainee, table->labs[i]), cell), ",");
-  class_put_csv_cell(out, identical_text(table, trainee, cell), "\n");
+  class_put_csv_cell(out, identical_text(table, trainee, cell), ",");
+  class_put_csv_cell(out, notes_text(table, trainee, cell), "\n");
 }
 
 static void write_class_csv(const struct table *table, struct text *cell, struct text *out) {
@@ -250,7 +265,7 @@ static void write_class_csv(const struct table *table, struct text *cell, struct
     text_format(cell, "Goals of %s", table->labs[i]->lab);
     class_put_csv_cell(out, text_get(cell), ",");
   }
-  text_add(out, "IdenticalTo\n");
+  text_add(out, "IdenticalTo,Notes\n");
   for (struct trainee trainee = {0}; next_trainee(table, &trainee);) {
     class_put_csv_cell(out, trainee.rows[0]->trainee, ",");
     text_format(out, "%zu,", labs_solved(table, trainee));
@@ -311,7 +326,7 @@ static void put_result(const struct class_row *row, struct text *cell, struct te
     return;
   }
   text_clear(cell);
-  class_row_join_details(row, cell);
+  class_join_lines(&row->verdict.details, cell);
   text_format(out, "<td class=\"%s\"",
               row->verdict.result == LAB_SOLVED ? "solved"
               : row->verdict.score.has_work     ? "open"

@@ -101,8 +101,10 @@ static int grade_class(const struct lab_course labs[LAB_SOURCES], const struct s
   int result = rows.failed      ? complain("out of memory")
                : rows.count > 0 ? report(format, out, rows.items, rows.count)
                                 : complain("lab grade: found no submissions");
-  for (size_t i = 0; i < rows.count; i++)
-    text_free(&rows.items[i].verdict.details);
+  for (size_t i = 0; i < rows.count; i++) {
+    lab_verdict_free(&rows.items[i].verdict);
+    text_free(&rows.items[i].note);
+  }
   free(rows.items);
   return result;
 }

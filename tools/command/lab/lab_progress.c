@@ -117,7 +117,8 @@ static bool set_other_version_aside(const char *path, uint64_t digest,
   char aside[STATE_PATH_SIZE + 32];
   struct submission work;
   uv_fs_t request;
-  bool differs = read_work(path, &work) && work.digest != digest;
+  bool differs =
+      read_work(path, &work) && (work.digest != digest || submission_is_of_other_release(&work));
   snprintf(aside, sizeof aside, "%.*s.%016llx.txt", (int)(strlen(path) - strlen(".txt")), path,
            (unsigned long long)work.digest);
   submission_free(&work);

@@ -19,8 +19,9 @@ enum lab_progress lab_progress_of(const struct lab *lab);
 size_t lab_progress_next(const struct lab_course *course);
 
 /* `submission` is the trainee's work, which can then be handed in later; it may be empty. One
- * without commands does not replace earlier work, and work in another version of the lab is set
- * aside as NAME.DIGEST.txt. Returns false and sets `error` if the folder cannot be written. */
+ * without commands does not replace earlier work, and work of another release or in another version
+ * of the lab is set aside as NAME.DIGEST.txt. Returns false and sets `error` if the folder cannot
+ * be written. */
 bool lab_progress_keep(const char *name, enum lab_progress progress, const struct text *submission,
                        char error[OUTPUT_ERROR_SIZE]);
 

@@ -5,6 +5,7 @@
 #include "tools/command/lab/lab_progress.h"
 #include "tools/command/subcommands.h"
 #include <stdlib.h>
+#include <string.h>
 
 static const struct output_kind course_output = {.name = "a course submission",
                                                  .prefix = COURSE_SUBMISSION_PREFIX};
@@ -26,7 +27,13 @@ static void collect(struct collection *collection, const char *name) {
                    progress == LAB_IS_SOLVED ? "solving" : "unfinished", name, error);
     if (bytes == NULL)
       continue;
-    course_submission_add(collection->trainee, bytes, size, &collection->labs);
+    struct text *labs = &collection->labs;
+    size_t start = labs->used;
+    course_submission_add(collection->trainee, bytes, size, labs);
+    /* Before 0.12.0, only the folder said that the attempt had solved the lab. */
+    if (progress == LAB_IS_SOLVED && !labs->failed &&
+        strstr(text_get(labs) + start, "\n" SUBMISSION_RESULT_KEY) == NULL)
+      text_add(labs, SUBMISSION_RESULT_KEY " " SUBMISSION_SOLVED "\n");
     collection->count++;
     collection->solved += progress == LAB_IS_SOLVED;
     free(bytes);

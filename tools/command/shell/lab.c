@@ -1,7 +1,7 @@
 /* The shell's words for labs. sim/labs does the grading. */
-#include "model/state/release_defaults.h"
 #include "sim/labs/lab_replay.h"
 #include "sim/remote/remote_lines.h"
+#include "sim/scenario/language/program_version.h"
 #include "sim/server/shared_submission.h"
 #include "tools/command/common/state_folder.h"
 #include "tools/command/common/terminal_text.h"
@@ -144,16 +144,8 @@ static bool begin_on_server(struct shell *shell, struct lab *lab) {
   return note_start(shell, lab);
 }
 
-static bool choose_defaults(struct shell *shell, uint32_t defaults) {
-  char line[64];
-  snprintf(line, sizeof line, "defaults %s", release_defaults_name(defaults));
-  struct session_answer answer = session_run(shell->session, line, false);
-  return answer.ok || shell_say(shell, false, "lab", "%s", answer.error);
-}
-
-/* Ends the attempt that is active, without keeping it, and starts one. Unless `work` is NULL, the
- * cluster gets the defaults of that work. */
-static bool start_attempt(struct shell *shell, struct lab *lab, const struct submission *work) {
+/* Ends the attempt that is active, without keeping it, and starts one. */
+static bool start_attempt(struct shell *shell, struct lab *lab) {
   char error[LAB_ERROR_SIZE];
   if (shell->lab != NULL) {
     lab_session_end(shell->lab);
@@ -165,8 +157,6 @@ static bool start_attempt(struct shell *shell, struct lab *lab, const struct sub
   if (session_world(shell->session) != NULL)
     return shell_say(shell, false, "lab",
                      "lab: start a new session first; this one already has a cluster");
-  if (work != NULL && !choose_defaults(shell, work->defaults))
-    return false;
   /* Released scripts may use any command after `lab FILE`. */
   shell->lab = shell->in_course
                    ? lab_session_start(shell->session, lab_share(lab), error)
@@ -180,7 +170,7 @@ bool shell_begin_lab(struct shell *shell, struct lab *lab) {
     return begin_on_server(shell, lab);
   keep_progress(shell);
   submission_free(&shell->earlier);
-  if (!start_attempt(shell, lab, NULL))
+  if (!start_attempt(shell, lab))
     return false;
   /* It is read now, because `grade` replaces the file with the new attempt. */
   if (lab_progress_unfinished(lab, &shell->earlier) && shared_submission_is(&shell->earlier))
@@ -188,21 +178,34 @@ bool shell_begin_lab(struct shell *shell, struct lab *lab) {
   return note_start(shell, lab);
 }
 
+/* In work of this release, an invalid line was edited or damaged, and the trainee can correct it.
+ */
 static bool repeat_earlier_work(struct shell *shell, struct lab *lab) {
-  struct text problem = {0};
-  bool ok = lab_replay_in(shell->session, shell->lab, &shell->earlier, &problem);
+  struct lab_verdict verdict;
+  bool is_other = submission_is_of_other_release(&shell->earlier);
+  bool ended = lab_replay_in(shell->session, shell->lab, &shell->earlier, &verdict);
+  bool ok = ended && (is_other || verdict.skipped.used == 0);
+  if (ok && is_other)
+    (void)shell_say(
+        shell, true, "continue",
+        "wsfcsim %s saved this work; it runs under the rules of %s, so its results may differ",
+        shell->earlier.program, program_version());
   if (ok) {
     struct lab_grade grade = lab_attempt_grade(attempt_of(shell));
+    if (verdict.skipped.used > 0)
+      (void)shell_say(shell, true, "continue", "these commands were skipped:");
+    (void)say_lines(shell, true, "continue", text_get(&verdict.skipped));
     (void)shell_say(shell, true, "continue",
                     "your earlier work was repeated; %zu of %zu checks are met", grade.met,
                     grade.count);
-  } else if (start_attempt(shell, lab, NULL)) {
+  } else if (start_attempt(shell, lab)) {
+    const char *problem = text_get(ended ? &verdict.skipped : &verdict.details);
     (void)shell_say(shell, false, "continue",
                     "continue: the lab starts again, because your saved work in started/%s.txt "
                     "does not replay: %.*s",
-                    lab->name, (int)strcspn(text_get(&problem), "\n"), text_get(&problem));
+                    lab->name, (int)strcspn(problem, "\n"), problem);
   }
-  text_free(&problem);
+  lab_verdict_free(&verdict);
   return ok;
 }
 
@@ -222,8 +225,7 @@ bool shell_continue(struct shell *shell, const struct words *words) {
   struct lab *version = lab_course_open_version(shell->started_lab, shell->earlier.digest);
   if (version == NULL)
     return shell_say(shell, false, "continue", "continue: out of memory");
-  bool ok = start_attempt(shell, version, &shell->earlier) &&
-            repeat_earlier_work(shell, shell->started_lab);
+  bool ok = start_attempt(shell, version) && repeat_earlier_work(shell, shell->started_lab);
   if (ok && version != shell->started_lab)
     ok = shell_say(shell, true, "continue",
                    "this is the earlier version of the lab: 'task' shows its task, and 'lab %s' "

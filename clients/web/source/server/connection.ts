@@ -34,10 +34,11 @@ class ServerConnection implements Connection {
   /** A restarted server counts generations from the beginning, so the page gets its own numbers. */
   private seen = { instance: -1, serverGeneration: 0, generation: 0 };
 
-  async load(source: Source): Promise<void> {
+  async load(source: Source): Promise<string> {
     await this.interrupt();
     if (source.kind === 'lab') await demand('PUT', 'lab', { name: source.name, text: source.text });
     else await demand('PUT', 'scenario', { text: source.text });
+    return '';
   }
 
   async frame(query: Query): Promise<Frame> {

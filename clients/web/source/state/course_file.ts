@@ -1,12 +1,7 @@
 // One file with the submissions for all labs. sim/labs/course_submission.c reads it.
-import type { Source } from '../connection';
+import type { Attempt, Source } from '../connection';
 import { errorText } from '../format';
 import { savedWork, solvingAttempt } from './progress';
-
-interface Attempt {
-  source: Source;
-  work: string;
-}
 
 /** For each lab with commands, the last attempt that solved it, or else the current work. */
 export function attemptsToSubmit(sources: Source[]): Attempt[] {
@@ -15,9 +10,10 @@ export function attemptsToSubmit(sources: Source[]): Attempt[] {
   return sources
     .filter((source) => source.kind === 'lab' && !isRenamed(source))
     .flatMap((source) => {
-      const work = (solvingAttempt(source, sources) ?? savedWork(source, sources))?.text ?? '';
-      // sim/browser/browser_work.c begins the line of each command with one of these signs.
-      return /^[>+]/m.test(work) ? { source, work } : [];
+      const solving = solvingAttempt(source, sources);
+      const work = (solving ?? savedWork(source, sources))?.text ?? '';
+      // sim/browser/saved_work.c begins the line of each command with one of these signs.
+      return /^[>+]/m.test(work) ? { source, work, solved: solving !== undefined } : [];
     });
 }
 

@@ -79,7 +79,7 @@ function belongsTo(place: Place, source: Source, sources: Source[]): boolean {
   if (place.kind !== source.kind || isSetAside(place)) return false;
   if (!hasName(source, place) && sources.some((other) => !other.earlier && hasName(other, place)))
     return false;
-  // sim/browser/browser_work.c begins the second line with the digest.
+  // sim/browser/saved_work.c begins the second line with the digest.
   return /\n(\w+) /.exec(workAt(place)?.text ?? '')?.[1] === source.digest;
 }
 
@@ -149,12 +149,15 @@ export function solvingAttempt(lab: Source, sources: Source[]): Work | undefined
     const text = recallText(solvingKey(source));
     if (text !== undefined) return { key: solvingKey(source), kind: lab.kind, name: lab.name, text };
   }
-  return undefined;
+  // Release 0.2.0 kept only the last attempt at a solved lab.
+  const last = isSolved(lab, sources) ? savedWork(lab, sources) : undefined;
+  return last?.text.startsWith('wsfcsim work 1 ') === true ? last : undefined;
 }
 
-/** Keeps work that cannot be continued where new work does not replace it. */
+/** Keeps work where new work does not replace it. */
 export function setWorkAside(work: Work): void {
-  keep(`${WORK}${work.kind}:${work.name}:${SET_ASIDE}${keptAt(WORK + work.key)}`, work.text);
+  const time = keptAt(WORK + work.key) || keptAt(work.key); // the key of a solving attempt is complete
+  keep(`${WORK}${work.kind}:${work.name}:${SET_ASIDE}${time}`, work.text);
 }
 
 export function savedClock(work: Work): Clock | undefined {

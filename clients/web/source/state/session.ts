@@ -14,6 +14,7 @@ import {
   type OtherWork,
   savedClock,
   savedWork,
+  saveSolvingAttempt,
   saveWork,
   setWorkAside,
   solvingAttempt,
@@ -78,8 +79,15 @@ function save(): void {
 
 async function load(source: Source, work: Work | undefined): Promise<void> {
   const firstClock = isAboutMigration(source) ? FIRST_CLOCK : undefined;
+  // Otherwise new work would replace the solving attempt of 0.2.0.
+  const solving = solvingAttempt(source, contents.value.sources);
+  if (solving !== undefined && solving.key === workIn(source)?.key) saveSolvingAttempt(source, solving.text);
   try {
-    await connection.load(source, work?.text, work ? savedClock(work) : firstClock);
+    const message = await connection.load(source, work?.text, work ? savedClock(work) : firstClock);
+    if (work !== undefined && message !== '') {
+      setWorkAside(work);
+      problem.value = `${message} The course keeps the original under "Other work".`;
+    }
   } catch (error) {
     if (work === undefined) throw error;
     await connection.load(source, undefined, firstClock);
@@ -300,8 +308,8 @@ export function submitCourse(trainee: string): void {
     const file = await courseFile(
       trainee,
       attemptsToSubmit(contents.value.sources),
-      ({ source, work }) =>
-        connection.submissionOf?.(source, work, trainee) ??
+      (saved) =>
+        connection.submissionOf?.(saved, trainee) ??
         Promise.reject(new Error('A server has one lab.')),
     );
     if (file.leftOut.length > 0) problem.value = file.leftOut.join(' ');

@@ -1,5 +1,5 @@
 // One instance of engine.wasm with one cluster. Its functions are in sim/browser/wasm/exports.c.
-import type { Clock, Completion, Frame, Source } from '../connection';
+import type { Attempt, Clock, Completion, Frame, Source } from '../connection';
 import type { Query } from '../snapshot';
 import type { TicketAnswer } from './messages';
 import { Refusal, WasmModule } from './module';
@@ -16,9 +16,12 @@ export function indexOfByte(text: string, byte: number): number {
 }
 
 export class Engine extends WasmModule {
+  /** For the trainee, if another version saved the work. Otherwise it is empty. */
+  readonly message: string;
+
   constructor(module: WebAssembly.Module, source: Source, work?: string) {
     super(module, { page: { milliseconds: () => performance.now(), read: () => 0, guard: () => 0 } });
-    this.call('load', Number(source.kind === 'lab'), source.name, source.text, work);
+    this.message = this.ask('load', Number(source.kind === 'lab'), source.name, source.text, work);
   }
 
   frame({ cursor, inspect, form }: Query): Frame {
@@ -68,5 +71,10 @@ export class Engine extends WasmModule {
 
   submission(trainee: string): string {
     return this.ask('submission', trainee);
+  }
+
+  /** For an engine that was made for this call, without work. */
+  submissionOf({ work, solved }: Attempt, trainee: string): string {
+    return this.ask('submissionOf', work, Number(solved), trainee);
   }
 }

@@ -1,5 +1,5 @@
 // The messages between the page and its worker.
-import type { Answer, Clock, Source } from '../connection';
+import type { Answer, Attempt, Clock, Source } from '../connection';
 import type { Query } from '../snapshot';
 
 export type Call =
@@ -12,7 +12,7 @@ export type Call =
   | { name: 'complete'; line: string }
   | { name: 'setClock'; clock: Clock }
   | { name: 'submission'; trainee: string }
-  | { name: 'submissionOf'; source: Source; work: string; trainee: string }
+  | { name: 'submissionOf'; attempt: Attempt; trainee: string }
   | { name: 'scenario' }
   | { name: 'interrupt' | 'skipWait' | 'step' };
 

@@ -28,8 +28,9 @@ export class Simulator {
   private carryOut(id: number, call: Call): unknown {
     const { engine } = this;
     if (call.name === 'start') this.start(call.module, call.generation);
-    else if (call.name === 'load') this.load(call);
-    else if (call.name === 'submissionOf') return this.newEngine(call).submission(call.trainee);
+    else if (call.name === 'load') return this.load(call);
+    else if (call.name === 'submissionOf') 
+      return this.newEngine(call.attempt.source).submissionOf(call.attempt, call.trainee);
     else if (engine === undefined) throw new Refusal('No lab or scenario is open.');
     else if (call.name === 'frame') return this.frame(engine, call.query);
     else if (call.name === 'complete') return engine.complete(call.line);
@@ -49,14 +50,14 @@ export class Simulator {
     this.lastGeneration = generation;
   }
 
-  private newEngine({ source, work }: { source: Source; work?: string }): Engine {
+  private newEngine(source: Source, work?: string): Engine {
     if (this.module === undefined) throw new Crash('was not started');
     return new Engine(this.module, source, work);
   }
 
   /** A new instance gives the memory of the last cluster back, and a refusal leaves that one alone. */
-  private load({ source, work, clock }: Call & { name: 'load' }): void {
-    const engine = this.newEngine({ source, work });
+  private load({ source, work, clock }: Call & { name: 'load' }): string {
+    const engine = this.newEngine(source, work);
     const speed = clock?.speed ?? this.speed;
     if (speed !== undefined) engine.setClock({ mode: clock?.mode ?? 'auto', speed });
     if (work !== undefined) this.speed = speed; // the first speed of one sandbox is no choice of the user
@@ -65,6 +66,7 @@ export class Simulator {
     this.engine = engine;
     this.reportedWork = undefined;
     this.generationBase = this.lastGeneration;
+    return engine.message;
   }
 
   private frame(engine: Engine, { cursor, ...query }: Query): Frame {

@@ -1,5 +1,5 @@
 // The page's side: a Connection that replaces its worker, and replays the work, if the worker fails.
-import type { Answer, Clock, Completion, Connection, Frame, Source } from '../connection';
+import type { Answer, Attempt, Clock, Completion, Connection, Frame, Source } from '../connection';
 import type { Query } from '../snapshot';
 import { indexOfByte } from './engine';
 import type { Call, Report, Request } from './messages';
@@ -172,10 +172,11 @@ export class Supervisor implements Connection {
 
   // --- the Connection ---
 
-  async load(source: Source, work?: string, clock?: Clock): Promise<void> {
+  async load(source: Source, work?: string, clock?: Clock): Promise<string> {
     if (this.thread === undefined) await this.start();
-    await this.request({ name: 'load', source, work, clock });
+    const message = (await this.request({ name: 'load', source, work, clock })) as string;
     this.notice = undefined;
+    return message;
   }
 
   /** While a command computes in one piece, the last frame is repeated. */
@@ -251,8 +252,8 @@ export class Supervisor implements Connection {
     return (await this.request({ name: 'submission', trainee })) as string;
   }
 
-  async submissionOf(source: Source, work: string, trainee: string): Promise<string> {
-    return (await this.request({ name: 'submissionOf', source, work, trainee })) as string;
+  async submissionOf(attempt: Attempt, trainee: string): Promise<string> {
+    return (await this.request({ name: 'submissionOf', attempt, trainee })) as string;
   }
 
   work(): string {
