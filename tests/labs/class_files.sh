@@ -92,12 +92,12 @@ for _ in first again; do # the reports themselves are not graded
   expect 0 '^5$' grep -c '' class/class.csv
 done
 tr -d '"' <class/class.csv >plain.csv
-expect 0 'Trainee,LabsSolved,pause-C,pause-A,pause-B,NotGraded,Files,Goals of pause-C,Goals of pause-A,Goals of pause-B,IdenticalTo$' cat plain.csv
-expect 0 "^Zoë Lee,2,,solved, 1 hint,solved, solution shown,,class/$zoe; class/late.txt; class/later.txt,,1 of 1 goal reached,1 of 1 goal reached,\$" cat plain.csv
+expect 0 'Trainee,LabsSolved,pause-C,pause-A,pause-B,NotGraded,Files,Goals of pause-C,Goals of pause-A,Goals of pause-B,IdenticalTo,Notes$' cat plain.csv
+expect 0 "^Zoë Lee,2,,solved, 1 hint,solved, solution shown,,class/$zoe; class/late.txt; class/later.txt,,1 of 1 goal reached,1 of 1 goal reached,,\$" cat plain.csv
 expect 0 "^'=1\\+1,1,solved,,,," cat plain.csv
 expect 0 '^,0,,,,class/all.zip: this is a zip' cat plain.csv
 expect 0 '^"<b>""Bob""",1,' cat class/class.csv
-expect 0 '^<b>Bob,.*,0 of 1 goal reached,Zoë Lee \(2 of 2 submissions\)$' cat plain.csv
+expect 0 '^<b>Bob,.*,0 of 1 goal reached,Zoë Lee \(2 of 2 submissions\),$' cat plain.csv
 expect 0 'title="pause-C">1. Pause C</th>.*>3. Pause B</th>' cat class/class.html
 expect 0 '>&#60;b&#62;&#34;Bob&#34;</th><td>1</td><td></td><td class="solved">solved, 1 hint</td><td class="open" title="Not met: B is Paused' cat class/class.html
 expect 1 '' grep '<b>' class/class.html
@@ -132,15 +132,15 @@ submit three/right.txt trainee=Rita'
 expect 1 '^Ida +the-wrong-vote +no work +0 of 3 +0 +no$' grade three
 expect 1 '^Ned +the-wrong-vote +not solved +1 of 3 ' grade three
 expect 1 '^Rita +the-wrong-vote +solved +3 of 3 ' grade three
-expect 1 '^"Ida","the-wrong-vote",not solved,4,7,.*,no,0,3,0,0,""$' grade three --format csv
+expect 1 '^"Ida","the-wrong-vote",not solved,4,7,.*,no,0,3,0,0,"",""$' grade three --format csv
 expect 1 'class="idle"[^>]*>no work<' grade three --by-trainee --format html
 sed 's/^program: .*/program: 0.3.0/; s/Rita/Olga/' three/right.txt >three/released.txt
-expect 1 '^"Olga","the-wrong-vote",not solved,6,7,.*,"Rita"$' grade three --format csv
+expect 1 '^"Olga","the-wrong-vote",solved,7,7,.*,"Rita","made by 0.3.0, .*saw: not solved, 2 of 3 goals reached"$' grade three --format csv
 
 # --- honest work is often identical, so only CSV says so; these three followed the tutorial with the mouse ---
 honest=$root/tests/labs/honest
-expect 0 '^"Ann","first-live-migration",solved,.*,"Ben; Cem"$' grade "$honest" --format csv
-expect 0 '^Ann,1,solved,.*,Ben \(1 of 1 submission\); Cem \(1 of 1 submission\)$' table "$honest"
+expect 0 '^"Ann","first-live-migration",solved,.*,"Ben; Cem",' grade "$honest" --format csv
+expect 0 '^Ann,1,solved,.*,Ben \(1 of 1 submission\); Cem \(1 of 1 submission\),' table "$honest"
 grade "$honest" >honest.txt
 grade "$honest" --format junit >honest.xml
 grade "$honest" --by-trainee --format html >honest.html

@@ -94,7 +94,7 @@ for name in reworded changed new-name removed; do
 Suspend-ClusterNode B
 submit $name.txt" "$next" lab start $name
   expect 0 ' solved +2 of 2 +1 ' "$next" lab grade $name.txt
-  expect 0 '^defaults: 0.2$' cat $name.txt
+  expect 1 '' grep -e '^defaults' -e '^program: 0.2.0' $name.txt
 done
 use_state unfinished
 expect 0 '^You left an earlier version of this lab unfinished' typed '' "$next" lab start changed
@@ -106,7 +106,6 @@ submit new.txt' "$next" lab start changed
 expect 0 '' typed 'continue
 lab changed
 submit afresh.txt' "$next" lab start removed
-expect 1 '' grep '^defaults: 0.2$' new.txt afresh.txt
 expect 0 '' cmp "$vectors/unfinished/started/changed.txt" "state/started/changed.$(digest_of changed).txt"
 rm -r state
 expect 1 '' sh -c "'$next' lab list | grep removed"

@@ -98,7 +98,7 @@ submit again.txt' lab start own/pause-B.scn
 expect 0 '' cmp left.txt again.txt
 started=home/.local/state/wsfcsim/started/pause-B.txt
 sed 's/ClusterNode A/ClusterNod A/' left.txt | tee broken.txt >$started
-expect 2 'pause-B.txt does not replay: line 11: ' typed continue lab start own/pause-B.scn
+expect 2 'pause-B.txt does not replay: line 10: ' typed continue lab start own/pause-B.scn
 expect 0 '' cmp broken.txt $started
 sed 's/^digest: ..../digest: 0000/' left.txt >$started
 expect 2 'no unfinished work' typed continue lab start own/pause-B.scn
@@ -123,27 +123,27 @@ expect 0 '' rm A_cluster.log B_cluster.log
 good=class/late/formula.txt
 sed "s/^trainee: .*/trainee: <b>\"$(printf '\033')[2J;=2/; /Suspend/d" $good >class/markup.txt
 sed 's/^trainee: .*/trainee: Old/; s/^digest: ..../digest: 0000/' $good >class/old.txt
-sed 's/^trainee: .*/trainee: Cut/; $d' $good >class/cut.txt
+sed 's/^trainee: .*/trainee: Cut/; / end$/,$d' $good >class/cut.txt
 sed 's/^trainee: .*/trainee: Sly/; s/Suspend-ClusterNode A/include own\/pause-A.scn/' $good >class/sly.txt
 cp "$wsfcsim" class/program
 : >class/.DS_Store
 expect 1 '^=1\+1 +pause-A +unknown lab' "$wsfcsim" lab grade class
-expect 1 '^7 submissions: 2 solved, 1 not solved, 4 not graded$' "$wsfcsim" lab grade class --labs own
+expect 1 '^7 submissions: 2 solved, 2 not solved, 3 not graded$' "$wsfcsim" lab grade class --labs own
 cp out table
 expect 1 '' test -e A_cluster.log
-expect 0 '^=1\+1 +pause-A +solved +1 of 1 +1 +shown$' cat table
-expect 0 '^<b>"\?\[2J;=2 +pause-A +no work +0 of 1 +1 +shown$' cat table
+expect 0 '^=1\+1 +pause-A +solved +1 of 1 +1 +shown +-$' cat table
+expect 0 '^<b>"\?\[2J;=2 +pause-A +no work +0 of 1 +1 +shown +-$' cat table
 expect 0 '^Old +pause-A +other version ' cat table
-expect 0 '^Cut +pause-A +damaged .*class/cut.txt: line 11: the file is cut off' cat table
-expect 0 '^Sly +pause-A +does not replay .*line 11: this lab does not permit' cat table
+expect 0 '^Cut +pause-A +damaged .*class/cut.txt: line 10: the file is cut off' cat table
+expect 0 '^Sly +pause-A +no work .*skipped: line 10: this lab does not permit' cat table
 expect 0 '^- +- +damaged .*class/program: ' cat table
 for _ in first again; do
   expect 1 '' "$wsfcsim" lab grade class --labs own --out class/grades.csv
   expect 0 '^8$' grep -c '' class/grades.csv
 done
-expect 0 "^\"'=1\\+1\",\"pause-A\",solved,1,1,1,yes,\"\",\"$good\",yes,1,1,0,0,\"\"\$" cat class/grades.csv
+expect 0 "^\"'=1\\+1\",\"pause-A\",solved,1,1,1,yes,\"\",\"$good\",yes,1,1,0,0,\"\",\"\"\$" cat class/grades.csv
 expect 0 "^\"<b>\"\"\\?\\[2J;'=2\"," cat class/grades.csv
-expect 1 '<testsuites name="wsfcsim lab" tests="7" failures="1" errors="4">' \
+expect 1 '<testsuites name="wsfcsim lab" tests="7" failures="2" errors="3">' \
   "$wsfcsim" lab grade class --labs own --format junit
 cp out junit.xml
 expect 0 'name="&#60;b&#62;&#34;' cat junit.xml
@@ -151,7 +151,7 @@ expect 2 'cannot be written|is not a table' "$wsfcsim" lab grade class --out $go
 expect 2 'no such file or folder' "$wsfcsim" lab grade missing
 expect 2 'expected table, csv or junit' "$wsfcsim" lab grade class --format xlsx
 sed 's/Suspend-ClusterNode A/fault port A blocked every=1ms for=500us/; s/0.000000  end/864000.000000  end/' $good >endless.txt
-expect 1 'over the limit .*line 12: more than 1000000 simulated steps' "$wsfcsim" lab grade endless.txt --labs own
+expect 1 'over the limit .*line 11: more than 1000000 simulated steps' "$wsfcsim" lab grade endless.txt --labs own
 mkdir empty
 expect 2 'found no submissions' "$wsfcsim" lab grade empty
 expect 2 'contains no lab' "$wsfcsim" lab grade class --labs empty

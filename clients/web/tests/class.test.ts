@@ -170,7 +170,7 @@ void test('a second tab warns, and does not replace the solving attempt', () =>
     assert.match(classTable(await third.submit('Ann')), /^Ann,1,solved,/m);
     await third.button('Course').click();
     const aside = await third.download(() => third.button(/Download as a file/).click());
-    assert.match(readFileSync(aside, 'utf8'), />Suspend-ClusterNode B/);
+    assert.match(readFileSync(aside, 'utf8'), /^>0 Suspend-ClusterNode B$/m);
   }));
 
 void test('an examination shows the goals, checks nothing, and is graded by the trainer', () =>
