@@ -1,5 +1,4 @@
 #include "model/state/digest.h"
-#include "model/state/release_defaults.h"
 #include "sim/browser/browser.h"
 #include "sim/labs/lab_replay.h"
 #include "sim/requests/world.h"
@@ -404,55 +403,95 @@ Test(browser, damaged_and_outdated_work_is_refused) {
   cr_assert_not(try_open(SMALL_BROWSER_LAB, saved));
   assert_has(text_get(&said), "damaged");
 
-  /* With a valid checksum, as if another version had simulated these lines differently. */
+  /* With a valid checksum, as if this version had simulated these lines differently. */
   struct text other = {0}, body = {0};
-  text_format(&body, "%s>Suspend-ClusterNode N1\n", strchr(saved, '\n') + 1);
-  text_format(&other, "wsfcsim work 2 %llx\n%s",
+  text_format(&body, "%s>0 Suspend-ClusterNode N1\n", strchr(saved, '\n') + 1);
+  text_format(&other, "wsfcsim work 3 %llx\n%s",
               (unsigned long long)digest_text(DIGEST_START, text_get(&body)), text_get(&body));
   cr_assert_not(try_open(SMALL_BROWSER_LAB, text_get(&other)));
-  assert_has(text_get(&said), "another version of wsfcsim");
+  assert_has(text_get(&said), "do not lead to the saved state");
   text_free(&other);
   text_free(&body);
   free(saved);
 }
 
-/* Opens the small lab with work that has these fields after the lab's digest, and one command. */
-static bool try_work(int format, const char *fields) {
+/* Returns work in the small lab, for free().  `rest` follows the lab's digest. */
+static char *work_with(int format, const char *rest) {
   struct text whole = {0}, body = {0};
-  cr_assert(try_open(SMALL_BROWSER_LAB, NULL));
+  open_lab();
   char *fresh_work = work();
   const char *source = strchr(fresh_work, '\n') + 1;
-  text_format(&body, "%.*s %s\n>Suspend-ClusterNode N3\n", (int)strcspn(source, " "), source,
-              fields);
+  text_format(&body, "%.*s %s", (int)strcspn(source, " "), source, rest);
   text_format(&whole, "wsfcsim work %d %llx\n%s", format,
               (unsigned long long)digest_text(DIGEST_START, text_get(&body)), text_get(&body));
-  bool ok = try_open(SMALL_BROWSER_LAB, text_get(&whole));
-  text_free(&whole);
   text_free(&body);
   free(fresh_work);
+  return whole.bytes;
+}
+
+static bool try_work(int format, const char *rest) {
+  char *saved = work_with(format, rest);
+  bool ok = try_open(SMALL_BROWSER_LAB, saved);
+  free(saved);
   return ok;
 }
 
-static uint32_t defaults_after_reload(void) {
-  char *saved = work();
-  cr_assert(try_open(SMALL_BROWSER_LAB, saved), "%s", text_get(&said));
-  free(saved);
-  return world_cluster(browser_world(page))->defaults;
+Test(browser, work_of_another_version_continues_although_it_ends_at_another_time) {
+  static const struct {
+    int format;
+    const char *rest, *message;
+  } cases[] = {{1, "1 0 0 5 1\n>" DRAIN "\n", "from wsfcsim 0.2.0."},
+               {2, "1 0 0 5 1 0 0\n>" DRAIN "\n", "from wsfcsim 0.2.0."},
+               {2, "1 0 0 5 1 31 0\n>" DRAIN "\n", "from wsfcsim 0.3.0."},
+               {2, "1 0 0 5 1 32 0\n>" DRAIN "\n", "from wsfcsim 0.4.0."},
+               {3, "1 0 0 5 1 7.1.0\n>0 " DRAIN "\n", "from wsfcsim 7.1.0."}};
+  for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+    cr_assert(try_work(cases[i].format, cases[i].rest), "%s", text_get(&said));
+    assert_has(text_get(&said), cases[i].message);
+    assert_has(frame(), "\"solved\":true,\"hints\":[\"Drain it.\"]");
+    char *saved = work();
+    cr_assert(try_open(SMALL_BROWSER_LAB, saved) && said.used == 0, "%s", text_get(&said));
+    free(saved);
+  }
+  cr_assert_not(try_work(4, "0 0 0 0 1 7.1.0\n"));
+  assert_has(text_get(&said), "needs a newer version");
 }
 
-Test(browser, work_keeps_its_defaults) {
-  cr_assert_eq(defaults_after_reload(), release_defaults_newest());
+Test(browser, an_invalid_line_of_another_version_changes_nothing_and_is_named) {
+  cr_assert(try_work(1, "0 0 0 0 1\n>" DRAIN "\n"));
+  uint64_t drained = digest();
+  cr_assert(
+      try_work(1, "0 0 0 0 1\n>Suspend-ClusterNode N2 | Get-Nonsense\n>seed 2\n>" DRAIN "\n"));
+  assert_has(text_get(&said), "Skipped \"Suspend-ClusterNode N2 | Get-Nonsense\": ");
+  assert_has(text_get(&said), "Skipped \"seed 2\": this lab does not permit");
+  cr_assert_eq(digest(), drained);
+}
 
-  cr_assert(try_work(1, "0 0 0 0 1"), "%s", text_get(&said)); /* 0.2.0 counted its own records */
-  cr_assert_eq(defaults_after_reload(), DEFAULTS_0_2);
+static const char *submission_of(char *saved, bool solved) {
+  open_lab();
+  cr_assert(browser_submission_of(page, saved, solved, "Ann", fresh()), "%s", text_get(&said));
+  free(saved);
+  return text_get(&said);
+}
+
+Test(browser, a_solving_attempt_is_submitted_without_a_replay) {
+  static const char old[] = "1 0 0 4c4b40 1 31 0\n>Get-Nonsense\n+advance 5s\n";
+  assert_has(submission_of(work_with(2, old), true),
+             "\nprogram: 0.3.0\ndefaults: 0.3\nhints: 1\nsolution shown: no\n\n     0.000000  "
+             "Get-Nonsense\n"
+             "     0.000000  advance 5s\n     5.000000  end\nresult: solved\n");
+  cr_assert_null(strstr(submission_of(work_with(2, old), false), "result"));
+
+  open_lab();
+  run("advance 3s");
+  assert_has(submission_of(work(), false), "end\nresult: not solved, no work\n");
+  run("hint");
+  run(DRAIN);
+  settle();
   cr_assert(browser_submission(page, "Ann", fresh()));
-  assert_has(text_get(&said), "\ndefaults: 0.2\n");
-
-  cr_assert_not(try_work(1, "0 0 0 5 1"), "the commands end at another time");
-  cr_assert_not(try_work(2, "0 0 0 0 1 ffff 0"), "the defaults are those of a later release");
-  assert_has(text_get(&said), "another version of wsfcsim");
-  cr_assert_not(try_work(3, "0 0 0 0 1 0 0"));
-  assert_has(text_get(&said), "another version of wsfcsim");
+  char *direct = text_copy(&said);
+  cr_assert_str_eq(submission_of(work(), true), direct);
+  free(direct);
 }
 
 /* With the limits of Windows, and in one piece. */

@@ -30,11 +30,17 @@ static void read_as_work(const char *body) {
   struct text work = {0};
   browser_close(open_with(body));
   bool recurs = strstr(body, "every=") != NULL || strstr(body, "mean=") != NULL;
-  for (int format = 1; !recurs && format <= 2; format++) {
+  for (int format = 1; !recurs && format <= 3; format++) {
     text_clear(&work);
     text_format(&work, "wsfcsim work %d %llx\n%s", format,
                 (unsigned long long)digest_text(DIGEST_START, body), body);
     browser_close(open_with(text_get(&work)));
+    struct text submission = {0};
+    struct browser *browser = open_with(NULL);
+    (void)browser_submission_of(browser, text_get(&work), true, "Ann", &submission);
+    assert(submission.used > 0);
+    browser_close(browser);
+    text_free(&submission);
   }
   text_free(&work);
 }

@@ -21,7 +21,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size) {
     submission.digest = lab->digest;
     struct lab_verdict verdict = shared_submission_replay(lab, &submission);
     assert((verdict.result == LAB_SOLVED) == (verdict.details.used == 0));
-    text_free(&verdict.details);
+    lab_verdict_free(&verdict);
   }
   submission_free(&submission);
   lab_free(lab);

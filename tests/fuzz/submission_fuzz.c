@@ -35,7 +35,7 @@ static void replay(struct submission *submission) {
   struct lab_verdict verdict = lab_replay(lab, submission);
   if ((verdict.result == LAB_SOLVED) != (verdict.details.used == 0))
     abort();
-  text_free(&verdict.details);
+  lab_verdict_free(&verdict);
   lab_free(lab);
 }
 

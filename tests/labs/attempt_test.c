@@ -280,8 +280,11 @@ Test(submission, is_graded_by_the_trainers_checks) {
       {"0.000000 advance 2h\n0.000000 task \"Again\"\n0.000000 check nonsense\n0.000000 end",
        LAB_NOT_SOLVED, "it took 7200.000000 s"},
       {"0.000000 interrupt after 2h advance 3h\n0.000000 end", LAB_NOT_SOLVED, "it took 7200.0"},
-      {"0.000000 Get-VM\n0.000000 include x.scn\n0.000000 end", LAB_NOT_REPLAYED, "line 10: this"},
-      {"0.000000 save x.scn\n0.000000 end", LAB_NOT_REPLAYED, "unknown command 'save'"}};
+      {"0.000000 Get-VM\n0.000000 include x.scn\n0.000000 end", LAB_NOT_SOLVED, "line 10: this"},
+      {"0.000000 save x.scn\n0.000000 end", LAB_NOT_SOLVED, "unknown command 'save'"},
+      {"0.000000 Suspend-ClusterNode B\n0.000000 Resume-ClusterNode B | nonsense\n0.000000 "
+       "Suspend-ClusterNode A\n0.000000 end",
+       LAB_SOLVED, "line 10: "}};
   struct lab *lab = parse(PAUSE);
   for (size_t i = 0; i < COUNT_OF(cases); i++) {
     struct text text = {0};
@@ -290,8 +293,9 @@ Test(submission, is_graded_by_the_trainers_checks) {
     cr_assert(submission_parse(text.bytes, text.used, &submission, error), "%s", error);
     struct lab_verdict verdict = lab_replay(lab, &submission);
     cr_expect_eq(verdict.result, cases[i].result, "case %zu: %s", i, text_get(&verdict.details));
+    text_add(&verdict.details, text_get(&verdict.skipped));
     expect_part(text_get(&verdict.details), cases[i].details);
-    text_free(&verdict.details);
+    lab_verdict_free(&verdict);
     submission_free(&submission);
     text_free(&text);
   }
@@ -358,6 +362,23 @@ Test(submission, damage_is_found) {
     cr_expect_not(submission_parse(text.bytes, size, &submission, error), "cut at %zu", size);
     submission_free(&submission);
   }
+  text_free(&text);
+  lab_free(lab);
+}
+
+/* As if an earlier release had accepted the line. */
+Test(submission, is_graded_although_a_line_of_the_setup_is_invalid) {
+  struct text text = {0};
+  struct submission submission;
+  struct lab *lab = parse("seed of-old\n" PAUSE);
+  write_submission(&text, lab,
+                   "0.000000 Suspend-ClusterNode B\n0.000000 Suspend-ClusterNode A\n0.000000 end");
+  cr_assert(submission_parse(text.bytes, text.used, &submission, error), "%s", error);
+  struct lab_verdict verdict = lab_replay(lab, &submission);
+  cr_expect_eq(verdict.result, LAB_SOLVED, "%s", text_get(&verdict.details));
+  expect_part(text_get(&verdict.skipped), "pause-a_node.scn:1: ");
+  lab_verdict_free(&verdict);
+  submission_free(&submission);
   text_free(&text);
   lab_free(lab);
 }

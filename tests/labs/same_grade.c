@@ -125,11 +125,12 @@ static struct submission parse(const struct lab *lab, const struct text *text) {
 static bool grader_finds(struct lab *lab, const struct text *text, const struct text *unmet) {
   struct submission submission = parse(lab, text);
   struct lab_verdict verdict = lab_replay(lab, &submission);
-  bool same = verdict.result == (unmet->used == 0 ? LAB_SOLVED : LAB_NOT_SOLVED) &&
+  bool same = verdict.skipped.used == 0 &&
+              verdict.result == (unmet->used == 0 ? LAB_SOLVED : LAB_NOT_SOLVED) &&
               strcmp(text_get(&verdict.details), text_get(unmet)) == 0;
   if (!same)
     printf("the grader found:\n%s", text_get(&verdict.details));
-  text_free(&verdict.details);
+  lab_verdict_free(&verdict);
   submission_free(&submission);
   return same;
 }

@@ -648,19 +648,22 @@ static struct lab_verdict verdict_of(const char *text) {
 static void expect_verdict(const char *text, enum lab_result result, const char *details) {
   struct lab_verdict verdict = verdict_of(text);
   cr_expect_eq(verdict.result, result, "%s%s", text, text_get(&verdict.details));
+  text_add(&verdict.details, text_get(&verdict.skipped));
   cr_expect_not_null(strstr(text_get(&verdict.details), details), "%s", text_get(&verdict.details));
-  text_free(&verdict.details);
+  lab_verdict_free(&verdict);
 }
 
 Test(server, a_submission_repeats_calls_overlapping_waits_and_snapshots) {
   static const struct {
     const char *command, *details;
     enum lab_result result;
-  } forged[] = {{"shared 0 line vm W on B memory=1GiB", "does not permit", LAB_NOT_REPLAYED},
-                {"shared 0 line check within 1h", "expected 'shared'", LAB_NOT_REPLAYED},
-                {"shared 0 call PauseClusterNode 00", "malformed", LAB_NOT_REPLAYED},
-                {"shared 77 end", "V is on B", LAB_NOT_SOLVED}, /* as from another version */
-                {"shared 1000001 end", "steps", LAB_OVER_LIMIT}};
+  } forged[] = {
+      {"shared 0 line vm W on B memory=1GiB", "line 8: this lab does not permit", LAB_NOT_SOLVED},
+      {"shared 0 line Get-Nonsense", "line 8: ", LAB_NOT_SOLVED},
+      {"shared 0 line check within 1h", "expected 'shared'", LAB_NOT_REPLAYED},
+      {"shared 0 call PauseClusterNode 00", "malformed", LAB_NOT_REPLAYED},
+      {"shared 77 end", "V is on B", LAB_NOT_SOLVED}, /* as from another version */
+      {"shared 1000001 end", "steps", LAB_OVER_LIMIT}};
   begin_lab("real");
   send_line(a, "Move-ClusterVirtualMachineRole V B");
   pass(2 * SECOND);

@@ -1,7 +1,8 @@
-// The page continues what release 0.2.0 stored, also after its labs were reworded, changed, renamed or removed.
+// The page continues what earlier releases stored, also after their labs were reworded, changed, renamed or removed.
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Contents } from '../source/connection';
@@ -13,14 +14,14 @@ const NOTICE = 'your work in another version of this lab';
 const CONTENTS = /(?<=id="contents">)[^<]*/;
 const nextCourse = writePage('next.html', join(setting('WSFCSIM_SOURCE'), 'tests/labs/next_release'));
 
-/** Opens a page in a browser that has the storage of 0.2.0, after `edit` has changed its JSON. */
+/** Opens a page in a browser that has this storage, by default one of 0.2.0, after `edit` has changed its JSON. */
 function visitWith(
   url: string,
   storage: string,
   use: (lab: LabPage) => Promise<void>,
   edit = (json: string): string => json,
 ): Promise<void> {
-  const items = JSON.parse(edit(readFileSync(join(VECTORS, storage), 'utf8'))) as Record<string, string>;
+  const items = JSON.parse(edit(readFileSync(resolve(VECTORS, storage), 'utf8'))) as Record<string, string>;
   return visit(url, {}, async (lab) => {
     await lab.loaded();
     await lab.page.addInitScript((stored) => {
@@ -61,6 +62,10 @@ async function downloaded(lab: LabPage, button: string | RegExp): Promise<string
   return readFileSync(await lab.download(() => lab.button(button).click()), 'utf8');
 }
 
+function gradesOf(path: string): string {
+  return spawnSync(setting('WSFCSIM'), ['lab', 'grade', path], { encoding: 'utf8' }).stdout;
+}
+
 void test('work of 0.2.0 in the built-in course continues', () =>
   visitWith(writePage('course.html'), 'browser-built-in.json', async (lab) => {
     // After this lab has changed, the work is in its earlier version.
@@ -73,8 +78,90 @@ void test('work of 0.2.0 in the built-in course continues', () =>
     await lab.open(/Two nodes and one/);
     await assertState(lab, 'NODE2', 'Paused');
     const file = readFileSync(await lab.submitAll('Ann'), 'utf8');
-    assert.match(file, /^labs: 1\n.*^lab: drain-before-a-reboot\n.*^defaults: 0\.2\n.*Suspend-ClusterNode/ms);
+    assert.match(
+      file,
+      /^labs: 1\n.*^lab: drain-before-a-reboot\n.*Suspend-ClusterNode.*^result: not solved/ms,
+    );
   }));
+
+void test('work that the page of 0.11.0 stored continues, and its solving attempt is handed in', () =>
+  visitWith(writePage('course.html'), '../../release-0.11.0/labs/browser.json', async (lab) => {
+    await lab.page
+      .getByText('Your work is from wsfcsim 0.11.0. It was repeated under the rules of')
+      .waitFor();
+    await assertTidy(lab.page);
+    await lab.tile('NODE2', 'VM4').waitFor();
+    await lab.setSpeed(600);
+    await lab.run('Restart-Computer NODE1 -Force -Wait');
+    await lab.run('Resume-ClusterNode NODE1');
+    await lab.page.getByText('Lab solved').waitFor();
+    await lab.page.reload();
+    await lab.page.getByText('Lab solved').waitFor();
+    assert.ok(!(await lab.page.getByText('Your work is from').isVisible()));
+
+    const grades = gradesOf(await lab.submitAll('Ann'));
+    assert.match(grades, /^Ann +start-an-offline-role +solved .* made by 0\.11\.0, /m);
+    assert.match(grades, /^Ann +drain-before-a-reboot +solved +7 of 7 +1 +no +-$/m);
+    await lab.open(/Two nodes and one/);
+    await assertState(lab, 'NODE2', 'Paused');
+    await lab.button('Course').click();
+    assert.match(
+      await downloaded(lab, /^drain-before-a-reboot/),
+      /^wsfcsim work 2 .*^>Suspend-ClusterNode/ms,
+    );
+  }));
+
+/** The storage of a trainee who has solved this lab with the recorded work of 0.3.0. Returns its path. */
+function storageOfRecordedWork(name: string): string {
+  const recorded = readFileSync(join(VECTORS, '../../release-0.3.0/labs/browser-work.txt'), 'utf8');
+  const work = new RegExp(`^${name} solved\\n(.*?\\n)\\n`, 'ms').exec(recorded)?.[1] ?? '';
+  const key = `lab:${name}:${/\n(\w+) /.exec(work)?.[1] ?? ''}`;
+  const clock = { mode: 'paused', speed: 5 }; // waiting longer would solve the lab under today's rules too
+  const values = {
+    opened: key,
+    solved: [name],
+    [`clock:${key}`]: clock,
+    [`work:${key}`]: work,
+    [`solving:${key}`]: work,
+  };
+  const items = Object.entries(values).map(([item, value]) => [
+    `wsfcsim:${item}`,
+    JSON.stringify({ time: 1, value }),
+  ]);
+  const path = join(folder, 'recorded.json');
+  writeFileSync(path, JSON.stringify(Object.fromEntries(items)));
+  return path;
+}
+
+void test('a lab that 0.3.0 solved stays solved, although its work no longer solves it', () =>
+  visitWith(writePage('course.html'), storageOfRecordedWork('what-a-forced-start-forgets'), async (lab) => {
+    await lab.page.getByText('Your work is from wsfcsim 0.3.0.').waitFor();
+    await lab.page.getByText('You solved this lab in another attempt').waitFor();
+    await assertTidy(lab.page);
+    await assertState(lab, 'NODE3', 'Up');
+    const grades = gradesOf(await lab.submitAll('Ann'));
+    assert.match(grades, / not solved +2 of 4 .* made by 0\.3\.0, .*; the trainee saw: solved /);
+    await lab.button('Course').click();
+    await lab.page.getByText(/^1 of \d+ solved/).waitFor();
+  }));
+
+void test('a lab that 0.2.0 solved is handed in with its last attempt of that release', () =>
+  visitWith(
+    nextCourse,
+    'browser.json',
+    async (lab) => {
+      await lab.button('Restart').click();
+      await lab.page.getByRole('dialog').getByRole('button', { name: 'Restart' }).click();
+      await lab.loaded();
+      await lab.run('Suspend-ClusterNode B');
+      const file = readFileSync(await lab.submitAll('Ann'), 'utf8');
+      assert.match(
+        file,
+        /^lab: reworded\n.*\nprogram: 0\.2\.0\nhints: 1\n(.*\n){5} +90\.0+ +end\nresult: solved$/m,
+      );
+    },
+    (json) => json.replace('[\\"renamed\\"]', '[\\"reworded\\"]'),
+  ));
 
 void test('reworded and renamed labs continue, and other work is offered as a file', () =>
   visitWith(nextCourse, 'browser.json', async (lab) => {
@@ -100,7 +187,7 @@ void test('reworded and renamed labs continue, and other work is offered as a fi
     assert.ok(!(await lab.page.getByText(NOTICE).isVisible()));
 
     await lab.button('Course').click();
-    assert.equal(await lab.button(/Download as a file/).count(), 2);
+    assert.equal(await lab.button(/Download as a file/).count(), 4); // with two originals
     assert.match(await downloaded(lab, /^removed/), />Suspend-ClusterNode A/);
   }));
 
@@ -108,7 +195,7 @@ void test('work continues in the earlier version of a changed or removed lab', (
   visitWith(withEarlierLabs(nextCourse), 'browser.json', async (lab) => {
     await lab.button('Course').click();
     await lab.page.getByText('1 of 3 solved').waitFor(); // the renamed one
-    assert.equal(await lab.button(/earlier version|as a file/).count(), 2);
+    assert.equal(await lab.button(/earlier version|as a file/).count(), 3); // with one original
     await assertTidy(lab.page);
     await lab.open(/The removed lab/);
     await assertState(lab, 'A', 'Paused');

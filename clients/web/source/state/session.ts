@@ -309,8 +309,7 @@ export function submitCourse(trainee: string): void {
       trainee,
       attemptsToSubmit(contents.value.sources),
       (saved) =>
-        connection.submissionOf?.(saved, trainee) ??
-        Promise.reject(new Error('A server has one lab.')),
+        connection.submissionOf?.(saved, trainee) ?? Promise.reject(new Error('A server has one lab.')),
     );
     if (file.leftOut.length > 0) problem.value = file.leftOut.join(' ');
     if (file.labs === 0) return;

@@ -29,7 +29,7 @@ export class Simulator {
     const { engine } = this;
     if (call.name === 'start') this.start(call.module, call.generation);
     else if (call.name === 'load') return this.load(call);
-    else if (call.name === 'submissionOf') 
+    else if (call.name === 'submissionOf')
       return this.newEngine(call.attempt.source).submissionOf(call.attempt, call.trainee);
     else if (engine === undefined) throw new Refusal('No lab or scenario is open.');
     else if (call.name === 'frame') return this.frame(engine, call.query);
