@@ -1,7 +1,7 @@
 /* The trainee's work as a scenario, as a submission, and as the page keeps it for a reload. */
 #include "model/updating/updating_run.h"
 #include "sim/browser/browser_state.h"
-#include "sim/browser/saved_work.h"
+#include "sim/browser/page_work.h"
 #include "sim/labs/lab_rules.h"
 #include "sim/labs/submission.h"
 #include "sim/requests/world_steps.h"
@@ -32,23 +32,23 @@ void browser_work(struct browser *browser, struct text *text) {
       [WORK_RECORDS] = world_record_count(browser_world(browser))};
   for (size_t i = browser->setup_count; i < browser->transcript.count; i++) {
     const struct transcript_line *line = &browser->transcript.lines[i];
-    saved_work_add_line(&lines,
-                        (struct saved_line){line->command, line->began, line->with_previous});
+    page_work_add_line(&lines,
+                       (struct saved_line){line->command, line->began, line->with_previous});
   }
   bool with_previous = !browser->waits || (browser->text.runs && browser->text.has_changed);
   if (browser_open_line(browser, &open))
-    saved_work_add_line(&lines,
-                        (struct saved_line){text_get(&open), browser->noted_at, with_previous});
-  saved_work_write(fields, &lines, text);
+    page_work_add_line(&lines,
+                       (struct saved_line){text_get(&open), browser->noted_at, with_previous});
+  page_work_write(fields, &lines, text);
   text->failed = text->failed || open.failed;
   text_free(&lines);
   text_free(&open);
 }
 
 /* Also gives the attempt the help that the work states.  The caller frees `saved`. */
-static bool take_work(struct browser *browser, const char *work, struct saved_work *saved,
+static bool take_work(struct browser *browser, const char *work, struct page_work *saved,
                       struct text *error) {
-  const char *problem = saved_work_read(work, saved);
+  const char *problem = page_work_read(work, saved);
   if (problem != NULL)
     return refuse(error, problem);
   if (saved->fields[WORK_SOURCE] != browser->source_digest)
@@ -62,7 +62,7 @@ static bool take_work(struct browser *browser, const char *work, struct saved_wo
 }
 
 /* Returns the number of lines that could not run, and names them in `message`. */
-static size_t replay_lines(struct browser *browser, const struct saved_work *saved,
+static size_t replay_lines(struct browser *browser, const struct page_work *saved,
                            struct text *message) {
   char error[LAB_ERROR_SIZE];
   size_t skipped = 0;
@@ -83,9 +83,9 @@ static size_t replay_lines(struct browser *browser, const struct saved_work *sav
   return skipped;
 }
 
-static bool repeat_work(struct browser *browser, const struct saved_work *saved,
+static bool repeat_work(struct browser *browser, const struct page_work *saved,
                         struct text *message) {
-  bool is_own = saved_work_is_of_this_version(saved);
+  bool is_own = page_work_is_of_this_version(saved);
   if (!is_own)
     text_format(message,
                 "Your work is from wsfcsim %s. It was repeated under the rules of %s, so its "
@@ -105,9 +105,9 @@ static bool repeat_work(struct browser *browser, const struct saved_work *saved,
 }
 
 bool browser_resume(struct browser *browser, const char *work, struct text *message) {
-  struct saved_work saved;
+  struct page_work saved;
   bool ok = take_work(browser, work, &saved, message) && repeat_work(browser, &saved, message);
-  saved_work_free(&saved);
+  page_work_free(&saved);
   return ok;
 }
 
@@ -150,7 +150,7 @@ bool browser_submission(struct browser *browser, const char *trainee, struct tex
 }
 
 /* In work without the times of its lines, `advance` lines let all time pass. */
-static bool submit_as_saved(struct browser *browser, const struct saved_work *saved, bool solved,
+static bool submit_as_saved(struct browser *browser, const struct page_work *saved, bool solved,
                             const char *trainee, struct text *text) {
   char error[LAB_ERROR_SIZE];
   struct submitted_command *commands = calloc(saved->count + 1, sizeof *commands);
@@ -176,14 +176,14 @@ static bool submit_as_saved(struct browser *browser, const struct saved_work *sa
 
 bool browser_submission_of(struct browser *browser, const char *work, bool solved,
                            const char *trainee, struct text *text) {
-  struct saved_work saved;
+  struct page_work saved;
   if (browser->attempt == NULL)
     return refuse(text, "Only a lab can be submitted.");
   bool ok = take_work(browser, work, &saved, text);
-  if (ok && (solved || !saved_work_is_of_this_version(&saved)))
+  if (ok && (solved || !page_work_is_of_this_version(&saved)))
     ok = submit_as_saved(browser, &saved, solved, trainee, text);
   else if (ok)
     ok = repeat_work(browser, &saved, text) && browser_submission(browser, trainee, text);
-  saved_work_free(&saved);
+  page_work_free(&saved);
   return ok;
 }

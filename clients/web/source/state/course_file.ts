@@ -12,7 +12,7 @@ export function attemptsToSubmit(sources: Source[]): Attempt[] {
     .flatMap((source) => {
       const solving = solvingAttempt(source, sources);
       const work = (solving ?? savedWork(source, sources))?.text ?? '';
-      // sim/browser/saved_work.c begins the line of each command with one of these signs.
+      // sim/browser/page_work.c begins the line of each command with one of these signs.
       return /^[>+]/m.test(work) ? { source, work, solved: solving !== undefined } : [];
     });
 }

@@ -79,7 +79,7 @@ function belongsTo(place: Place, source: Source, sources: Source[]): boolean {
   if (place.kind !== source.kind || isSetAside(place)) return false;
   if (!hasName(source, place) && sources.some((other) => !other.earlier && hasName(other, place)))
     return false;
-  // sim/browser/saved_work.c begins the second line with the digest.
+  // sim/browser/page_work.c begins the second line with the digest.
   return /\n(\w+) /.exec(workAt(place)?.text ?? '')?.[1] === source.digest;
 }
 

@@ -1,4 +1,4 @@
-#include "sim/browser/saved_work.h"
+#include "sim/browser/page_work.h"
 #include "model/state/digest.h"
 #include "sim/scenario/language/program_version.h"
 #include "sim/text/growing_array.h"
@@ -15,18 +15,18 @@ static const char work_lacks_memory[] = "There is not enough memory.";
 
 /* --- writing --- */
 
-void saved_work_add_line(struct text *lines, struct saved_line line) {
+void page_work_add_line(struct text *lines, struct saved_line line) {
   text_format(lines, "%c%llx %s\n", line.with_previous ? '+' : '>', (unsigned long long)line.began,
               line.command);
 }
 
-void saved_work_write(const uint64_t fields[WORK_FIELD_COUNT], const struct text *lines,
-                      struct text *text) {
+void page_work_write(const uint64_t fields[WORK_FIELD_COUNT], const struct text *lines,
+                     struct text *text) {
   struct text body = {0};
   for (size_t i = 0; i < WORK_FIELD_COUNT; i++)
     text_format(&body, "%llx ", (unsigned long long)fields[i]);
   text_format(&body, "%s\n%s", program_version(), text_get(lines));
-  text_format(text, WORK_PREFIX "%x %llx\n%s", (unsigned)SAVED_WORK_FORMAT,
+  text_format(text, WORK_PREFIX "%x %llx\n%s", (unsigned)PAGE_WORK_FORMAT,
               (unsigned long long)digest_text(DIGEST_START, text_get(&body)), text_get(&body));
   text->failed = text->failed || body.failed || lines->failed;
   text_free(&body);
@@ -67,7 +67,7 @@ static const char *version_of_defaults(uint64_t defaults) {
   return releases[i].version;
 }
 
-static bool take_fields(char **at, struct saved_work *work) {
+static bool take_fields(char **at, struct page_work *work) {
   uint64_t defaults = 0, program = 0;
   for (size_t i = 0; i < WORK_FIELD_COUNT; i++)
     if (!take_hexadecimal(at, work->format == 1 && i == WORK_RECORDS ? '\n' : ' ',
@@ -81,7 +81,7 @@ static bool take_fields(char **at, struct saved_work *work) {
          strlen(work->version) <= WORK_VERSION_MAX && strchr(work->version, '\r') == NULL;
 }
 
-static const char *take_lines(char *at, struct saved_work *work) {
+static const char *take_lines(char *at, struct page_work *work) {
   while (*at != '\0') {
     char sign = *at++;
     struct saved_line line = {.with_previous = sign == '+'};
@@ -100,9 +100,9 @@ static const char *take_lines(char *at, struct saved_work *work) {
   return NULL;
 }
 
-const char *saved_work_read(const char *text, struct saved_work *work) {
+const char *page_work_read(const char *text, struct page_work *work) {
   uint64_t checksum = 0;
-  *work = (struct saved_work){.count = 0};
+  *work = (struct page_work){.count = 0};
   if (strncmp(text, WORK_PREFIX, strlen(WORK_PREFIX)) != 0)
     return work_is_damaged;
   char *at = work->bytes = text_duplicate(text + strlen(WORK_PREFIX));
@@ -110,7 +110,7 @@ const char *saved_work_read(const char *text, struct saved_work *work) {
     return work_lacks_memory;
   if (!take_hexadecimal(&at, ' ', &work->format) || work->format == 0)
     return work_is_damaged;
-  if (work->format > SAVED_WORK_FORMAT)
+  if (work->format > PAGE_WORK_FORMAT)
     return work_is_newer;
   if (!take_hexadecimal(&at, '\n', &checksum) || checksum != digest_text(DIGEST_START, at) ||
       !take_fields(&at, work))
@@ -118,11 +118,11 @@ const char *saved_work_read(const char *text, struct saved_work *work) {
   return take_lines(at, work);
 }
 
-void saved_work_free(struct saved_work *work) {
+void page_work_free(struct page_work *work) {
   free(work->lines);
   free(work->bytes);
 }
 
-bool saved_work_is_of_this_version(const struct saved_work *work) {
-  return work->format == SAVED_WORK_FORMAT && strcmp(work->version, program_version()) == 0;
+bool page_work_is_of_this_version(const struct page_work *work) {
+  return work->format == PAGE_WORK_FORMAT && strcmp(work->version, program_version()) == 0;
 }

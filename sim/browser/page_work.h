@@ -1,5 +1,5 @@
-#ifndef SIM_BROWSER_SAVED_WORK_H
-#define SIM_BROWSER_SAVED_WORK_H
+#ifndef SIM_BROWSER_PAGE_WORK_H
+#define SIM_BROWSER_PAGE_WORK_H
 /* The text in which the page keeps a trainee's work:
  *
  *   wsfcsim work 3 CHECKSUM
@@ -17,9 +17,9 @@
 #include "sim/text/text.h"
 #include <stdint.h>
 
-enum { SAVED_WORK_FORMAT = 3 };
+enum { PAGE_WORK_FORMAT = 3 };
 
-enum saved_work_field {
+enum page_work_field {
   WORK_SOURCE,
   WORK_HINTS,
   WORK_SOLUTION,
@@ -35,7 +35,7 @@ struct saved_line {
   bool with_previous;
 };
 
-struct saved_work {
+struct page_work {
   uint64_t format;
   uint64_t fields[WORK_FIELD_COUNT];
   const char *version;
@@ -44,15 +44,15 @@ struct saved_work {
   char *bytes; /* holds the texts */
 };
 
-/* Appends a line to `lines`, which saved_work_write() takes. */
-void saved_work_add_line(struct text *lines, struct saved_line line);
-void saved_work_write(const uint64_t fields[WORK_FIELD_COUNT], const struct text *lines,
-                      struct text *text);
+/* Appends a line to `lines`, which page_work_write() takes. */
+void page_work_add_line(struct text *lines, struct saved_line line);
+void page_work_write(const uint64_t fields[WORK_FIELD_COUNT], const struct text *lines,
+                     struct text *text);
 
-/* Returns NULL, or a sentence for the trainee.  Call saved_work_free() in either case. */
-const char *saved_work_read(const char *text, struct saved_work *work);
-void saved_work_free(struct saved_work *work);
+/* Returns NULL, or a sentence for the trainee.  Call page_work_free() in either case. */
+const char *page_work_read(const char *text, struct page_work *work);
+void page_work_free(struct page_work *work);
 
-bool saved_work_is_of_this_version(const struct saved_work *work);
+bool page_work_is_of_this_version(const struct page_work *work);
 
 #endif
