@@ -15,7 +15,7 @@ static const struct {
     {"Describe hardware", "host network vm disk volume adapter domain certificates", true},
     {"Choose the model", "level defaults seed switch timing migration provider language", true},
     {"Pass time", "advance await interrupt", true},
-    {"Make things happen", "fault guest shutdown reboot updates upgrade counter", true},
+    {"Make things happen", "fault guest shutdown reboot updates upgrade counter properties", true},
     {"Look and assert", "show check", true},
     {"Call ClusAPI", "control move", true},
     {"Read a file", "include", false},

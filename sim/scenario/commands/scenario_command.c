@@ -605,6 +605,8 @@ static enum line_effect effect_of(const struct words *words) {
     return LINE_CHANGES; /* -Install and -AutoReboot, however they are abbreviated */
   if (words_is(words, 0, "advance") || is_cmdlet(first, "Start-Sleep"))
     return LINE_SLEEPS;
+  if (words_is(words, 0, "properties"))
+    return LINE_CHANGES; /* only a real cluster skips it */
   enum command_reach reach = reach_of(words);
   snprintf(verb, sizeof verb, "%s", first->text);
   bool reads = reach == REACH_READS || reach == REACH_SHOWN || reach == REACH_SILENT;
