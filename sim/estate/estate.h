@@ -57,6 +57,7 @@ struct estate_machine {
   uint64_t start_action, start_delay; /* enum automatic_start; seconds */
   enum machine_power power;
   bool power_said, clustered;
+  bool minimum_said, maximum_said, buffer_said, start_delay_said;
   bool stranded;     /* it is off because its role has failed while a host is down */
   bool merged;       /* it has several rows */
   bool only_startup; /* it may have grown: `memory` is only what it started with */

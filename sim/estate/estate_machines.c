@@ -53,12 +53,14 @@ static void take_range(const struct estate_row *row, struct estate_machine *mach
   (void)estate_size(row, FIELD_MINIMUM, &machine->minimum);
   (void)estate_size(row, FIELD_MAXIMUM, &machine->maximum);
   (void)estate_count(row, FIELD_BUFFER, buffer->maximum, &machine->buffer);
-  machine->minimum =
-      smaller(machine->minimum < minimum->minimum ? minimum->initial : machine->minimum,
-              smaller(machine->startup, machine->memory));
-  machine->maximum = larger(machine->maximum == 0 ? maximum->initial : machine->maximum,
+  machine->minimum_said = machine->minimum >= minimum->minimum;
+  machine->maximum_said = machine->maximum > 0;
+  machine->buffer_said = machine->buffer >= buffer->minimum;
+  machine->minimum = smaller(machine->minimum_said ? machine->minimum : minimum->initial,
+                             smaller(machine->startup, machine->memory));
+  machine->maximum = larger(machine->maximum_said ? machine->maximum : maximum->initial,
                             larger(machine->startup, machine->memory));
-  if (machine->buffer < buffer->minimum)
+  if (!machine->buffer_said)
     machine->buffer = buffer->initial;
   machine->dynamic = machine->minimum >= minimum->minimum && machine->maximum <= maximum->maximum;
 }
@@ -202,13 +204,15 @@ static void merge_row(const struct estate_row *row, struct estate_machine *machi
 }
 
 static void take_settings(const struct estate_row *row, struct estate_machine *machine) {
+  uint64_t delay = ESTATE_UNSAID;
   take_virtual_processors(row, machine);
   machine->disk = disk_of(row);
   (void)estate_boolean(row, FIELD_CLUSTERED, &machine->clustered);
   (void)estate_word(row, FIELD_PRIORITY, WORD_PRIORITY, &machine->priority);
   (void)estate_word(row, FIELD_START_ACTION, WORD_START_ACTION, &machine->start_action);
-  (void)estate_count(row, FIELD_START_DELAY, item_definition(HW_VM_START_DELAY)->maximum,
-                     &machine->start_delay);
+  (void)estate_count(row, FIELD_START_DELAY, item_definition(HW_VM_START_DELAY)->maximum, &delay);
+  machine->start_delay_said = delay != ESTATE_UNSAID;
+  machine->start_delay = machine->start_delay_said ? delay : 0;
 }
 
 /* Returns false if memory runs out. */

@@ -4,9 +4,10 @@
 #include "sim/estate/estate_rows.h"
 #include "sim/estate/failed_role.h"
 #include "sim/scenario/commands/guest_load.h"
-#include "sim/scenario/language/program_version.h"
 #include "sim/scenario/language/default_pool.h"
+#include "sim/scenario/language/program_version.h"
 #include "sim/scenario/language/quoting.h"
+#include "sim/scenario/real_cluster/stated_properties.h"
 #include "sim/scenario/scenario.h"
 #include <assert.h>
 #include <stdio.h>
@@ -29,7 +30,8 @@ static void put_host(const struct estate_host *host, struct text *out) {
   put_count("processors", host->processors, out);
   put_count("slots", host->slots, out);
   put_count("features", host->model.generation, out);
-  text_add(out, host->model.amd ? " vendor=AMD" : "");
+  if (host->model.amd || host->model.generation > 0)
+    text_add(out, host->model.amd ? " vendor=AMD" : " vendor=Intel");
   text_add(out, "\n");
 }
 
@@ -45,11 +47,11 @@ static uint64_t demand_of(const struct estate_machine *machine) {
 
 static void put_dynamic_memory(const struct estate_machine *machine, struct text *out) {
   text_add(out, " dynamic=yes");
-  if (machine->minimum != item_definition(HW_VM_MEMORY_MINIMUM)->initial)
+  if (machine->minimum_said || machine->minimum != item_definition(HW_VM_MEMORY_MINIMUM)->initial)
     put_size("minimum", machine->minimum, out);
-  if (machine->maximum != item_definition(HW_VM_MEMORY_MAXIMUM)->initial)
+  if (machine->maximum_said || machine->maximum != item_definition(HW_VM_MEMORY_MAXIMUM)->initial)
     put_size("maximum", machine->maximum, out);
-  if (machine->buffer != item_definition(HW_VM_MEMORY_BUFFER)->initial)
+  if (machine->buffer_said)
     put_count("buffer", machine->buffer, out);
   uint64_t simulated = machine->memory != machine->startup ? demand_of(machine) : machine->memory;
   uint64_t measured = machine->demand > 0 ? machine->demand : machine->memory;
@@ -91,7 +93,7 @@ static void put_start_action(const struct estate_machine *machine, struct text *
   text_format(out, "Set-VM -Name %s -AutomaticStartAction %s", AS_PATTERN(machine->name),
               actions[machine->start_action == ESTATE_UNSAID ? AUTOMATIC_START_IF_RUNNING
                                                              : machine->start_action]);
-  if (machine->start_delay > 0)
+  if (machine->start_delay_said)
     text_format(out, " -AutomaticStartDelay %llu", (unsigned long long)machine->start_delay);
   text_add(out, "\n");
 }
@@ -104,22 +106,39 @@ static void put_cluster(const struct estate *estate, struct text *out) {
   text_add(out, "\nSet-ClusterQuorum -FileShareWitness \\\\witness\\quorum\n");
 }
 
-/* Writes a role, with the properties that differ from the Windows defaults. */
-static void put_role(const struct estate_machine *machine, struct text *out) {
-  const struct {
-    const char *name;
-    uint64_t value, usual;
-  } properties[] = {
-      {"Priority", machine->priority, 2000},
-      {"AutoFailbackType", machine->failback, 0},
-      {"FailoverThreshold", machine->threshold, UINT32_MAX},
-      {"FailoverPeriod", machine->period, 6},
-  };
-  text_format(out, "Add-ClusterVirtualMachineRole -VMName %s\n", AS_NAME(machine->name));
-  for (size_t i = 0; i < sizeof properties / sizeof properties[0]; i++)
-    if (properties[i].value != ESTATE_UNSAID && properties[i].value != properties[i].usual)
-      text_format(out, "(Get-ClusterGroup %s).%s = %llu\n", AS_PATTERN(machine->name),
-                  properties[i].name, (unsigned long long)properties[i].value);
+enum { ROLE_PROPERTY_COUNT = 4 };
+
+static uint64_t role_value(const struct estate_machine *machine, size_t property) {
+  static_assert(ESTATE_UNSAID == VALUE_UNSTATED, "stated_shared_value() gets these values");
+  const uint64_t values[ROLE_PROPERTY_COUNT] = {machine->priority, machine->failback,
+                                                machine->threshold, machine->period};
+  return values[property];
+}
+
+/* Writes the value that the roles share once, and a line for each role that has another one. */
+static void put_role_property(const struct estate *estate, size_t property, struct text *out) {
+  static const enum property_row rows[ROLE_PROPERTY_COUNT] = {
+      SCHEMA_GROUP_PRIORITY, SCHEMA_GROUP_AUTO_FAILBACK_TYPE, SCHEMA_GROUP_FAILOVER_THRESHOLD,
+      SCHEMA_GROUP_FAILOVER_PERIOD};
+  const struct property_schema *row = property_schema_at(rows[property]);
+  const struct estate_machine *machines = estate->machines, *end = machines + estate->machine_count;
+  uint64_t *values = calloc(estate->machine_count + 1, sizeof *values);
+  size_t count = 0;
+  out->failed = out->failed || values == NULL;
+  for (const struct estate_machine *machine = machines; values != NULL && machine < end; machine++)
+    if (machine->clustered)
+      values[count++] = role_value(machine, property);
+  uint64_t shared = stated_shared_value(values, count, count / 2 + 1, row->initial);
+  free(values);
+  if (shared != VALUE_UNSTATED)
+    text_format(out, "properties groups VirtualMachine %s=%llu\n", row->name,
+                (unsigned long long)shared);
+  for (const struct estate_machine *machine = machines; machine < end; machine++) {
+    uint64_t value = role_value(machine, property);
+    if (machine->clustered && value != ESTATE_UNSAID && value != shared)
+      text_format(out, "(Get-ClusterGroup %s).%s = %llu\n", AS_PATTERN(machine->name), row->name,
+                  (unsigned long long)value);
+  }
 }
 
 /* Writes the last component of a path into a comment, which a line break would end. */
@@ -218,7 +237,7 @@ void estate_write_assumptions(const struct estate *estate, struct text *study) {
 }
 
 static void put_all(const struct estate *estate, struct text *out) {
-  text_add(out, "# Imported from");
+  text_format(out, "# Written by wsfcsim %s.\n# Imported from", program_version());
   for (size_t i = 0; i < estate->file_count; i++) {
     text_add(out, i > 0 ? ", " : " ");
     put_file_name(estate->files[i].path, out);
@@ -232,7 +251,7 @@ static void put_all(const struct estate *estate, struct text *out) {
   if (estate->guesses[GUESSED_VM_STATE] > 0)
     text_format(out, "# VMs that have no state in the files, and are assumed to run: %zu\n",
                 estate->guesses[GUESSED_VM_STATE]);
-  text_format(out, "# Written by wsfcsim %s\nlevel 2022\n", program_version());
+  text_add(out, "level 2022\n");
   for (size_t i = 0; i < estate->host_count; i++)
     put_host(&estate->hosts[i], out);
   text_format(out, "network \"Live Migration\" bandwidth=%s\n", estate->options->bandwidth);
@@ -241,9 +260,12 @@ static void put_all(const struct estate *estate, struct text *out) {
   estate_write_domains(estate, out);
   for (size_t i = 0; i < estate->machine_count; i++)
     if (estate->machines[i].clustered)
-      put_role(&estate->machines[i], out);
+      text_format(out, "Add-ClusterVirtualMachineRole -VMName %s\n",
+                  AS_NAME(estate->machines[i].name));
     else
       put_start_action(&estate->machines[i], out);
+  for (size_t i = 0; i < ROLE_PROPERTY_COUNT; i++)
+    put_role_property(estate, i, out);
   if (estate->pool_assumed && !estate->options->vms_only)
     put_pool(estate, out);
   for (size_t i = 0; i < estate->machine_count; i++)

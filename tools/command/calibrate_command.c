@@ -83,7 +83,6 @@ static void print_scenario(const struct calibration *calibration, struct text *o
     needed += calibration->machines[i].memory > 0 ? calibration->machines[i].memory
                                                   : calibration->machines[i].used + (1 << 30);
   unsigned tebibytes = 1 + (unsigned)(needed / 0x1p40);
-  text_format(out, "# Written by wsfcsim %s\n", program_version());
   for (int host = 1; host <= 2; host++)
     text_format(out, "host HOST%d memory=%uTiB idle-cores=%u\n", host, tebibytes,
                 calibration_idle_cores(calibration));
@@ -103,6 +102,7 @@ static int calibrate(const struct measurements *measurements) {
   else if (!good || !prediction_try(measurements, &error))
     result = complain("calibrate: out of memory");
   if (result == EXIT_AS_EXPECTED) {
+    text_format(&out, "# Written by wsfcsim %s.\n", program_version());
     explain(&calibration, &error, &out);
     print_scenario(&calibration, &out);
     print_text(stdout, text_get(&out));

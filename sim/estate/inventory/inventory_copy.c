@@ -113,7 +113,8 @@ static void copy_numbers(struct inventory_copy *copy, const struct inventory *nu
     uint32_t wanted = (uint32_t)inventory_number(numbers, name);
     uint64_t present = 0;
     /* A newer node also reports properties that the cluster's functional level does not have. */
-    if (object_number(copy->twin, copy->twin_cluster, object, is_private, name, &present) !=
+    if (stated_properties_add(&copy->stated, object, is_private, name, wanted) ||
+        object_number(copy->twin, copy->twin_cluster, object, is_private, name, &present) !=
             WIN32_SUCCESS ||
         present == wanted)
       continue;
@@ -133,6 +134,14 @@ void copy_properties(struct inventory_copy *copy, const struct inventory *item,
   copy_numbers(copy, inventory_object(item, "properties"), &object, false);
   copy_numbers(copy, inventory_object(item, "parameters"),
                kind == CONTROL_OBJECT_CLUSTER ? &type : &object, true);
+}
+
+void copy_member(struct inventory_copy *copy, const struct inventory *item, const char *member,
+                 enum control_object kind, const char *property) {
+  const struct object_name object = {kind, inventory_text(item, "name")};
+  if (inventory_has(item, member))
+    (void)stated_properties_add(&copy->stated, &object, false, property,
+                                (uint32_t)inventory_number(item, member));
 }
 
 enum functional_level copy_level(uint64_t number, bool is_build) {

@@ -2,10 +2,10 @@
 #define SIM_ESTATE_INVENTORY_INVENTORY_COPY_H
 /* The state of copying an inventory into a scenario.  Internal to this folder.
  *
- * Each line runs at once on a simulated twin.  So the model decides what is possible, and a
- * property is written only where the twin has another value. */
+ * Each line runs at once on a simulated twin.  So the model decides what is possible. */
 #include "sim/estate/estate.h"
 #include "sim/scenario/reading/object_access.h"
+#include "sim/scenario/real_cluster/stated_properties.h"
 #include "sim/tables/inventory_file.h"
 
 struct copied_vm {
@@ -23,6 +23,7 @@ struct inventory_copy {
   struct scenario *twin;
   HCLUSTER twin_cluster;
   struct text *text;
+  struct stated_properties stated;
   struct name_index nodes, roles; /* to the positions in the file's lists */
   struct copied_vm *vms;
   size_t vm_count;
@@ -64,9 +65,14 @@ bool copy_twin_has(struct inventory_copy *copy, enum control_object kind, const 
 /* Appends the names of a list as one argument: A,"B C". */
 void copy_names(const struct inventory *item, const char *list, struct text *out);
 
-/* Sets the "properties" and "parameters" of an item on an object of the twin. */
+/* Sets the "properties" and "parameters" of an item on an object of the twin.  Those that the
+ * simulation uses wait in copy->stated for stated_properties_write(). */
 void copy_properties(struct inventory_copy *copy, const struct inventory *item,
                      enum control_object kind, const char *name);
+
+/* Adds a number of an item to copy->stated, if the item has this member. */
+void copy_member(struct inventory_copy *copy, const struct inventory *item, const char *member,
+                 enum control_object kind, const char *property);
 
 /* The parts, in the order in which they are written. */
 void copy_list_vms(struct inventory_copy *copy);

@@ -133,10 +133,8 @@ static void copy_host(struct inventory_copy *copy, const struct inventory *node,
   }
   copy->estate->processors_known = copy->estate->processors_known || processors > 0;
   size_write(memory, &line);
-  if (reserve > 0) {
-    text_add(&line, " reserve=");
-    size_write(reserve, &line);
-  }
+  text_add(&line, " reserve=");
+  size_write(reserve, &line);
   add_number(&line, "processors", processors, 0);
   add_number(&line, "slots", inventory_number(hardware, "maximumMigrations"), 0);
   add_number(&line, "features", feature_level(copy, hardware), 1);
@@ -144,6 +142,8 @@ static void copy_host(struct inventory_copy *copy, const struct inventory *node,
   copy_pool_drives(copy, node, &line);
   if (copy_is(hardware, "processorVendor", "AuthenticAMD"))
     text_add(&line, " vendor=AMD");
+  if (copy_is(hardware, "processorVendor", "GenuineIntel"))
+    text_add(&line, " vendor=Intel");
   if (copy_level(build, true) > copy->twin->level)
     text_format(&line, " os=%s", AS_NAME(functional_level(copy_level(build, true))->name));
   if (copy_level(build, true) > copy->twin->level + 1) /* the file says that it is a node */
@@ -247,14 +247,9 @@ static void add_network_id(struct inventory_copy *copy, const char *name, struct
 void copy_network_settings(struct inventory_copy *copy) {
   enum { ORDER_MAX = 64 };
   struct text order = {0};
-  FOR_EACH (network, copy, "networks") {
-    const struct object_name object = {CONTROL_OBJECT_NETWORK, inventory_text(network, "name")};
-    uint64_t role = inventory_number(network, "role"), present = role;
-    (void)object_number(copy->twin, copy->twin_cluster, &object, false, "Role", &present);
-    if (inventory_has(network, "role") && role != present)
-      (void)copy_line(copy, "(Get-ClusterNetwork %s).Role = %llu", PATTERN_OF(network),
-                      (unsigned long long)role);
-  }
+  FOR_EACH (network, copy, "networks")
+    copy_member(copy, network, "role", CONTROL_OBJECT_NETWORK, "Role");
+  stated_properties_write(&copy->stated);
   each_uplink(copy, "(Get-ClusterNetwork ", QUOTE_PATTERN, ").Role = 0");
   for (uint64_t place = 1; place <= ORDER_MAX; place++)
     FOR_EACH (network, copy, "networks")
@@ -286,15 +281,22 @@ static void copy_switches(struct inventory_copy *copy, const struct inventory *n
 }
 
 void copy_host_settings(struct inventory_copy *copy) {
+  struct text enabled = {0};
   copy_properties(copy, copy->cluster, CONTROL_OBJECT_CLUSTER, NULL);
+  stated_properties_write(&copy->stated);
   FOR_EACH (node, copy, "nodes") {
     const char *performance = inventory_text(hardware_of(copy, node), "migrationPerformance");
     if (performance[0] != '\0')
       (void)copy_line(copy,
                       "Set-VMHost -ComputerName %s -VirtualMachineMigrationPerformanceOption %s",
                       NAME_OF(node), AS_NAME(performance));
-    if (inventory_has(node, "migrationEnabled") && !inventory_flag(node, "migrationEnabled"))
+    if (inventory_flag(node, "migrationEnabled"))
+      text_format(&enabled, "%s%s", enabled.used > 0 ? "," : "", NAME_OF(node));
+    else if (inventory_has(node, "migrationEnabled"))
       (void)copy_line(copy, "Disable-VMMigration -ComputerName %s", NAME_OF(node));
     copy_switches(copy, node);
   }
+  if (enabled.used > 0)
+    (void)copy_line(copy, "Enable-VMMigration -ComputerName %s", text_get(&enabled));
+  text_free(&enabled);
 }

@@ -20,12 +20,12 @@ static void index_names(struct inventory_copy *copy, const char *list, struct na
 
 static void copy_heading(struct inventory_copy *copy) {
   uint64_t level = inventory_number(copy->cluster, "functionalLevel");
+  text_format(copy->text, "# Written by wsfcsim %s.\n", program_version());
   text_add(
       copy->text,
       "# Imported from an inventory of Export-WsfcsimInventory.ps1.\n"
       "# Not in the file, and therefore assumed: the memory write rate of the VMs (dirty-curve),\n"
       "# and that a processor with a higher model number has more features.\n");
-  text_format(copy->text, "# Written by wsfcsim %s.\n", program_version());
   /* Windows Server 2012 R2 is the last version without ClusterFunctionalLevel. */
   copy_needed_line(copy, "level %s",
                    functional_level(level == 0 ? LEVEL_WS2012R2 : copy_level(level, false))->name);
@@ -44,12 +44,12 @@ static void copy_cluster(struct inventory_copy *copy) {
 }
 
 static void copy_node_states(struct inventory_copy *copy) {
-  FOR_EACH (node, copy, "nodes") {
-    if (inventory_has(node, "vote") && inventory_number(node, "vote") == 0)
-      (void)copy_line(copy, "(Get-ClusterNode %s).NodeWeight = 0", PATTERN_OF(node));
+  FOR_EACH (node, copy, "nodes")
+    copy_member(copy, node, "vote", CONTROL_OBJECT_NODE, "NodeWeight");
+  stated_properties_write(&copy->stated);
+  FOR_EACH (node, copy, "nodes")
     if (copy_is(node, "state", "Paused"))
       (void)copy_line(copy, "Suspend-ClusterNode -Name %s", NAME_OF(node));
-  }
   FOR_EACH (node, copy, "nodes")
     if (copy_is(node, "state", "Down")) {
       copy_note(copy, "%s was down, so it is stopped in the scenario",
@@ -89,6 +89,10 @@ static void copy_all(struct inventory_copy *copy) {
     copy_fail(copy, "out of memory");
 }
 
+static void copy_stated_line(void *copy, const char *line) {
+  (void)copy_line(copy, "%s", line);
+}
+
 bool inventory_import_file(struct estate *estate, const struct inventory *file, const char *path) {
   static const struct scenario_options twin_options = {0};
   struct inventory_copy copy = {.estate = estate,
@@ -97,6 +101,8 @@ bool inventory_import_file(struct estate *estate, const struct inventory *file, 
                                 .cluster = inventory_object(file, "cluster"),
                                 .twin = scenario_new(&twin_options),
                                 .text = &estate->scenario};
+  copy.stated = (struct stated_properties){
+      .twin = copy.twin, .text = copy.text, .put = copy_stated_line, .context = &copy};
   (void)snprintf(estate->cluster, sizeof estate->cluster, "%s",
                  inventory_text(copy.cluster, "name"));
   copy_note(&copy, "cluster %s; nodes: %zu, VMs: %zu, volumes: %zu, affinity rules: %zu",

@@ -58,10 +58,10 @@ static void copy_rule(struct inventory_copy *copy, const struct inventory *rule)
                  AS_NAME(inventory_text(rule, "type"))))
     return;
   copy_members(copy, rule, "roles", "Add-ClusterGroupToAffinityRule", "Groups");
-  if (!inventory_flag(rule, "enabled"))
-    return;
-  (void)copy_line(copy, "Set-ClusterAffinityRule -Name %s -Enabled 1", NAME_OF(rule));
-  if (!inventory_flag(rule, "soft"))
+  if (inventory_has(rule, "enabled"))
+    (void)copy_line(copy, "Set-ClusterAffinityRule -Name %s -Enabled %d", NAME_OF(rule),
+                    inventory_flag(rule, "enabled"));
+  if (!inventory_flag(rule, "enabled") || !inventory_flag(rule, "soft"))
     return;
   copy_assume(copy, "soft affinity rule", inventory_text(rule, "name"),
               "always enforced, although Windows may break it", "SoftAntiAffinity is not modelled");

@@ -179,6 +179,7 @@ void copy_roles(struct inventory_copy *copy) {
   FOR_EACH (resource, copy, "resources")
     if (role_of(copy, resource) != NULL)
       copy_resource_settings(copy, resource);
+  stated_properties_write(&copy->stated);
   for (size_t i = 0; i < copy->vm_count; i++)
     if (strncmp(inventory_text(copy->vms[i].vm, "state"), "Paused", strlen("Paused")) == 0)
       (void)copy_line(copy, "Suspend-VM -Name %s", AS_PATTERN(copy->vms[i].name));

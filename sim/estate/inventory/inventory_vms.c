@@ -153,10 +153,11 @@ static void add_memory(const struct inventory *vm, bool dynamic, struct text *li
 }
 
 static void add_hardware(const struct inventory *vm, struct text *line) {
-  if (inventory_number(vm, "processors") > 1)
+  uint64_t generation = inventory_number(vm, "generation");
+  if (inventory_number(vm, "processors") > 0)
     text_format(line, " processors=%llu", (unsigned long long)inventory_number(vm, "processors"));
-  if (inventory_number(vm, "generation") == 2)
-    text_add(line, " generation=2");
+  if (generation == 1 || generation == 2)
+    text_format(line, " generation=%d", (int)generation);
   if (inventory_flag(vm, "compatibility"))
     text_add(line, " compatibility=yes");
   if (inventory_number(vm, "processorUsage") > 0) /* else the guest is idle */
@@ -283,8 +284,7 @@ static void copy_settings_of(struct inventory_copy *copy, const struct copied_vm
   else if ((name = inventory_text_at(one->vm, "volumes", 0)) != NULL)
     (void)copy_line(copy, "volume %s holds %s", AS_NAME(name), AS_NAME(one->name));
   /* The cluster starts its own VMs, whatever this setting says. */
-  if (one->resource == NULL && action[0] != '\0' &&
-      (strcmp(action, "StartIfRunning") != 0 || delay > 0))
+  if (one->resource == NULL && action[0] != '\0')
     (void)copy_line(copy, "Set-VM -Name %s -AutomaticStartAction %s -AutomaticStartDelay %llu",
                     AS_PATTERN(one->name), AS_NAME(action), (unsigned long long)delay);
 }

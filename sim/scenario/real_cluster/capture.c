@@ -162,7 +162,6 @@ static void put_cluster(struct capture *capture) {
 
 static void put_all(struct capture *capture) {
   uint32_t status = WIN32_SUCCESS;
-
   capture_line(capture, "level %s", functional_level(capture->real.level)->name);
   capture_each(capture, CLUSTER_ENUM_NODE, put_host);
   capture_each(capture, CLUSTER_ENUM_NETWORK, put_network);

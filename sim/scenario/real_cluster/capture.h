@@ -3,8 +3,8 @@
 /* A running cluster as a scenario that builds it.
  *
  * Every line is carried out on a simulated twin at once.  What the twin prints stands below it as
- * what is expected, what it refuses becomes a comment, and a property is written where the twin has
- * another value: so that defaults are left out, whatever they are. */
+ * what is expected, and what it refuses becomes a comment.  A number that the simulation uses is
+ * always written (stated_properties.h), and another property only if the twin has another value. */
 #include "sim/backends/backend.h"
 #include "sim/text/text.h"
 #include <stdbool.h>

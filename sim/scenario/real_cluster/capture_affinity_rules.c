@@ -35,8 +35,7 @@ static void put_rule(const char *name, void *context) {
                affinity_rule_type_name((enum affinity_rule_type)type));
   struct rule_of rule = {capture, quoted};
   object_each_text(&groups, put_group, &rule);
-  if (enabled != 0)
-    capture_line(capture, "Set-ClusterAffinityRule -Name %s -Enabled 1", quoted);
+  capture_line(capture, "Set-ClusterAffinityRule -Name %s -Enabled %d", quoted, enabled != 0);
   free(list.bytes);
 }
 

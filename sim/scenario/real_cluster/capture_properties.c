@@ -1,4 +1,4 @@
-/* Properties and group sets in a capture: what the simulated twin has otherwise. */
+/* Properties and group sets in a capture. */
 #include "model/properties/property_schema.h"
 #include "sim/scenario/real_cluster/capture_state.h"
 #include <stdlib.h>
@@ -119,6 +119,7 @@ static void compare(struct capture *capture, const struct object_name *object, c
   static struct object_answer real, twin;
   struct property_cursor cursor;
   struct property_item item, other;
+  uint32_t number = 0;
   char name[QUOTED_SIZE] = "";
   struct object_name alias = *object;
   if (object->name != NULL) {
@@ -136,6 +137,9 @@ static void compare(struct capture *capture, const struct object_name *object, c
   while (status == WIN32_SUCCESS && cursor.left > 0 && !capture->failed) {
     status = property_cursor_next(&cursor, &item);
     if (status != WIN32_SUCCESS || is_left_out(item.name))
+      continue;
+    if (property_item_dword(&item, &number) &&
+        stated_properties_add(&capture->stated, &alias, is_private, item.name, number))
       continue;
     bool known = find_item(&twin, item.name, &other);
     bool same = known && other.syntax == item.syntax && other.size == item.size &&
@@ -177,13 +181,20 @@ static bool put_properties_of_type(struct scenario *scenario, HCLUSTER cluster, 
   return true;
 }
 
+static void put_stated_line(void *capture, const char *line) {
+  capture_line(capture, "%s", line);
+}
+
 void capture_settings(struct capture *capture) {
+  capture->stated = (struct stated_properties){
+      .twin = &capture->twin, .text = capture->text, .put = put_stated_line, .context = capture};
   capture_properties(capture, &(struct object_name){CONTROL_OBJECT_CLUSTER, NULL}, "Get-Cluster");
   capture_each(capture, CLUSTER_ENUM_RESTYPE, put_properties_of_type);
   capture_each(capture, CLUSTER_ENUM_NODE, put_properties_of_node);
   capture_each(capture, CLUSTER_ENUM_NETWORK, put_properties_of_network);
   capture_each(capture, CLUSTER_ENUM_GROUP, put_properties_of_group);
   capture_each(capture, CLUSTER_ENUM_RESOURCE, put_properties_of_resource);
+  stated_properties_write(&capture->stated);
 }
 
 /* --- group sets --- */
@@ -220,24 +231,16 @@ static void put_set(struct capture *capture, const char *name) {
   static const char *const triggers[] = {"Delay", "Delay", "Online", "OsHeartbeat",
                                          "ApplicationReady"};
   const struct object_name object = {CONTROL_OBJECT_GROUPSET, name};
-  const struct object_name alias = {CONTROL_OBJECT_GROUPSET, TWIN_NAME(capture, GROUPSET, name)};
-  char quoted[QUOTED_SIZE];
-  uint64_t real = 0, twin = 0;
-  capture_line(capture, "New-ClusterGroupSet -Name %s",
-               quoting_write(alias.name, QUOTE_NAME, quoted));
+  const char *quoted = TWIN_WORD(capture, GROUPSET, name);
+  uint64_t real = 0;
+  capture_line(capture, "New-ClusterGroupSet -Name %s", quoted);
   if (object_number(&capture->real, capture->cluster, &object, false, "StartupSetting", &real) ==
-          WIN32_SUCCESS &&
-      object_number(&capture->twin, capture->twin_cluster, &alias, false, "StartupSetting",
-                    &twin) == WIN32_SUCCESS &&
-      real != twin)
+      WIN32_SUCCESS)
     capture_line(capture, "Set-ClusterGroupSet -Name %s -StartupSetting %s", quoted,
                  triggers[real <= 4 ? real : 0]);
   for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++)
     if (object_number(&capture->real, capture->cluster, &object, false, settings[i], &real) ==
-            WIN32_SUCCESS &&
-        object_number(&capture->twin, capture->twin_cluster, &alias, false, settings[i], &twin) ==
-            WIN32_SUCCESS &&
-        real != twin)
+        WIN32_SUCCESS)
       capture_line(capture, "Set-ClusterGroupSet -Name %s -%s %llu", quoted, settings[i],
                    (unsigned long long)real);
   put_list_of_set(capture, name, CLUSCTL_GROUPSET_GET_GROUPS, "Add-ClusterGroupToSet");

@@ -6,6 +6,7 @@
 #include "sim/scenario/reading/object_access.h"
 #include "sim/scenario/real_cluster/capture.h"
 #include "sim/scenario/real_cluster/capture_aliases.h"
+#include "sim/scenario/real_cluster/stated_properties.h"
 #include "sim/scenario/real_cluster/twin_line.h"
 #include "sim/text/string_list.h"
 
@@ -18,6 +19,7 @@ struct capture {
   struct string_list volumes, volume_groups; /* the shared volumes' resources, and their groups */
   char core_group[NAME_BYTES_MAX]; /* the real name of Cluster Group; empty if there is none */
   struct text *text;
+  struct stated_properties stated;
   struct text lost_state; /* a caution about a state that the twin does not have, or empty */
   bool failed;            /* the twin's error says why */
 };
