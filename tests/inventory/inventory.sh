@@ -41,7 +41,8 @@ for file in windows.json utf16.json; do
 done
 edited 's/"dependency": "\[\(Virtual[^]]*\)\]"/"dependency": "([\1])"/; s/4294967295/-1/g; s/"version": 1,/"version": 1, "new": {},/' 0 '^level'
 mv out again.scn
-expect 1 '' grep -E 'refused|Dependency -Resource "Virt|FailoverThreshold' again.scn
+expect 1 '' grep -E 'refused|Dependency -Resource "Virt|FailoverThreshold = ' again.scn
+expect 0 '^properties groups VirtualMachine .*FailoverThreshold=4294967295' cat again.scn
 edited 's/"Simulated Intel processor, feature level 1"/"Intel64 Family 6 Model 106 Stepping 6"/
   s/"Simulated Intel processor, feature level 2"/"Intel64 Family 6 Model 85 Stepping 7"/' 0 '^host CORPW1 .* features=2'
 edited 's/"witnessType": "[^"]*"/"witnessType": "Physical Disk"/' 0 '^Set-ClusterQuorum -DiskWitness "Cluster Disk 1"$'

@@ -76,8 +76,9 @@ Describe 'Names in generated commands' {
     }
 
     It 'runs the cmdlets of an import in PowerShell' {
+        # While some roles have no priority, each of the others gets a line with its name.
         $rows = @($names | ForEach-Object { @{ Name = $_; Priority = 'High' } }) +
-        @($bystanders | ForEach-Object { @{ Name = $_; Priority = 'Medium' } })
+        @($bystanders | ForEach-Object { @{ Name = $_; Priority = '' } })
         $rows | Select-Object Name, Priority, @{ n = 'ComputerName'; e = { 'H1' } }, @{ n = 'MemoryGB'; e = { 1 } } |
             Export-Csv $TestDrive/vms.csv
         $imported = & $wsfcsim import $TestDrive/vms.csv --host-memory 64GiB 2>$null

@@ -120,14 +120,15 @@ for line in "'APP': Priority 2000 -> 1000" "'Mine': created" "'SQL01': owner NOD
   expect 0 "$line" cat disputed
 done
 expect 0 '^vm SQL01 on NODE3' capture
-also 'Books\).Priority = 1000'
+also '^properties groups Unknown Priority=1000$'
+but_not 'Books\).Priority'
 also '^Add-ClusterGroup -Name Mine'
-but_not FailoverPeriod
+but_not 'FailoverPeriod ?= ?9'
 expect 0 "^  group 'APP': owner NODE1 -> NODE2$" restore $file --allow-changes --force
 expect 0 '^vm SQL01 on NODE1' capture
 also 'Books\).Description = .?theirs'
 also '^Add-ClusterGroup -Name Theirs'
-but_not 'Mine|Books\).Priority'
+but_not 'Mine|Books\).Priority|Priority=1000'
 
 # --- destructive steps need their permission ---
 killed '(Get-ClusterGroup APP).Name = "Books"' 'Remove-ClusterNode NODE3 -Force'
