@@ -9,5 +9,7 @@ set_tests_properties(capture_realistic PROPERTIES LABELS "program" TIMEOUT 300)
 if(JANSSON_FOUND AND CSV_LIBRARY)
   add_test(NAME collector_inventory
     COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/inventory.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/collector_inventory)
-  set_tests_properties(collector_inventory PROPERTIES LABELS "program" TIMEOUT 300)
+  add_test(NAME stated_values
+    COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/stated_values.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/stated_values)
+  set_tests_properties(collector_inventory stated_values PROPERTIES LABELS "program" TIMEOUT 300)
 endif()
