@@ -7,7 +7,6 @@
 #include "model/machines/vm_move.h"
 #include "model/nodes/network_metric.h"
 #include "model/nodes/node.h"
-#include "model/state/release_defaults.h"
 #include "model/state/state_field.h"
 #include "model/switch.h"
 #include "model/views/shared_world.h"
@@ -56,8 +55,6 @@ static void reset_cluster(struct cluster *cluster) {
   cluster->links_cut = before.links_cut;
   cluster->parallel_migrations = functional_level(before.level)->parallel;
   cluster->same_subnet_threshold = functional_level(before.level)->heartbeats_missed;
-  cluster->defaults = before.defaults;
-  release_defaults_apply(cluster, OBJECT_CLUSTER, 0);
   for (unsigned i = 0; i < SWITCH_COUNT; i++) { /* a switch can change a default */
     cluster->switches[i] = 0;
     switch_store(cluster, (enum model_switch)i, before.switches[i]);
@@ -96,14 +93,13 @@ static void delete_objects(struct cluster *cluster) {
       cluster_make_new(cluster, OBJECT_PROPERTY, i);
 }
 
-static void release_vm(const struct cluster *cluster, struct vm *vm) {
+static void release_vm(struct vm *vm) {
   const struct vm *initial = state_initial(OBJECT_VM);
   uint32_t attempt = vm->migration.attempt;
   vm->group = vm->resource = vm->configuration = vm->volume = CLUSTER_NONE;
   vm->application_failed = vm->adapter_lost = false;
   vm->fails_when_shut_down = vm->next_offline_action_set = false;
-  vm->offline_action = (enum offline_action)release_default_field(
-      cluster, OBJECT_VM, offsetof(struct vm, offline_action), initial->offline_action);
+  vm->offline_action = initial->offline_action;
   vm->next_offline_action = initial->next_offline_action;
   vm->migration = initial->migration;
   vm->migration.attempt = attempt;
@@ -121,7 +117,7 @@ bool cluster_removal_apply(struct cluster *cluster, const struct event *event,
     cluster_host(cluster, i)->service_stopped = false; /* an evicted host can form a cluster, too */
   }
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++)
-    release_vm(cluster, cluster_vm(cluster, i));
+    release_vm(cluster_vm(cluster, i));
   delete_objects(cluster);
   reset_cluster(cluster);
   network_metric_update(cluster, NULL); /* the roles are gone */

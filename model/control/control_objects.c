@@ -59,8 +59,7 @@ struct control_answer control_characteristics(const struct cluster *cluster,
     enum resource_type type = type_of(cluster, request);
     if (witness_is_capable(type))
       flags = CLUS_CHAR_QUORUM;
-    if (type == TYPE_PHYSICAL_DISK && cluster->level >= LEVEL_WS2012R2 &&
-        properties_are_recorded(cluster))
+    if (type == TYPE_PHYSICAL_DISK && cluster->level >= LEVEL_WS2012R2)
       flags |= CLUS_CHAR_BROADCAST_DELETE | CLUS_CHAR_MONITOR_REATTACH;
   }
   return control_words(request, &flags, 1);

@@ -137,10 +137,10 @@ static struct control_answer formats_of_set(const struct cluster *cluster,
                                             enum property_set set, enum property_scope scope) {
   struct property_writer writer = property_writer_begin(request->out, request->out_room);
   const struct property_schema *row = NULL;
-  for (uint32_t place = 0; (row = property_schema_next(cluster, set, &place)) != NULL;) {
+  for (uint32_t place = 0; (row = property_schema_next(set, &place)) != NULL;) {
     if (row->scope == scope && row->format != FORMAT_UNKNOWN &&
         property_schema_exists_in(cluster, row))
-      put_format(&writer, property_schema_listed_name(cluster, row), property_schema_syntax(row));
+      put_format(&writer, property_schema_listed_name(row), property_schema_syntax(row));
   }
   return control_list(request, &writer);
 }

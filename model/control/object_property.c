@@ -15,7 +15,6 @@
 #include "model/resources/ip_address.h"
 #include "model/resources/resource.h"
 #include "model/resources/resource_types.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/object_guid.h"
 #include <string.h>
 
@@ -77,8 +76,6 @@ static uint32_t monitor_process(const struct cluster *cluster, uint32_t index) {
   enum { FIRST_ID = 5000000 };
   const struct property_holder holder = {CONTROL_OBJECT_RESOURCE, index};
   uint32_t owner = cluster_group(cluster, cluster_resource(cluster, index)->group)->owner;
-  if (!properties_are_recorded(cluster))
-    return 0;
   bool is_separate = property_configured(cluster, holder, SCHEMA_RESOURCE_SEPARATE_MONITOR) != 0;
   return FIRST_ID + 4 * (owner + (is_separate ? NODES_MAX * (index + 1) : 0));
 }
@@ -141,8 +138,7 @@ static bool number_of_others(const struct property_reader *reader, enum property
     *number = cluster_network(cluster, index)->auto_metric;
     return true;
   }
-  if (reader->holder.object != CONTROL_OBJECT_GROUP ||
-      (row == SCHEMA_GROUP_DEFAULT_OWNER && !rule_is_corrected(cluster, RULE_DEFAULT_OWNER)))
+  if (reader->holder.object != CONTROL_OBJECT_GROUP)
     return false;
   const struct group *group = cluster_group(cluster, index);
   switch ((int)row) {
@@ -322,7 +318,7 @@ void property_value_of_row(const struct property_reader *reader, const struct pr
   enum property_row number = property_schema_row(row);
   char room[NAME_BYTES_MAX];
   uint64_t live = 0;
-  value->name = property_schema_listed_name(reader->cluster, row);
+  value->name = property_schema_listed_name(row);
   value->row = row;
   value->syntax = property_schema_syntax(row);
   bool is_number = row->format == FORMAT_DWORD || row->format == FORMAT_ULARGE_INTEGER;
@@ -396,7 +392,7 @@ static bool next_row(struct property_walk *walk, struct property_value *value) {
   enum property_set set =
       property_set_of(walk->reader.cluster, walk->reader.holder, walk->is_private);
   const struct property_schema *row = NULL;
-  while ((row = property_schema_next(walk->reader.cluster, set, &walk->row)) != NULL) {
+  while ((row = property_schema_next(set, &walk->row)) != NULL) {
     if (is_listed(walk, row)) {
       property_value_of_row(&walk->reader, row, value);
       return true;

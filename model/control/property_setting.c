@@ -16,7 +16,6 @@
 #include "model/resources/maintenance_mode.h"
 #include "model/resources/resource.h"
 #include "model/resources/resource_types.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/digest.h"
 #include "model/state/object_guid.h"
 
@@ -425,12 +424,9 @@ static uint64_t digest_of(uint32_t syntax, const uint8_t *data, uint32_t size) {
   return digest_bytes(digest, data, size);
 }
 
-/* The value of a property that is not stored, for the record of a change.  With the properties of
- * 0.2.0 it is the default of the reference page, which an object need not begin with. */
+/* The value of a property that is not stored, for the record of a change. */
 static uint64_t unstored_value(const struct cluster *cluster, const struct property_schema *row) {
-  if (row == NULL)
-    return 0;
-  return properties_are_recorded(cluster) ? property_default_number(cluster, row) : row->initial;
+  return row == NULL ? 0 : property_default_number(cluster, row);
 }
 
 static void apply_stored(struct cluster *cluster, const struct target *target,
@@ -476,7 +472,7 @@ static void apply_members(struct cluster *cluster, const struct target *target,
                           const struct setting *setting, struct effects *effects) {
   const struct group *group = cluster_group(cluster, target->holder.index);
   bool before = group_is_persistent(cluster, target->holder.index);
-  if (before == (setting->number != 0) && rule_is_corrected(cluster, RULE_WRITE_BACK))
+  if (before == (setting->number != 0))
     return; /* 1 stands for any of its resources, so it must not reach the others */
   for (uint32_t i = 0; i < group->resource_count; i++)
     resource_set_persistent(cluster, group->resources[i], setting->number != 0, effects);

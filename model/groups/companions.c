@@ -6,7 +6,6 @@
 #include "model/machines/vm_migration_table.h"
 #include "model/resources/dependency.h"
 #include "model/resources/resource.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/failure_cause.h"
 #include "model/state/node_set.h"
 
@@ -85,12 +84,12 @@ static bool is_configuration_left_behind(const struct cluster *cluster, uint32_t
   const struct resource *resource = cluster_resource(cluster, index);
   return resource->state == RESOURCE_OFFLINE &&
          resource_provider_of(resource->type) == PROVIDER_CONFIGURATION &&
-         !dependency_is_met(cluster, index) && rule_is_corrected(cluster, RULE_FAILED_DEPENDENT);
+         !dependency_is_met(cluster, index);
 }
 
 /* Its node was removed from its possible owners while it was Failed.  Its restart fails over. */
 static bool must_fail_over(const struct cluster *cluster, const struct resource *resource) {
-  return resource->state == RESOURCE_FAILED && rule_is_corrected(cluster, RULE_POSTPONED_STARTS) &&
+  return resource->state == RESOURCE_FAILED &&
          !node_set_has(resource->possible_owners, cluster_group(cluster, resource->group)->owner);
 }
 

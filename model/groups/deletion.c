@@ -19,7 +19,6 @@
 #include "model/resources/locked_mode.h"
 #include "model/resources/resource.h"
 #include "model/resources/shared_volume.h"
-#include "model/state/corrected_rule.h"
 
 uint32_t deletion_not_found(enum object_kind kind) {
   switch (kind) {
@@ -205,7 +204,7 @@ bool deletion_delete_group(struct cluster *cluster, const struct event *event,
 
 bool deletion_keeps_vm_running(const struct cluster *cluster, uint32_t group) {
   uint32_t machine = group_machine(cluster, group);
-  if (machine == CLUSTER_NONE || !rule_is_corrected(cluster, RULE_REMOVED_ROLE))
+  if (machine == CLUSTER_NONE)
     return false;
   enum vm_state state = cluster_vm(cluster, machine)->state;
   return virtual_machine_has_partition(state) && state != VM_SAVING && state != VM_STOPPING;

@@ -9,11 +9,10 @@
 #include "model/placement/host_usage.h"
 #include "model/placement/memory_promise.h"
 #include "model/placement/placement.h"
-#include "model/state/corrected_rule.h"
 
 bool failback_lacks_memory(const struct cluster *cluster, uint32_t group, uint32_t node) {
   uint32_t index = group_machine(cluster, group);
-  if (index == CLUSTER_NONE || !rule_is_corrected(cluster, RULE_PROMISED_MEMORY))
+  if (index == CLUSTER_NONE)
     return false;
   const struct vm *vm = cluster_vm(cluster, index);
   struct group_move_type type = group_move_type_of(cluster, group);
@@ -31,7 +30,7 @@ static bool may_fail_back_to(const struct cluster *cluster, uint32_t index, uint
   const struct group *group = cluster_group(cluster, index);
   return group->auto_failback && cluster_node(cluster, node)->state == NODE_UP &&
          placement_possible(cluster, index, node) && !failback_lacks_memory(cluster, index, node) &&
-         anti_affinity_move_refusal(cluster, index, node, false) == WIN32_SUCCESS;
+         anti_affinity_refusal(cluster, index, node, false) == WIN32_SUCCESS;
 }
 
 static bool would_fail_back(const struct cluster *cluster, uint32_t index, uint32_t node) {
@@ -56,8 +55,7 @@ static void fail_back(struct cluster *cluster, uint32_t index, uint32_t node,
 bool failback_await_return(const struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
   assert(group->drained_from != CLUSTER_NONE);
-  if (!group->auto_failback || !has_failback_window(group) ||
-      !rule_is_corrected(cluster, RULE_POLICY_FAILBACK))
+  if (!group->auto_failback || !has_failback_window(group))
     return false;
   effects_order(effects, ORDER_AWAIT_RETURN, index);
   return true;

@@ -19,7 +19,6 @@
 #include "model/resources/ip_address.h"
 #include "model/resources/resource.h"
 #include "model/resources/storage.h"
-#include "model/state/corrected_rule.h"
 
 /* Whether its machine was online, or on its way there, when nobody said otherwise. */
 static bool is_meant_to_be_online(const struct cluster *cluster, uint32_t index) {
@@ -89,10 +88,9 @@ static void resume_resources(const struct cluster *cluster, uint32_t index,
 }
 
 /* The resources beside a VM are offline during its live migration (companions.h). */
-static bool is_stopped_companion(const struct cluster *cluster, const struct resource *resource) {
+static bool is_stopped_companion(const struct resource *resource) {
   return resource->state == RESOURCE_OFFLINE && resource->goal == GOAL_NONE &&
-         resource_provider_of(resource->type) == PROVIDER_SIMULATED &&
-         rule_is_corrected(cluster, RULE_STRANDED_DISKS);
+         resource_provider_of(resource->type) == PROVIDER_SIMULATED;
 }
 
 /* A failed resource that neither restarts nor retries here was relying on a failover. */
@@ -112,7 +110,7 @@ static bool has_abandoned_move(const struct cluster *cluster, uint32_t index) {
     return false;
   for (uint32_t i = 0; i < group->resource_count; i++) {
     const struct resource *resource = cluster_resource(cluster, group->resources[i]);
-    if ((resource->goal == GOAL_OFFLINE || is_stopped_companion(cluster, resource)) &&
+    if ((resource->goal == GOAL_OFFLINE || is_stopped_companion(resource)) &&
         resource->persistent_online &&
         (!resource->released || has_unattended_failure(cluster, group)))
       return true;
@@ -124,14 +122,13 @@ static bool has_abandoned_move(const struct cluster *cluster, uint32_t index) {
  * ended this role's cold start already, and its owner must not overrule that decision. */
 static bool is_kept_offline(const struct cluster *cluster, uint32_t index) {
   return !cluster_group(cluster, index)->unmonitored && group_move_runs_nothing(cluster, index) &&
-         !cold_start_allows(cluster, index) && rule_is_corrected(cluster, RULE_CLUSTER_START);
+         !cold_start_allows(cluster, index);
 }
 
 void group_regain_monitor(struct cluster *cluster, uint32_t index, struct effects *effects) {
   uint32_t machine = group_machine(cluster, index);
   uint32_t awaited = cold_start_node(cluster, index);
-  bool was_postponed =
-      cluster_group(cluster, index)->cold && rule_is_corrected(cluster, RULE_POSTPONED_STARTS);
+  bool was_postponed = cluster_group(cluster, index)->cold;
   /* A node that joins brings nothing online until the next start of the cluster (Start-Cluster). */
   bool starts = cold_start_take_group(cluster, index, effects) && !cluster->starts_idle &&
                 !is_kept_offline(cluster, index);

@@ -16,7 +16,6 @@
 #include "model/resources/locked_mode.h"
 #include "model/resources/resource.h"
 #include "model/resources/shared_volume.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/failure_cause.h"
 
 /* A machine's configuration takes no time and keeps nobody from changing the owner.  A machine of a
@@ -166,8 +165,8 @@ struct group_move_type group_move_type_of(const struct cluster *cluster, uint32_
 static void hand_over_stopped(struct cluster *cluster, uint32_t index, uint32_t node,
                               struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
-  bool starts = rule_is_corrected(cluster, RULE_DRAIN_WAITS) && !group->preempted &&
-                (group->state == GROUP_FAILED || cold_start_allows(cluster, index));
+  bool starts =
+      !group->preempted && (group->state == GROUP_FAILED || cold_start_allows(cluster, index));
   group_move_hand_over(cluster, index, node, effects);
   if (starts)
     group_work_restore(cluster, index, effects);
@@ -175,8 +174,7 @@ static void hand_over_stopped(struct cluster *cluster, uint32_t index, uint32_t 
 
 /* There is nothing to migrate, but other resources of the role, such as its disk, may be online. */
 static bool has_stopped_vm(const struct cluster *cluster, uint32_t index) {
-  return rule_is_corrected(cluster, RULE_DRAIN_WAITS) &&
-         !virtual_machine_has_partition(cluster_vm(cluster, group_machine(cluster, index))->state);
+  return !virtual_machine_has_partition(cluster_vm(cluster, group_machine(cluster, index))->state);
 }
 
 void group_move_away(struct cluster *cluster, uint32_t index, uint32_t node,
@@ -184,10 +182,10 @@ void group_move_away(struct cluster *cluster, uint32_t index, uint32_t node,
   const struct group *group = cluster_group(cluster, index);
   bool named = node != CLUSTER_NONE && node_usable(cluster, node) == WIN32_SUCCESS &&
                placement_possible(cluster, index, node) &&
-               anti_affinity_move_refusal(cluster, index, node, false) == WIN32_SUCCESS;
+               anti_affinity_refusal(cluster, index, node, false) == WIN32_SUCCESS;
   uint32_t target = named ? node : placement_choose(cluster, index, PLACEMENT_MOVE);
   if (group->unmonitored || group->moving_to != CLUSTER_NONE || group_migrates(cluster, index) ||
-      cold_start_forbids_moves(cluster))
+      cold_start_nobody_left(cluster))
     return; /* nobody sends it; or it is sent */
   affinity_rule_ignore(cluster, index, false, effects);
   if (locked_mode_holds(cluster, index)) {
@@ -259,7 +257,7 @@ bool group_move_start(struct cluster *cluster, const struct event *event, struct
   if (status == WIN32_SUCCESS && stops)
     status = affinity_rule_refusal(cluster, event->subject, node, ignored); /* PLC-011 */
   if (status != WIN32_SUCCESS)
-    return effects_refuse(effects, move_failure_for_client(cluster, status));
+    return effects_refuse(effects, move_failure_for_client(status));
   if (locked_mode_refuses(cluster, event->subject, member_set_all(), LOCKED_MOVE, flags, effects))
     return true;
   if (stops && !can_stop(cluster, event->subject, action))
@@ -286,7 +284,7 @@ static uint32_t final_destination(const struct cluster *cluster, uint32_t index,
                                   struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
   uint32_t status = node_usable(cluster, group->moving_to);
-  if (!group->draining || status == WIN32_SUCCESS || !rule_is_corrected(cluster, RULE_DRAIN_WAITS))
+  if (!group->draining || status == WIN32_SUCCESS)
     return group->moving_to;
   uint32_t best = placement_choose(cluster, index, PLACEMENT_MOVE);
   if (best == CLUSTER_NONE)
@@ -303,8 +301,7 @@ static void reconsider_destination(struct cluster *cluster, uint32_t index,
                                    struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
   if (!group->draining || cluster_node(cluster, group->owner)->drain_target == group->moving_to ||
-      node_usable(cluster, group->moving_to) != WIN32_SUCCESS ||
-      !rule_is_corrected(cluster, RULE_PROMISED_MEMORY))
+      node_usable(cluster, group->moving_to) != WIN32_SUCCESS)
     return;
   uint32_t node = placement_confirm(cluster, index, PLACEMENT_MOVE, group->moving_to);
   if (node == group->moving_to)
@@ -332,7 +329,7 @@ bool group_move_finish(struct cluster *cluster, const struct event *event,
   uint32_t node = group->moving_to;
   bool in_place = node == CLUSTER_NONE && stops_in_place(cluster, group);
   if ((node == CLUSTER_NONE && !in_place) || !group_move_runs_nothing(cluster, event->subject) ||
-      (!in_place && cold_start_forbids_moves(cluster)))
+      (!in_place && cold_start_nobody_left(cluster)))
     return effects_refuse(effects, WIN32_INVALID_STATE);
   if (in_place) { /* it stays, offline, on a node that leaves */
     node_drain_group_stays(cluster, event->subject, effects);
@@ -352,8 +349,7 @@ bool group_move_finish(struct cluster *cluster, const struct event *event,
   }
   const struct node *owner = cluster_node(cluster, group->owner);
   if (owner->state == NODE_PAUSED && !owner->stops && !group->destroyed && !group->preempted &&
-      placement_possible(cluster, event->subject, group->owner) &&
-      rule_is_corrected(cluster, RULE_DRAIN_WAITS))
+      placement_possible(cluster, event->subject, group->owner))
     restore_on_paused_node(cluster, event->subject, effects);
   else
     group_work_restore(cluster, event->subject, effects);

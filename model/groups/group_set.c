@@ -4,7 +4,6 @@
 #include "model/groups/group_work.h"
 #include "model/resources/resource.h"
 #include "model/resources/shared_volume.h"
-#include "model/state/corrected_rule.h"
 
 enum { SWEEP_STRIDE = 64 };
 
@@ -132,9 +131,8 @@ static bool runs_nothing(const struct cluster *cluster, const struct group *grou
 
 /* A global set may need the core groups, the pool and the shared volumes in order to start. */
 static bool serves_roles(const struct cluster *cluster, uint32_t index) {
-  return rule_is_corrected(cluster, RULE_GLOBAL_SETS) &&
-         (cluster_is_core(cluster, OBJECT_GROUP, index) || shared_volume_occupies(cluster, index) ||
-          cluster_group(cluster, index)->type == GROUP_TYPE_STORAGE_POOL);
+  return cluster_is_core(cluster, OBJECT_GROUP, index) || shared_volume_occupies(cluster, index) ||
+         cluster_group(cluster, index)->type == GROUP_TYPE_STORAGE_POOL;
 }
 
 bool group_set_holds(const struct cluster *cluster, uint32_t index) {

@@ -22,7 +22,6 @@
 #include "model/resources/resource_restart.h"
 #include "model/resources/shared_volume.h"
 #include "model/resources/witness.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/failure_cause.h"
 
 static bool is_up(enum resource_state state) {
@@ -306,8 +305,7 @@ static bool go_up(struct cluster *cluster, uint32_t index, struct effects *effec
   if (failure_policy_retries_for_ever(cluster) && group_awaits_retry(cluster, resource->group))
     cluster_resource(cluster, index)->released = true;
   group_work_set_goal(cluster, index, GOAL_NONE, effects); /* it stays Offline (S-D4) */
-  if (resource->type == TYPE_VIRTUAL_MACHINE && failure_policy_retries_for_ever(cluster) &&
-      rule_is_corrected(cluster, RULE_PROMISED_MEMORY))
+  if (resource->type == TYPE_VIRTUAL_MACHINE && failure_policy_retries_for_ever(cluster))
     preemption_wake(cluster, effects); /* others can have the memory that was promised to it */
   return true;
 }

@@ -4,7 +4,6 @@
 #include "model/machines/vm_migration.h"
 #include "model/placement/anti_affinity.h"
 #include "model/placement/placement.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 
 uint32_t move_failure_without_node(const struct cluster *cluster, uint32_t group) {
@@ -42,9 +41,7 @@ uint32_t move_failure_of_status(const struct cluster *cluster, uint32_t group, u
   }
 }
 
-uint32_t move_failure_for_client(const struct cluster *cluster, uint32_t status) {
-  if (!rule_is_corrected(cluster, RULE_MOVE_STATUSES))
-    return status;
+uint32_t move_failure_for_client(uint32_t status) {
   switch (status) {
   case WIN32_CLUSTER_NODE_PAUSED:
     return WIN32_SHARING_PAUSED;

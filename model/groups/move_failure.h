@@ -13,6 +13,6 @@ uint32_t move_failure_of_status(const struct cluster *cluster, uint32_t group, u
 
 /* The status with which a client's group move is refused, given the status of the checks.  A group
  * move has its own statuses for a destination that is not Up (MS-CMRP 3.1.4.2.53). */
-uint32_t move_failure_for_client(const struct cluster *cluster, uint32_t status);
+uint32_t move_failure_for_client(uint32_t status);
 
 #endif

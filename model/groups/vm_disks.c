@@ -7,7 +7,6 @@
 #include "model/resources/dependency.h"
 #include "model/resources/resource.h"
 #include "model/resources/storage.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 #include "model/state/sweep.h"
 #include "model/storage/pool_volume.h"
@@ -25,7 +24,7 @@ static uint32_t configuration_disk(const struct cluster *cluster, uint32_t vm) {
 }
 
 uint32_t vm_disks_next(const struct cluster *cluster, uint32_t vm, uint32_t first) {
-  if (!vm_storage_is_named(cluster) || !rule_is_corrected(cluster, RULE_VM_DISKS))
+  if (!vm_storage_is_named(cluster))
     return CLUSTER_NONE;
   uint32_t files[VM_FILES_MAX], count = vm_storage_files(cluster, vm, files);
   uint32_t next = configuration_disk(cluster, vm), drive = CLUSTER_NONE;
@@ -141,8 +140,7 @@ bool vm_disks_spare(struct cluster *cluster, uint32_t resource, struct effects *
     return false;
   resource_set_persistent(cluster, resource, true, effects); /* the role may have been stopped */
   /* The removal of the role has ended the disk's wait for a restart. */
-  if (cluster_resource(cluster, resource)->state == RESOURCE_FAILED &&
-      rule_is_corrected(cluster, RULE_STRANDED_DISKS))
+  if (cluster_resource(cluster, resource)->state == RESOURCE_FAILED)
     resource_offline_now(cluster, resource, effects);
   hand_over_disk(cluster, resource, storage, effects);
   return true;

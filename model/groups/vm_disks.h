@@ -7,7 +7,7 @@
 #include "model/state/member_set.h"
 
 /* The first ordinary disk, from the number `first` on, that holds a file of the VM.  CLUSTER_NONE
- * if there is none, and always with the defaults of 0.4. */
+ * if there is none. */
 uint32_t vm_disks_next(const struct cluster *cluster, uint32_t vm, uint32_t first);
 
 /* Whether another VM has files on the disk too, and one of the two is clustered. */

@@ -1,7 +1,6 @@
 #include "model/hardware/automatic_action.h"
 #include "model/hardware/hardware.h"
 #include "model/machines/virtual_machine.h"
-#include "model/state/corrected_rule.h"
 
 enum automatic_start automatic_start_action(const struct cluster *cluster, uint32_t vm) {
   uint64_t action = hardware_number(cluster, hardware_of_vm(vm), HW_VM_START_ACTION);
@@ -13,14 +12,9 @@ enum automatic_stop automatic_stop_action(const struct cluster *cluster, uint32_
   return action > AUTOMATIC_SHUT_DOWN ? AUTOMATIC_SAVE : (enum automatic_stop)action;
 }
 
-bool automatic_actions_apply(const struct cluster *cluster, uint32_t index) {
+static bool automatic_actions_apply(const struct cluster *cluster, uint32_t index) {
   const struct vm *vm = cluster_vm(cluster, index);
-  uint32_t owner = hardware_of_vm(index);
-  return vm->group == CLUSTER_NONE && !vm->reserved &&
-         (rule_is_corrected(cluster, RULE_AUTOMATIC_ACTIONS) ||
-          hardware_is_set(cluster, owner, HW_VM_START_ACTION) ||
-          hardware_is_set(cluster, owner, HW_VM_START_DELAY) ||
-          hardware_is_set(cluster, owner, HW_VM_STOP_ACTION));
+  return vm->group == CLUSTER_NONE && !vm->reserved;
 }
 
 bool automatic_start_is_due(const struct cluster *cluster, uint32_t vm) {

@@ -11,10 +11,6 @@ enum automatic_stop { AUTOMATIC_TURN_OFF, AUTOMATIC_SAVE, AUTOMATIC_SHUT_DOWN };
 enum automatic_start automatic_start_action(const struct cluster *cluster, uint32_t vm);
 enum automatic_stop automatic_stop_action(const struct cluster *cluster, uint32_t vm);
 
-/* Whether the VM is not clustered.  With the defaults of 0.3 or earlier, one of its actions must
- * also have been set. */
-bool automatic_actions_apply(const struct cluster *cluster, uint32_t vm);
-
 /* Whether the VM would start with its host if the host stopped now. */
 bool automatic_start_is_due(const struct cluster *cluster, uint32_t vm);
 

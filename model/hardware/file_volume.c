@@ -129,7 +129,7 @@ void file_volume_take(struct cluster *cluster, uint32_t volume, uint64_t bytes,
   if (bytes == 0)
     return;
   if (use == CLUSTER_NONE) {
-    if (!hardware_reserve_is_kept(cluster) && !hardware_has_space(cluster, FILE_VOLUME_ROWS, 1))
+    if (!hardware_has_free_slots(cluster, FILE_VOLUME_ROWS, 1))
       return;
     use = hardware_add(cluster, HARDWARE_CLUSTER, HW_VOLUME_USE, effects);
     hardware_set_text(cluster, use, HW_VOLUME_USE_KEY, key_of(volume, key), effects);

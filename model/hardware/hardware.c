@@ -87,10 +87,12 @@ bool hardware_has_space(const struct cluster *cluster, uint32_t rows, uint32_t t
          texts <= free_slots(cluster, OBJECT_TEXT);
 }
 
+bool hardware_has_free_slots(const struct cluster *cluster, uint32_t rows, uint32_t texts) {
+  return rows <= free_slots(cluster, OBJECT_HARDWARE) && texts <= free_slots(cluster, OBJECT_TEXT);
+}
+
 static bool is_full(const struct cluster *cluster, enum object_kind kind) {
-  bool full = free_slots(cluster, kind) == 0;
-  assert((!full || !hardware_reserve_is_kept(cluster)) && "the space was checked or reserved");
-  return full;
+  return free_slots(cluster, kind) == 0;
 }
 
 /* `row` is the setting's, or CLUSTER_NONE if it has none yet. */

@@ -92,19 +92,22 @@ uint32_t hardware_next_referring(const struct cluster *cluster, enum hardware_it
 /* Whether a request may use so many rows and texts, beside those of hardware_reserve.h. */
 bool hardware_has_space(const struct cluster *cluster, uint32_t rows, uint32_t texts);
 
+/* The same for a rule, which may use the reserved rows. */
+bool hardware_has_free_slots(const struct cluster *cluster, uint32_t rows, uint32_t texts);
+
 /* For a request that writes one setting.  Returns false, and changes nothing, if it has no row. */
 HARDWARE_MUST_CHECK bool hardware_put(struct cluster *cluster, uint32_t owner,
                                       enum hardware_item setting, uint64_t value,
                                       struct effects *effects);
 
-/* These three assert that there is space: the setting has a row already, the request has asked
+/* These three expect that there is space: the setting has a row already, the request has asked
  * hardware_has_space(), or hardware_reserve.c has reserved the row. */
 void hardware_set(struct cluster *cluster, uint32_t owner, enum hardware_item setting,
                   uint64_t value, struct effects *effects);
 void hardware_set_text(struct cluster *cluster, uint32_t owner, enum hardware_item setting,
                        const char *text, struct effects *effects);
 
-/* Returns the new device.  Only without hardware_reserve_is_kept() can that be CLUSTER_NONE. */
+/* Returns the new device.  That is CLUSTER_NONE if the table is full; see hardware_reserve.h. */
 uint32_t hardware_add(struct cluster *cluster, uint32_t owner, enum hardware_item kind,
                       struct effects *effects);
 

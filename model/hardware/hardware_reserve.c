@@ -1,6 +1,5 @@
 #include "model/hardware/hardware_reserve.h"
 #include "model/hardware/hardware_rows.h"
-#include "model/state/corrected_rule.h"
 
 enum { HOST_ROWS = 2 }; /* HOST_MACS_ASSIGNED and HOST_STALE_CONFIGURATION */
 
@@ -38,14 +37,13 @@ static uint32_t rows_per_vm(const struct cluster *cluster) {
   return rows;
 }
 
-bool hardware_reserve_is_kept(const struct cluster *cluster) {
-  return rule_is_corrected(cluster, RULE_RESERVED_ROWS) &&
-         cluster_limit(&cluster->limits, OBJECT_HARDWARE) > 0;
+static bool has_table(const struct cluster *cluster) {
+  return cluster_limit(&cluster->limits, OBJECT_HARDWARE) > 0;
 }
 
 /* Rows that the rules have already written stay in the sum, so it is an upper bound. */
 uint32_t hardware_reserve_rows(const struct cluster *cluster) {
-  if (!hardware_reserve_is_kept(cluster))
+  if (!has_table(cluster))
     return 0;
   uint32_t rows =
       HOST_ROWS * cluster->limits.nodes + rows_per_vm(cluster) * cluster->count[OBJECT_VM];
@@ -55,7 +53,7 @@ uint32_t hardware_reserve_rows(const struct cluster *cluster) {
 }
 
 uint32_t hardware_reserve_rows_for(const struct cluster *cluster, enum hardware_item item) {
-  bool kept = hardware_reserve_is_kept(cluster);
+  bool kept = has_table(cluster);
   if (item == HW_VM) /* VM_VOLUME; a VM that is defined as running uses its reserve at once */
     return (cluster->switches[SWITCH_DEFAULT_VM_PATH] != 0) + (kept ? 2 * rows_per_vm(cluster) : 0);
   for (size_t i = 0; kept && i < RESERVE_COUNT; i++)

@@ -18,9 +18,8 @@ uint64_t vm_memory_startup(const struct cluster *cluster, uint32_t vm) {
 }
 
 /* docs/fidelity/hardware.md "memory-sizes" */
-bool vm_memory_is_valid_size(const struct cluster *cluster, uint64_t bytes) {
-  return cluster->switches[SWITCH_MEMORY_SIZES] == 0 ||
-         (bytes >= item_definition(HW_VM_MEMORY_MINIMUM)->minimum && bytes % GRANULE == 0);
+bool vm_memory_is_valid_size(uint64_t bytes) {
+  return bytes >= item_definition(HW_VM_MEMORY_MINIMUM)->minimum && bytes % GRANULE == 0;
 }
 
 static uint64_t within_range(const struct cluster *cluster, uint32_t owner, uint64_t bytes) {
@@ -86,6 +85,6 @@ void vm_memory_follow(struct cluster *cluster, uint32_t index, struct effects *e
     return;
   hardware_set(cluster, hardware_of_vm(index), HW_VM_MEMORY_STARTUP, startup, effects);
   if (!hardware_is_set(cluster, hardware_of_vm(index), HW_VM_MEMORY_STARTUP))
-    return; /* see hardware_reserve_is_kept() */
+    return; /* the table is full; see hardware_reserve.h */
   vm_memory_assign(cluster, index, bytes, effects);
 }

@@ -8,7 +8,7 @@ uint64_t vm_memory_startup(const struct cluster *cluster, uint32_t vm);
 
 /* Whether Hyper-V accepts the size as a startup, minimum or maximum memory.  Upper limits are those
  * of the settings. */
-bool vm_memory_is_valid_size(const struct cluster *cluster, uint64_t bytes);
+bool vm_memory_is_valid_size(uint64_t bytes);
 
 /* The guest's demand plus the buffer, between minimum and maximum.  For static memory, and if the
  * demand is unknown, it is the startup memory. */

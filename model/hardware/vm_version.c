@@ -21,7 +21,7 @@ uint32_t vm_version_of_level(enum functional_level level) {
 }
 
 uint32_t vm_version_default(const struct cluster *cluster, uint32_t node) {
-  bool is_limited = cluster->switches[SWITCH_NODE_RELEASES] != 0 &&
+  bool is_limited = cluster->switches[SWITCH_NODE_RELEASES] == NODE_RELEASES_CHECKED &&
                     cluster_node(cluster, node)->state != NODE_NONE &&
                     host_os(cluster, node) > cluster->level;
   return vm_version_of_level(is_limited ? cluster->level : host_os(cluster, node));

@@ -36,10 +36,7 @@ bool failed_start_begin(struct cluster *cluster, uint32_t index, struct effects 
   if (can_start(cluster, index))
     return false;
   resource_move_to(cluster, resource, RESOURCE_TRIGGER_ONLINE_CALLED, effects);
-  if (cluster->switches[SWITCH_FAILED_START] == 0)
-    fail(cluster, index, effects);
-  else
-    effects_order(effects, ORDER_AWAIT_FAILED_START, resource);
+  effects_order(effects, ORDER_AWAIT_FAILED_START, resource);
   return true;
 }
 

@@ -8,7 +8,6 @@
 #include "model/machines/failed_start.h"
 #include "model/machines/virtual_machine.h"
 #include "model/nodes/node.h"
-#include "model/state/corrected_rule.h"
 
 /* Without an automatic start, only the VM's state shows that its stop action has run. */
 static bool has_stopped_with_host(const struct cluster *cluster, uint32_t index) {
@@ -21,17 +20,6 @@ static bool has_stopped_with_host(const struct cluster *cluster, uint32_t index)
   return automatic_start_action(cluster, index) == AUTOMATIC_NOTHING
              ? !cluster_host(cluster, vm->host)->powered
              : hardware_is_set(cluster, hardware_of_vm(index), HW_VM_STARTS_WITH_HOST);
-}
-
-/* With the defaults before 0.4, Stop-VM and Save-VM leave PersistentState at 1. */
-static bool is_wanted_by_cluster(const struct cluster *cluster, const struct vm *vm) {
-  const struct resource *resource = cluster_resource(cluster, vm->resource);
-  bool was_stopped_by_hyper_v =
-      !rule_is_corrected(cluster, RULE_VM_PERSISTENT_STATE) && resource->goal == GOAL_NONE &&
-      (resource->state == RESOURCE_OFFLINE || resource->state == RESOURCE_OFFLINE_PENDING) &&
-      vm->configuration != CLUSTER_NONE &&
-      cluster_resource(cluster, vm->configuration)->state == RESOURCE_ONLINE;
-  return resource->persistent_online && !was_stopped_by_hyper_v;
 }
 
 static bool guest_is_starting(const struct vm *vm) {
@@ -47,15 +35,13 @@ bool guest_is_wanted(const struct cluster *cluster, uint32_t index) {
     return vm->critical || hardware_is_set(cluster, hardware_of_vm(index), HW_VM_UNWRITTEN);
   if (vm->state == VM_ENABLED || guest_is_starting(vm))
     return true;
-  return vm->resource != CLUSTER_NONE ? is_wanted_by_cluster(cluster, vm)
+  return vm->resource != CLUSTER_NONE ? cluster_resource(cluster, vm->resource)->persistent_online
                                       : has_stopped_with_host(cluster, index);
 }
 
-/* With the switch of 0.2.0, a VM is Starting for its whole boot, and `booting` is not used. */
 struct guest_standing guest_standing_at_beginning(const struct cluster *cluster, uint32_t index) {
   return (struct guest_standing){.counts = guest_is_wanted(cluster, index),
-                                 .in_first_start = cluster_vm(cluster, index)->booting ||
-                                                   cluster->switches[SWITCH_VM_ONLINE] == 0};
+                                 .in_first_start = cluster_vm(cluster, index)->booting};
 }
 
 static bool guest_fails_to_start(const struct cluster *cluster, const struct vm *vm) {
@@ -94,7 +80,7 @@ static void set_booting(struct cluster *cluster, uint32_t index, bool booting,
 void guest_boot_follow(struct cluster *cluster, uint32_t index, enum order_kind order,
                        struct effects *effects) {
   const struct vm *vm = cluster_vm(cluster, index);
-  if (order == ORDER_BOOT_GUEST && cluster->switches[SWITCH_VM_ONLINE] != 0)
+  if (order == ORDER_BOOT_GUEST)
     set_booting(cluster, index, true, effects);
   else if (vm->booting && !virtual_machine_has_guest(vm->state))
     set_booting(cluster, index, false, effects);

@@ -31,9 +31,9 @@ struct guest_standing guest_standing_at_beginning(const struct cluster *cluster,
 bool guest_has_outage(const struct cluster *cluster, uint32_t index,
                       struct guest_standing *standing);
 
-/* guest_is_up() for labs and earlier defaults.  A boot that is under way when the measurement
- * begins is not downtime: a setup that starts a VM returns before its guest is up.  `*boot_counts`
- * must be false at first; call this function after every change of the VM. */
+/* guest_is_up() for labs.  A boot that is under way when the measurement begins is not downtime: a
+ * setup that starts a VM returns before its guest is up.  `*boot_counts` must be false at first;
+ * call this function after every change of the VM. */
 static inline bool guest_counts_as_up(const struct vm *vm, bool *boot_counts) {
   *boot_counts = *boot_counts || !vm->booting || vm->state != VM_ENABLED;
   return *boot_counts ? guest_is_up(vm) : vm->executing != 0;

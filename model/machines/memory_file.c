@@ -5,10 +5,6 @@
 #include "model/machines/virtual_machine.h"
 #include "model/resources/volume.h"
 
-static bool is_modelled(const struct cluster *cluster) {
-  return cluster->switches[SWITCH_MEMORY_FILE] != 0;
-}
-
 /* The file is beside the configuration.  `volume DISK holds VM` means the disk's first volume. */
 static bool is_on(const struct cluster *cluster, uint32_t vm, uint32_t volume,
                   uint32_t whole_disk) {
@@ -33,16 +29,18 @@ static uint64_t size_of(const struct cluster *cluster, uint32_t vm) {
   return automatic_stop_action(cluster, vm) == AUTOMATIC_SAVE ? cluster_vm(cluster, vm)->memory : 0;
 }
 
+static bool is_in_stated_space(const struct vm *vm) {
+  return vm->memory_file == MEMORY_FILE_STATED || vm->memory_file == MEMORY_FILE_UNCOUNTED;
+}
+
 struct memory_file_use memory_file_use_of(const struct cluster *cluster, uint32_t volume) {
   struct memory_file_use use = {0, 0};
   uint32_t disk = file_volume_csv(cluster, volume);
-  if (!is_modelled(cluster))
-    return use;
   if (disk != CLUSTER_NONE && first_volume(cluster, disk) != volume)
     disk = CLUSTER_NONE;
   for (uint32_t i = 0; i < cluster->count[OBJECT_VM]; i++) {
     const struct vm *vm = cluster_vm(cluster, i);
-    if (vm->deleted || !is_on(cluster, i, volume, disk))
+    if (vm->deleted || vm->memory_file == MEMORY_FILE_UNCOUNTED || !is_on(cluster, i, volume, disk))
       continue;
     uint64_t size = vm->memory_file == MEMORY_FILE_NONE ? 0 : size_of(cluster, i);
     use.stated += vm->memory_file == MEMORY_FILE_STATED ? size : vm->freed_file;
@@ -65,13 +63,12 @@ bool memory_file_lacks_space(const struct cluster *cluster, uint32_t index) {
 }
 
 bool memory_file_can_grow(const struct cluster *cluster, uint32_t index, uint64_t bytes) {
-  return !is_modelled(cluster) || size_of(cluster, index) == 0 ||
-         volume_has_space(cluster, index, bytes);
+  return size_of(cluster, index) == 0 || volume_has_space(cluster, index, bytes);
 }
 
 void memory_file_before_resize(struct cluster *cluster, uint32_t index) {
   struct vm *vm = cluster_vm(cluster, index);
-  if (!is_modelled(cluster) || vm->memory_file != MEMORY_FILE_STATED)
+  if (!is_in_stated_space(vm))
     return;
   vm->freed_file = size_of(cluster, index);
   vm->memory_file = MEMORY_FILE_TAKEN;
@@ -80,7 +77,7 @@ void memory_file_before_resize(struct cluster *cluster, uint32_t index) {
 void memory_file_define(struct cluster *cluster, uint32_t index) {
   struct vm *vm = cluster_vm(cluster, index);
   assert(vm->memory_file == MEMORY_FILE_STATED && vm->freed_file == 0);
-  if (is_modelled(cluster) && !virtual_machine_has_guest(vm->state))
+  if (!virtual_machine_has_guest(vm->state))
     vm->memory_file = MEMORY_FILE_NONE;
 }
 
@@ -93,8 +90,8 @@ void memory_file_follow(struct cluster *cluster, uint32_t index, enum event_kind
       why == EVENT_HOST_CRASHED || why == EVENT_HOST_RETURNED || why == EVENT_GUEST_CRASHED;
   if (virtual_machine_has_guest(state) && vm->memory_file == MEMORY_FILE_NONE) {
     vm->memory_file = MEMORY_FILE_TAKEN;
-  } else if (state == VM_DISABLED && !crashed && is_modelled(cluster)) {
-    if (vm->memory_file == MEMORY_FILE_STATED)
+  } else if (state == VM_DISABLED && !crashed) {
+    if (is_in_stated_space(vm))
       vm->freed_file = size_of(cluster, index);
     vm->memory_file = MEMORY_FILE_NONE;
   }

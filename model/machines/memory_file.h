@@ -8,6 +8,9 @@ enum memory_file {
   MEMORY_FILE_STATED, /* the VM was defined as running, so the stated free space allows for it */
   MEMORY_FILE_NONE,
   MEMORY_FILE_TAKEN, /* it was created by a start */
+  /* The VM ran in a database without memory files.  Unlike a stated file, this one leaves the free
+   * space as it was even on a volume that has no room for it. */
+  MEMORY_FILE_UNCOUNTED,
 };
 
 /* What the memory files on one volume mean for its space, in bytes. */

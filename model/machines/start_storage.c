@@ -9,7 +9,6 @@
 #include "model/nodes/resumed_start.h"
 #include "model/resources/dependency.h"
 #include "model/resources/shared_volume.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/sweep.h"
 
 /* --- the state of a VM's storage --- */
@@ -30,8 +29,7 @@ static bool disk_is_coming(const struct cluster *cluster, uint32_t index) {
 
 /* The wait for a set can outlast RestartPeriod, and then the restarts never end (FOV-013). */
 static bool restart_waits_for_set(const struct cluster *cluster, const struct resource *disk) {
-  return disk->state == RESOURCE_FAILED && cluster_group(cluster, disk->group)->waits_for_set &&
-         rule_is_corrected(cluster, RULE_HELD_DISKS);
+  return disk->state == RESOURCE_FAILED && cluster_group(cluster, disk->group)->waits_for_set;
 }
 
 static unsigned rate_cluster_disk(const struct cluster *cluster, uint32_t volume, uint32_t host) {
@@ -57,8 +55,7 @@ static unsigned rate_cluster_disk(const struct cluster *cluster, uint32_t volume
 /* A VM that runs has its files open.  What an outage does to it is the subject of storage.h. */
 static bool has_files_to_open(const struct cluster *cluster, const struct vm *vm) {
   return (vm->volume != CLUSTER_NONE || vm_storage_is_named(cluster)) &&
-         !virtual_machine_has_partition(vm->state) &&
-         rule_is_corrected(cluster, RULE_START_NEEDS_FILES);
+         !virtual_machine_has_partition(vm->state);
 }
 
 /* FILE_VOLUME_DEFAULT if the user has not said where the configuration is. */

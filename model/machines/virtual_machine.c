@@ -27,7 +27,6 @@
 #include "model/resources/dependency.h"
 #include "model/resources/resource.h"
 #include "model/resources/storage.h"
-#include "model/state/corrected_rule.h"
 
 static const struct {
   enum vm_state from;
@@ -239,8 +238,7 @@ void virtual_machine_find_again(struct cluster *cluster, uint32_t index, struct 
     resource_move_to(cluster, vm->resource, RESOURCE_TRIGGER_ONLINE_DONE, effects);
   virtual_machine_reflect(cluster, index, effects);
   /* After a forced start, the cluster may have missed the request that started it. */
-  if (was_offline && vm->state != VM_SAVING && vm->state != VM_STOPPING &&
-      rule_is_corrected(cluster, RULE_POSTPONED_STARTS))
+  if (was_offline && vm->state != VM_SAVING && vm->state != VM_STOPPING)
     vm_persistence_keep_running(cluster, index, effects);
 }
 
@@ -315,8 +313,7 @@ void virtual_machine_register_on(struct cluster *cluster, uint32_t index, uint32
   assert(!virtual_machine_has_partition(vm->state));
   virtual_machine_set_host(cluster, index, node, effects);
   /* The new host finds it off, as the old one would have after its return. */
-  if (vm->state == VM_UNKNOWN && !vm->reserved && cluster_host(cluster, node)->powered &&
-      cluster->switches[SWITCH_FAILED_OVER_VM] != 0)
+  if (vm->state == VM_UNKNOWN && !vm->reserved && cluster_host(cluster, node)->powered)
     virtual_machine_vanish(cluster, index, EVENT_HOST_RETURNED, effects);
   protected_network_look_soon(cluster, index, effects);
   assert(vm->host == node);

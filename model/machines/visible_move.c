@@ -2,14 +2,9 @@
 #include "model/groups/group.h"
 #include "model/machines/vm_migration.h"
 #include "model/resources/resource.h"
-#include "model/state/corrected_rule.h"
 
 static bool moves_show_pending(const struct cluster *cluster) {
   return cluster->switches[SWITCH_GROUP_MOVE_SHOWS_PENDING] == 0;
-}
-
-static bool set_up_is_visible(const struct cluster *cluster) {
-  return moves_show_pending(cluster) && rule_is_corrected(cluster, RULE_VISIBLE_MOVES);
 }
 
 static void set_queued_bit(struct cluster *cluster, uint32_t index, bool is_set,
@@ -20,14 +15,14 @@ static void set_queued_bit(struct cluster *cluster, uint32_t index, bool is_set,
 }
 
 void visible_move_keep_queued(struct cluster *cluster, uint32_t group, struct effects *effects) {
-  if (set_up_is_visible(cluster))
+  if (moves_show_pending(cluster))
     set_queued_bit(cluster, group_machine(cluster, group), true, effects);
 }
 
 void visible_move_begin(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct vm *vm = cluster_vm(cluster, index);
   assert(vm->migration.phase == MIGRATION_SETUP);
-  if (vm->group != CLUSTER_NONE && !vm->migration.shows_queued && set_up_is_visible(cluster))
+  if (vm->group != CLUSTER_NONE && !vm->migration.shows_queued)
     visible_move_show_pending(cluster, index, effects);
 }
 

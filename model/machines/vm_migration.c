@@ -187,13 +187,9 @@ static void action_REPORT_BUSY(struct cluster *cluster, uint32_t index, struct e
 static void action_TRANSFER(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct vm *vm = cluster_vm(cluster, index);
   assert(vm->migration.network != CLUSTER_NONE);
-  if (vm->migration.by_group_move) /* after a very short set-up, or with earlier defaults */
+  if (vm->migration.by_group_move) /* after a very short set-up */
     visible_move_show_pending(cluster, index, effects);
   effects_order(effects, ORDER_TRANSFER_MEMORY, index);
-}
-
-bool vm_migration_shows_pending(const struct cluster *cluster, const struct vm *vm) {
-  return vm->group != CLUSTER_NONE && cluster->switches[SWITCH_MIGRATION_STATES] != 0;
 }
 
 /* MIG-047 */
@@ -213,7 +209,7 @@ static void action_STOP_GUEST(struct cluster *cluster, uint32_t index, struct ef
   assert(vm->executing == (uint64_t)1 << vm->migration.source);
   vm->executing = 0;
   set_progress(vm, index, MIGRATION_PROGRESS_STOPPED, effects);
-  if (!vm_migration_shows_pending(cluster, vm) || companions_are_involved(cluster, vm->group))
+  if (vm->group == CLUSTER_NONE || companions_are_involved(cluster, vm->group))
     go_offline_at_source(cluster, vm, effects);
   else if (resource_is_online(cluster_resource(cluster, vm->resource)->state))
     resource_move_to(cluster, vm->resource, RESOURCE_TRIGGER_OFFLINE_CALLED, effects);
@@ -261,7 +257,7 @@ static void action_TAKE_OWNERSHIP(struct cluster *cluster, uint32_t index,
   if (vm->group != CLUSTER_NONE)
     group_set_owner(cluster, vm->group, vm->migration.destination, effects);
   /* An attempt must not outlast a source that has left the cluster. */
-  if (vm_migration_shows_pending(cluster, vm) && node_takes_part(cluster, vm->migration.source)) {
+  if (vm->group != CLUSTER_NONE && node_takes_part(cluster, vm->migration.source)) {
     call_online(cluster, vm, effects);
     effects_order(effects, ORDER_BRING_ONLINE_THERE, index);
   } else {

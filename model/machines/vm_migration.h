@@ -48,10 +48,6 @@ static inline bool vm_migration_stands_still(enum vm_migration_phase phase) {
   return phase == MIGRATION_STOPPED || phase == MIGRATION_SENT;
 }
 
-/* Whether the VM's resource is OfflinePending in the blackout, and OnlinePending for a while on the
- * destination (switch migration-states). */
-bool vm_migration_shows_pending(const struct cluster *cluster, const struct vm *vm);
-
 /* From the stop of the guest until it is online on the destination (MigrationState 3). */
 static inline bool vm_migration_in_move(const struct cluster *cluster, uint32_t vm) {
   enum vm_migration_phase phase = cluster_vm(cluster, vm)->migration.phase;

@@ -6,7 +6,6 @@
 #include "model/placement/placement.h"
 #include "model/resources/locked_mode.h"
 #include "model/resources/resource.h"
-#include "model/state/corrected_rule.h"
 
 #define CHECK_ROW(kind, name, routes, status, basis, condition, reason)                            \
   if ((rows & (kind)) != 0 && (call->route & (routes)) != 0 && (condition))                        \

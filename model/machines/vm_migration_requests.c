@@ -45,7 +45,7 @@ uint32_t vm_migration_move_refusal(const struct cluster *cluster, uint32_t group
   uint32_t status = vm_migration_check_state(cluster, ON_GROUP_MOVE, index, node).status;
   /* Locks are looked at when the move is asked for, and a new one takes it out of the queue. */
   if (status == WIN32_SUCCESS)
-    status = anti_affinity_move_refusal(cluster, group, node, ignored);
+    status = anti_affinity_refusal(cluster, group, node, ignored);
   if (status != WIN32_SUCCESS)
     return status;
   if (vm_move_is_active(cluster, index))
@@ -118,7 +118,7 @@ bool vm_migration_move_group(struct cluster *cluster, const struct event *event,
   } else if (status == WIN32_CLUSTER_GROUP_BUSY && !migrates)
     move_queue_enter(cluster, event->subject, node, true, effects); /* its companions stop first */
   else if (status != WIN32_SUCCESS)
-    return effects_refuse(effects, move_failure_for_client(cluster, status));
+    return effects_refuse(effects, move_failure_for_client(status));
   else
     begin_requested_move(cluster, event, node, effects);
   affinity_rule_ignore(cluster, event->subject, ignored, effects);

@@ -5,15 +5,10 @@
 #include "model/resources/dependency.h"
 #include "model/resources/resource.h"
 #include "model/resources/resource_restart.h"
-#include "model/state/corrected_rule.h"
-
-static bool persistence_applies(const struct cluster *cluster, const struct vm *vm) {
-  return vm->resource != CLUSTER_NONE && rule_is_corrected(cluster, RULE_VM_PERSISTENT_STATE);
-}
 
 void vm_persistence_keep_running(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct vm *vm = cluster_vm(cluster, index);
-  if (!persistence_applies(cluster, vm))
+  if (vm->resource == CLUSTER_NONE)
     return;
   const struct group *group = cluster_group(cluster, vm->group);
   struct member_set providers = dependency_all_providers(cluster, vm->resource);
@@ -47,12 +42,12 @@ void vm_persistence_follow(struct cluster *cluster, uint32_t index, enum event_k
   const struct vm *vm = cluster_vm(cluster, index);
   if (kind == EVENT_GUEST_START)
     vm_persistence_keep_running(cluster, index, effects);
-  else if (persistence_applies(cluster, vm) && stays_stopped(cluster, vm, kind))
+  else if (vm->resource != CLUSTER_NONE && stays_stopped(cluster, vm, kind))
     keep_stopped(cluster, vm->resource, effects);
 }
 
 bool vm_persistence_wants_restart(const struct cluster *cluster, const struct vm *vm) {
-  if (!persistence_applies(cluster, vm))
+  if (vm->resource == CLUSTER_NONE)
     return false;
   const struct resource *resource = cluster_resource(cluster, vm->resource);
   return resource->persistent_online && resource->goal == GOAL_NONE;

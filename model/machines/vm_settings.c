@@ -8,7 +8,6 @@
 #include "model/machines/vm_move.h"
 #include "model/placement/host_usage.h"
 #include "model/placement/memory_promise.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/digest.h"
 
 /* A simulator limit that keeps sums of memory sizes from overflowing. */
@@ -61,8 +60,7 @@ bool vm_settings_is_about_to_start(const struct cluster *cluster, const struct v
 /* docs/fidelity/hardware.md "changing-settings" */
 bool vm_settings_can_resize(const struct cluster *cluster, uint32_t vm) {
   enum { FIRST_VERSION = 62 };
-  return rule_is_corrected(cluster, RULE_MEMORY_RESIZE) &&
-         cluster_vm(cluster, vm)->state == VM_ENABLED && vm_version(cluster, vm) >= FIRST_VERSION &&
+  return cluster_vm(cluster, vm)->state == VM_ENABLED && vm_version(cluster, vm) >= FIRST_VERSION &&
          !hardware_is_set(cluster, hardware_of_vm(vm), HW_VM_DYNAMIC_MEMORY);
 }
 
@@ -93,8 +91,7 @@ bool vm_settings_set_memory(struct cluster *cluster, const struct event *event,
     return false;
   if (vm_settings_can_resize(cluster, event->subject))
     return resize_running(cluster, event->subject, event->value, effects);
-  if (event->value == vm_memory_startup(cluster, event->subject) &&
-      rule_is_corrected(cluster, RULE_WRITE_BACK))
+  if (event->value == vm_memory_startup(cluster, event->subject))
     return true;
   if (vm->state != VM_DISABLED || vm_settings_is_about_to_start(cluster, vm))
     return effects_refuse(effects, WIN32_INVALID_STATE);

@@ -5,7 +5,6 @@
 #include "model/placement/default_owner.h"
 #include "model/placement/placement.h"
 #include "model/properties/property_number.h"
-#include "model/state/corrected_rule.h"
 #include "model/storage/pool_volume.h"
 
 enum { DO_NOT_START = 1 }; /* CLUS_GROUP_START_SETTING (mscs/groups-coldstartsetting) */
@@ -21,19 +20,15 @@ static void set_wait(struct cluster *cluster, enum preferred_wait wait, struct e
   cluster->preferred_wait = (uint8_t)wait;
 }
 
-static bool nobody_left(const struct cluster *cluster) {
+bool cold_start_nobody_left(const struct cluster *cluster) {
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
     if (node_takes_part(cluster, i))
       return false;
   return true;
 }
 
-bool cold_start_forbids_moves(const struct cluster *cluster) {
-  return nobody_left(cluster) && rule_is_corrected(cluster, RULE_CLUSTER_START);
-}
-
 void cold_start_begin(struct cluster *cluster, bool idle, struct effects *effects) {
-  if (!nobody_left(cluster))
+  if (!cold_start_nobody_left(cluster))
     return;
   effects_change(effects, PROPERTY_CLUSTER_STARTS_IDLE, 0, cluster->starts_idle, idle);
   cluster->starts_idle = idle;
@@ -41,7 +36,7 @@ void cold_start_begin(struct cluster *cluster, bool idle, struct effects *effect
 
 bool cold_start_lose_group(struct cluster *cluster, uint32_t index, struct effects *effects) {
   bool cold = cluster_group(cluster, index)->cold, waits = false;
-  if (!nobody_left(cluster))
+  if (!cold_start_nobody_left(cluster))
     return false;
   if (cluster->preferred_wait != PREFERRED_WAIT_NONE) { /* this start is over */
     waits = true;
@@ -64,7 +59,7 @@ static bool is_meant_to_start(const struct cluster *cluster, uint32_t index) {
   for (uint32_t i = 0; i < group->resource_count; i++) {
     const struct resource *resource = cluster_resource(cluster, group->resources[i]);
     if (resource->persistent_online && resource->type != TYPE_VIRTUAL_MACHINE_CONFIGURATION)
-      return rule_is_corrected(cluster, RULE_CLUSTER_START) && cold_start_allows(cluster, index);
+      return cold_start_allows(cluster, index);
   }
   return false;
 }

@@ -8,9 +8,9 @@
 /* How far the wait for preferred nodes is in this start of the cluster. */
 enum preferred_wait { PREFERRED_WAIT_NONE, PREFERRED_WAIT_RUNS, PREFERRED_WAIT_OVER };
 
-/* Nodes that fail together are still Up until each is missed.  But no node runs, so no group can
- * change its owner before the next start. */
-bool cold_start_forbids_moves(const struct cluster *cluster);
+/* Whether no node takes part.  Nodes that fail together are still Up until each is missed.  But no
+ * node runs, so no group can change its owner before the next start. */
+bool cold_start_nobody_left(const struct cluster *cluster);
 
 /* A node joins: where none takes part, this is a start of the cluster, and an idle one brings
  * nothing online (Start-Cluster -IgnorePersistentState). */

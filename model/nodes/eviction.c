@@ -132,8 +132,7 @@ bool eviction_end(struct cluster *cluster, const struct event *event, struct eff
   if (!node->evicted || node->groups > 0 || !node_move(cluster, event, effects))
     return effects_refuse(effects, WIN32_INVALID_STATE);
   set_evicted(cluster, event->subject, false, effects);
-  if (cluster->switches[SWITCH_EVICTED_NODE] != 0 &&
-      !cluster_host(cluster, event->subject)->powered)
+  if (!cluster_host(cluster, event->subject)->powered)
     hardware_set(cluster, hardware_of_host(event->subject), HW_HOST_STALE_CONFIGURATION, true,
                  effects);
   quarantine_forget(cluster, event->subject, effects);

@@ -25,7 +25,6 @@
 #include "model/properties/property_number.h"
 #include "model/resources/storage.h"
 #include "model/resources/witness_access.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/group_index.h"
 #include "model/state/node_set.h"
 #include "model/state/sweep.h"
@@ -77,7 +76,7 @@ static bool is_without_power(const struct cluster *cluster) {
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
     if (cluster_host(cluster, i)->powered && cluster_node(cluster, i)->state != NODE_NONE)
       return false;
-  return rule_is_corrected(cluster, RULE_CLUSTER_START);
+  return true;
 }
 
 /* Ends one isolation.  The sweep of that node's groups calls this again. */
@@ -138,8 +137,7 @@ bool membership_lose(struct cluster *cluster, const struct event *event, struct 
     return effects_refuse(effects, WIN32_INVALID_STATE);
   /* Nobody asked a quarantined node to stop, so a pending restart of its service is not canceled.
    */
-  if (cluster_node(cluster, event->subject)->quarantine_drain &&
-      rule_is_corrected(cluster, RULE_POSTPONED_STARTS))
+  if (cluster_node(cluster, event->subject)->quarantine_drain)
     cluster_node(cluster, event->subject)->stops = false;
   node_drain_forget(cluster, event->subject, effects);
   quorum_loss_look(cluster, &votes, effects);
@@ -427,8 +425,7 @@ static uint64_t owners_concerned(const struct cluster *cluster, const struct eve
 
 /* RSL-004 for one role.  Its other values of ResiliencyPeriod are a known difference. */
 bool membership_is_resilient(const struct cluster *cluster, uint32_t group) {
-  return !rule_is_corrected(cluster, RULE_GROUP_RESILIENCY) ||
-         property_configured(cluster, (struct property_holder){CONTROL_OBJECT_GROUP, group},
+  return property_configured(cluster, (struct property_holder){CONTROL_OBJECT_GROUP, group},
                              SCHEMA_GROUP_RESILIENCY_PERIOD) != 0;
 }
 

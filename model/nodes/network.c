@@ -114,8 +114,6 @@ bool network_exclusion_list(const struct cluster *cluster, char *list, size_t si
   char stored[LIST_ROOM];
   size_t used = 0;
   bool differs = false;
-  if (cluster->switches[SWITCH_EXCLUDED_NETWORKS] == 0)
-    return false;
   id_list(cluster, "MigrationExcludeNetworks", stored);
   for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++) {
     bool is_stored = place_in(cluster, stored, i) != UINT32_MAX;
@@ -132,8 +130,6 @@ bool network_exclusion_list(const struct cluster *cluster, char *list, size_t si
 
 void network_exclusion_follow_property(struct cluster *cluster) {
   char stored[LIST_ROOM];
-  if (cluster->switches[SWITCH_EXCLUDED_NETWORKS] == 0)
-    return;
   id_list(cluster, "MigrationExcludeNetworks", stored);
   for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++)
     cluster_network(cluster, i)->excluded = place_in(cluster, stored, i) != UINT32_MAX;

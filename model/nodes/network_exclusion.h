@@ -1,7 +1,7 @@
 #ifndef MODEL_NODES_NETWORK_EXCLUSION_H
 #define MODEL_NODES_NETWORK_EXCLUSION_H
 /* A network that was defined as excluded and one that MigrationExcludeNetworks lists are the same
- * fact, unless the switch excluded-networks is "separate".  network.c has these functions. */
+ * fact.  network.c has these functions. */
 #include "model/state/cluster.h"
 
 /* If the stored property lacks an excluded network, writes the IDs of all that fit into `list`, and

@@ -7,8 +7,8 @@
 /* The metric of a network for which a scenario states none, where it is not automatic. */
 enum { NETWORK_FIXED_METRIC = 1000 };
 
-/* False for a network that was defined without its speed, as with `switch network-metric=fixed`.
- * Its AutoMetric is stored and has no effect. */
+/* False for a network without a speed, which a stored database can have.  Its AutoMetric is stored
+ * and has no effect. */
 static inline bool network_metric_is_modelled(const struct cluster *cluster, uint32_t network) {
   return cluster_network(cluster, network)->link_speed != 0;
 }

@@ -8,7 +8,6 @@
 #include "model/nodes/protected_network.h"
 #include "model/nodes/resumed_start.h"
 #include "model/placement/host_usage.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 #include "model/storage/pool.h"
 
@@ -151,8 +150,7 @@ bool node_pause(struct cluster *cluster, const struct event *event, struct effec
     return effects_refuse(effects, WIN32_CLUSTER_NODE_SHUTTING_DOWN);
   if (cluster_node(cluster, event->subject)->state == NODE_UP)
     node_drain_forget_groups(cluster, event->subject);
-  if (cluster_node(cluster, event->subject)->state == NODE_JOINING &&
-      rule_is_corrected(cluster, RULE_MOVE_STATUSES))
+  if (cluster_node(cluster, event->subject)->state == NODE_JOINING)
     return effects_refuse(effects, WIN32_CLUSTER_NODE_DOWN); /* MS-CMRP 3.1.4.2.70 */
   if (!node_move(cluster, event, effects))
     return effects_refuse(effects, node_usable(cluster, event->subject));
@@ -166,8 +164,7 @@ bool node_resume(struct cluster *cluster, const struct event *event, struct effe
     return effects_refuse(effects, WIN32_INVALID_PARAMETER);
   if (cluster_node(cluster, event->subject)->stops)
     return effects_refuse(effects, WIN32_CLUSTER_NODE_SHUTTING_DOWN);
-  if (cluster_node(cluster, event->subject)->state == NODE_DOWN &&
-      rule_is_corrected(cluster, RULE_MOVE_STATUSES))
+  if (cluster_node(cluster, event->subject)->state == NODE_DOWN)
     return effects_refuse(effects, WIN32_CLUSTER_NODE_DOWN); /* MS-CMRP 3.1.4.2.127 */
   if (!node_move(cluster, event, effects))
     return effects_refuse(effects, WIN32_CLUSTER_NODE_NOT_PAUSED);

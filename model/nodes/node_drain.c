@@ -15,7 +15,6 @@
 #include "model/nodes/quorum_loss.h"
 #include "model/placement/placement.h"
 #include "model/properties/property_number.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/failure_cause.h"
 #include "model/state/group_index.h"
 #include "model/state/sweep.h"
@@ -63,33 +62,23 @@ static void set_drained_from(struct cluster *cluster, uint32_t index, uint32_t n
   group->drained_from = node;
 }
 
-/* Earlier defaults keep a drain that ignores core groups, and waits neither for pending roles nor
- * for those that are migrating to the node. */
-static bool is_thorough(const struct cluster *cluster) {
-  return rule_is_corrected(cluster, RULE_DRAIN_WAITS);
-}
-
 bool node_drain_left_groups(const struct cluster *cluster, uint32_t index) {
-  for (uint32_t i = 0; is_thorough(cluster) && i < cluster->core_groups; i++)
+  for (uint32_t i = 0; i < cluster->core_groups; i++)
     if (cluster_group(cluster, i)->owner == index)
       return true;
   return cluster_node(cluster, index)->groups > 0;
 }
 
-static bool awaits_arrivals(const struct cluster *cluster, const struct node *node) {
-  return node->stops || is_thorough(cluster);
-}
-
 /* A step of the drain is over when every group has been told and none is on its way any more. */
-static bool step_is_over(const struct cluster *cluster, const struct node *node) {
+static bool step_is_over(const struct node *node) {
   return node->drain == DRAIN_IN_PROGRESS && node->drain_told && node->draining_groups == 0 &&
-         (node->arriving == 0 || !awaits_arrivals(cluster, node));
+         node->arriving == 0;
 }
 
 /* A role that was moved off the node is still pending on its new owner. */
 static bool awaits_start(const struct cluster *cluster, uint32_t node) {
   const struct group_selection not_online = {.not_online = true};
-  uint32_t count = is_thorough(cluster) && !cluster->stops ? cluster->count[OBJECT_GROUP] : 0;
+  uint32_t count = cluster->stops ? 0 : cluster->count[OBJECT_GROUP];
   for (uint32_t i = 0; (i = group_index_next(cluster, i, count, not_online)) < count; i++)
     if (cluster_group(cluster, i)->drained_from == node &&
         cluster_group(cluster, i)->state == GROUP_PENDING)
@@ -99,13 +88,12 @@ static bool awaits_start(const struct cluster *cluster, uint32_t node) {
 
 bool node_drain_awaits_others(const struct cluster *cluster, uint32_t index) {
   const struct node *node = cluster_node(cluster, index);
-  return (node->arriving > 0 && awaits_arrivals(cluster, node)) || node->departed > 0 ||
-         awaits_start(cluster, index);
+  return node->arriving > 0 || node->departed > 0 || awaits_start(cluster, index);
 }
 
 static void conclude(struct cluster *cluster, uint32_t index, struct effects *effects) {
   struct node *node = cluster_node(cluster, index);
-  if (node->departed > 0 && cluster->switches[SWITCH_MIGRATION_STATES] != 0)
+  if (node->departed > 0)
     return;                             /* a VM is still coming online on its destination */
   if (!node_takes_part(cluster, index)) /* nobody is there to go on with it; it is missed soon */
     return;
@@ -128,7 +116,7 @@ static void conclude(struct cluster *cluster, uint32_t index, struct effects *ef
 
 bool node_drain_conclude(struct cluster *cluster, const struct event *event,
                          struct effects *effects) {
-  if (!step_is_over(cluster, cluster_node(cluster, event->subject)))
+  if (!step_is_over(cluster_node(cluster, event->subject)))
     return effects_refuse(effects, WIN32_INVALID_STATE);
   conclude(cluster, event->subject, effects);
   return true;
@@ -136,7 +124,7 @@ bool node_drain_conclude(struct cluster *cluster, const struct event *event,
 
 /* The drain ends in a step of its own, because a group changes its owner before it is started. */
 void node_drain_review(const struct cluster *cluster, uint32_t node, struct effects *effects) {
-  if (!step_is_over(cluster, cluster_node(cluster, node)) || !is_thorough(cluster))
+  if (!step_is_over(cluster_node(cluster, node)))
     return;
   for (uint32_t i = 0; i < effects->follow_up_count; i++)
     if (effects->follow_ups[i].kind == EVENT_CONCLUDE_DRAIN &&
@@ -145,17 +133,10 @@ void node_drain_review(const struct cluster *cluster, uint32_t node, struct effe
   effects_follow_up(effects, EVENT_CONCLUDE_DRAIN, node, 0);
 }
 
-static void settle(struct cluster *cluster, uint32_t index, struct effects *effects) {
-  if (is_thorough(cluster))
-    node_drain_review(cluster, index, effects);
-  else if (step_is_over(cluster, cluster_node(cluster, index)))
-    conclude(cluster, index, effects);
-}
-
 /* The role moves on, for example because its new node has failed, while the drain that moved it is
  * still in progress. */
 static bool is_still_awaited(const struct cluster *cluster, const struct group *group) {
-  return is_thorough(cluster) && !group->draining && group->drained_from != CLUSTER_NONE &&
+  return !group->draining && group->drained_from != CLUSTER_NONE &&
          group->drained_from != group->owner &&
          cluster_node(cluster, group->drained_from)->drain == DRAIN_IN_PROGRESS;
 }
@@ -173,20 +154,18 @@ void node_drain_group_left(struct cluster *cluster, uint32_t index, uint32_t own
   set_draining(cluster, index, owner_before, false, effects);
   if (cluster_node(cluster, owner_before)->drain == DRAIN_IN_PROGRESS)
     set_drained_from(cluster, index, owner_before, effects); /* it may be asked back (DRN-012) */
-  settle(cluster, owner_before, effects);
+  node_drain_review(cluster, owner_before, effects);
 }
 
 void node_drain_group_arrived(struct cluster *cluster, uint32_t index, uint32_t source,
                               struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
-  bool waited = cluster->switches[SWITCH_MIGRATION_STATES] != 0;
   if (group->draining) { /* its new owner is being drained, and could not move it until now */
     set_draining(cluster, index, group->owner, false, effects);
     cluster_node(cluster, group->owner)->drain_told = false;
     effects_follow_up(effects, EVENT_SWEEP_DRAIN, group->owner, 0);
   }
-  if (waited)
-    settle(cluster, source, effects);
+  node_drain_review(cluster, source, effects);
 }
 
 static void stay(struct cluster *cluster, uint32_t index, uint32_t status, bool is_staged,
@@ -195,14 +174,13 @@ static void stay(struct cluster *cluster, uint32_t index, uint32_t status, bool 
   if (!group->draining)
     return;
   /* A cluster that stops takes its groups offline where they are, so no move has failed. */
-  bool is_intended = cluster->stops && rule_is_corrected(cluster, RULE_CLUSTER_START);
   if (cluster_node(cluster, group->owner)->drain == DRAIN_IN_PROGRESS &&
-      node_takes_part(cluster, group->owner) && !is_intended)
+      node_takes_part(cluster, group->owner) && !cluster->stops)
     effects_log_failure(effects, LOG_ID_DRAIN_MOVE_FAILED, index, CLUSTER_NONE, CLUSTER_NONE,
                         is_staged ? staged_failure_log_cause(status)
                                   : move_failure_of_status(cluster, index, status));
   set_draining(cluster, index, group->owner, false, effects);
-  settle(cluster, group->owner, effects);
+  node_drain_review(cluster, group->owner, effects);
 }
 
 void node_drain_group_stays(struct cluster *cluster, uint32_t index, struct effects *effects) {
@@ -217,7 +195,6 @@ static void wait_until_settled(struct cluster *cluster, uint32_t group, struct e
 /* The memory of the destination was taken during the set-up, and another node has enough. */
 static bool can_migrate_elsewhere(const struct cluster *cluster, uint32_t group, uint32_t status) {
   return status == migration_cause_code(LOG_ID_MIGRATION_NO_MEMORY) &&
-         rule_is_corrected(cluster, RULE_PROMISED_MEMORY) &&
          cluster_node(cluster, cluster_group(cluster, group)->owner)->drain_target ==
              CLUSTER_NONE &&
          placement_fit(cluster, group, PLACEMENT_MOVE,
@@ -231,8 +208,7 @@ static void leave_role_behind(struct cluster *cluster, uint32_t index, uint32_t 
   /* The drain of a node that stops never fails.  The error of a role says more than a core group's.
    */
   if (group->draining && node->drain == DRAIN_IN_PROGRESS && !node->stops &&
-      (!cluster_is_core(cluster, OBJECT_GROUP, index) ||
-       (is_thorough(cluster) && node->drain_error == WIN32_SUCCESS)))
+      (!cluster_is_core(cluster, OBJECT_GROUP, index) || node->drain_error == WIN32_SUCCESS))
     set_error(cluster, group->owner, status, effects);
   stay(cluster, index, status, is_staged, effects);
 }
@@ -244,7 +220,7 @@ void node_drain_move_failed(struct cluster *cluster, uint32_t index, uint32_t st
   bool drains = group->draining && node->drain == DRAIN_IN_PROGRESS;
   /* A group that is starting or stopping, or has stopped in the queue, can still be moved. */
   bool was_busy =
-      drains && status == WIN32_INVALID_STATE && is_thorough(cluster) &&
+      drains && status == WIN32_INVALID_STATE &&
       (group_work_is_pending(cluster, index) || group_move_runs_nothing(cluster, index));
   if (was_busy || (drains && can_migrate_elsewhere(cluster, index, status))) {
     wait_until_settled(cluster, index, effects);
@@ -269,8 +245,7 @@ uint32_t node_drain_error_code(const struct cluster *cluster, uint32_t index) {
 void node_drain_migration_over(struct cluster *cluster, uint32_t index, bool arrived,
                                struct effects *effects) {
   struct node *node = cluster_node(cluster, index);
-  if (node->drain != DRAIN_IN_PROGRESS ||
-      !(arrived ? awaits_arrivals(cluster, node) : node->drain_offline))
+  if (node->drain != DRAIN_IN_PROGRESS || (!arrived && !node->drain_offline))
     return;
   node->drain_told = false;
   effects_follow_up(effects, EVENT_SWEEP_DRAIN, index, 0);
@@ -292,7 +267,7 @@ void node_drain_forget(struct cluster *cluster, uint32_t index, struct effects *
 
 bool node_drain_is_over(const struct cluster *cluster, uint32_t index) {
   const struct node *node = cluster_node(cluster, index);
-  return step_is_over(cluster, node) && (node->drain_offline || node->groups == 0);
+  return step_is_over(node) && (node->drain_offline || node->groups == 0);
 }
 
 /* The node's own status ends when it leaves the cluster; its groups know where they came from. */
@@ -305,7 +280,7 @@ bool node_drain_is_remembered(const struct cluster *cluster, uint32_t index) {
 }
 
 void node_drain_forget_groups(struct cluster *cluster, uint32_t node) {
-  for (uint32_t i = 0; is_thorough(cluster) && i < cluster->count[OBJECT_GROUP]; i++)
+  for (uint32_t i = 0; i < cluster->count[OBJECT_GROUP]; i++)
     if (cluster_group(cluster, i)->drained_from == node)
       cluster_group(cluster, i)->drained_from = CLUSTER_NONE;
 }
@@ -328,8 +303,7 @@ static uint32_t refusal(const struct cluster *cluster, const struct event *event
   if (event->argument >= cluster->count[OBJECT_NODE])
     return WIN32_CLUSTER_NODE_NOT_FOUND;
   if (event->argument == event->subject) /* MS-CMRP 3.1.4.2.126 */
-    return rule_is_corrected(cluster, RULE_MOVE_STATUSES) ? (uint32_t)WIN32_INVALID_TARGET_HANDLE
-                                                          : (uint32_t)WIN32_INVALID_PARAMETER;
+    return WIN32_INVALID_TARGET_HANDLE;
   return cluster_node(cluster, event->argument)->state == NODE_UP /* DRN-004 */
              ? (uint32_t)WIN32_SUCCESS
              : (uint32_t)WIN32_HOST_NODE_NOT_AVAILABLE;
@@ -347,8 +321,7 @@ bool node_drain(struct cluster *cluster, const struct event *event, struct effec
   node->drain_target = event->argument;
   node->drain_told = node->drain_offline = false;
   node->drain_forced = event->value == 0;
-  if (rule_is_corrected(cluster, RULE_MOVE_STATUSES))
-    effects->status = WIN32_IO_PENDING; /* MS-CMRP 3.1.4.2.125 */
+  effects->status = WIN32_IO_PENDING; /* MS-CMRP 3.1.4.2.125 */
   set_status(cluster, event->subject, DRAIN_IN_PROGRESS, effects);
   effects_follow_up(effects, EVENT_SWEEP_DRAIN, event->subject, 0);
   return true;
@@ -453,8 +426,7 @@ static void send_away(struct cluster *cluster, uint32_t index, struct effects *e
   bool moves = group->moving_to != CLUSTER_NONE || group_migrates(cluster, index);
   if (node->drain_offline)
     send_offline(cluster, index, effects);
-  else if (is_thorough(cluster) && !moves && group->move_order == 0 &&
-           group_work_is_pending(cluster, index))
+  else if (!moves && group->move_order == 0 && group_work_is_pending(cluster, index))
     wait_until_settled(cluster, index, effects);
   else
     group_move_away(cluster, index, node->drain_target, effects);
@@ -500,7 +472,7 @@ bool node_drain_sweep(struct cluster *cluster, const struct event *event, struct
   }
   cluster_node(cluster, event->subject)->drain_told = true;
   move_queue_wake(cluster, effects);
-  settle(cluster, event->subject, effects);
+  node_drain_review(cluster, event->subject, effects);
   return true;
 }
 

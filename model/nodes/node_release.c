@@ -6,7 +6,7 @@
 #include "model/state/node_set.h"
 
 static bool is_checked(const struct cluster *cluster) {
-  return cluster->switches[SWITCH_NODE_RELEASES] != 0;
+  return cluster->switches[SWITCH_NODE_RELEASES] == NODE_RELEASES_CHECKED;
 }
 
 static bool fits(const struct cluster *cluster, enum functional_level release) {

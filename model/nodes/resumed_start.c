@@ -2,7 +2,6 @@
 #include "model/groups/group.h"
 #include "model/groups/group_work.h"
 #include "model/placement/anti_affinity.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 #include "model/state/sweep.h"
 
@@ -15,8 +14,7 @@ static void set_awaits_resume(struct cluster *cluster, uint32_t index, bool awai
 
 void resumed_start_await(struct cluster *cluster, uint32_t group, struct effects *effects) {
   const struct node *owner = cluster_node(cluster, cluster_group(cluster, group)->owner);
-  if (owner->state == NODE_PAUSED && !owner->stops &&
-      rule_is_corrected(cluster, RULE_RESUMED_START))
+  if (owner->state == NODE_PAUSED && !owner->stops)
     set_awaits_resume(cluster, group, true, effects);
 }
 
@@ -31,8 +29,6 @@ static bool awaits_resume_of(const struct group *group, uint64_t nodes) {
 
 void resumed_start_begin(const struct cluster *cluster, uint32_t node, struct effects *effects) {
   uint32_t count = cluster->count[OBJECT_GROUP];
-  if (!rule_is_corrected(cluster, RULE_RESUMED_START))
-    return;
   if (sweep_next_group(cluster, 0, count, awaits_resume_of, node_set_of(node)) < count)
     effects_follow_up(effects, EVENT_SWEEP_AWAITED_RESUME, node, 0);
   /* Roles that wait for a node of their own could not use this one so far. */

@@ -8,7 +8,6 @@
 #include "model/placement/placement.h"
 #include "model/properties/property_number.h"
 #include "model/resources/resource.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/failure_cause.h"
 #include "model/state/group_index.h"
 #include <string.h>
@@ -85,13 +84,6 @@ uint32_t anti_affinity_refusal(const struct cluster *cluster, uint32_t group, ui
   return affinity_rule_refusal(cluster, group, node, ignored);
 }
 
-uint32_t anti_affinity_move_refusal(const struct cluster *cluster, uint32_t group, uint32_t node,
-                                    bool ignored) {
-  return rule_is_corrected(cluster, RULE_ENFORCED_MOVES)
-             ? anti_affinity_refusal(cluster, group, node, ignored)
-             : affinity_rule_refusal(cluster, group, node, ignored);
-}
-
 void anti_affinity_changed(struct cluster *cluster, struct effects *effects) {
   if (cluster->groups_waiting > 0 &&
       (cluster->count[OBJECT_AFFINITY_RULE] > 0 || is_enforced(cluster)))
@@ -160,8 +152,7 @@ void anti_affinity_offer_node(const struct cluster *cluster, uint32_t node,
 void anti_affinity_group_left(const struct cluster *cluster, uint32_t index, uint32_t node,
                               struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
-  if ((group->rules != 0 || classes_of(cluster, index).size > 0) && !group->kept_apart &&
-      rule_is_corrected(cluster, RULE_POSTPONED_STARTS))
+  if ((group->rules != 0 || classes_of(cluster, index).size > 0) && !group->kept_apart)
     anti_affinity_offer_node(cluster, node, effects);
 }
 

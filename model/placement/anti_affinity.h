@@ -14,13 +14,10 @@ uint64_t anti_affinity_nodes(const struct cluster *cluster, uint32_t group);
 uint64_t anti_affinity_forbidden(const struct cluster *cluster, uint32_t group);
 
 /* 5071 where ClusterEnforcedAntiAffinity does not let the group be brought online on the node
- * (MS-CMRP ApiOnlineGroup), else what the affinity rules say (affinity_rule_refusal()). */
+ * (MS-CMRP ApiOnlineGroup), else what the affinity rules say (affinity_rule_refusal()).  This also
+ * holds for a live migration, a failback or a drain to the node. */
 uint32_t anti_affinity_refusal(const struct cluster *cluster, uint32_t group, uint32_t node,
                                bool ignored);
-
-/* The same for a live migration, a failback or a drain to this node. */
-uint32_t anti_affinity_move_refusal(const struct cluster *cluster, uint32_t group, uint32_t node,
-                                    bool ignored);
 
 /* A group has another state, or a rule is another one: what waits to move may go elsewhere now. */
 void anti_affinity_changed(struct cluster *cluster, struct effects *effects);

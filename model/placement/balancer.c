@@ -11,7 +11,6 @@
 #include "model/placement/host_usage.h"
 #include "model/placement/placement.h"
 #include "model/properties/property_number.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/fixed_point.h"
 #include "model/state/group_index.h"
 #include "model/state/node_set.h"
@@ -20,17 +19,14 @@ enum { MODE_OFF, MODE_ON_JOIN, MODE_ALWAYS }; /* CLUSTER_AUTO_BALANCER_*: AutoBa
 enum { DISABLE_AUTOBALANCING = 1 };           /* GRP_PLACEMENT_OPTIONS_* */
 
 /* The thresholds of AutoBalancerLevel 1, 2 and 3 are 80 %, 70 % and 5 points above the average
- * (PLC-021), in thousandths.  Before RULE_AVERAGE_LOAD, that of level 3 is 60 %. */
-enum { LEVEL_HIGH = 3, LOWEST_THRESHOLD = 600, ABOVE_AVERAGE = 50 };
+ * (PLC-021), in thousandths. */
+enum { LEVEL_LOW = 1, LEVEL_HIGH = 3 };
+enum { THRESHOLD_LOW = 800, THRESHOLD_MEDIUM = 700, ABOVE_AVERAGE = 50 };
 
 static uint64_t level_of(const struct cluster *cluster) {
   uint64_t level = property_configured_of_cluster(cluster, SCHEMA_CLUSTER_AUTO_BALANCER_LEVEL);
   assert(level >= 1 && level <= 3);
   return level;
-}
-
-static bool follows_average(const struct cluster *cluster, uint64_t level) {
-  return level == LEVEL_HIGH && rule_is_corrected(cluster, RULE_AVERAGE_LOAD);
 }
 
 static uint64_t bytes_now(const struct host *host) {
@@ -40,8 +36,8 @@ static uint64_t bytes_now(const struct host *host) {
 /* The average is weighted by the nodes' memory, so the balancer's own moves do not change it.
  * During a pass it uses the planned memory, in which a migrating VM counts only once. */
 static uint64_t threshold_of(const struct cluster *cluster, uint64_t level) {
-  if (!follows_average(cluster, level))
-    return LOWEST_THRESHOLD + 100 * (LEVEL_HIGH - level);
+  if (level != LEVEL_HIGH)
+    return level == LEVEL_LOW ? THRESHOLD_LOW : THRESHOLD_MEDIUM;
   uint64_t used = 0, memory = 0;
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
     const struct host *host = cluster_host(cluster, i);
@@ -83,7 +79,7 @@ bool balancer_is_due(const struct cluster *cluster) {
   if (cluster->hosts_laden == 0 && stored_property_first(cluster, holder) == CLUSTER_NONE)
     return false; /* nobody has set level 3, and this is cheaper than reading the level */
   uint64_t level = level_of(cluster);
-  if (host_usage_laden_count(cluster, level) == 0 && !follows_average(cluster, level))
+  if (host_usage_laden_count(cluster, level) == 0 && level != LEVEL_HIGH)
     return false;
   uint64_t most = threshold_of(cluster, level);
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE] && !(above && below); i++) {
@@ -131,12 +127,11 @@ bool balancer_begin(struct cluster *cluster, const struct event *event, struct e
   if (mode_of(cluster) == MODE_OFF)
     return true;
   uint64_t level = level_of(cluster), most = threshold_of(cluster, level);
-  cluster->balance_smallest = follows_average(cluster, level) ? 0 : smallest_memory(cluster);
+  cluster->balance_smallest = level == LEVEL_HIGH ? 0 : smallest_memory(cluster);
   /* A node that has just joined looks empty while its VMs wait for a volume or a group set. */
-  bool counts_promises = rule_is_corrected(cluster, RULE_PROMISED_MEMORY);
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
     const struct host *host = cluster_host(cluster, i);
-    set_planned(cluster, i, bytes_now(host) + (counts_promises ? host->memory_promised : 0), most);
+    set_planned(cluster, i, bytes_now(host) + host->memory_promised, most);
   }
   effects_follow_up(effects, EVENT_SWEEP_LOADS, 0, 0);
   return true;
@@ -172,7 +167,7 @@ static void plan_group(struct cluster *cluster, uint32_t index) {
 bool balancer_sweep_loads(struct cluster *cluster, const struct event *event,
                           struct effects *effects) {
   uint32_t index = event->argument, end = sweep_end(cluster, OBJECT_GROUP, event);
-  bool by_average = follows_average(cluster, level_of(cluster));
+  bool by_average = level_of(cluster) == LEVEL_HIGH;
   if (by_average && cluster->balance_threshold == 0)
     return true; /* another pass of this instant has ended, and has cleared the plan */
   struct group_selection moving = {.queued = true}; /* or owned by a host with migrations */
@@ -245,8 +240,8 @@ static const struct relief no_relief = {CLUSTER_NONE, UINT64_MAX};
 /* A target's load stays below this.  Few large VMs fit within 5 points of the average, so at level
  * 3 it is the source's load.  Each move lowers the higher of two loads, and so balancing ends. */
 static uint64_t target_limit(const struct cluster *cluster, uint32_t source) {
-  return follows_average(cluster, level_of(cluster)) ? load_planned(cluster, source, 0, 0)
-                                                     : (uint64_t)cluster->balance_threshold + 1;
+  return level_of(cluster) == LEVEL_HIGH ? load_planned(cluster, source, 0, 0)
+                                         : (uint64_t)cluster->balance_threshold + 1;
 }
 
 /* Chooses the target that then has the least load and may have the VM: possible owners, rules and

@@ -1,9 +1,8 @@
 #include "model/placement/default_owner.h"
 #include "model/placement/placement.h"
-#include "model/state/corrected_rule.h"
 
 void default_owner_set(struct cluster *cluster, uint32_t group, uint32_t node_id) {
-  if (cluster->level >= LEVEL_WS2012 && rule_is_corrected(cluster, RULE_DEFAULT_OWNER))
+  if (cluster->level >= LEVEL_WS2012)
     cluster_group(cluster, group)->default_owner = node_id;
 }
 

@@ -1,6 +1,5 @@
 #include "model/placement/memory_promise.h"
 #include "model/machines/virtual_machine.h"
-#include "model/state/corrected_rule.h"
 
 /* The host on which the VM is about to need its memory, or CLUSTER_NONE. */
 static uint32_t next_host_of(const struct cluster *cluster, const struct vm *vm) {
@@ -9,8 +8,6 @@ static uint32_t next_host_of(const struct cluster *cluster, const struct vm *vm)
   const struct resource *resource = cluster_resource(cluster, vm->resource);
   if (resource->goal == GOAL_ONLINE && !virtual_machine_has_partition(vm->state))
     return vm->host;
-  if (!rule_is_corrected(cluster, RULE_PROMISED_MEMORY))
-    return CLUSTER_NONE;
   if (vm->migration.phase == MIGRATION_SETUP)
     return vm->migration.destination;
   const struct group *group = cluster_group(cluster, resource->group);

@@ -13,7 +13,6 @@
 #include "model/placement/memory_promise.h"
 #include "model/placement/volume_balancer.h"
 #include "model/resources/resource.h"
-#include "model/state/corrected_rule.h"
 
 uint32_t placement_preferred(const struct group *group, uint32_t n) {
   if (n >= NODES_MAX)
@@ -205,7 +204,7 @@ static inline struct wish wish_of(const struct cluster *cluster, uint32_t index,
                       .possible = possible_owners(cluster, index),
                       .avoided = anti_affinity_nodes(cluster, index),
                       .forbidden = anti_affinity_forbidden(cluster, index)};
-  if (machine != CLUSTER_NONE && rule_is_corrected(cluster, RULE_PROMISED_MEMORY))
+  if (machine != CLUSTER_NONE)
     wish.counted = cluster_vm(cluster, machine);
   if (machine == CLUSTER_NONE && volume_balancer_manages(cluster, index)) {
     volume_balancer_count(cluster, volumes);
@@ -242,7 +241,7 @@ static uint32_t choose(const struct cluster *cluster, uint32_t index, enum place
 
 uint32_t placement_choose(const struct cluster *cluster, uint32_t index,
                           enum placement_cause cause) {
-  if (cause == PLACEMENT_NODE_FAILURE && cold_start_forbids_moves(cluster))
+  if (cause == PLACEMENT_NODE_FAILURE && cold_start_nobody_left(cluster))
     return CLUSTER_NONE;
   return choose(cluster, index, cause, compatibility_matters(cluster));
 }

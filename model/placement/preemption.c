@@ -11,7 +11,6 @@
 #include "model/placement/placement.h"
 #include "model/properties/property_number.h"
 #include "model/resources/locked_mode.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/group_index.h"
 #include "model/state/node_set.h"
 
@@ -199,8 +198,7 @@ static bool has_room(const struct cluster *cluster, uint32_t index, uint32_t nod
 static bool can_start_again(const struct cluster *cluster, uint32_t index) {
   const struct group *group = cluster_group(cluster, index);
   return group_move_runs_nothing(cluster, index) ||
-         (rule_is_corrected(cluster, RULE_PROMISED_MEMORY) && !group->preempted &&
-          !group->destroyed && group_move_is_free(cluster, index));
+         (!group->preempted && !group->destroyed && group_move_is_free(cluster, index));
 }
 
 static bool come_back(struct cluster *cluster, const struct event *event, uint32_t index,
@@ -218,8 +216,7 @@ static bool come_back(struct cluster *cluster, const struct event *event, uint32
   if (node == CLUSTER_NONE || !has_room(cluster, index, node))
     return false;
   if (node != group->owner) {
-    if (!group->rules_ignored && affinity_rule_leaves_domain(cluster, index, node) &&
-        rule_is_corrected(cluster, RULE_WAITS_IN_DOMAIN))
+    if (!group->rules_ignored && affinity_rule_leaves_domain(cluster, index, node))
       return false; /* it would be sent back, and fail again */
     effects_log(effects, LOG_ID_GROUP_MOVES, index, group->owner, node);
     if (!group_move_runs_nothing(cluster, index)) {

@@ -1,5 +1,4 @@
 #include "model/properties/property_field.h"
-#include "model/state/release_defaults.h"
 
 static const bool has_field[SCHEMA_COUNT] = {
 #define CLUSTER_FIELD(id, field, type)       [SCHEMA_CLUSTER_##id] = true,
@@ -37,26 +36,6 @@ bool property_field_read(const struct cluster *cluster, struct property_holder h
 #include "model/properties/property_field.def"
   default:
     return false;
-  }
-}
-
-#define DEFAULT(prefix, id, kind, type, field)                                                     \
-  case SCHEMA_##prefix##_##id:                                                                     \
-    return release_default_field(cluster, kind, offsetof(struct type, field), otherwise);
-
-uint64_t property_field_default(const struct cluster *cluster, enum property_row row,
-                                uint64_t otherwise) {
-  switch ((int)row) {
-#define CLUSTER_FIELD(id, field, type)  DEFAULT(CLUSTER, id, OBJECT_CLUSTER, cluster, field)
-#define NETWORK_FIELD(id, field, type)  DEFAULT(NETWORK, id, OBJECT_NETWORK, network, field)
-#define GROUPSET_FIELD(id, field, type) DEFAULT(GROUPSET, id, OBJECT_GROUP_SET, group_set, field)
-#define AFFINITY_RULE_FIELD(id, field, type)                                                       \
-  DEFAULT(AFFINITY_RULE, id, OBJECT_AFFINITY_RULE, affinity_rule, field)
-#define GROUP_FIELD(id, field, type)    DEFAULT(GROUP, id, OBJECT_GROUP, group, field)
-#define RESOURCE_FIELD(id, field, type) DEFAULT(RESOURCE, id, OBJECT_RESOURCE, resource, field)
-#include "model/properties/property_field.def"
-  default:
-    return otherwise;
   }
 }
 

@@ -26,9 +26,4 @@ bool property_field_write(struct cluster *cluster, struct property_holder holder
 /* Whether every field of the object holds what may be set; of a loaded state. */
 bool property_fields_are_sound(const struct cluster *cluster, struct property_holder holder);
 
-/* The default that the cluster's release gives the property's field, or `otherwise` if it is that
- * of 0.2.0 or there is no such field. */
-uint64_t property_field_default(const struct cluster *cluster, enum property_row row,
-                                uint64_t otherwise);
-
 #endif

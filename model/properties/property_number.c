@@ -1,14 +1,13 @@
 #include "model/properties/property_number.h"
 #include "model/properties/property_field.h"
-#include "model/state/release_defaults.h"
 
 enum hang_recovery_action service_hang_default_action(const struct cluster *cluster) {
   return cluster->level < LEVEL_WS2019 ? HANG_RECOVERY_BUGCHECK_FROM_DRIVER
                                        : HANG_RECOVERY_DUMP_AND_TERMINATE;
 }
 
-static inline uint64_t default_of_0_2(const struct cluster *cluster, enum property_row which,
-                                      const struct property_schema *row) {
+static inline uint64_t documented_default(const struct cluster *cluster, enum property_row which,
+                                          const struct property_schema *row) {
   switch ((int)which) {
   case SCHEMA_CLUSTER_SAME_SUBNET_THRESHOLD:
     return functional_level(cluster->level)->heartbeats_missed;
@@ -38,7 +37,8 @@ static inline uint64_t default_of_0_2(const struct cluster *cluster, enum proper
 
 /* DRN-016: with Hyper-V 100 minutes for 64 GiB of memory, and 20 at the least (mscs/clusters-
  * shutdowntimeoutinminutes). */
-uint64_t node_default_shutdown_minutes(const struct cluster *cluster, uint32_t node) {
+/* How long the node may take to stop while nobody has set ShutdownTimeoutInMinutes. */
+static uint64_t node_default_shutdown_minutes(const struct cluster *cluster, uint32_t node) {
   const uint64_t least = 20, minutes = 100 * (cluster_host(cluster, node)->memory >> 30) / 64;
   return minutes < least ? least : minutes;
 }
@@ -51,45 +51,51 @@ static uint64_t longest_shutdown_minutes(const struct cluster *cluster, uint64_t
   return minutes;
 }
 
+static inline bool has_level(const struct cluster *cluster, enum functional_level first,
+                             enum functional_level last) {
+  return first <= cluster->level && cluster->level <= last;
+}
+
 /* Most steps of the model read a default, and few properties have a row in the table. */
-static inline bool has_later_default(enum property_row which) {
+static inline bool has_recorded_default(enum property_row which) {
   bool found = false;
-#define DEFAULT_NUMBER(change, first, last, id, value) found = found || which == SCHEMA_##id;
-#include "model/state/release_defaults.def"
+#define RECORDED_NUMBER(first, last, id, value) found = found || which == SCHEMA_##id;
+#include "model/properties/recorded_defaults.def"
   return found;
 }
 
 /* The default of a property that has no field. */
 static inline uint64_t stored_default(const struct cluster *cluster, enum property_row which,
                                       const struct property_schema *row) {
-  uint64_t number = default_of_0_2(cluster, which, row);
-  if (which == SCHEMA_CLUSTER_SHUTDOWN_TIMEOUT_IN_MINUTES && properties_are_recorded(cluster))
+  uint64_t number = documented_default(cluster, which, row);
+  if (which == SCHEMA_CLUSTER_SHUTDOWN_TIMEOUT_IN_MINUTES)
     return longest_shutdown_minutes(cluster, number);
-  if (!has_later_default(which))
+  if (!has_recorded_default(which))
     return number;
-#define DEFAULT_NUMBER(change, first, last, id, value)                                             \
-  if (which == SCHEMA_##id &&                                                                      \
-      release_default_applies(cluster, change, LEVEL_##first, LEVEL_##last))                       \
+#define RECORDED_NUMBER(first, last, id, value)                                                    \
+  if (which == SCHEMA_##id && has_level(cluster, LEVEL_##first, LEVEL_##last))                     \
     number = (value);
-#include "model/state/release_defaults.def"
+#include "model/properties/recorded_defaults.def"
   return number;
 }
 
 uint64_t property_default_number(const struct cluster *cluster, const struct property_schema *row) {
   enum property_row which = property_schema_row(row);
-  return property_field_default(cluster, which, stored_default(cluster, which, row));
+#define RESOURCE_DEFAULT(first, id, field, value)                                                  \
+  if (which == SCHEMA_##id && cluster->level >= LEVEL_##first)                                     \
+    return (value);
+#include "model/state/resource_defaults.def"
+#undef RESOURCE_DEFAULT
+  return stored_default(cluster, which, row);
 }
 
 const char *property_default_text(const struct cluster *cluster,
                                   const struct property_schema *row) {
-  const char *text = row->initial_text;
-  (void)cluster; /* the table need not have such a row */
-#define DEFAULT_TEXT(change, first, last, id, value)                                               \
-  if (property_schema_row(row) == SCHEMA_##id &&                                                   \
-      release_default_applies(cluster, change, LEVEL_##first, LEVEL_##last))                       \
-    text = (value);
-#include "model/state/release_defaults.def"
-  return text;
+#define RECORDED_TEXT(first, last, id, text)                                                       \
+  if (property_schema_row(row) == SCHEMA_##id && has_level(cluster, LEVEL_##first, LEVEL_##last))  \
+    return (text);
+#include "model/properties/recorded_defaults.def"
+  return row->initial_text;
 }
 
 uint64_t property_configured(const struct cluster *cluster, struct property_holder holder,

@@ -19,15 +19,11 @@ enum hang_recovery_action {
 /* The default at the cluster's functional level. */
 enum hang_recovery_action service_hang_default_action(const struct cluster *cluster);
 
-/* How long the node may take to stop while nobody has set ShutdownTimeoutInMinutes. */
-uint64_t node_default_shutdown_minutes(const struct cluster *cluster, uint32_t node);
-
 /* ResiliencyLevel (RSL-003). At level 1 a node is isolated only if it reports a problem itself,
  * which simulated nodes never do. */
 enum { RESILIENCY_ALWAYS_ISOLATE = 2 };
 
-/* A property's default, which may depend on the functional level and on the release whose defaults
- * the cluster has. */
+/* A property's default, which may depend on the functional level. */
 uint64_t property_default_number(const struct cluster *cluster, const struct property_schema *row);
 const char *property_default_text(const struct cluster *cluster, const struct property_schema *row);
 

@@ -170,10 +170,8 @@ const char *property_documented_name(const char *name) {
   return name;
 }
 
-const char *property_schema_listed_name(const struct cluster *cluster,
-                                        const struct property_schema *row) {
-  bool may_differ = row->set == SCHEMA_SET_CLUSTER && properties_are_recorded(cluster);
-  return may_differ ? property_recorded_name(row->name) : row->name;
+const char *property_schema_listed_name(const struct property_schema *row) {
+  return row->set == SCHEMA_SET_CLUSTER ? property_recorded_name(row->name) : row->name;
 }
 
 static const uint16_t recorded_order[] = {
@@ -189,25 +187,20 @@ static const struct {
 #include "model/properties/recorded_lists.def"
 };
 
-static bool is_recorded(const struct cluster *cluster, enum property_row row) {
-  return recorded_rows[row].is_listed && properties_are_recorded(cluster);
-}
-
 bool property_schema_is_read_only(const struct cluster *cluster,
                                   const struct property_schema *row) {
   enum property_row which = property_schema_row(row);
-  if (!is_recorded(cluster, which))
+  if (!recorded_rows[which].is_listed)
     return row->access == ACCESS_READ_ONLY;
   return cluster->level < recorded_rows[which].first_writable ||
          cluster->level > recorded_rows[which].last_writable;
 }
 
-const struct property_schema *property_schema_next(const struct cluster *cluster,
-                                                   enum property_set set, uint32_t *place) {
+const struct property_schema *property_schema_next(enum property_set set, uint32_t *place) {
   const uint32_t recorded_count = sizeof recorded_order / sizeof recorded_order[0];
   while (*place < recorded_count) {
     enum property_row row = (enum property_row)recorded_order[(*place)++];
-    if (schema[row].set == set && is_recorded(cluster, row))
+    if (schema[row].set == set)
       return &schema[row];
   }
   for (;;) {
@@ -215,7 +208,7 @@ const struct property_schema *property_schema_next(const struct cluster *cluster
     if (row >= (uint32_t)property_set_end(set))
       return NULL;
     (*place)++;
-    if (!is_recorded(cluster, (enum property_row)row))
+    if (!recorded_rows[row].is_listed)
       return &schema[row];
   }
 }
@@ -244,22 +237,7 @@ static const struct property_schema *added_by_update(const struct cluster *clust
              : NULL;
 }
 
-/* False where only a recording shows that the level has the property. */
-static bool is_documented_at(const struct property_schema *row, enum functional_level level) {
-  switch ((int)property_schema_row(row)) {
-  case SCHEMA_CLUSTER_ADMIN_ACCESS_POINT:
-    return level >= LEVEL_WS2016;
-  case SCHEMA_RESOURCE_RESTART_DELAY:
-  case SCHEMA_PHYSICAL_DISK_MAX_IO_LATENCY:
-    return level >= LEVEL_WS2012;
-  default:
-    return row->availability != AVAILABILITY_RECORDED;
-  }
-}
-
 bool property_schema_exists_in(const struct cluster *cluster, const struct property_schema *row) {
-  if (!properties_are_recorded(cluster) && !is_documented_at(row, cluster->level))
-    return false;
   return property_schema_exists(row, cluster->level) || row == added_by_update(cluster);
 }
 

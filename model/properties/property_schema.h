@@ -96,12 +96,6 @@ const struct property_schema *property_schema_find_in(const struct cluster *clus
                                                       enum property_set set,
                                                       enum property_scope scope, const char *name);
 
-/* Whether objects have the properties and values of recorded clusters, as opposed to those of the
- * reference pages alone. */
-static inline bool properties_are_recorded(const struct cluster *cluster) {
-  return cluster->switches[SWITCH_OBJECT_PROPERTIES] != 0;
-}
-
 /* Real lists name two common properties of the cluster differently from their pages and from
  * PowerShell.  These functions translate those names, and return any other name unchanged. */
 const char *property_recorded_name(const char *name);
@@ -109,15 +103,13 @@ const char *property_documented_name(const char *name);
 
 /* The name in the cluster's property lists.  Values are stored under `row->name`, and both names
  * can be written. */
-const char *property_schema_listed_name(const struct cluster *cluster,
-                                        const struct property_schema *row);
+const char *property_schema_listed_name(const struct property_schema *row);
 
 bool property_schema_is_read_only(const struct cluster *cluster, const struct property_schema *row);
 
 /* Returns the rows of a set in the order of the cluster's lists, and then NULL.  `place` begins
  * at 0. */
-const struct property_schema *property_schema_next(const struct cluster *cluster,
-                                                   enum property_set set, uint32_t *place);
+const struct property_schema *property_schema_next(enum property_set set, uint32_t *place);
 
 /* The syntax word of the property's values in a property list; 0 where the format is unknown. */
 uint32_t property_schema_syntax(const struct property_schema *row);

@@ -12,7 +12,6 @@
 #include "model/resources/maintenance_mode.h"
 #include "model/resources/resource.h"
 #include "model/resources/shared_volume.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 #include "model/storage/pool_volume.h"
 
@@ -92,13 +91,12 @@ static void give_up_witness(const struct cluster *cluster, uint32_t index,
 }
 
 bool failure_policy_retries_for_ever(const struct cluster *cluster) {
-  return cluster->switches[SWITCH_RETRY_ON_FAILURE] != 0 &&
-         rule_is_corrected(cluster, RULE_RETRY_ENDS_WAIT);
+  return cluster->switches[SWITCH_RETRY_ON_FAILURE] == RETRY_SERIES;
 }
 
 /* FOV-016.  Whether there is one retry or another series of restarts: switch retry-on-failure. */
 static bool has_retry_left(const struct cluster *cluster, const struct resource *resource) {
-  bool once = cluster->switches[SWITCH_RETRY_ON_FAILURE] == 0;
+  bool once = cluster->switches[SWITCH_RETRY_ON_FAILURE] == RETRY_ONCE;
   return resource->retry_period != FOREVER && !(once && resource->retried);
 }
 
@@ -144,17 +142,15 @@ void failure_policy_react(struct cluster *cluster, uint32_t index, struct effect
 }
 
 /* Such a failure is not counted, so no restart is waiting to bring the dependent back. */
-static bool failed_while_stopping(const struct cluster *cluster, const struct resource *dependent) {
-  return dependent->wait == WAIT_NONE && dependent->restart_action != RESTART_ACTION_DONT_RESTART &&
-         rule_is_corrected(cluster, RULE_FAILED_DEPENDENT);
+static bool failed_while_stopping(const struct resource *dependent) {
+  return dependent->wait == WAIT_NONE && dependent->restart_action != RESTART_ACTION_DONT_RESTART;
 }
 
 void failure_policy_bring_back(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct group *group = cluster_group(cluster, cluster_resource(cluster, index)->group);
   struct resource *resource = cluster_resource(cluster, index);
   /* Its provider has failed while it was starting.  It stops now, and comes back with that. */
-  if (resource->released && resource->goal == GOAL_OFFLINE &&
-      rule_is_corrected(cluster, RULE_FAILED_DEPENDENT))
+  if (resource->released && resource->goal == GOAL_OFFLINE)
     return;
   resource->released = false;
   for (uint32_t i = 0; i < group->resource_count; i++) {
@@ -164,7 +160,7 @@ void failure_policy_bring_back(struct cluster *cluster, uint32_t index, struct e
       continue;
     dependent->released = false;
     if (dependent->persistent_online &&
-        (dependent->state != RESOURCE_FAILED || failed_while_stopping(cluster, dependent)))
+        (dependent->state != RESOURCE_FAILED || failed_while_stopping(dependent)))
       group_work_set_goal(cluster, group->resources[i], GOAL_ONLINE, effects);
   }
 }
@@ -241,8 +237,7 @@ static uint64_t owners_for_restart(const struct cluster *cluster, const struct r
   uint64_t owners = resource->possible_owners;
   for (uint32_t i = 0; i < group->resource_count; i++) {
     const struct resource *other = cluster_resource(cluster, group->resources[i]);
-    if (other->released && other->persistent_online &&
-        rule_is_corrected(cluster, RULE_POSTPONED_STARTS))
+    if (other->released && other->persistent_online)
       owners &= other->possible_owners;
   }
   return owners;
@@ -256,7 +251,7 @@ bool failure_policy_restart(struct cluster *cluster, const struct event *event,
       group_unattended(cluster, resource->group) != WIN32_SUCCESS)
     return effects_refuse(effects, WIN32_INVALID_STATE);
   if (resource->wait == WAIT_RETRY) {
-    resource->retried = cluster->switches[SWITCH_RETRY_ON_FAILURE] == 0 &&
+    resource->retried = cluster->switches[SWITCH_RETRY_ON_FAILURE] == RETRY_ONCE &&
                         !is_share_witness(cluster, event->subject) &&
                         !shared_volume_is_retried(cluster, event->subject) &&
                         !pool_has_resource(cluster, event->subject);
@@ -264,8 +259,7 @@ bool failure_policy_restart(struct cluster *cluster, const struct event *event,
   }
   set_wait(cluster, event->subject, WAIT_NONE, effects);
   if (node_set_has(owners_for_restart(cluster, resource),
-                   cluster_group(cluster, resource->group)->owner) ||
-      !rule_is_corrected(cluster, RULE_RESTART_OWNER)) {
+                   cluster_group(cluster, resource->group)->owner)) {
     group_work_online(cluster, event->subject, effects);
     return true;
   }

@@ -4,7 +4,6 @@
 #include "model/nodes/network.h"
 #include "model/nodes/node.h"
 #include "model/properties/property_number.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/failure_cause.h"
 #include "model/state/node_set.h"
 #include "model/state/object_guid.h"
@@ -136,7 +135,7 @@ static uint32_t network_obstacle(const struct cluster *cluster, uint32_t address
 
 /* SupportArticles troubleshoot-cannot-bring-ip-address-online */
 uint32_t ip_address_obstacle_of(const struct cluster *cluster, uint32_t address) {
-  if (address == 0 || !rule_is_corrected(cluster, RULE_USABLE_ADDRESSES))
+  if (address == 0)
     return CAUSE_NONE;
   return address_is_in_use(cluster, address) ? CAUSE_ADDRESS_IN_USE
                                              : network_obstacle(cluster, address);

@@ -34,7 +34,6 @@
 #include "model/resources/shared_volume.h"
 #include "model/resources/storage.h"
 #include "model/resources/witness.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/failure_cause.h"
 #include "model/storage/pool_volume.h"
 #include <string.h>
@@ -349,7 +348,7 @@ bool resource_can_stop(const struct cluster *cluster, uint32_t index) {
 
 /* The resources that a preemption has stopped would otherwise never be started again. */
 static void end_preemption(struct cluster *cluster, uint32_t group, struct effects *effects) {
-  if (cluster_group(cluster, group)->preempted && rule_is_corrected(cluster, RULE_POSTPONED_STARTS))
+  if (cluster_group(cluster, group)->preempted)
     group_work_restore(cluster, group, effects);
 }
 
@@ -450,8 +449,7 @@ bool resource_take_offline(struct cluster *cluster, const struct event *event,
   }
   if (resource->state == RESOURCE_FAILED) /* STA-010 */
     resource_offline_now(cluster, event->subject, effects);
-  if (rule_is_corrected(cluster, RULE_STOPPED_PROVIDER))
-    keep_dependents_down(cluster, event->subject, effects);
+  keep_dependents_down(cluster, event->subject, effects);
   group_work_offline(cluster, event->subject, effects);
   if (resource->vm != CLUSTER_NONE) /* the rest of the role needs no memory */
     end_preemption(cluster, resource->group, effects);

@@ -2,7 +2,6 @@
 #include "model/properties/property_list.h"
 #include "model/properties/stored_property.h"
 #include "model/resources/resource.h"
-#include "model/state/release_defaults.h"
 #include "model/storage/pool.h"
 
 /* A registered type is a stored value with its own holder. The value has the type's name, and
@@ -21,9 +20,9 @@ static struct property_holder properties_of(uint32_t type) {
 static bool is_own(const struct cluster *cluster, uint32_t type) {
   if (type == TYPE_STORAGE_POOL)
     return pool_exists(cluster);
-  if (type == TYPE_STORAGE_QOS || type == TYPE_VM_CLUSTER_WMI)
-    return release_default_has_resource(cluster, (enum resource_type)type);
-  return type < TYPE_COUNT && (type != TYPE_CLOUD_WITNESS || cluster->level >= LEVEL_WS2016);
+  if (type == TYPE_STORAGE_QOS || type == TYPE_VM_CLUSTER_WMI || type == TYPE_CLOUD_WITNESS)
+    return cluster->level >= LEVEL_WS2016;
+  return type < TYPE_COUNT;
 }
 
 bool cluster_type_exists(const struct cluster *cluster, uint32_t type) {

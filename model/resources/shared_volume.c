@@ -7,7 +7,7 @@
 #include "model/machines/vm_move.h"
 #include "model/nodes/network.h"
 #include "model/nodes/node.h"
-#include "model/properties/property_schema.h"
+#include "model/properties/property_number.h"
 #include "model/resources/dependency.h"
 #include "model/resources/disk.h"
 #include "model/resources/maintenance_mode.h"
@@ -15,7 +15,6 @@
 #include "model/resources/storage.h"
 #include "model/resources/volume_folder.h"
 #include "model/state/failure_cause.h"
-#include "model/state/release_defaults.h"
 #include "model/state/sweep.h"
 #include "model/storage/pool_volume.h"
 #include <string.h>
@@ -215,8 +214,6 @@ static void set_stalled(struct cluster *cluster, uint32_t index, bool stalled,
 static void watch_pause(const struct cluster *cluster, uint32_t index, enum shared_volume_state now,
                         struct effects *effects) {
   uint8_t before = cluster_resource(cluster, index)->volume_state;
-  if (cluster->switches[SWITCH_VOLUME_PAUSE] == 0)
-    return;
   if (now == SHARED_VOLUME_PAUSED && before == SHARED_VOLUME_ACTIVE)
     effects_order(effects, ORDER_AWAIT_VOLUME, index);
   else if (before == SHARED_VOLUME_PAUSED)
@@ -226,8 +223,7 @@ static void watch_pause(const struct cluster *cluster, uint32_t index, enum shar
 bool shared_volume_stall(struct cluster *cluster, const struct event *event,
                          struct effects *effects) {
   const struct resource *disk = cluster_resource(cluster, event->subject);
-  if (cluster->switches[SWITCH_VOLUME_PAUSE] == 0 || disk->shared_volume == 0 ||
-      state_of_disk(cluster, disk) != SHARED_VOLUME_PAUSED)
+  if (disk->shared_volume == 0 || state_of_disk(cluster, disk) != SHARED_VOLUME_PAUSED)
     return effects_refuse(effects, WIN32_INVALID_STATE);
   set_stalled(cluster, event->subject, true, effects);
   shared_volume_look_again(cluster, event->subject, effects);
@@ -352,9 +348,8 @@ static void adopt_retry_period(struct cluster *cluster, uint32_t index) {
   struct resource *disk = cluster_resource(cluster, index);
   if (shared_volume_is_retried(cluster, index) &&
       disk->retry_period ==
-          release_default_field(
-              cluster, OBJECT_RESOURCE, offsetof(struct resource, retry_period),
-              property_schema_at(SCHEMA_RESOURCE_RETRY_PERIOD_ON_FAILURE)->initial))
+          property_default_number(cluster,
+                                  property_schema_at(SCHEMA_RESOURCE_RETRY_PERIOD_ON_FAILURE)))
     disk->retry_period = VOLUME_RETRY_PERIOD;
 }
 

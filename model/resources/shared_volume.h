@@ -30,8 +30,7 @@ static inline bool shared_volume_exists(const struct cluster *cluster, uint32_t 
 /* Whether the disk is tried again and again after it has failed (docs/fidelity/storage.md,
  * shared-volume-retry). */
 static inline bool shared_volume_is_retried(const struct cluster *cluster, uint32_t resource) {
-  return cluster->switches[SWITCH_VOLUME_RETRY] != 0 && cluster->level >= LEVEL_WS2025 &&
-         shared_volume_exists(cluster, resource);
+  return cluster->level >= LEVEL_WS2025 && shared_volume_exists(cluster, resource);
 }
 
 enum shared_volume_state shared_volume_state(const struct cluster *cluster, uint32_t resource,

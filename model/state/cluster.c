@@ -1,6 +1,5 @@
 #include "model/state/cluster.h"
 #include "model/state/group_index.h"
-#include "model/state/release_defaults.h"
 #include "model/state/state_field.h"
 #include <string.h>
 
@@ -18,8 +17,11 @@ static const struct functional_level_row levels[] = {
 #undef LEVEL
 };
 
-static const char *const switches[SWITCH_COUNT][3] = {
-#define SWITCH(row, id, name, first, second) [row] = {name, first, second},
+static const struct {
+  unsigned number;
+  const char *name, *values[2];
+} switches[SWITCH_COUNT] = {
+#define SWITCH(number, id, name, first, second) {number, name, {first, second}},
 #include "model/state/switches.def"
 #undef SWITCH
 };
@@ -137,6 +139,7 @@ static_assert(2 * VMS_MAX + 64 + DELETED_MAX <= UINT16_MAX,
 
 size_t model_size(const struct cluster_limits *limits) {
   struct cluster_limits windows = cluster_limits_windows();
+  windows.properties = PROPERTIES_CONVERTED_MAX;
   for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++) {
     uint32_t limit = cluster_limit(limits, (enum object_kind)kind);
     if ((limit == 0 && kind < OBJECT_PROPERTY) ||
@@ -168,11 +171,6 @@ struct cluster *model_init_sparse(void *memory, size_t size,
   cluster->seed = settings->seed;
   cluster->parallel_migrations = levels[settings->level].parallel;
   cluster->same_subnet_threshold = levels[settings->level].heartbeats_missed;
-  cluster->defaults = settings->defaults_given ? settings->defaults : release_defaults_newest();
-  assert(cluster->defaults <= release_defaults_newest());
-  release_defaults_apply(cluster, OBJECT_CLUSTER, 0);
-  for (unsigned i = 0; i < SWITCH_COUNT; i++)
-    cluster->switches[i] = release_default_switch(cluster, (enum model_switch)i);
   return cluster;
 }
 
@@ -280,12 +278,17 @@ const struct functional_level_row *functional_level(enum functional_level level)
 
 const char *cluster_switch_name(enum model_switch which) {
   assert((unsigned)which < SWITCH_COUNT);
-  return switches[which][0];
+  return switches[which].name;
 }
 
 const char *cluster_switch_value(enum model_switch which, unsigned value) {
   assert((unsigned)which < SWITCH_COUNT && value < 2);
-  return switches[which][1 + value];
+  return switches[which].values[value];
+}
+
+unsigned cluster_switch_number(enum model_switch which) {
+  assert((unsigned)which < SWITCH_COUNT);
+  return switches[which].number;
 }
 
 static void set_name(struct cluster *cluster, enum object_kind kind, uint32_t index,
@@ -403,11 +406,20 @@ uint32_t cluster_add_stored(struct cluster *cluster, enum object_kind kind, cons
   return index;
 }
 
+/* Stored objects begin with the values of fields.def instead, which stand for a missing column. */
+static void apply_defaults(struct cluster *cluster, enum object_kind kind, uint32_t index) {
+#define RESOURCE_DEFAULT(first, id, field, value)                                                  \
+  if (kind == OBJECT_RESOURCE && cluster->level >= LEVEL_##first)                                  \
+    cluster_resource(cluster, index)->field = (value);
+#include "model/state/resource_defaults.def"
+#undef RESOURCE_DEFAULT
+}
+
 uint32_t cluster_add(struct cluster *cluster, enum object_kind kind, const char *name) {
   assert(kind == OBJECT_PROPERTY || cluster_find(cluster, kind, name) == CLUSTER_NONE);
   uint32_t index = cluster_add_stored(cluster, kind, name);
-  if (index != CLUSTER_NONE && kind != OBJECT_CLUSTER) /* the cluster's fields precede its name */
-    release_defaults_apply(cluster, kind, index);
+  if (index != CLUSTER_NONE)
+    apply_defaults(cluster, kind, index);
   return index;
 }
 
@@ -444,7 +456,7 @@ void cluster_add_again(struct cluster *cluster, enum object_kind kind, uint32_t 
   assert(cluster_find(cluster, kind, name) == CLUSTER_NONE);
   cluster_rename(cluster, kind, index, name);
   cluster_make_new(cluster, kind, index);
-  release_defaults_apply(cluster, kind, index);
+  apply_defaults(cluster, kind, index);
   ++*uses_of(cluster, kind, index);
   cluster->deleted[kind]--;
 }

@@ -30,14 +30,15 @@ enum {
   MEMBER_WORDS = RESOURCES_PER_GROUP_MAX / 64,
   DEPENDENCY_TERMS_MAX = 8, /* ours: terms with OR in one dependency expression */
   DEPENDENCY_WORDS = (DEPENDENCY_TERMS_MAX + 1) * MEMBER_WORDS,
-  DEPENDENCY_DEPTH_MAX = 100, /* MS-CMRP ApiAddResourceDependency */
-  PROPERTIES_MAX = 8192,      /* ours: values that were set and have no field here */
-  PROPERTY_VALUE_MAX = 1024,  /* ours: bytes of such a value */
-  KEY_VALUES_MAX = 64,        /* ours: values of a registry key; a step deletes all */
-  FAULTS_MAX = 1024,          /* ours: faults that are queued or come again */
-  GROUP_SETS_MAX = 64,        /* ours; a set's providers are a bit each */
-  AFFINITY_RULES_MAX = 64,    /* ours; a group's rules are a bit each */
-  HARDWARE_TEXT_SIZE = 1024,  /* ours: bytes of a path, a name or notes, with the NUL */
+  DEPENDENCY_DEPTH_MAX = 100,         /* MS-CMRP ApiAddResourceDependency */
+  PROPERTIES_MAX = 8192,              /* ours: values that were set and have no field here */
+  PROPERTIES_CONVERTED_MAX = 1 << 17, /* the same, with the defaults that a conversion stores */
+  PROPERTY_VALUE_MAX = 1024,          /* ours: bytes of such a value */
+  KEY_VALUES_MAX = 64,                /* ours: values of a registry key; a step deletes all */
+  FAULTS_MAX = 1024,                  /* ours: faults that are queued or come again */
+  GROUP_SETS_MAX = 64,                /* ours; a set's providers are a bit each */
+  AFFINITY_RULES_MAX = 64,            /* ours; a group's rules are a bit each */
+  HARDWARE_TEXT_SIZE = 1024,          /* ours: bytes of a path, a name or notes, with the NUL */
 };
 
 enum functional_level {
@@ -61,14 +62,16 @@ struct functional_level_row {
 };
 
 enum model_switch {
-#define SWITCH(row, id, name, first, second) SWITCH_##id = row,
+#define SWITCH(row, id, name, first, second) SWITCH_##id,
 #include "model/state/switches.def"
 #undef SWITCH
-#define SWITCH(...) +1
-  SWITCH_COUNT = 0
-#include "model/state/switches.def"
-#undef SWITCH
+  SWITCH_COUNT
 };
+
+/* Values of switches that several files read. */
+enum { RETRY_SERIES, RETRY_ONCE };
+enum { LIVE_PASS_ALWAYS, LIVE_PASS_OPTIONAL };
+enum { NODE_RELEASES_CHECKED, NODE_RELEASES_ANY };
 
 /* CLUSTER_NODE_STATE; NONE is a host that is no member. */
 enum node_state { NODE_UP = 0, NODE_DOWN = 1, NODE_PAUSED = 2, NODE_JOINING = 3, NODE_NONE = 255 };
@@ -340,8 +343,6 @@ struct cluster_settings {
   struct cluster_limits limits;
   enum functional_level level;
   uint64_t seed;
-  bool defaults_given; /* otherwise the cluster has the newest defaults */
-  uint32_t defaults;   /* see release_defaults.def; 0: those of 0.2.0 */
 };
 
 /* Windows' own limits. */
@@ -379,6 +380,9 @@ const struct functional_level_row *functional_level(enum functional_level level)
 /* Names of the switches' values: cluster_switch_value(s, 0) is the default's. */
 const char *cluster_switch_name(enum model_switch which);
 const char *cluster_switch_value(enum model_switch which, unsigned value);
+
+/* The number by which digests and snapshots know the switch. */
+unsigned cluster_switch_number(enum model_switch which);
 
 /* Adds an object with this name and the initial values of its kind; the name must be free and
  * checked (those of properties may be there many times, and are not found by cluster_find). Returns

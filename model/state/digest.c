@@ -1,5 +1,4 @@
 #include "model/state/digest.h"
-#include "model/state/release_defaults.h"
 #include "model/state/state_field.h"
 
 uint64_t digest_number(uint64_t digest, uint64_t number) {
@@ -41,11 +40,6 @@ static uint64_t digest_state_fields(uint64_t digest, const struct cluster *clust
   return digest;
 }
 
-/* A run that other defaults do not affect keeps its digest. */
-static bool is_choice_of_defaults(enum object_kind kind, const struct state_field *field) {
-  return kind == OBJECT_CLUSTER && field->offset == offsetof(struct cluster, defaults);
-}
-
 static uint64_t digest_later_fields(uint64_t digest, const struct cluster *cluster,
                                     enum object_kind kind, uint32_t index) {
   const struct state_fields *table = state_fields(kind);
@@ -53,7 +47,7 @@ static uint64_t digest_later_fields(uint64_t digest, const struct cluster *clust
   for (uint32_t i = table->always; i < table->count; i++) {
     const struct state_field *field = &table->fields[i];
     uint64_t number = state_structs_read(&structs, field);
-    if (!field->derived && number != field->initial && !is_choice_of_defaults(kind, field))
+    if (!field->derived && number != field->initial)
       digest = digest_number(digest_number(digest, i), number);
   }
   return digest;
@@ -81,10 +75,9 @@ uint64_t digest_cluster(const struct cluster *cluster) {
   uint64_t digest = digest_state_fields(DIGEST_START, cluster, OBJECT_CLUSTER, 0);
   for (unsigned i = 0; i < SWITCH_COUNT; i++)
     if (i < SWITCHES_ALWAYS)
-      digest = digest_number(digest, cluster->switches[i] ^
-                                         release_default_switch(cluster, (enum model_switch)i));
-    else if (cluster->switches[i] != release_default_switch(cluster, (enum model_switch)i))
-      digest = digest_number(digest_number(digest, i), cluster->switches[i]);
+      digest = digest_number(digest, cluster->switches[i]);
+    else if (cluster->switches[i] != 0)
+      digest = digest_number(digest_number(digest, cluster_switch_number((enum model_switch)i)), 1);
   digest = digest_later_fields(digest, cluster, OBJECT_CLUSTER, 0);
   for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++) {
     if (kind >= OBJECT_HARDWARE && cluster->count[kind] == 0) /* these kinds came later */

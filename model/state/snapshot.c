@@ -1,4 +1,5 @@
 #include "model/state/snapshot.h"
+#include "model/state/retired_switch.h"
 #include "model/state/state_field.h"
 #include <string.h>
 
@@ -56,7 +57,7 @@ static void put_object(struct writer *writer, const struct cluster *cluster, enu
 static void put_header(struct writer *writer, const struct cluster *cluster) {
   for (unsigned i = 0; i < SWITCH_COUNT; i++)
     if (cluster->switches[i] != 0)
-      put_number(writer, i + 1);
+      put_number(writer, cluster_switch_number((enum model_switch)i) + 1);
   put_number(writer, 0);
   put_fields(writer, cluster, OBJECT_CLUSTER, 0);
 }
@@ -166,8 +167,9 @@ static bool take_object(struct reader *reader, struct cluster *cluster, enum obj
 static void take_header(struct reader *reader, struct cluster *cluster) {
   memset(cluster->switches, 0, sizeof cluster->switches);
   reset_fields(cluster, OBJECT_CLUSTER, 0);
-  for (uint64_t number; (number = take_number(reader, SWITCH_COUNT)) != 0;)
-    cluster->switches[number - 1] = 1;
+  for (uint64_t number; (number = take_number(reader, SWITCH_NUMBERS)) != 0;)
+    for (unsigned i = 0; i < SWITCH_COUNT; i++)
+      cluster->switches[i] |= cluster_switch_number((enum model_switch)i) == number - 1;
   take_fields(reader, cluster, OBJECT_CLUSTER, 0);
   reader->failed = reader->failed || (unsigned)cluster->level >= LEVEL_COUNT;
 }

@@ -1,7 +1,6 @@
 #include "model/storage/pool.h"
 #include "model/nodes/node.h"
 #include "model/resources/resource.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 #include "model/storage/pool_drive.h"
 #include "model/storage/pool_volume.h"
@@ -75,7 +74,7 @@ static uint32_t survey_host(const struct cluster *cluster, uint32_t node,
   survey->missing |= counts.all > serving + counts.empty ? bit : 0;
   survey->failed |= counts.retired > counts.empty ? bit : 0;
   survey->rebuilt |= counts.empty > 0 ? bit : 0;
-  if (counts.in_maintenance > 0 && rule_is_corrected(cluster, RULE_DRIVES_IN_MAINTENANCE)) {
+  if (counts.in_maintenance > 0) {
     bool has_lost = counts.all > serving + counts.empty + counts.in_maintenance;
     survey->in_maintenance |= bit;
     survey->resting |= pool_drive_host_is_present(cluster, node) && !has_lost ? bit : 0;
@@ -147,10 +146,7 @@ static uint64_t all_nodes(const struct cluster *cluster) {
 }
 
 uint32_t pool_change_refusal(const struct cluster *cluster) {
-  return (cluster->forced || cluster->elsewhere != 0) &&
-                 rule_is_corrected(cluster, RULE_FORCED_POOL)
-             ? WIN32_INVALID_STATE
-             : WIN32_SUCCESS;
+  return cluster->forced || cluster->elsewhere != 0 ? WIN32_INVALID_STATE : WIN32_SUCCESS;
 }
 
 uint32_t pool_enable_refusal(const struct cluster *cluster, const char *name) {
@@ -211,9 +207,8 @@ bool pool_enable(struct cluster *cluster, const struct event *event, struct effe
   hardware_set(cluster, pool, HW_POOL_RESOURCE, pool_link(cluster, event->subject), effects);
   for (uint64_t left = all_nodes(cluster); left != 0; left &= left - 1)
     pool_drives_claim(cluster, node_set_first(left), effects);
-  if (rule_is_corrected(cluster, RULE_DEFAULT_MIRROR))
-    hardware_set(cluster, pool, HW_POOL_TWO_WAY,
-                 resiliency_default(cluster) == RESILIENCY_TWO_WAY_MIRROR, effects);
+  hardware_set(cluster, pool, HW_POOL_TWO_WAY,
+               resiliency_default(cluster) == RESILIENCY_TWO_WAY_MIRROR, effects);
   resource_set_persistent(cluster, event->subject, true, effects);
   resource_online_now(cluster, event->subject, effects);
   return true;

@@ -33,11 +33,10 @@ bool pool_is_offline(const struct cluster *cluster);
 
 /* The drives as one side finds them.  Sets have a bit for each node. */
 struct pool_survey {
-  uint64_t nodes;   /* has a drive that is not retired */
-  uint64_t missing; /* has data on a drive that takes no reads and writes */
-  uint64_t failed;  /* has data on a retired drive */
-  uint64_t rebuilt; /* has a retired drive whose data belongs on other drives */
-  /* These two are empty with the defaults of 0.3. */
+  uint64_t nodes;          /* has a drive that is not retired */
+  uint64_t missing;        /* has data on a drive that takes no reads and writes */
+  uint64_t failed;         /* has data on a retired drive */
+  uint64_t rebuilt;        /* has a retired drive whose data belongs on other drives */
   uint64_t in_maintenance; /* has a drive in maintenance mode */
   uint64_t resting;        /* is present, and is missing for that reason alone */
   uint32_t drives;         /* that have a vote */

@@ -1,6 +1,5 @@
 /* Source: windows-server/storage/storage-spaces/remove-servers. */
 #include "model/storage/pool_removal.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 #include "model/storage/pool_drive.h"
 #include "model/storage/pool_volume.h"
@@ -40,10 +39,8 @@ bool pool_removal_follow_eviction(struct cluster *cluster, const struct event *e
     return false;
   /* Drives that stay in the pool are expected back, and no resume would end the maintenance mode
    * that a drain has begun. */
-  bool retires = begins || !rule_is_corrected(cluster, RULE_EVICTED_DRIVES);
   return pool_drives_move(cluster, event->subject, POOL_ALL_DRIVES,
-                          retires ? DRIVE_TRIGGER_RETIRE : DRIVE_TRIGGER_LEAVE_MAINTENANCE,
-                          effects);
+                          begins ? DRIVE_TRIGGER_RETIRE : DRIVE_TRIGGER_LEAVE_MAINTENANCE, effects);
 }
 
 static bool follow_host(struct cluster *cluster, uint32_t node, struct effects *effects) {
@@ -69,7 +66,7 @@ bool pool_removal_follow_repairs(struct cluster *cluster, const struct pool_surv
                                  struct effects *effects) {
   uint64_t nodes = survey->rebuilt;
   bool changed = false;
-  if (nodes == 0 || !survey->has_quorum || !rule_is_corrected(cluster, RULE_REBUILT_DRIVES))
+  if (nodes == 0 || !survey->has_quorum)
     return false;
   for (struct pool_volume volume = POOL_FIRST_VOLUME; pool_volume_next(cluster, &volume);)
     nodes &= ~volume.stale;

@@ -1,7 +1,6 @@
 #include "model/storage/pool_repair.h"
 #include "model/hardware/disk_file.h"
 #include "model/hardware/vm_storage.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 #include "model/storage/pool_health.h"
 #include <string.h>
@@ -30,8 +29,7 @@ uint64_t pool_repair_nodes(const struct cluster *cluster, const struct pool_volu
   if (nodes == 0 || !pool_volume_is_attached(cluster, volume, survey))
     return 0;
   /* The space alone does not show this if other volumes need fewer nodes. */
-  bool lacks_nodes = node_set_count(survey->nodes) < resiliency_row(volume->type)->least_nodes &&
-                     rule_is_corrected(cluster, RULE_REBUILT_DRIVES);
+  bool lacks_nodes = node_set_count(survey->nodes) < resiliency_row(volume->type)->least_nodes;
   bool lacks_space =
       (nodes & survey->rebuilt) != 0 && (lacks_nodes || !pool_holds_its_volumes(cluster));
   return lacks_space ? nodes & ~survey->rebuilt : nodes; /* POOL-053 */
@@ -94,8 +92,7 @@ static void add_backlog(struct cluster *cluster, uint32_t volume, uint64_t nodes
   for (; nodes != 0 && (bytes != 0 || least != 0); nodes &= nodes - 1) {
     uint32_t node = node_set_first(nodes);
     uint32_t at = next_backlog(cluster, volume, &(uint64_t){node_set_of(node)}, CLUSTER_NONE);
-    if (at == CLUSTER_NONE && !hardware_reserve_is_kept(cluster) &&
-        !hardware_has_space(cluster, BACKLOG_ROWS, 0))
+    if (at == CLUSTER_NONE && !hardware_has_free_slots(cluster, BACKLOG_ROWS, 0))
       return; /* the repair only gets shorter */
     if (at == CLUSTER_NONE) {
       at = hardware_add(cluster, volume, HW_BACKLOG, effects);
@@ -323,7 +320,7 @@ static bool many_drives_are_lost(const struct cluster *cluster) {
        count < MANY && (at = hardware_next_with_key(cluster, HW_POOL_DRIVE_STATE, POOL_DRIVE_LOST,
                                                     at)) != CLUSTER_NONE;)
     count++;
-  return count == MANY && rule_is_corrected(cluster, RULE_MANY_LOST_DRIVES);
+  return count == MANY;
 }
 
 /* Only the drives of `unwell` nodes can be lost or empty now; others may have been so before. */
@@ -384,6 +381,16 @@ bool pool_repair_account(struct cluster *cluster, const struct event *event,
   account_volumes(cluster, event, &survey, effects);
   effects_order(effects, ORDER_AWAIT_POOL, 0);
   return true;
+}
+
+void pool_repair_show_states(struct cluster *cluster, struct effects *effects) {
+  struct pool_survey survey = pool_survey(cluster);
+  hardware_set(cluster, pool_device(cluster), HW_POOL_SHOWN_STATE, pool_state(cluster, &survey),
+               effects);
+  for (struct pool_volume volume = POOL_FIRST_VOLUME; pool_volume_next(cluster, &volume);)
+    if (!is_elsewhere(cluster, &volume))
+      hardware_set(cluster, volume.device, HW_POOL_VOLUME_SHOWN_STATE,
+                   pool_volume_state(cluster, &volume, &survey), effects);
 }
 
 /* --- reading the account --- */

@@ -23,6 +23,9 @@ uint32_t pool_repair_volume_of(const struct cluster *cluster, uint32_t vm);
 void pool_repair_count_writes(struct cluster *cluster, uint32_t vm, uint64_t bytes,
                               struct effects *effects);
 
+/* Calculates the states again that the database's views show for the pool and its volumes. */
+void pool_repair_show_states(struct cluster *cluster, struct effects *effects);
+
 struct pool_job {
   bool running; /* otherwise it is suspended */
   uint64_t processed, total, elapsed;

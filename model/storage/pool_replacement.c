@@ -5,7 +5,7 @@
 #include "model/storage/pool_removal.h"
 #include "model/storage/pool_volume.h"
 
-/* With the defaults of 0.3 no drive is marked as rebuilt, so the volumes are asked too. */
+/* A stored database can have a rebuilt drive without that mark, so the volumes are asked too. */
 bool pool_replacement_needs_drive(const struct cluster *cluster, const struct pool_drive *drive) {
   uint64_t stale = 0;
   for (struct pool_volume volume = POOL_FIRST_VOLUME; pool_volume_next(cluster, &volume);)
@@ -64,7 +64,7 @@ static void remove_drives(struct cluster *cluster, uint32_t node, uint64_t drive
   for (struct pool_drive drive = {.node = node}; pool_drive_next(cluster, &drive);)
     if ((drives & pool_drive_bit(&drive)) != 0) {
       assert(pool_drive_is_empty(drive.state));
-      /* It loses its vote, also with the defaults of 0.3. */
+      /* It loses its vote, even if it was not marked as rebuilt. */
       hardware_set(cluster, drive.device, HW_POOL_DRIVE_COUNTED, POOL_DRIVE_REBUILD_DONE, effects);
     }
   (void)pool_drives_move(cluster, node, drives, DRIVE_TRIGGER_REMOVE, effects);

@@ -4,7 +4,6 @@
 #include "model/machines/start_storage.h"
 #include "model/nodes/node.h"
 #include "model/resources/failure_policy.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 #include "model/state/sweep.h"
 #include "model/storage/pool_drive.h"
@@ -145,7 +144,7 @@ static void follow_guest(const struct cluster *cluster, uint32_t vm, struct effe
 }
 
 static void follow_join(struct cluster *cluster, uint32_t node, struct effects *effects) {
-  if (!node_takes_part(cluster, node) || !rule_is_corrected(cluster, RULE_CLUSTER_START))
+  if (!node_takes_part(cluster, node))
     return;
   if (nodes_taking_part(cluster) == node_set_of(node))
     cluster->late_nodes = nodes_in_cluster(cluster);

@@ -2,7 +2,6 @@
 #include "model/nodes/node.h"
 #include "model/nodes/node_drain.h"
 #include "model/nodes/quorum_loss.h"
-#include "model/state/release_defaults.h"
 #include "model/storage/pool_drive.h"
 #include "model/storage/pool_maintenance.h"
 #include "model/storage/pool_repair.h"
@@ -278,7 +277,8 @@ static bool guard_NO_REPAIR_RUNS(const struct situation *now) {
 
 /* --- actions --- */
 
-/* The run has reserved its rows, so no write fails. */
+/* The run has reserved its rows.  One in a database of 0.3.0 lacks those of its summary, which a
+ * full table leaves incomplete. */
 struct change_of_run {
   struct cluster *cluster;
   const struct situation *now;
@@ -293,13 +293,6 @@ static void put_run(const struct change_of_run *change, enum hardware_item setti
 static void put_entry(const struct change_of_run *change, enum hardware_item setting,
                       uint64_t value) {
   hardware_set(change->cluster, change->now->entry, setting, value, change->effects);
-}
-
-/* A run that 0.3.0 started has not reserved these rows.  Only its summary can be incomplete. */
-static void put_summary(const struct change_of_run *change, enum hardware_item setting,
-                        uint64_t value) {
-  if (!hardware_put(change->cluster, change->now->run, setting, value, change->effects))
-    assert(change->cluster->defaults < release_defaults_newest());
 }
 
 static void action_NOTHING(const struct change_of_run *change) {
@@ -348,7 +341,7 @@ static void action_COUNT_WAIT(const struct change_of_run *change) {
 
 static void action_FORGET_FAILURE(const struct change_of_run *change) {
   if (of_entry(change->now, HW_RUN_NODE_FAILURE) == UPDATE_FAILURE_INSTALL)
-    put_summary(change, HW_RUN_RETRIED_INSTALL, true);
+    put_run(change, HW_RUN_RETRIED_INSTALL, true);
   put_entry(change, HW_RUN_NODE_FAILURE, UPDATE_FAILURE_NONE);
   put_entry(change, HW_RUN_NODE_ERROR_CODE, WIN32_SUCCESS);
 }
@@ -404,7 +397,7 @@ static void action_END_RUN(const struct change_of_run *change) {
        (entry = hardware_next(cluster, now->run, HW_RUN_NODE, entry)) != CLUSTER_NONE;)
     if (hardware_number(cluster, entry, HW_RUN_NODE_STATUS) == UPDATE_WAITING)
       hardware_set(cluster, entry, HW_RUN_NODE_STATUS, UPDATE_CANCELED, change->effects);
-  put_summary(change, HW_RUN_CANCELED_UPDATES, canceled_updates(now));
+  put_run(change, HW_RUN_CANCELED_UPDATES, canceled_updates(now));
   put_run(change, HW_RUN_STATUS, status_of_run(now));
   assert(of_run(now, HW_RUN_STATUS) != UPDATE_SUCCEEDED ||
          updating_run_nodes_with(cluster, now->run, UPDATE_SUCCEEDED) == of_run(now, HW_RUN_TURN));

@@ -4,7 +4,6 @@
 #include "model/nodes/node.h"
 #include "model/quorum/quorum.h"
 #include "model/state/node_set.h"
-#include "model/state/release_defaults.h"
 #include "model/state/state_field.h"
 #include "model/views/shared_world.h"
 
@@ -47,11 +46,6 @@ void configuration_alone(struct cluster *cluster) {
   static const enum object_kind kinds[] = {OBJECT_CLUSTER,  OBJECT_NODE,     OBJECT_NETWORK,
                                            OBJECT_GROUP,    OBJECT_RESOURCE, OBJECT_VM,
                                            OBJECT_GROUP_SET};
-  /* The defaults belong to the world, and shared_world_enter() brings them back.  In a copy of the
-   * configuration they would change the digests of runs that they do not affect. */
-  for (unsigned i = 0; i < SWITCH_COUNT; i++)
-    if (release_default_switch(cluster, (enum model_switch)i) != 0)
-      cluster->switches[i] = 0;
   for (size_t k = 0; k < sizeof kinds / sizeof kinds[0]; k++)
     for (uint32_t i = 0; i < state_fields(kinds[k])->count; i++)
       stop_field(cluster, kinds[k], &state_fields(kinds[k])->fields[i]);

@@ -168,7 +168,6 @@ static bool take_values(struct cluster *to, const struct cluster *from) {
 bool shared_world_enter(struct cluster *to, const struct cluster *from) {
   for (unsigned i = 0; i < SWITCH_COUNT; i++)
     switch_store(to, (enum model_switch)i, from->switches[i]);
-  to->defaults = from->defaults;
   to->links_cut = from->links_cut;
   for (uint32_t i = 0; i < to->count[OBJECT_NODE]; i++)
     add_host(to, from, i);

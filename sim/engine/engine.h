@@ -232,7 +232,7 @@ uint64_t engine_resiliency_period(const struct engine *engine);
 uint64_t engine_hang_timeout(const struct engine *engine);
 uint64_t engine_quarantine_duration(const struct engine *engine); /* or TIME_NEVER */
 uint64_t engine_heartbeat_interval(const struct engine *engine);
-uint64_t engine_shutdown_timeout(const struct engine *engine, uint32_t node);
+uint64_t engine_shutdown_timeout(const struct engine *engine);
 uint64_t engine_is_alive_interval(const struct engine *engine, uint32_t resource);
 uint64_t engine_looks_alive_interval(const struct engine *engine, uint32_t resource);
 
@@ -243,8 +243,7 @@ const struct world_log_line *engine_log_line(const struct engine *engine, uint64
 const struct world_notice *engine_notice(const struct engine *engine, uint64_t number);
 
 const char *timing_name(enum timing timing);
-uint64_t timing_default(enum timing timing); /* as in timing.def, without later corrections */
-uint64_t timing_of_release(enum timing timing, uint32_t defaults);
+uint64_t timing_default(enum timing timing);
 
 /* Checks every invariant of the whole state and of the engine; a violation is a bug. */
 void engine_check(struct engine *engine);

@@ -34,16 +34,6 @@ uint64_t timing_default(enum timing timing) {
   return timings[timing].microseconds;
 }
 
-uint64_t timing_of_release(enum timing timing, uint32_t defaults) {
-  uint64_t microseconds = timing_default(timing);
-  (void)defaults; /* the table need not have such a row */
-#define DEFAULT_TIMING(change, id, value)                                                          \
-  if (timing == TIMING_##id && (change) <= defaults)                                               \
-    microseconds = (value);
-#include "model/state/release_defaults.def"
-  return microseconds;
-}
-
 uint32_t engine_timer_count(const struct cluster_limits *limits) {
   return 2 * limits->vms + 3 * limits->nodes + FAULTS_MAX + 2 * limits->resources +
          4 * limits->groups + limits->group_sets +
@@ -163,7 +153,7 @@ struct engine *engine_create(const struct cluster_settings *settings) {
   for (uint32_t i = engine_unlimited_link(engine); i < link_count(limits); i++)
     engine->sharing.links[i].capacity = INT64_MAX;
   for (unsigned i = 0; i < TIMING_COUNT; i++)
-    engine->timings[i] = timing_of_release((enum timing)i, engine->cluster->defaults);
+    engine->timings[i] = timing_default((enum timing)i);
   engine->timings[TIMING_HANG] = /* it depends on the functional level */
       1000000 * property_default_number(engine->cluster,
                                         property_schema_at(SCHEMA_CLUSTER_CLUS_SVC_HANG_TIMEOUT));

@@ -1,6 +1,5 @@
 #include "sim/engine/fault_overlap.h"
 #include "model/hardware/hardware.h"
-#include "model/state/corrected_rule.h"
 #include "sim/engine/view_blocks.h"
 
 static const struct cluster *view_of_subject(const struct engine *engine,
@@ -107,8 +106,6 @@ enum fault_overlap fault_overlap_settle(struct engine *engine, const struct faul
     return OVERLAP_NONE;
   }
   *ending = repair;
-  if (!rule_is_corrected(engine->cluster, RULE_OVERLAPPING_FAULTS))
-    return OVERLAP_NONE;
   const struct timer *last = last_end(engine, &repair);
   if (last == NULL) {
     if (!was_in_place(engine, onset, is_random, &repair))

@@ -1,5 +1,4 @@
 /* Faults of the world: at a time, when a machine enters a phase, again and again. */
-#include "model/state/corrected_rule.h"
 #include "model/state/digest.h"
 #include "sim/engine/engine.h"
 #include "sim/engine/fault_overlap.h"
@@ -200,8 +199,7 @@ bool engine_postpone_return(struct engine *engine, uint32_t fault, const struct 
   bool is_away = event->kind == EVENT_HOST_RETURNED
                      ? !host->powered
                      : host->powered && host->service_stopped && !host->hung;
-  if (!is_away || node->state == NODE_DOWN || node->state == NODE_NONE ||
-      node->awaits_arbitration || !rule_is_corrected(side, RULE_EARLY_RETURN))
+  if (!is_away || node->state == NODE_DOWN || node->state == NODE_NONE || node->awaits_arbitration)
     return false;
   arm(engine, fault, engine->now + SECOND, event);
   return true;

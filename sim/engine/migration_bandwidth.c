@@ -2,7 +2,6 @@
 #include "model/hardware/hardware.h"
 #include "model/nodes/network.h"
 #include "model/properties/property_number.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/fixed_point.h"
 #include "model/state/node_set.h"
 #include "sim/engine/migration_transfer.h"
@@ -19,14 +18,13 @@ static enum world_performance performance_of(const struct engine *engine, uint32
 }
 
 /* Bytes/s, or UINT64_MAX without a limit. */
-static uint64_t smb_limit(const struct engine *engine, uint32_t network) {
+static uint64_t smb_limit(const struct engine *engine) {
   const struct cluster *cluster = engine->cluster;
   uint64_t total = 0;
   if (property_in_force(cluster, SCHEMA_CLUSTER_SET_SMBBANDWIDTH_LIMIT) == 0)
     return UINT64_MAX;
   for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++)
-    if (i == network || rule_is_corrected(cluster, RULE_SMB_LIMIT))
-      total += engine->bandwidth[i];
+    total += engine->bandwidth[i];
   uint64_t share = fixed_point_multiply_divide(
       total, property_in_force(cluster, SCHEMA_CLUSTER_SMBBANDWIDTH_LIMIT_FACTOR), 10000);
   return share > 0 ? share : 1;
@@ -35,8 +33,7 @@ static uint64_t smb_limit(const struct engine *engine, uint32_t network) {
 /* Bytes/s. */
 static uint64_t bandwidth_of(const struct engine *engine, uint32_t network, uint32_t node) {
   assert(network < engine->cluster->limits.networks);
-  uint64_t limit =
-      performance_of(engine, node) == WORLD_SMB ? smb_limit(engine, network) : UINT64_MAX;
+  uint64_t limit = performance_of(engine, node) == WORLD_SMB ? smb_limit(engine) : UINT64_MAX;
   return limit < engine->bandwidth[network] ? limit : engine->bandwidth[network];
 }
 
@@ -44,8 +41,7 @@ bool migration_bandwidth_lacks_multichannel(const struct engine *engine, uint32_
   const struct cluster *cluster = engine->cluster;
   const struct transfer *transfer = &engine->transfers[vm];
   uint64_t speed = engine->bandwidth[transfer->network];
-  if (performance_of(engine, transfer->source) != WORLD_SMB ||
-      smb_limit(engine, transfer->network) <= speed)
+  if (performance_of(engine, transfer->source) != WORLD_SMB || smb_limit(engine) <= speed)
     return false;
   /* Migrations with a limit of their own may not even fill one network. */
   if (transfer->most != 0 &&

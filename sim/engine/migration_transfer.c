@@ -5,7 +5,6 @@
 #include "model/reports/event_log.h"
 #include "model/reports/failure_log.h"
 #include "model/resources/storage.h"
-#include "model/state/corrected_rule.h"
 #include "sim/engine/disk_copies.h"
 #include "sim/engine/migration_bandwidth.h"
 #include "sim/engine/provider_calls.h"
@@ -50,7 +49,7 @@ static void follow_shares(struct engine *engine, uint32_t count) {
     if (transfer->rate == rate)
       continue;
     uint64_t before = transfer_arrives_at(transfer);
-    transfer->live_pass_required = engine->cluster->switches[SWITCH_LIVE_PASS] != 0;
+    transfer->live_pass_required = engine->cluster->switches[SWITCH_LIVE_PASS] == LIVE_PASS_ALWAYS;
     transfer_set_rate(transfer, &engine->guests[vm], engine->now, rate);
     touch_list_add(&engine->touched_transfers, vm);
     if (transfer_arrives_at(transfer) != before) /* else what follows the arrival goes on */
@@ -213,7 +212,7 @@ static void continue_set_up(struct engine *engine, uint32_t vm) {
 static uint64_t online_time(const struct engine *engine, uint32_t vm) {
   uint64_t online = engine->timings[TIMING_MIGRATION_ONLINE];
   uint64_t whole = engine->timings[TIMING_GROUP_MOVE];
-  if (!vm_migration_shows_pending(engine->cluster, cluster_vm(engine->cluster, vm)))
+  if (cluster_vm(engine->cluster, vm)->group == CLUSTER_NONE)
     return 0;
   return online < whole ? online : whole;
 }
@@ -291,9 +290,7 @@ void migration_transfer_carry_out(struct engine *engine, const struct order *ord
   }
   const struct vm *machine = cluster_vm(engine->cluster, vm);
   /* Once the destination owns the role, a crash is an outage of its own (rows T5). */
-  bool has_arrived =
-      machine->executing != 0 || (transfer->phase == MIGRATION_OWNED &&
-                                  rule_is_corrected(engine->cluster, RULE_WHOLE_OUTAGES));
+  bool has_arrived = machine->executing != 0 || transfer->phase == MIGRATION_OWNED;
   transfer->phase = machine->migration.phase;
   transfer->failure_reason = machine->migration.failure_reason;
   transfer->succeeded = transfer->ended && transfer->resumed_at != 0 &&

@@ -92,7 +92,7 @@ void node_timers_carry_out(struct engine *engine, const struct order *order) {
     return;
   case ORDER_AWAIT_SHUTDOWN:
     engine_arm(engine, engine_shutdown_timer(engine, node),
-               engine->now + engine_shutdown_timeout(engine, node), EVENT_SHUTDOWN_TIMED_OUT, node);
+               engine->now + engine_shutdown_timeout(engine), EVENT_SHUTDOWN_TIMED_OUT, node);
     return;
   case ORDER_FORGET_SHUTDOWN:
     event_queue_cancel(&engine->queue, engine_shutdown_timer(engine, node));

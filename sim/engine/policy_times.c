@@ -1,7 +1,6 @@
 /* Times that properties of the cluster set: what an administrator has set counts, else what the
  * world says (docs/fidelity.md, timings). */
 #include "model/control/object_property.h"
-#include "model/state/corrected_rule.h"
 #include "sim/engine/engine.h"
 #include "sim/engine/timed_properties.h"
 
@@ -64,16 +63,9 @@ uint64_t engine_quarantine_duration(const struct engine *engine) {
   return duration == UINT32_MAX * second ? TIME_NEVER : duration; /* RSL-011 */
 }
 
-uint64_t engine_shutdown_timeout(const struct engine *engine, uint32_t node) {
-  const struct property_holder holder = {CONTROL_OBJECT_CLUSTER, 0};
-  const enum property_row row = SCHEMA_CLUSTER_SHUTDOWN_TIMEOUT_IN_MINUTES;
-  /* The cluster has one value, which is the one that the property shows. */
-  bool is_shown = rule_is_corrected(engine->cluster, RULE_WRITE_BACK) &&
-                  properties_are_recorded(engine->cluster);
-  uint64_t minutes = is_shown || is_set(engine, holder, row)
-                         ? property_number_of_cluster(engine->cluster, row)
-                         : node_default_shutdown_minutes(engine->cluster, node);
-  return minutes * 60 * second;
+uint64_t engine_shutdown_timeout(const struct engine *engine) {
+  return property_number_of_cluster(engine->cluster, SCHEMA_CLUSTER_SHUTDOWN_TIMEOUT_IN_MINUTES) *
+         60 * second;
 }
 
 uint64_t engine_hang_timeout(const struct engine *engine) {

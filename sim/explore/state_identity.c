@@ -17,7 +17,9 @@ static uint32_t property_limit(const struct cluster *cluster) {
       count[OBJECT_PROPERTY] + HARDWARE_PROPERTIES_MIN +
       (2 * count[OBJECT_HARDWARE] + hardware_reserve_rows(cluster)) / HARDWARE_PER_PROPERTY +
       count[OBJECT_TEXT] / TEXTS_PER_PROPERTY;
-  return limit < PROPERTIES_MAX ? limit : PROPERTIES_MAX;
+  uint32_t most =
+      cluster->limits.properties > PROPERTIES_MAX ? cluster->limits.properties : PROPERTIES_MAX;
+  return limit < most ? limit : most;
 }
 
 struct cluster *state_identity_small(const struct cluster *cluster) {

@@ -5,8 +5,6 @@
 #include "model/nodes/link.h"
 #include "model/nodes/node_release.h"
 #include "model/properties/property_list.h"
-#include "model/state/corrected_rule.h"
-#include "model/state/release_defaults.h"
 #include "sim/requests/request_events.h"
 #include "sim/requests/requests.h"
 #include "sim/requests/world_differences.h"
@@ -134,17 +132,12 @@ static uint32_t create_default_resources(const struct session *session, uint32_t
   static const struct {
     const char *name;
     enum resource_type type;
-    uint32_t change;
-    enum functional_level first, last;
-  } rows[] = {
-#define DEFAULT_RESOURCE(change, first, last, id, name)                                            \
-  {name, TYPE_##id, change, LEVEL_##first, LEVEL_##last},
-#include "model/state/release_defaults.def"
-      {.name = NULL}};
+  } rows[] = {{"Storage Qos Resource", TYPE_STORAGE_QOS},
+              {"Virtual Machine Cluster WMI", TYPE_VM_CLUSTER_WMI}};
   const struct cluster *cluster = world_cluster(session->world);
   uint32_t resource = 0, status = WIN32_SUCCESS;
-  for (size_t i = 0; rows[i].name != NULL && status == WIN32_SUCCESS; i++)
-    if (release_default_applies(cluster, rows[i].change, rows[i].first, rows[i].last))
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0] && status == WIN32_SUCCESS; i++)
+    if (cluster->level >= LEVEL_WS2016)
       status = create(session,
                       &(struct event){.kind = EVENT_CREATE_CORE_RESOURCE,
                                       .subject = group,
@@ -193,9 +186,7 @@ static uint32_t find_nodes(const struct cluster *cluster, const struct request_c
     for (uint32_t k = 0; k < i; k++) {
       if (nodes[k] == nodes[i])
         return WIN32_INVALID_PARAMETER;
-      /* Work that was stored before 0.9 goes on with the part of a cluster that this left. */
-      if (rule_is_corrected(cluster, RULE_WHOLE_OWNER_LIST) &&
-          !link_hears(cluster, nodes[i], nodes[k]))
+      if (!link_hears(cluster, nodes[i], nodes[k]))
         return WIN32_NODE_NOT_AVAILABLE;
     }
   }

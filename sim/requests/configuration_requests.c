@@ -7,7 +7,6 @@
 #include "model/resources/maintenance_mode.h"
 #include "model/resources/resource_types.h"
 #include "model/resources/shared_volume.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/object_guid.h"
 #include "sim/requests/request_events.h"
 #include "sim/requests/requests.h"
@@ -300,13 +299,12 @@ uint32_t request_add_shared_volume(const struct session *session, uint32_t resou
 }
 
 uint32_t request_remove_shared_volume(const struct session *session, uint32_t resource) {
-  bool returns = rule_is_corrected(world_cluster(session->world), RULE_AVAILABLE_DISKS);
-  uint32_t status = request_change_with(session, &(struct event){.kind = EVENT_REMOVE_SHARED_VOLUME,
-                                                                 .subject = resource,
-                                                                 .argument = returns});
+  uint32_t status = request_change_with(
+      session,
+      &(struct event){.kind = EVENT_REMOVE_SHARED_VOLUME, .subject = resource, .argument = 1});
   const struct cluster *cluster = world_cluster(session->world);
   uint32_t storage = vm_disks_available_storage(cluster);
-  if (status == WIN32_SUCCESS && returns && storage != CLUSTER_NONE &&
+  if (status == WIN32_SUCCESS && storage != CLUSTER_NONE &&
       cluster_resource(cluster, resource)->group != storage)
     world_meet_difference(session->world, DIFFERENCE_BUSY_VOLUME);
   return status;

@@ -3,7 +3,6 @@
 #include "model/groups/group_move.h"
 #include "model/properties/property_list.h"
 #include "model/resources/resource.h"
-#include "model/state/corrected_rule.h"
 #include "sim/requests/request_events.h"
 #include "sim/requests/world_differences.h"
 
@@ -13,7 +12,6 @@ enum { CONTEXT_LIVE_MIGRATION = 4, CONTEXT_NONE };
 struct instructions {
   bool is_given;
   bool is_malformed;          /* such as a raw DWORD (MIG-046) */
-  bool has_unknown;           /* a name or value that no resource takes */
   uint32_t vm, configuration; /* the first known value for each of the two types */
 };
 
@@ -23,9 +21,8 @@ static void take_item(const struct property_item *item, struct instructions *ins
                       : type == TYPE_VIRTUAL_MACHINE_CONFIGURATION ? &instructions->configuration
                                                                    : NULL;
   uint32_t value = 0;
-  if (context == NULL || !property_item_dword(item, &value) || value > CONTEXT_LIVE_MIGRATION)
-    instructions->has_unknown = true;
-  else if (*context == CONTEXT_NONE)
+  if (context != NULL && *context == CONTEXT_NONE && property_item_dword(item, &value) &&
+      value <= CONTEXT_LIVE_MIGRATION)
     *context = value;
 }
 
@@ -82,14 +79,6 @@ static uint32_t context_of_move(const struct instructions *instructions) {
   return instructions->vm != CONTEXT_NONE ? instructions->vm : instructions->configuration;
 }
 
-/* Up to 0.7, a move took only a list with one value for the two types of a VM. */
-static bool was_refused_earlier(const struct instructions *instructions, bool has_vm) {
-  uint32_t context = context_of_move(instructions);
-  return instructions->has_unknown || context == CONTEXT_NONE ||
-         (instructions->configuration != CONTEXT_NONE && instructions->configuration != context) ||
-         (context == CONTEXT_LIVE_MIGRATION && !has_vm);
-}
-
 uint32_t request_move_group(const struct session *session, uint32_t group, uint32_t node,
                             uint32_t flags, const uint8_t *context, size_t context_size) {
   struct effects effects;
@@ -99,9 +88,7 @@ uint32_t request_move_group(const struct session *session, uint32_t group, uint3
   const struct cluster *cluster = world_cluster(session->world);
   struct instructions instructions = read_instructions(context, context_size);
   bool has_vm = group_machine(cluster, group) != CLUSTER_NONE;
-  if (instructions.is_malformed ||
-      (instructions.is_given && !rule_is_corrected(cluster, RULE_MOVE_STATUSES) &&
-       was_refused_earlier(&instructions, has_vm)))
+  if (instructions.is_malformed)
     return WIN32_INVALID_PARAMETER;
   uint32_t type = context_of_move(&instructions);
   bool is_live = type == CONTEXT_LIVE_MIGRATION && has_vm;

@@ -21,9 +21,7 @@ struct world *world_create(const struct world_settings *settings) {
   assert(settings != NULL);
   struct cluster_settings cluster = {.limits = settings->limits,
                                      .level = settings->level,
-                                     .seed = settings->seed,
-                                     .defaults_given = settings->defaults_given,
-                                     .defaults = settings->defaults};
+                                     .seed = settings->seed};
   return world_around(engine_create(&cluster));
 }
 

@@ -21,8 +21,6 @@ struct world_settings {
   enum functional_level level;
   uint64_t seed;
   struct cluster_limits limits;
-  bool defaults_given; /* as in struct cluster_settings */
-  uint32_t defaults;
 };
 
 /* NULL when memory is short. */
@@ -74,7 +72,7 @@ struct world_host {
 struct world_network {
   const char *name;
   uint64_t bandwidth; /* bits a second, one host's link, each direction */
-  uint32_t metric;    /* 0: automatic, unless the switch network-metric is `fixed` */
+  uint32_t metric;    /* 0: automatic */
   bool excluded;      /* MigrationExcludeNetworks */
 };
 

@@ -44,7 +44,7 @@ static bool has_value(const struct property_reader *reader, bool is_private,
 }
 
 /* The changes of the step cannot tell this: they have a change for a text that is set to its
- * default, and with the defaults of 0.2.0 none for the first NodeWeight of 0. */
+ * default. */
 static uint64_t find_new_values(const struct cluster *cluster, const struct event *event) {
   struct property_reader reader = {.cluster = cluster, .holder = holder_of(event)};
   struct property_cursor cursor;

@@ -60,10 +60,8 @@ uint32_t world_set_idle_cores(struct world *world, uint32_t host, uint32_t cores
 }
 
 /* Mbit/s, which the automatic metric needs.  It does not follow a later change of the bandwidth. */
-static uint64_t link_speed(const struct world *world, const struct world_network *network) {
+static uint64_t link_speed(const struct world_network *network) {
   uint64_t speed = (network->bandwidth - 1) / 1000000 + 1;
-  if (world->engine->cluster->switches[SWITCH_NETWORK_METRIC] == 0)
-    return 0;
   return speed < UINT32_MAX ? speed : UINT32_MAX;
 }
 
@@ -76,7 +74,7 @@ uint32_t world_define_network(struct world *world, const struct world_network *n
       world_apply(world,
                   &(struct event){.kind = EVENT_DEFINE_NETWORK,
                                   .argument = network->excluded,
-                                  .value = link_speed(world, network) << 32 | network->metric,
+                                  .value = link_speed(network) << 32 | network->metric,
                                   .name = network->name},
                   &created);
   return status == WIN32_SUCCESS ? world_set_bandwidth(world, created, network->bandwidth) : status;

@@ -4,10 +4,6 @@
  * be made to a world that has a database. */
 #include "sim/requests/world.h"
 
-/* The built-in questions of 0.2.0 behaved as with `switch live-pass=always`, although that
- * release's scenarios did not.  Does nothing with later defaults. */
-void world_require_live_pass(struct world *world);
-
 void world_add_host_memory(struct world *world, uint32_t node, uint64_t bytes);
 
 /* Gives each running VM with Dynamic Memory exactly its demand, and lets it start only where that

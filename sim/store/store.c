@@ -88,14 +88,18 @@ uint64_t store_hash_timing(enum timing timing, uint64_t microseconds) {
              : hash_named(timing_name(timing), microseconds);
 }
 
+uint64_t store_hash_switch(const char *name, uint64_t value) {
+  return value == 0 ? 0 : hash_named(name, value);
+}
+
 uint64_t store_hash_settings(const struct store *store) {
   const struct engine *engine = store->engine;
   uint64_t hash = DIGEST_START; /* in any order */
   for (unsigned i = 0; i < TIMING_COUNT; i++)
     hash += store_hash_timing((enum timing)i, engine->timings[i]);
   for (unsigned i = 0; i < SWITCH_COUNT; i++)
-    if (engine->cluster->switches[i] != 0)
-      hash += hash_named(cluster_switch_name((enum model_switch)i), engine->cluster->switches[i]);
+    hash +=
+        store_hash_switch(cluster_switch_name((enum model_switch)i), engine->cluster->switches[i]);
   for (uint32_t i = 0; i < store->bookmark_count; i++)
     hash += hash_named(store->bookmarks[i].name, (uint64_t)store->bookmarks[i].value);
   return hash;

@@ -10,7 +10,7 @@
 
 struct store;
 
-enum { STORE_FORMAT = 2, STORE_ERROR_ROOM = 512, STORE_BOOKMARKS_MAX = 8 };
+enum { STORE_FORMAT = 3, STORE_ERROR_ROOM = 512, STORE_BOOKMARKS_MAX = 8 };
 
 /* NULL, or why no database can have this name. */
 const char *store_name_problem(const char *path);

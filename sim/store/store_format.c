@@ -117,26 +117,26 @@ static bool set_version(struct store *store) {
   return sqlite3_exec(store->db, sql, NULL, NULL, NULL) == SQLITE_OK;
 }
 
-bool store_format_renew(struct store *store, bool *checked, char *problem, size_t room) {
-  int64_t version = 0, size = 0, digest = 0;
-  *checked = false;
-  if (!store_query_number(store->db, "PRAGMA user_version", &version))
+bool store_format_renew(struct store *store, struct conversion *conversion, char *problem,
+                        size_t room) {
+  int64_t size = 0, digest = 0;
+  if (!store_query_number(store->db, "PRAGMA user_version", &conversion->format))
     return wrong_format(problem, room, sqlite3_errmsg(store->db));
-  if (version == STORE_FORMAT && store_setting(store->db, "schema.size", &size) &&
+  if (conversion->format == STORE_FORMAT && store_setting(store->db, "schema.size", &size) &&
       size == store_schema_size() && store_setting(store->db, "schema.views", &digest) &&
       digest == digest_of_views())
     return true;
   store_begin(store);
   if (store->failed)
     return wrong_format(problem, room, store->error);
-  if (version == 1) {
+  if (conversion->format == 1) {
     const char *difference = store_format_1_check(store->db);
     if (difference != NULL)
       return wrong_format(problem, room, difference);
-    *checked = true;
   }
   if (!run_sql(store, store_schema_later_tables()) || !add_columns(store) ||
-      !run_sql(store, store_schema_views()) || !set_version(store)) {
+      !run_sql(store, store_schema_views()) || !set_version(store) ||
+      !store_conversion_begin(store, conversion)) {
     snprintf(problem, room, "%s: %s", STORE_NOT_RENEWED, sqlite3_errmsg(store->db));
     return false;
   }

@@ -1,7 +1,7 @@
 #ifndef SIM_STORE_STORE_FORMAT_H
 #define SIM_STORE_STORE_FORMAT_H
 /* Checks a database's format and upgrades older formats (docs/database.md, "Formats"). */
-#include "sim/store/store_state.h"
+#include "sim/store/store_conversion.h"
 
 #define STORE_NOT_RENEWED                                                                          \
   "the database could not be upgraded from its older format and is unchanged"
@@ -10,9 +10,9 @@
 bool store_format_check(struct store *store, char *problem, size_t room);
 
 /* Upgrades an older database in a transaction that stays open until the content has been loaded and
- * validated. Sets *checked if the content was verified against the old format's checksum and has no
- * current checksum yet. */
-bool store_format_renew(struct store *store, bool *checked, char *problem, size_t room);
+ * converted.  Verifies the checksum of format 1, which the loaded content cannot give. */
+bool store_format_renew(struct store *store, struct conversion *conversion, char *problem,
+                        size_t room);
 
 /* Writes the schema size and the digest of the views, which the two functions above read. */
 void store_format_write(struct store *store);

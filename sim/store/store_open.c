@@ -2,7 +2,6 @@
 #include "model/derived.h"
 #include "model/invariant.h"
 #include "model/machines/vm_move.h"
-#include "model/state/release_defaults.h"
 #include "model/updating/updating_run.h"
 #include "sim/engine/disk_copies.h"
 #include "sim/engine/migration_bandwidth.h"
@@ -20,7 +19,7 @@ struct loader {
   struct store *store;
   struct engine *engine;
   const char *path;
-  bool checked;            /* by the checksum of an older format */
+  struct conversion conversion;
   uint64_t absent_timings; /* hashes of the timings that came after the database was written */
   char *error;
   size_t room;
@@ -42,7 +41,7 @@ static bool setting(struct loader *loader, const char *name, int64_t *value) {
 static bool open_format(struct loader *loader) {
   char problem[STORE_ERROR_ROOM];
   return (store_format_check(loader->store, problem, sizeof problem) &&
-          store_format_renew(loader->store, &loader->checked, problem, sizeof problem)) ||
+          store_format_renew(loader->store, &loader->conversion, problem, sizeof problem)) ||
          wrong(loader, problem);
 }
 
@@ -181,7 +180,7 @@ static bool load_values(struct loader *loader) {
 static uint64_t absent_timing(struct loader *loader, enum timing timing) {
   uint64_t microseconds = 0;
   if (!store_unsummed_timing(timing, &microseconds))
-    microseconds = timing_of_release(timing, loader->engine->cluster->defaults);
+    microseconds = timing_default(timing);
   loader->absent_timings += store_hash_timing(timing, microseconds);
   return microseconds;
 }
@@ -190,9 +189,6 @@ static bool load_settings(struct loader *loader) {
   struct engine *engine = loader->engine;
   sqlite3_stmt *statement = NULL;
   char name[64];
-  if (engine->cluster->defaults > release_defaults_newest())
-    return wrong(loader, "the database was written by a newer wsfcsim: it has defaults that this "
-                         "version does not know");
   for (unsigned i = 0; i < TIMING_COUNT; i++) {
     int64_t value = 0;
     snprintf(name, sizeof name, "timing.%s", timing_name((enum timing)i));
@@ -235,9 +231,11 @@ static bool check_sum(struct loader *loader) {
       store->checksum += store->row_hash[table][id];
     }
   /* The next commit finds the settings changed, and writes the absent ones. */
-  store->settings_hash = store_hash_settings(store) - loader->absent_timings;
+  store->settings_hash =
+      store_hash_settings(store) - loader->absent_timings + loader->conversion.retired_hash;
   store->checksum += store->settings_hash + store->views_hash + store->copies_hash;
-  if (!loader->checked && (!setting(loader, "checksum", &sum) || (uint64_t)sum != store->checksum))
+  if (loader->conversion.format != 1 &&
+      (!setting(loader, "checksum", &sum) || (uint64_t)sum != store->checksum))
     return wrong(loader, "the content was changed by another program (checksum)");
   store->kept_checksum = (uint64_t)sum;
   return true;
@@ -257,6 +255,11 @@ static const char *rebuild_view(struct store *store) {
     return problem;
   store_repair_objects(cluster);
   cluster_derive(cluster);
+  return NULL;
+}
+
+static const char *finish_view(struct store *store) {
+  const struct cluster *cluster = store->engine->cluster;
   if (!vm_moves_are_valid(cluster) || !disk_copies_timers_are_valid(store->engine))
     return "a storage migration is invalid";
   if (!updating_runs_are_valid(cluster))
@@ -316,6 +319,11 @@ static bool load_content(struct loader *loader) {
     return wrong(loader, problem);
   if (!check_sum(loader) || !in_each_view(loader, rebuild_view))
     return false;
+  if (loader->conversion.format < STORE_FORMAT &&
+      (problem = store_convert(loader->store, &loader->conversion)) != NULL)
+    return wrong(loader, problem);
+  if (!in_each_view(loader, finish_view))
+    return false;
   rebuild_flows(loader->engine);
   if (loader->store->open_transaction) /* it is being renewed: an earlier version wrote it */
     store_repair_timers(loader->engine);
@@ -368,6 +376,7 @@ struct store *store_open(const char *path, bool durable, struct engine **engine,
     store_close(store);
     return NULL;
   }
+  store_conversion_tell(&loader.conversion, path);
   store->holds_state = true;
   store_watch(store);
   *engine = loader.engine;
@@ -395,15 +404,21 @@ struct engine *store_read(const char *path, char *error, size_t room) {
     ok = wrong(&loader, "the file is empty: there is no cluster in it");
   ok = ok && load(&loader);
   store_close(store);
-  if (ok)
+  if (ok) {
+    store_conversion_tell(&loader.conversion, path);
     return loader.engine;
+  }
   engine_destroy(loader.engine);
   return NULL;
 }
 
 bool store_go_back(struct store *store, char *error, size_t room) {
   struct engine *engine = store->engine;
-  struct loader loader = {.store = store, .path = store->path, .error = error, .room = room};
+  struct loader loader = {.store = store,
+                          .path = store->path,
+                          .conversion = {.format = STORE_FORMAT},
+                          .error = error,
+                          .room = room};
   if (!store->holds_state)
     return wrong(&loader, "nothing has been committed yet");
   if (!sqlite3_get_autocommit(store->db))

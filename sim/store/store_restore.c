@@ -23,8 +23,8 @@ void store_touch_all(struct store *store) {
 /* Forgets everything but the hashes of view 0's rows. */
 static void forget_sides_and_marks(struct store *store) {
   store->checksum -= store->views_hash + store->copies_hash;
-  store->views_hash = store->copies_hash = store->loaded_progress = store->copies_written = 0;
-  store->other_hashes_known = false;
+  store->views_hash = store->copies_hash = 0;
+  store_touch_sides(store);
   store_forget_shadows(store);
   for (unsigned table = 0; table < STORE_TABLE_COUNT; table++)
     touch_list_clear(&store->touched[table]);

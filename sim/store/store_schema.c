@@ -3,6 +3,7 @@
 #include "model/machines/staged_failure.h"
 #include "model/properties/property_schema.h"
 #include "model/reports/failure_log.h"
+#include "model/state/retired_switch.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -355,7 +356,7 @@ char *store_schema_select(enum store_table table) {
 int64_t store_schema_size(void) {
   enum { ADDED_TABLES = 1 }; /* other_object: versions without it must refuse the database */
   int64_t size = (int64_t)ADDED_TABLES + EVENT_KIND_COUNT + PROPERTY_COUNT + LOG_ID_COUNT +
-                 NOTIFICATION_COUNT + TYPE_COUNT + SCHEMA_COUNT + SWITCH_COUNT + TIMING_COUNT +
+                 NOTIFICATION_COUNT + TYPE_COUNT + SCHEMA_COUNT + SWITCH_NUMBERS + TIMING_COUNT +
                  LEVEL_COUNT + item_count();
   const struct state_field *columns[STORE_COLUMNS_MAX];
   for (unsigned i = 0; i < STORE_TABLE_COUNT; i++)

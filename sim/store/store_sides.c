@@ -168,7 +168,7 @@ static void write_copies(struct store *store) {
   for (uint32_t i = 0; i < copies->count; i++) {
     const struct configuration_copy *copy = copies->copy[i];
     if (copy->number > store->copies_written)
-      write_row(store, "INSERT INTO configuration_copy VALUES(?1, ?2, ?3)",
+      write_row(store, "INSERT OR REPLACE INTO configuration_copy VALUES(?1, ?2, ?3)",
                 (int64_t[]){copy->number, copy->last}, 2, copy->bytes, copy->size);
   }
   store->checksum += hash_of_copies(copies) - store->copies_hash;
@@ -185,6 +185,11 @@ void store_write_sides(struct store *store) {
     write_views(store);
   if (hash_of_copies(&engine->copies) != store->copies_hash)
     write_copies(store);
+}
+
+void store_touch_sides(struct store *store) {
+  store->loaded_progress = store->copies_written = 0;
+  store->other_hashes_known = false;
 }
 
 /* --- reading --- */

@@ -148,6 +148,9 @@ void store_read_votes(struct store *store);
 void store_write_sides(struct store *store);
 const char *store_read_sides(struct store *store);
 
+/* The next commit writes all of them, even if the run has not advanced. */
+void store_touch_sides(struct store *store);
+
 /* Runs a statement that gives no rows, unless the store has failed. */
 void store_run(struct store *store, sqlite3_stmt *statement);
 
@@ -166,8 +169,9 @@ uint64_t store_hash_settings(const struct store *store);
 /* Returns false if format_2.def does not list the timing. */
 bool store_unsummed_timing(enum timing timing, uint64_t *microseconds);
 
-/* What a timing adds to the checksum. */
+/* What a timing or a switch adds to the checksum. */
 uint64_t store_hash_timing(enum timing timing, uint64_t microseconds);
+uint64_t store_hash_switch(const char *name, uint64_t value);
 
 /* Binds what people read of a stored value, beside its bytes, to parameter 3: the texts of a list
  * are joined by commas; NULL where only its owner can read it. */

@@ -215,8 +215,6 @@ static bool lay_out(struct arm_world *arm, const struct world *common, char *err
     if (world == NULL)
       return out_of_memory(error, room);
     adopt(arm->scenario, world);
-    if (arm->study->question != STUDY_NO_QUESTION)
-      world_require_live_pass(world);
   } else if (!carry_out(arm->scenario, arm->study, &lines, error, room)) {
     return false; /* the common lines built no cluster, but they may set its level */
   }

@@ -86,6 +86,8 @@ static void play_consequences(struct played *played, bool stays_full, struct tex
       fill(played, 0);
     (void)played_is_accepted(played, "%s", consequences[i]);
     text_format(output, "%s\n%s", consequences[i], text_get(&played->scenario->output));
+    played_expect(played, hardware_has_free_slots(world_cluster(played->scenario->world), 1, 0),
+                  "the rules have not used up their reserve");
   }
 }
 

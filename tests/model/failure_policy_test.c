@@ -68,7 +68,7 @@ Test(failure_policy, action) {
 Test(failure_policy, retry_that_fails) {
   for (uint8_t series = 0; series < 2; series++) {
     struct cluster *c = one_resource(1);
-    c->switches[SWITCH_RETRY_ON_FAILURE] = series;
+    c->switches[SWITCH_RETRY_ON_FAILURE] = series ? RETRY_SERIES : RETRY_ONCE;
     cluster_resource(c, 0)->restart_threshold = 0;
     lab_do(c, EVENT_RESOURCE_FAILED, 0, 0, 0);
     cr_assert_eq(cluster_resource(c, 0)->wait, WAIT_RETRY, "no other node");

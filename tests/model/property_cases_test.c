@@ -77,7 +77,7 @@ static bool listed(struct cluster *c, const struct property_schema *row, enum ve
   cr_assert_eq(property_cursor_begin(room, answer.returned, &cursor), WIN32_SUCCESS);
   while (cursor.left > 0) {
     cr_assert_eq(property_cursor_next(&cursor, item), WIN32_SUCCESS);
-    if (strcmp(item->name, property_schema_listed_name(c, row)) == 0)
+    if (strcmp(item->name, property_schema_listed_name(row)) == 0)
       return true;
   }
   return false;

@@ -179,27 +179,23 @@ static void check_vm_states(const struct world *world) {
     if (vm->deleted || !cluster_host(cluster, vm->host)->powered)
       continue;
     (void)snprintf(word, sizeof word, " %s ", vm_object_state(cluster, i));
-    bool unknown = vm->state == VM_UNKNOWN && !vm->reserved && world_view_count(world) == 1 &&
-                   cluster->switches[SWITCH_FAILED_OVER_VM] != 0;
+    bool unknown = vm->state == VM_UNKNOWN && !vm->reserved && world_view_count(world) == 1;
     if (unknown || strstr(states, word) == NULL)
       run_fail("causes: a VM has no valid State\n%s", cluster_name(cluster, OBJECT_VM, i));
   }
 }
 
-static bool shows_failure(const struct run *run, const char *line, const char *output) {
+static bool shows_failure(const char *line, const char *output) {
   if (begins_with(line, "Move-VM"))
     return strstr(output, "igration for virtual machine") != NULL &&
            strstr(output, " failed: ") != NULL;
   if (begins_with(line, "Suspend-ClusterNode"))
     return strstr(output, "has failed.") != NULL;
-  /* With the defaults of 0.2, a role that a drain has moved on at once counts as not arrived. */
   if (begins_with(line, "Move-ClusterVirtualMachineRole"))
     return strstr(output, "did not complete.") != NULL &&
-           strstr(output, "MigrationState 4") == NULL &&
-           (logged_failures_are_errors(run->scenario) ||
-            strstr(output, "MigrationState 0") == NULL);
+           strstr(output, "MigrationState 4") == NULL;
   return (begins_with(line, "Start-ClusterGroup") || begins_with(line, "Start-ClusterResource")) &&
-         logged_failures_are_errors(run->scenario) && strstr(line, "-Wait") == NULL &&
+         strstr(line, "-Wait") == NULL &&
          (strstr(output, " Failed\n") != NULL || strstr(output, " Failed ") != NULL);
 }
 
@@ -211,7 +207,7 @@ void failure_watch_check_line(struct run *run, const char *line) {
   uint32_t epoch = world_cluster(run->scenario->world)->epoch;
   bool same_side = epoch == run->epoch;
   run->epoch = epoch;
-  if (same_side && shows_failure(run, line, output) && strstr(output, " (0x") == NULL)
+  if (same_side && shows_failure(line, output) && strstr(output, " (0x") == NULL)
     run_fail("causes: the error of a cmdlet names no cause\n%s", output);
 }
 

@@ -97,7 +97,8 @@ static bool is_settled(const struct world *world, uint32_t index) {
     const struct resource *resource = cluster_resource(cluster, group->resources[i]);
     if (!resource_is_online(resource->state) && !resource_is_down(resource->state))
       return false;
-    if (resource->wait == WAIT_RETRY && cluster->switches[SWITCH_RETRY_ON_FAILURE] != 0 &&
+    if (resource->wait == WAIT_RETRY &&
+        cluster->switches[SWITCH_RETRY_ON_FAILURE] == RETRY_SERIES &&
         !member_set_is_empty(dependency_dependents(cluster, group->resources[i])))
       retries_without_end = true;
     /* If each restart waits for a group set until RestartPeriod is over, they are never used up

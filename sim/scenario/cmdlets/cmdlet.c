@@ -94,7 +94,7 @@ static bool is_silent(const struct cmdlet *cmdlet) {
 static void add_typed_error(const struct cmdlet *cmdlet, uint32_t status, const char *reason,
                             const char *id, const char *category, const char *sentence) {
   struct scenario *scenario = cmdlet->scenario;
-  struct error_record record = error_record_of(scenario, cmdlet->name, status);
+  struct error_record record = error_record_of(cmdlet->name, status);
   members_to_json(MEMBERS(member_text("message", sentence), member_number("status", status),
                           member_text("reason", reason),
                           member_text("id", id != NULL ? id : record.id),

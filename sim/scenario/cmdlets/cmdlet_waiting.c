@@ -214,7 +214,7 @@ void cmdlet_report_failed_resource(struct cmdlet *cmdlet, const char *name) {
   char text[MIGRATION_FAILURE_SIZE];
   if (is_judged_by_states(cmdlet))
     (void)report_if_down(scenario, cmdlet->cluster, name, cmdlet);
-  if (cmdlet_waits(cmdlet) && logged_failures_are_errors(scenario) &&
+  if (cmdlet_waits(cmdlet) && scenario->world != NULL &&
       reader_resource(scenario, cmdlet->cluster, name, &reading) == WIN32_SUCCESS &&
       (reading.state == RESOURCE_FAILED || reading.state == RESOURCE_OFFLINE))
     (void)report(cmdlet, reading.group,

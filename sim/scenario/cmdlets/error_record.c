@@ -30,17 +30,9 @@ static bool is_among(const char *cmdlet, const char *const patterns[PATTERNS_MAX
   return false;
 }
 
-bool errors_are_recorded(const struct scenario *scenario) {
-  return scenario->world == NULL ||
-         world_cluster(scenario->world)->switches[SWITCH_ERROR_RECORDS] != 0;
-}
-
-struct error_record error_record_of(const struct scenario *scenario, const char *cmdlet,
-                                    uint32_t status) {
+struct error_record error_record_of(const char *cmdlet, uint32_t status) {
   static const char *const hyper_v[PATTERNS_MAX] = HYPER_V;
   struct error_record record = {.exception = "ClusterCmdletException"};
-  if (!errors_are_recorded(scenario))
-    return record;
   if (is_among(cmdlet, hyper_v))
     record.exception = "VirtualizationException";
   for (size_t i = 0; i < sizeof rows / sizeof rows[0] && record.id == NULL; i++)
@@ -62,7 +54,7 @@ bool error_record_show(struct scenario *scenario, const struct words *words) {
   if (words->count > 4)
     return scenario_expected(scenario, words, 4, "the end of the line");
   const char *cmdlet = words->word[2].text;
-  struct error_record record = error_record_of(scenario, cmdlet, (uint32_t)status);
+  struct error_record record = error_record_of(cmdlet, (uint32_t)status);
   bool has_row = record.id != NULL;
   scenario_print_list(scenario,
                       MEMBERS(member_text("Id", has_row ? record.id : cmdlet),

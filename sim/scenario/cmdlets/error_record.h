@@ -8,11 +8,7 @@ struct error_record {
   const char *exception;
 };
 
-/* False with `switch error-records=generic`. */
-bool errors_are_recorded(const struct scenario *scenario);
-
-struct error_record error_record_of(const struct scenario *scenario, const char *cmdlet,
-                                    uint32_t status);
+struct error_record error_record_of(const char *cmdlet, uint32_t status);
 
 /* show error CMDLET STATUS */
 bool error_record_show(struct scenario *scenario, const struct words *words);

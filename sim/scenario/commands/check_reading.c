@@ -1,6 +1,5 @@
 #include "sim/scenario/commands/check_reading.h"
 #include "model/state/object_name.h"
-#include "model/state/release_defaults.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/commands/past_names.h"
 #include <string.h>
@@ -93,13 +92,12 @@ bool check_finds_value(struct property_reading *reading, bool negated) {
   return check_found_value(reading, negated, NULL);
 }
 
-/* Follows a renamed object, which could otherwise do unseen what the check forbids.  Work of 0.2.0
- * keeps the grades of that release, which did not. */
+/* Follows a renamed object, which could otherwise do unseen what the check forbids. */
 uint32_t check_follow_name(struct followed_name *named, const struct cluster *cluster,
                            enum object_kind kind, const char *name) {
   uint32_t index = past_names_find(named->present, cluster, kind, name);
   if (index != CLUSTER_NONE) {
-    named->found = cluster->defaults != DEFAULTS_0_2;
+    named->found = true;
     named->index = index;
     named->uses = cluster_uses(cluster, kind, index);
     return index;

@@ -3,7 +3,6 @@
 #include "model/hardware/network_address.h"
 #include "model/machines/compatibility.h"
 #include "model/nodes/host_service.h"
-#include "model/state/corrected_rule.h"
 #include "sim/scenario/cmdlets/hyperv/guest_report.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include "sim/scenario/commands/show_host.h"
@@ -66,8 +65,7 @@ static bool is_port_open(struct scenario *scenario, uint32_t from, uint32_t host
     if (port == open_ports[i])
       return true;
   if (port == MIGRATION_PORT)
-    return !compatibility_port_is_blocked(cluster, from, host) ||
-           !rule_is_corrected(cluster, RULE_BLOCKED_PORT);
+    return !compatibility_port_is_blocked(cluster, from, host);
   return port == CLUSTER_PORT && host_service_runs(world_view_of_host(scenario->world, host), host);
 }
 

@@ -1,5 +1,4 @@
 #include "sim/scenario/commands/course_check.h"
-#include "model/state/corrected_rule.h"
 #include "sim/requests/world_history.h"
 #include "sim/scenario/commands/check_sentence.h"
 #include "sim/scenario/commands/downtime_check.h"
@@ -248,8 +247,7 @@ static void look_for_event(struct event_sight *event, struct scenario *past, boo
 static bool is_for_same_object(const struct course_sight *sight, const struct world *world) {
   struct line_place place = world_history_place(world);
   return sight->created.line != 0 && sight->created.line == place.line &&
-         (sight->met.object == place.object ||
-          !rule_is_corrected(world_view(world, 0), RULE_SEVERAL_OBJECTS));
+         sight->met.object == place.object;
 }
 
 /* A deed changes what its conditions read, so they are those from before its request.  A cmdlet can
@@ -271,9 +269,8 @@ static bool look_at_conditions(struct course_sight *sight, struct scenario *past
     sight->met.now = CONDITIONS_MET;
   else if (sight->met.now == CONDITIONS_MET)
     sight->met.now = CONDITIONS_MET_EARLIER;
-  bool reads_before = sight->event.is_deed && deed->deed != DEED_ADDED &&
-                      sight->condition_count > 0 &&
-                      rule_is_corrected(world_view(past->world, 0), RULE_HISTORY_CHECKS);
+  bool reads_before =
+      sight->event.is_deed && deed->deed != DEED_ADDED && sight->condition_count > 0;
   return (reads_before ? sight->met.before : sight->met.now) == CONDITIONS_MET;
 }
 
@@ -539,10 +536,9 @@ static void try_earlier_state(void *context, struct scenario *past) {
 static bool names_removed_object(struct scenario *scenario, const struct words *words) {
   struct earlier_check check = {.words = words};
   const struct course_watch watch = {.context = &check, .on_step = try_earlier_state};
-  return scenario->world != NULL && !words_is(words, 1, "downtime") &&
-         rule_is_corrected(world_view(scenario->world, 0), RULE_HISTORY_CHECKS) &&
-         !course_has_task(scenario) && lacks_object(scenario, words) &&
-         course_watch(scenario, &watch, &(uint64_t){0}) && check.was_valid;
+  return scenario->world != NULL && !words_is(words, 1, "downtime") && !course_has_task(scenario) &&
+         lacks_object(scenario, words) && course_watch(scenario, &watch, &(uint64_t){0}) &&
+         check.was_valid;
 }
 
 /* At the start there may be no objects yet, so a pattern selects those that match now. */
@@ -558,16 +554,11 @@ static void watch_from_start(struct course_sight *sight, const struct world *wor
   if (sight->event.value.is_forbidden && !sight->event.is_deed &&
       (sight->order != IN_ANY_ORDER || sight->condition_count > 0))
     sight->limit = 1;
-  if (rule_is_corrected(world_view(world, 0), RULE_HISTORY_CHECKS)) {
-    sight->event.value.skips_creation = checks[sight->kind].end == end_ever;
-    sight->event.deed.created = sight->other.deed.created = &sight->created;
-  }
+  sight->event.value.skips_creation = checks[sight->kind].end == end_ever;
+  sight->event.deed.created = sight->other.deed.created = &sight->created;
   sight->guests.from_start = true;
-  sight->guests.counts_whole_outages = rule_is_corrected(world_view(world, 0), RULE_WHOLE_OUTAGES);
   if (sight->guests.is_pattern)
     downtime_check_select(sight, world);
-  if (!rule_is_corrected(world_view(world, 0), RULE_TRUTHFUL_CHECKS))
-    return;
   sight->present = sight->guests.named.present = world_view(world, 0);
   sight->event.value.named.present = sight->event.deed.present = sight->present;
   sight->other.value.named.present = sight->other.deed.present = sight->present;
@@ -594,7 +585,7 @@ bool course_check(struct scenario *scenario, const struct words *words) {
   ok = course_watch(scenario, &watch, &lasted) &&
        (!sight.created.failed || scenario_bad(scenario, 0, "out of memory"));
   free(sight.created.items);
-  if (!ok || (sight.guests.counts_whole_outages && !outage_forecast(scenario, &sight)))
+  if (!ok || !outage_forecast(scenario, &sight))
     return false;
   if (sight.event.value.is_forbidden && sight.test.is_counting)
     sight.test.is_passed = true;

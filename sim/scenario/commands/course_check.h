@@ -89,7 +89,6 @@ struct course_sight {
     const char *name;
     struct followed_name named;
     bool is_pattern, begun, from_start;
-    bool counts_whole_outages; /* neither a lab nor earlier defaults */
     uint64_t since;
     size_t count;
     struct watched_guest guest[WATCHED_GUESTS_MAX];

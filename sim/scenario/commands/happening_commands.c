@@ -1,5 +1,4 @@
 /* Commands in which something happens: guest, advance, await. */
-#include "model/state/corrected_rule.h"
 #include "model/storage/pool_health.h"
 #include "model/storage/pool_repair.h"
 #include "sim/requests/world_load.h"
@@ -73,17 +72,6 @@ struct awaited_value {
   bool negated;
 };
 
-/* Compares as `check` does.  Stored work of earlier releases has waits that took no wildcards, and
- * so lasted until their limit. */
-static bool has_awaited_value(struct awaited_value *awaited) {
-  struct property_reading *reading = &awaited->reading;
-  const struct world *world = reading->scenario->world;
-  return world == NULL || awaited->negated || name_pattern_is(reading->name) ||
-                 rule_is_corrected(world_view(world, 0), RULE_TRUTHFUL_CHECKS)
-             ? check_finds_value(reading, awaited->negated)
-             : property_reading_has_value(world, reading);
-}
-
 static bool is_out_of_reach(const struct awaited_value *awaited) {
   return !awaited->negated && property_reading_is_final(&awaited->reading);
 }
@@ -92,14 +80,14 @@ static bool is_out_of_reach(const struct awaited_value *awaited) {
 static bool await_is_over(const struct world *world, void *context) {
   struct awaited_value awaited = *(const struct awaited_value *)context;
   const struct scenario_host *host = awaited.reading.scenario->options->host;
-  return has_awaited_value(&awaited) || is_out_of_reach(&awaited) ||
+  return check_finds_value(&awaited.reading, awaited.negated) || is_out_of_reach(&awaited) ||
          (world != NULL && world_is_idle(world) && (host == NULL || !host->others_act));
 }
 
 static bool await_has_value(const struct world *world, void *context) {
   struct awaited_value awaited = *(const struct awaited_value *)context;
   (void)world;
-  return has_awaited_value(&awaited);
+  return check_finds_value(&awaited.reading, awaited.negated);
 }
 
 static bool is_quiet(const struct world *world, void *context) {
@@ -189,7 +177,8 @@ static bool await_value(struct scenario *scenario, const struct words *words) {
   others_turn_offer(turn, scenario, within, await_has_value, &awaited);
   if (!scenario_wait(scenario, scenario->started_at + within, await_is_over, &awaited, &met))
     return false;
-  if ((has_awaited_value(&awaited) && met) || (turn != NULL && turn->state == TURN_USED))
+  if ((check_finds_value(&awaited.reading, awaited.negated) && met) ||
+      (turn != NULL && turn->state == TURN_USED))
     return true;
   bool is_one_of_several = reading->name != words->word[2].text;
   scenario_fail(scenario, "not within %s: %s%s%s is %s%s", words->word[last].text,

@@ -1,5 +1,4 @@
 #include "sim/scenario/commands/impossible_value.h"
-#include "model/state/corrected_rule.h"
 #include "model/storage/pool_volume.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/commands/check_sentence.h"
@@ -49,7 +48,6 @@ struct value_search {
   const char *value;
   struct string_list seen; /* the names so far, none of which is the value */
   struct text names;       /* the same for a message */
-  bool examines_form;
 };
 
 static bool is_other_value(void *context, const char *name, uint64_t number) {
@@ -97,15 +95,15 @@ static bool search_value(const struct property_reading *reading, struct value_se
   /* Any number can be a combination of flags.  A host outside the cluster has the State Unknown,
    * and so has the VM of a crashed host, with the number 0.  SharedDisk is a number or None. */
   if (search->names.used == 0 || object_name_is(reading->property, "StatusInformation"))
-    return is_number || (object_name_is(search->value, "None") &&
-                         (!search->examines_form || strcmp(reading->property, "SharedDisk") == 0));
+    return is_number ||
+           (object_name_is(search->value, "None") && strcmp(reading->property, "SharedDisk") == 0);
   bool is_state =
       strcmp(reading->property, "State") == 0 || object_name_is(reading->property, "VmState");
-  return (object_name_is(search->value, "Unknown") && (is_state || !search->examines_form)) ||
+  return (object_name_is(search->value, "Unknown") && is_state) ||
          (object_name_is(reading->property, "VmState") && strcmp(search->value, "0") == 0);
 }
 
-/* --- forms, which the defaults of 0.7 do not examine --- */
+/* --- forms --- */
 
 /* Returns the number of hosts in the text, or 0 if it has anything else between its separators. */
 static size_t count_hosts(const struct scenario *scenario, const char *text,
@@ -160,7 +158,7 @@ static const char *missing_form(const struct property_reading *reading) {
 
 /* `subject` is the KIND of KIND NAME PROPERTY.  The check itself reports mistakes in these. */
 static bool is_possible(struct scenario *scenario, const struct word *subject,
-                        const struct word *value, bool examines_form) {
+                        const struct word *value) {
   struct words plain = {.word = {subject[0], subject[0], subject[1], subject[2], *value},
                         .count = 5};
   struct property_reading reading;
@@ -170,8 +168,8 @@ static bool is_possible(struct scenario *scenario, const struct word *subject,
   }
   if (value_names_are_nodes(reading.property) && !is_possible_node(scenario, value))
     return false;
-  const char *form = examines_form ? missing_form(&reading) : NULL;
-  struct value_search search = {.value = value->text, .examines_form = examines_form};
+  const char *form = missing_form(&reading);
+  struct value_search search = {.value = value->text};
   bool is_found = form == NULL && (search_value(&reading, &search) || search.names.failed);
   if (!is_found)
     (void)scenario_bad(scenario, value->column,
@@ -186,45 +184,35 @@ static bool is_possible(struct scenario *scenario, const struct word *subject,
 }
 
 /* If the event of `after`, or a condition, cannot occur, `never` has nothing to look at either. */
-static bool never_has_possible_values(struct scenario *scenario, const struct words *check,
-                                      bool examines_form) {
+static bool never_has_possible_values(struct scenario *scenario, const struct words *check) {
   struct words event;
-  if (check_claim_count(check) == 6 &&
-      !is_possible(scenario, &check->word[2], &check->word[5], examines_form))
+  if (check_claim_count(check) == 6 && !is_possible(scenario, &check->word[2], &check->word[5]))
     return false;
   if (check_order_event(check, &event) && event.count == 6 &&
-      !is_possible(scenario, &event.word[2], &event.word[5], examines_form))
+      !is_possible(scenario, &event.word[2], &event.word[5]))
     return false;
   for (size_t at = check_order_count(check); at < check_word_count(check);
        at += CHECK_CONDITION_WORDS)
-    if (!is_possible(scenario, &check->word[at + 1], &check->word[at + 4], examines_form))
+    if (!is_possible(scenario, &check->word[at + 1], &check->word[at + 4]))
       return false;
   return true;
 }
 
-static bool has_possible_values(struct scenario *scenario, const struct words *check,
-                                bool examines_form) {
+bool impossible_value_is_absent(struct scenario *scenario, const struct words *check) {
   if (scenario->world == NULL) /* a real cluster may know names that we do not */
     return true;
   if (words_is(check, 1, "never"))
-    return never_has_possible_values(scenario, check, examines_form);
+    return never_has_possible_values(scenario, check);
   return check_word_count(check) != 6 || !words_is(check, 4, "not") ||
-         is_possible(scenario, &check->word[1], &check->word[5], examines_form);
-}
-
-bool impossible_value_is_absent(struct scenario *scenario, const struct words *check) {
-  return has_possible_values(scenario, check, true);
+         is_possible(scenario, &check->word[1], &check->word[5]);
 }
 
 bool impossible_value_refuse(struct scenario *scenario, const struct words *check) {
   if (impossible_value_is_absent(scenario, check))
     return true;
-  const struct cluster *cluster = world_view(scenario->world, 0);
+  if (!course_is_of_lab(scenario))
+    return false;
   text_add(scenario_note(scenario), scenario->error);
   scenario->error[0] = '\0';
-  if (!rule_is_corrected(cluster, RULE_CHECKED_VALUES) || course_is_of_lab(scenario) ||
-      has_possible_values(scenario, check, rule_is_corrected(cluster, RULE_TRUTHFUL_CHECKS)))
-    return true;
-  text_clear(&scenario->note); /* the error says it */
-  return false;
+  return true;
 }

@@ -9,8 +9,7 @@
 /* Returns false, and sets the scenario's error, if the check has such a value. */
 bool impossible_value_is_absent(struct scenario *scenario, const struct words *check);
 
-/* The same, but labs and the defaults of earlier releases keep their results: there the error
- * becomes a note, and the function returns true. */
+/* The same, but in a lab the error becomes a note, and the function returns true. */
 bool impossible_value_refuse(struct scenario *scenario, const struct words *check);
 
 #endif

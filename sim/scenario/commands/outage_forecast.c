@@ -1,14 +1,11 @@
 #include "sim/scenario/commands/outage_forecast.h"
 #include "model/machines/virtual_machine.h"
-#include "model/state/release_defaults.h"
 #include "sim/requests/world_providers.h"
 
 /* Recurring faults never let a world become idle, so a forecast ends after 30 days. */
 #define LONGEST_FORECAST (UINT64_C(30) * 24 * 3600 * 1000000)
 
-/* Without this, a lab would be solved in the
- * moment that a VM is Online after a restart.  If VMs are Online only after their boot, as in
- * 0.2.0, checks keep the results of that release. */
+/* Without this, a lab would be solved in the moment that a VM is Online after a restart. */
 uint64_t outage_forecast_least(const struct world *world, uint32_t index) {
   if (index == CLUSTER_NONE)
     return 0;
@@ -17,26 +14,22 @@ uint64_t outage_forecast_least(const struct world *world, uint32_t index) {
   bool off = !virtual_machine_has_guest(vm->state) || vm->state == VM_STOPPING;
   bool saved = vm->state == VM_SAVING || vm->state == VM_SUSPENDED;
   bool starts = vm->booting || vm->state == VM_STARTING;
-  if (side->switches[SWITCH_VM_ONLINE] == 0 || !(off || saved || starts))
+  if (!(off || saved || starts))
     return 0;
   uint64_t needed = world_timing(world, off || vm->booting ? "boot" : "restore");
   uint64_t done = off || saved ? 0 : world_uptime(world, index);
   return done < needed ? needed - done : 0;
 }
 
-/* Earlier defaults keep their `down` and `has_run`, and need `is_awaited` only for a note. */
 void outage_forecast_follow(const struct course_sight *sight, struct watched_guest *guest,
                             const struct world *world, uint32_t index) {
   const struct cluster *side = world_view_of_machine(world, index);
   if (!sight->guests.begun)
     guest->standing = guest_standing_at_beginning(side, index);
-  bool has_outage = guest_has_outage(side, index, &guest->standing);
+  guest->down = guest_has_outage(side, index, &guest->standing);
   guest->index = index;
-  guest->is_awaited = has_outage && guest_is_wanted(side, index);
-  if (sight->guests.counts_whole_outages) {
-    guest->down = has_outage;
-    guest->has_run = guest->standing.counts;
-  }
+  guest->is_awaited = guest->down && guest_is_wanted(side, index);
+  guest->has_run = guest->standing.counts;
 }
 
 /* The guest that will reach the limit first, or NULL. */
@@ -101,19 +94,12 @@ bool outage_forecast(struct scenario *scenario, struct course_sight *sight) {
 
 void outage_forecast_note_absence(struct scenario *scenario, const struct course_sight *sight) {
   const struct cluster *cluster = world_view(scenario->world, 0);
-  if (sight->guests.counts_whole_outages && !scenario->has_operator)
+  if (!scenario->has_operator || course_is_of_lab(scenario))
     return;
-  for (size_t i = 0; i < sight->guests.count && scenario->note.used == 0; i++) {
-    if (!sight->guests.guest[i].is_awaited || course_is_of_lab(scenario))
-      continue;
-    text_format(&scenario->note, "this holds, but %s is still down; with the line ",
-                cluster_name(cluster, OBJECT_VM, sight->guests.guest[i].index));
-    if (scenario->has_operator)
-      text_add(&scenario->note, "`operator`, the check does not look ahead");
-    else
+  for (size_t i = 0; i < sight->guests.count && scenario->note.used == 0; i++)
+    if (sight->guests.guest[i].is_awaited)
       text_format(&scenario->note,
-                  "`defaults %s`, the check does not count the whole outage, as it does from "
-                  "`defaults 0.9` on",
-                  release_defaults_name(cluster->defaults));
-  }
+                  "this holds, but %s is still down; with the line `operator`, the check does not "
+                  "look ahead",
+                  cluster_name(cluster, OBJECT_VM, sight->guests.guest[i].index));
 }

@@ -16,7 +16,7 @@ void outage_forecast_follow(const struct course_sight *sight, struct watched_gue
 bool outage_forecast(struct scenario *scenario, struct course_sight *sight);
 
 /* For a check that has passed.  Sets the scenario's note if a wanted VM is down, and the check has
- * not looked ahead because of earlier defaults or a study's operator. */
+ * not looked ahead because of a study's operator. */
 void outage_forecast_note_absence(struct scenario *scenario, const struct course_sight *sight);
 
 #endif

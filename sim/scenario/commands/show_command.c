@@ -145,9 +145,7 @@ static void show_node(struct scenario *scenario, uint32_t index) {
   text_format(text, "%-22s : %u\n", "Groups", node->groups);
   char buffer[MIGRATION_FAILURE_SIZE];
   const char *failure =
-      node->drain != DRAIN_FAILED && !logged_failures_are_errors(scenario)
-          ? ""
-          : logged_failure_of_drain(scenario, cluster_name(cluster, OBJECT_NODE, index), 0, buffer);
+      logged_failure_of_drain(scenario, cluster_name(cluster, OBJECT_NODE, index), 0, buffer);
   scenario_return(
       scenario,
       MEMBERS(
@@ -179,9 +177,7 @@ static void show_group(struct scenario *scenario, uint32_t index) {
               member_text("State", describe_group_state(group->state)),
               member_number("StatusInformation", status),
               member_text("StartFailure", logged_failure_to_start(scenario, name, 0, start)),
-              member_text("LastFailure", logged_failures_are_errors(scenario)
-                                             ? logged_failure_of_role(scenario, name, 0, last)
-                                             : ""),
+              member_text("LastFailure", logged_failure_of_role(scenario, name, 0, last)),
               member_text("MigrationFailure", migration_failure_text(scenario, name, 0, failure))));
 }
 

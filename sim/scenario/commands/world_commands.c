@@ -1,5 +1,6 @@
 /* Commands that lay out the world: level, seed, host, network, vm, switch, timing, migration. */
 #include "model/nodes/network_metric.h"
+#include "model/state/retired_switch.h"
 #include "sim/scenario/commands/addressing.h"
 #include "sim/scenario/commands/guest_load.h"
 #include "sim/scenario/commands/hardware_options.h"
@@ -154,9 +155,7 @@ bool command_network(struct scenario *scenario, const struct words *words) {
   struct hardware_edit edit;
   if (!scenario_need_world(scenario) || !addressing_read_subnet(scenario, words, &edit))
     return false;
-  if (world_cluster(scenario->world)->switches[SWITCH_NETWORK_METRIC] == 0)
-    network.metric = has_metric ? network.metric : NETWORK_FIXED_METRIC;
-  else if (has_metric && network.metric == 0)
+  if (has_metric && network.metric == 0)
     network.metric = 1; /* the lowest that Windows has */
   uint32_t status = world_define_network(scenario->world, &network);
   return status == WIN32_SUCCESS ? hardware_options_apply(scenario, words, &edit)
@@ -223,6 +222,19 @@ bool command_vm(struct scenario *scenario, const struct words *words) {
   return hardware_options_apply(scenario, words, &edit);
 }
 
+static bool set_retired_switch(struct scenario *scenario, const struct word *word,
+                               const struct retired_switch *retired, const char *value) {
+  if (strcmp(value, retired->earlier_value) == 0)
+    text_format(
+        scenario_note(scenario),
+        "this line has no effect: the switch %s is retired, and the cluster behaves as with %s=%s",
+        retired->name, retired->name, retired->value);
+  else if (strcmp(value, retired->value) != 0)
+    return scenario_bad(scenario, word->column, "%s is retired, and always %s; remove the line",
+                        retired->name, retired->value);
+  return true;
+}
+
 bool command_switch(struct scenario *scenario, const struct words *words) {
   if (words->count != 2)
     return too_few(scenario, words, "switch NAME=VALUE");
@@ -239,6 +251,11 @@ bool command_switch(struct scenario *scenario, const struct words *words) {
                         cluster_switch_name((enum model_switch)i),
                         cluster_switch_value((enum model_switch)i, 0),
                         cluster_switch_value((enum model_switch)i, 1));
+  }
+  for (unsigned i = 0; i < SWITCHES_RETIRED; i++) {
+    const char *value = scenario_value(&words->word[1], retired_switches[i].name);
+    if (value != NULL)
+      return set_retired_switch(scenario, &words->word[1], &retired_switches[i], value);
   }
   return unknown(scenario, &words->word[1], "a switch that docs/fidelity.md lists");
 }

@@ -37,9 +37,6 @@ struct scenario_options {
   /* Optional. Runs a command in place of scenario_execute(), and sets `started_at` to its end. */
   bool (*execute)(void *context, struct scenario *scenario, const char *line);
   const struct real_run_options *real_run; /* set by the wsfcsim command; otherwise NULL */
-  /* The defaults of a scenario without a line `defaults`, in place of WSFCSIM_DEFAULTS. */
-  bool defaults_given;
-  uint32_t defaults;
 };
 
 #endif

@@ -19,7 +19,6 @@
 #include "model/resources/disk.h"
 #include "model/resources/resource.h"
 #include "model/resources/shared_volume.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/node_set.h"
 #include "model/storage/pool_health.h"
 #include "model/updating/updating_run.h"
@@ -214,22 +213,15 @@ static struct value computer_name(struct object vm) {
 static struct value heartbeat(struct object vm) {
   const struct vm *its = cluster_vm(vm.cluster, vm.index);
   bool lost = its->heartbeat_lost;
-  if (its->booting ||
-      (its->state != VM_ENABLED && rule_is_corrected(vm.cluster, RULE_CHECKED_VALUES)))
+  if (its->booting || its->state != VM_ENABLED)
     return (struct value){2, "NoContact"};
   return (struct value){lost, lost ? "Lost" : "OK"};
-}
-
-static bool has_succeeded(struct object vm, const struct migration_report *report) {
-  return report->outcome == MIGRATION_OUTCOME_SUCCEEDED ||
-         (report->outcome == MIGRATION_OUTCOME_LOST &&
-          !rule_is_corrected(vm.cluster, RULE_TRUTHFUL_CHECKS));
 }
 
 static struct value migration_network(struct object vm) {
   struct migration_report report;
   world_report_migration(vm.world, vm.index, &report);
-  if (!has_succeeded(vm, &report) || report.network == CLUSTER_NONE)
+  if (report.outcome != MIGRATION_OUTCOME_SUCCEEDED || report.network == CLUSTER_NONE)
     return (struct value){READING_TEXT, "None"};
   return (struct value){READING_TEXT,
                         cluster_name(world_cluster(vm.world), OBJECT_NETWORK, report.network)};
@@ -238,7 +230,7 @@ static struct value migration_network(struct object vm) {
 static struct value last_migration(struct object vm) {
   struct migration_report report;
   world_report_migration(vm.world, vm.index, &report);
-  if (!has_succeeded(vm, &report))
+  if (report.outcome != MIGRATION_OUTCOME_SUCCEEDED)
     return (struct value){READING_TEXT, "None"};
   snprintf(listed, sizeof listed, "%s to %s", cluster_name(vm.cluster, OBJECT_NODE, report.source),
            cluster_name(vm.cluster, OBJECT_NODE, report.destination));

@@ -51,11 +51,6 @@ static uint32_t find_object(const struct scenario *scenario, enum object_kind ki
                                  : cluster_find(world_cluster(scenario->world), kind, name);
 }
 
-bool logged_failures_are_errors(const struct scenario *scenario) {
-  return scenario->world != NULL &&
-         world_cluster(scenario->world)->switches[SWITCH_FAILURE_ERRORS] != 0;
-}
-
 /* --- roles --- */
 
 static bool is_failure_of_role(const struct cluster *cluster, const struct logged *entry,
@@ -138,8 +133,7 @@ static bool is_end_of_migration(const struct cluster *cluster, const struct logg
 bool logged_migration_succeeded(const struct scenario *scenario, const char *role, uint64_t since) {
   struct search search = begin_search(scenario, since);
   uint32_t group = find_object(scenario, OBJECT_GROUP, role);
-  return group != CLUSTER_NONE && logged_failures_are_errors(scenario) &&
-         find_earlier(&search, is_end_of_migration, group);
+  return group != CLUSTER_NONE && find_earlier(&search, is_end_of_migration, group);
 }
 
 static bool has_not_started(const struct cluster *cluster, uint32_t index) {
@@ -167,7 +161,7 @@ static bool is_end_of_side(const struct cluster *cluster, const struct logged *e
 const char *logged_end_of_side(const struct scenario *scenario, uint64_t since,
                                char text[MIGRATION_FAILURE_SIZE]) {
   struct search search = begin_search(scenario, since);
-  return logged_failures_are_errors(scenario) && find_earlier(&search, is_end_of_side, CLUSTER_NONE)
+  return scenario->world != NULL && find_earlier(&search, is_end_of_side, CLUSTER_NONE)
              ? text_of(&search, text)
              : "";
 }
@@ -180,8 +174,7 @@ const char *logged_failure_to_start(const struct scenario *scenario, const char 
     return "";
   if (!find_failure_of_role(&search, group))
     return logged_end_of_side(scenario, since, text);
-  bool in_hardware = failure_log_cause(&search.line.logged) < CAUSES_OWN;
-  return in_hardware || logged_failures_are_errors(scenario) ? text_of(&search, text) : "";
+  return text_of(&search, text);
 }
 
 static bool is_move_of_role(const struct cluster *cluster, const struct logged *entry,
@@ -195,8 +188,7 @@ const char *logged_failure_to_arrive(const struct scenario *scenario, const char
                                      uint64_t since, char text[MIGRATION_FAILURE_SIZE]) {
   struct search move = begin_search(scenario, since), failure = move;
   uint32_t group = find_object(scenario, OBJECT_GROUP, role);
-  if (group == CLUSTER_NONE || !logged_failures_are_errors(scenario) ||
-      !find_earlier(&move, is_move_of_role, group) ||
+  if (group == CLUSTER_NONE || !find_earlier(&move, is_move_of_role, group) ||
       cluster_group(world_cluster(scenario->world), group)->owner == move.line.logged.to)
     return "";
   return find_failure_of_role(&failure, group) && failure.before > move.before
@@ -216,7 +208,7 @@ static bool is_failure_of_vm(const struct cluster *cluster, const struct logged 
 const char *logged_failure_of_vm(const struct scenario *scenario, uint32_t vm,
                                  char text[MIGRATION_FAILURE_SIZE]) {
   struct search search = begin_search(scenario, 0);
-  return logged_failures_are_errors(scenario) && find_earlier(&search, is_failure_of_vm, vm)
+  return scenario->world != NULL && find_earlier(&search, is_failure_of_vm, vm)
              ? text_of(&search, text)
              : "";
 }

@@ -38,8 +38,4 @@ bool logged_migration_succeeded(const struct scenario *scenario, const char *rol
 const char *logged_failure_of_vm(const struct scenario *scenario, uint32_t vm,
                                  char text[MIGRATION_FAILURE_SIZE]);
 
-/* Whether every failure is an error of the cmdlet that waited (switch failure-errors).  Otherwise
- * logged_failure_to_start() finds only causes in the hardware, and cmdlets report no others. */
-bool logged_failures_are_errors(const struct scenario *scenario);
-
 #endif

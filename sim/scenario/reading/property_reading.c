@@ -5,7 +5,6 @@
 #include "model/nodes/membership.h"
 #include "model/reports/describe.h"
 #include "model/resources/resource.h"
-#include "model/state/corrected_rule.h"
 #include "sim/requests/world_questions.h"
 #include "sim/scenario/reading/hardware_reading.h"
 #include "sim/scenario/reading/object_access.h"
@@ -176,14 +175,11 @@ static bool is_other_name(void *context, const char *name, uint64_t number) {
          !(is_same_text(named->value, name) || named->fits(named->value, name));
 }
 
-/* Whether the value is any name of the property's number.  Earlier releases knew only one. */
+/* Whether the value is any name of the property's number. */
 static bool names_number(const struct property_reading *reading, uint64_t number,
                          text_comparison *fits) {
-  const struct world *world = reading->scenario->world;
-  bool is_flags = object_name_is(reading->property, "StatusInformation") &&
-                  (world == NULL || rule_is_corrected(world_view(world, 0), RULE_HISTORY_CHECKS));
-  return (world == NULL || rule_is_corrected(world_view(world, 0), RULE_CHECKED_VALUES)) &&
-         !value_names_each(reading->kind, reading->property, is_other_name,
+  bool is_flags = object_name_is(reading->property, "StatusInformation");
+  return !value_names_each(reading->kind, reading->property, is_other_name,
                            &(struct named_value){reading->value, number, fits, is_flags});
 }
 
@@ -208,11 +204,6 @@ bool property_reading_is_text(const struct property_reading *reading) {
   const char *word = NULL;
   return read_property(reading, &number, &word) != WIN32_SUCCESS || number == READING_TEXT ||
          number == READING_LIST;
-}
-
-bool property_reading_has_value(const struct world *world, void *context) {
-  (void)world;
-  return property_reading_matches(context, is_same_text);
 }
 
 bool property_reading_is_final(const struct property_reading *reading) {
@@ -281,7 +272,7 @@ void property_reading_list(const struct cluster *cluster, enum object_kind kind,
     enum property_set set = property_set_of(cluster, holder, is_private);
     const struct property_schema *row = NULL;
     for (uint32_t place = 0;
-         set != SCHEMA_SET_COUNT && (row = property_schema_next(cluster, set, &place)) != NULL;)
+         set != SCHEMA_SET_COUNT && (row = property_schema_next(set, &place)) != NULL;)
       if (find_row(cluster, holder, row->name) == row &&
           (row->format == FORMAT_SZ || row->format == FORMAT_MULTI_SZ ||
            row->format == FORMAT_DWORD || row->format == FORMAT_ULARGE_INTEGER))

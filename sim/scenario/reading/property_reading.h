@@ -39,10 +39,8 @@ bool property_reading_parse(struct scenario *scenario, const struct words *words
 /* Whether the second and third word name an object that the simulated world does not have. */
 bool property_reading_lacks_object(const struct scenario *scenario, const struct words *words);
 
-/* A world_condition; the context is the reading.  False where it cannot be read. */
-bool property_reading_has_value(const struct world *world, void *context);
-
-/* The same, and a text or an item of a list also matches if `fits` says so. */
+/* Whether the property has the value; false where it cannot be read.  A text or an item of a list
+ * matches if `fits` says so. */
 typedef bool text_comparison(const char *value, const char *text);
 bool property_reading_matches(const struct property_reading *reading, text_comparison *fits);
 

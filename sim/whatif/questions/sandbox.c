@@ -1,5 +1,4 @@
 #include "sim/whatif/questions/sandbox.h"
-#include "sim/requests/world_planning.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/whatif/arm_world.h"
 #include <stdio.h>
@@ -67,7 +66,6 @@ bool sandbox_begin(struct sandbox *sandbox, const struct world *from) {
   if (!world_restore(sandbox->world, from))
     return sandbox_fail(sandbox, "out of memory");
   world_set_fate(sandbox->world, sandbox->seed);
-  world_require_live_pass(sandbox->world);
   /* Commands may add VMs, which must not inherit the entries of an earlier attempt. */
   memset(sandbox->watch.machines, 0,
          world_cluster(from)->limits.vms * sizeof *sandbox->watch.machines);

@@ -150,7 +150,7 @@ namespace Wsfcsim
         internal void Refuse(ClusterCmdletException e, object target)
         {
             ErrorRecord record = ErrorRecords.Of(this, e, target);
-            if (e.EndsCommand && !(e.IsNoConnection && Library.IsSwitch("no-cluster-error", "non-terminating")))
+            if (e.EndsCommand && !e.IsNoConnection)
                 ThrowTerminatingError(record);
             FinishedJob.WriteError(this, record);
         }

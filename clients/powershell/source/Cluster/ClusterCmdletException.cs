@@ -17,7 +17,7 @@ namespace Microsoft.FailoverClusters.PowerShell
         /// <summary>Whether this is a terminating error.</summary>
         internal bool EndsCommand { get; private set; }
 
-        /// <summary>Whether no cluster answers. The switch no-cluster-error says if that ends a cmdlet.</summary>
+        /// <summary>Whether no cluster answers. A cmdlet reports that as a non-terminating error.</summary>
         internal bool IsNoConnection { get; private set; }
 
         /// <summary>The status of this error in the table of error records, if it is not ErrorCode.</summary>

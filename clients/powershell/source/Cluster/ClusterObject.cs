@@ -121,7 +121,7 @@ namespace Microsoft.FailoverClusters.PowerShell
             }
         }
 
-        // The cluster lists DynamicQuorum under one of two names, depending on the switch object-properties.
+        // The cluster lists DynamicQuorum as DynamicQuorumEnabled.
         private static Property Find(ClusterHandle handle, string name) =>
             handle
                 .Properties(false)

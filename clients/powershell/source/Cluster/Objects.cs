@@ -112,8 +112,7 @@ namespace Wsfcsim
         {
             var fits = new WildcardPattern(pattern, WildcardOptions.IgnoreCase);
             List<string> found = names.Where(fits.IsMatch).ToList();
-            if (found.Count > 1 && !Library.IsSwitch("object-properties", "documented"))
-                found.Sort(StringComparer.OrdinalIgnoreCase);
+            found.Sort(StringComparer.OrdinalIgnoreCase);
             return found;
         }
 

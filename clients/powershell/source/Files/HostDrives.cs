@@ -190,7 +190,6 @@ namespace Wsfcsim
             Change(() =>
             {
                 _exportedFor = Library.SessionHost ?? "";
-                HostFolders.AreShared = !HostFolders.AreLasting && Library.IsSwitch("host-drives", "shared");
                 IEnumerable<string?> items = Library
                     .Peek("Get-ChildItem")
                     .Select(item => Show(item.Text("FullName"), (string?)item["ComputerName"], item["Length"] == null));

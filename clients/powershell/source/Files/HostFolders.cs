@@ -48,9 +48,6 @@ namespace Wsfcsim
 
         private static string? HomeHost => BorrowingHost ?? Library.SessionHost;
 
-        /// <summary>With the switch host-drives=shared, all hosts have the drives of the session's host.</summary>
-        internal static bool AreShared { get; set; }
-
         [DllImport("libc", EntryPoint = "symlink")]
         private static extern int MakeLink(byte[] target, byte[] path);
 
@@ -116,7 +113,7 @@ namespace Wsfcsim
         /// <summary>The folder of a drive.  A null host is the session's.</summary>
         internal static string Drive(string? host, char letter)
         {
-            bool isLocal = host == null || AreShared || CimSchema.Same(host, HomeHost);
+            bool isLocal = host == null || CimSchema.Same(host, HomeHost);
             return $"{Root}/{(isLocal ? Home : HostFolder(host!))}/{char.ToUpperInvariant(letter)}";
         }
 
@@ -185,7 +182,7 @@ namespace Wsfcsim
             if (parts[2].Length != 1 || (owner != Local && !owner.StartsWith(HostPrefix, StringComparison.Ordinal)))
                 return null;
             string? host = owner == Local ? HomeHost : name;
-            bool isOwn = AreShared || host == null || CimSchema.Same(host, viewer) || IsOnSharedVolume(real);
+            bool isOwn = host == null || CimSchema.Same(host, viewer) || IsOnSharedVolume(real);
             return isOwn ? $"{parts[2]}:{rest}" : $@"\\{host}\{parts[2]}${rest}";
         }
 

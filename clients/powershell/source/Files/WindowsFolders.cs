@@ -37,7 +37,7 @@ namespace Wsfcsim
         internal static IEnumerable<string?> Show(string? host) =>
             Library
                 .Peek("Get-VMHost")
-                .Where(one => HostFolders.AreShared || CimSchema.Same(one.Text("Name"), host ?? Library.SessionHost))
+                .Where(one => CimSchema.Same(one.Text("Name"), host ?? Library.SessionHost))
                 .SelectMany(one => new[] { one.Text("VirtualMachinePath"), one.Text("VirtualHardDiskPath") })
                 .Concat(Folders)
                 .Select(folder => HostDrives.Show(folder, host, true))

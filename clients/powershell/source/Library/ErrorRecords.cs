@@ -5,7 +5,6 @@ using System;
 using System.Linq;
 using System.Management.Automation;
 using System.Reflection;
-using System.Text.RegularExpressions;
 using Microsoft.FailoverClusters.PowerShell;
 using Microsoft.HyperV.PowerShell;
 
@@ -45,36 +44,16 @@ namespace Wsfcsim
                 row?.Text("Exception") == nameof(VirtualizationException)
                     ? new VirtualizationException(error)
                     : (Exception)error;
-            return WithEarlierClass(cmdlet, new ErrorRecord(exception, id, category, target));
-        }
-
-        /// <summary>
-        /// FullyQualifiedErrorId ends with the cmdlet's class.  With `switch error-records=generic` that is the class
-        /// of version 0.2.0.
-        /// </summary>
-        private static ErrorRecord WithEarlierClass(ClusterCmdlet cmdlet, ErrorRecord record)
-        {
-            Type type = cmdlet.GetType();
-            string name = cmdlet.CmdletName;
-            string? earlier =
-                type.Namespace == VhdCmdlets ? "Microsoft.HyperV.PowerShell.Commands." + name.Replace("-", "")
-                : type.Namespace == typeof(Cluster).Namespace
-                    ? $"{type.Namespace}.{Regex.Replace(name, "-(Cluster(?!$|SharedVolume$))?", "")}Command"
-                : type.FullName;
-            return earlier != type.FullName && Library.IsSwitch("error-records", "generic")
-                ? WithId(record, $"{record.FullyQualifiedErrorId},{earlier}")
-                : record;
+            return new ErrorRecord(exception, id, category, target);
         }
 
         /// <summary>Keeps the ID of a remote script's error when Invoke-Command writes the error again.</summary>
-        internal static ErrorRecord KeepId(ErrorRecord record) => WithId(record, record.FullyQualifiedErrorId);
-
-        // PowerShell has no public way to set the whole ID. Its remoting uses this field.
-        private static ErrorRecord WithId(ErrorRecord record, string id)
+        internal static ErrorRecord KeepId(ErrorRecord record)
         {
+            // PowerShell has no public way to set the whole ID. Its remoting uses this field.
             typeof(ErrorRecord)
                 .GetField("_serializedFullyQualifiedErrorId", BindingFlags.Instance | BindingFlags.NonPublic)
-                ?.SetValue(record, id);
+                ?.SetValue(record, record.FullyQualifiedErrorId);
             return record;
         }
     }

@@ -163,10 +163,6 @@ namespace Wsfcsim
             }
         }
 
-        /// <summary>Whether a switch of the scenario language has this value.</summary>
-        internal static bool IsSwitch(string name, string value) =>
-            Peek("show switches").Any(switches => switches.Text(name) == value);
-
         /// <summary>The node on which this runspace runs a remote script block, or null.</summary>
         internal static string Visited
         {

@@ -115,7 +115,6 @@ void cmdlet_new_cluster(struct cmdlet *cmdlet) {
     return;
   }
   if (cmdlet_is_as_in_powershell(cmdlet) && cmdlet_argument(cmdlet, "NoStorage") == NULL &&
-      world_cluster(cmdlet->scenario->world)->switches[SWITCH_NEW_CLUSTER_DISKS] != 0 &&
       !cmdlet_add_available_disks(cmdlet))
     return;
   struct table table = {.column_count = 1, .columns = {{"Name", false}}};
@@ -177,7 +176,7 @@ static uint32_t add_resources(struct scenario *scenario, HCLUSTER cluster, HGROU
                                         NULL, 0, NULL, 0, NULL));
   if (cluster_vm(state, vm)->state == VM_ENABLED)
     HANDLES_CALL(handles, OnlineClusterGroup(group, NULL));
-  else if (handles.status == WIN32_SUCCESS && state->switches[SWITCH_NEW_ROLE_CONFIGURATION] != 0)
+  else if (handles.status == WIN32_SUCCESS)
     handles.status = start_configuration(scenario, cluster, vm_name);
   return handles_close(&handles);
 }
@@ -230,18 +229,6 @@ static uint32_t can_become_role(struct scenario *scenario, HCLUSTER cluster, con
   return names_are_free(scenario, cluster, name);
 }
 
-/* Under the defaults of 0.2, only PowerShell starts the configuration.  False if it was stopped. */
-static bool register_new_role(struct cmdlet *cmdlet, const char *vm_name) {
-  char name[NAME_BYTES_MAX];
-  struct resource_reading reading;
-  if (!role_resource_name(vm_name, 0, name) ||
-      reader_resource(cmdlet->scenario, cmdlet->cluster, name, &reading) != WIN32_SUCCESS ||
-      reading.state != RESOURCE_OFFLINE)
-    return true;
-  (void)start_configuration(cmdlet->scenario, cmdlet->cluster, vm_name);
-  return cmdlet_wait(cmdlet, cmdlet_resource_settled, name);
-}
-
 void cmdlet_add_vm_role(struct cmdlet *cmdlet) {
   struct scenario *scenario = cmdlet->scenario;
   bool by_alias = cmdlet_argument(cmdlet, "VirtualMachine") != NULL;
@@ -264,7 +251,7 @@ void cmdlet_add_vm_role(struct cmdlet *cmdlet) {
                            : add_resources(scenario, cmdlet->cluster, group, name, vm);
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The role '%s' could not be created.", role);
-  else if (!cmdlet_is_as_in_powershell(cmdlet) || register_new_role(cmdlet, name))
+  else
     reader_print_group(scenario, cmdlet->cluster, role);
   if (group != NULL)
     (void)cmdlet->api->CloseClusterGroup(group);

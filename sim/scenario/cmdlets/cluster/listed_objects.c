@@ -69,8 +69,7 @@ static void visit_listed(struct scenario *scenario, HCLUSTER cluster, const stru
   }
   for (size_t i = 0; i < filter->count; i++)
     names[i] = string_list_next(&filter->listed, i == 0 ? NULL : names[i - 1]);
-  if (scenario->world == NULL || properties_are_recorded(world_cluster(scenario->world)))
-    qsort((void *)names, filter->count, sizeof *names, by_name);
+  qsort((void *)names, filter->count, sizeof *names, by_name);
   for (size_t i = 0; i < filter->count && visit(scenario, cluster, names[i], context); i++)
     continue;
   free((void *)names);

@@ -3,7 +3,6 @@
 #include "model/machines/vm_migration.h"
 #include "model/placement/affinity_rule.h"
 #include "model/reports/describe.h"
-#include "model/state/corrected_rule.h"
 #include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/cluster/group_moving.h"
 #include "sim/scenario/cmdlets/cluster/taken_disks.h"
@@ -115,8 +114,7 @@ static bool has_arrived_by_failover(struct cmdlet *cmdlet, const char *name, boo
     return has_moved && reader_vm_resource(scenario, cmdlet->cluster, name, resource) &&
            machine_number(scenario, cmdlet->cluster, resource, "MigrationState", &state) &&
            state == vm_migration_state(MIGRATION_FAILURE);
-  return rule_is_corrected(world_view(scenario->world, 0), RULE_VISIBLE_MOVES) &&
-         logged_failure_of_migration(scenario, name, scenario->started_at, text)[0] != '\0' &&
+  return logged_failure_of_migration(scenario, name, scenario->started_at, text)[0] != '\0' &&
          !logged_migration_succeeded(scenario, name, scenario->started_at);
 }
 

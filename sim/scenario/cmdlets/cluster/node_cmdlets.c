@@ -89,7 +89,7 @@ static void report_failed_drain(struct cmdlet *cmdlet, const char *name) {
   if (scenario->world == NULL && status != DRAIN_COMPLETED) /* it has no log to tell of the loss */
     (void)reader_node_state(scenario, cmdlet->cluster, name, &state);
   bool failed = status == DRAIN_FAILED || (state != NODE_PAUSED && state != NODE_UP);
-  if (!failed && !logged_failures_are_errors(scenario))
+  if (!failed && scenario->world == NULL)
     return;
   reader_stored_name(scenario, cmdlet->cluster, CLUSTER_ENUM_NODE, name, stored);
   const char *cause = logged_failure_of_drain(scenario, stored, scenario->started_at, buffer);

@@ -104,8 +104,7 @@ static uint32_t set_possible(struct scenario *scenario, HCLUSTER cluster, HRESOU
   char node[NAME_BYTES_MAX];
   /* The cluster refuses to remove the node on which the resource runs.  That call comes first, so
    * that a refused list changes nothing. */
-  if (true &&
-      runs_on(handles_of(scenario, cluster), resource, node) &&
+  if (runs_on(handles_of(scenario, cluster), resource, node) &&
       !set_one(scenario, cluster, node, &possible))
     return possible.status;
   possible.add = true;

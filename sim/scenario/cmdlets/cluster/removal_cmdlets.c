@@ -2,7 +2,6 @@
 #include "model/groups/deletion.h"
 #include "model/groups/group.h"
 #include "model/groups/vm_disks.h"
-#include "model/state/corrected_rule.h"
 #include "sim/scenario/cmdlets/cluster/resource_release.h"
 #include "sim/scenario/cmdlets/cmdlet_waiting.h"
 #include "sim/scenario/cmdlets/error_record.h"
@@ -71,8 +70,7 @@ static bool needs_destroying(const struct scenario *scenario, const char *name) 
   if (vm == CLUSTER_NONE)
     return false;
   /* A role cannot be removed without its owner, and that call refuses before it stops anything. */
-  bool is_refused = group_unattended(cluster, group) != WIN32_SUCCESS &&
-                    rule_is_corrected(cluster, RULE_POSTPONED_STARTS);
+  bool is_refused = group_unattended(cluster, group) != WIN32_SUCCESS;
   return is_refused || deletion_keeps_vm_running(cluster, group) ||
          !member_set_is_empty(vm_disks_in_role(cluster, vm));
 }
@@ -110,8 +108,7 @@ void cmdlet_remove_group(struct cmdlet *cmdlet) {
   }
   if (status == WIN32_SUCCESS)
     status = delete_group(cmdlet, name, with_resources);
-  bool has_remedy =
-      status == WIN32_DIR_NOT_EMPTY && !with_resources && errors_are_recorded(cmdlet->scenario);
+  bool has_remedy = status == WIN32_DIR_NOT_EMPTY && !with_resources;
   if (status != WIN32_SUCCESS)
     cmdlet_error(cmdlet, status, "The group '%s' could not be removed.%s", name,
                  has_remedy ? " -RemoveResources removes its resources too." : "");

@@ -103,8 +103,7 @@ static uint32_t take_disks(struct making *making) {
   const struct cmdlet *cmdlet = making->cmdlet;
   const struct cmdlet_parameter *disks = cmdlet_argument(making->cmdlet, "Storage");
   uint32_t status = WIN32_SUCCESS;
-  if (disks != NULL && disks->value_count > 0 &&
-      true)
+  if (disks != NULL && disks->value_count > 0)
     status = move_to_disk(making, disks->values[0]);
   for (size_t i = 0; disks != NULL && i < disks->value_count && status == WIN32_SUCCESS; i++) {
     status =

@@ -80,8 +80,7 @@ bool cmdlet_check_memory_sizes(struct cmdlet *cmdlet) {
   for (size_t i = 0; i < sizeof parameters / sizeof parameters[0]; i++) {
     const char *text = cmdlet_value(cmdlet, parameters[i]);
     uint64_t bytes = 0;
-    if (text == NULL || !setting_parse_size(text, &bytes) ||
-        vm_memory_is_valid_size(world_cluster(cmdlet->scenario->world), bytes))
+    if (text == NULL || !setting_parse_size(text, &bytes) || vm_memory_is_valid_size(bytes))
       continue;
     cmdlet_error(cmdlet, WIN32_INVALID_PARAMETER,
                  "-%s '%s': expected at least 32MB and a multiple of 2MB.%s", parameters[i], text,

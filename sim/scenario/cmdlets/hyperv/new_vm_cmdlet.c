@@ -11,10 +11,9 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The page of New-VM says 512 MB; see the switch new-vm-memory in docs/fidelity.md. */
+/* The page of New-VM says 512 MB; see docs/fidelity/hardware.md "new-vm-memory". */
 static uint64_t default_memory(const struct cluster *cluster, uint32_t host) {
-  bool is_larger = cluster->switches[SWITCH_NEW_VM_MEMORY] != 0 && host != CLUSTER_NONE &&
-                   host_os(cluster, host) >= LEVEL_WS2019;
+  bool is_larger = host != CLUSTER_NONE && host_os(cluster, host) >= LEVEL_WS2019;
   return (uint64_t)(is_larger ? 1024 : 512) << 20;
 }
 

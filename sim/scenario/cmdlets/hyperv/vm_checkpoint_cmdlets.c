@@ -4,7 +4,6 @@
 #include "model/hardware/vm_memory.h"
 #include "model/hardware/vm_storage.h"
 #include "model/machines/virtual_machine.h"
-#include "model/state/corrected_rule.h"
 #include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/hyperv/disk_file_edit.h"
 #include "sim/scenario/cmdlets/hyperv/long_notes.h"
@@ -215,7 +214,6 @@ static uint32_t child_to_merge(const struct cluster *cluster, uint32_t file) {
 static bool check_merge_space(struct cmdlet *cmdlet, uint32_t vm, uint32_t checkpoint) {
   const struct cluster *cluster = view_of(cmdlet, vm);
   for (uint32_t drive = CLUSTER_NONE;
-       cluster->switches[SWITCH_MERGE_SPACE] != 0 &&
        (drive = hardware_next(cluster, checkpoint, HW_DRIVE, drive)) != CLUSTER_NONE;) {
     uint32_t file = vm_storage_file_in(cluster, drive);
     if (!disk_file_exists(cluster, file) || disk_file_type(cluster, file) == DISK_FILE_FIXED ||
@@ -309,9 +307,8 @@ void cmdlet_checkpoint_vm(struct cmdlet *cmdlet) {
   hardware_edit_set(edit, checkpoint, HW_CHECKPOINT_STATE,
                     hardware_number(cluster, vm, HW_VM_CHECKPOINT_TYPE) == TYPE_STANDARD &&
                         virtual_machine_has_guest(cluster_vm(cluster, made.vm)->state));
-  if (rule_is_corrected(cluster, RULE_CHECKPOINT_ADAPTERS))
-    hardware_edit_set(edit, checkpoint, HW_CHECKPOINT_ADAPTERS,
-                      vm_checkpoint_adapters(cluster, made.vm));
+  hardware_edit_set(edit, checkpoint, HW_CHECKPOINT_ADAPTERS,
+                    vm_checkpoint_adapters(cluster, made.vm));
   if (!copy_state(cmdlet, &branching, vm, checkpoint))
     return;
   hardware_edit_set(edit, checkpoint, HW_VM_MEMORY_STARTUP, vm_memory_startup(cluster, made.vm));

@@ -2,7 +2,6 @@
 #include "model/hardware/address_pool.h"
 #include "model/hardware/vm_version.h"
 #include "model/machines/vm_migration.h"
-#include "model/state/corrected_rule.h"
 #include "sim/requests/world_hardware.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include "sim/scenario/cmdlets/setting_value.h"
@@ -175,8 +174,7 @@ void cmdlet_set_vm_host(struct cmdlet *cmdlet) {
     return;
   const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
   /* The number in force may be the cluster's, which must not replace that of the host. */
-  if (slots != NULL && (slots->number != slots_in_force(cluster, node) ||
-                        !rule_is_corrected(cluster, RULE_WRITE_BACK))) {
+  if (slots != NULL && slots->number != slots_in_force(cluster, node)) {
     uint32_t count = slots->number > UINT32_MAX ? UINT32_MAX : (uint32_t)slots->number;
     struct event event = {.kind = EVENT_SET_HOST_SLOTS, .subject = node, .argument = count};
     uint32_t status = world_happens(cmdlet->scenario->world, &event);

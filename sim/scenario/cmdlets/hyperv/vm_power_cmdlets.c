@@ -180,8 +180,7 @@ bool cmdlet_await_vm(struct cmdlet *cmdlet, uint32_t vm, const char *state) {
                     power_state(world, vm), STATE_WAIT_MINUTES);
   else if (is_off && strcmp(state, "Saved") == 0)
     cmdlet_error(cmdlet, WIN32_SUCCESS, "'%s' failed to save.", given_name(cmdlet));
-  else if (!is_off || strcmp(state, "Running") != 0 ||
-           !logged_failures_are_errors(cmdlet->scenario))
+  else if (!is_off || strcmp(state, "Running") != 0)
     return true;
   else if (*logged_failure_of_vm(cmdlet->scenario, vm, cause) != '\0')
     cmdlet_error(cmdlet, WIN32_SUCCESS, "%s", cause);

@@ -4,7 +4,6 @@
 #include "model/resources/disk.h"
 #include "model/resources/locked_mode.h"
 #include "model/resources/shared_volume.h"
-#include "model/state/corrected_rule.h"
 #include "sim/requests/pool_requests.h"
 #include "sim/requests/request_events.h"
 #include "sim/scenario/cmdlets/setting_value.h"
@@ -276,8 +275,7 @@ static bool is_not_stopping(const struct world *world, void *name) {
 static bool stop_if_available(const struct session *session, const char *name) {
   const struct cluster *cluster = world_cluster(session->world);
   struct pool_volume volume;
-  if (!rule_is_corrected(cluster, RULE_AVAILABLE_DISKS) ||
-      pool_volume_deletion_refusal(cluster) != WIN32_SUCCESS ||
+  if (pool_volume_deletion_refusal(cluster) != WIN32_SUCCESS ||
       !pool_volume_named(cluster, name, &volume) || volume.resource == CLUSTER_NONE ||
       cluster_resource(cluster, volume.resource)->group != vm_disks_available_storage(cluster))
     return false;

@@ -1,7 +1,6 @@
 #include "sim/scenario/cmdlets/storage/storage_object.h"
 #include "model/nodes/node.h"
 #include "model/resources/disk.h"
-#include "model/state/corrected_rule.h"
 #include "model/state/digest.h"
 #include "model/state/fixed_point.h"
 #include "model/storage/pool_repair.h"
@@ -252,17 +251,12 @@ static void describe_node(const struct cluster *cluster, uint32_t node,
                                                                        : "Down")));
 }
 
-/* Only the drives show maintenance mode (POOL-045).  With the defaults of 0.3, a scale unit does
- * too when none of its drives is in use. */
+/* Only the drives show maintenance mode (POOL-045). */
 static void describe_scale_unit(const struct cluster *cluster, uint32_t node,
                                 struct storage_description *to) {
-  bool in_maintenance = !rule_is_corrected(cluster, RULE_DRIVES_IN_MAINTENANCE) &&
-                        pool_drives_in(cluster, node, POOL_DRIVE_MAINTENANCE) != 0 &&
-                        pool_drives_in(cluster, node, POOL_DRIVE_WORKING) == 0;
   add(to, MEMBERS(member_text("FriendlyName", cluster_name(cluster, OBJECT_NODE, node))));
-  add_health(to, pool_drive_health(in_maintenance ? POOL_DRIVE_MAINTENANCE
-                                   : pool_drive_host_is_present(cluster, node) ? POOL_DRIVE_WORKING
-                                                                               : POOL_DRIVE_LOST));
+  add_health(to, pool_drive_health(pool_drive_host_is_present(cluster, node) ? POOL_DRIVE_WORKING
+                                                                             : POOL_DRIVE_LOST));
 }
 
 static void describe_drive(const struct cluster *cluster, const struct storage_object *object,
@@ -322,7 +316,7 @@ static void describe_job(const struct world *world, const struct pool_volume *vo
   const char *name = "Repair";
   struct pool_job job;
   (void)pool_repair_job(cluster, volume, world_now(world), &job);
-  if (cluster->level >= LEVEL_WS2022 && rule_is_corrected(cluster, RULE_DRIVES_IN_MAINTENANCE))
+  if (cluster->level >= LEVEL_WS2022)
     name = formatted(to, "%s-Repair", hardware_text(cluster, volume->device, HW_POOL_VOLUME_NAME));
   unsigned long long seconds = job.elapsed / SECOND;
   const char *elapsed =

@@ -1,0 +1,68 @@
+#include "sim/store/old_defaults.h"
+#include "model/control/object_property.h"
+#include "model/properties/property_number.h"
+
+static const struct old_default {
+  int64_t format;
+  enum property_row row;
+  uint64_t number;
+  const char *text; /* NULL for a number */
+} old_defaults[] = {
+#define OLD_NUMBER(format, id, value) {format, SCHEMA_##id, value, NULL},
+#define OLD_TEXT(format, id, text)    {format, SCHEMA_##id, 0, text},
+#include "sim/store/old_defaults.def"
+#undef OLD_NUMBER
+#undef OLD_TEXT
+};
+
+enum { OLD_DEFAULT_COUNT = sizeof old_defaults / sizeof old_defaults[0] };
+
+static const struct property_holder cluster_itself = {CONTROL_OBJECT_CLUSTER, 0};
+
+uint32_t old_defaults_room(int64_t format, uint32_t resources) {
+  uint32_t room = 1; /* for old_defaults_store_number() */
+  for (size_t i = 0; i < OLD_DEFAULT_COUNT; i++)
+    if (format <= old_defaults[i].format)
+      room += property_schema_at(old_defaults[i].row)->set == SCHEMA_SET_CLUSTER ? 1 : resources;
+  return room;
+}
+
+static void store_if_unset(struct cluster *cluster, struct property_holder holder,
+                           const struct old_default *old) {
+  const struct property_schema *row = property_schema_at(old->row);
+  bool is_private = row->scope == SCOPE_PRIVATE;
+  uint8_t value[PROPERTY_VALUE_MAX];
+  size_t size = row->format == FORMAT_DWORD ? sizeof(uint32_t) : sizeof(uint64_t);
+  if (!cluster->created || !property_schema_exists_in(cluster, row) ||
+      stored_property_find(cluster, holder, is_private, row->name) != CLUSTER_NONE ||
+      (old->text == NULL && old->number == property_default_number(cluster, row)))
+    return;
+  for (size_t i = 0; i < size; i++)
+    value[i] = (uint8_t)(old->number >> (8 * i));
+  if (old->text != NULL)
+    size = object_name_to_utf16le(old->text, value, sizeof value);
+  if (stored_property_keep(cluster, holder, is_private, row->name, property_schema_syntax(row),
+                           value, (uint32_t)size) == CLUSTER_NONE)
+    assert(false && "old_defaults_room() has counted the value");
+}
+
+static void store_for_holders(struct cluster *cluster, const struct old_default *old) {
+  enum property_set set = property_schema_at(old->row)->set;
+  if (set == SCHEMA_SET_CLUSTER)
+    store_if_unset(cluster, cluster_itself, old);
+  for (uint32_t i = 0; i < cluster->count[OBJECT_RESOURCE]; i++) {
+    const struct resource *resource = cluster_resource(cluster, i);
+    if (!resource->deleted && property_set_of_type(resource->type) == set)
+      store_if_unset(cluster, (struct property_holder){CONTROL_OBJECT_RESOURCE, i}, old);
+  }
+}
+
+void old_defaults_store(struct cluster *cluster, int64_t format) {
+  for (size_t i = 0; i < OLD_DEFAULT_COUNT; i++)
+    if (format <= old_defaults[i].format)
+      store_for_holders(cluster, &old_defaults[i]);
+}
+
+void old_defaults_store_number(struct cluster *cluster, enum property_row row, uint64_t number) {
+  store_if_unset(cluster, cluster_itself, &(struct old_default){.row = row, .number = number});
+}

@@ -1,0 +1,15 @@
+#ifndef SIM_STORE_OLD_DEFAULTS_H
+#define SIM_STORE_OLD_DEFAULTS_H
+/* Gives the unset properties of an older database the values of old_defaults.def. */
+#include "model/properties/property_schema.h"
+
+/* The most values that old_defaults_store() adds to a cluster with so many resources. */
+uint32_t old_defaults_room(int64_t format, uint32_t resources);
+
+/* For one view or copy of the configuration, which must have that room. */
+void old_defaults_store(struct cluster *cluster, int64_t format);
+
+/* The same for one property of the cluster itself. */
+void old_defaults_store_number(struct cluster *cluster, enum property_row row, uint64_t number);
+
+#endif
