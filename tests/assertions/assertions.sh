@@ -75,7 +75,6 @@ expect 0 '' sh -c "printf '%s\n' 'advance 1s' undo | wsfcsim shell t.scn"
 expect 1 "^22 .* there is no host 'C'" program 'check group web OwnerNode not C'
 write 'check group web State not Faild'
 expect 0 '1 passed' wsfcsim run t.scn --backend win32 --library "$build/libclusapi.so.0"
-expect 0 "^t.scn:2: note: no group has the State 'Faild'" env WSFCSIM_DEFAULTS=0.6 wsfcsim run t.scn
 { cat cluster.scn && printf '%s\n' 'task "Wait."' 'advance 1s' 'check never group web State Faild'; } >lab.scn
 expect 0 "^lab.scn:12: note: no group has the State 'Faild'" wsfcsim run lab.scn
 expect 0 'check failed' sh -c "printf '%s\n' 'lab lab.scn' 'check node A State Down' 'check node A State not Dwon' | wsfcsim shell"
@@ -87,11 +86,8 @@ for line in 'vm web LastMigration not Failed' 'never vm web LastMigration Succee
   'group web PossibleOwners not "A, C"' 'group web OwnerNode not "A, B"' 'vm web ComputerName not ""' 'node A VMs not None' \
   'vm web Heartbeat not Unknown' 'node A DrainStatus not Unknown' 'group web StatusInformation not None'; do
   expect 2 'could never fail' run "check $line"
-  expect 0 '^t.scn:2: note: .*could never fail' env WSFCSIM_DEFAULTS=0.7 wsfcsim run t.scn
 done
 expect 0 'note: .*could never fail' run 'task "Wait."' 'check vm web LastMigration not Failed'
-write 'check group web State not Faild'
-expect 2 'could never fail' env WSFCSIM_DEFAULTS=0.7 wsfcsim run t.scn
 for line in 'vm web LastMigration not "a TO b"' 'vm web LastMigration not "* to B"' 'vm web Version not 5.0' \
   'cluster LAB DiskNumbers not "1, 2"' 'resource "Virtual Machine web" Resiliency not "dual parity"' \
   'group web PreferredOwners not "B, A"' 'group web PossibleOwners not ""' 'node A State not Unknown' \
@@ -105,8 +101,6 @@ expect 0 '' run 'check vm web LastMigration not "A to C"' 'host C memory=1GB'
 expect 0 '' run 'await role web State On* within 1s' 'await vm w* VmState Run* within 1s' 'check within 1ms'
 expect 0 '' run 'Suspend-ClusterNode A -Drain | Out-Null' 'await group * OwnerNode B* within 1h' 'check node A VMs 1'
 expect 1 'not within 1s: VmState of idle is Disabled$' run 'await vm * VmState Running within 1s'
-write 'await role web State On* within 1s'
-expect 1 'not within 1s: State is Online' env WSFCSIM_DEFAULTS=0.7 wsfcsim run t.scn
 expect 1 '^wsfcsim: line 2: this wait has failed: await node B State Down within 1s$' \
   typed 'show time' 'await node B State Down within 1s'
 

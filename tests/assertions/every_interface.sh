@@ -27,7 +27,6 @@ rewritten() {
   return "$status"
 }
 piped() { printf '%s\n' "$@" 'show time' | wsfcsim shell cluster.scn; }
-piped_without_console() { printf '%s\n' "$@" | WSFCSIM_DEFAULTS=0.2 wsfcsim shell cluster.scn; }
 piped_to_server() { printf '%s\n' "$@" | served -- wsfcsim shell; }
 file_in_shell() { as_file "$@" && echo 'run test.scn' | wsfcsim shell; }
 json_shell() {
@@ -54,7 +53,6 @@ while IFS=';' read -r before holds fails real; do
   count=$((count + 1))
   [ "$before" != - ] || before='# nothing'
   more=${real:+real_cluster}
-  [ "$count" -gt 2 ] || more="$more piped_without_console"
   for interface in $interfaces $more; do
     expect 0 '' "$interface" "$before" "$holds" </dev/null
     expect 1 'check failed: |not within ' "$interface" "$before" "$fails" </dev/null

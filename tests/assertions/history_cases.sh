@@ -1,5 +1,5 @@
 #!/bin/sh
-# Checks of the history whose verdicts surprised: in every interface, and with the defaults of 0.9.
+# Checks of the history whose verdicts surprised, in every interface.
 # Usage: history_cases.sh BUILD ROOT WORK
 # shellcheck disable=SC2016 # notes have backticks
 set -u
@@ -20,12 +20,10 @@ run() { printf '%s\n' 'include first.scn' "$@" >t.scn && wsfcsim run t.scn; }
 piped() { printf '%s\n' "$@" | wsfcsim shell first.scn; }
 library() { WSFCSIM_SCENARIO=first.scn run_lines status "$@"; }
 server() { wsfcsim serve first.scn --clock virtual -- run_lines status "$@"; }
-earlier() { (export WSFCSIM_DEFAULTS=0.9 && run "$@"); }
 
-# gives CODE CODE_OF_0.9 NOTE LINE...: a NOTE of - means that there must be none.
+# gives CODE NOTE LINE...: a NOTE of - means that there must be none.
 gives() {
-  now=$1 then=$2 note=$3 && shift 3
-  expect "$then" '' with_set_up earlier "$@"
+  now=$1 note=$2 && shift 2
   for each in run piped library server; do
     if [ "$note" = - ]; then
       expect "$now" '' with_set_up "$each" "$@"
@@ -39,71 +37,71 @@ drain='Suspend-ClusterNode A -Drain -Wait | Out-Null'
 pause='Suspend-ClusterNode A | Out-Null'
 
 # --- a deed reads its conditions before the command ---
-gives 1 0 - 'Stop-VM web -TurnOff' 'advance 1min' 'check never turned-off vm web while vm web VmState Running'
-gives 1 0 - 'Stop-ClusterNode A | Out-Null' 'check never stopped node A unless node A State Paused'
-gives 0 1 - 'Move-ClusterVirtualMachineRole web -Node A | Out-Null' 'check never moved vm web unless vm web MigrationState None'
-gives 0 0 - 'vm new on A memory=1GiB' 'check ever added vm new while node A State Up'
-gives 1 1 - 'Set-ClusterQuorum -NoWitness | Out-Null' \
+gives 1 - 'Stop-VM web -TurnOff' 'advance 1min' 'check never turned-off vm web while vm web VmState Running'
+gives 1 - 'Stop-ClusterNode A | Out-Null' 'check never stopped node A unless node A State Paused'
+gives 0 - 'Move-ClusterVirtualMachineRole web -Node A | Out-Null' 'check never moved vm web unless vm web MigrationState None'
+gives 0 - 'vm new on A memory=1GiB' 'check ever added vm new while node A State Up'
+gives 1 - 'Set-ClusterQuorum -NoWitness | Out-Null' \
   'check never removed resource "File Share Witness" while cluster LAB HasWitness True'
-gives 1 1 - 'Get-ClusterNode A,B | Suspend-ClusterNode | Out-Null' 'check never paused node B while node A State Paused'
-gives 1 1 - 'fault host A crash in 1min' 'fault host B crash in 1h' 'advance 2h' 'check never crashed node B while node A Powered False'
+gives 1 - 'Get-ClusterNode A,B | Suspend-ClusterNode | Out-Null' 'check never paused node B while node A State Paused'
+gives 1 - 'fault host A crash in 1min' 'fault host B crash in 1h' 'advance 2h' 'check never crashed node B while node A Powered False'
 
 # --- each object of a line has its own conditions ---
-gives 1 1 - 'Stop-ClusterNode A,B | Out-Null' 'check never stopped node B while node A State Down'
-gives 0 0 - 'Get-ClusterGroup dc1,web | Stop-ClusterGroup | Out-Null' 'Get-ClusterGroup dc1,web | Start-ClusterGroup | Out-Null' \
+gives 1 - 'Stop-ClusterNode A,B | Out-Null' 'check never stopped node B while node A State Down'
+gives 0 - 'Get-ClusterGroup dc1,web | Stop-ClusterGroup | Out-Null' 'Get-ClusterGroup dc1,web | Start-ClusterGroup | Out-Null' \
   'check never started group web unless role dc1 State Online'
 
 # --- the line that creates an object ---
-gives 1 0 - 'host D memory=64GiB' 'check ever added node D'
-gives 1 0 'D was Up in the line' 'host D memory=64GiB' 'Add-ClusterNode D | Out-Null' 'check ever added node D' 'check ever node D State Up'
-gives 0 0 - 'Remove-ClusterNode A -Force' 'Add-ClusterNode A | Out-Null' 'check ever node A State Up after removed node A'
-gives 0 1 - 'check never started group *'
-gives 1 0 'State of web was Online in the line that created it' 'fault host * crash' 'advance 1h' 'check ever role web State Online'
-gives 1 0 'State of A was Up in the line' 'check ever node A State Up'
-gives 1 0 - 'check ever started vm web'
-gives 0 1 - 'check never started vm web' 'check never changed group web'
-gives 0 0 - 'Stop-ClusterGroup web | Out-Null' 'Start-ClusterGroup web | Out-Null' 'check ever started vm web' \
+gives 1 - 'host D memory=64GiB' 'check ever added node D'
+gives 1 'D was Up in the line' 'host D memory=64GiB' 'Add-ClusterNode D | Out-Null' 'check ever added node D' 'check ever node D State Up'
+gives 0 - 'Remove-ClusterNode A -Force' 'Add-ClusterNode A | Out-Null' 'check ever node A State Up after removed node A'
+gives 0 - 'check never started group *'
+gives 1 'State of web was Online in the line that created it' 'fault host * crash' 'advance 1h' 'check ever role web State Online'
+gives 1 'State of A was Up in the line' 'check ever node A State Up'
+gives 1 - 'check ever started vm web'
+gives 0 - 'check never started vm web' 'check never changed group web'
+gives 0 - 'Stop-ClusterGroup web | Out-Null' 'Start-ClusterGroup web | Out-Null' 'check ever started vm web' \
   'check ever role web State Online' 'check ever changed cluster LAB'
-gives 0 0 - 'fault host A crash in 1min' 'vm new on A memory=1GiB' 'Add-ClusterVirtualMachineRole new | Out-Null' 'advance 1h' \
+gives 0 - 'fault host A crash in 1min' 'vm new on A memory=1GiB' 'Add-ClusterVirtualMachineRole new | Out-Null' 'advance 1h' \
   'check ever role new State Online'
-gives 0 1 - 'Remove-ClusterGroup web -RemoveResources -Force' 'vm new on A memory=1GiB' \
+gives 0 - 'Remove-ClusterGroup web -RemoveResources -Force' 'vm new on A memory=1GiB' \
   'Add-ClusterVirtualMachineRole new | Out-Null' 'check never changed group new'
-gives 0 0 - 'check never role web State Failed after role web State Online'
-gives 0 0 'dc1 .*the line that created' 'advance 1min' 'Stop-ClusterGroup web | Out-Null' 'Start-ClusterGroup web | Out-Null' \
+gives 0 - 'check never role web State Failed after role web State Online'
+gives 0 'dc1 .*the line that created' 'advance 1min' 'Stop-ClusterGroup web | Out-Null' 'Start-ClusterGroup web | Out-Null' \
   'check ever role web State Online after role dc1 State Online'
-gives 0 0 'dc1 .*the line that created' 'Stop-VM web' 'advance 1min' 'check never vm web VmState Off before role dc1 State Online'
+gives 0 'dc1 .*the line that created' 'Stop-VM web' 'advance 1min' 'check never vm web VmState Off before role dc1 State Online'
 
 # --- names and flags ---
-gives 0 1 - 'Remove-ClusterGroup web -RemoveResources -Force' 'check never moved group web'
-gives 0 1 - '(Get-ClusterGroup web).Name = "shop"' 'Remove-ClusterGroup shop -RemoveResources -Force' 'check never moved group shop'
-gives 1 1 - '(Get-ClusterGroup web).Name = "shop"' 'Stop-ClusterGroup shop | Out-Null' 'check never stopped group web'
+gives 0 - 'Remove-ClusterGroup web -RemoveResources -Force' 'check never moved group web'
+gives 0 - '(Get-ClusterGroup web).Name = "shop"' 'Remove-ClusterGroup shop -RemoveResources -Force' 'check never moved group shop'
+gives 1 - '(Get-ClusterGroup web).Name = "shop"' 'Stop-ClusterGroup shop | Out-Null' 'check never stopped group web'
 set -- 'advance 1s' 'Remove-ClusterGroup web -RemoveResources -Force'
-gives 0 2 - "$@" 'check never role web State Failed'
-gives 1 2 - "$@" 'check never removed group web while role web State Online'
+gives 0 - "$@" 'check never role web State Failed'
+gives 1 - "$@" 'check never removed group web while role web State Online'
 for misspelt in 'wob State Failed' 'web Stat Failed' 'web State Faild'; do
   expect 2 'there is no group' with_set_up run "$@" "check never role $misspelt"
 done
-gives 0 0 - "$@" 'Add-ClusterVirtualMachineRole web | Out-Null' 'check ever removed group web'
+gives 0 - "$@" 'Add-ClusterVirtualMachineRole web | Out-Null' 'check ever removed group web'
 set -- 'fault resource "Virtual Machine dc1" lock' 'fault service A crash' 'advance 30s'
-gives 1 0 - "$@" 'check never role dc1 StatusInformation Unmonitored'
-gives 1 0 - "$@" 'check role dc1 StatusInformation not Unmonitored'
-gives 0 1 - "$@" 'check role dc1 StatusInformation Locked' 'check role dc1 StatusInformation Unmonitored'
-gives 1 1 - "$@" 'check role dc1 StatusInformation Queued'
+gives 1 - "$@" 'check never role dc1 StatusInformation Unmonitored'
+gives 1 - "$@" 'check role dc1 StatusInformation not Unmonitored'
+gives 0 - "$@" 'check role dc1 StatusInformation Locked' 'check role dc1 StatusInformation Unmonitored'
+gives 1 - "$@" 'check role dc1 StatusInformation Queued'
 
 # --- checks that pass with a note ---
-gives 0 0 'the owner of dc1 has changed' "$drain" 'check never moved group dc1'
-gives 0 0 'State of A was Paused.*both orders' "$pause" 'advance 1min' 'Suspend-ClusterNode B | Out-Null' 'advance 1h' \
+gives 0 'the owner of dc1 has changed' "$drain" 'check never moved group dc1'
+gives 0 'State of A was Paused.*both orders' "$pause" 'advance 1min' 'Suspend-ClusterNode B | Out-Null' 'advance 1h' \
   'check never node A State Paused while node B State Paused'
-gives 0 0 'both orders' "$pause" 'Suspend-ClusterNode B | Out-Null' 'Resume-ClusterNode A | Out-Null' \
+gives 0 'both orders' "$pause" 'Suspend-ClusterNode B | Out-Null' 'Resume-ClusterNode A | Out-Null' \
   'check never node A State Paused while node B State Paused'
-gives 0 0 'OwnerNode of dc1 was A' 'advance 1min' "$drain" 'check never role dc1 OwnerNode A while node A State Paused'
-gives 0 0 'B was not drained' "$drain" 'check ever drained node *'
-gives 0 0 - "$drain" 'check ever drained node A*'
-gives 0 0 'every node that matches \*' "$pause" 'Stop-VM web -TurnOff' 'check never vm web VmState Off while node * State Paused'
-gives 0 0 'every node that matches \*' "$pause" 'Stop-VM web -TurnOff' 'check never vm web VmState Off after node * State Paused'
-gives 0 0 'no node matches NODE\*' 'Restart-Computer B -Force -Wait' 'check never stopped node NODE*'
-gives 0 0 'no node matches NODE\*' 'check never stopped vm web after drained node NODE*'
-gives 0 0 'the event after `after`, on node A, has not happened' 'check never stopped vm web after drained node A'
+gives 0 'OwnerNode of dc1 was A' 'advance 1min' "$drain" 'check never role dc1 OwnerNode A while node A State Paused'
+gives 0 'B was not drained' "$drain" 'check ever drained node *'
+gives 0 - "$drain" 'check ever drained node A*'
+gives 0 'every node that matches \*' "$pause" 'Stop-VM web -TurnOff' 'check never vm web VmState Off while node * State Paused'
+gives 0 'every node that matches \*' "$pause" 'Stop-VM web -TurnOff' 'check never vm web VmState Off after node * State Paused'
+gives 0 'no node matches NODE\*' 'Restart-Computer B -Force -Wait' 'check never stopped node NODE*'
+gives 0 'no node matches NODE\*' 'check never stopped vm web after drained node NODE*'
+gives 0 'the event after `after`, on node A, has not happened' 'check never stopped vm web after drained node A'
 
 # --- before the first host ---
 echo 'check never moved vm web' >alone.scn
@@ -111,8 +109,6 @@ expect 1 "there is no vm 'web'" wsfcsim run alone.scn
 echo 'check within 1s' >alone.scn
 expect 0 ' 0 differences' wsfcsim run alone.scn
 
-# --- two notes of one line, and a value that earlier defaults accept ---
+# --- two notes of one line ---
 expect 0 'note: the owner of dc1 .*has yet to act on a fault' with_set_up run "$drain" 'fault host C crash' 'check never moved group dc1'
-expect 0 "note: .*no role has the State 'Faild'" env WSFCSIM_DEFAULTS=0.6 WSFCSIM_SCENARIO="$root/tests/assertions/cluster.scn" \
-  run_lines status 'check role web State not Faild'
 [ "$bad" = 0 ]

@@ -102,9 +102,9 @@ def in_program(lines, checks):
     return answers[len(lines) - 1]["time"], [answer["failed"] for answer in answers[len(lines) :]]
 
 
-def in_scenario(lines, checks, defaults=None):
+def in_scenario(lines, checks):
     """Returns whether each check fails.  A scenario judges by another route than a program: it repeats its lines."""
-    lines = [*([f"defaults {defaults}"] if defaults else []), CLUSTER[0], *lines]
+    lines = [CLUSTER[0], *lines]
     Path("case.scn").write_text("\n".join([*lines, *checks, ""]))
     result = subprocess.run([BUILD / "wsfcsim", "run", "case.scn"], capture_output=True, text=True)
     assert result.returncode in (0, 1), result.stdout + result.stderr
@@ -127,7 +127,7 @@ def cases():
 
 def main():
     Path("first.scn").write_text(CLUSTER[0] + "\n")
-    compared, wrong, wrong_earlier, cmdlets = 0, 0, 0, set()
+    compared, wrong, cmdlets = 0, 0, set()
     for kind, set_up, singles, joined in cases():
         second = KINDS[kind][0][1]
         deeds = [f"check never {deed} {kind} {second}" for deed in DEEDS[kind].split()]
@@ -146,16 +146,14 @@ def main():
                 continue
             cmdlets.add(singles[0].split()[0])
             compared += len(checks)
-            wrong_earlier += in_scenario([*set_up, line], checks, "0.10") != expected
             for route, verdicts in ("program", result[1]), ("scenario", in_scenario([*set_up, line], checks)):
                 for check, one_each, together in zip(checks, expected, verdicts, strict=True):
                     if one_each != together:
                         wrong += 1
                         print(f"FAILED in a {route}, after '{set_up[-1]}' and '{line}': {check} {'fails' if together else 'holds'}")
-    print(f"{compared} checks of {len(cmdlets)} cmdlets: {wrong} verdicts differ; with the defaults of 0.10, {wrong_earlier} lines do")
+    print(f"{compared} checks of {len(cmdlets)} cmdlets: {wrong} verdicts differ")
     # Lines that are skipped must not leave the test without evidence.
     assert cmdlets >= set(ARGUMENTS), f"never compared: {sorted(set(ARGUMENTS) - cmdlets)}"
-    assert wrong_earlier > 0, "the defaults of 0.10 have lost the verdicts of that release"
     return wrong > 0
 
 

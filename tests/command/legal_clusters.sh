@@ -33,10 +33,8 @@ expect 0 ' 0 violations' "$wsfcsim" explore case.scn --depth 1
 # A VM loses its volume during a live migration.
 given 'disk 1 size=1TiB' 'Get-ClusterAvailableDisk | Add-ClusterDisk' 'advance 1min' \
   'Add-ClusterSharedVolume "Cluster Disk 1"' 'volume "Cluster Disk 1" holds SQL'
-for release in 0.2 0.9; do
-  printf '%s\n' "defaults $release" 'level 2012 R2' 'include case.scn' >volume.scn
-  expect 0 ' 0 violations' "$wsfcsim" explore volume.scn --events drain --depth 3
-done
+printf '%s\n' 'level 2012 R2' 'include case.scn' >volume.scn
+expect 0 ' 0 violations' "$wsfcsim" explore volume.scn --events drain --depth 3
 
 # The queue has moves of two priorities.
 cat >priorities.scn <<'END'

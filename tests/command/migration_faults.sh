@@ -1,5 +1,5 @@
 #!/bin/sh
-# Staged failures, the SMB limit and the blocked port in databases, verdicts and earlier defaults.
+# Staged failures in databases, and the SMB limit in verdicts.
 # Usage: migration_faults.sh WSFCSIM ROOT WORK
 set -u
 wsfcsim=$1 root=$2 work=$3
@@ -44,11 +44,6 @@ expect 0 'destination.*simulated fault.*\(0x0000139F\)' sqlite3 lab.db 'SELECT m
 expect 0 'source.*simulated fault.*\(0xFFFFFFFF\)' sqlite3 lab.db 'SELECT message FROM v_event'
 type_in "$move" saved.scn
 expect 0 0x0000139F cat typed.txt
-
-{ echo 'defaults 0.5' && cat lab.scn; } >earlier.scn
-type_in "$move\nGet-WinEvent -LogName * | Format-List Message\nfault port B blocked\nTest-Connection B -TcpPort 6600" earlier.scn
-expect 0 'succeeded in 9[0-9]\.' cat typed.txt
-expect 0 '^True' cat typed.txt
 
 "$wsfcsim" whatif lab.scn --patch >verdict.txt
 expect 1 '' grep Multichannel verdict.txt

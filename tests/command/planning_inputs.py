@@ -24,8 +24,8 @@ SINGLE_LISTS = [
 ]
 
 
-def run(wsfcsim, *arguments, **environment):
-    return subprocess.run([wsfcsim, *arguments], env={**os.environ, **environment}, capture_output=True, text=True, check=True).stdout
+def run(wsfcsim, *arguments):
+    return subprocess.run([wsfcsim, *arguments], capture_output=True, text=True, check=True).stdout
 
 
 def settings(wsfcsim, rows, columns=""):
@@ -81,11 +81,11 @@ SCHEDULES = [
 ]
 
 
-def downtimes(wsfcsim, fault, first, second, **environment):
+def downtimes(wsfcsim, fault, first, second):
     """For each trial: the hours with the first line alone, and with both."""
     trial = f"trial\nfault {fault} {first}\n"
     Path("study.scn").write_text(f'{ONE_HOST}arm "one"\n{trial}arm "two"\n{trial}fault {fault} {second}\nhorizon 200d\n')
-    run(wsfcsim, "whatif", "study.scn", "--trials", "8", "--no-guesses", "--jobs", "1", "--out", "results", **environment)
+    run(wsfcsim, "whatif", "study.scn", "--trials", "8", "--no-guesses", "--jobs", "1", "--out", "results")
     hours = [int(row["down"]) / 3600e6 for row in csv.DictReader(Path("results/trials.csv").read_text().splitlines())]
     return list(zip(hours[:8], hours[8:], strict=True))
 
@@ -180,8 +180,6 @@ def fault_studies(wsfcsim):
             pairs = downtimes(wsfcsim, fault, first, second)
             if is_shortened(pairs) or max(pairs)[0] < 100:
                 yield f"'{fault} {second}' shortens '{first}', or that has no effect: {pairs}"
-    if not is_shortened(downtimes(wsfcsim, "host A crash", *SCHEDULES[0], WSFCSIM_DEFAULTS="0.9")):
-        yield "the defaults of 0.9 do not keep their rule"
     # A repair by hand ends a fault, and its own repair no longer delays that of a later one.
     for first in ("for=150d\nfault host A return in 1d", "\nfault host A return in 1d"):
         if max(both for _, both in downtimes(wsfcsim, "host A crash", first, "mean=10d for=5min")) > 40:

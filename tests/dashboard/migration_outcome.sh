@@ -17,9 +17,9 @@ agree() {
   echo "$fault in $phase: v_migration has $outcome, so $1 should say '$3', but says '$2'"
 }
 
-# print_checks [FIRST-LINE]: prints how many of the two checks of a successful migration hold.
+# Prints how many of the two checks of a successful migration hold.
 print_checks() {
-  { echo "${1-}" && cat lines && printf 'check vm SQL01 %s\n' 'LastMigration "SOURCE to DESTINATION"' 'MigrationNetwork Migration'; } |
+  { cat lines && printf 'check vm SQL01 %s\n' 'LastMigration "SOURCE to DESTINATION"' 'MigrationNetwork Migration'; } |
     "$wsfcsim" shell >shell.txt 2>&1
   echo $((2 - $(grep -c 'check failed: .* is None' shell.txt)))
 }
@@ -33,7 +33,6 @@ try_row() {
   if [ "$outcome" = Lost ]; then word=Failed; else word=$outcome; fi
 
   agree 'the checks' "$(print_checks)" "$checks"
-  [ "$outcome" != Lost ] || agree 'the checks of stored work' "$(print_checks 'defaults 0.7')" 2
 
   { cat "$storage.inc" && echo trial && cat steps; } >study.scn
   rm -rf results && "$wsfcsim" whatif study.scn --no-guesses --out results >log 2>&1

@@ -138,9 +138,6 @@ expect 0 'PAUSED' cat lines.scn
 meets '' Enable-ClusterS2D 'New-Volume -FriendlyName D -Size 100GB' 'Remove-ClusterSharedVolume "Cluster Virtual Disk (D)"' \
   'Remove-VirtualDisk -FriendlyName D'
 expect 1 '' grep ERROR_ lines.scn
-printf '%s\n' "$1" 'check resource "Cluster Disk 1" OwnerGroup "Cluster Disk 1"' \
-  'Move-ClusterResource "Cluster Disk 1" -Group "Available Storage"' "$2" "$role" >typed.txt
-expect 0 5019 env WSFCSIM_DEFAULTS=0.8 "$wsfcsim" shell cluster.scn <typed.txt
 meets 'removing a Cluster Shared Volume that is busy' 'Stop-ClusterResource "Cluster Disk 1" -Wait 0' 'Remove-ClusterSharedVolume "Cluster Disk 1"'
 
 # With both slots of A in use, -IgnoreLocked queues on the simulator.  On a real cluster it must not ask for that.

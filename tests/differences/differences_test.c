@@ -153,7 +153,6 @@ Test(differences, every_writable_property_is_accounted_for) {
   static const char *const levels[] = {"\"2008 R2\"", "2012", "\"2012 R2\"", "2016", "2025"};
   for (size_t i = 0; i < sizeof levels / sizeof levels[0]; i++)
     try_all_properties(settings_lab_open(levels[i], NULL));
-  try_all_properties(settings_lab_open("2025", "switch object-properties=documented"));
   struct scenario *with_pool = settings_lab_open("2022", NULL);
   (void)settings_lab_run(with_pool, "Enable-ClusterS2D");
   try_all_properties(with_pool);

@@ -1,5 +1,5 @@
 #!/bin/sh
-# What the random histories of run.py do not reach: rare states, notes, earlier defaults and the words of verdicts.
+# What the random histories of run.py do not reach: rare states, notes and the words of verdicts.
 # Usage: cases.sh BUILD ROOT WORK
 # shellcheck disable=SC2016 # notes have backticks
 set -u
@@ -14,16 +14,14 @@ run() { write "$@" && wsfcsim run t.scn; }
 study() { write "$@" && wsfcsim whatif t.scn --no-guesses --out results; }
 says() { cp out last && expect 0 '' grep -E "$1" last && cp last out; }
 lacks() { cp out last && expect 1 '' grep -E "$1" last && cp last out; }
-earlier() { (export WSFCSIM_DEFAULTS="$1" && shift && "$@"); }
 dead='fault host * crash'
 check='check downtime * below 10min'
 
 # --- which VMs are wanted ---
 expect 0 '^baseline: no VM outage\.' study 'Start-VM idle' trial 'horizon 1h' 'check downtime idle below 1us'
-expect 0 '^baseline: no VM outage\.' earlier 0.2 study 'Start-VM idle' trial 'horizon 1h'
 expect 0 'still down when the trial ends: idle' study 'Start-VM idle' trial 'fault vm idle hangs' 'horizon 1h'
-expect 0 '^baseline: no VM outage\.' earlier 0.3 study 'Stop-VM web -Force' 'advance 1min' trial 'horizon 1h'
-expect 0 'still down when the trial ends: web ' earlier 0.3 study "$dead" 'advance 1h' trial 'horizon 1h'
+expect 0 '^baseline: no VM outage\.' study 'Stop-VM web -Force' 'advance 1min' trial 'horizon 1h'
+expect 0 'still down when the trial ends: web ' study "$dead" 'advance 1h' trial 'horizon 1h'
 expect 1 'idle will be down' run 'Start-VM idle' 'advance 1min' "$dead" 'check downtime idle below 1d'
 expect 0 '' run 'Start-VM idle' 'advance 1min' 'fault vm idle crash' "$dead" 'check downtime idle below 1d'
 expect 1 'idle will be down' run 'Set-VM idle -AutomaticStartAction Nothing' 'Start-VM idle' 'advance 1min' \
@@ -69,19 +67,16 @@ count_notes() { note=$1 && shift && "$@" 2>notes >/dev/null && grep -c "$note" n
 early='await role web State Online within 1min'
 for interface in run library server connected piped piped_to_server trial; do
   expect 0 '^1$' count_notes 'note: this holds, but .*`await settled' "$interface" 'fault host A crash' "$early" "$early"
-  expect 0 '^1$' count_notes 'web is still down.*`defaults 0.8`' earlier 0.8 "$interface" "$dead" 'advance 5min' "$check" "$check"
 done
 expect 0 '^1$' count_notes 'web is still down.*`operator`, the check does not look ahead' \
   trial 'operator after=1h' "$dead" 'advance 1min' "$check"
 expect 0 '' trial 'operator after=1h' 'fault host A crash' 'advance 1h' "$check"
 lacks 'this holds'
 expect 0 '"note":"this holds, but ' served run_lines json 'fault host A crash' "$early"
-expect 0 '' earlier 0.8 run 'Stop-VM web -Force' 'advance 1min' "$check"
-lacks 'this holds'
-expect 0 '' earlier 0.8 run "$dead" "$early" "$check" 'task "Wait."' "$check"
+expect 0 '' trial 'operator after=1h' 'Stop-VM web -Force' 'advance 1min' "$check"
 lacks 'this holds'
 expect 0 '' run 'task "Wait."' "$dead" "$check"
-expect 0 '' earlier 0.8 run_lines status 'lab t.scn' "$dead" "$early" "$check"
+expect 0 '' run_lines status 'lab t.scn' "$dead" "$early" "$check"
 lacks 'this holds'
 
 # --- await not, and a crash just after a migration ---
@@ -91,7 +86,6 @@ expect 2 "no role has the State 'Onlin'" run 'await role web State not Onlin wit
 for fault in 'fault host B crash' 'fault vm web crash'; do
   set -- 'Move-ClusterVirtualMachineRole web -Node B -Wait 0 | Out-Null' 'await role web OwnerNode B within 1min' "$fault" 'advance 1h'
   expect 0 '' run "$@" 'check vm web LastMigration "A to B"'
-  expect 0 '' earlier 0.8 run "$@" 'check vm web LastMigration None'
 done
 
 # --- warnings and conclusions of a study ---

@@ -24,8 +24,6 @@ bool guarantee_is_in_sessions(enum guarantee guarantee) {
 }
 
 bool guarantees_apply(const struct cluster *cluster) {
-  if (cluster->defaults != release_defaults_newest())
-    return false;
   for (unsigned i = 0; i < SWITCH_COUNT; i++)
     if (cluster->switches[i] != release_default_switch(cluster, (enum model_switch)i))
       return false;

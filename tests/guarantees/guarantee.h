@@ -17,7 +17,7 @@ const char *guarantee_name(enum guarantee guarantee);
 /* False for a guarantee that only generated cases check. */
 bool guarantee_is_in_sessions(enum guarantee guarantee);
 
-/* The guarantees describe the current rules.  Earlier defaults and switches select other ones. */
+/* The guarantees describe the default value of each switch. */
 bool guarantees_apply(const struct cluster *cluster);
 
 /* Notes that the session has met the guarantee's conditions, and fails the session unless `holds`.

@@ -53,9 +53,6 @@ everywhere 0 '' "$other" 'Suspend-VM web' "$www" 'Rename-VM db -NewName web' 'ch
 # An object that was removed still counts under its name.
 everywhere 1 'VmState of db became Off' "$other" 'Stop-VM db -TurnOff' 'Remove-VM db -Force' "$other" 'check never vm db VmState Off'
 
-write "$crash" "$www" 'check downtime www below 1s'
-expect 0 ', 0 differences' env WSFCSIM_DEFAULTS=0.7 wsfcsim run t.scn
-
 # --- a database that is opened again ---
 write "$crash"
 expect 0 '' wsfcsim run t.scn --db lab.db

@@ -156,8 +156,6 @@ Test(cluster, a_sparse_block_needs_no_clean_memory) {
 
 Test(cluster, derived_again_is_the_same) {
   for (int phase = 0; phase < MIGRATION_PHASE_COUNT; phase++) {
-    if (phase == MIGRATION_OWNED)
-      continue;
     struct cluster *c = lab(), *copy = malloc(c->size);
     lab_migrate_to(c, (enum vm_migration_phase)phase);
     cluster_copy(copy, c);

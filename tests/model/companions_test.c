@@ -79,6 +79,7 @@ Test(companions, the_others_come_back_when_it_is_over) {
       lab_do(c, EVENT_GUEST_RESUMED, 0, 0, 0);
       check_row(i, service(c) == RESOURCE_OFFLINE);
       lab_do(c, EVENT_GROUP_OWNED, 0, 0, 0);
+      lab_do(c, EVENT_COMPLETED, 0, 0, 0);
       check_row(i, service(c) == RESOURCE_ONLINE_PENDING);
       free(c);
     }

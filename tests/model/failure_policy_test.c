@@ -82,8 +82,11 @@ Test(failure_policy, retry_that_fails) {
 }
 
 static void use_up_restarts(struct cluster *c, uint32_t resource) {
-  while (cluster_resource(c, resource)->wait == WAIT_RESTART)
+  lab_fail_start(c, resource);
+  while (cluster_resource(c, resource)->wait == WAIT_RESTART) {
     lab_do(c, EVENT_RESTART_RESOURCE, resource, 0, 0);
+    lab_fail_start(c, resource);
+  }
 }
 
 /* STA-028.  No host has memory for a machine: it starts when one has, whether the retry has been

@@ -79,6 +79,7 @@ Test(group, failover_with_nowhere_to_go_and_of_an_offline_machine) {
   lab_do(c, EVENT_HOST_CRASHED, 0, 0, 0);
   lab_lose(c, 0);
   cr_assert_eq(cluster_group(c, 0)->owner, 1);
+  lab_fail_start(c, 0);
   cr_assert_eq(cluster_group(c, 0)->state, GROUP_FAILED, "no memory there");
   free(c);
   c = lab();

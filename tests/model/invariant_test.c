@@ -55,8 +55,6 @@ BROKEN(a_guest_that_is_off_is_not_heard, lab_do(c, EVENT_GUEST_TURN_OFF, 0, 0, 0
 
 Test(invariant, sound_states_pass) {
   for (int phase = 0; phase < MIGRATION_PHASE_COUNT; phase++) {
-    if (phase == MIGRATION_OWNED)
-      continue;
     struct cluster *c = lab(), *scratch = malloc(c->size);
     lab_migrate_to(c, (enum vm_migration_phase)phase);
     invariant_check_all(c, scratch);

@@ -14,8 +14,8 @@ static struct cluster *busy(uint32_t nodes, uint32_t vms) {
 }
 
 static void finish(struct cluster *c, uint32_t vm) {
-  static const enum event_kind steps[] = {EVENT_SETUP_FINISHED, EVENT_CONVERGED, EVENT_STATE_SENT,
-                                          EVENT_GUEST_RESUMED, EVENT_GROUP_OWNED};
+  static const enum event_kind steps[] = {EVENT_SETUP_FINISHED, EVENT_CONVERGED,   EVENT_STATE_SENT,
+                                          EVENT_GUEST_RESUMED,  EVENT_GROUP_OWNED, EVENT_COMPLETED};
   for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++)
     cr_assert_eq(lab_do(c, steps[i], vm, 0, 0), WIN32_SUCCESS);
 }
@@ -127,8 +127,8 @@ Test(move_queue, started_by_control_code_meanwhile) {
 
 /* A migration that takes its machine to `node` and ends. */
 static void take(struct cluster *cluster, uint32_t vm, uint32_t node) {
-  static const enum event_kind kinds[] = {EVENT_SETUP_FINISHED, EVENT_CONVERGED, EVENT_STATE_SENT,
-                                          EVENT_GUEST_RESUMED, EVENT_GROUP_OWNED};
+  static const enum event_kind kinds[] = {EVENT_SETUP_FINISHED, EVENT_CONVERGED,   EVENT_STATE_SENT,
+                                          EVENT_GUEST_RESUMED,  EVENT_GROUP_OWNED, EVENT_COMPLETED};
   cr_assert_eq(lab_do(cluster, EVENT_START_MIGRATION, vm, node, 0), 0);
   for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
     cr_assert_eq(lab_do(cluster, kinds[i], vm, 0, 0), 0);

@@ -1,7 +1,6 @@
 /* Draining a node: who is sent where, when it is over, and what a resume does to it. */
 #include "model/machines/vm_migration.h"
 #include "model/nodes/node_drain.h"
-#include "model/state/release_defaults.h"
 #include "model/state/sweep.h"
 #include "tests/support/small_lab.h"
 #include "tests/support/test.h"
@@ -13,8 +12,8 @@ static uint32_t drain(struct cluster *c, uint32_t node, uint32_t target) {
 }
 
 static void finish(struct cluster *c, uint32_t vm) {
-  static const enum event_kind steps[] = {EVENT_SETUP_FINISHED, EVENT_CONVERGED, EVENT_STATE_SENT,
-                                          EVENT_GUEST_RESUMED, EVENT_GROUP_OWNED};
+  static const enum event_kind steps[] = {EVENT_SETUP_FINISHED, EVENT_CONVERGED,   EVENT_STATE_SENT,
+                                          EVENT_GUEST_RESUMED,  EVENT_GROUP_OWNED, EVENT_COMPLETED};
   for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++)
     cr_assert_eq(lab_do(c, steps[i], vm, 0, 0), WIN32_SUCCESS);
 }
@@ -46,23 +45,15 @@ Test(node_drain, refusals) {
 }
 
 /* The statuses that a scenario cannot show: of an accepted drain, and for a node that joins. */
-Test(node_drain, the_defaults_of_0_7_restore_the_statuses) {
-  static const struct {
-    const char *release;
-    uint32_t drain, pause_joining, move_to_joining;
-  } rows[] = {{"0.7", WIN32_SUCCESS, WIN32_NODE_NOT_AVAILABLE, WIN32_NODE_NOT_AVAILABLE},
-              {"0.8", WIN32_IO_PENDING, WIN32_CLUSTER_NODE_DOWN, WIN32_HOST_NODE_NOT_AVAILABLE}};
-  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-    struct cluster *c = lab_of(3, 1, 0);
-    cr_assert(release_defaults_find(rows[i].release, &c->defaults));
-    lab_do(c, EVENT_STOP_NODE, 2, 0, 0);
-    lab_do(c, EVENT_SERVICE_STARTED, 2, 0, 0);
-    cr_assert_eq(cluster_node(c, 2)->state, NODE_JOINING);
-    check_row(i, lab_do(c, EVENT_PAUSE_NODE, 2, 0, 0) == rows[i].pause_joining);
-    check_row(i, lab_do(c, EVENT_MOVE_GROUP, 0, 2, 0) == rows[i].move_to_joining);
-    check_row(i, drain(c, 0, CLUSTER_NONE) == rows[i].drain);
-    free(c);
-  }
+Test(node_drain, statuses_of_a_drain_and_for_a_joining_node) {
+  struct cluster *c = lab_of(3, 1, 0);
+  lab_do(c, EVENT_STOP_NODE, 2, 0, 0);
+  lab_do(c, EVENT_SERVICE_STARTED, 2, 0, 0);
+  cr_assert_eq(cluster_node(c, 2)->state, NODE_JOINING);
+  cr_expect_eq(lab_do(c, EVENT_PAUSE_NODE, 2, 0, 0), WIN32_CLUSTER_NODE_DOWN);
+  cr_expect_eq(lab_do(c, EVENT_MOVE_GROUP, 0, 2, 0), WIN32_HOST_NODE_NOT_AVAILABLE);
+  cr_expect_eq(drain(c, 0, CLUSTER_NONE), WIN32_IO_PENDING);
+  free(c);
 }
 
 /* Over more groups than a sweep looks at in one step, shared out, one at a time where a host has

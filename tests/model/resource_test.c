@@ -57,6 +57,7 @@ Test(resource, persistent_state) {
   lab_do(c, EVENT_GUEST_SAVED, 0, 0, 0);
   lab_do(c, EVENT_TAKE_HOST_MEMORY, 0, 0, UINT64_C(1) << 30);
   lab_do(c, EVENT_ONLINE_RESOURCE, MACHINE, 0, 0);
+  lab_fail_start(c, MACHINE);
   cr_assert_eq(state_of(c, MACHINE), RESOURCE_FAILED);
   cr_assert(cluster_resource(c, MACHINE)->persistent_online);
   free(c);

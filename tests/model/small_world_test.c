@@ -28,7 +28,6 @@ enum { WORLD_COUNT = sizeof worlds / sizeof worlds[0] };
 
 static struct walk_result walk_up_to(struct world_shape shape, uint8_t switches, uint32_t depth,
                                      uint64_t states) {
-  shape.default_rules = !shape.rules_of_0_3;
   return explore(explore_world(&shape, switches, &coverage), &shape, depth, states, &coverage);
 }
 
@@ -88,7 +87,7 @@ Test(small_world, open_worlds_hold_and_every_row_is_taken) {
       (void)walk_up_to(world->shape, 0, 1000, FIRST_STATES);
 
   /* The other readings of the documentation, all at once. */
-  struct world_shape others = {.nodes = 2, .vms = 1, .networks = 1, .rules_of_0_3 = true};
+  struct world_shape others = {.nodes = 2, .vms = 1, .networks = 1};
   cr_expect(walk(others, 0xFF, 7).found.states > 1000);
   every_row_was_taken();
 }

@@ -270,6 +270,7 @@ Test(virtual_machine, memory_of_a_host_is_limited) {
   cr_assert_eq(host_usage_free_memory(c, 0), (UINT64_C(1) << 30) - 1);
   cr_assert_eq(lab_do(c, EVENT_GUEST_START, 0, 0, 0), WIN32_NOT_ENOUGH_MEMORY);
   cr_assert_eq(lab_do(c, EVENT_ONLINE_GROUP, 0, 0, 0), WIN32_IO_PENDING);
+  lab_fail_start(c, 0);
   cr_assert_eq(resource0(c), RESOURCE_FAILED, "R5: the online attempt failed");
   lab_do(c, EVENT_TAKE_HOST_MEMORY, 0, 0, 0);
   lab_do(c, EVENT_ONLINE_GROUP, 0, 0, 0);

@@ -45,10 +45,11 @@ Test(vm_migration, success) {
       {EVENT_START_MIGRATION, 1, 0, 0, 0, 1, RESOURCE_ONLINE},
       {EVENT_SETUP_FINISHED, 2, 0, 0, 0, 1, RESOURCE_ONLINE},
       {EVENT_REPORT_PROGRESS, 2, 60, 0, 0, 1, RESOURCE_ONLINE},
-      {EVENT_CONVERGED, 3, 96, 0, 0, 0, RESOURCE_OFFLINE},
-      {EVENT_STATE_SENT, 3, 97, 0, 0, 0, RESOURCE_OFFLINE},
+      {EVENT_CONVERGED, 3, 96, 0, 0, 0, RESOURCE_OFFLINE_PENDING},
+      {EVENT_STATE_SENT, 3, 97, 0, 0, 0, RESOURCE_OFFLINE_PENDING},
       {EVENT_GUEST_RESUMED, 3, 98, 0, 1, 2, RESOURCE_OFFLINE},
-      {EVENT_GROUP_OWNED, 0, 0, 1, 1, 2, RESOURCE_ONLINE},
+      {EVENT_GROUP_OWNED, 3, 99, 1, 1, 2, RESOURCE_ONLINE_PENDING},
+      {EVENT_COMPLETED, 0, 0, 1, 1, 2, RESOURCE_ONLINE},
   };
   struct cluster *c = lab();
   for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
@@ -72,8 +73,6 @@ Test(vm_migration, success) {
  * CANCEL-03 CANCEL-10 CANCEL-11 MSTATE-11 MFAIL-08 */
 Test(vm_migration, cancel) {
   for (int phase = MIGRATION_NONE; phase < MIGRATION_PHASE_COUNT; phase++) {
-    if (phase == MIGRATION_OWNED)
-      continue;
     struct cluster *c = lab();
     lab_migrate_to(c, (enum vm_migration_phase)phase);
     uint32_t before = state0(c), owner = cluster_group(c, 0)->owner;
@@ -214,7 +213,7 @@ Test(vm_migration, fault_matrix) {
       {MIGRATION_DATA_TRANSFER, SAVE, 5, MIGRATION_REASON_FAIL, 0, VM_SAVING,
        RESOURCE_OFFLINE_PENDING},
       {MIGRATION_DATA_TRANSFER, PAUSE, 5, MIGRATION_REASON_FAIL, 0, VM_PAUSING, RESOURCE_ONLINE},
-      {MIGRATION_STOPPED, PAUSE, 3, MIGRATION_REASON_NONE, 0, VM_ENABLED, RESOURCE_OFFLINE},
+      {MIGRATION_STOPPED, PAUSE, 3, MIGRATION_REASON_NONE, 0, VM_ENABLED, RESOURCE_OFFLINE_PENDING},
       {MIGRATION_SETUP, SAVE, 5, MIGRATION_REASON_FAIL, 0, VM_SAVING, RESOURCE_OFFLINE_PENDING},
       {MIGRATION_RESUMED, SAVE, 3, MIGRATION_REASON_NONE, 0, VM_ENABLED, RESOURCE_OFFLINE},
   };
@@ -380,6 +379,7 @@ Test(vm_migration, progress_after_success_is_a_switch) {
   struct cluster *c = lab_of(2, 1, (uint8_t)(1u << SWITCH_PROGRESS_AFTER_SUCCESS));
   lab_migrate_to(c, MIGRATION_RESUMED);
   lab_do(c, EVENT_GROUP_OWNED, 0, 0, 0);
+  lab_do(c, EVENT_COMPLETED, 0, 0, 0);
   cr_assert_eq(vm0(c)->migration.progress, 100);
   free(c);
 }

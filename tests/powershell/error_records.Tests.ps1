@@ -8,33 +8,23 @@ BeforeAll {
 
 Describe 'An error record' -ForEach @(
     @{ Run = { Start-ClusterResource absent }; Code = 5007; Category = 'ObjectNotFound'; Type = 'ClusterCmdletException'
-        Id = 'ClusterObjectNotFound,Microsoft.FailoverClusters.PowerShell.StartClusterResourceCommand'
-        Earlier = 'Start-ClusterResource,Microsoft.FailoverClusters.PowerShell.StartResourceCommand' }
+        Id = 'ClusterObjectNotFound,Microsoft.FailoverClusters.PowerShell.StartClusterResourceCommand' }
     @{ Run = { Get-ClusterSharedVolume absent }; Code = 5945; Category = 'ObjectNotFound'; Type = 'ClusterCmdletException'
-        Id = 'ClusterObjectNotFound,Microsoft.FailoverClusters.PowerShell.GetClusterSharedVolumeCommand'
-        Earlier = 'Get-ClusterSharedVolume,Microsoft.FailoverClusters.PowerShell.GetClusterSharedVolumeCommand' }
+        Id = 'ClusterObjectNotFound,Microsoft.FailoverClusters.PowerShell.GetClusterSharedVolumeCommand' }
     @{ Run = { Get-Cluster absent }; Code = 1722; Category = 'ConnectionError'; Type = 'ClusterCmdletException'
-        Id = 'ClusterRpcConnection,Microsoft.FailoverClusters.PowerShell.GetClusterCommand'
-        Earlier = 'ClusterEndpointNotRegistered,Microsoft.FailoverClusters.PowerShell.GetClusterCommand' }
+        Id = 'ClusterRpcConnection,Microsoft.FailoverClusters.PowerShell.GetClusterCommand' }
     @{ Run = { Stop-VM absent }; Code = 0; Category = 'ObjectNotFound'; Type = 'VirtualizationException'
-        Id = 'ObjectNotFound,Microsoft.HyperV.PowerShell.Commands.StopVM'
-        Earlier = 'InvalidParameter,Microsoft.HyperV.PowerShell.Commands.StopVM' }
+        Id = 'ObjectNotFound,Microsoft.HyperV.PowerShell.Commands.StopVM' }
     @{ Run = { Set-VMProcessor SQL01 -Count 7 }; Code = 5023; Category = 'InvalidOperation'; Type = 'VirtualizationException'
-        Id = 'InvalidState,Microsoft.HyperV.PowerShell.Commands.SetVMProcessor'
-        Earlier = 'Set-VMProcessor,Microsoft.HyperV.PowerShell.Commands.SetVMProcessor' }
+        Id = 'InvalidState,Microsoft.HyperV.PowerShell.Commands.SetVMProcessor' }
     @{ Run = { Resize-VHD C:\absent.vhdx -SizeBytes 1GB }; Code = 0; Category = 'ObjectNotFound'; Type = 'VirtualizationException'
-        Id = 'ObjectNotFound,Microsoft.Vhd.PowerShell.Cmdlets.ResizeVhd'
-        Earlier = 'ObjectNotFound,Microsoft.HyperV.PowerShell.Commands.ResizeVHD' }
+        Id = 'ObjectNotFound,Microsoft.Vhd.PowerShell.Cmdlets.ResizeVhd' }
 ) {
-    It 'of <Run> is that of Windows, and with the switch that of 0.2.0' {
+    It 'of <Run> is that of Windows' {
         $null = Start-SimulatedCluster $PSScriptRoot/cluster.scn
         $failure = Get-Failure $Run
         $failure.FullyQualifiedErrorId, "$($failure.CategoryInfo.Category)", $failure.Exception.GetType().Name, $failure.Exception.ErrorCode |
             Should -Be $Id, $Category, $Type, $Code
-
-        $null = Invoke-Wsfcsim switch error-records=generic
-        $failure = Get-Failure $Run
-        $failure.FullyQualifiedErrorId, $failure.Exception.GetType().Name | Should -Be $Earlier, ClusterCmdletException
     }
 }
 

@@ -49,7 +49,6 @@ expect 0 "^  feature $gap, at line 1$" result wsfcsim powershell --
 for pattern in '*' 'feature *' 'deleting in*'; do
   expect 0 '^kept: True$' result wsfcsim powershell --allow-gap "$pattern" --
 done
-expect 0 '^kept: True$' result env WSFCSIM_DEFAULTS=0.2 wsfcsim powershell --
 expect 0 '^kept: False$' result wsfcsim powershell --allow-gap other --allow-gap "$gap" --
 expect 0 '^kept: False$' result env WSFCSIM_ALLOW_GAP="feature $gap" wsfcsim powershell --
 

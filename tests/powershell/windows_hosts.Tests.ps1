@@ -98,27 +98,22 @@ Describe 'Hosts' {
 }
 
 Describe 'Without a cluster' {
-    It 'cmdlets obey -ErrorAction, unless the switch says otherwise' {
+    It 'cmdlets obey -ErrorAction' {
         Start-Lab
         Stop-Cluster -Force
         foreach ($name in 'Get-Cluster', 'Get-ClusterNode', 'Get-ClusterSharedVolume') {
             & $name -ErrorAction SilentlyContinue -ErrorVariable failure | Should -BeNullOrEmpty
             $failure.FullyQualifiedErrorId | Should -BeLike 'ClusterEndpointNotRegistered*'
         }
-        Invoke-Wsfcsim switch no-cluster-error=terminating
-        { Get-Cluster -ErrorAction SilentlyContinue } | Should -Throw '*does not answer*'
     }
 }
 
-Describe 'The switch host-drives' {
-    It 'decides whether another host has a file: <Value>' -ForEach @(
-        @{ Value = 'shared'; Found = $true }, @{ Value = 'own'; Found = $false }
-    ) {
-        Set-Content TestDrive:/drives.scn "host NODE1 memory=8GiB`nhost NODE2 memory=8GiB`nswitch host-drives=$Value"
-        $null = Start-SimulatedCluster TestDrive:/drives.scn
-        Set-Content C:\switch.txt x
-        Invoke-Command NODE2 { Test-Path C:\switch.txt } | Should -Be $Found
-        Remove-Item C:\switch.txt
+Describe 'A file on one host' {
+    It 'is not on another host' {
+        Start-Lab
+        Set-Content C:\own.txt x
+        Invoke-Command NODE2 { Test-Path C:\own.txt } | Should -BeFalse
+        Remove-Item C:\own.txt
     }
 }
 

@@ -38,12 +38,8 @@ struct world_shape {
   bool hangs;      /* cluster services hang */
   bool heartbeats; /* those of the guests fail and return, and applications in them */
   bool balances;   /* the nodes' loads are looked at */
-  /* Today's default rules, with the pending states of a start and of a migration.  Without this,
-   * each switch has its first value. */
-  bool default_rules;
-  bool rules_of_0_3;
-  uint8_t rule; /* affinity rule all machines are in: together, they leave and join; apart, it is
-                   ignored */
+  uint8_t rule;    /* affinity rule all machines are in: together, they leave and join; apart, it is
+                      ignored */
 };
 
 /* What was seen on the way, over any number of walks. */

@@ -222,7 +222,7 @@ uint32_t explore_events(const struct world_shape *shape, struct event *out) {
     out[count++] = (struct event){.kind = EVENT_BALANCE_NODES};
   for (uint32_t vm = 0; vm < shape->vms; vm++)
     count += offer_vm_events(shape, vm, out + count);
-  for (uint32_t vm = 0; shape->default_rules && vm < shape->vms; vm++) {
+  for (uint32_t vm = 0; vm < shape->vms; vm++) {
     out[count++] = (struct event){.kind = EVENT_COMPLETED, .subject = vm};
     out[count++] = (struct event){.kind = EVENT_GUEST_BOOTED, .subject = vm};
     out[count++] = (struct event){.kind = EVENT_START_FAILS, .subject = 2 * vm};

@@ -1,6 +1,5 @@
 /* The worlds that are explored. */
 #include "model/resources/resource.h"
-#include "model/state/release_defaults.h"
 #include "tests/support/explore.h"
 #include <limits.h>
 #include <stdio.h>
@@ -124,12 +123,11 @@ struct cluster *explore_world(const struct world_shape *shape, uint8_t switches,
                  shape->vms > 0 ? shape->vms : 1, 0, 0, shape->rule != 0},
       .level = LEVEL_WS2022,
       .seed = 1};
-  settings.defaults_given = shape->rules_of_0_3 && release_defaults_find("0.3", &settings.defaults);
   size_t size = model_size(&settings.limits);
   struct cluster *c = model_init(malloc(size), size, &settings);
   c->quarantine_threshold = shape->flaps ? 2 : 0;
-  for (unsigned i = 0; !shape->default_rules && i < SWITCH_COUNT; i++)
-    c->switches[i] = i < CHAR_BIT ? (switches >> i) & 1 : 0;
+  for (unsigned i = 0; i < CHAR_BIT; i++)
+    c->switches[i] = (switches >> i) & 1;
   char name[64];
   for (uint32_t i = 0; i < shape->nodes; i++) {
     snprintf(name, sizeof name, "N%u", i);

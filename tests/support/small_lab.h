@@ -38,6 +38,12 @@ static inline uint32_t lab_lose(struct cluster *c, uint32_t node) {
   return status;
 }
 
+/* Lets the pending states of a start that cannot succeed pass. */
+static inline void lab_fail_start(struct cluster *c, uint32_t resource) {
+  lab_do(c, EVENT_START_FAILS, resource, 0, 0);
+  lab_do(c, EVENT_START_FAILS, resource, 0, 0);
+}
+
 /* Drives machine 0 into a phase of its migration from LAB_SOURCE to LAB_DESTINATION. */
 static inline void lab_migrate_to(struct cluster *c, enum vm_migration_phase phase) {
   static const enum event_kind steps[] = {EVENT_SETUP_FINISHED, EVENT_CONVERGED, EVENT_STATE_SENT,
