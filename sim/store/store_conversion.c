@@ -199,15 +199,16 @@ const char *store_convert(struct store *store, const struct conversion *conversi
 }
 
 void store_conversion_tell(const struct conversion *conversion, const char *path) {
-  const char *separator = ": ";
-  if (conversion->earlier_sides == 0)
-    return;
-  fprintf(stderr, "wsfcsim: %s: note: the cluster continues without these retired switches", path);
+  const struct retired_switch *first = NULL;
+  unsigned count = 0;
   for (unsigned i = 0; i < SWITCHES_RETIRED; i++)
-    if ((conversion->earlier_sides >> i & 1) != 0) {
-      fprintf(stderr, "%s%s=%s", separator, retired_switches[i].name,
-              retired_switches[i].earlier_value);
-      separator = ", ";
-    }
+    if ((conversion->earlier_sides >> i & 1) != 0 && count++ == 0)
+      first = &retired_switches[i];
+  if (first == NULL)
+    return;
+  fprintf(stderr, "wsfcsim: %s: note: the cluster continues without the retired switch %s=%s", path,
+          first->name, first->earlier_value);
+  if (count > 1)
+    fprintf(stderr, " and %u more (docs/upgrading.md)", count - 1);
   fputc('\n', stderr);
 }

@@ -104,10 +104,29 @@ print_answers() {
     END { exit done != total }' "$work/commands" "$work/answers"
 }
 
-gzip -dcf "$stored" >"$db"
-[ ! -e "$stored-wal" ] || cat "$stored-wal" >"$db-wal"
+# copy_to FILE
+copy_to() {
+  gzip -dcf "$stored" >"$1"
+  [ ! -e "$stored-wal" ] || cat "$stored-wal" >"$1-wal"
+}
+
+# For a cluster with the defaults of 0.2, the shell of 0.11.0 read the scenario language, as --json does.
+has_defaults_of_0_2() {
+  copy_to "$work/probe.db"
+  [ "$(sqlite3 -init /dev/null "$work/probe.db" 'PRAGMA user_version')" -lt 3 ] &&
+    ! sqlite3 -init /dev/null "$work/probe.db" 'SELECT defaults FROM cluster' 2>/dev/null | grep -q '[1-9]'
+}
+
+answer() {
+  has_defaults_of_0_2 || { "$wsfcsim" shell --db "$db"; return; }
+  "$wsfcsim" shell --json --db "$db" | sed '$!s/$/,/; 1s/^/[/; $s/$/]/' >"$work/json"
+  sqlite3 -init /dev/null -newline '' :memory: \
+    "SELECT value ->> 'output' FROM json_each(CAST(readfile('$work/json') AS TEXT))"
+}
+
+copy_to "$db"
 "$wsfcsim" shell --db "$db" </dev/null >&2 # converts or repairs the copy
 print_views
 ask >"$work/commands"
-awk '{ print; print "show digest" }' "$work/commands" | "$wsfcsim" shell --db "$db" >"$work/answers"
+awk '{ print; print "show digest" }' "$work/commands" | answer >"$work/answers"
 print_answers
