@@ -169,7 +169,7 @@ static bool begins_with(const char *text, const char *start) {
   return strncmp(text, start, strlen(start)) == 0;
 }
 
-static void check_vm_states(const struct world *world) {
+static void check_vm_states(const struct world *world, uint64_t stored_unknown) {
   static const char states[] = " Running Off Saved Paused PausedCritical Starting Saving Stopping "
                                "Pausing Resuming ";
   for (uint32_t i = 0; i < world_cluster(world)->count[OBJECT_VM]; i++) {
@@ -179,7 +179,8 @@ static void check_vm_states(const struct world *world) {
     if (vm->deleted || !cluster_host(cluster, vm->host)->powered)
       continue;
     (void)snprintf(word, sizeof word, " %s ", vm_object_state(cluster, i));
-    bool unknown = vm->state == VM_UNKNOWN && !vm->reserved && world_view_count(world) == 1;
+    bool was_stored = i < 64 && (stored_unknown >> i & 1) != 0;
+    bool unknown = vm->state == VM_UNKNOWN && !was_stored && !vm->reserved && world_view_count(world) == 1;
     if (unknown || strstr(states, word) == NULL)
       run_fail("causes: a VM has no valid State\n%s", cluster_name(cluster, OBJECT_VM, i));
   }
@@ -201,7 +202,7 @@ static bool shows_failure(const char *line, const char *output) {
 
 void failure_watch_check_line(struct run *run, const char *line) {
   const char *output = text_get(&run->scenario->output);
-  check_vm_states(run->scenario->world);
+  check_vm_states(run->scenario->world, run->stored_unknown);
   /* A forced side that has come to answer for the cluster meanwhile knows nothing of the request.
    */
   uint32_t epoch = world_cluster(run->scenario->world)->epoch;

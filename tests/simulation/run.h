@@ -25,6 +25,7 @@ struct run {
   uint64_t seed, draws;
   uint32_t focus;       /* the group that a template named last */
   unsigned last_number; /* of <new> in templates */
+  uint64_t stored_unknown; /* bit per VM whose VmState was Unknown when its database was opened */
   bool watched;         /* see failure_watch.h */
   uint64_t drains_began[NODES_MAX];
   uint32_t epoch;                        /* of the cluster after the last line */

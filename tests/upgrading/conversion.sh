@@ -42,6 +42,11 @@ expect 0 '^107373133824,2147483648$' say "$free"
 expect 0 '^107373133824,6442450944$' say 'Stop-VM TIGHT -TurnOff' "$free"
 expect 0 '^103078166528,2147483648$' say 'Start-VM TIGHT' 'Start-VM OFF' "$free"
 
+# A VM has failed over, and its ISO file is missing.  Its VmState is still Unknown.
+unpack release-0.11.0/earlier-defaults/unknown-state
+expect 0 '^VmState +: 0 ' say 'show vm V10'
+expect 0 '^Running$' say 'Get-VMDvdDrive V10 | Remove-VMDvdDrive' 'Start-ClusterGroup V10' '(Get-VM V10).State'
+
 # --- switches ---
 for name in release-0.11.0/earlier-defaults/switches before-0.12.0/switches; do
   unpack $name
@@ -104,7 +109,7 @@ expect 0 "^$before\$" sh -c 'cksum <t.db'
 for file in "$vectors"/release-0.11.0/earlier-defaults/*.db.gz; do
   gzip -dc "$file" >"each-$(basename "$file" .gz)"
 done
-expect 0 '^3 databases, 0 failures' "$build/tests/continue_databases" each-*.db
+expect 0 '^4 databases, 0 failures' "$build/tests/continue_databases" each-*.db
 
 echo "$bad failed"
 [ "$bad" = 0 ]

@@ -1,5 +1,6 @@
 #!/bin/sh
-# Every stored database up to 0.11.0 still shows all that 0.11.0 showed of it.  Only new properties may be added.
+# Every stored database up to 0.11.0 still shows all that 0.11.0 showed of it, and does so when it is opened again.
+# Only new properties may be added.  The exceptions are here, and in tests/vectors/changed-databases.txt.
 # Usage: shown_databases.sh BUILD ROOT WORK
 # shellcheck disable=SC2317 # expect calls the functions
 set -u
@@ -11,14 +12,25 @@ wsfcsim=$build/wsfcsim vectors=$root/tests/vectors
 shown=$vectors/release-0.11.0/shown
 export LC_ALL=C WSFCSIM_STATE="$work/state"
 
+# comparable IS_OF_0_2: leaves out the retired switches.  With the defaults of 0.2, the objects of a list had no
+# order, no line between them, and no MonitorProcessId, and v_property had no default values.
+comparable() {
+  awk -F '\t' -v OFS='\t' -v is_of_0_2="$1" '
+    NR == FNR { if (split($0, row, "\"") > 1 && /^RETIRED/) retired[row[2]]; next }
+    $1 == "show switches" && $3 in retired { next }
+    is_of_0_2 && ($3 == "MonitorProcessId" || ($1 == "v_property" && $2 == "count")) { next }
+    is_of_0_2 && $1 ~ /^Get-/ && $1 !~ /Get-ClusterParameter$/ && NF == 4 { $2 = "-" }
+    { print }' "$root/model/state/retired_switches.def" - | sort
+}
+
 # still_shows NAME: prints the recorded facts that are gone with "-", and then the new ones with "+".
 still_shows() {
   database=$vectors/$1.db
   [ -e "$database" ] || database=$database.gz
-  sh "$root/tests/upgrading/dump_database.sh" "$wsfcsim" "$database" >today || return
-  gzip -dc "$shown/$1.txt.gz" >recorded || return
-  sort -o today today
-  sort -o recorded recorded
+  sh "$root/tests/upgrading/dump_database.sh" "$wsfcsim" "$database" >dump || return
+  is_of_0_2=$(gzip -dc "$shown/$1.txt.gz" | grep -ac 'object-properties.documented$')
+  gzip -dc "$shown/$1.txt.gz" | comparable "$is_of_0_2" >recorded
+  sed -n "s|^$1 ||p" "$vectors/changed-databases.txt" | cat - dump | comparable "$is_of_0_2" >today
   comm -23 recorded today | sed 's/^/- /' | grep -a . || return 0
   comm -13 recorded today | sed 's/^/+ /'
   return 1
