@@ -41,7 +41,8 @@ add model/state/property.def '^PROPERTY' 'PROPERTY(@, ADDED, NODE, "Added", NUMB
 add model/state/event_log.def '^LOG' 'LOG(@, ADDED, 9999, SYSTEM, ERROR, NODE, node, "Node {node} is an addition.")'
 add model/reports/notification.def '^NOTIFICATION' \
   'NOTIFICATION(@, ADDED, NODE, 0, 2, 0x80000000, "", "NODE_ADDED_V2")'
-add model/state/switches.def '^SWITCH' 'SWITCH(@, ADDED, "added", "no", "yes")'
+switches=$(cat tree/model/state/*switches.def | grep -c -E '^(SWITCH|RETIRED)\(')
+add model/state/switches.def '^SWITCH.29,' "SWITCH($switches, ADDED, \"added\", \"no\", \"yes\")"
 add sim/engine/timing.def '^TIMING' 'TIMING(ADDED, "added", 12345)'
 add model/properties/properties.def '^PROPERTY.0,' \
   'PROPERTY(@, CLUSTER, CLUSTER_ADDED, "Added", COMMON, READ_WRITE, DWORD, 5, "", 0, 9, WS2022, LASTS)'
