@@ -140,6 +140,7 @@ void store_begin(struct store *store) {
     store_fail(store, "no transaction could be started");
   store->open_transaction = true;
   store->opened = milliseconds_now();
+  store->changes_before = sqlite3_total_changes(store->db);
 }
 
 void store_write_setting(struct store *store, const char *name, int64_t value) {
@@ -266,6 +267,15 @@ static void give_back(struct store *store) {
   store->replaces = false;
 }
 
+static void refuse_changes_of_copy(struct store *store) {
+  if (store->unrenewed.status == WIN32_SUCCESS ||
+      sqlite3_total_changes(store->db) == store->changes_before)
+    return;
+  memcpy(store->error, store->unrenewed.error, sizeof store->error);
+  store->refusal = store->unrenewed.status;
+  store->failed = true;
+}
+
 bool store_commit(struct store *store, char *error, size_t room) {
   assert(store != NULL && room > 0);
   if (!store->failed && !store_is_in_place(store)) {
@@ -273,8 +283,10 @@ bool store_commit(struct store *store, char *error, size_t room) {
     store_refuse(store, WIN32_FILE_INVALID, "its file was renamed, replaced or deleted");
   }
   store_begin(store);
-  if (!store->failed)
+  if (!store->failed) {
     write_touched(store);
+    refuse_changes_of_copy(store);
+  }
   if (!store->failed && sqlite3_exec(store->db, "COMMIT", NULL, NULL, NULL) != SQLITE_OK)
     store_fail(store, "an instant could not be stored");
   if (store->failed && store->open_transaction)
@@ -291,7 +303,7 @@ bool store_commit(struct store *store, char *error, size_t room) {
 
 bool store_takes_commits(struct store *store) {
   char sql[96];
-  if (store->failed || !store_is_in_place(store))
+  if (store->failed || store->unrenewed.status != WIN32_SUCCESS || !store_is_in_place(store))
     return false;
   if (store->open_transaction)
     return true;

@@ -138,6 +138,8 @@ bool store_format_renew(struct store *store, struct conversion *conversion, char
       !run_sql(store, store_schema_views()) || !set_version(store) ||
       !store_conversion_begin(store, conversion)) {
     snprintf(problem, room, "%s: %s", STORE_NOT_RENEWED, sqlite3_errmsg(store->db));
+    if (store_was_refused(store->db))
+      store_fail(store, STORE_NOT_RENEWED);
     return false;
   }
   return true;

@@ -2,6 +2,7 @@
 #include "model/derived.h"
 #include "model/invariant.h"
 #include "model/machines/vm_move.h"
+#include "model/state/status.h"
 #include "model/updating/updating_run.h"
 #include "sim/engine/disk_copies.h"
 #include "sim/engine/migration_bandwidth.h"
@@ -355,6 +356,47 @@ static bool keep_renewed(struct loader *loader) {
   return false;
 }
 
+/* All of it, so that an older format can be renewed there.  The caller closes the loader's store.
+ */
+static bool load_copy_in_memory(struct loader *loader) {
+  struct store *store = loader->store = calloc(1, sizeof *store);
+  if (store == NULL || (store->path = malloc(strlen(loader->path) + 1)) == NULL)
+    return wrong(loader, "out of memory");
+  memcpy(store->path, loader->path, strlen(loader->path) + 1);
+  const char *problem = store_copy_to_memory(store);
+  if (problem == NULL && store_content_of(store->db) == STORE_EMPTY)
+    problem = "the file is empty: there is no cluster in it";
+  return problem == NULL ? load(loader) : wrong(loader, problem);
+}
+
+static void discard(struct loader *loader) {
+  engine_destroy(loader->engine);
+  store_close(loader->store);
+}
+
+/* A database that has no room for its conversion, or is locked, can still be read: a copy in memory
+ * is converted, and refuses every change for the same reason. */
+static bool load_for_reading(struct loader *loader) {
+  struct loader copy = {.path = loader->path, .error = (char[1]){""}, .room = 1};
+  struct store *refused = loader->store;
+  if (store_refusal(refused) == WIN32_SUCCESS)
+    return false;
+  (void)sqlite3_exec(refused->db, "ROLLBACK", NULL, NULL, NULL);
+  /* Loaded again, the copy knows that its other views need no writing. */
+  if (!load_copy_in_memory(&copy) || !keep_renewed(&copy) ||
+      !store_go_back(copy.store, copy.error, copy.room)) {
+    discard(&copy);
+    return false;
+  }
+  copy.store->share_ms = STORE_SHARE_MS;
+  copy.store->unrenewed.status = refused->refusal;
+  snprintf(copy.store->unrenewed.error, STORE_ERROR_ROOM, "%s: %.400s", STORE_NOT_RENEWED,
+           refused->error);
+  discard(loader);
+  *loader = copy;
+  return true;
+}
+
 struct store *store_open(const char *path, bool durable, struct engine **engine, char *error,
                          size_t room) {
   const char *problem = store_name_problem(path);
@@ -371,45 +413,26 @@ struct store *store_open(const char *path, bool durable, struct engine **engine,
   bool empty = store_content_of(store->db) == STORE_EMPTY;
   if (empty)
     (void)wrong(&loader, "the file is empty: there is nothing to continue");
-  if (empty || !load(&loader) || !keep_renewed(&loader)) {
-    engine_destroy(loader.engine);
-    store_close(store);
+  if (empty || !((load(&loader) && keep_renewed(&loader)) || load_for_reading(&loader))) {
+    discard(&loader);
     return NULL;
   }
   store_conversion_tell(&loader.conversion, path);
-  store->holds_state = true;
-  store_watch(store);
+  loader.store->holds_state = true;
+  store_watch(loader.store);
   *engine = loader.engine;
-  return store;
-}
-
-/* All of it, so that an older format can be renewed there. */
-static bool copy_in_memory(struct loader *loader) {
-  const char *problem = store_copy_to_memory(loader->store);
-  return problem == NULL || wrong(loader, problem);
+  return loader.store;
 }
 
 struct engine *store_read(const char *path, char *error, size_t room) {
-  struct store *store = calloc(1, sizeof *store);
-  struct loader loader = {.store = store, .path = path, .error = error, .room = room};
-  if (store == NULL) {
-    (void)wrong(&loader, "out of memory");
+  struct loader loader = {.path = path, .error = error, .room = room};
+  if (!load_copy_in_memory(&loader)) {
+    discard(&loader);
     return NULL;
   }
-  store->path = malloc(strlen(path) + 1);
-  if (store->path != NULL)
-    memcpy(store->path, path, strlen(path) + 1);
-  bool ok = store->path != NULL ? copy_in_memory(&loader) : wrong(&loader, "out of memory");
-  if (ok && store_content_of(store->db) == STORE_EMPTY)
-    ok = wrong(&loader, "the file is empty: there is no cluster in it");
-  ok = ok && load(&loader);
-  store_close(store);
-  if (ok) {
-    store_conversion_tell(&loader.conversion, path);
-    return loader.engine;
-  }
-  engine_destroy(loader.engine);
-  return NULL;
+  store_conversion_tell(&loader.conversion, path);
+  store_close(loader.store);
+  return loader.engine;
 }
 
 bool store_go_back(struct store *store, char *error, size_t room) {

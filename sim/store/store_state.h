@@ -61,6 +61,11 @@ struct store {
   int64_t share_ms;             /* instants share one for so long */
   char error[STORE_ERROR_ROOM]; /* why it failed; */
   uint32_t refusal;             /* the same as a Win32 status */
+  int changes_before;           /* sqlite3_total_changes() when the transaction was opened */
+  struct {
+    uint32_t status; /* not 0: `db` is a copy in memory, because the file refused its conversion */
+    char error[STORE_ERROR_ROOM];
+  } unrenewed;
 };
 
 /* How long another connection is waited for. */

@@ -22,9 +22,11 @@ static void open_copy(struct run *run, const char *path) {
     run_fail("%s", error);
   scenario_adopt(run->scenario, world);
   run->scenario->level = world_cluster(world)->level;
-  /* 0.2.0 left a VM in this state after a failover.  It is off, and stays so until it is started. */
+  /* 0.2.0 left a VM in this state after a failover.  It is off, and stays so until it is started.
+   */
   for (uint32_t i = 0; i < world_cluster(world)->count[OBJECT_VM] && i < 64; i++)
-    run->stored_unknown |= (uint64_t)(cluster_vm(world_cluster(world), i)->state == VM_UNKNOWN) << i;
+    run->stored_unknown |= (uint64_t)(cluster_vm(world_cluster(world), i)->state == VM_UNKNOWN)
+                           << i;
   uint32_t row = 0;
   const char *stale = store_find_stale(world->store, &row);
   if (stale != NULL)

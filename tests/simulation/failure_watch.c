@@ -180,7 +180,8 @@ static void check_vm_states(const struct world *world, uint64_t stored_unknown) 
       continue;
     (void)snprintf(word, sizeof word, " %s ", vm_object_state(cluster, i));
     bool was_stored = i < 64 && (stored_unknown >> i & 1) != 0;
-    bool unknown = vm->state == VM_UNKNOWN && !was_stored && !vm->reserved && world_view_count(world) == 1;
+    bool unknown =
+        vm->state == VM_UNKNOWN && !was_stored && !vm->reserved && world_view_count(world) == 1;
     if (unknown || strstr(states, word) == NULL)
       run_fail("causes: a VM has no valid State\n%s", cluster_name(cluster, OBJECT_VM, i));
   }

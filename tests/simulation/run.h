@@ -23,10 +23,10 @@ struct run {
   struct scenario *scenario;
   struct script *script;
   uint64_t seed, draws;
-  uint32_t focus;       /* the group that a template named last */
-  unsigned last_number; /* of <new> in templates */
+  uint32_t focus;          /* the group that a template named last */
+  unsigned last_number;    /* of <new> in templates */
   uint64_t stored_unknown; /* bit per VM whose VmState was Unknown when its database was opened */
-  bool watched;         /* see failure_watch.h */
+  bool watched;            /* see failure_watch.h */
   uint64_t drains_began[NODES_MAX];
   uint32_t epoch;                        /* of the cluster after the last line */
   void (*on_accepted)(const char *line); /* called for lines that succeed; may be NULL */

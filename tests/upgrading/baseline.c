@@ -1,5 +1,5 @@
-/* Prints the values that a database of a format relies on without containing them, as they are after
- * its conversion.  baseline.sh compares them with the records.  Usage: baseline FORMAT */
+/* Prints the values that a database of a format relies on without containing them, as they are
+ * after its conversion.  baseline.sh compares them with the records.  Usage: baseline FORMAT */
 #include "model/hardware/item.h"
 #include "model/properties/property_field.h"
 #include "model/properties/property_number.h"

@@ -45,7 +45,8 @@ expect 0 '^103078166528,2147483648$' say 'Start-VM TIGHT' 'Start-VM OFF' "$free"
 # A VM has failed over, and its ISO file is missing.  Its VmState is still Unknown.
 unpack release-0.11.0/earlier-defaults/unknown-state
 expect 0 '^VmState +: 0 ' say 'show vm V10'
-expect 0 '^Running$' say 'Get-VMDvdDrive V10 | Remove-VMDvdDrive' 'Start-ClusterGroup V10' '(Get-VM V10).State'
+expect 0 '^Running$' say "Set-VMDvdDrive V10 -Path \$null" 'Get-VM | Where-Object State -eq Running | Stop-VM -TurnOff' \
+  'Start-ClusterGroup V10' '(Get-VM V10).State'
 
 # --- switches ---
 for name in release-0.11.0/earlier-defaults/switches before-0.12.0/switches; do
@@ -79,24 +80,33 @@ done
 # --- a full disk, and a kill, after each few pages of a partitioned cluster's conversion ---
 # open_within KIB TRAP: SIGXFSZ kills the process, unless TRAP ignores it.
 open_within() {
-  bash -c "trap '$2' XFSZ; ulimit -c 0; ulimit -f $1; exec '$wsfcsim' shell --db t.db" </dev/null >/dev/null 2>&1
+  bash -c "trap '$2' XFSZ; ulimit -c 0; ulimit -f $1; exec '$wsfcsim' shell --db t.db"
 }
 unpack release-0.2.0/databases/two-sides
 before=$(sqlite3 t.db .dump | cksum)
 say 'show digest' >whole 2>/dev/null
 for trap in '' -; do
-  size=28 unchanged=0
-  until unpack release-0.2.0/databases/two-sides && open_within $((size += 12)) "$trap"; do
-    [ $size -lt 2000 ] || break
-    cp t.db seen.db && { cp t.db-wal seen.db-wal || true; } 2>/dev/null
-    if [ "$(sqlite3 seen.db 'PRAGMA user_version')" = 2 ]; then
-      expect 0 "^$before\$" sh -c 'sqlite3 seen.db .dump | cksum'
-      unchanged=$((unchanged + 1))
-    fi
+  unchanged=0
+  for size in $(seq 40 16 1000); do
+    unpack release-0.2.0/databases/two-sides
+    open_within "$size" "$trap" </dev/null >/dev/null 2>&1
+    rm -f seen.db* && cp t.db seen.db && { [ ! -e t.db-wal ] || cp t.db-wal seen.db-wal; }
     expect 0 "^$(cat whole)\$" say 'show digest'
+    [ "$(sqlite3 seen.db 'PRAGMA user_version')" = 2 ] || break
+    expect 0 "^$before\$" sh -c 'sqlite3 seen.db .dump | cksum'
+    unchanged=$((unchanged + 1))
   done
-  expect 0 '' test $unchanged -ge 3 -a $size -lt 2000
+  expect 0 '' test $unchanged -ge 3 -a "$size" -lt 1000
 done
+
+# Without room for its conversion, the database can be read, and refuses changes.
+unpack release-0.2.0/databases/two-sides
+printf '%s\n' 'Get-ClusterNode N1' '(Get-Cluster).RouteHistoryLength' 'Add-ClusterGroup NEW' >lines
+expect 2 'could not be upgraded .* the file size limit is exceeded' open_within 40 '' <lines
+cp out refused
+expect 0 '^N1 +Up' cat refused
+expect 0 '^10$' cat refused
+expect 0 "^$before\$" sh -c 'sqlite3 t.db .dump | cksum'
 
 # --- reading converts a copy ---
 unpack release-0.11.0/earlier-defaults/settings

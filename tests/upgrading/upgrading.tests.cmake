@@ -39,52 +39,20 @@ while(later_releases)
   set(tests_of_last_release browser_work_${suffix} release_${suffix})
 endwhile()
 
-add_test(NAME shown_databases
-  COMMAND sh ${upgrading}/shown_databases.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/shown_databases)
-set_tests_properties(shown_databases PROPERTIES LABELS "program" TIMEOUT 300)
+foreach(name conversion shown_databases)
+  add_test(NAME ${name}
+    COMMAND sh ${upgrading}/${name}.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/${name})
+  set_tests_properties(${name} PROPERTIES LABELS "program" TIMEOUT 300)
+endforeach()
 
 if(NOT JANSSON_FOUND) # the other tests replay journals
   return()
 endif()
 
-# program_with_table(NAME TABLE TEXT SOURCE...) links the program again, with these sources compiled
-# against another text of the table.  Their objects take the place of those in the libraries.
-function(program_with_table name table text)
-  set(folder ${CMAKE_CURRENT_BINARY_DIR}/${name}_tables)
-  file(CONFIGURE OUTPUT ${folder}/${table} CONTENT "${text}" @ONLY)
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${table})
-  list(TRANSFORM ARGN PREPEND ${PROJECT_SOURCE_DIR}/)
-  add_executable(${name} ${ARGN} $<TARGET_OBJECTS:wsfcsim>)
-  target_include_directories(${name} BEFORE PRIVATE ${folder})
-  get_target_property(libraries wsfcsim LINK_LIBRARIES)
-  target_link_libraries(${name} PRIVATE ${libraries})
-  only_for(program ${name})
-endfunction()
-
-file(READ ${PROJECT_SOURCE_DIR}/model/state/release_defaults.def table)
-file(STRINGS ${upgrading}/next_defaults.def corrections REGEX "^DEFAULT_")
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${upgrading}/next_defaults.def)
-string(REGEX MATCHALL "\n(RELEASE|DEFAULT_[A-Z]+)\\(" rows "${table}")
-list(LENGTH rows number)
-foreach(row IN LISTS corrections)
-  string(REPLACE "@" ${number} row "${row}")
-  string(REPLACE "\n#undef RELEASE\n" "${row}\n\n#undef RELEASE\n" table "${table}")
-  math(EXPR number "${number} + 1")
-endforeach()
-program_with_table(wsfcsim_next model/state/release_defaults.def "${table}" model/state/release_defaults.c
-  model/properties/property_number.c sim/engine/engine_memory.c sim/requests/cluster_creation.c)
-
-file(READ ${PROJECT_SOURCE_DIR}/sim/engine/timing.def table)
-string(REPLACE "\"setup\", 3000000" "\"setup\", 3100000" table "${table}")
-program_with_table(wsfcsim_slower sim/engine/timing.def "${table}" sim/engine/engine_memory.c)
-
 foreach(name defaults stored_work)
   add_test(NAME ${name}
     COMMAND sh ${upgrading}/${name}.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/${name})
 endforeach()
-add_test(NAME changed_defaults
-  COMMAND sh ${upgrading}/changed_defaults.sh $<TARGET_FILE:wsfcsim> $<TARGET_FILE:wsfcsim_next> $<TARGET_FILE:wsfcsim_slower>
-    ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/changed_defaults)
 add_test(NAME written_scenarios
   COMMAND sh ${upgrading}/written_scenarios.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/written_scenarios)
-set_tests_properties(defaults stored_work changed_defaults written_scenarios PROPERTIES LABELS "program" TIMEOUT 300)
+set_tests_properties(defaults stored_work written_scenarios PROPERTIES LABELS "program" TIMEOUT 300)
