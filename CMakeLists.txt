@@ -90,7 +90,7 @@ target_compile_definitions(wsfcsim-backends PRIVATE _GNU_SOURCE) # uv.h wants PO
 wsfcsim_library(scenario sim/scenario backends)
 include(tools/build/catalog_tables.cmake)
 target_sources(wsfcsim-scenario PRIVATE ${catalog_tables})
-# Released programs link these functions from libwsfcsim-scenario.a, so sim/text is a part of it.
+# The results of a scenario are texts, so programs get sim/text with libwsfcsim-scenario.a.
 file(GLOB text_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/text/*.c)
 target_sources(wsfcsim-scenario PRIVATE ${text_sources})
 set_source_files_properties(${text_sources} PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE) # for uv.h
@@ -172,7 +172,6 @@ endif()
 set_target_properties(wsfcsim-http PROPERTIES SOURCES "${http_sources}")
 
 include(packaging/clusapi_library.cmake)
-include(packaging/moved_headers.cmake)
 
 file(GLOB_RECURSE command_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/command/*.c)
 if(WIN32)
@@ -248,16 +247,6 @@ include(tools/build/optimisation.cmake)
 include(tools/build/units.cmake)
 
 if(NOT PROJECT_IS_TOP_LEVEL)
-  target_include_directories(wsfcsim-model INTERFACE $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include>) # moved headers
-  # Version 0.1 had no prefix.  Its names are added last, and only if the including project left them free.
-  function(wsfcsim_add_unprefixed_aliases)
-    foreach(name model engine store pace requests clusapi backends scenario)
-      if(NOT TARGET ${name})
-        add_library(${name} ALIAS wsfcsim-${name})
-      endif()
-    endforeach()
-  endfunction()
-  cmake_language(DEFER DIRECTORY ${CMAKE_SOURCE_DIR} CALL wsfcsim_add_unprefixed_aliases)
   return() # another project's add_subdirectory or FetchContent: it installs and tests its own
 endif()
 if(NOT WIN32)

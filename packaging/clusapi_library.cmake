@@ -13,8 +13,8 @@ function(exported_names variable file pattern)
   set(${variable} ${names} PARENT_SCOPE)
 endfunction()
 
-# On Linux each name has a version: the first, or the second for those in NAME_grown, whose
-# structures grew.  sim/library/earlier_functions.c has what programs call that know the smaller ones.
+# On Linux each name has a version: the first, or the second for those in NAME_second_version.
+# A program finds a function only under the version that it was linked with.
 function(windows_named_library target name folder)
   file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.c)
   add_library(${target} SHARED ${sources})
@@ -34,9 +34,9 @@ function(windows_named_library target name folder)
     set(exports ${PROJECT_BINARY_DIR}/${name}.map)
     string(TOUPPER ${name} version)
     set(second "")
-    set(grown ${${name}_grown})
-    if(grown)
-      list(JOIN grown ";\n  " names)
+    if(${name}_second_version)
+      list(JOIN ${name}_second_version ";\n  " names)
+      list(REMOVE_ITEM ARGN ${${name}_second_version})
       set(second "${version}_2 {\nglobal:\n  ${names};\n} ${version}_1;\n")
     endif()
     list(JOIN ARGN ";\n  " names)
@@ -65,7 +65,7 @@ foreach(source property_finding property_table parameter_block stored_parameters
   exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/resutils/${source}.c "^[A-Za-z]+ WINAPI (ResUtil[A-Za-z]+)")
 endforeach()
 exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/resutils/unmodelled_utilities.def ${unmodelled})
-set(clusapi_grown CreateCluster)
+set(clusapi_second_version CreateCluster)
 windows_named_library(libclusapi clusapi sim/library ${clusapi_names})
 target_compile_definitions(libclusapi PRIVATE _GNU_SOURCE WSFCSIM_VERSION="wsfcsim ${PROJECT_VERSION}") # uv.h wants POSIX types
 target_link_libraries(libclusapi PRIVATE wsfcsim-story wsfcsim-labs PkgConfig::LIBUV)

@@ -37,10 +37,10 @@ install(FILES clients/collector/Export-WsfcsimInventory.ps1 DESTINATION ${CMAKE_
 install(CODE "
   include(\"${PROJECT_SOURCE_DIR}/packaging/install_web.cmake\")
   wsfcsim_install_web(\"${PROJECT_SOURCE_DIR}\" \"${CMAKE_INSTALL_DATADIR}/wsfcsim/web\")" COMPONENT wsfcsim)
-# Symbolic links beside the README: the folders that the manual links to, and two pages where 0.1 had them.
+# Symbolic links beside the README: the folders that the manual links to.
 file(RELATIVE_PATH data_from_docs ${CMAKE_INSTALL_FULL_DOCDIR} ${CMAKE_INSTALL_FULL_DATADIR}/wsfcsim)
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/doc_links)
-foreach(target ${data_from_docs}/scenarios ${data_from_docs}/studies docs/fidelity.md docs/database.md)
+foreach(target ${data_from_docs}/scenarios ${data_from_docs}/studies)
   cmake_path(GET target FILENAME name)
   file(CREATE_LINK ${target} ${PROJECT_BINARY_DIR}/doc_links/${name} SYMBOLIC)
 endforeach()
@@ -80,10 +80,8 @@ endforeach()
 install(TARGETS ${libraries} EXPORT wsfcsim ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT wsfcsim-dev)
 install(CODE "
   include(\"${PROJECT_SOURCE_DIR}/packaging/install_headers.cmake\")
-  wsfcsim_install_headers(\"${PROJECT_SOURCE_DIR}\" \"${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim\" \"${forwarded_headers}\")"
+  wsfcsim_install_headers(\"${PROJECT_SOURCE_DIR}\" \"${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim\")"
   COMPONENT wsfcsim-dev)
-install(DIRECTORY ${PROJECT_BINARY_DIR}/include/model ${PROJECT_BINARY_DIR}/include/sim # moved_headers.cmake
-  DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim COMPONENT wsfcsim-dev)
 set(package ${CMAKE_INSTALL_LIBDIR}/cmake/wsfcsim)
 install(EXPORT wsfcsim NAMESPACE wsfcsim:: FILE wsfcsim-targets.cmake DESTINATION ${package} COMPONENT wsfcsim-dev)
 configure_package_config_file(packaging/wsfcsim-config.cmake.in ${to_install}/wsfcsim-config.cmake

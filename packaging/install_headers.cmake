@@ -1,14 +1,13 @@
 # Runs during `cmake --install`, so that it sees the current #include lines.
 cmake_policy(VERSION 3.25)
 
-# wsfcsim_install_headers(ROOT DESTINATION [HEADER...]) installs the given headers, those of
-# installed_headers.txt, and every file that one of them includes.
+# wsfcsim_install_headers(ROOT DESTINATION) installs the headers of installed_headers.txt, and every
+# file that one of them includes.
 function(wsfcsim_install_headers root destination)
   if(NOT IS_ABSOLUTE "${destination}")
     set(destination "${CMAKE_INSTALL_PREFIX}/${destination}")
   endif()
   file(STRINGS "${root}/packaging/installed_headers.txt" pending REGEX "^[a-z]")
-  list(APPEND pending ${ARGN})
   while(pending)
     list(POP_FRONT pending header)
     if(installed_${header})

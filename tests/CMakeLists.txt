@@ -257,15 +257,7 @@ foreach(name wrong_calls documented_refusals find_properties property_tables par
   set_tests_properties(library_${name} PROPERTIES LABELS "quick" TIMEOUT 120)
   only_for(unit ${name})
 endforeach()
-# A program of before, linked with the library of before and run with today's.
-add_library(earlier_library SHARED library/earlier_library.c)
-set_target_properties(earlier_library PROPERTIES OUTPUT_NAME clusapi SOVERSION 0
-  LIBRARY_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/earlier)
-add_executable(earlier_program library/earlier_program.c)
-target_link_libraries(earlier_program PRIVATE earlier_library)
-set_target_properties(earlier_program PROPERTIES SKIP_BUILD_RPATH ON)
-add_dependencies(earlier_program libclusapi)
-only_for(program earlier_library earlier_program move_vm full_disk forked never_sleeps listening_threads cancel_migration)
+only_for(program move_vm full_disk forked never_sleeps listening_threads cancel_migration)
 foreach(name listening_threads cancel_migration)
   target_compile_definitions(${name} PRIVATE _GNU_SOURCE)
 endforeach()
@@ -342,15 +334,15 @@ foreach(registration IN LISTS registrations)
   include(${registration})
 endforeach()
 
-# These need --wrap, a version script or symbol versions, which Apple's linker does not have.
+# These need --wrap or a version script, which Apple's linker does not have.
 if(APPLE)
-  set_target_properties(explore_test subset_test allocation_sweep failing_wsfcsim probed_clusapi earlier_library earlier_program
+  set_target_properties(explore_test subset_test allocation_sweep failing_wsfcsim probed_clusapi
     PROPERTIES EXCLUDE_FROM_ALL ON)
 endif()
 
 set(slow_tests
   # They compile programs, or are linters.
-  install released_interface symbols replaced_functions manual_c_tutorial manual_migration_csharp format lint
+  install symbols replaced_functions manual_c_tutorial manual_migration_csharp format lint
   # They have many cases.
   safe_runs conformance_kit restore_files shared_cluster small_world_test random_sessions generator_test write_back_test formats
   fault_matrix allocation_sweep storage_sweep refusal_sweep commit_sweep migration_outcome every_subcommand known_calls
@@ -372,7 +364,7 @@ function(add_to_tests property value)
   endforeach()
 endfunction()
 add_to_tests(LABELS slow ${slow_tests} ${tests_of_older_releases})
-add_to_tests(LABELS static-libraries install released_interface symbols manual_c_tutorial)
+add_to_tests(LABELS static-libraries install symbols manual_c_tutorial)
 add_to_tests(LABELS linux explore_test subset_test allocation_sweep
   windows_program_c windows_program_cpp windows_numbers dll_utilities wsman_request_fuzz_replay) # macOS does not have these
 add_to_tests(LABELS portable scenarios layers layers_must_fail style)

@@ -71,15 +71,6 @@ void property_field_store(struct cluster *cluster, struct property_holder holder
   assert(false && "a property with a field");
 }
 
-bool property_field_write(struct cluster *cluster, struct property_holder holder,
-                          enum property_row row, uint64_t value) {
-  if (row == SCHEMA_RESOURCE_RETRY_PERIOD_ON_FAILURE &&
-      value < cluster_resource(cluster, holder.index)->restart_period)
-    return false;
-  property_field_store(cluster, holder, row, value);
-  return true;
-}
-
 bool property_fields_are_sound(const struct cluster *cluster, struct property_holder holder) {
   static const enum property_set sets[] = {
       [CONTROL_OBJECT_RESOURCE] = SCHEMA_SET_RESOURCE,

@@ -19,10 +19,6 @@ bool property_field_takes(enum property_row row, uint64_t value);
 void property_field_store(struct cluster *cluster, struct property_holder holder,
                           enum property_row row, uint64_t value);
 
-/* Sets it.  False where the object's other properties do not allow it (FOV-017). */
-bool property_field_write(struct cluster *cluster, struct property_holder holder,
-                          enum property_row row, uint64_t value);
-
 /* Whether every field of the object holds what may be set; of a loaded state. */
 bool property_fields_are_sound(const struct cluster *cluster, struct property_holder holder);
 

@@ -10,9 +10,7 @@ enum { BUCKETS_MIN = 8 };
 
 static const struct functional_level_row levels[] = {
 #define LEVEL(id, name, rounds, slots, parallel, heartbeats, moves, resilient, threshold)          \
-  {name,      rounds,     slots,                                                                   \
-   parallel,  heartbeats, moves,                                                                   \
-   resilient, threshold,  LEVEL_##id >= LEVEL_WS2012R2},
+  {name, rounds, slots, parallel, heartbeats, moves, resilient, threshold},
 #include "model/state/functional_level.def"
 #undef LEVEL
 };

@@ -58,7 +58,6 @@ struct functional_level_row {
   bool moves_with_context;      /* MoveClusterGroupEx exists */
   bool resilient;               /* machines outlive the loss of storage, nodes are isolated first */
   uint32_t move_type_threshold; /* MoveTypeThreshold: drains save machines of a lower priority */
-  bool drains_on_stop;          /* default of DrainOnShutdown; the model reads the property */
 };
 
 enum model_switch {

@@ -98,11 +98,3 @@ uint64_t digest_borrowed(uint64_t digest, const struct event *event) {
     digest = digest_number(digest, event->list[i]);
   return digest;
 }
-
-uint64_t digest_step(uint64_t digest, const struct event *event, const struct effects *effects) {
-  assert(event != NULL && effects != NULL);
-  digest = digest_answer(digest_question(digest, event), event, effects);
-  for (uint32_t i = 0; i < effects->change_count; i++)
-    digest = digest_change(digest, &effects->changes[i]);
-  return digest;
-}

@@ -51,7 +51,4 @@ static inline uint64_t digest_change(uint64_t digest, const struct change *chang
   return digest_mix(digest, change->after);
 }
 
-/* The three parts of a step in one call. */
-uint64_t digest_step(uint64_t digest, const struct event *event, const struct effects *effects);
-
 #endif

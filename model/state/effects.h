@@ -67,8 +67,6 @@ enum log_id {
 #include "model/state/event_log.def"
 #undef LOG
 };
-#define LOG_ID_MIGRATION_FAILED_THERE                                                              \
-  LOG_ID_MIGRATION_FAILED_HERE /* its name in the first release */
 
 struct logged {
   enum log_id id;

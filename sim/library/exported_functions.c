@@ -149,10 +149,6 @@ static const DWORD dwControlCode = 0;
 #include "sim/library/functions_with_reasons.def"
 #undef WITH_REASON
 
-#ifdef __ELF__ /* earlier_functions.c has the first version */
-__asm__(".symver CreateCluster, CreateCluster@@@CLUSAPI_2");
-#endif
-
 /* By it a program, or a backend, knows whom it talks to. */
 const char *WINAPI WsfcsimVersion(void) {
   return WSFCSIM_VERSION;

@@ -7,7 +7,6 @@
  * Functions that can refuse return a Win32 status, 0 for success.  Times are microseconds of
  * virtual time, sizes are bytes. */
 #include "model/resources/disk.h"
-#include "model/step.h" /* released programs get model_step() from here */
 #include "sim/engine/world_data.h"
 
 struct world;

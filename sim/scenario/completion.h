@@ -1,7 +1,6 @@
 #ifndef SIM_SCENARIO_COMPLETION_H
 #define SIM_SCENARIO_COMPLETION_H
 /* What may stand at the end of a line that is being typed: commands, parameters, names. */
-#include "model/derived.h" /* released programs get cluster_derive() from here */
 #include "model/state/cluster.h"
 
 enum { COMPLETIONS_MAX = 256 };

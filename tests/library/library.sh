@@ -40,10 +40,6 @@ exec 3>&-
 wait
 expect 0 'V is on B' env WSFCSIM_DB=two.db "$move_vm" V B
 
-# --- a program that was linked before a structure grew ---
-printf '%s\n' 'host A memory=8GiB' 'host B memory=8GiB' 'network W bandwidth=1Gbit' >hosts.scn
-expect 0 '^made 0$' env WSFCSIM_SCENARIO=hosts.scn LD_LIBRARY_PATH="$build" "$build/tests/earlier_program"
-
 # --- a full disk, and room again: the database has what was acknowledged ---
 expect 0 'groups were made' env WSFCSIM_DB=full.db "$build/tests/full_disk"
 made=$(grep -o '[0-9]* groups' out)

@@ -7,7 +7,7 @@ if(WSFCSIM_SOURCE) # built with this project instead of installed
   add_subdirectory(${WSFCSIM_SOURCE} wsfcsim EXCLUDE_FROM_ALL)
   add_executable(engine cluster_user.c)
   target_link_libraries(model PRIVATE wsfcsim::model)
-  target_link_libraries(engine PRIVATE backends) # the name in version 0.1
+  target_link_libraries(engine PRIVATE wsfcsim::backends)
   add_executable(clusapi_user clusapi_user.cpp)
   target_link_libraries(clusapi_user PRIVATE clusapi::clusapi)
   return()

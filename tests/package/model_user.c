@@ -1,5 +1,4 @@
 /* A program with nothing but the reference model: what may a machine do that is off? */
-#include "model/control_codes.h"
 #include "model/step.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,7 +21,5 @@ int main(void) {
                  !model_step(cluster, &pause, &effects);
   printf("%s %u\n", win32_status_name(effects.status), effects.status);
   free(memory);
-  return refused && control_code_by_name("CLUSCTL_RESOURCE_VM_START_MIGRATION")->value == 0x01600004
-             ? 0
-             : 1;
+  return refused ? 0 : 1;
 }

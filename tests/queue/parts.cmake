@@ -56,7 +56,7 @@ block()
     endif()
   endforeach()
   # These install the web pages if they are there, so they must not see them half built.
-  set_tests_properties(install released_interface asan/install PROPERTIES DEPENDS build/planner-page)
+  set_tests_properties(install asan/install PROPERTIES DEPENDS build/planner-page)
 endblock()
 
 # --- PowerShell.  Each process costs seconds, so a part has many files. ---

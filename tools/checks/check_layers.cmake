@@ -46,7 +46,6 @@ set(rows
   "model/storage@${rules}@${freestanding}"
   "model/control@${control}@${freestanding}"
   "model/reports@${reports}@${freestanding}"
-  "model/compat@${model},model/compat@${freestanding}"
   "model@${model}@${freestanding}"
   "sim/text@sim/text@${libc}@uv\\.h"
   "sim/engine@${model},sim/engine@${freestanding}@stdlib\\.h|sys/mman\\.h"

@@ -318,8 +318,6 @@ typedef enum CLUSGROUP_TYPE {
 #define CLUSTER_CREATE_GROUP_INFO_VERSION_1 1
 #define CLUSTER_CREATE_GROUP_INFO_VERSION   1
 
-/* The macro also makes `struct CLUSTER_CREATE_GROUP_INFO` valid, the tag of the first release. */
-#define CLUSTER_CREATE_GROUP_INFO _CLUSTER_CREATE_GROUP_INFO
 typedef struct _CLUSTER_CREATE_GROUP_INFO {
   DWORD dwVersion;
   CLUSGROUP_TYPE groupType;

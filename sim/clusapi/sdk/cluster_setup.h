@@ -160,8 +160,6 @@ typedef struct _CLUSTER_IP_ENTRY {
 #define CREATE_CLUSTER_MAJOR_VERSION_MASK 0xFFFFFF00u
 
 /* The simulated cluster reads the name, the nodes, the addresses and managementPointType. */
-/* The macro also makes `struct CREATE_CLUSTER_CONFIG` valid, the tag of the first release. */
-#define CREATE_CLUSTER_CONFIG _CREATE_CLUSTER_CONFIG
 typedef struct _CREATE_CLUSTER_CONFIG {
   DWORD dwVersion;
   PCWSTR lpszClusterName;

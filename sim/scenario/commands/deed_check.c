@@ -1,5 +1,6 @@
 #include "sim/scenario/commands/deed_check.h"
 #include "model/groups/group.h"
+#include "model/step.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/commands/check_sentence.h"
 #include "sim/scenario/commands/past_names.h"

@@ -1,7 +1,6 @@
 #ifndef SIM_SCENARIO_LANGUAGE_SCENARIO_OPTIONS_H
 #define SIM_SCENARIO_LANGUAGE_SCENARIO_OPTIONS_H
 /* Options and callbacks for running a scenario. */
-#include "model/derived.h" /* released programs get cluster_derive() from here */
 #include "model/state/cluster.h"
 
 struct backend;
