@@ -34,10 +34,6 @@ Resume-VM ONE
 END
 expect 0 rewritten "$wsfcsim" run shared.scn --rewrite
 expect 0 'the file is in use by another process or VM.*ERROR_SHARING_VIOLATION' cat shared.scn
-sed 's/the file is in use.* (/the cluster database is in use by another process, or damaged (/
-  s/the object is not/the group or resource is not/' shared.scn >earlier.scn
-expect 0 'the group or resource is not' cat earlier.scn
-expect 0 ' 0 differences' "$wsfcsim" run earlier.scn
 
 # --- JSON that does not fit into memory ---
 # shellcheck disable=SC3045 # every sh has ulimit -v, but macOS and the sanitizers cannot use it

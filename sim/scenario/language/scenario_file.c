@@ -1,6 +1,5 @@
 #include "sim/scenario/language/scenario_file.h"
 #include "model/state/digest.h"
-#include "model/state/status.h"
 #include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/language/words.h"
 #include "sim/text/growing_array.h"
@@ -50,31 +49,6 @@ static bool is_separator(const struct line *line) {
   return line->length == 4 && memcmp(line->text, "----", 4) == 0;
 }
 
-/* Replaces a status's explanation of an earlier release in a line of expected output.  Returns the
- * new length of the line. */
-static size_t update_wording(char *line) {
-  static const struct {
-    uint32_t status;
-    const char *explanation;
-  } rows[] = {
-#define EARLIER(status, explanation) {WIN32_##status, explanation},
-#include "sim/scenario/language/earlier_wording.def"
-#undef EARLIER
-  };
-  for (size_t i = 0; strstr(line, "ERROR_") != NULL && i < sizeof rows / sizeof rows[0]; i++) {
-    char *found = strstr(line, rows[i].explanation);
-    if (found == NULL || strstr(line, win32_status_name(rows[i].status)) == NULL)
-      continue;
-    const char *present = win32_status_sentence(rows[i].status);
-    const char *rest = found + strlen(rows[i].explanation);
-    assert(found + strlen(present) <= rest);
-    while (*present != '\0')
-      *found++ = *present++;
-    memmove(found, rest, strlen(rest) + 1);
-  }
-  return strlen(line);
-}
-
 /* Reads the block behind a command, if there is one; returns the new offset. */
 static size_t read_block(struct scenario_file *file, size_t at, size_t *line_number, char **pieces,
                          struct scenario_command *command) {
@@ -86,8 +60,7 @@ static size_t read_block(struct scenario_file *file, size_t at, size_t *line_num
     ++*line_number;
     while (next_line(file->bytes, file->size, at, &line) && line.length > 0) {
       memcpy(*pieces, line.text, line.length);
-      (*pieces)[line.length] = '\0';
-      *pieces += update_wording(*pieces);
+      *pieces += line.length;
       *(*pieces)++ = '\n';
       at = line.end;
       ++*line_number;
